@@ -388,7 +388,7 @@ pub(crate) fn no_path(full: &str) -> ErrorRecord {
 }
 
 /// Whether a full path is this folder or lies in it.
-pub(crate) fn is_within(full: &str, folder: &str) -> bool {
+pub fn is_within(full: &str, folder: &str) -> bool {
     path::join(full, "").to_lowercase().starts_with(&path::join(folder, "").to_lowercase())
 }
 

@@ -50,7 +50,7 @@ impl Gap {
     }
 
     /// Whether this warning tells of a gap.
-    pub fn is_warning(text: &str) -> bool {
+    pub(crate) fn is_warning(text: &str) -> bool {
         text.strip_prefix(WARNING).is_some_and(|rest| rest.starts_with([',', ':']))
     }
 

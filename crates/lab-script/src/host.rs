@@ -7,10 +7,45 @@ use crate::error::ErrorRecord;
 use crate::meter::Meter;
 use crate::value::{DateTime, Object, Value};
 
-/// The world outside the script.
+/// The world outside the script. It answers questions through four facets, each of which knows nothing by default.
 pub trait Host: Any {
     fn now(&self) -> DateTime;
 
+    fn computer(&self) -> &dyn Computer {
+        &NoHost
+    }
+
+    fn catalog(&self) -> &dyn Catalog {
+        &NoHost
+    }
+
+    fn objects(&self) -> &dyn Objects {
+        &NoHost
+    }
+
+    fn volumes(&self) -> &dyn Volumes {
+        &NoHost
+    }
+
+    /// Sets a property of the host's object that a script's object models. `variable` reads the script's preferences.
+    fn set_property(
+        &mut self,
+        _object: &Object,
+        _name: &str,
+        _value: &Value,
+        _variable: &dyn Fn(&str) -> Value,
+    ) -> Result<Assigned, ErrorRecord> {
+        Ok(Assigned::default())
+    }
+
+    /// Copies, moves or deletes a file of [`Host::volumes`].
+    fn change_file(&mut self, path: &str, _change: FileChange<'_>) -> Result<(), ErrorRecord> {
+        Err(ErrorRecord::gap("FileChangeNotModelled", format!("'{path}' can only be listed.")))
+    }
+}
+
+/// The computer on which the script runs.
+pub trait Computer {
     /// An environment variable that the script has not set.
     fn environment(&self, _name: &str) -> Option<String> {
         None
@@ -32,10 +67,63 @@ pub trait Host: Any {
         Vec::new()
     }
 
+    /// The values of a registry key such as `HKLM:\SOFTWARE`; `None` if the key does not exist.
+    ///
+    /// # Errors
+    /// The host does not know whether it exists.
+    fn registry_key(&self, _path: &str) -> Result<Option<Object>, ErrorRecord> {
+        Err(ErrorRecord::gap("NotModelled", "This console has no registry."))
+    }
+
+    /// The names of the keys right below a registry key, if the host knows them all.
+    fn registry_subkeys(&self, _path: &str) -> Option<Vec<String>> {
+        None
+    }
+}
+
+/// The modules, commands and types of Windows: those that the host adds, and those that it knows to be missing.
+pub trait Catalog {
     fn has_module(&self, name: &str) -> bool {
         name.to_ascii_lowercase().starts_with("microsoft.powershell.")
     }
 
+    fn module_of(&self, _cmdlet: &str) -> &'static str {
+        ""
+    }
+
+    /// Why a real command is missing here, and what to use instead.
+    fn lacks_command(&self, _name: &str) -> Option<&'static str> {
+        None
+    }
+
+    /// Why a real parameter is missing here.
+    fn lacks_parameter(&self, _cmdlet: &str, _name: &str) -> Option<&'static str> {
+        None
+    }
+
+    /// Whether Windows too lacks this parameter, so that its error is no gap.
+    fn is_unreal_parameter(&self, _cmdlet: &str, _name: &str) -> bool {
+        false
+    }
+
+    /// Whether the real parameter takes this word, which the host's refuses.
+    fn lacks_choice(&self, _parameter: &str, _word: &str) -> bool {
+        false
+    }
+
+    /// A type that the host adds.
+    fn find_type(&self, _name: &str) -> Option<Type> {
+        None
+    }
+
+    /// The name that .NET has for a type of the host's objects.
+    fn full_type_name(&self, _name: &str) -> Option<String> {
+        None
+    }
+}
+
+/// The host's objects in the hands of a script.
+pub trait Objects {
     /// Expands a name-only object to the full object.
     fn open(&self, _brief: &Object) -> Option<Value> {
         None
@@ -59,33 +147,6 @@ pub trait Host: Any {
         false
     }
 
-    /// Whether the real parameter takes this word, which the host's refuses.
-    fn lacks_choice(&self, _parameter: &str, _word: &str) -> bool {
-        false
-    }
-
-    /// Two parameters, if this piped object takes the first, whose given value then goes to the second.
-    fn displaces(&self, _cmdlet: &str, _piped: &Value) -> Option<(&'static str, &'static str)> {
-        None
-    }
-
-    /// The gap and its hint, if a property of the host's object has a value that the real object would not have.
-    /// The name `ToString` asks about its text.
-    fn difference(&self, _object: &Object, _name: &str) -> Option<(&'static str, &'static str)> {
-        None
-    }
-
-    /// Sets a property of the host's object that a script's object models. `variable` reads the script's preferences.
-    fn set_property(
-        &mut self,
-        _object: &Object,
-        _name: &str,
-        _value: &Value,
-        _variable: &dyn Fn(&str) -> Value,
-    ) -> Result<(), ErrorRecord> {
-        Ok(())
-    }
-
     /// Calls a method of one of the host's objects; `None` if it has no such method.
     fn call_method(&self, _call: &mut Call<'_>) -> Option<Result<Value, ErrorRecord>> {
         None
@@ -95,30 +156,10 @@ pub trait Host: Any {
     fn method_script(&self, _object: &Object, _name: &str, _args: &[Value]) -> Option<String> {
         None
     }
+}
 
-    /// The warning about the property that was just set, if there is one. With a hint, it is a gap.
-    fn take_warning(&mut self) -> Option<(String, Option<&'static str>)> {
-        None
-    }
-
-    /// Updates an object's handle after a property was set, in case that has renamed it.
-    fn follow(&self, _object: &mut Object, _property: &str, _text: Option<&str>) {}
-
-    /// A type that the host adds.
-    fn find_type(&self, _name: &str) -> Option<Type> {
-        None
-    }
-
-    /// The name that .NET has for a type of the host's objects.
-    fn full_type_name(&self, _name: &str) -> Option<String> {
-        None
-    }
-
-    /// The entries of a folder that belongs to the host; `None` for other paths.
-    fn mounted(&self, _path: &str) -> Option<Result<Vec<Value>, ErrorRecord>> {
-        None
-    }
-
+/// The files that the host has beside those of the console's drive.
+pub trait Volumes {
     /// The host's own files at a full path and below it, but no more than `most`. `None` if the path means nothing to the
     /// host. The folders above them need not be listed.
     fn files_within(&self, _path: &str, _most: usize) -> Option<Result<Vec<HostFile>, ErrorRecord>> {
@@ -135,48 +176,25 @@ pub trait Host: Any {
         false
     }
 
-    /// Copies, moves or deletes one of those files.
-    fn change_file(&mut self, path: &str, _change: FileChange<'_>) -> Result<(), ErrorRecord> {
-        Err(ErrorRecord::gap("FileChangeNotModelled", format!("'{path}' can only be listed.")))
-    }
-
-    /// The values of a registry key such as `HKLM:\Cluster`; `None` if the key does not exist.
-    ///
-    /// # Errors
-    /// The host does not know whether it exists.
-    fn registry_key(&self, _path: &str) -> Result<Option<Object>, ErrorRecord> {
-        Err(ErrorRecord::gap("NotModelled", "This console has no registry."))
-    }
-
-    /// The names of the keys right below a registry key, if the host knows them all.
-    fn registry_subkeys(&self, _path: &str) -> Option<Vec<String>> {
-        None
-    }
-
-    /// Why a real command is missing here, and what to use instead.
-    fn lacks_command(&self, _name: &str) -> Option<&'static str> {
-        None
-    }
-
-    /// Why a real parameter is missing here.
-    fn lacks_parameter(&self, _cmdlet: &str, _name: &str) -> Option<&'static str> {
-        None
-    }
-
-    /// Whether Windows too lacks this parameter, so that its error is no gap.
-    fn is_unreal_parameter(&self, _cmdlet: &str, _name: &str) -> bool {
+    /// Whether all computers see the same file at this path on Windows too.
+    fn is_shared(&self, _path: &str) -> bool {
         false
     }
 
-    fn module_of(&self, _cmdlet: &str) -> &'static str {
-        ""
-    }
-
-    #[deprecated = "implement `Body::is_vital`"]
-    #[doc(hidden)]
-    fn is_vital(&self, _cmdlet: &str) -> bool {
+    /// Whether this is one of the host's folders in `C:\Windows`, of which it models only a part.
+    fn is_listed_in_part(&self, _folder: &str) -> bool {
         false
     }
+}
+
+/// What follows from [`Host::set_property`].
+#[derive(Default)]
+pub struct Assigned {
+    /// The object with another handle, if the assignment has renamed it.
+    pub renamed: Option<Object>,
+    pub warning: Option<String>,
+    /// A gap and its hint.
+    pub gap: Option<(String, &'static str)>,
 }
 
 /// A file or folder that the host has.
@@ -214,3 +232,8 @@ impl Host for NoHost {
         Self::NOW
     }
 }
+
+impl Computer for NoHost {}
+impl Catalog for NoHost {}
+impl Objects for NoHost {}
+impl Volumes for NoHost {}

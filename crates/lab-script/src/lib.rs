@@ -5,7 +5,7 @@
 pub mod bind;
 pub mod cmdlet;
 pub mod complete;
-mod deprecated;
+
 pub mod dotnet;
 pub mod error;
 pub mod eval;
@@ -29,7 +29,7 @@ pub use error::{Category, Ends, ErrorRecord};
 pub use eval::file::ScriptParameter;
 pub use eval::prompt::Question;
 pub use gap::Gap;
-pub use host::{FileChange, Host, HostFile, NoHost};
+pub use host::{Assigned, Catalog, Computer, FileChange, Host, HostFile, NoHost, Objects, Volumes};
 pub use interpreter::{Before, Interpreter, IsOver, Outcome, Run};
 pub use lex::Span;
 pub use transcript::Item;

@@ -7,7 +7,7 @@ use crate::error::{Category, ErrorRecord};
 pub const DEFAULT_STEP_LIMIT: u64 = 10_000_000;
 
 /// Longest text a script may build, bytes.
-pub const MAX_TEXT_BYTES: usize = 1 << 20;
+pub(crate) const MAX_TEXT_BYTES: usize = 1 << 20;
 
 /// How deep statements and expressions may run inside each other. A call of a function takes about ten levels. The
 /// browsers' stacks set the limit (`tests/browser/scripts.rs`); a debug build has larger frames.

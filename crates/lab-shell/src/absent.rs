@@ -2,7 +2,8 @@
 
 pub(crate) mod cluster;
 mod host;
-pub(crate) mod lab_only;
+
+use lab_script::format::view::View;
 
 /// Names, in which `*` matches any text, and the reason why they are absent.
 type Absent = (&'static [&'static str], &'static str);
@@ -176,41 +177,9 @@ pub(crate) fn is_in_windows(kind: &str, name: &str) -> bool {
     lacking.split(' ').any(|known| fits(known, name) || fits(name, known))
 }
 
-/// Types whose properties are all known, with those that neither the lab nor the gaps of its view have (facts:
-/// powershell §2).
-const OTHER_PROPERTIES: &[(&str, &str)] = &[
-    (
-        "Cluster",
-        "Accelerated* *Cache* ClusSvc* ClusterEnforced* ClusterLog* Csv* Detect* Disable* Enable* Grace* Ignore* Log* \
-     Maximum* Message* Minimum* *Netft* Placement* Prevent* QuorumArbitration* QuorumLog* *Rdma* Recent* Rollout* \
-     Root* Route* S2D* Security* *SharedVolume* *SMB* *Wpr* *Delay *Interval *Period *Threshold *Timeout*",
-    ),
-    ("ClusterGroup", "CCFEpoch* ColdStartSetting LockedFromMoving PlacementOptions"),
-    ("ClusterNetwork", ""),
-    ("ClusterNetworkInterface", ""),
-    ("ClusterNode", "Detected* DrainError* Failback* Hyperthreading* NodeLowestVersion UniqueID Upgrade*"),
-    ("ClusterOwnerNodeList", ""),
-    ("ClusterParameter", ""),
-    ("ClusterQuorumSettings", ""),
-    ("ClusterResource", "*Timeout *Interval LastOperation* ResourceSpecific*"),
-    ("ClusterSharedVolume", ""),
-    ("FeatureOperationResult", ""),
-    (
-        "VirtualMachine",
-        "Automatic* Battery* CimSession ComPort* Enhanced* FloppyDrive Groups *Guest* *MappedIo* Key Lock* Numa* \
-     ManagementVtl* RemoteFx* Smart* *Description *OperationalStatus VirtualMachine*",
-    ),
-    (
-        "WindowsFeature",
-        "AdditionalInfo BestPractices* Description EventQuery Notification Post* Server* SystemService",
-    ),
-];
-
-/// Whether Windows too lacks a property that the lab lacks.
-pub(crate) fn is_unreal(type_name: &str, name: &str) -> bool {
-    OTHER_PROPERTIES
-        .iter()
-        .any(|(of, others)| *of == type_name && !others.split(' ').any(|it| fits(it, name)))
+/// Whether Windows too lacks a property that the lab lacks (facts: powershell §2).
+pub(crate) fn is_unreal(view: &View, name: &str) -> bool {
+    view.other_properties.is_some_and(|others| !others.split(' ').any(|it| fits(it, name)))
 }
 
 /// Parameters that public scripts give to cmdlets which lack them in Windows too (facts: powershell §3).

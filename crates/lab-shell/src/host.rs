@@ -6,23 +6,27 @@ use std::rc::Rc;
 use lab_kernel::SimTime;
 use lab_script::dotnet::{Call, Type};
 use lab_script::meter::Meter;
-use lab_script::{DateTime, FileChange, Host, HostFile, Object, Value};
+use lab_script::{
+    Assigned, Catalog, Computer, DateTime, FileChange, Host, HostFile, Object, Objects, Value, Volumes,
+};
 use lab_session::Session;
 use lab_units::{HostId, Name};
 use lab_world::command::Feature;
 
-use crate::cmdlet::windows::host::{FileList, seldom_read};
+use crate::cmdlet::windows::hyper_v::disks::vm_files::FileList;
+use crate::cmdlet::windows::hyper_v::vm::seldom_read;
 use crate::cmdlet::windows::{load, shared_folder};
-use crate::cmdlet::wmi;
+use crate::cmdlet::{self, wmi};
 use crate::error::{Category, ErrorRecord};
 use crate::lab::{self, Handle};
 use crate::settings::{GAP_HINT, Remark};
 use crate::value::same_name;
-use crate::{absent, cmdlet, find, live, types};
+use crate::{absent, find, live, types};
 
 /// The name of the management station, where the console is until it enters a host.
 pub(crate) const STATION: &str = "MGMT";
 
+const CLUSTER_FOLDER: &str = r"C:\Windows\Cluster";
 const REPORTS: &str = r"C:\Windows\Cluster\Reports";
 
 /// A script that sets this variable to `None` controls time itself.
@@ -52,8 +56,7 @@ pub(crate) struct Lab {
     /// What was entered before each remote block that is running, the outermost first.
     pub(crate) callers: Vec<Option<Name>>,
     pub(crate) script: ScriptNotes,
-    /// The remark on the last assignment to a property, until the interpreter takes it.
-    pub(crate) remark: Option<Remark>,
+
     /// The files of Hyper-V, with the count of changes at which they were listed.
     pub(crate) files: RefCell<Option<(u64, Rc<FileList>)>>,
     pub(crate) sessions: cmdlet::windows::sessions::Sessions,
@@ -70,12 +73,17 @@ impl Lab {
             entered: None,
             callers: Vec::new(),
             script: ScriptNotes::default(),
-            remark: None,
+
             files: RefCell::default(),
             sessions: Default::default(),
             kept: Default::default(),
             code_page: 437,
         }
+    }
+
+    /// The lab behind the interpreter's host.
+    pub(crate) fn of(host: &dyn Host) -> &Lab {
+        (host as &dyn std::any::Any).downcast_ref().expect("the lab's objects exist only in the lab")
     }
 
     /// True for the scripts of a lesson, and for the console of its learner.
@@ -94,21 +102,12 @@ impl Lab {
     fn is_cluster_folder(&self, path: &str) -> bool {
         let has_feature =
             |host: HostId| self.session.world().hosts[host].features.contains(&Feature::FailoverClustering);
-        [r"C:\Windows\Cluster", REPORTS].iter().any(|it| same_name(it, path))
+        [CLUSTER_FOLDER, REPORTS].iter().any(|it| same_name(it, path))
             && self.entered_host().is_some_and(has_feature)
     }
 
     pub(crate) fn entered_host(&self) -> Option<HostId> {
         find::host(self.session.world(), self.entered.as_ref()?.as_str()).ok()
-    }
-
-    /// Facts: hyper-v §1.
-    fn thread_difference(&self, object: &Object, name: &str) -> Option<(&'static str, &'static str)> {
-        let live::OfVm(vm) = object.handle().filter(|_| same_name(name, "HwThreadCountPerCore"))?;
-        (self.session.world().vms.get(*vm)?.config.version < 9 && !object.get(name)?.is_true()).then_some((
-            "In the lab HwThreadCountPerCore starts at 0 in every version.",
-            "A VM from Windows Server 2016 starts with 1, and keeps it in an upgrade.",
-        ))
     }
 }
 
@@ -117,6 +116,72 @@ impl Host for Lab {
         crate::calendar::date_time(self.session.now())
     }
 
+    fn computer(&self) -> &dyn Computer {
+        self
+    }
+
+    fn catalog(&self) -> &dyn Catalog {
+        self
+    }
+
+    fn objects(&self) -> &dyn Objects {
+        self
+    }
+
+    fn volumes(&self) -> &dyn Volumes {
+        self
+    }
+
+    fn set_property(
+        &mut self,
+        object: &Object,
+        name: &str,
+        value: &Value,
+        variable: &dyn Fn(&str) -> Value,
+    ) -> Result<Assigned, ErrorRecord> {
+        if wmi::is_local_property(object, name) || cmdlet::windows::is_property_of_task(object, name) {
+            return Ok(Assigned::default());
+        }
+        let read_only = || {
+            ErrorRecord::mistake(
+                Category::InvalidOperation,
+                "PropertyReadOnly",
+                format!("'{name}' of a {} can only be read.", object.type_name()),
+            )
+        };
+        let result = lab::set_property(
+            &mut self.session,
+            object.handle().ok_or_else(read_only)?,
+            name,
+            value,
+            waits(&variable(WAITS)),
+        );
+        // A setting that is fixed in the lab can still be given the value that it has.
+        let is_so = object.get(name).is_some_and(|old| old.to_string() == value.to_string());
+        let mut remark = match result {
+            Err(error) if is_so && error.id.ends_with("NotModelled") => None,
+            other => other?,
+        };
+        // A lesson has its own text, and an export only rebuilds a lab.
+        if self.is_in_lesson() || !waits(&variable(WAITS)) {
+            remark.take_if(|it| matches!(it, Remark::Gap(_)));
+        }
+        let new_name = value.as_str().filter(|_| same_name(name, "Name"));
+        let renamed =
+            object.handle::<Handle>().zip(new_name).map(|(it, new)| object.clone().live(it.renamed(new)));
+        Ok(match remark {
+            Some(Remark::Warning(text)) => Assigned { renamed, warning: Some(text), gap: None },
+            Some(Remark::Gap(what)) => Assigned { renamed, warning: None, gap: Some((what, GAP_HINT)) },
+            None => Assigned { renamed, ..Assigned::default() },
+        })
+    }
+
+    fn change_file(&mut self, path: &str, change: FileChange<'_>) -> Result<(), ErrorRecord> {
+        shared_folder::change_file(self, path, change)
+    }
+}
+
+impl Computer for Lab {
     fn environment(&self, name: &str) -> Option<String> {
         let domain = self.session.world().domain_name().to_ascii_uppercase();
         let value = match name.to_ascii_uppercase().as_str() {
@@ -152,10 +217,57 @@ impl Host for Lab {
         own.filter(|nic| !nic.is_disabled && !nic.is_pulled).map(|nic| nic.address.to_string()).collect()
     }
 
+    fn registry_key(&self, path: &str) -> Result<Option<Object>, ErrorRecord> {
+        cmdlet::windows::registry_key(self.session.world(), self.entered_host(), path)
+    }
+
+    fn registry_subkeys(&self, path: &str) -> Option<Vec<String>> {
+        cmdlet::windows::registry_subkeys(self.session.world(), self.entered_host()?, path)
+    }
+}
+
+impl Catalog for Lab {
     fn has_module(&self, name: &str) -> bool {
         cmdlet::has_module(name)
     }
 
+    fn module_of(&self, name: &str) -> &'static str {
+        cmdlet::module_of(name)
+    }
+
+    fn lacks_command(&self, name: &str) -> Option<&'static str> {
+        absent::command(name)
+    }
+
+    fn lacks_parameter(&self, cmdlet: &str, name: &str) -> Option<&'static str> {
+        absent::parameter(cmdlet, name)
+    }
+
+    fn is_unreal_parameter(&self, cmdlet: &str, name: &str) -> bool {
+        cmdlet::module_of(cmdlet) == "Wolfpack" || absent::is_unreal_parameter(cmdlet, name)
+    }
+
+    fn lacks_choice(&self, parameter: &str, word: &str) -> bool {
+        absent::is_choice_in_windows(parameter, word)
+    }
+
+    fn find_type(&self, name: &str) -> Option<Type> {
+        let words = types::enums::ALL.iter().find(|words| same_name(words.name, name));
+        let lower = name.to_ascii_lowercase();
+        let session = lower.rsplit('.').next().filter(|last| matches!(*last, "pssession" | "cimsession"));
+        let class = || {
+            let last = session.or(lower.rsplit_once(".powershell.").map(|(_, last)| last))?;
+            types::all().find(|view| same_name(view.name, last)).map(|view| Type::of_objects(view.name))
+        };
+        words.map(|words| Type::of_words(words)).or_else(class).or_else(|| wmi::find_type(name))
+    }
+
+    fn full_type_name(&self, name: &str) -> Option<String> {
+        Some([types::of(name)?.namespace?, name].join("."))
+    }
+}
+
+impl Objects for Lab {
     fn open(&self, brief: &Object) -> Option<Value> {
         let Some(handle) = brief.handle::<Handle>() else { return wmi::open(self, brief) };
         let (asked, thing) = handle.parts();
@@ -185,72 +297,7 @@ impl Host for Lab {
         let is_whole = object.properties().len() > 1
             && !object.is_brief
             && !object.get("IsDeleted").is_some_and(Value::is_true);
-        is_whole
-            && object.view.is_some_and(|view| view.gap(name).is_none() && absent::is_unreal(view.name, name))
-    }
-
-    fn lacks_choice(&self, parameter: &str, word: &str) -> bool {
-        absent::is_choice_in_windows(parameter, word)
-    }
-
-    /// Facts: powershell §3.
-    fn displaces(&self, cmdlet: &str, piped: &Value) -> Option<(&'static str, &'static str)> {
-        (cmdlet.starts_with("Move-Cluster")
-            && matches!(&*piped.type_name(), "ClusterGroup" | "ClusterSharedVolume"))
-        .then_some(("Name", "Node"))
-    }
-
-    fn difference(&self, object: &Object, name: &str) -> Option<(&'static str, &'static str)> {
-        cmdlet::event_log::difference(object, name)
-            .or_else(|| guest_difference(object, name))
-            .or_else(|| wmi::difference(object, name))
-            .or_else(|| stand_in(object, name))
-            .or_else(|| live::difference(object, name))
-            .or_else(|| cmdlet::windows::host::authentication_difference(&self.session, object, name))
-            .or_else(|| load::difference(self.session.world(), object, name))
-            .or_else(|| cmdlet::computer_names::difference(object, name))
-            .or_else(|| cmdlet::windows::host::feature_difference(object, name))
-            .or_else(|| cmdlet::windows::host::adapter_difference(object, name))
-            .or_else(|| self.thread_difference(object, name))
-            .or_else(|| cmdlet::windows::cluster::metric_difference(&self.session, object, name))
-            .or_else(|| cmdlet::windows::cluster::difference(object, name))
-    }
-
-    fn set_property(
-        &mut self,
-        object: &Object,
-        name: &str,
-        value: &Value,
-        variable: &dyn Fn(&str) -> Value,
-    ) -> Result<(), ErrorRecord> {
-        if wmi::is_local_property(object, name) || cmdlet::windows::is_property_of_task(object, name) {
-            return Ok(());
-        }
-        let read_only = || {
-            ErrorRecord::mistake(
-                Category::InvalidOperation,
-                "PropertyReadOnly",
-                format!("'{name}' of a {} can only be read.", object.type_name()),
-            )
-        };
-        let result = lab::set_property(
-            &mut self.session,
-            object.handle().ok_or_else(read_only)?,
-            name,
-            value,
-            waits(&variable(WAITS)),
-        );
-        // A setting that is fixed in the lab can still be given the value that it has.
-        let is_so = object.get(name).is_some_and(|old| old.to_string() == value.to_string());
-        self.remark = match result {
-            Err(error) if is_so && error.id.ends_with("NotModelled") => None,
-            other => other?,
-        };
-        // A lesson has its own text, and an export only rebuilds a lab.
-        if self.is_in_lesson() || !waits(&variable(WAITS)) {
-            self.remark.take_if(|it| matches!(it, Remark::Gap(_)));
-        }
-        Ok(())
+        is_whole && object.view.is_some_and(|view| view.gap(name).is_none() && absent::is_unreal(view, name))
     }
 
     fn call_method(&self, call: &mut Call<'_>) -> Option<Result<Value, ErrorRecord>> {
@@ -261,37 +308,9 @@ impl Host for Lab {
         cmdlet::wmi_method_script(object, name, args)
             .or_else(|| cmdlet::service_method_script(object, name, args))
     }
+}
 
-    fn take_warning(&mut self) -> Option<(String, Option<&'static str>)> {
-        self.remark.take().map(|remark| match remark {
-            Remark::Warning(text) => (text, None),
-            Remark::Gap(what) => (what, Some(GAP_HINT)),
-        })
-    }
-
-    fn follow(&self, object: &mut Object, property: &str, text: Option<&str>) {
-        if let (true, Some(name), Some(handle)) =
-            (same_name(property, "Name"), text, object.handle::<Handle>())
-        {
-            *object = object.clone().live(handle.renamed(name));
-        }
-    }
-
-    fn find_type(&self, name: &str) -> Option<Type> {
-        let words = types::enums::ALL.iter().find(|words| same_name(words.name, name));
-        let lower = name.to_ascii_lowercase();
-        let session = lower.rsplit('.').next().filter(|last| matches!(*last, "pssession" | "cimsession"));
-        let class = || {
-            let last = session.or(lower.rsplit_once(".powershell.").map(|(_, last)| last))?;
-            types::all().find(|view| same_name(view.name, last)).map(|view| Type::of_objects(view.name))
-        };
-        words.map(|words| Type::of_words(words)).or_else(class).or_else(|| wmi::find_type(name))
-    }
-
-    fn full_type_name(&self, name: &str) -> Option<String> {
-        crate::type_names::full(name)
-    }
-
+impl Volumes for Lab {
     fn files_within(&self, path: &str, most: usize) -> Option<Result<Vec<HostFile>, ErrorRecord>> {
         if self.is_cluster_folder(path) {
             let installed = crate::calendar::date_time(SimTime::ZERO);
@@ -308,75 +327,11 @@ impl Host for Lab {
         shared_folder::is_mount_point(self, path)
     }
 
-    fn change_file(&mut self, path: &str, change: FileChange<'_>) -> Result<(), ErrorRecord> {
-        shared_folder::change_file(self, path, change)
+    fn is_shared(&self, path: &str) -> bool {
+        lab_script::files::is_within(path, r"C:\ClusterStorage")
     }
 
-    fn registry_key(&self, path: &str) -> Result<Option<Object>, ErrorRecord> {
-        cmdlet::windows::registry_key(self.session.world(), self.entered_host(), path)
-    }
-
-    fn registry_subkeys(&self, path: &str) -> Option<Vec<String>> {
-        cmdlet::windows::registry_subkeys(self.session.world(), self.entered_host()?, path)
-    }
-
-    fn lacks_command(&self, name: &str) -> Option<&'static str> {
-        absent::command(name)
-    }
-
-    fn lacks_parameter(&self, cmdlet: &str, name: &str) -> Option<&'static str> {
-        absent::parameter(cmdlet, name)
-    }
-
-    fn is_unreal_parameter(&self, cmdlet: &str, name: &str) -> bool {
-        cmdlet::module_of(cmdlet) == "Wolfpack" || absent::is_unreal_parameter(cmdlet, name)
-    }
-
-    fn module_of(&self, name: &str) -> &'static str {
-        cmdlet::module_of(name)
-    }
-}
-
-/// What a running guest tells its host on Windows, and the lab does not know.
-fn guest_difference(object: &Object, name: &str) -> Option<(&'static str, &'static str)> {
-    if name.eq_ignore_ascii_case("GuestIntrinsicExchangeItems") && object.get(name).is_some() {
-        return Some((
-            "The lab models only some of a guest's KVP items.",
-            "Rely only on its name and on the name and version of its Windows.",
-        ));
-    }
-    let is_unknown = name.eq_ignore_ascii_case("IPAddresses") && !object.get(name)?.is_true();
-    let may_have_some = match object.type_name() {
-        "VMNetworkAdapter" => object.get("Status").is_some_and(Value::is_true),
-        other => other.ends_with("Msvm_GuestNetworkAdapterConfiguration"),
-    };
-    (is_unknown && may_have_some).then_some((
-        "The lab does not know the IP addresses of this guest.",
-        "It gets them once you address it as a computer: run Invoke-Command NAME { } first.",
-    ))
-}
-
-/// Values that only stand in for those of Windows.
-fn stand_in(object: &Object, name: &str) -> Option<(&'static str, &'static str)> {
-    const OTHERS: &str = "ClusterOwnerNodeList ClusterParameter ClusterQuorumSettings ClusterSharedVolumeInfo Disk DvdDrive \
-        HardDiskDrive NetAdapter Partition PhysicalDisk VirtualDisk Volume";
-    match object.type_name() {
-        "StorageDiagnoseResult"
-            if ["Reason", "RecommendedActions"].iter().any(|it| it.eq_ignore_ascii_case(name)) =>
-        {
-            Some((
-                "A health fault is described in the lab's own words.",
-                "A pattern for Windows' wording may not match it. Select faults by FaultType.",
-            ))
-        }
-        _ if name != "ToString" => None,
-        "VirtualMachine" => Some((
-            "In a text the lab writes a VM as its name, where Windows writes its type.",
-            "Write $($vm.Name).",
-        )),
-        other => (other.starts_with("VM") || OTHERS.split(' ').any(|it| it == other)).then_some((
-            "In a text the lab writes this object by a short name, where Windows writes its full type.",
-            "Write one of its properties.",
-        )),
+    fn is_listed_in_part(&self, folder: &str) -> bool {
+        same_name(folder, CLUSTER_FOLDER)
     }
 }

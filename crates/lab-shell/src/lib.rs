@@ -12,7 +12,7 @@
 pub mod absent;
 mod calendar;
 pub mod cmdlet;
-mod deprecated;
+
 pub mod error;
 pub mod file_text;
 mod find;
@@ -24,18 +24,17 @@ pub mod mirror;
 pub mod scenario;
 mod settings;
 pub mod shell;
-mod type_names;
+
 mod types;
 
 pub use cmdlet::weak_point;
-#[expect(deprecated, reason = "the old paths of these modules")]
-pub use deprecated::{meter, parse, transcript};
+
 pub use lab::{Handle, Names};
 pub use lab_script::files::{Change, Offer, REAL_FOLDER, RealEntry, RealFolder, TextStyle};
+use lab_script::suggest;
 pub use lab_script::{
     Category, Ends, ErrorRecord, Gap, IsOver, Item, Object, Outcome, Question, Run, ScriptParameter, Span,
     TimeSpan, Value, Word,
 };
 pub use lab_script::{bind, complete, help, highlight, value};
-use lab_script::{ops, suggest};
 pub use shell::{Before, Shell};

@@ -1,10 +1,11 @@
 //! Objects in variables stay current, as in Hyper-V and in the cluster's module (facts: hyper-v §4).
 
+use lab_script::format::view::Difference;
 use lab_session::Session;
 use lab_units::VmId;
 
 use crate::cmdlet::target_cluster::focused_world;
-use crate::cmdlet::windows::host::reread;
+use crate::cmdlet::windows::hyper_v::vm::reread;
 use crate::lab::{self, Handle};
 use crate::types::{self, enums};
 use crate::value::{Object, Value};
@@ -45,8 +46,8 @@ pub(crate) fn refresh(session: &Session, object: &mut Object) {
     };
     let host = |it: &Object| it.get("ComputerName").map(Value::to_string);
     let hosts = fresh.as_ref().and_then(host).zip(host(object));
-    if hosts.is_some_and(|(new, old)| new != old) && !object.is_absent(MOVED) {
-        *object = std::mem::take(object).with_if(false, MOVED, Value::Null);
+    if hosts.is_some_and(|(new, old)| new != old) {
+        *object = std::mem::take(object).differing(&MOVED);
     }
     for property in fresh.iter().flat_map(Object::properties) {
         types::describe(&property.value, focus);
@@ -55,17 +56,13 @@ pub(crate) fn refresh(session: &Session, object: &mut Object) {
     enums::type_settings(object);
 }
 
-/// Marks the object of a VM that has changed its host since. It is an absent property, so that nothing lists it.
-const MOVED: &str = "HasMoved";
-
-/// The gap of reading what may have changed with the move (facts: powershell §4).
-pub(crate) fn difference(object: &Object, name: &str) -> Option<(&'static str, &'static str)> {
-    let stays = || ["Id", "Name", "VMId", "VMName"].iter().any(|it| it.eq_ignore_ascii_case(name));
-    (object.is_absent(MOVED) && !stays()).then_some((
-        "In the lab a VM in a variable follows the VM to another host, where Windows may keep its old values.",
-        "Call Get-VM again after the move.",
-    ))
-}
+/// For the object of a VM that has changed its host since (facts: powershell §4).
+const MOVED: Difference = Difference::new(
+    &[],
+    "In the lab a VM in a variable follows the VM to another host, where Windows may keep its old values.",
+    "Call Get-VM again after the move.",
+)
+.when(|_, _, name| !["Id", "Name", "VMId", "VMName"].iter().any(|it| it.eq_ignore_ascii_case(name)));
 
 /// The state of something that is gone, or whose cluster does not answer.
 fn unknown(thing: &Handle) -> Option<Object> {

@@ -1,19 +1,17 @@
 //! Binds arguments to parameters: by name or unique prefix, by position, or from the pipeline.
 
-mod aliases;
 mod common;
 mod convert;
-mod empty;
+
 pub mod signature;
-mod single;
 
 use std::rc::Rc;
 
 pub(crate) use common::Common;
 pub(crate) use convert::{ConversionError, RawArgument, convert};
-use signature::{CHANGING, COMMON, Kind, Param, Pipe, REMOTE};
+use signature::{Arity, CHANGING, COMMON, Empty, Kind, Param, Pipe, REMOTE};
 
-use crate::cmdlet::Cmdlet;
+use crate::cmdlet::{Cmdlet, Origin};
 use crate::error::{Category, ErrorRecord};
 use crate::host::Host;
 use crate::lex::Span;
@@ -140,7 +138,12 @@ pub(crate) fn find_param(cmdlet: &Cmdlet, name: &str) -> Result<&'static Param, 
     let found =
         own.map(|at| &cmdlet.signature[at]).or_else(|| Common::find(name, cmdlet.changes)).or_else(by_alias);
     let remote = || remote_params(cmdlet).find(|param| has_prefix(param.name, name));
-    let of_windows = || cmdlet.signature.iter().find(|param| aliases::stands_for(cmdlet.name, name, param));
+    let of_windows = || {
+        cmdlet
+            .signature
+            .iter()
+            .find(|param| param.exact_aliases.iter().any(|it| it.eq_ignore_ascii_case(name)))
+    };
     found.or_else(remote).or_else(of_windows).ok_or_else(|| unknown_param(cmdlet, name))
 }
 
@@ -222,20 +225,24 @@ pub(crate) fn bind(
                             Argument::value_after(value, param.kind == Kind::Switch, span, &mut arguments);
                         let raw = raw.ok_or_else(|| missing_argument(param).at(span))?;
                         set(cmdlet, &mut bound, param, &raw).map_err(|error| {
-                            let is_real = host.lacks_choice(param.name, &raw.value.to_string());
+                            let is_real = host.catalog().lacks_choice(param.name, &raw.value.to_string());
                             if is_real { error.into_gap() } else { error }.at(span)
                         })?;
                     }
                     Err(_) if cmdlet.run.takes_unknown_parameters() => loose.extend(
                         [RawArgument::plain(format!("-{name}").into(), span)].into_iter().chain(value),
                     ),
-                    Err(error) if host.is_unreal_parameter(cmdlet.name, &name) => {
+                    Err(error) if host.catalog().is_unreal_parameter(cmdlet.name, &name) => {
                         let plain = binding_error("NamedParameterNotFound", error.message);
                         return Err(ErrorRecord { hint: error.hint, ..plain }.at(span));
                     }
                     Err(error) => {
                         let is_typo = cmdlet.signature.iter().any(|param| is_typo_of(&name, param.name));
-                        return Err(match host.lacks_parameter(cmdlet.name, &name).filter(|_| !is_typo) {
+                        return Err(match host
+                            .catalog()
+                            .lacks_parameter(cmdlet.name, &name)
+                            .filter(|_| !is_typo)
+                        {
                             Some(why) => error.hint(why).lacking(lacks_parameter(cmdlet, &name)),
                             None => error,
                         }
@@ -332,7 +339,7 @@ fn set(cmdlet: &Cmdlet, bound: &mut Bound, param: &Param, raw: &RawArgument) -> 
     if matches!((param.kind, &raw.value), (Kind::Bool | Kind::Switch, Value::Str(_))) {
         bound.truth_as_text = Some(param.name);
     }
-    if matches!(raw.value, Value::List(_)) && single::refuses_list(cmdlet.name, param) {
+    if matches!(raw.value, Value::List(_)) && is_single_in_windows(cmdlet, param) {
         bound.list_as_item = Some(param.name);
     }
     let Some(at) = cmdlet.signature.iter().position(|known| known.name == param.name) else {
@@ -340,12 +347,12 @@ fn set(cmdlet: &Cmdlet, bound: &mut Bound, param: &Param, raw: &RawArgument) -> 
     };
     if raw.value.is_null()
         && !(bound.is_literal && param.name == "Path")
-        && empty::ignores_null(cmdlet.name, param)
+        && matches!(param.empty, Empty::LeftOut | Empty::ChoosesAllFiles)
     {
-        bound.lacks_file_choice |= empty::chooses_files(cmdlet.name, param);
+        bound.lacks_file_choice |= param.empty == Empty::ChoosesAllFiles;
         return Ok(());
     }
-    let value = empty::checked(cmdlet.name, param, raw)?;
+    let value = checked(cmdlet.name, param, raw)?;
     if let (Value::Block(code), "ChildPath" | "Destination" | "NewName") = (&raw.value, param.name) {
         bound.delayed = Some((param.name, code.clone()));
     }
@@ -356,6 +363,41 @@ fn set(cmdlet: &Cmdlet, bound: &mut Bound, param: &Param, raw: &RawArgument) -> 
         Some(_) => Err(given_twice(param)),
         None => Ok(()),
     }
+}
+
+fn is_single_in_windows(cmdlet: &Cmdlet, param: &Param) -> bool {
+    let is_plain = matches!(
+        param.kind,
+        Kind::Text | Kind::Name(_) | Kind::Int | Kind::IntIn(..) | Kind::Number | Kind::Size | Kind::Block
+    );
+    match param.arity {
+        Arity::Single => true,
+        Arity::AsHere => is_plain && cmdlet.origin == Origin::Windows,
+        Arity::List | Arity::ByVersion => false,
+    }
+}
+
+/// The value that a parameter gets from an argument.
+fn checked(cmdlet: &str, param: &Param, raw: &RawArgument) -> Result<Value, ErrorRecord> {
+    let refused = |why| conversion_error(cmdlet, param, &why).at(raw.span);
+    match (&raw.value, param.empty) {
+        (Value::Null, Empty::Text) => Ok("".into()),
+        (Value::Null, Empty::Refused) => Err(refused(ConversionError::Null)),
+        (value, Empty::Refused) if has_empty_text(value) => {
+            let message = format!("{cmdlet} -{} cannot take an empty string.", param.name);
+            Err(binding_error("ParameterArgumentValidationError", message).at(raw.span))
+        }
+        (Value::List(list), _) if list.borrow().items.len() > 1 && param.arity == Arity::List => {
+            let gap = format!("In the lab {cmdlet} takes only one value for -{}.", param.name);
+            convert(raw, param.kind).map_err(|why| refused(why).lacking(gap).hint("Call it once for each."))
+        }
+        _ => convert(raw, param.kind).map_err(refused),
+    }
+}
+
+fn has_empty_text(value: &Value) -> bool {
+    let is_empty = |it: &Value| it.as_str() == Some("");
+    is_empty(value) || matches!(value, Value::List(list) if list.borrow().items.iter().any(is_empty))
 }
 
 /// For the unit of `4 GB`, which arrives as a value of its own.
@@ -510,15 +552,16 @@ pub(crate) fn bind_object(
     bound: &Bound,
     object: &Value,
     span: Span,
-    host: &dyn Host,
 ) -> Result<Bound, ErrorRecord> {
     let mut filled = bound.clone();
-    let place = |name| cmdlet.signature.iter().position(|param| param.name == name);
-    if let Some((from, to)) =
-        host.displaces(cmdlet.name, object).and_then(|(from, to)| place(from).zip(place(to)))
-        && filled.values[to].is_none()
-    {
-        filled.values.swap(from, to);
+    for (from, param) in cmdlet.signature.iter().enumerate() {
+        if let Some((other, types)) = param.shift
+            && types.contains(&&*object.type_name())
+            && let Some(to) = cmdlet.signature.iter().position(|it| it.name == other)
+            && filled.values[to].is_none()
+        {
+            filled.values.swap(from, to);
+        }
     }
     let mut used = false;
     let by_type = cmdlet.signature.iter().position(|param| takes_type(param, object));
@@ -528,7 +571,7 @@ pub(crate) fn bind_object(
             continue;
         }
         let Some(value) = piped_value(param, object) else { continue };
-        filled.values[at] = Some(empty::checked(cmdlet.name, param, &RawArgument::plain(value, span))?);
+        filled.values[at] = Some(checked(cmdlet.name, param, &RawArgument::plain(value, span))?);
         used = true;
     }
     if used {

@@ -94,6 +94,41 @@ pub enum Pipe {
     Type(&'static [&'static str]),
 }
 
+/// How many values a parameter takes on Windows (facts: powershell §3).
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Arity {
+    AsHere,
+    /// One, although it takes a list here.
+    Single,
+    /// A list or an enumeration, although it takes one value here.
+    List,
+    /// One in Windows PowerShell, and a list in later versions.
+    ByVersion,
+}
+
+/// What a parameter makes of `$null` and `''`, which a failed line often leaves behind. The declarations follow the
+/// attributes in PowerShell 7.6, unless 5.1 is known to be stricter.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Empty {
+    /// They are converted to its kind, like any other value.
+    Converted,
+    /// `$null` is the same as leaving the parameter out.
+    LeftOut,
+    /// The same, but leaving it out chooses more files.
+    ChoosesAllFiles,
+    /// `$null` is the empty text.
+    Text,
+    Refused,
+}
+
+/// Names of a parameter that Windows does not have (facts: powershell §3). Saved scripts may rely on them.
+#[derive(Clone, Copy, Debug)]
+pub struct LabOnly {
+    pub names: &'static [&'static str],
+    /// What to write for Windows.
+    pub hint: &'static str,
+}
+
 #[derive(Clone, Copy, Debug)]
 pub struct Param {
     /// Without the dash.
@@ -112,6 +147,13 @@ pub struct Param {
     pub excludes: &'static [&'static str],
     /// The parameter without which this one would have no effect.
     pub needs: Option<&'static str>,
+    /// Aliases that are tried last and only in full, so that they make no abbreviation ambiguous.
+    pub exact_aliases: &'static [&'static str],
+    pub arity: Arity,
+    pub empty: Empty,
+    pub lab_only: Option<LabOnly>,
+    /// See [`Param::shifted_to`].
+    pub shift: Option<(&'static str, &'static [&'static str])>,
 }
 
 impl Param {
@@ -134,6 +176,11 @@ impl Param {
             rest: false,
             excludes: &[],
             needs: None,
+            exact_aliases: &[],
+            arity: Arity::AsHere,
+            empty: Empty::Converted,
+            lab_only: None,
+            shift: None,
         }
     }
 
@@ -181,6 +228,43 @@ impl Param {
     pub const fn only_with(mut self, other: &'static str) -> Param {
         self.needs = Some(other);
         self
+    }
+
+    #[must_use]
+    pub const fn exact_alias(self, exact_aliases: &'static [&'static str]) -> Param {
+        Param { exact_aliases, ..self }
+    }
+
+    #[must_use]
+    pub const fn single_in_windows(self) -> Param {
+        Param { arity: Arity::Single, ..self }
+    }
+
+    #[must_use]
+    pub const fn list_in_windows(self) -> Param {
+        Param { arity: Arity::List, ..self }
+    }
+
+    #[must_use]
+    pub const fn list_in_later_versions(self) -> Param {
+        Param { arity: Arity::ByVersion, ..self }
+    }
+
+    #[must_use]
+    pub const fn if_empty(self, empty: Empty) -> Param {
+        Param { empty, ..self }
+    }
+
+    /// Makes it a gap to write one of these names or aliases.
+    #[must_use]
+    pub const fn lab_only(self, names: &'static [&'static str], hint: &'static str) -> Param {
+        Param { lab_only: Some(LabOnly { names, hint }), ..self }
+    }
+
+    /// A piped object of one of these types takes this parameter, whose given value then goes to the other one.
+    #[must_use]
+    pub const fn shifted_to(self, other: &'static str, types: &'static [&'static str]) -> Param {
+        Param { shift: Some((other, types)), ..self }
     }
 }
 

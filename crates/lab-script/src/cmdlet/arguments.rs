@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use super::Invocation;
+use crate::cmdlet::prelude::*;
 use crate::eval::Code;
-use crate::value::{TimeSpan, Value};
+use crate::value::TimeSpan;
 
 impl Invocation<'_> {
     /// Whether the cmdlet has a parameter of this name.

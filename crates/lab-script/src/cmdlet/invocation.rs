@@ -3,20 +3,19 @@
 use std::any::Any;
 use std::rc::Rc;
 
-use super::Cmdlet;
 use crate::bind::Bound;
-use crate::error::{Category, Ends, ErrorRecord};
+use crate::cmdlet::prelude::*;
+use crate::eval::calls::pipeline::{Stage, operation};
 use crate::eval::held::Held;
-use crate::eval::pipeline::{Stage, operation};
 use crate::eval::stream::{Action, Message, Sink, Stream};
-use crate::eval::{Code, Machine, Stop};
+use crate::eval::{Code, Machine};
 use crate::files::Files;
 use crate::host::Host;
 use crate::lex::Span;
 use crate::meter::Meter;
 use crate::parse::ScriptBlock;
 use crate::parse::ast::Variable;
-use crate::value::{DateTime, Value, shown_bytes};
+use crate::value::{DateTime, shown_bytes};
 
 /// Which run of a cmdlet this is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -204,7 +203,7 @@ impl<'i> Invocation<'i> {
     }
 
     /// Stops the earlier stages of the pipeline.
-    pub fn enough(&mut self) {
+    pub(crate) fn enough(&mut self) {
         self.stop = Some(Stop::Enough(self.stage.at));
     }
 
@@ -337,18 +336,13 @@ impl<'i> Invocation<'i> {
         self.meter().charge(steps as u64)
     }
 
-    pub fn charge_shown(&mut self, values: &[Value]) -> Result<(), ErrorRecord> {
+    pub(crate) fn charge_shown(&mut self, values: &[Value]) -> Result<(), ErrorRecord> {
         values.iter().try_for_each(|value| self.charge(1 + shown_bytes(value) / 16))
     }
 
     /// Drive C:.
     pub fn files(&mut self) -> &mut Files {
         &mut self.machine.state.session.files
-    }
-
-    /// The entries of a folder that belongs to the host; `None` for other paths.
-    pub fn mounted(&mut self, path: &str) -> Option<Result<Vec<Value>, ErrorRecord>> {
-        self.machine.state.host.mounted(path)
     }
 
     /// The host's clock.
@@ -383,7 +377,7 @@ impl<'i> Invocation<'i> {
         self.machine.state.parse(source)
     }
 
-    pub fn set_variable(&mut self, name: &str, value: Value) -> Result<(), ErrorRecord> {
+    pub(crate) fn set_variable(&mut self, name: &str, value: Value) -> Result<(), ErrorRecord> {
         self.machine.set_variable(&Variable::new(name, None), Some(value)).map(drop)
     }
 

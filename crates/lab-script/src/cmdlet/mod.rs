@@ -5,6 +5,7 @@ pub(crate) mod data;
 mod invocation;
 mod language;
 mod objects;
+mod prelude;
 mod text;
 
 pub use invocation::{Invocation, Phase};
@@ -63,7 +64,49 @@ pub struct Example {
     pub output: &'static str,
 }
 
-/// A command of the console, as data.
+/// Where a command comes from.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Origin {
+    /// A cmdlet of Windows or of PowerShell.
+    Windows,
+    /// A program such as `ping.exe`.
+    Program,
+    /// Windows does not have it, so nothing about it can differ.
+    Lab,
+}
+
+/// When a cmdlet that changes something asks first on Windows (facts: powershell §1, §3).
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Confirms {
+    /// With `-Confirm`.
+    OnRequest,
+    ByDefault,
+    /// It has neither `-WhatIf` nor `-Confirm`.
+    Never,
+}
+
+/// What the rest of a pipeline needs to know about a cmdlet.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Trait {
+    /// It passes on the objects that meet a condition.
+    Filters,
+    /// It drops all objects.
+    Discards,
+    /// On Windows it writes each object to a file as that arrives. Here it waits for all.
+    WritesAsItReads,
+    /// On Windows it reads each object as that arrives. Here it waits for all, so it keeps copies.
+    ReadsEachAtOnce,
+    /// Unless it is given properties, it shows objects in their default view.
+    ShowsDefaultView,
+    /// It makes columns of properties, and a computed one that fails is blank.
+    MakesColumns,
+    /// It shows one property, even if a pattern fits several.
+    ShowsOneProperty,
+    /// It lays out or exports all that it gets.
+    MakesReport,
+}
+
+/// A command of the console, as data. A declaration names what differs from [`Cmdlet::new`].
 #[derive(Debug)]
 pub struct Cmdlet<R: ?Sized = dyn Body> {
     /// Verb and noun.
@@ -75,14 +118,43 @@ pub struct Cmdlet<R: ?Sized = dyn Body> {
     pub input: Input,
     /// Changes the lab: it takes -WhatIf, and a read-only check may not call it.
     pub changes: bool,
+    pub confirms: Confirms,
+    pub origin: Origin,
+    pub traits: &'static [Trait],
     /// Shown by Get-Help, run by the tests.
     pub examples: &'static [Example],
     pub run: R,
 }
 
+impl<R> Cmdlet<R> {
+    /// A cmdlet of Windows that has no aliases or parameters, takes no input and changes nothing.
+    pub const fn new(run: R) -> Self {
+        Cmdlet {
+            name: "",
+            aliases: &[],
+            synopsis: "",
+            signature: &[],
+            input: Input::None,
+            changes: false,
+            confirms: Confirms::OnRequest,
+            origin: Origin::Windows,
+            traits: &[],
+            examples: &[],
+            run,
+        }
+    }
+}
+
+/// The defaults of a cmdlet of PowerShell itself.
+pub(crate) const BUILT_IN: Cmdlet<Run> = Cmdlet::new(Run::Now(|_| Ok(())));
+
 impl<R: ?Sized> Cmdlet<R> {
+    pub fn has(&self, wanted: Trait) -> bool {
+        self.traits.contains(&wanted)
+    }
+
     /// Whether this is its name or one of its aliases.
-    pub fn is_called(&self, word: &str) -> bool {
+    pub(crate) fn is_called(&self, word: &str) -> bool {
         self.name.eq_ignore_ascii_case(word)
             || self.aliases.iter().any(|alias| alias.eq_ignore_ascii_case(word))
     }

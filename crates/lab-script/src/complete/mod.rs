@@ -10,6 +10,7 @@ use words::{Line, Word, line_before};
 
 use crate::bind::signature::{Kind, Names, Param};
 use crate::bind::{all_params, find_param, has_prefix};
+use crate::cmdlet::Trait;
 use crate::cmdlet::{self, Cmdlet};
 use crate::dotnet::{self, Type};
 use crate::eval::state::State;
@@ -193,7 +194,7 @@ impl Completer<'_> {
             Kind::Name(kind) => (self.names)(kind),
             _ if PROPERTY_PARAMETERS.contains(&param.name) => property_names(&self.input()),
             // `Where-Object State -eq` compares with a word of that property's enumeration.
-            _ if cmdlet.name == "Where-Object" => {
+            _ if cmdlet.has(Trait::Filters) => {
                 let property = before.iter().find(|word| !word.text.starts_with('-'));
                 match property.map(|name| self.input().member(&name.text)) {
                     Some(word @ Value::Word(_)) => {

@@ -39,7 +39,7 @@ impl Completer<'_> {
         let first = value.clone().into_items().into_iter().next().unwrap_or_default();
         let whole = match &first {
             Value::Object(object) if object.borrow().is_brief => {
-                self.host.and_then(|copy| copy().open(&object.borrow()))
+                self.host.and_then(|copy| copy().objects().open(&object.borrow()))
             }
             _ => None,
         };
@@ -70,7 +70,7 @@ impl Completer<'_> {
     /// The type that `[name]` means.
     pub(super) fn named_type(&self, text: &str) -> Option<Type> {
         let name = text.strip_prefix('[')?.strip_suffix(']')?;
-        Type::find(name, &[], &|name| self.state.host.find_type(name)).ok()
+        Type::find(name, &[], &|name| self.state.host.catalog().find_type(name)).ok()
     }
 
     fn variable(&self, name: &str, place: Place) -> Value {
@@ -141,7 +141,7 @@ impl Completer<'_> {
                 script += &quoted(word.text.clone(), !is_plain);
             }
         }
-        // A cmdlet of the host may write a file, as Get-ClusterLog does.
+        // A cmdlet of the host may write a file, such as a log.
         self.run(&script, commands.iter().all(|(it, _)| cmdlet::built_in_module(it.name).is_some()))
     }
 

@@ -101,7 +101,7 @@ impl Call<'_> {
         crate::value::number::to_int(&self.arg(at)).ok_or_else(|| self.unfit(at, "System.Int32"))
     }
 
-    pub fn float(&self, at: usize) -> Result<f64, ErrorRecord> {
+    pub(crate) fn float(&self, at: usize) -> Result<f64, ErrorRecord> {
         crate::value::number::to_float(&self.arg(at)).ok_or_else(|| self.unfit(at, "System.Double"))
     }
 

@@ -70,7 +70,7 @@ impl Type {
     }
 
     /// An enumeration that a script declares.
-    pub fn enumeration(name: &str, words: Vec<(Rc<str>, i64)>, is_flags: bool) -> Type {
+    pub(crate) fn enumeration(name: &str, words: Vec<(Rc<str>, i64)>, is_flags: bool) -> Type {
         Type(Kind::Enum(Enumeration::declare(name, words, is_flags)))
     }
 
@@ -171,7 +171,7 @@ impl Type {
         matches!(self.0, Kind::Class(_) | Kind::Generic(_)) && std::ptr::eq(self.class(), class)
     }
 
-    pub fn is_array(&self) -> bool {
+    pub(crate) fn is_array(&self) -> bool {
         matches!(self.0, Kind::Array(_))
     }
 

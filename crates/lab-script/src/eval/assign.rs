@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use super::member::not_modelled;
+use super::members::member::not_modelled;
 use super::scope::{Scope, Slot};
 use super::stream::{handle_of, unrolled};
 use super::{Machine, Stop, invalid};
@@ -199,7 +199,7 @@ impl Machine {
                 return Box::pin(self.store_checked(variable, of, checks, plain)).await;
             }
             AssignTarget::Property(whole, name)
-                if super::member::script_property(&whole, &name).is_some() =>
+                if super::members::member::script_property(&whole, &name).is_some() =>
             {
                 let set = Box::pin(self.script_method(&whole, &format!("set_{name}"), &[plain])).await?;
                 set.ok_or_else(|| {
@@ -368,10 +368,17 @@ impl Machine {
                 let set =
                     self.state.host.set_property(&object.borrow(), name, &value, &|name| scope.value(name));
                 // Windows may let a script set what the model can only show.
-                set.map_err(
-                    |error| if error.id == "PropertyReadOnly" { error.gap_if_hidden() } else { error },
-                )?;
-                self.state.host.follow(&mut object.borrow_mut(), name, value.as_str());
+                let assigned =
+                    set.map_err(
+                        |error| if error.id == "PropertyReadOnly" { error.gap_if_hidden() } else { error },
+                    )?;
+                if let Some(renamed) = assigned.renamed {
+                    *object.borrow_mut() = renamed;
+                }
+                if let Some((what, hint)) = assigned.gap {
+                    self.tell_gap(&ErrorRecord::gap("NotModelled", what).hint(hint));
+                }
+                self.state.host_warning = assigned.warning;
                 let known = object.borrow().find(name).map(|property| property.name.clone());
                 known.into_iter().for_each(|known| object.borrow_mut().set(known, value.clone()));
                 return Ok(());
@@ -384,7 +391,7 @@ impl Machine {
         }
         dotnet::set_property(whole, name, value, &mut self.meter)
             .map_err(|error| self.not_set(error, whole, name))?;
-        match super::adapter::owner(whole) {
+        match super::members::adapter::owner(whole) {
             Some(owner) if same_name(name, "Value") => dotnet::set_property(
                 &owner,
                 &whole.member("Name").to_string(),

@@ -2,11 +2,10 @@
 
 use std::rc::Rc;
 
-use super::call_stack::{BLOCK, trace_line};
+use super::calls::call_stack::{BLOCK, trace_line};
 use super::stream::{Action, Sink, Stream, handle_of};
 use super::{Machine, Stop};
-use crate::dotnet::RUNTIME;
-use crate::dotnet::{self, Type};
+use crate::dotnet::{self, RUNTIME, Type};
 use crate::error::{Category, Ends, ErrorRecord, Thrown};
 use crate::lex::Span;
 use crate::parse::ast::{Catch, Statement, StatementKind};

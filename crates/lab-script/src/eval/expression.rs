@@ -215,7 +215,7 @@ impl Machine {
             _ => {
                 let result = wanted.cast(&value, &mut self.meter)?;
                 let Value::Object(object) = &result else { return Ok(result) };
-                let found = self.state.host.finish_cast(&object.borrow(), &mut self.meter);
+                let found = self.state.host.objects().finish_cast(&object.borrow(), &mut self.meter);
                 Ok(found.transpose()?.unwrap_or(result))
             }
         }

@@ -1,7 +1,7 @@
 //! A script that is run from outside, as `pwsh -File` runs it: its arguments are text.
 
-use super::function::Binding;
-use super::parameters::{Matched, attributes_named, constant};
+use super::calls::function::Binding;
+use super::calls::parameters::{Matched, attributes_named, constant};
 use super::stream::Sink;
 use super::{Machine, Stop};
 use crate::bind::{Argument, RawArgument};

@@ -105,9 +105,9 @@ impl Machine {
     pub(super) fn check_difference(&mut self, whole: &Value, name: &str, span: Option<Span>) {
         if let Value::Object(object) = whole
             && object.borrow().is_model
-            && let Some((what, hint)) = self.state.host.difference(&object.borrow(), name)
+            && let Some(found) = object.borrow().difference(name, &*self.state.host)
         {
-            self.gap(what.to_owned(), hint, span.unwrap_or_default());
+            self.gap(found.what.to_owned(), found.hint, span.unwrap_or_default());
         }
     }
 
@@ -181,8 +181,8 @@ impl Machine {
     }
 
     fn warn_of_difference(&mut self, object: &Object, name: &str) {
-        if let Some((what, hint)) = self.state.host.difference(object, name) {
-            self.tree().warn_once([what, hint].join(" "));
+        if let Some(found) = object.difference(name, &*self.state.host) {
+            self.tree().warn_once([found.what, found.hint].join(" "));
         }
     }
 
@@ -196,7 +196,7 @@ impl Machine {
     pub(super) fn check_key(&mut self, whole: &Value, name: &str, span: Span) {
         let owner = match whole {
             Value::Map(_) if name.to_ascii_lowercase().contains("version") => whole.clone(),
-            Value::List(list) if whole.type_name() == super::adapter::MEMBERS => {
+            Value::List(list) if whole.type_name() == super::members::adapter::MEMBERS => {
                 list.borrow().current.clone()
             }
             _ => return,
@@ -339,7 +339,7 @@ impl Machine {
             let is_imported = |name: &str| {
                 self.state.session.modules.iter().any(|it| same_name(&it.member("Name").to_string(), name))
             };
-            modules.retain(|name| !self.state.host.has_module(name) && !is_imported(name));
+            modules.retain(|name| !self.state.host.catalog().has_module(name) && !is_imported(name));
             for module in modules {
                 let what = format!("The lab has no module named '{module}'.");
                 self.gap(what, "#Requires asks for it; the script runs without it.", span);

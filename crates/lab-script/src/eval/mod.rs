@@ -1,12 +1,7 @@
 //! Runs scripts. Everything that can reach a cmdlet is `async`, so a script can be suspended wherever it is.
 
-mod adapter;
 mod assign;
-mod attributes;
-pub(crate) mod call_stack;
-mod class;
-mod command;
-mod confirm;
+pub(crate) mod calls;
 pub(crate) mod console;
 mod control;
 mod cursor;
@@ -15,13 +10,9 @@ pub(crate) mod errors;
 mod expression;
 mod fast_path;
 pub(crate) mod file;
-mod function;
 pub(crate) mod gaps;
 pub(crate) mod held;
-mod intrinsic;
-mod member;
-pub(crate) mod parameters;
-pub(crate) mod pipeline;
+mod members;
 pub(crate) mod prompt;
 pub(crate) mod scope;
 pub(crate) mod scripted;
@@ -29,21 +20,12 @@ pub(crate) mod state;
 mod statement;
 pub(crate) mod stream;
 mod system;
-mod validate;
 mod variable_table;
 
 use std::cell::RefCell;
 use std::pin::Pin;
 use std::rc::Rc;
 use std::task::Poll;
-
-use file::ScriptFile;
-pub use member::not_modelled;
-use prompt::Question;
-use scope::Scope;
-pub use scope::Shadow;
-use state::State;
-use stream::{Routes, Sink, Stream};
 
 use crate::error::{Category, Ends, ErrorRecord};
 use crate::gap::Gaps;
@@ -54,6 +36,13 @@ use crate::parse::ScriptBlock;
 use crate::parse::ast::Source;
 use crate::transcript::{Item, Transcript, without_colours};
 use crate::value::DateTime;
+use file::ScriptFile;
+pub use members::member::not_modelled;
+use prompt::Question;
+use scope::Scope;
+pub use scope::Shadow;
+use state::State;
+use stream::{Routes, Sink, Stream};
 
 /// The number of loop iterations between checks of the host's clock.
 const ITERATIONS_PER_CHECK: u32 = 256;
@@ -159,7 +148,7 @@ pub(crate) struct Frame {
     pub(crate) source: Rc<Source>,
     /// Inside `try` or below a `trap`, an error ends more than its statement.
     pub(crate) is_caught: bool,
-    pub(crate) call: Option<Rc<call_stack::Call>>,
+    pub(crate) call: Option<Rc<calls::call_stack::Call>>,
     /// The line of the running command; 0 outside one.
     line: u32,
 }

@@ -1,17 +1,16 @@
 //! The state that an interpreter keeps between scripts.
 
-use crate::dotnet::{ACTION_PREFERENCE, CONFIRM_IMPACT};
-use crate::files::path::HOME;
 use std::any::Any;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::rc::Rc;
 
-use super::class::DeclaredClass;
+use super::members::class::DeclaredClass;
 use super::scope::{Scope, Slot};
 use crate::cmdlet::Cmdlet;
-use crate::dotnet::Type;
+use crate::dotnet::{ACTION_PREFERENCE, CONFIRM_IMPACT, Type};
 use crate::error::{Category, ErrorRecord};
 use crate::files::Files;
+use crate::files::path::HOME;
 use crate::format::DEFAULT_WIDTH;
 use crate::host::{Host, NoHost};
 use crate::meter::{DEFAULT_STEP_LIMIT, Meter};
@@ -78,6 +77,8 @@ pub(crate) fn reset_preferences(remote: &Scope) {
 
 pub(crate) struct State {
     pub(crate) host: Box<dyn Host>,
+    /// About the property that was just set. Writing it may suspend the script, which an assignment cannot.
+    pub(super) host_warning: Option<String>,
     pub(crate) cmdlets: &'static [&'static Cmdlet],
     pub(crate) global: Scope,
     pub(crate) session: SessionState,
@@ -149,6 +150,7 @@ impl State {
     pub(super) fn empty() -> State {
         State {
             host: Box::new(NoHost),
+            host_warning: None,
             cmdlets: &[],
             global: Scope::global(),
             session: SessionState::default(),
@@ -198,7 +200,7 @@ impl State {
         let is_own = |name: &str| {
             self.global.function(name).is_some()
                 || self.session.aliases.get(&name.into()).is_some()
-                || self.host.lacks_command(name).is_some()
+                || self.host.catalog().lacks_command(name).is_some()
         };
         crate::parse::parse_with_commands(source, self.cmdlets, &is_own)
     }
@@ -217,17 +219,20 @@ impl State {
         let spelt = |value: String| {
             if name.eq_ignore_ascii_case("COMPUTERNAME") { value.to_ascii_uppercase() } else { value }
         };
-        set.unwrap_or_else(|| self.host.environment(name).or_else(usual).map(spelt).into())
+        set.unwrap_or_else(|| self.host.computer().environment(name).or_else(usual).map(spelt).into())
     }
 
     /// The name of the current machine, as it was spelt.
     pub(super) fn host_name(&self) -> String {
-        self.host.environment("COMPUTERNAME").unwrap_or_else(|| self.environment("COMPUTERNAME").to_string())
+        self.host
+            .computer()
+            .environment("COMPUTERNAME")
+            .unwrap_or_else(|| self.environment("COMPUTERNAME").to_string())
     }
 
     /// The key of a variable of the current machine in `machine_environment`.
     pub(super) fn machine_key(&self, name: &str) -> Value {
-        (self.host.environment("COMPUTERNAME").unwrap_or_default() + "=" + name).into()
+        (self.host.computer().environment("COMPUTERNAME").unwrap_or_default() + "=" + name).into()
     }
 
     /// An empty value removes the variable.
@@ -261,7 +266,7 @@ impl State {
             return Ok(known);
         }
         let found = Type::find(name, &self.session.namespaces, &|name| {
-            declared(name).or_else(|| self.host.find_type(name))
+            declared(name).or_else(|| self.host.catalog().find_type(name))
         })?;
         self.session.types.insert(Key::of(name), found.clone());
         Ok(found)
@@ -273,7 +278,7 @@ impl State {
             ErrorRecord::mistake(Category::ObjectNotFound, "CommandNotFoundException", message)
                 .exception("System.Management.Automation.CommandNotFoundException")
         };
-        if let Some(why) = self.host.lacks_command(name) {
+        if let Some(why) = self.host.catalog().lacks_command(name) {
             // The host matches patterns, so Windows may lack this name too.
             return error(format!("The lab has no command named '{name}'.")).hint(why).into_gap();
         }

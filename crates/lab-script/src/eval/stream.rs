@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use super::pipeline::Stage;
+use super::calls::pipeline::Stage;
 use super::scope::Scope;
 use super::{Machine, Stop, invalid};
 use crate::error::{Ends, ErrorRecord};
@@ -216,11 +216,7 @@ impl Machine {
 
     /// Writes the host's warning about the property that was just set.
     pub(super) async fn write_host_warning(&mut self) -> Result<(), Stop> {
-        let Some((text, hint)) = self.state.host.take_warning() else { return Ok(()) };
-        if let Some(hint) = hint {
-            self.tell_gap(&ErrorRecord::gap("NotModelled", text).hint(hint));
-            return Ok(());
-        }
+        let Some(text) = self.state.host_warning.take() else { return Ok(()) };
         let message = Message { stream: Stream::Warning, text, ends_line: true };
         Box::pin(self.write_message(message, self.preference(Stream::Warning))).await
     }

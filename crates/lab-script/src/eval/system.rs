@@ -144,7 +144,7 @@ impl Machine {
     }
 
     fn operating_system(&mut self) -> Option<Object> {
-        let version = self.state.host.windows_version()? + ".0";
+        let version = self.state.host.computer().windows_version()? + ".0";
         let text = ["Microsoft Windows NT ", &version].concat();
         let system =
             Object::new("System.OperatingSystem").with("Platform", "Win32NT").with("ServicePack", "");
@@ -175,7 +175,7 @@ impl Machine {
     fn host_entry(&mut self, given: &str) -> Result<Value, ErrorRecord> {
         let own = self.state.host_name();
         let name = if given.is_empty() { &own } else { given };
-        let (domain, found) = (self.dns_domain(), self.state.host.look_up(name));
+        let (domain, found) = (self.dns_domain(), self.state.host.computer().look_up(name));
         let entry =
             |name: &str| Object::new("System.Net.IPHostEntry").with("HostName", [name, &domain].join("."));
         match found {
@@ -197,7 +197,7 @@ impl Machine {
 
     /// A computer answers for its own name without DNS, with all of its addresses (facts: powershell §4).
     fn addresses_of(&mut self, name: &str, registered: String) -> Vec<Value> {
-        let mut all = self.state.host.own_addresses();
+        let mut all = self.state.host.computer().own_addresses();
         let is_own = same_name(name, &self.state.host_name());
         all.retain(|it| is_own && *it != registered);
         all.insert(0, registered);

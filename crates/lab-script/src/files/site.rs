@@ -57,7 +57,7 @@ impl Tree<'_> {
     pub(crate) fn place_new(&mut self, path: &str) -> Result<String, ErrorRecord> {
         let own = self.place_file(path)?;
         let is_elsewhere = self.is_remote || admin_share(path).is_some();
-        if is_elsewhere && own.starts_with("C:") && !is_within(&own, r"C:\ClusterStorage") {
+        if is_elsewhere && own.starts_with("C:") && !self.host.volumes().is_shared(&own) {
             self.warn_once(
                 "In the lab all computers share the text files on drive C:. On Windows each has its own."
                     .into(),
@@ -83,7 +83,7 @@ impl Tree<'_> {
     /// Whether the path is on drive C:, or on a volume or share of the host.
     pub(super) fn is_of_lab(&self, path: &str) -> bool {
         let full = self.files.full(path);
-        full.starts_with("C:") || self.host.files_within(&full, 0).is_some()
+        full.starts_with("C:") || self.host.volumes().files_within(&full, 0).is_some()
     }
 
     pub(super) fn tell_of_root(&mut self, full: &str) {

@@ -111,18 +111,23 @@ impl Entry {
 impl Tree<'_> {
     /// The folder behind the share of a full path.
     fn folder_of_share(&self, full: &str) -> Option<String> {
-        admin_share(full).map(|_| "C:".to_owned()).or_else(|| self.host.shared_folder(path::root(full)))
+        admin_share(full)
+            .map(|_| "C:".to_owned())
+            .or_else(|| self.host.volumes().shared_folder(path::root(full)))
     }
 
     /// Like [`on_drive`], but also through the shares of the host.
     pub(crate) fn on_drive(&self, full: &str) -> String {
         let root = path::root(full);
-        self.host.shared_folder(root).map_or_else(|| on_drive(full), |folder| folder + &full[root.len()..])
+        self.host
+            .volumes()
+            .shared_folder(root)
+            .map_or_else(|| on_drive(full), |folder| folder + &full[root.len()..])
     }
 
     pub(crate) fn find(&self, path: &str) -> Result<Option<Entry>, ErrorRecord> {
         let full = self.full(path)?;
-        let Some(hosted) = self.host.files_within(&full, 1).transpose()? else {
+        let Some(hosted) = self.host.volumes().files_within(&full, 1).transpose()? else {
             return Ok(self.files.find(&full));
         };
         let mut all =
@@ -144,7 +149,7 @@ impl Tree<'_> {
         shows_hidden: bool,
     ) -> Result<Vec<Entry>, ErrorRecord> {
         let full = self.full(folder)?;
-        let Some(hosted) = self.host.files_within(&full, usize::MAX).transpose()? else {
+        let Some(hosted) = self.host.volumes().files_within(&full, usize::MAX).transpose()? else {
             return self.files.below(&full, depth, shows_hidden);
         };
         let (top, all) = (
@@ -176,7 +181,11 @@ impl Tree<'_> {
     /// The path on the console's drive for something new. The host may refuse it.
     pub(crate) fn place(&self, path: &str) -> Result<String, ErrorRecord> {
         let full = self.full(path)?;
-        Ok(if self.host.files_within(&full, 0).transpose()?.is_some() { self.on_drive(&full) } else { full })
+        Ok(if self.host.volumes().files_within(&full, 0).transpose()?.is_some() {
+            self.on_drive(&full)
+        } else {
+            full
+        })
     }
 
     /// The same for a file. If only the host has its folder, the drive gets that folder too.

@@ -32,13 +32,6 @@ pub fn render(values: &[Value], width: usize) -> Vec<String> {
     trimmed(printed(values, width).lines())
 }
 
-/// The same for a script, which pays for the work: it can be far more than the lines show.
-pub fn render_charged(values: &[Value], width: usize, meter: &mut Meter) -> Result<Vec<String>, ErrorRecord> {
-    let mut printer = printed(values, width);
-    printer.charge(meter)?;
-    Ok(trimmed(printer.lines()))
-}
-
 fn trimmed(mut pieces: Vec<Piece>) -> Vec<String> {
     while matches!(pieces.last(), Some(Piece::Gap)) {
         pieces.pop();

@@ -1,6 +1,7 @@
 //! How objects of a type are shown by default, and what else is known of the type.
 
-use crate::value::{Value, same_name};
+use crate::host::Host;
+use crate::value::{Object, Value, same_name};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Shape {
@@ -35,11 +36,37 @@ impl Column {
     }
 }
 
+/// Properties whose value is another on Windows, or that Windows does not have. Reading one is a gap.
+#[derive(Clone, Copy, Debug)]
+pub struct Difference {
+    /// `ToString` stands for the object's text, and an empty list for every property.
+    properties: &'static [&'static str],
+    pub what: &'static str,
+    pub hint: &'static str,
+    condition: fn(&dyn Host, &Object, &str) -> bool,
+}
+
+impl Difference {
+    pub const fn new(properties: &'static [&'static str], what: &'static str, hint: &'static str) -> Self {
+        Difference { properties, what, hint, condition: |_, _, _| true }
+    }
+
+    /// Limits it to the cases in which this holds for the object and the name of the property.
+    pub const fn when(self, condition: fn(&dyn Host, &Object, &str) -> bool) -> Self {
+        Difference { condition, ..self }
+    }
+
+    pub(crate) fn applies(&self, host: &dyn Host, object: &Object, name: &str) -> bool {
+        (self.properties.is_empty() || self.properties.iter().any(|it| same_name(it, name)))
+            && (self.condition)(host, object, name)
+    }
+}
+
 /// The display settings and metadata of an object type.
 #[derive(Debug)]
 pub struct View {
     pub name: &'static str,
-    /// In a sentence: `a cluster node`.
+    /// In a sentence: `a file`.
     pub what: &'static str,
     pub shape: Shape,
     /// What is shown by default; all properties if empty.
@@ -48,6 +75,11 @@ pub struct View {
     pub aliases: &'static [(&'static str, &'static str)],
     /// Properties that the real object has and its model lacks, and why.
     pub gaps: &'static [(&'static [&'static str], &'static str)],
+    pub differences: &'static [Difference],
+    /// Its namespace in .NET, if scripts name it.
+    pub namespace: Option<&'static str>,
+    /// If all properties of the real object are known: patterns for those that neither the model nor `gaps` has.
+    pub other_properties: Option<&'static str>,
 }
 
 impl View {
@@ -57,7 +89,17 @@ impl View {
         shape: Shape,
         columns: &'static [Column],
     ) -> View {
-        View { name, what, shape, columns, aliases: &[], gaps: &[] }
+        View {
+            name,
+            what,
+            shape,
+            columns,
+            aliases: &[],
+            gaps: &[],
+            differences: &[],
+            namespace: None,
+            other_properties: None,
+        }
     }
 
     pub const fn aliases(self, aliases: &'static [(&'static str, &'static str)]) -> View {
@@ -67,6 +109,18 @@ impl View {
     /// Adds the properties that are not modelled.
     pub const fn gaps(self, gaps: &'static [(&'static [&'static str], &'static str)]) -> View {
         View { gaps, ..self }
+    }
+
+    pub const fn differences(self, differences: &'static [Difference]) -> View {
+        View { differences, ..self }
+    }
+
+    pub const fn namespace(self, namespace: &'static str) -> View {
+        View { namespace: Some(namespace), ..self }
+    }
+
+    pub const fn other_properties(self, patterns: &'static str) -> View {
+        View { other_properties: Some(patterns), ..self }
     }
 
     /// The property that another name means.

@@ -4,11 +4,11 @@ mod arithmetic;
 mod bits;
 mod compare;
 pub(crate) mod format;
-mod operator;
+pub(crate) mod operator;
 mod order;
 pub(crate) mod text;
 mod time;
-mod wildcard;
+pub(crate) mod wildcard;
 
 pub use compare::equal;
 pub(crate) use compare::{comparison_cost, identical, same_reference};
@@ -86,7 +86,7 @@ pub(crate) fn operands(value: &Value, meter: &mut Meter) -> Result<Vec<Value>, E
 }
 
 /// Any operator with one operand.
-pub fn unary(op: UnaryOp, value: &Value, meter: &mut Meter) -> Result<Value, ErrorRecord> {
+pub(crate) fn unary(op: UnaryOp, value: &Value, meter: &mut Meter) -> Result<Value, ErrorRecord> {
     match op {
         UnaryOp::Not => Ok((!value.is_true()).into()),
         UnaryOp::Minus => binary(BinaryOp::Subtract, &Value::Int(0), value, meter),

@@ -37,7 +37,7 @@ pub use syntax_error::hint_for_command;
 use syntax_error::syntax;
 
 /// Longest script text accepted, bytes: an exported run with tens of thousands of commands is one.
-pub const MAX_SOURCE_BYTES: usize = 4 << 20;
+pub(crate) const MAX_SOURCE_BYTES: usize = 4 << 20;
 /// How deep statements and expressions may nest. Tested on a small stack.
 const MAX_NESTING: u32 = 3 * MAX_BRACKETS + 20;
 

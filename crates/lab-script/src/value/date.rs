@@ -18,7 +18,7 @@ impl DateTime {
     pub const MAX: DateTime = DateTime(DateTime::new_year(10_000).0 - 1);
 
     /// The first moment of a year.
-    pub const fn new_year(year: i64) -> DateTime {
+    pub(crate) const fn new_year(year: i64) -> DateTime {
         DateTime((days_from_date((year, 1, 1)) - FIRST_DAY) * TimeSpan::DAY)
     }
 

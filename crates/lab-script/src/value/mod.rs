@@ -4,7 +4,7 @@
 mod collection;
 mod date;
 pub mod number;
-mod object;
+pub(crate) mod object;
 mod shared;
 mod show;
 mod timespan;

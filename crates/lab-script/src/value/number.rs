@@ -107,7 +107,7 @@ pub(crate) fn ungrouped(text: &str) -> Option<String> {
 }
 
 /// The value as an `Int` or a `Float`, when it is a number or reads as one.
-pub fn to_number(value: &Value) -> Option<Value> {
+pub(crate) fn to_number(value: &Value) -> Option<Value> {
     Some(match to_typed(value)? {
         Value::Whole(Width::UInt64, bits) if bits < 0 => Value::Float(bits as u64 as f64),
         Value::Whole(_, number) => Value::Int(number),
@@ -157,13 +157,13 @@ pub fn to_int(value: &Value) -> Option<i64> {
 }
 
 /// The value as a count; the same on machines of every word size.
-pub fn to_count(value: &Value) -> usize {
+pub(crate) fn to_count(value: &Value) -> usize {
     let count = to_int(value).unwrap_or(0).clamp(0, i64::from(i32::MAX));
     usize::try_from(count).expect("a count of 31 bits fits every machine this runs on")
 }
 
 /// Bits per second from `1Gbps` or a plain number.
-pub fn to_rate(value: &Value) -> Option<i64> {
+pub(crate) fn to_rate(value: &Value) -> Option<i64> {
     if let Value::Str(text) = value {
         let lower = text.trim().to_ascii_lowercase();
         let found = RATES.iter().find_map(|(name, size)| Some((lower.strip_suffix(name)?, *size)));
@@ -204,7 +204,7 @@ pub fn to_bool(value: &Value) -> Option<bool> {
 }
 
 /// A float as .NET prints it: shortest form that reads back, with an exponent beyond 15 digits.
-pub fn float_text(f: f64) -> String {
+pub(crate) fn float_text(f: f64) -> String {
     if f.is_nan() {
         return "NaN".to_string();
     }

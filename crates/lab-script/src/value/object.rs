@@ -5,7 +5,8 @@ use std::borrow::Cow;
 use std::rc::Rc;
 
 use super::{Value, same_name};
-use crate::format::view::View;
+use crate::format::view::{Difference, View};
+use crate::host::Host;
 
 /// A named value of an object.
 #[derive(Clone, Debug)]
@@ -52,6 +53,8 @@ pub struct Object {
     pub(crate) added: Vec<Rc<str>>,
     /// Properties that only other versions have: they are blank.
     pub(crate) absent: Vec<&'static str>,
+    /// Where this object differs from Windows, beyond what its view says of all of its type.
+    differences: Vec<&'static Difference>,
     /// The model that `Select-Object *` has copied. It answers for the properties that it does not list.
     pub(crate) original: Option<Value>,
     pub(crate) selected_from: Option<Rc<str>>,
@@ -78,11 +81,16 @@ impl Object {
         Object { type_name: type_name.into(), ..Object::default() }
     }
 
+    /// An object of the type that this view describes.
+    pub fn of(view: &'static View) -> Object {
+        Object::new(view.name).viewed(view)
+    }
+
     pub fn custom() -> Object {
         Object::new(CUSTOM)
     }
 
-    /// A reference to an object of the host, such as an owner or a cluster. It shows as its name.
+    /// A reference to an object of the host, such as an owner. It shows as its name.
     pub fn brief(type_name: &'static str, name: &str, handle: impl Any) -> Object {
         Object { is_brief: true, ..Object::new(type_name).with("Name", name).live(handle) }
     }
@@ -110,7 +118,27 @@ impl Object {
 
     /// An object of the same type and version, without properties.
     pub fn emptied(&self) -> Object {
-        Object { absent: self.absent.clone(), ..Object::new(self.type_name.clone()) }
+        let (absent, differences) = (self.absent.clone(), self.differences.clone());
+        Object { absent, differences, ..Object::new(self.type_name.clone()) }
+    }
+
+    /// Notes a difference from Windows that other objects of its type need not have.
+    pub fn differing(mut self, difference: &'static Difference) -> Object {
+        if self.differences.iter().all(|known| known.what != difference.what) {
+            self.differences.push(difference);
+        }
+        self
+    }
+
+    /// Takes over what [`Self::differing`] has noted of another object.
+    pub fn differing_like(self, other: &Object) -> Object {
+        other.differences.iter().copied().fold(self, Object::differing)
+    }
+
+    /// How a property reads differently on Windows, if it does.
+    pub fn difference(&self, name: &str, host: &dyn Host) -> Option<&'static Difference> {
+        let of_type = self.view.into_iter().flat_map(|view| view.differences);
+        of_type.chain(self.differences.iter().copied()).find(|it| it.applies(host, self, name))
     }
 
     /// Notes that a script has added this member.

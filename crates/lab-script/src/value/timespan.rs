@@ -25,7 +25,7 @@ const UNITS: &[(&str, i64)] = &[
 
 impl TimeSpan {
     /// Ticks in a millisecond.
-    pub const MILLISECOND: i64 = 10_000;
+    pub(crate) const MILLISECOND: i64 = 10_000;
     /// Ticks in a second.
     pub const SECOND: i64 = 1_000 * Self::MILLISECOND;
     /// Ticks in a minute.
@@ -35,7 +35,7 @@ impl TimeSpan {
     /// Ticks in a day.
     pub const DAY: i64 = 24 * Self::HOUR;
 
-    pub const fn from_ticks(ticks: i64) -> TimeSpan {
+    pub(crate) const fn from_ticks(ticks: i64) -> TimeSpan {
         TimeSpan { ticks, rest: 0 }
     }
 
@@ -56,7 +56,7 @@ impl TimeSpan {
     }
 
     /// From seconds with a fraction; `None` beyond about 292 years.
-    pub fn from_seconds(seconds: f64) -> Option<TimeSpan> {
+    pub(crate) fn from_seconds(seconds: f64) -> Option<TimeSpan> {
         let nanos = (seconds * SECOND as f64).round();
         (nanos.abs() < i64::MAX as f64).then_some(TimeSpan::from_nanos(nanos as i64))
     }

@@ -21,7 +21,7 @@ impl Width {
         8 << (self as u32 / 2)
     }
 
-    pub fn is_signed(self) -> bool {
+    pub(crate) fn is_signed(self) -> bool {
         matches!(self, Width::SByte | Width::Int16 | Width::Int32 | Width::Int64)
     }
 

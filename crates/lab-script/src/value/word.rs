@@ -119,7 +119,7 @@ impl Word {
         self.was_text() && other.as_str().is_some() && self.number_of(other).is_none()
     }
 
-    pub fn enumeration(&self) -> &str {
+    pub(crate) fn enumeration(&self) -> &str {
         self.of.name()
     }
 

@@ -1,21 +1,19 @@
 //! A cmdlet's actions on the lab: submitting commands, letting time pass and entering a host.
 
-use super::invocation::Progress;
 use std::ops::Range;
 
 use lab_cluster::{Order, Phase, Witness};
-use lab_kernel::{Advance, SimDuration, SimTime};
+use lab_kernel::{Advance, SimTime};
+use lab_session::Start;
 use lab_session::explore::COPY;
 use lab_session::link::Recipe;
-use lab_session::{Session, Start};
-use lab_units::{HostId, Name};
-use lab_world::{Command, Focus, Refusal, World};
+use lab_world::Focus;
 
-use super::{Invocation, Need, Run, target_cluster};
-use crate::cmdlet::windows::common::no_host_entered;
-use crate::cmdlet::windows::reach::is_outside;
-use crate::error::{Category, ErrorRecord, error_of};
-use crate::find;
+use super::invocation::Progress;
+use super::target_cluster;
+use super::windows::common::no_host_entered;
+use super::windows::reach::is_outside;
+use crate::cmdlet::prelude::*;
 use crate::host::Lab;
 use crate::scenario;
 use crate::settings::{GAP_HINT, Remark, stored_only_remark};
@@ -119,7 +117,7 @@ impl Invocation<'_> {
         let world = self.world();
         let stopped = world.hosts.with_guests().ids().filter(|it| is_in_blackout(world, *it));
         let called: Vec<HostId> = stopped.filter(|it| self.calls(*it)).collect();
-        if called.is_empty() || is_outside(self) || self.cmdlet.name == "Test-Connection" {
+        if called.is_empty() || is_outside(self) || self.needs(Need::NoRetries) {
             return Ok(());
         }
         let all_run = |session: &Session| !called.iter().any(|it| is_in_blackout(session.world(), *it));
@@ -220,7 +218,7 @@ impl Invocation<'_> {
         self.refusal_of(command)?.map_or(Ok(()), |refusal| Err(error_of(&refusal)))
     }
 
-    pub fn refusal_of(&self, command: &Command) -> Result<Option<Refusal>, ErrorRecord> {
+    pub(crate) fn refusal_of(&self, command: &Command) -> Result<Option<Refusal>, ErrorRecord> {
         let command =
             target_cluster::address_command(self.lab().session.world(), self.focus, command.clone())?;
         Ok(self.lab().session.admit(&command).err())
@@ -362,7 +360,7 @@ impl Invocation<'_> {
     }
 
     /// The hosts that a cmdlet acts on: those of the parameter, else the entered host.
-    pub fn hosts_or_entered(&self, parameter: &str) -> Result<Vec<HostId>, ErrorRecord> {
+    pub(crate) fn hosts_or_entered(&self, parameter: &str) -> Result<Vec<HostId>, ErrorRecord> {
         let named = self.names(parameter)?;
         if !named.is_empty() {
             return find::hosts(self.world(), &named);

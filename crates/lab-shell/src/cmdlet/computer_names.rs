@@ -1,23 +1,23 @@
 //! The other names of a machine: `localhost`, its addresses, its full name, and the names of the cluster and the roles
 //! that it holds. They are replaced before a cmdlet runs, so cmdlets know only the machines' own names.
 
-use lab_cluster::{CORE_GROUP, Group, GroupState};
-use lab_units::{ClusterId, GroupId, HostId, Name, NetworkId};
-use lab_world::World;
+use lab_cluster::{CORE_GROUP, Group};
+use lab_units::ClusterId;
 use lab_world::state::{NetworkRole, Nic};
 
-use super::Invocation;
 use super::windows::cluster::{has_failed_address, network_holding, usable_addresses};
 use super::windows::common::no_host_entered;
-use crate::bind::signature::{Kind, Param};
-use crate::error::{Category, ErrorRecord, error_of};
-use crate::value::{Object, Value, same_name};
-use crate::{Names, find};
+use crate::cmdlet::prelude::*;
 
 pub(super) const LOOPBACK: &str = "127.0.0.1";
 
-/// The properties that name a machine, each with its mark. A mark is an absent property, so that nothing lists it.
-const MARKS: [(&str, &str); 2] = [("ComputerName", "SharedName"), ("PSComputerName", "PSSharedName")];
+/// The properties that name the computer of a result.
+const SHARED_NAMES: &[(&str, Difference)] = &[
+    ("ComputerName", Difference::new(&["ComputerName"], SHARED_NAME, ASK_EACH)),
+    ("PSComputerName", Difference::new(&["PSComputerName"], SHARED_NAME, ASK_EACH)),
+];
+const SHARED_NAME: &str = "The lab names the node that answered for a cluster or role.";
+const ASK_EACH: &str = "Windows may repeat the name that you gave. Ask each node by its own name.";
 
 /// Whether a name means the machine on which it is used.
 pub(crate) fn is_local(given: &str) -> bool {
@@ -84,33 +84,25 @@ pub(super) fn hyper_v_clusters(run: &Invocation<'_>) -> Vec<ClusterId> {
 /// other cmdlets find it.
 pub(super) fn mark_shared_name(run: &Invocation<'_>, names: &[(HostId, String)], value: &Value) {
     let Value::Object(object) = value else { return };
-    if run.cmdlet.name == "Get-VM" && !hyper_v_clusters(run).is_empty() {
+    if run.needs(Need::WholeCluster) && !hyper_v_clusters(run).is_empty() {
         return;
     }
     for (host, given) in names {
         let own = run.world().host_name(*host);
-        let holds_own = |(name, _): &(&str, &str)| {
+        let holds_own = |(name, _): &&(&str, Difference)| {
             object.borrow().get(name).and_then(Value::as_str).is_some_and(|it| own.is(it))
         };
         // An instance of CIM has the name as given already.
         if !own.is(given)
             && object.borrow().get("CimClass").is_none()
-            && let Some((_, mark)) = MARKS.into_iter().find(holds_own)
+            && let Some((_, difference)) = SHARED_NAMES.iter().find(holds_own)
             && machine(run.world(), run.entered(), given).is_none()
         {
-            let marked = object.borrow().clone().with_if(false, mark, Value::Null);
+            let marked = object.borrow().clone().differing(difference);
             *object.borrow_mut() = marked;
             return;
         }
     }
-}
-
-/// The gap that a script meets when it reads the marked property.
-pub(crate) fn difference(object: &Object, name: &str) -> Option<(&'static str, &'static str)> {
-    MARKS.iter().any(|(property, mark)| same_name(property, name) && object.is_absent(mark)).then_some((
-        "The lab names the node that answered for a cluster or role.",
-        "Windows may repeat the name that you gave. Ask each node by its own name.",
-    ))
 }
 
 fn names_machines(kind: Kind) -> bool {

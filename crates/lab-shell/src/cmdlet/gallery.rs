@@ -1,11 +1,7 @@
 //! The lines with which a script fetches PSWindowsUpdate from the PowerShell Gallery. The lab has that module already,
 //! and can fetch no other.
 
-use super::windows::common::FORCE;
-use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
-use crate::error::ErrorRecord;
-use crate::value::same_name;
+use crate::cmdlet::prelude::*;
 
 const NAME: Param = Param::new("Name", Kind::List(&Kind::Text), "Its name.").at(0).required();
 
@@ -15,7 +11,6 @@ const fn ignored(name: &'static str, kind: Kind) -> Param {
 
 pub(super) const INSTALL_MODULE: Cmdlet = Cmdlet {
     name: "Install-Module",
-    aliases: &[],
     synopsis: "Accepts PSWindowsUpdate, which the lab has already.",
     signature: &[
         NAME,
@@ -25,10 +20,10 @@ pub(super) const INSTALL_MODULE: Cmdlet = Cmdlet {
         ignored("SkipPublisherCheck", Kind::Switch),
         FORCE,
     ],
-    input: Input::None,
     changes: true,
     examples: &[Example { script: "Install-Module PSWindowsUpdate -Force; $?", output: "True" }],
     run: Run::Now(|run| accept_only(run, "PSWindowsUpdate")),
+    ..WINDOWS_CMDLET
 };
 
 pub(super) const INSTALL_PROVIDER: Cmdlet = Cmdlet {
@@ -37,7 +32,7 @@ pub(super) const INSTALL_PROVIDER: Cmdlet = Cmdlet {
     signature: &[NAME, ignored("Scope", Kind::Text), ignored("MinimumVersion", Kind::Text), FORCE],
     examples: &[Example { script: "Install-PackageProvider NuGet -Force; $?", output: "True" }],
     run: Run::Now(|run| {
-        if run.is_in_file() && !run.is_piped_to(|it| it.name == "Out-Null") {
+        if run.is_in_file() && !run.is_piped_to(|it| it.has(Trait::Discards)) {
             run.warn_once("On Windows Install-PackageProvider also returns the provider.".into());
         }
         accept_only(run, "NuGet")

@@ -1,12 +1,8 @@
 //! Windows runs in every VM, but the lab simulates it only once a script addresses it.
 
-use lab_world::Command;
 use lab_world::guest_os::GuestCommand;
 
-use super::Invocation;
-use crate::Names;
-use crate::bind::signature::Kind;
-use crate::error::ErrorRecord;
+use crate::cmdlet::prelude::*;
 
 /// Starts a guest in each running VM that the cmdlet addresses as a computer, with the version of its host.
 pub(super) fn start_named_guests(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

@@ -5,16 +5,12 @@ use std::ops::{Deref, DerefMut};
 
 use lab_script::cmdlet as script;
 use lab_script::eval::Stop;
-use lab_session::Session;
-use lab_units::{Bytes, ClusterId, HostId};
-use lab_world::{Focus, World};
+use lab_units::{Bytes, ClusterId};
+use lab_world::Focus;
 
-use super::{Need, Run};
-use crate::absent::lab_only;
-use crate::bind::signature::{Kind, Pipe};
-use crate::error::{Ends, ErrorRecord};
+use crate::cmdlet::prelude::*;
+use crate::error::Ends;
 use crate::host::Lab;
-use crate::value::Value;
 
 /// One step of work in the lab takes about as long as this many script steps.
 pub(super) const LAB_STEP: u64 = 5;
@@ -37,6 +33,7 @@ pub(super) enum Progress {
 
 pub struct Invocation<'i> {
     script: script::Invocation<'i>,
+    body: &'i Run,
     /// Reset for each target.
     pub(super) progress: Progress,
     /// Commands are only checked; see [`Self::check_then_do`].
@@ -64,9 +61,10 @@ impl DerefMut for Invocation<'_> {
 }
 
 impl<'i> Invocation<'i> {
-    pub(super) fn new(script: script::Invocation<'i>) -> Self {
+    pub(super) fn new(script: script::Invocation<'i>, body: &'i Run) -> Self {
         Invocation {
             script,
+            body,
             progress: Progress::Asking,
             is_trial: false,
             focus: None,
@@ -75,13 +73,17 @@ impl<'i> Invocation<'i> {
         }
     }
 
-    pub(super) async fn run(mut self, body: &Run) -> Result<(), Stop> {
+    pub(crate) fn needs(&self, need: Need) -> bool {
+        self.body.needs(need)
+    }
+
+    pub(super) async fn run(mut self) -> Result<(), Stop> {
         self.charge(4)?;
         if let Err(error) = super::guests::start_named_guests(&mut self) {
             self.errors.push(error);
             return self.script.finish(Ok(())).await;
         }
-        if !body.needs(Need::NamesAsGiven) {
+        if !self.needs(Need::NamesAsGiven) {
             self.names_given = super::computer_names::replace_other_names(&mut self);
         }
         self.check_jobs_have_ended();
@@ -95,7 +97,7 @@ impl<'i> Invocation<'i> {
         let events = self.session().log().len();
         let job_location = self.is_job().then(|| self.location());
         self.meter().enter(LAB_DEPTH)?;
-        let result = self.run_with_needs(body).await;
+        let result = self.run_with_needs(self.body).await;
         self.meter().leave(LAB_DEPTH);
         let has_acted = self.session().journal().len() > commands;
         if has_acted {
@@ -122,10 +124,11 @@ impl<'i> Invocation<'i> {
     }
 
     fn tell_lab_only_parameters(&mut self) {
-        let cmdlet = self.cmdlet.name;
+        let cmdlet = self.cmdlet;
         for name in self.written_names().to_vec() {
-            if let Some(hint) = lab_only::parameter(cmdlet, name) {
-                self.differs(&format!("On Windows {cmdlet} has no parameter -{name}."), hint);
+            let mut all = cmdlet.signature.iter().filter_map(|param| param.lab_only);
+            if let Some(lab_only) = all.find(|it| it.names.contains(&name)) {
+                self.differs(&format!("On Windows {} has no parameter -{name}.", cmdlet.name), lab_only.hint);
             }
         }
     }
@@ -133,7 +136,7 @@ impl<'i> Invocation<'i> {
     /// Programs and many cmdlets have no `-WhatIf` on Windows, and make their change in a dry run too.
     fn check_what_if(&mut self) {
         let cmdlet = self.cmdlet.name;
-        if !self.cmdlet.changes || !(lab_only::what_if(cmdlet) || cmdlet.ends_with(".exe")) {
+        if !self.cmdlet.changes || self.cmdlet.confirms != Confirms::Never {
             return;
         }
         let is_named = |name| self.written_names().contains(&name);
@@ -151,7 +154,7 @@ impl<'i> Invocation<'i> {
     /// An unattended script would wait there for ever. Released scripts expect no question, so the lab only warns.
     fn warn_of_question(&mut self) {
         let cmdlet = self.cmdlet.name;
-        if !self.is_in_file() || !lab_only::acts_unasked(cmdlet) {
+        if !self.is_in_file() || self.cmdlet.confirms != Confirms::ByDefault {
             return;
         }
         let (switch, is_silenced) = if self.takes("Force") {
@@ -234,8 +237,7 @@ impl<'i> Invocation<'i> {
                 || matches!(it.pipe, Pipe::Type(_))
         });
         // A guest's node can lend its name to the role of its VM, and the other way round.
-        let namesake =
-            if self.cmdlet.name.ends_with("ClusterNode") { "VirtualMachine" } else { "ClusterNode" };
+        let namesake = if self.needs(Need::NodeNames) { "VirtualMachine" } else { "ClusterNode" };
         let of = |name| {
             self.originals(name).into_iter().filter(move |it| name != "Name" || it.type_name() != namesake)
         };
@@ -372,12 +374,12 @@ impl<'i> Invocation<'i> {
     fn announce(&mut self, target: &str) -> bool {
         // A cmdlet without -WhatIf does not name its operation for -Verbose either.
         let is_silent =
-            self.was_given("Verbose") && !self.is_what_if() && lab_only::what_if(self.cmdlet.name);
+            self.was_given("Verbose") && !self.is_what_if() && self.cmdlet.confirms == Confirms::Never;
         is_silent || self.script.should_process(target)
     }
 
     /// Charges for steps of work in the lab.
-    pub fn charge(&mut self, steps: usize) -> Result<(), ErrorRecord> {
+    pub(crate) fn charge(&mut self, steps: usize) -> Result<(), ErrorRecord> {
         self.meter().charge((steps as u64).saturating_mul(LAB_STEP))
     }
 }

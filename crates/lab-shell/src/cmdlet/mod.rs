@@ -8,6 +8,7 @@ mod invocation;
 pub(crate) mod lab;
 mod modules;
 mod own_host;
+mod prelude;
 mod start_sleep;
 pub(crate) mod target_cluster;
 pub(crate) mod windows;
@@ -18,7 +19,7 @@ use std::sync::LazyLock;
 pub use invocation::Invocation;
 pub use lab::weak_point;
 use lab_script::cmdlet::{self as script, Body};
-pub use lab_script::cmdlet::{Example, Input};
+pub use lab_script::cmdlet::{Confirms, Example, Input, Origin, Trait};
 use lab_script::eval::Task;
 pub(crate) use modules::has_module;
 pub use modules::module_of;
@@ -36,6 +37,14 @@ pub type Cmdlet = script::Cmdlet<Run>;
 
 pub type AnyCmdlet = script::Cmdlet;
 
+/// The defaults of a declaration: no aliases, no parameters, no input, and no change to the lab.
+pub(crate) const WINDOWS_CMDLET: Cmdlet = Cmdlet::new(Run::Now(|_| Ok(())));
+/// The same for a cmdlet that Windows does not have.
+pub(crate) const LAB_CMDLET: Cmdlet = Cmdlet { origin: Origin::Lab, ..WINDOWS_CMDLET };
+/// The same for a program such as `ping.exe`.
+pub(crate) const PROGRAM: Cmdlet =
+    Cmdlet { origin: Origin::Program, confirms: Confirms::Never, ..WINDOWS_CMDLET };
+
 /// The future of a cmdlet that waits.
 pub type Waiting<'r> = Pin<Box<dyn Future<Output = Result<(), ErrorRecord>> + 'r>>;
 
@@ -51,7 +60,6 @@ pub enum Run {
 /// What a cmdlet needs from the console. Its parameters declare what it addresses: a cluster with
 /// `Pipe::Type(&["Cluster"])`, and the Windows in a VM with [`crate::Names::Computer`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Need {
     /// It changes a cluster. As in Windows, it waits during regroups before and after the change, and until every
     /// member has stored the change.
@@ -69,6 +77,20 @@ pub enum Need {
     NoConnection,
     /// It makes one thing with several orders, so an error takes them all back. This costs a copy of the lab.
     AllOrNothing,
+    /// Its packets are not sent again, so it does not outlast the blackout of a live migration.
+    NoRetries,
+    /// It is a cmdlet of clusters that also works on a computer that is not a node.
+    AnyComputer,
+    /// Given the name of a cluster as its computer, it finds the VMs of all nodes.
+    WholeCluster,
+    /// Its `-Name` is that of a node, for which the VM of a guest may stand.
+    NodeNames,
+    /// It follows the associations of a piped virtual disk, pool or storage subsystem.
+    Associations,
+    /// It only waits or runs a block, and does not look at the lab itself.
+    NoLab,
+    /// It tells how a scheduled task is doing.
+    TaskState,
 }
 
 impl Run {
@@ -79,7 +101,7 @@ impl Run {
 
 impl Body for Run {
     fn start<'r>(&'r self, run: script::Invocation<'r>) -> Task<'r> {
-        Box::pin(Invocation::new(run).run(self))
+        Box::pin(Invocation::new(run, self).run())
     }
 
     fn takes_unknown_parameters(&self) -> bool {

@@ -1,41 +1,39 @@
 //! Modules. Scripts begin by importing them; here every cmdlet is there from the start.
 
 use super::invocation::block_output;
-use super::windows::common::{FORCE, is_like};
-use super::windows::{cluster, host, remoting, sessions, spaces, system};
+use super::windows::{
+    cluster, hyper_v, iscsi, network, remoting, server, sessions, smb, spaces, storage, system,
+};
 use super::{gallery, lab, start_sleep};
-use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
-use crate::error::{Category, ErrorRecord};
-use crate::value::{Object, Value, same_name};
+use crate::cmdlet::prelude::*;
 
 /// The modules and their cmdlets, apart from those that `lab-script` has built in.
 const MODULES: &[(&str, &[&[&Cmdlet]])] = &[
     ("ActiveDirectory", &[cluster::ACTIVE_DIRECTORY, system::ACTIVE_DIRECTORY]),
     ("CimCmdlets", &[sessions::CIM_CMDLETS, system::CIM_CMDLETS]),
     ("ClusterAwareUpdating", &[cluster::CLUSTER_AWARE_UPDATING]),
-    ("DcbQos", &[host::DCB_QOS]),
-    ("Dism", &[host::DISM]),
-    ("DnsClient", &[host::DNS_CLIENT, system::DNS_CLIENT]),
+    ("DcbQos", &[network::DCB_QOS]),
+    ("Dism", &[server::DISM]),
+    ("DnsClient", &[network::DNS_CLIENT, system::DNS_CLIENT]),
     ("FailoverClusters", &[cluster::FAILOVER_CLUSTERS, spaces::FAILOVER_CLUSTERS]),
-    ("Hyper-V", &[host::HYPER_V]),
-    ("IscsiTarget", &[host::ISCSI_TARGET]),
-    ("iSCSI", &[host::ISCSI]),
-    ("MPIO", &[host::MPIO]),
-    ("NetAdapter", &[host::NET_ADAPTER]),
-    ("NetLbfo", &[host::NET_LBFO]),
-    ("NetQos", &[host::NET_QOS]),
-    ("NetSecurity", &[host::NET_SECURITY]),
-    ("NetTCPIP", &[host::NET_TCPIP, system::NET_TCPIP]),
+    ("Hyper-V", &[hyper_v::HYPER_V]),
+    ("IscsiTarget", &[iscsi::ISCSI_TARGET]),
+    ("iSCSI", &[iscsi::ISCSI]),
+    ("MPIO", &[storage::MPIO]),
+    ("NetAdapter", &[network::NET_ADAPTER]),
+    ("NetLbfo", &[network::NET_LBFO]),
+    ("NetQos", &[network::NET_QOS]),
+    ("NetSecurity", &[network::NET_SECURITY]),
+    ("NetTCPIP", &[network::NET_TCPIP, system::NET_TCPIP]),
     ("PackageManagement", &[&[&gallery::INSTALL_PROVIDER]]),
     ("PowerShellGet", &[&[&gallery::INSTALL_MODULE, &gallery::SET_REPOSITORY]]),
     ("PSReadLine", &[]),
     ("PSWindowsUpdate", &[system::PS_WINDOWS_UPDATE]),
     ("ScheduledTasks", &[system::tasks::SCHEDULED_TASKS]),
-    ("ServerManager", &[host::SERVER_MANAGER]),
-    ("SmbShare", &[host::SMB_SHARE]),
-    ("SmbWitness", &[host::SMB_WITNESS]),
-    ("Storage", &[host::STORAGE, spaces::STORAGE]),
+    ("ServerManager", &[server::SERVER_MANAGER]),
+    ("SmbShare", &[smb::SMB_SHARE]),
+    ("SmbWitness", &[smb::SMB_WITNESS]),
+    ("Storage", &[storage::STORAGE, spaces::STORAGE]),
     ("WindowsServerBackup", &[system::WINDOWS_SERVER_BACKUP]),
     ("Wolfpack", &[lab::ALL]),
     (
@@ -43,7 +41,7 @@ const MODULES: &[(&str, &[&[&Cmdlet]])] = &[
         &[remoting::CORE, sessions::CORE, &[&EXPORT, &GET, &IMPORT, &IMPORT_ALL, &REMOVE]],
     ),
     ("Microsoft.PowerShell.Diagnostics", &[system::DIAGNOSTICS]),
-    ("Microsoft.PowerShell.Management", &[host::MANAGEMENT, system::MANAGEMENT]),
+    ("Microsoft.PowerShell.Management", &[server::MANAGEMENT, system::MANAGEMENT]),
     ("Microsoft.PowerShell.Utility", &[&[&start_sleep::CMDLET]]),
     ("Microsoft.WSMan.Management", &[remoting::WSMAN, system::WSMAN]),
 ];
@@ -99,17 +97,18 @@ const IMPORT: Cmdlet = Cmdlet {
         Param::new("Scope", Kind::Text, LOADED),
         Param::new("Global", Kind::Switch, LOADED),
         Param::new("RequiredVersion", Kind::Text, "Accepted; the lab has one version of each.")
-            .alias(&["MinimumVersion"]),
+            .alias(&["MinimumVersion"])
+            .if_empty(Empty::LeftOut),
         Param::new("DisableNameChecking", Kind::Switch, LOADED),
         Param::new("SkipEditionCheck", Kind::Switch, LOADED).alias(&["UseWindowsPowerShell"]),
     ],
     input: Input::Each,
-    changes: false,
     examples: &[Example {
         script: "Import-Module FailoverClusters\n(Get-Command Get-ClusterNode).Name",
         output: "Get-ClusterNode",
     }],
     run: Run::Waits(|run| Box::pin(import(run))),
+    ..WINDOWS_CMDLET
 };
 
 async fn import(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
@@ -195,13 +194,10 @@ async fn parts_of(run: &mut Invocation<'_>, mut name: String) -> Result<Vec<Stri
 
 const IMPORT_ALL: Cmdlet = Cmdlet {
     name: "ImportSystemModules",
-    aliases: &[],
     synopsis: "Does nothing, as in Windows since 2012.",
-    signature: &[],
-    input: Input::None,
-    changes: false,
     examples: &[Example { script: "ImportSystemModules; 'ready'", output: "ready" }],
     run: Run::Now(|_| Ok(())),
+    ..WINDOWS_CMDLET
 };
 
 const REMOVE: Cmdlet = Cmdlet {
@@ -213,6 +209,7 @@ const REMOVE: Cmdlet = Cmdlet {
     examples: &[Example { script: "Remove-Module Hyper-V; (Get-Command Get-VM).Name", output: "Get-VM" }],
     changes: true,
     run: Run::Now(remove),
+    ..WINDOWS_CMDLET
 };
 
 const EXPORT: Cmdlet = Cmdlet {
@@ -235,10 +232,9 @@ const GET: Cmdlet = Cmdlet {
         Param::new("ListAvailable", Kind::Switch, "Those of Windows, and a named one on $env:PSModulePath.")
             .alias(&["Registered"]),
     ],
-    input: Input::None,
-    changes: false,
     examples: &[Example { script: "(Get-Module Failover*).Name", output: "FailoverClusters" }],
     run: Run::Now(get),
+    ..WINDOWS_CMDLET
 };
 
 /// Scripts test for a module this way, so a missing one is not an error.

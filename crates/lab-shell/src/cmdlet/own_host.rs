@@ -1,8 +1,6 @@
 //! A script that takes down the host on which it runs. On Windows it ends with the host (facts: powershell §3).
 
-use lab_units::HostId;
-
-use super::Invocation;
+use crate::cmdlet::prelude::*;
 use crate::host::Lab;
 
 /// A script file has a moment left to write its log, so the gap waits for [`check_own_host`].

@@ -1,10 +1,6 @@
 //! `Start-Sleep`: the Windows equivalent of `Wait-Lab`.
 
-use lab_kernel::SimDuration;
-
-use super::{Cmdlet, Example, Input, Invocation, Run};
-use crate::bind::signature::{Kind, Param};
-use crate::error::{Category, ErrorRecord};
+use crate::cmdlet::prelude::*;
 
 /// The longest pause in Windows: as many milliseconds as a signed number of 32 bits holds.
 const MOST_MILLIS: i64 = 2_147_483_647;
@@ -17,13 +13,13 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         Param::new("Seconds", Kind::Number, "How many seconds.").at(0),
         Param::new("Milliseconds", Kind::IntIn(0, MOST_MILLIS), "How many milliseconds.").alias(&["ms"]),
     ],
-    input: Input::None,
     changes: true,
     examples: &[Example {
         script: "New-LabHost HV1 | Out-Null\nStart-Sleep -Seconds 30\nStop-LabHost HV1 -TurnOff\n(Get-LabEvent -About HV1)[-1].Time",
         output: "00:00:30",
     }],
-    run: Run::Waits(|run| Box::pin(self::run(run))),
+    run: Run::Needs(&[Need::NoLab], &Run::Waits(|run| Box::pin(self::run(run)))),
+    ..WINDOWS_CMDLET
 };
 
 async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

@@ -4,19 +4,14 @@
 
 use std::borrow::Cow;
 
-use lab_session::Session;
-use lab_units::{ClusterId, HostId};
-use lab_world::{Command, Focus, Refusal, World};
+use lab_units::ClusterId;
+use lab_world::Focus;
 
 use super::computer_names::{computer, is_local};
 use super::windows::reach::{check_network, is_meant_for_windows, is_outside, lists_as_windows, why_cut_off};
-use super::{Invocation, Need, Run};
-use crate::bind::signature::{Param, Pipe};
-use crate::error::{Category, ErrorRecord, error_of};
-use crate::find;
+use crate::cmdlet::prelude::*;
 use crate::lab::Handle;
 use crate::live::OfVm;
-use crate::value::Value;
 
 /// Ties an object that has no [`Handle`] to its cluster.
 pub(super) struct OfCluster(pub(super) ClusterId);
@@ -112,7 +107,7 @@ fn check_outsider(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let has_target = cluster_argument(run).is_some()
         || run.given_objects().into_iter().any(|it| matches!(it, Value::Object(_)))
         || run.takes("Domain") && run.value("Domain").is_some()
-        || ["Clear-ClusterNode", "Test-Cluster"].contains(&run.cmdlet.name);
+        || run.needs(Need::AnyComputer);
     let Some(host) = outsider.filter(|_| !has_target && is_meant_for_windows(run)) else { return Ok(()) };
     if world.vm_of(host).is_some() && lists_as_windows(run) {
         let message = "The cluster service is not running.  Make sure that the service is running on all nodes in the cluster.";

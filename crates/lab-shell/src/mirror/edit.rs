@@ -9,7 +9,7 @@ use super::hardware::{array, lun};
 use super::upkeep::{on_its_host, truth};
 use super::words::{Line, quoted, size};
 use super::{host, stored};
-use crate::cmdlet::windows::host::session_id;
+use crate::cmdlet::windows::iscsi::initiator::session_id;
 
 pub(super) fn edit(world: &World, edit: &Edit) -> Line {
     match edit {

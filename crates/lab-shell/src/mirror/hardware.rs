@@ -12,11 +12,11 @@ use lab_world::hardware::HardwareEdit;
 
 use super::upkeep::truth;
 use super::words::{Line, duration, hosts, rate, size};
-use crate::cmdlet::lab::invoke_labscsi::action_word;
-use crate::cmdlet::lab::new_labarray::kind_word;
-use crate::cmdlet::lab::new_labhost::edition_word;
-use crate::cmdlet::lab::set_labmigrationpolicy::rule_word;
-use crate::cmdlet::lab::set_labvmworkload::pattern_word;
+use crate::cmdlet::lab::array::kind_word;
+use crate::cmdlet::lab::disk_access::action_word;
+use crate::cmdlet::lab::host::edition_word;
+use crate::cmdlet::lab::migration::rule_word;
+use crate::cmdlet::lab::vm::pattern_word;
 
 pub(super) fn grant(world: &World, id: LunId, to: &[HostId]) -> Line {
     Line::new("Grant-LabLun").arg(lun(world, id).as_str()).names("To", &hosts(world, to))
@@ -105,7 +105,7 @@ pub(super) fn set_host(world: &World, host: HostId, drive: Option<char>, port: O
 }
 
 pub(super) fn path_policy(world: &World, host: HostId, policy: PathPolicy) -> Line {
-    let word = crate::cmdlet::lab::set_labhost::policy_word(policy);
+    let word = crate::cmdlet::lab::host::policy_word(policy);
     let line = Line::new("Set-LabHost").arg(world.host_name(host).as_str()).raw("PathPolicy", word);
     match policy {
         PathPolicy::WeightedPaths(id) => line.name("LeastWeight", network(world, id).as_str()),

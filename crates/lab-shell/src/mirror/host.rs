@@ -7,7 +7,7 @@ use lab_world::command::{Feature, SwitchKind, SwitchSpec, VmAction, VmSpec};
 use super::hardware::vm;
 use super::upkeep::truth;
 use super::words::{Line, size};
-use crate::cmdlet::windows::host::vm_drives::{ANY_ISO, Medium, Slot, slots};
+use crate::cmdlet::windows::hyper_v::disks::vm_drives::{ANY_ISO, Medium, Slot, slots};
 
 pub(super) fn install(world: &World, host: HostId, feature: Feature) -> Line {
     if feature == Feature::Hotfixes {

@@ -8,8 +8,9 @@ use lab_world::upkeep::edit::Stored;
 use super::stored::{enable_or_disable, flag, texts};
 use super::upkeep::truth;
 use super::words::Line;
-use crate::cmdlet::windows::host::qos_entry::{PREFIX, parameters};
-use crate::cmdlet::windows::host::{name_in_hyper_v, store_key};
+use crate::cmdlet::windows::hyper_v::networks::host_adapter;
+use crate::cmdlet::windows::network::adapter::store_key;
+use crate::cmdlet::windows::network::qos_entry::{PREFIX, parameters};
 
 const FEATURES: [&str; 3] = [table::ADAPTER_RDMA.name, table::ADAPTER_QOS.name, table::ADAPTER_VMQ.name];
 const OPTIONS: [&str; 2] = [table::HOST_PRIORITY_TAG.name, table::HOST_VMQ_WEIGHT.name];
@@ -48,7 +49,7 @@ fn of_adapter(world: &World, host: HostId, stored: &Stored) -> Option<Line> {
         Some(if part.is_empty() { line } else { line.name("InterfaceAlias", name?) })
     } else if OPTIONS.contains(&key) {
         let line = Line::new("Set-VMNetworkAdapter").switch("ManagementOS", true);
-        Some(line.name("Name", name_in_hyper_v(world, nic?)).name(key, value))
+        Some(line.name("Name", host_adapter::name(world, nic?)).name(key, value))
     } else {
         let line = Line::new("Set-NetAdapterAdvancedProperty").name("Name", name?);
         (key == table::ADAPTER_PROPERTY.name)

@@ -10,7 +10,7 @@ use super::hardware::vm;
 use super::stored::vlan;
 use super::upkeep::truth;
 use super::words::Line;
-use crate::cmdlet::windows::host::name_in_hyper_v;
+use crate::cmdlet::windows::hyper_v::networks::host_adapter;
 
 pub(super) fn edit(world: &World, edit: &NetworkEdit) -> Line {
     let cim = |host: &HostId, cmdlet| Line::new(cmdlet).name("CimSession", world.host_name(*host).as_str());
@@ -121,7 +121,7 @@ fn bandwidth(change: BandwidthChange) -> Line {
 
 fn of_adapter(world: &World, host: HostId, nic: NicId, change: &AdapterChange) -> Line {
     let switch = world.nics.get(nic).and_then(|_| world.switch_with(nic));
-    let in_hyper_v = switch.map_or("?", |_| name_in_hyper_v(world, nic));
+    let in_hyper_v = switch.map_or("?", |_| host_adapter::name(world, nic));
     let of_host = |line: Line, key| on(world, host, line.switch("ManagementOS", true).name(key, in_hyper_v));
     let in_windows = |cmdlet| {
         Line::new(cmdlet).name("Name", name(world, nic)).name("CimSession", world.host_name(host).as_str())

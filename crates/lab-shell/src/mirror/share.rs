@@ -5,7 +5,7 @@ use lab_world::service::SHARE_PATH;
 use lab_world::{Command, World};
 
 use super::words::Line;
-use crate::cmdlet::windows::host::smbshare_access::{ACCESS, REVOKED};
+use crate::cmdlet::windows::smb::share_access::{ACCESS, REVOKED};
 
 /// These cmdlets find their cluster by a node. `None` for any other command.
 pub(super) fn line(world: &World, command: &Command) -> Option<Line> {

@@ -11,10 +11,13 @@ use super::upkeep::truth;
 use super::words::Line;
 use super::{hardware, host, network_settings};
 use crate::bind::signature::Kind;
-use crate::cmdlet::windows::host::vm_drives::{
+use crate::cmdlet::windows::hyper_v::disks::vm_drives::{
     CONTROLLERS, EMPTY, PLACE, Place, REMOVED, scsi_controllers, slots,
 };
-use crate::cmdlet::windows::host::{HOST_SETTERS, METERING, RULE, RULE_ENABLED, SHARE, Setter, VM_SETTERS};
+use crate::cmdlet::windows::hyper_v::metering::METERING;
+use crate::cmdlet::windows::hyper_v::{HOST_SETTERS, Setter, VM_SETTERS};
+use crate::cmdlet::windows::network::firewall::{RULE, RULE_ENABLED};
+use crate::cmdlet::windows::smb::share::SHARE;
 
 pub(super) fn of_vm(world: &World, id: VmId, stored: &Stored) -> Line {
     match drive_setting(world, id, stored).or_else(|| vm_setting(stored)) {

@@ -5,7 +5,7 @@ use lab_world::upkeep::{RoleSettings, RunOptions, SelfUpdating, Weeks};
 
 use super::words::{Line, duration, hosts};
 use crate::calendar;
-use crate::cmdlet::windows::cluster::updating_options::{day_names, failback_word};
+use crate::cmdlet::windows::cluster::updating::options::{day_names, failback_word};
 
 pub(super) fn run(world: &World, options: &RunOptions) -> Line {
     with_options(Line::new("Invoke-CauRun"), world, options).switch("AsJob", true)

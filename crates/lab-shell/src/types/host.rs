@@ -1,7 +1,16 @@
 //! The object types of the host cmdlets: Hyper-V, disks, the initiator, network adapters
 //! (facts: powershell §1).
 
-use super::{Column, View, list, plain, same, size, table, titled};
+use lab_script::format::view::{Column, Difference, View, list, plain, same, table, titled};
+
+use super::{LOST_DEVICE_ID, SHORT_TEXT, UNKNOWN_ADDRESSES, is_blank, is_set, size};
+use crate::cmdlet::windows::hyper_v::host::FIRST_AUTHENTICATION;
+use crate::cmdlet::windows::hyper_v::processor::THREAD_COUNT;
+use crate::cmdlet::windows::load::{HIGH_LOAD, MIGRATION_LOAD};
+use crate::cmdlet::windows::network::adapter::OWN_MAC_ADDRESS;
+use crate::cmdlet::windows::network::adapter_gaps::GUEST_NAMES;
+
+const HYPER_V: &str = "Microsoft.HyperV.PowerShell";
 
 const UNREAD: &str = "Nothing in the lab reads or writes it.";
 
@@ -17,8 +26,21 @@ const ADAPTER: &[Column] = &[
 ];
 
 pub(super) const ALL: &[View] = &[
-    table("VMNetworkAdapter", "a network adapter of a VM", ADAPTER),
-    list("VirtualHardDisk", "a virtual disk", &[]).aliases(&[("Number", "DiskNumber")]),
+    table("VMNetworkAdapter", "a network adapter of a VM", ADAPTER)
+        .differences(&[
+            Difference::new(
+                &["StaticMacAddress", "PortMirroring"],
+                "On Windows a virtual adapter has no property StaticMacAddress or PortMirroring.",
+                "Use MacAddress, DynamicMacAddressEnabled and PortMirroringMode.",
+            ),
+            UNKNOWN_ADDRESSES
+                .when(|host, adapter, name| is_blank(host, adapter, name) && is_set(adapter, "Status")),
+            SHORT_TEXT,
+        ])
+        .namespace(HYPER_V),
+    list("VirtualHardDisk", "a virtual disk", &[])
+        .namespace("Microsoft.Vhd.PowerShell")
+        .aliases(&[("Number", "DiskNumber")]),
     table(
         "DvdDrive",
         "a DVD drive of a VM",
@@ -30,12 +52,15 @@ pub(super) const ALL: &[View] = &[
             same("DvdMediaType"),
             same("Path"),
         ],
-    ),
+    )
+    .differences(&[SHORT_TEXT])
+    .namespace(HYPER_V),
     table(
         "VMScsiController",
         "a SCSI controller of a VM",
         &[same("VMName"), same("ControllerNumber"), same("Drives")],
-    ),
+    )
+    .differences(&[SHORT_TEXT]),
     table(
         "VMFirmware",
         "the firmware of a VM",
@@ -46,11 +71,22 @@ pub(super) const ALL: &[View] = &[
             same("PreferredNetworkBootProtocol"),
             same("BootOrder"),
         ],
-    ),
-    table("VMBootSource", "an entry of a boot order", &[same("VMName"), same("BootType"), same("Device")]),
-    table("VMBios", "the BIOS of a VM", &[same("VMName"), same("StartupOrder"), same("NumLockEnabled")]),
-    plain("VMSecurity", "the security settings of a VM"),
-    plain("VMReplicationServer", "the replication settings of a host"),
+    )
+    .differences(&[
+        Difference::new(
+            &["EnableSecureBoot"],
+            "On Windows firmware has no property EnableSecureBoot.",
+            "Use SecureBoot.",
+        ),
+        SHORT_TEXT,
+    ])
+    .namespace(HYPER_V),
+    table("VMBootSource", "an entry of a boot order", &[same("VMName"), same("BootType"), same("Device")])
+        .differences(&[SHORT_TEXT]),
+    table("VMBios", "the BIOS of a VM", &[same("VMName"), same("StartupOrder"), same("NumLockEnabled")])
+        .differences(&[SHORT_TEXT]),
+    plain("VMSecurity", "the security settings of a VM").differences(&[SHORT_TEXT]),
+    plain("VMReplicationServer", "the replication settings of a host").differences(&[SHORT_TEXT]),
     table(
         "VMProcessor",
         "the processors of a VM",
@@ -60,7 +96,9 @@ pub(super) const ALL: &[View] = &[
             same("CompatibilityForMigrationEnabled"),
             same("CompatibilityForOlderOperatingSystemsEnabled"),
         ],
-    ),
+    )
+    .differences(&[THREAD_COUNT, SHORT_TEXT])
+    .namespace(HYPER_V),
     table(
         "VMIntegrationComponent",
         "an integration service",
@@ -71,23 +109,28 @@ pub(super) const ALL: &[View] = &[
             same("PrimaryStatusDescription"),
             same("SecondaryStatusDescription"),
         ],
-    ),
+    )
+    .differences(&[SHORT_TEXT]),
     table(
         "VMNetworkAdapterVlanSetting",
         "the VLANs of an adapter",
         &[same("VMName"), same("VMNetworkAdapterName"), titled("Mode", "OperationMode"), same("VlanList")],
-    ),
+    )
+    .differences(&[SHORT_TEXT]),
     list(
         "VMMigrationNetwork",
         "a migration network",
         &[same("Subnet"), same("Priority"), same("ComputerName")],
-    ),
+    )
+    .differences(&[SHORT_TEXT]),
     list(
         "VMCompatibilityReport",
         "a compatibility report",
         &[same("VM"), same("OperationType"), same("Destination"), same("Incompatibilities")],
-    ),
+    )
+    .differences(&[SHORT_TEXT]),
     list("VMCompatibilityError", "an incompatibility", &[same("Message"), same("Source")])
+        .differences(&[SHORT_TEXT])
         .gaps(&[(&["MessageId"], "The lab gives the reason only in words, as Message.")]),
     table(
         "NetAdapter",
@@ -101,6 +144,7 @@ pub(super) const ALL: &[View] = &[
             same("LinkSpeed"),
         ],
     )
+    .differences(&[GUEST_NAMES, OWN_MAC_ADDRESS, SHORT_TEXT])
     .aliases(&[
         ("ifIndex", "InterfaceIndex"),
         ("ifAlias", "Name"),
@@ -127,15 +171,21 @@ pub(super) const ALL: &[View] = &[
             same("AddressState"),
         ],
     )
+    .differences(&[GUEST_NAMES])
     .aliases(&[("ifIndex", "InterfaceIndex"), ("IPv4Address", "IPAddress")]),
     list(
         "NetIPConfiguration",
         "an IP configuration",
         &[same("InterfaceAlias"), same("InterfaceIndex"), titled("IPv4Address", "IPAddress")],
     )
+    .differences(&[GUEST_NAMES])
     .gaps(&[(&["IPv4DefaultGateway", "DNSServer"], "The lab has no routers or DNS clients.")]),
     plain("IscsiServerTarget", "a target of an iSCSI server"),
-    plain("IscsiVirtualDisk", "a disk of an iSCSI server"),
+    plain("IscsiVirtualDisk", "a disk of an iSCSI server").differences(&[Difference::new(
+        &["SerialNumber"],
+        "In the lab the SerialNumber of an iSCSI virtual disk is its path.",
+        "On Windows it is a GUID.",
+    )]),
     plain("IscsiConnection", "a connection of an iSCSI session"),
     plain("MPIOSetting", "the timers of MPIO"),
     plain("MSDSMAutomaticClaimSettings", "the buses that MPIO claims"),
@@ -171,13 +221,15 @@ pub(super) const ALL: &[View] = &[
         ],
     ),
     table("SmbShare", "a share", &[same("Name"), same("ScopeName"), same("Path")]),
-    table("VMInternalNetworkAdapter", "a virtual adapter of a host", ADAPTER),
+    table("VMInternalNetworkAdapter", "a virtual adapter of a host", ADAPTER).differences(&[SHORT_TEXT]),
     plain("LunMapping", "a disk behind a target"),
     table(
         "VMSwitch",
         "a virtual switch",
         &[same("Name"), same("SwitchType"), same("NetAdapterInterfaceDescription")],
     )
+    .differences(&[SHORT_TEXT])
+    .namespace(HYPER_V)
     .gaps(&[(&["Extensions", "PacketDirectEnabled"], UNREAD)]),
     table(
         "VMHost",
@@ -189,6 +241,16 @@ pub(super) const ALL: &[View] = &[
             same("VirtualMachinePath"),
         ],
     )
+    .differences(&[
+        Difference::new(
+            &["MacAddressMinimum", "MacAddressMaximum"],
+            "All hosts of the lab share one pool of MAC addresses.",
+            "On Windows each has 256 of its own.",
+        ),
+        FIRST_AUTHENTICATION,
+        SHORT_TEXT,
+    ])
+    .namespace(HYPER_V)
     .gaps(&[(&["MigrationNetworks"], "Set-LabMigrationNetwork chooses the networks.")]),
     table(
         "VirtualMachine",
@@ -203,6 +265,20 @@ pub(super) const ALL: &[View] = &[
             same("Version"),
         ],
     )
+    .differences(&[
+        Difference::new(
+            &["ToString"],
+            "In a text the lab writes a VM as its name, where Windows writes its type.",
+            "Write $($vm.Name).",
+        ),
+        HIGH_LOAD,
+        MIGRATION_LOAD,
+    ])
+    .other_properties(
+        "Automatic* Battery* CimSession ComPort* Enhanced* FloppyDrive Groups *Guest* *MappedIo* Key Lock* \
+         Numa* ManagementVtl* RemoteFx* Smart* *Description *OperationalStatus VirtualMachine*",
+    )
+    .namespace(HYPER_V)
     .aliases(&[
         ("VMName", "Name"),
         ("VMId", "Id"),
@@ -253,6 +329,7 @@ pub(super) const ALL: &[View] = &[
             titled("Partition Style", "PartitionStyle"),
         ],
     )
+    .differences(&[SHORT_TEXT])
     .aliases(&[("DiskNumber", "Number"), ("DiskPath", "Path")])
     .gaps(&[(&["LogicalSectorSize", "PhysicalSectorSize", "FirmwareVersion", "Location"], UNREAD)]),
     table(
@@ -260,6 +337,7 @@ pub(super) const ALL: &[View] = &[
         "a partition",
         &[same("PartitionNumber"), same("DriveLetter"), size("Size", "Size"), same("Type")],
     )
+    .differences(&[SHORT_TEXT])
     .gaps(&[(&["Offset", "GptType", "MbrType", "Guid"], UNREAD)]),
     table(
         "NetAdapterBinding",
@@ -277,12 +355,15 @@ pub(super) const ALL: &[View] = &[
             same("DiskNumber"),
             same("Path"),
         ],
-    ),
+    )
+    .differences(&[SHORT_TEXT])
+    .namespace(HYPER_V),
     table(
         "VMFibreChannelHba",
         "a virtual Fibre Channel adapter",
         &[same("VMName"), same("SanName"), same("WorldWidePortNameSetA"), same("WorldWidePortNameSetB")],
-    ),
+    )
+    .differences(&[SHORT_TEXT]),
     table(
         "PhysicalDisk",
         "a physical disk",
@@ -294,7 +375,8 @@ pub(super) const ALL: &[View] = &[
             same("HealthStatus"),
             size("Size", "Size"),
         ],
-    ),
+    )
+    .differences(&[LOST_DEVICE_ID, SHORT_TEXT]),
     table(
         "StoragePool",
         "a storage pool",
@@ -311,7 +393,7 @@ pub(super) const ALL: &[View] = &[
         "a storage subsystem",
         &[same("FriendlyName"), same("HealthStatus"), same("OperationalStatus")],
     ),
-    plain("VMHostSupportedVersion", "a configuration version"),
+    plain("VMHostSupportedVersion", "a configuration version").differences(&[SHORT_TEXT]),
     table(
         "VMSnapshot",
         "a checkpoint",
@@ -323,6 +405,8 @@ pub(super) const ALL: &[View] = &[
             same("ParentSnapshotName"),
         ],
     )
+    .differences(&[SHORT_TEXT])
+    .namespace(HYPER_V)
     .aliases(&[
         ("CheckpointType", "SnapshotType"),
         ("ParentCheckpointName", "ParentSnapshotName"),
@@ -338,5 +422,7 @@ pub(super) const ALL: &[View] = &[
             titled("Startup(M)", "Startup").shown(super::megabytes),
             titled("Maximum(M)", "Maximum").shown(super::megabytes),
         ],
-    ),
+    )
+    .differences(&[SHORT_TEXT])
+    .namespace(HYPER_V),
 ];

@@ -1,5 +1,5 @@
-//! Metadata for each object type: its description, default columns, property aliases and the Windows
-//! properties that the lab does not model.
+//! One table for each type of object: its default columns, the aliases of its properties, the properties of Windows that
+//! the lab does not model, and those that read differently there (facts: powershell §2).
 
 pub(crate) mod enums;
 mod host;
@@ -13,15 +13,59 @@ mod windows;
 pub(crate) use lab_script::eval::not_modelled;
 pub(crate) use windows::{CLUSTER_NETWORK, volume_view};
 
-use lab_script::format::view::{Column, Shape, View, list, plain, same, table, titled};
+use lab_script::Host;
+use lab_script::format::view::{Column, Difference, View, list, plain, same, table, titled};
 use lab_units::Bytes;
 use lab_world::Focus;
 
 use crate::lab::Handle;
-use crate::value::Value;
+use crate::value::{Object, Value};
+
+const SHORT_TEXT: Difference = Difference::new(
+    &["ToString"],
+    "In a text the lab writes this object by a short name, where Windows writes its full type.",
+    "Write one of its properties.",
+);
+
+pub(crate) const CORE_PRIORITY: Difference = Difference::new(
+    &["Priority"],
+    "In the lab a core group has the default priority of a role.",
+    "Windows may give it another.",
+);
+
+pub(crate) const UNKNOWN_ADDRESSES: Difference = Difference::new(
+    &["IPAddresses"],
+    "The lab does not know the IP addresses of this guest.",
+    "It gets them once you address it as a computer: run Invoke-Command NAME { } first.",
+)
+.when(is_blank);
+
+pub(crate) const LOST_DEVICE_ID: Difference = Difference::new(
+    &["DeviceId"],
+    "In the lab a lost drive keeps its DeviceId.",
+    "On Windows it may be empty. Use SerialNumber.",
+)
+.when(|_, drive, name| {
+    !text(drive, name).is_empty() && text(drive, "OperationalStatus").contains("Lost Communication")
+});
+
+/// Whether the object has this property, and it is true.
+pub(crate) fn is_set(object: &Object, name: &str) -> bool {
+    object.get(name).is_some_and(Value::is_true)
+}
+
+/// Whether the object has this property, and it is empty.
+fn is_blank(_: &dyn Host, object: &Object, name: &str) -> bool {
+    object.get(name).is_some_and(|it| !it.is_true())
+}
+
+/// A property as text, which is empty if the object lacks it.
+pub(crate) fn text(object: &Object, name: &str) -> String {
+    object.get(name).map(Value::to_string).unwrap_or_default()
+}
 
 /// Bytes with their unit: `500 GB`.
-const fn size(title: &'static str, property: &'static str) -> Column {
+pub(crate) const fn size(title: &'static str, property: &'static str) -> Column {
     titled(title, property).shown(|_, value| match value {
         Value::Int(bytes) => Bytes(u64::try_from(bytes).unwrap_or(0)).to_string().into(),
         other => other,

@@ -1,6 +1,9 @@
 //! The object types of teams, limits and the features of adapters (facts: networks §4).
 
-use super::{Column, View, list, plain, same, table, titled};
+use lab_script::format::view::{Column, View, list, plain, same, table, titled};
+
+use super::SHORT_TEXT;
+use crate::cmdlet::windows::network::adapter_gaps::GUEST_NAMES;
 
 const FEATURE: &[Column] = &[same("Name"), same("InterfaceDescription"), same("Enabled")];
 
@@ -53,12 +56,14 @@ pub(super) const ALL: &[View] = &[
             same("TeamingMode"),
             same("LoadBalancingAlgorithm"),
         ],
-    ),
+    )
+    .differences(&[SHORT_TEXT]),
     list(
         "VMNetworkAdapterTeamMapping",
         "a team mapping",
         &[same("NetAdapterName"), same("NetAdapterDeviceId"), same("ParentAdapter"), same("ComputerName")],
-    ),
+    )
+    .differences(&[SHORT_TEXT]),
     table("SmbBandwidthLimit", "a limit of SMB", &[same("Category"), same("BytesPerSecond")]),
     table(
         "SmbMultichannelConnection",
@@ -121,8 +126,9 @@ pub(super) const ALL: &[View] = &[
         &[same("Priority"), same("Enabled"), same("PolicySet")],
     ),
     table("NetQosDcbxSetting", "a setting of DCBX", &[same("Willing"), same("PolicySet"), same("IfAlias")]),
-    table("DnsClient", "the DNS client of an adapter", &[same("InterfaceAlias"), same("InterfaceIndex")]),
-    plain("VMNetworkAdapterBandwidthSetting", "the bandwidth of an adapter"),
+    table("DnsClient", "the DNS client of an adapter", &[same("InterfaceAlias"), same("InterfaceIndex")])
+        .differences(&[GUEST_NAMES]),
+    plain("VMNetworkAdapterBandwidthSetting", "the bandwidth of an adapter").differences(&[SHORT_TEXT]),
     table("NetAdapterRdma", "the RDMA of an adapter", FEATURE),
     table("NetAdapterVmq", "the VMQ of an adapter", FEATURE),
     list("NetAdapterQos", "the QoS of an adapter", &[same("Name"), same("Enabled")]),

@@ -1,5 +1,8 @@
 //! The object types of Storage Spaces Direct (facts: s2d §9). A cmdlet attaches the views that depend on the version.
 
+use super::Difference;
+use super::LOST_DEVICE_ID;
+use super::SHORT_TEXT;
 use super::{Column, View, list, plain, same, size, table, titled};
 use crate::value::Value;
 
@@ -59,7 +62,12 @@ pub(super) const ALL: &[View] = &[
             titled("Location", "FaultingObjectLocation"),
             titled("Description", "FaultingObjectDescription"),
         ],
-    ),
+    )
+    .differences(&[Difference::new(
+        &["Reason", "RecommendedActions"],
+        "A health fault is described in the lab's own words.",
+        "A pattern for Windows' wording may not match it. Select faults by FaultType.",
+    )]),
     list(
         "StorageNodeToPhysicalDisk",
         "a drive as one node sees it",
@@ -104,11 +112,13 @@ pub(crate) static VIRTUAL_DISK_2016: View =
     virtual_disk(&[NAME, RESILIENCY, STATUS, HEALTH, same("IsManualAttach"), SIZE]);
 
 const fn drive(columns: &'static [Column]) -> View {
-    table("PhysicalDisk", "a physical disk", columns)
+    table("PhysicalDisk", "a physical disk", columns).differences(&[LOST_DEVICE_ID, SHORT_TEXT])
 }
 
 const fn virtual_disk(columns: &'static [Column]) -> View {
-    table("VirtualDisk", "a virtual disk of Storage Spaces", columns).aliases(LAYOUT_ALIASES)
+    table("VirtualDisk", "a virtual disk of Storage Spaces", columns)
+        .differences(&[SHORT_TEXT])
+        .aliases(LAYOUT_ALIASES)
 }
 
 fn efficiency(item: &Value, data: Value) -> Value {

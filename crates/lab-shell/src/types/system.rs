@@ -1,6 +1,7 @@
 //! The objects of services, event logs, pings and WMI.
 
 use super::{View, plain, same, table, titled};
+use crate::cmdlet::windows::system::event_log::record::OWN_WORDS;
 use crate::value::Value;
 use crate::value::number::parse_number;
 
@@ -8,6 +9,7 @@ const UNKNOWN_VALUES: &str = "The lab does not know the values of this event; re
 
 pub(super) const ALL: &[View] = &[
     table("ServiceController", "a service", &[same("Status"), same("Name"), same("DisplayName")])
+        .namespace("System.ServiceProcess")
         .aliases(&[("ServiceName", "Name")])
         .gaps(&[(
             &["DependentServices", "RequiredServices", "ServicesDependedOn"],
@@ -18,6 +20,7 @@ pub(super) const ALL: &[View] = &[
         "an event",
         &[same("TimeCreated"), same("Id"), same("LevelDisplayName"), same("Message")],
     )
+    .differences(&[OWN_WORDS])
     .aliases(&[("ContainerLog", "LogName")])
     .gaps(&[
         (&["Properties"], UNKNOWN_VALUES),
@@ -57,6 +60,7 @@ pub(super) const ALL: &[View] = &[
             same("Message"),
         ],
     )
+    .differences(&[OWN_WORDS])
     .aliases(&[("EventID", "InstanceId"), ("TimeWritten", "TimeGenerated")])
     .gaps(&[(&["ReplacementStrings"], UNKNOWN_VALUES)]),
     table(

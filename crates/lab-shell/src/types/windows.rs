@@ -1,21 +1,30 @@
 //! The object types of the cluster cmdlets (facts: powershell §1, §2).
 
-use super::{Column, View, list, plain, same, size, table, titled};
+use lab_script::format::view::{Column, Difference, View, list, plain, same, table, titled};
+
+use super::{CORE_PRIORITY, SHORT_TEXT, is_blank, is_set, size, text};
+use crate::cmdlet::windows::cluster::network::METRIC_ORDER;
+use crate::cmdlet::windows::cluster::resources::service_resources::ROLE_NAME;
+use crate::cmdlet::windows::server::install_feature::MORE_FEATURES;
 
 const STATE: Column = titled("State", "State").shown(super::state);
+
+const CLUSTERS: &str = "Microsoft.FailoverClusters.PowerShell";
 
 /// The reason for most gaps.
 const UNREAD: &str = "Nothing in the lab reads or writes it.";
 
 pub(crate) const CLUSTER_NETWORK: View =
-    table("ClusterNetwork", "a cluster network", &[same("Name"), same("State")]).gaps(&[(
+    table("ClusterNetwork", "a cluster network", &[same("Name"), same("State")]).differences(&[Difference::new(&["Subnet"], "On Windows a cluster network has no property Subnet.", "Use Address and AddressMask."), METRIC_ORDER]).other_properties("").namespace(CLUSTERS).gaps(&[(
         &["Metric", "AutoMetric"],
         "Metrics follow from the Role and the adapters; Set-LabMigrationNetwork orders the networks of live migration.",
     )]);
 
 const OLDER_COLUMNS: [Column; 8] = volume_columns("FileSystemLabel", "FileSystem");
-const VOLUME: View =
-    table("Volume", "a volume", &OLDER_COLUMNS).aliases(&[("FileSystemType", "FileSystem")]).gaps(&[
+const VOLUME: View = table("Volume", "a volume", &OLDER_COLUMNS)
+    .differences(&[SHORT_TEXT])
+    .aliases(&[("FileSystemType", "FileSystem")])
+    .gaps(&[
         (&["DedupMode"], UNREAD),
         (&["Size", "SizeRemaining"], "The VM of this guest has no virtual disk."),
     ]);
@@ -62,30 +71,68 @@ pub(super) const ALL: &[View] = &[
         "ClusterParameter",
         "a parameter of the cluster",
         &[titled("Object", "ClusterObject"), same("Name"), same("Value"), titled("Type", "ParameterType")],
-    ),
+    )
+    .differences(&[
+        Difference::new(
+            &["Object", "Type"],
+            "On Windows a cluster parameter has no property Object or Type.",
+            "Use ClusterObject and ParameterType.",
+        ),
+        Difference::new(
+            &["IsReadOnly"],
+            "A parameter that the lab cannot change counts as read-only.",
+            "Windows may let you set it.",
+        )
+        .when(|_, parameter, name| is_set(parameter, name)),
+        SHORT_TEXT,
+    ])
+    .other_properties("")
+    .namespace(CLUSTERS),
     table("ClusterResourceType", "a resource type", &[same("Name")])
+        .namespace(CLUSTERS)
         .gaps(&[(&["DllName", "IsAlivePollInterval", "LooksAlivePollInterval"], UNREAD)]),
-    table("Cluster", "the cluster", &[same("Name")]).gaps(&[
-        (
-            &[
-                "ClusSvcRegroupPruningTimeout",
-                "RequestReplyTimeout",
-                "DatabaseReadWriteMode",
-                "WitnessDatabaseWriteTimeout",
-            ],
-            "No rule of the lab reads it.",
-        ),
-        (&["BackupInProgress", "DumpPolicy"], "The log is always complete, and Get-WBJob shows a backup."),
-        (&["DefaultNetworkRole"], "A new network gets its role from what it carries."),
-        (&["SharedVolumeBlockCacheSizeInMB"], "Reads from shared volumes are not cached."),
-        (
-            &["ClusterUpgradeVersion"],
-            "ClusterFunctionalLevel and the BuildNumber of a node show the versions.",
-        ),
-        (&["AutoAssignNodeSite"], "Set-ClusterFaultDomain puts a node into a site."),
-        (&["SecurityLevelForStorage", "PlumbAllCrossSubnetRoutes"], UNREAD),
-    ]),
+    table("Cluster", "the cluster", &[same("Name")])
+        .other_properties(
+            "Accelerated* *Cache* ClusSvc* ClusterEnforced* ClusterLog* Csv* Detect* Disable* Enable* Grace* \
+         Ignore* Log* Maximum* Message* Minimum* *Netft* Placement* Prevent* QuorumArbitration* QuorumLog* \
+         *Rdma* Recent* Rollout* Root* Route* S2D* Security* *SharedVolume* *SMB* *Wpr* *Delay *Interval \
+         *Period *Threshold *Timeout*",
+        )
+        .namespace(CLUSTERS)
+        .gaps(&[
+            (
+                &[
+                    "ClusSvcRegroupPruningTimeout",
+                    "RequestReplyTimeout",
+                    "DatabaseReadWriteMode",
+                    "WitnessDatabaseWriteTimeout",
+                ],
+                "No rule of the lab reads it.",
+            ),
+            (
+                &["BackupInProgress", "DumpPolicy"],
+                "The log is always complete, and Get-WBJob shows a backup.",
+            ),
+            (&["DefaultNetworkRole"], "A new network gets its role from what it carries."),
+            (&["SharedVolumeBlockCacheSizeInMB"], "Reads from shared volumes are not cached."),
+            (
+                &["ClusterUpgradeVersion"],
+                "ClusterFunctionalLevel and the BuildNumber of a node show the versions.",
+            ),
+            (&["AutoAssignNodeSite"], "Set-ClusterFaultDomain puts a node into a site."),
+            (&["SecurityLevelForStorage", "PlumbAllCrossSubnetRoutes"], UNREAD),
+        ]),
     table("ClusterNode", "a cluster node", &[same("Name"), same("ID"), same("State"), same("Type")])
+        .differences(&[Difference::new(
+            &["FaultDomain"],
+            "In the lab a node is in no site until you put it in one.",
+            "Windows may list a default site.",
+        )
+        .when(is_blank)])
+        .other_properties(
+            "Detected* DrainError* Failback* Hyperthreading* NodeLowestVersion UniqueID Upgrade*",
+        )
+        .namespace(CLUSTERS)
         .aliases(&[("NodeName", "Name")])
         .gaps(&[
             (
@@ -96,15 +143,22 @@ pub(super) const ALL: &[View] = &[
             (&["NeedsPreventQuorum"], UNREAD),
             (&["DrainTarget"], "Show-LabWhy tells where a drained role went."),
         ]),
-    table("ClusterGroup", "a cluster group", &[same("Name"), same("OwnerNode"), same("State")]).gaps(&[
-        (&["GroupStartDelay", "DefaultOwner", "ResiliencyPeriod"], "No rule of the lab reads it."),
-        (&["FaultDomain", "UpdateDomain"], "Get-ClusterFaultDomain shows where the nodes are."),
-    ]),
+    table("ClusterGroup", "a cluster group", &[same("Name"), same("OwnerNode"), same("State")])
+        .differences(&[CORE_PRIORITY.when(|_, group, _| is_set(group, "IsCoreGroup"))])
+        .other_properties("CCFEpoch* ColdStartSetting LockedFromMoving PlacementOptions")
+        .namespace(CLUSTERS)
+        .gaps(&[
+            (&["GroupStartDelay", "DefaultOwner", "ResiliencyPeriod"], "No rule of the lab reads it."),
+            (&["FaultDomain", "UpdateDomain"], "Get-ClusterFaultDomain shows where the nodes are."),
+        ]),
     table(
         "ClusterResource",
         "a cluster resource",
         &[same("Name"), STATE, same("OwnerGroup"), same("ResourceType")],
     )
+    .differences(&[ROLE_NAME])
+    .other_properties("*Timeout *Interval LastOperation* ResourceSpecific*")
+    .namespace(CLUSTERS)
     .gaps(&[
         (&["SeparateMonitor", "MonitorProcessId"], "Each resource is monitored separately."),
         (&["Characteristics", "EmbeddedFailureAction"], UNREAD),
@@ -114,12 +168,22 @@ pub(super) const ALL: &[View] = &[
         "ClusterNetworkInterface",
         "a cluster network interface",
         &[same("Name"), same("Node"), same("Network"), same("State")],
-    ),
+    )
+    .differences(&[Difference::new(
+        &["Adapter"],
+        "The lab knows no makes of network adapters.",
+        "Adapter holds the name instead.",
+    )
+    .when(|_, interface, name| text(interface, "Name").ends_with(&text(interface, name)))])
+    .other_properties("")
+    .namespace(CLUSTERS),
     table(
         "ClusterQuorumSettings",
         "the quorum settings",
         &[same("Cluster"), same("QuorumResource"), same("QuorumType")],
-    ),
+    )
+    .differences(&[SHORT_TEXT])
+    .other_properties(""),
     list(
         "ClusterAvailableDisk",
         "an available disk",
@@ -137,8 +201,26 @@ pub(super) const ALL: &[View] = &[
         "ClusterSharedVolume",
         "a Cluster Shared Volume",
         &[same("Name"), STATE, titled("Node", "OwnerNode")],
-    ),
+    )
+    .differences(&[
+        Difference::new(&["Node"], "On Windows a shared volume has no property Node.", "Use OwnerNode."),
+        Difference::new(
+            &["MaintenanceMode"],
+            "On Windows a shared volume has no property MaintenanceMode.",
+            "Read it from SharedVolumeInfo.",
+        ),
+    ])
+    .other_properties("")
+    .namespace(CLUSTERS),
     plain("ClusterSharedVolumeInfo", "the information about a shared volume")
+        .differences(&[
+            Difference::new(
+                &["Size", "FreeSpace"],
+                "On Windows SharedVolumeInfo has no Size or FreeSpace.",
+                "Read them from its Partition.",
+            ),
+            SHORT_TEXT,
+        ])
         .gaps(&[(&["VolumeOffset"], UNREAD)]),
     plain("ClusterSharedVolumePartition", "the partition of a shared volume"),
     list(
@@ -154,7 +236,10 @@ pub(super) const ALL: &[View] = &[
             same("VolumeName"),
         ],
     ),
-    table("ClusterOwnerNodeList", "a list of owners", &[same("ClusterObject"), same("OwnerNodes")]),
+    table("ClusterOwnerNodeList", "a list of owners", &[same("ClusterObject"), same("OwnerNodes")])
+        .differences(&[SHORT_TEXT])
+        .other_properties("")
+        .namespace(CLUSTERS),
     plain("ClusterResourceDependency", "the dependency of a resource"),
     plain("DirectoryInfo", "a folder").gaps(&[(
         &["FullName", "LastWriteTime", "Length", "Parent", "CreationTime"],
@@ -169,7 +254,9 @@ pub(super) const ALL: &[View] = &[
             titled("Exit Code", "ExitCode"),
             titled("Feature Result", "FeatureResult"),
         ],
-    ),
+    )
+    .differences(&[MORE_FEATURES])
+    .other_properties(""),
     table(
         "WindowsFeature",
         "a role or feature",
@@ -180,6 +267,9 @@ pub(super) const ALL: &[View] = &[
             same("Name"),
             titled("Install State", "InstallState"),
         ],
+    )
+    .other_properties(
+        "AdditionalInfo BestPractices* Description EventQuery Notification Post* Server* SystemService",
     )
     .gaps(&[(&["Path", "SubFeatures", "DependsOn", "Parent", "Depth"], UNREAD)]),
     VOLUME,
@@ -209,8 +299,10 @@ pub(super) const ALL: &[View] = &[
         "PSSession",
         "a session",
         &[same("Id"), same("Name"), same("ComputerName"), same("State"), same("Availability")],
-    ),
-    list("CimSession", "a session", &[same("Id"), same("Name"), same("ComputerName")]),
+    )
+    .namespace("System.Management.Automation.Runspaces"),
+    list("CimSession", "a session", &[same("Id"), same("Name"), same("ComputerName")])
+        .namespace("Microsoft.Management.Infrastructure"),
     list(
         "IdentifyResponse",
         "an answer of WinRM",

@@ -16,10 +16,12 @@ pub(super) fn should_remove(run: &mut Invocation<'_>, entry: &Entry) -> bool {
     run.should_do(&action("Remove", entry.is_folder()), &entry.path)
 }
 
-/// For `Copy-Item`, `Move-Item` and `Rename-Item`.
+/// For `Copy-Item`, `Move-Item` and `Rename-Item`, whose verb names the action.
 pub(super) fn should_transfer(run: &mut Invocation<'_>, entry: &Entry, to: &str) -> bool {
-    let verb = run.cmdlet.name.trim_end_matches("-Item");
-    run.should_do(&action(verb, entry.is_folder()), &format!("Item: {} Destination: {to}", entry.path))
+    run.should_do(
+        &action(run.cmdlet.verb(), entry.is_folder()),
+        &format!("Item: {} Destination: {to}", entry.path),
+    )
 }
 
 /// Names what goes with a folder: at each level the folders, then the files.

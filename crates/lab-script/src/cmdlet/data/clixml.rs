@@ -1,10 +1,8 @@
 //! Objects that a script keeps in a file for its next run.
 
 use super::{Done, ENCODING, FORCE, INPUT, NO_CLOBBER, PATH, read_each, save, settled_input};
-use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
+use crate::cmdlet::prelude::*;
 use crate::dotnet::xml::clixml;
-use crate::eval::Stop;
 
 const EXAMPLES: &[Example] = &[Example {
     script: "@{ Votes = 3 } | Export-Clixml q.xml; (Import-Clixml q.xml).Votes + 1",
@@ -13,7 +11,6 @@ const EXAMPLES: &[Example] = &[Example {
 
 pub(super) const EXPORT: Cmdlet<Run> = Cmdlet {
     name: "Export-Clixml",
-    aliases: &[],
     synopsis: "Saves objects with the types of their values. The lab saves no passwords.",
     signature: &[
         Param::new("Path", Kind::Text, "The file.").at(0).required().alias(&["LiteralPath"]),
@@ -29,13 +26,16 @@ pub(super) const EXPORT: Cmdlet<Run> = Cmdlet {
     ],
     input: Input::All,
     changes: true,
+    traits: &[Trait::MakesReport],
     examples: EXAMPLES,
     run: Run::Waits(|run| Box::pin(export(run))),
+    ..BUILT_IN
 };
 
 async fn export(run: &mut Invocation<'_>) -> Result<(), Stop> {
     let (path, items) = (run.word("Path"), settled_input(run).await?);
-    super::check_export(run, &items);
+    // CLIXML is no report: a script reads back only what it needs.
+    super::check_listing(run, &items, None);
     let text = clixml::write(&items, run.int("Depth").unwrap_or(2), run.meter())?;
     if run.should_process(&path) {
         save(run, &path, &text)?;
@@ -45,13 +45,12 @@ async fn export(run: &mut Invocation<'_>) -> Result<(), Stop> {
 
 pub(super) const IMPORT: Cmdlet<Run> = Cmdlet {
     name: "Import-Clixml",
-    aliases: &[],
     synopsis: "Reads copies of the objects that Export-Clixml has saved.",
     signature: &[PATH.required()],
     input: Input::Each,
-    changes: false,
     examples: EXAMPLES,
     run: Run::Now(|run| read_each(run, import)),
+    ..BUILT_IN
 };
 
 fn import(run: &mut Invocation<'_>, text: &str) -> Done {

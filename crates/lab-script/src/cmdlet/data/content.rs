@@ -3,12 +3,9 @@
 use super::drives::Drive;
 use super::find::{each_entry, each_path, entries_at};
 use super::{APPEND, COUNT, Done, ENCODING, FORCE, INPUT, NO_CLOBBER, PASS_THRU, PATH, save, settled_input};
-use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
-use crate::eval::Stop;
+use crate::cmdlet::prelude::*;
 use crate::files::Entry;
 use crate::format::render_spaced;
-use crate::value::Value;
 
 const FILE_PATH: Param =
     Param::new("FilePath", Kind::Text, "The file.").at(0).alias(&["Path", "LiteralPath"]);
@@ -37,7 +34,6 @@ pub(super) const GET_CONTENT: Cmdlet<Run> = Cmdlet {
         ENCODING,
     ],
     input: Input::Each,
-    changes: false,
     examples: &[Example { script: "1..3 | Set-Content a.txt; Get-Content a.txt -Tail 1", output: "3" }],
     run: Run::Now(|run| {
         each_path(run, &|run, full| match Drive::of(full) {
@@ -45,6 +41,7 @@ pub(super) const GET_CONTENT: Cmdlet<Run> = Cmdlet {
             _ => entries_at(run, full, read),
         })
     }),
+    ..BUILT_IN
 };
 
 fn is_plain_read(run: &Invocation<'_>, full: &str) -> bool {
@@ -77,8 +74,10 @@ pub(super) const SET_CONTENT: Cmdlet<Run> = Cmdlet {
     signature: WRITING,
     input: Input::All,
     changes: true,
+    traits: &[Trait::WritesAsItReads, Trait::ReadsEachAtOnce],
     examples: &[Example { script: "Set-Content a.txt 'N1'; Get-Content a.txt", output: "N1" }],
     run: Run::Now(|run| write(run, false)),
+    ..BUILT_IN
 };
 
 pub(super) const ADD_CONTENT: Cmdlet<Run> = Cmdlet {
@@ -88,11 +87,13 @@ pub(super) const ADD_CONTENT: Cmdlet<Run> = Cmdlet {
     signature: WRITING,
     input: Input::All,
     changes: true,
+    traits: &[Trait::WritesAsItReads, Trait::ReadsEachAtOnce],
     examples: &[Example {
         script: "Add-Content a.log 'N1'; Add-Content a.log 'N2'; Get-Content a.log",
         output: "N1\nN2",
     }],
     run: Run::Now(|run| write(run, true)),
+    ..BUILT_IN
 };
 
 fn write(run: &mut Invocation<'_>, appends: bool) -> Done {
@@ -134,6 +135,7 @@ pub(super) const CLEAR_CONTENT: Cmdlet<Run> = Cmdlet {
         output: "0",
     }],
     run: Run::Now(|run| each_entry(run, clear)),
+    ..BUILT_IN
 };
 
 fn clear(run: &mut Invocation<'_>, entry: &Entry) -> Done {
@@ -146,7 +148,6 @@ fn clear(run: &mut Invocation<'_>, entry: &Entry) -> Done {
 
 pub(super) const OUT_FILE: Cmdlet<Run> = Cmdlet {
     name: "Out-File",
-    aliases: &[],
     synopsis: "Writes objects to a file as the console would show them.",
     signature: &[
         FILE_PATH.required(),
@@ -160,8 +161,10 @@ pub(super) const OUT_FILE: Cmdlet<Run> = Cmdlet {
     ],
     input: Input::All,
     changes: true,
+    traits: &[Trait::WritesAsItReads, Trait::ReadsEachAtOnce, Trait::ShowsDefaultView, Trait::MakesReport],
     examples: &[Example { script: "'N1' | Out-File a.txt; Get-Content a.txt", output: "N1" }],
     run: Run::Waits(|run| Box::pin(out_file(run))),
+    ..BUILT_IN
 };
 
 async fn out_file(run: &mut Invocation<'_>) -> Result<(), Stop> {
@@ -198,9 +201,10 @@ pub(super) const TEE_OBJECT: Cmdlet<Run> = Cmdlet {
         ENCODING,
     ],
     input: Input::All,
-    changes: false,
+    traits: &[Trait::WritesAsItReads],
     examples: &[Example { script: "1, 2 | Tee-Object -Variable kept | Out-Null; $kept.Count", output: "2" }],
     run: Run::Now(tee),
+    ..BUILT_IN
 };
 
 fn tee(run: &mut Invocation<'_>) -> Done {

@@ -6,14 +6,11 @@ use std::str::Chars;
 
 use super::table::{Table, cell_text};
 use super::{APPEND, Done, ENCODING, FORCE, INPUT, NO_CLOBBER, PATH, TEXTS, save, settled_input};
-use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
+use crate::cmdlet::prelude::*;
 use crate::dotnet::text::append;
-use crate::error::{Category, ErrorRecord};
-use crate::eval::Stop;
 use crate::files::io_error;
 use crate::meter::Meter;
-use crate::value::{Member, Object, Property, Value};
+use crate::value::{Member, Property};
 
 const FILE: Param = Param::new("Path", Kind::Text, "The file.").at(0).required().alias(&["LiteralPath"]);
 const DELIMITER: Param =
@@ -34,7 +31,6 @@ const HEADER: Param = Param::new("Header", TEXTS, "The names of the columns, if 
 
 pub(super) const CONVERTTO_CSV: Cmdlet<Run> = Cmdlet {
     name: "ConvertTo-Csv",
-    aliases: &[],
     synopsis: "Writes objects as lines of quoted values; the properties of the first are the columns.",
     signature: &[
         DELIMITER.at(1),
@@ -47,12 +43,13 @@ pub(super) const CONVERTTO_CSV: Cmdlet<Run> = Cmdlet {
         USE_CULTURE,
     ],
     input: Input::All,
-    changes: false,
+    traits: &[Trait::ReadsEachAtOnce, Trait::MakesReport],
     examples: &[Example {
         script: "[pscustomobject]@{ Name = 'N1'; Id = 1 } | ConvertTo-Csv -NoTypeInformation",
         output: "\"Name\",\"Id\"\n\"N1\",\"1\"",
     }],
     run: Run::Waits(|run| Box::pin(convert(run))),
+    ..BUILT_IN
 };
 
 async fn convert(run: &mut Invocation<'_>) -> Result<(), Stop> {
@@ -91,11 +88,13 @@ pub(super) const EXPORT_CSV: Cmdlet<Run> = Cmdlet {
     ],
     input: Input::All,
     changes: true,
+    traits: &[Trait::WritesAsItReads, Trait::ReadsEachAtOnce, Trait::MakesReport],
     examples: &[Example {
         script: "[pscustomobject]@{ Name = 'N1'; Id = 1 } | Export-Csv n.csv -NoTypeInformation; Get-Content n.csv",
         output: "\"Name\",\"Id\"\n\"N1\",\"1\"",
     }],
     run: Run::Waits(|run| Box::pin(export(run))),
+    ..BUILT_IN
 };
 
 async fn export(run: &mut Invocation<'_>) -> Result<(), Stop> {
@@ -168,13 +167,12 @@ fn lines(
 
 pub(super) const CONVERTFROM_CSV: Cmdlet<Run> = Cmdlet {
     name: "ConvertFrom-Csv",
-    aliases: &[],
     synopsis: "Makes objects from lines of CSV; all their values are text.",
     signature: &[INPUT.at(0), DELIMITER.at(1), HEADER, USE_CULTURE],
     input: Input::All,
-    changes: false,
     examples: &[Example { script: "('Name,State', 'N1,Up' | ConvertFrom-Csv).State", output: "Up" }],
     run: Run::Now(read),
+    ..BUILT_IN
 };
 
 fn read(run: &mut Invocation<'_>) -> Done {
@@ -188,12 +186,12 @@ pub(super) const IMPORT_CSV: Cmdlet<Run> = Cmdlet {
     synopsis: "Makes objects from a CSV file; all their values are text.",
     signature: &[PATH.required(), DELIMITER.at(1), HEADER, USE_CULTURE, ENCODING],
     input: Input::Each,
-    changes: false,
     examples: &[Example {
         script: "'Name', 'N1' | Set-Content n.csv; (Import-Csv n.csv).Name",
         output: "N1",
     }],
     run: Run::Now(import),
+    ..BUILT_IN
 };
 
 fn import(run: &mut Invocation<'_>) -> Done {

@@ -2,13 +2,10 @@
 
 use super::Done;
 use super::find::is_chosen;
-use crate::cmdlet::Invocation;
-use crate::error::{Category, ErrorRecord};
+use crate::cmdlet::prelude::*;
 use crate::eval::scope::Slot;
 use crate::files::path;
-use crate::ops::{Case, like};
 use crate::parse::ast::{Key, Prefix};
-use crate::value::{Object, Value};
 
 #[derive(Clone, Copy)]
 pub(super) enum Drive {

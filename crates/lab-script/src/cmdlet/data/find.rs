@@ -1,18 +1,11 @@
 //! Finding files and folders, and the objects that stand for them.
 
 use super::drives::Drive;
-use super::registry;
-use super::{COUNT, Done, FORCE, PATH, TEXTS};
-use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
-use crate::error::{Category, Ends, ErrorRecord};
-use crate::files::Entry;
-use crate::files::path;
+use super::{COUNT, Done, FORCE, PATH, TEXTS, registry};
+use crate::cmdlet::prelude::*;
+use crate::files::{Entry, path};
 use crate::format::default_view::{FILE, FOLDER};
 use crate::format::view::{Column, View, same, table};
-use crate::ops::Case;
-use crate::ops::like;
-use crate::value::{Object, Value, same_name};
 
 const WILDCARDS: [char; 3] = ['*', '?', '['];
 /// The hidden folder at the top of a volume. Even an administrator cannot open it (facts: powershell §4).
@@ -20,11 +13,14 @@ const HIDDEN: &str = "System Volume Information";
 const COLUMNS: &[Column] = &[same("Mode"), same("LastWriteTime"), same("Length"), same("Name")];
 static VIEW: View = table("System.IO.FileSystemInfo", "a file or folder", COLUMNS);
 
-pub(super) const FILTER: Param = Param::new("Filter", Kind::Text, "Only names that match this pattern.");
+pub(super) const FILTER: Param =
+    Param::new("Filter", Kind::Text, "Only names that match this pattern.").if_empty(Empty::ChoosesAllFiles);
 pub(super) const INCLUDE: Param =
-    Param::new("Include", TEXTS, "Only names that match one of these patterns.");
+    Param::new("Include", TEXTS, "Only names that match one of these patterns.")
+        .if_empty(Empty::ChoosesAllFiles);
 pub(super) const EXCLUDE: Param =
-    Param::new("Exclude", TEXTS, "Not the names that match one of these patterns.");
+    Param::new("Exclude", TEXTS, "Not the names that match one of these patterns.")
+        .if_empty(Empty::ChoosesAllFiles);
 pub(super) const RECURSE: Param = Param::new("Recurse", Kind::Switch, "With all that is in folders.");
 
 pub(super) fn item(run: &Invocation<'_>, entry: &Entry) -> Object {
@@ -205,21 +201,15 @@ pub(super) fn is_chosen(run: &mut Invocation<'_>, name: &str) -> Result<bool, Er
     Ok(true)
 }
 
-/// The host's entry for this full path, found by listing its parent folder.
-pub(super) fn mounted_item(run: &mut Invocation<'_>, full: &str) -> Option<Value> {
-    let (folder, name) = path::split(full);
-    run.mounted(folder)?.ok()?.into_iter().find(|each| same_name(&each.member("Name").to_string(), name))
-}
-
 pub(super) const GET_ITEM: Cmdlet<Run> = Cmdlet {
     name: "Get-Item",
     aliases: &["gi"],
     synopsis: "Gets a file or a folder.",
     signature: &[PATH.required(), FORCE],
     input: Input::Each,
-    changes: false,
     examples: &[Example { script: "(Get-Item C:\\Temp).Name", output: "Temp" }],
     run: Run::Now(|run| each_path(run, &get)),
+    ..BUILT_IN
 };
 
 pub(super) fn get(run: &mut Invocation<'_>, full: &str) -> Done {
@@ -233,8 +223,8 @@ pub(super) fn get(run: &mut Invocation<'_>, full: &str) -> Done {
         return drive.list(run, full);
     }
     let hidden = hidden_at(run, full)?.filter(|_| run.takes("Force") && run.flag("Force"));
-    match hidden.map(|it| item(run, &it).into()).or_else(|| mounted_item(run, full)) {
-        Some(found) => run.emit(found),
+    match hidden {
+        Some(found) => run.emit(item(run, &found)),
         None => existing(run, full)?.iter().for_each(|entry| run.emit(item(run, entry))),
     }
     Ok(())
@@ -245,7 +235,7 @@ pub(super) const GET_CHILDITEM: Cmdlet<Run> = Cmdlet {
     aliases: &["dir", "gci", "ls"],
     synopsis: "Lists what is in a folder.",
     signature: &[
-        PATH,
+        PATH.if_empty(Empty::ChoosesAllFiles),
         FILTER.at(1),
         INCLUDE,
         EXCLUDE,
@@ -257,9 +247,9 @@ pub(super) const GET_CHILDITEM: Cmdlet<Run> = Cmdlet {
         FORCE,
     ],
     input: Input::Each,
-    changes: false,
     examples: &[Example { script: "Get-ChildItem C:\\Users -Name", output: "Administrator" }],
     run: Run::Now(|run| each_path(run, &list)),
+    ..BUILT_IN
 };
 
 fn list(run: &mut Invocation<'_>, full: &str) -> Done {
@@ -272,13 +262,7 @@ fn list(run: &mut Invocation<'_>, full: &str) -> Done {
     if let Some(drive) = Drive::of(full) {
         return drive.list(run, full);
     }
-    if let Some(entries) = run.mounted(full) {
-        for each in entries? {
-            let name = each.member("Name").to_string();
-            emit_if_chosen(run, each, &name)?;
-        }
-        return Ok(());
-    }
+
     let depth =
         run.int("Depth").map_or(if run.flag("Recurse") { usize::MAX } else { 0 }, |depth| depth as usize);
     let found = run.machine.tree().find(full).unwrap_or_default();
@@ -294,7 +278,9 @@ fn list(run: &mut Invocation<'_>, full: &str) -> Done {
         }
     };
     for folder in existing(run, folders)? {
-        if [r"C:\Windows", r"C:\Windows\Cluster"].iter().any(|it| same_name(&folder.path, it)) {
+        if same_name(&folder.path, r"C:\Windows")
+            || run.machine.state.host.volumes().is_listed_in_part(&folder.path)
+        {
             run.gap(r"The lab does not model what 'C:\Windows' holds.", "On Windows the list is longer.");
         }
         let mut entries = children(run, &folder.path, depth)?;
@@ -315,7 +301,7 @@ fn list(run: &mut Invocation<'_>, full: &str) -> Done {
 }
 
 fn is_top_of_volume(run: &Invocation<'_>, folder: &str) -> bool {
-    !folder.is_empty() && level_of(folder) == 0 || run.machine.state.host.is_mount_point(folder)
+    !folder.is_empty() && level_of(folder) == 0 || run.machine.state.host.volumes().is_mount_point(folder)
 }
 
 fn is_hidden(run: &Invocation<'_>, full: &str) -> bool {

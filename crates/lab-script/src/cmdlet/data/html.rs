@@ -2,37 +2,36 @@
 
 use super::table::{Table, cell_text};
 use super::{Done, INPUT, TEXTS, settled_input};
-use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::objects::selector::{resolved, selectors};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
+use crate::cmdlet::prelude::*;
 use crate::dotnet::text::{append, html_encode};
-use crate::eval::Stop;
-use crate::value::{Value, same_name};
 
 pub(super) const CONVERTTO_HTML: Cmdlet<Run> = Cmdlet {
     name: "ConvertTo-Html",
-    aliases: &[],
     synopsis: "Writes objects as a web page with a table.",
     signature: &[
         INPUT,
-        Param::new("Property", Kind::List(&Kind::Any), "The columns: names, or calculated properties.").at(0),
-        Param::new("Head", TEXTS, "HTML for the head, instead of the title.").at(1),
-        Param::new("Title", Kind::Text, "The title of the page.").at(2),
-        Param::new("Body", TEXTS, "HTML for the start of the body.").at(3),
+        Param::new("Property", Kind::List(&Kind::Any), "The columns: names, or calculated properties.")
+            .at(0)
+            .if_empty(Empty::LeftOut),
+        Param::new("Head", TEXTS, "HTML for the head, instead of the title.").at(1).if_empty(Empty::LeftOut),
+        Param::new("Title", Kind::Text, "The title of the page.").at(2).if_empty(Empty::Refused),
+        Param::new("Body", TEXTS, "HTML for the start of the body.").at(3).if_empty(Empty::LeftOut),
         Param::new("As", Kind::Choice(&["Table", "List"]), "A row for each object, or for each property."),
         Param::new("Fragment", Kind::Switch, "Only the table."),
-        Param::new("PreContent", TEXTS, "HTML before the table."),
-        Param::new("PostContent", TEXTS, "HTML after the table."),
+        Param::new("PreContent", TEXTS, "HTML before the table.").if_empty(Empty::Refused),
+        Param::new("PostContent", TEXTS, "HTML after the table.").if_empty(Empty::Refused),
         Param::new("CssUri", Kind::Text, "The address of a style sheet."),
         Param::new("Charset", Kind::Text, "The character set that the page declares."),
     ],
     input: Input::All,
-    changes: false,
+    traits: &[Trait::ReadsEachAtOnce, Trait::MakesColumns, Trait::MakesReport],
     examples: &[Example {
         script: "([pscustomobject]@{ Name = 'R&D' } | ConvertTo-Html -Fragment)[3]",
         output: "<tr><td>R&amp;D</td></tr>",
     }],
     run: Run::Waits(|run| Box::pin(convert(run))),
+    ..BUILT_IN
 };
 
 async fn convert(run: &mut Invocation<'_>) -> Result<(), Stop> {

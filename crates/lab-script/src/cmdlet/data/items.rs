@@ -2,20 +2,15 @@
 
 use super::actions::{name_copied, name_removed, should_create, should_remove, should_transfer};
 use super::drives::Drive;
-use super::find::{EXCLUDE, FILTER, INCLUDE, RECURSE};
 use super::find::{
-    children, each_entry, each_path, entries_at, existing, is_chosen, item, report_and_continue,
+    EXCLUDE, FILTER, INCLUDE, RECURSE, children, each_entry, each_path, entries_at, existing, is_chosen,
+    item, report_and_continue,
 };
-use super::{Done, FORCE, PASS_THRU, PATH, drive};
-use super::{loss, registry};
-use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
-use crate::error::{Category, ErrorRecord};
-use crate::files::path;
+use super::{Done, FORCE, PASS_THRU, PATH, drive, loss, registry};
+use crate::cmdlet::prelude::*;
 use crate::files::tree::on_drive;
-use crate::files::{Entry, REAL_FOLDER, exists, io_error, is_within};
+use crate::files::{Entry, REAL_FOLDER, exists, io_error, is_within, path};
 use crate::host::FileChange;
-use crate::value::same_name;
 
 const NAME: Param = Param::new("Name", Kind::Text, "Its name, if -Path is the folder above it.");
 const DESTINATION: Param =
@@ -27,8 +22,8 @@ pub(super) const NEW_ITEM: Cmdlet<Run> = Cmdlet {
     synopsis: "Makes a file, a folder or a registry key.",
     signature: &[
         PATH,
-        NAME,
-        Param::new("ItemType", Kind::Text, "File or Directory.").alias(&["Type"]),
+        NAME.if_empty(Empty::LeftOut),
+        Param::new("ItemType", Kind::Text, "File or Directory.").alias(&["Type"]).if_empty(Empty::LeftOut),
         Param::new("Value", Kind::Any, "The text of the file."),
         FORCE,
     ],
@@ -36,6 +31,7 @@ pub(super) const NEW_ITEM: Cmdlet<Run> = Cmdlet {
     changes: true,
     examples: &[Example { script: "(New-Item C:\\Logs -ItemType Directory).FullName", output: "C:\\Logs" }],
     run: Run::Now(new),
+    ..BUILT_IN
 };
 
 pub(super) const MKDIR: Cmdlet<Run> = Cmdlet {
@@ -47,6 +43,7 @@ pub(super) const MKDIR: Cmdlet<Run> = Cmdlet {
     changes: true,
     examples: &[Example { script: "(mkdir C:\\Logs).Name", output: "Logs" }],
     run: Run::Now(|run| each_path(run, &|run, full| make(run, full, true))),
+    ..BUILT_IN
 };
 
 fn new(run: &mut Invocation<'_>) -> Done {
@@ -126,6 +123,7 @@ pub(super) const REMOVE_ITEM: Cmdlet<Run> = Cmdlet {
             None => super::find::entries_at(run, full, remove),
         })
     }),
+    ..BUILT_IN
 };
 
 /// With `-Recurse`, `-Include` also picks from the folders below. A pattern above the real folder does not enter it.
@@ -191,6 +189,7 @@ pub(super) const COPY_ITEM: Cmdlet<Run> = Cmdlet {
     run: Run::Now(|run| {
         each_path(run, &|run, full| entries_at(run, &in_session(run, "FromSession", full)?, copy))
     }),
+    ..BUILT_IN
 };
 
 fn copy(run: &mut Invocation<'_>, entry: &Entry) -> Done {
@@ -224,12 +223,13 @@ pub(super) const MOVE_ITEM: Cmdlet<Run> = Cmdlet {
     run: Run::Now(|run| {
         each_entry(run, |run, entry| {
             let to = destination(run, entry, &run.word("Destination"));
-            if run.machine.state.host.is_mount_point(&entry.path) {
+            if run.machine.state.host.volumes().is_mount_point(&entry.path) {
                 return move_mount_point(run, entry, &to);
             }
             transfer(run, entry, &to, true)
         })
     }),
+    ..BUILT_IN
 };
 
 pub(super) const RENAME_ITEM: Cmdlet<Run> = Cmdlet {
@@ -249,6 +249,7 @@ pub(super) const RENAME_ITEM: Cmdlet<Run> = Cmdlet {
         output: "1",
     }],
     run: Run::Now(|run| each_entry(run, rename)),
+    ..BUILT_IN
 };
 
 fn rename(run: &mut Invocation<'_>, entry: &Entry) -> Done {
@@ -260,7 +261,7 @@ fn rename(run: &mut Invocation<'_>, entry: &Entry) -> Done {
         let message = "Cannot rename the specified target, because it represents a path or device name.";
         return Err(io_error("Argument", message.into()));
     }
-    if run.machine.state.host.is_mount_point(&entry.path) {
+    if run.machine.state.host.volumes().is_mount_point(&entry.path) {
         return move_mount_point(run, entry, &to);
     }
     // Unlike Move-Item, it replaces nothing even with -Force.
@@ -386,7 +387,6 @@ pub(super) const INVOKE_ITEM: Cmdlet<Run> = Cmdlet {
     synopsis: "Offers a file to look at or save.",
     signature: &[PATH.required()],
     input: Input::Each,
-    changes: false,
     examples: &[Example {
         script: "Set-Content a.html '<p>Up</p>'; Invoke-Item a.html",
         output: "WARNING: The lab starts no program to open a file.",
@@ -397,6 +397,7 @@ pub(super) const INVOKE_ITEM: Cmdlet<Run> = Cmdlet {
             run.files().offer_file(entry)
         })
     }),
+    ..BUILT_IN
 };
 
 pub(super) const UNBLOCK_FILE: Cmdlet<Run> = Cmdlet {

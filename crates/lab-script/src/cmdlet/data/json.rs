@@ -1,16 +1,12 @@
 //! JSON, and lines of `name = value`.
 
 use super::{Done, INPUT, settled_input};
-use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
-use crate::error::{Category, ErrorRecord};
-use crate::eval::Stop;
+use crate::cmdlet::prelude::*;
 use crate::json::{Layout, Words, from_json, to_json};
-use crate::value::{Map, Value};
+use crate::value::Map;
 
 pub(super) const CONVERTTO_JSON: Cmdlet<Run> = Cmdlet {
     name: "ConvertTo-Json",
-    aliases: &[],
     synopsis: "Writes objects as JSON; below -Depth an object is written as text, with a warning.",
     signature: &[
         INPUT.at(0),
@@ -28,9 +24,10 @@ pub(super) const CONVERTTO_JSON: Cmdlet<Run> = Cmdlet {
         ),
     ],
     input: Input::All,
-    changes: false,
+    traits: &[Trait::MakesReport],
     examples: &[Example { script: "1..3 | ConvertTo-Json -Compress", output: "[1,2,3]" }],
     run: Run::Waits(|run| Box::pin(write(run))),
+    ..BUILT_IN
 };
 
 async fn write(run: &mut Invocation<'_>) -> Result<(), Stop> {
@@ -78,7 +75,6 @@ async fn write(run: &mut Invocation<'_>) -> Result<(), Stop> {
 
 pub(super) const CONVERTFROM_JSON: Cmdlet<Run> = Cmdlet {
     name: "ConvertFrom-Json",
-    aliases: &[],
     synopsis: "Makes objects from JSON.",
     signature: &[
         INPUT.at(0),
@@ -87,9 +83,9 @@ pub(super) const CONVERTFROM_JSON: Cmdlet<Run> = Cmdlet {
         Param::new("Depth", Kind::IntIn(1, i32::MAX as i64), "Accepted; about 100 levels are read."),
     ],
     input: Input::All,
-    changes: false,
     examples: &[Example { script: "('{ \"Votes\": 3 }' | ConvertFrom-Json).Votes", output: "3" }],
     run: Run::Now(read),
+    ..BUILT_IN
 };
 
 fn read(run: &mut Invocation<'_>) -> Done {
@@ -122,16 +118,15 @@ fn read(run: &mut Invocation<'_>) -> Done {
 
 pub(super) const CONVERTFROM_STRINGDATA: Cmdlet<Run> = Cmdlet {
     name: "ConvertFrom-StringData",
-    aliases: &[],
     synopsis: "Makes a hashtable from lines of the form name = value.",
     signature: &[
         Param::new("StringData", Kind::Text, "The lines.").at(0).required().from_pipe(Pipe::Value),
         Param::new("Delimiter", Kind::Text, "What separates name and value; = by default.").at(1),
     ],
     input: Input::Each,
-    changes: false,
     examples: &[Example { script: "(ConvertFrom-StringData 'Owner = N1').Owner", output: "N1" }],
     run: Run::Now(read_pairs),
+    ..BUILT_IN
 };
 
 fn read_pairs(run: &mut Invocation<'_>) -> Done {

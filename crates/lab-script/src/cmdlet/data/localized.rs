@@ -1,17 +1,12 @@
 //! Data files: a script's settings, and the messages that it keeps in a folder for each language.
 
 use super::TEXTS;
-use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
-use crate::error::{Category, ErrorRecord};
-use crate::eval::Stop;
+use crate::cmdlet::prelude::*;
 use crate::files::path;
 use crate::parse::ast::Variable;
-use crate::value::Value;
 
 pub(super) const IMPORT: Cmdlet<Run> = Cmdlet {
     name: "Import-LocalizedData",
-    aliases: &[],
     synopsis: "Reads a .psd1 file from the folder of a language, or from the folder above it.",
     signature: &[
         Param::new("BindingVariable", Kind::Text, "The variable that gets the data, without $.")
@@ -22,13 +17,12 @@ pub(super) const IMPORT: Cmdlet<Run> = Cmdlet {
         Param::new("FileName", Kind::Text, "The name of the file; that of the script by default."),
         Param::new("SupportedCommand", TEXTS, "Accepted; the lab allows every command in the file."),
     ],
-    input: Input::None,
-    changes: false,
     examples: &[Example {
         script: "Set-Content a.psd1 '@{ Votes = 3 }'; (Import-LocalizedData -FileName a).Votes",
         output: "3",
     }],
     run: Run::Waits(|run| Box::pin(import(run))),
+    ..BUILT_IN
 };
 
 pub(super) const IMPORT_DATA: Cmdlet<Run> = Cmdlet {

@@ -1,10 +1,8 @@
 //! The checks before a script deletes or empties a real file.
 
 use super::Done;
-use crate::cmdlet::Invocation;
-use crate::error::ErrorRecord;
+use crate::cmdlet::prelude::*;
 use crate::files::{Entry, RealEntry, io_error, path};
-use crate::ops::{Case, like};
 
 /// `cd D:\Logs; del *` is right on its server. Here the first command fails, and the second meets the user's own files.
 /// The host asks for this reason before it changes any of them.

@@ -17,15 +17,10 @@ mod set_item;
 mod table;
 
 use crate::bind::missing;
-use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::{Cmdlet, Invocation};
+use crate::cmdlet::prelude::*;
 use crate::dotnet::text::{append, file_encoding};
-use crate::error::{Category, ErrorRecord};
-use crate::eval::Stop;
-use crate::files::{Files, TextStyle};
-use crate::files::{exists, failure};
+use crate::files::{Files, TextStyle, exists, failure};
 use crate::meter::Meter;
-use crate::value::Value;
 
 pub(super) const MANAGEMENT: &[&Cmdlet] = &[
     &content::GET_CONTENT,
@@ -146,6 +141,11 @@ async fn settled_input(run: &mut Invocation<'_>) -> Result<Vec<Value>, Stop> {
 
 /// Says how an export of these objects differs from that of Windows.
 fn check_export(run: &mut Invocation<'_>, items: &[Value]) {
+    check_listing(run, items, Some(run.span()));
+}
+
+/// Without a place, a property that differs is only a warning.
+fn check_listing(run: &mut Invocation<'_>, items: &[Value], span: Option<crate::Span>) {
     let Some(first) = items.first() else { return };
     if first.type_name().ends_with(".FormatStartData") {
         run.gap(
@@ -154,8 +154,7 @@ fn check_export(run: &mut Invocation<'_>, items: &[Value]) {
         );
     } else if !run.takes("Property") || run.value("Property").is_none() {
         run.warn_if_partial(first);
-        // CLIXML is no report: a script reads back only what it needs.
-        let span = (run.cmdlet.noun() != "Clixml").then(|| run.span());
+
         for item in items {
             run.machine.check_listed(item, span);
         }

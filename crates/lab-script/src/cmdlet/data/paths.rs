@@ -1,18 +1,13 @@
 //! Paths and the current folder.
 
 use super::drives::Drive;
-use super::find::is_folder;
-use super::find::{EXCLUDE, FILTER, INCLUDE, each_entry, is_chosen, matching, mounted_item};
+use super::find::{EXCLUDE, FILTER, INCLUDE, each_entry, is_chosen, matching};
 use super::{Done, PASS_THRU, PATH, TEXTS};
-use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
-use crate::error::ErrorRecord;
+use crate::cmdlet::prelude::*;
 use crate::files::path;
-use crate::value::{Object, same_name};
 
 pub(super) const TEST_PATH: Cmdlet<Run> = Cmdlet {
     name: "Test-Path",
-    aliases: &[],
     synopsis: "Tells whether a file or a folder exists.",
     signature: &[
         PATH,
@@ -24,9 +19,9 @@ pub(super) const TEST_PATH: Cmdlet<Run> = Cmdlet {
         EXCLUDE,
     ],
     input: Input::Each,
-    changes: false,
     examples: &[Example { script: "Test-Path C:\\Temp", output: "True" }],
     run: Run::Now(test),
+    ..BUILT_IN
 };
 
 fn test(run: &mut Invocation<'_>) -> Done {
@@ -54,20 +49,15 @@ fn test(run: &mut Invocation<'_>) -> Done {
                     fits(false) && is_any_chosen(run, found.iter().map(|(name, _)| name.as_str()))?
                 }
             }
-            _ => match (mounted_item(run, &full), run.mounted(&full)) {
-                (Some(found), _) => fits(is_folder(&found)) && is_chosen(run, name)?,
-                (None, Some(entries)) => entries.is_ok() && fits(true) && is_chosen(run, name)?,
-                (None, None) => match matching(run, &full) {
-                    // The host does not reach the path.
-                    Err(error) if error.ends == crate::Ends::Nothing => {
-                        run.machine.tell_gap(&error);
-                        false
-                    }
-                    found => is_any_chosen(
-                        run,
-                        found?.iter().filter(|it| fits(it.is_folder())).map(|it| it.name()),
-                    )?,
-                },
+            _ => match matching(run, &full) {
+                // The host does not reach the path.
+                Err(error) if error.ends == crate::Ends::Nothing => {
+                    run.machine.tell_gap(&error);
+                    false
+                }
+                found => {
+                    is_any_chosen(run, found?.iter().filter(|it| fits(it.is_folder())).map(|it| it.name()))?
+                }
             },
         };
         if !answer && let Some(what) = run.machine.tree().explain_missing(&full) {
@@ -87,17 +77,20 @@ fn is_any_chosen<'a>(
 
 pub(super) const JOIN_PATH: Cmdlet<Run> = Cmdlet {
     name: "Join-Path",
-    aliases: &[],
     synopsis: "Joins the parts of a path with backslashes.",
     signature: &[
-        PATH.required(),
-        Param::new("ChildPath", Kind::Text, "What is added.").at(1).required(),
+        PATH.required().if_empty(Empty::Refused),
+        Param::new("ChildPath", Kind::Text, "What is added.")
+            .at(1)
+            .required()
+            .if_empty(Empty::Text)
+            .list_in_later_versions(),
         Param::new("AdditionalChildPath", TEXTS, "Further parts.").at(2).rest(),
     ],
     input: Input::Each,
-    changes: false,
     examples: &[Example { script: "Join-Path C:\\Temp a.txt", output: "C:\\Temp\\a.txt" }],
     run: Run::Now(join),
+    ..BUILT_IN
 };
 
 fn join(run: &mut Invocation<'_>) -> Done {
@@ -114,10 +107,9 @@ fn join(run: &mut Invocation<'_>) -> Done {
 
 pub(super) const SPLIT_PATH: Cmdlet<Run> = Cmdlet {
     name: "Split-Path",
-    aliases: &[],
     synopsis: "Gives a part of a path; by default its folder.",
     signature: &[
-        PATH.required(),
+        PATH.required().if_empty(Empty::Refused),
         Param::new("Parent", Kind::Switch, "The folder.").not_with(&[
             "Leaf",
             "LeafBase",
@@ -149,9 +141,9 @@ pub(super) const SPLIT_PATH: Cmdlet<Run> = Cmdlet {
         Param::new("IsAbsolute", Kind::Switch, "Whether it starts with a drive."),
     ],
     input: Input::Each,
-    changes: false,
     examples: &[Example { script: "Split-Path C:\\Temp\\a.txt -Leaf", output: "a.txt" }],
     run: Run::Now(split),
+    ..BUILT_IN
 };
 
 fn split(run: &mut Invocation<'_>) -> Done {
@@ -191,7 +183,6 @@ pub(super) const RESOLVE_PATH: Cmdlet<Run> = Cmdlet {
     synopsis: "Gives the full paths of what exists under a path or pattern.",
     signature: &[PATH.required()],
     input: Input::Each,
-    changes: false,
     examples: &[Example { script: "(Resolve-Path C:\\Te*).Path", output: "C:\\Temp" }],
     run: Run::Now(|run| {
         each_entry(run, |run, entry| {
@@ -199,21 +190,20 @@ pub(super) const RESOLVE_PATH: Cmdlet<Run> = Cmdlet {
             Ok(())
         })
     }),
+    ..BUILT_IN
 };
 
 pub(super) const GET_LOCATION: Cmdlet<Run> = Cmdlet {
     name: "Get-Location",
     aliases: &["gl", "pwd"],
     synopsis: "Gives the current folder.",
-    signature: &[],
-    input: Input::None,
-    changes: false,
     examples: &[Example { script: "(Get-Location).Path", output: "C:\\Users\\Administrator" }],
     run: Run::Now(|run| {
         let location = run.files().location();
         run.emit(path_info(&location));
         Ok(())
     }),
+    ..BUILT_IN
 };
 
 pub(super) const SET_LOCATION: Cmdlet<Run> = Cmdlet {
@@ -228,9 +218,9 @@ pub(super) const SET_LOCATION: Cmdlet<Run> = Cmdlet {
         PASS_THRU,
     ],
     input: Input::Each,
-    changes: false,
     examples: &[Example { script: "(Set-Location C:\\Temp -PassThru).Path", output: "C:\\Temp" }],
     run: Run::Now(set_location),
+    ..BUILT_IN
 };
 
 const THERE_AND_BACK: &[Example] = &[Example {
@@ -243,8 +233,6 @@ pub(super) const PUSH_LOCATION: Cmdlet<Run> = Cmdlet {
     aliases: &["pushd"],
     synopsis: "Remembers the current folder and changes to another.",
     signature: &[Param::new("Path", Kind::Text, "The folder.").at(0), PASS_THRU],
-    input: Input::None,
-    changes: false,
     examples: THERE_AND_BACK,
     run: Run::Now(|run| {
         let left = run.files().location();
@@ -255,15 +243,13 @@ pub(super) const PUSH_LOCATION: Cmdlet<Run> = Cmdlet {
         run.machine.state.session.locations.push(left);
         Ok(())
     }),
+    ..BUILT_IN
 };
 
 pub(super) const POP_LOCATION: Cmdlet<Run> = Cmdlet {
     name: "Pop-Location",
     aliases: &["popd"],
     synopsis: "Returns to the folder that Push-Location left.",
-    signature: &[],
-    input: Input::None,
-    changes: false,
     examples: THERE_AND_BACK,
     run: Run::Now(|run| {
         if let Some(left) = run.machine.state.session.locations.pop() {
@@ -271,6 +257,7 @@ pub(super) const POP_LOCATION: Cmdlet<Run> = Cmdlet {
         }
         Ok(())
     }),
+    ..BUILT_IN
 };
 
 fn set_location(run: &mut Invocation<'_>) -> Done {
@@ -279,13 +266,11 @@ fn set_location(run: &mut Invocation<'_>) -> Done {
 
 fn enter(run: &mut Invocation<'_>) -> Done {
     let given = run.text("Path").unwrap_or(path::HOME).to_string();
-    let mut full = run.files().full(&given);
-    if run.mounted(&full).transpose()?.is_none() {
-        full = match matching(run, &full)?.as_slice() {
-            [only] if only.is_folder() => only.path.to_string(),
-            _ => return Err(run.files().not_found(&full)),
-        };
-    }
+    let full = run.files().full(&given);
+    let full = match matching(run, &full)?.as_slice() {
+        [only] if only.is_folder() => only.path.to_string(),
+        _ => return Err(run.files().not_found(&full)),
+    };
     run.files().set_location(&full);
     if run.flag("PassThru") {
         run.emit(path_info(&full));

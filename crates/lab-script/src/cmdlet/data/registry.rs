@@ -2,13 +2,10 @@
 
 use super::find::each_path;
 use super::{Done, FORCE, PASS_THRU, PATH, TEXTS};
-use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
+use crate::cmdlet::prelude::*;
 use crate::dotnet::{Type, is_among};
-use crate::error::{Category, ErrorRecord};
 use crate::files::{io_error, is_within, no_path, path};
-use crate::ops::{Case, like};
-use crate::value::{Map, Object, Value};
+use crate::value::Map;
 
 const NAME: Param = Param::new("Name", TEXTS, "Only these values; wildcards are allowed.").at(1);
 
@@ -16,11 +13,11 @@ pub(super) const GET: Cmdlet<Run> = Cmdlet {
     name: "Get-ItemProperty",
     aliases: &["gp"],
     synopsis: "Reads a file's properties, or the values of a registry key.",
-    signature: &[PATH.required(), NAME],
+    signature: &[PATH.required(), NAME.if_empty(Empty::LeftOut)],
     input: Input::Each,
-    changes: false,
     examples: &[Example { script: "(Get-ItemProperty C:\\Temp).Name", output: "Temp" }],
     run: Run::Now(|run| each_path(run, &get)),
+    ..BUILT_IN
 };
 
 pub(super) const GET_VALUE: Cmdlet<Run> = Cmdlet {
@@ -29,12 +26,12 @@ pub(super) const GET_VALUE: Cmdlet<Run> = Cmdlet {
     synopsis: "Returns values of a registry key.",
     signature: &[PATH.required(), NAME.required()],
     input: Input::Each,
-    changes: false,
     examples: &[Example {
         script: "try { Get-ItemPropertyValue C:\\Temp Name -ErrorAction Stop } catch { 'no key' }",
         output: "WARNING: Gap in the lab, line 1: The lab reads values only from the registry. Use Get-Item.\nno key",
     }],
     run: Run::Now(|run| each_path(run, &get_values)),
+    ..BUILT_IN
 };
 
 const ONE_NAME: Param = Param::new("Name", Kind::Text, "The name of the value.").at(1).required();
@@ -48,13 +45,13 @@ const EXAMPLE: &[Example] = &[Example {
 
 pub(super) const NEW: Cmdlet<Run> = Cmdlet {
     name: "New-ItemProperty",
-    aliases: &[],
     synopsis: "Adds a value to a registry key.",
-    signature: &[PATH.required(), ONE_NAME, VALUE, KIND, FORCE],
+    signature: &[PATH.required(), ONE_NAME, VALUE, KIND.if_empty(Empty::LeftOut), FORCE],
     input: Input::Each,
     changes: true,
     examples: EXAMPLE,
     run: Run::Now(|run| each_path(run, &|run, full| set_value(run, full, true))),
+    ..BUILT_IN
 };
 
 pub(super) const SET: Cmdlet<Run> = Cmdlet {
@@ -66,6 +63,7 @@ pub(super) const SET: Cmdlet<Run> = Cmdlet {
     changes: true,
     examples: EXAMPLE,
     run: Run::Now(|run| each_path(run, &|run, full| set_value(run, full, false))),
+    ..BUILT_IN
 };
 
 pub(super) const REMOVE: Cmdlet<Run> = Cmdlet {
@@ -77,6 +75,7 @@ pub(super) const REMOVE: Cmdlet<Run> = Cmdlet {
     changes: true,
     examples: EXAMPLE,
     run: Run::Now(|run| each_path(run, &remove_values)),
+    ..BUILT_IN
 };
 
 /// The keys below `SOFTWARE` that Windows may bring along.
@@ -133,7 +132,7 @@ fn look_up(run: &Invocation<'_>, path: &str) -> Result<Option<Object>, ErrorReco
         return Err(ErrorRecord::gap("NotModelled", message).hint("Name the key without wildcards."));
     }
     let blank = || if is_model { Object::new("a registry key") } else { Object::custom() };
-    let known = match run.machine.state.host.registry_key(path) {
+    let known = match run.machine.state.host.computer().registry_key(path) {
         _ if !is_model => None,
         Err(_) if own.is_some() || is_among(r"HKLM:\ HKLM:\SOFTWARE HKCU:\ HKCU:\Software", path) => {
             Some(blank())
@@ -173,7 +172,8 @@ fn all_keys_below(run: &mut Invocation<'_>, path: &str, is_deep: bool) -> Result
         return keys_below(run, path);
     }
     let unknown = || ErrorRecord::gap("NotModelled", format!("The lab does not know the keys below {path}."));
-    let names = run.machine.state.host.registry_subkeys(path).filter(|_| !is_deep).ok_or_else(unknown)?;
+    let names =
+        run.machine.state.host.computer().registry_subkeys(path).filter(|_| !is_deep).ok_or_else(unknown)?;
     Ok(names.iter().map(|name| path::join(path, name)).collect())
 }
 
@@ -320,7 +320,7 @@ fn get(run: &mut Invocation<'_>, full: &str) -> Done {
     crate::files::unmodelled::session_drive(full).map_or(Ok(()), Err)?;
     let Some(path) = key_path(full) else { return super::find::get(run, full) };
     match path::split(&path) {
-        (above, "*") if run.machine.state.host.registry_subkeys(above).is_some() => {
+        (above, "*") if run.machine.state.host.computer().registry_subkeys(above).is_some() => {
             all_keys_below(run, above, false)?.iter().try_for_each(|each| emit_values(run, each))
         }
         _ => emit_values(run, &path),

@@ -4,11 +4,8 @@ use super::drives::Drive;
 use super::find::each_path;
 use super::registry::stored;
 use super::{Done, FORCE, PATH};
-use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
-use crate::error::ErrorRecord;
+use crate::cmdlet::prelude::*;
 use crate::files::path;
-use crate::value::{Object, Value, same_name};
 
 const TRUSTED_HOSTS: &str = r"WSMan:\localhost\Client\TrustedHosts";
 
@@ -26,6 +23,7 @@ pub(super) const SET_ITEM: Cmdlet<Run> = Cmdlet {
     changes: true,
     examples: &[Example { script: "Set-Item Env:SITE North; $env:SITE", output: "North" }],
     run: Run::Now(|run| each_path(run, &set)),
+    ..BUILT_IN
 };
 
 fn set(run: &mut Invocation<'_>, full: &str) -> Done {

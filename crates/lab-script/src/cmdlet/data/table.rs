@@ -1,16 +1,13 @@
 //! Objects as rows and columns, and the grid that shows them.
 
 use super::{INPUT, settled_input};
-use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
-use crate::error::ErrorRecord;
-use crate::eval::Stop;
+use crate::cmdlet::prelude::*;
 use crate::files::Offer;
 use crate::format::default_view;
 use crate::json::fields;
 use crate::meter::Meter;
 use crate::ops::format::formatted;
-use crate::value::{Value, same_name, short_text};
+use crate::value::short_text;
 
 pub(super) struct Table {
     pub(super) columns: Vec<String>,
@@ -64,12 +61,12 @@ pub(super) const OUT_GRIDVIEW: Cmdlet<Run> = Cmdlet {
         Param::new("Wait", Kind::Switch, "Accepted; the script goes on."),
     ],
     input: Input::All,
-    changes: false,
     examples: &[Example {
         script: "[pscustomobject]@{ Name = 'N1'; Id = 1 } | Out-GridView",
         output: "Name Id\n---- --\nN1    1",
     }],
     run: Run::Waits(|run| Box::pin(grid(run))),
+    ..BUILT_IN
 };
 
 async fn grid(run: &mut Invocation<'_>) -> Result<(), Stop> {

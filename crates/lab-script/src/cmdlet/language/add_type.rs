@@ -1,10 +1,8 @@
 //! `Add-Type`, as far as it needs no compiler.
 
 use crate::bind::has_prefix;
-use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
+use crate::cmdlet::prelude::*;
 use crate::dotnet::Type;
-use crate::error::{Ends, ErrorRecord};
 use crate::parse::ast::Key;
 
 /// How the names of the assemblies that come with Windows begin.
@@ -13,26 +11,24 @@ const COMPILED: &str = "For compiled code, which is a gap.";
 
 pub(super) const CMDLET: Cmdlet<Run> = Cmdlet {
     name: "Add-Type",
-    aliases: &[],
     synopsis: "Declares an enumeration written in C#. An assembly of Windows is accepted, but adds no types.",
     signature: &[
         Param::new("TypeDefinition", Kind::Text, "One enum.").at(0),
         Param::new("AssemblyName", Kind::List(&Kind::Text), "Assemblies that come with Windows.")
             .alias(&["AN"]),
-        Param::new("Language", Kind::Text, "Accepted; the text is read as C#."),
+        Param::new("Language", Kind::Text, "Accepted; the text is read as C#.").list_in_windows(),
         Param::new("Path", Kind::Any, COMPILED).alias(&["LiteralPath"]),
         Param::new("MemberDefinition", Kind::Any, COMPILED),
         Param::new("Name", Kind::Any, COMPILED),
         Param::new("Namespace", Kind::Any, COMPILED),
         Param::new("ReferencedAssemblies", Kind::Any, COMPILED),
     ],
-    input: Input::None,
-    changes: false,
     examples: &[Example {
         script: "Add-Type 'public enum Step { Drain = 1, Patch }'; [int][Step]::Patch",
         output: "2",
     }],
     run: Run::Now(add),
+    ..BUILT_IN
 };
 
 fn add(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

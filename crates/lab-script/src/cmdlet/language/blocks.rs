@@ -1,11 +1,8 @@
 //! Cmdlets that run script blocks or make objects.
 
-use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Phase, Run};
-use crate::error::ErrorRecord;
-use crate::eval::Stop;
+use crate::cmdlet::Phase;
+use crate::cmdlet::prelude::*;
 use crate::gap::LeftOut;
-use crate::value::Value;
 
 pub(super) const FOR_EACH: Cmdlet<Run> = Cmdlet {
     name: "ForEach-Object",
@@ -20,14 +17,14 @@ pub(super) const FOR_EACH: Cmdlet<Run> = Cmdlet {
             .at(1)
             .rest()
             .alias(&["Args", "RemainingScripts"]),
-        Param::new("Begin", Kind::Block, "Runs before the first object."),
-        Param::new("End", Kind::Block, "Runs after the last object."),
+        Param::new("Begin", Kind::Block, "Runs before the first object.").if_empty(Empty::LeftOut),
+        Param::new("End", Kind::Block, "Runs after the last object.").if_empty(Empty::LeftOut),
         Param::new("InputObject", Kind::Any, "The object.").from_pipe(Pipe::Value),
     ],
     input: Input::Stream,
-    changes: false,
     examples: &[Example { script: "1..3 | ForEach-Object { $_ * 10 }", output: "10\n20\n30" }],
     run: Run::Waits(|run| Box::pin(for_each(run))),
+    ..BUILT_IN
 };
 
 async fn for_each(run: &mut Invocation<'_>) -> Result<(), Stop> {
@@ -111,9 +108,10 @@ pub(super) const WHERE: Cmdlet<Run> = Cmdlet {
         Param::new("InputObject", Kind::Any, "The object.").from_pipe(Pipe::Value),
     ],
     input: Input::Each,
-    changes: false,
+    traits: &[Trait::Filters],
     examples: &[Example { script: "1..6 | Where-Object { $_ % 2 -eq 0 }", output: "2\n4\n6" }],
     run: Run::Waits(|run| Box::pin(filter_objects(run))),
+    ..BUILT_IN
 };
 
 async fn filter_objects(run: &mut Invocation<'_>) -> Result<(), Stop> {
@@ -164,11 +162,16 @@ pub(super) const EXPRESSION: Cmdlet<Run> = Cmdlet {
     name: "Invoke-Expression",
     aliases: &["iex"],
     synopsis: "Runs text as code.",
-    signature: &[Param::new("Command", Kind::Text, "The code.").at(0).required().from_pipe(Pipe::Value)],
+    signature: &[Param::new("Command", Kind::Text, "The code.")
+        .at(0)
+        .required()
+        .from_pipe(Pipe::Value)
+        .if_empty(Empty::Refused)],
     input: Input::Each,
     changes: true,
     examples: &[Example { script: "Invoke-Expression '2 * 3'", output: "6" }],
     run: Run::Waits(|run| Box::pin(expression(run))),
+    ..BUILT_IN
 };
 
 async fn expression(run: &mut Invocation<'_>) -> Result<(), Stop> {
@@ -180,15 +183,13 @@ async fn expression(run: &mut Invocation<'_>) -> Result<(), Stop> {
 
 pub(super) const MEASURE: Cmdlet<Run> = Cmdlet {
     name: "Measure-Command",
-    aliases: &[],
     synopsis: "Measures the simulated time that passes while a block runs.",
     signature: &[Param::new("Expression", Kind::Block, "The block. Its output is discarded.")
         .at(0)
         .required()],
-    input: Input::None,
-    changes: false,
     examples: &[Example { script: "(Measure-Command { 1 + 1 }).TotalSeconds", output: "0" }],
     run: Run::Waits(|run| Box::pin(measure(run))),
+    ..BUILT_IN
 };
 
 async fn measure(run: &mut Invocation<'_>) -> Result<(), Stop> {
@@ -202,17 +203,15 @@ async fn measure(run: &mut Invocation<'_>) -> Result<(), Stop> {
 
 pub(super) const NEW_OBJECT: Cmdlet<Run> = Cmdlet {
     name: "New-Object",
-    aliases: &[],
     synopsis: "Creates an object of a type.",
     signature: &[
         Param::new("TypeName", Kind::Text, "The type, such as PSObject.").at(0).required(),
         Param::new("ArgumentList", Kind::Any, "Arguments of its constructor.").at(1).alias(&["Args"]),
         Param::new("Property", Kind::Any, "A hashtable of properties to set."),
     ],
-    input: Input::None,
-    changes: false,
     examples: &[Example { script: "(New-Object PSObject -Property @{ Votes = 3 }).Votes", output: "3" }],
     run: Run::Waits(|run| Box::pin(new_object(run))),
+    ..BUILT_IN
 };
 
 async fn new_object(run: &mut Invocation<'_>) -> Result<(), Stop> {

@@ -1,11 +1,9 @@
 //! Lists the available commands.
 
-use crate::bind::signature::{Kind, Names, Param, Pipe};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
-use crate::error::{Ends, ErrorRecord};
+use crate::bind::signature::Names;
+use crate::cmdlet::prelude::*;
 use crate::format::view::{View, same, table};
-use crate::ops::{Case, like};
-use crate::value::{Map, Object, Value};
+use crate::value::Map;
 
 static COMMAND: View =
     table("CommandInfo", "a command", &[same("CommandType"), same("Name"), same("Synopsis")]);
@@ -29,14 +27,19 @@ pub(super) const GET: Cmdlet<Run> = Cmdlet {
         Param::new("Name", Kind::List(&Kind::Name(Names::COMMANDS)), "Names or aliases, with wildcards.")
             .at(0)
             .from_pipe(Pipe::Either),
-        Param::new("Verb", Kind::Text, "The part before the dash, with wildcards."),
-        Param::new("Noun", Kind::Text, "The part after the dash, with wildcards."),
-        Param::new("Module", Kind::Text, "The module, such as FailoverClusters or Hyper-V."),
+        Param::new("Verb", Kind::Text, "The part before the dash, with wildcards.")
+            .if_empty(Empty::LeftOut)
+            .list_in_windows(),
+        Param::new("Noun", Kind::Text, "The part after the dash, with wildcards.")
+            .if_empty(Empty::LeftOut)
+            .list_in_windows(),
+        Param::new("Module", Kind::Text, "The module, such as FailoverClusters or Hyper-V.")
+            .if_empty(Empty::LeftOut)
+            .list_in_windows(),
         Param::new("CommandType", Kind::Choice(&["Cmdlet", "Function"]), "Only this kind."),
         Param::new("Syntax", Kind::Switch, "Shows only how each is called."),
     ],
     input: Input::Each,
-    changes: false,
     examples: &[
         Example { script: "(Get-Command -Verb Sort).Name", output: "Sort-Object" },
         Example {
@@ -45,6 +48,7 @@ pub(super) const GET: Cmdlet<Run> = Cmdlet {
         },
     ],
     run: Run::Now(get),
+    ..BUILT_IN
 };
 
 fn get(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
@@ -58,8 +62,8 @@ fn get(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             .chain(cmdlets.iter().map(|cmdlet| (cmdlet.name, Some(*cmdlet))))
         {
             let (verb, noun) = name.split_once('-').unwrap_or((name, ""));
-            let (kind, module) =
-                cmdlet.map_or(("Function", ""), |_| ("Cmdlet", run.machine.state.host.module_of(name)));
+            let (kind, module) = cmdlet
+                .map_or(("Function", ""), |_| ("Cmdlet", run.machine.state.host.catalog().module_of(name)));
             let is_named = like(name, &wanted, Case::Ignored, run.meter())?
                 || cmdlet.is_some_and(|cmdlet| cmdlet.is_called(&wanted));
             if is_named
@@ -116,13 +120,12 @@ pub(super) const ALIASES: Cmdlet<Run> = Cmdlet {
     aliases: &["gal"],
     synopsis: "Lists aliases.",
     signature: &[
-        Param::new("Name", Kind::Text, "The alias, with wildcards.").at(0),
-        Param::new("Definition", Kind::Text, "The command that it stands for."),
+        Param::new("Name", Kind::Text, "The alias, with wildcards.").at(0).list_in_windows(),
+        Param::new("Definition", Kind::Text, "The command that it stands for.").list_in_windows(),
     ],
-    input: Input::None,
-    changes: false,
     examples: &[Example { script: "(Get-Alias gcm).Definition", output: "Get-Command" }],
     run: Run::Now(aliases),
+    ..BUILT_IN
 };
 
 fn aliases(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

@@ -3,11 +3,9 @@
 use std::fmt;
 use std::rc::Rc;
 
-use crate::cmdlet::Invocation;
+use crate::cmdlet::prelude::*;
 use crate::dotnet::{Class, Native};
-use crate::error::ErrorRecord;
 use crate::parse::ScriptBlock;
-use crate::value::{Object, Value};
 
 static CLASS: Class = Class {
     properties: &[

@@ -1,10 +1,8 @@
 //! `Get-Help`: what a cmdlet does, takes and prints.
 
-use crate::bind::signature::{Kind, Names, Param, Pipe};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
-use crate::error::ErrorRecord;
+use crate::bind::signature::Names;
+use crate::cmdlet::prelude::*;
 use crate::help;
-use crate::value::Value;
 
 pub(super) const CMDLET: Cmdlet<Run> = Cmdlet {
     name: "Get-Help",
@@ -13,18 +11,19 @@ pub(super) const CMDLET: Cmdlet<Run> = Cmdlet {
     signature: &[
         Param::new("Name", Kind::Name(Names::COMMANDS), "A cmdlet, alias, function or script file.")
             .at(0)
-            .from_pipe(Pipe::Either),
-        Param::new("Parameter", Kind::Text, "Only this parameter."),
+            .from_pipe(Pipe::Either)
+            .list_in_windows(),
+        Param::new("Parameter", Kind::Text, "Only this parameter.").list_in_windows(),
         Param::new("Examples", Kind::Switch, "Only the examples."),
         Param::new("Full", Kind::Switch, "Everything; this is the default.").alias(&["Detailed"]),
     ],
     input: Input::Each,
-    changes: false,
     examples: &[Example {
         script: "Get-Help Get-Help -Parameter Examples",
         output: "-Examples <Switch>\n    Only the examples.\n    By name only; optional.",
     }],
     run: Run::Now(run),
+    ..BUILT_IN
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

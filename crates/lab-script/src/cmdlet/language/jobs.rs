@@ -4,15 +4,11 @@
 use std::cell::RefCell;
 
 use super::runspace::Results;
-use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
-use crate::error::{Category, Ends, ErrorRecord};
-use crate::eval::Stop;
+use crate::cmdlet::prelude::*;
 use crate::eval::errors::record;
 use crate::eval::stream::{Message, Stream, handle_of};
 use crate::format::view::{View, same, table};
-use crate::ops::{Case, like};
-use crate::value::{JOB, Object, Value, Words};
+use crate::value::{JOB, Words};
 
 pub(crate) static JOB_STATE: Words = Words {
     name: "System.Management.Automation.JobState",
@@ -66,17 +62,17 @@ pub(super) const START: Cmdlet<Run> = Cmdlet {
             .not_with(&["ScriptBlock"]),
         Param::new("ArgumentList", Kind::Any, "Values for its parameters.").alias(&["Args"]),
         Param::new("InputObject", Kind::Any, "What the block reads as $input.").from_pipe(Pipe::Value),
-        Param::new("Name", Kind::Text, "The job's name."),
+        Param::new("Name", Kind::Text, "The job's name.").if_empty(Empty::LeftOut),
         Param::new("Credential", Kind::Any, "Accepted; the lab has one administrator."),
         Param::new("ThrottleLimit", Kind::Int, "Accepted; jobs run in turn."),
     ],
     input: Input::All,
-    changes: false,
     examples: &[Example {
         script: "$factor = 2\nStart-Job { param($n) $n * $using:factor } -ArgumentList 21 | Wait-Job | Receive-Job",
         output: "42",
     }],
     run: Run::Waits(|run| Box::pin(start(run))),
+    ..BUILT_IN
 };
 
 async fn start(run: &mut Invocation<'_>) -> Result<(), Stop> {
@@ -282,12 +278,12 @@ pub(super) const GET: Cmdlet<Run> = Cmdlet {
         Param::new("Newest", Kind::IntIn(0, i32::MAX as i64), "Only so many of the latest."),
     ],
     input: Input::All,
-    changes: false,
     examples: &[Example {
         script: "$null = Start-Job { throw 'no' } -Name Check\n(Get-Job Check).State",
         output: "Failed",
     }],
     run: Run::Now(get),
+    ..BUILT_IN
 };
 
 fn get(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
@@ -314,9 +310,9 @@ pub(super) const WAIT: Cmdlet<Run> = Cmdlet {
         FORCE,
     ],
     input: Input::All,
-    changes: false,
     examples: &[Example { script: "(Start-Job { 1 } | Wait-Job).State", output: "Completed" }],
     run: Run::Now(wait),
+    ..BUILT_IN
 };
 
 fn wait(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
@@ -345,12 +341,12 @@ pub(super) const RECEIVE: Cmdlet<Run> = Cmdlet {
         FORCE,
     ],
     input: Input::All,
-    changes: false,
     examples: &[Example {
         script: "$job = Start-Job { 'up' }\nReceive-Job $job\n$job.HasMoreData",
         output: "up\nFalse",
     }],
     run: Run::Waits(|run| Box::pin(receive(run))),
+    ..BUILT_IN
 };
 
 async fn receive(run: &mut Invocation<'_>) -> Result<(), Stop> {
@@ -414,6 +410,7 @@ pub(super) const STOP: Cmdlet<Run> = Cmdlet {
         selected(run, false)?.into_iter().filter(|_| passes).for_each(|job| run.emit(job));
         Ok(())
     }),
+    ..BUILT_IN
 };
 
 pub(super) const REMOVE: Cmdlet<Run> = Cmdlet {
@@ -431,4 +428,5 @@ pub(super) const REMOVE: Cmdlet<Run> = Cmdlet {
         forget(run, &jobs);
         Ok(())
     }),
+    ..BUILT_IN
 };

@@ -15,10 +15,9 @@ mod transcripts;
 mod variables;
 mod write;
 
+use crate::cmdlet::prelude::*;
 pub(crate) use comment_help::parameter_help;
 pub use runspace::{Results, Runspace};
-
-use super::{Cmdlet, Invocation};
 
 pub(super) const PROGRAMS: &[&Cmdlet] = &[&process::POWERSHELL];
 
@@ -50,7 +49,7 @@ pub(super) const UTILITY: &[&Cmdlet] = &[
     &blocks::NEW_OBJECT,
     &blocks::WHERE,
     &commands::ALIASES,
-    &crate::eval::call_stack::GET,
+    &crate::eval::calls::call_stack::GET,
     &notices::SEND,
     &prompts::HOST,
     &prompts::READ,

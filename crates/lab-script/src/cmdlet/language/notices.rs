@@ -1,10 +1,7 @@
 //! The mails and events with which scripts tell of their work. Nothing leaves the lab, so they become files.
 
-use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
-use crate::error::ErrorRecord;
+use crate::cmdlet::prelude::*;
 use crate::transcript::Item;
-use crate::value::Value;
 
 const TEXTS: Kind = Kind::List(&Kind::Text);
 const UNUSED: &str = "Accepted; nothing is sent.";
@@ -12,14 +9,13 @@ const HEADERS: [&str; 7] = ["From", "To", "Cc", "Bcc", "Subject", "Priority", "A
 
 pub(super) const SEND: Cmdlet<Run> = Cmdlet {
     name: "Send-MailMessage",
-    aliases: &[],
     synopsis: "Sends nothing, but writes the mail to a file in the current folder and says so.",
     signature: &[
-        Param::new("To", TEXTS, "The recipients.").at(0).required(),
-        Param::new("Subject", Kind::Text, "The subject.").at(1).required(),
-        Param::new("Body", Kind::Any, "The text.").at(2),
-        Param::new("SmtpServer", Kind::Any, UNUSED).at(3),
-        Param::new("From", Kind::Text, "The sender.").required(),
+        Param::new("To", TEXTS, "The recipients.").at(0).required().if_empty(Empty::Refused),
+        Param::new("Subject", Kind::Text, "The subject.").at(1).required().if_empty(Empty::Refused),
+        Param::new("Body", Kind::Any, "The text.").at(2).if_empty(Empty::Refused),
+        Param::new("SmtpServer", Kind::Any, UNUSED).at(3).if_empty(Empty::Refused),
+        Param::new("From", Kind::Text, "The sender.").required().if_empty(Empty::Refused),
         Param::new("Cc", TEXTS, "Who gets a copy."),
         Param::new("Bcc", TEXTS, "Who gets a hidden copy."),
         Param::new("Attachments", TEXTS, "Files; the mail lists their paths.").from_pipe(Pipe::Value),
@@ -32,12 +28,12 @@ pub(super) const SEND: Cmdlet<Run> = Cmdlet {
         Param::new("DeliveryNotificationOption", Kind::Any, UNUSED).alias(&["DNO"]),
     ],
     input: Input::Each,
-    changes: false,
     examples: &[Example {
         script: "Send-MailMessage -From 'lab@example.com' -To 'ops@example.com' -Subject 'HV1 is down'",
         output: "WARNING: The lab sends no mail. 'HV1 is down' is in C:\\Users\\Administrator\\mail-1.eml.",
     }],
     run: Run::Now(send),
+    ..BUILT_IN
 };
 
 fn send(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
@@ -80,11 +76,8 @@ const COMPUTER: Param = Param::new("ComputerName", Kind::Any, "Accepted; one fil
 
 pub(super) const NEW_LOG: Cmdlet<Run> = Cmdlet {
     name: "New-EventLog",
-    aliases: &[],
     synopsis: "Registers sources of events, which SourceExists() then finds.",
     signature: &[LOG, Param::new("Source", TEXTS, "The sources.").at(1).required(), COMPUTER.at(2)],
-    input: Input::None,
-    changes: false,
     examples: &[Example {
         script: "New-EventLog -LogName Application -Source Patching\n[Diagnostics.EventLog]::SourceExists('Patching')",
         output: "True",
@@ -97,11 +90,11 @@ pub(super) const NEW_LOG: Cmdlet<Run> = Cmdlet {
         }
         Ok(())
     }),
+    ..BUILT_IN
 };
 
 pub(super) const WRITE_EVENT: Cmdlet<Run> = Cmdlet {
     name: "Write-EventLog",
-    aliases: &[],
     synopsis: "Adds a line to events.log in the current folder and says so. Get-WinEvent does not show it.",
     signature: &[
         LOG,
@@ -114,16 +107,15 @@ pub(super) const WRITE_EVENT: Cmdlet<Run> = Cmdlet {
         )
         .at(3),
         Param::new("Message", Kind::Any, "Its text.").at(4).required(),
-        Param::new("Category", Kind::Int, "Accepted; the file has no categories."),
+        Param::new("Category", Kind::Int, "Accepted; the file has no categories.").list_in_windows(),
         COMPUTER,
     ],
-    input: Input::None,
-    changes: false,
     examples: &[Example {
         script: "Write-EventLog Application Patching 100 -Message 'HV1 is drained'\nGet-Content events.log",
         output: "WARNING: Gap in the lab, line 1: The lab's event logs do not show what a script writes to them. It is in C:\\Users\\Administrator\\events.log.\n01/05/2026 00:00:00 Application Patching 100 Information: HV1 is drained",
     }],
     run: Run::Now(write_event),
+    ..BUILT_IN
 };
 
 fn write_event(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

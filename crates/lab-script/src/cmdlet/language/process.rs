@@ -2,15 +2,13 @@
 
 use std::rc::Rc;
 
-use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Body, Cmdlet, Example, Input, Invocation};
-use crate::error::{Ends, ErrorRecord};
+use crate::cmdlet::prelude::*;
+use crate::cmdlet::{Body, Origin};
 use crate::eval::errors::is_limit;
 use crate::eval::file::ScriptFile;
 use crate::eval::stream::{Action, Message, Sink, handle_of};
-use crate::eval::{Code, Stop, Task};
+use crate::eval::{Code, Task};
 use crate::transcript::{Item, Transcript, without_colours};
-use crate::value::Value;
 
 pub(super) const POWERSHELL: Cmdlet<Process> = Cmdlet {
     name: "powershell.exe",
@@ -18,12 +16,12 @@ pub(super) const POWERSHELL: Cmdlet<Process> = Cmdlet {
     synopsis: "Runs a -File or a -Command with variables of its own, yields its output as text, and sets $LASTEXITCODE.",
     signature: &[Param::new("Arguments", Kind::Any, "The words after the program's name.").at(0).rest()],
     input: Input::All,
-    changes: false,
     examples: &[Example {
         script: "Set-Content Check.ps1 'param($Node) \"$Node is down\"; exit 2'\npowershell -NoProfile -File Check.ps1 -Node HV2\n$LASTEXITCODE",
         output: "HV2 is down\n2",
     }],
-    run: Process,
+    origin: Origin::Program,
+    ..Cmdlet::new(Process)
 };
 
 pub(super) struct Process;

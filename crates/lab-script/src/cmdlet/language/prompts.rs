@@ -1,26 +1,22 @@
 //! Cmdlets that ask the user.
 
-use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
+use crate::cmdlet::prelude::*;
 use crate::dotnet::credential::secure_string;
-use crate::eval::Stop;
 
 pub(super) const READ: Cmdlet<Run> = Cmdlet {
     name: "Read-Host",
-    aliases: &[],
     synopsis: "Asks for a line of text.",
     signature: &[
         Param::new("Prompt", Kind::Written, "The question; a colon is added.").at(0).rest(),
         Param::new("AsSecureString", Kind::Switch, "Hides what is typed, and returns a SecureString."),
         Param::new("MaskInput", Kind::Switch, "Hides what is typed."),
     ],
-    input: Input::None,
-    changes: false,
     examples: &[Example {
         script: "$node = 'HV1'\nif (-not $node) { $node = Read-Host 'Node to drain' }\n$node",
         output: "HV1",
     }],
     run: Run::Waits(|run| Box::pin(read(run))),
+    ..BUILT_IN
 };
 
 async fn read(run: &mut Invocation<'_>) -> Result<(), Stop> {
@@ -34,30 +30,25 @@ async fn read(run: &mut Invocation<'_>) -> Result<(), Stop> {
 
 pub(super) const PAUSE: Cmdlet<Run> = Cmdlet {
     name: "Pause",
-    aliases: &[],
     synopsis: "Waits for Enter. No simulated time passes.",
     signature: &[Param::new("Text", Kind::Any, "Ignored, as in PowerShell.").at(0).rest()],
-    input: Input::None,
-    changes: false,
     examples: &[Example {
         script: "$unattended = $true\nif (-not $unattended) { Pause }\n'done'",
         output: "done",
     }],
     run: Run::Waits(|run| Box::pin(run.wait_for_enter("Press Enter to continue...: "))),
+    ..BUILT_IN
 };
 
 pub(super) const HOST: Cmdlet<Run> = Cmdlet {
     name: "Get-Host",
-    aliases: &[],
     synopsis: "Returns the console, which is also in $Host.",
-    signature: &[],
-    input: Input::None,
-    changes: false,
     examples: &[Example { script: "(Get-Host).Version.Major", output: "5" }],
     run: Run::Now(|run| {
         run.emit(run.machine.state.console.clone());
         Ok(())
     }),
+    ..BUILT_IN
 };
 
 impl Invocation<'_> {

@@ -4,17 +4,16 @@ use std::cell::Cell;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use crate::cmdlet::Invocation;
+use crate::cmdlet::prelude::*;
 use crate::dotnet::is_among;
-use crate::error::{Ends, ErrorRecord};
 use crate::eval::errors::is_limit;
 use crate::eval::scope::Scope;
 use crate::eval::stream::{Action, Sink, Stream};
-use crate::eval::{Code, Machine, Stop};
+use crate::eval::{Code, Machine};
 use crate::highlight::{Token, tokens};
 use crate::lex::Span;
 use crate::parse::ast::{Key, Prefix};
-use crate::value::{DateTime, Distance, Map, Object, Value, Word};
+use crate::value::{DateTime, Distance, Map, Word};
 
 /// Running a block apart takes the stack of this many expressions.
 const DEPTH: u32 = 10;

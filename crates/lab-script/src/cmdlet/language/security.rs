@@ -1,15 +1,10 @@
 //! Credentials and the execution policy. The lab has one administrator, and runs every script.
 
-use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
+use crate::cmdlet::prelude::*;
 use crate::dotnet::credential::{credential, secure_string};
-use crate::error::ErrorRecord;
-use crate::eval::Stop;
-use crate::value::{Object, Value};
 
 pub(super) const CREDENTIAL: Cmdlet<Run> = Cmdlet {
     name: "Get-Credential",
-    aliases: &[],
     synopsis: "Asks for a user and a password, where the console can ask. Any answer will do.",
     signature: &[
         Param::new("UserName", Kind::Any, "The user, or a credential to pass on.")
@@ -17,10 +12,9 @@ pub(super) const CREDENTIAL: Cmdlet<Run> = Cmdlet {
             .alias(&["Credential"]),
         Param::new("Message", Kind::Text, "Shown in front of the question."),
     ],
-    input: Input::None,
-    changes: false,
     examples: &[Example { script: "(Get-Credential Operator).UserName", output: "Operator" }],
     run: Run::Waits(|run| Box::pin(get_credential(run))),
+    ..BUILT_IN
 };
 
 async fn get_credential(run: &mut Invocation<'_>) -> Result<(), Stop> {
@@ -45,15 +39,18 @@ async fn get_credential(run: &mut Invocation<'_>) -> Result<(), Stop> {
 
 pub(super) const SECURE_STRING: Cmdlet<Run> = Cmdlet {
     name: "ConvertTo-SecureString",
-    aliases: &[],
     synopsis: "Makes the password of a credential from plain text.",
     signature: &[
-        Param::new("String", Kind::Text, "The text.").at(0).required().from_pipe(Pipe::Value),
+        Param::new("String", Kind::Text, "The text.")
+            .at(0)
+            .required()
+            .from_pipe(Pipe::Value)
+            .if_empty(Empty::Refused),
         Param::new("AsPlainText", Kind::Switch, "The text is not encrypted; the lab takes no other."),
         Param::new("Force", Kind::Switch, "Accepted."),
     ],
     input: Input::Each,
-    changes: false,
+    traits: &[Trait::MakesReport],
     examples: &[Example {
         script: "(ConvertTo-SecureString 'secret' -AsPlainText -Force).Length",
         output: "6",
@@ -68,6 +65,7 @@ pub(super) const SECURE_STRING: Cmdlet<Run> = Cmdlet {
         run.emit(secure_string(&run.word("String")));
         Ok(())
     }),
+    ..BUILT_IN
 };
 
 /// The first scope with a policy decides.
@@ -79,13 +77,11 @@ const DEFAULT_POLICY: &str = "RemoteSigned";
 
 pub(super) const GET_POLICY: Cmdlet<Run> = Cmdlet {
     name: "Get-ExecutionPolicy",
-    aliases: &[],
     synopsis: "Shows the execution policy.",
     signature: &[SCOPE.at(0), Param::new("List", Kind::Switch, "Shows that of every scope.")],
-    input: Input::None,
-    changes: false,
     examples: &[Example { script: "Get-ExecutionPolicy", output: DEFAULT_POLICY }],
     run: Run::Now(get_policy),
+    ..BUILT_IN
 };
 
 fn get_policy(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
@@ -108,7 +104,6 @@ fn policy(run: &Invocation<'_>, scope: &str) -> String {
 
 pub(super) const SET_POLICY: Cmdlet<Run> = Cmdlet {
     name: "Set-ExecutionPolicy",
-    aliases: &[],
     synopsis: "Sets the execution policy of the console. It runs every script all the same.",
     signature: &[
         Param::new(
@@ -121,7 +116,6 @@ pub(super) const SET_POLICY: Cmdlet<Run> = Cmdlet {
         SCOPE.at(1),
         Param::new("Force", Kind::Switch, "Accepted; nothing asks for confirmation."),
     ],
-    input: Input::None,
     changes: true,
     examples: &[Example {
         script: "Set-ExecutionPolicy Bypass -Scope Process\nGet-ExecutionPolicy",
@@ -135,4 +129,5 @@ pub(super) const SET_POLICY: Cmdlet<Run> = Cmdlet {
         }
         Ok(())
     }),
+    ..BUILT_IN
 };

@@ -1,11 +1,8 @@
 //! Cmdlets that copy the console's output to a file.
 
-use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
-use crate::error::{Category, ErrorRecord};
+use crate::cmdlet::prelude::*;
 use crate::files::{exists, path};
 use crate::ops::format::formatted;
-use crate::value::Value;
 
 const EXAMPLE: Example = Example {
     script: "$null = Start-Transcript C:\\Temp\\patch.log\nWrite-Host 'HV1 is drained'\n$null = Stop-Transcript\n(Select-String drained C:\\Temp\\patch.log).Line",
@@ -14,7 +11,6 @@ const EXAMPLE: Example = Example {
 
 pub(super) const START: Cmdlet<Run> = Cmdlet {
     name: "Start-Transcript",
-    aliases: &[],
     synopsis: "Copies what the console shows to a file, until Stop-Transcript.",
     signature: &[
         Param::new("Path", Kind::Text, "The file; by default a new one in Documents.")
@@ -27,10 +23,10 @@ pub(super) const START: Cmdlet<Run> = Cmdlet {
         Param::new("IncludeInvocationHeader", Kind::Switch, "Accepted; commands are not copied."),
         Param::new("UseMinimalHeader", Kind::Switch, "Accepted; the header is always short."),
     ],
-    input: Input::None,
     changes: true,
     examples: &[EXAMPLE],
     run: Run::Now(start),
+    ..BUILT_IN
 };
 
 fn start(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
@@ -61,13 +57,11 @@ fn start(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 
 pub(super) const STOP: Cmdlet<Run> = Cmdlet {
     name: "Stop-Transcript",
-    aliases: &[],
     synopsis: "Ends the transcript that was started last.",
-    signature: &[],
-    input: Input::None,
     changes: true,
     examples: &[EXAMPLE],
     run: Run::Now(stop),
+    ..BUILT_IN
 };
 
 fn stop(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

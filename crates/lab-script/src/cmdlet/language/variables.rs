@@ -1,14 +1,10 @@
 //! Cmdlets for variables, aliases and strict mode.
 
-use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
-use crate::error::{Category, Ends, ErrorRecord};
+use crate::cmdlet::prelude::*;
 use crate::eval::invalid;
 use crate::eval::scope::{Scope, Slot};
 use crate::format::view::{View, same, table};
-use crate::ops::{Case, like};
 use crate::parse::ast::{Key, Prefix, Variable};
-use crate::value::{Object, Value};
 
 const NAME: Param = Param::new("Name", Kind::List(&Kind::Text), "The names, without $.").at(0).required();
 const VALUE: Param = Param::new("Value", Kind::Any, "The value.").at(1).from_pipe(Pipe::Value);
@@ -96,9 +92,9 @@ pub(super) const GET: Cmdlet<Run> = Cmdlet {
         SCOPE,
     ],
     input: Input::Each,
-    changes: false,
     examples: &[Example { script: "$votes = 3; Get-Variable votes -ValueOnly", output: "3" }],
     run: Run::Now(get),
+    ..BUILT_IN
 };
 
 fn get(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
@@ -118,13 +114,13 @@ pub(super) const SET: Cmdlet<Run> = Cmdlet {
     synopsis: "Sets a variable.",
     signature: &[NAME, VALUE, OPTION, SCOPE, FORCE],
     input: Input::All,
-    changes: false,
     examples: &[Example { script: "Set-Variable votes 3; $votes", output: "3" }],
-    run: Run::Now(set),
+    run: Run::Now(|run| set(run, run.is_piped())),
+    ..BUILT_IN
 };
 
-fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    let replaces = run.is_piped() || run.cmdlet.verb() == "New";
+/// Unless it `replaces`, a variable keeps its value if none is given.
+fn set(run: &mut Invocation<'_>, replaces: bool) -> Result<(), ErrorRecord> {
     let given =
         run.value("Value").cloned().or_else(|| replaces.then(|| Value::from_output(run.take_input())));
     let options = run.texts("Option");
@@ -152,9 +148,9 @@ pub(super) const NEW: Cmdlet<Run> = Cmdlet {
     synopsis: "Creates a variable.",
     signature: &[NAME, VALUE, OPTION, SCOPE, FORCE],
     input: Input::All,
-    changes: false,
     examples: &[Example { script: "New-Variable votes 3 -Option Constant; $votes", output: "3" }],
     run: Run::Now(new),
+    ..BUILT_IN
 };
 
 fn new(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
@@ -164,7 +160,7 @@ fn new(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             Err(invalid("VariableAlreadyExists", format!("A variable with name '{name}' already exists."))
                 .ending(Ends::Nothing))
         }
-        _ => set(run),
+        _ => set(run, true),
     }
 }
 
@@ -173,12 +169,11 @@ pub(super) const CLEAR: Cmdlet<Run> = Cmdlet {
     aliases: &["clv"],
     synopsis: "Sets a variable to null.",
     signature: &[NAME, SCOPE, FORCE],
-    input: Input::None,
-    changes: false,
     examples: &[Example { script: "$votes = 3; Clear-Variable votes; $null -eq $votes", output: "True" }],
     run: Run::Now(|run| {
         named(run, true)?.iter().try_for_each(|slot| store(run, &slot.name, Value::Null).map(drop))
     }),
+    ..BUILT_IN
 };
 
 pub(super) const REMOVE: Cmdlet<Run> = Cmdlet {
@@ -186,10 +181,9 @@ pub(super) const REMOVE: Cmdlet<Run> = Cmdlet {
     aliases: &["rv"],
     synopsis: "Deletes a variable.",
     signature: &[NAME, SCOPE, FORCE],
-    input: Input::None,
-    changes: false,
     examples: &[Example { script: "$votes = 3; Remove-Variable votes; $null -eq $votes", output: "True" }],
     run: Run::Now(remove),
+    ..BUILT_IN
 };
 
 fn remove(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
@@ -212,10 +206,9 @@ pub(super) const ALIAS: Cmdlet<Run> = Cmdlet {
         Param::new("Scope", Kind::Text, "Accepted; aliases are global here."),
         FORCE,
     ],
-    input: Input::None,
-    changes: false,
     examples: &[Example { script: "Set-Alias say Write-Output; say hello", output: "hello" }],
     run: Run::Now(alias),
+    ..BUILT_IN
 };
 
 fn alias(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
@@ -227,19 +220,17 @@ fn alias(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 
 pub(super) const STRICT: Cmdlet<Run> = Cmdlet {
     name: "Set-StrictMode",
-    aliases: &[],
     synopsis: "Makes it an error to read a variable or property that does not exist.",
     signature: &[
         Param::new("Version", Kind::Text, "1 checks variables; 2, 3 and Latest check properties too."),
         Param::new("Off", Kind::Switch, "Turns the checks off.").not_with(&["Version"]),
     ],
-    input: Input::None,
-    changes: false,
     examples: &[Example {
         script: "Set-StrictMode -Version Latest; try { $typo } catch { 'not set' }",
         output: "not set",
     }],
     run: Run::Now(strict),
+    ..BUILT_IN
 };
 
 fn strict(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

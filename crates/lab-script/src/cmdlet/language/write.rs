@@ -1,12 +1,11 @@
 //! Cmdlets that write to the output and to the streams beside it.
 
-use crate::bind::signature::{COLOURS, Kind, Param, Pipe};
-use crate::cmdlet::{Body, Cmdlet, Example, Input, Invocation, Run};
-use crate::error::{Ends, ErrorRecord};
+use crate::bind::signature::COLOURS;
+use crate::cmdlet::Body;
+use crate::cmdlet::prelude::*;
+use crate::eval::Task;
 use crate::eval::errors::{error_from, with_details};
 use crate::eval::stream::{Stream, handle_of, unrolled};
-use crate::eval::{Stop, Task};
-use crate::value::Value;
 
 /// The body of a cmdlet that writes its arguments, even those that look like parameters.
 pub(super) struct Echo(Run);
@@ -34,9 +33,8 @@ pub(super) const OUTPUT: Cmdlet<Echo> = Cmdlet {
         Param::new("NoEnumerate", Kind::Switch, "Returns an array as one value."),
     ],
     input: Input::Each,
-    changes: false,
     examples: &[Example { script: "Write-Output one two", output: "one\ntwo" }],
-    run: Echo(Run::Now(output)),
+    ..Cmdlet::new(Echo(Run::Now(output)))
 };
 
 fn output(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
@@ -48,13 +46,13 @@ fn output(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 
 pub(super) const NULL: Cmdlet<Run> = Cmdlet {
     name: "Out-Null",
-    aliases: &[],
     synopsis: "Discards its input.",
     signature: &[Param::new("InputObject", Kind::Any, "The object.").from_pipe(Pipe::Value)],
     input: Input::Each,
-    changes: false,
+    traits: &[Trait::Discards],
     examples: &[Example { script: "1..3 | Out-Null; 'done'", output: "done" }],
     run: Run::Now(|_| Ok(())),
+    ..BUILT_IN
 };
 
 /// The ANSI codes of [`COLOURS`] for text. Those for the background are 10 higher.
@@ -62,7 +60,6 @@ const COLOUR_CODES: [u8; 16] = [30, 34, 32, 36, 31, 35, 33, 37, 90, 94, 92, 96, 
 
 pub(super) const HOST: Cmdlet<Echo> = Cmdlet {
     name: "Write-Host",
-    aliases: &[],
     synopsis: "Writes a line for people; nothing goes down the pipeline.",
     signature: &[
         Param::new("Object", Kind::Written, "The values to write, separated by spaces.")
@@ -76,12 +73,11 @@ pub(super) const HOST: Cmdlet<Echo> = Cmdlet {
         Param::new("BackgroundColor", Kind::Choice(COLOURS), "The colour behind the text."),
     ],
     input: Input::Each,
-    changes: false,
     examples: &[Example {
         script: "Write-Host 3 nodes up -NoNewline; Write-Host ', none down' -ForegroundColor Green",
         output: "3 nodes up, none down",
     }],
-    run: Echo(Run::Waits(|run| Box::pin(host(run)))),
+    ..Cmdlet::new(Echo(Run::Waits(|run| Box::pin(host(run)))))
 };
 
 async fn host(run: &mut Invocation<'_>) -> Result<(), Stop> {
@@ -134,57 +130,52 @@ fn write_stream(run: &mut Invocation<'_>, stream: Stream) -> Result<(), ErrorRec
 
 pub(super) const WARNING: Cmdlet<Run> = Cmdlet {
     name: "Write-Warning",
-    aliases: &[],
     synopsis: "Writes a warning; nothing goes down the pipeline.",
     signature: &[MESSAGE],
     input: Input::Each,
-    changes: false,
     examples: &[Example { script: "Write-Warning 'one vote left'", output: "WARNING: one vote left" }],
     run: Run::Now(|run| write_stream(run, Stream::Warning)),
+    ..BUILT_IN
 };
 
 pub(super) const VERBOSE: Cmdlet<Run> = Cmdlet {
     name: "Write-Verbose",
-    aliases: &[],
     synopsis: "Writes a message that appears with -Verbose.",
     signature: &[MESSAGE],
     input: Input::Each,
-    changes: false,
     examples: &[Example {
         script: "Write-Verbose 'one vote left' -Verbose",
         output: "VERBOSE: one vote left",
     }],
     run: Run::Now(|run| write_stream(run, Stream::Verbose)),
+    ..BUILT_IN
 };
 
 pub(super) const DEBUG: Cmdlet<Run> = Cmdlet {
     name: "Write-Debug",
-    aliases: &[],
     synopsis: "Writes a message that appears with -Debug.",
     signature: &[MESSAGE],
     input: Input::Each,
-    changes: false,
     examples: &[Example { script: "Write-Debug 'one vote left' -Debug", output: "DEBUG: one vote left" }],
     run: Run::Now(|run| write_stream(run, Stream::Debug)),
+    ..BUILT_IN
 };
 
 pub(super) const INFORMATION: Cmdlet<Run> = Cmdlet {
     name: "Write-Information",
-    aliases: &[],
     synopsis: "Writes a message that appears with -InformationAction Continue.",
     signature: &[MESSAGE, Param::new("Tags", Kind::Any, "Accepted; the console does not keep them.").at(1)],
     input: Input::Each,
-    changes: false,
     examples: &[Example {
         script: "Write-Information 'one vote left' -InformationAction Continue",
         output: "one vote left",
     }],
     run: Run::Now(|run| write_stream(run, Stream::Information)),
+    ..BUILT_IN
 };
 
 pub(super) const ERROR: Cmdlet<Run> = Cmdlet {
     name: "Write-Error",
-    aliases: &[],
     synopsis: "Writes an error; the script goes on unless -ErrorAction Stop says otherwise.",
     signature: &[
         Param::new("Message", Kind::Any, "The message, or an error that was caught.")
@@ -192,18 +183,18 @@ pub(super) const ERROR: Cmdlet<Run> = Cmdlet {
             .from_pipe(Pipe::Value)
             .alias(&["Msg", "ErrorRecord"]),
         Param::new("Exception", Kind::Any, "The exception."),
-        Param::new("Category", Kind::Text, "The kind of error, such as ObjectNotFound."),
-        Param::new("ErrorId", Kind::Text, "An id that scripts can test."),
+        Param::new("Category", Kind::Text, "The kind of error, such as ObjectNotFound.").list_in_windows(),
+        Param::new("ErrorId", Kind::Text, "An id that scripts can test.").if_empty(Empty::LeftOut),
         Param::new("TargetObject", Kind::Any, "What the error is about."),
-        Param::new("RecommendedAction", Kind::Text, "What to do about it."),
+        Param::new("RecommendedAction", Kind::Text, "What to do about it.").if_empty(Empty::LeftOut),
     ],
     input: Input::Each,
-    changes: false,
     examples: &[Example {
         script: "Write-Error 'no vote left'; 'goes on'",
         output: "ERROR: no vote left\n  line 1, column 1: NotSpecified, WriteErrorException\ngoes on",
     }],
     run: Run::Now(error),
+    ..BUILT_IN
 };
 
 fn error(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
@@ -234,11 +225,10 @@ fn error(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 
 pub(super) const PROGRESS: Cmdlet<Run> = Cmdlet {
     name: "Write-Progress",
-    aliases: &[],
     synopsis: "Accepted, but shows nothing: the console has its own progress bar.",
     signature: &[
         Param::new("Activity", Kind::Any, "What is being done.").at(0),
-        Param::new("Status", Kind::Any, "Its state.").at(1),
+        Param::new("Status", Kind::Any, "Its state.").at(1).if_empty(Empty::Refused),
         Param::new("Id", Kind::Int, "The number of the bar.").at(2),
         Param::new("ParentId", Kind::Int, "The bar above it."),
         Param::new("PercentComplete", Kind::Any, "From 0 to 100."),
@@ -246,24 +236,21 @@ pub(super) const PROGRESS: Cmdlet<Run> = Cmdlet {
         Param::new("CurrentOperation", Kind::Any, "The current step."),
         Param::new("Completed", Kind::Switch, "The work is done."),
     ],
-    input: Input::None,
-    changes: false,
     examples: &[Example {
         script: "Write-Progress Draining -PercentComplete 50; 'half way'",
         output: "half way",
     }],
     run: Run::Now(progress),
+    ..BUILT_IN
 };
 
 pub(super) const CLEAR: Cmdlet<Run> = Cmdlet {
     name: "Clear-Host",
     aliases: &["cls", "clear"],
     synopsis: "Accepted, but a script does not erase what the console has shown.",
-    signature: &[],
-    input: Input::None,
-    changes: false,
     examples: &[Example { script: "Clear-Host; 'Report'", output: "Report" }],
     run: Run::Now(|_| Ok(())),
+    ..BUILT_IN
 };
 
 /// Nothing is shown, but numbers that Windows would refuse are refused. Null counts as 0.

@@ -1,15 +1,12 @@
-use super::{INPUT, missing, null_given, switch};
-use crate::bind::binding_error;
-use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
-use crate::error::{Category, ErrorRecord};
+use super::{INPUT, null_given, switch};
+use crate::bind::{binding_error, missing};
+use crate::cmdlet::prelude::*;
 use crate::eval::scripted::PROPERTY_SET;
 use crate::format::default_view::{DISPLAY_SET, STANDARD_MEMBERS};
-use crate::value::{Distance, Member, Object, Property, Value, same_name, shown_bytes};
+use crate::value::{Distance, Member, Property, shown_bytes};
 
 pub(super) const ADD_MEMBER: Cmdlet<Run> = Cmdlet {
     name: "Add-Member",
-    aliases: &[],
     synopsis: "Adds a property or a method to an object.",
     signature: &[
         Param::new("MemberType", Kind::Any, "NoteProperty, AliasProperty, ScriptProperty or ScriptMethod.")
@@ -27,12 +24,12 @@ pub(super) const ADD_MEMBER: Cmdlet<Run> = Cmdlet {
         INPUT,
     ],
     input: Input::Each,
-    changes: false,
     examples: &[Example {
         script: "[pscustomobject]@{ Name = 'N1' } | Add-Member Rack 4 -PassThru",
         output: "Name Rack\n---- ----\nN1      4",
     }],
     run: Run::Now(add_member),
+    ..BUILT_IN
 };
 
 /// The kinds of property; `None` is a method.

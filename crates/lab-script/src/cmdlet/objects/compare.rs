@@ -4,15 +4,12 @@ use std::collections::VecDeque;
 
 use super::selector::{Selector, keys, selectors, whole_key};
 use super::{
-    CASE_INSENSITIVE, CASE_SENSITIVE, COUNT, CULTURE, INPUT, case, count, missing, null_given, objects,
-    switch,
+    CASE_INSENSITIVE, CASE_SENSITIVE, COUNT, CULTURE, INPUT, case, count, null_given, objects, switch,
 };
-use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
-use crate::error::ErrorRecord;
-use crate::eval::Stop;
-use crate::ops::{Case, equal};
-use crate::value::{Object, Value, shown_bytes};
+use crate::bind::missing;
+use crate::cmdlet::prelude::*;
+use crate::ops::equal;
+use crate::value::shown_bytes;
 
 pub(super) const COMPARE: Cmdlet<Run> = Cmdlet {
     name: "Compare-Object",
@@ -21,7 +18,8 @@ pub(super) const COMPARE: Cmdlet<Run> = Cmdlet {
     signature: &[
         Param::new("ReferenceObject", Kind::Any, "The first list.").at(0),
         Param::new("DifferenceObject", Kind::Any, "The second list.").at(1).from_pipe(Pipe::Value),
-        Param::new("Property", Kind::List(&Kind::Any), "What to compare; by default the whole object."),
+        Param::new("Property", Kind::List(&Kind::Any), "What to compare; by default the whole object.")
+            .if_empty(Empty::LeftOut),
         Param::new("SyncWindow", COUNT, "How far apart equal objects may stand; 0 compares place by place."),
         switch("IncludeEqual", "Also what is in both (==)."),
         switch("ExcludeDifferent", "Only what is in both."),
@@ -30,12 +28,12 @@ pub(super) const COMPARE: Cmdlet<Run> = Cmdlet {
         CULTURE,
     ],
     input: Input::All,
-    changes: false,
     examples: &[Example {
         script: "Compare-Object 'VM1', 'VM2' 'VM1'",
         output: "InputObject SideIndicator\n----------- -------------\nVM2         <=",
     }],
     run: Run::Waits(|run| Box::pin(compare(run))),
+    ..BUILT_IN
 };
 
 pub(super) const UNIQUE: Cmdlet<Run> = Cmdlet {
@@ -49,9 +47,9 @@ pub(super) const UNIQUE: Cmdlet<Run> = Cmdlet {
         INPUT,
     ],
     input: Input::All,
-    changes: false,
     examples: &[Example { script: "1, 1, 2, 1 | Get-Unique", output: "1\n2\n1" }],
     run: Run::Now(unique),
+    ..BUILT_IN
 };
 
 const BOTH: &str = "==";

@@ -6,16 +6,12 @@ use super::out::shown_input;
 use super::selector::{Selector, resolved, selectors};
 use super::{INPUT, POSITIVE, PROPERTY, count, switch};
 use crate::bind::binding_error;
-use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
-use crate::error::ErrorRecord;
-use crate::eval::Stop;
+use crate::cmdlet::prelude::*;
 use crate::format::cell::{Align, SHOWN_ITEMS, cell_text};
 use crate::format::default_view;
 use crate::format::report::{Entry, Layout, Report};
 use crate::format::table::{Heading, Overflow, Table};
 use crate::ops::format::{format_text, formatted};
-use crate::value::{Value, same_name};
 
 const GROUP_BY: Param =
     Param::new("GroupBy", Kind::Any, "Starts a new group wherever this property changes.");
@@ -36,12 +32,13 @@ pub(super) const TABLE: Cmdlet<Run> = Cmdlet {
         INPUT,
     ],
     input: Input::All,
-    changes: false,
+    traits: &[Trait::ReadsEachAtOnce, Trait::ShowsDefaultView, Trait::MakesColumns, Trait::MakesReport],
     examples: &[Example {
         script: "[pscustomobject]@{ Name = 'N1'; Votes = 1 } | Format-Table Votes, Name",
         output: "Votes Name\n----- ----\n    1 N1",
     }],
     run: Run::Waits(|run| Box::pin(table(run))),
+    ..BUILT_IN
 };
 
 pub(super) const LIST: Cmdlet<Run> = Cmdlet {
@@ -50,12 +47,13 @@ pub(super) const LIST: Cmdlet<Run> = Cmdlet {
     synopsis: "Shows objects as lists, one property a line; the output is text.",
     signature: &[PROPERTY, GROUP_BY, FORCE, INPUT],
     input: Input::All,
-    changes: false,
+    traits: &[Trait::ReadsEachAtOnce, Trait::ShowsDefaultView, Trait::MakesColumns, Trait::MakesReport],
     examples: &[Example {
         script: "[pscustomobject]@{ Name = 'N1'; Votes = 1 } | Format-List *",
         output: "Name  : N1\nVotes : 1",
     }],
     run: Run::Waits(|run| Box::pin(list(run))),
+    ..BUILT_IN
 };
 
 pub(super) const WIDE: Cmdlet<Run> = Cmdlet {
@@ -71,12 +69,13 @@ pub(super) const WIDE: Cmdlet<Run> = Cmdlet {
         INPUT,
     ],
     input: Input::All,
-    changes: false,
+    traits: &[Trait::ReadsEachAtOnce, Trait::MakesColumns, Trait::ShowsOneProperty, Trait::MakesReport],
     examples: &[Example {
         script: "[pscustomobject]@{ Name = 'N1'; Votes = 1 } | Format-Wide",
         output: "N1",
     }],
     run: Run::Waits(|run| Box::pin(wide(run))),
+    ..BUILT_IN
 };
 
 /// A table shows at most this many properties of a script's object unless they are asked for.

@@ -3,14 +3,12 @@
 use std::collections::BTreeSet;
 
 use super::{INPUT, fits_any, objects, switch};
-use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
+use crate::cmdlet::prelude::*;
 use crate::dotnet;
-use crate::error::{Category, ErrorRecord};
 use crate::format::cell::plain_text;
 use crate::format::default_view;
 use crate::ops::sort_by;
-use crate::value::{Member, Object, Property, Value};
+use crate::value::{Member, Property};
 
 const KINDS: Kind = Kind::Choice(&[
     "AliasProperty",
@@ -37,12 +35,12 @@ pub(super) const GET_MEMBER: Cmdlet<Run> = Cmdlet {
         INPUT,
     ],
     input: Input::All,
-    changes: false,
     examples: &[Example {
         script: "([pscustomobject]@{ Name = 'N1'; Votes = 1 } | Get-Member -MemberType Properties).Definition",
         output: "string Name=N1\nint Votes=1",
     }],
     run: Run::Now(get_member),
+    ..BUILT_IN
 };
 
 /// The methods that everything has.

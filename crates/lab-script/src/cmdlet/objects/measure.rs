@@ -2,14 +2,10 @@
 
 use super::selector::{resolved, selectors};
 use super::{INPUT, objects, switch, text_of};
-use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
-use crate::error::{Category, ErrorRecord};
-use crate::eval::Stop;
+use crate::cmdlet::prelude::*;
 use crate::format::default_view;
-use crate::ops::{BinaryOp, Case, binary, sort_order};
+use crate::ops::{BinaryOp, binary, sort_order};
 use crate::value::number::to_float;
-use crate::value::{Object, Value};
 
 pub(super) const MEASURE: Cmdlet<Run> = Cmdlet {
     name: "Measure-Object",
@@ -30,7 +26,7 @@ pub(super) const MEASURE: Cmdlet<Run> = Cmdlet {
         INPUT,
     ],
     input: Input::All,
-    changes: false,
+    traits: &[Trait::ReadsEachAtOnce],
     examples: &[
         Example {
             script: "1..4 | Measure-Object -Sum -Average | Format-List Sum, Average",
@@ -39,6 +35,7 @@ pub(super) const MEASURE: Cmdlet<Run> = Cmdlet {
         Example { script: "('a', 'b' | Measure-Object).Count", output: "2" },
     ],
     run: Run::Waits(|run| Box::pin(measure(run))),
+    ..BUILT_IN
 };
 
 const OF_TEXT: &[&str] = &["Line", "Word", "Character", "IgnoreWhiteSpace"];

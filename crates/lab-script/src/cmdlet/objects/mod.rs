@@ -10,12 +10,7 @@ mod select;
 pub(super) mod selector;
 mod sort;
 
-use super::{Cmdlet, Invocation};
-use crate::bind::missing;
-use crate::bind::signature::{Kind, Param, Pipe};
-use crate::error::{Category, ErrorRecord};
-use crate::ops::{Case, like};
-use crate::value::Value;
+use crate::cmdlet::prelude::*;
 use crate::value::number::to_count;
 
 pub(super) const UTILITY: &[&Cmdlet] = &[
@@ -41,10 +36,13 @@ const POSITIVE: Kind = Kind::IntIn(1, i32::MAX as i64);
 const INPUT: Param =
     Param::new("InputObject", Kind::Any, "One object, in place of the pipeline.").from_pipe(Pipe::Value);
 const PROPERTY: Param =
-    Param::new("Property", Kind::List(&Kind::Any), "Names, wildcards, or @{ n = 'Label'; e = { … } }.").at(0);
+    Param::new("Property", Kind::List(&Kind::Any), "Names, wildcards, or @{ n = 'Label'; e = { … } }.")
+        .at(0)
+        .if_empty(Empty::LeftOut);
 const CASE_SENSITIVE: Param = switch("CaseSensitive", "Letters of different case differ.");
 const CASE_INSENSITIVE: Param = switch("CaseInsensitive", "Letters of different case are the same.");
-const CULTURE: Param = Param::new("Culture", Kind::Text, "Only en-US; another is reported as a gap.");
+const CULTURE: Param =
+    Param::new("Culture", Kind::Text, "Only en-US; another is reported as a gap.").if_empty(Empty::LeftOut);
 
 const fn switch(name: &'static str, about: &'static str) -> Param {
     Param::new(name, Kind::Switch, about)

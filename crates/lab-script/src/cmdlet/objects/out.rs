@@ -3,16 +3,12 @@
 use std::rc::Rc;
 
 use super::{INPUT, count, objects, switch};
-use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
-use crate::eval::Stop;
+use crate::cmdlet::prelude::*;
 use crate::format::report::Edge;
 use crate::format::{default_view, render_spaced};
-use crate::value::Value;
 
 pub(super) const STRING: Cmdlet<Run> = Cmdlet {
     name: "Out-String",
-    aliases: &[],
     synopsis: "Yields what the console would show as one text.",
     signature: &[
         Param::new("Width", Kind::IntIn(2, i32::MAX as i64), "Characters in a line."),
@@ -21,9 +17,10 @@ pub(super) const STRING: Cmdlet<Run> = Cmdlet {
         INPUT,
     ],
     input: Input::All,
-    changes: false,
+    traits: &[Trait::ReadsEachAtOnce, Trait::ShowsDefaultView],
     examples: &[Example { script: "(1..3 | Out-String) -replace '\\s+', '-'", output: "1-2-3-" }],
     run: Run::Waits(|run| Box::pin(out_string(run))),
+    ..BUILT_IN
 };
 
 pub(super) const HOST: Cmdlet<Run> = Cmdlet {
@@ -32,20 +29,20 @@ pub(super) const HOST: Cmdlet<Run> = Cmdlet {
     synopsis: "Shows objects at once, in a table of their own, and yields nothing.",
     signature: &[switch("Paging", "Has no effect: the console scrolls."), INPUT],
     input: Input::All,
-    changes: false,
+    traits: &[Trait::ReadsEachAtOnce, Trait::ShowsDefaultView],
     examples: &[Example { script: "$kept = 'shown' | Out-Host; $null -eq $kept", output: "shown\nTrue" }],
     run: Run::Waits(|run| Box::pin(out_host(run))),
+    ..BUILT_IN
 };
 
 pub(super) const DEFAULT: Cmdlet<Run> = Cmdlet {
     name: "Out-Default",
-    aliases: &[],
     synopsis: "Shows objects as the end of a pipeline does.",
     signature: &[switch("Transcript", "Has no effect."), INPUT],
     input: Input::All,
-    changes: false,
     examples: &[Example { script: "1, 2 | Out-Default", output: "1\n2" }],
     run: Run::Waits(|run| Box::pin(out_host(run))),
+    ..BUILT_IN
 };
 
 /// The input as it is shown: collections opened, script properties computed.

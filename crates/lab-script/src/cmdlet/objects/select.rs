@@ -5,14 +5,11 @@ use std::rc::Rc;
 
 use super::selector::{Selector, resolved, selectors};
 use super::{CASE_INSENSITIVE, COUNT, INPUT, PROPERTY, count, fits_any, objects, switch, text_of};
-use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Phase, Run};
+use crate::cmdlet::Phase;
+use crate::cmdlet::prelude::*;
 use crate::dotnet;
-use crate::error::{Category, ErrorRecord};
-use crate::eval::Stop;
 use crate::format::default_view;
 use crate::value::number::to_count;
-use crate::value::{Object, Value};
 
 pub(super) const SELECT: Cmdlet<Run> = Cmdlet {
     name: "Select-Object",
@@ -20,8 +17,10 @@ pub(super) const SELECT: Cmdlet<Run> = Cmdlet {
     synopsis: "Picks properties of objects, or some of the objects.",
     signature: &[
         PROPERTY,
-        Param::new("ExcludeProperty", Kind::List(&Kind::Text), "Leaves out these properties; wildcards."),
-        Param::new("ExpandProperty", Kind::Text, "Yields the values of this property instead of objects."),
+        Param::new("ExcludeProperty", Kind::List(&Kind::Text), "Leaves out these properties; wildcards.")
+            .if_empty(Empty::LeftOut),
+        Param::new("ExpandProperty", Kind::Text, "Yields the values of this property instead of objects.")
+            .if_empty(Empty::LeftOut),
         Param::new("First", COUNT, "Only so many from the start."),
         Param::new("Last", COUNT, "Only so many from the end."),
         Param::new("Skip", COUNT, "Leaves out so many; with -Last from the end."),
@@ -41,7 +40,7 @@ pub(super) const SELECT: Cmdlet<Run> = Cmdlet {
         INPUT,
     ],
     input: Input::Stream,
-    changes: false,
+    traits: &[Trait::MakesColumns],
     examples: &[
         Example { script: "1..10 | Select-Object -Skip 2 -First 3", output: "3\n4\n5" },
         Example {
@@ -51,6 +50,7 @@ pub(super) const SELECT: Cmdlet<Run> = Cmdlet {
         Example { script: "'a', 'b', 'a' | Select-Object -Unique", output: "a\nb" },
     ],
     run: Run::Waits(|run| Box::pin(select(run))),
+    ..BUILT_IN
 };
 
 const BAD_ARGUMENT: &str = "System.Management.Automation.PSArgumentException";

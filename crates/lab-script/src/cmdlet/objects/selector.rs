@@ -2,14 +2,12 @@
 
 use std::rc::Rc;
 
-use crate::cmdlet::Invocation;
+use crate::cmdlet::prelude::*;
 use crate::dotnet;
-use crate::error::{Category, ErrorRecord};
-use crate::eval::{Code, Stop};
+use crate::eval::Code;
 use crate::format::cell::Align;
-use crate::ops::{Case, like};
+use crate::value::Map;
 use crate::value::number::to_count;
-use crate::value::{Map, Value, same_name};
 
 /// One property asked for.
 #[derive(Clone, Default)]
@@ -133,7 +131,7 @@ impl Selector {
         match &self.block {
             Some(block) => {
                 // Cmdlets that sort, group or measure by the value do report its error.
-                let is_column = matches!(run.cmdlet.verb(), "ConvertTo" | "Format" | "Select");
+                let is_column = run.cmdlet.has(Trait::MakesColumns);
                 let was_caught = run.is_caught();
                 run.machine.frame.is_caught |= is_column;
                 let result = run.machine.call_in_child(block, item.clone()).await;
@@ -225,7 +223,7 @@ pub(crate) fn resolved(
                 }
                 if found.len() == before {
                     report_unmatched(run, item, &selector.name)?;
-                } else if &*selector.name == "*" && run.cmdlet.name != "Format-Wide" {
+                } else if &*selector.name == "*" && !run.cmdlet.has(Trait::ShowsOneProperty) {
                     run.warn_if_partial(item);
                 }
             }

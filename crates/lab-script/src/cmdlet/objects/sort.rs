@@ -4,21 +4,20 @@ use std::cmp::Ordering;
 
 use super::selector::{keys, selectors};
 use super::{CASE_SENSITIVE, CULTURE, INPUT, POSITIVE, case, count, objects, switch};
-use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
-use crate::error::ErrorRecord;
-use crate::eval::Stop;
+use crate::cmdlet::prelude::*;
 use crate::format::cell::cell_text;
 use crate::format::default_view;
-use crate::ops::{Case, sort_by, sort_order};
-use crate::value::{Map, Object, Value};
+use crate::ops::{sort_by, sort_order};
+use crate::value::Map;
 
 pub(super) const SORT: Cmdlet<Run> = Cmdlet {
     name: "Sort-Object",
     aliases: &["sort"],
     synopsis: "Sorts objects by properties; equal ones keep their order.",
     signature: &[
-        Param::new("Property", Kind::List(&Kind::Any), "Names or blocks, the most important first.").at(0),
+        Param::new("Property", Kind::List(&Kind::Any), "Names or blocks, the most important first.")
+            .at(0)
+            .if_empty(Empty::LeftOut),
         switch("Descending", "The largest first."),
         switch("Unique", "One of those that are equal."),
         Param::new("Top", POSITIVE, "Only so many from the start.").not_with(&["Bottom"]),
@@ -29,12 +28,12 @@ pub(super) const SORT: Cmdlet<Run> = Cmdlet {
         INPUT,
     ],
     input: Input::All,
-    changes: false,
     examples: &[
         Example { script: "3, 1, 2 | Sort-Object -Descending", output: "3\n2\n1" },
         Example { script: "'bb', 'a', 'ccc' | Sort-Object Length | Select-Object -Last 1", output: "ccc" },
     ],
     run: Run::Waits(|run| Box::pin(sort(run))),
+    ..BUILT_IN
 };
 
 pub(super) const GROUP: Cmdlet<Run> = Cmdlet {
@@ -43,7 +42,8 @@ pub(super) const GROUP: Cmdlet<Run> = Cmdlet {
     synopsis: "Puts objects with equal properties together, in the order in which they first appear.",
     signature: &[
         Param::new("Property", Kind::List(&Kind::Any), "What to group by; by default the whole object.")
-            .at(0),
+            .at(0)
+            .if_empty(Empty::LeftOut),
         switch("NoElement", "Counts only."),
         switch("AsHashTable", "Yields one hashtable of the groups.").alias(&["AHT"]),
         switch("AsString", "The keys of that hashtable are text.").only_with("AsHashTable"),
@@ -52,12 +52,12 @@ pub(super) const GROUP: Cmdlet<Run> = Cmdlet {
         INPUT,
     ],
     input: Input::All,
-    changes: false,
     examples: &[Example {
         script: "'Up', 'Down', 'Up' | Group-Object -NoElement",
         output: "Count Name\n----- ----\n    2 Up\n    1 Down",
     }],
     run: Run::Waits(|run| Box::pin(group(run))),
+    ..BUILT_IN
 };
 
 struct Keyed {

@@ -1,15 +1,14 @@
 //! Get-Date, New-TimeSpan and Get-Culture.
 
-use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
-use crate::dotnet::text::{culture::EN_US, native};
+use crate::cmdlet::prelude::*;
+use crate::dotnet::text::culture::EN_US;
+use crate::dotnet::text::native;
 use crate::dotnet::time::{TOO_LONG, UNIX_EPOCH, read, sum_of_parts, to_date, write};
 use crate::ops::format::formatted;
-use crate::{Category, DateTime, ErrorRecord, TimeSpan, Value};
+use crate::{DateTime, TimeSpan};
 
 pub(super) const GET_DATE: Cmdlet<Run> = Cmdlet {
     name: "Get-Date",
-    aliases: &[],
     synopsis: "Gets the simulated date and time, or another one.",
     signature: &[
         Param::new("Date", Kind::Any, "The date to use in place of now.").at(0).from_pipe(Pipe::Value),
@@ -20,7 +19,9 @@ pub(super) const GET_DATE: Cmdlet<Run> = Cmdlet {
         Param::new("Minute", Kind::IntIn(0, 59), "Replaces the minute."),
         Param::new("Second", Kind::IntIn(0, 59), "Replaces the second."),
         Param::new("Millisecond", Kind::IntIn(0, 999), "Replaces the millisecond."),
-        Param::new("Format", Kind::Text, "Gives text in a format of .NET, such as yyyy-MM-dd.").alias(&["f"]),
+        Param::new("Format", Kind::Text, "Gives text in a format of .NET, such as yyyy-MM-dd.")
+            .alias(&["f"])
+            .if_empty(Empty::LeftOut),
         Param::new("UFormat", Kind::Text, "Gives text in a format of Unix, such as %Y-%m-%d.")
             .not_with(&["Format"]),
         Param::new("DisplayHint", Kind::Choice(&["Date", "Time", "DateTime"]), "Gives one part, as text."),
@@ -29,14 +30,13 @@ pub(super) const GET_DATE: Cmdlet<Run> = Cmdlet {
         Param::new("AsUTC", Kind::Switch, "Changes nothing: local time is UTC."),
     ],
     input: Input::Each,
-    changes: false,
     examples: &[Example { script: "Get-Date '2027-05-04' -Format 'dddd, d MMMM'", output: "Tuesday, 4 May" }],
     run: Run::Now(get_date),
+    ..BUILT_IN
 };
 
 pub(super) const NEW_TIME_SPAN: Cmdlet<Run> = Cmdlet {
     name: "New-TimeSpan",
-    aliases: &[],
     synopsis: "Makes a span of time from its parts or from two dates.",
     signature: &[
         Param::new("Start", Kind::Any, "When it begins; now, unless given.")
@@ -53,34 +53,28 @@ pub(super) const NEW_TIME_SPAN: Cmdlet<Run> = Cmdlet {
         Param::new("Milliseconds", Kind::Int, "Its milliseconds."),
     ],
     input: Input::Each,
-    changes: false,
     examples: &[Example { script: "(New-TimeSpan -Days 1 -Hours 12).TotalHours", output: "36" }],
     run: Run::Now(new_time_span),
+    ..BUILT_IN
 };
 
 pub(super) const GET_CULTURE: Cmdlet<Run> = Cmdlet {
     name: "Get-Culture",
-    aliases: &[],
     synopsis: "Gets the culture in which numbers and dates are written.",
-    signature: &[],
-    input: Input::None,
-    changes: false,
     examples: &[Example {
         script: "(Get-Culture).TextInfo.ToTitleCase('file server')",
         output: "File Server",
     }],
     run: Run::Now(get_culture),
+    ..BUILT_IN
 };
 
 pub(super) const GET_UI_CULTURE: Cmdlet<Run> = Cmdlet {
     name: "Get-UICulture",
-    aliases: &[],
     synopsis: "Gets the language of messages.",
-    signature: &[],
-    input: Input::None,
-    changes: false,
     examples: &[Example { script: "(Get-UICulture).Name", output: "en-US" }],
     run: Run::Now(get_culture),
+    ..BUILT_IN
 };
 
 fn get_culture(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

@@ -1,15 +1,11 @@
 //! Join-String.
 
-use crate::Value;
-use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
+use crate::cmdlet::prelude::*;
 use crate::dotnet::text::append;
-use crate::eval::Stop;
 use crate::ops::format::format_text;
 
 pub(super) const JOIN_STRING: Cmdlet<Run> = Cmdlet {
     name: "Join-String",
-    aliases: &[],
     synopsis: "Joins objects into one text.",
     signature: &[
         Param::new("Property", Kind::Any, "The property to take, or a block that computes the text.").at(0),
@@ -24,12 +20,12 @@ pub(super) const JOIN_STRING: Cmdlet<Run> = Cmdlet {
         Param::new("InputObject", Kind::Any, "The objects.").from_pipe(Pipe::Value),
     ],
     input: Input::All,
-    changes: false,
     examples: &[Example {
         script: "'N1', 'N2' | Join-String -Separator ', ' -SingleQuote",
         output: "'N1', 'N2'",
     }],
     run: Run::Waits(|run| Box::pin(join(run))),
+    ..BUILT_IN
 };
 
 async fn join(run: &mut Invocation<'_>) -> Result<(), Stop> {

@@ -1,15 +1,12 @@
 //! Get-Random and New-Guid, from the console's own repeatable numbers.
 
-use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
+use crate::cmdlet::prelude::*;
 use crate::dotnet::next_random;
 use crate::dotnet::text::guid::Guid;
 use crate::value::number::{to_float, to_number};
-use crate::{Category, ErrorRecord, Value};
 
 pub(super) const GET_RANDOM: Cmdlet<Run> = Cmdlet {
     name: "Get-Random",
-    aliases: &[],
     synopsis: "Gets a random number, or picks from a collection.",
     signature: &[
         Param::new("Maximum", Kind::Any, "The number is less than this.").at(0),
@@ -22,24 +19,21 @@ pub(super) const GET_RANDOM: Cmdlet<Run> = Cmdlet {
         Param::new("SetSeed", Kind::Int, "Restarts the numbers; they differ from those of Windows."),
     ],
     input: Input::All,
-    changes: false,
     examples: &[Example { script: "(Get-Random -Minimum 1 -Maximum 7) -in 1..6", output: "True" }],
     run: Run::Now(get_random),
+    ..BUILT_IN
 };
 
 pub(super) const NEW_GUID: Cmdlet<Run> = Cmdlet {
     name: "New-Guid",
-    aliases: &[],
     synopsis: "Makes a unique identifier.",
-    signature: &[],
-    input: Input::None,
-    changes: false,
     examples: &[Example { script: "(New-Guid).Guid.Length", output: "36" }],
     run: Run::Now(|run| {
         let guid = Guid::random(run.random());
         run.emit(guid);
         Ok(())
     }),
+    ..BUILT_IN
 };
 
 fn get_random(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

@@ -1,14 +1,11 @@
 //! Select-String.
 
-use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::data::find::existing;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
+use crate::cmdlet::prelude::*;
 use crate::dotnet::text::append;
 use crate::dotnet::text::regex::{self, Regex};
 use crate::format::default_view::{FILE, FOLDER};
-use crate::ops::Case;
 use crate::value::number::to_count;
-use crate::{ErrorRecord, Object, Value};
 
 pub(super) const SELECT_STRING: Cmdlet<Run> = Cmdlet {
     name: "Select-String",
@@ -17,7 +14,8 @@ pub(super) const SELECT_STRING: Cmdlet<Run> = Cmdlet {
     signature: &[
         Param::new("Pattern", Kind::List(&Kind::Text), "Regular expressions; one must match.")
             .at(0)
-            .required(),
+            .required()
+            .if_empty(Empty::Refused),
         Param::new("Path", Kind::List(&Kind::Text), "The files to search.").at(1).alias(&["LiteralPath"]),
         Param::new("InputObject", Kind::Any, "The texts or files to search.").from_pipe(Pipe::Value),
         Param::new("SimpleMatch", Kind::Switch, "Takes the pattern as plain text."),
@@ -36,12 +34,12 @@ pub(super) const SELECT_STRING: Cmdlet<Run> = Cmdlet {
         Param::new("Encoding", Kind::Any, "The encoding of a real file; files in memory hold only text."),
     ],
     input: Input::All,
-    changes: false,
     examples: &[Example {
         script: "('disk online', 'disk failed' | Select-String fail).LineNumber",
         output: "2",
     }],
     run: Run::Now(select_string),
+    ..BUILT_IN
 };
 
 /// The lines of a file, or of the pipeline.

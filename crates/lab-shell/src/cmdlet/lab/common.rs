@@ -1,12 +1,8 @@
 //! Parameters and helpers that several Lab cmdlets share.
 
-use lab_units::{BitsPerSec, VmId};
-use lab_world::{Command, World};
+use lab_units::BitsPerSec;
 
-use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::Invocation;
-use crate::error::{Category, ErrorRecord};
-use crate::{Names, find};
+use crate::cmdlet::prelude::*;
 
 pub(super) const LAB_VM: Param =
     Param::new("VM", Names::Vm.kind(), "Which VM.").at(0).required().alias(&["Name"]).from_pipe(Pipe::Either);
@@ -63,7 +59,7 @@ pub(super) fn vms_and_services(run: &mut Invocation<'_>, names: &[String]) -> Ve
         match (find::vm(run.world(), name), find::service(run.world(), name)) {
             (Ok(vm), _) => vms.push(vm),
             (Err(_), Some(id)) => {
-                let service = super::get_labservice::object(run.session(), id);
+                let service = super::service::object(run.session(), id);
                 run.emit(service);
             }
             (Err(error), None) => match find::vms_of_role(run.world(), name) {

@@ -1,18 +1,12 @@
 //! The ports of physical switches, which Windows can neither see nor set.
 
-use lab_units::{Name, NicId};
-use lab_world::World;
+use lab_script::format::view::table;
 use lab_world::converged::{AdapterChange, Endpoint, NetworkEdit, vlan_ids};
 use lab_world::traffic::Direction;
 
 use super::common::{HOSTS, NICS};
 use super::traffic::gbps;
-use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::windows::common::select_by_name;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
-use crate::error::{ErrorRecord, error_of};
-use crate::find;
-use crate::value::{Object, same_name};
+use crate::cmdlet::prelude::*;
 
 pub(super) const VLANS: Param = Param::new(
     "Vlan",
@@ -22,24 +16,22 @@ pub(super) const VLANS: Param = Param::new(
 
 pub(super) const GET: Cmdlet = Cmdlet {
     name: "Get-LabSwitchPort",
-    aliases: &[],
     synopsis: "Lists the switch port of each physical adapter: its VLANs, who uses it now, and its load.",
     signature: &[
         Param { required: false, ..HOSTS }.from_pipe(Pipe::Either),
         Param { required: false, ..NICS },
     ],
     input: Input::Each,
-    changes: false,
     examples: &[Example {
         script: "Use-LabPreset s2d -Nodes 2\nEnter-PSSession N1\n(Get-LabSwitchPort N1).Switch",
         output: "Switch1\nSwitch2",
     }],
     run: Run::Now(list),
+    ..LAB_CMDLET
 };
 
 pub(super) const SET: Cmdlet = Cmdlet {
     name: "Set-LabSwitchPort",
-    aliases: &[],
     synopsis: "Sets the VLANs that switch ports carry. Untagged frames always pass, and the link stays up.",
     signature: &[
         HOSTS.from_pipe(Pipe::Property),
@@ -53,6 +45,7 @@ pub(super) const SET: Cmdlet = Cmdlet {
         output: "711-712\nAll",
     }],
     run: Run::Now(set),
+    ..LAB_CMDLET
 };
 
 /// The World's list for a port that carries only untagged frames.
@@ -104,11 +97,26 @@ fn list(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     Ok(())
 }
 
+const SWITCH_PORT_VIEW: View = table(
+    "LabSwitchPort",
+    "a port of a switch",
+    &[
+        same("Host"),
+        same("Adapter"),
+        same("Switch"),
+        same("Vlan"),
+        same("Link"),
+        same("Carries"),
+        same("OutGbps"),
+        same("InGbps"),
+    ],
+);
+
 fn object(world: &World, id: NicId) -> Object {
     let (nic, vlans) = (&world.nics[id], world.adapter_options(id).port_vlans);
     let switch = if world.is_carried(nic.network) { world.lan_of(nic.network) } else { nic.network };
     let is_up = world.shows_link(id) && world.hosts[nic.host].power != lab_world::state::Power::Off;
-    Object::new("LabSwitchPort")
+    Object::of(&SWITCH_PORT_VIEW)
         .with("Host", world.host_name(nic.host).as_str())
         .with("Adapter", nic.name.as_str())
         .with("Switch", world.networks[switch].name.as_str())

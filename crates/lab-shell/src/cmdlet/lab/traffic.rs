@@ -1,20 +1,14 @@
 //! Test traffic, and the list of all that is being sent.
 
-use lab_units::{Name, NicId};
-use lab_world::World;
+use lab_script::format::view::table;
 use lab_world::converged::{Endpoint, NetworkEdit, Stream};
 use lab_world::state::MigrationState;
 use lab_world::traffic::{Direction, Sender};
 
 use super::common::rate;
-use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::windows::common::{emit_named, select_by_name};
-use crate::cmdlet::windows::host::name_in_hyper_v;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
-use crate::error::ErrorRecord;
-use crate::find;
-use crate::lab::Names;
-use crate::value::Object;
+use crate::cmdlet::prelude::*;
+use crate::cmdlet::windows::common::emit_named;
+use crate::cmdlet::windows::hyper_v::networks::host_adapter::name;
 
 const NAMES: Param = Param::new("Name", Kind::List(&Kind::Text), "Which traffic; wildcards are allowed.")
     .at(0)
@@ -32,35 +26,32 @@ const RATE: Param =
 
 pub(super) const START: Cmdlet = Cmdlet {
     name: "Start-LabTraffic",
-    aliases: &[],
     synopsis: "Sends test traffic until it is stopped, to show what teams, weights and limits let through.",
     signature: &[NAME, FROM, FROM_ADAPTER, TO, TO_ADAPTER, CONNECTIONS, RATE],
-    input: Input::None,
     changes: true,
     examples: &[Example {
         script: "Use-LabPreset s2d -Nodes 2\nEnter-PSSession N1\nStart-LabTraffic Test -From N1 -To N2 -Rate 5Gbps\n(Get-LabTraffic Test).Gbps",
         output: "5",
     }],
     run: Run::Now(start),
+    ..LAB_CMDLET
 };
 
 pub(super) const GET: Cmdlet = Cmdlet {
     name: "Get-LabTraffic",
-    aliases: &[],
     synopsis: "Lists who sends how much now: test traffic, migrations, the disk I/O of VMs, and repairs.",
     signature: &[NAMES],
     input: Input::Each,
-    changes: false,
     examples: &[Example {
         script: "Use-LabPreset s2d -Nodes 2\nEnter-PSSession N1\nStart-LabTraffic Test -From N1 -FromAdapter SMB2 -To N2\n(Get-LabTraffic Test).Ports",
         output: "N1/NIC2\nN2/NIC2",
     }],
     run: Run::Now(list),
+    ..LAB_CMDLET
 };
 
 pub(super) const STOP: Cmdlet = Cmdlet {
     name: "Stop-LabTraffic",
-    aliases: &[],
     synopsis: "Ends test traffic.",
     signature: &[NAMES.required()],
     input: Input::Each,
@@ -70,6 +61,7 @@ pub(super) const STOP: Cmdlet = Cmdlet {
         output: "0",
     }],
     run: Run::Now(stop),
+    ..LAB_CMDLET
 };
 
 /// Rounded to two places.
@@ -89,9 +81,7 @@ fn adapters_of(world: &World, machine: &str) -> Result<Vec<(Endpoint, Name)>, Er
             let own = || world.nics.ids_of(host).filter(is_usable);
             let in_windows = own().map(|id| (Endpoint::Adapter(id), world.nics[id].name.clone()));
             let on_switches = own().filter(|id| world.switch_with(*id).is_some());
-            in_windows
-                .chain(on_switches.map(|id| (Endpoint::Adapter(id), name_in_hyper_v(world, id).into())))
-                .collect()
+            in_windows.chain(on_switches.map(|id| (Endpoint::Adapter(id), name(world, id).into()))).collect()
         }
         Err(vm) => {
             world.vm_adapters(vm).into_iter().map(|it| (Endpoint::Vm(vm, it.name.clone()), it.name)).collect()
@@ -182,6 +172,12 @@ fn list(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     emit_named(run, NAMES.name, "traffic", all)
 }
 
+const TRAFFIC_VIEW: View = table(
+    "LabTraffic",
+    "traffic",
+    &[same("Name"), same("Kind"), same("From"), same("To"), same("Gbps"), same("Ports")],
+);
+
 fn object(world: &World, sender: Sender) -> Object {
     let of_disk = |vm, kind| {
         (world.vms[vm].name.clone(), kind, world.host_name(world.vm_place(vm)), Name::from("Storage"))
@@ -199,7 +195,7 @@ fn object(world: &World, sender: Sender) -> Object {
         Sender::Load(vm) => of_disk(vm, "Disk"),
         Sender::Repair(host) => (world.host_name(host), "Repair", "Storage".into(), world.host_name(host)),
     };
-    Object::new("LabTraffic")
+    Object::of(&TRAFFIC_VIEW)
         .with("Name", name.as_str())
         .with("Kind", kind)
         .with("From", from.as_str())

@@ -1,21 +1,12 @@
 //! Helpers that many cmdlets share: running on each host, waiting, and selecting by name.
 
-use lab_kernel::SimDuration;
-use lab_units::{HostId, Name};
-use lab_world::command::Feature;
-use lab_world::upkeep::Upkeep;
-use lab_world::{Command, Refusal, World};
+use lab_script::ops::{Case, like};
 
 use super::reach::check_network;
-use crate::bind::signature::{Kind, Param, Pipe};
+use crate::cmdlet::module_of;
+use crate::cmdlet::prelude::*;
 use crate::cmdlet::target_cluster::focused_world;
-use crate::cmdlet::{Invocation, module_of};
-use crate::error::{Category, ErrorRecord, error_of};
-use crate::find;
-use crate::lab::Names;
-use crate::ops::Case;
-use crate::ops::like;
-use crate::value::{Object, TimeSpan, Value};
+use crate::value::TimeSpan;
 
 /// `-ComputerName`, as the cmdlets of Server Manager and of services have it.
 pub(super) const COMPUTER: Param = Param::new(
@@ -27,23 +18,24 @@ pub(super) const COMPUTER: Param = Param::new(
 .from_pipe(Pipe::Property);
 
 /// `-ComputerName` of Hyper-V, which runs only on physical hosts.
-pub(super) const VM_HOST: Param = Param { kind: Kind::List(&Names::Host.kind()), ..COMPUTER };
+pub(crate) const VM_HOST: Param = Param { kind: Kind::List(&Names::Host.kind()), ..COMPUTER };
 
 /// `-CimSession`, as the cmdlets of storage and network have it.
-pub(super) const CIM: Param = Param::new(
+pub(crate) const CIM: Param = Param::new(
     "CimSession",
     Kind::List(&Names::Computer.kind()),
     "The hosts; without it the host entered with Enter-PSSession.",
 )
 .alias(&["PSComputerName"])
-.from_pipe(Pipe::Property);
+.from_pipe(Pipe::Property)
+.exact_alias(&["Session"]);
 
 /// `-Wait`: seconds.
-pub(super) const WAIT: Param =
+pub(crate) const WAIT: Param =
     Param::new("Wait", Kind::Duration, "How long to wait for the result; 0 returns at once.");
 
 /// Runs an action on each host. An error on one host does not stop the others.
-pub(in crate::cmdlet) fn on_each_host(
+pub(crate) fn on_each_host(
     run: &mut Invocation<'_>,
     param: &str,
     act: impl Fn(&mut Invocation<'_>, HostId) -> Result<(), ErrorRecord>,
@@ -65,7 +57,7 @@ fn visit_hosts(run: &mut Invocation<'_>, param: &str, act: &HostAction<'_>) -> R
 }
 
 /// Like [`on_each_host`], for an action that waits.
-pub(in crate::cmdlet) async fn wait_on_each_host(
+pub(crate) async fn wait_on_each_host(
     run: &mut Invocation<'_>,
     param: &str,
     act: impl AsyncFn(&mut Invocation<'_>, HostId) -> Result<(), ErrorRecord>,
@@ -80,7 +72,7 @@ pub(in crate::cmdlet) async fn wait_on_each_host(
 }
 
 /// A query of CIM follows the associations of a piped object. Reports a gap if the lab takes only its host.
-pub(in crate::cmdlet) fn tell_unrelated_input(run: &mut Invocation<'_>) {
+pub(crate) fn tell_unrelated_input(run: &mut Invocation<'_>) {
     let Some(Value::Object(object)) = run.input().first().cloned() else { return };
     let (object, cmdlet) = (object.borrow(), run.cmdlet);
     let kind = object.type_name();
@@ -91,11 +83,9 @@ pub(in crate::cmdlet) fn tell_unrelated_input(run: &mut Invocation<'_>) {
         Pipe::Property => param.aliases.iter().chain([&param.name]).any(|it| object.get(it).is_some()),
     });
     // For these, see `belongs_to_input`.
-    let is_followed = matches!(
-        (kind, cmdlet.name),
-        ("VirtualDisk" | "StoragePool" | "StorageSubSystem", "Get-Volume" | "Get-Partition")
-    );
-    if cmdlet.name.starts_with("Get-")
+    let is_followed =
+        run.needs(Need::Associations) && matches!(kind, "VirtualDisk" | "StoragePool" | "StorageSubSystem");
+    if !cmdlet.changes
         && !(object.is_custom() || is_followed || matches!(kind, "CimSession" | "PSSession"))
         && takers.next().is_some_and(|it| it.name == CIM.name && it.pipe == CIM.pipe)
         && takers.next().is_none()
@@ -157,13 +147,13 @@ fn check_role(run: &Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     Err(error_of(&Refusal::FeatureMissing { host: machine.name.clone(), feature }))
 }
 
-pub(in crate::cmdlet) fn no_host_entered(hint: impl Into<String>) -> ErrorRecord {
+pub(crate) fn no_host_entered(hint: impl Into<String>) -> ErrorRecord {
     let message = "The console runs on the management station, not on a host.";
     ErrorRecord::refusal(Category::InvalidOperation, "NoHostEntered", message).hint(hint).gap_if_hidden()
 }
 
 /// Refuses a host that does not answer, even for read-only cmdlets.
-pub(super) fn check_reachable(world: &World, host: HostId) -> Result<(), ErrorRecord> {
+pub(crate) fn check_reachable(world: &World, host: HostId) -> Result<(), ErrorRecord> {
     let answer = world.admit_running(host).and_then(|_| world.admit_remote(host));
     answer.map_err(|refusal| error_of(&refusal))
 }
@@ -173,7 +163,7 @@ pub(super) fn check_connection(run: &mut Invocation<'_>, host: HostId) -> Result
     check_reachable(run.world(), host).and_then(|()| check_network(run, host))
 }
 
-pub(super) fn host_name(run: &Invocation<'_>, host: HostId) -> String {
+pub(crate) fn host_name(run: &Invocation<'_>, host: HostId) -> String {
     run.world().host_name(host).to_string()
 }
 
@@ -188,7 +178,7 @@ pub(crate) fn warn_of_former_holder(run: &mut Invocation<'_>, holder: Option<lab
 }
 
 /// Submits a command. As in Windows, it is not an error if there is nothing to change.
-pub(super) fn submit_if_changed(run: &mut Invocation<'_>, command: Command) -> Result<(), ErrorRecord> {
+pub(crate) fn submit_if_changed(run: &mut Invocation<'_>, command: Command) -> Result<(), ErrorRecord> {
     if matches!(run.refusal_of(&command)?, Some(Refusal::AlreadySo)) { Ok(()) } else { run.submit(command) }
 }
 
@@ -245,7 +235,7 @@ pub(super) fn time_span(span: SimDuration) -> TimeSpan {
 /// matches nothing causes a non-terminating error.
 ///
 /// An exact name is never read as a pattern, or an exported script would miss a VM called `SQL [prod]`.
-pub(in crate::cmdlet) fn select_by_name<T: Clone>(
+pub(crate) fn select_by_name<T: Clone>(
     run: &mut Invocation<'_>,
     param: &str,
     what: &str,
@@ -290,20 +280,15 @@ fn places_by_name(
     Ok(found)
 }
 
-pub(in crate::cmdlet) fn is_like(
-    run: &mut Invocation<'_>,
-    text: &str,
-    pattern: &str,
-) -> Result<bool, ErrorRecord> {
+pub(crate) fn is_like(run: &mut Invocation<'_>, text: &str, pattern: &str) -> Result<bool, ErrorRecord> {
     like(text, pattern, Case::Ignored, run.meter())
 }
 
 /// `-Force`, where Windows would ask.
-pub(in crate::cmdlet) const FORCE: Param =
-    Param::new("Force", Kind::Switch, "Accepted; nothing asks for confirmation.");
+pub(crate) const FORCE: Param = Param::new("Force", Kind::Switch, "Accepted; nothing asks for confirmation.");
 
 /// Submits an upkeep command, unless `-WhatIf` is set or it would change nothing.
-pub(in crate::cmdlet) fn submit_upkeep(
+pub(crate) fn submit_upkeep(
     run: &mut Invocation<'_>,
     target: &str,
     command: Upkeep,
@@ -312,7 +297,7 @@ pub(in crate::cmdlet) fn submit_upkeep(
 }
 
 /// Emits the objects whose names match `param`.
-pub(in crate::cmdlet) fn emit_named(
+pub(crate) fn emit_named(
     run: &mut Invocation<'_>,
     param: &str,
     what: &str,

@@ -1,10 +1,10 @@
 //! What a machine says about itself to inventories.
 
-use lab_units::{HostId, NicId, WindowsVersion};
-use lab_world::World;
+use lab_units::WindowsVersion;
 use lab_world::command::Edition;
 
 use super::guid::{GuidKind, guid};
+use crate::cmdlet::prelude::*;
 
 /// The version in all of the lab's made-up hardware.
 pub(super) const FIRMWARE: &str = "1.0";

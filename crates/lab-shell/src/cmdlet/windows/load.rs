@@ -4,12 +4,11 @@
 
 use lab_cluster::Property;
 use lab_cluster::settings::table::PROCESSOR_MAXIMUM;
-use lab_units::{HostId, VmId};
-use lab_world::World;
 use lab_world::fault::{Fault, FaultTarget};
 use lab_world::upkeep::edit::Owner;
 
-use crate::value::{Object, Value, same_name};
+use crate::cmdlet::prelude::*;
+use crate::host::Lab;
 
 /// The page writes per second that take 1 % of a processor. Assumed: those of an idle guest.
 const WRITES_PER_PERCENT: f64 = 500.0;
@@ -54,21 +53,25 @@ pub(super) fn in_hypervisor(world: &World, host: HostId) -> f64 {
 /// The gap and its hint, where the load on a machine would have a cause or an effect that the lab lacks.
 pub(super) fn gap(world: &World, machine: HostId) -> Option<(&'static str, &'static str)> {
     let host = world.vm_of(machine).map_or(machine, |vm| world.vm_place(vm));
+    let found = if is_loaded(world, host) {
+        HIGH_LOAD
+    } else {
+        is_migrating(world, host).then_some(MIGRATION_LOAD)?
+    };
+    Some((found.what, found.hint))
+}
+
+fn is_loaded(world: &World, host: HostId) -> bool {
     let exceeds_maximum = |vm: &VmId| {
         let maximum = world.setting(Owner::Vm(*vm), "", &PROCESSOR_MAXIMUM).number();
         maximum.is_some_and(|maximum| in_vm(world, *vm, host) > f64::from(maximum))
     };
-    if in_hypervisor(world, host) > highest_quiet_load(world, host)
+    in_hypervisor(world, host) > highest_quiet_load(world, host)
         || world.hosts[host].instances.keys().any(exceeds_maximum)
-    {
-        return Some((
-            "Nothing in the lab reacts to processor load.",
-            "At this load, Windows may slow guests down or move them.",
-        ));
-    }
-    let migrates = world.migrations.values().any(|it| it.ended.is_none() && [it.from, it.to].contains(&host));
-    migrates
-        .then_some(("The lab does not model the processor load of a live migration.", "Measure after it."))
+}
+
+fn is_migrating(world: &World, host: HostId) -> bool {
+    world.migrations.values().any(|it| it.ended.is_none() && [it.from, it.to].contains(&host))
 }
 
 fn highest_quiet_load(world: &World, host: HostId) -> f64 {
@@ -78,16 +81,27 @@ fn highest_quiet_load(world: &World, host: HostId) -> f64 {
     if level == Some(3) { OWN_LOAD + ABOVE_AVERAGE } else { BUSY }
 }
 
-/// The same for a property. An object of WMI does not always name its host, so every host counts.
-pub(crate) fn difference(world: &World, object: &Object, name: &str) -> Option<(&'static str, &'static str)> {
-    let loads =
-        ["CPUUsage", "LoadPercentage", "ProcessorLoad", "PercentProcessorTime", "PercentTotalRunTime"];
-    if !loads.iter().any(|it| same_name(it, name)) {
-        return None;
-    }
+const LOADS: &[&str] =
+    &["CPUUsage", "LoadPercentage", "ProcessorLoad", "PercentProcessorTime", "PercentTotalRunTime"];
+
+pub(crate) const HIGH_LOAD: Difference = Difference::new(
+    LOADS,
+    "Nothing in the lab reacts to processor load.",
+    "At this load, Windows may slow guests down or move them.",
+)
+.when(|lab, object, _| is_on_its_host(Lab::of(lab).session.world(), object, is_loaded));
+
+pub(crate) const MIGRATION_LOAD: Difference = Difference::new(
+    LOADS,
+    "The lab does not model the processor load of a live migration.",
+    "Measure after it.",
+)
+.when(|lab, object, _| is_on_its_host(Lab::of(lab).session.world(), object, is_migrating));
+
+/// An object of WMI does not always name its host, and then every host counts.
+fn is_on_its_host(world: &World, object: &Object, holds: fn(&World, HostId) -> bool) -> bool {
     let named = object.get("ComputerName").and_then(Value::as_str);
-    let mut hosts = world.hosts.iter().filter(|(_, host)| named.is_none_or(|it| host.name.is(it)));
-    hosts.find_map(|(host, _)| gap(world, host))
+    world.hosts.iter().any(|(id, host)| named.is_none_or(|it| host.name.is(it)) && holds(world, id))
 }
 
 fn stands_still(world: &World, vm: VmId) -> bool {

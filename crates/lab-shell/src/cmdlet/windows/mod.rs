@@ -2,21 +2,28 @@
 
 pub(crate) mod cluster;
 pub(super) mod common;
+pub(crate) mod edit;
 mod guid;
 mod hardware;
-pub(crate) mod host;
+pub(crate) mod hyper_v;
+pub(crate) mod iscsi;
 pub(crate) mod load;
+pub(crate) mod network;
 pub(super) mod reach;
 pub(super) mod remoting;
+pub(crate) mod server;
 pub(crate) mod sessions;
 pub(crate) mod shared_folder;
+pub(crate) mod smb;
 pub(super) mod spaces;
+pub(super) mod storage;
 mod stored_scripts;
-pub(super) mod system;
+pub(crate) mod system;
+mod unused;
 
 pub(crate) use cluster::witness_name;
-pub(super) use common::select_by_name;
-pub(super) use host::install;
+
+pub(super) use server::install_feature::install;
 pub(super) use system::arguments::missing_argument;
 pub(crate) use system::kept::Kept;
 pub(crate) use system::registry::{registry_key, registry_subkeys};

@@ -1,13 +1,11 @@
 //! Whether the network leads from the console's machine to a host. The management station is on every network.
 
 use lab_script::cmdlet::{Cmdlet, built_in_module, find};
-use lab_units::{HostId, NetworkId};
-use lab_world::World;
 use lab_world::converged::Endpoint;
 
 use crate::cmdlet::computer_names::look_up;
-use crate::cmdlet::{Invocation, all, module_of};
-use crate::error::{Category, ErrorRecord};
+use crate::cmdlet::prelude::*;
+use crate::cmdlet::{Origin, all};
 use crate::host::Lab;
 
 /// Refuses a query for a host that is cut off.
@@ -52,7 +50,7 @@ pub(crate) fn builds_lab(run: &Invocation<'_>) -> bool {
 
 /// Exported scripts, which do not wait, the checks of lessons and the lab's own cmdlets need no network.
 pub(crate) fn is_outside(run: &Invocation<'_>) -> bool {
-    !run.waits() || run.lab().is_for_lesson || module_of(run.cmdlet.name) == "Wolfpack"
+    !run.waits() || run.lab().is_for_lesson || run.cmdlet.origin == Origin::Lab
 }
 
 fn unreachable(world: &World, host: HostId, fact: String) -> ErrorRecord {

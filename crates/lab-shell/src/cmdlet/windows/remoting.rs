@@ -2,18 +2,13 @@
 
 use lab_script::cmdlet::{Results, Runspace};
 use lab_script::eval::Code;
-use lab_units::HostId;
 
-use super::common::{FORCE, check_reachable, on_each_host};
 use super::reach::{let_in, lost_to_vlan};
 use super::sessions;
 use super::system::arguments::missing_argument;
-use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
-use crate::error::{Category, Ends, ErrorRecord};
+use crate::cmdlet::prelude::*;
+use crate::error::Ends;
 use crate::host::Lab;
-use crate::lab::Names;
-use crate::value::{Object, Value};
 
 pub(in crate::cmdlet) const CORE: &[&Cmdlet] = &[&ENABLE, &ENTER, &EXIT, &INVOKE];
 
@@ -24,7 +19,7 @@ pub(super) const HOSTS: Param =
         .at(0)
         .alias(&["Cn", "VMName"]);
 pub(super) const AUTHENTICATION: Param =
-    Param::new("Authentication", Kind::Text, "Accepted; every way of signing in works.");
+    Param::new("Authentication", Kind::Text, "Accepted; every way of signing in works.").list_in_windows();
 pub(super) const OPTIONS: Param =
     Param::new("SessionOption", Kind::Any, "Accepted; a session of the lab has no options.");
 
@@ -45,7 +40,7 @@ const INVOKE: Cmdlet = Cmdlet {
         Param::new("InputObject", Kind::Any, "What the block reads as $input.").from_pipe(Pipe::Value),
         Param::new("HideComputerName", Kind::Switch, "Does not show PSComputerName."),
         Param::new("AsJob", Kind::Switch, "Returns a job with a child job for each host."),
-        Param::new("JobName", Kind::Text, "The job's name."),
+        Param::new("JobName", Kind::Text, "The job's name.").if_empty(Empty::LeftOut),
         Param::new("NoNewScope", Kind::Switch, "Runs the block here, in the caller's scope.").not_with(&[
             "ComputerName",
             "Session",
@@ -55,7 +50,6 @@ const INVOKE: Cmdlet = Cmdlet {
         OPTIONS,
     ],
     input: Input::All,
-    changes: false,
     examples: &[
         Example {
             script: "Use-LabPreset two-node-csv -Seed 1\nInvoke-Command -ComputerName HV1, HV2 { $env:COMPUTERNAME }",
@@ -66,7 +60,8 @@ const INVOKE: Cmdlet = Cmdlet {
             output: "HV1: 3\nHV2: 0",
         },
     ],
-    run: Run::Waits(|run| Box::pin(invoke(run))),
+    run: Run::Needs(&[Need::NoLab], &Run::Waits(|run| Box::pin(invoke(run)))),
+    ..WINDOWS_CMDLET
 };
 
 /// Parameters that the set "InProcess" of `Invoke-Command` lacks.
@@ -175,12 +170,12 @@ const ENTER: Cmdlet = Cmdlet {
         AUTHENTICATION,
     ],
     input: Input::Each,
-    changes: false,
     examples: &[Example {
         script: "Use-LabPreset two-node-csv -Seed 1\nEnter-PSSession HV1\n(Get-VMHost).Name\nExit-PSSession",
         output: "HV1",
     }],
     run: Run::Now(enter),
+    ..WINDOWS_CMDLET
 };
 
 fn enter(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
@@ -203,9 +198,6 @@ const EXIT: Cmdlet = Cmdlet {
     name: "Exit-PSSession",
     aliases: &["exsn"],
     synopsis: "Returns to the management station.",
-    signature: &[],
-    input: Input::None,
-    changes: false,
     examples: &[Example {
         script: "Use-LabPreset two-node-csv -Seed 1\nEnter-PSSession HV1\nExit-PSSession\n$env:COMPUTERNAME",
         output: "MGMT",
@@ -214,26 +206,24 @@ const EXIT: Cmdlet = Cmdlet {
         run.enter(None);
         Ok(())
     }),
+    ..WINDOWS_CMDLET
 };
 
 const ENABLE: Cmdlet = Cmdlet {
     name: "Enable-PSRemoting",
-    aliases: &[],
     synopsis: "Changes nothing: a host that the console has entered takes remote commands already.",
     signature: &[FORCE, Param::new("SkipNetworkProfileCheck", Kind::Switch, "Accepted.")],
-    input: Input::None,
     changes: true,
     examples: &[Example { script: "Enable-PSRemoting -Force; 'ready'", output: "ready" }],
     run: Run::Now(|_| Ok(())),
+    ..WINDOWS_CMDLET
 };
 
 const TEST: Cmdlet = Cmdlet {
     name: "Test-WSMan",
-    aliases: &[],
     synopsis: "Returns an object if a host takes remote commands, and an error if not.",
     signature: &[HOSTS.from_pipe(Pipe::Value), AUTHENTICATION],
     input: Input::Each,
-    changes: false,
     examples: &[Example {
         script: "Use-LabPreset two-node-csv -Seed 1\nStop-LabHost HV2 -TurnOff\n'HV1', 'HV2' | ForEach-Object { [bool](Test-WSMan $_ -ErrorAction Ignore) }",
         output: "True\nFalse",
@@ -254,4 +244,5 @@ const TEST: Cmdlet = Cmdlet {
             Ok(())
         })
     }),
+    ..WINDOWS_CMDLET
 };

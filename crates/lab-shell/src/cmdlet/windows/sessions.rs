@@ -1,19 +1,13 @@
 //! Sessions. One of PowerShell keeps variables and breaks when its host restarts; one of CIM only names its host.
 
 use lab_script::cmdlet::Runspace;
-use lab_units::HostId;
 
-use super::common::{check_reachable, host_name, is_like, on_each_host};
 use super::reach::check_network;
 use super::remoting::{AUTHENTICATION, HOSTS, OPTIONS, unreachable};
 use super::system::arguments::missing_argument;
-use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::computer_names::hyper_v_clusters;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
-use crate::error::{Category, ErrorRecord};
-use crate::find;
+use crate::cmdlet::prelude::*;
 use crate::host::Lab;
-use crate::value::{Object, Value, same_name};
 
 pub(in crate::cmdlet) const CORE: &[&Cmdlet] = &[&CONNECT, &DISCONNECT, &GET, &NEW, &NEW_OPTION, &REMOVE];
 
@@ -43,17 +37,17 @@ const NEW: Cmdlet = Cmdlet {
     synopsis: "Connects to hosts, for -Session. A session keeps its variables until it is removed or its host restarts.",
     signature: &[
         HOSTS.from_pipe(Pipe::Either),
-        Param::new("Name", Kind::List(&Kind::Text), "A name for each session."),
+        Param::new("Name", Kind::List(&Kind::Text), "A name for each session.").if_empty(Empty::LeftOut),
         AUTHENTICATION,
         OPTIONS,
     ],
     input: Input::Each,
-    changes: false,
     examples: &[Example {
         script: "Use-LabPreset two-node-csv -Seed 1\n$session = New-PSSession HV2\nInvoke-Command -Session $session { $name = $env:COMPUTERNAME }\nInvoke-Command -Session $session { $name }",
         output: "HV2",
     }],
     run: Run::Now(|run| open(run, POWERSHELL)),
+    ..WINDOWS_CMDLET
 };
 
 const NEW_CIM: Cmdlet = Cmdlet {
@@ -197,12 +191,12 @@ const GET: Cmdlet = Cmdlet {
     synopsis: "Lists the sessions that have not been removed.",
     signature: SELECTION,
     input: Input::Each,
-    changes: false,
     examples: &[Example {
         script: "Use-LabPreset two-node-csv -Seed 1\n$null = New-PSSession HV2\nRestart-Computer HV2 -Wait\n(Get-PSSession).State",
         output: "Broken",
     }],
     run: Run::Now(|run| list(run, POWERSHELL)),
+    ..WINDOWS_CMDLET
 };
 
 const GET_CIM: Cmdlet = Cmdlet {
@@ -292,6 +286,7 @@ const REMOVE: Cmdlet = Cmdlet {
         output: "0",
     }],
     run: Run::Now(|run| close(run, POWERSHELL)),
+    ..WINDOWS_CMDLET
 };
 
 const REMOVE_CIM: Cmdlet = Cmdlet {
@@ -331,11 +326,10 @@ const NEW_OPTION: Cmdlet = Cmdlet {
         Param::new("SkipCACheck", Kind::Switch, "The lab has no certificates."),
         Param::new("SkipCNCheck", Kind::Switch, "The lab has no certificates."),
     ],
-    input: Input::None,
-    changes: false,
     examples: &[Example { script: "(New-CimSessionOption -Protocol Dcom).Protocol", output: "Dcom" }],
     run: Run::Now(|run| {
         run.emit(Object::new("SessionOption").with("Protocol", run.text("Protocol").unwrap_or("Default")));
         Ok(())
     }),
+    ..WINDOWS_CMDLET
 };

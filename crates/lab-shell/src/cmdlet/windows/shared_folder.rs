@@ -3,21 +3,17 @@
 
 use lab_script::files::{admin_share, through_share};
 use lab_script::{FileChange, HostFile};
-use lab_units::{HostId, Name};
 use lab_world::service::{Service, ServiceKind};
 use lab_world::state::VmHome;
-use lab_world::upkeep::Upkeep;
 use lab_world::upkeep::edit::{Edit, FileEdit};
-use lab_world::{Command, World};
 
 use super::cluster::address::addresses_of;
-use super::host::smbshare::folder_on;
+use super::common::no_host_entered;
 use super::reach::check_share;
+use super::smb::share::folder_on;
 use crate::calendar::date_time;
 use crate::cmdlet::computer_names::computer;
-use crate::cmdlet::windows::common::{check_reachable, no_host_entered};
-use crate::error::{Category, ErrorRecord, error_of};
-use crate::find;
+use crate::cmdlet::prelude::*;
 use crate::host::Lab;
 
 const ROOT: &str = r"c:\clusterstorage\";

@@ -3,10 +3,7 @@
 //! Neither kind of script says which release wrote it. Today's exports spell each step out, so these rules change
 //! nothing in them.
 
-use lab_world::Command;
-
-use crate::cmdlet::Invocation;
-use crate::error::ErrorRecord;
+use crate::cmdlet::prelude::*;
 
 /// True in an exported run, which never waits, and in the scripts of a lesson.
 pub(super) fn is_stored_script(run: &Invocation<'_>) -> bool {

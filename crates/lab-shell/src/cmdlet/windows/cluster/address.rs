@@ -4,16 +4,14 @@
 use std::net::Ipv4Addr;
 
 use lab_cluster::CORE_GROUP;
-use lab_units::{GroupId, HostId, NetworkId};
 use lab_view::storage::portal_address;
+use lab_world::ClusterNetwork;
 use lab_world::admin::{CLUSTER_ADDRESS, FIRST_ADDRESS, FURTHER_ADDRESSES, Key, further_address_name};
 use lab_world::state::NetworkRole;
-use lab_world::{ClusterNetwork, Command, World};
 
 use super::network::networks;
 use super::stored_settings::write_text;
-use crate::cmdlet::Invocation;
-use crate::error::{Category, ErrorRecord};
+use crate::cmdlet::prelude::*;
 
 /// The host number of the first cluster's default address.
 const FIRST: u32 = 100;

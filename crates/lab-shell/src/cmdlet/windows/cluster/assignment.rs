@@ -1,18 +1,14 @@
 //! Assignments to names, descriptions and other properties that are only stored.
 
-use lab_units::{Name, NetworkId};
 use lab_world::admin::{Admin, Key};
-use lab_world::{Command, Refusal, World};
 
 use super::common::{answering_database, find_group_row};
 use super::network::{find_network, network_name, networks};
-use super::resource::find_resource;
+use super::resources::resource::find_resource;
 use super::stored_settings;
+use crate::cmdlet::prelude::*;
 use crate::cmdlet::windows::system::arguments::not_modelled;
-use crate::error::{ErrorRecord, error_of};
-use crate::find;
 use crate::lab::Handle;
-use crate::value::{Value, same_name};
 
 /// `None` if the property is neither the name nor a stored setting.
 pub(crate) fn assignment_command(

@@ -1,28 +1,23 @@
 //! `cluster.exe`, the command line from before the cmdlets: `cluster [NAME] [node|group|res|…] [NAME] [/option]`.
 
 use lab_cluster::Order;
-use lab_kernel::SimDuration;
-use lab_world::{Command, World};
 
 use super::common::{answering_database, database, group_object, group_rows, host_of, node_object};
-use super::get_cluster::cluster_object;
-use super::get_clusternetwork::network_object;
-use super::get_clusterquorum::quorum_object;
-use super::resource::{find_resource, resource_object, with_volumes};
-use super::resource_parameters::{Parameter, resource_parameters};
-use crate::bind::signature::{Kind, Param};
+use super::network_lists::network_object;
+use super::quorum::quorum_object;
+use super::resources::resource::{find_resource, resource_object, with_volumes};
+use super::resources::resource_parameters::{Parameter, resource_parameters};
+use super::whole_cluster::cluster_object;
+use crate::cmdlet::prelude::*;
 use crate::cmdlet::target_cluster::resolve_for_program;
-use crate::cmdlet::windows::common::{submit_if_changed, wait};
-use crate::cmdlet::windows::host::VmFolders;
+use crate::cmdlet::windows::common::wait;
+use crate::cmdlet::windows::hyper_v::disks::vm_folder::VmFolders;
 use crate::cmdlet::windows::reach::check_network;
 use crate::cmdlet::windows::system::arguments::{ARGUMENTS, missing_argument, not_modelled};
 use crate::cmdlet::windows::system::{exit_code, start_cluster_service, start_mode, stop_cluster_service};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
-use crate::error::{Ends, ErrorRecord};
-use crate::find;
+use crate::error::Ends;
 use crate::lab::Handle;
 use crate::value::number::to_int;
-use crate::value::{Object, Value, same_name};
 
 const LIMIT: SimDuration = SimDuration::from_secs(60);
 const FORMS: &str = "It has /status, /prop, /priv, /quorum, /list and /rename; for a node /pause, /resume, /start, /stop and /evict; for a group or resource /online, /offline, /moveto and /fail.";
@@ -32,7 +27,6 @@ pub(super) const CLUSTER_EXE: Cmdlet = Cmdlet {
     aliases: &["cluster"],
     synopsis: "Lists and controls nodes, groups, resources and networks, with options such as /prop, /moveto:N2, /online and /pause.",
     signature: &[Param { kind: Kind::List(&Kind::Written), ..ARGUMENTS }],
-    input: Input::None,
     changes: true,
     examples: &[Example {
         script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2016 -Seed 1\ncluster group 'Cluster Group' /moveto:N2",
@@ -44,6 +38,7 @@ pub(super) const CLUSTER_EXE: Cmdlet = Cmdlet {
             exit_code(run, result)
         })
     }),
+    ..PROGRAM
 };
 
 #[derive(Clone, Copy, PartialEq)]
@@ -324,7 +319,7 @@ async fn act_on_node(run: &mut Invocation<'_>, call: &CommandLine, name: &str) -
         "evict" => return run.submit_and_wait(name, Order::Evict(node)).await.map(drop),
         "pause" => run.submit_and_wait(name, Order::Pause { node, drain: false }).await?,
         "resume" => {
-            super::resume_clusternode::tell_if_absent(run, node);
+            super::nodes::drain::tell_if_absent(run, node);
             run.submit_and_wait(name, Order::Resume(node)).await?
         }
         _ => return Err(unknown_form()),

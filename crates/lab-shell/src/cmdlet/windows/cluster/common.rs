@@ -1,27 +1,23 @@
 //! Helpers for the cluster cmdlets: the answering node, and the objects for nodes and groups.
 
 use lab_cluster::{
-    BuiltIn, CORE_GROUP, Database, Drain, Group, GroupKind, GroupState, Policy, Setting, VmFailure, Wait,
-    Wanted,
+    BuiltIn, CORE_GROUP, Database, Drain, Group, GroupKind, Policy, Setting, VmFailure, Wait, Wanted,
 };
 use lab_script::dotnet::Type;
-use lab_units::{GroupId, HostId, Name, NodeId, WindowsVersion};
+use lab_units::WindowsVersion;
 use lab_view::hosts::NodeStatus;
 use lab_world::admin::Key;
 use lab_world::service::ServiceKind;
 use lab_world::state::ClusterInfo;
-use lab_world::{Refusal, World};
 
-use super::{built_in, object_ref, stored_settings};
-use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::Invocation;
+use super::roles::built_in;
+use super::{object_ref, stored_settings};
+use crate::cmdlet::prelude::*;
 use crate::cmdlet::windows::guid::{GuidKind, cluster_guid};
 use crate::cmdlet::windows::hardware::make;
-use crate::error::{ErrorRecord, error_of};
-use crate::find;
-use crate::lab::{Handle, Names};
+use crate::lab::Handle;
 use crate::types::enums;
-use crate::value::{List, Object, Shared, Value};
+use crate::value::{List, Shared};
 
 /// `-Cluster`, as every cmdlet of a cluster has it.
 pub(crate) const CLUSTER: Param =
@@ -32,7 +28,8 @@ pub(crate) const CLUSTER: Param =
 pub(super) const CLUSTER_INPUT: Param = CLUSTER.alias(&["InputObject"]);
 
 /// The same, where Windows names the cluster with `-CimSession`.
-pub(in crate::cmdlet::windows) const CLUSTER_SESSION: Param = CLUSTER.alias(&["CimSession", "Session"]);
+pub(in crate::cmdlet::windows) const CLUSTER_SESSION: Param =
+    CLUSTER.alias(&["CimSession", "Session"]).lab_only(&["Cluster"], "Use -CimSession.").list_in_windows();
 
 /// `-Name` of the cmdlets that are about the whole cluster.
 pub(super) const CLUSTER_NAME: Param =
@@ -231,7 +228,7 @@ fn group_row(world: &World, id: GroupId, group: &Group) -> Option<GroupRow> {
         GroupKind::Service(_) => service_types(world, id).0,
         GroupKind::Disk(_) | GroupKind::Csv(..) => return None,
     };
-    let state = match super::resource::name_state(world) {
+    let state = match super::resources::resource::name_state(world) {
         // One failed resource fails its group (facts: powershell §1).
         _ if super::address::has_failed_address(world, id) => "Failed",
         "Offline" if id == CORE_GROUP => "PartialOnline",
@@ -244,7 +241,10 @@ fn group_row(world: &World, id: GroupId, group: &Group) -> Option<GroupRow> {
 }
 
 fn has_failed_witness(world: &World) -> bool {
-    world.database().and_then(|it| super::resource::witness(world, it)).is_some_and(|it| it.state == "Failed")
+    world
+        .database()
+        .and_then(|it| super::resources::resource::witness(world, it))
+        .is_some_and(|it| it.state == "Failed")
 }
 
 /// The types of the group and of the resource of a service.

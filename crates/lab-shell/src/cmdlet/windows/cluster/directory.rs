@@ -1,23 +1,18 @@
 //! The cluster's computer object and its DNS record (facts: directory §1).
 
-use super::common::{CLUSTER, cluster_info};
-use super::resource::{CLUSTER_NAME, emit_resource};
-use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::windows::common::submit_upkeep;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Need, Run};
-use crate::error::{Category, ErrorRecord};
-use crate::find;
 use lab_view::migration::failure_sentence;
-use lab_world::Command;
 use lab_world::fault::{Fault, FaultTargetKind, NAME_DELETED};
-use lab_world::upkeep::{NameAction, NameState, Upkeep};
+use lab_world::upkeep::{NameAction, NameState};
+
+use super::common::{CLUSTER, cluster_info};
+use super::resources::resource::{CLUSTER_NAME, emit_resource};
+use crate::cmdlet::prelude::*;
 
 const IDENTITY: Param =
     Param::new("Identity", Kind::Text, "The name of a cluster.").at(0).required().from_pipe(Pipe::Either);
 
 pub(super) const REMOVE: Cmdlet = Cmdlet {
     name: "Remove-ADComputer",
-    aliases: &[],
     synopsis: "Deletes the computer object of a cluster.",
     signature: &[IDENTITY],
     input: Input::Each,
@@ -27,11 +22,11 @@ pub(super) const REMOVE: Cmdlet = Cmdlet {
         output: "Name         State  OwnerGroup    ResourceType\n----         -----  ----------    ------------\nCluster Name Failed Cluster Group Network Name",
     }],
     run: Run::Now(|run| change_computer_object(run, Command::Inject)),
+    ..WINDOWS_CMDLET
 };
 
 pub(super) const RESTORE: Cmdlet = Cmdlet {
     name: "Restore-ADObject",
-    aliases: &[],
     synopsis: "Brings the deleted computer object of a cluster back.",
     signature: &[IDENTITY],
     input: Input::Each,
@@ -41,15 +36,16 @@ pub(super) const RESTORE: Cmdlet = Cmdlet {
         output: "Name     DNSHostName           Enabled\n----     -----------           -------\nCLUSTER1 CLUSTER1.lab.wolfpack True",
     }],
     run: Run::Now(|run| change_computer_object(run, Command::Clear)),
+    ..WINDOWS_CMDLET
 };
 
 pub(super) const REPAIR: Cmdlet = Cmdlet {
     name: "Repair-ClusterNameAccount",
-    aliases: &[],
     synopsis: "Resets the password of the cluster's computer object, and brings the name online.",
     signature: &[CLUSTER],
     input: Input::Each,
     changes: true,
+    confirms: Confirms::Never,
     examples: &[Example {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nRemove-ADComputer CLUSTER1\nRestore-ADObject CLUSTER1\nRepair-ClusterNameAccount",
         output: "Name         State  OwnerGroup    ResourceType\n----         -----  ----------    ------------\nCluster Name Online Cluster Group Network Name",
@@ -58,6 +54,7 @@ pub(super) const REPAIR: Cmdlet = Cmdlet {
         &[Need::StableCluster, Need::ClusterWithoutName],
         &Run::Now(|run| act_on_name(run, NameAction::Repair)),
     ),
+    ..WINDOWS_CMDLET
 };
 
 fn change_computer_object(

@@ -1,19 +1,18 @@
 //! Cluster networks and the interfaces on them, as the members find them (facts: membership §2).
 
-use crate::cmdlet::target_cluster::focused_world;
-use crate::cmdlet::windows::host::has_rdma;
-use crate::cmdlet::windows::system::arguments::not_modelled;
-use crate::error::ErrorRecord;
-use crate::find;
-use crate::lab::Handle;
-use crate::value::{Object, same_name};
 use lab_cluster::network::interface_state;
 use lab_cluster::{ClusterService, Database, InterfaceState};
-use lab_session::Session;
-use lab_units::{Name, NetworkId, NicId, NodeId, NodeSet, WindowsVersion};
+use lab_units::{NodeSet, WindowsVersion};
+use lab_world::ClusterNetwork;
 use lab_world::admin::Key;
 use lab_world::state::NetworkRole;
-use lab_world::{ClusterNetwork, World};
+
+use crate::cmdlet::prelude::*;
+use crate::cmdlet::target_cluster::focused_world;
+use crate::cmdlet::windows::network::adapter_feature::has_rdma;
+use crate::cmdlet::windows::system::arguments::not_modelled;
+use crate::host::Lab;
+use crate::lab::Handle;
 
 /// One interface: an adapter of a node on a network.
 pub(super) struct Interface {
@@ -171,18 +170,14 @@ fn discount(speed: u64, has_rdma: bool) -> u32 {
 }
 
 /// Windows prefers the lowest metric, so it is a gap where the lab has another order.
-pub(crate) fn metric_difference(
-    session: &Session,
-    object: &Object,
-    name: &str,
-) -> Option<(&'static str, &'static str)> {
-    if !same_name(name, "Metric") {
-        return None;
-    }
-    let world = focused_world(session, object.handle::<Handle>().and_then(|it| it.parts().0));
-    let era = world.database()?.era;
-    (!world.cluster_networks().map(|id| metric(&world, era, id)).is_sorted()).then_some((
-        "The lab does not choose among networks of one role by their metrics.",
-        "Set-LabMigrationNetwork orders the networks of live migration.",
-    ))
-}
+pub(crate) const METRIC_ORDER: Difference = Difference::new(
+    &["Metric"],
+    "The lab does not choose among networks of one role by their metrics.",
+    "Set-LabMigrationNetwork orders the networks of live migration.",
+)
+.when(|host, network, _| {
+    let world = focused_world(&Lab::of(host).session, network.handle::<Handle>().and_then(|it| it.parts().0));
+    world
+        .database()
+        .is_some_and(|it| !world.cluster_networks().map(|id| metric(&world, it.era, id)).is_sorted())
+});

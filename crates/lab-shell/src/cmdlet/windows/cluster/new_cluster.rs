@@ -2,32 +2,24 @@
 
 use std::net::Ipv4Addr;
 
-use lab_cluster::{CORE_GROUP, ClusterService, Database, Group, GroupState, Order, Wanted};
-use lab_kernel::SimDuration;
-use lab_units::{HostId, LunId, Name, NetworkId};
+use lab_cluster::{CORE_GROUP, ClusterService, Database, Group, Order, Wanted};
 use lab_world::state::NetworkRole;
-use lab_world::{Command, World};
 
-use super::add_clustergenericservicerole::{note_missing_address, static_addresses};
 use super::address::{assign_addresses, check_addresses, check_unclaimed, is_for_clients, network_holding};
 use super::common::answering_database;
-use super::get_cluster::cluster_object;
 use super::report_file::{as_page, dated_path};
-use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::windows::common::{FORCE, host_name, wait};
+use super::roles::service_role::{note_missing_address, static_addresses};
+use super::whole_cluster::cluster_object;
+use crate::cmdlet::prelude::*;
+use crate::cmdlet::windows::common::wait;
 use crate::cmdlet::windows::reach::{check_network, is_meant_for_windows};
 use crate::cmdlet::windows::system::arguments::not_modelled;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Need, Run};
-use crate::error::ErrorRecord;
-use crate::find;
-use crate::lab::Names;
 
 /// Long enough for a cluster that can form.
 const LIMIT: SimDuration = SimDuration::from_secs(180);
 
 pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "New-Cluster",
-    aliases: &[],
     synopsis: "Makes a cluster of hosts or of guests, with every initialized disk that they see.",
     signature: &[
         Param::new("Name", Kind::Text, "Its name.").at(0).required(),
@@ -59,13 +51,14 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         ),
         FORCE,
     ],
-    input: Input::None,
     changes: true,
+    confirms: Confirms::Never,
     examples: &[Example {
         script: "Use-LabPreset empty -Seed 1\nNew-LabNetwork Public -Subnet 10.0.1.0/24 -Bandwidth 1Gbps | Out-Null\n'HV1', 'HV2' | ForEach-Object { New-LabHost $_; Add-LabNic $_ -Network Public; Install-WindowsFeature Failover-Clustering -ComputerName $_ } | Out-Null\nNew-Cluster CLUSTER1 -Node HV1, HV2 -StaticAddress 10.0.1.100",
         output: "Name\n----\nCLUSTER1",
     }],
     run: Run::Needs(&[Need::StableCluster], &Run::Waits(|run| Box::pin(self::run(run)))),
+    ..WINDOWS_CMDLET
 };
 
 async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

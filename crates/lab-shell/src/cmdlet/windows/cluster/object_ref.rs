@@ -1,17 +1,13 @@
 //! References to cluster objects. Each shows as its name, and expands to the full object on demand.
 
-use lab_units::NodeId;
-use lab_world::World;
-
 use super::common::{answering_database, find_group_row, group_object, node_name, node_object};
-use super::get_cluster::cluster_object;
-use super::get_clusternetwork::network_object;
 use super::network::find_cluster_network;
-use super::resource::{find_resource, resource_object};
+use super::network_lists::network_object;
+use super::resources::resource::{find_resource, resource_object};
+use super::whole_cluster::cluster_object;
+use crate::cmdlet::prelude::*;
 use crate::cmdlet::target_cluster::OfCluster;
-use crate::find;
 use crate::lab::Handle;
-use crate::value::Object;
 
 pub(super) fn cluster(world: &World) -> Option<Object> {
     let name = world.cluster()?.name.as_str();
@@ -72,7 +68,7 @@ pub(crate) fn expand(world: &World, thing: &Handle) -> Option<Object> {
             find_cluster_network(world, name).ok().map(|network| network_object(world, database, &network))
         }
         Handle::ClusterSharedVolume(name) => {
-            find::csv(world, name).ok().map(|csv| super::volume::volume_object(world, database, csv))
+            find::csv(world, name).ok().map(|csv| super::disks::volume::volume_object(world, database, csv))
         }
     }
 }

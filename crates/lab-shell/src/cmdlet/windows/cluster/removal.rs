@@ -1,23 +1,15 @@
 //! Removes roles, resources and clusters, and what a cluster left on a host (facts: roles §12).
 
 use lab_world::refusal::UpkeepRefusal;
-use lab_world::upkeep::Upkeep;
-use lab_world::{Command, Refusal};
 
 use super::common::{CLUSTER, CLUSTER_INPUT, cluster_info, database};
-use super::get_clustergroup::{given_roles, role_of};
-use super::management_resources::find_to_stop;
-use super::resource::RESOURCE as RESOURCE_NAME;
-use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::windows::common::{FORCE, host_name, on_each_host, submit_upkeep};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Need, Run};
-use crate::error::{Category, ErrorRecord, error_of};
-use crate::find;
-use crate::lab::Names;
+use super::resources::management_resources::find_to_stop;
+use super::resources::resource::RESOURCE as RESOURCE_NAME;
+use super::roles::group::{given_roles, role_of};
+use crate::cmdlet::prelude::*;
 
 pub(super) const GROUP: Cmdlet = Cmdlet {
     name: "Remove-ClusterGroup",
-    aliases: &[],
     synopsis: "Removes a role. Its VM stays on its node, and its disks go to Available Storage.",
     signature: &[
         Param::new("Name", Kind::List(&Names::Role.kind()), "The roles.")
@@ -35,30 +27,32 @@ pub(super) const GROUP: Cmdlet = Cmdlet {
     ],
     input: Input::Each,
     changes: true,
+    confirms: Confirms::ByDefault,
     examples: &[Example {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nRemove-ClusterGroup APP -RemoveResources -Force\nGet-VM APP -ComputerName N1 | Format-Table Name, State, IsClustered",
         output: "Name   State IsClustered\n----   ----- -----------\nAPP  Running       False",
     }],
     run: Run::Needs(&[Need::StableCluster], &Run::Now(remove_groups)),
+    ..WINDOWS_CMDLET
 };
 
 pub(super) const RESOURCE: Cmdlet = Cmdlet {
     name: "Remove-ClusterResource",
-    aliases: &[],
     synopsis: "Removes a disk of Available Storage, a VM or a service from the cluster.",
-    signature: &[RESOURCE_NAME, FORCE, CLUSTER],
+    signature: &[RESOURCE_NAME.list_in_windows(), FORCE, CLUSTER],
     input: Input::Each,
     changes: true,
+    confirms: Confirms::ByDefault,
     examples: &[Example {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nRemove-ClusterResource 'Virtual Machine APP' -Force",
         output: "WARNING: The lab removed the whole role APP. Windows keeps the rest of it.",
     }],
     run: Run::Needs(&[Need::StableCluster], &Run::Now(remove_resource)),
+    ..WINDOWS_CMDLET
 };
 
 pub(super) const DESTROY: Cmdlet = Cmdlet {
     name: "Remove-Cluster",
-    aliases: &[],
     synopsis: "Destroys a cluster that has no roles. Its disks stay, offline.",
     signature: &[
         CLUSTER_INPUT.at(0),
@@ -71,6 +65,7 @@ pub(super) const DESTROY: Cmdlet = Cmdlet {
     ],
     input: Input::Each,
     changes: true,
+    confirms: Confirms::ByDefault,
     examples: &[Example {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nRemove-Cluster -Force\nGet-ADComputer CLUSTER1",
         output: "Name     DNSHostName           Enabled\n----     -----------           -------\nCLUSTER1 CLUSTER1.lab.wolfpack False",
@@ -82,11 +77,11 @@ pub(super) const DESTROY: Cmdlet = Cmdlet {
             submit_upkeep(run, name.as_str(), Upkeep::RemoveCluster(run.flag("CleanupAD")))
         }),
     ),
+    ..WINDOWS_CMDLET
 };
 
 pub(super) const CLEAR: Cmdlet = Cmdlet {
     name: "Clear-ClusterNode",
-    aliases: &[],
     synopsis: "Deletes the cluster configuration from a host that was off when it was evicted.",
     signature: &[
         Param::new(
@@ -101,12 +96,13 @@ pub(super) const CLEAR: Cmdlet = Cmdlet {
     ],
     input: Input::Each,
     changes: true,
+    confirms: Confirms::ByDefault,
     examples: &[Example {
         script: "Use-LabPreset cluster -Nodes 3 -Era 2022\nStop-LabHost N3\nWait-Lab 1m\nRemove-ClusterNode N3\nStart-LabHost N3\nWait-Lab 2m\nClear-ClusterNode N3 -Force\nAdd-ClusterNode N3",
         output: "Name ID State Type\n---- -- ----- ----\nN3    3 Up    Node",
     }],
     run: Run::Needs(
-        &[Need::NoConnection, Need::StableCluster],
+        &[Need::AnyComputer, Need::NodeNames, Need::NoConnection, Need::StableCluster],
         &Run::Now(|run| {
             on_each_host(run, "Name", |run, host| {
                 submit_upkeep(run, &host_name(run, host), Upkeep::ClearNode(host)).map_err(|error| match &*error.id {
@@ -116,6 +112,7 @@ pub(super) const CLEAR: Cmdlet = Cmdlet {
             })
         }),
     ),
+    ..WINDOWS_CMDLET
 };
 
 fn remove_groups(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

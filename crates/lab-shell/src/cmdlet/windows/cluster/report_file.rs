@@ -2,8 +2,7 @@
 
 use lab_kernel::SimTime;
 
-use crate::cmdlet::Invocation;
-use crate::value::{Object, Value};
+use crate::cmdlet::prelude::*;
 
 /// Their default folder (facts: powershell §1).
 pub(crate) const REPORTS: &str = r"C:\Windows\Cluster\Reports";

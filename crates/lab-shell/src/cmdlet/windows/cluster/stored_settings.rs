@@ -1,14 +1,12 @@
 //! The properties and parameters of a cluster's objects that are in the World's store.
 
-use lab_cluster::settings::{Definition, OwnerKind, Values, table};
+use lab_cluster::settings::{Definition, OwnerKind, Values};
 use lab_units::WindowsVersion;
 use lab_world::admin::{Admin, Key};
-use lab_world::{Command, World};
 
-use crate::error::{Category, ErrorRecord};
+use crate::cmdlet::prelude::*;
 use crate::lab::{invalid_value, to_u32};
 use crate::settings::script_value;
-use crate::value::{Object, Value};
 
 /// The longest text that is stored, in characters. It has to fit into a link.
 const MAX_TEXT_CHARS: usize = 1_024;

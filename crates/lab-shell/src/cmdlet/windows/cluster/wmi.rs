@@ -2,35 +2,51 @@
 //! (facts: wmi §3).
 
 use lab_cluster::{Database, Witness};
-use lab_session::Session;
-use lab_units::HostId;
-use lab_world::World;
 use lab_world::admin::Key;
-use lab_world::command::Feature;
 
 use super::common::{answering_database, group_object, group_rows, node_name, node_object};
-use super::get_cluster::cluster_object;
-use super::get_clusteravailabledisk::available;
-use super::get_clusternetwork::network_object;
-use super::get_clusternetworkinterface::interface_objects;
-use super::get_clusterresourcedependency::needs;
+use super::disks::cluster_disk::available;
+use super::disks::volume::{volume_object, volumes};
 use super::network::named_networks;
-use super::owners::owners;
-use super::parameter::resource_types;
-use super::resource::{Resource, resource_object, resources, with_volumes, witness_name};
-use super::resource_parameters::resource_parameters;
-use super::volume::{volume_object, volumes};
+use super::network_lists::{interface_objects, network_object};
+use super::resources::list::needs;
+use super::resources::parameter::resource_types;
+use super::resources::resource::{Resource, resource_object, resources, with_volumes, witness_name};
+use super::resources::resource_parameters::resource_parameters;
+use super::roles::owners::owners;
+use super::whole_cluster::cluster_object;
+use crate::cmdlet::prelude::*;
 use crate::cmdlet::target_cluster::check_node_answers;
-use crate::cmdlet::windows::host::VmFolders;
-use crate::cmdlet::windows::host::wmi_storage::disk_and_volume;
+use crate::cmdlet::windows::hyper_v::disks::vm_folder::VmFolders;
+use crate::cmdlet::windows::storage::wmi::disk_and_volume;
 use crate::cmdlet::windows::system::cim::schema::{Class, Namespace, Sources};
-use crate::value::{Object, Value};
+use crate::types::{CORE_PRIORITY, is_set};
 
 pub(crate) const MSCLUSTER: Namespace = Namespace {
     name: r"root\MSCluster",
     is_on: |machine| machine.features.contains(&Feature::FailoverClustering),
     classes: CLASSES,
     associations: ASSOCIATIONS,
+    differences: &[
+        (
+            "MSCluster_Disk",
+            Difference::new(
+                &["Name"],
+                "In the lab the Name of an MSCluster_Disk is its Id.",
+                "On Windows it may be the disk's number. Use Number or Id.",
+            ),
+        ),
+        (
+            "MSCluster_Resource",
+            Difference::new(
+                &["OwnerGroup"],
+                "The lab does not model the group of a shared volume.",
+                "OwnerGroup holds the disk's name instead.",
+            )
+            .when(|_, resource, _| is_set(resource, "IsClusterSharedVolume")),
+        ),
+        ("MSCluster_ResourceGroup", CORE_PRIORITY.when(|_, group, _| is_set(group, "IsCore"))),
+    ],
 };
 
 const CLASSES: &[Class] = &[

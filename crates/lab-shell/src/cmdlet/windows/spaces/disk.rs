@@ -1,18 +1,14 @@
 //! What the cmdlets for disks and volumes see of Storage Spaces Direct: its virtual disks, and the drives outside the
 //! pool, so that these can be found and cleared (facts: s2d T5).
 
-use lab_units::{HostId, LunId};
-use lab_world::World;
 use lab_world::spaces::{Contents, Drive, Health, Media, Order};
 
 pub(crate) use super::drive::number;
 use super::scope::{Scope, order};
 use super::thing::Thing;
-use crate::cmdlet::Invocation;
-use crate::cmdlet::windows::host::edit::invalid_argument;
+use crate::cmdlet::prelude::*;
+use crate::cmdlet::windows::edit::invalid_argument;
 use crate::cmdlet::windows::reach::is_meant_for_windows;
-use crate::error::ErrorRecord;
-use crate::value::{Object, Value};
 
 pub(crate) const NO_HISTORY: &str =
     "The lab has no disk or volume on the virtual disk ClusterPerformanceHistory.";

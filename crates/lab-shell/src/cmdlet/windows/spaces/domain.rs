@@ -1,17 +1,13 @@
 //! Nodes and racks as storage sees them, and storage maintenance mode (facts: s2d C9).
 
-use lab_units::HostId;
 use lab_world::spaces::{DriveState, Health, Order};
 
 use super::drive::CONNECTED;
 use super::scope::{Scope, order};
 use super::select::{INPUT, NAME, Noun, OWNER, SESSION, list, targets};
 use super::thing::Thing;
-use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::windows::host::edit::invalid_argument;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
-use crate::error::ErrorRecord;
-use crate::value::Object;
+use crate::cmdlet::prelude::*;
+use crate::cmdlet::windows::edit::invalid_argument;
 
 pub(super) const NODES: Noun =
     Noun { what: "storage node", all: |scope| scope.hosts().into_iter().map(Thing::Node).collect() };
@@ -27,81 +23,80 @@ const UNITS: Param =
 
 pub(super) const GET: Cmdlet = Cmdlet {
     name: "Get-StorageFaultDomain",
-    aliases: &[],
     synopsis: "Lists the racks, nodes and drives over which copies are spread.",
     signature: &[
-        NAME,
+        NAME.lab_only(&["FriendlyName"], "Filter with Where-Object."),
         Param::new(
             "Type",
             Kind::Choice(&["PhysicalDisk", "StorageScaleUnit", "StorageRack"]),
             "Only these; a scale unit is a node.",
         ),
         OWNER,
-        SESSION,
+        SESSION.single_in_windows(),
     ],
     input: Input::Each,
-    changes: false,
     examples: &[Example {
         script: "Use-LabPreset s2d\n(Get-StorageFaultDomain -Type StorageScaleUnit).FriendlyName",
         output: "N1\nN2\nN3",
     }],
     run: Run::Now(|run| list(run, &DOMAINS)),
+    ..WINDOWS_CMDLET
 };
 
 pub(super) const GET_SCALE_UNIT: Cmdlet = Cmdlet {
     name: "Get-StorageScaleUnit",
-    aliases: &[],
     synopsis: "Lists the nodes as fault domains, with the state of their drives.",
     signature: &[NAME, OWNER, SESSION],
     input: Input::Each,
-    changes: false,
     examples: &[Example {
         script: "Use-LabPreset s2d\n(Get-StorageScaleUnit N2).OperationalStatus",
         output: "OK",
     }],
     run: Run::Now(list_scale_units),
+    ..WINDOWS_CMDLET
 };
 
 pub(super) const GET_NODE: Cmdlet = Cmdlet {
     name: "Get-StorageNode",
-    aliases: &[],
     synopsis: "Lists the nodes that see the storage, or finds the node of a drive.",
-    signature: &[NAME, OWNER, CONNECTED, SESSION],
+    signature: &[NAME.lab_only(&["FriendlyName"], "Use -Name."), OWNER, CONNECTED, SESSION],
     input: Input::Each,
-    changes: false,
     examples: &[Example {
         script: "Use-LabPreset s2d\n(Get-StorageNode N1* | Get-PhysicalDisk -PhysicallyConnected)[0].SerialNumber",
         output: "WP0001",
     }],
     run: Run::Now(|run| list(run, &NODES)),
+    ..WINDOWS_CMDLET
 };
 
 pub(super) const BEGIN_MAINTENANCE: Cmdlet = Cmdlet {
     name: "Enable-StorageMaintenanceMode",
-    aliases: &[],
     synopsis: "Stops all reads and writes on the drives of a node. Refused unless every volume is healthy.",
-    signature: &[UNITS, SESSION],
+    signature: &[UNITS, SESSION.single_in_windows()],
     input: Input::Each,
     changes: true,
+    confirms: Confirms::Never,
     examples: &[Example {
         script: "Use-LabPreset s2d\nGet-StorageScaleUnit N2 | Enable-StorageMaintenanceMode\n(Get-VirtualDisk Volume1).HealthStatus",
         output: "Warning",
     }],
     run: Run::Now(|run| maintain(run, true)),
+    ..WINDOWS_CMDLET
 };
 
 pub(super) const END_MAINTENANCE: Cmdlet = Cmdlet {
     name: "Disable-StorageMaintenanceMode",
-    aliases: &[],
     synopsis: "Uses the drives of a node again. They then catch up on the writes that they missed.",
-    signature: &[UNITS, SESSION],
+    signature: &[UNITS, SESSION.single_in_windows()],
     input: Input::Each,
     changes: true,
+    confirms: Confirms::Never,
     examples: &[Example {
         script: "Use-LabPreset s2d\nGet-StorageScaleUnit N2 | Enable-StorageMaintenanceMode\nGet-StorageScaleUnit N2 | Disable-StorageMaintenanceMode\n(Get-StorageScaleUnit N2).OperationalStatus",
         output: "OK",
     }],
     run: Run::Now(|run| maintain(run, false)),
+    ..WINDOWS_CMDLET
 };
 
 fn list_scale_units(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

@@ -9,13 +9,10 @@ use super::select::{
     HEALTH, ID, INPUT, NAME, Noun, OWNER, SESSION, TEXTS, check_fixed, given_of, list, targets,
 };
 use super::thing::Thing;
-use crate::bind::signature::{Kind, Param};
+use crate::cmdlet::prelude::*;
+use crate::cmdlet::windows::edit::invalid_argument;
 use crate::cmdlet::windows::hardware::FIRMWARE;
-use crate::cmdlet::windows::host::edit::invalid_argument;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
-use crate::error::ErrorRecord;
 use crate::types::spaces as views;
-use crate::value::{Object, Value};
 
 pub(super) const DRIVES: Noun = Noun {
     what: "physical disk",
@@ -40,13 +37,12 @@ pub(super) const CONNECTED: Param = Param::new(
 
 pub(super) const GET: Cmdlet = Cmdlet {
     name: "Get-PhysicalDisk",
-    aliases: &[],
     synopsis: "Lists the drives and LUNs that a host sees, with their health. With Storage Spaces Direct it sees the drives of all nodes.",
     signature: &[
-        NAME,
-        Param::new("SerialNumber", TEXTS, "Only these; wildcards are allowed.").at(1),
-        ID,
-        Param::new("Model", TEXTS, "Only these models."),
+        NAME.single_in_windows(),
+        Param::new("SerialNumber", TEXTS, "Only these; wildcards are allowed.").at(1).single_in_windows(),
+        ID.single_in_windows(),
+        Param::new("Model", TEXTS, "Only these models.").single_in_windows(),
         Param::new("CanPool", Kind::Bool, "Only those that a pool can take, or only the others."),
         Param::new("Usage", USAGES, "Only those in this use; cache drives are Journal."),
         HEALTH,
@@ -57,24 +53,23 @@ pub(super) const GET: Cmdlet = Cmdlet {
             Kind::Switch,
             "Only those that vote in the pool's quorum. In the lab a volume has no voters of its own.",
         ),
-        SESSION,
+        SESSION.single_in_windows(),
     ],
     input: Input::Each,
-    changes: false,
     examples: &[Example {
         script: "Use-LabPreset s2d\nInvoke-LabFault DriveLost -Target WP0001\n(Get-PhysicalDisk -SerialNumber WP0001).OperationalStatus",
         output: "Lost Communication",
     }],
     run: Run::Now(get),
+    ..WINDOWS_CMDLET
 };
 
 pub(super) const SET: Cmdlet = Cmdlet {
     name: "Set-PhysicalDisk",
-    aliases: &[],
     synopsis: "Retires a drive, so that its copies are rebuilt on other drives, or uses it again.",
     signature: &[
-        NAME,
-        ID,
+        NAME.single_in_windows(),
+        ID.single_in_windows(),
         INPUT,
         Param::new("Usage", USAGES, "Retired, or the usage that it had before."),
         Param::new("MediaType", Kind::Text, "Accepted if the drive is of this type."),
@@ -82,16 +77,17 @@ pub(super) const SET: Cmdlet = Cmdlet {
     ],
     input: Input::Each,
     changes: true,
+    confirms: Confirms::Never,
     examples: &[Example {
         script: "Use-LabPreset s2d\nGet-PhysicalDisk -SerialNumber WP0001 | Set-PhysicalDisk -Usage Retired\n(Get-PhysicalDisk -Usage Retired).SerialNumber",
         output: "WP0001",
     }],
     run: Run::Now(set),
+    ..WINDOWS_CMDLET
 };
 
 pub(super) const ADD: Cmdlet = Cmdlet {
     name: "Add-PhysicalDisk",
-    aliases: &[],
     synopsis: "Adds drives to the pool. By default the pool takes new drives by itself after a minute.",
     signature: &[POOL_NAME.at(0), POOL, DISKS, SESSION],
     input: Input::Each,
@@ -101,11 +97,11 @@ pub(super) const ADD: Cmdlet = Cmdlet {
         output: "0",
     }],
     run: Run::Now(add),
+    ..WINDOWS_CMDLET
 };
 
 pub(super) const REMOVE: Cmdlet = Cmdlet {
     name: "Remove-PhysicalDisk",
-    aliases: &[],
     synopsis: "Takes drives out of the pool once they hold no data.",
     signature: &[POOL_NAME.at(0), POOL, DISKS, SESSION],
     input: Input::Each,
@@ -115,20 +111,22 @@ pub(super) const REMOVE: Cmdlet = Cmdlet {
         output: "WP0001",
     }],
     run: Run::Now(remove),
+    ..WINDOWS_CMDLET
 };
 
 pub(super) const RESET: Cmdlet = Cmdlet {
     name: "Reset-PhysicalDisk",
-    aliases: &[],
     synopsis: "Empties a drive that is not in the pool, so that the pool can take it.",
-    signature: &[NAME, ID, INPUT, SESSION],
+    signature: &[NAME.single_in_windows(), ID.single_in_windows(), INPUT, SESSION.single_in_windows()],
     input: Input::Each,
     changes: true,
+    confirms: Confirms::Never,
     examples: &[Example {
         script: "Use-LabPreset s2d -Bare\nAdd-LabDrive N1 -Media SSD -Contents OtherPool\nGet-PhysicalDisk | Reset-PhysicalDisk\n(Get-PhysicalDisk).CanPool",
         output: "True",
     }],
     run: Run::Now(reset),
+    ..WINDOWS_CMDLET
 };
 
 fn get(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

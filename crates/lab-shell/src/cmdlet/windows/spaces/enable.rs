@@ -1,22 +1,14 @@
 //! Turns Storage Spaces Direct on and off (facts: s2d C1).
 
 use lab_cluster::CORE_GROUP;
-use lab_units::Name;
-use lab_world::World;
 use lab_world::spaces::{Config, Media, Node, Order, Spaces, Usage};
 
 use super::scope::order;
 use super::select::check_fixed;
-use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::Need;
+use crate::cmdlet::prelude::*;
 use crate::cmdlet::windows::cluster::common::{CLUSTER_SESSION, cluster_info, database};
 use crate::cmdlet::windows::cluster::report_file::REPORTS;
-use crate::cmdlet::windows::host::edit::{invalid_argument, not_found};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
-use crate::error::ErrorRecord;
-use crate::find;
-use crate::lab::Names;
-use crate::value::Object;
+use crate::cmdlet::windows::edit::{invalid_argument, not_found};
 
 const CACHE: Param = Param::new(
     "CacheState",
@@ -33,7 +25,8 @@ pub(super) const ENABLE: Cmdlet = Cmdlet {
     signature: &[
         Param::new("PoolFriendlyName", Kind::Text, "By default 'S2D on' and the cluster's name."),
         CACHE,
-        Param::new("CacheDeviceModel", Kind::Text, "The model of drive to use as the cache."),
+        Param::new("CacheDeviceModel", Kind::Text, "The model of drive to use as the cache.")
+            .list_in_windows(),
         Param::new("Autoconfig", Kind::Bool, "With $false it makes no pool; New-StoragePool does."),
         Param::new(
             "SkipEligibilityChecks",
@@ -49,6 +42,7 @@ pub(super) const ENABLE: Cmdlet = Cmdlet {
         output: "48",
     }],
     run: Run::Needs(&[Need::StableCluster], &Run::Now(enable)),
+    ..WINDOWS_CMDLET
 };
 
 pub(super) const DISABLE: Cmdlet = Cmdlet {
@@ -63,6 +57,7 @@ pub(super) const DISABLE: Cmdlet = Cmdlet {
         output: "0",
     }],
     run: Run::Needs(&[Need::StableCluster], &Run::Now(disable)),
+    ..WINDOWS_CMDLET
 };
 
 pub(super) const GET: Cmdlet = Cmdlet {
@@ -71,9 +66,9 @@ pub(super) const GET: Cmdlet = Cmdlet {
     synopsis: "Shows whether a cluster uses Storage Spaces Direct, and how its cache works.",
     signature: &[CLUSTER_SESSION],
     input: Input::Each,
-    changes: false,
     examples: &[Example { script: "Use-LabPreset s2d\n(Get-ClusterS2D).State", output: "Enabled" }],
     run: Run::Now(show),
+    ..WINDOWS_CMDLET
 };
 
 pub(super) const SET: Cmdlet = Cmdlet {
@@ -88,11 +83,13 @@ pub(super) const SET: Cmdlet = Cmdlet {
     ],
     input: Input::Each,
     changes: true,
+    confirms: Confirms::Never,
     examples: &[Example {
         script: "Use-LabPreset s2d\nSet-ClusterS2D -CacheModeHDD ReadWrite\n(Get-ClusterS2D).CacheModeHDD",
         output: "ReadWrite",
     }],
     run: Run::Needs(&[Need::StableCluster], &Run::Now(set)),
+    ..WINDOWS_CMDLET
 };
 
 pub(super) const REPAIR: Cmdlet = Cmdlet {
@@ -111,6 +108,7 @@ pub(super) const REPAIR: Cmdlet = Cmdlet {
         output: "OK",
     }],
     run: Run::Needs(&[Need::StableCluster], &Run::Now(repair)),
+    ..WINDOWS_CMDLET
 };
 
 fn cluster_name(run: &Invocation<'_>) -> Result<String, ErrorRecord> {

@@ -1,43 +1,38 @@
 //! The faults that the Health Service reports (facts: s2d S7). Their types are those of Windows, their words the lab's.
 
 use lab_cluster::WitnessHealth;
-use lab_units::NicId;
 use lab_world::spaces::{Drive, DriveState, Health, Node, Volume, VolumeState};
 
 use super::scope::Scope;
 use super::select::{ID, INPUT, NAME, SESSION, targets};
 use super::subsystem::SUBSYSTEMS;
 use super::thing::Thing;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
-use crate::error::ErrorRecord;
-use crate::value::Object;
+use crate::cmdlet::prelude::*;
 
 pub(super) const GET: Cmdlet = Cmdlet {
     name: "Get-HealthFault",
-    aliases: &[],
     synopsis: "Lists what is wrong with Storage Spaces Direct, and what to do about it. From Windows Server 2019 on.",
     signature: &[SESSION],
     input: Input::Each,
-    changes: false,
     examples: &[Example {
         script: "Use-LabPreset s2d\nInvoke-LabFault DriveLost -Target WP0001\n(Get-HealthFault)[0].FaultType",
         output: "WARNING: On Windows, faults and the health of the subsystem can lag by minutes. Check Get-VirtualDisk too.\nMicrosoft.Health.FaultType.PhysicalDisk.LostCommunication",
     }],
     run: Run::Now(get),
+    ..WINDOWS_CMDLET
 };
 
 pub(super) const DEBUG: Cmdlet = Cmdlet {
     name: "Debug-StorageSubSystem",
-    aliases: &[],
     synopsis: "Lists what is wrong with Storage Spaces Direct, and what to do about it.",
-    signature: &[NAME, ID, INPUT, SESSION],
+    signature: &[NAME, ID, INPUT, SESSION.single_in_windows()],
     input: Input::Each,
-    changes: false,
     examples: &[Example {
         script: "Use-LabPreset s2d\nStop-LabHost N3 -TurnOff\nWait-Lab 1m\n(Get-StorageSubSystem Cluster* | Debug-StorageSubSystem)[0].FaultType",
         output: "WARNING: On Windows, faults and the health of the subsystem can lag by minutes. Check Get-VirtualDisk too.\nMicrosoft.Health.FaultType.Server.Down",
     }],
     run: Run::Now(debug),
+    ..WINDOWS_CMDLET
 };
 
 struct Fault {
@@ -61,17 +56,21 @@ fn get(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             run.cmdlet.name,
             "Use Get-StorageSubSystem Cluster* | Debug-StorageSubSystem.",
         )?;
-        emit(run, &scope)?;
+        if !emit(run, &scope)? {
+            // Facts: s2d C8.
+            run.warn("There aren't any faults right now.".to_owned());
+        }
     }
     Ok(())
 }
 
 fn debug(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let (scope, things) = targets(run, &SUBSYSTEMS)?;
-    if things.contains(&Thing::ClusterSubsystem) { emit(run, &scope) } else { Ok(()) }
+    if things.contains(&Thing::ClusterSubsystem) { emit(run, &scope).map(drop) } else { Ok(()) }
 }
 
-fn emit(run: &mut Invocation<'_>, scope: &Scope) -> Result<(), ErrorRecord> {
+/// Returns whether there are faults.
+fn emit(run: &mut Invocation<'_>, scope: &Scope) -> Result<bool, ErrorRecord> {
     scope.check_enabled()?;
     let mut all = faults(scope);
     // Assumed: these leave the health of the storage subsystem as it is.
@@ -80,12 +79,10 @@ fn emit(run: &mut Invocation<'_>, scope: &Scope) -> Result<(), ErrorRecord> {
         up.flat_map(|node| scope.world.nics.ids_of(node.host)).filter_map(|nic| of_adapter(scope, nic)),
     );
     all.extend(of_witness(scope));
-    if !all.is_empty() {
-        warn_of_lag(run);
-    } else if run.cmdlet.name == GET.name {
-        // Facts: s2d C8.
-        run.warn("There aren't any faults right now.".to_owned());
+    if all.is_empty() {
+        return Ok(false);
     }
+    warn_of_lag(run);
     let lesser = if scope.has_newer_tools() { "Degraded/Warning" } else { "Minor" };
     for Fault { kind, is_critical, subject: (what, name), location, reason, remedy } in all {
         // A lost server is critical, but is assumed to leave the subsystem at Warning.
@@ -101,7 +98,7 @@ fn emit(run: &mut Invocation<'_>, scope: &Scope) -> Result<(), ErrorRecord> {
                 .with("FaultingObjectDescription", name),
         );
     }
-    Ok(())
+    Ok(true)
 }
 
 /// Facts: s2d S8.

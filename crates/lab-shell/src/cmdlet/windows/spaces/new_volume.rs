@@ -1,9 +1,7 @@
 //! `New-Volume` in the pool: a virtual disk, its file system and its shared volume (facts: s2d C2).
 
-use lab_cluster::GroupState;
-use lab_units::{Bytes, HostId, LunId, Name};
+use lab_units::Bytes;
 use lab_world::spaces::{Media, Order, Tier, TierSpec, VolumeSpec};
-use lab_world::{Refusal, World};
 
 use super::domain::SCALE_UNITS;
 use super::pool::{POOL, POOL_NAME, named_pool};
@@ -12,12 +10,10 @@ use super::scope::{CLUSTER_LIMIT, Scope, order};
 use super::select::{TEXTS, given_of, is_given};
 use super::thing::Thing;
 use super::tier::{TEMPLATES, templates_among};
-use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::Invocation;
+use crate::cmdlet::prelude::*;
 use crate::cmdlet::windows::common::wait;
-use crate::cmdlet::windows::host::edit::invalid_argument;
-use crate::cmdlet::windows::host::volume::volume_object;
-use crate::error::{ErrorRecord, error_of};
+use crate::cmdlet::windows::edit::invalid_argument;
+use crate::cmdlet::windows::storage::volume::volume_object;
 use crate::value::number::to_int;
 
 const TIER_NAMES: &str = "StorageTierFriendlyNames";

@@ -1,6 +1,5 @@
 //! `Get-PhysicalDiskStorageNodeView`: which nodes see a drive, and which one holds it (facts: s2d C3).
 
-use lab_units::HostId;
 use lab_world::spaces::DriveState;
 
 use super::domain::NODES;
@@ -8,10 +7,7 @@ use super::drive::DRIVES;
 use super::scope::Scope;
 use super::select::{Noun, SESSION, given_of, is_given, shown};
 use super::thing::Thing;
-use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
-use crate::error::ErrorRecord;
-use crate::value::Object;
+use crate::cmdlet::prelude::*;
 
 pub(super) const GET: Cmdlet = Cmdlet {
     name: "Get-PhysicalDiskStorageNodeView",
@@ -25,12 +21,12 @@ pub(super) const GET: Cmdlet = Cmdlet {
         SESSION,
     ],
     input: Input::Each,
-    changes: false,
     examples: &[Example {
         script: "Use-LabPreset s2d\n(Get-PhysicalDisk -SerialNumber WP0001 | Get-PhysicalDiskStorageNodeView).IsPhysicallyConnected",
         output: "True\nFalse\nFalse",
     }],
     run: Run::Now(list),
+    ..WINDOWS_CMDLET
 };
 
 fn list(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

@@ -9,14 +9,9 @@ use super::select::{
 };
 use super::subsystem::{SUBSYSTEM_NAME, named_subsystem};
 use super::thing::Thing;
-use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::windows::common::is_like;
+use crate::cmdlet::prelude::*;
 use crate::cmdlet::windows::system::arguments::not_modelled;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
-use crate::error::ErrorRecord;
-use crate::find;
 use crate::types::spaces as views;
-use crate::value::{Object, Value};
 
 pub(super) const POOLS: Noun = Noun {
     what: "storage pool",
@@ -43,7 +38,6 @@ const RESILIENCY: Param = Param::new("ResiliencySettingNameDefault", Kind::Text,
 
 pub(super) const GET: Cmdlet = Cmdlet {
     name: "Get-StoragePool",
-    aliases: &[],
     synopsis: "Lists the storage pools. The primordial one stands for the disks that pools are made from.",
     signature: &[
         NAME,
@@ -54,22 +48,23 @@ pub(super) const GET: Cmdlet = Cmdlet {
         SESSION,
     ],
     input: Input::Each,
-    changes: false,
     examples: &[Example {
         script: "Use-LabPreset s2d\n(Get-StoragePool -IsPrimordial $false).FriendlyName",
         output: "S2D on CLUSTER1",
     }],
     run: Run::Now(|run| list(run, &POOLS)),
+    ..WINDOWS_CMDLET
 };
 
 pub(super) const NEW: Cmdlet = Cmdlet {
     name: "New-StoragePool",
-    aliases: &[],
     synopsis: "Makes the pool of a cluster in which Storage Spaces Direct was enabled with -Autoconfig $false.",
     signature: &[
-        SUBSYSTEM_NAME.at(0),
+        SUBSYSTEM_NAME.at(0).list_in_windows(),
         INPUT,
-        Param::new("FriendlyName", Kind::Text, "Its name.").required(),
+        Param::new("FriendlyName", Kind::Text, "Its name.")
+            .required()
+            .exact_alias(&["StoragePoolFriendlyName"]),
         DISKS,
         WRITE_CACHE,
         PROVISIONING,
@@ -78,20 +73,21 @@ pub(super) const NEW: Cmdlet = Cmdlet {
     ],
     input: Input::Each,
     changes: true,
+    confirms: Confirms::Never,
     examples: &[Example {
         script: "Use-LabPreset s2d -Bare\nAdd-LabDrive 'N1', 'N2', 'N3' -Media SSD -Size 1TB -Count 4\nEnable-ClusterS2D -Autoconfig $false -CacheState Disabled | Out-Null\n(New-StoragePool Cluster* -FriendlyName Pool1 -PhysicalDisks (Get-PhysicalDisk -CanPool $true)).Size / 1tb",
         output: "12",
     }],
     run: Run::Now(create),
+    ..WINDOWS_CMDLET
 };
 
 pub(super) const SET: Cmdlet = Cmdlet {
     name: "Set-StoragePool",
-    aliases: &[],
     synopsis: "Makes the pool read-only, or writable again. Its volumes stay online.",
     signature: &[
-        NAME,
-        ID,
+        NAME.single_in_windows(),
+        ID.single_in_windows(),
         INPUT,
         Param::new("IsReadOnly", Kind::Bool, "Whether changes to the pool are refused."),
         PROVISIONING,
@@ -101,16 +97,17 @@ pub(super) const SET: Cmdlet = Cmdlet {
     ],
     input: Input::Each,
     changes: true,
+    confirms: Confirms::Never,
     examples: &[Example {
         script: "Use-LabPreset s2d\nSet-StoragePool S2D* -IsReadOnly $true\n(Get-StoragePool S2D*).ReadOnlyReason",
         output: "Policy",
     }],
     run: Run::Now(set),
+    ..WINDOWS_CMDLET
 };
 
 pub(super) const OPTIMIZE: Cmdlet = Cmdlet {
     name: "Optimize-StoragePool",
-    aliases: &[],
     synopsis: "Spreads the data evenly over the drives. It waits for that, unless -AsJob is given.",
     signature: &[NAME, ID, INPUT, SESSION],
     input: Input::Each,
@@ -120,11 +117,11 @@ pub(super) const OPTIMIZE: Cmdlet = Cmdlet {
         output: "True",
     }],
     run: Run::Waits(|run| Box::pin(optimize(run))),
+    ..WINDOWS_CMDLET
 };
 
 pub(super) const UPDATE: Cmdlet = Cmdlet {
     name: "Update-StoragePool",
-    aliases: &[],
     synopsis: "Raises the version of the pool after Update-ClusterFunctionalLevel, so that it takes the volumes of that version.",
     signature: &[NAME, ID, INPUT, SESSION],
     input: Input::Each,
@@ -134,11 +131,11 @@ pub(super) const UPDATE: Cmdlet = Cmdlet {
         output: "True",
     }],
     run: Run::Now(update),
+    ..WINDOWS_CMDLET
 };
 
 pub(super) const REMOVE: Cmdlet = Cmdlet {
     name: "Remove-StoragePool",
-    aliases: &[],
     synopsis: "Deletes a pool that has no volumes.",
     signature: &[NAME, ID, INPUT, SESSION],
     input: Input::Each,
@@ -148,6 +145,7 @@ pub(super) const REMOVE: Cmdlet = Cmdlet {
         output: "Primordial",
     }],
     run: Run::Now(|run| change(run, Order::RemovePool).map(drop)),
+    ..WINDOWS_CMDLET
 };
 
 fn create(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

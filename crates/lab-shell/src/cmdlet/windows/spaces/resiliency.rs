@@ -6,13 +6,9 @@ use lab_world::spaces::{Media, Resiliency, Tier, TierSpec};
 use super::pool::{POOL, REAL_POOLS};
 use super::scope::Scope;
 use super::select::{SESSION, check_fixed, given_of};
-use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::windows::common::select_by_name;
-use crate::cmdlet::windows::host::edit::invalid_argument;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
-use crate::error::ErrorRecord;
+use crate::cmdlet::prelude::*;
+use crate::cmdlet::windows::edit::invalid_argument;
 use crate::mirror::spaces::resiliency_words;
-use crate::value::Object;
 
 pub(super) const SETTING: Param =
     Param::new("ResiliencySettingName", Kind::Choice(&["Simple", "Mirror", "Parity"]), "Mirror by default.");
@@ -49,16 +45,15 @@ const ALL: [Resiliency; 7] = [
 
 pub(super) const GET: Cmdlet = Cmdlet {
     name: "Get-ResiliencySetting",
-    aliases: &[],
     synopsis: "Shows the copies and the redundancy that a new volume of the pool gets by default.",
     signature: &[Param::new("Name", Kind::List(&Kind::Text), "Simple, Mirror or Parity."), POOL, SESSION],
     input: Input::Each,
-    changes: false,
     examples: &[Example {
         script: "Use-LabPreset s2d\n(Get-StoragePool S2D* | Get-ResiliencySetting -Name Mirror).NumberOfDataCopiesDefault",
         output: "3",
     }],
     run: Run::Now(list_defaults),
+    ..WINDOWS_CMDLET
 };
 
 /// Facts: s2d C4.

@@ -1,16 +1,11 @@
 //! The one scheduled task of Windows that the lab has: the scan that empties a full dirty region log (facts: s2d T3).
 
-use lab_units::Name;
 use lab_world::spaces::Order;
 
 use super::scope::{Scope, order};
-use crate::cmdlet::Invocation;
-use crate::cmdlet::windows::common::is_like;
-use crate::error::ErrorRecord;
-use crate::find;
+use crate::cmdlet::prelude::*;
 use crate::mirror::spaces::SCAN_TASK;
 use crate::types::tasks::STATE;
-use crate::value::Object;
 
 const FOLDER: &str = r"\Microsoft\Windows\Data Integrity Scan\";
 

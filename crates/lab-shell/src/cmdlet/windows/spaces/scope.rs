@@ -1,20 +1,14 @@
 //! The host that a cmdlet asks, what it sees, and how orders are given.
 
-use lab_kernel::SimDuration;
-use lab_session::Session;
-use lab_units::{HostId, WindowsVersion};
+use lab_units::WindowsVersion;
 use lab_world::spaces::{Drive, DriveSpec, Health, Order, Pool, Rules, Spaces};
-use lab_world::{Command, Refusal, World};
 
-use crate::cmdlet::Invocation;
-use crate::cmdlet::windows::common::{answering_hosts, check_reachable, wait};
+use crate::cmdlet::prelude::*;
+use crate::cmdlet::windows::common::{answering_hosts, wait};
+use crate::cmdlet::windows::edit::{invalid_argument, not_found};
 use crate::cmdlet::windows::guid::{GuidKind, named_guid};
-use crate::cmdlet::windows::host::edit::{invalid_argument, not_found};
-use crate::cmdlet::windows::host::wmi_storage::physical_disks;
 use crate::cmdlet::windows::reach::lists_as_windows;
-use crate::error::{ErrorRecord, error_of};
-use crate::find;
-use crate::value::{Object, Value};
+use crate::cmdlet::windows::storage::wmi::physical_disks;
 
 /// How long a cmdlet waits for data to be copied.
 pub(in crate::cmdlet::windows) const COPY_LIMIT: SimDuration = SimDuration::from_secs(7 * 86_400);

@@ -1,21 +1,17 @@
 //! Chooses storage objects by name, by property, and by the objects that they belong to.
 
-use lab_units::Name;
 use lab_world::spaces::Health;
 
 use super::scope::Scope;
 use super::thing::Thing;
-use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::Invocation;
-use crate::cmdlet::windows::common::{CIM, select_by_name};
-use crate::cmdlet::windows::host::edit::{invalid_argument, not_found};
-use crate::error::ErrorRecord;
-use crate::value::{Value, same_name};
+use crate::cmdlet::prelude::*;
+use crate::cmdlet::windows::edit::{invalid_argument, not_found};
 
 pub(super) const TEXTS: Kind = Kind::List(&Kind::Text);
 pub(super) const NAME: Param =
     Param::new("FriendlyName", TEXTS, "Only these; wildcards are allowed.").at(0).alias(&["Name"]);
-pub(super) const ID: Param = Param::new("UniqueId", TEXTS, "Only those with these identifiers.");
+pub(super) const ID: Param =
+    Param::new("UniqueId", TEXTS, "Only those with these identifiers.").exact_alias(&["Id"]);
 pub(super) const HEALTH: Param = Param::new(
     "HealthStatus",
     Kind::List(&Kind::Choice(&["Healthy", "Warning", "Unhealthy", "Unknown"])),

@@ -1,19 +1,14 @@
 //! Storage subsystems, and the settings of the cluster's (facts: s2d C8).
 
-use lab_units::Name;
 use lab_world::spaces::{Health, Order, Setting};
 
 use super::scope::{Scope, order};
 use super::select::{HEALTH, ID, INPUT, NAME, Noun, OWNER, SESSION, TEXTS, given_of, list, targets};
 use super::thing::Thing;
-use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::windows::common::{emit_named, is_like};
-use crate::cmdlet::windows::host::edit::invalid_argument;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
-use crate::error::ErrorRecord;
-use crate::find;
+use crate::cmdlet::prelude::*;
+use crate::cmdlet::windows::common::emit_named;
+use crate::cmdlet::windows::edit::invalid_argument;
 use crate::mirror::spaces::{AUTO_POOL, FLUSH_CACHE};
-use crate::value::{Object, same_name};
 
 pub(super) const SUBSYSTEMS: Noun = Noun {
     what: "storage subsystem",
@@ -33,89 +28,88 @@ const SETTINGS: [(&str, Setting); 2] =
 
 pub(super) const GET: Cmdlet = Cmdlet {
     name: "Get-StorageSubSystem",
-    aliases: &[],
     synopsis: "Lists the subsystems of Storage Spaces: that of a host, and that of its cluster.",
     signature: &[NAME, ID, Param::new("Model", TEXTS, "Only these models."), HEALTH, OWNER, SESSION],
     input: Input::Each,
-    changes: false,
     examples: &[Example {
         script: "Use-LabPreset two-node-csv\n(Get-StorageSubSystem Cluster* -CimSession HV1).FriendlyName",
         output: "Clustered Windows Storage on CLUSTER1",
     }],
     run: Run::Now(|run| list(run, &SUBSYSTEMS)),
+    ..WINDOWS_CMDLET
 };
 
 pub(super) const SET: Cmdlet = Cmdlet {
     name: "Set-StorageSubSystem",
-    aliases: &[],
     synopsis: "Sets the speed of repairs, from Windows Server 2022 on.",
     signature: &[
-        NAME,
-        ID,
+        NAME.single_in_windows(),
+        ID.single_in_windows(),
         INPUT,
         Param::new(QUEUE_DEPTH, Kind::IntIn(1, 16), "1, 2, 4, 8 or 16; it starts at 4.").required(),
         SESSION,
     ],
     input: Input::Each,
     changes: true,
+    confirms: Confirms::Never,
     examples: &[Example {
         script: "Use-LabPreset s2d\nSet-StorageSubSystem Cluster* -VirtualDiskRepairQueueDepth 8\n(Get-StorageSubSystem Cluster*).VirtualDiskRepairQueueDepth",
         output: "8",
     }],
     run: Run::Now(set),
+    ..WINDOWS_CMDLET
 };
 
 pub(super) const GET_SETTING: Cmdlet = Cmdlet {
     name: "Get-StorageHealthSetting",
-    aliases: &[],
     synopsis: "Shows the two settings of the Health Service that the lab has: automatic pooling, and the write cache while a node is down.",
     signature: &[
-        Param::new("Name", TEXTS, "Only these; wildcards are allowed.").at(0),
+        Param::new("Name", TEXTS, "Only these; wildcards are allowed.").at(0).single_in_windows(),
         INPUT,
         SUBSYSTEM_NAME,
-        SESSION,
+        SESSION.single_in_windows(),
     ],
     input: Input::Each,
-    changes: false,
     examples: &[Example {
         script: "Use-LabPreset s2d\n(Get-StorageSubSystem Cluster* | Get-StorageHealthSetting -Name '*AutoPool*').Value",
         output: "True",
     }],
     run: Run::Now(list_settings),
+    ..WINDOWS_CMDLET
 };
 
 pub(super) const SET_SETTING: Cmdlet = Cmdlet {
     name: "Set-StorageHealthSetting",
-    aliases: &[],
     synopsis: "Changes a setting of the Health Service.",
     signature: &[
         Param::new("Name", Kind::Text, "The setting; Get-StorageHealthSetting lists them.").at(0).required(),
         Param::new("Value", Kind::Text, "True or False.").at(1).required(),
         INPUT,
         SUBSYSTEM_NAME,
-        SESSION,
+        SESSION.single_in_windows(),
     ],
     input: Input::Each,
     changes: true,
+    confirms: Confirms::Never,
     examples: &[Example {
         script: "Use-LabPreset s2d\nGet-StorageSubSystem Cluster* | Set-StorageHealthSetting -Name 'System.Storage.PhysicalDisk.AutoPool.Enabled' -Value False\n(Get-StorageHealthSetting '*AutoPool*').Value",
         output: "False",
     }],
     run: Run::Now(change_setting),
+    ..WINDOWS_CMDLET
 };
 
 pub(super) const UPDATE_CACHE: Cmdlet = Cmdlet {
     name: "Update-StorageProviderCache",
-    aliases: &[],
     synopsis: "Does nothing: the lab's lists of drives and pools are always current.",
     signature: &[Param::new("DiscoveryLevel", Kind::Text, "Accepted."), SESSION],
     input: Input::Each,
-    changes: false,
     examples: &[Example {
         script: "Use-LabPreset s2d\nUpdate-StorageProviderCache; 'ready'",
         output: "ready",
     }],
     run: Run::Now(|run| Scope::all(run).map(drop)),
+    ..WINDOWS_CMDLET
 };
 
 fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

@@ -1,13 +1,10 @@
 //! What a storage object stands for, and which belong together. That is all that a pipeline between two cmdlets needs.
 
-use lab_session::Session;
-use lab_units::HostId;
 use lab_world::spaces::{Drive, DriveId, Tier, Volume};
 
 use super::scope::Scope;
 use super::{domain, drive, pool, subsystem, tier, virtual_disk};
-use crate::find;
-use crate::value::{Object, Value};
+use crate::cmdlet::prelude::*;
 
 /// The numbers are places in the lists of a [`Scope`].
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -1,6 +1,5 @@
 //! Storage tiers: the pool's templates, and the parts of a volume (facts: s2d C7).
 
-use lab_world::Refusal;
 use lab_world::spaces::{Media, Order, Resiliency, Template, TierSpec, Volume};
 
 use super::pool::{POOL, POOL_NAME, named_pool};
@@ -12,13 +11,9 @@ use super::scope::{Scope, order};
 use super::select::{ID, INPUT, NAME, Noun, OWNER, SESSION, check_fixed, emit_new, list, targets};
 use super::thing::Thing;
 use super::virtual_disk::{NEW_SIZE, grow};
-use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::windows::host::edit::invalid_argument;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
-use crate::error::ErrorRecord;
-use crate::error::error_of;
+use crate::cmdlet::prelude::*;
+use crate::cmdlet::windows::edit::invalid_argument;
 use crate::mirror::spaces::{is_tiered, resiliency_words, tier_name};
-use crate::value::Object;
 
 const TIERS: Noun =
     Noun { what: "storage tier", all: |scope| named(scope).into_iter().map(|it| it.1).collect() };
@@ -27,26 +22,26 @@ pub(super) const TEMPLATES: Noun =
 
 pub(super) const GET: Cmdlet = Cmdlet {
     name: "Get-StorageTier",
-    aliases: &[],
     synopsis: "Lists the pool's tier templates, and the tiers of its volumes.",
     signature: &[NAME, ID, MEDIA, OWNER, SESSION],
     input: Input::Each,
-    changes: false,
     examples: &[Example {
         script: "Use-LabPreset s2d\n(Get-StorageTier Capacity).NumberOfDataCopies",
         output: "3",
     }],
     run: Run::Now(|run| list(run, &TIERS)),
+    ..WINDOWS_CMDLET
 };
 
 pub(super) const NEW: Cmdlet = Cmdlet {
     name: "New-StorageTier",
-    aliases: &[],
     synopsis: "Makes a tier template for New-Volume.",
     signature: &[
-        POOL_NAME.at(0),
+        POOL_NAME.at(0).list_in_windows(),
         POOL,
-        Param::new("FriendlyName", Kind::Text, "Its name.").required(),
+        Param::new("FriendlyName", Kind::Text, "Its name.")
+            .required()
+            .exact_alias(&["StorageTierFriendlyName"]),
         MEDIA,
         SETTING,
         REDUNDANCY,
@@ -59,16 +54,17 @@ pub(super) const NEW: Cmdlet = Cmdlet {
     ],
     input: Input::Each,
     changes: true,
+    confirms: Confirms::Never,
     examples: &[Example {
         script: "Use-LabPreset s2d -Nodes 2\n(New-StorageTier S2D* -FriendlyName Nested -NumberOfDataCopies 4).PhysicalDiskRedundancy",
         output: "3",
     }],
     run: Run::Now(create),
+    ..WINDOWS_CMDLET
 };
 
 pub(super) const REMOVE: Cmdlet = Cmdlet {
     name: "Remove-StorageTier",
-    aliases: &[],
     synopsis: "Deletes a tier template. Volumes that were made from it stay as they are.",
     signature: &[NAME, ID, INPUT, SESSION],
     input: Input::Each,
@@ -78,11 +74,11 @@ pub(super) const REMOVE: Cmdlet = Cmdlet {
         output: "0",
     }],
     run: Run::Now(remove),
+    ..WINDOWS_CMDLET
 };
 
 pub(super) const RESIZE: Cmdlet = Cmdlet {
     name: "Resize-StorageTier",
-    aliases: &[],
     synopsis: "Enlarges a tier of a volume. Resize-Partition then makes the space usable.",
     signature: &[NAME, ID, INPUT, NEW_SIZE, SESSION],
     input: Input::Each,
@@ -92,20 +88,20 @@ pub(super) const RESIZE: Cmdlet = Cmdlet {
         output: "200",
     }],
     run: Run::Now(resize),
+    ..WINDOWS_CMDLET
 };
 
 pub(super) const SIZES: Cmdlet = Cmdlet {
     name: "Get-StorageTierSupportedSize",
-    aliases: &[],
     synopsis: "Shows the sizes that a new tier from a template could have.",
     signature: &[NAME, ID, INPUT, Param { about: "Only that of the template.", ..SETTING }, SESSION],
     input: Input::Each,
-    changes: false,
     examples: &[Example {
         script: "Use-LabPreset s2d\n(Get-StorageTierSupportedSize Capacity).TierSizeMin / 1mb",
         output: "256",
     }],
     run: Run::Now(show_sizes),
+    ..WINDOWS_CMDLET
 };
 
 fn create(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

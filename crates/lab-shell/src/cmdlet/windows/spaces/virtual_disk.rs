@@ -1,22 +1,17 @@
 //! Virtual disks and their jobs (facts: s2d C5, C6).
 
-use lab_session::Session;
-use lab_units::LunId;
+use lab_world::Event;
 use lab_world::spaces::{Detached, DriveState, Event as SpacesEvent, JobKind, Order, Volume, VolumeState};
-use lab_world::{Event, World};
 
 use super::resiliency::{columns, with_layout, with_sizes};
 use super::scope::{CLUSTER_LIMIT, Scope, order, wait_for_jobs};
 use super::select::{HEALTH, ID, INPUT, NAME, Noun, OWNER, SESSION, list, targets};
 use super::thing::Thing;
-use crate::bind::signature::{Kind, Param};
+use crate::cmdlet::prelude::*;
 use crate::cmdlet::windows::common::{time_span, wait};
-use crate::cmdlet::windows::host::edit::invalid_argument;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
-use crate::error::{Category, ErrorRecord};
+use crate::cmdlet::windows::edit::invalid_argument;
 use crate::mirror::spaces::is_tiered;
 use crate::types::spaces as views;
-use crate::value::Object;
 
 pub(super) const VOLUMES: Noun = Noun {
     what: "virtual disk of Storage Spaces",
@@ -36,24 +31,22 @@ pub(super) const NEW_SIZE: Param =
 
 pub(super) const GET: Cmdlet = Cmdlet {
     name: "Get-VirtualDisk",
-    aliases: &[],
     synopsis: "Lists the virtual disks of Storage Spaces Direct, with their resiliency, health and footprint.",
     signature: &[NAME, ID, HEALTH, OWNER, SESSION],
     input: Input::Each,
-    changes: false,
     examples: &[Example {
         script: "Use-LabPreset s2d\nStop-LabHost N3 -TurnOff\nWait-Lab 1m\n(Get-VirtualDisk Volume1).HealthStatus",
         output: "Warning",
     }],
     run: Run::Now(|run| list(run, &VOLUMES)),
+    ..WINDOWS_CMDLET
 };
 
 pub(super) const GET_JOB: Cmdlet = Cmdlet {
     name: "Get-StorageJob",
-    aliases: &[],
     synopsis: "Lists the repairs and rebalances that are running or suspended.",
     signature: &[
-        NAME,
+        NAME.lab_only(&["FriendlyName"], "Use -Name."),
         Param::new(
             "JobState",
             Kind::List(&Kind::Choice(&["Running", "Suspended", "Completed"])),
@@ -63,17 +56,16 @@ pub(super) const GET_JOB: Cmdlet = Cmdlet {
         SESSION,
     ],
     input: Input::Each,
-    changes: false,
     examples: &[Example {
         script: "Use-LabPreset s2d\nInvoke-LabFault DriveFailed -Target WP0001\n(Get-VirtualDisk Volume1 | Get-StorageJob).Name",
         output: "Volume1-Repair",
     }],
     run: Run::Now(|run| list(run, &JOBS)),
+    ..WINDOWS_CMDLET
 };
 
 pub(super) const REPAIR: Cmdlet = Cmdlet {
     name: "Repair-VirtualDisk",
-    aliases: &[],
     synopsis: "Waits for the repair of a virtual disk, which starts by itself. It is an error if the disk is not healthy then.",
     signature: &[NAME, ID, INPUT, SESSION],
     input: Input::Each,
@@ -83,11 +75,11 @@ pub(super) const REPAIR: Cmdlet = Cmdlet {
         output: "Healthy",
     }],
     run: Run::Waits(|run| Box::pin(repair(run))),
+    ..WINDOWS_CMDLET
 };
 
 pub(super) const RESIZE: Cmdlet = Cmdlet {
     name: "Resize-VirtualDisk",
-    aliases: &[],
     synopsis: "Enlarges a virtual disk without tiers. Resize-Partition then makes the space usable.",
     signature: &[NAME, ID, INPUT, NEW_SIZE, SESSION],
     input: Input::Each,
@@ -97,11 +89,11 @@ pub(super) const RESIZE: Cmdlet = Cmdlet {
         output: "600",
     }],
     run: Run::Now(resize),
+    ..WINDOWS_CMDLET
 };
 
 pub(super) const REMOVE: Cmdlet = Cmdlet {
     name: "Remove-VirtualDisk",
-    aliases: &[],
     synopsis: "Deletes a virtual disk with its shared volume, unless it holds a VM, a VHD file or a role's data.",
     signature: &[NAME, ID, INPUT, SESSION],
     input: Input::Each,
@@ -111,6 +103,7 @@ pub(super) const REMOVE: Cmdlet = Cmdlet {
         output: "0",
     }],
     run: Run::Waits(|run| Box::pin(remove(run))),
+    ..WINDOWS_CMDLET
 };
 
 fn chosen(run: &mut Invocation<'_>) -> Result<Vec<Volume>, ErrorRecord> {

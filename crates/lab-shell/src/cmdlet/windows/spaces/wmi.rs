@@ -1,11 +1,9 @@
 //! The objects behind the storage classes of WMI.
 
-use lab_session::Session;
-use lab_units::HostId;
-
 use super::scope::Scope;
 use super::select::{Noun, is_listed_unasked};
 use super::{drive, pool, virtual_disk};
+use crate::cmdlet::prelude::*;
 use crate::cmdlet::windows::system::cim::schema::Sources;
 
 type Source = fn(&Session, HostId) -> Sources;

@@ -1,8 +1,6 @@
 //! Arguments and refusals that the cmdlets of the system and of the cluster share.
 
-use crate::bind::signature::{Kind, Param};
-use crate::error::{Category, ErrorRecord};
-use crate::value::Value;
+use crate::cmdlet::prelude::*;
 
 /// The command line of a program.
 pub(crate) const ARGUMENTS: Param =

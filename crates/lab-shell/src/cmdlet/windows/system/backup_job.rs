@@ -1,37 +1,31 @@
 //! The jobs of Windows Server Backup (facts: storage §6).
 
-use lab_kernel::SimDuration;
-use lab_world::upkeep::Upkeep;
-use lab_world::{Backup, BackupState, Command};
+use lab_world::{Backup, BackupState};
 
 use super::backup_policy::{POLICY, TARGETS, VOLUMES, backup_host, policy, volume_at};
-use crate::bind::signature::{Kind, Param};
 use crate::calendar::date;
-use crate::cmdlet::windows::common::{FORCE, host_name, wait};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
-use crate::error::{Category, ErrorRecord};
-use crate::value::Object;
+use crate::cmdlet::prelude::*;
+use crate::cmdlet::windows::common::wait;
 
 /// A backup that takes longer than this goes on in the background.
 const LIMIT: SimDuration = SimDuration::from_secs(24 * 3_600);
 
 pub(super) const START: Cmdlet = Cmdlet {
     name: "Start-WBBackup",
-    aliases: &[],
     synopsis: "Backs up shared volumes. While the backup holds its snapshot, their I/O is redirected.",
     signature: &[POLICY, Param::new("Async", Kind::Switch, "Returns at once."), FORCE],
-    input: Input::None,
     changes: true,
+    confirms: Confirms::Never,
     examples: &[Example {
         script: "Use-LabPreset two-node-csv -Era 2019 -Seed 1\nEnter-PSSession HV1\nInstall-WindowsFeature Windows-Server-Backup | Out-Null\n$policy = New-WBPolicy\nAdd-WBVolume $policy (Get-WBVolume -AllVolumes) | Out-Null\nAdd-WBBackupTarget $policy (New-WBBackupTarget -NetworkPath \\\\NAS\\Backup) | Out-Null\nStart-WBBackup $policy -Async\n(Get-ClusterSharedVolumeState -Node HV2).StateInfo",
         output: "FileSystemRedirected",
     }],
     run: Run::Waits(|run| Box::pin(start(run))),
+    ..WINDOWS_CMDLET
 };
 
 pub(super) const GET: Cmdlet = Cmdlet {
     name: "Get-WBJob",
-    aliases: &[],
     synopsis: "Shows the backup that is running, or the last one that has ended.",
     signature: &[Param::new(
         "Previous",
@@ -39,27 +33,25 @@ pub(super) const GET: Cmdlet = Cmdlet {
         "How many ended backups to show; the lab keeps only the last backup of a host.",
     )
     .at(0)],
-    input: Input::None,
-    changes: false,
     examples: &[Example {
         script: "Use-LabPreset two-node-csv -Era 2019 -Seed 1\nEnter-PSSession HV1\nInstall-WindowsFeature Windows-Server-Backup | Out-Null\n$policy = New-WBPolicy\nAdd-WBVolume $policy (Get-WBVolume -AllVolumes) | Out-Null\nAdd-WBBackupTarget $policy (New-WBBackupTarget -NetworkPath \\\\NAS\\Backup) | Out-Null\nStart-WBBackup $policy\n(Get-WBJob -Previous 1).JobState",
         output: "Completed",
     }],
     run: Run::Now(show),
+    ..WINDOWS_CMDLET
 };
 
 pub(super) const STOP: Cmdlet = Cmdlet {
     name: "Stop-WBJob",
-    aliases: &[],
     synopsis: "Stops the backup that is running.",
     signature: &[FORCE],
-    input: Input::None,
     changes: true,
     examples: &[Example {
         script: "Use-LabPreset two-node-csv -Era 2019 -Seed 1\nEnter-PSSession HV1\nInstall-WindowsFeature Windows-Server-Backup | Out-Null\n$policy = New-WBPolicy\nAdd-WBVolume $policy (Get-WBVolume -AllVolumes) | Out-Null\nAdd-WBBackupTarget $policy (New-WBBackupTarget -NetworkPath \\\\NAS\\Backup) | Out-Null\nStart-WBBackup $policy -Async\nStop-WBJob -Force\n(Get-ClusterSharedVolumeState -Node HV2).StateInfo",
         output: "Direct",
     }],
     run: Run::Now(stop),
+    ..WINDOWS_CMDLET
 };
 
 async fn start(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

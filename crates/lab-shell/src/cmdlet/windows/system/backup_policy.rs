@@ -1,16 +1,11 @@
 //! The policy of Windows Server Backup: what is backed up, and where to. It is only an object of the script.
 
-use lab_units::{CsvId, HostId};
-use lab_world::World;
+use lab_units::CsvId;
 
 use super::arguments::{missing_argument, not_modelled};
-use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::windows::common::check_reachable;
+use crate::cmdlet::prelude::*;
 use crate::cmdlet::windows::common::no_host_entered;
-use crate::cmdlet::windows::host::has_stored_feature;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
-use crate::error::{Category, ErrorRecord};
-use crate::value::{Object, Value, same_name};
+use crate::cmdlet::windows::server::install_feature::has_stored_feature;
 
 const FEATURE: &str = "Windows-Server-Backup";
 /// The property of a policy that lists its volumes.
@@ -23,83 +18,72 @@ pub(super) const POLICY: Param =
 
 pub(super) const NEW: Cmdlet = Cmdlet {
     name: "New-WBPolicy",
-    aliases: &[],
     synopsis: "Makes an empty backup policy.",
-    signature: &[],
-    input: Input::None,
-    changes: false,
     examples: &[Example {
         script: "Use-LabPreset two-node-csv -Era 2019 -Seed 1\nEnter-PSSession HV1\nInstall-WindowsFeature Windows-Server-Backup | Out-Null\n(New-WBPolicy).VolumesToBackup.Count",
         output: "0",
     }],
     run: Run::Now(new_policy),
+    ..WINDOWS_CMDLET
 };
 
 pub(super) const GET_VOLUME: Cmdlet = Cmdlet {
     name: "Get-WBVolume",
-    aliases: &[],
     synopsis: "Lists volumes to back up. The lab backs up only Cluster Shared Volumes.",
     signature: &[
         Param::new("VolumePath", Kind::List(&Kind::Text), "The volumes with these paths.").at(0),
         Param::new("AllVolumes", Kind::Switch, "All shared volumes."),
         Param::new("Policy", Kind::Any, "The volumes of this policy."),
     ],
-    input: Input::None,
-    changes: false,
     examples: &[Example {
         script: "Use-LabPreset two-node-csv -Era 2019 -Seed 1\nEnter-PSSession HV1\nInstall-WindowsFeature Windows-Server-Backup | Out-Null\n(Get-WBVolume -AllVolumes).MountPath",
         output: "C:\\ClusterStorage\\Volume1",
     }],
     run: Run::Now(list_volumes),
+    ..WINDOWS_CMDLET
 };
 
 pub(super) const ADD_VOLUME: Cmdlet = Cmdlet {
     name: "Add-WBVolume",
-    aliases: &[],
     synopsis: "Adds volumes to a backup policy, and lists those that it has.",
     signature: &[POLICY, Param::new("Volume", Kind::Any, "Volumes from Get-WBVolume.").at(1).required()],
-    input: Input::None,
-    changes: false,
     examples: &[Example {
         script: "Use-LabPreset two-node-csv -Era 2019 -Seed 1\nEnter-PSSession HV1\nInstall-WindowsFeature Windows-Server-Backup | Out-Null\n(Add-WBVolume (New-WBPolicy) (Get-WBVolume -AllVolumes)).MountPath",
         output: "C:\\ClusterStorage\\Volume1",
     }],
     run: Run::Now(|run| add(run, "Volume", ("WBVolume", "Get-WBVolume"), VOLUMES)),
+    ..WINDOWS_CMDLET
 };
 
 pub(super) const NEW_TARGET: Cmdlet = Cmdlet {
     name: "New-WBBackupTarget",
-    aliases: &[],
     synopsis: "Names the share to which a backup goes. That share lies outside the lab.",
     signature: &[
         Param::new("NetworkPath", Kind::Text, r"The share, as \\server\share.").at(0).required(),
         Param::new("Credential", Kind::Any, "Accepted; the lab has no passwords."),
     ],
-    input: Input::None,
-    changes: false,
     examples: &[Example {
         script: "Use-LabPreset two-node-csv -Era 2019 -Seed 1\nEnter-PSSession HV1\nInstall-WindowsFeature Windows-Server-Backup | Out-Null\n(New-WBBackupTarget -NetworkPath \\\\NAS\\Backup).Path",
         output: "\\\\NAS\\Backup",
     }],
     run: Run::Now(new_target),
+    ..WINDOWS_CMDLET
 };
 
 pub(super) const ADD_TARGET: Cmdlet = Cmdlet {
     name: "Add-WBBackupTarget",
-    aliases: &[],
     synopsis: "Adds a target to a backup policy, and lists those that it has.",
     signature: &[
         POLICY,
         Param::new("Target", Kind::Any, "A target from New-WBBackupTarget.").at(1).required(),
         crate::cmdlet::windows::common::FORCE,
     ],
-    input: Input::None,
-    changes: false,
     examples: &[Example {
         script: "Use-LabPreset two-node-csv -Era 2019 -Seed 1\nEnter-PSSession HV1\nInstall-WindowsFeature Windows-Server-Backup | Out-Null\n(Add-WBBackupTarget (New-WBPolicy) (New-WBBackupTarget -NetworkPath \\\\NAS\\Backup)).Path",
         output: "\\\\NAS\\Backup",
     }],
     run: Run::Now(|run| add(run, "Target", ("WBBackupTarget", "New-WBBackupTarget"), TARGETS)),
+    ..WINDOWS_CMDLET
 };
 
 /// The machine on which these cmdlets run: the one that was entered. It needs the feature.

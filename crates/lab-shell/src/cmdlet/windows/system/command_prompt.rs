@@ -3,18 +3,14 @@
 use std::rc::Rc;
 
 use lab_script::eval::Code;
-use lab_world::Command;
 
 use super::arguments::{ARGUMENTS, not_modelled};
 use super::program::{entered_host, exit_code};
-use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::computer_names::computer;
 use crate::cmdlet::invocation::block_output;
 use crate::cmdlet::own_host::note_own_shutdown;
-use crate::cmdlet::windows::common::host_name;
+use crate::cmdlet::prelude::*;
 use crate::cmdlet::windows::reach::check_network;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Need, Run};
-use crate::error::ErrorRecord;
 use crate::host::Lab;
 
 pub(super) const CHCP: Cmdlet = Cmdlet {
@@ -22,13 +18,12 @@ pub(super) const CHCP: Cmdlet = Cmdlet {
     aliases: &["chcp"],
     synopsis: "Shows or sets the code page. The console's text stays Unicode.",
     signature: &[ARGUMENTS],
-    input: Input::None,
-    changes: false,
     examples: &[Example { script: "chcp 65001", output: "Active code page: 65001" }],
     run: Run::Now(|run| {
         let result = chcp(run);
         exit_code(run, result)
     }),
+    ..PROGRAM
 };
 
 fn chcp(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
@@ -47,14 +42,14 @@ pub(super) const WHOAMI: Cmdlet = Cmdlet {
     aliases: &["whoami"],
     synopsis: "Shows the user, who is the administrator of the domain.",
     signature: &[ARGUMENTS],
-    input: Input::None,
-    changes: false,
     examples: &[Example { script: "whoami", output: "lab\\administrator" }],
     run: Run::Now(whoami),
+    ..PROGRAM
 };
 
 fn whoami(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    let variable = |name| lab_script::Host::environment(run.lab(), name).unwrap_or_default().to_lowercase();
+    let variable =
+        |name| lab_script::Computer::environment(run.lab(), name).unwrap_or_default().to_lowercase();
     let name = match run.texts("Arguments").concat().to_lowercase().as_str() {
         "" => variable("USERDOMAIN") + r"\administrator",
         "/groups" => return groups(run),
@@ -83,10 +78,10 @@ pub(super) const CMD: Cmdlet = Cmdlet {
     aliases: &["cmd"],
     synopsis: "With /c, runs pause, echo, cls or one of the console's programs.",
     signature: &[ARGUMENTS],
-    input: Input::None,
     changes: true,
     examples: &[Example { script: "cmd /c hostname", output: "MGMT" }],
     run: Run::Needs(&[Need::DashedWords], &Run::Waits(|run| Box::pin(cmd(run)))),
+    ..PROGRAM
 };
 
 /// The full name of one of the console's programs.
@@ -145,7 +140,6 @@ pub(super) const SHUTDOWN: Cmdlet = Cmdlet {
         Param::new("c", Kind::Text, "A comment."),
         Param::new("d", Kind::Text, "The reason's code."),
     ],
-    input: Input::None,
     changes: true,
     examples: &[Example {
         script: "Use-LabPreset two-node-csv -Seed 1\nshutdown /s /t 0 /m '\\\\HV2'\nStart-Sleep 60\n(Get-ClusterNode HV2).State",
@@ -158,6 +152,7 @@ pub(super) const SHUTDOWN: Cmdlet = Cmdlet {
             exit_code(run, result)
         }),
     ),
+    ..PROGRAM
 };
 
 fn shutdown(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

@@ -3,12 +3,11 @@
 use std::cmp::Ordering::{self, Equal, Greater, Less};
 
 use lab_script::meter::Meter;
+use lab_script::ops::{Case, like};
 
 use crate::calendar::to_date;
-use crate::error::ErrorRecord;
-use crate::ops::{Case, like};
+use crate::cmdlet::prelude::*;
 use crate::value::number::to_int;
-use crate::value::{Value, same_name};
 
 /// Brackets inside each other. The limit keeps the stack small.
 const MAX_DEPTH: u32 = 32;

@@ -1,20 +1,13 @@
 //! `Get-Counter`: the few performance counters whose values the lab knows.
 
-use lab_kernel::SimDuration;
-use lab_units::{HostId, VmId};
-use lab_world::World;
-use lab_world::command::Feature;
 use lab_world::state::InstanceState;
 
 use super::arguments::not_modelled;
-use crate::bind::signature::{Kind, Param, Pipe};
 use crate::calendar::date;
 use crate::cmdlet::computer_names::computer;
-use crate::cmdlet::windows::common::{COMPUTER, check_connection, is_like, known_hosts};
+use crate::cmdlet::prelude::*;
+use crate::cmdlet::windows::common::{COMPUTER, check_connection, known_hosts};
 use crate::cmdlet::windows::load;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
-use crate::error::{Category, ErrorRecord};
-use crate::value::{Object, Value, same_name};
 
 /// The name and value of each instance. A counter without instances has one with an empty name.
 type Instances = Vec<(String, f64)>;
@@ -110,7 +103,6 @@ fn virtual_processors(world: &World, host: HostId) -> Instances {
 
 pub(super) const GET: Cmdlet = Cmdlet {
     name: "Get-Counter",
-    aliases: &[],
     synopsis: "Reads counters of available memory and of processor load, which is assumed from the guests' memory writes.",
     signature: &[
         Param::new("Counter", Kind::List(&Kind::Text), r"The paths, such as \Memory\Available MBytes, \Processor(_Total)\% Processor Time or \Hyper-V Hypervisor Logical Processor(*)\% Total Run Time.")
@@ -121,12 +113,12 @@ pub(super) const GET: Cmdlet = Cmdlet {
         COMPUTER,
     ],
     input: Input::Each,
-    changes: false,
     examples: &[Example {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\n(Get-Counter '\\\\N1\\Memory\\Available MBytes').CounterSamples.Path",
         output: r"\\n1\memory\available mbytes",
     }],
     run: Run::Waits(|run| Box::pin(get(run))),
+    ..WINDOWS_CMDLET
 };
 
 async fn get(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

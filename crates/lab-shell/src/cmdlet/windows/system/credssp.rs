@@ -2,12 +2,8 @@
 
 use super::arguments::{missing_argument, not_modelled};
 use super::kept;
-use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::windows::common::{FORCE, is_like};
+use crate::cmdlet::prelude::*;
 use crate::cmdlet::windows::remoting::AUTHENTICATION;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
-use crate::error::ErrorRecord;
-use crate::value::{Object, same_name};
 
 const ROLE: Param = Param::new(
     "Role",
@@ -19,7 +15,6 @@ const ROLE: Param = Param::new(
 
 pub(super) const ENABLE: Cmdlet = Cmdlet {
     name: "Enable-WSManCredSSP",
-    aliases: &[],
     synopsis: "Allows CredSSP on the computer where it runs.",
     signature: &[
         ROLE,
@@ -31,13 +26,14 @@ pub(super) const ENABLE: Cmdlet = Cmdlet {
         .at(1),
         FORCE,
     ],
-    input: Input::None,
     changes: true,
+    confirms: Confirms::Never,
     examples: &[Example {
         script: "Enable-WSManCredSSP Client HV1 -Force | Out-Null\n(Get-WSManCredSSP)[0]\nDisable-WSManCredSSP Client",
         output: "The machine is configured to allow delegating fresh credentials to the following target(s): wsman/HV1",
     }],
     run: Run::Now(enable),
+    ..WINDOWS_CMDLET
 };
 
 pub(super) const DISABLE: Cmdlet = Cmdlet {

@@ -2,21 +2,16 @@
 
 use lab_script::dotnet::{DOMAIN_SID, Type};
 use lab_script::meter::{DEFAULT_STEP_LIMIT, Meter};
-use lab_units::{ClusterId, HostId, Name};
-use lab_world::World;
-use lab_world::command::Feature;
+use lab_units::ClusterId;
 use lab_world::fault::{Fault, FaultTarget, NAME_DELETED};
 
 use super::arguments::not_modelled;
 use super::condition::Condition;
-use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::computer_names::look_up;
+use crate::cmdlet::prelude::*;
 use crate::cmdlet::windows::cluster::nt_version;
-use crate::cmdlet::windows::common::{emit_named, select_by_name};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
-use crate::error::{Category, Ends, ErrorRecord};
-use crate::find;
-use crate::value::{Object, Value, same_name};
+use crate::cmdlet::windows::common::emit_named;
+use crate::error::Ends;
 
 const CREDENTIAL: Param = Param::new("Credential", Kind::Any, "Accepted; you may read the whole directory.");
 const SERVER: Param =
@@ -24,12 +19,12 @@ const SERVER: Param =
 
 pub(super) const GET_COMPUTER: Cmdlet = Cmdlet {
     name: "Get-ADComputer",
-    aliases: &[],
     synopsis: "Lists the computer objects of hosts, clusters and roles with a name.",
     signature: &[
         Param::new("Identity", Kind::List(&Kind::Text), "Only these names; wildcards are allowed.")
             .at(0)
-            .from_pipe(Pipe::Either),
+            .from_pipe(Pipe::Either)
+            .single_in_windows(),
         Param::new("Filter", Kind::Any, "A condition such as \"Name -like 'HV*'\", or * for all."),
         Param::new("LDAPFilter", Kind::Text, "A condition such as (servicePrincipalName=MSServerCluster/*)."),
         Param::new(
@@ -43,7 +38,6 @@ pub(super) const GET_COMPUTER: Cmdlet = Cmdlet {
         CREDENTIAL,
     ],
     input: Input::Each,
-    changes: false,
     examples: &[
         Example {
             script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nGet-ADComputer -Filter *",
@@ -55,37 +49,36 @@ pub(super) const GET_COMPUTER: Cmdlet = Cmdlet {
         },
     ],
     run: Run::Now(computers),
+    ..WINDOWS_CMDLET
 };
 
 pub(super) const GET_DOMAIN: Cmdlet = Cmdlet {
     name: "Get-ADDomain",
-    aliases: &[],
     synopsis: "Shows the names of the lab's domain.",
     signature: &[Param::new("Identity", Kind::Text, "The domain.").at(0), SERVER, CREDENTIAL],
-    input: Input::None,
-    changes: false,
     examples: &[Example { script: "(Get-ADDomain).DistinguishedName", output: "DC=lab,DC=wolfpack" }],
     run: Run::Now(domain),
+    ..WINDOWS_CMDLET
 };
 
 pub(super) const GET_CONTROLLER: Cmdlet = Cmdlet {
     name: "Get-ADDomainController",
-    aliases: &[],
     synopsis: "Shows a running VM that Set-LabVM has made a domain controller.",
     signature: &[
-        Param::new("Identity", Kind::List(&Kind::Text), "These instead, running or not.").at(0),
+        Param::new("Identity", Kind::List(&Kind::Text), "These instead, running or not.")
+            .at(0)
+            .single_in_windows(),
         Param::new("Filter", Kind::Text, "Only *, which lists all."),
         Param::new("Discover", Kind::Switch, "Accepted."),
         SERVER,
         CREDENTIAL,
     ],
-    input: Input::None,
-    changes: false,
     examples: &[Example {
         script: "Use-LabPreset two-node-csv\nSet-LabVM WEB1 -DomainController $true\n(Get-ADDomainController).HostName",
         output: "WEB1.lab.wolfpack",
     }],
     run: Run::Now(controllers),
+    ..WINDOWS_CMDLET
 };
 
 fn controllers(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

@@ -1,17 +1,13 @@
 //! `Resolve-DnsName`: the names and addresses of the lab's machines, clusters and roles.
 
 use super::arguments::not_modelled;
-use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::computer_names::{LOOPBACK, computer, look_up};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
-use crate::error::ErrorRecord;
-use crate::value::{Object, same_name};
+use crate::cmdlet::prelude::*;
 
 const ONE_SERVER: &str = "Accepted; the lab has one source of names.";
 
 pub(super) const RESOLVE: Cmdlet = Cmdlet {
     name: "Resolve-DnsName",
-    aliases: &[],
     synopsis: "Shows the address of a host, cluster or role and the machine that holds it, or the name behind an address.",
     signature: &[
         Param::new("Name", Kind::Text, "The name or address.").at(0).required().from_pipe(Pipe::Either),
@@ -27,12 +23,12 @@ pub(super) const RESOLVE: Cmdlet = Cmdlet {
         Param::new("QuickTimeout", Kind::Switch, "Accepted; the lab answers at once."),
     ],
     input: Input::Each,
-    changes: false,
     examples: &[Example {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nResolve-DnsName CLUSTER1",
         output: "Name                  Type IPAddress  NameHost\n----                  ---- ---------  --------\nCLUSTER1.lab.wolfpack A    10.0.1.100 N1",
     }],
     run: Run::Now(|run| answer(run).map(|record| run.emit(record))),
+    ..WINDOWS_CMDLET
 };
 
 fn answer(run: &mut Invocation<'_>) -> Result<Object, ErrorRecord> {

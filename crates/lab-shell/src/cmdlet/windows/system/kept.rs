@@ -3,10 +3,8 @@
 
 use std::rc::Rc;
 
-use lab_units::Name;
-
 use super::tasks::Task;
-use crate::cmdlet::Invocation;
+use crate::cmdlet::prelude::*;
 use crate::host::Lab;
 
 /// A copy is cheap, and stays as it is: that is how a cancelled script is taken back.

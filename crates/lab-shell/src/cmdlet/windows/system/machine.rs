@@ -1,16 +1,11 @@
 //! The drives and the time zone of the entered machine.
 
-use lab_units::Name;
-
 use super::arguments::not_modelled;
 use super::program::entered_host;
-use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::windows::common::select_by_name;
-use crate::cmdlet::windows::host::wmi_storage::drives;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
-use crate::error::ErrorRecord;
+use crate::cmdlet::prelude::*;
+use crate::cmdlet::windows::storage::wmi::drives;
+use crate::value::TimeSpan;
 use crate::value::number::to_int;
-use crate::value::{Object, TimeSpan, Value, same_name};
 
 pub(super) const DRIVES: Cmdlet = Cmdlet {
     name: "Get-PSDrive",
@@ -18,15 +13,16 @@ pub(super) const DRIVES: Cmdlet = Cmdlet {
     synopsis: "Lists a host's volumes that have a letter.",
     signature: &[
         Param::new("Name", Kind::List(&Kind::Text), "Only these letters.").at(0),
-        Param::new("PSProvider", Kind::Text, "FileSystem; the lab lists no other."),
+        Param::new("PSProvider", Kind::Text, "FileSystem; the lab lists no other.")
+            .if_empty(Empty::LeftOut)
+            .list_in_windows(),
     ],
-    input: Input::None,
-    changes: false,
     examples: &[Example {
         script: "Use-LabPreset two-node-csv\nEnter-PSSession HV1\n(Get-PSDrive C).Root",
         output: r"C:\",
     }],
     run: Run::Now(get_drives),
+    ..WINDOWS_CMDLET
 };
 
 fn get_drives(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
@@ -61,11 +57,7 @@ fn drive(volume: &Value) -> (Name, Object) {
 
 pub(super) const TIME_ZONE: Cmdlet = Cmdlet {
     name: "Get-TimeZone",
-    aliases: &[],
     synopsis: "Returns UTC, the time zone of every machine.",
-    signature: &[],
-    input: Input::None,
-    changes: false,
     examples: &[Example { script: "(Get-TimeZone).Id", output: "UTC" }],
     run: Run::Now(|run| {
         let title = "(UTC) Coordinated Universal Time";
@@ -78,4 +70,5 @@ pub(super) const TIME_ZONE: Cmdlet = Cmdlet {
         run.emit(zone.shown_as(title));
         Ok(())
     }),
+    ..WINDOWS_CMDLET
 };

@@ -2,24 +2,14 @@
 //!
 //! Every echo takes simulated time, so that a loop that waits for a machine comes to its end.
 
-use lab_kernel::SimDuration;
-use lab_units::{HostId, NetworkId, NicId};
-use lab_world::World;
-use lab_world::command::Feature;
 use lab_world::converged::STANDARD_FRAME;
 use lab_world::state::Power;
 
 use super::arguments::not_modelled;
-use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::computer_names::{Address, LOOPBACK, computer, is_local, look_up};
+use crate::cmdlet::prelude::*;
 use crate::cmdlet::windows::cluster::network_holding;
-use crate::cmdlet::windows::common::{check_reachable, host_name};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Need, Run};
-use crate::error::{Category, ErrorRecord};
-use crate::find;
 use crate::host::STATION;
-use crate::lab::Names;
-use crate::value::{Object, Value};
 
 const COUNT: Param = Param::new("Count", Kind::IntIn(1, 10_000), "How many echoes; 4 by default.");
 const SIZE: Param = Param::new("BufferSize", Kind::IntIn(0, 65_500), "Bytes in an echo; 32 by default.");
@@ -38,7 +28,6 @@ const TARGETS: Param = Param::new(
 
 pub(super) const TEST: Cmdlet = Cmdlet {
     name: "Test-Connection",
-    aliases: &[],
     synopsis: "Pings machines or clusters of the lab. Each echo takes a second.",
     signature: &[
         TARGETS,
@@ -48,17 +37,18 @@ pub(super) const TEST: Cmdlet = Cmdlet {
             "Source",
             Names::Host.kind(),
             "The machine that sends; by default the console's current machine.",
-        ),
+        )
+        .list_in_windows(),
         Param::new("Delay", Kind::IntIn(1, 60), "Seconds from one echo to the next."),
         SIZE,
     ],
     input: Input::Each,
-    changes: false,
     examples: &[Example {
         script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2016 -Seed 1\nStop-LabHost N2 -TurnOff\nTest-Connection N1, N2 -Count 1 -Quiet",
         output: "True\nFalse",
     }],
-    run: Run::Needs(&[Need::NamesAsGiven], &Run::Waits(|run| Box::pin(test(run)))),
+    run: Run::Needs(&[Need::NoRetries, Need::NamesAsGiven], &Run::Waits(|run| Box::pin(test(run)))),
+    ..WINDOWS_CMDLET
 };
 
 pub(super) const TEST_PORT: Cmdlet = Cmdlet {
@@ -66,7 +56,7 @@ pub(super) const TEST_PORT: Cmdlet = Cmdlet {
     aliases: &["tnc"],
     synopsis: "Tests whether a machine of the lab answers, and whether it listens on a port such as 3343 (cluster) or 6600 (live migration).",
     signature: &[
-        TARGETS,
+        TARGETS.single_in_windows(),
         Param::new("CommonTCPPort", Kind::Choice(&["SMB", "WINRM", "RDP", "HTTP"]), "A port by its name.")
             .at(1),
         Param::new("Port", Kind::IntIn(1, 65_535), "A TCP port.")
@@ -79,12 +69,12 @@ pub(super) const TEST_PORT: Cmdlet = Cmdlet {
         ),
     ],
     input: Input::Each,
-    changes: false,
     examples: &[Example {
         script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2016 -Seed 1\n(Test-NetConnection N2 -Port 3343).TcpTestSucceeded",
         output: "True",
     }],
     run: Run::Needs(&[Need::NamesAsGiven], &Run::Waits(|run| Box::pin(test_port(run)))),
+    ..WINDOWS_CMDLET
 };
 
 pub(super) const PING: Cmdlet = Cmdlet {
@@ -102,13 +92,12 @@ pub(super) const PING: Cmdlet = Cmdlet {
         )
         .alias(&["f"]),
     ],
-    input: Input::None,
-    changes: false,
     examples: &[Example {
         script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2016 -Seed 1\nping CLUSTER1 -n 1",
         output: "Pinging CLUSTER1 with 32 bytes of data:\nReply from 10.0.1.100: bytes=32 time<1ms TTL=128\n    Packets: Sent = 1, Received = 1, Lost = 0 (0% loss)",
     }],
     run: Run::Needs(&[Need::NamesAsGiven], &Run::Waits(|run| Box::pin(ping(run)))),
+    ..PROGRAM
 };
 
 impl Address {

@@ -3,8 +3,7 @@
 use super::arguments::{ARGUMENTS, not_modelled};
 use super::kept;
 use super::program::exit_code;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Need, Run};
-use crate::error::ErrorRecord;
+use crate::cmdlet::prelude::*;
 
 /// GUID, alias and name. Windows starts with the first.
 const PLANS: [[&str; 3]; 3] = [
@@ -18,7 +17,6 @@ pub(super) const POWERCFG: Cmdlet = Cmdlet {
     aliases: &["powercfg"],
     synopsis: "Shows and chooses the power plan, with /list, /getactivescheme and /setactive. It has no effect.",
     signature: &[ARGUMENTS],
-    input: Input::None,
     changes: true,
     examples: &[Example {
         script: "powercfg /setactive SCHEME_MIN\npowercfg /getactivescheme",
@@ -31,6 +29,7 @@ pub(super) const POWERCFG: Cmdlet = Cmdlet {
             exit_code(run, result)
         }),
     ),
+    ..PROGRAM
 };
 
 fn powercfg(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

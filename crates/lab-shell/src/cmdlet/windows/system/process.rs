@@ -4,12 +4,10 @@ use lab_script::files::is_document;
 
 use super::arguments::{ARGUMENTS, not_modelled};
 use super::command_prompt::find_program;
-use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::invocation::block_output;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
-use crate::error::{Category, Ends, ErrorRecord};
+use crate::cmdlet::prelude::*;
+use crate::error::Ends;
 use crate::value::number::to_int;
-use crate::value::{Object, Value};
 
 /// Runs `$b` in the folder `$d`: the words for powershell.exe if `$a` is true, and otherwise a line. It yields the exit
 /// code and then the output, and shows errors if `$c` is true. A process that fails is no error of its caller, and
@@ -103,12 +101,12 @@ pub(super) const START: Cmdlet = Cmdlet {
         Param::new("WorkingDirectory", Kind::Text, "The folder in which the program starts."),
         Param::new("Verb", Kind::Text, "RunAs or Open; every process is elevated.")
             .not_with(&["NoNewWindow", "RedirectStandardOutput"]),
-        Param::new("WindowStyle", Kind::Text, "Accepted."),
+        Param::new("WindowStyle", Kind::Text, "Accepted.").list_in_windows(),
     ],
-    input: Input::None,
     changes: true,
     examples: &[Example { script: "(Start-Process hostname -Wait -PassThru).ExitCode", output: "0" }],
     run: Run::Waits(|run| Box::pin(start(run))),
+    ..WINDOWS_CMDLET
 };
 
 async fn start(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
@@ -171,13 +169,12 @@ pub(super) const NOTEPAD: Cmdlet = Cmdlet {
     aliases: &["notepad"],
     synopsis: "Offers a file to look at or save, as Invoke-Item does.",
     signature: &[ARGUMENTS],
-    input: Input::None,
-    changes: false,
     examples: &[Example {
         script: "Set-Content a.txt Up; notepad a.txt",
         output: "WARNING: The lab starts no program to open a file.",
     }],
     run: Run::Waits(|run| Box::pin(notepad(run))),
+    ..PROGRAM
 };
 
 async fn notepad(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

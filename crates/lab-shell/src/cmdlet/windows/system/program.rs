@@ -1,30 +1,24 @@
 //! Programs that administrators type between cmdlets. They yield lines of text.
 
 use lab_cluster::StartMode;
-use lab_units::HostId;
 
 use super::arguments::{ARGUMENTS, not_modelled};
 use super::service::{WindowsService, find_service, installed_services, set_start_type, start, stop};
 use crate::cmdlet::computer_names::computer;
-use crate::cmdlet::windows::common::no_host_entered;
-use crate::cmdlet::windows::common::{check_connection, host_name};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
-use crate::error::{Category, ErrorRecord};
+use crate::cmdlet::prelude::*;
+use crate::cmdlet::windows::common::{check_connection, no_host_entered};
 use crate::host::STATION;
-use crate::value::same_name;
 
 pub(super) const HOSTNAME: Cmdlet = Cmdlet {
     name: "hostname.exe",
     aliases: &["hostname"],
     synopsis: "Shows the name of the console's current machine.",
-    signature: &[],
-    input: Input::None,
-    changes: false,
     examples: &[Example {
         script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2016 -Seed 1\nEnter-PSSession N2\nhostname",
         output: "N2",
     }],
     run: Run::Now(hostname),
+    ..PROGRAM
 };
 
 pub(super) const NET: Cmdlet = Cmdlet {
@@ -32,7 +26,6 @@ pub(super) const NET: Cmdlet = Cmdlet {
     aliases: &["net"],
     synopsis: "Starts and stops a service: net stop clussvc, net start clussvc /fq to force quorum, /pq to prevent it.",
     signature: &[ARGUMENTS],
-    input: Input::None,
     changes: true,
     examples: &[Example {
         script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2016 -Seed 1\nEnter-PSSession N2\nnet stop clussvc",
@@ -44,14 +37,13 @@ pub(super) const NET: Cmdlet = Cmdlet {
             exit_code(run, result)
         })
     }),
+    ..PROGRAM
 };
 
 pub(super) const SC: Cmdlet = Cmdlet {
     name: "sc.exe",
-    aliases: &[],
     synopsis: "Shows and controls a service: query, start, stop, and config with start= auto or demand.",
     signature: &[ARGUMENTS],
-    input: Input::None,
     changes: true,
     examples: &[Example {
         script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2016 -Seed 1\nEnter-PSSession N2\nsc.exe query clussvc",
@@ -63,6 +55,7 @@ pub(super) const SC: Cmdlet = Cmdlet {
             exit_code(run, result)
         })
     }),
+    ..PROGRAM
 };
 
 fn hostname(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

@@ -2,18 +2,14 @@
 
 use super::arguments::{ARGUMENTS, not_modelled};
 use super::program::exit_code;
-use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::invocation::block_output;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
-use crate::error::{Category, ErrorRecord};
-use crate::value::{Value, same_name};
+use crate::cmdlet::prelude::*;
 
 pub(super) const REG: Cmdlet = Cmdlet {
     name: "reg.exe",
     aliases: &["reg"],
     synopsis: "Adds, queries and deletes keys and values in the registry of the computer where it runs.",
     signature: &[Param { kind: Kind::List(&Kind::Written), ..ARGUMENTS }],
-    input: Input::None,
     changes: true,
     examples: &[Example {
         script: "reg add HKLM\\SOFTWARE\\Patching /v Step /t REG_DWORD /d 2 /f\n(Get-ItemProperty HKLM:\\SOFTWARE\\Patching).Step",
@@ -25,6 +21,7 @@ pub(super) const REG: Cmdlet = Cmdlet {
             exit_code(run, result)
         })
     }),
+    ..PROGRAM
 };
 
 const HIVES: [(&str, &str); 2] = [("HKLM", "HKEY_LOCAL_MACHINE"), ("HKCU", "HKEY_CURRENT_USER")];

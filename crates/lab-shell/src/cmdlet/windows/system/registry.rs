@@ -1,17 +1,13 @@
 //! The registry keys that scripts read to learn about a machine. Their values follow from the simulated host; the
 //! names of keys and values are assumed (facts: powershell §4).
 
-use lab_units::HostId;
-use lab_world::World;
 use lab_world::command::Edition;
 
 use super::arguments::not_modelled;
+use crate::cmdlet::prelude::*;
 use crate::cmdlet::windows::cluster::nt_version;
 use crate::cmdlet::windows::common::no_host_entered;
 use crate::cmdlet::windows::hardware::caption;
-use crate::error::ErrorRecord;
-use crate::find;
-use crate::value::{Object, Value};
 
 const NODES: &str = r"hklm:\cluster\nodes";
 

@@ -1,24 +1,15 @@
 //! The services of a machine: the cluster service, those that a lab was given, and some that always run.
 
 use lab_cluster::{ClusterService, Phase, StartMode};
-use lab_kernel::SimDuration;
-use lab_units::{HostId, Name, ServiceId};
+use lab_units::ServiceId;
 use lab_world::admin::Admin;
-use lab_world::command::Feature;
 use lab_world::service::ProcessState;
-use lab_world::upkeep::Upkeep;
-use lab_world::{Command, World};
 
 use super::arguments::{PASS_THRU, missing_argument, not_modelled};
-use crate::bind::signature::{Kind, Param, Pipe};
+use crate::cmdlet::prelude::*;
 use crate::cmdlet::windows::cluster::{service_name, stop_service};
-use crate::cmdlet::windows::common::{
-    COMPUTER, FORCE, check_reachable, known_hosts, select_by_name, submit_if_changed, wait,
-};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
-use crate::error::ErrorRecord;
-use crate::find;
-use crate::value::{Object, Value, Words, same_name};
+use crate::cmdlet::windows::common::{COMPUTER, known_hosts, wait};
+use crate::value::Words;
 
 const START_LIMIT: SimDuration = SimDuration::from_secs(240);
 const STOP_LIMIT: SimDuration = SimDuration::from_secs(20 * 60);
@@ -68,12 +59,12 @@ pub(super) const GET: Cmdlet = Cmdlet {
     synopsis: "Lists the services of a machine that the lab models.",
     signature: &[NAME, TITLE, GIVEN, COMPUTER],
     input: Input::Each,
-    changes: false,
     examples: &[Example {
         script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2016 -Seed 1\n(Get-Service ClusSvc -ComputerName N1).Status",
         output: "Running",
     }],
     run: Run::Now(list),
+    ..WINDOWS_CMDLET
 };
 
 pub(super) const START: Cmdlet = Cmdlet {
@@ -88,6 +79,7 @@ pub(super) const START: Cmdlet = Cmdlet {
         output: "Up",
     }],
     run: Run::Waits(|run| Box::pin(start_selected(run))),
+    ..WINDOWS_CMDLET
 };
 
 pub(super) const STOP: Cmdlet = Cmdlet {
@@ -102,11 +94,11 @@ pub(super) const STOP: Cmdlet = Cmdlet {
         output: "Down",
     }],
     run: Run::Waits(|run| Box::pin(stop_selected(run))),
+    ..WINDOWS_CMDLET
 };
 
 pub(super) const RESTART: Cmdlet = Cmdlet {
     name: "Restart-Service",
-    aliases: &[],
     synopsis: "Stops a service and starts it again.",
     signature: CONTROL,
     input: Input::Each,
@@ -116,11 +108,11 @@ pub(super) const RESTART: Cmdlet = Cmdlet {
         output: "Running",
     }],
     run: Run::Waits(|run| Box::pin(restart_selected(run))),
+    ..WINDOWS_CMDLET
 };
 
 pub(super) const SET: Cmdlet = Cmdlet {
     name: "Set-Service",
-    aliases: &[],
     synopsis: "Sets whether the cluster service starts with Windows, or starts or stops a service.",
     signature: &[
         NAME,
@@ -142,6 +134,7 @@ pub(super) const SET: Cmdlet = Cmdlet {
         output: "Manual",
     }],
     run: Run::Waits(|run| Box::pin(set(run))),
+    ..WINDOWS_CMDLET
 };
 
 #[derive(Clone)]

@@ -1,20 +1,14 @@
 //! The module PSWindowsUpdate, with which patch scripts reach Windows Update (facts: powershell §5). It offers the one
 //! update that an updating run installs.
 
-use lab_units::HostId;
-use lab_world::command::Feature;
 use lab_world::state::Power;
 use lab_world::timing::UPDATE_INSTALL;
-use lab_world::{Command, World};
 
 use super::cim::UPDATE;
-use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::invocation::block_output;
 use crate::cmdlet::own_host::note_own_shutdown;
-use crate::cmdlet::windows::common::{COMPUTER, check_reachable, host_name, wait_on_each_host};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
-use crate::error::{Category, ErrorRecord};
-use crate::value::{Object, Value};
+use crate::cmdlet::prelude::*;
+use crate::cmdlet::windows::common::{COMPUTER, wait_on_each_host};
 
 const CATEGORY: &str = "Security Updates";
 const SEVERITY: &str = "Critical";
@@ -45,13 +39,13 @@ pub(super) const GET: Cmdlet = Cmdlet {
             .alias(&["WindowsUpdate"]),
         COMPUTER,
     ],
-    input: Input::None,
     changes: true,
     examples: &[Example {
         script: "Use-LabPreset two-node-csv\n(Get-WindowsUpdate -ComputerName HV1).KB",
         output: "KB0000001",
     }],
     run: Run::Waits(|run| Box::pin(update_each(run, Stage::Found))),
+    ..WINDOWS_CMDLET
 };
 
 pub(super) const DOWNLOAD: Cmdlet = Cmdlet {

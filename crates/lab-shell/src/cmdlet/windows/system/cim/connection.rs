@@ -1,20 +1,17 @@
 //! Answers queries to one namespace of one machine.
 
 use lab_script::meter::Meter;
-use lab_session::Session;
-use lab_units::HostId;
 
 use super::instance::{Dialect, Instance};
 use super::schema::{Association, Class, Namespace, Sources, read};
 use super::win32;
 use super::wql::{Path, Related, Select};
 use crate::cmdlet::computer_names;
-use crate::cmdlet::windows::common::check_reachable;
+use crate::cmdlet::prelude::*;
+use crate::cmdlet::windows::cluster;
+use crate::cmdlet::windows::storage::wmi;
 use crate::cmdlet::windows::system::arguments::not_modelled;
-use crate::cmdlet::windows::{cluster, host};
-use crate::error::{Category, ErrorRecord};
 use crate::types;
-use crate::value::{Object, Value, same_name};
 
 pub(super) const DEFAULT_NAMESPACE: &str = win32::CIMV2.name;
 
@@ -22,9 +19,9 @@ const NAMESPACES: &[&Namespace] = &[
     &ROOT,
     &win32::CIMV2,
     &cluster::wmi::MSCLUSTER,
-    &host::wmi_storage::STORAGE,
-    &host::wmi_vms::VIRTUALIZATION,
-    &host::wmi_vms::OLD_VIRTUALIZATION,
+    &wmi::STORAGE,
+    &crate::cmdlet::windows::hyper_v::wmi::VIRTUALIZATION,
+    &crate::cmdlet::windows::hyper_v::wmi::OLD_VIRTUALIZATION,
 ];
 
 /// How the names begin that other products bring. A plain server lacks them too (facts: wmi §1).
@@ -47,6 +44,7 @@ const ROOT: Namespace = Namespace {
     is_on: |_| true,
     classes: &[Class { name: "__NAMESPACE", keys: "Name", sources: namespaces, properties: "Name" }],
     associations: "",
+    differences: &[],
 };
 
 fn namespaces(session: &Session, host: HostId) -> Sources {
@@ -185,7 +183,7 @@ impl<'a> Connection<'a> {
         let found = self.namespace.classes.iter().find(|it| same_name(it.name, &derived));
         let class = found.ok_or_else(|| self.lacks_class(name))?;
         for source in (class.sources)(self.session, self.host)? {
-            let object = class.instance(&source);
+            let object = self.namespace.instance(class, &source);
             meter.charge(object.properties().len() as u64)?;
             all.push(Instance::new(self, class.name, class.keys, object, source));
         }

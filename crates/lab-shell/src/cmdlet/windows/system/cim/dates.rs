@@ -3,8 +3,7 @@
 use lab_script::dotnet::{Call, Class, Type, method};
 use lab_script::{DateTime, TimeSpan};
 
-use crate::error::ErrorRecord;
-use crate::value::Value;
+use crate::cmdlet::prelude::*;
 
 const TICKS_PER_MICROSECOND: i64 = 10;
 

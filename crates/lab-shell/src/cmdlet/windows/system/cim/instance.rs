@@ -3,14 +3,12 @@
 use std::borrow::Cow;
 use std::rc::Rc;
 
-use lab_units::Name;
-
 use super::connection::{Connection, DEFAULT_NAMESPACE};
 use super::dates;
 use super::schema::{Class, read};
-use crate::cmdlet::windows::host::wmi_storage::STORAGE;
+use crate::cmdlet::prelude::*;
+use crate::cmdlet::windows::storage::wmi::STORAGE;
 use crate::host::STATION;
-use crate::value::{Object, Value, same_name};
 
 const SYSTEM_PROPERTIES: [&str; 6] = ["__GENUS", "__CLASS", "__RELPATH", "__SERVER", "__NAMESPACE", "__PATH"];
 
@@ -184,3 +182,16 @@ impl Instance {
             .shown_as(format!("{} ({})", self.class, self.key_values(" = ", ", ")))
     }
 }
+
+/// For a state of storage that its table of numbers lacks.
+pub(crate) const WORD_FOR_NUMBER: Difference = Difference::new(
+    &[],
+    "The lab gives a word for this state, where WMI gives a number.",
+    "Use the cmdlets of the Storage module.",
+)
+.when(|_, object, name| {
+    let instance = object.handle::<Instance>().filter(|it| it.dialect == Dialect::Wmi);
+    let class = instance.and_then(|instance| STORAGE.classes.iter().find(|it| it.name == instance.class));
+    class.is_some_and(|it| it.properties.to_lowercase().contains(&format!("={} as ", name.to_lowercase())))
+        && object.get(name).is_some_and(|it| it.clone().into_items().iter().any(|it| it.as_str().is_some()))
+});

@@ -4,12 +4,9 @@ use lab_script::help::quoted;
 
 use super::instance::{Dialect, Instance};
 use super::{ALLOWED, CLASS, INSTANCE, NAMESPACE, SERVERS, TIMEOUT, ask, instance_behind, namespace};
-use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::windows::common::on_each_host;
+use crate::cmdlet::prelude::*;
 use crate::cmdlet::windows::system::arguments::{hashtable_entries, missing_argument, not_modelled};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
-use crate::error::{Ends, ErrorRecord};
-use crate::value::{Object, Value, same_name};
+use crate::error::Ends;
 
 const GROUP: &str = "MSCluster_ResourceGroup";
 const NODE: &str = "MSCluster_Node";
@@ -76,6 +73,7 @@ pub(crate) const CIM: Cmdlet = Cmdlet {
         output: "HV2\nHV1",
     }],
     run: Run::Waits(|run| Box::pin(invoke(run))),
+    ..WINDOWS_CMDLET
 };
 
 pub(crate) const WMI: Cmdlet = Cmdlet {
@@ -89,7 +87,7 @@ pub(crate) const WMI: Cmdlet = Cmdlet {
         OF_CLASS,
         NAMESPACE,
         OWN_MACHINE,
-        Param::new("Authentication", Kind::Text, ALLOWED),
+        Param::new("Authentication", Kind::Text, ALLOWED).list_in_windows(),
     ],
     examples: &[Example {
         script: "Use-LabPreset two-node-csv -Seed 1\nGet-WmiObject MSCluster_Node -Namespace root/MSCluster -ComputerName HV1 -Filter \"Name = 'HV2'\" | Invoke-WmiMethod -Name Pause | Out-Null\n(Get-ClusterNode HV2).State",

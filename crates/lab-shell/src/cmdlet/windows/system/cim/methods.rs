@@ -1,6 +1,5 @@
 //! What scripts do with WMI outside its cmdlets: the methods that only read, and the type `[wmi]`.
 
-use lab_script::Host;
 use lab_script::dotnet::{Call, Class, Type};
 use lab_script::meter::{DEFAULT_STEP_LIMIT, Meter};
 
@@ -9,12 +8,12 @@ use super::dates;
 use super::instance::{Dialect, Instance};
 use super::wql::{Path, Related};
 use crate::cmdlet::computer_names;
-use crate::cmdlet::windows::host::wmi_storage::STORAGE;
+use crate::cmdlet::prelude::*;
+
 use crate::cmdlet::windows::system::arguments::not_modelled;
-use crate::error::{Ends, ErrorRecord};
+use crate::error::Ends;
 use crate::host::Lab;
-use crate::value::{Object, Value, same_name};
-use crate::{find, types};
+use crate::types;
 
 static OBJECT: Class = Class { short: &["wmi"], cast: refer, ..Class::new(Dialect::Wmi.type_name()) };
 static INSTANCE: Class = Class { short: &["ciminstance"], ..Class::new(Dialect::Cim.type_name()) };
@@ -52,17 +51,6 @@ pub(crate) fn finish_cast(
 ) -> Option<Result<Value, ErrorRecord>> {
     let Reference(path) = object.handle().filter(|Reference(path)| !path.is_empty())?;
     Some(as_result(follow(lab, path, meter).map(|it| it.object(&[]).into())))
-}
-
-/// The gap of a state of storage that its table of numbers lacks.
-pub(crate) fn difference(object: &Object, name: &str) -> Option<(&'static str, &'static str)> {
-    let instance = object.handle::<Instance>().filter(|it| it.dialect == Dialect::Wmi)?;
-    let class = STORAGE.classes.iter().find(|it| it.name == instance.class)?;
-    let has_table = class.properties.to_lowercase().contains(&format!("={} as ", name.to_lowercase()));
-    (has_table && object.get(name)?.clone().into_items().iter().any(|it| it.as_str().is_some())).then_some((
-        "The lab gives a word for this state, where WMI gives a number.",
-        "Use the cmdlets of the Storage module.",
-    ))
 }
 
 fn follow(lab: &Lab, path: &str, meter: &mut Meter) -> Result<Instance, ErrorRecord> {
@@ -120,7 +108,7 @@ fn as_result(result: Result<Value, ErrorRecord>) -> Result<Value, ErrorRecord> {
 /// `None` for a property that the lab lacks or has only a stand-in for, so that the call is a gap.
 fn property(lab: &Lab, object: &Object, name: &str) -> Option<Value> {
     object.handle::<Instance>()?.get(name)?;
-    object.get(name).filter(|_| lab.difference(object, name).is_none()).cloned()
+    object.get(name).filter(|_| object.difference(name, lab).is_none()).cloned()
 }
 
 fn connect<'a>(lab: &'a Lab, instance: &Instance) -> Result<Connection<'a>, ErrorRecord> {

@@ -3,29 +3,23 @@
 
 mod connection;
 mod dates;
-mod instance;
+pub(crate) mod instance;
 pub(crate) mod invoke;
 pub(crate) mod methods;
 pub(crate) mod schema;
 mod win32;
 mod wql;
 
-pub(crate) use win32::UPDATE;
-pub(super) use win32::{COMPUTER_INFO, HOTFIX};
-
 use lab_script::meter::Meter;
-use lab_units::HostId;
 
 use super::arguments::missing_argument;
-use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::windows::common::{COMPUTER, check_connection, is_like, on_each_host};
+use crate::cmdlet::prelude::*;
+use crate::cmdlet::windows::common::{COMPUTER, check_connection};
 use crate::cmdlet::windows::reach::is_meant_for_windows;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
-use crate::error::{Category, ErrorRecord};
-use crate::find;
-use crate::value::{Object, Value, same_name};
 use connection::{Connection, DEFAULT_NAMESPACE};
 use instance::{Dialect, Instance};
+pub(crate) use win32::UPDATE;
+pub(super) use win32::{COMPUTER_INFO, HOTFIX};
 use wql::{Condition, Path, Query, Related, Select};
 
 const CLASS: Param = Param::new("ClassName", Kind::Text, "The class.").at(0).alias(&["Class"]);
@@ -66,7 +60,6 @@ pub(super) const GET: Cmdlet = Cmdlet {
         Param::new("QueryDialect", Kind::Choice(&["WQL"]), "The language of the query."),
     ],
     input: Input::Each,
-    changes: false,
     examples: &[
         Example {
             script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2016 -Seed 1\n(Get-CimInstance Win32_OperatingSystem -ComputerName N1).Version",
@@ -78,6 +71,7 @@ pub(super) const GET: Cmdlet = Cmdlet {
         },
     ],
     run: Run::Now(get_instances),
+    ..WINDOWS_CMDLET
 };
 
 pub(super) const GET_OBJECT: Cmdlet = Cmdlet {
@@ -92,19 +86,19 @@ pub(super) const GET_OBJECT: Cmdlet = Cmdlet {
         NAMESPACE,
         SERVERS,
         Param::new("List", Kind::Switch, "Lists the classes, as Get-CimClass does."),
-        Param::new("Authentication", Kind::Text, ALLOWED),
-        Param::new("Impersonation", Kind::Text, ALLOWED),
+        Param::new("Authentication", Kind::Text, ALLOWED).list_in_windows(),
+        Param::new("Impersonation", Kind::Text, ALLOWED).list_in_windows(),
         Param::new("Credential", Kind::Any, ALLOWED),
         Param::new("EnableAllPrivileges", Kind::Switch, ALLOWED),
         Param::new("ThrottleLimit", Kind::Int, "Accepted; the hosts take turns."),
     ],
     input: Input::Each,
-    changes: false,
     examples: &[Example {
         script: "Use-LabPreset two-node-csv -Seed 1\n$node = Get-WmiObject MSCluster_Node -Namespace root/MSCluster -ComputerName HV1 -Filter \"Name = 'HV2'\"\n$node.GetRelated('MSCluster_NetworkInterface').Address",
         output: "10.0.1.12\n10.0.2.12\n10.0.3.12\n10.0.4.12",
     }],
     run: Run::Now(|run| if run.flag("List") { list_classes(run) } else { query(run, Dialect::Wmi) }),
+    ..WINDOWS_CMDLET
 };
 
 pub(super) const GET_ASSOCIATED: Cmdlet = Cmdlet {
@@ -121,12 +115,12 @@ pub(super) const GET_ASSOCIATED: Cmdlet = Cmdlet {
         TIMEOUT,
     ],
     input: Input::Each,
-    changes: false,
     examples: &[Example {
         script: "Use-LabPreset two-node-csv -Seed 1\n$role = Get-CimInstance MSCluster_ResourceGroup -Namespace root/MSCluster -ComputerName HV1 -Filter \"Name = 'SQL1'\"\n($role | Get-CimAssociatedInstance -ResultClassName MSCluster_Resource).Type",
         output: "Virtual Machine Configuration\nVirtual Machine",
     }],
     run: Run::Now(get_associated),
+    ..WINDOWS_CMDLET
 };
 
 pub(super) const GET_CLASS: Cmdlet = Cmdlet {
@@ -135,12 +129,12 @@ pub(super) const GET_CLASS: Cmdlet = Cmdlet {
     synopsis: "Lists the classes of WMI that the lab has in a namespace.",
     signature: &[Param { about: "Only these; wildcards are allowed.", ..CLASS }, NAMESPACE.at(1), SERVERS],
     input: Input::Each,
-    changes: false,
     examples: &[Example {
         script: "Use-LabPreset two-node-csv -Seed 1\n(Get-CimClass Win32_Net* -ComputerName HV1).CimClassName",
         output: "Win32_NetworkAdapter\nWin32_NetworkAdapterConfiguration\nWin32_NetworkAdapterSetting",
     }],
     run: Run::Now(list_classes),
+    ..WINDOWS_CMDLET
 };
 
 type Answer = Result<Vec<Instance>, ErrorRecord>;

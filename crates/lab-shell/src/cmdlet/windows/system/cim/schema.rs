@@ -1,11 +1,8 @@
 //! How a class of WMI is described. It is a view of objects that cmdlets yield, so the two cannot disagree.
 
-use lab_session::Session;
-use lab_units::HostId;
 use lab_world::state::Host;
 
-use crate::error::ErrorRecord;
-use crate::value::{Object, Value, same_name};
+use crate::cmdlet::prelude::*;
 
 pub(crate) struct Namespace {
     pub(crate) name: &'static str,
@@ -16,6 +13,8 @@ pub(crate) struct Namespace {
     /// have no prefix, and the roles are `GroupComponent PartComponent` unless given. Two instances are associated
     /// if their sources have a value in common in these properties; without properties, all are.
     pub(crate) associations: &'static str,
+    /// Properties that read differently on Windows, by class. The empty name stands for every class.
+    pub(crate) differences: &'static [(&'static str, Difference)],
 }
 
 /// The objects behind the instances of a class on one machine.
@@ -51,6 +50,12 @@ pub(super) struct Association {
 }
 
 impl Namespace {
+    /// The properties of an instance, with their differences from Windows.
+    pub(super) fn instance(&self, class: &Class, source: &Object) -> Object {
+        let own = self.differences.iter().filter(|(of, _)| of.is_empty() || *of == class.name);
+        own.fold(class.instance(source), |object, (_, difference)| object.differing(difference))
+    }
+
     pub(super) fn associations(&self) -> Vec<Association> {
         self.associations.lines().map(|line| self.association(line.trim())).collect()
     }
@@ -71,7 +76,7 @@ impl Namespace {
 
 impl Class {
     pub(super) fn instance(&self, source: &Object) -> Object {
-        let mut object = Object::new(self.name);
+        let mut object = Object::new(self.name).differing_like(source);
         for entry in self.properties.split(',').map(str::trim) {
             if let Some(rest) = entry.strip_prefix('*') {
                 source

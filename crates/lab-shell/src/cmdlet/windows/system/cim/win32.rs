@@ -1,31 +1,26 @@
 //! The namespace `root\cimv2`: a machine, its volumes, adapters, services and updates (facts: wmi §2).
 
 use lab_kernel::{Record, SimTime};
-use lab_session::Session;
-use lab_units::{HostId, Name};
 use lab_world::Event;
 use lab_world::command::Edition;
-use lab_world::command::Feature;
 
 use super::schema::{Class, Namespace, Sources};
-use crate::bind::signature::{Kind, Param};
 use crate::calendar::date;
 use crate::cmdlet::event_log::boot_watch;
 use crate::cmdlet::invocation::block_output;
+use crate::cmdlet::prelude::*;
 use crate::cmdlet::windows::cluster::nt_version;
 use crate::cmdlet::windows::cluster::wmi::volume_counters;
-use crate::cmdlet::windows::common::{COMPUTER, check_reachable, host_name, on_each_host, select_by_name};
+use crate::cmdlet::windows::common::COMPUTER;
 use crate::cmdlet::windows::hardware::{FIRMWARE, caption, make};
-use crate::cmdlet::windows::host::wmi_adapters;
-use crate::cmdlet::windows::host::wmi_storage::{disk_drives, drives, mounted_volumes, partitions};
-use crate::cmdlet::windows::load;
-use crate::cmdlet::windows::system::counter;
+use crate::cmdlet::windows::load::{self, HIGH_LOAD, MIGRATION_LOAD};
+use crate::cmdlet::windows::network::adapter::wmi_adapters;
+use crate::cmdlet::windows::network::adapter_gaps::GUEST_NAMES;
+use crate::cmdlet::windows::storage::wmi::{disk_drives, drives, mounted_volumes, partitions};
 use crate::cmdlet::windows::system::program::entered_host;
-use crate::cmdlet::windows::system::registry;
 use crate::cmdlet::windows::system::service::installed_services;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
-use crate::error::ErrorRecord;
-use crate::value::{Object, TimeSpan, Value};
+use crate::cmdlet::windows::system::{counter, registry};
+use crate::value::TimeSpan;
 
 pub(super) const CIMV2: Namespace = Namespace {
     name: r"root\cimv2",
@@ -35,6 +30,7 @@ pub(super) const CIMV2: Namespace = Namespace {
         "Win32_DiskDriveToDiskPartition DiskDrive.Number DiskPartition.DiskNumber Antecedent Dependent
         Win32_LogicalDiskToPartition DiskPartition.DiskNumber LogicalDisk.DiskNumber Antecedent Dependent
         Win32_NetworkAdapterSetting NetworkAdapter.Index NetworkAdapterConfiguration.Index Element Setting",
+    differences: &[("", HIGH_LOAD), ("", MIGRATION_LOAD), ("Win32_NetworkAdapter", GUEST_NAMES)],
 };
 
 pub(super) const TIME_ZONE: Class = Class {
@@ -156,30 +152,27 @@ const CLASSES: &[Class] = &[
 
 pub(crate) const HOTFIX: Cmdlet = Cmdlet {
     name: "Get-HotFix",
-    aliases: &[],
     synopsis: "Lists the updates of a machine. The lab has one, with a made-up number, which Invoke-CauRun installs.",
     signature: &[Param::new("Id", Kind::List(&Kind::Text), "Only these.").at(0), COMPUTER],
     input: Input::Each,
-    changes: false,
     examples: &[Example {
         script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2016 -Seed 1\nInvoke-CauRun -Force | Out-Null\n(Get-HotFix -ComputerName N1).HotFixID",
         output: "KB0000001",
     }],
     run: Run::Now(get_hotfixes),
+    ..WINDOWS_CMDLET
 };
 
 pub(crate) const COMPUTER_INFO: Cmdlet = Cmdlet {
     name: "Get-ComputerInfo",
-    aliases: &[],
     synopsis: "Shows the make, the memory and the Windows of the entered machine.",
     signature: &[Param::new("Property", Kind::List(&Kind::Text), "Only these; wildcards are allowed.").at(0)],
-    input: Input::None,
-    changes: false,
     examples: &[Example {
         script: "Use-LabPreset cluster -Era 2022\nEnter-PSSession N1\n(Get-ComputerInfo Os*).OsBuildNumber",
         output: "20348",
     }],
     run: Run::Waits(|run| Box::pin(computer_info(run))),
+    ..WINDOWS_CMDLET
 };
 
 /// As in Windows, these are properties of WMI with a prefix.

@@ -3,13 +3,12 @@
 use std::cmp::Ordering;
 
 use lab_script::meter::Meter;
+use lab_script::ops::{Case, like, sort_order};
 
 use super::dates;
+use crate::cmdlet::prelude::*;
 use crate::cmdlet::windows::system::arguments::not_modelled;
-use crate::error::{Category, ErrorRecord};
-use crate::ops::{Case, like, sort_order};
 use crate::value::number::to_int;
-use crate::value::{Value, same_name};
 
 /// Brackets and NOTs inside each other. The limit keeps the stack small.
 const MAX_DEPTH: u32 = 32;

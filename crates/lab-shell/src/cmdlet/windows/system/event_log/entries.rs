@@ -3,17 +3,17 @@
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 
-use lab_cluster::{CORE_GROUP, ClusterEvent, Database, GroupState, Witness};
+use lab_cluster::{CORE_GROUP, ClusterEvent, Database, Witness};
 use lab_kernel::{EventId, Record, SimTime};
-use lab_session::Session;
-use lab_units::event_log as source;
-use lab_units::{ClusterId, GroupId, HostId, NodeId, NodeSet, VmId};
+use lab_units::{ClusterId, NodeSet, event_log as source};
 use lab_view::contacts::Contacts;
 use lab_view::explain::{cluster_of, is_hidden};
+use lab_world::Event;
 use lab_world::event::{Level, VmStop};
 use lab_world::guest_os::GuestEvent;
 use lab_world::upkeep::UpkeepEvent;
-use lab_world::{Event, World};
+
+use crate::cmdlet::prelude::*;
 
 const SYSTEM: &str = "System";
 const OPERATIONAL: &str = "Microsoft-Windows-FailoverClustering/Operational";

@@ -2,27 +2,21 @@
 
 mod entries;
 mod query;
-mod record;
+pub(crate) mod record;
 mod values;
 
-use lab_units::HostId;
-
 use super::condition::Condition;
-use crate::bind::signature::{Kind, Param, Pipe};
 use crate::calendar::date;
-use crate::cmdlet::windows::common::{COMPUTER, is_like, on_each_host};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
-use crate::error::{Category, ErrorRecord};
-use crate::value::Object;
+use crate::cmdlet::prelude::*;
+use crate::cmdlet::windows::common::COMPUTER;
 pub(crate) use entries::{boot_watch, is_writer, power_watch};
-pub(crate) use record::{call_method, computer, difference};
+pub(crate) use record::{call_method, computer};
 
 const TEXTS: Kind = Kind::List(&Kind::Text);
 const MANY: Kind = Kind::IntIn(1, u32::MAX as i64);
 
 pub(super) const GET: Cmdlet = Cmdlet {
     name: "Get-WinEvent",
-    aliases: &[],
     synopsis: "Shows what a machine has logged about the cluster and Hyper-V, newest first. The event IDs match Windows, but the messages are the lab's own.",
     signature: &[
         Param::new("LogName", TEXTS, "The logs; wildcards are allowed.").at(0).from_pipe(Pipe::Property),
@@ -39,20 +33,19 @@ pub(super) const GET: Cmdlet = Cmdlet {
         Param::new("ListLog", TEXTS, "Lists these logs instead of events."),
         Param::new("ListProvider", TEXTS, "Lists these sources instead of events."),
         Param::new("Force", Kind::Switch, "Accepted; the lab has no debug logs."),
-        COMPUTER,
+        COMPUTER.single_in_windows(),
     ],
     input: Input::Each,
-    changes: false,
     examples: &[Example {
         script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2016 -Seed 1\nStop-LabHost N2 -TurnOff\nWait-Lab 5m\n(Get-WinEvent -ComputerName N1 -FilterHashtable @{ LogName = 'System'; Id = 1135 }).LevelDisplayName",
         output: "Critical",
     }],
     run: Run::Now(|run| on_each_host(run, "ComputerName", events)),
+    ..WINDOWS_CMDLET
 };
 
 pub(super) const CLASSIC: Cmdlet = Cmdlet {
     name: "Get-EventLog",
-    aliases: &[],
     synopsis: "Shows the System log of a machine, newest first.",
     signature: &[
         Param::new("LogName", Kind::Text, "The log.").at(0).required(),
@@ -71,12 +64,12 @@ pub(super) const CLASSIC: Cmdlet = Cmdlet {
         COMPUTER,
     ],
     input: Input::Each,
-    changes: false,
     examples: &[Example {
         script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2016 -Seed 1\nStop-LabHost N2 -TurnOff\nWait-Lab 5m\n(Get-EventLog System 1135 -ComputerName N1).Source",
         output: "Microsoft-Windows-FailoverClustering",
     }],
     run: Run::Now(|run| on_each_host(run, "ComputerName", classic_events)),
+    ..WINDOWS_CMDLET
 };
 
 fn events(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
@@ -140,7 +133,7 @@ fn classic_events(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRec
         query::of_parameters(run, &["LogName", "InstanceId", "Source", "Index", "After", "Before"])?;
     let (types, pattern) = (run.texts("EntryType"), run.text("Message").unwrap_or("*").to_owned());
     if pattern != "*" {
-        run.gap(record::OWN_WORDS.0, record::OWN_WORDS.1);
+        run.gap(record::OWN_WORDS.what, record::OWN_WORDS.hint);
     }
     if types.is_empty() || types.iter().any(|it| it == "Information") {
         query::warn_of_routine_events(run, &condition)?;

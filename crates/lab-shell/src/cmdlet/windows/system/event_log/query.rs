@@ -2,19 +2,14 @@
 
 use lab_kernel::SimTime;
 use lab_script::dotnet::Type;
-use lab_units::HostId;
-use lab_world::World;
 
 use super::entries::{Entry, LOGS, PROVIDERS, SERVICES, entries, in_use, is_logged};
 use super::values::{names, values};
 use crate::calendar::{date, to_date};
-use crate::cmdlet::Invocation;
-use crate::cmdlet::windows::common::{check_reachable, is_like};
+use crate::cmdlet::prelude::*;
 use crate::cmdlet::windows::system::arguments::{hashtable_entries, missing_argument, not_modelled};
 use crate::cmdlet::windows::system::condition::{AT_LEAST, AT_MOST, Condition};
-use crate::error::ErrorRecord;
 use crate::lab::{invalid_value, to_u32};
-use crate::value::{Value, same_name};
 
 const FILTERS: &str = "Filter by log, provider, id, level, time or data.";
 

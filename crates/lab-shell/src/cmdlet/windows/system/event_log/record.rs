@@ -2,15 +2,14 @@
 
 use lab_script::dotnet::Call;
 use lab_text::html::escape;
-use lab_units::HostId;
-use lab_world::World;
 
 use super::entries::{Entry, VMMS};
 use super::values::{names, values};
 use crate::calendar::{date, date_time};
+use crate::cmdlet::prelude::*;
 use crate::cmdlet::windows::system::arguments::not_modelled;
-use crate::error::{Ends, ErrorRecord};
-use crate::value::{Object, TimeSpan, Value, same_name};
+use crate::error::Ends;
+use crate::value::TimeSpan;
 
 /// The handle of an event's object: its XML, if the lab knows all that belongs there.
 struct Xml(Option<String>);
@@ -101,20 +100,13 @@ fn xml(world: &World, host: HostId, entry: &Entry, values: &[Option<String>]) ->
     ))
 }
 
-pub(super) const OWN_WORDS: (&str, &str) = (
+/// Only the change of a service's state has the words of Windows.
+pub(crate) const OWN_WORDS: Difference = Difference::new(
+    &["Message"],
     "The Message of an event is in the lab's own words.",
     "A pattern for Windows' wording may not match it. Its Id is as in Windows.",
-);
-
-/// The gap that a script meets when it reads this property.
-pub(crate) fn difference(object: &Object, name: &str) -> Option<(&'static str, &'static str)> {
-    // Only the change of a service's state has the words of Windows.
-    let is_own = || !matches!(object.get("Id").or(object.get("InstanceId")), Some(Value::Int(7_036)));
-    (matches!(object.type_name(), "EventLogRecord" | "EventLogEntry")
-        && same_name(name, "Message")
-        && is_own())
-    .then_some(OWN_WORDS)
-}
+)
+.when(|_, event, _| !matches!(event.get("Id").or(event.get("InstanceId")), Some(Value::Int(7_036))));
 
 /// `None` unless the object is an event, and the lab has the method.
 pub(crate) fn call_method(call: &Call<'_>) -> Option<Result<Value, ErrorRecord>> {

@@ -2,13 +2,14 @@
 
 use lab_cluster::{CORE_GROUP, ClusterEvent, Decision, Witness};
 use lab_view::explain::cluster_of;
+use lab_world::Event;
 use lab_world::upkeep::UpkeepEvent;
-use lab_world::{Event, World};
 
 use super::entries::Entry;
-use crate::cmdlet::windows::cluster::{network_name, pool_resource};
+use crate::cmdlet::prelude::*;
+use crate::cmdlet::windows::cluster::network_name;
+use crate::cmdlet::windows::cluster::resources::pool_resource;
 use crate::cmdlet::windows::guid::{GuidKind, guid};
-use crate::find;
 
 /// Events, their values, and the names of those in XML where they are known. The lab does not know a `?`.
 const VALUES: &[(&[u32], &str, &str)] = &[

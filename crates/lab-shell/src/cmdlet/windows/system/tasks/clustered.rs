@@ -1,19 +1,13 @@
 //! The tasks of a cluster. They are only kept, under the cluster's name.
 
-use lab_units::Name;
-use lab_world::Refusal;
-
-use super::super::arguments::missing_argument;
-use super::super::kept;
 use super::query::{find, not_found, uri};
 use super::store::{forget, new_task, save};
 use super::{ACTION, DESCRIPTION, Done, INPUT, NAME, Place, SETTINGS, TRIGGER, Task, parts};
-use crate::bind::signature::{Kind, Param};
+use crate::cmdlet::group_of_resource;
+use crate::cmdlet::prelude::*;
 use crate::cmdlet::windows::cluster::CLUSTER;
-use crate::cmdlet::windows::common::is_like;
-use crate::cmdlet::{Cmdlet, Example, Invocation, Run, group_of_resource};
-use crate::error::{ErrorRecord, error_of};
-use crate::value::{Object, Value};
+use crate::cmdlet::windows::system::arguments::missing_argument;
+use crate::cmdlet::windows::system::kept;
 
 const KIND: Param = Param::new(
     "TaskType",
@@ -25,7 +19,7 @@ pub(super) const REGISTER: Cmdlet = Cmdlet {
     name: "Register-ClusteredScheduledTask",
     synopsis: "Adds a task to a cluster. The lab never runs it.",
     signature: &[
-        NAME.required(),
+        NAME.required().list_in_windows(),
         KIND.at(1).required(),
         ACTION.at(2),
         TRIGGER.at(3),
@@ -46,7 +40,7 @@ pub(super) const REGISTER: Cmdlet = Cmdlet {
 pub(super) const GET: Cmdlet = Cmdlet {
     name: "Get-ClusteredScheduledTask",
     synopsis: "Lists the tasks of a cluster.",
-    signature: &[NAME, CLUSTER.at(1), KIND.at(2)],
+    signature: &[NAME.list_in_windows(), CLUSTER.at(1), KIND.at(2)],
     changes: false,
     run: Run::Now(list),
     ..REGISTER
@@ -55,7 +49,7 @@ pub(super) const GET: Cmdlet = Cmdlet {
 pub(super) const UNREGISTER: Cmdlet = Cmdlet {
     name: "Unregister-ClusteredScheduledTask",
     synopsis: "Removes a task of a cluster.",
-    signature: &[NAME.required(), CLUSTER.at(1)],
+    signature: &[NAME.required().list_in_windows(), CLUSTER.at(1)],
     run: Run::Now(|run| {
         let place = cluster(run)?;
         let task = named(run, &place)?;

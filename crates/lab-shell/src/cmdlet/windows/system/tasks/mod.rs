@@ -7,22 +7,16 @@ mod start;
 mod store;
 mod triggers;
 
-pub(crate) use parts::is_local_property;
-pub(in crate::cmdlet) use triggers::{check_tasks, check_triggers};
-
 use lab_script::DateTime;
-use lab_units::Name;
 
 use super::arguments::PASS_THRU;
-use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::windows::common::CIM;
+use crate::cmdlet::prelude::*;
 use crate::cmdlet::windows::spaces::scan;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
-use crate::error::ErrorRecord;
 use crate::types::tasks;
-use crate::value::{Object, Value};
+pub(crate) use parts::is_local_property;
 use query::{follow_object, given_task, on_each_place, on_each_task, search, take_from};
 use store::{complete, register, save_and_show, set_enabled, unregister};
+pub(in crate::cmdlet) use triggers::{check_tasks, check_triggers};
 
 pub(in crate::cmdlet) const SCHEDULED_TASKS: &[&Cmdlet] = &[
     &DISABLE,
@@ -79,7 +73,8 @@ impl Task {
 type Place = Option<Name>;
 
 const NAME: Param = Param::new("TaskName", Kind::Text, "The task.").at(0).from_pipe(Pipe::Property);
-const PATH: Param = Param::new("TaskPath", Kind::Text, "Its folder.").at(1).from_pipe(Pipe::Property);
+const PATH: Param =
+    Param::new("TaskPath", Kind::Text, "Its folder.").at(1).from_pipe(Pipe::Property).list_in_windows();
 const NAMES: Param =
     Param { kind: Kind::List(&Kind::Text), about: "The tasks; wildcards are allowed.", ..NAME };
 const INPUT: Param =
@@ -93,7 +88,7 @@ const DESCRIPTION: Param = Param::new("Description", Kind::Text, "Its descriptio
 const RUN_LEVEL: Param = Param::new("RunLevel", Kind::Choice(&["Limited", "Highest"]), "Only stored.");
 const USER: Param = Param::new("User", Kind::Text, "Only stored.").not_with(&["Principal"]);
 const PASSWORD: Param = Param::new("Password", Kind::Text, "Accepted.");
-const ONE_TASK: &[Param] = &[NAME, PATH, INPUT, SESSION];
+const ONE_TASK: &[Param] = &[NAME.list_in_windows(), PATH, INPUT, SESSION];
 
 const EXAMPLE: &[Example] = &[Example {
     script: "$action = New-ScheduledTaskAction powershell.exe '-Command exit 3'\n$task = Register-ScheduledTask Patch -Action $action\nStart-ScheduledTask Patch\n(Get-ScheduledTaskInfo Patch).LastTaskResult\nUnregister-ScheduledTask Patch -Confirm:$false",
@@ -102,10 +97,9 @@ const EXAMPLE: &[Example] = &[Example {
 
 const REGISTER: Cmdlet = Cmdlet {
     name: "Register-ScheduledTask",
-    aliases: &[],
     synopsis: "Adds a task to a computer. Only Start-ScheduledTask runs it.",
     signature: &[
-        NAME,
+        NAME.list_in_windows(),
         PATH,
         ACTION.at(2),
         TRIGGER.at(3),
@@ -121,19 +115,21 @@ const REGISTER: Cmdlet = Cmdlet {
     ],
     input: Input::Each,
     changes: true,
+    confirms: Confirms::Never,
     examples: EXAMPLE,
     run: Run::Now(|run| {
         let old = run.value(INPUT.name).cloned().unwrap_or_default();
         take_from(run, &old, &[NAME, PATH]);
         on_each_place(run, &|run, place| register(run, place, &old))
     }),
+    ..WINDOWS_CMDLET
 };
 
 const SET: Cmdlet = Cmdlet {
     name: "Set-ScheduledTask",
     synopsis: "Replaces parts of a task, or saves what a script has changed in its object.",
     signature: &[
-        NAME,
+        NAME.list_in_windows(),
         PATH,
         ACTION.at(2),
         TRIGGER.at(3),
@@ -181,6 +177,7 @@ const UNREGISTER: Cmdlet = Cmdlet {
     name: "Unregister-ScheduledTask",
     synopsis: "Removes tasks.",
     signature: &[NAMES, PATH, INPUT, SESSION, PASS_THRU],
+    confirms: Confirms::ByDefault,
     run: Run::Now(|run| {
         follow_object(run);
         on_each_place(run, &unregister)
@@ -193,11 +190,12 @@ const GET: Cmdlet = Cmdlet {
     synopsis: "Lists the tasks that scripts have registered, and the data integrity scan. The lab has no other task of Windows.",
     signature: &[NAMES, PATH, SESSION],
     changes: false,
+    confirms: Confirms::OnRequest,
     examples: &[Example {
         script: "Use-LabPreset s2d\n(Get-ScheduledTask 'Data Integrity Scan for Crash Recovery').State",
         output: "Ready",
     }],
-    run: Run::Now(|run| on_each_place(run, &list)),
+    run: Run::Needs(&[Need::TaskState], &Run::Now(|run| on_each_place(run, &list))),
     ..REGISTER
 };
 
@@ -206,7 +204,8 @@ const GET_INFO: Cmdlet = Cmdlet {
     synopsis: "Shows when a task last ran, and its exit code.",
     signature: ONE_TASK,
     changes: false,
-    run: Run::Now(|run| on_each_task(run, &show_info)),
+    confirms: Confirms::OnRequest,
+    run: Run::Needs(&[Need::TaskState], &Run::Now(|run| on_each_task(run, &show_info))),
     ..REGISTER
 };
 

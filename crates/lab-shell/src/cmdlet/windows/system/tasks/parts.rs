@@ -1,13 +1,11 @@
 //! The parts from which a script puts a task together (facts: powershell §6).
 
-use super::super::arguments::{missing_argument, not_modelled};
 use super::{ACTION, DESCRIPTION, PRINCIPAL, RUN_LEVEL, SETTINGS, TRIGGER, TYPE};
-use crate::bind::signature::{Kind, Param};
 use crate::calendar::to_date;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
-use crate::error::ErrorRecord;
+use crate::cmdlet::prelude::*;
+use crate::cmdlet::windows::system::arguments::{missing_argument, not_modelled};
 use crate::types::tasks;
-use crate::value::{Object, TimeSpan, Value, same_name};
+use crate::value::TimeSpan;
 
 const STORED: &str = "Only stored.";
 const PART: &str = "MSFT_Task";
@@ -18,7 +16,6 @@ const fn stored(name: &'static str, kind: Kind) -> Param {
 
 pub(super) const NEW_ACTION: Cmdlet = Cmdlet {
     name: "New-ScheduledTaskAction",
-    aliases: &[],
     synopsis: "Describes the program that a task runs.",
     signature: &[
         Param::new("Execute", Kind::Text, "The program.").at(0).required(),
@@ -26,13 +23,12 @@ pub(super) const NEW_ACTION: Cmdlet = Cmdlet {
         Param::new("WorkingDirectory", Kind::Text, "The folder in which it starts.").at(2),
         stored("Id", Kind::Text),
     ],
-    input: Input::None,
-    changes: false,
     examples: &[Example { script: "(New-ScheduledTaskAction net 'start clussvc').Execute", output: "net" }],
     run: Run::Now(|run| {
         let action = Object::new("MSFT_TaskExecAction");
         yields(run, filled(run, action, "Id Arguments=Argument Execute WorkingDirectory"))
     }),
+    ..WINDOWS_CMDLET
 };
 
 pub(super) const NEW_TRIGGER: Cmdlet = Cmdlet {

@@ -1,16 +1,13 @@
 //! Which computers and tasks the parameters of a cmdlet mean.
 
-use super::super::arguments::{missing_argument, not_modelled};
-use super::super::kept;
 use super::parts::given;
 use super::{Done, INPUT, NAME, PATH, Place, SESSION, TYPE, Task, clustered};
 use crate::absent::is_in_windows;
-use crate::bind::signature::Param;
-use crate::cmdlet::Invocation;
 use crate::cmdlet::computer_names::computer;
-use crate::cmdlet::windows::common::{check_connection, is_like};
-use crate::error::{Category, ErrorRecord};
-use crate::value::{Value, same_name};
+use crate::cmdlet::prelude::*;
+use crate::cmdlet::windows::common::check_connection;
+use crate::cmdlet::windows::system::arguments::{missing_argument, not_modelled};
+use crate::cmdlet::windows::system::kept;
 
 /// A task may also stand in the place of its name.
 pub(super) fn given_task(run: &Invocation<'_>) -> Option<Value> {

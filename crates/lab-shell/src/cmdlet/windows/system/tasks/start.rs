@@ -2,18 +2,16 @@
 
 use std::mem::{replace, take};
 
-use super::super::arguments::not_modelled;
-use super::super::command_prompt::find_program;
-use super::super::process::Process;
 use super::parts::ticks;
 use super::query::{follow_object, named_task, on_each_task, places, refusal};
 use super::store::update;
 use super::{Done, ONE_TASK, Place, Task};
+use crate::cmdlet::prelude::*;
 use crate::cmdlet::windows::spaces::scan;
-use crate::cmdlet::{Cmdlet, Example, Invocation, Run};
-use crate::error::{Category, ErrorRecord};
+use crate::cmdlet::windows::system::arguments::not_modelled;
+use crate::cmdlet::windows::system::command_prompt::find_program;
+use crate::cmdlet::windows::system::process::Process;
 use crate::host::Lab;
-use crate::value::Value;
 
 /// `SCHED_S_TASK_RUNNING`.
 const RUNNING: i64 = 0x41301;
@@ -144,10 +142,9 @@ async fn run_on(run: &mut Invocation<'_>, place: &Place, processes: &[Process]) 
 
 /// Reports a gap if the script uses the lab before it has asked how a slow task is doing.
 pub(super) fn check_overlap(run: &mut Invocation<'_>) {
-    let name = run.cmdlet.name;
-    if !matches!(name, "Start-Sleep" | "Invoke-Command")
+    if !run.needs(Need::NoLab)
         && take(&mut run.outside_mut::<Lab>().script.has_waited_for_task)
-        && !name.starts_with("Get-ScheduledTask")
+        && !run.needs(Need::TaskState)
     {
         let hint = "Wait until Get-ScheduledTask no longer says Running.";
         run.gap("The lab has waited for a scheduled task, where Windows would have gone on.", hint);

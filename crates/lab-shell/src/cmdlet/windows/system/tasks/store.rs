@@ -1,14 +1,12 @@
 //! Registers, changes and removes the tasks of a computer.
 
-use super::super::arguments::{PASS_THRU, missing_argument, not_modelled};
-use super::super::kept;
-use super::parts::{self, definition, given};
+use super::parts::{definition, given};
 use super::query::{find, on_each_task, refusal, search, uri};
-use super::{Done, PASSWORD, Place, Task, USER, show, triggers};
-use crate::cmdlet::Invocation;
-use crate::error::{Category, ErrorRecord};
+use super::{Done, PASSWORD, Place, Task, USER, parts, show, triggers};
+use crate::cmdlet::prelude::*;
+use crate::cmdlet::windows::system::arguments::{PASS_THRU, missing_argument, not_modelled};
+use crate::cmdlet::windows::system::kept;
 use crate::types::tasks;
-use crate::value::{Object, Value};
 
 const MAX_TASKS: usize = 100;
 

@@ -3,15 +3,14 @@
 use lab_script::DateTime;
 use lab_world::state::Power;
 
-use super::super::kept;
 use super::parts::ticks;
 use super::store::update;
 use super::{Place, Task, start};
 use crate::calendar::to_date;
-use crate::cmdlet::Invocation;
-use crate::find;
+use crate::cmdlet::prelude::*;
+use crate::cmdlet::windows::system::kept;
+use crate::value::TimeSpan;
 use crate::value::number::to_int;
-use crate::value::{TimeSpan, Value};
 
 const DAY: i64 = 86_400 * TimeSpan::SECOND;
 

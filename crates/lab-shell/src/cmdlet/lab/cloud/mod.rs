@@ -1,0 +1,5 @@
+//! A CloudStack cloud.
+
+pub(super) mod instance;
+pub(super) mod lists;
+pub(super) mod setup;

@@ -1,0 +1,194 @@
+//! Physical networks.
+
+use lab_script::format::view::table;
+use lab_units::BitsPerSec;
+use lab_world::command::NetworkSpec;
+use lab_world::hardware::HardwareEdit;
+
+use super::common::{NEW_NAME, edit_part, rate, submit_for_each};
+use crate::cmdlet::prelude::*;
+use crate::value::TimeSpan;
+
+/// One switch between two machines of a rack; assumed.
+const LATENCY: TimeSpan = TimeSpan::from_nanos(100_000);
+
+pub(super) const NEW: Cmdlet = Cmdlet {
+    name: "New-LabNetwork",
+    synopsis: "Makes a physical switch with a subnet. Virtual adapters may bring more subnets onto it.",
+    signature: &[
+        Param::new("Name", Kind::Text, "Its name.").at(0).required(),
+        Param::new("Subnet", Kind::Text, "Its subnet, such as 10.0.1.0/24.").required(),
+        Param::new("Bandwidth", Kind::Rate, "The bandwidth of each port; 1Gbps by default."),
+        Param::new("Latency", Kind::Duration, "The one-way latency; 100us by default."),
+        Param::new("LossPermille", Kind::IntIn(0, 1_000), "Heartbeats lost out of 1,000; none by default."),
+    ],
+    changes: true,
+    examples: &[Example {
+        script: "New-LabNetwork Heartbeat -Subnet 10.0.3.0/24 -Bandwidth 1Gbps",
+        output: "Name      Subnet      Bandwidth Latency          LossPermille\n----      ------      --------- -------          ------------\nHeartbeat 10.0.3.0/24 1 Gbps    00:00:00.0001000            0",
+    }],
+    run: Run::Now(new),
+    ..LAB_CMDLET
+};
+
+fn new(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    let latency = run.duration("Latency").unwrap_or(LATENCY);
+    let bandwidth = rate(run, "Bandwidth").unwrap_or(BitsPerSec::giga(1));
+    let spec = NetworkSpec {
+        name: run.word("Name").into(),
+        subnet: run.word("Subnet").into(),
+        bandwidth,
+        latency_nanos: u64::try_from(latency.nanos()).unwrap_or(u64::MAX),
+        loss_permille: run.count("LossPermille").unwrap_or(0),
+    };
+    let network = run.world().networks.next_id();
+    if run.carry_out(&run.word("Name"), Command::AddNetwork(spec))? {
+        run.emit(object(run.world(), network));
+    }
+    Ok(())
+}
+
+pub(super) const GET: Cmdlet = Cmdlet {
+    name: "Get-LabNetwork",
+    synopsis: "Lists the networks and Fibre Channel fabrics, with their subnets and bandwidths.",
+    signature: &[Param::new(
+        "Name",
+        Kind::List(&Names::Network.kind()),
+        "Only these; wildcards are allowed.",
+    )
+    .at(0)
+    .from_pipe(Pipe::Either)],
+    input: Input::Each,
+    examples: &[Example {
+        script: "Use-LabPreset two-node-csv -Seed 1\n(Get-LabNetwork Public).Bandwidth",
+        output: "1 Gbps",
+    }],
+    run: Run::Now(get),
+    ..LAB_CMDLET
+};
+
+fn get(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    let physical = run.world().networks.iter().filter(|(_, it)| !it.is_virtual);
+    let all: Vec<_> = physical.map(|(id, it)| (it.name.clone(), id)).collect();
+    for network in select_by_name(run, "Name", "network", &all)? {
+        run.emit(object(run.world(), network));
+    }
+    Ok(())
+}
+
+const NETWORK_VIEW: View = table(
+    "LabNetwork",
+    "a network",
+    &[same("Name"), same("Subnet"), same("Bandwidth"), same("Latency"), same("LossPermille")],
+);
+
+fn object(world: &World, id: NetworkId) -> Object {
+    let network = &world.networks[id];
+    Object::of(&NETWORK_VIEW)
+        .with("Name", network.name.as_str())
+        .with("Subnet", network.subnet.as_str())
+        .with("Bandwidth", network.bandwidth.to_string())
+        .with("Latency", TimeSpan::from_nanos(network.latency.as_nanos().cast_signed()))
+        .with("LossPermille", network.loss_permille)
+}
+
+pub(super) const SET: Cmdlet = Cmdlet {
+    name: "Set-LabNetwork",
+    synopsis: "Changes the bandwidth, subnet or name of a network or a Fibre Channel fabric.",
+    signature: &[
+        Param::new("Name", Names::Network.kind(), "Which network.").at(0).required().from_pipe(Pipe::Either),
+        Param::new("Bandwidth", Kind::Rate, "The bandwidth of each port. Running copies get it at once."),
+        Param::new("Subnet", Kind::Text, "Such as 10.0.7.0/24. Its adapters get addresses in it."),
+        NEW_NAME,
+    ],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset two-node-csv -Seed 1\nSet-LabNetwork Heartbeat -Bandwidth 10Gbps\n(Get-LabNetwork Heartbeat).Bandwidth",
+        output: "10 Gbps",
+    }],
+    run: Run::Now(set),
+    ..LAB_CMDLET
+};
+
+fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    let network = find::network(run.world(), &run.word("Name"))?;
+    let edits = [
+        run.text("Subnet").map(|subnet| HardwareEdit::Subnet(network, subnet.into())),
+        rate(run, "Bandwidth").map(|rate| HardwareEdit::Bandwidth(network, rate)),
+        run.text("NewName").map(|name| HardwareEdit::RenameNetwork(network, name.into())),
+    ];
+    edit_part(run, edits.into_iter().flatten().map(Into::into).collect())
+}
+
+pub(super) const REMOVE: Cmdlet = Cmdlet {
+    name: "Remove-LabNetwork",
+    synopsis: "Removes a network or a Fibre Channel fabric that nothing is plugged into.",
+    signature: &[Param::new("Name", Kind::List(&Names::Network.kind()), "The networks.")
+        .at(0)
+        .required()
+        .from_pipe(Pipe::Either)],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "New-LabNetwork Spare -Subnet 10.0.9.0/24 | Out-Null\nRemove-LabNetwork Spare",
+        output: "",
+    }],
+    run: Run::Now(|run| {
+        submit_for_each(run, "Name", find::network, |it| HardwareEdit::RemoveNetwork(it).into())
+    }),
+    ..LAB_CMDLET
+};
+
+pub(super) const ENABLE: Cmdlet = Cmdlet {
+    name: "Enable-LabNetwork",
+    synopsis: "Repairs every cut in a network.",
+    signature: &[Param::new("Name", Kind::List(&Names::Network.kind()), "Which networks.")
+        .at(0)
+        .required()
+        .from_pipe(Pipe::Either)],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "New-LabNetwork Public -Subnet 10.0.1.0/24 | Out-Null\nDisable-LabNetwork Public\nEnable-LabNetwork Public",
+        output: "",
+    }],
+    run: Run::Now(|run| submit_for_each(run, "Name", find::network, Command::MendNetwork)),
+    ..LAB_CMDLET
+};
+
+pub(super) const DISABLE: Cmdlet = Cmdlet {
+    name: "Disable-LabNetwork",
+    synopsis: "Cuts a network, wholly or between two groups of hosts.",
+    signature: &[
+        Param::new("Name", Names::Network.kind(), "Which network.").at(0).required(),
+        Param::new(
+            "Between",
+            Kind::List(&Names::Host.kind()),
+            "One side of the cut. Other hosts are not affected.",
+        ),
+        Param::new("And", Kind::List(&Names::Host.kind()), "The other side."),
+    ],
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 3 -Witness None -Era 2019 -Seed 1\nforeach ($network in 'Heartbeat', 'Public') { Disable-LabNetwork $network -Between N1 -And 'N2', 'N3' }\nWait-Lab 1m\nGet-LabClusterTruth | Format-Table Name, ClusterService, Quorate, Members",
+        output: "Name ClusterService Quorate Members\n---- -------------- ------- -------\nN1   Stopped          False {}\nN2   Up                True {N2, N3}\nN3   Up                True {N2, N3}",
+    }],
+    run: Run::Now(disable),
+    ..LAB_CMDLET
+};
+
+fn disable(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    let name = run.word("Name");
+    let network = find::network(run.world(), &name)?;
+    let between = match (run.names("Between")?, run.names("And")?) {
+        (these, those) if these.is_empty() && those.is_empty() => None,
+        (these, those) if these.is_empty() || those.is_empty() => {
+            let message = "A cut between two groups of hosts needs both of them.";
+            return Err(ErrorRecord::mistake(Category::InvalidArgument, "OneSideMissing", message)
+                .hint("Give -Between and -And, or neither to cut the whole network."));
+        }
+        (these, those) => Some((find::hosts(run.world(), &these)?, find::hosts(run.world(), &those)?)),
+    };
+    run.carry_out(&name, Command::CutNetwork { network, between }).map(drop)
+}

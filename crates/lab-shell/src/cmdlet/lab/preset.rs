@@ -1,0 +1,205 @@
+//! `Use-LabPreset`: starts from a named world.
+
+use lab_session::Start;
+use lab_units::WindowsVersion;
+use lab_world::preset::{self, Classroom, ClassroomServer, GuestStorage, Preset, WitnessKind};
+
+use crate::cmdlet::prelude::*;
+use crate::error::Ends;
+
+pub(super) const CMDLET: Cmdlet = Cmdlet {
+    name: "Use-LabPreset",
+    synopsis: "Starts from a named world: empty, two-node-csv, a formed cluster of any size, a datacenter full of VMs, a guest cluster, three designs for one service, a cloud, Storage Spaces Direct, or the bare servers of a classroom.",
+    signature: &[
+        Param::new(
+            "Name",
+            Names::Preset.kind(),
+            "empty, two-node-csv, cluster, datacenter, guest-cluster, three-designs, cloud, s2d or classroom.",
+        )
+        .at(0)
+        .required(),
+        Param::new(
+            "Nodes",
+            Kind::IntIn(1, 64),
+            "cluster, datacenter and guest-cluster: how many nodes; 2 by default. s2d: 3 by default.",
+        ),
+        Param::new(
+            "Witness",
+            Kind::Choice(&["None", "Disk", "FileShare", "Cloud", "DiskOnly"]),
+            "cluster and guest-cluster: its witness; a disk by default. s2d: a file share by default.",
+        ),
+        Param::new("Luns", Kind::IntIn(1, 64), "datacenter: how many volumes; 2 by default."),
+        Param::new("VMs", Kind::IntIn(1, 8_000), "datacenter: how many running VMs; 20 by default."),
+        Param::new(
+            "Hosts",
+            Kind::IntIn(1, 64),
+            "guest-cluster: how many hosts; by default one more than nodes, at most 8.",
+        ),
+        Param::new(
+            "Storage",
+            Kind::Choice(&["iSCSI", "FibreChannel", "SMB", "SharedVHDX", "VHDSet"]),
+            "guest-cluster: its shared storage; by default the newest kind of the version.",
+        ),
+        Param::new(
+            "CloudStack",
+            Kind::Choice(&["4.3", "4.4", "Clustering", "None"]),
+            "cloud: the version; Clustering by default. None leaves the cloud for you to build.",
+        ),
+        Param::new(
+            "Servers",
+            Kind::List(&Kind::Text),
+            "classroom: their names; by default SEA-DC1, SEA-SVR1, SEA-SVR2 and SEA-ADM1.",
+        ),
+        Param::new("Domain", Kind::Text, "classroom: their domain; contoso.com by default."),
+        Param::new("Subnet", Kind::Text, "classroom: their subnet; 172.16.10.0/24 by default."),
+        Param::new(
+            "Addresses",
+            Kind::List(&Kind::Text),
+            "classroom: one for each server; by default from .11 on.",
+        ),
+        Param::new(
+            "Drives",
+            Kind::List(&Kind::IntIn(0, 16)),
+            "classroom: the blank drives of a server, as one number for all or one for each; 1 by default.",
+        ),
+        Param::new("Bare", Kind::Switch, "s2d: only the cluster, without drives or VMs."),
+        Param::new(
+            "Imported",
+            Kind::Switch,
+            "empty: the commands that follow build a real cluster, so its links get neutral names.",
+        ),
+        Param::new("Era", Kind::Text, "The version of Windows, 2008 to 2025. The default is 2022. Shared volumes need 2008R2 or later."),
+        Param::new("Seed", Kind::Int, "The seed of all random streams; the present lab's by default."),
+    ],
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2016 -Seed 7\nGet-LabClusterTruth | Format-Table Name, ClusterService, OwnsWitness",
+        output: "Name ClusterService OwnsWitness\n---- -------------- -----------\nN1   Up                    True\nN2   Up                   False",
+    }],
+    run: Run::Needs(&[Need::Success], &Run::Waits(|run| Box::pin(self::run(run)))),
+    ..LAB_CMDLET
+};
+
+async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    // Ends the script: its remaining lines were written for the other lab.
+    let (preset, commands) = requested_lab(run).map_err(|error| error.ending(Ends::Script))?;
+    preset.check().map_err(|error| {
+        ErrorRecord::mistake(Category::InvalidArgument, "PresetImpossible", error.to_string())
+    })?;
+    let given = run.int("Seed").map(i64::cast_unsigned);
+    let seed = given.unwrap_or_else(|| run.session().start().seed);
+    if run.should_process(&run.word("Name")) {
+        run.replace_lab(Start { preset, seed }).await?;
+        run.set_target_cluster(None);
+        commands.into_iter().try_for_each(|command| run.submit(command))?;
+        let steps = usize::try_from(run.session().steps()).unwrap_or(usize::MAX);
+        run.enter(None);
+        run.charge(steps)?;
+    }
+    Ok(())
+}
+
+/// The preset, and the commands that follow it.
+fn requested_lab(run: &Invocation<'_>) -> Result<(Preset, Vec<Command>), ErrorRecord> {
+    let name = find::pick("preset", &run.word("Name"), preset::names().map(|name| (name, name.into())), "")?;
+    let era = run.text("Era").map(find::windows_version).transpose()?;
+    let era = era.unwrap_or_else(|| default_version(run, name));
+    let preset = requested_preset(run, name, era)?;
+    Ok((preset, if name == Classroom::NAME { classroom(run, era)? } else { Vec::new() }))
+}
+
+/// The format `lesson 1` fixes older versions, on which the answers and points of stored lessons depend.
+fn default_version(run: &Invocation<'_>, preset: &str) -> WindowsVersion {
+    match preset {
+        _ if !run.lab().is_for_lesson => WindowsVersion::Ws2022,
+        "two-node-csv" => WindowsVersion::Ws2008R2,
+        "guest-cluster" if run.text("Storage") == Some(GuestStorage::VhdSet.name()) => WindowsVersion::Ws2016,
+        "guest-cluster" | "three-designs" => WindowsVersion::Ws2012R2,
+        "cluster" | "datacenter" => WindowsVersion::Ws2019,
+        _ => WindowsVersion::Ws2022,
+    }
+}
+
+/// The commands are tried in a lab of their own, so that a mistake leaves the present lab as it is.
+fn classroom(run: &Invocation<'_>, era: WindowsVersion) -> Result<Vec<Command>, ErrorRecord> {
+    let (mut names, addresses, drives) =
+        (run.names("Servers")?, run.names("Addresses")?, run.names("Drives")?);
+    if names.is_empty() {
+        names = ["SEA-DC1", "SEA-SVR1", "SEA-SVR2", "SEA-ADM1"].map(String::from).to_vec();
+    }
+    if ![0, names.len()].contains(&addresses.len()) || ![0, 1, names.len()].contains(&drives.len()) {
+        let message = "-Addresses and -Drives need one value for each server.";
+        return Err(ErrorRecord::mistake(Category::InvalidArgument, "PresetImpossible", message));
+    }
+    let server = |(at, name): (usize, String)| ClassroomServer {
+        name: name.into(),
+        address: addresses.get(at).map(|address| address.as_str().into()),
+        drives: drives.get(at).or(drives.first()).and_then(|count| count.parse().ok()).unwrap_or(1),
+    };
+    let classroom = Classroom {
+        domain: run.text("Domain").unwrap_or("contoso.com").into(),
+        subnet: run.text("Subnet").unwrap_or("172.16.10.0/24").into(),
+        era,
+        servers: names.into_iter().enumerate().map(server).collect(),
+    };
+    let mut trial = Session::new(Start { preset: Preset::Empty, seed: 0 });
+    let tried = classroom.commands().into_iter().try_for_each(|command| trial.submit(command));
+    tried.map(|()| classroom.commands()).map_err(|refusal| error_of(&refusal))
+}
+
+fn requested_preset(run: &Invocation<'_>, name: &str, era: WindowsVersion) -> Result<Preset, ErrorRecord> {
+    let known: &[&str] = match name {
+        "cluster" => &["Nodes", "Witness", "Era"],
+        "datacenter" => &["Nodes", "Luns", "VMs", "Era"],
+        "guest-cluster" => &["Hosts", "Nodes", "Storage", "Witness", "Era"],
+        "two-node-csv" | "three-designs" => &["Era"],
+        Preset::SPACES => &["Nodes", "Witness", "Era", "Bare"],
+        "cloud" => &["CloudStack"],
+        "empty" => &["Imported"],
+        Classroom::NAME => &["Servers", "Domain", "Subnet", "Addresses", "Drives", "Era"],
+        _ => &[],
+    };
+    let all = CMDLET.signature.iter().map(|param| param.name).filter(|name| !["Name", "Seed"].contains(name));
+    if let Some(param) = all.filter(|param| run.value(param).is_some()).find(|param| !known.contains(param)) {
+        return Err(not_for_preset(name, param));
+    }
+    let nodes = run.count("Nodes").unwrap_or(2);
+    let witness = WitnessKind::ALL.into_iter().find(|known| run.text("Witness") == Some(known.name()));
+    match name {
+        "cluster" => Ok(Preset::Cluster { nodes, witness: witness.unwrap_or(WitnessKind::Disk), era }),
+        Preset::SPACES => Ok(Preset::Spaces {
+            nodes: run.count("Nodes").unwrap_or(3),
+            witness: witness.unwrap_or(WitnessKind::FileShare),
+            era,
+            is_bare: run.flag("Bare"),
+        }),
+        "guest-cluster" => {
+            let storage =
+                GuestStorage::ALL.into_iter().find(|known| run.text("Storage") == Some(known.name()));
+            let storage = storage.unwrap_or(GuestStorage::usual(era));
+            let hosts = run.count("Hosts").unwrap_or(8.min(nodes + 1));
+            Ok(Preset::GuestCluster {
+                hosts,
+                nodes,
+                storage,
+                witness: witness.unwrap_or(storage.usual_witness()),
+                era,
+            })
+        }
+        "three-designs" => Ok(Preset::ThreeDesigns(era)),
+        "datacenter" => Ok(Preset::Datacenter {
+            nodes,
+            luns: run.count("Luns").unwrap_or(2),
+            vms: run.count("VMs").unwrap_or(20),
+            era,
+        }),
+        "two-node-csv" => Ok(Preset::TwoNodeCsv(era)),
+        "cloud" => Ok(Preset::Cloud(super::cloud::setup::version(run.text("CloudStack")))),
+        _ => Ok(if run.flag("Imported") { Preset::Imported } else { Preset::Empty }),
+    }
+}
+
+fn not_for_preset(name: &str, param: &str) -> ErrorRecord {
+    let message = format!("The preset {name} has no -{param}.");
+    ErrorRecord::mistake(Category::InvalidArgument, "ParameterNotForPreset", message)
+}

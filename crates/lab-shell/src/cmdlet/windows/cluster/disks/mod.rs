@@ -1,0 +1,5 @@
+//! The disks of a cluster.
+
+pub(super) mod cluster_disk;
+pub(super) mod shared_volume;
+pub(super) mod volume;

@@ -1,0 +1,265 @@
+//! The rules of Windows Firewall. The lab lets traffic pass, so it stores the rules that allow it, and reports a rule that
+//! would block it as a gap.
+
+use lab_world::upkeep::edit::Owner;
+
+use crate::cmdlet::prelude::*;
+use crate::cmdlet::windows::edit::{edit_host, invalid_argument, setting};
+use crate::cmdlet::windows::guid::{GuidKind, named_guid};
+
+/// Under its display name, a rule is stored as its direction, protocol, ports and name, separated by spaces.
+pub(crate) const RULE: &str = "FirewallRule";
+/// `True` or `False`, once a rule was enabled or disabled.
+pub(crate) const RULE_ENABLED: &str = "FirewallRuleEnabled";
+
+const SHARING: &str = "File and Printer Sharing";
+/// The rules of Windows that guides switch on: name, display name, group and service. Those for sharing are on already.
+const BUILT_IN: [[&str; 4]; 6] = [
+    ["MsiScsi-In-TCP", "iSCSI Service (TCP-In)", "iSCSI Service", "MSiSCSI"],
+    ["MsiScsi-Out-TCP", "iSCSI Service (TCP-Out)", "iSCSI Service", "MSiSCSI"],
+    ["RemoteDesktop-UserMode-In-TCP", "Remote Desktop - User Mode (TCP-In)", "Remote Desktop", "TermService"],
+    ["FPS-ICMP4-ERQ-In", "File and Printer Sharing (Echo Request - ICMPv4-In)", SHARING, "Any"],
+    ["FPS-ICMP6-ERQ-In", "File and Printer Sharing (Echo Request - ICMPv6-In)", SHARING, "Any"],
+    ["FPS-SMB-In-TCP", "File and Printer Sharing (SMB-In)", SHARING, "Any"],
+];
+/// Those that come with Hyper-V. They are off at first (facts: networks C10).
+const REPLICA: [[&str; 4]; 2] = [
+    ["VIRT-HVRHTTPL-In-TCP-NoScope", "Hyper-V Replica HTTP Listener (TCP-In)", "Hyper-V Replica HTTP", "Any"],
+    [
+        "VIRT-HVRHTTPSL-In-TCP-NoScope",
+        "Hyper-V Replica HTTPS Listener (TCP-In)",
+        "Hyper-V Replica HTTPS",
+        "Any",
+    ],
+];
+const FEW_RULES: &str = "The lab has only a few of the firewall rules of Windows.";
+const OPEN_PORTS: &str =
+    "Set-LabHost opens and closes the ports for live migration and remote administration.";
+
+const NAMES: Kind = Kind::List(&Kind::Text);
+const SELECTING: &[Param] = &[
+    Param::new("Name", NAMES, "The rules by name; wildcards are allowed.").at(0).from_pipe(Pipe::Property),
+    Param::new("DisplayName", NAMES, "The rules by display name."),
+    Param::new("DisplayGroup", NAMES, "The rules of these groups."),
+    CIM,
+];
+
+pub(super) const NEW: Cmdlet = Cmdlet {
+    name: "New-NetFirewallRule",
+    synopsis: "Stores a firewall rule that allows traffic, which passes in the lab anyway.",
+    signature: &[
+        Param::new("DisplayName", Kind::Text, "Its display name.").required(),
+        Param::new("Name", Kind::Text, "Its name; a GUID by default."),
+        Param::new("Direction", Kind::Choice(&["Inbound", "Outbound"]), "Inbound by default."),
+        Param::new("Action", Kind::Choice(&["Allow", "Block"]), "Allow; the lab blocks nothing by a rule."),
+        Param::new("Protocol", Kind::Text, "Such as TCP."),
+        Param::new("LocalPort", NAMES, "The ports."),
+        Param::new("Enabled", Kind::Choice(&["True", "False"]), "True by default."),
+        Param::new("Profile", NAMES, "Accepted."),
+        Param::new("Description", Kind::Text, "Accepted."),
+        CIM,
+    ],
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset classroom\nEnter-PSSession SEA-SVR1\n(New-NetFirewallRule -DisplayName iSCSI -Protocol TCP -LocalPort 3260).Direction",
+        output: "Inbound",
+    }],
+    run: Run::Now(|run| on_each_host(run, "CimSession", create)),
+    ..WINDOWS_CMDLET
+};
+
+pub(super) const GET: Cmdlet = Cmdlet {
+    name: "Get-NetFirewallRule",
+    synopsis: "Lists the stored firewall rules, and those of Windows for iSCSI, Remote Desktop, file sharing and Hyper-V Replica.",
+    signature: SELECTING,
+    input: Input::Each,
+    examples: &[Example {
+        script: "Use-LabPreset classroom\nEnter-PSSession SEA-SVR1\nNew-NetFirewallRule -DisplayName Web -Protocol TCP -LocalPort 80 | Out-Null\n(Get-NetFirewallRule -DisplayName Web).Enabled",
+        output: "True",
+    }],
+    run: Run::Now(|run| on_each_host(run, "CimSession", list)),
+    ..WINDOWS_CMDLET
+};
+
+pub(super) const ENABLE: Cmdlet = Cmdlet {
+    name: "Enable-NetFirewallRule",
+    synopsis: "Enables firewall rules.",
+    signature: SELECTING,
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset classroom\nEnter-PSSession SEA-SVR1\nEnable-NetFirewallRule -DisplayGroup 'iSCSI Service'\n(Get-NetFirewallRule MsiScsi-In-TCP).Enabled",
+        output: "True",
+    }],
+    run: Run::Now(|run| change(run, RULE_ENABLED, "True")),
+    ..WINDOWS_CMDLET
+};
+
+pub(super) const DISABLE: Cmdlet = Cmdlet {
+    name: "Disable-NetFirewallRule",
+    synopsis: "Disables firewall rules. The lab blocks nothing because of that.",
+    signature: SELECTING,
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset classroom\nEnter-PSSession SEA-SVR1\nNew-NetFirewallRule -DisplayName Web -Protocol TCP -LocalPort 80 | Out-Null\nDisable-NetFirewallRule -DisplayName Web\n(Get-NetFirewallRule -DisplayName Web).Enabled",
+        output: "False",
+    }],
+    run: Run::Now(|run| change(run, RULE_ENABLED, "False")),
+    ..WINDOWS_CMDLET
+};
+
+pub(super) const REMOVE: Cmdlet = Cmdlet {
+    name: "Remove-NetFirewallRule",
+    synopsis: "Removes stored firewall rules.",
+    signature: SELECTING,
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset classroom\nEnter-PSSession SEA-SVR1\nNew-NetFirewallRule -DisplayName Web -Protocol TCP -LocalPort 80 | Out-Null\nRemove-NetFirewallRule -DisplayName Web\n@(Get-NetFirewallRule -DisplayName Web -ErrorAction Ignore).Count",
+        output: "0",
+    }],
+    run: Run::Now(|run| change(run, RULE, "")),
+    ..WINDOWS_CMDLET
+};
+
+pub(super) const SERVICE_FILTER: Cmdlet = Cmdlet {
+    name: "Get-NetFirewallServiceFilter",
+    synopsis: "Finds the firewall rules of a service, for Get-NetFirewallRule.",
+    signature: &[Param::new("Service", NAMES, "The services.").required(), CIM],
+    examples: &[Example {
+        script: "Use-LabPreset classroom\nEnter-PSSession SEA-SVR1\n(Get-NetFirewallServiceFilter -Service MSiSCSI | Get-NetFirewallRule).Direction",
+        output: "Inbound\nOutbound",
+    }],
+    run: Run::Now(|run| on_each_host(run, "CimSession", list_filters)),
+    ..WINDOWS_CMDLET
+};
+
+fn rules(world: &World, host: HostId) -> Vec<Value> {
+    let rule = |[name, shown, group, service]: [&str; 4], is_outbound: bool| {
+        let at_first = if group.is_empty() || group == SHARING { "True" } else { "False" };
+        let object = Object::new("NetFirewallRule")
+            .with("Name", name)
+            .with("DisplayName", shown)
+            .with("DisplayGroup", Some(group).filter(|group| !group.is_empty()))
+            .with("Enabled", world.stored(Owner::Host(host), shown, RULE_ENABLED).unwrap_or(at_first))
+            .with("Direction", if is_outbound { "Outbound" } else { "Inbound" })
+            .with("Action", "Allow")
+            .with("Service", service)
+            .with("PSComputerName", world.host_name(host).as_str());
+        Value::from(object)
+    };
+    let stored = world.all_stored(Owner::Host(host)).filter(|it| it.key.is(RULE)).map(|it| {
+        let (shown, value) = (it.part.as_str(), it.value.as_str());
+        rule([value.splitn(4, ' ').nth(3).unwrap_or(shown), shown, "", "Any"], value.starts_with("Out"))
+    });
+    let replica = REPLICA.into_iter().filter(|_| world.hosts[host].features.contains(&Feature::HyperV));
+    BUILT_IN.into_iter().chain(replica).map(|row| rule(row, row[0].contains("-Out-"))).chain(stored).collect()
+}
+
+/// The rules that match the parameters which name them.
+fn selected(run: &mut Invocation<'_>, host: HostId) -> Result<Vec<Value>, ErrorRecord> {
+    check_reachable(run.world(), host)?;
+    let mut found = rules(run.world(), host);
+    for param in run.cmdlet.signature.iter().filter(|param| param.kind == NAMES) {
+        if run.value(param.name).is_none() {
+            continue;
+        }
+        let all: Vec<(Name, _)> =
+            found.into_iter().map(|it| (it.member(param.name).to_string().into(), it)).collect();
+        found = select_by_name(run, param.name, "firewall rule", &all)?;
+        // A script may well look for a rule of its own before it creates it; a group or a service is one of Windows.
+        if found.is_empty() && (run.cmdlet.changes || !param.name.ends_with("Name")) {
+            run.gap(FEW_RULES, OPEN_PORTS);
+        }
+    }
+    Ok(found)
+}
+
+fn names_rules(run: &Invocation<'_>) -> bool {
+    SELECTING.iter().any(|param| param.kind == NAMES && run.value(param.name).is_some())
+}
+
+fn list(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
+    if !names_rules(run) {
+        run.gap(FEW_RULES, OPEN_PORTS);
+    }
+    selected(run, host).map(|rules| run.emit_all(rules))
+}
+
+fn list_filters(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
+    for rule in selected(run, host)? {
+        let copy = |filter: Object, name| filter.with(name, rule.member(name));
+        run.emit(
+            ["Service", "Name", "PSComputerName"]
+                .into_iter()
+                .fold(Object::new("NetFirewallServiceFilter"), copy),
+        );
+    }
+    Ok(())
+}
+
+fn create(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
+    if run.text("Action") == Some("Block") {
+        return Err(ErrorRecord::gap(
+            "NotModelled",
+            "The lab does not model firewall rules that block traffic.",
+        )
+        .hint("Disable-LabNetwork -Between cuts hosts apart."));
+    }
+    let machine = &run.world().hosts[host];
+    if !machine.migration_port || !machine.remote {
+        run.gap("A firewall rule does not open a port that the lab has closed.", OPEN_PORTS);
+    }
+    let word = |text: String| if text.is_empty() { "Any".to_owned() } else { text.replace(' ', "") };
+    let (shown, protocol, ports) =
+        (run.word("DisplayName"), word(run.word("Protocol")), word(run.texts("LocalPort").join(",")));
+    // Without a name, Windows makes one up (New-NetFirewallRule, -Name).
+    let guid = format!(
+        "{{{}}}",
+        named_guid(run.world().seed, GuidKind::FirewallRule, host.0, &shown).to_lowercase()
+    );
+    let (direction, name) = (run.text("Direction").unwrap_or("Inbound"), run.text("Name").unwrap_or(&guid));
+    let value = format!("{direction} {protocol} {ports} {name}");
+    if run.world().stored(Owner::Host(host), &shown, RULE).is_some_and(|old| old != value) {
+        run.differs(
+            "In the lab a firewall rule replaces one with the same display name.",
+            "Windows keeps both. Give each its own -DisplayName.",
+        );
+    }
+    edit_host(run, host, HostEdit::Store(setting(&shown, RULE, &value)))?;
+    let state = run.text("Enabled").unwrap_or("True").to_owned();
+    if state != run.world().stored(Owner::Host(host), &shown, RULE_ENABLED).unwrap_or("True") {
+        edit_host(run, host, HostEdit::Store(setting(&shown, RULE_ENABLED, &state)))?;
+    }
+    run.emit_all(
+        rules(run.world(), host).into_iter().rfind(|it| it.member("DisplayName").to_string() == shown),
+    );
+    Ok(())
+}
+
+fn change(run: &mut Invocation<'_>, key: &str, value: &str) -> Result<(), ErrorRecord> {
+    if !names_rules(run) {
+        return Err(invalid_argument(
+            "MissingMandatoryParameter",
+            "No firewall rule was named.",
+            "Give -DisplayName.",
+        ));
+    }
+    on_each_host(run, "CimSession", |run, host| {
+        for rule in selected(run, host)? {
+            if value != "True" && !rule.member("DisplayGroup").is_null() {
+                run.gap(
+                    "The lab keeps the firewall rules of Windows, and lets their traffic pass.",
+                    OPEN_PORTS,
+                );
+            }
+            edit_host(
+                run,
+                host,
+                HostEdit::Store(setting(&rule.member("DisplayName").to_string(), key, value)),
+            )?;
+        }
+        Ok(())
+    })
+}
