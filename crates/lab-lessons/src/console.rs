@@ -4,7 +4,7 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use lab_session::Session;
-use lab_shell::{ErrorRecord, Gap, IsOver, Item, Outcome, Shell};
+use lab_shell::{ErrorRecord, Gap, IsOver, Item, Outcome, Shell, convert_lesson_script};
 
 use crate::allowance;
 use crate::journal::RecordedLines;
@@ -17,6 +17,9 @@ const MOST_SLICES: u32 = 100_000;
 /// The budget that all scripts share during one `Attempt::look`, or during the replay of a link.
 const MOST_SLICES_IN_ALL: u32 = 4 * MOST_SLICES;
 
+/// A lesson sets up and checks machines that the learner may not be able to reach.
+const DIRECT_ACCESS: &str = "$LabAccessPreference = 'Direct'";
+
 pub(crate) struct Console {
     shell: RefCell<Shell>,
     /// The slices that its scripts have used since [`Self::reset_budget`].
@@ -25,6 +28,8 @@ pub(crate) struct Console {
     pub(crate) is_strict: bool,
     /// Rewrites the console lines of a check. Only the test does, so a learner does not load that code.
     pub(crate) guard: fn(&str) -> String,
+    /// Gives a script of the lesson today's form.
+    convert: fn(&str) -> String,
     /// The script that has set its variables.
     start: String,
     /// They hold for one start, as the variables do.
@@ -46,18 +51,21 @@ impl Console {
         let windows = lesson.windows_name();
         let mut shell = Shell::new();
         shell.set_width(200);
-        shell.hide_system_drives();
+
         lesson.step_limit.into_iter().for_each(|steps| shell.set_step_limit(steps));
-        shell.run(&format!("$Variant = {variant}; $Windows = '{windows}'"), &mut session);
+        shell.run(&format!("$Variant = {variant}; $Windows = '{windows}'; {DIRECT_ACCESS}"), &mut session);
         let slices = earlier.map_or_else(Rc::default, |earlier| Rc::clone(&earlier.slices));
-        require_clean("start", script, &run(&mut shell, &slices, "start", script, &mut session)?.0)?;
-        shell.run("$LabWaitPreference = $null; Exit-PSSession", &mut session);
+        let convert = if lesson.has_first_format { convert_lesson_script } else { str::to_owned };
+        let converted = Text::at(script.line, &convert(&script.text));
+        require_clean("start", script, &run(&mut shell, &slices, "start", &converted, &mut session)?.0)?;
+        shell.run(&format!("$LabWaitPreference = $null; {DIRECT_ACCESS}; Exit-PSSession"), &mut session);
         Ok((
             Self {
                 shell: RefCell::new(shell),
                 slices,
                 is_strict: earlier.is_some_and(|it| it.is_strict),
                 guard: earlier.map_or(str::to_owned, |it| it.guard),
+                convert,
                 start: script.text.clone(),
                 recorded: RefCell::default(),
                 gaps: RefCell::default(),
@@ -73,6 +81,7 @@ impl Console {
             slices: Rc::default(),
             is_strict: false,
             guard: str::to_owned,
+            convert: str::to_owned,
             start: String::new(),
             recorded: RefCell::default(),
             gaps: RefCell::default(),
@@ -121,7 +130,8 @@ impl Console {
     ) -> Result<Outcome, LessonError> {
         let mut shell = self.shell.borrow_mut();
         let before = shell.before();
-        let outcome = run(&mut shell, &self.slices, field, script, session);
+        let converted = Text::at(script.line, &(self.convert)(&script.text));
+        let outcome = run(&mut shell, &self.slices, field, &converted, session);
         shell.cancel(before);
         let (outcome, gaps) = outcome?;
         if self.is_strict && field == "check" {

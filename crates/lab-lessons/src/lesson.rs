@@ -33,6 +33,8 @@ pub const LAYERS: [&str; 6] = ["users", "votes", "heartbeats", "storage", "paths
 pub struct Lesson {
     /// The file, with line feeds only.
     pub source: String,
+    /// Its format is `lesson 1`, whose scripts are converted before they run.
+    pub(crate) has_first_format: bool,
     pub title: String,
     /// About how long it takes.
     pub minutes: u32,

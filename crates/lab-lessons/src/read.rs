@@ -24,6 +24,7 @@ impl Lesson {
         let source = text.replace(['\u{feff}', '\u{1a}', '\r'], "").replace('\u{a0}', " ");
         let mut lesson = Self {
             source: source.clone(),
+            has_first_format: true,
             title: String::new(),
             minutes: 10,
             windows: None,
@@ -81,12 +82,13 @@ impl Lesson {
     }
 
     fn set_field(&mut self, line: usize, field: &str, value: &str) -> Result<(), String> {
-        let only = |allowed| {
-            if value == allowed { Ok(()) } else { Err(not_allowed(value, &format!("'{allowed}'"))) }
-        };
         match field {
-            "wolfpack" => only("lesson 1")?,
-            "undo" => only("own")?,
+            "wolfpack" if ["lesson 1", "lesson 2"].contains(&value) => {
+                self.has_first_format = value == "lesson 1"
+            }
+            "wolfpack" => return Err(not_allowed(value, "'lesson 1' or 'lesson 2'")),
+            "undo" if value == "own" => (),
+            "undo" => return Err(not_allowed(value, "'own'")),
             "title" => self.title = value.to_owned(),
             "kind" if ["lesson", "exam"].contains(&&*value.to_lowercase()) => {
                 self.is_exam = value.eq_ignore_ascii_case("exam");

@@ -27,6 +27,11 @@ pub trait Host: Any {
         &NoHost
     }
 
+    /// Today's form of a script that the host stored in an earlier form; `None` for any other.
+    fn convert_script(&self, _text: &str) -> Option<String> {
+        None
+    }
+
     /// Sets a property of the host's object that a script's object models. `variable` reads the script's preferences.
     fn set_property(
         &mut self,
@@ -144,6 +149,11 @@ pub trait Objects {
 
     /// Whether the real object is known to lack a property that its model lacks.
     fn is_unreal(&self, _object: &Object, _name: &str) -> bool {
+        false
+    }
+
+    /// Whether this word of a property, which is text here, may be the zero of an enumeration on Windows.
+    fn may_be_zero(&self, _property: &str, _word: &str) -> bool {
         false
     }
 

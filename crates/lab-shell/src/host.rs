@@ -19,6 +19,7 @@ use crate::cmdlet::windows::{load, shared_folder};
 use crate::cmdlet::{self, wmi};
 use crate::error::{Category, ErrorRecord};
 use crate::lab::{self, Handle};
+use crate::preferences::Preferences;
 use crate::settings::{GAP_HINT, Remark};
 use crate::value::same_name;
 use crate::{absent, find, live, types};
@@ -29,14 +30,6 @@ pub(crate) const STATION: &str = "MGMT";
 const CLUSTER_FOLDER: &str = r"C:\Windows\Cluster";
 const REPORTS: &str = r"C:\Windows\Cluster\Reports";
 
-/// A script that sets this variable to `None` controls time itself.
-pub(crate) const WAITS: &str = "LabWaitPreference";
-
-/// Whether cmdlets that wait in Windows let time pass, by the value of [`WAITS`].
-pub(crate) fn waits(preference: &Value) -> bool {
-    !preference.as_str().is_some_and(|word| same_name(word, "None"))
-}
-
 /// What the running script has done so far.
 #[derive(Default)]
 pub(crate) struct ScriptNotes {
@@ -44,12 +37,14 @@ pub(crate) struct ScriptNotes {
     pub(crate) is_going_down: bool,
     /// A scheduled task has taken time, and the script has not asked how it is doing.
     pub(crate) has_waited_for_task: bool,
+    /// It has changed the lab with one of the lab's own cmdlets, so it cannot run on Windows.
+    pub(crate) needs_lab: bool,
+    /// It has resumed a node whose shared volumes would have failed back on Windows.
+    pub(crate) has_stranded_volumes: bool,
 }
 
 /// The state that a [`crate::Shell`] moves into its interpreter while a script runs.
 pub(crate) struct Lab {
-    /// See [`crate::Shell::hide_system_drives`].
-    pub(crate) is_for_lesson: bool,
     pub(crate) session: Session,
     /// The host entered with Enter-PSSession.
     pub(crate) entered: Option<Name>,
@@ -68,7 +63,6 @@ pub(crate) struct Lab {
 impl Lab {
     pub(crate) fn new(session: Session) -> Lab {
         Lab {
-            is_for_lesson: false,
             session,
             entered: None,
             callers: Vec::new(),
@@ -84,11 +78,6 @@ impl Lab {
     /// The lab behind the interpreter's host.
     pub(crate) fn of(host: &dyn Host) -> &Lab {
         (host as &dyn std::any::Any).downcast_ref().expect("the lab's objects exist only in the lab")
-    }
-
-    /// True for the scripts of a lesson, and for the console of its learner.
-    pub(crate) fn is_in_lesson(&self) -> bool {
-        self.is_for_lesson || self.session.is_frozen()
     }
 
     /// Scripts ask for one file after another, and there may be thousands.
@@ -132,6 +121,10 @@ impl Host for Lab {
         self
     }
 
+    fn convert_script(&self, text: &str) -> Option<String> {
+        crate::stored::convert_export(text)
+    }
+
     fn set_property(
         &mut self,
         object: &Object,
@@ -149,12 +142,13 @@ impl Host for Lab {
                 format!("'{name}' of a {} can only be read.", object.type_name()),
             )
         };
+        let preferences = Preferences::read(variable);
         let result = lab::set_property(
             &mut self.session,
             object.handle().ok_or_else(read_only)?,
             name,
             value,
-            waits(&variable(WAITS)),
+            preferences.waits,
         );
         // A setting that is fixed in the lab can still be given the value that it has.
         let is_so = object.get(name).is_some_and(|old| old.to_string() == value.to_string());
@@ -162,8 +156,7 @@ impl Host for Lab {
             Err(error) if is_so && error.id.ends_with("NotModelled") => None,
             other => other?,
         };
-        // A lesson has its own text, and an export only rebuilds a lab.
-        if self.is_in_lesson() || !waits(&variable(WAITS)) {
+        if !preferences.reports_differences(&self.session) {
             remark.take_if(|it| matches!(it, Remark::Gap(_)));
         }
         let new_name = value.as_str().filter(|_| same_name(name, "Name"));
@@ -212,8 +205,8 @@ impl Computer for Lab {
 
     fn own_addresses(&self) -> Vec<String> {
         let of = |host| cmdlet::computer_names::addressed_adapters(self.session.world(), host);
-        // A lesson's scripts keep the one address that they were written for.
-        let own = self.entered_host().filter(|_| !self.is_for_lesson).into_iter().flat_map(of);
+
+        let own = self.entered_host().into_iter().flat_map(of);
         own.filter(|nic| !nic.is_disabled && !nic.is_pulled).map(|nic| nic.address.to_string()).collect()
     }
 
@@ -298,6 +291,10 @@ impl Objects for Lab {
             && !object.is_brief
             && !object.get("IsDeleted").is_some_and(Value::is_true);
         is_whole && object.view.is_some_and(|view| view.gap(name).is_none() && absent::is_unreal(view, name))
+    }
+
+    fn may_be_zero(&self, property: &str, word: &str) -> bool {
+        types::enums::MAYBE_ZERO.iter().any(|it| same_name(it.0, property) && same_name(it.1, word))
     }
 
     fn call_method(&self, call: &mut Call<'_>) -> Option<Result<Value, ErrorRecord>> {

@@ -21,9 +21,11 @@ mod host;
 pub mod lab;
 mod live;
 pub mod mirror;
+mod preferences;
 pub mod scenario;
 mod settings;
 pub mod shell;
+mod stored;
 
 mod types;
 
@@ -38,3 +40,4 @@ pub use lab_script::{
 };
 pub use lab_script::{bind, complete, help, highlight, value};
 pub use shell::{Before, Shell};
+pub use stored::convert_lesson_script;

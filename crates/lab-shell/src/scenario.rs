@@ -4,11 +4,14 @@ use lab_script::parse::{ScriptBlock, parse_with_plain_quotes};
 use lab_session::link::{Ending, Opened};
 use lab_session::{Entry, Session};
 use lab_view::text;
+use lab_world::command::Feature;
 use lab_world::{Command, Refusal};
 
 use crate::cmdlet::Invocation;
 use crate::error::{Category, ErrorRecord};
 use crate::host::Lab;
+use crate::preferences::{ACCESS, WAIT};
+use crate::stored::{CLAIM_ISCSI, convert_export};
 use crate::value::Value;
 use crate::{Item, Shell, mirror};
 
@@ -19,16 +22,21 @@ pub(crate) const ON_ERROR: &str = "ErrorActionPreference";
 /// handwritten scripts.
 const HEADER_PREFIX: &str = "# Only Wait-Lab lets time pass here";
 
-/// After this line only Wait-Lab lets time pass.
-pub const NO_WAITS: &str = "$LabWaitPreference = 'None'";
+/// After this line only Wait-Lab lets time pass, and each line gives the lab one command.
+pub const BEGIN_REPLAY: &str = "$LabWaitPreference = 'None'; $LabAccessPreference = 'Direct'";
+pub(crate) const END_REPLAY: &str = "$LabWaitPreference = $LabAccessPreference = $null";
 
 /// The first line of an exported script.
 const HEADER: &str = "# Only Wait-Lab lets time pass here: every command comes at its moment.";
 /// The header of early exports, in which curly quotes were ordinary characters.
 const EARLY_HEADER: &str = "# Only Wait-Lab lets time pass here, so that every command comes at its moment.";
 
+pub(crate) fn is_export(script: &str) -> bool {
+    has_header_comment(script, HEADER_PREFIX)
+}
+
 /// Whether any leading comment starts with this text. The page may add a comment above it.
-pub(crate) fn has_header_comment(script: &str, beginning: &str) -> bool {
+fn has_header_comment(script: &str, beginning: &str) -> bool {
     let lines = script.trim_start_matches('\u{feff}').lines().map(str::trim);
     let mut comments = lines.take_while(|line| is_blank_or_comment(line));
     comments.any(|line| line.starts_with(beginning))
@@ -63,7 +71,7 @@ pub fn write_checked(session: &Session) -> String {
 fn difference(session: &Session, steps: &[String]) -> Option<String> {
     let (text, mut again) = (steps.join("\n"), session.at_origin());
     let (_start, rest) = text.split_once('\n')?;
-    let outcome = Shell::new().run(&format!("{NO_WAITS}\n{rest}"), &mut again);
+    let outcome = Shell::new().run(&format!("{BEGIN_REPLAY}\n{rest}"), &mut again);
     // A script that was stopped proves nothing: with a higher limit it may finish.
     if outcome
         .items
@@ -105,18 +113,21 @@ impl Recorder {
     }
 }
 
-/// A restart that the run has is a line of its own, so the script need not ask for it.
+/// The restart or the change of claims that follows the installation of a feature is a line of its own.
 fn script_line(world: &lab_world::World, command: &Command) -> String {
-    let asks_for_restart =
-        matches!(command, Command::InstallFeature { feature: lab_world::command::Feature::HyperV, .. });
-    mirror::line(world, command) + if asks_for_restart { " -WarningAction SilentlyContinue" } else { "" }
+    let line = mirror::line(world, command);
+    match command {
+        Command::InstallFeature { feature: Feature::HyperV, .. } => line + " -WarningAction SilentlyContinue",
+        Command::InstallFeature { feature: Feature::MultipathIo, .. } => format!("{line} {CLAIM_ISCSI}"),
+        _ => line,
+    }
 }
 
 fn script(steps: Vec<String>, session: &Session) -> String {
-    let mut lines = vec![HEADER.to_owned(), NO_WAITS.to_owned()];
+    let mut lines = vec![HEADER.to_owned(), BEGIN_REPLAY.to_owned()];
     lines.extend(steps);
     lines.extend(session.is_rewound().then(|| mirror::show(session.now())));
-    lines.push("$LabWaitPreference = $null".to_owned());
+    lines.push(END_REPLAY.to_owned());
     lines.join("\n")
 }
 
@@ -184,7 +195,7 @@ impl Invocation<'_> {
     /// Replaces the current run by playing a script; if that fails, the current run stays.
     /// In an exported run, commands that the current rules refuse are skipped with a warning.
     pub(crate) async fn play_scenario(&mut self, text: &str) -> Result<(), ErrorRecord> {
-        let is_exported = has_header_comment(text, HEADER_PREFIX);
+        let is_exported = is_export(text);
         let script = parse(text, |text| self.parse(text)).map_err(in_scenario)?;
         if text.lines().map(str::trim).all(is_blank_or_comment) {
             self.warn("Nothing was imported: the script has only comments. Keep its line ends, as Get-Content -Raw does.");
@@ -192,8 +203,11 @@ impl Invocation<'_> {
         }
         let before = self.session().clone();
         let entered = self.outside::<Lab>().entered.clone();
-        let _preferences =
-            (self.shadow(crate::host::WAITS, Value::Null), self.shadow(ON_ERROR, "Stop".into()));
+        let _preferences = [
+            self.shadow(WAIT, Value::Null),
+            self.shadow(ACCESS, Value::Null),
+            self.shadow(ON_ERROR, "Stop".into()),
+        ];
         let mut left_out = Vec::new();
         let only_warns = |error: &ErrorRecord| is_exported && error.category != Category::LimitsExceeded;
         let mut should_continue = |error: &ErrorRecord| {
@@ -228,7 +242,11 @@ pub(crate) fn parse(
     source: &str,
     usually: impl FnOnce(&str) -> Result<ScriptBlock, ErrorRecord>,
 ) -> Result<ScriptBlock, ErrorRecord> {
-    if has_header_comment(source, EARLY_HEADER) { parse_with_plain_quotes(source) } else { usually(source) }
+    if has_header_comment(source, EARLY_HEADER) {
+        parse_with_plain_quotes(convert_export(source).as_deref().unwrap_or(source))
+    } else {
+        usually(source)
+    }
 }
 
 /// Adds the scenario's line number to an error.

@@ -44,13 +44,6 @@ impl Shell {
         self.interpreter.set_width(width);
     }
 
-    /// Makes `Get-Volume` show a system drive only if its letter is given. Likewise `Get-NetAdapter` shows the vEthernet
-    /// adapter of a plain switch only by name, and `Get-VM` lists the oldest first. The scripts of lessons, also of those
-    /// that trainers have handed out, rely on these lists.
-    pub fn hide_system_drives(&mut self) {
-        self.interpreter.host::<Lab>().is_for_lesson = true;
-    }
-
     pub fn set_step_limit(&mut self, steps: u64) {
         self.interpreter.set_step_limit(steps);
     }

@@ -111,7 +111,7 @@ impl Draft {
         let Self { variants, help, .. } = self;
         let title = one_line(&self.title).replace(" # ", " #");
         let mut text = format!(
-            "---\nwolfpack: lesson 1\ntitle: {title}\nminutes: 15\nvariants: {variants}\nhints: {help}\n---\n"
+            "---\nwolfpack: lesson 2\ntitle: {title}\nminutes: 15\nvariants: {variants}\nhints: {help}\n---\n"
         );
         text += &block("start", &self.with_variant_seed(timed_script(start)));
         text += &format!("\n{}\n", as_prose(self.task.trim()));
@@ -305,7 +305,7 @@ fn last_named<'a>(names: impl Iterator<Item = &'a str>, commands: &[String]) -> 
 
 /// The commands at their recorded times.
 fn timed_script(commands: &[String]) -> String {
-    format!("{}\n{}", scenario::NO_WAITS, commands.join("\n"))
+    format!("{}\n{}", scenario::BEGIN_REPLAY, commands.join("\n"))
 }
 
 /// Learners read this one, so each command waits for itself, as it does when it is typed.

@@ -14,7 +14,6 @@ use crate::host::Host;
 use crate::lex::Span;
 use crate::meter::Meter;
 use crate::parse::ScriptBlock;
-use crate::parse::ast::Variable;
 use crate::value::{DateTime, shown_bytes};
 
 /// Which run of a cmdlet this is.
@@ -143,14 +142,9 @@ impl<'i> Invocation<'i> {
         self.stage.has_input
     }
 
-    /// Whether the call is in a script file, and was not typed.
-    pub fn is_in_file(&self) -> bool {
-        self.machine.is_in_file()
-    }
-
-    /// Whether the script in which the call stands has this word, in any case.
-    pub fn script_mentions(&self, word: &str) -> bool {
-        self.machine.frame.source.to_ascii_lowercase().contains(&word.to_ascii_lowercase())
+    /// Warns of what matters only to a script that is taken to Windows, so a typed line gets no warning.
+    pub fn warn_script_file(&mut self, text: &str) {
+        self.machine.warn_script_file(text);
     }
 
     /// Whether such a cmdlet comes later in the pipeline.
@@ -375,10 +369,6 @@ impl<'i> Invocation<'i> {
     /// The first mistake of syntax.
     pub fn parse(&self, source: &str) -> Result<ScriptBlock, ErrorRecord> {
         self.machine.state.parse(source)
-    }
-
-    pub(crate) fn set_variable(&mut self, name: &str, value: Value) -> Result<(), ErrorRecord> {
-        self.machine.set_variable(&Variable::new(name, None), Some(value)).map(drop)
     }
 
     /// Sets `$LASTEXITCODE`, as a program does.

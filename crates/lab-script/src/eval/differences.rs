@@ -13,10 +13,6 @@ use crate::value::{Distance, Value};
 const AS_TEXT: &str = "The lab lets the script use an enumeration as text, but PowerShell does not.";
 const TO_STRING: &str = "Call ToString() first.";
 
-/// Properties that are text here, with a word that may be the zero of an enumeration on Windows.
-const MAYBE_ZERO: &str = "AccessControlType=Allow AccessRight=Full AdministrativeMode=Active AvailabilityType=NonClustered \
-    ExitCode=Success FailureReason=NoFailure InstallState=Available RestartNeeded=No Template=None";
-
 impl Machine {
     /// For what 5.1 answers differently without an error. It is no gap, because the result is true of PowerShell 7.
     pub(crate) fn warn_of_newer(&mut self, what: &str) {
@@ -29,10 +25,10 @@ impl Machine {
 
     /// Dates have no `Kind` here. It is no gap, because Windows too writes no zone for a date of unspecified kind.
     pub(crate) fn check_date_format(&mut self, format: &str) {
-        if (format.eq_ignore_ascii_case("o") || format.ends_with('K')) && self.is_in_file() {
+        if format.eq_ignore_ascii_case("o") || format.ends_with('K') {
             let text =
                 "The lab writes no time zone in the formats o and K, where Windows may add Z or an offset.";
-            self.tree().warn_once(text.into());
+            self.warn_script_file(text);
         }
     }
 
@@ -102,7 +98,7 @@ impl Machine {
             ExprKind::Postfix(_, steps)
                 if let Some(Accessor::Member { name, .. }) = steps.last()
                     && let ExprKind::Literal(name) = &name.kind
-                    && is_among(MAYBE_ZERO, &format!("{name}={word:.20}")) =>
+                    && self.state.host.objects().may_be_zero(&name.to_string(), word) =>
             {
                 let what = format!("In the lab {name} is text, so {word} counts as true.");
                 self.gap(what, "On Windows it may be false. Compare it with -eq.", tested.span);

@@ -140,9 +140,9 @@ impl Machine {
     fn check_item_as_text(&mut self, value: &Value, span: Span) {
         let is_file = matches!(value, Value::Object(it) if [FILE, FOLDER].contains(&it.borrow().type_name()));
         self.check_difference(value, "ToString", Some(span));
-        if is_file && self.is_in_file() {
+        if is_file {
             let text = "In a string, Windows PowerShell 5.1 may write a file or folder without its path. Use its FullName or Name.";
-            self.tree().warn_once(text.into());
+            self.warn_script_file(text);
         }
     }
 
@@ -159,18 +159,18 @@ impl Machine {
 
     /// Warns if a script file prints what Windows would lose under the headings of an earlier table.
     pub(super) fn check_columns(&mut self, value: &Value) {
-        if self.is_in_file() && self.transcript.shows_more(value) && !value.is_lab_only() {
+        if self.transcript.shows_more(value) && !value.is_lab_only() {
             let text = "Windows shows only the columns of the first table for what follows. Pipe each table to Format-Table.";
-            self.tree().warn_once(text.into());
+            self.warn_script_file(text);
         }
     }
 
     /// Released scripts print the lab's times as one line each, so that form stays.
     pub(super) fn check_time_span(&mut self, value: &Value) {
-        if matches!(value, Value::Duration(_)) && self.is_in_file() {
+        if matches!(value, Value::Duration(_)) {
             let text =
                 "Windows prints a time span as a list of its parts. Pipe it to Format-List to see them here.";
-            self.tree().warn_once(text.into());
+            self.warn_script_file(text);
         }
     }
 
@@ -186,6 +186,14 @@ impl Machine {
         }
     }
 
+    /// Warns once of what matters only to a script that is taken to Windows, so a typed line gets no warning.
+    pub(crate) fn warn_script_file(&mut self, text: &str) {
+        if self.is_in_file() {
+            self.tree().warn_once(text.into());
+        }
+    }
+
+    /// It decides only about warnings: values, errors and gaps are the same in a typed line.
     pub(crate) fn is_in_file(&self) -> bool {
         let source = &self.frame.source;
         source.file.get().or(source.main_file.get()).is_some()

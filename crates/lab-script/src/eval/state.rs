@@ -202,7 +202,8 @@ impl State {
                 || self.session.aliases.get(&name.into()).is_some()
                 || self.host.catalog().lacks_command(name).is_some()
         };
-        crate::parse::parse_with_commands(source, self.cmdlets, &is_own)
+        let converted = self.host.convert_script(source);
+        crate::parse::parse_with_commands(converted.as_deref().unwrap_or(source), self.cmdlets, &is_own)
     }
 
     pub(crate) fn host_mut<H: Host>(&mut self) -> &mut H {

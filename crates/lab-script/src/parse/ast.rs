@@ -242,6 +242,8 @@ pub(crate) struct Command {
     pub(crate) is_dotted: bool,
     pub(crate) elements: Vec<Element>,
     pub(crate) redirections: Vec<Redirection>,
+    /// The offset after its last word.
+    pub(crate) end: u32,
 }
 
 /// `2>&1`, `>> file`, `*> $null`.

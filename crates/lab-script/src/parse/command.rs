@@ -18,13 +18,15 @@ impl Parser<'_> {
         let is_dotted = self.is_at('.') && self.scan.peek_second().is_none_or(|c| ends_word(c) || c == '$');
         let name = self.command_name(is_dotted || self.is_at('&'))?;
         let (mut elements, mut redirections) = (Vec::new(), Vec::new());
-        let mut takes_parameters = true;
+        let (mut takes_parameters, mut end) = (true, self.scan.here().start);
         loop {
-            while self.redirection(&mut redirections)? {}
+            while self.redirection(&mut redirections)? {
+                end = self.scan.here().start;
+            }
             if self.is_at_command_end() {
                 // Spare room adds up in a script of many thousand lines.
                 elements.shrink_to_fit();
-                return Ok(Command { name, is_dotted, elements, redirections });
+                return Ok(Command { name, is_dotted, elements, redirections, end });
             }
             if takes_parameters && self.ahead(|it| it.scan.eat("--") && it.scan.peek().is_none_or(ends_word))
             {
@@ -33,6 +35,7 @@ impl Parser<'_> {
             } else {
                 elements.push(self.element(takes_parameters)?);
             }
+            end = self.scan.here().start;
         }
     }
 

@@ -12,13 +12,19 @@ use crate::value::Value;
 /// The first place where a script may change more than variables: an assignment to a property or item, a command
 /// that is computed, or one for whose name `changes` is true and that the script does not define.
 pub fn first_change(script: &ScriptBlock, changes: &dyn Fn(&str) -> bool) -> Option<Span> {
-    let mut walk = Walk { changes, defined: BTreeSet::new(), first: None };
+    let mut walk = Walk { changes, visit: &mut |_, _| (), defined: BTreeSet::new(), first: None };
     walk.script(script);
     walk.first
 }
 
+/// Calls `visit` with each command, and whether it has a preceding pipeline stage.
+pub(super) fn visit_commands(script: &ScriptBlock, visit: &mut dyn FnMut(&Command, bool)) {
+    Walk { changes: &|_| false, visit, defined: BTreeSet::new(), first: None }.script(script);
+}
+
 struct Walk<'a> {
     changes: &'a dyn Fn(&str) -> bool,
+    visit: &'a mut dyn FnMut(&Command, bool),
     /// The functions that are defined earlier in this block or one around it. Others may never hide their cmdlet.
     defined: BTreeSet<Key>,
     first: Option<Span>,
@@ -71,7 +77,10 @@ impl Walk<'_> {
                     self.expression(first);
                     self.redirections(redirections);
                 }
-                pipeline.commands.iter().for_each(|each| self.command(each));
+                for (at, command) in pipeline.commands.iter().enumerate() {
+                    (self.visit)(command, at > 0 || pipeline.first.is_some());
+                    self.command(command);
+                }
             }
             Chain(first, rest) => {
                 self.statement(first);

@@ -2,6 +2,7 @@
 //! work is linear in the length of the text.
 
 pub(crate) mod ast;
+mod calls;
 mod class;
 mod command;
 mod control;
@@ -30,6 +31,7 @@ use crate::error::{ErrorRecord, INCOMPLETE};
 use crate::lex::{Blank, Mark, Scanner, Span, ends_word, is_name};
 pub use ast::ScriptBlock;
 use ast::{Attribute, Expr, ExprKind};
+pub use calls::{CommandCall, command_calls};
 pub use first_change::first_change;
 pub(crate) use literal::{scoped, using_scope};
 pub(crate) use operator::operator_by_word;

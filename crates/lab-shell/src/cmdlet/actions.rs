@@ -10,11 +10,12 @@ use lab_session::link::Recipe;
 use lab_world::Focus;
 
 use super::invocation::Progress;
-use super::target_cluster;
 use super::windows::common::no_host_entered;
-use super::windows::reach::is_outside;
+use super::{Origin, target_cluster};
+
 use crate::cmdlet::prelude::*;
 use crate::host::Lab;
+use crate::preferences::{Preferences, WAIT};
 use crate::scenario;
 use crate::settings::{GAP_HINT, Remark, stored_only_remark};
 
@@ -117,7 +118,7 @@ impl Invocation<'_> {
         let world = self.world();
         let stopped = world.hosts.with_guests().ids().filter(|it| is_in_blackout(world, *it));
         let called: Vec<HostId> = stopped.filter(|it| self.calls(*it)).collect();
-        if called.is_empty() || is_outside(self) || self.needs(Need::NoRetries) {
+        if called.is_empty() || !self.uses_network() || self.needs(Need::NoRetries) {
             return Ok(());
         }
         let all_run = |session: &Session| !called.iter().any(|it| is_in_blackout(session.world(), *it));
@@ -341,12 +342,21 @@ impl Invocation<'_> {
     /// Whether cmdlets that wait on Windows let time pass; a script that controls time itself sets
     /// `$LabWaitPreference = 'None'`.
     pub fn waits(&self) -> bool {
-        crate::host::waits(&self.variable(crate::host::WAITS))
+        self.preferences().waits
+    }
+
+    pub(crate) fn preferences(&self) -> Preferences {
+        Preferences::read(&|name| self.variable(name))
+    }
+
+    /// The lab's own cmdlets, and a script with direct access, reach every machine without a network.
+    pub(crate) fn uses_network(&self) -> bool {
+        self.cmdlet.origin != Origin::Lab && !self.preferences().is_direct
     }
 
     /// Lets time pass until the guard is dropped, whatever the preference says. A restart cannot start what still stops.
     pub(crate) fn always_wait(&mut self) -> lab_script::eval::Shadow {
-        self.shadow(crate::host::WAITS, crate::value::Value::Null)
+        self.shadow(WAIT, crate::value::Value::Null)
     }
 
     pub fn entered(&self) -> Option<HostId> {

@@ -66,7 +66,6 @@ pub(super) fn replace_other_names(run: &mut Invocation<'_>) -> Vec<(HostId, Stri
 }
 
 /// The clusters that were named as computers and can answer for the VMs of all nodes (facts: powershell §3).
-/// A lesson's scripts keep the answer that they were written for.
 pub(super) fn hyper_v_clusters(run: &Invocation<'_>) -> Vec<ClusterId> {
     let world = run.world();
     let named = |(host, given): &(HostId, String)| {
@@ -75,7 +74,7 @@ pub(super) fn hyper_v_clusters(run: &Invocation<'_>) -> Vec<ClusterId> {
         let is_meant = name.is(world.short_name(given)) || shared_address(world, given)?.name == *name;
         // Virtual Machine Cluster WMI came in the same version as Storage Spaces Direct.
         let has_view = lab_cluster::tool_rules(world.about(Some(cluster)).database()?.era).shows_s2d;
-        (is_meant && has_view && !run.lab().is_for_lesson).then_some(cluster)
+        (is_meant && has_view).then_some(cluster)
     };
     run.names_given.iter().filter_map(named).collect()
 }

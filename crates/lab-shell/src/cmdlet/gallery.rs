@@ -32,8 +32,8 @@ pub(super) const INSTALL_PROVIDER: Cmdlet = Cmdlet {
     signature: &[NAME, ignored("Scope", Kind::Text), ignored("MinimumVersion", Kind::Text), FORCE],
     examples: &[Example { script: "Install-PackageProvider NuGet -Force; $?", output: "True" }],
     run: Run::Now(|run| {
-        if run.is_in_file() && !run.is_piped_to(|it| it.has(Trait::Discards)) {
-            run.warn_once("On Windows Install-PackageProvider also returns the provider.".into());
+        if !run.is_piped_to(|it| it.has(Trait::Discards)) {
+            run.advise_script_file("On Windows Install-PackageProvider also returns the provider.");
         }
         accept_only(run, "NuGet")
     }),

@@ -104,6 +104,9 @@ impl<'i> Invocation<'i> {
             self.warn_of_unknown_preference();
             self.warn_of_question();
         }
+        if self.cmdlet.changes && self.cmdlet.origin == super::Origin::Lab {
+            self.outside_mut::<Lab>().script.needs_lab = true;
+        }
         if has_acted || self.now() != began {
             for failed in lab_view::vm::failed_saves(self.session(), events) {
                 self.warn(failed);
@@ -151,10 +154,10 @@ impl<'i> Invocation<'i> {
         }
     }
 
-    /// An unattended script would wait there for ever. Released scripts expect no question, so the lab only warns.
+    /// An unattended script would wait there for ever. The lab asks no such question.
     fn warn_of_question(&mut self) {
         let cmdlet = self.cmdlet.name;
-        if !self.is_in_file() || self.cmdlet.confirms != Confirms::ByDefault {
+        if self.cmdlet.confirms != Confirms::ByDefault {
             return;
         }
         let (switch, is_silenced) = if self.takes("Force") {
@@ -163,7 +166,7 @@ impl<'i> Invocation<'i> {
             ("-Confirm:$false", self.variable("ConfirmPreference").to_string() == "None")
         };
         if !is_silenced && !self.was_given("Confirm") {
-            self.differs_slightly(&format!(
+            self.advise_script_file(&format!(
                 "On Windows {cmdlet} asks for confirmation by default. An unattended script needs {switch}."
             ));
         }
@@ -177,7 +180,7 @@ impl<'i> Invocation<'i> {
 
     /// A misspelt `None` would otherwise let time pass silently.
     fn warn_of_unknown_preference(&mut self) {
-        let preference = self.variable(crate::host::WAITS);
+        let preference = self.variable(crate::preferences::WAIT);
         let is_default = preference.is_null()
             || preference.as_str().is_some_and(|word| crate::value::same_name(word, "Windows"));
         if self.waits() && !is_default {
@@ -311,13 +314,13 @@ impl<'i> Invocation<'i> {
             error = error.lacking("In the lab -IgnoreLocked does not override the lock of a backup.");
         }
         if error.id == "PathUnreachable"
-            && super::windows::reach::is_meant_for_windows(self)
+            && self.reports_differences()
             && let Some(limit) = self.limit_of_paths(&error.message)
         {
             error = error.lacking(limit);
         }
-        // Who types has forgotten the host, but a file may be written for a management server.
-        if error.id == "NoHostEntered" && super::windows::reach::is_meant_for_windows(self) {
+        // The line may be written for a management server.
+        if error.id == "NoHostEntered" && self.reports_differences() {
             error = error.into_gap();
         }
         if error.ends != Ends::Nothing || self.progress != Progress::Pending {
@@ -344,22 +347,29 @@ impl<'i> Invocation<'i> {
         switches.any(|it| self.flag(it.name)) && !self.is_what_if()
     }
 
-    /// Whether to say that Windows differs. A lesson has its own text, and an export only rebuilds a lab.
-    pub(crate) fn tells_differences(&self) -> bool {
-        !self.lab().is_in_lesson() && (self.waits() || !self.cmdlet.changes)
+    /// Whether to report that Windows differs. It decides only about gaps and warnings, never about a value.
+    pub(crate) fn reports_differences(&self) -> bool {
+        self.preferences().reports_differences(&self.lab().session)
     }
 
-    /// Reports a gap, unless [`Self::tells_differences`] is false.
+    /// Reports a gap, unless [`Self::reports_differences`] is false.
     pub(crate) fn differs(&mut self, what: &str, hint: &str) {
-        if self.tells_differences() {
+        if self.reports_differences() {
             self.gap(what, hint);
         }
     }
 
     /// Like [`Self::differs`], for a difference that matters to few scripts: it is a warning, and no gap.
     pub(crate) fn differs_slightly(&mut self, warning: &str) {
-        if self.tells_differences() {
+        if self.reports_differences() {
             self.warn_once(warning.to_owned());
+        }
+    }
+
+    /// Like [`Self::differs_slightly`], for what matters only to a script file that is taken to Windows.
+    pub(crate) fn advise_script_file(&mut self, warning: &str) {
+        if self.reports_differences() {
+            self.warn_script_file(warning);
         }
     }
 

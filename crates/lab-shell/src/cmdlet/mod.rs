@@ -75,6 +75,10 @@ pub enum Need {
     /// It is used on a node that is out of its cluster, so it needs no network to a member. It checks the path to
     /// each node that it acts on.
     NoConnection,
+    /// It counts as sitting at the machine, so one without a network can still be repaired.
+    OwnConsole,
+    /// It reaches a guest without a network. The lab does not tell `-VMName` from `-ComputerName`.
+    PowerShellDirect,
     /// It makes one thing with several orders, so an error takes them all back. This costs a copy of the lab.
     AllOrNothing,
     /// Its packets are not sent again, so it does not outlast the blackout of a live migration.

@@ -3,19 +3,16 @@
 use crate::cmdlet::prelude::*;
 use crate::host::Lab;
 
-/// A script file has a moment left to write its log, so the gap waits for [`check_own_host`].
+/// A script has a moment left to write its log, so the gap waits for [`check_own_host`].
 pub(super) fn note_own_shutdown(run: &mut Invocation<'_>, host: HostId) {
-    if !run.is_in_file() {
-        note_own_host(run, host);
-    } else if is_own_host(run, host) {
+    if is_own_host(run, host) {
         run.outside_mut::<Lab>().script.is_going_down = true;
     }
 }
 
-/// Reports the gap at once. At the prompt it is a mistake only if the host was named, as in a loop over all nodes.
+/// Reports the gap at once.
 pub(super) fn note_own_host(run: &mut Invocation<'_>, host: HostId) {
-    let is_named = run.takes("ComputerName") && run.value("ComputerName").is_some();
-    if is_own_host(run, host) && (is_named || run.is_in_file()) {
+    if is_own_host(run, host) {
         report(run);
     }
 }
@@ -34,7 +31,7 @@ fn is_own_host(run: &Invocation<'_>, host: HostId) -> bool {
 }
 
 fn report(run: &mut Invocation<'_>) {
-    run.gap(
+    run.differs(
         "The lab lets a script go on when its own host goes down.",
         "On Windows it would end with the host.",
     );

@@ -8,7 +8,7 @@ use lab_units::ClusterId;
 use lab_world::Focus;
 
 use super::computer_names::{computer, is_local};
-use super::windows::reach::{check_network, is_meant_for_windows, is_outside, lists_as_windows, why_cut_off};
+use super::windows::reach::{check_network, why_cut_off};
 use crate::cmdlet::prelude::*;
 use crate::lab::Handle;
 use crate::live::OfVm;
@@ -38,7 +38,7 @@ pub(super) fn resolve(run: &Invocation<'_>, body: &Run) -> Result<Option<Focus>,
     if let Some(host) = node {
         return focus_through_node(&world.about(Some(cluster)), host);
     }
-    if !body.needs(Need::ClusterWithoutName) && run.waits() {
+    if !body.needs(Need::ClusterWithoutName) && !run.preferences().is_direct {
         world.admit_by_name(cluster).map_err(|refusal| name_offline(run, cluster, &refusal))?;
     }
     Ok(focus_on(Some(cluster)))
@@ -48,7 +48,7 @@ pub(super) fn resolve(run: &Invocation<'_>, body: &Run) -> Result<Option<Focus>,
 fn name_offline(run: &Invocation<'_>, cluster: ClusterId, refusal: &lab_world::Refusal) -> ErrorRecord {
     let hint =
         "Give the name of a node instead. Windows may still connect while the cluster's address is online.";
-    let is_open = is_meant_for_windows(run) && !run.world().has_failed_address(cluster);
+    let is_open = run.reports_differences() && !run.world().has_failed_address(cluster);
     if is_open { error_of(refusal).hint(hint).into_gap() } else { error_of(refusal) }
 }
 
@@ -80,7 +80,7 @@ pub(super) fn resolve_for_program(
 
 /// The entered node answers for itself if it runs apart from the others.
 fn own_partition(run: &Invocation<'_>) -> Option<Focus> {
-    let host = run.entered().filter(|_| !is_outside(run) && !run.lab().is_in_lesson())?;
+    let host = run.entered().filter(|_| run.uses_network())?;
     let world = run.world().about(Some(run.world().cluster_of(host)?));
     world.is_apart(host).then(|| focus_through_node(&world, host).ok()?)?
 }
@@ -108,8 +108,8 @@ fn check_outsider(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         || run.given_objects().into_iter().any(|it| matches!(it, Value::Object(_)))
         || run.takes("Domain") && run.value("Domain").is_some()
         || run.needs(Need::AnyComputer);
-    let Some(host) = outsider.filter(|_| !has_target && is_meant_for_windows(run)) else { return Ok(()) };
-    if world.vm_of(host).is_some() && lists_as_windows(run) {
+    let Some(host) = outsider.filter(|_| !has_target && run.uses_network()) else { return Ok(()) };
+    if world.vm_of(host).is_some() {
         let message = "The cluster service is not running.  Make sure that the service is running on all nodes in the cluster.";
         return Err(ErrorRecord::refusal(Category::InvalidOperation, "NotANode", message)
             .exception("Microsoft.FailoverClusters.PowerShell.ClusterCmdletException")

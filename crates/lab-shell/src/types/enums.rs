@@ -381,3 +381,16 @@ fn retype(
         }
     }
 }
+
+/// Properties that are text here, each with a word that may be the zero of an enumeration on Windows.
+pub(crate) const MAYBE_ZERO: [(&str, &str); 9] = [
+    ("AccessControlType", "Allow"),
+    ("AccessRight", "Full"),
+    ("AdministrativeMode", "Active"),
+    ("AvailabilityType", "NonClustered"),
+    ("ExitCode", "Success"),
+    ("FailureReason", "NoFailure"),
+    ("InstallState", "Available"),
+    ("RestartNeeded", "No"),
+    ("Template", "None"),
+];

@@ -3,7 +3,7 @@
 
 use lab_script::format::view::{Column, Difference, View, list, plain, same, table, titled};
 
-use super::{LOST_DEVICE_ID, SHORT_TEXT, UNKNOWN_ADDRESSES, is_blank, is_set, size};
+use super::{SHORT_TEXT, UNKNOWN_ADDRESSES, is_blank, is_set, size};
 use crate::cmdlet::windows::hyper_v::host::FIRST_AUTHENTICATION;
 use crate::cmdlet::windows::hyper_v::processor::THREAD_COUNT;
 use crate::cmdlet::windows::load::{HIGH_LOAD, MIGRATION_LOAD};
@@ -376,7 +376,7 @@ pub(super) const ALL: &[View] = &[
             size("Size", "Size"),
         ],
     )
-    .differences(&[LOST_DEVICE_ID, SHORT_TEXT]),
+    .differences(&[SHORT_TEXT]),
     table(
         "StoragePool",
         "a storage pool",

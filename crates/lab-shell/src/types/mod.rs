@@ -40,15 +40,6 @@ pub(crate) const UNKNOWN_ADDRESSES: Difference = Difference::new(
 )
 .when(is_blank);
 
-pub(crate) const LOST_DEVICE_ID: Difference = Difference::new(
-    &["DeviceId"],
-    "In the lab a lost drive keeps its DeviceId.",
-    "On Windows it may be empty. Use SerialNumber.",
-)
-.when(|_, drive, name| {
-    !text(drive, name).is_empty() && text(drive, "OperationalStatus").contains("Lost Communication")
-});
-
 /// Whether the object has this property, and it is true.
 pub(crate) fn is_set(object: &Object, name: &str) -> bool {
     object.get(name).is_some_and(Value::is_true)

@@ -1,7 +1,6 @@
 //! The object types of Storage Spaces Direct (facts: s2d §9). A cmdlet attaches the views that depend on the version.
 
 use super::Difference;
-use super::LOST_DEVICE_ID;
 use super::SHORT_TEXT;
 use super::{Column, View, list, plain, same, size, table, titled};
 use crate::value::Value;
@@ -112,7 +111,7 @@ pub(crate) static VIRTUAL_DISK_2016: View =
     virtual_disk(&[NAME, RESILIENCY, STATUS, HEALTH, same("IsManualAttach"), SIZE]);
 
 const fn drive(columns: &'static [Column]) -> View {
-    table("PhysicalDisk", "a physical disk", columns).differences(&[LOST_DEVICE_ID, SHORT_TEXT])
+    table("PhysicalDisk", "a physical disk", columns).differences(&[SHORT_TEXT])
 }
 
 const fn virtual_disk(columns: &'static [Column]) -> View {

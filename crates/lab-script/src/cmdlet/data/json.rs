@@ -65,9 +65,7 @@ async fn write(run: &mut Invocation<'_>) -> Result<(), Stop> {
         run.warn(format!(
             "Resulting JSON is truncated as serialization has exceeded the set depth of {depth}."
         ));
-        if run.is_in_file() {
-            run.warn_once("Windows PowerShell 5.1 truncates JSON too, but without a warning.".into());
-        }
+        run.warn_script_file("Windows PowerShell 5.1 truncates JSON too, but without a warning.");
     }
     run.emit(json.text);
     Ok(())
@@ -100,13 +98,13 @@ fn read(run: &mut Invocation<'_>) -> Done {
             continue;
         }
         let (value, has_date) = from_json(&text, as_maps, run.meter())?;
-        if has_date && run.is_in_file() {
+        if has_date && run.machine.is_in_file() {
             run.machine.warn_of_newer("Reading an ISO date in JSON as a date, not as text,");
         }
         match value {
             list @ Value::List(_) if !run.flag("NoEnumerate") => {
-                if run.is_in_file() && run.is_piped_on() {
-                    run.warn_once("Here ConvertFrom-Json pipes each item of an array. Windows PowerShell 5.1 pipes the array whole.".into());
+                if run.is_piped_on() {
+                    run.warn_script_file("Here ConvertFrom-Json pipes each item of an array. Windows PowerShell 5.1 pipes the array whole.");
                 }
                 list.into_items().into_iter().for_each(|each| run.emit(each))
             }

@@ -51,9 +51,9 @@ fn add_member(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     if target.is_null() {
         return Err(null_given("InputObject"));
     }
-    if matches!(target, Value::Map(_)) && run.machine.is_in_file() {
+    if matches!(target, Value::Map(_)) {
         let text = "In the lab Add-Member gives a hashtable a new key. On Windows its keys and its count stay as they are.";
-        run.machine.tree().warn_once(text.into());
+        run.warn_script_file(text);
     }
     for addition in additions(run)? {
         if addition.name == STANDARD_MEMBERS && is_remote_with_view(&target) {

@@ -29,7 +29,7 @@ pub(super) const JOIN_STRING: Cmdlet<Run> = Cmdlet {
 };
 
 async fn join(run: &mut Invocation<'_>) -> Result<(), Stop> {
-    if run.is_in_file() {
+    if run.machine.is_in_file() {
         run.machine.warn_of_newer(JOIN_STRING.name);
     }
     let (mut out, between) = (run.word("OutputPrefix"), run.word("Separator"));

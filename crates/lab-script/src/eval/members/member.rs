@@ -275,13 +275,14 @@ impl Machine {
             return None;
         }
         let what = object.view.map_or(object.type_name(), |view| view.what);
-        // An error would take the script another way than on Windows. Who types is better served by its hint.
-        if self.is_in_file() && self.state.host.objects().is_unreal(object, name) {
-            self.tree().warn_once(format!("On Windows too, {what} has no property {name}."));
+        let near = nearest(name, object.properties().iter().map(|property| &*property.name));
+        // An error would take the script another way than on Windows.
+        if self.state.host.objects().is_unreal(object, name) {
+            let hint = near.map(|near| format!(" Did you mean {near}?")).unwrap_or_default();
+            self.tree().warn_once(format!("On Windows too, {what} has no property {name}.{hint}"));
             return None;
         }
         let error = not_modelled(name, what);
-        let near = nearest(name, object.properties().iter().map(|property| &*property.name));
         Some(match (object.view.and_then(|view| view.gap(name)), near) {
             (Some(why), _) => error.hint(why),
             (None, Some(near)) => error.hint(format!("Did you mean {near}?")),

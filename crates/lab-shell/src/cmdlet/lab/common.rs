@@ -76,8 +76,8 @@ pub(super) fn rate(run: &mut Invocation<'_>, param: &str) -> Option<BitsPerSec> 
     let bits = run.int(param)?.unsigned_abs();
     let is_size =
         |power| bits.is_multiple_of(1_024_u64.pow(power)) && !bits.is_multiple_of(1_000_u64.pow(power));
-    // An exported script, which does not wait, means the number that it writes.
-    if (1..=2).any(is_size) && run.waits() {
+    // An exported script means the number that it writes.
+    if (1..=2).any(is_size) && !run.preferences().is_replay() {
         run.warn(format!("-{param} counts bits per second, not bytes. For 100 MB a second, write 800Mbps."));
     }
     Some(BitsPerSec(bits))

@@ -182,8 +182,8 @@ pub(crate) const fn rule_word(rule: StopRuleName) -> &'static str {
 }
 
 fn set_migration_policy(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    // An exported script, which does not wait, may hold the empty command.
-    if run.waits() && warn_if_nothing_to_set(run) {
+    // An exported script may hold the empty command.
+    if !run.preferences().is_replay() && warn_if_nothing_to_set(run) {
         return Ok(());
     }
     let cap = run.bytes("MaxBandwidth").map(|bytes| bytes.0);

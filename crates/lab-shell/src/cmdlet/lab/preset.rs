@@ -103,21 +103,9 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 fn requested_lab(run: &Invocation<'_>) -> Result<(Preset, Vec<Command>), ErrorRecord> {
     let name = find::pick("preset", &run.word("Name"), preset::names().map(|name| (name, name.into())), "")?;
     let era = run.text("Era").map(find::windows_version).transpose()?;
-    let era = era.unwrap_or_else(|| default_version(run, name));
+    let era = era.unwrap_or(WindowsVersion::Ws2022);
     let preset = requested_preset(run, name, era)?;
     Ok((preset, if name == Classroom::NAME { classroom(run, era)? } else { Vec::new() }))
-}
-
-/// The format `lesson 1` fixes older versions, on which the answers and points of stored lessons depend.
-fn default_version(run: &Invocation<'_>, preset: &str) -> WindowsVersion {
-    match preset {
-        _ if !run.lab().is_for_lesson => WindowsVersion::Ws2022,
-        "two-node-csv" => WindowsVersion::Ws2008R2,
-        "guest-cluster" if run.text("Storage") == Some(GuestStorage::VhdSet.name()) => WindowsVersion::Ws2016,
-        "guest-cluster" | "three-designs" => WindowsVersion::Ws2012R2,
-        "cluster" | "datacenter" => WindowsVersion::Ws2019,
-        _ => WindowsVersion::Ws2022,
-    }
 }
 
 /// The commands are tried in a lab of their own, so that a mistake leaves the present lab as it is.

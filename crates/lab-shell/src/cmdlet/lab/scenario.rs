@@ -10,7 +10,7 @@ pub(super) const EXPORT: Cmdlet = Cmdlet {
     synopsis: "Yields this run as a script: the start, every command, and the time between them.",
     examples: &[Example {
         script: "New-LabHost HV1 -Era 2019 | Out-Null\nWait-Lab 90s\nStop-LabHost HV1 -TurnOff\nExport-LabScenario",
-        output: "# Only Wait-Lab lets time pass here: every command comes at its moment.\n$LabWaitPreference = 'None'\nUse-LabPreset empty -Seed 1\nNew-LabHost HV1 -Era 2019 -Edition Datacenter -Processor 'Xeon E5-2640' -Stepping 7 -Cores 16 -Memory 64GB\nWait-Lab 90s\nStop-LabHost HV1 -TurnOff\n$LabWaitPreference = $null",
+        output: "# Only Wait-Lab lets time pass here: every command comes at its moment.\n$LabWaitPreference = 'None'; $LabAccessPreference = 'Direct'\nUse-LabPreset empty -Seed 1\nNew-LabHost HV1 -Era 2019 -Edition Datacenter -Processor 'Xeon E5-2640' -Stepping 7 -Cores 16 -Memory 64GB\nWait-Lab 90s\nStop-LabHost HV1 -TurnOff\n$LabWaitPreference = $LabAccessPreference = $null",
     }],
     run: Run::Now(export),
     ..LAB_CMDLET

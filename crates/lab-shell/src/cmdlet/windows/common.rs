@@ -136,10 +136,10 @@ pub(super) fn answering_hosts(run: &mut Invocation<'_>, param: &str) -> Result<V
 }
 
 /// Refuses a query of Hyper-V on a server without that role (facts: hyper-v §4). The World refuses changes itself, and
-/// a lesson's checks ask hosts that the learner has yet to set up.
+/// a lesson's checks, which have direct access, ask hosts that the learner has yet to set up.
 fn check_role(run: &Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     let (machine, feature) = (&run.world().hosts[host], Feature::HyperV);
-    let is_exempt = run.cmdlet.changes || run.lab().is_for_lesson;
+    let is_exempt = run.cmdlet.changes || run.preferences().is_direct;
     if is_exempt || machine.features.contains(&feature) || module_of(run.cmdlet.name) != "Hyper-V" {
         return Ok(());
     }

@@ -17,7 +17,7 @@ pub(crate) mod shared_folder;
 pub(crate) mod smb;
 pub(super) mod spaces;
 pub(super) mod storage;
-mod stored_scripts;
+
 pub(crate) mod system;
 mod unused;
 

@@ -60,7 +60,7 @@ const INVOKE: Cmdlet = Cmdlet {
             output: "HV1: 3\nHV2: 0",
         },
     ],
-    run: Run::Needs(&[Need::NoLab], &Run::Waits(|run| Box::pin(invoke(run)))),
+    run: Run::Needs(&[Need::PowerShellDirect, Need::NoLab], &Run::Waits(|run| Box::pin(invoke(run)))),
     ..WINDOWS_CMDLET
 };
 
@@ -174,7 +174,7 @@ const ENTER: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nEnter-PSSession HV1\n(Get-VMHost).Name\nExit-PSSession",
         output: "HV1",
     }],
-    run: Run::Now(enter),
+    run: Run::Needs(&[Need::OwnConsole], &Run::Now(enter)),
     ..WINDOWS_CMDLET
 };
 
@@ -184,11 +184,8 @@ fn enter(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     };
     let (host, _) = sessions::connect(run, target)?;
     // Facts: powershell §3.
-    if super::reach::is_meant_for_windows(run)
-        && !super::reach::builds_lab(run)
-        && run.entered() != Some(host)
-    {
-        run.warn_once("On Windows Enter-PSSession works only for typed lines: the rest of a script file runs locally. Use Invoke-Command there.".into());
+    if !run.lab().script.needs_lab && run.entered() != Some(host) {
+        run.advise_script_file("On Windows Enter-PSSession works only for typed lines: the rest of a script file runs locally. Use Invoke-Command there.");
     }
     go_to(run, host);
     Ok(())

@@ -46,7 +46,7 @@ const NEW: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\n$session = New-PSSession HV2\nInvoke-Command -Session $session { $name = $env:COMPUTERNAME }\nInvoke-Command -Session $session { $name }",
         output: "HV2",
     }],
-    run: Run::Now(|run| open(run, POWERSHELL)),
+    run: Run::Needs(&[Need::PowerShellDirect], &Run::Now(|run| open(run, POWERSHELL))),
     ..WINDOWS_CMDLET
 };
 

@@ -102,9 +102,9 @@ pub(super) fn assign_addresses(
     given: &[Ipv4Addr],
 ) -> Result<Vec<Command>, ErrorRecord> {
     let mut commands = Vec::new();
-    // A default moves with the networks, so an equal address is stored too, except where stored work counts the commands.
+    // A default moves with the networks, so an equal address is stored too.
     if given.first().is_some_and(|first| {
-        run.tells_differences() || addresses_of(run.world(), group).first() != Some(first)
+        !run.preferences().is_direct || addresses_of(run.world(), group).first() != Some(first)
     }) {
         commands.push(store(group, 0, given)?);
     }
@@ -228,13 +228,15 @@ pub(super) fn check_addresses(
 }
 
 /// Refuses what the World lets pass: the address of a portal, of any cluster or of a role other than `own`, and the two
-/// ends of a subnet (RFC 1122, 3.2.1.3). Exported scripts and lessons may have such addresses.
+/// ends of a subnet (RFC 1122, 3.2.1.3). A script with direct access may use them.
 pub(crate) fn check_unclaimed(
     run: &Invocation<'_>,
     own: Option<GroupId>,
     given: &str,
 ) -> Result<(), ErrorRecord> {
-    let Some(address) = given.trim().parse().ok().filter(|_| run.tells_differences()) else { return Ok(()) };
+    let Some(address) = given.trim().parse().ok().filter(|_| !run.preferences().is_direct) else {
+        return Ok(());
+    };
     let world = run.world();
     if is_of_portal(world, address) || is_of_group(world, own, address) {
         return Err(in_use(address));

@@ -67,7 +67,7 @@ fn change_computer_object(
 }
 
 pub(super) fn act_on_name(run: &mut Invocation<'_>, action: NameAction) -> Result<(), ErrorRecord> {
-    if action != NameAction::Stop && run.waits() {
+    if action != NameAction::Stop && !run.preferences().is_replay() {
         super::address::check_online(run.world(), lab_cluster::CORE_GROUP)?;
     }
     submit_upkeep(run, CLUSTER_NAME, Upkeep::Name(action))?;

@@ -14,7 +14,6 @@ use crate::cmdlet::windows::common::emit_named;
 use crate::cmdlet::windows::guid::{GuidKind, cluster_guid};
 use crate::cmdlet::windows::hardware::adapter_id;
 use crate::cmdlet::windows::network::adapter::{addressed_description, has_virtual_twin};
-use crate::cmdlet::windows::reach::is_meant_for_windows;
 use crate::lab::Handle;
 use crate::types::{CLUSTER_NETWORK, enums};
 
@@ -107,8 +106,8 @@ fn get_network_interface(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     }
     let objects = interface_objects(world, database, &only_nodes, &only_networks);
     let has_plain_switch = world.node_hosts().any(|host| has_virtual_twin(world, host));
-    if has_plain_switch && is_meant_for_windows(run) {
-        run.warn_once("On Windows an interface on a virtual switch is named after its vEthernet adapter. The lab may name the physical one.".into());
+    if has_plain_switch {
+        run.advise_script_file("On Windows an interface on a virtual switch is named after its vEthernet adapter. The lab may name the physical one.");
     }
     emit_named(run, "Name", "network interface", objects)
 }

@@ -12,7 +12,7 @@ use super::roles::service_role::{note_missing_address, static_addresses};
 use super::whole_cluster::cluster_object;
 use crate::cmdlet::prelude::*;
 use crate::cmdlet::windows::common::wait;
-use crate::cmdlet::windows::reach::{check_network, is_meant_for_windows};
+use crate::cmdlet::windows::reach::check_network;
 use crate::cmdlet::windows::system::arguments::not_modelled;
 
 /// Long enough for a cluster that can form.
@@ -75,11 +75,12 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     if !run.should_process(&name) {
         return Ok(());
     }
-    // In an exported run, which never waits, each line is one command.
+    hosts.iter().try_for_each(|host| check_network(run, *host))?;
+    // Disks can be added one by one only after the wait for the cluster.
     let picks_disks = !run.flag("NoStorage") && run.waits() && must_pick_disks(run.world(), &hosts);
     let no_storage = run.flag("NoStorage") || picks_disks;
     run.submit(Command::CreateCluster { name: Name::from(name.as_str()), hosts: hosts.clone(), no_storage })?;
-    hosts.iter().try_for_each(|host| check_network(run, *host))?;
+
     note_missing_address(run);
     run.set_target_cluster(run.world().cluster_of(hosts[0]));
     wait(run, LIMIT, &format!("Making {name}"), |world| is_formed(world, &hosts)).await?;
@@ -92,9 +93,7 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         run.submit(command)?;
     }
     let object = cluster_object(run.world(), answering_database(run.world())?)?;
-    if is_meant_for_windows(run) {
-        write_report(run, &name, &hosts)?;
-    }
+    write_report(run, &name, &hosts)?;
     run.emit(object);
     Ok(())
 }
@@ -113,7 +112,7 @@ fn write_report(run: &mut Invocation<'_>, name: &str, hosts: &[HostId]) -> Resul
         run.write_file(&path, &as_page(&format!("Cluster: {name}\nNodes: {nodes}\n{advice}")), false)
     {
         run.warn(format!("The lab could not write its report. {} {advice}", error.message).trim_end());
-    } else if lacks_witness {
+    } else if lacks_witness && run.reports_differences() {
         run.warn("There were issues while creating the clustered role that may prevent it from starting. For more information view the report file below.");
         run.warn(format!("Report file location: {path}"));
     }
@@ -145,13 +144,10 @@ async fn add_disks(run: &mut Invocation<'_>, hosts: &[HostId]) -> Result<(), Err
 }
 
 /// Clients must reach the cluster's address, even on a network that the lab took for one of storage or
-/// heartbeats. Stored attempts depend on the commands of a lesson, so its scripts open only the former.
+/// heartbeats.
 fn open_networks(run: &mut Invocation<'_>, addresses: &[Ipv4Addr]) -> Result<(), ErrorRecord> {
     for address in addresses {
-        let is_closed = |id: &NetworkId| match run.lab().is_for_lesson {
-            true => run.world().cluster_networks().all(|used| used != *id),
-            false => !is_for_clients(run.world(), *address),
-        };
+        let is_closed = |_: &NetworkId| !is_for_clients(run.world(), *address);
         if let Some(network) = network_holding(run.world(), *address).map(|it| it.switch).filter(is_closed) {
             run.submit(Command::SetNetworkRole { network, role: NetworkRole::ClusterAndClient })?;
         }

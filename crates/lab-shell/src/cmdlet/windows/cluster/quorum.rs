@@ -8,7 +8,6 @@ use super::resources::resource::witness_name;
 use crate::cmdlet::computer_names::computer;
 use crate::cmdlet::prelude::*;
 use crate::cmdlet::windows::common::wait;
-use crate::cmdlet::windows::reach::is_meant_for_windows;
 use crate::cmdlet::windows::smb::share::has_share;
 
 pub(super) const GET: Cmdlet = Cmdlet {
@@ -170,8 +169,8 @@ fn parse_share(path: &str) -> Result<QuorumModel, ErrorRecord> {
 fn tell_of_missing_share(run: &mut Invocation<'_>, path: &Name) {
     let [_, _, server, share, ..] = path.as_str().split('\\').collect::<Vec<_>>()[..] else { return };
     let Ok(host) = computer(run.world(), run.entered(), server) else { return };
-    if is_meant_for_windows(run) && !has_share(run.world(), host, share) {
-        run.warn_once(format!(
+    if !has_share(run.world(), host, share) {
+        run.advise_script_file(&format!(
             "The lab has no share '{path}', but makes it the witness. On Windows it must exist."
         ));
     }

@@ -259,8 +259,7 @@ async fn restore(run: &mut Invocation<'_>, vm: VmId, at: usize) -> Result<(), Er
         return Ok(());
     }
     let revert = Command::Upkeep(Upkeep::Vm(vm, VmChange::Revert));
-    // An exported script has a line of its own for that.
-    if run.waits() && matches!(run.refusal_of(&revert)?, Some(Refusal::VmNotOff(_))) {
+    if matches!(run.refusal_of(&revert)?, Some(Refusal::VmNotOff(_))) {
         stop(run, vm, VmAction::TurnOff).await?;
     }
     run.submit(revert)?;

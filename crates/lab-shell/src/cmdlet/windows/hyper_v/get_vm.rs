@@ -52,7 +52,7 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         }
         None => by_name(run)?,
     };
-    if run.value("ClusterObject").or(run.value("Id")).is_some() && !run.lab().is_for_lesson {
+    if run.value("ClusterObject").or(run.value("Id")).is_some() && !run.preferences().is_direct {
         vms.retain(|vm| {
             check_connection(run, run.world().vm_place(*vm)).map_err(|error| run.write_error(error)).is_ok()
         });
@@ -62,10 +62,10 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     Ok(())
 }
 
-/// Sorted by name, unless several names give an order. A lesson's scripts keep the order that they were written for.
+/// Sorted by name, unless several names give an order.
 fn by_name(run: &mut Invocation<'_>) -> Result<Vec<VmId>, ErrorRecord> {
     let mut vms = selected_vms(run, "Name")?;
-    if run.texts("Name").len() <= 1 && !run.lab().is_for_lesson {
+    if run.texts("Name").len() <= 1 {
         sort_by_key(&mut vms, |vm| run.world().vms[*vm].name.as_str().to_ascii_lowercase());
     }
     Ok(vms)

@@ -162,8 +162,8 @@ fn add(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
 }
 
 fn list(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
-    if run.world().cluster_of(host).is_some() && run.is_in_file() && !run.lab().is_in_lesson() {
-        run.gap(
+    if run.world().cluster_of(host).is_some() {
+        run.differs(
             "The lab leaves out the migration networks that a cluster may add to its nodes.",
             "Get-ClusterNetwork lists the cluster's networks.",
         );

@@ -180,8 +180,8 @@ fn destination(run: &mut Invocation<'_>) -> Result<Name, ErrorRecord> {
 /// Facts: hyper-v §4. The lab cannot follow Windows, because saved runs depend on the paths and the time of a move.
 fn warn_of_differences(run: &mut Invocation<'_>, vm: lab_units::VmId) {
     let first_disk = run.world().disk_files().into_iter().find(|disk| disk.vm == Some(vm));
-    if run.is_in_file() && first_disk.is_some_and(|disk| !disk.format.is_fixed) {
-        run.differs_slightly(
+    if first_disk.is_some_and(|disk| !disk.format.is_fixed) {
+        run.advise_script_file(
             "The lab copies a dynamic disk at its full size, so Windows may be much faster.",
         );
     }

@@ -393,6 +393,8 @@ pub(crate) fn seldom_read(world: &World, vm: VmId, object: &Object, name: &str) 
         () if is("VMIntegrationService") => super::integration::services(world, vm).into(),
         () if is("FibreChannelHostBusAdapters") => super::disks::fibre_channel::ports(world, vm).into(),
         () if is("DVDDrives") => drives(world, vm, true).into(),
+        // The order in which the VMs were made, for the scripts of stored lessons.
+        () if is("LabNumber") => vm.0.into(),
         () if is("Groups") => Value::list(Vec::new()),
         () if is("SizeOfSystemFiles") => DiskFile::CONFIGURATION.0.into(),
         () if is("SmartPagingFileInUse") => false.into(),

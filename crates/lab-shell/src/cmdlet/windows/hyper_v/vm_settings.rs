@@ -202,7 +202,7 @@ fn show_versions(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorReco
     check_reachable(run.world(), host)?;
     let ((oldest, newest), default) =
         (host_rules(run.world().hosts[host].era).vm_versions, run.world().newest_version(host));
-    if newest > 8 && !run.flag("Default") && run.is_in_file() {
+    if newest > 8 && !run.flag("Default") {
         run.differs(NO_MINOR_VERSIONS, "Windows lists them too.");
     }
     for (era, version) in WindowsVersion::ALL.map(|era| (era, host_rules(era).vm_versions.1)) {

@@ -3,7 +3,7 @@
 use lab_units::TargetId;
 use lab_view::storage::portal_address;
 
-use super::initiator::{numbered_id, session_id, session_objects};
+use super::initiator::{session_id, session_objects};
 use super::portal::PORT;
 use crate::cmdlet::prelude::*;
 use crate::cmdlet::windows::edit::{PASSTHRU, edit_host, invalid_argument};
@@ -146,12 +146,6 @@ fn persist(run: &mut Invocation<'_>, on: bool) -> Result<(), ErrorRecord> {
             "No session was named.",
             "Pipe Get-IscsiSession in.",
         ));
-    } else if !run.waits() && !run.is_piped() && run.value(CIM.name).is_some() {
-        // Such a line was exported by an earlier release, which counted the open sessions and not the portals.
-        for (id, (host, target, network)) in &mut all {
-            let earlier = world.hosts[*host].sessions[target].keys().take_while(|it| *it != network);
-            *id = numbered_id(*host, *target, earlier.count()).into();
-        }
     }
     for (host, target, network) in select_by_name(run, "SessionIdentifier", "iSCSI session", &all)? {
         edit_host(run, host, HostEdit::Persist(target, network, on))?;

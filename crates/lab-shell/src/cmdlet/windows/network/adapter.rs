@@ -184,9 +184,7 @@ pub(crate) struct Listed {
 impl Listed {
     /// For a list of what only a physical adapter may have.
     pub(super) fn tell_if_virtual(&self, run: &mut Invocation<'_>) {
-        if run.is_in_file()
-            && (self.virtual_name.is_some() || virtual_device(run.world(), self.nic).is_some())
-        {
+        if self.virtual_name.is_some() || virtual_device(run.world(), self.nic).is_some() {
             run.differs(
                 "The lab gives a virtual adapter the driver settings of a physical one.",
                 "On Windows it has others.",
@@ -241,12 +239,10 @@ pub(super) fn selected(
         .into_iter()
         .map(|(name, nic)| (name, Listed { nic, virtual_name: None }))
         .collect();
-    let names_virtual = run.texts(param).iter().any(|it| it.to_ascii_lowercase().contains("veth"));
-    // Lessons count the adapters that a learner has plugged in.
-    let lists_all = !run.lab().is_for_lesson;
+
     if only_physical {
         adapters.retain(|(_, it)| !is_virtual(world, it.nic));
-    } else if lists_all || names_virtual || has_index {
+    } else {
         adapters.extend(virtual_twins(world, host));
     }
     if world.vm_of(host).is_some() {
@@ -322,7 +318,7 @@ pub(super) fn interfaces(run: &mut Invocation<'_>, host: HostId) -> Result<Vec<L
     let has_virtual = |nic| all.iter().any(|it| it.nic == nic && it.virtual_name.is_some());
     let mut kept =
         all.iter().filter(|it| it.virtual_name.is_some() || !has_virtual(it.nic)).cloned().collect();
-    if run.is_piped() && !run.lab().is_for_lesson {
+    if run.is_piped() {
         merge_piped_twins(run, host, &mut kept);
     }
     tell_taken_over(run, host, &kept);
@@ -455,7 +451,7 @@ fn set_enabled(run: &mut Invocation<'_>, nic: NicId, states: &[bool]) -> Result<
 /// Scripts and lessons for earlier releases may rely on `Enable-NetAdapter` to undo `Disable-LabNic`.
 fn on_pulled_cable(run: &mut Invocation<'_>, nic: NicId, plugs_in: bool) -> Result<(), ErrorRecord> {
     let fact = format!("The cable of {} is unplugged.", run.world().nics[nic].name);
-    if plugs_in || run.lab().is_in_lesson() {
+    if plugs_in {
         run.warn(format!("{fact} The lab plugs it in for you, which Windows cannot do."));
         return run.submit(Command::SetNicEnabled { nic, enabled: true });
     }
@@ -501,11 +497,11 @@ fn set_address(run: &mut Invocation<'_>, adapter: &Listed) -> Result<(), ErrorRe
     let had_address = !run.world().nics[nic].address.as_str().is_empty();
     edit_host(run, run.world().nics[nic].host, edit)?;
     warn_of_former_holder(run, holder);
-    if had_address && crate::cmdlet::windows::reach::is_meant_for_windows(run) {
-        run.warn_once(String::from(match holder == Some(nic) {
+    if had_address {
+        run.advise_script_file(match holder == Some(nic) {
             true => "In the lab the adapter already has this address. On Windows that is an error, unless you remove it first.",
             false => "In the lab the new address replaces the adapter's old one. Windows keeps a static address, unless you remove it first.",
-        }));
+});
     }
     if run.value(GATEWAY.name).is_some() {
         run.gap(

@@ -4,7 +4,6 @@ use lab_world::command::SwitchKind;
 
 use super::adapter::{Listed, virtual_twins};
 use crate::cmdlet::prelude::*;
-use crate::cmdlet::windows::storage::disk::is_unseen;
 
 /// Reports the host's adapter on an internal switch, if `param` would select it.
 pub(crate) fn tell_internal_switch(
@@ -52,8 +51,8 @@ pub(super) fn add_ethernet(run: &mut Invocation<'_>, param: &str, all: &mut Vec<
 /// Reports a physical adapter that shows what belongs to the virtual one above it (facts: hyper-v §4).
 pub(super) fn tell_taken_over(run: &mut Invocation<'_>, host: HostId, adapters: &[Listed]) {
     let is_listed = |nic| adapters.iter().any(|it| it.nic == nic && it.virtual_name.is_none());
-    if is_unseen(run) && virtual_twins(run.world(), host).iter().any(|(_, twin)| is_listed(twin.nic)) {
-        run.gap(
+    if virtual_twins(run.world(), host).iter().any(|(_, twin)| is_listed(twin.nic)) {
+        run.differs(
             "In the lab the physical adapter under a switch keeps the host's address and bindings.",
             "On Windows only the vEthernet adapter has them.",
         );
@@ -67,7 +66,7 @@ pub(super) fn leave_out_addresses(
     host: HostId,
     own: Vec<Object>,
 ) -> Result<(), ErrorRecord> {
-    if !is_unseen(run) {
+    if !run.reports_differences() {
         return Ok(());
     }
     let loopback = Object::new("NetIPAddress")

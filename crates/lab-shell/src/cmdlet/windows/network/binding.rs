@@ -6,7 +6,6 @@ use super::adapter::{DESCRIPTIONS, Listed, NAMES, described};
 use super::adapter_gaps::tell_taken_over;
 use crate::cmdlet::prelude::*;
 use crate::cmdlet::windows::edit::{PASSTHRU, invalid_argument};
-use crate::cmdlet::windows::storage::disk::is_unseen;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Binding {
@@ -67,8 +66,8 @@ fn get(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 fn list(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     let adapters = described(run, host, "Name")?;
     tell_taken_over(run, host, &adapters);
-    if !names_bindings(run) && is_unseen(run) {
-        run.gap(
+    if !names_bindings(run) {
+        run.differs(
             "The lab leaves out most bindings of an adapter, such as TCP/IP.",
             "Ask for one with -ComponentID.",
         );

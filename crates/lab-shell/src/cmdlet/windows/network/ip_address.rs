@@ -122,7 +122,6 @@ pub(super) fn addresses_on(world: &World, id: NicId) -> Vec<String> {
     [nic.address.to_string()].into_iter().chain(shared).filter(|_| nic.has_address()).collect()
 }
 
-/// A lesson's scripts keep the one address that they were written for.
 fn address_objects(run: &Invocation<'_>, adapter: &Listed) -> Vec<Value> {
     let object = |(at, address): (usize, String)| {
         let mut object = adapter.object(run.world(), address_object);
@@ -131,7 +130,7 @@ fn address_objects(run: &Invocation<'_>, adapter: &Listed) -> Vec<Value> {
         object.into()
     };
     let all = addresses_on(run.world(), adapter.nic).into_iter().enumerate();
-    all.filter(|(at, _)| *at == 0 || !run.lab().is_for_lesson).map(object).collect()
+    all.map(object).collect()
 }
 
 fn list_configurations(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {

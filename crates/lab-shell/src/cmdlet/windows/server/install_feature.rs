@@ -10,7 +10,7 @@ use crate::cmdlet::own_host::note_own_shutdown;
 use crate::cmdlet::prelude::*;
 use crate::cmdlet::windows::common::{COMPUTER, wait, wait_on_each_host};
 use crate::cmdlet::windows::edit::edit_host;
-use crate::cmdlet::windows::reach::is_meant_for_windows;
+use crate::cmdlet::windows::storage::mpio;
 
 /// A restart that takes longer than this is reported: services have 20 minutes to stop (facts: membership §1).
 pub(super) const RESTART_LIMIT: SimDuration = SimDuration::from_secs(30 * 60);
@@ -36,6 +36,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         Param::new("Restart", Kind::Switch, "Restarts the host if necessary, and waits until it is back."),
         Param::new("IncludeAllSubFeature", Kind::Switch, "All parts of a group of tools too."),
         COMPUTER.single_in_windows().exact_alias(&["Cn"]),
+mpio::CLAIM_ISCSI,
     ],
     input: Input::Each,
     changes: true,
@@ -163,7 +164,7 @@ async fn install_with(
     for &feature in features {
         match run.session().submit(Command::InstallFeature { host, feature }) {
             Ok(()) => {
-                crate::cmdlet::windows::storage::mpio::start_unclaimed(run, host, feature)?;
+                mpio::start_unclaimed(run, host, feature)?;
                 added.push(feature_object(feature.console_name(), feature.title()));
             }
             Err(Refusal::FeatureInstalled(_)) => (),
@@ -180,9 +181,9 @@ async fn install_with(
     added.extend(stored);
     let mut restart_needed = run.world().needs_restart(host);
     // Facts: powershell §1.
-    if adds_clustering && !restart_needed && is_meant_for_windows(run) {
-        run.warn_once(
-            "Windows may ask for a restart after installing Failover Clustering; the lab never does.".into(),
+    if adds_clustering && !restart_needed {
+        run.advise_script_file(
+            "Windows may ask for a restart after installing Failover Clustering; the lab never does.",
         );
     }
     if restart_needed && run.flag("Restart") {
@@ -204,7 +205,7 @@ async fn install_with(
             .with("PSComputerName", name),
     );
     // An exported script installs one feature in each line; it says this once for each host.
-    if run.world().needs_restart(host) && (run.waits() || !was_pending) {
+    if run.world().needs_restart(host) && (!run.preferences().is_replay() || !was_pending) {
         run.warn("You must restart this server to finish the installation process.");
     }
     Ok(())

@@ -86,7 +86,7 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         return Ok(());
     }
     // Facts: powershell §3.
-    if run.is_in_file() && going.iter().any(|(host, _)| Some(*host) == run.entered()) {
+    if going.iter().any(|(host, _)| Some(*host) == run.entered()) {
         run.differs(
             "On Windows Restart-Computer -Wait reports an error for its own host, and does not restart it.",
             "Run the script on another computer.",

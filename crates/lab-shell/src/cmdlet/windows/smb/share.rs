@@ -10,7 +10,6 @@ use super::share_access::first_permissions;
 use crate::cmdlet::prelude::*;
 use crate::cmdlet::windows::cluster::roles::scale_out_server::servers;
 use crate::cmdlet::windows::edit::{edit_host, invalid_argument, not_found, setting};
-use crate::cmdlet::windows::reach::is_meant_for_windows;
 
 /// Under its name, a share is stored as its path.
 pub(crate) const SHARE: &str = "SmbShare";
@@ -161,7 +160,7 @@ fn roles_with_disk(world: &World, host: HostId) -> impl Iterator<Item = (GroupId
 
 /// An exported script names the scope of every share that no host keeps.
 fn is_exported_for_host(run: &Invocation<'_>) -> bool {
-    !run.waits() && run.value("ScopeName").is_none()
+    run.preferences().is_replay() && run.value("ScopeName").is_none()
 }
 
 fn shares(world: &World, host: HostId) -> Vec<(Name, Share)> {
@@ -213,7 +212,7 @@ pub(crate) fn folder_on(world: &World, host: HostId, server: &Service, name: &st
 fn create(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     let share = new_share(run, host)?;
     let permissions = first_permissions(run, &share)?;
-    let lacks_folder = is_meant_for_windows(run) && !has_folder(run, host, share.path.as_str());
+    let lacks_folder = !has_folder(run, host, share.path.as_str());
     share.store(run, share.path.as_str())?;
     if !is_taken(run.world(), host, &share) {
         return Ok(());
@@ -221,7 +220,7 @@ fn create(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     permissions.into_iter().try_for_each(|command| submit_if_changed(run, command))?;
     if lacks_folder {
         let what = format!("The lab has no folder '{}', but shares it.", share.path);
-        run.gap(what, "On Windows it must exist. Make it with New-Item.");
+        run.differs(&what, "On Windows it must exist. Make it with New-Item.");
     }
     let is_clustered = share.scope(run.world(), host) != "*";
     if run.value("ContinuouslyAvailable").is_some_and(|it| it.is_true() != is_clustered) {
@@ -255,7 +254,7 @@ fn new_share(run: &Invocation<'_>, host: HostId) -> Result<Share, ErrorRecord> {
             || world.hosts[host].disks.values().any(|it| it.lun == lun && it.online)
     };
     // Exports of earlier releases may share a partition without a file system.
-    let is_formatted = |lun: &LunId| world.luns[*lun].volume().is_some() || !run.waits();
+    let is_formatted = |lun: &LunId| world.luns[*lun].volume().is_some() || run.preferences().is_direct;
     let lun = lun_under(world, host, &path).filter(is_formatted);
     if path.get(1..3) != Some(r":\") || !(path.starts_with(['C', 'c']) || lun.is_some_and(is_online)) {
         return Err(not_found(
@@ -369,8 +368,8 @@ pub(super) fn selected(
 fn list(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     selected(run, host, "Name")?.iter().for_each(|share| run.emit(object(run.world(), host, share)));
     // A script's report of all shares is short (facts: powershell §4).
-    if run.is_in_file() && run.value("Name").is_none() && run.world().cluster_of(host).is_some() {
-        run.gap(
+    if run.value("Name").is_none() && run.world().cluster_of(host).is_some() {
+        run.differs(
             "The lab leaves out the default shares of a cluster, such as ClusterStorage$.",
             "Ask for other shares by their names.",
         );

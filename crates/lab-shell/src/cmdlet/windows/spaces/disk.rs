@@ -8,7 +8,6 @@ use super::scope::{Scope, order};
 use super::thing::Thing;
 use crate::cmdlet::prelude::*;
 use crate::cmdlet::windows::edit::invalid_argument;
-use crate::cmdlet::windows::reach::is_meant_for_windows;
 
 pub(crate) const NO_HISTORY: &str =
     "The lab has no disk or volume on the virtual disk ClusterPerformanceHistory.";
@@ -60,9 +59,7 @@ pub(crate) fn of_object(
     let world = &scope.world;
     Ok(match Thing::of(&scope, given) {
         Some(Thing::Volume(at)) if scope.spaces.volumes[at].is_history() => {
-            if is_meant_for_windows(run) {
-                run.gap(NO_HISTORY, SKIP_HISTORY);
-            }
+            run.differs(NO_HISTORY, SKIP_HISTORY);
             None
         }
         Some(Thing::Volume(at)) => {
@@ -75,13 +72,9 @@ pub(crate) fn of_object(
         Some(Thing::Drive(id)) => {
             drives(world, scope.spaces.drive(id).host).find(|it| it.id == id).map(|it| (it.host, number(it)))
         }
-        Some(Thing::OtherDisk(at)) => given
-            .member("DeviceId")
-            .to_string()
-            .parse()
-            .ok()
-            .filter(|it| *it > 0 || scope.is_as_windows)
-            .map(|it| (scope.other_disks[at].0, it)),
+        Some(Thing::OtherDisk(at)) => {
+            given.member("DeviceId").to_string().parse().ok().map(|it| (scope.other_disks[at].0, it))
+        }
         Some(_) | None => {
             return Err(invalid_argument(
                 "WrongObject",

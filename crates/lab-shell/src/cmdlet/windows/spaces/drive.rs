@@ -260,7 +260,7 @@ pub(super) fn object(scope: &Scope, drive: &Drive) -> Object {
     let slabs: u64 =
         scope.spaces.volumes.iter().flat_map(|it| &it.tiers).map(|it| it.run(drive.id).slabs).sum();
     // Facts: s2d C3.
-    let has_number = !scope.is_as_windows || scope.spaces.drive_state(drive) != DriveState::Lost;
+    let has_number = scope.spaces.drive_state(drive) != DriveState::Lost;
     let object = scope
         .object("PhysicalDisk", drive.spec.model.as_str(), health, status)
         .with("UniqueId", scope.unique_id("PhysicalDisk", &drive.id.serial_number()))

@@ -103,7 +103,7 @@ fn emit(run: &mut Invocation<'_>, scope: &Scope) -> Result<bool, ErrorRecord> {
 
 /// Facts: s2d S8.
 pub(super) fn warn_of_lag(run: &mut Invocation<'_>) {
-    if run.tells_differences() {
+    if run.reports_differences() {
         run.warn_once("On Windows, faults and the health of the subsystem can lag by minutes. Check Get-VirtualDisk too.".into());
     }
 }

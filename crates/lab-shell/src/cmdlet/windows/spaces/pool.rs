@@ -5,7 +5,7 @@ use lab_world::spaces::{Health, Order, PoolState, Setting, Usage};
 use super::drive::{DISKS, given_drives};
 use super::scope::{Scope, order, wait_for_jobs};
 use super::select::{
-    HEALTH, ID, INPUT, NAME, Noun, OWNER, SESSION, check_fixed, emit_new, given_of, is_given, list, targets,
+    HEALTH, ID, INPUT, NAME, Noun, OWNER, SESSION, check_fixed, emit_new, given_of, list, targets,
 };
 use super::subsystem::{SUBSYSTEM_NAME, named_subsystem};
 use super::thing::Thing;
@@ -242,27 +242,6 @@ pub(super) fn primordial(scope: &Scope) -> Object {
 
 pub(super) fn host_primordial_id(scope: &Scope) -> String {
     scope.unique_id("Primordial", scope.world.host_name(scope.host).as_str())
-}
-
-/// A node has two primordial pools (facts: s2d C4). A file that builds its own lab may count on one.
-pub(super) fn leave_out_second(run: &mut Invocation<'_>, first: &Value) {
-    // A primordial pool has none of these.
-    let is_dropped = run.is_piped_to(|it| {
-        matches!(it.name, "Get-VirtualDisk" | "Get-Volume" | "Get-StorageTier" | "Get-StorageJob")
-    });
-    if let Value::Object(first) = first
-        && run.is_in_file()
-        && !is_dropped
-        && !is_given(run, ID.name)
-        && !run.lab().is_in_lesson()
-    {
-        let stand_in = first.borrow().clone();
-        run.leave_out(
-            stand_in,
-            "The lab lists one primordial pool, where a node of a cluster has two.",
-            "Ask for -IsPrimordial $false.",
-        );
-    }
 }
 
 pub(super) fn object(scope: &Scope) -> Object {

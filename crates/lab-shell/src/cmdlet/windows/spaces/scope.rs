@@ -7,7 +7,6 @@ use crate::cmdlet::prelude::*;
 use crate::cmdlet::windows::common::{answering_hosts, wait};
 use crate::cmdlet::windows::edit::{invalid_argument, not_found};
 use crate::cmdlet::windows::guid::{GuidKind, named_guid};
-use crate::cmdlet::windows::reach::lists_as_windows;
 use crate::cmdlet::windows::storage::wmi::physical_disks;
 
 /// How long a cmdlet waits for data to be copied.
@@ -25,8 +24,6 @@ pub(super) struct Scope {
     pub(super) other_disks: Vec<(HostId, Object)>,
     /// No host was named, so the question is about the whole cluster.
     pub(super) is_whole_cluster: bool,
-    /// See [`lists_as_windows`].
-    pub(super) is_as_windows: bool,
 }
 
 impl Scope {
@@ -38,8 +35,7 @@ impl Scope {
             (spaces.config, spaces.pool, spaces.volumes) = (None, None, Vec::new());
         }
         let other_disks = physical_disks(session, host)?.into_iter().map(|disk| (host, disk)).collect();
-        let mut scope =
-            Scope { world, host, spaces, other_disks, is_whole_cluster: false, is_as_windows: false };
+        let mut scope = Scope { world, host, spaces, other_disks, is_whole_cluster: false };
         for node in scope.hosts() {
             if node != host
                 && scope.world.admit_running(node).is_ok()
@@ -64,14 +60,9 @@ impl Scope {
         self.spaces.config.is_none() && self.plain_drive(*host, disk).is_some()
     }
 
-    pub(super) fn all(run: &mut Invocation<'_>) -> Result<Vec<Scope>, ErrorRecord> {
-        let is_as_windows = lists_as_windows(run);
-        Ok(Scope::asked(run)?.into_iter().map(|it| Scope { is_as_windows, ..it }).collect())
-    }
-
     /// The hosts of `-CimSession`, else that of a given object, else the entered one. In a lab with drives, the
     /// management station asks the cluster, as it does with the cluster's own cmdlets.
-    fn asked(run: &mut Invocation<'_>) -> Result<Vec<Scope>, ErrorRecord> {
+    pub(super) fn all(run: &mut Invocation<'_>) -> Result<Vec<Scope>, ErrorRecord> {
         if run.value("CimSession").is_none() {
             if let Some(host) = host_of_objects(run) {
                 return Ok(vec![Scope::new(run.session(), host)?]);
@@ -100,7 +91,7 @@ impl Scope {
 
     /// A node has one for each of its two subsystems (facts: s2d C4).
     pub(super) fn has_two_primordial_pools(&self) -> bool {
-        self.is_as_windows && self.cluster_name().is_some()
+        self.cluster_name().is_some()
     }
 
     /// The nodes of its cluster, or else the host alone.
@@ -209,7 +200,6 @@ fn host_of_objects(run: &Invocation<'_>) -> Option<HostId> {
 /// Gives an order unless `-WhatIf` is set. Returns whether it did.
 pub(super) fn order(run: &mut Invocation<'_>, target: &str, order: Order) -> Result<bool, ErrorRecord> {
     let command = Command::Spaces(Box::new(order));
-    crate::cmdlet::windows::stored_scripts::update_pool_for(run, &command)?;
     run.carry_out(target, command)
 }
 

@@ -70,8 +70,8 @@ pub(super) fn list(run: &mut Invocation<'_>, noun: &Noun) -> Result<(), ErrorRec
         ));
     }
     for scope in Scope::all(run)? {
-        if scope.spaces.pool.is_some() && scope.world.is_apart(scope.host) && !run.lab().is_in_lesson() {
-            run.gap(
+        if scope.spaces.pool.is_some() && scope.world.is_apart(scope.host) {
+            run.differs(
                 "The lab shows the pool as the cluster sees it, even on a node that is out of the cluster.",
                 "On Windows that node cannot see the others' drives. Ask a node that is up.",
             );
@@ -103,14 +103,7 @@ pub(super) fn list(run: &mut Invocation<'_>, noun: &Noun) -> Result<(), ErrorRec
                 if thing == Thing::ClusterSubsystem && super::health::overall(&scope) != Health::Healthy {
                     super::health::warn_of_lag(run);
                 }
-                run.emit(object.clone());
-                if thing == Thing::Primordial
-                    && !has_owner
-                    && scope.cluster_name().is_some()
-                    && !scope.is_as_windows
-                {
-                    super::pool::leave_out_second(run, &object);
-                }
+                run.emit(object);
             }
         }
     }

@@ -13,7 +13,7 @@ use crate::cmdlet::windows::spaces::disk as spaces;
 
 pub(super) const GET_DISK: Cmdlet = Cmdlet {
     name: "Get-Disk",
-    synopsis: "Lists the disks of a host. Disk 0, which holds Windows, is listed in a script file, or if you name it.",
+    synopsis: "Lists the disks of a host. Disk 0 holds Windows.",
     signature: &[
         Param::new("Number", Kind::List(&Kind::Int), "Only these.")
             .at(0)
@@ -57,15 +57,10 @@ fn get_disk(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     Ok(())
 }
 
-/// Whether a short list would go unnoticed. Who types the plain command sees it.
-pub(crate) fn is_unseen(run: &mut Invocation<'_>) -> bool {
-    (run.is_in_file() || run.is_piped_to(|it| it.has(Trait::Filters))) && !run.lab().is_in_lesson()
-}
-
 /// Reports that a list of all disks or partitions lacks disk 0, if it does.
 pub(super) fn leave_out_own(run: &mut Invocation<'_>, host: HostId, stand_in: Object) {
     let is_all = run.cmdlet.signature.iter().all(|it| it.name == CIM.name || run.value(it.name).is_none());
-    if is_all && is_unseen(run) && !system_disk::is_listed(run, host) {
+    if is_all && run.reports_differences() && !system_disk::is_listed(run.world(), host) {
         let view = crate::types::of(stand_in.type_name()).expect("disks and partitions have views");
         run.leave_out(
             stand_in.viewed(view),
@@ -100,7 +95,7 @@ fn list(run: &mut Invocation<'_>, host: HostId, wanted: &[i64]) -> Result<(), Er
     let is_wanted = |number: u32| wanted.is_empty() || wanted.contains(&i64::from(number));
     let shown = disks.iter().filter(|(number, disk)| is_wanted(**number) && is_of_session(disk));
     let is_named = !wanted.is_empty() || run.value("UniqueId").is_some();
-    let has_own = target.is_none() && is_wanted(0) && (is_named || system_disk::is_listed(run, host));
+    let has_own = target.is_none() && is_wanted(0) && (is_named || system_disk::is_listed(world, host));
     let mut objects: Vec<Value> = Vec::from_iter(has_own.then(|| system_disk::object(world, host).into()));
     objects.extend(shown.map(|(number, disk)| disk_object(world, host, *number, disk).into()));
     let drives = spaces::drives(world, host).filter(|it| target.is_none() && is_wanted(spaces::number(it)));

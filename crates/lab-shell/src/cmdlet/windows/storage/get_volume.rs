@@ -55,14 +55,11 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 }
 
 fn candidates(run: &mut Invocation<'_>) -> Result<Vec<Object>, ErrorRecord> {
-    let hides_system_drive = run.lab().is_for_lesson && run.value("DriveLetter").is_none();
-    // The checks of lessons take a volume as proof of formatting.
-    let volume = if run.lab().is_for_lesson { volume_object } else { volume_or_raw };
     if run.value("InputObject").is_some() {
         let given = given_disks(run)?.into_iter().zip(run.items("InputObject"));
         let of_given = |((host, disk), object)| match disk {
             0 => super::system_disk::volume_of(run, host, &object),
-            _ => volume(run.world(), host, disk),
+            _ => volume_or_raw(run.world(), host, disk),
         };
         return Ok(given.filter_map(of_given).collect());
     }
@@ -73,9 +70,7 @@ fn candidates(run: &mut Invocation<'_>) -> Result<Vec<Object>, ErrorRecord> {
         let is_meant = |it: &Object| disk_number(it).is_none_or(|disk| belongs_to_input(run, host, disk));
         match run.text("FilePath") {
             Some(path) => found.push(volume_under(world, host, path)?),
-            None => found.extend(
-                listed(world, host, volume).into_iter().skip(hides_system_drive.into()).filter(is_meant),
-            ),
+            None => found.extend(listed(world, host, volume_or_raw).into_iter().filter(is_meant)),
         }
     }
     Ok(found)
@@ -93,7 +88,7 @@ fn leave_out_history(run: &mut Invocation<'_>, host: HostId) -> Result<(), Error
     for pattern in run.texts(LABELS.name) {
         is_meant |= is_like(run, Volume::HISTORY, &pattern)?;
     }
-    if is_meant && !run.input().iter().any(is_other) && super::disk::is_unseen(run) {
+    if is_meant && !run.input().iter().any(is_other) && run.reports_differences() {
         // Only a filter sees this.
         let unknown = ["DriveLetter", "DiskNumber", "ObjectId", "Path", "UniqueId"].into_iter();
         let stand_in = unknown

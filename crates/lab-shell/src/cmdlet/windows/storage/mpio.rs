@@ -7,7 +7,6 @@ use lab_world::upkeep::edit::{Edit, Owner};
 use crate::cmdlet::prelude::*;
 use crate::cmdlet::windows::common::COMPUTER;
 use crate::cmdlet::windows::edit::{Settings, edit_host, settings};
-use crate::cmdlet::windows::stored_scripts::is_stored_script;
 use crate::settings::script_value;
 
 const HOSTS: Param = COMPUTER.lab_only(&["CimSession", "ComputerName"], "Use Invoke-Command.");
@@ -162,13 +161,17 @@ fn claim(run: &mut Invocation<'_>, host: HostId, is_claimed: bool) -> Result<(),
     bus.map_or(Ok(()), |bus| edit_host(run, host, HostEdit::MpioClaim(bus, is_claimed)))
 }
 
+pub(crate) const CLAIM_ISCSI: Param =
+    Param::new("ClaimIscsi", Kind::Switch, "With Multipath-IO, claims iSCSI disks at once.")
+        .lab_only(&["ClaimIscsi"], "Run Enable-MSDSMAutomaticClaim -BusType iSCSI.");
+
 /// Follows the installation of a feature: on Windows, MPIO claims no iSCSI disks yet (facts: powershell §1).
 pub(crate) fn start_unclaimed(
     run: &mut Invocation<'_>,
     host: HostId,
     feature: Feature,
 ) -> Result<(), ErrorRecord> {
-    if feature != Feature::MultipathIo || is_stored_script(run) {
+    if feature != Feature::MultipathIo || run.takes(CLAIM_ISCSI.name) && run.flag(CLAIM_ISCSI.name) {
         return Ok(());
     }
     run.submit(Command::Upkeep(Upkeep::Edit(Edit::Host(host, HostEdit::MpioClaim(Bus::Iscsi, false)))))
@@ -194,7 +197,7 @@ fn set_policy(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord>
 /// The other policies are chosen for each disk, never as the default.
 fn show_policy(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     let known = POLICIES.into_iter().find(|(_, policy)| *policy == run.world().hosts[host].path_policy);
-    if run.tells_differences() && matches!(known, Some((_, PathPolicy::RoundRobin))) {
+    if run.reports_differences() && matches!(known, Some((_, PathPolicy::RoundRobin))) {
         run.warn_once("The lab also shows RR if no policy is set. Windows then shows None.".into());
     }
     run.emit(known.map_or("None", |(word, _)| word));

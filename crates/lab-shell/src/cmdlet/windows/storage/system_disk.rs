@@ -4,14 +4,13 @@ use super::get_volume::system_volume;
 use crate::cmdlet::prelude::*;
 use crate::cmdlet::windows::edit::invalid_argument;
 use crate::cmdlet::windows::guid::{GuidKind, guid};
-use crate::cmdlet::windows::reach::lists_as_windows;
 
 const EFI_SIZE: i64 = 100 << 20;
 const RESERVED_SIZE: i64 = 16 << 20;
 
 /// Whether a list of all disks has it.
-pub(super) fn is_listed(run: &Invocation<'_>, host: HostId) -> bool {
-    lists_as_windows(run) && !has_bios(run.world(), host)
+pub(super) fn is_listed(world: &World, host: HostId) -> bool {
+    !has_bios(world, host)
 }
 
 fn has_bios(world: &World, host: HostId) -> bool {

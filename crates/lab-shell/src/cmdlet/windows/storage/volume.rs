@@ -12,7 +12,6 @@ use crate::cmdlet::prelude::*;
 use crate::cmdlet::windows::common::answering_hosts;
 use crate::cmdlet::windows::edit::{PASSTHRU, all_or_nothing, edit_host, invalid_argument, not_found};
 use crate::cmdlet::windows::guid::{GuidKind, guid};
-use crate::cmdlet::windows::reach::is_meant_for_windows;
 use crate::cmdlet::windows::spaces::{disk, new_volume};
 use crate::cmdlet::windows::system::arguments::missing_argument;
 
@@ -242,10 +241,8 @@ pub(super) fn on_disk(
 /// Windows documents error 41018 for this, yet public scripts partition such a disk.
 pub(super) fn tell_clustered(run: &mut Invocation<'_>, host: HostId, disk: u32) {
     let is_watched = |lun| run.world().clustered(lun) && !run.world().is_disk_maintained(lun);
-    if is_meant_for_windows(run)
-        && run.world().hosts[host].disks.get(&disk).is_some_and(|it| is_watched(it.lun))
-    {
-        run.gap(
+    if run.world().hosts[host].disks.get(&disk).is_some_and(|it| is_watched(it.lun)) {
+        run.differs(
             "The lab lets the owner partition or format a cluster disk once it is online.",
             "Windows may need Suspend-ClusterResource first. Or prepare the disk before Add-ClusterDisk.",
         );
@@ -266,10 +263,8 @@ pub(super) fn tell_shared_letter(
     let mut disks = world.hosts[host].disks.iter();
     let (&number, _) =
         disks.find(|(_, it)| world.luns[it.lun].letter() == Some(letter) && is_shared(it.lun))?;
-    if is_meant_for_windows(run) {
-        let hint = "On Windows each host has its own until a cluster takes the disk.";
-        run.gap("In the lab a partition has the same drive letter on every host.", hint);
-    }
+    let hint = "On Windows each host has its own until a cluster takes the disk.";
+    run.differs("In the lab a partition has the same drive letter on every host.", hint);
     Some(number)
 }
 
@@ -290,7 +285,7 @@ fn selected(run: &mut Invocation<'_>, by: &[&str]) -> Result<Vec<(HostId, u32)>,
         let is_named =
             by.iter().any(|it| [NUMBERS.name, LETTERS.name].contains(it) && run.value(it).is_some());
         for host in answering_hosts(run, "CimSession")? {
-            disks.extend((is_named || system_disk::is_listed(run, host)).then_some((host, 0)));
+            disks.extend((is_named || system_disk::is_listed(run.world(), host)).then_some((host, 0)));
             disks.extend(run.world().hosts[host].disks.keys().map(|number| (host, *number)));
         }
         disks.retain(|(host, number)| disk::belongs_to_input(run, *host, *number));
@@ -364,7 +359,7 @@ fn leave_out_reserved(run: &mut Invocation<'_>, host: HostId, disk: u32) {
     let is_whole_disk = run.value("DriveLetter").or(run.value("PartitionNumber")).is_none()
         && run.items("InputObject").iter().all(|it| it.type_name() == "Disk");
     let is_missed = is_whole_disk
-        && super::disk::is_unseen(run)
+        && run.reports_differences()
         && !run.is_piped_to(|it| it.name == super::get_volume::CMDLET.name);
     if !is_missed || !has_reserved(lun_of(run.world(), host, disk)) {
         return;
@@ -451,11 +446,8 @@ fn create(run: &mut Invocation<'_>, host: HostId, disk: u32) -> Result<(), Error
         run.submit(format.clone())
     })?;
     // Facts: powershell §4.
-    if run.world().cluster_of(host).is_some()
-        && lun_of(run.world(), host, disk).granted.len() > 1
-        && is_meant_for_windows(run)
-    {
-        run.differs_slightly(
+    if run.world().cluster_of(host).is_some() && lun_of(run.world(), host, disk).granted.len() > 1 {
+        run.advise_script_file(
             "On Windows, New-Volume may add a shared disk to the cluster. In the lab, use Add-ClusterDisk.",
         );
     }

@@ -10,7 +10,6 @@ use crate::cmdlet::windows::hardware::FIRMWARE;
 use crate::cmdlet::windows::spaces::wmi as spaces;
 use crate::cmdlet::windows::system::cim::instance::WORD_FOR_NUMBER;
 use crate::cmdlet::windows::system::cim::schema::{Class, Namespace, Sources};
-use crate::types::LOST_DEVICE_ID;
 
 pub(crate) const STORAGE: Namespace = Namespace {
     name: r"root\Microsoft\Windows\Storage",
@@ -64,7 +63,7 @@ pub(crate) const STORAGE: Namespace = Namespace {
                 SizeRemaining?, AllocationUnitSize, HealthStatus=HealthStatus as Healthy:0/Warning:1",
         },
     ],
-    associations: "", differences: &[("", WORD_FOR_NUMBER), ("MSFT_PhysicalDisk", LOST_DEVICE_ID)],
+    associations: "", differences: &[("", WORD_FOR_NUMBER)],
 };
 
 fn disks(session: &Session, host: HostId) -> Sources {

@@ -104,11 +104,9 @@ async fn update_each(run: &mut Invocation<'_>, default: Stage) -> Result<(), Err
         Stage::Found if run.flag("Download") => Stage::Downloaded,
         stage => stage,
     };
-    if run.is_in_file() {
-        run.warn_once(
-            "The lab offers one made-up update. On Windows, PSWindowsUpdate must be installed first.".into(),
-        );
-    }
+    run.advise_script_file(
+        "The lab offers one made-up update. On Windows, PSWindowsUpdate must be installed first.",
+    );
     wait_on_each_host(run, COMPUTER.name, async |run, host| update(run, host, goal).await).await
 }
 

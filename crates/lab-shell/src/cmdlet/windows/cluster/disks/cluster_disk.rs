@@ -9,7 +9,7 @@ use crate::cmdlet::windows::cluster::resources::resource::{find_resource, resour
 use crate::cmdlet::windows::common::wait;
 use crate::cmdlet::windows::edit::invalid_argument;
 use crate::cmdlet::windows::guid::{GuidKind, guid};
-use crate::cmdlet::windows::reach::{check_network, is_meant_for_windows};
+use crate::cmdlet::windows::reach::check_network;
 use crate::cmdlet::windows::storage::volume::data_partition;
 
 pub(crate) const GET_AVAILABLE_DISK: Cmdlet = Cmdlet {
@@ -162,8 +162,8 @@ fn shown_name(given: &Value) -> Option<String> {
 
 async fn add(run: &mut Invocation<'_>, lun: LunId, shown: Option<String>) -> Result<(), ErrorRecord> {
     run.submit(Command::AddClusterDisk(lun))?;
-    if is_meant_for_windows(run) && run.world().luns[lun].table.is_none() {
-        run.gap(
+    if run.world().luns[lun].table.is_none() {
+        run.differs(
             "The lab adds a raw disk to the cluster.",
             "Windows may refuse it until Initialize-Disk has run.",
         );

@@ -14,7 +14,6 @@ use crate::cmdlet::windows::cluster::resources::resource::emit_resource;
 use crate::cmdlet::windows::cluster::roles::moves::check_destination;
 use crate::cmdlet::windows::cluster::roles::order::move_and_wait;
 use crate::cmdlet::windows::common::wait;
-use crate::cmdlet::windows::reach::is_meant_for_windows;
 use crate::types::enums;
 
 pub(crate) const GET_SHARED_VOLUME: Cmdlet = Cmdlet {
@@ -44,6 +43,12 @@ pub(crate) const GET_SHARED_VOLUME: Cmdlet = Cmdlet {
 
 fn get_shared_volume(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     database(run)?;
+    if run.lab().script.has_stranded_volumes {
+        run.differs(
+            "In the lab drained shared volumes do not fail back. On Windows they probably do.",
+            "Move-ClusterSharedVolume brings them back.",
+        );
+    }
     let all = volumes(run.world());
     let disk = run.input().first().filter(|it| it.type_name() == "VirtualDisk");
     let lun = disk.map(|it| run.world().lun_of_virtual_disk(&it.member("FriendlyName").to_string().into()));
@@ -95,7 +100,7 @@ fn get_shared_volume_state(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> 
     for csv in select_by_name(run, "Name", "Cluster Shared Volume", &all)? {
         // Facts: s2d V2.
         let lun = run.world().csvs[csv].lun;
-        if run.world().is_virtual_disk(lun) && !run.world().luns[lun].is_refs() && run.tells_differences() {
+        if run.world().is_virtual_disk(lun) && !run.world().luns[lun].is_refs() && run.reports_differences() {
             run.warn_once("Windows may show an NTFS volume of Storage Spaces Direct as BlockRedirected where the lab shows Direct.".into());
         }
         for node in nodes.iter().filter(|node| only.is_empty() || only.contains(node)) {
@@ -188,8 +193,8 @@ async fn add(run: &mut Invocation<'_>, name: &str) -> Result<(), ErrorRecord> {
     let csv = run.world().csvs.next_id();
     run.submit(Command::AddCsv(lun))?;
     // Stored runs keep files there under that letter.
-    if let Some(letter) = run.world().luns[lun].letter().filter(|_| is_meant_for_windows(run)) {
-        run.warn(format!(
+    if let Some(letter) = run.world().luns[lun].letter() {
+        run.advise_script_file(&format!(
             "The lab still accepts paths on {letter}:, but on Windows a shared volume loses its drive letter."
         ));
     }

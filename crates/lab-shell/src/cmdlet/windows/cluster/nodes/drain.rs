@@ -153,14 +153,11 @@ pub(crate) fn tell_if_absent(run: &mut Invocation<'_>, node: NodeId) {
     }
 }
 
-/// It matters only to a script that looks at shared volumes (facts: membership §6).
-fn tell_if_volumes_stay(run: &mut Invocation<'_>, node: NodeId) -> Result<(), ErrorRecord> {
+/// It matters only to a script that goes on to look at shared volumes (facts: membership §6).
+fn note_if_volumes_stay(run: &mut Invocation<'_>, node: NodeId) -> Result<(), ErrorRecord> {
     let stays = |it: &Group| it.drained_from == Some(node) && matches!(it.kind, GroupKind::Csv(..));
-    if database(run)?.groups.values().any(stays) && run.script_mentions("SharedVolume") {
-        run.differs(
-            "In the lab drained shared volumes do not fail back. On Windows they probably do.",
-            "Move-ClusterSharedVolume brings them back.",
-        );
+    if database(run)?.groups.values().any(stays) {
+        run.outside_mut::<crate::host::Lab>().script.has_stranded_volumes = true;
     }
     Ok(())
 }
@@ -185,7 +182,7 @@ async fn resume(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             }
             tell_if_absent(run, node);
             if failback == Some(Failback::Immediate) {
-                tell_if_volumes_stay(run, node)?;
+                note_if_volumes_stay(run, node)?;
             }
             let order = match failback {
                 Some(failback) => Order::ResumeAnd { node, failback },

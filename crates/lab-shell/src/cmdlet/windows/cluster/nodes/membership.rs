@@ -10,7 +10,6 @@ use crate::cmdlet::windows::cluster::common::{
     CLUSTER, CLUSTER_INPUT, database, emit_node, node_name, node_object, nodes_or_entered, optional_node,
 };
 use crate::cmdlet::windows::common::{wait, wait_limit, wait_on_each_host};
-use crate::cmdlet::windows::reach::is_meant_for_windows;
 use crate::cmdlet::windows::spaces::scope::COPY_LIMIT;
 
 pub(crate) const GET: Cmdlet = Cmdlet {
@@ -86,8 +85,8 @@ async fn add(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         await_eviction(run, host).await?;
         if run.carry_out(&name, Command::AddNode(host))? {
             wait(run, LIMIT, &format!("Adding {name}"), |world| is_member(world, host)).await?;
-            if run.is_printed() && is_meant_for_windows(run) {
-                run.warn_once("On Windows Add-ClusterNode may return nothing.".into());
+            if run.is_printed() {
+                run.advise_script_file("On Windows Add-ClusterNode may return nothing.");
             }
             run.world().node_of(host).into_iter().for_each(|node| emit_node(run, node));
         }

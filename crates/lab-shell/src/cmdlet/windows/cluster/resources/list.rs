@@ -73,7 +73,7 @@ fn get_resource(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 fn tell_of_short_list(run: &mut Invocation<'_>, given: Option<&Value>) -> Result<(), ErrorRecord> {
     const WHAT: &str = "The lab leaves out SDDC Management and the disk of the performance history.";
     const HINT: &str = "Windows may list them with Storage Spaces Direct.";
-    if run.lab().is_in_lesson() || run.is_printed() && !run.is_in_file() {
+    if !run.reports_differences() {
         return Ok(());
     }
     let is_laid_out = run.is_piped_to(|it| it.has(Trait::MakesReport));
@@ -83,7 +83,7 @@ fn tell_of_short_list(run: &mut Invocation<'_>, given: Option<&Value>) -> Result
         if !is_asked_for(run, &resource)? || given.is_some_and(|it| !belongs(&stand_in.clone().into(), it)) {
             continue;
         }
-        if run.is_filtered() || is_report && run.is_in_file() {
+        if run.is_filtered() || is_report {
             run.leave_out(stand_in, WHAT, HINT);
         } else {
             run.warn_once([WHAT, HINT].join(" "));

@@ -166,7 +166,7 @@ fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         }
     }
     if run.session().played() > before
-        && run.waits()
+        && !run.preferences().is_replay()
         && let Some(name) = online_address(run)
     {
         run.warn(format!("The properties were stored, but not all changes will take effect until {name} is taken offline and then online again. (The lab applies them at once.)"));

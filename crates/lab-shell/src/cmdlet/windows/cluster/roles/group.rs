@@ -12,7 +12,6 @@ use crate::cmdlet::windows::cluster::common::{
 };
 use crate::cmdlet::windows::cluster::resources::pool_resource;
 use crate::cmdlet::windows::hyper_v::vm::vm_with_id;
-use crate::cmdlet::windows::reach::is_meant_for_windows;
 
 pub(crate) const GET: Cmdlet = Cmdlet {
     name: "Get-ClusterGroup",
@@ -75,8 +74,8 @@ fn get(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let has_history = run.world().spaces().is_some_and(|it| it.rules.history)
         && run.world().spaces_cluster() == Some(run.world().cluster_id());
     // Facts: powershell §4.
-    if has_history && chosen.len() == all.len() && is_meant_for_windows(run) {
-        run.warn_once("With Storage Spaces Direct, Windows also lists the core group SDDC Group.".into());
+    if has_history && chosen.len() == all.len() {
+        run.advise_script_file("With Storage Spaces Direct, Windows also lists the core group SDDC Group.");
     }
     for row in chosen {
         let of = |node: NodeId| node_name(run.world(), node);
@@ -143,8 +142,8 @@ async fn start(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         })
         .collect();
     bring_online(run, &name, &off).await?;
-    // An exported script, which does not wait, has one line for the group and another for the name.
-    if groups == [lab_cluster::CORE_GROUP] && (run.waits() || off.is_empty()) {
+    // An exported script has one line for the group and another for the name.
+    if groups == [lab_cluster::CORE_GROUP] && (!run.preferences().is_replay() || off.is_empty()) {
         submit_if_changed(run, Command::Upkeep(Upkeep::Name(NameAction::Start)))?;
         crate::cmdlet::windows::cluster::directory::check_name(run)?;
     }

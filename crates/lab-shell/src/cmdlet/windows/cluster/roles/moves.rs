@@ -120,11 +120,13 @@ pub(crate) async fn move_groups(
     Ok(())
 }
 
-/// The cluster ignores a move that no node can take, so the console would wait in vain. An exported script does not wait.
+/// The cluster ignores a move that no node can take, so the console would wait in vain.
 pub(crate) fn check_destination(run: &Invocation<'_>, name: &str, group: GroupId) -> Result<(), ErrorRecord> {
     let database = database(run)?;
     let is_allowed = |node: &NodeId| database.conflict(group, *node).is_none();
-    let Some(group) = database.groups.get(&group).filter(|_| run.waits()) else { return Ok(()) };
+    let Some(group) = database.groups.get(&group).filter(|_| !run.preferences().is_replay()) else {
+        return Ok(());
+    };
     let may_own = |node: &NodeId| group.possible.is_empty() || group.possible.contains(*node);
     let owners = database.nodes.keys().copied().filter(may_own);
     let up: Vec<NodeId> = owners

@@ -137,8 +137,8 @@ fn get(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     };
     tell_if_volume(run);
     let given = run.value("InputObject").map(|it| it.member("Name").to_string());
-    if run.is_in_file() && given.is_some_and(|name| name.starts_with(NAME_PREFIX)) {
-        run.warn_once(ROLE_NAME.what.to_owned());
+    if given.is_some_and(|name| name.starts_with(NAME_PREFIX)) {
+        run.advise_script_file(ROLE_NAME.what);
     }
     run.emit(object);
     Ok(())
@@ -177,12 +177,11 @@ fn tell_differences(
     let old = owners(database(run)?, group, false);
     let is_same = old.len() == nodes.len() && old.iter().all(|node| nodes.contains(node));
     let changes_others = has_several_resources(group) && !is_same;
-    if nodes.is_empty() && run.tells_differences() {
+    if nodes.is_empty() && run.reports_differences() {
         run.warn(format!("-Owners is empty, so the lab lets {} run on every node.", owned.name));
     }
-    // A script that controls time, as an exported one does, is written for the lab.
-    if changes_others && run.waits() && !run.lab().is_for_lesson {
-        run.gap(
+    if changes_others {
+        run.differs(
             "In the lab all resources of a role share their possible owners.",
             "On Windows the other resources keep theirs.",
         );

@@ -14,7 +14,6 @@ use crate::cmdlet::windows::cluster::common::{CLUSTER_INPUT, cluster_info, datab
 use crate::cmdlet::windows::cluster::nodes::drain::PROPAGATION_LIMIT;
 use crate::cmdlet::windows::cluster::stored_settings::write_text;
 use crate::cmdlet::windows::common::{wait, wait_limit};
-use crate::cmdlet::windows::reach::is_meant_for_windows;
 
 const ADDRESS: Param = Param::new(
     "StaticAddress",
@@ -30,9 +29,9 @@ pub(crate) fn static_addresses(run: &Invocation<'_>, hosts: &[HostId]) -> Result
 
 /// Windows leases the address that is left out, and no adapter of the lab uses DHCP (facts: sites §2).
 pub(crate) fn note_missing_address(run: &mut Invocation<'_>) {
-    if run.takes(ADDRESS.name) && run.texts(ADDRESS.name).is_empty() && is_meant_for_windows(run) {
+    if run.takes(ADDRESS.name) && run.texts(ADDRESS.name).is_empty() {
         let what = format!("The lab has no DHCP, yet runs {} without an address.", run.cmdlet.name);
-        run.gap(what, "Where the nodes have static addresses, Windows needs -StaticAddress.");
+        run.differs(&what, "Where the nodes have static addresses, Windows needs -StaticAddress.");
     }
 }
 

@@ -176,13 +176,8 @@ fn tell_what_is_left(run: &mut Invocation<'_>) {
             run.warn(format!(
                 "{name} is paused, and the updating run will not resume it. Use Resume-ClusterNode {name}{of}."
             ));
-        } else if stage == Stage::Canceled
-            && last.options().failback.is_some()
-            && run.waits()
-            && was_in_transit(run, host)
-        {
-            run.gap(
-                format!("The run was stopped during the drain or restart of {name}. The lab resumes the node at once, so drained roles may not return."),
+        } else if stage == Stage::Canceled && last.options().failback.is_some() && was_in_transit(run, host) {
+            run.differs(&format!("The run was stopped during the drain or restart of {name}. The lab resumes the node at once, so drained roles may not return."),
                 "Move them back yourself.",
             );
         }

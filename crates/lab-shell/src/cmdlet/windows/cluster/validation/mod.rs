@@ -10,11 +10,18 @@ use lab_world::validate;
 use super::common::{CLUSTER_INPUT, cluster_info};
 use super::report_file::{as_page, dated_path, file_object};
 use crate::cmdlet::prelude::*;
-use crate::cmdlet::windows::reach::{check_query, is_meant_for_windows, lists_as_windows};
+use crate::cmdlet::windows::reach::check_network;
 use crate::cmdlet::windows::spaces::enable::tell_of_single_node;
 use choice::{check_names, modelled};
 
 const SPACES: &str = "Storage Spaces Direct";
+
+const REQUIRE_DISK: Param = Param::new(
+    "RequireSharedDisk",
+    Kind::Switch,
+    "Cancels the storage tests if no node sees a LUN, in every version.",
+)
+.lab_only(&["RequireSharedDisk"], "Check the disks with Get-Disk.");
 
 pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "Test-Cluster",
@@ -42,6 +49,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         Param::new("List", Kind::Switch, "Lists the tests and runs none."),
         Param::new("ReportName", Kind::Text, "The report's name or path."),
         CLUSTER_INPUT,
+        REQUIRE_DISK,
     ],
     input: Input::All,
     changes: true,
@@ -99,7 +107,7 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     if !run.should_process(&shown.join(", ")) {
         return Ok(());
     }
-    hosts.iter().try_for_each(|host| check_query(run, *host))?;
+    hosts.iter().try_for_each(|host| check_network(run, *host))?;
     let report = if run.value("Disk").is_some() && tests_storage(run) {
         test_disks(run, hosts).await?
     } else {
@@ -119,9 +127,9 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     if findings.iter().any(|it| it.category == validate::spaces::CATEGORY) {
         tell_of_single_node(run, shown.len());
     }
-    // Lessons and stored work count on Canceled (facts: validation §2).
-    if lacks_disks(&findings) && is_meant_for_windows(run) {
-        run.gap(
+    // Facts: validation §2.
+    if lacks_disks(&findings) {
+        run.differs(
             "Without a shared disk the lab cancels the storage tests, where Windows may approve the cluster.",
             "If it needs no such disk, add -Ignore Storage.",
         );
@@ -173,7 +181,7 @@ fn passes_without_disks(run: &Invocation<'_>, hosts: &[HostId]) -> bool {
             && host.disks.values().all(|it| world.is_local_drive(it.lun))
     };
     let wants_others = validate::tests().any(|(of, test)| of != "Storage" && is_wanted(run, of, test));
-    lists_as_windows(run) && wants_others && hosts.iter().all(is_bare)
+    !run.flag(REQUIRE_DISK.name) && wants_others && hosts.iter().all(is_bare)
 }
 
 /// Whether `-Include` and `-Ignore` want a test, by its name or category.
@@ -255,7 +263,7 @@ fn report_object(
         .collect();
     let report =
         file_object(run, "ClusterTestReport", &path, &page).with("Report", text).with("Results", rows);
-    Ok(if is_meant_for_windows(run) { report.differing(&ONLY_A_FILE) } else { report })
+    Ok(if run.reports_differences() { report.differing(&ONLY_A_FILE) } else { report })
 }
 
 const ONLY_A_FILE: Difference = Difference::new(

@@ -114,7 +114,7 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         (medium(run), run.value("ControllerNumber").or(run.value("ControllerLocation")).is_some());
     let is_for_all = medium == EMPTY || !drive::given(run).is_empty();
     // An exported script writes the World's command so, and has lines of its own for the store.
-    let is_exported = !run.waits()
+    let is_exported = run.preferences().is_replay()
         && run.entered().is_none()
         && !is_placed
         && drive::given(run).is_empty()
@@ -170,11 +170,10 @@ fn remove(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     })
 }
 
-/// The lab goes on where Windows stops, because no preset has an ISO. Lessons, exported scripts (which do not wait) and
-/// the page's button take theirs for granted.
+/// The lab goes on where Windows stops, because no preset has an ISO. The page's button takes its own for granted.
 fn warn_if_missing(run: &mut Invocation<'_>, medium: &str) {
     let is_file = medium.len() > 3 && ![EMPTY, REMOVED].contains(&medium);
-    if !is_file || medium.eq_ignore_ascii_case(ANY_ISO) || run.lab().is_for_lesson || !run.waits() {
+    if !is_file || medium.eq_ignore_ascii_case(ANY_ISO) || !run.reports_differences() {
         return;
     }
     let path = admin_share(medium).map_or_else(|| medium.to_owned(), |(_, local)| local);

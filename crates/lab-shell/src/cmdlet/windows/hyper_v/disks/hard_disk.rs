@@ -173,7 +173,8 @@ pub(super) fn add(
     let new = slots(run.world(), vm).into_iter().find(|slot| before.iter().all(|old| old.part != slot.part));
     let Some(new) = new else { return Ok(()) };
     // It must not push another disk aside. An exported script has its own line for that.
-    let place = place.or_else(|| free_places(&before, new.place.ide, 4).next().filter(|_| run.waits()));
+    let place = place
+        .or_else(|| free_places(&before, new.place.ide, 4).next().filter(|_| !run.preferences().is_replay()));
     if let Some(place) = place.filter(|place| *place != new.place) {
         drive::pin(run, vm, &new.part, place)?;
     }

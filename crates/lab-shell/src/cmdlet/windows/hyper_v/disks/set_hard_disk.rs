@@ -92,8 +92,9 @@ fn change(run: &mut Invocation<'_>, vm: VmId, slot: &Slot) -> Result<(), ErrorRe
     let stays = numbers == (None, None) && ide == slot.place.ide;
     // An exported script adds a disk and then places it. In between, another may have slipped to that place.
     let asked = numbers.0.zip(numbers.1).map(|(number, location)| Place { ide, number, location });
-    let vacant =
-        asked.filter(|it| !run.waits() && drive::gives_way(run.world(), vm, *it)).or(Some(slot.place));
+    let vacant = asked
+        .filter(|it| run.preferences().is_replay() && drive::gives_way(run.world(), vm, *it))
+        .or(Some(slot.place));
     let numbers = (numbers.0.or((ide == slot.place.ide).then_some(slot.place.number)), numbers.1);
     let place = if stays { slot.place } else { drive::free_place(run.world(), vm, ide, numbers, vacant)? };
     let was_shared = matches!(slot.medium, Medium::Shared(_));

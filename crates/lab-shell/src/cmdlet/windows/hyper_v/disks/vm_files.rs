@@ -109,13 +109,12 @@ fn times(session: &Session) -> (BTreeMap<VmId, SimTime>, BTreeMap<&str, SimTime>
     (of_vms, of_disks)
 }
 
-/// Refuses work on the files of a VM whose storage does not answer. Stored lessons and exported scripts may do that, and go on.
+/// Refuses work on the files of a VM whose storage does not answer. A script with direct access goes on.
 pub(crate) fn check_storage(run: &Invocation<'_>, vm: VmId) -> Result<(), ErrorRecord> {
-    if run.tells_differences() {
-        run.world().check_files_open(vm).map_err(|it| error_of(&it))
-    } else {
-        Ok(())
+    if run.preferences().is_direct {
+        return Ok(());
     }
+    run.world().check_files_open(vm).map_err(|it| error_of(&it))
 }
 
 /// A path with single backslashes between its names, and none at its end.

@@ -15,7 +15,6 @@ use lab_script::meter::Meter;
 use super::arguments::missing_argument;
 use crate::cmdlet::prelude::*;
 use crate::cmdlet::windows::common::{COMPUTER, check_connection};
-use crate::cmdlet::windows::reach::is_meant_for_windows;
 use connection::{Connection, DEFAULT_NAMESPACE};
 use instance::{Dialect, Instance};
 pub(crate) use win32::UPDATE;
@@ -313,8 +312,8 @@ fn emit(run: &mut Invocation<'_>, host: HostId, found: &[Instance], selected: &[
     let computer = run.take_name_as_given(host);
     for instance in found {
         let object = instance.object(selected);
-        if instance.may_have_words(&object) && is_meant_for_windows(run) {
-            run.gap(
+        if instance.may_have_words(&object) {
+            run.differs(
                 "The lab gives the states of storage classes as numbers, where Windows gives words once the Storage module is loaded.",
                 "Cmdlets such as Get-Disk always give words, and Get-WmiObject numbers.",
             );

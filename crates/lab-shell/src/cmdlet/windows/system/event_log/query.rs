@@ -176,7 +176,7 @@ pub(super) fn select(
             let missing = |name: &str| if name == "EventID" { vec![id.into()] } else { fields(name) };
             // Any other query would hear of 1205 after each failed resource.
             if (is_asked || id == 1_146)
-                && run.tells_differences()
+                && run.reports_differences()
                 && condition.holds(&missing, run.meter())? != Some(false)
             {
                 run.warn_once(what.into());
@@ -209,8 +209,8 @@ pub(super) fn warn_of_routine_events(
                 _ => Value::Null,
             }]
         };
-        if run.is_in_file() && condition.holds(&routine, run.meter())? != Some(false) {
-            run.warn_once("The lab logs only the events that it models. Windows logs many more.".into());
+        if condition.holds(&routine, run.meter())? != Some(false) {
+            run.advise_script_file("The lab logs only the events that it models. Windows logs many more.");
         }
     }
     Ok(())
