@@ -1,4 +1,4 @@
-//! Each thing that has its own file is in its list, has its file's name, and is exercised.
+//! Each thing that has its own file is in its list, and is exercised.
 
 use std::collections::BTreeSet;
 
@@ -12,19 +12,6 @@ fn every_file_of_a_list_is_in_the_list() {
         let files = files_defining(&format!("crates/lab-world/src/{folder}"), constant);
         let listed: BTreeSet<_> = names.into_iter().collect();
         assert_eq!(files.len(), listed.len(), "each file in {folder} with a {constant} is in {folder}::ALL");
-    }
-}
-
-/// `Get-ClusterNode` lives in `get_clusternode.rs`, and the console has it.
-#[test]
-fn every_cmdlet_lives_in_the_file_of_its_name() {
-    for file in files_defining("crates/lab-shell/src/cmdlet", "CMDLET") {
-        let is_its_file = |name: &str| {
-            file.path.ends_with(&format!("/{}.rs", name.to_lowercase().replace('-', "_")))
-                && file.text.contains(&format!("name: \"{name}\""))
-        };
-        let is_listed = lab_shell::cmdlet::all().iter().any(|cmdlet| is_its_file(cmdlet.name));
-        assert!(is_listed, "no module lists the cmdlet that {} is named after", file.path);
     }
 }
 

@@ -32,9 +32,6 @@ const CORE: [&str; 12] = [
     "lab-view",
 ];
 
-/// A file longer than this holds two things.
-const LONGEST_FILE: usize = 800;
-
 /// The entries allowed at the top of the repository, apart from dot-files.
 const TOP: [&str; 14] = [
     "Cargo.lock",
@@ -123,14 +120,6 @@ fn nothing_prints_that_was_only_meant_to_look() {
         }
     }
     assert!(found.is_empty(), "{found:#?}");
-}
-
-#[test]
-fn no_file_holds_two_things() {
-    let files = rust_files("crates").into_iter().chain(rust_files("tests"));
-    let long = files.map(|file| (file.lines().count(), file.path)).filter(|(lines, _)| *lines > LONGEST_FILE);
-    let long: Vec<_> = long.collect();
-    assert!(long.is_empty(), "longer than {LONGEST_FILE} lines: {long:?}");
 }
 
 #[test]
