@@ -1,11 +1,12 @@
 //! What Tab offers, where that takes a look at the lab.
 
-use lab_session::{Session, Start};
+use lab_session::Session;
 use lab_shell::Shell;
-use lab_world::preset::Preset;
+
+use crate::support::{empty_lab, two_nodes};
 
 fn console() -> (Shell, Session) {
-    let (mut shell, mut session) = (Shell::new(), Session::new(Start { preset: Preset::Empty, seed: 1 }));
+    let (mut shell, mut session) = (Shell::new(), empty_lab());
     let script = r"Use-LabPreset two-node-csv -Era 2022; Enter-PSSession HV1; $vms = Get-VM; $list = [Collections.ArrayList](1, 2)
         mkdir 'C:\Scripts\My reports'; 1 > C:\Scripts\patch.ps1";
     assert_eq!(shell.run(script, &mut session).error, None);
@@ -67,4 +68,35 @@ fn nothing_runs_that_changes_anything_or_takes_long() {
         shell.run(r"$list.Count; Test-Path C:\Scripts\patch.ps1", &mut session).lines(),
         ["2", "True"]
     );
+}
+
+#[test]
+fn names_of_the_lab_are_offered_where_they_fit() {
+    let session = two_nodes();
+    let offered = |text: &str| {
+        let completion = Shell::new().complete(text, text.len(), &session);
+        completion.candidates.into_iter().map(|candidate| candidate.text).collect::<Vec<_>>()
+    };
+    assert_eq!(offered("Stop-LabHost h"), ["HV1", "HV2"]);
+    assert_eq!(offered("Invoke-LabFault Guest"), ["GuestCrash", "GuestHung"]);
+    assert_eq!(offered("Invoke-LabFault GuestCrash -Target W"), ["WEB1", "Witness"]);
+    assert_eq!(offered("Disable-LabNetwork "), ["Public", "iSCSI", "Heartbeat", "Management"]);
+    assert_eq!(offered("Get-ClusterGroup c"), ["'Cluster Group'", "'Cluster Disk 2'"]);
+    assert_eq!(offered("Move-ClusterSharedVolume "), ["'Cluster Disk 2'"]);
+    assert_eq!(
+        offered("Use-LabPreset "),
+        [
+            "empty",
+            "two-node-csv",
+            "cluster",
+            "datacenter",
+            "guest-cluster",
+            "three-designs",
+            "cloud",
+            "classroom",
+            "s2d"
+        ]
+    );
+    assert_eq!(offered("Switch-LabBranch "), ["main"]);
+    assert_eq!(offered("Install-WindowsFeature F"), ["Failover-Clustering"]);
 }

@@ -4,16 +4,11 @@ use std::collections::BTreeSet;
 
 use lab_script::cmdlet::{Body, Cmdlet, Invocation};
 use lab_script::eval::Task;
-use lab_session::{Session, Start};
 use lab_shell::cmdlet::{AnyCmdlet, all};
 use lab_shell::{Item, Shell};
-use lab_world::preset::Preset;
 
 use crate::mirror::round_trip::assert_is_written_in_an_empty_lab;
-
-fn lab() -> Session {
-    Session::new(Start { preset: Preset::Empty, seed: 1 })
-}
+use crate::support::empty_lab;
 
 #[test]
 fn examples_print_what_they_say() {
@@ -23,7 +18,7 @@ fn examples_print_what_they_say() {
             cmdlet.examples.iter().any(|it| !it.output.contains("ERROR") || cmdlet.name == "Write-Error");
         assert!(works, "{} has no example that works", cmdlet.name);
         for example in cmdlet.examples {
-            let mut lab = lab();
+            let mut lab = empty_lab();
             let output = Shell::new().run(example.script, &mut lab).lines().join("\n");
             lab.journal().iter().for_each(|entry| assert_is_written_in_an_empty_lab(&entry.command));
             let export = lab_shell::scenario::write_checked(&lab);
@@ -69,7 +64,7 @@ fn no_cmdlet_depends_on_its_name() {
     let others: &[_] = all().iter().copied().map(renamed).collect::<Vec<_>>().leak();
     // Output is left out, because help and errors print the name.
     let effects = |cmdlets, script| {
-        let mut session = lab();
+        let mut session = empty_lab();
         let items = Shell::with_cmdlets(cmdlets).run(script, &mut session).items;
         let errors: Vec<_> = items
             .into_iter()
@@ -169,102 +164,4 @@ fn what_the_console_reads_is_powershell_to_another_parser() {
         }
     }
     assert!(compared > 100, "only {compared} scripts were compared");
-}
-
-const REFUSED: &[(&str, &str)] = &[
-    (
-        "New-LabHost HV1 | Out-Null\nInvoke-LabFault StoragePathLost -Target HV1\nClear-LabFault StoragePathLost\nClear-LabFault StoragePathLost -Target HV1",
-        "ERROR: This failure is not active.\n  List what is active with Get-LabFault.\n  line 4, column 1: InvalidOperation, FaultNotActive",
-    ),
-    (
-        "New-LabHost HV1 | Out-Null\nNew-LabNetwork Public -Subnet 10.0.1.0/24 | Out-Null\nAdd-LabNic HV1 -Network Public | Out-Null\nDisable-LabNic HV1 Public\nDisable-LabNic HV1 Public",
-        "ERROR: Nothing to change.\n  Nothing needs to be done.\n  line 5, column 1: InvalidOperation, AlreadySo",
-    ),
-    (
-        "New-LabNetwork Public -Subnet 10.0.1.0/24 | Out-Null\nDisable-LabNetwork Public\nEnable-LabNetwork Public\nEnable-LabNetwork Public",
-        "ERROR: Nothing is cut on the network Public.\n  Nothing needs to be mended.\n  line 4, column 1: InvalidOperation, NetworkWhole",
-    ),
-    (
-        "New-LabBranch 'without witness'\nNew-LabBranch main",
-        "ERROR: A branch is named 'main' already. Choose another name.\n  line 2, column 1: InvalidOperation, BranchNameTaken",
-    ),
-    (
-        "Use-LabPreset two-node-csv -Era 2008R2 -Seed 1\nNew-LabLun ARRAY1 -Name Data -Size 10GB | Out-Null\nConnect-LabGuestDisk SQL1 -Lun Data -Over iSCSI",
-        "ERROR: SQL1 has no path to the LUN Data.\n  Grant the LUN to the host and connect its target.\n  line 3, column 1: InvalidOperation, LunUnreachable",
-    ),
-    (
-        "Use-LabPreset two-node-csv -Era 2008R2 -Seed 1\nInstall-LabGuest SQL1",
-        "ERROR: There is no medium in the DVD drive of SQL1.\n  Attach an ISO or the host's drive with Set-VMDvdDrive.\n  line 2, column 1: InvalidOperation, NoMedium",
-    ),
-    (
-        "Use-LabPreset two-node-csv -Era 2008R2 -Seed 1\nRemove-LabIscsiTarget iqn.2009-10.lab.wolfpack:array1-quorum",
-        "ERROR: A host is logged in at iqn.2009-10.lab.wolfpack:array1-quorum.\n  Log out first: Disconnect-IscsiTarget.\n  line 2, column 1: InvalidOperation, TargetInUse",
-    ),
-    (
-        "New-LabNetwork iSCSI -Subnet 10.0.2.0/24 -Bandwidth 1Gbps | Out-Null\nNew-LabHost HV1 | Out-Null\nNew-LabArray ARRAY1 -Kind iSCSI -Pool 1TB -Network iSCSI | Out-Null\nNew-LabLun ARRAY1 -Name Data -Size 500GB | Out-Null\nGrant-LabLun Data -To HV1\nRemove-LabLun Data\nRevoke-LabLun Data -From HV1\nRemove-LabLun Data\n(Get-LabLun).Count",
-        "ERROR: The LUN Data is in use.\n  Take it from the cluster and its target, and mask it with Revoke-LabLun.\n  line 6, column 1: InvalidOperation, LunInUse\n0",
-    ),
-    (
-        "New-LabFabric FabricA | Out-Null\nRemove-LabZone Z1 -Fabric FabricA",
-        "ERROR: The fabric has no zone Z1.\n  List them with Get-LabZone.\n  line 2, column 1: InvalidOperation, NoZone",
-    ),
-    (
-        "New-LabNetwork iSCSI -Subnet 10.0.2.0/24 | Out-Null\nNew-LabArray STORE1 -Kind iSCSI -Pool 500GB -Network iSCSI | Out-Null\nNew-LabLun STORE1 -Name Quorum -Size 1GB | Out-Null\nSet-LabArray STORE1 -HomeMade -OpenPort 3260, 3261\nNew-LabIscsiTarget STORE1 -Lun Quorum",
-        "ERROR: The target software of STORE1 has no valid licence.\n  Load one: Set-LabArray -Licence Valid.\n  line 5, column 1: InvalidOperation, NoLicence",
-    ),
-    (
-        "Use-LabPreset two-node-csv -Era 2008R2 -Seed 1\nSet-LabHost HV2 -MigrationPort Blocked\nMove-ClusterVirtualMachineRole WEB1 -Node HV2",
-        "ERROR: WEB1 was not moved to HV2: the destination has live migration disabled, or its firewall blocks TCP port 6600 (0x8007274C).\n  WEB1 stays where it was. Show-LabWhy 'WEB1' tells more.\n  Windows logs event 21502.\n  line 3, column 1: InvalidOperation, MoveFailed",
-    ),
-    (
-        "Use-LabPreset two-node-csv -Era 2008R2 -Seed 1\nSet-NetAdapterBinding Heartbeat -ComponentID ms_server -Enabled $false -CimSession HV2\nMove-ClusterVirtualMachineRole SQL1 -Node HV2",
-        "ERROR: SQL1 was not moved to HV2: Client for Microsoft Networks or File and Printer Sharing is off on the network that carries it.\n  SQL1 stays where it was. Show-LabWhy 'SQL1' tells more.\n  Windows logs event 21502.\n  line 3, column 1: InvalidOperation, MoveFailed",
-    ),
-    (
-        "Use-LabPreset two-node-csv -Era 2008R2 -Seed 1\nStop-LabMigration SQL1",
-        "ERROR: The migration has ended.\n  Nothing needs to be done.\n  line 2, column 1: InvalidOperation, MigrationEnded",
-    ),
-    (
-        "Use-LabPreset two-node-csv -Era 2008R2 -Seed 1\nAdd-ClusterFileServerRole -Storage 'Cluster Disk 2' -Name FILES",
-        "ERROR: Volume1 is a Cluster Shared Volume, which only virtual machines may use here.\n  Give the role a disk of Available Storage.\n  line 2, column 1: InvalidOperation, CsvForHyperV",
-    ),
-    (
-        "Use-LabPreset two-node-csv -Era 2008R2 -Seed 1\nSet-VMDvdDrive TEST1 -Path 'D:\\install.iso' -ComputerName HV1\nUpdate-ClusterVirtualMachineConfiguration TEST1",
-        "ERROR: Disk path 'IDE\\CDROM…' is not a path to storage in the cluster or to storage that can be added to the cluster. You must ensure this storage is available to every node in the cluster to make this virtual machine highly available.\n  Set the DVD drive to None; grant a disk to every node, rescan there, and refresh again.\n  line 3, column 1: InvalidOperation, PathNotClustered",
-    ),
-    (
-        "Use-LabPreset two-node-csv -Era 2012R2 -Seed 1\nNew-LabFabric FabricA | Out-Null\nAdd-VMFibreChannelHba TEST1 -SanName FabricA -ComputerName HV1",
-        "ERROR: No HBA of HV1 on that fabric supports virtual ports (NPIV).\n  Plug in an HBA with Add-LabHba -Npiv.\n  line 3, column 1: InvalidOperation, NoNpiv",
-    ),
-    (
-        "Use-LabPreset two-node-csv -Era 2008R2 -Seed 1\nDisconnect-IscsiTarget iqn.2009-10.lab.wolfpack:array1-quorum -CimSession HV1",
-        "ERROR: The session is in use: the disk Volume1 is online.\n  Take the disk offline, or out of the cluster, first.\n  line 2, column 1: InvalidOperation, SessionInUse",
-    ),
-    (
-        "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2019 -Seed 1\nNew-LabRole A -Node N1 | Out-Null\nMove-VM A N2 -IncludeStorage -ComputerName N1",
-        "ERROR: The virtual machine A is controlled by the cluster.\n  Move it with Move-ClusterVirtualMachineRole.\n  line 3, column 1: InvalidOperation, VmClustered",
-    ),
-    (
-        "Use-LabPreset two-node-csv -Era 2008R2 -Seed 1\nMove-VMStorage SQL1 C:\\ClusterStorage\\Volume1\\Other -ComputerName HV1",
-        "ERROR: Windows Server 2008 R2 does not have this; Windows Server 2012 has.\n  Use a newer version of Windows Server (-Era).\n  line 2, column 1: InvalidOperation, NotInThisVersion",
-    ),
-    (
-        "Use-LabPreset two-node-csv -Era 2008R2 -Seed 1\nRemove-VMHardDiskDrive TEST1 -DiskNumber 2 -ComputerName HV1",
-        "WARNING: Gap in the lab, line 2: On Windows Remove-VMHardDiskDrive has no parameter -DiskNumber. Pipe the drive in from Get-VMHardDiskDrive.\nERROR: TEST1 does not use disk 2 of its host.\n  List them with Get-VMHardDiskDrive.\n  line 2, column 1: InvalidOperation, DiskNotPassedThrough",
-    ),
-    (
-        "Use-LabPreset two-node-csv -Era 2008R2 -Seed 1\nSet-VMDvdDrive SQL1 -Path 'D:\\install.iso' -ComputerName HV1\nMove-ClusterVirtualMachineRole SQL1 -Node HV2\nSet-VMDvdDrive SQL1 -Path $null -ComputerName HV1",
-        "ERROR: SQL1 was not moved to HV2: a DVD or ISO of one host is attached (0xC03A0014). Remove it first.\n  SQL1 stays where it was. Show-LabWhy 'SQL1' tells more.\n  Windows logs event 21502.\n  line 3, column 1: InvalidOperation, MoveFailed",
-    ),
-    (
-        "Use-LabPreset two-node-csv -Era 2008R2 -Seed 1\nSet-VMProcessor SQL1 -CompatibilityForMigrationEnabled $true -ComputerName HV1",
-        "ERROR: The virtual machine SQL1 is not off.\n  Shut it down first.\n  line 2, column 1: InvalidOperation, VmNotOff",
-    ),
-];
-
-#[test]
-fn refusals_say_why_and_what_to_do() {
-    for (script, output) in REFUSED {
-        assert_eq!(Shell::new().run(script, &mut lab()).lines().join("\n"), *output);
-    }
 }

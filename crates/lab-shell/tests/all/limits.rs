@@ -5,16 +5,12 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::PathBuf;
 
-use lab_session::{Session, Start};
 use lab_shell::Shell;
-use lab_world::preset::Preset;
+
+use crate::support::empty_lab;
 
 /// A quarter of the page's stack, for a margin.
 const STACK_BYTES: usize = 1 << 20;
-
-fn lab() -> Session {
-    Session::new(Start { preset: Preset::Empty, seed: 1 })
-}
 
 fn corpus() -> Vec<String> {
     let folder = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../lab-script/tests/lang");
@@ -36,12 +32,12 @@ fn try_out(script: &str, cursor: usize) {
     let mut shell = Shell::new();
     shell.set_step_limit(20_000);
     shell.set_width(2 + cursor % 100);
-    let outcome = shell.run(script, &mut lab());
+    let outcome = shell.run(script, &mut empty_lab());
     if let Some(span) = outcome.error.as_ref().and_then(|error| error.span) {
         assert!(span.start <= span.end && span.end as usize <= script.len(), "{span:?} in {script:?}");
     }
     outcome.lines();
-    let completion = shell.complete(script, cursor, &lab());
+    let completion = shell.complete(script, cursor, &empty_lab());
     assert!(script.get(completion.span.clone()).is_some(), "{:?} in {script:?}", completion.span);
 }
 
@@ -103,7 +99,7 @@ fn deep_nesting_ends_in_an_error_and_not_in_an_overflow() {
             deep("foreach ($i in ", "1", ") {}"),
         ];
         for script in shapes {
-            let outcome = Shell::new().run(&script, &mut lab());
+            let outcome = Shell::new().run(&script, &mut empty_lab());
             assert!(outcome.error.is_some(), "{}", &script[..30]);
         }
     });
@@ -113,7 +109,7 @@ fn deep_nesting_ends_in_an_error_and_not_in_an_overflow() {
 fn deepest_allowed_script_that_calls_itself_keeps_within_the_stack() {
     in_small_stack(|| {
         let inner = format!("{}1 | % $b{}", "(".repeat(20), ")".repeat(20));
-        let outcome = Shell::new().run(&format!("$b = {{ {inner} }}; 1 | % $b"), &mut lab());
+        let outcome = Shell::new().run(&format!("$b = {{ {inner} }}; 1 | % $b"), &mut empty_lab());
         let id = outcome.error.map(|error| error.id.into_owned());
         assert_eq!(id.as_deref(), Some("CallDepthOverflow"));
     });
@@ -133,7 +129,7 @@ fn values_nested_by_a_loop_end_in_an_error_and_not_in_an_overflow() {
         ] {
             let mut shell = Shell::new();
             shell.set_step_limit(500_000);
-            let outcome = shell.run(script, &mut lab());
+            let outcome = shell.run(script, &mut empty_lab());
             let category = outcome.error.map(|error| error.category.to_string());
             assert_eq!(category.as_deref(), Some("LimitsExceeded"), "{script}");
         }
@@ -151,7 +147,7 @@ fn shared_values_do_not_explode_when_shown() {
         "$x | Out-String",
         "$x | ConvertTo-Csv",
     ] {
-        let outcome = Shell::new().run(&format!("{build} {show}"), &mut lab());
+        let outcome = Shell::new().run(&format!("{build} {show}"), &mut empty_lab());
         let size: usize = outcome.lines().iter().map(String::len).sum();
         assert!(size < 2 << 20, "{show}: {size} bytes");
     }
@@ -180,24 +176,8 @@ fn doubling_texts_and_arrays_is_stopped() {
         "$x = 'xA' * 30000; while ($true) { $y = $x -csplit '.*[^A-Z]|[A-Z]' }",
         "$x = 1..9; while ($true) { $x = $x[0..8 + 0..8] + $x }",
     ] {
-        let outcome = Shell::new().run(script, &mut lab());
+        let outcome = Shell::new().run(script, &mut empty_lab());
         let category = outcome.error.map(|error| error.category.to_string());
         assert_eq!(category.as_deref(), Some("LimitsExceeded"), "{script}");
     }
-}
-
-#[test]
-fn a_refusal_for_lack_of_room_includes_the_limit_that_was_reached() {
-    let nine = "New-VM A -ComputerName N1; 1..8 | % { Add-VMNetworkAdapter A -Name \"N$_\" -ComputerName N1 }
-        \"Adapters: $((Get-VMNetworkAdapter A -ComputerName N1).Count).\"";
-    for words in ["A VM holds at most 8 network adapters", "Remove one that you do not need.", "Adapters: 8."]
-    {
-        crate::maintenance::assert_says(nine, words);
-    }
-}
-
-#[test]
-fn a_refusal_for_lack_of_room_names_no_other_limit() {
-    let said = Shell::new().run("1..65 | % { $null = New-LabHost H$_ }", &mut lab()).lines().join(" ");
-    assert!(said.contains("64 hosts") && !said.contains("LUN"), "{said}");
 }

@@ -1,12 +1,12 @@
 //! What a console around the shell needs: questions, colours, and scripts with arguments.
 
-use lab_session::{Session, Start};
 use lab_shell::{Item, Shell};
-use lab_world::preset::Preset;
+
+use crate::support::empty_lab;
 
 /// The output of a script file, with each prompt in angle brackets.
 fn dialogue(script: &str, arguments: &[&str], answers: &[&str]) -> String {
-    let (mut shell, mut session) = (Shell::new(), Session::new(Start { preset: Preset::Empty, seed: 1 }));
+    let (mut shell, mut session) = (Shell::new(), empty_lab());
     shell.set_prompts(true);
     shell.set_colours(true);
     let arguments: Vec<String> = arguments.iter().map(|word| word.to_string()).collect();
@@ -111,13 +111,6 @@ fn confirm_asks_for_each_object() {
     let said = dialogue(script, &[], &["n", "", "n"]);
     assert!(said.contains("\"Stop-ClusterGroup\" on target \"WEB1\".|<[Y] Yes  [A] Yes to All"), "{said}");
     assert!(said.ends_with("|False|Online Offline"), "{said}");
-}
-
-#[test]
-fn code_sees_the_folder_of_its_own_file() {
-    let script = r"mkdir C:\lib; '$top = $PSScriptRoot; function f { $PSScriptRoot }' > C:\lib\a.ps1
-        $before = $PSScriptRoot; . C:\lib\a.ps1; $top, (f), ($PSScriptRoot -eq $before) -join ' '";
-    crate::gaps::check(script, r"C:\lib C:\lib True", 0);
 }
 
 #[test]

@@ -4,10 +4,11 @@
 use std::fs;
 use std::path::Path;
 
-use lab_session::{Session, Start};
+use lab_session::Session;
 use lab_shell::cmdlet::{self, AnyCmdlet};
 use lab_shell::{Item, Shell, help};
-use lab_world::preset::Preset;
+
+use crate::support::{Console, empty_lab};
 
 /// The scripts by name.
 fn scripts() -> Vec<(String, String)> {
@@ -22,25 +23,10 @@ fn scripts() -> Vec<(String, String)> {
 
 /// The lab that a script's help names.
 fn lab_for(script: &str) -> (Shell, Session) {
-    let (mut shell, mut session) = (Shell::new(), Session::new(Start { preset: Preset::Empty, seed: 1 }));
+    let (mut shell, mut session) = (Shell::new(), empty_lab());
     let setup = script.lines().find_map(|line| line.trim().strip_prefix("Lab: ")).unwrap_or_default();
     assert_eq!(shell.run(setup, &mut session).error, None);
     (shell, session)
-}
-
-/// Puts a script on the drive of its lab as `$it`. Each line's output must contain the text beside it.
-fn play(name: &str, steps: &[(&str, &str)]) {
-    let file = format!("{name}.ps1");
-    let (_, text) = scripts().into_iter().find(|(path, _)| path.ends_with(&file)).expect("it is shipped");
-    let (mut shell, mut session) = lab_for(&text);
-    shell.put_file(&file, &text).expect("the drive has room");
-    shell.run(&format!(r"$it = '.\{file}'"), &mut session);
-    for (line, wanted) in steps {
-        let said = shell.run(line, &mut session).lines().join("\n");
-        let words = said.split_whitespace().collect::<Vec<_>>().join(" ");
-        assert!(words.contains(wanted), "{line}\n{said}");
-        assert_eq!(said.contains("ERROR:"), wanted.contains("ERROR:"), "{line}\n{said}");
-    }
 }
 
 #[test]
@@ -82,172 +68,6 @@ fn shipped_scripts_are_powershell_to_another_parser() {
 }
 
 #[test]
-fn the_inventory_marks_what_is_offline() {
-    play(
-        "Export-ClusterInventory",
-        &[
-            (r"& $it -Path C:\Reports\a.html", r"saved to C:\Reports\a.html"),
-            (r"Get-Content C:\Reports\a.html", r#"<td>TEST1</td><td>HV1</td><td class="bad">Offline</td>"#),
-            ("(Get-Help $it).Synopsis", "Writes the nodes"),
-        ],
-    );
-}
-
-#[test]
-fn patching_restarts_every_node_and_no_vm() {
-    play(
-        "Invoke-RollingPatch",
-        &[
-            ("& $it -WhatIf", r#"on target "HV2""#),
-            ("Enter-PSSession HV1; & $it", "ERROR: HV1 is a node of"),
-            ("Exit-PSSession; (Get-ClusterNode).State", "Up Up"),
-            ("$start = Get-Date; & $it -Cluster (Get-Cluster).Name", "HV2 is back after"),
-            ("(Get-ClusterNode).State; (Get-VM SQL1 -ComputerName HV1).State", "Up Up Running"),
-            (
-                "gcim Win32_OperatingSystem -ComputerName HV1, HV2 | % { $_.LastBootUpTime -gt $start }",
-                "True True",
-            ),
-            ("(Get-VM SQL1 -ComputerName HV1).Uptime -gt (Get-Date) - $start", "True"),
-            ("Suspend-ClusterNode HV2; & $it", "ERROR: Every node must be up first. Check HV2."),
-            ("Restart-Computer HV2 -Wait -Timeout 1", "ERROR: The restart of HV2"),
-            ("Use-LabPreset two-node-csv -Era 2022; Get-ClusterResourceType 'Virtual Machine' | Set-ClusterParameter MoveTypeThreshold 3001
-                & $it; (Get-ClusterGroup SQL1, WEB1).State", "Online Online"),
-            ("Use-LabPreset s2d; & $it", "N3 is back after"),
-            ("& $it -Patch { throw 'No disk.' }", "ERROR: N1 was not patched, and is still paused. No disk."),
-        ],
-    );
-}
-
-#[test]
-fn the_health_check_exits_with_the_worst_finding() {
-    play(
-        "Test-ClusterHealth",
-        &[
-            ("& $it; $LASTEXITCODE", "Overall: OK 0"),
-            ("Suspend-ClusterNode HV2; & $it; $LASTEXITCODE", "Overall: Warning 1"),
-            ("Stop-LabHost HV2 -TurnOff; Wait-Lab 5m; & $it; $LASTEXITCODE", "Overall: Critical 2"),
-            ("& $it", "1135"),
-            ("Stop-LabHost HV1 -TurnOff; & $it; $LASTEXITCODE", "Overall: Critical 2"),
-            (
-                "Use-LabPreset two-node-csv -Era 2022; Disable-LabNic HV2 iSCSI; Wait-Lab 3m; & $it",
-                "on HV2 Warning BlockRedirected",
-            ),
-            (
-                "Use-LabPreset s2d; Invoke-LabFault DriveFailed WP0001; Wait-Lab 2h; & $it",
-                "Drive WP0001 Warning",
-            ),
-            ("Use-LabPreset two-node-csv -Era 2008R2; & $it", "Overall: OK"),
-            (
-                "Suspend-ClusterResource 'Cluster Disk 2' -RedirectedAccess -Force; & $it",
-                "Warning Redirected",
-            ),
-            (
-                "Use-LabPreset two-node-csv -Era 2008R2; Suspend-ClusterResource 'Cluster Disk 2' -Force; & $it",
-                "Warning In maintenance",
-            ),
-            (
-                "Use-LabPreset datacenter -Era 2019 -Nodes 3 -VMs 6; Set-LabVMDiskLoad VM2 100Mbps
-                Invoke-LabFault PoolFull ARRAY1; Wait-Lab 10m; & $it",
-                "VM2 Critical PausedCritical",
-            ),
-            ("Use-LabPreset s2d; & $it", "Overall: OK"),
-            ("Invoke-LabFault DriveLost WP0001, WP0005; Wait-Lab 1m; & $it", "Volume1 Warning Degraded"),
-            ("Get-ClusterSharedVolume | Stop-ClusterResource; & $it", "Critical Offline"),
-        ],
-    );
-}
-
-#[test]
-fn capacity_is_counted_without_the_largest_node() {
-    play(
-        "Get-ClusterCapacity",
-        &[
-            ("& $it", "40.0 GB to spare"),
-            ("& $it -ReserveGB 44", "lacks 2.0 GB"),
-            ("Suspend-ClusterNode HV1; & $it", "lacks 6.0 GB"),
-            ("Stop-LabHost HV1 -TurnOff; Wait-Lab 40s; & $it", "not counted: HV1."),
-        ],
-    );
-}
-
-#[test]
-fn anti_affinity_is_set_once_and_parts_the_roles() {
-    play(
-        "Set-AntiAffinity",
-        &[
-            ("& $it -WhatIf", "SQL1 HV1 {} WEB1 HV1 {}"),
-            ("& $it | Out-Null; & $it", "SQL1 HV1 {KeepApart} WEB1 HV2 {KeepApart}"),
-            (
-                "$g = Get-ClusterGroup WEB1; $g.Name = 'W'; $g.Priority = 1000; (Get-ClusterGroup W).Priority",
-                "1000",
-            ),
-        ],
-    );
-}
-
-#[test]
-fn readiness_names_the_obstacle() {
-    play(
-        "Test-MigrationReadiness",
-        &[
-            ("& $it", "SQL1 HV2 True TEST1 HV2 False VM is Off"),
-            (
-                "Set-ClusterOwnerNode -Resource 'Virtual Machine TEST1' HV1; & $it TEST1",
-                "not a possible owner",
-            ),
-            (
-                "Move-ClusterVirtualMachineRole WEB1 HV2; (Get-Cluster).ClusterEnforcedAntiAffinity = 1
-                Get-ClusterGroup SQL1, WEB1 | % { $_.AntiAffinityClassNames = 'a' }; & $it SQL1",
-                "False must not run beside WEB1",
-            ),
-            ("Disable-VMMigration -ComputerName HV2; & $it SQL1", "False live migration is disabled"),
-            ("Invoke-LabFault BackupRunning SQL1; & $it SQL1", "False Backing up"),
-            ("Suspend-ClusterNode HV2; & $it SQL1", "False node is Paused"),
-        ],
-    );
-}
-
-#[test]
-fn the_build_logs_its_steps_and_its_failure() {
-    play(
-        "New-HyperVCluster",
-        &[
-            ("& $it -Node N9", "ERROR: N9 does not answer."),
-            ("& $it", "HVCLUSTER is ready with 2 nodes"),
-            ("(Get-ClusterQuorum).QuorumResource.State; (Get-ClusterSharedVolume).State", "Online Online"),
-            (r"Get-Content C:\Temp\HVCLUSTER-build.log", "[ERROR] Preparing N9 failed"),
-        ],
-    );
-}
-
-#[test]
-fn volumes_end_evenly_spread() {
-    play("Optimize-CsvOwnership", &[("& $it -WhatIf", "4 N1"), ("& $it", "2 N1 2 N2")]);
-}
-
-#[test]
-fn the_guest_report_can_be_read_back() {
-    play(
-        "Get-GuestReport",
-        &[
-            ("& $it", "3 VMs saved"),
-            (r"Import-Csv C:\Temp\guests.csv | % { $_.Name, $_.MemoryGB }", "SQL1 4 TEST1 1 WEB1 2"),
-        ],
-    );
-}
-
-#[test]
-fn the_measured_failover_includes_the_four_minutes_of_isolation() {
-    play(
-        "Measure-Failover",
-        &[
-            ("$r = & $it; $r.To, $r.Passed, ($r.Seconds -gt 240)", "HV2 True True"),
-            ("Wait-Lab 5m; (Get-ClusterNode).State", "Up Up"),
-        ],
-    );
-}
-
-#[test]
 fn the_cmdlet_reference_is_the_descriptions() {
     let page = expect_test::expect_file!["../../../../docs/cmdlets.md"];
     let mut text = page.data().split_once("\n## ").expect("the modules follow an introduction").0.to_owned();
@@ -277,4 +97,14 @@ fn entry(it: &AnyCmdlet) -> String {
     let (name, synopsis) = (it.name, lab_text::html::escape(it.synopsis));
     let summary = format!("<summary><b>{name}</b>{aliases} {synopsis}</summary>");
     format!("<details id=\"{name}\">{summary}\n\n```text\n{text}\n```\n</details>\n")
+}
+
+#[test]
+fn the_classroom_script_of_the_manual_builds_a_file_server() {
+    let (_, section) =
+        include_str!("../../../../docs/console.md").split_once("id=\"classroom\"").expect("it is there");
+    let script =
+        section.split("```").nth(1).and_then(|it| it.strip_prefix("powershell")).expect("it has a script");
+    let question = "(Get-ClusterGroup FILES).State; (Get-ClusterNetwork).Role; (Get-Cluster).Domain";
+    assert_eq!(Console::after(script).run(question), ["Online", "ClusterAndClient", "school.example"]);
 }

@@ -117,8 +117,9 @@ fn scale_out_shares_and_repair_timeouts_are_exported() {
 #[test]
 fn a_renamed_mount_point_is_exported() {
     let mut session = Session::new(Start { preset: Preset::Empty, seed: 1 });
-    let script = format!("{}; ren A data; ren data Data", crate::cluster_objects::EMPTY_VOLUMES);
-    Shell::new().run(&script, &mut session);
+    let script = r"Use-LabPreset s2d -Era 2022; Enter-PSSession N1; cd C:\ClusterStorage
+        New-Volume -FriendlyName A -StoragePoolFriendlyName S2D* -Size 10GB; ren A data; ren data Data";
+    Shell::new().run(script, &mut session);
     assert!(session.world().csvs.values().any(|csv| csv.folder.as_str() == "Data"));
     check_scenario(&mut session);
 }

@@ -1,11 +1,12 @@
 //! Every command about teams, VLANs and limits round-trips.
 
 use super::round_trip::RoundTrip;
-use crate::spaces::lab;
+use crate::support::Console;
 
 #[test]
 fn every_network_command_has_a_line_that_gives_it_back() {
-    let (mut shell, mut session) = lab("Use-LabPreset s2d -Nodes 2 -Era 2022; Enter-PSSession N1");
+    let Console { mut shell, mut session } =
+        Console::after("Use-LabPreset s2d -Nodes 2 -Era 2022; Enter-PSSession N1");
     let mut trip = RoundTrip::of(session.clone());
     for line in include_str!("networks.ps1").lines().skip(1) {
         let before = session.journal().len();
