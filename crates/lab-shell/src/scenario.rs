@@ -113,8 +113,9 @@ impl Recorder {
     }
 }
 
-/// The restart or the change of claims that follows the installation of a feature is a line of its own.
-fn script_line(world: &lab_world::World, command: &Command) -> String {
+/// The line of a command in an export. The restart or the change of claims that follows the installation of a feature is
+/// a line of its own.
+pub fn script_line(world: &lab_world::World, command: &Command) -> String {
     let line = mirror::line(world, command);
     match command {
         Command::InstallFeature { feature: Feature::HyperV, .. } => line + " -WarningAction SilentlyContinue",

@@ -1,22 +1,70 @@
-//! What is different in the console of a lesson.
+//! The scripts of the format `lesson 1` keep their results.
+
+use lab_shell::convert_lesson_script;
 
 use crate::support::Console;
 
 const ON_A_HOST: &str = "Use-LabPreset two-node-csv -Era 2022; Enter-PSSession HV1";
 
-#[test]
-fn a_lesson_lists_the_system_drive_only_if_it_is_named() {
-    let mut console = Console::after(ON_A_HOST);
-    assert_eq!(console.run("(Get-Volume | Get-Partition -ErrorAction Stop).DiskNumber"), ["0", "1", "2"]);
-    console.shell.hide_system_drives();
-    let script = "(Invoke-Command HV1 { Get-Volume }).DiskNumber; (Get-Volume C).DiskNumber";
-    assert_eq!(console.run(script), ["1", "2", "0"]);
+/// Compares the output of a script as it is, and as a lesson in the first format.
+#[track_caller]
+fn check(start: &str, script: &str, today: &str, converted: &str) {
+    let output = |script: &str| {
+        Console::after(&format!("$LabAccessPreference = 'Direct'; {start}")).run(script).join(", ")
+    };
+    assert_eq!([output(script), output(&convert_lesson_script(script))], [today, converted]);
 }
 
 #[test]
-fn in_a_lesson_restarting_an_adapter_plugs_its_cable_in() {
-    let mut console = Console::after(ON_A_HOST);
-    console.shell.hide_system_drives();
-    let script = "Disable-LabNic HV1 Heartbeat; (Restart-NetAdapter Heartbeat -PassThru 3>$null).Status";
-    assert_eq!(console.run(script), ["Up"]);
+fn the_system_disk_is_listed_only_if_it_is_named() {
+    check(ON_A_HOST, "(Get-Disk).Number; (Get-Disk 0).Number", "0, 1, 2, 0", "1, 2, 0");
+    check(ON_A_HOST, "(Get-Partition).DiskNumber", "0, 0, 0, 1, 2", "1, 2");
+    let volumes = "(Invoke-Command HV1 { Get-Volume }).DiskNumber; (Get-Volume C).DiskNumber";
+    check(ON_A_HOST, volumes, "0, 1, 2, 0", "1, 2, 0");
+}
+
+#[test]
+fn a_plain_switch_has_no_virtual_adapter() {
+    check(ON_A_HOST, "(Get-NetAdapter).Count", "5", "4");
+    let holder = "(Get-NetIPAddress | Where-Object IPAddress -eq 10.0.1.11).InterfaceAlias";
+    check(ON_A_HOST, holder, "vEthernet (Public Virtual Network)", "Public");
+    let holder = "(Get-NetIPConfiguration).InterfaceAlias -like '*Public*'";
+    check(ON_A_HOST, holder, "vEthernet (Public Virtual Network)", "Public");
+}
+
+#[test]
+fn the_oldest_vm_comes_first() {
+    check(
+        ON_A_HOST,
+        "$null = New-VM APP1; (Get-VM).Name",
+        "APP1, SQL1, TEST1, WEB1",
+        "SQL1, WEB1, TEST1, APP1",
+    );
+}
+
+#[test]
+fn a_node_has_one_primordial_pool() {
+    check(
+        "Use-LabPreset s2d; Enter-PSSession N1",
+        "(Get-StoragePool).IsPrimordial",
+        "True, True, False",
+        "True, False",
+    );
+}
+
+#[test]
+fn mpio_claims_iscsi_disks_when_it_is_installed() {
+    let script = "$null = Install-WindowsFeature Multipath-IO; (Get-MSDSMAutomaticClaimSettings).iSCSI";
+    check("New-LabHost HV1; Enter-PSSession HV1", script, "False", "True");
+}
+
+#[test]
+fn storage_tests_are_canceled_without_a_lun() {
+    let script = "(Test-Cluster HV1, HV2 3>$null).Results.Result -contains 'Canceled'";
+    check(
+        "Use-LabPreset classroom -Servers HV1, HV2; icm HV1, HV2 { Install-WindowsFeature Failover-Clustering }",
+        script,
+        "False",
+        "True",
+    );
 }

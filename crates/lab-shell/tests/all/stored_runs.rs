@@ -121,7 +121,27 @@ fn a_stored_run_that_never_updated_its_pool_opens_whole() {
     recipe.commands.retain(|entry| *entry.command != update);
     assert_eq!(recipe.commands.len() + 1, session.journal().len());
     assert!(recipe.play().faithful);
-    let script = scenario::write(&session);
+    let script = scenario::write(&session).replace(scenario::BEGIN_REPLAY, "$LabWaitPreference = 'None'");
     let lines: Vec<_> = script.lines().filter(|line| !line.starts_with("Update-StoragePool")).collect();
     assert_eq!(Console::after(&lines.join("\n")).run("(Get-VirtualDisk Thin).ProvisioningType"), ["Thin"]);
+}
+
+/// An export as the releases 4ae3de58 and dc8ac331 wrote it.
+const EARLIER_EXPORT: &str = "# Only Wait-Lab lets time pass here: every command comes at its moment.
+$LabWaitPreference = 'None'
+Use-LabPreset classroom -Servers HV1 -Era 2022 -Drives 0
+Disable-LabNic HV1 Ethernet
+Install-WindowsFeature Multipath-IO -ComputerName HV1
+$LabWaitPreference = $null";
+
+#[test]
+fn an_earlier_export_reaches_a_host_without_a_network_and_gives_one_command_for_each_line() {
+    for script in [EARLIER_EXPORT, r".\export.ps1", "Import-LabScenario (Get-Content export.ps1 -Raw)"] {
+        let mut console = Console::after("");
+        console.shell.put_file("export.ps1", EARLIER_EXPORT).unwrap();
+        console.run(script);
+        let last = console.session.journal().last().map(|entry| &*entry.command);
+        assert!(matches!(last, Some(Command::InstallFeature { .. })), "{script}: {last:?}");
+        assert!(console.shell.variable("LabAccessPreference").is_null(), "{script}");
+    }
 }

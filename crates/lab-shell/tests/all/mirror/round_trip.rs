@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use lab_kernel::SimDuration;
 use lab_session::{Session, Start};
+use lab_shell::scenario::{self, BEGIN_REPLAY};
 use lab_shell::{Shell, mirror};
 use lab_world::Command;
 use lab_world::preset::Preset;
@@ -33,14 +34,14 @@ impl RoundTrip {
             return;
         }
         assert_is_written_in_an_empty_lab(&command);
-        let line = mirror::line(self.session.world(), &command);
+        let line = scenario::script_line(self.session.world(), &command);
         let tree = self.parser.parse(&line, None).expect("no time limit is set");
         if tree.root_node().has_error() {
             self.wrong.push(format!("not PowerShell: {line}"));
         }
         let mut copy = self.session.clone();
         let before = copy.journal().len();
-        let outcome = Shell::new().run(&format!("$LabWaitPreference = 'None'\n{line}"), &mut copy);
+        let outcome = Shell::new().run(&format!("{BEGIN_REPLAY}\n{line}"), &mut copy);
         let journaled: Vec<&Command> = copy.journal()[before..].iter().map(|entry| &*entry.command).collect();
         if journaled != [&command] {
             let said = outcome.lines().join("\n");

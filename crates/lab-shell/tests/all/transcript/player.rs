@@ -108,7 +108,8 @@ impl<'a> Player<'a> {
             Item::Error(error) => vec![format!("ERROR: {}", error.message)],
             _ => item.lines(),
         });
-        Output { shown, values: values.filter(|line| !line.is_empty()).collect() }
+        let values = values.filter(|line| !line.is_empty()).chain([format!("[gaps: {gaps}]")]);
+        Output { shown, values: values.collect() }
     }
 
     /// Returns what the script prints, and the number of gaps that it meets.
