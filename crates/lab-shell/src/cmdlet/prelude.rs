@@ -5,7 +5,7 @@ pub(crate) use lab_cluster::settings::table;
 pub(crate) use lab_kernel::SimDuration;
 pub(crate) use lab_script::bind::signature::{Empty, Kind, Param, Pipe};
 pub(crate) use lab_script::cmdlet::{Confirms, Example, Input, Trait};
-pub(crate) use lab_script::format::view::{Difference, View, plain, same, table, titled};
+pub(crate) use lab_script::format::view::{Difference, View, plain, same, table};
 pub(crate) use lab_script::value::{Object, Value, same_name};
 pub(crate) use lab_script::{Category, ErrorRecord};
 pub(crate) use lab_session::Session;

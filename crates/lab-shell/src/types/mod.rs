@@ -3,7 +3,6 @@
 
 pub(crate) mod enums;
 mod host;
-mod lab;
 mod networks;
 pub(crate) mod spaces;
 mod system;
@@ -73,9 +72,7 @@ fn state(item: &Value, state: Value) -> Value {
 }
 
 pub(crate) fn all() -> impl Iterator<Item = &'static View> {
-    [windows::ALL, system::ALL, host::ALL, lab::ALL, networks::ALL, spaces::ALL, tasks::ALL]
-        .into_iter()
-        .flatten()
+    [windows::ALL, system::ALL, host::ALL, networks::ALL, spaces::ALL, tasks::ALL].into_iter().flatten()
 }
 
 pub(crate) fn of(name: &str) -> Option<&'static View> {

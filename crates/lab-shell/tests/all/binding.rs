@@ -13,13 +13,10 @@ use crate::support::empty_lab;
 
 const GET: Cmdlet = Cmdlet {
     name: "Get-Group",
-    aliases: &[],
     synopsis: "Yields two groups.",
     signature: &[Param::new("Name", Kind::List(&Kind::Text), "Which.").at(0).from_pipe(Pipe::Either)],
     input: Input::Each,
-    changes: false,
-    examples: &[],
-    run: Run::Now(get),
+    ..Cmdlet::new(Run::Now(get))
 };
 
 fn get(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
@@ -38,7 +35,6 @@ fn get(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 
 const MOVE: Cmdlet = Cmdlet {
     name: "Move-Group",
-    aliases: &[],
     synopsis: "Says where it would move a group.",
     signature: &[
         Param::new("Name", Kind::Text, "Which.").at(0).required().from_pipe(Pipe::Either),
@@ -52,8 +48,7 @@ const MOVE: Cmdlet = Cmdlet {
     ],
     input: Input::Each,
     changes: true,
-    examples: &[],
-    run: Run::Now(move_group),
+    ..Cmdlet::new(Run::Now(move_group))
 };
 
 fn move_group(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

@@ -53,10 +53,34 @@ impl Body for Borrowed {
 
 /// The same cmdlet under a name that means nothing. Its real name becomes an alias.
 fn renamed(cmdlet: &'static AnyCmdlet) -> &'static AnyCmdlet {
-    let &Cmdlet { name, aliases, synopsis, signature, input, changes, examples, .. } = cmdlet;
+    let &Cmdlet {
+        name,
+        aliases,
+        synopsis,
+        signature,
+        input,
+        changes,
+        confirms,
+        origin,
+        traits,
+        examples,
+        ..
+    } = cmdlet;
     let (name, aliases) = ("Any-Name", [aliases, &[name]].concat().leak());
     let run = Borrowed(cmdlet);
-    Box::leak(Box::new(Cmdlet { name, aliases, synopsis, signature, input, changes, examples, run }))
+    Box::leak(Box::new(Cmdlet {
+        name,
+        aliases,
+        synopsis,
+        signature,
+        input,
+        changes,
+        confirms,
+        origin,
+        traits,
+        examples,
+        run,
+    }))
 }
 
 #[test]

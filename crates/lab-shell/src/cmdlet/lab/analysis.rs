@@ -1,6 +1,5 @@
 //! Downtime, weak points and invariants.
 
-use lab_script::format::view::table;
 use lab_view::availability::{AvailabilityView, Cause, availability};
 use lab_view::weak_point::{
     Plan, Search, Service, WeakPoint, failures_text, not_judged, service_name, services_up,

@@ -1,6 +1,5 @@
 //! Storage arrays, and the share for a witness.
 
-use lab_script::format::view::table;
 use lab_world::command::{ArrayChange, ArrayKind, ArraySpec, Licence};
 use lab_world::hardware::HardwareEdit;
 use lab_world::target_software::CONSOLE_PORT;

@@ -1,7 +1,7 @@
 //! What is true of a cluster, whatever its nodes believe.
 
 use lab_cluster::{ClusterService, Database};
-use lab_script::format::view::{Shape, table};
+use lab_script::format::view::Shape;
 use lab_session::explore::{Explorer, Layer, Lost, Matrix, Outcome};
 use lab_view::choice;
 use lab_view::hosts::{NodeStatus, node_state};
@@ -244,6 +244,26 @@ async fn get_quorum_matrix(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> 
     Ok(())
 }
 
+const CELL_VIEW: View = table(
+    "LabQuorumCell",
+    "a combination of losses",
+    &[same("Up"), same("Down"), same("Witness"), same("Verdict"), same("Orders"), same("Because")],
+);
+
+const POOL_CELL_VIEW: View = table(
+    "LabPoolQuorumCell",
+    "a combination of losses",
+    &[
+        same("Up"),
+        same("Down"),
+        same("Witness"),
+        same("Verdict"),
+        same("Pool"),
+        same("Volumes"),
+        same("Orders"),
+    ],
+);
+
 fn quorum_matrix_row(world: &World, explorer: &Explorer, place: usize) -> Object {
     let (matrix, cell) = (explorer.matrix(), &explorer.matrix().cells[place]);
     let lost = cell.lost;
@@ -253,14 +273,13 @@ fn quorum_matrix_row(world: &World, explorer: &Explorer, place: usize) -> Object
         (true, false) => "Up",
         (true, true) => "Lost",
     };
-    let cluster =
-        Object::new(if explorer.storage().next().is_some() { "LabPoolQuorumCell" } else { "LabQuorumCell" })
-            .with("Up", nodes(world, matrix, left))
-            .with("Down", nodes(world, matrix, lost))
-            .with("Witness", witness)
-            .with("Verdict", cell.fate().map_or("Unknown", word))
-            .with("Because", because(world, matrix, cell))
-            .with("Orders", cell.in_turn.alive.saturating_add(cell.in_turn.dead).max(1));
+    let cluster = Object::of(if explorer.storage().next().is_some() { &POOL_CELL_VIEW } else { &CELL_VIEW })
+        .with("Up", nodes(world, matrix, left))
+        .with("Down", nodes(world, matrix, lost))
+        .with("Witness", witness)
+        .with("Verdict", cell.fate().map_or("Unknown", word))
+        .with("Because", because(world, matrix, cell))
+        .with("Orders", cell.in_turn.alive.saturating_add(cell.in_turn.dead).max(1));
     explorer.storage().fold(cluster, |row, (layer, matrix)| {
         let (cell, reason) =
             (&matrix.cells[place], if layer == Layer::Pool { "PoolBecause" } else { "VolumesBecause" });

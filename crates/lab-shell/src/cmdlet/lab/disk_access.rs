@@ -1,6 +1,5 @@
 //! How hosts reach a disk: paths, SCSI commands, and the cluster's record of it.
 
-use lab_script::format::view::table;
 use lab_units::scsi::{PrKey, ReservationType, ScsiStatus};
 use lab_world::command::{ScsiAction, ScsiSpec};
 use lab_world::multipath::PathState;

@@ -65,8 +65,14 @@ fn get_event(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     Ok(())
 }
 
+const EVENT_VIEW: View = table(
+    "LabEvent",
+    "an event",
+    &[same("Number"), same("Time"), same("Computer"), same("Id"), same("Level"), same("Message")],
+);
+
 fn object(event: &EventView) -> Object {
-    Object::new("LabEvent")
+    Object::of(&EVENT_VIEW)
         .with("Time", time_of(event.time))
         .with("Source", event.source)
         .with("Id", event.number)

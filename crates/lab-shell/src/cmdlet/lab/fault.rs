@@ -1,6 +1,5 @@
 //! Failures.
 
-use lab_script::format::view::table;
 use lab_units::ClusterId;
 use lab_world::fault::{self, Fault, FaultTarget, FaultTargetKind, Moment};
 use lab_world::state::{Network, Power};

@@ -1,7 +1,5 @@
 //! Undo, redo and branches.
 
-use lab_script::format::view::table;
-
 use super::{branch_error, command_object, time_of};
 use crate::cmdlet::prelude::*;
 use crate::mirror;

@@ -1,6 +1,5 @@
 //! Hosts: their hardware and their power.
 
-use lab_script::format::view::table;
 use lab_world::command::{Edition, HostAccess, HostSpec, PathPolicy};
 use lab_world::hardware::HardwareEdit;
 use lab_world::state::Host;

@@ -1,6 +1,5 @@
 //! LUNs and their masking.
 
-use lab_script::format::view::table;
 use lab_world::command::{GuestSan, LunSpec};
 use lab_world::hardware::HardwareEdit;
 

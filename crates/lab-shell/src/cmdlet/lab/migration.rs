@@ -1,7 +1,6 @@
 //! Live migrations, their policy, and what a client feels of them.
 
 use lab_kernel::SimTime;
-use lab_script::format::view::table;
 use lab_units::MigrationId;
 use lab_world::command::{PolicyChange, StopRuleName};
 use lab_world::precopy::Pass;

@@ -1,6 +1,5 @@
 //! Physical networks.
 
-use lab_script::format::view::table;
 use lab_units::BitsPerSec;
 use lab_world::command::NetworkSpec;
 use lab_world::hardware::HardwareEdit;

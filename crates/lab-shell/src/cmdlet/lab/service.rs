@@ -1,7 +1,6 @@
 //! Services, and roles that the lab makes in one step.
 
 use lab_cluster::Order;
-use lab_script::format::view::table;
 use lab_units::{Bytes, ServiceId};
 use lab_view::service::contrast::{Contrast, LEFT_OUT, Trial};
 use lab_view::service::{Downtime, design, runs_on, traps};

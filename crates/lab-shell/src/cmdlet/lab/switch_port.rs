@@ -1,6 +1,5 @@
 //! The ports of physical switches, which Windows can neither see nor set.
 
-use lab_script::format::view::table;
 use lab_world::converged::{AdapterChange, Endpoint, NetworkEdit, vlan_ids};
 use lab_world::traffic::Direction;
 

@@ -1,6 +1,5 @@
 //! Test traffic, and the list of all that is being sent.
 
-use lab_script::format::view::table;
 use lab_world::converged::{Endpoint, NetworkEdit, Stream};
 use lab_world::state::MigrationState;
 use lab_world::traffic::{Direction, Sender};

@@ -1,7 +1,6 @@
 //! Lists the management server's view, and compares it with reality.
 
 use lab_cloud::{Denial, Server, Setting, State, internal_name};
-use lab_script::format::view::table;
 use lab_view::cloud as view;
 use lab_view::text::clock;
 use lab_world::cloud::Cloud;
@@ -96,8 +95,8 @@ fn list(run: &mut Invocation<'_>, what: &str, all: Vec<(Name, Object)>) -> Resul
     Ok(())
 }
 
-fn row(kind: &'static str, name: &Name, more: impl FnOnce(Object) -> Object) -> (Name, Object) {
-    (name.clone(), more(Object::new(kind).with("Name", name.as_str())))
+fn row(view: &'static View, name: &Name, more: impl FnOnce(Object) -> Object) -> (Name, Object) {
+    (name.clone(), more(Object::of(view).with("Name", name.as_str())))
 }
 
 const CLOUD_VIEW: View = table(
@@ -122,10 +121,16 @@ fn cloud(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     Ok(())
 }
 
+const HOST_VIEW: View = table(
+    "LabCloudHost",
+    "a host of the cloud",
+    &[same("Name"), same("Id"), same("State"), same("ClusterName")],
+);
+
 fn hosts(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let world = run.world();
     let one = |host: &lab_cloud::Host| {
-        row("LabCloudHost", &world.host_name(host.machine), |it| {
+        row(&HOST_VIEW, &world.host_name(host.machine), |it| {
             it.with("Id", view::host_id(world, host.machine) as i64)
                 .with("State", format!("{:?}", host.state))
                 .with("ClusterName", host.cluster.as_str())
@@ -134,12 +139,18 @@ fn hosts(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     list(run, "host", server(world)?.members().map(one).collect())
 }
 
+const INSTANCE_VIEW: View = table(
+    "LabCloudInstance",
+    "an instance",
+    &[same("Name"), same("InternalName"), same("Zone"), same("State"), same("HostName"), same("Offering")],
+);
+
 fn instances(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let (world, server) = (run.world(), server(run.world())?);
     let one = |(at, instance): (u32, &lab_cloud::Instance)| {
         let is_off = matches!(instance.state, State::Stopped | State::Destroyed);
         let zone = server.host(instance.host).and_then(|host| server.zone_of(&host.cluster).ok());
-        row("LabCloudInstance", &instance.name, |it| {
+        row(&INSTANCE_VIEW, &instance.name, |it| {
             it.with("InternalName", internal_name(at).as_str())
                 .with("Zone", zone.map(Name::as_str))
                 .with("State", format!("{:?}", instance.state))
@@ -152,10 +163,13 @@ fn instances(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     list(run, "instance", (0..).zip(&server.instances).map(one).collect())
 }
 
+const SETTING_VIEW: View =
+    table("LabCloudSetting", "a global setting", &[same("Name"), same("Value"), same("Description")]);
+
 fn settings(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let server = server(run.world())?;
     let one = |setting: Setting| {
-        row("LabCloudSetting", &setting.name().into(), |it| {
+        row(&SETTING_VIEW, &setting.name().into(), |it| {
             it.with("Value", setting.text(server.setting(setting))).with("Description", setting.about())
         })
     };
@@ -183,11 +197,17 @@ fn log(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     Ok(())
 }
 
+const BELIEF_VIEW: View = table(
+    "LabCloudBelief",
+    "a belief of the cloud",
+    &[same("Name"), same("Believed"), same("Truth"), same("Agree"), same("AgeSeconds")],
+);
+
 fn compare(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     installed(run.world())?;
     let now = run.session().now();
     let one = |belief: view::Belief| {
-        row("LabCloudBelief", &belief.name, |it| {
+        row(&BELIEF_VIEW, &belief.name, |it| {
             it.with("Believed", belief.believed)
                 .with("Truth", belief.truth)
                 .with("Agree", belief.agrees)
