@@ -15,8 +15,7 @@ const STOP: Cmdlet<Run> = Cmdlet {
     ],
     input: lab_script::cmdlet::Input::None,
     changes: true,
-    examples: &[],
-    run: Run::Now(|_| Ok(())),
+    ..Cmdlet::new(Run::Now(|_| Ok(())))
 };
 
 /// `¦` marks the cursor, at the end if missing.
