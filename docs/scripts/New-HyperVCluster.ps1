@@ -45,7 +45,8 @@ foreach ($computer in $Node) {
 Invoke-Step 'Validating' { Test-Cluster -Node $Node }
 Invoke-Step 'Forming the cluster' {
     $settings = @{ Name = $Name; Node = $Node; StaticAddress = $Address; NoStorage = $true }
-    New-Cluster @settings
+    # It warns that there is no witness, which the next step adds.
+    New-Cluster @settings -WarningAction SilentlyContinue
 }
 Invoke-Step 'Adding storage' {
     $witness, $volumes = Get-ClusterAvailableDisk -Cluster $Name | Sort-Object Size | Add-ClusterDisk

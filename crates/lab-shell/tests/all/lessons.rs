@@ -54,7 +54,8 @@ fn a_node_has_one_primordial_pool() {
 
 #[test]
 fn mpio_claims_iscsi_disks_when_it_is_installed() {
-    let script = "$null = Install-WindowsFeature Multipath-IO; (Get-MSDSMAutomaticClaimSettings).iSCSI";
+    let script =
+        "$null = Install-WindowsFeature Multipath-IO 3>$null; (Get-MSDSMAutomaticClaimSettings).iSCSI";
     check("New-LabHost HV1; Enter-PSSession HV1", script, "False", "True");
 }
 

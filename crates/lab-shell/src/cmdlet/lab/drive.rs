@@ -27,7 +27,7 @@ pub(super) const ADD: Cmdlet = Cmdlet {
     changes: true,
     examples: &[Example {
         script: "New-LabHost HV1 | Out-Null\nAdd-LabDrive HV1 -Size 500GB -Count 2\n(Get-Disk -CimSession HV1).Number",
-        output: "1\n2",
+        output: "0\n1\n2",
     }],
     run: Run::Now(add),
     ..LAB_CMDLET

@@ -55,7 +55,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     confirms: Confirms::Never,
     examples: &[Example {
         script: "Use-LabPreset empty -Seed 1\nNew-LabNetwork Public -Subnet 10.0.1.0/24 -Bandwidth 1Gbps | Out-Null\n'HV1', 'HV2' | ForEach-Object { New-LabHost $_; Add-LabNic $_ -Network Public; Install-WindowsFeature Failover-Clustering -ComputerName $_ } | Out-Null\nNew-Cluster CLUSTER1 -Node HV1, HV2 -StaticAddress 10.0.1.100",
-        output: "Name\n----\nCLUSTER1",
+        output: "WARNING: There were issues while creating the clustered role that may prevent it from starting. For more information view the report file below.\nWARNING: Report file location: C:\\Windows\\Cluster\\Reports\\Create Cluster Wizard CLUSTER1 on 2026.01.05 At 00.00.01.htm\nName\n----\nCLUSTER1",
     }],
     run: Run::Needs(&[Need::StableCluster], &Run::Waits(|run| Box::pin(self::run(run)))),
     ..WINDOWS_CMDLET
@@ -75,11 +75,15 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     if !run.should_process(&name) {
         return Ok(());
     }
-    hosts.iter().try_for_each(|host| check_network(run, *host))?;
+
     // Disks can be added one by one only after the wait for the cluster.
     let picks_disks = !run.flag("NoStorage") && run.waits() && must_pick_disks(run.world(), &hosts);
     let no_storage = run.flag("NoStorage") || picks_disks;
-    run.submit(Command::CreateCluster { name: Name::from(name.as_str()), hosts: hosts.clone(), no_storage })?;
+    let create = Command::CreateCluster { name: Name::from(name.as_str()), hosts: hosts.clone(), no_storage };
+    // The refusal of the World says more than that a node is out of reach.
+    run.admit(&create)?;
+    hosts.iter().try_for_each(|host| check_network(run, *host))?;
+    run.submit(create)?;
 
     note_missing_address(run);
     run.set_target_cluster(run.world().cluster_of(hosts[0]));

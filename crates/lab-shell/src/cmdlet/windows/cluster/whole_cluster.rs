@@ -229,8 +229,8 @@ async fn start_cluster(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         }
         !stays_out
     });
+    on.retain(|(_, host)| check_network(run, *host).map_err(|error| run.write_error(error)).is_ok());
     for (_, host) in &on {
-        check_network(run, *host)?;
         start(run, *host, mode).await?;
     }
     wait_as_requested(run, START_LIMIT, &format!("The start of {name}"), |world| {

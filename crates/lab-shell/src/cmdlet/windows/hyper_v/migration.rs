@@ -61,7 +61,7 @@ pub(super) const ADD: Cmdlet = Cmdlet {
     input: Input::Each,
     changes: true,
     examples: &[Example {
-        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022\nEnter-PSSession N1\nAdd-VMMigrationNetwork '10.0.2.0/24' 5\n(Get-VMMigrationNetwork).Subnet",
+        script: "New-LabHost HV1 | Out-Null\nInstall-WindowsFeature Hyper-V -ComputerName HV1 -Restart | Out-Null\nEnter-PSSession HV1\nAdd-VMMigrationNetwork '10.0.2.0/24' 5\n(Get-VMMigrationNetwork).Subnet",
         output: "WARNING: The setting MigrationNetwork of a host is stored only: the simulation ignores it.\n10.0.2.0/24",
     }],
     run: Run::Now(|run| on_each_host(run, "ComputerName", add)),
@@ -78,7 +78,7 @@ pub(super) const GET: Cmdlet = Cmdlet {
     ],
     input: Input::Each,
     examples: &[Example {
-        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022\nEnter-PSSession N1\nAdd-VMMigrationNetwork '10.0.2.0/24' 5\n(Get-VMMigrationNetwork).Priority",
+        script: "New-LabHost HV1 | Out-Null\nInstall-WindowsFeature Hyper-V -ComputerName HV1 -Restart | Out-Null\nEnter-PSSession HV1\nAdd-VMMigrationNetwork '10.0.2.0/24' 5\n(Get-VMMigrationNetwork).Priority",
         output: "WARNING: The setting MigrationNetwork of a host is stored only: the simulation ignores it.\n5",
     }],
     run: Run::Now(|run| on_each_host(run, "ComputerName", list)),
@@ -92,7 +92,7 @@ pub(super) const SET: Cmdlet = Cmdlet {
     input: Input::Each,
     changes: true,
     examples: &[Example {
-        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022\nEnter-PSSession N1\nAdd-VMMigrationNetwork '10.0.2.0/24' 5\nSet-VMMigrationNetwork '10.0.2.0/24' -NewPriority 1\n(Get-VMMigrationNetwork).Priority",
+        script: "New-LabHost HV1 | Out-Null\nInstall-WindowsFeature Hyper-V -ComputerName HV1 -Restart | Out-Null\nEnter-PSSession HV1\nAdd-VMMigrationNetwork '10.0.2.0/24' 5\nSet-VMMigrationNetwork '10.0.2.0/24' -NewPriority 1\n(Get-VMMigrationNetwork).Priority",
         output: "WARNING: The setting MigrationNetwork of a host is stored only: the simulation ignores it.\n1",
     }],
     run: Run::Now(|run| on_each_host(run, "ComputerName", set)),
@@ -106,7 +106,7 @@ pub(super) const REMOVE: Cmdlet = Cmdlet {
     input: Input::Each,
     changes: true,
     examples: &[Example {
-        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022\nEnter-PSSession N1\nAdd-VMMigrationNetwork '10.0.2.0/24' 5\nRemove-VMMigrationNetwork '10.*'\n@(Get-VMMigrationNetwork).Count",
+        script: "New-LabHost HV1 | Out-Null\nInstall-WindowsFeature Hyper-V -ComputerName HV1 -Restart | Out-Null\nEnter-PSSession HV1\nAdd-VMMigrationNetwork '10.0.2.0/24' 5\nRemove-VMMigrationNetwork '10.*'\n@(Get-VMMigrationNetwork).Count",
         output: "WARNING: The setting MigrationNetwork of a host is stored only: the simulation ignores it.\n0",
     }],
     run: Run::Now(|run| on_each_host(run, "ComputerName", remove)),

@@ -81,7 +81,7 @@ pub(super) const VERSIONS: Cmdlet = Cmdlet {
     input: Input::Each,
     examples: &[Example {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nGet-VMHostSupportedVersion N1",
-        output: "Name                          Version IsDefault\n----                          ------- ---------\nMicrosoft Windows Server 2016 8.0         False\nMicrosoft Windows Server 2019 9.0         False\nMicrosoft Windows Server 2022 10.0         True",
+        output: "WARNING: Gap in the lab, line 2: The lab has no configuration versions with a minor number, such as 8.3. Windows lists them too.\nName                          Version IsDefault\n----                          ------- ---------\nMicrosoft Windows Server 2016 8.0         False\nMicrosoft Windows Server 2019 9.0         False\nMicrosoft Windows Server 2022 10.0         True",
     }],
     run: Run::Now(|run| on_each_host(run, "ComputerName", show_versions)),
     ..WINDOWS_CMDLET

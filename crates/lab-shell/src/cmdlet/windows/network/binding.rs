@@ -52,7 +52,7 @@ pub(super) const GET: Cmdlet = Cmdlet {
     signature: &[NAMES, DESCRIPTIONS, COMPONENT, DISPLAY_NAME, CIM],
     input: Input::Each,
     examples: &[Example {
-        script: "Use-LabPreset two-node-csv -Seed 1\nGet-NetAdapterBinding Heartbeat -CimSession HV1",
+        script: "Use-LabPreset two-node-csv -Seed 1\nGet-NetAdapterBinding Heartbeat -ComponentID ms_msclient, ms_server -CimSession HV1",
         output: "Name      DisplayName                                     ComponentID Enabled\n----      -----------                                     ----------- -------\nHeartbeat Client for Microsoft Networks                   ms_msclient True\nHeartbeat File and Printer Sharing for Microsoft Networks ms_server   True",
     }],
     run: Run::Now(get),
@@ -155,7 +155,7 @@ pub(super) const ENABLE: Cmdlet = Cmdlet {
     input: Input::Each,
     changes: true,
     examples: &[Example {
-        script: "Use-LabPreset cluster -Era 2012 -Seed 1\nEnter-PSSession N1\nEnable-NetAdapterBinding Public -ComponentID ms_netftflt\n(Get-NetAdapterBinding Public -ComponentID ms_netftflt).Enabled",
+        script: "Use-LabPreset cluster -Era 2012 -Seed 1\nEnter-PSSession N1\nEnable-NetAdapterBinding Heartbeat -ComponentID ms_netftflt\n(Get-NetAdapterBinding Heartbeat -ComponentID ms_netftflt).Enabled",
         output: "True",
     }],
     run: Run::Now(|run| on_each_host(run, "CimSession", |run, host| set(run, host, true))),
@@ -169,7 +169,7 @@ pub(super) const DISABLE: Cmdlet = Cmdlet {
     input: Input::Each,
     changes: true,
     examples: &[Example {
-        script: "Use-LabPreset cluster -Era 2012 -Seed 1\nEnter-PSSession N1\nDisable-NetAdapterBinding Public -ComponentID ms_netftflt\n(Get-NetAdapterBinding Public -ComponentID ms_netftflt).Enabled",
+        script: "Use-LabPreset cluster -Era 2012 -Seed 1\nEnter-PSSession N1\nDisable-NetAdapterBinding Heartbeat -ComponentID ms_netftflt\n(Get-NetAdapterBinding Heartbeat -ComponentID ms_netftflt).Enabled",
         output: "False",
     }],
     run: Run::Now(|run| on_each_host(run, "CimSession", |run, host| set(run, host, false))),

@@ -77,7 +77,7 @@ pub(super) const CONFIGURATION: Cmdlet = Cmdlet {
     ],
     input: Input::Each,
     examples: &[Example {
-        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022\nEnter-PSSession N2\n(Get-NetIPConfiguration Public).IPv4Address.IPAddress",
+        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022\nEnter-PSSession N2\n(Get-NetIPConfiguration 'vEthernet*').IPv4Address.IPAddress",
         output: "10.0.1.12",
     }],
     run: Run::Now(|run| on_each_host(run, "CimSession", list_configurations)),

@@ -60,7 +60,7 @@ pub(super) const NEW: Cmdlet = Cmdlet {
     ],
     changes: true,
     examples: &[Example {
-        script: "Use-LabPreset classroom\nEnter-PSSession SEA-SVR1\n(New-SmbShare FSW C:\\FSW -FullAccess Everyone).Path",
+        script: "Use-LabPreset classroom\nEnter-PSSession SEA-SVR1\nmkdir C:\\FSW | Out-Null\n(New-SmbShare FSW C:\\FSW -FullAccess Everyone).Path",
         output: "C:\\FSW",
     }],
     run: Run::Now(|run| on_each_host(run, "CimSession", create)),
@@ -88,7 +88,7 @@ pub(super) const REMOVE: Cmdlet = Cmdlet {
     changes: true,
     confirms: Confirms::ByDefault,
     examples: &[Example {
-        script: "Use-LabPreset classroom\nEnter-PSSession SEA-SVR1\nNew-SmbShare FSW C:\\FSW | Out-Null\nRemove-SmbShare FSW -Force\n(Get-SmbShare).Count",
+        script: "Use-LabPreset classroom\nEnter-PSSession SEA-SVR1\nmkdir C:\\FSW | Out-Null\nNew-SmbShare FSW C:\\FSW | Out-Null\nRemove-SmbShare FSW -Force\n(Get-SmbShare).Count",
         output: "3",
     }],
     run: Run::Now(|run| on_each_host(run, "CimSession", remove)),

@@ -142,7 +142,7 @@ pub(super) const REMOVE: Cmdlet = Cmdlet {
     changes: true,
     examples: &[Example {
         script: "Use-LabPreset s2d -Bare\nAdd-LabDrive 'N1', 'N2', 'N3' -Media SSD -Count 4\nEnable-ClusterS2D -CacheState Disabled | Out-Null\nGet-VirtualDisk | Remove-VirtualDisk\nRemove-StoragePool S2D*\n(Get-StoragePool).FriendlyName",
-        output: "Primordial",
+        output: "Primordial\nPrimordial",
     }],
     run: Run::Now(|run| change(run, Order::RemovePool).map(drop)),
     ..WINDOWS_CMDLET

@@ -33,7 +33,7 @@ pub(super) const GET_DISK: Cmdlet = Cmdlet {
     input: Input::Each,
     examples: &[Example {
         script: "Use-LabPreset two-node-csv -Seed 1\nGet-Disk -CimSession HV1",
-        output: "Number Friendly Name Serial Number HealthStatus OperationalStatus Total Size Partition Style\n------ ------------- ------------- ------------ ----------------- ---------- ---------------\n     1 ARRAY1 disk   Quorum        Healthy      Online            1 GB       GPT\n     2 ARRAY1 disk   Volume1       Healthy      Online            500 GB     GPT",
+        output: "Number Friendly Name Serial Number HealthStatus OperationalStatus Total Size Partition Style\n------ ------------- ------------- ------------ ----------------- ---------- ---------------\n     0 Local drive                 Healthy      Online            256 GB     GPT\n     1 ARRAY1 disk   Quorum        Healthy      Online            1 GB       GPT\n     2 ARRAY1 disk   Volume1       Healthy      Online            500 GB     GPT",
     }],
     run: Run::Now(get_disk),
     ..WINDOWS_CMDLET
@@ -323,7 +323,7 @@ pub(super) const RESCAN: Cmdlet = Cmdlet {
     confirms: Confirms::Never,
     examples: &[Example {
         script: "Use-LabPreset cluster -Nodes 2 -Witness None -Era 2012R2 -Seed 1\nNew-LabLun ARRAY1 -Name Data -Size 10GB | Out-Null\nGrant-LabLun Data -To N1\nUpdate-HostStorageCache -CimSession N1\nGet-Disk -CimSession N1",
-        output: "Number Friendly Name Serial Number HealthStatus OperationalStatus Total Size Partition Style\n------ ------------- ------------- ------------ ----------------- ---------- ---------------\n     1 ARRAY1 disk   Volume1       Healthy      Online            4 TB       GPT\n     2 ARRAY1 disk   Data          Healthy      Offline           10 GB      RAW",
+        output: "Number Friendly Name Serial Number HealthStatus OperationalStatus Total Size Partition Style\n------ ------------- ------------- ------------ ----------------- ---------- ---------------\n     0 Local drive                 Healthy      Online            256 GB     GPT\n     1 ARRAY1 disk   Volume1       Healthy      Online            4 TB       GPT\n     2 ARRAY1 disk   Data          Healthy      Offline           10 GB      RAW",
     }],
     run: Run::Now(rescan),
     ..WINDOWS_CMDLET

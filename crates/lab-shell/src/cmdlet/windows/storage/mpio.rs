@@ -51,7 +51,7 @@ pub(super) const CLAIM: Cmdlet = Cmdlet {
     signature: &[BUS, HOSTS],
     changes: true,
     examples: &[Example {
-        script: "Use-LabPreset classroom\nEnter-PSSession SEA-SVR1\nInstall-WindowsFeature Multipath-IO -Restart | Out-Null\nEnable-MSDSMAutomaticClaim iSCSI\n(Get-MSDSMAutomaticClaimSettings).iSCSI",
+        script: "Use-LabPreset classroom\nInstall-WindowsFeature Multipath-IO -ComputerName SEA-SVR1 -Restart | Out-Null\nEnter-PSSession SEA-SVR1\nEnable-MSDSMAutomaticClaim iSCSI\n(Get-MSDSMAutomaticClaimSettings).iSCSI",
         output: "True",
     }],
     run: Run::Now(|run| with_mpio(run, |run, host| claim(run, host, true))),
@@ -64,7 +64,7 @@ pub(super) const UNCLAIM: Cmdlet = Cmdlet {
     signature: &[BUS, HOSTS],
     changes: true,
     examples: &[Example {
-        script: "Use-LabPreset classroom\nEnter-PSSession SEA-SVR1\nInstall-WindowsFeature Multipath-IO -Restart | Out-Null\nEnable-MSDSMAutomaticClaim iSCSI\nDisable-MSDSMAutomaticClaim iSCSI\n(Get-MSDSMAutomaticClaimSettings).iSCSI",
+        script: "Use-LabPreset classroom\nInstall-WindowsFeature Multipath-IO -ComputerName SEA-SVR1 -Restart | Out-Null\nEnter-PSSession SEA-SVR1\nEnable-MSDSMAutomaticClaim iSCSI\nDisable-MSDSMAutomaticClaim iSCSI\n(Get-MSDSMAutomaticClaimSettings).iSCSI",
         output: "False",
     }],
     run: Run::Now(|run| with_mpio(run, |run, host| claim(run, host, false))),
@@ -76,7 +76,7 @@ pub(super) const CLAIMS: Cmdlet = Cmdlet {
     synopsis: "Shows the buses whose disks MPIO claims.",
     signature: &[HOSTS],
     examples: &[Example {
-        script: "Use-LabPreset classroom\nEnter-PSSession SEA-SVR1\nInstall-WindowsFeature Multipath-IO -Restart | Out-Null\n(Get-MSDSMAutomaticClaimSettings).iSCSI",
+        script: "Use-LabPreset classroom\nInstall-WindowsFeature Multipath-IO -ComputerName SEA-SVR1 -Restart | Out-Null\nEnter-PSSession SEA-SVR1\n(Get-MSDSMAutomaticClaimSettings).iSCSI",
         output: "False",
     }],
     run: Run::Now(|run| with_mpio(run, show_claims)),
@@ -99,7 +99,7 @@ pub(super) const SET_POLICY: Cmdlet = Cmdlet {
     changes: true,
     confirms: Confirms::Never,
     examples: &[Example {
-        script: "Use-LabPreset classroom\nEnter-PSSession SEA-SVR1\nInstall-WindowsFeature Multipath-IO -Restart | Out-Null\nSet-MSDSMGlobalDefaultLoadBalancePolicy LQD\nGet-MSDSMGlobalDefaultLoadBalancePolicy",
+        script: "Use-LabPreset classroom\nInstall-WindowsFeature Multipath-IO -ComputerName SEA-SVR1 -Restart | Out-Null\nEnter-PSSession SEA-SVR1\nSet-MSDSMGlobalDefaultLoadBalancePolicy LQD\nGet-MSDSMGlobalDefaultLoadBalancePolicy",
         output: "LQD",
     }],
     run: Run::Now(|run| with_mpio(run, set_policy)),
@@ -111,7 +111,7 @@ pub(super) const GET_POLICY: Cmdlet = Cmdlet {
     synopsis: "Shows how MPIO uses several paths.",
     signature: &[HOSTS],
     examples: &[Example {
-        script: "Use-LabPreset classroom\nEnter-PSSession SEA-SVR1\nInstall-WindowsFeature Multipath-IO -Restart | Out-Null\nGet-MSDSMGlobalDefaultLoadBalancePolicy",
+        script: "Use-LabPreset classroom\nInstall-WindowsFeature Multipath-IO -ComputerName SEA-SVR1 -Restart | Out-Null\nEnter-PSSession SEA-SVR1\nGet-MSDSMGlobalDefaultLoadBalancePolicy",
         output: "WARNING: The lab also shows RR if no policy is set. Windows then shows None.\nRR",
     }],
     run: Run::Now(|run| with_mpio(run, show_policy)),
@@ -125,7 +125,7 @@ pub(crate) const SET: Cmdlet = Cmdlet {
     changes: true,
     confirms: Confirms::Never,
     examples: &[Example {
-        script: "Use-LabPreset classroom\nEnter-PSSession SEA-SVR1\nInstall-WindowsFeature Multipath-IO -Restart | Out-Null\nSet-MPIOSetting -NewRetryCount 6\n(Get-MPIOSetting).RetryCount",
+        script: "Use-LabPreset classroom\nInstall-WindowsFeature Multipath-IO -ComputerName SEA-SVR1 -Restart | Out-Null\nEnter-PSSession SEA-SVR1\nSet-MPIOSetting -NewRetryCount 6\n(Get-MPIOSetting).RetryCount",
         output: "WARNING: Gap in the lab, line 4: The setting NewRetryCount of a host is stored only: the simulation ignores it. On Windows it can change the result.\n6",
     }],
     run: Run::Now(|run| with_mpio(run, set_timers)),
@@ -137,7 +137,7 @@ pub(super) const GET: Cmdlet = Cmdlet {
     synopsis: "Shows the timers of MPIO.",
     signature: &[HOSTS],
     examples: &[Example {
-        script: "Use-LabPreset classroom\nEnter-PSSession SEA-SVR1\nInstall-WindowsFeature Multipath-IO -Restart | Out-Null\n(Get-MPIOSetting).PDORemovePeriod",
+        script: "Use-LabPreset classroom\nInstall-WindowsFeature Multipath-IO -ComputerName SEA-SVR1 -Restart | Out-Null\nEnter-PSSession SEA-SVR1\n(Get-MPIOSetting).PDORemovePeriod",
         output: "20",
     }],
     run: Run::Now(|run| with_mpio(run, show_timers)),

@@ -122,7 +122,7 @@ pub(super) const GET_PARTITION: Cmdlet = Cmdlet {
     signature: PARTITIONS,
     input: Input::Each,
     examples: &[Example {
-        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022\nEnter-PSSession N1\nNew-LabLun ARRAY1 -Name Data -Size 10GB | Out-Null\nGrant-LabLun Data -To N1\nUpdate-HostStorageCache\nNew-Volume -DiskNumber 3 -FriendlyName Data -DriveLetter R | Out-Null\n(Get-Disk 3 | Get-Partition).DriveLetter",
+        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022\nEnter-PSSession N1\nNew-LabLun ARRAY1 -Name Data -Size 10GB | Out-Null\nGrant-LabLun Data -To N1\nUpdate-HostStorageCache\nNew-Volume -DiskNumber 3 -FriendlyName Data -DriveLetter R | Out-Null\n(Get-Disk 3 | Get-Partition | Where-Object Type -eq Basic).DriveLetter",
         output: "R",
     }],
     run: Run::Needs(&[Need::Associations], &Run::Now(list_partitions)),
@@ -136,7 +136,7 @@ pub(super) const REMOVE_PARTITION: Cmdlet = Cmdlet {
     input: Input::Each,
     changes: true,
     examples: &[Example {
-        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022\nEnter-PSSession N1\nNew-LabLun ARRAY1 -Name Data -Size 10GB | Out-Null\nGrant-LabLun Data -To N1\nUpdate-HostStorageCache\nNew-Volume -DiskNumber 3 -FriendlyName Data -DriveLetter R | Out-Null\nRemove-Partition -DriveLetter R\n@(Get-Partition 3).Count",
+        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022\nEnter-PSSession N1\nNew-LabLun ARRAY1 -Name Data -Size 10GB | Out-Null\nGrant-LabLun Data -To N1\nUpdate-HostStorageCache\nNew-Volume -DiskNumber 3 -FriendlyName Data -DriveLetter R | Out-Null\nRemove-Partition -DriveLetter R\n@(Get-Partition 3 | Where-Object Type -eq Basic).Count",
         output: "0",
     }],
     run: Run::Now(|run| {
@@ -157,7 +157,7 @@ pub(super) const RESIZE_PARTITION: Cmdlet = Cmdlet {
     input: Input::Each,
     changes: true,
     examples: &[Example {
-        script: "Use-LabPreset classroom\nEnter-PSSession SEA-SVR1\nInitialize-Disk 1\nNew-Partition 1 -Size 5GB -DriveLetter E | Out-Null\nResize-Partition -DriveLetter E -Size 8GB\n(Get-Partition 1).Size",
+        script: "Use-LabPreset classroom\nEnter-PSSession SEA-SVR1\nInitialize-Disk 1\nNew-Partition 1 -Size 5GB -DriveLetter E | Out-Null\nResize-Partition -DriveLetter E -Size 8GB\n(Get-Partition -DriveLetter E).Size",
         output: "8589934592",
     }],
     run: Run::Now(|run| change(run, BY_PARTITION, resize, NOT_MODELLED)),

@@ -50,7 +50,7 @@ pub(crate) const ADD_GENERIC_SERVICE_ROLE: Cmdlet = Cmdlet {
     changes: true,
     confirms: Confirms::Never,
     examples: &[Example {
-        script: "Use-LabPreset guest-cluster -Seed 1\nAdd-ClusterGenericServiceRole -ServiceName Spooler -Name PRINT1 -Cluster GUEST1",
+        script: "Use-LabPreset guest-cluster -Seed 1\nAdd-ClusterGenericServiceRole -ServiceName Spooler -Name PRINT1 -Cluster GUEST1 -StaticAddress 10.0.1.150",
         output: "Name   OwnerNode State\n----   --------- -----\nPRINT1 G1        Online",
     }],
     run: Run::Needs(&[Need::StableCluster], &Run::Waits(|run| Box::pin(add_generic_service_role(run)))),
@@ -136,7 +136,7 @@ pub(crate) const ADD_FILE_SERVER_ROLE: Cmdlet = Cmdlet {
     changes: true,
     confirms: Confirms::Never,
     examples: &[Example {
-        script: "Use-LabPreset cluster -Nodes 2 -Witness None -Era 2022\nNew-LabLun ARRAY1 -Name Data -Size 10GB | Out-Null\nGrant-LabLun Data -To N1, N2\nUpdate-HostStorageCache -CimSession N1, N2\nEnter-PSSession N1\nSet-Disk 2 -IsOffline $false\nInitialize-Disk 2 -PassThru | New-Partition -UseMaximumSize | Format-Volume | Out-Null\n$disk = Get-ClusterAvailableDisk | Add-ClusterDisk\nAdd-ClusterFileServerRole -Storage $disk.Name -Name FILES",
+        script: "Use-LabPreset cluster -Nodes 2 -Witness None -Era 2022\nNew-LabLun ARRAY1 -Name Data -Size 10GB | Out-Null\nGrant-LabLun Data -To N1, N2\nUpdate-HostStorageCache -CimSession N1, N2\nEnter-PSSession N1\nSet-Disk 2 -IsOffline $false\nInitialize-Disk 2 -PassThru | New-Partition -UseMaximumSize | Format-Volume | Out-Null\n$disk = Get-ClusterAvailableDisk | Add-ClusterDisk\nAdd-ClusterFileServerRole -Storage $disk.Name -Name FILES -StaticAddress 10.0.1.150",
         output: "Name  OwnerNode State\n----  --------- -----\nFILES N1        Online",
     }],
     run: Run::Needs(&[Need::StableCluster], &Run::Waits(|run| Box::pin(add_file_server_role(run)))),

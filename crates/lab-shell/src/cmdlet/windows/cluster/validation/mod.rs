@@ -60,7 +60,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         },
         Example {
             script: "Use-LabPreset two-node-csv -Seed 1\n(Test-Cluster -Node HV1, HV2 -Include Network).Report",
-            output: "Nodes: HV1, HV2\nFinished: 00:03:08.000\n\nNetwork\n  Validate Cluster Network Configuration: Success\n    3 networks connect all nodes, not counting storage.\n  Validate IP Configuration: Success\n    No address is in use twice.\n  Validate Network Communication: Success\n    All nodes reach each other.",
+            output: "WARNING: Gap in the lab, line 2: On Windows Test-Cluster returns only a file, without the properties Report and Results. Read the file, or the warnings by -WarningVariable.\nNodes: HV1, HV2\nFinished: 00:03:08.000\n\nNetwork\n  Validate Cluster Network Configuration: Success\n    3 networks connect all nodes, not counting storage.\n  Validate IP Configuration: Success\n    No address is in use twice.\n  Validate Network Communication: Success\n    All nodes reach each other.",
         },
     ],
     run: Run::Needs(
