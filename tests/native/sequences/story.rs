@@ -127,7 +127,7 @@ fn the_row_tells_what_each_command_has_led_to() {
     for (preset, steps) in CASES {
         let (mut session, mut shell) = (Session::new(Start { preset: Preset::Empty, seed: 1 }), Shell::new());
         let mut ledger = Ledger::default();
-        shell.run(&format!("Use-LabPreset {preset}; $LabWaitPreference = 'None'"), &mut session);
+        shell.run(&format!("Use-LabPreset {preset}; {}", lab_shell::scenario::BEGIN_REPLAY), &mut session);
         told += &format!("\n# {preset}\n");
         for (line, seconds) in *steps {
             if *line == PRESS {
