@@ -129,6 +129,7 @@ impl Console {
         session: &mut Session,
     ) -> Result<Outcome, LessonError> {
         let mut shell = self.shell.borrow_mut();
+        shell.set_strict_properties(self.is_strict);
         let before = shell.before();
         let converted = Text::at(script.line, &(self.convert)(&script.text));
         let outcome = run(&mut shell, &self.slices, field, &converted, session);

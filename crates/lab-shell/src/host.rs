@@ -58,6 +58,8 @@ pub(crate) struct Lab {
     pub(crate) kept: cmdlet::windows::Kept,
     /// What `chcp` has set.
     pub(crate) code_page: u16,
+    /// See [`crate::Shell::set_strict_properties`].
+    pub(crate) has_strict_properties: bool,
 }
 
 impl Lab {
@@ -72,6 +74,7 @@ impl Lab {
             sessions: Default::default(),
             kept: Default::default(),
             code_page: 437,
+            has_strict_properties: false,
         }
     }
 
@@ -290,7 +293,9 @@ impl Objects for Lab {
         let is_whole = object.properties().len() > 1
             && !object.is_brief
             && !object.get("IsDeleted").is_some_and(Value::is_true);
-        is_whole && object.view.is_some_and(|view| view.gap(name).is_none() && absent::is_unreal(view, name))
+        is_whole
+            && !self.has_strict_properties
+            && object.view.is_some_and(|view| view.gap(name).is_none() && absent::is_unreal(view, name))
     }
 
     fn may_be_zero(&self, property: &str, word: &str) -> bool {

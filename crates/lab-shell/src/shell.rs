@@ -44,6 +44,11 @@ impl Shell {
         self.interpreter.set_width(width);
     }
 
+    /// Makes reading a property that Windows lacks too an error, not a warning. The test of a lesson finds typos so.
+    pub fn set_strict_properties(&mut self, is_strict: bool) {
+        self.interpreter.host::<Lab>().has_strict_properties = is_strict;
+    }
+
     pub fn set_step_limit(&mut self, steps: u64) {
         self.interpreter.set_step_limit(steps);
     }

@@ -167,6 +167,17 @@ mod tests {
     }
 
     #[test]
+    fn addition_comes_between_the_last_word_and_a_comment() {
+        for last in [
+            "A", "A, B", "'A'", "\"$a\"", "$a", "$a.Name", "$a[0]", "(1)", "@(1)", "{ 1 }", "@a", "-Force",
+            "-Node:$a", "2>$null", "2>&1",
+        ] {
+            let converted = convert_lesson_script(&format!("Test-Cluster {last} # why"));
+            assert_eq!(converted, format!("Test-Cluster {last} -RequireSharedDisk # why"));
+        }
+    }
+
+    #[test]
     fn pool_is_updated_before_the_first_line_that_needs_it() {
         let (before, after) =
             ("Update-ClusterFunctionalLevel\nNew-Volume A\n", "New-Volume B -ProvisioningType Thin");

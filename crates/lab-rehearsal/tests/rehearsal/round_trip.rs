@@ -185,7 +185,8 @@ fn pasted_storage_tables_show_what_is_wrong_and_give_a_pool() {
         assert!(wrong.contains(part), "{wrong}");
     }
     let copy = Plan::of(&findings).begin().finish().expect("it can be built");
-    assert_eq!((copy.world().hosts.len(), copy.world().drives().count()), (3, 12));
+    // The lost drive has no number, so the table does not tell its node.
+    assert_eq!((copy.world().hosts.len(), copy.world().drives().count()), (3, 11));
 }
 
 #[test]

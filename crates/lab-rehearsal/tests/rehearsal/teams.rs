@@ -50,7 +50,10 @@ fn has(text: &str, parts: &[&str]) {
 
 fn validation(lab: &mut Session, change: &str) -> String {
     run(lab, change);
-    run(lab, "(Test-Cluster).Results | ? Result -ne Success | % { $_.Result; $_.Details }")
+    run(
+        lab,
+        "$LabAccessPreference = 'Direct'; (Test-Cluster).Results | ? Result -ne Success | % { $_.Result; $_.Details }",
+    )
 }
 
 fn wrong(findings: &Findings) -> String {

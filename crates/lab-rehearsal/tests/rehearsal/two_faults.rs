@@ -8,7 +8,7 @@ use crate::read;
 use crate::round_trip::{COLLECTOR, lab_after};
 
 /// Also fetches the log of a node that is cut off, because a script that does not wait needs no network.
-pub(crate) const EVERY_LOG: &str = "$LabWaitPreference = 'None'; Get-ClusterLog -Destination .";
+pub(crate) const EVERY_LOG: &str = "$LabAccessPreference = 'Direct'; Get-ClusterLog -Destination .";
 
 /// From all files, from the cluster logs alone, and from the collector's file alone.
 pub(crate) fn findings(preset: &str, script: &str) -> [Findings; 3] {

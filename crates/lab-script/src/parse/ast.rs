@@ -268,6 +268,15 @@ pub(crate) enum Element {
     Splat(Variable, Span),
 }
 
+impl Element {
+    pub(crate) fn span_of_last_word(&self) -> Span {
+        match self {
+            Element::Parameter { value: Some(value), .. } | Element::Argument(value) => value.span,
+            Element::Parameter { span, .. } | Element::Splat(_, span) => *span,
+        }
+    }
+}
+
 #[derive(Debug)]
 pub(crate) struct Expr {
     pub(crate) kind: ExprKind,

@@ -31,11 +31,12 @@ impl Parser<'_> {
             if takes_parameters && self.ahead(|it| it.scan.eat("--") && it.scan.peek().is_none_or(ends_word))
             {
                 self.scan.eat("--");
-                takes_parameters = false;
+                (takes_parameters, end) = (false, self.scan.here().start);
             } else {
-                elements.push(self.element(takes_parameters)?);
+                let element = self.element(takes_parameters)?;
+                end = element.span_of_last_word().end;
+                elements.push(element);
             }
-            end = self.scan.here().start;
         }
     }
 

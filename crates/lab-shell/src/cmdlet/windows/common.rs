@@ -85,8 +85,8 @@ pub(crate) fn tell_unrelated_input(run: &mut Invocation<'_>) {
     // For these, see `belongs_to_input`.
     let is_followed =
         run.needs(Need::Associations) && matches!(kind, "VirtualDisk" | "StoragePool" | "StorageSubSystem");
-    if !cmdlet.changes
-        && !(object.is_custom() || is_followed || matches!(kind, "CimSession" | "PSSession"))
+    let is_host = object.is_custom() || matches!(kind, "CimSession" | "PSSession");
+    if !(cmdlet.changes || is_followed || is_host)
         && takers.next().is_some_and(|it| it.name == CIM.name && it.pipe == CIM.pipe)
         && takers.next().is_none()
     {
