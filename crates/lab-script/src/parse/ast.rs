@@ -242,6 +242,8 @@ pub(crate) struct Command {
     pub(crate) is_dotted: bool,
     pub(crate) elements: Vec<Element>,
     pub(crate) redirections: Vec<Redirection>,
+    /// The offset after its last word.
+    pub(crate) end: u32,
 }
 
 /// `2>&1`, `>> file`, `*> $null`.
@@ -264,6 +266,15 @@ pub(crate) enum Element {
     },
     Argument(Expr),
     Splat(Variable, Span),
+}
+
+impl Element {
+    pub(crate) fn span_of_last_word(&self) -> Span {
+        match self {
+            Element::Parameter { value: Some(value), .. } | Element::Argument(value) => value.span,
+            Element::Parameter { span, .. } | Element::Splat(_, span) => *span,
+        }
+    }
 }
 
 #[derive(Debug)]

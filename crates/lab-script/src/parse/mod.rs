@@ -2,6 +2,7 @@
 //! work is linear in the length of the text.
 
 pub(crate) mod ast;
+mod calls;
 mod class;
 mod command;
 mod control;
@@ -30,6 +31,7 @@ use crate::error::{ErrorRecord, INCOMPLETE};
 use crate::lex::{Blank, Mark, Scanner, Span, ends_word, is_name};
 pub use ast::ScriptBlock;
 use ast::{Attribute, Expr, ExprKind};
+pub use calls::{CommandCall, command_calls};
 pub use first_change::first_change;
 pub(crate) use literal::{scoped, using_scope};
 pub(crate) use operator::operator_by_word;
@@ -37,7 +39,7 @@ pub use syntax_error::hint_for_command;
 use syntax_error::syntax;
 
 /// Longest script text accepted, bytes: an exported run with tens of thousands of commands is one.
-pub const MAX_SOURCE_BYTES: usize = 4 << 20;
+pub(crate) const MAX_SOURCE_BYTES: usize = 4 << 20;
 /// How deep statements and expressions may nest. Tested on a small stack.
 const MAX_NESTING: u32 = 3 * MAX_BRACKETS + 20;
 

@@ -5,16 +5,12 @@ use std::ops::{Deref, DerefMut};
 
 use lab_script::cmdlet as script;
 use lab_script::eval::Stop;
-use lab_session::Session;
-use lab_units::{Bytes, ClusterId, HostId};
-use lab_world::{Focus, World};
+use lab_units::{Bytes, ClusterId};
+use lab_world::Focus;
 
-use super::{Need, Run};
-use crate::absent::lab_only;
-use crate::bind::signature::{Kind, Pipe};
-use crate::error::{Ends, ErrorRecord};
+use crate::cmdlet::prelude::*;
+use crate::error::Ends;
 use crate::host::Lab;
-use crate::value::Value;
 
 /// One step of work in the lab takes about as long as this many script steps.
 pub(super) const LAB_STEP: u64 = 5;
@@ -37,6 +33,7 @@ pub(super) enum Progress {
 
 pub struct Invocation<'i> {
     script: script::Invocation<'i>,
+    body: &'i Run,
     /// Reset for each target.
     pub(super) progress: Progress,
     /// Commands are only checked; see [`Self::check_then_do`].
@@ -64,9 +61,10 @@ impl DerefMut for Invocation<'_> {
 }
 
 impl<'i> Invocation<'i> {
-    pub(super) fn new(script: script::Invocation<'i>) -> Self {
+    pub(super) fn new(script: script::Invocation<'i>, body: &'i Run) -> Self {
         Invocation {
             script,
+            body,
             progress: Progress::Asking,
             is_trial: false,
             focus: None,
@@ -75,13 +73,17 @@ impl<'i> Invocation<'i> {
         }
     }
 
-    pub(super) async fn run(mut self, body: &Run) -> Result<(), Stop> {
+    pub(crate) fn needs(&self, need: Need) -> bool {
+        self.body.needs(need)
+    }
+
+    pub(super) async fn run(mut self) -> Result<(), Stop> {
         self.charge(4)?;
         if let Err(error) = super::guests::start_named_guests(&mut self) {
             self.errors.push(error);
             return self.script.finish(Ok(())).await;
         }
-        if !body.needs(Need::NamesAsGiven) {
+        if !self.needs(Need::NamesAsGiven) {
             self.names_given = super::computer_names::replace_other_names(&mut self);
         }
         self.check_jobs_have_ended();
@@ -95,12 +97,15 @@ impl<'i> Invocation<'i> {
         let events = self.session().log().len();
         let job_location = self.is_job().then(|| self.location());
         self.meter().enter(LAB_DEPTH)?;
-        let result = self.run_with_needs(body).await;
+        let result = self.run_with_needs(self.body).await;
         self.meter().leave(LAB_DEPTH);
         let has_acted = self.session().journal().len() > commands;
         if has_acted {
             self.warn_of_unknown_preference();
             self.warn_of_question();
+        }
+        if self.cmdlet.changes && self.cmdlet.origin == super::Origin::Lab {
+            self.outside_mut::<Lab>().script.needs_lab = true;
         }
         if has_acted || self.now() != began {
             for failed in lab_view::vm::failed_saves(self.session(), events) {
@@ -122,10 +127,11 @@ impl<'i> Invocation<'i> {
     }
 
     fn tell_lab_only_parameters(&mut self) {
-        let cmdlet = self.cmdlet.name;
+        let cmdlet = self.cmdlet;
         for name in self.written_names().to_vec() {
-            if let Some(hint) = lab_only::parameter(cmdlet, name) {
-                self.differs(&format!("On Windows {cmdlet} has no parameter -{name}."), hint);
+            let mut all = cmdlet.signature.iter().filter_map(|param| param.lab_only);
+            if let Some(lab_only) = all.find(|it| it.names.contains(&name)) {
+                self.differs(&format!("On Windows {} has no parameter -{name}.", cmdlet.name), lab_only.hint);
             }
         }
     }
@@ -133,7 +139,7 @@ impl<'i> Invocation<'i> {
     /// Programs and many cmdlets have no `-WhatIf` on Windows, and make their change in a dry run too.
     fn check_what_if(&mut self) {
         let cmdlet = self.cmdlet.name;
-        if !self.cmdlet.changes || !(lab_only::what_if(cmdlet) || cmdlet.ends_with(".exe")) {
+        if !self.cmdlet.changes || self.cmdlet.confirms != Confirms::Never {
             return;
         }
         let is_named = |name| self.written_names().contains(&name);
@@ -148,10 +154,10 @@ impl<'i> Invocation<'i> {
         }
     }
 
-    /// An unattended script would wait there for ever. Released scripts expect no question, so the lab only warns.
+    /// An unattended script would wait there for ever. The lab asks no such question.
     fn warn_of_question(&mut self) {
         let cmdlet = self.cmdlet.name;
-        if !self.is_in_file() || !lab_only::acts_unasked(cmdlet) {
+        if self.cmdlet.confirms != Confirms::ByDefault {
             return;
         }
         let (switch, is_silenced) = if self.takes("Force") {
@@ -160,7 +166,7 @@ impl<'i> Invocation<'i> {
             ("-Confirm:$false", self.variable("ConfirmPreference").to_string() == "None")
         };
         if !is_silenced && !self.was_given("Confirm") {
-            self.differs_slightly(&format!(
+            self.advise_script_file(&format!(
                 "On Windows {cmdlet} asks for confirmation by default. An unattended script needs {switch}."
             ));
         }
@@ -174,7 +180,7 @@ impl<'i> Invocation<'i> {
 
     /// A misspelt `None` would otherwise let time pass silently.
     fn warn_of_unknown_preference(&mut self) {
-        let preference = self.variable(crate::host::WAITS);
+        let preference = self.variable(crate::preferences::WAIT);
         let is_default = preference.is_null()
             || preference.as_str().is_some_and(|word| crate::value::same_name(word, "Windows"));
         if self.waits() && !is_default {
@@ -234,8 +240,7 @@ impl<'i> Invocation<'i> {
                 || matches!(it.pipe, Pipe::Type(_))
         });
         // A guest's node can lend its name to the role of its VM, and the other way round.
-        let namesake =
-            if self.cmdlet.name.ends_with("ClusterNode") { "VirtualMachine" } else { "ClusterNode" };
+        let namesake = if self.needs(Need::NodeNames) { "VirtualMachine" } else { "ClusterNode" };
         let of = |name| {
             self.originals(name).into_iter().filter(move |it| name != "Name" || it.type_name() != namesake)
         };
@@ -309,13 +314,13 @@ impl<'i> Invocation<'i> {
             error = error.lacking("In the lab -IgnoreLocked does not override the lock of a backup.");
         }
         if error.id == "PathUnreachable"
-            && super::windows::reach::is_meant_for_windows(self)
+            && self.reports_differences()
             && let Some(limit) = self.limit_of_paths(&error.message)
         {
             error = error.lacking(limit);
         }
-        // Who types has forgotten the host, but a file may be written for a management server.
-        if error.id == "NoHostEntered" && super::windows::reach::is_meant_for_windows(self) {
+        // The line may be written for a management server.
+        if error.id == "NoHostEntered" && self.reports_differences() {
             error = error.into_gap();
         }
         if error.ends != Ends::Nothing || self.progress != Progress::Pending {
@@ -342,22 +347,29 @@ impl<'i> Invocation<'i> {
         switches.any(|it| self.flag(it.name)) && !self.is_what_if()
     }
 
-    /// Whether to say that Windows differs. A lesson has its own text, and an export only rebuilds a lab.
-    pub(crate) fn tells_differences(&self) -> bool {
-        !self.lab().is_in_lesson() && (self.waits() || !self.cmdlet.changes)
+    /// Whether to report that Windows differs. It decides only about gaps and warnings, never about a value.
+    pub(crate) fn reports_differences(&self) -> bool {
+        self.preferences().reports_differences(&self.lab().session)
     }
 
-    /// Reports a gap, unless [`Self::tells_differences`] is false.
+    /// Reports a gap, unless [`Self::reports_differences`] is false.
     pub(crate) fn differs(&mut self, what: &str, hint: &str) {
-        if self.tells_differences() {
+        if self.reports_differences() {
             self.gap(what, hint);
         }
     }
 
     /// Like [`Self::differs`], for a difference that matters to few scripts: it is a warning, and no gap.
     pub(crate) fn differs_slightly(&mut self, warning: &str) {
-        if self.tells_differences() {
+        if self.reports_differences() {
             self.warn_once(warning.to_owned());
+        }
+    }
+
+    /// Like [`Self::differs_slightly`], for what matters only to a script file that is taken to Windows.
+    pub(crate) fn advise_script_file(&mut self, warning: &str) {
+        if self.reports_differences() {
+            self.warn_script_file(warning);
         }
     }
 
@@ -372,12 +384,12 @@ impl<'i> Invocation<'i> {
     fn announce(&mut self, target: &str) -> bool {
         // A cmdlet without -WhatIf does not name its operation for -Verbose either.
         let is_silent =
-            self.was_given("Verbose") && !self.is_what_if() && lab_only::what_if(self.cmdlet.name);
+            self.was_given("Verbose") && !self.is_what_if() && self.cmdlet.confirms == Confirms::Never;
         is_silent || self.script.should_process(target)
     }
 
     /// Charges for steps of work in the lab.
-    pub fn charge(&mut self, steps: usize) -> Result<(), ErrorRecord> {
+    pub(crate) fn charge(&mut self, steps: usize) -> Result<(), ErrorRecord> {
         self.meter().charge((steps as u64).saturating_mul(LAB_STEP))
     }
 }

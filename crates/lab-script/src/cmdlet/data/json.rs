@@ -1,16 +1,12 @@
 //! JSON, and lines of `name = value`.
 
 use super::{Done, INPUT, settled_input};
-use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
-use crate::error::{Category, ErrorRecord};
-use crate::eval::Stop;
+use crate::cmdlet::prelude::*;
 use crate::json::{Layout, Words, from_json, to_json};
-use crate::value::{Map, Value};
+use crate::value::Map;
 
 pub(super) const CONVERTTO_JSON: Cmdlet<Run> = Cmdlet {
     name: "ConvertTo-Json",
-    aliases: &[],
     synopsis: "Writes objects as JSON; below -Depth an object is written as text, with a warning.",
     signature: &[
         INPUT.at(0),
@@ -28,9 +24,10 @@ pub(super) const CONVERTTO_JSON: Cmdlet<Run> = Cmdlet {
         ),
     ],
     input: Input::All,
-    changes: false,
+    traits: &[Trait::MakesReport],
     examples: &[Example { script: "1..3 | ConvertTo-Json -Compress", output: "[1,2,3]" }],
     run: Run::Waits(|run| Box::pin(write(run))),
+    ..BUILT_IN
 };
 
 async fn write(run: &mut Invocation<'_>) -> Result<(), Stop> {
@@ -68,9 +65,7 @@ async fn write(run: &mut Invocation<'_>) -> Result<(), Stop> {
         run.warn(format!(
             "Resulting JSON is truncated as serialization has exceeded the set depth of {depth}."
         ));
-        if run.is_in_file() {
-            run.warn_once("Windows PowerShell 5.1 truncates JSON too, but without a warning.".into());
-        }
+        run.warn_script_file("Windows PowerShell 5.1 truncates JSON too, but without a warning.");
     }
     run.emit(json.text);
     Ok(())
@@ -78,7 +73,6 @@ async fn write(run: &mut Invocation<'_>) -> Result<(), Stop> {
 
 pub(super) const CONVERTFROM_JSON: Cmdlet<Run> = Cmdlet {
     name: "ConvertFrom-Json",
-    aliases: &[],
     synopsis: "Makes objects from JSON.",
     signature: &[
         INPUT.at(0),
@@ -87,9 +81,9 @@ pub(super) const CONVERTFROM_JSON: Cmdlet<Run> = Cmdlet {
         Param::new("Depth", Kind::IntIn(1, i32::MAX as i64), "Accepted; about 100 levels are read."),
     ],
     input: Input::All,
-    changes: false,
     examples: &[Example { script: "('{ \"Votes\": 3 }' | ConvertFrom-Json).Votes", output: "3" }],
     run: Run::Now(read),
+    ..BUILT_IN
 };
 
 fn read(run: &mut Invocation<'_>) -> Done {
@@ -104,13 +98,13 @@ fn read(run: &mut Invocation<'_>) -> Done {
             continue;
         }
         let (value, has_date) = from_json(&text, as_maps, run.meter())?;
-        if has_date && run.is_in_file() {
+        if has_date && run.machine.is_in_file() {
             run.machine.warn_of_newer("Reading an ISO date in JSON as a date, not as text,");
         }
         match value {
             list @ Value::List(_) if !run.flag("NoEnumerate") => {
-                if run.is_in_file() && run.is_piped_on() {
-                    run.warn_once("Here ConvertFrom-Json pipes each item of an array. Windows PowerShell 5.1 pipes the array whole.".into());
+                if run.is_piped_on() {
+                    run.warn_script_file("Here ConvertFrom-Json pipes each item of an array. Windows PowerShell 5.1 pipes the array whole.");
                 }
                 list.into_items().into_iter().for_each(|each| run.emit(each))
             }
@@ -122,16 +116,15 @@ fn read(run: &mut Invocation<'_>) -> Done {
 
 pub(super) const CONVERTFROM_STRINGDATA: Cmdlet<Run> = Cmdlet {
     name: "ConvertFrom-StringData",
-    aliases: &[],
     synopsis: "Makes a hashtable from lines of the form name = value.",
     signature: &[
         Param::new("StringData", Kind::Text, "The lines.").at(0).required().from_pipe(Pipe::Value),
         Param::new("Delimiter", Kind::Text, "What separates name and value; = by default.").at(1),
     ],
     input: Input::Each,
-    changes: false,
     examples: &[Example { script: "(ConvertFrom-StringData 'Owner = N1').Owner", output: "N1" }],
     run: Run::Now(read_pairs),
+    ..BUILT_IN
 };
 
 fn read_pairs(run: &mut Invocation<'_>) -> Done {

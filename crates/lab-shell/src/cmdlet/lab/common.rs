@@ -1,12 +1,8 @@
 //! Parameters and helpers that several Lab cmdlets share.
 
-use lab_units::{BitsPerSec, VmId};
-use lab_world::{Command, World};
+use lab_units::BitsPerSec;
 
-use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::Invocation;
-use crate::error::{Category, ErrorRecord};
-use crate::{Names, find};
+use crate::cmdlet::prelude::*;
 
 pub(super) const LAB_VM: Param =
     Param::new("VM", Names::Vm.kind(), "Which VM.").at(0).required().alias(&["Name"]).from_pipe(Pipe::Either);
@@ -63,7 +59,7 @@ pub(super) fn vms_and_services(run: &mut Invocation<'_>, names: &[String]) -> Ve
         match (find::vm(run.world(), name), find::service(run.world(), name)) {
             (Ok(vm), _) => vms.push(vm),
             (Err(_), Some(id)) => {
-                let service = super::get_labservice::object(run.session(), id);
+                let service = super::service::object(run.session(), id);
                 run.emit(service);
             }
             (Err(error), None) => match find::vms_of_role(run.world(), name) {
@@ -80,8 +76,8 @@ pub(super) fn rate(run: &mut Invocation<'_>, param: &str) -> Option<BitsPerSec> 
     let bits = run.int(param)?.unsigned_abs();
     let is_size =
         |power| bits.is_multiple_of(1_024_u64.pow(power)) && !bits.is_multiple_of(1_000_u64.pow(power));
-    // An exported script, which does not wait, means the number that it writes.
-    if (1..=2).any(is_size) && run.waits() {
+    // An exported script means the number that it writes.
+    if (1..=2).any(is_size) && !run.preferences().is_replay() {
         run.warn(format!("-{param} counts bits per second, not bytes. For 100 MB a second, write 800Mbps."));
     }
     Some(BitsPerSec(bits))

@@ -2,32 +2,24 @@
 
 use std::net::Ipv4Addr;
 
-use lab_cluster::{CORE_GROUP, ClusterService, Database, Group, GroupState, Order, Wanted};
-use lab_kernel::SimDuration;
-use lab_units::{HostId, LunId, Name, NetworkId};
+use lab_cluster::{CORE_GROUP, ClusterService, Database, Group, Order, Wanted};
 use lab_world::state::NetworkRole;
-use lab_world::{Command, World};
 
-use super::add_clustergenericservicerole::{note_missing_address, static_addresses};
 use super::address::{assign_addresses, check_addresses, check_unclaimed, is_for_clients, network_holding};
 use super::common::answering_database;
-use super::get_cluster::cluster_object;
 use super::report_file::{as_page, dated_path};
-use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::windows::common::{FORCE, host_name, wait};
-use crate::cmdlet::windows::reach::{check_network, is_meant_for_windows};
+use super::roles::service_role::{note_missing_address, static_addresses};
+use super::whole_cluster::cluster_object;
+use crate::cmdlet::prelude::*;
+use crate::cmdlet::windows::common::wait;
+use crate::cmdlet::windows::reach::check_network;
 use crate::cmdlet::windows::system::arguments::not_modelled;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Need, Run};
-use crate::error::ErrorRecord;
-use crate::find;
-use crate::lab::Names;
 
 /// Long enough for a cluster that can form.
 const LIMIT: SimDuration = SimDuration::from_secs(180);
 
 pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "New-Cluster",
-    aliases: &[],
     synopsis: "Makes a cluster of hosts or of guests, with every initialized disk that they see.",
     signature: &[
         Param::new("Name", Kind::Text, "Its name.").at(0).required(),
@@ -59,13 +51,14 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         ),
         FORCE,
     ],
-    input: Input::None,
     changes: true,
+    confirms: Confirms::Never,
     examples: &[Example {
         script: "Use-LabPreset empty -Seed 1\nNew-LabNetwork Public -Subnet 10.0.1.0/24 -Bandwidth 1Gbps | Out-Null\n'HV1', 'HV2' | ForEach-Object { New-LabHost $_; Add-LabNic $_ -Network Public; Install-WindowsFeature Failover-Clustering -ComputerName $_ } | Out-Null\nNew-Cluster CLUSTER1 -Node HV1, HV2 -StaticAddress 10.0.1.100",
-        output: "Name\n----\nCLUSTER1",
+        output: "WARNING: There were issues while creating the clustered role that may prevent it from starting. For more information view the report file below.\nWARNING: Report file location: C:\\Windows\\Cluster\\Reports\\Create Cluster Wizard CLUSTER1 on 2026.01.05 At 00.00.01.htm\nName\n----\nCLUSTER1",
     }],
     run: Run::Needs(&[Need::StableCluster], &Run::Waits(|run| Box::pin(self::run(run)))),
+    ..WINDOWS_CMDLET
 };
 
 async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
@@ -82,11 +75,16 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     if !run.should_process(&name) {
         return Ok(());
     }
-    // In an exported run, which never waits, each line is one command.
+
+    // Disks can be added one by one only after the wait for the cluster.
     let picks_disks = !run.flag("NoStorage") && run.waits() && must_pick_disks(run.world(), &hosts);
     let no_storage = run.flag("NoStorage") || picks_disks;
-    run.submit(Command::CreateCluster { name: Name::from(name.as_str()), hosts: hosts.clone(), no_storage })?;
+    let create = Command::CreateCluster { name: Name::from(name.as_str()), hosts: hosts.clone(), no_storage };
+    // The refusal of the World says more than that a node is out of reach.
+    run.admit(&create)?;
     hosts.iter().try_for_each(|host| check_network(run, *host))?;
+    run.submit(create)?;
+
     note_missing_address(run);
     run.set_target_cluster(run.world().cluster_of(hosts[0]));
     wait(run, LIMIT, &format!("Making {name}"), |world| is_formed(world, &hosts)).await?;
@@ -99,9 +97,7 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         run.submit(command)?;
     }
     let object = cluster_object(run.world(), answering_database(run.world())?)?;
-    if is_meant_for_windows(run) {
-        write_report(run, &name, &hosts)?;
-    }
+    write_report(run, &name, &hosts)?;
     run.emit(object);
     Ok(())
 }
@@ -120,7 +116,7 @@ fn write_report(run: &mut Invocation<'_>, name: &str, hosts: &[HostId]) -> Resul
         run.write_file(&path, &as_page(&format!("Cluster: {name}\nNodes: {nodes}\n{advice}")), false)
     {
         run.warn(format!("The lab could not write its report. {} {advice}", error.message).trim_end());
-    } else if lacks_witness {
+    } else if lacks_witness && run.reports_differences() {
         run.warn("There were issues while creating the clustered role that may prevent it from starting. For more information view the report file below.");
         run.warn(format!("Report file location: {path}"));
     }
@@ -152,13 +148,10 @@ async fn add_disks(run: &mut Invocation<'_>, hosts: &[HostId]) -> Result<(), Err
 }
 
 /// Clients must reach the cluster's address, even on a network that the lab took for one of storage or
-/// heartbeats. Stored attempts depend on the commands of a lesson, so its scripts open only the former.
+/// heartbeats.
 fn open_networks(run: &mut Invocation<'_>, addresses: &[Ipv4Addr]) -> Result<(), ErrorRecord> {
     for address in addresses {
-        let is_closed = |id: &NetworkId| match run.lab().is_for_lesson {
-            true => run.world().cluster_networks().all(|used| used != *id),
-            false => !is_for_clients(run.world(), *address),
-        };
+        let is_closed = |_: &NetworkId| !is_for_clients(run.world(), *address);
         if let Some(network) = network_holding(run.world(), *address).map(|it| it.switch).filter(is_closed) {
             run.submit(Command::SetNetworkRole { network, role: NetworkRole::ClusterAndClient })?;
         }

@@ -1,18 +1,13 @@
 //! What the cmdlets for disks and volumes see of Storage Spaces Direct: its virtual disks, and the drives outside the
 //! pool, so that these can be found and cleared (facts: s2d T5).
 
-use lab_units::{HostId, LunId};
-use lab_world::World;
 use lab_world::spaces::{Contents, Drive, Health, Media, Order};
 
 pub(crate) use super::drive::number;
 use super::scope::{Scope, order};
 use super::thing::Thing;
-use crate::cmdlet::Invocation;
-use crate::cmdlet::windows::host::edit::invalid_argument;
-use crate::cmdlet::windows::reach::is_meant_for_windows;
-use crate::error::ErrorRecord;
-use crate::value::{Object, Value};
+use crate::cmdlet::prelude::*;
+use crate::cmdlet::windows::edit::invalid_argument;
 
 pub(crate) const NO_HISTORY: &str =
     "The lab has no disk or volume on the virtual disk ClusterPerformanceHistory.";
@@ -64,9 +59,7 @@ pub(crate) fn of_object(
     let world = &scope.world;
     Ok(match Thing::of(&scope, given) {
         Some(Thing::Volume(at)) if scope.spaces.volumes[at].is_history() => {
-            if is_meant_for_windows(run) {
-                run.gap(NO_HISTORY, SKIP_HISTORY);
-            }
+            run.differs(NO_HISTORY, SKIP_HISTORY);
             None
         }
         Some(Thing::Volume(at)) => {
@@ -79,13 +72,9 @@ pub(crate) fn of_object(
         Some(Thing::Drive(id)) => {
             drives(world, scope.spaces.drive(id).host).find(|it| it.id == id).map(|it| (it.host, number(it)))
         }
-        Some(Thing::OtherDisk(at)) => given
-            .member("DeviceId")
-            .to_string()
-            .parse()
-            .ok()
-            .filter(|it| *it > 0 || scope.is_as_windows)
-            .map(|it| (scope.other_disks[at].0, it)),
+        Some(Thing::OtherDisk(at)) => {
+            given.member("DeviceId").to_string().parse().ok().map(|it| (scope.other_disks[at].0, it))
+        }
         Some(_) | None => {
             return Err(invalid_argument(
                 "WrongObject",

@@ -1,21 +1,17 @@
 //! Chooses storage objects by name, by property, and by the objects that they belong to.
 
-use lab_units::Name;
 use lab_world::spaces::Health;
 
 use super::scope::Scope;
 use super::thing::Thing;
-use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::Invocation;
-use crate::cmdlet::windows::common::{CIM, select_by_name};
-use crate::cmdlet::windows::host::edit::{invalid_argument, not_found};
-use crate::error::ErrorRecord;
-use crate::value::{Value, same_name};
+use crate::cmdlet::prelude::*;
+use crate::cmdlet::windows::edit::{invalid_argument, not_found};
 
 pub(super) const TEXTS: Kind = Kind::List(&Kind::Text);
 pub(super) const NAME: Param =
     Param::new("FriendlyName", TEXTS, "Only these; wildcards are allowed.").at(0).alias(&["Name"]);
-pub(super) const ID: Param = Param::new("UniqueId", TEXTS, "Only those with these identifiers.");
+pub(super) const ID: Param =
+    Param::new("UniqueId", TEXTS, "Only those with these identifiers.").exact_alias(&["Id"]);
 pub(super) const HEALTH: Param = Param::new(
     "HealthStatus",
     Kind::List(&Kind::Choice(&["Healthy", "Warning", "Unhealthy", "Unknown"])),
@@ -74,8 +70,8 @@ pub(super) fn list(run: &mut Invocation<'_>, noun: &Noun) -> Result<(), ErrorRec
         ));
     }
     for scope in Scope::all(run)? {
-        if scope.spaces.pool.is_some() && scope.world.is_apart(scope.host) && !run.lab().is_in_lesson() {
-            run.gap(
+        if scope.spaces.pool.is_some() && scope.world.is_apart(scope.host) {
+            run.differs(
                 "The lab shows the pool as the cluster sees it, even on a node that is out of the cluster.",
                 "On Windows that node cannot see the others' drives. Ask a node that is up.",
             );
@@ -107,14 +103,7 @@ pub(super) fn list(run: &mut Invocation<'_>, noun: &Noun) -> Result<(), ErrorRec
                 if thing == Thing::ClusterSubsystem && super::health::overall(&scope) != Health::Healthy {
                     super::health::warn_of_lag(run);
                 }
-                run.emit(object.clone());
-                if thing == Thing::Primordial
-                    && !has_owner
-                    && scope.cluster_name().is_some()
-                    && !scope.is_as_windows
-                {
-                    super::pool::leave_out_second(run, &object);
-                }
+                run.emit(object);
             }
         }
     }

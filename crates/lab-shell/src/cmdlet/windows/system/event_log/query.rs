@@ -2,19 +2,14 @@
 
 use lab_kernel::SimTime;
 use lab_script::dotnet::Type;
-use lab_units::HostId;
-use lab_world::World;
 
 use super::entries::{Entry, LOGS, PROVIDERS, SERVICES, entries, in_use, is_logged};
 use super::values::{names, values};
 use crate::calendar::{date, to_date};
-use crate::cmdlet::Invocation;
-use crate::cmdlet::windows::common::{check_reachable, is_like};
+use crate::cmdlet::prelude::*;
 use crate::cmdlet::windows::system::arguments::{hashtable_entries, missing_argument, not_modelled};
 use crate::cmdlet::windows::system::condition::{AT_LEAST, AT_MOST, Condition};
-use crate::error::ErrorRecord;
 use crate::lab::{invalid_value, to_u32};
-use crate::value::{Value, same_name};
 
 const FILTERS: &str = "Filter by log, provider, id, level, time or data.";
 
@@ -181,7 +176,7 @@ pub(super) fn select(
             let missing = |name: &str| if name == "EventID" { vec![id.into()] } else { fields(name) };
             // Any other query would hear of 1205 after each failed resource.
             if (is_asked || id == 1_146)
-                && run.tells_differences()
+                && run.reports_differences()
                 && condition.holds(&missing, run.meter())? != Some(false)
             {
                 run.warn_once(what.into());
@@ -214,8 +209,8 @@ pub(super) fn warn_of_routine_events(
                 _ => Value::Null,
             }]
         };
-        if run.is_in_file() && condition.holds(&routine, run.meter())? != Some(false) {
-            run.warn_once("The lab logs only the events that it models. Windows logs many more.".into());
+        if condition.holds(&routine, run.meter())? != Some(false) {
+            run.advise_script_file("The lab logs only the events that it models. Windows logs many more.");
         }
     }
     Ok(())
