@@ -4,9 +4,9 @@ use lab_rehearsal::plan::Plan;
 use lab_session::Session;
 use lab_shell::Shell;
 
-use crate::read;
-use crate::round_trip::{collected, imported, lab_after};
+use crate::round_trip::{collected, imported};
 use crate::settings::said;
+use crate::support::{lab_after, read};
 
 const NODES: &str = "Name,State\nA,Up\nB,Up\n";
 const VMS: &str = "Name,ComputerName,State,IsClustered,MemoryAssigned,ProcessorCount\n";

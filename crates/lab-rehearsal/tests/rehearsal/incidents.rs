@@ -3,12 +3,11 @@
 use lab_import::Findings;
 use lab_import::story::{Cause, Confidence, RootCause, explain, incidents};
 use lab_rehearsal::exercise::Incident;
-use lab_rehearsal::plan::Plan;
-use lab_rehearsal::replay::{Replay, Replaying};
+use lab_rehearsal::replay::Replay;
 
 use crate::noise::weathered;
-use crate::round_trip::{collected, lab_after};
-use crate::{number_from, read, run_to_end};
+use crate::round_trip::collected;
+use crate::support::{lab_after, number_from, read, replay_of};
 
 #[test]
 #[expect(clippy::print_stdout, reason = "the score is of interest with --nocapture")]
@@ -64,13 +63,6 @@ fn replay(more: &str) -> Replay {
          2026-01-20T02:00:00Z,A,Microsoft-Windows-FailoverClustering,1135,Cluster node 'C' was removed.\n{more}"
     );
     replay_of(&read(&[("nodes.csv", nodes), ("events.csv", &events)]))
-}
-
-pub(crate) fn replay_of(findings: &Findings) -> Replay {
-    let story = explain(findings);
-    let lab = Plan::of(findings).before_incident(findings, &story).begin().finish().expect("it can be built");
-    let mut replaying = Replaying::new(lab, findings, &story).expect("it has a cause");
-    run_to_end(|| replaying.advance())
 }
 
 #[test]

@@ -8,7 +8,7 @@ use lab_shell::{Shell, scenario};
 use lab_world::preset::Preset;
 
 use crate::round_trip::collected;
-use crate::run_to_end;
+use crate::support::run_to_end;
 
 const ON_SAN: &str = "Use-LabPreset two-node-csv -Era 2022
     (Get-ClusterNetwork Public).Name = 'Acme offices'

@@ -5,7 +5,7 @@ use lab_rehearsal::plan::Plan;
 use lab_rehearsal::report::{Report, Reporting};
 use lab_units::Bytes;
 
-use crate::{read, run_to_end};
+use crate::support::{read, run_to_end};
 
 const NODES: &str = "Name,Id,State,NodeWeight\nB,2,Up,1\nA,1,Up,1\n";
 const GROUPS: &str = "Name,OwnerNode,State,Priority\n<b>|SQL,B,Online,3000\nWEB,A,Online,2000\n";
@@ -118,7 +118,7 @@ fn a_pool_that_cannot_be_built_as_read_says_what_it_became() {
     let disks = "FriendlyName,ResiliencySettingName,PhysicalDiskRedundancy,Size\nClusterPerformanceHistory,Mirror,2,16GB\nGold,Mirror,2,1TB\n";
     for (nodes, words) in [("OAK,Up,1\n", "An array stands in"), ("OAK,Up,1\nELM,Up,1\n", "needs 3 nodes")] {
         let nodes = format!("Name,State,NodeWeight\n{nodes}");
-        let mut plan = Plan::of(&crate::read(&[("disks.csv", disks), ("nodes.csv", nodes.as_str())]));
+        let mut plan = Plan::of(&read(&[("disks.csv", disks), ("nodes.csv", nodes.as_str())]));
         let drives = plan.entries.iter().position(|it| it.label == "Drives").unwrap();
         for wrong in ["", "many", "0 x 1 TB SSD", "4 x 1 TB tape"] {
             assert!(plan.correct(drives, wrong).unwrap_err().contains("a list such as"));

@@ -15,9 +15,7 @@ use lab_view::story::{Impact, Part, impacts, why};
 use lab_world::fault::{Fault, FaultTarget};
 use lab_world::{Command, World};
 
-use crate::round_trip::{COLLECTOR, lab_after};
-use crate::two_faults::{files_of, text};
-use crate::{number_from, read};
+use crate::support::{COLLECTOR, files_of, lab_after, number_from, read, text};
 
 const PRESETS: &[&str] = &[
     "datacenter -Nodes 2 -VMs 2",

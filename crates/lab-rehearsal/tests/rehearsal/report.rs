@@ -3,7 +3,7 @@
 use lab_rehearsal::plan::Plan;
 use lab_rehearsal::report::{Report, Reporting};
 
-use crate::{read, run_to_end};
+use crate::support::{read, run_to_end};
 
 const SOUND: &str = r#"{
 "Cluster": {"Name": "FARM", "S2DEnabled": 0, "SameSubnetThreshold": 20},

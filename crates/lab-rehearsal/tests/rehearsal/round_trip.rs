@@ -11,9 +11,7 @@ use lab_units::{HostId, NodeId, WindowsVersion};
 use lab_world::Command;
 use lab_world::preset::{Preset, WitnessKind};
 
-use crate::{number_from, read};
-
-pub(crate) const COLLECTOR: &str = include_str!("../../../../docs/scripts/Get-ClusterInventory.ps1");
+use crate::support::{COLLECTOR, lab_after, number_from, read};
 
 /// From a preset, so that a mistake in building from a plan cannot be on both sides.
 fn random_cluster(seed: u64) -> Session {
@@ -201,12 +199,6 @@ fn a_failed_migration_is_collected() {
     let script = r"Set-VMDvdDrive SQL1 -Path C:\a.iso -ComputerName HV1; Move-ClusterVirtualMachineRole SQL1 -Node HV2";
     Shell::new().run(script, &mut lab);
     assert!(collected(&mut lab).events.iter().any(|fact| fact.id == Some(21502)));
-}
-
-pub(crate) fn lab_after(script: &str) -> Session {
-    let mut lab = Session::new(Start { preset: Preset::Empty, seed: 1 });
-    Shell::new().run(script, &mut lab);
-    lab
 }
 
 #[test]

@@ -9,8 +9,8 @@ use lab_shell::{Item, Shell};
 use lab_units::VmId;
 use lab_world::Command;
 
-use crate::read;
-use crate::round_trip::{collected, imported, lab_after};
+use crate::round_trip::{collected, imported};
+use crate::support::{lab_after, read};
 
 const STATE: &str = "Get-ClusterNode | ft Name, State, BuildNumber; (Get-Cluster).ClusterFunctionalLevel
     Get-ClusterGroup | sort Name | ft Name, OwnerNode, State, PreferredSite";

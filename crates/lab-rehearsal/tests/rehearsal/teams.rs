@@ -8,7 +8,7 @@ use lab_shell::{Item, Shell};
 use lab_world::preset::Preset;
 
 use crate::round_trip::{collected, collected_after, imported};
-use crate::{read, run_to_end};
+use crate::support::{read, run_to_end};
 
 const S2D: &str = "Use-LabPreset s2d -Nodes 2";
 const LBFO: &str = "Use-LabPreset cluster -Nodes 2 -Era 2012R2 -Witness FileShare
