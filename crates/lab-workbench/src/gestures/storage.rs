@@ -27,7 +27,14 @@ pub(crate) fn add_lun(world: &World, stock: Stock, array: Option<ArrayId>) -> Ge
         if lab.world().arrays[array].kind == ArrayKind::Iscsi {
             new_target(lab, vec![lun])?;
         }
-        Ok(format!("{name} is masked, so no host can see it yet. Drag it onto each host that needs it."))
+        let what = if defaults::has_room_for_vms(lab.world(), lun) {
+            "a disk for VMs"
+        } else {
+            "a small disk for the witness"
+        };
+        Ok(format!(
+            "The array offers {name} as {what}. It is masked, so drag it onto each host that may see it."
+        ))
     })
 }
 
@@ -152,7 +159,8 @@ pub(crate) fn log_out(world: &World, lun: LunId, host: HostId) -> Gesture {
 pub(crate) fn share_target(world: &World, lun: LunId) -> Gesture {
     let name = world.luns[lun].name.clone();
     Gesture::click(Part::Lun(lun), format!("Let several initiators log in to {name}"), move |lab| {
-        let target = way::target_of(lab.world(), lun).ok_or(lab_world::Refusal::Gone)?;
+        let target =
+            way::target_of(lab.world(), lun).ok_or(lab_world::Refusal::Gone).map_err(Problem::by_hand)?;
         let (luns, machines) = (lab.world().targets[target].luns.clone(), lab.world().hosts.with_guests());
         let user = machines.iter().find(|(_, it)| it.sessions.contains_key(&target)).map(|(id, _)| id);
         user.map_or(Ok(()), |host| lab.give(Command::DisconnectTarget { host, target }))?;
@@ -207,7 +215,7 @@ pub(crate) fn remove_zones(world: &World, host: HostId, array: ArrayId) -> Gestu
                 if others == zone.members {
                     continue;
                 }
-                // A zone cannot be changed, so one that has other members is made anew.
+                // A zone cannot be changed, so one that has other members is created again.
                 lab.give(Command::SetZone {
                     fabric,
                     name: zone.name.clone(),

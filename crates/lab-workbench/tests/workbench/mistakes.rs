@@ -1,5 +1,7 @@
 //! The classic mistakes can be made, show in the picture and in the list, and can be repaired.
 
+use lab_units::WindowsVersion;
+
 use crate::bench::Bench;
 
 /// `pinned` is the part that carries the finding.
@@ -34,14 +36,27 @@ fn unequal_switch_names() {
 }
 
 #[test]
+fn equal_switch_names_on_different_networks() {
+    let rewire = |bench: &mut Bench| bench.drag("Users on HV2", "Heartbeat");
+    check(
+        Bench::with_disks(),
+        rewire,
+        "Users on HV2",
+        "Users leads to Heartbeat on HV2, but to Public on HV1.",
+    );
+}
+
+#[test]
 fn a_single_network() {
     let remove = |bench: &mut Bench| bench.choose("Heartbeat", "Remove Heartbeat");
     check(Bench::with_disks(), remove, "Public", "single point of failure");
 }
 
+/// From 2016 on, a cluster uses both adapters.
 #[test]
 fn two_adapters_on_one_network() {
-    check(Bench::with_disks(), |bench| bench.drag("Public", "HV1"), "Public 1 of HV1", "subnet");
+    let bench = Bench::with_hosts_of(WindowsVersion::Ws2012R2);
+    check(bench, |bench| bench.drag("Public", "HV1"), "Public 1 of HV1", "subnet");
 }
 
 #[test]
@@ -66,7 +81,9 @@ fn a_dvd_left_in() {
     let insert = |bench: &mut Bench| {
         bench.drag("DVD", "VM1");
         let refused = bench.try_to(&bench.drop("VM1", "HV2")).expect_err("HV2 lacks the DVD");
-        assert_eq!(refused.remedy, "Eject the DVD first.");
+        let reason =
+            "VM1 cannot move to HV2: a DVD or ISO of one host is attached (0xC03A0014). Remove it first.";
+        assert_eq!(refused.sentence(), reason);
     };
     check(Bench::finished(), insert, "VM1", "has a DVD");
 }
