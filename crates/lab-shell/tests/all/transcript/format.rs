@@ -103,38 +103,41 @@ pub(super) fn check_folder(folder: &Path, run_case: impl Fn(&Case) -> Verdict + 
     assert!(!files.is_empty(), "no transcript has '{filter}' in its path");
 
     let (queue, failed) = (Mutex::new(files), Mutex::new(Vec::new()));
-    let next = || queue.lock().unwrap().pop();
+    let next = || queue.lock().expect("no thread panics with the lock").pop();
     let work = || {
         while let Some(path) = next() {
             if panic::catch_unwind(panic::AssertUnwindSafe(|| check_file(&path, &run_case))).is_err() {
-                failed.lock().unwrap().push(path);
+                failed.lock().expect("no thread panics with the lock").push(path);
             }
         }
     };
     thread::scope(|scope| {
         for _ in 0..thread::available_parallelism().map_or(1, usize::from) {
-            thread::Builder::new().stack_size(STACK_BYTES).spawn_scoped(scope, work).unwrap();
+            thread::Builder::new()
+                .stack_size(STACK_BYTES)
+                .spawn_scoped(scope, work)
+                .expect("a thread starts");
         }
     });
-    let failed = failed.into_inner().unwrap();
+    let failed = failed.into_inner().expect("no thread panics with the lock");
     assert!(failed.is_empty(), "these transcripts failed, for the reasons above: {failed:#?}");
 }
 
 fn entries(folder: &Path) -> Vec<PathBuf> {
-    fs::read_dir(folder).expect("the folder exists").map(|entry| entry.unwrap().path()).collect()
+    fs::read_dir(folder)
+        .expect("the folder exists")
+        .map(|entry| entry.expect("the folder is readable").path())
+        .collect()
 }
 
 fn check_file(path: &Path, run_case: impl Fn(&Case) -> Verdict) {
     let transcript = Transcript::read(path);
-    let (mut text, mut has_problems) = (transcript.introduction, false);
+    let (mut text, mut problems) = (transcript.introduction, Vec::new());
     for case in &transcript.cases {
         let verdict = run_case(case);
         text += &case.write(&verdict.outputs);
-        for problem in verdict.problems {
-            eprintln!("{}: {}: {problem}", path.display(), case.name);
-            has_problems = true;
-        }
+        problems.extend(verdict.problems.iter().map(|problem| format!("{}: {problem}", case.name)));
     }
     expect_test::expect_file![path].assert_eq(&text);
-    assert!(!has_problems, "see the problems above");
+    assert!(problems.is_empty(), "{}:\n{}", path.display(), problems.join("\n"));
 }
