@@ -51,7 +51,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v6
         with:
-          node-version: 22
+          node-version: 26
       - run: rustup toolchain install --no-self-update
       - run: cargo xtask release
       - uses: actions/upload-artifact@v6

@@ -163,7 +163,7 @@ fn change_payload<T: Serialize + DeserializeOwned>(
 }
 
 fn serialize(payload: &impl Serialize) -> Vec<u8> {
-    postcard::to_allocvec(payload).expect("numbers and texts can be written into memory")
+    postcard::to_vec(payload).expect("numbers and texts can be written into memory")
 }
 
 /// Adds a command of any kind, also one that no seed has: its row grows until the link can be read.

@@ -132,9 +132,11 @@ impl Saved {
     /// # Errors
     /// When the attempt exceeds the limits of a link.
     pub fn link(&self) -> Result<String, LinkError> {
-        let head = postcard::to_allocvec(&(self, self.edition));
-        let bytes = self.extras.iter().fold(head, |bytes, extra| postcard::to_extend(extra, bytes?));
-        link::wrap(&bytes.expect("numbers and texts can be written into memory"))
+        let mut bytes = Vec::new();
+        postcard::to_extend(&(self, self.edition), &mut bytes)
+            .and_then(|()| self.extras.iter().try_for_each(|extra| postcard::to_extend(extra, &mut bytes)))
+            .expect("numbers and texts can be written into memory");
+        link::wrap(&bytes)
     }
 
     /// True if the link says that it is from a release whose limits on time are eased.
@@ -147,23 +149,23 @@ impl Saved {
     /// # Errors
     /// When the text is not a valid lesson link.
     pub fn read(text: &str) -> Result<Self, LinkError> {
-        let one = |text| Self::decode(&link::unwrap(text)?).map_err(|_| LinkError::Damaged(Part::Tables));
+        let one = |text| Self::decode(&link::unwrap(text)?).ok_or(LinkError::Damaged(Part::Tables));
         let Some((lesson, work)) = text.split_once("&work=") else { return one(text) };
         let Self { source, fingerprint, .. } = one(lesson)?;
         Ok(Self { source, fingerprint, ..one(work)? })
     }
 
-    fn decode(bytes: &[u8]) -> postcard::Result<Self> {
-        let (mut saved, rest) = postcard::take_from_bytes::<Self>(bytes)?;
+    fn decode(bytes: &[u8]) -> Option<Self> {
+        let (mut saved, rest) = postcard::take_from_bytes::<Self>(bytes).ok()?;
         let (edition, mut rest) = rest.split_first().unwrap_or((&0, &[]));
         saved.edition = Edition::from(*edition);
         saved.learner = printable(&saved.learner);
         while !rest.is_empty() {
             let extra;
-            (extra, rest) = postcard::take_from_bytes(rest)?;
+            (extra, rest) = postcard::take_from_bytes(rest).ok()?;
             saved.extras.push(extra);
         }
-        Ok(saved)
+        Some(saved)
     }
 }
 

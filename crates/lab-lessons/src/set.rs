@@ -191,7 +191,8 @@ impl LessonSet {
             variant: self.variant,
             members: self.members.iter().map(member).collect(),
         };
-        let bytes = postcard::to_extend(&wire, MARK.to_vec()).expect("it can be written into memory");
+        let mut bytes = MARK.to_vec();
+        postcard::to_extend(&wire, &mut bytes).expect("it can be written into memory");
         let frame = link::wrap(&bytes).ok().filter(|frame| frame.len() <= MAX_TEXT).ok_or(
             "The set is too large for a link, which holds 1 MiB. Divide your own lessons among several sets.",
         )?;

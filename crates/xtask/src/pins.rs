@@ -9,6 +9,6 @@ pub(crate) const WASM_TARGET: &str = "wasm32-unknown-unknown";
 /// The target of the command line for Windows, when Linux builds it.
 pub(crate) const WINDOWS_TARGET: &str = "x86_64-pc-windows-gnu";
 /// Checks the dependencies; installed only if there is none on PATH.
-pub(crate) const CARGO_DENY: &str = "0.19.0";
-/// Oldest Node.js that these tools were tried with.
-pub(crate) const NODE_MAJOR_MIN: u32 = 20;
+pub(crate) const CARGO_DENY: &str = "0.22.3";
+/// The oldest Node.js that the scripts support.
+pub(crate) const NODE_MAJOR_MIN: u32 = 26;

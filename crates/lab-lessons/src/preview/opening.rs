@@ -165,7 +165,7 @@ impl Opening {
 
     /// As a link holds it.
     pub fn bytes(&self) -> Vec<u8> {
-        postcard::to_allocvec(self).expect("numbers and texts can be written into memory")
+        postcard::to_vec(self).expect("numbers and texts can be written into memory")
     }
 }
 

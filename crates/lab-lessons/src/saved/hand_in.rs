@@ -140,7 +140,7 @@ impl Saved {
             (small, edition, extras)
         };
         let latest = &attempts[attempts.len().saturating_sub(MOST_ATTEMPTS)..];
-        let bytes = postcard::to_allocvec(&latest.iter().map(bundled).collect::<Vec<_>>());
+        let bytes = postcard::to_vec(&latest.iter().map(bundled).collect::<Vec<_>>());
         let attempts = Extra::Attempts(bytes.expect("numbers and texts can be written into memory"));
         Self { extras: vec![attempts], ..Self::default() }
     }

@@ -148,7 +148,7 @@ fn of_rungs(rungs: usize, old: &StepOutline, new: &StepOutline) -> Meaning {
 pub(crate) fn extra(lesson: &Lesson) -> Extra {
     let steps = outline(lesson);
     let help: Vec<&Help> = steps.iter().flat_map(|step| &step.help).collect();
-    Extra::Outline(postcard::to_allocvec(&(&steps, help)).expect("numbers can be written into memory"))
+    Extra::Outline(postcard::to_vec(&(&steps, help)).expect("numbers can be written into memory"))
 }
 
 fn decode(bytes: &[u8]) -> Option<Vec<StepOutline>> {
@@ -193,7 +193,7 @@ mod tests {
         let mut lesson = Lesson::read(TEXT).unwrap();
         lesson.steps[0].hints = vec![Text::default(); 3];
         lesson.steps[0].wrong_ways.push(WrongWay { reply: Text::at(1, "A"), ..WrongWay::default() });
-        let bytes = postcard::to_allocvec(&extra(&lesson)).unwrap();
+        let bytes = postcard::to_vec(&extra(&lesson)).unwrap();
         assert_eq!(bytes, [&[6, 16][..], &WITHOUT_HELP, &[1, 3, 1, 139, 158]].concat());
     }
 

@@ -68,7 +68,7 @@ pub(super) fn write(recipe: &Recipe, aside: &SideHistory<Command>) -> Result<Vec
         undone: part(&again, again.last().map_or(SimTime::ZERO, |last| last.time))?,
         seen: seen.collect::<Result<_, LinkError>>()?,
     };
-    Ok(postcard::to_allocvec(&history).expect("numbers and texts can always be written into memory"))
+    Ok(postcard::to_vec(&history).expect("numbers and texts can always be written into memory"))
 }
 
 pub(super) fn read(bytes: &[u8]) -> Result<Recipe, LinkError> {

@@ -59,7 +59,7 @@ pub(super) fn write(recipe: &Recipe) -> Result<Vec<u8>, LinkError> {
         kinds,
         cells: out.cells,
     };
-    Ok(postcard::to_allocvec(&columns).expect("numbers and texts can always be written into memory"))
+    Ok(postcard::to_vec(&columns).expect("numbers and texts can always be written into memory"))
 }
 
 pub(super) fn read(bytes: &[u8]) -> Result<Recipe, LinkError> {

@@ -9,7 +9,7 @@ use super::Draft;
 impl Draft {
     /// The form as text for the browser's storage.
     pub fn to_stored(&self) -> String {
-        STANDARD.encode(postcard::to_allocvec(self).expect("numbers and texts can be written into memory"))
+        STANDARD.encode(postcard::to_vec(self).expect("numbers and texts can be written into memory"))
     }
 
     /// `None` if the text is damaged, or from a release with other fields. The lesson file is stored separately.
