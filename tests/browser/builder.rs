@@ -7,7 +7,7 @@ use super::helpers::{assert_accessible_everywhere, escape, fill, look_at, open_e
 use super::workbench::Builder;
 
 /// Opens a lab of two hosts that have everything but a cluster.
-pub(super) fn ready_hosts(tab: &Tab, era: &str) {
+pub(super) fn ready_hosts(tab: &Tab, version: &str) {
     let script = "'Public', 'iSCSI', 'Heartbeat' | % { $n += 1; New-LabNetwork $_ -Subnet \"10.0.$n.0/24\" }; \
         'HV1', 'HV2' | % { New-LabHost $_ -Era $era -Edition Datacenter }; \
         'Public', 'iSCSI', 'Heartbeat' | % { Add-LabNic HV1, HV2 -Network $_ }; \
@@ -20,7 +20,7 @@ pub(super) fn ready_hosts(tab: &Tab, era: &str) {
         Invoke-Command HV1 { 1, 2 | % { Set-Disk $_ -IsOffline $false; Initialize-Disk $_; \
         New-Partition $_ -UseMaximumSize | Format-Volume } }";
     open_empty_datacenter(tab);
-    type_line(tab, &format!("$era = '{era}'; {script}; 'ready' + 1"));
+    type_line(tab, &format!("$era = '{version}'; {script}; 'ready' + 1"));
     tab.wait_for_text("ready1");
 }
 

@@ -111,13 +111,13 @@ fn the_things_of_a_preset_keep_their_numbers() {
         nodes: 2,
         storage,
         witness: WitnessKind::Disk,
-        era: Ws2012R2,
+        version: Ws2012R2,
     };
     let presets = [
         ("two-node-csv", Preset::TwoNodeCsv(Ws2008R2)),
-        ("cluster", Preset::Cluster { nodes: 3, witness: WitnessKind::Disk, era: Ws2012R2 }),
-        ("cluster", Preset::Cluster { nodes: 2, witness: WitnessKind::FileShare, era: Ws2022 }),
-        ("datacenter", Preset::Datacenter { nodes: 2, luns: 2, vms: 3, era: Ws2022 }),
+        ("cluster", Preset::Cluster { nodes: 3, witness: WitnessKind::Disk, version: Ws2012R2 }),
+        ("cluster", Preset::Cluster { nodes: 2, witness: WitnessKind::FileShare, version: Ws2022 }),
+        ("datacenter", Preset::Datacenter { nodes: 2, luns: 2, vms: 3, version: Ws2022 }),
         ("guest-cluster", guests(GuestStorage::Iscsi)),
         ("guest-cluster", guests(GuestStorage::FibreChannel)),
         ("three-designs", Preset::ThreeDesigns(Ws2022)),

@@ -23,7 +23,7 @@ const SLICE: Duration = Duration::from_millis(200);
 pub(crate) struct Setup {
     /// The arguments of Use-LabPreset.
     pub(crate) preset: Option<String>,
-    pub(crate) era: Option<String>,
+    pub(crate) version: Option<String>,
     pub(crate) host: Option<String>,
     pub(crate) dir: Option<PathBuf>,
 }
@@ -62,10 +62,11 @@ impl Setup {
             folder: None,
         };
         let Some(preset) = &self.preset else { return Ok(empty()) };
-        let option = if self.era.is_some() { "--preset with --era" } else { "--preset" };
-        let era = self.era.as_ref().map(|era| format!("-Era {}", quoted(era))).unwrap_or_default();
+        let option = if self.version.is_some() { "--preset with --era" } else { "--preset" };
+        let version =
+            self.version.as_ref().map(|version| format!("-Era {}", quoted(version))).unwrap_or_default();
         let mut console = empty();
-        console.prepare(option, &format!("Use-LabPreset {preset} {era}")).map(|_| console)
+        console.prepare(option, &format!("Use-LabPreset {preset} {version}")).map(|_| console)
     }
 
     /// Says that these files are gone with the run, and how to keep them.

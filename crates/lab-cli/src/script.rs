@@ -110,11 +110,11 @@ impl Script {
 
     /// The text, and the options that change what it does. Each machine may have its own folder.
     pub(crate) fn identity(&self) -> String {
-        let Order { arguments, setup: Setup { preset, era, host, .. }, on_gap, .. } = &self.order;
+        let Order { arguments, setup: Setup { preset, version, host, .. }, on_gap, .. } = &self.order;
         if preset.is_none() && arguments.is_empty() && *on_gap == OnGap::Report {
             return self.text.clone();
         }
-        format!("{preset:?} {era:?} {host:?} {arguments:?} {on_gap:?}\n{}", self.text)
+        format!("{preset:?} {version:?} {host:?} {arguments:?} {on_gap:?}\n{}", self.text)
     }
 
     /// Runs the script in a new console. Its warnings and non-terminating errors go to standard error.

@@ -259,7 +259,7 @@ pub struct Database {
     /// take part in the same regroup twice, on two sides; never copied from another node's database.
     pub promised: u64,
     /// The functional level: the version whose rules apply. During an upgrade, nodes may run the next one.
-    pub era: WindowsVersion,
+    pub version: WindowsVersion,
     /// All nodes of the cluster, running or not.
     pub nodes: Map<NodeId, NodeEntry>,
     pub witness: Option<Witness>,
@@ -355,21 +355,21 @@ pub enum Change {
 
 impl Database {
     /// The database of a new cluster: every node votes, no groups but the core group.
-    pub fn new(era: WindowsVersion, nodes: &[NodeId], witness: Option<Witness>, disk_only: bool) -> Self {
+    pub fn new(version: WindowsVersion, nodes: &[NodeId], witness: Option<Witness>, disk_only: bool) -> Self {
         let entry = NodeEntry::NEW;
         let owner = nodes.first().copied().unwrap_or(NodeId(1));
         let mut database = Self {
             tag: Tag::default(),
             promised: 0,
-            era,
+            version,
             nodes: nodes.iter().map(|node| (*node, entry)).collect(),
             witness,
             witness_stopped: false,
             share_failed: false,
             disk_only,
-            dynamic_quorum: rules(era).dynamic_quorum,
+            dynamic_quorum: rules(version).dynamic_quorum,
             lower_priority: None,
-            properties: Properties::of(era),
+            properties: Properties::of(version),
             deadlines: Map::new(),
             votes: VoteConfig::default(),
             prior_votes: None,
@@ -385,7 +385,7 @@ impl Database {
         database.votes = database.wanted_votes(database.all_nodes(), WitnessHealth::Online);
         database
             .groups
-            .insert(CORE_GROUP, Group { policy: Policy::of(era), ..Group::new(GroupKind::Core, owner) });
+            .insert(CORE_GROUP, Group { policy: Policy::of(version), ..Group::new(GroupKind::Core, owner) });
         database
     }
 
@@ -396,11 +396,11 @@ impl Database {
     /// Live migrations that a node takes part in at the same time (facts: migration §3). From 2022 on the cluster's own
     /// limit overrides that of the hosts.
     pub fn migration_limit(&self, node: NodeId) -> u32 {
-        if self.era >= Property::MaximumParallelMigrations.since() {
+        if self.version >= Property::MaximumParallelMigrations.since() {
             return self.properties.get(Property::MaximumParallelMigrations);
         }
         let set = self.nodes.get(&node).and_then(|entry| entry.migrations);
-        set.unwrap_or(rules(self.era).simultaneous_migrations)
+        set.unwrap_or(rules(self.version).simultaneous_migrations)
     }
 
     /// How often a group may fail over in its FailoverPeriod (facts: roles §2).
@@ -473,7 +473,9 @@ impl Database {
                 self.sets.0.iter_mut().filter(|set| set.name == *name).for_each(|set| set.is_ready = *ready)
             }
             Change::Domain(change) => self.domains.change(change),
-            Change::Level(era) => self.properties.raise(std::mem::replace(&mut self.era, *era), *era),
+            Change::Level(version) => {
+                self.properties.raise(std::mem::replace(&mut self.version, *version), *version)
+            }
             Change::Tasks(tasks) => self.tasks.clone_from(tasks),
             Change::BuiltIn(group, action) => self.act_on_built_in(*group, *action),
             Change::ShareFailed(failed) => self.share_failed = *failed,

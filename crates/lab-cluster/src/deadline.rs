@@ -99,7 +99,7 @@ impl Database {
 
     /// True if an isolated node keeps its VMs for the [`Database::resiliency_period`].
     pub fn isolates(&self) -> bool {
-        self.era >= Property::ResiliencyLevel.since()
+        self.version >= Property::ResiliencyLevel.since()
             && self.properties.get(Property::ResiliencyLevel) == 2
             && !self.resiliency_period().is_zero()
     }

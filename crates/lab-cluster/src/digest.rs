@@ -81,7 +81,7 @@ impl Digestible for Database {
         let Self {
             tag,
             promised,
-            era,
+            version,
             nodes,
             witness,
             witness_stopped,
@@ -105,7 +105,7 @@ impl Digestible for Database {
         digest.u64(tag.epoch);
         digest.u64(tag.change);
         digest.u64(*promised);
-        digest.plain(&(era, nodes, witness, lower_priority, deadlines));
+        digest.plain(&(version, nodes, witness, lower_priority, deadlines));
         digest.plain(properties);
         digest.bool(*witness_stopped);
         digest.bool(*share_failed);

@@ -139,7 +139,7 @@ impl Running {
     }
 
     fn is_newer(&self) -> bool {
-        self.version > Some(self.db.era)
+        self.version > Some(self.db.version)
     }
 
     /// The core group goes to the first node of the next version (facts: upgrade §4).

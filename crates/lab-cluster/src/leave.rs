@@ -48,12 +48,12 @@ impl Departures {
 impl Database {
     /// Whether a node that shuts down may move its VMs live.
     pub fn drains_on_shutdown(&self) -> bool {
-        crate::rules(self.era).drain_on_shutdown && self.properties.get(Property::DrainOnShutdown) == 1
+        crate::rules(self.version).drain_on_shutdown && self.properties.get(Property::DrainOnShutdown) == 1
     }
 
     /// The kind of move that a role's settings and priority ask of a drain (facts: maintenance D3).
     pub fn drain_move_kind(&self, group: &Group) -> MoveKind {
-        let is_low = crate::rules(self.era).priorities
+        let is_low = crate::rules(self.version).priorities
             && group.priority < self.properties.get(Property::MoveTypeThreshold);
         group.policy.default_move().unwrap_or(if is_low { MoveKind::Quick } else { MoveKind::Live })
     }

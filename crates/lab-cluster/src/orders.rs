@@ -182,7 +182,7 @@ impl Running {
             Order::OnlineAlone(id) => self.start_in_place(id, out),
             Order::ChangeSet(name, change) => self.change(Change::Set(name, change), out),
             Order::ChangeDomain(change) => self.change(Change::Domain(change), out),
-            Order::RaiseLevel(era) => self.change(Change::Level(era), out),
+            Order::RaiseLevel(version) => self.change(Change::Level(version), out),
             Order::MoveAlone { group, to, kind } => self.move_group(group, Some(to), kind, out),
             Order::SetClasses(id, names) => self.change(Change::Classes(id, names), out),
             Order::SetRule(name, change) => self.change(Change::Rule(name, change), out),
@@ -280,7 +280,7 @@ impl Running {
                 self.rules().group_sets && !sets.has_circle()
             }
             Order::ChangeDomain(_) => self.rules().fault_domains,
-            Order::RaiseLevel(era) => *era > self.db.era,
+            Order::RaiseLevel(version) => *version > self.db.version,
             Order::SetRule(..) => self.rules().affinity_rules,
             Order::SetDynamicQuorum(_) => self.rules().dynamic_quorum,
             Order::SetQuorum { witness, disk_only } => match witness {
@@ -289,7 +289,7 @@ impl Running {
                 Some(Witness::Disk(_)) => true,
             },
             Order::StopWitness => self.db.can_spare_witness(self.members()),
-            Order::SetProperty(property, value) => property.takes(self.db.era, *value),
+            Order::SetProperty(property, value) => property.takes(self.db.version, *value),
             Order::BuiltIn(_, BuiltInAction::Move(to)) => self.candidates().contains(*to),
             Order::BuiltIn(..) | Order::SetLowerPriority(None) => true,
         }
@@ -309,7 +309,7 @@ impl Running {
         if !self.members().contains(group.owner) {
             (group.owner, group.state) = (self.me, GroupState::Offline);
         }
-        group.policy.era = self.db.era;
+        group.policy.version = self.db.version;
         self.raise_thresholds_for_vms(&group.kind, out);
         let runs = group.state == GroupState::Online && matches!(group.kind, GroupKind::Vm(..));
         if !runs {

@@ -131,7 +131,7 @@ pub struct Policy {
     /// Those that an administrator has changed. Most groups have none.
     changed: Vec<(Setting, u32)>,
     /// The others have the defaults of the version in which the group was made.
-    pub(crate) era: WindowsVersion,
+    pub(crate) version: WindowsVersion,
 }
 
 impl Default for Policy {
@@ -146,13 +146,14 @@ impl Policy {
 
     /// The defaults of this version.
     #[must_use]
-    pub const fn of(era: WindowsVersion) -> Self {
-        Self { changed: Vec::new(), era }
+    pub const fn of(version: WindowsVersion) -> Self {
+        Self { changed: Vec::new(), version }
     }
 
     #[must_use]
     pub fn get(&self, setting: Setting) -> u32 {
-        self.changed(setting).unwrap_or_else(|| setting.row().numbers().default_on(self.era, Hardware::SMALL))
+        self.changed(setting)
+            .unwrap_or_else(|| setting.row().numbers().default_on(self.version, Hardware::SMALL))
     }
 
     pub(crate) fn changed(&self, setting: Setting) -> Option<u32> {

@@ -124,14 +124,14 @@ impl Property {
     }
 
     /// The least and the greatest value in this version.
-    pub fn bounds_in(self, era: WindowsVersion) -> (u32, u32) {
-        self.row().numbers().bounds_in(era)
+    pub fn bounds_in(self, version: WindowsVersion) -> (u32, u32) {
+        self.row().numbers().bounds_in(version)
     }
 
     /// True if a cluster of this version can have this value.
-    pub fn takes(self, era: WindowsVersion, value: u32) -> bool {
-        let (low, high) = self.bounds_in(era);
-        era >= self.since() && (low..=high).contains(&value)
+    pub fn takes(self, version: WindowsVersion, value: u32) -> bool {
+        let (low, high) = self.bounds_in(version);
+        version >= self.since() && (low..=high).contains(&value)
     }
 
     fn row(self) -> &'static Definition {
@@ -145,13 +145,13 @@ pub struct Properties([u32; Property::ALL.len()]);
 
 impl Properties {
     /// The defaults of this version on small hosts with Hyper-V.
-    pub fn of(era: WindowsVersion) -> Self {
-        Self::on(era, Hardware::SMALL)
+    pub fn of(version: WindowsVersion) -> Self {
+        Self::on(version, Hardware::SMALL)
     }
 
     /// The defaults of this version on these hosts.
-    pub fn on(era: WindowsVersion, hosts: Hardware) -> Self {
-        Self(Property::ALL.map(|property| property.row().numbers().default_on(era, hosts)))
+    pub fn on(version: WindowsVersion, hosts: Hardware) -> Self {
+        Self(Property::ALL.map(|property| property.row().numbers().default_on(version, hosts)))
     }
 
     pub fn get(&self, property: Property) -> u32 {
@@ -209,7 +209,7 @@ impl Database {
         if self.groups.values().any(|group| group.kind.has_vms()) {
             return Vec::new();
         }
-        let (rules, set) = (rules(self.era), |property| self.properties.get(property));
+        let (rules, set) = (rules(self.version), |property| self.properties.get(property));
         let (few, many) = (rules.missed_beats_without_hyper_v, rules.missed_beats);
         let both = [
             (Property::SameSubnetThreshold, few.same_subnet, many.same_subnet),
@@ -251,10 +251,10 @@ mod tests {
     /// The table of membership §1, row by row.
     #[test]
     fn defaults_are_those_of_the_version_and_lie_within_the_bounds() {
-        let value = |era, property| Properties::of(era).get(property);
-        for era in WindowsVersion::ALL {
-            for property in Property::ALL.into_iter().filter(|property| era >= property.since()) {
-                assert!(property.takes(era, value(era, property)), "{era} {}", property.name());
+        let value = |version, property| Properties::of(version).get(property);
+        for version in WindowsVersion::ALL {
+            for property in Property::ALL.into_iter().filter(|property| version >= property.since()) {
+                assert!(property.takes(version, value(version, property)), "{version} {}", property.name());
             }
         }
         assert_eq!(value(WindowsVersion::Ws2008R2, Property::CrossSubnetThreshold), 5);
@@ -267,12 +267,12 @@ mod tests {
     /// Facts: membership §1, the columns of 2012 R2 with Hyper-V and without.
     #[test]
     fn without_hyper_v_a_cluster_of_2012_r2_misses_a_node_after_5_beats() {
-        let missed = |era, hyper_v| {
-            let properties = Properties::on(era, Hardware { hyper_v, memory: Bytes::gib(8) });
+        let missed = |version, hyper_v| {
+            let properties = Properties::on(version, Hardware { hyper_v, memory: Bytes::gib(8) });
             let of = |property| properties.get(property);
             (of(Property::SameSubnetThreshold), of(Property::CrossSubnetThreshold))
         };
-        for (era, with, without) in [
+        for (version, with, without) in [
             (WindowsVersion::Ws2008R2, (5, 5), (5, 5)),
             (WindowsVersion::Ws2012, (5, 5), (5, 5)),
             (WindowsVersion::Ws2012R2, (10, 20), (5, 5)),
@@ -280,7 +280,7 @@ mod tests {
             (WindowsVersion::Ws2019, (20, 20), (20, 20)),
             (WindowsVersion::Ws2025, (20, 20), (20, 20)),
         ] {
-            assert_eq!((missed(era, true), missed(era, false)), (with, without), "{era}");
+            assert_eq!((missed(version, true), missed(version, false)), (with, without), "{version}");
         }
     }
 
@@ -289,9 +289,9 @@ mod tests {
     fn the_first_vm_of_a_cluster_of_2012_r2_raises_its_thresholds_and_no_other() {
         use crate::database::{Group, GroupKind};
         use lab_units::{GroupId, NodeId, VmId};
-        let servers = |era| {
-            let mut database = Database::new(era, &[NodeId(1), NodeId(2)], None, false);
-            database.properties = Properties::on(era, Hardware { hyper_v: false, memory: Bytes::gib(8) });
+        let servers = |version| {
+            let mut database = Database::new(version, &[NodeId(1), NodeId(2)], None, false);
+            database.properties = Properties::on(version, Hardware { hyper_v: false, memory: Bytes::gib(8) });
             database
         };
         let raised = [(Property::SameSubnetThreshold, 10), (Property::CrossSubnetThreshold, 20)];

@@ -172,7 +172,7 @@ impl Database {
     fn electorate(&self, witness: WitnessHealth) -> Electorate<'_> {
         let witness = if self.witness.is_none() { WitnessHealth::Absent } else { witness };
         Electorate {
-            rules: rules(self.era),
+            rules: rules(self.version),
             nodes: &self.nodes,
             evicted: NodeSet::EMPTY,
             dynamic: self.dynamic_quorum,

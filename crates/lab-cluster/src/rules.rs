@@ -10,7 +10,7 @@ pub mod tools;
 /// One row of the table: how a version behaves.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Rules {
-    pub era: WindowsVersion,
+    pub version: WindowsVersion,
     /// The most nodes of a cluster (facts: membership §7).
     pub max_nodes: u32,
     /// Time between two heartbeats, within and across subnets (facts: membership §1).
@@ -111,7 +111,7 @@ const TEN_MINUTES: SimDuration = SimDuration::from_secs(600);
 
 /// 2008: the first with SCSI-3 reservations; no CSV, no live migration.
 const WS2008: Rules = Rules {
-    era: WindowsVersion::Ws2008,
+    version: WindowsVersion::Ws2008,
     max_nodes: 16,
     heartbeat_delay: SECOND,
     missed_beats: FIVE,
@@ -154,7 +154,7 @@ const WS2008: Rules = Rules {
 };
 
 const WS2008R2: Rules = Rules {
-    era: WindowsVersion::Ws2008R2,
+    version: WindowsVersion::Ws2008R2,
     level: 6,
     tries_failed_share: true,
     live_migration: true,
@@ -166,7 +166,7 @@ const WS2008R2: Rules = Rules {
 };
 
 const WS2012: Rules = Rules {
-    era: WindowsVersion::Ws2012,
+    version: WindowsVersion::Ws2012,
     level: 7,
     vm_monitoring: true,
     aware_updating: true,
@@ -185,7 +185,7 @@ const WS2012: Rules = Rules {
 };
 
 const WS2012R2: Rules = Rules {
-    era: WindowsVersion::Ws2012R2,
+    version: WindowsVersion::Ws2012R2,
     level: 8,
     protected_network: true,
     missed_beats: TEN_OR_TWENTY,
@@ -199,7 +199,7 @@ const WS2012R2: Rules = Rules {
 };
 
 const WS2016: Rules = Rules {
-    era: WindowsVersion::Ws2016,
+    version: WindowsVersion::Ws2016,
     level: 9,
     group_sets: true,
     fault_domains: true,
@@ -211,7 +211,7 @@ const WS2016: Rules = Rules {
 };
 
 const WS2019: Rules = Rules {
-    era: WindowsVersion::Ws2019,
+    version: WindowsVersion::Ws2019,
     level: 10,
     missed_beats: TWENTY,
     missed_beats_without_hyper_v: TWENTY,
@@ -219,7 +219,7 @@ const WS2019: Rules = Rules {
 };
 
 const WS2022: Rules = Rules {
-    era: WindowsVersion::Ws2022,
+    version: WindowsVersion::Ws2022,
     level: 11,
     affinity_rules: true,
     hang_limit: SimDuration::from_secs(135),
@@ -230,15 +230,15 @@ const WS2022: Rules = Rules {
 };
 
 const WS2025: Rules = Rules {
-    era: WindowsVersion::Ws2025,
+    version: WindowsVersion::Ws2025,
     level: 12,
     user_manager: true,
     csv_retry: SimDuration::from_secs(900),
     ..WS2022
 };
 
-pub const fn rules(era: WindowsVersion) -> &'static Rules {
-    match era {
+pub const fn rules(version: WindowsVersion) -> &'static Rules {
+    match version {
         WindowsVersion::Ws2008 => &WS2008,
         WindowsVersion::Ws2008R2 => &WS2008R2,
         WindowsVersion::Ws2012 => &WS2012,
@@ -292,37 +292,38 @@ mod tests {
 
     #[test]
     fn every_version_has_its_own_row() {
-        for era in WindowsVersion::ALL {
-            assert_eq!(rules(era).era, era);
+        for version in WindowsVersion::ALL {
+            assert_eq!(rules(version).version, version);
         }
     }
 
     /// Facts: membership §1.
     #[test]
     fn a_dead_node_is_noticed_after_5_seconds_in_2008_r2_10_in_2012_r2_and_20_from_2019_on() {
-        let detect = |era| rules(era).heartbeat_delay * u64::from(rules(era).missed_beats.same_subnet);
+        let detect =
+            |version| rules(version).heartbeat_delay * u64::from(rules(version).missed_beats.same_subnet);
         assert_eq!(detect(WindowsVersion::Ws2008R2), SimDuration::from_secs(5));
         assert_eq!(detect(WindowsVersion::Ws2012R2), SimDuration::from_secs(10));
         assert_eq!(detect(WindowsVersion::Ws2016), SimDuration::from_secs(10));
-        for era in [WindowsVersion::Ws2019, WindowsVersion::Ws2022, WindowsVersion::Ws2025] {
-            assert_eq!(detect(era), SimDuration::from_secs(20), "{era}");
+        for version in [WindowsVersion::Ws2019, WindowsVersion::Ws2022, WindowsVersion::Ws2025] {
+            assert_eq!(detect(version), SimDuration::from_secs(20), "{version}");
         }
     }
 
     /// Facts: membership §1, HangRecoveryAction: 3 up to 2012 R2, 6 from 2016 on.
     #[test]
     fn a_hung_service_takes_windows_down_up_to_2012_r2_and_ends_alone_from_2016_on() {
-        for era in WindowsVersion::ALL {
-            assert_eq!(rules(era).hang_stops_windows, era <= WindowsVersion::Ws2012R2, "{era}");
+        for version in WindowsVersion::ALL {
+            assert_eq!(rules(version).hang_stops_windows, version <= WindowsVersion::Ws2012R2, "{version}");
         }
     }
 
     /// Facts: quorum §4, QuorumArbitrationTimeMax.
     #[test]
     fn the_longest_arbitration_is_60_seconds_in_2008_and_20_later() {
-        for era in WindowsVersion::ALL {
-            let seconds = if era == WindowsVersion::Ws2008 { 60 } else { 20 };
-            assert_eq!(rules(era).arbitration_max, SimDuration::from_secs(seconds), "{era}");
+        for version in WindowsVersion::ALL {
+            let seconds = if version == WindowsVersion::Ws2008 { 60 } else { 20 };
+            assert_eq!(rules(version).arbitration_max, SimDuration::from_secs(seconds), "{version}");
         }
     }
 }

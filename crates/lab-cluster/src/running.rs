@@ -130,7 +130,7 @@ impl Running {
             Input::Service { group, report } => self.on_service(group, report, out),
             Input::Order(order) => self.queue_order(order, out),
             Input::Clock(hour) => self.on_clock(hour),
-            Input::Version(era) => self.version = Some(era),
+            Input::Version(version) => self.version = Some(version),
             Input::LockedVms(vms) => self.locked_vms = vms,
             Input::MemoryUse(memory_use) => self.on_memory_use(*memory_use, out),
             Input::UnreachableDisks(disks) => self.on_unreachable_disks(disks, out),
@@ -253,7 +253,7 @@ impl Running {
     }
 
     pub(crate) fn rules(&self) -> &'static Rules {
-        rules(self.db.era)
+        rules(self.db.version)
     }
 
     /// True while this node leads a view and is not regrouping.

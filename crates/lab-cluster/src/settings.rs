@@ -128,26 +128,26 @@ impl OwnerKind {
 impl Numbers {
     /// The least and the greatest value in this version.
     #[must_use]
-    pub fn bounds_in(&self, era: WindowsVersion) -> (u32, u32) {
-        (self.bounds.0, self.bounds.1.min((self.limit)(era)))
+    pub fn bounds_in(&self, version: WindowsVersion) -> (u32, u32) {
+        (self.bounds.0, self.bounds.1.min((self.limit)(version)))
     }
 
     /// The default in this version, on these hosts.
     #[must_use]
-    pub(crate) fn default_on(&self, era: WindowsVersion, hosts: Hardware) -> u32 {
-        (self.default)(era, hosts)
+    pub(crate) fn default_on(&self, version: WindowsVersion, hosts: Hardware) -> u32 {
+        (self.default)(version, hosts)
     }
 }
 
 impl Definition {
     /// The default in this version, on small hosts with Hyper-V.
     #[must_use]
-    pub(crate) fn default_in(&self, era: WindowsVersion) -> SettingValue<'static> {
+    pub(crate) fn default_in(&self, version: WindowsVersion) -> SettingValue<'static> {
         match self.values {
             Values::Text => SettingValue::Text(""),
             Values::Flag(default) => SettingValue::Flag(default),
             Values::Choice(_, default) => SettingValue::Text(default),
-            Values::Number(numbers) => SettingValue::Number(numbers.default_on(era, Hardware::SMALL)),
+            Values::Number(numbers) => SettingValue::Number(numbers.default_on(version, Hardware::SMALL)),
         }
     }
 
@@ -167,8 +167,8 @@ impl Definition {
 
     /// The stored value if it is valid, else the default.
     #[must_use]
-    pub fn read<'a>(&self, stored: Option<&'a str>, era: WindowsVersion) -> SettingValue<'a> {
-        stored.and_then(|text| self.parse(text)).unwrap_or_else(|| self.default_in(era))
+    pub fn read<'a>(&self, stored: Option<&'a str>, version: WindowsVersion) -> SettingValue<'a> {
+        stored.and_then(|text| self.parse(text)).unwrap_or_else(|| self.default_in(version))
     }
 
     /// The range of a row that the cluster database holds; those are all numbers.
@@ -209,13 +209,15 @@ mod tests {
 
     #[test]
     fn every_default_in_the_store_is_a_value_that_the_row_takes() {
-        for (row, era) in table::STORED.iter().flat_map(|row| WindowsVersion::ALL.map(|era| (row, era))) {
-            let text = match row.default_in(era) {
+        for (row, version) in
+            table::STORED.iter().flat_map(|row| WindowsVersion::ALL.map(|version| (row, version)))
+        {
+            let text = match row.default_in(version) {
                 SettingValue::Text(text) => text.to_owned(),
                 SettingValue::Flag(is) => is.to_string(),
                 SettingValue::Number(number) => number.to_string(),
             };
-            assert_eq!(row.parse(&text), Some(row.default_in(era)), "{} in {era}", row.name);
+            assert_eq!(row.parse(&text), Some(row.default_in(version)), "{} in {version}", row.name);
         }
     }
 

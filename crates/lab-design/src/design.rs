@@ -15,7 +15,7 @@ use crate::{Batch, DynamicMemory, Policy};
 #[derive(Clone, Debug, PartialEq)]
 pub struct Design {
     pub name: Name,
-    pub era: WindowsVersion,
+    pub version: WindowsVersion,
     pub witness: WitnessKind,
     pub settings: Settings,
     pub nodes: Vec<Node>,
@@ -53,7 +53,7 @@ pub struct Node {
     pub name: String,
     pub memory: Bytes,
     /// `None`: that of the cluster.
-    pub era: Option<WindowsVersion>,
+    pub version: Option<WindowsVersion>,
     /// Its only virtual switch, in a cluster without teams.
     pub switch: Option<Name>,
     pub reserve: Bytes,

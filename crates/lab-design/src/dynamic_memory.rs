@@ -23,8 +23,8 @@ pub struct DynamicMemory {
 }
 
 impl DynamicMemory {
-    pub(crate) fn enable(self, vm: VmId, era: WindowsVersion) -> Step {
-        let range = (self.minimum, self.maximum.min(host_rules(era).vm_memory));
+    pub(crate) fn enable(self, vm: VmId, version: WindowsVersion) -> Step {
+        let range = (self.minimum, self.maximum.min(host_rules(version).vm_memory));
         May(Command::Upkeep(Upkeep::Vm(vm, VmChange::Memory(self.startup, Some(range)))))
     }
 }

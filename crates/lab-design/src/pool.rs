@@ -30,7 +30,7 @@ fn must(order: Order) -> Step {
 impl Design {
     pub(crate) fn builds_pool(&self) -> bool {
         self.settings.has_spaces_direct
-            && Rules::of(self.era).exists
+            && Rules::of(self.version).exists
             && (2..=16).contains(&self.nodes.len())
             && self.volumes.len() <= 64
             && !matches!(self.witness, WitnessKind::Disk | WitnessKind::DiskOnly)

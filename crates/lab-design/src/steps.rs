@@ -72,8 +72,8 @@ fn node(index: u32) -> NodeId {
     NodeId(index + 1)
 }
 
-fn inject(name: &'static str, struck: FaultTarget) -> Step {
-    May(Command::Inject(Fault { name, struck }))
+fn inject(name: &'static str, target: FaultTarget) -> Step {
+    May(Command::Inject(Fault { name, target }))
 }
 
 pub(crate) fn rename_disk(lun: LunId, name: lab_units::Name) -> Step {
@@ -174,11 +174,11 @@ impl Design {
         for (host, node) in (0..).map(HostId).zip(&self.nodes) {
             commands.push(Command::AddHost(HostSpec {
                 name: node.name.as_str().into(),
-                era: self.era,
+                version: self.version,
                 edition: Edition::Datacenter,
                 processor: node.processor.clone().unwrap_or_else(|| "Xeon Gold 6226".into()),
                 stepping: 7,
-                cores: node.cores.unwrap_or(ample.min(host_rules(self.era).processors)),
+                cores: node.cores.unwrap_or(ample.min(host_rules(self.version).processors)),
                 memory: node.memory,
             }));
             commands
@@ -288,7 +288,7 @@ impl Design {
     }
 
     fn set_properties(&self, world: &World) -> Vec<Step> {
-        let (settings, rules) = (&self.settings, rules(self.era));
+        let (settings, rules) = (&self.settings, rules(self.version));
         let changed =
             settings.properties.iter().copied().chain(self.limit_of_hosts()).filter(|(property, value)| {
                 world.database().is_some_and(|it| it.properties.get(*property) != *value)
@@ -304,7 +304,7 @@ impl Design {
             orders.extend(
                 it.migrations
                     .filter(|_| {
-                        rules.queues_migrations && self.era < Property::MaximumParallelMigrations.since()
+                        rules.queues_migrations && self.version < Property::MaximumParallelMigrations.since()
                     })
                     .map(|limit| Order::SetMigrationLimit(id, limit)),
             );
@@ -317,18 +317,18 @@ impl Design {
     fn limit_of_hosts(&self) -> Option<(Property, u32)> {
         let property = Property::MaximumParallelMigrations;
         let is_open =
-            self.era >= property.since() && self.settings.properties.iter().all(|it| it.0 != property);
+            self.version >= property.since() && self.settings.properties.iter().all(|it| it.0 != property);
         is_open.then_some((property, self.nodes.iter().filter_map(|it| it.migrations).min()?))
     }
 
     /// A cluster cannot be created from mixed versions.
     fn upgrade_nodes(&self) -> impl Iterator<Item = Step> {
-        let newer = (0..).zip(&self.nodes).filter_map(|(index, it)| Some((index, it.era?)));
-        newer.filter(|(_, era)| *era != self.era).flat_map(|(index, era)| {
+        let newer = (0..).zip(&self.nodes).filter_map(|(index, it)| Some((index, it.version?)));
+        newer.filter(|(_, version)| *version != self.version).flat_map(|(index, version)| {
             [
                 order(Order::Pause { node: node(index), drain: false }),
                 Step::wait(SETTLE),
-                May(Command::Upkeep(Upkeep::Upgrade(HostId(index), era))),
+                May(Command::Upkeep(Upkeep::Upgrade(HostId(index), version))),
                 Step::wait(UPGRADE),
                 order(Order::Resume(node(index))),
                 Step::wait(SETTLE),
@@ -400,7 +400,7 @@ impl Design {
     /// Making a running VM a role takes one change of the database instead of several, which counts in a large lab.
     fn starts_vms_first(&self) -> bool {
         self.vms.len() > BATCH
-            && host_rules(self.era).clusters_running_vms
+            && host_rules(self.version).clusters_running_vms
             && !self.vms.iter().any(Vm::has_shrunk)
     }
 
@@ -442,7 +442,7 @@ impl Design {
 
     fn create_vm(&self, vm: VmId, spec: VmSpec) -> impl Iterator<Item = Step> {
         let it = &self.vms[vm.0 as usize];
-        let create = match it.processors.unwrap_or(1).min(host_rules(self.era).vm_processors) {
+        let create = match it.processors.unwrap_or(1).min(host_rules(self.version).vm_processors) {
             ..=MOST_IN_GENERATION_1 => Command::AddVm(spec),
             _ => Command::Upkeep(Upkeep::CreateVm(spec, 2, None)),
         };
@@ -452,7 +452,7 @@ impl Design {
             May(Command::Upkeep(Upkeep::Edit(Edit::Vm(vm, VmEdit::Store(stored)))))
         });
         let compatible = it.is_compatible.then_some(May(Command::SetCompatible { vm, compatible: true }));
-        let dynamic = it.dynamic_memory.map(|memory| memory.enable(vm, self.era));
+        let dynamic = it.dynamic_memory.map(|memory| memory.enable(vm, self.version));
         [Must(create)].into_iter().chain(count).chain(compatible).chain(dynamic)
     }
 
@@ -518,7 +518,7 @@ impl Design {
     /// Fixed disks stand in for the files on each volume. They come once the VMs run, so that a full volume keeps none
     /// from starting, and the files for their memory are counted.
     fn fill_volumes(&self, world: &World) -> Vec<Step> {
-        let rules = host_rules(self.era);
+        let rules = host_rules(self.version);
         let mut steps = Vec::new();
         for ((id, csv), volume) in world.csvs.iter().zip(&self.volumes) {
             let used = volume.used.min(world.luns[csv.lun].size).saturating_sub(world.used_space(csv.lun));
@@ -536,7 +536,7 @@ impl Design {
     }
 
     fn disk_path(&self, world: &World, csv: CsvId, name: &str) -> lab_units::Name {
-        let ending = if host_rules(self.era).vhdx { "vhdx" } else { "vhd" };
+        let ending = if host_rules(self.version).vhdx { "vhdx" } else { "vhd" };
         format!(r"C:\ClusterStorage\{}\{name}.{ending}", world.csvs[csv].folder).into()
     }
 

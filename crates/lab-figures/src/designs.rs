@@ -41,7 +41,7 @@ pub(crate) fn version_control() -> Control {
 }
 
 /// Hosts with two networks and one shared volume, and no VMs.
-pub(crate) fn cluster(prefix: &str, hosts: u32, witness: WitnessKind, era: WindowsVersion) -> Design {
+pub(crate) fn cluster(prefix: &str, hosts: u32, witness: WitnessKind, version: WindowsVersion) -> Design {
     let network = |name: &str, subnet: &str, role| Network {
         name: name.into(),
         subnet: subnet.into(),
@@ -56,7 +56,7 @@ pub(crate) fn cluster(prefix: &str, hosts: u32, witness: WitnessKind, era: Windo
     };
     Design {
         name: "CLUSTER1".into(),
-        era,
+        version,
         witness,
         settings: Settings::default(),
         nodes: (1..=hosts).map(node).collect(),

@@ -69,7 +69,7 @@ mod tests {
 
     #[test]
     fn every_byte_comes_back_from_one_line_that_is_no_comment() {
-        let bytes: Vec<u8> = [b'#'].into_iter().chain(0..=u8::MAX).collect();
+        let bytes: Vec<u8> = (*b"#").into_iter().chain(0..=u8::MAX).collect();
         let line = line(&bytes);
         assert!(line.lines().count() == 1 && !line.starts_with('#'));
         assert_eq!(input(&line), bytes);

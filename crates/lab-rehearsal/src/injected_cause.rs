@@ -24,7 +24,7 @@ impl FromIterator<(Command, Option<Command>)> for InjectedCause {
 }
 
 fn faults(name: &'static str, targets: impl IntoIterator<Item = FaultTarget>) -> InjectedCause {
-    let faults = targets.into_iter().map(|struck| Fault { name, struck });
+    let faults = targets.into_iter().map(|target| Fault { name, target });
     faults
         .map(|fault| (Command::Inject(fault), (!fault.kind().momentary).then_some(Command::Clear(fault))))
         .collect()

@@ -203,17 +203,17 @@ fn witnesses(world: &World) -> impl Iterator<Item = (FaultTarget, Name)> {
     let clusters = [ClusterId::FIRST].into_iter().chain(world.clusters.ids().skip(1));
     clusters
         .map(FaultTarget::Witness)
-        .map(|witness| (witness, lab_view::record::struck(world, witness).into()))
+        .map(|witness| (witness, lab_view::record::target_name(world, witness).into()))
 }
 
 /// Every network adapter with its name as a fault's target: `N1/Heartbeat`.
 fn adapters(world: &World) -> impl Iterator<Item = (NicId, Name)> {
-    world.nics.ids().map(|id| (id, lab_view::record::struck(world, FaultTarget::Nic(id)).into()))
+    world.nics.ids().map(|id| (id, lab_view::record::target_name(world, FaultTarget::Nic(id)).into()))
 }
 
 /// A version of Windows by its short name; the prefix `WS` is allowed.
 pub(crate) fn windows_version(given: &str) -> Result<WindowsVersion, ErrorRecord> {
-    let all = WindowsVersion::ALL.iter().map(|era| (*era, Name::from(era.short())));
+    let all = WindowsVersion::ALL.iter().map(|version| (*version, Name::from(version.short())));
     pick("version of Windows", given.trim_start_matches("WS"), all, "")
 }
 

@@ -193,9 +193,9 @@ impl Computer for Lab {
     }
 
     fn windows_version(&self) -> Option<String> {
-        let era = self.session.world().hosts[self.entered_host()?].era;
-        let (major, minor) = lab_cluster::tool_rules(era).nt_version;
-        Some(format!("{major}.{minor}.{}", lab_cluster::host_rules(era).build))
+        let version = self.session.world().hosts[self.entered_host()?].version;
+        let (major, minor) = lab_cluster::tool_rules(version).nt_version;
+        Some(format!("{major}.{minor}.{}", lab_cluster::host_rules(version).build))
     }
 
     fn look_up(&self, name: &str) -> Option<(String, String)> {

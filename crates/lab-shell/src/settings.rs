@@ -36,8 +36,8 @@ pub(crate) fn stored_only_remark(session: &Session) -> Option<Remark> {
             is_first.then(|| Remark::Warning(words()))
         }
         Effect::Gap => {
-            let era = session.world().database().map_or(row.since, |database| database.era);
-            (row.read(value, era) != row.read(None, era)).then(|| Remark::Gap(words()))
+            let version = session.world().database().map_or(row.since, |database| database.version);
+            (row.read(value, version) != row.read(None, version)).then(|| Remark::Gap(words()))
         }
     }
 }

@@ -64,12 +64,12 @@ macro_rules! of_physical_adapter {
 
 /// A call gets the text of every row that applies, in this order.
 const LESSON_1: &[Addition] = &[
-    add("Use-LabPreset", |call| lacks_era(call, &["two-node-csv"]), "-Era 2008R2"),
-    add("Use-LabPreset", |call| lacks_era(call, &["cluster", "datacenter"]), "-Era 2019"),
-    add("Use-LabPreset", |call| lacks_era(call, &["guest-cluster"]) && has_vhd_set(call), "-Era 2016"),
+    add("Use-LabPreset", |call| lacks_version(call, &["two-node-csv"]), "-Era 2008R2"),
+    add("Use-LabPreset", |call| lacks_version(call, &["cluster", "datacenter"]), "-Era 2019"),
+    add("Use-LabPreset", |call| lacks_version(call, &["guest-cluster"]) && has_vhd_set(call), "-Era 2016"),
     add(
         "Use-LabPreset",
-        |call| lacks_era(call, &["guest-cluster", "three-designs"]) && !has_vhd_set(call),
+        |call| lacks_version(call, &["guest-cluster", "three-designs"]) && !has_vhd_set(call),
         "-Era 2012R2",
     ),
     add("Install-WindowsFeature", |call| !call.has("ClaimIscsi"), CLAIM_ISCSI),
@@ -108,7 +108,7 @@ const LESSON_1: &[Addition] = &[
     add("Get-VM", lists_vms, "| Sort-Object { $_.LabNumber }"),
 ];
 
-fn lacks_era(call: &CommandCall<'_>, presets: &[&str]) -> bool {
+fn lacks_version(call: &CommandCall<'_>, presets: &[&str]) -> bool {
     let preset = call.value_of("Name").or(call.first_argument());
     !call.has("Era") && preset.is_some_and(|given| presets.iter().any(|it| same_name(it, given)))
 }

@@ -36,26 +36,26 @@ pub struct Rules {
 }
 
 impl Rules {
-    pub fn of(era: WindowsVersion) -> Rules {
+    pub fn of(version: WindowsVersion) -> Rules {
         use WindowsVersion::{Ws2016, Ws2019, Ws2022, Ws2025};
-        let (node, pool) = if era >= Ws2019 { (400, 4096) } else { (100, 1024) };
+        let (node, pool) = if version >= Ws2019 { (400, 4096) } else { (100, 1024) };
         Rules {
-            version: Some(era),
-            exists: era >= Ws2016,
+            version: Some(version),
+            exists: version >= Ws2016,
             node_limit: Bytes::gib(node * 1024),
             pool_limit: Bytes::gib(pool * 1024),
-            history: era >= Ws2019,
-            named_folders: era >= Ws2019,
-            stops_csv_balancer: era >= Ws2019,
-            delimited: era >= Ws2019,
-            media_templates: era >= Ws2019,
-            nested: era >= Ws2019,
-            nested_templates: era >= Ws2022,
-            fine_tracking: era >= Ws2022,
-            repair_speed: era >= Ws2022,
-            drain_stops_drives: era >= Ws2022,
-            thin: era >= Ws2025,
-            campus: era >= Ws2025,
+            history: version >= Ws2019,
+            named_folders: version >= Ws2019,
+            stops_csv_balancer: version >= Ws2019,
+            delimited: version >= Ws2019,
+            media_templates: version >= Ws2019,
+            nested: version >= Ws2019,
+            nested_templates: version >= Ws2022,
+            fine_tracking: version >= Ws2022,
+            repair_speed: version >= Ws2022,
+            drain_stops_drives: version >= Ws2022,
+            thin: version >= Ws2025,
+            campus: version >= Ws2025,
         }
     }
 }

@@ -35,7 +35,7 @@ pub fn takes_time(world: &World, command: &Command) -> Option<ObjectRef> {
         Command::SetNicEnabled { nic, .. } | Command::SetNicAdminStatus { nic, .. } => {
             world.nic_on_record(*nic).map(|nic| ObjectRef::Host(nic.host))
         }
-        Command::Inject(fault) | Command::Clear(fault) => Some(of_fault_target(world, fault.struck)),
+        Command::Inject(fault) | Command::Clear(fault) => Some(of_fault_target(world, fault.target)),
         Command::MoveCsv { csv, .. }
         | Command::RedirectCsv { csv, .. }
         | Command::MaintainCsv { csv, .. } => world.csvs.get(*csv).and_then(|csv| of_lun(csv.lun)),
@@ -100,8 +100,8 @@ fn of_group(world: &World, group: GroupId) -> Option<ObjectRef> {
 }
 
 /// The selectable object for a fault's target.
-pub fn of_fault_target(world: &World, struck: FaultTarget) -> ObjectRef {
-    match struck {
+pub fn of_fault_target(world: &World, target: FaultTarget) -> ObjectRef {
+    match target {
         FaultTarget::Cluster(id) | FaultTarget::Witness(id) => ObjectRef::Cluster(id),
         FaultTarget::Array(id) => ObjectRef::Array(id),
         FaultTarget::Host(id) => ObjectRef::Host(id),

@@ -92,7 +92,7 @@ impl ObjectRef {
     /// The cluster that it belongs to. A VM belongs to the hosts' cluster, its guest to the guest cluster.
     pub fn cluster(self, world: &World) -> Option<ClusterId> {
         match self {
-            ObjectRef::Cluster(id) | ObjectRef::Witness(id) => Some(id).filter(|_| self.is_in(world)),
+            ObjectRef::Cluster(id) | ObjectRef::Witness(id) => self.is_in(world).then_some(id),
             ObjectRef::Host(id) | ObjectRef::StorageCable(id) => world.cluster_of(id),
             ObjectRef::Cable(id) | ObjectRef::Switch(id) => world.cluster_of(world.nics.get(id)?.host),
             ObjectRef::Vm(id) => world.cluster_of_vm(id),

@@ -259,7 +259,7 @@ fn loss_of(part: ObjectRef) -> Option<Command> {
         ObjectRef::Host(host) => Some(Command::CutPower(vec![host])),
         ObjectRef::Cable(nic) => Some(Command::SetNicEnabled { nic, enabled: false }),
         ObjectRef::StorageCable(host) => {
-            Some(Command::Inject(Fault { name: "StoragePathLost", struck: FaultTarget::Host(host) }))
+            Some(Command::Inject(Fault { name: "StoragePathLost", target: FaultTarget::Host(host) }))
         }
         _ => None,
     }

@@ -45,8 +45,8 @@ pub(crate) fn described<T>(world: &World, event: &Event, read: impl FnOnce(Descr
 }
 
 /// The name of a failure's target.
-pub fn struck(world: &World, struck: FaultTarget) -> String {
-    match struck {
+pub fn target_name(world: &World, target: FaultTarget) -> String {
+    match target {
         FaultTarget::Drive(id) => id.serial_number(),
         FaultTarget::Witness(ClusterId::FIRST) => "Witness".to_owned(),
         FaultTarget::Witness(id) => {
@@ -67,7 +67,8 @@ pub fn struck(world: &World, struck: FaultTarget) -> String {
 
 /// Networks by name, in their order.
 pub(crate) fn network_names(world: &World, networks: &[NetworkId]) -> String {
-    let names: Vec<String> = networks.iter().map(|id| struck(world, FaultTarget::Network(*id))).collect();
+    let names: Vec<String> =
+        networks.iter().map(|id| target_name(world, FaultTarget::Network(*id))).collect();
     names.join(", ")
 }
 

@@ -44,20 +44,20 @@ pub fn differences(here: WindowsVersion, there: WindowsVersion) -> Vec<(Fact, Fa
 
 /// The name of a version without "Windows Server", such as `2012 R2`.
 #[must_use]
-pub fn year(era: WindowsVersion) -> String {
-    era.to_string().split_off("Windows Server ".len())
+pub fn year(version: WindowsVersion) -> String {
+    version.to_string().split_off("Windows Server ".len())
 }
 
 /// Every version has the same rules in the same order, so two lists can be zipped.
-fn facts(era: WindowsVersion) -> Vec<Fact> {
-    let all = [cluster_facts(era), host_facts(era), setting_facts(era)].concat();
+fn facts(version: WindowsVersion) -> Vec<Fact> {
+    let all = [cluster_facts(version), host_facts(version), setting_facts(version)].concat();
     TOPICS.iter().flat_map(|topic| all.iter().filter(move |it| it.topic == *topic)).cloned().collect()
 }
 
 #[rustfmt::skip]
-fn cluster_facts(era: WindowsVersion) -> Vec<Fact> {
+fn cluster_facts(version: WindowsVersion) -> Vec<Fact> {
     let Rules {
-        era: _, max_nodes, heartbeat_delay, missed_beats, missed_beats_without_hyper_v, most_missed_beats, resiliency_period,
+        version: _, max_nodes, heartbeat_delay, missed_beats, missed_beats_without_hyper_v, most_missed_beats, resiliency_period,
         hang_stops_windows, hang_limit, starts_without_directory, dynamic_quorum, dynamic_witness, tie_breaker,
         force_resiliency, tries_failed_share, user_manager, cloud_witness, arbitration_max, priorities, placed_by_memory, waits_for_its_node,
         affinity_rules, group_sets, fault_domains, vm_monitoring, protected_network, live_migration,
@@ -65,7 +65,7 @@ fn cluster_facts(era: WindowsVersion) -> Vec<Fact> {
         csv_spread, csv_state, csv_retry, aware_updating, level,
         // These are listed with the properties.
         restart_period: _, retry_period: _,
-    } = *rules(era);
+    } = *rules(version);
     vec![
         fact(NODES, "Most nodes in a cluster", number(max_nodes)),
         fact(NODES, "Time between heartbeats", time(heartbeat_delay)),
@@ -73,8 +73,8 @@ fn cluster_facts(era: WindowsVersion) -> Vec<Fact> {
         fact(NODES, "Missed heartbeats on nodes without Hyper-V", beats(missed_beats_without_hyper_v)),
         fact(NODES, "Highest threshold of missed heartbeats", number(most_missed_beats)),
         fact(NODES, "Time for which an isolated node keeps its VMs", time(resiliency_period)),
-        fact(NODES, "A hung cluster service crashes Windows", yes_no(hang_stops_windows)).assumed_if(era == WindowsVersion::Ws2012R2),
-        fact(NODES, "Time for which the cluster service may hang", time(hang_limit)).assumed_if(lacks_listing(era)),
+        fact(NODES, "A hung cluster service crashes Windows", yes_no(hang_stops_windows)).assumed_if(version == WindowsVersion::Ws2012R2),
+        fact(NODES, "Time for which the cluster service may hang", time(hang_limit)).assumed_if(lacks_listing(version)),
         fact(NODES, "The cluster starts without a domain controller", yes_no(starts_without_directory)),
         fact(NODES, "The cluster has the role User Manager Group", yes_no(user_manager)),
         fact(QUORUM, "Dynamic quorum: nodes that leave lose their vote", yes_no(dynamic_quorum)),
@@ -102,16 +102,16 @@ fn cluster_facts(era: WindowsVersion) -> Vec<Fact> {
         fact(STORAGE, "CSV ownership is spread over the nodes", yes_no(csv_spread)),
         fact(STORAGE, "Each node reports how it reaches a CSV", yes_no(csv_state)),
         fact(STORAGE, "Wait before a failed CSV is tried again", if csv { time(csv_retry) } else { NONE.to_owned() })
-            .assumed_if((WindowsVersion::Ws2016..=WindowsVersion::Ws2022).contains(&era)),
+            .assumed_if((WindowsVersion::Ws2016..=WindowsVersion::Ws2022).contains(&version)),
         fact(UPDATES, "Cluster-Aware Updating", yes_no(aware_updating)),
-        fact(UPDATES, "Cluster functional level", number(level)).assumed_if(era >= WindowsVersion::Ws2019),
+        fact(UPDATES, "Cluster functional level", number(level)).assumed_if(version >= WindowsVersion::Ws2019),
     ]
 }
 
 #[rustfmt::skip]
-fn host_facts(era: WindowsVersion) -> Vec<Fact> {
+fn host_facts(version: WindowsVersion) -> Vec<Fact> {
     let HostRules {
-        era: _, build, only_64_bit, processors, memory, standard_clusters, hyper_v_server_clusters,
+        version: _, build, only_64_bit, processors, memory, standard_clusters, hyper_v_server_clusters,
         teams_by_port, lbfo, dynamic_teaming, switch_on_lbfo, may_force_switch_on_lbfo, manages_bandwidth, smb_limits,
         limits_smb_migrations, several_adapters_per_subnet,
         workgroup_clusters, embedded_teaming, takes_next_version, vm_versions, compares_steppings, compresses_migrations,
@@ -120,12 +120,12 @@ fn host_facts(era: WindowsVersion) -> Vec<Fact> {
         filter_swallows_heartbeats, clusters_running_vms, generation_2, proposes_generation_2,
         dynamic_memory, vm_memory, vm_processors, resizes_running_memory, checks_free_space, csv_timeout,
         credential_guard,
-    } = *host_rules(era);
+    } = *host_rules(version);
     vec![
         fact(HOSTS, "Build number", build.to_string()),
         fact(HOSTS, "Needs a 64-bit processor", yes_no(only_64_bit)),
-        fact(HOSTS, "Most logical processors in a host", number(processors)).assumed_if(era == WindowsVersion::Ws2008),
-        fact(HOSTS, "Most memory in a host", size(memory)).assumed_if(era == WindowsVersion::Ws2008),
+        fact(HOSTS, "Most logical processors in a host", number(processors)).assumed_if(version == WindowsVersion::Ws2008),
+        fact(HOSTS, "Most memory in a host", size(memory)).assumed_if(version == WindowsVersion::Ws2008),
         fact(HOSTS, "Clustering in the Standard edition", yes_no(standard_clusters)),
         fact(HOSTS, "Clustering in the free Hyper-V Server", yes_no(hyper_v_server_clusters)),
         fact(HOSTS, "Clusters without a domain", yes_no(workgroup_clusters)),
@@ -138,7 +138,7 @@ fn host_facts(era: WindowsVersion) -> Vec<Fact> {
         fact(NETWORKS, "Minimum and maximum bandwidth of virtual adapters", yes_no(manages_bandwidth)),
         fact(NETWORKS, "SMB bandwidth limits", yes_no(smb_limits)),
         fact(NETWORKS, "The cluster limits live migration over SMB", yes_no(limits_smb_migrations)),
-        fact(UPDATES, "Rolling upgrade to the next version", yes_no(takes_next_version)).assumed_if(era == WindowsVersion::Ws2025),
+        fact(UPDATES, "Rolling upgrade to the next version", yes_no(takes_next_version)).assumed_if(version == WindowsVersion::Ws2025),
         fact(UPDATES, "VM configuration versions", range(vm_versions)),
         fact(MIGRATION, "Processors must have the same stepping", yes_no(compares_steppings)),
         fact(MIGRATION, "Live migration compresses memory", yes_no(compresses_migrations)),
@@ -150,10 +150,10 @@ fn host_facts(era: WindowsVersion) -> Vec<Fact> {
         fact(STORAGE, "ReFS", yes_no(refs)),
         fact(STORAGE, "ReFS on a CSV or a disk witness", yes_no(refs_in_clusters)),
         fact(STORAGE, "A VM that loses its disks pauses instead of crashing", yes_no(storage_resiliency)),
-        fact(STORAGE, "Time for which a guest's I/O waits for a blocked CSV", if rules(era).csv { time(csv_timeout) } else { NONE.to_owned() }).assumed_if(rules(era).csv && era != WindowsVersion::Ws2019),
+        fact(STORAGE, "Time for which a guest's I/O waits for a blocked CSV", if rules(version).csv { time(csv_timeout) } else { NONE.to_owned() }).assumed_if(rules(version).csv && version != WindowsVersion::Ws2019),
         fact(STORAGE, "VMs with growing disks are paused below 200 MB of free space", yes_no(checks_free_space)),
-        fact(VMS, "Most memory in a VM (generation 1)", size(vm_memory)).assumed_if(era == WindowsVersion::Ws2008),
-        fact(VMS, "Most virtual processors in a VM (generation 1: at most 64)", number(vm_processors)).assumed_if(era == WindowsVersion::Ws2008),
+        fact(VMS, "Most memory in a VM (generation 1)", size(vm_memory)).assumed_if(version == WindowsVersion::Ws2008),
+        fact(VMS, "Most virtual processors in a VM (generation 1: at most 64)", number(vm_processors)).assumed_if(version == WindowsVersion::Ws2008),
         fact(VMS, "Static memory can be resized while the VM runs", yes_no(resizes_running_memory)),
         fact(VMS, "Largest virtual disk", size(virtual_disk)),
         fact(VMS, "VHDX files", yes_no(vhdx)),
@@ -167,26 +167,26 @@ fn host_facts(era: WindowsVersion) -> Vec<Fact> {
     ]
 }
 
-fn setting_facts(era: WindowsVersion) -> Vec<Fact> {
-    let defaults = Properties::of(era);
+fn setting_facts(version: WindowsVersion) -> Vec<Fact> {
+    let defaults = Properties::of(version);
     let of_cluster = Property::ALL.map(|it| (it.name(), it.since(), defaults.get(it)));
-    let of_role = Setting::ALL.map(|it| (it.name(), it.since(), Policy::of(era).get(it)));
+    let of_role = Setting::ALL.map(|it| (it.name(), it.since(), Policy::of(version).get(it)));
     let row = |(name, since, default): (_, WindowsVersion, u32)| {
         let is_assumed = match name {
             // Its sources describe only the version that brought it (facts: roles §4).
-            "MoveTypeThreshold" => era > since,
-            "RestartPeriod" | "RetryPeriodOnFailure" => lacks_listing(era),
+            "MoveTypeThreshold" => version > since,
+            "RestartPeriod" | "RetryPeriodOnFailure" => lacks_listing(version),
             _ => false,
         };
-        fact(SETTINGS, name, if era >= since { default.to_string() } else { NONE.to_owned() })
+        fact(SETTINGS, name, if version >= since { default.to_string() } else { NONE.to_owned() })
             .assumed_if(is_assumed)
     };
     of_cluster.into_iter().chain(of_role).map(row).collect()
 }
 
 /// Some defaults differ between the listings of real clusters of 2012 R2 and 2022. When they changed is not known.
-fn lacks_listing(era: WindowsVersion) -> bool {
-    era > WindowsVersion::Ws2012R2 && era != WindowsVersion::Ws2022
+fn lacks_listing(version: WindowsVersion) -> bool {
+    version > WindowsVersion::Ws2012R2 && version != WindowsVersion::Ws2022
 }
 
 fn fact(topic: &'static str, rule: &'static str, value: String) -> Fact {

@@ -20,7 +20,7 @@ use lab_world::fault::{Fault, FaultTarget};
 use lab_world::{Command, World};
 
 use crate::availability::Ledger;
-use crate::record::struck;
+use crate::record::target_name;
 use crate::service::{Downtime, MIN_REPORTED};
 use crate::text::{listed, span};
 use spare::Footprint;
@@ -241,7 +241,7 @@ impl Search {
             .found
             .iter()
             .flat_map(|it| &it.failures)
-            .any(|it| matches!(it.struck, FaultTarget::Drive(_)));
+            .any(|it| matches!(it.target, FaultTarget::Drive(_)));
         let drives =
             has_drive.then(|| "A listed drive stands for all drives of its kind in its host.".to_owned());
         let late = self.found.iter().any(|it| !it.is_back && it.down <= CHECK_INTERVAL).then(|| {
@@ -471,7 +471,7 @@ pub fn service_name(world: &World, service: Service) -> Name {
 
 /// `HostPowerLost N1`, `HostPowerLost N1 and WitnessLost Witness`.
 pub fn failures_text(world: &World, failures: &[Fault]) -> String {
-    let named = |fault: &Fault| format!("{} {}", fault.name, struck(world, fault.struck));
+    let named = |fault: &Fault| format!("{} {}", fault.name, target_name(world, fault.target));
     failures.iter().map(named).collect::<Vec<_>>().join(" and ")
 }
 
@@ -486,7 +486,8 @@ mod tests {
 
     /// Nodes N1 and N2 with a witness disk and two networks; VM1 runs on N1, VM2 on N2, both on one array.
     fn two_nodes() -> Session {
-        let preset = Preset::Cluster { nodes: 2, witness: WitnessKind::Disk, era: WindowsVersion::Ws2012R2 };
+        let preset =
+            Preset::Cluster { nodes: 2, witness: WitnessKind::Disk, version: WindowsVersion::Ws2012R2 };
         let mut session = Session::new(Start { preset, seed: 1 });
         let hosts: Vec<_> = session.world().hosts.ids().collect();
         for (host, name) in hosts.into_iter().zip(["VM1", "VM2"]) {
@@ -567,8 +568,8 @@ mod tests {
     /// network that is already down, under the versions that differ most.
     #[test]
     fn no_pair_that_is_ruled_out_does_more_than_its_parts() {
-        let room = |era| {
-            Session::new(Start { preset: Preset::Datacenter { nodes: 3, luns: 2, vms: 3, era }, seed: 1 })
+        let room = |version| {
+            Session::new(Start { preset: Preset::Datacenter { nodes: 3, luns: 2, vms: 3, version }, seed: 1 })
         };
         let mut damaged = room(WindowsVersion::Ws2012R2);
         damaged.submit(Command::CutNetwork { network: NetworkId(0), between: None }).expect("it is whole");

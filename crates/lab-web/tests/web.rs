@@ -390,7 +390,7 @@ async fn show(name: &'static str, lab: &Store<Lab>) -> Element {
 /// The panel for this many nodes without a witness, once the matrix is done.
 async fn quorum_panel(nodes: u32) -> (Element, Store<Lab>) {
     let mut lab = Lab::open(&Route::Free).expect("a free lab opens");
-    let preset = Preset::Cluster { nodes, witness: WitnessKind::None, era: WindowsVersion::Ws2022 };
+    let preset = Preset::Cluster { nodes, witness: WitnessKind::None, version: WindowsVersion::Ws2022 };
     lab.session.replace_with(Session::new(Start { preset, seed: 1 }));
     let lab = Store::new(lab);
     let root = show("quorum", &lab).await;

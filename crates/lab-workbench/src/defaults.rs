@@ -25,7 +25,7 @@ pub(crate) fn host(world: &World, first_version: WindowsVersion) -> HostSpec {
     match world.hosts.values().next_back() {
         Some(last) => HostSpec {
             name,
-            era: last.era,
+            version: last.version,
             edition: last.edition,
             processor: last.processor.clone(),
             stepping: last.stepping,
@@ -34,7 +34,7 @@ pub(crate) fn host(world: &World, first_version: WindowsVersion) -> HostSpec {
         },
         None => HostSpec {
             name,
-            era: first_version,
+            version: first_version,
             edition: Edition::Datacenter,
             processor: "Xeon 5550".into(),
             stepping: 5,

@@ -32,8 +32,8 @@ impl World {
     /// Refuses a disk that the cluster cannot take: from 2012 on one node that sees it is enough (facts: storage §5).
     pub fn admit_available_disk(&self, lun: LunId) -> Result<(), Refusal> {
         let cluster = self.cluster().ok_or(Refusal::NoCluster)?;
-        let era = cluster.nodes.values().next().map(|host| self.hosts[*host].era);
-        let partly = era.is_some_and(|era| host_rules(era).takes_partly_shared_disks);
+        let version = cluster.nodes.values().next().map(|host| self.hosts[*host].version);
+        let partly = version.is_some_and(|version| host_rules(version).takes_partly_shared_disks);
         self.admit_seen_by(lun, if partly { 1 } else { cluster.nodes.len() })
     }
 
@@ -99,7 +99,7 @@ impl World {
     pub(crate) fn remove_possible_owner(&mut self, host: HostId, cx: &mut Cx<'_>) {
         let clustered = self.cluster().into_iter().flat_map(|cluster| cluster.disks.keys().copied());
         let unseen: Vec<LunId> = clustered.filter(|lun| self.disk_number(host, *lun).is_none()).collect();
-        if host_rules(self.hosts[host].era).takes_partly_shared_disks {
+        if host_rules(self.hosts[host].version).takes_partly_shared_disks {
             self.change_owners(host, &unseen, NodeSet::without, cx);
         }
     }

@@ -39,7 +39,7 @@ impl World {
 
     /// Resolves `\\server\share\…`, given without its leading backslashes, if `host` can open files there.
     pub(crate) fn share_home(&self, host: HostId, path: &str) -> Result<Option<VmHome>, Refusal> {
-        admit_on_host(self.hosts[host].era, |rules| rules.smb_and_storage_migration)?;
+        admit_on_host(self.hosts[host].version, |rules| rules.smb_and_storage_migration)?;
         let mut parts = path.split('\\');
         let (server, share) = (parts.next().unwrap_or_default(), parts.next().unwrap_or_default());
         if self.scale_out_server(server).is_some() {

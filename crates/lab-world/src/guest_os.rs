@@ -31,9 +31,9 @@ commands! { |world, now, cx|
     /// What an administrator does for guests.
     pub enum GuestCommand {
         /// Installs this version of Windows Server in a VM from a template, joined to the domain.
-        Deploy(vm: VmId, era: WindowsVersion) =>
+        Deploy(vm: VmId, version: WindowsVersion) =>
             admit world.admit_deploy(*vm),
-            run world.deploy(vm, era, cx),
+            run world.deploy(vm, version, cx),
             skip world.skip_host_id();
         AddAdapter { vm: VmId, name: Name, switch: Name } =>
             admit world.admit_guest_adapter(*vm, name, switch),
@@ -68,9 +68,9 @@ commands! { |world, now, cx|
             admit world.attached_vhd(*vm, path).map(drop),
             run world.detach_vhd(vm, path, cx);
         /// Like `Deploy`, for a running VM whose Windows has booted already.
-        DeployBooted(vm: VmId, era: WindowsVersion) =>
+        DeployBooted(vm: VmId, version: WindowsVersion) =>
             admit world.admit_deploy_booted(*vm),
-            run world.deploy_booted(vm, era, cx),
+            run world.deploy_booted(vm, version, cx),
             skip world.skip_host_id();
     }
 }

@@ -30,7 +30,7 @@ impl World {
         let vms: Vec<_> = self.vms.iter().filter(|(_, vm)| here(vm)).map(|(id, _)| id).collect();
         let drives: Vec<_> = self.drives().filter(|it| it.host == host).map(|it| it.id).collect();
         self.end_moves_of(host, cx);
-        self.forget_faults(cx, &|struck| match struck {
+        self.forget_faults(cx, &|target| match target {
             FaultTarget::Drive(drive) => drives.contains(&drive),
             FaultTarget::Host(other) => other == host,
             FaultTarget::Nic(nic) => nics.contains(&nic),

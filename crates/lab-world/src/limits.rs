@@ -99,16 +99,16 @@ pub(crate) fn admit_count(count: usize, limit: Limit) -> Result<(), Refusal> {
 
 /// Whether this version of Windows runs on such a machine.
 pub(crate) fn admit_hardware(
-    era: WindowsVersion,
+    version: WindowsVersion,
     memory: Bytes,
     cores: u32,
     processor: &Name,
 ) -> Result<(), Refusal> {
-    let rules = host_rules(era);
-    admit_range(memory, Bytes::mib(32), rules.memory, Quantity::Memory(era))?;
-    admit_range(cores, 1, rules.processors, Quantity::Cores(era))?;
+    let rules = host_rules(version);
+    admit_range(memory, Bytes::mib(32), rules.memory, Quantity::Memory(version))?;
+    admit_range(cores, 1, rules.processors, Quantity::Cores(version))?;
     let fits = !rules.only_64_bit || crate::processor::abilities(processor.as_str()).wide;
-    if fits { Ok(()) } else { Err(HostRefusal::Only64Bit(era).into()) }
+    if fits { Ok(()) } else { Err(HostRefusal::Only64Bit(version).into()) }
 }
 
 impl World {

@@ -41,7 +41,7 @@ impl World {
                 to.map_or(Ok(()), |to| self.admit_affinity(database, *group, to))
             }
             Order::MoveAlone { group, to, kind } => {
-                admit_in_cluster(database.era, |rules| rules.affinity_rules)?;
+                admit_in_cluster(database.version, |rules| rules.affinity_rules)?;
                 self.admit_move(database, *group, Some(*to), *kind)
             }
             Order::SetClasses(_, names) if !names.iter().all(Name::is_usable) => Err(Refusal::NameUnusable),
@@ -66,21 +66,21 @@ impl World {
                 if setting.scope() != lab_cluster::policy::Scope::Resource {
                     self.admit_setting(group)?;
                 }
-                admit_value(database.era, *setting, *value)
+                admit_value(database.version, *setting, *value)
             }
             Order::OnlineAlone(group) => {
-                admit_in_cluster(database.era, |rules| rules.affinity_rules)?;
+                admit_in_cluster(database.version, |rules| rules.affinity_rules)?;
                 self.admit_online(role(group)?, *group)
             }
             Order::ChangeSet(name, change) => self.admit_set(database, name, change),
             Order::ChangeDomain(change) => self.admit_domain(database, change),
-            Order::RaiseLevel(era) => self.admit_raise_level(database, *era),
+            Order::RaiseLevel(version) => self.admit_raise_level(database, *version),
             Order::Fail { group, vm } => self.admit_fail(role(group)?, *group, *vm),
             Order::Pause { node, drain } => self.admit_pause(database, *node, *drain),
             Order::Drain { node, plan } => self.admit_drain(database, *node, *plan),
             Order::Resume(node) => admit_resume(database, *node),
             Order::ResumeAnd { node, failback: _ } => {
-                admit_in_cluster(database.era, |rules| rules.drain)?;
+                admit_in_cluster(database.version, |rules| rules.drain)?;
                 admit_resume(database, *node)
             }
             Order::ClearQuarantine(node) => match database.nodes.contains_key(node) {
@@ -90,7 +90,7 @@ impl World {
             },
             Order::Evict(node) => self.admit_evict(database, *node),
             Order::SetMigrationLimit(node, limit) => {
-                admit_in_cluster(database.era, |rules| rules.queues_migrations)?;
+                admit_in_cluster(database.version, |rules| rules.queues_migrations)?;
                 admit_range(*limit, 1, 1_000, Quantity::Migrations)?;
                 database.nodes.get(node).map(|_| ()).ok_or(Refusal::Gone)
             }
@@ -102,15 +102,15 @@ impl World {
             Order::StopWitness => self.admit_stop_witness(database),
             Order::SetNodeWeight(node, weight) => self.admit_weight(database, *node, *weight),
             Order::SetLowerPriority(node) => {
-                admit_in_cluster(database.era, |rules| rules.tie_breaker)?;
+                admit_in_cluster(database.version, |rules| rules.tie_breaker)?;
                 let gone = node.is_some_and(|node| !database.nodes.contains_key(&node));
                 if gone { Err(Refusal::Gone) } else { Ok(()) }
             }
             Order::SetDynamicQuorum(dynamic) => {
-                admit_in_cluster(database.era, |rules| rules.dynamic_quorum)?;
+                admit_in_cluster(database.version, |rules| rules.dynamic_quorum)?;
                 self.admit_votes(&Database { dynamic_quorum: *dynamic, ..database.clone() })
             }
-            Order::SetProperty(property, value) => admit_property(database.era, *property, *value),
+            Order::SetProperty(property, value) => admit_property(database.version, *property, *value),
             Order::AddGroup(..) | Order::RemoveGroup(_) | Order::ChangeKind(..) | Order::AddNode(_) => {
                 Err(Refusal::OnlyByWizard)
             }
@@ -128,21 +128,23 @@ fn admit_resume(database: &Database, node: NodeId) -> Result<(), Refusal> {
 }
 
 /// Bounds and versions of common properties (facts: membership §1, §5).
-fn admit_property(era: WindowsVersion, property: Property, value: u32) -> Result<(), Refusal> {
-    let (low, high) = property.bounds_in(era);
-    match property.takes(era, value) {
+fn admit_property(version: WindowsVersion, property: Property, value: u32) -> Result<(), Refusal> {
+    let (low, high) = property.bounds_in(version);
+    match property.takes(version, value) {
         true => Ok(()),
-        false if era < property.since() => {
-            Err(Refusal::PropertyNotInThisVersion { property: property.name(), era, since: property.since() })
-        }
+        false if version < property.since() => Err(Refusal::PropertyNotInThisVersion {
+            property: property.name(),
+            version,
+            since: property.since(),
+        }),
         false => Err(Refusal::PropertyOutOfBounds { property: property.name(), value, low, high }),
     }
 }
 
-fn admit_value(era: WindowsVersion, setting: lab_cluster::Setting, value: u32) -> Result<(), Refusal> {
+fn admit_value(version: WindowsVersion, setting: lab_cluster::Setting, value: u32) -> Result<(), Refusal> {
     let (property, (low, high), since) = (setting.name(), setting.bounds(), setting.since());
-    if era < since {
-        return Err(Refusal::PropertyNotInThisVersion { property, era, since });
+    if version < since {
+        return Err(Refusal::PropertyNotInThisVersion { property, version, since });
     }
     if setting.takes(value) {
         Ok(())

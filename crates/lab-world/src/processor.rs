@@ -95,7 +95,7 @@ impl World {
         let has_features = match generation(old).zip(generation(new)) {
             Some((old, new)) if old != new => old < new,
             // S1-09 asks even for the same stepping.
-            _ if host_rules(machine.era).compares_steppings => *seen == chip,
+            _ if host_rules(machine.version).compares_steppings => *seen == chip,
             generations => generations.is_some() || seen.model == chip.model,
         };
         let fits = vendor(old) == vendor(new) && (has_features || self.vms[vm].compatible);

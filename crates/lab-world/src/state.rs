@@ -25,7 +25,7 @@ use crate::upkeep::{Files, NameState, Trust, UpdatingRole, UpdatingRun, VmConfig
 #[derive(Clone, Debug, Hash)]
 pub struct Host {
     pub name: Name,
-    pub era: WindowsVersion,
+    pub version: WindowsVersion,
     pub edition: Edition,
     pub processor: Name,
     pub stepping: u32,

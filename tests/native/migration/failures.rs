@@ -40,8 +40,8 @@ use Outcome::{Cold, Down, Moved, NoDisk, Stayed};
 const SOURCE_LOST: Outcome = Cold(MigrationState::Failed(VmFailure::SourceLost));
 const PEER_LOST: Outcome = Stayed(VmFailure::PeerLost);
 
-fn fault(name: &'static str, struck: FaultTarget) -> Fault {
-    Fault { name, struck }
+fn fault(name: &'static str, target: FaultTarget) -> Fault {
+    Fault { name, target }
 }
 
 /// A busy VM moves from the first to the second of three nodes; at `at` these failures strike at one instant.
@@ -222,15 +222,15 @@ fn a_cut_that_is_mended_in_time_costs_only_its_time() {
 /// The old files stay complete until the switch.
 #[test]
 fn files_that_were_being_moved_stay_where_they_were() {
-    for struck in [FaultTarget::Array(ArrayId(0)), FaultTarget::Host(N1)] {
-        let name = if struck == FaultTarget::Host(N1) { "HostPowerLost" } else { "ArrayDown" };
+    for target in [FaultTarget::Array(ArrayId(0)), FaultTarget::Host(N1)] {
+        let name = if target == FaultTarget::Host(N1) { "HostPowerLost" } else { "ArrayDown" };
         let mut lab = Lab::cluster(3, WindowsVersion::Ws2012R2, BitsPerSec::giga(1));
         let (vm, _) = lab.add_vm("VM1", Bytes::gib(1), 100);
         let path = lab.world().vms[vm].path.clone();
         let other = r"C:\ClusterStorage\Volume1\Other".into();
         lab.submit(Command::MoveStorage { vm, to: None, path: other });
         lab.watch(SimDuration::from_secs(30));
-        lab.submit(Command::Inject(fault(name, struck)));
+        lab.submit(Command::Inject(fault(name, target)));
         lab.watch(SimDuration::from_secs(200));
         assert!(lab.0.log().iter().any(|record| record.event == Event::StorageMoveFailed(vm)), "{name}");
         assert_eq!(lab.world().vms[vm].path, path, "{name}");

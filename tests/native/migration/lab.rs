@@ -16,19 +16,19 @@ pub(crate) const N2: HostId = HostId(1);
 
 impl Lab {
     /// A quiet cluster whose networks all have this bandwidth.
-    pub(crate) fn cluster(nodes: u32, era: WindowsVersion, bandwidth: BitsPerSec) -> Self {
-        Self::cluster_with(nodes, era, bandwidth, &|spec| spec)
+    pub(crate) fn cluster(nodes: u32, version: WindowsVersion, bandwidth: BitsPerSec) -> Self {
+        Self::cluster_with(nodes, version, bandwidth, &|spec| spec)
     }
 
     /// Like [`Self::cluster`], but lets the caller change the hosts before they are created.
     pub(crate) fn cluster_with(
         nodes: u32,
-        era: WindowsVersion,
+        version: WindowsVersion,
         bandwidth: BitsPerSec,
         change: &dyn Fn(HostSpec) -> HostSpec,
     ) -> Self {
         let mut lab = Self(Engine::new(World::new(1)));
-        for step in (Preset::Cluster { nodes, witness: WitnessKind::Disk, era }).steps() {
+        for step in (Preset::Cluster { nodes, witness: WitnessKind::Disk, version }).steps() {
             match step {
                 Step::Do(Command::AddNetwork(spec)) => {
                     lab.submit(Command::AddNetwork(lab_world::command::NetworkSpec { bandwidth, ..spec }));

@@ -11,8 +11,8 @@ use lab_world::{Refusal, World};
 use super::lab::{Lab, N1, N2};
 
 /// Two nodes with 1 GbE and a machine on the first.
-fn two(era: WindowsVersion) -> (Lab, VmId, GroupId) {
-    let mut lab = Lab::cluster(2, era, BitsPerSec::giga(1));
+fn two(version: WindowsVersion) -> (Lab, VmId, GroupId) {
+    let mut lab = Lab::cluster(2, version, BitsPerSec::giga(1));
     let (vm, group) = lab.add_vm("VM1", Bytes::gib(1), 100);
     (lab, vm, group)
 }
@@ -41,12 +41,12 @@ fn live(group: GroupId, node: u32) -> Command {
 }
 
 /// Builds a cluster whose second node has a different processor.
-fn unlike(era: WindowsVersion, processor: &str, stepping: u32) -> (Lab, VmId, GroupId) {
+fn unlike(version: WindowsVersion, processor: &str, stepping: u32) -> (Lab, VmId, GroupId) {
     let change = |spec: HostSpec| match spec.name.as_str() {
         "N2" => HostSpec { processor: processor.into(), stepping, ..spec },
         _ => spec,
     };
-    let mut lab = Lab::cluster_with(2, era, BitsPerSec::giga(1), &change);
+    let mut lab = Lab::cluster_with(2, version, BitsPerSec::giga(1), &change);
     let (vm, group) = lab.add_vm("VM1", Bytes::gib(1), 100);
     (lab, vm, group)
 }
@@ -68,7 +68,7 @@ fn editions() {
     let mut lab = Lab(lab_world::preset::Preset::Empty.start(1));
     lab.submit(Command::AddHost(HostSpec {
         name: "STD".into(),
-        era: WindowsVersion::Ws2008R2,
+        version: WindowsVersion::Ws2008R2,
         edition: Edition::Standard,
         processor: "Xeon 5550".into(),
         stepping: 5,

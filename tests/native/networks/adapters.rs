@@ -72,7 +72,8 @@ fn a3_two_ends_need_one_vlan_and_ports_that_carry_it() {
 #[test]
 fn a3_a_guest_keeps_its_vlan_when_it_renames_its_adapter() {
     let (storage, witness) = (GuestStorage::Smb, WitnessKind::FileShare);
-    let mut lab = Lab(Preset::GuestCluster { hosts: 2, nodes: 2, storage, witness, era: Ws2022 }.start(1));
+    let mut lab =
+        Lab(Preset::GuestCluster { hosts: 2, nodes: 2, storage, witness, version: Ws2022 }.start(1));
     let (vm, guest) = lab.vms.iter().find_map(|(id, vm)| Some((id, vm.guest?))).unwrap();
     let (end, nic) = (lab.endpoints_of(vm).next().unwrap(), lab.nics.ids_of(guest).next().unwrap());
     set_vlan(&mut lab, end, "30");

@@ -85,8 +85,8 @@ fn b5_the_limit_covers_only_migrations_over_smb() {
 
 #[test]
 fn b6_from_2022_the_cluster_limits_migrations_to_a_quarter() {
-    let [old, mut lab] = [Ws2019, Ws2022].map(|era| {
-        let mut lab = Lab::usual(era);
+    let [old, mut lab] = [Ws2019, Ws2022].map(|version| {
+        let mut lab = Lab::usual(version);
         install_feature(&mut lab);
         lab
     });

@@ -34,14 +34,15 @@ impl std::ops::Deref for Lab {
 
 impl Lab {
     /// Two nodes without teams.
-    fn plain(era: WindowsVersion) -> Self {
-        Self(Preset::Cluster { nodes: 2, witness: WitnessKind::None, era }.start(1))
+    fn plain(version: WindowsVersion) -> Self {
+        Self(Preset::Cluster { nodes: 2, witness: WitnessKind::None, version }.start(1))
     }
 
     /// Two nodes in the usual layout, with two ports of 10 Gbit/s each. The VMs write nothing.
-    fn usual(era: WindowsVersion) -> Self {
-        let mut lab =
-            Self(Preset::Spaces { nodes: 2, witness: WitnessKind::FileShare, era, is_bare: false }.start(1));
+    fn usual(version: WindowsVersion) -> Self {
+        let mut lab = Self(
+            Preset::Spaces { nodes: 2, witness: WitnessKind::FileShare, version, is_bare: false }.start(1),
+        );
         (0..2).for_each(|vm| lab.run(Command::SetDiskLoad { vm: VmId(vm), rate: BitsPerSec(0) }));
         lab
     }

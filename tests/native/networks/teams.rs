@@ -23,8 +23,8 @@ fn lbfo(members: &[NicId], mode: TeamMode) -> NetworkEdit {
 }
 
 /// With the team's adapter and its members.
-fn with_lbfo(era: WindowsVersion, mode: TeamMode) -> (Lab, NicId, [NicId; 2]) {
-    let mut lab = Lab::plain(era);
+fn with_lbfo(version: WindowsVersion, mode: TeamMode) -> (Lab, NicId, [NicId; 2]) {
+    let mut lab = Lab::plain(version);
     let members = lab.cables([SWITCH1; 2]);
     lab.run(lbfo(&members, mode));
     let team = lab.teams()[0].adapter;
@@ -66,8 +66,8 @@ fn t3_the_standby_works_until_30_seconds_after_the_repair() {
 
 #[test]
 fn t4_an_embedded_team_has_few_choices() {
-    for (era, algorithm) in [(Ws2016, Dynamic), (Ws2019, HyperVPort)] {
-        let mut lab = Lab::usual(era);
+    for (version, algorithm) in [(Ws2016, Dynamic), (Ws2019, HyperVPort)] {
+        let mut lab = Lab::usual(version);
         assert_eq!(lab.teams()[0].algorithm, algorithm);
         for change in
             [TeamChange::Mode(Lacp), TeamChange::Algorithm(IpAddresses), TeamChange::Standby(NicId(1), true)]
@@ -131,10 +131,14 @@ fn t6_storage_on_the_second_switch_or_on_a_team_outlasts_the_first_switch() {
 
 #[test]
 fn t7_a_switch_on_lbfo_ends_with_2022() {
-    for (era, expected) in [(Ws2019, [true, true]), (Ws2022, [false, true]), (Ws2025, [false, false])] {
-        let (lab, team, _) = with_lbfo(era, SwitchIndependent);
+    for (version, expected) in [(Ws2019, [true, true]), (Ws2022, [false, true]), (Ws2025, [false, false])] {
+        let (lab, team, _) = with_lbfo(version, SwitchIndependent);
         let add = |allows_lbfo| AddSwitch(ExternalSwitch { allows_lbfo, ..switch_on(&[team]) });
-        assert_eq!([false, true].map(|it| lab.0.clone().submit(add(it).into()).is_ok()), expected, "{era}");
+        assert_eq!(
+            [false, true].map(|it| lab.0.clone().submit(add(it).into()).is_ok()),
+            expected,
+            "{version}"
+        );
     }
 }
 

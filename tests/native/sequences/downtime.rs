@@ -48,7 +48,7 @@ impl Judge for OfDowntime {
 }
 
 fn has_fault(world: &World, vm: VmId, name: &str) -> bool {
-    world.faults.iter().any(|it| it.name == name && it.struck == FaultTarget::Vm(vm))
+    world.faults.iter().any(|it| it.name == name && it.target == FaultTarget::Vm(vm))
 }
 
 /// What speaks against a reason, and for how many seconds that may be so while the cluster acts.

@@ -162,11 +162,11 @@ impl Case {
 
 fn preset(rng: &mut Rng) -> Preset {
     use WindowsVersion::{Ws2008R2, Ws2012, Ws2012R2, Ws2016, Ws2019, Ws2025};
-    let era = take(&mut vec![Ws2008R2, Ws2012, Ws2012R2, Ws2016, Ws2019, Ws2025], rng);
+    let version = take(&mut vec![Ws2008R2, Ws2012, Ws2012R2, Ws2016, Ws2019, Ws2025], rng);
     match rng.below(4) {
-        0 => Preset::TwoNodeCsv(era),
+        0 => Preset::TwoNodeCsv(version),
         1 => Preset::ThreeDesigns(take(&mut vec![Ws2012R2, Ws2016, Ws2025], rng)),
-        _ => Preset::Datacenter { nodes: 2 + rng.below(4), luns: 2, vms: 5, era },
+        _ => Preset::Datacenter { nodes: 2 + rng.below(4), luns: 2, vms: 5, version },
     }
 }
 
@@ -185,7 +185,7 @@ fn failure(session: &Session, rng: &mut Rng) -> (Command, Option<Command>) {
     let kind = take(&mut kinds, rng);
     possible.retain(|fault| fault.name == kind);
     let fault = take(&mut possible, rng);
-    let repair = match fault.struck {
+    let repair = match fault.target {
         lab_world::fault::FaultTarget::Host(host) if kind == "HostPowerLost" => {
             Some(Command::PowerOn(vec![host]))
         }

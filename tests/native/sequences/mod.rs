@@ -39,8 +39,8 @@ fn what_survives_is_what_the_rules_say() {
 #[test]
 fn the_rows_are_many_and_of_every_kind() {
     assert!(rows::ROWS.len() >= 40);
-    for era in lab_units::WindowsVersion::ALL {
-        assert!(rows::ROWS.iter().any(|row| row.cluster.ends_with(era.short())), "{era}");
+    for version in lab_units::WindowsVersion::ALL {
+        assert!(rows::ROWS.iter().any(|row| row.cluster.ends_with(version.short())), "{version}");
     }
 }
 
@@ -76,9 +76,11 @@ impl Lab {
     fn new(cluster: &str) -> Self {
         let session = Session::new(Start { preset: Preset::Empty, seed: 0 });
         let mut lab = Self { shell: Shell::new(), session };
-        let [nodes, witness, era] = cluster.split(' ').collect::<Vec<_>>()[..] else { panic!("{cluster}") };
+        let [nodes, witness, version] = cluster.split(' ').collect::<Vec<_>>()[..] else {
+            panic!("{cluster}")
+        };
         let output = lab.output_of(&format!(
-            "Use-LabPreset cluster -Nodes {nodes} -Witness {witness} -Era {era} -Seed 1"
+            "Use-LabPreset cluster -Nodes {nodes} -Witness {witness} -Era {version} -Seed 1"
         ));
         assert_eq!(output, "", "{cluster}");
         lab

@@ -111,9 +111,9 @@ struct Night {
 impl Night {
     fn draw(seed: u64) -> Self {
         let mut rng = Rng::stream(seed, "downtime");
-        let (nodes, era) =
+        let (nodes, version) =
             (2 + rng.below(3), pick(&["2008R2", "2012R2", "2016", "2022", "s2d", "guests"], &mut rng));
-        let (preset, vms, lans) = match era {
+        let (preset, vms, lans) = match version {
             "guests" => (
                 format!("guest-cluster -Hosts {nodes} -Era 2022"),
                 ["G1", "G2"],
@@ -121,7 +121,7 @@ impl Night {
             ),
             "s2d" => (format!("s2d -Nodes {nodes}"), ["SQL1", "WEB1"], "'Switch1', 'Switch2'"),
             _ => (
-                format!("datacenter -Nodes {nodes} -VMs 3 -Era {era}"),
+                format!("datacenter -Nodes {nodes} -VMs 3 -Era {version}"),
                 ["VM1", "VM2"],
                 "(Get-ClusterNetwork).Name -notlike 'iSCSI*'",
             ),

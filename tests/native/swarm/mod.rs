@@ -82,15 +82,16 @@ fn keys_that_collide_between_two_clusters_are_found() {
 #[test]
 fn every_short_sequence_of_failures_against_a_guest_cluster() {
     let depth = 2 + usize::from(std::env::var_os("MODEL_DEEPER").is_some());
-    for (storage, witness, era) in [
+    for (storage, witness, version) in [
         (GuestStorage::SharedVhdx, WitnessKind::Disk, WindowsVersion::Ws2012R2),
         (GuestStorage::Smb, WitnessKind::FileShare, WindowsVersion::Ws2022),
     ] {
-        let preset = Preset::GuestCluster { hosts: 3, nodes: 2, storage, witness, era };
+        let preset = Preset::GuestCluster { hosts: 3, nodes: 2, storage, witness, version };
         let count =
             exhaustive::explore(Start { preset, seed: 1 }, depth).unwrap_or_else(|report| panic!("{report}"));
         assert!(count > 400, "{count}");
-        let _ = writeln!(std::io::stderr(), "model check: 2 guests, {era}: {count} sequences, depth {depth}");
+        let _ =
+            writeln!(std::io::stderr(), "model check: 2 guests, {version}: {count} sequences, depth {depth}");
     }
 }
 

@@ -19,15 +19,15 @@ const FLAPS: SimDuration = SimDuration::from_secs(120);
 /// A lost host's isolation ends after four minutes, and its VMs then start elsewhere.
 const RESTART: SimDuration = SimDuration::from_secs(300);
 
-fn idle(era: WindowsVersion) -> Engine<World> {
-    Preset::Cluster { nodes: 64, witness: WitnessKind::Disk, era }.start(7)
+fn idle(version: WindowsVersion) -> Engine<World> {
+    Preset::Cluster { nodes: 64, witness: WitnessKind::Disk, version }.start(7)
 }
 
 /// Both networks flap together, so the cluster keeps splitting and forming again. From 2019 on it would sit each flap out.
 fn flapping() -> Engine<World> {
     let mut engine = idle(WindowsVersion::Ws2016);
     for network in [NetworkId(0), NetworkId(1)] {
-        let fault = Fault { name: "NetworkFlapping", struck: FaultTarget::Network(network) };
+        let fault = Fault { name: "NetworkFlapping", target: FaultTarget::Network(network) };
         engine.submit(Command::Inject(fault)).expect("the network is up");
     }
     assert!(after(&engine, FLAPS).log().len() > engine.log().len() + 10_000, "the cluster splits");
@@ -65,7 +65,7 @@ pub(super) fn flapping_events(stopwatch: &Stopwatch) -> f64 {
 pub(super) fn idle_luns(stopwatch: &Stopwatch) -> f64 {
     let [few, many] = [6, 64].map(|luns| {
         let datacenter =
-            Preset::Datacenter { nodes: 16, luns, vms: 200, era: WindowsVersion::Ws2022 }.start(7);
+            Preset::Datacenter { nodes: 16, luns, vms: 200, version: WindowsVersion::Ws2022 }.start(7);
         move || drop(black_box(after(&datacenter, HOUR * 10)))
     });
     stopwatch.ratio(many, few)
@@ -98,7 +98,7 @@ pub(super) fn watching(stopwatch: &Stopwatch) -> f64 {
 
 /// A session like the page's, with 64 hosts and 8,000 VMs, just after a host has failed.
 fn datacenter_after_host_loss() -> Session {
-    let preset = Preset::Datacenter { nodes: 64, luns: 64, vms: 8_000, era: WindowsVersion::Ws2022 };
+    let preset = Preset::Datacenter { nodes: 64, luns: 64, vms: 8_000, version: WindowsVersion::Ws2022 };
     let mut datacenter = Session::new(Start { preset, seed: 7 });
     let host = datacenter.world().hosts.ids().next().expect("there are 64");
     datacenter.submit(Command::CutPower(vec![host])).expect("it is on");

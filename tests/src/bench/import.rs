@@ -26,7 +26,7 @@ pub(super) fn over_preset(stopwatch: &Stopwatch) -> f64 {
         format!("Name,State,Role,Address,AddressMask\n{networks}"),
         "Cluster,QuorumResource,QuorumType\nCLUSTER1,Cluster Disk 1,NodeAndDiskMajority\n".to_owned(),
     ];
-    let preset = Preset::Datacenter { nodes: NODES, luns: 1, vms: VMS, era: WindowsVersion::Ws2022 };
+    let preset = Preset::Datacenter { nodes: NODES, luns: 1, vms: VMS, version: WindowsVersion::Ws2022 };
     stopwatch.ratio(
         || drop(black_box(import(&files))),
         || drop(black_box(Session::new(Start { preset, seed: 1 }))),

@@ -203,9 +203,9 @@ fn allow_migrations(run: &mut Engine<World>, at_once: u32) {
     wait(run, SimDuration::from_secs(1));
 }
 
-fn cluster_of(era: WindowsVersion) -> Engine<World> {
+fn cluster_of(version: WindowsVersion) -> Engine<World> {
     let mut run = Engine::new(World::new(1));
-    let preset = Preset::Cluster { nodes: NODES, witness: WitnessKind::Disk, era };
+    let preset = Preset::Cluster { nodes: NODES, witness: WitnessKind::Disk, version };
     for step in preset.steps() {
         match step {
             Step::Do(Command::AddHost(spec)) => {

@@ -15,10 +15,11 @@ use lab_world::preset::{Preset, Step, WitnessKind};
 use super::Stopwatch;
 
 const TWO_NODES: Preset = Preset::TwoNodeCsv(WindowsVersion::Ws2008R2);
-const LARGEST: Preset = Preset::Datacenter { nodes: 64, luns: 64, vms: 8_000, era: WindowsVersion::Ws2022 };
+const LARGEST: Preset =
+    Preset::Datacenter { nodes: 64, luns: 64, vms: 8_000, version: WindowsVersion::Ws2022 };
 
 fn cluster(nodes: u32) -> Preset {
-    Preset::Cluster { nodes, witness: WitnessKind::Disk, era: WindowsVersion::Ws2022 }
+    Preset::Cluster { nodes, witness: WitnessKind::Disk, version: WindowsVersion::Ws2022 }
 }
 
 fn start(preset: Preset) -> Session {
@@ -36,7 +37,7 @@ pub(super) fn build_sixty_four_nodes(stopwatch: &Stopwatch) -> f64 {
 
 /// A host fails, its roles move, and it returns. The 720 simulated seconds match a run of the Proxmox HA tester.
 pub(super) fn story(stopwatch: &Stopwatch) -> f64 {
-    let begin = start(Preset::Datacenter { nodes: 3, luns: 1, vms: 6, era: WindowsVersion::Ws2022 });
+    let begin = start(Preset::Datacenter { nodes: 3, luns: 1, vms: 6, version: WindowsVersion::Ws2022 });
     stopwatch.milliseconds(|| {
         let mut run = begin.clone();
         run.advance_by(SimDuration::from_secs(120));
@@ -136,7 +137,8 @@ fn longest_seek(stopwatch: &Stopwatch, mut run: Session) -> f64 {
 
 /// The work of `wolfpack explore --pairs`.
 pub(super) fn pairs(stopwatch: &Stopwatch) -> f64 {
-    let datacenter = start(Preset::Datacenter { nodes: 16, luns: 2, vms: 20, era: WindowsVersion::Ws2022 });
+    let datacenter =
+        start(Preset::Datacenter { nodes: 16, luns: 2, vms: 20, version: WindowsVersion::Ws2022 });
     stopwatch.milliseconds(|| {
         let mut search = Search::new(&datacenter, Plan { pairs: true, ..Plan::USUAL }, None);
         while !search.advance(u64::MAX) {}

@@ -23,8 +23,8 @@ pub(super) fn tenfold(stopwatch: &Stopwatch) -> f64 {
 
 /// Drives of so many TB, and one volume for each host. They fill three quarters of the pool.
 fn build(terabytes: u64) -> Engine<World> {
-    let (witness, era) = (WitnessKind::FileShare, WindowsVersion::Ws2025);
-    let mut lab = Preset::Spaces { nodes: HOSTS, witness, era, is_bare: true }.start(7);
+    let (witness, version) = (WitnessKind::FileShare, WindowsVersion::Ws2025);
+    let mut lab = Preset::Spaces { nodes: HOSTS, witness, version, is_bare: true }.start(7);
     let size = Bytes::gib(1_024 * terabytes);
     let spec = DriveSpec { media: Media::Ssd, size, model: "SSD".into(), contents: Contents::Empty };
     order(&mut lab, Order::AddDrives { hosts: (0..HOSTS).map(HostId).collect(), spec, count: DRIVES });

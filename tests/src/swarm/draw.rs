@@ -20,12 +20,12 @@ pub(super) fn start(seed: u64, sizes: Sizes) -> Start {
     loop {
         let nodes = sizes.least + rng.below(sizes.most - sizes.least + 1);
         let witness = WitnessKind::ALL[rng.below(WitnessKind::ALL.len() as u32) as usize];
-        let era = WindowsVersion::ALL[rng.below(WindowsVersion::ALL.len() as u32) as usize];
+        let version = WindowsVersion::ALL[rng.below(WindowsVersion::ALL.len() as u32) as usize];
         let preset = match sizes.shape {
-            Shape::Hosts | Shape::Neighbours => Preset::Cluster { nodes, witness, era },
+            Shape::Hosts | Shape::Neighbours => Preset::Cluster { nodes, witness, version },
             Shape::Guests => {
                 let storage = GuestStorage::ALL[rng.below(GuestStorage::ALL.len() as u32) as usize];
-                Preset::GuestCluster { hosts: 3, nodes, storage, witness, era }
+                Preset::GuestCluster { hosts: 3, nodes, storage, witness, version }
             }
         };
         if preset.check().is_ok() {
@@ -204,7 +204,7 @@ impl Draw<'_> {
         let kinds =
             common_faults().len() - fault::TROUBLE.len() - usize::from(self.world.services.is_empty());
         let kind = &fault::ALL[self.rng.below(kinds as u32) as usize];
-        let struck = match kind.strikes {
+        let target = match kind.strikes {
             FaultTargetKind::Cluster => FaultTarget::Cluster(self.world.cluster_id()),
             FaultTargetKind::Witness => FaultTarget::Witness(self.world.cluster_id()),
             FaultTargetKind::Array => FaultTarget::Array(
@@ -216,7 +216,7 @@ impl Draw<'_> {
             FaultTargetKind::Network => FaultTarget::Network(self.network()),
             FaultTargetKind::Nic => FaultTarget::Nic(NicId(self.rng.below(self.world.nics.len() as u32))),
         };
-        Command::Inject(Fault { name: kind.name, struck })
+        Command::Inject(Fault { name: kind.name, target })
     }
 
     fn vm(&mut self) -> VmId {

@@ -59,7 +59,7 @@ fn descend(engine: &Engine<World>, campaign: &mut Campaign, depth: usize) -> Res
 fn moves(engine: &Engine<World>) -> Vec<Command> {
     let world = engine.model();
     let mut moves =
-        vec![Command::Inject(Fault { name: "WitnessLost", struck: FaultTarget::Witness(GUESTS) })];
+        vec![Command::Inject(Fault { name: "WitnessLost", target: FaultTarget::Witness(GUESTS) })];
     for vm in world.vms.values() {
         let Some((guest, group)) = vm.guest.zip(vm.group) else { continue };
         moves.extend(Failure::ALL.into_iter().filter_map(|blow| blow.against(world, guest)));

@@ -41,7 +41,7 @@ pub struct Port {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Lane {
     pub adapter: String,
-    pub sure: Option<u64>,
+    pub guaranteed: Option<u64>,
     pub senders: Vec<Sender>,
 }
 
@@ -54,7 +54,9 @@ impl Ports {
         for port in &self.ports {
             for lane in &port.lanes {
                 lane.senders.iter().for_each(|it| add(&port.name, &lane.adapter, who(it), it.rate));
-                lane.sure.into_iter().for_each(|it| add(&port.name, &lane.adapter, "guaranteed".into(), it));
+                lane.guaranteed
+                    .into_iter()
+                    .for_each(|it| add(&port.name, &lane.adapter, "guaranteed".into(), it));
             }
             add(&port.name, "", "free".into(), port.free());
         }
@@ -120,9 +122,9 @@ impl Port {
 
 impl Lane {
     fn legend(&self) -> Vec<LegendEntry> {
-        let sure = self.sure.map(|it| format!(", {} guaranteed", rate(it))).unwrap_or_default();
+        let guaranteed = self.guaranteed.map(|it| format!(", {} guaranteed", rate(it))).unwrap_or_default();
         let adapter =
-            (!self.adapter.is_empty()).then(|| (format!("{}{sure}", self.adapter), Style::Note, None));
+            (!self.adapter.is_empty()).then(|| (format!("{}{guaranteed}", self.adapter), Style::Note, None));
         let (named, rest) = self.senders.split_at(self.senders.len().min(MAX_NAMED));
         let named = named
             .iter()
@@ -169,7 +171,7 @@ impl Sheet {
             self.bars.push(((x(sent), x(sent + sender.rate) - 1), (y, HALF), sender.kind.style()));
             sent += sender.rate;
         }
-        self.bars.extend(lane.sure.map(|it| ((x(it) - 2, x(it) + 1), (y, HALF + 3), Style::Note)));
+        self.bars.extend(lane.guaranteed.map(|it| ((x(it) - 2, x(it) + 1), (y, HALF + 3), Style::Note)));
         self.y += LINE;
     }
 }

@@ -14,7 +14,7 @@ fn e10_a_full_port_names_the_storage_that_it_holds_back() {
         rate: 5 * GIGA,
     });
     let lanes =
-        vec![Lane { adapter: "SMB1, weight 50".into(), sure: Some(5 * GIGA), senders: senders.into() }];
+        vec![Lane { adapter: "SMB1, weight 50".into(), guaranteed: Some(5 * GIGA), senders: senders.into() }];
     let ports = vec![Port { name: "Out of N1 by NIC1".into(), capacity: 10 * GIGA, lanes }];
     let spec =
         Spec::Ports(Ports { ports, starved: vec![("SQL1".into(), 5 * GIGA, 7 * GIGA)], notes: Vec::new() });

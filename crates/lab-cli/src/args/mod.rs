@@ -239,8 +239,8 @@ impl<'a> Given<'a> {
         if dir.as_ref().is_some_and(|dir| dir.as_os_str().is_empty()) {
             return Err(usage("--dir takes the name of a folder; for the current one, write --dir ."));
         }
-        let setup = Setup { preset: self.one("preset"), era: self.one("era"), host: self.one("on"), dir };
-        if setup.preset.is_none() && (setup.era.is_some() || setup.host.is_some()) {
+        let setup = Setup { preset: self.one("preset"), version: self.one("era"), host: self.one("on"), dir };
+        if setup.preset.is_none() && (setup.version.is_some() || setup.host.is_some()) {
             let option = if setup.host.is_some() { "--on" } else { "--era" };
             return Err(usage(format!(
                 "{option} needs a lab with hosts; add one, such as --preset two-node-csv"

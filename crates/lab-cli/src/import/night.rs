@@ -90,8 +90,8 @@ impl<'a> Night<'a> {
     }
 
     fn claim(&self, claim: &Claim, time: &str) -> String {
-        let sure = if claim.sure == Confidence::Shown { "Shown" } else { "Likely" };
+        let confidence = if claim.confidence == Confidence::Shown { "Shown" } else { "Likely" };
         let sources = claim.facts.iter().map(|fact| &self.findings.events[*fact].source);
-        with_sources(self.findings, &format!("{sure}: {}{time}", claim.sentence), sources)
+        with_sources(self.findings, &format!("{confidence}: {}{time}", claim.sentence), sources)
     }
 }

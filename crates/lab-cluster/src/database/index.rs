@@ -98,7 +98,7 @@ pub(crate) fn start_rank(db: &Database, group: &Group) -> u32 {
     match group.kind {
         GroupKind::Core | GroupKind::Disk(_) | GroupKind::Csv(..) => 3,
         GroupKind::Vm(..) | GroupKind::Service(_) | GroupKind::WithDisks { .. } => match group.priority {
-            _ if !rules(db.era).priorities => 1,
+            _ if !rules(db.version).priorities => 1,
             3_000.. => 2,
             2_000.. => 1,
             _ => 0,

@@ -183,7 +183,7 @@ impl Running {
             Change::Drain(node, drain) if *drain != Drain::NotInitiated => {
                 log_event(ClusterEvent::NodeDrain { node: *node, drain: *drain }, out);
             }
-            Change::Level(era) => log_event(ClusterEvent::LevelRaised(*era), out),
+            Change::Level(version) => log_event(ClusterEvent::LevelRaised(*version), out),
             Change::RemoveNode(node) => log_event(ClusterEvent::NodeEvicted(*node), out),
             Change::Interface(network, node, state) => {
                 log_event(ClusterEvent::Interface { network: *network, node: *node, state: *state }, out);

@@ -18,9 +18,9 @@ type Outcome = (u32, u32, bool);
 
 const DISK: Option<Witness> = Some(Witness::Disk(LunId(1)));
 
-fn of(era: WindowsVersion, count: u32, witness: Option<Witness>) -> Cluster {
+fn of(version: WindowsVersion, count: u32, witness: Option<Witness>) -> Cluster {
     let nodes: Vec<NodeId> = (1..=count).map(NodeId).collect();
-    let db = Database::new(era, &nodes, witness, false);
+    let db = Database::new(version, &nodes, witness, false);
     Cluster { up: db.all_nodes(), db, witness: witness.is_some() }
 }
 
@@ -354,7 +354,7 @@ fn section_6_what_is_left_when_a_node_goes_in_order() {
 /// Checks all clusters of up to four nodes.
 #[test]
 fn every_reason_agrees_with_the_vote_it_explains() {
-    for (era, disk_only) in [
+    for (version, disk_only) in [
         (WindowsVersion::Ws2008R2, true),
         (WindowsVersion::Ws2008R2, false),
         (WindowsVersion::Ws2012, false),
@@ -363,7 +363,7 @@ fn every_reason_agrees_with_the_vote_it_explains() {
         for (count, witness) in [1, 2, 3, 4].into_iter().flat_map(|count| [(count, None), (count, DISK)]) {
             for present in 1..1_u32 << count {
                 let present = ids((1..=count).filter(|node| present & 1 << (node - 1) != 0));
-                let mut db = of(era, count, witness).db;
+                let mut db = of(version, count, witness).db;
                 db.disk_only = disk_only && witness.is_some();
                 for health in [WitnessHealth::Online, WitnessHealth::Failed] {
                     db.votes = db.wanted_votes(present, health);

@@ -73,7 +73,7 @@ impl Running {
 
     /// Leader: balances soon, if AutoBalancerMode is at least `mode`.
     pub(crate) fn request_balancing(&mut self, mode: u32) {
-        let is_on = self.db.era >= Property::AutoBalancerMode.since()
+        let is_on = self.db.version >= Property::AutoBalancerMode.since()
             && self.db.properties.get(Property::AutoBalancerMode) >= mode;
         if let Some(leader) = &mut self.leader {
             leader.balancer.is_due |= is_on && !leader.memory.is_empty();

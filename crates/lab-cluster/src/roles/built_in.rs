@@ -43,7 +43,7 @@ pub struct BuiltInGroup {
 impl Database {
     /// `None` if a cluster of this version has no such group.
     pub fn built_in(&self, group: BuiltIn) -> Option<BuiltInGroup> {
-        (group != BuiltIn::UserManager || rules(self.era).user_manager)
+        (group != BuiltIn::UserManager || rules(self.version).user_manager)
             .then_some(self.built_ins[group as usize])
     }
 

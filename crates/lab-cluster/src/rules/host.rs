@@ -7,7 +7,7 @@ use lab_units::{Bytes, WindowsVersion};
 /// One row of the table: how a host of one version behaves.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct HostRules {
-    pub era: WindowsVersion,
+    pub version: WindowsVersion,
     pub build: u32,
     /// It runs on 64-bit processors only (S2-06).
     pub only_64_bit: bool,
@@ -101,7 +101,7 @@ const DISK_TIMEOUT: SimDuration = SimDuration::from_secs(60);
 /// The limits of Hyper-V in 2008 are taken to be those of 2008 R2 (“Requirements and Limits for Virtual Machines and
 /// Hyper-V in Windows Server 2008 R2”).
 const WS2008: HostRules = HostRules {
-    era: WindowsVersion::Ws2008,
+    version: WindowsVersion::Ws2008,
     build: 6_002,
     only_64_bit: false,
     vm_versions: (0, 0),
@@ -148,7 +148,7 @@ const WS2008: HostRules = HostRules {
 };
 
 const WS2008R2: HostRules = HostRules {
-    era: WindowsVersion::Ws2008R2,
+    version: WindowsVersion::Ws2008R2,
     build: 7_601,
     dynamic_memory: true,
     only_64_bit: true,
@@ -158,7 +158,7 @@ const WS2008R2: HostRules = HostRules {
 
 /// Limits: “Hyper-V scalability in Windows Server 2012 and Windows Server 2012 R2”.
 const WS2012: HostRules = HostRules {
-    era: WindowsVersion::Ws2012,
+    version: WindowsVersion::Ws2012,
     build: 9_200,
     lbfo: true,
     switch_on_lbfo: true,
@@ -181,7 +181,7 @@ const WS2012: HostRules = HostRules {
 };
 
 const WS2012R2: HostRules = HostRules {
-    era: WindowsVersion::Ws2012R2,
+    version: WindowsVersion::Ws2012R2,
     build: 9_600,
     dynamic_teaming: true,
     smb_limits: true,
@@ -197,7 +197,7 @@ const WS2012R2: HostRules = HostRules {
 
 /// The limits from here on are documented (facts: versions).
 const WS2016: HostRules = HostRules {
-    era: WindowsVersion::Ws2016,
+    version: WindowsVersion::Ws2016,
     build: 14_393,
     vm_versions: (5, 8),
     vm_processors: 240,
@@ -214,7 +214,7 @@ const WS2016: HostRules = HostRules {
 };
 
 const WS2019: HostRules = HostRules {
-    era: WindowsVersion::Ws2019,
+    version: WindowsVersion::Ws2019,
     build: 17_763,
     teams_by_port: true,
     vm_versions: (5, 9),
@@ -223,7 +223,7 @@ const WS2019: HostRules = HostRules {
 };
 
 const WS2022: HostRules = HostRules {
-    era: WindowsVersion::Ws2022,
+    version: WindowsVersion::Ws2022,
     build: 20_348,
     limits_smb_migrations: true,
     switch_on_lbfo: false,
@@ -237,7 +237,7 @@ const WS2022: HostRules = HostRules {
 };
 
 const WS2025: HostRules = HostRules {
-    era: WindowsVersion::Ws2025,
+    version: WindowsVersion::Ws2025,
     build: 26_100,
     may_force_switch_on_lbfo: false,
     vm_processors: 2_048,
@@ -249,8 +249,8 @@ const WS2025: HostRules = HostRules {
     ..WS2022
 };
 
-pub const fn host_rules(era: WindowsVersion) -> &'static HostRules {
-    match era {
+pub const fn host_rules(version: WindowsVersion) -> &'static HostRules {
+    match version {
         WindowsVersion::Ws2008 => &WS2008,
         WindowsVersion::Ws2008R2 => &WS2008R2,
         WindowsVersion::Ws2012 => &WS2012,
@@ -274,16 +274,16 @@ mod tests {
 
     #[test]
     fn every_version_has_its_own_row() {
-        for era in WindowsVersion::ALL {
-            assert_eq!(host_rules(era).era, era);
+        for version in WindowsVersion::ALL {
+            assert_eq!(host_rules(version).version, version);
         }
     }
 
     /// Facts: versions, limits.
     #[test]
     fn hosts_have_the_limits_of_their_version() {
-        let limits = |era| {
-            let HostRules { memory, processors, .. } = *host_rules(era);
+        let limits = |version| {
+            let HostRules { memory, processors, .. } = *host_rules(version);
             (memory.0 >> 40, processors)
         };
         assert_eq!(limits(WindowsVersion::Ws2008R2), (1, 64));
@@ -295,7 +295,7 @@ mod tests {
     /// Facts: versions, limits.
     #[test]
     fn vms_have_the_limits_of_their_version() {
-        let limits = |era| (host_rules(era).vm_memory.0 >> 30, host_rules(era).vm_processors);
+        let limits = |version| (host_rules(version).vm_memory.0 >> 30, host_rules(version).vm_processors);
         assert_eq!(limits(WindowsVersion::Ws2008R2), (64, 4));
         assert_eq!(limits(WindowsVersion::Ws2012R2), (1_024, 64));
         assert_eq!(limits(WindowsVersion::Ws2019), (1_024, 240));
@@ -322,9 +322,13 @@ mod tests {
     /// Facts: versions, editions that cluster.
     #[test]
     fn clustering_came_to_hyper_v_server_with_2008_r2_and_to_standard_with_2012() {
-        for era in WindowsVersion::ALL {
-            assert_eq!(host_rules(era).hyper_v_server_clusters, era >= WindowsVersion::Ws2008R2, "{era}");
-            assert_eq!(host_rules(era).standard_clusters, era >= WindowsVersion::Ws2012, "{era}");
+        for version in WindowsVersion::ALL {
+            assert_eq!(
+                host_rules(version).hyper_v_server_clusters,
+                version >= WindowsVersion::Ws2008R2,
+                "{version}"
+            );
+            assert_eq!(host_rules(version).standard_clusters, version >= WindowsVersion::Ws2012, "{version}");
         }
     }
 }

@@ -39,28 +39,28 @@ pub struct ToolRules {
 }
 
 #[must_use]
-pub fn tool_rules(era: WindowsVersion) -> ToolRules {
+pub fn tool_rules(version: WindowsVersion) -> ToolRules {
     ToolRules {
-        nt_version: match era {
+        nt_version: match version {
             Ws2008 => (6, 0),
             Ws2008R2 => (6, 1),
             Ws2012 => (6, 2),
             Ws2012R2 => (6, 3),
             Ws2016 | Ws2019 | Ws2022 | Ws2025 => (10, 0),
         },
-        csvfs: era >= Ws2012,
-        network_metrics: if era >= Ws2012 { (39_840, 79_840, 1) } else { (1_000, 10_000, 100) },
-        one_majority_model: era >= Ws2016,
-        shows_s2d: era >= Ws2016,
-        majority_writes_with_vms: era == Ws2012R2,
-        shows_file_system_type: era >= Ws2019,
-        shows_node_type: era >= Ws2019,
-        migration_type_parameter: era >= Ws2012,
-        migration_network_parameters: era >= Ws2012,
-        live_export: era >= Ws2012R2,
-        production_checkpoints: era >= Ws2016,
-        offered_as_guest: era >= Ws2008R2,
-        multichannel_without_rss: era == Ws2012,
-        runs_cloud_agent: era == Ws2012R2,
+        csvfs: version >= Ws2012,
+        network_metrics: if version >= Ws2012 { (39_840, 79_840, 1) } else { (1_000, 10_000, 100) },
+        one_majority_model: version >= Ws2016,
+        shows_s2d: version >= Ws2016,
+        majority_writes_with_vms: version == Ws2012R2,
+        shows_file_system_type: version >= Ws2019,
+        shows_node_type: version >= Ws2019,
+        migration_type_parameter: version >= Ws2012,
+        migration_network_parameters: version >= Ws2012,
+        live_export: version >= Ws2012R2,
+        production_checkpoints: version >= Ws2016,
+        offered_as_guest: version >= Ws2008R2,
+        multichannel_without_rss: version == Ws2012,
+        runs_cloud_agent: version == Ws2012R2,
     }
 }

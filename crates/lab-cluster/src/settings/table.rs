@@ -23,19 +23,19 @@ pub fn all() -> impl Iterator<Item = &'static Definition> {
 /// In the order of [`Property`], from the property pages of the Failover Cluster API (facts: membership §1, §5; roles §4,
 /// §5; quorum §4; migration §3). The greatest MaximumParallelMigrations is assumed: that of a host.
 pub(crate) static PROPERTIES: [Definition; Property::ALL.len()] = [
-    number(Cluster, "SameSubnetDelay", Ws2008, (250, 2_000), |era, _| delay(era)),
-    number(Cluster, "SameSubnetThreshold", Ws2008, (3, 120), |era, hosts| {
-        missed_beats(era, hosts).same_subnet
+    number(Cluster, "SameSubnetDelay", Ws2008, (250, 2_000), |version, _| delay(version)),
+    number(Cluster, "SameSubnetThreshold", Ws2008, (3, 120), |version, hosts| {
+        missed_beats(version, hosts).same_subnet
     })
     .limited(most_missed_beats),
-    number(Cluster, "CrossSubnetDelay", Ws2008, (250, 4_000), |era, _| delay(era)),
-    number(Cluster, "CrossSubnetThreshold", Ws2008, (3, 120), |era, hosts| {
-        missed_beats(era, hosts).cross_subnet
+    number(Cluster, "CrossSubnetDelay", Ws2008, (250, 4_000), |version, _| delay(version)),
+    number(Cluster, "CrossSubnetThreshold", Ws2008, (3, 120), |version, hosts| {
+        missed_beats(version, hosts).cross_subnet
     })
     .limited(most_missed_beats),
     number(Cluster, "ResiliencyLevel", Ws2016, (1, 2), |_, _| 2),
-    number(Cluster, "ResiliencyDefaultPeriod", Ws2016, (0, u32::MAX), |era, _| {
-        seconds(rules(era).resiliency_period)
+    number(Cluster, "ResiliencyDefaultPeriod", Ws2016, (0, u32::MAX), |version, _| {
+        seconds(rules(version).resiliency_period)
     }),
     number(Cluster, "QuarantineThreshold", Ws2016, (0, u32::MAX), |_, _| 3),
     number(Cluster, "QuarantineDuration", Ws2016, (0, u32::MAX), |_, _| 7_200),
@@ -66,12 +66,12 @@ pub(crate) static ROLE_SETTINGS: [Definition; Setting::ALL.len()] = [
     number(Group, "ColdStartSetting", Ws2016, (0, 2), |_, _| 0),
     number(Resource, "RestartAction", Ws2008, (0, 2), |_, _| 2),
     number(Resource, "RestartThreshold", Ws2008, (0, UNSET), |_, _| 1),
-    number(Resource, "RestartPeriod", Ws2008, (0, UNSET), |era, _| {
-        seconds(rules(era).restart_period) * 1_000
+    number(Resource, "RestartPeriod", Ws2008, (0, UNSET), |version, _| {
+        seconds(rules(version).restart_period) * 1_000
     }),
     number(Resource, "RestartDelay", Ws2008, (0, UNSET), |_, _| 500),
-    number(Resource, "RetryPeriodOnFailure", Ws2008, (0, UNSET), |era, _| {
-        seconds(rules(era).retry_period) * 1_000
+    number(Resource, "RetryPeriodOnFailure", Ws2008, (0, UNSET), |version, _| {
+        seconds(rules(version).retry_period) * 1_000
     }),
     number(Resource, "PendingTimeout", Ws2008, (10, UNSET), |_, _| 180_000),
     number(Resource, "DeadlockTimeout", Ws2008, (10, UNSET), |_, _| 300_000),
@@ -222,12 +222,12 @@ const BOOT_TEMPLATES: &[&str] =
     &["MicrosoftWindows", "MicrosoftUEFICertificateAuthority", "OpenSourceShieldedVM"];
 const CHECKPOINT_TYPES: &[&str] = &["Disabled", "Production", "ProductionOnly", "Standard"];
 
-fn missed_beats(era: WindowsVersion, hosts: Hardware) -> MissedBeats {
-    if hosts.hyper_v { rules(era).missed_beats } else { rules(era).missed_beats_without_hyper_v }
+fn missed_beats(version: WindowsVersion, hosts: Hardware) -> MissedBeats {
+    if hosts.hyper_v { rules(version).missed_beats } else { rules(version).missed_beats_without_hyper_v }
 }
 
-fn most_missed_beats(era: WindowsVersion) -> u32 {
-    rules(era).most_missed_beats
+fn most_missed_beats(version: WindowsVersion) -> u32 {
+    rules(version).most_missed_beats
 }
 
 /// With Hyper-V 100 minutes for each 64 GB of memory; 20 at least (facts: membership §1).
@@ -236,32 +236,32 @@ fn shutdown_minutes(hosts: Hardware) -> u32 {
     u32::try_from(by_memory).unwrap_or(u32::MAX).clamp(20, 1_440)
 }
 
-fn delay(era: WindowsVersion) -> u32 {
-    u32::try_from(rules(era).heartbeat_delay.as_millis()).expect("a delay is a second or so")
+fn delay(version: WindowsVersion) -> u32 {
+    u32::try_from(rules(version).heartbeat_delay.as_millis()).expect("a delay is a second or so")
 }
 
 fn seconds(span: SimDuration) -> u32 {
     u32::try_from(span.as_millis() / 1_000).expect("a period is some minutes")
 }
 
-fn block_cache_size(era: WindowsVersion, _: Hardware) -> u32 {
-    if era >= Ws2019 { 1_024 } else { 0 }
+fn block_cache_size(version: WindowsVersion, _: Hardware) -> u32 {
+    if version >= Ws2019 { 1_024 } else { 0 }
 }
 
-fn log_size(era: WindowsVersion, _: Hardware) -> u32 {
-    match era {
-        _ if era >= Ws2019 => 1_536,
-        _ if era >= Ws2012 => 300,
+fn log_size(version: WindowsVersion, _: Hardware) -> u32 {
+    match version {
+        _ if version >= Ws2019 => 1_536,
+        _ if version >= Ws2012 => 300,
         _ => 100,
     }
 }
 
-fn route_history_length(era: WindowsVersion, _: Hardware) -> u32 {
-    if era >= Ws2016 { 40 } else { 10 }
+fn route_history_length(version: WindowsVersion, _: Hardware) -> u32 {
+    if version >= Ws2016 { 40 } else { 10 }
 }
 
-fn netbios(era: WindowsVersion, _: Hardware) -> u32 {
-    if era >= Ws2016 { 0 } else { 2 }
+fn netbios(version: WindowsVersion, _: Hardware) -> u32 {
+    if version >= Ws2016 { 0 } else { 2 }
 }
 
 const fn number(

@@ -540,17 +540,17 @@ fn preferred_and_possible_owners_decide_where_a_group_goes() {
 /// Facts: membership §6. The vote goes first, so that the rest never has to do without a majority.
 #[test]
 fn any_node_can_be_evicted_and_the_rest_goes_on() {
-    for era in
+    for version in
         [WindowsVersion::Ws2008R2, WindowsVersion::Ws2012, WindowsVersion::Ws2012R2, WindowsVersion::Ws2016]
     {
         for (count, witness) in [(2, None), (2, DISK), (3, None), (3, SHARE), (4, None), (4, DISK), (5, None)]
         {
             for evicted in 1..=count {
-                let mut rack = Rack::running(era, count, witness, 2);
+                let mut rack = Rack::running(version, count, witness, 2);
                 rack.order(1 + evicted % count, Order::Evict(node(evicted)));
                 rack.run(secs(60));
                 let rest = (1..=count).map(NodeId).collect::<NodeSet>().without(node(evicted));
-                let what = format!("{era:?}, {count} nodes, {witness:?}, without {evicted}");
+                let what = format!("{version:?}, {count} nodes, {witness:?}, without {evicted}");
                 assert_eq!((rack.up(), rack.phase(evicted)), (rest, Phase::Stopped), "{what}");
                 assert!(rack.votes(rest.lowest().expect("one is left").0).0.is_subset(rest), "{what}");
                 assert_eq!(

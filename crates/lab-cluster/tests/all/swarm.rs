@@ -235,8 +235,8 @@ fn random_pause(rng: &mut Rng) -> SimDuration {
 
 fn random_rack(rng: &mut Rng) -> (Rack, u32) {
     // 2008 has no shared volumes.
-    let eras = &WindowsVersion::ALL[1..];
-    let era = eras[rng.below(eras.len() as u32) as usize];
+    let versions = &WindowsVersion::ALL[1..];
+    let version = versions[rng.below(versions.len() as u32) as usize];
     let count = 2 + rng.below(4);
     let witness = match rng.below(4) {
         0 => None,
@@ -244,9 +244,9 @@ fn random_rack(rng: &mut Rng) -> (Rack, u32) {
         _ => Some(Witness::Disk(WITNESS_LUN)),
     };
     if std::env::var_os("TRACE").is_some() {
-        eprintln!("{era}, {count} nodes, {witness:?}");
+        eprintln!("{version}, {count} nodes, {witness:?}");
     }
-    let mut rack = Rack::new(era, count, witness);
+    let mut rack = Rack::new(version, count, witness);
     rack.run(secs(15));
     rack.order(1, Order::AddGroup(CSV, Box::new(Group::new(GroupKind::Csv(CsvId(1), CSV_LUN), node(1)))));
     for vm in 1..=3 {

@@ -176,7 +176,7 @@ fn find_networks(world: &World, network: &Network) -> impl Iterator<Item = Netwo
 
 /// Facts: networks T7.
 fn must_force(world: &World, nic: NicId) -> bool {
-    !world.is_physical(nic) && !host_rules(world.hosts[world.nics[nic].host].era).switch_on_lbfo
+    !world.is_physical(nic) && !host_rules(world.hosts[world.nics[nic].host].version).switch_on_lbfo
 }
 
 fn add_physical_switch(name: &str, subnet: &str, speeds: Vec<BitsPerSec>) -> Vec<Step> {
@@ -197,7 +197,7 @@ fn add_port(world: &World, (port, name): (Port, String)) -> Vec<Step> {
 }
 
 fn add_team(world: &World, Team { host, name, members, mode, algorithm, standby }: Team) -> Vec<Step> {
-    let algorithm = algorithm.unwrap_or(Algorithm::default_of_lbfo(world.hosts[host].era));
+    let algorithm = algorithm.unwrap_or(Algorithm::default_of_lbfo(world.hosts[host].version));
     let set =
         |nic| May(NetworkEdit::ChangeTeam(host, world.nics.next_id(), TeamChange::Standby(nic, true)).into());
     let standby = with_nics(world, host, standby.as_slice(), |nics| nics.into_iter().map(set).collect());

@@ -163,7 +163,7 @@ fn stages(settings: &Settings) -> Vec<(&'static str, Vec<Command>)> {
         _ => vec![cluster(), ("Shared volume", vec![Command::AddCsv(LUN)])],
     });
     let pulled = HOSTS.into_iter().filter(|host| settings.get("cable") >> host.0 & 1 == 1);
-    let pull = |host| Command::Inject(Fault { name: "StoragePathLost", struck: FaultTarget::Host(host) });
+    let pull = |host| Command::Inject(Fault { name: "StoragePathLost", target: FaultTarget::Host(host) });
     stages.extend(pulled.map(|host| ("Cable pulled", vec![pull(host)])));
     stages
 }

@@ -130,14 +130,19 @@ fn compared_designs(settings: &Settings) -> Vec<(String, Design)> {
 }
 
 /// Three hosts, and one service with a VM on each of these.
-fn with_service(era: WindowsVersion, prefix: &str, hosts: &[u32], clustering: Option<Clustering>) -> Design {
-    let mut design = designs::cluster("HV", 3, WitnessKind::FileShare, era);
+fn with_service(
+    version: WindowsVersion,
+    prefix: &str,
+    hosts: &[u32],
+    clustering: Option<Clustering>,
+) -> Design {
+    let mut design = designs::cluster("HV", 3, WitnessKind::FileShare, version);
     design.settings.services.push(Tier {
         service: "APP1".into(),
         kind: ServiceKind::Generic,
         prefix: prefix.into(),
         count: hosts.len() as u32,
-        era,
+        version,
         hosts: hosts.iter().copied().map(HostId).collect(),
         folder: r"C:\ClusterStorage\Volume1".into(),
         switch: SWITCH.into(),
@@ -163,7 +168,7 @@ fn strike(world: &World, failure: &str, host: HostId) -> Vec<Step> {
         "crash" => {
             let vm =
                 world.vms.ids().find(|vm| world.vm_place(*vm) == host).expect("the design has a VM there");
-            Command::Inject(Fault { name: "GuestCrash", struck: FaultTarget::Vm(vm) })
+            Command::Inject(Fault { name: "GuestCrash", target: FaultTarget::Vm(vm) })
         }
         _ => Command::Cluster(Order::Pause { node: NodeId(host.0 + 1), drain: true }),
     };

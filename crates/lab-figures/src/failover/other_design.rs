@@ -74,7 +74,7 @@ impl OtherDesign {
         let version = world
             .database()
             .ok_or("This run had no running cluster at its first failure, so there is nothing to compare.")?
-            .era;
+            .version;
         let is_offered = |variant: Variant| match variant {
             Variant::Witness(wanted) => wanted != world.configured_witness().is_some(),
             Variant::Version(other) => {
@@ -132,8 +132,8 @@ fn repeated(
 ) -> Vec<Step> {
     let again = |entry: &Entry<Command>| {
         let command = match (&*entry.command, variant) {
-            (Command::AddHost(spec), Variant::Version(era)) => {
-                Command::AddHost(HostSpec { era, ..spec.clone() })
+            (Command::AddHost(spec), Variant::Version(version)) => {
+                Command::AddHost(HostSpec { version, ..spec.clone() })
             }
             (command, _) => command.clone(),
         };

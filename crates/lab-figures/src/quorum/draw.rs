@@ -246,8 +246,11 @@ fn draw_rounds(sheet: &mut Sheet, area: Rect, votes: &Votes, session: &Session) 
             Font::Note,
             if is_reached { "ink-full" } else { "" },
         );
-        let survivors =
-            round.struck.iter().find(|side| side.nodes == round.settled[0].nodes).unwrap_or(&round.struck[0]);
+        let survivors = round
+            .at_failure
+            .iter()
+            .find(|side| side.nodes == round.settled[0].nodes)
+            .unwrap_or(&round.at_failure[0]);
         let mut count = |x, side: &Partition| {
             sheet.text((x, baseline), &format!("{} of {}", side.held(), side.total()), Font::Note, "");
             draw_bar(sheet, Rect::new(x + 40, y + 3, cell, pitch - 6), side, false);

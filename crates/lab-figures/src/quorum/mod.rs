@@ -98,7 +98,7 @@ struct Round {
     /// Shortly after the cluster has reacted.
     until: SimTime,
     /// At the instant of the blow, and once the cluster has settled. The strongest side comes first.
-    struck: Vec<Partition>,
+    at_failure: Vec<Partition>,
     settled: Vec<Partition>,
 }
 
@@ -166,11 +166,11 @@ impl Figure for Quorum {
         let round = |(turn, blow): (u64, Blow)| {
             let from = began + LEAD + SETTLE * turn;
             session.seek(from);
-            let (struck, events) = (sides(session.world()), session.log().len());
+            let (at_failure, events) = (sides(session.world()), session.log().len());
             session.seek(from + SETTLE.saturating_sub(SimDuration::from_millis(1)));
             let reaction = session.log().iter_from(events).rev().find(|record| changes_votes(&record.event));
             let until = reaction.map_or(from, |record| record.time) + SimDuration::from_secs(3);
-            Round { blow, from, until, struck, settled: sides(session.world()) }
+            Round { blow, from, until, at_failure, settled: sides(session.world()) }
         };
         let rounds = (0..).zip(blows(settings)).map(round).collect();
         Box::new(Votes { settings: settings.clone(), began, at_first, rounds, trials })

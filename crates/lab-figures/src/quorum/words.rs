@@ -47,7 +47,7 @@ pub(super) fn at_first(all: &Partition, nodes: u32) -> String {
 }
 
 pub(super) fn outcome(round: &Round) -> String {
-    let (struck, settled) = (&round.struck[0], &round.settled[0]);
+    let (at_failure, settled) = (&round.at_failure[0], &round.settled[0]);
     match (round.settled.len(), is_running(&round.settled)) {
         (2.., true) => split(round),
         (2.., false) => {
@@ -59,19 +59,19 @@ pub(super) fn outcome(round: &Round) -> String {
             settled.held(),
             votes(settled.total())
         ),
-        (_, true) if struck.held() == struck.total() => {
+        (_, true) if at_failure.held() == at_failure.total() => {
             "The cluster keeps running, because what it lost had no vote.".to_owned()
         }
         (_, true) => {
-            let recount = if settled.total() < struck.total() {
+            let recount = if settled.total() < at_failure.total() {
                 format!(" Dynamic quorum then lowers the total to {}, which avoids a tie.", settled.total())
             } else {
                 String::new()
             };
             format!(
                 "The cluster keeps running, because it still had {} of its {}.{recount}",
-                struck.held(),
-                votes(struck.total())
+                at_failure.held(),
+                votes(at_failure.total())
             )
         }
     }
@@ -79,7 +79,7 @@ pub(super) fn outcome(round: &Round) -> String {
 
 fn split(round: &Round) -> String {
     let winners = round.settled[0].nodes;
-    let side = round.struck.iter().find(|side| side.nodes == winners).unwrap_or(&round.struck[0]);
+    let side = round.at_failure.iter().find(|side| side.nodes == winners).unwrap_or(&round.at_failure[0]);
     let own = Votes(winners.iter().filter(|node| side.vote_of(*node) == Vote::Present).count() as u32);
     let (who, keep, have) = match names(winners) {
         one if one.len() == 1 => (one.join(""), "keeps", "it has"),

@@ -25,7 +25,7 @@ pub(super) fn all(timeline: &Timeline<'_>, left: &[Absence], losses: &[Loss]) ->
     add_upper_layers(timeline, left, losses, &strandings, &mut causes);
     causes.retain(|cause| !is_move_of_crashed_role(timeline, cause));
     causes.extend(layers::earlier_error(timeline, &causes));
-    if let Some(first) = causes.iter_mut().find(|it| it.trouble == RootCause::MoveFailed) {
+    if let Some(first) = causes.iter_mut().find(|it| it.root_cause == RootCause::MoveFailed) {
         reasons::add_earlier_move(timeline, first);
     }
     if causes.is_empty() {
@@ -105,13 +105,13 @@ fn is_move_of_crashed_role(timeline: &Timeline<'_>, cause: &Cause) -> bool {
         })
     };
     let mut moves = timeline.cited(&cause.claim).filter(|it| it.says != "drain-failed").peekable();
-    cause.trouble == RootCause::MoveFailed && moves.peek().is_some() && moves.all(has_crashed)
+    cause.root_cause == RootCause::MoveFailed && moves.peek().is_some() && moves.all(has_crashed)
 }
 
 /// A host that lacks its path complains again when it is handed a disk.
 fn is_known_path(causes: &[Cause], new: &Cause) -> bool {
-    let is_same = |old: &&Cause| old.trouble == new.trouble && old.on == new.on;
-    new.trouble == RootCause::StoragePath
+    let is_same = |old: &&Cause| old.root_cause == new.root_cause && old.on == new.on;
+    new.root_cause == RootCause::StoragePath
         && causes.iter().filter(is_same).any(|old| old.until.is_some_and(|until| new.from < until))
 }
 
@@ -119,10 +119,10 @@ fn is_known_path(causes: &[Cause], new: &Cause) -> bool {
 fn ends_detour(timeline: &Timeline<'_>, left: &[Absence], causes: &[Cause], new: &Cause) -> bool {
     let is_redirected = |host: &String| {
         let mut paths =
-            causes.iter().filter(|it| it.trouble == RootCause::StoragePath && it.on.contains(host));
+            causes.iter().filter(|it| it.root_cause == RootCause::StoragePath && it.on.contains(host));
         paths.any(|it| it.until.is_none_or(|until| new.from < until))
     };
-    new.trouble.is_of_storage()
+    new.root_cause.is_of_storage()
         && timeline.cited(&new.claim).all(|it| is_redirected(it.host()))
         && left.iter().any(|it| is_within(it.at, new.from, DETECTION) && !is_redirected(&it.node))
 }
@@ -131,10 +131,12 @@ fn ends_detour(timeline: &Timeline<'_>, left: &[Absence], causes: &[Cause], new:
 fn blame_drive(timeline: &Timeline<'_>, drive: Cause, left: &[Absence], causes: &mut Vec<Cause>) {
     // A fault of the network cuts drives off too, and is noticed within a minute (assumed).
     let covers_it = |it: &Cause| {
-        it.trouble.is_of_network()
+        it.root_cause.is_of_network()
             && it.from <= drive.from.plus(60)
-            && (it.trouble == RootCause::Flapping || drive.from <= it.from.plus(EPISODE) || !left.is_empty())
-            || it.trouble.is_of_storage() && it.from <= drive.from
+            && (it.root_cause == RootCause::Flapping
+                || drive.from <= it.from.plus(EPISODE)
+                || !left.is_empty())
+            || it.root_cause.is_of_storage() && it.from <= drive.from
     };
     if causes.iter().any(covers_it) {
         return;
@@ -143,7 +145,7 @@ fn blame_drive(timeline: &Timeline<'_>, drive: Cause, left: &[Absence], causes: 
     let blows = Vec::from_iter(exits.chain(timeline.cited(&drive.claim).map(|it| it.at)));
     causes.retain(|it| {
         let is_of_volume =
-            it.trouble.is_of_storage() || it.on.iter().any(|name| Inventory::is_disk_name(name));
+            it.root_cause.is_of_storage() || it.on.iter().any(|name| Inventory::is_disk_name(name));
         // Neither a drive nor an exit makes a volume need a scan of its data (facts: s2d T3).
         let needs_scan = timeline.around(it.from, 5, 5).take(500).any(|it| it.id == Some(311));
         !is_of_volume || needs_scan || !blows.iter().any(|at| is_within(*at, it.from, EPISODE))
@@ -175,7 +177,7 @@ fn doubt_network(timeline: &Timeline<'_>, left: &[Absence], burst: &Burst<'_>, c
 /// A node that joins while a network is down reports its own interface as failed.
 fn is_on_dead_network(causes: &[Cause], complaint: &Entry<'_>) -> bool {
     let lasts = |it: &&Cause| {
-        it.trouble == RootCause::NetworkDown && it.until.is_none_or(|until| complaint.at < until)
+        it.root_cause == RootCause::NetworkDown && it.until.is_none_or(|until| complaint.at < until)
     };
     let mut outages = causes.iter().filter(lasts).filter(|it| it.from.plus(45) < complaint.at);
     complaint.says == "interface-failed"
@@ -198,38 +200,42 @@ fn add_networks(timeline: &Timeline<'_>, left: &[Absence], causes: &mut Vec<Caus
         // A node that has stopped does not break the network between two others.
         let is_apart = |old: &Cause| {
             let failed = burst.iter().filter(|it| it.says == "interface-failed").flat_map(|it| &it.about);
-            matches!(old.trouble, RootCause::PowerLost | RootCause::ServiceEnded | RootCause::Planned)
+            matches!(old.root_cause, RootCause::PowerLost | RootCause::ServiceEnded | RootCause::Planned)
                 && distinct(failed.filter(|node| !old.on.contains(node))).len() > 1
         };
         // Work begins with a drain, which takes no interface down.
         let is_only_drain = |old: &Cause| {
             let mut own = left.iter().filter(|it| old.on.contains(&it.node));
-            old.trouble == RootCause::Planned && own.all(|it| it.misses(cause.from))
+            old.root_cause == RootCause::Planned && own.all(|it| it.misses(cause.from))
         };
         // The far end of a direct cable fails with a restart, but neither before it nor for longer.
         let is_outside_work = |old: &Cause| {
             let outlasts = old.until.zip(cause.until).is_some_and(|(back, end)| back.plus(EPISODE) < end);
-            old.trouble == RootCause::Planned && (cause.from.plus(1) < old.from || outlasts)
+            old.root_cause == RootCause::Planned && (cause.from.plus(1) < old.from || outlasts)
         };
         let is_over = |old: &Cause| {
-            cause.trouble == RootCause::NetworkDown && has_started_again(timeline, old, burst[0])
+            cause.root_cause == RootCause::NetworkDown && has_started_again(timeline, old, burst[0])
         };
         let is_near = |old: &Cause| {
             is_within(old.from, cause.from, 45)
                 && !(is_apart(old) || is_only_drain(old) || is_outside_work(old) || is_over(old))
         };
         let is_guess = |old: &Cause| {
-            old.claim.sure == Confidence::Likely
-                && matches!(old.trouble, RootCause::NodeLost | RootCause::NodeCutOff | RootCause::NetworkDown)
+            old.claim.confidence == Confidence::Likely
+                && matches!(
+                    old.root_cause,
+                    RootCause::NodeLost | RootCause::NodeCutOff | RootCause::NetworkDown
+                )
         };
         // One lost link of a node does not explain another.
         let is_other_link = |old: &Cause| {
-            old.trouble == RootCause::NodeCutOff
+            old.root_cause == RootCause::NodeCutOff
                 && timeline.cited(&old.claim).all(|it| it.is(NETWORK))
                 && timeline.cites(old, &[burst[0].says])
                 && old.claim.sentence != cause.claim.sentence
         };
-        if cause.trouble == RootCause::NetworkDown && !causes.iter().any(|old| is_near(old) && !is_guess(old))
+        if cause.root_cause == RootCause::NetworkDown
+            && !causes.iter().any(|old| is_near(old) && !is_guess(old))
         {
             causes.retain(|old| !is_near(old));
             causes.push(cause);

@@ -23,9 +23,9 @@ pub(super) fn is_consequence(
 /// Of all that befalls a cluster, only the loss of its disks or a stall of its own host makes a role fail from within.
 fn may_crash_role(timeline: &Timeline<'_>, cause: &Cause, failure: &Entry<'_>) -> bool {
     let mut before = timeline.around(failure.at, EPISODE, 0).take(5000);
-    !cause.trouble.is_of_work() && before.any(|it| it.is(STORAGE) && it.says != "csv-redirected")
-        || cause.trouble == RootCause::StorageDown
-        || cause.trouble == RootCause::NodeLost
+    !cause.root_cause.is_of_work() && before.any(|it| it.is(STORAGE) && it.says != "csv-redirected")
+        || cause.root_cause == RootCause::StorageDown
+        || cause.root_cause == RootCause::NodeLost
             && cause.on.contains(failure.host())
             && is_within(cause.from, failure.at, EPISODE)
 }
@@ -35,7 +35,7 @@ pub(super) fn explains(timeline: &Timeline<'_>, cause: &Cause, entry: &Entry<'_>
         cause.from.plus(-5) <= entry.at && cause.until.is_none_or(|until| entry.at <= until.plus(60));
     let is_soon = cause.from.plus(-DETECTION) <= entry.at && entry.at <= cause.from.plus(3 * EPISODE);
     let is_victim = || is_during && cause.on.contains(entry.host());
-    match cause.trouble {
+    match cause.root_cause {
         RootCause::Planned | RootCause::PowerLost
             if (is_during || is_soon) && is_found_on_return(timeline, cause, entry) =>
         {
@@ -112,7 +112,7 @@ fn fails_by_itself(timeline: &Timeline<'_>, fault: &Cause, failure: &Entry<'_>) 
     };
     let is_of_network = || {
         let mut near = timeline.around(failure.at, 5, 0).take(500).filter(|it| it.says == "resource-failed");
-        fault.trouble == RootCause::NetworkDown
+        fault.root_cause == RootCause::NetworkDown
             && near.any(|it| ["IP Address", "Network Name"].iter().any(|kind| it.source.text.contains(kind)))
     };
     failure.is(ROLES)
@@ -187,7 +187,7 @@ fn is_beside_work(timeline: &Timeline<'_>, left: &[Absence], work: &Cause, entry
     let comes_after =
         |seconds| exit().and_then(|it| it.back).is_some_and(|back| back.plus(seconds) < entry.at);
     let is_before_exit = || exit().is_some_and(|it| entry.at.plus(30) < it.at);
-    work.trouble == RootCause::Planned
+    work.root_cause == RootCause::Planned
         && (entry.is(&["csv-lost", "disk-missing"])
             && (is_before_exit() || comes_after(5) || comes_after(-5) && is_of_array(entry))
             || (is_before_exit() || comes_after(-5)) && stays_redirected(timeline, entry))
@@ -221,7 +221,7 @@ fn is_found_on_return(timeline: &Timeline<'_>, exit: &Cause, entry: &Entry<'_>) 
 pub(super) fn has_started_again(timeline: &Timeline<'_>, exit: &Cause, entry: &Entry<'_>) -> bool {
     let mut since =
         timeline.since(exit.from.plus(-5)).take(5000).take_while(|it| it.at <= entry.at.plus(DETECTION));
-    matches!(exit.trouble, RootCause::Planned | RootCause::PowerLost)
+    matches!(exit.root_cause, RootCause::Planned | RootCause::PowerLost)
         && entry.at.is_known()
         && since.any(|it| it.says == "service-running" && exit.on.contains(&it.writer))
         && !is_near_lost_node(timeline, entry)
@@ -236,7 +236,7 @@ pub(super) fn is_pause_for_quorum(entry: &Entry<'_>, losses: &[Loss]) -> bool {
 fn is_second_fault(timeline: &Timeline<'_>, lost: &Cause, entry: &Entry<'_>) -> bool {
     let is_handed_over = || timeline.around(entry.at, 0, 30).take(500).any(|it| it.says == "witness-won");
     // A node that still runs may have won the witness.
-    let is_dead = lost.trouble == RootCause::PowerLost;
+    let is_dead = lost.root_cause == RootCause::PowerLost;
     match entry.says {
         "storage-connection-lost" => true,
         _ if lost.on.contains(entry.host()) => false,

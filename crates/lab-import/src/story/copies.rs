@@ -64,7 +64,7 @@ impl<'a> Overlap<'a> {
     pub(super) fn blame(&self, causes: &mut [Cause]) -> Option<()> {
         let (earlier, last) = (cause_of(self.earlier, causes)?, cause_of(self.last, causes)?);
         let (node, other) = (&self.last.node, &self.earlier.node);
-        let is_planned = |index: usize| causes[index].trouble == RootCause::Planned;
+        let is_planned = |index: usize| causes[index].root_cause == RootCause::Planned;
         let sentence = match self.gap() {
             _ if earlier == last => return None,
             Some(gap) if self.is_paused => format!(
@@ -97,11 +97,11 @@ impl<'a> Overlap<'a> {
         let claim = &mut causes[last].claim;
         let [first, second] =
             if is_news { [&sentence, &claim.sentence] } else { [&claim.sentence, &sentence] };
-        (claim.sentence, claim.sure) = (format!("{first} {second}"), Confidence::Likely);
+        (claim.sentence, claim.confidence) = (format!("{first} {second}"), Confidence::Likely);
         claim.facts.extend(scene);
         claim.add(&self.loss.sentence(), self.loss.index);
         // Earlier restarts of the same night did no harm either.
-        let place = causes.iter().position(|it| it.trouble == RootCause::Planned).unwrap_or(earlier);
+        let place = causes.iter().position(|it| it.root_cause == RootCause::Planned).unwrap_or(earlier);
         (!stays_first).then(|| causes[place.min(earlier).min(last)..=last].rotate_right(1))
     }
 
@@ -216,7 +216,7 @@ pub(super) fn cause_of(absence: &Absence, causes: &[Cause]) -> Option<usize> {
     let own =
         causes.iter().enumerate().filter(|(_, it)| it.on.contains(&absence.node) && it.from <= absence.at);
     // A node that stops for lack of quorum has no cause of its own, and its earlier restart is none.
-    let fits = |it: &Cause| match it.trouble {
+    let fits = |it: &Cause| match it.root_cause {
         RootCause::Planned => absence.exit == Exit::InOrder,
         other => !other.is_of_storage() && it.until.is_none_or(|until| absence.at <= until.plus(DETECTION)),
     };

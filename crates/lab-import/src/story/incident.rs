@@ -237,10 +237,10 @@ impl<'a> Group<'a> {
         // Planned work must not pass for work that nobody noticed.
         let stops = roles::stops(self.entries.iter().copied().filter(|_| harm == Harm::Planned));
         let (first, until) = (self.first().at, self.last().at);
-        let trouble = self.entries.iter().find(|it| harm_of(it) > Some(Harm::Planned)).map(|it| it.at);
+        let root_cause = self.entries.iter().find(|it| harm_of(it) > Some(Harm::Planned)).map(|it| it.at);
         // A cluster stops its roles before its nodes leave.
         let starts = story.causes.iter().map(|it| it.from).chain(stops.iter().map(|it| it.start.at));
-        let from = starts.chain(trouble).min().map_or(first, |it| it.max(first));
+        let from = starts.chain(root_cause).min().map_or(first, |it| it.max(first));
         let (title, is_chronic) =
             (title::of(timeline, self, &story, &stops, harm), self.recurrence.is_some());
         Incident { title, harm, from, until, facts, is_chronic, first, unlisted, doubt: None }
@@ -250,9 +250,9 @@ impl<'a> Group<'a> {
     /// that of a quarantine.
     fn is_open(&self, story: &Story, harm: Harm) -> bool {
         let lasts = |it: &Cause| {
-            it.trouble.is_of_storage()
+            it.root_cause.is_of_storage()
                 || matches!(
-                    it.trouble,
+                    it.root_cause,
                     RootCause::NetworkDown | RootCause::NodeCutOff | RootCause::WitnessLost
                 )
         };
@@ -263,7 +263,7 @@ impl<'a> Group<'a> {
         // The return of a lost node shows the end of what took it away.
         let has_lost_node = story.left.iter().any(|it| it.exit != Exit::InOrder);
         let mut faults =
-            story.causes.iter().filter(|it| !has_lost_node || it.trouble == RootCause::StorageDown);
+            story.causes.iter().filter(|it| !has_lost_node || it.root_cause == RootCause::StorageDown);
         story.left.iter().any(|it| it.quarantine.is_some() && it.back.is_none())
             || self.recurrence.is_none()
                 && !has_end
@@ -296,15 +296,15 @@ impl<'a> Group<'a> {
             !story.left.is_empty() && story.left.iter().all(|it| it.exit == Exit::InOrder);
         let is_orderly = have_all_left_in_order && !is_kept_out;
         let is_drain = |cause: &Cause| {
-            cause.trouble == RootCause::Planned && story.left.iter().all(|it| !cause.on.contains(&it.node))
+            cause.root_cause == RootCause::Planned && story.left.iter().all(|it| !cause.on.contains(&it.node))
         };
         let has_only_exits = story.causes.iter().filter(|it| !is_drain(it)).count() <= story.left.len();
-        let is_witness = |it: &Cause| it.trouble == RootCause::WitnessLost;
+        let is_witness = |it: &Cause| it.root_cause == RootCause::WitnessLost;
         let failures = || self.entries.iter().filter(|it| harm_of(it) == Some(Harm::RoleFailed));
         let is_only_witness = story.causes.iter().any(is_witness)
             && (story.causes.iter().all(is_witness) || failures().all(|it| is_of_witness(it)));
         // No client of a role needs the cluster's own address.
-        let is_only_address = story.causes.iter().any(|it| it.trouble == RootCause::NetworkDown)
+        let is_only_address = story.causes.iter().any(|it| it.root_cause == RootCause::NetworkDown)
             && failures()
                 .all(|it| is_of_witness(it) || it.about.iter().any(|name| name.starts_with(CLUSTER_ADDRESS)));
         // A node that the cluster refuses then tries in vain to form one of its own.
@@ -317,7 +317,7 @@ impl<'a> Group<'a> {
         };
         let mut storage = self.entries.iter().filter(|it| harm_of(it) == Some(Harm::StorageLost));
         let is_storage_sound =
-            story.causes.iter().all(|it| !it.trouble.is_of_storage()) && storage.all(|it| is_out(it));
+            story.causes.iter().all(|it| !it.root_cause.is_of_storage()) && storage.all(|it| is_out(it));
         // A volume without an owner logs no loss of access.
         let has_lost_pool = story.quorum_kept == Some(true)
             && self.entries.iter().any(|it| it.says == "storage-error" && copies::is_loss(it) && !is_out(it));

@@ -14,8 +14,8 @@ impl Story {
             quorum["witness"] = json!(witness);
         }
         json!({
-            "kind": chain.iter().map(|cause| label(cause.trouble)).collect::<Vec<_>>().join("-then-"),
-            "sure": chain.first().map(|cause| confidence_label(cause.claim.sure)),
+            "kind": chain.iter().map(|cause| label(cause.root_cause)).collect::<Vec<_>>().join("-then-"),
+            "sure": chain.first().map(|cause| confidence_label(cause.claim.confidence)),
             "cause": joined(&chain),
             "causes": self.causes.iter().map(cause).collect::<Value>(),
             "left": self.left.iter().map(absence).collect::<Value>(),
@@ -46,8 +46,8 @@ fn joined(chain: &[&Cause]) -> Value {
 
 fn cause(cause: &Cause) -> Value {
     let mut value = joined(&[cause]);
-    value["kind"] = json!(label(cause.trouble));
-    value["sure"] = json!(confidence_label(cause.claim.sure));
+    value["kind"] = json!(label(cause.root_cause));
+    value["sure"] = json!(confidence_label(cause.claim.confidence));
     value
 }
 
@@ -62,15 +62,15 @@ fn outcome(outcome: &Outcome) -> Value {
 }
 
 fn claim(claim: &Claim) -> Value {
-    json!({"what": claim.sentence, "sure": confidence_label(claim.sure)})
+    json!({"what": claim.sentence, "sure": confidence_label(claim.confidence)})
 }
 
 fn time(time: Option<Time>) -> Option<String> {
     time?.json()
 }
 
-fn confidence_label(sure: Confidence) -> &'static str {
-    match sure {
+fn confidence_label(confidence: Confidence) -> &'static str {
+    match confidence {
         Confidence::Shown => "shown",
         Confidence::Likely => "likely",
     }

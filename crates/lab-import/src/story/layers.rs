@@ -41,13 +41,13 @@ pub(super) fn is_of_witness(entry: &Entry<'_>) -> bool {
 
 pub(super) fn new_cause(
     burst: &Burst<'_>,
-    trouble: RootCause,
+    root_cause: RootCause,
     is_proved: bool,
     on: Vec<String>,
     sentence: String,
 ) -> Cause {
     let claim = Claim::new(Confidence::shown_if(is_proved), sentence, burst.iter().map(|entry| entry.index));
-    Cause { trouble, on, from: burst[0].at, until: None, claim }
+    Cause { root_cause, on, from: burst[0].at, until: None, claim }
 }
 
 fn subjects(burst: &Burst<'_>, kinds: &[&str]) -> Vec<String> {
@@ -495,10 +495,13 @@ pub(super) fn stated(timeline: &Timeline<'_>) -> Option<Cause> {
     ];
     let first_of =
         |kind| timeline.of_kinds(&[kind]).take(STATEMENTS_MAX).find(|it| !is_part_of_move(timeline, it));
-    let (first, trouble) = kinds.iter().find_map(|(kind, it)| Some((first_of(*kind)?, *it)))?;
-    let on =
-        if trouble == RootCause::RoleFailed { role_of(timeline, first) } else { Some(first.writer.clone()) };
-    let mut cause = new_cause(&[first], trouble, true, Vec::from_iter(on), first.sentence());
+    let (first, root_cause) = kinds.iter().find_map(|(kind, it)| Some((first_of(*kind)?, *it)))?;
+    let on = if root_cause == RootCause::RoleFailed {
+        role_of(timeline, first)
+    } else {
+        Some(first.writer.clone())
+    };
+    let mut cause = new_cause(&[first], root_cause, true, Vec::from_iter(on), first.sentence());
     if first.is(reasons::OF_RESOURCES) {
         let errors = timeline.around(first.at, 0, EPISODE).filter(|entry| entry.says == first.says);
         reasons::add_quotes(&errors.take(STATEMENTS_MAX).collect::<Vec<_>>(), None, &mut cause.claim);

@@ -28,8 +28,10 @@ fn pasted(text: &str) -> Findings {
 fn assert_tells(findings: &Findings, phrases: &[&str]) {
     let story = explain(findings);
     let claims = story.causes.iter().map(|cause| &cause.claim).chain(&story.claims);
-    let told: Vec<_> =
-        claims.map(|it| format!("{:?}: {}", it.sure, it.sentence)).chain(story.missing.clone()).collect();
+    let told: Vec<_> = claims
+        .map(|it| format!("{:?}: {}", it.confidence, it.sentence))
+        .chain(story.missing.clone())
+        .collect();
     for phrase in phrases {
         let is_told = told.iter().any(|sentence| sentence.contains(phrase.trim_start_matches('-')));
         assert_ne!(is_told, phrase.starts_with('-'), "{phrase} in {told:#?}");
@@ -500,7 +502,10 @@ fn an_error_that_a_move_brings_is_not_its_cause() {
         0 INFO  [RCM] TransitionToState(shop) Online-->OfflineCallIssued.
         1 ERR   [RES] SQL Server Availability Group <shop>: [hadrag] Lease Thread terminated",
     )]);
-    assert_eq!(Vec::from_iter(explain(&findings).causes.iter().map(|it| it.trouble)), [RootCause::Planned]);
+    assert_eq!(
+        Vec::from_iter(explain(&findings).causes.iter().map(|it| it.root_cause)),
+        [RootCause::Planned]
+    );
     assert_tells(&findings, &["Lease Thread terminated"]);
 }
 
@@ -512,7 +517,7 @@ fn an_error_with_a_known_meaning_is_a_cause_even_during_a_move() {
         0 INFO  [RCM] TransitionToState(shop) Online-->OfflineCallIssued.
         1 ERR   [RES] Network Name <shop>: LogonUserEx fails for user SHOP$: 1326",
     )]);
-    assert_eq!(explain(&findings).causes[0].trouble, RootCause::RoleFailed);
+    assert_eq!(explain(&findings).causes[0].root_cause, RootCause::RoleFailed);
 }
 
 #[test]
@@ -576,7 +581,7 @@ fn an_outage_of_the_storage_is_not_dated_by_an_earlier_redirection() {
     let story = explain(&read(&[("OAK", &both), ("ELM", &lost)]));
     let [outage, path] = &story.causes[..] else { panic!("{:#?}", story.causes) };
     assert_eq!(
-        (outage.trouble, path.trouble),
+        (outage.root_cause, path.root_cause),
         (super::RootCause::StorageDown, super::RootCause::StoragePath)
     );
     assert_eq!(outage.from, path.from.plus(1200));
@@ -729,7 +734,7 @@ fn a_lost_heartbeat_within_a_role_follows_from_the_loss_of_its_node() {
         2 INFO  [RCM] HandleMonitorReply: FAILURENOTIFICATION for 'AG1', gen(0) result 1/0.
         2 INFO  [RCM] TransitionToState(AG1) Online-->ProcessingFailure.";
     let other = "0 ERR   [CORE] Cluster node 'HV1' was removed from the active failover cluster membership.";
-    let causes = |logs: &[_]| Vec::from_iter(explain(&read(logs)).causes.iter().map(|it| it.trouble));
+    let causes = |logs: &[_]| Vec::from_iter(explain(&read(logs)).causes.iter().map(|it| it.root_cause));
     assert_eq!(causes(&[("HV1", own)]), [RootCause::RoleFailed]);
     assert_eq!(causes(&[("HV1", own), ("HV2", other)]), [RootCause::NodeLost]);
 }

@@ -52,7 +52,7 @@ pub(super) fn path_to_witness<'a>(timeline: &'a Timeline<'a>, burst: &Burst<'a>)
 /// A volume that somebody took offline logs no failure, but no VM on it can move.
 pub(super) fn stopped_before_move(timeline: &Timeline<'_>, causes: &[Cause]) -> Option<Cause> {
     let lacks_files =
-        |it: &&Cause| it.trouble == RootCause::MoveFailed && timeline.cited(&it.claim).any(blames_storage);
+        |it: &&Cause| it.root_cause == RootCause::MoveFailed && timeline.cited(&it.claim).any(blames_storage);
     let failure = causes.iter().find(lacks_files)?;
     let stop = roles::stops(timeline.all.iter()).into_iter().find(|it| {
         timeline.is_disk(it.name)

@@ -191,15 +191,17 @@ fn gaps(timeline: &Timeline<'_>, story: &Story) -> impl Iterator<Item = &'static
 /// A graceful stop without a sign of maintenance. Nobody may have meant it: a group policy stops a service in the same way.
 pub(super) fn is_bare_stop(timeline: &Timeline<'_>, cause: &Cause) -> bool {
     let cites = |kinds| timeline.cites(cause, kinds);
-    cause.trouble == RootCause::Planned
+    cause.root_cause == RootCause::Planned
         && cites(&["stop-asked", "shutdown-in-order"])
         && !cites(&["restart-asked", "role-taken", "role-moving", "node-paused", "node-draining"])
 }
 
 /// An array that was lost soon after a network is taken for its consequence, but only the times speak for that.
 fn is_blamed_for_storage(timeline: &Timeline<'_>, story: &Story, outage: &Cause) -> bool {
-    let has_own_cause =
-        story.causes.iter().any(|it| matches!(it.trouble, RootCause::StorageDown | RootCause::StoragePath));
+    let has_own_cause = story
+        .causes
+        .iter()
+        .any(|it| matches!(it.root_cause, RootCause::StorageDown | RootCause::StoragePath));
     let mut soon = timeline.around(outage.from, DETECTION, 3 * EPISODE).take(5000);
     !has_own_cause && soon.any(|it| it.is(&["csv-lost", "disk-missing"]) && is_of_array(it))
 }
@@ -211,7 +213,7 @@ fn open_question(timeline: &Timeline<'_>, story: &Story, cause: &Cause) -> Optio
         && !cause.on.iter().any(|it| timeline.writers.contains(it))
         && !cites(NETWORK)
         && !cites(&["quorum-lost-here", "connection-dropped", "interface-unreachable"]);
-    Some(match cause.trouble {
+    Some(match cause.root_cause {
         RootCause::Planned if is_bare_stop(timeline, cause) => format!("Who stopped the cluster service of {on}: a person, a script or a group policy. Look in its System log for events 1074, 7036 and 7040."),
         RootCause::Planned if cites(&["node-left"]) => format!("Whether {on} was shut down, stopped or evicted: to the other nodes these can look alike. Look in its System log for events 1074, 7036 and 4621."),
         RootCause::Planned => return None,

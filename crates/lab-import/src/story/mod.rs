@@ -86,7 +86,7 @@ pub enum RootCause {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Claim {
     pub sentence: String,
-    pub sure: Confidence,
+    pub confidence: Confidence,
     /// Indices into [`Findings::events`].
     pub facts: Vec<usize>,
 }
@@ -94,7 +94,7 @@ pub struct Claim {
 /// Something that happened to the cluster from outside.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Cause {
-    pub trouble: RootCause,
+    pub root_cause: RootCause,
     /// The nodes, network or role that it affected, if known.
     pub on: Vec<String>,
     /// The time of its first evidence.
@@ -194,7 +194,7 @@ impl Story {
         let Some(cause) = self.causes.first() else { return };
         // Volumes, drives and interfaces miss a node before its heartbeats run out. Moves miss an array before its volumes do.
         let lead = |it: &Entry<'_>| {
-            let meets_array = cause.trouble == RootCause::StorageDown
+            let meets_array = cause.root_cause == RootCause::StorageDown
                 && (consequences::needs_array(it) || lost_volume::blames_storage(it));
             let is_early = it.says == "csv-paused" || it.says.starts_with("interface-") || it.is_of_drive();
             if is_early || meets_array { DETECTION } else { 5 }
@@ -281,11 +281,11 @@ impl Confidence {
 }
 
 impl Claim {
-    fn new(sure: Confidence, sentence: String, facts: impl IntoIterator<Item = usize>) -> Claim {
+    fn new(confidence: Confidence, sentence: String, facts: impl IntoIterator<Item = usize>) -> Claim {
         let mut facts: Vec<_> = facts.into_iter().take(FACTS_PER_CLAIM_MAX).collect();
         facts.sort_unstable();
         facts.dedup();
-        Claim { sentence: capitalised(sentence), sure, facts }
+        Claim { sentence: capitalised(sentence), confidence, facts }
     }
 
     /// Appends the sentence of one fact, once.

@@ -42,7 +42,7 @@ pub(super) fn all(
             Diagnosis { timeline, left, pauses, absence, first, noticed: noticed.unwrap_or(first).at };
         let Some(cause) = diagnosis.cause(loss, losses) else { continue };
         match causes.iter_mut().find(|old| {
-            old.trouble == cause.trouble && old.on == cause.on && is_within(old.from, cause.from, 15)
+            old.root_cause == cause.root_cause && old.on == cause.on && is_within(old.from, cause.from, 15)
         }) {
             Some(old) => old.until = old.until.max(cause.until),
             None => causes.push(cause),
@@ -58,7 +58,7 @@ fn add_later_crashes(timeline: &Timeline<'_>, causes: &mut Vec<Cause>) {
     for boot in timeline.of_kinds(&["restarted-unexpectedly"]).take(STATEMENTS_MAX) {
         let on = vec![boot.writer.clone()];
         let is_reported = |old: &Cause| {
-            old.trouble == RootCause::PowerLost
+            old.root_cause == RootCause::PowerLost
                 && old.on == on
                 && old.from <= boot.at
                 && old.until.is_none_or(|until| boot.at <= until.plus(EPISODE))
@@ -67,7 +67,7 @@ fn add_later_crashes(timeline: &Timeline<'_>, causes: &mut Vec<Cause>) {
             let sentence = format!("{} started again without having shut down.", boot.writer);
             let claim = Claim::new(Confidence::Shown, sentence, [boot.index]);
             let (from, until) = (boot.at, Some(boot.at));
-            causes.push(Cause { trouble: RootCause::PowerLost, on, from, until, claim });
+            causes.push(Cause { root_cause: RootCause::PowerLost, on, from, until, claim });
         }
     }
 }
@@ -148,7 +148,7 @@ impl<'a> Diagnosis<'a> {
     }
 
     fn in_own_words(&self, first: &Entry<'_>) -> Option<Cause> {
-        let trouble = match first.id {
+        let root_cause = match first.id {
             // These say only that nobody answered.
             Some(1652 | 1653) => return None,
             Some(1553 | 1572) => RootCause::NodeCutOff,
@@ -156,7 +156,7 @@ impl<'a> Diagnosis<'a> {
             _ => RootCause::ServiceEnded,
         };
         (first.is(OWN_WORDS) || first.id == Some(1553) && first.index != self.first.index)
-            .then(|| self.new_cause(trouble, Confidence::Shown, first.sentence(), &[]))
+            .then(|| self.new_cause(root_cause, Confidence::Shown, first.sentence(), &[]))
     }
 
     /// A node that only one other has missed may be healthy, and that other one at fault.
@@ -185,19 +185,19 @@ impl<'a> Diagnosis<'a> {
 
     fn new_cause(
         &self,
-        trouble: RootCause,
-        sure: Confidence,
+        root_cause: RootCause,
+        confidence: Confidence,
         sentence: String,
         proof: &[&Entry<'_>],
     ) -> Cause {
         let facts = proof.iter().map(|entry| entry.index).chain(self.absence.facts.iter().copied());
         let from = proof.iter().map(|entry| entry.at).fold(self.noticed, Time::min);
         Cause {
-            trouble,
+            root_cause,
             on: vec![self.absence.node.clone()],
             from,
             until: self.absence.back,
-            claim: Claim::new(sure, sentence, facts),
+            claim: Claim::new(confidence, sentence, facts),
         }
     }
 
@@ -211,7 +211,7 @@ impl<'a> Diagnosis<'a> {
 
     /// A node fails some seconds before any log mentions it.
     fn backdated(&self, mut cause: Cause) -> Cause {
-        let kept_running = matches!(cause.trouble, RootCause::NodeCutOff | RootCause::NetworkDown);
+        let kept_running = matches!(cause.root_cause, RootCause::NodeCutOff | RootCause::NetworkDown);
         let is_sign = |it: &&Entry<'_>| {
             self.timeline.may_miss(it, &self.absence.node) || kept_running && self.misses_another(it)
         };
@@ -359,12 +359,12 @@ impl<'a> Diagnosis<'a> {
             format!("{node}{first} {GRACEFULLY}.")
         };
         let drain = self.pauses.iter().find_map(|it| it.before(self.absence, self.left));
-        let (sure, sentence) = match drain {
+        let (confidence, sentence) = match drain {
             Some((_, drain)) if is_concluded => (Confidence::Likely, format!("{drain} {sentence}")),
-            Some((sure, drain)) => (sure, format!("{drain} Later {node} {GRACEFULLY}.")),
+            Some((confidence, drain)) => (confidence, format!("{drain} Later {node} {GRACEFULLY}.")),
             None => (Confidence::shown_if(!is_concluded), sentence),
         };
-        let cause = self.new_cause(RootCause::Planned, sure, sentence, &steps);
+        let cause = self.new_cause(RootCause::Planned, confidence, sentence, &steps);
         Cause { until: refilled.map(|entry| entry.at).or(cause.until), ..cause }
     }
 
@@ -392,9 +392,9 @@ impl<'a> Diagnosis<'a> {
         } else {
             format!("{node} crashed, froze or lost power: it started again without having shut down.{when}")
         };
-        let sure = Confidence::shown_if(boot.is_some() && !is_undated && takeover.is_none());
+        let confidence = Confidence::shown_if(boot.is_some() && !is_undated && takeover.is_none());
         let proof = Vec::from_iter(takeover.into_iter().chain(boot));
-        self.backdated(self.new_cause(RootCause::PowerLost, sure, sentence, &proof))
+        self.backdated(self.new_cause(RootCause::PowerLost, confidence, sentence, &proof))
     }
 
     /// Nobody sees the last node crash. But the next one to start takes the core group, while this one stays silent.
@@ -431,8 +431,8 @@ impl<'a> Diagnosis<'a> {
         let end = self.near(0, 3).find(|entry| entry.is_from(node, &["service-crashed"]));
         let sentence =
             format!("The cluster service of {node} ended unexpectedly while the host kept running.");
-        let sure = Confidence::shown_if(end.is_some() && !had_trouble);
-        self.new_cause(RootCause::ServiceEnded, sure, sentence, end.as_slice())
+        let confidence = Confidence::shown_if(end.is_some() && !had_trouble);
+        self.new_cause(RootCause::ServiceEnded, confidence, sentence, end.as_slice())
     }
 
     fn diagnose_link_loss(&self) -> Option<Cause> {
@@ -450,7 +450,7 @@ impl<'a> Diagnosis<'a> {
         let adapters = listed(&distinct(links.iter().flat_map(|link| &link.about)), "an adapter");
         let sentence =
             format!("{node} kept running, but was cut off: it lost the network link of {adapters}.");
-        let sure = Confidence::shown_if(self.absence.exit != Exit::Crashed);
+        let confidence = Confidence::shown_if(self.absence.exit != Exit::Crashed);
         let mut ends =
             self.timeline.since(last.at).filter(|it| it.is_from(node, &["link-up"])).take(STATEMENTS_MAX);
         let recovery = ends.find(|end| links.iter().any(|it| it.may_share_subject(end)));
@@ -460,7 +460,7 @@ impl<'a> Diagnosis<'a> {
         }
         Some(Cause {
             until: recovery.map(|entry| entry.at),
-            ..self.new_cause(RootCause::NodeCutOff, sure, sentence, &links)
+            ..self.new_cause(RootCause::NodeCutOff, confidence, sentence, &links)
         })
     }
 
@@ -508,8 +508,8 @@ impl<'a> Diagnosis<'a> {
             let sentence = self.total_split(loss, &losers).unwrap_or(split);
             let network =
                 self.only_network().filter(|_| loss.unheard.len() + 1 >= self.timeline.nodes().count());
-            let sure = Confidence::shown_if(locked.is_some() && network.is_none());
-            let cause = self.new_cause(RootCause::NetworkDown, sure, sentence, locked.as_slice());
+            let confidence = Confidence::shown_if(locked.is_some() && network.is_none());
+            let cause = self.new_cause(RootCause::NetworkDown, confidence, sentence, locked.as_slice());
             Cause { on: network.unwrap_or_else(|| distinct(losers.iter().chain(&loss.unheard))), ..cause }
         } else {
             let sentence = format!("{node} kept running, but was cut off from {others}.");
@@ -605,9 +605,9 @@ impl<'a> Diagnosis<'a> {
             return self.new_cause(RootCause::Planned, Confidence::Likely, sentence, &[asked]);
         }
         let own = || self.near(25, 30).filter(|entry| entry.writer == *node);
-        let guess = |trouble, what: &str, proof: Option<&Entry<'_>>| {
+        let guess = |root_cause, what: &str, proof: Option<&Entry<'_>>| {
             let sentence = format!("{node} {what}.");
-            self.backdated(self.new_cause(trouble, Confidence::Likely, sentence, proof.as_slice()))
+            self.backdated(self.new_cause(root_cause, Confidence::Likely, sentence, proof.as_slice()))
         };
         if let Some([takeover, waking]) = super::standstill::takeover(self.timeline, self.absence) {
             let sentence = format!("{node} fell silent before {} took over. {FROZEN}.", takeover.writer);

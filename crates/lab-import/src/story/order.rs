@@ -20,8 +20,8 @@ pub(super) fn is_unrelated_work(work: &Cause, first: &Cause) -> bool {
     let Claim { sentence, facts, .. } = &work.claim;
     let ends_with = |words| sentence.strip_suffix('.').is_some_and(|it| it.ends_with(words));
     // Work that began with the first cause, as in a stop of the cluster, shares its blame.
-    let is_apart = first.trouble != RootCause::Planned || work.from < first.from;
-    work.trouble == RootCause::Planned
+    let is_apart = first.root_cause != RootCause::Planned || work.from < first.from;
+    work.root_cause == RootCause::Planned
         && (sentence.contains(UNLINKED) || sentence.contains(LATER) || ends_with(EARLIER) && is_apart)
         && !facts.iter().any(|it| first.claim.facts.contains(it))
 }
@@ -56,7 +56,7 @@ fn put_failed_drain_first(left: &[Absence], causes: &mut [Cause]) {
     let [work, failure, ..] = causes else { return };
     let exit = left.iter().find(|it| work.on.contains(&it.node) && work.from <= it.at);
     if let Some(exit) = exit.filter(|it| failure.from.plus(EPISODE) < it.at)
-        && (work.trouble, failure.trouble) == (RootCause::Planned, RootCause::MoveFailed)
+        && (work.root_cause, failure.root_cause) == (RootCause::Planned, RootCause::MoveFailed)
     {
         work.claim.sentence += &format!(" It left{}, after the failed move.", exit.at.clause());
         std::mem::swap(work, failure);
@@ -65,7 +65,7 @@ fn put_failed_drain_first(left: &[Absence], causes: &mut [Cause]) {
 
 /// A fault comes before planned work, unless the files link that work to the harm.
 fn put_fault_first(timeline: &Timeline<'_>, left: &[Absence], pauses: &[Pause<'_>], causes: &mut [Cause]) {
-    let at = causes.iter().take_while(|it| it.trouble == RootCause::Planned).count();
+    let at = causes.iter().take_while(|it| it.root_cause == RootCause::Planned).count();
     let (work @ [_, ..], [fault, ..]) = causes.split_at_mut(at) else { return };
     if !fault.from.is_known() || has_work_a_part(timeline, left, pauses, work, fault) {
         return;
@@ -88,7 +88,7 @@ fn has_work_a_part(
     let near_exits = |seconds| exits().filter(move |it| is_within(it.at, fault.from, seconds));
     // A node that is lost takes its vote and its copies along, however recent its restart.
     let is_lost_again = |it: &Absence| {
-        fault.trouble.stops_node()
+        fault.root_cause.stops_node()
             && fault.on.contains(&it.node)
             && it.at < fault.from
             && !it.covers(fault.from)
@@ -101,7 +101,7 @@ fn has_work_a_part(
     first_harm.is_some_and(|it| it.plus(DETECTION) < fault.from)
         || last_to_leave(timeline, left).is_some_and(|it| it.exit == Exit::InOrder && it.at <= fault.from)
         || !lacks_spare && exits().any(|it| has_failure_at(timeline, it))
-        || match fault.trouble {
+        || match fault.root_cause {
             RootCause::MoveFailed => true,
             RootCause::RoleFailed if is_from_within(timeline, fault) => false,
             RootCause::RoleFailed => near_exits(60).any(|exit| {
@@ -138,7 +138,7 @@ fn owner_at(timeline: &Timeline<'_>, role: &[String], at: Time) -> Option<String
 /// For how many seconds after its end planned work may still do harm. A node that is back takes roles at once, and an
 /// updating run drains the next one just then.
 fn settling_time(causes: &[Cause]) -> i64 {
-    if causes.iter().all(|it| it.trouble.is_of_work()) { 0 } else { EPISODE }
+    if causes.iter().all(|it| it.root_cause.is_of_work()) { 0 } else { EPISODE }
 }
 
 /// Work on a node that was a member when the first failure began must not read as if the node had been out. It may have
@@ -150,11 +150,11 @@ fn date_work(
     stranded: Option<Time>,
     causes: &mut [Cause],
 ) {
-    let faults = causes.iter().filter(|it| it.trouble != RootCause::Planned);
+    let faults = causes.iter().filter(|it| it.root_cause != RootCause::Planned);
     let Some(fault) = faults.map(|it| it.from).min().filter(|it| it.is_known()) else { return };
     let fault = stranded.map_or(fault, |it| it.min(fault));
     let settling = settling_time(causes);
-    for work in causes.iter_mut().filter(|it| it.trouble == RootCause::Planned && it.from <= fault) {
+    for work in causes.iter_mut().filter(|it| it.root_cause == RootCause::Planned && it.from <= fault) {
         let exit = orderly_exit(timeline, left, pauses, work).filter(|it| it.misses(fault));
         let is_back = work.until.is_some_and(|until| until.is_known() && until.plus(settling) < fault)
             || work.on.len() == 1 && exit.is_some_and(|it| it.at < fault);
@@ -189,7 +189,7 @@ pub(super) fn orderly_exit<'a>(
     // An exit that took a volume down, or a drain that overlaps another exit, has a headline of its own.
     let is_blamed = timeline.cited(&cause.claim).any(copies::is_loss)
         || pauses.iter().any(|it| it.before(next, left).is_some());
-    (cause.trouble == RootCause::Planned && is_stop && is_during && !is_blamed).then_some(next)
+    (cause.root_cause == RootCause::Planned && is_stop && is_during && !is_blamed).then_some(next)
 }
 
 /// Whether a move, a role, a volume or the quorum failed.
@@ -203,19 +203,19 @@ fn harms(timeline: &Timeline<'_>) -> impl DoubleEndedIterator<Item = Time> {
 
 /// Work that began between two faults is no cause if no node was lost, and nothing came to harm from then on.
 fn mark_work_between_faults(timeline: &Timeline<'_>, left: &[Absence], causes: &mut [Cause]) {
-    let is_fault = |it: &&Cause| it.trouble != RootCause::Planned && it.from.is_known();
+    let is_fault = |it: &&Cause| it.root_cause != RootCause::Planned && it.from.is_known();
     let first = causes.first().filter(is_fault).map(|it| it.from);
     let Some((first, last)) = first.zip(causes.iter().filter(is_fault).map(|it| it.from).max()) else {
         return;
     };
-    let has_work = causes.iter().any(|it| it.trouble == RootCause::Planned);
+    let has_work = causes.iter().any(|it| it.root_cause == RootCause::Planned);
     let is_any_lost = left.iter().any(|it| it.exit != Exit::InOrder);
     if !has_work || is_any_lost || last_to_leave(timeline, left).is_some() {
         return;
     }
     let mut harms = timeline.all.iter().filter(|it| is_harm(it) || copies::is_loss(it));
     let calm = harms.rfind(|it| !is_bridged(timeline, it)).map_or(first, |it| it.at.max(first));
-    for work in causes.iter_mut().filter(|it| it.trouble == RootCause::Planned) {
+    for work in causes.iter_mut().filter(|it| it.root_cause == RootCause::Planned) {
         if calm < work.from && work.from <= last {
             work.claim.sentence += UNLINKED;
         }
@@ -224,7 +224,7 @@ fn mark_work_between_faults(timeline: &Timeline<'_>, left: &[Absence], causes: &
 
 /// Work that began after the last failure did not cause it. It stays in the list, because a replay must play it.
 fn mark_later_work(timeline: &Timeline<'_>, left: &[Absence], causes: &mut [Cause]) {
-    let faults = causes.iter().filter(|it| it.trouble != RootCause::Planned);
+    let faults = causes.iter().filter(|it| it.root_cause != RootCause::Planned);
     let Some(fault) = faults.map(|it| it.from).max() else { return };
     let last = harms(timeline).next_back().map_or(fault, |harm| harm.max(fault));
     let stop = last_to_leave(timeline, left);
@@ -259,25 +259,26 @@ fn sort(
     // The incident is named after its worst harm, so its first cause must be a cause of that.
     let worst = timeline.of_kinds(&["csv-lost"]).map(|entry| entry.at).chain(loss).min();
     let harm = worst.or(harms.chain(stranded).min());
-    let failed_role = causes.iter().filter(|it| it.trouble == RootCause::RoleFailed).map(|it| it.from).min();
+    let failed_role =
+        causes.iter().filter(|it| it.root_cause == RootCause::RoleFailed).map(|it| it.from).min();
     let took_a_node = |cause: &Cause| {
-        cause.trouble != RootCause::Planned
+        cause.root_cause != RootCause::Planned
             && left.iter().any(|it| it.exit != Exit::InOrder && cause.on.contains(&it.node))
     };
     let is_work_aside = causes.iter().any(took_a_node)
         && losses.iter().all(|loss| loss.others_kept() == Some(true))
         && !timeline.has(&["csv-lost"]);
-    let outage = causes.iter().filter(|it| it.trouble == RootCause::StorageDown).map(|it| it.from).min();
-    let has_storage_fault = causes.iter().any(|it| it.trouble.is_of_storage());
+    let outage = causes.iter().filter(|it| it.root_cause == RootCause::StorageDown).map(|it| it.from).min();
+    let has_storage_fault = causes.iter().any(|it| it.root_cause.is_of_storage());
     let has_quorum = losses.is_empty() && !timeline.has(KEPT_OUT);
     let settling = settling_time(causes);
     let is_resumed = worst.is_some_and(|at| {
         !distinct(timeline.nodes()).iter().any(|node| pauses::is_paused(timeline, pauses, node, at))
     });
-    let work_at_harm = causes.iter().filter(|it| it.trouble == RootCause::Planned && lasts_at(it, harm));
+    let work_at_harm = causes.iter().filter(|it| it.root_cause == RootCause::Planned && lasts_at(it, harm));
     let last_turn = work_at_harm.map(|it| it.from).max();
     causes.sort_by_key(|cause| {
-        let is_bridged = cause.trouble == RootCause::StoragePath
+        let is_bridged = cause.root_cause == RootCause::StoragePath
             && outage.is_some_and(|outage| cause.from < outage && harm.is_none_or(|harm| outage <= harm))
             && timeline.cites(cause, &["csv-redirected"]);
         // Work has settled once that on the next node is under way, unless it has left its own node paused.
@@ -286,7 +287,7 @@ fn sort(
             last_turn.is_some_and(|next| cause.from.plus(EPISODE / 2) < next)
                 && !cause.on.iter().any(is_paused)
         };
-        let margin = match cause.trouble {
+        let margin = match cause.root_cause {
             RootCause::Planned if has_settled() => 0,
             RootCause::Planned => settling,
             _ => QUIET / 6,
@@ -296,7 +297,7 @@ fn sort(
             || timeline.of_kinds(&["node-drained"]).any(|it| cause.from < it.at && Some(it.at) < worst);
         let tries = timeline
             .cited(&cause.claim)
-            .filter(|_| cause.trouble == RootCause::MoveFailed && (is_resumed || is_drained()));
+            .filter(|_| cause.root_cause == RootCause::MoveFailed && (is_resumed || is_drained()));
         let is_over = cause
             .until
             .or(tries.map(|it| it.at).max())
@@ -306,13 +307,13 @@ fn sort(
         let is_hung = timeline.cites(cause, &["resource-hung"]);
         // A role may be the first to notice the loss of its storage.
         let is_victim = || has_storage_fault && timeline.cited(&cause.claim).any(lost_volume::blames_storage);
-        let is_aside = cause.trouble == RootCause::RoleFailed
+        let is_aside = cause.root_cause == RootCause::RoleFailed
             && !is_hung
             && (loss == harm && loss.is_some_and(|loss| cause.from.plus(QUIET / 3) < loss)
                 || worst.is_some() && (is_from_within(timeline, cause) || is_victim())
                 || harm.is_some_and(|harm| is_back_before(timeline, cause, harm.plus(-EPISODE))));
         // A witness matters only to the quorum.
-        let is_spare = cause.trouble == RootCause::WitnessLost
+        let is_spare = cause.root_cause == RootCause::WitnessLost
             && has_quorum
             && (harm.or(failed_role).is_some_and(|harm| cause.from.plus(margin) < harm)
                 || failed_role.is_some_and(|at| is_within(at, cause.from, DETECTION)));
@@ -321,7 +322,7 @@ fn sort(
                 || is_spare
                 || is_aside
                 || is_bridged
-                || is_work_aside && cause.trouble == RootCause::Planned,
+                || is_work_aside && cause.root_cause == RootCause::Planned,
             cause.from,
         )
     });

@@ -200,12 +200,13 @@ impl Pause<'_> {
     /// The same if the storage failed before that exit. A drain can take the drives of a node away (facts: s2d M2).
     pub(super) fn precede_storage_fault(&self, left: &[Absence], causes: &mut [Cause]) {
         let [work, fault, ..] = causes else { return };
-        let is_own = work.trouble == RootCause::Planned && work.on == [self.node] && self.lasts_at(work.from);
+        let is_own =
+            work.root_cause == RootCause::Planned && work.on == [self.node] && self.lasts_at(work.from);
         let is_drained = self.drained.is_some_and(|it| it.at <= fault.from);
         if let Some(exit) = left.iter().find(|it| self.covers(it))
             && is_own
             && is_drained
-            && fault.trouble.is_of_storage()
+            && fault.root_cause.is_of_storage()
             && fault.from.plus(EPISODE / 2) < exit.at
         {
             work.claim.sentence = format!("{} {STILL_PAUSED}. It left only{}.", self.node, exit.at.clause());
@@ -222,8 +223,8 @@ impl Pause<'_> {
             return Some(self.new_cause(Confidence::Shown, sentence));
         }
         let other = left.iter().find(|it| self.has_drain_at(it) && self.overlaps(it))?;
-        let (sure, sentence) = self.overlap(other);
-        Some(self.new_cause(sure, sentence))
+        let (confidence, sentence) = self.overlap(other);
+        Some(self.new_cause(confidence, sentence))
     }
 
     /// It may also be one if a drive took a volume down meanwhile (facts: s2d M2).
@@ -253,8 +254,14 @@ impl Pause<'_> {
         (Confidence::shown_if(self.has_logged_end()), sentence)
     }
 
-    pub(super) fn new_cause(&self, sure: Confidence, sentence: String) -> Cause {
-        let (on, claim) = (vec![self.node.to_owned()], Claim::new(sure, sentence, self.facts()));
-        Cause { trouble: RootCause::Planned, on, from: self.start.at, until: self.end.map(|it| it.at), claim }
+    pub(super) fn new_cause(&self, confidence: Confidence, sentence: String) -> Cause {
+        let (on, claim) = (vec![self.node.to_owned()], Claim::new(confidence, sentence, self.facts()));
+        Cause {
+            root_cause: RootCause::Planned,
+            on,
+            from: self.start.at,
+            until: self.end.map(|it| it.at),
+            claim,
+        }
     }
 }

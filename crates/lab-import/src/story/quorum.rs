@@ -89,8 +89,8 @@ fn verdict(timeline: &Timeline<'_>, lost: &Entry<'_>, unheard: &[String]) -> Opt
     let node = &lost.writer;
     let near = || timeline.around(lost.at, EPISODE, EPISODE);
     let losers = distinct(near().filter(|entry| entry.says == "quorum-lost-here").map(|entry| &entry.writer));
-    let conclude = |kept, sure, proof: &Entry<'_>, why: String| {
-        Some((kept, Claim::new(sure, why, [lost.index, proof.index])))
+    let conclude = |kept, confidence, proof: &Entry<'_>, why: String| {
+        Some((kept, Claim::new(confidence, why, [lost.index, proof.index])))
     };
     let back = timeline.all[lost.index..]
         .iter()

@@ -161,7 +161,7 @@ pub(super) fn add_of_hosts(timeline: &Timeline<'_>, cause: &mut Cause) {
     };
     // The drives of a node that was lost before belong to another cause.
     let has_drive = cited.iter().any(|it| cause.on.iter().any(|node| it.names_drive_of(node)));
-    let fits = |entry: &&Entry<'_>| match cause.trouble {
+    let fits = |entry: &&Entry<'_>| match cause.root_cause {
         RootCause::StoragePath | RootCause::StorageDown => {
             // A pool that outlived the drive was lost to something later.
             let is_later_loss = is_loss(entry) && !is_within(cause.from, entry.at, 2);

@@ -18,7 +18,7 @@ const POOL_ERRORS_MAX: usize = 6;
 pub(super) fn all(timeline: &Timeline<'_>, story: &Story) -> Vec<Claim> {
     let told = || story.causes.iter().map(|cause| &cause.claim).chain(&story.claims);
     let (mut seen, mut lost, mut refused) = (BTreeSet::new(), BTreeSet::new(), BTreeSet::new());
-    let is_witness_told = story.causes.iter().any(|it| it.trouble == RootCause::WitnessLost);
+    let is_witness_told = story.causes.iter().any(|it| it.root_cause == RootCause::WitnessLost);
     let news = (timeline.all.iter())
         .filter(|entry| TOLD.split(' ').any(|kind| entry.says.starts_with(kind)))
         .filter(|entry| !is_of_pool(entry))
@@ -61,7 +61,7 @@ fn is_earlier_routine(timeline: &Timeline<'_>, story: &Story, entry: &Entry<'_>)
     entry.is(&["node-joined", "witness-won"])
         && entry.at.has_date()
         && entry.at < cause.from
-        && (cause.trouble == RootCause::Planned || entry.at.plus(30) < cause.from && is_start())
+        && (cause.root_cause == RootCause::Planned || entry.at.plus(30) < cause.from && is_start())
 }
 
 fn is_of_pool(entry: &Entry<'_>) -> bool {
@@ -70,7 +70,7 @@ fn is_of_pool(entry: &Entry<'_>) -> bool {
 
 /// Each once, though every node logs it. The drives that go with a node are no news while the volumes work.
 fn pool_errors<'a>(timeline: &'a Timeline<'a>, story: &Story) -> Vec<&'a Entry<'a>> {
-    let is_harmed = story.causes.iter().any(|it| it.trouble.is_of_storage());
+    let is_harmed = story.causes.iter().any(|it| it.root_cause.is_of_storage());
     let is_expected = |entry: &Entry<'_>| {
         !is_harmed && entry.is_of_drive() && story.left.iter().any(|it| is_within(it.at, entry.at, EPISODE))
     };

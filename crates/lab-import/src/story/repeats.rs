@@ -9,7 +9,7 @@ use super::{Absence, Cause, Claim, Confidence, RootCause};
 pub(super) fn fold_simultaneous(timeline: &Timeline<'_>, causes: &[Cause]) -> Vec<Cause> {
     let silence = |cause: &Cause| {
         let first = &timeline.all[*cause.claim.facts.first()?];
-        (cause.trouble == RootCause::NodeLost && first.is(UNHEARD)).then_some(first)
+        (cause.root_cause == RootCause::NodeLost && first.is(UNHEARD)).then_some(first)
     };
     let fold = |lost: &[Cause]| {
         let first = &lost[0];
@@ -22,7 +22,7 @@ pub(super) fn fold_simultaneous(timeline: &Timeline<'_>, causes: &[Cause]) -> Ve
         );
         let facts = lost.iter().flat_map(|cause| cause.claim.facts.iter().take(3).copied());
         let claim = Claim::new(Confidence::Likely, sentence, facts);
-        Cause { trouble: RootCause::NetworkDown, on, claim, ..*first }
+        Cause { root_cause: RootCause::NetworkDown, on, claim, ..*first }
     };
     causes
         .chunk_by(|a, b| silence(a).and(silence(b)).is_some() && is_within(a.from, b.from, 5))
@@ -39,7 +39,10 @@ pub(super) fn fold_flapping(
 ) {
     let is_drop = |cause: &Cause| {
         cause.on == on
-            && matches!(cause.trouble, RootCause::NetworkDown | RootCause::NodeLost | RootCause::NodeCutOff)
+            && matches!(
+                cause.root_cause,
+                RootCause::NetworkDown | RootCause::NodeLost | RootCause::NodeCutOff
+            )
     };
     let drops: Vec<_> = causes.iter().filter(|cause| is_drop(cause)).collect();
     let is_quarantined =
@@ -48,21 +51,21 @@ pub(super) fn fold_flapping(
     let (Some(first), Some(last), true) = (drops.first(), drops.last(), is_often || is_quarantined) else {
         return;
     };
-    let sure =
-        Confidence::shown_if(is_often && drops.iter().all(|drop| drop.claim.sure == Confidence::Shown));
-    let silences = drops.iter().filter(|drop| drop.trouble == RootCause::NodeLost);
+    let confidence =
+        Confidence::shown_if(is_often && drops.iter().all(|drop| drop.claim.confidence == Confidence::Shown));
+    let silences = drops.iter().filter(|drop| drop.root_cause == RootCause::NodeLost);
     let waking = silences.flat_map(|drop| timeline.cited(&drop.claim)).find(|it| it.id == Some(1006));
     let why = if waking.is_some() {
         ": it may have frozen, its VM may have been paused or saved, or its network kept failing"
-    } else if drops.iter().all(|drop| drop.trouble == RootCause::NodeLost) {
+    } else if drops.iter().all(|drop| drop.root_cause == RootCause::NodeLost) {
         ": either its network kept failing, or the node kept stopping"
     } else {
         ", as when a network fails and comes back"
     };
     let sentence = format!("{} dropped out again and again{why}.", listed(on, "it"));
     let facts = drops.iter().flat_map(|drop| drop.claim.facts.iter().take(3).copied());
-    let claim = Claim::new(sure, sentence, facts.chain(waking.map(|it| it.index)));
+    let claim = Claim::new(confidence, sentence, facts.chain(waking.map(|it| it.index)));
     let (from, until) = (first.from, last.until);
     causes.retain(|cause| !is_drop(cause));
-    causes.push(Cause { trouble: RootCause::Flapping, on: on.to_vec(), from, until, claim });
+    causes.push(Cause { root_cause: RootCause::Flapping, on: on.to_vec(), from, until, claim });
 }

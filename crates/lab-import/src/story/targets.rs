@@ -9,7 +9,7 @@ use crate::events::Time;
 
 /// Says so if a move or a role failed while no node could take it.
 pub(super) fn add_lack_of_nodes(timeline: &Timeline<'_>, left: &[Absence], cause: &mut Cause) {
-    let (start, reason) = match cause.trouble {
+    let (start, reason) = match cause.root_cause {
         RootCause::MoveFailed => ("There was no target", why_none(timeline, left, cause)),
         RootCause::RoleFailed => {
             ("No node could take a role then", others_away(timeline, left, cause.from, None))

@@ -31,7 +31,7 @@ fn check(facts: &'static str, expected: &str) {
     let causes: Vec<_> = story
         .causes
         .iter()
-        .map(|cause| format!("{:?} {:?} {}", cause.claim.sure, cause.trouble, cause.on.join("+")))
+        .map(|cause| format!("{:?} {:?} {}", cause.claim.confidence, cause.root_cause, cause.on.join("+")))
         .collect();
     let quorum = story.quorum_kept.map_or("open", |kept| if kept { "kept" } else { "lost" });
     assert_eq!(format!("{}; {quorum}", causes.join(", ")), expected, "{facts}");
@@ -264,7 +264,7 @@ fn a_fault_that_comes_again_ends_at_its_last_recovery() {
 #[test]
 fn a_later_drain_does_not_explain_a_failed_move() {
     let has_reason = |facts| {
-        let first = story(facts).causes.into_iter().find(|it| it.trouble == RootCause::MoveFailed);
+        let first = story(facts).causes.into_iter().find(|it| it.root_cause == RootCause::MoveFailed);
         first.unwrap().claim.sentence.contains("no target")
     };
     assert!(has_reason("0 B node-paused B, 5 A node-paused A, 9 A move-failed R, 600 A drain-failed A"));

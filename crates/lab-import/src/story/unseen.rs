@@ -25,7 +25,7 @@ pub(super) fn add_doubt(timeline: &Timeline<'_>, left: &[Absence], causes: &mut 
     let unseen = nodes(timeline, left);
     let may_have_left = !unseen.is_empty() || !timeline.are_all_nodes(timeline.writers);
     let has_pool = timeline.findings.inventory.storage_spaces_direct().is_some();
-    for claim in causes.iter_mut().filter(|it| it.trouble.is_of_storage()).map(|cause| &mut cause.claim) {
+    for claim in causes.iter_mut().filter(|it| it.root_cause.is_of_storage()).map(|cause| &mut cause.claim) {
         let mut cited = claim.facts.iter().map(|fact| &timeline.all[*fact]);
         if cited.clone().any(|it| owner_of_drive(timeline, it).is_some()) {
             continue;
@@ -33,18 +33,18 @@ pub(super) fn add_doubt(timeline: &Timeline<'_>, left: &[Absence], causes: &mut 
         if may_have_left && cited.clone().all(|it| it.is_of_drive()) {
             let node = listed(&unseen, "a node");
             claim.sentence = format!("Either {node} left the cluster, or a drive failed. {}", claim.sentence);
-            claim.sure = Confidence::Likely;
+            claim.confidence = Confidence::Likely;
         } else if !unseen.is_empty() && (has_pool || cited.all(|it| it.says == "csv-paused")) {
             claim.sentence +=
                 &format!(" The storage may be sound: {} may have left then.", listed(&unseen, ""));
-            claim.sure = Confidence::Likely;
+            claim.confidence = Confidence::Likely;
         }
     }
 }
 
 /// A node that was told to restart just before a failure belongs to its story, even if no line shows it leaving.
 pub(super) fn add_restarts(timeline: &Timeline<'_>, left: &[Absence], causes: &mut [Cause]) {
-    let faults = causes.iter_mut().filter(|it| it.trouble != RootCause::Planned && it.from.is_known());
+    let faults = causes.iter_mut().filter(|it| it.root_cause != RootCause::Planned && it.from.is_known());
     let mut told = Vec::from_iter(left.iter().map(|it| &it.node));
     for cause in faults {
         for request in timeline.around(cause.from, SHUTDOWN, 0).rev().filter(|it| it.says == "restart-asked")

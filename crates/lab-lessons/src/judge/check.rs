@@ -465,7 +465,7 @@ fn failure_commands(world: &World, target: &Target) -> Result<Vec<(String, Comma
             cluster.as_ref().map_or("the witness".to_owned(), |name| format!("the witness of {name}")),
             Command::Inject(Fault {
                 name: "WitnessLost",
-                struck: FaultTarget::Witness(about(world, cluster)?.cluster_id()),
+                target: FaultTarget::Witness(about(world, cluster)?.cluster_id()),
             }),
         )],
         Target::Network(name) => {

@@ -323,8 +323,9 @@ impl Batch<'_> {
     /// lines in order several times as fast as at random. Inlined, it makes a whole copy 1.7 times as slow.
     #[inline(never)]
     fn load_into_cache(&self) {
-        let touch =
-            |seen, chunk: &&mut Chunk| chunk.chunks_exact(LINE_WORDS).fold(seen, |seen, line| seen | line[0]);
+        let touch = |seen, chunk: &&mut Chunk| {
+            chunk.as_chunks::<LINE_WORDS>().0.iter().fold(seen, |seen, line| seen | line[0])
+        };
         std::hint::black_box(self.chunks.iter().fold(0, touch));
     }
 
@@ -348,7 +349,7 @@ impl Digestible for DirtyMap {
     fn write(&self, digest: &mut Digest) {
         digest.u64(self.pages);
         digest.u64(self.marked);
-        let stretches = self.chunks.iter().flat_map(|chunk| chunk.chunks_exact(DIGEST_WORDS));
+        let stretches = self.chunks.iter().flat_map(|chunk| chunk.as_chunks::<DIGEST_WORDS>().0);
         for (n, words) in stretches.enumerate().filter(|(_, words)| words.iter().any(|word| *word != 0)) {
             digest.len(n);
             words.iter().for_each(|word| digest.u64(*word));

@@ -111,7 +111,7 @@ impl Evidence {
 
     fn cluster_log(&self, world: &World, host: HostId, clock: Clock) -> (String, String) {
         let (name, id) = (world.host_name(host), world.node_of(host).map_or(0, |node| node.0));
-        let build = host_rules(world.hosts[host].era).build;
+        let build = host_rules(world.hosts[host].version).build;
         let mut text = format!(
             "[=== Cluster ===]\n\nBuild Number {build}\n\
              UTC = localtime + time zone offset;the time zone offset of this machine is 0 minutes, or 0 hours\n\

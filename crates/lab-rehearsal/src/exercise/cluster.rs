@@ -32,7 +32,7 @@ pub(super) fn random(rng: &mut Rng) -> Design {
     };
     Design {
         name: pick(rng, &["HVC1", "PROD1", "PLANT1"]).into(),
-        era: pick(
+        version: pick(
             rng,
             &[WindowsVersion::Ws2016, WindowsVersion::Ws2019, WindowsVersion::Ws2022, WindowsVersion::Ws2025],
         ),

@@ -59,10 +59,10 @@ pub struct Incident {
     /// Names and texts: console output, event exports and cluster logs.
     pub files: Vec<(String, String)>,
     /// The possible answers to "What happened first?".
-    pub troubles: Vec<(RootCause, &'static str)>,
+    pub choices: Vec<(RootCause, &'static str)>,
     /// The possible answers to "Where?".
     pub suspects: Vec<String>,
-    pub trouble: RootCause,
+    pub root_cause: RootCause,
     /// The target of that cause; one of the suspects.
     pub on: String,
     /// What really happened, in sentences.
@@ -81,7 +81,7 @@ impl Incident {
         let (start, before) = (session.now(), console(session.world()).unwrap_or_default());
         let clock = Clock { day: 13 + rng.below(15), midnight: -i64::from(rng.below(4 * 3_600_000)) };
         let mut generator = Generator { session, rng, actions: Vec::new(), repairs: Vec::new() };
-        let (trouble, on) = generator.play();
+        let (root_cause, on) = generator.play();
         let mut files = vec![("console-the-day-before.txt".into(), before)];
         let format = pick(&mut generator.rng, &[ExportFormat::Viewer, ExportFormat::Csv]);
         files.extend(generator.evidence(start).files(generator.session.world(), clock, format));
@@ -95,9 +95,9 @@ impl Incident {
         Incident {
             complaint: generator.complaint(start, clock),
             files,
-            troubles: CAUSES.into(),
+            choices: CAUSES.into(),
             suspects: kinds.map(|kind| targets(generator.session.world(), kind)).concat(),
-            trouble,
+            root_cause,
             on,
             truth: generator.truth(start, clock),
             session: generator.session,

@@ -66,13 +66,15 @@ pub(super) fn read_design(plan: &Plan) -> Design {
     let volumes: Vec<Volume> = groups(VOLUMES).map(|it| volume(it, &nodes)).collect();
     let down = (0..).zip(groups(NETWORKS)).filter(|(_, it)| it.get("State") == "Down");
     let witness = WITNESSES.iter().position(|word| *word == cluster.get("Witness"));
-    let era = parse_version(cluster.get("Version")).unwrap_or(WindowsVersion::Ws2022);
-    let limits =
-        (0..).map(HostId).zip(groups(NODES)).flat_map(|(host, it)| host_limits(host, it, Transport::of(era)));
+    let version = parse_version(cluster.get("Version")).unwrap_or(WindowsVersion::Ws2022);
+    let limits = (0..)
+        .map(HostId)
+        .zip(groups(NODES))
+        .flat_map(|(host, it)| host_limits(host, it, Transport::of(version)));
     let limits = limits.chain(cluster_limits(cluster)).collect();
     Design {
         name: cluster.get("Name").into(),
-        era,
+        version,
         witness: WitnessKind::ALL[witness.unwrap_or(0)],
         settings: Settings {
             cabling: read_cabling(plan),
@@ -109,7 +111,7 @@ fn node(entries: Entries<'_>) -> Node {
     Node {
         name: entries.name(),
         memory: entries.size("Memory"),
-        era: parse_version(entries.get("Version")),
+        version: parse_version(entries.get("Version")),
         switch: entries.named("Virtual switch"),
         reserve: parse_size(entries.get(RESERVE)).unwrap_or(lab_units::HOST_RESERVE),
         is_reserve_typed: entries.0.iter().any(|it| it.label == RESERVE && it.origin == Origin::Corrected),

@@ -74,7 +74,7 @@ pub(super) struct Draft<'a> {
     pub(super) plan: Plan,
     pub(super) wirings: Vec<Wiring<'a>>,
     /// The version of the cluster, once it has an entry.
-    pub(super) era: Option<WindowsVersion>,
+    pub(super) version: Option<WindowsVersion>,
     /// The section and the object that entries are added to.
     pub(super) current: (&'static str, String),
     /// The retired drives that are built all the same.
@@ -93,7 +93,7 @@ pub(super) fn plan<'a>(findings: &'a Findings, restored: Vec<&'a Row>, evicted: 
         .filter(|row| !matches!(row.kind, Kind::Group | Kind::Resource | Kind::Vm));
     let by_name = rows.map(|row| (key(row.kind, row.text("name")), row)).collect();
     let mut draft = Draft {
-        era: None,
+        version: None,
         findings,
         wirings: findings.inventory.wirings(),
         plan: Plan::default(),
@@ -240,7 +240,7 @@ impl<'a> Draft<'a> {
         let name = read_text(row, "name");
         self.current = (CLUSTER, name.first().map_or("CLUSTER1", |(name, _)| name).into());
         self.add("Name", name, &[], "CLUSTER1", "the name changes nothing");
-        let versions = VERSIONS.map(|era| era.to_string());
+        let versions = VERSIONS.map(|version| version.to_string());
         let choices = versions.each_ref().map(String::as_str);
         self.add(
             "Version",
@@ -249,9 +249,9 @@ impl<'a> Draft<'a> {
             &WindowsVersion::Ws2022.to_string(),
             "2022 is a common version",
         );
-        let version = self.plan.entries.last().map(|entry| entry.value.clone());
-        self.era = VERSIONS.into_iter().find(|era| Some(era.to_string()) == version);
-        let isolates = self.era.is_some_and(|era| !rules(era).resiliency_period.is_zero());
+        let chosen = self.plan.entries.last().map(|entry| entry.value.clone());
+        self.version = VERSIONS.into_iter().find(|version| Some(version.to_string()) == chosen);
+        let isolates = self.version.is_some_and(|version| !rules(version).resiliency_period.is_zero());
         self.add_witness();
         let core = self.findings.inventory.core_group();
         self.add_if_known("Core group owner", read_host(core, "owner"), nodes);
@@ -302,9 +302,9 @@ impl<'a> Draft<'a> {
         }
         builds.sort_by(|one, other| one.0.cmp(&other.0));
         let level = read_with(cluster, "ClusterFunctionalLevel", &of_level);
-        let era = |readings: &Readings| values::parse_version(&readings.first()?.0);
-        let lags = era(&level)
-            .zip(era(&builds))
+        let version = |readings: &Readings| values::parse_version(&readings.first()?.0);
+        let lags = version(&level)
+            .zip(version(&builds))
             .is_some_and(|(old, new)| old < new && lab_cluster::may_be_mixed(old, new));
         if lags { level } else { first_of([builds, level]) }
     }

@@ -182,7 +182,7 @@ impl Draft<'_> {
         let own = read_with(node, "build", &values::version_of_build);
         let of_cluster = self.plan.entries.iter().find(|it| it.label == "Version").map(|it| &it.value);
         if own.first().map(|it| &it.0) != of_cluster {
-            let versions = values::VERSIONS.map(|era| era.to_string());
+            let versions = values::VERSIONS.map(|version| version.to_string());
             self.add_if_known("Version", own, &versions.each_ref().map(String::as_str));
         }
     }

@@ -32,7 +32,7 @@ fn field_of(setting: Setting) -> &'static str {
 impl Draft<'_> {
     /// A default gets no entry, because there may be thousands of roles.
     pub(super) fn add_policy(&mut self, workload: &Workload<'_>) {
-        let defaults = self.era.map(lab_cluster::Policy::of).unwrap_or_default();
+        let defaults = self.version.map(lab_cluster::Policy::of).unwrap_or_default();
         for setting in Setting::ALL {
             let readings =
                 first_of([workload.role, workload.resource].map(|it| read_text(it, field_of(setting))));

@@ -145,12 +145,13 @@ fn bounds(label: &str) -> (u32, u32) {
 pub(super) fn version_of_build(build: &str) -> Option<String> {
     let build: i64 = build.parse().ok()?;
     // A service pack changes the last digit.
-    let era = VERSIONS.into_iter().rfind(|era| i64::from(host_rules(*era).build) / 10 <= build / 10);
-    Some(era.unwrap_or(WindowsVersion::Ws2008).to_string())
+    let version =
+        VERSIONS.into_iter().rfind(|version| i64::from(host_rules(*version).build) / 10 <= build / 10);
+    Some(version.unwrap_or(WindowsVersion::Ws2008).to_string())
 }
 
 pub(super) fn parse_version(text: &str) -> Option<WindowsVersion> {
-    WindowsVersion::ALL.into_iter().find(|era| era.to_string() == text)
+    WindowsVersion::ALL.into_iter().find(|version| version.to_string() == text)
 }
 
 fn must_be(entry: &Entry, wanted: &str) -> String {

@@ -28,7 +28,7 @@ impl Plan {
     fn revive_witness(&mut self, story: &Story) {
         let is_disk = self.entries.iter().any(|it| it.label == "Witness" && it.value.starts_with("Disk"));
         let fails_it = |it: &Cause| {
-            it.trouble == RootCause::WitnessLost || is_disk && it.trouble == RootCause::StorageDown
+            it.root_cause == RootCause::WitnessLost || is_disk && it.root_cause == RootCause::StorageDown
         };
         let failed = self.entries.iter_mut().find(|it| it.label == "Witness state" && it.value == "Failed");
         if let Some(state) = failed.filter(|_| story.causes.iter().any(fails_it)) {
@@ -44,9 +44,9 @@ impl Plan {
         let plan = self.with_all_nodes_but(findings, &evicted);
         let Some(start) = start.filter(|_| !retired.is_empty()) else { return plan };
         let played = story.causes.iter().filter(|it| start <= it.from.millis);
-        let struck = Vec::from_iter(played.flat_map(|it| failures(findings, it)).map(|it| it.drive));
+        let target = Vec::from_iter(played.flat_map(|it| failures(findings, it)).map(|it| it.drive));
         retired.retain(|drive| {
-            struck.contains(drive) || reports(findings, drive).any(|it| start <= it.at.millis)
+            target.contains(drive) || reports(findings, drive).any(|it| start <= it.at.millis)
         });
         plan.with_drives(findings, retired, &evicted)
     }
@@ -68,7 +68,7 @@ fn reports<'a>(findings: &'a Findings, drive: &Row) -> impl Iterator<Item = &'a 
 }
 
 pub(super) fn is_of_drives(cause: &Cause, facts: &[Fact]) -> bool {
-    cause.trouble == RootCause::StoragePath && cited(cause, facts).any(Fact::is_of_drive)
+    cause.root_cause == RootCause::StoragePath && cited(cause, facts).any(Fact::is_of_drive)
 }
 
 /// The drives that a cause names, and the retired ones that followed. Other reports may only tell of a restart (facts: s2d L2).
@@ -107,7 +107,7 @@ pub(super) fn play(
         let has_failed =
             has_failed_media(drive) || report.is_some_and(|it| it.source.text.contains("failed media"));
         let name = if has_failed { "DriveFailed" } else { "DriveLost" };
-        let fault = Fault { name, struck: FaultTarget::Drive(id) };
+        let fault = Fault { name, target: FaultTarget::Drive(id) };
         let at = report.map_or(cause.from, |it| it.at).millis;
         commands.push((at, Command::Inject(fault)));
         commands.extend(cause.until.map(|it| (it.millis, Command::Clear(fault))).filter(|it| at < it.0));

@@ -206,7 +206,8 @@ fn span_of(findings: &Findings, story: &Story, first: &Cause) -> (i64, i64) {
         _ if it.claim.facts.iter().any(|fact| first.claim.facts.contains(fact)) => true,
         Some(until) => is_recent(&until),
         None => {
-            it.trouble == RootCause::Planned || it.trouble == RootCause::MoveFailed && is_recent(&it.from)
+            it.root_cause == RootCause::Planned
+                || it.root_cause == RootCause::MoveFailed && is_recent(&it.from)
         }
     };
     let causes = story.causes.iter().filter(|it| it.from.is_known()).filter(sets_scene).map(|it| it.from);

@@ -48,7 +48,7 @@ pub(super) fn work(
         |host| Some(Node { world, story, facts, faults, host, id: world.node_of(host)?, shows_pauses });
     let nodes = Vec::from_iter(world.node_hosts().filter_map(node));
     let first_fault =
-        story.causes.iter().filter(|it| it.trouble != RootCause::Planned).map(|it| it.from).min();
+        story.causes.iter().filter(|it| it.root_cause != RootCause::Planned).map(|it| it.from).min();
     let (mut commands, mut unplayed) = (Vec::new(), BTreeSet::new());
     // A drain takes the volumes along.
     for outcome in story.roles.iter().filter(|it| !it.is_failover() && !is_volume(world, &it.role)) {
@@ -109,7 +109,7 @@ pub(super) fn left_out(world: &World, cause: &Cause, facts: &[Fact]) -> Option<S
     };
     let unknown = Vec::from_iter(cause.on.iter().filter(|it| !is_known(it)));
     let is_stop = |it: &Fact| matches!(it.says, "resource-stopping" | "resource-offline");
-    let why = match cause.trouble {
+    let why = match cause.root_cause {
         RootCause::Planned | RootCause::MoveFailed if !unknown.is_empty() => {
             format!("the lab lacks {}", abridged_list(unknown))
         }
@@ -207,7 +207,7 @@ impl Node<'_> {
         self.story
             .causes
             .iter()
-            .filter(move |it| it.trouble == RootCause::Planned && is_target(it, name.as_str()))
+            .filter(move |it| it.root_cause == RootCause::Planned && is_target(it, name.as_str()))
     }
 
     fn pause(&self, drain: bool) -> Command {

@@ -31,8 +31,8 @@ fn at(millis: i64, commands: &[Command]) -> TimedCommands {
 
 /// What broke in the incident or after it may still be broken in the inventory, but it worked before.
 pub(super) fn repairs(world: &World, story: &Story, facts: &[Fact], window: Window) -> Vec<Step> {
-    let clear = |(trouble, on): (RootCause, &[String])| match trouble {
-        RootCause::WitnessLost | RootCause::NetworkDown => InjectedCause::of(world, trouble, on).clear,
+    let clear = |(root_cause, on): (RootCause, &[String])| match root_cause {
+        RootCause::WitnessLost | RootCause::NetworkDown => InjectedCause::of(world, root_cause, on).clear,
         // Assumed: none of the node's adapters had failed earlier.
         RootCause::NodeCutOff => connect_adapters(world, on),
         // A witness disk fails with its array.
@@ -53,7 +53,7 @@ pub(super) fn repairs(world: &World, story: &Story, facts: &[Fact], window: Wind
     story
         .causes
         .iter()
-        .map(|it| (it.trouble, &it.on[..]))
+        .map(|it| (it.root_cause, &it.on[..]))
         .chain(later)
         .flat_map(clear)
         .map(Step::May)
@@ -149,8 +149,8 @@ pub(super) fn step(world: &World, command: Command) -> Step {
 
 /// Whether [`play`] has to bring it about. A node that lacks votes, and a move that fails, need no fault of their own.
 pub(super) fn is_fault(cause: &Cause, facts: &[Fact]) -> bool {
-    !matches!(cause.trouble, RootCause::Planned | RootCause::MoveFailed)
-        && (cause.trouble != RootCause::ServiceEnded
+    !matches!(cause.root_cause, RootCause::Planned | RootCause::MoveFailed)
+        && (cause.root_cause != RootCause::ServiceEnded
             || !cited(cause, facts).all(|it| it.says == "form-failed"))
 }
 
@@ -199,7 +199,7 @@ fn stand_in(world: &World, cause: &Cause, facts: &[Fact]) -> Option<(String, Str
             ),
         ));
     }
-    let node = nodes.first().filter(|_| cause.trouble == RootCause::StoragePath && named.is_none())?;
+    let node = nodes.first().filter(|_| cause.root_cause == RootCause::StoragePath && named.is_none())?;
     Some((node.clone(), format!("The files do not say which node lost its storage; the lab uses {node}.")))
 }
 
@@ -213,7 +213,7 @@ fn is_of_drives(world: &World, cause: &Cause, facts: &[Fact]) -> bool {
 
 /// Facts: s2d T3.
 pub(super) fn needs_scan(cause: &Cause, facts: &[Fact]) -> bool {
-    matches!(cause.trouble, RootCause::StoragePath | RootCause::StorageDown)
+    matches!(cause.root_cause, RootCause::StoragePath | RootCause::StorageDown)
         && cited(cause, facts).any(|it| it.says == "storage-error" && it.id == Some(311))
 }
 
@@ -268,11 +268,11 @@ pub(super) fn is_from(fact: &Fact, node: &str) -> bool {
 /// one would have seen it.
 fn unseen_crash(cause: &Cause, story: &Story, facts: &[Fact]) -> Option<i64> {
     let is_start = |it: &Fact| matches!(it.says, "service-running" | "restarted-unexpectedly" | "stop-error");
-    let node = cause.on.first().filter(|_| cause.trouble == RootCause::PowerLost)?;
+    let node = cause.on.first().filter(|_| cause.root_cause == RootCause::PowerLost)?;
     cited(cause, facts).find(|it| is_start(it) && it.at == cause.from)?;
     let earlier = &facts[..facts.partition_point(|it| it.at.millis < cause.from.millis - BOOT / 2)];
     let last_line = earlier.iter().rfind(|it| is_from(it, node)).map_or(i64::MIN, |it| it.at.millis);
-    let faults = story.causes.iter().filter(|it| it.trouble != RootCause::Planned && it.from.is_known());
+    let faults = story.causes.iter().filter(|it| it.root_cause != RootCause::Planned && it.from.is_known());
     let first_fault = faults.map(|it| it.from.millis).min()?;
     let since = (last_line + FOUND).max(first_fault - MINUTE);
     let first_start = earlier.iter().find(|it| is_start(it) && since < it.at.millis);
@@ -292,7 +292,7 @@ fn is_found_at_start(cause: &Cause, facts: &[Fact]) -> bool {
         recent()
             .any(|it| matches!(it.says, "connected" | "joined-here" | "node-joined") || it.members.len() > 1)
     };
-    match cause.trouble {
+    match cause.root_cause {
         RootCause::ServiceEnded => false,
         RootCause::NodeLost | RootCause::PowerLost if has_met() => false,
         _ => !signs.is_empty() && signs.into_iter().all(is_of_starter),
@@ -307,14 +307,14 @@ fn timed_commands(world: &World, cause: &Cause, story: &Story, facts: &[Fact]) -
     // 1553 and 1554: the node knew that it had no network left, and did not wait for votes.
     let has_no_link =
         during().any(|fact| matches!(fact.id, Some(1553 | 1554)) && fact.at.millis < from + MINUTE);
-    let InjectedCause { inject, clear } = match (cause.trouble, failed_links(cause, story, facts)) {
+    let InjectedCause { inject, clear } = match (cause.root_cause, failed_links(cause, story, facts)) {
         (RootCause::NodeCutOff, _) if has_no_link => InjectedCause::disable_adapters(world, &cause.on),
         (RootCause::NodeCutOff, Some(links)) => InjectedCause::disable_named(world, &cause.on, &links),
         _ if needs_scan(cause, facts) => InjectedCause::fill_dirty_region_log(world),
         _ if is_of_drives(world, cause, facts) => InjectedCause::pull_drives(world, &cause.on),
         (other, _) => InjectedCause::of(world, other, &cause.on),
     };
-    match cause.trouble {
+    match cause.root_cause {
         RootCause::Flapping => {
             let mut losses: Vec<i64> =
                 during().filter(|fact| NOTICED.contains(&fact.says)).map(|fact| fact.at.millis).collect();

@@ -82,8 +82,8 @@ fn restore_networks(lab: &Session) -> Option<Change> {
 }
 
 /// `None` if the lab does not have this fault.
-fn repair(lab: &Session, name: &'static str, struck: FaultTarget) -> Option<Step> {
-    let clear = Command::Clear(Fault { name, struck });
+fn repair(lab: &Session, name: &'static str, target: FaultTarget) -> Option<Step> {
+    let clear = Command::Clear(Fault { name, target });
     lab.admit(&clear).is_ok().then_some(Step::Must(clear))
 }
 
@@ -117,7 +117,7 @@ fn add_memory(lab: &Session, baseline: &Survey) -> Option<Change> {
     let world = lab.world();
     let lost = (1..=2).find(|count| {
         baseline.cases(*count).flatten().any(|point| {
-            !point.is_back && point.failures.iter().all(|fault| matches!(fault.struck, FaultTarget::Host(_)))
+            !point.is_back && point.failures.iter().all(|fault| matches!(fault.target, FaultTarget::Host(_)))
         })
     })?;
     let usable =

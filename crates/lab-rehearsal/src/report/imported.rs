@@ -156,7 +156,7 @@ fn missing_rules(world: &World, findings: &Findings) -> Option<&'static str> {
         return (read.value != Datum::Number(i64::try_from(built).ok()?)).then_some(DIFFERENT_RULES);
     }
     let may_have_rules = findings.describes_cluster()
-        && world.hosts.values().all(|host| lab_cluster::rules(host.era).affinity_rules);
+        && world.hosts.values().all(|host| lab_cluster::rules(host.version).affinity_rules);
     (may_have_rules && world.vms.ids().nth(1).is_some()).then_some(UNKNOWN_RULES)
 }
 

@@ -80,7 +80,7 @@ impl Premises {
     }
 
     pub(super) fn of_case(&self, world: &World, case: &[WeakPoint]) -> Vec<Premise> {
-        let loses = |is_it: fn(FaultTarget) -> bool| case[0].failures.iter().any(|fault| is_it(fault.struck));
+        let loses = |is_it: fn(FaultTarget) -> bool| case[0].failures.iter().any(|fault| is_it(fault.target));
         let vms = || {
             case.iter().filter_map(|point| match point.service {
                 Service::Vm(vm) => Some(world.vms[vm].name.as_str()),

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use lab_design::SPACES_STAND_IN;
 use lab_text::abridged_list;
-use lab_view::record::struck;
+use lab_view::record::target_name;
 use lab_view::text::{listed, span};
 use lab_view::weak_point::{Service, WeakPoint, not_judged, service_name, services_up};
 use lab_world::World;
@@ -79,14 +79,14 @@ fn qualified(finding: String, premises: Option<Vec<Premise>>) -> String {
 }
 
 fn failure_names(world: &World, faults: &[Fault], is_imported: bool) -> String {
-    let part = |fault: &Fault| match fault.struck {
+    let part = |fault: &Fault| match fault.target {
         FaultTarget::Witness(_) if world.clusters.len() == 1 => "the witness".into(),
         FaultTarget::Network(id) if world.teams().iter().any(|it| world.switches_under(it).contains(&id)) => {
-            format!("{} (a physical switch)", struck(world, fault.struck))
+            format!("{} (a physical switch)", target_name(world, fault.target))
         }
-        FaultTarget::Network(_) => format!("network {}", struck(world, fault.struck)),
+        FaultTarget::Network(_) => format!("network {}", target_name(world, fault.target)),
         FaultTarget::Array(_) if is_imported => "the shared storage".into(),
-        FaultTarget::Array(_) => format!("storage {}", struck(world, fault.struck)),
+        FaultTarget::Array(_) => format!("storage {}", target_name(world, fault.target)),
         FaultTarget::Host(host) if fault.name == "RackPowerLost" => {
             format!("rack {}", world.rack_of(host).map_or("?", |it| it.as_str()))
         }
@@ -95,7 +95,7 @@ fn failure_names(world: &World, faults: &[Fault], is_imported: bool) -> String {
             let kind = if drive.usage == Usage::Cache { "cache drive" } else { drive.spec.media.name() };
             format!("one {kind} of {}", world.host_name(drive.host))
         }
-        _ => struck(world, fault.struck),
+        _ => target_name(world, fault.target),
     };
     faults.iter().map(part).collect::<Vec<String>>().join(" + ")
 }

@@ -36,8 +36,8 @@ impl Survey {
             _ => false,
         };
         let (alone, paired) = losses
-            .filter(|fault| !is_stand_in(fault.struck))
-            .partition(|fault| quiet.contains(&fault.struck));
+            .filter(|fault| !is_stand_in(fault.target))
+            .partition(|fault| quiet.contains(&fault.target));
         let search = |pairs, faults| {
             Search::new(lab, Plan { pairs, ..Plan::usual_for(lab.world()) }, Some(services.to_vec()))
                 .among(faults)
@@ -82,7 +82,7 @@ impl Survey {
     pub(super) fn needs_witness(&self) -> bool {
         self.cases(1)
             .flatten()
-            .any(|it| !it.is_back && matches!(it.failures[0].struck, FaultTarget::Witness(_)))
+            .any(|it| !it.is_back && matches!(it.failures[0].target, FaultTarget::Witness(_)))
     }
 
     /// Less is better. Single failures are far more likely than pairs, and a few seconds are no gain.

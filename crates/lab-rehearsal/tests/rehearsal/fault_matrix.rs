@@ -23,7 +23,7 @@ fn imported(preset: &str, night: &str) -> (Vec<RootCause>, String) {
     let mut lab = lab_after(&format!("Use-LabPreset {preset}; Wait-Lab 1h; {night}; Wait-Lab 20m"));
     let findings = read(&files_of(&mut lab, &[COLLECTOR, EVERY_LOG]));
     let all = incidents(&findings);
-    let causes = all.iter().flat_map(|it| it.story(&findings).causes).map(|it| it.trouble);
+    let causes = all.iter().flat_map(|it| it.story(&findings).causes).map(|it| it.root_cause);
     let words = format!("{}: {}\n{}", all[0].harm.words(), all[0].title, text(&all[0].story(&findings)));
     (causes.filter(|it| *it != RootCause::Planned).collect(), words)
 }
@@ -143,7 +143,7 @@ fn two_faults_at_once_are_both_named_and_nothing_else_is_blamed() {
         ("s2d -Nodes 4", "HostPowerLost:N1 HostPowerLost:N2", "[PowerLost, PowerLost]", true),
     ] {
         for story in after_faults(preset, faults) {
-            let (found, text) = (Vec::from_iter(story.causes.iter().map(|it| it.trouble)), text(&story));
+            let (found, text) = (Vec::from_iter(story.causes.iter().map(|it| it.root_cause)), text(&story));
             assert_eq!(
                 (&*format!("{found:?}"), story.quorum_kept),
                 (causes, Some(is_kept)),

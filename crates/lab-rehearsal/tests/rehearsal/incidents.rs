@@ -15,12 +15,13 @@ fn the_first_cause_is_found_in_90_of_100_and_never_wrong_with_certainty() {
     let first = number_from("WOLFPACK_FIRST_INCIDENT", 0);
     let mut missed = [0, 0];
     for seed in first..first + 100 {
-        let Incident { files, trouble, on, suspects, truth, .. } = Incident::new(seed);
+        let Incident { files, root_cause, on, suspects, truth, .. } = Incident::new(seed);
         assert!(suspects.contains(&on));
-        let is_nameless = matches!(trouble, RootCause::WitnessLost | RootCause::StorageDown);
-        let is_right = |cause: &Cause| cause.trouble == trouble && (is_nameless || cause.on == [on.as_str()]);
+        let is_nameless = matches!(root_cause, RootCause::WitnessLost | RootCause::StorageDown);
+        let is_right =
+            |cause: &Cause| cause.root_cause == root_cause && (is_nameless || cause.on == [on.as_str()]);
         let clean = explain(&read(&files)).causes;
-        let noisy = causes_in_noise(&read(&weathered(&files, seed)), trouble);
+        let noisy = causes_in_noise(&read(&weathered(&files, seed)), root_cause);
         // When the lines of the first fault are missing, a later one comes first. It did happen.
         for (kind, (cause, real)) in
             [(what_came_first(&clean), &[][..]), (what_came_first(&noisy), &clean)].into_iter().enumerate()
@@ -28,9 +29,10 @@ fn the_first_cause_is_found_in_90_of_100_and_never_wrong_with_certainty() {
             if !cause.is_some_and(is_right) {
                 missed[kind] += 1;
                 println!("{seed}: {} Not: {:?}", truth[0], cause.map(|it| &it.claim.sentence));
-                let is_real =
-                    |cause: &Cause| real.iter().any(|it| (it.trouble, &it.on) == (cause.trouble, &cause.on));
-                assert!(cause.is_none_or(|it| it.claim.sure == Confidence::Likely || is_real(it)));
+                let is_real = |cause: &Cause| {
+                    real.iter().any(|it| (it.root_cause, &it.on) == (cause.root_cause, &cause.on))
+                };
+                assert!(cause.is_none_or(|it| it.claim.confidence == Confidence::Likely || is_real(it)));
             }
         }
     }
@@ -40,14 +42,17 @@ fn the_first_cause_is_found_in_90_of_100_and_never_wrong_with_certainty() {
 
 /// The exercise asks what happened first, but a story tells harmless planned work after the failure.
 fn what_came_first(causes: &[Cause]) -> Option<&Cause> {
-    let work = causes.iter().filter(|it| it.trouble == RootCause::Planned);
+    let work = causes.iter().filter(|it| it.root_cause == RootCause::Planned);
     causes.first().into_iter().chain(work).min_by_key(|it| it.from)
 }
 
 /// Of the incident at the top of the list. An orderly shutdown does less harm than the noise, so it is looked up.
-fn causes_in_noise(findings: &Findings, trouble: RootCause) -> Vec<Cause> {
+fn causes_in_noise(findings: &Findings, root_cause: RootCause) -> Vec<Cause> {
     let mut stories = incidents(findings).into_iter().map(|incident| incident.story(findings));
-    stories.find(|story| trouble != RootCause::Planned || !story.left.is_empty()).unwrap_or_default().causes
+    stories
+        .find(|story| root_cause != RootCause::Planned || !story.left.is_empty())
+        .unwrap_or_default()
+        .causes
 }
 
 #[test]

@@ -141,11 +141,11 @@ fn c3_numbered_drives_stay_together_and_a_second_pool_is_mentioned() {
 
 #[test]
 fn the_import_knows_the_build_of_every_version_of_the_lab() {
-    for era in lab_units::WindowsVersion::ALL {
-        let build = lab_cluster::host_rules(era).build;
+    for version in lab_units::WindowsVersion::ALL {
+        let build = lab_cluster::host_rules(version).build;
         let nodes = format!("Name,State,NodeWeight,BuildNumber\nA,Up,1,{build}\n");
         let follows = read(&[("nodes.csv", nodes)]).inventory.follows;
-        assert!(follows.contains(&format!("Build {build} is {era}.")), "{follows:?}");
+        assert!(follows.contains(&format!("Build {build} is {version}.")), "{follows:?}");
     }
 }
 

@@ -27,7 +27,7 @@ const PRESETS: &[&str] = &[
     "s2d -Nodes 3",
     "s2d -Nodes 4",
 ];
-const ERAS: &[&str] = &["2016", "2019", "2022", "2025"];
+const VERSIONS: &[&str] = &["2016", "2019", "2022", "2025"];
 /// `NODE` stands for any node.
 const WORK: &[&str] = &[
     "",
@@ -120,8 +120,8 @@ struct Night {
 impl Night {
     fn draw(seed: u64) -> Self {
         let mut rng = Rng::stream(seed, "nights");
-        let (preset, era) = (pick(&mut rng, PRESETS), pick(&mut rng, ERAS));
-        let lab = lab_after(&format!("Use-LabPreset {preset} -Era {era}; Wait-Lab 1h"));
+        let (preset, version) = (pick(&mut rng, PRESETS), pick(&mut rng, VERSIONS));
+        let lab = lab_after(&format!("Use-LabPreset {preset} -Era {version}; Wait-Lab 1h"));
         let mut night = Self { start: lab.now(), lab, rng, faults: Vec::new(), standstill: 0 };
         let count = 1 + night.rng.below(2);
         let work_at = night.rng.below(count + 1);
@@ -183,11 +183,11 @@ impl Night {
         let all = incidents(findings);
         let stories = Vec::from_iter(all.iter().map(|it| it.story(findings)));
         let causes = || stories.iter().flat_map(|it| &it.causes);
-        let is_of_work = |it: &&Cause| matches!(it.trouble, RootCause::Planned | RootCause::MoveFailed);
+        let is_of_work = |it: &&Cause| matches!(it.root_cause, RootCause::Planned | RootCause::MoveFailed);
         let wrong =
             causes().filter(|it| !is_of_work(it) && !self.faults.iter().any(|own| self.fits(own, it)));
         let mut mistakes = Vec::from_iter(wrong.map(|it| {
-            let is_shown = it.claim.sure == Confidence::Shown;
+            let is_shown = it.claim.confidence == Confidence::Shown;
             (if is_shown { Mistake::Invented } else { Mistake::Misguessed }, it.claim.sentence.clone())
         }));
         let blamed = self.blamed();
@@ -218,7 +218,7 @@ impl Night {
     }
 
     fn fits(&self, (_, time, fault): &(usize, SimTime, Fault), cause: &Cause) -> bool {
-        let is_of_kind = FAULTS.iter().any(|it| it.0 == fault.name && it.1.contains(&cause.trouble));
+        let is_of_kind = FAULTS.iter().any(|it| it.0 == fault.name && it.1.contains(&cause.root_cause));
         let is_in_time = time.as_millis() as i64 <= cause.from.millis.rem_euclid(86_400_000) + EARLY;
         let is_named = victim(self.lab.world(), *fault).is_none_or(|it| cause.on.contains(&it));
         is_in_time && (is_of_kind && is_named || self.looks_alike(*fault, cause))
@@ -227,7 +227,7 @@ impl Night {
     /// Whether no file can tell this fault of the storage from that cause.
     fn looks_alike(&self, fault: Fault, cause: &Cause) -> bool {
         let lost_paths = self.faults.iter().filter(|it| it.2.name == "StoragePathLost").count();
-        match (fault.name, cause.trouble) {
+        match (fault.name, cause.root_cause) {
             // The last node stops with its witness disk, before it misses a volume.
             ("ArrayDown" | "StoragePathLost", RootCause::WitnessLost) => self.standstill > 0,
             ("ArrayDown", RootCause::StoragePath) => cause.claim.sentence.contains("the storage itself"),
@@ -250,7 +250,7 @@ impl Night {
 
 /// The name that a cause must give for this fault.
 fn victim(world: &World, fault: Fault) -> Option<String> {
-    match fault.struck {
+    match fault.target {
         FaultTarget::Host(host) => Some(world.host_name(host).to_string()),
         FaultTarget::Vm(vm) => Some(world.vms[vm].name.to_string()),
         _ => None,
@@ -258,7 +258,7 @@ fn victim(world: &World, fault: Fault) -> Option<String> {
 }
 
 fn is_of_drive(fault: &Fault) -> bool {
-    matches!(fault.struck, FaultTarget::Drive(_))
+    matches!(fault.target, FaultTarget::Drive(_))
 }
 
 fn pick<T: Copy>(rng: &mut Rng, all: &[T]) -> T {

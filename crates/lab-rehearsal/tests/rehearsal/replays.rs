@@ -15,7 +15,7 @@ const VMS: &str = "datacenter -Era 2019 -Nodes 3 -VMs 3";
 /// The faults of drives that a replay has played, and the number of its drives.
 fn drives_of(replay: &Replay) -> (Vec<String>, usize) {
     let faults = replay.session.journal().iter().filter_map(|it| match *it.command {
-        Command::Inject(Fault { name, struck: FaultTarget::Drive(id) }) => {
+        Command::Inject(Fault { name, target: FaultTarget::Drive(id) }) => {
             Some(format!("{name} {}", id.serial_number()))
         }
         _ => None,

@@ -16,10 +16,10 @@ use crate::support::{COLLECTOR, lab_after, number_from, read};
 /// From a preset, so that a mistake in building from a plan cannot be on both sides.
 fn random_cluster(seed: u64) -> Session {
     let mut rng = Rng::stream(seed, "round trip");
-    let (nodes, era) = (2 + rng.below(4), WindowsVersion::ALL[1 + rng.below(7) as usize]);
-    let preset = Preset::Cluster { nodes, witness: WitnessKind::ALL[rng.below(5) as usize], era };
+    let (nodes, version) = (2 + rng.below(4), WindowsVersion::ALL[1 + rng.below(7) as usize]);
+    let preset = Preset::Cluster { nodes, witness: WitnessKind::ALL[rng.below(5) as usize], version };
     let preset =
-        if preset.check().is_ok() { preset } else { Preset::Datacenter { nodes, luns: 2, vms: 3, era } };
+        if preset.check().is_ok() { preset } else { Preset::Datacenter { nodes, luns: 2, vms: 3, version } };
     let mut lab = Session::new(Start { preset, seed });
     let mut node = || NodeId(1 + rng.below(nodes));
     let orders = [

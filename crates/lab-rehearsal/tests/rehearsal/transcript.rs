@@ -146,7 +146,13 @@ fn describe_story(story: &Story, detail: Detail) -> Vec<String> {
 }
 
 fn describe_cause(cause: &Cause) -> String {
-    format!("{:?} [{}] at {}, {:?}", cause.trouble, cause.on.join(", "), clock(cause.from), cause.claim.sure)
+    format!(
+        "{:?} [{}] at {}, {:?}",
+        cause.root_cause,
+        cause.on.join(", "),
+        clock(cause.from),
+        cause.claim.confidence
+    )
 }
 
 fn describe_problems(findings: &Findings) -> Vec<String> {

@@ -65,7 +65,7 @@ pub fn possible_failures(engine: &Engine<World>) -> Vec<Fault> {
     let world = engine.model();
     let all = fault::ALL.iter().filter(|kind| !fault::TROUBLE.contains(&kind.name)).flat_map(|kind| {
         let targets = targets(world, kind.strikes).into_iter();
-        targets.map(|struck| Fault { name: kind.name, struck })
+        targets.map(|target| Fault { name: kind.name, target })
     });
     all.filter(|fault| {
         is_worth_trying(world, *fault) && world.admit(engine.now(), &Command::Inject(*fault)).is_ok()
@@ -75,7 +75,7 @@ pub fn possible_failures(engine: &Engine<World>) -> Vec<Fault> {
 
 fn is_worth_trying(world: &World, fault: Fault) -> bool {
     let has_spaces = world.spaces_cluster().is_some();
-    match (fault.name, fault.struck) {
+    match (fault.name, fault.target) {
         // Nothing is lost.
         ("DriveSlow" | fault::DIRTY_LOG_FULL, _) => false,
         // The crash of its VM stands for the loss of a whole guest.

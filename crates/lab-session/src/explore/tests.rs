@@ -25,8 +25,8 @@ type Counted = (u32, u32, u32);
 /// A row: its name, nodes, witness, the simultaneous losses, the outcome, and the votes.
 type AtOnce = (&'static str, u32, WitnessKind, &'static [u32], Outcome, Counted);
 
-fn session(nodes: u32, witness: WitnessKind, era: WindowsVersion) -> Session {
-    Session::new(Start { preset: Preset::Cluster { nodes, witness, era }, seed: 1 })
+fn session(nodes: u32, witness: WitnessKind, version: WindowsVersion) -> Session {
+    Session::new(Start { preset: Preset::Cluster { nodes, witness, version }, seed: 1 })
 }
 
 fn explored(session: &Session) -> Matrix {
@@ -35,8 +35,8 @@ fn explored(session: &Session) -> Matrix {
     explorer.matrix().clone()
 }
 
-fn matrix(nodes: u32, witness: WitnessKind, era: WindowsVersion) -> Matrix {
-    explored(&session(nodes, witness, era))
+fn matrix(nodes: u32, witness: WitnessKind, version: WindowsVersion) -> Matrix {
+    explored(&session(nodes, witness, version))
 }
 
 /// Nodes by id; 0 is the witness.
@@ -105,49 +105,49 @@ fn q29_to_q52_all_at_one_instant() {
         ("Q54 z", 8, NoWitness, &[5, 6, 7, 8], Alive, (4, 7, 3)),
     ];
     for (row, nodes, witness, voters, fate, counted) in rows {
-        for era in DYNAMIC {
-            let matrix = matrix(nodes, witness, era);
+        for version in DYNAMIC {
+            let matrix = matrix(nodes, witness, version);
             let cell = matrix.cell(lost(voters));
-            assert_eq!(cell.at_once.fate(), Some(fate), "{row} {era}");
+            assert_eq!(cell.at_once.fate(), Some(fate), "{row} {version}");
             let run = if fate == Alive { &cell.at_once.alive_run } else { &cell.at_once.dead_run };
-            assert_eq!(votes(run), [counted], "{row} {era}");
+            assert_eq!(votes(run), [counted], "{row} {version}");
         }
     }
 }
 
 #[test]
 fn q34_to_q53_one_after_another() {
-    for era in DYNAMIC {
+    for version in DYNAMIC {
         // Q34 to Q36: the outcome depends on which node fails, and on whether the witness fails before or after it.
-        let two = matrix(2, Disk, era);
-        assert_eq!(two.cell(lost(&[1, W])).in_turn.fate(), Some(Dead), "Q34, Q35 {era}");
+        let two = matrix(2, Disk, version);
+        assert_eq!(two.cell(lost(&[1, W])).in_turn.fate(), Some(Dead), "Q34, Q35 {version}");
         let zeroed = &two.cell(lost(&[2, W])).in_turn;
-        assert_eq!(zeroed.fate(), Some(Depends), "Q34, Q36 {era}");
+        assert_eq!(zeroed.fate(), Some(Depends), "Q34, Q36 {version}");
         assert_eq!(votes(&zeroed.dead_run), [(2, 3, 3), (1, 3, 0)], "Q34: the node first");
         assert_eq!(votes(&zeroed.alive_run), [(2, 3, 1), (1, 1, 1)], "Q36: the witness first");
-        let three = matrix(3, NoWitness, era);
+        let three = matrix(3, NoWitness, version);
         for pair in [[1, 2], [1, 3], [2, 3]] {
             let cell = &three.cell(lost(&pair)).in_turn;
             assert_eq!(cell.alive + cell.dead, 2, "Q38: two orders of {pair:?}");
         }
-        assert_eq!(three.survivability()[1], Some(Depends), "Q38: 50/50 {era}");
-        let three = matrix(3, Disk, era);
-        assert_eq!(three.cell(lost(&[2, 3])).in_turn.fate(), Some(Alive), "Q40 {era}");
+        assert_eq!(three.survivability()[1], Some(Depends), "Q38: 50/50 {version}");
+        let three = matrix(3, Disk, version);
+        assert_eq!(three.cell(lost(&[2, 3])).in_turn.fate(), Some(Alive), "Q40 {version}");
         assert_eq!(votes(&three.cell(lost(&[2, 3])).in_turn.alive_run), [(2, 3, 3), (2, 3, 3)], "Q40");
-        let four = matrix(4, Disk, era);
+        let four = matrix(4, Disk, version);
         let last = &four.cell(lost(&[2, 3, 4])).in_turn;
-        assert_eq!((last.alive, last.dead), (6, 0), "Q46 {era}");
+        assert_eq!((last.alive, last.dead), (6, 0), "Q46 {version}");
         assert_eq!(votes(&last.alive_run), [(4, 5, 3), (2, 3, 3), (2, 3, 3)], "Q46: 4/5, 2/3, 2/3");
-        assert!(four.cell(lost(&[2, 3, 4, W])).in_turn.dead > 0, "Q47 {era}");
-        let five = matrix(5, NoWitness, era);
+        assert!(four.cell(lost(&[2, 3, 4, W])).in_turn.dead > 0, "Q47 {version}");
+        let five = matrix(5, NoWitness, version);
         let three_in_turn = &five.cell(lost(&[3, 4, 5])).in_turn;
-        assert_eq!(three_in_turn.fate(), Some(Alive), "Q50 {era}");
+        assert_eq!(three_in_turn.fate(), Some(Alive), "Q50 {version}");
         assert_eq!(
             three_in_turn.alive_run.iter().flatten().map(|step| step.after).collect::<Vec<_>>(),
             [3, 3, 1]
         );
-        let five = matrix(5, Disk, era);
-        assert_eq!(five.cell(lost(&[2, 3, 4, 5])).in_turn.fate(), Some(Alive), "Q53, R8 {era}");
+        let five = matrix(5, Disk, version);
+        assert_eq!(five.cell(lost(&[2, 3, 4, 5])).in_turn.fate(), Some(Alive), "Q53, R8 {version}");
     }
 }
 
@@ -178,12 +178,12 @@ fn survivability_is_what_the_table_of_microsoft_says() {
         (5, FileShare, [yes, yes, yes]),
         (6, NoWitness, [yes, yes, yes]),
     ];
-    for era in DYNAMIC {
+    for version in DYNAMIC {
         for (nodes, witness, said) in rows {
             assert_eq!(
-                matrix(nodes, witness, era).survivability(),
+                matrix(nodes, witness, version).survivability(),
                 said,
-                "{nodes} nodes, {witness:?}, {era}"
+                "{nodes} nodes, {witness:?}, {version}"
             );
         }
     }
@@ -238,14 +238,14 @@ fn count_orders(matrix: &mut Matrix, engine: &Engine<World>, so_far: Lost, settl
 /// The shortcut is exact: merged orders end as each of them would alone.
 #[test]
 fn orders_that_go_on_as_one_are_counted_as_if_each_were_run() {
-    for (nodes, witness, era) in [
+    for (nodes, witness, version) in [
         (4, NoWitness, WindowsVersion::Ws2022),
         (3, Disk, WindowsVersion::Ws2022),
         (4, FileShare, WindowsVersion::Ws2012),
         (4, Disk, WindowsVersion::Ws2012R2),
         (3, Disk, STATIC),
     ] {
-        let session = session(nodes, witness, era);
+        let session = session(nodes, witness, version);
         let merged = explored(&session);
         let mut each = merged.clone();
         each.cells.iter_mut().for_each(|cell| cell.in_turn = Tried::default());
@@ -256,7 +256,7 @@ fn orders_that_go_on_as_one_are_counted_as_if_each_were_run() {
             assert_eq!(
                 counts(&merged.in_turn),
                 counts(&each.in_turn),
-                "{nodes} {witness:?} {era} {:?}",
+                "{nodes} {witness:?} {version} {:?}",
                 merged.lost
             );
         }
@@ -269,8 +269,8 @@ fn every_verdict_agrees_with_the_votes_that_explain_it() {
     for (nodes, witness) in
         [(2, NoWitness), (3, Disk), (4, NoWitness), (5, FileShare), (8, NoWitness), (12, Disk)]
     {
-        for era in [STATIC, WindowsVersion::Ws2012, WindowsVersion::Ws2022] {
-            for cell in matrix(nodes, witness, era).cells {
+        for version in [STATIC, WindowsVersion::Ws2012, WindowsVersion::Ws2022] {
+            for cell in matrix(nodes, witness, version).cells {
                 for tried in [&cell.at_once, &cell.in_turn] {
                     for run in tried.alive_run.iter().chain(&tried.dead_run) {
                         run.iter()
@@ -357,7 +357,7 @@ fn a_node_that_is_down_is_no_part_of_it() {
 #[test]
 fn a_node_that_hangs_keeps_no_cluster_alive() {
     let mut session = session(3, NoWitness, WindowsVersion::Ws2022);
-    let hang = Fault { name: NODE_HUNG, struck: FaultTarget::Host(HostId(1)) };
+    let hang = Fault { name: NODE_HUNG, target: FaultTarget::Host(HostId(1)) };
     session.submit(Command::Inject(hang)).expect("its service runs");
     let matrix = explored(&session);
     let cell = matrix.cell(lost(&[1]));
@@ -368,7 +368,7 @@ fn a_node_that_hangs_keeps_no_cluster_alive() {
 #[test]
 fn a_regroup_at_the_end_of_a_trial_is_no_loss_of_quorum() {
     let mut session = session(16, Disk, WindowsVersion::Ws2022);
-    let hang = Fault { name: NODE_HUNG, struck: FaultTarget::Host(HostId(1)) };
+    let hang = Fault { name: NODE_HUNG, target: FaultTarget::Host(HostId(1)) };
     session.submit(Command::Inject(hang)).expect("its service runs");
     assert_eq!(explored(&session).cell(lost(&[W, 15, 16])).fate(), Some(Alive));
 }
@@ -377,7 +377,7 @@ fn a_regroup_at_the_end_of_a_trial_is_no_loss_of_quorum() {
 fn the_loss_of_the_witness_ends_a_cluster_whose_other_node_hangs() {
     for (witness, host) in [(Disk, 0), (Disk, 1), (FileShare, 0), (FileShare, 1)] {
         let mut session = session(2, witness, WindowsVersion::Ws2022);
-        let hang = Fault { name: NODE_HUNG, struck: FaultTarget::Host(HostId(host)) };
+        let hang = Fault { name: NODE_HUNG, target: FaultTarget::Host(HostId(host)) };
         session.submit(Command::Inject(hang)).expect("its service runs");
         assert_eq!(explored(&session).cell(Lost::WITNESS).fate(), Some(Dead), "{witness:?} {host}");
     }
@@ -388,11 +388,11 @@ fn the_loss_of_the_witness_ends_a_cluster_whose_other_node_hangs() {
 fn a_trial_lasts_until_a_hung_or_slow_node_has_had_its_effect() {
     let labs = [(2, Disk), (2, FileShare), (3, NoWitness), (3, Disk), (4, FileShare)];
     let troubles = [(NODE_HUNG, 0), (NODE_HUNG, 1), (NODE_SLOW, 0), (NODE_SLOW, 1)];
-    for era in [STATIC, WindowsVersion::Ws2022] {
+    for version in [STATIC, WindowsVersion::Ws2022] {
         for ((nodes, witness), (name, host)) in labs.into_iter().flat_map(|lab| troubles.map(|it| (lab, it)))
         {
-            let mut start = session(nodes, witness, era);
-            let fault = Fault { name, struck: FaultTarget::Host(HostId(host)) };
+            let mut start = session(nodes, witness, version);
+            let fault = Fault { name, target: FaultTarget::Host(HostId(host)) };
             start.submit(Command::Inject(fault)).expect("its service runs");
             for cell in explored(&start).cells.iter().filter(|cell| cell.at_once.alive > 0) {
                 let mut engine = start.fork();
@@ -402,7 +402,7 @@ fn a_trial_lasts_until_a_hung_or_slow_node_has_had_its_effect() {
                 for _ in 0..60 {
                     engine.advance_to(engine.now() + SimDuration::from_secs(10), u64::MAX);
                     let runs = engine.model().answering().is_some();
-                    assert!(runs, "{era} {nodes} {witness:?} {name} {host} {:?}", cell.lost);
+                    assert!(runs, "{version} {nodes} {witness:?} {name} {host} {:?}", cell.lost);
                 }
             }
         }
@@ -439,7 +439,7 @@ fn s2d_p3_the_pool_survives_what_the_table_of_microsoft_says() {
         (5, NoWitness, [yes, yes, yes], [yes, yes, yes]),
     ];
     for (nodes, witness, cluster, pool) in rows {
-        let preset = Preset::Spaces { nodes, witness, era: WindowsVersion::Ws2022, is_bare: false };
+        let preset = Preset::Spaces { nodes, witness, version: WindowsVersion::Ws2022, is_bare: false };
         let mut explorer = Explorer::new(&Session::new(Start { preset, seed: 1 })).expect("it runs");
         while !explorer.advance(1_000) {}
         assert_eq!(explorer.matrix().survivability(), cluster, "{preset:?}");

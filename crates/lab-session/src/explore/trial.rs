@@ -33,7 +33,7 @@ pub fn commands(world: &World, lost: Lost) -> Vec<Command> {
     let hosts: Vec<HostId> = lost.nodes.iter().filter_map(|node| world.host_of(node)).collect();
     let power = (!hosts.is_empty()).then_some(Command::CutPower(hosts));
     let witness =
-        Command::Inject(Fault { name: "WitnessLost", struck: FaultTarget::Witness(world.cluster_id()) });
+        Command::Inject(Fault { name: "WitnessLost", target: FaultTarget::Witness(world.cluster_id()) });
     power.into_iter().chain(lost.witness.then_some(witness)).collect()
 }
 
@@ -94,7 +94,7 @@ pub fn standing(world: &World) -> u64 {
 }
 
 fn add_votes(database: &Database, digest: &mut Digest) {
-    digest.plain(&database.era);
+    digest.plain(&database.version);
     digest.u64(database.votes.nodes.bits());
     digest.u32(database.votes.witness.0);
     digest.bool(database.prior_votes.is_some());

@@ -199,7 +199,7 @@ rows! { Order {
     28 => OnlineAlone(group = GROUP);
     29 => ChangeSet(name = "First".into(), change = SetChange::Add(GROUP));
     30 => ChangeDomain(change = DomainChange::Delete("North".into()));
-    31 => RaiseLevel(era = WindowsVersion::Ws2022);
+    31 => RaiseLevel(version = WindowsVersion::Ws2022);
     32 => StopWitness;
     33 => BuiltIn(group = BuiltIn::UserManager, action = BuiltInAction::Move(NODE));
 } }
@@ -207,7 +207,7 @@ coded! { BuiltIn { 0 => AvailableStorage; 1 => UserManager; } }
 coded! { BuiltInAction { 0 => Start; 1 => Stop; 2 => Move(node); } }
 
 coded! { GuestCommand {
-    0 => Deploy(vm, era);
+    0 => Deploy(vm, version);
     1 => AddAdapter { vm, name, switch };
     2 => Connect(nic, switch);
     3 => BindFilter(nic, bound);
@@ -216,7 +216,7 @@ coded! { GuestCommand {
     6 => ResizeVhd(host, path, size);
     7 => ShareVhd(vm, path);
     8 => DetachVhd(vm, path);
-    9 => DeployBooted(vm, era);
+    9 => DeployBooted(vm, version);
 } }
 
 coded! { CloudCommand {
@@ -241,7 +241,7 @@ coded! { Upkeep {
     2 => RemoveVm(vm);
     3 => Trust(host, change);
     4 => Name(action);
-    5 => Upgrade(host, era);
+    5 => Upgrade(host, version);
     6 => Update(begins);
     7 => FormatRefs(host, disk, label, full);
     8 => SetLetter(host, disk, letter);
@@ -386,17 +386,17 @@ record! { Offering { name, memory, offers_ha } }
 
 coded! { Preset {
     0 => Empty;
-    1 => TwoNodeCsv(era);
-    2 => Cluster { nodes, witness, era };
-    3 => Datacenter { nodes, luns, vms, era };
-    4 => GuestCluster { hosts, nodes, storage, witness, era };
-    5 => ThreeDesigns(era);
+    1 => TwoNodeCsv(version);
+    2 => Cluster { nodes, witness, version };
+    3 => Datacenter { nodes, luns, vms, version };
+    4 => GuestCluster { hosts, nodes, storage, witness, version };
+    5 => ThreeDesigns(version);
     6 => Cloud(version);
-    7 => Spaces { nodes, witness, era, is_bare };
+    7 => Spaces { nodes, witness, version, is_bare };
     8 => Imported;
 } }
 
-record! { HostSpec { name, era, edition, processor, stepping, cores, memory } }
+record! { HostSpec { name, version, edition, processor, stepping, cores, memory } }
 record! { NetworkSpec { name, subnet, bandwidth, latency_nanos, loss_permille } }
 record! { NicSpec { host, network, name, address, client, sharing } }
 record! { ArraySpec { name, kind, pool, network } }
@@ -636,12 +636,12 @@ impl Cell for Name {
 impl Cell for Fault {
     fn put(&self, out: &mut Writer) {
         out.text(self.name);
-        self.struck.put(out);
+        self.target.put(out);
     }
 
     fn take(input: &mut Reader<'_>) -> Result<Self, Unreadable> {
         let name = fault::find(&input.text()?).ok_or(Unreadable)?.name;
-        Ok(Self { name, struck: Cell::take(input)? })
+        Ok(Self { name, target: Cell::take(input)? })
     }
 }
 

@@ -36,7 +36,7 @@ pub(super) const NETWORK: NetworkId = NetworkId(2);
 pub(super) const ARRAY: ArrayId = ArrayId(0);
 pub(super) const TARGET: TargetId = TargetId(2);
 pub(super) const FOLDER: &str = r"C:\ClusterStorage\Volume1";
-pub(super) const GUEST_CRASH: Fault = Fault { name: "GuestCrash", struck: FaultTarget::Vm(VM) };
+pub(super) const GUEST_CRASH: Fault = Fault { name: "GuestCrash", target: FaultTarget::Vm(VM) };
 
 /// Every kind of command at least once.
 pub fn commands() -> Vec<Command> {
@@ -185,14 +185,14 @@ fn guests() -> Vec<Command> {
         ..ServiceSpec::clustered("APP1".into(), kind, Some(LunId(2)))
     };
     all.extend(ServiceKind::ALL.map(service).map(Command::AddService));
-    all.push(Command::Inject(Fault { name: "WitnessLost", struck: FaultTarget::Witness(ClusterId(1)) }));
+    all.push(Command::Inject(Fault { name: "WitnessLost", target: FaultTarget::Witness(ClusterId(1)) }));
     all
 }
 
 pub(super) fn host_spec() -> HostSpec {
     HostSpec {
         name: "HV1".into(),
-        era: WindowsVersion::Ws2016,
+        version: WindowsVersion::Ws2016,
         edition: Edition::HyperVServer,
         processor: "Xeon 5550".into(),
         stepping: 5,
@@ -246,7 +246,7 @@ fn hardware() -> Vec<Command> {
         Command::AddHba(HbaSpec { wwpn, npiv: false, ..hba_spec() }),
         Command::SetZone { fabric: NETWORK, name: "Zone1".into(), members },
     ];
-    all.extend(WindowsVersion::ALL.map(|era| Command::AddHost(HostSpec { era, ..host_spec() })));
+    all.extend(WindowsVersion::ALL.map(|version| Command::AddHost(HostSpec { version, ..host_spec() })));
     all.extend(NetworkRole::ALL.map(|role| Command::SetNetworkRole { network: NETWORK, role }));
     let kinds = [ArrayKind::FibreChannel, ArrayKind::Smb];
     all.extend(kinds.map(|kind| Command::AddArray(ArraySpec { kind, network: None, ..array_spec() })));
@@ -278,9 +278,9 @@ fn failures() -> Vec<Command> {
         FaultTarget::Nic(NicId(6)),
     ];
     let faults = fault::ALL.iter().zip(targets.into_iter().cycle());
-    for (kind, struck) in faults {
-        all.push(Command::Inject(Fault { name: kind.name, struck }));
-        all.push(Command::Clear(Fault { name: kind.name, struck }));
+    for (kind, target) in faults {
+        all.push(Command::Inject(Fault { name: kind.name, target }));
+        all.push(Command::Clear(Fault { name: kind.name, target }));
     }
     let moments =
         [Moment::Setup, Moment::Pass(3), Moment::StopAndCopy, Moment::Handover, Moment::Announcement];

@@ -26,7 +26,11 @@ fn all_commands() -> Recipe {
         times.zip(samples::commands()).map(|(time, command)| Entry::new(time, command)).collect();
     let present = at(100_000);
     let start = Start {
-        preset: Preset::Cluster { nodes: 3, witness: WitnessKind::FileShare, era: WindowsVersion::Ws2016 },
+        preset: Preset::Cluster {
+            nodes: 3,
+            witness: WitnessKind::FileShare,
+            version: WindowsVersion::Ws2016,
+        },
         seed: u64::MAX,
     };
     Recipe { start, commands, present, shown: at(77), check: 0xdead_beef, aside: None }
@@ -301,7 +305,7 @@ fn another_kind_and_a_later_version_are_told_from_damage() {
 fn a_start_that_cannot_be_built_is_named() {
     let mut recipe = Recipe::of(&two_nodes());
     recipe.start.preset =
-        Preset::Cluster { nodes: 17, witness: WitnessKind::None, era: WindowsVersion::Ws2008R2 };
+        Preset::Cluster { nodes: 17, witness: WitnessKind::None, version: WindowsVersion::Ws2008R2 };
     let link = recipe.encode().expect("it is small");
     assert!(matches!(decode(&link), Err(LinkError::Start(_))));
 }
@@ -336,7 +340,7 @@ fn no_changed_link_is_accepted() {
 
 /// The commands of a preset as if typed, followed by `vms` VMs that are each created, clustered and started.
 fn typed(nodes: u32, vms: u32) -> Recipe {
-    let preset = Preset::Cluster { nodes, witness: WitnessKind::Disk, era: WindowsVersion::Ws2012R2 };
+    let preset = Preset::Cluster { nodes, witness: WitnessKind::Disk, version: WindowsVersion::Ws2012R2 };
     let (mut time, mut commands) = (SimTime::ZERO, Vec::new());
     for step in preset.steps() {
         match step {

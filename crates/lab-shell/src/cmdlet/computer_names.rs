@@ -73,7 +73,7 @@ pub(super) fn hyper_v_clusters(run: &Invocation<'_>) -> Vec<ClusterId> {
         let name = &world.clusters[cluster].name;
         let is_meant = name.is(world.short_name(given)) || shared_address(world, given)?.name == *name;
         // Virtual Machine Cluster WMI came in the same version as Storage Spaces Direct.
-        let has_view = lab_cluster::tool_rules(world.about(Some(cluster)).database()?.era).shows_s2d;
+        let has_view = lab_cluster::tool_rules(world.about(Some(cluster)).database()?.version).shows_s2d;
         (is_meant && has_view).then_some(cluster)
     };
     run.names_given.iter().filter_map(named).collect()

@@ -16,7 +16,7 @@ pub(super) fn start_named_guests(run: &mut Invocation<'_>) -> Result<(), ErrorRe
         }
         let named = world.vms.iter().find(|(_, vm)| vm.name.is(name)).map(|(id, _)| id);
         let Some(vm) = named.filter(|vm| !world.running_on(*vm).is_empty()) else { continue };
-        let command = Command::Guest(GuestCommand::DeployBooted(vm, world.hosts[world.vm_place(vm)].era));
+        let command = Command::Guest(GuestCommand::DeployBooted(vm, world.hosts[world.vm_place(vm)].version));
         // If the lab refuses, the cmdlet itself says that the VM has no guest.
         if run.refusal_of(&command)?.is_none() {
             run.submit(command)?;

@@ -295,7 +295,8 @@ fn matching(run: &mut Invocation<'_>, pattern: &str) -> Result<Vec<&'static str>
 /// Only two versions are known (facts: powershell §2); reading another is a gap.
 fn object(run: &Invocation<'_>, name: &'static str) -> Object {
     let object = Object::new("PSModuleInfo").with("Name", name);
-    let oldest = run.world().hosts.values().map(|host| lab_cluster::tool_rules(host.era).nt_version).min();
+    let oldest =
+        run.world().hosts.values().map(|host| lab_cluster::tool_rules(host.version).nt_version).min();
     match name == "FailoverClusters" && oldest >= Some((6, 3)) || name == "Hyper-V" && oldest >= Some((10, 0))
     {
         true => object.with_hidden("Version", lab_script::dotnet::version("2.0.0.0")),

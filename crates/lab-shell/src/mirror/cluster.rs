@@ -180,7 +180,7 @@ fn move_line(world: &World, group: GroupId, to: Option<NodeId>, kind: MoveKind) 
         MoveKind::Live
             if is_vm
                 && world.database().is_some_and(|database| {
-                    lab_cluster::tool_rules(database.era).migration_type_parameter
+                    lab_cluster::tool_rules(database.version).migration_type_parameter
                 }) =>
         {
             line.raw("MigrationType", "Live")

@@ -23,8 +23,8 @@ pub(super) fn zone(world: &World, fabric: NetworkId, name: &Name, members: &Zone
     if *members == ZoneMembers::default() {
         return Line::new("Remove-LabZone").arg(name.as_str()).name("Fabric", fabric.as_str());
     }
-    let names = |struck: &mut dyn Iterator<Item = FaultTarget>| -> Vec<Name> {
-        struck.map(|struck| lab_view::record::struck(world, struck).into()).collect()
+    let names = |target: &mut dyn Iterator<Item = FaultTarget>| -> Vec<Name> {
+        target.map(|target| lab_view::record::target_name(world, target).into()).collect()
     };
     let groups = [
         ("Initiator", names(&mut members.ports.iter().copied().map(FaultTarget::Nic))),

@@ -20,11 +20,11 @@ pub(super) fn guest(world: &World, command: &GuestCommand) -> Line {
         world.nic_on_record(*nic).map_or((HostId(u32::MAX), "?"), |nic| (nic.host, nic.name.as_str()))
     };
     match command {
-        GuestCommand::Deploy(id, era) => {
-            Line::new("Install-LabGuest").arg(vm(world, *id).as_str()).raw("Era", era.short())
+        GuestCommand::Deploy(id, version) => {
+            Line::new("Install-LabGuest").arg(vm(world, *id).as_str()).raw("Era", version.short())
         }
-        GuestCommand::DeployBooted(id, era) => {
-            guest(world, &GuestCommand::Deploy(*id, *era)).switch("Booted", true)
+        GuestCommand::DeployBooted(id, version) => {
+            guest(world, &GuestCommand::Deploy(*id, *version)).switch("Booted", true)
         }
         GuestCommand::AddAdapter { vm, name, switch } => {
             of_vm("Add-VMNetworkAdapter", *vm).name("Name", name.as_str()).name("SwitchName", switch.as_str())

@@ -84,7 +84,7 @@ pub(super) fn cancel(world: &World, id: MigrationId) -> Line {
 pub(super) fn add_host(spec: &HostSpec) -> Line {
     Line::new("New-LabHost")
         .arg(spec.name.as_str())
-        .raw("Era", spec.era.short())
+        .raw("Era", spec.version.short())
         .raw("Edition", edition_word(spec.edition))
         .name("Processor", spec.processor.as_str())
         .raw("Stepping", spec.stepping)
@@ -190,13 +190,13 @@ pub(super) fn faults_at(world: &World, at: Moment, faults: &[Fault]) -> Line {
 }
 
 fn target(world: &World, fault: Fault) -> Name {
-    match fault.struck {
+    match fault.target {
         FaultTarget::Array(id) => array(world, id),
         FaultTarget::Host(host) => world.host_name(host),
         FaultTarget::Vm(id) => vm(world, id),
         FaultTarget::Network(id) => network(world, id),
         FaultTarget::Witness(_) | FaultTarget::Cluster(_) | FaultTarget::Nic(_) | FaultTarget::Drive(_) => {
-            lab_view::record::struck(world, fault.struck).into()
+            lab_view::record::target_name(world, fault.target).into()
         }
     }
 }

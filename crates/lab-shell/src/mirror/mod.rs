@@ -234,30 +234,30 @@ pub fn start(start: &Start) -> String {
         Preset::Cloud(version) => {
             line.arg("cloud").name("CloudStack", version.map_or("None", lab_cloud::Version::name))
         }
-        Preset::Spaces { nodes, witness, era, is_bare } => line
+        Preset::Spaces { nodes, witness, version, is_bare } => line
             .arg(Preset::SPACES)
             .raw("Nodes", nodes)
             .raw("Witness", witness.name())
-            .raw("Era", era.short())
+            .raw("Era", version.short())
             .switch("Bare", is_bare),
-        Preset::ThreeDesigns(era) => line.arg("three-designs").raw("Era", era.short()),
-        Preset::GuestCluster { hosts, nodes, storage, witness, era } => line
+        Preset::ThreeDesigns(version) => line.arg("three-designs").raw("Era", version.short()),
+        Preset::GuestCluster { hosts, nodes, storage, witness, version } => line
             .arg("guest-cluster")
             .raw("Hosts", hosts)
             .raw("Nodes", nodes)
             .raw("Storage", storage.name())
             .raw("Witness", witness.name())
-            .raw("Era", era.short()),
-        Preset::TwoNodeCsv(era) => line.arg("two-node-csv").raw("Era", era.short()),
-        Preset::Cluster { nodes, witness, era } => {
-            line.arg("cluster").raw("Nodes", nodes).raw("Witness", witness.name()).raw("Era", era.short())
+            .raw("Era", version.short()),
+        Preset::TwoNodeCsv(version) => line.arg("two-node-csv").raw("Era", version.short()),
+        Preset::Cluster { nodes, witness, version } => {
+            line.arg("cluster").raw("Nodes", nodes).raw("Witness", witness.name()).raw("Era", version.short())
         }
-        Preset::Datacenter { nodes, luns, vms, era } => line
+        Preset::Datacenter { nodes, luns, vms, version } => line
             .arg("datacenter")
             .raw("Nodes", nodes)
             .raw("Luns", luns)
             .raw("VMs", vms)
-            .raw("Era", era.short()),
+            .raw("Era", version.short()),
     };
     line.number("Seed", start.seed).done()
 }

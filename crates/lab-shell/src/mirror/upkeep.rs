@@ -29,7 +29,7 @@ pub(super) fn upkeep(world: &World, command: &Upkeep) -> Line {
         Upkeep::Name(NameAction::Start) => Line::new("Start-ClusterResource").arg("Cluster Name"),
         Upkeep::Name(NameAction::Stop) => Line::new("Stop-ClusterResource").arg("Cluster Name"),
         Upkeep::Name(NameAction::Repair) => Line::new("Repair-ClusterNameAccount"),
-        Upkeep::Upgrade(host, era) => of_host("Update-LabHost", host).raw("Era", era.short()),
+        Upkeep::Upgrade(host, version) => of_host("Update-LabHost", host).raw("Era", version.short()),
         Upkeep::Update(true) => Line::new("Invoke-CauRun").switch("Force", true).switch("AsJob", true),
         Upkeep::Update(false) => Line::new("Stop-CauRun").switch("Force", true),
         Upkeep::UpdateWithRepairTimeout(options, minutes) => {

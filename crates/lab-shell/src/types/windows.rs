@@ -30,8 +30,8 @@ const VOLUME: View = table("Volume", "a volume", &OLDER_COLUMNS)
     ]);
 static NEWER_VOLUME: View = View { columns: &volume_columns("FriendlyName", "FileSystemType"), ..VOLUME };
 
-pub(crate) fn volume_view(era: lab_units::WindowsVersion) -> &'static View {
-    if lab_cluster::tool_rules(era).shows_file_system_type { &NEWER_VOLUME } else { &VOLUME }
+pub(crate) fn volume_view(version: lab_units::WindowsVersion) -> &'static View {
+    if lab_cluster::tool_rules(version).shows_file_system_type { &NEWER_VOLUME } else { &VOLUME }
 }
 
 const fn volume_columns(label: &'static str, file_system: &'static str) -> [Column; 8] {

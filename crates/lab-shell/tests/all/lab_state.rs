@@ -16,7 +16,7 @@ fn every_preset_is_built_with_2022_by_default() {
         let mut session = empty_lab();
         Shell::new().run(&["Use-LabPreset", name].join(" "), &mut session);
         let host = session.world().hosts.values().next().expect("it has a host");
-        assert_eq!(host.era, WindowsVersion::Ws2022, "{name}");
+        assert_eq!(host.version, WindowsVersion::Ws2022, "{name}");
     }
 }
 

@@ -45,9 +45,9 @@ impl Lab {
         lab
     }
 
-    pub(crate) fn enabled(era: WindowsVersion, nodes: Vec<Node>, drives: &[Order]) -> Lab {
+    pub(crate) fn enabled(version: WindowsVersion, nodes: Vec<Node>, drives: &[Order]) -> Lab {
         let mut lab = Lab(Spaces::default());
-        (lab.0.rules, lab.0.nodes) = (Rules::of(era), nodes);
+        (lab.0.rules, lab.0.nodes) = (Rules::of(version), nodes);
         lab.0.has_witness = true;
         drives.iter().for_each(|order| lab.obey(order.clone()));
         lab.obey(Order::Enable(Config::default(), Some("Pool".into())));

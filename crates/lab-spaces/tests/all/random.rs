@@ -65,8 +65,8 @@ impl Run {
         let hosts: Vec<_> = (0..=count).map(|host| Node { rack: rack(host), ..node(host) }).collect();
         let kinds = [(4, Media::Ssd), (2, Media::Nvme), (3, Media::Hdd)]
             .map(|(each, media)| drives(0..count + 1, each, media, 200));
-        let era = [Ws2016, Ws2019, Ws2022, Ws2025, Ws2025][rng.below(5) as usize];
-        let lab = Lab::enabled(era, hosts[..count as usize].to_vec(), &kinds[..=rng.below(3) as usize]);
+        let version = [Ws2016, Ws2019, Ws2022, Ws2025, Ws2025][rng.below(5) as usize];
+        let lab = Lab::enabled(version, hosts[..count as usize].to_vec(), &kinds[..=rng.below(3) as usize]);
         Run { lab, hosts, media_fail: rng.below(2) == 0, rng }
     }
 

@@ -40,16 +40,21 @@ impl Dice {
 }
 
 fn preset(dice: &mut Dice) -> String {
-    let (nodes, era) = (1 + dice.0.below(8), dice.pick(&["2012R2", "2016", "2022"]));
-    let witness =
-        dice.pick(&["None", "Disk", "FileShare", "DiskOnly", if era == "2012R2" { "Disk" } else { "Cloud" }]);
+    let (nodes, version) = (1 + dice.0.below(8), dice.pick(&["2012R2", "2016", "2022"]));
+    let witness = dice.pick(&[
+        "None",
+        "Disk",
+        "FileShare",
+        "DiskOnly",
+        if version == "2012R2" { "Disk" } else { "Cloud" },
+    ]);
     let (luns, vms) = (1 + dice.0.below(6), 1 + dice.0.below(5 * nodes));
     let preset = match dice.0.below(12) {
-        0..=3 => format!("cluster -Nodes {nodes} -Witness {witness} -Era {era}"),
-        4..=6 => format!("datacenter -Nodes {nodes} -Luns {luns} -Vms {vms} -Era {era}"),
-        7 | 8 => format!("two-node-csv -Era {era}"),
-        9 => format!("guest-cluster -Hosts {} -Era {era}", nodes.clamp(2, 4)),
-        10 => format!("three-designs -Era {era}"),
+        0..=3 => format!("cluster -Nodes {nodes} -Witness {witness} -Era {version}"),
+        4..=6 => format!("datacenter -Nodes {nodes} -Luns {luns} -Vms {vms} -Era {version}"),
+        7 | 8 => format!("two-node-csv -Era {version}"),
+        9 => format!("guest-cluster -Hosts {} -Era {version}", nodes.clamp(2, 4)),
+        10 => format!("three-designs -Era {version}"),
         _ => "cloud".to_owned(),
     };
     format!("Use-LabPreset {preset}")

@@ -78,7 +78,7 @@ mod tests {
     use crate::availability::{Cause, Ledger};
 
     fn three_nodes() -> Engine<World> {
-        Preset::Cluster { nodes: 3, witness: WitnessKind::None, era: WindowsVersion::Ws2008R2 }.start(1)
+        Preset::Cluster { nodes: 3, witness: WitnessKind::None, version: WindowsVersion::Ws2008R2 }.start(1)
     }
 
     fn hosts(engine: &Engine<World>) -> Vec<HostId> {

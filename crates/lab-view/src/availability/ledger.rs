@@ -194,19 +194,19 @@ impl Ledger {
                 Some(account) => account.cuts.begin(Reason::Unreachable, at),
                 None => (),
             },
-            Event::FaultInjected(Fault { name: GUEST_HUNG, struck: FaultTarget::Vm(vm) }) => {
+            Event::FaultInjected(Fault { name: GUEST_HUNG, target: FaultTarget::Vm(vm) }) => {
                 self.hung.insert(*vm);
                 self.begin(*vm, Reason::Hung, at);
             }
-            Event::FaultCleared(Fault { name: GUEST_HUNG, struck: FaultTarget::Vm(vm) }) => {
+            Event::FaultCleared(Fault { name: GUEST_HUNG, target: FaultTarget::Vm(vm) }) => {
                 self.hung.remove(vm);
                 self.end(*vm, |reason| reason == Reason::Hung, at);
             }
-            Event::FaultInjected(Fault { name: VM_PAUSED, struck: FaultTarget::Vm(vm) }) => {
+            Event::FaultInjected(Fault { name: VM_PAUSED, target: FaultTarget::Vm(vm) }) => {
                 self.paused.insert(*vm);
                 self.count_pause(*vm, at);
             }
-            Event::FaultCleared(Fault { name: VM_PAUSED, struck: FaultTarget::Vm(vm) }) => {
+            Event::FaultCleared(Fault { name: VM_PAUSED, target: FaultTarget::Vm(vm) }) => {
                 self.paused.remove(vm);
                 self.end(*vm, |reason| reason == Reason::Paused, at);
             }

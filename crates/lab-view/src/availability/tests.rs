@@ -99,7 +99,7 @@ fn from_2016_on_a_lost_node_costs_detection_the_resiliency_period_and_a_restart(
 fn a_frozen_disk_is_no_time_in_which_the_machine_answers() {
     let mut engine = Preset::TwoNodeCsv(WindowsVersion::Ws2019).start(1);
     let array = engine.model().arrays.ids().next().expect("there is an array");
-    let fault = Fault { name: "ArrayDown", struck: lab_world::fault::FaultTarget::Array(array) };
+    let fault = Fault { name: "ArrayDown", target: lab_world::fault::FaultTarget::Array(array) };
     engine.submit(Command::Inject(fault)).expect("it is up");
     wait(&mut engine, 90);
     let web1 = web1(&engine);
@@ -141,8 +141,8 @@ fn what_was_saved_on_order_is_neither_up_nor_lost() {
 fn a_crashed_guest_is_found_at_once_and_started_again() {
     let mut engine = two_nodes();
     let name = "GuestCrash";
-    let struck = lab_world::fault::FaultTarget::Vm(WEB1);
-    engine.submit(Command::Inject(Fault { name, struck })).expect("it runs");
+    let target = lab_world::fault::FaultTarget::Vm(WEB1);
+    engine.submit(Command::Inject(Fault { name, target })).expect("it runs");
     wait(&mut engine, 60);
     assert_eq!(causes(&web1(&engine)), [Cause::Waiting, Cause::Restart, Cause::Boot]);
 }

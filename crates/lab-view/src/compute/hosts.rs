@@ -15,7 +15,7 @@ pub struct HostView {
     pub name: Name,
     /// On, off, starting or shutting down.
     pub power: Power,
-    pub era: WindowsVersion,
+    pub version: WindowsVersion,
     /// `Datacenter`.
     pub edition: &'static str,
     /// The processor with its stepping.
@@ -164,7 +164,7 @@ fn host_view(world: &World, id: HostId, host: &Host, nics: Vec<NicView>, vms: Ve
         id,
         name: host.name.clone(),
         power: host.power,
-        era: host.era,
+        version: host.version,
         edition: host.edition.title(),
         processor: format!("{}, stepping {}", host.processor, host.stepping),
         memory: host.memory,

@@ -78,7 +78,8 @@ mod tests {
 
     #[test]
     fn all_at_once_is_the_same_as_one_by_one_through_moves_and_failures() {
-        let mut run = Preset::Datacenter { nodes: 4, luns: 2, vms: 12, era: WindowsVersion::Ws2016 }.start(1);
+        let mut run =
+            Preset::Datacenter { nodes: 4, luns: 2, vms: 12, version: WindowsVersion::Ws2016 }.start(1);
         is_as_asked_one_by_one(run.model(), "at first");
         let hosts: Vec<HostId> = run.model().hosts.ids().collect();
         let group = run.model().vms.values().find_map(|vm| vm.group).expect("there are roles");

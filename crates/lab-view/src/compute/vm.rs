@@ -157,7 +157,8 @@ mod tests {
     /// Only a paused node is left. The VM and the volume show as failed, not as offline or online.
     #[test]
     fn what_the_cluster_gave_up_is_failed_everywhere() {
-        let mut run = Preset::Datacenter { nodes: 2, luns: 1, vms: 2, era: WindowsVersion::Ws2016 }.start(1);
+        let mut run =
+            Preset::Datacenter { nodes: 2, luns: 1, vms: 2, version: WindowsVersion::Ws2016 }.start(1);
         let wait = |run: &mut lab_kernel::Engine<World>, secs| {
             run.advance_to(run.now() + SimDuration::from_secs(secs), u64::MAX);
         };

@@ -20,7 +20,8 @@ const DRAIN: &str = "A drain pauses a node and then moves its roles. It fails if
 /// The caller sets the reporter.
 pub(super) fn describe<'a>(world: &'a World, host: HostId, event: &ClusterEvent) -> Description<'a> {
     let new = |name| Description::new(world, name);
-    let applies = |rule: fn(&Rules) -> bool| known(world).is_some_and(|database| rule(rules(database.era)));
+    let applies =
+        |rule: fn(&Rules) -> bool| known(world).is_some_and(|database| rule(rules(database.version)));
     match event {
         // Membership
         ClusterEvent::NodeJoined(node) => {

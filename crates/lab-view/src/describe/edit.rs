@@ -5,15 +5,15 @@ use lab_world::converged::NetworkEdit;
 use lab_world::fault::FaultTarget;
 use lab_world::upkeep::edit::{Edit, FileEdit, HostEdit, Stored, TargetEdit, VmEdit};
 
-use crate::record::struck;
+use crate::record::target_name;
 
 /// The kind and the name of the machine that was changed.
 pub(super) fn subject(world: &World, edit: &Edit) -> (&'static str, String) {
     match edit {
-        Edit::Vm(vm, _) => ("vm", struck(world, FaultTarget::Vm(*vm))),
+        Edit::Vm(vm, _) => ("vm", target_name(world, FaultTarget::Vm(*vm))),
         Edit::Host(host, _) | Edit::File(host, _) => ("host", world.host_name(*host).to_string()),
         Edit::Network(edit) => match (&**edit, edit.host()) {
-            (NetworkEdit::VmBandwidth(vm, ..), _) => ("vm", struck(world, FaultTarget::Vm(*vm))),
+            (NetworkEdit::VmBandwidth(vm, ..), _) => ("vm", target_name(world, FaultTarget::Vm(*vm))),
             (_, Some(host)) => ("host", world.host_name(host).to_string()),
             (_, None) => ("lab", "The lab".to_owned()),
         },

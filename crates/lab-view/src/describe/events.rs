@@ -28,7 +28,7 @@ pub(super) fn describe<'a>(world: &'a World, event: &Event) -> Description<'a> {
     let of_fault = |name, fault: &Fault| {
         new(name)
             .field("fault", &fault.name)
-            .field("target", &fault.struck)
+            .field("target", &fault.target)
             .detail("it", &target_name(world, *fault))
     };
     match event {
@@ -541,7 +541,7 @@ const fn on_off(on: bool) -> &'static str {
 
 /// The target of a failure as a sentence names it.
 fn target_name(world: &World, fault: Fault) -> String {
-    match fault.struck {
+    match fault.target {
         FaultTarget::Nic(nic) => {
             format!("{} of {}", nic.text(world), world.nic_on_record(nic).map(|nic| nic.host).text(world))
         }

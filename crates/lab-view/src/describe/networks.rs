@@ -45,7 +45,7 @@ pub(crate) fn reword<'a>(plain: Description<'a>, event: &Event) -> Description<'
         |id| world.teams().iter().flat_map(|it| &it.members).any(|it| world.nics[*it].network == id);
     match *event {
         Event::NetworkCut { network, pairs: 0 }
-        | Event::FaultInjected(Fault { name: "NetworkDown", struck: FaultTarget::Network(network) })
+        | Event::FaultInjected(Fault { name: "NetworkDown", target: FaultTarget::Network(network) })
             if is_switch(network) =>
         {
             plain.detail("switch", &network).text("The switch {switch} went down.")

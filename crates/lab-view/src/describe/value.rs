@@ -9,7 +9,7 @@ use lab_units::{
 use lab_world::World;
 use lab_world::fault::FaultTarget;
 
-use crate::record::{node_name, node_names, struck};
+use crate::record::{node_name, node_names, target_name};
 use crate::text::span;
 
 pub(crate) trait Value {
@@ -48,7 +48,7 @@ macro_rules! looked_up {
     )*};
 }
 looked_up!(
-    FaultTarget: struck,
+    FaultTarget: target_name,
     CsvId: |world: &World, id| or_former(world.csvs.get(id).map(|it| &it.folder), &world.former_csvs, id),
     LunId: |world: &World, id| world.lun_name(id).to_string(),
     ArrayId: |world: &World, id| world.array_name(id).to_string(),

@@ -9,7 +9,7 @@ use lab_world::upkeep::UpkeepEvent;
 use lab_world::{Event, World};
 
 use super::kind::Kind;
-use crate::record::{cluster_of_reporter, entry, host_of_or_former, struck};
+use crate::record::{cluster_of_reporter, entry, host_of_or_former, target_name};
 
 /// The newest event about an object's state. For a host, only events of its power, service and membership count.
 /// Events of clusters other than `within` are left out.
@@ -116,7 +116,7 @@ fn failed_witness(world: &World, event: &Event) -> Option<String> {
     let Event::Cluster { note: ClusterEvent::WitnessFailed(witness), .. } = event else { return None };
     let cluster = cluster_of(world, event)?;
     (world.about(Some(cluster)).configured_witness() == Some(*witness))
-        .then(|| struck(world, FaultTarget::Witness(cluster)))
+        .then(|| target_name(world, FaultTarget::Witness(cluster)))
 }
 
 /// True if this is the name of a core group whose witness failed or was stopped in this event, and is so now.

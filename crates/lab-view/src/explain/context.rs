@@ -34,7 +34,7 @@ pub(super) fn describe<'a>(past: &Lookback<'a>, cause: Option<&Record<Event>>) -
             "Hyper-V pauses a VM whose disk does not answer in time, and resumes it when the disk is back.",
         ),
         (Event::VmStopped { host, why: VmStop::StorageLost, .. }, _)
-            if world.hosts.get(*host).is_some_and(|it| !host_rules(it.era).storage_resiliency) =>
+            if world.hosts.get(*host).is_some_and(|it| !host_rules(it.version).storage_resiliency) =>
         {
             plain.rule(
                 "facts: roles §8",

@@ -28,7 +28,7 @@ impl<'a> Lookback<'a> {
         };
         // A former witness counts too, so only the disks that hold data are ruled out.
         let may_be_witness = lun.is_none_or(|lun| self.world.csvs.values().all(|csv| csv.lun != lun));
-        let at = |fault: &Fault| match fault.struck {
+        let at = |fault: &Fault| match fault.target {
             FaultTarget::Host(_) if [NODE_SLOW, NODE_HUNG].contains(&fault.name) && !may_be_witness => false,
             FaultTarget::Host(id) => id == host || id == self.world.host_under(host),
             FaultTarget::Array(id) => Some(id) == array,

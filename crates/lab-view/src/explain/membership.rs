@@ -91,7 +91,7 @@ impl<'a> Lookback<'a> {
             | Event::NicAdminStatus { nic, enabled: true } => {
                 self.world.nic_on_record(*nic).is_some_and(|nic| ends(nic.host) && nic.network == network)
             }
-            Event::FaultCleared(fault) => match fault.struck {
+            Event::FaultCleared(fault) => match fault.target {
                 FaultTarget::Nic(nic) => self.world.nic_on_record(nic).is_some_and(|nic| ends(nic.host)),
                 FaultTarget::Network(id) => id == network,
                 FaultTarget::Host(id) => ends(id),

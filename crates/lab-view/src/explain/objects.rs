@@ -212,7 +212,7 @@ fn witness(world: &World) -> ObjectRef {
 }
 
 fn of_fault(world: &World, fault: Fault) -> Vec<ObjectRef> {
-    vec![match fault.struck {
+    vec![match fault.target {
         FaultTarget::Drive(id) => {
             return world.drives().filter(|it| it.id == id).map(|it| Host(it.host)).collect();
         }

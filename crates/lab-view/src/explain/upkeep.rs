@@ -55,7 +55,7 @@ impl<'a> Lookback<'a> {
         self.newest(&|event| match event {
             Event::DiskLoadSet { vm: id, .. }
             | Event::Upkeep(UpkeepEvent::Vm(id, VmChange::Checkpoint(_))) => *id == vm,
-            Event::FaultInjected(fault) => fault.name == fault::BACKUP && fault.struck == FaultTarget::Vm(vm),
+            Event::FaultInjected(fault) => fault.name == fault::BACKUP && fault.target == FaultTarget::Vm(vm),
             _ => false,
         })
     }
@@ -81,8 +81,8 @@ impl<'a> Lookback<'a> {
         self.newest(&|event| match (event, failure) {
             (Event::FaultInjected(fault), _) => {
                 fault.name == name
-                    && (matches!(fault.struck, FaultTarget::Cluster(_))
-                        || vm.map(FaultTarget::Vm) == Some(fault.struck))
+                    && (matches!(fault.target, FaultTarget::Cluster(_))
+                        || vm.map(FaultTarget::Vm) == Some(fault.target))
             }
             (Event::Upkeep(UpkeepEvent::Trust(_, TrustChange::Clock(seconds))), VmFailure::ClockSkew) => {
                 *seconds != 0

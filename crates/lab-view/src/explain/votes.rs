@@ -82,7 +82,8 @@ impl<'a> Lookback<'a> {
         let staying: NodeSet =
             self.members(host)?.minus(self.leaving_nodes()).iter().filter(weighted).collect();
         let without = staying.minus(voters);
-        let is_tie = (rules(database.era).tie_breaker || database.witness.is_none() && staying.len() == 2)
+        let is_tie = (rules(database.version).tie_breaker
+            || database.witness.is_none() && staying.len() == 2)
             && staying.len().is_multiple_of(2)
             && without.len() == 1;
         is_tie.then(|| {

@@ -62,6 +62,6 @@ fn first_in_force(
     target: FaultTarget,
     words: &[(&str, Mark, &'static str)],
 ) -> Option<(Mark, &'static str)> {
-    let is_in_force = |name| session.world().faults.iter().any(|it| it.struck == target && it.name == name);
+    let is_in_force = |name| session.world().faults.iter().any(|it| it.target == target && it.name == name);
     words.iter().find(|(name, ..)| is_in_force(*name)).map(|(_, mark, words)| (*mark, *words))
 }

@@ -48,7 +48,7 @@ pub fn guest_trouble(world: &World, vm: VmId) -> Option<(Mark, &'static str)> {
 
 /// For a caller without a ledger. The World knows every reason that turns a running VM amber or red.
 pub fn mark(world: &World, id: VmId) -> (Mark, &'static str) {
-    let is_paused = world.faults.contains(&Fault { name: VM_PAUSED, struck: FaultTarget::Vm(id) });
+    let is_paused = world.faults.contains(&Fault { name: VM_PAUSED, target: FaultTarget::Vm(id) });
     let down = (world.is_hung(id).then_some(Reason::Hung))
         .or(is_paused.then_some(Reason::Paused))
         .or(world.is_cut_off(id).then_some(Reason::Unreachable));

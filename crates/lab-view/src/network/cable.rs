@@ -21,7 +21,7 @@ pub enum CableFault {
 impl CableFault {
     /// A virtual adapter of a host has no cable, so it is never unplugged.
     pub fn of(world: &World, nic: NicId) -> Option<Self> {
-        let has = |name| world.faults.iter().any(|it| it.struck == FaultTarget::Nic(nic) && it.name == name);
+        let has = |name| world.faults.iter().any(|it| it.target == FaultTarget::Nic(nic) && it.name == name);
         let is_pulled = is_pulled_storage_cable(world, nic);
         if !world.nics[nic].enabled || is_pulled && !carries_other_traffic(world, nic) {
             let is_plugged_in = world.nics[nic].is_disabled && !world.nics[nic].is_pulled;

@@ -10,7 +10,7 @@ const SHARED: &str = r"C:\ClusterStorage\Volume1";
 
 fn cluster(witness: WitnessKind) -> Session {
     Session::new(Start {
-        preset: Preset::Cluster { nodes: 2, witness, era: WindowsVersion::Ws2022 },
+        preset: Preset::Cluster { nodes: 2, witness, version: WindowsVersion::Ws2022 },
         seed: 1,
     })
 }

@@ -46,7 +46,7 @@ impl Failure {
     /// The command that injects it for this guest.
     pub fn against(self, world: &World, guest: HostId) -> Option<Command> {
         let (vm, host) = (world.vm_of(guest)?, world.host_under(guest));
-        let inject = |name| Command::Inject(Fault { name, struck: FaultTarget::Vm(vm) });
+        let inject = |name| Command::Inject(Fault { name, target: FaultTarget::Vm(vm) });
         Some(match self {
             Self::GuestCrash => inject("GuestCrash"),
             Self::PatchRestart => Command::Restart(guest),

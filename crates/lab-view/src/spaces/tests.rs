@@ -16,7 +16,7 @@ fn lab(nodes: u32) -> Session {
     let preset = Preset::Spaces {
         nodes,
         witness: WitnessKind::FileShare,
-        era: WindowsVersion::Ws2022,
+        version: WindowsVersion::Ws2022,
         is_bare: false,
     };
     Session::new(Start { preset, seed: 1 })
@@ -56,7 +56,7 @@ fn explained(lab: &Session) -> String {
 fn e6_a_pulled_drive_is_missed_and_then_rebuilt() {
     let mut lab = lab(4);
     assert_eq!(Summary::of_copies(&lab, lab.origin()), None);
-    give(&mut lab, Command::Inject(Fault { name: "DriveLost", struck: FaultTarget::Drive(DriveId(0)) }), 60);
+    give(&mut lab, Command::Inject(Fault { name: "DriveLost", target: FaultTarget::Drive(DriveId(0)) }), 60);
     expect![[r#"
         Volume1 is online, but lacks its copies on the drive WP0001 of N1.
         The pool waits 15 minutes for a missing drive, and then retires it. No node can be drained meanwhile.
@@ -78,7 +78,7 @@ fn e6_a_pulled_drive_is_missed_and_then_rebuilt() {
 fn the_wait_for_a_pulled_drive_counts_down_to_its_repair() {
     let mut lab = lab(4);
     let pulled = lab.now();
-    give(&mut lab, Command::Inject(Fault { name: "DriveLost", struck: FaultTarget::Drive(DriveId(0)) }), 60);
+    give(&mut lab, Command::Inject(Fault { name: "DriveLost", target: FaultTarget::Drive(DriveId(0)) }), 60);
     let end = summary(&lab).deadline.expect("the pool waits");
     assert_eq!(end.since(pulled), SimDuration::from_secs(900));
     lab.advance_to(end, u64::MAX);
@@ -87,7 +87,7 @@ fn the_wait_for_a_pulled_drive_counts_down_to_its_repair() {
 
 #[test]
 fn j3_a_suspended_repair_names_the_node_that_it_waits_for() {
-    let fails = Command::Inject(Fault { name: "DriveFailed", struck: FaultTarget::Drive(DriveId(8)) });
+    let fails = Command::Inject(Fault { name: "DriveFailed", target: FaultTarget::Drive(DriveId(8)) });
     let mut lab = lab(3);
     give(&mut lab, fails.clone(), 0);
     give(&mut lab, Command::CutPower(vec![HostId(2)]), 900);
@@ -102,7 +102,7 @@ fn j3_a_suspended_repair_names_the_node_that_it_waits_for() {
 
 #[test]
 fn a_new_drive_is_empty_and_not_out_of_date_until_it_has_its_copies() {
-    let fault = Fault { name: "DriveFailed", struck: FaultTarget::Drive(DriveId(1)) };
+    let fault = Fault { name: "DriveFailed", target: FaultTarget::Drive(DriveId(1)) };
     let mut lab = lab(3);
     give(&mut lab, Command::Inject(fault), 5);
     give(&mut lab, Command::Clear(fault), 60);

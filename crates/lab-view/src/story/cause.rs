@@ -257,9 +257,9 @@ pub(super) fn command_sentence(world: &World, command: &Command) -> Option<Strin
     let action = match command {
         Command::CutPower(all) => return Some(format!("The power of {} was cut.", hosts(all))),
         Command::InjectAt { at, faults } => {
-            let mut struck = faults.iter().map(|fault| sentence(world, &Event::FaultInjected(*fault)));
-            let first = struck.next()?.trim_end_matches('.').to_owned();
-            let all = [first].into_iter().chain(struck.map(|it| clause(&it)));
+            let mut target = faults.iter().map(|fault| sentence(world, &Event::FaultInjected(*fault)));
+            let first = target.next()?.trim_end_matches('.').to_owned();
+            let all = [first].into_iter().chain(target.map(|it| clause(&it)));
             return Some(format!("{} during {} of a migration.", listed(all.collect()), moment_words(*at)));
         }
         Command::RevokeLun { lun, hosts: all } if all.len() > 1 => {

@@ -89,7 +89,7 @@ pub(super) fn pause_sentence(session: &Session, causes: &[Cause]) -> Option<Stri
     let volume = log.iter_from(first.0 as usize).find_map(|record| match record.event {
         Event::CsvPaused(csv) if is_used(csv) && is_caused(record) => world.csvs.get(csv),
         // The I/O waits even if the array is back before the cluster notices.
-        Event::FaultInjected(Fault { name: "ArrayDown", struck: FaultTarget::Array(array) })
+        Event::FaultInjected(Fault { name: "ArrayDown", target: FaultTarget::Array(array) })
             if is_caused(record) =>
         {
             world

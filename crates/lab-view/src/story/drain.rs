@@ -67,7 +67,7 @@ pub(super) fn quick_move_sentence(session: &Session, answer: &Explanation) -> Op
         is_low.then(|| format!("its priority of {priority} is below the MoveTypeThreshold of {threshold}")),
     ];
     let reasons = Vec::from_iter(reasons.into_iter().flatten()).join(" and ");
-    let could_drain = !is_shutdown(drain) || lab_cluster::rules(database.era).drain_on_shutdown;
+    let could_drain = !is_shutdown(drain) || lab_cluster::rules(database.version).drain_on_shutdown;
     (could_drain && !reasons.is_empty())
         .then(|| format!("{} was not moved live, because {reasons}.", vm.name))
 }

@@ -182,7 +182,7 @@ pub(super) fn may_have_taken_spare(work: &Command, outage: &Impact) -> bool {
         starts_maintenance(work) || is_planned_stop(work) || matches!(work.inner(), Command::CutPower(_));
     let takes_vote = takes_node
         || leads_to_updating_run(work)
-        || matches!(work.inner(), Command::Inject(Fault { struck: FaultTarget::Witness(_), .. }));
+        || matches!(work.inner(), Command::Inject(Fault { target: FaultTarget::Witness(_), .. }));
     lacks_storage(outage)
         || ends_without_disk
         || takes_node && outage.lost() > FAILOVER

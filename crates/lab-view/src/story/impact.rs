@@ -206,7 +206,7 @@ fn of_service(world: &World, log: &Log<Record<Event>>, id: ServiceId, now: SimTi
     Some(Impact {
         who: Service::Application(id),
         name: world.services.get(id)?.spec.name.clone(),
-        state: Some(last.state).filter(|_| downtime.is_open),
+        state: downtime.is_open.then_some(last.state),
         percent: highest_percent(&phases),
         phases,
     })

@@ -13,7 +13,7 @@ use super::{Impact, Service, State, Summary};
 use crate::availability::Reason;
 use crate::explain::moment_words;
 use crate::mark::Mark;
-use crate::record::struck;
+use crate::record::target_name;
 
 impl Summary {
     /// The oldest live migration that still copies memory; `None` if there is none.
@@ -81,7 +81,8 @@ pub fn missed_faults(session: &Session, first_event: usize) -> Vec<String> {
     });
     let missed = world.armed.iter().filter(|_| has_ended == Some(true));
     let words = |fault: &Fault, at| {
-        let (title, target, moment) = (fault.kind().title, struck(world, fault.struck), moment_words(at));
+        let (title, target, moment) =
+            (fault.kind().title, target_name(world, fault.target), moment_words(at));
         format!(
             "The planned failure '{title}' has not struck {target}, and still waits for {moment} of a migration."
         )

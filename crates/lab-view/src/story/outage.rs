@@ -197,7 +197,7 @@ impl Outage<'_> {
     /// False if a failure of the VM itself, or of its virtual disk, may hold up its start.
     fn can_start(&self, vm: VmId) -> bool {
         why_offline(self.world, vm).is_none()
-            && self.world.faults.iter().all(|fault| fault.struck != FaultTarget::Vm(vm))
+            && self.world.faults.iter().all(|fault| fault.target != FaultTarget::Vm(vm))
     }
 
     /// When Hyper-V began to start or to restore the VM during a phase.

@@ -208,10 +208,10 @@ fn reverse(world: &World, command: &Command) -> Option<Repair> {
     let shared = |command| Repair::of(world, command);
     let (label, command) = match command {
         Command::CutPower(hosts) | Command::ShutDown(hosts) => return power_on(world, hosts),
-        Command::Inject(Fault { name: "HostPowerLost", struck: FaultTarget::Host(host) }) => {
+        Command::Inject(Fault { name: "HostPowerLost", target: FaultTarget::Host(host) }) => {
             return power_on(world, &[*host]);
         }
-        Command::Inject(fault) if !is_replaced(world, fault.struck) => return shared(Command::Clear(*fault)),
+        Command::Inject(fault) if !is_replaced(world, fault.target) => return shared(Command::Clear(*fault)),
         Command::SetNicEnabled { nic, enabled: false }
         | Command::SetNicAdminStatus { nic, enabled: false } => {
             return shared(Command::SetNicEnabled { nic: *nic, enabled: true });
@@ -244,8 +244,8 @@ fn reverse(world: &World, command: &Command) -> Option<Repair> {
 }
 
 /// A witness or a drive that the cluster no longer uses needs no repair.
-pub(super) fn is_replaced(world: &World, struck: FaultTarget) -> bool {
-    match struck {
+pub(super) fn is_replaced(world: &World, target: FaultTarget) -> bool {
+    match target {
         FaultTarget::Witness(cluster) => is_lost_witness_replaced(world, cluster),
         FaultTarget::Drive(id) => !world.drives().any(|it| it.id == id && it.is_pooled()),
         _ => false,

@@ -226,11 +226,11 @@ fn trigger(session: &Session, impact: &Impact) -> Option<(String, Vec<HostId>)> 
             return Some((command_sentence(session.world(), command)?, hosts.clone()));
         }
     }
-    let struck = match root.event {
-        Event::PowerCut(host) | Event::FaultInjected(Fault { struck: FaultTarget::Host(host), .. }) => {
+    let target = match root.event {
+        Event::PowerCut(host) | Event::FaultInjected(Fault { target: FaultTarget::Host(host), .. }) => {
             vec![host]
         }
         _ => Vec::new(),
     };
-    (root.event.filing().level > Level::Information).then(|| (sentence(session.world(), &root.event), struck))
+    (root.event.filing().level > Level::Information).then(|| (sentence(session.world(), &root.event), target))
 }

@@ -116,7 +116,7 @@ fn no_restart_is_promised_without_quorum() {
     let mut session = two_nodes();
     give(
         &mut session,
-        Command::Inject(Fault { name: "WitnessLost", struck: FaultTarget::Witness(ClusterId::FIRST) }),
+        Command::Inject(Fault { name: "WitnessLost", target: FaultTarget::Witness(ClusterId::FIRST) }),
     );
     give(&mut session, Command::CutPower(vec![HV1]));
     expect_test::expect![[r#"
@@ -128,7 +128,7 @@ fn no_restart_is_promised_without_quorum() {
 
 #[test]
 fn each_isolated_node_has_its_own_deadline() {
-    let mut session = lab(Preset::Datacenter { nodes: 5, luns: 1, vms: 10, era: WindowsVersion::Ws2022 });
+    let mut session = lab(Preset::Datacenter { nodes: 5, luns: 1, vms: 10, version: WindowsVersion::Ws2022 });
     give(&mut session, Command::CutPower(vec![HostId(3)]));
     let first = after(&mut session, 60).deadline;
     give(&mut session, Command::CutPower(vec![HostId(4)]));
@@ -236,9 +236,10 @@ fn lit_by(mut session: Session, command: Command) -> Vec<ObjectRef> {
 fn a_step_lights_the_cable_or_the_witness_that_was_lost() {
     let nic = adapter(&two_nodes(), "Heartbeat");
     assert_eq!(lit_by(two_nodes(), Command::SetNicEnabled { nic, enabled: false }), [ObjectRef::Cable(nic)]);
-    let lose = Command::Inject(Fault { name: "WitnessLost", struck: FaultTarget::Witness(ClusterId::FIRST) });
+    let lose = Command::Inject(Fault { name: "WitnessLost", target: FaultTarget::Witness(ClusterId::FIRST) });
     assert!(matches!(lit_by(two_nodes(), lose.clone())[..], [ObjectRef::Lun(_)]));
-    let cloud = lab(Preset::Cluster { nodes: 2, witness: WitnessKind::Cloud, era: WindowsVersion::Ws2022 });
+    let cloud =
+        lab(Preset::Cluster { nodes: 2, witness: WitnessKind::Cloud, version: WindowsVersion::Ws2022 });
     assert_eq!(lit_by(cloud, lose), [ObjectRef::Witness(ClusterId::FIRST)]);
 }
 

@@ -381,7 +381,7 @@ pub(crate) fn subject(world: &World, event: &Event) -> Option<Service> {
             let service = world.service_of(group).map(|(id, _)| Service::Application(id));
             service.or_else(|| world.vms_of(group).next().map(Service::Vm))
         }
-        Event::FaultInjected(fault) | Event::FaultCleared(fault) => match fault.struck {
+        Event::FaultInjected(fault) | Event::FaultCleared(fault) => match fault.target {
             FaultTarget::Vm(vm) => Some(Service::Vm(vm)),
             _ => None,
         },

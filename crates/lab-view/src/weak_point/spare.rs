@@ -31,7 +31,7 @@ impl Footprint {
             is_quiet &= is_network_health(event);
             copies |= is_copy(event);
         }
-        let network = network_of(world, fault.struck);
+        let network = network_of(world, fault.target);
         let spare = network.filter(|network| is_quiet && carries_only_cluster_traffic(world, *network));
         Self {
             network,
@@ -46,8 +46,8 @@ impl Footprint {
     }
 }
 
-fn network_of(world: &World, struck: FaultTarget) -> Option<NetworkId> {
-    match struck {
+fn network_of(world: &World, target: FaultTarget) -> Option<NetworkId> {
+    match target {
         FaultTarget::Network(network) => Some(network),
         FaultTarget::Nic(nic) => Some(world.nics[nic].network),
         FaultTarget::Witness(_)

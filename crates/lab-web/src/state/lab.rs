@@ -93,7 +93,7 @@ impl Lab {
     /// The preset and seed for an address. `None` for the front page, and for a link, which holds its own.
     pub fn start(route: &Route) -> Option<Start> {
         let for_guests =
-            VERSION.get().map_or(WindowsVersion::Ws2012R2, |era| era.max(WindowsVersion::Ws2012R2));
+            VERSION.get().map_or(WindowsVersion::Ws2012R2, |version| version.max(WindowsVersion::Ws2012R2));
         let preset = match route {
             Route::Front
             | Route::Link(_)
@@ -112,13 +112,13 @@ impl Lab {
                 nodes: 2,
                 storage: GuestStorage::SharedVhdx,
                 witness: WitnessKind::Disk,
-                era: for_guests,
+                version: for_guests,
             },
             Route::Cloud => Preset::Cloud(Some(lab_cloud::Version::Clustering)),
             Route::Spaces => Preset::Spaces {
                 nodes: 3,
                 witness: WitnessKind::FileShare,
-                era: chosen_version().max(WindowsVersion::Ws2016),
+                version: chosen_version().max(WindowsVersion::Ws2016),
                 is_bare: false,
             },
             Route::Designs => Preset::ThreeDesigns(for_guests),
@@ -128,7 +128,7 @@ impl Lab {
                     nodes: *nodes,
                     luns: 64,
                     vms,
-                    era: chosen_version().max(WindowsVersion::Ws2012),
+                    version: chosen_version().max(WindowsVersion::Ws2012),
                 }
             }
         };
@@ -341,16 +341,16 @@ impl Lab {
         }
         match self.session.start().preset {
             Preset::Empty | Preset::Imported => describe_rack(self.session.world()),
-            Preset::GuestCluster { era, .. } => format!("Guest cluster · {era}"),
-            Preset::Spaces { era, .. } => format!("Storage Spaces Direct · {era}"),
+            Preset::GuestCluster { version, .. } => format!("Guest cluster · {version}"),
+            Preset::Spaces { version, .. } => format!("Storage Spaces Direct · {version}"),
             Preset::Cloud(_) => "CloudStack on Hyper-V".to_owned(),
-            Preset::ThreeDesigns(era) => format!("Three designs · {era}"),
-            Preset::TwoNodeCsv(era) => format!("Two nodes, one CSV · {era}"),
-            Preset::Cluster { nodes, witness, era } => {
-                format!("{nodes} nodes, {} · {era}", witness_words(witness))
+            Preset::ThreeDesigns(version) => format!("Three designs · {version}"),
+            Preset::TwoNodeCsv(version) => format!("Two nodes, one CSV · {version}"),
+            Preset::Cluster { nodes, witness, version } => {
+                format!("{nodes} nodes, {} · {version}", witness_words(witness))
             }
-            Preset::Datacenter { nodes, luns, vms, era } => {
-                format!("{nodes} hosts, {luns} volumes, {vms} VMs · {era}")
+            Preset::Datacenter { nodes, luns, vms, version } => {
+                format!("{nodes} hosts, {luns} volumes, {vms} VMs · {version}")
             }
         }
     }
@@ -464,16 +464,16 @@ mod tests {
     use super::*;
 
     fn versions() -> impl Iterator<Item = WindowsVersion> {
-        WindowsVersion::ALL.into_iter().filter(|era| Preset::TwoNodeCsv(*era).check().is_ok())
+        WindowsVersion::ALL.into_iter().filter(|version| Preset::TwoNodeCsv(*version).check().is_ok())
     }
 
     #[test]
     fn the_line_of_the_first_move_is_what_the_mirror_says() {
-        for era in versions() {
-            VERSION.set(Some(era));
+        for version in versions() {
+            VERSION.set(Some(version));
             let lab = Lab::open(&Route::Watch).expect("it is a lab");
             let line = lab_shell::mirror::line(lab.session.world(), &lab.session.journal()[0].command);
-            assert_eq!(lab.console.lines().last().map(|it| it.text.to_string()), Some(line), "{era}");
+            assert_eq!(lab.console.lines().last().map(|it| it.text.to_string()), Some(line), "{version}");
         }
     }
 }

@@ -51,14 +51,14 @@ pub(crate) fn offered_versions(lab: &Lab) -> Vec<WindowsVersion> {
     WindowsVersion::ALL
         .into_iter()
         .rev()
-        .filter(|era| oldest_version(lab).0.is_some_and(|oldest| *era >= oldest))
+        .filter(|version| oldest_version(lab).0.is_some_and(|oldest| *version >= oldest))
         .collect()
 }
 
 /// Opens the lab of this address again, as a new run.
-pub(crate) fn start_with(page: &Page, era: WindowsVersion) {
+pub(crate) fn start_with(page: &Page, version: WindowsVersion) {
     let route = page.lab.read(|lab| lab.route.clone());
-    VERSION.set(Some(era));
+    VERSION.set(Some(version));
     let shown = page.clone();
     let enter = move |lab: Lab| {
         tab::remove(&lab.route);
@@ -80,9 +80,9 @@ mod tests {
             [Route::Free, Route::Build, Route::Guests, Route::Designs, Route::Spaces, Route::Room(16)]
         {
             let open = || Lab::open(&route).expect("it is a lab");
-            for era in offered_versions(&open()) {
-                VERSION.set(Some(era));
-                assert_eq!(open().version(), era, "{route:?}");
+            for version in offered_versions(&open()) {
+                VERSION.set(Some(version));
+                assert_eq!(open().version(), version, "{route:?}");
             }
         }
     }

@@ -85,25 +85,25 @@ pub(crate) fn request(name: &str, about: Option<ObjectRef>) -> Option<WizardRequ
 
 /// The version of the cluster, if it lacks what the wizard of this name sets up.
 pub(crate) fn version_without(name: &str, world: &World) -> Option<WindowsVersion> {
-    let era = world.level_of(world.node_hosts().next()?);
+    let version = world.level_of(world.node_hosts().next()?);
     let has_it = match name {
-        "s2d" | "volume" => lab_world::spaces::Rules::of(era).exists,
-        "converged" => host_rules(era).embedded_teaming,
-        "smb-limit" => host_rules(era).smb_limits,
-        "move-storage" => host_rules(era).smb_and_storage_migration,
-        "csv" => rules(era).csv,
-        "migration" => rules(era).live_migration,
-        "balancer" => era >= Property::AutoBalancerMode.since(),
-        "upgrade" => host_rules(era).takes_next_version,
+        "s2d" | "volume" => lab_world::spaces::Rules::of(version).exists,
+        "converged" => host_rules(version).embedded_teaming,
+        "smb-limit" => host_rules(version).smb_limits,
+        "move-storage" => host_rules(version).smb_and_storage_migration,
+        "csv" => rules(version).csv,
+        "migration" => rules(version).live_migration,
+        "balancer" => version >= Property::AutoBalancerMode.since(),
+        "upgrade" => host_rules(version).takes_next_version,
         _ => true,
     };
-    (!has_it).then_some(era)
+    (!has_it).then_some(version)
 }
 
 /// True for a host that could have an embedded team, and has none.
 pub(crate) fn can_converge(world: &World, host: HostId) -> bool {
     world.hosts.get(host).is_some_and(|it| {
-        host_rules(it.era).embedded_teaming
+        host_rules(it.version).embedded_teaming
             && it.switches.iter().all(|switch| world.team_of(switch).is_none())
     })
 }

@@ -165,7 +165,7 @@ pub(super) fn large() -> Lab {
     thread_local! {
         static LARGE: Session = {
             let began = wall_ms();
-            let preset = Preset::Datacenter { nodes: 64, luns: 64, vms: 8_000, era: WindowsVersion::Ws2022 };
+            let preset = Preset::Datacenter { nodes: 64, luns: 64, vms: 8_000, version: WindowsVersion::Ws2022 };
             let session = Session::new(Start { preset, seed: 1 });
             gloo::console::log!(format!("64 hosts built in {} ms", wall_ms() - began));
             session

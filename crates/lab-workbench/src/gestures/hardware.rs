@@ -17,7 +17,7 @@ pub(crate) fn add_host(world: &World, first_version: WindowsVersion) -> Gesture 
     Gesture::drag((Part::Shelf(Stock::Host), Part::Rack), format!("Add the host {}", spec.name), move |lab| {
         lab.made = Some(Part::Host(lab.world().hosts.next_id()));
         lab.give(Command::AddHost(spec.clone()))?;
-        Ok(format!("{} runs {}. It has no cables and no roles yet.", spec.name, spec.era))
+        Ok(format!("{} runs {}. It has no cables and no roles yet.", spec.name, spec.version))
     })
 }
 

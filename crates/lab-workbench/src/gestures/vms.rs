@@ -163,7 +163,7 @@ pub(crate) fn move_files(world: &World, vm: VmId, to: Option<LunId>) -> Gesture 
     let place = to.map_or_else(|| "the local disk".into(), |lun| world.luns[lun].name.clone());
     let path = (Part::Vm(vm), to.map_or(Part::LocalDisk(host), Part::Lun));
     Gesture::drag(path, format!("Move the files of {name} to {place}"), move |lab| {
-        if !host_rules(lab.world().hosts[host].era).smb_and_storage_migration {
+        if !host_rules(lab.world().hosts[host].version).smb_and_storage_migration {
             let fact = "Before Windows Server 2012, the files of a VM cannot be moved.";
             return Err(Problem::new(fact, format!("Remove {name}, and create it again on {place}.")));
         }

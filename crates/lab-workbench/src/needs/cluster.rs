@@ -47,7 +47,7 @@ pub(super) fn witness(site: &Site<'_>) -> Vec<Finding> {
         return failed.into_iter().collect();
     }
     // An odd number of nodes cannot tie. Newer versions switch the witness's vote off then (facts: quorum §1).
-    if !database.nodes.len().is_multiple_of(2) && !rules(database.era).dynamic_witness {
+    if !database.nodes.len().is_multiple_of(2) && !rules(database.version).dynamic_witness {
         return Vec::new();
     }
     let fits = |lun: &LunId| {
@@ -57,7 +57,7 @@ pub(super) fn witness(site: &Site<'_>) -> Vec<Finding> {
     };
     // Storage Spaces Direct takes no disk as its witness.
     let disks: Vec<_> = way::luns(world).filter(fits).filter(|_| !site.uses_pool()).collect();
-    let disk = match world.typical_witness(database.era, 2, &disks) {
+    let disk = match world.typical_witness(database.version, 2, &disks) {
         Some(lab_cluster::Witness::Disk(lun)) => Some(lun),
         _ => None,
     };
@@ -100,7 +100,7 @@ fn flaw(site: &Site<'_>, id: VmId) -> Option<Finding> {
         (text, volume_for_vms(site).map(|lun| vms::move_files(world, id, Some(lun))))
     } else if vm.group.is_none() {
         let is_too_late = world.vm_instance(id).is_some()
-            && !lab_cluster::host_rules(world.hosts[host].era).clusters_running_vms;
+            && !lab_cluster::host_rules(world.hosts[host].version).clusters_running_vms;
         let fix = if is_too_late { vms::shut_down(world, id) } else { vms::make_role(world, id) };
         (format!("{name} is not highly available, so nothing restarts it if its host fails."), Some(fix))
     } else if world.switches_of(id).all(|switch| world.behind_switch(host, switch).is_none()) {

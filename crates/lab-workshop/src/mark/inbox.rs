@@ -93,7 +93,7 @@ impl Inbox {
         if !parts.is_empty() {
             return self.read_document(&mut zip, parts).map(Some);
         }
-        if !zip.file_names().any(is_shown) {
+        if !zip.file_names().flatten().any(|path| is_shown(&path)) {
             return Err("the ZIP file is empty".into());
         }
         if self.containers.iter().filter(|(_, it)| matches!(it, Container::Zip(..))).count() == MOST_LEVELS {
@@ -146,8 +146,10 @@ impl Inbox {
                 return Some((outermost, Err(why.into())));
             }
             self.files += 1;
-            if is_shown(path) {
-                let name = format!("{outer}/{}", path_of(zip, at));
+            // Windows PowerShell writes backslashes.
+            let path = path.unwrap_or_default().replace('\\', "/");
+            if is_shown(&path) {
+                let name = format!("{outer}/{path}");
                 return Some((name, unpack(zip, at, &mut self.unpacked)));
             }
         }
@@ -188,22 +190,16 @@ impl Submission {
 
 /// Their indices; none if the ZIP is no document.
 fn document_parts(zip: &Zip) -> Vec<usize> {
-    let paths =
-        document::PARTS.iter().flat_map(|part| zip.file_names().filter(move |it| it.starts_with(part)));
-    paths.filter_map(|path| zip.index_for_name(path)).collect()
+    let paths = document::PARTS
+        .iter()
+        .flat_map(|part| zip.file_names().flatten().filter(move |it| it.starts_with(part)));
+    paths.filter_map(|path| zip.index_for_name(&path)).collect()
 }
 
 /// False for a folder, and for what macOS and Windows add to one.
 fn is_shown(path: &str) -> bool {
     let file = path.rsplit(['/', '\\']).next().unwrap_or_default();
     !file.is_empty() && !file.starts_with('.') && !["Thumbs.db", "desktop.ini"].contains(&file)
-}
-
-/// macOS and Info-ZIP write UTF-8 without saying so, and Windows PowerShell writes backslashes.
-fn path_of(zip: &mut Zip, at: usize) -> String {
-    let as_utf8 = zip.by_index_raw(at).ok().and_then(|file| String::from_utf8(file.name_raw().to_vec()).ok());
-    let path = as_utf8.as_deref().or(zip.name_for_index(at)).unwrap_or_default();
-    path.replace('\\', "/")
 }
 
 /// Never writes more than the size that the ZIP states, and adds that to `unpacked`.

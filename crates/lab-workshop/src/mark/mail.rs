@@ -2,7 +2,7 @@
 
 use lab_shell::file_text;
 use mail_parser::mailbox::mbox::MessageIterator;
-use mail_parser::{HeaderName, MessageParser, MessagePart, MimeHeaders, PartType};
+use mail_parser::{HeaderName, MessageParser, MessagePart, PartKind};
 
 use super::find;
 
@@ -36,10 +36,9 @@ pub(super) fn split_mailbox(bytes: &[u8]) -> Option<Vec<File>> {
 /// A mail without these headers has nothing encoded, and is read as any other text.
 fn is_mime(bytes: &[u8]) -> bool {
     MessageParser::default().parse_headers(bytes).is_some_and(|mail| {
-        let headers = mail.parts.first().into_iter().flat_map(|part| &part.headers);
-        headers
-            .map(|it| &it.name)
-            .any(|it| matches!(it, HeaderName::ContentType | HeaderName::ContentTransferEncoding))
+        [HeaderName::ContentType, HeaderName::ContentTransferEncoding]
+            .into_iter()
+            .any(|it| mail.headers().contains(it))
     })
 }
 
@@ -49,39 +48,37 @@ impl Mail {
         let message = MessageParser::default().parse(bytes).filter(|_| is_mime(bytes))?;
         let mut mail = Self::default();
         // A chat may hold hand-ins before a pasted mail, where they pass for headers.
-        let head = bytes.get(..message.parts.first()?.offset_body as usize).unwrap_or_default();
+        let head = message.root_part().raw_headers();
         mail.add_if_hand_in(&String::from_utf8_lossy(head));
         mail.add_if_hand_in(message.subject().unwrap_or_default());
-        (1..).zip(&message.parts).for_each(|(number, part)| mail.add_part(number, part));
+        (1..).zip(message.root().parts()).for_each(|(number, part)| mail.add_part(number, part));
         // Mails that were joined into one file follow the last part of the first.
-        let parts = message.parts.iter().filter(|part| !matches!(part.body, PartType::Multipart(_)));
-        let rest = bytes.get(parts.map(|part| part.offset_end as usize).max().unwrap_or(bytes.len())..);
+        let parts = message.root().parts().filter(|part| !part.is_multipart());
+        let rest = bytes.get(parts.map(|part| part.offset_end() as usize).max().unwrap_or(bytes.len())..);
         let lines = rest.unwrap_or_default().split_inclusive(|byte| *byte == b'\n');
         let lines = lines.skip_while(|line| line.starts_with(b"--") || line.trim_ascii().is_empty());
         mail.add_file("next mail".into(), &lines.flatten().copied().collect::<Vec<u8>>());
         Some(mail)
     }
 
-    fn add_part(&mut self, number: usize, part: &MessagePart<'_>) {
+    fn add_part(&mut self, number: usize, part: MessagePart<'_>) {
         let name = part.attachment_name().map_or_else(|| format!("part {number}"), str::to_owned);
         let (kind, subtype) =
             part.content_type().map_or(("", ""), |it| (it.ctype(), it.subtype().unwrap_or_default()));
-        match &part.body {
-            PartType::Multipart(_) => (),
-            PartType::Message(inner) => self.files.push((name, inner.raw_message().into())),
+        let (bytes, problems) = part.decoded_checked();
+        match part.kind() {
+            PartKind::Multipart => (),
+            PartKind::Message(inner) => self.files.push((name, inner.raw().into())),
             // Its link may be in what could not be decoded.
-            _ if part.is_encoding_problem
-                && find("", &String::from_utf8_lossy(part.contents())).is_empty() =>
-            {
-                self.files.push((name, part.contents().into()));
+            _ if !problems.is_empty() && find("", &String::from_utf8_lossy(&bytes)).is_empty() => {
+                self.files.push((name, bytes.into()));
             }
             // Mail programs attach UTF-16 without saying so, which leaves a zero beside each letter of a link.
-            PartType::Text(text) | PartType::Html(text) => {
-                self.add_file(name, text.replace(['\0', '\u{fffd}'], "").as_bytes())
-            }
+            PartKind::Text | PartKind::Html => self
+                .add_file(name, part.text().unwrap_or_default().replace(['\0', '\u{fffd}'], "").as_bytes()),
             // A logo or a signature.
             _ if kind == "image" || subtype.ends_with("-signature") => (),
-            PartType::Binary(bytes) | PartType::InlineBinary(bytes) => self.add_file(name, bytes),
+            PartKind::Binary | PartKind::InlineBinary => self.add_file(name, &bytes),
         }
     }
 

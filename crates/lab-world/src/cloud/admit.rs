@@ -32,7 +32,7 @@ impl World {
                 let machine = self.admit_has_feature(*host, Feature::HyperV)?;
                 self.needs(
                     *host,
-                    lab_cluster::tool_rules(machine.era).runs_cloud_agent,
+                    lab_cluster::tool_rules(machine.version).runs_cloud_agent,
                     "Windows Server 2012 R2 for this agent",
                 )?;
                 self.needs(*host, machine.domain, "to be in the domain")?;

@@ -38,13 +38,13 @@ impl World {
             self.admit_no_leftover(*host)?;
         }
         self.admit_domains(hosts)?;
-        let era = self.hosts[hosts[0]].era;
-        if hosts.iter().any(|host| self.hosts[*host].era != era) {
+        let version = self.hosts[hosts[0]].version;
+        if hosts.iter().any(|host| self.hosts[*host].version != version) {
             return Err(Refusal::MixedVersions);
         }
-        let limit = lab_cluster::rules(era).max_nodes;
+        let limit = lab_cluster::rules(version).max_nodes;
         if hosts.len() > limit as usize {
-            return Err(Refusal::TooManyNodes { era, limit });
+            return Err(Refusal::TooManyNodes { version, limit });
         }
         self.admit_common_network(hosts)
     }
@@ -83,7 +83,7 @@ impl World {
     pub(crate) fn create_cluster(&mut self, name: Name, hosts: &[HostId], no_storage: bool, cx: &mut Cx<'_>) {
         let nodes: Map<NodeId, HostId> = (1..).map(NodeId).zip(hosts.iter().copied()).collect();
         cx.emit_as_cause(Event::ClusterCreated);
-        let era = self.hosts[hosts[0]].era;
+        let version = self.hosts[hosts[0]].version;
         self.cluster_part().disabled_accounts.retain(|account| !account.is(name.as_str()));
         let networks = self.network_roles(hosts);
         let serial = self.clusters_created;
@@ -107,7 +107,7 @@ impl World {
             lent: Map::new(),
             volumes: Map::new(),
 
-            csv_enabled: !lab_cluster::rules(era).csv_needs_enabling,
+            csv_enabled: !lab_cluster::rules(version).csv_needs_enabling,
             open_orders: Vec::new(),
         });
         // The new cluster has the focus for the rest of this command.
@@ -117,8 +117,8 @@ impl World {
         } else {
             self.luns.ids().filter(|lun| self.admit_available_disk(*lun).is_ok()).collect()
         };
-        let witness = self.typical_witness(era, hosts.len(), &disks);
-        let database = Shared::from(self.first_database(era, &nodes, witness, &disks));
+        let witness = self.typical_witness(version, hosts.len(), &disks);
+        let database = Shared::from(self.first_database(version, &nodes, witness, &disks));
         for (node, host) in nodes {
             self.cluster_part().members.replace(host, Some(Membership::new(cluster, node, database.clone())));
             cx.emit(Event::NodeNumbered { host, node });
@@ -207,8 +207,8 @@ impl World {
 
     /// The witness that a new cluster chooses (facts: quorum §1): the smallest formatted disk that is large enough
     /// (S2-34). It takes one if the votes would be even, and always if the witness's vote is dynamic.
-    pub fn typical_witness(&self, era: WindowsVersion, nodes: usize, disks: &[LunId]) -> Option<Witness> {
-        let wanted = nodes.is_multiple_of(2) || lab_cluster::rules(era).dynamic_witness;
+    pub fn typical_witness(&self, version: WindowsVersion, nodes: usize, disks: &[LunId]) -> Option<Witness> {
+        let wanted = nodes.is_multiple_of(2) || lab_cluster::rules(version).dynamic_witness;
         let is_fit = |lun: &Lun| lun.volume_size() >= WITNESS_MIN && lun.volume().is_some();
         let shared = disks.iter().filter(|lun| self.admit_shared_disk(**lun).is_ok());
         let fit = shared.filter(|lun| {
@@ -221,14 +221,14 @@ impl World {
 
     fn first_database(
         &mut self,
-        era: WindowsVersion,
+        version: WindowsVersion,
         nodes: &Map<NodeId, HostId>,
         witness: Option<Witness>,
         disks: &[LunId],
     ) -> Database {
         let ids: Vec<NodeId> = nodes.keys().copied().collect();
-        let mut database = Database::new(era, &ids, witness, false);
-        database.properties = Properties::on(era, self.hardware(nodes.values()));
+        let mut database = Database::new(version, &ids, witness, false);
+        database.properties = Properties::on(version, self.hardware(nodes.values()));
         for (node, entry) in database.nodes.iter_mut() {
             entry.migrations = self.own_migration_limit(nodes[node]);
         }
@@ -237,7 +237,7 @@ impl World {
             let label = self.name_disk(lun);
             if witness != Some(Witness::Disk(lun)) {
                 let id = self.new_group(label);
-                let policy = lab_cluster::Policy::of(database.era);
+                let policy = lab_cluster::Policy::of(database.version);
                 database.groups.insert(id, Group { policy, ..self.disk_group_of(lun) });
             }
         }
@@ -282,8 +282,8 @@ impl World {
 
     pub(crate) fn admit_enable_csv(&self) -> Result<(), Refusal> {
         let cluster = self.cluster().ok_or(Refusal::NoCluster)?;
-        let era = self.database().ok_or(Refusal::ClusterNotAnswering)?.era;
-        admit_in_cluster(era, |rules| rules.csv)?;
+        let version = self.database().ok_or(Refusal::ClusterNotAnswering)?.version;
+        admit_in_cluster(version, |rules| rules.csv)?;
         if cluster.csv_enabled { Err(Refusal::AlreadySo) } else { Ok(()) }
     }
 
@@ -318,10 +318,10 @@ impl World {
 
     pub(crate) fn admit_disk_for_service(&self, lun: LunId) -> Result<(), Refusal> {
         let disk = self.luns.get(lun).ok_or(Refusal::Gone)?;
-        let era = self.database().ok_or(Refusal::ClusterNotAnswering)?.era;
+        let version = self.database().ok_or(Refusal::ClusterNotAnswering)?.version;
         if self.csvs.values().any(|csv| csv.lun == lun) {
             // S1-17; later versions serve files from a shared volume with a role of another kind.
-            let only = lab_cluster::rules(era).csv_needs_enabling;
+            let only = lab_cluster::rules(version).csv_needs_enabling;
             let refusal = if only { StorageRefusal::CsvForHyperV } else { StorageRefusal::CsvForScaleOut };
             return Err(refusal(disk.name.clone()).into());
         }
@@ -344,7 +344,7 @@ impl World {
         let disk = self.luns.get(lun).ok_or(Refusal::Gone)?;
         let cluster = self.cluster().ok_or(Refusal::NoCluster)?;
         let database = self.database().ok_or(Refusal::ClusterNotAnswering)?;
-        admit_in_cluster(database.era, |rules| rules.csv)?;
+        admit_in_cluster(database.version, |rules| rules.csv)?;
         if !cluster.csv_enabled {
             return Err(Refusal::CsvNotEnabled);
         }
@@ -352,7 +352,7 @@ impl World {
             return Err(Refusal::DiskIsCsv(disk.name.clone()));
         }
         self.admit_available(lun)?;
-        admit_file_system(disk, database.era)?;
+        admit_file_system(disk, database.version)?;
         if disk.volume().is_some() { Ok(()) } else { Err(Refusal::DiskNotFormatted(disk.name.clone())) }
     }
 
@@ -372,7 +372,7 @@ impl World {
         if self.cluster().is_none() {
             return Err(Refusal::NoCluster);
         }
-        let era = self.database().ok_or(Refusal::ClusterNotAnswering)?.era;
+        let version = self.database().ok_or(Refusal::ClusterNotAnswering)?.version;
         if guest.group.is_some() {
             return Err(Refusal::VmAlreadyRole(guest.name.clone()));
         }
@@ -383,7 +383,7 @@ impl World {
             return Err(Refusal::NotANode(self.host_name(guest.registered)));
         }
         // S1-54: in 2008 R2 the VM is shut down first; later versions take a running one (facts: roles §3).
-        if !host_rules(era).clusters_running_vms && self.vm_instance(vm).is_some() {
+        if !host_rules(version).clusters_running_vms && self.vm_instance(vm).is_some() {
             return Err(Refusal::VmNotOff(guest.name.clone()));
         }
         // Only a member can take over a VM that runs on it.
@@ -494,7 +494,7 @@ impl World {
             Some(Witness::Disk(lun)) => {
                 self.admit_shared_disk(lun)?;
                 let disk = &self.luns[lun];
-                admit_file_system(disk, database.era)?;
+                admit_file_system(disk, database.version)?;
                 if disk.volume_size() < WITNESS_MIN {
                     return Err(Refusal::WitnessTooSmall(disk.name.clone()));
                 }
@@ -521,7 +521,7 @@ impl World {
                     return Err(ClusterRefusal::ShareInWorkgroup.into());
                 }
                 if cloud {
-                    admit_in_cluster(database.era, |rules| rules.cloud_witness)?;
+                    admit_in_cluster(database.version, |rules| rules.cloud_witness)?;
                 }
                 let fits = self.witness_share().is_some_and(|share| share.cloud == cloud);
                 if fits { Ok(()) } else { Err(Refusal::NoWitnessShare) }
@@ -547,9 +547,9 @@ impl World {
 }
 
 /// A shared volume or a witness may be ReFS from 2012 R2 on.
-fn admit_file_system(disk: &Lun, era: WindowsVersion) -> Result<(), Refusal> {
+fn admit_file_system(disk: &Lun, version: WindowsVersion) -> Result<(), Refusal> {
     if disk.is_refs() {
-        crate::version_checks::admit_on_host(era, |rules| rules.refs_in_clusters)
+        crate::version_checks::admit_on_host(version, |rules| rules.refs_in_clusters)
     } else {
         Ok(())
     }

@@ -24,8 +24,8 @@ enum Reaction {
 }
 
 impl World {
-    pub(crate) fn admit_service_fault(&self, struck: FaultTarget) -> Result<(), Refusal> {
-        let FaultTarget::Host(host) = struck else { return Err(Refusal::Gone) };
+    pub(crate) fn admit_service_fault(&self, target: FaultTarget) -> Result<(), Refusal> {
+        let FaultTarget::Host(host) = target else { return Err(Refusal::Gone) };
         self.admit_service(host).map(|_| ())
     }
 
@@ -79,8 +79,8 @@ impl World {
     }
 
     /// Marks the service as having been hung or slow.
-    pub(crate) fn mark_late(&mut self, struck: FaultTarget) {
-        let FaultTarget::Host(host) = struck else { return };
+    pub(crate) fn mark_late(&mut self, target: FaultTarget) {
+        let FaultTarget::Host(host) = target else { return };
         if let Some(member) = self.member_mut(host) {
             member.late = true;
         }
@@ -117,8 +117,8 @@ impl World {
     }
 
     /// Lets a recovered service process all its queued inputs.
-    pub(crate) fn process_all_queued_inputs(&mut self, struck: FaultTarget, cx: &mut Cx<'_>) {
-        let FaultTarget::Host(host) = struck else { return };
+    pub(crate) fn process_all_queued_inputs(&mut self, target: FaultTarget, cx: &mut Cx<'_>) {
+        let FaultTarget::Host(host) = target else { return };
         let Some(member) = self.member_mut(host) else {
             return;
         };
@@ -132,19 +132,19 @@ impl World {
     /// Clears the faults and queued inputs of a process that has ended.
     pub(crate) fn clear_service_faults(&mut self, host: HostId) {
         for name in [fault::NODE_HUNG, fault::NODE_SLOW] {
-            self.drop_fault(Fault { name, struck: FaultTarget::Host(host) });
+            self.drop_fault(Fault { name, target: FaultTarget::Host(host) });
         }
         if let Some(member) = self.member_mut(host) {
             member.held.clear();
         }
     }
 
-    pub(crate) fn watch_hang(&mut self, struck: FaultTarget, cx: &mut Cx<'_>) {
-        self.mark_late(struck);
-        let FaultTarget::Host(host) = struck else { return };
+    pub(crate) fn watch_hang(&mut self, target: FaultTarget, cx: &mut Cx<'_>) {
+        self.mark_late(target);
+        let FaultTarget::Host(host) = target else { return };
         if let Some(member) = self.member_mut(host) {
             member.hangs_since = cx.now();
-            cx.after(rules(member.stored.era).hang_limit, Due::HangLimit { host, since: cx.now() });
+            cx.after(rules(member.stored.version).hang_limit, Due::HangLimit { host, since: cx.now() });
         }
     }
 
@@ -152,7 +152,7 @@ impl World {
     pub(crate) fn on_hang_timeout(&mut self, host: HostId, since: lab_kernel::SimTime, cx: &mut Cx<'_>) {
         let member = self.hosts.get(host).and_then(|machine| machine.membership.as_ref());
         let Some(member) = member.filter(|member| member.hangs_since == since) else { return };
-        let stops_windows = rules(member.stored.era).hang_stops_windows;
+        let stops_windows = rules(member.stored.version).hang_stops_windows;
         if !self.hangs(host) {
             return;
         }

@@ -75,7 +75,7 @@ impl World {
     }
 
     fn locked_vms(&self) -> Vec<VmId> {
-        let locked = |fault: &Fault| match fault.struck {
+        let locked = |fault: &Fault| match fault.target {
             FaultTarget::Vm(vm) if fault.name == BACKUP => Some(vm),
             _ => None,
         };

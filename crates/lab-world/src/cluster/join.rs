@@ -24,12 +24,12 @@ impl World {
         let members: Vec<HostId> = cluster.nodes.values().copied().chain([host]).collect();
         self.admit_domains(&members)?;
         let database = self.database().ok_or(Refusal::ClusterNotAnswering)?;
-        let era = database.era;
-        self.admit_version(host, machine.era, era)?;
+        let version = database.version;
+        self.admit_version(host, machine.version, version)?;
         self.admit_no_leftover(host)?;
-        let limit = lab_cluster::rules(era).max_nodes;
+        let limit = lab_cluster::rules(version).max_nodes;
         if cluster.nodes.len().max(database.nodes.len()) >= limit as usize {
-            return Err(Refusal::TooManyNodes { era, limit });
+            return Err(Refusal::TooManyNodes { version, limit });
         }
         let reached = self.answering().is_some_and(|node| self.working_network(node, host).is_some());
         if !reached {

@@ -25,7 +25,7 @@ impl World {
             && let Some(database) = self.newest_stored_database(self.node_hosts())
         {
             let retry = UpkeepDue::RetryName(self.cluster_id());
-            self.schedule_periodic(lab_cluster::rules(database.era).retry_period, retry, cx);
+            self.schedule_periodic(lab_cluster::rules(database.version).retry_period, retry, cx);
         }
         // A file share witness is opened as the computer object.
         self.count_storage_change();

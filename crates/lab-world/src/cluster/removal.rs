@@ -122,8 +122,8 @@ impl World {
     pub(crate) fn remove_cluster(&mut self, cleans_directory: bool, cx: &mut Cx<'_>) {
         let (id, cluster) = (self.cluster_id(), self.cluster_mut().clone());
         log(UpkeepEvent::ClusterRemoved(cluster.name.clone()), cx);
-        self.forget_faults(cx, &|struck| {
-            [FaultTarget::Cluster(id), FaultTarget::Witness(id)].contains(&struck)
+        self.forget_faults(cx, &|target| {
+            [FaultTarget::Cluster(id), FaultTarget::Witness(id)].contains(&target)
         });
         self.drop_volumes();
         // All nodes stop, so none is left to notice the others go.

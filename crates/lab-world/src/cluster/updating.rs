@@ -147,7 +147,7 @@ impl World {
     fn admit_aware_updating(&self) -> Result<&Database, Refusal> {
         self.cluster().ok_or(Refusal::NoCluster)?;
         let database = self.database().ok_or(Refusal::ClusterNotAnswering)?;
-        admit_in_cluster(database.era, |rules| rules.aware_updating)?;
+        admit_in_cluster(database.version, |rules| rules.aware_updating)?;
         Ok(database)
     }
 

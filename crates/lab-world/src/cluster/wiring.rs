@@ -307,7 +307,7 @@ impl World {
         self.forget_routes(host);
         self.report_adapters(host, cx);
         self.feed(host, first, cx);
-        self.feed(host, Input::Version(self.hosts[host].era), cx);
+        self.feed(host, Input::Version(self.hosts[host].version), cx);
         self.report_hour(host, cx);
         self.report_memory(host, cx);
         self.report_disks(host, cx);

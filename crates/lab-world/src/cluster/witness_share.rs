@@ -25,7 +25,7 @@ impl World {
     pub fn admit_share_on(&self, server: Option<&str>) -> Result<(), Refusal> {
         let database = self.database().ok_or(Refusal::ClusterNotAnswering)?;
         let Some(server) = server else {
-            return admit_in_cluster(database.era, |rules| rules.cloud_witness)
+            return admit_in_cluster(database.version, |rules| rules.cloud_witness)
                 .map_err(|refusal| self.attribute_to_level(refusal));
         };
         let server = server.split('.').next().unwrap_or(server);

@@ -19,7 +19,7 @@ pub enum HostAccess {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct HostSpec {
     pub name: Name,
-    pub era: WindowsVersion,
+    pub version: WindowsVersion,
     pub edition: Edition,
     pub processor: Name,
     pub stepping: u32,

@@ -24,7 +24,7 @@ impl World {
             GuestSan::Hba(fabric) => {
                 self.admit_wire(*fabric, true)?;
                 let host = self.admit_has_feature(self.vm_place(id), Feature::HyperV)?;
-                admit_on_host(host.era, |rules| rules.smb_and_storage_migration)?;
+                admit_on_host(host.version, |rules| rules.smb_and_storage_migration)?;
                 if self.vm_instance(id).is_some() || vm.saved.is_some() {
                     return Err(Refusal::VmNotOff(vm.name.clone()));
                 }

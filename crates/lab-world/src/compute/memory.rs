@@ -21,10 +21,10 @@ pub(crate) fn admit_size(memory: Bytes) -> Result<(), Refusal> {
     admit_range(memory, Bytes::mib(32), crate::compute::vm::MAX_MEMORY, Quantity::VmMemory)
 }
 
-pub(crate) fn admit_size_in(era: WindowsVersion, memory: Bytes) -> Result<(), Refusal> {
-    let most = host_rules(era).vm_memory;
+pub(crate) fn admit_size_in(version: WindowsVersion, memory: Bytes) -> Result<(), Refusal> {
+    let most = host_rules(version).vm_memory;
     if memory > most && most < crate::compute::vm::MAX_MEMORY {
-        return Err(Refusal::QuantityOutOfRange(Quantity::VmMemoryIn(era)));
+        return Err(Refusal::QuantityOutOfRange(Quantity::VmMemoryIn(version)));
     }
     admit_size(memory)
 }
@@ -37,14 +37,14 @@ impl World {
         dynamic: Option<(Bytes, Bytes)>,
     ) -> Result<(), Refusal> {
         self.admit_not_moving(id)?;
-        let (vm, era) = (&self.vms[id], self.hosts[self.vm_place(id)].era);
+        let (vm, version) = (&self.vms[id], self.hosts[self.vm_place(id)].version);
         let (least, most) = dynamic.unwrap_or((startup, startup));
-        admit_size_in(era, least).and(admit_size_in(era, most))?;
+        admit_size_in(version, least).and(admit_size_in(version, most))?;
         if !(least..=most).contains(&startup) {
             return Err(UpkeepRefusal::MemoryOrder.into());
         }
         if dynamic.is_some() {
-            admit_on_host(era, |rules| rules.dynamic_memory)?;
+            admit_on_host(version, |rules| rules.dynamic_memory)?;
         }
         if vm.group.is_some() {
             self.database().ok_or(Refusal::ClusterNotAnswering)?;
@@ -64,7 +64,8 @@ impl World {
     /// A new size for the static memory of a running VM.
     fn admit_resize(&self, id: VmId, host: HostId, memory: Bytes) -> Result<(), Refusal> {
         let (vm, machine) = (&self.vms[id], &self.hosts[host]);
-        if !host_rules(machine.era).resizes_running_memory || vm.config.version < FIRST_RESIZABLE_VERSION {
+        if !host_rules(machine.version).resizes_running_memory || vm.config.version < FIRST_RESIZABLE_VERSION
+        {
             return Err(Refusal::VmNotOff(vm.name.clone()));
         }
         self.admit_free_memory(host, memory.saturating_sub(vm.assigned))

@@ -72,7 +72,8 @@ impl World {
         network: NetworkId,
         category: SmbCategory,
     ) -> Paths {
-        let has_it = [from, to].iter().all(|it| host_rules(self.hosts[*it].era).smb_and_storage_migration);
+        let has_it =
+            [from, to].iter().all(|it| host_rules(self.hosts[*it].version).smb_and_storage_migration);
         let mut channels = if has_it { self.smb_channels(from, to, category) } else { Vec::new() };
         if channels.is_empty() {
             channels.extend(self.channel_on(from, to, network));

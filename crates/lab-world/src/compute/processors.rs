@@ -20,9 +20,10 @@ impl World {
 
     /// A new count, as the store spells it. It changes only while the VM is off.
     pub(crate) fn admit_processors(&self, id: VmId, count: &Name) -> Result<(), Refusal> {
-        let era = self.level_of(self.vm_place(id));
-        let count = PROCESSOR_COUNT.read(Some(count.as_str()), era).number().expect("the row is a number");
-        admit_range(count, 1, host_rules(era).vm_processors, Quantity::VmProcessors(era))?;
+        let version = self.level_of(self.vm_place(id));
+        let count =
+            PROCESSOR_COUNT.read(Some(count.as_str()), version).number().expect("the row is a number");
+        admit_range(count, 1, host_rules(version).vm_processors, Quantity::VmProcessors(version))?;
         if !self.vms[id].config.is_generation_2 {
             admit_range(count, 1, MOST_IN_GENERATION_1, Quantity::Generation1Processors)?;
         }

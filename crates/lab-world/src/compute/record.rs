@@ -69,7 +69,7 @@ impl World {
     }
 
     pub(crate) fn remove_vm(&mut self, id: VmId, cx: &mut Cx<'_>) {
-        self.forget_faults(cx, &|struck| struck == FaultTarget::Vm(id));
+        self.forget_faults(cx, &|target| target == FaultTarget::Vm(id));
         let Some(vm) = self.drop_vm(id) else { return };
         self.forget_ports();
         log(UpkeepEvent::VmRemoved(vm.name), cx);

@@ -95,7 +95,7 @@ impl World {
     }
 
     fn checks_free_space(&self, vm: &Vm) -> bool {
-        self.hosts.get(vm.registered).is_some_and(|host| host_rules(host.era).checks_free_space)
+        self.hosts.get(vm.registered).is_some_and(|host| host_rules(host.version).checks_free_space)
     }
 
     /// Schedules the next step of growth if the VM writes to a file that can still grow.

@@ -41,7 +41,7 @@ impl World {
         let from = self.vm_place(id);
         for host in [from].into_iter().chain(to) {
             let machine = self.admit_has_feature(host, Feature::HyperV)?;
-            admit_on_host(machine.era, |rules| rules.smb_and_storage_migration)?;
+            admit_on_host(machine.version, |rules| rules.smb_and_storage_migration)?;
         }
         if vm.moving.is_some() || self.migration_of(id).is_some() || self.transfers.contains_key(&id) {
             return Err(Refusal::VmMoving(vm.name.clone()));

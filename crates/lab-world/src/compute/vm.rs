@@ -111,10 +111,10 @@ impl World {
         let host = self.admit_has_feature(spec.host, Feature::HyperV)?;
         admit_name(&spec.name, self.vms.name_like(&spec.name).into_iter())?;
         admit_count(self.vms.len(), Limit::VMS)?;
-        super::memory::admit_size_in(host.era, spec.memory)?;
+        super::memory::admit_size_in(host.version, spec.memory)?;
         if let Some(size) = spec.vhd {
             admit_range(size, Bytes::mib(1), Bytes::gib(64 * 1_024), Quantity::Disk)?;
-            admit_range(size, Bytes::mib(1), host_rules(host.era).virtual_disk, Quantity::Vhd)?;
+            admit_range(size, Bytes::mib(1), host_rules(host.version).virtual_disk, Quantity::Vhd)?;
         }
         if let Some(switch) = spec.switch.as_ref().filter(|name| !host.has_switch(name.as_str())) {
             return Err(Refusal::NoSuchSwitch { switch: switch.clone(), host: host.name.clone() });

@@ -185,7 +185,7 @@ impl World {
             .get(vm)
             .is_some_and(|vm| matches!(vm.home, VmHome::Csv(_)) && vm.pass_through.is_empty());
         let host = self.hosts.get(host).filter(|_| is_on_csv);
-        host.map_or(timing::DISK_TIMEOUT, |host| host_rules(host.era).csv_timeout)
+        host.map_or(timing::DISK_TIMEOUT, |host| host_rules(host.version).csv_timeout)
     }
 
     fn wait_for_disks(&mut self, vm: VmId, host: HostId, cx: &mut Cx<'_>) {

@@ -23,21 +23,21 @@ impl World {
         if !fault.kind().momentary {
             self.fault_part().faults.insert(fault);
         }
-        (fault.kind().inject)(self, fault.struck, cx);
+        (fault.kind().inject)(self, fault.target, cx);
     }
 
     pub(crate) fn clear(&mut self, fault: Fault, cx: &mut Cx<'_>) {
         self.disarm(fault, cx);
         if self.fault_part().faults.remove(&fault) {
             cx.emit_as_cause(Event::FaultCleared(fault));
-            (fault.kind().clear)(self, fault.struck, cx);
+            (fault.kind().clear)(self, fault.target, cx);
         }
     }
 
     pub(crate) fn forget_faults(&mut self, cx: &mut Cx<'_>, concerned: &dyn Fn(FaultTarget) -> bool) {
         let armed = self.armed.iter().flat_map(|armed| armed.faults.iter());
         let all: Vec<Fault> =
-            self.faults.iter().chain(armed).copied().filter(|fault| concerned(fault.struck)).collect();
+            self.faults.iter().chain(armed).copied().filter(|fault| concerned(fault.target)).collect();
         for fault in all {
             self.clear(fault, cx);
         }

@@ -83,7 +83,7 @@ pub enum FaultTargetKind {
 pub struct Fault {
     /// Its name in [`ALL`].
     pub name: &'static str,
-    pub struck: FaultTarget,
+    pub target: FaultTarget,
 }
 
 #[derive(Debug)]
@@ -189,7 +189,7 @@ fn nothing_to_ask(_: &World, _: FaultTarget) -> Result<(), Refusal> {
 /// Checks that the target exists and is of the right kind, and then the fault's own preconditions.
 pub(crate) fn admit(world: &World, fault: Fault) -> Result<(), Refusal> {
     let kind = fault.kind();
-    let (strikes, is_there) = match fault.struck {
+    let (strikes, is_there) = match fault.target {
         FaultTarget::Witness(_) => (FaultTargetKind::Witness, true),
         FaultTarget::Cluster(cluster) => (FaultTargetKind::Cluster, world.clusters.contains(cluster)),
         FaultTarget::Array(array) => (FaultTargetKind::Array, world.arrays.contains(array)),
@@ -199,24 +199,24 @@ pub(crate) fn admit(world: &World, fault: Fault) -> Result<(), Refusal> {
         FaultTarget::Drive(drive) => (FaultTargetKind::Drive, world.drives().any(|it| it.id == drive)),
         FaultTarget::Nic(nic) => (FaultTargetKind::Nic, world.nics.contains(nic)),
     };
-    if strikes == kind.strikes && is_there { (kind.admit)(world, fault.struck) } else { Err(Refusal::Gone) }
+    if strikes == kind.strikes && is_there { (kind.admit)(world, fault.target) } else { Err(Refusal::Gone) }
 }
 
 fn set_drive_fault(
     world: &mut World,
-    struck: FaultTarget,
+    target: FaultTarget,
     fault: DriveFault,
     is_active: bool,
     cx: &mut Cx<'_>,
 ) {
-    if let FaultTarget::Drive(drive) = struck {
+    if let FaultTarget::Drive(drive) = target {
         (crate::spaces::hooks().set_fault)(world, drive, fault, is_active, cx);
     }
 }
 
 /// Recomputes the paths of the NIC's host, because a NIC's state is derived from the active faults.
-fn links_changed(world: &mut World, struck: FaultTarget, cx: &mut Cx<'_>) {
-    let FaultTarget::Nic(nic) = struck else { return };
+fn links_changed(world: &mut World, target: FaultTarget, cx: &mut Cx<'_>) {
+    let FaultTarget::Nic(nic) = target else { return };
     world.on_paths_of_hosts_changed(&[world.nics[nic].host], cx);
     world.on_storage_changed(cx);
 }
@@ -224,13 +224,13 @@ fn links_changed(world: &mut World, struck: FaultTarget, cx: &mut Cx<'_>) {
 impl World {
     /// True if this fault is active. Few are active at once, so a scan by target is cheaper than a search by
     /// name.
-    pub fn has_fault(&self, name: &str, struck: FaultTarget) -> bool {
-        self.faults.iter().any(|fault| fault.struck == struck && fault.name == name)
+    pub fn has_fault(&self, name: &str, target: FaultTarget) -> bool {
+        self.faults.iter().any(|fault| fault.target == target && fault.name == name)
     }
 
     pub(crate) fn has_adapter_faults(&self, network: NetworkId) -> bool {
         let is_on_it = |nic| self.nics.get(nic).is_some_and(|nic| nic.network == network);
-        self.faults.iter().any(|fault| matches!(fault.struck, FaultTarget::Nic(nic) if is_on_it(nic)))
+        self.faults.iter().any(|fault| matches!(fault.target, FaultTarget::Nic(nic) if is_on_it(nic)))
     }
 
     /// True if this NIC can send.
@@ -244,17 +244,17 @@ impl World {
     }
 }
 
-fn running_role(world: &World, struck: FaultTarget) -> Result<(), Refusal> {
-    match struck {
+fn running_role(world: &World, target: FaultTarget) -> Result<(), Refusal> {
+    match target {
         FaultTarget::Vm(vm) if world.vms[vm].group.is_none() => {
             Err(Refusal::VmNotRole(world.vms[vm].name.clone()))
         }
-        _ => vm::guest_crash::admit(world, struck),
+        _ => vm::guest_crash::admit(world, target),
     }
 }
 
-fn in_domain(world: &World, struck: FaultTarget) -> Result<(), Refusal> {
-    let FaultTarget::Cluster(cluster) = struck else { return Err(Refusal::Gone) };
+fn in_domain(world: &World, target: FaultTarget) -> Result<(), Refusal> {
+    let FaultTarget::Cluster(cluster) = target else { return Err(Refusal::Gone) };
     let outside = world.clusters[cluster].nodes.values().find(|host| !world.hosts[**host].domain);
     outside.map_or(Ok(()), |host| Err(HostRefusal::NotInDomain(world.host_name(*host)).into()))
 }

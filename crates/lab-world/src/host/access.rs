@@ -90,7 +90,7 @@ impl World {
         let Some(outside) = hosts.iter().map(|host| &self.hosts[*host]).find(|host| !host.domain) else {
             return Ok(());
         };
-        if !host_rules(outside.era).workgroup_clusters {
+        if !host_rules(outside.version).workgroup_clusters {
             return Err(HostRefusal::NotInDomain(outside.name.clone()).into());
         }
         let mixed = hosts.iter().any(|host| self.hosts[*host].domain);

@@ -29,24 +29,24 @@ impl World {
         if self.running_on(vm).is_empty() { Err(self.not_running(vm)) } else { Ok(()) }
     }
 
-    pub(crate) fn deploy(&mut self, vm: VmId, era: WindowsVersion, cx: &mut Cx<'_>) {
-        self.add_guest(vm, era, cx);
+    pub(crate) fn deploy(&mut self, vm: VmId, version: WindowsVersion, cx: &mut Cx<'_>) {
+        self.add_guest(vm, version, cx);
         self.follow_vm(vm, cx);
     }
 
     /// Windows has run in the VM all along, so it does not boot and its users notice nothing.
-    pub(crate) fn deploy_booted(&mut self, vm: VmId, era: WindowsVersion, cx: &mut Cx<'_>) {
-        let machine = self.add_guest(vm, era, cx);
+    pub(crate) fn deploy_booted(&mut self, vm: VmId, version: WindowsVersion, cx: &mut Cx<'_>) {
+        let machine = self.add_guest(vm, version, cx);
         self.on_host_started(machine, self.hosts[machine].boot, cx);
         self.follow_vm(vm, cx);
     }
 
-    fn add_guest(&mut self, vm: VmId, era: WindowsVersion, cx: &mut Cx<'_>) -> HostId {
+    fn add_guest(&mut self, vm: VmId, version: WindowsVersion, cx: &mut Cx<'_>) -> HostId {
         let (host, name, memory) =
             (&self.hosts[self.vm_place(vm)], self.vms[vm].name.clone(), self.vms[vm].memory);
         let (processor, stepping) = (host.processor.clone(), host.stepping);
         let spec =
-            HostSpec { name, era, edition: Edition::Datacenter, processor, stepping, cores: 1, memory };
+            HostSpec { name, version, edition: Edition::Datacenter, processor, stepping, cores: 1, memory };
         let guest = Some(Guest { vm, paused: None, held: Vec::new() });
         let machine = Host { power: Power::Off, guest, ..Host::new(spec, self) };
         let machine = self.host_part().hosts.edit().insert(machine);

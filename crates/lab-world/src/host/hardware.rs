@@ -20,7 +20,7 @@ impl Host {
     pub(crate) fn new(spec: HostSpec, world: &World) -> Self {
         Self {
             name: spec.name,
-            era: spec.era,
+            version: spec.version,
             edition: spec.edition,
             processor: spec.processor,
             stepping: spec.stepping,
@@ -43,7 +43,7 @@ impl Host {
             migration_port: true,
             domain: true,
             remote: true,
-            transport: Transport::of(spec.era),
+            transport: Transport::of(spec.version),
             path_policy: PathPolicy::default(),
             claimed_buses: Set::new(),
             restarting: false,
@@ -59,7 +59,7 @@ impl World {
     pub(crate) fn admit_host(&self, spec: &HostSpec) -> Result<(), Refusal> {
         self.admit_computer_name(&spec.name)?;
         admit_count(self.hosts.len(), Limit::HOSTS)?;
-        admit_hardware(spec.era, spec.memory, spec.cores, &spec.processor)
+        admit_hardware(spec.version, spec.memory, spec.cores, &spec.processor)
     }
 
     pub(crate) fn add_host(&mut self, spec: HostSpec, cx: &mut Cx<'_>) {

@@ -34,7 +34,7 @@ impl World {
         if host.guest.is_some() {
             return Err(HostRefusal::MemoryOfGuest(host.name.clone()).into());
         }
-        admit_hardware(host.era, memory, host.cores, &host.processor)?;
+        admit_hardware(host.version, memory, host.cores, &host.processor)?;
         let (vms, reserve) = (host.memory_of_vms(), host.reserve_with(memory));
         if vms + reserve > memory {
             return Err(HostRefusal::MemoryTooSmall { host: host.name.clone(), memory, vms, reserve }.into());

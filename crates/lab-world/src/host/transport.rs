@@ -34,8 +34,8 @@ impl Transport {
     pub const ALL: [Self; 3] = [Self::TcpIp, Self::Compression, Self::Smb];
 
     /// The default in this version (facts: migration §3).
-    pub const fn of(era: WindowsVersion) -> Self {
-        if host_rules(era).compresses_migrations { Self::Compression } else { Self::TcpIp }
+    pub const fn of(version: WindowsVersion) -> Self {
+        if host_rules(version).compresses_migrations { Self::Compression } else { Self::TcpIp }
     }
 
     /// The transport actually used under a stop rule. Only Hyper-V's rule supports compression.
@@ -81,7 +81,7 @@ impl Transport {
 impl World {
     pub(crate) fn admit_transport(&self, host: HostId) -> Result<(), Refusal> {
         let machine = self.admit_has_feature(host, crate::command::Feature::HyperV)?;
-        admit_on_host(machine.era, |rules| rules.compresses_migrations)
+        admit_on_host(machine.version, |rules| rules.compresses_migrations)
     }
 
     /// Applies to the migrations that leave this host from now on.

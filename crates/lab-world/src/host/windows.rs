@@ -39,10 +39,10 @@ impl Edition {
     pub const ALL: [Self; 4] = [Self::Standard, Self::Enterprise, Self::Datacenter, Self::HyperVServer];
 
     /// True if it has failover clustering in this version (S1-08; facts: versions).
-    pub const fn clusters(self, era: WindowsVersion) -> bool {
+    pub const fn clusters(self, version: WindowsVersion) -> bool {
         match self {
-            Self::Standard => host_rules(era).standard_clusters,
-            Self::HyperVServer => host_rules(era).hyper_v_server_clusters,
+            Self::Standard => host_rules(version).standard_clusters,
+            Self::HyperVServer => host_rules(version).hyper_v_server_clusters,
             Self::Enterprise | Self::Datacenter => true,
         }
     }
@@ -56,8 +56,11 @@ impl World {
         }
         match feature {
             Feature::HyperV if machine.guest.is_some() => self.admit_physical(host),
-            Feature::FailoverClustering if !machine.edition.clusters(machine.era) => {
-                Err(Refusal::EditionLacksFeature { edition: machine.edition.title(), era: machine.era })
+            Feature::FailoverClustering if !machine.edition.clusters(machine.version) => {
+                Err(Refusal::EditionLacksFeature {
+                    edition: machine.edition.title(),
+                    version: machine.version,
+                })
             }
             Feature::HyperV if !abilities(machine.processor.as_str()).hyper_v => {
                 Err(HostRefusal::NoVirtualization(machine.name.clone()).into())
@@ -212,13 +215,13 @@ impl World {
     }
 
     /// Roles, switches and storage are set up as before, and the installation takes as long as a restart.
-    pub(crate) fn upgrade(&mut self, host: HostId, era: WindowsVersion, cx: &mut Cx<'_>) {
+    pub(crate) fn upgrade(&mut self, host: HostId, version: WindowsVersion, cx: &mut Cx<'_>) {
         let machine = &mut self.host_part().hosts[host];
-        if machine.transport == Transport::of(machine.era) {
-            machine.transport = Transport::of(era);
+        if machine.transport == Transport::of(machine.version) {
+            machine.transport = Transport::of(version);
         }
-        machine.era = era;
-        log(UpkeepEvent::Upgraded(host, era), cx);
+        machine.version = version;
+        log(UpkeepEvent::Upgraded(host, version), cx);
         self.shut_down(host, true, cx);
     }
 
@@ -232,7 +235,7 @@ impl World {
         if machine.membership.is_some() {
             return Err(Refusal::HostInCluster(machine.name.clone()));
         }
-        admit_in_cluster(machine.era, |rules| rules.queues_migrations)?;
+        admit_in_cluster(machine.version, |rules| rules.queues_migrations)?;
         admit_range(limit, 1, 1_000, Quantity::Migrations)
     }
 

@@ -109,7 +109,7 @@ impl World {
     }
 
     pub(crate) fn remove_nic(&mut self, id: NicId, cx: &mut Cx<'_>) {
-        self.forget_faults(cx, &|struck| struck == FaultTarget::Nic(id));
+        self.forget_faults(cx, &|target| target == FaultTarget::Nic(id));
         let nic = self.nics[id].clone();
         let host = nic.host;
         self.network_part().former_nics.push((id, nic));
@@ -147,7 +147,7 @@ impl World {
     }
 
     pub(crate) fn remove_network(&mut self, id: NetworkId, cx: &mut Cx<'_>) {
-        self.forget_faults(cx, &|struck| struck == FaultTarget::Network(id));
+        self.forget_faults(cx, &|target| target == FaultTarget::Network(id));
         self.forget_network_in_clusters(id);
         self.forget_users_on(id);
         self.forget_path_weight(id);

@@ -152,7 +152,9 @@ impl World {
     /// True for a cluster node of the version that has that fault (KB 2872325).
     pub fn has_filter(&self, host: HostId) -> bool {
         let host = &self.hosts[host];
-        host.guest.is_none() && host.membership.is_some() && host_rules(host.era).filter_swallows_heartbeats
+        host.guest.is_none()
+            && host.membership.is_some()
+            && host_rules(host.version).filter_swallows_heartbeats
     }
 
     /// The adapter that an external switch names.

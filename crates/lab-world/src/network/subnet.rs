@@ -92,7 +92,7 @@ impl World {
     /// networks A5).
     pub fn is_ignored_by_cluster(&self, nic: NicId) -> bool {
         self.nics.additional.contains(&nic)
-            && !host_rules(self.hosts[self.nics[nic].host].era).several_adapters_per_subnet
+            && !host_rules(self.hosts[self.nics[nic].host].version).several_adapters_per_subnet
     }
 
     /// The networks that a cluster of these machines has, in the order of their switches.

@@ -35,7 +35,7 @@ impl World {
 }
 
 pub(super) fn admit_rule(database: &Database, name: &Name, change: RuleChange) -> Result<(), Refusal> {
-    admit_in_cluster(database.era, |rules| rules.affinity_rules)?;
+    admit_in_cluster(database.version, |rules| rules.affinity_rules)?;
     match change {
         RuleChange::Create(_) => admit_name(name, database.affinity.rules.iter().map(|rule| &rule.name)),
         _ if database.affinity.rule(name).is_none() => {

@@ -15,7 +15,7 @@ impl World {
         name: &Name,
         change: &SetChange,
     ) -> Result<(), Refusal> {
-        admit_in_cluster(database.era, |rules| rules.group_sets)?;
+        admit_in_cluster(database.version, |rules| rules.group_sets)?;
         let sets = &database.sets;
         match change {
             SetChange::Create => return admit_name(name, sets.0.iter().map(|set| &set.name)),
@@ -41,7 +41,7 @@ impl World {
     }
 
     pub(super) fn admit_domain(&self, database: &Database, change: &DomainChange) -> Result<(), Refusal> {
-        admit_in_cluster(database.era, |rules| rules.fault_domains)?;
+        admit_in_cluster(database.version, |rules| rules.fault_domains)?;
         let domains = &database.domains;
         let find = |name: &Name| {
             domains

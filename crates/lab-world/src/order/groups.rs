@@ -181,7 +181,7 @@ impl World {
             self.admit_destination(database, role, &name, node)?;
         }
         if kind == MoveKind::Live && role.kind.has_vms() {
-            self.admit_live(database.era, role.owner, to)?;
+            self.admit_live(database.version, role.owner, to)?;
             self.admit_owner_runs(role)?;
             self.admit_trust(role.owner)?;
             self.admit_live_off_disk(group)?;
@@ -231,9 +231,9 @@ impl World {
 
     /// Live migration needs 2008 R2. That version refuses migrations beyond the limit (facts: migration §3);
     /// later versions queue them.
-    fn admit_live(&self, era: WindowsVersion, from: NodeId, to: Option<NodeId>) -> Result<(), Refusal> {
-        admit_in_cluster(era, |rules| rules.live_migration)?;
-        let rules = lab_cluster::rules(era);
+    fn admit_live(&self, version: WindowsVersion, from: NodeId, to: Option<NodeId>) -> Result<(), Refusal> {
+        admit_in_cluster(version, |rules| rules.live_migration)?;
+        let rules = lab_cluster::rules(version);
         if rules.queues_migrations {
             return Ok(());
         }

@@ -11,7 +11,7 @@ use crate::world::World;
 impl World {
     pub(super) fn admit_pause(&self, database: &Database, node: NodeId, drain: bool) -> Result<(), Refusal> {
         if drain {
-            admit_in_cluster(database.era, |rules| rules.drain)?;
+            admit_in_cluster(database.version, |rules| rules.drain)?;
         }
         let entry = database.nodes.get(&node).ok_or(Refusal::Gone)?;
         let host = self.host_of(node).ok_or(Refusal::Gone)?;

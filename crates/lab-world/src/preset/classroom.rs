@@ -19,7 +19,7 @@ const DRIVE: Bytes = Bytes::gib(127);
 pub struct Classroom {
     pub domain: Name,
     pub subnet: Name,
-    pub era: WindowsVersion,
+    pub version: WindowsVersion,
     pub servers: Vec<ClassroomServer>,
 }
 
@@ -47,7 +47,7 @@ impl Classroom {
         for (host, server) in (0..).map(HostId).zip(&self.servers) {
             commands.push(Command::AddHost(HostSpec {
                 name: server.name.clone(),
-                era: self.era,
+                version: self.version,
                 edition: Edition::Datacenter,
                 processor: "Xeon E5-2640".into(),
                 stepping: 7,

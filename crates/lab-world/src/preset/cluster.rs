@@ -17,10 +17,10 @@ const WITNESS: LunId = LunId(1);
 /// Long enough to start, to form, and for every vote to settle.
 pub(super) const SETTLE: SimDuration = SimDuration::from_secs(60);
 
-pub(super) fn steps(nodes: u32, witness: WitnessKind, era: WindowsVersion) -> Vec<Step> {
+pub(super) fn steps(nodes: u32, witness: WitnessKind, version: WindowsVersion) -> Vec<Step> {
     let hosts: Vec<HostId> = (0..nodes).map(HostId).collect();
     let mut commands: Vec<Command> = networks(&NETWORKS, BitsPerSec::giga(1)).collect();
-    commands.extend(hosts.iter().flat_map(|host| machine(*host, era, &NETWORKS)));
+    commands.extend(hosts.iter().flat_map(|host| machine(*host, version, &NETWORKS)));
     commands.extend(storage(witness, &hosts));
     commands.extend(hosts.iter().flat_map(|host| software(*host)));
     let mut steps: Vec<Step> = commands.into_iter().map(Step::Do).collect();
@@ -34,8 +34,8 @@ pub(super) fn steps(nodes: u32, witness: WitnessKind, era: WindowsVersion) -> Ve
     }
     steps.push(Step::Do(Command::CreateCluster { name: "CLUSTER1".into(), hosts, no_storage: true }));
     steps.push(Step::Wait(SETTLE));
-    if lab_cluster::rules(era).csv {
-        if lab_cluster::rules(era).csv_needs_enabling {
+    if lab_cluster::rules(version).csv {
+        if lab_cluster::rules(version).csv_needs_enabling {
             steps.push(Step::Do(Command::EnableCsv));
         }
         steps.push(Step::Do(Command::AddClusterDisk(VOLUME)));
@@ -48,10 +48,10 @@ pub(super) fn steps(nodes: u32, witness: WitnessKind, era: WindowsVersion) -> Ve
     steps
 }
 
-pub(super) fn machine(host: HostId, era: WindowsVersion, networks: &[(&str, &str)]) -> Vec<Command> {
+pub(super) fn machine(host: HostId, version: WindowsVersion, networks: &[(&str, &str)]) -> Vec<Command> {
     let spec = HostSpec {
         name: Name::from(format!("N{}", host.0 + 1)),
-        era,
+        version,
         edition: Edition::Datacenter,
         processor: "Xeon E5-2640".into(),
         stepping: 7,

@@ -24,10 +24,10 @@ const WITNESS: LunId = LunId(0);
 /// The database adds roles one at a time, so the preset waits after each batch of this size.
 const ROLES_AT_ONCE: u32 = 64;
 
-pub(super) fn steps(nodes: u32, luns: u32, vms: u32, era: WindowsVersion) -> Vec<Step> {
+pub(super) fn steps(nodes: u32, luns: u32, vms: u32, version: WindowsVersion) -> Vec<Step> {
     let hosts: Vec<HostId> = (0..nodes).map(HostId).collect();
     let mut commands: Vec<Command> = networks(&NETWORKS, BitsPerSec::giga(10)).collect();
-    commands.extend(hosts.iter().flat_map(|host| machine(*host, era)));
+    commands.extend(hosts.iter().flat_map(|host| machine(*host, version)));
     commands.extend(storage(luns, &hosts));
     commands.extend(hosts.iter().flat_map(|host| software(*host)));
     let mut steps: Vec<Step> = commands.into_iter().map(Step::Do).collect();
@@ -38,7 +38,7 @@ pub(super) fn steps(nodes: u32, luns: u32, vms: u32, era: WindowsVersion) -> Vec
     steps.extend((0..=luns).flat_map(|lun| format_disk(lun + 1, None, lun_name(lun))));
     steps.push(Step::Do(Command::CreateCluster { name: "CLUSTER1".into(), hosts, no_storage: true }));
     steps.push(Step::Wait(SETTLE));
-    if lab_cluster::rules(era).csv_needs_enabling {
+    if lab_cluster::rules(version).csv_needs_enabling {
         steps.push(Step::Do(Command::EnableCsv));
     }
     steps.extend((1..=luns).map(|lun| Step::Do(Command::AddClusterDisk(LunId(lun)))));
@@ -50,7 +50,7 @@ pub(super) fn steps(nodes: u32, luns: u32, vms: u32, era: WindowsVersion) -> Vec
     let breath = || Step::Wait(SimDuration::from_secs(1));
     for first in (0..vms).step_by(ROLES_AT_ONCE as usize) {
         let some = first..vms.min(first + ROLES_AT_ONCE);
-        if !host_rules(era).clusters_running_vms {
+        if !host_rules(version).clusters_running_vms {
             // This version cannot make a running VM a role (S1-54).
             steps.extend(some.clone().flat_map(|number| [vm(number, nodes, luns), role(number)]));
             steps.push(breath());
@@ -66,10 +66,10 @@ pub(super) fn steps(nodes: u32, luns: u32, vms: u32, era: WindowsVersion) -> Vec
     steps
 }
 
-fn machine(host: HostId, era: WindowsVersion) -> Vec<Command> {
+fn machine(host: HostId, version: WindowsVersion) -> Vec<Command> {
     let spec = HostSpec {
         name: Name::from(format!("N{}", host.0 + 1)),
-        era,
+        version,
         edition: Edition::Datacenter,
         processor: "Xeon Gold 6226".into(),
         stepping: 7,

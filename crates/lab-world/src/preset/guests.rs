@@ -9,13 +9,19 @@ use crate::service::ServiceKind;
 /// Hosts of `three-designs`: the third has room for a member that must avoid the other.
 pub(super) const HOSTS_OF_DESIGNS: u32 = 3;
 
-fn tier(service: &str, prefix: &str, count: u32, hosts: std::ops::Range<u32>, era: WindowsVersion) -> Tier {
+fn tier(
+    service: &str,
+    prefix: &str,
+    count: u32,
+    hosts: std::ops::Range<u32>,
+    version: WindowsVersion,
+) -> Tier {
     Tier {
         service: service.into(),
         kind: ServiceKind::Generic,
         prefix: prefix.into(),
         count,
-        era,
+        version,
         hosts: hosts.map(HostId).collect(),
         folder: r"C:\ClusterStorage\Volume1".into(),
         switch: SWITCH.into(),
@@ -30,18 +36,18 @@ pub(super) fn guest_cluster(
     nodes: u32,
     storage: GuestStorage,
     witness: WitnessKind,
-    era: WindowsVersion,
+    version: WindowsVersion,
 ) -> Tier {
     let clustering = Some(Clustering { name: "GUEST1".into(), storage, witness, heartbeats: 1 });
-    Tier { clustering, ..tier("APP1", "G", nodes, 0..hosts, era) }
+    Tier { clustering, ..tier("APP1", "G", nodes, 0..hosts, version) }
 }
 
 /// `three-designs`: one service in a single VM, one in a guest cluster, one load-balanced. Each is active on N2.
-pub(super) fn three_designs(era: WindowsVersion) -> Vec<Tier> {
-    let clustered = guest_cluster(2, 2, GuestStorage::usual(era), WitnessKind::Disk, era);
+pub(super) fn three_designs(version: WindowsVersion) -> Vec<Tier> {
+    let clustered = guest_cluster(2, 2, GuestStorage::usual(version), WitnessKind::Disk, version);
     vec![
-        tier("SINGLE", "VM", 1, 1..2, era),
+        tier("SINGLE", "VM", 1, 1..2, version),
         Tier { service: "CLUSTERED".into(), ..clustered },
-        tier("BALANCED", "WEB", 2, 0..2, era),
+        tier("BALANCED", "WEB", 2, 0..2, version),
     ]
 }

@@ -36,7 +36,7 @@ pub enum Preset {
         /// Its nodes, `N1` and up.
         nodes: u32,
         witness: WitnessKind,
-        era: WindowsVersion,
+        version: WindowsVersion,
     },
     /// A large cluster whose VMs run already.
     Datacenter {
@@ -46,7 +46,7 @@ pub enum Preset {
         luns: u32,
         /// Its VMs, `VM1` and up.
         vms: u32,
-        era: WindowsVersion,
+        version: WindowsVersion,
     },
     /// A guest cluster with one service, on a cluster of hosts.
     GuestCluster {
@@ -57,7 +57,7 @@ pub enum Preset {
         storage: GuestStorage,
         witness: WitnessKind,
         /// The version of Windows on hosts and guests.
-        era: WindowsVersion,
+        version: WindowsVersion,
     },
     /// Host HA, a guest cluster and load balancing side by side.
     ThreeDesigns(WindowsVersion),
@@ -67,7 +67,7 @@ pub enum Preset {
     Spaces {
         nodes: u32,
         witness: WitnessKind,
-        era: WindowsVersion,
+        version: WindowsVersion,
         is_bare: bool,
     },
 }
@@ -119,7 +119,7 @@ pub enum PresetError {
         asked: u32,
         /// The version's limit.
         limit: u32,
-        era: WindowsVersion,
+        version: WindowsVersion,
     },
     /// A count is out of range for the preset.
     Room {
@@ -130,9 +130,9 @@ pub enum PresetError {
         limit: u32,
     },
     /// The version knows no Cluster Shared Volumes.
-    NoCsv { era: WindowsVersion },
+    NoCsv { version: WindowsVersion },
     /// The version does not know the witness.
-    Witness { witness: WitnessKind, era: WindowsVersion },
+    Witness { witness: WitnessKind, version: WindowsVersion },
     /// The version does not offer guests this storage.
     Storage(GuestStorage, WindowsVersion),
     /// A disk witness was asked for beside an SMB share.
@@ -146,18 +146,18 @@ pub enum PresetError {
 impl std::fmt::Display for PresetError {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         match self {
-            Self::Nodes { asked, limit, era } => {
+            Self::Nodes { asked, limit, version } => {
                 write!(
                     f,
-                    "A cluster of {era} has 1 to {limit} nodes, not {asked}; choose another number or version."
+                    "A cluster of {version} has 1 to {limit} nodes, not {asked}; choose another number or version."
                 )
             }
             Self::Room { what, asked, limit } => {
                 write!(f, "This preset has 1 to {limit} {what}, not {asked}; choose another number.")
             }
-            Self::Storage(storage, era) => write!(
+            Self::Storage(storage, version) => write!(
                 f,
-                "{era} cannot give guests {} storage; choose another kind or a later version.",
+                "{version} cannot give guests {} storage; choose another kind or a later version.",
                 storage.name()
             ),
             Self::NoWitnessDisk => f.write_str(
@@ -165,16 +165,16 @@ impl std::fmt::Display for PresetError {
             ),
             Self::Spaces(needs) => write!(f, "Storage Spaces Direct needs {needs}."),
             Self::OneGuest => f.write_str("A guest cluster needs at least two VMs; choose a larger number."),
-            Self::NoCsv { era } => {
+            Self::NoCsv { version } => {
                 write!(
                     f,
-                    "{era} has no Cluster Shared Volumes, which this preset needs; choose 2008R2 or later."
+                    "{version} has no Cluster Shared Volumes, which this preset needs; choose 2008R2 or later."
                 )
             }
-            Self::Witness { witness, era } => {
+            Self::Witness { witness, version } => {
                 write!(
                     f,
-                    "{era} has no witness of the kind {}; choose another kind or version.",
+                    "{version} has no witness of the kind {}; choose another kind or version.",
                     witness.name()
                 )
             }
@@ -197,31 +197,31 @@ impl Preset {
     pub fn check(&self) -> Result<(), PresetError> {
         match *self {
             Self::Empty | Self::Imported | Self::Cloud(_) => Ok(()),
-            Self::Spaces { nodes, witness, era, .. } => {
-                spaces::check(nodes, witness, era).map_err(PresetError::Spaces)
+            Self::Spaces { nodes, witness, version, .. } => {
+                spaces::check(nodes, witness, version).map_err(PresetError::Spaces)
             }
-            Self::TwoNodeCsv(era) | Self::ThreeDesigns(era) => check_csv(era),
-            Self::GuestCluster { hosts, nodes, storage, witness, era } => {
-                check_csv(era)?;
-                check_nodes(hosts, era)?;
-                Self::Cluster { nodes, witness, era }.check()?;
+            Self::TwoNodeCsv(version) | Self::ThreeDesigns(version) => check_csv(version),
+            Self::GuestCluster { hosts, nodes, storage, witness, version } => {
+                check_csv(version)?;
+                check_nodes(hosts, version)?;
+                Self::Cluster { nodes, witness, version }.check()?;
                 match (storage, witness) {
                     _ if nodes < 2 => Err(PresetError::OneGuest),
-                    _ if !storage.is_in(era) => Err(PresetError::Storage(storage, era)),
+                    _ if !storage.is_in(version) => Err(PresetError::Storage(storage, version)),
                     (GuestStorage::Smb, WitnessKind::Disk | WitnessKind::DiskOnly) => {
                         Err(PresetError::NoWitnessDisk)
                     }
                     _ => Ok(()),
                 }
             }
-            Self::Cluster { nodes, witness, era } => {
-                check_nodes(nodes, era)?;
-                let is_known = witness != WitnessKind::Cloud || lab_cluster::rules(era).cloud_witness;
-                if is_known { Ok(()) } else { Err(PresetError::Witness { witness, era }) }
+            Self::Cluster { nodes, witness, version } => {
+                check_nodes(nodes, version)?;
+                let is_known = witness != WitnessKind::Cloud || lab_cluster::rules(version).cloud_witness;
+                if is_known { Ok(()) } else { Err(PresetError::Witness { witness, version }) }
             }
-            Self::Datacenter { nodes, luns, vms, era } => {
-                check_nodes(nodes, era)?;
-                check_csv(era)?;
+            Self::Datacenter { nodes, luns, vms, version } => {
+                check_nodes(nodes, version)?;
+                check_csv(version)?;
                 check_room("volumes", luns, MAX_LUNS)?;
                 check_room("VMs", vms, MAX_VMS.min(nodes * MAX_VMS_PER_NODE))
             }
@@ -229,16 +229,16 @@ impl Preset {
     }
 
     /// The same preset with another version of Windows. `None` if it has only one.
-    pub fn in_version(mut self, version: WindowsVersion) -> Option<Self> {
+    pub fn in_version(mut self, wanted: WindowsVersion) -> Option<Self> {
         match &mut self {
             Self::Empty | Self::Imported => (),
             Self::Cloud(_) => return None,
-            Self::TwoNodeCsv(era)
-            | Self::ThreeDesigns(era)
-            | Self::Cluster { era, .. }
-            | Self::Datacenter { era, .. }
-            | Self::GuestCluster { era, .. }
-            | Self::Spaces { era, .. } => *era = version,
+            Self::TwoNodeCsv(version)
+            | Self::ThreeDesigns(version)
+            | Self::Cluster { version, .. }
+            | Self::Datacenter { version, .. }
+            | Self::GuestCluster { version, .. }
+            | Self::Spaces { version, .. } => *version = wanted,
         }
         Some(self)
     }
@@ -246,10 +246,10 @@ impl Preset {
     /// The services that are set up after its steps.
     pub fn tiers(&self) -> Vec<Tier> {
         match *self {
-            Self::GuestCluster { hosts, nodes, storage, witness, era } => {
-                vec![guests::guest_cluster(hosts, nodes, storage, witness, era)]
+            Self::GuestCluster { hosts, nodes, storage, witness, version } => {
+                vec![guests::guest_cluster(hosts, nodes, storage, witness, version)]
             }
-            Self::ThreeDesigns(era) => guests::three_designs(era),
+            Self::ThreeDesigns(version) => guests::three_designs(version),
             Self::Cloud(_)
             | Self::Empty
             | Self::Imported
@@ -263,15 +263,17 @@ impl Preset {
     pub fn steps(&self) -> Vec<Step> {
         match *self {
             Self::Empty | Self::Imported => Vec::new(),
-            Self::Spaces { nodes, witness, era, is_bare } => {
-                (crate::spaces::hooks().preset)(nodes, witness, era, is_bare)
+            Self::Spaces { nodes, witness, version, is_bare } => {
+                (crate::spaces::hooks().preset)(nodes, witness, version, is_bare)
             }
             Self::Cloud(version) => cloud::steps(version),
-            Self::GuestCluster { hosts, era, .. } => cluster::steps(hosts, WitnessKind::Disk, era),
-            Self::ThreeDesigns(era) => cluster::steps(guests::HOSTS_OF_DESIGNS, WitnessKind::Disk, era),
-            Self::TwoNodeCsv(era) => two_node_csv::steps(era),
-            Self::Cluster { nodes, witness, era } => cluster::steps(nodes, witness, era),
-            Self::Datacenter { nodes, luns, vms, era } => datacenter::steps(nodes, luns, vms, era),
+            Self::GuestCluster { hosts, version, .. } => cluster::steps(hosts, WitnessKind::Disk, version),
+            Self::ThreeDesigns(version) => {
+                cluster::steps(guests::HOSTS_OF_DESIGNS, WitnessKind::Disk, version)
+            }
+            Self::TwoNodeCsv(version) => two_node_csv::steps(version),
+            Self::Cluster { nodes, witness, version } => cluster::steps(nodes, witness, version),
+            Self::Datacenter { nodes, luns, vms, version } => datacenter::steps(nodes, luns, vms, version),
         }
     }
 
@@ -303,17 +305,17 @@ pub fn names() -> impl Iterator<Item = &'static str> {
 }
 
 /// Builds [`Preset::TwoNodeCsv`] without linking the code of the other presets.
-pub fn two_nodes(era: WindowsVersion, seed: u64) -> Engine<World> {
-    building::at_once(two_node_csv::steps(era), seed)
+pub fn two_nodes(version: WindowsVersion, seed: u64) -> Engine<World> {
+    building::at_once(two_node_csv::steps(version), seed)
 }
 
-fn check_csv(era: WindowsVersion) -> Result<(), PresetError> {
-    if lab_cluster::rules(era).csv { Ok(()) } else { Err(PresetError::NoCsv { era }) }
+fn check_csv(version: WindowsVersion) -> Result<(), PresetError> {
+    if lab_cluster::rules(version).csv { Ok(()) } else { Err(PresetError::NoCsv { version }) }
 }
 
-fn check_nodes(asked: u32, era: WindowsVersion) -> Result<(), PresetError> {
-    let limit = lab_cluster::rules(era).max_nodes;
-    if (1..=limit).contains(&asked) { Ok(()) } else { Err(PresetError::Nodes { asked, limit, era }) }
+fn check_nodes(asked: u32, version: WindowsVersion) -> Result<(), PresetError> {
+    let limit = lab_cluster::rules(version).max_nodes;
+    if (1..=limit).contains(&asked) { Ok(()) } else { Err(PresetError::Nodes { asked, limit, version }) }
 }
 
 fn check_room(what: &'static str, asked: u32, limit: u32) -> Result<(), PresetError> {

@@ -21,9 +21,9 @@ const PUBLIC: u32 = 1;
 const VMS: [(&str, u64, u64); 2] = [("SQL1", 4, 1_600), ("WEB1", 2, 80)];
 
 /// Facts: s2d D1.
-pub(super) fn check(nodes: u32, witness: WitnessKind, era: WindowsVersion) -> Result<(), &'static str> {
+pub(super) fn check(nodes: u32, witness: WitnessKind, version: WindowsVersion) -> Result<(), &'static str> {
     match witness {
-        _ if !lab_spaces::Rules::of(era).exists => {
+        _ if !lab_spaces::Rules::of(version).exists => {
             Err("Windows Server 2016 or later; choose another version")
         }
         _ if !(2..=16).contains(&nodes) => Err("2 to 16 nodes; choose another number"),
@@ -34,12 +34,12 @@ pub(super) fn check(nodes: u32, witness: WitnessKind, era: WindowsVersion) -> Re
     }
 }
 
-pub(crate) fn steps(nodes: u32, witness: WitnessKind, era: WindowsVersion, is_bare: bool) -> Vec<Step> {
+pub(crate) fn steps(nodes: u32, witness: WitnessKind, version: WindowsVersion, is_bare: bool) -> Vec<Step> {
     let hosts: Vec<HostId> = (0..nodes).map(HostId).collect();
     let (switches, adapters, speed) =
         if is_bare { (NETWORKS, NETWORKS, 25) } else { (SWITCHES, MEMBERS, 10) };
     let mut commands: Vec<Command> = networks(&switches, BitsPerSec::giga(speed)).collect();
-    commands.extend(hosts.iter().flat_map(|host| machine(*host, era, &adapters)));
+    commands.extend(hosts.iter().flat_map(|host| machine(*host, version, &adapters)));
     let cloud = witness == WitnessKind::Cloud;
     commands.extend(
         (witness != WitnessKind::None).then(|| Command::AddWitnessShare { name: "Witness".into(), cloud }),

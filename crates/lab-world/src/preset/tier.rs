@@ -43,8 +43,8 @@ impl GuestStorage {
     }
 
     /// True if hosts of this version offer it.
-    pub fn is_in(self, era: WindowsVersion) -> bool {
-        let rules = host_rules(era);
+    pub fn is_in(self, version: WindowsVersion) -> bool {
+        let rules = host_rules(version);
         match self {
             Self::Iscsi => true,
             Self::FibreChannel | Self::Smb => rules.smb_and_storage_migration,
@@ -54,8 +54,11 @@ impl GuestStorage {
     }
 
     /// The simplest one to set up in this version.
-    pub fn usual(era: WindowsVersion) -> Self {
-        [Self::VhdSet, Self::SharedVhdx].into_iter().find(|storage| storage.is_in(era)).unwrap_or(Self::Iscsi)
+    pub fn usual(version: WindowsVersion) -> Self {
+        [Self::VhdSet, Self::SharedVhdx]
+            .into_iter()
+            .find(|storage| storage.is_in(version))
+            .unwrap_or(Self::Iscsi)
     }
 
     /// The default witness: a file share for SMB, else a disk.
@@ -83,7 +86,7 @@ pub struct Tier {
     pub prefix: Name,
     pub count: u32,
     /// The guests' version of Windows.
-    pub era: WindowsVersion,
+    pub version: WindowsVersion,
     /// The hosts that get the VMs, in turn.
     pub hosts: Vec<HostId>,
     /// The folder of their files.

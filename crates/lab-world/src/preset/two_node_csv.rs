@@ -48,15 +48,15 @@ const SITE: Site = Site {
     volume: Bytes::gib(500),
 };
 
-pub(super) fn steps(era: WindowsVersion) -> Vec<Step> {
-    let mut steps = cluster(&SITE, era);
+pub(super) fn steps(version: WindowsVersion) -> Vec<Step> {
+    let mut steps = cluster(&SITE, version);
     steps.extend(virtual_machines());
     steps
 }
 
 /// Everything but the VMs.
-pub(super) fn cluster(site: &Site, era: WindowsVersion) -> Vec<Step> {
-    let mut steps = hardware(site, era);
+pub(super) fn cluster(site: &Site, version: WindowsVersion) -> Vec<Step> {
+    let mut steps = hardware(site, version);
     steps.extend(HOSTS.iter().flat_map(|host| software(*host)));
     steps.push(wait(90));
     steps.extend(HOSTS.iter().flat_map(|host| connect(*host)));
@@ -66,7 +66,7 @@ pub(super) fn cluster(site: &Site, era: WindowsVersion) -> Vec<Step> {
     steps.push(Step::Do(Command::Validate(hosts.clone())));
     steps.push(Step::Do(Command::CreateCluster { name, hosts, no_storage: false }));
     steps.push(wait(60));
-    if lab_cluster::rules(era).csv_needs_enabling {
+    if lab_cluster::rules(version).csv_needs_enabling {
         steps.push(Step::Do(Command::EnableCsv));
     }
     steps.push(Step::Do(Command::AddCsv(VOLUME)));
@@ -89,11 +89,11 @@ pub(super) fn lun(array: ArrayId, name: &str, size: Bytes) -> Command {
     })
 }
 
-fn hardware(site: &Site, era: WindowsVersion) -> Vec<Step> {
+fn hardware(site: &Site, version: WindowsVersion) -> Vec<Step> {
     let host = |name: &str| {
         Command::AddHost(HostSpec {
             name: name.into(),
-            era,
+            version,
             edition: Edition::Datacenter,
             processor: "Xeon 5550".into(),
             stepping: 5,

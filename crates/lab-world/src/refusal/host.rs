@@ -10,7 +10,7 @@ refusals! {
         NoVirtualization(host: Name)
             => "Hyper-V cannot be installed: the processor of {host} has no hardware virtualisation.",
             remedy "Install the role on a host whose processor has it.", rule "S2-04";
-        Only64Bit(era: WindowsVersion) => "{era} runs on 64-bit processors only.",
+        Only64Bit(version: WindowsVersion) => "{version} runs on 64-bit processors only.",
             remedy "Use a 64-bit processor.", rule "S2-06";
         MemoryTooSmall { host: Name, memory: Bytes, vms: Bytes, reserve: Bytes }
             => "{memory} is too little for {host}: its running VMs use {vms}, and its reserve is {reserve}.",

@@ -115,8 +115,8 @@ refusals! {
             remedy "Nothing needs to be done.", rule "facts: storage §1";
         FeatureInstalled(feature: Feature) => "{} is installed already." (feature.title()),
             remedy "Restart the host if a restart is pending.", rule "facts: powershell §1";
-        EditionLacksFeature { edition: &'static str, era: WindowsVersion }
-            => "{era} {edition} has no failover clustering.",
+        EditionLacksFeature { edition: &'static str, version: WindowsVersion }
+            => "{version} {edition} has no failover clustering.",
             remedy "Use Enterprise or Datacenter; Hyper-V Server has it from 2008 R2 on, Standard from 2012 on.",
             rule "S1-08";
         FeatureMissing { host: Name, feature: Feature } => "{} is not installed on {host}." (feature.title()),
@@ -206,7 +206,7 @@ refusals! {
         MixedVersions => "The hosts run different versions of Windows Server.",
             remedy "Make a new cluster of hosts with one version of Windows.",
             rule "S1-07; facts: upgrade §1";
-        TooManyNodes { era: WindowsVersion, limit: u32 } => "A cluster of {era} has at most {limit} nodes.",
+        TooManyNodes { version: WindowsVersion, limit: u32 } => "A cluster of {version} has at most {limit} nodes.",
             remedy "Use fewer nodes or a later version.", rule "S1-05";
         NotANode(host: Name) => "{host} is not a node of the cluster.",
             remedy "Name a host that was made a node by New-Cluster.", rule "facts: membership §6";
@@ -231,12 +231,12 @@ refusals! {
         VotesWouldNotSuffice(left: u32, needed: u32)
             => "The nodes that are up would hold {left} of the {needed} votes needed after this change.",
             remedy "Bring a node or a witness up first.", rule "facts: quorum R1, §6";
-        NotInThisVersion { era: WindowsVersion, since: WindowsVersion }
-            => "{era} does not have this; {since} has.",
+        NotInThisVersion { version: WindowsVersion, since: WindowsVersion }
+            => "{version} does not have this; {since} has.",
             remedy "Use a newer version of Windows Server (-Era).",
             rule "facts: storage §6, migration §2, quorum §4";
-        PropertyNotInThisVersion { property: &'static str, era: WindowsVersion, since: WindowsVersion }
-            => "A cluster of {era} has no {property}; {since} has.",
+        PropertyNotInThisVersion { property: &'static str, version: WindowsVersion, since: WindowsVersion }
+            => "A cluster of {version} has no {property}; {since} has.",
             remedy "Use a newer version of Windows Server (-Era).", rule "facts: membership §5";
         PropertyOutOfBounds { property: &'static str, value: u32, low: u32, high: u32 }
             => "{property} must be between {low} and {high}, not {value}.",

@@ -40,27 +40,32 @@ impl Quantity {
 
     pub(super) fn sentence(self) -> Cow<'static, str> {
         let words = match self {
-            Self::Memory(era) => {
-                return format!("A host with {era} has 32 MB to {} of memory.", host_rules(era).memory)
-                    .into();
-            }
-            Self::VmMemory => "A virtual machine has 32 MB to 1 TB of memory in the lab.",
-            Self::VmMemoryIn(era) => {
+            Self::Memory(version) => {
                 return format!(
-                    "A virtual machine on {era} has at most {} of memory.",
-                    host_rules(era).vm_memory
+                    "A host with {version} has 32 MB to {} of memory.",
+                    host_rules(version).memory
                 )
                 .into();
             }
-            Self::VmProcessors(era) => {
-                let most = host_rules(era).vm_processors;
-                return format!("A virtual machine on {era} has at most {most} virtual processors.").into();
+            Self::VmMemory => "A virtual machine has 32 MB to 1 TB of memory in the lab.",
+            Self::VmMemoryIn(version) => {
+                return format!(
+                    "A virtual machine on {version} has at most {} of memory.",
+                    host_rules(version).vm_memory
+                )
+                .into();
+            }
+            Self::VmProcessors(version) => {
+                let most = host_rules(version).vm_processors;
+                return format!("A virtual machine on {version} has at most {most} virtual processors.")
+                    .into();
             }
             Self::Generation1Processors => {
                 "A virtual machine of generation 1 has at most 64 virtual processors."
             }
-            Self::Cores(era) => {
-                return format!("A host with {era} has 1 to {} cores.", host_rules(era).processors).into();
+            Self::Cores(version) => {
+                return format!("A host with {version} has 1 to {} cores.", host_rules(version).processors)
+                    .into();
             }
             Self::Disk => "The size must be between 1 MB and 64 TB, a pool up to 16,384 TB.",
             Self::Vhd => "A VHD has at most 2,040 GB. A larger disk needs a .vhdx file, and 2012 or later.",

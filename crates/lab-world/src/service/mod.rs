@@ -180,10 +180,10 @@ impl World {
 
     fn admit_service_role(&self, spec: &ServiceSpec) -> Result<(), Refusal> {
         self.cluster().ok_or(Refusal::NoCluster)?;
-        let era = self.database().ok_or(Refusal::ClusterNotAnswering)?.era;
+        let version = self.database().ok_or(Refusal::ClusterNotAnswering)?.version;
         match spec.storage[..] {
             [share] if self.is_share(share) && spec.kind != ServiceKind::FileServer => {
-                admit_on_host(era, |rules| rules.smb_and_storage_migration)?;
+                admit_on_host(version, |rules| rules.smb_and_storage_migration)?;
                 if let Some(host) = self.node_hosts().find(|host| !self.is_granted(*host, share)) {
                     return Err(Refusal::LunUnreachable {
                         lun: self.luns[share].name.clone(),
@@ -192,7 +192,7 @@ impl World {
                 }
             }
             [] if spec.kind == ServiceKind::ScaleOut => {
-                admit_on_host(era, |rules| rules.smb_and_storage_migration)?
+                admit_on_host(version, |rules| rules.smb_and_storage_migration)?
             }
             _ => self.admit_disks_for_service(&spec.storage)?,
         }

@@ -48,7 +48,7 @@ impl World {
         let mut spaces = self.spaces().cloned().unwrap_or_default();
         if let (Order::Enable(..), Some(database)) = (order, self.database()) {
             self.add_plain_drives(&mut spaces, &self.node_hosts().collect::<Vec<_>>());
-            (spaces.nodes, spaces.rules) = (self.spaces_nodes(), Rules::of(database.era));
+            (spaces.nodes, spaces.rules) = (self.spaces_nodes(), Rules::of(database.version));
             spaces.has_witness = self.has_working_witness().unwrap_or_default();
         }
         spaces
@@ -73,7 +73,7 @@ impl World {
 
     fn takes_pool_for_array(&self, command: &Command) -> bool {
         let strikes =
-            |fault: &Fault| matches!(fault.struck, FaultTarget::Array(array) if self.is_pool(array));
+            |fault: &Fault| matches!(fault.target, FaultTarget::Array(array) if self.is_pool(array));
         match command {
             Command::AddLun(LunSpec { array, .. }) | Command::SetArray { array, .. } => self.is_pool(*array),
             Command::GrantLun { lun, .. }

@@ -63,7 +63,7 @@ impl World {
         shared.into_iter().for_each(|csv| self.remove_csv(csv, cx));
         let cluster = self.cluster_id();
         if self.wired().luns[0].1 == lun {
-            self.drop_fault(Fault { name: DIRTY_LOG_FULL, struck: FaultTarget::Cluster(cluster) });
+            self.drop_fault(Fault { name: DIRTY_LOG_FULL, target: FaultTarget::Cluster(cluster) });
         }
         self.wiring_mut().luns.retain(|it| it.1 != lun);
         self.wiring_mut().to_revive.retain(|it| *it != lun);
@@ -113,7 +113,7 @@ impl World {
     /// This runs after every event, so it changes the model only if an input differs.
     fn report_inputs(&mut self, cx: &mut Cx<'_>) {
         let (model, nodes) = (&self.wired().model, self.spaces_nodes());
-        let rules = self.database().map_or(model.rules, |database| Rules::of(database.era));
+        let rules = self.database().map_or(model.rules, |database| Rules::of(database.version));
         let inputs: Vec<_> = model.volumes.iter().map(|volume| self.inputs_of(volume)).collect();
         let is_stopped = self.is_pool_stopped(&nodes);
         let has_witness = self.has_working_witness().unwrap_or(model.has_witness);
@@ -201,7 +201,7 @@ impl World {
             ),
         };
         if matches!(event, SpacesEvent::NeedsScan(_, false)) {
-            self.drop_fault(Fault { name: DIRTY_LOG_FULL, struck: FaultTarget::Cluster(self.cluster_id()) });
+            self.drop_fault(Fault { name: DIRTY_LOG_FULL, target: FaultTarget::Cluster(self.cluster_id()) });
         }
         let emptied = if let SpacesEvent::NodeEmptied(host) = event { self.node_of(host) } else { None };
         let id = cx.emit(Event::Spaces(Box::new(event)));

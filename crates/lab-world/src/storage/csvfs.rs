@@ -18,8 +18,8 @@ impl World {
     pub fn csv_mode(&self, host: HostId, csv: CsvId) -> Option<CsvMode> {
         let volume = self.csvs.get(csv).filter(|volume| self.cluster_of(host) == Some(volume.cluster))?;
         let machine = self.hosts.get(host)?;
-        let era =
-            machine.service().filter(|service| service.phase() != Phase::Joining).map(|_| machine.era)?;
+        let version =
+            machine.service().filter(|service| service.phase() != Phase::Joining).map(|_| machine.version)?;
         let Some(coordinator) = volume.coordinator else { return Some(CsvMode::Paused) };
         let own_path = self.writes_directly(coordinator, host, volume.lun);
         if coordinator == host {
@@ -34,7 +34,7 @@ impl World {
             (true, true) if self.has_snapshot(csv) => CsvMode::FileSystem(RedirectCause::Snapshot),
             (_, true) if self.luns[volume.lun].is_refs() => CsvMode::FileSystem(RedirectCause::Refs),
             // Redirection below the file system came with 2012 (facts: storage §6).
-            (false, true) if host_rules(era).redirects_blocks => CsvMode::Block,
+            (false, true) if host_rules(version).redirects_blocks => CsvMode::Block,
             (false, true) => CsvMode::FileSystem(RedirectCause::NoDiskConnectivity),
             (_, _) => CsvMode::NoAccess,
         })
@@ -47,8 +47,8 @@ impl World {
 
     /// Whether Windows reports how each node reaches a volume (facts: versions).
     pub fn admit_volume_state(&self) -> Result<(), Refusal> {
-        let era = self.database().ok_or(Refusal::ClusterNotAnswering)?.era;
-        admit_in_cluster(era, |rules| rules.csv_state)
+        let version = self.database().ok_or(Refusal::ClusterNotAnswering)?.version;
+        admit_in_cluster(version, |rules| rules.csv_state)
     }
 
     /// Delays the report of disk access until it settles, because nodes register just after a new coordinator arrives.

@@ -242,7 +242,7 @@ impl World {
 
     pub(crate) fn admit_refs(&self, host: HostId, disk: u32) -> Result<(), Refusal> {
         self.admit_format(host, disk)?;
-        crate::version_checks::admit_on_host(self.hosts[host].era, |rules| rules.refs)
+        crate::version_checks::admit_on_host(self.hosts[host].version, |rules| rules.refs)
     }
 
     pub(crate) fn format_refs(&mut self, host: HostId, disk: u32, label: Name, full: bool, cx: &mut Cx<'_>) {

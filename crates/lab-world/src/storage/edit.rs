@@ -127,7 +127,7 @@ impl World {
     }
 
     pub(crate) fn remove_array(&mut self, id: ArrayId, cx: &mut Cx<'_>) {
-        self.forget_faults(cx, &|struck| struck == FaultTarget::Array(id));
+        self.forget_faults(cx, &|target| target == FaultTarget::Array(id));
         for host in self.hosts.with_guests().ids().collect::<Vec<_>>() {
             self.remove_portal(host, id);
         }

@@ -57,9 +57,9 @@ pub(crate) fn admit_format(path: &Name, size: Bytes) -> Result<(), Refusal> {
     }
 }
 
-fn admit_size(era: WindowsVersion, path: &Name, size: Bytes) -> Result<(), Refusal> {
+fn admit_size(version: WindowsVersion, path: &Name, size: Bytes) -> Result<(), Refusal> {
     admit_format(path, size)?;
-    admit_range(size, Bytes::mib(3), host_rules(era).virtual_disk, Quantity::VirtualDisk)
+    admit_range(size, Bytes::mib(3), host_rules(version).virtual_disk, Quantity::VirtualDisk)
 }
 
 fn file_name(path: &Name) -> Name {
@@ -104,19 +104,21 @@ impl World {
 
     pub(crate) fn admit_new_vhd(&self, host: HostId, path: &Name, size: Bytes) -> Result<(), Refusal> {
         self.admit_has_feature(host, Feature::HyperV)?;
-        let era = self.level_of(host);
+        let version = self.level_of(host);
         self.admit_unattached(self.home_of(host, path)?, path)?;
         if has_ending(path, "vhds") {
-            admit_on_host(era, |rules| rules.vhd_sets).map_err(|refusal| match self.cluster_of(host) {
-                None => refusal,
-                cluster => self.about(cluster).attribute_to_level(refusal),
+            admit_on_host(version, |rules| rules.vhd_sets).map_err(|refusal| {
+                match self.cluster_of(host) {
+                    None => refusal,
+                    cluster => self.about(cluster).attribute_to_level(refusal),
+                }
             })?;
         } else if has_ending(path, "vhdx") {
-            admit_on_host(era, |rules| rules.vhdx)?;
+            admit_on_host(version, |rules| rules.vhdx)?;
         } else if !has_ending(path, "vhd") {
             return Err(GuestRefusal::VhdFormat(path.clone()).into());
         }
-        admit_size(era, path, size)?;
+        admit_size(version, path, size)?;
         admit_count(self.vhds.len(), Limit::VHDS)?;
         let old = self.find_vhd(host, path).ok().filter(|at| !self.is_left(&self.vhds[*at]));
         old.map_or(Ok(()), |_| Err(Refusal::NameTaken(path.clone())))
@@ -167,7 +169,7 @@ impl World {
         if size < vhd.size {
             return Err(GuestRefusal::VhdShrinks(vhd.path.clone()).into());
         }
-        admit_size(self.hosts[host].era, &vhd.path, size)?;
+        admit_size(self.hosts[host].version, &vhd.path, size)?;
         self.admit_length(
             vhd.home,
             if self.is_fixed(vhd) { size.saturating_sub(vhd.size) } else { Bytes::ZERO },
@@ -186,7 +188,7 @@ impl World {
     pub(crate) fn admit_share_vhd(&self, vm: VmId, path: &Name) -> Result<(), Refusal> {
         self.admit_vm_settings(vm)?;
         let host = self.vm_place(vm);
-        admit_on_host(self.hosts[host].era, |rules| rules.shared_vhdx)?;
+        admit_on_host(self.hosts[host].version, |rules| rules.shared_vhdx)?;
         let vhd = &self.vhds[self.find_vhd(host, path)?];
         self.lun_under(vhd)?;
         if has_ending(path, "vhd") {
@@ -195,7 +197,7 @@ impl World {
         if vhd.is_set() {
             let mut machines = [host].into_iter().chain(self.vms[vm].guest);
             machines
-                .try_for_each(|machine| admit_on_host(self.hosts[machine].era, |rules| rules.vhd_sets))?;
+                .try_for_each(|machine| admit_on_host(self.hosts[machine].version, |rules| rules.vhd_sets))?;
         }
         self.attached_vhd(vm, path).map_or(Ok(()), |_| Err(Refusal::AlreadySo))
     }

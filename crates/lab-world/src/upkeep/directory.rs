@@ -101,11 +101,11 @@ impl World {
 
     /// Outside a cluster, the source passes the administrator's credentials on to the destination.
     pub(crate) fn admit_second_hop(&self, from: HostId, to: HostId) -> Result<(), Refusal> {
-        let Host { trust, name, era, .. } = &self.hosts[from];
+        let Host { trust, name, version, .. } = &self.hosts[from];
         self.admit_clock(from).and(self.admit_clock(to))?;
         match self.authenticates(from, to) {
             Err(_) => Err(UpkeepRefusal::NotAuthenticated(name.clone(), self.host_name(to)).into()),
-            Ok(()) if trust.uses_credssp && host_rules(*era).credential_guard => {
+            Ok(()) if trust.uses_credssp && host_rules(*version).credential_guard => {
                 Err(UpkeepRefusal::CredentialGuard(name.clone()).into())
             }
             Ok(()) if trust.is_signed_in => Ok(()),
@@ -125,7 +125,7 @@ impl World {
 
     /// Up to 2008 R2 the cluster service and each name need a domain controller to start. True if this host lacks one.
     pub fn awaits_directory(&self, host: HostId) -> bool {
-        !lab_cluster::rules(self.hosts[host].era).starts_without_directory
+        !lab_cluster::rules(self.hosts[host].version).starts_without_directory
             && !self.has_directory(self.cluster_of(host))
     }
 

@@ -135,7 +135,7 @@ impl World {
     /// Clears a VM's hang faults when its process ends.
     pub(crate) fn forget_hangs(&mut self, vm: VmId) {
         for name in [GUEST_HUNG, VM_PAUSED, VM_STUCK, DEADLOCK] {
-            self.drop_fault(Fault { name, struck: FaultTarget::Vm(vm) });
+            self.drop_fault(Fault { name, target: FaultTarget::Vm(vm) });
         }
     }
 }

@@ -82,9 +82,9 @@ commands! { |world, now, cx|
             run world.act_on_name(action, cx),
             for_cluster true;
         /// Installs another version of Windows on a host, which restarts.
-        Upgrade(host: HostId, era: WindowsVersion) =>
-            admit world.admit_upgrade(*host, *era),
-            run world.upgrade(host, era, cx),
+        Upgrade(host: HostId, version: WindowsVersion) =>
+            admit world.admit_upgrade(*host, *version),
+            run world.upgrade(host, version, cx),
             cluster world.cluster_of(*host);
         /// Begins or stops a run of Cluster-Aware Updating.
         Update(begins: bool) =>

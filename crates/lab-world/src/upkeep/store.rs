@@ -67,8 +67,8 @@ impl World {
             Owner::Host(host) => (Some(host), None),
             Owner::Volume(_) | Owner::Target(_) => (None, None),
         };
-        let era = host.and_then(|host| self.hosts.get(host)).map_or(row.since, |host| host.era);
-        row.read(self.stored(owner, part, row.name).or(managed), era)
+        let version = host.and_then(|host| self.hosts.get(host)).map_or(row.since, |host| host.version);
+        row.read(self.stored(owner, part, row.name).or(managed), version)
     }
 
     pub(crate) fn stored_text(&self, place: Place, part: &str, key: &str) -> Option<&str> {

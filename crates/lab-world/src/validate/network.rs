@@ -82,7 +82,7 @@ fn shared_subnet(world: &World, first: NicId, second: NicId) -> Option<Line> {
     let (one, other) = (&world.nics[first], &world.nics[second]);
     let host = &world.hosts[one.host];
     let why = match world.lan_of(one.network) == world.lan_of(other.network) {
-        true if host_rules(host.era).several_adapters_per_subnet => return None,
+        true if host_rules(host.version).several_adapters_per_subnet => return None,
         true => "a cluster uses only the first",
         false => "a cluster takes their two networks for one",
     };

@@ -60,7 +60,7 @@ fn support(world: &World, hosts: &[HostId]) -> Verdict {
         .failures
         .extend(Spaces::default().check_node_count(hosts.len()).err().map(|it| Line::plain(it.to_string())));
     for (id, host) in hosts.iter().map(|host| (*host, &world.hosts[*host])) {
-        if !Rules::of(host.era).exists {
+        if !Rules::of(host.version).exists {
             found
                 .failures
                 .push(Line::of_host(id, format!("{} needs Windows Server 2016 or later.", host.name)));

@@ -59,7 +59,7 @@ fn canceled() -> Verdict {
 /// From 2012 on a disk that only some nodes see can be clustered, too (facts: validation §5).
 pub(super) fn potential_disks(world: &World, hosts: &[HostId], skipped: &[LunId]) -> Verdict {
     let disks = disks(world, hosts);
-    let partly = hosts.iter().all(|host| host_rules(world.hosts[*host].era).takes_partly_shared_disks);
+    let partly = hosts.iter().all(|host| host_rules(world.hosts[*host].version).takes_partly_shared_disks);
     let lines: Vec<Line> = disks
         .iter()
         .map(|(lun, all)| {

@@ -57,7 +57,7 @@ pub(super) fn processors(world: &World, hosts: &[HostId]) -> Verdict {
 /// S1-08.
 pub(super) fn edition(world: &World, hosts: &[HostId]) -> Verdict {
     let wrong = host_lines(world, hosts, &|host| {
-        (!host.edition.clusters(host.era))
+        (!host.edition.clusters(host.version))
             .then(|| format!("{} runs the {} edition.", host.name, host.edition.title()))
     });
     Verdict::unless(wrong, Outcome::Failed, "Every node's edition has failover clustering.")
@@ -65,11 +65,11 @@ pub(super) fn edition(world: &World, hosts: &[HostId]) -> Verdict {
 
 /// S1-07. Two consecutive versions are allowed during an upgrade (facts: upgrade §1). The warning is assumed.
 pub(super) fn version(world: &World, hosts: &[HostId]) -> Verdict {
-    let versions: Set<WindowsVersion> = hosts.iter().map(|host| world.hosts[*host].era).collect();
+    let versions: Set<WindowsVersion> = hosts.iter().map(|host| world.hosts[*host].version).collect();
     if versions.len() == 1 {
         return Verdict::success("All nodes run the same version of Windows Server.");
     }
-    let mut lines = host_lines(world, hosts, &|host| Some(format!("{}: {}", host.name, host.era)));
+    let mut lines = host_lines(world, hosts, &|host| Some(format!("{}: {}", host.name, host.version)));
     let upgrade = versions.len() == 2
         && versions.iter().all(|a| versions.iter().all(|b| a == b || may_be_mixed(*a, *b)));
     if upgrade {
@@ -101,7 +101,7 @@ pub(super) fn services(world: &World, hosts: &[HostId]) -> Verdict {
 pub(super) fn domain(world: &World, hosts: &[HostId]) -> Verdict {
     let outside =
         host_lines(world, hosts, &|host| (!host.domain).then(|| format!("{} is in no domain.", host.name)));
-    let needed = hosts.iter().any(|host| !host_rules(world.hosts[*host].era).workgroup_clusters);
+    let needed = hosts.iter().any(|host| !host_rules(world.hosts[*host].version).workgroup_clusters);
     let outcome = if needed { Outcome::Failed } else { Outcome::Warning };
     Verdict::unless(outside, outcome, "Every node is in the domain.")
 }

@@ -136,7 +136,7 @@ fn q4_two_nodes_and_disk_the_node_then_the_witness_gone_the_survivor_stops() {
     assert!(lab.model().answering().is_some(), "2 of 3 votes are enough (Q2)");
     submit(
         &mut lab,
-        Command::Inject(Fault { name: "WitnessLost", struck: FaultTarget::Witness(ClusterId::FIRST) }),
+        Command::Inject(Fault { name: "WitnessLost", target: FaultTarget::Witness(ClusterId::FIRST) }),
     );
     run(&mut lab, 30);
     assert!(lab.model().answering().is_none(), "1 of 3 is not");

@@ -220,7 +220,7 @@ const HEARTBEAT: NetworkId = NetworkId(0);
 /// A cluster whose heartbeat network loses beats; the other one, over which nodes talk as well, loses
 /// nothing.
 fn start(seed: u64, loss_permille: u32) -> Engine<World> {
-    let preset = Preset::Cluster { nodes: 3, witness: WitnessKind::Disk, era: WindowsVersion::Ws2016 };
+    let preset = Preset::Cluster { nodes: 3, witness: WitnessKind::Disk, version: WindowsVersion::Ws2016 };
     let mut engine = Engine::new(World::new(seed));
     let mut networks = 0..;
     for step in preset.steps() {

@@ -26,8 +26,8 @@ struct Lab {
 }
 
 impl Lab {
-    fn new(nodes: u32, witness: WitnessKind, era: WindowsVersion) -> Self {
-        let engine = Preset::Cluster { nodes, witness, era }.start(1);
+    fn new(nodes: u32, witness: WitnessKind, version: WindowsVersion) -> Self {
+        let engine = Preset::Cluster { nodes, witness, version }.start(1);
         let lab = Self { engine, nodes };
         assert_eq!(lab.members(), nodes as usize, "the preset is formed");
         lab
@@ -76,7 +76,7 @@ impl Lab {
     fn lose_witness(&mut self) -> &mut Self {
         self.submit(Command::Inject(Fault {
             name: "WitnessLost",
-            struck: FaultTarget::Witness(ClusterId::FIRST),
+            target: FaultTarget::Witness(ClusterId::FIRST),
         }));
         self.settle();
         self
@@ -626,7 +626,7 @@ fn q64_the_forced_side_wins_over_a_majority_that_formed_later() {
         if lab.engine.model().hosts[host].service().is_some() {
             lab.submit(Command::Inject(Fault {
                 name: "ClusterServiceKilled",
-                struck: FaultTarget::Host(host),
+                target: FaultTarget::Host(host),
             }));
         }
     }
@@ -684,7 +684,7 @@ fn q67_the_primary_site_is_lost_with_the_witness_down() {
     let mut lab = without_votes_in_the_backup_site();
     lab.submit(Command::Inject(Fault {
         name: "WitnessLost",
-        struck: FaultTarget::Witness(ClusterId::FIRST),
+        target: FaultTarget::Witness(ClusterId::FIRST),
     }));
     lab.submit(Command::CutPower(lab.hosts([1, 2])));
     lab.settle();

@@ -51,7 +51,7 @@ fn who_is_named_twice_in_a_list_is_refused_by_name() {
 #[test]
 fn one_host_does_not_become_two_nodes() {
     let mut lab = Preset::Empty.start(7);
-    let preset = Preset::Cluster { nodes: 2, witness: WitnessKind::None, era: WindowsVersion::Ws2012R2 };
+    let preset = Preset::Cluster { nodes: 2, witness: WitnessKind::None, version: WindowsVersion::Ws2012R2 };
     let commands = preset.steps().into_iter().filter_map(|step| match step {
         lab_world::preset::Step::Do(command) => Some(command),
         lab_world::preset::Step::Wait(_) => None,
@@ -84,12 +84,12 @@ fn a_command_that_would_set_nothing_is_refused() {
 
 #[test]
 fn the_seventeenth_node_of_2008_r2_is_refused() {
-    let era = WindowsVersion::Ws2008R2;
-    let mut lab = Preset::Cluster { nodes: 16, witness: WitnessKind::None, era }.start(7);
+    let version = WindowsVersion::Ws2008R2;
+    let mut lab = Preset::Cluster { nodes: 16, witness: WitnessKind::None, version }.start(7);
     let first = &lab.model().hosts[HV1];
     let spec = HostSpec {
         name: "N17".into(),
-        era,
+        version,
         edition: first.edition,
         processor: first.processor.clone(),
         stepping: first.stepping,
@@ -100,7 +100,7 @@ fn the_seventeenth_node_of_2008_r2_is_refused() {
     let host = HostId(16);
     let feature = Feature::FailoverClustering;
     lab.submit(Command::InstallFeature { host, feature }).expect("the edition has it");
-    assert_eq!(refused(&mut lab, Command::AddNode(host)), Refusal::TooManyNodes { era, limit: 16 });
+    assert_eq!(refused(&mut lab, Command::AddNode(host)), Refusal::TooManyNodes { version, limit: 16 });
 }
 
 /// A forged link can name any failure with any target.
@@ -122,7 +122,7 @@ fn a_failure_strikes_only_what_is_there_and_of_its_kind() {
         FaultTarget::Witness(ClusterId::FIRST),
     ];
     for kind in fault::ALL {
-        let is_of_kind = |struck: &FaultTarget| match struck {
+        let is_of_kind = |target: &FaultTarget| match target {
             FaultTarget::Cluster(_) => kind.strikes == FaultTargetKind::Cluster,
             FaultTarget::Array(_) => kind.strikes == FaultTargetKind::Array,
             FaultTarget::Host(_) => kind.strikes == FaultTargetKind::Host,
@@ -132,9 +132,9 @@ fn a_failure_strikes_only_what_is_there_and_of_its_kind() {
             FaultTarget::Nic(_) => kind.strikes == FaultTargetKind::Nic,
             FaultTarget::Witness(_) => kind.strikes == FaultTargetKind::Witness,
         };
-        for struck in there.into_iter().filter(|struck| !is_of_kind(struck)).chain(gone) {
-            let inject = Command::Inject(Fault { name: kind.name, struck });
-            assert_eq!(refused(&mut lab, inject), Refusal::Gone, "{} at {struck:?}", kind.name);
+        for target in there.into_iter().filter(|target| !is_of_kind(target)).chain(gone) {
+            let inject = Command::Inject(Fault { name: kind.name, target });
+            assert_eq!(refused(&mut lab, inject), Refusal::Gone, "{} at {target:?}", kind.name);
         }
     }
 }

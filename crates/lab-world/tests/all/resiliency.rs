@@ -20,8 +20,8 @@ struct Lab(Engine<World>);
 
 impl Lab {
     /// Four nodes with a VM on each.
-    fn new(seed: u64, era: WindowsVersion) -> Self {
-        let mut lab = Self(Preset::Cluster { nodes: 4, witness: WitnessKind::Disk, era }.start(seed));
+    fn new(seed: u64, version: WindowsVersion) -> Self {
+        let mut lab = Self(Preset::Cluster { nodes: 4, witness: WitnessKind::Disk, version }.start(seed));
         for host in 0..4 {
             let spec = VmSpec {
                 host: HostId(host),
@@ -81,8 +81,8 @@ impl Lab {
             3 => self.attempt(Command::CutNetwork { network: NETWORKS[0], between: None }),
             4 => NETWORKS.into_iter().for_each(|network| self.attempt(Command::MendNetwork(network))),
             5 => {
-                let struck = FaultTarget::Host(host);
-                self.attempt(Command::Inject(Fault { name: "ClusterServiceKilled", struck }));
+                let target = FaultTarget::Host(host);
+                self.attempt(Command::Inject(Fault { name: "ClusterServiceKilled", target }));
             }
             6 => self.attempt(Command::CutPower(vec![host])),
             _ => self.attempt(Command::PowerOn(vec![host])),
@@ -131,12 +131,12 @@ fn whatever_is_cut_or_killed_no_vm_runs_twice_and_all_run_in_the_end() {
 /// Before 2016, and with a period of zero, what a lost node ran starts elsewhere at once.
 #[test]
 fn without_a_period_nothing_is_left_to_a_node_out_of_reach() {
-    for (era, period) in [
+    for (version, period) in [
         (WindowsVersion::Ws2012R2, None),
         (WindowsVersion::Ws2016, Some(0)),
         (WindowsVersion::Ws2016, Some(30)),
     ] {
-        let mut lab = Lab::new(1, era);
+        let mut lab = Lab::new(1, version);
         if let Some(period) = period {
             lab.submit(Command::Cluster(Order::SetProperty(Property::ResiliencyDefaultPeriod, period)));
             lab.run(secs(5));
@@ -144,9 +144,9 @@ fn without_a_period_nothing_is_left_to_a_node_out_of_reach() {
         lab.submit(Command::CutPower(vec![HostId(3)]));
         lab.run(secs(25));
         let waits = period == Some(30);
-        assert_eq!(lab.running()[3], usize::from(!waits), "{era}, {period:?}, after 25 s");
+        assert_eq!(lab.running()[3], usize::from(!waits), "{version}, {period:?}, after 25 s");
         lab.run(secs(30));
-        assert_eq!(lab.running()[3], 1, "{era}, {period:?}, after 55 s");
+        assert_eq!(lab.running()[3], 1, "{version}, {period:?}, after 55 s");
     }
 }
 

@@ -64,7 +64,7 @@ impl Dice<'_> {
         format!("X{}", self.below(10_000)).into()
     }
 
-    pub(super) fn era(&mut self) -> WindowsVersion {
+    pub(super) fn version(&mut self) -> WindowsVersion {
         self.one_of(WindowsVersion::ALL)
     }
 
@@ -195,7 +195,7 @@ impl Dice<'_> {
 
     pub(super) fn fault_among(&mut self, kinds: &[fault::Kind]) -> Option<Fault> {
         let kind = self.pick(kinds)?;
-        let struck = match kind.strikes {
+        let target = match kind.strikes {
             FaultTargetKind::Cluster => FaultTarget::Cluster(self.world.cluster_id()),
             FaultTargetKind::Witness => FaultTarget::Witness(self.world.cluster_id()),
             FaultTargetKind::Array => FaultTarget::Array(self.array()?),
@@ -205,7 +205,7 @@ impl Dice<'_> {
             FaultTargetKind::Network => FaultTarget::Network(self.network()?),
             FaultTargetKind::Nic => FaultTarget::Nic(self.nic()?),
         };
-        Some(Fault { name: kind.name, struck })
+        Some(Fault { name: kind.name, target })
     }
 
     /// A host like one that the lab has.
@@ -213,7 +213,7 @@ impl Dice<'_> {
         let like = self.pick(self.world.hosts.values())?;
         Some(HostSpec {
             name: self.new_name(),
-            era: like.era,
+            version: like.version,
             edition: like.edition,
             processor: like.processor.clone(),
             stepping: like.stepping,

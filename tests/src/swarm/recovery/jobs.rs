@@ -36,17 +36,17 @@ pub(super) fn start(rng: &mut Rng, seed: u64) -> (Preset, Vec<Step>) {
 
 fn named(dice: &mut Dice<'_>, name: &str) -> Preset {
     loop {
-        let (era, witness) = (dice.era(), dice.one_of(WitnessKind::ALL));
+        let (version, witness) = (dice.version(), dice.one_of(WitnessKind::ALL));
         let preset = match name {
             "empty" => Preset::Empty,
-            "two-node-csv" => Preset::TwoNodeCsv(era),
-            "cluster" => Preset::Cluster { nodes: 1 + dice.below(5), witness, era },
-            "datacenter" => Preset::Datacenter { nodes: 3 + dice.below(3), luns: 2, vms: 8, era },
+            "two-node-csv" => Preset::TwoNodeCsv(version),
+            "cluster" => Preset::Cluster { nodes: 1 + dice.below(5), witness, version },
+            "datacenter" => Preset::Datacenter { nodes: 3 + dice.below(3), luns: 2, vms: 8, version },
             "guest-cluster" => {
                 let storage = dice.one_of(GuestStorage::ALL);
-                Preset::GuestCluster { hosts: 3, nodes: 2 + dice.below(2), storage, witness, era }
+                Preset::GuestCluster { hosts: 3, nodes: 2 + dice.below(2), storage, witness, version }
             }
-            "three-designs" => Preset::ThreeDesigns(era),
+            "three-designs" => Preset::ThreeDesigns(version),
             "cloud" => Preset::Cloud(dice.pick(Version::ALL).filter(|_| dice.below(8) > 0)),
             _ => panic!("no run begins with the preset {name}"),
         };
@@ -234,15 +234,15 @@ fn replace_node(job: &mut Job, dice: &mut Dice<'_>) -> Option<()> {
 
 /// A rolling upgrade, up to the version of a VM.
 fn upgrade(job: &mut Job, dice: &mut Dice<'_>) -> Option<()> {
-    let level = dice.world.database()?.era;
-    let era = WindowsVersion::ALL.into_iter().find(|era| *era > level)?;
+    let level = dice.world.database()?.version;
+    let version = WindowsVersion::ALL.into_iter().find(|version| *version > level)?;
     for (&node, &host) in dice.world.cluster()?.nodes.iter() {
         job.after(10, Command::Cluster(Order::Pause { node, drain: true }));
         job.after(120, Command::Cluster(Order::Evict(node)));
-        job.after(10, Command::Upkeep(Upkeep::Upgrade(host, era)));
+        job.after(10, Command::Upkeep(Upkeep::Upgrade(host, version)));
         job.after(180, Command::AddNode(host));
     }
-    job.after(10, Command::Cluster(Order::RaiseLevel(era)));
+    job.after(10, Command::Cluster(Order::RaiseLevel(version)));
     if let Some(vm) = dice.vm() {
         job.push(Command::Vm { vm, action: VmAction::TurnOff });
         job.after(10, Command::Upkeep(Upkeep::Vm(vm, VmChange::UpdateVersion)));

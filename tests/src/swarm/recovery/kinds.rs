@@ -175,8 +175,8 @@ kinds! { |d|
         let all = [SelfUpdating::Add(d.new_name(), settings.clone()), SelfUpdating::Set(settings), SelfUpdating::UpdateNow];
         Upkeep(Upk::SelfUpdating(Box::new(d.one_of(all))))
     };
-    3, Upkeep(Upk::Upgrade(..)) => Upkeep(Upk::Upgrade(d.host()?, d.era()));
-    10, Cluster(Order::RaiseLevel(_)) => Cluster(Order::RaiseLevel(d.era()));
+    3, Upkeep(Upk::Upgrade(..)) => Upkeep(Upk::Upgrade(d.host()?, d.version()));
+    10, Cluster(Order::RaiseLevel(_)) => Cluster(Order::RaiseLevel(d.version()));
 
     // The cluster as a whole.
     3, Upkeep(Upk::RemoveCluster(_)) => Upkeep(Upk::RemoveCluster(d.flag()));
@@ -359,8 +359,8 @@ kinds! { |d|
     };
     1, Guest(Gst::ShareVhd(..)) => Guest(Gst::ShareVhd(d.vm()?, d.vhd()?));
     1, Guest(Gst::DetachVhd(..)) => Guest(Gst::DetachVhd(d.vm()?, d.vhd()?));
-    2, Guest(Gst::Deploy(..)) => Guest(Gst::Deploy(d.vm()?, d.era()));
-    2, Guest(Gst::DeployBooted(..)) => Guest(Gst::DeployBooted(d.vm()?, d.era()));
+    2, Guest(Gst::Deploy(..)) => Guest(Gst::Deploy(d.vm()?, d.version()));
+    2, Guest(Gst::DeployBooted(..)) => Guest(Gst::DeployBooted(d.vm()?, d.version()));
     1, Guest(Gst::AddAdapter { .. }) => Guest(Gst::AddAdapter { vm: d.vm()?, name: d.name(), switch: d.switch()? });
     1, Guest(Gst::Connect(..)) => Guest(Gst::Connect(d.nic()?, d.switch()?));
     4, Guest(Gst::BindFilter(..)) => Guest(Gst::BindFilter(d.nic()?, d.flag()));
@@ -373,7 +373,7 @@ kinds! { |d|
     };
 
     // Hosts and networks.
-    1, AddHost(_) => AddHost(HostSpec { era: d.era(), edition: d.one_of(Edition::ALL), ..d.host_spec()? });
+    1, AddHost(_) => AddHost(HostSpec { version: d.version(), edition: d.one_of(Edition::ALL), ..d.host_spec()? });
     3, RemoveHost(_) => RemoveHost(d.host()?);
     1, InstallFeature { .. } => InstallFeature {
         host: d.host()?,

@@ -41,19 +41,19 @@ pub fn run(seed: u64) -> Result<Vec<Command>, Box<Stuck>> {
 fn preset(dice: &mut Dice<'_>) -> Preset {
     use WindowsVersion::{Ws2012, Ws2012R2, Ws2016, Ws2019, Ws2022, Ws2025};
     loop {
-        let (era, nodes) =
+        let (version, nodes) =
             (dice.one_of([Ws2012, Ws2012R2, Ws2016, Ws2019, Ws2022, Ws2025]), 2 + dice.below(3));
         let witness = WitnessKind::FileShare;
         let preset = match dice.below(6) {
-            0 | 1 => Preset::Spaces { nodes, witness, era, is_bare: false },
-            2 | 3 => Preset::TwoNodeCsv(era),
-            4 => Preset::Datacenter { nodes, luns: 2, vms: 6, era },
+            0 | 1 => Preset::Spaces { nodes, witness, version, is_bare: false },
+            2 | 3 => Preset::TwoNodeCsv(version),
+            4 => Preset::Datacenter { nodes, luns: 2, vms: 6, version },
             _ => Preset::GuestCluster {
                 hosts: nodes,
                 nodes: 2,
                 storage: dice.one_of(GuestStorage::ALL),
                 witness,
-                era,
+                version,
             },
         };
         if preset.check().is_ok() {

@@ -36,7 +36,7 @@ pub fn run(seed: u64, tamper: Option<fn(&mut World)>) -> Result<Vec<Command>, Bo
 fn preset(dice: &mut Dice<'_>) -> Preset {
     loop {
         let (nodes, witness) = (2 + dice.below(4), dice.one_of(WitnessKind::ALL));
-        let preset = Preset::Spaces { nodes, witness, era: dice.era(), is_bare: dice.flag() };
+        let preset = Preset::Spaces { nodes, witness, version: dice.version(), is_bare: dice.flag() };
         if preset.check().is_ok() {
             return preset;
         }

@@ -127,13 +127,13 @@ pub struct Rack {
 
 impl Rack {
     /// `count` nodes, all started, with everything connected.
-    pub fn new(era: WindowsVersion, count: u32, witness: Option<Witness>) -> Self {
+    pub fn new(version: WindowsVersion, count: u32, witness: Option<Witness>) -> Self {
         let ids: Vec<NodeId> = (1..=count).map(NodeId).collect();
-        Self::with(Database::new(era, &ids, witness, false))
+        Self::with(Database::new(version, &ids, witness, false))
     }
 
     pub fn with(database: Database) -> Self {
-        let rules = lab_cluster::rules(database.era);
+        let rules = lab_cluster::rules(database.version);
         let mut rack = Self {
             now: SimTime::ZERO,
             machines: Map::new(),
@@ -172,8 +172,8 @@ impl Rack {
     }
 
     /// A cluster that has formed and runs a CSV and `vms` VMs.
-    pub fn running(era: WindowsVersion, count: u32, witness: Option<Witness>, vms: u32) -> Self {
-        let mut rack = Self::new(era, count, witness);
+    pub fn running(version: WindowsVersion, count: u32, witness: Option<Witness>, vms: u32) -> Self {
+        let mut rack = Self::new(version, count, witness);
         rack.run(secs(15));
         rack.order(1, Order::AddGroup(CSV, Box::new(Group::new(GroupKind::Csv(CsvId(1), CSV_LUN), node(1)))));
         rack.run(secs(5));
@@ -186,8 +186,8 @@ impl Rack {
     }
 
     /// A cluster without groups that has formed, and records its outputs from now on.
-    pub fn recording(era: WindowsVersion, count: u32, witness: Option<Witness>) -> Self {
-        let mut rack = Self::new(era, count, witness);
+    pub fn recording(version: WindowsVersion, count: u32, witness: Option<Witness>) -> Self {
+        let mut rack = Self::new(version, count, witness);
         rack.run(secs(15));
         rack.forget_history();
         rack.outputs = Some(Vec::new());

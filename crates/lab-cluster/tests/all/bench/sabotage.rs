@@ -188,7 +188,7 @@ pub fn left_on_disk(stored: Option<Database>) -> Option<Database> {
         }
         if has(Bug::DatabaseForgotten) {
             let nodes: Vec<NodeId> = database.nodes.keys().copied().collect();
-            database = Database::new(database.era, &nodes, database.witness, database.disk_only);
+            database = Database::new(database.version, &nodes, database.witness, database.disk_only);
         }
         database
     })

@@ -38,7 +38,7 @@ const SHARE: Option<Witness> = Some(Witness::FileShare);
 type Reach = (u32, u32);
 
 fn check(
-    era: WindowsVersion,
+    version: WindowsVersion,
     nodes: u32,
     witness: Option<Witness>,
     (depth, bursts): Reach,
@@ -47,7 +47,7 @@ fn check(
     let deeper = std::env::var("MODEL_DEEPER").ok().and_then(|more| more.parse().ok()).unwrap_or(0);
     let (depth, bursts) = (depth + deeper, bursts.max(deeper));
 
-    let found = Model { era, nodes, witness, depth, bursts }.explore();
+    let found = Model { version, nodes, witness, depth, bursts }.explore();
     let with = match witness {
         None => "",
         Some(Witness::Disk(_)) => " + disk",
@@ -56,7 +56,7 @@ fn check(
     // Bypasses the test runner, which hides the output of passing tests.
     let _ = writeln!(
         std::io::stderr(),
-        "model check: {nodes} nodes{with}, {era}: {} states, depth {depth}, {} runs and {} with a second move in the \
+        "model check: {nodes} nodes{with}, {version}: {} states, depth {depth}, {} runs and {} with a second move in the \
          middle, {} events",
         found.states,
         found.runs,
@@ -72,8 +72,8 @@ fn check(
 fn two_nodes() {
     let far = (8, 1);
     check(WindowsVersion::Ws2008R2, 2, None, far, &[TieLost, AllDown, Whole]);
-    for era in [WindowsVersion::Ws2012R2, WindowsVersion::Ws2022] {
-        check(era, 2, None, far, &[Split, TieDecided, LastManStanding, AllDown, Whole]);
+    for version in [WindowsVersion::Ws2012R2, WindowsVersion::Ws2022] {
+        check(version, 2, None, far, &[Split, TieDecided, LastManStanding, AllDown, Whole]);
     }
 }
 
@@ -81,8 +81,8 @@ fn two_nodes() {
 fn two_nodes_with_a_disk() {
     let far = (6, 1);
     check(WindowsVersion::Ws2008R2, 2, DISK, far, &[Split, TieDecided, TieLost, Challenge, AllDown, Whole]);
-    for era in [WindowsVersion::Ws2012R2, WindowsVersion::Ws2022] {
-        check(era, 2, DISK, far, &[Split, TieDecided, LastManStanding, Challenge, AllDown, Whole]);
+    for version in [WindowsVersion::Ws2012R2, WindowsVersion::Ws2022] {
+        check(version, 2, DISK, far, &[Split, TieDecided, LastManStanding, Challenge, AllDown, Whole]);
     }
 }
 
@@ -90,8 +90,8 @@ fn two_nodes_with_a_disk() {
 fn two_nodes_with_a_share() {
     let far = (6, 1);
     check(WindowsVersion::Ws2008R2, 2, SHARE, far, &[Split, TieDecided, TieLost, AllDown, Outdated, Whole]);
-    for era in [WindowsVersion::Ws2012R2, WindowsVersion::Ws2022] {
-        check(era, 2, SHARE, far, &[Split, TieDecided, LastManStanding, AllDown, Outdated, Whole]);
+    for version in [WindowsVersion::Ws2012R2, WindowsVersion::Ws2022] {
+        check(version, 2, SHARE, far, &[Split, TieDecided, LastManStanding, AllDown, Outdated, Whole]);
     }
 }
 

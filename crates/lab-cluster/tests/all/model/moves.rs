@@ -37,7 +37,7 @@ impl Move {
 
     /// Nodes it takes down, or asks to leave.
     pub fn takes_down(&self, id: u32) -> bool {
-        matches!(self, Self::Crash(struck) | Self::Stop(struck) if *struck == id)
+        matches!(self, Self::Crash(target) | Self::Stop(target) if *target == id)
     }
 
     /// Whether a link works after it, if it does anything to the link.

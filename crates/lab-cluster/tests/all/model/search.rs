@@ -16,7 +16,7 @@ use crate::bench::{DISK_GROUP, DISK_LUN, Rack, node, secs};
 /// A cluster, and how far to search.
 #[derive(Clone, Copy, Debug)]
 pub struct Model {
-    pub era: WindowsVersion,
+    pub version: WindowsVersion,
     pub nodes: u32,
     pub witness: Option<Witness>,
     /// The number of moves in a row. The cluster settles after each.
@@ -78,7 +78,7 @@ impl Model {
     }
 
     fn start(self) -> State {
-        let mut rack = Rack::new(self.era, self.nodes, self.witness);
+        let mut rack = Rack::new(self.version, self.nodes, self.witness);
         rack.latency = SimDuration::ZERO;
         rack.checks_known = false; // the swarm checks that
         rack.agenda.set_schedule(self.schedules()[0]);

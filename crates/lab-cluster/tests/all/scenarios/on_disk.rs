@@ -7,8 +7,8 @@ use lab_cluster::{
 };
 use lab_units::NodeSet;
 
-fn rack(era: WindowsVersion, nodes: u32) -> Rack {
-    let mut rack = Rack::new(era, nodes, DISK);
+fn rack(version: WindowsVersion, nodes: u32) -> Rack {
+    let mut rack = Rack::new(version, nodes, DISK);
     rack.run(secs(15));
     rack.order(1, Order::AddGroup(DISK_GROUP, Box::new(disk_with_vms(1))));
     rack.run(secs(10));
@@ -27,15 +27,18 @@ fn whole(rack: &Rack) -> Option<NodeSet> {
 
 #[test]
 fn s1_11_moving_one_vm_takes_every_vm_on_its_disk() {
-    for era in [WindowsVersion::Ws2008, WindowsVersion::Ws2008R2, WindowsVersion::Ws2019] {
-        let mut rack = rack(era, 2);
+    for version in [WindowsVersion::Ws2008, WindowsVersion::Ws2008R2, WindowsVersion::Ws2019] {
+        let mut rack = rack(version, 2);
         rack.order(1, Order::Move { group: DISK_GROUP, to: Some(node(2)), kind: MoveKind::Live });
         rack.run(secs(2));
-        assert_eq!(rack.group(1, DISK_GROUP).1, GroupState::OfflinePending, "{era}: never live");
+        assert_eq!(rack.group(1, DISK_GROUP).1, GroupState::OfflinePending, "{version}: never live");
         rack.run(secs(2));
-        assert!(!rack.machines[&node(1)].mounted.contains(&DISK_LUN), "{era}: the disk goes offline first");
+        assert!(
+            !rack.machines[&node(1)].mounted.contains(&DISK_LUN),
+            "{version}: the disk goes offline first"
+        );
         rack.run(secs(10));
-        assert_eq!(whole(&rack), Some(set(&[2])), "{era}");
+        assert_eq!(whole(&rack), Some(set(&[2])), "{version}");
     }
 }
 

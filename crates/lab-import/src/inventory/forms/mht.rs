@@ -1,6 +1,6 @@
 //! A web page and its pictures in one MIME file (RFC 2557). Validation reports were saved so until 2012 R2.
 
-use mail_parser::{Encoding, MessageParser};
+use mail_parser::{Encoding, MessageParser, PartKind};
 
 const HEAD_LINES: usize = 20;
 
@@ -8,6 +8,7 @@ const HEAD_LINES: usize = 20;
 pub(in crate::inventory) fn page(text: &str) -> Option<String> {
     text.lines().take(HEAD_LINES).find(|line| line.starts_with("MIME-Version:"))?;
     let message = MessageParser::new().parse(text)?;
-    let page = message.parts.iter().find(|part| part.is_text_html() && part.encoding != Encoding::None)?;
-    Some(page.text_contents()?.replace("\r\n", "\n"))
+    let page =
+        message.parts().find(|it| matches!(it.kind(), PartKind::Html) && it.encoding() != Encoding::None)?;
+    Some(page.text()?.replace("\r\n", "\n"))
 }

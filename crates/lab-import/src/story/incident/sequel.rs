@@ -22,7 +22,7 @@ impl<'a> Part<'a> {
     }
 
     fn faults(&self) -> impl Iterator<Item = &Cause> {
-        self.causes.iter().filter(|it| it.trouble != RootCause::Planned)
+        self.causes.iter().filter(|it| it.root_cause != RootCause::Planned)
     }
 
     /// Without those that only stopped for lack of quorum.
@@ -33,7 +33,7 @@ impl<'a> Part<'a> {
 
     /// Whether this is neither a fault of `earlier` again, nor more of its work, nor harm that it may have prepared.
     pub(super) fn begins_anew(&self, earlier: &Part<'_>) -> bool {
-        let is_work = |it: &Cause| it.trouble.is_of_work();
+        let is_work = |it: &Cause| it.root_cause.is_of_work();
         let is_news = match self.faults().next() {
             Some(new) if !is_work(new) => {
                 (self.lost_nodes() > 0) != (earlier.lost_nodes() > 0)
@@ -54,7 +54,7 @@ impl<'a> Part<'a> {
     /// Whether both begin with the same fault.
     pub(super) fn repeats(&self, earlier: &Part<'_>) -> bool {
         let firsts = earlier.faults().next().zip(self.faults().next());
-        firsts.is_some_and(|(old, new)| old.trouble == new.trouble && is_repeat(old, new))
+        firsts.is_some_and(|(old, new)| old.root_cause == new.root_cause && is_repeat(old, new))
     }
 
     /// Whether a fault of `earlier` may have lasted, and could explain this harm.
@@ -64,7 +64,7 @@ impl<'a> Part<'a> {
 
     /// No known line says when copies were repaired. A node that is back is assumed not to matter if two more are lost.
     fn may_lack_copies(&self, earlier: &Part<'_>) -> bool {
-        let has_lost_drive = earlier.faults().any(|it| it.trouble.is_of_storage())
+        let has_lost_drive = earlier.faults().any(|it| it.root_cause.is_of_storage())
             && earlier.timeline.all.iter().any(|it| it.is_of_drive());
         self.timeline.all.iter().any(copies::is_loss)
             && (has_lost_drive || !earlier.left.is_empty() && self.lost_nodes() < 2)
@@ -75,10 +75,10 @@ impl<'a> Part<'a> {
         let has_failure = self.timeline.has(MOVES)
             || self.timeline.has(&["csv-lost", "disk-missing", "resource-error"])
             || self.timeline.all.iter().any(|it| it.is(ROLES) && !is_of_witness(it));
-        let is_stop = |it: &Cause| matches!(it.trouble, RootCause::PowerLost | RootCause::ServiceEnded);
+        let is_stop = |it: &Cause| matches!(it.root_cause, RootCause::PowerLost | RootCause::ServiceEnded);
         let may_be_cut_off =
             self.left.iter().any(|it| it.exit != Exit::InOrder) && !self.faults().all(is_stop);
-        match fault.trouble {
+        match fault.root_cause {
             RootCause::WitnessLost => self.timeline.has(&["quorum-lost-here", "form-failed"]),
             kind if kind.is_of_network() => has_failure || may_be_cut_off,
             RootCause::StoragePath | RootCause::StorageDown => has_failure || self.timeline.has(WITNESS_AWAY),
@@ -103,7 +103,7 @@ impl<'a> Part<'a> {
             self.timeline.all.iter().rfind(|it| it.is(&kinds)).is_some_and(|it| it.says == "resource-online")
         };
         fault.until.is_some()
-            || match fault.trouble {
+            || match fault.root_cause {
                 RootCause::RoleFailed | RootCause::StorageDown => is_online_again(),
                 _ => self.timeline.cited(&fault.claim).all(|it| it.is_of_drive()),
             }
@@ -112,5 +112,5 @@ impl<'a> Part<'a> {
 
 fn is_repeat(old: &Cause, new: &Cause) -> bool {
     let is_same_thing = old.on == new.on || old.on.iter().any(|it| new.on.contains(it));
-    is_same_thing && old.trouble.is_of_storage() == new.trouble.is_of_storage()
+    is_same_thing && old.root_cause.is_of_storage() == new.root_cause.is_of_storage()
 }

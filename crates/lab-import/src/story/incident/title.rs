@@ -108,11 +108,11 @@ fn work_on_several(timeline: &Timeline<'_>, story: &Story, pauses: &[Pause<'_>])
 
 /// The other nodes that stopped with the first, or that nobody saw stop either.
 fn lost_together(timeline: &Timeline<'_>, story: &Story) -> Option<String> {
-    let first = story.causes.first().filter(|it| it.trouble.stops_node() && it.from.is_known())?;
+    let first = story.causes.first().filter(|it| it.root_cause.stops_node() && it.from.is_known())?;
     let is_start = |cause: &Cause| {
         story.left.iter().any(|it| it.is_unnoticed(timeline) && cause.claim.facts.contains(&it.facts[0]))
     };
-    let stops = story.causes.iter().filter(|it| it.trouble.stops_node());
+    let stops = story.causes.iter().filter(|it| it.root_cause.stops_node());
     let near = stops.filter(|it| is_start(first) || is_within(it.from, first.from, 5));
     let together = near.filter(|it| is_start(it) == is_start(first));
     let others = distinct(together.flat_map(|it| &it.on).filter(|node| !first.on.contains(node)));
@@ -171,8 +171,9 @@ fn stranded_roles(timeline: &Timeline<'_>, story: &Story) -> Option<String> {
 
 /// A title that names only planned work would hide the failure.
 fn failure_after_work(story: &Story) -> Option<String> {
-    let work = story.causes.first().filter(|it| it.trouble == RootCause::Planned)?;
-    let failure = story.causes.iter().find(|it| it.trouble != RootCause::Planned && work.from <= it.from)?;
+    let work = story.causes.first().filter(|it| it.root_cause == RootCause::Planned)?;
+    let failure =
+        story.causes.iter().find(|it| it.root_cause != RootCause::Planned && work.from <= it.from)?;
     Some(format!(" {}", headline(&failure.claim.sentence)))
 }
 
@@ -181,7 +182,7 @@ fn stop_after_loss(timeline: &Timeline<'_>, story: &Story) -> Option<String> {
     let failure = story
         .causes
         .first()
-        .filter(|it| it.trouble != RootCause::Planned && story.quorum_kept == Some(false))?;
+        .filter(|it| it.root_cause != RootCause::Planned && story.quorum_kept == Some(false))?;
     let last = last_to_leave(timeline, &story.left)?;
     // The last node may have lost the quorum only because the others were stopped.
     let is_stop = |it: &Absence| it.exit == Exit::InOrder && is_within(it.at, last.at, 5);
@@ -203,7 +204,7 @@ fn stop_after_work(timeline: &Timeline<'_>, story: &Story) -> Option<String> {
 
 /// Redirection hides a lost path, until the node that carries the I/O leaves.
 fn end_of_detour(timeline: &Timeline<'_>, story: &Story, entries: &[&Entry<'_>]) -> Option<String> {
-    let path = story.causes.iter().find(|it| it.trouble != RootCause::Planned)?;
+    let path = story.causes.iter().find(|it| it.root_cause != RootCause::Planned)?;
     let is_bridged = timeline.cites(path, &["csv-redirected"]);
     let loss = entries.iter().find(|it| it.is(&["csv-lost", "quorum-lost-here"])).filter(|_| is_bridged)?;
     let is_carrier = |it: &&Absence| it.exit == Exit::InOrder && !path.on.contains(&it.node);
@@ -220,19 +221,21 @@ fn in_time_order(mut sentences: [Option<(Time, String)>; 2]) -> String {
 /// The roles that failed by themselves after the first failure.
 fn later_roles(story: &Story) -> Option<(Time, String)> {
     let first = story.causes.first().filter(|it| {
-        it.trouble != RootCause::Planned
-            && (story.left.iter().all(|it| it.exit == Exit::InOrder) || it.trouble == RootCause::RoleFailed)
+        it.root_cause != RootCause::Planned
+            && (story.left.iter().all(|it| it.exit == Exit::InOrder)
+                || it.root_cause == RootCause::RoleFailed)
     })?;
-    let later = story.causes.iter().filter(|it| it.trouble == RootCause::RoleFailed && first.from < it.from);
+    let later =
+        story.causes.iter().filter(|it| it.root_cause == RootCause::RoleFailed && first.from < it.from);
     let who = few(later.clone().flat_map(|it| &it.on).filter(|it| !first.on.contains(it)))?;
     Some((later.map(|it| it.from).min()?, format!(" Later {who} failed.")))
 }
 
 /// A network that cost no node may still have cut the users off, and a lost path may still need repair.
 fn other_fault(story: &Story) -> Option<(Time, String)> {
-    let first = story.causes.first().filter(|it| it.trouble != RootCause::Planned)?;
+    let first = story.causes.first().filter(|it| it.root_cause != RootCause::Planned)?;
     let other = |kind| {
-        story.causes.iter().find(|it| it.trouble == kind && it.on != first.on && story.left.is_empty())
+        story.causes.iter().find(|it| it.root_cause == kind && it.on != first.on && story.left.is_empty())
     };
     let outage = [RootCause::NetworkDown, RootCause::NodeCutOff, RootCause::StoragePath]
         .into_iter()
@@ -259,7 +262,7 @@ fn quarantined(story: &Story) -> Option<String> {
 
 /// It tells why the loss of a node cost the quorum.
 fn lost_witness(story: &Story) -> Option<String> {
-    let place = story.causes.iter().position(|it| it.trouble == RootCause::WitnessLost)?;
+    let place = story.causes.iter().position(|it| it.root_cause == RootCause::WitnessLost)?;
     (place > 0 && story.quorum_kept == Some(false))
         .then(|| format!(" {}", headline(&story.causes[place].claim.sentence)))
 }
@@ -268,22 +271,22 @@ fn lost_witness(story: &Story) -> Option<String> {
 fn worst_loss(timeline: &Timeline<'_>, story: &Story, title: &str) -> String {
     let takes_node = |cause: &&Cause| {
         let mut lost = story.left.iter().filter(|it| it.exit != Exit::InOrder);
-        cause.trouble != RootCause::Planned && lost.any(|it| cause.claim.facts.contains(&it.facts[0]))
+        cause.root_cause != RootCause::Planned && lost.any(|it| cause.claim.facts.contains(&it.facts[0]))
     };
     let takes_storage = |cause: &&Cause| {
-        cause.trouble == RootCause::StorageDown
-            || cause.trouble == RootCause::StoragePath
+        cause.root_cause == RootCause::StorageDown
+            || cause.root_cause == RootCause::StoragePath
                 && timeline.cites(cause, &["csv-lost", "disk-missing"])
                 && !title.contains(DETOUR_ENDED)
-            || (cause.trouble.is_of_storage()
-                || cause.trouble == RootCause::Planned && story.quorum_kept != Some(false))
+            || (cause.root_cause.is_of_storage()
+                || cause.root_cause == RootCause::Planned && story.quorum_kept != Some(false))
                 && timeline.cited(&cause.claim).any(copies::is_loss)
     };
     let losses = [story.causes.iter().find(takes_node), story.causes.iter().find(takes_storage)];
     let headlines = losses.into_iter().flatten().map(|it| headline(&it.claim.sentence));
     let added = String::from_iter(headlines.filter(|it| !title.contains(it)).map(|it| format!(" {it}")));
     let told = format!("{title}{added}");
-    let stops = story.causes.iter().filter(|it| it.trouble.stops_node()).filter(takes_node);
+    let stops = story.causes.iter().filter(|it| it.root_cause.stops_node()).filter(takes_node);
     let others = few(stops.flat_map(|it| &it.on).filter(|it| Nodes::is_name(it) && !has_name(&told, it)));
     added + &others.map(|who| format!(" The cluster also lost {who}.")).unwrap_or_default()
 }
@@ -295,7 +298,7 @@ fn missing_spares(
     pauses: &[Pause<'_>],
     title: &str,
 ) -> Option<String> {
-    let failure = story.causes.first().filter(|it| !it.trouble.is_of_work() && it.from.is_known())?;
+    let failure = story.causes.first().filter(|it| !it.root_cause.is_of_work() && it.from.is_known())?;
     let is_out = |node: &String| {
         story.left.iter().any(|it| it.node == *node && it.exit == Exit::InOrder && it.covers(failure.from))
     };
@@ -324,7 +327,7 @@ fn paused_at_loss(
 
 /// A fault may have stopped the night's work. Beside worse harm, only a drain during which a node was lost is named.
 fn failed_drains(story: &Story, pauses: &[Pause<'_>], harm: Harm, lead: &str) -> Option<String> {
-    let is_news = story.causes.first()?.trouble != RootCause::MoveFailed && !lead.contains(NOT_DRAINED);
+    let is_news = story.causes.first()?.root_cause != RootCause::MoveFailed && !lead.contains(NOT_DRAINED);
     let failed = pauses.iter().filter(|it| is_news && it.has_failed_drain());
     let named = failed.filter(|it| harm < Harm::NodeLost || it.loss_in_failed_drain(&story.left).is_some());
     few(named.flat_map(|it| &it.start.about)).map(|who| format!(" Also, {who} {NOT_DRAINED}."))

@@ -165,7 +165,7 @@ impl Source {
         let here = format!("{}\\", run.files().location().trim_end_matches('\\'));
         let relative = self.path.as_ref().map(|path| path.strip_prefix(&here).unwrap_or(path));
         let mut text = String::new();
-        for shown in first..end {
+        for (shown, line) in (first..).zip(&self.lines[first..end]) {
             let mark = if around.is_empty() {
                 ""
             } else if shown == at {
@@ -174,7 +174,7 @@ impl Source {
                 "  "
             };
             let place = relative.map(|path| format!("{path}:{}:", shown + 1)).unwrap_or_default();
-            append(&mut text, &format!("\n{mark}{place}{}", self.lines[shown]), run.meter())?;
+            append(&mut text, &format!("\n{mark}{place}{line}"), run.meter())?;
         }
         let context = Object::new("Microsoft.PowerShell.Commands.MatchInfoContext")
             .with("PreContext", self.lines[first..at].to_vec())

@@ -139,8 +139,8 @@ fn zone_object(world: &World, fabric: NetworkId, zone: &Zone) -> Object {
     let hosts = zone.members.ports.iter().copied().map(FaultTarget::Nic);
     let guests = zone.members.guests.iter().copied().map(FaultTarget::Vm);
     let arrays = zone.members.arrays.iter().copied().map(FaultTarget::Array);
-    let names = |struck: &mut dyn Iterator<Item = FaultTarget>| -> Vec<String> {
-        struck.map(|struck| lab_view::record::struck(world, struck)).collect()
+    let names = |target: &mut dyn Iterator<Item = FaultTarget>| -> Vec<String> {
+        target.map(|target| lab_view::record::target_name(world, target)).collect()
     };
     Object::of(&ZONE_VIEW)
         .with("Name", zone.name.as_str())

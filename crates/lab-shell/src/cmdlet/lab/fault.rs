@@ -51,7 +51,7 @@ fn invoke(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         run.admit(&Command::Inject(*fault))?;
     }
     for fault in faults {
-        let target = lab_view::record::struck(run.world(), fault.struck);
+        let target = lab_view::record::target_name(run.world(), fault.target);
         // One of the others may have overtaken it, as a power cut does a crash of the service.
         if let Some(refusal) = run.refusal_of(&Command::Inject(fault))? {
             run.warn(format!(
@@ -114,7 +114,7 @@ fn find_faults(run: &mut Invocation<'_>, name: &str, targets: &[String]) -> Resu
     if targets.is_empty() {
         return match kind.strikes {
             FaultTargetKind::Witness => {
-                Ok(vec![Fault { name: kind.name, struck: implied_witness(run, kind) }])
+                Ok(vec![Fault { name: kind.name, target: implied_witness(run, kind) }])
             }
             FaultTargetKind::Array
             | FaultTargetKind::Host
@@ -132,7 +132,7 @@ fn find_faults(run: &mut Invocation<'_>, name: &str, targets: &[String]) -> Resu
     targets
         .iter()
         .map(|target| {
-            Ok(Fault { name: kind.name, struck: find::fault_target(run.world(), kind.strikes, target)? })
+            Ok(Fault { name: kind.name, target: find::fault_target(run.world(), kind.strikes, target)? })
         })
         .collect()
 }
@@ -203,7 +203,7 @@ fn clear(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         if !active.contains(&fault) && !run.is_what_if() {
             return Err(not_active(kind, &targets));
         }
-        let target = lab_view::record::struck(run.world(), fault.struck);
+        let target = lab_view::record::target_name(run.world(), fault.target);
         run.carry_out(&target, Command::Clear(fault))?;
     }
     if let Some(rest) = other_damage(run.world()).filter(|_| clears_all && !run.is_what_if()) {
@@ -225,7 +225,7 @@ fn other_damage(world: &World) -> Option<String> {
 
 fn strikes_any(world: &World, fault: Fault, targets: &[String]) -> bool {
     targets.iter().any(|target| {
-        find::fault_target(world, fault.kind().strikes, target).is_ok_and(|it| it == fault.struck)
+        find::fault_target(world, fault.kind().strikes, target).is_ok_and(|it| it == fault.target)
     })
 }
 
@@ -294,12 +294,13 @@ fn get(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     for kind in kinds {
         let world = run.world();
         let there = world.faults.iter().filter(|fault| fault.name == kind.name);
-        let active: Vec<String> = there.map(|fault| lab_view::record::struck(world, fault.struck)).collect();
+        let active: Vec<String> =
+            there.map(|fault| lab_view::record::target_name(world, fault.target)).collect();
         let waiting =
             world.armed.iter().flat_map(|armed| armed.faults.iter().map(move |fault| (fault, armed.at)));
         let waiting: Vec<String> = waiting
             .filter(|(fault, _)| fault.name == kind.name)
-            .map(|(fault, at)| format!("{} at {at}", lab_view::record::struck(world, fault.struck)))
+            .map(|(fault, at)| format!("{} at {at}", lab_view::record::target_name(world, fault.target)))
             .collect();
         let object = Object::of(&FAULT_VIEW)
             .with("Name", kind.name)

@@ -55,7 +55,7 @@ fn new(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let edition = run.text("Edition").unwrap_or("Datacenter");
     let spec = HostSpec {
         name: run.word("Name").into(),
-        era: find::windows_version(run.text("Era").unwrap_or("2019"))?,
+        version: find::windows_version(run.text("Era").unwrap_or("2019"))?,
         edition: Edition::ALL
             .into_iter()
             .find(|known| edition_word(*known) == edition)
@@ -108,7 +108,7 @@ const HOST_VIEW: View = table(
 fn object(host: &Host) -> Object {
     Object::of(&HOST_VIEW)
         .with("Name", host.name.as_str())
-        .with("Era", host.era.short())
+        .with("Era", host.version.short())
         .with("Edition", edition_word(host.edition))
         .with("Processor", host.processor.as_str())
         .with("Stepping", host.stepping)

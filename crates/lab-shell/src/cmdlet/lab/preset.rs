@@ -102,14 +102,14 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 /// The preset, and the commands that follow it.
 fn requested_lab(run: &Invocation<'_>) -> Result<(Preset, Vec<Command>), ErrorRecord> {
     let name = find::pick("preset", &run.word("Name"), preset::names().map(|name| (name, name.into())), "")?;
-    let era = run.text("Era").map(find::windows_version).transpose()?;
-    let era = era.unwrap_or(WindowsVersion::Ws2022);
-    let preset = requested_preset(run, name, era)?;
-    Ok((preset, if name == Classroom::NAME { classroom(run, era)? } else { Vec::new() }))
+    let version = run.text("Era").map(find::windows_version).transpose()?;
+    let version = version.unwrap_or(WindowsVersion::Ws2022);
+    let preset = requested_preset(run, name, version)?;
+    Ok((preset, if name == Classroom::NAME { classroom(run, version)? } else { Vec::new() }))
 }
 
 /// The commands are tried in a lab of their own, so that a mistake leaves the present lab as it is.
-fn classroom(run: &Invocation<'_>, era: WindowsVersion) -> Result<Vec<Command>, ErrorRecord> {
+fn classroom(run: &Invocation<'_>, version: WindowsVersion) -> Result<Vec<Command>, ErrorRecord> {
     let (mut names, addresses, drives) =
         (run.names("Servers")?, run.names("Addresses")?, run.names("Drives")?);
     if names.is_empty() {
@@ -127,7 +127,7 @@ fn classroom(run: &Invocation<'_>, era: WindowsVersion) -> Result<Vec<Command>, 
     let classroom = Classroom {
         domain: run.text("Domain").unwrap_or("contoso.com").into(),
         subnet: run.text("Subnet").unwrap_or("172.16.10.0/24").into(),
-        era,
+        version,
         servers: names.into_iter().enumerate().map(server).collect(),
     };
     let mut trial = Session::new(Start { preset: Preset::Empty, seed: 0 });
@@ -135,7 +135,11 @@ fn classroom(run: &Invocation<'_>, era: WindowsVersion) -> Result<Vec<Command>, 
     tried.map(|()| classroom.commands()).map_err(|refusal| error_of(&refusal))
 }
 
-fn requested_preset(run: &Invocation<'_>, name: &str, era: WindowsVersion) -> Result<Preset, ErrorRecord> {
+fn requested_preset(
+    run: &Invocation<'_>,
+    name: &str,
+    version: WindowsVersion,
+) -> Result<Preset, ErrorRecord> {
     let known: &[&str] = match name {
         "cluster" => &["Nodes", "Witness", "Era"],
         "datacenter" => &["Nodes", "Luns", "VMs", "Era"],
@@ -154,34 +158,34 @@ fn requested_preset(run: &Invocation<'_>, name: &str, era: WindowsVersion) -> Re
     let nodes = run.count("Nodes").unwrap_or(2);
     let witness = WitnessKind::ALL.into_iter().find(|known| run.text("Witness") == Some(known.name()));
     match name {
-        "cluster" => Ok(Preset::Cluster { nodes, witness: witness.unwrap_or(WitnessKind::Disk), era }),
+        "cluster" => Ok(Preset::Cluster { nodes, witness: witness.unwrap_or(WitnessKind::Disk), version }),
         Preset::SPACES => Ok(Preset::Spaces {
             nodes: run.count("Nodes").unwrap_or(3),
             witness: witness.unwrap_or(WitnessKind::FileShare),
-            era,
+            version,
             is_bare: run.flag("Bare"),
         }),
         "guest-cluster" => {
             let storage =
                 GuestStorage::ALL.into_iter().find(|known| run.text("Storage") == Some(known.name()));
-            let storage = storage.unwrap_or(GuestStorage::usual(era));
+            let storage = storage.unwrap_or(GuestStorage::usual(version));
             let hosts = run.count("Hosts").unwrap_or(8.min(nodes + 1));
             Ok(Preset::GuestCluster {
                 hosts,
                 nodes,
                 storage,
                 witness: witness.unwrap_or(storage.usual_witness()),
-                era,
+                version,
             })
         }
-        "three-designs" => Ok(Preset::ThreeDesigns(era)),
+        "three-designs" => Ok(Preset::ThreeDesigns(version)),
         "datacenter" => Ok(Preset::Datacenter {
             nodes,
             luns: run.count("Luns").unwrap_or(2),
             vms: run.count("VMs").unwrap_or(20),
-            era,
+            version,
         }),
-        "two-node-csv" => Ok(Preset::TwoNodeCsv(era)),
+        "two-node-csv" => Ok(Preset::TwoNodeCsv(version)),
         "cloud" => Ok(Preset::Cloud(super::cloud::setup::version(run.text("CloudStack")))),
         _ => Ok(if run.flag("Imported") { Preset::Imported } else { Preset::Empty }),
     }

@@ -40,9 +40,9 @@ pub(super) const INSTALL_GUEST: Cmdlet = Cmdlet {
 fn install_guest(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let name = run.word("VM");
     let vm = find::vm(run.world(), &name)?;
-    if let Some(era) = run.text("Era").map(find::windows_version).transpose()? {
+    if let Some(version) = run.text("Era").map(find::windows_version).transpose()? {
         let deploy = if run.flag("Booted") { GuestCommand::DeployBooted } else { GuestCommand::Deploy };
-        return run.carry_out(&name, Command::Guest(deploy(vm, era))).map(drop);
+        return run.carry_out(&name, Command::Guest(deploy(vm, version))).map(drop);
     }
     if run.flag("Booted") {
         return Err(missing_argument("-Booted needs -Era, the version of Windows Server."));

@@ -20,8 +20,8 @@ pub(super) fn make(world: &World, host: HostId) -> [(&'static str, String); 3] {
 }
 
 /// The full name of its Windows.
-pub(super) fn caption(era: WindowsVersion, edition: Edition) -> String {
-    format!("Microsoft {era} {}", edition.title())
+pub(super) fn caption(version: WindowsVersion, edition: Edition) -> String {
+    format!("Microsoft {version} {}", edition.title())
 }
 
 /// The GUID of a network adapter, without braces.

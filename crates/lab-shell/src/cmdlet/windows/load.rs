@@ -105,5 +105,5 @@ fn is_on_its_host(world: &World, object: &Object, holds: fn(&World, HostId) -> b
 }
 
 fn stands_still(world: &World, vm: VmId) -> bool {
-    world.is_hung(vm) || world.faults.contains(&Fault { name: "VmPaused", struck: FaultTarget::Vm(vm) })
+    world.is_hung(vm) || world.faults.contains(&Fault { name: "VmPaused", target: FaultTarget::Vm(vm) })
 }

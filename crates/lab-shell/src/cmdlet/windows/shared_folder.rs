@@ -182,7 +182,7 @@ fn check_volume(world: &World, host: HostId, path: &str, most: usize) -> Result<
         });
     };
     let owner = world.csvs[csv].coordinator;
-    if most > 1 && !lab_cluster::tool_rules(world.hosts[host].era).csvfs && owner != Some(host) {
+    if most > 1 && !lab_cluster::tool_rules(world.hosts[host].version).csvfs && owner != Some(host) {
         let message = format!("Access to the path '{path}' is denied.");
         let owner = owner.map_or_else(|| "its owner".to_string(), |owner| world.host_name(owner).to_string());
         return Err(ErrorRecord::refusal(Category::PermissionDenied, "UnauthorizedAccess", message)

@@ -33,7 +33,7 @@ fn a_run_exported_and_imported_is_the_same_run() {
     for preset in [
         Preset::Empty,
         Preset::TwoNodeCsv(WindowsVersion::Ws2008R2),
-        Preset::Cluster { nodes: 3, witness: WitnessKind::FileShare, era: WindowsVersion::Ws2016 },
+        Preset::Cluster { nodes: 3, witness: WitnessKind::FileShare, version: WindowsVersion::Ws2016 },
     ] {
         let mut session = Session::new(Start { preset, seed: 7 });
         session.advance_by(SimDuration::from_nanos(1_234_567_891));

@@ -42,17 +42,17 @@ fn check_preset(preset: Preset) {
 
 #[test]
 fn every_command_of_the_two_node_preset_has_a_line_and_back() {
-    for era in [WindowsVersion::Ws2008R2, WindowsVersion::Ws2019] {
-        check_preset(Preset::TwoNodeCsv(era));
+    for version in [WindowsVersion::Ws2008R2, WindowsVersion::Ws2019] {
+        check_preset(Preset::TwoNodeCsv(version));
     }
 }
 
 #[test]
 fn every_command_of_cluster_presets_has_a_line_and_back() {
     for witness in WitnessKind::ALL {
-        check_preset(Preset::Cluster { nodes: 3, witness, era: WindowsVersion::Ws2022 });
+        check_preset(Preset::Cluster { nodes: 3, witness, version: WindowsVersion::Ws2022 });
     }
-    check_preset(Preset::Cluster { nodes: 2, witness: WitnessKind::Disk, era: WindowsVersion::Ws2008R2 });
+    check_preset(Preset::Cluster { nodes: 2, witness: WitnessKind::Disk, version: WindowsVersion::Ws2008R2 });
 }
 
 /// The kinds are those of the link's samples. A kind that no story below covers is checked with its sample.
@@ -72,10 +72,10 @@ fn every_kind_of_command_has_a_line_and_back() {
         upgrade,
     ];
     let mut seen: BTreeSet<String> = stories.into_iter().flat_map(|story| story()).collect();
-    let era = WindowsVersion::Ws2019;
+    let version = WindowsVersion::Ws2019;
     let labs = [
-        Preset::TwoNodeCsv(era),
-        Preset::ThreeDesigns(era),
+        Preset::TwoNodeCsv(version),
+        Preset::ThreeDesigns(version),
         Preset::Cloud(Some(lab_cloud::Version::Clustering)),
     ];
     let labs = labs.map(|preset| Session::new(Start { preset, seed: 7 }));
@@ -144,13 +144,16 @@ fn upgrade() -> BTreeSet<String> {
         Move-ClusterVirtualMachineRole A -Node N2 -IgnoreAffinityRule
         Stop-ClusterGroup A
         Start-ClusterGroup A -IgnoreAffinityRule";
-    from_script(Preset::Cluster { nodes: 2, witness: WitnessKind::Disk, era: WindowsVersion::Ws2019 }, script)
+    from_script(
+        Preset::Cluster { nodes: 2, witness: WitnessKind::Disk, version: WindowsVersion::Ws2019 },
+        script,
+    )
 }
 
-fn host(name: &str, era: WindowsVersion, edition: Edition) -> Command {
+fn host(name: &str, version: WindowsVersion, edition: Edition) -> Command {
     Command::AddHost(HostSpec {
         name: name.into(),
-        era,
+        version,
         edition,
         processor: "Xeon 'Nehalem' 5550".into(),
         stepping: 5,
@@ -172,8 +175,8 @@ fn network(name: &str, bandwidth: u64, latency_nanos: u64, loss_permille: u32) -
 fn hardware() -> BTreeSet<String> {
     let mut lab = RoundTrip::at(Preset::Empty);
     let editions = [Edition::Standard, Edition::Enterprise, Edition::Datacenter, Edition::HyperVServer];
-    for (number, era) in WindowsVersion::ALL.into_iter().enumerate() {
-        lab.submit(host(&format!("Rack {number}'s"), era, editions[number % editions.len()]));
+    for (number, version) in WindowsVersion::ALL.into_iter().enumerate() {
+        lab.submit(host(&format!("Rack {number}'s"), version, editions[number % editions.len()]));
     }
     lab.submit(network("Client net", 100_000_000, 100_000, 0));
     lab.submit(network("Odd", 1_234_567, 1_500_000_001, 3));
@@ -453,7 +456,7 @@ fn machines() -> BTreeSet<String> {
             WorkloadSpec { resident: Pages(50_000), working_set: Pages(1_000), per_second: 10, pattern };
         lab.submit(Command::SetWorkload { vm, workload });
     }
-    lab.submit(Command::Inject(Fault { name: "GuestCrash", struck: FaultTarget::Vm(vm) }));
+    lab.submit(Command::Inject(Fault { name: "GuestCrash", target: FaultTarget::Vm(vm) }));
     lab.submit(Command::Vm { vm: VmId(1), action: VmAction::Start });
     lab.wait(60);
     lab.submit(Command::Vm { vm: VmId(1), action: VmAction::TurnOff });
@@ -532,8 +535,8 @@ fn two_nodes() -> BTreeSet<String> {
 }
 
 fn faults(lab: &mut RoundTrip) {
-    let crash = Fault { name: "GuestCrash", struck: FaultTarget::Vm(VmId(1)) };
-    let dark = Fault { name: "NetworkDown", struck: FaultTarget::Network(NetworkId(2)) };
+    let crash = Fault { name: "GuestCrash", target: FaultTarget::Vm(VmId(1)) };
+    let dark = Fault { name: "NetworkDown", target: FaultTarget::Network(NetworkId(2)) };
     for at in [Moment::Setup, Moment::Pass(12), Moment::StopAndCopy, Moment::Handover, Moment::Announcement] {
         lab.submit(Command::InjectAt { at, faults: vec![crash, dark] });
         lab.submit(Command::InjectAt { at, faults: vec![dark] });
@@ -543,7 +546,7 @@ fn faults(lab: &mut RoundTrip) {
     for kind in
         fault::ALL.iter().filter(|kind| kind.name != "ServiceCrash" && !fault::TROUBLE.contains(&kind.name))
     {
-        let struck = match kind.strikes {
+        let target = match kind.strikes {
             // This lab has no local drives and no racks.
             FaultTargetKind::Drive => continue,
             _ if ["RackPowerLost", fault::DIRTY_LOG_FULL].contains(&kind.name) => continue,
@@ -555,7 +558,7 @@ fn faults(lab: &mut RoundTrip) {
             FaultTargetKind::Network => FaultTarget::Network(NetworkId(3)),
             FaultTargetKind::Nic => FaultTarget::Nic(NicId(1)),
         };
-        let fault = Fault { name: kind.name, struck };
+        let fault = Fault { name: kind.name, target };
         lab.submit(Command::Inject(fault));
         if !kind.momentary {
             lab.submit(Command::Clear(fault));
@@ -569,8 +572,11 @@ fn faults(lab: &mut RoundTrip) {
 }
 
 fn cluster() -> BTreeSet<String> {
-    let mut lab =
-        RoundTrip::at(Preset::Cluster { nodes: 4, witness: WitnessKind::Disk, era: WindowsVersion::Ws2019 });
+    let mut lab = RoundTrip::at(Preset::Cluster {
+        nodes: 4,
+        witness: WitnessKind::Disk,
+        version: WindowsVersion::Ws2019,
+    });
     let host = HostId(0);
     let vm = VmSpec {
         host,
@@ -696,12 +702,15 @@ fn cluster() -> BTreeSet<String> {
 
 /// A node that leaves three times within an hour is kept out until an administrator lets it in.
 fn quarantine() -> BTreeSet<String> {
-    let mut lab =
-        RoundTrip::at(Preset::Cluster { nodes: 4, witness: WitnessKind::Disk, era: WindowsVersion::Ws2016 });
+    let mut lab = RoundTrip::at(Preset::Cluster {
+        nodes: 4,
+        witness: WitnessKind::Disk,
+        version: WindowsVersion::Ws2016,
+    });
     for _ in 0..3 {
         lab.submit(Command::Inject(Fault {
             name: "ClusterServiceKilled",
-            struck: FaultTarget::Host(HostId(3)),
+            target: FaultTarget::Host(HostId(3)),
         }));
         lab.wait(180);
     }
@@ -710,8 +719,11 @@ fn quarantine() -> BTreeSet<String> {
 }
 
 fn quorum() -> BTreeSet<String> {
-    let mut lab =
-        RoundTrip::at(Preset::Cluster { nodes: 3, witness: WitnessKind::Disk, era: WindowsVersion::Ws2022 });
+    let mut lab = RoundTrip::at(Preset::Cluster {
+        nodes: 3,
+        witness: WitnessKind::Disk,
+        version: WindowsVersion::Ws2022,
+    });
     let set = |witness, disk_only| Command::Cluster(Order::SetQuorum { witness, disk_only });
     for (witness, disk_only) in
         [(None, false), (Some(Witness::Disk(LunId(1))), true), (Some(Witness::Disk(LunId(1))), false)]
@@ -739,20 +751,23 @@ fn quorum() -> BTreeSet<String> {
     lab.submit(Command::StartService { host: HostId(0), mode: StartMode::ForceQuorum });
     lab.wait(60);
     lab.submit(Command::StopCluster);
-    let mut era = RoundTrip::at(Preset::Empty);
+    let mut version = RoundTrip::at(Preset::Empty);
     for step in (Preset::TwoNodeCsv(WindowsVersion::Ws2008R2)).steps() {
         match step {
-            Step::Do(command) => era.submit(command),
-            Step::Wait(span) => era.session.advance_by(span),
+            Step::Do(command) => version.submit(command),
+            Step::Wait(span) => version.session.advance_by(span),
         }
     }
-    lab.finish().into_iter().chain(era.finish()).collect()
+    lab.finish().into_iter().chain(version.finish()).collect()
 }
 
 /// A node that was cut off and started by force leads a cluster of its own, and is given orders of its own.
 fn sides() -> BTreeSet<String> {
-    let mut lab =
-        RoundTrip::at(Preset::Cluster { nodes: 3, witness: WitnessKind::None, era: WindowsVersion::Ws2016 });
+    let mut lab = RoundTrip::at(Preset::Cluster {
+        nodes: 3,
+        witness: WitnessKind::None,
+        version: WindowsVersion::Ws2016,
+    });
     for network in [NetworkId(0), NetworkId(1)] {
         let between = Some((vec![HostId(0), HostId(1)], vec![HostId(2)]));
         lab.submit(Command::CutNetwork { network, between });

@@ -23,7 +23,7 @@ impl Lab<'_> {
         let nic = &self.world.nics[id];
         let is_used = |other| other == id || self.world.uplink(id) == Some(other);
         match event {
-            Event::FaultInjected(Fault { struck: FaultTarget::Nic(other), .. }) => is_used(*other),
+            Event::FaultInjected(Fault { target: FaultTarget::Nic(other), .. }) => is_used(*other),
             Event::RouteDown { host, peer, network, .. } => {
                 *network == nic.network && [*host, *peer].contains(&nic.host)
             }
@@ -71,7 +71,7 @@ impl Lab<'_> {
         self.world.team_with(member).filter(|team| team.state_of(member) == MemberState::Active)?;
         let fault = CableFault::of(self.world, member).filter(|it| *it != CableFault::StorageLost)?;
         let began = self
-            .newest(&|it| matches!(it, Event::FaultInjected(it) if it.struck == FaultTarget::Nic(member)))?;
+            .newest(&|it| matches!(it, Event::FaultInjected(it) if it.target == FaultTarget::Nic(member)))?;
         (!is_hidden(self.log, began)).then(|| {
             format!(
                 "{} {}, but its link is up, so its team keeps using it.",

@@ -41,7 +41,7 @@ impl Lab<'_> {
                 team.members.contains(nic)
             }
             Event::NetworkCut { network, pairs: 0 }
-            | Event::FaultInjected(Fault { struck: FaultTarget::Network(network), .. }) => {
+            | Event::FaultInjected(Fault { target: FaultTarget::Network(network), .. }) => {
                 self.world.switches_under(team).contains(network)
             }
             _ => false,

@@ -19,7 +19,7 @@ use crate::cable::CableFault;
 use crate::cluster::trouble;
 use crate::explain::{newest_in, sentence};
 use crate::mark::Mark;
-use crate::record::{entry, struck};
+use crate::record::{entry, target_name};
 use crate::story::{Story, Summary, why};
 use crate::weak_point::{Plan, Search, failures_text, service_name};
 
@@ -27,11 +27,11 @@ use crate::weak_point::{Plan, Search, failures_text, service_name};
 const SQL1: VmId = VmId(0);
 /// It runs on the last node.
 const WEB1: VmId = VmId(1);
-const SWITCH1_DOWN: Fault = Fault { name: "NetworkDown", struck: FaultTarget::Network(NetworkId(0)) };
+const SWITCH1_DOWN: Fault = Fault { name: "NetworkDown", target: FaultTarget::Network(NetworkId(0)) };
 
 fn lab(nodes: u32) -> Session {
-    let (witness, era) = (WitnessKind::FileShare, WindowsVersion::Ws2022);
-    Session::new(Start { preset: Preset::Spaces { nodes, witness, era, is_bare: false }, seed: 1 })
+    let (witness, version) = (WitnessKind::FileShare, WindowsVersion::Ws2022);
+    Session::new(Start { preset: Preset::Spaces { nodes, witness, version, is_bare: false }, seed: 1 })
 }
 
 fn give(lab: &mut Session, command: impl Into<Command>, seconds: u64) {
@@ -40,7 +40,11 @@ fn give(lab: &mut Session, command: impl Into<Command>, seconds: u64) {
 }
 
 fn nic(lab: &Session, name: &str) -> NicId {
-    lab.world().nics.ids().find(|it| struck(lab.world(), FaultTarget::Nic(*it)) == name).expect("it exists")
+    lab.world()
+        .nics
+        .ids()
+        .find(|it| target_name(lab.world(), FaultTarget::Nic(*it)) == name)
+        .expect("it exists")
 }
 
 fn change(lab: &mut Session, name: &str, change: AdapterChange) {
@@ -205,7 +209,7 @@ fn t6_the_teams_carry_on_without_a_switch_or_a_member() {
 #[test]
 fn t6_a_team_keeps_a_broken_member_that_has_a_link() {
     let mut lab = lab(2);
-    let fault = Fault { name: "NicSendLost", struck: FaultTarget::Nic(nic(&lab, "N1/NIC1")) };
+    let fault = Fault { name: "NicSendLost", target: FaultTarget::Nic(nic(&lab, "N1/NIC1")) };
     give(&mut lab, Command::Inject(fault), 60);
     expect![[r#"
         Bad: SQL1 is running, but its users cannot reach it.
@@ -292,7 +296,7 @@ fn a_virtual_adapter_has_no_cable_and_only_physical_parts_are_tried() {
     let mut lab = lab(2);
     let failures = possible_failures(&lab.fork());
     let tried = failures.iter().filter(|it| matches!(it.name, "NetworkDown" | "NicSendLost"));
-    let mut names: Vec<_> = tried.map(|it| struck(lab.world(), it.struck)).collect();
+    let mut names: Vec<_> = tried.map(|it| target_name(lab.world(), it.target)).collect();
     names.sort();
     assert_eq!(names, ["N1/NIC1", "N1/NIC2", "N2/NIC1", "N2/NIC2", "Switch1", "Switch2"]);
     unplug(&mut lab, "N1/vEthernet (SMB1)");
@@ -326,7 +330,7 @@ fn a4_a_failover_to_a_port_without_the_vlan_is_a_weak_point() {
 
 #[test]
 fn no_pair_is_ruled_out_once_there_is_a_team() {
-    let preset = Preset::Cluster { nodes: 2, witness: WitnessKind::Disk, era: WindowsVersion::Ws2012R2 };
+    let preset = Preset::Cluster { nodes: 2, witness: WitnessKind::Disk, version: WindowsVersion::Ws2012R2 };
     let mut lab = Session::new(Start { preset, seed: 1 });
     let (members, mode) = (vec![nic(&lab, "N1/Heartbeat")], TeamMode::SwitchIndependent);
     let team = NetworkEdit::AddTeam {

@@ -35,7 +35,7 @@ pub struct PortView {
 pub struct Lane {
     /// `SMB1, weight 50`. Empty on the way in, where no minimum counts.
     pub adapter: String,
-    pub sure: Option<BitsPerSec>,
+    pub guaranteed: Option<BitsPerSec>,
     pub senders: Vec<SenderRow>,
 }
 
@@ -173,12 +173,16 @@ impl<'a> Minimums<'a> {
         let name = if is_own { name } else { "Default flow".to_owned() };
         let part =
             (u128::from(self.capacity.0) * u128::from(minimum) / u128::from(self.sum.max(minimum))) as u64;
-        let (adapter, sure) = match self.mode {
+        let (adapter, guaranteed) = match self.mode {
             Reservation::Weight => (format!("{name}, weight {minimum}"), part),
             Reservation::Absolute | Reservation::None => (name, part.min(minimum)),
         };
         let most = Some(self.world.bandwidth_of(end).maximum.0).filter(|it| is_own && *it > 0);
-        Lane { adapter, sure: Some(BitsPerSec(sure.min(most.unwrap_or(sure)))), senders: Vec::new() }
+        Lane {
+            adapter,
+            guaranteed: Some(BitsPerSec(guaranteed.min(most.unwrap_or(guaranteed)))),
+            senders: Vec::new(),
+        }
     }
 }
 

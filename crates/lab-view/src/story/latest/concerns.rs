@@ -71,7 +71,7 @@ fn of_good_news(session: &Session) -> Vec<String> {
     all.extend(world.clusters.ids().filter_map(|id| of_running_cluster(&world.about(Some(id)))));
     all.extend(hung_agent(world));
     if all.is_empty() {
-        let in_force = world.faults.iter().filter(|fault| !is_replaced(world, fault.struck));
+        let in_force = world.faults.iter().filter(|fault| !is_replaced(world, fault.target));
         all.extend(in_force.map(|fault| sentence(world, &Event::FaultInjected(*fault))));
     }
     all

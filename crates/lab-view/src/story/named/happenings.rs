@@ -53,12 +53,12 @@ pub(super) fn events_of<'a>(session: &'a Session, thing: &Thing<'_>) -> Vec<Entr
             return is_setback(world, thing, event)
                 .then(|| Entry::new(record, What::Event { repeats: Vec::new() }, sentence(world, event)));
         }
-        let (is_named, struck) = (is_about(world, event, thing.name), objects_of(world, event));
-        let is_needed = struck.iter().any(|it| parts.contains(it) || is_in_cluster(it))
+        let (is_named, target) = (is_about(world, event, thing.name), objects_of(world, event));
+        let is_needed = target.iter().any(|it| parts.contains(it) || is_in_cluster(it))
             || thing.pool(world).is_some()
-                && matches!(event, Event::FaultInjected(Fault { struck: FaultTarget::Drive(_), .. }));
+                && matches!(event, Event::FaultInjected(Fault { target: FaultTarget::Drive(_), .. }));
         (is_named || is_needed && first < Some(record.id))
-            .then(|| fault_entry(session, record, !is_named && struck.iter().all(is_shared)))
+            .then(|| fault_entry(session, record, !is_named && target.iter().all(is_shared)))
     };
     run(session).filter_map(entry).chain(forced_starts(session, thing)).collect()
 }

@@ -7,7 +7,7 @@ use lab_world::{Command, World};
 
 use crate::cable::cable_name;
 use crate::cluster::is_lost_witness_replaced;
-use crate::record::struck;
+use crate::record::target_name;
 
 /// For each lasting fault, the label that clears it and the sentence for the log. `{it}` stands for the target. A fault
 /// also ends when its host, VM, adapter or cluster is removed, so the sentence must not claim a repair of those.
@@ -58,12 +58,12 @@ pub(crate) fn cleared_sentence(fault: Fault) -> &'static str {
 }
 
 pub fn clearing_label(world: &World, fault: Fault) -> String {
-    let name = match fault.struck {
+    let name = match fault.target {
         FaultTarget::Witness(cluster) if is_lost_witness_replaced(world, cluster) => {
             return "Bring the former witness back".to_owned();
         }
         FaultTarget::Nic(nic) if world.nics.contains(nic) => cable_name(world, nic),
-        target => struck(world, target),
+        target => target_name(world, target),
     };
     match clearing(fault) {
         Some((_, label, _)) => label.replace("{it}", &name),

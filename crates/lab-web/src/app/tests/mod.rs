@@ -256,7 +256,7 @@ fn shared_run_opens_as_it_was() {
 
 fn matrix_of(nodes: u32, witness: WitnessKind) -> (Session, Matrix) {
     let session = Session::new(Start {
-        preset: Preset::Cluster { nodes, witness, era: WindowsVersion::Ws2022 },
+        preset: Preset::Cluster { nodes, witness, version: WindowsVersion::Ws2022 },
         seed: 1,
     });
     let mut explorer = Explorer::new(&session).unwrap_or_else(|refusal| panic!("{refusal}"));
@@ -323,7 +323,7 @@ fn a_cell_tells_why_and_how_it_can_be_played() {
 
 fn full_room() -> Session {
     Session::new(Start {
-        preset: Preset::Datacenter { nodes: 16, luns: 4, vms: 200, era: WindowsVersion::Ws2022 },
+        preset: Preset::Datacenter { nodes: 16, luns: 4, vms: 200, version: WindowsVersion::Ws2022 },
         seed: 1,
     })
 }

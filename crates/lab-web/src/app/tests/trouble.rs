@@ -62,7 +62,7 @@ fn the_count_is_of_the_nodes_that_could_work_together() {
 
 #[test]
 fn a_cluster_that_has_lost_something_is_amber() {
-    for era in ["2008R2", "2022"] {
+    for version in ["2008R2", "2022"] {
         for (script, mark) in [
             ("", Mark::Ok),
             ("Stop-VM SQL1 -ComputerName HV1", Mark::Ok),
@@ -71,8 +71,9 @@ fn a_cluster_that_has_lost_something_is_amber() {
             ("Invoke-LabFault WitnessLost", Mark::Warn),
             ("Stop-LabHost HV1, HV2 -TurnOff", Mark::Bad),
         ] {
-            let session = after(&format!("Use-LabPreset two-node-csv -Era {era}; {script}; Wait-Lab 90s"));
-            assert_eq!(line(&session, "CLUSTER1").0, Some(mark), "{era}: {script}");
+            let session =
+                after(&format!("Use-LabPreset two-node-csv -Era {version}; {script}; Wait-Lab 90s"));
+            assert_eq!(line(&session, "CLUSTER1").0, Some(mark), "{version}: {script}");
         }
     }
 }

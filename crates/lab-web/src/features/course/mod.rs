@@ -103,8 +103,10 @@ fn hand_in(label: &'static str, title: &str, stops: &[Stop], others: &[StoredAtt
 fn invitation(Stop { number, lesson, address, progress, .. }: &Stop) -> Html {
     let verb = if matches!(progress, Progress::Begun(_)) { "Continue" } else { "Start" };
     let facts = [lesson.chapter.clone(), format!("about {}", counted(lesson.minutes as usize, "minute"))];
-    let facts =
-        facts.into_iter().chain(lesson.windows.map(|era| era.to_string())).filter(|it| !it.is_empty());
+    let facts = facts
+        .into_iter()
+        .chain(lesson.windows.map(|version| version.to_string()))
+        .filter(|it| !it.is_empty());
     html! {
         <div class="course-invitation">
             <div>

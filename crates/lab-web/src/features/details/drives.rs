@@ -68,7 +68,7 @@ pub(super) fn Drives(props: &DrivesProps) -> Html {
     let buttons = |states: &[ActionState]| states.iter().map(|it| button(it, &lab, &ui)).collect::<Html>();
     let row = |Row { drive, state, actions }: &Row| {
         let (id, open, name) = (drive.id, open.clone(), drive.id.serial_number());
-        let onclick = Callback::from(move |_| open.set(Some(id).filter(|_| *open != Some(id))));
+        let onclick = Callback::from(move |_| open.set((*open != Some(id)).then_some(id)));
         html! {
             <>
                 <button id={format!("drive-{name}")} type="button" class="button link-row" aria-expanded={(!actions.is_empty()).to_string()} {onclick}>

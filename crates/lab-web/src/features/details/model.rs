@@ -172,7 +172,7 @@ pub(super) fn host_link(world: &World, id: HostId) -> Link {
 
 fn of_host(world: &World, view: hosts::HostView) -> Details {
     let mut properties = vec![
-        ("System", format!("{} {}", view.era, view.edition)),
+        ("System", format!("{} {}", view.version, view.edition)),
         ("Processor", view.processor.clone()),
         ("Memory", size(view.memory)),
         ("Free", size(view.free)),

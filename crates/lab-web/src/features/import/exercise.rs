@@ -125,7 +125,7 @@ fn form(Autopsy { incident, work, .. }: &Autopsy) -> Html {
     let radio = |name: &'static str, words: &str, checked: bool, onchange: Callback<Event>| {
         html! { <label class="check"><input type="radio" {name} {checked} {onchange} />{ words }</label> }
     };
-    let troubles = incident.troubles.iter().map(|&(it, words)| {
+    let choices = incident.choices.iter().map(|&(it, words)| {
         radio(
             "what",
             words,
@@ -145,7 +145,7 @@ fn form(Autopsy { incident, work, .. }: &Autopsy) -> Html {
         <section class="card stack">
             <h2>{ "Your answer" }</h2>
             <div class="workbench">
-                <fieldset><legend>{ "What happened first?" }</legend>{ for troubles }</fieldset>
+                <fieldset><legend>{ "What happened first?" }</legend>{ for choices }</fieldset>
                 <fieldset><legend>{ "Where?" }</legend>{ for suspects }</fieldset>
             </div>
             <div class="own-tools">{ primary(button("Check my answer", || write_state(answer))) }{ outcome(&Err(work.hint.into())) }</div>
@@ -155,14 +155,14 @@ fn form(Autopsy { incident, work, .. }: &Autopsy) -> Html {
 
 fn solution(Autopsy { seed, incident, work }: &Autopsy) -> Html {
     let suspect = work.suspect.and_then(|at| incident.suspects.get(at)).map_or("", String::as_str);
-    let (is_what, is_where) = (work.what == Some(incident.trouble), suspect == incident.on);
+    let (is_what, is_where) = (work.what == Some(incident.root_cause), suspect == incident.on);
     let verdict = match (is_what, is_where) {
         (true, true) => "You found the cause",
         (true, false) => "The right failure, but in another place",
         (false, true) => "The right place, but another failure",
         (false, false) => "It was something else",
     };
-    let what = incident.troubles.iter().find(|(it, _)| Some(*it) == work.what).map_or("", |(_, words)| words);
+    let what = incident.choices.iter().find(|(it, _)| Some(*it) == work.what).map_or("", |(_, words)| words);
     let open = || {
         read_state(|state| state.autopsy.as_ref().map(|it| it.incident.session.clone()))
             .into_iter()

@@ -115,7 +115,7 @@ fn link(findings: &Findings, source: &Source) -> Html {
 }
 
 fn claim(findings: &Findings, claim: &Claim, at: Option<Time>, quote: Quote) -> Html {
-    let (class, word) = match claim.sure {
+    let (class, word) = match claim.confidence {
         Confidence::Shown => ("own-sure", "Shown"),
         Confidence::Likely => ("own-sure is-likely", "Likely"),
     };

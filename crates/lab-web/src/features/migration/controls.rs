@@ -76,7 +76,7 @@ pub(super) fn controls(world: &World, migration: &Migration) -> Vec<Control> {
     let has_choice = world
         .hosts
         .get(migration.from)
-        .is_some_and(|host| lab_cluster::host_rules(host.era).compresses_migrations);
+        .is_some_and(|host| lab_cluster::host_rules(host.version).compresses_migrations);
     controls.extend(has_choice.then(|| Control::choice("transport", "Transport", Style::List, &TRANSPORTS)));
     controls
 }

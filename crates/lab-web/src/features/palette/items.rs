@@ -114,7 +114,7 @@ pub(super) fn run_item(item: &MenuItem) {
         }
         Effect::Theme(theme) => saved(&|ui| ui.theme = *theme),
         Effect::Reset => saved(&UiState::reset_layout),
-        Effect::Version(era) => crate::state::version::start_with(&page, *era),
+        Effect::Version(version) => crate::state::version::start_with(&page, *version),
         Effect::Share => page.share(),
         Effect::Export => page.ui.write(|ui| ui.dialog = Some(crate::state::ui::Dialog::Export)),
         Effect::Chooser => page.ui.write(|ui| ui.dialog = Some(crate::state::ui::Dialog::Chooser)),

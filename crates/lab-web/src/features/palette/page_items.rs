@@ -65,8 +65,9 @@ pub(super) fn page_items(lab: &Lab) -> Vec<MenuItem> {
     ];
     let worlds = WORLDS.map(|(words, fragment)| MenuItem::new(words, "", Effect::Go(fragment)));
     let versions = crate::state::version::offered_versions(lab).into_iter();
-    let versions = versions
-        .map(|era| MenuItem::new(format!("Open this lab with {era}"), "version", Effect::Version(era)));
+    let versions = versions.map(|version| {
+        MenuItem::new(format!("Open this lab with {version}"), "version", Effect::Version(version))
+    });
     keys.chain(panels)
         .chain(branches(lab))
         .chain(rest)

@@ -38,9 +38,9 @@ impl Draw<'_> {
     }
 
     fn level(&self) -> String {
-        let (world, era) = (self.world, self.database.era);
-        let newer = world.node_hosts().filter(|host| world.hosts[*host].era > era).count();
-        let level = format!("Functional level {} ({era}).", rules(era).level);
+        let (world, version) = (self.world, self.database.version);
+        let newer = world.node_hosts().filter(|host| world.hosts[*host].version > version).count();
+        let level = format!("Functional level {} ({version}).", rules(version).level);
         if newer == 0 {
             return level;
         }
@@ -64,14 +64,14 @@ impl Draw<'_> {
                     } else { { "–" } }
                 </td>
                 <td>{ self.database.domains.site(node.node).map_or("–", |site| site.name.as_str()) }</td>
-                <td>{ year(host.era) }</td>
+                <td>{ year(host.version) }</td>
             </tr>
         }
     }
 
     pub(super) fn balancer(&self) -> Html {
         let since = Property::AutoBalancerMode.since();
-        if self.database.era < since {
+        if self.database.version < since {
             let body = html! { <p class="sub">{ format!("The balancer needs {since} or later.") }</p> };
             return card("Balancer", Html::default(), body);
         }

@@ -86,7 +86,7 @@ mod tests {
         let mut session = Lab::open(&Route::Spaces).expect("it is a lab").session;
         let mut watched = Backlog::new(&session);
         session
-            .submit(Command::Inject(Fault { name: "DriveLost", struck: FaultTarget::Drive(DriveId(0)) }))
+            .submit(Command::Inject(Fault { name: "DriveLost", target: FaultTarget::Drive(DriveId(0)) }))
             .expect("it exists");
         let mut points = Vec::new();
         for _ in 0..10 {

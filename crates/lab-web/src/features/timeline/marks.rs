@@ -5,7 +5,7 @@ use lab_kernel::{Record, SimDuration, SimTime};
 use lab_session::Session;
 use lab_units::map::Set;
 use lab_units::{HostId, VmId};
-use lab_view::record::{node_name, struck};
+use lab_view::record::{node_name, target_name};
 use lab_world::event::{LAB, Level, VmStop};
 use lab_world::fault::FaultTarget;
 use lab_world::{Command, Event, World};
@@ -136,7 +136,7 @@ impl Marks {
 fn words_of(world: &World, event: &Event) -> Option<Words> {
     use Kind::{Action, Failure, Recovery};
     let host = |id: &HostId| world.host_name(*id).to_string();
-    let vm = |id: &VmId| struck(world, FaultTarget::Vm(*id));
+    let vm = |id: &VmId| target_name(world, FaultTarget::Vm(*id));
     let moved = |id| world.migrations.get(id).map(|migration| vm(&migration.vm));
     Some(match event {
         Event::PowerCut(id) => (Action, "{} loses power", host(id)),
@@ -144,18 +144,18 @@ fn words_of(world: &World, event: &Event) -> Option<Words> {
         Event::HostShuttingDown(id) => (Action, "{} shuts down", host(id)),
         Event::HostStarting(id) => (Action, "{} boots", host(id)),
         Event::NetworkCut { network, .. } => {
-            (Action, "{} is cut", struck(world, FaultTarget::Network(*network)))
+            (Action, "{} is cut", target_name(world, FaultTarget::Network(*network)))
         }
-        Event::NetworkMended(id) => (Action, "{} is repaired", struck(world, FaultTarget::Network(*id))),
+        Event::NetworkMended(id) => (Action, "{} is repaired", target_name(world, FaultTarget::Network(*id))),
         Event::NicEnabled { nic, enabled } => {
             let template = if *enabled { "{} is connected" } else { "{} is disconnected" };
-            (Action, template, struck(world, FaultTarget::Nic(*nic)))
+            (Action, template, target_name(world, FaultTarget::Nic(*nic)))
         }
         // A momentary fault logs its effect, such as a power cut.
         Event::FaultInjected(fault) if !fault.kind().momentary => {
-            (Action, "Fault: {}", struck(world, fault.struck))
+            (Action, "Fault: {}", target_name(world, fault.target))
         }
-        Event::FaultCleared(fault) => (Action, "Repaired: {}", struck(world, fault.struck)),
+        Event::FaultCleared(fault) => (Action, "Repaired: {}", target_name(world, fault.target)),
         Event::MigrationStarted { vm: id, .. } | Event::StorageMoveStarted { vm: id, .. } => {
             (Action, "{} starts moving", vm(id))
         }

@@ -13,13 +13,13 @@ pub(crate) fn choice() -> Html {
     let Some(page) = current_page() else { return Html::default() };
     let (present, offered, (_, reason)) =
         page.lab.read(|lab| (lab.version(), offered_versions(lab), oldest_version(lab)));
-    let row = |era: WindowsVersion| {
+    let row = |version: WindowsVersion| {
         let page = page.clone();
         let start = Button::text(
-            format!("Start with {}", year(era)),
-            Callback::from(move |()| start_with(&page, era)),
+            format!("Start with {}", year(version)),
+            Callback::from(move |()| start_with(&page, version)),
         );
-        html! { <li>{ comparison(present, era) } if era != present && offered.contains(&era) { { start.html() } }</li> }
+        html! { <li>{ comparison(present, version) } if version != present && offered.contains(&version) { { start.html() } }</li> }
     };
     html! {
         <div class="stack">

@@ -62,8 +62,8 @@ fn hosts_in_focus<'a>(world: &'a World, entries: &Entries) -> Cow<'a, World> {
     )
 }
 
-fn era_of_hosts(world: &World) -> WindowsVersion {
-    world.node_hosts().next().map_or(WindowsVersion::Ws2012R2, |host| world.hosts[host].era)
+fn version_of_hosts(world: &World) -> WindowsVersion {
+    world.node_hosts().next().map_or(WindowsVersion::Ws2012R2, |host| world.hosts[host].version)
 }
 
 /// A choice among those of `all` that have a label; the answer is the place in `all`.
@@ -94,7 +94,9 @@ fn vms(world: &World, stem: &str, words: &str) -> Step {
         .find(is_free);
     let folders = world.volumes().map(|(_, csv)| name_choice(format!(r"C:\ClusterStorage\{}", csv.folder)));
     let switches = world.node_hosts().take(1).flat_map(|host| &world.hosts[host].switches);
-    let era = |era: WindowsVersion| lab_cluster::tool_rules(era).offered_as_guest.then(|| era.to_string());
+    let version = |version: WindowsVersion| {
+        lab_cluster::tool_rules(version).offered_as_guest.then(|| version.to_string())
+    };
     Step::new(
         "VMs",
         words,
@@ -105,8 +107,8 @@ fn vms(world: &World, stem: &str, words: &str) -> Step {
                 "era",
                 "Windows in the VMs",
                 &WindowsVersion::ALL,
-                era_of_hosts(world).min(WindowsVersion::Ws2012R2),
-                era,
+                version_of_hosts(world).min(WindowsVersion::Ws2012R2),
+                version,
             ),
             Field::choice("folder", "Folder for their files", folders.collect(), String::new()),
             Field::choice(
@@ -137,16 +139,16 @@ fn cluster(world: &World) -> Step {
 }
 
 fn storage(world: &World, entries: &Entries) -> Step {
-    let (hosts, guests) = (era_of_hosts(world), chosen_item(entries, "era", &WindowsVersion::ALL));
+    let (hosts, guests) = (version_of_hosts(world), chosen_item(entries, "era", &WindowsVersion::ALL));
     let kind = |storage: GuestStorage| {
-        let (words, era) = match storage {
+        let (words, version) = match storage {
             GuestStorage::Iscsi => ("iSCSI from inside the VMs", hosts),
             GuestStorage::FibreChannel => ("Virtual Fibre Channel", hosts),
             GuestStorage::Smb => ("SMB 3.0 share", guests),
             GuestStorage::SharedVhdx => ("Shared VHDX", hosts),
             GuestStorage::VhdSet => ("VHD Set", hosts.min(guests)),
         };
-        storage.is_in(era).then(|| words.to_owned())
+        storage.is_in(version).then(|| words.to_owned())
     };
     let chosen = chosen_item(entries, "storage", &GuestStorage::ALL);
     let witness = |kind| match kind {
@@ -245,7 +247,7 @@ fn plan(world: &World, entries: &Entries, clustering: Option<Clustering>) -> Res
         kind: chosen_item(entries, "kind", &ServiceKind::ALL),
         prefix: entries.name("prefix"),
         count,
-        era: chosen_item(entries, "era", &WindowsVersion::ALL),
+        version: chosen_item(entries, "era", &WindowsVersion::ALL),
         hosts: world.node_hosts().collect(),
         folder: entries.name("folder"),
         switch: entries.name("switch"),

@@ -203,9 +203,9 @@ impl Wizard {
     /// choice has no options, or its first command needs a cluster or a cloud.
     pub(crate) fn obstacle(&self, session: &Session) -> Option<Problem> {
         let world = session.world();
-        if let Some(era) = wizards::version_without(self.name, world) {
+        if let Some(version) = wizards::version_without(self.name, world) {
             return Some(Problem::new(
-                format!("A cluster of {era} does not have this."),
+                format!("A cluster of {version} does not have this."),
                 "Use a newer version.",
             ));
         }

@@ -159,7 +159,7 @@ fn models(world: &World) -> Vec<Choice> {
     let mut models = vec![plain("none", "Nodes only")];
     models.extend(with("disk-", "Nodes and the disk"));
     models.push(plain("share", "Nodes and a file share"));
-    if world.database().is_some_and(|database| rules(database.era).cloud_witness) {
+    if world.database().is_some_and(|database| rules(database.version).cloud_witness) {
         models.push(plain("cloud", "Nodes and a cloud witness"));
     }
     models.extend(with("only-", "No majority: the disk alone decides,"));

@@ -16,7 +16,7 @@ pub(super) static SETTINGS: Wizard =
 
 fn role<'a>(world: &'a World, entries: &Entries) -> Option<(GroupId, &'a Group, WindowsVersion)> {
     let (id, database) = (GroupId(entries.number("role")?), world.database()?);
-    Some((id, database.groups.get(&id)?, database.era))
+    Some((id, database.groups.get(&id)?, database.version))
 }
 
 fn steps(world: &World, entries: &Entries) -> Vec<Step> {
@@ -28,8 +28,8 @@ fn steps(world: &World, entries: &Entries) -> Vec<Step> {
     let roles = roles.map(|(id, _)| numeric_choice(*id, world.group_name(*id).as_str())).collect();
     let fields = vec![Field::choice("role", "Role", roles, String::new())];
     let mut first = Step::new("Placement", "When the role starts, and which nodes it prefers.", fields);
-    let Some((_, group, era)) = role(world, entries) else { return vec![first] };
-    if rules(era).priorities {
+    let Some((_, group, version)) = role(world, entries) else { return vec![first] };
+    if rules(version).priorities {
         let all = [3_000, 2_000, 1_000, 0].map(|value| (value, priority_word(value)));
         first.fields.push(Field::numbered("priority", "Priority", &all, group.priority));
     }
@@ -38,7 +38,7 @@ fn steps(world: &World, entries: &Entries) -> Vec<Step> {
         Field::text("owners", "Preferred owners", owners.join(", "))
             .help("Node names in order, separated by commas. Empty: no preference."),
     );
-    vec![first, failback(group), failures(group, era)]
+    vec![first, failback(group), failures(group, version)]
 }
 
 fn failback(group: &Group) -> Step {
@@ -51,7 +51,7 @@ fn failback(group: &Group) -> Step {
     Step::new("Failback", "The role can return to a preferred owner when that node comes back.", fields)
 }
 
-fn failures(group: &Group, era: WindowsVersion) -> Step {
+fn failures(group: &Group, version: WindowsVersion) -> Step {
     let actions = [(2, "Restart, then fail over"), (1, "Restart on the same node"), (0, "Do not restart")];
     let mut fields = vec![
         one_of(group, Setting::RestartAction, "After a failure", &actions),
@@ -60,7 +60,7 @@ fn failures(group: &Group, era: WindowsVersion) -> Step {
         number(group, Setting::FailoverThreshold, "Failovers allowed")
             .help("Empty: one less than the number of nodes."),
     ];
-    if group.kind.has_vms() && era >= Setting::CheckHeartbeat.since() {
+    if group.kind.has_vms() && version >= Setting::CheckHeartbeat.since() {
         fields.push(one_of(
             group,
             Setting::CheckHeartbeat,

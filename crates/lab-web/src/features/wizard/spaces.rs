@@ -135,7 +135,7 @@ fn pool_after(world: &World, orders: &[Order]) -> Result<Spaces, Refusal> {
     let mut spaces = world.spaces().cloned().unwrap_or_default();
     // Until it is enabled, the model knows neither the nodes nor their plain drives.
     if spaces.config.is_none() {
-        spaces.rules = Rules::of(world.database().ok_or(Refusal::ClusterNotAnswering)?.era);
+        spaces.rules = Rules::of(world.database().ok_or(Refusal::ClusterNotAnswering)?.version);
         spaces.has_witness = world.configured_witness().is_some();
         spaces.nodes = world.node_hosts().map(|host| node(world, host)).collect();
         for host in world.node_hosts() {

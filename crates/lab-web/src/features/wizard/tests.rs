@@ -79,7 +79,7 @@ pub(crate) fn run(session: &mut Session, script: &str) {
 }
 
 /// Hosts that are ready for a cluster, with two formatted disks.
-fn racked_with(era: WindowsVersion, hosts: u32) -> Session {
+fn racked_with(version: WindowsVersion, hosts: u32) -> Session {
     let mut session = empty();
     let script = "'Public', 'iSCSI', 'Heartbeat' | % { $n += 1; New-LabNetwork $_ -Subnet \"10.0.$n.0/24\" }
         $all | % { New-LabHost $_ -Era $era -Edition Datacenter -Memory 48GB }
@@ -91,7 +91,10 @@ fn racked_with(era: WindowsVersion, hosts: u32) -> Session {
         New-VMSwitch Users -NetAdapterName Public -ComputerName $all
         Invoke-Command $all { New-IscsiTargetPortal ARRAY1; Get-IscsiTarget | Connect-IscsiTarget -IsPersistent $true }
         Invoke-Command HV1 { 1, 2 | % { Set-Disk $_ -IsOffline $false; Initialize-Disk $_; New-Partition $_ -UseMaximumSize | Format-Volume } }";
-    run(&mut session, &format!("$era = '{}'; $all = 1..{hosts} | % {{ \"HV$_\" }}\n{script}", era.short()));
+    run(
+        &mut session,
+        &format!("$era = '{}'; $all = 1..{hosts} | % {{ \"HV$_\" }}\n{script}", version.short()),
+    );
     session
 }
 
@@ -186,7 +189,7 @@ fn a_new_cluster_waits_for_the_choice_of_its_witness() {
 
 #[test]
 fn the_votes_of_a_witness_follow_the_version() {
-    for (era, hosts, value, count, verdict) in [
+    for (version, hosts, value, count, verdict) in [
         (WindowsVersion::Ws2008R2, 2, "none", "2 votes, 2 needed", "Stops if any host fails"),
         (WindowsVersion::Ws2022, 2, "none", "1 vote, 1 needed", "Stops if HV1 fails"),
         (WindowsVersion::Ws2022, 2, "cloud", "3 votes, 2 needed", "Survives the loss of any host"),
@@ -199,22 +202,23 @@ fn the_votes_of_a_witness_follow_the_version() {
             "Survives the loss of any host",
         ),
     ] {
-        let field = witness_field(&racked_with(era, hosts));
+        let field = witness_field(&racked_with(version, hosts));
         let outlook = &field.votes[options(&field).iter().position(|it| it.0 == value).expect(value)];
-        assert_eq!((&*outlook.count, &*outlook.verdict), (count, verdict), "{era}");
+        assert_eq!((&*outlook.count, &*outlook.verdict), (count, verdict), "{version}");
     }
 }
 
 #[test]
 fn every_witness_is_set_as_chosen_and_its_forecast_comes_true() {
-    let eras = [WindowsVersion::Ws2008R2, WindowsVersion::Ws2012, WindowsVersion::Ws2022];
-    for (era, hosts, storage) in
-        eras.into_iter().flat_map(|era| [(era, 2, "true"), (era, 2, "false"), (era, 3, "true")])
+    let versions = [WindowsVersion::Ws2008R2, WindowsVersion::Ws2012, WindowsVersion::Ws2022];
+    for (version, hosts, storage) in versions
+        .into_iter()
+        .flat_map(|version| [(version, 2, "true"), (version, 2, "false"), (version, 3, "true")])
     {
-        let ready = racked_with(era, hosts);
+        let ready = racked_with(version, hosts);
         let field = witness_field(&ready);
         for ((value, _), outlook) in options(&field).iter().zip(&field.votes) {
-            let (mut session, case) = (ready.clone(), format!("{era}, {hosts} hosts, {value}"));
+            let (mut session, case) = (ready.clone(), format!("{version}, {hosts} hosts, {value}"));
             play(&mut session, "cluster", None, &[("storage", storage), ("witness", value)]);
             session.advance_by(SimDuration::from_secs(60));
             assert_eq!(session.world().configured_witness(), super::quorum::model(value).0, "{case}");
@@ -340,8 +344,8 @@ fn names_are_unique_and_each_has_a_title() {
     }
 }
 
-fn hosts(era: WindowsVersion) -> Session {
-    Session::new(Start { preset: Preset::Cluster { nodes: 3, witness: WitnessKind::Disk, era }, seed: 1 })
+fn hosts(version: WindowsVersion) -> Session {
+    Session::new(Start { preset: Preset::Cluster { nodes: 3, witness: WitnessKind::Disk, version }, seed: 1 })
 }
 
 #[test]
@@ -433,7 +437,7 @@ fn offered(session: &Session, name: &str) -> String {
 #[test]
 fn no_wizard_offers_what_the_version_lacks() {
     let [old, new] = [WindowsVersion::Ws2008R2, WindowsVersion::Ws2022]
-        .map(|era| Session::new(Start { preset: Preset::TwoNodeCsv(era), seed: 1 }));
+        .map(|version| Session::new(Start { preset: Preset::TwoNodeCsv(version), seed: 1 }));
     for (name, words) in [("quorum", "cloud witness"), ("cluster", "Cloud"), ("vm", "UEFI")] {
         assert!(!offered(&old, name).contains(words) && offered(&new, name).contains(words), "{words}");
     }
@@ -518,7 +522,7 @@ fn the_test_of_lessons_knows_the_label_of_every_field() {
 
 pub(super) fn with_spaces(nodes: u32, witness: WitnessKind, is_bare: bool) -> Session {
     Session::new(Start {
-        preset: Preset::Spaces { nodes, witness, era: WindowsVersion::Ws2025, is_bare },
+        preset: Preset::Spaces { nodes, witness, version: WindowsVersion::Ws2025, is_bare },
         seed: 1,
     })
 }

@@ -51,17 +51,19 @@ pub(super) fn apply(changes: Vec<(&'static str, Order)>, done: &[Command]) -> To
 }
 
 fn upgrade_steps(world: &World, entries: &Entries) -> Vec<Step> {
-    let era_of = |host: HostId| world.hosts[host].era;
+    let version_of = |host: HostId| world.hosts[host].version;
     let nodes = world
         .node_hosts()
-        .map(|host| numeric_choice(host, format!("{} ({})", world.host_name(host), era_of(host))));
-    let oldest = world.node_hosts().min_by_key(|host| era_of(*host));
+        .map(|host| numeric_choice(host, format!("{} ({})", world.host_name(host), version_of(host))));
+    let oldest = world.node_hosts().min_by_key(|host| version_of(*host));
     let proposed = entries.subject_id("host").parse().ok().or(oldest.map(|host| host.0)).unwrap_or_default();
-    let newer = WindowsVersion::ALL.into_iter().filter(|era| oldest.is_some_and(|host| *era > era_of(host)));
-    let eras = newer.map(|era| (era.short().to_owned(), era.to_string())).collect();
+    let newer = WindowsVersion::ALL
+        .into_iter()
+        .filter(|version| oldest.is_some_and(|host| *version > version_of(host)));
+    let versions = newer.map(|version| (version.short().to_owned(), version.to_string())).collect();
     let fields = vec![
         Field::choice("host", "Node", nodes.collect(), proposed.to_string()),
-        Field::choice("era", "New version", eras, String::new()),
+        Field::choice("era", "New version", versions, String::new()),
     ];
     let words = "The wizard drains the node, installs the new version and resumes the node. After the last node, raise the functional level.";
     vec![Step::new("The node", words, fields)]
@@ -70,9 +72,9 @@ fn upgrade_steps(world: &World, entries: &Entries) -> Vec<Step> {
 fn upgrade_next(world: &World, entries: &Entries, done: &[Command]) -> Next {
     let found = entries.number("host").map(HostId).and_then(|host| Some((host, world.node_of(host)?)));
     let (host, node) = found.ok_or_else(|| Todo::Wrong("host", (&Refusal::NoCluster).into()))?;
-    let era = WindowsVersion::from_short(entries.text("era"))
+    let version = WindowsVersion::from_short(entries.text("era"))
         .ok_or_else(|| Todo::Wrong("era", Problem::new("The nodes already run the newest version.", "")))?;
-    let upgrade = Command::Upkeep(Upkeep::Upgrade(host, era));
+    let upgrade = Command::Upkeep(Upkeep::Upgrade(host, version));
     let resume = Command::Cluster(Order::ResumeAnd { node, failback: Failback::Immediate });
     let is_paused = world.database().is_some_and(|it| it.paused_nodes().contains(node));
     let drain = world.database().and_then(|it| it.nodes.get(&node)).map(|it| it.drain);
@@ -84,7 +86,7 @@ fn upgrade_next(world: &World, entries: &Entries, done: &[Command]) -> Next {
         Some(last) if *last == upgrade && is_back(world, host) => Todo::Do("host", resume),
         Some(last) if *last == upgrade => Todo::Wait("the node has joined again"),
         // If the version does not fit, this refusal says so before anything is drained.
-        None if !lab_cluster::may_be_mixed(world.level_of(host), era) => Todo::Do("era", upgrade),
+        None if !lab_cluster::may_be_mixed(world.level_of(host), version) => Todo::Do("era", upgrade),
         None if is_paused && !is_draining && has_roles => {
             Todo::Wrong("host", Problem::new("This node is paused, but not drained.", "Drain it first."))
         }

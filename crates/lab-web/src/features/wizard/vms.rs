@@ -173,7 +173,7 @@ pub(super) fn folders(world: &World, host: Option<&Host>) -> Vec<Choice> {
         let path = format!(r"{letter}:\VMs");
         (path.clone(), path)
     });
-    let has_smb = host.is_some_and(|host| host_rules(host.era).smb_and_storage_migration);
+    let has_smb = host.is_some_and(|host| host_rules(host.version).smb_and_storage_migration);
     let shares = world.luns.iter().filter(|(id, _)| has_smb && world.is_share(*id)).map(|(_, share)| {
         let path = format!(r"\\{}\{}", world.arrays[share.array].name, share.name);
         (path.clone(), format!("{path} (share of a file server)"))

@@ -13,7 +13,8 @@ const FIELD: &str = "witness";
 /// It has no default, because the answer decides which failures the cluster survives.
 pub(super) fn step(world: &World, entries: &Entries) -> Step {
     let hosts = Vec::from_iter(entries.hosts().into_iter().filter(|host| world.hosts.contains(*host)));
-    let era = hosts.first().map_or_else(crate::state::lab::chosen_version, |host| world.hosts[*host].era);
+    let version =
+        hosts.first().map_or_else(crate::state::lab::chosen_version, |host| world.hosts[*host].version);
     let disks = world.luns.iter().filter(|(id, _)| may_be_witness(world, &hosts, *id));
     let mut choices: Vec<Choice> =
         disks.map(|(id, lun)| (format!("disk-{}", id.0), format!("Disk {}", lun.name))).collect();
@@ -23,12 +24,12 @@ pub(super) fn step(world: &World, entries: &Entries) -> Step {
         ""
     };
     choices.push(("share".into(), "File share".into()));
-    choices.extend(rules(era).cloud_witness.then(|| ("cloud".into(), "Cloud".into())));
+    choices.extend(rules(version).cloud_witness.then(|| ("cloud".into(), "Cloud".into())));
     choices.push(("none".into(), "No witness".into()));
 
     // The command refuses more nodes than a cluster can have.
-    let nodes = Vec::from_iter((1..=rules(era).max_nodes).map(NodeId).take(hosts.len()));
-    let database = Database::new(era, &nodes, None, false);
+    let nodes = Vec::from_iter((1..=rules(version).max_nodes).map(NodeId).take(hosts.len()));
+    let database = Database::new(version, &nodes, None, false);
     let name = |node: NodeId| world.host_name(hosts[node.0 as usize - 1]).to_string();
     let votes = choices.iter().map(|(value, _)| Outlook::of(&database, database.all_nodes(), value, &name));
     let field = Field {

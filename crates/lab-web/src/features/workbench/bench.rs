@@ -129,9 +129,7 @@ impl Bench {
                 self.close_menu();
                 self.perform(&gesture, self.mark());
             }
-            None => {
-                self.state.write(|state| state.selected = Some(part).filter(|_| state.selected != Some(part)))
-            }
+            None => self.state.write(|state| state.selected = (state.selected != Some(part)).then_some(part)),
         }
     }
 

@@ -18,7 +18,7 @@ fn order(world: &World, label: &str, order: Order) -> Action {
 pub(crate) fn of_drive(world: &World, drive: &Drive) -> Vec<Action> {
     let id = drive.id;
     let failures = fault::ALL.iter().filter(|kind| kind.strikes == FaultTargetKind::Drive).map(|kind| {
-        let fault = Fault { name: kind.name, struck: FaultTarget::Drive(id) };
+        let fault = Fault { name: kind.name, target: FaultTarget::Drive(id) };
         if world.faults.contains(&fault) {
             repairs::clear(world, fault).action
         } else {

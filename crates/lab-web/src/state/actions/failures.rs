@@ -34,14 +34,14 @@ pub(super) fn failures(world: &World, object: ObjectRef) -> Vec<Action> {
         ObjectRef::Switch(nic) if switch_on(world, nic).is_none() && !has_no_cable(world, nic) => Vec::new(),
         ObjectRef::Switch(nic) => cables_under(world, nic).into_iter().map(|it| unplug(world, it)).collect(),
         ObjectRef::StorageCable(host) => {
-            let fault = Fault { name: STORAGE_CABLE_FAULT, struck: FaultTarget::Host(host) };
+            let fault = Fault { name: STORAGE_CABLE_FAULT, target: FaultTarget::Host(host) };
             vec![breaks(
                 format!("{} of {}", fault.kind().title, world.host_name(host)),
                 Command::Inject(fault),
             )]
         }
         ObjectRef::Network(network) if members_on(world, network).next().is_some() => {
-            let fault = Fault { name: SWITCH_FAULT, struck: FaultTarget::Network(network) };
+            let fault = Fault { name: SWITCH_FAULT, target: FaultTarget::Network(network) };
             vec![breaks(format!("Cut power of {}", world.networks[network].name), Command::Inject(fault))]
         }
         ObjectRef::Network(network) => {
@@ -143,7 +143,7 @@ fn catalogue(world: &World, object: ObjectRef) -> impl Iterator<Item = Action> {
         .iter()
         .filter(move |kind| kind.name != POWER_LOSS_FAULT && applies(world, object, kind.name));
     kinds.filter(move |kind| has_service || kind.name != "ServiceCrash").filter_map(move |kind| {
-        let fault = Fault { name: kind.name, struck: fault_target(world, object, kind.strikes)? };
+        let fault = Fault { name: kind.name, target: fault_target(world, object, kind.strikes)? };
         let group = if fault::TROUBLE.contains(&kind.name) { Group::Trouble } else { Group::Break };
         Some(breaks(kind.title, Command::Inject(fault)).under(group).folded_if(!COMMON.contains(&kind.name)))
     })

@@ -168,13 +168,13 @@ fn is_used_by(world: &World, cluster: ClusterId, part: ObjectRef) -> bool {
 }
 
 /// The object that a fault has broken, and its name.
-fn struck_by(world: &World, fault: Fault) -> (ObjectRef, String) {
-    let object = match fault.struck {
+fn target_of(world: &World, fault: Fault) -> (ObjectRef, String) {
+    let object = match fault.target {
         FaultTarget::Nic(nic) if world.nics.contains(nic) => {
             return (ObjectRef::Cable(nic), cable_name(world, nic));
         }
         FaultTarget::Host(host) if fault.name == STORAGE_CABLE_FAULT => ObjectRef::StorageCable(host),
-        FaultTarget::Drive(drive) => return (of_fault_target(world, fault.struck), drive.serial_number()),
+        FaultTarget::Drive(drive) => return (of_fault_target(world, fault.target), drive.serial_number()),
         FaultTarget::Witness(cluster) => ObjectRef::Witness(cluster),
         other => of_fault_target(world, other),
     };
@@ -183,7 +183,7 @@ fn struck_by(world: &World, fault: Fault) -> (ObjectRef, String) {
 
 /// Nothing makes a real drive fast again, so its repair is to retire it. The drive's own row can still clear the fault.
 fn of_fault(world: &World, fault: Fault) -> Option<Repair> {
-    let Fault { name: "DriveSlow", struck: FaultTarget::Drive(id) } = fault else {
+    let Fault { name: "DriveSlow", target: FaultTarget::Drive(id) } = fault else {
         return Some(clear(world, fault));
     };
     let drive = world.drives().find(|it| it.id == id && it.retired.is_none())?;
@@ -192,11 +192,11 @@ fn of_fault(world: &World, fault: Fault) -> Option<Repair> {
 }
 
 pub(super) fn clear(world: &World, fault: Fault) -> Repair {
-    repair(struck_by(world, fault).0, clearing_label(world, fault), Command::Clear(fault))
+    repair(target_of(world, fault).0, clearing_label(world, fault), Command::Clear(fault))
 }
 
 fn disarm(world: &World, fault: Fault) -> Repair {
-    let (broken, name) = struck_by(world, fault);
+    let (broken, name) = target_of(world, fault);
     repair(broken, format!("Cancel the planned failure {} of {name}", fault.name), Command::Clear(fault))
 }
 
@@ -204,7 +204,7 @@ fn disarm(world: &World, fault: Fault) -> Repair {
 /// switches is repaired there.
 fn mend(world: &World, id: NetworkId) -> Option<Repair> {
     let network = &world.networks[id];
-    let has_fault = || world.faults.iter().any(|fault| fault.struck == FaultTarget::Network(id));
+    let has_fault = || world.faults.iter().any(|fault| fault.target == FaultTarget::Network(id));
     let switches =
         || world.networks_beside(id).filter(|it| !world.is_carried(*it)).map(|it| &world.networks[it]);
     let is_inherited = || {

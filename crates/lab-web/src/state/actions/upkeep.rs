@@ -58,9 +58,9 @@ pub(crate) fn updating(world: &World) -> Action {
 
 /// Ends mixed mode; `None` if the cluster is not in it.
 pub(crate) fn raise_level(world: &World) -> Option<Action> {
-    let era = world.next_level()?;
-    (era > world.database()?.era)
-        .then(|| safe_action("Raise the functional level", Command::Cluster(Order::RaiseLevel(era))))
+    let version = world.next_level()?;
+    (version > world.database()?.version)
+        .then(|| safe_action("Raise the functional level", Command::Cluster(Order::RaiseLevel(version))))
 }
 
 fn of_cluster(world: &World) -> Vec<Action> {

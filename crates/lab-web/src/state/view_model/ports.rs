@@ -8,7 +8,7 @@ use lab_view::link::{SenderRow, What};
 pub(crate) fn chart(view: PortsView) -> Ports {
     let lane = |it: ports::Lane| Lane {
         adapter: it.adapter,
-        sure: it.sure.map(|rate| rate.0),
+        guaranteed: it.guaranteed.map(|rate| rate.0),
         senders: it.senders.into_iter().map(sender).collect(),
     };
     let port = |it: PortView| Port {

@@ -16,7 +16,7 @@ pub(crate) const KIND: Kind = Kind {
     clear: nothing_to_do,
 };
 
-fn inject(world: &mut World, struck: FaultTarget, cx: &mut Cx<'_>) {
-    let FaultTarget::Cluster(cluster) = struck else { return };
+fn inject(world: &mut World, target: FaultTarget, cx: &mut Cx<'_>) {
+    let FaultTarget::Cluster(cluster) = target else { return };
     world.with_focus(Some(cluster), |world| world.act_on_name(NameAction::Start, cx));
 }

@@ -15,7 +15,7 @@ pub(crate) const KIND: Kind = Kind {
     clear: nothing_to_do,
 };
 
-fn inject(world: &mut World, struck: FaultTarget, cx: &mut Cx<'_>) {
-    let FaultTarget::Cluster(cluster) = struck else { return };
+fn inject(world: &mut World, target: FaultTarget, cx: &mut Cx<'_>) {
+    let FaultTarget::Cluster(cluster) = target else { return };
     world.delete_account(cluster, cx);
 }

@@ -15,22 +15,22 @@ pub(crate) const KIND: Kind = Kind {
     strikes: FaultTargetKind::Witness,
     momentary: false,
     admit,
-    inject: |world, struck, cx| {
-        let FaultTarget::Witness(cluster) = struck else { return };
+    inject: |world, target, cx| {
+        let FaultTarget::Witness(cluster) = target else { return };
         let witness = world.about(Some(cluster)).configured_witness();
         world.fault_part().lost_witnesses.extend(witness.map(|witness| (cluster, witness)));
         set(world, cluster, witness, false, cx);
     },
     // Restore the witness that was lost, even if the cluster has a different one by now.
-    clear: |world, struck, cx| {
-        let FaultTarget::Witness(cluster) = struck else { return };
+    clear: |world, target, cx| {
+        let FaultTarget::Witness(cluster) = target else { return };
         let lost = world.fault_part().lost_witnesses.remove(&cluster);
         set(world, cluster, lost, true, cx);
     },
 };
 
-fn admit(world: &World, struck: FaultTarget) -> Result<(), Refusal> {
-    match struck {
+fn admit(world: &World, target: FaultTarget) -> Result<(), Refusal> {
+    match target {
         FaultTarget::Witness(cluster) if world.about(Some(cluster)).configured_witness().is_some() => Ok(()),
         FaultTarget::Witness(_) => Err(Refusal::NoWitness),
         FaultTarget::Cluster(_)

@@ -9,7 +9,7 @@ pub(crate) const KIND: Kind = Kind {
     about: "Heartbeats come from the kernel, so the other nodes notice nothing. After ClusSvcHangTimeout the service is ended; before 2016, Windows crashes.",
     strikes: FaultTargetKind::Host,
     momentary: false,
-    admit: |world, struck| world.admit_service_fault(struck),
-    inject: |world, struck, cx| world.watch_hang(struck, cx),
-    clear: |world, struck, cx| world.process_all_queued_inputs(struck, cx),
+    admit: |world, target| world.admit_service_fault(target),
+    inject: |world, target, cx| world.watch_hang(target, cx),
+    clear: |world, target, cx| world.process_all_queued_inputs(target, cx),
 };

@@ -9,7 +9,7 @@ pub(crate) const KIND: Kind = Kind {
     about: "It handles every message 2 s late. Its heartbeats are on time, but every agreement of the cluster waits for it.",
     strikes: FaultTargetKind::Host,
     momentary: false,
-    admit: |world, struck| world.admit_service_fault(struck),
-    inject: |world, struck, _| world.mark_late(struck),
-    clear: |world, struck, cx| world.process_all_queued_inputs(struck, cx),
+    admit: |world, target| world.admit_service_fault(target),
+    inject: |world, target, _| world.mark_late(target),
+    clear: |world, target, cx| world.process_all_queued_inputs(target, cx),
 };

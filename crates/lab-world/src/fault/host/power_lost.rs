@@ -16,13 +16,13 @@ pub(crate) const KIND: Kind = Kind {
     clear: nothing_to_do,
 };
 
-fn admit(world: &World, struck: FaultTarget) -> Result<(), Refusal> {
-    let FaultTarget::Host(host) = struck else { return Err(Refusal::Gone) };
+fn admit(world: &World, target: FaultTarget) -> Result<(), Refusal> {
+    let FaultTarget::Host(host) = target else { return Err(Refusal::Gone) };
     world.admit_cut_power(&[host])
 }
 
-fn inject(world: &mut World, struck: FaultTarget, cx: &mut Cx<'_>) {
-    if let FaultTarget::Host(host) = struck {
+fn inject(world: &mut World, target: FaultTarget, cx: &mut Cx<'_>) {
+    if let FaultTarget::Host(host) = target {
         world.cut_power(&[host], cx);
     }
 }

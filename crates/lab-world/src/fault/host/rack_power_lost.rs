@@ -17,14 +17,14 @@ pub(crate) const KIND: Kind = Kind {
     clear: nothing_to_do,
 };
 
-fn admit(world: &World, struck: FaultTarget) -> Result<(), Refusal> {
-    let FaultTarget::Host(host) = struck else { return Err(Refusal::Gone) };
+fn admit(world: &World, target: FaultTarget) -> Result<(), Refusal> {
+    let FaultTarget::Host(host) = target else { return Err(Refusal::Gone) };
     world.admit_cut_power(&[host])?;
     world.rack_of(host).map(drop).ok_or_else(|| Refusal::InNoRack(world.host_name(host)))
 }
 
-fn inject(world: &mut World, struck: FaultTarget, cx: &mut Cx<'_>) {
-    let FaultTarget::Host(host) = struck else { return };
+fn inject(world: &mut World, target: FaultTarget, cx: &mut Cx<'_>) {
+    let FaultTarget::Host(host) = target else { return };
     let is_beside =
         |other: &_| world.rack_of(*other) == world.rack_of(host) && world.hosts[*other].power != Power::Off;
     let hosts: Vec<_> = world.about(world.cluster_of(host)).node_hosts().filter(is_beside).collect();

@@ -18,13 +18,13 @@ pub(crate) const KIND: Kind = Kind {
     clear: nothing_to_do,
 };
 
-fn admit(world: &World, struck: FaultTarget) -> Result<(), Refusal> {
-    let FaultTarget::Host(host) = struck else { return Err(Refusal::Gone) };
+fn admit(world: &World, target: FaultTarget) -> Result<(), Refusal> {
+    let FaultTarget::Host(host) = target else { return Err(Refusal::Gone) };
     world.admit_service(host).map(|_| ())
 }
 
-fn inject(world: &mut World, struck: FaultTarget, cx: &mut Cx<'_>) {
-    if let FaultTarget::Host(host) = struck {
+fn inject(world: &mut World, target: FaultTarget, cx: &mut Cx<'_>) {
+    if let FaultTarget::Host(host) = target {
         world.on_service_ended(host, StopReason::Killed, cx);
     }
 }

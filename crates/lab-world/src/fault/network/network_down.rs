@@ -12,22 +12,22 @@ pub(crate) const KIND: Kind = Kind {
     strikes: FaultTargetKind::Network,
     momentary: false,
     admit,
-    inject: |world, struck, cx| {
-        if let FaultTarget::Network(network) = struck {
+    inject: |world, target, cx| {
+        if let FaultTarget::Network(network) = target {
             world.cut_network(network, None, cx);
         }
     },
     clear,
 };
 
-fn admit(world: &World, struck: FaultTarget) -> Result<(), Refusal> {
-    let FaultTarget::Network(network) = struck else { return Err(Refusal::Gone) };
+fn admit(world: &World, target: FaultTarget) -> Result<(), Refusal> {
+    let FaultTarget::Network(network) = target else { return Err(Refusal::Gone) };
     world.admit_cut_network(network, None)
 }
 
 /// It may have been repaired already.
-fn clear(world: &mut World, struck: FaultTarget, cx: &mut Cx<'_>) {
-    if let FaultTarget::Network(network) = struck
+fn clear(world: &mut World, target: FaultTarget, cx: &mut Cx<'_>) {
+    if let FaultTarget::Network(network) = target
         && world.admit_mend_network(network).is_ok()
     {
         world.mend_network(network, cx);

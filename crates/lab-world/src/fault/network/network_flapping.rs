@@ -24,21 +24,21 @@ pub(crate) const KIND: Kind = Kind {
     clear,
 };
 
-fn admit(world: &World, struck: FaultTarget) -> Result<(), Refusal> {
-    let FaultTarget::Network(network) = struck else { return Err(Refusal::Gone) };
+fn admit(world: &World, target: FaultTarget) -> Result<(), Refusal> {
+    let FaultTarget::Network(network) = target else { return Err(Refusal::Gone) };
     world.admit_cut_network(network, None)
 }
 
-fn inject(world: &mut World, struck: FaultTarget, cx: &mut Cx<'_>) {
-    if let FaultTarget::Network(network) = struck {
+fn inject(world: &mut World, target: FaultTarget, cx: &mut Cx<'_>) {
+    if let FaultTarget::Network(network) = target {
         world.fault_part().flaps.insert(network, cx.now());
         world.on_flap(network, cx.now(), cx);
     }
 }
 
 /// It may have been repaired already.
-fn clear(world: &mut World, struck: FaultTarget, cx: &mut Cx<'_>) {
-    let FaultTarget::Network(network) = struck else { return };
+fn clear(world: &mut World, target: FaultTarget, cx: &mut Cx<'_>) {
+    let FaultTarget::Network(network) = target else { return };
     world.fault_part().flaps.remove(&network);
     if world.admit_mend_network(network).is_ok() {
         world.mend_network(network, cx);

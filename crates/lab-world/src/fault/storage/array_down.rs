@@ -11,12 +11,12 @@ pub(crate) const KIND: Kind = Kind {
     strikes: FaultTargetKind::Array,
     momentary: false,
     admit: nothing_to_ask,
-    inject: |world, struck, cx| set(world, struck, false, cx),
-    clear: |world, struck, cx| set(world, struck, true, cx),
+    inject: |world, target, cx| set(world, target, false, cx),
+    clear: |world, target, cx| set(world, target, true, cx),
 };
 
-fn set(world: &mut World, struck: FaultTarget, up: bool, cx: &mut Cx<'_>) {
-    if let FaultTarget::Array(array) = struck {
+fn set(world: &mut World, target: FaultTarget, up: bool, cx: &mut Cx<'_>) {
+    if let FaultTarget::Array(array) = target {
         world.set_array_up(array, up);
         world.on_storage_changed(cx);
     }

@@ -17,8 +17,8 @@ pub(crate) const KIND: Kind = Kind {
     clear: |world, _, cx| (hooks().set_log_full)(world, false, cx),
 };
 
-fn admit(world: &World, struck: FaultTarget) -> Result<(), Refusal> {
-    let is_own = world.spaces_cluster().map(FaultTarget::Cluster) == Some(struck);
+fn admit(world: &World, target: FaultTarget) -> Result<(), Refusal> {
+    let is_own = world.spaces_cluster().map(FaultTarget::Cluster) == Some(target);
     if is_own && world.luns.ids().any(|lun| world.virtual_disk(lun).is_some()) {
         Ok(())
     } else {

@@ -12,6 +12,6 @@ pub(crate) const KIND: Kind = Kind {
     strikes: FaultTargetKind::Drive,
     momentary: false,
     admit: nothing_to_ask,
-    inject: |world, struck, cx| set_drive_fault(world, struck, DriveFault::Slow, true, cx),
-    clear: |world, struck, cx| set_drive_fault(world, struck, DriveFault::Slow, false, cx),
+    inject: |world, target, cx| set_drive_fault(world, target, DriveFault::Slow, true, cx),
+    clear: |world, target, cx| set_drive_fault(world, target, DriveFault::Slow, false, cx),
 };

@@ -11,12 +11,12 @@ pub(crate) const KIND: Kind = Kind {
     strikes: FaultTargetKind::Host,
     momentary: false,
     admit: nothing_to_ask,
-    inject: |world, struck, cx| set(world, struck, true, cx),
-    clear: |world, struck, cx| set(world, struck, false, cx),
+    inject: |world, target, cx| set(world, target, true, cx),
+    clear: |world, target, cx| set(world, target, false, cx),
 };
 
-fn set(world: &mut World, struck: FaultTarget, lost: bool, cx: &mut Cx<'_>) {
-    if let FaultTarget::Host(host) = struck {
+fn set(world: &mut World, target: FaultTarget, lost: bool, cx: &mut Cx<'_>) {
+    if let FaultTarget::Host(host) = target {
         if lost {
             world.fault_part().storage_cut.insert(host);
         } else {

@@ -15,14 +15,14 @@ pub(crate) const KIND: Kind = Kind {
     clear,
 };
 
-fn inject(world: &mut World, struck: FaultTarget, cx: &mut Cx<'_>) {
-    let FaultTarget::Vm(vm) = struck else { return };
+fn inject(world: &mut World, target: FaultTarget, cx: &mut Cx<'_>) {
+    let FaultTarget::Vm(vm) = target else { return };
     world.take_checkpoint(vm, "Backup".into(), cx);
     world.report_locks_to_all(cx);
 }
 
-fn clear(world: &mut World, struck: FaultTarget, cx: &mut Cx<'_>) {
-    let FaultTarget::Vm(vm) = struck else { return };
+fn clear(world: &mut World, target: FaultTarget, cx: &mut Cx<'_>) {
+    let FaultTarget::Vm(vm) = target else { return };
     world.merge_checkpoint(vm, &"Backup".into());
     world.watch_growth(vm, cx);
     world.report_locks_to_all(cx);

@@ -16,7 +16,7 @@ pub(crate) const KIND: Kind = Kind {
     clear: nothing_to_do,
 };
 
-fn inject(world: &mut World, struck: FaultTarget, cx: &mut Cx<'_>) {
-    let FaultTarget::Vm(vm) = struck else { return };
+fn inject(world: &mut World, target: FaultTarget, cx: &mut Cx<'_>) {
+    let FaultTarget::Vm(vm) = target else { return };
     world.plan_check(vm, Check::LooksAlive, cx);
 }

@@ -17,14 +17,14 @@ pub(crate) const KIND: Kind = Kind {
     clear: nothing_to_do,
 };
 
-pub(crate) fn admit(world: &World, struck: FaultTarget) -> Result<(), Refusal> {
-    let FaultTarget::Vm(vm) = struck else { return Err(Refusal::Gone) };
+pub(crate) fn admit(world: &World, target: FaultTarget) -> Result<(), Refusal> {
+    let FaultTarget::Vm(vm) = target else { return Err(Refusal::Gone) };
     let name = world.vms.get(vm).ok_or(Refusal::Gone)?.name.clone();
     if world.running_on(vm).is_empty() { Err(Refusal::VmNotRunning(name)) } else { Ok(()) }
 }
 
-fn inject(world: &mut World, struck: FaultTarget, cx: &mut Cx<'_>) {
-    if let FaultTarget::Vm(vm) = struck {
+fn inject(world: &mut World, target: FaultTarget, cx: &mut Cx<'_>) {
+    if let FaultTarget::Vm(vm) = target {
         for host in world.running_on(vm) {
             world.stop_instance(vm, host, VmStop::GuestCrashed, cx);
         }

@@ -16,13 +16,13 @@ pub(crate) const KIND: Kind = Kind {
     clear,
 };
 
-fn inject(world: &mut World, struck: FaultTarget, cx: &mut Cx<'_>) {
-    let FaultTarget::Vm(vm) = struck else { return };
+fn inject(world: &mut World, target: FaultTarget, cx: &mut Cx<'_>) {
+    let FaultTarget::Vm(vm) = target else { return };
     world.follow_vm(vm, cx);
     world.plan_check(vm, Check::IsAlive, cx);
 }
 
-fn clear(world: &mut World, struck: FaultTarget, cx: &mut Cx<'_>) {
-    let FaultTarget::Vm(vm) = struck else { return };
+fn clear(world: &mut World, target: FaultTarget, cx: &mut Cx<'_>) {
+    let FaultTarget::Vm(vm) = target else { return };
     world.follow_vm(vm, cx);
 }

@@ -31,8 +31,8 @@ fn running(world: &World, vm: VmId) -> Vec<(ServiceId, HostId)> {
     here.map(|(id, _)| (id, guest)).collect()
 }
 
-fn admit(world: &World, struck: FaultTarget) -> Result<(), Refusal> {
-    let FaultTarget::Vm(vm) = struck else { return Err(Refusal::Gone) };
+fn admit(world: &World, target: FaultTarget) -> Result<(), Refusal> {
+    let FaultTarget::Vm(vm) = target else { return Err(Refusal::Gone) };
     if running(world, vm).is_empty() && !is_monitored(world, vm) {
         Err(GuestRefusal::NoService(world.vms[vm].name.clone()).into())
     } else {
@@ -40,8 +40,8 @@ fn admit(world: &World, struck: FaultTarget) -> Result<(), Refusal> {
     }
 }
 
-fn inject(world: &mut World, struck: FaultTarget, cx: &mut Cx<'_>) {
-    let FaultTarget::Vm(vm) = struck else { return };
+fn inject(world: &mut World, target: FaultTarget, cx: &mut Cx<'_>) {
+    let FaultTarget::Vm(vm) = target else { return };
     if is_monitored(world, vm) {
         world.plan_check(vm, Check::Application, cx);
     }

@@ -23,15 +23,15 @@ pub(crate) const KIND: Kind = Kind {
     clear,
 };
 
-fn inject(world: &mut World, struck: FaultTarget, cx: &mut Cx<'_>) {
-    let FaultTarget::Vm(vm) = struck else { return };
+fn inject(world: &mut World, target: FaultTarget, cx: &mut Cx<'_>) {
+    let FaultTarget::Vm(vm) = target else { return };
     world.fault_part().pauses.insert(vm, cx.now());
     cx.after(PAUSE, Due::Upkeep(UpkeepDue::PauseEnds(vm, cx.now())));
     world.follow_vm(vm, cx);
 }
 
-fn clear(world: &mut World, struck: FaultTarget, cx: &mut Cx<'_>) {
-    let FaultTarget::Vm(vm) = struck else { return };
+fn clear(world: &mut World, target: FaultTarget, cx: &mut Cx<'_>) {
+    let FaultTarget::Vm(vm) = target else { return };
     world.fault_part().pauses.remove(&vm);
     world.follow_vm(vm, cx);
 }
@@ -46,7 +46,7 @@ impl World {
     pub(crate) fn end_vm_pause(&mut self, vm: VmId, since: SimTime, cx: &mut Cx<'_>) {
         if self.pauses.get(&vm) == Some(&since) {
             self.fault_part().pauses.remove(&vm);
-            self.clear(Fault { name: KIND.name, struck: FaultTarget::Vm(vm) }, cx);
+            self.clear(Fault { name: KIND.name, target: FaultTarget::Vm(vm) }, cx);
         }
     }
 }

@@ -16,8 +16,8 @@ pub(crate) const KIND: Kind = Kind {
     clear,
 };
 
-fn clear(world: &mut World, struck: FaultTarget, cx: &mut Cx<'_>) {
-    let FaultTarget::Vm(vm) = struck else { return };
+fn clear(world: &mut World, target: FaultTarget, cx: &mut Cx<'_>) {
+    let FaultTarget::Vm(vm) = target else { return };
     if let Some((host, InstanceState::Starting)) = world.vm_instance(vm) {
         world.boot_guest(vm, host, cx);
     }

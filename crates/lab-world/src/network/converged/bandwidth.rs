@@ -232,7 +232,7 @@ impl World {
         reserved: u64,
         change: BandwidthChange,
     ) -> Result<(), Refusal> {
-        admit_on_host(self.hosts[host].era, |rules| rules.manages_bandwidth)?;
+        admit_on_host(self.hosts[host].version, |rules| rules.manages_bandwidth)?;
         let (needed, most) = match change {
             BandwidthChange::Weight(_) => (Some(Reservation::Weight), 100),
             BandwidthChange::Absolute(_) => (Some(Reservation::Absolute), MOST.0),
@@ -260,7 +260,7 @@ impl World {
 
     /// Facts: networks B5.
     pub(super) fn admit_smb_limit(&self, host: HostId, limit: Option<BitsPerSec>) -> Result<(), Refusal> {
-        admit_on_host(self.hosts[host].era, |rules| rules.smb_limits)?;
+        admit_on_host(self.hosts[host].version, |rules| rules.smb_limits)?;
         if !self.has_smb_limit_feature(host) {
             Err(NetworkRefusal::NoSmbLimitFeature(self.host_name(host)).into())
         } else if limit.is_some_and(|it| it < LEAST_SMB_LIMIT || it.0 % 8 > 0) {
@@ -277,15 +277,15 @@ impl World {
 
     /// The limit that a node's cluster sets for live migration over SMB (facts: networks B6).
     pub fn cluster_smb_limit(&self, host: HostId) -> Option<BitsPerSec> {
-        let (cluster, era) = (self.cluster_of(host)?, self.hosts[host].era);
-        if !host_rules(era).limits_smb_migrations
+        let (cluster, version) = (self.cluster_of(host)?, self.hosts[host].version);
+        if !host_rules(version).limits_smb_migrations
             || self.vm_of(host).is_some()
             || !self.has_smb_limit_feature(host)
         {
             return None;
         }
         let read = |row: &Definition| {
-            row.read(self.stored_text(Place::Cluster(cluster, Key::Cluster), "", row.name), era).number()
+            row.read(self.stored_text(Place::Cluster(cluster, Key::Cluster), "", row.name), version).number()
         };
         let counts =
             |nic: &_| self.is_physical(*nic) && self.networks[self.nics[*nic].network].fabric.is_none();

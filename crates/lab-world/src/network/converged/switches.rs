@@ -66,7 +66,7 @@ impl World {
             return Ok(());
         }
         self.admit_free_adapter(id)?;
-        let rules = host_rules(self.hosts[nic.host].era);
+        let rules = host_rules(self.hosts[nic.host].version);
         match (rules.switch_on_lbfo, rules.may_force_switch_on_lbfo) {
             (false, true) if !allows_lbfo => Err(NetworkRefusal::LbfoDeprecated(nic.name.clone()).into()),
             (false, false) => Err(NetworkRefusal::LbfoUnsupported(nic.name.clone()).into()),
@@ -75,8 +75,8 @@ impl World {
     }
 
     /// No source says what becomes of a switch on an LBFO team in a version that has none (facts: networks T7).
-    pub(super) fn admit_switches_in(&self, host: HostId, era: WindowsVersion) -> Result<(), Refusal> {
-        let rules = host_rules(era);
+    pub(super) fn admit_switches_in(&self, host: HostId, version: WindowsVersion) -> Result<(), Refusal> {
+        let rules = host_rules(version);
         let team = self.hosts[host].switches.iter().find_map(|it| self.team_under(it)?.lbfo_name.clone());
         match team.filter(|_| !rules.switch_on_lbfo && !rules.may_force_switch_on_lbfo) {
             Some(team) => Err(NetworkRefusal::LbfoBeforeUpgrade(team).into()),
@@ -85,16 +85,16 @@ impl World {
     }
 
     fn embedded_team(&self, switch: &ExternalSwitch, first: NicId) -> Team {
-        Team::new(first, &switch.members, Algorithm::default_of_embedded(self.hosts[switch.host].era))
+        Team::new(first, &switch.members, Algorithm::default_of_embedded(self.hosts[switch.host].version))
     }
 
     pub(super) fn admit_external_switch(&self, switch: &ExternalSwitch) -> Result<(), Refusal> {
-        let (host, era) = (switch.host, self.hosts[switch.host].era);
+        let (host, version) = (switch.host, self.hosts[switch.host].version);
         // The kind does not matter for the name and the role.
         self.admit_switch(&SwitchSpec { host, name: switch.name.clone(), kind: SwitchKind::Private })?;
         match (switch.members.as_slice(), switch.is_team) {
             (&[first, ..], true) => {
-                admit_on_host(era, |rules| rules.embedded_teaming)?;
+                admit_on_host(version, |rules| rules.embedded_teaming)?;
                 self.admit_team(host, &self.embedded_team(switch, first), &[])?;
             }
             (&[only], false) => {
@@ -105,7 +105,7 @@ impl World {
             _ => return Err(NetworkRefusal::NeedsOneAdapter.into()),
         }
         if switch.reservation == Reservation::Weight {
-            admit_on_host(era, |rules| rules.manages_bandwidth)?;
+            admit_on_host(version, |rules| rules.manages_bandwidth)?;
         }
         if switch.is_shared { self.admit_host_adapter_name(host, &switch.name) } else { Ok(()) }
     }
@@ -172,7 +172,7 @@ impl World {
     }
 
     pub(super) fn remove_host_adapter(&mut self, nic: NicId, cx: &mut Cx<'_>) {
-        self.forget_faults(cx, &|struck| struck == FaultTarget::Nic(nic));
+        self.forget_faults(cx, &|target| target == FaultTarget::Nic(nic));
         self.network_part().nics.remove(nic);
         self.forget_removed_adapters();
     }

@@ -45,13 +45,13 @@ pub struct TeamEvent {
 
 impl Algorithm {
     /// Facts: networks T2.
-    pub fn default_of_lbfo(era: WindowsVersion) -> Self {
-        if host_rules(era).dynamic_teaming { Self::Dynamic } else { Self::TransportPorts }
+    pub fn default_of_lbfo(version: WindowsVersion) -> Self {
+        if host_rules(version).dynamic_teaming { Self::Dynamic } else { Self::TransportPorts }
     }
 
     /// Facts: networks T4.
-    pub(crate) fn default_of_embedded(era: WindowsVersion) -> Self {
-        if host_rules(era).teams_by_port { Self::HyperVPort } else { Self::Dynamic }
+    pub(crate) fn default_of_embedded(version: WindowsVersion) -> Self {
+        if host_rules(version).teams_by_port { Self::HyperVPort } else { Self::Dynamic }
     }
 }
 
@@ -98,7 +98,7 @@ impl World {
     }
 
     pub(super) fn admit_lbfo_team(&self, host: HostId, name: &Name, team: &Team) -> Result<(), Refusal> {
-        admit_on_host(self.hosts[host].era, |rules| rules.lbfo)?;
+        admit_on_host(self.hosts[host].version, |rules| rules.lbfo)?;
         self.admit_adapter(host, name, None)?;
         let others = self.teams().iter().filter(|it| self.nics[it.adapter].host == host);
         admit_name(name, others.filter_map(|it| it.lbfo_name.as_ref()))?;
@@ -118,7 +118,7 @@ impl World {
         }
         admit_once(&team.members, |member| self.nics[member].name.clone())?;
         if team.algorithm == Algorithm::Dynamic {
-            admit_on_host(self.hosts[host].era, |rules| rules.dynamic_teaming)?;
+            admit_on_host(self.hosts[host].version, |rules| rules.dynamic_teaming)?;
         }
         Ok(if team.is_embedded() { self.check_embedded(team) } else { self.check_lbfo(team) }?)
     }

@@ -284,7 +284,7 @@ fn disks(progress: &Progress<'_>, out: &mut Vec<Command>) -> Option<()> {
 
 fn guests(progress: &Progress<'_>, out: &mut Vec<Command>) -> Option<()> {
     for vm in &progress.vms {
-        out.push(Command::Guest(GuestCommand::Deploy(*vm, progress.tier.era)));
+        out.push(Command::Guest(GuestCommand::Deploy(*vm, progress.tier.version)));
         out.push(Command::AddVmRole(*vm));
     }
     Some(())

@@ -136,8 +136,8 @@ pub(super) fn node_object(world: &World, database: &Database, node: NodeId) -> O
             (status.word(), drain_information(drain))
         }
     };
-    let rules = lab_cluster::rules(database.era);
-    let version = world.host_of(node).map(|host| nt_version(world.hosts[host].era));
+    let rules = lab_cluster::rules(database.version);
+    let version = world.host_of(node).map(|host| nt_version(world.hosts[host].version));
     let object = Object::new("ClusterNode")
         .with("Name", name.as_str())
         .with("ID", i64::from(node.0))
@@ -158,10 +158,10 @@ pub(super) fn node_object(world: &World, database: &Database, node: NodeId) -> O
         )
         .with(
             "BuildNumber",
-            world.host_of(node).map(|host| lab_cluster::host_rules(world.hosts[host].era).build),
+            world.host_of(node).map(|host| lab_cluster::host_rules(world.hosts[host].version).build),
         )
         .with_if(
-            lab_cluster::tool_rules(database.era).shows_node_type,
+            lab_cluster::tool_rules(database.version).shows_node_type,
             "Type",
             enums::NODE_TYPE.value("Node"),
         )
@@ -170,7 +170,7 @@ pub(super) fn node_object(world: &World, database: &Database, node: NodeId) -> O
         .with("MinorVersion", version.map(|(_, minor)| minor))
         .with("NodeInstanceID", format!("00000000-0000-0000-0000-{:012x}", node.0))
         .live(Handle::ClusterNode(name.to_string()));
-    let shows_make = lab_cluster::tool_rules(database.era).shows_node_type;
+    let shows_make = lab_cluster::tool_rules(database.version).shows_node_type;
     let make = world.host_of(node).into_iter().flat_map(|host| make(world, host));
     let object = make.fold(object, |object, (name, text)| object.with_if(shows_make, name, text));
     stored_settings::add_to(object, world, "ClusterNode", &Key::Node(node))
@@ -321,7 +321,7 @@ pub(super) fn group_object(world: &World, database: &Database, row: &GroupRow) -
     let group = row.groups.first().and_then(|id| database.groups.get(id));
     let wanted = group.map_or(row.state == "Online", |group| group.wanted == Wanted::Online);
     let priority = group.map_or(DEFAULT_PRIORITY, |group| group.priority);
-    let policy = group.map_or(Policy::of(database.era), |group| group.policy.clone());
+    let policy = group.map_or(Policy::of(database.version), |group| group.policy.clone());
     // Every cluster has these two, and Available Storage stays the same group whatever disks it holds.
     let is_core = matches!(row.kind, "Cluster" | "AvailableStorage");
     let number = match row.groups.first() {
@@ -337,16 +337,20 @@ pub(super) fn group_object(world: &World, database: &Database, row: &GroupRow) -
         .with("Name", row.name.as_str())
         .with("GroupType", enums::GROUP_TYPE.value(row.kind))
         .with("PersistentState", i64::from(wanted))
-        .with_if(lab_cluster::rules(database.era).priorities, "Priority", priority);
+        .with_if(lab_cluster::rules(database.version).priorities, "Priority", priority);
     let object = Setting::of(lab_cluster::policy::Scope::Group).fold(object, |object, known| {
-        object.with_if(database.era >= known.since(), known.name(), policy.get(known))
+        object.with_if(database.version >= known.since(), known.name(), policy.get(known))
     });
     let site =
         row.groups.first().and_then(|id| database.domains.preferred(*id)).map(|site| site.name.as_str());
     let object = object
-        .with_if(lab_cluster::rules(database.era).fault_domains, "PreferredSite", site)
+        .with_if(lab_cluster::rules(database.version).fault_domains, "PreferredSite", site)
         // The role has no period of its own, so that of the cluster applies.
-        .with_if(!lab_cluster::rules(database.era).resiliency_period.is_zero(), "ResiliencyPeriod", u32::MAX)
+        .with_if(
+            !lab_cluster::rules(database.version).resiliency_period.is_zero(),
+            "ResiliencyPeriod",
+            u32::MAX,
+        )
         .with("StatusInformation", group.map_or(0, |group| status_flags(world, database, group)));
     let classes = row.groups.iter().flat_map(|id| database.affinity.classes(*id));
     object
@@ -437,6 +441,6 @@ pub(in crate::cmdlet) fn lacks_memory(world: &World, group: GroupId) -> bool {
 }
 
 /// The major and minor version of Windows.
-pub(crate) fn nt_version(era: WindowsVersion) -> (u32, u32) {
-    lab_cluster::tool_rules(era).nt_version
+pub(crate) fn nt_version(version: WindowsVersion) -> (u32, u32) {
+    lab_cluster::tool_rules(version).nt_version
 }

@@ -62,8 +62,8 @@ fn change_computer_object(
     command: fn(Fault) -> Command,
 ) -> Result<(), ErrorRecord> {
     let name = run.word("Identity");
-    let struck = find::fault_target(run.world(), FaultTargetKind::Cluster, &name)?;
-    run.carry_out(&name, command(Fault { name: NAME_DELETED, struck })).map(drop)
+    let target = find::fault_target(run.world(), FaultTargetKind::Cluster, &name)?;
+    run.carry_out(&name, command(Fault { name: NAME_DELETED, target })).map(drop)
 }
 
 pub(super) fn act_on_name(run: &mut Invocation<'_>, action: NameAction) -> Result<(), ErrorRecord> {

@@ -145,8 +145,8 @@ pub(crate) fn find_network(world: &World, given: &str) -> Result<NetworkId, Erro
 }
 
 /// The automatic metric of a network. Of two that would be equal, the later gets the next one (facts: networks §2).
-pub(super) fn metric(world: &World, era: WindowsVersion, id: NetworkId) -> u32 {
-    let (private, public, step) = lab_cluster::tool_rules(era).network_metrics;
+pub(super) fn metric(world: &World, version: WindowsVersion, id: NetworkId) -> u32 {
+    let (private, public, step) = lab_cluster::tool_rules(version).network_metrics;
     let (roles, subnets) = (networks(world), world.networks_by_subnet());
     let own = |id| {
         let first = if roles.contains(&(id, NetworkRole::ClusterOnly)) { private } else { public };
@@ -179,5 +179,5 @@ pub(crate) const METRIC_ORDER: Difference = Difference::new(
     let world = focused_world(&Lab::of(host).session, network.handle::<Handle>().and_then(|it| it.parts().0));
     world
         .database()
-        .is_some_and(|it| !world.cluster_networks().map(|id| metric(&world, it.era, id)).is_sorted())
+        .is_some_and(|it| !world.cluster_networks().map(|id| metric(&world, it.version, id)).is_sorted())
 });

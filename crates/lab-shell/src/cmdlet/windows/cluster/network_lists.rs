@@ -69,11 +69,11 @@ pub(super) fn network_object(world: &World, database: &Database, network: &Clust
         .with("Ipv6PrefixLengths", Vec::<u32>::new())
         .with("Cluster", object_ref::cluster(world))
         .with("Id", cluster_guid(world, GuidKind::Network, number))
-        .with("Metric", metric(world, database.era, id))
+        .with("Metric", metric(world, database.version, id))
         .with("AutoMetric", true)
         .live(Handle::ClusterNetwork(name.to_string()));
     let object =
-        if lab_cluster::tool_rules(database.era).shows_s2d { object.viewed(&SINCE_2016) } else { object };
+        if lab_cluster::tool_rules(database.version).shows_s2d { object.viewed(&SINCE_2016) } else { object };
     stored_settings::add_to(object, world, "ClusterNetwork", &Key::Network(id))
 }
 

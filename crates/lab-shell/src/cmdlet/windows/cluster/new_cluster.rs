@@ -106,7 +106,7 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 fn write_report(run: &mut Invocation<'_>, name: &str, hosts: &[HostId]) -> Result<(), ErrorRecord> {
     let database = answering_database(run.world())?;
     let lacks_witness =
-        database.witness.is_none() && hosts.len() > 1 && lab_cluster::rules(database.era).dynamic_witness;
+        database.witness.is_none() && hosts.len() > 1 && lab_cluster::rules(database.version).dynamic_witness;
     let nodes = Vec::from_iter(hosts.iter().map(|host| host_name(run, *host))).join(", ");
     let advice =
         if lacks_witness { "No disk was fit to be the witness. Set one with Set-ClusterQuorum." } else { "" };
@@ -137,7 +137,7 @@ async fn add_disks(run: &mut Invocation<'_>, hosts: &[HostId]) -> Result<(), Err
     let disks: Vec<LunId> =
         world.unclustered_disks().filter(|lun| world.admit_available_disk(*lun).is_ok()).collect();
     let witness =
-        world.typical_witness(world.hosts[hosts[0]].era, hosts.len(), &disks).filter(|_| hosts.len() > 1);
+        world.typical_witness(world.hosts[hosts[0]].version, hosts.len(), &disks).filter(|_| hosts.len() > 1);
     let quorum = witness.map(|_| Command::Cluster(Order::SetQuorum { witness, disk_only: false }));
     for command in disks.into_iter().map(Command::AddClusterDisk).chain(quorum) {
         run.submit(command)?;
@@ -182,7 +182,7 @@ fn ignored(run: &Invocation<'_>) -> Result<Vec<NetworkId>, ErrorRecord> {
 
 fn check_access_point(run: &mut Invocation<'_>, hosts: &[HostId]) -> Result<(), ErrorRecord> {
     // The parameter came with the tools that show the type of a node.
-    let is_old = |host: &HostId| !lab_cluster::tool_rules(run.world().hosts[*host].era).shows_node_type;
+    let is_old = |host: &HostId| !lab_cluster::tool_rules(run.world().hosts[*host].version).shows_node_type;
     if run.value("ManagementPointNetworkType").is_some() && hosts.iter().any(is_old) {
         return Err(not_modelled("The lab has no -ManagementPointNetworkType before 2019.", "Leave it out."));
     }

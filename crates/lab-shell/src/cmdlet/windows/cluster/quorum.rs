@@ -39,7 +39,7 @@ pub(super) fn quorum_object(world: &World, database: &Database) -> Result<Object
 fn model(database: &Database) -> &'static str {
     match database.witness {
         _ if database.disk_only => "DiskOnly",
-        _ if lab_cluster::tool_rules(database.era).one_majority_model => "Majority",
+        _ if lab_cluster::tool_rules(database.version).one_majority_model => "Majority",
         None => "NodeMajority",
         Some(Witness::Disk(_)) => "NodeAndDiskMajority",
         Some(Witness::FileShare) => "NodeAndFileShareMajority",

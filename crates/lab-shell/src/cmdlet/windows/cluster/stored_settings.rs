@@ -27,8 +27,8 @@ fn rows(kind: &str) -> impl Iterator<Item = &'static Definition> {
 
 /// The settings of a type of object or resource, in the version of the cluster.
 pub(crate) fn for_type(world: &World, kind: &str) -> impl Iterator<Item = &'static Definition> {
-    let era = era(world);
-    rows(kind).filter(move |row| era >= row.since)
+    let version = version(world);
+    rows(kind).filter(move |row| version >= row.since)
 }
 
 /// Their names, in any version.
@@ -38,8 +38,9 @@ pub(super) fn names(kind: &str) -> impl Iterator<Item = &'static str> {
 
 /// An object with the settings of its type.
 pub(super) fn add_to(object: Object, world: &World, kind: &str, key: &Key) -> Object {
-    let era = era(world);
-    rows(kind).fold(object, |object, row| object.with_if(era >= row.since, row.name, read(row, world, key)))
+    let version = version(world);
+    rows(kind)
+        .fold(object, |object, row| object.with_if(version >= row.since, row.name, read(row, world, key)))
 }
 
 pub(crate) fn write_text(key: Key, name: &str, text: &str) -> Result<Command, ErrorRecord> {
@@ -51,7 +52,7 @@ pub(crate) fn write_text(key: Key, name: &str, text: &str) -> Result<Command, Er
 }
 
 pub(super) fn read(row: &Definition, world: &World, key: &Key) -> Value {
-    script_value(row.read(world.written(key, row.name), era(world)))
+    script_value(row.read(world.written(key, row.name), version(world)))
 }
 
 /// The command that stores a value, if it fits.
@@ -68,6 +69,6 @@ pub(crate) fn write(row: &Definition, key: Key, value: &Value) -> Result<Command
     write_text(key, row.name, &number.to_string())
 }
 
-fn era(world: &World) -> WindowsVersion {
-    world.database().map_or(WindowsVersion::Ws2008, |database| database.era)
+fn version(world: &World) -> WindowsVersion {
+    world.database().map_or(WindowsVersion::Ws2008, |database| database.version)
 }

@@ -66,11 +66,11 @@ fn list(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 
 pub(super) fn cluster_object(world: &World, database: &Database) -> Result<Object, ErrorRecord> {
     let cluster = cluster_info(world)?;
-    let rules = rules(database.era);
+    let rules = rules(database.version);
     let lower = database.lower_priority.map_or(0, |node| i64::from(node.0));
     let shared = if cluster.csv_enabled { "Enabled" } else { "Disabled" };
     let is_forced = world.answering_service().is_some_and(|it| it.is_forced());
-    let writes_by_majority = lab_cluster::tool_rules(database.era).majority_writes_with_vms
+    let writes_by_majority = lab_cluster::tool_rules(database.version).majority_writes_with_vms
         && database.groups.iter().any(|(_, group)| group.kind.vms().next().is_some());
     let object = Object::new("Cluster")
         .with("Name", cluster.name.as_str())
@@ -101,7 +101,7 @@ pub(super) fn cluster_object(world: &World, database: &Database) -> Result<Objec
         .with_if(rules.dynamic_witness, "WitnessDynamicWeight", database.votes.witness.0)
         .with_if(rules.dynamic_witness, "LowerQuorumPriorityNodeID", lower)
         .with_if(
-            lab_cluster::host_rules(database.era).takes_next_version,
+            lab_cluster::host_rules(database.version).takes_next_version,
             "ClusterFunctionalLevel",
             rules.level,
         )
@@ -111,7 +111,7 @@ pub(super) fn cluster_object(world: &World, database: &Database) -> Result<Objec
             database.domains.preferred(lab_cluster::CORE_GROUP).map(|site| site.name.as_str()),
         )
         .with_if(
-            lab_cluster::tool_rules(database.era).shows_s2d,
+            lab_cluster::tool_rules(database.version).shows_s2d,
             "S2DEnabled",
             i64::from(world.spaces_cluster() == Some(world.cluster_id())),
         );
@@ -121,9 +121,9 @@ pub(super) fn cluster_object(world: &World, database: &Database) -> Result<Objec
             Some((word, _)) if property == Property::ResiliencyLevel => RESILIENCY_LEVEL.value(word),
             _ => number.into(),
         };
-        object.with_if(database.era >= property.since(), property.name(), value)
+        object.with_if(database.version >= property.since(), property.name(), value)
     });
-    let has_longer_timeouts = lab_cluster::tool_rules(database.era).shows_s2d;
+    let has_longer_timeouts = lab_cluster::tool_rules(database.version).shows_s2d;
     let object = if has_longer_timeouts { object.differing(&SHORT_TIMEOUTS) } else { object };
     Ok(stored_settings::add_to(object, world, "Cluster", &Key::Cluster)
         .with_if(cluster_domain(world).is_some(), "Domain", cluster_domain(world))

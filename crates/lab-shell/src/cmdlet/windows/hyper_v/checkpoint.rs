@@ -279,7 +279,7 @@ async fn restore(run: &mut Invocation<'_>, vm: VmId, at: usize) -> Result<(), Er
 }
 
 fn takes_standard_checkpoints(world: &World, vm: VmId) -> bool {
-    !lab_cluster::tool_rules(world.hosts[world.vm_place(vm)].era).production_checkpoints
+    !lab_cluster::tool_rules(world.hosts[world.vm_place(vm)].version).production_checkpoints
         || world.stored(Owner::Vm(vm), "", CHECKPOINT_TYPE.name) == Some("Standard")
 }
 

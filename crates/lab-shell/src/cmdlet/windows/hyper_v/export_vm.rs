@@ -94,7 +94,7 @@ fn write_folder(run: &mut Invocation<'_>, vm: VmId, checkpoint: Option<usize>) -
     let parent = tidy(&run.full_path(&run.word("Path")));
     let gap = |why: &str| ErrorRecord::gap("NotModelled", format!("The lab cannot export {name} {why}."));
     if run.world().vm_instance(vm).is_some()
-        && !lab_cluster::tool_rules(run.world().hosts[host].era).live_export
+        && !lab_cluster::tool_rules(run.world().hosts[host].version).live_export
     {
         return Err(gap("while it runs").hint("That needs 2012 R2. Use Stop-VM or Save-VM first."));
     }

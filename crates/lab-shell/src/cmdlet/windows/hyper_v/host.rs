@@ -42,8 +42,8 @@ pub(super) fn show(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRe
         world.node_of(host).zip(world.database()).map(|(node, database)| database.migration_limit(node));
     let limit = set
         .or(world.own_migration_limit(host))
-        .unwrap_or(lab_cluster::rules(machine.era).simultaneous_migrations);
-    let has_option = host_rules(machine.era).compresses_migrations;
+        .unwrap_or(lab_cluster::rules(machine.version).simultaneous_migrations);
+    let has_option = host_rules(machine.version).compresses_migrations;
     let object = Object::new("VMHost")
         .with("Name", machine.name.as_str())
         .with("LogicalProcessorCount", machine.cores)
@@ -51,7 +51,7 @@ pub(super) fn show(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRe
         .with("MaximumVirtualMachineMigrations", limit)
         .with_if(has_option, "VirtualMachineMigrationPerformanceOption", machine.transport.name())
         .with_if(
-            host_rules(machine.era).smb_and_storage_migration,
+            host_rules(machine.version).smb_and_storage_migration,
             "VirtualMachineMigrationAuthenticationType",
             if machine.trust.uses_credssp { "CredSSP" } else { "Kerberos" },
         )
@@ -199,5 +199,5 @@ async fn await_limit(run: &mut Invocation<'_>, host: HostId, limit: u32) -> Resu
 /// The limit that the cluster imposes on all its nodes, in the versions that have one (facts: migration §3).
 fn cluster_limit(world: &lab_world::World) -> Option<u32> {
     let property = Property::MaximumParallelMigrations;
-    world.database().filter(|it| it.era >= property.since()).map(|it| it.properties.get(property))
+    world.database().filter(|it| it.version >= property.since()).map(|it| it.properties.get(property))
 }

@@ -28,7 +28,7 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     for vm in selected_or_all_vms(run, "VMName")? {
         let host = run.world().vm_place(vm);
         // The cmdlet came with the tools of Storage Spaces Direct.
-        if !lab_cluster::tool_rules(run.world().hosts[host].era).shows_s2d {
+        if !lab_cluster::tool_rules(run.world().hosts[host].version).shows_s2d {
             run.differs("Before 2016 Windows has no Get-VMSecurity.", "The call fails there.");
         }
         let object = SETTINGS.into_iter().fold(Object::new("VMSecurity"), |all, name| all.with(name, false));

@@ -346,7 +346,7 @@ fn object(session: &Session, view: &VmView, times: Times, path: &str) -> Object 
 /// A guest has the integration services of its host. From 2016 on Windows Update brings them, and Hyper-V no longer
 /// reports their version (facts: hyper-v §4).
 fn with_integration(world: &World, vm: &VmView, runs: bool, object: Object) -> Object {
-    let version = match host_rules(world.hosts[vm.host].era).vm_versions.1 {
+    let version = match host_rules(world.hosts[vm.host].version).vm_versions.1 {
         0 => None,
         5 if runs => Some("6.3.9600.16384"),
         _ => Some("0.0"),

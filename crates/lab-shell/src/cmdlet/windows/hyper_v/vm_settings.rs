@@ -2,7 +2,7 @@
 
 use lab_cluster::host_rules;
 use lab_units::{Bytes, WindowsVersion};
-use lab_view::record::struck;
+use lab_view::record::target_name;
 use lab_world::fault::FaultTarget;
 use lab_world::state::Vm;
 use lab_world::upkeep::VmChange;
@@ -122,17 +122,23 @@ fn remove(run: &mut Invocation<'_>, vm: VmId) -> Result<(), ErrorRecord> {
     let is_shared = matches!(run.world().vms[vm].home, lab_world::state::VmHome::Csv(_));
     let host = is_shared.then(|| run.world().vm_place(vm)).or(run.entered());
     let had_folder = run.as_if_on(host, |run| run.has_folder(&folder));
-    submit_upkeep(run, &struck(run.world(), FaultTarget::Vm(vm)), Upkeep::RemoveVm(vm)).map_err(|error| {
-        // Windows deletes the VM and leaves its role behind.
-        if error.id == "VmIsRole" { error.lacking("The lab cannot delete a clustered VM.") } else { error }
-    })?;
+    submit_upkeep(run, &target_name(run.world(), FaultTarget::Vm(vm)), Upkeep::RemoveVm(vm)).map_err(
+        |error| {
+            // Windows deletes the VM and leaves its role behind.
+            if error.id == "VmIsRole" {
+                error.lacking("The lab cannot delete a clustered VM.")
+            } else {
+                error
+            }
+        },
+    )?;
     // The lab derives folders from the files in them, but Windows leaves the empty ones.
     if had_folder { run.as_if_on(host, |run| run.make_folder(&folder)) } else { Ok(()) }
 }
 
 /// The minimum and maximum of dynamic memory, with defaults while it is disabled.
 pub(super) fn limits(world: &World, vm: &Vm) -> (Bytes, Bytes) {
-    let most = world.hosts.get(vm.registered).map_or(vm.memory, |host| host_rules(host.era).vm_memory);
+    let most = world.hosts.get(vm.registered).map_or(vm.memory, |host| host_rules(host.version).vm_memory);
     vm.config.dynamic.unwrap_or((Bytes::mib(512).min(vm.memory), most))
 }
 
@@ -201,15 +207,16 @@ pub(super) fn memory_object(world: &World, id: VmId) -> Object {
 fn show_versions(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     check_reachable(run.world(), host)?;
     let ((oldest, newest), default) =
-        (host_rules(run.world().hosts[host].era).vm_versions, run.world().newest_version(host));
+        (host_rules(run.world().hosts[host].version).vm_versions, run.world().newest_version(host));
     if newest > 8 && !run.flag("Default") {
         run.differs(NO_MINOR_VERSIONS, "Windows lists them too.");
     }
-    for (era, version) in WindowsVersion::ALL.map(|era| (era, host_rules(era).vm_versions.1)) {
+    for (windows, version) in WindowsVersion::ALL.map(|version| (version, host_rules(version).vm_versions.1))
+    {
         if (oldest.max(1)..=newest).contains(&version) && (version == default || !run.flag("Default")) {
             run.emit(
                 Object::new("VMHostSupportedVersion")
-                    .with("Name", format!("Microsoft {era}"))
+                    .with("Name", format!("Microsoft {windows}"))
                     .with("Version", format!("{version}.0"))
                     .with("IsDefault", version == default),
             );

@@ -14,7 +14,7 @@ use crate::types::UNKNOWN_ADDRESSES;
 
 pub(crate) const VIRTUALIZATION: Namespace = Namespace {
     name: r"root\virtualization\v2",
-    is_on: |machine| machine.features.contains(&Feature::HyperV) && nt_version(machine.era) >= (6, 2),
+    is_on: |machine| machine.features.contains(&Feature::HyperV) && nt_version(machine.version) >= (6, 2),
     classes: CLASSES,
     associations: ASSOCIATIONS,
     differences: &[
@@ -35,7 +35,7 @@ pub(crate) const VIRTUALIZATION: Namespace = Namespace {
 /// The lab has none of its classes. Scripts try it first to learn which version they face.
 pub(crate) const OLD_VIRTUALIZATION: Namespace = Namespace {
     name: r"root\virtualization",
-    is_on: |machine| machine.features.contains(&Feature::HyperV) && nt_version(machine.era) <= (6, 2),
+    is_on: |machine| machine.features.contains(&Feature::HyperV) && nt_version(machine.version) <= (6, 2),
     classes: &[],
     associations: "",
     differences: &[
@@ -294,17 +294,17 @@ struct GuestWindows {
 impl GuestWindows {
     fn of(world: &World, vm: VmId) -> GuestWindows {
         let machine = world.vms[vm].guest.map(|guest| &world.hosts[guest]);
-        let era = machine.unwrap_or(&world.hosts[world.vm_place(vm)]).era;
+        let version = machine.unwrap_or(&world.hosts[world.vm_place(vm)]).version;
         let (computer, (major, minor)) =
-            (machine.map_or(&world.vms[vm].name, |it| &it.name), nt_version(era));
+            (machine.map_or(&world.vms[vm].name, |it| &it.name), nt_version(version));
         GuestWindows {
-            name: caption(era, machine.map_or(Edition::Datacenter, |it| it.edition))
+            name: caption(version, machine.map_or(Edition::Datacenter, |it| it.edition))
                 .replace("Microsoft ", ""),
             full_name: match machine.is_none_or(|it| it.domain) {
                 true => format!("{computer}.{}", world.domain_name()),
                 false => computer.to_string(),
             },
-            version: [major, minor, lab_cluster::host_rules(era).build],
+            version: [major, minor, lab_cluster::host_rules(version).build],
         }
     }
 

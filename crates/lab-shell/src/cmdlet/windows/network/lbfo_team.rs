@@ -133,7 +133,7 @@ fn create(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
         name: name.as_str().into(),
         members: named_adapters(run, host, MEMBERS.name)?,
         mode: mode(run).unwrap_or(TeamMode::SwitchIndependent),
-        algorithm: algorithm(run).unwrap_or(Algorithm::default_of_lbfo(run.world().hosts[host].era)),
+        algorithm: algorithm(run).unwrap_or(Algorithm::default_of_lbfo(run.world().hosts[host].version)),
     };
     edit_network(run, &name, edit)?;
     let Some(team) = run.world().team_with(adapter).cloned() else { return Ok(()) };

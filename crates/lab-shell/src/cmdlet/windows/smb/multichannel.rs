@@ -38,9 +38,9 @@ pub(super) const GET: Cmdlet = Cmdlet {
 fn list(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     let world = run.world();
     check_reachable(world, host)?;
-    let has_multichannel = |host: HostId| host_rules(world.hosts[host].era).smb_and_storage_migration;
+    let has_multichannel = |host: HostId| host_rules(world.hosts[host].version).smb_and_storage_migration;
     if !has_multichannel(host) {
-        let fact = format!("{} has no SMB Multichannel.", world.hosts[host].era);
+        let fact = format!("{} has no SMB Multichannel.", world.hosts[host].version);
         return Err(invalid_argument("NotInThisVersion", &fact, "It came with Windows Server 2012."));
     }
     let mut servers = find::hosts(world, &run.names(SERVERS.name)?)?;

@@ -314,7 +314,7 @@ pub(super) fn other(scope: &Scope, at: usize) -> Object {
 
 fn viewed(scope: &Scope, disk: Object) -> Object {
     // The first column got its present title together with the repair speeds.
-    disk.viewed(match (Rules::of(scope.era()).repair_speed, scope.has_newer_tools()) {
+    disk.viewed(match (Rules::of(scope.version()).repair_speed, scope.has_newer_tools()) {
         (true, _) => &views::DRIVE,
         (false, true) => &views::DRIVE_2019,
         (false, false) => &views::DRIVE_2016,

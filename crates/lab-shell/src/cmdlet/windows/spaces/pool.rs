@@ -196,7 +196,7 @@ fn update(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         return change(run, Order::UpdatePool).map(drop);
     }
     let world = &scope.world;
-    let is_newer = |host| world.database().is_some_and(|it| world.hosts[host].era != it.era);
+    let is_newer = |host| world.database().is_some_and(|it| world.hosts[host].version != it.version);
     if !found.is_empty()
         && run.should_process(scope.pool()?.name.as_str())
         && world.node_hosts().any(is_newer)

@@ -127,13 +127,13 @@ impl Scope {
             .ok_or_else(|| not_found(fact(), "Run Enable-ClusterS2D for its cluster."))
     }
 
-    pub(super) fn era(&self) -> WindowsVersion {
-        self.world.hosts[self.host].era
+    pub(super) fn version(&self) -> WindowsVersion {
+        self.world.hosts[self.host].version
     }
 
     /// Whether it has the columns and cmdlets that came with the performance history, in 2019 (facts: s2d §9).
     pub(super) fn has_newer_tools(&self) -> bool {
-        Rules::of(self.era()).history
+        Rules::of(self.version()).history
     }
 
     pub(super) fn check_newer_tools(&self, cmdlet: &str, remedy: &str) -> Result<(), ErrorRecord> {

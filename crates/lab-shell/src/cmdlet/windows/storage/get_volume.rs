@@ -139,7 +139,7 @@ pub(super) fn mount_point(world: &World, host: HostId, volume: &Object) -> Strin
 pub(super) fn system_volume(world: &World, host: HostId) -> Object {
     let path = format!(r"\\?\Volume{{{}}}\", guid(world.seed, GuidKind::SystemVolume, host.0));
     let mut object = Object::new("Volume")
-        .viewed(crate::types::volume_view(world.hosts[host].era))
+        .viewed(crate::types::volume_view(world.hosts[host].version))
         .with("DriveLetter", world.hosts[host].system_drive.to_string())
         .with("FileSystemLabel", "")
         .with("FileSystem", "NTFS")
@@ -193,7 +193,7 @@ pub(crate) fn tell_if_system_drive_is_full(run: &mut Invocation<'_>, written: Op
 /// The name of a volume in the storage provider of a machine. Before Windows Server 2016 it is the path, as public
 /// output of `Get-Volume` from 2015 shows.
 pub(super) fn object_id(world: &World, host: HostId, path: &str) -> String {
-    if lab_cluster::tool_rules(world.hosts[host].era).nt_version < (10, 0) {
+    if lab_cluster::tool_rules(world.hosts[host].version).nt_version < (10, 0) {
         return path.to_owned();
     }
     let (name, provider) = (world.host_name(host), guid(world.seed, GuidKind::Machine, host.0));

@@ -539,12 +539,12 @@ pub(super) fn volume_or_raw(world: &World, host: HostId, number: u32) -> Option<
         return None;
     }
     let is_damaged = volume.is_some_and(|it| it.damaged);
-    let is_csvfs = is_shared && lab_cluster::tool_rules(world.hosts[host].era).csvfs;
+    let is_csvfs = is_shared && lab_cluster::tool_rules(world.hosts[host].version).csvfs;
     let base = if volume.is_some_and(|it| it.is_refs) { "ReFS" } else { "NTFS" };
     let unit =
         world.stored(Owner::Volume(disk.lun), "", "AllocationUnitSize").and_then(|unit| unit.parse().ok());
     let object = Object::new("Volume")
-        .viewed(crate::types::volume_view(world.hosts[host].era))
+        .viewed(crate::types::volume_view(world.hosts[host].version))
         .with("DriveLetter", lun.letter().filter(|_| folder.is_none()).map(String::from))
         .with("FileSystemLabel", volume.map_or("", |it| it.label.as_str()))
         .with("FileSystem", if is_csvfs { "CSVFS" } else { base })

@@ -13,7 +13,7 @@ use crate::cmdlet::windows::system::cim::schema::{Class, Namespace, Sources};
 
 pub(crate) const STORAGE: Namespace = Namespace {
     name: r"root\Microsoft\Windows\Storage",
-    is_on: |machine| nt_version(machine.era) >= (6, 2),
+    is_on: |machine| nt_version(machine.version) >= (6, 2),
     classes: &[
         Class {
             name: "MSFT_Disk",

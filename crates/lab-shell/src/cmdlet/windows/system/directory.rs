@@ -254,7 +254,7 @@ fn accounts(world: &World) -> Vec<(Name, Object)> {
 }
 
 fn is_deleted(world: &World, cluster: ClusterId) -> bool {
-    world.faults.contains(&Fault { name: NAME_DELETED, struck: FaultTarget::Cluster(cluster) })
+    world.faults.contains(&Fault { name: NAME_DELETED, target: FaultTarget::Cluster(cluster) })
 }
 
 /// Its number follows from the name, so that it stays while other accounts come and go. Lower ones are built in.
@@ -295,9 +295,9 @@ fn account(world: &World, name: &Name, machine: Option<HostId>, services: &[&str
         .with_hidden("CN", name.as_str())
         .with_hidden("ObjectCategory", "computer");
     if let Some(host) = machine.map(|host| &world.hosts[host]) {
-        let ((major, minor), build) = (nt_version(host.era), lab_cluster::host_rules(host.era).build);
+        let ((major, minor), build) = (nt_version(host.version), lab_cluster::host_rules(host.version).build);
         object = object
-            .with("OperatingSystem", format!("{} {}", host.era, host.edition.title()))
+            .with("OperatingSystem", format!("{} {}", host.version, host.edition.title()))
             .with("OperatingSystemVersion", format!("{major}.{minor} ({build})"));
     }
     (name.clone(), object)

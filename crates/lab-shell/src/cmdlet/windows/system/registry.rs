@@ -77,7 +77,7 @@ pub(crate) fn registry_key(
         }
         // From Windows Server 2016 on, guests get their integration services from Windows Update.
         r"windows nt\currentversion\virtualization\guestinstaller\version"
-            if nt_version(machine.era).0 >= 10 =>
+            if nt_version(machine.version).0 >= 10 =>
         {
             None
         }
@@ -95,7 +95,8 @@ pub(crate) fn registry_key(
 
 pub(super) fn version(world: &World, host: HostId, key: Object) -> Object {
     let machine = &world.hosts[host];
-    let (build, (major, minor)) = (lab_cluster::host_rules(machine.era).build, nt_version(machine.era));
+    let (build, (major, minor)) =
+        (lab_cluster::host_rules(machine.version).build, nt_version(machine.version));
     // From version 10 on, the old value stays at 6.3 and two new ones tell the truth.
     let has_numbers = major >= 10;
     // The revisions are those of Microsoft's installation media (facts: powershell §7).
@@ -109,7 +110,7 @@ pub(super) fn version(world: &World, host: HostId, key: Object) -> Object {
     // The lab's update is made up, so no revision after it is true. Reading one stays a gap.
     let is_known = has_numbers && !machine.features.contains(&lab_world::command::Feature::Hotfixes);
     let key = if is_known { key.with("UBR", revision) } else { key };
-    key.with("ProductName", caption(machine.era, machine.edition).trim_start_matches("Microsoft "))
+    key.with("ProductName", caption(machine.version, machine.edition).trim_start_matches("Microsoft "))
         .with("CurrentVersion", if has_numbers { "6.3".to_owned() } else { format!("{major}.{minor}") })
         .with_if(has_numbers, "CurrentMajorVersionNumber", major)
         .with_if(has_numbers, "CurrentMinorVersionNumber", minor)

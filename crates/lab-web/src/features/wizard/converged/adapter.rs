@@ -57,7 +57,7 @@ fn fields(world: &World, end: &Endpoint) -> Vec<Field> {
                 .help("From 1 to 100, or none to share the default flow."),
         );
     }
-    if world.hosts.get(host).is_some_and(|it| host_rules(it.era).manages_bandwidth) {
+    if world.hosts.get(host).is_some_and(|it| host_rules(it.version).manages_bandwidth) {
         all.push(
             Field::text("maximum", "Maximum", or_none(set.maximum.0, lab_text::rate_exact))
                 .help("A rate such as 2Gbps, or none."),

@@ -57,7 +57,7 @@ impl Forecast {
 
     /// It is hidden and not left out, so that the fields keep their columns.
     pub(crate) fn html(&self, is_shown: bool) -> Html {
-        let row = |[name, sure, after]: &[String; 3]| html! { <tr><th scope="row">{ name }</th><td>{ lab_text::unbroken(sure) }</td><td>{ lab_text::unbroken(after) }</td></tr> };
+        let row = |[name, guaranteed, after]: &[String; 3]| html! { <tr><th scope="row">{ name }</th><td>{ lab_text::unbroken(guaranteed) }</td><td>{ lab_text::unbroken(after) }</td></tr> };
         html! {
             <div class="forecast" hidden={!is_shown}>
                 <p role="status">{ &self.note }</p>

@@ -48,7 +48,7 @@ fn effect(world: &World, entries: &Entries) -> String {
     let of_cluster = hosts.iter().filter_map(|it| world.cluster_smb_limit(*it)).min();
     // The cluster's limit begins only with the feature, which this wizard may install.
     let may_follow = hosts.iter().any(|it| {
-        host_rules(world.hosts[*it].era).limits_smb_migrations && !world.has_smb_limit_feature(*it)
+        host_rules(world.hosts[*it].version).limits_smb_migrations && !world.has_smb_limit_feature(*it)
     });
     match (limit(entries), of_cluster) {
         (Err(_), _) => String::new(),

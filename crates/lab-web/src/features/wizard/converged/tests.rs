@@ -29,7 +29,7 @@ fn channels(session: &Session, to: u32) -> usize {
 }
 
 /// What the chart of its member says that SMB1 is sure of.
-fn sure_in_chart(session: &Session) -> String {
+fn guaranteed_in_chart(session: &Session) -> String {
     let (world, nic) = (session.world(), smb1(session));
     let Some(member) = world.uplink(nic).filter(|_| world.has_link(nic)) else { return "cut off".into() };
     let lanes = ports::of_member(world, member).ports.remove(0).lanes;
@@ -37,7 +37,7 @@ fn sure_in_chart(session: &Session) -> String {
         lanes
             .iter()
             .find(|it| it.adapter == "SMB1, weight 50")
-            .and_then(|it| it.sure)
+            .and_then(|it| it.guaranteed)
             .expect("it has a lane")
             .0,
     )
@@ -53,11 +53,11 @@ fn b2_t6_the_forecast_comes_true_before_and_after_a_switch_fails() {
         assert_eq!(row[1..], ["4.7 Gbps (50 %)", after]);
         play(&mut session, "converged", None, &[("members", members)]);
         assert_eq!(channels(&session, 1), 2);
-        assert!(row[1].starts_with(&sure_in_chart(&session)));
+        assert!(row[1].starts_with(&guaranteed_in_chart(&session)));
         let failure = toggle(session.world(), ObjectRef::Network(NetworkId(2))).expect("a switch can fail");
         assert_eq!(failure.label, "Cut power of Switch1");
         session.submit(failure.command).expect("it was on");
-        assert!(after.starts_with(&sure_in_chart(&session)));
+        assert!(after.starts_with(&guaranteed_in_chart(&session)));
     }
 }
 

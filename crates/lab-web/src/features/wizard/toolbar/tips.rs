@@ -58,7 +58,7 @@ pub(crate) fn suggestions(lab: &Lab) -> Vec<Suggestion> {
                 ObjectRef::FIRST_CLUSTER,
                 Command::Inject(Fault {
                     name: "WitnessLost",
-                    struck: FaultTarget::Witness(ClusterId::FIRST),
+                    target: FaultTarget::Witness(ClusterId::FIRST),
                 }),
             )),
         ),

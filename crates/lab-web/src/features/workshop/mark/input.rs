@@ -102,7 +102,7 @@ impl Input {
         let lesson_files = lessons.split(BETWEEN).filter_map(|text| LessonFile::read(text).ok());
         Self {
             lines,
-            files: files.chunks_exact(2).map(|it| Rc::new((it[0].into(), it[1].into()))).collect(),
+            files: files.as_chunks::<2>().0.iter().map(|it| Rc::new((it[0].into(), it[1].into()))).collect(),
             lesson_files: lesson_files.map(Rc::new).collect(),
             ..Self::default()
         }

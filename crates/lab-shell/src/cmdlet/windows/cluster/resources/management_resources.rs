@@ -13,7 +13,7 @@ pub(super) const KINDS: [&str; 3] = [QOS, WMI, HEALTH];
 
 pub(super) fn resources(world: &World, database: &Database) -> Vec<Resource> {
     // They came in the same version as Storage Spaces Direct.
-    let Some((group, core)) = database.core().filter(|_| lab_cluster::tool_rules(database.era).shows_s2d)
+    let Some((group, core)) = database.core().filter(|_| lab_cluster::tool_rules(database.version).shows_s2d)
     else {
         return Vec::new();
     };

@@ -91,7 +91,7 @@ fn list_types(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 }
 
 pub(crate) fn resource_types(world: &World, database: &Database) -> Vec<Object> {
-    let has_cloud = lab_cluster::rules(database.era).cloud_witness;
+    let has_cloud = lab_cluster::rules(database.version).cloud_witness;
     TYPES
         .into_iter()
         .filter(|name| has_cloud || *name != CLOUD_WITNESS)

@@ -110,12 +110,12 @@ pub(super) fn type_parameters(world: &World, database: &Database, kind: &str) ->
         let firsts = list.iter().filter(|id| first_switch(world, **id) == **id);
         firsts.map(|id| cluster_guid(world, GuidKind::Network, id.0)).collect::<Vec<_>>().join(";")
     };
-    let threshold = Some(Property::MoveTypeThreshold).filter(|it| database.era >= it.since());
+    let threshold = Some(Property::MoveTypeThreshold).filter(|it| database.version >= it.since());
     let mut all = Vec::from_iter(
         threshold.map(|it| parameter(it.name(), database.properties.get(it), Destination::Type(it))),
     );
     if let Some(cluster) =
-        world.cluster().filter(|_| lab_cluster::tool_rules(database.era).migration_network_parameters)
+        world.cluster().filter(|_| lab_cluster::tool_rules(database.version).migration_network_parameters)
     {
         let lists = [
             (MigrationList::Order, &cluster.migration.order),
@@ -222,7 +222,7 @@ fn vm_parameters(
         ];
     }
     let policy = &database.groups[&resource.group].policy;
-    let settings = Setting::of(Scope::VmParameter).filter(|it| database.era >= it.since());
+    let settings = Setting::of(Scope::VmParameter).filter(|it| database.version >= it.since());
     settings
         .map(|it| parameter(it.name(), policy.get(it), Destination::Role(resource.group, it)))
         .chain([id])

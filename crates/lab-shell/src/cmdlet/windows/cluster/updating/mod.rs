@@ -405,9 +405,10 @@ fn status(last: &UpdatingRun) -> &'static str {
 
 /// `-WhatIf` tests whether the level could be raised.
 fn raise_level(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    let command = Command::Cluster(Order::RaiseLevel(run.world().next_level().unwrap_or(database(run)?.era)));
+    let command =
+        Command::Cluster(Order::RaiseLevel(run.world().next_level().unwrap_or(database(run)?.version)));
     if matches!(run.refusal_of(&command)?, Some(Refusal::AlreadySo)) {
-        let has_level = lab_cluster::host_rules(database(run)?.era).takes_next_version;
+        let has_level = lab_cluster::host_rules(database(run)?.version).takes_next_version;
         run.warn(if has_level {
             "The functional level already matches the nodes."
         } else {

@@ -18,8 +18,8 @@ const LISTS: [(&str, Describe); 4] = [
         let machine = &world.hosts[host];
         format!(
             "{}, build {}",
-            caption(machine.era, machine.edition),
-            lab_cluster::host_rules(machine.era).build
+            caption(machine.version, machine.edition),
+            lab_cluster::host_rules(machine.version).build
         )
     }),
     ("List System Information", |world, host| {

@@ -177,7 +177,7 @@ fn passes_without_disks(run: &Invocation<'_>, hosts: &[HostId]) -> bool {
     let world = run.world();
     let is_bare = |host: &HostId| {
         let host = &world.hosts[*host];
-        lab_cluster::tool_rules(host.era).shows_s2d
+        lab_cluster::tool_rules(host.version).shows_s2d
             && host.disks.values().all(|it| world.is_local_drive(it.lun))
     };
     let wants_others = validate::tests().any(|(of, test)| of != "Storage" && is_wanted(run, of, test));
@@ -210,7 +210,8 @@ fn warning_text(outcome: Outcome) -> Option<&'static str> {
 /// The flags and the sentence of the closing warning, unless every test succeeded (facts: validation §2).
 fn overall_result(run: &Invocation<'_>, hosts: &[HostId], findings: &[Finding]) -> Option<String> {
     let has = |outcome| findings.iter().any(|it| it.outcome == outcome);
-    let knows_spaces = hosts.iter().any(|it| lab_cluster::tool_rules(run.world().hosts[*it].era).shows_s2d);
+    let knows_spaces =
+        hosts.iter().any(|it| lab_cluster::tool_rules(run.world().hosts[*it].version).shows_s2d);
     let lacks = |category| findings.iter().all(|it| it.category != category);
     let is_partial = knows_spaces
         && modelled().any(|(of, test)| !is_wanted(run, of, test) || (of == SPACES && lacks(SPACES)));

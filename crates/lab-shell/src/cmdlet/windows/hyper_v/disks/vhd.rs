@@ -297,7 +297,7 @@ fn list(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
             "Test ParentPath with if ($vhd.ParentPath).",
         );
         // Derived: a public report for 2012 R2, build 9600, follows ParentPath until it is null.
-        let is_old = lab_cluster::host_rules(run.world().hosts[host].era).build <= 9_600;
+        let is_old = lab_cluster::host_rules(run.world().hosts[host].version).build <= 9_600;
         let gap = "In the lab ParentPath of a base disk is empty, where 2012 R2 may give $null.";
         return Err(if is_old { error.lacking(gap) } else { error });
     }
@@ -385,7 +385,7 @@ fn show(run: &mut Invocation<'_>, host: HostId, path: &str) -> Result<(), ErrorR
         .with("Alignment", 1_u32)
         .with("Attached", is_attached)
         .with("DiskNumber", None::<u32>);
-    let is_before_2019 = lab_cluster::host_rules(world.hosts[host].era).build < 17_763;
+    let is_before_2019 = lab_cluster::host_rules(world.hosts[host].version).build < 17_763;
     run.emit(if is_before_2019 {
         object
     } else {

@@ -234,12 +234,13 @@ fn operating_system(session: &Session, host: HostId) -> Sources {
     };
     let (is_added, is_boot) =
         (|it: &Record<Event>| it.event == Event::HostAdded(host), boot_watch(session, host));
-    let (build, (major, minor)) = (lab_cluster::host_rules(machine.era).build, nt_version(machine.era));
+    let (build, (major, minor)) =
+        (lab_cluster::host_rules(machine.version).build, nt_version(machine.version));
     // While there were service packs, each raised the last digit of the build.
     let pack = if (major, minor) < (6, 2) { build % 10 } else { 0 };
     let object = Object::new("OperatingSystem")
         .with("CSName", machine.name.as_str())
-        .with("Caption", caption(machine.era, machine.edition))
+        .with("Caption", caption(machine.version, machine.edition))
         .with("Version", format!("{major}.{minor}.{build}"))
         .with("BuildNumber", build.to_string())
         .with("ServicePackMajorVersion", pack)
