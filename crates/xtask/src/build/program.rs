@@ -19,7 +19,7 @@ const PAGE: &str = "lab-web";
 /// Keeps the relocations in the linked Wasm, which the splitter needs.
 const LINK_ARGUMENT: &str = "-Clink-args=--emit-relocs";
 /// Turns off the passes of LLVM that keep values in registers. Wasm has none: they only add locals, which compress badly.
-const LLVM_ARGUMENTS: &str = "-Cllvm-args=-enable-pre=false -enable-load-pre=false -disable-lsr -disable-machine-licm \
+const LLVM_ARGUMENTS: &str = "-Cllvm-args=-enable-scalar-pre=false -enable-load-pre=false -disable-lsr -disable-machine-licm \
     -disable-licm-promotion -disable-machine-cse";
 /// The feature that marks the points at which the page is split.
 const PARTS: &str = "parts";
