@@ -51,10 +51,9 @@ fn wide(text: &str) -> Vec<u8> {
 fn every_form_in_every_encoding_gives_the_same_role_and_its_line() {
     let role = json!({ "groups": [{ "name": "Tür 1", "owner": "N1", "state": "Failed" }] });
     for (text, line) in FORMS {
-        let page =
-            |umlaut| text.chars().map(|letter| if letter == 'ü' { umlaut } else { letter as u8 }).collect();
+        let latin_1 = text.chars().map(|letter| letter as u8).collect();
         let big = text.encode_utf16().flat_map(u16::to_be_bytes).collect();
-        for bytes in [text.replace('\n', "\r\n").into_bytes(), wide(text), big, page(0xfc), page(0x81)] {
+        for bytes in [text.replace('\n', "\r\n").into_bytes(), wide(text), big, latin_1] {
             let findings = read(&[("a", &bytes)]);
             assert_eq!(findings.json()["inventory"], role, "{text}");
             assert_eq!(findings.inventory.rows[0].fields[0].source.line, line, "{text}");
@@ -70,13 +69,6 @@ fn a_file_that_ends_anywhere_gives_rows_or_a_reason() {
         let findings = read(&[("a", bytes)]);
         assert_eq!(findings.inventory.rows.is_empty(), findings.files[0].problem.is_some());
     }
-}
-
-#[test]
-fn appended_lines_may_have_another_encoding() {
-    let pair = |n| [wide(&format!("W{n},Up\r\n")), format!("A{n},Up\r\n").into_bytes()].concat();
-    let bytes: Vec<u8> = "Name,State\r\n".bytes().chain((0..40).flat_map(pair)).collect();
-    assert_eq!(answer(bytes)["inventory"]["nodes"][79], json!({ "name": "A39", "state": "Up" }));
 }
 
 #[test]
