@@ -166,6 +166,7 @@ pub fn menu(world: &World, version: WindowsVersion, part: Part) -> Vec<Gesture> 
             let switches = (0..world.hosts[host].switches.len()).map(|place| Part::Switch(host, place));
             let folders =
                 all_luns(world).filter(|lun| defaults::folder_on(world, *lun).is_some()).map(Part::Lun);
+            gestures.extend(needs_refresh(world, vm).then(|| vms::refresh(world, vm)));
             gestures.extend(of_vm(world, vm));
             gestures.extend(onto(
                 [Part::Cluster(id)].into_iter().chain(hosts()).chain(folders).chain(switches).collect(),
@@ -310,6 +311,11 @@ pub(crate) fn is_cabled(world: &World, host: HostId, network: NetworkId) -> bool
 fn can_move_switch(world: &World, host: HostId, place: usize, to: NetworkId) -> bool {
     let uplink = world.behind_switch(host, &world.hosts[host].switches[place].name);
     world.networks[to].fabric.is_none() && uplink.is_none_or(|nic| world.nics[nic].network != to)
+}
+
+/// The cluster has yet to learn of a change to the disks of one of its VMs.
+pub(crate) fn needs_refresh(world: &World, vm: VmId) -> bool {
+    world.vms[vm].group.is_some() && world.is_stale(vm)
 }
 
 fn needs_zone(world: &World, host: HostId, array: ArrayId) -> bool {

@@ -266,16 +266,15 @@ impl<'a> Learner<'a> {
 
     fn wait(&self) -> Outcome {
         self.finish_wizard()?;
+        // A dialog holds time still.
+        if self.pane().is_covered {
+            self.tab.press(&[Key::Escape]);
+        }
         self.see::<Value>("waitForRest", &[]);
         Ok(())
     }
 
     fn pass(&self) -> Outcome {
-        self.finish_wizard()?;
-        // A dialog holds time still.
-        if self.pane().is_covered {
-            self.tab.press(&[Key::Escape]);
-        }
         self.wait()?;
         if self.pane().phase == Phase::Passed { Ok(()) } else { Err(self.stuck("The step is not passed.")) }
     }

@@ -1,11 +1,12 @@
 //! The pane of a lesson. `course.rs` takes the lessons of the course.
 
 use lab_lessons::Lesson;
-use lab_tests::browser::{Key, Tab, in_browser};
+use lab_tests::browser::{Key, Pointer, Tab, in_browser};
 
-use crate::builder::{choose, through};
+use crate::builder::{choose, open_wizard, through};
 use crate::helpers::{finish_lesson, press};
 use crate::stage::wait_for_picture;
+use crate::workbench::Builder;
 
 #[test]
 fn a_command_starts_the_clock_even_if_it_comes_before_the_effects_of_its_step() {
@@ -118,22 +119,22 @@ fn look_everywhere(tab: &Tab, name: &str) {
 fn a_new_disk_becomes_the_witness_by_mouse() {
     in_browser(|tab| {
         begin(tab, WITNESS, "Yes");
-        let open = |title| {
-            tab.find("button", "Add or change…").click();
-            tab.find("group", "Add or change").find("button", title).click();
-        };
-        open("New LUN…");
-        through(tab, "Make LUN");
-        open("Initialise and format a disk…");
-        tab.wait_for_text("The wizard rescans every host");
-        look_everywhere(tab, "wizard-rescan");
-        through(tab, "Make it usable");
-        open("Configure the quorum…");
+        // This released lesson does not show the Build tab.
+        open_wizard(tab, "Add hosts, networks and storage");
+        let builder = Builder::new(tab, Some(Pointer::Mouse));
+        builder.add("LUN");
+        for host in ["N1", "N2"] {
+            builder.drop("Volume2", host, &format!("Allow {host} to see Volume2"));
+            builder.chip(&format!("Rescan the disks of {host}"));
+        }
+        builder.chip("Bring Volume2 online on N1");
+        builder.chip("Format Volume2");
+        press(tab, "Configure the quorum…");
         tab.find("textbox", "Path of the share");
-        choose(tab, "Who votes", "Nodes and a cloud witness");
+        tab.find("radio", "Nodes and a cloud witness").click();
         tab.find("textbox", "Storage account");
         look_everywhere(tab, "wizard-quorum");
-        choose(tab, "Who votes", "Nodes and the disk Volume2, 500 GB");
+        tab.find("radio", "Nodes and the disk Volume2, 500 GB").click();
         through(tab, "Set quorum");
         tab.wait_for_text("The share was in a VM on N1");
     });

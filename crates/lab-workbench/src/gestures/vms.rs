@@ -225,6 +225,15 @@ pub(crate) fn pass_through(world: &World, lun: LunId, vm: VmId) -> Gesture {
     })
 }
 
+pub(crate) fn refresh(world: &World, vm: VmId) -> Gesture {
+    let name = world.vms[vm].name.clone();
+    Gesture::click(Part::Vm(vm), format!("Refresh the configuration of {name}"), move |lab| {
+        lab.give(Command::RefreshVm(vm))?;
+        lab.wait("the cluster knows the disks", &|world| !world.is_stale(vm))?;
+        Ok(format!("The cluster knows the disks of {name}, and moves them with it."))
+    })
+}
+
 pub(crate) fn detach(world: &World, lun: LunId, vm: VmId) -> Gesture {
     let (disk, name) = (world.luns[lun].name.clone(), world.vms[vm].name.clone());
     Gesture::click(Part::Lun(lun), format!("Detach {disk} from {name}"), move |lab| {

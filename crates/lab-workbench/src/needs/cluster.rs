@@ -103,6 +103,11 @@ fn flaw(site: &Site<'_>, id: VmId) -> Option<Finding> {
             && !lab_cluster::host_rules(world.hosts[host].version).clusters_running_vms;
         let fix = if is_too_late { vms::shut_down(world, id) } else { vms::make_role(world, id) };
         (format!("{name} is not highly available, so nothing restarts it if its host fails."), Some(fix))
+    } else if table::needs_refresh(world, id) {
+        (
+            format!("The cluster does not know that the disks of {name} have changed."),
+            Some(vms::refresh(world, id)),
+        )
     } else if world.switches_of(id).all(|switch| world.behind_switch(host, switch).is_none()) {
         let is_external = |it: &Switch| matches!(it.kind, SwitchKind::External(_));
         let place = world.hosts[host].switches.iter().position(is_external);

@@ -138,6 +138,7 @@ fn vm(world: &World, id: VmId, state: VmState) -> Tile {
         vm.moving.is_some().then(|| "copying files".to_owned()),
         vm.group.is_none().then(|| "not clustered".to_owned()),
         Some(world.switches_of(id).next().map_or_else(|| "no network".to_owned(), |it| format!("via {it}"))),
+        table::needs_refresh(world, id).then(|| "needs a refresh".to_owned()),
         vm.dvd.then(|| "DVD".to_owned()),
     ];
     Tile::new(Part::Vm(id), &vm.name, facts.into_iter().flatten().collect::<Vec<_>>().join(", "), mark)

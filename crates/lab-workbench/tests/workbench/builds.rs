@@ -147,6 +147,7 @@ fn a_disk_is_passed_through_only_while_it_is_offline() {
     bench.click("Take Volume2 offline on HV1");
     bench.drag("Volume2", "VM1");
     assert_eq!(bench.note("Disk 3 · Volume2 on HV1"), "offline, used by VM1");
+    assert_eq!(bench.finish(), Ok(vec!["Refresh the configuration of VM1".to_owned()]));
 }
 
 #[test]
