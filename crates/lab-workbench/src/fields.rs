@@ -53,7 +53,9 @@ impl Field {
         let (change, text, was) = (self.change.clone(), text.trim().to_owned(), self.value.clone());
         let what = self.label.to_ascii_lowercase();
         Gesture::click(part, format!("Change the {what} from {was} to {text}"), move |lab| {
-            lab.give(change(&text)?)?;
+            if text != was {
+                lab.give(change(&text)?)?;
+            }
             Ok(format!("Changed the {what} from {was} to {text}."))
         })
     }

@@ -74,6 +74,10 @@ impl Rehearsal {
         self.wait("", is_done).inspect_err(|_| self.engine = before).is_ok()
     }
 
+    pub(crate) fn pass(&mut self, span: SimDuration) {
+        self.engine.advance_to(self.engine.now() + span, u64::MAX);
+    }
+
     /// Gives the order to move a role. Returns why the cluster will refuse it, if it will.
     pub(crate) fn give_move(&mut self, role: GroupId, order: Command) -> Result<Option<VmFailure>, Problem> {
         let known = self.engine.log().len();

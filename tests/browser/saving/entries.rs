@@ -327,8 +327,11 @@ fn with_a_full_storage_the_hand_in_has_the_work_of_this_tab_after_a_reload() {
         tab.goto(&link_to(QUIZ));
         press(tab, "Yes");
         wait_until_stored(tab, "Quiz · step 1");
-        tab.script(fill_storage, &[]);
-        ["Next step", "Right", "Finish"].into_iter().for_each(|label| press(tab, label));
+        // A failed save may free a few bytes.
+        for label in ["Next step", "Right", "Finish"] {
+            tab.script(fill_storage, &[]);
+            press(tab, label);
+        }
         tab.wait_for_script("Object.values(sessionStorage).join().includes('Quiz · finished')");
         tab.reload();
         tab.wait_for_text("storage is full, so hand in");

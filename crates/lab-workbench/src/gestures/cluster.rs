@@ -1,12 +1,17 @@
 //! Forming a cluster, and giving it nodes, disks, a pool and a witness.
 
 use lab_cluster::{GroupState, Order, Witness};
+use lab_kernel::SimDuration;
 use lab_units::{Bytes, ClusterId, HostId, LunId, Name};
+use lab_view::cluster::witness_holder;
 use lab_world::spaces::{self, Config, VolumeSpec};
 use lab_world::{Command, Refusal, World};
 
 use crate::rehearsal::Rehearsal;
 use crate::{Gesture, Part, Problem, Stock, defaults, free_name};
+
+/// The cluster adjusts its votes this soon after a witness has come or gone.
+const VOTES_FOLLOW: SimDuration = SimDuration::from_secs(1);
 
 pub(crate) fn name_of(world: &World, cluster: ClusterId) -> Name {
     world.clusters.get(cluster).map_or_else(|| "the cluster".into(), |it| it.name.clone())
@@ -132,10 +137,21 @@ fn use_share(lab: &mut Rehearsal, cluster: ClusterId, share: Option<LunId>) -> R
 
 fn set_quorum(lab: &mut Rehearsal, cluster: ClusterId, witness: Option<Witness>) -> Result<(), Problem> {
     lab.give_to(cluster, Command::Cluster(Order::SetQuorum { witness, disk_only: false }))?;
-    lab.wait("the votes are settled", &|world| {
+    lab.wait("the cluster has the new witness", &|world| {
         let world = world.about(Some(cluster));
         world.database().is_some_and(|it| it.witness == witness && it.prior_votes.is_none())
             && !world.orders_are_open()
+    })?;
+    lab.pass(VOTES_FOLLOW);
+    Ok(())
+}
+
+pub(crate) fn start_witness(cluster: ClusterId) -> Gesture {
+    Gesture::click(Part::Witness(cluster), "Bring the witness online".to_owned(), move |lab| {
+        lab.give_to(cluster, Command::Cluster(Order::Online(lab_cluster::CORE_GROUP)))?;
+        lab.wait("the witness is online", &|world| witness_holder(&world.about(Some(cluster))).is_some())?;
+        lab.pass(VOTES_FOLLOW);
+        Ok("The witness is online again.".to_owned())
     })
 }
 

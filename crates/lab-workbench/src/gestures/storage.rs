@@ -303,6 +303,13 @@ pub(crate) fn format(world: &World, lun: LunId) -> Gesture {
             lab.give(Command::CreatePartition { host, disk, letter })?;
         }
         lab.give(Command::FormatVolume { host, disk, label: name.clone(), full: false })?;
+        if lab.world().luns[lun].volume().is_none_or(|it| it.damaged) {
+            let fact = format!("{name} would have no usable file system afterwards.");
+            return Err(Problem::new(
+                fact,
+                "Check that only one host has it online, and that its array has room.",
+            ));
+        }
         let who = lab.world().host_name(host);
         Ok(format!(
             "{who} has formatted {name} with NTFS. Once is enough, because all hosts see the same disk."

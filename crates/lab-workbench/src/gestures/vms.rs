@@ -174,6 +174,13 @@ pub(crate) fn move_files(world: &World, vm: VmId, to: Option<LunId>) -> Gesture 
             lab.is_worth_watching = true;
             return Ok(format!("The files of {name} are being copied to {place}."));
         }
+        if lab.world().lun_of(&lab.world().vms[vm]) != to {
+            let fact = format!("The copy of the files of {name} to {place} would fail.");
+            return Err(Problem::new(
+                fact,
+                "Check that its host reaches both places, and that there is room.",
+            ));
+        }
         Ok(format!("The files of {name} are in {}.", lab.world().vms[vm].path))
     })
 }

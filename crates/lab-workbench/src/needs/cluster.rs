@@ -1,6 +1,6 @@
 //! The cluster, its witness and its VMs.
 
-use lab_cluster::rules;
+use lab_cluster::{GroupState, rules};
 use lab_units::{HostId, LunId, VmId};
 use lab_view::mark::{Mark, witness_mark};
 use lab_view::vm::{VmState, vm_state};
@@ -42,8 +42,9 @@ pub(super) fn witness(site: &Site<'_>) -> Vec<Finding> {
     };
     if database.witness.is_some() {
         let (mark, state) = witness_mark(world);
+        let fix = (mark == Mark::Warn).then(|| cluster::start_witness(site.cluster));
         let failed =
-            (mark == Mark::Bad).then(|| Finding::warning(format!("The witness is {state}."), parts, None));
+            (mark != Mark::Ok).then(|| Finding::warning(format!("The witness is {state}."), parts, fix));
         return failed.into_iter().collect();
     }
     // An odd number of nodes cannot tie. Newer versions switch the witness's vote off then (facts: quorum §1).
@@ -113,6 +114,8 @@ fn flaw(site: &Site<'_>, id: VmId) -> Option<Finding> {
         let place = world.hosts[host].switches.iter().position(is_external);
         let text = format!("{name} is not connected to a virtual switch that has a cable.");
         (text, place.map(|place| vms::connect(world, id, place)))
+    } else if vm.group.and_then(|it| world.group(it)).is_some_and(|it| it.state == GroupState::Failed) {
+        (format!("{name} has failed."), Some(vms::start(world, id)))
     } else if world.is_cut_off(id) {
         (format!("The users of {name} cannot reach it."), None)
     } else {

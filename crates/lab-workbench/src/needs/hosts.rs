@@ -157,7 +157,7 @@ fn miswired_switches(site: &Site<'_>, host: HostId) -> Vec<Finding> {
     world.hosts[host].switches.iter().enumerate().filter_map(finding).collect()
 }
 
-/// Gives a host the switches of the first host that has any. A switch under another name is renamed.
+/// Gives a host the first switch that it lacks. Of two names for one switch, the earlier host's name stays.
 fn fix_switch(site: &Site<'_>, host: HostId) -> Option<Gesture> {
     let world = site.world;
     let has = |host: HostId, name: &Name| world.hosts[host].switches.iter().any(|it| it.name == *name);
@@ -166,8 +166,12 @@ fn fix_switch(site: &Site<'_>, host: HostId) -> Option<Gesture> {
     let mut own = world.hosts[host].switches.iter();
     let misnamed =
         own.position(|it| is_external(it.kind) == is_external(wanted.kind) && !has(owner, &it.name));
+    let is_newer = |place: usize| {
+        let name = &world.hosts[host].switches[place].name;
+        site.hosts.iter().find(|it| has(**it, name)).is_some_and(|first| *first > owner)
+    };
     Some(match misnamed {
-        Some(place) if owner < host => windows::rename_switch(world, host, place, wanted.name.clone()),
+        Some(place) if is_newer(place) => windows::rename_switch(world, host, place, wanted.name.clone()),
         Some(place) => {
             let theirs = world.hosts[owner].switches.iter().position(|it| it == wanted)?;
             windows::rename_switch(world, owner, theirs, world.hosts[host].switches[place].name.clone())

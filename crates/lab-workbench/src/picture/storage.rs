@@ -42,7 +42,11 @@ pub(super) fn array(world: &World, id: ArrayId, networks: &[NetworkId]) -> Array
         ArrayKind::FibreChannel => "Fibre Channel",
         ArrayKind::Smb => "SMB file server",
     };
-    let note = format!("{kind}, {} free", lab_text::bytes(world.pool_free(id).0));
+    let has_zones = array.kind == ArrayKind::FibreChannel && !array.is_direct();
+    let zoned =
+        || lab_text::counted(world.hosts.ids().filter(|it| way::is_zoned(world, *it, id)).count(), "host");
+    let zones = if has_zones { format!(", zoned with {}", zoned()) } else { String::new() };
+    let note = format!("{kind}, {} free{zones}", lab_text::bytes(world.pool_free(id).0));
     ArrayCard {
         tile: Tile::new(Part::Array(id), &array.name, note, array_mark(world, id).0),
         buses: array.portals().filter_map(|portal| networks.iter().position(|it| *it == portal)).collect(),

@@ -145,7 +145,11 @@ impl Bench {
         while let Some(gesture) = needs::next_step(&self.session, self.version)? {
             self.perform(&gesture);
             steps.push(gesture.label);
-            assert!(steps.len() < 300, "Show me goes in a circle: {:?}", &steps[280..]);
+            assert!(
+                steps.len() < 300,
+                "Show me goes in a circle:\n{}",
+                lab_shell::scenario::write(&self.session)
+            );
         }
         Ok(steps)
     }

@@ -119,6 +119,8 @@ fn check(seed: u64) -> bool {
         assert!(!problem.fact.is_empty() && !problem.remedy.is_empty());
         return false;
     }
+    // A VM that has just got its disk back goes on a moment later.
+    bench.pass(30);
     let world = bench.session.world();
     let findings = world.findings(&world.hosts.ids().collect::<Vec<_>>());
     assert!(findings.iter().all(|it| it.outcome != Outcome::Failed), "{findings:?}");

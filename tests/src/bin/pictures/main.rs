@@ -8,7 +8,7 @@ use lab_tests::browser::{Key, Setup, Tab, in_browser_with};
 
 /// The name, the console line, the panel, and the words that appear once the picture is ready.
 const PICTURES: [(&str, &str, &str, [&str; 2]); 7] = [
-    ("build", "Use-LabPreset two-node-csv -Era 2022", "Build", ["Masking allows", "Then prove it"]),
+    ("build", HALF_BUILT, "Build", ["Masking allows", "HV2 is not allowed to see Volume1"]),
     (
         "migration",
         "Move-ClusterVirtualMachineRole SQL1 -Node HV2 -MigrationType Live -Wait 0; Wait-Lab 16s",
@@ -46,6 +46,16 @@ const PICTURES: [(&str, &str, &str, [&str; 2]); 7] = [
         ["00:07:00.000", "4 of 4 hosts up"],
     ),
 ];
+
+/// Two hosts, of which only one may see the large LUN.
+const HALF_BUILT: &str = "Use-LabPreset empty; $both = 'HV1', 'HV2'; $both | % { New-LabHost $_ }; \
+    'Public', 'Heartbeat', 'iSCSI' | % { $n += 1; New-LabNetwork $_ -Subnet \"10.0.$n.0/24\"; Add-LabNic $both -Network $_ }; \
+    $both | % { Install-WindowsFeature Hyper-V, Failover-Clustering -ComputerName $_ -Restart }; Wait-Lab 2m; \
+    New-VMSwitch Users -NetAdapterName Public -ComputerName $both; New-LabArray ARRAY1 -Kind iSCSI -Pool 4TB -Network iSCSI; \
+    New-LabLun ARRAY1 Quorum 1GB; New-LabLun ARRAY1 Volume1 500GB; Grant-LabLun Quorum -To $both; Grant-LabLun Volume1 -To HV1; \
+    New-LabIscsiTarget ARRAY1 -Lun Quorum, Volume1 -AllowMultipleConnections; \
+    icm $both { New-IscsiTargetPortal ARRAY1; Get-IscsiTarget | Connect-IscsiTarget -IsPersistent $true }; \
+    icm HV1 { Set-Disk 1 -IsOffline $false; Initialize-Disk 1; New-Partition 1 -UseMaximumSize | Format-Volume }; Clear-Host";
 
 fn main() {
     for (name, line, panel, words) in PICTURES {

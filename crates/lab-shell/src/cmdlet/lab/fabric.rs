@@ -93,7 +93,11 @@ fn new_zone(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 
 /// One HBA as `HOST/HBA`, or all that a host has on the fabric.
 fn initiators(world: &World, fabric: NetworkId, given: &str) -> Result<Vec<NicId>, ErrorRecord> {
-    if let Some((host, hba)) = given.split_once('/') {
+    // The name of a host may have a slash too.
+    let mut splits = given.match_indices('/').map(|(at, _)| (&given[..at], &given[at + 1..]));
+    if let Some((host, hba)) =
+        splits.find(|(host, _)| find::host(world, host).is_ok()).or(given.split_once('/'))
+    {
         return find::nic(world, find::host(world, host)?, hba).map(|nic| vec![nic]);
     }
     let host = find::host(world, given)?;

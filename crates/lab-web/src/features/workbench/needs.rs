@@ -18,7 +18,8 @@ impl Painter<'_> {
     }
 
     pub(super) fn needs(&self) -> Html {
-        let is_ready = self.view.offers_help && self.next_need().is_none();
+        // Without a report, the row under the picture says it.
+        let is_ready = self.view.offers_help && self.next_need().is_none() && self.report().is_some();
         html! {
             <section aria-labelledby="bench-needs">
                 <h2 id="bench-needs">{ "Ready for a cluster?" }</h2>
