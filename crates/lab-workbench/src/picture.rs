@@ -10,7 +10,7 @@ use lab_world::World;
 
 pub use self::hosts::{HostCard, Port};
 pub use self::storage::{ArrayCard, Stage, Way};
-use crate::{Gesture, Part, defaults};
+use crate::{Gesture, Part, defaults, way};
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Picture {
@@ -18,6 +18,24 @@ pub struct Picture {
     pub groups: Vec<Group>,
     pub networks: Vec<Bus>,
     pub arrays: Vec<ArrayCard>,
+    /// Says what a large lab has beyond the picture.
+    pub left_out: Option<String>,
+}
+
+/// The picture shows this many hosts and this many LUNs: the newest, on which a builder works.
+const MOST_SHOWN: usize = 12;
+
+fn newest<T>(all: impl Iterator<Item = T>) -> Vec<T> {
+    let mut all = Vec::from_iter(all);
+    all.split_off(all.len().saturating_sub(MOST_SHOWN))
+}
+
+fn left_out(world: &World) -> Option<String> {
+    let counts = [(world.hosts.len(), "host"), (way::luns(world).count(), "LUN")];
+    let rests = counts.into_iter().filter(|(count, _)| *count > MOST_SHOWN);
+    let rests = Vec::from_iter(rests.map(|(count, what)| lab_text::counted(count - MOST_SHOWN, what)));
+    (!rests.is_empty())
+        .then(|| format!("Not shown: {}. The other tabs show everything.", rests.join(" and ")))
 }
 
 /// A part that can be selected or dragged.
@@ -97,6 +115,7 @@ impl Picture {
                 .map(|id| storage::array(world, id, &ids))
                 .chain(storage::pool(world))
                 .collect(),
+            left_out: left_out(world),
         }
     }
 

@@ -212,6 +212,9 @@ impl<'a> Learner<'a> {
         };
         point(place)?;
         self.tab.pick_up(Pointer::Mouse, point(part)?);
+        // Near an edge, the picture would scroll away under the pointer.
+        let centre = "document.querySelector(`#bench [data-name=\"${arguments[0]}\"]`).scrollIntoView({ block: 'center' })";
+        self.tab.script(centre, &[json!(place)]);
         let end = point(place)?;
         self.tab.point(Pointer::Mouse, Motion::Move, end);
         let refusal: Option<String> = self.see("refusalOfDrop", &[]);

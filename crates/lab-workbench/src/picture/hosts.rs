@@ -48,13 +48,12 @@ impl HostCard {
     }
 }
 
-/// Every host, with its cluster.
+/// Each host of the picture, with its cluster.
 pub(super) fn cards(world: &World, networks: &[NetworkId]) -> Vec<(Option<ClusterId>, HostCard)> {
     let mut vms = vec![Vec::new(); world.hosts.next_id().0 as usize];
     Placement::of(world).iter().for_each(|(vm, host, state)| vms[host.0 as usize].push((vm, state)));
-    world
-        .hosts
-        .ids()
+    super::newest(world.hosts.ids())
+        .into_iter()
         .map(|id| (world.cluster_of(id), card(world, id, &vms[id.0 as usize], networks)))
         .collect()
 }

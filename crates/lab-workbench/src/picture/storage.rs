@@ -50,7 +50,8 @@ pub(super) fn array(world: &World, id: ArrayId, networks: &[NetworkId]) -> Array
     ArrayCard {
         tile: Tile::new(Part::Array(id), &array.name, note, array_mark(world, id).0),
         buses: array.portals().filter_map(|portal| networks.iter().position(|it| *it == portal)).collect(),
-        ways: way::luns(world)
+        ways: super::newest(way::luns(world))
+            .into_iter()
             .filter(|lun| world.luns[*lun].array == id)
             .map(|lun| way_of(world, lun))
             .collect(),

@@ -151,6 +151,16 @@ fn a_disk_is_passed_through_only_while_it_is_offline() {
 }
 
 #[test]
+fn a_large_lab_shows_its_newest_hosts_and_counts_the_rest() {
+    let version = WindowsVersion::Ws2022;
+    let mut bench = Bench::new(Preset::Datacenter { nodes: 17, luns: 1, vms: 1, version }, version);
+    bench.add("Host");
+    let picture = bench.picture();
+    assert_eq!(picture.hosts().last().map(|it| it.tile.name.as_str()), Some("HV1"));
+    assert_eq!(picture.left_out.as_deref(), Some("Not shown: 6 hosts. The other tabs show everything."));
+}
+
+#[test]
 fn parts_can_be_removed_again() {
     let mut bench = Bench::with_disks();
     bench.drag("Virtual machine", "HV1");

@@ -45,6 +45,7 @@ impl Painter<'_> {
                         </div>
                         { for picture.networks.iter().enumerate().map(|(row, bus)| self.bus(row, bus)) }
                         { for picture.arrays.iter().enumerate().map(|(place, array)| self.array(place, array)) }
+                        if let Some(text) = &picture.left_out { <p class="quiet small left-out">{ text }</p> }
                     }
                 </div>
             </section>
