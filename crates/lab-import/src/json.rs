@@ -3,12 +3,13 @@
 use serde_json::{Map, Value, json};
 
 use crate::events::Fact;
+use crate::events::FactKind::{self, *};
 use crate::inventory::{Datum, Kind, Row};
 use crate::story::{self, Incident, Story};
 use crate::{FileReport, Findings, Source};
 
 /// Facts that only announce or repeat what another one says.
-const ECHOES: [&str; 4] = ["connected", "all-routes-down", "vote-missing", "stop-asked"];
+const ECHOES: [FactKind; 4] = [Connected, AllRoutesDown, VoteMissing, StopAsked];
 
 impl Kind {
     /// The kinds of every cluster, each with the name of its rows.

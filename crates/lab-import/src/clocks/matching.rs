@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::events::Fact;
+use crate::events::FactKind::{self, *};
 use crate::story::Nodes;
 
 const MINUTE: i64 = 60_000;
@@ -15,26 +16,26 @@ const CANDIDATES_MAX: usize = 500;
 /// The vote of an event that has only one candidate. With more, it is divided.
 const VOTE: usize = 1000;
 const LEAD_MIN: usize = VOTE / 5;
-const NODE_LOSS: &str = "node-removed";
+const NODE_LOSS: FactKind = NodeRemoved;
 /// Several nodes report these at the same time. Anything else happens on one node, and may follow a schedule there.
-const SHARED: [&str; 12] = [
+const SHARED: [FactKind; 12] = [
     NODE_LOSS,
-    "view",
-    "quorum-lost-here",
-    "node-quarantined",
-    "node-evicted",
-    "isolation-ended",
-    "shutdown-in-order",
-    "network-down",
-    "network-partitioned",
-    "interface-failed",
-    "interface-unreachable",
-    "role-moving",
+    View,
+    QuorumLostHere,
+    NodeQuarantined,
+    NodeEvicted,
+    IsolationEnded,
+    ShutdownInOrder,
+    NetworkDown,
+    NetworkPartitioned,
+    InterfaceFailed,
+    InterfaceUnreachable,
+    RoleMoving,
 ];
 
 /// The events of one timeline, by their kind and their time on it.
 #[derive(Default)]
-pub(super) struct Reference<'a>(BTreeMap<(&'static str, i64), Vec<&'a Fact>>);
+pub(super) struct Reference<'a>(BTreeMap<(FactKind, i64), Vec<&'a Fact>>);
 
 impl<'a> Reference<'a> {
     pub(super) fn add(&mut self, fact: &'a Fact, millis: i64) {
@@ -76,10 +77,10 @@ fn zone_offset(millis: i64) -> Option<i64> {
 }
 
 /// A cluster.log and the System log report the loss of a node in different ways.
-fn kind(fact: &Fact) -> &'static str {
+fn kind(fact: &Fact) -> FactKind {
     match fact.says {
-        "node-isolated" | "connection-lost" => NODE_LOSS,
-        "view" if fact.detail.as_ref().is_some_and(|downers| !downers.is_empty()) => NODE_LOSS,
+        NodeIsolated | ConnectionLost => NODE_LOSS,
+        View if fact.detail.as_ref().is_some_and(|downers| !downers.is_empty()) => NODE_LOSS,
         other => other,
     }
 }
@@ -95,7 +96,7 @@ fn may_be_same(one: &Fact, other: &Fact) -> bool {
     let is_contradicted = same_subject == Some(false)
         || loses_writer
         || are_equal(&one.to, &other.to) == Some(false)
-        || one.says == "view" && other.says == "view" && one.members != other.members;
+        || one.says == View && other.says == View && one.members != other.members;
     !is_contradicted && (SHARED.contains(&kind(one)) || same_writer.or(same_subject) == Some(true))
 }
 

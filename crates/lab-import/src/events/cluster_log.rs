@@ -11,25 +11,25 @@ use super::{
 };
 use crate::Source;
 use crate::clocks::FileClock;
+use crate::events::FactKind::{self, *};
 use crate::inventory::{Datum, Kind, Row};
 use crate::log::{FileLog, Level, NewLine};
 
 /// The kinds of fact that may name a node by its id.
-const OF_NODES: [&str; 5] =
-    ["witness-won", "connection-lost", "connect-failed", "shutdown-in-order", "node-joined"];
+const OF_NODES: [FactKind; 5] = [WitnessWon, ConnectionLost, ConnectFailed, ShutdownInOrder, NodeJoined];
 /// Several components report these within a second.
-const ECHOED: [&str; 11] = [
-    "quorum-lost-here",
-    "service-stopped",
-    "stop-asked",
-    "view",
-    "joined-here",
-    "route-down",
-    "connection-lost",
-    "address-lost",
-    "vote-missing",
-    "voters",
-    "heartbeat-limit",
+const ECHOED: [FactKind; 11] = [
+    QuorumLostHere,
+    ServiceStopped,
+    StopAsked,
+    View,
+    JoinedHere,
+    RouteDown,
+    ConnectionLost,
+    AddressLost,
+    VoteMissing,
+    Voters,
+    HeartbeatLimit,
 ];
 
 const FROM_LAB: &str = "The lab wrote this cluster.log with only the events of the cluster service; for those of hosts and storage, run Get-ClusterInventory.ps1 in the lab and bring its file.";
@@ -197,7 +197,7 @@ impl ClusterLog {
         // The message of a failed migration says so twice before it gives the reason.
         let goes_on = |new: &Fact| {
             self.is_fact_open
-                && new.says == "migration-failed"
+                && new.says == MigrationFailed
                 && new.id.is_none()
                 && self.facts.last().is_some_and(|it| it.says == new.says)
         };
@@ -317,21 +317,21 @@ impl ClusterLog {
     /// Both sides write `Join Succeeded`. The view tells who is new, or else that the writer has just started.
     fn tell_joiner(&mut self, fact: &mut Fact) {
         match fact.says {
-            "service-running" | "quorum-lost-here" => self.is_outside = true,
-            "view" => {
+            ServiceRunning | QuorumLostHere => self.is_outside = true,
+            View => {
                 self.is_outside =
                     fact.source.text.contains("joiner=true") && !fact.source.text.contains("form=true")
             }
-            "node-joined" if std::mem::take(&mut self.is_outside) => {
-                (fact.says, fact.about) = ("joined-here", None)
+            NodeJoined if std::mem::take(&mut self.is_outside) => {
+                (fact.says, fact.about) = (JoinedHere, None)
             }
-            "node-joined" => {
-                let view = self.facts.iter().rev().take(50).find(|old| old.says == "view");
+            NodeJoined => {
+                let view = self.facts.iter().rev().take(50).find(|old| old.says == View);
                 let text =
                     view.map(|view| view.source.text.as_str()).filter(|it| it.contains("joiner=false"));
                 let joiners = text.and_then(|text| between(text, "joiners=(", ")")).unwrap_or_default();
                 if joiners.split(' ').all(|id| fact.about != Some(node_with_id(id))) {
-                    fact.says = "connected";
+                    fact.says = Connected;
                 }
             }
             _ => (),
@@ -345,10 +345,10 @@ fn name_disk_owners(facts: &mut [Fact]) {
     const NEAR_MILLIS: u64 = 5_000;
     for index in 0..facts.len() {
         let fact = &mut facts[index];
-        let is_of_lab = (fact.says, fact.id) == ("disk-missing", Some(1069));
+        let is_of_lab = (fact.says, fact.id) == (DiskMissing, Some(1069));
         let Some(number) = fact.about.take_if(|_| is_of_lab) else { continue };
         let (disk, at) = (Some(format!("Cluster Disk {number}")), fact.at);
-        let is_move = |it: &&Fact| it.says == "role-moving" && it.about == disk;
+        let is_move = |it: &&Fact| it.says == RoleMoving && it.about == disk;
         let next = facts[index..].iter().take(500).find(is_move).map(|it| (it.at, &it.from));
         let last = facts[..index].iter().rev().take(500).find(is_move).map(|it| (it.at, &it.to));
         let moves = next.into_iter().chain(last).map(|(time, node)| (time.millis.abs_diff(at.millis), node));

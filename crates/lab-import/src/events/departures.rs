@@ -4,28 +4,26 @@
 
 use super::Fact;
 use crate::MOST_NODES;
+use crate::events::FactKind::*;
 
-/// The lab's list of members. No such fact leaves this module.
-const MEMBERS: &str = "members";
-
-/// Replaces the lists in the facts of one log by the exits that no other line reports.
+/// Replaces the lists in the facts of one log by the exits that no other line reports. No list is left.
 pub(super) fn in_place_of_lists(facts: Vec<Fact>) -> Vec<Fact> {
     let (mut told, mut known, mut reported) = (Vec::new(), None, Vec::new());
     let mut facts = facts.into_iter();
     while let Some(fact) = facts.next() {
         match fact.says {
-            MEMBERS => {
+            Members => {
                 let now = members(&fact);
                 let mut gone = known.take().unwrap_or_else(|| missed_next(facts.as_slice()));
                 gone.retain(|node| !now.contains(node) && !reported.contains(node));
                 gone.truncate(super::FACTS_MAX.saturating_sub(told.len()));
-                let exit = |node| Fact { says: "node-left", about: Some(node), ..fact.clone() };
+                let exit = |node| Fact { says: NodeLeft, about: Some(node), ..fact.clone() };
                 told.extend(gone.into_iter().map(exit));
                 (known, reported) = (Some(now), Vec::new());
                 continue;
             }
-            "service-running" => known = Some(Vec::new()),
-            "node-removed" | "node-evicted" => reported.extend(fact.about.clone()),
+            ServiceRunning => known = Some(Vec::new()),
+            NodeRemoved | NodeEvicted => reported.extend(fact.about.clone()),
             _ => (),
         }
         told.push(fact);
@@ -41,7 +39,7 @@ fn members(list: &Fact) -> Vec<String> {
 
 /// A short log lacks the list before its first one. A node whose routes end afterwards was on it.
 fn missed_next(later: &[Fact]) -> Vec<String> {
-    let routes = later.iter().take_while(|it| it.says != MEMBERS).filter(|it| it.says == "route-down");
+    let routes = later.iter().take_while(|it| it.says != Members).filter(|it| it.says == RouteDown);
     let nodes: std::collections::BTreeSet<_> = routes.filter_map(|it| it.about.clone()).collect();
     nodes.into_iter().take(MOST_NODES).collect()
 }

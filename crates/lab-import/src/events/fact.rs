@@ -2,8 +2,9 @@
 
 use serde_json::{Value, json};
 
-use super::Time;
+use super::FactKind::{self, *};
 use super::log_line::{LogLine, words_of_lab};
+use super::{Kinds, Time};
 use crate::Source;
 
 /// The statement of one event or line.
@@ -13,8 +14,7 @@ pub struct Fact {
     /// The node that wrote it, if the file says.
     pub on: Option<String>,
     pub id: Option<u32>,
-    /// The kind of fact, such as `node-removed`.
-    pub says: &'static str,
+    pub says: FactKind,
     /// The node, role, volume or network that it names.
     pub about: Option<String>,
     /// Where a role came from, or where a disk was missed.
@@ -35,6 +35,10 @@ pub struct Fact {
 }
 
 impl Fact {
+    pub fn is(&self, kinds: impl Kinds) -> bool {
+        kinds.include(self.says)
+    }
+
     /// Whether it is a line of the lab's own `Get-ClusterLog`, which has no process or thread.
     pub fn is_from_lab(&self) -> bool {
         let text = &self.source.text;
@@ -44,7 +48,7 @@ impl Fact {
     /// Whether a drive of a pool failed or was lost. Storage Spaces also logs this for each drive of a node that restarts
     /// (facts: s2d L2).
     pub fn is_of_drive(&self) -> bool {
-        self.says == "storage-error" && matches!(self.id, Some(203 | 205))
+        self.says == StorageError && matches!(self.id, Some(203 | 205))
     }
 
     /// Whether it says that the drive is in this node, as the lab's own events do.
@@ -55,9 +59,9 @@ impl Fact {
     /// Only the fields that the file gives.
     pub fn json(&self) -> Value {
         without_nulls(json!({
-            "at": self.at.json(), "on": self.on, "id": self.id, "says": self.says,
+            "at": self.at.json(), "on": self.on, "id": self.id, "says": self.says.name(),
             "about": self.about, "from": self.from, "to": self.to,
-            "members": (self.says == "view").then_some(&self.members),
+            "members": (self.says == View).then_some(&self.members),
             "until": self.until.map(|until| until.to_string()),
             "code": self.id.and(self.code.as_ref()),
         }))

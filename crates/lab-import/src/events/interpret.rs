@@ -4,7 +4,8 @@ use std::borrow::Cow;
 
 use super::log_line::resource_words;
 use super::pattern::{CLUSTERING, LAB_TABLE, Pattern, TABLE, Values};
-use super::{EventRecord, Fact, LogLine, Time, has_any, short_name};
+use super::{ABOUT_NODE, EventRecord, Fact, LogLine, OF_LINK, Time, has_any, short_name};
+use crate::events::FactKind::*;
 use crate::log::Level;
 
 const CLUSTER: [&str; 7] = ["cluster", "clúster", "clussvc", "кластер", "클러스터", "群集", "クラスター"];
@@ -16,11 +17,22 @@ pub(super) fn line(line: &LogLine<'_>, at: Time) -> Option<Fact> {
     let speaker = || resource_words(&message).map(|(name, _)| name.map(str::to_owned));
     match TABLE.find(&message) {
         // The drivers' few words also occur in the components' chatter.
-        Some((pattern, _)) if pattern.says.starts_with("link") && message.starts_with('[') => None,
+        Some((pattern, _)) if OF_LINK.contains(&pattern.says) && message.starts_with('[') => None,
         Some((pattern, values)) => {
             let fact = fact(pattern, &values, at, &quoted_names(&message));
-            let about =
-                fact.about.clone().or_else(|| speaker().filter(|_| fact.says.starts_with("resource"))?);
+            let about = fact.about.clone().or_else(|| {
+                speaker().filter(|_| {
+                    fact.is([
+                        ResourceFailed,
+                        ResourceHung,
+                        ResourceError,
+                        ResourceOnline,
+                        ResourceStopping,
+                        ResourceRestarted,
+                        ResourceMoved,
+                    ])
+                })?
+            });
             let id = pattern.ids.first().copied().filter(|_| !message.starts_with('['));
             with_kind_of_link(Fact { id, about, ..fact }, "", &message)
         }
@@ -31,9 +43,9 @@ pub(super) fn line(line: &LogLine<'_>, at: Time) -> Option<Fact> {
             && message.contains("' because of '")
             && speaker().is_none() =>
         {
-            Some(Fact { at, says: "component-error", ..Fact::default() })
+            Some(Fact { at, says: ComponentError, ..Fact::default() })
         }
-        None => Some(Fact { at, says: "resource-error", about: speaker()?, ..Fact::default() }),
+        None => Some(Fact { at, says: ResourceError, about: speaker()?, ..Fact::default() }),
     }
 }
 
@@ -58,7 +70,7 @@ pub(super) fn event(record: &EventRecord, at: Time) -> Option<Fact> {
     let is_only_in_name = |it: &Pattern| {
         let bare =
             || quoted_names(&words).iter().fold(words.clone(), |text, name| text.replacen(name, "", 1));
-        it.needs_both && it.says == "migration-failed" && it.values(&bare()).is_none()
+        it.needs_both && it.says == MigrationFailed && it.values(&bare()).is_none()
     };
     let own = TABLE
         .patterns
@@ -70,9 +82,9 @@ pub(super) fn event(record: &EventRecord, at: Time) -> Option<Fact> {
     let names: Vec<_> = quoted.iter().copied().chain(record.data.iter().map(String::as_str)).collect();
     let mut fact = Fact { id: Some(id), ..fact(pattern, &values, at, &names) };
     fact.about = fact.about.take().or_else(|| match fact.says {
-        "link-down" | "link-up" => adapter(record),
-        "heartbeats-missed" | "route-down" => remote_address(&record.message),
-        "migration-failed" => {
+        LinkDown | LinkUp => adapter(record),
+        HeartbeatsMissed | RouteDown => remote_address(&record.message),
+        MigrationFailed => {
             names.first().map(|name| (*name).to_owned()).or_else(|| line_of_lab(&message, at)?.about)
         }
         _ => None,
@@ -148,14 +160,14 @@ fn is_of_cluster_service(record: &EventRecord) -> bool {
 
 /// The link of an HBA belongs to the storage. Emulex's manual names elxfc and elxcna; the other drivers are assumed.
 fn with_kind_of_link(fact: Fact, provider: &str, message: &str) -> Option<Fact> {
-    let is_of_hba = fact.says.starts_with("link")
+    let is_of_hba = fact.is(OF_LINK)
         && (has_any(&provider.to_lowercase(), &["elxfc", "elxcna", "elxstor", "ql2", "bfad", "fcoe"])
             || message.to_lowercase().contains("fibre channel"));
     if !is_of_hba {
         return Some(fact);
     }
     let detail = Some("a Fibre Channel link went down".to_owned());
-    (fact.says == "link-down").then_some(Fact { says: "storage-error", about: None, detail, ..fact })
+    (fact.says == LinkDown).then_some(Fact { says: StorageError, about: None, detail, ..fact })
 }
 
 /// Whether it is a whole English message that names no part of a cluster.
@@ -199,9 +211,9 @@ fn fact(pattern: &Pattern, values: &Values<'_>, at: Time, names: &[&str]) -> Fac
         Some(tidy(text).to_owned()).filter(|value| !value.is_empty() && !is_cut(text))
     };
     let name: fn(&str) -> &str = match says {
-        "heartbeats-missed" | "route-down" | "all-routes-down" | "address-lost" => address,
-        "connection-lost" | "connect-failed" | "witness-won" | "shutdown-in-order" | "drain-failed" => node,
-        _ if says.starts_with("node-") => node,
+        HeartbeatsMissed | RouteDown | AllRoutesDown | AddressLost => address,
+        ConnectionLost | ConnectFailed | WitnessWon | ShutdownInOrder | DrainFailed => node,
+        _ if ABOUT_NODE.contains(&says) => node,
         _ => |text| text.trim_matches('\''),
     };
     let ids = value("members", str::trim).unwrap_or_default();
@@ -213,7 +225,7 @@ fn fact(pattern: &Pattern, values: &Values<'_>, at: Time, names: &[&str]) -> Fac
         from: value("from", node),
         to: value("to", node),
         members: ids.split([' ', ',']).filter_map(|id| id.parse().ok()).take(65).collect(),
-        until: (says == "node-quarantined").then(until).flatten(),
+        until: (says == NodeQuarantined).then(until).flatten(),
         code: value("code", code),
         detail: value("detail", name).or(pattern.reason.map(str::to_owned)),
         ..Fact::default()

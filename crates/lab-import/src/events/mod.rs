@@ -6,6 +6,7 @@ mod departures;
 mod evtx;
 mod fact;
 mod interpret;
+mod kind;
 mod log_line;
 mod log_tables;
 mod pattern;
@@ -24,6 +25,8 @@ use std::collections::BTreeMap;
 pub(crate) use cluster_log::ClusterLog;
 pub use fact::Fact;
 pub(crate) use fact::without_nulls;
+pub use kind::{ABOUT_NODE, FactKind, Kinds, OF_WITNESS};
+pub(crate) use kind::{ERRORS, OF_LINK, OF_SERVICE, OF_STORAGE_PATH};
 pub(crate) use log_line::LogLine;
 use record::EventRecord;
 pub(crate) use record::SlashDates;
@@ -103,7 +106,7 @@ pub(crate) fn from_evtx(file: usize, bytes: &[u8]) -> Evidence {
 pub(crate) fn sort(facts: &mut [Fact]) {
     // Lines without a time keep their order. An eviction may follow the drain of its node in the same instant.
     fn rank(fact: &Fact) -> Option<(bool, &Option<String>)> {
-        fact.at.is_known().then(|| (fact.says == "node-evicted", &fact.on))
+        fact.at.is_known().then(|| (fact.is(FactKind::NodeEvicted), &fact.on))
     }
     facts.sort_by(|a, b| a.at.cmp(&b.at).then_with(|| rank(a).cmp(&rank(b))));
 }

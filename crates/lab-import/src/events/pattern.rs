@@ -4,6 +4,8 @@ use std::sync::LazyLock;
 
 use aho_corasick::{AhoCorasick, AhoCorasickKind};
 
+use super::{FactKind, OF_LINK};
+
 pub(super) const ROWS: &str = include_str!("patterns.txt");
 pub(super) const CLUSTERING: &str = "failoverclust";
 /// Longer keys only make the automaton larger.
@@ -20,7 +22,7 @@ pub(super) struct Table {
 
 /// A row, with one of its wordings.
 pub(super) struct Pattern {
-    pub(super) says: &'static str,
+    pub(super) says: FactKind,
     pub(super) providers: Vec<&'static str>,
     pub(super) ids: Vec<u32>,
     /// Neither the id nor the words are enough alone.
@@ -73,7 +75,7 @@ impl Pattern {
             let providers: Vec<_> = events.clone().filter(|it| it.starts_with(char::is_alphabetic)).collect();
             let mut pieces = words.split('{');
             Pattern {
-                says: cells[0],
+                says: FactKind::named(cells[0]).expect("each row begins with a kind of fact"),
                 providers: if providers.is_empty() { vec![CLUSTERING] } else { providers },
                 ids: events.filter_map(|id| id.parse().ok()).collect(),
                 needs_both: cells[1].ends_with('+'),
@@ -97,7 +99,7 @@ impl Pattern {
     pub(super) fn values<'a>(&self, message: &'a str) -> Option<Values<'a>> {
         let lower = message.to_ascii_lowercase();
         // "link down" also begins "link download".
-        let is_short = self.holes.is_empty() && self.says.starts_with("link");
+        let is_short = self.holes.is_empty() && OF_LINK.contains(&self.says);
         let mut ends = lower.match_indices(&self.start).map(|(at, words)| at + words.len());
         let mut at = ends.find(|end| !is_short || !message[*end..].starts_with(char::is_lowercase))?;
         let mut values = Vec::new();

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use super::{
     Evidence, FACTS_MAX, Fact, LINE_BYTES_MAX, LogLine, Time, has_any, interpret, short_name, source, time,
 };
+use crate::events::FactKind::*;
 use crate::log::{FileLog, Level, NewLine};
 
 #[derive(Clone, Debug, Default)]
@@ -276,7 +277,7 @@ fn date_order(records: &[EventRecord], reads: &mut Vec<(&'static str, String)>) 
 
 fn name_writer(facts: &mut [Fact], lines: &mut FileLog, reads: &mut Vec<(&'static str, String)>) {
     let only = |mut names: BTreeSet<String>| names.pop_first().filter(|_| names.is_empty());
-    let joiners = || facts.iter().filter(|fact| fact.says == "join-failed" && fact.about.is_some());
+    let joiners = || facts.iter().filter(|fact| fact.says == JoinFailed && fact.about.is_some());
     if facts.iter().all(|fact| fact.on.is_none())
         && let Some(id) = joiners().find_map(|fact| fact.id)
         && let Some(writer) = only(joiners().filter_map(|fact| fact.about.clone()).collect())

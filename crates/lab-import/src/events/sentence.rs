@@ -3,7 +3,8 @@
 use lab_text::listed;
 
 use super::log_line::{resource_words, words_of_lab};
-use super::{Fact, LogLine, Time, has_any, node_with_id, status};
+use super::{ERRORS, Fact, LogLine, Time, has_any, node_with_id, status};
+use crate::events::FactKind::*;
 
 /// Sentences that begin like this give general advice, and say nothing of the case.
 const ADVICE: [&str; 14] = [
@@ -50,20 +51,20 @@ impl Fact {
     pub fn sentence(&self) -> String {
         let writer = self.on.as_deref().unwrap_or("This host");
         let sentence = match self.says {
-            "resource-error" => {
+            ResourceError => {
                 let kind = super::between(&self.source.text, "[RES]", ":").filter(|kind| kind.len() < 40);
                 let unnamed =
                     kind.map_or("A resource".to_owned(), |kind| format!("The {} resource", kind.trim()));
                 format!("{} reported{}.", self.about.as_ref().unwrap_or(&unnamed), self.reported())
             }
-            "service-error" | "component-error" => {
+            ServiceError | ComponentError => {
                 format!(
                     "The cluster service of {} reported{}.",
                     self.on.as_deref().unwrap_or("this host"),
                     self.reported()
                 )
             }
-            "heartbeat-limit" => format!("{writer} {}.", self.deed()),
+            HeartbeatLimit => format!("{writer} {}.", self.deed()),
             _ => format!("{writer} {}{}.", self.deed(), self.code_clause()),
         };
         crate::story::capitalised(sentence)
@@ -71,7 +72,7 @@ impl Fact {
 
     /// What follows “reported”: the reason in our words, the message in its own, and the meaning of its code.
     pub(crate) fn reported(&self) -> String {
-        let reason = self.detail.as_ref().filter(|_| self.says.ends_with("-error"));
+        let reason = self.detail.as_ref().filter(|_| self.is(ERRORS));
         let quote = self.quote();
         let code = match status::find(&quote) {
             Some((code, meaning)) => format!(" (code {code}: {meaning})"),
@@ -94,7 +95,7 @@ impl Fact {
 
     /// The lab reports a move when it is over.
     pub(crate) fn is_end_of_move(&self) -> bool {
-        self.says == "role-moving" && self.source.text.contains(" moved from ")
+        self.says == RoleMoving && self.source.text.contains(" moved from ")
     }
 
     /// Whether the table or the list of codes explains an error.
@@ -109,8 +110,8 @@ impl Fact {
     /// Whether it is told in its own words, and this line is among them.
     pub(super) fn quotes(&self, line: &str) -> bool {
         let is_quoted = match self.says {
-            "resource-error" | "service-error" | "component-error" | "storage-error" => true,
-            "migration-failed" => self.is_worth_quoting(),
+            ResourceError | ServiceError | ComponentError | StorageError => true,
+            MigrationFailed => self.is_worth_quoting(),
             _ => false,
         };
         is_quoted && self.quote().contains(line.trim_end_matches('.'))
@@ -120,7 +121,7 @@ impl Fact {
         let Some(code) = &self.code else { return String::new() };
         let meaning = match self.says {
             // USER_MODE_HEALTH_MONITOR, the one stop error that the cluster raises itself.
-            "stop-error" => code
+            StopError => code
                 .trim_start_matches(['0', 'x'])
                 .eq_ignore_ascii_case("9e")
                 .then_some("a watched process, such as the cluster service or RHS, did not answer in time"),
@@ -142,127 +143,128 @@ impl Fact {
         let name = |id: &u32| if *id == 0 { "the witness".to_owned() } else { node_with_id(id) };
         let members = listed(&self.members.iter().map(name).collect::<Vec<_>>(), "nobody");
         match self.says {
-            "node-removed" => format!("removed {node} from the members of the cluster"),
-            "node-isolated" => format!("marked {node} as isolated: its VMs may keep running, unmonitored"),
-            "node-quarantined" => {
+            NodeRemoved => format!("removed {node} from the members of the cluster"),
+            NodeIsolated => format!("marked {node} as isolated: its VMs may keep running, unmonitored"),
+            NodeQuarantined => {
                 format!(
                     "reported {} in quarantine{}",
                     about("itself"),
                     part("until", &self.until.map(Time::spoken))
                 )
             }
-            "node-left" => format!("no longer listed {node} as a member"),
-            "node-evicted" => format!("reported that {node} was evicted"),
-            "joined-here" => "joined a cluster that was running".into(),
-            "cluster-formed" => "started the cluster: nobody held the quorum".into(),
-            "join-failed" => format!("could not join the cluster{because}"),
-            "connect-failed" if self.detail.is_some() => {
+            NodeLeft => format!("no longer listed {node} as a member"),
+            NodeEvicted => format!("reported that {node} was evicted"),
+            JoinedHere => "joined a cluster that was running".into(),
+            ClusterFormed => "started the cluster: nobody held the quorum".into(),
+            JoinFailed => format!("could not join the cluster{because}"),
+            ConnectFailed if self.detail.is_some() => {
                 format!("could not connect to {node}{because}{}", self.reported())
             }
-            "connect-failed" => format!("could not connect to {node}"),
-            "connected" => {
+            ConnectFailed => format!("could not connect to {node}"),
+            Connected => {
                 let others = about("").split(',').map(str::trim).filter(|it| Some(*it) != self.on.as_deref());
                 format!(
                     "was connected to {}",
                     listed(&others.map(str::to_owned).collect::<Vec<_>>(), "no other node")
                 )
             }
-            "quorum-lost-here" => "lost the quorum".into(),
-            "heartbeats-missed" => format!("missed heartbeats of {node}"),
-            "route-down" => format!("lost a route to {node}"),
-            "connection-lost" => format!("lost its connection to {node}"),
-            "view" => format!("saw a cluster of {members}"),
-            "shutdown-in-order" => format!("noted that {node} was leaving gracefully"),
-            "restart-asked" => "was asked to shut down or restart".into(),
-            "restarted-unexpectedly" => "started again without having shut down".into(),
-            "service-crashed" => "reported that its cluster service ended unexpectedly".into(),
-            "service-stopped" => "reported its cluster service stopped".into(),
-            "service-running" => "started its cluster service".into(),
-            "witness-unhealthy" => "could not use the witness".into(),
-            "witness-not-won" => "did not get the vote of the witness".into(),
-            "witness-won" if self.on == self.about => "got the vote of the witness".into(),
-            "witness-won" => format!("noted that {node} got the vote of the witness"),
-            "newer-data-elsewhere" => {
-                "found that another node or the witness holds a newer configuration".into()
-            }
-            "resource-failed" => format!("reported a failure of {}", about("a resource")),
-            "role-incomplete" => format!("could not bring {role} fully online or offline"),
-            "role-given-up" => format!("stopped failing {role} over"),
-            "node-paused" => format!("reported that {node} was paused"),
-            "node-draining" => format!("reported that the drain of {node} began"),
-            "node-drained" => format!("reported that {node} was drained"),
-            "node-resumed" => format!("reported that {node} was resumed"),
-            "migration-started" => format!("reported that the live migration of {role} began"),
-            "role-moving" if self.is_end_of_move() => format!("reported that {role} moved{route}"),
-            "role-moving" => format!("reported {role} moving{route}"),
-            "role-taken" => format!("was about to complete the move of {role}{route}"),
-            "drain-move-failed" => format!("could not move {role} for a drain"),
-            "drain-failed" => format!("reported that the drain of {node} failed"),
-            "migration-failed" => format!("reported that the live migration of {role} failed"),
-            "switch-missing" => format!("found no virtual switch for {role} on the target"),
-            "disk-missing" if let Some(owner) = self.from.as_ref().filter(|_| self.from != self.on) => {
+            QuorumLostHere => "lost the quorum".into(),
+            HeartbeatsMissed => format!("missed heartbeats of {node}"),
+            RouteDown => format!("lost a route to {node}"),
+            ConnectionLost => format!("lost its connection to {node}"),
+            View => format!("saw a cluster of {members}"),
+            ShutdownInOrder => format!("noted that {node} was leaving gracefully"),
+            RestartAsked => "was asked to shut down or restart".into(),
+            RestartedUnexpectedly => "started again without having shut down".into(),
+            ServiceCrashed => "reported that its cluster service ended unexpectedly".into(),
+            ServiceStopped => "reported its cluster service stopped".into(),
+            ServiceRunning => "started its cluster service".into(),
+            WitnessUnhealthy => "could not use the witness".into(),
+            WitnessNotWon => "did not get the vote of the witness".into(),
+            WitnessWon if self.on == self.about => "got the vote of the witness".into(),
+            WitnessWon => format!("noted that {node} got the vote of the witness"),
+            NewerDataElsewhere => "found that another node or the witness holds a newer configuration".into(),
+            ResourceFailed => format!("reported a failure of {}", about("a resource")),
+            RoleIncomplete => format!("could not bring {role} fully online or offline"),
+            RoleGivenUp => format!("stopped failing {role} over"),
+            NodePaused => format!("reported that {node} was paused"),
+            NodeDraining => format!("reported that the drain of {node} began"),
+            NodeDrained => format!("reported that {node} was drained"),
+            NodeResumed => format!("reported that {node} was resumed"),
+            MigrationStarted => format!("reported that the live migration of {role} began"),
+            RoleMoving if self.is_end_of_move() => format!("reported that {role} moved{route}"),
+            RoleMoving => format!("reported {role} moving{route}"),
+            RoleTaken => format!("was about to complete the move of {role}{route}"),
+            DrainMoveFailed => format!("could not move {role} for a drain"),
+            DrainFailed => format!("reported that the drain of {node} failed"),
+            MigrationFailed => format!("reported that the live migration of {role} failed"),
+            SwitchMissing => format!("found no virtual switch for {role} on the target"),
+            DiskMissing if let Some(owner) = self.from.as_ref().filter(|_| self.from != self.on) => {
                 format!("reported that {owner} did not see a disk")
             }
-            "disk-missing" => format!("did not see {}", about("a disk")),
-            "disk-taken" => format!("lost its reservation of {}", about("a disk")),
-            "csv-paused" => format!("paused its access to {volume}"),
-            "csv-redirected" => format!("reached {volume} only through another node"),
-            "csv-normal" => format!("reached {volume} as before"),
-            "csv-lost" => format!("lost all access to {volume}"),
-            "storage-connection-lost" => "lost its connection to the storage".into(),
-            "storage-connection-back" => "reached the storage again".into(),
-            "network-partitioned" => format!("reported {} partitioned", about("a network")),
-            "network-back" => {
+            DiskMissing => format!("did not see {}", about("a disk")),
+            DiskTaken => format!("lost its reservation of {}", about("a disk")),
+            CsvPaused => format!("paused its access to {volume}"),
+            CsvRedirected => format!("reached {volume} only through another node"),
+            CsvNormal => format!("reached {volume} as before"),
+            CsvLost => format!("lost all access to {volume}"),
+            StorageConnectionLost => "lost its connection to the storage".into(),
+            StorageConnectionBack => "reached the storage again".into(),
+            NetworkPartitioned => format!("reported {} partitioned", about("a network")),
+            NetworkBack => {
                 format!("reported {}{} working again", about("a network"), part("on", &self.detail))
             }
-            "network-down" => format!("reported {} down", about("a network")),
-            "interface-failed" => {
+            NetworkDown => format!("reported {} down", about("a network")),
+            InterfaceFailed => {
                 format!("reported a failed interface{}{}", part("of", &self.about), part("on", &self.detail))
             }
-            "link-down" => format!("lost the link of {}", about("a network adapter")),
-            "link-up" => format!("had the link of {} again", about("a network adapter")),
-            "address-lost" => format!("lost its own address {}", about("")),
-            "all-routes-down" => format!("had no route left to {node}"),
-            "connection-dropped" => format!("lost its connection to {node}, and got it back"),
-            "heartbeat-limit" => {
+            LinkDown => format!("lost the link of {}", about("a network adapter")),
+            LinkUp => format!("had the link of {} again", about("a network adapter")),
+            AddressLost => format!("lost its own address {}", about("")),
+            AllRoutesDown => format!("had no route left to {node}"),
+            ConnectionDropped => format!("lost its connection to {node}, and got it back"),
+            HeartbeatLimit => {
                 format!("marks a route as down{} missed heartbeats", part("after", &self.code))
             }
-            "interface-unreachable" => {
+            InterfaceUnreachable => {
                 format!("reported that not all nodes reached {node}{}", part("on", &self.detail))
             }
-            "cut-off" => format!("could not stay in the cluster{because}"),
-            "stale-connection" => "turned a node away, because it still held an old connection to it".into(),
-            "node-joined" => format!("reported that {node} joined the cluster"),
-            "form-failed" => format!("could not form the cluster{because}"),
-            "isolation-ended" => format!("reported that {node} was no longer isolated"),
-            "vms-unmonitored" => format!("no longer monitored the VMs on {node}"),
-            "vote-missing" => "was one vote short of the quorum, and waited for it".into(),
-            "voters" => format!("counted the votes of {members}"),
-            "stop-asked" => "was told to stop its cluster service".into(),
-            "service-disabled" => "had its cluster service stopped and disabled".into(),
-            "stop-error" => "started again after a stop error".into(),
-            "host-maintenance" => "was told that Azure was about to service its host".into(),
-            "host-stalled" => format!("stopped responding, and reported{}", self.reported()),
-            "storage-error" => format!("reported{}", self.reported()),
-            "csv-filtered" => {
+            CutOff => format!("could not stay in the cluster{because}"),
+            StaleConnection => "turned a node away, because it still held an old connection to it".into(),
+            NodeJoined => format!("reported that {node} joined the cluster"),
+            FormFailed => format!("could not form the cluster{because}"),
+            IsolationEnded => format!("reported that {node} was no longer isolated"),
+            VmsUnmonitored => format!("no longer monitored the VMs on {node}"),
+            VoteMissing => "was one vote short of the quorum, and waited for it".into(),
+            Voters => format!("counted the votes of {members}"),
+            StopAsked => "was told to stop its cluster service".into(),
+            ServiceDisabled => "had its cluster service stopped and disabled".into(),
+            StopError => "started again after a stop error".into(),
+            HostMaintenance => "was told that Azure was about to service its host".into(),
+            HostStalled => format!("stopped responding, and reported{}", self.reported()),
+
+            CsvFiltered => {
                 format!("redirected its access to {volume} because of a filter driver{}", self.reported())
             }
-            "resource-hung" => format!("reported that {resource} hung{}", part("in the call", &self.detail)),
-            "monitor-ended" => "ended and restarted a process that hosts resources (RHS)".into(),
-            "resource-restarted" => {
+            ResourceHung => format!("reported that {resource} hung{}", part("in the call", &self.detail)),
+            MonitorEnded => "ended and restarted a process that hosts resources (RHS)".into(),
+            ResourceRestarted => {
                 format!("restarted {resource}, which shared a process with a failed resource")
             }
             // The writer need not be the owner.
-            "resource-online" => format!("reported {resource} online"),
-            "resource-offline" => format!("reported {resource} offline"),
-            "resource-stopping" => format!("began to take {resource} offline"),
-            "resource-moved" => {
+            ResourceOnline => format!("reported {resource} online"),
+            ResourceOffline => format!("reported {resource} offline"),
+            ResourceStopping => format!("began to take {resource} offline"),
+            ResourceMoved => {
                 format!("put {resource} into {}", self.detail.as_deref().unwrap_or("another group"))
             }
-            "role-arrived" => format!("completed the move of {role}"),
-            "move-failed" => format!("could not move {role}"),
-            "balancing" => "was too busy, so the load balancer moved VMs away".into(),
-            other => format!("reported {other}"),
+            RoleArrived => format!("completed the move of {role}"),
+            MoveFailed => format!("could not move {role}"),
+            Balancing => "was too busy, so the load balancer moved VMs away".into(),
+            Members => "listed the members of the cluster".into(),
+            ResourceError | ServiceError | ComponentError | StorageError => {
+                format!("reported{}", self.reported())
+            }
         }
     }
 }

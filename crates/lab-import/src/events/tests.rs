@@ -33,7 +33,7 @@ fn every_form_gives_the_same_fact() {
     for form in FORMS.into_iter().chain([copied.as_str()]) {
         let read: Vec<_> = facts(form)
             .iter()
-            .map(|fact| format!("{:.19} {} {:?}", fact.at.spoken(), fact.says, fact.about))
+            .map(|fact| format!("{:.19} {} {:?}", fact.at.spoken(), fact.says.name(), fact.about))
             .collect();
         assert_eq!(read, [r#"2025-03-04 13:05:06 node-removed Some("N2")"#], "{form}");
     }
@@ -96,7 +96,7 @@ fn flood_is_thinned_and_reported_and_the_rare_line_stays() {
     let flood = "13:05:07.000 WARN of the heart beats with node\n".repeat(FACTS_MAX / 2);
     let read = log(&format!("{flood}13:05:07.000 WARN Lost quorum (1)\n{flood}"));
     assert!(read.facts.len() < FACTS_MAX);
-    assert!(read.facts.iter().any(|fact| fact.says == "quorum-lost-here"));
+    assert!(read.facts.iter().any(|fact| fact.is(FactKind::QuorumLostHere)));
     assert!(read.reads.iter().any(|(key, _)| *key == LEFT_OUT));
 }
 
@@ -152,7 +152,7 @@ fn a_damaged_evtx_file_gives_its_other_events_and_counts_the_lost_ones() {
         bytes[4096 + (1 << 16) + start..][..length].fill(0);
         counts(&bytes)
     };
-    assert_eq!(from_evtx(0, &whole).facts[0].says, "quorum-lost-here");
+    assert_eq!(from_evtx(0, &whole).facts[0].says, FactKind::QuorumLostHere);
     assert_eq!(counts(&whole), (12, 0));
     assert_eq!(zeroed(0, 512), (12, 0), "the head of a chunk");
     assert_eq!(zeroed(1024, 1), (11, 1), "the signature of a record");
@@ -165,18 +165,16 @@ fn a_damaged_evtx_file_gives_its_other_events_and_counts_the_lost_ones() {
 }
 
 #[test]
-fn every_pattern_has_a_source_and_a_sentence_and_no_other_row_hides_it() {
+fn every_pattern_has_a_source_and_no_other_row_hides_it() {
     let sources = include_str!("../../../../docs/facts/sources.md");
     for row in pattern::ROWS.lines().filter(|row| !row.is_empty() && !row.starts_with('#')) {
         let cells: Vec<_> = row.split('|').map(str::trim).collect();
         assert!(cells[3] == "unsourced" || sources.contains(&format!("| {} |", cells[3])), "{row}");
-        let sentence = Fact { says: cells[0], ..Fact::default() }.sentence();
-        assert_ne!(sentence, format!("This host reported {}.", cells[0]));
         for words in cells[2].split(" / ").filter(|_| !cells[1].ends_with('+')) {
             let message = words.split(['{', '}']).step_by(2).collect::<Vec<_>>().join("7");
             let read = log(&format!("[System] 2026/03/02-00:00:00.000 DBG   {message}"));
             // Only a view tells who joined.
-            assert_eq!(read.facts[0].says, cells[0].replace("node-joined", "connected"), "{row}");
+            assert_eq!(read.facts[0].says.name(), cells[0].replace("node-joined", "connected"), "{row}");
         }
     }
 }
@@ -213,7 +211,7 @@ fn told(texts: &[&str]) -> Vec<String> {
     let (findings, log) = reader.finish_with_log();
     assert!(findings.files.iter().all(|it| it.problem.is_none()), "{:?}", findings.files);
     assert!(findings.events.iter().all(|it| (0..log.len()).any(|line| log.mark(line).at == it.at)));
-    findings.events.iter().map(|it| format!("{} {}", it.at, it.says)).collect()
+    findings.events.iter().map(|it| format!("{} {}", it.at, it.says.name())).collect()
 }
 
 const REMOVED: &str = "Cluster node 'N2' was removed from the active failover cluster membership.";
@@ -268,7 +266,7 @@ fn known_words_about_something_else_say_nothing() {
         ("Hyper-V", 21502, "Fehler bei der Livemigration von 'MIGRATION01'.", "migration-failed"),
     ] {
         let read = facts(&format!("Time,Provider,Id,Message\n2025-03-04 13:05,{provider},{id},{message}"));
-        assert_eq!(read.first().map_or("", |it| it.says), says, "{message}");
+        assert_eq!(read.first().map_or("", |it| it.says.name()), says, "{message}");
     }
 }
 

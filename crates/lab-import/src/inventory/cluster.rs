@@ -3,6 +3,8 @@
 use super::{Field, Inventory, Kind, Row};
 use crate::Findings;
 use crate::events::Fact;
+use crate::events::FactKind::{RestartAsked, RestartedUnexpectedly, StopError};
+use crate::events::{OF_LINK, OF_STORAGE_PATH};
 
 impl Findings {
     /// False if the files could come from machines that are in no failover cluster.
@@ -76,5 +78,5 @@ fn is_part_of_cluster(row: &Row) -> bool {
 
 /// Any computer logs its crashes, restarts, links and disks.
 fn is_from_cluster(fact: &Fact) -> bool {
-    !["restart", "stop-error", "link-", "storage-"].iter().any(|word| fact.says.starts_with(word))
+    !fact.is([RestartAsked, RestartedUnexpectedly, StopError]) && !fact.is((OF_LINK, OF_STORAGE_PATH))
 }

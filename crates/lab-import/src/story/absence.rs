@@ -5,10 +5,11 @@
 use super::quorum::Loss;
 use super::timeline::{BOOT, EPISODE, Entry, FATAL, KEPT_OUT, QUIET, Timeline, is_within};
 use super::{Claim, Confidence, STATEMENTS_MAX};
+use crate::events::FactKind::{self, *};
 use crate::events::Time;
 
 /// Beside one of these, a service may have stopped by itself.
-const ALARMS: &[&str] = &["service-error", "service-disabled", "component-error"];
+const ALARMS: &[FactKind] = &[ServiceError, ServiceDisabled, ComponentError];
 /// A service that runs this many seconds without a complaint is assumed to have joined. It outlasts an isolation.
 const SETTLED: i64 = 300;
 
@@ -95,8 +96,7 @@ impl Absence {
     /// Whether the exit counts as orderly only because nobody complained.
     pub(super) fn is_order_concluded(&self, timeline: &Timeline<'_>) -> bool {
         let is_proof = |it: &Entry<'_>| {
-            it.is(&["shutdown-in-order", "node-evicted"])
-                || it.says == "service-stopped" && was_asked(timeline, it)
+            it.is([ShutdownInOrder, NodeEvicted]) || it.says == ServiceStopped && was_asked(timeline, it)
         };
         self.exit == Exit::InOrder && !self.cited(timeline).any(is_proof)
     }
@@ -111,7 +111,7 @@ impl Absence {
 
     /// A quarantine that begins after the exit is not its reason.
     fn why(&self, timeline: &Timeline<'_>, left: &[Absence]) -> String {
-        match self.cited(timeline).find(|it| it.says == "node-quarantined") {
+        match self.cited(timeline).find(|it| it.says == NodeQuarantined) {
             None => self.reason(timeline).to_owned(),
             Some(_) if self.is_drained_by_quarantine(left) => ": its drain was over".to_owned(),
             Some(it) if is_within(it.at, self.at, 2) => format!(": it was {}", self.how()),
@@ -122,7 +122,7 @@ impl Absence {
     fn reason(&self, timeline: &Timeline<'_>) -> &'static str {
         let first = &timeline.all[self.facts[0]];
         match self.exit {
-            Exit::Unexplained | Exit::Silent | Exit::Isolated if first.says == "service-stopped" => {
+            Exit::Unexplained | Exit::Silent | Exit::Isolated if first.says == ServiceStopped => {
                 ": its cluster service stopped"
             }
             Exit::Unexplained => "",
@@ -132,7 +132,7 @@ impl Absence {
             Exit::ServiceEnded if self.late_end(timeline).is_some() => ": it did not answer",
             Exit::ServiceEnded => ": its cluster service ended",
             Exit::QuorumLost => ": it lost the quorum",
-            Exit::InOrder if first.says == "node-evicted" => ": it was evicted",
+            Exit::InOrder if first.says == NodeEvicted => ": it was evicted",
             Exit::InOrder if self.is_order_concluded(timeline) => "",
             Exit::InOrder => ": it left gracefully",
         }
@@ -146,38 +146,37 @@ impl Absence {
     fn restart<'a>(&self, timeline: &'a Timeline<'a>) -> Option<&'a Entry<'a>> {
         let last = &timeline.all[*self.facts.last()?];
         let is_stop =
-            self.exit == Exit::InOrder || self.exit == Exit::Unexplained && last.says == "service-stopped";
+            self.exit == Exit::InOrder || self.exit == Exit::Unexplained && last.says == ServiceStopped;
         if !is_stop || last.is(KEPT_OUT) {
             return None;
         }
-        timeline.all[last.index..].iter().take(5000).find(|it| it.is_from(&self.node, &["service-running"]))
+        timeline.all[last.index..].iter().take(5000).find(|it| it.is_from(&self.node, ServiceRunning))
     }
 
     /// Whether the System log, which has no joins, shows that the service started and kept running until this entry.
     fn has_run_until(&self, timeline: &Timeline<'_>, entry: &Entry<'_>) -> bool {
         let is_own = |it: &&Entry<'_>| it.writer == self.node;
-        let is_kept_out = |it: &Entry<'_>| it.is(KEPT_OUT) || it.is(&["node-quarantined", "connect-failed"]);
+        let is_kept_out = |it: &Entry<'_>| it.is(KEPT_OUT) || it.is([NodeQuarantined, ConnectFailed]);
         let since = timeline.all[self.facts[0]..entry.index].iter().rev().take(5000).filter(is_own);
-        let mut run =
-            since.take_while(|it| !is_kept_out(it) && !it.is(&["service-crashed", "service-stopped"]));
-        let start = run.find(|it| it.says == "service-running" && it.id == Some(7036));
+        let mut run = since.take_while(|it| !is_kept_out(it) && !it.is([ServiceCrashed, ServiceStopped]));
+        let start = run.find(|it| it.says == ServiceRunning && it.id == Some(7036));
         start.is_some_and(|it| it.at.plus(SETTLED) < entry.at)
-            && entry.says != "node-quarantined"
+            && entry.says != NodeQuarantined
             && !timeline.around(entry.at, 2, 2).take(200).filter(is_own).any(is_kept_out)
     }
 
     /// What the System log shows in place of a join: the next start of the service, and the first role that it took.
     fn signs_of_return<'a>(&self, timeline: &'a Timeline<'a>) -> Vec<&'a Entry<'a>> {
         let mut later = timeline.since(self.at.plus(1)).take(5000).filter(|_| self.back.is_none());
-        let start = later.find(|it| it.is_from(&self.node, &["service-running"]));
-        let role = later.find(|it| it.says == "role-moving" && it.to.as_ref() == Some(&self.node));
+        let start = later.find(|it| it.is_from(&self.node, ServiceRunning));
+        let role = later.find(|it| it.says == RoleMoving && it.to.as_ref() == Some(&self.node));
         start.into_iter().chain(role).collect()
     }
 
     /// The end of a service that the others had given up well before.
     pub(super) fn late_end<'a>(&self, timeline: &'a Timeline<'a>) -> Option<&'a Entry<'a>> {
         let own = self.cited(timeline).find(|it| it.writer == self.node);
-        own.filter(|it| it.is(&["service-crashed", "service-stopped"]) && self.at.plus(15) < it.at)
+        own.filter(|it| it.is([ServiceCrashed, ServiceStopped]) && self.at.plus(15) < it.at)
     }
 
     pub(super) fn claim(&self, timeline: &Timeline<'_>, left: &[Absence]) -> Claim {
@@ -199,7 +198,7 @@ impl Absence {
             None => match &signs.iter().map(|it| it.at.clause()).collect::<Vec<_>>()[..] {
                 [] if timeline.has_sequel() => "The files show no return during this incident".to_owned(),
                 [] => "The files do not show its return".to_owned(),
-                [start] if last.says == "node-quarantined" && signs[0].at <= last.at => {
+                [start] if last.says == NodeQuarantined && signs[0].at <= last.at => {
                     format!("Its cluster service started again{start}, but the quarantine kept it out")
                 }
                 [start] => format!("Its cluster service started again{start}; no line says when it joined"),
@@ -214,7 +213,7 @@ impl Absence {
             format!("{node} was out of the cluster{at}{}. {back}.", self.why(timeline, left))
         };
         let first = &timeline.all[self.facts[0]];
-        let is_concluded = first.says == "quorum-lost-here" && first.writer != *node || first.is_sudden_start;
+        let is_concluded = first.says == QuorumLostHere && first.writer != *node || first.is_sudden_start;
         let is_confirmed = self.exit > Exit::Silent || self.back.is_some() || self.quarantine.is_some();
         let facts = self.facts.iter().copied().chain(signs.iter().map(|it| it.index));
         Claim::new(Confidence::shown_if(is_confirmed && !is_concluded), sentence, facts)
@@ -249,7 +248,7 @@ fn end_overlaps(timeline: &Timeline<'_>, left: &mut [Absence]) {
         let Some(next) = next.filter(|next| absence.back.is_some_and(|back| *next < back)) else { continue };
         let mut between = timeline.since(absence.at).take(5000).take_while(|it| it.at < next);
         if let Some(start) =
-            between.find(|it| it.index > absence.facts[0] && it.is_from(&absence.node, &["service-running"]))
+            between.find(|it| it.index > absence.facts[0] && it.is_from(&absence.node, ServiceRunning))
         {
             absence.back = Some(start.at);
             absence.facts.retain(|fact| *fact < start.index);
@@ -266,15 +265,15 @@ fn history<'a>(timeline: &'a Timeline<'a>, entry: &'a Entry<'a>) -> impl Iterato
 
 /// A service that has lost the quorum also says that it is stopping.
 fn was_asked(timeline: &Timeline<'_>, stop: &Entry<'_>) -> bool {
-    let has = |kinds| {
-        history(timeline, stop).take_while(|old| old.says != "service-running").any(|old| old.is(kinds))
+    let has = |kinds: &[FactKind]| {
+        history(timeline, stop).take_while(|old| old.says != ServiceRunning).any(|old| old.is(kinds))
     };
     // Events with the same time come in any order.
     let mut beside = timeline.around(stop.at, 0, 0).take(200);
-    let is_eviction = |it: &Entry<'_>| it.says == "node-evicted" && it.is_about(&stop.writer);
-    beside.any(|it| it.is_from(&stop.writer, &["restart-asked"]) || is_eviction(it))
-        || has(&["restart-asked"])
-        || has(&["stop-asked"]) && !has(&["quorum-lost-here", "service-error"])
+    let is_eviction = |it: &Entry<'_>| it.says == NodeEvicted && it.is_about(&stop.writer);
+    beside.any(|it| it.is_from(&stop.writer, RestartAsked) || is_eviction(it))
+        || has(&[RestartAsked])
+        || has(&[StopAsked]) && !has(&[QuorumLostHere, ServiceError])
 }
 
 struct Tracker<'a> {
@@ -287,25 +286,25 @@ impl Tracker<'_> {
         let (timeline, writer) = (self.timeline, &entry.writer);
         let mut named = entry.about.iter().map(|node| timeline.canonical_name(node));
         match entry.says {
-            "quorum-lost-here" => self.record_exit(writer, entry, Exit::QuorumLost),
-            "service-crashed" | "service-error" => self.record_exit(writer, entry, Exit::ServiceEnded),
+            QuorumLostHere => self.record_exit(writer, entry, Exit::QuorumLost),
+            ServiceCrashed | ServiceError => self.record_exit(writer, entry, Exit::ServiceEnded),
             _ if entry.is(BOOT) => self.record_exit(writer, entry, Exit::Crashed),
             _ if entry.is_sudden_start
                 && self.open_absence(writer).is_none_or(|it| it.is_unnoticed(timeline)) =>
             {
                 self.record_exit(writer, entry, Exit::Crashed)
             }
-            "node-left" | "node-evicted" => named.for_each(|node| self.on_departure(node, entry)),
-            "service-stopped" if was_asked(timeline, entry) || self.is_quiet(entry) => {
+            NodeLeft | NodeEvicted => named.for_each(|node| self.on_departure(node, entry)),
+            ServiceStopped if was_asked(timeline, entry) || self.is_quiet(entry) => {
                 self.record_exit(writer, entry, Exit::InOrder)
             }
-            "service-stopped" | "service-disabled" | "join-failed" | "form-failed" => {
+            ServiceStopped | ServiceDisabled | JoinFailed | FormFailed => {
                 self.record_exit(writer, entry, Exit::Unexplained)
             }
-            "connected" if self.has_started_again(entry) => self.record_return(writer, entry),
-            "shutdown-in-order" => named.for_each(|node| self.record_exit(&node, entry, Exit::InOrder)),
+            Connected if self.has_started_again(entry) => self.record_return(writer, entry),
+            ShutdownInOrder => named.for_each(|node| self.record_exit(&node, entry, Exit::InOrder)),
             _ if entry.is_own_return() => self.record_return(writer, entry),
-            "node-quarantined" => {
+            NodeQuarantined => {
                 self.record_exit(named.next().as_ref().unwrap_or(writer), entry, Exit::Unexplained)
             }
             _ => (),
@@ -338,13 +337,13 @@ impl Tracker<'_> {
     /// This tells nothing new of a node that is already out: a dead node can be evicted too.
     fn on_departure(&mut self, node: String, entry: &Entry<'_>) {
         let is_known = |it: &Absence| {
-            entry.says == "node-evicted" || it.quarantine.is_some() || is_within(it.at, entry.at, EPISODE)
+            entry.says == NodeEvicted || it.quarantine.is_some() || is_within(it.at, entry.at, EPISODE)
         };
         if !self.open_absence(&node).is_some_and(is_known) {
             self.left.push(Absence::new(&node, entry, Exit::InOrder));
         } else if let Some(stop) = self.left.iter_mut().rfind(|it| it.node == node)
-            && entry.says == "node-evicted"
-            && self.timeline.all[stop.facts[0]].says == "service-stopped"
+            && entry.says == NodeEvicted
+            && self.timeline.all[stop.facts[0]].says == ServiceStopped
             && stop.exit == Exit::InOrder
             && is_within(stop.at, entry.at, 2)
         {
@@ -356,11 +355,11 @@ impl Tracker<'_> {
     /// Whether the writer is out after an orderly stop, and its service has started since, without being kept out.
     fn has_started_again(&self, entry: &Entry<'_>) -> bool {
         self.open_absence(&entry.writer).filter(|it| it.exit == Exit::InOrder).is_some_and(|absence| {
-            let refusal = absence.cited(self.timeline).filter(|it| it.says == "node-quarantined").last();
+            let refusal = absence.cited(self.timeline).filter(|it| it.says == NodeQuarantined).last();
             let mut since = self.timeline.all[refusal.map_or(absence.facts[0], |it| it.index)..entry.index]
                 .iter()
                 .take(5000);
-            since.any(|old| old.is_from(&entry.writer, &["service-running"]))
+            since.any(|old| old.is_from(&entry.writer, ServiceRunning))
         })
     }
 
@@ -373,7 +372,7 @@ impl Tracker<'_> {
         }
         let mut before = self.timeline.around(entry.at, 30, 0).rev().take(200);
         let exit = match entry.says {
-            "node-isolated" => Exit::Isolated,
+            NodeIsolated => Exit::Isolated,
             _ if before.any(|old| self.timeline.may_miss(old, node)) => Exit::Silent,
             _ => Exit::Unexplained,
         };
@@ -381,18 +380,18 @@ impl Tracker<'_> {
     }
 
     fn record_exit(&mut self, node: &str, entry: &Entry<'_>, exit: Exit) {
-        let quarantine = (entry.says == "node-quarantined").then_some(entry.until);
+        let quarantine = (entry.says == NodeQuarantined).then_some(entry.until);
         // If the same writer removes it again or starts again, it must have been back in between.
         let repeats = |old: &Entry<'_>| {
             (!entry.gone.is_empty()
                 || entry.is_start_after_crash()
                     && (old.id == entry.id || !is_within(old.at, entry.at, EPISODE)))
-                && old.is_from(&entry.writer, &[entry.says])
+                && old.is_from(&entry.writer, entry.says)
                 && !is_within(old.at, entry.at, 15)
         };
         let has_run = node == entry.writer && exit == Exit::InOrder && self.has_started_again(entry);
         let is_lost_anew = |absence: &Absence| {
-            (exit == Exit::Crashed || entry.is(&["node-removed", "node-isolated"]))
+            (exit == Exit::Crashed || entry.is([NodeRemoved, NodeIsolated]))
                 && absence.restart(self.timeline).is_some_and(|start| start.at.plus(30) < entry.at)
         };
         let is_stopped_anew = |absence: &Absence| {
@@ -425,7 +424,7 @@ impl Tracker<'_> {
         }
         // A lost connection only announces the end of a membership.
         let is_first_view =
-            entry.says == "view" && absence.cited(self.timeline).all(|it| it.says == "connection-lost");
+            entry.says == View && absence.cited(self.timeline).all(|it| it.says == ConnectionLost);
         if is_better && exit == Exit::QuorumLost || is_first_view {
             absence.at = entry.at;
         }
@@ -437,9 +436,8 @@ impl Tracker<'_> {
     fn record_return(&mut self, node: &str, entry: &Entry<'_>) {
         let Some(absence) = self.left.iter_mut().rfind(|absence| absence.node == node) else { return };
         let is_own = entry.writer == node;
-        let last = absence.facts.last().map_or("", |fact| self.timeline.all[*fact].says);
-        let is_better =
-            last == "connected" && entry.says == "view" || is_own && matches!(last, "connected" | "view");
+        let last = self.timeline.all[absence.facts[absence.facts.len() - 1]].says;
+        let is_better = last == Connected && entry.says == View || is_own && matches!(last, Connected | View);
         if absence.back.map_or(is_own || !is_within(absence.at, entry.at, 2), |back| {
             is_better && is_within(back, entry.at, 30)
         }) {

@@ -10,6 +10,7 @@ use super::{
     Absence, Cause, Confidence, Exit, RootCause, STATEMENTS_MAX, copies, lost_volume, node_causes, order,
     pauses, reasons, repeats, roles, targets, unseen,
 };
+use crate::events::FactKind::{self, *};
 use crate::inventory::Inventory;
 
 pub(super) fn all(timeline: &Timeline<'_>, left: &[Absence], losses: &[Loss]) -> Vec<Cause> {
@@ -64,7 +65,7 @@ fn add_upper_layers(
     causes: &mut Vec<Cause>,
 ) {
     type Diagnose = fn(&Timeline<'_>, &Burst<'_>) -> Cause;
-    let layers: [(&[&str], Diagnose); 4] = [
+    let layers: [(&[FactKind], Diagnose); 4] = [
         (STORAGE, layers::diagnose_storage),
         (WITNESS_AWAY, layers::diagnose_witness),
         (MOVES, layers::diagnose_move),
@@ -104,7 +105,7 @@ fn is_move_of_crashed_role(timeline: &Timeline<'_>, cause: &Cause) -> bool {
                 && roles::role_of(timeline, it) == roles::role_of(timeline, failure)
         })
     };
-    let mut moves = timeline.cited(&cause.claim).filter(|it| it.says != "drain-failed").peekable();
+    let mut moves = timeline.cited(&cause.claim).filter(|it| it.says != DrainFailed).peekable();
     cause.root_cause == RootCause::MoveFailed && moves.peek().is_some() && moves.all(has_crashed)
 }
 
@@ -155,7 +156,7 @@ fn blame_drive(timeline: &Timeline<'_>, drive: Cause, left: &[Absence], causes: 
 
 /// A network is down once no member has a working interface on it. That must not read as a failed switch.
 fn doubt_network(timeline: &Timeline<'_>, left: &[Absence], burst: &Burst<'_>, cause: &mut Cause) {
-    let Some(report) = burst.iter().find(|it| it.says == "network-down" && it.at.is_known()) else { return };
+    let Some(report) = burst.iter().find(|it| it.says == NetworkDown && it.at.is_known()) else { return };
     let exit = left.iter().find(|it| it.exit == Exit::InOrder && is_within(it.at, report.at, 10));
     let is_member = |node: &&String| !left.iter().any(|it| it.node == **node && it.covers(report.at));
     if let Some(exit) =
@@ -180,7 +181,7 @@ fn is_on_dead_network(causes: &[Cause], complaint: &Entry<'_>) -> bool {
         it.root_cause == RootCause::NetworkDown && it.until.is_none_or(|until| complaint.at < until)
     };
     let mut outages = causes.iter().filter(lasts).filter(|it| it.from.plus(45) < complaint.at);
-    complaint.says == "interface-failed"
+    complaint.says == InterfaceFailed
         && outages.any(|it| complaint.detail.iter().any(|name| it.on.contains(name)))
 }
 
@@ -199,7 +200,7 @@ fn add_networks(timeline: &Timeline<'_>, left: &[Absence], causes: &mut Vec<Caus
         doubt_network(timeline, left, burst, &mut cause);
         // A node that has stopped does not break the network between two others.
         let is_apart = |old: &Cause| {
-            let failed = burst.iter().filter(|it| it.says == "interface-failed").flat_map(|it| &it.about);
+            let failed = burst.iter().filter(|it| it.says == InterfaceFailed).flat_map(|it| &it.about);
             matches!(old.root_cause, RootCause::PowerLost | RootCause::ServiceEnded | RootCause::Planned)
                 && distinct(failed.filter(|node| !old.on.contains(node))).len() > 1
         };
@@ -231,7 +232,7 @@ fn add_networks(timeline: &Timeline<'_>, left: &[Absence], causes: &mut Vec<Caus
         let is_other_link = |old: &Cause| {
             old.root_cause == RootCause::NodeCutOff
                 && timeline.cited(&old.claim).all(|it| it.is(NETWORK))
-                && timeline.cites(old, &[burst[0].says])
+                && timeline.cites(old, burst[0].says)
                 && old.claim.sentence != cause.claim.sentence
         };
         if cause.root_cause == RootCause::NetworkDown

@@ -6,6 +6,8 @@ use super::timeline::{
     DETECTION, EPISODE, Entry, KEPT_OUT, QUIET, Timeline, UNHEARD, WITNESS_AWAY, is_within, text,
 };
 use super::{Absence, Cause, RootCause, lost_volume, reasons};
+use crate::events::FactKind::*;
+use crate::events::{ABOUT_NODE, OF_SERVICE};
 use crate::inventory::Kind;
 
 pub(super) fn is_consequence(
@@ -23,7 +25,7 @@ pub(super) fn is_consequence(
 /// Of all that befalls a cluster, only the loss of its disks or a stall of its own host makes a role fail from within.
 fn may_crash_role(timeline: &Timeline<'_>, cause: &Cause, failure: &Entry<'_>) -> bool {
     let mut before = timeline.around(failure.at, EPISODE, 0).take(5000);
-    !cause.root_cause.is_of_work() && before.any(|it| it.is(STORAGE) && it.says != "csv-redirected")
+    !cause.root_cause.is_of_work() && before.any(|it| it.is(STORAGE) && it.says != CsvRedirected)
         || cause.root_cause == RootCause::StorageDown
         || cause.root_cause == RootCause::NodeLost
             && cause.on.contains(failure.host())
@@ -50,7 +52,7 @@ pub(super) fn explains(timeline: &Timeline<'_>, cause: &Cause, entry: &Entry<'_>
         RootCause::NetworkDown if entry.is(MOVES) && cause.from < entry.at && !is_during => false,
         RootCause::NetworkDown | RootCause::Flapping if has_other_reason(timeline, entry) => false,
         RootCause::StoragePath if is_held_by_other(timeline, cause, entry) => false,
-        RootCause::Planned => is_during && (entry.says == "csv-paused" || is_victim() && !entry.is(MOVES)),
+        RootCause::Planned => is_during && (entry.says == CsvPaused || is_victim() && !entry.is(MOVES)),
         RootCause::WitnessLost => is_during && (entry.is(WITNESS_AWAY) || is_of_witness(entry)),
         // A move or the witness may run into a dead array before the volumes' requests time out.
         RootCause::StorageDown if is_soon && needs_array(entry) => true,
@@ -97,12 +99,12 @@ fn fails_by_itself(timeline: &Timeline<'_>, fault: &Cause, failure: &Entry<'_>) 
     let has_failed_at_once = || {
         let mut early =
             timeline.since(fault.from.plus(-DETECTION)).take_while(|it| it.at <= settled).take(5000);
-        early.any(|it| it.is(ROLES) && (it.about == failure.about || failure.says != "resource-failed"))
+        early.any(|it| it.is(ROLES) && (it.about == failure.about || failure.says != ResourceFailed))
     };
     // A VM waits half an hour for its disks.
     let lacks_storage = || {
         let mut before = timeline.around(failure.at, QUIET + EPISODE, 5).rev().take(5000);
-        before.any(|it| it.says == "csv-lost" || it.is(STORAGE) && is_within(it.at, failure.at, EPISODE))
+        before.any(|it| it.says == CsvLost || it.is(STORAGE) && is_within(it.at, failure.at, EPISODE))
     };
     let has_moved = || {
         timeline
@@ -111,7 +113,7 @@ fn fails_by_itself(timeline: &Timeline<'_>, fault: &Cause, failure: &Entry<'_>) 
             .any(|it| it.to.is_some() && it.index < failure.index)
     };
     let is_of_network = || {
-        let mut near = timeline.around(failure.at, 5, 0).take(500).filter(|it| it.says == "resource-failed");
+        let mut near = timeline.around(failure.at, 5, 0).take(500).filter(|it| it.says == ResourceFailed);
         fault.root_cause == RootCause::NetworkDown
             && near.any(|it| ["IP Address", "Network Name"].iter().any(|kind| it.source.text.contains(kind)))
     };
@@ -129,8 +131,7 @@ fn fails_by_itself(timeline: &Timeline<'_>, fault: &Cause, failure: &Entry<'_>) 
 /// its own writer does not count: that follows from the fault.
 fn is_calm(timeline: &Timeline<'_>, entry: &Entry<'_>) -> bool {
     let is_change = |it: &Entry<'_>| {
-        (it.is_move() || it.says.starts_with("node-") || it.says.starts_with("service-"))
-            && !it.is_from(&entry.writer, &["service-stopped"])
+        (it.is_move() || it.is(ABOUT_NODE) || it.is(OF_SERVICE)) && !it.is_from(&entry.writer, ServiceStopped)
     };
     let mut near = timeline.around(entry.at, EPISODE, DETECTION).take(5000);
     !near.any(|it| is_change(it) && it.index < entry.index || it.is(UNHEARD) || !it.gone.is_empty())
@@ -151,7 +152,7 @@ fn is_later_witness_fault(timeline: &Timeline<'_>, fault: &Cause, entry: &Entry<
 /// Whether a node lost the disks that it had reached for minutes without one of its interfaces.
 fn is_later_path_fault(timeline: &Timeline<'_>, fault: &Cause, entry: &Entry<'_>) -> bool {
     entry.is(STORAGE)
-        && timeline.cited(&fault.claim).all(|it| it.is(&["interface-failed", "network-back"]))
+        && timeline.cited(&fault.claim).all(|it| it.is([InterfaceFailed, NetworkBack]))
         && timeline.around(fault.from, DETECTION, EPISODE).take(5000).all(|it| !it.is(STORAGE))
         && is_calm(timeline, entry)
 }
@@ -163,7 +164,7 @@ fn is_held_by_other(timeline: &Timeline<'_>, path: &Cause, failure: &Entry<'_>) 
             || it.is(MOVES) && (it.about.iter().any(|name| timeline.is_disk(name)) || is_of_witness(it))
     };
     failure.is(MOVES)
-        && timeline.cited(&path.claim).all(|it| it.says == "csv-redirected")
+        && timeline.cited(&path.claim).all(|it| it.says == CsvRedirected)
         && !timeline.around(failure.at, 5, 5).take(500).any(needs_path)
 }
 
@@ -178,7 +179,7 @@ fn is_near_lost_node(timeline: &Timeline<'_>, error: &Entry<'_>) -> bool {
     timeline
         .around(error.at, EPISODE, DETECTION)
         .take(5000)
-        .any(|it| !it.gone.is_empty() || it.says == "quorum-lost-here")
+        .any(|it| !it.gone.is_empty() || it.says == QuorumLostHere)
 }
 
 /// Planned work lasts until the roles are back, but its node reaches the disks whenever it is a member.
@@ -188,14 +189,14 @@ fn is_beside_work(timeline: &Timeline<'_>, left: &[Absence], work: &Cause, entry
         |seconds| exit().and_then(|it| it.back).is_some_and(|back| back.plus(seconds) < entry.at);
     let is_before_exit = || exit().is_some_and(|it| entry.at.plus(30) < it.at);
     work.root_cause == RootCause::Planned
-        && (entry.is(&["csv-lost", "disk-missing"])
+        && (entry.is([CsvLost, DiskMissing])
             && (is_before_exit() || comes_after(5) || comes_after(-5) && is_of_array(entry))
             || (is_before_exit() || comes_after(-5)) && stays_redirected(timeline, entry))
 }
 
 fn stays_redirected(timeline: &Timeline<'_>, entry: &Entry<'_>) -> bool {
     let mut soon = timeline.around(entry.at, 0, EPISODE).take(5000);
-    entry.id == Some(5121) && !soon.any(|it| it.is_from(&entry.writer, &["csv-normal"]))
+    entry.id == Some(5121) && !soon.any(|it| it.is_from(&entry.writer, CsvNormal))
 }
 
 /// A pool needs the drives of the nodes that are still starting. An array does not.
@@ -207,9 +208,9 @@ pub(super) fn is_of_array(entry: &Entry<'_>) -> bool {
 fn is_found_on_return(timeline: &Timeline<'_>, exit: &Cause, entry: &Entry<'_>) -> bool {
     let near = |before| timeline.around(entry.at, before, EPISODE).take(500);
     let is_fault = match entry.says {
-        "csv-lost" | "disk-missing" => timeline.around(entry.at, 5, 5).take(500).any(is_of_array),
-        "csv-redirected" => stays_redirected(timeline, entry),
-        "witness-unhealthy" => near(0).all(|it| it.says != "witness-won"),
+        CsvLost | DiskMissing => timeline.around(entry.at, 5, 5).take(500).any(is_of_array),
+        CsvRedirected => stays_redirected(timeline, entry),
+        WitnessUnhealthy => near(0).all(|it| it.says != WitnessWon),
         _ => false,
     };
     is_fault
@@ -223,45 +224,45 @@ pub(super) fn has_started_again(timeline: &Timeline<'_>, exit: &Cause, entry: &E
         timeline.since(exit.from.plus(-5)).take(5000).take_while(|it| it.at <= entry.at.plus(DETECTION));
     matches!(exit.root_cause, RootCause::Planned | RootCause::PowerLost)
         && entry.at.is_known()
-        && since.any(|it| it.says == "service-running" && exit.on.contains(&it.writer))
+        && since.any(|it| it.says == ServiceRunning && exit.on.contains(&it.writer))
         && !is_near_lost_node(timeline, entry)
 }
 
 /// A volume pauses when its coordinator goes, which is up to a heartbeat limit before the quorum does.
 pub(super) fn is_pause_for_quorum(entry: &Entry<'_>, losses: &[Loss]) -> bool {
-    entry.says == "csv-paused" && losses.iter().any(|loss| is_within(loss.at, entry.at, DETECTION))
+    entry.says == CsvPaused && losses.iter().any(|loss| is_within(loss.at, entry.at, DETECTION))
 }
 
 /// The loss of one node takes neither the witness nor the path to an array from another (facts: storage, on 5121).
 fn is_second_fault(timeline: &Timeline<'_>, lost: &Cause, entry: &Entry<'_>) -> bool {
-    let is_handed_over = || timeline.around(entry.at, 0, 30).take(500).any(|it| it.says == "witness-won");
+    let is_handed_over = || timeline.around(entry.at, 0, 30).take(500).any(|it| it.says == WitnessWon);
     // A node that still runs may have won the witness.
     let is_dead = lost.root_cause == RootCause::PowerLost;
     match entry.says {
-        "storage-connection-lost" => true,
+        StorageConnectionLost => true,
         _ if lost.on.contains(entry.host()) => false,
-        "csv-redirected"
+        CsvRedirected
             if timeline
                 .around(entry.at, 0, 1)
                 .take(500)
-                .any(|it| it.is_from(&entry.writer, &["csv-normal"]) && it.index > entry.index) =>
+                .any(|it| it.is_from(&entry.writer, CsvNormal) && it.index > entry.index) =>
         {
             false
         }
-        "csv-lost" if !timeline.is_disk_given_up(entry) => false,
-        "csv-redirected" | "disk-missing" | "csv-lost" => {
+        CsvLost if !timeline.is_disk_given_up(entry) => false,
+        CsvRedirected | DiskMissing | CsvLost => {
             timeline.findings.inventory.storage_spaces_direct().is_none()
         }
-        "witness-unhealthy" => !is_handed_over(),
-        "witness-not-won" => is_dead && !entry.is_witness_locked() && !is_handed_over(),
+        WitnessUnhealthy => !is_handed_over(),
+        WitnessNotWon => is_dead && !entry.is_witness_locked() && !is_handed_over(),
         _ => false,
     }
 }
 
 pub(super) fn needs_array(entry: &Entry<'_>) -> bool {
     match entry.says {
-        "migration-failed" => lost_volume::blames_storage(entry),
-        "switch-missing" => false,
+        MigrationFailed => lost_volume::blames_storage(entry),
+        SwitchMissing => false,
         _ => entry.is(MOVES) || (entry.is(WITNESS_AWAY) || is_of_witness(entry)) && !is_of_share(entry),
     }
 }

@@ -4,6 +4,7 @@
 use super::pauses::{self, Pause};
 use super::timeline::{DETECTION, EPISODE, Entry, HOUR, QUIET, Timeline, distinct, is_within, text};
 use super::{Absence, Cause, Confidence, Exit, RootCause, few};
+use crate::events::FactKind::*;
 use crate::events::Time;
 use crate::inventory::{Inventory, Kind};
 
@@ -208,8 +209,8 @@ fn first_loss<'a>(timeline: &'a Timeline<'a>) -> Option<&'a Entry<'a>> {
 /// Whether it reports the loss of a pool or a virtual disk.
 pub(super) fn is_loss(entry: &Entry<'_>) -> bool {
     let is_virtual_disk = || entry.about.as_deref().and_then(Inventory::virtual_disk_name).is_some();
-    entry.says == "storage-error" && matches!(entry.id, Some(102 | 302 | 303))
-        || entry.is(&["csv-lost", "resource-failed"]) && is_virtual_disk()
+    entry.says == StorageError && matches!(entry.id, Some(102 | 302 | 303))
+        || entry.is([CsvLost, ResourceFailed]) && is_virtual_disk()
 }
 
 pub(super) fn cause_of(absence: &Absence, causes: &[Cause]) -> Option<usize> {

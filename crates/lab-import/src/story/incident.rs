@@ -12,6 +12,7 @@ use super::layers::{is_bridged, is_of_witness};
 use super::timeline::{EPISODE, Entry, KEPT_OUT, Timeline, is_within};
 use super::{Cause, Exit, Nodes, RootCause, Story, copies, facts_by_timeline, mixed, roles, tell};
 use crate::Findings;
+use crate::events::FactKind::{self, *};
 use crate::events::Time;
 
 /// Only the worst are listed, because each costs a story.
@@ -38,65 +39,63 @@ impl Harm {
     }
 
     /// What one fact suggests. Routine suggests nothing.
-    fn of(says: &str) -> Option<Harm> {
+    fn of(says: FactKind) -> Option<Harm> {
         Some(match says {
-            "resource-online" | "resource-stopping" | "resource-moved" | "role-arrived" | "address-lost"
-            | "resource-offline" | "migration-started" | "voters" | "heartbeat-limit" => return None,
-            "quorum-lost-here" | "form-failed" => Harm::QuorumLost,
-            "csv-lost" | "disk-missing" | "disk-taken" => Harm::StorageLost,
-            "node-removed"
-            | "node-isolated"
-            | "node-quarantined"
-            | "connection-lost"
-            | "restarted-unexpectedly"
-            | "stop-error"
-            | "service-crashed"
-            | "service-stopped"
-            | "service-error"
-            | "join-failed"
-            | "newer-data-elsewhere"
-            | "service-disabled"
-            | "host-stalled"
-            | "cut-off" => Harm::NodeLost,
-            "resource-failed" | "resource-hung" | "role-incomplete" | "role-given-up" | "monitor-ended" => {
-                Harm::RoleFailed
-            }
-            "network-down"
-            | "network-partitioned"
-            | "interface-failed"
-            | "link-down"
-            | "witness-unhealthy"
-            | "witness-not-won"
-            | "storage-connection-lost"
-            | "csv-paused"
-            | "csv-redirected"
-            | "csv-filtered"
-            | "migration-failed"
-            | "move-failed"
-            | "drain-failed" => Harm::Degraded,
-            "view"
-            | "connected"
-            | "node-joined"
-            | "joined-here"
-            | "cluster-formed"
-            | "service-running"
-            | "restart-asked"
-            | "stop-asked"
-            | "shutdown-in-order"
-            | "node-left"
-            | "node-evicted"
-            | "node-paused"
-            | "node-draining"
-            | "node-drained"
-            | "node-resumed"
-            | "role-moving"
-            | "role-taken"
-            | "balancing"
-            | "witness-won"
-            | "link-up"
-            | "network-back"
-            | "csv-normal"
-            | "storage-connection-back" => Harm::Planned,
+            ResourceOnline | ResourceStopping | ResourceMoved | RoleArrived | AddressLost
+            | ResourceOffline | MigrationStarted | Voters | HeartbeatLimit => return None,
+            QuorumLostHere | FormFailed => Harm::QuorumLost,
+            CsvLost | DiskMissing | DiskTaken => Harm::StorageLost,
+            NodeRemoved
+            | NodeIsolated
+            | NodeQuarantined
+            | ConnectionLost
+            | RestartedUnexpectedly
+            | StopError
+            | ServiceCrashed
+            | ServiceStopped
+            | ServiceError
+            | JoinFailed
+            | NewerDataElsewhere
+            | ServiceDisabled
+            | HostStalled
+            | CutOff => Harm::NodeLost,
+            ResourceFailed | ResourceHung | RoleIncomplete | RoleGivenUp | MonitorEnded => Harm::RoleFailed,
+            NetworkDown
+            | NetworkPartitioned
+            | InterfaceFailed
+            | LinkDown
+            | WitnessUnhealthy
+            | WitnessNotWon
+            | StorageConnectionLost
+            | CsvPaused
+            | CsvRedirected
+            | CsvFiltered
+            | MigrationFailed
+            | MoveFailed
+            | DrainFailed => Harm::Degraded,
+            View
+            | Connected
+            | NodeJoined
+            | JoinedHere
+            | ClusterFormed
+            | ServiceRunning
+            | RestartAsked
+            | StopAsked
+            | ShutdownInOrder
+            | NodeLeft
+            | NodeEvicted
+            | NodePaused
+            | NodeDraining
+            | NodeDrained
+            | NodeResumed
+            | RoleMoving
+            | RoleTaken
+            | Balancing
+            | WitnessWon
+            | LinkUp
+            | NetworkBack
+            | CsvNormal
+            | StorageConnectionBack => Harm::Planned,
             _ => Harm::Warning,
         })
     }
@@ -218,13 +217,13 @@ impl<'a> Group<'a> {
     fn is_first_start(&self) -> bool {
         let mut started = BTreeMap::new();
         self.first().index == 0
-            && self.first().is(&["service-running", "restart-asked"])
+            && self.first().is([ServiceRunning, RestartAsked])
             && self.entries.iter().all(|it| match it.says {
                 // Installing the features restarts a host before it has a service to stop.
-                "restart-asked" => started.is_empty(),
+                RestartAsked => started.is_empty(),
                 // The events and the cluster.log both report a start.
-                "service-running" => is_within(*started.entry(&it.writer).or_insert(it.at), it.at, 2),
-                _ => harm_of(it).is_none() || it.is(&["connected", "node-joined", "witness-won"]),
+                ServiceRunning => is_within(*started.entry(&it.writer).or_insert(it.at), it.at, 2),
+                _ => harm_of(it).is_none() || it.is([Connected, NodeJoined, WitnessWon]),
             })
             && !started.is_empty()
     }
@@ -257,9 +256,9 @@ impl<'a> Group<'a> {
                 )
         };
         let last =
-            self.entries.iter().rfind(|it| it.says == "resource-online" || harm_of(it) > Some(Harm::Warning));
-        let is_disk_back = harm == Harm::StorageLost && last.is_some_and(|it| it.says == "resource-online");
-        let has_end = is_disk_back || self.entries.iter().any(|it| it.says == "connection-dropped");
+            self.entries.iter().rfind(|it| it.says == ResourceOnline || harm_of(it) > Some(Harm::Warning));
+        let is_disk_back = harm == Harm::StorageLost && last.is_some_and(|it| it.says == ResourceOnline);
+        let has_end = is_disk_back || self.entries.iter().any(|it| it.says == ConnectionDropped);
         // The return of a lost node shows the end of what took it away.
         let has_lost_node = story.left.iter().any(|it| it.exit != Exit::InOrder);
         let mut faults =
@@ -274,7 +273,7 @@ impl<'a> Group<'a> {
     fn is_one_node_kept_out(&self, story: &Story) -> bool {
         let mut complaints = self.entries.iter().filter(|it| harm_of(it) == Some(Harm::QuorumLost));
         self.entries.iter().find(|it| it.id == Some(1572)).is_some_and(|cut_off| {
-            complaints.all(|it| it.is_from(&cut_off.writer, &["form-failed"]))
+            complaints.all(|it| it.is_from(&cut_off.writer, FormFailed))
                 && story.left.iter().any(|it| {
                     it.node != cut_off.writer && it.back.is_some_and(|back| back <= cut_off.at.plus(EPISODE))
                 })
@@ -309,7 +308,7 @@ impl<'a> Group<'a> {
                 .all(|it| is_of_witness(it) || it.about.iter().any(|name| name.starts_with(CLUSTER_ADDRESS)));
         // A node that the cluster refuses then tries in vain to form one of its own.
         let has_met_others = self.entries.iter().any(|it| it.id == Some(1570))
-            && self.entries.iter().all(|it| it.says != "quorum-lost-here");
+            && self.entries.iter().all(|it| it.says != QuorumLostHere);
         // A node that is out of the cluster loses its volumes, although the storage works.
         let is_out = |entry: &Entry<'_>| {
             let mut left = story.left.iter().filter(|it| it.exit != Exit::InOrder && it.node == entry.writer);
@@ -320,13 +319,13 @@ impl<'a> Group<'a> {
             story.causes.iter().all(|it| !it.root_cause.is_of_storage()) && storage.all(|it| is_out(it));
         // A volume without an owner logs no loss of access.
         let has_lost_pool = story.quorum_kept == Some(true)
-            && self.entries.iter().any(|it| it.says == "storage-error" && copies::is_loss(it) && !is_out(it));
+            && self.entries.iter().any(|it| it.says == StorageError && copies::is_loss(it) && !is_out(it));
         let is_only_detour = LazyCell::new(|| !has_lost_pool && self.is_only_detour(timeline));
         let weighed = self.harms().map(|harm| match harm {
             Harm::StorageLost | Harm::RoleFailed if *is_only_detour => Harm::Degraded,
             Harm::StorageLost if is_storage_sound => Harm::NodeLost,
             // The first node to start waits for the votes of the others.
-            Harm::QuorumLost if is_orderly && self.entries.iter().all(|it| it.says != "quorum-lost-here") => {
+            Harm::QuorumLost if is_orderly && self.entries.iter().all(|it| it.says != QuorumLostHere) => {
                 Harm::Planned
             }
             Harm::QuorumLost if have_all_left_in_order && self.is_one_node_kept_out(story) => Harm::NodeLost,

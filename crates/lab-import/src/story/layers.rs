@@ -10,16 +10,18 @@ use super::timeline::{
     EPISODE, Entry, QUIET, SHUTDOWN, Timeline, UNHEARD, WITNESS_AWAY, distinct, is_within,
 };
 use super::{Cause, Claim, Confidence, RootCause, STATEMENTS_MAX, reasons};
+use crate::events::FactKind::{self, *};
+use crate::events::Kinds;
 use crate::events::{Time, short_name};
 use crate::inventory::Inventory;
 
-pub(super) const NETWORK: &[&str] = &["network-down", "network-partitioned", "link-down", "interface-failed"];
-const SILENCE: &[&str] = &["heartbeats-missed", "route-down", "node-removed", "quorum-lost-here"];
-pub(super) const STORAGE: &[&str] =
-    &["storage-connection-lost", "csv-paused", "csv-redirected", "csv-lost", "disk-missing", "disk-taken"];
-pub(super) const MOVES: &[&str] =
-    &["drain-move-failed", "drain-failed", "move-failed", "migration-failed", "switch-missing"];
-pub(super) const ROLES: &[&str] = &["resource-failed", "resource-hung", "role-incomplete", "role-given-up"];
+pub(super) const NETWORK: &[FactKind] = &[NetworkDown, NetworkPartitioned, LinkDown, InterfaceFailed];
+const SILENCE: &[FactKind] = &[HeartbeatsMissed, RouteDown, NodeRemoved, QuorumLostHere];
+pub(super) const STORAGE: &[FactKind] =
+    &[StorageConnectionLost, CsvPaused, CsvRedirected, CsvLost, DiskMissing, DiskTaken];
+pub(super) const MOVES: &[FactKind] =
+    &[DrainMoveFailed, DrainFailed, MoveFailed, MigrationFailed, SwitchMissing];
+pub(super) const ROLES: &[FactKind] = &[ResourceFailed, ResourceHung, RoleIncomplete, RoleGivenUp];
 
 /// Errors that are close in time; never empty.
 pub(super) type Burst<'a> = [&'a Entry<'a>];
@@ -50,7 +52,7 @@ pub(super) fn new_cause(
     Cause { root_cause, on, from: burst[0].at, until: None, claim }
 }
 
-fn subjects(burst: &Burst<'_>, kinds: &[&str]) -> Vec<String> {
+fn subjects(burst: &Burst<'_>, kinds: impl Kinds) -> Vec<String> {
     distinct(burst.iter().filter(|entry| entry.is(kinds)).flat_map(|entry| &entry.about))
 }
 
@@ -63,40 +65,39 @@ fn with_reasons(timeline: &Timeline<'_>, failure: &Entry<'_>, mut cause: Cause) 
     cause
 }
 
-fn hosts_of(burst: &Burst<'_>, kinds: &[&str]) -> Vec<String> {
+fn hosts_of(burst: &Burst<'_>, kinds: impl Kinds) -> Vec<String> {
     distinct(burst.iter().filter(|entry| entry.is(kinds)).map(|entry| entry.host()))
 }
 
-fn recovery_time(timeline: &Timeline<'_>, burst: &Burst<'_>, kind: &str) -> Option<Time> {
+fn recovery_time(timeline: &Timeline<'_>, burst: &Burst<'_>, kind: FactKind) -> Option<Time> {
     // The other hosts only pause while a disk changes its owner, and report no end.
-    let redirected = burst.iter().find(|it| kind == "csv-normal" && it.says == "csv-redirected");
+    let redirected = burst.iter().find(|it| kind == CsvNormal && it.says == CsvRedirected);
     let writer = &redirected.unwrap_or(&burst[0]).writer;
-    let is_undone = |says| {
-        matches!((says, kind), ("link-down", "link-up") | ("csv-redirected" | "csv-paused", "csv-normal"))
-    };
+    let is_undone =
+        |says| matches!((says, kind), (LinkDown, LinkUp) | (CsvRedirected | CsvPaused, CsvNormal));
     let fault = burst.iter().find(|it| it.writer == *writer && is_undone(it.says));
     // A fault that comes again is over only after its last time.
     let first = fault.unwrap_or(&burst[0]);
     let is_repeat = |it: &Entry<'_>| match kind {
-        "storage-connection-back" => it.says == "storage-connection-lost",
+        StorageConnectionBack => it.says == StorageConnectionLost,
         _ => (it.says == first.says || is_undone(it.says)) && first.may_share_subject(it),
     };
     let last = burst.iter().rfind(|it| it.writer == *writer && is_repeat(it)).unwrap_or(first);
-    let mut ends = timeline.since(last.at).filter(|it| it.is_from(writer, &[kind]));
+    let mut ends = timeline.since(last.at).filter(|it| it.is_from(writer, kind));
     ends.find(|end| fault.is_none_or(|it| it.may_share_subject(end))).map(|end| end.at)
 }
 
 pub(super) fn diagnose_network(timeline: &Timeline<'_>, burst: &Burst<'_>) -> Cause {
-    let unplugged = hosts_of(burst, &["link-down"]);
-    let hosts = if unplugged.is_empty() { subjects(burst, &["interface-failed"]) } else { unplugged.clone() };
-    let mut networks = subjects(burst, &["network-down", "network-partitioned"]);
+    let unplugged = hosts_of(burst, LinkDown);
+    let hosts = if unplugged.is_empty() { subjects(burst, InterfaceFailed) } else { unplugged.clone() };
+    let mut networks = subjects(burst, [NetworkDown, NetworkPartitioned]);
     let is_reported = !networks.is_empty();
     let cause = if hosts.len() <= 1 && (!is_reported || !unplugged.is_empty() && timeline.writers.len() > 1) {
         let host = listed(&hosts, "a node");
         let sentence = match &distinct(burst.iter().flat_map(|entry| &entry.detail))[..] {
             _ if !unplugged.is_empty() => format!(
                 "{host} lost the network link of {}.",
-                listed(&subjects(burst, &["link-down"]), "an adapter")
+                listed(&subjects(burst, LinkDown), "an adapter")
             ),
             [] => format!("A network interface of {host} failed."),
             [network] => format!("The interface of {host} on {network} failed."),
@@ -107,7 +108,7 @@ pub(super) fn diagnose_network(timeline: &Timeline<'_>, burst: &Burst<'_>) -> Ca
         if !is_reported {
             networks = distinct(burst.iter().flat_map(|entry| &entry.detail));
         }
-        let down = subjects(burst, &["network-down"]);
+        let down = subjects(burst, NetworkDown);
         let named: Vec<_> = networks.iter().map(|name| format!("the network {name}")).collect();
         let (was, it) = if named.len() > 1 { ("were", "them") } else { ("was", "it") };
         let what = match down.len() {
@@ -121,7 +122,7 @@ pub(super) fn diagnose_network(timeline: &Timeline<'_>, burst: &Burst<'_>) -> Ca
         let on = if networks.is_empty() { hosts } else { networks };
         new_cause(burst, RootCause::NetworkDown, is_proved, on, sentence)
     };
-    with_repair(timeline, burst, Cause { until: recovery_time(timeline, burst, "link-up"), ..cause })
+    with_repair(timeline, burst, Cause { until: recovery_time(timeline, burst, LinkUp), ..cause })
 }
 
 /// It is over when all that failed works again.
@@ -130,10 +131,10 @@ fn with_repair(timeline: &Timeline<'_>, burst: &Burst<'_>, mut cause: Cause) -> 
         timeline.all[fault.index..]
             .iter()
             .take(5000)
-            .find(|it| it.says == "network-back" && it.about == fault.about && it.detail == fault.detail)
+            .find(|it| it.says == NetworkBack && it.about == fault.about && it.detail == fault.detail)
             .filter(|back| !has_failed_interface(timeline, back))
     };
-    let faults = burst.iter().rev().filter(|it| it.says != "link-down").take(STATEMENTS_MAX);
+    let faults = burst.iter().rev().filter(|it| it.says != LinkDown).take(STATEMENTS_MAX);
     let repairs = faults.map(repair).collect::<Option<Vec<_>>>().unwrap_or_default();
     if let Some(&(mut end)) = repairs.iter().max_by_key(|it| it.index) {
         let is_repeated = repairs.iter().any(|it| it.at < burst[burst.len() - 1].at);
@@ -160,10 +161,9 @@ fn last_repair_after_loss<'a>(timeline: &'a Timeline<'a>, repair: &'a Entry<'a>)
 pub(super) fn has_failed_interface(timeline: &Timeline<'_>, report: &Entry<'_>) -> bool {
     let end = timeline.all.partition_point(|it| it.at.millis <= report.at.plus(5).millis);
     let recent = timeline.all[..end].iter().rev().take(5000);
-    let mut changes =
-        recent.filter(|it| it.is(&["interface-failed", "network-back"]) && it.detail == report.about);
+    let mut changes = recent.filter(|it| it.is([InterfaceFailed, NetworkBack]) && it.detail == report.about);
     let mut seen = BTreeSet::new();
-    changes.any(|it| seen.insert(&it.about) && it.says == "interface-failed")
+    changes.any(|it| seen.insert(&it.about) && it.says == InterfaceFailed)
 }
 
 /// Each under one name. Events such as 5120 give both: `'Volume1' ('Cluster Disk 2')`.
@@ -184,7 +184,7 @@ fn disks(timeline: &Timeline<'_>, burst: &Burst<'_>) -> Vec<String> {
 /// Whether it only says again that volumes stay failed (5150). A volume that had worked would pause first.
 pub(super) fn is_retry_of_volume(timeline: &Timeline<'_>, burst: &Burst<'_>) -> bool {
     let earlier = timeline.all[..burst[0].index].iter().rev().take(5000);
-    let down = earlier.take_while(|it| !it.is(&["resource-online", "csv-normal"]));
+    let down = earlier.take_while(|it| !it.is([ResourceOnline, CsvNormal]));
     let known = BTreeSet::from_iter(down.map(|it| (it.says, it.id, &it.about)));
     burst.iter().all(|it| {
         it.is(STORAGE) && matches!(it.id, Some(5150 | 1069)) && known.contains(&(it.says, it.id, &it.about))
@@ -200,7 +200,7 @@ pub(super) fn is_retry_of_witness(
     let first = burst[0];
     let is_same = |it: &Entry<'_>| it.index < first.index && (it.says, &it.code) == (first.says, &first.code);
     let is_back =
-        |it: &Entry<'_>| it.says == "witness-won" || it.says == "resource-online" && it.about == first.about;
+        |it: &Entry<'_>| it.says == WitnessWon || it.says == ResourceOnline && it.about == first.about;
     first.is(WITNESS_AWAY)
         && (earlier.iter().rfind(|it| is_same(it)))
             .is_some_and(|last| !timeline.all[last.index..first.index].iter().any(is_back))
@@ -217,12 +217,12 @@ pub(super) fn split_at_repairs<'b, 'a>(timeline: &Timeline<'_>, burst: &'b Burst
     };
     let begins_anew = |earlier: &Entry<'_>, later: &Entry<'_>| {
         let is_disk_back = |it: &Entry<'_>| {
-            it.says == "resource-online" && it.about.as_deref().is_some_and(Inventory::is_disk_name)
+            it.says == ResourceOnline && it.about.as_deref().is_some_and(Inventory::is_disk_name)
         };
-        let has_worked = earlier.says == "csv-redirected"
+        let has_worked = earlier.says == CsvRedirected
             || earlier.is(STORAGE) && timeline.all[earlier.index..later.index].iter().any(is_disk_back);
-        let is_new_outage = has_worked && is_near(later, "csv-lost", EPISODE);
-        let is_at_harm = [earlier, later].iter().any(|it| is_near(it, "quorum-lost-here", QUIET / 3));
+        let is_new_outage = has_worked && is_near(later, CsvLost, EPISODE);
+        let is_at_harm = [earlier, later].iter().any(|it| is_near(it, QuorumLostHere, QUIET / 3));
         is_new_outage
             || Some(later.index) == last
             || is_at_harm && was_repaired_between(timeline, earlier, later)
@@ -235,8 +235,8 @@ fn was_repaired_between(timeline: &Timeline<'_>, earlier: &Entry<'_>, later: &En
     let mut between =
         timeline.all[earlier.index..later.index].iter().take_while(|it| it.at.plus(QUIET / 6) < later.at);
     between.any(|it| {
-        earlier.is(WITNESS_AWAY) && it.says == "witness-won"
-            || earlier.says == "csv-redirected" && it.is_from(&earlier.writer, &["csv-normal"])
+        earlier.is(WITNESS_AWAY) && it.says == WitnessWon
+            || earlier.says == CsvRedirected && it.is_from(&earlier.writer, CsvNormal)
     })
 }
 
@@ -244,22 +244,22 @@ fn was_repaired_between(timeline: &Timeline<'_>, earlier: &Entry<'_>, later: &En
 fn works_elsewhere(timeline: &Timeline<'_>, failure: &Entry<'_>) -> bool {
     let mut later = timeline.around(failure.at, 0, 2).take(500).filter(|it| it.index > failure.index);
     let moved = later.next().filter(|it| it.from.is_some() && it.from == failure.from);
-    moved.is_some_and(|disk| later.any(|it| it.says == "resource-online" && it.about == disk.about))
+    moved.is_some_and(|disk| later.any(|it| it.says == ResourceOnline && it.about == disk.about))
 }
 
 /// Whether a shared volume failed only on an owner that had lost its path, and is then reached through the next owner.
 pub(super) fn is_bridged(timeline: &Timeline<'_>, failure: &Entry<'_>) -> bool {
-    failure.is(&["disk-missing", "resource-failed"])
+    failure.is([DiskMissing, ResourceFailed])
         && timeline.around(failure.at, 0, 30).take(500).any(|it| redirects(timeline, it, failure))
-        && !timeline.around(failure.at, EPISODE, EPISODE).take(5000).any(|it| it.says == "csv-lost")
+        && !timeline.around(failure.at, EPISODE, EPISODE).take(5000).any(|it| it.says == CsvLost)
 }
 
 /// If redirection had bridged a lost path, a loss of the disks some minutes later is a second fault.
 pub(super) fn split_at_outage<'a>(burst: &Burst<'a>) -> Vec<Vec<&'a Entry<'a>>> {
-    let loss = burst.iter().position(|it| it.says == "csv-lost").unwrap_or(0);
+    let loss = burst.iter().position(|it| it.says == CsvLost).unwrap_or(0);
     let start = (1..=loss).rfind(|at| !is_within(burst[at - 1].at, burst[*at].at, EPISODE));
     match start.map(|at| burst.split_at(at)) {
-        Some((path, outage)) if path.iter().any(|it| it.says == "csv-redirected") => {
+        Some((path, outage)) if path.iter().any(|it| it.says == CsvRedirected) => {
             vec![path.to_vec(), outage.to_vec()]
         }
         _ => vec![burst.to_vec()],
@@ -268,21 +268,23 @@ pub(super) fn split_at_outage<'a>(burst: &Burst<'a>) -> Vec<Vec<&'a Entry<'a>>> 
 
 pub(super) fn diagnose_storage(timeline: &Timeline<'_>, burst: &Burst<'_>) -> Cause {
     let start = &burst[..burst.partition_point(|entry| is_within(entry.at, burst[0].at, 30))];
-    let cut = hosts_of(start, &["storage-connection-lost"]);
+    let cut = hosts_of(start, StorageConnectionLost);
     // A disk that fails and is then reached through another node has only changed its owner.
-    let last = burst.iter().rfind(|it| it.is(&["csv-redirected", "disk-missing"]));
-    let has_moved = last.is_some_and(|it| it.says == "csv-redirected" && is_within(it.at, burst[0].at, 30));
-    let blind =
-        hosts_of(burst, if has_moved { &["csv-redirected"] } else { &["csv-redirected", "disk-missing"] });
+    let last = burst.iter().rfind(|it| it.is([CsvRedirected, DiskMissing]));
+    let has_moved = last.is_some_and(|it| it.says == CsvRedirected && is_within(it.at, burst[0].at, 30));
+    let blind = if has_moved {
+        hosts_of(burst, CsvRedirected)
+    } else {
+        hosts_of(burst, [CsvRedirected, DiskMissing])
+    };
     let hosts = [cut.clone(), blind]
         .into_iter()
         .find(|hosts| !hosts.is_empty())
         .unwrap_or_else(|| hosts_of(burst, STORAGE));
-    let has = |kinds: &[&str]| burst.iter().any(|entry| entry.is(kinds));
-    let is_lost =
-        burst.iter().any(|it| it.is(&["csv-lost", "disk-missing"]) && !ends_in_detour(timeline, it));
-    let is_redirected = has(&["csv-redirected"]) && !is_lost;
-    let is_handed_on = !has(&["csv-lost"]) && last.is_some_and(|it| works_elsewhere(timeline, it));
+    let has = |kind: FactKind| burst.iter().any(|entry| entry.is(kind));
+    let is_lost = burst.iter().any(|it| it.is([CsvLost, DiskMissing]) && !ends_in_detour(timeline, it));
+    let is_redirected = has(CsvRedirected) && !is_lost;
+    let is_handed_on = !has(CsvLost) && last.is_some_and(|it| works_elsewhere(timeline, it));
     let is_everyone = hosts.len() == timeline.writers.len();
     let is_given_up = start.iter().take(STATEMENTS_MAX).any(|it| timeline.is_disk_given_up(it));
     let (who, disks) = (listed(&hosts, ""), disks(timeline, burst));
@@ -292,17 +294,17 @@ pub(super) fn diagnose_storage(timeline: &Timeline<'_>, burst: &Burst<'_>) -> Ca
     let some = if is_each_own { "at least one of " } else { "" };
     let what = format!("{some}{}{}", listed(&disks, "the storage"), first_code(burst));
     // A pause may as well come from the coordinator, or from the network to it.
-    let is_pause = burst.iter().all(|it| it.says == "csv-paused");
+    let is_pause = burst.iter().all(|it| it.says == CsvPaused);
     // A host that loses the volume before its disk has failed has no path of its own either.
-    let mut early = start.iter().take_while(|it| it.says != "disk-missing");
+    let mut early = start.iter().take_while(|it| it.says != DiskMissing);
     let has_second_host =
-        early.any(|it| it.id == Some(5142) && !hosts.contains(it.host())) && !has(&["csv-redirected"]);
+        early.any(|it| it.id == Some(5142) && !hosts.contains(it.host())) && !has(CsvRedirected);
     let is_widespread = hosts.len() > 1 || has_second_host || (is_everyone || is_given_up) && is_lost;
     // Another cause may have seemed to explain the first losses.
     let origin = first_of_series(timeline, burst[0]);
     let cause = if is_widespread && !is_redirected && !is_handed_on {
         // A paused node is never asked to take the disk, so it reports only the loss of the volume.
-        let hosts = distinct(hosts.iter().chain(&hosts_of(burst, &["csv-lost"])));
+        let hosts = distinct(hosts.iter().chain(&hosts_of(burst, CsvLost)));
         let who = listed(&hosts, "");
         let sentence = if is_pause && !is_given_up {
             format!("{who} had to pause their access to {what}.")
@@ -319,10 +321,10 @@ pub(super) fn diagnose_storage(timeline: &Timeline<'_>, burst: &Burst<'_>) -> Ca
             format!("{who}{again} lost access to {what}, probably through a fault of the network.");
         new_cause(burst, RootCause::StoragePath, false, hosts, sentence)
     } else {
-        let has_disk_failed = has(&["csv-lost"]) && is_disk_failure_near(timeline, burst[0]);
+        let has_disk_failed = has(CsvLost) && is_disk_failure_near(timeline, burst[0]);
         let detour = if is_redirected {
             ". Another node still reached the disk, since access was redirected"
-        } else if (hosts_of(burst, &["csv-lost"]).len() > 1 || has_disk_failed) && !has(&["csv-redirected"]) {
+        } else if (hosts_of(burst, CsvLost).len() > 1 || has_disk_failed) && !has(CsvRedirected) {
             ", or the storage itself failed"
         } else {
             ""
@@ -332,11 +334,11 @@ pub(super) fn diagnose_storage(timeline: &Timeline<'_>, burst: &Burst<'_>) -> Ca
         let sentence = format!("{who} {verb} {what}{detour}.");
         new_cause(burst, RootCause::StoragePath, is_proved, hosts, sentence)
     };
-    let first = start.iter().find(|it| it.says != "csv-paused").unwrap_or(&burst[0]);
+    let first = start.iter().find(|it| it.says != CsvPaused).unwrap_or(&burst[0]);
     let mut cause =
-        if first.says.starts_with("disk-") { with_reasons(timeline, first, cause) } else { cause };
-    let until = recovery_time(timeline, burst, "storage-connection-back")
-        .or_else(|| recovery_time(timeline, burst, "csv-normal"));
+        if first.is([DiskMissing, DiskTaken]) { with_reasons(timeline, first, cause) } else { cause };
+    let until = recovery_time(timeline, burst, StorageConnectionBack)
+        .or_else(|| recovery_time(timeline, burst, CsvNormal));
     cause.claim.facts.splice(..0, Some(origin.index).filter(|it| *it < burst[0].index));
     Cause { from: origin.at, until, ..cause }
 }
@@ -349,18 +351,18 @@ fn ends_in_detour(timeline: &Timeline<'_>, loss: &Entry<'_>) -> bool {
 
 /// Whether an entry reports redirected access to the disk of this failure.
 fn redirects(timeline: &Timeline<'_>, entry: &Entry<'_>, failure: &Entry<'_>) -> bool {
-    entry.says == "csv-redirected"
+    entry.says == CsvRedirected
         && match &failure.about {
             Some(disk) => {
                 entry.is_about(timeline.folder_of(disk)) || entry.source.text.contains(&format!("'{disk}'"))
             }
-            None => failure.says == "disk-missing" && entry.writer == *failure.host(),
+            None => failure.says == DiskMissing && entry.writer == *failure.host(),
         }
 }
 
 /// Whether the cluster gave up on a disk, so that no host is known to have had it.
 fn is_disk_failure_near(timeline: &Timeline<'_>, loss: &Entry<'_>) -> bool {
-    let near = timeline.around(loss.at, 5, 5).take(500).filter(|it| it.says == "role-incomplete");
+    let near = timeline.around(loss.at, 5, 5).take(500).filter(|it| it.says == RoleIncomplete);
     near.flat_map(|it| &it.about).any(|name| timeline.is_disk(name))
 }
 
@@ -377,7 +379,7 @@ fn first_of_series<'a>(timeline: &'a Timeline<'_>, last: &'a Entry<'a>) -> &'a E
 /// reaches over the network. Without an inventory, the name of the volume's resource tells that.
 fn points_to_network(timeline: &Timeline<'_>, loss: &Entry<'_>) -> bool {
     let names = timeline.findings.events.iter().take(5000).filter_map(|it| it.about.as_deref());
-    let is_own = |it: &Entry<'_>| it.says == "interface-failed" && it.is_about(loss.host());
+    let is_own = |it: &Entry<'_>| it.says == InterfaceFailed && it.is_about(loss.host());
     timeline.around(loss.at, 5, 5).take(500).any(is_own)
         || timeline.findings.inventory.storage_spaces_direct().is_some() && !is_of_array(loss)
         || names.filter_map(Inventory::virtual_disk_name).any(|name| loss.is_about(name))
@@ -391,32 +393,31 @@ pub(super) fn diagnose_witness(timeline: &Timeline<'_>, burst: &Burst<'_>) -> Ca
     let name = if on.is_empty() { String::new() } else { format!(" ({})", listed(&on, "")) };
     let sentence = format!("The witness{name} could not be used{}.", first_code(burst));
     // A disk witness also fails when the storage does.
-    let is_proved = burst.iter().any(|entry| entry.says == "witness-unhealthy" && entry.id != Some(1558));
+    let is_proved = burst.iter().any(|entry| entry.says == WitnessUnhealthy && entry.id != Some(1558));
     // If nodes lost each other at the same time, the path to the witness may have failed, not the witness.
     let is_alone = !timeline.around(burst[0].at, 60, 60).any(|entry| entry.is(NETWORK) || entry.is(SILENCE));
     let cause = new_cause(burst, RootCause::WitnessLost, is_proved && is_alone, on, sentence);
-    let won = timeline.since(burst[burst.len() - 1].at).find(|it| it.says == "witness-won");
+    let won = timeline.since(burst[burst.len() - 1].at).find(|it| it.says == WitnessWon);
     Cause {
-        until: won.map(|it| it.at).or_else(|| recovery_time(timeline, burst, "witness-won")),
+        until: won.map(|it| it.at).or_else(|| recovery_time(timeline, burst, WitnessWon)),
         ..with_reasons(timeline, burst[0], cause)
     }
 }
 
 pub(super) fn diagnose_move(timeline: &Timeline<'_>, burst: &Burst<'_>) -> Cause {
-    let roles_in = |kinds: &[&str]| {
-        let own = burst.iter().filter(|it| it.is(kinds) && it.says != "drain-failed");
+    let roles_in = |kinds: &[FactKind]| {
+        let own = burst.iter().filter(|it| it.is(kinds) && it.says != DrainFailed);
         distinct(&Vec::from_iter(own.filter_map(|it| role_of(timeline, it))))
     };
-    let (roles, drained) = (roles_in(MOVES), subjects(burst, &["drain-failed"]));
-    let unwired = roles_in(&["switch-missing"]);
-    let lacks_switch = burst.iter().any(|it| it.says == "switch-missing");
+    let (roles, drained) = (roles_in(MOVES), subjects(burst, DrainFailed));
+    let unwired = roles_in(&[SwitchMissing]);
+    let lacks_switch = burst.iter().any(|it| it.says == SwitchMissing);
     let whose = if unwired == roles { String::new() } else { format!(" of {}", listed(&unwired, "a VM")) };
     let why =
         if lacks_switch { &format!(": the virtual switch{whose} is missing on the target") } else { "" };
     let drain: String =
         drained.iter().map(|node| format!(" The drain left {node} with roles on it.")).collect();
-    let migration =
-        burst.iter().filter(|it| it.says == "migration-failed").min_by_key(|it| !it.gives_reason());
+    let migration = burst.iter().filter(|it| it.says == MigrationFailed).min_by_key(|it| !it.gives_reason());
     let sentence = match migration {
         Some(_) => format!("The live migration of {} failed{why}.{drain}", listed(&roles, "a VM")),
         None => format!("{} could not be moved{why}{}.{drain}", listed(&roles, "A role"), first_code(burst)),
@@ -431,10 +432,9 @@ pub(super) fn diagnose_move(timeline: &Timeline<'_>, burst: &Burst<'_>) -> Cause
         .iter()
         .filter(|_| drained.len() > 1)
         .take(3)
-        .filter_map(|node| burst.iter().find(|it| it.says == "drain-failed" && it.is_about(node)));
-    let moves = drains.filter_map(|drain| {
-        burst.iter().rfind(|it| it.index < drain.index && it.says == "drain-move-failed")
-    });
+        .filter_map(|node| burst.iter().find(|it| it.says == DrainFailed && it.is_about(node)));
+    let moves = drains
+        .filter_map(|drain| burst.iter().rfind(|it| it.index < drain.index && it.says == DrainMoveFailed));
     [migration.unwrap_or(&burst[0])]
         .into_iter()
         .chain(moves)
@@ -444,14 +444,14 @@ pub(super) fn diagnose_move(timeline: &Timeline<'_>, burst: &Burst<'_>) -> Cause
 pub(super) fn diagnose_role(timeline: &Timeline<'_>, burst: &Burst<'_>) -> Cause {
     // The report of a role can come before that of its resource within one second.
     let of_resource =
-        burst.iter().find(|it| it.says.starts_with("resource") && is_within(it.at, burst[0].at, 2));
+        burst.iter().find(|it| it.is([ResourceFailed, ResourceHung]) && is_within(it.at, burst[0].at, 2));
     let first = of_resource.unwrap_or(&burst[0]);
     let together = burst.iter().take_while(|it| is_within(it.at, first.at, 2));
     let on = Vec::from_iter([first].into_iter().chain(together).find_map(|it| role_of(timeline, it)));
-    let is_hung = first.says == "resource-hung";
+    let is_hung = first.says == ResourceHung;
     let lead = format!("{} {}.", listed(&on, "A role"), if is_hung { "hung" } else { "failed" });
-    let is_only_one = subjects(burst, &["resource-failed"]).len() == 1 && !is_of_witness(first);
-    let is_proved = is_only_one && burst.iter().any(|entry| entry.says == "role-given-up")
+    let is_only_one = subjects(burst, ResourceFailed).len() == 1 && !is_of_witness(first);
+    let is_proved = is_only_one && burst.iter().any(|entry| entry.says == RoleGivenUp)
         || !reasons::own_errors(timeline, first).is_empty();
     let mut cause = new_cause(burst, RootCause::RoleFailed, is_proved, on, lead);
     let errors = reasons::of_resource(timeline, first);
@@ -466,12 +466,10 @@ pub(super) fn diagnose_role(timeline: &Timeline<'_>, burst: &Burst<'_>) -> Cause
 pub(super) fn earlier_error(timeline: &Timeline<'_>, causes: &[Cause]) -> Option<Cause> {
     let failure = causes.iter().min_by_key(|it| it.from)?;
     let cited = timeline.cited(&failure.claim);
-    let quotes = Vec::from_iter(
-        cited.filter(|it| it.says == "resource-error" && it.has_meaning()).map(|it| it.quote()),
-    );
-    let earlier = timeline
-        .of_kinds(&["resource-error"])
-        .filter(|it| it.at.has_date() && it.at.plus(EPISODE) < failure.from);
+    let quotes =
+        Vec::from_iter(cited.filter(|it| it.says == ResourceError && it.has_meaning()).map(|it| it.quote()));
+    let earlier =
+        timeline.of_kinds(ResourceError).filter(|it| it.at.has_date() && it.at.plus(EPISODE) < failure.from);
     let burst = Vec::from_iter(earlier.take(STATEMENTS_MAX).filter(|it| quotes.contains(&it.quote())));
     let first = burst.first()?;
     let on = Vec::from_iter(role_of(timeline, first));
@@ -481,20 +479,20 @@ pub(super) fn earlier_error(timeline: &Timeline<'_>, causes: &[Cause]) -> Option
 /// When no node left and nothing failed, the gravest complaint speaks for itself.
 pub(super) fn stated(timeline: &Timeline<'_>) -> Option<Cause> {
     let kinds = [
-        ("host-stalled", RootCause::NodeLost),
-        ("cut-off", RootCause::NodeCutOff),
-        ("stale-connection", RootCause::NodeCutOff),
-        ("csv-filtered", RootCause::StoragePath),
-        ("storage-error", RootCause::StoragePath),
-        ("resource-error", RootCause::RoleFailed),
-        ("connect-failed", RootCause::NodeCutOff),
-        ("component-error", RootCause::ServiceEnded),
-        ("monitor-ended", RootCause::RoleFailed),
-        ("balancing", RootCause::Planned),
-        ("stop-asked", RootCause::Planned),
+        (HostStalled, RootCause::NodeLost),
+        (CutOff, RootCause::NodeCutOff),
+        (StaleConnection, RootCause::NodeCutOff),
+        (CsvFiltered, RootCause::StoragePath),
+        (StorageError, RootCause::StoragePath),
+        (ResourceError, RootCause::RoleFailed),
+        (ConnectFailed, RootCause::NodeCutOff),
+        (ComponentError, RootCause::ServiceEnded),
+        (MonitorEnded, RootCause::RoleFailed),
+        (Balancing, RootCause::Planned),
+        (StopAsked, RootCause::Planned),
     ];
     let first_of =
-        |kind| timeline.of_kinds(&[kind]).take(STATEMENTS_MAX).find(|it| !is_part_of_move(timeline, it));
+        |kind| timeline.of_kinds(kind).take(STATEMENTS_MAX).find(|it| !is_part_of_move(timeline, it));
     let (first, root_cause) = kinds.iter().find_map(|(kind, it)| Some((first_of(*kind)?, *it)))?;
     let on = if root_cause == RootCause::RoleFailed {
         role_of(timeline, first)
@@ -512,17 +510,17 @@ pub(super) fn stated(timeline: &Timeline<'_>) -> Option<Cause> {
 /// Some resources log errors whenever they are stopped, such as the end of the lease of an availability group.
 fn is_part_of_move(timeline: &Timeline<'_>, error: &Entry<'_>) -> bool {
     let before = || timeline.around(error.at, 1, 0).take(500).filter(|it| it.index < error.index);
-    error.says == "resource-error"
+    error.says == ResourceError
         && !error.has_meaning()
-        && before().any(|it| it.says == "resource-stopping" && it.about == error.about)
-        && before().any(|it| it.says == "role-moving")
+        && before().any(|it| it.says == ResourceStopping && it.about == error.about)
+        && before().any(|it| it.says == RoleMoving)
 }
 
 /// The best guess when no node left and nothing failed.
 pub(super) fn lost_heartbeats(timeline: &Timeline<'_>) -> Option<Cause> {
-    let kinds = [UNHEARD, &["connection-dropped", "interface-unreachable"]].concat();
-    let burst: Vec<_> = timeline.of_kinds(&kinds).collect();
-    let on = subjects(&burst, &kinds);
+    let kinds = (UNHEARD, [ConnectionDropped, InterfaceUnreachable]);
+    let burst: Vec<_> = timeline.of_kinds(kinds).collect();
+    let on = subjects(&burst, kinds);
     let has_run = |it: &&Entry<'_>| {
         !it.is(UNHEARD) || timeline.unheard_node(it).is_some_and(|node| timeline.writers.contains(&node))
     };
@@ -542,12 +540,12 @@ pub(super) fn lost_heartbeats(timeline: &Timeline<'_>) -> Option<Cause> {
 
 /// For lines without any complaint.
 pub(super) fn routine(timeline: &Timeline<'_>) -> Option<Cause> {
-    let is_work = |it: &&Entry<'_>| it.is_move_by_hand() || it.is(&["role-moving", "restart-asked"]);
+    let is_work = |it: &&Entry<'_>| it.is_move_by_hand() || it.is([RoleMoving, RestartAsked]);
     let burst = Vec::from_iter(timeline.all.iter().filter(|it| is_work(it) || it.is_stop));
     let first = burst.iter().copied().find(is_work).or(burst.first().copied())?;
     let what = if is_work(&first) { "a move or a restart" } else { "a stop" };
     let on =
-        first.from.iter().chain((first.says == "restart-asked").then_some(&first.writer)).cloned().collect();
+        first.from.iter().chain((first.says == RestartAsked).then_some(&first.writer)).cloned().collect();
     let mut cause =
         new_cause(&burst, RootCause::Planned, false, on, format!("The known lines show only {what}."));
     // A VM is reported offline only once it is saved.

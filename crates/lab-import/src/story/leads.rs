@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 
 use super::timeline::is_within;
 use super::{Exit, Harm, Incident, Story, stamp};
+use crate::events::ERRORS;
 use crate::events::{Fact, LogLine, Time, alarm, quote, status};
 use crate::log::{Level, Line, Log};
 use crate::{Findings, Source};
@@ -56,7 +57,7 @@ impl Story {
         };
         let claims = self.causes.iter().map(|cause| &cause.claim).chain(&self.claims);
         let told: String = claims.map(|claim| spaced(&claim.sentence)).collect();
-        let reasons = findings.events.iter().filter(|it| it.says.ends_with("-error") || it.id == Some(21502));
+        let reasons = findings.events.iter().filter(|it| it.is(ERRORS) || it.id == Some(21502));
         // Only times in UTC prove that an error belongs to another incident.
         let is_foreign = |at: Time| {
             incident.is_some_and(|it| at.is_utc && it.from.is_utc && !(it.first..=it.until).contains(&at))

@@ -7,13 +7,14 @@ use super::consequences::needs_array;
 use super::layers::{Burst, STORAGE, new_cause};
 use super::timeline::{EPISODE, Entry, HOUR, Timeline, WITNESS_AWAY};
 use super::{Cause, RootCause, copies, reasons, roles};
+use crate::events::FactKind::*;
 
 /// The last report of the loss, if a burst has only such errors.
 pub(super) fn behind<'a>(timeline: &'a Timeline<'a>, burst: &Burst<'a>) -> Option<&'a Entry<'a>> {
     let first = burst.first()?;
     let is_back = |it: &Entry<'_>| {
-        it.says == "csv-normal"
-            || it.says == "resource-online" && it.about.as_deref().is_some_and(|name| timeline.is_disk(name))
+        it.says == CsvNormal
+            || it.says == ResourceOnline && it.about.as_deref().is_some_and(|name| timeline.is_disk(name))
     };
     // A System log does not show the return. But a volume that is still failed is tried each hour (facts: roles).
     let earlier = timeline.around(first.at, HOUR + EPISODE, 0).rev().filter(|it| it.index < first.index);
@@ -21,7 +22,7 @@ pub(super) fn behind<'a>(timeline: &'a Timeline<'a>, burst: &Burst<'a>) -> Optio
         earlier.take(5000).take_while(|it| !is_back(it)).filter(|it| it.at.plus(5) < first.at),
     );
     let loss = down.iter().find(|it| it.id == Some(5150) || copies::is_loss(it))?;
-    let failures = down.iter().filter(|it| it.is(STORAGE) || it.says == "resource-failed");
+    let failures = down.iter().filter(|it| it.is(STORAGE) || it.says == ResourceFailed);
     let known = BTreeSet::from_iter(failures.flat_map(|it| &it.about).map(|name| timeline.folder_of(name)));
     let is_sequel = |entry: &&'a Entry<'a>| match entry.about.as_deref() {
         // A volume that had worked would pause first, which is another event.
@@ -29,13 +30,12 @@ pub(super) fn behind<'a>(timeline: &'a Timeline<'a>, burst: &Burst<'a>) -> Optio
             matches!(entry.id, Some(5150 | 1069)) && known.contains(timeline.folder_of(name))
         }
         _ => {
-            entry.says == "resource-failed"
+            entry.says == ResourceFailed
                 && reasons::own_errors(timeline, entry).into_iter().any(blames_storage)
         }
     };
     // What the cluster then does with the roles gives no reason.
-    let mut errors =
-        burst.iter().take(500).filter(|it| !it.is(&["role-incomplete", "role-given-up"])).peekable();
+    let mut errors = burst.iter().take(500).filter(|it| !it.is([RoleIncomplete, RoleGivenUp])).peekable();
     (errors.peek().is_some() && errors.all(is_sequel)).then_some(loss)
 }
 
@@ -43,9 +43,8 @@ pub(super) fn behind<'a>(timeline: &'a Timeline<'a>, burst: &Burst<'a>) -> Optio
 pub(super) fn path_to_witness<'a>(timeline: &'a Timeline<'a>, burst: &Burst<'a>) -> Option<&'a Entry<'a>> {
     let miss = burst.iter().find(|it| it.is(WITNESS_AWAY) && needs_array(it))?;
     let mut earlier = timeline.all[..miss.index].iter().rev().take(5000);
-    let last = earlier.find(|it| {
-        it.is_from(&miss.writer, &["csv-redirected", "csv-normal", "witness-won", "service-running"])
-    })?;
+    let last = earlier
+        .find(|it| it.is_from(&miss.writer, [CsvRedirected, CsvNormal, WitnessWon, ServiceRunning]))?;
     (last.id == Some(5121)).then_some(last)
 }
 

@@ -8,6 +8,8 @@ use super::layers::NETWORK;
 use super::nodes::{UNNAMED, short_file_name};
 use super::timeline::{BACK, BOOT, DETECTION, EPISODE, Entry, KEPT_OUT, Timeline, WITNESS_AWAY, distinct};
 use super::{Cause, Exit, RootCause, STATEMENTS_MAX, Story, few, targets, unseen};
+use crate::events::FactKind::{self, *};
+use crate::events::OF_SERVICE;
 use crate::events::{LEFT_OUT, Time};
 use crate::inventory::Kind;
 
@@ -73,7 +75,7 @@ fn unknown_stop(timeline: &Timeline<'_>, story: &Story, node: &str) -> Option<St
     if let Some(absence) = story.left.iter().find(|it| it.node == node) {
         return gap_before(timeline, node, absence.at, true).filter(|_| absence.is_unnoticed(timeline));
     }
-    let starts = timeline.all.iter().filter(|it| it.is_from(node, &["service-running"]));
+    let starts = timeline.all.iter().filter(|it| it.is_from(node, ServiceRunning));
     starts.take(10).find_map(|start| gap_before(timeline, node, start.at, false))
 }
 
@@ -84,11 +86,8 @@ fn gap_before(timeline: &Timeline<'_>, node: &str, start: Time, is_crash: bool) 
     let mut own = earlier
         .filter(|it| it.at.has_date() && it.on.as_ref().is_some_and(|on| on.eq_ignore_ascii_case(node)));
     let last = own.clone().next()?.at;
-    let state = own.find(|it| {
-        it.says.starts_with("service-")
-            || matches!(it.says, "stop-asked" | "shutdown-in-order" | "quorum-lost-here")
-    });
-    (is_crash || state?.says == "service-running").then(|| {
+    let state = own.find(|it| it.is(OF_SERVICE) || it.is([StopAsked, ShutdownInOrder, QuorumLostHere]));
+    (is_crash || state?.says == ServiceRunning).then(|| {
         format!(
             "When {node} stopped: after its last known line{}, and before its start{}.",
             last.clause(),
@@ -101,7 +100,7 @@ fn gap_before(timeline: &Timeline<'_>, node: &str, start: Time, is_crash: bool) 
 fn may_be_forced(timeline: &Timeline<'_>, story: &Story) -> bool {
     let (losers, lost): (Vec<_>, Vec<_>) = story.left.iter().partition(|it| it.exit == Exit::QuorumLost);
     let was_away = timeline.has(WITNESS_AWAY);
-    let is_return = |says| says == "joined-here" || was_away && says == "witness-won";
+    let is_return = |says| says == JoinedHere || was_away && says == WitnessWon;
     let is_back_alone = |loser: &&super::Absence| {
         loser.back.map(|it| it.plus(EPISODE)).is_some_and(|soon| {
             let mut meanwhile = timeline.since(loser.at).take_while(|it| it.at <= soon);
@@ -115,18 +114,16 @@ fn may_be_forced(timeline: &Timeline<'_>, story: &Story) -> bool {
 
 /// A node that could not form the cluster was stopped, and then formed it before any other node or the witness was back.
 fn forms_alone(timeline: &Timeline<'_>) -> bool {
-    timeline.of_kinds(&["form-failed"]).last().is_some_and(|failure| {
+    timeline.of_kinds(FormFailed).last().is_some_and(|failure| {
         let later = || timeline.all[failure.index..].iter().take(5000);
-        let Some(formed) = later().find(|it| it.is(BACK) || it.says == "node-joined") else { return false };
+        let Some(formed) = later().find(|it| it.is(BACK) || it.says == NodeJoined) else { return false };
         let is_other = |it: &Entry<'_>| {
-            it.says == "witness-won" && it.index < formed.index
-                || it.says == "service-running" && it.writer != failure.writer
-                || it.says == "node-joined" && !it.is_about(&failure.writer)
+            it.says == WitnessWon && it.index < formed.index
+                || it.says == ServiceRunning && it.writer != failure.writer
+                || it.says == NodeJoined && !it.is_about(&failure.writer)
         };
         let mut meanwhile = later().take_while(|it| it.at <= formed.at.plus(EPISODE));
-        later()
-            .take_while(|it| it.index < formed.index)
-            .any(|it| it.is_from(&failure.writer, &["stop-asked"]))
+        later().take_while(|it| it.index < formed.index).any(|it| it.is_from(&failure.writer, StopAsked))
             && !meanwhile.any(is_other)
     })
 }
@@ -141,7 +138,7 @@ fn gaps(timeline: &Timeline<'_>, story: &Story) -> impl Iterator<Item = &'static
     let has_stops = story
         .left
         .iter()
-        .any(|it| timeline.around(it.at, EPISODE, 0).any(|entry| entry.says == "resource-offline"));
+        .any(|it| timeline.around(it.at, EPISODE, 0).any(|entry| entry.says == ResourceOffline));
     let gaps = [
         (!is_cluster, "No file mentions a cluster. If this host is a node, add its cluster.log."),
         (
@@ -190,10 +187,10 @@ fn gaps(timeline: &Timeline<'_>, story: &Story) -> impl Iterator<Item = &'static
 
 /// A graceful stop without a sign of maintenance. Nobody may have meant it: a group policy stops a service in the same way.
 pub(super) fn is_bare_stop(timeline: &Timeline<'_>, cause: &Cause) -> bool {
-    let cites = |kinds| timeline.cites(cause, kinds);
+    let cites = |kinds: &[FactKind]| timeline.cites(cause, kinds);
     cause.root_cause == RootCause::Planned
-        && cites(&["stop-asked", "shutdown-in-order"])
-        && !cites(&["restart-asked", "role-taken", "role-moving", "node-paused", "node-draining"])
+        && cites(&[StopAsked, ShutdownInOrder])
+        && !cites(&[RestartAsked, RoleTaken, RoleMoving, NodePaused, NodeDraining])
 }
 
 /// An array that was lost soon after a network is taken for its consequence, but only the times speak for that.
@@ -203,29 +200,29 @@ fn is_blamed_for_storage(timeline: &Timeline<'_>, story: &Story, outage: &Cause)
         .iter()
         .any(|it| matches!(it.root_cause, RootCause::StorageDown | RootCause::StoragePath));
     let mut soon = timeline.around(outage.from, DETECTION, 3 * EPISODE).take(5000);
-    !has_own_cause && soon.any(|it| it.is(&["csv-lost", "disk-missing"]) && is_of_array(it))
+    !has_own_cause && soon.any(|it| it.is([CsvLost, DiskMissing]) && is_of_array(it))
 }
 
 fn open_question(timeline: &Timeline<'_>, story: &Story, cause: &Cause) -> Option<String> {
     let on = listed(&cause.on, "it");
-    let cites = |kinds| timeline.cites(cause, kinds);
+    let cites = |kinds: &[FactKind]| timeline.cites(cause, kinds);
     let may_have_stopped = !cause.on.is_empty()
         && !cause.on.iter().any(|it| timeline.writers.contains(it))
         && !cites(NETWORK)
-        && !cites(&["quorum-lost-here", "connection-dropped", "interface-unreachable"]);
+        && !cites(&[QuorumLostHere, ConnectionDropped, InterfaceUnreachable]);
     Some(match cause.root_cause {
         RootCause::Planned if is_bare_stop(timeline, cause) => format!("Who stopped the cluster service of {on}: a person, a script or a group policy. Look in its System log for events 1074, 7036 and 7040."),
-        RootCause::Planned if cites(&["node-left"]) => format!("Whether {on} was shut down, stopped or evicted: to the other nodes these can look alike. Look in its System log for events 1074, 7036 and 4621."),
+        RootCause::Planned if cites(&[NodeLeft]) => format!("Whether {on} was shut down, stopped or evicted: to the other nodes these can look alike. Look in its System log for events 1074, 7036 and 4621."),
         RootCause::Planned => return None,
         _ if timeline.cited(&cause.claim).any(|it| cause.claim.sentence.contains(&it.reported())) => return None,
-        RootCause::PowerLost if cites(&["stop-error"]) => format!("What caused the stop error of {on}. Its memory dump would tell."),
-        RootCause::NodeCutOff if cites(&["address-lost"]) => format!("What removed the adapter of {on}. Look in its System log for drivers and updates."),
-        RootCause::PowerLost if cites(&["service-running"]) && !cites(BOOT) => format!("Why {on} stopped. Look in its own System log for events 41, 6008 and 7031."),
+        RootCause::PowerLost if cites(&[StopError]) => format!("What caused the stop error of {on}. Its memory dump would tell."),
+        RootCause::NodeCutOff if cites(&[AddressLost]) => format!("What removed the adapter of {on}. Look in its System log for drivers and updates."),
+        RootCause::PowerLost if cites(&[ServiceRunning]) && !cites(BOOT) => format!("Why {on} stopped. Look in its own System log for events 41, 6008 and 7031."),
         RootCause::NodeLost if timeline.cited(&cause.claim).any(|it| it.id == Some(1006)) => format!("Why {on} was silent. If it is a VM, look in the logs of its host for a pause, a save, a backup or a migration."),
         RootCause::NodeLost => format!("Why {on} was lost. Look in its own System log for events 41, 6008 and 1074, and for lost links."),
         RootCause::PowerLost => format!("Whether {on} crashed or lost power. Look for a memory dump and in the log of its hardware."),
         RootCause::ServiceEnded if cites(KEPT_OUT) => return None,
-        RootCause::ServiceEnded if cites(&["service-disabled"]) => format!("Who disabled the cluster service of {on}: an eviction, a script or a group policy. Look for event 7040."),
+        RootCause::ServiceEnded if cites(&[ServiceDisabled]) => format!("Who disabled the cluster service of {on}: an eviction, a script or a group policy. Look for event 7040."),
         RootCause::ServiceEnded => format!("Why the cluster service of {on} ended. Read the last lines before that in its cluster.log."),
         RootCause::Flapping if timeline.cited(&cause.claim).any(|it| it.id == Some(1006)) => format!("Why {on} was silent. If it is a VM, look in the logs of its host for pauses, saves, backups and migrations; otherwise in the switches' logs."),
         RootCause::NetworkDown | RootCause::Flapping if may_have_stopped => format!("Whether {on} kept running. Look in the System log there for events 41, 1074 and 7031; if there are none, in the switches' logs."),
@@ -236,8 +233,8 @@ fn open_question(timeline: &Timeline<'_>, story: &Story, cause: &Cause) -> Optio
         RootCause::StoragePath | RootCause::StorageDown => "What broke on the way to the disks, and which VMs had to wait. Check the storage, its paths, and the network to the volume's owner.".into(),
         RootCause::RoleFailed => format!("Why {on} failed. Look in the cluster.log and the Application log of its node, and for a VM in the logs of Hyper-V."),
         RootCause::MoveFailed if targets::why_none(timeline, &story.left, cause).is_some() => return None,
-        RootCause::MoveFailed if timeline.cited(&cause.claim).all(|it| it.says == "drain-failed") => format!("Which roles stayed on {on}, and why. Look in its own logs for events 1137 and 21502."),
-        RootCause::MoveFailed if !cites(&["migration-failed", "switch-missing"]) => format!("Whether any node could take {on}. Check the possible owners, anti-affinity, paused nodes and free memory."),
+        RootCause::MoveFailed if timeline.cited(&cause.claim).all(|it| it.says == DrainFailed) => format!("Which roles stayed on {on}, and why. Look in its own logs for events 1137 and 21502."),
+        RootCause::MoveFailed if !cites(&[MigrationFailed, SwitchMissing]) => format!("Whether any node could take {on}. Check the possible owners, anti-affinity, paused nodes and free memory."),
         RootCause::MoveFailed => "How the target differs from the source. Compare Get-VMSwitch and Get-VMHost of both.".into(),
     })
 }

@@ -7,6 +7,7 @@ use lab_text::listed;
 use super::Nodes;
 use super::timeline::{Timeline, distinct};
 use crate::MOST_NODES;
+use crate::events::FactKind::*;
 use crate::inventory::Kind;
 
 pub(super) const TITLE: &str = "The logs seem to come from several clusters, so no cause is given.";
@@ -56,7 +57,7 @@ fn groups(timeline: &Timeline<'_>) -> (Vec<String>, Vec<String>) {
 /// A VM of the inventory that logs a cluster's membership. Its node ids would be read as those of the hosts.
 fn guest_node<'a>(timeline: &'a Timeline<'a>) -> Option<&'a String> {
     let inventory = &timeline.findings.inventory;
-    let members = timeline.of_kinds(&["view", "node-removed", "cluster-formed", "quorum-lost-here"]);
+    let members = timeline.of_kinds([View, NodeRemoved, ClusterFormed, QuorumLostHere]);
     BTreeSet::from_iter(members.map(|it| &it.writer)).into_iter().find(|name| {
         let is_listed_node =
             inventory.named(Kind::Node, name).is_some_and(|row| row.field("state").is_some());

@@ -42,6 +42,7 @@ use std::collections::BTreeMap;
 use lab_text::listed;
 
 use crate::Findings;
+use crate::events::FactKind::*;
 use crate::events::Time;
 
 /// How well the evidence supports something.
@@ -196,14 +197,14 @@ impl Story {
         let lead = |it: &Entry<'_>| {
             let meets_array = cause.root_cause == RootCause::StorageDown
                 && (consequences::needs_array(it) || lost_volume::blames_storage(it));
-            let is_early = it.says == "csv-paused" || it.says.starts_with("interface-") || it.is_of_drive();
+            let is_early =
+                it.says == CsvPaused || it.is([InterfaceFailed, InterfaceUnreachable]) || it.is_of_drive();
             if is_early || meets_array { DETECTION } else { 5 }
         };
         // An error that the cause cites is a sign of it, even if it came earlier.
         let quotes = Vec::from_iter(timeline.cited(&cause.claim).map(|it| it.quote()));
-        let is_sign = |it: &Entry<'_>| {
-            it.says == "resource-error" && quotes.iter().any(|own| own.contains(&it.quote()))
-        };
+        let is_sign =
+            |it: &Entry<'_>| it.says == ResourceError && quotes.iter().any(|own| own.contains(&it.quote()));
         let is_earlier =
             |it: &Entry<'_>| it.at.has_date() && it.at.plus(lead(it)) < cause.from && !is_sign(it);
         for claim in &mut self.claims {

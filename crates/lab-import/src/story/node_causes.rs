@@ -13,12 +13,28 @@ use super::timeline::{
     BOOT, DETECTION, EPISODE, Entry, HOUR, KEPT_OUT, SHUTDOWN, Timeline, UNHEARD, distinct, is_within, text,
 };
 use super::{Absence, Cause, Claim, Confidence, Exit, RootCause, STATEMENTS_MAX};
+use crate::events::FactKind::{self, *};
 use crate::events::Time;
 use crate::inventory::Kind;
 
 /// With these a node says itself why it is out.
-const OWN_WORDS: &[&str] =
-    &["form-failed", "join-failed", "newer-data-elsewhere", "service-error", "service-disabled"];
+const OWN_WORDS: &[FactKind] = &[FormFailed, JoinFailed, NewerDataElsewhere, ServiceError, ServiceDisabled];
+
+const OF_ROLES: &[FactKind] = &[
+    RoleTaken,
+    RoleMoving,
+    RoleArrived,
+    RoleIncomplete,
+    RoleGivenUp,
+    ResourceFailed,
+    ResourceHung,
+    ResourceRestarted,
+    ResourceOnline,
+    ResourceStopping,
+    ResourceOffline,
+    ResourceMoved,
+    ResourceError,
+];
 
 /// The words for an orderly exit that a line states, and for one that is concluded.
 pub(super) const GRACEFULLY: &str = "left the cluster gracefully";
@@ -55,7 +71,7 @@ pub(super) fn all(
 
 /// A node that is already out can crash without the others noticing.
 fn add_later_crashes(timeline: &Timeline<'_>, causes: &mut Vec<Cause>) {
-    for boot in timeline.of_kinds(&["restarted-unexpectedly"]).take(STATEMENTS_MAX) {
+    for boot in timeline.of_kinds(RestartedUnexpectedly).take(STATEMENTS_MAX) {
         let on = vec![boot.writer.clone()];
         let is_reported = |old: &Cause| {
             old.root_cause == RootCause::PowerLost
@@ -101,7 +117,7 @@ impl<'a> Diagnosis<'a> {
         let (exit, first) = (self.absence.exit, self.first);
         let unplugged = self.diagnose_link_loss().or_else(|| self.diagnose_address_loss(&self.absence.node));
         unplugged.filter(|_| exit != Exit::InOrder).or_else(|| match exit {
-            Exit::InOrder if first.says == "node-evicted" => Some(self.diagnose_eviction()),
+            Exit::InOrder if first.says == NodeEvicted => Some(self.diagnose_eviction()),
             Exit::InOrder if self.absence.is_drained_by_quarantine(self.left) => None,
             Exit::InOrder => Some(self.diagnose_shutdown()),
             Exit::Crashed => Some(self.diagnose_crash()),
@@ -144,7 +160,7 @@ impl<'a> Diagnosis<'a> {
             other.is_unnoticed(self.timeline)
                 && self.timeline.start_after_silence(&other.node, refusal.at).is_some()
         };
-        (refusal.says == "newer-data-elsewhere" || refusal.id == Some(5398)) && self.left.iter().any(is_down)
+        (refusal.says == NewerDataElsewhere || refusal.id == Some(5398)) && self.left.iter().any(is_down)
     }
 
     fn in_own_words(&self, first: &Entry<'_>) -> Option<Cause> {
@@ -170,8 +186,8 @@ impl<'a> Diagnosis<'a> {
 
     fn diagnose_address_loss(&self, node: &str) -> Option<Cause> {
         let routes =
-            |lost: &Entry<'_>| self.timeline.around(lost.at, 1, 30).filter(|it| it.says == "route-down");
-        let losses = self.near(EPISODE, 1).filter(|it| it.is_from(node, &["address-lost"]));
+            |lost: &Entry<'_>| self.timeline.around(lost.at, 1, 30).filter(|it| it.says == RouteDown);
+        let losses = self.near(EPISODE, 1).filter(|it| it.is_from(node, AddressLost));
         let (lost, route) = losses
             .take(STATEMENTS_MAX)
             .find_map(|lost| Some((lost, routes(lost).find(|route| went_with(route, lost))?)))?;
@@ -219,7 +235,7 @@ impl<'a> Diagnosis<'a> {
             return cause;
         };
         let logged =
-            self.timeline.of_kinds(&["heartbeat-limit"]).find_map(|it| it.code.as_ref()?.parse::<u8>().ok());
+            self.timeline.of_kinds(HeartbeatLimit).find_map(|it| it.code.as_ref()?.parse::<u8>().ok());
         let configured = self.configured_silence();
         // The settings may have changed since, or be those of another route. Where they agree, they are more exact.
         let stated = stated_silence(&first.source.text)
@@ -227,8 +243,8 @@ impl<'a> Diagnosis<'a> {
             .map(|(seconds, _)| seconds);
         let limit = stated.or(logged.map(i64::from)).or(configured).unwrap_or(10);
         let missed = match first.says {
-            "heartbeats-missed" if first.source.text.contains("two consecutive") => 2,
-            "heartbeats-missed" => limit * 2 / 5,
+            HeartbeatsMissed if first.source.text.contains("two consecutive") => 2,
+            HeartbeatsMissed => limit * 2 / 5,
             _ => limit,
         };
         cause.from = first.at.plus(-missed);
@@ -267,16 +283,14 @@ impl<'a> Diagnosis<'a> {
         let node = &self.absence.node;
         let before = self.near(HOUR / 2, 0);
         // What precedes the last start of its service belongs to an earlier exit.
-        let start = self
-            .timeline
-            .of_kinds(&["service-running"])
-            .rfind(|it| it.at < self.noticed && it.writer == *node);
+        let start =
+            self.timeline.of_kinds(ServiceRunning).rfind(|it| it.at < self.noticed && it.writer == *node);
         let pause = self.pauses.iter().find(|it| it.covers(self.absence)).map(|it| it.start);
         // A node that still takes roles is not being emptied yet.
         let arrival =
             before.clone().rfind(|it| it.is_move() && self.is_node(it.to.as_deref()) && it.from != it.to);
         // What moves with the new list of members was left behind.
-        let is_seen_late = self.first.says == "node-left";
+        let is_seen_late = self.first.says == NodeLeft;
         // Nobody hands roles to a node that is stopped with it.
         let is_stopped_too = |to: &String| {
             self.left
@@ -290,7 +304,7 @@ impl<'a> Diagnosis<'a> {
             pause.is_none()
                 && moved.at.plus(EPISODE) < self.absence.at
                 && (changes.any(|at| is_within(at, moved.at, 5))
-                    || just_before.any(|it| it.says == "node-resumed" && it.about == moved.to))
+                    || just_before.any(|it| it.says == NodeResumed && it.about == moved.to))
         };
         let is_handover = |it: &Entry<'_>| {
             it.is_move()
@@ -302,7 +316,7 @@ impl<'a> Diagnosis<'a> {
                 && !super::roles::follows_failure(self.timeline, it)
                 && !is_of_earlier_work(it)
         };
-        let steps = before.filter(|it| is_handover(it) || it.is_from(node, &["restart-asked", "stop-asked"]));
+        let steps = before.filter(|it| is_handover(it) || it.is_from(node, [RestartAsked, StopAsked]));
         pause.into_iter().chain(steps).filter(|it| start.is_none_or(|start| start.index < it.index)).collect()
     }
 
@@ -322,18 +336,17 @@ impl<'a> Diagnosis<'a> {
         let (node, steps) = (&self.absence.node, self.steps_of_shutdown());
         let refilled = self.absence.back.and_then(|back| {
             // Roles that arrive after the loss of another node, the quorum or a disk are failing over.
-            let losses = ["node-removed", "node-isolated", "quorum-lost-here", "csv-lost", "disk-missing"];
+            let losses = [NodeRemoved, NodeIsolated, QuorumLostHere, CsvLost, DiskMissing];
             // Roles that it never had come from the drain of the next node, and after its resume so do its own.
             let own = distinct(steps.iter().filter(|step| step.is_move()).flat_map(|step| &step.about));
             let is_next_drain = |it: &Entry<'_>| {
                 let is_resumed =
                     || self.pauses.iter().any(|own| own.covers(self.absence) && !own.lasts_at(it.at));
-                it.is(&["node-paused", "node-draining"]) && (own.is_empty() || is_resumed())
+                it.is([NodePaused, NodeDraining]) && (own.is_empty() || is_resumed())
             };
             // A failover may be logged just before the removal that it follows.
             let lost = self.left.iter().find(|it| it.exit != Exit::InOrder && back < it.at);
-            let is_loss =
-                |it: &Entry<'_>| it.is(&losses) || lost.is_some_and(|lost| lost.at <= it.at.plus(1));
+            let is_loss = |it: &Entry<'_>| it.is(losses) || lost.is_some_and(|lost| lost.at <= it.at.plus(1));
             let calm =
                 self.timeline.around(back, 0, HOUR).take_while(|it| !is_loss(it) && !is_next_drain(it));
             calm.filter(|entry| entry.is_move() && self.is_node(entry.to.as_deref()))
@@ -349,8 +362,8 @@ impl<'a> Diagnosis<'a> {
             }
             _ if self.ends_with_failed_move(&steps) => " handed over only some roles, and",
             _ if steps.iter().any(|step| step.is_move()) => " handed over roles and",
-            Some(step) if step.says == "stop-asked" => " was told to stop its cluster service, and",
-            Some(step) if step.is(&["node-paused", "node-draining"]) => " was paused, and later",
+            Some(step) if step.says == StopAsked => " was told to stop its cluster service, and",
+            Some(step) if step.is([NodePaused, NodeDraining]) => " was paused, and later",
             _ => "",
         };
         let sentence = if is_concluded {
@@ -374,7 +387,7 @@ impl<'a> Diagnosis<'a> {
         let next = self.timeline.since(self.noticed).find(|entry| entry.writer == *node);
         let boot = next
             .and_then(|next| self.timeline.around(next.at, 0, 30).find(|entry| entry.is_from(node, BOOT)));
-        let is_undated = self.first.says == "quorum-lost-here";
+        let is_undated = self.first.says == QuorumLostHere;
         let takeover = self.takeover_at_start();
         let when = if is_undated {
             " It had stopped logging when the quorum was lost."
@@ -404,9 +417,7 @@ impl<'a> Diagnosis<'a> {
         let silence = Vec::from_iter(before_boot.take_while(|it| it.writer != self.absence.node));
         let has_just_started = |taker: &Entry<'_>| {
             silence.iter().any(|it| {
-                it.is_from(&taker.writer, &["service-running"])
-                    && it.at <= taker.at
-                    && taker.at < it.at.plus(60)
+                it.is_from(&taker.writer, ServiceRunning) && it.at <= taker.at && taker.at < it.at.plus(60)
             })
         };
         let takeover = silence.iter().copied().find(|it| it.moves_core_from(&self.absence.node));
@@ -426,9 +437,9 @@ impl<'a> Diagnosis<'a> {
         let had_trouble = self.near(30, 0).any(|entry| {
             self.timeline.may_miss(entry, node) && entry.at < self.noticed
                 || entry.writer == *node
-                    && (!entry.gone.is_empty() || self.misses_another(entry) || entry.says == "cut-off")
+                    && (!entry.gone.is_empty() || self.misses_another(entry) || entry.says == CutOff)
         });
-        let end = self.near(0, 3).find(|entry| entry.is_from(node, &["service-crashed"]));
+        let end = self.near(0, 3).find(|entry| entry.is_from(node, ServiceCrashed));
         let sentence =
             format!("The cluster service of {node} ended unexpectedly while the host kept running.");
         let confidence = Confidence::shown_if(end.is_some() && !had_trouble);
@@ -438,12 +449,12 @@ impl<'a> Diagnosis<'a> {
     fn diagnose_link_loss(&self) -> Option<Cause> {
         let node = &self.absence.node;
         let before = || self.near(60, 1);
-        let last = before().rfind(|entry| entry.is_from(node, &["link-down"]))?;
+        let last = before().rfind(|entry| entry.is_from(node, LinkDown))?;
         let links: Vec<_> =
-            self.timeline.around(last.at, 15, 5).filter(|entry| entry.says == "link-down").collect();
+            self.timeline.around(last.at, 15, 5).filter(|entry| entry.says == LinkDown).collect();
         // Link losses on several hosts point to the network. Those of a starting host mean nothing.
         if links.iter().any(|link| link.writer != *node)
-            || before().any(|entry| entry.is_from(node, &["restarted-unexpectedly"]))
+            || before().any(|entry| entry.is_from(node, RestartedUnexpectedly))
         {
             return None;
         }
@@ -452,7 +463,7 @@ impl<'a> Diagnosis<'a> {
             format!("{node} kept running, but was cut off: it lost the network link of {adapters}.");
         let confidence = Confidence::shown_if(self.absence.exit != Exit::Crashed);
         let mut ends =
-            self.timeline.since(last.at).filter(|it| it.is_from(node, &["link-up"])).take(STATEMENTS_MAX);
+            self.timeline.since(last.at).filter(|it| it.is_from(node, LinkUp)).take(STATEMENTS_MAX);
         let recovery = ends.find(|end| links.iter().any(|it| it.may_share_subject(end)));
         // Missed heartbeats and the wait for the witness would have ended by then.
         if recovery.is_some_and(|it| it.at.plus(DETECTION) < self.noticed) {
@@ -516,10 +527,10 @@ impl<'a> Diagnosis<'a> {
             self.new_cause(RootCause::NodeCutOff, Confidence::Likely, sentence, &[])
         };
         let recovery =
-            self.timeline.since(loss.at).find(|entry| entry.is_from(node, &["connected", "joined-here"]));
+            self.timeline.since(loss.at).find(|entry| entry.is_from(node, [Connected, JoinedHere]));
         cause.until = recovery.map(|entry| entry.at).or(cause.until);
         // The witness may be missed before the heartbeats are.
-        let sign = self.near(30, 0).find(|it| it.says == "witness-unhealthy" && losers.contains(&it.writer));
+        let sign = self.near(30, 0).find(|it| it.says == WitnessUnhealthy && losers.contains(&it.writer));
         cause.from = sign.map_or(cause.from, |it| it.at);
         Some(self.backdated(cause))
     }
@@ -584,23 +595,23 @@ impl<'a> Diagnosis<'a> {
         let (node, before) = (&self.absence.node, self.near(EPISODE, 0).rev());
         let is_return =
             |it: &Entry<'_>| it.present.contains(node) || it.writer == *node && it.is_own_return();
-        before.take_while(|it| !is_return(it)).find(|it| it.is_from(node, &["cut-off"]))
+        before.take_while(|it| !is_return(it)).find(|it| it.is_from(node, CutOff))
     }
 
     /// A closed connection and a new view do not say that the exit was a failure.
     fn is_reported_lost(&self) -> bool {
         let mut facts = self.absence.cited(self.timeline);
         self.absence.exit != Exit::Unexplained
-            || facts.any(|it| !it.is(&["view", "connection-lost", "connected", "node-joined"]))
+            || facts.any(|it| !it.is([View, ConnectionLost, Connected, NodeJoined]))
     }
 
     fn diagnose_silence(&self) -> Cause {
         const FROZEN: &str = "It shows no restart and noticed its removal only later, so it may have frozen, or its VM was paused or saved";
         let node = &self.absence.node;
-        let last_order = self.near(SHUTDOWN, 0).rfind(|entry| {
-            entry.is_from(node, &["restart-asked", "stop-asked", "service-running", "joined-here"])
-        });
-        if let Some(asked) = last_order.filter(|entry| entry.says.ends_with("-asked")) {
+        let last_order = self
+            .near(SHUTDOWN, 0)
+            .rfind(|entry| entry.is_from(node, [RestartAsked, StopAsked, ServiceRunning, JoinedHere]));
+        if let Some(asked) = last_order.filter(|entry| entry.is([RestartAsked, StopAsked])) {
             let sentence = format!("{} It left soon after.", asked.sentence());
             return self.new_cause(RootCause::Planned, Confidence::Likely, sentence, &[asked]);
         }
@@ -616,11 +627,11 @@ impl<'a> Diagnosis<'a> {
         if let Some(waking) = self.waking() {
             return guess(RootCause::NodeLost, &format!("fell silent. {FROZEN}"), Some(waking));
         }
-        let complaint = own().find(|it| !it.gone.is_empty() || it.is(&["join-failed", "cut-off"]));
+        let complaint = own().find(|it| !it.gone.is_empty() || it.is([JoinFailed, CutOff]));
         if let Some(alive) = complaint.or_else(|| self.earlier_cut()) {
             return guess(RootCause::NodeCutOff, "ran, but got no answer from the others", Some(alive));
         }
-        if let Some(stop) = own().find(|entry| entry.says == "service-stopped") {
+        if let Some(stop) = own().find(|entry| entry.says == ServiceStopped) {
             let sentence =
                 format!("The cluster service of {node} stopped, and the files show no request for it.");
             return self.new_cause(RootCause::ServiceEnded, Confidence::Likely, sentence, &[stop]);
@@ -662,11 +673,9 @@ impl<'a> Diagnosis<'a> {
         let later = self.timeline.since(self.noticed.plus(-25)).take(5000);
         let mut late = later
             .filter(|it| it.writer == self.absence.node)
-            .skip_while(|it| {
-                it.at.plus(4) < missed && ["role-", "resource-"].iter().any(|kind| it.says.starts_with(kind))
-            })
+            .skip_while(|it| it.at.plus(4) < missed && it.is(OF_ROLES))
             .take(2)
-            .take_while(|it| missed.plus(5) < it.at && it.is(&["cut-off", "service-stopped"]));
+            .take_while(|it| missed.plus(5) < it.at && it.is([CutOff, ServiceStopped]));
         late.find(|it| it.id == Some(1006) && self.earlier_cut().is_none_or(|cut| cut.at >= it.at))
     }
 }

@@ -4,6 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::timeline::{is_within, text};
 use crate::Findings;
+use crate::events::ABOUT_NODE;
+use crate::events::FactKind::*;
 use crate::events::{Fact, node_with_id};
 use crate::inventory::Kind;
 
@@ -27,7 +29,7 @@ impl Nodes {
         nodes.ids.extend(
             rows().filter_map(|row| Some((node_with_id(row.number("id")?), text(row, "name")?.to_owned()))),
         );
-        let named = facts.iter().filter(|fact| fact.says.starts_with("node-")).flat_map(|fact| &fact.about);
+        let named = facts.iter().filter(|fact| fact.is(ABOUT_NODE)).flat_map(|fact| &fact.about);
         let writers = findings.files.iter().flat_map(|file| &file.reads).filter(|read| read.0 == "writer");
         let names = writers.map(|read| &read.1).chain(facts.iter().flat_map(|fact| &fact.on)).chain(named);
         let names = names.map(String::as_str).chain(rows().filter_map(|row| text(row, "name")));
@@ -86,8 +88,7 @@ impl Nodes {
 
     /// People name an export or its folder after its node, and no node removes itself.
     fn guess_writer(&self, findings: &Findings, file: usize) -> Option<String> {
-        let removals =
-            findings.events.iter().filter(|it| it.source.file == file && it.says == "node-removed");
+        let removals = findings.events.iter().filter(|it| it.source.file == file && it.says == NodeRemoved);
         let removed: BTreeSet<_> = removals.flat_map(|it| &it.about).map(|it| self.canonical(it)).collect();
         let words =
             |text: &str| format!(" {} ", text.to_uppercase().replace(|c: char| !c.is_alphanumeric(), " "));
@@ -118,13 +119,12 @@ fn unnamed(findings: &Findings, file: usize) -> String {
 
 /// A view that drops one id, and a report of one lost node by the same writer in the same seconds, mean the same node.
 fn ids_by_coincidence(facts: &[Fact]) -> BTreeMap<String, String> {
-    let views = facts.iter().enumerate().filter(|(_, fact)| fact.says == "view" && fact.at.is_known());
+    let views = facts.iter().enumerate().filter(|(_, fact)| fact.says == View && fact.at.is_known());
     let pair = |(place, view): (usize, &Fact)| {
         let id: u32 = view.detail.as_ref()?.parse().ok()?;
         let near =
             facts[place.saturating_sub(20)..].iter().take(40).filter(|it| is_within(it.at, view.at, 3));
-        let losses =
-            near.filter(|it| it.on == view.on && matches!(it.says, "node-removed" | "connection-lost"));
+        let losses = near.filter(|it| it.on == view.on && it.is([NodeRemoved, ConnectionLost]));
         let names: BTreeSet<_> = losses.flat_map(|it| &it.about).filter(|name| !Nodes::is_id(name)).collect();
         Some((node_with_id(id), only(names.into_iter())?.clone()))
     };

@@ -8,6 +8,7 @@ use super::standstill::last_to_leave;
 use super::targets::has_failure_at;
 use super::timeline::{DETECTION, EPISODE, Entry, KEPT_OUT, QUIET, Timeline, distinct, is_within};
 use super::{Absence, Cause, Claim, Exit, RootCause, few, lost_volume, reasons, unseen};
+use crate::events::FactKind::*;
 use crate::events::Time;
 
 const UNLINKED: &str = " The files do not show whether that work had a part in the failure.";
@@ -97,7 +98,7 @@ fn has_work_a_part(
     let is_paused = pauses.iter().any(|it| it.lasts_at(fault.from));
     let has_lost_copies = timeline.all.iter().any(copies::is_loss);
     let first_harm = harms(timeline).next();
-    let lacks_spare = timeline.has(&["quorum-lost-here", "form-failed", "newer-data-elsewhere", "csv-lost"]);
+    let lacks_spare = timeline.has([QuorumLostHere, FormFailed, NewerDataElsewhere, CsvLost]);
     first_harm.is_some_and(|it| it.plus(DETECTION) < fault.from)
         || last_to_leave(timeline, left).is_some_and(|it| it.exit == Exit::InOrder && it.at <= fault.from)
         || !lacks_spare && exits().any(|it| has_failure_at(timeline, it))
@@ -109,11 +110,11 @@ fn has_work_a_part(
                 owner_at(timeline, &fault.on, start).is_none_or(|it| reasons::may_be(&it, &exit.node))
             }),
             // A witness matters only to the quorum, so it explains no other harm.
-            RootCause::WitnessLost if !timeline.has(&["quorum-lost-here"]) => first_harm.is_some(),
+            RootCause::WitnessLost if !timeline.has(QuorumLostHere) => first_harm.is_some(),
             RootCause::StoragePath | RootCause::StorageDown => {
                 let mut near = timeline.around(fault.from, EPISODE, 5).take(5000);
                 // The node that left may have carried the I/O of the others.
-                timeline.has(&["csv-lost"]) && near_exits(DETECTION).next().is_some()
+                timeline.has(CsvLost) && near_exits(DETECTION).next().is_some()
                     || has_lost_copies && (is_out || near.any(|it| it.is_of_drive()))
             }
             _ => is_out && lacks_spare || is_paused && has_lost_copies,
@@ -184,7 +185,7 @@ pub(super) fn orderly_exit<'a>(
     cause: &Cause,
 ) -> Option<&'a Absence> {
     let next = left.iter().find(|it| cause.on.contains(&it.node) && cause.from <= it.at)?;
-    let is_stop = next.exit == Exit::InOrder && timeline.all[next.facts[0]].says != "node-evicted";
+    let is_stop = next.exit == Exit::InOrder && timeline.all[next.facts[0]].says != NodeEvicted;
     let is_during = cause.until.is_none_or(|until| next.at <= until);
     // An exit that took a volume down, or a drain that overlaps another exit, has a headline of its own.
     let is_blamed = timeline.cited(&cause.claim).any(copies::is_loss)
@@ -194,7 +195,7 @@ pub(super) fn orderly_exit<'a>(
 
 /// Whether a move, a role, a volume or the quorum failed.
 fn is_harm(entry: &Entry<'_>) -> bool {
-    entry.is(MOVES) || entry.is(ROLES) && !is_of_witness(entry) || entry.is(&["csv-lost", "quorum-lost-here"])
+    entry.is(MOVES) || entry.is(ROLES) && !is_of_witness(entry) || entry.is([CsvLost, QuorumLostHere])
 }
 
 fn harms(timeline: &Timeline<'_>) -> impl DoubleEndedIterator<Item = Time> {
@@ -255,9 +256,9 @@ fn sort(
     causes: &mut [Cause],
 ) {
     let loss = left.iter().filter(|absence| absence.exit != Exit::InOrder).map(|absence| absence.at).min();
-    let harms = timeline.of_kinds(&["role-given-up", "drain-failed"]).map(|entry| entry.at);
+    let harms = timeline.of_kinds([RoleGivenUp, DrainFailed]).map(|entry| entry.at);
     // The incident is named after its worst harm, so its first cause must be a cause of that.
-    let worst = timeline.of_kinds(&["csv-lost"]).map(|entry| entry.at).chain(loss).min();
+    let worst = timeline.of_kinds(CsvLost).map(|entry| entry.at).chain(loss).min();
     let harm = worst.or(harms.chain(stranded).min());
     let failed_role =
         causes.iter().filter(|it| it.root_cause == RootCause::RoleFailed).map(|it| it.from).min();
@@ -267,7 +268,7 @@ fn sort(
     };
     let is_work_aside = causes.iter().any(took_a_node)
         && losses.iter().all(|loss| loss.others_kept() == Some(true))
-        && !timeline.has(&["csv-lost"]);
+        && !timeline.has(CsvLost);
     let outage = causes.iter().filter(|it| it.root_cause == RootCause::StorageDown).map(|it| it.from).min();
     let has_storage_fault = causes.iter().any(|it| it.root_cause.is_of_storage());
     let has_quorum = losses.is_empty() && !timeline.has(KEPT_OUT);
@@ -280,7 +281,7 @@ fn sort(
     causes.sort_by_key(|cause| {
         let is_bridged = cause.root_cause == RootCause::StoragePath
             && outage.is_some_and(|outage| cause.from < outage && harm.is_none_or(|harm| outage <= harm))
-            && timeline.cites(cause, &["csv-redirected"]);
+            && timeline.cites(cause, CsvRedirected);
         // Work has settled once that on the next node is under way, unless it has left its own node paused.
         let has_settled = || {
             let is_paused = |node: &String| harm.is_some_and(|at| pauses::of(pauses, node, at).is_some());
@@ -294,7 +295,7 @@ fn sort(
         };
         // A failed move leaves nothing broken, unless its node stays half drained.
         let is_drained =
-            || timeline.of_kinds(&["node-drained"]).any(|it| cause.from < it.at && Some(it.at) < worst);
+            || timeline.of_kinds(NodeDrained).any(|it| cause.from < it.at && Some(it.at) < worst);
         let tries = timeline
             .cited(&cause.claim)
             .filter(|_| cause.root_cause == RootCause::MoveFailed && (is_resumed || is_drained()));
@@ -304,7 +305,7 @@ fn sort(
             .zip(harm.or(failed_role))
             .is_some_and(|(until, harm)| until.plus(margin) < harm);
         // A role takes no node down, unless a resource hangs for 20 minutes: the cluster then stops the host.
-        let is_hung = timeline.cites(cause, &["resource-hung"]);
+        let is_hung = timeline.cites(cause, ResourceHung);
         // A role may be the first to notice the loss of its storage.
         let is_victim = || has_storage_fault && timeline.cited(&cause.claim).any(lost_volume::blames_storage);
         let is_aside = cause.root_cause == RootCause::RoleFailed
@@ -336,5 +337,5 @@ fn lasts_at(cause: &Cause, time: Option<Time>) -> bool {
 fn is_back_before(timeline: &Timeline<'_>, failure: &Cause, time: Time) -> bool {
     let last = timeline.cited(&failure.claim).map(|it| it.at).max().unwrap_or(failure.from);
     let mut later = timeline.since(last).take_while(|it| it.at < time).take(5000);
-    later.any(|it| it.says == "resource-online" && failure.on.iter().any(|role| it.is_about(role)))
+    later.any(|it| it.says == ResourceOnline && failure.on.iter().any(|role| it.is_about(role)))
 }

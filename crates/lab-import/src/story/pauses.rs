@@ -4,6 +4,8 @@
 use super::node_causes::NOT_DRAINED;
 use super::timeline::{DETECTION, EPISODE, Entry, QUIET, Timeline};
 use super::{Absence, Cause, Claim, Confidence, Exit, RootCause, STATEMENTS_MAX};
+use crate::events::ABOUT_NODE;
+use crate::events::FactKind::{self, *};
 use crate::events::Time;
 use crate::inventory::Inventory;
 
@@ -18,7 +20,7 @@ pub(super) struct Pause<'a> {
 }
 
 /// A node that is evicted and added again is no longer paused.
-pub(super) const ENDS: &[&str] = &["node-resumed", "node-evicted"];
+pub(super) const ENDS: &[FactKind] = &[NodeResumed, NodeEvicted];
 const STILL_PAUSED: &str = "was drained, and was still paused at the storage fault";
 
 pub(super) fn all<'a>(entries: impl IntoIterator<Item = &'a Entry<'a>>) -> Vec<Pause<'a>> {
@@ -26,17 +28,14 @@ pub(super) fn all<'a>(entries: impl IntoIterator<Item = &'a Entry<'a>>) -> Vec<P
     // A drain that fails at once may be logged before its pause.
     let mut early: Option<&Entry<'_>> = None;
     for entry in entries {
-        let about = entry
-            .about
-            .as_deref()
-            .filter(|_| entry.says.starts_with("node-") || entry.says == "drain-failed");
+        let about = entry.about.as_deref().filter(|_| entry.is(ABOUT_NODE) || entry.says == DrainFailed);
         let Some(node) = about.or(entry.to.as_deref()) else { continue };
         let has_room = pauses.len() < STATEMENTS_MAX;
-        let is_open = |it: &Pause<'_>| it.end.is_none() || entry.says == "node-resumed" && it.ended_unseen();
+        let is_open = |it: &Pause<'_>| it.end.is_none() || entry.says == NodeResumed && it.ended_unseen();
         match (entry.says, pauses.iter_mut().rfind(|it| it.node == node).filter(|it| is_open(it))) {
-            ("node-drained", Some(open)) => open.drained = Some(entry),
-            ("drain-failed", Some(open)) => _ = open.failed.get_or_insert(entry),
-            ("drain-failed", None) => early = Some(entry),
+            (NodeDrained, Some(open)) => open.drained = Some(entry),
+            (DrainFailed, Some(open)) => _ = open.failed.get_or_insert(entry),
+            (DrainFailed, None) => early = Some(entry),
             (says, Some(open)) if ENDS.contains(&says) => open.end = Some(entry),
             // The resume is in the log of only one node, which may be missing.
             (_, Some(open))
@@ -45,7 +44,7 @@ pub(super) fn all<'a>(entries: impl IntoIterator<Item = &'a Entry<'a>>) -> Vec<P
             {
                 open.end = Some(entry)
             }
-            ("node-paused" | "node-draining", None) if has_room => {
+            (NodePaused | NodeDraining, None) if has_room => {
                 let failed = early.filter(|it| it.is_about(node) && entry.at <= it.at.plus(1));
                 pauses.push(Pause { start: entry, node, drained: None, failed, end: None })
             }
@@ -58,7 +57,7 @@ pub(super) fn all<'a>(entries: impl IntoIterator<Item = &'a Entry<'a>>) -> Vec<P
 /// The node to which a role moves. A paused one still takes the core groups, and disks that nobody else can.
 pub(super) fn taker<'a>(entry: &'a Entry<'a>) -> Option<&'a str> {
     let is_role = |name: &String| !Inventory::is_built_in_name(name) && !Inventory::is_disk_name(name);
-    let moves = entry.is(&["role-moving", "role-taken"]) && entry.from != entry.to;
+    let moves = entry.is([RoleMoving, RoleTaken]) && entry.from != entry.to;
     entry.to.as_deref().filter(|_| moves && entry.about.as_ref().is_some_and(is_role))
 }
 
@@ -96,7 +95,7 @@ impl Pause<'_> {
     fn is_in_inventory(&self, timeline: &Timeline<'_>) -> bool {
         let end = timeline.all.last().map_or(self.start.at, |it| it.at);
         let later = timeline.findings.events.iter().rev().take_while(|it| end < it.at);
-        let changes = later.filter(|it| matches!(it.says, "node-paused" | "node-resumed"));
+        let changes = later.filter(|it| it.is([NodePaused, NodeResumed]));
         timeline.is_listed_as(self.node, "Paused")
             && !changes.flat_map(|it| &it.about).any(|node| self.start.is_about(node))
     }
@@ -111,7 +110,7 @@ impl Pause<'_> {
 
     /// The logged resume after a complete drain.
     pub(super) fn end_of_drain(&self) -> Option<Time> {
-        self.end.filter(|it| self.is_drained() && it.says == "node-resumed").map(|it| it.at)
+        self.end.filter(|it| self.is_drained() && it.says == NodeResumed).map(|it| it.at)
     }
 
     pub(super) fn has_failed_drain(&self) -> bool {
@@ -169,8 +168,8 @@ impl Pause<'_> {
             .or(self.failed.map(|it| format!(", and its drain failed{}", it.at.clause())))
             .unwrap_or_default();
         let how = |end: &Entry<'_>| match end.says {
-            "node-resumed" => "was resumed",
-            "node-evicted" => "was evicted",
+            NodeResumed => "was resumed",
+            NodeEvicted => "was evicted",
             _ => "took a role again",
         };
         let ended = self.end.map(|it| format!(" It {}{}.", how(it), it.at.clause())).unwrap_or_default();
@@ -230,10 +229,8 @@ impl Pause<'_> {
     /// It may also be one if a drive took a volume down meanwhile (facts: s2d M2).
     pub(super) fn cause_of_lost_volume(&self, timeline: &Timeline<'_>, left: &[Absence]) -> Option<Cause> {
         let drained = self.drained.filter(|_| !left.iter().any(|it| self.covers(it)))?;
-        let loss = timeline
-            .of_kinds(&["csv-lost"])
-            .next()
-            .filter(|it| drained.at <= it.at && self.lasts_at(it.at))?;
+        let loss =
+            timeline.of_kinds(CsvLost).next().filter(|it| drained.at <= it.at && self.lasts_at(it.at))?;
         timeline.around(loss.at, EPISODE, 1).take(5000).any(|it| it.is_of_drive()).then(|| {
             let sentence = format!(
                 "{} {STILL_PAUSED}. From 2022 on, a drain takes a node's drives out of use.",

@@ -4,6 +4,8 @@ use lab_text::listed;
 
 use super::timeline::{BACK, EPISODE, Entry, Timeline, WITNESS_AWAY, distinct, is_within, text};
 use super::{Absence, Claim, Confidence, Exit, STATEMENTS_MAX, Story};
+use crate::events::FactKind::*;
+use crate::events::OF_WITNESS;
 use crate::events::Time;
 use crate::inventory::Kind;
 
@@ -54,7 +56,7 @@ impl Loss {
 
 pub(super) fn losses(timeline: &Timeline<'_>) -> Vec<Loss> {
     let mut losses: Vec<Loss> = Vec::new();
-    for lost in timeline.of_kinds(&["quorum-lost-here"]).take(STATEMENTS_MAX) {
+    for lost in timeline.of_kinds(QuorumLostHere).take(STATEMENTS_MAX) {
         let last = losses.iter().rfind(|loss| loss.node == lost.writer);
         let is_news = |entry: &Entry<'_>| {
             entry.writer == lost.writer && (entry.is_own_return() || !entry.gone.is_empty())
@@ -67,8 +69,7 @@ pub(super) fn losses(timeline: &Timeline<'_>) -> Vec<Loss> {
         let own = timeline.around(lost.at, EPISODE, 2).filter(|entry| entry.writer == lost.writer);
         let unheard = distinct(own.flat_map(|entry| &entry.gone));
         let verdict = verdict(timeline, lost, &unheard);
-        let reports =
-            timeline.around(lost.at, 0, 2).filter(|entry| entry.is_from(&lost.writer, &[lost.says]));
+        let reports = timeline.around(lost.at, 0, 2).filter(|entry| entry.is_from(&lost.writer, lost.says));
         let ids = reports.map(|report| &report.members).find(|ids| !ids.is_empty());
         let side =
             ids.into_iter().flatten().filter(|id| **id > 0).map(|id| timeline.name_of_id(*id)).collect();
@@ -88,14 +89,14 @@ pub(super) fn losses(timeline: &Timeline<'_>) -> Vec<Loss> {
 fn verdict(timeline: &Timeline<'_>, lost: &Entry<'_>, unheard: &[String]) -> Option<(bool, Claim)> {
     let node = &lost.writer;
     let near = || timeline.around(lost.at, EPISODE, EPISODE);
-    let losers = distinct(near().filter(|entry| entry.says == "quorum-lost-here").map(|entry| &entry.writer));
+    let losers = distinct(near().filter(|entry| entry.says == QuorumLostHere).map(|entry| &entry.writer));
     let conclude = |kept, confidence, proof: &Entry<'_>, why: String| {
         Some((kept, Claim::new(confidence, why, [lost.index, proof.index])))
     };
     let back = timeline.all[lost.index..]
         .iter()
-        .find(|entry| entry.says == "cluster-formed" || entry.is_from(node, BACK));
-    if let Some(formed) = back.filter(|back| back.says == "cluster-formed") {
+        .find(|entry| entry.says == ClusterFormed || entry.is_from(node, BACK));
+    if let Some(formed) = back.filter(|back| back.says == ClusterFormed) {
         let why = format!(
             "The whole cluster stopped: {} had to form it again{}.",
             formed.writer,
@@ -105,11 +106,11 @@ fn verdict(timeline: &Timeline<'_>, lost: &Entry<'_>, unheard: &[String]) -> Opt
     }
     // A service that stops soon after it removed the node did not go on.
     let stop = |other: &Entry<'_>| {
-        timeline.around(other.at, 0, 30).find(|entry| entry.is_from(&other.writer, &["service-stopped"]))
+        timeline.around(other.at, 0, 30).find(|entry| entry.is_from(&other.writer, ServiceStopped))
     };
     // A removal from before the node's last join says nothing about this loss.
     let is_join =
-        |it: &&Entry<'_>| it.is_from(node, BACK) || it.says == "node-joined" && it.present.contains(node);
+        |it: &&Entry<'_>| it.is_from(node, BACK) || it.says == NodeJoined && it.present.contains(node);
     let joined = near().filter(|it| it.at < lost.at).rfind(is_join).map(|it| it.at);
     let removals = || near().filter(|it| it.gone.contains(node) && joined.is_none_or(|at| at <= it.at));
     let others = || removals().filter(|entry| !losers.contains(&entry.writer));
@@ -135,14 +136,14 @@ fn verdict(timeline: &Timeline<'_>, lost: &Entry<'_>, unheard: &[String]) -> Opt
         let sentence = "The whole cluster stopped: every node had lost the quorum or was not running.";
         return conclude(false, Confidence::Likely, proof, sentence.into());
     }
-    let is_unplugged = timeline.around(lost.at, EPISODE, 0).any(|entry| entry.is_from(node, &["link-down"]));
+    let is_unplugged = timeline.around(lost.at, EPISODE, 0).any(|entry| entry.is_from(node, LinkDown));
     let earlier = timeline.all[..lost.index]
         .iter()
         .rev()
-        .take_while(|entry| !entry.is_from(node, BACK) && entry.says != "witness-won");
+        .take_while(|entry| !entry.is_from(node, BACK) && entry.says != WitnessWon);
     let is_vote_gone = |entry: &&Entry<'_>| {
         entry.is(WITNESS_AWAY) && !is_within(entry.at, lost.at, EPISODE)
-            || entry.says == "shutdown-in-order"
+            || entry.says == ShutdownInOrder
                 && unheard.iter().any(|other| entry.is_about(other))
                 && is_within(entry.at, lost.at, EPISODE)
     };
@@ -169,7 +170,7 @@ fn all_stopped<'a>(
     }
     let mut others = nodes.iter().filter(|node| !losers.contains(node));
     // A node that joins while the cluster is being stopped ends up as its only member.
-    let stop = |node| timeline.around(lost.at, 5, 0).find(|it| it.is_from(node, &["stop-asked"]));
+    let stop = |node| timeline.around(lost.at, 5, 0).find(|it| it.is_from(node, StopAsked));
     others.try_fold(lost, |_, node| timeline.start_after_silence(node, lost.at).or_else(|| stop(node)))
 }
 
@@ -197,14 +198,13 @@ pub(super) fn assess(
             .iter()
             .filter(|entry| entry.on.is_some() || !entry.gone.is_empty())
             .map(|entry| &entry.writer);
-        let members =
-            timeline.of_kinds(&["view"]).filter(|_| losses.is_empty()).flat_map(|view| &view.present);
+        let members = timeline.of_kinds(View).filter(|_| losses.is_empty()).flat_map(|view| &view.present);
         by = distinct(writers.chain(members).chain(losses.iter().flat_map(|loss| &loss.unheard)));
         by.retain(|node| left.iter().all(|absence| absence.node != *node));
     }
     let locker = by.first().filter(|_| by.len() == 1 && timeline.all.iter().any(Entry::is_witness_locked));
     let is_late_enough = |won: &&Entry<'_>| left.first().is_none_or(|it| it.at <= won.at.plus(EPISODE));
-    let mut wins = timeline.of_kinds(&["witness-won"]).filter(is_late_enough);
+    let mut wins = timeline.of_kinds(WitnessWon).filter(is_late_enough);
     let witness = wins.find_map(|won| won.about.as_ref()).or(locker).cloned();
     let why = verdict
         .as_ref()
@@ -234,7 +234,7 @@ fn stated_votes(timeline: &Timeline<'_>, loss: &Loss) -> Option<Claim> {
 
 /// The votes, if the node has logged who holds them. The id 0 is the witness.
 fn logged_votes(timeline: &Timeline<'_>, loss: &Loss) -> Option<Claim> {
-    let logged = timeline.all[..loss.fact].iter().rfind(|entry| entry.is_from(&loss.node, &["voters"]))?;
+    let logged = timeline.all[..loss.fact].iter().rfind(|entry| entry.is_from(&loss.node, Voters))?;
     let name = |id: &u32| if *id == 0 { "the witness".to_owned() } else { timeline.name_of_id(*id) };
     let voters: Vec<_> = logged.members.iter().map(name).collect();
     let (had, total) = (loss.side.iter().filter(|node| voters.contains(node)).count(), voters.len());
@@ -265,7 +265,7 @@ fn vote_count_claim(timeline: &Timeline<'_>, loss: &Loss, left: &[Absence]) -> C
     );
     let voting = |nodes: &[String]| Vec::from_iter(nodes.iter().filter(|it| vote(it) != Some(0)).cloned());
     let mut voters = voting(&nodes);
-    let has_witness = timeline.all.iter().any(|entry| entry.says.starts_with("witness"))
+    let has_witness = timeline.all.iter().any(|entry| entry.is(OF_WITNESS))
         || inventory.of(Kind::Quorum).any(|row| text(row, "resource").is_some_and(|name| !name.is_empty()))
         || inventory.missing_witness().is_none() && inventory.witness_resource().is_some();
     // A witness votes only if the nodes' votes are even.

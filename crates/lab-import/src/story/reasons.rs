@@ -5,22 +5,16 @@ use std::collections::BTreeSet;
 use super::copies::is_loss;
 use super::timeline::{BOOT, EPISODE, Entry, Timeline, is_within};
 use super::{Cause, Claim, Nodes, RootCause};
+use crate::events::FactKind::{self, *};
 use crate::events::status;
 use crate::inventory::Inventory;
 
-pub(super) const OF_RESOURCES: &[&str] = &["resource-error", "resource-hung"];
-const OF_HOSTS: &[&str] = &[
-    "host-maintenance",
-    "host-stalled",
-    "stop-error",
-    "service-error",
-    "component-error",
-    "service-disabled",
-    "form-failed",
-];
+pub(super) const OF_RESOURCES: &[FactKind] = &[ResourceError, ResourceHung];
+const OF_HOSTS: &[FactKind] =
+    &[HostMaintenance, HostStalled, StopError, ServiceError, ComponentError, ServiceDisabled, FormFailed];
 /// Other nodes write these about the one that stays out.
-const OF_PEERS: &[&str] = &["stale-connection", "connect-failed"];
-const OF_STORAGE: &[&str] = &["storage-error", "csv-filtered"];
+const OF_PEERS: &[FactKind] = &[StaleConnection, ConnectFailed];
+const OF_STORAGE: &[FactKind] = &[StorageError, CsvFiltered];
 /// A flood of errors is not searched further.
 const SEARCHED_MAX: usize = 500;
 const QUOTES_MAX: usize = 3;
@@ -41,14 +35,14 @@ pub(super) fn is_own_fault(timeline: &Timeline<'_>, failure: &Entry<'_>) -> bool
         let quote = error.quote().replace(failure.about.as_deref().unwrap_or_default(), "");
         words.iter().any(|word| quote.contains(word))
     };
-    failure.says == "resource-failed" && own_errors(timeline, failure).into_iter().any(is_inner)
+    failure.says == ResourceFailed && own_errors(timeline, failure).into_iter().any(is_inner)
 }
 
 fn errors_near<'a>(timeline: &'a Timeline<'a>, failure: &Entry<'_>, before: i64) -> Vec<&'a Entry<'a>> {
     let near = timeline.around(failure.at, before, 2).rev().take(SEARCHED_MAX);
     // What came before its last recovery belongs to an earlier failure.
     let near = near.take_while(|it| {
-        !(it.says == "resource-online" && it.about == failure.about && it.at.plus(5) < failure.at)
+        !(it.says == ResourceOnline && it.about == failure.about && it.at.plus(5) < failure.at)
     });
     let mut errors: Vec<_> =
         near.filter(|it| it.is(OF_RESOURCES) && may_be(&it.writer, &failure.writer)).collect();
@@ -75,7 +69,7 @@ pub(super) fn of_resource<'a>(timeline: &'a Timeline<'a>, failure: &'a Entry<'a>
 /// so the nearest line that gives one counts.
 pub(super) fn is_move_held_by_network(timeline: &Timeline<'_>, failure: &Entry<'_>) -> Option<bool> {
     let near = timeline.around(failure.at, 5, 2).take(SEARCHED_MAX);
-    let stated = near.filter(|it| it.is(&["migration-failed", "resource-error"]));
+    let stated = near.filter(|it| it.is([MigrationFailed, ResourceError]));
     let verdicts =
         stated.filter_map(|it| Some((it.at.millis.abs_diff(failure.at.millis), blames_network(it)?)));
     verdicts.min().map(|(_, verdict)| verdict)
@@ -100,7 +94,7 @@ pub(super) fn add_earlier_move(timeline: &Timeline<'_>, cause: &mut Cause) {
         .iter()
         .filter(is_earlier)
         .rfind(|it| it.is_move() && it.about.as_deref().is_some_and(is_of_role));
-    let errors = timeline.of_kinds(&["resource-error"]).take(SEARCHED_MAX).filter(is_earlier);
+    let errors = timeline.of_kinds(ResourceError).take(SEARCHED_MAX).filter(is_earlier);
     let mut open = errors.filter(|it| last_move.is_none_or(|last| last.at < it.at.plus(EPISODE)));
     if let Some(first) = open.find(|it| why_move_failed(it).is_some_and(|why| reasons.contains(&why))) {
         cause.claim.add(
@@ -114,7 +108,7 @@ pub(super) fn add_earlier_move(timeline: &Timeline<'_>, cause: &mut Cause) {
 /// A code that points to a network is enough, in any language, and so are words. Most of the lab's own lines have only words.
 fn blames_network(error: &Entry<'_>) -> Option<bool> {
     let why = why_move_failed(error);
-    let is_of_move = why.is_some() || error.says == "migration-failed";
+    let is_of_move = why.is_some() || error.says == MigrationFailed;
     // Assumed: a reason that comes from a network has one of these words.
     let by_words =
         why.map(|why| ["network", "connection", "reach", "timeout"].iter().any(|it| why.contains(it)));
@@ -137,13 +131,13 @@ pub(super) fn add_quotes(errors: &[&Entry<'_>], subject: Option<&String>, claim:
         let words = error.reported();
         let sentence = match error.says {
             _ if claim.sentence.contains(&words) => continue,
-            "resource-error" if place == 0 && subject.is_some() && error.about.as_ref() == subject => {
+            ResourceError if place == 0 && subject.is_some() && error.about.as_ref() == subject => {
                 claim.sentence.pop();
                 format!("and reported{words}.")
             }
-            "resource-error" if is_same_speaker => format!("It also reported{words}."),
-            "resource-error" => error.sentence(),
-            "resource-hung" if error.detail.is_some() || !error.gives_reason() => error.sentence(),
+            ResourceError if is_same_speaker => format!("It also reported{words}."),
+            ResourceError => error.sentence(),
+            ResourceHung if error.detail.is_some() || !error.gives_reason() => error.sentence(),
             _ => format!("The log says{words}."),
         };
         claim.add(&sentence, error.index);

@@ -5,11 +5,44 @@ use std::collections::BTreeSet;
 use super::layers::is_of_witness;
 use super::timeline::{EPISODE, Entry, Timeline, WITNESS_AWAY, is_within};
 use super::{Claim, Confidence, Exit, RootCause, Story, stamp};
+use crate::events::FactKind::{self, *};
 
-/// The beginnings of the kinds of fact that are told.
-const TOLD: &str = "csv- disk- storage-error interface- host- stop-error component-error service-error service-disabled form-failed \
-                    join-failed connect-failed connection-dropped stale- cut-off node-joined witness- newer-data \
-                    resource-error resource-hung resource-restarted monitor-ended balancing node-evicted";
+/// The kinds of fact that are told.
+const TOLD: &[FactKind] = &[
+    CsvPaused,
+    CsvRedirected,
+    CsvFiltered,
+    CsvNormal,
+    CsvLost,
+    DiskMissing,
+    DiskTaken,
+    StorageError,
+    InterfaceFailed,
+    InterfaceUnreachable,
+    HostMaintenance,
+    HostStalled,
+    StopError,
+    ComponentError,
+    ServiceError,
+    ServiceDisabled,
+    FormFailed,
+    JoinFailed,
+    ConnectFailed,
+    ConnectionDropped,
+    StaleConnection,
+    CutOff,
+    NodeJoined,
+    WitnessWon,
+    WitnessNotWon,
+    WitnessUnhealthy,
+    NewerDataElsewhere,
+    ResourceError,
+    ResourceHung,
+    ResourceRestarted,
+    MonitorEnded,
+    Balancing,
+    NodeEvicted,
+];
 /// The log viewer has the rest.
 const REMARKS_MAX: usize = 40;
 const POOL_ERRORS_MAX: usize = 6;
@@ -20,20 +53,18 @@ pub(super) fn all(timeline: &Timeline<'_>, story: &Story) -> Vec<Claim> {
     let (mut seen, mut lost, mut refused) = (BTreeSet::new(), BTreeSet::new(), BTreeSet::new());
     let is_witness_told = story.causes.iter().any(|it| it.root_cause == RootCause::WitnessLost);
     let news = (timeline.all.iter())
-        .filter(|entry| TOLD.split(' ').any(|kind| entry.says.starts_with(kind)))
+        .filter(|entry| entry.is(TOLD))
         .filter(|entry| !is_of_pool(entry))
         .filter(|it| !is_earlier_routine(timeline, story, it))
-        .filter(|it| {
-            it.says != "node-evicted" || story.left.iter().all(|absence| absence.facts[0] != it.index)
-        })
+        .filter(|it| it.says != NodeEvicted || story.left.iter().all(|absence| absence.facts[0] != it.index))
         .filter(|it| !it.is(WITNESS_AWAY) || !is_witness_told && refused.insert(&it.writer))
         .filter(|entry| seen.insert((&entry.writer, entry.says, entry.id, subject(entry), &entry.detail)))
         .filter(|it| {
-            it.says != "csv-lost"
+            it.says != CsvLost
                 || lost.insert((&it.writer, it.about.as_ref().map(|name| timeline.folder_of(name))))
         })
         .filter(|entry| !told().any(|it| says(it, entry)));
-    let (errors, others): (Vec<_>, Vec<_>) = news.partition(|entry| entry.says == "resource-error");
+    let (errors, others): (Vec<_>, Vec<_>) = news.partition(|entry| entry.says == ResourceError);
     others
         .into_iter()
         .chain(errors)
@@ -58,14 +89,14 @@ fn is_earlier_routine(timeline: &Timeline<'_>, story: &Story, entry: &Entry<'_>)
             .take(200)
             .any(|it| it.is_own_return() && it.writer == entry.writer)
     };
-    entry.is(&["node-joined", "witness-won"])
+    entry.is([NodeJoined, WitnessWon])
         && entry.at.has_date()
         && entry.at < cause.from
         && (cause.root_cause == RootCause::Planned || entry.at.plus(30) < cause.from && is_start())
 }
 
 fn is_of_pool(entry: &Entry<'_>) -> bool {
-    entry.is_of_drive() || entry.says == "storage-error" && entry.source.text.contains("StorageSpaces")
+    entry.is_of_drive() || entry.says == StorageError && entry.source.text.contains("StorageSpaces")
 }
 
 /// Each once, though every node logs it. The drives that go with a node are no news while the volumes work.
@@ -91,10 +122,10 @@ fn says(claim: &Claim, entry: &Entry<'_>) -> bool {
 fn recoveries<'a>(timeline: &'a Timeline<'a>, story: &Story) -> impl Iterator<Item = &'a Entry<'a>> {
     let (mut failed, mut untold, mut seen) = (BTreeSet::new(), BTreeSet::new(), BTreeSet::new());
     let ends_outage = move |entry: &&'a Entry<'a>| {
-        failed.extend(entry.is(&["resource-failed", "resource-hung", "role-moving"]).then_some(&entry.about));
+        failed.extend(entry.is([ResourceFailed, ResourceHung, RoleMoving]).then_some(&entry.about));
         // A role that starts again on its returning node has neither failed nor moved.
         let mut returns = story.left.iter().filter(|it| it.exit != Exit::InOrder).flat_map(|it| it.back);
-        if entry.says == "resource-online"
+        if entry.says == ResourceOnline
             && !is_of_witness(entry)
             && returns.any(|back| is_within(back, entry.at, EPISODE))
             && seen.insert(&entry.about)
@@ -102,11 +133,11 @@ fn recoveries<'a>(timeline: &'a Timeline<'a>, story: &Story) -> impl Iterator<It
             failed.insert(&entry.about);
         }
         // What moves live has no outage, and a stop is told with its own end.
-        untold.extend(entry.is(&["migration-started", "resource-offline"]).then_some(&entry.about));
-        if entry.says == "resource-failed" {
+        untold.extend(entry.is([MigrationStarted, ResourceOffline]).then_some(&entry.about));
+        if entry.says == ResourceFailed {
             untold.remove(&entry.about);
         }
-        entry.is(&["resource-online", "role-arrived"])
+        entry.is([ResourceOnline, RoleArrived])
             && (failed.remove(&entry.about), untold.remove(&entry.about)) == (true, false)
     };
     let ends = timeline.all.iter().filter(ends_outage).take(REMARKS_MAX);

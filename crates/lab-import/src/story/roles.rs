@@ -6,6 +6,7 @@ use super::layers::{MOVES, ROLES};
 use super::quorum::Loss;
 use super::timeline::{DETECTION, EPISODE, Entry, Timeline, WITNESS_AWAY, is_within, text};
 use super::{Absence, Claim, Confidence, Exit, STATEMENTS_MAX, few, reasons};
+use crate::events::FactKind::*;
 use crate::events::Time;
 use crate::inventory::roles::{Workload, vm_of_resource};
 use crate::inventory::{Inventory, Kind};
@@ -43,8 +44,8 @@ impl Outcome {
 
 pub(super) fn outcomes(timeline: &Timeline<'_>, losses: &[Loss], left: &[Absence]) -> Vec<Outcome> {
     let mut outcomes: Vec<Outcome> = Vec::new();
-    let kinds = [MOVES, ROLES, &["role-taken", "role-moving"]].concat();
-    let entries = timeline.of_kinds(&kinds).filter(|it| !it.is(&["drain-failed", "resource-hung"]));
+    let kinds = ((MOVES, ROLES), [RoleTaken, RoleMoving]);
+    let entries = timeline.of_kinds(kinds).filter(|it| !it.is([DrainFailed, ResourceHung]));
     // A node that loses the others logs a move of its own roles to itself.
     for entry in entries.filter(|it| it.to.is_none() || it.from != it.to).take(10 * STATEMENTS_MAX) {
         let Some(outcome) = outcome(timeline, entry, losses, left) else { continue };
@@ -64,7 +65,7 @@ pub(super) fn outcomes(timeline: &Timeline<'_>, losses: &[Loss], left: &[Absence
             it.role == outcome.role && it.at.and(outcome.at).is_some() && it.to == outcome.from
         };
         match outcomes.iter().rposition(is_same).filter(|old| !outcomes[old + 1..].iter().any(is_return)) {
-            Some(old) if first.says == "role-taken" || first.is_end_of_move() => outcomes[old] = outcome,
+            Some(old) if first.says == RoleTaken || first.is_end_of_move() => outcomes[old] = outcome,
             Some(old) if outcomes.len() < RELAPSES_MAX && is_relapse(timeline, &outcomes[old], entry) => {
                 outcomes.push(outcome)
             }
@@ -82,13 +83,13 @@ fn is_relapse(timeline: &Timeline<'_>, told: &Outcome, entry: &Entry<'_>) -> boo
     // Another file may report the same failure, a little later.
     entry.is(ROLES)
         && !is_within(old.at, entry.at, 5)
-        && between.take(5000).any(|it| it.says == "resource-online" && it.about == entry.about)
+        && between.take(5000).any(|it| it.says == ResourceOnline && it.about == entry.about)
 }
 
 /// Whether a move that gives no reason comes right after a failure of its role.
 pub(super) fn follows_failure(timeline: &Timeline<'_>, moved: &Entry<'_>) -> bool {
     let before = timeline.around(moved.at, 5, 0).filter(|it| it.index < moved.index);
-    let mut failures = before.rev().take(100).filter(|it| it.says == "resource-failed");
+    let mut failures = before.rev().take(100).filter(|it| it.says == ResourceFailed);
     !moved.is_move_by_hand() && failures.any(|it| role_of(timeline, it) == moved.about)
 }
 
@@ -114,7 +115,7 @@ impl Stop<'_> {
             && timeline
                 .around(self.sign.at, 1, 0)
                 .take(500)
-                .any(|it| it.is(&["node-joined", "node-removed", "isolation-ended"]));
+                .any(|it| it.is([NodeJoined, NodeRemoved, IsolationEnded]));
         let (name, when) = (self.name, self.start.at.clause());
         let sentence = match is_found {
             true => {
@@ -137,9 +138,9 @@ pub(super) fn stops<'a>(entries: impl Iterator<Item = &'a Entry<'a>>) -> Vec<Sto
     for entry in entries {
         writers.insert(&entry.writer);
         let Some(name) = &entry.about else { continue };
-        if entry.says == "resource-stopping" {
+        if entry.says == ResourceStopping {
             stopping.insert(name, entry);
-        } else if entry.says == "resource-online" {
+        } else if entry.says == ResourceOnline {
             stopping.remove(name);
             open.remove(name).into_iter().for_each(|place: usize| stops[place].end = Some(entry));
         } else if (entry.is_stop || stopping.contains_key(name) && entry.is_end_of_move())
@@ -164,7 +165,7 @@ pub(super) fn stops<'a>(entries: impl Iterator<Item = &'a Entry<'a>>) -> Vec<Sto
 pub(super) fn without_volume(timeline: &Timeline<'_>) -> Vec<Claim> {
     let workloads = std::cell::LazyCell::new(|| timeline.findings.inventory.workloads());
     let (mut seen, stops) = (BTreeSet::new(), stops(timeline.all.iter()));
-    let losses = timeline.all.iter().filter(|it| it.says == "csv-lost" || it.is_stop);
+    let losses = timeline.all.iter().filter(|it| it.says == CsvLost || it.is_stop);
     let claims = losses.take(STATEMENTS_MAX).filter_map(|loss| {
         let volume = Some(timeline.folder_of(loss.about.as_ref()?)).filter(|it| !seen.contains(it))?;
         let is_on = |path: &str| path.split('\\').nth(2).is_some_and(|it| it.eq_ignore_ascii_case(volume));
@@ -193,7 +194,7 @@ fn fails_anew(timeline: &Timeline<'_>, last: &Entry<'_>, next: &Entry<'_>) -> bo
     let role = role_of(timeline, last);
     let mut between = timeline.all[last.index..next.index].iter().take(5000);
     !is_within(last.at, next.at, EPISODE)
-        && between.any(|it| it.says == "resource-online" && it.about == role)
+        && between.any(|it| it.says == ResourceOnline && it.about == role)
         && reason(&timeline.all[last.index])
             .zip(reason(&timeline.all[next.index]))
             .is_some_and(|(a, b)| a != b)
@@ -203,21 +204,21 @@ fn fails_anew(timeline: &Timeline<'_>, last: &Entry<'_>, next: &Entry<'_>) -> bo
 pub(super) fn independent<'a>(timeline: &Timeline<'_>, burst: &[&'a Entry<'a>]) -> Vec<Vec<&'a Entry<'a>>> {
     let is_over = |last: &Entry<'_>, next: &Entry<'_>| {
         let role = role_of(timeline, last);
-        let is_back = |it: &Entry<'_>| it.says == "resource-online" && it.about == role;
+        let is_back = |it: &Entry<'_>| it.says == ResourceOnline && it.about == role;
         !is_within(last.at, next.at, EPISODE)
             || !is_within(last.at, next.at, 5) && timeline.all[last.index..next.index].iter().any(is_back)
     };
     let (mut parts, mut places) = (Vec::<Vec<&Entry<'_>>>::new(), BTreeMap::new());
     let mut failures = BTreeMap::new();
     for &entry in burst {
-        let last = (entry.says == "resource-failed").then(|| failures.insert(&entry.about, entry)).flatten();
+        let last = (entry.says == ResourceFailed).then(|| failures.insert(&entry.about, entry)).flatten();
         if last.is_some_and(|last| fails_anew(timeline, last, entry)) {
             places.extend([entry.about.clone(), role_of(timeline, entry)].map(|it| (it, parts.len())));
             parts.push(Vec::new());
         }
         let place = places.get(&entry.about).copied().unwrap_or_else(|| {
             *places.entry(role_of(timeline, entry)).or_insert_with(|| {
-                let may_begin = entry.about.is_some() && entry.is(&["resource-failed", "resource-hung"]);
+                let may_begin = entry.about.is_some() && entry.is([ResourceFailed, ResourceHung]);
                 let last = parts.last().and_then(|part| part.last());
                 if last.is_none_or(|last| may_begin && is_over(last, entry)) {
                     parts.push(Vec::new());
@@ -240,21 +241,19 @@ pub(super) fn is_retry(timeline: &Timeline<'_>, burst: &[&Entry<'_>]) -> bool {
         let earlier = timeline.all[..burst[0].index].iter().rev().take(5000);
         let mut down = earlier
             .filter(|it| it.about == role || it.about == failure.about)
-            .take_while(|it| !it.is(&["resource-online", "role-arrived"]));
-        down.clone().any(|it| it.is(&["role-given-up", "role-incomplete"]))
+            .take_while(|it| !it.is([ResourceOnline, RoleArrived]));
+        down.clone().any(|it| it.is([RoleGivenUp, RoleIncomplete]))
             && down
                 .find(|it| it.says == failure.says && it.about == failure.about)
                 .is_some_and(|it| reason(it) == reason(failure))
     };
-    let failures = burst.iter().filter(|it| it.is(&["resource-failed", "resource-hung"]));
+    let failures = burst.iter().filter(|it| it.is([ResourceFailed, ResourceHung]));
     failures.clone().next().is_some() && failures.take(STATEMENTS_MAX).all(|it| repeats(it.index))
 }
 
 pub(super) fn role_of(timeline: &Timeline<'_>, entry: &Entry<'_>) -> Option<String> {
     let name = entry.about.as_deref()?;
-    if !entry.is(&["resource-failed", "migration-failed", "switch-missing"])
-        && !entry.is(reasons::OF_RESOURCES)
-    {
+    if !entry.is([ResourceFailed, MigrationFailed, SwitchMissing]) && !entry.is(reasons::OF_RESOURCES) {
         return Some(name.to_owned());
     }
     let logged = || {
@@ -263,7 +262,7 @@ pub(super) fn role_of(timeline: &Timeline<'_>, entry: &Entry<'_>) -> Option<Stri
         })
     };
     let listed = || text(timeline.findings.inventory.named(Kind::Resource, name)?, "group");
-    let given = entry.detail.as_deref().filter(|_| entry.says == "resource-failed");
+    let given = entry.detail.as_deref().filter(|_| entry.says == ResourceFailed);
     Some(given.or_else(logged).or_else(listed).or_else(|| vm_of_resource(name)).unwrap_or(name).to_owned())
 }
 
@@ -297,12 +296,12 @@ fn outcome(timeline: &Timeline<'_>, entry: &Entry<'_>, losses: &[Loss], left: &[
         .chain(entry.to.iter().map(|to| format!(" to {to}")))
         .collect();
     let at = entry.at.clause();
-    let failed = entry.about.as_ref().filter(|_| entry.says == "resource-failed");
+    let failed = entry.about.as_ref().filter(|_| entry.says == ResourceFailed);
     let sentence = match failed {
         Some(resource) if *resource == role => format!("{resource} failed{at}."),
         Some(resource) => format!("{resource}, a resource of {role}, failed{at}."),
-        None if entry.says == "role-given-up" => format!("The cluster stopped failing {role} over{at}."),
-        None if entry.says == "role-incomplete" => {
+        None if entry.says == RoleGivenUp => format!("The cluster stopped failing {role} over{at}."),
+        None if entry.says == RoleIncomplete => {
             format!("{role} could not be brought fully online or offline{at}.")
         }
         None if entry.is(MOVES) => format!("{role} could not be moved{at}{}.", entry.code_clause()),
@@ -317,7 +316,7 @@ fn outcome(timeline: &Timeline<'_>, entry: &Entry<'_>, losses: &[Loss], left: &[
         None => format!("{role}{at}: {how}{route}."),
     };
     let mut claim = Claim::new(Confidence::shown_if(!is_concluded), sentence, [entry.index]);
-    if entry.is(&["resource-failed", "migration-failed"])
+    if entry.is([ResourceFailed, MigrationFailed])
         && let Some(error) = reasons::own_errors(timeline, entry).last()
     {
         reasons::add_quotes(&[error], failed, &mut claim);
@@ -352,10 +351,10 @@ fn isolation_before<'a>(
 ) -> Option<&'a Entry<'a>> {
     let exit = left.iter().rfind(|it| Some(&it.node) == moved.from.as_ref() && it.covers(moved.at))?;
     let mut isolations =
-        timeline.around(exit.at, DETECTION, DETECTION).take(5000).filter(|it| it.says == "node-isolated");
+        timeline.around(exit.at, DETECTION, DETECTION).take(5000).filter(|it| it.says == NodeIsolated);
     let first = isolations.find(|it| it.is_about(&exit.node) || it.gone.contains(&exit.node))?;
     // A role that moves as a node is resumed had waited for that.
-    let is_at_resume = timeline.around(moved.at, 1, 1).take(500).any(|it| it.says == "node-resumed");
+    let is_at_resume = timeline.around(moved.at, 1, 1).take(500).any(|it| it.says == NodeResumed);
     (!is_at_resume && first.at.plus(10) < moved.at && moved.at < first.at.plus(FAILOVER_MAX)).then_some(first)
 }
 
@@ -365,7 +364,7 @@ fn lost_target<'a>(timeline: &Timeline<'_>, moved: &Entry<'_>, left: &'a [Absenc
         timeline
             .around(moved.at, 0, 5)
             .take(500)
-            .any(|it| it.says == "resource-online" && it.about == moved.about)
+            .any(|it| it.says == ResourceOnline && it.about == moved.about)
     };
     let to = moved.to.as_ref().filter(|to| **to != moved.writer && !has_arrived())?;
     let mut lost = left.iter().filter(|it| it.exit != Exit::InOrder && it.node == *to);
@@ -374,7 +373,7 @@ fn lost_target<'a>(timeline: &Timeline<'_>, moved: &Entry<'_>, left: &'a [Absenc
 
 /// Event 1641 has the same words for a failover as for a live migration.
 fn leaves_lost_node(entry: &Entry<'_>, left: &[Absence]) -> bool {
-    let Some(from) = entry.from.as_ref().filter(|_| entry.says == "role-moving") else { return false };
+    let Some(from) = entry.from.as_ref().filter(|_| entry.says == RoleMoving) else { return false };
     let mut lost = left.iter().filter(|it| it.exit != Exit::InOrder && it.node.eq_ignore_ascii_case(from));
     lost.any(|it| {
         it.covers(entry.at) && it.back != Some(entry.at) && is_within(it.at, entry.at, FAILOVER_MAX)
@@ -395,17 +394,17 @@ fn how(timeline: &Timeline<'_>, entry: &Entry<'_>) -> &'static str {
             .any(|other| other.is(WITNESS_AWAY) && other.about == entry.about)
     };
     match (entry.says, entry.detail.as_deref()) {
-        ("role-taken", Some("Manual" | "Drain")) => "moved by hand or by a drain",
-        ("role-taken", Some("NodeDown")) => NODE_LOST,
-        ("role-taken", Some("Failover")) => FAILED_OVER,
-        ("role-taken", Some("Failback")) => "failed back",
-        ("role-taken", _) => "moved",
-        ("role-moving", _) if entry.is_end_of_move() => "moved",
-        ("role-moving", _) => "began to move",
-        ("resource-failed", _) if is_witness() => "witness resource failed",
-        ("resource-failed", _) => "a resource failed",
-        ("role-incomplete", _) => "partly or not online",
-        ("role-given-up", _) => "given up, failed until somebody starts it",
+        (RoleTaken, Some("Manual" | "Drain")) => "moved by hand or by a drain",
+        (RoleTaken, Some("NodeDown")) => NODE_LOST,
+        (RoleTaken, Some("Failover")) => FAILED_OVER,
+        (RoleTaken, Some("Failback")) => "failed back",
+        (RoleTaken, _) => "moved",
+        (RoleMoving, _) if entry.is_end_of_move() => "moved",
+        (RoleMoving, _) => "began to move",
+        (ResourceFailed, _) if is_witness() => "witness resource failed",
+        (ResourceFailed, _) => "a resource failed",
+        (RoleIncomplete, _) => "partly or not online",
+        (RoleGivenUp, _) => "given up, failed until somebody starts it",
         _ => "could not be moved and stayed where it was",
     }
 }

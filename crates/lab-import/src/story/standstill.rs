@@ -2,12 +2,13 @@
 
 use super::timeline::{EPISODE, Entry, QUIET, Timeline, distinct};
 use super::{Absence, Claim, Confidence, Exit, STATEMENTS_MAX, unseen};
+use crate::events::FactKind::*;
 use crate::events::Time;
 
 /// True if it kept running, and `None` if the files leave that open.
 pub(super) fn verdict(timeline: &Timeline<'_>, left: &[Absence]) -> Option<(bool, Claim)> {
     let first = left.first().map_or(timeline.all.last()?.at, |absence| absence.at);
-    if let Some(formed) = timeline.since(first).find(|entry| entry.says == "cluster-formed") {
+    if let Some(formed) = timeline.since(first).find(|entry| entry.says == ClusterFormed) {
         let why =
             format!("No node was running the cluster: {} formed it{}.", formed.writer, formed.at.clause());
         return Some((false, Claim::new(Confidence::Shown, why, [formed.index])));
@@ -49,13 +50,13 @@ pub(super) fn verdict(timeline: &Timeline<'_>, left: &[Absence]) -> Option<(bool
         );
         return Some((false, Claim::new(Confidence::Likely, why, [crash.facts[0]])));
     }
-    let proof = timeline.since(first).filter(|entry| !entry.gone.is_empty() || entry.says == "joined-here");
+    let proof = timeline.since(first).filter(|entry| !entry.gone.is_empty() || entry.says == JoinedHere);
     // A node that was off cannot tell what the others did meanwhile.
     let is_unproved = proof.clone().next().is_none();
     let is_out = |node: &String| {
         is_unproved && nodes.contains(node) || left.iter().any(|it| it.node == *node && it.back.is_none())
     };
-    let is_doubtful = timeline.of_kinds(&["form-failed"]).any(|it| !has_run_through(timeline, left, it))
+    let is_doubtful = timeline.of_kinds(FormFailed).any(|it| !has_run_through(timeline, left, it))
         && !has_steady_half(timeline, left)
         || !timeline.findings.describes_cluster();
     if is_doubtful || is_sudden || timeline.writers.iter().all(is_out) || may_all_be_out(timeline, left) {
@@ -78,9 +79,9 @@ fn has_run_through(timeline: &Timeline<'_>, left: &[Absence], failure: &Entry<'_
     let has_stayed = |change: &Entry<'_>| {
         let mut exits = left.iter().filter(|it| it.node == change.writer && it.at <= change.at.plus(30));
         exits.all(|it| it.back.is_some_and(|back| back < failure.at))
-            && near().all(|it| !it.is_from(&change.writer, &["service-running"]))
+            && near().all(|it| !it.is_from(&change.writer, ServiceRunning))
     };
-    let changes = near().filter(|it| it.index > failure.index && it.is(&["node-joined", "node-removed"]));
+    let changes = near().filter(|it| it.index > failure.index && it.is([NodeJoined, NodeRemoved]));
     changes.take(STATEMENTS_MAX).any(has_stayed)
 }
 
@@ -90,7 +91,7 @@ fn has_steady_half(timeline: &Timeline<'_>, left: &[Absence]) -> bool {
     let has_stayed = |node: &&String| {
         timeline.is_listed_as(node, "Up")
             && left.iter().all(|it| it.node != **node)
-            && !timeline.all.iter().any(|it| it.is_from(node, &["service-running"]))
+            && !timeline.all.iter().any(|it| it.is_from(node, ServiceRunning))
     };
     timeline.are_all_nodes(timeline.writers)
         && timeline.writers.iter().filter(has_stayed).count() * 2 >= timeline.writers.len()
@@ -104,7 +105,7 @@ pub(super) fn takeover<'a>(timeline: &'a Timeline<'a>, exit: &Absence) -> Option
     let taken = timeline.around(waking.at, QUIET, 0).rev().take(5000).find(takes_core)?;
     let next = timeline.since(taken.at.plus(-30)).take(5000).find(|it| it.writer == exit.node)?;
     let has_just_started =
-        timeline.around(taken.at, 60, 0).any(|it| it.is_from(&taken.writer, &["service-running"]));
+        timeline.around(taken.at, 60, 0).any(|it| it.is_from(&taken.writer, ServiceRunning));
     let was_silent = taken.at.plus(3) < next.at
         && waking.at <= next.at.plus(2)
         && timeline.around(next.at, 0, 2).take(200).any(|it| it.writer == exit.node && it.id == Some(1006));
@@ -157,7 +158,7 @@ fn may_all_be_out(timeline: &Timeline<'_>, left: &[Absence]) -> bool {
     };
     let (starts, unseen) = (Vec::from_iter(left.iter().map(earliest)), unseen::nodes(timeline, left));
     // A node that joins has found others running.
-    let has_rejoined = timeline.has(&["joined-here"]);
+    let has_rejoined = timeline.has(JoinedHere);
     let may_be_out = |node: &String, at: Time| {
         let mut own = left.iter().zip(&starts).filter(|(exit, _)| exit.node == *node);
         let is_unknown = !has_rejoined && !timeline.writers.contains(node);

@@ -5,6 +5,7 @@ use lab_text::listed;
 use super::layers::{ROLES, is_of_witness};
 use super::timeline::{EPISODE, Entry, Timeline, distinct, is_within};
 use super::{Absence, Cause, Exit, RootCause, in_state, pauses, reasons};
+use crate::events::FactKind::*;
 use crate::events::Time;
 
 /// Says so if a move or a role failed while no node could take it.
@@ -21,7 +22,7 @@ pub(super) fn add_lack_of_nodes(timeline: &Timeline<'_>, left: &[Absence], cause
 
 pub(super) fn why_none(timeline: &Timeline<'_>, left: &[Absence], cause: &Cause) -> Option<String> {
     // A migration that was tried had a target.
-    if timeline.cites(cause, &["migration-failed", "switch-missing"]) {
+    if timeline.cites(cause, [MigrationFailed, SwitchMissing]) {
         return None;
     }
     let source = own_drain(timeline, cause)?.about.as_deref()?;
@@ -30,9 +31,9 @@ pub(super) fn why_none(timeline: &Timeline<'_>, left: &[Absence], cause: &Cause)
 
 /// The failure of the drain that was under way when the move failed.
 fn own_drain<'a>(timeline: &'a Timeline<'_>, cause: &Cause) -> Option<&'a Entry<'a>> {
-    let is_next_drain = |it: &Entry<'_>| cause.from < it.at && it.is(&["node-paused", "node-draining"]);
+    let is_next_drain = |it: &Entry<'_>| cause.from < it.at && it.is([NodePaused, NodeDraining]);
     let mut later = timeline.since(cause.from).take(5000).take_while(|it| !is_next_drain(it));
-    let drain = later.find(|it| it.says == "drain-failed")?;
+    let drain = later.find(|it| it.says == DrainFailed)?;
     let node = drain.about.as_ref()?;
     let was_paused = pauses::of(&pauses::all(&timeline.all), node, cause.from).is_some();
     (was_paused || is_within(cause.from, drain.at, EPISODE)).then_some(drain)

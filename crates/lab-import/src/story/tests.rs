@@ -1,5 +1,5 @@
 use super::*;
-use crate::events::Fact;
+use crate::events::{Fact, FactKind};
 
 /// Facts as "second writer word name", with commas between them.
 fn findings(facts: &'static str, start: i64) -> Findings {
@@ -9,7 +9,7 @@ fn findings(facts: &'static str, start: i64) -> Findings {
         Fact {
             at,
             on: Some(words[1].into()),
-            says: words[2],
+            says: FactKind::named(words[2]).unwrap(),
             about: words.get(3).map(|&name| name.into()),
             ..Fact::default()
         }
@@ -304,7 +304,7 @@ fn an_outage_after_a_quiet_run_is_a_new_one_but_a_failed_start_is_not() {
         ("0 B service-crashed, 60 B service-running, 61 B node-quarantined, 900 B service-crashed", 1),
     ] {
         let mut findings = dated(facts);
-        findings.events.iter_mut().for_each(|it| it.id = (it.says == "service-running").then_some(7036));
+        findings.events.iter_mut().for_each(|it| it.id = (it.is(FactKind::ServiceRunning)).then_some(7036));
         assert_eq!(explain(&findings).left.iter().filter(|it| it.node == "B").count(), outages, "{facts}");
     }
 }

@@ -7,20 +7,22 @@ use super::nodes::UNNAMED;
 use super::{Cause, Claim, Nodes, STATEMENTS_MAX};
 use crate::Findings;
 use crate::clocks::OFFSET_MILLIS_MAX;
+use crate::events::FactKind::{self, *};
+use crate::events::{ABOUT_NODE, Kinds, OF_SERVICE};
 use crate::events::{Fact, Time, node_with_id};
 use crate::inventory::{Datum, Inventory, Kind, Row};
 
-pub(super) const BACK: &[&str] = &["joined-here", "cluster-formed"];
+pub(super) const BACK: &[FactKind] = &[JoinedHere, ClusterFormed];
 /// A host writes these when it starts after a crash.
-pub(super) const BOOT: &[&str] = &["restarted-unexpectedly", "stop-error"];
-pub(super) const KEPT_OUT: &[&str] = &["cut-off", "form-failed", "join-failed", "newer-data-elsewhere"];
+pub(super) const BOOT: &[FactKind] = &[RestartedUnexpectedly, StopError];
+pub(super) const KEPT_OUT: &[FactKind] = &[CutOff, FormFailed, JoinFailed, NewerDataElsewhere];
 /// With each of these, a service stops by itself.
-pub(super) const FATAL: &[&str] =
-    &["service-crashed", "quorum-lost-here", "cut-off", "join-failed", "form-failed", "node-quarantined"];
+pub(super) const FATAL: &[FactKind] =
+    &[ServiceCrashed, QuorumLostHere, CutOff, JoinFailed, FormFailed, NodeQuarantined];
 /// After one of these too, the writer's next start is no surprise.
-const STOPS: &[&str] = &["restart-asked", "stop-asked", "service-stopped", "node-evicted"];
-pub(super) const UNHEARD: &[&str] = &["heartbeats-missed", "route-down", "all-routes-down"];
-pub(super) const WITNESS_AWAY: &[&str] = &["witness-unhealthy", "witness-not-won"];
+const STOPS: &[FactKind] = &[RestartAsked, StopAsked, ServiceStopped, NodeEvicted];
+pub(super) const UNHEARD: &[FactKind] = &[HeartbeatsMissed, RouteDown, AllRoutesDown];
+pub(super) const WITNESS_AWAY: &[FactKind] = &[WitnessUnhealthy, WitnessNotWon];
 /// Facts within this many seconds belong together. A node waits up to 90 s for quorum.
 pub(super) const EPISODE: i64 = 120;
 /// The reports of one failure lie up to this many seconds apart (assumed). Disks and shares miss a dead node before its
@@ -66,18 +68,14 @@ impl Entry<'_> {
 
     /// The node to which it happened.
     pub(super) fn host(&self) -> &String {
-        self.from.as_ref().filter(|_| self.says == "disk-missing").unwrap_or(&self.writer)
+        self.from.as_ref().filter(|_| self.says == DiskMissing).unwrap_or(&self.writer)
     }
 
     pub(super) fn is_start_after_crash(&self) -> bool {
         self.is(BOOT) || self.is_sudden_start
     }
 
-    pub(super) fn is(&self, kinds: &[&str]) -> bool {
-        kinds.contains(&self.says)
-    }
-
-    pub(super) fn is_from(&self, node: &str, kinds: &[&str]) -> bool {
+    pub(super) fn is_from(&self, node: &str, kinds: impl Kinds) -> bool {
         self.is(kinds) && self.writer == node
     }
 
@@ -91,7 +89,7 @@ impl Entry<'_> {
     }
 
     pub(super) fn is_move(&self) -> bool {
-        self.is_move_by_hand() || self.says == "role-moving"
+        self.is_move_by_hand() || self.says == RoleMoving
     }
 
     pub(super) fn moves_core_from(&self, node: &str) -> bool {
@@ -107,16 +105,16 @@ impl Entry<'_> {
 
     /// Whether the writer says that it is a member again.
     pub(super) fn is_own_return(&self) -> bool {
-        self.is(BACK) || self.says == "node-joined" && self.present.contains(&self.writer)
+        self.is(BACK) || self.says == NodeJoined && self.present.contains(&self.writer)
     }
 
     /// Errors 32 and 33: the share answered, and somebody else holds the file.
     pub(super) fn is_witness_locked(&self) -> bool {
-        self.says == "witness-not-won" && matches!(self.code.as_deref(), Some("32" | "33"))
+        self.says == WitnessNotWon && matches!(self.code.as_deref(), Some("32" | "33"))
     }
 
     pub(super) fn is_move_by_hand(&self) -> bool {
-        self.says == "role-taken" && matches!(self.detail.as_deref(), Some("Manual" | "Drain" | "Failback"))
+        self.says == RoleTaken && matches!(self.detail.as_deref(), Some("Manual" | "Drain" | "Failback"))
     }
 }
 
@@ -151,7 +149,7 @@ impl<'a> Timeline<'a> {
 
     /// A node that loses the quorum may stop before it removes anybody.
     fn add_lost_voters(&mut self) {
-        let losses = self.of_kinds(&["quorum-lost-here"]).take(STATEMENTS_MAX);
+        let losses = self.of_kinds(QuorumLostHere).take(STATEMENTS_MAX);
         for loss in Vec::from_iter(losses.map(|it| it.index)) {
             for (node, sign) in self.lost_voters(&self.all[loss]) {
                 self.all[sign].gone.push(node);
@@ -169,7 +167,7 @@ impl<'a> Timeline<'a> {
             self.start_after_silence(node, loss.at)
                 .is_some_and(|start| self.around(start.at, 0, 30).any(|it| it.is_from(node, BOOT)))
         });
-        let routes = own(30).filter(|it| it.is(&["route-down", "all-routes-down"]));
+        let routes = own(30).filter(|it| it.is([RouteDown, AllRoutesDown]));
         let unheard = routes.take(500).filter_map(|it| Some((self.unheard_node(it)?, it.index)));
         crashed
             .map(|node| (node.clone(), loss.index))
@@ -181,7 +179,7 @@ impl<'a> Timeline<'a> {
     /// The node's next fact, if that is a start. A node that ran on would have logged the loss of the others first.
     pub(super) fn start_after_silence(&self, node: &str, at: Time) -> Option<&Entry<'a>> {
         let next = self.since(at.plus(-5)).take(5000).find(|it| it.writer == node);
-        next.filter(|it| at < it.at && (it.is(BOOT) || it.says == "service-running"))
+        next.filter(|it| at < it.at && (it.is(BOOT) || it.says == ServiceRunning))
     }
 
     /// One node must not leave twice, by its name and by its id.
@@ -189,7 +187,7 @@ impl<'a> Timeline<'a> {
         let names_one = |entry: &Entry<'_>| entry.gone.iter().any(|node| !Nodes::is_id(node));
         for index in 0..self.all.len() {
             let entry = &self.all[index];
-            let is_named = |other: &Entry<'_>| other.says == "node-removed" && names_one(other);
+            let is_named = |other: &Entry<'_>| other.says == NodeRemoved && names_one(other);
             if !entry.gone.is_empty() && self.around(entry.at, 15, 15).take(500).any(is_named) {
                 self.all[index].gone.retain(|node| !Nodes::is_id(node));
             }
@@ -229,7 +227,7 @@ impl<'a> Timeline<'a> {
 
     /// Whether the cluster has just tried this disk of an array on its nodes in vain.
     pub(super) fn is_disk_given_up(&self, entry: &Entry<'_>) -> bool {
-        let near = self.around(entry.at, 2, 2).take(500).filter(|it| it.says == "role-given-up");
+        let near = self.around(entry.at, 2, 2).take(500).filter(|it| it.says == RoleGivenUp);
         near.flat_map(|it| &it.about).any(|disk| {
             Inventory::virtual_disk_name(disk).is_none()
                 && (entry.is_about(disk) || entry.source.text.contains(disk.as_str()))
@@ -258,11 +256,11 @@ impl<'a> Timeline<'a> {
         self.nodes.all()
     }
 
-    pub(super) fn of_kinds(&self, kinds: &[&str]) -> impl DoubleEndedIterator<Item = &Entry<'a>> {
+    pub(super) fn of_kinds(&self, kinds: impl Kinds) -> impl DoubleEndedIterator<Item = &Entry<'a>> {
         self.all.iter().filter(move |entry| entry.is(kinds))
     }
 
-    pub(super) fn has(&self, kinds: &[&str]) -> bool {
+    pub(super) fn has(&self, kinds: impl Kinds) -> bool {
         self.all.iter().any(|entry| entry.is(kinds))
     }
 
@@ -270,7 +268,7 @@ impl<'a> Timeline<'a> {
         claim.facts.iter().map(|fact| &self.all[*fact])
     }
 
-    pub(super) fn cites(&self, cause: &Cause, kinds: &[&str]) -> bool {
+    pub(super) fn cites(&self, cause: &Cause, kinds: impl Kinds) -> bool {
         self.cited(&cause.claim).any(|entry| entry.is(kinds))
     }
 
@@ -303,9 +301,9 @@ impl<'a> Timeline<'a> {
 /// A new role is offline too, but was never seen running.
 fn is_stop(fact: &Fact, earlier: &[Fact]) -> bool {
     let mut own = earlier.iter().rev().take(5000).filter(|it| it.about == fact.about).map(|it| it.says);
-    fact.says == "resource-offline"
+    fact.says == ResourceOffline
         && own
-            .find(|it| matches!(*it, "resource-online" | "resource-stopping" | "resource-offline"))
+            .find(|it| matches!(*it, ResourceOnline | ResourceStopping | ResourceOffline))
             .is_some_and(|it| it != fact.says)
 }
 
@@ -313,17 +311,16 @@ fn is_stop(fact: &Fact, earlier: &[Fact]) -> bool {
 fn is_sudden_start(findings: &Findings, nodes: &Nodes, index: usize) -> bool {
     let (events, start) = (&findings.events, &findings.events[index]);
     let is_of_log = || findings.files.get(start.source.file).is_some_and(|it| it.is_cluster_log());
-    if start.says != "service-running" || !start.at.has_date() || !is_of_log() {
+    if start.says != ServiceRunning || !start.at.has_date() || !is_of_log() {
         return false;
     }
     let node = nodes.writer(start);
     let earlier = events[..index].iter().rev().take(5000);
     let is_own = |it: &&Fact| it.source.file == start.source.file;
-    let is_of_other = |it: &Fact| {
-        it.says.starts_with("node-") && it.about.as_ref().is_some_and(|name| nodes.canonical(name) != node)
-    };
+    let is_of_other =
+        |it: &Fact| it.is(ABOUT_NODE) && it.about.as_ref().is_some_and(|name| nodes.canonical(name) != node);
     let is_stop = |it: &Fact| (STOPS.contains(&it.says) || FATAL.contains(&it.says)) && !is_of_other(it);
-    let state = earlier.clone().filter(is_own).find(|it| it.says.starts_with("service-") || is_stop(it));
+    let state = earlier.clone().filter(is_own).find(|it| it.is(OF_SERVICE) || is_stop(it));
     let was_running = state.is_some_and(|it| it.says == start.says && it.at.plus(30) < start.at);
     let Some(last) = earlier.clone().find(is_own).filter(|_| was_running) else { return false };
     let tells_more = |it: &Fact| {
@@ -333,18 +330,18 @@ fn is_sudden_start(findings: &Findings, nodes: &Nodes, index: usize) -> bool {
     let later =
         |seconds| events[index..].iter().take(5000).take_while(move |it| is_within(it.at, start.at, seconds));
     // The first node to start has too few votes, whatever had stopped it.
-    let soon = later(30).filter(|it| it.says != "form-failed");
+    let soon = later(30).filter(|it| it.says != FormFailed);
     !earlier.take_while(|it| last.at <= it.at).chain(soon).any(tells_more)
-        && later(QUIET).any(|it| it.says == "node-joined" || BACK.contains(&it.says))
+        && later(QUIET).any(|it| it.says == NodeJoined || BACK.contains(&it.says))
 }
 
 fn gone_and_present(fact: &Fact, nodes: &Nodes) -> (Vec<String>, Vec<String>) {
     let names = fact.about.iter().flat_map(|names| names.split(',')).map(|name| nodes.canonical(name.trim()));
     let name = |id: u32| nodes.canonical(&node_with_id(id));
     match fact.says {
-        "node-removed" | "node-isolated" | "connection-lost" => (names.collect(), Vec::new()),
-        "connected" | "node-joined" => (Vec::new(), names.collect()),
-        "view" => {
+        NodeRemoved | NodeIsolated | ConnectionLost => (names.collect(), Vec::new()),
+        Connected | NodeJoined => (Vec::new(), names.collect()),
+        View => {
             let downers = fact.detail.iter().flat_map(|ids| ids.split(' ')).filter_map(|id| id.parse().ok());
             (downers.map(name).collect(), fact.members.iter().copied().map(name).collect())
         }

@@ -6,6 +6,7 @@ use lab_text::listed;
 use super::layers::new_cause;
 use super::timeline::{EPISODE, Entry, SHUTDOWN, Timeline, distinct, is_within, text};
 use super::{Absence, Cause, Confidence, RootCause};
+use crate::events::FactKind::*;
 use crate::inventory::Kind;
 
 /// Those that gave no events, and are down in the list of nodes, or had roles and are no longer on it.
@@ -34,7 +35,7 @@ pub(super) fn add_doubt(timeline: &Timeline<'_>, left: &[Absence], causes: &mut 
             let node = listed(&unseen, "a node");
             claim.sentence = format!("Either {node} left the cluster, or a drive failed. {}", claim.sentence);
             claim.confidence = Confidence::Likely;
-        } else if !unseen.is_empty() && (has_pool || cited.all(|it| it.says == "csv-paused")) {
+        } else if !unseen.is_empty() && (has_pool || cited.all(|it| it.says == CsvPaused)) {
             claim.sentence +=
                 &format!(" The storage may be sound: {} may have left then.", listed(&unseen, ""));
             claim.confidence = Confidence::Likely;
@@ -47,11 +48,10 @@ pub(super) fn add_restarts(timeline: &Timeline<'_>, left: &[Absence], causes: &m
     let faults = causes.iter_mut().filter(|it| it.root_cause != RootCause::Planned && it.from.is_known());
     let mut told = Vec::from_iter(left.iter().map(|it| &it.node));
     for cause in faults {
-        for request in timeline.around(cause.from, SHUTDOWN, 0).rev().filter(|it| it.says == "restart-asked")
-        {
+        for request in timeline.around(cause.from, SHUTDOWN, 0).rev().filter(|it| it.says == RestartAsked) {
             let mut between = timeline.since(request.at).take(5000).take_while(|it| it.at < cause.from);
             if !told.contains(&&request.writer)
-                && !between.any(|it| it.is_from(&request.writer, &["service-running", "joined-here"]))
+                && !between.any(|it| it.is_from(&request.writer, [ServiceRunning, JoinedHere]))
             {
                 told.push(&request.writer);
                 cause.claim.facts.push(request.index);

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use lab_cluster::{Property, rules};
+use lab_import::events::{FactKind, Kinds};
 use lab_import::inventory::{Datum, Field, Inventory, Kind, Row, Wiring};
 use lab_import::{Findings, Source};
 use lab_units::{Bytes, Name, WindowsVersion};
@@ -141,9 +142,9 @@ impl<'a> Draft<'a> {
         self.findings.inventory.of(kind).map(|row| text(row, field)).collect()
     }
 
-    /// The subjects of the events whose kind starts with `word`.
-    pub(super) fn named_by(&self, word: &str) -> Vec<String> {
-        let facts = self.findings.events.iter().filter(|fact| fact.says.starts_with(word));
+    /// The subjects of the events of these kinds.
+    pub(super) fn named_by(&self, kinds: impl Kinds) -> Vec<String> {
+        let facts = self.findings.events.iter().filter(|fact| fact.is(kinds));
         facts.filter_map(|fact| fact.about.clone()).collect()
     }
 
@@ -314,7 +315,7 @@ impl<'a> Draft<'a> {
         let names = [
             self.column(Kind::Network, "name"),
             self.column(Kind::Interface, "network"),
-            self.named_by("network-"),
+            self.named_by([FactKind::NetworkDown, FactKind::NetworkPartitioned, FactKind::NetworkBack]),
             of_adapters.iter().map(|it| it.0.clone()).collect(),
         ];
         let mut names = self.usable_names(

@@ -3,6 +3,8 @@
 use std::collections::BTreeMap;
 
 use lab_import::Findings;
+use lab_import::events::ABOUT_NODE;
+use lab_import::events::FactKind::*;
 use lab_import::inventory::{Kind, Row, Workload, own_memory};
 use lab_units::Bytes;
 use lab_world::MAX_HOSTS;
@@ -14,10 +16,10 @@ use super::{ASSUMED_NODE, NODES, Origin, Plan, RESERVE};
 /// The nodes that were evicted for good before this time, and that the list of nodes no longer has.
 pub(crate) fn evicted_before(findings: &Findings, millis: i64) -> Vec<&str> {
     let listed = || findings.inventory.of(Kind::Node).filter(|it| it.field("state").is_some());
-    let changes = findings.events.iter().filter(|it| matches!(it.says, "node-evicted" | "node-joined"));
+    let changes = findings.events.iter().filter(|it| it.is([NodeEvicted, NodeJoined]));
     let last = BTreeMap::from_iter(changes.filter_map(|it| Some((short_name(it.about.as_ref()?), it))));
     let is_gone = |node| listed().next().is_some() && !listed().any(|it| is_same_host(it.text("name"), node));
-    let evicted = last.into_iter().filter(|(_, it)| it.says == "node-evicted" && it.at.millis < millis);
+    let evicted = last.into_iter().filter(|(_, it)| it.says == NodeEvicted && it.at.millis < millis);
     evicted.map(|(node, _)| node).filter(|node| is_gone(node)).take(MAX_HOSTS).collect()
 }
 
@@ -53,11 +55,7 @@ impl Draft<'_> {
             self.findings.inventory.of(Kind::Volume).flat_map(Row::nodes_with_access).cloned().collect(),
         ]
         .concat();
-        others.extend(
-            ["node-", "connection-lost", "shutdown-in-order"]
-                .into_iter()
-                .flat_map(|word| self.named_by(word)),
-        );
+        others.extend(self.named_by((ABOUT_NODE, [ConnectionLost, ShutdownInOrder])));
         if !is_listed {
             others.extend([self.column(Kind::Host, "name"), self.column(Kind::Vm, "host")].concat());
             others.extend(

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use lab_import::events::FactKind::*;
 use lab_import::inventory::{Inventory, Kind, Row, Workload};
 use lab_text::abridged_list;
 use lab_units::Name;
@@ -213,7 +214,16 @@ impl<'a> Draft<'a> {
         let mut workloads = self.findings.inventory.workloads();
         workloads.retain(|it| it.is_vm || volumes.iter().all(|volume| volume != it.name()));
         if workloads.is_empty() {
-            let mut names = ["role-", "migration-", "drain-move"].map(|word| self.named_by(word)).concat();
+            let mut names = self.named_by([
+                RoleTaken,
+                RoleMoving,
+                RoleArrived,
+                RoleIncomplete,
+                RoleGivenUp,
+                MigrationStarted,
+                MigrationFailed,
+                DrainMoveFailed,
+            ]);
             let groups: BTreeSet<String> = self.column(Kind::Group, "name").into_iter().collect();
             names.retain(|name| {
                 !Inventory::is_disk_name(name)

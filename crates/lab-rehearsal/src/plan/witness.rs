@@ -50,7 +50,7 @@ impl Draft<'_> {
             name => row.text("name") == name,
         });
         let by_resource = resources.flat_map(|row| read_with(Some(row), "type", &witness_in)).collect();
-        let facts = self.findings.events.iter().filter(|fact| fact.says.starts_with("witness"));
+        let facts = self.findings.events.iter().filter(|fact| fact.is(lab_import::events::OF_WITNESS));
         let by_event = facts.filter_map(|fact| {
             let kind = match fact.id {
                 Some(1562..=1564) => "File share".into(),

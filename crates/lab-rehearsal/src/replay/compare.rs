@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::ops::Range;
 
+use lab_import::events::FactKind::{self, *};
 use lab_import::events::{Fact, Time};
 use lab_view::text::listed;
 use lab_world::World;
@@ -13,11 +14,11 @@ use crate::plan::is_same_host;
 /// Further apart than this, two facts are not the same event. Servers differ that much in how fast they start.
 const NEAR: i64 = 2 * MINUTE;
 const MOST_NAMES: usize = 8;
-const DROPPED_OUT: &[&str] = &["node-removed", "connection-lost"];
+const DROPPED_OUT: &[FactKind] = &[NodeRemoved, ConnectionLost];
 
 /// An outcome that matters, with what it may mean if only the files have it, or only the lab.
 struct Outcome {
-    says: &'static [&'static str],
+    says: &'static [FactKind],
     phrase: &'static str,
     only_real: &'static str,
     only_lab: &'static str,
@@ -25,7 +26,7 @@ struct Outcome {
 
 const OUTCOMES: [Outcome; 7] = [
     Outcome {
-        says: &["quorum-lost-here"],
+        says: &[QuorumLostHere],
         phrase: "lost quorum",
         only_real: "A vote that the lab counts on may have been missing: check the witness, who owned it, and the node weights.",
         only_lab: "The real cluster may have a witness, a node or a network that the plan lacks, or another node owned the witness.",
@@ -37,31 +38,31 @@ const OUTCOMES: [Outcome; 7] = [
         only_lab: "The real cluster may have another network or higher heartbeat thresholds.",
     },
     Outcome {
-        says: &["node-quarantined"],
+        says: &[NodeQuarantined],
         phrase: "went into quarantine",
         only_real: "There may have been failures before the files begin, or QuarantineThreshold is lower.",
         only_lab: "QuarantineThreshold may be higher, or Windows is older than 2016.",
     },
     Outcome {
-        says: &["witness-unhealthy"],
+        says: &[WitnessUnhealthy],
         phrase: "could not reach the witness",
         only_real: "The witness may depend on the part that failed, for example as a VM in this cluster.",
         only_lab: "The real witness may be reached in a way that the plan lacks.",
     },
     Outcome {
-        says: &["csv-lost", "csv-paused"],
+        says: &[CsvLost, CsvPaused],
         phrase: "lost access to a shared volume",
         only_real: "Storage may depend on the network or host that failed.",
         only_lab: "The real storage may have more redundancy than the lab's.",
     },
     Outcome {
-        says: &["role-given-up"],
+        says: &[RoleGivenUp],
         phrase: "used up the allowed failovers",
         only_real: "Look for what the lab does not know: memory, possible owners, or a fault in the role itself.",
         only_lab: "Memory, storage or failover limits may differ from the plan.",
     },
     Outcome {
-        says: &["drain-move-failed", "migration-failed"],
+        says: &[DrainMoveFailed, MigrationFailed],
         phrase: "could not be moved",
         only_real: "The lab does not repeat the reason. If the files give none, compare virtual switches, processors and free memory.",
         only_lab: "Open the lab's run and ask “Why?” for its reason, such as too little memory in the plan.",
@@ -99,7 +100,7 @@ impl Coverage {
 
 /// A node that loses the others logs a move of its own roles to itself.
 pub(super) fn is_move(fact: &Fact) -> bool {
-    matches!(fact.says, "role-moving" | "role-taken") && fact.to.is_some() && fact.from != fact.to
+    fact.is([RoleMoving, RoleTaken]) && fact.to.is_some() && fact.from != fact.to
 }
 
 pub(super) fn near(at: Time, others: &[Fact]) -> Range<usize> {
@@ -147,11 +148,7 @@ pub(super) fn pairs(real: &[Fact], lab: &[Fact]) -> Vec<Pair> {
 }
 
 fn subject(fact: &Fact) -> &Option<String> {
-    if matches!(fact.says, "quorum-lost-here" | "witness-unhealthy" | "csv-lost" | "csv-paused") {
-        &fact.on
-    } else {
-        &fact.about
-    }
+    if fact.is([QuorumLostHere, WitnessUnhealthy, CsvLost, CsvPaused]) { &fact.on } else { &fact.about }
 }
 
 impl Outcome {
@@ -169,7 +166,7 @@ impl Outcome {
         // A volume pauses in every failover. A pause matches a loss on the other side, but is not reported
         // itself.
         let alone = self
-            .subjects(side.filter(|fact| fact.says != "csv-paused"))
+            .subjects(side.filter(|fact| fact.says != CsvPaused))
             .into_iter()
             .filter(|name| !others.iter().any(|other| names_agree(name, other)));
         let mut names: Vec<String> =
@@ -182,7 +179,7 @@ impl Outcome {
 }
 
 /// A test of whether a node was the subject of a fact of this kind within a minute of a time.
-fn around<'a>(facts: &'a [Fact], kind: &str) -> impl Fn(&Option<String>, Time) -> bool + use<'a> {
+fn around<'a>(facts: &'a [Fact], kind: FactKind) -> impl Fn(&Option<String>, Time) -> bool + use<'a> {
     let known = Vec::from_iter(facts.iter().filter(|fact| fact.says == kind));
     move |node, at| known.iter().any(|it| subject(it) == node && (at.millis - it.at.millis).abs() < MINUTE)
 }
@@ -190,8 +187,8 @@ fn around<'a>(facts: &'a [Fact], kind: &str) -> impl Fn(&Option<String>, Time) -
 pub(super) fn differences(real: &[Fact], lab: &[Fact], window: Window) -> Vec<String> {
     let coverage = Coverage::of(real);
     // A node that shuts down gracefully loses its connections too, and one without quorum misses all others.
-    let [left_in_files, left_in_lab] = [real, lab].map(|side| around(side, "shutdown-in-order"));
-    let lost_quorum = around(lab, "quorum-lost-here");
+    let [left_in_files, left_in_lab] = [real, lab].map(|side| around(side, ShutdownInOrder));
+    let lost_quorum = around(lab, QuorumLostHere);
     let is_orderly = |fact: &Fact| left_in_files(&fact.about, fact.at);
     let is_implied = |fact: &Fact| {
         DROPPED_OUT.contains(&fact.says)
@@ -223,7 +220,7 @@ pub(super) fn other_course(world: &World, real: &[Fact], lab: &[Fact], window: W
         .filter_map(|vm| Some(world.group_name(vm.group?).to_string().to_lowercase()))
         .collect();
     let lone = |fact: &Fact, others: &[Fact]| {
-        let deed = if fact.says == "service-running" {
+        let deed = if fact.says == ServiceRunning {
             format!("{} started its cluster service", fact.on.as_ref()?)
         } else {
             let vm = fact.about.as_ref().filter(|it| is_move(fact) && vms.contains(&it.to_lowercase()))?;

@@ -4,6 +4,7 @@
 use std::collections::BTreeSet;
 
 use lab_cluster::{CORE_GROUP, Order, StartMode};
+use lab_import::events::FactKind::{self, *};
 use lab_import::events::{Fact, Time};
 use lab_import::inventory::Inventory;
 use lab_import::story::{Absence, Cause, Exit, Outcome, RootCause, Story};
@@ -25,14 +26,14 @@ pub(super) const LONGEST_DRAIN: i64 = 10 * MINUTE;
 /// The later tries are for a host that takes longer to shut down or to start than the real one.
 const TRIES: [i64; 5] = [0, MINUTE / 4, MINUTE / 2, MINUTE, LAST_TRY];
 pub(super) const LAST_TRY: i64 = 2 * MINUTE;
-pub(super) const PAUSES: [&str; 4] = ["node-paused", "node-draining", "node-drained", "drain-failed"];
+pub(super) const PAUSES: [FactKind; 4] = [NodePaused, NodeDraining, NodeDrained, DrainFailed];
 
 fn starts_pause(fact: &Fact) -> bool {
-    matches!(fact.says, "node-paused" | "node-draining")
+    fact.is([NodePaused, NodeDraining])
 }
 
 fn ends_drain(fact: &Fact) -> bool {
-    matches!(fact.says, "node-drained" | "drain-failed")
+    fact.is([NodeDrained, DrainFailed])
 }
 
 /// Roles go where the files say, because that decides which of them a later failure hits. A drain takes the rest.
@@ -83,9 +84,9 @@ pub(super) fn work(
 fn unfinished_migrations(nodes: &[Node<'_>], story: &Story, facts: &[Fact]) -> Option<String> {
     let is_in_drain = |at: Time| {
         let mut last_changes = nodes.iter().filter_map(|node| node.changes().rfind(|it| it.at <= at));
-        last_changes.any(|it| it.says == "node-draining")
+        last_changes.any(|it| it.says == NodeDraining)
     };
-    let starts = facts.iter().filter(|it| it.says == "migration-started" && !is_in_drain(it.at));
+    let starts = facts.iter().filter(|it| it.says == MigrationStarted && !is_in_drain(it.at));
     let roles = BTreeSet::from_iter(starts.filter_map(|start| {
         let role = start.about.as_ref()?;
         let next =
@@ -108,7 +109,7 @@ pub(super) fn left_out(world: &World, cause: &Cause, facts: &[Fact]) -> Option<S
             || move_to(world, vm_name(name), None).is_some()
     };
     let unknown = Vec::from_iter(cause.on.iter().filter(|it| !is_known(it)));
-    let is_stop = |it: &Fact| matches!(it.says, "resource-stopping" | "resource-offline");
+    let is_stop = |it: &Fact| it.is([ResourceStopping, ResourceOffline]);
     let why = match cause.root_cause {
         RootCause::Planned | RootCause::MoveFailed if !unknown.is_empty() => {
             format!("the lab lacks {}", abridged_list(unknown))
@@ -125,7 +126,7 @@ fn failed_moves(world: &World, facts: &[Fact]) -> TimedCommands {
         let later = facts[facts.partition_point(|it| it.at < failure.at)..].iter();
         later
             .take_while(|it| it.at.millis < failure.at.millis + LONGEST_DRAIN)
-            .any(|it| it.says == "drain-failed")
+            .any(|it| it.says == DrainFailed)
     };
     let mut seen = BTreeSet::new();
     let failures =
@@ -139,7 +140,7 @@ fn failed_moves(world: &World, facts: &[Fact]) -> TimedCommands {
 }
 
 pub(super) fn is_failed_move(fact: &Fact) -> bool {
-    matches!(fact.says, "drain-move-failed" | "move-failed" | "migration-failed" | "switch-missing")
+    fact.is([DrainMoveFailed, MoveFailed, MigrationFailed, SwitchMissing])
 }
 
 /// Whether the files would show a pause. Only logs that the lab wrote do, and any node may have logged it.
@@ -147,9 +148,9 @@ pub(super) fn shows_pauses(world: &World, facts: &[Fact]) -> bool {
     let lines = || facts.iter().filter(|it| it.is_from_lab());
     let has_log = |host| lines().any(|it| is_from(it, world.host_name(host).as_str()));
     // Logs that begin after a restart cannot tell whether a pause came before it.
-    let restart = facts.iter().find(|it| it.says == "restart-asked");
+    let restart = facts.iter().find(|it| it.says == RestartAsked);
     let is_in_time = |it: &Fact| restart.is_none_or(|restart| it.at.millis <= restart.at.millis + MINUTE);
-    world.node_hosts().all(has_log) && lines().any(|it| it.says == "node-paused" || is_in_time(it))
+    world.node_hosts().all(has_log) && lines().any(|it| it.says == NodePaused || is_in_time(it))
 }
 
 struct Node<'a> {
@@ -183,14 +184,14 @@ impl Node<'_> {
     fn changes(&self) -> impl DoubleEndedIterator<Item = &Fact> {
         self.facts
             .iter()
-            .filter(|it| (PAUSES.contains(&it.says) || it.says == "node-resumed") && self.is(&it.about))
+            .filter(|it| (PAUSES.contains(&it.says) || it.says == NodeResumed) && self.is(&it.about))
     }
 
     /// Whether a move belongs to work on this node: to its drain, its restart or its failback.
     fn explains(&self, role: &Outcome) -> bool {
         let Some(at) = role.at.filter(|_| self.is(&role.from) || self.is(&role.to)) else { return false };
         let follows_change = self.changes().rfind(|it| it.at <= at).is_some_and(|change| match change.says {
-            "node-resumed" => self.is(&role.to) && at.millis < change.at.millis + LONGEST_DRAIN,
+            NodeResumed => self.is(&role.to) && at.millis < change.at.millis + LONGEST_DRAIN,
             _ => true,
         });
         let is_in_work =
@@ -221,7 +222,7 @@ impl Node<'_> {
 
     /// When it can take a role that really came at this time.
     fn ready_at(&self, time: i64) -> i64 {
-        let resume = self.changes().rfind(|it| it.says == "node-resumed" && it.at.millis <= time + MOMENT);
+        let resume = self.changes().rfind(|it| it.says == NodeResumed && it.at.millis <= time + MOMENT);
         let wait = self.joined_at(time) > time || resume.is_some_and(|it| time < it.at.millis + MOMENT);
         if wait { self.joined_at(time) + MOMENT } else { time }
     }
@@ -259,15 +260,15 @@ impl Node<'_> {
         let mut commands = Vec::new();
         for (index, change) in changes.iter().enumerate() {
             let (at, next) = (change.at.millis, changes.get(index + 1));
-            let is_drain = next.is_some_and(|it| it.says == "node-draining" || ends_drain(it));
+            let is_drain = next.is_some_and(|it| it.says == NodeDraining || ends_drain(it));
             match change.says {
-                "node-resumed" => commands.extend(self.resume(at, next.map(|it| it.at.millis))),
+                NodeResumed => commands.extend(self.resume(at, next.map(|it| it.at.millis))),
                 _ if ends_drain(change) => commands
                     .push((self.time_of_drain(changes[..index].last().copied(), at), self.pause(true))),
                 _ if is_drain => continue,
-                says => commands.push((at, self.pause(says == "node-draining"))),
+                says => commands.push((at, self.pause(says == NodeDraining))),
             }
-            if change.says != "node-resumed" && next.is_none_or(|it| it.says != "node-resumed") {
+            if change.says != NodeResumed && next.is_none_or(|it| it.says != NodeResumed) {
                 let resume = self.unlogged_resume(change.at, next.is_none());
                 commands
                     .extend(resume.into_iter().flat_map(|at| self.resume(at, next.map(|it| it.at.millis))));
@@ -333,14 +334,14 @@ impl Node<'_> {
     fn start_of_shutdown(&self, exit: &Absence) -> Option<i64> {
         let since = |millis| self.facts.partition_point(|it| it.at.millis < millis);
         let before = &self.facts[since(exit.at.millis - LONGEST_DRAIN)..since(exit.at.millis)];
-        let request = before.iter().rfind(|it| it.says == "restart-asked" && self.is(&it.on))?.at;
+        let request = before.iter().rfind(|it| it.says == RestartAsked && self.is(&it.on))?.at;
         let mut moves = self.story.roles.iter().filter(|it| self.is(&it.from)).filter_map(|it| it.at);
         if self.meets_fault(request.millis, exit.at.millis)
             && moves.clone().any(|at| request < at && at <= exit.at)
         {
             return Some(request.millis);
         }
-        let stop = before.iter().find(|it| it.says == "resource-stopping" && request <= it.at)?;
+        let stop = before.iter().find(|it| it.says == ResourceStopping && request <= it.at)?;
         (!moves.any(|at| (stop.at.millis + MOMENT..exit.at.millis - MOMENT).contains(&at.millis)))
             .then_some(stop.at.millis + MOMENT)
     }
@@ -350,8 +351,7 @@ impl Node<'_> {
         let start = self.work().map(|it| it.from).filter(|it| *it <= exit.at).max().unwrap_or(exit.at);
         let moves = self.story.roles.iter().filter(|it| self.is(&it.from)).filter_map(|it| it.at);
         let is_its_pause = |it: &Fact| {
-            it.says != "drain-failed"
-                || (start.millis - LONGEST_DRAIN..=exit.at.millis).contains(&it.at.millis)
+            it.says != DrainFailed || (start.millis - LONGEST_DRAIN..=exit.at.millis).contains(&it.at.millis)
         };
         let start = moves.filter(|it| *it <= exit.at).fold(start, Time::max);
         if self.shows_pauses || self.changes().any(is_its_pause) || self.start_of_shutdown(exit).is_some() {
@@ -379,7 +379,7 @@ pub(super) fn after_restarts(story: &Story, time: i64) -> i64 {
 fn start_of_move(role: &str, end: Time, facts: &[Fact]) -> i64 {
     let earlier = facts[..facts.partition_point(|it| it.at.millis < end.millis)].iter().rev();
     let own = earlier.take_while(|it| it.at.millis > end.millis - MINUTE);
-    let mut starts = own.filter(|it| it.says == "migration-started");
+    let mut starts = own.filter(|it| it.says == MigrationStarted);
     starts.find(|it| it.about.as_deref() == Some(role)).map_or(end, |it| it.at).millis
 }
 

@@ -2,6 +2,7 @@
 
 use lab_cluster::Order;
 use lab_design::Attempt;
+use lab_import::events::FactKind::{self, *};
 use lab_import::events::{Fact, Time};
 use lab_world::{Command, World};
 
@@ -61,14 +62,14 @@ fn deed(world: &World, command: &Command, at: Time, theirs: &[Fact]) -> String {
     };
     let is_near = |fact: &Fact| (fact.at.millis - at.millis).abs() <= LONGEST_DRAIN;
     let files_show =
-        |kinds: &[&str]| theirs.iter().any(|it| kinds.contains(&it.says) && is_near(it) && is_its(it));
+        |kinds: &[FactKind]| theirs.iter().any(|it| kinds.contains(&it.says) && is_near(it) && is_its(it));
     let kind = match command {
         Command::Inject(fault) => &format!("failure {}", fault.name),
         Command::Cluster(Order::Move { group, .. }) => {
             return format!("the move of {}", world.group_name(*group));
         }
         Command::Cluster(Order::Pause { .. }) if !files_show(&PAUSES) => "assumed drain",
-        Command::Cluster(Order::Resume(_)) if !files_show(&["node-resumed"]) => "assumed resume",
+        Command::Cluster(Order::Resume(_)) if !files_show(&[NodeResumed]) => "assumed resume",
         Command::Cluster(Order::Pause { drain: true, .. }) => "drain",
         Command::Cluster(Order::Pause { .. }) => "pause",
         Command::Cluster(Order::Resume(_)) => "resume",

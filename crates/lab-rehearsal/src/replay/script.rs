@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use lab_cluster::{CORE_GROUP, MoveKind, Order, Witness};
 use lab_design::Step;
+use lab_import::events::FactKind::{self, *};
 use lab_import::events::{Fact, Time};
 use lab_import::story::{Cause, Exit, RootCause, Story};
 use lab_world::{Command, World};
@@ -13,8 +14,8 @@ use crate::injected_cause::{InjectedCause, connect_adapters, hosts_named, revive
 use crate::plan::is_same_host;
 
 /// These are written only once the heartbeats have run out.
-const NOTICED: [&str; 6] =
-    ["node-removed", "connection-lost", "route-down", "node-isolated", "network-down", "network-partitioned"];
+const NOTICED: [FactKind; 6] =
+    [NodeRemoved, ConnectionLost, RouteDown, NodeIsolated, NetworkDown, NetworkPartitioned];
 /// Enough to show what repeated outages lead to.
 const MOST_FLAPS: usize = 20;
 /// The files say when a host ran again, not when it was switched on.
@@ -44,8 +45,8 @@ pub(super) fn repairs(world: &World, story: &Story, facts: &[Fact], window: Wind
     let mut seen = BTreeSet::new();
     let later = facts.iter().filter_map(|fact| {
         let fault = match fact.says {
-            "network-down" => (RootCause::NetworkDown, std::slice::from_ref(fact.about.as_ref()?)),
-            "witness-unhealthy" => (RootCause::WitnessLost, &[][..]),
+            NetworkDown => (RootCause::NetworkDown, std::slice::from_ref(fact.about.as_ref()?)),
+            WitnessUnhealthy => (RootCause::WitnessLost, &[][..]),
             _ => return None,
         };
         (seen.insert(fault) && window.until < fact.at.millis).then_some(fault)
@@ -67,7 +68,7 @@ pub(super) fn preparation(facts: &[Fact], window: Window) -> Vec<Step> {
     let present: Vec<String> =
         facts().flat_map(|fact| [&fact.on, &fact.about, &fact.from]).flatten().cloned().collect();
     let origins: Vec<(String, String)> = facts().filter_map(origin).collect();
-    let failed = facts().filter(|fact| matches!(fact.says, "resource-failed" | "role-given-up"));
+    let failed = facts().filter(|fact| fact.is([ResourceFailed, RoleGivenUp]));
     let failed: BTreeSet<String> =
         failed.flat_map(|fact| [&fact.about, &fact.detail]).flatten().map(|it| it.to_lowercase()).collect();
     let restart = move |world: &World| {
@@ -89,7 +90,7 @@ fn origin(fact: &Fact) -> Option<(String, String)> {
     let owner = fact
         .from
         .as_ref()
-        .or(fact.on.as_ref().filter(|_| planned::is_failed_move(fact) && fact.says != "drain-move-failed"));
+        .or(fact.on.as_ref().filter(|_| planned::is_failed_move(fact) && fact.says != DrainMoveFailed));
     Some((vm_name(fact.about.as_ref()?).to_owned(), owner?.clone()))
 }
 
@@ -151,7 +152,7 @@ pub(super) fn step(world: &World, command: Command) -> Step {
 pub(super) fn is_fault(cause: &Cause, facts: &[Fact]) -> bool {
     !matches!(cause.root_cause, RootCause::Planned | RootCause::MoveFailed)
         && (cause.root_cause != RootCause::ServiceEnded
-            || !cited(cause, facts).all(|it| it.says == "form-failed"))
+            || !cited(cause, facts).all(|it| it.says == FormFailed))
 }
 
 /// The commands for a cause, and a note if they are not quite what the files say.
@@ -214,7 +215,7 @@ fn is_of_drives(world: &World, cause: &Cause, facts: &[Fact]) -> bool {
 /// Facts: s2d T3.
 pub(super) fn needs_scan(cause: &Cause, facts: &[Fact]) -> bool {
     matches!(cause.root_cause, RootCause::StoragePath | RootCause::StorageDown)
-        && cited(cause, facts).any(|it| it.says == "storage-error" && it.id == Some(311))
+        && cited(cause, facts).any(|it| it.says == StorageError && it.id == Some(311))
 }
 
 /// The networks and adapters that failed for a node that stayed in the cluster.
@@ -225,8 +226,8 @@ fn failed_links<'a>(cause: &Cause, story: &Story, facts: &'a [Fact]) -> Option<V
             && (it.at.millis - cause.from.millis).abs() < 2 * MINUTE
     });
     let links = Vec::from_iter(cited(cause, facts).filter_map(|fact| match fact.says {
-        "interface-failed" => Some(&fact.detail),
-        "link-down" => Some(&fact.about),
+        InterfaceFailed => Some(&fact.detail),
+        LinkDown => Some(&fact.about),
         _ => None,
     }));
     (!has_left && !links.is_empty()).then(|| links.into_iter().flatten().collect())
@@ -243,10 +244,9 @@ fn crashes(cause: &Cause, facts: &[Fact]) -> Vec<i64> {
     let is_own = |name: &str| cause.on.iter().any(|it| it == name || it == vm_name(name));
     let own =
         facts.iter().filter(|it| span.contains(&it.at.millis) && it.about.as_deref().is_some_and(is_own));
-    let mut changes =
-        Vec::from_iter(own.filter(|it| matches!(it.says, "resource-online" | "resource-failed")));
+    let mut changes = Vec::from_iter(own.filter(|it| it.is([ResourceOnline, ResourceFailed])));
     changes.dedup_by_key(|it| it.says);
-    let again = changes.iter().skip(1).filter(|it| it.says == "resource-failed" && it.at.millis > from);
+    let again = changes.iter().skip(1).filter(|it| it.says == ResourceFailed && it.at.millis > from);
     [from].into_iter().chain(again.map(|it| it.at.millis)).take(MOST_FLAPS).collect()
 }
 
@@ -254,10 +254,7 @@ fn crashes(cause: &Cause, facts: &[Fact]) -> Vec<i64> {
 pub(super) fn next_start(facts: &[Fact], node: &str, left: Time, back: Option<Time>) -> Option<i64> {
     let later = facts[facts.partition_point(|it| it.at < left)..].iter();
     let mut out = later.take_while(|it| back.is_none_or(|back| it.at <= back));
-    out.find(|it| it.says == "service-running" && is_from(it, node))
-        .map(|it| it.at)
-        .or(back)
-        .map(|it| it.millis)
+    out.find(|it| it.says == ServiceRunning && is_from(it, node)).map(|it| it.at).or(back).map(|it| it.millis)
 }
 
 pub(super) fn is_from(fact: &Fact, node: &str) -> bool {
@@ -267,7 +264,7 @@ pub(super) fn is_from(fact: &Fact, node: &str) -> bool {
 /// A time for a crash that only the next start shows. It came before any other node of the incident started, or that
 /// one would have seen it.
 fn unseen_crash(cause: &Cause, story: &Story, facts: &[Fact]) -> Option<i64> {
-    let is_start = |it: &Fact| matches!(it.says, "service-running" | "restarted-unexpectedly" | "stop-error");
+    let is_start = |it: &Fact| it.is([ServiceRunning, RestartedUnexpectedly, StopError]);
     let node = cause.on.first().filter(|_| cause.root_cause == RootCause::PowerLost)?;
     cited(cause, facts).find(|it| is_start(it) && it.at == cause.from)?;
     let earlier = &facts[..facts.partition_point(|it| it.at.millis < cause.from.millis - BOOT / 2)];
@@ -284,14 +281,11 @@ fn unseen_crash(cause: &Cause, story: &Story, facts: &[Fact]) -> Option<i64> {
 fn is_found_at_start(cause: &Cause, facts: &[Fact]) -> bool {
     let span = cause.from.millis - FOUND..=cause.from.millis;
     let recent = || facts.iter().filter(|it| span.contains(&it.at.millis));
-    let starters = || recent().filter(|it| it.says == "service-running").flat_map(|it| &it.on);
+    let starters = || recent().filter(|it| it.says == ServiceRunning).flat_map(|it| &it.on);
     let is_of_starter =
         |sign: &Fact| starters().any(|node| is_from(sign, node) || sign.about.as_ref() == Some(node));
     let signs = Vec::from_iter(cited(cause, facts).filter(|it| it.at == cause.from));
-    let has_met = || {
-        recent()
-            .any(|it| matches!(it.says, "connected" | "joined-here" | "node-joined") || it.members.len() > 1)
-    };
+    let has_met = || recent().any(|it| it.is([Connected, JoinedHere, NodeJoined]) || it.members.len() > 1);
     match cause.root_cause {
         RootCause::ServiceEnded => false,
         RootCause::NodeLost | RootCause::PowerLost if has_met() => false,

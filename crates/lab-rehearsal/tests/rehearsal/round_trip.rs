@@ -2,6 +2,7 @@
 
 use lab_cluster::{CORE_GROUP, DomainChange, DomainKind, MoveKind, Order, Property, RuleType};
 use lab_import::Findings;
+use lab_import::events::FactKind::*;
 use lab_kernel::{Rng, SimDuration};
 use lab_rehearsal::plan::Plan;
 use lab_session::explore::Explorer;
@@ -220,7 +221,7 @@ fn enabled_affinity_rules_and_drives_in_maintenance_come_back() {
 fn a_failed_volume_is_collected_without_an_error() {
     let mut lab =
         lab_after("Use-LabPreset two-node-csv -Era 2022; Invoke-LabFault ArrayDown ARRAY1; Wait-Lab 90s");
-    assert!(collected(&mut lab).events.iter().any(|fact| fact.says == "csv-paused"));
+    assert!(collected(&mut lab).events.iter().any(|fact| fact.says == CsvPaused));
 }
 
 #[test]

@@ -1,5 +1,6 @@
 //! The data of stories that the transcripts do not show: leads, absences, roles and events.
 
+use lab_import::events::FactKind::*;
 use lab_import::story::{explain, incidents};
 use lab_shell::Shell;
 
@@ -58,10 +59,10 @@ fn retries_are_no_causes_and_the_last_role_ends_the_incident() {
     assert_eq!(explain(&all).causes.len(), 1);
     let causes = explain(&logs).causes;
     assert_eq!(Vec::from_iter(causes.iter().flat_map(|it| &it.on)), ["Volume1"]);
-    let last = logs.events.iter().rfind(|it| it.says == "resource-online");
+    let last = logs.events.iter().rfind(|it| it.says == ResourceOnline);
     assert_eq!(Some(incidents(&logs)[0].until), last.map(|it| it.at));
     // Without the volume's own events, the failure of its disk still explains that of its VMs.
-    logs.events.retain(|it| !it.says.starts_with("csv-"));
+    logs.events.retain(|it| !it.is([CsvPaused, CsvRedirected, CsvNormal, CsvLost]));
     assert_eq!(explain(&logs).causes.len(), 1);
 }
 

@@ -8,6 +8,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::sequel::Part;
 use super::{Group, Harm, Recurrence, harm_of};
+use crate::events::FactKind::{self, *};
+use crate::events::OF_STORAGE_PATH;
 use crate::events::Time;
 use crate::story::layers::{Burst, MOVES, NETWORK, ROLES};
 use crate::story::timeline::{BACK, EPISODE, Entry, QUIET, Timeline, UNHEARD, WITNESS_AWAY, is_within};
@@ -23,8 +25,7 @@ const CHRONIC_HOURS: usize = 6;
 /// Of the earlier troubles of one thing, only the last ones are compared with a new one.
 const NAMESAKES_MAX: usize = 3;
 /// These only end a fault. A host also logs them at every start.
-const RECOVERIES: &[&str] =
-    &["link-up", "network-back", "csv-normal", "storage-connection-back", "witness-won"];
+const RECOVERIES: &[FactKind] = &[LinkUp, NetworkBack, CsvNormal, StorageConnectionBack, WitnessWon];
 
 pub(super) fn all<'a>(timeline: &'a Timeline<'a>) -> Vec<Group<'a>> {
     let chronic = chronic(timeline);
@@ -55,10 +56,10 @@ impl<'a> Group<'a> {
         let (mut asked, mut troubles) = (BTreeSet::new(), Vec::new());
         for &entry in &self.entries {
             match entry.says {
-                "restart-asked" => _ = asked.insert(&entry.writer),
-                "shutdown-in-order" | "node-left" | "node-evicted" => asked.extend(&entry.about),
-                "service-running" if !entry.is_sudden_start => _ = asked.remove(&entry.writer),
-                "service-stopped" => (),
+                RestartAsked => _ = asked.insert(&entry.writer),
+                ShutdownInOrder | NodeLeft | NodeEvicted => asked.extend(&entry.about),
+                ServiceRunning if !entry.is_sudden_start => _ = asked.remove(&entry.writer),
+                ServiceStopped => (),
                 _ if (entry.is_of_drive() || entry.is(UNHEARD)) && !asked.is_empty() => (),
                 _ if !entry.gone.is_empty() && entry.gone.iter().all(|node| asked.contains(node)) => (),
                 _ => troubles.extend((harm_of(entry) > Some(Harm::Planned)).then_some(entry)),
@@ -166,7 +167,7 @@ struct SoFar<'a> {
 impl<'a> SoFar<'a> {
     /// A node that takes a role without a resume was resumed before.
     fn note_unseen_resumes(&mut self, burst: &Group<'a>) {
-        if burst.entries.iter().all(|it| it.says != "node-resumed") {
+        if burst.entries.iter().all(|it| it.says != NodeResumed) {
             self.paused.retain(|node, _| burst.entries.iter().all(|it| pauses::taker(it) != *node));
         }
     }
@@ -230,7 +231,7 @@ impl<'a> SoFar<'a> {
         // An orderly exit strands its roles just as well, if no other node can take them.
         let strands_roles = lacks_target
             && troubles.iter().any(|it| it.is(ROLES) || it.is(MOVES))
-            && burst.entries.iter().any(|it| it.is(&["shutdown-in-order", "service-stopped", "node-left"]));
+            && burst.entries.iter().any(|it| it.is([ShutdownInOrder, ServiceStopped, NodeLeft]));
         (has_loss(troubles) || strands_roles).then_some(work)
     }
 
@@ -278,14 +279,14 @@ impl<'a> SoFar<'a> {
         }
         for entry in &burst.entries {
             match entry.says {
-                "node-paused" => _ = self.paused.insert(entry.about.as_deref(), place),
+                NodePaused => _ = self.paused.insert(entry.about.as_deref(), place),
                 _ if let Some(node) = pauses::taker(entry) => _ = self.paused.remove(&Some(node)),
                 _ if entry.is(pauses::ENDS) => _ = self.paused.remove(&entry.about.as_deref()),
-                "service-running" if troubles.is_empty() => self.note_return(&entry.writer),
+                ServiceRunning if troubles.is_empty() => self.note_return(&entry.writer),
                 _ => (),
             }
             returners(entry).into_iter().for_each(|node| self.note_return(node));
-            self.evicted.extend(entry.about.as_deref().filter(|_| entry.says == "node-evicted"));
+            self.evicted.extend(entry.about.as_deref().filter(|_| entry.says == NodeEvicted));
             self.away.extend(leavers(entry).into_iter().map(|node| (node, place)));
         }
         if has_loss(troubles) {
@@ -325,7 +326,7 @@ fn add_recoveries<'a>(timeline: &'a Timeline<'a>, groups: &mut [Group<'a>]) {
     for entry in timeline.all.iter().filter(|it| it.about.is_some()) {
         if entry.is(ROLES) || entry.is_stop {
             failed.insert(&entry.about, (places[entry.index], entry.at));
-        } else if entry.says == "resource-online"
+        } else if entry.says == ResourceOnline
             && let Some((Some(place), at)) = failed.remove(&entry.about)
             && places[entry.index].is_none()
             && is_within(at, entry.at, NIGHT)
@@ -350,7 +351,7 @@ fn victims<'a>(troubles: &[&'a Entry<'a>]) -> Vec<&'a str> {
 
 /// What a fact is about.
 fn things<'a>(entry: &'a Entry<'a>) -> Vec<&'a str> {
-    let is_of_host = entry.says.starts_with("storage-") || entry.is(&["restart-asked", "service-running"]);
+    let is_of_host = entry.is(OF_STORAGE_PATH) || entry.is([RestartAsked, ServiceRunning]);
     let named = [&entry.about, &entry.from, &entry.to]
         .into_iter()
         .flatten()
@@ -365,10 +366,10 @@ fn things<'a>(entry: &'a Entry<'a>) -> Vec<&'a str> {
 
 fn leavers<'a>(entry: &'a Entry<'a>) -> Vec<&'a str> {
     match entry.says {
-        "quorum-lost-here" | "service-stopped" | "service-crashed" | "join-failed" | "form-failed" => {
+        QuorumLostHere | ServiceStopped | ServiceCrashed | JoinFailed | FormFailed => {
             entry.gone.iter().chain([&entry.writer]).map(String::as_str).collect()
         }
-        "shutdown-in-order" => Vec::from_iter(entry.about.as_deref()),
+        ShutdownInOrder => Vec::from_iter(entry.about.as_deref()),
         _ if entry.is(WITNESS_AWAY) => vec![WITNESS],
         _ => entry.gone.iter().map(String::as_str).collect(),
     }
@@ -376,8 +377,8 @@ fn leavers<'a>(entry: &'a Entry<'a>) -> Vec<&'a str> {
 
 pub(super) fn returners<'a>(entry: &'a Entry<'a>) -> Vec<&'a str> {
     match entry.says {
-        "witness-won" => vec![WITNESS],
-        _ if entry.is(BACK) || entry.says == "restarted-unexpectedly" => vec![&entry.writer],
+        WitnessWon => vec![WITNESS],
+        _ if entry.is(BACK) || entry.says == RestartedUnexpectedly => vec![&entry.writer],
         _ => entry.present.iter().filter(|_| entry.gone.is_empty()).map(String::as_str).collect(),
     }
 }

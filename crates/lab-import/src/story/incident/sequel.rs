@@ -2,6 +2,7 @@
 //! most faults and all planned work touch those.
 
 use super::Group;
+use crate::events::FactKind::*;
 use crate::story::layers::{MOVES, ROLES, is_of_witness};
 use crate::story::timeline::{Timeline, WITNESS_AWAY, distinct};
 use crate::story::{Absence, Cause, Exit, RootCause, absence, causes, copies, quorum};
@@ -40,7 +41,7 @@ impl<'a> Part<'a> {
                     || !earlier.faults().any(|old| is_repeat(old, new))
             }
             _ => {
-                (!self.left.is_empty() || self.timeline.has(&["node-paused"]))
+                (!self.left.is_empty() || self.timeline.has(NodePaused))
                     && !earlier.causes.iter().any(is_work)
             }
         };
@@ -73,13 +74,13 @@ impl<'a> Part<'a> {
     /// Whether a fault that still lasted could have done this harm. A System log shows the end of few faults.
     fn may_follow_from(&self, fault: &Cause) -> bool {
         let has_failure = self.timeline.has(MOVES)
-            || self.timeline.has(&["csv-lost", "disk-missing", "resource-error"])
+            || self.timeline.has([CsvLost, DiskMissing, ResourceError])
             || self.timeline.all.iter().any(|it| it.is(ROLES) && !is_of_witness(it));
         let is_stop = |it: &Cause| matches!(it.root_cause, RootCause::PowerLost | RootCause::ServiceEnded);
         let may_be_cut_off =
             self.left.iter().any(|it| it.exit != Exit::InOrder) && !self.faults().all(is_stop);
         match fault.root_cause {
-            RootCause::WitnessLost => self.timeline.has(&["quorum-lost-here", "form-failed"]),
+            RootCause::WitnessLost => self.timeline.has([QuorumLostHere, FormFailed]),
             kind if kind.is_of_network() => has_failure || may_be_cut_off,
             RootCause::StoragePath | RootCause::StorageDown => has_failure || self.timeline.has(WITNESS_AWAY),
             RootCause::RoleFailed => has_failure,
@@ -89,18 +90,17 @@ impl<'a> Part<'a> {
 
     /// A System log shows no join, only the start of the service. A node without quorum waits for that of another.
     fn is_back(&self, exit: &Absence) -> bool {
-        let kinds = ["service-running", "service-stopped", "service-crashed", "join-failed", "form-failed"];
+        let kinds = [ServiceRunning, ServiceStopped, ServiceCrashed, JoinFailed, FormFailed];
         let last = self.timeline.all.iter().rfind(|it| {
-            exit.at < it.at && it.is(&kinds) && (it.writer == exit.node || exit.exit == Exit::QuorumLost)
+            exit.at < it.at && it.is(kinds) && (it.writer == exit.node || exit.exit == Exit::QuorumLost)
         });
-        exit.back.is_some()
-            || exit.quarantine.is_none() && last.is_some_and(|it| it.says == "service-running")
+        exit.back.is_some() || exit.quarantine.is_none() && last.is_some_and(|it| it.says == ServiceRunning)
     }
 
     fn is_over(&self, fault: &Cause) -> bool {
         let is_online_again = || {
-            let kinds = ["resource-online", "resource-failed", "role-given-up", "csv-lost", "disk-missing"];
-            self.timeline.all.iter().rfind(|it| it.is(&kinds)).is_some_and(|it| it.says == "resource-online")
+            let kinds = [ResourceOnline, ResourceFailed, RoleGivenUp, CsvLost, DiskMissing];
+            self.timeline.all.iter().rfind(|it| it.is(kinds)).is_some_and(|it| it.says == ResourceOnline)
         };
         fault.until.is_some()
             || match fault.root_cause {

@@ -6,6 +6,7 @@ use lab_text::listed;
 
 use super::grouping::returners;
 use super::{Group, Harm, harm_of};
+use crate::events::FactKind::*;
 use crate::events::Time;
 use crate::story::node_causes::{GRACEFULLY, NOT_DRAINED, ON_PURPOSE};
 use crate::story::nodes::short_file_name;
@@ -73,7 +74,7 @@ fn own_clock(timeline: &Timeline<'_>, group: &Group<'_>) -> Option<String> {
 
 /// Without a cause, the gravest fact stands in.
 fn first_cause(story: &Story, entries: &[&Entry<'_>]) -> String {
-    let gravest = || entries.iter().rev().max_by_key(|it| (harm_of(it), it.says != "view"));
+    let gravest = || entries.iter().rev().max_by_key(|it| (harm_of(it), it.says != View));
     let cause = story.causes.first().map(|it| it.claim.sentence.clone());
     headline(&cause.or_else(|| gravest().map(|it| it.sentence())).unwrap_or_default())
 }
@@ -93,7 +94,7 @@ fn work_on_several(timeline: &Timeline<'_>, story: &Story, pauses: &[Pause<'_>])
     let is_restart = |cause: &Cause| {
         cause.until.is_some_and(|until| {
             let during = timeline.since(cause.from).take_while(|it| it.at <= until);
-            let mut hosts = during.filter(|it| it.says == "restart-asked").flat_map(|it| &it.on);
+            let mut hosts = during.filter(|it| it.says == RestartAsked).flat_map(|it| &it.on);
             hosts.any(|host| cause.on.iter().any(|node| node.eq_ignore_ascii_case(host)))
         })
     };
@@ -127,7 +128,7 @@ fn lost_together(timeline: &Timeline<'_>, story: &Story) -> Option<String> {
 fn unexplained_stop(timeline: &Timeline<'_>, story: &Story) -> Option<String> {
     // The pause or the return may belong to another incident.
     let explains = |stop: &Cause, it: &Entry<'_>| match it.says {
-        "node-paused" | "node-draining" => stop.on.iter().any(|node| it.is_about(node)),
+        NodePaused | NodeDraining => stop.on.iter().any(|node| it.is_about(node)),
         _ => {
             stop.from.plus(EPISODE) < it.at
                 && stop.on.iter().any(|node| returners(it).contains(&node.as_str()))
@@ -148,7 +149,7 @@ fn left_behind(timeline: &Timeline<'_>, story: &Story) -> Option<String> {
     let is_gone = |exit: &&Absence| {
         let mut later = timeline.since(exit.at.plus(30));
         exit.back.is_none()
-            && !timeline.of_kinds(&["node-evicted"]).any(|it| it.is_about(&exit.node))
+            && !timeline.of_kinds(NodeEvicted).any(|it| it.is_about(&exit.node))
             && exit.at < last_return
             && !later.any(|it| it.writer == exit.node || it.present.contains(&exit.node))
     };
@@ -205,8 +206,8 @@ fn stop_after_work(timeline: &Timeline<'_>, story: &Story) -> Option<String> {
 /// Redirection hides a lost path, until the node that carries the I/O leaves.
 fn end_of_detour(timeline: &Timeline<'_>, story: &Story, entries: &[&Entry<'_>]) -> Option<String> {
     let path = story.causes.iter().find(|it| it.root_cause != RootCause::Planned)?;
-    let is_bridged = timeline.cites(path, &["csv-redirected"]);
-    let loss = entries.iter().find(|it| it.is(&["csv-lost", "quorum-lost-here"])).filter(|_| is_bridged)?;
+    let is_bridged = timeline.cites(path, CsvRedirected);
+    let loss = entries.iter().find(|it| it.is([CsvLost, QuorumLostHere])).filter(|_| is_bridged)?;
     let is_carrier = |it: &&Absence| it.exit == Exit::InOrder && !path.on.contains(&it.node);
     let exit =
         story.left.iter().filter(is_carrier).find(|it| path.from < it.at && is_within(it.at, loss.at, 30))?;
@@ -276,7 +277,7 @@ fn worst_loss(timeline: &Timeline<'_>, story: &Story, title: &str) -> String {
     let takes_storage = |cause: &&Cause| {
         cause.root_cause == RootCause::StorageDown
             || cause.root_cause == RootCause::StoragePath
-                && timeline.cites(cause, &["csv-lost", "disk-missing"])
+                && timeline.cites(cause, [CsvLost, DiskMissing])
                 && !title.contains(DETOUR_ENDED)
             || (cause.root_cause.is_of_storage()
                 || cause.root_cause == RootCause::Planned && story.quorum_kept != Some(false))
@@ -335,8 +336,7 @@ fn failed_drains(story: &Story, pauses: &[Pause<'_>], harm: Harm, lead: &str) ->
 
 /// The volumes that were lost, unless the title names them.
 fn lost_volumes(timeline: &Timeline<'_>, entries: &[&Entry<'_>], title: &str) -> String {
-    let lost =
-        entries.iter().filter(|it| it.says == "csv-lost").take(STATEMENTS_MAX).flat_map(|it| &it.about);
+    let lost = entries.iter().filter(|it| it.says == CsvLost).take(STATEMENTS_MAX).flat_map(|it| &it.about);
     let volumes = lost.filter(|it| !has_name(title, it)).map(|it| timeline.folder_of(it).to_owned());
     let unnamed = Vec::from_iter(volumes.filter(|it| !has_name(title, it)));
     few(unnamed.iter()).map(|which| format!(" Access to {which} was lost.")).unwrap_or_default()
