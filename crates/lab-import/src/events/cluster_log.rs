@@ -310,7 +310,7 @@ impl ClusterLog {
         self.is_fact_open = !ECHOED.contains(&fact.says);
         if self.is_fact_open || !self.facts.iter().rev().take(6).any(is_echo) {
             self.facts.push(fact);
-            self.dropped += super::thin_out(&mut self.facts);
+            self.dropped += super::thin_out(&mut self.facts, super::FACTS_MAX);
         }
     }
 

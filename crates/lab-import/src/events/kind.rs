@@ -184,3 +184,37 @@ impl<A: Kinds, B: Kinds> Kinds for (A, B) {
         self.0.include(kind) || self.1.include(kind)
     }
 }
+
+/// A fact, or something that stands for one.
+pub(crate) trait Stated {
+    fn kind(&self) -> FactKind;
+}
+
+impl Stated for super::Fact {
+    fn kind(&self) -> FactKind {
+        self.says
+    }
+}
+
+impl<T: Stated> Stated for &T {
+    fn kind(&self) -> FactKind {
+        T::kind(self)
+    }
+}
+
+/// Searches facts by their kind.
+pub(crate) trait Search: Iterator<Item: Stated> + Sized {
+    fn of(self, kinds: impl Kinds) -> std::iter::Filter<Self, impl FnMut(&Self::Item) -> bool + Clone> {
+        self.filter(move |it| kinds.include(it.kind()))
+    }
+
+    fn first_of(&mut self, kinds: impl Kinds) -> Option<Self::Item> {
+        self.find(|it| kinds.include(it.kind()))
+    }
+
+    fn has(&mut self, kinds: impl Kinds) -> bool {
+        self.first_of(kinds).is_some()
+    }
+}
+
+impl<I: Iterator<Item: Stated>> Search for I {}

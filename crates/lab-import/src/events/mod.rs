@@ -26,7 +26,7 @@ pub(crate) use cluster_log::ClusterLog;
 pub use fact::Fact;
 pub(crate) use fact::without_nulls;
 pub use kind::{ABOUT_NODE, FactKind, Kinds, OF_WITNESS};
-pub(crate) use kind::{ERRORS, OF_LINK, OF_SERVICE, OF_STORAGE_PATH};
+pub(crate) use kind::{ERRORS, OF_LINK, OF_SERVICE, OF_STORAGE_PATH, Search, Stated};
 pub(crate) use log_line::LogLine;
 use record::EventRecord;
 pub(crate) use record::SlashDates;
@@ -122,16 +122,16 @@ pub(crate) fn drop_copies(facts: &mut Vec<Fact>, writer: impl Fn(&Fact) -> Strin
 
 /// Drops the middle of the most frequent kinds, so that a flood cannot push out the one line that matters. Gives the
 /// number of facts dropped.
-fn thin_out(facts: &mut Vec<Fact>) -> usize {
+pub(crate) fn thin_out<T: Stated>(facts: &mut Vec<T>, limit: usize) -> usize {
     let before = facts.len();
-    while facts.len() > FACTS_MAX {
+    while facts.len() > limit {
         let mut counts = BTreeMap::new();
-        facts.iter().for_each(|fact| *counts.entry(fact.says).or_insert(0) += 1);
+        facts.iter().for_each(|fact| *counts.entry(fact.kind()).or_insert(0) += 1);
         let Some((says, count)) = counts.into_iter().max_by_key(|(_, count)| *count) else { break };
         let mut seen = 0;
         facts.retain(|fact| {
-            seen += usize::from(fact.says == says);
-            fact.says != says || !(count / 4..count * 3 / 4).contains(&seen)
+            seen += usize::from(fact.kind() == says);
+            fact.kind() != says || !(count / 4..count * 3 / 4).contains(&seen)
         });
     }
     before - facts.len()

@@ -173,7 +173,7 @@ pub(super) fn evidence(file: usize, form: &str, records: &[EventRecord], damaged
     let mut facts: Vec<Fact> =
         timed.iter().filter_map(|(at, record)| record.read(file, *at, &mut lines)).collect();
     facts.sort_by_key(|fact| fact.at);
-    let dropped = super::thin_out(&mut facts);
+    let dropped = super::thin_out(&mut facts, super::FACTS_MAX);
     reads.extend(super::left_out(&[
         (
             damaged + records.len() - timed.len(),

@@ -24,6 +24,7 @@ const ADVICE: [&str; 14] = [
     "All I/O",
 ];
 const QUOTE_CHARS_MAX: usize = 600;
+const HEADLINE_QUOTE_BYTES: usize = 95;
 
 pub(super) fn is_advice(sentence: &str) -> bool {
     ADVICE.iter().any(|start| sentence.trim_start().starts_with(start))
@@ -49,23 +50,46 @@ pub(crate) fn quote(text: &str) -> String {
 
 impl Fact {
     pub fn sentence(&self) -> String {
+        self.worded(&self.reported(), &self.code_clause())
+    }
+
+    /// The sentence without its quotation, unless that is short and all that it has to say.
+    pub(crate) fn headline(&self) -> String {
+        let is_bare = self.is(ResourceError)
+            && self.about.is_none()
+            && self.detail.is_none()
+            && self.resource_type().is_none();
+        match self.quote() {
+            quote if is_bare && quote.len() < HEADLINE_QUOTE_BYTES => {
+                self.worded(&format!(": “{quote}”"), "")
+            }
+            _ if self.is([ConnectFailed, CsvFiltered]) => self.worded("", ""),
+            _ => self.worded(&self.reported_briefly(), &self.code_clause()),
+        }
+    }
+
+    fn resource_type(&self) -> Option<&str> {
+        super::between(&self.source.text, "[RES]", ":").filter(|kind| kind.len() < 40)
+    }
+
+    fn worded(&self, reported: &str, code: &str) -> String {
         let writer = self.on.as_deref().unwrap_or("This host");
         let sentence = match self.says {
             ResourceError => {
-                let kind = super::between(&self.source.text, "[RES]", ":").filter(|kind| kind.len() < 40);
-                let unnamed =
-                    kind.map_or("A resource".to_owned(), |kind| format!("The {} resource", kind.trim()));
-                format!("{} reported{}.", self.about.as_ref().unwrap_or(&unnamed), self.reported())
+                let unnamed = self
+                    .resource_type()
+                    .map_or("A resource".to_owned(), |kind| format!("The {} resource", kind.trim()));
+                format!("{} reported{}.", self.about.as_ref().unwrap_or(&unnamed), reported)
             }
             ServiceError | ComponentError => {
                 format!(
                     "The cluster service of {} reported{}.",
                     self.on.as_deref().unwrap_or("this host"),
-                    self.reported()
+                    reported
                 )
             }
-            HeartbeatLimit => format!("{writer} {}.", self.deed()),
-            _ => format!("{writer} {}{}.", self.deed(), self.code_clause()),
+            HeartbeatLimit => format!("{writer} {}.", self.deed(reported)),
+            _ => format!("{writer} {}{code}.", self.deed(reported)),
         };
         crate::story::capitalised(sentence)
     }
@@ -80,6 +104,18 @@ impl Fact {
             None => String::new(),
         };
         format!("{}: “{quote}”{code}", reason.map(|reason| format!(" that {reason}")).unwrap_or_default())
+    }
+
+    /// The same without the message.
+    pub(crate) fn reported_briefly(&self) -> String {
+        let reason = self.detail.as_ref().filter(|_| self.is(ERRORS));
+        reason.map_or_else(|| " an error".to_owned(), |reason| format!(" that {reason}"))
+    }
+
+    /// Whether its sentence quotes its message.
+    pub(crate) fn is_quoted(&self) -> bool {
+        self.is([ResourceError, ServiceError, ComponentError, StorageError, HostStalled, CsvFiltered])
+            || self.is(ConnectFailed) && self.detail.is_some()
     }
 
     /// Whether the report of a failure says more than that it happened.
@@ -131,7 +167,7 @@ impl Fact {
     }
 
     /// What the writer did or saw.
-    fn deed(&self) -> String {
+    fn deed(&self, reported: &str) -> String {
         let about = |otherwise| self.about.as_deref().unwrap_or(otherwise);
         let (node, role, volume) = (about("a node"), about("a role"), about("a shared volume"));
         let resource = about("a resource");
@@ -158,7 +194,7 @@ impl Fact {
             ClusterFormed => "started the cluster: nobody held the quorum".into(),
             JoinFailed => format!("could not join the cluster{because}"),
             ConnectFailed if self.detail.is_some() => {
-                format!("could not connect to {node}{because}{}", self.reported())
+                format!("could not connect to {node}{because}{reported}")
             }
             ConnectFailed => format!("could not connect to {node}"),
             Connected => {
@@ -241,10 +277,10 @@ impl Fact {
             ServiceDisabled => "had its cluster service stopped and disabled".into(),
             StopError => "started again after a stop error".into(),
             HostMaintenance => "was told that Azure was about to service its host".into(),
-            HostStalled => format!("stopped responding, and reported{}", self.reported()),
+            HostStalled => format!("stopped responding, and reported{reported}"),
 
             CsvFiltered => {
-                format!("redirected its access to {volume} because of a filter driver{}", self.reported())
+                format!("redirected its access to {volume} because of a filter driver{reported}")
             }
             ResourceHung => format!("reported that {resource} hung{}", part("in the call", &self.detail)),
             MonitorEnded => "ended and restarted a process that hosts resources (RHS)".into(),
@@ -263,7 +299,7 @@ impl Fact {
             Balancing => "was too busy, so the load balancer moved VMs away".into(),
             Members => "listed the members of the cluster".into(),
             ResourceError | ServiceError | ComponentError | StorageError => {
-                format!("reported{}", self.reported())
+                format!("reported{reported}")
             }
         }
     }

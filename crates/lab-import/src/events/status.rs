@@ -119,7 +119,7 @@ const OTHERS: &[(u32, &str)] = &[
 /// A code follows one of these words.
 const MARKS: [&str; 7] = ["error", "winerror", "hrerror", "status", "code", "returned", "failed"];
 
-pub(super) fn meaning(code: &str) -> Option<&'static str> {
+pub(crate) fn meaning(code: &str) -> Option<&'static str> {
     look_up(OF_NETWORKS, code).or_else(|| look_up(OTHERS, code))
 }
 

@@ -3,10 +3,8 @@
 //! Each side of a split reports the other as removed. Reports from the side that lost quorum are ignored.
 
 use super::quorum::Loss;
-use super::timeline::{BOOT, EPISODE, Entry, FATAL, KEPT_OUT, QUIET, Timeline, is_within};
-use super::{Claim, Confidence, STATEMENTS_MAX};
-use crate::events::FactKind::{self, *};
-use crate::events::Time;
+use super::timeline::FATAL;
+use super::*;
 
 /// Beside one of these, a service may have stopped by itself.
 const ALARMS: &[FactKind] = &[ServiceError, ServiceDisabled, ComponentError];
@@ -96,24 +94,24 @@ impl Absence {
     /// Whether the exit counts as orderly only because nobody complained.
     pub(super) fn is_order_concluded(&self, timeline: &Timeline<'_>) -> bool {
         let is_proof = |it: &Entry<'_>| {
-            it.is([ShutdownInOrder, NodeEvicted]) || it.says == ServiceStopped && was_asked(timeline, it)
+            it.is([ShutdownInOrder, NodeEvicted]) || it.is(ServiceStopped) && was_asked(timeline, it)
         };
         self.exit == Exit::InOrder && !self.cited(timeline).any(is_proof)
     }
 
     /// That is a consequence of its earlier losses, and nobody's plan.
-    pub(super) fn is_drained_by_quarantine(&self, left: &[Absence]) -> bool {
-        let before = left.iter().rfind(|it| it.node == self.node && it.at < self.at);
+    pub(super) fn is_drained_by_quarantine(&self, timeline: &Timeline<'_>) -> bool {
+        let before = timeline.left.iter().rfind(|it| it.node == self.node && it.at < self.at);
         self.exit == Exit::InOrder
             && self.quarantine.is_some()
             && before.is_some_and(|it| it.quarantine.is_some())
     }
 
     /// A quarantine that begins after the exit is not its reason.
-    fn why(&self, timeline: &Timeline<'_>, left: &[Absence]) -> String {
-        match self.cited(timeline).find(|it| it.says == NodeQuarantined) {
+    fn why(&self, timeline: &Timeline<'_>) -> String {
+        match self.cited(timeline).first_of(NodeQuarantined) {
             None => self.reason(timeline).to_owned(),
-            Some(_) if self.is_drained_by_quarantine(left) => ": its drain was over".to_owned(),
+            Some(_) if self.is_drained_by_quarantine(timeline) => ": its drain was over".to_owned(),
             Some(it) if is_within(it.at, self.at, 2) => format!(": it was {}", self.how()),
             Some(it) => format!("{}. Then{} it was {}", self.reason(timeline), it.at.clause(), self.how()),
         }
@@ -122,7 +120,7 @@ impl Absence {
     fn reason(&self, timeline: &Timeline<'_>) -> &'static str {
         let first = &timeline.all[self.facts[0]];
         match self.exit {
-            Exit::Unexplained | Exit::Silent | Exit::Isolated if first.says == ServiceStopped => {
+            Exit::Unexplained | Exit::Silent | Exit::Isolated if first.is(ServiceStopped) => {
                 ": its cluster service stopped"
             }
             Exit::Unexplained => "",
@@ -132,7 +130,7 @@ impl Absence {
             Exit::ServiceEnded if self.late_end(timeline).is_some() => ": it did not answer",
             Exit::ServiceEnded => ": its cluster service ended",
             Exit::QuorumLost => ": it lost the quorum",
-            Exit::InOrder if first.says == NodeEvicted => ": it was evicted",
+            Exit::InOrder if first.is(NodeEvicted) => ": it was evicted",
             Exit::InOrder if self.is_order_concluded(timeline) => "",
             Exit::InOrder => ": it left gracefully",
         }
@@ -145,31 +143,30 @@ impl Absence {
     /// The next start of a service that was stopped on purpose. The System log shows no more of a return than this.
     fn restart<'a>(&self, timeline: &'a Timeline<'a>) -> Option<&'a Entry<'a>> {
         let last = &timeline.all[*self.facts.last()?];
-        let is_stop =
-            self.exit == Exit::InOrder || self.exit == Exit::Unexplained && last.says == ServiceStopped;
+        let is_stop = self.exit == Exit::InOrder || self.exit == Exit::Unexplained && last.is(ServiceStopped);
         if !is_stop || last.is(KEPT_OUT) {
             return None;
         }
-        timeline.all[last.index..].iter().take(5000).find(|it| it.is_from(&self.node, ServiceRunning))
+        timeline.all[last.index..].iter().find(|it| it.is_from(&self.node, ServiceRunning))
     }
 
     /// Whether the System log, which has no joins, shows that the service started and kept running until this entry.
     fn has_run_until(&self, timeline: &Timeline<'_>, entry: &Entry<'_>) -> bool {
         let is_own = |it: &&Entry<'_>| it.writer == self.node;
         let is_kept_out = |it: &Entry<'_>| it.is(KEPT_OUT) || it.is([NodeQuarantined, ConnectFailed]);
-        let since = timeline.all[self.facts[0]..entry.index].iter().rev().take(5000).filter(is_own);
+        let since = timeline.all[self.facts[0]..entry.index].iter().rev().filter(is_own);
         let mut run = since.take_while(|it| !is_kept_out(it) && !it.is([ServiceCrashed, ServiceStopped]));
-        let start = run.find(|it| it.says == ServiceRunning && it.id == Some(7036));
+        let start = run.find(|it| it.is(ServiceRunning) && it.id == Some(7036));
         start.is_some_and(|it| it.at.plus(SETTLED) < entry.at)
             && entry.says != NodeQuarantined
-            && !timeline.around(entry.at, 2, 2).take(200).filter(is_own).any(is_kept_out)
+            && !timeline.around(entry.at, 2, 2).filter(is_own).any(is_kept_out)
     }
 
     /// What the System log shows in place of a join: the next start of the service, and the first role that it took.
     fn signs_of_return<'a>(&self, timeline: &'a Timeline<'a>) -> Vec<&'a Entry<'a>> {
-        let mut later = timeline.since(self.at.plus(1)).take(5000).filter(|_| self.back.is_none());
+        let mut later = timeline.since(self.at.plus(1)).filter(|_| self.back.is_none());
         let start = later.find(|it| it.is_from(&self.node, ServiceRunning));
-        let role = later.find(|it| it.says == RoleMoving && it.to.as_ref() == Some(&self.node));
+        let role = later.find(|it| it.is(RoleMoving) && it.to.as_ref() == Some(&self.node));
         start.into_iter().chain(role).collect()
     }
 
@@ -179,13 +176,13 @@ impl Absence {
         own.filter(|it| it.is([ServiceCrashed, ServiceStopped]) && self.at.plus(15) < it.at)
     }
 
-    pub(super) fn claim(&self, timeline: &Timeline<'_>, left: &[Absence]) -> Claim {
+    pub(super) fn claim(&self, timeline: &Timeline<'_>) -> Claim {
         let (node, at, boot) = (&self.node, self.at.clause(), self.boot(timeline));
         let signs = self.signs_of_return(timeline);
         let last = &timeline.all[self.facts[self.facts.len() - 1]];
-        let next = left.iter().find(|it| it.node == *node && self.at < it.at);
+        let next = timeline.left.iter().find(|it| it.node == *node && self.at < it.at);
         let back = match self.back {
-            Some(back) if next.is_some_and(|it| it.is_drained_by_quarantine(left)) => {
+            Some(back) if next.is_some_and(|it| it.is_drained_by_quarantine(timeline)) => {
                 format!("It joined{}, but only to be drained", back.clause())
             }
             Some(back) if boot.is_some_and(|it| it.at == back) => {
@@ -198,7 +195,7 @@ impl Absence {
             None => match &signs.iter().map(|it| it.at.clause()).collect::<Vec<_>>()[..] {
                 [] if timeline.has_sequel() => "The files show no return during this incident".to_owned(),
                 [] => "The files do not show its return".to_owned(),
-                [start] if last.says == NodeQuarantined && signs[0].at <= last.at => {
+                [start] if last.is(NodeQuarantined) && signs[0].at <= last.at => {
                     format!("Its cluster service started again{start}, but the quarantine kept it out")
                 }
                 [start] => format!("Its cluster service started again{start}; no line says when it joined"),
@@ -210,23 +207,23 @@ impl Absence {
         let sentence = if self.is_unnoticed(timeline) {
             format!("{node} had stopped without a shutdown. {back}.")
         } else {
-            format!("{node} was out of the cluster{at}{}. {back}.", self.why(timeline, left))
+            format!("{node} was out of the cluster{at}{}. {back}.", self.why(timeline))
         };
         let first = &timeline.all[self.facts[0]];
-        let is_concluded = first.says == QuorumLostHere && first.writer != *node || first.is_sudden_start;
+        let is_concluded = first.is(QuorumLostHere) && first.writer != *node || first.is_sudden_start;
         let is_confirmed = self.exit > Exit::Silent || self.back.is_some() || self.quarantine.is_some();
         let facts = self.facts.iter().copied().chain(signs.iter().map(|it| it.index));
         Claim::new(Confidence::shown_if(is_confirmed && !is_concluded), sentence, facts)
     }
 }
 
-pub(super) fn all(timeline: &Timeline<'_>, losses: &[Loss]) -> Vec<Absence> {
+pub(super) fn all(timeline: &Timeline<'_>) -> Vec<Absence> {
     let mut tracker = Tracker { timeline, left: Vec::new() };
-    for entry in &timeline.all {
+    for entry in timeline.all {
         if tracker.left.len() >= STATEMENTS_MAX {
             break;
         }
-        tracker.on_entry(entry, losses);
+        tracker.on_entry(entry);
     }
     for absence in &mut tracker.left {
         absence.back = absence.back.or(absence.boot(timeline).map(|boot| boot.at));
@@ -246,7 +243,7 @@ fn end_overlaps(timeline: &Timeline<'_>, left: &mut [Absence]) {
         let (absence, later) = left[index..].split_first_mut().expect("the index is in range");
         let next = later.iter().find(|it| it.node == absence.node).map(|it| it.at);
         let Some(next) = next.filter(|next| absence.back.is_some_and(|back| *next < back)) else { continue };
-        let mut between = timeline.since(absence.at).take(5000).take_while(|it| it.at < next);
+        let mut between = timeline.since(absence.at).take_while(|it| it.at < next);
         if let Some(start) =
             between.find(|it| it.index > absence.facts[0] && it.is_from(&absence.node, ServiceRunning))
         {
@@ -259,18 +256,19 @@ fn end_overlaps(timeline: &Timeline<'_>, left: &mut [Absence]) {
 
 /// The writer's facts of the last half hour, the latest first.
 fn history<'a>(timeline: &'a Timeline<'a>, entry: &'a Entry<'a>) -> impl Iterator<Item = &'a Entry<'a>> {
-    let earlier = timeline.all[..entry.index].iter().rev().take(1000);
-    earlier.filter(|old| old.writer == entry.writer && is_within(old.at, entry.at, QUIET))
+    timeline
+        .around(entry.at, QUIET, 0)
+        .rev()
+        .filter(|old| old.index < entry.index && old.writer == entry.writer)
 }
 
 /// A service that has lost the quorum also says that it is stopping.
 fn was_asked(timeline: &Timeline<'_>, stop: &Entry<'_>) -> bool {
-    let has = |kinds: &[FactKind]| {
-        history(timeline, stop).take_while(|old| old.says != ServiceRunning).any(|old| old.is(kinds))
-    };
+    let has =
+        |kinds: &[FactKind]| history(timeline, stop).take_while(|old| old.says != ServiceRunning).has(kinds);
     // Events with the same time come in any order.
-    let mut beside = timeline.around(stop.at, 0, 0).take(200);
-    let is_eviction = |it: &Entry<'_>| it.says == NodeEvicted && it.is_about(&stop.writer);
+    let mut beside = timeline.around(stop.at, 0, 0);
+    let is_eviction = |it: &Entry<'_>| it.is(NodeEvicted) && it.is_about(&stop.writer);
     beside.any(|it| it.is_from(&stop.writer, RestartAsked) || is_eviction(it))
         || has(&[RestartAsked])
         || has(&[StopAsked]) && !has(&[QuorumLostHere, ServiceError])
@@ -282,7 +280,7 @@ struct Tracker<'a> {
 }
 
 impl Tracker<'_> {
-    fn on_entry(&mut self, entry: &Entry<'_>, losses: &[Loss]) {
+    fn on_entry(&mut self, entry: &Entry<'_>) {
         let (timeline, writer) = (self.timeline, &entry.writer);
         let mut named = entry.about.iter().map(|node| timeline.canonical_name(node));
         match entry.says {
@@ -315,7 +313,7 @@ impl Tracker<'_> {
                 && entry.at <= loss.at.plus(2)
                 && is_within(loss.at, entry.at, EPISODE)
         };
-        if !entry.gone.is_empty() && !losses.iter().any(is_minority) {
+        if !entry.gone.is_empty() && !timeline.losses.iter().any(is_minority) {
             entry.gone.iter().for_each(|node| self.on_removal(node, entry));
         }
         entry.present.iter().filter(|node| *node != writer).for_each(|node| self.record_return(node, entry));
@@ -331,18 +329,18 @@ impl Tracker<'_> {
         let is_alarm = |it: &Entry<'_>| !it.gone.is_empty() || it.is(FATAL) || it.is(ALARMS);
         self.open_absence(&stop.writer).is_none_or(|it| it.exit == Exit::InOrder)
             && timeline.are_all_nodes(timeline.writers)
-            && !timeline.around(stop.at, EPISODE, EPISODE).take(5000).any(is_alarm)
+            && !timeline.around(stop.at, EPISODE, EPISODE).any(is_alarm)
     }
 
     /// This tells nothing new of a node that is already out: a dead node can be evicted too.
     fn on_departure(&mut self, node: String, entry: &Entry<'_>) {
         let is_known = |it: &Absence| {
-            entry.says == NodeEvicted || it.quarantine.is_some() || is_within(it.at, entry.at, EPISODE)
+            entry.is(NodeEvicted) || it.quarantine.is_some() || is_within(it.at, entry.at, EPISODE)
         };
         if !self.open_absence(&node).is_some_and(is_known) {
             self.left.push(Absence::new(&node, entry, Exit::InOrder));
         } else if let Some(stop) = self.left.iter_mut().rfind(|it| it.node == node)
-            && entry.says == NodeEvicted
+            && entry.is(NodeEvicted)
             && self.timeline.all[stop.facts[0]].says == ServiceStopped
             && stop.exit == Exit::InOrder
             && is_within(stop.at, entry.at, 2)
@@ -355,10 +353,9 @@ impl Tracker<'_> {
     /// Whether the writer is out after an orderly stop, and its service has started since, without being kept out.
     fn has_started_again(&self, entry: &Entry<'_>) -> bool {
         self.open_absence(&entry.writer).filter(|it| it.exit == Exit::InOrder).is_some_and(|absence| {
-            let refusal = absence.cited(self.timeline).filter(|it| it.says == NodeQuarantined).last();
-            let mut since = self.timeline.all[refusal.map_or(absence.facts[0], |it| it.index)..entry.index]
-                .iter()
-                .take(5000);
+            let refusal = absence.cited(self.timeline).of(NodeQuarantined).last();
+            let mut since =
+                self.timeline.all[refusal.map_or(absence.facts[0], |it| it.index)..entry.index].iter();
             since.any(|old| old.is_from(&entry.writer, ServiceRunning))
         })
     }
@@ -370,7 +367,7 @@ impl Tracker<'_> {
         if own.any(|it| is_leaving(it) || it.quarantine.is_some()) {
             return;
         }
-        let mut before = self.timeline.around(entry.at, 30, 0).rev().take(200);
+        let mut before = self.timeline.around(entry.at, 30, 0).rev();
         let exit = match entry.says {
             NodeIsolated => Exit::Isolated,
             _ if before.any(|old| self.timeline.may_miss(old, node)) => Exit::Silent,
@@ -380,7 +377,7 @@ impl Tracker<'_> {
     }
 
     fn record_exit(&mut self, node: &str, entry: &Entry<'_>, exit: Exit) {
-        let quarantine = (entry.says == NodeQuarantined).then_some(entry.until);
+        let quarantine = (entry.is(NodeQuarantined)).then_some(entry.until);
         // If the same writer removes it again or starts again, it must have been back in between.
         let repeats = |old: &Entry<'_>| {
             (!entry.gone.is_empty()
@@ -423,8 +420,7 @@ impl Tracker<'_> {
             absence.exit = exit;
         }
         // A lost connection only announces the end of a membership.
-        let is_first_view =
-            entry.says == View && absence.cited(self.timeline).all(|it| it.says == ConnectionLost);
+        let is_first_view = entry.is(View) && absence.cited(self.timeline).all(|it| it.is(ConnectionLost));
         if is_better && exit == Exit::QuorumLost || is_first_view {
             absence.at = entry.at;
         }
@@ -437,7 +433,7 @@ impl Tracker<'_> {
         let Some(absence) = self.left.iter_mut().rfind(|absence| absence.node == node) else { return };
         let is_own = entry.writer == node;
         let last = self.timeline.all[absence.facts[absence.facts.len() - 1]].says;
-        let is_better = last == Connected && entry.says == View || is_own && matches!(last, Connected | View);
+        let is_better = last == Connected && entry.is(View) || is_own && matches!(last, Connected | View);
         if absence.back.map_or(is_own || !is_within(absence.at, entry.at, 2), |back| {
             is_better && is_within(back, entry.at, 30)
         }) {
@@ -445,4 +441,17 @@ impl Tracker<'_> {
             absence.facts.push(entry.index);
         }
     }
+}
+
+/// Nodes that may have left without a line about it: they gave no events, and are down
+/// in the list of nodes, or had roles and are no longer on it.
+pub(super) fn unseen(timeline: &Timeline<'_>) -> Vec<String> {
+    let rows = || timeline.findings.inventory.of(Kind::Node);
+    let down = rows().filter(|row| text(row, "state") == Some("Down")).map(|row| row.text("name"));
+    let has_all_logs = timeline.are_all_nodes(timeline.writers);
+    let owners = timeline.all.iter().filter(|_| has_all_logs).filter_map(|it| it.from.as_deref());
+    let names = Vec::from_iter(down.chain(owners).map(|node| timeline.canonical_name(node)));
+    let mut nodes = distinct(&names);
+    nodes.retain(|node| !timeline.writers.contains(node) && timeline.left.iter().all(|it| it.node != *node));
+    nodes
 }

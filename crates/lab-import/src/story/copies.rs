@@ -1,12 +1,9 @@
 //! Storage Spaces Direct survives the first node that leaves. The one to blame is the node that leaves while the copies
 //! of another are missing or stale (facts: s2d R11, M1).
 
-use super::pauses::{self, Pause};
-use super::timeline::{DETECTION, EPISODE, Entry, HOUR, QUIET, Timeline, distinct, is_within, text};
-use super::{Absence, Cause, Confidence, Exit, RootCause, few};
-use crate::events::FactKind::*;
-use crate::events::Time;
-use crate::inventory::{Inventory, Kind};
+use super::layers::quoted_cause;
+use super::pauses::Pause;
+use super::*;
 
 /// Two exits that together took a volume offline.
 pub(super) struct Overlap<'a> {
@@ -24,23 +21,24 @@ pub(super) struct Overlap<'a> {
 }
 
 impl<'a> Overlap<'a> {
-    pub(super) fn find(timeline: &'a Timeline<'a>, left: &'a [Absence], causes: &[Cause]) -> Option<Self> {
+    pub(super) fn find(timeline: &'a Timeline<'a>, causes: &[Cause]) -> Option<Self> {
         let loss = first_loss(timeline)?;
-        let near = left.iter().filter(|it| it.at.is_known() && is_within(it.at, loss.at, DETECTION));
+        let near = timeline.left.iter().filter(|it| it.at.is_known() && is_within(it.at, loss.at, DETECTION));
         let last = near.min_by_key(|it| (it.at.millis - loss.at.millis).abs())?;
-        let others = left.iter().filter(|it| it.node != last.node && it.at <= last.at.plus(2));
+        let others = timeline.left.iter().filter(|it| it.node != last.node && it.at <= last.at.plus(2));
         let away = distinct(others.clone().filter(|it| it.covers(last.at)).map(|it| &it.node));
         let earlier = others.max_by_key(|it| it.back.map_or(i64::MAX, |back| back.millis))?;
         let is_by_later_drive = last.at.plus(5) < loss.at
-            && timeline.around(loss.at, 1, 1).take(200).any(|it| it.is_of_drive() && !is_loss(it))
+            && timeline.around(loss.at, 1, 1).any(|it| it.is_of_drive() && !is_loss(it))
             && !needs_third_loss(timeline, earlier, last, loss);
-        let (pauses, at) = (pauses::all(&timeline.all), time_of(last, loss, causes));
+        let at = time_of(last, loss, causes);
         let resumed = earlier
             .back
-            .and_then(|back| pauses::of(&pauses, &earlier.node, back)?.end_of_drain())
+            .and_then(|back| timeline.pause_of(&earlier.node, back)?.end_of_drain())
             .filter(|it| *it <= at);
         let ends_just_then = |it: &Pause<'_>| it.end_of_drain().is_some_and(|end| is_within(end, at, 1));
-        let is_paused = pauses::of(&pauses, &earlier.node, at)
+        let is_paused = timeline
+            .pause_of(&earlier.node, at)
             .is_some_and(|it| it.is_drained() && it.is_certain(timeline) && !ends_just_then(it));
         // Stale copies take a volume down at once, and do not cost the pool its votes.
         let explains = earlier.covers(last.at)
@@ -61,49 +59,58 @@ impl<'a> Overlap<'a> {
         time_between(self.earlier.back?, self.at)
     }
 
-    /// Puts the cause of the last exit before that of the earlier one, and says how they are connected.
-    pub(super) fn blame(&self, causes: &mut [Cause]) -> Option<()> {
+    /// Says how the exits are connected. Returns the places from which and to which the cause of the last one moves.
+    pub(super) fn blame(&self, causes: &mut [Cause]) -> Option<(usize, usize)> {
         let (earlier, last) = (cause_of(self.earlier, causes)?, cause_of(self.last, causes)?);
-        let (node, other) = (&self.last.node, &self.earlier.node);
-        let is_planned = |index: usize| causes[index].root_cause == RootCause::Planned;
-        let sentence = match self.gap() {
-            _ if earlier == last => return None,
-            Some(gap) if self.is_paused => format!(
-                "{node} left while {other} was still paused, {gap} after its return. Since Windows Server 2022, the drives of a drained node are out of use. On an older version, suspect an unfinished repair."
-            ),
-            Some(gap) => {
-                let late =
-                    self.resumed.filter(|at| self.earlier.back.is_some_and(|back| back.plus(60) < *at));
-                let since = late.and_then(|at| time_between(at, self.at));
-                let resumed =
-                    since.map(|it| format!(" and {it} after {other} was resumed")).unwrap_or_default();
-                format!(
-                    "{node} left {gap} after {other} was back{resumed}, probably before the storage was repaired."
-                )
-            }
-            None if is_planned(last) && self.away.len() > 1 => {
-                format!(
-                    "{node} left while {} were still out, so the drives of all of them were missing.",
-                    few(self.away.iter())?
-                )
-            }
-            None if is_planned(last) => {
-                format!("{node} left while {other} was still out, so the drives of both were missing.")
-            }
-            None => return None,
-        };
-        let (is_news, scene) = (is_planned(last), causes[earlier].claim.facts.last().copied());
+        if earlier == last || self.gap().is_none() && !causes[last].is_work() {
+            return None;
+        }
         // A failure that is not over stays the first cause.
-        let stays_first = self.gap().is_none() && !is_planned(earlier);
+        let stays_first = self.gap().is_none() && !causes[earlier].is_work();
+        let (link, is_news, scene) =
+            (self.claim(), causes[last].is_work(), causes[earlier].claim.facts.last().copied());
         let claim = &mut causes[last].claim;
-        let [first, second] =
-            if is_news { [&sentence, &claim.sentence] } else { [&claim.sentence, &sentence] };
-        (claim.sentence, claim.confidence) = (format!("{first} {second}"), Confidence::Likely);
+        if is_news {
+            claim.lead_with(link)
+        } else {
+            claim.note(&link.sentence)
+        }
+        claim.confidence = Likely;
         claim.facts.extend(scene);
-        claim.add(&self.loss.sentence(), self.loss.index);
+        claim.tell(self.loss, &self.loss.sentence());
         // Earlier restarts of the same night did no harm either.
-        let place = causes.iter().position(|it| it.root_cause == RootCause::Planned).unwrap_or(earlier);
-        (!stays_first).then(|| causes[place.min(earlier).min(last)..=last].rotate_right(1))
+        let place = causes.iter().position(Cause::is_work).unwrap_or(earlier);
+        (!stays_first).then_some((last, place.min(earlier).min(last)))
+    }
+
+    fn claim(&self) -> Claim {
+        let (node, other) = (&self.last.node, &self.earlier.node);
+        let late = self.resumed.filter(|at| self.earlier.back.is_some_and(|back| back.plus(60) < *at));
+        let resumed = late
+            .and_then(|at| time_between(at, self.at))
+            .map(|it| format!(" and {it} after {other} was resumed"));
+        let when = match (self.gap(), few(self.away.iter())) {
+            (Some(gap), _) if self.is_paused => {
+                format!("while {other} was still paused, {gap} after its return")
+            }
+            (Some(gap), _) => format!(
+                "{gap} after {other} was back{}, probably before the storage was repaired",
+                resumed.unwrap_or_default()
+            ),
+            (None, Some(away)) if self.away.len() > 1 => {
+                format!("while {away} were still out, so the drives of all of them were missing")
+            }
+            (None, _) => format!("while {other} was still out, so the drives of both were missing"),
+        };
+        let advice = match self.is_paused && self.gap().is_some() {
+            true => {
+                "Since Windows Server 2022, the drives of a drained node are out of use. On an older version, suspect an unfinished repair."
+            }
+            false => "",
+        };
+        Claim::new(Likely, format!("{node} left {when}."), [])
+            .naming(self.away.iter().chain([other]))
+            .and(advice)
     }
 
     /// Facts: s2d L1.
@@ -119,7 +126,7 @@ impl<'a> Overlap<'a> {
 fn needs_third_loss(timeline: &Timeline<'_>, earlier: &Absence, exit: &Absence, loss: &Entry<'_>) -> bool {
     let disks = timeline.findings.inventory.of(Kind::VirtualDisk);
     let back = earlier.back.unwrap_or(exit.at);
-    let since = || timeline.since(back).take_while(|it| it.at <= loss.at.plus(1)).take(5000);
+    let since = || timeline.since(back).take_while(|it| it.at <= loss.at.plus(1));
     let has_lost_drive = |node: &&String| **node != exit.node && since().any(|it| it.names_drive_of(node));
     disks.map(|it| text(it, "redundancy") == Some("2")).min() == Some(true)
         && timeline.writers.iter().filter(has_lost_drive).count() == 1
@@ -140,37 +147,31 @@ fn time_between(from: Time, until: Time) -> Option<String> {
 
 /// A drain leaves stale copies even without a restart (facts: s2d M2). Returns the drain that explains the loss of a volume
 /// at the only exit. A lost drive would explain it better.
-pub(super) fn recent_drain(timeline: &Timeline<'_>, left: &[Absence], causes: &[Cause]) -> Option<Cause> {
+pub(super) fn recent_drain(timeline: &Timeline<'_>, causes: &[Cause]) -> Option<Cause> {
     let loss = first_loss(timeline).filter(|it| !matches!(it.id, Some(102 | 302)))?;
-    let exit = left.first().filter(|it| it.at.is_known() && is_within(it.at, loss.at, DETECTION))?;
-    let is_alone = left.get(1).is_none_or(|it| it.misses(loss.at))
-        && super::unseen::lost_drive(timeline, left).is_none();
-    let pauses = pauses::all(&timeline.all);
-    let mut others = pauses.iter().rev().filter(|it| is_alone && !it.start.is_about(&exit.node));
+    let exit = timeline.left.first().filter(|it| it.at.is_known() && is_within(it.at, loss.at, DETECTION))?;
+    let is_alone = timeline.left.get(1).is_none_or(|it| it.misses(loss.at)) && lost_drive(timeline).is_none();
+    let mut others = timeline.pauses.iter().rev().filter(|it| is_alone && !it.start.is_about(&exit.node));
     others.find_map(|pause| {
         let gap = time_between(pause.end_of_drain()?, time_of(exit, loss, causes))?;
         let sentence = format!(
             "{} was drained, and was resumed {gap} before {} left, so its copies were probably stale.",
             pause.node, exit.node
         );
-        Some(pause.new_cause(Confidence::Likely, sentence))
+        let cause = pause.new_cause(Likely, sentence);
+        Some(Cause { claim: cause.claim.naming([&exit.node]), ..cause })
     })
 }
 
 /// A drive takes no node down, and its repair leaves no line that the import knows. So one that failed well before the loss
-/// of a node is at most a further cause.
-pub(super) fn put_early_drive_last(
-    timeline: &Timeline<'_>,
-    left: &[Absence],
-    causes: &mut [Cause],
-) -> Option<()> {
-    let [drive, _, further @ ..] = causes else { return None };
+/// of a node is at most a further cause. Returns the reason.
+pub(super) fn why_drive_is_aside(timeline: &Timeline<'_>, drive: &Cause, causes: usize) -> Option<String> {
     let is_of_drive = timeline.cited(&drive.claim).all(|it| it.is_of_drive() && !is_loss(it));
-    let last = timeline.cited(&drive.claim).map(|it| it.at).max().filter(|_| is_of_drive)?;
-    let exit = left.iter().find(|it| it.exit != Exit::InOrder)?;
+    let last = timeline.cited(&drive.claim).map(|it| it.at).max().filter(|_| is_of_drive && causes > 1)?;
+    let exit = timeline.lost().next()?;
     let (margin, verdict) = match first_loss(timeline) {
         // One lost node alone takes no volume down.
-        Some(loss) if further.is_empty() && left.len() == 1 || loss.at.plus(DETECTION) < exit.at => {
+        Some(loss) if causes == 2 && timeline.left.len() == 1 || loss.at.plus(DETECTION) < exit.at => {
             return None;
         }
         Some(_) => {
@@ -178,28 +179,20 @@ pub(super) fn put_early_drive_last(
         }
         None => (QUIET / 6, "The files show no harm from it"),
     };
-    (last.is_known() && last.plus(margin) < exit.at).then_some(())?;
-    drive.claim.sentence += &format!(" That was well before {} left. {verdict}.", exit.node);
-    causes.rotate_left(1);
-    Some(())
+    (last.is_known() && last.plus(margin) < exit.at)
+        .then(|| format!("That was well before {} left. {verdict}.", exit.node))
 }
 
 /// Without a drain, no known line dates the maintenance of drives. Only the inventory points to it.
 pub(super) fn undated_maintenance(timeline: &Timeline<'_>) -> Option<String> {
-    let (loss, pauses) = (first_loss(timeline)?, pauses::all(&timeline.all));
-    let is_dated = |node: &String| pauses::of(&pauses, node, loss.at).is_some_and(Pause::is_drained);
+    let loss = first_loss(timeline)?;
+    let is_dated = |node: &String| timeline.pause_of(node, loss.at).is_some_and(Pause::is_drained);
     let drives = timeline.findings.inventory.of(Kind::Drive);
     let out = drives.filter(|it| it.list("status").iter().any(|it| it == "In Maintenance Mode"));
     let nodes = Vec::from_iter(out.map(|it| text(it, "node").unwrap_or("a node").to_owned()));
     few(nodes.iter().filter(|it| !is_dated(it))).map(|who| format!(
         "Whether drives of {who} were already in maintenance mode, as they are in the inventory. If so, their copies were missing too, which may explain the loss of the storage."
     ))
-}
-
-/// Whether a role or a volume fails just as a node leaves and the storage goes with it. Any node may report that.
-pub(super) fn fails_with_exit(timeline: &Timeline<'_>, left: &[Absence], failure: &Entry<'_>) -> bool {
-    left.iter().any(|it| it.at.is_known() && is_within(it.at, failure.at, 5))
-        && timeline.around(failure.at, 5, 5).take(200).any(is_loss)
 }
 
 fn first_loss<'a>(timeline: &'a Timeline<'a>) -> Option<&'a Entry<'a>> {
@@ -209,7 +202,7 @@ fn first_loss<'a>(timeline: &'a Timeline<'a>) -> Option<&'a Entry<'a>> {
 /// Whether it reports the loss of a pool or a virtual disk.
 pub(super) fn is_loss(entry: &Entry<'_>) -> bool {
     let is_virtual_disk = || entry.about.as_deref().and_then(Inventory::virtual_disk_name).is_some();
-    entry.says == StorageError && matches!(entry.id, Some(102 | 302 | 303))
+    entry.is(StorageError) && matches!(entry.id, Some(102 | 302 | 303))
         || entry.is([CsvLost, ResourceFailed]) && is_virtual_disk()
 }
 
@@ -222,4 +215,68 @@ pub(super) fn cause_of(absence: &Absence, causes: &[Cause]) -> Option<usize> {
         other => !other.is_of_storage() && it.until.is_none_or(|until| absence.at <= until.plus(DETECTION)),
     };
     own.filter(|(_, it)| fits(it)).max_by_key(|(_, it)| it.from).map(|(index, _)| index)
+}
+
+/// A node may have left without a line about it. Its drives and volumes go with it, which looks like a fault of the storage
+/// (facts: s2d L2).
+pub(super) fn add_doubt(timeline: &Timeline<'_>, cause: &mut Cause) {
+    let cited = Vec::from_iter(timeline.cited(&cause.claim));
+    if !cause.root_cause.is_of_storage() || cited.iter().any(|it| owner_of_drive(timeline, it).is_some()) {
+        return;
+    }
+    let (unseen, claim) = (absence::unseen(timeline), &mut cause.claim);
+    let has_pool = timeline.findings.inventory.storage_spaces_direct().is_some();
+    if (!unseen.is_empty() || !timeline.are_all_nodes(timeline.writers))
+        && cited.iter().all(|it| it.is_of_drive())
+    {
+        let doubt = format!("Either {} left the cluster, or a drive failed.", listed(&unseen, "a node"));
+        claim.lead_with(Claim::new(Likely, doubt, []).naming(&unseen));
+    } else if !unseen.is_empty() && (has_pool || cited.iter().all(|it| it.is(CsvPaused))) {
+        claim.note(&format!("The storage may be sound: {} may have left then.", listed(&unseen, "")));
+        claim.confidence = Likely;
+    }
+}
+
+/// The lab names the node of a drive. If its log is here, that would show an exit.
+fn owner_of_drive<'a>(timeline: &Timeline<'a>, entry: &Entry<'_>) -> Option<&'a String> {
+    timeline.writers.iter().find(|node| entry.names_drive_of(node))
+}
+
+/// A drive that was lost while its node stayed, or is missing when that is back. Planned work must not hide it.
+pub(super) fn lost_drive(timeline: &Timeline<'_>) -> Option<Cause> {
+    let mut lost = timeline.all.iter().filter_map(|entry| {
+        let node = owner_of_drive(timeline, entry)?;
+        let is_out = |it: &Absence| {
+            it.node == *node
+                && it.back.is_none_or(|back| entry.at < back)
+                && (it.covers(entry.at)
+                    || is_within(it.at, entry.at, EPISODE)
+                    || had_crashed(timeline, it, entry))
+        };
+        // A drive that reports on its media is still reached.
+        (entry.source.text.contains("failed media") || !timeline.left.iter().any(is_out))
+            .then_some((entry, node))
+    });
+    let (first, node) = lost.next()?;
+    let mut cause = quoted_cause(&[first], RootCause::StoragePath, true, vec![node.clone()]);
+    let (together, later): (Vec<_>, Vec<_>) =
+        lost.filter(|it| it.1 != node).partition(|it| is_within(first.at, it.0.at, 5));
+    let mut others = distinct(together.iter().map(|it| it.1));
+    if !others.is_empty() {
+        cause.claim.sentence += &format!(" {} lost drives then too.", listed(&others, ""));
+    }
+    for (entry, node) in later {
+        if !others.contains(node) {
+            others.push(node.clone());
+            cause.claim.add(&format!("A drive of {node} followed{}.", entry.at.clause()), entry.index);
+        }
+    }
+    Some(cause)
+}
+
+/// Whether the node's next line after an entry is its start after a crash that nobody saw.
+fn had_crashed(timeline: &Timeline<'_>, absence: &Absence, entry: &Entry<'_>) -> bool {
+    let mut later = timeline.since(entry.at);
+    absence.is_unnoticed(timeline)
+        && later.find(|it| it.writer == absence.node).is_some_and(|it| is_within(it.at, absence.at, 30))
 }

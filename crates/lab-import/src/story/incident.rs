@@ -6,14 +6,9 @@ mod title;
 
 use std::cell::LazyCell;
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
 
-use super::layers::{is_bridged, is_of_witness};
-use super::timeline::{EPISODE, Entry, KEPT_OUT, Timeline, is_within};
-use super::{Cause, Exit, Nodes, RootCause, Story, copies, facts_by_timeline, mixed, roles, tell};
-use crate::Findings;
-use crate::events::FactKind::{self, *};
-use crate::events::Time;
+use super::layers::is_bridged;
+use super::*;
 
 /// Only the worst are listed, because each costs a story.
 const INCIDENTS_MAX: usize = 200;
@@ -125,8 +120,8 @@ impl Incident {
     /// Stands for all events of mixed logs. An empty list would say that nothing went wrong.
     fn of_several_clusters(timeline: &Timeline<'_>) -> Option<Incident> {
         let (first, until) = (timeline.all.first()?.at, timeline.all.last()?.at);
-        mixed::doubt(timeline).map(|doubt| Incident {
-            title: mixed::TITLE.to_owned(),
+        nodes::doubt_of_one_cluster(timeline).map(|doubt| Incident {
+            title: "The logs seem to come from several clusters, so no cause is given.".to_owned(),
             harm: Harm::Warning,
             from: first,
             until,
@@ -142,8 +137,7 @@ impl Incident {
         if let Some(doubt) = &self.doubt {
             return Story { missing: vec![doubt.clone()], ..Story::default() };
         }
-        let nodes = Nodes::on_timeline(findings, findings.events[self.facts[0]].timeline);
-        let mut story = tell(findings, &nodes, &self.facts).citing(&self.facts);
+        let mut story = tell(findings, &self.facts);
         story.missing.extend((self.unlisted > 0).then(|| {
             format!(
                 "Lesser incidents beyond the limit of {INCIDENTS_MAX}: {}. Export a shorter time.",
@@ -157,7 +151,8 @@ impl Incident {
 /// The worst first, and of equally bad ones the latest.
 pub fn incidents(findings: &Findings) -> Vec<Incident> {
     let nodes = Nodes::of(findings);
-    let timeline = Timeline::new(findings, &nodes, 0..findings.events.len());
+    let entries = timeline::entries(findings, &nodes, &Vec::from_iter(0..findings.events.len()));
+    let timeline = Timeline::new(findings, &nodes, &entries);
     if let Some(all) = Incident::of_several_clusters(&timeline) {
         return vec![all];
     }
@@ -167,7 +162,12 @@ pub fn incidents(findings: &Findings) -> Vec<Incident> {
         all = incidents_of(&timeline);
     } else {
         for (number, facts) in by_timeline {
-            all.extend(incidents_of(&Timeline::new(findings, &Nodes::on_timeline(findings, number), facts)));
+            let nodes = Nodes::on_timeline(findings, number);
+            all.extend(incidents_of(&Timeline::new(
+                findings,
+                &nodes,
+                &timeline::entries(findings, &nodes, &facts),
+            )));
         }
     }
     all.sort_by_key(|it| {
@@ -228,118 +228,114 @@ impl<'a> Group<'a> {
             && !started.is_empty()
     }
 
-    fn incident(&self, timeline: &Timeline<'_>, unlisted: usize) -> Incident {
-        let facts: Vec<_> = self.entries.iter().map(|entry| entry.event).collect();
-        let places = Vec::from_iter(self.entries.iter().map(|entry| entry.index));
-        let story = tell(timeline.findings, timeline.nodes, &facts).citing(&places);
-        let harm = self.harm(timeline, &story);
-        // Planned work must not pass for work that nobody noticed.
-        let stops = roles::stops(self.entries.iter().copied().filter(|_| harm == Harm::Planned));
+    fn incident(&self, whole: &Timeline<'_>, unlisted: usize) -> Incident {
+        let own = timeline::excerpt(&self.entries);
+        let timeline = &Timeline::of_incident(whole.findings, whole.nodes, &own);
+        let story = Story::outline(timeline);
+        let harm = weigh(timeline, &story);
         let (first, until) = (self.first().at, self.last().at);
-        let root_cause = self.entries.iter().find(|it| harm_of(it) > Some(Harm::Planned)).map(|it| it.at);
+        let trouble = own.iter().find(|it| harm_of(it) > Some(Harm::Planned)).map(|it| it.at);
         // A cluster stops its roles before its nodes leave.
-        let starts = story.causes.iter().map(|it| it.from).chain(stops.iter().map(|it| it.start.at));
-        let from = starts.chain(root_cause).min().map_or(first, |it| it.max(first));
-        let (title, is_chronic) =
-            (title::of(timeline, self, &story, &stops, harm), self.recurrence.is_some());
+        let stops = timeline.stops.iter().filter(|_| harm == Harm::Planned).map(|it| it.start.at);
+        let starts = story.causes.iter().map(|it| it.from).chain(stops).chain(trouble);
+        let from = starts.min().map_or(first, |it| it.max(first));
+        let title = title::of(timeline, whole, &story, harm, self.recurrence.as_ref());
+        let (facts, is_chronic) =
+            (self.entries.iter().map(|it| it.event).collect(), self.recurrence.is_some());
         Incident { title, harm, from, until, facts, is_chronic, first, unlisted, doubt: None }
     }
+}
 
-    /// A network, a path or a drive complains only as it fails, so its last line must not pass for its repair. Nor must
-    /// that of a quarantine.
-    fn is_open(&self, story: &Story, harm: Harm) -> bool {
-        let lasts = |it: &Cause| {
-            it.root_cause.is_of_storage()
-                || matches!(
-                    it.root_cause,
-                    RootCause::NetworkDown | RootCause::NodeCutOff | RootCause::WitnessLost
-                )
-        };
-        let last =
-            self.entries.iter().rfind(|it| it.says == ResourceOnline || harm_of(it) > Some(Harm::Warning));
-        let is_disk_back = harm == Harm::StorageLost && last.is_some_and(|it| it.says == ResourceOnline);
-        let has_end = is_disk_back || self.entries.iter().any(|it| it.says == ConnectionDropped);
-        // The return of a lost node shows the end of what took it away.
-        let has_lost_node = story.left.iter().any(|it| it.exit != Exit::InOrder);
-        let mut faults =
-            story.causes.iter().filter(|it| !has_lost_node || it.root_cause == RootCause::StorageDown);
-        story.left.iter().any(|it| it.quarantine.is_some() && it.back.is_none())
-            || self.recurrence.is_none()
-                && !has_end
-                && faults.any(|it| lasts(it) && it.until.is_none() && it.from.is_known())
-    }
+/// A network, a path or a drive complains only as it fails, so its last line must not pass for its repair. Nor must
+/// that of a quarantine.
+fn is_open(timeline: &Timeline<'_>, is_chronic: bool, story: &Story, harm: Harm) -> bool {
+    let lasts = |it: &Cause| {
+        it.root_cause.is_of_storage()
+            || matches!(
+                it.root_cause,
+                RootCause::NetworkDown | RootCause::NodeCutOff | RootCause::WitnessLost
+            )
+    };
+    let last = timeline.all.iter().rfind(|it| it.is(ResourceOnline) || harm_of(it) > Some(Harm::Warning));
+    let is_disk_back = harm == Harm::StorageLost && last.is_some_and(|it| it.is(ResourceOnline));
+    let has_end = is_disk_back || timeline.has(ConnectionDropped);
+    // The return of a lost node shows the end of what took it away.
+    let has_lost_node = timeline.left.iter().any(|it| it.exit != Exit::InOrder);
+    let mut faults =
+        story.causes.iter().filter(|it| !has_lost_node || it.root_cause == RootCause::StorageDown);
+    timeline.left.iter().any(|it| it.quarantine.is_some() && it.back.is_none())
+        || !is_chronic && !has_end && faults.any(|it| lasts(it) && it.until.is_none() && it.from.is_known())
+}
 
-    /// Whether other nodes run, and only one lacks votes, because its heartbeats do not get through.
-    fn is_one_node_kept_out(&self, story: &Story) -> bool {
-        let mut complaints = self.entries.iter().filter(|it| harm_of(it) == Some(Harm::QuorumLost));
-        self.entries.iter().find(|it| it.id == Some(1572)).is_some_and(|cut_off| {
-            complaints.all(|it| it.is_from(&cut_off.writer, FormFailed))
-                && story.left.iter().any(|it| {
-                    it.node != cut_off.writer && it.back.is_some_and(|back| back <= cut_off.at.plus(EPISODE))
-                })
-        })
-    }
+/// Whether other nodes run, and only one lacks votes, because its heartbeats do not get through.
+fn is_one_node_kept_out(timeline: &Timeline<'_>) -> bool {
+    let mut complaints = timeline.all.iter().filter(|it| harm_of(it) == Some(Harm::QuorumLost));
+    timeline.all.iter().find(|it| it.id == Some(1572)).is_some_and(|cut_off| {
+        complaints.all(|it| it.is_from(&cut_off.writer, FormFailed))
+            && timeline.left.iter().any(|it| {
+                it.node != cut_off.writer && it.back.is_some_and(|back| back <= cut_off.at.plus(EPISODE))
+            })
+    })
+}
 
-    /// Whether shared volumes only changed their owner, and nothing but the witness failed beside them.
-    fn is_only_detour(&self, timeline: &Timeline<'_>) -> bool {
-        let is_failure = |it: &Entry<'_>| matches!(harm_of(it), Some(Harm::RoleFailed | Harm::StorageLost));
-        let mut failures = self.entries.iter().filter(|it| is_failure(it) && !is_of_witness(it)).peekable();
-        failures.peek().is_some() && failures.all(|it| is_bridged(timeline, it))
-    }
+/// Whether shared volumes only changed their owner, and nothing but the witness failed beside them.
+fn are_failures_bridged(timeline: &Timeline<'_>) -> bool {
+    let is_failure = |it: &Entry<'_>| matches!(harm_of(it), Some(Harm::RoleFailed | Harm::StorageLost));
+    let mut failures = timeline.all.iter().filter(|it| is_failure(it) && !is_of_witness(it)).peekable();
+    failures.peek().is_some() && failures.all(|it| is_bridged(timeline, it))
+}
 
-    /// The story knows better than single facts whether a node left gracefully, and whether others kept the quorum.
-    fn harm(&self, timeline: &Timeline<'_>, story: &Story) -> Harm {
-        let is_kept_out = (self.entries.iter().filter(|it| it.is(KEPT_OUT)))
-            .any(|entry| story.causes.iter().any(|it| it.claim.facts.first() == Some(&entry.index)));
-        let have_all_left_in_order =
-            !story.left.is_empty() && story.left.iter().all(|it| it.exit == Exit::InOrder);
-        let is_orderly = have_all_left_in_order && !is_kept_out;
-        let is_drain = |cause: &Cause| {
-            cause.root_cause == RootCause::Planned && story.left.iter().all(|it| !cause.on.contains(&it.node))
-        };
-        let has_only_exits = story.causes.iter().filter(|it| !is_drain(it)).count() <= story.left.len();
-        let is_witness = |it: &Cause| it.root_cause == RootCause::WitnessLost;
-        let failures = || self.entries.iter().filter(|it| harm_of(it) == Some(Harm::RoleFailed));
-        let is_only_witness = story.causes.iter().any(is_witness)
-            && (story.causes.iter().all(is_witness) || failures().all(|it| is_of_witness(it)));
-        // No client of a role needs the cluster's own address.
-        let is_only_address = story.causes.iter().any(|it| it.root_cause == RootCause::NetworkDown)
-            && failures()
-                .all(|it| is_of_witness(it) || it.about.iter().any(|name| name.starts_with(CLUSTER_ADDRESS)));
-        // A node that the cluster refuses then tries in vain to form one of its own.
-        let has_met_others = self.entries.iter().any(|it| it.id == Some(1570))
-            && self.entries.iter().all(|it| it.says != QuorumLostHere);
-        // A node that is out of the cluster loses its volumes, although the storage works.
-        let is_out = |entry: &Entry<'_>| {
-            let mut left = story.left.iter().filter(|it| it.exit != Exit::InOrder && it.node == entry.writer);
-            left.any(|it| it.covers(entry.at) || it.covers(entry.at.plus(30)))
-        };
-        let mut storage = self.entries.iter().filter(|it| harm_of(it) == Some(Harm::StorageLost));
-        let is_storage_sound =
-            story.causes.iter().all(|it| !it.root_cause.is_of_storage()) && storage.all(|it| is_out(it));
-        // A volume without an owner logs no loss of access.
-        let has_lost_pool = story.quorum_kept == Some(true)
-            && self.entries.iter().any(|it| it.says == StorageError && copies::is_loss(it) && !is_out(it));
-        let is_only_detour = LazyCell::new(|| !has_lost_pool && self.is_only_detour(timeline));
-        let weighed = self.harms().map(|harm| match harm {
-            Harm::StorageLost | Harm::RoleFailed if *is_only_detour => Harm::Degraded,
-            Harm::StorageLost if is_storage_sound => Harm::NodeLost,
-            // The first node to start waits for the votes of the others.
-            Harm::QuorumLost if is_orderly && self.entries.iter().all(|it| it.says != QuorumLostHere) => {
-                Harm::Planned
-            }
-            Harm::QuorumLost if have_all_left_in_order && self.is_one_node_kept_out(story) => Harm::NodeLost,
-            Harm::QuorumLost if story.quorum_kept == Some(true) => Harm::NodeLost,
-            Harm::QuorumLost if story.quorum_kept.is_none() && has_met_others => Harm::NodeLost,
-            Harm::Degraded | Harm::Warning if is_orderly && has_only_exits => Harm::Planned,
-            Harm::NodeLost if is_orderly => Harm::Planned,
-            Harm::NodeLost if story.quorum_kept == Some(false) && !have_all_left_in_order => Harm::QuorumLost,
-            Harm::NodeLost | Harm::RoleFailed if has_lost_pool => Harm::StorageLost,
-            Harm::RoleFailed if is_only_witness || is_only_address => Harm::Degraded,
-            other => other,
-        });
-        weighed.max().unwrap_or(Harm::Planned)
-    }
+/// The story knows better than single facts whether a node left gracefully, and whether others kept the quorum.
+fn weigh(timeline: &Timeline<'_>, story: &Story) -> Harm {
+    let is_kept_out = (timeline.of_kinds(KEPT_OUT))
+        .any(|entry| story.causes.iter().any(|it| it.claim.facts.first() == Some(&entry.index)));
+    let have_all_left_in_order =
+        !timeline.left.is_empty() && timeline.left.iter().all(|it| it.exit == Exit::InOrder);
+    let is_orderly = have_all_left_in_order && !is_kept_out;
+    let is_drain =
+        |cause: &Cause| cause.is_work() && timeline.left.iter().all(|it| !cause.on.contains(&it.node));
+    let has_only_exits = story.causes.iter().filter(|it| !is_drain(it)).count() <= timeline.left.len();
+    let is_witness = |it: &Cause| it.root_cause == RootCause::WitnessLost;
+    let failures = || timeline.all.iter().filter(|it| harm_of(it) == Some(Harm::RoleFailed));
+    let is_only_witness = story.causes.iter().any(is_witness)
+        && (story.causes.iter().all(is_witness) || failures().all(|it| is_of_witness(it)));
+    // No client of a role needs the cluster's own address.
+    let is_only_address = story.causes.iter().any(|it| it.root_cause == RootCause::NetworkDown)
+        && failures()
+            .all(|it| is_of_witness(it) || it.about.iter().any(|name| name.starts_with(CLUSTER_ADDRESS)));
+    // A node that the cluster refuses then tries in vain to form one of its own.
+    let has_met_others = timeline.all.iter().any(|it| it.id == Some(1570))
+        && timeline.all.iter().all(|it| it.says != QuorumLostHere);
+    // A node that is out of the cluster loses its volumes, although the storage works.
+    let is_out = |entry: &Entry<'_>| {
+        let mut left = timeline.lost().filter(|it| it.node == entry.writer);
+        left.any(|it| it.covers(entry.at) || it.covers(entry.at.plus(30)))
+    };
+    let mut storage = timeline.all.iter().filter(|it| harm_of(it) == Some(Harm::StorageLost));
+    let is_storage_sound =
+        story.causes.iter().all(|it| !it.root_cause.is_of_storage()) && storage.all(is_out);
+    // A volume without an owner logs no loss of access.
+    let has_lost_pool = story.quorum_kept == Some(true)
+        && timeline.all.iter().any(|it| it.is(StorageError) && copies::is_loss(it) && !is_out(it));
+    let is_only_detour = LazyCell::new(|| !has_lost_pool && are_failures_bridged(timeline));
+    let weighed = timeline.all.iter().filter_map(harm_of).map(|harm| match harm {
+        Harm::StorageLost | Harm::RoleFailed if *is_only_detour => Harm::Degraded,
+        Harm::StorageLost if is_storage_sound => Harm::NodeLost,
+        // The first node to start waits for the votes of the others.
+        Harm::QuorumLost if is_orderly && timeline.all.iter().all(|it| it.says != QuorumLostHere) => {
+            Harm::Planned
+        }
+        Harm::QuorumLost if have_all_left_in_order && is_one_node_kept_out(timeline) => Harm::NodeLost,
+        Harm::QuorumLost if story.quorum_kept == Some(true) => Harm::NodeLost,
+        Harm::QuorumLost if story.quorum_kept.is_none() && has_met_others => Harm::NodeLost,
+        Harm::Degraded | Harm::Warning if is_orderly && has_only_exits => Harm::Planned,
+        Harm::NodeLost if is_orderly => Harm::Planned,
+        Harm::NodeLost if story.quorum_kept == Some(false) && !have_all_left_in_order => Harm::QuorumLost,
+        Harm::NodeLost | Harm::RoleFailed if has_lost_pool => Harm::StorageLost,
+        Harm::RoleFailed if is_only_witness || is_only_address => Harm::Degraded,
+        other => other,
+    });
+    weighed.max().unwrap_or(Harm::Planned)
 }
 
 fn harm_of(entry: &Entry<'_>) -> Option<Harm> {

@@ -1,19 +1,10 @@
 //! What a burst of errors means, for each layer above the nodes.
 
-use std::collections::BTreeSet;
-
-use lab_text::listed;
-
-use super::consequences::is_of_array;
 use super::roles::role_of;
-use super::timeline::{
-    EPISODE, Entry, QUIET, SHUTDOWN, Timeline, UNHEARD, WITNESS_AWAY, distinct, is_within,
-};
-use super::{Cause, Claim, Confidence, RootCause, STATEMENTS_MAX, reasons};
-use crate::events::FactKind::{self, *};
-use crate::events::Kinds;
-use crate::events::{Time, short_name};
-use crate::inventory::Inventory;
+use super::rules::is_of_array;
+use super::*;
+use crate::events::short_name;
+use crate::inventory::roles::vm_of_resource;
 
 pub(super) const NETWORK: &[FactKind] = &[NetworkDown, NetworkPartitioned, LinkDown, InterfaceFailed];
 const SILENCE: &[FactKind] = &[HeartbeatsMissed, RouteDown, NodeRemoved, QuorumLostHere];
@@ -26,19 +17,19 @@ pub(super) const ROLES: &[FactKind] = &[ResourceFailed, ResourceHung, RoleIncomp
 /// Errors that are close in time; never empty.
 pub(super) type Burst<'a> = [&'a Entry<'a>];
 
-/// The witness, or the core group that holds it; both names are translated.
+/// The witness, or the core group that holds it; both names are translated. A VM or another role may have any name.
 pub(super) fn is_of_witness(entry: &Entry<'_>) -> bool {
-    let words = ["witness", "zeuge", "témoin", "testigo"];
     // German joins its words, and a Werkzeug or Fahrzeug is no Zeuge.
-    let names_witness = |name: String| {
-        words.iter().any(|it| name.contains(it))
-            && !["werkzeug", "fahrzeug", "flugzeug"].iter().any(|it| name.contains(it))
+    let is_witness = |word: &str| {
+        ["witness", "témoin", "testigo"].contains(&word)
+            || word.contains("zeuge")
+                && !["werkzeug", "fahrzeug", "flugzeug"].iter().any(|it| word.contains(it))
     };
-    entry
-        .about
-        .iter()
-        .chain(&entry.detail)
-        .any(|name| Inventory::is_core_name(name) || names_witness(name.to_lowercase()))
+    let is_of_role = entry.is((MOVES, [RoleIncomplete, RoleGivenUp]));
+    let resource = entry.about.as_ref().filter(|name| !is_of_role && vm_of_resource(name).is_none());
+    entry.about.iter().chain(&entry.detail).any(|name| Inventory::is_core_name(name))
+        || resource
+            .is_some_and(|name| name.to_lowercase().split(|c: char| !c.is_alphanumeric()).any(is_witness))
 }
 
 pub(super) fn new_cause(
@@ -49,11 +40,22 @@ pub(super) fn new_cause(
     sentence: String,
 ) -> Cause {
     let claim = Claim::new(Confidence::shown_if(is_proved), sentence, burst.iter().map(|entry| entry.index));
-    Cause { root_cause, on, from: burst[0].at, until: None, claim }
+    Cause::new(root_cause, on, burst[0].at, claim)
+}
+
+/// A cause that the first of these lines states itself.
+pub(super) fn quoted_cause(
+    burst: &Burst<'_>,
+    root_cause: RootCause,
+    is_proved: bool,
+    on: Vec<String>,
+) -> Cause {
+    let claim = Claim::of(Confidence::shown_if(is_proved), burst[0], burst.iter().map(|it| it.index));
+    Cause::new(root_cause, on, burst[0].at, claim)
 }
 
 fn subjects(burst: &Burst<'_>, kinds: impl Kinds) -> Vec<String> {
-    distinct(burst.iter().filter(|entry| entry.is(kinds)).flat_map(|entry| &entry.about))
+    distinct(burst.iter().of(kinds).flat_map(|entry| &entry.about))
 }
 
 fn first_code(burst: &Burst<'_>) -> String {
@@ -66,12 +68,12 @@ fn with_reasons(timeline: &Timeline<'_>, failure: &Entry<'_>, mut cause: Cause) 
 }
 
 fn hosts_of(burst: &Burst<'_>, kinds: impl Kinds) -> Vec<String> {
-    distinct(burst.iter().filter(|entry| entry.is(kinds)).map(|entry| entry.host()))
+    distinct(burst.iter().of(kinds).map(|entry| entry.host()))
 }
 
 fn recovery_time(timeline: &Timeline<'_>, burst: &Burst<'_>, kind: FactKind) -> Option<Time> {
     // The other hosts only pause while a disk changes its owner, and report no end.
-    let redirected = burst.iter().find(|it| kind == CsvNormal && it.says == CsvRedirected);
+    let redirected = burst.iter().find(|it| kind == CsvNormal && it.is(CsvRedirected));
     let writer = &redirected.unwrap_or(&burst[0]).writer;
     let is_undone =
         |says| matches!((says, kind), (LinkDown, LinkUp) | (CsvRedirected | CsvPaused, CsvNormal));
@@ -79,7 +81,7 @@ fn recovery_time(timeline: &Timeline<'_>, burst: &Burst<'_>, kind: FactKind) -> 
     // A fault that comes again is over only after its last time.
     let first = fault.unwrap_or(&burst[0]);
     let is_repeat = |it: &Entry<'_>| match kind {
-        StorageConnectionBack => it.says == StorageConnectionLost,
+        StorageConnectionBack => it.is(StorageConnectionLost),
         _ => (it.says == first.says || is_undone(it.says)) && first.may_share_subject(it),
     };
     let last = burst.iter().rfind(|it| it.writer == *writer && is_repeat(it)).unwrap_or(first);
@@ -130,11 +132,10 @@ fn with_repair(timeline: &Timeline<'_>, burst: &Burst<'_>, mut cause: Cause) -> 
     let repair = |fault: &&Entry<'_>| {
         timeline.all[fault.index..]
             .iter()
-            .take(5000)
-            .find(|it| it.says == NetworkBack && it.about == fault.about && it.detail == fault.detail)
+            .find(|it| it.is(NetworkBack) && it.about == fault.about && it.detail == fault.detail)
             .filter(|back| !has_failed_interface(timeline, back))
     };
-    let faults = burst.iter().rev().filter(|it| it.says != LinkDown).take(STATEMENTS_MAX);
+    let faults = burst.iter().rev().filter(|it| it.says != LinkDown);
     let repairs = faults.map(repair).collect::<Option<Vec<_>>>().unwrap_or_default();
     if let Some(&(mut end)) = repairs.iter().max_by_key(|it| it.index) {
         let is_repeated = repairs.iter().any(|it| it.at < burst[burst.len() - 1].at);
@@ -150,20 +151,20 @@ fn with_repair(timeline: &Timeline<'_>, burst: &Burst<'_>, mut cause: Cause) -> 
 
 /// The reports of a flapping network pause while a node is lost, but the flapping may go on.
 fn last_repair_after_loss<'a>(timeline: &'a Timeline<'a>, repair: &'a Entry<'a>) -> &'a Entry<'a> {
-    if timeline.around(repair.at, 0, EPISODE).take(5000).all(|it| it.gone.is_empty()) {
+    if timeline.around(repair.at, 0, EPISODE).all(|it| it.gone.is_empty()) {
         return repair;
     }
-    let later = timeline.all[repair.index..].iter().take(5000).filter(|it| it.is_like(repair));
+    let later = timeline.all[repair.index..].iter().filter(|it| it.is_like(repair));
     later.fold(repair, |last, next| if is_within(last.at, next.at, SHUTDOWN) { next } else { last })
 }
 
 /// Whether an interface is still failed on the network of this report. One that works is enough for the state Up.
 pub(super) fn has_failed_interface(timeline: &Timeline<'_>, report: &Entry<'_>) -> bool {
     let end = timeline.all.partition_point(|it| it.at.millis <= report.at.plus(5).millis);
-    let recent = timeline.all[..end].iter().rev().take(5000);
+    let recent = timeline.all[..end].iter().rev();
     let mut changes = recent.filter(|it| it.is([InterfaceFailed, NetworkBack]) && it.detail == report.about);
     let mut seen = BTreeSet::new();
-    changes.any(|it| seen.insert(&it.about) && it.says == InterfaceFailed)
+    changes.any(|it| seen.insert(&it.about) && it.is(InterfaceFailed))
 }
 
 /// Each under one name. Events such as 5120 give both: `'Volume1' ('Cluster Disk 2')`.
@@ -183,7 +184,7 @@ fn disks(timeline: &Timeline<'_>, burst: &Burst<'_>) -> Vec<String> {
 
 /// Whether it only says again that volumes stay failed (5150). A volume that had worked would pause first.
 pub(super) fn is_retry_of_volume(timeline: &Timeline<'_>, burst: &Burst<'_>) -> bool {
-    let earlier = timeline.all[..burst[0].index].iter().rev().take(5000);
+    let earlier = timeline.all[..burst[0].index].iter().rev();
     let down = earlier.take_while(|it| !it.is([ResourceOnline, CsvNormal]));
     let known = BTreeSet::from_iter(down.map(|it| (it.says, it.id, &it.about)));
     burst.iter().all(|it| {
@@ -199,8 +200,7 @@ pub(super) fn is_retry_of_witness(
 ) -> bool {
     let first = burst[0];
     let is_same = |it: &Entry<'_>| it.index < first.index && (it.says, &it.code) == (first.says, &first.code);
-    let is_back =
-        |it: &Entry<'_>| it.says == WitnessWon || it.says == ResourceOnline && it.about == first.about;
+    let is_back = |it: &Entry<'_>| it.is(WitnessWon) || it.is(ResourceOnline) && it.about == first.about;
     first.is(WITNESS_AWAY)
         && (earlier.iter().rfind(|it| is_same(it)))
             .is_some_and(|last| !timeline.all[last.index..first.index].iter().any(is_back))
@@ -212,14 +212,12 @@ pub(super) fn split_at_repairs<'b, 'a>(timeline: &Timeline<'_>, burst: &'b Burst
         .windows(2)
         .rfind(|pair| was_repaired_between(timeline, pair[0], pair[1]))
         .map(|pair| pair[1].index);
-    let is_near = |entry: &Entry<'_>, harm, reach| {
-        timeline.around(entry.at, reach, reach).take(5000).any(|it| it.says == harm)
-    };
+    let is_near = |entry: &Entry<'_>, harm, reach| timeline.around(entry.at, reach, reach).has(harm);
     let begins_anew = |earlier: &Entry<'_>, later: &Entry<'_>| {
         let is_disk_back = |it: &Entry<'_>| {
-            it.says == ResourceOnline && it.about.as_deref().is_some_and(Inventory::is_disk_name)
+            it.is(ResourceOnline) && it.about.as_deref().is_some_and(Inventory::is_disk_name)
         };
-        let has_worked = earlier.says == CsvRedirected
+        let has_worked = earlier.is(CsvRedirected)
             || earlier.is(STORAGE) && timeline.all[earlier.index..later.index].iter().any(is_disk_back);
         let is_new_outage = has_worked && is_near(later, CsvLost, EPISODE);
         let is_at_harm = [earlier, later].iter().any(|it| is_near(it, QuorumLostHere, QUIET / 3));
@@ -235,31 +233,31 @@ fn was_repaired_between(timeline: &Timeline<'_>, earlier: &Entry<'_>, later: &En
     let mut between =
         timeline.all[earlier.index..later.index].iter().take_while(|it| it.at.plus(QUIET / 6) < later.at);
     between.any(|it| {
-        earlier.is(WITNESS_AWAY) && it.says == WitnessWon
-            || earlier.says == CsvRedirected && it.is_from(&earlier.writer, CsvNormal)
+        earlier.is(WITNESS_AWAY) && it.is(WitnessWon)
+            || earlier.is(CsvRedirected) && it.is_from(&earlier.writer, CsvNormal)
     })
 }
 
 /// Whether the failure moved the disk to a node on which it came online.
 fn works_elsewhere(timeline: &Timeline<'_>, failure: &Entry<'_>) -> bool {
-    let mut later = timeline.around(failure.at, 0, 2).take(500).filter(|it| it.index > failure.index);
+    let mut later = timeline.around(failure.at, 0, 2).filter(|it| it.index > failure.index);
     let moved = later.next().filter(|it| it.from.is_some() && it.from == failure.from);
-    moved.is_some_and(|disk| later.any(|it| it.says == ResourceOnline && it.about == disk.about))
+    moved.is_some_and(|disk| later.any(|it| it.is(ResourceOnline) && it.about == disk.about))
 }
 
 /// Whether a shared volume failed only on an owner that had lost its path, and is then reached through the next owner.
 pub(super) fn is_bridged(timeline: &Timeline<'_>, failure: &Entry<'_>) -> bool {
     failure.is([DiskMissing, ResourceFailed])
-        && timeline.around(failure.at, 0, 30).take(500).any(|it| redirects(timeline, it, failure))
-        && !timeline.around(failure.at, EPISODE, EPISODE).take(5000).any(|it| it.says == CsvLost)
+        && timeline.around(failure.at, 0, 30).any(|it| redirects(timeline, it, failure))
+        && !timeline.around(failure.at, EPISODE, EPISODE).has(CsvLost)
 }
 
 /// If redirection had bridged a lost path, a loss of the disks some minutes later is a second fault.
 pub(super) fn split_at_outage<'a>(burst: &Burst<'a>) -> Vec<Vec<&'a Entry<'a>>> {
-    let loss = burst.iter().position(|it| it.says == CsvLost).unwrap_or(0);
+    let loss = burst.iter().position(|it| it.is(CsvLost)).unwrap_or(0);
     let start = (1..=loss).rfind(|at| !is_within(burst[at - 1].at, burst[*at].at, EPISODE));
     match start.map(|at| burst.split_at(at)) {
-        Some((path, outage)) if path.iter().any(|it| it.says == CsvRedirected) => {
+        Some((path, outage)) if path.iter().has(CsvRedirected) => {
             vec![path.to_vec(), outage.to_vec()]
         }
         _ => vec![burst.to_vec()],
@@ -271,7 +269,7 @@ pub(super) fn diagnose_storage(timeline: &Timeline<'_>, burst: &Burst<'_>) -> Ca
     let cut = hosts_of(start, StorageConnectionLost);
     // A disk that fails and is then reached through another node has only changed its owner.
     let last = burst.iter().rfind(|it| it.is([CsvRedirected, DiskMissing]));
-    let has_moved = last.is_some_and(|it| it.says == CsvRedirected && is_within(it.at, burst[0].at, 30));
+    let has_moved = last.is_some_and(|it| it.is(CsvRedirected) && is_within(it.at, burst[0].at, 30));
     let blind = if has_moved {
         hosts_of(burst, CsvRedirected)
     } else {
@@ -281,12 +279,12 @@ pub(super) fn diagnose_storage(timeline: &Timeline<'_>, burst: &Burst<'_>) -> Ca
         .into_iter()
         .find(|hosts| !hosts.is_empty())
         .unwrap_or_else(|| hosts_of(burst, STORAGE));
-    let has = |kind: FactKind| burst.iter().any(|entry| entry.is(kind));
+    let has = |kind: FactKind| burst.iter().has(kind);
     let is_lost = burst.iter().any(|it| it.is([CsvLost, DiskMissing]) && !ends_in_detour(timeline, it));
     let is_redirected = has(CsvRedirected) && !is_lost;
     let is_handed_on = !has(CsvLost) && last.is_some_and(|it| works_elsewhere(timeline, it));
     let is_everyone = hosts.len() == timeline.writers.len();
-    let is_given_up = start.iter().take(STATEMENTS_MAX).any(|it| timeline.is_disk_given_up(it));
+    let is_given_up = start.iter().any(|it| timeline.is_disk_given_up(it));
     let (who, disks) = (listed(&hosts, ""), disks(timeline, burst));
     // Hosts that name no disk in common may each have lost only their own.
     let pairs = BTreeSet::from_iter(burst.iter().map(|it| (it.host(), &it.about)));
@@ -294,7 +292,7 @@ pub(super) fn diagnose_storage(timeline: &Timeline<'_>, burst: &Burst<'_>) -> Ca
     let some = if is_each_own { "at least one of " } else { "" };
     let what = format!("{some}{}{}", listed(&disks, "the storage"), first_code(burst));
     // A pause may as well come from the coordinator, or from the network to it.
-    let is_pause = burst.iter().all(|it| it.says == CsvPaused);
+    let is_pause = burst.iter().all(|it| it.is(CsvPaused));
     // A host that loses the volume before its disk has failed has no path of its own either.
     let mut early = start.iter().take_while(|it| it.says != DiskMissing);
     let has_second_host =
@@ -313,8 +311,10 @@ pub(super) fn diagnose_storage(timeline: &Timeline<'_>, burst: &Burst<'_>) -> Ca
         } else {
             format!("{who} lost {what}, and nothing shows that another host still had access.")
         };
-        let on = if disks.is_empty() { hosts } else { disks };
-        new_cause(burst, RootCause::StorageDown, cut.len() > 1 && is_everyone, on, sentence)
+        let on = if disks.is_empty() { &hosts } else { &disks };
+        let cause =
+            new_cause(burst, RootCause::StorageDown, cut.len() > 1 && is_everyone, on.clone(), sentence);
+        Cause { claim: cause.claim.naming(hosts.iter().filter(|_| !timeline.are_all_nodes(&hosts))), ..cause }
     } else if burst.iter().all(|it| it.id == Some(5142)) && points_to_network(timeline, origin) {
         let again = if origin.at.plus(5) < burst[burst.len() - 1].at { " repeatedly" } else { "" };
         let sentence =
@@ -322,17 +322,20 @@ pub(super) fn diagnose_storage(timeline: &Timeline<'_>, burst: &Burst<'_>) -> Ca
         new_cause(burst, RootCause::StoragePath, false, hosts, sentence)
     } else {
         let has_disk_failed = has(CsvLost) && is_disk_failure_near(timeline, burst[0]);
-        let detour = if is_redirected {
-            ". Another node still reached the disk, since access was redirected"
-        } else if (hosts_of(burst, CsvLost).len() > 1 || has_disk_failed) && !has(CsvRedirected) {
+        let doubt = if (hosts_of(burst, CsvLost).len() > 1 || has_disk_failed) && !has(CsvRedirected) {
             ", or the storage itself failed"
         } else {
             ""
         };
         let verb = if is_pause { "had to pause its access to" } else { "lost direct access to" };
         let is_proved = cut.len() == 1 && is_redirected;
-        let sentence = format!("{who} {verb} {what}{detour}.");
-        new_cause(burst, RootCause::StoragePath, is_proved, hosts, sentence)
+        let sentence = format!("{who} {verb} {what}{doubt}.");
+        let detour = if is_redirected {
+            "Another node still reached the disk, since access was redirected."
+        } else {
+            ""
+        };
+        new_cause(burst, RootCause::StoragePath, is_proved, hosts, sentence).and(detour)
     };
     let first = start.iter().find(|it| it.says != CsvPaused).unwrap_or(&burst[0]);
     let mut cause =
@@ -340,35 +343,35 @@ pub(super) fn diagnose_storage(timeline: &Timeline<'_>, burst: &Burst<'_>) -> Ca
     let until = recovery_time(timeline, burst, StorageConnectionBack)
         .or_else(|| recovery_time(timeline, burst, CsvNormal));
     cause.claim.facts.splice(..0, Some(origin.index).filter(|it| *it < burst[0].index));
-    Cause { from: origin.at, until, ..cause }
+    Cause { from: origin.at, until, claim: cause.claim.naming(&disks), ..cause }
 }
 
 /// A host without a path loses a volume only until the next owner has it.
 fn ends_in_detour(timeline: &Timeline<'_>, loss: &Entry<'_>) -> bool {
-    let mut later = timeline.around(loss.at, 0, 30).take(500).filter(|it| loss.index < it.index);
+    let mut later = timeline.around(loss.at, 0, 30).filter(|it| loss.index < it.index);
     later.any(|it| redirects(timeline, it, loss))
 }
 
 /// Whether an entry reports redirected access to the disk of this failure.
 fn redirects(timeline: &Timeline<'_>, entry: &Entry<'_>, failure: &Entry<'_>) -> bool {
-    entry.says == CsvRedirected
+    entry.is(CsvRedirected)
         && match &failure.about {
             Some(disk) => {
                 entry.is_about(timeline.folder_of(disk)) || entry.source.text.contains(&format!("'{disk}'"))
             }
-            None => failure.says == DiskMissing && entry.writer == *failure.host(),
+            None => failure.is(DiskMissing) && entry.writer == *failure.host(),
         }
 }
 
 /// Whether the cluster gave up on a disk, so that no host is known to have had it.
 fn is_disk_failure_near(timeline: &Timeline<'_>, loss: &Entry<'_>) -> bool {
-    let near = timeline.around(loss.at, 5, 5).take(500).filter(|it| it.says == RoleIncomplete);
+    let near = timeline.around(loss.at, 5, 5).of(RoleIncomplete);
     near.flat_map(|it| &it.about).any(|name| timeline.is_disk(name))
 }
 
 /// The first of the times that a host lost a volume (5142), each within two minutes of the next.
 fn first_of_series<'a>(timeline: &'a Timeline<'_>, last: &'a Entry<'a>) -> &'a Entry<'a> {
-    let earlier = timeline.all[..last.index].iter().rev().take(5000);
+    let earlier = timeline.all[..last.index].iter().rev();
     let same = earlier.filter(|it| {
         it.id == Some(5142) && (it.id, &it.writer, &it.about) == (last.id, &last.writer, &last.about)
     });
@@ -378,9 +381,9 @@ fn first_of_series<'a>(timeline: &'a Timeline<'_>, last: &'a Entry<'a>) -> &'a E
 /// Whether a host that alone lost a volume lost a network too, or the volume is one of Storage Spaces Direct, which it
 /// reaches over the network. Without an inventory, the name of the volume's resource tells that.
 fn points_to_network(timeline: &Timeline<'_>, loss: &Entry<'_>) -> bool {
-    let names = timeline.findings.events.iter().take(5000).filter_map(|it| it.about.as_deref());
-    let is_own = |it: &Entry<'_>| it.says == InterfaceFailed && it.is_about(loss.host());
-    timeline.around(loss.at, 5, 5).take(500).any(is_own)
+    let names = timeline.findings.events.iter().filter_map(|it| it.about.as_deref());
+    let is_own = |it: &Entry<'_>| it.is(InterfaceFailed) && it.is_about(loss.host());
+    timeline.around(loss.at, 5, 5).any(is_own)
         || timeline.findings.inventory.storage_spaces_direct().is_some() && !is_of_array(loss)
         || names.filter_map(Inventory::virtual_disk_name).any(|name| loss.is_about(name))
 }
@@ -393,11 +396,11 @@ pub(super) fn diagnose_witness(timeline: &Timeline<'_>, burst: &Burst<'_>) -> Ca
     let name = if on.is_empty() { String::new() } else { format!(" ({})", listed(&on, "")) };
     let sentence = format!("The witness{name} could not be used{}.", first_code(burst));
     // A disk witness also fails when the storage does.
-    let is_proved = burst.iter().any(|entry| entry.says == WitnessUnhealthy && entry.id != Some(1558));
+    let is_proved = burst.iter().any(|entry| entry.is(WitnessUnhealthy) && entry.id != Some(1558));
     // If nodes lost each other at the same time, the path to the witness may have failed, not the witness.
     let is_alone = !timeline.around(burst[0].at, 60, 60).any(|entry| entry.is(NETWORK) || entry.is(SILENCE));
     let cause = new_cause(burst, RootCause::WitnessLost, is_proved && is_alone, on, sentence);
-    let won = timeline.since(burst[burst.len() - 1].at).find(|it| it.says == WitnessWon);
+    let won = timeline.since(burst[burst.len() - 1].at).first_of(WitnessWon);
     Cause {
         until: won.map(|it| it.at).or_else(|| recovery_time(timeline, burst, WitnessWon)),
         ..with_reasons(timeline, burst[0], cause)
@@ -411,19 +414,21 @@ pub(super) fn diagnose_move(timeline: &Timeline<'_>, burst: &Burst<'_>) -> Cause
     };
     let (roles, drained) = (roles_in(MOVES), subjects(burst, DrainFailed));
     let unwired = roles_in(&[SwitchMissing]);
-    let lacks_switch = burst.iter().any(|it| it.says == SwitchMissing);
+    let lacks_switch = burst.iter().has(SwitchMissing);
     let whose = if unwired == roles { String::new() } else { format!(" of {}", listed(&unwired, "a VM")) };
     let why =
         if lacks_switch { &format!(": the virtual switch{whose} is missing on the target") } else { "" };
-    let drain: String =
-        drained.iter().map(|node| format!(" The drain left {node} with roles on it.")).collect();
-    let migration = burst.iter().filter(|it| it.says == MigrationFailed).min_by_key(|it| !it.gives_reason());
+
+    let migration = burst.iter().of(MigrationFailed).min_by_key(|it| !it.gives_reason());
     let sentence = match migration {
-        Some(_) => format!("The live migration of {} failed{why}.{drain}", listed(&roles, "a VM")),
-        None => format!("{} could not be moved{why}{}.{drain}", listed(&roles, "A role"), first_code(burst)),
+        Some(_) => format!("The live migration of {} failed{why}.", listed(&roles, "a VM")),
+        None => format!("{} could not be moved{why}{}.", listed(&roles, "A role"), first_code(burst)),
     };
     let on = if roles.is_empty() { drained.clone() } else { roles };
     let cause = new_cause(burst, RootCause::MoveFailed, lacks_switch, on, sentence);
+    let cause = drained
+        .iter()
+        .fold(cause, |cause, node| cause.and(&format!("The drain left {node} with roles on it.")));
     if lacks_switch {
         return cause;
     }
@@ -432,9 +437,9 @@ pub(super) fn diagnose_move(timeline: &Timeline<'_>, burst: &Burst<'_>) -> Cause
         .iter()
         .filter(|_| drained.len() > 1)
         .take(3)
-        .filter_map(|node| burst.iter().find(|it| it.says == DrainFailed && it.is_about(node)));
-    let moves = drains
-        .filter_map(|drain| burst.iter().rfind(|it| it.index < drain.index && it.says == DrainMoveFailed));
+        .filter_map(|node| burst.iter().find(|it| it.is(DrainFailed) && it.is_about(node)));
+    let moves =
+        drains.filter_map(|drain| burst.iter().rfind(|it| it.index < drain.index && it.is(DrainMoveFailed)));
     [migration.unwrap_or(&burst[0])]
         .into_iter()
         .chain(moves)
@@ -448,11 +453,11 @@ pub(super) fn diagnose_role(timeline: &Timeline<'_>, burst: &Burst<'_>) -> Cause
     let first = of_resource.unwrap_or(&burst[0]);
     let together = burst.iter().take_while(|it| is_within(it.at, first.at, 2));
     let on = Vec::from_iter([first].into_iter().chain(together).find_map(|it| role_of(timeline, it)));
-    let is_hung = first.says == ResourceHung;
+    let is_hung = first.is(ResourceHung);
     let lead = format!("{} {}.", listed(&on, "A role"), if is_hung { "hung" } else { "failed" });
     let is_only_one = subjects(burst, ResourceFailed).len() == 1 && !is_of_witness(first);
-    let is_proved = is_only_one && burst.iter().any(|entry| entry.says == RoleGivenUp)
-        || !reasons::own_errors(timeline, first).is_empty();
+    let is_proved =
+        is_only_one && burst.iter().has(RoleGivenUp) || !reasons::own_errors(timeline, first).is_empty();
     let mut cause = new_cause(burst, RootCause::RoleFailed, is_proved, on, lead);
     let errors = reasons::of_resource(timeline, first);
     reasons::add_quotes(&errors, cause.on.first().filter(|_| !is_hung), &mut cause.claim);
@@ -467,13 +472,13 @@ pub(super) fn earlier_error(timeline: &Timeline<'_>, causes: &[Cause]) -> Option
     let failure = causes.iter().min_by_key(|it| it.from)?;
     let cited = timeline.cited(&failure.claim);
     let quotes =
-        Vec::from_iter(cited.filter(|it| it.says == ResourceError && it.has_meaning()).map(|it| it.quote()));
+        Vec::from_iter(cited.filter(|it| it.is(ResourceError) && it.has_meaning()).map(|it| it.quote()));
     let earlier =
         timeline.of_kinds(ResourceError).filter(|it| it.at.has_date() && it.at.plus(EPISODE) < failure.from);
-    let burst = Vec::from_iter(earlier.take(STATEMENTS_MAX).filter(|it| quotes.contains(&it.quote())));
+    let burst = Vec::from_iter(earlier.filter(|it| quotes.contains(&it.quote())));
     let first = burst.first()?;
     let on = Vec::from_iter(role_of(timeline, first));
-    Some(new_cause(&burst, RootCause::RoleFailed, false, on, first.sentence()))
+    Some(quoted_cause(&burst, RootCause::RoleFailed, false, on))
 }
 
 /// When no node left and nothing failed, the gravest complaint speaks for itself.
@@ -491,29 +496,28 @@ pub(super) fn stated(timeline: &Timeline<'_>) -> Option<Cause> {
         (Balancing, RootCause::Planned),
         (StopAsked, RootCause::Planned),
     ];
-    let first_of =
-        |kind| timeline.of_kinds(kind).take(STATEMENTS_MAX).find(|it| !is_part_of_move(timeline, it));
+    let first_of = |kind| timeline.of_kinds(kind).find(|it| !is_part_of_move(timeline, it));
     let (first, root_cause) = kinds.iter().find_map(|(kind, it)| Some((first_of(*kind)?, *it)))?;
     let on = if root_cause == RootCause::RoleFailed {
         role_of(timeline, first)
     } else {
         Some(first.writer.clone())
     };
-    let mut cause = new_cause(&[first], root_cause, true, Vec::from_iter(on), first.sentence());
+    let mut cause = quoted_cause(&[first], root_cause, true, Vec::from_iter(on));
     if first.is(reasons::OF_RESOURCES) {
         let errors = timeline.around(first.at, 0, EPISODE).filter(|entry| entry.says == first.says);
-        reasons::add_quotes(&errors.take(STATEMENTS_MAX).collect::<Vec<_>>(), None, &mut cause.claim);
+        reasons::add_quotes(&errors.collect::<Vec<_>>(), None, &mut cause.claim);
     }
     Some(cause)
 }
 
 /// Some resources log errors whenever they are stopped, such as the end of the lease of an availability group.
 fn is_part_of_move(timeline: &Timeline<'_>, error: &Entry<'_>) -> bool {
-    let before = || timeline.around(error.at, 1, 0).take(500).filter(|it| it.index < error.index);
-    error.says == ResourceError
+    let before = || timeline.around(error.at, 1, 0).filter(|it| it.index < error.index);
+    error.is(ResourceError)
         && !error.has_meaning()
-        && before().any(|it| it.says == ResourceStopping && it.about == error.about)
-        && before().any(|it| it.says == RoleMoving)
+        && before().any(|it| it.is(ResourceStopping) && it.about == error.about)
+        && before().has(RoleMoving)
 }
 
 /// The best guess when no node left and nothing failed.
@@ -525,11 +529,10 @@ pub(super) fn lost_heartbeats(timeline: &Timeline<'_>) -> Option<Cause> {
         !it.is(UNHEARD) || timeline.unheard_node(it).is_some_and(|node| timeline.writers.contains(&node))
     };
     // No version waits this long by default. A node that was frozen counts its own pause too.
-    let is_late =
-        |it: &&Entry<'_>| super::node_causes::stated_silence(&it.source.text).is_some_and(|it| it.0 > 30);
-    let doubt = if !burst.iter().take(STATEMENTS_MAX).any(has_run) {
+    let is_late = |it: &&Entry<'_>| node_causes::stated_silence(&it.source.text).is_some_and(|it| it.0 > 30);
+    let doubt = if !burst.iter().any(has_run) {
         ", or the other side was not running"
-    } else if burst.iter().take(STATEMENTS_MAX).any(is_late) {
+    } else if burst.iter().any(is_late) {
         ", or the nodes had stood still until then, as paused VMs do"
     } else {
         ""
@@ -544,17 +547,76 @@ pub(super) fn routine(timeline: &Timeline<'_>) -> Option<Cause> {
     let burst = Vec::from_iter(timeline.all.iter().filter(|it| is_work(it) || it.is_stop));
     let first = burst.iter().copied().find(is_work).or(burst.first().copied())?;
     let what = if is_work(&first) { "a move or a restart" } else { "a stop" };
-    let on =
-        first.from.iter().chain((first.says == RestartAsked).then_some(&first.writer)).cloned().collect();
+    let on = first.from.iter().chain((first.is(RestartAsked)).then_some(&first.writer)).cloned().collect();
     let mut cause =
         new_cause(&burst, RootCause::Planned, false, on, format!("The known lines show only {what}."));
     // A VM is reported offline only once it is saved.
-    let stops = if is_work(&first) { Vec::new() } else { super::roles::stops(timeline.all.iter()) };
-    if let Some(start) =
-        stops.iter().map(|it| it.start).min_by_key(|it| it.index).filter(|it| it.at < cause.from)
-    {
+    let stops = timeline.stops.iter().filter(|_| !is_work(&first));
+    if let Some(start) = stops.map(|it| it.start).min_by_key(|it| it.index).filter(|it| it.at < cause.from) {
         cause.from = start.at;
         cause.claim.facts.insert(0, start.index);
     }
     Some(Cause { until: burst.last().map(|entry| entry.at), ..cause })
+}
+
+/// A volume that stays failed goes on causing errors: the cluster tries it again, and VMs give up waiting for it. Returns the
+/// last report of the loss, if a burst has only such errors.
+pub(super) fn lost_volume_behind<'a>(timeline: &'a Timeline<'a>, burst: &Burst<'a>) -> Option<&'a Entry<'a>> {
+    let first = burst.first()?;
+    let is_back = |it: &Entry<'_>| {
+        it.is(CsvNormal)
+            || it.is(ResourceOnline) && it.about.as_deref().is_some_and(|name| timeline.is_disk(name))
+    };
+    // A System log does not show the return. But a volume that is still failed is tried each hour (facts: roles).
+    let earlier = timeline.around(first.at, HOUR + EPISODE, 0).rev().filter(|it| it.index < first.index);
+    let down = Vec::from_iter(earlier.take_while(|it| !is_back(it)).filter(|it| it.at.plus(5) < first.at));
+    let loss = down.iter().find(|it| it.id == Some(5150) || copies::is_loss(it))?;
+    let failures = down.iter().filter(|it| it.is(STORAGE) || it.is(ResourceFailed));
+    let known = BTreeSet::from_iter(failures.flat_map(|it| &it.about).map(|name| timeline.folder_of(name)));
+    let is_sequel = |entry: &&'a Entry<'a>| match entry.about.as_deref() {
+        // A volume that had worked would pause first, which is another event.
+        Some(name) if entry.is(STORAGE) || timeline.is_disk(name) => {
+            matches!(entry.id, Some(5150 | 1069)) && known.contains(timeline.folder_of(name))
+        }
+        _ => {
+            entry.is(ResourceFailed)
+                && reasons::own_errors(timeline, entry).into_iter().any(reasons::blames_storage)
+        }
+    };
+    // What the cluster then does with the roles gives no reason.
+    let mut errors = burst.iter().filter(|it| !it.is([RoleIncomplete, RoleGivenUp])).peekable();
+    (errors.peek().is_some() && errors.all(is_sequel)).then_some(loss)
+}
+
+/// The report of a path that a host still lacked at this error. Redirection does not serve a witness, and ends with its carrier.
+pub(super) fn lost_path_behind<'a>(timeline: &'a Timeline<'a>, error: &Entry<'_>) -> Option<&'a Entry<'a>> {
+    let mut earlier = timeline.around(error.at, AWAY_MAX, 0).rev().filter(|it| it.index < error.index);
+    let last = earlier
+        .find(|it| it.is_from(error.host(), [CsvRedirected, CsvNormal, WitnessWon, ServiceRunning]))?;
+    (last.id == Some(5121)).then_some(last)
+}
+
+/// A failback that is refused leaves only the error of its resource.
+pub(super) fn refused_move(timeline: &Timeline<'_>, causes: &[Cause]) -> Option<Cause> {
+    (!causes.is_empty() && causes.iter().all(Cause::is_work)).then_some(())?;
+    let errors = timeline.of_kinds(ResourceError).filter(|it| reasons::why_move_failed(it).is_some());
+    let burst = Vec::from_iter(errors.filter(|it| timeline.around(it.at, DETECTION, 1).has(NodeResumed)));
+    let on = Vec::from_iter(burst.iter().filter_map(|it| role_of(timeline, it)));
+    (!burst.is_empty()).then(|| quoted_cause(&burst, RootCause::MoveFailed, false, distinct(&on)))
+}
+
+/// A volume that somebody took offline logs no failure, but no VM on it can move.
+pub(super) fn stopped_before_move(timeline: &Timeline<'_>, causes: &[Cause]) -> Option<Cause> {
+    let lacks_files = |it: &&Cause| {
+        it.root_cause == RootCause::MoveFailed && timeline.cited(&it.claim).any(reasons::blames_storage)
+    };
+    let failure = causes.iter().find(lacks_files)?;
+    let stop = timeline.stops.iter().find(|it| {
+        timeline.is_disk(it.name)
+            && it.start.at.plus(5) < failure.from
+            && it.end.is_none_or(|end| failure.from < end.at)
+    })?;
+    let sentence = format!("{} went offline, probably on request.", stop.name);
+    let cause = new_cause(&[stop.start], RootCause::Planned, false, Vec::new(), sentence);
+    Some(Cause { until: stop.end.map(|it| it.at), ..cause })
 }

@@ -56,7 +56,11 @@ impl Story {
             _ => Vec::new(),
         };
         let claims = self.causes.iter().map(|cause| &cause.claim).chain(&self.claims);
-        let told: String = claims.map(|claim| spaced(&claim.sentence)).collect();
+        let quotes = Vec::from_iter(claims.clone().flat_map(|claim| &claim.told).map(|it| spaced(it)));
+        let codes =
+            claims.flat_map(|claim| &claim.facts).filter_map(|it| findings.events[*it].code.as_deref());
+        let in_quotes = quotes.iter().filter_map(|it| Some(status::find(it)?.1));
+        let meanings = BTreeSet::from_iter(codes.filter_map(status::meaning).chain(in_quotes));
         let reasons = findings.events.iter().filter(|it| it.is(ERRORS) || it.id == Some(21502));
         // Only times in UTC prove that an error belongs to another incident.
         let is_foreign = |at: Time| {
@@ -65,7 +69,7 @@ impl Story {
         let reasons = reasons.filter(|it| !self.is_expected(it) && !is_foreign(it.at));
         let reasons: BTreeSet<_> = reasons.map(|fact| (fact.source.file, fact.source.line)).collect();
         let mut lines = passages(indices.into_iter().map(|index| log.line(index)));
-        lines.retain(|line| adds_to(&told, line, reasons.contains(&(line.file, line.number))));
+        lines.retain(|line| adds_to(&quotes, &meanings, line, reasons.contains(&(line.file, line.number))));
         // Of equals, the first tends to be the cause and the others its results.
         lines.sort_by_cached_key(|line| Reverse(failure.weight(line)));
         let mut seen = BTreeSet::new();
@@ -168,12 +172,12 @@ fn is_alarm(line: &Line) -> bool {
 }
 
 /// A line that was understood is told in other words, which may leave out its reason or its code.
-fn adds_to(told: &str, line: &Line, is_reason: bool) -> bool {
+fn adds_to(quotes: &[String], meanings: &BTreeSet<&str>, line: &Line, is_reason: bool) -> bool {
     let words = spaced(&quote(&line.text));
-    let has_new_code = status::find(&words).is_some_and(|(_, meaning)| !told.contains(meaning));
+    let has_new_code = status::find(&words).is_some_and(|(_, meaning)| !meanings.contains(meaning));
     (if line.mark.is_understood { is_reason || has_new_code } else { is_alarm(line) })
         && !alarm::is_aside(&words)
-        && !told.contains(&words[..words.floor_char_boundary(SAME_BYTES)])
+        && !quotes.iter().any(|it| it.contains(&words[..words.floor_char_boundary(SAME_BYTES)]))
 }
 
 /// Repeats differ only in numbers other than their code.

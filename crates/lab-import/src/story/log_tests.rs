@@ -793,3 +793,30 @@ fn a_resource_that_cannot_come_online_has_failed() {
     );
     assert_tells(&findings, &["Error 123"]);
 }
+
+#[test]
+fn a_vm_is_not_taken_for_the_witness_because_of_its_name() {
+    for (resource, role, harm) in [
+        ("Virtual Machine APP01", "APP01", Harm::RoleFailed),
+        ("Virtual Machine WITNESS01", "WITNESS01", Harm::RoleFailed),
+        ("Virtual Machine Witness", "Witness", Harm::RoleFailed),
+        ("File Share Witness", "Cluster Group", Harm::Degraded),
+    ] {
+        let failure = format!("20,HV1,1069,Cluster resource '{resource}' in clustered role '{role}' failed.");
+        let findings = system_log(&["00,HV1,1130,Cluster network 'Public' is down.", &failure]);
+        assert_eq!(incidents(&findings)[0].harm, harm, "{resource}");
+    }
+}
+
+#[test]
+fn a_flood_hides_no_cause_and_the_story_says_what_it_left_out() {
+    let flood = "05,HV1,5120,Cluster Shared Volume 'Volume1' ('Cluster Disk 1') has entered a paused state.";
+    let mut rows = vec![flood; timeline::FACTS_MAX + 1000];
+    rows.insert(
+        3000,
+        "05,HV1,1135,Cluster node 'HV2' was removed from the active failover cluster membership.",
+    );
+    let story = explain(&system_log(&rows));
+    assert_eq!(Vec::from_iter(story.causes.iter().map(|it| it.root_cause)), [RootCause::NodeLost]);
+    assert!(story.missing.iter().any(|it| it.contains("did not use: 3000.")), "{:?}", story.missing);
+}

@@ -1,17 +1,11 @@
 //! The questions that the files leave open, and the file that would answer each.
 
-use lab_text::listed;
-
-use super::consequences::is_of_array;
-use super::copies::{self, Overlap, undated_maintenance};
-use super::layers::NETWORK;
+use super::copies::{Overlap, undated_maintenance};
 use super::nodes::{UNNAMED, short_file_name};
-use super::timeline::{BACK, BOOT, DETECTION, EPISODE, Entry, KEPT_OUT, Timeline, WITNESS_AWAY, distinct};
-use super::{Cause, Exit, RootCause, STATEMENTS_MAX, Story, few, targets, unseen};
-use crate::events::FactKind::{self, *};
+use super::rules::is_of_array;
+use super::*;
+use crate::events::LEFT_OUT;
 use crate::events::OF_SERVICE;
-use crate::events::{LEFT_OUT, Time};
-use crate::inventory::Kind;
 
 pub(super) fn all(timeline: &Timeline<'_>, story: &Story) -> Vec<String> {
     if timeline.all.is_empty() {
@@ -23,13 +17,11 @@ pub(super) fn all(timeline: &Timeline<'_>, story: &Story) -> Vec<String> {
     missing.extend(distinct(&Vec::from_iter(
         story.causes.iter().filter_map(|it| open_question(timeline, story, it)),
     )));
-    missing.extend(super::pauses::unseen_resume(timeline));
+    missing.extend(pauses::unseen_resume(timeline));
     missing.extend(undated_maintenance(timeline));
-    missing.extend(Overlap::find(timeline, &story.left, &story.causes).and_then(|it| it.open_question()));
-    missing.extend(
-        timeline.writers.iter().take(STATEMENTS_MAX).filter_map(|it| unknown_stop(timeline, story, it)),
-    );
-    let unseen = unseen::nodes(timeline, &story.left);
+    missing.extend(Overlap::find(timeline, &story.causes).and_then(|it| it.open_question()));
+    missing.extend(timeline.writers.iter().filter_map(|it| unknown_stop(timeline, it)));
+    let unseen = absence::unseen(timeline);
     if !unseen.is_empty() {
         missing.push(format!(
             "When and why {} left the cluster. No line of this incident says so.",
@@ -62,6 +54,19 @@ pub(super) fn all(timeline: &Timeline<'_>, story: &Story) -> Vec<String> {
     missing
 }
 
+/// `unread` lines were not used at all, and `untold` ones only to find the causes.
+pub(super) fn left_out(unread: usize, untold: usize) -> impl Iterator<Item = String> {
+    let gaps = [
+        (
+            unread,
+            "Lines of the most frequent kinds that this story did not use",
+            "Export only the hours of the incident.",
+        ),
+        (untold, "Further events that this story does not list", "They are in the log."),
+    ];
+    gaps.into_iter().filter(|it| it.0 > 0).map(|(count, what, advice)| format!("{what}: {count}. {advice}"))
+}
+
 fn unlinked_clocks(timeline: &Timeline<'_>) -> Option<String> {
     let files = timeline.files_on_other_clocks(timeline.all.first()?, timeline.all.last()?).into_iter();
     let names = Vec::from_iter(files.map(|file| short_file_name(timeline.findings, file).to_owned()));
@@ -71,18 +76,21 @@ fn unlinked_clocks(timeline: &Timeline<'_>) -> Option<String> {
 }
 
 /// A node that starts again, though no line shows it going.
-fn unknown_stop(timeline: &Timeline<'_>, story: &Story, node: &str) -> Option<String> {
-    if let Some(absence) = story.left.iter().find(|it| it.node == node) {
+fn unknown_stop(timeline: &Timeline<'_>, node: &str) -> Option<String> {
+    if let Some(absence) = timeline.left.iter().find(|it| it.node == node) {
         return gap_before(timeline, node, absence.at, true).filter(|_| absence.is_unnoticed(timeline));
     }
-    let starts = timeline.all.iter().filter(|it| it.is_from(node, ServiceRunning));
-    starts.take(10).find_map(|start| gap_before(timeline, node, start.at, false))
+    timeline
+        .all
+        .iter()
+        .filter(|it| it.is_from(node, ServiceRunning))
+        .find_map(|start| gap_before(timeline, node, start.at, false))
 }
 
 /// A cluster.log shows no crash, only two starts without a stop between them.
 fn gap_before(timeline: &Timeline<'_>, node: &str, start: Time, is_crash: bool) -> Option<String> {
     let events = &timeline.findings.events;
-    let earlier = events[..events.partition_point(|it| it.at < start.plus(-30))].iter().rev().take(5000);
+    let earlier = events[..events.partition_point(|it| it.at < start.plus(-30))].iter().rev();
     let mut own = earlier
         .filter(|it| it.at.has_date() && it.on.as_ref().is_some_and(|on| on.eq_ignore_ascii_case(node)));
     let last = own.clone().next()?.at;
@@ -98,10 +106,10 @@ fn gap_before(timeline: &Timeline<'_>, node: &str, start: Time, is_crash: bool) 
 
 /// The nodes that lost the quorum were back well before any line shows the return of another node or of the witness.
 fn may_be_forced(timeline: &Timeline<'_>, story: &Story) -> bool {
-    let (losers, lost): (Vec<_>, Vec<_>) = story.left.iter().partition(|it| it.exit == Exit::QuorumLost);
+    let (losers, lost): (Vec<_>, Vec<_>) = timeline.left.iter().partition(|it| it.exit == Exit::QuorumLost);
     let was_away = timeline.has(WITNESS_AWAY);
     let is_return = |says| says == JoinedHere || was_away && says == WitnessWon;
-    let is_back_alone = |loser: &&super::Absence| {
+    let is_back_alone = |loser: &&Absence| {
         loser.back.map(|it| it.plus(EPISODE)).is_some_and(|soon| {
             let mut meanwhile = timeline.since(loser.at).take_while(|it| it.at <= soon);
             lost.iter().all(|it| it.back.is_none_or(|back| soon < back))
@@ -115,12 +123,12 @@ fn may_be_forced(timeline: &Timeline<'_>, story: &Story) -> bool {
 /// A node that could not form the cluster was stopped, and then formed it before any other node or the witness was back.
 fn forms_alone(timeline: &Timeline<'_>) -> bool {
     timeline.of_kinds(FormFailed).last().is_some_and(|failure| {
-        let later = || timeline.all[failure.index..].iter().take(5000);
-        let Some(formed) = later().find(|it| it.is(BACK) || it.says == NodeJoined) else { return false };
+        let later = || timeline.all[failure.index..].iter();
+        let Some(formed) = later().find(|it| it.is(BACK) || it.is(NodeJoined)) else { return false };
         let is_other = |it: &Entry<'_>| {
-            it.says == WitnessWon && it.index < formed.index
-                || it.says == ServiceRunning && it.writer != failure.writer
-                || it.says == NodeJoined && !it.is_about(&failure.writer)
+            it.is(WitnessWon) && it.index < formed.index
+                || it.is(ServiceRunning) && it.writer != failure.writer
+                || it.is(NodeJoined) && !it.is_about(&failure.writer)
         };
         let mut meanwhile = later().take_while(|it| it.at <= formed.at.plus(EPISODE));
         later().take_while(|it| it.index < formed.index).any(|it| it.is_from(&failure.writer, StopAsked))
@@ -133,12 +141,9 @@ fn gaps(timeline: &Timeline<'_>, story: &Story) -> impl Iterator<Item = &'static
     let is_cluster = timeline.findings.describes_cluster();
     let is_quorum_open = is_cluster && story.quorum_kept.is_none();
     let has_all_logs = timeline.writers.len() > 1 && timeline.has_all_logs();
-    let has_left = is_cluster && !story.left.is_empty();
-    let longest = story.left.len().max(story.roles.len()).max(story.causes.len());
-    let has_stops = story
-        .left
-        .iter()
-        .any(|it| timeline.around(it.at, EPISODE, 0).any(|entry| entry.says == ResourceOffline));
+    let has_left = is_cluster && !timeline.left.is_empty();
+    let longest = timeline.left.len().max(story.roles.len()).max(story.causes.len());
+    let has_stops = story.left.iter().any(|it| timeline.around(it.at, EPISODE, 0).has(ResourceOffline));
     let gaps = [
         (!is_cluster, "No file mentions a cluster. If this host is a node, add its cluster.log."),
         (
@@ -154,7 +159,7 @@ fn gaps(timeline: &Timeline<'_>, story: &Story) -> impl Iterator<Item = &'static
             "Whether the VMs and their applications worked. One that is slow, suspended, turned off, unreachable or waiting for lost or full storage may leave no line here. Check the logs of Hyper-V, the guests and the array.",
         ),
         (
-            story.left.len() == 1 && story.causes.len() == 1 && timeline.all.iter().any(copies::is_loss),
+            timeline.left.len() == 1 && story.causes.len() == 1 && timeline.all.iter().any(copies::is_loss),
             "Why a virtual disk failed with only one node out. A mirror survives that unless other copies were missing. Look for lost drives in the log Microsoft-Windows-StorageSpaces-Driver/Operational.",
         ),
         (
@@ -188,7 +193,7 @@ fn gaps(timeline: &Timeline<'_>, story: &Story) -> impl Iterator<Item = &'static
 /// A graceful stop without a sign of maintenance. Nobody may have meant it: a group policy stops a service in the same way.
 pub(super) fn is_bare_stop(timeline: &Timeline<'_>, cause: &Cause) -> bool {
     let cites = |kinds: &[FactKind]| timeline.cites(cause, kinds);
-    cause.root_cause == RootCause::Planned
+    cause.is_work()
         && cites(&[StopAsked, ShutdownInOrder])
         && !cites(&[RestartAsked, RoleTaken, RoleMoving, NodePaused, NodeDraining])
 }
@@ -199,7 +204,7 @@ fn is_blamed_for_storage(timeline: &Timeline<'_>, story: &Story, outage: &Cause)
         .causes
         .iter()
         .any(|it| matches!(it.root_cause, RootCause::StorageDown | RootCause::StoragePath));
-    let mut soon = timeline.around(outage.from, DETECTION, 3 * EPISODE).take(5000);
+    let mut soon = timeline.around(outage.from, DETECTION, 3 * EPISODE);
     !has_own_cause && soon.any(|it| it.is([CsvLost, DiskMissing]) && is_of_array(it))
 }
 
@@ -214,7 +219,7 @@ fn open_question(timeline: &Timeline<'_>, story: &Story, cause: &Cause) -> Optio
         RootCause::Planned if is_bare_stop(timeline, cause) => format!("Who stopped the cluster service of {on}: a person, a script or a group policy. Look in its System log for events 1074, 7036 and 7040."),
         RootCause::Planned if cites(&[NodeLeft]) => format!("Whether {on} was shut down, stopped or evicted: to the other nodes these can look alike. Look in its System log for events 1074, 7036 and 4621."),
         RootCause::Planned => return None,
-        _ if timeline.cited(&cause.claim).any(|it| cause.claim.sentence.contains(&it.reported())) => return None,
+        _ if cause.claim.has_quote => return None,
         RootCause::PowerLost if cites(&[StopError]) => format!("What caused the stop error of {on}. Its memory dump would tell."),
         RootCause::NodeCutOff if cites(&[AddressLost]) => format!("What removed the adapter of {on}. Look in its System log for drivers and updates."),
         RootCause::PowerLost if cites(&[ServiceRunning]) && !cites(BOOT) => format!("Why {on} stopped. Look in its own System log for events 41, 6008 and 7031."),
@@ -232,8 +237,8 @@ fn open_question(timeline: &Timeline<'_>, story: &Story, cause: &Cause) -> Optio
         RootCause::StoragePath | RootCause::StorageDown if timeline.findings.inventory.storage_spaces_direct().is_some() => "Whether drives, a virtual disk or the network between the nodes failed. Look in the log Microsoft-Windows-StorageSpaces-Driver/Operational of each node.".into(),
         RootCause::StoragePath | RootCause::StorageDown => "What broke on the way to the disks, and which VMs had to wait. Check the storage, its paths, and the network to the volume's owner.".into(),
         RootCause::RoleFailed => format!("Why {on} failed. Look in the cluster.log and the Application log of its node, and for a VM in the logs of Hyper-V."),
-        RootCause::MoveFailed if targets::why_none(timeline, &story.left, cause).is_some() => return None,
-        RootCause::MoveFailed if timeline.cited(&cause.claim).all(|it| it.says == DrainFailed) => format!("Which roles stayed on {on}, and why. Look in its own logs for events 1137 and 21502."),
+        RootCause::MoveFailed if targets::why_none(timeline, cause).is_some() => return None,
+        RootCause::MoveFailed if timeline.cited(&cause.claim).all(|it| it.is(DrainFailed)) => format!("Which roles stayed on {on}, and why. Look in its own logs for events 1137 and 21502."),
         RootCause::MoveFailed if !cites(&[MigrationFailed, SwitchMissing]) => format!("Whether any node could take {on}. Check the possible owners, anti-affinity, paused nodes and free memory."),
         RootCause::MoveFailed => "How the target differs from the source. Compare Get-VMSwitch and Get-VMHost of both.".into(),
     })

@@ -1,8 +1,11 @@
 //! The story of an incident: what the facts prove, what they only suggest, and what is missing.
+//!
+//! `timeline` turns the facts into intervals: absences, pauses, losses of quorum and stops of roles. `causes` then goes
+//! through the layers, from the nodes up to the roles, and makes a cause of each symptom that the table in `rules` does not
+//! explain. `order` sorts the causes. No decision reads a sentence.
 
 mod absence;
 mod causes;
-mod consequences;
 mod copies;
 mod incident;
 mod json;
@@ -10,9 +13,7 @@ mod layers;
 mod leads;
 #[cfg(test)]
 mod log_tests;
-mod lost_volume;
 mod missing;
-mod mixed;
 mod node_causes;
 mod nodes;
 mod order;
@@ -20,14 +21,12 @@ mod pauses;
 mod quorum;
 mod reasons;
 mod remarks;
-mod repeats;
 mod roles;
-mod standstill;
+mod rules;
 mod targets;
 #[cfg(test)]
 mod tests;
 mod timeline;
-mod unseen;
 
 pub use absence::{Absence, Exit};
 pub use incident::{Harm, Incident, incidents};
@@ -35,15 +34,22 @@ pub use leads::Lead;
 pub(crate) use nodes::Nodes;
 pub use quorum::Quorum;
 pub use roles::Outcome;
-use timeline::{DETECTION, Entry, Timeline, distinct};
 
-use std::collections::BTreeMap;
+// All parts of the story share these names.
+use std::collections::{BTreeMap, BTreeSet};
 
+use Confidence::{Likely, Shown};
 use lab_text::listed;
+use layers::{Burst, MOVES, NETWORK, ROLES, STORAGE, is_of_witness};
+use timeline::{
+    AWAY_MAX, BACK, BOOT, DETECTION, EPISODE, Entry, HOUR, KEPT_OUT, QUIET, SHUTDOWN, Timeline, UNHEARD,
+    WITNESS_AWAY, distinct, is_within, text,
+};
 
 use crate::Findings;
-use crate::events::FactKind::*;
-use crate::events::Time;
+use crate::events::FactKind::{self, *};
+use crate::events::{Kinds, Search, Time};
+use crate::inventory::{Inventory, Kind};
 
 /// How well the evidence supports something.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -90,6 +96,14 @@ pub struct Claim {
     pub confidence: Confidence,
     /// Indices into [`Findings::events`].
     pub facts: Vec<usize>,
+    /// Its beginning, for a title.
+    headline: String,
+    /// What the headline names, besides the subject of its cause.
+    names: Vec<String>,
+    /// The messages of the lines that it tells in full.
+    told: Vec<String>,
+    has_quote: bool,
+    is_before_cause: bool,
 }
 
 /// Something that happened to the cluster from outside.
@@ -102,6 +116,8 @@ pub struct Cause {
     pub from: Time,
     /// When it was over.
     pub until: Option<Time>,
+    /// It is planned work that nothing links to the first cause.
+    pub is_unrelated: bool,
     /// The reasoning and its evidence.
     pub claim: Claim,
 }
@@ -123,7 +139,7 @@ pub struct Story {
     pub roles: Vec<Outcome>,
 }
 
-/// The limit per kind of statement. Nobody reads more, and each one costs a search through the facts.
+/// The limit on the causes, the absences and the outcomes of a story. It says if it has reached one.
 const STATEMENTS_MAX: usize = 200;
 const FACTS_PER_CLAIM_MAX: usize = 12;
 
@@ -131,10 +147,7 @@ const FACTS_PER_CLAIM_MAX: usize = 12;
 pub fn explain(findings: &Findings) -> Story {
     match incidents(findings).first() {
         Some(worst) => worst.story(findings),
-        None => {
-            let (timeline, facts) = facts_by_timeline(findings).pop_first().unwrap_or_default();
-            tell(findings, &Nodes::on_timeline(findings, timeline), &facts).citing(&facts)
-        }
+        None => tell(findings, &facts_by_timeline(findings).pop_first().unwrap_or_default().1),
     }
 }
 
@@ -149,43 +162,51 @@ fn facts_by_timeline(findings: &Findings) -> BTreeMap<usize, Vec<usize>> {
     all
 }
 
-/// The story of some of the events. It cites them by their places in `facts`.
-fn tell(findings: &Findings, nodes: &Nodes, facts: &[usize]) -> Story {
-    let timeline = Timeline::new(findings, nodes, facts.iter().copied());
-    let losses = quorum::losses(&timeline);
-    let left = absence::all(&timeline, &losses);
-    let causes = causes::all(&timeline, &left, &losses);
-    let (quorum_kept, quorum, mut claims) = quorum::assess(&timeline, &losses, &left);
-    let roles = roles::outcomes(&timeline, &losses, &left);
-    claims.extend(left.iter().map(|absence| absence.claim(&timeline, &left)));
-    claims.extend(roles.iter().map(|outcome| outcome.claim.clone()));
-    claims.extend(pauses::all(&timeline.all).iter().map(|pause| pause.claim(&left)));
-    claims.extend(roles::stops(timeline.all.iter()).iter().map(|it| it.claim(&timeline)));
-    claims.extend(roles::without_volume(&timeline));
-    let mut story = Story { causes, quorum_kept, claims, missing: Vec::new(), left, quorum, roles };
-    story.claims.extend(remarks::all(&timeline, &story));
+/// The story of some events of one timeline.
+fn tell(findings: &Findings, events: &[usize]) -> Story {
+    let number = events.first().map_or(0, |it| findings.events[*it].timeline);
+    let nodes = Nodes::on_timeline(findings, number);
+    let all =
+        timeline::entries(findings, &nodes, &facts_by_timeline(findings).remove(&number).unwrap_or_default());
+    let own =
+        timeline::excerpt(&Vec::from_iter(all.iter().filter(|it| events.binary_search(&it.event).is_ok())));
+    let timeline = &Timeline::of_incident(findings, &nodes, &own);
+    let mut story = Story::outline(timeline);
+    story.roles = roles::outcomes(timeline);
+    story.claims.extend(timeline.left.iter().map(|it| it.claim(timeline)));
+    story.claims.extend(story.roles.iter().map(|it| it.claim.clone()));
+    story.claims.extend(timeline.pauses.iter().map(|it| it.claim(timeline)));
+    story.claims.extend(timeline.stops.iter().map(|it| it.claim(timeline)));
+    story.claims.extend(roles::without_volume(timeline));
+    let (remarks, untold) = remarks::all(timeline, &story);
+    story.claims.extend(remarks);
     story.claims.sort_by_key(|claim| claim.facts.first().copied().unwrap_or(usize::MAX));
     // The error of a resource reads the same from every node.
     story.claims.dedup_by(|a, b| a.sentence == b.sentence);
-    story.mark_earlier_claims(&timeline);
-    story.missing = missing::all(&timeline, &story);
-    story
+    story.mark_earlier_claims(timeline);
+    story.missing = missing::all(timeline, &story);
+    story.missing.extend(missing::left_out(events.len() - own.len(), untold));
+    story.citing(&own)
 }
-
-const BEFORE_CAUSE: &str = " This was before the first sign of the cause.";
 
 impl Claim {
     /// Whether it was over before the first cause began.
     pub fn is_before_cause(&self) -> bool {
-        self.sentence.ends_with(BEFORE_CAUSE)
+        self.is_before_cause
     }
 }
 
 impl Story {
+    /// The causes, the absences and the quorum. It cites facts by their places in the timeline.
+    fn outline(timeline: &Timeline<'_>) -> Story {
+        let (quorum_kept, quorum, claims) = quorum::assess(timeline);
+        let (causes, left) = (causes::all(timeline), timeline.left.clone());
+        Story { causes, quorum_kept, claims, left, quorum, ..Story::default() }
+    }
+
     /// Splits [`Self::causes`]. The second list is the planned work that nothing links to the first cause, by its start.
     pub fn causes_and_work(&self) -> (Vec<&Cause>, Vec<&Cause>) {
-        let (mut work, causes): (Vec<_>, _) =
-            self.causes.iter().partition(|it| order::is_unrelated_work(it, &self.causes[0]));
+        let (mut work, causes): (Vec<_>, _) = self.causes.iter().partition(|it| it.is_unrelated);
         work.sort_by_key(|it| it.from);
         (causes, work)
     }
@@ -196,32 +217,33 @@ impl Story {
         // Volumes, drives and interfaces miss a node before its heartbeats run out. Moves miss an array before its volumes do.
         let lead = |it: &Entry<'_>| {
             let meets_array = cause.root_cause == RootCause::StorageDown
-                && (consequences::needs_array(it) || lost_volume::blames_storage(it));
+                && (rules::needs_array(it) || reasons::blames_storage(it));
             let is_early =
-                it.says == CsvPaused || it.is([InterfaceFailed, InterfaceUnreachable]) || it.is_of_drive();
+                it.is(CsvPaused) || it.is([InterfaceFailed, InterfaceUnreachable]) || it.is_of_drive();
             if is_early || meets_array { DETECTION } else { 5 }
         };
         // An error that the cause cites is a sign of it, even if it came earlier.
         let quotes = Vec::from_iter(timeline.cited(&cause.claim).map(|it| it.quote()));
         let is_sign =
-            |it: &Entry<'_>| it.says == ResourceError && quotes.iter().any(|own| own.contains(&it.quote()));
+            |it: &Entry<'_>| it.is(ResourceError) && quotes.iter().any(|own| own.contains(&it.quote()));
         let is_earlier =
             |it: &Entry<'_>| it.at.has_date() && it.at.plus(lead(it)) < cause.from && !is_sign(it);
         for claim in &mut self.claims {
             if timeline.cited(claim).max_by_key(|it| it.at).is_some_and(is_earlier) {
-                claim.sentence += BEFORE_CAUSE;
+                claim.is_before_cause = true;
+                claim.note("This was before the first sign of the cause.");
             }
         }
         self.claims.sort_by_key(Claim::is_before_cause);
     }
 
-    /// Replaces each citation by the index that stands at its place.
-    fn citing(mut self, indices: &[usize]) -> Story {
+    /// Replaces each citation of a place in the timeline by that of its event.
+    fn citing(mut self, entries: &[Entry<'_>]) -> Story {
         let causes = self.causes.iter_mut().map(|cause| &mut cause.claim);
         let claims = causes.chain(&mut self.claims).chain(self.roles.iter_mut().map(|role| &mut role.claim));
         let citations =
             claims.map(|claim| &mut claim.facts).chain(self.left.iter_mut().map(|it| &mut it.facts));
-        citations.flatten().for_each(|place| *place = indices[*place]);
+        citations.flatten().for_each(|place| *place = entries[*place].event);
         self
     }
 }
@@ -256,6 +278,26 @@ fn stamp(at: Time) -> String {
     if at.is_known() { format!("{}: ", at.spoken()) } else { String::new() }
 }
 
+impl Cause {
+    fn new(root_cause: RootCause, on: Vec<String>, from: Time, claim: Claim) -> Cause {
+        Cause { root_cause, on, from, until: None, is_unrelated: false, claim }
+    }
+
+    fn is_work(&self) -> bool {
+        self.root_cause == RootCause::Planned
+    }
+
+    /// Whether it was not yet over at that time.
+    fn lasts_until(&self, at: Time) -> bool {
+        self.until.is_none_or(|until| at < until)
+    }
+
+    fn and(mut self, sentence: &str) -> Cause {
+        self.claim.note(sentence);
+        self
+    }
+}
+
 impl RootCause {
     fn is_of_storage(self) -> bool {
         matches!(self, Self::StoragePath | Self::StorageDown)
@@ -286,14 +328,65 @@ impl Claim {
         let mut facts: Vec<_> = facts.into_iter().take(FACTS_PER_CLAIM_MAX).collect();
         facts.sort_unstable();
         facts.dedup();
-        Claim { sentence: capitalised(sentence), confidence, facts }
+        let (headline, names, told) = (capitalised(sentence), Vec::new(), Vec::new());
+        Claim {
+            sentence: headline.clone(),
+            confidence,
+            facts,
+            headline,
+            names,
+            told,
+            has_quote: false,
+            is_before_cause: false,
+        }
     }
 
-    /// Appends the sentence of one fact, once.
-    fn add(&mut self, sentence: &str, fact: usize) {
-        if !self.sentence.contains(sentence) {
-            self.sentence = format!("{} {sentence}", self.sentence).trim_start().to_owned();
-            self.facts.extend(Some(fact).filter(|fact| !self.facts.contains(fact)));
+    /// A line in words.
+    fn of(confidence: Confidence, entry: &Entry<'_>, facts: impl IntoIterator<Item = usize>) -> Claim {
+        Claim {
+            headline: entry.signed().headline(),
+            names: entry.about.iter().chain([&entry.writer]).cloned().collect(),
+            told: vec![entry.quote()],
+            has_quote: entry.is_quoted(),
+            ..Claim::new(confidence, entry.sentence(), facts)
         }
+    }
+
+    /// Appends a sentence, if there is one.
+    fn note(&mut self, sentence: &str) {
+        if !sentence.is_empty() {
+            self.sentence.extend([" ", sentence]);
+        }
+    }
+
+    /// Appends a sentence about one fact.
+    fn add(&mut self, sentence: &str, fact: usize) {
+        self.note(sentence);
+        self.facts.extend(Some(fact).filter(|fact| !self.facts.contains(fact)));
+    }
+
+    /// Appends a sentence that tells a line in full, unless that message is told already.
+    fn tell(&mut self, entry: &Entry<'_>, sentence: &str) {
+        if !self.told.contains(&entry.quote()) {
+            self.told.push(entry.quote());
+            self.has_quote |= entry.is_quoted();
+            self.add(sentence, entry.index);
+        }
+    }
+
+    /// Puts a new headline before the sentences.
+    fn lead_with(&mut self, claim: Claim) {
+        self.sentence = format!("{} {}", claim.sentence, self.sentence);
+        (self.headline, self.names, self.confidence) = (claim.headline, claim.names, claim.confidence);
+    }
+
+    fn and(mut self, sentence: &str) -> Claim {
+        self.note(sentence);
+        self
+    }
+
+    fn naming<'a>(mut self, names: impl IntoIterator<Item = &'a String>) -> Claim {
+        self.names.extend(names.into_iter().cloned());
+        self
     }
 }

@@ -1,21 +1,9 @@
 //! Finds why a node left. Only its own log proves that, because from outside a dead node looks like one that is cut
 //! off.
 
-use std::collections::BTreeSet;
-
-use lab_text::listed;
-
-use super::layers::MOVES;
 use super::nodes::UNNAMED;
-use super::pauses::Pause;
 use super::quorum::Loss;
-use super::timeline::{
-    BOOT, DETECTION, EPISODE, Entry, HOUR, KEPT_OUT, SHUTDOWN, Timeline, UNHEARD, distinct, is_within, text,
-};
-use super::{Absence, Cause, Claim, Confidence, Exit, RootCause, STATEMENTS_MAX};
-use crate::events::FactKind::{self, *};
-use crate::events::Time;
-use crate::inventory::Kind;
+use super::*;
 
 /// With these a node says itself why it is out.
 const OWN_WORDS: &[FactKind] = &[FormFailed, JoinFailed, NewerDataElsewhere, ServiceError, ServiceDisabled];
@@ -41,22 +29,16 @@ pub(super) const GRACEFULLY: &str = "left the cluster gracefully";
 pub(super) const ON_PURPOSE: &str = "left the cluster, probably on purpose";
 pub(super) const NOT_DRAINED: &str = "could not be drained";
 
-pub(super) fn all(
-    timeline: &Timeline<'_>,
-    left: &[Absence],
-    losses: &[Loss],
-    pauses: &[Pause<'_>],
-) -> Vec<Cause> {
+pub(super) fn all(timeline: &Timeline<'_>) -> Vec<Cause> {
     let mut causes: Vec<Cause> = Vec::new();
-    for absence in left {
-        let loss = losses.iter().find(|loss| loss.node == absence.node && loss.at == absence.at);
+    for absence in &timeline.left {
+        let loss = timeline.losses.iter().find(|loss| loss.node == absence.node && loss.at == absence.at);
         let first = &timeline.all[absence.facts[0]];
         let noticed = timeline
             .around(first.at, EPISODE, 0)
             .find(|entry| loss.is_some() && entry.writer == absence.node && !entry.gone.is_empty());
-        let diagnosis =
-            Diagnosis { timeline, left, pauses, absence, first, noticed: noticed.unwrap_or(first).at };
-        let Some(cause) = diagnosis.cause(loss, losses) else { continue };
+        let diagnosis = Diagnosis { timeline, absence, first, noticed: noticed.unwrap_or(first).at };
+        let Some(cause) = diagnosis.cause(loss) else { continue };
         match causes.iter_mut().find(|old| {
             old.root_cause == cause.root_cause && old.on == cause.on && is_within(old.from, cause.from, 15)
         }) {
@@ -71,7 +53,7 @@ pub(super) fn all(
 
 /// A node that is already out can crash without the others noticing.
 fn add_later_crashes(timeline: &Timeline<'_>, causes: &mut Vec<Cause>) {
-    for boot in timeline.of_kinds(RestartedUnexpectedly).take(STATEMENTS_MAX) {
+    for boot in timeline.of_kinds(RestartedUnexpectedly) {
         let on = vec![boot.writer.clone()];
         let is_reported = |old: &Cause| {
             old.root_cause == RootCause::PowerLost
@@ -79,11 +61,11 @@ fn add_later_crashes(timeline: &Timeline<'_>, causes: &mut Vec<Cause>) {
                 && old.from <= boot.at
                 && old.until.is_none_or(|until| boot.at <= until.plus(EPISODE))
         };
-        if !causes.iter().any(is_reported) {
+        if causes.len() < STATEMENTS_MAX && !causes.iter().any(is_reported) {
             let sentence = format!("{} started again without having shut down.", boot.writer);
-            let claim = Claim::new(Confidence::Shown, sentence, [boot.index]);
-            let (from, until) = (boot.at, Some(boot.at));
-            causes.push(Cause { root_cause: RootCause::PowerLost, on, from, until, claim });
+            let claim = Claim::new(Shown, sentence, [boot.index]);
+            causes
+                .push(Cause { until: Some(boot.at), ..Cause::new(RootCause::PowerLost, on, boot.at, claim) });
         }
     }
 }
@@ -98,8 +80,6 @@ fn went_with(route: &Entry<'_>, lost: &Entry<'_>) -> bool {
 
 struct Diagnosis<'a> {
     timeline: &'a Timeline<'a>,
-    left: &'a [Absence],
-    pauses: &'a [Pause<'a>],
     absence: &'a Absence,
     /// The first report of the exit.
     first: &'a Entry<'a>,
@@ -113,15 +93,15 @@ impl<'a> Diagnosis<'a> {
         self.timeline.around(self.noticed, before, after)
     }
 
-    fn cause(&self, loss: Option<&Loss>, losses: &[Loss]) -> Option<Cause> {
+    fn cause(&self, loss: Option<&Loss>) -> Option<Cause> {
         let (exit, first) = (self.absence.exit, self.first);
         let unplugged = self.diagnose_link_loss().or_else(|| self.diagnose_address_loss(&self.absence.node));
         unplugged.filter(|_| exit != Exit::InOrder).or_else(|| match exit {
-            Exit::InOrder if first.says == NodeEvicted => Some(self.diagnose_eviction()),
-            Exit::InOrder if self.absence.is_drained_by_quarantine(self.left) => None,
+            Exit::InOrder if first.is(NodeEvicted) => Some(self.diagnose_eviction()),
+            Exit::InOrder if self.absence.is_drained_by_quarantine(self.timeline) => None,
             Exit::InOrder => Some(self.diagnose_shutdown()),
             Exit::Crashed => Some(self.diagnose_crash()),
-            Exit::QuorumLost => self.diagnose_partition(loss?, losses),
+            Exit::QuorumLost => self.diagnose_partition(loss?),
             Exit::ServiceEnded => self.in_own_words(first).or_else(|| Some(self.diagnose_service_end())),
             Exit::Unexplained | Exit::Silent | Exit::Isolated => {
                 let named = self.in_own_words(first).or_else(|| self.diagnose_deaf_reporter());
@@ -138,7 +118,7 @@ impl<'a> Diagnosis<'a> {
         else {
             return None;
         };
-        let later = self.timeline.since(at.plus(1)).take(5000);
+        let later = self.timeline.since(at.plus(1));
         // In a System log, the return after a crash is only the start of the host.
         let is_out = |at: Time, back| at.plus(EPISODE) < back || *exit == Exit::Crashed && back <= at;
         let out = later
@@ -160,7 +140,7 @@ impl<'a> Diagnosis<'a> {
             other.is_unnoticed(self.timeline)
                 && self.timeline.start_after_silence(&other.node, refusal.at).is_some()
         };
-        (refusal.says == NewerDataElsewhere || refusal.id == Some(5398)) && self.left.iter().any(is_down)
+        (refusal.is(NewerDataElsewhere) || refusal.id == Some(5398)) && self.timeline.left.iter().any(is_down)
     }
 
     fn in_own_words(&self, first: &Entry<'_>) -> Option<Cause> {
@@ -171,31 +151,31 @@ impl<'a> Diagnosis<'a> {
             Some(1573) => RootCause::WitnessLost,
             _ => RootCause::ServiceEnded,
         };
-        (first.is(OWN_WORDS) || first.id == Some(1553) && first.index != self.first.index)
-            .then(|| self.new_cause(root_cause, Confidence::Shown, first.sentence(), &[]))
+        (first.is(OWN_WORDS) || first.id == Some(1553) && first.index != self.first.index).then(|| Cause {
+            claim: Claim::of(Shown, first, self.absence.facts.clone()),
+            ..self.new_cause(root_cause, Shown, String::new(), &[])
+        })
     }
 
     /// A node that only one other has missed may be healthy, and that other one at fault.
     fn diagnose_deaf_reporter(&self) -> Option<Cause> {
         let reporter = &self.first.writer;
         let is_alone = self.absence.facts.iter().all(|it| self.timeline.all[*it].writer == *reporter);
-        let keeps_others = self.near(0, 30).take(5000).any(|it| !it.gone.is_empty() && it.present.len() > 1);
+        let keeps_others = self.near(0, 30).any(|it| !it.gone.is_empty() && it.present.len() > 1);
         let cause = self.diagnose_address_loss(reporter).filter(|_| is_alone && !keeps_others);
         cause.filter(|it| is_within(it.from, self.noticed, 30))
     }
 
     fn diagnose_address_loss(&self, node: &str) -> Option<Cause> {
-        let routes =
-            |lost: &Entry<'_>| self.timeline.around(lost.at, 1, 30).filter(|it| it.says == RouteDown);
-        let losses = self.near(EPISODE, 1).filter(|it| it.is_from(node, AddressLost));
-        let (lost, route) = losses
-            .take(STATEMENTS_MAX)
-            .find_map(|lost| Some((lost, routes(lost).find(|route| went_with(route, lost))?)))?;
-        let sentence = format!(
-            "{node} lost its own network adapter with the address {}. The fault is on this host: a driver, an update or a changed setting.",
-            lost.about.as_ref()?
-        );
-        let cause = self.new_cause(RootCause::NodeCutOff, Confidence::Likely, sentence, &[lost, route]);
+        let routes = |lost: &Entry<'_>| self.timeline.around(lost.at, 1, 30).of(RouteDown);
+        let mut losses = self.near(EPISODE, 1).filter(|it| it.is_from(node, AddressLost));
+        let (lost, route) =
+            losses.find_map(|lost| Some((lost, routes(lost).find(|route| went_with(route, lost))?)))?;
+        let sentence =
+            format!("{node} lost its own network adapter with the address {}.", lost.about.as_ref()?);
+        let cause = self
+            .new_cause(RootCause::NodeCutOff, Likely, sentence, &[lost, route])
+            .and("The fault is on this host: a driver, an update or a changed setting.");
         Some(Cause { on: vec![node.to_owned()], ..cause })
     }
 
@@ -208,19 +188,20 @@ impl<'a> Diagnosis<'a> {
     ) -> Cause {
         let facts = proof.iter().map(|entry| entry.index).chain(self.absence.facts.iter().copied());
         let from = proof.iter().map(|entry| entry.at).fold(self.noticed, Time::min);
+        let claim = Claim::new(confidence, sentence, facts);
         Cause {
-            root_cause,
-            on: vec![self.absence.node.clone()],
-            from,
             until: self.absence.back,
-            claim: Claim::new(confidence, sentence, facts),
+            ..Cause::new(root_cause, vec![self.absence.node.clone()], from, claim)
         }
     }
 
     /// Whether this node misses the heartbeats of one that should still send them.
     fn misses_another(&self, entry: &Entry<'_>) -> bool {
         let has_left = |node: String| {
-            self.left.iter().any(|it| it.node == node && it.exit == Exit::InOrder && it.covers(entry.at))
+            self.timeline
+                .left
+                .iter()
+                .any(|it| it.node == node && it.exit == Exit::InOrder && it.covers(entry.at))
         };
         entry.is_from(&self.absence.node, UNHEARD) && !self.timeline.unheard_node(entry).is_some_and(has_left)
     }
@@ -285,26 +266,27 @@ impl<'a> Diagnosis<'a> {
         // What precedes the last start of its service belongs to an earlier exit.
         let start =
             self.timeline.of_kinds(ServiceRunning).rfind(|it| it.at < self.noticed && it.writer == *node);
-        let pause = self.pauses.iter().find(|it| it.covers(self.absence)).map(|it| it.start);
+        let pause = self.timeline.pauses.iter().find(|it| it.covers(self.absence)).map(|it| it.start);
         // A node that still takes roles is not being emptied yet.
         let arrival =
             before.clone().rfind(|it| it.is_move() && self.is_node(it.to.as_deref()) && it.from != it.to);
         // What moves with the new list of members was left behind.
-        let is_seen_late = self.first.says == NodeLeft;
+        let is_seen_late = self.first.is(NodeLeft);
         // Nobody hands roles to a node that is stopped with it.
         let is_stopped_too = |to: &String| {
-            self.left
+            self.timeline
+                .left
                 .iter()
                 .any(|it| it.node == *to && it.exit == Exit::InOrder && is_within(it.at, self.absence.at, 5))
         };
         // The cluster balances its volumes as other nodes come and go, and a resume takes roles back.
         let is_of_earlier_work = |moved: &Entry<'_>| {
-            let mut changes = self.left.iter().flat_map(|it| it.back.into_iter().chain([it.at]));
-            let mut just_before = self.timeline.around(moved.at, EPISODE, 0).take(500);
+            let mut changes = self.timeline.left.iter().flat_map(|it| it.back.into_iter().chain([it.at]));
+            let mut just_before = self.timeline.around(moved.at, EPISODE, 0);
             pause.is_none()
                 && moved.at.plus(EPISODE) < self.absence.at
                 && (changes.any(|at| is_within(at, moved.at, 5))
-                    || just_before.any(|it| it.says == NodeResumed && it.about == moved.to))
+                    || just_before.any(|it| it.is(NodeResumed) && it.about == moved.to))
         };
         let is_handover = |it: &Entry<'_>| {
             it.is_move()
@@ -313,7 +295,7 @@ impl<'a> Diagnosis<'a> {
                 && it.detail.as_deref() != Some("Failback")
                 && !(is_seen_late && it.at == self.noticed)
                 && pause.or(arrival).is_none_or(|earliest| earliest.at <= it.at)
-                && !super::roles::follows_failure(self.timeline, it)
+                && !roles::follows_failure(self.timeline, it)
                 && !is_of_earlier_work(it)
         };
         let steps = before.filter(|it| is_handover(it) || it.is_from(node, [RestartAsked, StopAsked]));
@@ -323,13 +305,13 @@ impl<'a> Diagnosis<'a> {
     /// Whether this node failed to move a role after its last handover. An earlier failure may have been tried again.
     fn ends_with_failed_move(&self, steps: &[&Entry<'_>]) -> bool {
         let Some(last) = steps.iter().rfind(|it| it.is_move()) else { return false };
-        let later = self.timeline.all[last.index..].iter().take_while(|it| it.at <= self.absence.at);
-        later.take(5000).any(|it| it.is_from(&self.absence.node, MOVES))
+        let mut later = self.timeline.all[last.index..].iter().take_while(|it| it.at <= self.absence.at);
+        later.any(|it| it.is_from(&self.absence.node, MOVES))
     }
 
     fn diagnose_eviction(&self) -> Cause {
         let sentence = format!("{} was evicted from the cluster.", self.absence.node);
-        self.new_cause(RootCause::Planned, Confidence::Shown, sentence, &[])
+        self.new_cause(RootCause::Planned, Shown, sentence, &[])
     }
 
     fn diagnose_shutdown(&self) -> Cause {
@@ -340,12 +322,13 @@ impl<'a> Diagnosis<'a> {
             // Roles that it never had come from the drain of the next node, and after its resume so do its own.
             let own = distinct(steps.iter().filter(|step| step.is_move()).flat_map(|step| &step.about));
             let is_next_drain = |it: &Entry<'_>| {
-                let is_resumed =
-                    || self.pauses.iter().any(|own| own.covers(self.absence) && !own.lasts_at(it.at));
+                let is_resumed = || {
+                    self.timeline.pauses.iter().any(|own| own.covers(self.absence) && !own.lasts_at(it.at))
+                };
                 it.is([NodePaused, NodeDraining]) && (own.is_empty() || is_resumed())
             };
             // A failover may be logged just before the removal that it follows.
-            let lost = self.left.iter().find(|it| it.exit != Exit::InOrder && back < it.at);
+            let lost = self.timeline.lost().find(|it| back < it.at);
             let is_loss = |it: &Entry<'_>| it.is(losses) || lost.is_some_and(|lost| lost.at <= it.at.plus(1));
             let calm =
                 self.timeline.around(back, 0, HOUR).take_while(|it| !is_loss(it) && !is_next_drain(it));
@@ -357,27 +340,28 @@ impl<'a> Diagnosis<'a> {
         });
         let is_concluded = self.absence.is_order_concluded(self.timeline);
         let first = match steps.first() {
-            _ if self.pauses.iter().any(|it| it.covers(self.absence) && it.has_failed_drain()) => {
+            _ if self.timeline.pauses.iter().any(|it| it.covers(self.absence) && it.has_failed_drain()) => {
                 &format!(" {NOT_DRAINED}, and later")
             }
             _ if self.ends_with_failed_move(&steps) => " handed over only some roles, and",
             _ if steps.iter().any(|step| step.is_move()) => " handed over roles and",
-            Some(step) if step.says == StopAsked => " was told to stop its cluster service, and",
+            Some(step) if step.is(StopAsked) => " was told to stop its cluster service, and",
             Some(step) if step.is([NodePaused, NodeDraining]) => " was paused, and later",
             _ => "",
         };
-        let sentence = if is_concluded {
-            format!("{node}{first} {ON_PURPOSE}. No node reports it as lost, but no line shows a request.")
+        let (how, doubt) = match is_concluded {
+            true => (ON_PURPOSE, "No node reports it as lost, but no line shows a request."),
+            false => (GRACEFULLY, ""),
+        };
+        let drain = self.timeline.pauses.iter().find_map(|it| it.before(self.absence, self.timeline));
+        let sentence = if drain.is_some() && !is_concluded {
+            format!("Later {node} {how}.")
         } else {
-            format!("{node}{first} {GRACEFULLY}.")
+            format!("{node}{first} {how}.")
         };
-        let drain = self.pauses.iter().find_map(|it| it.before(self.absence, self.left));
-        let (confidence, sentence) = match drain {
-            Some((_, drain)) if is_concluded => (Confidence::Likely, format!("{drain} {sentence}")),
-            Some((confidence, drain)) => (confidence, format!("{drain} Later {node} {GRACEFULLY}.")),
-            None => (Confidence::shown_if(!is_concluded), sentence),
-        };
-        let cause = self.new_cause(RootCause::Planned, confidence, sentence, &steps);
+        let mut cause = self.new_cause(RootCause::Planned, Shown, sentence, &steps).and(doubt);
+        drain.into_iter().for_each(|drain| cause.claim.lead_with(drain));
+        cause.claim.confidence = cause.claim.confidence.max(Confidence::shown_if(!is_concluded));
         Cause { until: refilled.map(|entry| entry.at).or(cause.until), ..cause }
     }
 
@@ -387,32 +371,32 @@ impl<'a> Diagnosis<'a> {
         let next = self.timeline.since(self.noticed).find(|entry| entry.writer == *node);
         let boot = next
             .and_then(|next| self.timeline.around(next.at, 0, 30).find(|entry| entry.is_from(node, BOOT)));
-        let is_undated = self.first.says == QuorumLostHere;
+        let is_undated = self.first.is(QuorumLostHere);
         let takeover = self.takeover_at_start();
         let when = if is_undated {
-            " It had stopped logging when the quorum was lost."
+            "It had stopped logging when the quorum was lost."
         } else if let Some(Entry { writer, .. }) = takeover {
-            &format!(" It had stopped logging when {writer} started and took the cluster over.")
+            &format!("It had stopped logging when {writer} started and took the cluster over.")
         } else if self.absence.is_unnoticed(self.timeline) && self.noticed.is_known() {
-            " The time is that of the start; it may have stopped long before."
+            "The time is that of the start; it may have stopped long before."
         } else {
             ""
         };
         let sentence = if self.first.is_sudden_start {
             format!(
-                "{node} probably crashed or lost power: it started again, and no known line shows a stop.{when}"
+                "{node} probably crashed or lost power: it started again, and no known line shows a stop."
             )
         } else {
-            format!("{node} crashed, froze or lost power: it started again without having shut down.{when}")
+            format!("{node} crashed, froze or lost power: it started again without having shut down.")
         };
         let confidence = Confidence::shown_if(boot.is_some() && !is_undated && takeover.is_none());
         let proof = Vec::from_iter(takeover.into_iter().chain(boot));
-        self.backdated(self.new_cause(RootCause::PowerLost, confidence, sentence, &proof))
+        self.backdated(self.new_cause(RootCause::PowerLost, confidence, sentence, &proof).and(when))
     }
 
     /// Nobody sees the last node crash. But the next one to start takes the core group, while this one stays silent.
     fn takeover_at_start(&self) -> Option<&Entry<'_>> {
-        let earlier = self.timeline.all[..self.first.index].iter().rev().take(5000);
+        let earlier = self.timeline.all[..self.first.index].iter().rev();
         let before_boot = earlier.skip_while(|it| self.noticed < it.at.plus(30));
         let silence = Vec::from_iter(before_boot.take_while(|it| it.writer != self.absence.node));
         let has_just_started = |taker: &Entry<'_>| {
@@ -427,17 +411,16 @@ impl<'a> Diagnosis<'a> {
     fn diagnose_service_end(&self) -> Cause {
         let node = &self.absence.node;
         if let Some(end) = self.absence.late_end(self.timeline) {
-            let sentence = format!(
-                "{node} stopped answering while the host kept running. Its cluster service ended{}.",
-                end.at.clause()
-            );
-            return self.new_cause(RootCause::ServiceEnded, Confidence::Likely, sentence, &[end]);
+            let sentence = format!("{node} stopped answering while the host kept running.");
+            return self
+                .new_cause(RootCause::ServiceEnded, Likely, sentence, &[end])
+                .and(&format!("Its cluster service ended{}.", end.at.clause()));
         }
         // A service also ends when it is cut off, and the line about its quorum may be missing.
         let had_trouble = self.near(30, 0).any(|entry| {
             self.timeline.may_miss(entry, node) && entry.at < self.noticed
                 || entry.writer == *node
-                    && (!entry.gone.is_empty() || self.misses_another(entry) || entry.says == CutOff)
+                    && (!entry.gone.is_empty() || self.misses_another(entry) || entry.is(CutOff))
         });
         let end = self.near(0, 3).find(|entry| entry.is_from(node, ServiceCrashed));
         let sentence =
@@ -450,8 +433,7 @@ impl<'a> Diagnosis<'a> {
         let node = &self.absence.node;
         let before = || self.near(60, 1);
         let last = before().rfind(|entry| entry.is_from(node, LinkDown))?;
-        let links: Vec<_> =
-            self.timeline.around(last.at, 15, 5).filter(|entry| entry.says == LinkDown).collect();
+        let links: Vec<_> = self.timeline.around(last.at, 15, 5).of(LinkDown).collect();
         // Link losses on several hosts point to the network. Those of a starting host mean nothing.
         if links.iter().any(|link| link.writer != *node)
             || before().any(|entry| entry.is_from(node, RestartedUnexpectedly))
@@ -462,8 +444,7 @@ impl<'a> Diagnosis<'a> {
         let sentence =
             format!("{node} kept running, but was cut off: it lost the network link of {adapters}.");
         let confidence = Confidence::shown_if(self.absence.exit != Exit::Crashed);
-        let mut ends =
-            self.timeline.since(last.at).filter(|it| it.is_from(node, LinkUp)).take(STATEMENTS_MAX);
+        let mut ends = self.timeline.since(last.at).filter(|it| it.is_from(node, LinkUp));
         let recovery = ends.find(|end| links.iter().any(|it| it.may_share_subject(end)));
         // Missed heartbeats and the wait for the witness would have ended by then.
         if recovery.is_some_and(|it| it.at.plus(DETECTION) < self.noticed) {
@@ -476,10 +457,15 @@ impl<'a> Diagnosis<'a> {
     }
 
     /// Returns `None` if the node only went down with the others.
-    fn diagnose_partition(&self, loss: &Loss, losses: &[Loss]) -> Option<Cause> {
+    fn diagnose_partition(&self, loss: &Loss) -> Option<Cause> {
+        let timeline = self.timeline;
         let node = &self.absence.node;
         let losers = distinct(
-            losses.iter().filter(|other| is_within(other.at, loss.at, EPISODE)).map(|other| &other.node),
+            timeline
+                .losses
+                .iter()
+                .filter(|other| is_within(other.at, loss.at, EPISODE))
+                .map(|other| &other.node),
         );
         let is_mutual = loss.unheard.iter().any(|other| {
             losers.contains(other)
@@ -509,36 +495,38 @@ impl<'a> Diagnosis<'a> {
             return Some(cause);
         }
         let mut cause = if losers.len() > 1 || is_pair {
-            let witness = if locked.is_some() { " Both sides reached the witness." } else { "" };
+            let witness = if locked.is_some() { "Both sides reached the witness." } else { "" };
             let is_beside = |it: &&Loss| is_within(it.at, loss.at, 5) && it.unheard == loss.unheard;
-            let beside = losses.iter().filter(is_beside).filter(|it| !it.unheard.is_empty());
+            let beside = timeline.losses.iter().filter(is_beside).filter(|it| !it.unheard.is_empty());
             let side = listed(&distinct(beside.map(|it| &it.node).chain([node])), "");
-            let split = format!(
-                "The network was split: {side} could not reach {others}, though both sides ran.{witness}"
-            );
-            let sentence = self.total_split(loss, &losers).unwrap_or(split);
+            let split =
+                format!("The network was split: {side} could not reach {others}, though both sides ran.");
+            let (sentence, witness) = self.total_split(loss, &losers).map_or((split, witness), |it| (it, ""));
             let network =
                 self.only_network().filter(|_| loss.unheard.len() + 1 >= self.timeline.nodes().count());
             let confidence = Confidence::shown_if(locked.is_some() && network.is_none());
-            let cause = self.new_cause(RootCause::NetworkDown, confidence, sentence, locked.as_slice());
+            let cause =
+                self.new_cause(RootCause::NetworkDown, confidence, sentence, locked.as_slice()).and(witness);
             Cause { on: network.unwrap_or_else(|| distinct(losers.iter().chain(&loss.unheard))), ..cause }
         } else {
             let sentence = format!("{node} kept running, but was cut off from {others}.");
-            self.new_cause(RootCause::NodeCutOff, Confidence::Likely, sentence, &[])
+            self.new_cause(RootCause::NodeCutOff, Likely, sentence, &[])
         };
         let recovery =
             self.timeline.since(loss.at).find(|entry| entry.is_from(node, [Connected, JoinedHere]));
         cause.until = recovery.map(|entry| entry.at).or(cause.until);
         // The witness may be missed before the heartbeats are.
-        let sign = self.near(30, 0).find(|it| it.says == WitnessUnhealthy && losers.contains(&it.writer));
+        let sign = self.near(30, 0).find(|it| it.is(WitnessUnhealthy) && losers.contains(&it.writer));
         cause.from = sign.map_or(cause.from, |it| it.at);
+        cause.claim.names = distinct(losers.iter().chain(&loss.unheard));
         Some(self.backdated(cause))
     }
 
     /// In a split, two nodes miss each other together. Here the other one noticed nothing until this one had stopped.
     fn diagnose_silent_partner(&self, loss: &Loss) -> Option<Cause> {
         let had_left = |node: &String| {
-            self.left
+            self.timeline
+                .left
                 .iter()
                 .any(|it| it.node == *node && it.at.plus(DETECTION) < loss.at && it.covers(loss.at))
         };
@@ -548,19 +536,22 @@ impl<'a> Diagnosis<'a> {
         };
         let own = self.timeline.around(loss.at, DETECTION, 0).find(|it| it.is_from(node, UNHEARD))?;
         let next = self.timeline.around(loss.at, DETECTION, HOUR).find(|it| it.writer == *other)?;
-        let sentence = format!(
-            "{other} fell silent, and missed {node} only after {node} had lost the quorum. {other} may have frozen, its VM may have been paused or saved, or the network failed in one direction. If the clock of {other} is ahead, it was a plain split."
+        let sentence =
+            format!("{other} fell silent, and missed {node} only after {node} had lost the quorum.");
+        let doubt = format!(
+            "{other} may have frozen, its VM may have been paused or saved, or the network failed in one direction. If the clock of {other} is ahead, it was a plain split."
         );
+        let cause = self.new_cause(RootCause::NodeLost, Likely, sentence, &[own, next]).and(&doubt);
         (next.is(UNHEARD) && loss.at.plus(3) < next.at).then(|| Cause {
             on: vec![other.clone()],
-            ..self.new_cause(RootCause::NodeLost, Confidence::Likely, sentence, &[own, next])
+            claim: cause.claim.naming([node]),
+            ..cause
         })
     }
 
     /// The node that gives up first is no more to blame than the others.
     fn total_split(&self, loss: &Loss, losers: &[String]) -> Option<String> {
-        let silences =
-            self.timeline.around(loss.at, DETECTION, DETECTION).filter(|it| it.is(UNHEARD)).take(5000);
+        let silences = self.timeline.around(loss.at, DETECTION, DETECTION).of(UNHEARD);
         let pairs = silences.filter_map(|it| Some(distinct([&it.writer, &self.timeline.unheard_node(it)?])));
         let apart =
             BTreeSet::from_iter(pairs.filter(|it| it.len() == 2 && it.iter().all(|it| losers.contains(it))));
@@ -606,46 +597,50 @@ impl<'a> Diagnosis<'a> {
     }
 
     fn diagnose_silence(&self) -> Cause {
-        const FROZEN: &str = "It shows no restart and noticed its removal only later, so it may have frozen, or its VM was paused or saved";
+        const FROZEN: &str = "It shows no restart and noticed its removal only later, so it may have frozen, or its VM was paused or saved.";
         let node = &self.absence.node;
         let last_order = self
             .near(SHUTDOWN, 0)
             .rfind(|entry| entry.is_from(node, [RestartAsked, StopAsked, ServiceRunning, JoinedHere]));
-        if let Some(asked) = last_order.filter(|entry| entry.is([RestartAsked, StopAsked])) {
-            let sentence = format!("{} It left soon after.", asked.sentence());
-            return self.new_cause(RootCause::Planned, Confidence::Likely, sentence, &[asked]);
+        if let Some(asked) = last_order.filter(|it| it.is([RestartAsked, StopAsked])) {
+            return self
+                .new_cause(RootCause::Planned, Likely, asked.sentence(), &[asked])
+                .and("It left soon after.");
         }
         let own = || self.near(25, 30).filter(|entry| entry.writer == *node);
-        let guess = |root_cause, what: &str, proof: Option<&Entry<'_>>| {
+        let guess = |root_cause, what: &str, why: &str, proof: Option<&Entry<'_>>| {
             let sentence = format!("{node} {what}.");
-            self.backdated(self.new_cause(root_cause, Confidence::Likely, sentence, proof.as_slice()))
+            self.backdated(self.new_cause(root_cause, Likely, sentence, proof.as_slice()).and(why))
         };
-        if let Some([takeover, waking]) = super::standstill::takeover(self.timeline, self.absence) {
-            let sentence = format!("{node} fell silent before {} took over. {FROZEN}.", takeover.writer);
-            return self.new_cause(RootCause::NodeLost, Confidence::Likely, sentence, &[takeover, waking]);
+        if let Some([takeover, waking]) = quorum::takeover(self.timeline, self.absence) {
+            let sentence = format!("{node} fell silent before {} took over.", takeover.writer);
+            return self.new_cause(RootCause::NodeLost, Likely, sentence, &[takeover, waking]).and(FROZEN);
         }
         if let Some(waking) = self.waking() {
-            return guess(RootCause::NodeLost, &format!("fell silent. {FROZEN}"), Some(waking));
+            return guess(RootCause::NodeLost, "fell silent", FROZEN, Some(waking));
         }
         let complaint = own().find(|it| !it.gone.is_empty() || it.is([JoinFailed, CutOff]));
         if let Some(alive) = complaint.or_else(|| self.earlier_cut()) {
-            return guess(RootCause::NodeCutOff, "ran, but got no answer from the others", Some(alive));
+            return guess(RootCause::NodeCutOff, "ran, but got no answer from the others", "", Some(alive));
         }
-        if let Some(stop) = own().find(|entry| entry.says == ServiceStopped) {
+        if let Some(stop) = own().first_of(ServiceStopped) {
             let sentence =
                 format!("The cluster service of {node} stopped, and the files show no request for it.");
-            return self.new_cause(RootCause::ServiceEnded, Confidence::Likely, sentence, &[stop]);
+            return self.new_cause(RootCause::ServiceEnded, Likely, sentence, &[stop]);
         }
         let start = self.start_after_gap();
-        let what = if start.is_some() {
-            "fell silent. Its own log goes on only with a new start, so the host or its cluster service had probably stopped"
+        let (what, why) = if start.is_some() {
+            (
+                "fell silent",
+                "Its own log goes on only with a new start, so the host or its cluster service had probably stopped.",
+            )
         } else if self.is_reported_lost() {
-            "fell silent. It may have crashed, frozen, lost power or lost its network"
+            ("fell silent", "It may have crashed, frozen, lost power or lost its network.")
         } else {
-            "left the cluster. It may have been shut down, crashed, lost power or lost its network"
+            ("left the cluster", "It may have been shut down, crashed, lost power or lost its network.")
         };
         let mut cause =
-            guess(if start.is_some() { RootCause::PowerLost } else { RootCause::NodeLost }, what, start);
+            guess(if start.is_some() { RootCause::PowerLost } else { RootCause::NodeLost }, what, why, start);
         if let Some(pause) = self.earlier_volume_pause() {
             cause.claim.sentence += " A volume was paused first, which may be an early sign or the cause: \
                 after event 5120 a node writes a live dump, and that can stall it.";
@@ -670,7 +665,7 @@ impl<'a> Diagnosis<'a> {
         // It may wake between the missed heartbeats and the new view.
         let missed = self.near(25, 0).find(|it| self.timeline.may_miss(it, &self.absence.node));
         let missed = missed.map_or(self.noticed, |it| it.at);
-        let later = self.timeline.since(self.noticed.plus(-25)).take(5000);
+        let later = self.timeline.since(self.noticed.plus(-25));
         let mut late = later
             .filter(|it| it.writer == self.absence.node)
             .skip_while(|it| it.at.plus(4) < missed && it.is(OF_ROLES))

@@ -2,12 +2,15 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::timeline::{is_within, text};
-use crate::Findings;
+use lab_text::listed;
+
+use super::timeline::{Timeline, distinct, is_within, text};
 use crate::events::ABOUT_NODE;
 use crate::events::FactKind::*;
+use crate::events::Search;
 use crate::events::{Fact, node_with_id};
 use crate::inventory::Kind;
+use crate::{Findings, MOST_NODES};
 
 pub(super) const UNNAMED: &str = "the host that wrote";
 
@@ -29,7 +32,7 @@ impl Nodes {
         nodes.ids.extend(
             rows().filter_map(|row| Some((node_with_id(row.number("id")?), text(row, "name")?.to_owned()))),
         );
-        let named = facts.iter().filter(|fact| fact.is(ABOUT_NODE)).flat_map(|fact| &fact.about);
+        let named = facts.iter().of(ABOUT_NODE).flat_map(|fact| &fact.about);
         let writers = findings.files.iter().flat_map(|file| &file.reads).filter(|read| read.0 == "writer");
         let names = writers.map(|read| &read.1).chain(facts.iter().flat_map(|fact| &fact.on)).chain(named);
         let names = names.map(String::as_str).chain(rows().filter_map(|row| text(row, "name")));
@@ -88,7 +91,7 @@ impl Nodes {
 
     /// People name an export or its folder after its node, and no node removes itself.
     fn guess_writer(&self, findings: &Findings, file: usize) -> Option<String> {
-        let removals = findings.events.iter().filter(|it| it.source.file == file && it.says == NodeRemoved);
+        let removals = findings.events.iter().filter(|it| it.source.file == file && it.is(NodeRemoved));
         let removed: BTreeSet<_> = removals.flat_map(|it| &it.about).map(|it| self.canonical(it)).collect();
         let words =
             |text: &str| format!(" {} ", text.to_uppercase().replace(|c: char| !c.is_alphanumeric(), " "));
@@ -119,7 +122,7 @@ fn unnamed(findings: &Findings, file: usize) -> String {
 
 /// A view that drops one id, and a report of one lost node by the same writer in the same seconds, mean the same node.
 fn ids_by_coincidence(facts: &[Fact]) -> BTreeMap<String, String> {
-    let views = facts.iter().enumerate().filter(|(_, fact)| fact.says == View && fact.at.is_known());
+    let views = facts.iter().enumerate().filter(|(_, fact)| fact.is(View) && fact.at.is_known());
     let pair = |(place, view): (usize, &Fact)| {
         let id: u32 = view.detail.as_ref()?.parse().ok()?;
         let near =
@@ -129,4 +132,76 @@ fn ids_by_coincidence(facts: &[Fact]) -> BTreeMap<String, String> {
         Some((node_with_id(id), only(names.into_iter())?.clone()))
     };
     views.filter_map(pair).collect()
+}
+
+/// Why the logs seem to be of several clusters, and what to do. Their nodes, ids and votes would be mixed in a story.
+pub(super) fn doubt_of_one_cluster(timeline: &Timeline<'_>) -> Option<String> {
+    if timeline.writers.len() < 2 {
+        return None;
+    }
+    let (group, others) = groups(timeline);
+    let is_connected = timeline.writers.iter().all(|writer| group.contains(writer));
+    let sign = if has_ids_twice(timeline) {
+        "Different nodes have the same ids.".to_owned()
+    } else if let Some(guest) = guest_node(timeline) {
+        format!("{guest} is a VM here, and a node of a cluster of its own.")
+    } else if !is_connected && timeline.findings.inventory.several_clusters().is_some() {
+        "The files name several.".to_owned()
+    } else if !others.is_empty() && !are_listed_together(timeline) {
+        format!(
+            "Nothing connects {} with {}; if they belong together, add the output of Get-ClusterNode.",
+            listed(&group, ""),
+            listed(&others, "")
+        )
+    } else {
+        return None;
+    };
+    Some(format!("Whether this is one cluster. {sign} Import each cluster on its own."))
+}
+
+/// Some nodes that mention each other, as those of one cluster do even across a partition, and the other such nodes.
+fn groups(timeline: &Timeline<'_>) -> (Vec<String>, Vec<String>) {
+    let mentions =
+        timeline.all.iter().flat_map(|it| it.gone.iter().chain(&it.present).map(|node| [&it.writer, node]));
+    let pairs: BTreeSet<_> =
+        mentions.filter(|[a, b]| a != b && Nodes::is_name(a) && Nodes::is_name(b)).collect();
+    let mut group: BTreeSet<_> = pairs.first().into_iter().flatten().copied().collect();
+    while let Some(pair) = pairs.iter().find(|[a, b]| group.contains(a) != group.contains(b)) {
+        group.extend(pair);
+        if group.len() > MOST_NODES {
+            return (distinct(group), Vec::new());
+        }
+    }
+    let others = distinct(pairs.iter().flatten().copied().filter(|node| !group.contains(node)));
+    (distinct(group), others)
+}
+
+/// A VM of the inventory that logs a cluster's membership. Its node ids would be read as those of the hosts.
+fn guest_node<'a>(timeline: &'a Timeline<'a>) -> Option<&'a String> {
+    let inventory = &timeline.findings.inventory;
+    let members = timeline.of_kinds([View, NodeRemoved, ClusterFormed, QuorumLostHere]);
+    BTreeSet::from_iter(members.map(|it| &it.writer)).into_iter().find(|name| {
+        let is_listed_node =
+            inventory.named(Kind::Node, name).is_some_and(|row| row.field("state").is_some());
+        !is_listed_node && inventory.named(Kind::Vm, name).is_some()
+    })
+}
+
+/// One such id proves nothing: a new node may get that of an evicted one.
+fn has_ids_twice(timeline: &Timeline<'_>) -> bool {
+    let mut counts = BTreeMap::<i64, usize>::new();
+    for id in timeline.findings.inventory.of(Kind::Node).filter_map(|row| row.number("id")) {
+        *counts.entry(id).or_default() += 1;
+    }
+    counts.values().filter(|count| **count > 1).count() > 1
+}
+
+/// Whether one file lists all writers as nodes.
+fn are_listed_together(timeline: &Timeline<'_>) -> bool {
+    let rows = timeline.findings.inventory.of(Kind::Node);
+    let files: BTreeMap<_, _> = rows
+        .filter_map(|row| Some((timeline.canonical_name(row.text("name")), row.field("state")?.source.file)))
+        .collect();
+    let mut lists = timeline.writers.iter().filter(|it| Nodes::is_name(it)).map(|it| files.get(it));
+    lists.next().flatten().is_some_and(|first| lists.all(|file| file == Some(first)))
 }

@@ -2,12 +2,8 @@
 //! takes its drives out of service (facts: s2d M2).
 
 use super::node_causes::NOT_DRAINED;
-use super::timeline::{DETECTION, EPISODE, Entry, QUIET, Timeline};
-use super::{Absence, Cause, Claim, Confidence, Exit, RootCause, STATEMENTS_MAX};
+use super::*;
 use crate::events::ABOUT_NODE;
-use crate::events::FactKind::{self, *};
-use crate::events::Time;
-use crate::inventory::Inventory;
 
 pub(super) struct Pause<'a> {
     pub(super) start: &'a Entry<'a>,
@@ -23,15 +19,15 @@ pub(super) struct Pause<'a> {
 pub(super) const ENDS: &[FactKind] = &[NodeResumed, NodeEvicted];
 const STILL_PAUSED: &str = "was drained, and was still paused at the storage fault";
 
-pub(super) fn all<'a>(entries: impl IntoIterator<Item = &'a Entry<'a>>) -> Vec<Pause<'a>> {
+pub(super) fn all<'a>(entries: &'a [Entry<'a>]) -> Vec<Pause<'a>> {
     let mut pauses: Vec<Pause<'a>> = Vec::new();
     // A drain that fails at once may be logged before its pause.
     let mut early: Option<&Entry<'_>> = None;
     for entry in entries {
-        let about = entry.about.as_deref().filter(|_| entry.is(ABOUT_NODE) || entry.says == DrainFailed);
+        let about = entry.about.as_deref().filter(|_| entry.is(ABOUT_NODE) || entry.is(DrainFailed));
         let Some(node) = about.or(entry.to.as_deref()) else { continue };
-        let has_room = pauses.len() < STATEMENTS_MAX;
-        let is_open = |it: &Pause<'_>| it.end.is_none() || entry.says == NodeResumed && it.ended_unseen();
+
+        let is_open = |it: &Pause<'_>| it.end.is_none() || entry.is(NodeResumed) && it.ended_unseen();
         match (entry.says, pauses.iter_mut().rfind(|it| it.node == node).filter(|it| is_open(it))) {
             (NodeDrained, Some(open)) => open.drained = Some(entry),
             (DrainFailed, Some(open)) => _ = open.failed.get_or_insert(entry),
@@ -44,7 +40,7 @@ pub(super) fn all<'a>(entries: impl IntoIterator<Item = &'a Entry<'a>>) -> Vec<P
             {
                 open.end = Some(entry)
             }
-            (NodePaused | NodeDraining, None) if has_room => {
+            (NodePaused | NodeDraining, None) => {
                 let failed = early.filter(|it| it.is_about(node) && entry.at <= it.at.plus(1));
                 pauses.push(Pause { start: entry, node, drained: None, failed, end: None })
             }
@@ -61,20 +57,9 @@ pub(super) fn taker<'a>(entry: &'a Entry<'a>) -> Option<&'a str> {
     entry.to.as_deref().filter(|_| moves && entry.about.as_ref().is_some_and(is_role))
 }
 
-/// The pause of a node at that time. It may have ended in a log that is missing.
-pub(super) fn of<'p, 'a>(pauses: &'p [Pause<'a>], node: &str, at: Time) -> Option<&'p Pause<'a>> {
-    pauses.iter().find(|it| it.start.is_about(node) && it.lasts_at(at))
-}
-
-/// Whether the files leave no doubt that the node was paused then.
-pub(super) fn is_paused(timeline: &Timeline<'_>, pauses: &[Pause<'_>], node: &str, at: Time) -> bool {
-    of(pauses, node, at).is_some_and(|it| it.is_certain(timeline))
-}
-
 /// The question that a pause without an end leaves open, if the log of a node is missing.
 pub(super) fn unseen_resume(timeline: &Timeline<'_>) -> Option<String> {
-    let node =
-        all(&timeline.all).iter().find(|it| !timeline.has_all_logs() && !it.is_certain(timeline))?.node;
+    let node = timeline.pauses.iter().find(|it| !timeline.has_all_logs() && !it.is_certain(timeline))?.node;
     Some(format!(
         "Whether and when {node} was resumed. That may be only in the log of a node that is missing here."
     ))
@@ -95,7 +80,7 @@ impl Pause<'_> {
     fn is_in_inventory(&self, timeline: &Timeline<'_>) -> bool {
         let end = timeline.all.last().map_or(self.start.at, |it| it.at);
         let later = timeline.findings.events.iter().rev().take_while(|it| end < it.at);
-        let changes = later.filter(|it| it.is([NodePaused, NodeResumed]));
+        let changes = later.of([NodePaused, NodeResumed]);
         timeline.is_listed_as(self.node, "Paused")
             && !changes.flat_map(|it| &it.about).any(|node| self.start.is_about(node))
     }
@@ -110,7 +95,7 @@ impl Pause<'_> {
 
     /// The logged resume after a complete drain.
     pub(super) fn end_of_drain(&self) -> Option<Time> {
-        self.end.filter(|it| self.is_drained() && it.says == NodeResumed).map(|it| it.at)
+        self.end.filter(|it| self.is_drained() && it.is(NodeResumed)).map(|it| it.at)
     }
 
     pub(super) fn has_failed_drain(&self) -> bool {
@@ -118,9 +103,9 @@ impl Pause<'_> {
     }
 
     /// The loss of another node during a drain that failed. The move to a dead node fails before that node is removed.
-    pub(super) fn loss_in_failed_drain<'l>(&self, left: &'l [Absence]) -> Option<&'l Absence> {
+    pub(super) fn loss_in_failed_drain<'l>(&self, timeline: &'l Timeline<'l>) -> Option<&'l Absence> {
         let failed = self.failed.filter(|_| self.has_failed_drain())?;
-        let mut lost = left.iter().filter(|it| it.exit != Exit::InOrder && !self.start.is_about(&it.node));
+        let mut lost = timeline.lost().filter(|it| !self.start.is_about(&it.node));
         lost.find(|it| self.lasts_at(it.at) && it.at <= failed.at.plus(DETECTION))
     }
 
@@ -151,11 +136,11 @@ impl Pause<'_> {
             .map(|entry| entry.index)
     }
 
-    pub(super) fn claim(&self, left: &[Absence]) -> Claim {
+    pub(super) fn claim(&self, timeline: &Timeline<'_>) -> Claim {
         // The cluster also calls a drain complete once the roles of a lost node have failed over, or have left it
         // just after its return.
         let end = |drained: &Entry<'_>| {
-            let mut losses = left.iter().filter(|it| it.exit != Exit::InOrder && self.covers(it));
+            let mut losses = timeline.lost().filter(|it| self.covers(it));
             if losses.any(|it| it.at <= drained.at && !it.misses(drained.at)) {
                 ", and was lost before its drain was complete".to_owned()
             } else {
@@ -174,7 +159,7 @@ impl Pause<'_> {
         };
         let ended = self.end.map(|it| format!(" It {}{}.", how(it), it.at.clause())).unwrap_or_default();
         let sentence = format!("{} was paused{}{drained}.{ended}", self.node, self.start.at.clause());
-        Claim::new(Confidence::Shown, sentence, self.facts())
+        Claim::new(Shown, sentence, self.facts())
     }
 
     /// For a night in which nothing else happened. It lasts until the roles are back.
@@ -183,82 +168,84 @@ impl Pause<'_> {
             let last = timeline.around(end.at, 0, QUIET / 6).rfind(|it| it.to.as_deref() == Some(self.node));
             last.map_or(end.at, |it| it.at)
         };
-        let cause = self.new_cause(Confidence::Shown, format!("{} was drained.", self.node));
+        let cause = self.new_cause(Shown, format!("{} was drained.", self.node));
         self.drained.map(|_| Cause { until: self.end.map(refilled), ..cause })
     }
 
     /// If another node left before this one's own exit, the drain matters more than that exit.
-    pub(super) fn before(&self, own: &Absence, left: &[Absence]) -> Option<(Confidence, String)> {
-        let other = left.iter().find(|it| self.overlaps(it)).filter(|it| it.node != own.node)?;
+    pub(super) fn before(&self, own: &Absence, timeline: &Timeline<'_>) -> Option<Claim> {
+        let other = timeline.left.iter().find(|it| self.overlaps(it)).filter(|it| it.node != own.node)?;
         // Nodes that are stopped together leave within seconds.
         let margin = if other.exit == Exit::InOrder { 5 } else { 0 };
         (self.has_drain_at(other) && self.covers(own) && other.at.plus(margin) < own.at)
             .then(|| self.overlap(other))
     }
 
-    /// The same if the storage failed before that exit. A drain can take the drives of a node away (facts: s2d M2).
-    pub(super) fn precede_storage_fault(&self, left: &[Absence], causes: &mut [Cause]) {
-        let [work, fault, ..] = causes else { return };
-        let is_own =
-            work.root_cause == RootCause::Planned && work.on == [self.node] && self.lasts_at(work.from);
-        let is_drained = self.drained.is_some_and(|it| it.at <= fault.from);
-        if let Some(exit) = left.iter().find(|it| self.covers(it))
-            && is_own
-            && is_drained
-            && fault.root_cause.is_of_storage()
-            && fault.from.plus(EPISODE / 2) < exit.at
-        {
-            work.claim.sentence = format!("{} {STILL_PAUSED}. It left only{}.", self.node, exit.at.clause());
-        }
+    /// The same if the storage failed before that exit, which it returns. A drain can take the drives of a node away
+    /// (facts: s2d M2).
+    pub(super) fn precede_storage_fault<'t>(
+        &self,
+        timeline: &'t Timeline<'t>,
+        causes: &mut [Cause],
+    ) -> Option<&'t Absence> {
+        let [work, fault, ..] = causes else { return None };
+        let is_own = work.is_work() && work.on == [self.node] && self.lasts_at(work.from);
+        self.drained.filter(|it| is_own && it.at <= fault.from && fault.root_cause.is_of_storage())?;
+        let exit = timeline
+            .left
+            .iter()
+            .find(|it| self.covers(it))
+            .filter(|it| fault.from.plus(EPISODE / 2) < it.at)?;
+        let claim = Claim::new(work.claim.confidence, format!("{} {STILL_PAUSED}.", self.node), []);
+        work.claim = Claim {
+            facts: work.claim.facts.clone(),
+            ..claim.and(&format!("It left only{}.", exit.at.clause()))
+        };
+        Some(exit)
     }
 
     /// A drain is a cause if another node left meanwhile. One that leads to its own node's exit is part of that cause.
-    pub(super) fn cause(&self, left: &[Absence]) -> Option<Cause> {
-        if left.iter().any(|it| self.covers(it)) {
+    pub(super) fn cause(&self, timeline: &Timeline<'_>) -> Option<Cause> {
+        if timeline.left.iter().any(|it| self.covers(it)) {
             return None;
         }
-        if let Some(lost) = self.loss_in_failed_drain(left) {
+        if let Some(lost) = self.loss_in_failed_drain(timeline) {
             let sentence = format!("{} {NOT_DRAINED}; {} was lost during that drain.", self.node, lost.node);
-            return Some(self.new_cause(Confidence::Shown, sentence));
+            let cause = self.new_cause(Shown, sentence);
+            return Some(Cause { claim: cause.claim.naming([&lost.node]), ..cause });
         }
-        let other = left.iter().find(|it| self.has_drain_at(it) && self.overlaps(it))?;
-        let (confidence, sentence) = self.overlap(other);
-        Some(self.new_cause(confidence, sentence))
+        let other = timeline.left.iter().find(|it| self.has_drain_at(it) && self.overlaps(it));
+        other.map(|it| self.with_claim(self.overlap(it))).or_else(|| self.cause_of_lost_volume(timeline))
     }
 
     /// It may also be one if a drive took a volume down meanwhile (facts: s2d M2).
-    pub(super) fn cause_of_lost_volume(&self, timeline: &Timeline<'_>, left: &[Absence]) -> Option<Cause> {
-        let drained = self.drained.filter(|_| !left.iter().any(|it| self.covers(it)))?;
+    fn cause_of_lost_volume(&self, timeline: &Timeline<'_>) -> Option<Cause> {
+        let drained = self.drained?;
         let loss =
             timeline.of_kinds(CsvLost).next().filter(|it| drained.at <= it.at && self.lasts_at(it.at))?;
-        timeline.around(loss.at, EPISODE, 1).take(5000).any(|it| it.is_of_drive()).then(|| {
-            let sentence = format!(
-                "{} {STILL_PAUSED}. From 2022 on, a drain takes a node's drives out of use.",
-                self.node
-            );
-            self.new_cause(Confidence::Likely, sentence)
+        timeline.around(loss.at, EPISODE, 1).any(|it| it.is_of_drive()).then(|| {
+            self.new_cause(Likely, format!("{} {STILL_PAUSED}.", self.node))
+                .and("From 2022 on, a drain takes a node's drives out of use.")
         })
     }
 
     /// Without a line about its end, the pause may have ended in a log that is missing.
-    fn overlap(&self, other: &Absence) -> (Confidence, String) {
+    fn overlap(&self, other: &Absence) -> Claim {
         let state = match self.drained.or(self.failed).filter(|it| it.at <= other.at) {
             Some(_) if self.is_drained() => "was drained, and was still paused",
             Some(_) => &format!("{NOT_DRAINED}, and was still paused"),
             None => "was being drained",
         };
         let sentence = format!("{} {state} when {} left.", self.node, other.node);
-        (Confidence::shown_if(self.has_logged_end()), sentence)
+        Claim::new(Confidence::shown_if(self.has_logged_end()), sentence, self.facts()).naming([&other.node])
     }
 
     pub(super) fn new_cause(&self, confidence: Confidence, sentence: String) -> Cause {
-        let (on, claim) = (vec![self.node.to_owned()], Claim::new(confidence, sentence, self.facts()));
-        Cause {
-            root_cause: RootCause::Planned,
-            on,
-            from: self.start.at,
-            until: self.end.map(|it| it.at),
-            claim,
-        }
+        self.with_claim(Claim::new(confidence, sentence, self.facts()))
+    }
+
+    fn with_claim(&self, claim: Claim) -> Cause {
+        let cause = Cause::new(RootCause::Planned, vec![self.node.to_owned()], self.start.at, claim);
+        Cause { until: self.end.map(|it| it.at), ..cause }
     }
 }

@@ -1,13 +1,8 @@
 //! The lines that give a reason, in their own words. They stand beside a failure because they are close to it.
 
-use std::collections::BTreeSet;
-
 use super::copies::is_loss;
-use super::timeline::{BOOT, EPISODE, Entry, Timeline, is_within};
-use super::{Cause, Claim, Nodes, RootCause};
-use crate::events::FactKind::{self, *};
+use super::*;
 use crate::events::status;
-use crate::inventory::Inventory;
 
 pub(super) const OF_RESOURCES: &[FactKind] = &[ResourceError, ResourceHung];
 const OF_HOSTS: &[FactKind] =
@@ -15,8 +10,7 @@ const OF_HOSTS: &[FactKind] =
 /// Other nodes write these about the one that stays out.
 const OF_PEERS: &[FactKind] = &[StaleConnection, ConnectFailed];
 const OF_STORAGE: &[FactKind] = &[StorageError, CsvFiltered];
-/// A flood of errors is not searched further.
-const SEARCHED_MAX: usize = 500;
+
 const QUOTES_MAX: usize = 3;
 
 /// The errors of the resource that failed, in order. If it wrote none, the failure itself may give a reason.
@@ -35,15 +29,14 @@ pub(super) fn is_own_fault(timeline: &Timeline<'_>, failure: &Entry<'_>) -> bool
         let quote = error.quote().replace(failure.about.as_deref().unwrap_or_default(), "");
         words.iter().any(|word| quote.contains(word))
     };
-    failure.says == ResourceFailed && own_errors(timeline, failure).into_iter().any(is_inner)
+    failure.is(ResourceFailed) && own_errors(timeline, failure).into_iter().any(is_inner)
 }
 
 fn errors_near<'a>(timeline: &'a Timeline<'a>, failure: &Entry<'_>, before: i64) -> Vec<&'a Entry<'a>> {
-    let near = timeline.around(failure.at, before, 2).rev().take(SEARCHED_MAX);
+    let near = timeline.around(failure.at, before, 2).rev();
     // What came before its last recovery belongs to an earlier failure.
-    let near = near.take_while(|it| {
-        !(it.says == ResourceOnline && it.about == failure.about && it.at.plus(5) < failure.at)
-    });
+    let near = near
+        .take_while(|it| !(it.is(ResourceOnline) && it.about == failure.about && it.at.plus(5) < failure.at));
     let mut errors: Vec<_> =
         near.filter(|it| it.is(OF_RESOURCES) && may_be(&it.writer, &failure.writer)).collect();
     errors.reverse();
@@ -68,15 +61,15 @@ pub(super) fn of_resource<'a>(timeline: &'a Timeline<'a>, failure: &'a Entry<'a>
 /// Whether the reason of a failed move points to a network; `None` if there is no reason. The report of a drain gives none,
 /// so the nearest line that gives one counts.
 pub(super) fn is_move_held_by_network(timeline: &Timeline<'_>, failure: &Entry<'_>) -> Option<bool> {
-    let near = timeline.around(failure.at, 5, 2).take(SEARCHED_MAX);
-    let stated = near.filter(|it| it.is([MigrationFailed, ResourceError]));
+    let near = timeline.around(failure.at, 5, 2);
+    let stated = near.of([MigrationFailed, ResourceError]);
     let verdicts =
         stated.filter_map(|it| Some((it.at.millis.abs_diff(failure.at.millis), blames_network(it)?)));
     verdicts.min().map(|(_, verdict)| verdict)
 }
 
 /// The reason in lower case, if this line gives one for a move.
-fn why_move_failed(error: &Entry<'_>) -> Option<String> {
+pub(super) fn why_move_failed(error: &Entry<'_>) -> Option<String> {
     let quote = error.quote().to_lowercase();
     let (what, why) = quote.split_once(": ").or_else(|| quote.split_once(" because "))?;
     (what.contains("migrat") || what.contains("moved")).then(|| why.to_owned())
@@ -94,13 +87,14 @@ pub(super) fn add_earlier_move(timeline: &Timeline<'_>, cause: &mut Cause) {
         .iter()
         .filter(is_earlier)
         .rfind(|it| it.is_move() && it.about.as_deref().is_some_and(is_of_role));
-    let errors = timeline.of_kinds(ResourceError).take(SEARCHED_MAX).filter(is_earlier);
+    let errors = timeline.of_kinds(ResourceError).filter(is_earlier);
     let mut open = errors.filter(|it| last_move.is_none_or(|last| last.at < it.at.plus(EPISODE)));
     if let Some(first) = open.find(|it| why_move_failed(it).is_some_and(|why| reasons.contains(&why))) {
         cause.claim.add(
             &format!("An earlier move had failed{}{}.", first.at.clause(), first.reported()),
             first.index,
         );
+        cause.claim.told.push(first.quote());
         cause.from = first.at;
     }
 }
@@ -108,7 +102,7 @@ pub(super) fn add_earlier_move(timeline: &Timeline<'_>, cause: &mut Cause) {
 /// A code that points to a network is enough, in any language, and so are words. Most of the lab's own lines have only words.
 fn blames_network(error: &Entry<'_>) -> Option<bool> {
     let why = why_move_failed(error);
-    let is_of_move = why.is_some() || error.says == MigrationFailed;
+    let is_of_move = why.is_some() || error.is(MigrationFailed);
     // Assumed: a reason that comes from a network has one of these words.
     let by_words =
         why.map(|why| ["network", "connection", "reach", "timeout"].iter().any(|it| why.contains(it)));
@@ -130,9 +124,10 @@ pub(super) fn add_quotes(errors: &[&Entry<'_>], subject: Option<&String>, claim:
         let is_same_speaker = before.is_some_and(|it| it.about == error.about);
         let words = error.reported();
         let sentence = match error.says {
-            _ if claim.sentence.contains(&words) => continue,
+            _ if claim.told.contains(&error.quote()) => continue,
             ResourceError if place == 0 && subject.is_some() && error.about.as_ref() == subject => {
                 claim.sentence.pop();
+                claim.headline = format!("{} and reported{}.", claim.sentence, error.reported_briefly());
                 format!("and reported{words}.")
             }
             ResourceError if is_same_speaker => format!("It also reported{words}."),
@@ -140,7 +135,8 @@ pub(super) fn add_quotes(errors: &[&Entry<'_>], subject: Option<&String>, claim:
             ResourceHung if error.detail.is_some() || !error.gives_reason() => error.sentence(),
             _ => format!("The log says{words}."),
         };
-        claim.add(&sentence, error.index);
+        claim.has_quote |= !error.is(ResourceHung) || error.detail.is_none() && error.gives_reason();
+        claim.tell(error, &sentence);
     }
 }
 
@@ -166,11 +162,15 @@ pub(super) fn add_of_hosts(timeline: &Timeline<'_>, cause: &mut Cause) {
         _ => entry.is(OF_HOSTS) && is_struck(&entry.writer),
     };
     // A stop error is logged at the next start.
-    let boot = cited.iter().find(|entry| entry.is(BOOT));
+    let boot = cited.iter().first_of(BOOT);
     let times = [cause.from].into_iter().chain(boot.map(|boot| boot.at));
-    let near = times.flat_map(|at| timeline.around(at, EPISODE, EPISODE).take(SEARCHED_MAX));
+    let near = times.flat_map(|at| timeline.around(at, EPISODE, EPISODE));
     let mut seen = BTreeSet::new();
     for entry in near.filter(fits).filter(|it| seen.insert((it.says, it.id))).take(QUOTES_MAX) {
-        cause.claim.add(&entry.sentence(), entry.index);
+        cause.claim.tell(entry, &entry.sentence());
     }
+}
+
+pub(super) fn blames_storage(error: &Entry<'_>) -> bool {
+    ["storage", "files"].iter().any(|word| error.quote().contains(word))
 }

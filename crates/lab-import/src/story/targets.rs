@@ -1,41 +1,33 @@
 //! Finds out that a drain or a failover failed because no node could take a role.
 
-use lab_text::listed;
-
-use super::layers::{ROLES, is_of_witness};
-use super::timeline::{EPISODE, Entry, Timeline, distinct, is_within};
-use super::{Absence, Cause, Exit, RootCause, in_state, pauses, reasons};
-use crate::events::FactKind::*;
-use crate::events::Time;
+use super::*;
 
 /// Says so if a move or a role failed while no node could take it.
-pub(super) fn add_lack_of_nodes(timeline: &Timeline<'_>, left: &[Absence], cause: &mut Cause) {
+pub(super) fn add_lack_of_nodes(timeline: &Timeline<'_>, cause: &mut Cause) {
     let (start, reason) = match cause.root_cause {
-        RootCause::MoveFailed => ("There was no target", why_none(timeline, left, cause)),
-        RootCause::RoleFailed => {
-            ("No node could take a role then", others_away(timeline, left, cause.from, None))
-        }
+        RootCause::MoveFailed => ("There was no target", why_none(timeline, cause)),
+        RootCause::RoleFailed => ("No node could take a role then", others_away(timeline, cause.from, None)),
         _ => return,
     };
     cause.claim.sentence.extend(reason.map(|it| format!(" {start}: {it}.")));
 }
 
-pub(super) fn why_none(timeline: &Timeline<'_>, left: &[Absence], cause: &Cause) -> Option<String> {
+pub(super) fn why_none(timeline: &Timeline<'_>, cause: &Cause) -> Option<String> {
     // A migration that was tried had a target.
     if timeline.cites(cause, [MigrationFailed, SwitchMissing]) {
         return None;
     }
     let source = own_drain(timeline, cause)?.about.as_deref()?;
-    only_owner(timeline, cause, source).or_else(|| others_away(timeline, left, cause.from, Some(source)))
+    only_owner(timeline, cause, source).or_else(|| others_away(timeline, cause.from, Some(source)))
 }
 
 /// The failure of the drain that was under way when the move failed.
 fn own_drain<'a>(timeline: &'a Timeline<'_>, cause: &Cause) -> Option<&'a Entry<'a>> {
     let is_next_drain = |it: &Entry<'_>| cause.from < it.at && it.is([NodePaused, NodeDraining]);
-    let mut later = timeline.since(cause.from).take(5000).take_while(|it| !is_next_drain(it));
-    let drain = later.find(|it| it.says == DrainFailed)?;
+    let mut later = timeline.since(cause.from).take_while(|it| !is_next_drain(it));
+    let drain = later.first_of(DrainFailed)?;
     let node = drain.about.as_ref()?;
-    let was_paused = pauses::of(&pauses::all(&timeline.all), node, cause.from).is_some();
+    let was_paused = timeline.pause_of(node, cause.from).is_some();
     (was_paused || is_within(cause.from, drain.at, EPISODE)).then_some(drain)
 }
 
@@ -48,11 +40,11 @@ fn only_owner(timeline: &Timeline<'_>, cause: &Cause, source: &str) -> Option<St
 }
 
 /// The state of the nodes, if none of them takes roles. `source` is the node that a role has to leave.
-fn others_away(timeline: &Timeline<'_>, left: &[Absence], at: Time, source: Option<&str>) -> Option<String> {
-    let (pauses, nodes) = (pauses::all(&timeline.all), distinct(timeline.nodes()));
+fn others_away(timeline: &Timeline<'_>, at: Time, source: Option<&str>) -> Option<String> {
+    let nodes = distinct(timeline.nodes());
     let others = nodes.iter().filter(|it| source.is_none_or(|source| !it.eq_ignore_ascii_case(source)));
-    let (paused, out): (Vec<_>, Vec<_>) = others.partition(|node| pauses::of(&pauses, node, at).is_some());
-    out.iter().all(|node| left.iter().any(|it| it.node == **node && it.covers(at))).then_some(())?;
+    let (paused, out): (Vec<_>, Vec<_>) = others.partition(|node| timeline.pause_of(node, at).is_some());
+    out.iter().all(|node| timeline.is_out(node, at)).then_some(())?;
     let states = Vec::from_iter(in_state(paused, "paused").into_iter().chain(in_state(out, "out")));
     let limit = if timeline.are_all_nodes(&nodes) { "" } else { ", and the files name no other node" };
     let doubt =
@@ -61,7 +53,7 @@ fn others_away(timeline: &Timeline<'_>, left: &[Absence], at: Time, source: Opti
 }
 
 fn are_pauses_certain(timeline: &Timeline<'_>, at: Time) -> bool {
-    pauses::all(&timeline.all).iter().filter(|it| it.lasts_at(at)).all(|it| it.is_certain(timeline))
+    timeline.pauses.iter().filter(|it| it.lasts_at(at)).all(|it| it.is_certain(timeline))
 }
 
 /// An orderly exit at which roles failed, because no other node could take them.
@@ -72,13 +64,11 @@ pub(super) struct Stranding<'a> {
 }
 
 impl<'a> Stranding<'a> {
-    pub(super) fn all(timeline: &Timeline<'_>, left: &'a [Absence]) -> Vec<Self> {
-        let exits = left.iter().filter(|it| it.exit == Exit::InOrder && it.at.is_known());
+    pub(super) fn all(timeline: &'a Timeline<'a>) -> Vec<Self> {
+        let exits = timeline.orderly().filter(|it| it.at.is_known());
         exits
             .filter(|exit| has_failure_at(timeline, exit) && are_pauses_certain(timeline, exit.at))
-            .filter_map(|exit| {
-                Some(Self { exit, others: others_away(timeline, left, exit.at, Some(&exit.node))? })
-            })
+            .filter_map(|exit| Some(Self { exit, others: others_away(timeline, exit.at, Some(&exit.node))? }))
             .collect()
     }
 
@@ -88,16 +78,13 @@ impl<'a> Stranding<'a> {
 
     pub(super) fn sentence(&self, is_earlier: bool) -> String {
         let start = if is_earlier { "Earlier, no" } else { "No" };
-        format!(" {start} node could take the roles of {}: {}.", self.exit.node, self.others)
+        format!("{start} node could take the roles of {}: {}.", self.exit.node, self.others)
     }
 }
 
 /// Whether a role failed just as the node left.
 pub(super) fn has_failure_at(timeline: &Timeline<'_>, exit: &Absence) -> bool {
-    timeline
-        .around(exit.at, 5, 5)
-        .take(500)
-        .any(|it| fails_at(exit, it) && !reasons::is_own_fault(timeline, it))
+    timeline.around(exit.at, 5, 5).any(|it| fails_at(exit, it) && !reasons::is_own_fault(timeline, it))
 }
 
 fn fails_at(exit: &Absence, entry: &Entry<'_>) -> bool {
@@ -110,8 +97,8 @@ pub(super) fn may_need(timeline: &Timeline<'_>, node: &str, failures: &[&Entry<'
     let bound =
         roles.iter().filter(|it| it.possible_owners.as_ref().is_some_and(|owners| owners.0.contains(&node)));
     let names = Vec::from_iter(bound.map(|it| it.name()));
-    failures.iter().take(500).any(|it| {
+    failures.iter().any(|it| {
         it.source.text.contains("memory")
-            || super::roles::role_of(timeline, it).is_some_and(|role| names.contains(&&*role))
+            || roles::role_of(timeline, it).is_some_and(|role| names.contains(&&*role))
     })
 }

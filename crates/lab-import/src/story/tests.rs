@@ -1,5 +1,5 @@
 use super::*;
-use crate::events::{Fact, FactKind};
+use crate::events::Fact;
 
 /// Facts as "second writer word name", with commas between them.
 fn findings(facts: &'static str, start: i64) -> Findings {

@@ -1,15 +1,20 @@
-//! The facts with their writers, and the queries that all parts of a story share.
+//! The facts with their writers, and the intervals in which nodes, votes and roles were away. All parts of a story query these.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Deref;
 
 use super::nodes::UNNAMED;
-use super::{Cause, Claim, Nodes, STATEMENTS_MAX};
+use super::pauses::{self, Pause};
+use super::quorum::{self, Loss};
+use super::roles::{self, Stop};
+use super::{Absence, Cause, Claim, Exit, Nodes, absence};
 use crate::Findings;
 use crate::clocks::OFFSET_MILLIS_MAX;
 use crate::events::FactKind::{self, *};
+use crate::events::Search;
 use crate::events::{ABOUT_NODE, Kinds, OF_SERVICE};
 use crate::events::{Fact, Time, node_with_id};
+use crate::events::{Stated, thin_out};
 use crate::inventory::{Datum, Inventory, Kind, Row};
 
 pub(super) const BACK: &[FactKind] = &[JoinedHere, ClusterFormed];
@@ -29,12 +34,17 @@ pub(super) const EPISODE: i64 = 120;
 /// heartbeats run out, which takes 20 s from 2019 on.
 pub(super) const DETECTION: i64 = 35;
 pub(super) const HOUR: i64 = 3600;
+/// A node, a witness or a path that is not seen to return counts as away for this long.
+pub(super) const AWAY_MAX: i64 = 7 * 24 * HOUR;
 /// A node leaves within this time after it was asked to (assumed).
 pub(super) const SHUTDOWN: i64 = 600;
+/// A story is told from at most this many facts, because its rules compare them with each other. It says if there were more.
+pub(super) const FACTS_MAX: usize = 5000;
 /// After this many quiet seconds, the same error counts as a new problem.
 pub(super) const QUIET: i64 = 1800;
 
 /// A fact with its index and its writer.
+#[derive(Clone)]
 pub(super) struct Entry<'a> {
     fact: &'a Fact,
     /// Its place in the timeline.
@@ -59,16 +69,26 @@ impl Deref for Entry<'_> {
     }
 }
 
+impl Stated for Entry<'_> {
+    fn kind(&self) -> FactKind {
+        self.says
+    }
+}
+
 impl Entry<'_> {
-    /// The fact in words. Names the writer, even if only the file name identifies it.
-    pub(super) fn sentence(&self) -> String {
+    /// The fact with its writer, even if only the file name identifies that.
+    pub(super) fn signed(&self) -> Fact {
         let on = Some(self.writer.clone()).filter(|writer| !writer.starts_with(UNNAMED));
-        Fact { on, ..Fact::clone(self) }.sentence()
+        Fact { on, ..Fact::clone(self) }
+    }
+
+    pub(super) fn sentence(&self) -> String {
+        self.signed().sentence()
     }
 
     /// The node to which it happened.
     pub(super) fn host(&self) -> &String {
-        self.from.as_ref().filter(|_| self.says == DiskMissing).unwrap_or(&self.writer)
+        self.from.as_ref().filter(|_| self.is(DiskMissing)).unwrap_or(&self.writer)
     }
 
     pub(super) fn is_start_after_crash(&self) -> bool {
@@ -89,7 +109,7 @@ impl Entry<'_> {
     }
 
     pub(super) fn is_move(&self) -> bool {
-        self.is_move_by_hand() || self.says == RoleMoving
+        self.is_move_by_hand() || self.is(RoleMoving)
     }
 
     pub(super) fn moves_core_from(&self, node: &str) -> bool {
@@ -105,56 +125,133 @@ impl Entry<'_> {
 
     /// Whether the writer says that it is a member again.
     pub(super) fn is_own_return(&self) -> bool {
-        self.is(BACK) || self.says == NodeJoined && self.present.contains(&self.writer)
+        self.is(BACK) || self.is(NodeJoined) && self.present.contains(&self.writer)
     }
 
     /// Errors 32 and 33: the share answered, and somebody else holds the file.
     pub(super) fn is_witness_locked(&self) -> bool {
-        self.says == WitnessNotWon && matches!(self.code.as_deref(), Some("32" | "33"))
+        self.is(WitnessNotWon) && matches!(self.code.as_deref(), Some("32" | "33"))
     }
 
     pub(super) fn is_move_by_hand(&self) -> bool {
-        self.says == RoleTaken && matches!(self.detail.as_deref(), Some("Manual" | "Drain" | "Failback"))
+        self.is(RoleTaken) && matches!(self.detail.as_deref(), Some("Manual" | "Drain" | "Failback"))
     }
 }
 
+/// Facts on one clock.
 pub(super) struct Timeline<'a> {
     pub(super) findings: &'a Findings,
-    pub(super) all: Vec<Entry<'a>>,
+    pub(super) all: &'a [Entry<'a>],
     /// Of all files, also those that say nothing of these facts.
     pub(super) writers: &'a [String],
     pub(super) nodes: &'a Nodes,
+    by_writer: BTreeMap<&'a str, Vec<&'a Entry<'a>>>,
+    /// The intervals. Only the timeline of one incident has them.
+    pub(super) losses: Vec<Loss>,
+    pub(super) left: Vec<Absence>,
+    pub(super) pauses: Vec<Pause<'a>>,
+    pub(super) stops: Vec<Stop<'a>>,
+}
+
+/// `events` are indices into the events, in order.
+pub(super) fn entries<'a>(findings: &'a Findings, nodes: &Nodes, events: &[usize]) -> Vec<Entry<'a>> {
+    let mut states = BTreeMap::new();
+    let entry = |(index, &event): (usize, &usize)| {
+        let (fact, is_sudden_start) = (&findings.events[event], is_sudden_start(findings, nodes, event));
+        let is_state = fact.is([ResourceOnline, ResourceStopping, ResourceOffline]);
+        let before = is_state.then(|| states.insert(&fact.about, fact.says)).flatten();
+        // A new role is offline too, but was never seen running.
+        let is_stop = fact.is(ResourceOffline) && before.is_some_and(|it| it != ResourceOffline);
+        let (gone, present) = gone_and_present(fact, nodes);
+        Entry { fact, index, event, writer: nodes.writer(fact), gone, present, is_sudden_start, is_stop }
+    };
+    let mut all = Vec::from_iter(events.iter().enumerate().map(entry));
+    drop_ids_beside_names(&mut all);
+    for (node, sign) in Timeline::new(findings, nodes, &all).unreported_exits() {
+        all[sign].gone.push(node);
+    }
+    all
+}
+
+/// One node must not leave twice, by its name and by its id.
+fn drop_ids_beside_names(all: &mut [Entry<'_>]) {
+    let named = all.iter().of(NodeRemoved).filter(|it| it.gone.iter().any(|node| !Nodes::is_id(node)));
+    let times = BTreeSet::from_iter(named.map(|it| it.at.millis));
+    for entry in all {
+        if times.range(entry.at.plus(-15).millis..=entry.at.plus(15).millis).next().is_some() {
+            entry.gone.retain(|node| !Nodes::is_id(node));
+        }
+    }
+}
+
+/// The facts of one incident, numbered anew.
+pub(super) fn excerpt<'a>(entries: &[&Entry<'a>]) -> Vec<Entry<'a>> {
+    let mut kept = entries.to_vec();
+    thin_out(&mut kept, FACTS_MAX);
+    kept.into_iter().enumerate().map(|(index, it)| Entry { index, ..it.clone() }).collect()
 }
 
 impl<'a> Timeline<'a> {
-    /// `facts` are indices into the events, in order.
-    pub(super) fn new(
-        findings: &'a Findings,
-        nodes: &'a Nodes,
-        facts: impl IntoIterator<Item = usize>,
-    ) -> Self {
-        let entry = |(index, event)| {
-            let is_sudden_start = is_sudden_start(findings, nodes, event);
-            let fact = &findings.events[event];
-            let is_stop = is_stop(fact, &findings.events[..event]);
-            let (gone, present) = gone_and_present(fact, nodes);
-            Entry { fact, index, event, writer: nodes.writer(fact), gone, present, is_sudden_start, is_stop }
-        };
-        let all = facts.into_iter().enumerate().map(entry).collect();
-        let mut timeline = Timeline { findings, all, writers: &nodes.writers, nodes };
-        timeline.drop_ids_beside_names();
-        timeline.add_lost_voters();
+    pub(super) fn new(findings: &'a Findings, nodes: &'a Nodes, all: &'a [Entry<'a>]) -> Self {
+        let mut by_writer = BTreeMap::<_, Vec<_>>::new();
+        all.iter().for_each(|it| by_writer.entry(it.writer.as_str()).or_default().push(it));
+        let (losses, left, pauses, stops) = Default::default();
+        Timeline { findings, all, writers: &nodes.writers, nodes, by_writer, losses, left, pauses, stops }
+    }
+
+    /// The timeline of an [`excerpt`], with its intervals.
+    pub(super) fn of_incident(findings: &'a Findings, nodes: &'a Nodes, all: &'a [Entry<'a>]) -> Self {
+        let mut timeline = Timeline::new(findings, nodes, all);
+        (timeline.pauses, timeline.stops) = (pauses::all(all), roles::stops(all));
+        timeline.losses = quorum::losses(&timeline);
+        timeline.left = absence::all(&timeline);
         timeline
     }
 
+    /// The absences that nobody had asked for.
+    pub(super) fn lost(&self) -> impl Iterator<Item = &Absence> + Clone {
+        self.left.iter().filter(|it| it.exit != Exit::InOrder)
+    }
+
+    pub(super) fn orderly(&self) -> impl Iterator<Item = &Absence> + Clone {
+        self.left.iter().filter(|it| it.exit == Exit::InOrder)
+    }
+
+    /// The first exit of one of its nodes after a cause began.
+    pub(super) fn exit_after(&self, cause: &Cause) -> Option<&Absence> {
+        self.left.iter().find(|it| cause.on.contains(&it.node) && cause.from <= it.at)
+    }
+
+    pub(super) fn is_out(&self, node: &str, at: Time) -> bool {
+        self.left.iter().any(|it| it.node == node && it.covers(at))
+    }
+
+    /// The pause of a node at that time. It may have ended in a log that is missing.
+    pub(super) fn pause_of(&self, node: &str, at: Time) -> Option<&Pause<'a>> {
+        self.pauses.iter().find(|it| it.start.is_about(node) && it.lasts_at(at))
+    }
+
+    /// Whether the files leave no doubt that the node was paused then.
+    pub(super) fn is_paused(&self, node: &str, at: Time) -> bool {
+        self.pause_of(node, at).is_some_and(|it| it.is_certain(self))
+    }
+
+    /// What a node wrote from that time on.
+    pub(super) fn written_by(
+        &self,
+        node: &str,
+        at: Time,
+    ) -> impl Iterator<Item = &'a Entry<'a>> + Clone + use<'a, '_> {
+        let own = self.by_writer.get(node).map_or(&[][..], Vec::as_slice);
+        own[own.partition_point(|it| it.at.millis < at.millis)..].iter().copied()
+    }
+
     /// A node that loses the quorum may stop before it removes anybody.
-    fn add_lost_voters(&mut self) {
-        let losses = self.of_kinds(QuorumLostHere).take(STATEMENTS_MAX);
-        for loss in Vec::from_iter(losses.map(|it| it.index)) {
-            for (node, sign) in self.lost_voters(&self.all[loss]) {
-                self.all[sign].gone.push(node);
-            }
-        }
+    fn unreported_exits(&self) -> Vec<(String, usize)> {
+        let mut seen = BTreeSet::new();
+        let losses =
+            self.of_kinds(QuorumLostHere).filter(|it| seen.insert((&it.writer, it.at.millis / 1000)));
+        losses.flat_map(|it| self.lost_voters(it)).collect()
     }
 
     /// Each with the fact that stands for its removal: a lost route, or else the loss itself if that node had crashed.
@@ -163,12 +260,12 @@ impl<'a> Timeline<'a> {
         if !loss.at.is_known() || own(EPISODE).any(|it| !it.gone.is_empty()) {
             return BTreeMap::new();
         }
-        let crashed = self.writers.iter().take(STATEMENTS_MAX).filter(|node| {
+        let crashed = self.writers.iter().filter(|node| {
             self.start_after_silence(node, loss.at)
                 .is_some_and(|start| self.around(start.at, 0, 30).any(|it| it.is_from(node, BOOT)))
         });
-        let routes = own(30).filter(|it| it.is([RouteDown, AllRoutesDown]));
-        let unheard = routes.take(500).filter_map(|it| Some((self.unheard_node(it)?, it.index)));
+        let routes = own(30).of([RouteDown, AllRoutesDown]);
+        let unheard = routes.filter_map(|it| Some((self.unheard_node(it)?, it.index)));
         crashed
             .map(|node| (node.clone(), loss.index))
             .chain(unheard)
@@ -178,20 +275,8 @@ impl<'a> Timeline<'a> {
 
     /// The node's next fact, if that is a start. A node that ran on would have logged the loss of the others first.
     pub(super) fn start_after_silence(&self, node: &str, at: Time) -> Option<&Entry<'a>> {
-        let next = self.since(at.plus(-5)).take(5000).find(|it| it.writer == node);
-        next.filter(|it| at < it.at && (it.is(BOOT) || it.says == ServiceRunning))
-    }
-
-    /// One node must not leave twice, by its name and by its id.
-    fn drop_ids_beside_names(&mut self) {
-        let names_one = |entry: &Entry<'_>| entry.gone.iter().any(|node| !Nodes::is_id(node));
-        for index in 0..self.all.len() {
-            let entry = &self.all[index];
-            let is_named = |other: &Entry<'_>| other.says == NodeRemoved && names_one(other);
-            if !entry.gone.is_empty() && self.around(entry.at, 15, 15).take(500).any(is_named) {
-                self.all[index].gone.retain(|node| !Nodes::is_id(node));
-            }
-        }
+        let next = self.written_by(node, at.plus(-5)).next();
+        next.filter(|it| at < it.at && (it.is(BOOT) || it.is(ServiceRunning)))
     }
 
     pub(super) fn canonical_name(&self, node: &str) -> String {
@@ -227,7 +312,7 @@ impl<'a> Timeline<'a> {
 
     /// Whether the cluster has just tried this disk of an array on its nodes in vain.
     pub(super) fn is_disk_given_up(&self, entry: &Entry<'_>) -> bool {
-        let near = self.around(entry.at, 2, 2).take(500).filter(|it| it.says == RoleGivenUp);
+        let near = self.around(entry.at, 2, 2).of(RoleGivenUp);
         near.flat_map(|it| &it.about).any(|disk| {
             Inventory::virtual_disk_name(disk).is_none()
                 && (entry.is_about(disk) || entry.source.text.contains(disk.as_str()))
@@ -261,23 +346,24 @@ impl<'a> Timeline<'a> {
     }
 
     pub(super) fn has(&self, kinds: impl Kinds) -> bool {
-        self.all.iter().any(|entry| entry.is(kinds))
+        self.all.iter().has(kinds)
     }
 
-    pub(super) fn cited(&self, claim: &Claim) -> impl Iterator<Item = &Entry<'a>> {
-        claim.facts.iter().map(|fact| &self.all[*fact])
+    pub(super) fn cited(&self, claim: &Claim) -> impl Iterator<Item = &'a Entry<'a>> {
+        let all = self.all;
+        claim.facts.iter().map(move |fact| &all[*fact])
     }
 
     pub(super) fn cites(&self, cause: &Cause, kinds: impl Kinds) -> bool {
-        self.cited(&cause.claim).any(|entry| entry.is(kinds))
+        self.cited(&cause.claim).has(kinds)
     }
 
-    pub(super) fn since(&self, at: Time) -> std::slice::Iter<'_, Entry<'a>> {
+    pub(super) fn since(&self, at: Time) -> std::slice::Iter<'a, Entry<'a>> {
         self.all[self.all.partition_point(|entry| entry.at.millis < at.millis)..].iter()
     }
 
     /// From `before` seconds earlier to `after` seconds later.
-    pub(super) fn around(&self, at: Time, before: i64, after: i64) -> std::slice::Iter<'_, Entry<'a>> {
+    pub(super) fn around(&self, at: Time, before: i64, after: i64) -> std::slice::Iter<'a, Entry<'a>> {
         let rest = self.since(at.plus(-before)).as_slice();
         rest[..rest.partition_point(|entry| entry.at.millis <= at.plus(after).millis)].iter()
     }
@@ -298,15 +384,6 @@ impl<'a> Timeline<'a> {
     }
 }
 
-/// A new role is offline too, but was never seen running.
-fn is_stop(fact: &Fact, earlier: &[Fact]) -> bool {
-    let mut own = earlier.iter().rev().take(5000).filter(|it| it.about == fact.about).map(|it| it.says);
-    fact.says == ResourceOffline
-        && own
-            .find(|it| matches!(*it, ResourceOnline | ResourceStopping | ResourceOffline))
-            .is_some_and(|it| it != fact.says)
-}
-
 /// If all nodes crash at once, each cluster.log shows only a second start, and then a join.
 fn is_sudden_start(findings: &Findings, nodes: &Nodes, index: usize) -> bool {
     let (events, start) = (&findings.events, &findings.events[index]);
@@ -315,7 +392,7 @@ fn is_sudden_start(findings: &Findings, nodes: &Nodes, index: usize) -> bool {
         return false;
     }
     let node = nodes.writer(start);
-    let earlier = events[..index].iter().rev().take(5000);
+    let earlier = events[..index].iter().rev();
     let is_own = |it: &&Fact| it.source.file == start.source.file;
     let is_of_other =
         |it: &Fact| it.is(ABOUT_NODE) && it.about.as_ref().is_some_and(|name| nodes.canonical(name) != node);
@@ -327,12 +404,11 @@ fn is_sudden_start(findings: &Findings, nodes: &Nodes, index: usize) -> bool {
         let is_exit = BOOT.contains(&it.says) || is_stop(it);
         is_exit && nodes.writer(it) == node || gone_and_present(it, nodes).0.contains(&node)
     };
-    let later =
-        |seconds| events[index..].iter().take(5000).take_while(move |it| is_within(it.at, start.at, seconds));
+    let later = |seconds| events[index..].iter().take_while(move |it| is_within(it.at, start.at, seconds));
     // The first node to start has too few votes, whatever had stopped it.
     let soon = later(30).filter(|it| it.says != FormFailed);
     !earlier.take_while(|it| last.at <= it.at).chain(soon).any(tells_more)
-        && later(QUIET).any(|it| it.says == NodeJoined || BACK.contains(&it.says))
+        && later(QUIET).any(|it| it.is(NodeJoined) || BACK.contains(&it.says))
 }
 
 fn gone_and_present(fact: &Fact, nodes: &Nodes) -> (Vec<String>, Vec<String>) {

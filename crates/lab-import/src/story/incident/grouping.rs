@@ -4,22 +4,16 @@
 //! repeats for days is listed once, by its latest occurrence, and is not taken for the cause of another incident.
 
 use std::cell::LazyCell;
-use std::collections::{BTreeMap, BTreeSet};
 
 use super::sequel::Part;
 use super::{Group, Harm, Recurrence, harm_of};
-use crate::events::FactKind::{self, *};
 use crate::events::OF_STORAGE_PATH;
-use crate::events::Time;
-use crate::story::layers::{Burst, MOVES, NETWORK, ROLES};
-use crate::story::timeline::{BACK, EPISODE, Entry, QUIET, Timeline, UNHEARD, WITNESS_AWAY, is_within};
-use crate::story::{lost_volume, pauses, targets};
+use crate::story::*;
 
 const DAY: i64 = 86_400;
 /// Trouble with the same thing within this many seconds is one incident.
 const NIGHT: i64 = DAY / 2;
-/// A node or witness that is not seen to return counts as away for this long.
-const AWAY_MAX: i64 = 7 * DAY;
+
 /// An error is chronic if it comes in this many different hours, over more than a day.
 const CHRONIC_HOURS: usize = 6;
 /// Of the earlier troubles of one thing, only the last ones are compared with a new one.
@@ -162,6 +156,8 @@ struct SoFar<'a> {
     /// The planned work that has left a node paused.
     paused: BTreeMap<Option<&'a str>, usize>,
     last_fault: Option<(usize, Time)>,
+    /// The group of each fact.
+    places: BTreeMap<usize, usize>,
 }
 
 impl<'a> SoFar<'a> {
@@ -183,7 +179,8 @@ impl<'a> SoFar<'a> {
         let own = LazyCell::new(|| Part::of(timeline, burst));
         let part = |place: &usize| Part::of(timeline, &self.groups[*place]);
         let earlier = [
-            namesakes.iter().copied().find(|it| !own.begins_anew(&part(it))),
+            self.with_lost_path(timeline, troubles)
+                .or_else(|| namesakes.iter().copied().find(|it| !own.begins_anew(&part(it)))),
             self.awaiting(burst),
             self.unfinished_work(timeline, burst, troubles),
             self.with_lost_volume(timeline, burst, troubles),
@@ -231,7 +228,7 @@ impl<'a> SoFar<'a> {
         // An orderly exit strands its roles just as well, if no other node can take them.
         let strands_roles = lacks_target
             && troubles.iter().any(|it| it.is(ROLES) || it.is(MOVES))
-            && burst.entries.iter().any(|it| it.is([ShutdownInOrder, ServiceStopped, NodeLeft]));
+            && burst.entries.iter().has([ShutdownInOrder, ServiceStopped, NodeLeft]);
         (has_loss(troubles) || strands_roles).then_some(work)
     }
 
@@ -241,9 +238,20 @@ impl<'a> SoFar<'a> {
         burst: &Group<'a>,
         troubles: &Burst<'a>,
     ) -> Option<usize> {
-        let path = || lost_volume::path_to_witness(timeline, troubles).filter(|_| burst.lacks_votes());
-        let loss = lost_volume::behind(timeline, troubles).or_else(path)?;
-        self.groups.iter().rposition(|group| group.entries.iter().any(|it| it.index == loss.index))
+        let miss = troubles.iter().find(|it| it.is(WITNESS_AWAY) && rules::needs_array(it));
+        let path = || layers::lost_path_behind(timeline, miss.filter(|_| burst.lacks_votes())?);
+        self.place_of(layers::lost_volume_behind(timeline, troubles).or_else(path)?)
+    }
+
+    /// A host without its path loses the volumes when the node that carried its I/O leaves in order.
+    fn with_lost_path(&self, timeline: &'a Timeline<'a>, troubles: &Burst<'a>) -> Option<usize> {
+        let loss = troubles.iter().first_of([CsvLost, DiskMissing])?;
+        timeline.around(loss.at, DETECTION, 0).first_of([ShutdownInOrder, ServiceStopped, NodeLeft])?;
+        self.place_of(layers::lost_path_behind(timeline, loss)?)
+    }
+
+    fn place_of(&self, entry: &Entry<'_>) -> Option<usize> {
+        self.places.get(&entry.index).copied()
     }
 
     /// A burst may end just after a new fault began. The warnings and the repair that follow belong to it too, and so
@@ -252,7 +260,7 @@ impl<'a> SoFar<'a> {
         let (place, time) = self.last_fault?;
         let is_mild = troubles.iter().all(|it| harm_of(it) <= Some(Harm::Warning));
         let first = troubles.first().filter(|it| it.is(NETWORK) && !has_loss(troubles));
-        let last_lines = self.groups[place].entries.iter().rev().take(500);
+        let last_lines = self.groups[place].entries.iter().rev();
         let mut just_before = last_lines.take_while(|it| is_within(it.at, burst.first().at, EPISODE));
         let goes_on = first.is_some_and(|new| just_before.any(|old| old.is_like(new)));
         (is_mild && is_within(time, burst.first().at, QUIET / 2) || goes_on).then_some(place)
@@ -278,6 +286,7 @@ impl<'a> SoFar<'a> {
             places.extend((places.last() != Some(&place)).then_some(place));
         }
         for entry in &burst.entries {
+            self.places.insert(entry.index, place);
             match entry.says {
                 NodePaused => _ = self.paused.insert(entry.about.as_deref(), place),
                 _ if let Some(node) = pauses::taker(entry) => _ = self.paused.remove(&Some(node)),
@@ -286,7 +295,7 @@ impl<'a> SoFar<'a> {
                 _ => (),
             }
             returners(entry).into_iter().for_each(|node| self.note_return(node));
-            self.evicted.extend(entry.about.as_deref().filter(|_| entry.says == NodeEvicted));
+            self.evicted.extend(entry.about.as_deref().filter(|_| entry.is(NodeEvicted)));
             self.away.extend(leavers(entry).into_iter().map(|node| (node, place)));
         }
         if has_loss(troubles) {
@@ -326,7 +335,7 @@ fn add_recoveries<'a>(timeline: &'a Timeline<'a>, groups: &mut [Group<'a>]) {
     for entry in timeline.all.iter().filter(|it| it.about.is_some()) {
         if entry.is(ROLES) || entry.is_stop {
             failed.insert(&entry.about, (places[entry.index], entry.at));
-        } else if entry.says == ResourceOnline
+        } else if entry.is(ResourceOnline)
             && let Some((Some(place), at)) = failed.remove(&entry.about)
             && places[entry.index].is_none()
             && is_within(at, entry.at, NIGHT)
@@ -378,7 +387,7 @@ fn leavers<'a>(entry: &'a Entry<'a>) -> Vec<&'a str> {
 pub(super) fn returners<'a>(entry: &'a Entry<'a>) -> Vec<&'a str> {
     match entry.says {
         WitnessWon => vec![WITNESS],
-        _ if entry.is(BACK) || entry.says == RestartedUnexpectedly => vec![&entry.writer],
+        _ if entry.is(BACK) || entry.is(RestartedUnexpectedly) => vec![&entry.writer],
         _ => entry.present.iter().filter(|_| entry.gone.is_empty()).map(String::as_str).collect(),
     }
 }

@@ -2,28 +2,26 @@
 //! most faults and all planned work touch those.
 
 use super::Group;
-use crate::events::FactKind::*;
-use crate::story::layers::{MOVES, ROLES, is_of_witness};
-use crate::story::timeline::{Timeline, WITNESS_AWAY, distinct};
-use crate::story::{Absence, Cause, Exit, RootCause, absence, causes, copies, quorum};
+use crate::story::*;
 
 /// Some lines, and the exits and causes that they show by themselves.
 pub(super) struct Part<'a> {
-    timeline: Timeline<'a>,
+    lines: Vec<Entry<'a>>,
     left: Vec<Absence>,
     causes: Vec<Cause>,
 }
 
 impl<'a> Part<'a> {
-    pub(super) fn of(all: &Timeline<'a>, group: &Group<'_>) -> Self {
-        let timeline = Timeline::new(all.findings, all.nodes, group.entries.iter().map(|it| it.event));
-        let losses = quorum::losses(&timeline);
-        let left = absence::all(&timeline, &losses);
-        Self { causes: causes::all(&timeline, &left, &losses), left, timeline }
+    pub(super) fn of(all: &Timeline<'a>, group: &Group<'a>) -> Self {
+        let lines = timeline::excerpt(&group.entries);
+        let timeline = Timeline::of_incident(all.findings, all.nodes, &lines);
+        let (causes, left) = (causes::all(&timeline), timeline.left.clone());
+        drop(timeline);
+        Self { lines, left, causes }
     }
 
     fn faults(&self) -> impl Iterator<Item = &Cause> {
-        self.causes.iter().filter(|it| it.root_cause != RootCause::Planned)
+        self.causes.iter().filter(|it| !it.is_work())
     }
 
     /// Without those that only stopped for lack of quorum.
@@ -41,7 +39,7 @@ impl<'a> Part<'a> {
                     || !earlier.faults().any(|old| is_repeat(old, new))
             }
             _ => {
-                (!self.left.is_empty() || self.timeline.has(NodePaused))
+                (!self.left.is_empty() || self.lines.iter().has(NodePaused))
                     && !earlier.causes.iter().any(is_work)
             }
         };
@@ -66,23 +64,31 @@ impl<'a> Part<'a> {
     /// No known line says when copies were repaired. A node that is back is assumed not to matter if two more are lost.
     fn may_lack_copies(&self, earlier: &Part<'_>) -> bool {
         let has_lost_drive = earlier.faults().any(|it| it.root_cause.is_of_storage())
-            && earlier.timeline.all.iter().any(|it| it.is_of_drive());
-        self.timeline.all.iter().any(copies::is_loss)
+            && earlier.lines.iter().any(|it| it.is_of_drive());
+        self.lines.iter().any(copies::is_loss)
             && (has_lost_drive || !earlier.left.is_empty() && self.lost_nodes() < 2)
     }
 
     /// Whether a fault that still lasted could have done this harm. A System log shows the end of few faults.
     fn may_follow_from(&self, fault: &Cause) -> bool {
-        let has_failure = self.timeline.has(MOVES)
-            || self.timeline.has([CsvLost, DiskMissing, ResourceError])
-            || self.timeline.all.iter().any(|it| it.is(ROLES) && !is_of_witness(it));
+        let has_failure = self.lines.iter().has(MOVES)
+            || self.lines.iter().has([CsvLost, DiskMissing, ResourceError])
+            || self.lines.iter().any(|it| it.is(ROLES) && !is_of_witness(it));
         let is_stop = |it: &Cause| matches!(it.root_cause, RootCause::PowerLost | RootCause::ServiceEnded);
         let may_be_cut_off =
             self.left.iter().any(|it| it.exit != Exit::InOrder) && !self.faults().all(is_stop);
         match fault.root_cause {
-            RootCause::WitnessLost => self.timeline.has([QuorumLostHere, FormFailed]),
+            RootCause::WitnessLost => self.lines.iter().has([QuorumLostHere, FormFailed]),
+            // Redirected access shows that some node reaches the disks again.
+            RootCause::StorageDown
+                if self.lines.iter().first_of(STORAGE).is_some_and(|it| it.is(CsvRedirected)) =>
+            {
+                false
+            }
             kind if kind.is_of_network() => has_failure || may_be_cut_off,
-            RootCause::StoragePath | RootCause::StorageDown => has_failure || self.timeline.has(WITNESS_AWAY),
+            RootCause::StoragePath | RootCause::StorageDown => {
+                has_failure || self.lines.iter().has(WITNESS_AWAY)
+            }
             RootCause::RoleFailed => has_failure,
             _ => false,
         }
@@ -91,21 +97,21 @@ impl<'a> Part<'a> {
     /// A System log shows no join, only the start of the service. A node without quorum waits for that of another.
     fn is_back(&self, exit: &Absence) -> bool {
         let kinds = [ServiceRunning, ServiceStopped, ServiceCrashed, JoinFailed, FormFailed];
-        let last = self.timeline.all.iter().rfind(|it| {
+        let last = self.lines.iter().rfind(|it| {
             exit.at < it.at && it.is(kinds) && (it.writer == exit.node || exit.exit == Exit::QuorumLost)
         });
-        exit.back.is_some() || exit.quarantine.is_none() && last.is_some_and(|it| it.says == ServiceRunning)
+        exit.back.is_some() || exit.quarantine.is_none() && last.is_some_and(|it| it.is(ServiceRunning))
     }
 
     fn is_over(&self, fault: &Cause) -> bool {
         let is_online_again = || {
             let kinds = [ResourceOnline, ResourceFailed, RoleGivenUp, CsvLost, DiskMissing];
-            self.timeline.all.iter().rfind(|it| it.is(kinds)).is_some_and(|it| it.says == ResourceOnline)
+            self.lines.iter().rfind(|it| it.is(kinds)).is_some_and(|it| it.is(ResourceOnline))
         };
         fault.until.is_some()
             || match fault.root_cause {
                 RootCause::RoleFailed | RootCause::StorageDown => is_online_again(),
-                _ => self.timeline.cited(&fault.claim).all(|it| it.is_of_drive()),
+                _ => fault.claim.facts.iter().all(|it| self.lines[*it].is_of_drive()),
             }
     }
 }
