@@ -174,6 +174,13 @@ pub(crate) fn move_files(world: &World, vm: VmId, to: Option<LunId>) -> Gesture 
             lab.is_worth_watching = true;
             return Ok(format!("The files of {name} are being copied to {place}."));
         }
+        if lab.world().lun_of(&lab.world().vms[vm]) != to {
+            let fact = format!("The copy of the files of {name} to {place} would fail.");
+            return Err(Problem::new(
+                fact,
+                "Check that its host reaches both places, and that there is room.",
+            ));
+        }
         Ok(format!("The files of {name} are in {}.", lab.world().vms[vm].path))
     })
 }
@@ -222,6 +229,15 @@ pub(crate) fn pass_through(world: &World, lun: LunId, vm: VmId) -> Gesture {
         Ok(format!(
             "{name} has all of {disk} on its {controller} controller. The disk stays offline on the host."
         ))
+    })
+}
+
+pub(crate) fn refresh(world: &World, vm: VmId) -> Gesture {
+    let name = world.vms[vm].name.clone();
+    Gesture::click(Part::Vm(vm), format!("Refresh the configuration of {name}"), move |lab| {
+        lab.give(Command::RefreshVm(vm))?;
+        lab.wait("the cluster knows the disks", &|world| !world.is_stale(vm))?;
+        Ok(format!("The cluster knows the disks of {name}, and moves them with it."))
     })
 }
 

@@ -1,6 +1,6 @@
 //! The cluster, its witness and its VMs.
 
-use lab_cluster::rules;
+use lab_cluster::{GroupState, rules};
 use lab_units::{HostId, LunId, VmId};
 use lab_view::mark::{Mark, witness_mark};
 use lab_view::vm::{VmState, vm_state};
@@ -42,8 +42,9 @@ pub(super) fn witness(site: &Site<'_>) -> Vec<Finding> {
     };
     if database.witness.is_some() {
         let (mark, state) = witness_mark(world);
+        let fix = (mark == Mark::Warn).then(|| cluster::start_witness(site.cluster));
         let failed =
-            (mark == Mark::Bad).then(|| Finding::warning(format!("The witness is {state}."), parts, None));
+            (mark != Mark::Ok).then(|| Finding::warning(format!("The witness is {state}."), parts, fix));
         return failed.into_iter().collect();
     }
     // An odd number of nodes cannot tie. Newer versions switch the witness's vote off then (facts: quorum §1).
@@ -103,11 +104,18 @@ fn flaw(site: &Site<'_>, id: VmId) -> Option<Finding> {
             && !lab_cluster::host_rules(world.hosts[host].version).clusters_running_vms;
         let fix = if is_too_late { vms::shut_down(world, id) } else { vms::make_role(world, id) };
         (format!("{name} is not highly available, so nothing restarts it if its host fails."), Some(fix))
+    } else if table::needs_refresh(world, id) {
+        (
+            format!("The cluster does not know that the disks of {name} have changed."),
+            Some(vms::refresh(world, id)),
+        )
     } else if world.switches_of(id).all(|switch| world.behind_switch(host, switch).is_none()) {
         let is_external = |it: &Switch| matches!(it.kind, SwitchKind::External(_));
         let place = world.hosts[host].switches.iter().position(is_external);
         let text = format!("{name} is not connected to a virtual switch that has a cable.");
         (text, place.map(|place| vms::connect(world, id, place)))
+    } else if vm.group.and_then(|it| world.group(it)).is_some_and(|it| it.state == GroupState::Failed) {
+        (format!("{name} has failed."), Some(vms::start(world, id)))
     } else if world.is_cut_off(id) {
         (format!("The users of {name} cannot reach it."), None)
     } else {
