@@ -381,11 +381,10 @@ fn first_of_series<'a>(timeline: &'a Timeline<'_>, last: &'a Entry<'a>) -> &'a E
 /// Whether a host that alone lost a volume lost a network too, or the volume is one of Storage Spaces Direct, which it
 /// reaches over the network. Without an inventory, the name of the volume's resource tells that.
 fn points_to_network(timeline: &Timeline<'_>, loss: &Entry<'_>) -> bool {
-    let names = timeline.findings.events.iter().filter_map(|it| it.about.as_deref());
     let is_own = |it: &Entry<'_>| it.is(InterfaceFailed) && it.is_about(loss.host());
     timeline.around(loss.at, 5, 5).any(is_own)
         || timeline.findings.inventory.storage_spaces_direct().is_some() && !is_of_array(loss)
-        || names.filter_map(Inventory::virtual_disk_name).any(|name| loss.is_about(name))
+        || loss.about.as_ref().is_some_and(|it| timeline.nodes.virtual_disks.contains(&it.to_uppercase()))
 }
 
 pub(super) fn diagnose_witness(timeline: &Timeline<'_>, burst: &Burst<'_>) -> Cause {

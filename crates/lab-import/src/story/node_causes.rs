@@ -577,8 +577,8 @@ impl<'a> Diagnosis<'a> {
     fn start_after_gap(&self) -> Option<&Entry<'_>> {
         let (findings, start) =
             (self.timeline.findings, self.timeline.start_after_silence(&self.absence.node, self.noticed)?);
-        let first = findings.events.iter().find(|it| it.source.file == start.source.file)?;
-        (findings.files.get(start.source.file)?.is_cluster_log() && first.at < self.noticed).then_some(start)
+        let first = *self.timeline.nodes.file_starts.get(&start.source.file)?;
+        (findings.files.get(start.source.file)?.is_cluster_log() && first < self.noticed).then_some(start)
     }
 
     /// A node misses its networks at once. The others wait for its heartbeats, and then perhaps for the witness.

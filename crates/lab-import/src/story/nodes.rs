@@ -1,4 +1,5 @@
 //! Who is who: one name for each node, the names behind ids, and the writers of files that name no host.
+//! It is built once from all events, so that no incident has to search them.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -8,8 +9,8 @@ use super::timeline::{Timeline, distinct, is_within, text};
 use crate::events::ABOUT_NODE;
 use crate::events::FactKind::*;
 use crate::events::Search;
-use crate::events::{Fact, node_with_id};
-use crate::inventory::Kind;
+use crate::events::{Fact, Time, node_with_id};
+use crate::inventory::{Inventory, Kind};
 use crate::{Findings, MOST_NODES};
 
 pub(super) const UNNAMED: &str = "the host that wrote";
@@ -23,6 +24,10 @@ pub(crate) struct Nodes {
     /// For each file with facts that name no host.
     guesses: BTreeMap<usize, String>,
     pub(super) writers: Vec<String>,
+    /// The volumes whose resources show that they are virtual disks, in capitals.
+    pub(super) virtual_disks: BTreeSet<String>,
+    /// The time of the first fact of each file.
+    pub(super) file_starts: BTreeMap<usize, Time>,
 }
 
 impl Nodes {
@@ -38,6 +43,9 @@ impl Nodes {
         let names = names.map(String::as_str).chain(rows().filter_map(|row| text(row, "name")));
         nodes.spellings =
             names.filter(|name| !Nodes::is_id(name)).map(|it| (it.to_uppercase(), it.to_owned())).collect();
+        let disks = facts.iter().filter_map(|it| Inventory::virtual_disk_name(it.about.as_deref()?));
+        nodes.virtual_disks = disks.map(str::to_uppercase).collect();
+        nodes.file_starts = facts.iter().rev().map(|it| (it.source.file, it.at)).collect();
         let nameless: BTreeSet<_> =
             facts.iter().filter(|it| it.on.is_none()).map(|it| it.source.file).collect();
         let guess = |file| nodes.guess_writer(findings, file).unwrap_or_else(|| unnamed(findings, file));
