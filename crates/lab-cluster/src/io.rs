@@ -364,6 +364,8 @@ pub enum VmFailure {
     NotRunning,
     /// The switch of a protected network has no link on the destination, or is internal or private (21502).
     ProtectedNetwork,
+    /// The host has no working port for a virtual SAN of the VM.
+    NoSanPort,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -87,6 +87,12 @@ impl<T> Log<T> {
         self.segments.get(after.checked_sub(1)?)
     }
 
+    /// The index of the first entry for which `is_before` is false, if all those for which it is true come first.
+    pub fn partition_point(&self, is_before: impl Fn(&T) -> bool) -> usize {
+        let after = self.segments.partition_point(|(_, it)| is_before(&it.entries[0]));
+        self.segments[..after].last().map_or(0, |(first, it)| first + it.entries.partition_point(is_before))
+    }
+
     /// The place after the first `read` entries, or else the end.
     pub fn bookmark(&self, read: usize) -> Bookmark {
         let read = read.min(self.len);
@@ -132,6 +138,7 @@ mod tests {
         );
         for from in [0, 255, 256, 990, 1_001, 2_000] {
             assert!(log.iter_from(from).rev().copied().eq((from as i32..=1_000).rev()), "{from}");
+            assert_eq!(log.partition_point(|it| *it < from as i32), from.min(1_001));
         }
     }
 

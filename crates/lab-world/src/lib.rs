@@ -10,6 +10,7 @@ pub mod fault;
 pub mod guest_os;
 pub mod hardware;
 pub mod invariant;
+pub mod obstacle;
 pub mod preset;
 pub mod refusal;
 pub mod route;
@@ -44,7 +45,7 @@ mod version_checks;
 
 pub use cluster::{MigrationList, MigrationNetworks, admin};
 pub use command::Command;
-pub use compute::{StallChange, Vms, traffic};
+pub use compute::{Bottleneck, StallChange, Vms, traffic};
 pub use event::Event;
 pub use focus::Focus;
 pub use group_names::Labels;

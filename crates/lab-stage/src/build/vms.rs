@@ -180,6 +180,7 @@ fn drain_obstacle(lab: &Lab<'_>, status: &VmStatus) -> Option<&'static str> {
         Some(VmFailure::NoMemory) => "no room",
         Some(VmFailure::Processor | VmFailure::TooManyProcessors) => "CPU",
         Some(VmFailure::NoSwitch) => "no switch",
+        Some(VmFailure::NoSanPort) => "no SAN",
         Some(VmFailure::Locked) => "backup",
         Some(VmFailure::Version) => "version",
         Some(VmFailure::NotConverging) => "too busy",

@@ -405,6 +405,11 @@ pub(crate) fn reason_sentence(reason: &Reason) -> String {
     }
 }
 
+/// The failure's name in the fields of an event. Scripts know a missing SAN port as `NoStorage`.
+pub(crate) fn failure_name(failure: VmFailure) -> String {
+    format!("{:?}", if failure == VmFailure::NoSanPort { VmFailure::NoStorage } else { failure })
+}
+
 /// Why a migration or a start failed, as a sentence.
 pub const fn failure_sentence(failure: VmFailure) -> &'static str {
     match failure {
@@ -426,6 +431,7 @@ pub const fn failure_sentence(failure: VmFailure) -> &'static str {
         VmFailure::NameAccount => "the cluster's computer object is missing or needs repair.",
         VmFailure::Dns => "DNS refuses to register the name.",
         VmFailure::NoStorage => "the VM's files cannot be reached from there.",
+        VmFailure::NoSanPort => "one of its virtual SANs has no working Fibre Channel port on that host.",
         VmFailure::NoSwitch => "the virtual switch it is connected to does not exist there (21159).",
         VmFailure::Processor => {
             "the processors of the two hosts differ. Processor compatibility helps if both are from the same manufacturer."
@@ -497,6 +503,9 @@ pub const fn cure(failure: VmFailure) -> &'static str {
         }
         VmFailure::ProtectedNetwork => {
             "Connect an external switch on that host, or use Set-VMNetworkAdapter -NotMonitoredInCluster $true."
+        }
+        VmFailure::NoSanPort => {
+            "Connect an HBA that supports NPIV to that fabric, or remove the VM's adapter."
         }
         VmFailure::NoSwitch => "Create a switch of the same name on that host.",
         VmFailure::NoNetwork => {

@@ -8,7 +8,7 @@ use lab_world::World;
 use super::value::Value;
 use super::{Description, decision};
 use crate::cluster::known;
-use crate::migration::{failure_sentence, move_failed};
+use crate::migration::{failure_name, failure_sentence, move_failed};
 use crate::text::listed;
 
 pub(super) const FAILED_MIGRATION: &str = "If a migration fails, the VM stays where it was.";
@@ -254,7 +254,7 @@ pub(super) fn describe<'a>(world: &'a World, host: HostId, event: &ClusterEvent)
         ClusterEvent::MoveFailed { group, to, failure } => new("MoveFailed")
             .field("group", group)
             .field("to", to)
-            .field("failure", &format!("{failure:?}"))
+            .field("failure", &failure_name(*failure))
             .verbatim(&move_failed(world, *group, *to, *failure))
             .rule("facts: migration §7", FAILED_MIGRATION),
         ClusterEvent::ReservationLost(lun) => new("ReservationLost")
@@ -319,7 +319,7 @@ fn with_vote_count(event: Description<'_>, votes: u32, total: u32, adjusting: bo
 
 fn group_failed(event: Description<'_>, failure: Option<VmFailure>) -> Description<'_> {
     let Some(failure) = failure else { return event.field("failure", &"-").text("{group} failed.") };
-    event.field("failure", &format!("{failure:?}")).detail("reason", &failure_sentence(failure)).text_either(
+    event.field("failure", &failure_name(failure)).detail("reason", &failure_sentence(failure)).text_either(
         failure == VmFailure::NoStorage,
         "{group} failed: its storage cannot be reached from there.",
         "{group} failed: {reason}",

@@ -10,7 +10,7 @@ use lab_world::{Event, World};
 
 use super::value::Value;
 use super::{Description, cloud, cluster, guest, upkeep};
-use crate::migration::{failure_sentence, reason_sentence};
+use crate::migration::{failure_name, failure_sentence, reason_sentence};
 use crate::record::network_names;
 use crate::storage::{mode_sentence, mode_word};
 use crate::text::{count, rate};
@@ -402,7 +402,7 @@ pub(super) fn describe<'a>(world: &'a World, event: &Event) -> Description<'a> {
         Event::VmStartFailed { vm, host, failure } => new("VmStartFailed")
             .by(host)
             .field("vm", vm)
-            .field("failure", &format!("{failure:?}"))
+            .field("failure", &failure_name(*failure))
             .detail("reason", &failure_sentence(*failure))
             .text("{vm} could not start on {who}: {reason}"),
         Event::VmSaving(vm) => new("VmSaving").field("vm", vm).text("The memory of {vm} is being saved to disk."),
@@ -493,7 +493,7 @@ pub(super) fn describe<'a>(world: &'a World, event: &Event) -> Description<'a> {
             .text("The live migration of {vm} completed with a blackout of {blackout}."),
         Event::MigrationReceived(migration) => migration_received(new("MigrationReceived"), *migration),
         Event::MigrationFailed { migration, failure } => of_migration("MigrationFailed", migration)
-            .field("failure", &format!("{failure:?}"))
+            .field("failure", &failure_name(*failure))
             .detail("reason", &failure_sentence(*failure))
             .text("The live migration of {vm} failed: {reason}")
             .rule("facts: migration §7", cluster::FAILED_MIGRATION),

@@ -469,7 +469,9 @@ impl World {
                     self.note_lost_storage(group);
                 }
                 let moves_core = matches!(note, ClusterEvent::GroupOwner { group: CORE_GROUP, .. });
-                cx.emit_as_cause(Event::Cluster { host, note });
+                let obstacles = self.obstacles_behind(host, &note);
+                let event = cx.emit_as_cause(Event::Cluster { host, note });
+                self.record_obstacles(event, &obstacles);
                 if moves_core {
                     self.on_core_moved(host, cx);
                 }

@@ -7,7 +7,6 @@ use lab_units::{HostId, VmId};
 
 use crate::command::VmAction;
 use crate::due::Due;
-use crate::event::Event;
 use crate::state::{InstanceState, Power};
 use crate::timing;
 use crate::upkeep::edit::Owner;
@@ -103,7 +102,7 @@ impl World {
         log(UpkeepEvent::AutomaticStart(vm), cx);
         match self.can_start(vm, host) {
             Ok(()) => self.start_instance(vm, host, cx),
-            Err(failure) => _ = cx.emit(Event::VmStartFailed { vm, host, failure }),
+            Err(failure) => self.log_failed_start(vm, host, failure, cx),
         }
     }
 

@@ -109,11 +109,16 @@ impl World {
         self.adapters(host, fabric).any(|(_, nic)| nic.npiv && nic.enabled)
     }
 
+    /// The first fabric of the VM's virtual HBAs on which `host` has no such adapter.
+    pub(crate) fn fabric_without_port(&self, vm: VmId, host: HostId) -> Option<NetworkId> {
+        self.vms[vm].hbas.iter().copied().find(|fabric| !self.has_npiv_port(host, *fabric))
+    }
+
     /// Checks that a host can provide the VM's own SAN connections.
     pub(crate) fn guest_san_ready(&self, vm: VmId, host: HostId) -> Result<(), VmFailure> {
         let guest = &self.vms[vm];
-        if guest.hbas.iter().any(|fabric| !self.has_npiv_port(host, *fabric)) {
-            return Err(VmFailure::NoStorage);
+        if self.fabric_without_port(vm, host).is_some() {
+            return Err(VmFailure::NoSanPort);
         }
         let inside = |path: &&GuestPath| self.array_of(path.lun).1 == ArrayKind::Iscsi;
         let missing = |path: &GuestPath| !self.hosts[host].has_switch(path.over.as_str());

@@ -156,6 +156,7 @@ impl World {
             reason: None,
             sent: lab_units::Bytes::ZERO,
             rate: BitsPerSec(0),
+            bottleneck: None,
             cut: None,
             generation: 0,
         });
@@ -362,9 +363,14 @@ impl World {
         migration.state = MigrationState::Failed(failure);
         migration.ended = Some(cx.now());
         migration.copy = None;
-        let (vm, from, to) = (migration.vm, migration.from, migration.to);
+        let Migration { vm, from, to, network, .. } = *migration;
         let outer = cx.cause();
-        cx.emit_as_cause(Event::MigrationFailed { migration: id, failure });
+        let event = cx.emit_as_cause(Event::MigrationFailed { migration: id, failure });
+        let obstacles = match failure {
+            VmFailure::PeerLost => Vec::from_iter(self.connection_obstacle(from, to, network)),
+            _ => self.obstacles_to_run(vm, to, failure),
+        };
+        self.record_obstacles(event, &obstacles);
         self.compute_part().vms[vm].writer.set_speed(1_000);
         if self.hosts[from]
             .instances

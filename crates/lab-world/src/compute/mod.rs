@@ -1,6 +1,7 @@
 //! The compute part: VMs, their memory on the hosts, migrations and transfers.
 
 mod automatic;
+mod bottleneck;
 pub(crate) mod config;
 mod copies;
 mod disk_load;
@@ -28,6 +29,7 @@ use lab_units::HostId;
 use crate::parts::Hypervisor;
 use crate::world::World;
 
+pub use bottleneck::Bottleneck;
 pub use stall::StallChange;
 pub use vms::Vms;
 

@@ -5,6 +5,7 @@
 
 use lab_units::{BitsPerSec, HostId, NicId};
 
+use super::Bottleneck;
 use super::traffic::{Direction, Flows, Sender, port};
 use crate::converged::{Connection, Endpoint, STANDARD_FRAME, SmbCategory, Stream};
 use crate::share::{Class, Flow, weighted};
@@ -41,6 +42,17 @@ impl World {
     fn smb_link(&self, host: HostId, category: SmbCategory, direction: Direction) -> u32 {
         let first = self.first_limit_link() + self.nics.next_id().0 + self.streams().len() as u32;
         first + (host.0 * SmbCategory::ALL.len() as u32 + category as u32) * 2 + direction as u32
+    }
+
+    /// The limit that a link of a live migration between these hosts stands for, if any.
+    pub(crate) fn limit_behind(&self, link: u32, hosts: [HostId; 2]) -> Option<Bottleneck> {
+        if let Some(Endpoint::Adapter(nic)) = self.endpoint_of_link(link) {
+            return Some(Bottleneck::AdapterMaximum(nic));
+        }
+        let mut ends = hosts.into_iter().zip(DIRECTIONS);
+        let (host, _) =
+            ends.find(|(host, way)| self.smb_link(*host, SmbCategory::LiveMigration, *way) == link)?;
+        Some(Bottleneck::SmbLimit(host))
     }
 
     /// The links at one end of a connection; `None` if its frames are too large for the member.

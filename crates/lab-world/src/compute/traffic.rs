@@ -95,7 +95,9 @@ impl World {
             return;
         }
         let all = self.flows();
-        let (mut rates, mut repairs) = (self.rates(&all).into_iter(), Vec::new());
+        let rates = self.rates(&all);
+        self.record_bottlenecks(&all, &rates);
+        let (mut rates, mut repairs) = (rates.into_iter(), Vec::new());
         for (sender, paths) in all.senders {
             let cut = paths == 0;
             let rate = BitsPerSec(rates.by_ref().take(paths).map(|rate| rate.0).sum());

@@ -60,10 +60,12 @@ impl World {
             return;
         }
         let users = Users { switch: switch.clone(), network, are_cut_off };
-        if are_cut_off != self.is_cut_off(vm) {
-            cx.emit(Event::VmReachable { vm, network, reachable: !are_cut_off });
-        }
+        let was_cut_off = self.is_cut_off(vm);
         self.compute_part().users.insert(vm, users);
+        if are_cut_off != was_cut_off {
+            let event = cx.emit(Event::VmReachable { vm, network, reachable: !are_cut_off });
+            self.record_obstacles(event, self.users_obstacle(vm).as_slice());
+        }
     }
 
     /// The host on which a VM is registered, if it runs there.

@@ -285,6 +285,7 @@ impl World {
                 Err(UpkeepRefusal::VersionNotSupported(vm.name.clone(), host.name.clone()).into())
             }
             Err(VmFailure::TooManyProcessors) => self.admit_processors_on(id, vm.registered),
+            Err(VmFailure::NoSanPort) => Err(StorageRefusal::NoNpiv(host.name.clone()).into()),
             Err(VmFailure::NotBootable) => Err(StorageRefusal::NotBootable(vm.name.clone()).into()),
             Err(_) => {
                 self.admit_own_disks(vm)?;
@@ -380,7 +381,7 @@ impl World {
                 match self.can_start(vm, host) {
                     Ok(()) => self.start_instance(vm, host, cx),
                     Err(failure) => {
-                        cx.emit(Event::VmStartFailed { vm, host, failure });
+                        self.log_failed_start(vm, host, failure, cx);
                         self.report_soon(vm, host, VmReport::StartFailed(failure), cx);
                     }
                 }
@@ -416,6 +417,11 @@ impl World {
                 }
             }
         }
+    }
+
+    pub(super) fn log_failed_start(&mut self, vm: VmId, host: HostId, failure: VmFailure, cx: &mut Cx<'_>) {
+        let event = cx.emit(Event::VmStartFailed { vm, host, failure });
+        self.record_obstacles(event, &self.obstacles_to_run(vm, host, failure));
     }
 
     /// The run of the VM that this host has in memory, or has room for.
@@ -689,7 +695,10 @@ impl World {
             self.compute_part().vms[vm].last_stop = Some(why);
         }
         let outer = cx.cause();
-        cx.emit_as_cause(Event::VmStopped { vm, host, why });
+        let event = cx.emit_as_cause(Event::VmStopped { vm, host, why });
+        if why == VmStop::StorageLost {
+            self.record_obstacles(event, &self.storage_obstacles(vm, host));
+        }
         self.follow_vm(vm, cx);
         match why {
             VmStop::Saved => self.report_vm(vm, host, VmReport::Saved, cx),

@@ -246,7 +246,8 @@ impl World {
         }
         self.advance_writes(vm, cx);
         self.set_instance(vm, host, InstanceState::Critical);
-        cx.emit_as_cause(Event::VmCritical { vm, host, critical: true });
+        let event = cx.emit_as_cause(Event::VmCritical { vm, host, critical: true });
+        self.record_obstacles(event, &self.storage_obstacles(vm, host));
         self.follow_vm(vm, cx);
     }
 

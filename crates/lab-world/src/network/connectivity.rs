@@ -411,7 +411,8 @@ impl World {
             cx.emit_as_cause(Event::RouteUp { host, peer, network });
             self.feed(host, Input::RouteUp { peer: node, network }, cx);
         } else {
-            cx.emit_as_cause(Event::RouteDown { host, peer, network, silent });
+            let event = cx.emit_as_cause(Event::RouteDown { host, peer, network, silent });
+            self.record_obstacles(event, self.path_obstacle(peer, host, network).as_slice());
             if let Some(network) = self.only_closed_network(host, peer) {
                 cx.emit(Event::OnlyClosedNetwork { host, peer, network });
             }

@@ -82,15 +82,20 @@ impl World {
 
     /// The enabled physical adapter behind an adapter.
     pub fn uplink(&self, id: NicId) -> Option<NicId> {
-        let nic = &self.nics[id];
-        let uplink = match (self.converged(), &nic.switch) {
-            (Some(hooks), _) => (hooks.member)(self, id)?,
-            (None, Some(switch)) => self.bound_adapter(self.host_under(nic.host), switch)?,
-            (None, None) => id,
-        };
+        let uplink = self.adapter_under(id)?;
         let under = &self.nics[uplink];
-        (uplink == id || under.enabled && self.lan_of(under.network) == self.lan_of(nic.network))
+        (uplink == id || under.enabled && self.lan_of(under.network) == self.lan_of(self.nics[id].network))
             .then_some(uplink)
+    }
+
+    /// The physical adapter behind an adapter, whatever its state.
+    pub(crate) fn adapter_under(&self, id: NicId) -> Option<NicId> {
+        let nic = &self.nics[id];
+        match (self.converged(), &nic.switch) {
+            (Some(hooks), _) => (hooks.member)(self, id),
+            (None, Some(switch)) => self.bound_adapter(self.host_under(nic.host), switch),
+            (None, None) => Some(id),
+        }
     }
 
     /// True if the switch of the uplink is down, or the adapter's carried subnet.

@@ -237,6 +237,12 @@ state! {
         pub(crate) pauses: Map<VmId, SimTime>,
     }
 
+    /// What stood in the way of paths.
+    obstacle: ObstaclePart {
+        /// In the order of their events.
+        pub(crate) obstacles: lab_kernel::Log<(lab_kernel::EventId, crate::obstacle::Obstacle)>,
+    }
+
     /// The services that clients use.
     service: ServicePart {
         pub services: Arena<ServiceId, Service, 1>,
@@ -287,6 +293,7 @@ impl World {
             target_servers: Vec::new(),
             local_drives: None,
             stalls: lab_kernel::Log::default(),
+            obstacles: lab_kernel::Log::default(),
             users: Shared::default(),
             sent_orders: Shared::default(),
             role_orders: Shared::default(),

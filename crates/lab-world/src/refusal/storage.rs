@@ -97,8 +97,8 @@ refusals! {
             remedy "Name a host or VM, and an array.", rule FABRIC;
         NotAWwpn(text: Name) => "'{text}' is not a world-wide port name.",
             remedy "Give eight bytes: 21:00:00:24:ff:01:02:03.", rule FABRIC;
-        NoNpiv(host: Name) => "No HBA of {host} on that fabric supports virtual ports (NPIV).",
-            remedy "Plug in an HBA with Add-LabHba -Npiv.", rule "S0-23, S3-14";
+        NoNpiv(host: Name) => "No connected HBA of {host} on that fabric supports virtual ports (NPIV).",
+            remedy "Connect one with Enable-LabNic, or add one with Add-LabHba -Npiv.", rule "S0-23, S3-14";
         TooManyHbas(vm: Name) => "{vm} has four virtual Fibre Channel adapters already.",
             remedy "Use one of its existing adapters.", rule "S0-24";
         SameDisk { disk: u32, first: u32 } => "Disk {disk} is disk {first} again, seen over another path.",

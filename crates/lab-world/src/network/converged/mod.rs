@@ -34,7 +34,9 @@ pub use streams::Stream;
 pub use teams::{TeamChange, TeamEvent};
 pub use vlans::vlan_ids;
 
+use crate::Bottleneck;
 use crate::hardware::HardwareEdit;
+use crate::obstacle::Obstacle;
 use crate::refusal::Refusal;
 use crate::spaces::Paths;
 use crate::state::VmHome;
@@ -97,6 +99,8 @@ pub(crate) struct Hooks {
     pub(crate) vlan: fn(&World, NicId) -> Option<u32>,
     pub(crate) passes_vlan: fn(&World, NicId) -> bool,
     pub(crate) reaches_users: fn(&World, VmId, NetworkId) -> bool,
+    pub(crate) users_obstacle: fn(&World, VmId, NetworkId) -> Option<Obstacle>,
+    pub(crate) bottleneck: fn(&World, u32, [HostId; 2]) -> Option<Bottleneck>,
     pub(crate) reaches_portal: fn(&World, VmId, HostId, &Name, NetworkId) -> bool,
     pub(crate) first_with_subnet: fn(&World, NetworkId) -> NetworkId,
     pub(crate) network_of_guests: fn(&World, NetworkId) -> NetworkId,
@@ -131,6 +135,8 @@ pub fn install() {
         vlan: World::vlan_on_wire,
         passes_vlan: |world, nic| world.missing_vlan(&Endpoint::Adapter(nic)).is_none(),
         reaches_users: World::reaches_users,
+        users_obstacle: World::obstacle_to_users,
+        bottleneck: World::limit_behind,
         reaches_portal: World::reaches_portal,
         first_with_subnet: World::first_with_subnet,
         network_of_guests: World::network_of_guests,

@@ -8,6 +8,7 @@ use lab_cluster::settings::table::VLAN;
 use lab_units::{HostId, Name, NetworkId, NicId, VmId};
 
 use super::Endpoint;
+use crate::obstacle::Obstacle;
 use crate::refusal::{NetworkRefusal, Refusal};
 use crate::upkeep::edit::Owner;
 use crate::world::World;
@@ -112,11 +113,24 @@ impl World {
 
     /// The users are in the VLAN of the VM's first adapter that leads to their switches.
     pub(super) fn reaches_users(&self, vm: VmId, users: NetworkId) -> bool {
-        let lan = Some(self.lan_of(users));
+        let ends = self.endpoints_towards(vm, users);
+        let is_theirs = |end: &Endpoint| *end == ends[0] || self.vlan_of(end) == self.vlan_of(&ends[0]);
+        ends.iter().any(|end| is_theirs(end) && self.lan_reached_by(end) == Some(self.lan_of(users)))
+    }
+
+    /// What blocks that adapter.
+    pub(super) fn obstacle_to_users(&self, vm: VmId, users: NetworkId) -> Option<Obstacle> {
+        let ends = self.endpoints_towards(vm, users);
+        let end = ends.first()?;
+        let vlan = self.missing_vlan(end).map(|(port, vlan)| Obstacle::VlanNotOnPort { port, vlan });
+        self.adapter_obstacle(self.member_under(end)?).or(vlan)
+    }
+
+    /// The adapters of a VM whose virtual switches lead to the switches of this network.
+    fn endpoints_towards(&self, vm: VmId, network: NetworkId) -> Vec<Endpoint> {
+        let lan = Some(self.lan_of(network));
         let leads_there =
             |end: &Endpoint| self.member_under(end).map(|it| self.lan_of(self.nics[it].network)) == lan;
-        let ends: Vec<Endpoint> = self.endpoints_of(vm).filter(leads_there).collect();
-        let is_theirs = |end: &Endpoint| *end == ends[0] || self.vlan_of(end) == self.vlan_of(&ends[0]);
-        ends.iter().any(|end| is_theirs(end) && self.lan_reached_by(end) == lan)
+        self.endpoints_of(vm).filter(leads_there).collect()
     }
 }

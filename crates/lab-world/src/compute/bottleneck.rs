@@ -1,0 +1,87 @@
+//! What limits the rate of a live migration. It is recorded with the migration, and no rule reads it.
+
+use lab_units::{BitsPerSec, HostId, MigrationId, NicId};
+
+use super::traffic::{Direction, Flows, Sender, port};
+use crate::host::transport::Transport;
+use crate::world::World;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Bottleneck {
+    /// The limit in the migration policy.
+    BandwidthLimit,
+    /// The processors compress no faster.
+    Compression,
+    /// Its TCP connections carry no more, although the ports could.
+    OneStream,
+    /// It fills this physical adapter.
+    Port(NicId),
+    /// It shares this physical adapter with other traffic.
+    SharedPort(NicId),
+    /// It fills this member of a team, and does not use the others.
+    OneTeamMember(NicId),
+    /// The maximum bandwidth of this virtual adapter.
+    AdapterMaximum(NicId),
+    /// The host's SMB limit for live migration.
+    SmbLimit(HostId),
+}
+
+impl World {
+    /// Keeps the bottleneck of each migration whose rate is lower than ever before. `rates` are those of the flows.
+    pub(super) fn record_bottlenecks(&mut self, all: &Flows, rates: &[BitsPerSec]) {
+        let mut first = 0;
+        for &(sender, paths) in &all.senders {
+            let own = first..first + paths;
+            first = own.end;
+            let Sender::Migration(id) = sender else { continue };
+            let rate = BitsPerSec(rates[own.clone()].iter().map(|rate| rate.0).sum());
+            if rate.0 > 0 && self.migrations[id].bottleneck.is_none_or(|(lowest, _)| rate < lowest) {
+                let bottleneck = self.find_bottleneck(id, all, rates, own);
+                self.compute_part().migrations[id].bottleneck = Some((rate, bottleneck));
+            }
+        }
+    }
+
+    /// `own` are the migration's flows.
+    fn find_bottleneck(
+        &self,
+        id: MigrationId,
+        all: &Flows,
+        rates: &[BitsPerSec],
+        own: std::ops::Range<usize>,
+    ) -> Bottleneck {
+        let load = |link: u32, flows: std::ops::Range<usize>| -> u64 {
+            flows.filter(|it| all.flows[*it].crosses.contains(&link)).map(|it| rates[it].0).sum()
+        };
+        // Sharing a link loses a few bits to rounding.
+        let fills = |link: u32, load: u64| load >= all.capacities[link as usize].0 / 100 * 99;
+        let migration = &self.migrations[id];
+        let of_link = |link: u32| {
+            let Some(nic) = self
+                .nics
+                .ids()
+                .find(|it| [Direction::Out, Direction::In].map(|way| port(*it, way)).contains(&link))
+            else {
+                return self
+                    .converged()
+                    .and_then(|hooks| (hooks.bottleneck)(self, link, [migration.from, migration.to]));
+            };
+            let is_idle = |member| {
+                [Direction::Out, Direction::In].iter().all(|way| load(port(member, *way), own.clone()) == 0)
+            };
+            Some(match self.team_with(nic) {
+                _ if !fills(link, load(link, own.clone())) => Bottleneck::SharedPort(nic),
+                Some(team) if team.active().any(is_idle) => Bottleneck::OneTeamMember(nic),
+                Some(_) | None => Bottleneck::Port(nic),
+            })
+        };
+        let links = all.flows[own.clone()].iter().flat_map(|flow| &flow.crosses).copied();
+        let full = links.filter(|link| fills(*link, load(*link, 0..rates.len()))).find_map(of_link);
+        let demand = migration.copy.as_ref().map(|copy| copy.demand().0);
+        full.unwrap_or(match migration.transport {
+            _ if demand < Some(migration.transport.most().0 * own.len() as u64) => Bottleneck::BandwidthLimit,
+            Transport::Compression => Bottleneck::Compression,
+            Transport::TcpIp | Transport::Smb => Bottleneck::OneStream,
+        })
+    }
+}
