@@ -1,22 +1,17 @@
-//! The downtime of each VM, by cause, computed from the log.
+//! The downtime of each VM, by cause, added up from the World's records.
 //!
 //! A VM counts as up from its first start, so its first boot costs nothing. During a brownout it is slow, but up. A VM that
 //! the user switched off counts as neither up nor down. It is down while it is stopped or paused, while its guest boots,
 //! and while its users cannot reach it. Its users also lose the time in which it runs but waits for its disk.
 
 mod account;
-mod cause;
-mod cluster;
 mod ledger;
-mod other_copies;
-mod stalls;
 
 use lab_kernel::{EventId, Log, Record, SimDuration, SimTime};
 use lab_units::{Name, VmId};
 use lab_world::{Event, World};
 
-pub use cause::{Cause, Reason};
-pub use cluster::ClusterView;
+pub use lab_world::downtime::{Cause, Reason};
 pub use ledger::Ledger;
 
 /// A period with one reason.
@@ -50,6 +45,15 @@ pub struct AvailabilityView {
     pub now: SimTime,
 }
 
+/// When the cluster itself was down, and why. Nothing is monitored, moved or restarted then.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ClusterView {
+    pub name: Name,
+    /// When it was first formed.
+    pub began: SimTime,
+    pub spans: Vec<Span>,
+}
+
 impl AvailabilityView {
     pub fn of(&self, cause: Cause) -> SimDuration {
         account::total(self.spans.iter().filter(|span| span.cause == cause))
@@ -76,7 +80,7 @@ pub fn availability(world: &World, log: &Log<Record<Event>>, now: SimTime) -> Ve
 }
 
 /// A ledger with only the account of this VM.
-pub(crate) fn of_vm(world: &World, log: &Log<Record<Event>>, vm: VmId) -> Ledger {
+pub fn of_vm(world: &World, log: &Log<Record<Event>>, vm: VmId) -> Ledger {
     let mut ledger = Ledger::only(vm);
     ledger.catch_up(world, log);
     ledger

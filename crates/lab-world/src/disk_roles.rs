@@ -50,6 +50,7 @@ impl World {
         }
         self.set_vm_role(vm, Some(group));
         cx.emit_as_cause(Event::VmClustered(vm));
+        self.record_role_added(vm, cx);
         if joins {
             cx.emit(Event::VmJoinedRole { vm, role: group });
         }

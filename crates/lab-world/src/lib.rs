@@ -4,6 +4,7 @@
 pub mod client;
 pub mod cloud;
 pub mod command;
+pub mod downtime;
 pub mod due;
 pub mod event;
 pub mod fault;
@@ -45,7 +46,7 @@ mod version_checks;
 
 pub use cluster::{MigrationList, MigrationNetworks, admin};
 pub use command::Command;
-pub use compute::{Bottleneck, StallChange, Vms, traffic};
+pub use compute::{Bottleneck, Vms, traffic};
 pub use event::Event;
 pub use focus::Focus;
 pub use group_names::Labels;

@@ -121,6 +121,8 @@ pub struct Membership {
     pub joined: bool,
     /// The service last ended by leaving its view on an order.
     pub left_gracefully: bool,
+    /// Why its service last ended. No rule reads it.
+    pub(crate) last_stop: Option<lab_cluster::StopReason>,
     /// The startup type of the service is Disabled: nothing can start it.
     pub is_disabled: bool,
     /// Counts starts of the service; timers and answers of an earlier run are dropped.
@@ -146,6 +148,7 @@ impl Membership {
             late: false,
             joined: false,
             left_gracefully: false,
+            last_stop: None,
             is_disabled: false,
             run: 0,
         }
@@ -600,25 +603,6 @@ pub enum Purpose {
     Restore,
     /// A VM's files are read and written elsewhere.
     CopyFiles,
-}
-
-/// An order to take a role offline or to bring it online.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct RoleOrder {
-    /// The length of the log when it was given.
-    pub events_before: usize,
-    pub role: GroupId,
-    pub aim: OrderAim,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum OrderAim {
-    Start,
-    Stop,
-    /// A stop because a volume of the role is in maintenance.
-    Maintenance,
-    /// Hyper-V, not the cluster, was told to save this VM of the role.
-    Save(VmId),
 }
 
 /// A file share or cloud witness.

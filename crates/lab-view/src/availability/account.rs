@@ -1,8 +1,7 @@
-use lab_cluster::GroupState;
 use lab_kernel::{EventId, SimDuration, SimTime};
-use lab_units::HostId;
+use lab_world::downtime::VmChange;
 
-use super::{Cause, Reason, Span};
+use super::{Reason, Span};
 
 /// The event that is being read, and its time.
 #[derive(Clone, Copy, Debug)]
@@ -17,26 +16,20 @@ pub(super) struct Timeline(Vec<Span>);
 
 impl Timeline {
     /// The reason of the open span.
-    pub(super) fn reason(&self) -> Option<Reason> {
+    fn reason(&self) -> Option<Reason> {
         self.0.last().filter(|span| span.until == SimTime::MAX).map(|span| span.reason)
     }
 
-    pub(super) fn cause(&self) -> Option<Cause> {
-        self.reason().map(Reason::cause)
-    }
-
-    pub(super) fn last(&self) -> Option<&Span> {
-        self.0.last()
-    }
-
-    pub(super) fn begin(&mut self, reason: Reason, at: Moment) {
-        if self.reason() != Some(reason) {
-            self.add(reason, at, SimTime::MAX);
+    /// Begins an open span, or ends the current one.
+    pub(super) fn set(&mut self, reason: Option<Reason>, at: Moment) {
+        match reason {
+            Some(reason) => self.add(reason, at, SimTime::MAX),
+            None => self.end(at.time),
         }
     }
 
     /// Begins a span whose end is known.
-    pub(super) fn add(&mut self, reason: Reason, at: Moment, until: SimTime) {
+    fn add(&mut self, reason: Reason, at: Moment, until: SimTime) {
         // A span that replaces another in its first instant inherits the event, because that event is the one about the
         // VM.
         let replaced = self.0.last().filter(|span| span.from == at.time && span.until == SimTime::MAX);
@@ -45,14 +38,14 @@ impl Timeline {
         self.0.push(Span { cause: reason.cause(), reason, event, from: at.time, until });
     }
 
-    pub(super) fn end(&mut self, time: SimTime) {
+    fn end(&mut self, time: SimTime) {
         if let Some(span) = self.0.last_mut() {
             span.until = span.until.min(time);
         }
     }
 
     /// Changes the reason of the open span, from its start.
-    pub(super) fn correct(&mut self, reason: Reason) {
+    fn correct(&mut self, reason: Reason) {
         if let Some(span) = self.0.last_mut().filter(|span| span.until == SimTime::MAX) {
             (span.cause, span.reason) = (reason.cause(), reason);
         }
@@ -74,91 +67,43 @@ impl Timeline {
 pub(super) struct Account {
     pub(super) began: SimTime,
     /// What Hyper-V and the cluster do with the VM.
-    pub(super) state: Timeline,
+    state: Timeline,
     /// Boots, network cuts and stalls count only while the VM runs.
-    pub(super) boots: Timeline,
-    pub(super) cuts: Timeline,
-    pub(super) stalls: Timeline,
-    /// The host on which it last started. A stale copy that ends on another host causes no downtime.
-    pub(super) on: Option<HostId>,
-    /// The host on which it last stopped.
-    pub(super) last: Option<HostId>,
-    /// Windows inside it began to shut down while the VM went on running.
-    pub(super) shutdown: Option<Moment>,
+    boots: Timeline,
+    cuts: Timeline,
+    stalls: Timeline,
 }
 
 impl Account {
     pub(super) fn new(began: SimTime) -> Self {
-        Self {
-            began,
-            state: Timeline::default(),
-            boots: Timeline::default(),
-            cuts: Timeline::default(),
-            stalls: Timeline::default(),
-            on: None,
-            last: None,
-            shutdown: None,
-        }
+        let [state, boots, cuts, stalls] = Default::default();
+        Self { began, state, boots, cuts, stalls }
     }
 
-    pub(super) fn was_on(&self, host: HostId) -> bool {
-        self.last == Some(host)
+    pub(super) fn add(&mut self, change: VmChange, at: Moment) {
+        match change {
+            VmChange::FirstStart => (),
+            VmChange::Reason(reason) => self.state.set(reason, at),
+            VmChange::Corrected(reason) => self.state.correct(reason),
+            VmChange::Boots { until } => self.boots.add(Reason::Boot, at, until),
+            VmChange::BootEnds => self.boots.end(at.time),
+            VmChange::CutOff(is_cut_off) => self.cuts.set(is_cut_off.then_some(Reason::Unreachable), at),
+            VmChange::Stall { is_stalled, since } => {
+                self.stalls.set(is_stalled.then_some(Reason::Stalled), Moment { time: since, ..at })
+            }
+        }
     }
 
     pub(super) fn has_span_after(&self, time: SimTime) -> bool {
         [&self.state, &self.boots, &self.cuts]
             .into_iter()
-            .filter_map(Timeline::last)
+            .filter_map(|it| it.0.last())
             .any(|it| it.until > time)
-    }
-
-    /// True if the VM does not run, or is paused.
-    pub(super) fn is_down(&self) -> bool {
-        self.state.reason().is_some_and(|reason| reason != Reason::Copying)
-    }
-
-    /// The order covers the time spent saving. If the VM was down already, nobody waits for it any longer, but missing
-    /// storage stays the reason while it lasts.
-    pub(super) fn on_stopped_on_order(&mut self, reason: Reason, at: Moment) {
-        if self.is_leaving() {
-            self.state.correct(reason);
-        } else if !self.runs() && !matches!(self.state.reason(), Some(Reason::Ordered | Reason::NoDisk)) {
-            self.state.begin(reason, at);
-        }
-    }
-
-    /// The cluster has changed the state of its role by itself.
-    pub(super) fn on_role_state(&mut self, state: GroupState, at: Moment) {
-        use Reason::{Failed, Isolated, NodeLost, NotPlaced, Unnoticed};
-        let waits = matches!(
-            self.state.cause(),
-            Some(Cause::Detection | Cause::Waiting | Cause::QuorumLost | Cause::NoCluster)
-        );
-        match (state, self.state.reason()) {
-            (GroupState::OnlinePending, _) if waits => self.state.begin(Reason::Restart, at),
-            (GroupState::Failed, _) if self.is_leaving() && self.on.is_none() => self.state.begin(Failed, at),
-            (GroupState::Failed, Some(Unnoticed)) => self.state.begin(Failed, at),
-            (GroupState::Offline, _) if self.is_leaving() => self.state.correct(Reason::NodeStopped),
-            (GroupState::Offline, Some(NodeLost | Isolated | Unnoticed | NotPlaced | Failed)) => {
-                self.state.begin(Reason::LeftOffline, at)
-            }
-            _ => (),
-        }
-    }
-
-    /// True even if its guest does not answer.
-    pub(super) fn runs(&self) -> bool {
-        matches!(self.state.reason(), None | Some(Reason::Copying | Reason::Hung | Reason::Paused))
-    }
-
-    /// True if it was stopped in an orderly way, and only later events will show whether for a move.
-    pub(super) fn is_leaving(&self) -> bool {
-        matches!(self.state.reason(), Some(Reason::SavedToMove | Reason::StoppedToMove))
     }
 
     /// Why it is down at `now`. A VM that only stalls is not.
     pub(super) fn reason_at(&self, now: SimTime) -> Option<Reason> {
-        let stopped = self.state.reason().filter(|_| self.is_down());
+        let stopped = self.state.reason().filter(|reason| *reason != Reason::Copying);
         stopped.or(self.boots.reason_at(now)).or(self.cuts.reason())
     }
 

@@ -1,9 +1,9 @@
 use lab_cluster::{MoveKind, Order};
 use lab_kernel::Engine;
-use lab_units::{GroupId, WindowsVersion};
+use lab_units::{GroupId, HostId, WindowsVersion};
 use lab_world::Command;
 use lab_world::fault::Fault;
-use lab_world::preset::Preset;
+use lab_world::preset::{Preset, WitnessKind};
 
 use super::*;
 
@@ -164,4 +164,55 @@ fn a_ledger_kept_up_to_date_is_the_ledger_read_at_once_also_after_winding_back()
     ledger.catch_up(quick.model(), quick.log());
     let at_once = availability(quick.model(), quick.log(), quick.now());
     assert_eq!(ledger.views(quick.model(), quick.now()), at_once);
+}
+
+fn three_nodes() -> Engine<World> {
+    Preset::Cluster { nodes: 3, witness: WitnessKind::None, version: WindowsVersion::Ws2008R2 }.start(1)
+}
+
+fn hosts(engine: &Engine<World>) -> Vec<HostId> {
+    engine.model().hosts.ids().collect()
+}
+
+fn submit_and_wait(engine: &mut Engine<World>, command: Command, seconds: u64) {
+    engine.submit(command).expect("it is admitted");
+    engine.advance_to(engine.now() + SimDuration::from_secs(seconds), u64::MAX);
+}
+
+fn causes_of_cluster(engine: &Engine<World>) -> Vec<Cause> {
+    let mut ledger = Ledger::default();
+    ledger.catch_up(engine.model(), engine.log());
+    let view = ledger.cluster(engine.model(), engine.now()).expect("there is a cluster");
+    assert!(view.spans.iter().all(|span| view.began <= span.from && span.until <= engine.now()));
+    view.spans.iter().map(|span| span.cause).collect()
+}
+
+#[test]
+fn a_cluster_that_loses_one_of_three_nodes_goes_on() {
+    let mut engine = three_nodes();
+    let first = hosts(&engine)[0];
+    submit_and_wait(&mut engine, Command::CutPower(vec![first]), 60);
+    assert_eq!(causes_of_cluster(&engine), []);
+}
+
+#[test]
+fn a_cluster_that_loses_two_of_three_is_away_until_one_is_back() {
+    let mut engine = three_nodes();
+    let lost = hosts(&engine)[..2].to_vec();
+    submit_and_wait(&mut engine, Command::CutPower(lost.clone()), 60);
+    assert_eq!(causes_of_cluster(&engine), [Cause::QuorumLost]);
+    submit_and_wait(&mut engine, Command::PowerOn(lost), 600);
+    assert_eq!(causes_of_cluster(&engine), [Cause::QuorumLost]);
+    let mut ledger = Ledger::default();
+    ledger.catch_up(engine.model(), engine.log());
+    let view = ledger.cluster(engine.model(), engine.now()).expect("there is a cluster");
+    assert!(view.spans[0].until < engine.now(), "it is there again");
+}
+
+#[test]
+fn a_cluster_whose_hosts_all_lose_power_is_away_for_that() {
+    let mut engine = three_nodes();
+    let all = hosts(&engine);
+    submit_and_wait(&mut engine, Command::CutPower(all), 60);
+    assert_eq!(causes_of_cluster(&engine), [Cause::NoCluster]);
 }

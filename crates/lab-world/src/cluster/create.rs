@@ -454,6 +454,7 @@ impl World {
         }
         role.state = if runs { GroupState::Online } else { GroupState::Offline };
         cx.emit_as_cause(Event::VmClustered(vm));
+        self.record_role_added(vm, cx);
         self.send_wizard_order(Order::AddGroup(id, Box::new(role)), cx);
     }
 

@@ -9,7 +9,6 @@ use lab_units::{ClusterId, HostId};
 use crate::event::Event;
 use crate::order::{decide_the_same, is_done, outlasts_cold_start, replaces};
 use crate::refusal::Refusal;
-use crate::state::{OrderAim, RoleOrder, VmHome};
 use crate::world::{Cx, World};
 
 /// The orders that not every member is known to have stored.
@@ -50,32 +49,8 @@ impl World {
         if self.focus.host.is_none() {
             self.remember_order(host, order.clone());
         }
-        self.note_role_order(&order, cx.events());
+        self.record_order(&order);
         self.feed(host, Input::Order(order), cx);
-    }
-
-    pub(crate) fn note_save_order(&mut self, vm: lab_units::VmId, events_before: usize) {
-        if let Some(role) = self.vms[vm].group {
-            self.cluster_part().role_orders.push(RoleOrder { events_before, role, aim: OrderAim::Save(vm) });
-        }
-    }
-
-    fn note_role_order(&mut self, order: &Order, events_before: usize) {
-        let is_maintained =
-            |home| matches!(home, VmHome::Csv(csv) if self.csvs.get(csv).is_some_and(|it| it.maintenance));
-        let (role, aim) = match *order {
-            Order::Offline(role) if self.vms_of(role).any(|vm| self.vm_homes(vm).any(is_maintained)) => {
-                (role, OrderAim::Maintenance)
-            }
-            Order::Offline(role) => (role, OrderAim::Stop),
-            Order::Online(role) | Order::OnlineAlone(role)
-                if self.role_orders.iter().any(|it| it.role == role) =>
-            {
-                (role, OrderAim::Start)
-            }
-            _ => return,
-        };
-        self.cluster_part().role_orders.push(RoleOrder { events_before, role, aim });
     }
 
     fn remember_order(&mut self, host: HostId, order: Order) {

@@ -66,6 +66,7 @@ impl World {
         self.stop_isolated_copies(vm, cx);
         let host = self.vm_place(vm);
         self.register_vm(vm, host);
+        self.record_role_removed(vm, cx);
         self.set_vm_role(vm, None);
         self.cluster_mut().dependencies.remove(&vm);
         self.report_memory(host, cx);

@@ -6,7 +6,7 @@ use lab_cluster::{
     CORE_GROUP, ClusterEvent, ClusterService, Input, Order, Output, Phase, StartMode, StopReason, Timer,
     Witness, WitnessHealth,
 };
-use lab_kernel::SimDuration;
+use lab_kernel::{EventId, SimDuration};
 use lab_units::{ClusterId, GroupId, HostId, Name, NodeId, NodeSet};
 
 use crate::due::Due;
@@ -469,9 +469,10 @@ impl World {
                     self.note_lost_storage(group);
                 }
                 let moves_core = matches!(note, ClusterEvent::GroupOwner { group: CORE_GROUP, .. });
-                let obstacles = self.obstacles_behind(host, &note);
-                let event = cx.emit_as_cause(Event::Cluster { host, note });
-                self.record_obstacles(event, &obstacles);
+                let event = EventId(cx.events() as u32);
+                self.record_obstacles(event, &self.obstacles_behind(host, &note));
+                self.record_cluster_event(host, &note, event);
+                cx.emit_as_cause(Event::Cluster { host, note });
                 if moves_core {
                     self.on_core_moved(host, cx);
                 }
@@ -524,9 +525,11 @@ impl World {
             member.stored = database.clone().into();
         }
         member.run += 1;
+        member.last_stop = Some(reason);
         self.clear_service_faults(host);
         let outer = cx.cause();
         cx.emit_as_cause(Event::ServiceStopped { host, reason });
+        self.record_service_stop(host, reason, cx);
         self.stop_or_isolate_vms(host, reason, cx);
         let mounted: Vec<_> = self.luns.ids().filter(|lun| self.luns[*lun].mounted.contains(&host)).collect();
         self.dismount_all(host);

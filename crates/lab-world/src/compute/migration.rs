@@ -161,6 +161,7 @@ impl World {
             generation: 0,
         });
         cx.emit_as_cause(Event::MigrationStarted { migration, vm, from, to, network });
+        self.record_running(vm, from, cx);
         self.report_vm(vm, from, VmReport::MigrationStarted, cx);
         self.on_moment(Moment::Setup, cx);
         self.wake_migration(migration, cx);
@@ -291,6 +292,7 @@ impl World {
                 let (vm, from) = (migration.vm, migration.from);
                 cx.emit_as_cause(Event::SwitchDecided { migration: id, reason });
                 self.set_instance(vm, from, InstanceState::Blackout);
+                self.record_running(vm, from, cx);
                 self.follow_vm(vm, cx);
                 self.on_moment(Moment::StopAndCopy, cx);
                 // The cap on the rate is lifted for the last copy.
@@ -340,6 +342,7 @@ impl World {
         cx.emit_as_cause(Event::MigrationCompleted { migration: id, blackout });
         cx.emit(Event::MigrationReceived(id));
         self.set_instance(vm, to, InstanceState::Running);
+        self.record_arrival(vm, to, cx);
         self.stop_instance(vm, from, VmStop::MovedAway, cx);
         self.on_memory_changed(vm, to, cx);
         self.report_vm(vm, to, VmReport::Arrived, cx);
@@ -381,6 +384,7 @@ impl World {
             self.set_instance(vm, from, InstanceState::Running);
             self.follow_vm(vm, cx);
         }
+        self.record_running(vm, from, cx);
         self.unreserve(vm, to);
         if self.follows_its_files(vm, to).is_some() {
             self.fail_storage_move(vm, cx);

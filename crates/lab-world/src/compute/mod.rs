@@ -30,7 +30,6 @@ use crate::parts::Hypervisor;
 use crate::world::World;
 
 pub use bottleneck::Bottleneck;
-pub use stall::StallChange;
 pub use vms::Vms;
 
 crate::parts::part!(compute_part -> ComputePart);

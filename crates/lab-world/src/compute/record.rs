@@ -15,9 +15,6 @@ impl World {
     }
 
     pub(crate) fn set_vm_role(&mut self, vm: VmId, role: Option<GroupId>) {
-        if let Some(old) = self.vms[vm].group {
-            self.compute_part().former_roles.push((vm, old));
-        }
         self.compute_part().vms.set_role(vm, role);
     }
 
@@ -81,6 +78,7 @@ impl World {
         self.compute_part().controllers.retain(|other| *other != id);
         let vm = self.compute_part().vms.remove(id)?;
         self.compute_part().former_vms.push((id, vm.name.clone()));
+        self.forget_downtime(id);
         self.mask_for_vm(id);
         Some(vm)
     }

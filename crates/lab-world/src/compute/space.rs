@@ -6,6 +6,7 @@
 use lab_cluster::host_rules;
 use lab_units::{Bytes, HostId, LunId, Name, VmId};
 
+use crate::downtime::Reason;
 use crate::limits::{admit_name, admit_range};
 use crate::refusal::{Quantity, Refusal, UpkeepRefusal};
 use crate::state::{InstanceState, Vm, VmHome};
@@ -136,7 +137,8 @@ impl World {
 
     fn pause_for_space(&mut self, vm: VmId, host: HostId, lun: LunId, cx: &mut Cx<'_>) {
         log(UpkeepEvent::VolumeFull(lun, vm), cx);
-        self.pause_critically(vm, host, cx);
+        self.record_pause(vm, host, Reason::VolumeFull, cx);
+        self.pause_critically(vm, host, Reason::VolumeFull, cx);
         self.schedule_storage_update(cx);
     }
 

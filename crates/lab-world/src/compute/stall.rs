@@ -1,4 +1,4 @@
-//! Records when a running VM stalls because its disks do not answer. The records lie beside the log, and no rule reads them.
+//! Notices when a running VM stalls because its disks do not answer.
 
 use lab_kernel::{SimDuration, SimTime};
 use lab_units::{HostId, VmId};
@@ -9,17 +9,6 @@ use crate::world::{Cx, World};
 
 /// A shorter wait is no longer than a slow request to a disk, so nobody notices it. Assumed.
 const NOTICEABLE: SimDuration = SimDuration::from_millis(20);
-
-/// A stall has begun or ended. One that ends because its VM stops has no second record.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct StallChange {
-    /// The length of the log when this was recorded.
-    pub events_before: usize,
-    pub vm: VmId,
-    pub host: HostId,
-    pub time: SimTime,
-    pub is_stalled: bool,
-}
 
 impl World {
     /// True if the VM runs, but its users wait because its disks do not answer.
@@ -39,32 +28,16 @@ impl World {
     pub(crate) fn begin_stall(&mut self, vm: VmId, host: HostId, since: SimTime, cx: &Cx<'_>) {
         let instance = self.hosts.get(host).and_then(|machine| machine.instances.get(&vm));
         if instance.is_some_and(|it| it.waiting == Some(since) && !it.is_stalled) {
-            self.record_stall(StallChange {
-                events_before: cx.events(),
-                vm,
-                host,
-                time: since,
-                is_stalled: true,
-            });
+            self.instance(vm, host).is_stalled = true;
+            self.record_stall(vm, since, cx);
         }
     }
 
     /// Ends a VM's wait for its disks, and returns when it began.
     pub(super) fn end_wait(&mut self, vm: VmId, host: HostId, cx: &Cx<'_>) -> Option<SimTime> {
-        if self.instance(vm, host).is_stalled {
-            self.record_stall(StallChange {
-                events_before: cx.events(),
-                vm,
-                host,
-                time: cx.now(),
-                is_stalled: false,
-            });
+        if std::mem::take(&mut self.instance(vm, host).is_stalled) {
+            self.record_stall(vm, cx.now(), cx);
         }
         self.instance(vm, host).waiting.take()
-    }
-
-    fn record_stall(&mut self, change: StallChange) {
-        self.instance(change.vm, change.host).is_stalled = change.is_stalled;
-        self.compute_part().stalls.push(change);
     }
 }

@@ -65,6 +65,7 @@ impl World {
         if are_cut_off != was_cut_off {
             let event = cx.emit(Event::VmReachable { vm, network, reachable: !are_cut_off });
             self.record_obstacles(event, self.users_obstacle(vm).as_slice());
+            self.record_cut_off(vm, are_cut_off, cx);
         }
     }
 

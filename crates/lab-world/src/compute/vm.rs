@@ -311,10 +311,7 @@ impl World {
             VmAction::Start => self.start_instance(vm, self.vms[vm].registered, cx),
             VmAction::ShutDown => self.stop_later(vm, self.admitted_host(vm), VmStop::ShutDown, cx),
             VmAction::TurnOff => self.stop_later(vm, self.admitted_host(vm), VmStop::TurnedOff, cx),
-            VmAction::Save => {
-                self.note_save_order(vm, cx.events());
-                self.save_instance(vm, self.admitted_host(vm), cx)
-            }
+            VmAction::Save => self.save_instance(vm, self.admitted_host(vm), true, cx),
         }
     }
 
@@ -386,10 +383,12 @@ impl World {
                     }
                 }
             }
-            VmOrder::Save if self.is_in(vm, host, InstanceState::Running) => self.save_instance(vm, host, cx),
+            VmOrder::Save if self.is_in(vm, host, InstanceState::Running) => {
+                self.save_instance(vm, host, false, cx)
+            }
             // The save fails if the disk stays away (facts: roles §7).
             VmOrder::Save if self.is_in(vm, host, InstanceState::Critical) => {
-                self.save_instance(vm, host, cx)
+                self.save_instance(vm, host, false, cx)
             }
             // The save in progress will send the report.
             VmOrder::Save if self.is_in(vm, host, InstanceState::Saving) => (),
@@ -421,6 +420,7 @@ impl World {
 
     pub(super) fn log_failed_start(&mut self, vm: VmId, host: HostId, failure: VmFailure, cx: &mut Cx<'_>) {
         let event = cx.emit(Event::VmStartFailed { vm, host, failure });
+        self.record_failed_start(vm, failure, cx);
         self.record_obstacles(event, &self.obstacles_to_run(vm, host, failure));
     }
 
@@ -487,6 +487,7 @@ impl World {
         self.hypervisor_mut(host).instances.insert(vm, instance);
         self.on_memory_changed(vm, host, cx);
         cx.emit_as_cause(Event::VmStarting { vm, host, restored });
+        self.record_starting(vm, host, restored, cx);
         self.follow_vm(vm, cx);
         if restored {
             self.begin_transfer(vm, host, Purpose::Restore, cx)
@@ -507,9 +508,10 @@ impl World {
         }
     }
 
-    fn save_instance(&mut self, vm: VmId, host: HostId, cx: &mut Cx<'_>) {
+    fn save_instance(&mut self, vm: VmId, host: HostId, is_by_hand: bool, cx: &mut Cx<'_>) {
         self.set_instance(vm, host, InstanceState::Saving);
         cx.emit_as_cause(Event::VmSaving(vm));
+        self.record_saving(vm, host, is_by_hand, cx);
         self.follow_vm(vm, cx);
         self.begin_transfer(vm, host, Purpose::Save, cx);
     }
@@ -656,6 +658,7 @@ impl World {
         self.compute_part().vms[vm].writer.skip_until(cx.now());
         self.set_instance(vm, host, InstanceState::Running);
         cx.emit_as_cause(Event::VmStarted { vm, host, restored });
+        self.record_started(vm, host, restored, cx);
         self.recheck_disks_of(vm, host, cx);
         self.watch_low_volume(vm, cx);
         self.follow_vm(vm, cx);
@@ -696,6 +699,7 @@ impl World {
         }
         let outer = cx.cause();
         let event = cx.emit_as_cause(Event::VmStopped { vm, host, why });
+        self.record_stop(vm, host, why, cx);
         if why == VmStop::StorageLost {
             self.record_obstacles(event, &self.storage_obstacles(vm, host));
         }
@@ -739,6 +743,7 @@ impl World {
         self.end_wait(vm, host, cx);
         self.instance(vm, host).state = InstanceState::Isolated;
         cx.emit(Event::VmCritical { vm, host, critical: true });
+        self.record_isolation(vm, host, cx);
         self.follow_vm(vm, cx);
     }
 
@@ -751,6 +756,7 @@ impl World {
         self.compute_part().vms[vm].writer.stand_until(cx.now());
         self.set_instance(vm, host, InstanceState::Running);
         cx.emit(Event::VmCritical { vm, host, critical: false });
+        self.record_running(vm, host, cx);
         self.follow_vm(vm, cx);
         self.on_storage_changed(cx);
     }

@@ -9,6 +9,7 @@ use lab_cluster::settings::table::{CRITICAL_ERROR_ACTION, CRITICAL_ERROR_TIMEOUT
 use lab_kernel::{SimDuration, SimTime};
 use lab_units::{CsvId, HostId, LunId, VmId};
 
+use crate::downtime::Reason;
 use crate::due::Due;
 use crate::event::{Event, VmStop};
 use crate::refusal::{Refusal, UpkeepRefusal};
@@ -203,6 +204,7 @@ impl World {
             instance.state = InstanceState::Running;
             self.compute_part().vms[vm].writer.stand_until(cx.now());
             cx.emit_as_cause(Event::VmCritical { vm, host, critical: false });
+            self.record_running(vm, host, cx);
             self.follow_vm(vm, cx);
         }
     }
@@ -223,7 +225,7 @@ impl World {
         let Some(pause) = pause.filter(|_| !is_saving && instance.state != InstanceState::Critical) else {
             return self.stop_instance(vm, host, VmStop::StorageLost, cx);
         };
-        self.pause_critically(vm, host, cx);
+        self.pause_critically(vm, host, Reason::NoDisk, cx);
         cx.after(pause, Due::DiskLimit { vm, host, since });
     }
 
@@ -236,7 +238,7 @@ impl World {
         Some(SimDuration::from_secs(60 * u64::from(minutes)))
     }
 
-    pub(crate) fn pause_critically(&mut self, vm: VmId, host: HostId, cx: &mut Cx<'_>) {
+    pub(crate) fn pause_critically(&mut self, vm: VmId, host: HostId, reason: Reason, cx: &mut Cx<'_>) {
         if let Some(migration) = self.migration_of(vm) {
             self.fail_migration(migration, lab_cluster::VmFailure::NoStorage, cx);
             // A drain then saves the VM instead, and a save that is paused would never end.
@@ -247,6 +249,7 @@ impl World {
         self.advance_writes(vm, cx);
         self.set_instance(vm, host, InstanceState::Critical);
         let event = cx.emit_as_cause(Event::VmCritical { vm, host, critical: true });
+        self.record_pause(vm, host, reason, cx);
         self.record_obstacles(event, &self.storage_obstacles(vm, host));
         self.follow_vm(vm, cx);
     }

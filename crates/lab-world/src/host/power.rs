@@ -70,6 +70,7 @@ impl World {
         machine.power = Power::Starting;
         let boot = machine.boot;
         cx.emit_as_cause(Event::HostStarting(host));
+        self.record_guest_power(host, cx);
         let of_guest = |vm| self.vms[vm].config.boot.unwrap_or(timing::GUEST_BOOT);
         let takes = self.vm_of(host).map_or(timing::HOST_START, of_guest);
         cx.after(takes, Due::HostStarted { host, boot });
@@ -102,6 +103,7 @@ impl World {
         machine.restarting = restart;
         let boot = machine.boot;
         cx.emit_as_cause(Event::HostShuttingDown(host));
+        self.record_guest_power(host, cx);
         if let Some(service) = self.hosts[host].service() {
             // Windows waits no longer than this for the service (facts: membership §1).
             let limit =

@@ -180,14 +180,10 @@ state! {
         pub vms: crate::Vms,
         /// The names that deleted VMs have in old events. No rule reads them.
         pub former_vms: Vec<(VmId, Name)>,
-        /// The same for the roles that VMs have lost, oldest first.
-        pub former_roles: Vec<(VmId, GroupId)>,
         /// The VMs that are domain controllers. Without any, the domain has one outside the lab.
         pub controllers: Vec<VmId>,
         /// The users of each VM that has run with an external switch.
         pub(crate) users: Shared<Map<VmId, crate::compute::users::Users>>,
-        /// When VMs began and ceased to wait for their disks.
-        pub stalls: lab_kernel::Log<crate::StallChange>,
         /// Live migrations, running and ended.
         pub migrations: Migrations,
         pub policy: Policy,
@@ -211,9 +207,6 @@ state! {
         pub witness_shares: Map<ClusterId, WitnessShare>,
         /// The orders that may still be lost with the node that took them.
         pub(crate) sent_orders: Shared<crate::cluster::SentOrders>,
-        /// Each order to stop a role, and each to start it again. The log cannot tell these stops from those with a node. No
-        /// rule reads them.
-        pub role_orders: Shared<Vec<crate::state::RoleOrder>>,
         /// The names of removed groups, for the events that mention them.
         pub former_groups: Map<GroupId, Name>,
         /// The nodes of the cluster that was destroyed last, for the events that mention them.
@@ -235,6 +228,12 @@ state! {
         pub flaps: Map<NetworkId, SimTime>,
         /// VMs that a fault has paused, and when.
         pub(crate) pauses: Map<VmId, SimTime>,
+    }
+
+    /// Why VMs and clusters are down.
+    downtime: DowntimePart {
+        pub(crate) downtime: Shared<crate::downtime::Current>,
+        pub(crate) downtime_log: lab_kernel::Log<crate::downtime::Entry>,
     }
 
     /// What stood in the way of paths.
@@ -292,11 +291,11 @@ impl World {
             switching: Shared::default(),
             target_servers: Vec::new(),
             local_drives: None,
-            stalls: lab_kernel::Log::default(),
+            downtime: Shared::default(),
+            downtime_log: lab_kernel::Log::default(),
             obstacles: lab_kernel::Log::default(),
             users: Shared::default(),
             sent_orders: Shared::default(),
-            role_orders: Shared::default(),
             former_groups: Map::new(),
             former_nodes: Map::new(),
             disabled_accounts: Vec::new(),
@@ -316,7 +315,6 @@ impl World {
             vms: crate::Vms::default(),
             csvs: Arena::default(),
             former_vms: Vec::new(),
-            former_roles: Vec::new(),
             former_networks: Vec::new(),
             former_nics: Vec::new(),
             former_arrays: Vec::new(),

@@ -124,6 +124,9 @@ impl World {
     pub(crate) fn maintain_csv(&mut self, csv: CsvId, on: bool, cx: &mut Cx<'_>) {
         self.storage_part().csvs[csv].maintenance = on;
         cx.emit_as_cause(Event::CsvMaintained { csv, on });
+        if !on && self.csvs[csv].coordinator.is_some() {
+            self.record_volume_back(VmHome::Csv(csv), cx);
+        }
         let from_it = self.vms.iter().filter(|(id, _)| on && self.has_files_on(*id, VmHome::Csv(csv)));
         let groups: Vec<_> = from_it.filter_map(|(_, vm)| vm.group).collect();
         for group in groups {

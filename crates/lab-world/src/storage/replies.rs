@@ -168,6 +168,7 @@ impl World {
         if let Some(csv) = found {
             self.storage_part().csvs[csv].coordinator = Some(host);
             cx.emit(Event::CsvResumed { csv, host });
+            self.record_volume_back(crate::state::VmHome::Csv(csv), cx);
             self.on_lun_access_changed(lun, cx);
         }
     }

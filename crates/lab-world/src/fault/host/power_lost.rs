@@ -24,5 +24,6 @@ fn admit(world: &World, target: FaultTarget) -> Result<(), Refusal> {
 fn inject(world: &mut World, target: FaultTarget, cx: &mut Cx<'_>) {
     if let FaultTarget::Host(host) = target {
         world.cut_power(&[host], cx);
+        world.record_guest_power_loss(host, cx);
     }
 }

@@ -18,11 +18,13 @@ pub(crate) const KIND: Kind = Kind {
 
 fn inject(world: &mut World, target: FaultTarget, cx: &mut Cx<'_>) {
     let FaultTarget::Vm(vm) = target else { return };
+    world.record_standstill(vm, cx);
     world.follow_vm(vm, cx);
     world.plan_check(vm, Check::IsAlive, cx);
 }
 
 fn clear(world: &mut World, target: FaultTarget, cx: &mut Cx<'_>) {
     let FaultTarget::Vm(vm) = target else { return };
+    world.record_standstill(vm, cx);
     world.follow_vm(vm, cx);
 }

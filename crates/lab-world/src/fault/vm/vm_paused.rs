@@ -27,12 +27,14 @@ fn inject(world: &mut World, target: FaultTarget, cx: &mut Cx<'_>) {
     let FaultTarget::Vm(vm) = target else { return };
     world.fault_part().pauses.insert(vm, cx.now());
     cx.after(PAUSE, Due::Upkeep(UpkeepDue::PauseEnds(vm, cx.now())));
+    world.record_standstill(vm, cx);
     world.follow_vm(vm, cx);
 }
 
 fn clear(world: &mut World, target: FaultTarget, cx: &mut Cx<'_>) {
     let FaultTarget::Vm(vm) = target else { return };
     world.fault_part().pauses.remove(&vm);
+    world.record_standstill(vm, cx);
     world.follow_vm(vm, cx);
 }
 
