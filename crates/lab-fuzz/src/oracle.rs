@@ -9,7 +9,7 @@ use lab_kernel::{Advance, SimTime};
 use lab_session::link::{self, Recipe};
 use lab_session::{Session, Start};
 use lab_shell::{IsOver, Outcome, Shell};
-use lab_view::{availability, cluster, explain, hosts, migration, record, roles, san, storage, vm};
+use lab_view::{availability, cluster, events, hosts, migration, record, roles, san, storage, vm};
 use lab_world::invariant::{self, Guard};
 use lab_world::preset::Preset;
 
@@ -62,10 +62,10 @@ pub(crate) fn assert_sound(session: &Session) {
     }
     session.refused().iter().for_each(|(_, refusal)| assert_sentence(refusal));
     for event in log.iter_from(session.events_at_origin()) {
-        black_box((record::line(world, event), explain::view(world, event)));
+        black_box((record::line(world, event), events::view(world, event)));
     }
     for event in log.iter().rev().take(EXPLAINED) {
-        black_box(explain::chain(world, log, event.id));
+        black_box(lab_explain::chain(world, log, event.id));
     }
     black_box((hosts::hosts(world), hosts::networks(world), vm::vms(world), roles::roles(world)));
     black_box((cluster::cluster(world), storage::arrays(world), san::hosts(world), san::volumes(world)));

@@ -76,7 +76,7 @@ pub fn availability(world: &World, log: &Log<Record<Event>>, now: SimTime) -> Ve
 }
 
 /// A ledger with only the account of this VM.
-pub(crate) fn of_vm(world: &World, log: &Log<Record<Event>>, vm: VmId) -> Ledger {
+pub fn of_vm(world: &World, log: &Log<Record<Event>>, vm: VmId) -> Ledger {
     let mut ledger = Ledger::only(vm);
     ledger.catch_up(world, log);
     ledger

@@ -7,7 +7,7 @@ use lab_world::cloud::{Cloud, CloudEvent, Gap, Subject};
 use lab_world::{Event, World};
 
 pub use crate::describe::cloud::{host_id, name_of};
-use crate::explain::{self, EventView};
+use crate::events::{self, EventView};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Belief {
@@ -85,9 +85,9 @@ fn host_state(world: &World, host: HostId) -> &'static str {
 
 /// The server's log, the oldest line first.
 pub fn log<'a>(world: &'a World, log: &'a Log<Record<Event>>) -> impl DoubleEndedIterator<Item = Line> {
-    log.iter().filter(|record| !explain::is_hidden(log, record)).filter_map(|record| {
+    log.iter().filter(|record| !events::is_hidden(log, record)).filter_map(|record| {
         let Event::Cloud(event) = &record.event else { return None };
-        log_source(event).map(|(level, class)| Line { level, class, event: explain::view(world, record) })
+        log_source(event).map(|(level, class)| Line { level, class, event: events::view(world, record) })
     })
 }
 
@@ -136,5 +136,5 @@ pub fn failure(world: &World, log: &Log<Record<Event>>, at: u32) -> Option<Strin
     });
     let unknown =
         || format!("The job for {} failed: its host did not answer, or could not finish it.", instance.name);
-    Some(cause.flatten().map_or_else(unknown, |record| explain::sentence(world, &record.event)))
+    Some(cause.flatten().map_or_else(unknown, |record| events::sentence(world, &record.event)))
 }

@@ -4,15 +4,16 @@ mod health;
 mod partitions;
 mod witness;
 
+pub(crate) use health::is_stopped;
+pub use health::unheard_nodes;
 pub use health::{Standstill, standstill, trouble};
-pub(crate) use health::{is_stopped, unheard_nodes};
 use lab_cluster::{ClusterService, Database, Reason, Witness, WitnessHealth};
 use lab_units::{HostId, Name, NodeId, NodeSet, Votes};
 use lab_world::state::Power;
 use lab_world::upkeep::Stage;
 use lab_world::{Command, Refusal, World};
 pub use partitions::{Partition, Standing, Vote, partitions};
-pub(crate) use witness::is_lost_witness_replaced;
+pub use witness::is_lost_witness_replaced;
 pub use witness::{witness_holder, witness_to_start};
 
 use crate::hosts::{NodeStatus, node_state};

@@ -13,7 +13,7 @@ use lab_world::upkeep::edit::Edit;
 use lab_world::upkeep::{Upkeep, VmChange};
 use lab_world::{Command, Event, World};
 
-use crate::explain;
+use crate::events;
 use crate::object::ObjectRef;
 
 /// The object on which a command takes effect once time passes. `None` if it takes effect at once.
@@ -166,7 +166,7 @@ pub fn last_command_failure(session: &Session) -> Option<(EventId, String)> {
     };
     (is_failure(session.world(), &found.event) && is_own()).then(|| {
         let fact = without_destination(session, &last.command, &found.event)
-            .unwrap_or_else(|| explain::sentence(session.world(), &found.event));
+            .unwrap_or_else(|| events::sentence(session.world(), &found.event));
         (found.id, format!("{fact} {}", remedy_for(session, &found.event)))
     })
 }

@@ -3,7 +3,7 @@
 use lab_kernel::{Log, Record, SimTime};
 use lab_world::{Event, World};
 
-use crate::explain;
+use crate::events;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Found {
@@ -90,7 +90,7 @@ fn differing(event: &TimedSentence, found: Found) -> Differing {
 /// The events after the first `shared` ones, sorted by sentence and then by time.
 fn sorted_sentences(side: Side<'_>, shared: usize, until: SimTime) -> Vec<TimedSentence> {
     let describe = |record: &Record<Event>| TimedSentence {
-        sentence: explain::sentence(side.world, &record.event),
+        sentence: events::sentence(side.world, &record.event),
         time: record.time,
     };
     let mut events: Vec<TimedSentence> =

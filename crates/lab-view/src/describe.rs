@@ -3,7 +3,7 @@
 //! A sentence is a template. `{vm}` stands for the field `vm`, and `{who}` for the reporter. It is filled in only when
 //! somebody reads it, because most readers of the log want the fields alone.
 
-pub(crate) mod cloud;
+pub mod cloud;
 mod cluster;
 pub(crate) mod decision;
 mod edit;
@@ -11,7 +11,7 @@ mod events;
 mod guest;
 pub(crate) mod hardware;
 pub(crate) mod networks;
-pub(crate) mod spaces;
+pub mod spaces;
 mod upkeep;
 pub(crate) mod value;
 
@@ -22,7 +22,7 @@ use crate::record::Entry;
 use value::Value;
 
 /// The record, the sentence and the rule of one event.
-pub(crate) struct Description<'a> {
+pub struct Description<'a> {
     world: &'a World,
     pub(crate) entry: Entry,
     /// Values that the sentence and the rule need, but that are not part of the stable record.
@@ -33,7 +33,7 @@ pub(crate) struct Description<'a> {
 }
 
 /// Describes an event. `world` must be focused on the event's cluster.
-pub(crate) fn describe<'a>(world: &'a World, event: &Event) -> Description<'a> {
+pub fn describe<'a>(world: &'a World, event: &Event) -> Description<'a> {
     let plain = events::describe(world, event);
     match crate::converged::hooks_for(world) {
         Some(hooks) => (hooks.reword)(plain, event),
@@ -60,13 +60,13 @@ impl<'a> Description<'a> {
     }
 
     /// Adds a value that only the templates use.
-    pub(crate) fn detail(mut self, key: &'static str, value: &dyn Value) -> Self {
+    pub fn detail(mut self, key: &'static str, value: &dyn Value) -> Self {
         self.details.push((key, value.text(self.world)));
         self
     }
 
     /// Sets the template of the sentence.
-    pub(crate) fn text(self, sentence: &'static str) -> Self {
+    pub fn text(self, sentence: &'static str) -> Self {
         Self { sentence, ..self }
     }
 
@@ -81,19 +81,19 @@ impl<'a> Description<'a> {
     }
 
     /// Sets the rule that applied.
-    pub(crate) fn rule(self, citation: &'static str, template: &'static str) -> Self {
+    pub fn rule(self, citation: &'static str, template: &'static str) -> Self {
         Self { rule: Some((citation, template)), ..self }
     }
 
-    pub(crate) fn sentence(&self) -> String {
+    pub fn sentence(&self) -> String {
         self.fill(self.sentence)
     }
 
-    pub(crate) fn citation(&self) -> Option<&'static str> {
+    pub fn citation(&self) -> Option<&'static str> {
         self.rule.map(|(citation, _)| citation)
     }
 
-    pub(crate) fn rule_text(&self) -> Option<String> {
+    pub fn rule_text(&self) -> Option<String> {
         self.rule.map(|(_, template)| self.fill(template))
     }
 

@@ -18,7 +18,7 @@ use crate::object::ObjectRef;
 use crate::service::contrast::WATCHED;
 use crate::text::span;
 use crate::vm::{VmState, vm_state};
-use crate::{explain, moves};
+use crate::{events, moves};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Proof {
@@ -202,7 +202,7 @@ impl Proving {
             let mut events = copy.log().iter_from(self.lab.log().len()).map(|record| &record.event);
             let sentence = events.find(|event| is_failure(copy.world(), event)).map_or_else(
                 || format!("{headline} It has not arrived after {}.", span(WATCHED)),
-                |event| format!("{} {}", explain::sentence(copy.world(), event), remedy_for(&copy, event)),
+                |event| format!("{} {}", events::sentence(copy.world(), event), remedy_for(&copy, event)),
             );
             sentence.trim_end().to_owned()
         };

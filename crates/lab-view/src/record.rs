@@ -73,7 +73,7 @@ pub(crate) fn network_names(world: &World, networks: &[NetworkId]) -> String {
 }
 
 /// The host that is this node, or was until its eviction or the end of its cluster. The log still mentions it.
-pub(crate) fn host_of_or_former(world: &World, node: NodeId) -> Option<HostId> {
+pub fn host_of_or_former(world: &World, node: NodeId) -> Option<HostId> {
     let former = || match world.cluster() {
         Some(cluster) => Some(cluster.former.get(&node)?.0),
         None => world.former_nodes.get(&node).copied(),
@@ -82,7 +82,7 @@ pub(crate) fn host_of_or_former(world: &World, node: NodeId) -> Option<HostId> {
 }
 
 /// The cluster of which a machine is a node, or was until it was evicted.
-pub(crate) fn cluster_of_reporter(world: &World, host: HostId) -> Option<ClusterId> {
+pub fn cluster_of_reporter(world: &World, host: HostId) -> Option<ClusterId> {
     world
         .cluster_of(host)
         .or_else(|| world.find_cluster(&|cluster| cluster.former.values().any(|(was, _)| *was == host)))

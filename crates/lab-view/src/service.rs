@@ -93,7 +93,7 @@ pub struct Downtime {
 }
 
 /// A cause shorter than this is only a message in transit between two nodes, and is not reported.
-pub(crate) const MIN_REPORTED: SimDuration = SimDuration::from_millis(20);
+pub const MIN_REPORTED: SimDuration = SimDuration::from_millis(20);
 
 impl Downtime {
     /// The outages as they were logged, from position `from` on.
@@ -159,17 +159,17 @@ impl Downtime {
     }
 }
 
-pub(crate) fn down_sentence(name: &Name, Outage { cause, percent }: Outage) -> String {
+pub fn down_sentence(name: &Name, Outage { cause, percent }: Outage) -> String {
     format!("{}: {}.", down_clause(name, percent), cause_clause(cause))
 }
 
-pub(crate) fn down_clause(name: &Name, percent: u32) -> String {
+pub fn down_clause(name: &Name, percent: u32) -> String {
     let whom = if percent < 100 { format!(" {percent} % of its clients") } else { String::new() };
     format!("{name} does not answer{whom}")
 }
 
 /// The running machines on which a service has ended, if no cluster manages that service or monitors it in their VMs.
-pub(crate) fn left_stopped_on(world: &World, service: &Service) -> impl Iterator<Item = HostId> {
+pub fn left_stopped_on(world: &World, service: &Service) -> impl Iterator<Item = HostId> {
     service.spec.machines.iter().copied().filter(|host| {
         let vm = world.vm_of(*host).map(|vm| &world.vms[vm]);
         world.hosts[*host].power == Power::On

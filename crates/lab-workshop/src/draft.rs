@@ -5,13 +5,13 @@ mod form;
 use std::cell::LazyCell;
 use std::cmp::Reverse;
 
+use lab_explain::last_repaired_failure;
 use lab_lessons::selftest::{self, is_met_by_waiting};
 use lab_lessons::{Lesson, LessonError};
 use lab_session::Session;
 use lab_session::link::{Recipe, Sharing};
 use lab_shell::scenario;
 use lab_text::powershell::quoted;
-use lab_view::story::last_repaired_failure;
 use serde::{Deserialize, Serialize};
 
 pub use self::form::in_form;

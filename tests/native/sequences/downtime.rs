@@ -1,10 +1,10 @@
 //! Downtime is read from the log, but the simulator knows the truth. In random nights they are compared.
 
 use lab_cluster::GroupState;
+use lab_explain::stalled_vms;
 use lab_session::Session;
 use lab_units::VmId;
 use lab_view::availability::{Ledger, Reason};
-use lab_view::story::stalled_vms;
 use lab_world::World;
 use lab_world::fault::FaultTarget;
 

@@ -6,12 +6,12 @@
 use std::collections::BTreeMap;
 use std::io::Write as _;
 
+use lab_explain::{Explanation, Impact, State, impact_of, impacts, why};
 use lab_kernel::{Rng, SimDuration};
 use lab_session::explore::possible_failures;
 use lab_session::{Session, Start};
 use lab_units::WindowsVersion;
 use lab_view::availability::{Ledger, Reason};
-use lab_view::story::{Explanation, Impact, State, impact_of, impacts, why};
 use lab_world::Command;
 use lab_world::preset::Preset;
 

@@ -1,12 +1,12 @@
 //! The row under the picture says what is true now, and its button leads back to a healthy lab.
 
 use expect_test::expect_file;
+use lab_explain::{Summary, repair, stalled_vms};
 use lab_kernel::SimDuration;
 use lab_session::{Session, Start};
 use lab_shell::Shell;
 use lab_view::availability::{Ledger, Reason};
 use lab_view::mark::Mark;
-use lab_view::story::{Summary, repair, stalled_vms};
 use lab_world::preset::Preset;
 use lab_world::state::InstanceState;
 
@@ -206,9 +206,9 @@ fn a_resume_is_not_blamed_for_a_drive_that_was_slow_before_the_lesson() {
     Shell::new().run(start, &mut session);
     let mut lesson = session.frozen();
     Shell::new().run("Resume-ClusterNode N2; Wait-Lab 11m", &mut lesson);
-    let is_lack = |event| lab_view::explain::sentence(lesson.world(), event).contains("lacks some copies");
+    let is_lack = |event| lab_view::events::sentence(lesson.world(), event).contains("lacks some copies");
     let lack = lesson.log().iter().rfind(|it| is_lack(&it.event)).expect("the drive has missed writes");
-    let cause = lab_view::story::why(&lesson, lack.id).expect("it is in the log").cause;
+    let cause = lab_explain::why(&lesson, lack.id).expect("it is in the log").cause;
     assert!(cause.contains("WP0002 of N1 answered too late") && !cause.contains("resumed"), "{cause}");
 }
 

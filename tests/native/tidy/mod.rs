@@ -17,7 +17,7 @@ mod walls;
 use source::{Source, root, rust_files, text_files};
 
 /// Crates whose answers must be the same on every machine.
-const CORE: [&str; 12] = [
+const CORE: [&str; 13] = [
     "lab-text",
     "lab-kernel",
     "lab-units",
@@ -30,6 +30,7 @@ const CORE: [&str; 12] = [
     "lab-session",
     "lab-design",
     "lab-view",
+    "lab-explain",
 ];
 
 /// The entries allowed at the top of the repository, apart from dot-files.

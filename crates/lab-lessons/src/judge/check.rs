@@ -10,10 +10,10 @@ use lab_shell::help::quoted;
 use lab_shell::{ErrorRecord, Outcome, Value};
 use lab_units::{HostId, Name, VmId};
 use lab_view::availability::Ledger;
+use lab_view::proof;
 use lab_view::service::contrast::WATCHED;
 use lab_view::text::span;
 use lab_view::vm::{VmState, vm_state};
-use lab_view::{proof, story};
 use lab_world::fault::{Fault, FaultTarget};
 use lab_world::{Command, World};
 
@@ -204,7 +204,7 @@ impl<'a> Checker<'a> {
             Clause::Reached(name) => check_reached(copy, name).and_then(|()| {
                 let later =
                     self.after_stall(copy, Some(name)).map_or(Ok(()), |later| check_reached(&later, name));
-                later.map_err(|_| story::stalled(world).unwrap_or_default())
+                later.map_err(|_| lab_explain::stalled(world).unwrap_or_default())
             }),
             Clause::Movable(name, host) => self.check_movable(line, name, host, copy)?,
             Clause::Drainable(host) => self.check_drainable(line, host, copy)?,

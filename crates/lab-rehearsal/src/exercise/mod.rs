@@ -6,7 +6,7 @@ use lab_cluster::ClusterEvent;
 use lab_import::story::RootCause;
 use lab_kernel::{Rng, SimDuration, SimTime};
 use lab_session::{Session, Start};
-use lab_view::explain::sentence;
+use lab_view::events::sentence;
 use lab_world::event::{Level, VmStop};
 use lab_world::preset::Preset;
 use lab_world::{Command, Event, World};

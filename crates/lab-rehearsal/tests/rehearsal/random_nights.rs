@@ -4,6 +4,7 @@
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
+use lab_explain::{Impact, Part, impacts, why};
 use lab_import::Findings;
 use lab_import::story::{Cause, Confidence, Harm, RootCause, incidents};
 use lab_kernel::{Rng, SimDuration, SimTime};
@@ -11,7 +12,6 @@ use lab_session::Session;
 use lab_session::explore::possible_failures;
 use lab_shell::Shell;
 use lab_view::availability::Ledger;
-use lab_view::story::{Impact, Part, impacts, why};
 use lab_world::fault::{Fault, FaultTarget};
 use lab_world::{Command, World};
 

@@ -111,7 +111,7 @@ impl<'i> Invocation<'i> {
             for failed in lab_view::vm::failed_saves(self.session(), events) {
                 self.warn(failed);
             }
-            for missed in lab_view::story::missed_faults(self.session(), events) {
+            for missed in lab_explain::missed_faults(self.session(), events) {
                 self.warn(format!("{missed} Clear-LabFault cancels it."));
             }
             super::windows::system::tasks::check_triggers(&mut self);

@@ -645,7 +645,7 @@ fn a_pulled_storage_cable_and_its_detour_concern_the_cluster_of_the_host() {
     let events = session.log().iter().skip(session.events_at_origin()).map(|it| &it.event);
     let concerned: Vec<Vec<bool>> = events
         .filter(|it| matches!(it, Event::FaultInjected(_) | Event::CsvModeChanged { .. }))
-        .map(|it| world.clusters.ids().map(|id| lab_view::explain::concerns_cluster(world, it, id)).collect())
+        .map(|it| world.clusters.ids().map(|id| lab_view::events::concerns_cluster(world, it, id)).collect())
         .collect();
     assert_eq!(concerned, [[true, false]; 2]);
 }

@@ -1,5 +1,6 @@
 //! Whoever injects a fault sees it in the picture and in the tree.
 
+use lab_explain::Summary;
 use lab_session::Session;
 use lab_stage::build::{Focus, scene};
 use lab_stage::scene::{FlowKind, Ping, Scene};
@@ -7,7 +8,6 @@ use lab_units::{HostId, LunId, VmId};
 use lab_view::availability::Ledger;
 use lab_view::mark::{HANDED_OVER, Mark, object_mark};
 use lab_view::object::ObjectRef;
-use lab_view::story::Summary;
 use lab_world::fault::{self, FaultTargetKind};
 
 use crate::consistency::check_marks;

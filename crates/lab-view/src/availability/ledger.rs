@@ -111,7 +111,7 @@ impl Ledger {
     }
 
     /// As [`Self::reasons`] and with all their outages, but only the VMs with a span that lasts beyond `since`.
-    pub(crate) fn spans_since(
+    pub fn spans_since(
         &self,
         since: SimTime,
         now: SimTime,
@@ -126,7 +126,7 @@ impl Ledger {
     }
 
     /// The spans in which one VM was down, and why it is down at `now`. A stall that the VM survived is not among them.
-    pub(crate) fn outages_of(&self, vm: VmId, now: SimTime) -> Option<(Vec<Span>, Option<Reason>)> {
+    pub fn outages_of(&self, vm: VmId, now: SimTime) -> Option<(Vec<Span>, Option<Reason>)> {
         self.vms.get(&vm).map(|account| (account.outages_at(now), account.reason_at(now)))
     }
 

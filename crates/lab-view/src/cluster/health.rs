@@ -86,7 +86,7 @@ fn hear_each_other(world: &World, a: HostId, b: HostId) -> bool {
 }
 
 /// The node that answers, and the nodes that are on but have no network to it.
-pub(crate) fn unheard_nodes(world: &World) -> Option<(HostId, Vec<HostId>)> {
+pub fn unheard_nodes(world: &World) -> Option<(HostId, Vec<HostId>)> {
     let here = world.answering()?;
     let on =
         world.node_hosts().filter(|host| world.hosts[*host].power == Power::On && !world.is_paused(*host));

@@ -5,7 +5,7 @@ use lab_units::{ClusterId, HostId};
 use lab_world::World;
 
 /// Whether the cluster was given another witness, or none, after it had lost this one.
-pub(crate) fn is_lost_witness_replaced(world: &World, cluster: ClusterId) -> bool {
+pub fn is_lost_witness_replaced(world: &World, cluster: ClusterId) -> bool {
     let present = world.about(Some(cluster)).configured_witness();
     world.lost_witnesses.get(&cluster).is_some_and(|lost| Some(*lost) != present)
 }

@@ -31,7 +31,7 @@ pub struct Candidate {
 #[must_use]
 pub fn behind(world: &World, event: &Event) -> Option<(GroupId, Choice)> {
     let (group, placement) = placement_in(event)?;
-    Some((group, table(&world.about(crate::explain::cluster_of(world, event)), placement?)))
+    Some((group, table(&world.about(crate::events::cluster_of(world, event)), placement?)))
 }
 
 fn placement_in(event: &Event) -> Option<(GroupId, Option<&Placement>)> {
@@ -51,7 +51,7 @@ fn placement_in(event: &Event) -> Option<(GroupId, Option<&Placement>)> {
 pub fn last(world: &World, log: &Log<Record<Event>>, group: GroupId) -> Option<Choice> {
     let record =
         log.iter().rev().find(|record| placement_in(&record.event).is_some_and(|(its, _)| its == group))?;
-    behind(world, &record.event).filter(|_| !crate::explain::is_hidden(log, record)).map(|(_, choice)| choice)
+    behind(world, &record.event).filter(|_| !crate::events::is_hidden(log, record)).map(|(_, choice)| choice)
 }
 
 /// Where a group would go if it had to leave its owner now; `None` while the cluster has no leader.

@@ -14,7 +14,7 @@ const REPORTS: &str =
 /// The port on which the agent listens (S4-38).
 const AGENT_PORT: u32 = 8250;
 
-pub(crate) fn subject(event: &CloudEvent) -> Option<Subject> {
+pub fn subject(event: &CloudEvent) -> Option<Subject> {
     Some(match event {
         CloudEvent::Wrong(subject) | CloudEvent::Right(subject, _) => *subject,
         CloudEvent::Refused(at, _)

@@ -157,14 +157,14 @@ pub(super) fn describe<'a>(world: &'a World, event: &Event) -> Description<'a> {
         Event::FaultInjected(fault) => of_fault("FaultInjected", fault).text(fault.kind().happened),
         Event::FaultCleared(fault) => of_fault("FaultCleared", fault)
             .detail("title", &fault.kind().title)
-            .text(crate::story::cleared_sentence(*fault)),
+            .text(crate::repair_label::cleared_sentence(*fault)),
         Event::FaultDisarmed(fault) => of_fault("FaultDisarmed", fault)
             .detail("title", &fault.kind().title)
             .text("The planned failure '{title}' was cancelled for {it}."),
         Event::FaultsArmed { at, count } => new("FaultsArmed")
             .field("at", &at.to_string())
             .field("faults", count)
-            .detail("moment", &crate::explain::moment_words(*at))
+            .detail("moment", &crate::events::moment_words(*at))
             .text("Failures planned for {moment} of a migration: {faults}."),
 
         // Arrays and the paths to them

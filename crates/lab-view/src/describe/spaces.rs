@@ -6,7 +6,7 @@ use lab_world::spaces::{Detached, DriveId, DriveState, Event, JobKind, PoolState
 
 use super::Description;
 
-pub(crate) fn describe<'a>(world: &'a World, event: &Event) -> Description<'a> {
+pub fn describe<'a>(world: &'a World, event: &Event) -> Description<'a> {
     let new = |name| Description::new(world, name);
     let of_drive = |name, drive: &DriveId| {
         new(name).field("drive", &drive.serial_number()).detail("it", &drive_name(world, *drive))
@@ -65,7 +65,7 @@ pub(crate) fn describe<'a>(world: &'a World, event: &Event) -> Description<'a> {
     }
 }
 
-pub(crate) fn drive_name(world: &World, id: DriveId) -> String {
+pub fn drive_name(world: &World, id: DriveId) -> String {
     let host =
         world.spaces().and_then(|spaces| spaces.drives.get(id.0 as usize)).map(|it| world.host_name(it.host));
     format!("{} of {}", id.serial_number(), host.unwrap_or("?".into()))

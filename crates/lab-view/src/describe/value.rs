@@ -12,7 +12,7 @@ use lab_world::fault::FaultTarget;
 use crate::record::{node_name, node_names, target_name};
 use crate::text::span;
 
-pub(crate) trait Value {
+pub trait Value {
     fn text(&self, world: &World) -> String;
 }
 

@@ -106,3 +106,15 @@ pub fn drive_mark(world: &World, spaces: &Spaces, drive: &Drive) -> (Mark, &'sta
 pub fn lacks_copies(drive: &Drive, volume: &Volume) -> bool {
     volume.tiers.iter().map(|tier| tier.run(drive.id)).any(|run| run.stale + run.unwritten > 0)
 }
+
+pub fn trouble(world: &World) -> Option<&'static str> {
+    let own = world.spaces().filter(|_| world.spaces_cluster() == Some(world.cluster_id()))?;
+    worst(own).map(|_| "A volume is not healthy.")
+}
+
+/// The volume that is worst off, of those that are not healthy.
+pub fn worst(spaces: &Spaces) -> Option<&Volume> {
+    let sick =
+        spaces.volumes.iter().filter(|it| !it.is_stopped && spaces.volume_state(it) != VolumeState::Ok);
+    sick.min_by_key(|it| (it.is_history(), spaces.volume_state(it).is_online(), spaces.spare_copies(it)))
+}

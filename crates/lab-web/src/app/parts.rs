@@ -140,6 +140,7 @@ fn with_late<T>(entry: T) -> T {
     lab_world::converged::install();
     lab_view::spaces::install();
     lab_view::converged::install();
+    lab_explain::install();
     lab_stage::install_spaces();
     lab_stage::install_converged();
     entry

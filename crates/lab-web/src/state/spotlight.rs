@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use lab_kernel::{Advance, EventId, SimTime};
 use lab_session::Session;
-use lab_view::explain::objects_of;
+use lab_view::events::objects_of;
 use lab_world::Event;
 use yew::hook;
 

@@ -7,7 +7,6 @@ use lab_kernel::{SimDuration, SimTime};
 use lab_session::Session;
 use lab_view::availability::{Cause, Ledger, Span};
 use lab_view::service::Downtime;
-use lab_view::story;
 use lab_view::text::span;
 use lab_world::event::VmStop;
 use lab_world::timing::DISK_TIMEOUT;
@@ -116,7 +115,7 @@ impl Checker<'_> {
         let world = lab.world();
         // A service may depend on any VM.
         let named = name.and_then(|name| world.vms.ids().find(|vm| world.vms[*vm].name.is(name)));
-        if !story::stalled_vms(world).any(|vm| named.is_none_or(|it| it == vm)) {
+        if !lab_explain::stalled_vms(world).any(|vm| named.is_none_or(|it| it == vm)) {
             return None;
         }
         let mut later = lab.clone();

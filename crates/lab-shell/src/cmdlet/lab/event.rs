@@ -1,12 +1,12 @@
 //! The events of a run, and their causes.
 
 use lab_cluster::ClusterEvent;
+use lab_explain::{NamedAnswer, Timeline, why_named_in, why_numbered};
 use lab_kernel::{EventId, SimTime};
 use lab_script::format::view::Shape;
 use lab_units::ClusterId;
-use lab_view::explain::{EventView, is_about, view};
+use lab_view::events::{EventView, is_about, view};
 use lab_view::rules::anchor;
-use lab_view::story::{NamedAnswer, Timeline, why_named_in, why_numbered};
 use lab_world::Event;
 use lab_world::admin::CLUSTER_ADDRESS;
 
@@ -48,8 +48,8 @@ fn get_event(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         .rev()
         .take_while(|record| record.time >= since)
         .inspect(|_| looked_at += 1)
-        .filter(|record| fits(&record.event) && !lab_view::explain::is_hidden(session.log(), record))
-        .filter(|record| cluster.is_none() || lab_view::explain::cluster_of(world, &record.event) == cluster)
+        .filter(|record| fits(&record.event) && !lab_view::events::is_hidden(session.log(), record))
+        .filter(|record| cluster.is_none() || lab_view::events::cluster_of(world, &record.event) == cluster)
         .take(newest)
         .map(|record| object(&view(world, record)))
         .collect();

@@ -1,9 +1,9 @@
 //! The story's row after the failures that the toolbar suggests.
 
+use lab_explain::{Repair, repair};
 use lab_kernel::SimDuration;
 use lab_units::{HostId, LunId};
 use lab_view::availability::Ledger;
-use lab_view::story::{Repair, repair};
 use lab_world::Command;
 
 use crate::features::story::summary;
@@ -265,7 +265,7 @@ fn why_explains_what_held_an_updating_run_back() {
     let pinned = "Get-ClusterResource 'Virtual Machine SQL1' | Set-ClusterOwnerNode -Owners HV1";
     let lab = after_script(&format!("two-node-csv -Era 2022; {pinned}; Invoke-CauRun -Force"));
     let event = summary(&lab, &mut Ledger::default()).event.and_then(|id| lab.session.event(id));
-    let words = lab_view::explain::sentence(lab.session.world(), &event.expect("it is logged").event);
+    let words = lab_view::events::sentence(lab.session.world(), &event.expect("it is logged").event);
     assert!(words.starts_with("The updating run could not drain HV1, and"), "{words}");
 }
 
@@ -350,7 +350,7 @@ fn after_a_planned_restart_why_is_not_about_missed_heartbeats() {
     lab.session.submit(Command::Restart(HostId(1))).expect("it can be done");
     lab.session.advance_by(SimDuration::from_secs(300));
     let event = summary(&lab, &mut Ledger::default()).event.expect("there is one");
-    let answer = lab_view::story::why(&lab.session, event).expect("it is explained");
+    let answer = lab_explain::why(&lab.session, event).expect("it is explained");
     assert!(answer.cause.contains("restarted HV2"), "{}", answer.cause);
     assert!(answer.steps.iter().all(|it| !it.event.sentence.contains("heard nothing")), "{:?}", answer.steps);
 }

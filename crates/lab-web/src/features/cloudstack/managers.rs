@@ -1,7 +1,7 @@
 //! The same moment on the screens of both managers.
 
 use lab_cloud::{Call, Instance, State, Verb, internal_name};
-use lab_view::explain::{self, EventView};
+use lab_view::events::{self, EventView};
 use lab_view::roles::{priority_word, roles};
 use lab_view::text::clock;
 use lab_world::Command;
@@ -95,7 +95,7 @@ impl Draw<'_> {
             .collect();
         let recent = log.iter_from(self.lab.session.events_at_origin()).rev();
         let events =
-            recent.filter_map(|it| Some((it.event.filing().id?.to_string(), explain::view(world, it))));
+            recent.filter_map(|it| Some((it.event.filing().id?.to_string(), events::view(world, it))));
         html! {
             <section class="card">
                 <h2>{ "Failover Cluster Manager" }<span class="quiet small">{ format!(" · {}", cluster.name) }</span></h2>

@@ -67,7 +67,7 @@ pub(crate) fn details(session: &Session, object: ObjectRef) -> Option<Details> {
     details.lists.retain(|list| !list.rows.is_empty());
     details.lists.iter_mut().for_each(|list| list.read_states(session));
     if let Some(wait) = object.role(world).and_then(|group| world.group(group)?.waits) {
-        details.properties.insert(0, ("Held back", capitalize(lab_view::explain::wait_words(wait))));
+        details.properties.insert(0, ("Held back", capitalize(lab_view::events::wait_words(wait))));
     }
     Some(details)
 }

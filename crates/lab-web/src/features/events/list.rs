@@ -1,7 +1,7 @@
 //! Events as rows of a windowed table.
 
 use lab_session::Session;
-use lab_view::explain::{self, EventView};
+use lab_view::events::{self, EventView};
 use lab_view::text::clock;
 use yew::prelude::*;
 
@@ -75,7 +75,7 @@ fn cells(row: &EventRow, onwhy: &Callback<u64>) -> Html {
 
 /// The event at a place of the log.
 pub(crate) fn row(session: &Session, at: usize) -> Option<EventRow> {
-    session.log().get(at).map(|record| event_row(&explain::view(session.world(), record)))
+    session.log().get(at).map(|record| event_row(&events::view(session.world(), record)))
 }
 
 fn event_row(event: &EventView) -> EventRow {

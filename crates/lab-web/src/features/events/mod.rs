@@ -14,7 +14,7 @@ use crate::state::ui::{Dialog, UiState};
 
 /// The log indexes of this cluster's visible events; `None` if that is the whole log.
 fn places_of(session: &Session, cluster: Option<ClusterId>) -> Option<Vec<usize>> {
-    use lab_view::explain::{concerns_cluster, is_hidden};
+    use lab_view::events::{concerns_cluster, is_hidden};
     let shown = session.log().iter().filter(|it| !is_hidden(session.log(), it));
     let its = shown.filter(|it| cluster.is_none_or(|id| concerns_cluster(session.world(), &it.event, id)));
     (cluster.is_some() || session.is_frozen()).then(|| its.map(|record| record.id.0 as usize).collect())

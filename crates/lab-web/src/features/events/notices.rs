@@ -4,7 +4,7 @@ use lab_cluster::Order;
 use lab_kernel::Record;
 use lab_session::Session;
 use lab_view::command::{is_failure, remedy_for};
-use lab_view::explain::{self, EventView};
+use lab_view::events::{self, EventView};
 use lab_world::{Command, Event};
 use yew::prelude::*;
 
@@ -104,7 +104,7 @@ fn failure(session: &Session, from: usize) -> Option<EventView> {
         Event::VmStartFailed { vm, .. } if started.contains(&vm) => false,
         _ => is_failure(session.world(), &record.event),
     })?;
-    Some(explain::view(session.world(), found))
+    Some(events::view(session.world(), found))
 }
 
 #[cfg(test)]

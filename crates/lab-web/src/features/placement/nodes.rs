@@ -4,7 +4,7 @@ use lab_cluster::{ClusterEvent, Decision, Property, rules};
 use lab_kernel::{Record, SimTime};
 use lab_units::HostId;
 use lab_view::cluster::{NodeRow, cluster};
-use lab_view::explain;
+use lab_view::events;
 use lab_view::text::clock;
 use lab_view::versions::year;
 use lab_world::Event;
@@ -82,7 +82,7 @@ impl Draw<'_> {
         let log = self.lab.session.log();
         let moves = log.iter().rev().filter(|record| {
             matches!(record.event, Event::Cluster { note: ClusterEvent::Role(group, Decision::Balanced(_)), .. }
-                if self.database.groups.get(&group).is_some() && !explain::is_hidden(log, record))
+                if self.database.groups.get(&group).is_some() && !events::is_hidden(log, record))
         });
         let moves: Vec<Html> = moves.take(MAX_MOVES).map(|record| self.balanced(record)).collect();
         let body = html! {
@@ -102,7 +102,7 @@ impl Draw<'_> {
         let onpress = Callback::from(move |()| ui.write(|ui| ui.dialog = Some(Dialog::Why(serial))));
         html! {
             <li>
-                <p><span class="quiet">{ clock(record.time) }</span>{ " " }{ explain::sentence(self.world, &record.event) }</p>
+                <p><span class="quiet">{ clock(record.time) }</span>{ " " }{ events::sentence(self.world, &record.event) }</p>
                 { Button { class: "why", ..Button::text("Why?", onpress) }.html() }
             </li>
         }

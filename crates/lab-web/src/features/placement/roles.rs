@@ -1,7 +1,7 @@
 //! The cards about roles: the choice of a node for one of them, and those that are held back.
 
 use lab_view::choice::{Choice, last, next};
-use lab_view::explain::wait_words;
+use lab_view::events::wait_words;
 use yew::prelude::*;
 
 use super::{Draw, card};

@@ -1,11 +1,11 @@
 //! A run as a report to read, and as series of numbers for other programs.
 
+use lab_explain::Story;
 use lab_text::csv;
 use lab_text::markdown::{code_cell, escape};
 use lab_view::availability::{AvailabilityView, Cause, Ledger};
-use lab_view::explain;
+use lab_view::events;
 use lab_view::migration::{self, MigrationView};
-use lab_view::story::Story;
 use lab_view::text::clock;
 
 use crate::state::lab::Lab;
@@ -80,8 +80,8 @@ fn json_string(words: &str) -> String {
 /// Every event up to now.
 pub(super) fn events(lab: &Lab) -> Series {
     let (world, log) = (lab.session.world(), lab.session.log());
-    let rows = log.iter().filter(|record| !explain::is_hidden(log, record)).map(|record| {
-        let event = explain::view(world, record);
+    let rows = log.iter().filter(|record| !events::is_hidden(log, record)).map(|record| {
+        let event = events::view(world, record);
         vec![
             Value::Number(event.time.as_nanos()),
             text(clock(event.time)),
@@ -186,7 +186,7 @@ pub(super) fn markdown(lab: &Lab) -> String {
     out += "\n## What happened\n\n";
     let log = session.log();
     let notable = (session.events_at_origin()..log.len()).filter_map(|at| log.get(at));
-    let notable: Vec<_> = notable.map(|record| explain::view(session.world(), record)).collect();
+    let notable: Vec<_> = notable.map(|record| events::view(session.world(), record)).collect();
     out += &table(
         &["Time", "Level", "Who", "What"],
         notable.len(),

@@ -1,7 +1,7 @@
 //! The phases of the story as a bar.
 
+use lab_explain::{End, Segment, Timing};
 use lab_kernel::{SimDuration, SimTime};
-use lab_view::story::{End, Segment, Timing};
 use lab_view::text::span;
 use yew::prelude::*;
 

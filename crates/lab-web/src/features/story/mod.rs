@@ -6,9 +6,9 @@ mod bar;
 use std::rc::Rc;
 use std::time::Duration;
 
+use lab_explain::{Repair, Summary, repair};
 use lab_kernel::SimTime;
 use lab_view::availability::Ledger;
-use lab_view::story::{Repair, Summary, repair};
 use lab_world::{Command, World};
 use web_sys::Element;
 use yew::prelude::*;

@@ -4,11 +4,12 @@ mod steps;
 
 use std::rc::Rc;
 
+use lab_explain::Step;
+use lab_explain::{Explanation, why};
 use lab_kernel::EventId;
 use lab_session::Session;
 use lab_view::choice::{Choice, behind};
-use lab_view::explain::{Step, sentence};
-use lab_view::story::{Explanation, why};
+use lab_view::events::sentence;
 use yew::prelude::*;
 
 use self::steps::Steps;

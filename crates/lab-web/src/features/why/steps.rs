@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use lab_kernel::{EventId, SimDuration};
-use lab_view::explain::EventView;
+use lab_view::events::EventView;
 use lab_view::text::{clock, span};
 use lab_world::event::Level;
 use yew::prelude::*;

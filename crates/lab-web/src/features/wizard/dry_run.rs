@@ -4,7 +4,7 @@ use lab_kernel::{Engine, SimDuration};
 use lab_session::Session;
 use lab_shell::mirror;
 use lab_units::event_log::Level;
-use lab_view::explain;
+use lab_view::events;
 use lab_world::refusal::{Quantity, Refusal};
 use lab_world::{Command, World};
 
@@ -94,7 +94,7 @@ fn foreseen_problem(copy: &Engine<World>, first_event: usize, what: &str) -> Pro
     let why = events.rfind(|event| event.filing().level != Level::Information);
     Problem::new(
         format!("This would not happen within ten minutes: {what}."),
-        why.map(|event| explain::sentence(copy.model(), event)).unwrap_or_default(),
+        why.map(|event| events::sentence(copy.model(), event)).unwrap_or_default(),
     )
 }
 

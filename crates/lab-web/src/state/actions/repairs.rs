@@ -5,7 +5,7 @@ use lab_units::{ClusterId, HostId, LunId, NetworkId, VmId};
 use lab_view::cable::is_pulled_storage_cable;
 use lab_view::cluster::witness_to_start;
 use lab_view::command::of_fault_target;
-use lab_view::story::{clearing_label, repair_label};
+use lab_view::repair_label::{clearing_label, repair_label};
 use lab_world::fault::{Fault, FaultTarget};
 use lab_world::state::{InstanceState, Power, VmHome};
 use lab_world::upkeep::{NameAction, NameState, Upkeep, VmChange};

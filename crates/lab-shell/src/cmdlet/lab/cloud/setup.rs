@@ -271,7 +271,7 @@ fn add_hosts(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         .iter_from(known)
         .filter(|it| it.event.filing().level == lab_world::event::Level::Warning);
     let warnings: Vec<String> =
-        warned.map(|it| lab_view::explain::sentence(session.world(), &it.event)).collect();
+        warned.map(|it| lab_view::events::sentence(session.world(), &it.event)).collect();
     warnings.into_iter().for_each(|warning| run.warn(warning));
     Ok(())
 }

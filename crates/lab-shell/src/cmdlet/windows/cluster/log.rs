@@ -3,7 +3,7 @@
 use lab_cluster::StopReason;
 use lab_kernel::SimTime;
 use lab_script::{DateTime, TimeSpan};
-use lab_view::explain::view;
+use lab_view::events::view;
 use lab_view::text::clock;
 use lab_world::Event;
 use lab_world::admin::Key;

@@ -191,7 +191,7 @@ impl LoggedFailures {
                 Event::Cluster { note: ClusterEvent::AntiAffinityConflict(group), .. }
                     if groups.contains(group) =>
                 {
-                    let message = lab_view::explain::sentence(session.world(), &record.event);
+                    let message = lab_view::events::sentence(session.world(), &record.event);
                     let error = ErrorRecord::refusal(Category::InvalidOperation, "AffinityConflict", message);
                     self.moved = Some(
                         error

@@ -4,7 +4,7 @@ pub(crate) mod options;
 pub(super) mod role;
 
 use lab_cluster::Order;
-use lab_view::explain::sentence;
+use lab_view::events::sentence;
 use lab_view::hosts::{NodeStatus, node_state};
 use lab_world::Event;
 use lab_world::upkeep::{Obstacle, RunOptions, Stage, UpdatingRun, UpkeepEvent};

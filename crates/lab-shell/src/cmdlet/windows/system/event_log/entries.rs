@@ -7,7 +7,7 @@ use lab_cluster::{CORE_GROUP, ClusterEvent, Database, Witness};
 use lab_kernel::{EventId, Record, SimTime};
 use lab_units::{ClusterId, NodeSet, event_log as source};
 use lab_view::contacts::Contacts;
-use lab_view::explain::{cluster_of, is_hidden};
+use lab_view::events::{cluster_of, is_hidden};
 use lab_world::Event;
 use lab_world::event::{Level, VmStop};
 use lab_world::guest_os::GuestEvent;
@@ -83,7 +83,7 @@ impl Entry {
             41 => "The system has restarted without a clean shutdown.".into(),
             7_036 => format!("The Cluster Service service entered the {} state.", self.service_state()),
             6_008 => "The previous shutdown was unexpected.".into(),
-            _ => lab_view::explain::sentence(world, &self.event),
+            _ => lab_view::events::sentence(world, &self.event),
         }
     }
 }

@@ -1,7 +1,7 @@
 //! The values that an event carries, in the order of Windows (facts: events §7).
 
 use lab_cluster::{CORE_GROUP, ClusterEvent, Decision, Witness};
-use lab_view::explain::cluster_of;
+use lab_view::events::cluster_of;
 use lab_world::Event;
 use lab_world::upkeep::UpkeepEvent;
 

@@ -1,0 +1,96 @@
+//! What happened: the impact on users, its phases, what comes next, and why.
+//!
+//! [`Story`] reads the log and is cheap enough for every frame. [`why`] also replays the run without each failure, so
+//! the cause that it names is one without which the effect does not happen.
+
+mod cause;
+mod chain;
+mod copies;
+mod disk_io;
+mod drain;
+mod effect;
+mod impact;
+mod late;
+mod latest;
+mod live_migration;
+mod named;
+mod network;
+mod outage;
+mod repair;
+mod replay;
+mod segment;
+mod sentences;
+mod storage_migration;
+mod summary;
+mod why;
+
+use lab_kernel::{EventId, SimTime};
+use lab_session::Session;
+use lab_units::VmId;
+use lab_view::availability::Ledger;
+use lab_world::World;
+
+pub(crate) use cause::{AT_ONCE, Suspect};
+pub use cause::{Cause, Part};
+pub use chain::{Further, Step, chain};
+pub use impact::{Impact, Phase, State, impact_of, impacts};
+pub use lab_view::weak_point::Service;
+pub use late::install;
+pub use live_migration::missed_faults;
+pub use named::{Line, NamedAnswer, Timeline, why_named_in, why_numbered};
+pub use repair::{Repair, last_repaired_failure, repair};
+pub use segment::{End, Segment, Timing};
+pub use summary::Summary;
+pub(crate) use why::subject;
+pub use why::{Explanation, why};
+
+/// The impact on users since some moment.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Story {
+    /// The VMs and services that did not serve their users. An outage in progress counts from its start.
+    pub impacts: Vec<Impact>,
+    /// When the cluster stops waiting for a lost node.
+    pub deadline: Option<SimTime>,
+}
+
+impl Story {
+    /// The story from `since` up to now. `ledger` saves reading the log again.
+    pub fn since(session: &Session, ledger: &mut Ledger, since: SimTime) -> Self {
+        let (world, log, now) = (session.world(), session.log(), session.now());
+        let mut impacts = impacts(world, log, ledger, since, now);
+        impact::drop_members(world, &mut impacts);
+        let wait = impacts.iter().find_map(|impact| outage::wait_for_node(session, impact));
+        Self { deadline: wait.map(|wait| wait.until), impacts }
+    }
+
+    /// True if some users are not served now, although nobody asked for that.
+    pub(crate) fn is_lasting(&self) -> bool {
+        self.impacts.iter().any(|impact| impact.state.is_some_and(State::is_lost))
+    }
+
+    /// An event of the worst impact, for [`why`].
+    pub fn event(&self) -> Option<EventId> {
+        let worst = self.impacts.iter().max_by_key(|it| (it.state.is_some_and(State::is_lost), it.lost()))?;
+        worst.phases.last().map(|phase| phase.event)
+    }
+
+    /// The impacts in a few sentences, ongoing ones first; empty if there were none.
+    pub fn text(&self, world: &World) -> String {
+        let groups = sentences::by_group(world, &self.impacts);
+        groups.iter().map(sentences::Group::sentence).collect::<Vec<_>>().join(" ")
+    }
+}
+
+/// The VMs that still run, but whose disks do not answer.
+pub fn stalled_vms(world: &World) -> impl Iterator<Item = VmId> {
+    let instances = world.hosts.values().flat_map(|host| host.instances.iter());
+    instances.filter(|(_, it)| it.waiting.is_some() && it.state.runs()).map(|(vm, _)| *vm)
+}
+
+/// A sentence about the [`stalled_vms`].
+pub fn stalled(world: &World) -> Option<String> {
+    sentences::stalled(&stalled_vms(world).map(|vm| world.vms[vm].name.clone()).collect::<Vec<_>>())
+}
+
+#[cfg(test)]
+mod tests;

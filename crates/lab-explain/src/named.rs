@@ -1,0 +1,158 @@
+//! "Why?" for a thing that is given by its name: a line for each thing that happened to it, and the steps of one of them.
+
+mod entry;
+mod faults;
+mod happenings;
+mod news;
+mod outages;
+mod periods;
+mod timeline;
+
+use lab_cluster::CORE_GROUP;
+use lab_kernel::{EventId, Record};
+use lab_session::Session;
+use lab_units::{ClusterId, CsvId, HostId, Name, VmId};
+use lab_view::availability::Ledger;
+use lab_view::events::{is_hidden, sentence};
+use lab_world::event::Level;
+use lab_world::{Event, World};
+
+pub use self::entry::Line;
+pub(super) use self::entry::clock;
+use self::news::News;
+pub use self::timeline::Timeline;
+use super::why::{Explanation, Place, answer, why};
+use super::{Impact, impacts};
+
+/// What happened to a thing.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct NamedAnswer {
+    /// `None` if the sentences of `answer` tell everything. Otherwise it takes their place.
+    pub timeline: Option<Timeline>,
+    /// The explanation of the last thing that mattered.
+    pub answer: Explanation,
+}
+
+/// Explains an event for a reader who has only given its number. `None` if there is no such event.
+pub fn why_numbered(session: &Session, event: EventId) -> Option<NamedAnswer> {
+    let mut answer = why(session, event)?;
+    tell_event(session.world(), &session.event(event)?.event, &mut answer);
+    Some(NamedAnswer { timeline: None, answer })
+}
+
+/// An answer must not speak of "the event" and never say which.
+fn tell_event(world: &World, event: &Event, answer: &mut Explanation) {
+    let said = sentence(world, event);
+    if answer.speaks_of_event() && !answer.felt.contains(said.trim_end_matches('.')) {
+        answer.cause = format!("{said} {}", answer.cause);
+    }
+}
+
+/// Explains what happened to a thing. `None` if the log has nothing about it. Several clusters can have a group of the
+/// same name, such as Cluster Group; the answer is then about the group in `cluster`.
+pub fn why_named_in(session: &Session, cluster: ClusterId, name: &str) -> Option<NamedAnswer> {
+    let (world, thing) = (session.world(), Thing::named(session.world(), cluster, name));
+    let all = impacts(world, session.log(), &mut Ledger::default(), session.origin(), session.now());
+    let mut entries = timeline::Entries::of(session, &thing, &all);
+    let news = News::of(session, &thing, &entries)?;
+    let has_timeline = !news.is_set_up(session) && entries.tell_more_than(&news);
+    let place = if has_timeline { Place::InTimeline } else { Place::Alone };
+    let mut answer = answer(session, news.record, news.outage.clone(), &news.sequels, place);
+    answer.now = news.now.clone().or(answer.now).or_else(|| disabled_service(world, &thing));
+    if has_timeline {
+        entries.explain(session, &news, &answer);
+        return Some(NamedAnswer {
+            timeline: Some(entries.into_timeline(session, &thing, &all, &answer)),
+            answer,
+        });
+    }
+    if news.is_set_up(session) {
+        answer.has_impact = false;
+        answer.felt = format!("The newest event about {name} itself is part of the lab's set-up.");
+        answer.cause = "If a command was refused since, only its error gives the reason.".to_owned();
+    } else {
+        tell_event(world, &news.record.event, &mut answer);
+    }
+    let is_in_doubt = news.is_set_up(session) || !all.is_empty() && news.outage.is_none();
+    if let Some(verdict) = unharmed(world, name, &all).filter(|_| is_in_doubt) {
+        answer.felt = format!("{verdict} {}", answer.felt);
+    }
+    Some(NamedAnswer { timeline: None, answer })
+}
+
+/// What a name stands for. A node of a guest cluster is both a host and a VM.
+struct Thing<'a> {
+    name: &'a str,
+    /// The cluster that has a group of this name, if another has one too.
+    within: Option<ClusterId>,
+    cluster: Option<ClusterId>,
+    host: Option<HostId>,
+    vm: Option<VmId>,
+    volume: Option<CsvId>,
+}
+
+impl<'a> Thing<'a> {
+    /// The cluster whose drives hold it, if it is a volume of Storage Spaces Direct.
+    fn pool(&self, world: &World) -> Option<ClusterId> {
+        let volume = &world.csvs[self.volume?];
+        world.virtual_disk(volume.lun).map(|_| volume.cluster)
+    }
+
+    fn named(world: &World, asked: ClusterId, name: &'a str) -> Self {
+        let has_group = |id: &ClusterId| {
+            world.group_name(CORE_GROUP).is(name) || world.clusters[*id].labels.values().any(|it| it.is(name))
+        };
+        let homes = Vec::from_iter(world.clusters.ids().filter(has_group));
+        let within = (homes.len() > 1 && homes.contains(&asked)).then_some(asked);
+        let mut volumes = world.csvs.iter().filter(|(_, it)| within.is_none_or(|own| own == it.cluster));
+        Self {
+            name,
+            within,
+            cluster: world.clusters.iter().find(|(_, it)| it.name.is(name)).map(|it| it.0),
+            host: world.hosts.with_guests().iter().find(|(_, it)| it.name.is(name)).map(|it| it.0),
+            vm: world.vms.iter().find(|(_, it)| it.name.is(name)).map(|it| it.0),
+            volume: volumes
+                .find(|(_, it)| it.folder.is(name) || world.group_name(it.group).is(name))
+                .map(|it| it.0),
+        }
+    }
+}
+
+/// A setting is never tried as a cause, but this one keeps a node out after any restart.
+fn disabled_service(world: &World, thing: &Thing<'_>) -> Option<String> {
+    let is_meant =
+        |host| thing.host == Some(host) || thing.cluster.is_some() && thing.cluster == world.cluster_of(host);
+    let hosts =
+        world.hosts.with_guests().iter().filter(|it| is_meant(it.0) && world.is_service_disabled(it.0));
+    let names = Some(Vec::from_iter(hosts.map(|it| it.1.name.to_string()))).filter(|it| !it.is_empty())?;
+    let who = lab_view::text::listed(names);
+    Some(format!(
+        "The startup type of the cluster service on {who} is Disabled, which keeps a node out after a restart."
+    ))
+}
+
+/// The verdict on a VM or a service that has been running all the time.
+fn unharmed(world: &World, name: &str, all: &[Impact]) -> Option<String> {
+    let name = running(world, name).filter(|_| !all.iter().any(|it| it.name.is(name)))?;
+    Some(format!("{name} had no downtime."))
+}
+
+/// The service or the VM of this name, if it is running.
+fn running<'a>(world: &'a World, name: &str) -> Option<&'a Name> {
+    let services = world.services.values().filter(|it| it.outage.is_none()).map(|it| &it.spec.name);
+    let vms = world.vms.iter().filter(|(id, it)| it.name.is(name) && !world.running_on(*id).is_empty());
+    services.chain(vms.map(|(_, it)| &it.name)).find(|it| it.is(name))
+}
+
+/// The events since the set-up that the user may see, the newest first.
+fn run(session: &Session) -> impl DoubleEndedIterator<Item = &Record<Event>> {
+    let log = session.log();
+    (session.events_at_origin()..log.len())
+        .rev()
+        .filter_map(|at| log.get(at))
+        .filter(|it| !is_hidden(log, it))
+}
+
+fn is_warning(event: &Event) -> bool {
+    event.filing().level > Level::Information
+}

@@ -1,0 +1,37 @@
+//! What is wrong with teams, VLANs and shared ports.
+//!
+//! Windows logs nothing about a missing VLAN, a frame that is too large or a full port. So these stories are read from
+//! the state of the lab: the present one for the row, and a replayed one for "Why?".
+
+mod adapters;
+mod finding;
+mod migrations;
+pub(crate) mod row;
+mod teams;
+pub(crate) mod users;
+pub(crate) mod why;
+
+use lab_kernel::Record;
+use lab_session::Session;
+use lab_world::Event;
+
+use crate::{Summary, late};
+
+/// What in the network has kept the migration of this event from getting anything through. No event tells that.
+pub(crate) fn obstacle(session: &Session, record: &Record<Event>) -> Option<String> {
+    (late::for_teams(session.world())?.obstacle)(session, record)
+}
+
+impl Summary {
+    /// Adds what is wrong with teams, VLANs and shared ports. That takes the lead if it is the bigger news.
+    #[must_use]
+    pub(crate) fn with_networks(self, session: &Session) -> Self {
+        match late::for_teams(session.world()) {
+            Some(hooks) => (hooks.row)(session, self),
+            None => self,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests;
