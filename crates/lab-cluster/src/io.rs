@@ -12,6 +12,7 @@ use crate::hosting::service::{ServiceOrder, ServiceReport};
 use crate::message::Message;
 use crate::network::Adapters;
 use crate::orders::Order;
+use crate::roles::motive::Motive;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum StartMode {
@@ -85,6 +86,8 @@ pub enum Output {
     After(SimDuration, Timer),
     /// An event for the log.
     Note(ClusterEvent),
+    /// Why the leader is about to act on a group.
+    Motive(GroupId, Motive),
     /// The service process ends, and with it everything it hosted.
     Stopped(StopReason),
     /// Gives an order to the service manager of this machine.

@@ -12,6 +12,7 @@ use crate::orders::Order;
 use crate::roles::balance::Balancer;
 use crate::roles::failback::Failbacks;
 use crate::roles::load::Load;
+use crate::roles::motive::{Motive, state_motive};
 use crate::roles::moves::Moves;
 use crate::roles::placement::Placement;
 use crate::roles::start::Wait;
@@ -252,6 +253,7 @@ impl Running {
             };
             // Repeat the owner if there is a second claim, so that the other node gives the group up.
             if (group.owner, group.state) != (node, state) || claims.len() > 1 {
+                self.state_membership_motive(id, out);
                 self.change(Change::Owner { group: id, to: node, state }, out);
             }
             return;
@@ -276,7 +278,10 @@ impl Running {
             None if state == GroupState::OnlinePending
                 && wanted == Wanted::Online
                 && !self.forbidden_nodes(id).contains(owner) => {}
-            None | Some(Wait::Retry) if self.starts_by_itself(id) => self.start_group(id, out),
+            None | Some(Wait::Retry) if self.starts_by_itself(id) => {
+                state_motive(id, Motive::NewView, out);
+                self.start_group(id, out)
+            }
             None | Some(_) => self.set_state(id, GroupState::Offline, out),
         }
     }

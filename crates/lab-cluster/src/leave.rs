@@ -12,6 +12,7 @@ use crate::message::{Message, Request};
 use crate::policy::DrainPlan;
 use crate::property::Property;
 use crate::quorum::{Verdict, tally};
+use crate::roles::motive::{Motive, state_motive};
 use crate::roles::placement::{Occasion, may_own};
 use crate::running::{Running, log_event};
 
@@ -111,6 +112,10 @@ impl Running {
         }
         let plan = self.drain_plan(group, why);
         let (state, wanted) = (group.state, group.wanted);
+        let motive = match why {
+            EvacuationCause::Drain => Motive::Drain(group.owner),
+            EvacuationCause::Leave => Motive::Leave(group.owner),
+        };
         let to = match plan.to {
             Some(to) => Some(to).filter(|to| {
                 self.candidates().minus(self.forbidden_nodes(id)).contains(*to) && may_own(group, *to)
@@ -125,6 +130,7 @@ impl Running {
                 // A forced drain turns off a VM whose live migration has failed.
                 let by_force = plan.force && self.has_failed_move(id);
                 let kind = if by_force { MoveKind::TurnOff } else { self.evacuation_move_kind(id, why) };
+                state_motive(id, motive, out);
                 self.order_move(id, to, kind, out);
                 true
             }
@@ -132,14 +138,17 @@ impl Running {
             (GroupState::Online, None) if why == EvacuationCause::Drain => false,
             // No node can take it, so it goes offline here.
             (GroupState::Online, None) => {
+                state_motive(id, motive, out);
                 self.change(Change::State(id, GroupState::OfflinePending), out);
                 true
             }
             (GroupState::Failed, Some(to)) if self.may_hold_disk(id) => {
+                state_motive(id, motive, out);
                 self.order_move(id, to, MoveKind::Quick, out);
                 true
             }
             (GroupState::Offline | GroupState::Failed, Some(to)) => {
+                state_motive(id, motive, out);
                 if state == GroupState::Failed && wanted == Wanted::Online {
                     self.start_on(id, to, out);
                 } else {

@@ -74,6 +74,7 @@ pub use roles::affinity::{Affinity, AffinityRule, RuleChange, RuleType};
 pub use roles::built_in::{BuiltIn, BuiltInAction, BuiltInGroup};
 pub use roles::fault_domains::{Domain, DomainChange, DomainKind, Domains};
 pub use roles::group_sets::{GroupSet, SetChange, Sets, Startup};
+pub use roles::motive::Motive;
 pub use roles::placement::{Criterion, Occasion, Placement, Verdict};
 pub use roles::start::{Decision, Wait};
 pub use rules::host::{HostRules, host_rules, may_be_mixed};

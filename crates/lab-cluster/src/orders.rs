@@ -11,6 +11,7 @@ use crate::roles::affinity::RuleChange;
 use crate::roles::built_in::{BuiltIn, BuiltInAction};
 use crate::roles::fault_domains::DomainChange;
 use crate::roles::group_sets::SetChange;
+use crate::roles::motive::{Motive, state_motive};
 use crate::roles::placement::possible_among;
 use crate::running::{Running, log_event};
 
@@ -174,16 +175,21 @@ impl Running {
             }
             Order::ChangeKind(id, kind) => self.change_kind(id, kind, out),
             Order::Online(id) => self.bring_online(id, out),
-            Order::Offline(id) => self.bring_offline(id, out),
+            Order::Offline(id) => {
+                state_motive(id, Motive::Order, out);
+                self.bring_offline(id, out)
+            }
             Order::Move { group, to, kind } => {
-                self.move_group(group, to, kind, out);
+                self.move_group(group, to, kind, Motive::Order, out);
                 self.move_companions(group, kind, out);
             }
             Order::OnlineAlone(id) => self.start_in_place(id, out),
             Order::ChangeSet(name, change) => self.change(Change::Set(name, change), out),
             Order::ChangeDomain(change) => self.change(Change::Domain(change), out),
             Order::RaiseLevel(version) => self.change(Change::Level(version), out),
-            Order::MoveAlone { group, to, kind } => self.move_group(group, Some(to), kind, out),
+            Order::MoveAlone { group, to, kind } => {
+                self.move_group(group, Some(to), kind, Motive::Order, out)
+            }
             Order::SetClasses(id, names) => self.change(Change::Classes(id, names), out),
             Order::SetRule(name, change) => self.change(Change::Rule(name, change), out),
             Order::CancelMove(id) => self.cancel_move(id, out),
@@ -364,6 +370,7 @@ impl Running {
         self.change(Change::Wanted(id, Wanted::Online), out);
         self.want_all_vms(id, out);
         self.start_providers(id, out);
+        state_motive(id, Motive::Order, out);
         self.start_on(id, to, out);
     }
 
@@ -376,7 +383,10 @@ impl Running {
         self.start_providers(id, out);
         let Some(group) = self.db.groups.get(&id) else { return };
         match group.state {
-            GroupState::Offline | GroupState::Failed => self.start_group(id, out),
+            GroupState::Offline | GroupState::Failed => {
+                state_motive(id, Motive::Order, out);
+                self.start_group(id, out)
+            }
             GroupState::Online
             | GroupState::OnlinePending
             | GroupState::OfflinePending

@@ -1,4 +1,4 @@
-//! Downtime is read from the log, but the simulator knows the truth. In random nights they are compared.
+//! In random nights, the recorded reason for a VM's downtime is compared with the state of the World.
 
 use lab_cluster::GroupState;
 use lab_explain::stalled_vms;

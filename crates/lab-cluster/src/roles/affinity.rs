@@ -10,6 +10,7 @@ use crate::database::Database;
 use crate::io::{MoveKind, Output};
 use crate::leave::EvacuationCause;
 use crate::property::Property;
+use crate::roles::motive::Motive;
 use crate::roles::placement::{Occasion, possible_among};
 use crate::running::Running;
 use crate::tasks::Task;
@@ -205,7 +206,7 @@ impl Running {
                 let has_vms = self.db.groups.get(&id).is_some_and(|it| it.kind.has_vms());
                 let kind =
                     if has_vms { kind } else { self.evacuation_move_kind(other, EvacuationCause::Drain) };
-                self.move_group(other, Some(to), kind, out);
+                self.move_group(other, Some(to), kind, Motive::Companion(id), out);
             }
         }
     }

@@ -7,12 +7,13 @@ use lab_units::map::Map;
 use lab_units::{Bytes, GroupId, NodeId, NodeSet, VmId};
 
 use crate::database::Group;
-use crate::io::{ClusterEvent, MoveKind, Output};
+use crate::io::{MoveKind, Output};
 use crate::message::Request;
 use crate::property::Property;
+use crate::roles::motive::log_decision;
 use crate::roles::placement::Occasion;
 use crate::roles::start::Decision;
-use crate::running::{Running, log_event};
+use crate::running::Running;
 
 /// One move of the balancer's plan. Loads are in percent, before the move.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -157,7 +158,7 @@ impl Running {
                 to: (to, self.load_percent(to, self.used_memory(to))),
                 threshold,
             };
-            log_event(ClusterEvent::Role(id, Decision::Balanced(step)), out);
+            log_decision(id, Decision::Balanced(step), out);
             self.order_move(id, to, MoveKind::Live, out);
             let left = self.leader.as_mut()?.balancer.relieved.entry(id).or_default();
             *left = left.with(node);

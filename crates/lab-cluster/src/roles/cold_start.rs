@@ -11,6 +11,7 @@ use crate::deadline::Deadline;
 use crate::io::{ClusterEvent, Output};
 use crate::policy::Setting;
 use crate::property::Property;
+use crate::roles::motive::{Motive, state_motive};
 use crate::roles::placement::{Occasion, may_own};
 use crate::roles::start::{Decision, Wait};
 use crate::running::{Running, log_event};
@@ -73,7 +74,10 @@ impl Running {
             Some(site) => self.choose_among(id, Occasion::Start, site),
             None => Some(home).filter(|home| is_open && *home != owner),
         };
-        to.inspect(|to| self.start_on(id, *to, out)).is_some()
+        let Some(to) = to else { return false };
+        self.state_membership_motive(id, out);
+        self.start_on(id, to, out);
+        true
     }
 
     /// The nodes of the site in which a role without preferred owners starts with the cluster (facts: sites §1).
@@ -94,6 +98,7 @@ impl Running {
 
         for (id, owner) in waited {
             if self.candidates().contains(owner) {
+                state_motive(id, Motive::NewView, out);
                 self.start_group(id, out);
             } else {
                 self.place(id, out);

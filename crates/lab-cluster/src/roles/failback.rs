@@ -4,12 +4,13 @@ use lab_units::map::Map;
 use lab_units::{GroupId, NodeId, NodeSet};
 
 use crate::database::{Change, Group, GroupKind, GroupState};
-use crate::io::{ClusterEvent, Output};
+use crate::io::Output;
 use crate::leave::EvacuationCause;
 use crate::policy::{Failback, Setting};
+use crate::roles::motive::log_decision;
 use crate::roles::placement::may_own;
 use crate::roles::start::Decision;
-use crate::running::{Running, log_event};
+use crate::running::Running;
 use crate::tasks::Task;
 
 impl Group {
@@ -118,7 +119,7 @@ impl Running {
                 GroupState::Online if can_go && group.kind != GroupKind::Core => {
                     let kind = self.evacuation_move_kind(id, EvacuationCause::Drain);
                     self.drop_failback(id);
-                    log_event(ClusterEvent::Role(id, Decision::FailsBack(to)), out);
+                    log_decision(id, Decision::FailsBack(to), out);
                     self.order_move(id, to, kind, out);
                     self.move_companions(id, kind, out);
                 }

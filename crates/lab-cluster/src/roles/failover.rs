@@ -19,6 +19,7 @@ use crate::database::{Change, Group, GroupState, Wanted};
 use crate::io::{ClusterEvent, MoveKind, Output, Timer, VmFailure};
 use crate::message::Message;
 use crate::policy::Setting;
+use crate::roles::motive::{Motive, log_decision, state_motive};
 use crate::roles::placement::Occasion;
 use crate::roles::start::{Decision, Wait};
 use crate::running::{Running, log_event, set_timer};
@@ -102,6 +103,7 @@ impl Running {
         failures.failovers.add(token, (period, Timer::FailoverPeriod(id, token)), out);
         failures.failed_on = failures.failed_on.with(group.owner);
         failures.restarts = PeriodCount::default();
+        state_motive(id, Motive::Failure, out);
         // Save its running VMs and dismount its disk before the next node takes it.
         if self.may_hold_disk(id) {
             self.order_move(id, to, MoveKind::Quick, out);
@@ -142,7 +144,7 @@ impl Running {
             && self.vm_of(id).is_some()
             && !self.plans_move(id);
         if can_move && let Some(to) = self.choose_among(id, Occasion::Leave, connected) {
-            log_event(ClusterEvent::Role(id, Decision::NetworkCritical(to)), out);
+            log_decision(id, Decision::NetworkCritical(to), out);
             self.order_move(id, to, MoveKind::Live, out);
             if let Some(leader) = &mut self.leader {
                 leader.moves.mark_network_critical(id);
@@ -218,6 +220,7 @@ impl Running {
         if group.state != GroupState::Failed || group.wanted != Wanted::Online {
             return;
         }
+        state_motive(id, Motive::Failure, out);
         if self.members().contains(group.owner) { self.start_group(id, out) } else { self.place(id, out) }
     }
 }

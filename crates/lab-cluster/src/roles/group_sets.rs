@@ -5,10 +5,11 @@ use lab_units::map::Set;
 use lab_units::{GroupId, Name};
 
 use crate::database::{Change, GroupState};
-use crate::io::{ClusterEvent, Output, Timer};
+use crate::io::{Output, Timer};
 use crate::property::Property;
+use crate::roles::motive::log_decision;
 use crate::roles::start::{Decision, Wait};
-use crate::running::{Running, log_event, set_timer};
+use crate::running::{Running, set_timer};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct GroupSet {
@@ -223,7 +224,7 @@ impl Running {
             self.change(Change::SetReady(name, true), out);
         }
         if let Some(id) = group.filter(|id| self.awaits_provider(*id)) {
-            log_event(ClusterEvent::Role(id, Decision::ProviderOverdue), out);
+            log_decision(id, Decision::ProviderOverdue, out);
             self.start_timers.limits.push((id, None));
         }
     }

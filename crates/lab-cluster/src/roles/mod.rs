@@ -9,6 +9,7 @@ pub(crate) mod failover;
 pub(crate) mod fault_domains;
 pub(crate) mod group_sets;
 pub(crate) mod load;
+pub(crate) mod motive;
 pub(crate) mod moves;
 pub(crate) mod placement;
 pub(crate) mod preempt;

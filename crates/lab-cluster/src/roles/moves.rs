@@ -7,6 +7,7 @@ use crate::database::{CORE_GROUP, Change, Database, GroupKind, GroupState, Wante
 use crate::deadline::Deadline;
 use crate::io::{ClusterEvent, MoveKind, Output, VmFailure};
 use crate::message::Message;
+use crate::roles::motive::{Motive, state_motive};
 use crate::roles::placement::{Occasion, may_own};
 use crate::running::{Running, log_event};
 use crate::tasks::Task;
@@ -154,6 +155,7 @@ impl Running {
         id: GroupId,
         to: Option<NodeId>,
         kind: MoveKind,
+        motive: Motive,
         out: &mut Vec<Output>,
     ) {
         let Some(group) = self.db.groups.get(&id) else { return log_event(ClusterEvent::OrderIgnored, out) };
@@ -173,6 +175,9 @@ impl Running {
         };
         let Some(to) = to else { return log_event(ClusterEvent::OrderIgnored, out) };
         let moving = self.plans_move(id);
+        if !moving {
+            state_motive(id, motive, out);
+        }
         match state {
             GroupState::Online if !moving => self.order_move(id, to, kind, out),
             GroupState::Offline => {

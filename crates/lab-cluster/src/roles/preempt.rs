@@ -5,10 +5,11 @@ use std::cmp::Reverse;
 use lab_units::{Bytes, GroupId, NodeId};
 
 use crate::database::{Change, Group, GroupState};
-use crate::io::{ClusterEvent, Output};
+use crate::io::Output;
 use crate::property::Property;
+use crate::roles::motive::log_decision;
 use crate::roles::start::{Decision, Wait};
-use crate::running::{Running, log_event};
+use crate::running::Running;
 
 impl Running {
     /// The group may preempt roles below this priority.
@@ -46,7 +47,7 @@ impl Running {
             && let Some(victim) = self.next_victim(node, limit)
         {
             lacks = lacks.saturating_sub(self.db.groups[&victim].kind.memory());
-            log_event(ClusterEvent::Role(victim, Decision::PreemptedBy(id)), out);
+            log_decision(victim, Decision::PreemptedBy(id), out);
             self.change(Change::Wait(victim, Some(Wait::Preempted)), out);
             self.change(Change::State(victim, GroupState::OfflinePending), out);
         }

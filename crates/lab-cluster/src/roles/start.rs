@@ -6,6 +6,7 @@ use lab_units::{Bytes, GroupId, NodeId, OrderBy};
 
 use crate::database::{Change, Group, GroupState, Wanted};
 use crate::io::{ClusterEvent, MoveKind, Output, VmFailure};
+use crate::roles::motive::log_decision;
 use crate::roles::placement::{Criterion, Occasion, Placement, may_own};
 use crate::running::{Running, log_event};
 
@@ -79,6 +80,7 @@ impl Running {
 
     /// Leader: finds a new owner for a group whose owner is gone.
     pub(crate) fn place(&mut self, id: GroupId, out: &mut Vec<Output>) {
+        self.state_membership_motive(id, out);
         match self.choose_node_or_fail(id, out) {
             Some(to) if self.starts_by_itself(id) => self.start_on(id, to, out),
             Some(to) => self.change(Change::Owner { group: id, to, state: GroupState::Offline }, out),
@@ -188,7 +190,7 @@ impl Running {
             return None;
         }
         if self.obstacle(id, group, to).is_none() {
-            log_event(ClusterEvent::Role(id, Decision::WaitedEnough(wait)), out);
+            log_decision(id, Decision::WaitedEnough(wait), out);
         }
         self.start_on(id, to, out);
         Some(())

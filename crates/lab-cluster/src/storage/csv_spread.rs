@@ -6,6 +6,7 @@ use crate::database::{GroupKind, GroupState};
 use crate::io::{MoveKind, Output};
 use crate::property::Property;
 use crate::roles::affinity::RuleType;
+use crate::roles::motive::{Motive, state_motive};
 use crate::roles::placement::may_own;
 use crate::running::Running;
 
@@ -44,7 +45,10 @@ impl Running {
                 Some((*id, to))
             });
         match next {
-            Some((id, to)) => self.order_move(id, to, MoveKind::Quick, out),
+            Some((id, to)) => {
+                state_motive(id, Motive::Spread, out);
+                self.order_move(id, to, MoveKind::Quick, out)
+            }
             None => {
                 if let Some(leader) = &mut self.leader {
                     leader.spread = true;

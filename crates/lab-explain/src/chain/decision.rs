@@ -1,8 +1,8 @@
 //! Causes of the leader's decisions about a role.
 
-use lab_cluster::{ClusterEvent, Decision, GroupState};
-use lab_units::GroupId;
-use lab_world::Event;
+use lab_cluster::{CORE_GROUP, ClusterEvent, Decision, Drain, GroupState, Motive};
+use lab_units::{GroupId, HostId, NodeId};
+use lab_view::events::cluster_event_of;
 
 use super::main_cause::{Lookback, MaybeRecord};
 
@@ -19,12 +19,38 @@ impl<'a> Lookback<'a> {
         }
     }
 
-    /// The last decision about a role, unless a later event about the role supersedes it.
-    pub(super) fn last_decision(&self, group: GroupId) -> MaybeRecord<'a> {
-        let last = self.newest_cluster_event(&|event| {
-            lab_view::events::group_in(event) == Some(group)
-                && !matches!(event, ClusterEvent::GroupState { state: GroupState::Moving, .. })
-        });
-        last.filter(|record| matches!(&record.event, Event::Cluster { note: ClusterEvent::Role(_, decision), .. } if !matches!(decision, Decision::Waits(..))))
+    /// The event behind the leader's motive, if this event is the first step that it took for it. Each later step follows
+    /// from the one before.
+    pub(super) fn of_motive(&self, group: GroupId) -> MaybeRecord<'a> {
+        let (since, motive) = self.world.motive_for(group, self.record.id)?;
+        // A live migration is part of the step that sets the state Moving.
+        let is_step = |event: &ClusterEvent| matches!(event, ClusterEvent::GroupState { group: id, state } if *id == group && *state != GroupState::Moving);
+        let mut between = self.all_before().take_while(|record| record.id >= since);
+        if between.any(|record| cluster_event_of(&record.event).is_some_and(is_step)) {
+            return None;
+        }
+        let then = Lookback { record: self.log.get(since.0 as usize)?, ..*self };
+        let find = |fits: &dyn Fn(&ClusterEvent) -> bool| then.newest_cluster_event(fits);
+        match motive {
+            Motive::OwnerLost(node) => then.loss_of_owner(group, node),
+            Motive::Drain(node) => {
+                find(&|event| *event == ClusterEvent::NodeDrain { node, drain: Drain::InProgress })
+            }
+            Motive::Leave(node) => then.shutdown_of(node),
+            Motive::Failure => {
+                find(&|event| matches!(event, ClusterEvent::GroupFailed { group: id, .. } if *id == group))
+            }
+            Motive::Decision => find(&|event| matches!(event, ClusterEvent::Role(id, _) if *id == group)),
+            // The log stores the cause of these.
+            Motive::Order | Motive::Companion(_) | Motive::NewView | Motive::Spread => None,
+        }
+    }
+
+    /// A group has a new owner because the old one was lost, or else as the last step of a move.
+    pub(super) fn of_new_owner(&self, host: HostId, group: GroupId, from: NodeId) -> MaybeRecord<'a> {
+        let motive = self.world.motive_for(group, self.record.id).map(|(_, motive)| motive);
+        // The core group goes to whichever node leads the new view.
+        let is_lost = group == CORE_GROUP || motive == Some(Motive::OwnerLost(from));
+        is_lost.then(|| self.loss_of_owner(group, from).or_else(|| self.open_route_loss(host, from)))?
     }
 }

@@ -39,8 +39,8 @@ pub(super) fn main_cause(world: &World, log: &Log<Record<Event>>, record: &Recor
         Kind::RouteUp(..) if world.is_converged() && past.follows_repair() => None,
         Kind::RouteUp(host, peer, network) => past.of_route_up(host, peer, network),
         Kind::VmStarts(vm) => past.of_start(vm),
-        Kind::MigrationStarts(vm, from, _) => {
-            world.vms.get(vm).and_then(|vm| vm.group).and_then(|group| past.of_move(group, from))
+        Kind::MigrationStarts(vm, ..) => {
+            world.vms.get(vm).and_then(|vm| vm.group).and_then(|group| past.of_motive(group))
         }
         Kind::Service(id, ServiceEvent::Starting(_)) => {
             // A new service takes over the group of its disk, which was assigned long before.
@@ -142,11 +142,8 @@ impl<'a> Lookback<'a> {
             ClusterEvent::Unheard => self.storage_failure(host, None),
             ClusterEvent::AwaitsNode { group, node } => self.loss_of_owner(*group, *node),
             ClusterEvent::ReservationLost(lun) => self.of_reservation(host, *lun),
-            ClusterEvent::GroupOwner { group, .. } if self.has_arrived(*group) => None,
-            ClusterEvent::GroupOwner { group, from, .. } => {
-                self.loss_of_owner(*group, *from).or_else(|| self.open_route_loss(host, *from))
-            }
-            ClusterEvent::GroupState { group, state } => self.of_state(host, *group, *state),
+            ClusterEvent::GroupOwner { group, from, .. } => self.of_new_owner(host, *group, *from),
+            ClusterEvent::GroupState { group, state } => self.of_state(*group, *state),
             ClusterEvent::AntiAffinityConflict(group) | ClusterEvent::GroupFailed { group, failure: None | Some(VmFailure::NoPossibleOwner) } => {
                 self.owner(*group).and_then(|owner| self.loss_of_owner(*group, owner))
             }

@@ -1,7 +1,7 @@
 //! Causes of a role's moves and states.
 
 use lab_cluster::{ClusterEvent, Drain, GroupState};
-use lab_units::{GroupId, HostId, NodeId, VmId};
+use lab_units::{GroupId, NodeId, VmId};
 use lab_view::events::cluster_event_of;
 use lab_view::record::host_of_or_former;
 use lab_world::Event;
@@ -47,7 +47,7 @@ impl<'a> Lookback<'a> {
         fate.filter(|record| !matches!(cluster_event_of(&record.event), Some(ClusterEvent::NodeJoined(_))))
     }
 
-    pub(super) fn of_state(&self, host: HostId, group: GroupId, state: GroupState) -> MaybeRecord<'a> {
+    pub(super) fn of_state(&self, group: GroupId, state: GroupState) -> MaybeRecord<'a> {
         match state {
             GroupState::Online => {
                 let lun = self.lun_of(group);
@@ -62,67 +62,14 @@ impl<'a> Lookback<'a> {
                 });
                 done.filter(|record| cluster_event_of(&record.event).is_none())
             }
-            GroupState::OnlinePending => {
-                self.last_decision(group).or_else(|| self.new_owner(group)).or_else(|| {
-                    let failed = self.newest_cluster_event(&|event| match event {
-                        ClusterEvent::GroupFailed { group: id, .. }
-                        | ClusterEvent::GroupState { group: id, state: GroupState::Online } => *id == group,
-                        _ => false,
-                    });
-                    failed.filter(|record| {
-                        matches!(cluster_event_of(&record.event), Some(ClusterEvent::GroupFailed { .. }))
-                    })
-                })
-            }
             GroupState::Failed => self.newest_cluster_event(
                 &|event| matches!(event, ClusterEvent::GroupFailed { group: id, .. } if *id == group),
             ),
-            GroupState::Offline => self.new_owner(group),
-            GroupState::OfflinePending | GroupState::Moving => self.of_move(group, host),
+            GroupState::OnlinePending
+            | GroupState::OfflinePending
+            | GroupState::Moving
+            | GroupState::Offline => self.of_motive(group),
         }
-    }
-
-    /// A state that was written together with a new owner shares the reason for that owner.
-    pub(super) fn new_owner(&self, group: GroupId) -> MaybeRecord<'a> {
-        let next = self.log.get(self.record.id.0 as usize + 1)?;
-        match cluster_event_of(&next.event)? {
-            ClusterEvent::GroupOwner { group: id, from, .. }
-                if *id == group && next.time == self.record.time =>
-            {
-                self.loss_of_owner(group, *from)
-            }
-            _ => None,
-        }
-    }
-
-    /// The cause of a move that no command asked for directly, such as a drain or the exit of its node.
-    pub(super) fn of_move(&self, group: GroupId, from: HostId) -> MaybeRecord<'a> {
-        let handled = self.record.cause.and_then(|id| self.log.get(id.0 as usize));
-        // A second attempt has the same reason as the first.
-        let has_failed = |event| matches!(cluster_event_of(event), Some(ClusterEvent::MoveFailed { .. }));
-        if handled.is_some_and(|it| self.subject(&it.event) == Some(group) && !has_failed(&it.event)) {
-            return None;
-        }
-        if let Some(decided) = self.last_decision(group) {
-            return Some(decided);
-        }
-        let owner = self.owner(group);
-        let leaves = |id: NodeId| owner == Some(id) || (owner.is_none() && self.is_host(from, id));
-        let last = self.newest_cluster_event(&|event| match event {
-            ClusterEvent::NodeDrain { node, .. }
-            | ClusterEvent::Leaving(node)
-            | ClusterEvent::NodeJoined(node) => leaves(*node),
-            ClusterEvent::NodePaused { node, paused: false } => leaves(*node),
-            _ => false,
-        });
-        last.filter(|record| {
-            matches!(
-                cluster_event_of(&record.event),
-                Some(ClusterEvent::NodeDrain { drain: Drain::InProgress, .. } | ClusterEvent::Leaving(_))
-            )
-        })
-        // If the move had to wait for a change of membership, the log gives that change as its cause.
-        .or_else(|| self.shutdown_of(owner.or(self.world.node_of(from))?))
     }
 
     /// The cluster's last decision about a group.
@@ -193,14 +140,6 @@ impl<'a> Lookback<'a> {
                 VmStop::TurnedOff | VmStop::ShutDown | VmStop::Saved | VmStop::MovedAway => false,
             },
             _ => false,
-        })
-    }
-
-    /// True if the live migration of this role has just completed.
-    pub(super) fn has_arrived(&self, group: GroupId) -> bool {
-        self.before().take_while(|record| self.is_recent(record)).any(|record| {
-            matches!(record.event, Event::MigrationCompleted { .. })
-                && self.subject(&record.event) == Some(group)
         })
     }
 }

@@ -12,6 +12,7 @@ mod isolation;
 mod join;
 mod messages;
 mod migration_networks;
+mod motives;
 mod name;
 mod networks;
 mod orders;

@@ -434,6 +434,7 @@ impl World {
             | Output::Disk { .. }
             | Output::Share(_)
             | Output::After(..)
+            | Output::Motive(..)
             | Output::Stopped(_) => None,
         }
     }
@@ -492,6 +493,7 @@ impl World {
                     Some(_) | None => (),
                 }
             }
+            Output::Motive(group, motive) => self.record_motive(group, motive, cx),
             Output::Stopped(reason) => self.on_service_ended(host, reason, cx),
         }
     }

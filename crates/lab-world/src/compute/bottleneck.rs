@@ -1,5 +1,7 @@
 //! What limits the rate of a live migration. It is recorded with the migration, and no rule reads it.
 
+use std::ops::Range;
+
 use lab_units::{BitsPerSec, HostId, MigrationId, NicId};
 
 use super::traffic::{Direction, Flows, Sender, port};
@@ -16,7 +18,7 @@ pub enum Bottleneck {
     OneStream,
     /// It fills this physical adapter.
     Port(NicId),
-    /// It shares this physical adapter with other traffic.
+    /// Other traffic takes a third or more of this physical adapter.
     SharedPort(NicId),
     /// It fills this member of a team, and does not use the others.
     OneTeamMember(NicId),
@@ -48,37 +50,34 @@ impl World {
         id: MigrationId,
         all: &Flows,
         rates: &[BitsPerSec],
-        own: std::ops::Range<usize>,
+        own: Range<usize>,
     ) -> Bottleneck {
-        let load = |link: u32, flows: std::ops::Range<usize>| -> u64 {
-            flows.filter(|it| all.flows[*it].crosses.contains(&link)).map(|it| rates[it].0).sum()
+        let migration = &self.migrations[id];
+        // A write that is copied to two nodes crosses its port twice.
+        let load = |link: u32, flows: Range<usize>| -> u64 {
+            flows
+                .map(|it| rates[it].0 * all.flows[it].crosses.iter().filter(|it| **it == link).count() as u64)
+                .sum()
         };
         // Sharing a link loses a few bits to rounding.
-        let fills = |link: u32, load: u64| load >= all.capacities[link as usize].0 / 100 * 99;
-        let migration = &self.migrations[id];
+        let is_full = |link: &u32| load(*link, 0..rates.len()) >= all.capacities[*link as usize].0 / 100 * 99;
+        let ports = |nic| [Direction::Out, Direction::In].map(|way| port(nic, way));
+        let is_unused = |member| ports(member).iter().all(|link| load(*link, own.clone()) == 0);
         let of_link = |link: u32| {
-            let Some(nic) = self
-                .nics
-                .ids()
-                .find(|it| [Direction::Out, Direction::In].map(|way| port(*it, way)).contains(&link))
-            else {
-                return self
-                    .converged()
-                    .and_then(|hooks| (hooks.bottleneck)(self, link, [migration.from, migration.to]));
-            };
-            let is_idle = |member| {
-                [Direction::Out, Direction::In].iter().all(|way| load(port(member, *way), own.clone()) == 0)
+            let Some(nic) = self.nics.ids().find(|nic| ports(*nic).contains(&link)) else {
+                return (self.converged()?.bottleneck)(self, link, [migration.from, migration.to]);
             };
             Some(match self.team_with(nic) {
-                _ if !fills(link, load(link, own.clone())) => Bottleneck::SharedPort(nic),
-                Some(team) if team.active().any(is_idle) => Bottleneck::OneTeamMember(nic),
+                _ if load(link, own.clone()) <= all.capacities[link as usize].0 / 3 * 2 => {
+                    Bottleneck::SharedPort(nic)
+                }
+                Some(team) if team.active().any(is_unused) => Bottleneck::OneTeamMember(nic),
                 Some(_) | None => Bottleneck::Port(nic),
             })
         };
         let links = all.flows[own.clone()].iter().flat_map(|flow| &flow.crosses).copied();
-        let full = links.filter(|link| fills(*link, load(*link, 0..rates.len()))).find_map(of_link);
         let demand = migration.copy.as_ref().map(|copy| copy.demand().0);
-        full.unwrap_or(match migration.transport {
+        links.filter(is_full).find_map(of_link).unwrap_or(match migration.transport {
             _ if demand < Some(migration.transport.most().0 * own.len() as u64) => Bottleneck::BandwidthLimit,
             Transport::Compression => Bottleneck::Compression,
             Transport::TcpIp | Transport::Smb => Bottleneck::OneStream,

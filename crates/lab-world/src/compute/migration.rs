@@ -340,9 +340,9 @@ impl World {
             self.switch_to_new_files(vm, cx);
         }
         cx.emit_as_cause(Event::MigrationCompleted { migration: id, blackout });
-        cx.emit(Event::MigrationReceived(id));
         self.set_instance(vm, to, InstanceState::Running);
         self.record_arrival(vm, to, cx);
+        cx.emit(Event::MigrationReceived(id));
         self.stop_instance(vm, from, VmStop::MovedAway, cx);
         self.on_memory_changed(vm, to, cx);
         self.report_vm(vm, to, VmReport::Arrived, cx);

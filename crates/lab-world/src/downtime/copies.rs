@@ -23,9 +23,8 @@ impl World {
             Some(_) | None => return,
         };
         if self.serving_host(vm) != Some(host) {
-            let is_better =
-                self.is_down(vm) || self.downtime.stalled.contains(&vm) && !self.stalls_on(vm, host);
-            if !is_better {
+            let is_needed = self.is_down(vm) || self.downtime.stalled.contains(&vm);
+            if !is_needed || self.stalls_on(vm, host) {
                 return;
             }
             self.record(vm, VmChange::BootEnds, newest(cx));
@@ -57,17 +56,18 @@ impl World {
     /// The first boot of a VM costs nothing, because it has no users yet.
     pub(crate) fn record_started(&mut self, vm: VmId, host: HostId, restored: bool, cx: &Cx<'_>) {
         self.forget_stop_of_role(vm, host);
-        if self.serving_host(vm).is_none() {
+        let is_first = self.serving_host(vm).is_none();
+        if is_first {
             self.use_copy(vm, host, cx);
             self.record(vm, VmChange::FirstStart, newest(cx));
         }
-        let was_down = self.is_down(vm);
         self.record_running(vm, host, cx);
-        if was_down && !restored {
+        if !is_first && !restored && self.serving_host(vm) == Some(host) {
             self.record_boot(vm, newest(cx), cx.now());
         }
     }
 
+    /// A live migration has completed.
     pub(crate) fn record_arrival(&mut self, vm: VmId, host: HostId, cx: &Cx<'_>) {
         self.use_copy(vm, host, cx);
         self.record_running(vm, host, cx);

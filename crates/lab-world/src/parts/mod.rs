@@ -207,6 +207,8 @@ state! {
         pub witness_shares: Map<ClusterId, WitnessShare>,
         /// The orders that may still be lost with the node that took them.
         pub(crate) sent_orders: Shared<crate::cluster::SentOrders>,
+        /// Why leaders have acted on groups, each with the first event after that decision.
+        pub(crate) motives: lab_kernel::Log<(lab_kernel::EventId, GroupId, lab_cluster::Motive)>,
         /// The names of removed groups, for the events that mention them.
         pub former_groups: Map<GroupId, Name>,
         /// The nodes of the cluster that was destroyed last, for the events that mention them.
@@ -294,6 +296,7 @@ impl World {
             downtime: Shared::default(),
             downtime_log: lab_kernel::Log::default(),
             obstacles: lab_kernel::Log::default(),
+            motives: lab_kernel::Log::default(),
             users: Shared::default(),
             sent_orders: Shared::default(),
             former_groups: Map::new(),

@@ -3,5 +3,6 @@
 mod first_light;
 mod heartbeat;
 mod quorum_table;
+mod records;
 mod refused;
 mod resiliency;

@@ -475,6 +475,7 @@ impl Rack {
                 self.later(span, Due::Input { node: id, incarnation, input: Input::Timer(timer) })
             }
             Output::Note(event) => self.events.push((self.now, id, event)),
+            Output::Motive(..) => (),
             Output::Stopped(reason) => self.on_stopped(id, reason),
         }
     }
