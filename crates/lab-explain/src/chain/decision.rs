@@ -1,8 +1,8 @@
 //! Causes of the leader's decisions about a role.
 
 use lab_cluster::{CORE_GROUP, ClusterEvent, Decision, Drain, GroupState, Motive};
-use lab_units::{GroupId, HostId, NodeId};
-use lab_view::events::cluster_event_of;
+use lab_units::{GroupId, HostId, NodeId, VmId};
+use lab_world::Event;
 
 use super::main_cause::{Lookback, MaybeRecord};
 
@@ -23,10 +23,15 @@ impl<'a> Lookback<'a> {
     /// from the one before.
     pub(super) fn of_motive(&self, group: GroupId) -> MaybeRecord<'a> {
         let (since, motive) = self.world.motive_for(group, self.record.id)?;
-        // A live migration is part of the step that sets the state Moving.
-        let is_step = |event: &ClusterEvent| matches!(event, ClusterEvent::GroupState { group: id, state } if *id == group && *state != GroupState::Moving);
-        let mut between = self.all_before().take_while(|record| record.id >= since);
-        if between.any(|record| cluster_event_of(&record.event).is_some_and(is_step)) {
+        let is_step = |event: &Event| match event {
+            // This state only announces a live migration.
+            Event::Cluster { note: ClusterEvent::GroupState { state: GroupState::Moving, .. }, .. } => false,
+            Event::Cluster { note: ClusterEvent::GroupState { .. }, .. }
+            | Event::VmSaving(_)
+            | Event::MigrationStarted { .. } => self.subject(event) == Some(group),
+            _ => false,
+        };
+        if self.all_before().take_while(|it| it.id >= since).any(|it| is_step(&it.event)) {
             return None;
         }
         let then = Lookback { record: self.log.get(since.0 as usize)?, ..*self };
@@ -44,6 +49,10 @@ impl<'a> Lookback<'a> {
             // The log stores the cause of these.
             Motive::Order | Motive::Companion(_) | Motive::NewView | Motive::Spread => None,
         }
+    }
+
+    pub(super) fn of_motive_for_vm(&self, vm: VmId) -> MaybeRecord<'a> {
+        self.of_motive(self.world.vms.get(vm)?.group?)
     }
 
     /// A group has a new owner because the old one was lost, or else as the last step of a move.

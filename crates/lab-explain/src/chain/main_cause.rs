@@ -39,9 +39,8 @@ pub(super) fn main_cause(world: &World, log: &Log<Record<Event>>, record: &Recor
         Kind::RouteUp(..) if world.is_converged() && past.follows_repair() => None,
         Kind::RouteUp(host, peer, network) => past.of_route_up(host, peer, network),
         Kind::VmStarts(vm) => past.of_start(vm),
-        Kind::MigrationStarts(vm, ..) => {
-            world.vms.get(vm).and_then(|vm| vm.group).and_then(|group| past.of_motive(group))
-        }
+        Kind::MigrationStarts(vm, ..) => past.of_motive_for_vm(vm),
+        Kind::Vm(vm) if matches!(record.event, Event::VmSaving(_)) => past.of_motive_for_vm(vm),
         Kind::Service(id, ServiceEvent::Starting(_)) => {
             // A new service takes over the group of its disk, which was assigned long before.
             let added = past.newest(&|event| *event == Event::Service(id, ServiceEvent::Added));

@@ -31,8 +31,9 @@ impl Timeline {
     /// Begins a span whose end is known.
     fn add(&mut self, reason: Reason, at: Moment, until: SimTime) {
         // A span that replaces another in its first instant inherits the event, because that event is the one about the
-        // VM.
+        // VM. A live migration is not the reason for the failure that ends it.
         let replaced = self.0.last().filter(|span| span.from == at.time && span.until == SimTime::MAX);
+        let replaced = replaced.filter(|span| !matches!(span.reason, Reason::Copying | Reason::LastCopy));
         let event = replaced.map_or(at.event, |span| span.event);
         self.end(at.time);
         self.0.push(Span { cause: reason.cause(), reason, event, from: at.time, until });
