@@ -156,10 +156,12 @@ impl World {
             reason: None,
             sent: lab_units::Bytes::ZERO,
             rate: BitsPerSec(0),
+            bottleneck: None,
             cut: None,
             generation: 0,
         });
         cx.emit_as_cause(Event::MigrationStarted { migration, vm, from, to, network });
+        self.record_running(vm, from, cx);
         self.report_vm(vm, from, VmReport::MigrationStarted, cx);
         self.on_moment(Moment::Setup, cx);
         self.wake_migration(migration, cx);
@@ -290,6 +292,7 @@ impl World {
                 let (vm, from) = (migration.vm, migration.from);
                 cx.emit_as_cause(Event::SwitchDecided { migration: id, reason });
                 self.set_instance(vm, from, InstanceState::Blackout);
+                self.record_running(vm, from, cx);
                 self.follow_vm(vm, cx);
                 self.on_moment(Moment::StopAndCopy, cx);
                 // The cap on the rate is lifted for the last copy.
@@ -337,8 +340,9 @@ impl World {
             self.switch_to_new_files(vm, cx);
         }
         cx.emit_as_cause(Event::MigrationCompleted { migration: id, blackout });
-        cx.emit(Event::MigrationReceived(id));
         self.set_instance(vm, to, InstanceState::Running);
+        self.record_arrival(vm, to, cx);
+        cx.emit(Event::MigrationReceived(id));
         self.stop_instance(vm, from, VmStop::MovedAway, cx);
         self.on_memory_changed(vm, to, cx);
         self.report_vm(vm, to, VmReport::Arrived, cx);
@@ -362,9 +366,14 @@ impl World {
         migration.state = MigrationState::Failed(failure);
         migration.ended = Some(cx.now());
         migration.copy = None;
-        let (vm, from, to) = (migration.vm, migration.from, migration.to);
+        let Migration { vm, from, to, network, .. } = *migration;
         let outer = cx.cause();
-        cx.emit_as_cause(Event::MigrationFailed { migration: id, failure });
+        let event = cx.emit_as_cause(Event::MigrationFailed { migration: id, failure });
+        let obstacles = match failure {
+            VmFailure::PeerLost => Vec::from_iter(self.connection_obstacle(from, to, network)),
+            _ => self.obstacles_to_run(vm, to, failure),
+        };
+        self.record_obstacles(event, &obstacles);
         self.compute_part().vms[vm].writer.set_speed(1_000);
         if self.hosts[from]
             .instances
@@ -375,6 +384,7 @@ impl World {
             self.set_instance(vm, from, InstanceState::Running);
             self.follow_vm(vm, cx);
         }
+        self.record_running(vm, from, cx);
         self.unreserve(vm, to);
         if self.follows_its_files(vm, to).is_some() {
             self.fail_storage_move(vm, cx);
