@@ -96,6 +96,7 @@ pub const ALL: &[Bench] = &[
     row("16 hosts with 24 drives each: build, lose a host, repair", "ms", spaces::host_loss)
         .natively(FIRST_QUEUE_MS),
     row("the same drives with ten times the capacity", "times", spaces::tenfold).at_most(1.2),
+    row("why a VM was down, after 50 crashes of its hosts", "ms", spaces::why_after_crashes).natively(300.0),
     row("3 nodes idle", "simulated s/s", session::idle_three),
     row("64 nodes idle", "simulated s/s", session::idle_sixty_four),
     row("64 nodes idle for an hour", "ms", cluster::idle_ms),

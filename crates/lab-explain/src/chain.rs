@@ -70,13 +70,22 @@ pub fn chain(world: &World, log: &Log<Record<Event>>, id: EventId) -> Vec<Step> 
     steps
 }
 
+/// An event and its main chain of causes, the newest first.
+pub(crate) fn main_chain<'a>(
+    world: &World,
+    log: &'a Log<Record<Event>>,
+    id: EventId,
+) -> Vec<&'a Record<Event>> {
+    follow_causes(world, log, id, &mut Set::new())
+}
+
 /// The first event in the main chain of causes; the event itself if it has no cause.
 pub(crate) fn root_cause<'a>(
     world: &World,
     log: &'a Log<Record<Event>>,
     id: EventId,
 ) -> Option<&'a Record<Event>> {
-    follow_causes(world, log, id, &mut Set::new()).pop()
+    main_chain(world, log, id).pop()
 }
 
 /// Follows causes back until an event has none, or its cause is already listed.

@@ -145,10 +145,14 @@ impl Copies<'_> {
             _ if self.spaces.nodes.iter().all(|node| !node.is_up) => "the cluster is not running".to_owned(),
             VolumeState::Detached(Detached::MajorityDisksUnhealthy) => {
                 let votes = self.spaces.votes();
-                format!(
-                    "the pool has lost its quorum, with {} of {} drive votes and {} needed",
-                    votes.present, votes.total, votes.needed
-                )
+                if votes.present == 0 {
+                    "the pool has lost its quorum, because none of its voting drives answers".to_owned()
+                } else {
+                    format!(
+                        "the pool has lost its quorum, with {} of {} drive votes and {} needed",
+                        votes.present, votes.total, votes.needed
+                    )
+                }
             }
             _ if self.spaces.has_lost_data(self.volume) => {
                 "some of its data is lost on every drive that held it, and new drives cannot bring it back"
@@ -192,7 +196,7 @@ impl Copies<'_> {
             .followed_by(["No node can be drained meanwhile.".to_owned()])
     }
 
-    /// A new drive may not help while a node is away, because each copy needs its own fault domain (facts: s2d J3).
+    /// Facts: s2d J3.
     fn why_suspended(&self) -> String {
         let hosts = |is_away: &dyn Fn(&Drive) -> bool| {
             let has_such = |host: &HostId| self.spaces.drives_of(*host).any(is_away);
@@ -201,16 +205,18 @@ impl Copies<'_> {
         };
         let down: Vec<_> = hosts(&|drive| !self.spaces.is_up(drive.host));
         let resting: Vec<_> = hosts(&|drive| drive.is_in_maintenance);
-        let first = if !down.is_empty() {
-            format!("Bring {} back", listed(down))
+        let why = if !down.is_empty() {
+            format!(" The drives of {} are away.", listed(down))
         } else if !resting.is_empty() {
-            format!("Take the drives of {} out of maintenance mode", listed(resting))
+            format!(" The drives of {} are in maintenance mode.", listed(resting))
         } else if !self.spaces.new_drives().is_empty() {
-            return "A new drive is not in the pool yet. If the repair still waits once it has joined, add another.".to_owned();
+            " A new drive is not in the pool yet.".to_owned()
         } else {
-            return "No drive can take the lost copies. Add or replace a drive.".to_owned();
+            String::new()
         };
-        format!("No working drive can take the lost copies. {first}; if the repair still waits, add a drive.")
+        format!(
+            "No working drive can take the lost copies, because each copy needs a fault domain of its own with free space.{why}"
+        )
     }
 
     fn repair_sentence(&self, total: Bytes) -> String {
@@ -250,7 +256,7 @@ impl Copies<'_> {
         } else if has(DriveState::InMaintenance) {
             "Drives in maintenance mode miss all writes, and catch up afterwards. The lab assumes that they cannot vote."
         } else if absent.iter().any(|drive| self.is_evicted(drive.host)) {
-            "The pool still waits for the drives of an evicted node. Retire them with Set-PhysicalDisk -Usage Retired."
+            "The pool still waits for the drives of an evicted node."
         } else {
             "The copies of a lost node are not rebuilt elsewhere; they catch up when it is back."
         }

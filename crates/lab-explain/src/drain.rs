@@ -16,8 +16,9 @@ use lab_view::weak_point::Service;
 use lab_world::{Command, Event, World};
 
 use crate::chain::Step;
-use crate::network;
-use crate::{AT_ONCE, Explanation, Impact, State};
+use crate::obstacle;
+use crate::render::obstacle_sentences;
+use crate::{AT_ONCE, Answer, Impact, State};
 
 /// The longest wait for another node to take the lead.
 const NEW_LEADER: SimDuration = SimDuration::from_secs(30);
@@ -36,14 +37,15 @@ pub(super) fn failure_sentence(session: &Session, steps: &[Step]) -> Option<Stri
 }
 
 /// If a drain or a shutdown saved a VM, names the settings that decided it (facts: maintenance D3).
-pub(super) fn quick_move_sentence(session: &Session, answer: &Explanation) -> Option<String> {
+pub(super) fn quick_move_sentence(session: &Session, answer: &Answer) -> Option<String> {
     let mut records = answer.steps.iter().filter_map(|step| session.event(step.event.id));
     let is_shutdown = |it: &Record<Event>| matches!(it.event, Event::HostShuttingDown(_));
     let drain = records.find(|it| {
         is_shutdown(it) || matches!(note(it), Some(ClusterEvent::NodeDrain { drain: Drain::InProgress, .. }))
     })?;
     // The steps may also have the save of a VM that went first.
-    let is_other = |vm| matches!(&answer.outage, Some(Impact { who: Service::Vm(own), .. }) if *own != vm);
+    let is_other =
+        |vm| matches!(&answer.impact.outage, Some(Impact { who: Service::Vm(own), .. }) if *own != vm);
     let vm = records.find_map(|it| match it.event {
         Event::VmSaving(vm) if !is_other(vm) => Some(vm),
         _ => None,
@@ -102,7 +104,8 @@ fn obstacles(session: &Session, steps: &[Step]) -> Vec<String> {
             |it| matches!(note(it), Some(ClusterEvent::MoveFailed { group: its, .. } | ClusterEvent::GroupFailed { group: its, .. }) if *its == group),
         );
         let Some(attempt) = attempt else { return why_no_node(world, group, node) };
-        let in_network = network::obstacle(session, attempt).filter(|it| told.insert(it.clone()));
+        let in_network = obstacle_sentences(world, &obstacle::behind(session, attempt, []))
+            .filter(|it| told.insert(it.clone()));
         Some(sentence(world, &attempt.event) + &in_network.map(|it| format!(" {it}")).unwrap_or_default())
     };
     let mut seen = BTreeSet::new();
@@ -137,8 +140,8 @@ fn lab_at(session: &Session, record: &Record<Event>) -> Engine<World> {
 }
 
 /// Of several guests that were saved, the one that ran the service. The steps may lead to another.
-fn saved_server(session: &Session, drain: &Record<Event>, answer: &Explanation) -> Option<VmId> {
-    let outage = answer.outage.as_ref()?;
+fn saved_server(session: &Session, drain: &Record<Event>, answer: &Answer) -> Option<VmId> {
+    let outage = answer.impact.outage.as_ref()?;
     let Service::Application(id) = outage.who else { return None };
     let mut before = session.clone();
     before
@@ -152,10 +155,13 @@ fn saved_server(session: &Session, drain: &Record<Event>, answer: &Explanation) 
 }
 
 /// If a VM was down because no other node could take it, says what ruled them out.
-pub(super) fn no_owner_sentence(session: &Session, answer: &Explanation) -> Option<String> {
+pub(super) fn no_owner_sentence(session: &Session, answer: &Answer) -> Option<String> {
     let mut commands = answer.causes.iter().filter_map(|it| session.journal().get(it.command?));
-    let outage =
-        answer.outage.as_ref().filter(|_| !commands.any(|it| *it.command.inner() == Command::StopCluster))?;
+    let outage = answer
+        .impact
+        .outage
+        .as_ref()
+        .filter(|_| !commands.any(|it| *it.command.inner() == Command::StopCluster))?;
     let Service::Vm(vm) = outage.who else { return None };
     let wait = outage
         .phases

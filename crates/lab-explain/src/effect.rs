@@ -9,15 +9,13 @@ use lab_units::NodeId;
 use lab_view::availability::Reason;
 use lab_view::events::cluster_event_of;
 use lab_view::record::{Entry, entry};
-use lab_world::fault::{Fault, FaultTarget};
 use lab_world::spaces::Event as Spaces;
 use lab_world::upkeep::{Stage, UpkeepEvent};
-use lab_world::{Command, Event, World};
+use lab_world::{Event, World};
 
 pub(super) use self::stall::Stall;
-use super::cause::{is_planned_stop, leads_to_updating_run, starts_maintenance};
 use super::drain::events_of_drain;
-use super::why::{commands_before, lacking_blocks, lacks_storage, trace_root};
+use super::why::{commands_before, is_blackout, lacking_blocks, trace_root};
 use super::{Impact, Service, State, impact_of};
 use crate::chain::copies::spaces_event;
 use crate::chain::root_cause;
@@ -29,8 +27,6 @@ pub(super) const SLACK: SimDuration = SimDuration::from_secs(15);
 pub(super) const LATER: SimDuration = SimDuration::from_secs(120);
 /// No failure is detected and made up for this fast.
 const HANDOVER: SimDuration = SimDuration::from_secs(1);
-/// With default settings a failover takes less, even after the wait for an isolated node.
-const FAILOVER: SimDuration = SimDuration::from_secs(360);
 
 /// What is to be explained.
 pub(super) enum Effect<'a> {
@@ -164,8 +160,25 @@ impl Effect<'_> {
         waits_for_room || root.is_some_and(|it| matches!(it.event, Event::PoolExhausted { .. }))
     }
 
+    /// True for an outage that somebody asked for. It has only one cause.
+    pub(super) fn is_planned(&self, session: &Session) -> bool {
+        self.is_requested() || matches!(self, Self::Outage(outage) if is_blackout(session, outage))
+    }
+
+    pub(super) fn is_failed_move(&self) -> bool {
+        matches!(
+            self,
+            Self::Event(Record {
+                event: Event::MigrationFailed { .. }
+                    | Event::StorageMoveFailed(_)
+                    | Event::Cluster { note: ClusterEvent::MoveFailed { .. }, .. },
+                ..
+            })
+        )
+    }
+
     /// True for an outage that began with a request to stop.
-    pub(super) fn is_requested(&self) -> bool {
+    fn is_requested(&self) -> bool {
         matches!(self, Self::Outage(outage) if outage.phases.first().is_some_and(|it| !it.state.is_lost()))
     }
 }
@@ -173,21 +186,6 @@ impl Effect<'_> {
 /// How much shorter an outage may be in a replay, and still be the same one.
 fn slack(outage: &Impact) -> SimDuration {
     SimDuration::from_nanos(outage.until().since(outage.from()).as_nanos() / 2).min(SLACK)
-}
-
-/// Any fault may take a spare path or copy of the storage. For a vote or a place to fail over to,
-/// only commands that take a whole node or the witness away are tried.
-pub(super) fn may_have_taken_spare(work: &Command, outage: &Impact) -> bool {
-    let ends_without_disk = outage.phases.last().is_some_and(|it| it.state == State::Vm(Reason::NoDisk));
-    let takes_node =
-        starts_maintenance(work) || is_planned_stop(work) || matches!(work.inner(), Command::CutPower(_));
-    let takes_vote = takes_node
-        || leads_to_updating_run(work)
-        || matches!(work.inner(), Command::Inject(Fault { target: FaultTarget::Witness(_), .. }));
-    lacks_storage(outage)
-        || ends_without_disk
-        || takes_node && outage.lost() > FAILOVER
-        || takes_vote && !without_quorum(outage, outage).is_zero()
 }
 
 /// For how long `impact` lacked a cluster during `outage`.

@@ -9,7 +9,7 @@ use lab_world::upkeep::edit::Edit;
 use lab_world::{Event, World};
 
 use crate::chain::{self, Lookback};
-use crate::{Explanation, Impact, Summary, Suspect, copies, network};
+use crate::{Answer, Impact, Obstacle, Summary, Suspect, copies, network};
 
 pub(crate) struct Hooks {
     pub(crate) summary: fn(&Session, SimTime) -> Option<Summary>,
@@ -19,8 +19,8 @@ pub(crate) struct Hooks {
     pub(crate) contributing_causes: fn(&Lookback<'_>) -> Vec<EventId>,
     pub(crate) why_cut_off: fn(&Session, &Impact) -> Option<String>,
     pub(crate) suspect: fn(&Edit) -> Option<Suspect>,
-    pub(crate) explain: fn(&Session, &Record<Event>, &mut Explanation),
-    pub(crate) obstacle: fn(&Session, &Record<Event>) -> Option<String>,
+    pub(crate) state: fn(&Session, &Record<Event>, &Answer) -> network::NetworkState,
+    pub(crate) small_frames: fn(&Session, &Record<Event>) -> Option<Obstacle>,
     pub(crate) row: fn(&Session, Summary) -> Summary,
 }
 
@@ -36,8 +36,8 @@ pub fn install() {
         contributing_causes: chain::copies::contributing_causes,
         why_cut_off: network::users::why_cut_off,
         suspect: network::why::suspect,
-        explain: network::why::explain,
-        obstacle: network::why::obstacle,
+        state: network::why::state,
+        small_frames: network::why::small_frames,
         row: network::row::complete,
     });
 }

@@ -22,7 +22,11 @@ use lab_world::{Command, Event, World};
 use self::concerns::{of_idle_cluster, standstills, with_concerns};
 use self::state::{cluster_state, count_nodes, present_state, result};
 use self::updating::with_updating;
+use crate::chain::root_cause;
 use crate::{Service, State, Story, Summary};
+
+/// The row is made for every frame, so it follows only this many events back.
+const MAX_TRACED: usize = 8;
 
 /// The sentence for a command that has logged nothing, and has no words here.
 type Done = fn(&World, &Command) -> String;
@@ -237,10 +241,15 @@ fn events_since_command(session: &Session) -> impl Iterator<Item = &Record<Event
     session.log().iter().rev().take_while(is_new)
 }
 
-/// The event that a user would ask about: the newest of those that are not good news, else the newest.
+/// The event that a user would ask about: the newest bad news that does not follow from an earlier command, else the newest
+/// event.
 fn most_severe_event(session: &Session) -> Option<EventId> {
-    let bad = events_since_command(session).find(|it| lab_view::events::is_bad_news(session.log(), it));
-    bad.or_else(|| events_since_command(session).next()).map(|it| it.id)
+    let (world, log) = (session.world(), session.log());
+    let first = events_since_command(session).last()?.id;
+    let mut bad = events_since_command(session).filter(|it| lab_view::events::is_bad_news(log, it));
+    let follows = |it: &&Record<Event>| root_cause(world, log, it.id).is_some_and(|root| root.id >= first);
+    let own = bad.by_ref().take(MAX_TRACED).find(follows);
+    own.or_else(|| bad.last()).or_else(|| events_since_command(session).next()).map(|it| it.id)
 }
 
 /// The sentence that the last command has logged.
@@ -284,7 +293,7 @@ fn command_sentence(session: &Session, command: &Command, done: Done) -> String 
     let is_eviction = matches!(command.inner(), Command::Cluster(Order::Evict(_)));
     let world = session.world().about(session.world().cluster_named_by(command));
     let told = if is_eviction {
-        super::cause::command_sentence(&world, command.inner())
+        super::render::command_sentence(&world, command.inner())
     } else {
         own_event(session)
     };

@@ -1,8 +1,9 @@
 //! What happened: the impact on users, its phases, what comes next, and why.
 //!
-//! [`Story`] reads the log and is cheap enough for every frame. [`why`] also replays the run without each failure, so
-//! the cause that it names is one without which the effect does not happen.
+//! [`Story`] reads the log and is cheap enough for every frame. [`why`] plays copies of the run: without each action to find
+//! the causes, and with repairs to find a remedy. It returns an [`Answer`], which [`Answer::words`] puts into sentences.
 
+mod action;
 mod cause;
 mod chain;
 mod copies;
@@ -15,9 +16,13 @@ mod latest;
 mod live_migration;
 mod named;
 mod network;
+mod obstacle;
 mod outage;
+mod remedy;
+mod render;
 mod repair;
 mod replay;
+mod search;
 mod segment;
 mod sentences;
 mod storage_migration;
@@ -30,7 +35,8 @@ use lab_units::VmId;
 use lab_view::availability::Ledger;
 use lab_world::World;
 
-pub(crate) use cause::{AT_ONCE, Suspect};
+pub(crate) use action::Suspect;
+pub(crate) use cause::AT_ONCE;
 pub use cause::{Cause, Part};
 pub use chain::{Further, Step, chain};
 pub use impact::{Impact, Phase, State, impact_of, impacts};
@@ -38,11 +44,14 @@ pub use lab_view::weak_point::Service;
 pub use late::install;
 pub use live_migration::missed_faults;
 pub use named::{Line, NamedAnswer, Timeline, why_named_in, why_numbered};
+pub use obstacle::Obstacle;
+pub use remedy::{Goal, Instruction, Outcome, Remedy};
+pub use render::{Place, Words};
 pub use repair::{Repair, last_repaired_failure, repair};
 pub use segment::{End, Segment, Timing};
 pub use summary::Summary;
 pub(crate) use why::subject;
-pub use why::{Explanation, why};
+pub use why::{Answer, Evidence, Felt, Remark, why};
 
 /// The impact on users since some moment.
 #[derive(Clone, Debug, PartialEq, Eq)]

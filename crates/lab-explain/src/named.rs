@@ -11,9 +11,9 @@ mod timeline;
 use lab_cluster::CORE_GROUP;
 use lab_kernel::{EventId, Record};
 use lab_session::Session;
-use lab_units::{ClusterId, CsvId, HostId, Name, VmId};
+use lab_units::{ClusterId, CsvId, HostId, Name, NetworkId, VmId};
 use lab_view::availability::Ledger;
-use lab_view::events::{is_hidden, sentence};
+use lab_view::events::is_hidden;
 use lab_world::event::Level;
 use lab_world::{Event, World};
 
@@ -21,31 +21,24 @@ pub use self::entry::Line;
 pub(super) use self::entry::clock;
 use self::news::News;
 pub use self::timeline::Timeline;
-use super::why::{Explanation, Place, answer, why};
-use super::{Impact, impacts};
+use crate::render::obstacle_sentences;
+use crate::why::{Question, answer, why};
+use crate::{Answer, Goal, Impact, Place, Words, impacts, obstacle};
 
 /// What happened to a thing.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct NamedAnswer {
-    /// `None` if the sentences of `answer` tell everything. Otherwise it takes their place.
+    /// `None` if the words tell everything. Otherwise it takes the place of what was felt and of the cause.
     pub timeline: Option<Timeline>,
     /// The explanation of the last thing that mattered.
-    pub answer: Explanation,
+    pub answer: Answer,
+    pub words: Words,
 }
 
 /// Explains an event for a reader who has only given its number. `None` if there is no such event.
 pub fn why_numbered(session: &Session, event: EventId) -> Option<NamedAnswer> {
-    let mut answer = why(session, event)?;
-    tell_event(session.world(), &session.event(event)?.event, &mut answer);
-    Some(NamedAnswer { timeline: None, answer })
-}
-
-/// An answer must not speak of "the event" and never say which.
-fn tell_event(world: &World, event: &Event, answer: &mut Explanation) {
-    let said = sentence(world, event);
-    if answer.speaks_of_event() && !answer.felt.contains(said.trim_end_matches('.')) {
-        answer.cause = format!("{said} {}", answer.cause);
-    }
+    let answer = why(session, event)?;
+    Some(NamedAnswer { timeline: None, words: answer.words(session, Place::Alone), answer })
 }
 
 /// Explains what happened to a thing. `None` if the log has nothing about it. Several clusters can have a group of the
@@ -56,28 +49,28 @@ pub fn why_named_in(session: &Session, cluster: ClusterId, name: &str) -> Option
     let mut entries = timeline::Entries::of(session, &thing, &all);
     let news = News::of(session, &thing, &entries)?;
     let has_timeline = !news.is_set_up(session) && entries.tell_more_than(&news);
-    let place = if has_timeline { Place::InTimeline } else { Place::Alone };
-    let mut answer = answer(session, news.record, news.outage.clone(), &news.sequels, place);
-    answer.now = news.now.clone().or(answer.now).or_else(|| disabled_service(world, &thing));
+    let (outage, goals) = (news.outage.clone(), thing.goals(world, &all));
+    let answer = answer(
+        session,
+        Question { record: news.record, outage, sequels: &news.sequels, goals, is_in_timeline: has_timeline },
+    );
+    let mut words = answer.words(session, if has_timeline { Place::InTimeline } else { Place::Alone });
+    let blocked = || obstacle_sentences(world, &obstacle::in_network(session, thing.network?));
+    words.now = news.now.clone().or(words.now).or_else(|| disabled_service(world, &thing)).or_else(blocked);
     if has_timeline {
-        entries.explain(session, &news, &answer);
-        return Some(NamedAnswer {
-            timeline: Some(entries.into_timeline(session, &thing, &all, &answer)),
-            answer,
-        });
+        entries.explain(session, &news, &answer, &words);
+        let timeline = Some(entries.into_timeline(session, &thing, &all, &words));
+        return Some(NamedAnswer { timeline, answer, words });
     }
     if news.is_set_up(session) {
-        answer.has_impact = false;
-        answer.felt = format!("The newest event about {name} itself is part of the lab's set-up.");
-        answer.cause = "If a command was refused since, only its error gives the reason.".to_owned();
-    } else {
-        tell_event(world, &news.record.event, &mut answer);
+        words.felt = format!("Nothing has happened to {name} since the lab was set up.");
+        words.cause.clear();
+    } else if let Some(verdict) =
+        unharmed(world, name, &all).filter(|_| !all.is_empty() && news.outage.is_none())
+    {
+        words.felt = format!("{verdict} {}", words.felt);
     }
-    let is_in_doubt = news.is_set_up(session) || !all.is_empty() && news.outage.is_none();
-    if let Some(verdict) = unharmed(world, name, &all).filter(|_| is_in_doubt) {
-        answer.felt = format!("{verdict} {}", answer.felt);
-    }
-    Some(NamedAnswer { timeline: None, answer })
+    Some(NamedAnswer { timeline: None, answer, words })
 }
 
 /// What a name stands for. A node of a guest cluster is both a host and a VM.
@@ -89,6 +82,7 @@ struct Thing<'a> {
     host: Option<HostId>,
     vm: Option<VmId>,
     volume: Option<CsvId>,
+    network: Option<NetworkId>,
 }
 
 impl<'a> Thing<'a> {
@@ -96,6 +90,22 @@ impl<'a> Thing<'a> {
     fn pool(&self, world: &World) -> Option<ClusterId> {
         let volume = &world.csvs[self.volume?];
         world.virtual_disk(volume.lun).map(|_| volume.cluster)
+    }
+
+    /// What it needs to be in order. A cluster needs all that runs in it, its volumes and its nodes.
+    fn goals(&self, world: &World, impacts: &[Impact]) -> Vec<Goal> {
+        let is_in = |cluster| self.cluster.is_some() && cluster == self.cluster;
+        let own =
+            impacts.iter().filter(|it| it.name.is(self.name) || is_in(Some(it.about(world).cluster_id())));
+        let volumes =
+            world.csvs.iter().filter(|(id, it)| self.volume == Some(*id) || is_in(Some(it.cluster)));
+        let hosts = world
+            .hosts
+            .with_guests()
+            .ids()
+            .filter(|it| self.host == Some(*it) || is_in(world.cluster_of(*it)));
+        let served = own.filter_map(|it| Goal::of_outage(world, it)).take(1);
+        served.chain(volumes.map(|(id, _)| Goal::Healthy(id))).chain(hosts.map(Goal::Member)).collect()
     }
 
     fn named(world: &World, asked: ClusterId, name: &'a str) -> Self {
@@ -111,6 +121,7 @@ impl<'a> Thing<'a> {
             cluster: world.clusters.iter().find(|(_, it)| it.name.is(name)).map(|it| it.0),
             host: world.hosts.with_guests().iter().find(|(_, it)| it.name.is(name)).map(|it| it.0),
             vm: world.vms.iter().find(|(_, it)| it.name.is(name)).map(|it| it.0),
+            network: world.networks.iter().find(|(_, it)| it.name.is(name)).map(|it| it.0),
             volume: volumes
                 .find(|(_, it)| it.folder.is(name) || world.group_name(it.group).is(name))
                 .map(|it| it.0),

@@ -11,15 +11,18 @@ mod teams;
 pub(crate) mod users;
 pub(crate) mod why;
 
-use lab_kernel::Record;
 use lab_session::Session;
-use lab_world::Event;
 
 use crate::{Summary, late};
 
-/// What in the network has kept the migration of this event from getting anything through. No event tells that.
-pub(crate) fn obstacle(session: &Session, record: &Record<Event>) -> Option<String> {
-    (late::for_teams(session.world())?.obstacle)(session, record)
+/// The state of the networks around an event, in sentences.
+#[derive(Default)]
+pub(crate) struct NetworkState {
+    /// A live migration took bandwidth from the storage.
+    pub(crate) slowed_storage: bool,
+    /// At the time, unless that is still so.
+    pub(crate) past: Option<String>,
+    pub(crate) present: Vec<String>,
 }
 
 impl Summary {

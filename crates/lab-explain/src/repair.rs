@@ -18,7 +18,7 @@ use lab_world::state::{Power, VmHome};
 use lab_world::upkeep::{NameAction, Upkeep};
 use lab_world::{Command, World};
 
-use super::cause::{starts_vm, stops_vm, suspect};
+use super::action::{starts_vm, stops_vm, suspect};
 use super::sentences::{exact_reason, is_left_off};
 
 /// A failure that lies further back than this many commands is not the obvious one.
@@ -37,9 +37,8 @@ impl Repair {
         Self { label: label.into(), commands: vec![command] }
     }
 
-    /// A repair that the actions of an object offer too.
     fn of(world: &World, command: Command) -> Option<Self> {
-        Some(Self::new(repair_label(world, &command)?, command))
+        Some(Self::new(label(world, &command)?, command))
     }
 
     fn is_admitted(&self, session: &Session) -> bool {
@@ -201,43 +200,55 @@ fn end_pause(world: &World, command: &Command) -> Option<Repair> {
     is_ready.then(|| Repair::new(label, world.address(Command::Cluster(Order::Resume(*node)))))
 }
 
-fn reverse(world: &World, command: &Command) -> Option<Repair> {
-    let shared = |command| Repair::of(world, command);
-    let (label, command) = match command {
+/// What undoes a failure, whether or not it is still in force.
+pub(crate) fn reverse(world: &World, command: &Command) -> Option<Repair> {
+    let opposite = match command {
         Command::CutPower(hosts) | Command::ShutDown(hosts) => return power_on(world, hosts),
         Command::Inject(Fault { name: "HostPowerLost", target: FaultTarget::Host(host) }) => {
             return power_on(world, &[*host]);
         }
-        Command::Inject(fault) if !is_replaced(world, fault.target) => return shared(Command::Clear(*fault)),
+        Command::Inject(fault) if !is_replaced(world, fault.target) => Command::Clear(*fault),
         Command::SetNicEnabled { nic, enabled: false }
         | Command::SetNicAdminStatus { nic, enabled: false } => {
-            return shared(Command::SetNicEnabled { nic: *nic, enabled: true });
+            Command::SetNicEnabled { nic: *nic, enabled: true }
         }
-        Command::CutNetwork { network, .. } => return shared(Command::MendNetwork(*network)),
+        Command::CutNetwork { network, .. } => Command::MendNetwork(*network),
         Command::RevokeLun { lun, hosts } if hosts.iter().all(|it| !is_evicted(world, *it)) => {
-            return shared(Command::GrantLun { lun: *lun, hosts: hosts.clone() });
+            Command::GrantLun { lun: *lun, hosts: hosts.clone() }
         }
-        Command::StopService(host) => return shared(start_node(*host)),
+        Command::StopService(host) => start_node(*host),
         Command::StopCluster => return start_cluster(world),
-        Command::Cloud(CloudCommand::HangAgent(host, true)) => (
-            format!("Restart the agent on {}", world.host_name(*host)),
-            Command::Cloud(CloudCommand::HangAgent(*host, false)),
-        ),
-        Command::MaintainCsv { csv, on: true } => (
-            format!("End maintenance of {}", world.csvs.get(*csv)?.folder),
-            Command::MaintainCsv { csv: *csv, on: false },
-        ),
-        Command::RedirectCsv { csv, on: true } => (
-            format!("End redirection of {}", world.csvs.get(*csv)?.folder),
-            Command::RedirectCsv { csv: *csv, on: false },
-        ),
-        Command::Cluster(Order::Offline(group)) if world.group(*group)?.state == GroupState::Offline => {
-            let volume = &world.csvs.values().find(|it| it.group == *group)?.folder;
-            (format!("Bring {volume} online"), world.address(Command::Cluster(Order::Online(*group))))
+        Command::Cloud(CloudCommand::HangAgent(host, true)) => {
+            Command::Cloud(CloudCommand::HangAgent(*host, false))
+        }
+        Command::MaintainCsv { csv, on: true } => Command::MaintainCsv { csv: *csv, on: false },
+        Command::RedirectCsv { csv, on: true } => Command::RedirectCsv { csv: *csv, on: false },
+        Command::Cluster(Order::Offline(group))
+            if world.group(*group)?.state == GroupState::Offline
+                && world.csvs.values().any(|it| it.group == *group) =>
+        {
+            world.address(Command::Cluster(Order::Online(*group)))
         }
         _ => return None,
     };
-    Some(Repair::new(label, command))
+    Repair::of(world, opposite)
+}
+
+/// The words on the button of a command that [`reverse`] gives.
+pub(crate) fn label(world: &World, command: &Command) -> Option<String> {
+    Some(match command.inner() {
+        Command::Cloud(CloudCommand::HangAgent(host, _)) => {
+            format!("Restart the agent on {}", world.host_name(*host))
+        }
+        Command::MaintainCsv { csv, .. } => format!("End maintenance of {}", world.csvs.get(*csv)?.folder),
+        Command::RedirectCsv { csv, .. } => format!("End redirection of {}", world.csvs.get(*csv)?.folder),
+        Command::Cluster(Order::Online(group))
+            if let Some(volume) = world.csvs.values().find(|it| it.group == *group) =>
+        {
+            format!("Bring {} online", volume.folder)
+        }
+        _ => return repair_label(world, command),
+    })
 }
 
 /// A witness or a drive that the cluster no longer uses needs no repair.

@@ -3,7 +3,6 @@ use std::cmp::Reverse;
 use lab_cluster::Phase as ServicePhase;
 use lab_cluster::{GroupState, Setting, Wait, Wanted};
 use lab_kernel::SimDuration;
-use lab_text::powershell::quoted;
 use lab_units::map::Set;
 use lab_units::{GroupId, LunId, Name, VmId};
 use lab_view::availability::Reason;
@@ -140,7 +139,7 @@ pub(super) fn total_sentence(impacts: &[Impact]) -> Option<String> {
 /// A further sentence about the time that does not count as downtime, or nothing.
 pub(super) fn requested_stop(impact: &Impact) -> String {
     match impact.time(impact.from(), impact.until(), |it| !it.state.is_lost()) {
-        SimDuration::ZERO => String::new(),
+        time if time < MIN_REPORTED => String::new(),
         time => format!(" That leaves out {} in which {} was stopped on request.", span(time), impact.name),
     }
 }
@@ -238,16 +237,7 @@ fn names_and_loss(impacts: &[&Impact]) -> (String, String) {
 pub(super) fn ongoing_sentence(world: &World, impact: &Impact) -> Option<String> {
     Some(match (impact.who, impact.state?) {
         (Service::Vm(vm), State::Vm(reason)) => {
-            let state = state_sentence(world, exact_reason(world, vm, reason), &[impact]);
-            let lacked_storage =
-                impact.phases.iter().rev().take(2).any(|it| it.state == State::Vm(Reason::NoDisk));
-            match failed_with_storage(world, vm).filter(|_| lacked_storage) {
-                Some(role) => format!(
-                    "{state} Its host reaches its files now. To try at once, run Start-ClusterGroup {}.",
-                    quoted(role.as_str())
-                ),
-                None => state,
-            }
+            state_sentence(world, exact_reason(world, vm, reason), &[impact])
         }
         (Service::Application(id), state) => {
             let failed = world.services[id].group.filter(|_| state == State::Service(OutageCause::Failed));
@@ -435,11 +425,11 @@ fn state_sentence(world: &World, reason: Reason, impacts: &[&Impact]) -> String 
         (Reason::SavedToMove, _) => down(&format!("The cluster saved {it} in order to move {it}.")),
         (Reason::StoppedToMove, _) => down(&format!("The cluster stopped {it} in order to move {it}.")),
         (Reason::NodeStopped, _) => format!("{names} {is} down because {its} host or cluster was stopped."),
-        (Reason::VolumeMaintained, _) if vms().all(|vm| has_storage(&world, vm)) => down(&format!(
-            "The maintenance of {its} volume is over, but that does not start {it}. Use Start-ClusterGroup."
-        )),
+        (Reason::VolumeMaintained, _) if vms().all(|vm| has_storage(&world, vm)) => {
+            down(&format!("The maintenance of {its} volume is over, but that does not start {it}."))
+        }
         (Reason::VolumeMaintained, _) => down(&format!(
-            "Maintenance of {its} volume took {it} offline. Once the volume is out of maintenance, Start-ClusterGroup starts {it}."
+            "Maintenance of {its} volume took {it} offline. The cluster does not start {it} even after the maintenance."
         )),
         (Reason::Unnoticed, _) => down("The cluster has not confirmed the failure yet."),
         (Reason::Hung, _) => {
@@ -479,7 +469,7 @@ fn state_sentence(world: &World, reason: Reason, impacts: &[&Impact]) -> String 
         (Reason::LeftOffline, _) => {
             let has_no_priority = vms().all(|vm| lacks_auto_start(&world, vm));
             let why = if has_no_priority { ", because of the priority No Auto Start" } else { "" };
-            down(&format!("The cluster does not start {it} by itself{why}. Use Start-ClusterGroup."))
+            down(&format!("The cluster does not start {it} by itself{why}."))
         }
         (Reason::Provider, _) => down("Another group set has to start first."),
         (Reason::NoNode, _) if vms().all(|vm| has_failed_on_member(&world, vm)) => down(&format!(
@@ -549,7 +539,7 @@ fn state_sentence(world: &World, reason: Reason, impacts: &[&Impact]) -> String 
             down(&format!("No node runs the cluster service, so nothing restarts {it}."))
         }
         (Reason::NoRole, _) if vms().all(|vm| is_left_off(&world, vm)) => down(&format!(
-            "A cluster restarts only VMs that are clustered roles. {} now, so you can start {it}.",
+            "A cluster restarts only VMs that are clustered roles. {} now.",
             subject.either("Its host reaches its files", "Their files can be reached")
         )),
         (Reason::NoRole, _) => down("A cluster restarts only VMs that are clustered roles."),
@@ -586,7 +576,7 @@ pub(super) fn why_volume_is_offline(world: &World, home: VmHome) -> Option<Strin
     let volume = world.csvs.get(csv)?;
     let failed = || {
         (lun_state(world, volume.lun) == LunState::Failed).then(|| {
-            format!("{} has failed. {}", volume.folder, volume_remedy(world, volume.lun, volume.group))
+            format!("{} has failed. {}", volume.folder, volume_obstacle(world, volume.lun, volume.group))
         })
     };
     crate::late::for_drives(world)
@@ -599,8 +589,8 @@ pub(super) fn why_volume_is_offline(world: &World, home: VmHome) -> Option<Strin
         })
 }
 
-/// What brings a failed volume back.
-fn volume_remedy(world: &World, lun: LunId, group: GroupId) -> String {
+/// What keeps a failed volume from coming back.
+fn volume_obstacle(world: &World, lun: LunId, group: GroupId) -> String {
     let disk = world.group_name(group);
     let paused = world.database().map(|it| it.paused_nodes()).unwrap_or_default();
     let possible = world.group(group).map(|it| it.possible).unwrap_or_default();
@@ -615,22 +605,21 @@ fn volume_remedy(world: &World, lun: LunId, group: GroupId) -> String {
     let cut_off_owner =
         owner.filter(|it| world.hosts[*it].service().is_some() && !world.reaches_lun(*it, lun));
     match reaching.min_by_key(|(is_barred, is_paused, _)| (*is_barred, *is_paused)) {
-        Some((true, _, host)) => format!(
-            "{} reaches it, but is not a possible owner of its disk, {disk}. Change that with Set-ClusterOwnerNode.",
-            world.host_name(host)
-        ),
+        Some((true, _, host)) => {
+            format!("{} reaches it, but is not a possible owner of its disk, {disk}.", world.host_name(host))
+        }
         Some((_, true, host)) => {
-            format!("A paused node cannot take it, so resume {}.", world.host_name(host))
+            format!("{} reaches it, but a paused node cannot take it.", world.host_name(host))
         }
         Some((.., host)) if let Some(owner) = cut_off_owner => format!(
-            "Its owner, {}, does not reach it. Move its disk, {disk}, to {}, which does.",
+            "Its owner, {}, does not reach it, although {} does.",
             world.host_name(owner),
             world.host_name(host)
         ),
         Some((.., host)) => {
-            format!("{} reaches it now, so bring its disk, {disk}, online.", world.host_name(host))
+            format!("{} reaches it now, but its disk, {disk}, is not online yet.", world.host_name(host))
         }
-        None => format!("Once a node reaches it, bring its disk, {disk}, online."),
+        None => "No node reaches it.".to_owned(),
     }
 }
 

@@ -16,8 +16,8 @@ use lab_world::service::OutageCause;
 use lab_world::state::Power;
 use lab_world::{Command, Event, World};
 
-use super::cause::command_sentence;
 use super::outage::{self, Wait};
+use super::render::command_sentence;
 use super::sentences::{self, Group, Subject, exact_reason};
 use super::why::subject;
 use super::{Impact, Phase, Segment, Service, State, Story};

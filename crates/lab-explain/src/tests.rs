@@ -106,7 +106,7 @@ fn the_wait_names_the_cause_the_votes_and_the_node() {
         "The power of HV1 was cut. The cluster has 2 of 3 votes, and gives HV1 up to 4 min to come back."
     );
     let answer = event.and_then(|event| why(&session, event)).expect("it is in the log");
-    assert!(answer.outage.is_some(), "\"Why?\" is about the VM, not about its node");
+    assert!(answer.impact.outage.is_some(), "\"Why?\" is about the VM, not about its node");
     session.advance_to(deadline.expect("the cluster waits"), u64::MAX);
     assert!(session.world().vm_instance(SQL1).is_some(), "the wait ends when the bar says");
 }
@@ -263,7 +263,11 @@ fn a_volume_that_stays_failed_after_the_repair_is_part_of_the_answer() {
     give(&mut session, Command::MendNetwork(network));
     let event = after(&mut session, 10).event.expect("the VMs are down");
     let answer = why(&session, event).expect("it is in the log");
-    assert!(answer.now.is_some_and(|now| now.ends_with("bring its disk, Cluster Disk 2, online.")));
+    assert!(
+        matches!(&answer.remedy, Some(Remedy { outcome: Outcome::Works { instructions, .. }, .. }) if instructions.len() == 1),
+        "{:?}",
+        answer.remedy
+    );
     assert!(answer.steps.iter().any(|step| step.event.name == "CsvFailed"));
 }
 

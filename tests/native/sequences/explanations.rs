@@ -1,19 +1,24 @@
-//! Tests "Why?" by replay. Each run has two to five random failures, some of them repaired. The outage must go away
-//! without each cause that is named, and must stay without each failure that is not.
+//! Tests "Why?" by replay. Each run has two to five random failures or planned actions, some of them repaired. The outage
+//! must go away without each cause that is named, and must stay without each failure that is not. Every answer about the
+//! run must say something, must not give an event as its own cause, and may offer only a remedy that works.
 //!
 //! `WHY_RUNS=1000` plays more runs, `WHY_SEED=7` plays one and prints its explanation.
 
 use std::collections::BTreeMap;
 use std::io::Write as _;
 
-use lab_explain::{Explanation, Impact, State, impact_of, impacts, why};
-use lab_kernel::{Rng, SimDuration};
+use lab_cluster::Order;
+use lab_explain::{
+    Answer, Goal, Impact, Outcome, Part, Place, State, Words, impact_of, impacts, why, why_named_in,
+};
+use lab_kernel::{EventId, Rng, SimDuration};
 use lab_session::explore::possible_failures;
 use lab_session::{Session, Start};
-use lab_units::WindowsVersion;
+use lab_units::{ClusterId, WindowsVersion};
 use lab_view::availability::{Ledger, Reason};
 use lab_world::Command;
-use lab_world::preset::Preset;
+use lab_world::preset::{GuestStorage, Preset, WitnessKind};
+use lab_world::service::OutageCause;
 
 const RUNS_IN_CI: u64 = 100;
 /// An outage has gone away if this much of it is missing, or half of a shorter one.
@@ -29,6 +34,8 @@ enum Verdict {
     CauseNeedsIt,
     /// The outage is only the blackout of a live migration, whose reason is read from the log.
     Blackout,
+    /// It stays without all named causes together, because without them a failure that was harmless hits instead.
+    Displaced,
     Wrong,
 }
 
@@ -43,7 +50,7 @@ fn an_outage_goes_away_without_its_cause_and_stays_without_any_other_failure() {
         if only.is_some() {
             run.print(&answer);
         }
-        assert_reads_well(seed, &answer);
+        run.check_answers(seed, &answer);
         seeds.entry(run.judge(&answer)).or_default().push(seed);
     }
     for (verdict, seeds) in &seeds {
@@ -52,17 +59,48 @@ fn an_outage_goes_away_without_its_cause_and_stays_without_any_other_failure() {
             .expect("it is open");
     }
     assert_eq!(seeds.get(&Verdict::Wrong), None);
-    assert!(only.is_some() || seeds[&Verdict::Holds].len() as u64 * 10 >= runs * 9, "few are exceptions");
+    let count = |verdict| seeds.get(&verdict).map_or(0, Vec::len) as u64;
+    assert!(
+        only.is_some() || (count(Verdict::Holds) + count(Verdict::Blackout)) * 10 >= runs * 9,
+        "few are exceptions"
+    );
 }
 
-fn assert_reads_well(seed: u64, answer: &Explanation) {
+/// Applies a remedy as a user would, and looks at the lab after the time that the answer has promised.
+fn assert_remedy_works(seed: u64, session: &Session, answer: &Answer) {
+    let Some(remedy) = &answer.remedy else { return };
+    let Outcome::Works { instructions, within } = &remedy.outcome else { return };
+    let mut lab = session.clone();
+    for instruction in instructions {
+        lab.advance_by(instruction.wait);
+        assert_eq!(lab.submit(instruction.command.clone()), Ok(()), "seed {seed}: {remedy:?}");
+    }
+    lab.advance_by(*within);
+    let works = match remedy.goal {
+        Goal::Served(who) => {
+            impact_of(lab.world(), lab.log(), who, lab.now()).is_some_and(|it| it.state.is_none())
+        }
+        goal => goal.is_met(&lab.fork()),
+    };
+    assert!(works, "seed {seed}: {remedy:?}");
+}
+
+fn assert_is_sound(seed: u64, session: &Session, answer: &Answer, words: &Words) {
+    let is_circular = answer.causes.iter().any(|it| it.command.is_none() && it.event == Some(answer.event));
+    assert!(!is_circular, "seed {seed}: {words:?}");
+    assert_remedy_works(seed, session, answer);
+    assert!(
+        words.remedy.as_ref().is_none_or(|it| !it.contains("a further command")),
+        "seed {seed}: {:?}",
+        answer.remedy
+    );
     assert!(answer.steps.is_sorted_by_key(|step| step.event.time), "seed {seed}");
     let steps = answer
         .steps
         .iter()
         .flat_map(|step| [Some(&step.event.sentence), step.rule_text.as_ref(), step.waited.as_ref()]);
-    for text in steps.flatten().chain([&answer.felt, &answer.cause]).chain(&answer.now) {
-        let is_plain = !["{", "?", "facts:", "§", "S1-", " or "].iter().any(|mark| text.contains(mark));
+    for text in steps.flatten().chain([&words.felt, &words.cause]).chain(&words.now).chain(&words.remedy) {
+        let is_plain = !["{", "?", "facts:", "§", "S1-"].iter().any(|mark| text.contains(mark));
         assert!(is_plain, "seed {seed}: {text}");
     }
 }
@@ -83,8 +121,11 @@ impl Case {
         let (mut failures, mut repairs) = (Vec::new(), Vec::new());
         for _ in 0..2 + rng.below(4) {
             let (failure, repair) = failure(&session, &mut rng);
-            failures.push(session.journal().len());
-            session.submit(failure).expect("it is possible now");
+            // Planned work may be refused.
+            if session.submit(failure).is_err() {
+                continue;
+            }
+            failures.push(session.journal().len() - 1);
             repairs.extend(repair);
             session.advance_by(pause(&mut rng));
             // A repair is refused if something else has made it needless.
@@ -103,21 +144,59 @@ impl Case {
         (!outages.is_empty()).then(|| Self { outage: take(&mut outages, &mut rng), session, failures })
     }
 
-    fn judge(&self, answer: &Explanation) -> Verdict {
-        if answer.outage.as_ref() != Some(&self.outage) {
+    /// Checks the answer about the outage, one about a random event, and one about a random node or volume.
+    fn check_answers(&self, seed: u64, of_outage: &Answer) {
+        let (session, mut rng) = (&self.session, Rng::stream(seed, "questions"));
+        let (world, first) = (session.world(), session.events_at_origin() as u32);
+        let event = EventId(first + rng.below(session.log().len() as u32 - first));
+        for answer in [of_outage, &why(session, event).expect("it is in the log")] {
+            let words = answer.words(session, Place::Alone);
+            assert!(!words.felt.is_empty() && !words.cause.is_empty(), "seed {seed}: {words:?}");
+            assert_is_sound(seed, session, answer, &words);
+        }
+        let names = world.hosts.values().map(|it| &it.name).chain(world.csvs.values().map(|it| &it.folder));
+        let name = take(&mut names.collect(), &mut rng);
+        let named =
+            why_named_in(session, ClusterId::FIRST, name.as_str()).expect("its creation is in the log");
+        assert!(
+            named.timeline.map_or(!named.words.felt.is_empty(), |it| !it.lines.is_empty()),
+            "seed {seed}: {name}"
+        );
+        assert_is_sound(seed, session, &named.answer, &named.words);
+    }
+
+    fn judge(&self, answer: &Answer) -> Verdict {
+        if answer.impact.outage.as_ref() != Some(&self.outage) {
             return Verdict::Wrong;
         }
-        if self.outage.phases.iter().all(|phase| phase.state == State::Vm(Reason::LastCopy)) {
+        let is_brief = self.outage.lost() < SimDuration::from_secs(1);
+        let is_last_copy = |state| {
+            state == State::Vm(Reason::LastCopy) || is_brief && state == State::Service(OutageCause::Paused)
+        };
+        if self.outage.phases.iter().all(|phase| is_last_copy(phase.state)) {
             return Verdict::Blackout;
         }
-        let named: Vec<usize> = answer.causes.iter().filter_map(|cause| cause.command).collect();
+        let named: Vec<usize> = answer.causes.iter().flat_map(|cause| cause.commands()).collect();
         let others: Vec<usize> =
             self.failures.iter().copied().filter(|index| !named.contains(index)).collect();
-        let of_named = named.iter().map(|cause| match self.stays(&self.without(&[*cause])) {
-            false => Verdict::Holds,
-            true if !self.stays(&self.without(&[&others[..], &[*cause]].concat())) => Verdict::AnotherWouldDo,
-            true => Verdict::Wrong,
+        let (spare, needed): (Vec<_>, Vec<_>) =
+            answer.causes.iter().partition(|it| it.part == Part::Redundant);
+        let spare = Vec::from_iter(spare.into_iter().flat_map(lab_explain::Cause::commands));
+        let of_named = needed.into_iter().map(|cause: &lab_explain::Cause| {
+            let cause = Vec::from_iter(cause.commands());
+            let run = self.without(&cause);
+            match self.stays(&run) {
+                false => Verdict::Holds,
+                true if self.begins_later_in(&run) => Verdict::AnotherWouldDo,
+                true if !self.stays(&self.without(&[&others[..], &spare, &cause].concat())) => {
+                    Verdict::AnotherWouldDo
+                }
+                true => Verdict::Wrong,
+            }
         });
+        let later = others.iter().filter(|it| self.session.journal()[**it].time > self.outage.from());
+        let stays = self.stays(&self.without(&Vec::from_iter(later.chain(&named).copied())));
+        let of_all = if stays { Verdict::Displaced } else { Verdict::Holds };
         let of_others = others.iter().map(|other| {
             let run = self.without(&[*other]);
             let is_named = |index: &usize| named.contains(&(index + usize::from(index >= other)));
@@ -127,7 +206,7 @@ impl Case {
                 false => Verdict::Wrong,
             }
         });
-        let worst = of_named.chain(of_others).max().filter(|_| !named.is_empty());
+        let worst = of_named.chain(of_others).chain([of_all]).max().filter(|_| !named.is_empty());
         worst.unwrap_or(Verdict::Wrong)
     }
 
@@ -152,9 +231,16 @@ impl Case {
         missing <= NOTICEABLE && missing * 2 <= until.since(from)
     }
 
-    fn print(&self, answer: &Explanation) {
+    fn begins_later_in(&self, run: &Session) -> bool {
+        let (from, other) =
+            (self.outage.from(), impact_of(run.world(), run.log(), self.outage.who, run.now()));
+        other.is_none_or(|it| it.time(from, from + SimDuration::from_secs(1), |_| true).is_zero())
+    }
+
+    fn print(&self, answer: &Answer) {
         let mut lines = vec![lab_shell::scenario::write(&self.session), format!("{:#?}", self.outage.phases)];
-        lines.extend([&answer.felt, &answer.cause].map(String::clone));
+        let Words { felt, cause, remedy, .. } = answer.words(&self.session, Place::Alone);
+        lines.extend([felt, cause].into_iter().chain(remedy));
         lines.extend(answer.steps.iter().map(|step| format!("{} {}", step.event.time, step.event.sentence)));
         writeln!(std::io::stdout(), "{}", lines.join("\n")).expect("it is open");
     }
@@ -163,7 +249,18 @@ impl Case {
 fn preset(rng: &mut Rng) -> Preset {
     use WindowsVersion::{Ws2008R2, Ws2012, Ws2012R2, Ws2016, Ws2019, Ws2025};
     let version = take(&mut vec![Ws2008R2, Ws2012, Ws2012R2, Ws2016, Ws2019, Ws2025], rng);
-    match rng.below(4) {
+    let (nodes, witness) = (2 + rng.below(3), WitnessKind::FileShare);
+    match rng.below(8) {
+        2 => Preset::Cluster { nodes, witness, version },
+        3 => Preset::Spaces { nodes, witness, version: Ws2019, is_bare: false },
+        4 => Preset::GuestCluster {
+            hosts: nodes,
+            nodes: 2,
+            storage: GuestStorage::Iscsi,
+            witness,
+            version: Ws2019,
+        },
+        5 => Preset::Cloud(None),
         0 => Preset::TwoNodeCsv(version),
         1 => Preset::ThreeDesigns(take(&mut vec![Ws2012R2, Ws2016, Ws2025], rng)),
         _ => Preset::Datacenter { nodes: 2 + rng.below(4), luns: 2, vms: 5, version },
@@ -177,6 +274,19 @@ fn failure(session: &Session, rng: &mut Rng) -> (Command, Option<Command>) {
     kinds.dedup();
     let mut plugged: Vec<_> =
         session.world().nics.iter().filter(|(_, nic)| nic.enabled).map(|(id, _)| id).collect();
+    let world = session.world();
+    if rng.below(5) == 0 && world.cluster().is_some() {
+        let host = take(&mut world.node_hosts().collect(), rng);
+        let node = world.node_of(host).expect("it is a node");
+        return match rng.below(3) {
+            0 => (
+                Command::Cluster(Order::Pause { node, drain: true }),
+                Some(Command::Cluster(Order::Resume(node))),
+            ),
+            1 => (Command::ShutDown(vec![host]), Some(Command::PowerOn(vec![host]))),
+            _ => (Command::Restart(host), None),
+        };
+    }
     if rng.below(4) == 0 {
         let nic = take(&mut plugged, rng);
         let set = |enabled| Command::SetNicEnabled { nic, enabled };

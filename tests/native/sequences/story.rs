@@ -208,7 +208,10 @@ fn a_resume_is_not_blamed_for_a_drive_that_was_slow_before_the_lesson() {
     Shell::new().run("Resume-ClusterNode N2; Wait-Lab 11m", &mut lesson);
     let is_lack = |event| lab_view::events::sentence(lesson.world(), event).contains("lacks some copies");
     let lack = lesson.log().iter().rfind(|it| is_lack(&it.event)).expect("the drive has missed writes");
-    let cause = lab_explain::why(&lesson, lack.id).expect("it is in the log").cause;
+    let cause = lab_explain::why(&lesson, lack.id)
+        .expect("it is in the log")
+        .words(&lesson, lab_explain::Place::Alone)
+        .cause;
     assert!(cause.contains("WP0002 of N1 answered too late") && !cause.contains("resumed"), "{cause}");
 }
 

@@ -3,7 +3,8 @@
 use std::hint::black_box;
 
 use lab_kernel::{Engine, SimDuration};
-use lab_units::{Bytes, HostId, WindowsVersion};
+use lab_session::{Session, Start};
+use lab_units::{Bytes, ClusterId, HostId, WindowsVersion};
 use lab_world::preset::{Preset, WitnessKind};
 use lab_world::spaces::{Config, Contents, DriveId, DriveSpec, Media, Order, VolumeSpec};
 use lab_world::{Command, World};
@@ -19,6 +20,24 @@ pub(super) fn host_loss(stopwatch: &Stopwatch) -> f64 {
 
 pub(super) fn tenfold(stopwatch: &Stopwatch) -> f64 {
     stopwatch.ratio(|| lose_and_repair(build(10)), || lose_and_repair(build(1)))
+}
+
+/// Each of three hosts in turn is off for ten minutes, and then runs for three hours.
+pub(super) fn why_after_crashes(stopwatch: &Stopwatch) -> f64 {
+    let (witness, version) = (WitnessKind::FileShare, WindowsVersion::Ws2022);
+    let mut session = Session::new(Start {
+        preset: Preset::Spaces { nodes: 3, witness, version, is_bare: false },
+        seed: 1,
+    });
+    for host in (0..50).map(|crash| HostId(crash % 3)) {
+        for (command, seconds) in
+            [(Command::CutPower(vec![host]), 600), (Command::PowerOn(vec![host]), 3 * 3_600)]
+        {
+            session.submit(command).expect("the host is in the other state");
+            session.advance_by(SimDuration::from_secs(seconds));
+        }
+    }
+    stopwatch.milliseconds(|| _ = black_box(lab_explain::why_named_in(&session, ClusterId::FIRST, "SQL1")))
 }
 
 /// Drives of so many TB, and one volume for each host. They fill three quarters of the pool.

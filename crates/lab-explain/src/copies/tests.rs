@@ -10,7 +10,7 @@ use lab_world::fault::{Fault, FaultTarget};
 use lab_world::preset::{Preset, WitnessKind};
 use lab_world::spaces::{DriveId, Order};
 
-use crate::{Story, Summary, why};
+use crate::{Place, Story, Summary, why};
 
 fn lab(nodes: u32) -> Session {
     let preset = Preset::Spaces {
@@ -48,8 +48,12 @@ fn told(lab: &Session) -> String {
 /// The story, its cause, and the steps that the pool reports.
 fn explained(lab: &Session) -> String {
     let answer = summary(lab).event.and_then(|event| why(lab, event)).expect("it is in the log");
-    let steps = answer.steps.into_iter().filter(|it| it.event.source == lab_world::spaces::Event::SOURCE);
-    told(lab) + &answer.cause + "\n" + &steps.map(|it| it.event.sentence + "\n").collect::<String>()
+    let steps =
+        answer.steps.clone().into_iter().filter(|it| it.event.source == lab_world::spaces::Event::SOURCE);
+    told(lab)
+        + &answer.words(lab, Place::BelowEvent).cause
+        + "\n"
+        + &steps.map(|it| it.event.sentence + "\n").collect::<String>()
 }
 
 #[test]
@@ -92,7 +96,7 @@ fn j3_a_suspended_repair_names_the_node_that_it_waits_for() {
     give(&mut lab, fails.clone(), 0);
     give(&mut lab, Command::CutPower(vec![HostId(2)]), 900);
     let detail = |lab: &Session| Summary::of_copies(lab, lab.origin()).expect("copies are missing").detail;
-    assert!(detail(&lab).contains("Bring N3 back"), "{}", detail(&lab));
+    assert!(detail(&lab).contains("The drives of N3 are away"), "{}", detail(&lab));
 
     let mut lab = self::lab(3);
     give(&mut lab, Command::Spaces(Box::new(Order::Maintain(HostId(2), true))), 5);

@@ -5,7 +5,7 @@ use lab_view::roles::priority_word;
 use lab_world::spaces::Order as SpacesOrder;
 use lab_world::{Command, World};
 
-use crate::cause::order_in;
+use crate::action::order_in;
 
 pub(super) fn sentence(world: &World, command: &Command) -> Option<String> {
     match command {

@@ -8,9 +8,11 @@ use super::faults::repair_of;
 use super::is_warning;
 use super::news::News;
 use super::outages::Outages;
-use crate::cause::ends_pause;
-use crate::why::{Caused, cause_sentence, subject};
-use crate::{AT_ONCE, Cause, Impact, Part, State};
+use crate::action::ends_pause;
+use crate::cause::are_at_once;
+use crate::render::{Caused, cause_sentence, has_several, joined, obstacle_sentences};
+use crate::why::subject;
+use crate::{Cause, Impact, Obstacle, Part, State};
 
 /// An outage, a failure, or a time in which a node or a volume was away.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -61,15 +63,22 @@ pub(super) struct Entry<'a> {
     /// Empty for outages, which may still be joined.
     pub(super) words: String,
     pub(super) causes: Vec<Cause>,
-    /// A cause that no command or event stands for.
-    pub(super) obstacle: Option<String>,
+    pub(super) obstacles: Vec<Obstacle>,
     /// What the answer adds, if this is what it explains.
     pub(super) answer: Option<String>,
 }
 
 impl<'a> Entry<'a> {
     pub(super) fn new(record: &'a Record<Event>, what: What<'a>, words: String) -> Self {
-        Self { record, time: record.time, what, words, causes: Vec::new(), obstacle: None, answer: None }
+        Self {
+            record,
+            time: record.time,
+            what,
+            words,
+            causes: Vec::new(),
+            obstacles: Vec::new(),
+            answer: None,
+        }
     }
 
     pub(super) fn of_outages(session: &'a Session, outages: Outages) -> Option<Self> {
@@ -122,23 +131,26 @@ impl<'a> Entry<'a> {
     }
 
     /// Empty if its own words say it all.
-    fn cause_sentence(&self) -> String {
-        if let Some(obstacle) = self.obstacle.as_ref().filter(|_| self.answer.is_none()) {
-            return format!("The cause: {obstacle}");
+    fn cause_sentence(&self, session: &Session) -> String {
+        if self.causes.is_empty() {
+            let obstacles =
+                obstacle_sentences(session.world(), &self.obstacles).filter(|_| self.answer.is_none());
+            return obstacles.map(|it| format!("The cause: {it}")).unwrap_or_default();
         }
         let is_said = matches!(self.what, What::Fault { .. } | What::ForcedStart)
-            || self.causes.iter().all(|it| self.words.contains(&it.sentence));
+            || matches!(self.what, What::Event { .. })
+                && self.causes.iter().all(|it| it.is_told_by(session, self.record.id));
         let start = self.outages().map_or(self.time, |it| it.worst().from());
-        if is_said { String::new() } else { cause_sentence(&self.causes, start, Caused::IT) }
+        if is_said { String::new() } else { cause_sentence(session, &self.causes, start, Caused::It) }
     }
 
-    fn has_causes_of(&self, other: &Self) -> bool {
-        self.causes == other.causes && self.cause_sentence() == other.cause_sentence()
+    fn has_causes_of(&self, session: &Session, other: &Self) -> bool {
+        self.causes == other.causes && self.cause_sentence(session) == other.cause_sentence(session)
     }
 
     /// Takes in a later entry that says the same. Returns false if it does not.
-    pub(super) fn join(&mut self, later: &Self) -> bool {
-        let is_same = self.words == later.words && self.has_causes_of(later);
+    pub(super) fn join(&mut self, session: &Session, later: &Self) -> bool {
+        let is_same = self.words == later.words && self.has_causes_of(session, later);
         match (&mut self.what, &later.what) {
             (What::Outages(own), What::Outages(its)) if is_same && own.is_like(its) => own.join(its),
             (What::Event { repeats }, What::Event { .. }) if is_same => repeats.push(later.record),
@@ -155,7 +167,7 @@ impl<'a> Entry<'a> {
         let [first, second, ..] = &self.causes[..] else { return None };
         let end = end_of(session, first)
             .filter(|_| self.causes.iter().all(|it| it.part == Part::Direct))
-            .filter(|end| *end < second.time.min(self.time) && first.sentence != second.sentence)?;
+            .filter(|end| *end < second.time.min(self.time) && has_several(session, &[*first, *second]))?;
         Some(format!("The first had ended at {}, but its effects remained.", clock(end)))
     }
 
@@ -175,23 +187,16 @@ impl<'a> Entry<'a> {
             }
             _ => self.words.clone(),
         };
-        let is_as_before = self.causes.len() > 1 && previous.is_some_and(|it| it.has_causes_of(self));
+        let is_as_before =
+            self.causes.len() > 1 && previous.is_some_and(|it| it.has_causes_of(session, self));
         let cause = if is_as_before {
             "The causes are the same.".to_owned()
         } else {
-            joined([self.cause_sentence(), self.aftermath_sentence(session).unwrap_or_default()])
+            joined([self.cause_sentence(session), self.aftermath_sentence(session).unwrap_or_default()])
         };
         let text = joined([words, cause, self.answer.clone().unwrap_or_default()]);
         Line { clock: clock(self.time), text, event: self.record.id, is_explained }
     }
-}
-
-pub(super) fn are_at_once(a: SimTime, b: SimTime) -> bool {
-    a.max(b).since(a.min(b)) <= AT_ONCE
-}
-
-pub(super) fn joined(sentences: impl IntoIterator<Item = String>) -> String {
-    Vec::from_iter(sentences.into_iter().map(|it| it.trim().to_owned()).filter(|it| !it.is_empty())).join(" ")
 }
 
 /// A time in whole seconds, with days as the console's tables write them.

@@ -14,7 +14,7 @@ use lab_world::{Command, Event, World};
 use super::entry::{Entry, What, clock};
 use super::faults::{lasts, parts_of, repair_of};
 use super::{Thing, periods, run};
-use crate::cause::command_sentence;
+use crate::render::command_sentence;
 use crate::{Impact, Service, disk_io};
 
 pub(super) fn periods_of<'a>(session: &'a Session, thing: &Thing<'_>, impacts: &[Impact]) -> Vec<Entry<'a>> {

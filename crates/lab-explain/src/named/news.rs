@@ -13,7 +13,7 @@ use super::faults::{failure_behind, failure_of_part, is_failure, repair_of};
 use super::periods::{self, Period};
 use super::timeline::Entries;
 use super::{Thing, is_warning, run};
-use crate::cause::{is_maintenance, leads_to_updating_run};
+use crate::action::{is_maintenance, leads_to_updating_run};
 use crate::chain::copies::spaces_event;
 use crate::chain::root_cause;
 use crate::effect::SLACK;

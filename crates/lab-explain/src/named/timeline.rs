@@ -7,18 +7,20 @@ use lab_session::Session;
 use lab_view::events::{cluster_event_of, sentence};
 use lab_world::spaces::{Event as Spaces, VolumeState};
 
-use super::entry::{Entry, Line, What, are_at_once, joined};
+use super::entry::{Entry, Line, What};
 use super::happenings::{events_of, periods_of};
 use super::news::News;
 use super::outages::Outages;
 use super::{Thing, unharmed};
-use crate::cause::leads_to_updating_run;
+use crate::action::leads_to_updating_run;
+use crate::cause::are_at_once;
 use crate::chain::copies::spaces_event;
 use crate::disk_io::stall_sentence;
+use crate::render::joined;
 use crate::replay::Trials;
 use crate::sentences::{Subject, total_sentence};
-use crate::why::{Explanation, causes_of};
-use crate::{Cause, Impact, Part, State};
+use crate::why::causes_of;
+use crate::{Answer, Cause, Impact, Part, State, Words, obstacle};
 
 /// Only this many groups of outages are examined, and as many other entries, because each costs replays.
 const MAX_ENTRIES: usize = 24;
@@ -55,19 +57,20 @@ impl<'a> Entries<'a> {
         for entry in &mut all {
             entry.causes = causes_of(session, &mut trials, entry.record, entry.outages().map(Outages::worst));
             if matches!(entry.what, What::Event { .. }) {
-                entry.obstacle = crate::network::obstacle(session, entry.record);
+                entry.obstacles = obstacle::behind(session, entry.record, []);
+                obstacle::drop_failed_orders(session, entry.record, &entry.obstacles, &mut entry.causes);
             }
         }
         // These replays come last, so that they cannot spend the budget of another entry's start.
         for entry in &mut all {
-            let later = prolonging_lack_of_copies(session, &mut trials, entry).unwrap_or_default();
-            entry.causes.extend(later.into_iter().map(|it| Cause::of_command(session, it)));
+            let later = prolonging_lack_of_copies(session, &mut trials, entry);
+            entry.causes.extend(later.unwrap_or_default());
         }
         drop_symptoms_that_are_told(&mut all);
         drop_unrelated_outages(session, &mut all);
         drop_faults_that_are_told(&mut all);
         all.sort_by_key(|it| (it.time, it.record.id, it.outages().is_some()));
-        Self { all: join_alike(all), left_out }
+        Self { all: join_alike(session, all), left_out }
     }
 
     /// Those of its own that users felt, one for each line.
@@ -102,7 +105,7 @@ impl<'a> Entries<'a> {
     }
 
     /// Puts the answer into the line of its news, or into a new one.
-    pub(super) fn explain(&mut self, session: &Session, news: &News<'a>, answer: &Explanation) {
+    pub(super) fn explain(&mut self, session: &Session, news: &News<'a>, answer: &Answer, words: &Words) {
         let same = self.all.iter().position(|it| it.record.id == news.record.id && it.tells(news));
         let is_return = |it: &Entry<'_>| {
             let has_its_causes = answer.causes.iter().all(|cause| it.causes.contains(cause));
@@ -111,8 +114,8 @@ impl<'a> Entries<'a> {
         let at = same
             .or_else(|| self.all.iter().position(|it| it.tells(news) || is_return(it)))
             .unwrap_or_else(|| {
-                let (time, words) = match &news.outage {
-                    Some(outage) => (outage.from(), answer.felt.clone()),
+                let (time, text) = match &news.outage {
+                    Some(outage) => (outage.from(), words.felt.clone()),
                     None => (
                         news.record.time,
                         format!("The log says: “{}”", sentence(session.world(), &news.record.event)),
@@ -121,7 +124,7 @@ impl<'a> Entries<'a> {
                 let at = self.all.partition_point(|it| (it.time, it.record.id) <= (time, news.record.id));
                 self.all.insert(
                     at,
-                    Entry { time, ..Entry::new(news.record, What::Event { repeats: Vec::new() }, words) },
+                    Entry { time, ..Entry::new(news.record, What::Event { repeats: Vec::new() }, text) },
                 );
                 at
             });
@@ -130,7 +133,7 @@ impl<'a> Entries<'a> {
         if entry.causes.is_empty() || answer.causes.is_empty() {
             entry.causes.clone_from(&answer.causes);
         }
-        entry.answer = Some(answer.cause.clone());
+        entry.answer = Some(words.cause.clone());
     }
 
     pub(super) fn into_timeline(
@@ -138,7 +141,7 @@ impl<'a> Entries<'a> {
         session: &Session,
         thing: &Thing<'_>,
         impacts: &[Impact],
-        answer: &Explanation,
+        words: &Words,
     ) -> Timeline {
         let own = impacts
             .iter()
@@ -153,7 +156,7 @@ impl<'a> Entries<'a> {
                 (is_unfelt && impacts.is_empty()).then(|| stall_sentence(session, fits))?
             })
             .or_else(|| {
-                Some(answer.felt.clone()).filter(|it| is_unfelt && impacts.is_empty() && !it.is_empty())
+                Some(words.felt.clone()).filter(|it| is_unfelt && impacts.is_empty() && !it.is_empty())
             })
             .or_else(|| unharmed(session.world(), thing.name, impacts))
             .or_else(|| (is_unfelt && impacts.is_empty()).then(|| "Users had no downtime.".to_owned()));
@@ -175,7 +178,7 @@ fn prolonging_lack_of_copies(
     session: &Session,
     trials: &mut Trials<'_>,
     entry: &Entry<'_>,
-) -> Option<Vec<usize>> {
+) -> Option<Vec<Cause>> {
     let (What::Period { end }, Spaces::Volume(name, _)) = (&entry.what, spaces_event(&entry.record.event)?)
     else {
         return None;
@@ -217,10 +220,10 @@ fn drop_unrelated_outages(session: &Session, entries: &mut Vec<Entry<'_>>) {
         .iter()
         .filter(|it| !matches!(it.what, What::Outages(_) | What::Fault { is_shared: true, .. }))
         .flat_map(|it| &it.causes);
-    let own = Vec::from_iter(own.filter_map(|it| it.command));
+    let own = Vec::from_iter(own.flat_map(Cause::commands));
     entries.retain(|entry| {
         let mut commands =
-            entry.causes.iter().filter(|it| it.part != Part::PlacedRoles).filter_map(|it| it.command);
+            entry.causes.iter().filter(|it| it.part != Part::PlacedRoles).flat_map(Cause::commands);
         let is_by_update = commands.clone().all(|at| leads_to_updating_run(&session.journal()[at].command));
         entry.outages().is_none_or(|it| it.are_own) || !is_by_update && commands.any(|at| own.contains(&at))
     });
@@ -243,10 +246,10 @@ fn drop_faults_that_are_told(entries: &mut Vec<Entry<'_>>) {
     });
 }
 
-fn join_alike(entries: Vec<Entry<'_>>) -> Vec<Entry<'_>> {
+fn join_alike<'a>(session: &Session, entries: Vec<Entry<'a>>) -> Vec<Entry<'a>> {
     let mut kept: Vec<Entry<'_>> = Vec::new();
     for entry in entries {
-        if !kept.iter_mut().any(|it| it.join(&entry)) {
+        if !kept.iter_mut().any(|it| it.join(session, &entry)) {
             kept.push(entry);
         }
     }

@@ -10,6 +10,8 @@ use lab_world::converged::{AdapterChange, Endpoint, MemberState};
 use lab_world::fault::{Fault, FaultTarget};
 
 use super::finding::{Finding, Lab, adapter_change};
+use crate::Obstacle;
+use crate::render::obstacle_sentence;
 
 impl Lab<'_> {
     /// The adapters of hosts that have such a problem.
@@ -82,19 +84,17 @@ impl Lab<'_> {
     }
 
     /// The frames that two adapters agree on, if a member under the first is set to smaller ones.
-    pub(super) fn small_frames(self, nic: NicId, peer: NicId) -> Option<String> {
+    pub(super) fn small_frames(self, nic: NicId, peer: NicId) -> Option<Obstacle> {
         let world = self.world;
         let (frame, own) = (world.frame_of(nic).min(world.frame_of(peer)), world.uplink(nic)?);
         let team = world.team_with(own).into_iter().flat_map(|team| team.active());
         let small = [own].into_iter().chain(team).find(|it| world.frame_of(*it) < frame)?;
         let is_secret = self.is_secret(&|_, change| matches!(change, AdapterChange::Frame(_)));
-        (!is_secret).then(|| {
-            format!(
-                "{} uses jumbo frames of {frame} bytes, but {} takes only {}. Pings and heartbeats are small enough to pass.",
-                world.nics[nic].name,
-                self.adapter(small),
-                world.frame_of(small)
-            )
+        (!is_secret).then(|| Obstacle::SmallFrames {
+            nic,
+            frame,
+            member: small,
+            takes: world.frame_of(small),
         })
     }
 
@@ -154,7 +154,8 @@ impl Lab<'_> {
 
     fn lost_frames(self, nic: NicId) -> Option<Finding> {
         self.world.uplink(nic).filter(|member| self.world.frame_of(*member) < self.world.frame_of(nic))?;
-        let detail = self.peers(nic).find_map(|peer| self.small_frames(nic, peer))?;
+        let detail =
+            obstacle_sentence(self.world, self.peers(nic).find_map(|peer| self.small_frames(nic, peer))?)?;
         Some(Finding { headline: format!("{} loses its large frames.", self.adapter(nic)), detail })
     }
 

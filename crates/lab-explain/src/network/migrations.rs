@@ -1,36 +1,21 @@
 //! A live migration that loses its frames, or takes the ports from storage (facts: networks A7, B7).
 
-use lab_kernel::Record;
 use lab_units::{BitsPerSec, MigrationId, NicId, VmId};
-use lab_view::events::{group_in, vm_in};
 use lab_view::text::rate;
-use lab_world::Event;
 use lab_world::converged::SmbCategory;
 use lab_world::state::{Migration, MigrationState};
 use lab_world::traffic::{Direction, Sender, Traffic};
 use lab_world::transport::Transport;
 
 use super::finding::{Finding, Lab};
-use crate::AT_ONCE;
+use crate::Obstacle;
 
 /// A smaller loss of disk throughput is not worth a story.
 const MIN_LOSS_PERCENT: u64 = 2;
 
 impl Lab<'_> {
-    /// The migration during which, or right after which, an event reports on its VM.
-    pub(super) fn migration_at(self, record: &Record<Event>) -> Option<MigrationId> {
-        let vm = match &record.event {
-            Event::Cluster { note, .. } => self.world.vms_of(group_in(note)?).next(),
-            event => vm_in(self.world, event),
-        }?;
-        let covers = |it: &Migration| {
-            it.started <= record.time && it.ended.is_none_or(|end| record.time <= end + AT_ONCE)
-        };
-        self.world.migrations.iter().filter(|(_, it)| it.vm == vm && covers(it)).map(|(id, _)| id).max()
-    }
-
     /// Why a migration gets nothing through, although its hosts reach each other.
-    pub(super) fn jumbo_frames(self, id: MigrationId) -> Option<String> {
+    pub(super) fn jumbo_frames(self, id: MigrationId) -> Option<Obstacle> {
         let world = self.world;
         let &Migration { from, to, network, transport, .. } =
             world.migrations.get(id).filter(|it| it.cut.is_some())?;
@@ -42,8 +27,7 @@ impl Lab<'_> {
             }
         };
         let (own, peer) = channels.into_iter().find(|(own, peer)| world.talk(*own, *peer))?;
-        let reason = self.small_frames(own, peer).or_else(|| self.small_frames(peer, own))?;
-        Some(format!("{reason} Set the same frame size on every adapter along the way."))
+        self.small_frames(own, peer).or_else(|| self.small_frames(peer, own))
     }
 
     /// Of the VMs that fit, the one that loses the most disk throughput to live migrations.

@@ -8,6 +8,8 @@ use lab_world::Event;
 use lab_world::upkeep::UpkeepEvent;
 
 use super::finding::{Finding, Lab};
+use crate::obstacle::migration_at;
+use crate::render::obstacle_sentence;
 use crate::{Service, Summary};
 
 /// A finding, and the newest event about it.
@@ -46,17 +48,18 @@ fn led_by(lab: Lab<'_>, mark: Mark, (finding, record): News<'_>) -> Summary {
 /// `None` unless the summary is about a migration that has more to tell.
 fn of_migration(session: &Session, summary: &Summary) -> Option<Summary> {
     let lab = Lab::now(session);
-    let id = lab.migration_at(session.event(summary.event.filter(|_| summary.mark != Mark::Bad)?)?)?;
+    let id = migration_at(lab.world, session.event(summary.event.filter(|_| summary.mark != Mark::Bad)?)?)?;
     let migration = &lab.world.migrations[id];
-    let Finding { headline, detail } = match lab.jumbo_frames(id) {
-        Some(detail) => {
-            let (vm, to) = (&lab.world.vms.get(migration.vm)?.name, lab.world.host_name(migration.to));
-            let state = if migration.ended.is_some() { "failed" } else { "is stuck" };
-            Finding { headline: format!("The live migration of {vm} to {to} {state}."), detail }
-        }
-        None if migration.ended.is_some() || migration.paused.is_some() => return None,
-        None => lab.slowed_storage(&|_| true)?,
-    };
+    let Finding { headline, detail } =
+        match lab.jumbo_frames(id).and_then(|it| obstacle_sentence(lab.world, it)) {
+            Some(detail) => {
+                let (vm, to) = (&lab.world.vms.get(migration.vm)?.name, lab.world.host_name(migration.to));
+                let state = if migration.ended.is_some() { "failed" } else { "is stuck" };
+                Finding { headline: format!("The live migration of {vm} to {to} {state}."), detail }
+            }
+            None if migration.ended.is_some() || migration.paused.is_some() => return None,
+            None => lab.slowed_storage(&|_| true)?,
+        };
     Some(Summary { mark: Mark::Warn, headline, detail, ..summary.clone() })
 }
 

@@ -21,7 +21,7 @@ use lab_world::preset::{Preset, WitnessKind};
 use lab_world::upkeep::Upkeep;
 use lab_world::upkeep::edit::{Edit, HostEdit, Stored, VmEdit};
 
-use crate::{Story, Summary, why};
+use crate::{Place, Story, Summary, why};
 
 /// It runs on N1.
 const SQL1: VmId = VmId(0);
@@ -96,15 +96,20 @@ fn told(lab: &Session) -> String {
         .or_else(|| Story::since(lab, &mut Ledger::default(), since).summary(lab))
         .unwrap_or_else(|| Summary { event, ..Summary::new(Mark::Ok, "No VM has stopped.", "") })
         .with_networks(lab);
-    let answer = row.event.and_then(|it| why(lab, it));
-    let answer = answer.into_iter().flat_map(|it| [it.felt, it.cause].into_iter().chain(it.now));
+    let answer = row.event.and_then(|it| why(lab, it)).map(|it| it.words(lab, Place::BelowEvent));
+    let answer =
+        answer.into_iter().flat_map(|it| [it.felt, it.cause].into_iter().chain(it.now).chain(it.remedy));
     let head =
         [format!("{:?}: {}", row.mark, row.headline), row.detail, format!("{:?}", trouble(lab.world()))];
     head.into_iter().chain(answer).map(|line| line + "\n").collect()
 }
 
 fn cause_about(lab: &Session, name: &str) -> String {
-    newest_in(lab.world(), lab.log(), None, name).and_then(|it| why(lab, it.id)).expect("it has events").cause
+    newest_in(lab.world(), lab.log(), None, name)
+        .and_then(|it| why(lab, it.id))
+        .expect("it has events")
+        .words(lab, Place::BelowEvent)
+        .cause
 }
 
 /// What these failures take down for good.
@@ -129,6 +134,7 @@ fn e6_a_migration_to_a_port_without_the_vlan_is_explained_also_after_the_repair(
         Users have not been able to reach SQL1 for 55.2 s.
         Two things together caused it: the switch port of NIC2 on N2 was set to carry only some VLANs (711, 712) and an administrator ordered a move of SQL1.
         SQL1 is running, but its users cannot reach it. SQL1 is in VLAN 30, which the switch port of NIC2 on N2 does not carry. Windows shows everything green for SQL1: its adapter is connected, so nothing fails over.
+        Remedy: let the switch port of NIC2 of N2 carry all VLANs. In a copy of the lab, SQL1 was back within 15 s of that.
     "#]].assert_eq(&told(&lab));
     change(&mut lab, "N2/NIC1", AdapterChange::PortVlans(None));
     change(&mut lab, "N2/NIC2", AdapterChange::PortVlans(None));
@@ -145,6 +151,7 @@ fn e7_a_change_of_the_port_or_a_failover_cuts_a_vm_off() {
         Users have not been able to reach SQL1 for 30 s.
         The cause: the switch port of NIC1 on N1 was set to carry only some VLANs (711, 712).
         SQL1 is running, but its users cannot reach it. SQL1 is in VLAN 30, which the switch port of NIC1 on N1 does not carry. The port of NIC2 does, but a team does not choose its member by VLAN. Windows shows everything green for SQL1: its adapter is connected, so nothing fails over.
+        Remedy: let the switch port of NIC1 of N1 carry all VLANs. In a copy of the lab, SQL1 was back within 15 s of that.
     "#]].assert_eq(&told(&lacking_vlan(&["N1/NIC1"])));
     let mut lab = lacking_vlan(&["N1/NIC2"]);
     unplug(&mut lab, "N1/NIC1");
@@ -155,6 +162,7 @@ fn e7_a_change_of_the_port_or_a_failover_cuts_a_vm_off() {
         Users have not been able to reach SQL1 for 30 s.
         Two things together caused it: the switch port of NIC2 on N1 was set to carry only some VLANs (711, 712) and the adapter NIC1 of N1 was unplugged.
         SQL1 is running, but its users cannot reach it. SQL1 is in VLAN 30, which the switch port of NIC2 on N1 does not carry. The port of NIC1 does, but it has no link. Windows shows everything green for SQL1: its adapter is connected, so nothing fails over.
+        Remedy: plug in NIC1 of N1. In a copy of the lab, SQL1 was back within 15 s of that.
     "#]].assert_eq(&told(&lab));
 }
 
@@ -163,7 +171,8 @@ fn e7_a_lost_switch_names_the_vlan_that_the_other_switch_lacks() {
     let mut lab = lacking_vlan(&["N1/NIC2"]);
     let fault = lab_kernel::EventId(lab.log().len() as u32);
     give(&mut lab, Command::Inject(SWITCH1_DOWN), 30);
-    let now = why(&lab, fault).and_then(|it| it.now).expect("SQL1 is still cut off");
+    let now =
+        why(&lab, fault).and_then(|it| it.words(&lab, Place::Alone).now).expect("SQL1 is still cut off");
     assert_eq!(
         now.matches("SQL1 is in VLAN 30, which the switch port of NIC2 on N1 does not carry.").count(),
         1,
@@ -218,6 +227,7 @@ fn t6_a_team_keeps_a_broken_member_that_has_a_link() {
         Users have not been able to reach SQL1 for 60 s.
         The cause: the adapter NIC1 of N1 stopped sending.
         SQL1 is running, but its users cannot reach it. NIC1 of N1 does not send, but its link is up, so its team keeps using it.
+        Remedy: let NIC1 of N1 send again. In a copy of the lab, SQL1 was back within 15 s of that.
     "#]].assert_eq(&told(&lab));
 }
 
@@ -284,10 +294,11 @@ fn x4_a_migration_fails_on_jumbo_frames() {
     lab.advance_by(SimDuration::from_secs(60));
     expect![[r#"
         Warn: The live migration of WEB1 to N1 failed.
-        vEthernet (SMB1) uses jumbo frames of 9014 bytes, but NIC1 of N2 takes only 1514. Pings and heartbeats are small enough to pass. Set the same frame size on every adapter along the way.
+        vEthernet (SMB1) uses jumbo frames of 9014 bytes, but NIC1 of N2 takes only 1514. Pings and heartbeats are small enough to pass.
         None
         Users had no downtime.
-        The cause: vEthernet (SMB1) uses jumbo frames of 9014 bytes, but NIC1 of N2 takes only 1514. Pings and heartbeats are small enough to pass. Set the same frame size on every adapter along the way.
+        The cause: vEthernet (SMB1) uses jumbo frames of 9014 bytes, but NIC1 of N2 takes only 1514. Pings and heartbeats are small enough to pass.
+        Remedy: set the frame size of NIC1 of N2 to 9014 and move WEB1 to N1. In a copy of the lab, WEB1 was on N1 within 15 s of that.
     "#]].assert_eq(&told(&lab));
 }
 

@@ -11,9 +11,11 @@ use lab_world::state::MigrationState;
 use lab_world::upkeep::edit::{Edit, VmEdit};
 use lab_world::{Event, World};
 
+use super::NetworkState;
 use super::finding::{Finding, Lab};
 use super::users::{is_cut_off, why_cut_off};
-use crate::{Explanation, Impact, Service, Suspect, subject};
+use crate::obstacle::migration_at;
+use crate::{Answer, Impact, Obstacle, Service, Suspect, subject};
 
 /// The due entries that the way back to an event may take.
 const BUDGET: u64 = 500_000;
@@ -23,7 +25,9 @@ const RATES_TRIED: usize = 4;
 pub(crate) fn suspect(edit: &Edit) -> Option<Suspect> {
     match edit {
         Edit::Network(edit) => match **edit {
-            NetworkEdit::ChangeAdapter(_, _, AdapterChange::PortVlans(Some(_))) => Some(Suspect::Failure),
+            NetworkEdit::ChangeAdapter(_, _, AdapterChange::PortVlans(Some(_)) | AdapterChange::Vlan(_)) => {
+                Some(Suspect::Failure)
+            }
             NetworkEdit::ChangeTeam(..) => Some(Suspect::Order),
             _ => None,
         },
@@ -32,19 +36,13 @@ pub(crate) fn suspect(edit: &Edit) -> Option<Suspect> {
     }
 }
 
-pub(crate) fn explain(session: &Session, record: &Record<Event>, answer: &mut Explanation) {
-    if let Some(reason) = obstacle(session, record).filter(|_| answer.outage.is_none()) {
-        // The log leads back to the order to move, which is not why the move fails.
-        answer.cause = format!("The cause: {reason}");
-        (answer.causes, answer.is_confirmed) = (Vec::new(), false);
-        return;
+pub(crate) fn state(session: &Session, record: &Record<Event>, answer: &Answer) -> NetworkState {
+    let (lab, outage) = (Lab::now(session), answer.impact.outage.as_ref());
+    if outage.is_none() && answer.obstacles.iter().any(|it| matches!(it, Obstacle::SmallFrames { .. })) {
+        return NetworkState::default();
     }
-    let lab = Lab::now(session);
-    let slowed = lab.migration_at(record).and_then(|id| slowed_storage(session, id));
-    if slowed.is_some() && !answer.has_impact {
-        "No VM went down, but disk I/O was slowed.".clone_into(&mut answer.felt);
-    }
-    let outage = answer.outage.as_ref();
+    let slowed = migration_at(lab.world, record).and_then(|id| slowed_storage(session, id));
+    let slowed_storage = slowed.is_some();
     let past = outage
         .and_then(|outage| of_outage(session, outage))
         .or(slowed)
@@ -54,15 +52,12 @@ pub(crate) fn explain(session: &Session, record: &Record<Event>, answer: &mut Ex
             Some(Service::Vm(vm)) => lab.slowed_storage(&|it| it == vm).map(Finding::text),
             _ => of_event(lab, &record.event).filter(|_| past.is_some()),
         });
-    if let Some(past) = past.filter(|it| Some(it) != present.as_ref()) {
-        answer.cause += &format!(" The state at that time: {past}");
-    }
-    let vlan = (outage.is_none() && answer.has_impact).then(|| uncovered_vlan(session, record)).flatten();
-    for more in present.into_iter().chain(vlan) {
-        if !answer.now.as_ref().is_some_and(|it| it.contains(&more)) {
-            answer.now = Some(answer.now.take().map(|it| it + " ").unwrap_or_default() + &more);
-        }
-    }
+    let past = past.filter(|it| Some(it) != present.as_ref());
+    let vlan =
+        (outage.is_none() && !answer.impact.outages.is_empty()).then(|| uncovered_vlan(session, record));
+    let mut present = Vec::from_iter(present.into_iter().chain(vlan.flatten()));
+    present.dedup();
+    NetworkState { slowed_storage, past, present }
 }
 
 /// A team that loses a member carries on, so its state does not tell why a VM has been cut off since that instant.
@@ -85,8 +80,9 @@ fn is_rate(event: &Event, id: MigrationId) -> bool {
     matches!(event, Event::MigrationRate { migration, .. } if *migration == id)
 }
 
-pub(crate) fn obstacle(session: &Session, record: &Record<Event>) -> Option<String> {
-    let id = Lab::now(session).migration_at(record)?;
+/// What has kept the migration of this event from getting anything through, although its hosts reach each other.
+pub(crate) fn small_frames(session: &Session, record: &Record<Event>) -> Option<Obstacle> {
+    let id = migration_at(session.world(), record)?;
     let migration = &session.world().migrations[id];
     let failure = match (cluster_event_of(&record.event), migration.state) {
         (Some(&ClusterEvent::MoveFailed { failure, .. }), _) | (_, MigrationState::Failed(failure)) => {

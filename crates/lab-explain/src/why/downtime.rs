@@ -6,17 +6,16 @@ use lab_kernel::{Engine, Record, SimDuration, SimTime};
 use lab_session::Session;
 use lab_units::map::{Map, Set};
 use lab_view::availability::{Ledger, Reason};
-use lab_view::text::span;
 use lab_world::service::OutageCause;
 use lab_world::{Event, World};
 
-use super::{find_causes, is_blackout, is_harm, trace_root};
-use crate::cause::suspect;
+use super::{commands_of, find_causes, is_blackout, is_harm, trace_root};
+use crate::action::suspect;
 use crate::chain::root_cause;
 use crate::effect::Effect;
 use crate::impact::drop_members;
 use crate::replay::Trials;
-use crate::{Cause, Impact, Service, State, Story, impacts, sentences};
+use crate::{Cause, Impact, Part, Service, State, impacts};
 
 /// How long after an event the run is compared with one without its causes. It covers an isolation and the restart after it.
 const WATCHED: SimDuration = SimDuration::from_secs(600);
@@ -25,48 +24,51 @@ const MAX_LATE: usize = 8;
 /// An earlier cause is tested on this many outages, because each test reads the log.
 const MAX_COMPARED: usize = 16;
 
-pub(super) struct Downtime {
-    /// One outage of each VM or service that was hit.
-    pub(super) felt: Vec<Impact>,
-    /// The outages for which some of the causes were enough, if those in `felt` needed all.
-    pub(super) apart: Vec<Impact>,
-    /// The causes of the outages in `felt` that are not causes of the event.
-    pub(super) other_causes: Vec<Cause>,
-    /// Whose downtime those explain, unless it is everybody's.
-    pub(super) only_for: Option<String>,
+/// What users felt.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Felt {
+    /// The outage that the event belongs to.
+    pub outage: Option<Impact>,
+    /// That outage, or else one of each VM or service that the causes of the event have hit.
+    pub outages: Vec<Impact>,
+    /// The outages for which some of the causes were enough, if those in `outages` needed all.
+    pub(crate) apart: Vec<Impact>,
+    /// The causes of the outages that are not causes of the event.
+    pub(crate) other_causes: Vec<Cause>,
+    /// The outages that those explain, unless they explain all.
+    pub(crate) only_for: Option<Vec<Impact>>,
     /// False if the outages did not need all causes of the event.
-    pub(super) fits_causes: bool,
-    pub(super) without_causes: Option<Engine<World>>,
+    pub(crate) fits_causes: bool,
 }
 
-impl Downtime {
-    pub(super) fn only(outage: Option<Impact>, without_causes: Option<Engine<World>>) -> Self {
-        let felt = Vec::from_iter(outage);
+impl Felt {
+    pub(super) fn only(outage: Option<Impact>) -> Self {
+        let outages = Vec::from_iter(outage.clone());
         Self {
-            felt,
+            outage,
+            outages,
             apart: Vec::new(),
             other_causes: Vec::new(),
             only_for: None,
             fits_causes: true,
-            without_causes,
         }
     }
 
-    /// For an event that is no part of an outage.
+    /// For an event that is no part of an outage. It also returns the run without the causes.
     pub(super) fn around(
         session: &Session,
         trials: &mut Trials<'_>,
         record: &Record<Event>,
         causes: &[Cause],
-    ) -> Self {
-        let commands: Vec<usize> = causes.iter().filter_map(|cause| cause.command).collect();
+    ) -> (Self, Option<Engine<World>>) {
+        let commands = commands_of(causes);
         let without_causes = trials.without(&commands, record.time + WATCHED).map(|replay| replay.engine);
         let compared = without_causes.as_ref().map_or(record.time, Engine::now);
         let after = before_next_suspect(session, record, &commands).map_or(compared, |it| it.min(compared));
         let mut felt = impacts_around(session, record, causes, without_causes.as_ref(), after);
         let mut other_causes = add_late_outages(session, trials, causes, after, &mut felt);
         drop_members(session.world(), &mut felt);
-        let (fits_causes, apart) = keep_joint_outages(session, trials, &commands, &mut felt);
+        let (fits_causes, apart) = keep_joint_outages(session, trials, causes, &mut felt);
         if other_causes.is_empty() && !commands.is_empty() {
             other_causes = further_causes(session, trials, &commands, &felt).unwrap_or_default();
         }
@@ -76,27 +78,26 @@ impl Downtime {
         if is_partial {
             other_causes = further_causes(session, trials, &commands, &starved).unwrap_or_default();
         }
-        let only_for = is_partial.then(|| sentences::Subject::of(starved.iter()).names);
-        Self { felt, apart, other_causes, only_for, fits_causes, without_causes }
+        let only_for = is_partial.then_some(starved);
+        (Self { outage: None, outages: felt, apart, other_causes, only_for, fits_causes }, without_causes)
     }
 }
 
-/// Whether any outage needed all these commands. If so, takes the others out, because their times would be blamed on all.
+/// Whether any outage needed all these causes. If so, takes the others out, because their times would be blamed on all.
 fn keep_joint_outages(
     session: &Session,
     trials: &mut Trials<'_>,
-    commands: &[usize],
+    causes: &[Cause],
     felt: &mut Vec<Impact>,
 ) -> (bool, Vec<Impact>) {
-    if commands.len() < 2 || felt.is_empty() {
+    if causes.len() < 2 || felt.is_empty() {
         return (true, Vec::new());
     }
     let mut needs_all = |outage: &Impact| {
         !is_blackout(session, outage)
-            && trials
-                .causes(&Effect::Outage(outage))
-                .map(|it| it.all)
-                .is_some_and(|own| commands.iter().all(|it| own.contains(it)))
+            && trials.causes(&Effect::Outage(outage), None).is_some_and(|own| {
+                causes.iter().all(|it| it.commands().any(|at| commands_of(&own).contains(&at)))
+            })
     };
     // Outages that began alike share one answer, because each answer costs replays.
     let (mut known, start) = (Vec::new(), |it: &Impact| (it.from(), it.phases[0].state));
@@ -109,15 +110,6 @@ fn keep_joint_outages(
     (has_joint, felt.extract_if(.., |it| has_joint && known.contains(&(start(it), false))).collect())
 }
 
-pub(super) fn apart_sentence(apart: &[Impact]) -> Option<String> {
-    let (lost, who) = (span(apart.iter().map(Impact::lost).max()?), sentences::Subject::of(apart.iter()));
-    let (up_to, name) = (who.either("", "up to "), &apart[0].name);
-    Some(format!(
-        "{} had {up_to}{lost} of downtime too, which may not have needed all of that. Ask about {name} itself.",
-        who.names
-    ))
-}
-
 /// The other commands that the outages needed, such as the first of two power cuts, or that prolonged the worst one.
 fn further_causes(
     session: &Session,
@@ -126,19 +118,19 @@ fn further_causes(
     felt: &[Impact],
 ) -> Option<Vec<Cause>> {
     let worst = Effect::Outage(felt.iter().max_by_key(|it| severity(it))?);
-    let mut own = is_harm(session, &worst, None).then(|| trials.causes(&worst))??.all;
-    own.retain(|index| !commands.contains(index));
+    let mut own = is_harm(session, &worst, None).then(|| trials.causes(&worst, None))??;
+    own.retain(|cause| cause.part != Part::Redundant && cause.commands().all(|it| !commands.contains(&it)));
     // An old drain is a cause only for the VM that it brought to the host.
     let sample = || felt.iter().take(MAX_COMPARED);
     let end = sample().map(Impact::until).max()?;
-    own.retain(|index| {
-        if session.journal()[*index].time > worst.start() {
+    own.retain(|cause| {
+        if cause.time > worst.start() {
             return true;
         }
-        let run = trials.without(&[*index], end);
+        let run = trials.without(&commands_of(&[*cause]), end);
         run.is_some_and(|run| !sample().any(|it| Effect::Outage(it).occurs_in(session, &run.engine)))
     });
-    Some(own.into_iter().map(|index| Cause::of_command(session, index)).collect())
+    Some(own)
 }
 
 /// The worst outage of each VM or service that the causes of an event brought about. Without a replay, the one that was
@@ -202,17 +194,6 @@ fn is_only_shifted(session: &Session, causes: &[Cause], outage: &Impact) -> bool
             .is_some_and(|own| causes.iter().all(|it| it.command != Some(own)))
 }
 
-/// An answer covers one outage of each VM or service, which could be taken for all of its downtime.
-pub(super) fn total_sentence(session: &Session, felt: &[Impact]) -> Option<String> {
-    let told: Map<Service, SimDuration> = felt.iter().map(|it| (it.who, it.lost())).collect();
-    let mut all =
-        impacts(session.world(), session.log(), &mut Ledger::default(), session.origin(), session.now());
-    all.retain(|it| {
-        told.get(&it.who).is_some_and(|told| it.lost() > *told && span(it.lost()) != span(*told))
-    });
-    sentences::total_sentence(&all)
-}
-
 /// Takes the later, worse outages whose own explanation names one of these causes, and returns their other causes.
 /// A longer comparison of the runs would blame a move for whatever strikes the new host hours later.
 fn add_late_outages(
@@ -246,13 +227,4 @@ fn add_late_outages(
         }
     }
     others
-}
-
-/// "Users had no downtime" reads as a verdict on the whole run, so this replaces it if there was other downtime.
-pub(super) fn unrelated_sentence(session: &Session, event: &str) -> Option<String> {
-    let mut others = Story::since(session, &mut Ledger::default(), session.origin()).impacts;
-    others.retain(|it| !it.lost().is_zero() || it.state.is_some_and(State::is_lost));
-    let names = sentences::Subject::of(others.iter()).names;
-    (!others.is_empty())
-        .then(|| format!("No downtime began with {event}, although {names} had some in this run."))
 }

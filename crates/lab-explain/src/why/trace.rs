@@ -4,29 +4,23 @@ use lab_cluster::{ClusterEvent, GroupState, Order, VmFailure};
 use lab_kernel::{EventId, Record, SimDuration, SimTime};
 use lab_session::Session;
 use lab_units::{GroupId, HostId, VmId};
-use lab_view::availability::Reason;
-use lab_view::events::sentence;
 use lab_view::record::cluster_of_reporter;
-use lab_view::text::span;
 use lab_world::spaces::Event as Spaces;
 use lab_world::upkeep::{Stage, UpkeepEvent};
 use lab_world::{Command, Event, World};
 
-use super::{Explanation, subject};
-use crate::cause::{AT_ONCE, leads_to_updating_run, order_in, suspect};
+use crate::action::{leads_to_updating_run, order_in, suspect};
 use crate::chain::copies::spaces_event;
-use crate::chain::{Further, chain, root_cause};
-use crate::named::clock;
-use crate::{Cause, Part, State};
+use crate::chain::main_chain;
+use crate::{AT_ONCE, Cause};
 
 /// An order waits at most this long for a change of membership to end (assumed).
 const HELD: SimDuration = SimDuration::from_secs(30);
 
 /// The root of the chain in the log, or the command that began it.
 pub(crate) fn trace_root(session: &Session, event: EventId) -> Option<Cause> {
-    let steps = chain(session.world(), session.log(), event);
-    let main = steps.iter().filter(|step| step.further == Further::Not);
-    let mut main = main.filter_map(|step| session.event(step.event.id));
+    let chain = main_chain(session.world(), session.log(), event);
+    let mut main = chain.iter().copied();
     let root = main.clone().next_back()?;
     let moved = main.clone().find(|it| matches!(it.event, Event::MigrationStarted { .. }));
     let silent_order = |it| release_before(session, it).or_else(|| cancel_before(session, it));
@@ -36,7 +30,7 @@ pub(crate) fn trace_root(session: &Session, event: EventId) -> Option<Cause> {
     if let Some(earlier) =
         main.clone().find_map(|it| stall_before(session, it)).or_else(|| full_pool_before(session, root))
     {
-        return Some(without_command(session, earlier));
+        return Some(Cause::of_event(earlier));
     }
     let command = main
         .find_map(|record| {
@@ -48,7 +42,7 @@ pub(crate) fn trace_root(session: &Session, event: EventId) -> Option<Cause> {
         .or_else(|| command_at(session, root));
     Some(match command {
         Some(index) if is_told_itself(&session.journal()[index].command) => Cause::of_command(session, index),
-        _ => Cause { command, ..without_command(session, root) },
+        _ => Cause { command, ..Cause::of_event(root) },
     })
 }
 
@@ -88,11 +82,6 @@ fn cancel_before(session: &Session, record: &Record<Event>) -> Option<usize> {
     let before = &session.journal()[..commands_before(session, record)];
     let index = before.iter().rposition(|it| is_for_vm(&it.command))?;
     (record.time.since(before[index].time) <= AT_ONCE).then_some(index)
-}
-
-fn without_command(session: &Session, record: &Record<Event>) -> Cause {
-    let sentence = sentence(session.world(), &record.event);
-    Cause { command: None, time: record.time, event: Some(record.id), sentence, part: Part::Direct }
 }
 
 /// A slow drive stalls some time after the last repair, so the log blames whatever began that repair.
@@ -257,31 +246,4 @@ fn is_given_before(session: &Session, command: usize, record: &Record<Event>) ->
     let time = session.journal()[command].time;
     time < record.time
         || time == record.time && session.before_command(command).log().len() <= record.id.0 as usize
-}
-
-/// A failure that is long over can be a cause only because it moved the role. Unexplained, that reads as a double failure.
-pub(super) fn placement_sentence(session: &Session, answer: &Explanation) -> Option<String> {
-    let (world, log, outage) = (session.world(), session.log(), answer.outage.as_ref()?);
-    // The quorum or a shared volume is lost for every node, so it does not matter where the role was.
-    let is_anywhere = !world.csvs.is_empty() && super::downtime::lacks_storage(outage)
-        || outage.phases.first().is_some_and(|it| it.state == State::Vm(Reason::QuorumLost));
-    let first = answer.causes.first().filter(|_| answer.causes.len() > 1 && !is_anywhere)?;
-    // If the outage also waited for a pool, the move would pass for all that the first cause did.
-    let awaits_pool =
-        world.spaces().is_some() && outage.phases.iter().any(|it| it.state == State::Vm(Reason::NoDisk));
-    if awaits_pool && first.part == Part::Direct {
-        return None;
-    }
-    let before = log.iter_from(first.event?.0 as usize).take_while(|it| it.time < outage.from());
-    let moves =
-        before.filter(|it| matches!(it.event, Event::Cluster { note: ClusterEvent::GroupOwner { .. }, .. }));
-    let last = moves.filter(|it| subject(world, &it.event) == Some(outage.who)).last()?;
-    (Some(root_cause(world, log, last.id)?.id) == first.event).then(|| {
-        let (ago, moved) = (span(outage.from().since(first.time)), sentence(world, &last.event));
-        if answer.causes.iter().any(|it| it.part != Part::Direct) {
-            format!("At {}, {moved}", clock(last.time))
-        } else {
-            format!("The first came {ago} earlier, and because of it {moved}")
-        }
-    })
 }

@@ -45,7 +45,7 @@ pub fn describe<'a>(world: &'a World, event: &Event) -> Description<'a> {
         Event::NodeEmptied(host) => new("NodeEmptied").field("host", host).text("All data has left the drives of {host}."),
         Event::VoteMoved { from, to } => of_drive("PoolVoteMoved", to).detail("from", &drive_name(world, *from))
             .text("A vote of the pool moved from {from} to {it}."),
-        Event::Pool(state, votes) => pool_state(world, *state).field("votes", &votes.present).field("of", &votes.total)
+        Event::Pool(state, votes) => pool_state(world, *state, votes.present).field("votes", &votes.present).field("of", &votes.total)
             .detail("needed", &votes.needed)
             .rule("facts: s2d P3", "The pool has a quorum of its own. Drives vote, a witness only breaks a tie, and the total never shrinks."),
         Event::OverThreshold(is_over) => new("PoolThreshold").field("over", is_over)
@@ -86,13 +86,16 @@ fn drive_state(world: &World, state: DriveState) -> Description<'_> {
     Description::new(world, name).text(text)
 }
 
-fn pool_state(world: &World, state: PoolState) -> Description<'_> {
+fn pool_state(world: &World, state: PoolState, votes: u32) -> Description<'_> {
     let (name, text) = match state {
         PoolState::Ok => ("PoolHealthy", "The pool has all {of} drive votes."),
         PoolState::Degraded => {
             ("PoolDegraded", "The pool has {votes} of {of} drive votes, and needs {needed}.")
         }
         PoolState::ReadOnly => ("PoolReadOnly", "The pool was made read-only."),
+        PoolState::NoQuorum if votes == 0 => {
+            ("PoolQuorumLost", "The pool lost its quorum: none of its {of} voting drives answers.")
+        }
         PoolState::NoQuorum => (
             "PoolQuorumLost",
             "The pool lost its quorum: it has {votes} of {of} drive votes, and needs {needed}.",

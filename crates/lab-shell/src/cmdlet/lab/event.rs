@@ -1,7 +1,7 @@
 //! The events of a run, and their causes.
 
 use lab_cluster::ClusterEvent;
-use lab_explain::{NamedAnswer, Timeline, why_named_in, why_numbered};
+use lab_explain::{NamedAnswer, Remedy, Timeline, why_named_in, why_numbered};
 use lab_kernel::{EventId, SimTime};
 use lab_script::format::view::Shape;
 use lab_units::ClusterId;
@@ -14,6 +14,7 @@ use super::{level_word, span, time_of};
 use crate::cmdlet::prelude::*;
 use crate::cmdlet::target_cluster::implied_cluster;
 use crate::cmdlet::windows::cluster::{CLUSTER_NAME, find_network, group_of_resource, witness_name};
+use crate::mirror;
 use crate::value::number::to_int;
 
 pub(super) const GET_EVENT: Cmdlet = Cmdlet {
@@ -87,7 +88,7 @@ fn object(event: &EventView) -> Object {
 pub(super) const SHOW_WHY: Cmdlet = Cmdlet {
     name: "Show-LabWhy",
     aliases: &["why"],
-    synopsis: "Explains an event, or what happened to a thing: what users felt, the cause, and the steps in time order. If several things happened, each has a line. Add 6>&1 to get the sentences into a file too.",
+    synopsis: "Explains an event, or what happened to a thing: what users felt, the cause, a remedy that has worked in a copy of the lab, and the steps in time order. If several things happened, each has a line. Add 6>&1 to get the sentences into a file too.",
     signature: &[Param::new(
         "InputObject",
         Kind::Any,
@@ -114,13 +115,17 @@ const CAUSE_VIEW: View = View::new(
 
 fn show_why(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let given = run.value("InputObject").cloned().unwrap_or_default();
-    let NamedAnswer { timeline, answer } = explain(run, &given)?;
+    let NamedAnswer { timeline, answer, words } = explain(run, &given)?;
     run.charge(answer.steps.len() * 8)?;
     let lines = match timeline {
-        Some(timeline) => lines_of(timeline, answer.now),
-        None => [format!("{} {}", answer.felt, answer.cause)].into_iter().chain(answer.now).collect(),
+        Some(timeline) => lines_of(timeline, words.now),
+        None => [format!("{} {}", words.felt, words.cause).trim().to_owned()]
+            .into_iter()
+            .chain(words.now)
+            .collect(),
     };
-    lines.into_iter().for_each(|line| run.host(line));
+    let commands = answer.remedy.as_ref().and_then(|it| command_line(run.world(), it));
+    lines.into_iter().chain(words.remedy).chain(commands).for_each(|line| run.host(line));
     for step in answer.steps {
         let is_cause = answer.causes.iter().any(|cause| cause.event == Some(step.event.id));
         let object = Object::of(&CAUSE_VIEW)
@@ -136,6 +141,15 @@ fn show_why(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         run.emit(object);
     }
     Ok(())
+}
+
+/// The remedy as a line to type; `None` if it has no commands.
+fn command_line(world: &World, remedy: &Remedy) -> Option<String> {
+    let lines = remedy.instructions().iter().flat_map(|it| {
+        let wait = (!it.wait.is_zero()).then(|| mirror::wait(it.wait));
+        wait.into_iter().chain([mirror::line(world, &it.command)])
+    });
+    lines.reduce(|all, next| format!("{all}; {next}")).map(|all| format!("  {all}"))
 }
 
 fn lines_of(Timeline { lines, summary }: Timeline, now: Option<String>) -> Vec<String> {

@@ -234,7 +234,10 @@ fn events_are_rows_and_lead_back_to_what_started_them() {
     let done = all.iter().rev().find(|row| row.text.contains("runs on") || row.text.contains("moved"));
     let event = lab_kernel::EventId(done.expect("the move ended").serial as u32);
     let why = lab_explain::why(&lab.session, event).expect("it is in the log");
-    assert_eq!(why.cause, "The cause: an administrator ordered a move of SQL1.");
+    assert_eq!(
+        why.words(&lab.session, lab_explain::Place::Alone).cause,
+        "The cause: an administrator ordered a move of SQL1."
+    );
     assert_eq!(lab_explain::why(&lab.session, lab_kernel::EventId(u32::MAX)), None);
 }
 

@@ -289,7 +289,7 @@ fn the_story_tells_what_a_command_has_led_to() {
     let ends = [
         "12 drives joined the pool.",
         "The volume Data was made in the pool.",
-        "N2 is paused. Volume1 is offline: the pool has lost its quorum, with 0 of 6 drive votes and 1 needed. N1 is off.",
+        "N2 is paused. Volume1 is offline: the pool has lost its quorum, because none of its voting drives answers. N1 is off.",
         "The cluster is running on 2 of 2 nodes.",
         "VM1 runs on HV1. The cluster is running on 2 of 2 nodes.",
     ];
@@ -351,6 +351,7 @@ fn after_a_planned_restart_why_is_not_about_missed_heartbeats() {
     lab.session.advance_by(SimDuration::from_secs(300));
     let event = summary(&lab, &mut Ledger::default()).event.expect("there is one");
     let answer = lab_explain::why(&lab.session, event).expect("it is explained");
+    let answer = answer.words(&lab.session, lab_explain::Place::Alone);
     assert!(answer.cause.contains("restarted HV2"), "{}", answer.cause);
     assert!(answer.steps.iter().all(|it| !it.event.sentence.contains("heard nothing")), "{:?}", answer.steps);
 }
@@ -509,4 +510,42 @@ fn in_a_split_brain_neither_side_is_said_to_be_out_of_the_cluster() {
         is_told("the other side of the split brain has taken Volume1") && !is_told("no longer a member"),
         "{told:#?}"
     );
+}
+
+#[test]
+fn the_row_explains_the_last_failure_and_not_an_earlier_one() {
+    let mut lab = Lab::open(&Route::Break).expect("it is a lab");
+    let tries = crate::features::wizard::toolbar::tips::suggestions(&lab);
+    for command in [tries[3].2.command.clone(), Command::CutPower(vec![HostId(1)])] {
+        lab.session.submit(command).expect("it can be done");
+        lab.session.advance_by(SimDuration::from_secs(120));
+    }
+    for _ in 0..10 {
+        let event = summary(&lab, &mut Ledger::default()).event.expect("something has happened");
+        let answer = lab_explain::why(&lab.session, event).expect("it is explained");
+        assert!(
+            answer.causes.iter().any(|it| it.command == Some(lab.session.played() - 1)),
+            "{:?}",
+            answer.causes
+        );
+        lab.session.advance_by(SimDuration::from_secs(600));
+    }
+}
+
+#[test]
+fn one_undo_takes_back_a_whole_remedy() {
+    let mut lab = Lab::open(&Route::Break).expect("it is a lab");
+    let witness = crate::features::wizard::toolbar::tips::suggestions(&lab)[3].2.command.clone();
+    for command in [witness, Command::CutPower(vec![HostId(0), HostId(1)])] {
+        lab.session.submit(command).expect("it can be done");
+    }
+    lab.session.advance_by(SimDuration::from_secs(600));
+    let (before, event) =
+        (lab.session.played(), summary(&lab, &mut Ledger::default()).event.expect("the VMs are down"));
+    let remedy = lab_explain::why(&lab.session, event).and_then(|it| it.remedy).expect("the VMs are down");
+    assert!(remedy.instructions().len() > 1, "{remedy:?}");
+    assert!(crate::features::why::apply(&mut lab, remedy.instructions()).is_ok());
+    lab.session.advance_by(SimDuration::from_secs(600));
+    assert!(remedy.goal.is_met(&lab.session.fork()));
+    assert_eq!(lab.undo().expect("it can be undone").session.journal().len(), before);
 }

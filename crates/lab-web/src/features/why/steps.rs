@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use lab_explain::Evidence;
 use lab_kernel::{EventId, SimDuration};
 use lab_view::events::EventView;
 use lab_view::text::{clock, span};
@@ -49,7 +50,7 @@ pub(super) fn Steps(props: &Props) -> Html {
         <div class="why-answer">
             { props.children.clone() }
             <ol class="chain" aria-label="Steps" {onkeydown}>{ for (0..=list.present()).map(|at| list.entry(at, chosen)) }</ol>
-            if why.is_confirmed {
+            if why.evidence == Evidence::Replay {
                 <p class="quiet small">{ "To find the cause, the lab played this run again without each failure." }</p>
             }
         </div>

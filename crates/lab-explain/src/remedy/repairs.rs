@@ -1,0 +1,129 @@
+//! Every repair that might apply to a lab. The lab refuses those that do not.
+
+use lab_cluster::{Order, StartMode};
+use lab_session::Session;
+use lab_units::{ClusterId, NicId};
+use lab_world::command::VmAction;
+use lab_world::converged::{AdapterChange, Endpoint, NetworkEdit};
+use lab_world::guest_os::GuestCommand;
+use lab_world::obstacle::Obstacle as Blocked;
+use lab_world::spaces::Order as SpacesOrder;
+use lab_world::state::Power;
+use lab_world::upkeep::Upkeep;
+use lab_world::{Command, World};
+
+use crate::Obstacle;
+use crate::action::stops_vm;
+use crate::repair::reverse;
+
+/// `world` is a copy of the lab of `session`, some repairs later.
+pub(super) fn all(session: &Session, world: &World, obstacles: &[Obstacle]) -> Vec<Command> {
+    let off = world.hosts.iter().filter(|(_, it)| it.power == Power::Off);
+    let mut all = Vec::from_iter(off.map(|(host, _)| Command::PowerOn(vec![host])));
+    all.extend(world.faults.iter().copied().map(Command::Clear));
+    for entry in &session.journal()[..session.played()] {
+        let world = world.about(world.cluster_named_by(&entry.command));
+        let reversed = reverse(&world, entry.command.inner()).into_iter().flat_map(|it| it.commands);
+        all.extend(reversed.chain(undo_setting(&world, &entry.command)));
+    }
+    all.extend(obstacles.iter().filter_map(|it| remove_obstacle(world, *it)));
+    all.extend(raise_frame_sizes(world));
+    all.extend(world.clusters.ids().flat_map(|cluster| return_nodes(world, cluster)));
+    let mut distinct = Vec::new();
+    for command in all {
+        if !distinct.contains(&command) {
+            distinct.push(command);
+        }
+    }
+    distinct
+}
+
+/// What brings back the nodes that are stopped, paused, quarantined or evicted.
+fn return_nodes(world: &World, cluster: ClusterId) -> Vec<Command> {
+    let (world, mut all) = (world.about(Some(cluster)), Vec::new());
+    for host in world.node_hosts().filter(|it| world.hosts[*it].service().is_none()) {
+        all.extend(
+            world.is_service_disabled(host).then_some(Command::Upkeep(Upkeep::DisableService(host, false))),
+        );
+        all.push(Command::StartService { host, mode: StartMode::Normal });
+    }
+    if let Some(database) = world.database() {
+        all.extend(database.quarantined().iter().map(|node| Command::Cluster(Order::ClearQuarantine(node))));
+        all.extend(database.paused_nodes().iter().map(|node| Command::Cluster(Order::Resume(node))));
+    }
+    for &(host, _) in world.clusters[cluster].former.values() {
+        all.extend([Command::Upkeep(Upkeep::ClearNode(host)), Command::AddNode(host)]);
+    }
+    all.into_iter().map(|it| world.address(it)).collect()
+}
+
+/// The opposite of a command that the row under the picture does not offer to reverse.
+fn undo_setting(world: &World, command: &Command) -> Option<Command> {
+    Some(match *command.inner() {
+        Command::Spaces(ref order) => Command::Spaces(Box::new(match **order {
+            SpacesOrder::Maintain(host, true) => SpacesOrder::Maintain(host, false),
+            SpacesOrder::Retire(drive, true) => SpacesOrder::Retire(drive, false),
+            _ => return None,
+        })),
+        Command::Upkeep(Upkeep::StartBackup(host, _)) => Command::Upkeep(Upkeep::StopBackup(host)),
+        Command::Guest(GuestCommand::BindFilter(nic, true)) => {
+            Command::Guest(GuestCommand::BindFilter(nic, false))
+        }
+        Command::SetDvd { vm, attached: true } => Command::SetDvd { vm, attached: false },
+        Command::SetHost { host, port: Some(false), .. } => {
+            Command::SetHost { host, drive: None, port: Some(true) }
+        }
+        Command::Vm { vm, .. } if stops_vm(command) => Command::Vm { vm, action: VmAction::Start },
+        Command::Cluster(Order::Offline(group)) => world.address(Command::Cluster(Order::Online(group))),
+        _ => return None,
+    })
+}
+
+/// Lets each physical adapter take the frames of the virtual adapters on it.
+fn raise_frame_sizes(world: &World) -> Vec<Command> {
+    let mut all = Vec::new();
+    for (id, nic) in world.nics.iter().filter(|_| world.is_converged()) {
+        let (frame, Some(uplink)) = (world.frame_of(id), world.uplink(id)) else { continue };
+        let members = world.team_with(uplink).map_or_else(|| vec![uplink], |team| team.members.clone());
+        let small = members.into_iter().filter(|it| world.frame_of(*it) < frame);
+        all.extend(
+            small.map(|it| {
+                Command::from(NetworkEdit::ChangeAdapter(nic.host, it, AdapterChange::Frame(frame)))
+            }),
+        );
+    }
+    all
+}
+
+fn remove_obstacle(world: &World, obstacle: Obstacle) -> Option<Command> {
+    let change =
+        |nic: NicId, change| Some(NetworkEdit::ChangeAdapter(world.nics.get(nic)?.host, nic, change).into());
+    match obstacle {
+        Obstacle::Path(Blocked::VlanNotOnPort { port, .. }) => change(port, AdapterChange::PortVlans(None)),
+        Obstacle::Path(Blocked::VlansDiffer(mut pair)) => {
+            pair.sort_by_key(|&(nic, vlan)| (peers_in_vlan(world, nic, vlan), vlan));
+            let [(odd, _), (_, vlan)] = pair;
+            change(odd, AdapterChange::Vlan(if vlan == 0 { "".into() } else { vlan.to_string().into() }))
+        }
+        Obstacle::Path(Blocked::NoSmbBinding(nic)) => {
+            Some(Command::SetNicBindings { nic, client: true, sharing: true })
+        }
+        Obstacle::Path(Blocked::CablePulled(nic) | Blocked::AdapterDisabled(nic)) => {
+            Some(Command::SetNicEnabled { nic, enabled: true })
+        }
+        Obstacle::Path(Blocked::LunMasked { host, lun }) => {
+            Some(Command::GrantLun { lun, hosts: vec![host] })
+        }
+        _ => None,
+    }
+}
+
+/// How many adapters on the network of this one are in a VLAN.
+fn peers_in_vlan(world: &World, nic: NicId, vlan: u32) -> usize {
+    let network = world.nics.get(nic).map(|it| it.network);
+    world
+        .nics
+        .iter()
+        .filter(|(id, it)| Some(it.network) == network && world.vlan_of(&Endpoint::Adapter(*id)) == vlan)
+        .count()
+}

@@ -1,0 +1,168 @@
+//! The words for obstacles.
+
+use lab_units::NicId;
+use lab_view::record::target_name;
+use lab_view::text::{rate, span};
+use lab_world::fault::FaultTarget;
+use lab_world::obstacle::Obstacle as Blocked;
+use lab_world::{Bottleneck, World};
+
+use crate::Obstacle;
+
+/// Further obstacles are only counted.
+const MAX_TOLD: usize = 3;
+
+/// A failure that has an event of its own, which names it as a cause.
+pub(super) const fn is_logged(obstacle: &Obstacle) -> bool {
+    use Blocked::{
+        AdapterDisabled, ArrayDown, CablePulled, CannotReceive, CannotSend, Cut, HostOff, LunDown, LunMasked,
+        NoAdapter, NoSession, NoUplink, StoragePathsLost, SwitchDown,
+    };
+    matches!(
+        obstacle,
+        Obstacle::Path(
+            HostOff(_)
+                | NoAdapter { .. }
+                | AdapterDisabled(_)
+                | CablePulled(_)
+                | CannotSend(_)
+                | CannotReceive(_)
+                | NoUplink(_)
+                | SwitchDown(_)
+                | Cut { .. }
+                | StoragePathsLost(_)
+                | ArrayDown(_)
+                | LunDown(_)
+                | LunMasked { .. }
+                | NoSession { .. }
+        )
+    )
+}
+
+pub(super) const fn is_of_vlan(obstacle: &Obstacle) -> bool {
+    matches!(obstacle, Obstacle::Path(Blocked::VlanNotOnPort { .. } | Blocked::VlansDiffer(_)))
+}
+
+/// Those that block a path; `None` if there are none.
+pub(crate) fn obstacle_sentences(world: &World, obstacles: &[Obstacle]) -> Option<String> {
+    let blocking = obstacles.iter().filter(|it| !matches!(it, Obstacle::SlowMove { .. }));
+    let mut all = Vec::from_iter(blocking.filter_map(|it| obstacle_sentence(world, *it)));
+    if all.len() > MAX_TOLD {
+        let others = all.split_off(MAX_TOLD).len();
+        all.push(format!("That leaves out {}.", lab_text::counted(others, "more obstacle")));
+    }
+    (!all.is_empty()).then(|| all.join(" "))
+}
+
+pub(super) fn slow_move_sentence(world: &World, obstacles: &[Obstacle]) -> Option<String> {
+    obstacle_sentence(world, *obstacles.iter().find(|it| matches!(it, Obstacle::SlowMove { .. }))?)
+}
+
+/// `None` if what it names has been removed since.
+pub(crate) fn obstacle_sentence(world: &World, obstacle: Obstacle) -> Option<String> {
+    Some(match obstacle {
+        Obstacle::Path(path) => path_sentence(world, path)?,
+        Obstacle::SmallFrames { nic, frame, member, takes } => format!(
+            "{} uses jumbo frames of {frame} bytes, but {} takes only {takes}. Pings and heartbeats are small enough to pass.",
+            world.nics.get(nic)?.name,
+            adapter(world, member)?
+        ),
+        Obstacle::SlowMove { migration, rate: lowest, bottleneck } => {
+            let migration = &world.migrations[migration];
+            let took = migration.ended.map(|end| format!("took {} and ", span(end.since(migration.started))));
+            format!(
+                "The live migration {}got as little as {}, because {}.",
+                took.unwrap_or_default(),
+                rate(lowest),
+                bottleneck_clause(world, bottleneck)?
+            )
+        }
+    })
+}
+
+/// `NIC1 of N2`.
+pub(super) fn adapter(world: &World, nic: NicId) -> Option<String> {
+    world.nics.contains(nic).then(|| lab_view::cable::cable_name(world, nic))
+}
+
+fn path_sentence(world: &World, obstacle: Blocked) -> Option<String> {
+    let (host, network, nic) =
+        (|it| world.host_name(it), |it| world.network_name(it), |it| adapter(world, it));
+    let lun = |it| world.luns.get(it).map(|it| &it.name);
+    let tag = |vlan| if vlan == 0 { "untagged".to_owned() } else { format!("in VLAN {vlan}") };
+    Some(match obstacle {
+        Blocked::HostOff(id) => format!("{} is off.", host(id)),
+        Blocked::NoAdapter { host: id, network: lan } => {
+            format!("{} has no working adapter on {}.", host(id), network(lan))
+        }
+        Blocked::AdapterDisabled(id) => format!("{} is disabled.", nic(id)?),
+        Blocked::CablePulled(id) => format!("{} is unplugged.", nic(id)?),
+        Blocked::CannotSend(id) => format!("{} cannot send.", nic(id)?),
+        Blocked::CannotReceive(id) => format!("{} cannot receive.", nic(id)?),
+        Blocked::NoUplink(id) => {
+            format!("{} is on a virtual switch that does not lead to its network.", nic(id)?)
+        }
+        Blocked::SwitchDown(id) => format!("{} is down.", network(id)),
+        Blocked::Cut { network: lan, from, to } => {
+            format!("{} is cut between {} and {}.", network(lan), host(from), host(to))
+        }
+        Blocked::SeparateSwitches(one, other) => {
+            format!("{} does not reach {}, because their switches are not linked.", nic(one)?, nic(other)?)
+        }
+        Blocked::VlanNotOnPort { port, vlan } => {
+            format!("The switch port of {} does not carry VLAN {vlan}.", nic(port)?)
+        }
+        Blocked::VlansDiffer([(one, its), (other, theirs)]) => {
+            format!("{} is {}, but {} is {}.", nic(one)?, tag(its), nic(other)?, tag(theirs))
+        }
+        Blocked::PerformanceFilter(id) => {
+            format!("The cluster's performance filter on {} drops the heartbeats of guests.", nic(id)?)
+        }
+        Blocked::NoSmbBinding(id) => {
+            format!("{} lacks Client for Microsoft Networks or File and Printer Sharing.", nic(id)?)
+        }
+        Blocked::NoMigrationNetwork => {
+            "Every network is excluded from live migration, or closed to the cluster.".to_owned()
+        }
+        Blocked::VmDisconnected(vm) => {
+            format!("{} is not connected to the network of its users.", world.vms.get(vm)?.name)
+        }
+        Blocked::NoSanPort { host: id, fabric } => {
+            format!(
+                "{} has no working Fibre Channel port for the virtual SAN on {}.",
+                host(id),
+                network(fabric)
+            )
+        }
+        Blocked::StoragePathsLost(id) => format!("{} has lost all its storage paths.", host(id)),
+        Blocked::ArrayDown(id) => format!("{} is down.", target_name(world, FaultTarget::Array(id))),
+        Blocked::LunDown(id) => format!("The LUN {} does not answer.", lun(id)?),
+        Blocked::LunMasked { host: id, lun: disk } => {
+            format!("{} has no access to the LUN {}.", host(id), lun(disk)?)
+        }
+        Blocked::NotZoned { host: id, fabric } => {
+            format!("No zone of {} joins {} to the array.", network(fabric), host(id))
+        }
+        Blocked::NoSession { host: id, lun: disk } => {
+            format!("{} is not logged in to a target of the LUN {}.", host(id), lun(disk)?)
+        }
+    })
+}
+
+fn bottleneck_clause(world: &World, bottleneck: Bottleneck) -> Option<String> {
+    let nic = |it| adapter(world, it);
+    Some(match bottleneck {
+        Bottleneck::BandwidthLimit => "its bandwidth limit allows no more".to_owned(),
+        Bottleneck::Compression => "the processors compress no faster".to_owned(),
+        Bottleneck::OneStream => "its TCP connections carry no more, although the adapters could".to_owned(),
+        Bottleneck::Port(id) => format!("it filled {}", nic(id)?),
+        Bottleneck::SharedPort(id) => format!("it shared {} with other traffic", nic(id)?),
+        Bottleneck::OneTeamMember(id) => {
+            format!("one stream uses only one member of a team, here {}", nic(id)?)
+        }
+        Bottleneck::AdapterMaximum(id) => format!("that is the maximum bandwidth of {}", nic(id)?),
+        Bottleneck::SmbLimit(host) => {
+            format!("{} limits the SMB traffic of live migrations", world.host_name(host))
+        }
+    })
+}

@@ -1,0 +1,124 @@
+//! The words for a remedy.
+
+use lab_cluster::{CORE_GROUP, Order};
+use lab_view::record::{node_name, target_name};
+use lab_view::text::{listed, span};
+use lab_world::admin::Admin;
+use lab_world::converged::{AdapterChange, NetworkEdit};
+use lab_world::fault::FaultTarget;
+use lab_world::guest_os::GuestCommand;
+use lab_world::spaces::Order as SpacesOrder;
+use lab_world::upkeep::Upkeep;
+use lab_world::upkeep::edit::Edit;
+use lab_world::{Command, World};
+
+use super::obstacles::adapter;
+use crate::remedy::{Goal, Instruction, Outcome, Remedy};
+use crate::repair::label;
+
+pub(super) fn sentence(world: &World, remedy: &Remedy) -> String {
+    let result = result(world, remedy.goal);
+    match &remedy.outcome {
+        Outcome::Works { instructions, within } if instructions.is_empty() => {
+            format!("Waiting is enough: in a copy of the lab, {result} within {}.", span(*within))
+        }
+        Outcome::Works { instructions, within } => format!(
+            "Remedy: {}. In a copy of the lab, {result} within {} of that.",
+            listed(instructions.iter().flat_map(|it| steps(world, it)).collect()),
+            span(*within)
+        ),
+        Outcome::NoneWorks => format!(
+            "The lab knows no remedy: it tried every repair in a copy, and found none after which {result}."
+        ),
+        Outcome::NotTried => {
+            "The lab offers no remedy, because trying one in a copy would take too long.".to_owned()
+        }
+    }
+}
+
+fn result(world: &World, goal: Goal) -> String {
+    match goal {
+        Goal::Served(who) => format!("{} was back", lab_view::weak_point::service_name(world, who)),
+        Goal::Healthy(csv) => format!("{} was healthy", world.csvs[csv].folder),
+        Goal::Member(host) => format!("{} was back in the cluster", world.host_name(host)),
+        Goal::Witness(_) => "the witness was online".to_owned(),
+        Goal::Moved { cluster, group, to } => {
+            format!("{} was on {}", world.group_name(group), node_name(&world.about(Some(cluster)), to))
+        }
+        Goal::Drained(cluster, node) => {
+            format!("{} was drained", node_name(&world.about(Some(cluster)), node))
+        }
+    }
+}
+
+fn steps(world: &World, Instruction { wait, command }: &Instruction) -> impl Iterator<Item = String> + use<> {
+    let world = world.about(world.cluster_named_by(command));
+    let words = imperative(&world, command.inner()).or_else(|| {
+        let mut label = label(&world, command.inner())?;
+        label.get_mut(..1)?.make_ascii_lowercase();
+        Some(label)
+    });
+    let wait = (!wait.is_zero()).then(|| format!("wait {}", span(*wait)));
+    wait.into_iter().chain([words.unwrap_or_else(|| "give a further command".to_owned())])
+}
+
+/// For the commands that no repair button gives.
+fn imperative(world: &World, command: &Command) -> Option<String> {
+    let (host, node) = (|it: &_| world.host_name(*it), |it: &_| node_name(world, *it));
+    Some(match command {
+        Command::Cluster(Order::Online(group)) if *group != CORE_GROUP => {
+            format!("start {}", world.group_name(*group))
+        }
+        Command::Cluster(Order::Move { group, to: Some(to), .. }) => {
+            format!("move {} to {}", world.group_name(*group), node(to))
+        }
+        Command::Cluster(Order::Pause { node: id, .. }) => format!("drain {}", node(id)),
+        Command::Cluster(Order::Resume(id)) => format!("resume {}", node(id)),
+        Command::Cluster(Order::ClearQuarantine(id)) => format!("release {} from quarantine", node(id)),
+        Command::Cluster(Order::SetPossible(group, _)) => {
+            format!("let every node own {}", world.group_name(*group))
+        }
+        Command::AddNode(id) => format!("add {} to the cluster", host(id)),
+        Command::Upkeep(Upkeep::ClearNode(id)) => {
+            format!("clear the old cluster configuration of {}", host(id))
+        }
+        Command::Upkeep(Upkeep::DisableService(id, _)) => {
+            format!("enable the cluster service of {}", host(id))
+        }
+        Command::Upkeep(Upkeep::StopBackup(id)) => format!("end the backup on {}", host(id)),
+        Command::Vm { vm, .. } => format!("start {}", world.vms.get(*vm)?.name),
+        Command::SetHost { host: id, .. } => {
+            format!("open the firewall port for live migration on {}", host(id))
+        }
+        Command::SetDvd { vm, .. } => format!("eject the DVD of {}", world.vms.get(*vm)?.name),
+        Command::Admin(Admin::RunService(service, id, _)) => {
+            format!("start {} on {}", world.services[*service].spec.name, host(id))
+        }
+        Command::SetNicBindings { nic, .. } => format!("restore the bindings of {}", adapter(world, *nic)?),
+        Command::Guest(GuestCommand::BindFilter(nic, _)) => {
+            format!("unbind the performance filter from {}", adapter(world, *nic)?)
+        }
+        Command::Spaces(order) => match &**order {
+            SpacesOrder::Maintain(id, _) => {
+                format!("take the drives of {} out of maintenance mode", host(id))
+            }
+            SpacesOrder::Retire(drive, _) => {
+                format!("use the retired drive {} again", target_name(world, FaultTarget::Drive(*drive)))
+            }
+            _ => return None,
+        },
+        Command::Upkeep(Upkeep::Edit(Edit::Network(edit)))
+            if let NetworkEdit::ChangeAdapter(_, nic, change) = &**edit =>
+        {
+            let nic = adapter(world, *nic)?;
+            match change {
+                AdapterChange::Frame(size) => format!("set the frame size of {nic} to {size}"),
+                AdapterChange::PortVlans(_) => format!("let the switch port of {nic} carry all VLANs"),
+                AdapterChange::Vlan(id) if id.is("") => format!("take {nic} out of its VLAN"),
+                AdapterChange::Vlan(id) => format!("put {nic} into VLAN {id}"),
+                _ => return None,
+            }
+        }
+        _ => return None,
+    })
+}
