@@ -12,7 +12,7 @@ use lab_world::event::VmStop;
 use lab_world::service::{Outage, OutageCause, Service};
 use lab_world::state::Power;
 
-use crate::cluster::{NodeRow, Standstill, known, standstill, unheard_nodes, witness_holder};
+use crate::cluster::{NodeRow, Standstill, Vote, known, standstill, unheard_nodes, votes, witness_holder};
 use crate::hosts::{NodeState, NodeStatus};
 use crate::object::ObjectRef;
 use crate::storage::{LunState, handover, is_in_maintenance, lun_state};
@@ -201,8 +201,11 @@ pub fn witness_mark(world: &World) -> (Mark, &'static str) {
     match witness_holder(world) {
         Some(_) => (Mark::Ok, "online"),
         None if known(world).is_some_and(|it| it.witness_stopped) => (Mark::Warn, "offline"),
-        None if world.witness_answers() => (Mark::Warn, "not held"),
-        None => (Mark::Bad, "lost"),
+        None if !world.witness_answers() => (Mark::Bad, "lost"),
+        None if votes(world).is_some_and(|it| it.witness_vote() == Vote::Present) => {
+            (Mark::Warn, "free to take")
+        }
+        None => (Mark::Warn, "not held"),
     }
 }
 

@@ -354,13 +354,8 @@ pub fn volume_mark(world: &World, row: &VolumeRow) -> (Mark, &'static str) {
         _ if is_in_maintenance(world, row.lun) => return lun_mark_of(world, row.lun),
         _ if view.state == LunState::Offline => GroupState::Offline,
         _ if !row.healthy => GroupState::Failed,
-        Some(_) if view.purpose == LunPurpose::Witness => {
-            match crate::cluster::cluster(world).and_then(|it| it.witness) {
-                Some(witness) if witness.is_stopped => GroupState::Offline,
-                Some(witness) if witness.online => GroupState::Online,
-                _ => GroupState::Failed,
-            }
-        }
+        Some(_) if view.purpose == LunPurpose::Witness => crate::cluster::known(world)
+            .map_or(GroupState::Failed, |it| crate::cluster::witness_resource_state(world, it)),
         _ if view.owner.is_some() => GroupState::Online,
         // A service that fails for another reason only gives its disk up.
         Some(group) if group.state == GroupState::Failed && is_blameless => GroupState::Offline,

@@ -5,7 +5,7 @@ mod storage;
 
 use lab_units::{ClusterId, Name, NetworkId};
 pub use lab_view::hosts::Purpose;
-use lab_view::mark::{Mark, cluster_mark, network_mark, witness_mark};
+use lab_view::mark::{Mark, cluster_mark, network_mark};
 use lab_world::World;
 
 pub use self::hosts::{HostCard, Port};
@@ -125,9 +125,9 @@ impl Picture {
 
 fn boundary(world: &World, id: ClusterId) -> Boundary {
     let view = lab_view::cluster::cluster(world);
-    let votes = view.as_ref().map(|it| it.tally.brief()).unwrap_or_default();
+    let votes = view.as_ref().map(|it| it.votes().brief()).unwrap_or_default();
     let (note, mark) = match view.and_then(|it| it.witness) {
-        Some(witness) => (witness.name.to_string(), witness_mark(world).0),
+        Some(witness) => (witness.name.to_string(), witness.state.0),
         None => ("none".to_owned(), Mark::Off),
     };
     Boundary {

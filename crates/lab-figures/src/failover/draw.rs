@@ -5,7 +5,7 @@ use lab_kernel::SimDuration;
 use lab_session::Session;
 use lab_stage::drawing::{Font, Rect};
 use lab_units::{HostId, VmId};
-use lab_view::cluster::{Partition, Standing, Vote, cluster, partitions};
+use lab_view::cluster::{Vote, VoteCount, votes};
 use lab_view::mark::{self, Mark, object_mark};
 use lab_view::object::ObjectRef;
 use lab_world::World;
@@ -32,7 +32,7 @@ pub(super) fn draw(sheet: &mut Sheet, area: Rect, comparison: &Comparison, runs:
         sheet.say(&format!("{}:", lane.name));
         let is_tall = inside.height >= 230;
         let world = run.session.world();
-        let side = cluster(world).map(|view| partitions(world, &view).swap_remove(0));
+        let side = votes(world);
         side.iter().for_each(|side| draw_votes(sheet, place, is_tall, side));
         let inside = if is_tall {
             split_off_top(inside, LINE).1
@@ -48,13 +48,8 @@ pub(super) fn draw(sheet: &mut Sheet, area: Rect, comparison: &Comparison, runs:
 }
 
 /// Under the title, or beside it.
-fn draw_votes(sheet: &mut Sheet, card: Rect, has_own_line: bool, side: &Partition) {
-    let mark = match side.standing {
-        Standing::NoQuorum => Mark::Bad,
-        Standing::Quorate => Mark::Ok,
-        _ => Mark::Warn,
-    };
-    let count = format!("{} of {}", side.held(), lab_text::counted(side.total().0 as usize, "vote"));
+fn draw_votes(sheet: &mut Sheet, card: Rect, has_own_line: bool, side: &VoteCount) {
+    let (mark, count) = (side.standing.mark(), side.fraction());
     let whole = format!("{count}: {}", side.standing.word());
     sheet.say(&format!("{whole}."));
     if has_own_line {
@@ -70,7 +65,7 @@ fn draw_votes(sheet: &mut Sheet, card: Rect, has_own_line: bool, side: &Partitio
 }
 
 /// As many hosts as fit. Those in trouble are never left out. Their votes are shown as `side` counts them.
-fn draw_hosts(sheet: &mut Sheet, area: Rect, session: &Session, side: Option<&Partition>) {
+fn draw_hosts(sheet: &mut Sheet, area: Rect, session: &Session, side: Option<&VoteCount>) {
     let world = session.world();
     let state = |host| object_mark(session, ObjectRef::Host(host)).unwrap_or((Mark::Off, ""));
     let mut hosts: Vec<HostId> = world.hosts.ids().collect();

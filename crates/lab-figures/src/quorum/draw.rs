@@ -3,7 +3,7 @@
 use lab_session::Session;
 use lab_stage::drawing::{Font, Rect};
 use lab_units::{HostId, NodeId, NodeSet};
-use lab_view::cluster::{Partition, Standing, Vote, witness_holder};
+use lab_view::cluster::{Standing, Vote, VoteCount, witness_holder};
 use lab_view::mark::Mark;
 use lab_world::World;
 use lab_world::state::Power;
@@ -24,7 +24,7 @@ pub(super) fn draw(sheet: &mut Sheet, area: Rect, votes: &Votes, session: &Sessi
     let (voters, bars) = split_off_top(inside, inside.height * 58 / 100);
     draw_voters(sheet, voters, votes, session, &sides);
     // The losers still count as at the cut, which shows why the other side won. Its recount is among the steps.
-    let at_the_cut: Vec<Partition> =
+    let at_the_cut: Vec<VoteCount> =
         sides.iter().map(|side| side.counted_as_by(&sides[sides.len() - 1])).collect();
     draw_bars(sheet, bars, &at_the_cut);
     if is_roomy(area) {
@@ -41,7 +41,7 @@ pub(super) fn draw(sheet: &mut Sheet, area: Rect, votes: &Votes, session: &Sessi
     }
 }
 
-fn draw_voters(sheet: &mut Sheet, area: Rect, votes: &Votes, session: &Session, sides: &[Partition]) {
+fn draw_voters(sheet: &mut Sheet, area: Rect, votes: &Votes, session: &Session, sides: &[VoteCount]) {
     let (world, count) = (session.world(), votes.settings.get("nodes") as i32);
     // The first column holds the scissors while nothing is cut.
     let (rest, pitch) = (24, ((area.width - 24) / count).min(150));
@@ -69,7 +69,7 @@ fn draw_voters(sheet: &mut Sheet, area: Rect, votes: &Votes, session: &Session, 
         let side = sides.iter().find(|side| side.nodes.contains(node));
         let (class, state) = match side.map(|side| side.standing) {
             _ if world.hosts[HostId(index as u32)].power == Power::Off => ("f-off", "off"),
-            Some(Standing::NoQuorum) => ("f-bad", "stopped"),
+            Some(Standing::Down(_)) => ("f-bad", "stopped"),
             _ => ("f-up", "up"),
         };
         let (name, vote) = (VOTERS[index as usize].1, vote_words(side.unwrap_or(&sides[0]).vote_of(node)));
@@ -122,7 +122,7 @@ fn draw_witness(
     holder: Option<Rect>,
     votes: &Votes,
     world: &World,
-    sides: &[Partition],
+    sides: &[VoteCount],
 ) {
     if let Some(holder) = holder {
         let bend = (rect.bottom() + holder.y) / 2;
@@ -144,8 +144,8 @@ fn draw_witness(
 }
 
 /// One bar for each side, from left to right, all on one scale.
-fn draw_bars(sheet: &mut Sheet, area: Rect, sides: &[Partition]) {
-    let mut sides: Vec<&Partition> = sides.iter().collect();
+fn draw_bars(sheet: &mut Sheet, area: Rect, sides: &[VoteCount]) {
+    let mut sides: Vec<&VoteCount> = sides.iter().collect();
     lab_units::OrderBy::order_by(&mut sides[..], |side| side.nodes.iter().next());
     let area = Rect { y: area.y + 6, height: area.height - 6, ..area };
     let is_narrow = area.width < 520;
@@ -157,11 +157,7 @@ fn draw_bars(sheet: &mut Sheet, area: Rect, sides: &[Partition]) {
         (area.y + (area.height - pitch * sides.len() as i32) / 2..).step_by(pitch as usize).zip(&sides)
     {
         let who = if sides.len() > 1 { side_name(side.nodes) } else { "Votes".to_owned() };
-        let mark = match side.standing {
-            Standing::Quorate => Mark::Ok,
-            Standing::NoQuorum => Mark::Bad,
-            Standing::Forced | Standing::Unaware | Standing::Regrouping => Mark::Warn,
-        };
+        let mark = side.standing.mark();
         let verdict = format!("{} of {}: {}", side.held(), side.total(), side.standing.word());
         let bar = if is_narrow {
             Rect::new(area.x, y + LINE + 2, cell, (pitch - LINE - 6).min(26))
@@ -196,7 +192,7 @@ fn side_name(nodes: NodeSet) -> String {
 }
 
 /// The votes that are present, then those that are missing, and a line at half. `first` is the place of one vote.
-fn draw_bar(sheet: &mut Sheet, first: Rect, side: &Partition, has_names: bool) {
+fn draw_bar(sheet: &mut Sheet, first: Rect, side: &VoteCount, has_names: bool) {
     let nodes = (1..=WITNESS as u32).map(|id| (VOTERS[id as usize - 1].1, side.vote_of(NodeId(id))));
     let witness = if first.width > 56 { "Witness" } else { "W" };
     let voters: Vec<(&str, Vote)> = nodes.chain([(witness, side.witness_vote())]).collect();
@@ -251,7 +247,7 @@ fn draw_rounds(sheet: &mut Sheet, area: Rect, votes: &Votes, session: &Session) 
             .iter()
             .find(|side| side.nodes == round.settled[0].nodes)
             .unwrap_or(&round.at_failure[0]);
-        let mut count = |x, side: &Partition| {
+        let mut count = |x, side: &VoteCount| {
             sheet.text((x, baseline), &format!("{} of {}", side.held(), side.total()), Font::Note, "");
             draw_bar(sheet, Rect::new(x + 40, y + 3, cell, pitch - 6), side, false);
         };

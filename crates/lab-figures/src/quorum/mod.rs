@@ -13,7 +13,7 @@ use lab_session::Session;
 use lab_session::explore::{self, Explorer, Lost};
 use lab_stage::drawing::Rect;
 use lab_units::{HostId, NodeId, WindowsVersion};
-use lab_view::cluster::{Partition, Standing, cluster, partitions};
+use lab_view::cluster::{Standing, VoteCount, sides};
 use lab_view::mark::Mark;
 use lab_world::preset::WitnessKind;
 use lab_world::{Event, World};
@@ -98,14 +98,14 @@ struct Round {
     /// Shortly after the cluster has reacted.
     until: SimTime,
     /// At the instant of the blow, and once the cluster has settled. The strongest side comes first.
-    at_failure: Vec<Partition>,
-    settled: Vec<Partition>,
+    at_failure: Vec<VoteCount>,
+    settled: Vec<VoteCount>,
 }
 
 struct Votes {
     settings: Settings,
     began: SimTime,
-    at_first: Vec<Partition>,
+    at_first: Vec<VoteCount>,
     rounds: Vec<Round>,
     trials: Rc<RefCell<Explorer>>,
 }
@@ -225,10 +225,6 @@ fn blows(settings: &Settings) -> Vec<Blow> {
     losses.into_iter().map(Blow::Loss).chain(cut.map(Blow::Cut)).collect()
 }
 
-fn sides(world: &World) -> Vec<Partition> {
-    partitions(world, &cluster(world).expect("the design is a cluster"))
-}
-
 fn changes_votes(event: &Event) -> bool {
     let Event::Cluster { note, .. } = event else { return false };
     matches!(
@@ -239,7 +235,7 @@ fn changes_votes(event: &Event) -> bool {
     )
 }
 
-fn is_running(sides: &[Partition]) -> bool {
+fn is_running(sides: &[VoteCount]) -> bool {
     sides[0].standing == Standing::Quorate
 }
 

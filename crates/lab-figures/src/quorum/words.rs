@@ -2,7 +2,7 @@
 
 use lab_text::{counted, listed};
 use lab_units::{NodeSet, Votes};
-use lab_view::cluster::{Partition, Vote};
+use lab_view::cluster::{Vote, VoteCount};
 
 use super::{Blow, Round, is_running};
 
@@ -32,18 +32,14 @@ pub(super) fn label(blow: Blow) -> String {
     }
 }
 
-pub(super) fn at_first(all: &Partition, nodes: u32) -> String {
+pub(super) fn at_first(all: &VoteCount, nodes: u32) -> String {
     let has_witness_vote = all.witness_vote() != Vote::Withdrawn;
     let why = match (all.total().0.cmp(&nodes), has_witness_vote) {
         (std::cmp::Ordering::Less, _) => " One node has no vote, so that a split cannot end in a tie.",
         (_, true) if all.total().0 % 2 == 1 => " The witness votes too, so that a split cannot end in a tie.",
         _ => "",
     };
-    format!(
-        "The cluster runs while it has a majority: {} of its {}.{why}",
-        all.total().majority(),
-        votes(all.total())
-    )
+    format!("The cluster runs while it has a majority: {} of its {}.{why}", all.needed(), votes(all.total()))
 }
 
 pub(super) fn outcome(round: &Round) -> String {
@@ -85,7 +81,7 @@ fn split(round: &Round) -> String {
         one if one.len() == 1 => (one.join(""), "keeps", "it has"),
         several => (listed(&several, ""), "keep", "they have"),
     };
-    if own < side.total().majority() {
+    if own < side.needed() {
         return format!(
             "{who} {keep} running, because {have} the witness, whose vote breaks the tie. The other side stops."
         );

@@ -3,7 +3,7 @@
 use lab_text::counted;
 use lab_units::map::Map;
 use lab_units::{HostId, Name, OrderBy};
-use lab_view::cluster::Partition;
+use lab_view::cluster::VoteCount;
 use lab_view::mark::machine_mark;
 use lab_view::object::ObjectRef;
 use lab_world::state::{self, Power};
@@ -40,11 +40,11 @@ pub(super) fn groups(lab: &Lab<'_>, mut vms: Map<HostId, HostedVms>) -> Vec<Host
 }
 
 fn of_cluster(lab: &Lab<'_>, quorum: &Quorum<'_>) -> Vec<(Option<Boundary>, Vec<HostId>)> {
-    let hosts_of = |partitions: &[&Partition]| -> Vec<HostId> {
+    let hosts_of = |partitions: &[&VoteCount]| -> Vec<HostId> {
         let nodes = partitions.iter().flat_map(|partition| partition.nodes.iter());
         nodes.filter_map(|node| quorum.world.host_of(node)).collect()
     };
-    let all: Vec<&Partition> = quorum.partitions.iter().collect();
+    let all: Vec<&VoteCount> = quorum.view.sides.iter().collect();
     let apart = if all.len() > MAX_GROUPS_OF_CLUSTER { MAX_GROUPS_OF_CLUSTER - 1 } else { all.len() };
     let (apart, merged) = all.split_at(apart);
 

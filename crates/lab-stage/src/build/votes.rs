@@ -4,9 +4,7 @@ use std::borrow::Cow;
 
 use lab_cluster::{ClusterService, Database, Witness};
 use lab_units::{ClusterId, HostId, NodeId};
-use lab_view::cluster::{
-    Arithmetic, ClusterView, Partition, Standing, Standstill, partitions, witness_holder,
-};
+use lab_view::cluster::{ClusterView, Standing, VoteCount, witness_holder};
 use lab_view::mark::{Mark, cluster_mark, fault, witness_mark};
 use lab_view::object::ObjectRef;
 use lab_view::text::listed;
@@ -21,23 +19,21 @@ pub(super) struct Quorum<'a> {
     /// The lab with this cluster in focus.
     pub(super) world: Cow<'a, World>,
     pub(super) view: ClusterView,
-    /// The strongest first. There is at least one.
-    pub(super) partitions: Vec<Partition>,
 }
 
 impl<'a> Quorum<'a> {
     pub(super) fn of(world: &'a World, id: ClusterId) -> Option<Self> {
         let world = world.about(Some(id));
         let view = lab_view::cluster::cluster(&world)?;
-        Some(Self { id, partitions: partitions(&world, &view), world, view })
+        Some(Self { id, world, view })
     }
 
     pub(super) fn is_split(&self) -> bool {
-        self.partitions.len() > 1
+        self.view.sides.len() > 1
     }
 
-    pub(super) fn strongest(&self) -> &Partition {
-        &self.partitions[0]
+    pub(super) fn strongest(&self) -> &VoteCount {
+        self.view.votes()
     }
 
     /// The service whose beliefs count as the cluster's. In a split, the node that answers may be on the weaker side.
@@ -50,25 +46,21 @@ impl<'a> Quorum<'a> {
     }
 
     /// A node without power is counted as the strongest partition counts it.
-    fn partition_of(&self, node: NodeId) -> &Partition {
-        self.partitions.iter().find(|partition| partition.nodes.contains(node)).unwrap_or(self.strongest())
+    fn partition_of(&self, node: NodeId) -> &VoteCount {
+        self.view.sides.iter().find(|partition| partition.nodes.contains(node)).unwrap_or(self.strongest())
     }
 
     /// The heading of one partition.
-    pub(super) fn boundary(&self, lab: &Lab<'_>, partition: &Partition) -> Boundary {
+    pub(super) fn boundary(&self, lab: &Lab<'_>, partition: &VoteCount) -> Boundary {
         let (held, total) = (partition.held(), partition.total());
-        let forced = partition.standing == Standing::Forced;
-        let count = Arithmetic { held, total, needed: total.majority(), forced, sentence: String::new() };
         let mark = match partition.standing {
-            Standing::NoQuorum => Mark::Bad,
-            Standing::Quorate if !self.is_split() => cluster_mark(&self.world, self.id).0,
-            Standing::Quorate | Standing::Forced | Standing::Unaware | Standing::Regrouping => Mark::Warn,
+            Standing::Quorate if self.is_split() => Mark::Warn,
+            Standing::Quorate => cluster_mark(&self.world, self.id).0,
+            other => other.mark(),
         };
         let is_plain = partition.standing == Standing::Quorate && held == total && !self.is_split();
         // A full count under an amber mark, or beside a node that is out, needs its reason.
         let verdict = match mark {
-            Mark::Bad if !self.is_split() => cluster_mark(&self.world, self.id).1,
-            Mark::Bad if partition.has_majority() => Standstill::NotFormed.word(),
             _ if !is_plain => partition.standing.word(),
             Mark::Ok => "",
             _ if (partition.nodes.len() as usize) < self.view.nodes.len() => "missing nodes have no vote",
@@ -83,12 +75,15 @@ impl<'a> Quorum<'a> {
             _ => (mark, verdict),
         };
         // The winner of a split has since dropped the losers' votes, so it also shows the count by which it won.
-        let won = (self.partitions.get(1).map(|loser| partition.counted_as_by(loser)))
+        let won = (self.view.sides.get(1).map(|loser| partition.counted_as_by(loser)))
             .filter(|it| it.standing == Standing::Quorate && it.total() > total && it.has_majority());
         let shown = won.as_ref().unwrap_or(partition);
         let short_note = format!("{} of {}", shown.held(), shown.total());
-        let note =
-            if won.is_some() { format!("{short_note} votes, now {held} of {total}") } else { count.brief() };
+        let note = if won.is_some() {
+            format!("{short_note} votes, now {held} of {total}")
+        } else {
+            partition.brief()
+        };
         let mut boundary = self.heading(lab, &[partition], mark, &note, verdict);
         if lab.shows(Layer::Votes) {
             boundary.short_note = short_note;
@@ -98,9 +93,9 @@ impl<'a> Quorum<'a> {
     }
 
     /// One heading for several partitions, which have no common count.
-    pub(super) fn merged_boundary(&self, lab: &Lab<'_>, merged: &[&Partition]) -> Boundary {
-        let standing = merged.iter().map(|partition| partition.standing).min().unwrap_or(Standing::NoQuorum);
-        let mark = if standing == Standing::NoQuorum { Mark::Bad } else { Mark::Warn };
+    pub(super) fn merged_boundary(&self, lab: &Lab<'_>, merged: &[&VoteCount]) -> Boundary {
+        let standing = merged.iter().map(|partition| partition.standing).min().unwrap_or(Standing::Quorate);
+        let mark = standing.mark().max(Mark::Warn);
         let note = format!("{} more partitions", merged.len());
         let mut boundary = self.heading(lab, merged, mark, &note, standing.word());
         boundary.label.note = note;
@@ -111,7 +106,7 @@ impl<'a> Quorum<'a> {
     fn heading(
         &self,
         lab: &Lab<'_>,
-        parts: &[&Partition],
+        parts: &[&VoteCount],
         mark: Mark,
         note: &str,
         verdict: &str,
@@ -142,7 +137,7 @@ impl<'a> Quorum<'a> {
     }
 
     pub(super) fn witness_vote(&self, lab: &Lab<'_>) -> Option<Vote> {
-        let holder = self.partitions.iter().find(|partition| partition.has_witness);
+        let holder = self.view.sides.iter().find(|partition| partition.has_witness);
         lab.shows(Layer::Votes).then(|| holder.unwrap_or(self.strongest()).witness_vote())
     }
 
@@ -163,7 +158,7 @@ pub(super) fn vote_of(lab: &Lab<'_>, machine: HostId) -> Option<Vote> {
     // The picture shows only the strongest side's count of a guest cluster.
     let is_guest = lab.world.host_under(machine) != machine;
     let (own, strongest) = (quorum.partition_of(node), quorum.strongest());
-    let has_lost = own.standing == Standing::NoQuorum && strongest.standing <= Standing::Forced;
+    let has_lost = matches!(own.standing, Standing::Down(_)) && strongest.standing <= Standing::Forced;
     Some(if is_guest || has_lost { strongest } else { own }.vote_of(node))
 }
 

@@ -167,7 +167,7 @@ fn check_votes(scene: &Scene, world: &World, place: &str) {
         assert!(sides.iter().filter(|side| side.verdict == "has quorum").count() <= 1, "{place}");
         if let [whole] = sides[..] {
             let view = lab_view::cluster::cluster(&world.about(Some(cluster))).expect("the cluster exists");
-            assert_eq!(whole.label.note, view.tally.brief(), "{place}");
+            assert_eq!(whole.label.note, view.votes().brief(), "{place}");
             let says_down =
                 ["no quorum", "stopped", "not formed", "does not answer"].contains(&whole.verdict.as_str());
             assert_ne!(says_down, view.quorate, "{place}");

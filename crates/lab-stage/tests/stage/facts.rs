@@ -522,10 +522,11 @@ fn a_forced_cluster_counts_the_same_votes_in_the_picture_and_in_words() {
         Invoke-LabFault WitnessLost; Stop-LabHost N3, N4 -TurnOff; Wait-Lab 5m
         Start-ClusterNode N1 -ForceQuorum; Wait-Lab 1m; Clear-LabFault WitnessLost; Wait-Lab 1m",
     );
-    let votes = lab_view::cluster::cluster(session.world()).expect("there is a cluster").tally;
+    let view = lab_view::cluster::cluster(session.world()).expect("there is a cluster");
+    let (votes, sentence) = (view.votes(), view.vote_sentence());
     assert_eq!(votes.brief(), "2 of 5 votes, quorum forced");
     assert!(boundaries(&plain(&session))[0].contains(&votes.brief()));
-    assert!(votes.sentence.ends_with("the witness (not held)."), "{}", votes.sentence);
+    assert!(sentence.contains("the witness (not held)."), "{sentence}");
 }
 
 #[test]

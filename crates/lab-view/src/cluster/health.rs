@@ -1,81 +1,14 @@
-//! Which nodes are really present, and what is wrong with a cluster.
+//! What is wrong with a cluster.
 
-use std::borrow::Cow;
-
-use lab_cluster::{ClusterService, Database, GroupState, Witness, WitnessHealth};
-use lab_units::{HostId, NodeId, NodeSet};
+use lab_cluster::{Database, GroupState, WitnessHealth};
+use lab_units::HostId;
 use lab_world::World;
 use lab_world::converged::TeamStatus;
 use lab_world::state::{Host, InstanceState, NetworkRole, Power};
 
+use super::votes::{Standing, running_nodes, votes};
 use crate::hosts::has_left_gracefully;
 use crate::storage::{LunState, lun_state};
-
-/// The database with the votes that decide. If quorum was lost while the votes were being changed, the nodes still need a
-/// majority of the earlier votes too, also to end a forced quorum.
-pub(super) fn deciding_database<'a>(world: &World, database: &'a Database) -> Cow<'a, Database> {
-    let service = world.answering_service();
-    let earlier = database.prior_votes.filter(|_| service.is_none_or(ClusterService::is_forced));
-    let earlier = earlier.map(|votes| Database { votes, ..database.clone() });
-    let group =
-        |earlier: &Database| service.map_or_else(|| best_group(world, earlier), ClusterService::members);
-    let is_short = |earlier: &Database| !has_majority(world, earlier, group(earlier));
-    earlier.filter(is_short).map_or(Cow::Borrowed(database), Cow::Owned)
-}
-
-/// The members whose service still runs. Without quorum, the best group of nodes with power: their services stop and start
-/// in turn while they wait for more votes.
-pub(super) fn present_nodes(
-    world: &World,
-    database: &Database,
-    answering: Option<&ClusterService>,
-) -> NodeSet {
-    let running: NodeSet = nodes(world)
-        .filter(|(_, host)| world.hosts[*host].service().is_some() && !is_saved(world, *host))
-        .map(|(node, _)| node)
-        .collect();
-    if let Some(service) = answering {
-        return running.and(service.members());
-    }
-    let best = best_group(world, database);
-    // If these would be enough, the cluster is down because their services are stopped.
-    if has_majority(world, database, best) { best.and(running) } else { best }
-}
-
-/// A saved guest keeps its power and its cluster service, but casts no vote.
-fn is_saved(world: &World, host: HostId) -> bool {
-    world.vm_of(host).is_some_and(|vm| world.vms[vm].saved.is_some())
-}
-
-fn nodes(world: &World) -> impl Iterator<Item = (NodeId, HostId)> {
-    world.cluster().into_iter().flat_map(|cluster| &cluster.nodes).map(|(node, host)| (*node, *host))
-}
-
-/// The nodes with power that hear each other and have the most votes.
-fn best_group(world: &World, database: &Database) -> NodeSet {
-    let on: Vec<_> = nodes(world)
-        .filter(|(_, host)| world.hosts[*host].power == Power::On && !is_saved(world, *host))
-        .collect();
-    let around = |host: HostId| -> NodeSet {
-        on.iter().filter(|(_, other)| hear_each_other(world, host, *other)).map(|(node, _)| *node).collect()
-    };
-    let groups = on.iter().rev().map(|(_, host)| around(*host));
-    groups.max_by_key(|group| group.and(database.votes.nodes).len()).unwrap_or_default()
-}
-
-fn has_majority(world: &World, database: &Database, group: NodeSet) -> bool {
-    let count = super::count_votes(world, database, group, false);
-    count.held >= count.needed
-}
-
-/// Whether one of these nodes has a path to the witness.
-pub(super) fn reaches_witness(world: &World, database: &Database, group: NodeSet) -> bool {
-    nodes(world).filter(|(node, _)| group.contains(*node)).any(|(_, host)| match database.witness {
-        Some(Witness::Disk(lun)) => world.reaches_lun(host, lun),
-        Some(Witness::FileShare | Witness::Cloud) => world.on_client_network(host),
-        None => false,
-    })
-}
 
 fn hear_each_other(world: &World, a: HostId, b: HostId) -> bool {
     let mut networks = world.cluster().into_iter().flat_map(|cluster| &cluster.networks);
@@ -95,7 +28,7 @@ pub(crate) fn unheard_nodes(world: &World) -> Option<(HostId, Vec<HostId>)> {
 }
 
 /// Why no node answers for a cluster.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Standstill {
     /// Its last members have left on an order.
     Stopped,
@@ -129,16 +62,11 @@ pub(crate) fn is_stopped(world: &World) -> bool {
 
 /// `None` if the cluster in focus runs, or there is none.
 pub fn standstill(world: &World) -> Option<Standstill> {
-    let database = &*deciding_database(world, super::known(world).filter(|_| world.answering().is_none())?);
-    Some(if is_stopped(world) {
-        Standstill::Stopped
-    } else if world.cluster_services().any(ClusterService::is_quorate) {
-        Standstill::Silent
-    } else if !has_majority(world, database, present_nodes(world, database, None)) {
-        Standstill::NoQuorum
-    } else {
-        Standstill::NotFormed
-    })
+    if world.answering().is_some() {
+        return None;
+    }
+    let Standing::Down(standstill) = votes(world)?.standing else { return None };
+    Some(standstill)
 }
 
 /// The worst problem of a cluster that has quorum, as a sentence.
@@ -147,7 +75,7 @@ pub fn trouble(world: &World) -> Option<&'static str> {
     let (database, cluster) = (service.database()?, world.cluster()?);
     let is_online =
         |lun| matches!(lun_state(world, lun), LunState::Online | LunState::Redirected | LunState::Offline);
-    let present = present_nodes(world, database, Some(service)).len() as usize;
+    let present = running_nodes(world).and(service.members()).len() as usize;
     let has_lost_volume = || world.volumes().any(|(_, it)| lun_state(world, it.lun) == LunState::Lost);
     Some(if service.is_forced() {
         "Quorum is forced."

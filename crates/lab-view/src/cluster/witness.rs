@@ -1,6 +1,6 @@
 //! Who holds a witness, and what it needs from an administrator.
 
-use lab_cluster::{Witness, WitnessHealth};
+use lab_cluster::{Database, GroupState, Witness, WitnessHealth};
 use lab_units::{ClusterId, HostId};
 use lab_world::World;
 
@@ -17,6 +17,15 @@ pub fn witness_to_start(world: &World) -> Option<Witness> {
     let stays_out = database.witness_stopped || !matches!(database.witness, Some(Witness::Disk(_)));
     let is_failed = world.witness_health(database) == WitnessHealth::Failed;
     database.witness.filter(|_| stays_out && is_failed && world.witness_answers())
+}
+
+/// The state of the witness's resource, as Windows shows it.
+pub fn witness_resource_state(world: &World, database: &Database) -> GroupState {
+    match world.witness_health(database) {
+        _ if database.witness_stopped => GroupState::Offline,
+        WitnessHealth::Online => GroupState::Online,
+        WitnessHealth::Absent | WitnessHealth::Failed => GroupState::Failed,
+    }
 }
 
 /// The machine that has the witness's reservation or lock, and still reaches it. Two nodes may both believe that they do.

@@ -302,9 +302,8 @@ fn view_installed(event: Description<'_>, members: NodeSet, votes: u32, total: u
 }
 
 fn with_vote_count(event: Description<'_>, votes: u32, total: u32, adjusting: bool) -> Description<'_> {
-    // The figures are those of the count that it misses, which may be either.
     let adjustment = if adjusting {
-        " No majority has confirmed the last adjustment of the votes, so it needs a majority of both the old and the new votes."
+        " The last change of votes was not finished, so the earlier votes still count."
     } else {
         ""
     };

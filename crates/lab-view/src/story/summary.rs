@@ -16,7 +16,7 @@ use super::sentences::{self, Group, Subject, exact_reason};
 use super::why::subject;
 use super::{Impact, Phase, Segment, Service, State, Story};
 use crate::availability::Reason;
-use crate::cluster::cluster;
+use crate::cluster::{Standing, votes};
 use crate::explain::{is_hidden, sentence};
 use crate::mark::Mark;
 use crate::service::{cause_clause, down_clause};
@@ -161,9 +161,8 @@ fn downtime_sentence(impact: &Impact, is_mixed: bool) -> String {
 fn wait_words(session: &Session, impact: &Impact, state: String, wait: Wait) -> (String, String) {
     let world = impact.about(session.world());
     let (host, period) = (world.host_name(wait.host), span(wait.period));
-    let votes =
-        cluster(&world).and_then(|view| view.votes).filter(|votes| votes.total.0 > 1 && !votes.forced);
-    let has = votes.map(|it| format!("has {} of {} votes, and ", it.held, it.total)).unwrap_or_default();
+    let votes = votes(&world).filter(|it| it.total().0 > 1 && it.standing == Standing::Quorate);
+    let has = votes.map(|it| format!("has {}, and ", it.fraction())).unwrap_or_default();
     let headline = match impact.state {
         Some(State::Vm(Reason::NodeLost)) => format!("{state} The cluster waits for {host}."),
         _ => state,

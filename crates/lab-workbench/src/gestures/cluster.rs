@@ -105,8 +105,8 @@ pub(crate) fn set_witness(world: &World, cluster: ClusterId, lun: Option<LunId>)
             Some(lun) if !lab.world().is_share(lun) => set_quorum(lab, cluster, Some(Witness::Disk(lun)))?,
             share => use_share(lab, cluster, share)?,
         }
-        let view = lab_view::cluster::cluster(&lab.world().about(Some(cluster)));
-        let votes = view.map(|it| format!(" The cluster has {}.", it.tally.brief())).unwrap_or_default();
+        let count = lab_view::cluster::votes(&lab.world().about(Some(cluster)));
+        let votes = count.map(|it| format!(" The cluster has {}.", it.brief())).unwrap_or_default();
         Ok(format!("The witness is {name}.{votes}"))
     })
 }

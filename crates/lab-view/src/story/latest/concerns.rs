@@ -136,8 +136,8 @@ fn of_running_cluster(world: &World) -> Option<String> {
 fn forced(world: &World) -> impl Iterator<Item = String> {
     world.clusters.iter().filter_map(|(id, info)| {
         info.nodes.values().filter_map(|host| world.hosts[*host].service()).find(|it| it.is_forced())?;
-        let votes = cluster::cluster(&world.about(Some(id)))?.votes?;
-        (votes.forced && votes.held < votes.needed)
+        let votes = cluster::votes(&world.about(Some(id)))?;
+        (votes.standing == cluster::Standing::Forced && !votes.has_majority())
             .then(|| format!("{} runs without a majority, because its start was forced.", info.name))
     })
 }

@@ -97,12 +97,10 @@ pub(super) fn cluster_state(session: &Session, command: &Command) -> Vec<String>
     {
         sentences.push("Heartbeats use every cluster network, and one is enough.".to_owned());
     }
-    let votes = Some(view.tally)
-        .filter(|votes| votes.held < votes.total || up < nodes || view.witness.is_some_and(|it| !it.online));
-    sentences.extend(votes.map(|it| {
-        let total = lab_text::counted(it.total.0 as usize, "vote");
-        format!("It has {} of {total} and needs {}.", it.held, it.needed)
-    }));
+    let votes = view.votes();
+    if votes.held() < votes.total() || up < nodes || view.witness.is_some() && !votes.has_witness {
+        sentences.push(format!("It has {} and needs {}.", votes.fraction(), votes.needed()));
+    }
     if matches!(command.inner(), Command::Cluster(Order::Pause { drain: false, .. })) {
         sentences.push("A paused node keeps its roles until it is drained.".to_owned());
     }
@@ -116,7 +114,7 @@ pub(super) fn standstill_sentence(session: &Session, world: &World) -> Option<St
     Some(match standstill {
         Standstill::Stopped => format!("{name} is stopped."),
         Standstill::Silent => format!("No node of {name} answers."),
-        Standstill::NoQuorum => format!("{name} has no quorum: {}.", view.tally.brief()),
+        Standstill::NoQuorum => format!("{name} has no quorum: {}.", view.votes().brief()),
         Standstill::NotFormed => {
             outdated(session, world).unwrap_or_else(|| format!("{name} has not formed yet."))
         }

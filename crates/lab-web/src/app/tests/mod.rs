@@ -4,6 +4,7 @@ mod actions;
 mod palette;
 mod result;
 mod trouble;
+mod votes;
 
 use std::rc::Rc;
 

@@ -8,7 +8,7 @@ use lab_world::preset::Preset;
 use super::{hosts, rows, scene};
 use crate::widget::status::Mark;
 
-fn after(script: &str) -> Session {
+pub(super) fn after(script: &str) -> Session {
     let mut session = Session::new(Start { preset: Preset::Empty, seed: 1 });
     assert_eq!(Shell::new().run(script, &mut session).error.map(|it| it.message), None);
     session
@@ -20,7 +20,7 @@ fn line(session: &Session, label: &str) -> (Option<Mark>, String) {
 }
 
 fn count(session: &Session) -> String {
-    lab_view::cluster::cluster(session.world()).expect("there is a cluster").tally.brief()
+    lab_view::cluster::votes(session.world()).expect("there is a cluster").brief()
 }
 
 #[test]

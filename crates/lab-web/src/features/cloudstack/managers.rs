@@ -88,10 +88,12 @@ impl Draw<'_> {
             .take(MAX_ROLES)
             .map(|it| row(&[&it.name, &it.status, &owner(it.owner), &priority_word(it.priority)]))
             .collect();
+        let voters = lab_view::cluster::known(world).map(|it| it.votes.nodes).unwrap_or_default();
+        let current = |node| u32::from(voters.contains(node));
         let nodes = cluster
             .nodes
             .iter()
-            .map(|it| row(&[&it.name, &format!("{:?}", it.status), &it.assigned, &it.current]))
+            .map(|it| row(&[&it.name, &format!("{:?}", it.status), &it.assigned, &current(it.node)]))
             .collect();
         let recent = log.iter_from(self.lab.session.events_at_origin()).rev();
         let events =

@@ -141,7 +141,7 @@ fn of_cluster(world: &World) -> Option<Details> {
     if let Some(witness) = &view.witness {
         properties.push(("Witness", witness.kind.to_string()));
     }
-    properties.push(("Votes", view.tally.sentence));
+    properties.push(("Votes", view.vote_sentence()));
     let kind = if world.is_guest_cluster(world.cluster_id()) { "Guest cluster" } else { "Failover cluster" };
     let witness = view.witness.map(|witness| match world.configured_witness() {
         Some(Witness::Disk(lun)) => Link::to(world, ObjectRef::Lun(lun)),
@@ -155,14 +155,15 @@ fn of_cluster(world: &World) -> Option<Details> {
 /// `None` unless the cluster has a file share or cloud witness.
 fn of_witness(world: &World) -> Option<Details> {
     let view = cluster::cluster(world)?;
-    let witness = view.witness.filter(|_| !matches!(world.configured_witness(), Some(Witness::Disk(_))))?;
-    let vote = match (witness.current, witness.online, witness.reason) {
-        (1.., false, _) => "missing".to_owned(),
-        (vote, _, Some(reason)) => format!("{vote}: {}", cluster::reason_words(reason)),
-        (vote, _, None) => vote.to_string(),
+    let witness =
+        view.witness.as_ref().filter(|_| !matches!(world.configured_witness(), Some(Witness::Disk(_))))?;
+    let vote = match witness.vote {
+        cluster::Vote::Missing => witness.vote.cell().to_owned(),
+        vote => format!("{}: {}", vote.cell(), witness.reason.words()),
     };
-    let holder = witness.owner.map_or_else(|| "nobody".to_owned(), |host| world.host_name(host).to_string());
-    let properties = vec![("Its vote", vote), ("Held by", holder), ("Votes", view.tally.sentence)];
+    let holder = cluster::witness_holder(world)
+        .map_or_else(|| "nobody".to_owned(), |host| world.host_name(host).to_string());
+    let properties = vec![("Its vote", vote), ("Held by", holder), ("Votes", view.vote_sentence())];
     Some(Details { properties, ..Details::new(witness.kind, &witness.name) })
 }
 

@@ -14,7 +14,7 @@ use crate::state::lab::{Lab, use_lab, use_lab_cached};
 use crate::state::object::{ObjectRef, use_selected};
 use crate::state::store::Store;
 use crate::state::ui::UiState;
-use crate::state::view_model::{current_vote, member_mark, vm_mark_of};
+use crate::state::view_model::{member_mark, vm_mark_of};
 use crate::widget::form::{option, value};
 use crate::widget::status::{Mark, dot};
 use crate::widget::windowed::Windowed;
@@ -95,7 +95,7 @@ fn rows(world: &World, nodes: bool) -> Vec<Row> {
         object: ObjectRef::Host(node.host),
         name: with_host(world, node.host),
         state: member_mark(node),
-        more: [node.assigned.to_string(), current_vote(node)],
+        more: [node.assigned.to_string(), node.vote.cell().to_owned()],
     };
     all.iter().map(row).collect()
 }

@@ -4,14 +4,13 @@ mod matrix;
 pub(crate) mod model;
 mod vote_grid;
 
-use lab_cluster::Reason;
-use lab_view::cluster::{self, ClusterView, reason_words};
+use lab_view::cluster::{self, ClusterView, Standing, Vote, VoteCount, VoteReason};
 use yew::prelude::*;
 
 use crate::state::lab::use_lab;
 use crate::state::store::Store;
 use crate::state::ui::{Dialog, UiState};
-use crate::state::view_model::{current_vote, member_mark};
+use crate::state::view_model::{capitalize, member_mark};
 use crate::widget::button::Button;
 use crate::widget::glossary::{ASSIGNED, CURRENT, FORCED, QUORATE, QUORUM, WITNESS};
 use crate::widget::status::{Mark, status};
@@ -21,7 +20,6 @@ use crate::widget::term::term;
 pub(crate) fn Quorum() -> Html {
     let ui = use_context::<Store<UiState>>().expect("the page provides the UI state");
     let (cluster, picker) = crate::state::controls::use_cluster_picker();
-    let witness_answers = use_lab(cluster, |lab, id| lab.about(*id).witness_answers());
     let Some(view) = use_lab(cluster, |lab, id| cluster::cluster(&lab.about(*id))) else {
         return html! {
             <div class="card empty">
@@ -32,44 +30,53 @@ pub(crate) fn Quorum() -> Html {
             </div>
         };
     };
-    let forced = view.votes.as_ref().is_some_and(|votes| votes.forced);
-    let (mark, heading, meant) = match (view.quorate, forced) {
-        (true, true) => (Mark::Warn, "Forced", FORCED),
-        (true, false) if view.tally.held < view.tally.total => (Mark::Warn, "Quorate", QUORATE),
-        (true, false) => (Mark::Ok, "Quorate", QUORATE),
-        (false, _) => (Mark::Bad, "No quorum", QUORUM),
-    };
-    let votes = &view.tally;
+    let votes = view.votes();
+    let (mark, heading, meaning) = verdict(votes);
     html! {
         <div class="stack">
             { for picker }
             <section class={classes!("verdict", mark.class())} aria-label="Quorum now">
-                <p><strong>{ term("quorum verdict", heading, meant.definition) }{ ": " }</strong>{ &votes.sentence }</p>
+                <p><strong>{ term("quorum verdict", &heading, meaning) }{ ": " }</strong>{ view.vote_sentence() }</p>
                 <dl class="figures">
-                    <div><dt>{ "Held" }</dt><dd>{ votes.held.to_string() }</dd></div>
-                    <div><dt>{ "Needed" }</dt><dd>{ votes.needed.to_string() }</dd></div>
-                    <div><dt>{ "All" }</dt><dd>{ votes.total.to_string() }</dd></div>
+                    <div><dt>{ "Held" }</dt><dd>{ votes.held().to_string() }</dd></div>
+                    <div><dt>{ "Needed" }</dt><dd>{ votes.needed().to_string() }</dd></div>
+                    <div><dt>{ "All" }</dt><dd>{ votes.total().to_string() }</dd></div>
                 </dl>
             </section>
             <matrix::WhatIf />
             <section class="card">
                 <h2>{ "Who votes, and why" }</h2>
                 <p class="sub">{ "Assigned: the vote that the administrator gave the node. Current: the vote that counts now. The rule in the last column explains it." }</p>
-                { table(&view, witness_answers) }
+                { table(&view) }
             </section>
             <p class="to-report"><a class="button" href="#weak-points">{ "Report the weak points" }</a></p>
         </div>
     }
 }
 
-fn table(view: &ClusterView, witness_answers: bool) -> Html {
-    let unused = if witness_answers { (Mark::Warn, "not held") } else { (Mark::Bad, "lost") };
-    let row = |name: Html, state: Html, assigned: String, current: String, reason: Option<Reason>| {
+/// The mark, the heading, and what the heading means.
+pub(crate) fn verdict(votes: &VoteCount) -> (Mark, String, &'static str) {
+    match votes.standing {
+        Standing::Quorate => {
+            let mark = if votes.held() < votes.total() { Mark::Warn } else { Mark::Ok };
+            (mark, QUORATE.word.to_owned(), QUORATE.definition)
+        }
+        Standing::Forced => (Mark::Warn, "Forced".to_owned(), FORCED.definition),
+        other => (other.mark(), capitalize(other.word()), QUORUM.definition),
+    }
+}
+
+fn table(view: &ClusterView) -> Html {
+    let row = |name: Html,
+               (mark, state): (Mark, &'static str),
+               assigned: String,
+               vote: Vote,
+               reason: VoteReason| {
         html! {
             <tr>
-                <th scope="row">{ name }</th><td>{ state }</td>
-                <td class="number">{ assigned }</td><td class="number">{ current }</td>
-                <td class="quiet">{ reason.map(reason_words).unwrap_or_default() }</td>
+                <th scope="row">{ name }</th><td>{ status(mark, state) }</td>
+                <td class="number">{ assigned }</td><td class="number">{ vote.cell() }</td>
+                <td class="quiet">{ reason.words() }</td>
             </tr>
         }
     };
@@ -82,15 +89,12 @@ fn table(view: &ClusterView, witness_answers: bool) -> Html {
             </tr></thead>
             <tbody>
                 { for view.nodes.iter().map(|node| {
-                    let (mark, text) = member_mark(node);
-                    row(html! { node.name.to_string() }, status(mark, text), node.assigned.to_string(), current_vote(node), node.reason)
+                    row(html! { node.name.to_string() }, member_mark(node), node.assigned.to_string(), node.vote, node.reason)
                 }) }
                 { for view.witness.iter().map(|witness| {
-                    let (mark, text) = if witness.online { (Mark::Ok, "online") } else if witness.is_stopped { (Mark::Warn, "offline") } else { unused };
                     let kind = term("quorum witness", witness.kind, WITNESS.definition);
                     let name = html! { <>{ witness.name.to_string() }{ " (" }{ kind }{ ")" }</> };
-                    let current = if witness.current > 0 && !witness.online { "missing".to_owned() } else { witness.current.to_string() };
-                    row(name, status(mark, text), String::new(), current, witness.reason)
+                    row(name, witness.state, String::new(), witness.vote, witness.reason)
                 }) }
             </tbody>
         </table>

@@ -287,12 +287,7 @@ fn folder_words(
             ("Roles", format!("{}, last known", grouped(count as u64)))
         }
         Folder::Roles => ("Roles", grouped(count as u64)),
-        Folder::Nodes => {
-            let votes = cluster.map(|it| {
-                format!("{} of {}", it.tally.held, lab_text::counted(it.tally.total.0 as usize, "vote"))
-            });
-            ("Nodes", votes.unwrap_or_default())
-        }
+        Folder::Nodes => ("Nodes", cluster.map(|it| it.votes().fraction()).unwrap_or_default()),
         Folder::Storage => ("Storage", String::new()),
         Folder::Disks => ("Disks", count.to_string()),
         Folder::Pools => ("Pools", count.to_string()),
@@ -346,12 +341,7 @@ fn words(
             if !is_shut_down && member_mark(node).0 >= mark {
                 state = member_mark(node);
             }
-            let vote = match (node.current, node.is_present) {
-                (0, _) => "no vote",
-                (_, false) => "vote missing",
-                (_, true) => "1 vote",
-            };
-            vote.to_owned()
+            node.vote.word().to_owned()
         }
         ObjectRef::Host(id) => size(world.hosts[id].memory),
         ObjectRef::Network(id) if world.is_carried(id) => world.networks[id].subnet.to_string(),

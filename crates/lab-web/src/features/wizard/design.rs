@@ -170,9 +170,6 @@ fn outcome(world: &World, mut trial: Spaces, down: &[HostId], pulled: &[DriveId]
 
 /// Dynamic quorum cannot help with nodes that fail at the same moment.
 fn has_quorum_without(world: &World, down: &[HostId]) -> bool {
-    lab_view::cluster::cluster(world).is_some_and(|view| {
-        let lost =
-            view.nodes.iter().filter(|it| it.is_present && it.current > 0 && down.contains(&it.host)).count();
-        2 * (view.tally.held.0 as usize).saturating_sub(lost) > view.tally.total.0 as usize
-    })
+    let lost = down.iter().filter_map(|host| world.node_of(*host)).collect();
+    lab_view::cluster::votes(world).is_some_and(|votes| votes.survives(lost))
 }

@@ -34,11 +34,16 @@ pub(super) static QUORUM: Wizard = Wizard {
     reports: false,
 };
 
-/// Empty for a cluster that does not run.
+/// The option in use shows the votes as they are now. Empty for a cluster that does not run.
 fn outlooks(world: &World, models: &[Choice]) -> Vec<Outlook> {
     let Some((database, leader)) = world.database().zip(world.leading()) else { return Vec::new() };
     let name = |node| node_name(world, node);
-    models.iter().map(|(value, _)| Outlook::of(database, leader.members(), value, &name)).collect()
+    let now = lab_view::cluster::votes(world);
+    let outlook = |(value, _): &Choice| match now.filter(|_| *value == model_now(world)) {
+        Some(votes) => Outlook::of_count(database, &votes, &name),
+        None => Outlook::of(database, leader.members(), value, &name),
+    };
+    models.iter().map(outlook).collect()
 }
 
 /// Asks where the share or the blob of this option is. A cluster that exists may already have one.

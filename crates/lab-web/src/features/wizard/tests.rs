@@ -416,7 +416,7 @@ fn the_quorum_wizard_leads_from_every_witness_to_every_other() {
     for (model, field, place) in places {
         play(&mut session, "quorum", None, &[("model", model), (field, place)]);
         let witness = lab_view::cluster::cluster(session.world()).and_then(|view| view.witness);
-        assert_eq!(witness.map(|it| (it.name.to_string(), it.online)), Some((place.to_owned(), true)));
+        assert_eq!(witness.map(|it| (it.name.to_string(), it.state.1)), Some((place.to_owned(), "online")));
     }
     for (path, words) in [("Votes", "is not a path such as"), (r"\\N1\Votes", "N1")] {
         let (field, sentence) = problem_text(&session, "quorum", &[("path", path)]).expect("it is refused");

@@ -1,9 +1,9 @@
 //! What a choice of witness means: the votes that it gives, and whether the cluster survives the loss of a host.
 
-use lab_cluster::quorum::carries;
 use lab_cluster::{Database, WitnessHealth};
 use lab_text::{counted, listed};
-use lab_units::{NodeId, NodeSet, Votes};
+use lab_units::{NodeId, NodeSet};
+use lab_view::cluster::{Vote, VoteCount};
 use yew::prelude::*;
 
 use super::quorum::model;
@@ -32,27 +32,43 @@ impl Outlook {
         name: &dyn Fn(NodeId) -> String,
     ) -> Outlook {
         let (witness, disk_only) = model(value);
-        let votes =
-            Database { witness, disk_only, ..now.clone() }.wanted_votes(members, WitnessHealth::Online);
-        let voters = if disk_only { NodeSet::EMPTY } else { votes.nodes };
-        let total = voters.len() + votes.witness.0;
-        let is_fatal = |node: &NodeId| members.len() == 1 || !carries(&votes, members.without(*node), true);
-        let fatal: Vec<String> = members.iter().filter(is_fatal).map(name).collect();
+        let planned = Database { witness, disk_only, ..now.clone() };
+        let votes = VoteCount::planned(planned.wanted_votes(members, WitnessHealth::Online), members);
+        Self::of_count(&planned, &votes, name)
+    }
+
+    /// For a cluster with this configuration and these votes.
+    pub(super) fn of_count(
+        database: &Database,
+        votes: &VoteCount,
+        name: &dyn Fn(NodeId) -> String,
+    ) -> Outlook {
+        let is_fatal = |node: &NodeId| !votes.survives(NodeSet::of(*node));
+        let fatal: Vec<String> = votes.present.iter().filter(is_fatal).map(name).collect();
         let (mark, verdict) = match fatal.len() {
-            0 if disk_only => (Mark::Warn, "Survives the loss of a host, but not of the disk".to_owned()),
+            _ if !votes.has_majority() => (Mark::Bad, "Has no majority now".to_owned()),
+            0 if database.disk_only => {
+                (Mark::Warn, "Survives the loss of a host, but not of the disk".to_owned())
+            }
             0 => (Mark::Ok, "Survives the loss of any host".to_owned()),
-            count if count > 1 && count == members.len() as usize => {
+            count if count > 1 && count == votes.present.len() as usize => {
                 (Mark::Bad, "Stops if any host fails".to_owned())
             }
             1 => (Mark::Bad, format!("Stops if {} fails", fatal[0])),
             _ => (Mark::Bad, format!("Stops if one of {} fails", listed(&fatal, ""))),
         };
-        let has_vote = witness.map(|_| votes.witness.0 > 0);
-        let idle = if has_vote == Some(false) { "; the witness is in reserve" } else { "" };
+        let witness = database.witness.map(|_| votes.witness_vote());
+        let is_in_reserve = witness == Some(Vote::Withdrawn) && votes.has_witness;
+        let idle = if is_in_reserve { "; the witness is in reserve" } else { "" };
+        let count = if votes.held() < votes.total() {
+            votes.brief()
+        } else {
+            format!("{}, {} needed", counted(votes.total().0 as usize, "vote"), votes.needed())
+        };
         Outlook {
-            nodes: now.all_nodes().iter().map(|node| voters.contains(node)).collect(),
-            witness: has_vote,
-            count: format!("{}, {} needed{idle}", counted(total as usize, "vote"), Votes(total).majority().0),
+            nodes: database.all_nodes().iter().map(|node| votes.vote_of(node) == Vote::Present).collect(),
+            witness: witness.map(|vote| vote == Vote::Present),
+            count: count + idle,
             mark,
             verdict,
         }

@@ -4,17 +4,11 @@ pub(crate) mod events;
 pub(crate) mod ports;
 
 use lab_units::Bytes;
-use lab_view::cluster::NodeRow;
 pub(crate) use lab_view::mark::{member_mark, service_mark, vm_mark_of};
 use lab_world::World;
 
 use super::lab::Lab;
 use crate::platform::pump::throttle;
-
-/// A node's current vote for a table. The vote of an absent node may still count towards the total, but helps nobody.
-pub(crate) fn current_vote(node: &NodeRow) -> String {
-    if node.current > 0 && !node.is_present { "missing".to_owned() } else { node.current.to_string() }
-}
 
 /// Capitalises the first letter.
 pub(crate) fn capitalize(words: &str) -> String {

@@ -120,9 +120,7 @@ pub(super) fn node_name(world: &World, node: NodeId) -> Name {
 
 /// A node's state as the node that answers sees it.
 pub(crate) fn node_state(world: &World, node: NodeId) -> NodeStatus {
-    let view = lab_view::cluster::cluster(world);
-    let row = view.and_then(|view| view.nodes.into_iter().find(|row| row.node == node));
-    row.map_or(NodeStatus::Down, |row| row.status)
+    world.host_of(node).map_or(NodeStatus::Down, |host| lab_view::cluster::node_status(world, node, host))
 }
 
 pub(super) fn node_object(world: &World, database: &Database, node: NodeId) -> Object {

@@ -178,17 +178,16 @@ pub(crate) fn resources(world: &World, database: &Database) -> Vec<Resource> {
 /// The resource of the configured witness, in Cluster Group.
 pub(crate) fn witness(world: &World, database: &Database) -> Option<Resource> {
     let (id, core) = database.core()?;
-    let view = lab_view::cluster::cluster(world)?.witness?;
     let name = witness_name(world, database)?;
     let kind = match database.witness? {
         Witness::Disk(_) => "Physical Disk",
         Witness::FileShare => "File Share Witness",
         Witness::Cloud => "Cloud Witness",
     };
-    let state = match () {
-        () if view.is_stopped => "Offline",
-        () if view.online => "Online",
-        () => "Failed",
+    let state = match lab_view::cluster::witness_resource_state(world, database) {
+        GroupState::Offline => "Offline",
+        GroupState::Online => "Online",
+        _ => "Failed",
     };
     let owner_group = world.group_name(id);
     Some(Resource {
