@@ -76,7 +76,7 @@ fn a_saved_guest_casts_no_vote() {
     let (session, _) = after("guest-cluster -Era 2012R2; Stop-Cluster -Force");
     let world = &*session.world().about(session.world().clusters.ids().last());
     let view = cluster(world).expect("it has one");
-    assert_eq!((view.tally.held.0, view.nodes.iter().any(|it| it.is_present)), (0, false));
+    assert_eq!((view.votes().held().0, view.votes().present.is_empty()), (0, true));
     assert_eq!(cluster_mark(world, world.cluster_id()).1, "does not answer");
 }
 

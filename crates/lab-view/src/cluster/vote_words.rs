@@ -73,9 +73,10 @@ impl<'a> Reasons<'a> {
         if self.count.unnoticed.contains(node) && self.count.vote_of(node) == Vote::Missing {
             return VoteReason::Unnoticed;
         }
-        let is_changing = self.count.table.nodes.contains(node) != self.database.votes.nodes.contains(node);
         let rule = self.database.node_reason(node, self.members, self.health);
-        self.in_force(if is_changing { Reason::Unadjusted } else { rule })
+        let is_changing = self.count.table.nodes.contains(node) != self.database.votes.nodes.contains(node);
+        let is_leaving = rule == Reason::Member && !self.count.present.contains(node);
+        self.in_force(if is_changing || is_leaving { Reason::Unadjusted } else { rule })
     }
 
     pub(super) fn of_witness(&self) -> Option<VoteReason> {

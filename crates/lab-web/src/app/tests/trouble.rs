@@ -41,21 +41,22 @@ fn without_quorum_the_votes_are_still_counted_and_a_host_with_power_does_not_loo
 fn the_count_is_of_the_nodes_that_could_work_together() {
     let start = "Use-LabPreset cluster -Nodes 4 -Witness FileShare -Era 2012R2";
     for (script, votes, hosts) in [
-        ("", "5 of 5", "4 of 4 hosts up"),
-        ("Suspend-ClusterNode N1", "5 of 5", "4 of 4 hosts up"),
+        ("", "5 of 5 votes, 3 needed", "4 of 4 hosts up"),
+        ("Suspend-ClusterNode N1", "5 of 5 votes, 3 needed", "4 of 4 hosts up"),
         (
             "Invoke-LabFault WitnessLost; Stop-LabHost N3, N4 -TurnOff",
-            "2 of 5",
+            "2 of 5 votes, 3 needed",
             "2 of 4 hosts on, 2 of them not joined",
         ),
+        // N1 loses the witness first, and has begun to lower the total. Its event 1177 has the same count.
         (
             "'Public', 'Heartbeat' | % { Disable-LabNetwork $_ }",
-            "1 of 5",
+            "1 of 3 votes, 2 needed",
             "4 of 4 hosts on, 4 of them not joined",
         ),
     ] {
         let session = after(&format!("{start}; {script}; Wait-Lab 5m"));
-        assert_eq!(count(&session), format!("{votes} votes, 3 needed"), "{script}");
+        assert_eq!(count(&session), votes, "{script}");
         assert_eq!(scene(&session).summary, format!("{hosts}; no VMs."));
     }
 }

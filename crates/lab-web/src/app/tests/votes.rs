@@ -22,7 +22,7 @@ use crate::state::object::ObjectRef;
 use crate::widget::status::Mark;
 
 const FOUR_NODES: &str = "Use-LabPreset cluster -Nodes 4 -Witness Disk -Era 2022 -Seed 1";
-/// The variable `VOTE_RUNS` asks for another number.
+/// `VOTE_RUNS` asks for another number, and `VOTE_FROM` for another first seed.
 const RUNS: u64 = 24;
 
 fn view(session: &Session) -> ClusterView {
@@ -103,8 +103,9 @@ fn a_cluster_that_has_not_noticed_the_loss_of_its_majority_is_not_called_quorate
 
 #[test]
 fn every_place_shows_the_same_votes_in_random_runs() {
-    let runs = std::env::var("VOTE_RUNS").map_or(RUNS, |runs| runs.parse().expect("it is a number"));
-    for seed in 0..runs {
+    let number =
+        |name, default| std::env::var(name).map_or(default, |it| it.parse().expect("it is a number"));
+    for seed in (number("VOTE_FROM", 0)..).take(number("VOTE_RUNS", RUNS) as usize) {
         let mut dice = Rng::stream(seed, "votes");
         let mut script = format!("{} -Seed {seed}", preset(seed, &mut dice));
         let (mut session, mut shell) = (after(&script), Shell::new());
