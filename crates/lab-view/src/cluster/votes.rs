@@ -183,8 +183,12 @@ pub fn sides(world: &World) -> Vec<VoteCount> {
         return vec![count(world, database, powered, powered)];
     }
     let count_side = |side: NodeSet| {
-        // A node that was added a moment ago has no copy yet.
+        // A side counts by its own copy, unless it is down and that copy has voters that are no longer the cluster's.
+        let has_same_voters = |own: &Database| {
+            own.witness == database.witness && own.all_nodes().is_subset(database.all_nodes())
+        };
         let own = world.newest_stored_database(hosts(world, side));
+        let own = own.filter(|own| speaker(world, side).is_some() || has_same_voters(own));
         count(world, own.unwrap_or(database), side, powered)
     };
     let mut all: Vec<VoteCount> = groups.into_iter().map(count_side).collect();

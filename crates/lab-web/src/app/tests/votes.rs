@@ -122,7 +122,8 @@ fn every_place_shows_the_same_votes_in_random_runs() {
                 script += &format!("; Wait-Lab {millis}ms");
                 check(&session, &script);
             }
-            if turn == 0 {
+            // A service that was killed starts again by itself.
+            if turn == 0 && !command.contains("ClusterServiceKilled") {
                 check_answer(&session, events, &script);
             }
         }
@@ -158,7 +159,7 @@ fn disturbance(session: &Session, dice: &mut Rng) -> String {
     let networks = Vec::from_iter(world.networks.values().map(|it| format!("'{}'", it.name))).join(",");
     let (these, those) = hosts.split_at(dice.below(hosts.len() as u32).max(1) as usize);
     let (host, these, those) = (pick(dice, &hosts), these.join(","), those.join(","));
-    match dice.below(14) {
+    match dice.below(15) {
         0 | 1 => format!("Stop-LabHost {host} -TurnOff"),
         2 | 3 => format!("Stop-LabHost {these} -TurnOff"),
         4 | 5 => format!("{networks} | % {{ Disable-LabNetwork $_ -Between {these} -And {those} }}"),
@@ -169,6 +170,7 @@ fn disturbance(session: &Session, dice: &mut Rng) -> String {
         10 => format!("Start-LabHost {host}"),
         11 => format!("Start-ClusterNode {host} -ForceQuorum"),
         12 => format!("(Get-ClusterNode {host}).NodeWeight = 0"),
+        13 => format!("Remove-ClusterNode {host} -Force"),
         _ => pick(dice, &["Set-ClusterQuorum -NoWitness", "Stop-Cluster -Force"]).to_owned(),
     }
 }
