@@ -74,9 +74,11 @@ impl<'a> Reasons<'a> {
             return VoteReason::Unnoticed;
         }
         let rule = self.database.node_reason(node, self.members, self.health);
-        let is_changing = self.count.table.nodes.contains(node) != self.database.votes.nodes.contains(node);
-        let is_leaving = rule == Reason::Member && !self.count.present.contains(node);
-        self.in_force(if is_changing || is_leaving { Reason::Unadjusted } else { rule })
+        let counts = self.count.table.nodes.contains(node);
+        let is_outdated = counts != self.database.votes.nodes.contains(node)
+            || rule == Reason::Member && !self.count.present.contains(node)
+            || rule == Reason::NoWeight && counts;
+        self.in_force(if is_outdated { Reason::Unadjusted } else { rule })
     }
 
     pub(super) fn of_witness(&self) -> Option<VoteReason> {
