@@ -1,12 +1,17 @@
 //! Forming a cluster, and giving it nodes, disks, a pool and a witness.
 
 use lab_cluster::{GroupState, Order, Witness};
+use lab_kernel::SimDuration;
 use lab_units::{Bytes, ClusterId, HostId, LunId, Name};
+use lab_view::cluster::witness_holder;
 use lab_world::spaces::{self, Config, VolumeSpec};
 use lab_world::{Command, Refusal, World};
 
 use crate::rehearsal::Rehearsal;
 use crate::{Gesture, Part, Problem, Stock, defaults, free_name};
+
+/// The cluster adjusts its votes this soon after a witness has come or gone.
+const VOTES_FOLLOW: SimDuration = SimDuration::from_secs(1);
 
 pub(crate) fn name_of(world: &World, cluster: ClusterId) -> Name {
     world.clusters.get(cluster).map_or_else(|| "the cluster".into(), |it| it.name.clone())
@@ -105,8 +110,8 @@ pub(crate) fn set_witness(world: &World, cluster: ClusterId, lun: Option<LunId>)
             Some(lun) if !lab.world().is_share(lun) => set_quorum(lab, cluster, Some(Witness::Disk(lun)))?,
             share => use_share(lab, cluster, share)?,
         }
-        let view = lab_view::cluster::cluster(&lab.world().about(Some(cluster)));
-        let votes = view.map(|it| format!(" The cluster has {}.", it.tally.brief())).unwrap_or_default();
+        let count = lab_view::cluster::votes(&lab.world().about(Some(cluster)));
+        let votes = count.map(|it| format!(" The cluster has {}.", it.brief())).unwrap_or_default();
         Ok(format!("The witness is {name}.{votes}"))
     })
 }
@@ -132,10 +137,21 @@ fn use_share(lab: &mut Rehearsal, cluster: ClusterId, share: Option<LunId>) -> R
 
 fn set_quorum(lab: &mut Rehearsal, cluster: ClusterId, witness: Option<Witness>) -> Result<(), Problem> {
     lab.give_to(cluster, Command::Cluster(Order::SetQuorum { witness, disk_only: false }))?;
-    lab.wait("the votes are settled", &|world| {
+    lab.wait("the cluster has the new witness", &|world| {
         let world = world.about(Some(cluster));
         world.database().is_some_and(|it| it.witness == witness && it.prior_votes.is_none())
             && !world.orders_are_open()
+    })?;
+    lab.pass(VOTES_FOLLOW);
+    Ok(())
+}
+
+pub(crate) fn start_witness(cluster: ClusterId) -> Gesture {
+    Gesture::click(Part::Witness(cluster), "Bring the witness online".to_owned(), move |lab| {
+        lab.give_to(cluster, Command::Cluster(Order::Online(lab_cluster::CORE_GROUP)))?;
+        lab.wait("the witness is online", &|world| witness_holder(&world.about(Some(cluster))).is_some())?;
+        lab.pass(VOTES_FOLLOW);
+        Ok("The witness is online again.".to_owned())
     })
 }
 
