@@ -1,22 +1,17 @@
-//! The downtime of each VM, by cause, computed from the log.
+//! The downtime of each VM, by cause, added up from the World's records.
 //!
 //! A VM counts as up from its first start, so its first boot costs nothing. During a brownout it is slow, but up. A VM that
 //! the user switched off counts as neither up nor down. It is down while it is stopped or paused, while its guest boots,
 //! and while its users cannot reach it. Its users also lose the time in which it runs but waits for its disk.
 
 mod account;
-mod cause;
-mod cluster;
 mod ledger;
-mod other_copies;
-mod stalls;
 
 use lab_kernel::{EventId, Log, Record, SimDuration, SimTime};
 use lab_units::{Name, VmId};
 use lab_world::{Event, World};
 
-pub use cause::{Cause, Reason};
-pub use cluster::ClusterView;
+pub use lab_world::downtime::{Cause, Reason};
 pub use ledger::Ledger;
 
 /// A period with one reason.
@@ -48,6 +43,15 @@ pub struct AvailabilityView {
     pub lost: SimDuration,
     /// When the ledger ends.
     pub now: SimTime,
+}
+
+/// When the cluster itself was down, and why. Nothing is monitored, moved or restarted then.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ClusterView {
+    pub name: Name,
+    /// When it was first formed.
+    pub began: SimTime,
+    pub spans: Vec<Span>,
 }
 
 impl AvailabilityView {
