@@ -1,6 +1,7 @@
 //! Every place shows the same votes, and no wording contradicts its own numbers.
 
 use lab_cluster::{ClusterEvent, Reason};
+use lab_explain::{Summary, why};
 use lab_kernel::{Rng, SimDuration};
 use lab_session::Session;
 use lab_shell::Shell;
@@ -9,8 +10,7 @@ use lab_units::map::Set;
 use lab_units::{ClusterId, Votes};
 use lab_view::availability::Ledger;
 use lab_view::cluster::{ClusterView, Vote, VoteReason, cluster};
-use lab_view::explain::sentence;
-use lab_view::story::{Summary, why};
+use lab_view::events::sentence;
 use lab_workbench::picture::Picture;
 use lab_world::Event;
 
