@@ -2,7 +2,7 @@
 //! that follows it. A replay leaves out all of it or none.
 
 use lab_cluster::{Order, StartMode};
-use lab_kernel::SimTime;
+use lab_kernel::{SimDuration, SimTime};
 use lab_session::Session;
 use lab_units::{CsvId, GroupId, HostId, NetworkId, NicId, VmId};
 use lab_view::record::host_of_or_former;
@@ -15,6 +15,9 @@ use lab_world::upkeep::{Upkeep, UpkeepEvent};
 use lab_world::{Command, Event, World};
 
 use crate::AT_ONCE;
+
+/// A failure that passes by itself, such as a restart, is over after this time (assumed).
+const PASSING: SimDuration = SimDuration::from_secs(120);
 
 pub(crate) struct Action {
     /// Indices into the journal, ascending; never empty.
@@ -71,7 +74,8 @@ pub(crate) fn actions(session: &Session) -> Vec<Action> {
         let returned = gives_back(&world, command);
         open.retain_mut(|(at, taken)| {
             taken.retain(|it| !returned.contains(it));
-            all[*at].end = taken.is_empty().then_some(entry.time);
+            let passes = all[*at].commands == [index] && all[*at].kind == Suspect::Failure;
+            all[*at].end = taken.is_empty().then_some(if passes { entry.time + PASSING } else { entry.time });
             !taken.is_empty()
         });
     }

@@ -10,7 +10,7 @@ use lab_session::Session;
 use lab_world::Event;
 
 use self::placing::moves_member;
-use crate::action::{Action, Suspect, actions, is_planned_stop};
+use crate::action::{Action, Suspect, actions, is_planned_stop, suspect};
 use crate::cause::are_at_once;
 use crate::effect::{Effect, SLACK};
 use crate::replay::Trials;
@@ -223,7 +223,10 @@ fn name(session: &Session, action: &Action, effect: &Effect<'_>, root: Option<us
     let mut given =
         action.commands.iter().copied().filter(|it| session.journal()[*it].time <= effect.start());
     let order = given.next_back().filter(|_| effect.is_failed_move());
-    match root.filter(|it| action.commands.contains(it)).or(order) {
+    // A resume takes nothing away, so it explains only the moves of its failback.
+    let is_move = effect.is_failed_move() || matches!(effect, Effect::Outage(outage) if outage.is_move());
+    let explains = |at: &usize| is_move || suspect(&session.journal()[*at].command).is_some();
+    match root.filter(|it| action.commands.contains(it) && explains(it)).or(order) {
         Some(step) => Cause::of_command(session, step),
         None => whole(session, action, effect.start().max(action.start) + AT_ONCE),
     }

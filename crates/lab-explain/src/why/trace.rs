@@ -139,8 +139,11 @@ fn earlier_order(session: &Session, root: &Record<Event>, is_asked: bool) -> Opt
                 Some(Order::Resume(it) | Order::ResumeAnd { node: it, .. }) => !paused && *it == node,
                 _ => false,
             };
-            newest_command(session, host, root, asks_for_it)
-                .filter(|index| root.time.since(session.journal()[*index].time) <= HELD)
+            let is_answer = |it: &Event| matches!(*it, Event::Cluster { note: ClusterEvent::NodePaused { node: its, .. }, .. } if its == node);
+            newest_command(session, host, root, asks_for_it).filter(|index| {
+                root.time.since(session.journal()[*index].time) <= HELD
+                    || !events_since(session, *index, root).any(is_answer)
+            })
         }
         _ => None,
     }
