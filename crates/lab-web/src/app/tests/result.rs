@@ -351,8 +351,8 @@ fn after_a_planned_restart_why_is_not_about_missed_heartbeats() {
     lab.session.advance_by(SimDuration::from_secs(300));
     let event = summary(&lab, &mut Ledger::default()).event.expect("there is one");
     let answer = lab_explain::why(&lab.session, event).expect("it is explained");
-    let answer = answer.words(&lab.session, lab_explain::Place::Alone);
-    assert!(answer.cause.contains("restarted HV2"), "{}", answer.cause);
+    let cause = answer.words(&lab.session, lab_explain::Place::Alone).cause;
+    assert!(cause.contains("restarted HV2"), "{cause}");
     assert!(answer.steps.iter().all(|it| !it.event.sentence.contains("heard nothing")), "{:?}", answer.steps);
 }
 

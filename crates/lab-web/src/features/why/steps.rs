@@ -141,7 +141,7 @@ impl List {
             Some(event) => (self.heading(at, event), self.sentence(event)),
             None => (
                 "Now".to_owned(),
-                html! { if let Some(now) = &self.answer.why.now { { dot(Mark::Bad) }{ now } } },
+                html! { if let Some(now) = &self.answer.words.now { { dot(Mark::Bad) }{ now } } },
             ),
         };
         html! {
