@@ -26,6 +26,7 @@ mod log_viewer;
 mod offline;
 mod palette_and_layout;
 mod platform;
+mod remedy;
 mod saving;
 mod scripts;
 mod servers;

@@ -224,7 +224,7 @@ fn an_earlier_state_does_not_stand_for_the_present_one() {
             "min without storage",
         ),
         (
-            "$LabWaitPreference = 'None'; Save-VM SQL1 -ComputerName HV1; Wait-Lab 5s; Stop-LabHost HV1 -TurnOff",
+            "$LabWaitPreference = 'None'; Move-ClusterVirtualMachineRole SQL1 -MigrationType Quick; Wait-Lab 5s; Stop-LabHost HV1 -TurnOff",
             "that a failure ended",
             "moved and restored",
         ),

@@ -1,0 +1,22 @@
+//! The remedy that "Why?" offers.
+
+use lab_tests::browser::in_browser;
+
+use crate::helpers::{type_line, wait_for_parts};
+
+#[test]
+fn a_remedy_is_applied_by_one_press_and_taken_back_by_one_undo() {
+    in_browser(|tab| {
+        tab.goto("#free");
+        wait_for_parts(tab);
+        type_line(tab, "Use-LabPreset two-node-csv; Invoke-LabFault ArrayDown ARRAY1; Wait-Lab 40m");
+        tab.wait_for_text("SQL1 and WEB1 are down");
+        tab.css(".story").find("button", "Why?").click();
+        tab.wait_for_text("Remedy: switch ARRAY1 on and start Cluster Disk 2.");
+        tab.assert_accessible();
+        tab.find("button", "Apply the remedy").click();
+        tab.wait_for_text("3 of 3 votes");
+        tab.find("button", "Undo").click();
+        tab.wait_for_text("ARRAY1 is down.");
+    });
+}
