@@ -224,7 +224,7 @@ fn an_earlier_state_does_not_stand_for_the_present_one() {
             "min without storage",
         ),
         (
-            "$LabWaitPreference = 'None'; Move-ClusterVirtualMachineRole SQL1 -MigrationType Quick; Wait-Lab 5s; Stop-LabHost HV1 -TurnOff",
+            "Stop-ClusterGroup WEB1; Move-ClusterVirtualMachineRole SQL1 -MigrationType Quick -Wait 0; Wait-Lab 5s; Stop-LabHost HV1 -TurnOff",
             "that a failure ended",
             "moved and restored",
         ),
