@@ -98,7 +98,7 @@ pub struct Claim {
     pub facts: Vec<usize>,
     /// Its beginning, for a title.
     headline: String,
-    /// What the headline names, besides the subject of its cause.
+    /// What the headline names in addition to the subject of its cause.
     names: Vec<String>,
     /// The messages of the lines that it tells in full.
     told: Vec<String>,

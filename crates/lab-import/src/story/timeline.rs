@@ -184,7 +184,7 @@ fn drop_ids_beside_names(all: &mut [Entry<'_>]) {
     }
 }
 
-/// The facts of one incident, numbered anew.
+/// The facts of one incident, renumbered.
 pub(super) fn excerpt<'a>(entries: &[&Entry<'a>]) -> Vec<Entry<'a>> {
     let mut kept = entries.to_vec();
     thin_out(&mut kept, FACTS_MAX);
