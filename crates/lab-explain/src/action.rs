@@ -181,9 +181,9 @@ pub(crate) fn is_updating(world: &World) -> bool {
 /// How a command can be a cause.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Suspect {
-    /// It removes something, which can matter long afterwards.
+    /// The command removes something, which can matter long afterwards.
     Failure,
-    /// It is blamed only for its immediate effect. An earlier move is not the cause if the new host fails.
+    /// The command is blamed only for its immediate effect. An earlier move is not the cause if the new host fails.
     Order,
 }
 

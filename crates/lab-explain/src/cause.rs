@@ -6,14 +6,15 @@ use lab_world::fault::Fault;
 use lab_world::{Command, Event};
 
 use crate::action::order_in;
-use crate::replay::strikes;
+use crate::replay::scheduled_injections;
+use crate::why::is_setting;
 
 /// An order reaches the cluster and is logged within this time (assumed).
 pub(crate) const AT_ONCE: SimDuration = SimDuration::from_secs(1);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Cause {
-    /// Its index in the journal; `None` if no command of this run is the cause.
+    /// The index of the command in the journal; `None` if no command of this run is the cause.
     pub command: Option<usize>,
     /// For a pause or a drain, the stop of the node that followed it.
     pub stop: Option<usize>,
@@ -27,11 +28,11 @@ pub struct Cause {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Part {
     Direct,
-    /// It would have done the same in place of a direct cause.
+    /// The cause would have had the same effect in place of a direct cause.
     Redundant,
-    /// It came earlier, and only decided where the roles ran when a later cause came.
+    /// The cause came earlier, and only decided where the roles ran when a later cause came.
     PlacedRoles,
-    /// It came earlier, and only made the outage longer, such as by shifting the cluster's retries.
+    /// The cause came earlier, and only made the outage longer, such as by shifting the cluster's retries.
     Prolonged,
 }
 
@@ -51,22 +52,27 @@ impl Cause {
             );
         let first =
             first.filter(|it| it.time.since(entry.time) <= AT_ONCE && (!may_be_silent || it.cause.is_none()));
-        let strike = first.and_then(|first| strike_of(session, &entry.command, first.id));
+        let injection = first.and_then(|first| scheduled_injection_of(session, &entry.command, first.id));
         Self {
             command: Some(index),
             stop: None,
-            time: strike.map_or(entry.time, |it| it.time),
-            event: strike.or(first).map(|record| record.id),
+            time: injection.map_or(entry.time, |it| it.time),
+            event: injection.or(first).map(|record| record.id),
             part: Part::Direct,
         }
     }
 
-    /// Its commands, as indices into the journal.
+    /// True if the cause is a change of a setting.
+    pub(crate) fn is_setting(&self, session: &Session) -> bool {
+        self.event.and_then(|id| session.event(id)).is_some_and(|it| is_setting(&it.event))
+    }
+
+    /// The commands of the cause, as indices into the journal.
     pub fn commands(&self) -> impl Iterator<Item = usize> + Clone + use<> {
         self.command.into_iter().chain(self.stop)
     }
 
-    /// Its first event, and one for each further host whose power it has cut or that it has stopped.
+    /// The first event of the cause, and one for each further host that the cause has stopped.
     pub(crate) fn events(&self, session: &Session) -> Vec<EventId> {
         let command = self.command.map(|it| session.journal()[it].command.inner());
         let (Some(first), Some(Command::CutPower(hosts))) = (self.event, command) else {
@@ -79,13 +85,17 @@ impl Cause {
     }
 }
 
-/// A fault that waits for a migration happens when it strikes, not when it is `planned`.
-fn strike_of<'a>(session: &'a Session, command: &Command, planned: EventId) -> Option<&'a Record<Event>> {
+/// A fault that waits for a migration happens when it scheduled_injections, not when it is `planned`.
+fn scheduled_injection_of<'a>(
+    session: &'a Session,
+    command: &Command,
+    planned: EventId,
+) -> Option<&'a Record<Event>> {
     let Command::InjectAt { faults, .. } = command.inner() else { return None };
-    let strikes = strikes(session);
-    let is_strike = |time, fault: Fault| faults.contains(&fault) && strikes.contains(&(time, fault));
+    let injections = scheduled_injections(session);
+    let is_injection = |time, fault: Fault| faults.contains(&fault) && injections.contains(&(time, fault));
     let mut later = session.log().iter_from(planned.0 as usize);
-    later.find(|it| matches!(it.event, Event::FaultInjected(fault) if is_strike(it.time, fault)))
+    later.find(|it| matches!(it.event, Event::FaultInjected(fault) if is_injection(it.time, fault)))
 }
 
 pub(crate) fn are_at_once(a: SimTime, b: SimTime) -> bool {

@@ -146,17 +146,16 @@ impl Copies<'_> {
             VolumeState::Detached(Detached::MajorityDisksUnhealthy) => {
                 let votes = self.spaces.votes();
                 if votes.present == 0 {
-                    "the pool has lost its quorum, because none of its voting drives answers".to_owned()
+                    "no voting drive of the pool responds, so the pool has lost quorum".to_owned()
                 } else {
                     format!(
-                        "the pool has lost its quorum, with {} of {} drive votes and {} needed",
+                        "the pool has lost quorum (it has {} of {} drive votes, and needs {})",
                         votes.present, votes.total, votes.needed
                     )
                 }
             }
             _ if self.spaces.has_lost_data(self.volume) => {
-                "some of its data is lost on every drive that held it, and new drives cannot bring it back"
-                    .to_owned()
+                "every copy of some of its data is lost, and new drives cannot restore that data".to_owned()
             }
             VolumeState::NoRedundancy => {
                 format!(
@@ -166,14 +165,14 @@ impl Copies<'_> {
                 )
             }
             VolumeState::Detached(Detached::Incomplete) => {
-                format!("too many copies are missing, on {}", self.named(&self.absent()))
+                format!("too many copies are missing (on {})", self.named(&self.absent()))
             }
             VolumeState::Detached(Detached::ByPolicy) if self.volume.needs_scan => {
                 "it needs a data integrity scan".to_owned()
             }
             VolumeState::Detached(Detached::ByPolicy) => "an administrator stopped it".to_owned(),
         };
-        Some(format!("{} is offline: {why}.", self.volume.name))
+        Some(format!("{} is offline because {why}.", self.volume.name))
     }
 
     fn while_online(&self) -> Summary {
@@ -188,12 +187,12 @@ impl Copies<'_> {
                 self.repair_sentence(Bytes(job.done.0 + job.left.0)),
             ),
             None => (
-                format!("{name} is online, but lacks its copies on {}.", self.named(&absent)),
+                format!("{name} is online, but its copies on {} are unavailable.", self.named(&absent)),
                 self.outlook(&absent).to_owned(),
             ),
         };
         Summary::new(Mark::Warn, headline, detail)
-            .followed_by(["No node can be drained meanwhile.".to_owned()])
+            .followed_by(["No node can be drained until the volume is healthy.".to_owned()])
     }
 
     /// Facts: s2d J3.
@@ -206,7 +205,7 @@ impl Copies<'_> {
         let down: Vec<_> = hosts(&|drive| !self.spaces.is_up(drive.host));
         let resting: Vec<_> = hosts(&|drive| drive.is_in_maintenance);
         let why = if !down.is_empty() {
-            format!(" The drives of {} are away.", listed(down))
+            format!(" The drives of {} are unavailable.", listed(down))
         } else if !resting.is_empty() {
             format!(" The drives of {} are in maintenance mode.", listed(resting))
         } else if !self.spaces.new_drives().is_empty() {
@@ -235,7 +234,7 @@ impl Copies<'_> {
                 )
             }
             (retired, _) => format!(
-                "The pool rebuilds the copies from {} on other drives: {total} for this volume.",
+                "The pool rebuilds the copies from {} on other drives. For this volume, it copies {total}.",
                 self.named(retired)
             ),
         }
@@ -246,19 +245,19 @@ impl Copies<'_> {
         let has = |state| absent.iter().any(|drive| self.spaces.drive_state(drive) == state);
         let pulled = || absent.iter().filter(|it| it.is_broken() && self.spaces.is_up(it.host));
         if has(DriveState::WithoutCache) {
-            "A cache drive is gone, and the drives behind it wait for another."
+            "A cache drive is missing, and its capacity drives are waiting for another one."
         } else if pulled().any(|drive| pulled().filter(|it| it.domain == drive.domain).count() > 2) {
-            "The pool does not retire so many drives of one fault domain, so nothing is rebuilt."
+            "Too many drives of one fault domain are missing, so the pool does not retire them or rebuild their copies."
         } else if pulled().any(|drive| !drive.is_in_maintenance) {
             "The pool waits 15 minutes for a missing drive, and then retires it."
         } else if pulled().next().is_some() {
-            "A drive there is broken, but the pool retires none while it is in maintenance mode."
+            "One of these drives has failed, but the pool does not retire a drive in maintenance mode."
         } else if has(DriveState::InMaintenance) {
             "Drives in maintenance mode miss all writes, and catch up afterwards. The lab assumes that they cannot vote."
         } else if absent.iter().any(|drive| self.is_evicted(drive.host)) {
-            "The pool still waits for the drives of an evicted node."
+            "The pool is still waiting for the drives of an evicted node."
         } else {
-            "The copies of a lost node are not rebuilt elsewhere; they catch up when it is back."
+            "The copies on a lost node are not rebuilt elsewhere. They are resynchronised when the node returns."
         }
     }
 

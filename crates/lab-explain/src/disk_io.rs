@@ -47,14 +47,14 @@ impl Summary {
                 if is_given_up()
                     && let Some(why) = why_volume_is_offline(world, VmHome::Csv(csv)) =>
             {
-                (format!("{volume} serves no I/O."), why)
+                (format!("{volume} is not serving I/O."), why)
             }
             CsvMode::Paused => (format!("I/O to {volume} is paused."), pause_reason(world, csv)),
             CsvMode::NoAccess => (
                 format!("The I/O of {} to {volume} is cut off.", world.host_name(host?)),
-                shut_out_sentence(world, csv, host?).or(way)?,
+                fenced_sentence(world, csv, host?).or(way)?,
             ),
-            CsvMode::Block | CsvMode::FileSystem(_) => (detour_sentence(world, csv, host?)?, way?),
+            CsvMode::Block | CsvMode::FileSystem(_) => (redirection_sentence(world, csv, host?)?, way?),
         };
         let is_over = last.mode == CsvMode::Direct;
         if is_over && !is_normal_everywhere(world, csv) {
@@ -242,7 +242,7 @@ fn path_lost_at(session: &Session, csv: CsvId, pause: &Change) -> Option<SimTime
 }
 
 /// Without this, a node that the others have removed seems to have lost a cable.
-fn shut_out_sentence(world: &World, csv: CsvId, host: HostId) -> Option<String> {
+fn fenced_sentence(world: &World, csv: CsvId, host: HostId) -> Option<String> {
     let volume = &world.csvs[csv];
     let coordinator = volume.coordinator.filter(|it| world.hosts[*it].service().is_some())?;
     let has_own_side = world.hosts[host].service().is_some_and(|own| !own.members().is_empty());
@@ -272,7 +272,7 @@ fn vms_on(world: &World, csv: CsvId, host: HostId) -> impl Iterator<Item = &Name
         .map(|(vm, _)| &world.vms[*vm].name)
 }
 
-fn detour_sentence(world: &World, csv: CsvId, host: HostId) -> Option<String> {
+fn redirection_sentence(world: &World, csv: CsvId, host: HostId) -> Option<String> {
     let through = world.host_name(world.csvs[csv].coordinator?);
     if vms_on(world, csv, host).next().is_none() {
         return Some(format!("The disk I/O of {} goes through {through}.", world.host_name(host)));

@@ -75,14 +75,9 @@ impl Effect<'_> {
                 let has_same_request = |other: &Impact| {
                     !self.is_requested() || !other.time(from, until, |it| !it.state.is_lost()).is_zero()
                 };
-                // A drain may have kept the VM down just as long. It must not hide what cost the quorum.
-                let no_quorum = |it: &Impact| without_quorum(it, outage);
-                let is_alike = |other: &Impact| {
-                    has_same_request(other) && (no_quorum(outage) <= LATER || !no_quorum(other).is_zero())
-                };
                 let percent = outage.phases.iter().map(|it| it.percent).min().unwrap_or_default();
                 let slack = slack(outage).min(most);
-                other.filter(is_alike).is_some_and(|other| {
+                other.filter(has_same_request).is_some_and(|other| {
                     let down = other.time(from, until, |it| it.percent >= percent);
                     // A save that completes is no downtime, so it must not hide the failure that broke it off.
                     let lost = other.time(from, until, |it| it.state.is_lost());
@@ -186,12 +181,6 @@ impl Effect<'_> {
 /// How much shorter an outage may be in a replay, and still be the same one.
 fn slack(outage: &Impact) -> SimDuration {
     SimDuration::from_nanos(outage.until().since(outage.from()).as_nanos() / 2).min(SLACK)
-}
-
-/// For how long `impact` lacked a cluster during `outage`.
-fn without_quorum(impact: &Impact, outage: &Impact) -> SimDuration {
-    let lacks_it = |state| matches!(state, State::Vm(Reason::QuorumLost | Reason::NoService));
-    impact.time(outage.from(), outage.until(), |it| lacks_it(it.state))
 }
 
 pub(super) fn is_loss_of_volume(world: &World, event: &Event) -> bool {

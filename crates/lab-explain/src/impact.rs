@@ -32,7 +32,7 @@ pub struct Phase {
     /// The event that shows it.
     pub event: EventId,
     pub from: SimTime,
-    /// Its end, or the present.
+    /// The end, or the present if there is none yet.
     pub until: SimTime,
     /// The users that were hit, in percent.
     pub percent: u32,

@@ -8,12 +8,11 @@ mod updating;
 use lab_cluster::{ClusterEvent, Drain, GroupState, Order};
 use lab_kernel::{EventId, Record, SimDuration, SimTime};
 use lab_session::Session;
-use lab_units::Name;
 use lab_view::availability::Ledger;
 use lab_view::command::{last_command_failure, takes_time};
 use lab_view::events::sentence;
 use lab_view::mark::Mark;
-use lab_view::record::entry;
+use lab_view::record::{Entry, entry};
 use lab_view::text::listed;
 use lab_world::spaces::{Event as Change, Volume};
 use lab_world::state::Outcome;
@@ -37,12 +36,12 @@ impl Summary {
         let summary = with_broken_move(of_last_command(session, ledger, is_running, done), session)
             .with_networks(session);
         let summary = with_handovers(unless_stalled(summary, session), session);
-        without_repeats(with_concerns(with_updating(summary, session), session))
+        remove_repeated_sentences(with_concerns(with_updating(summary, session), session))
     }
 }
 
 /// Several parts of the row may rest on one fact.
-fn without_repeats(summary: Summary) -> Summary {
+fn remove_repeated_sentences(summary: Summary) -> Summary {
     let mut kept = Vec::new();
     for sentence in summary.detail.split_inclusive(". ").map(str::trim_end) {
         if sentence != summary.headline && !kept.contains(&sentence) {
@@ -89,7 +88,7 @@ fn of_last_command(session: &Session, ledger: &mut Ledger, is_running: bool, don
         return Summary { event: Some(event), ..of_failed_command(session, ledger, last.time, &text) };
     }
     let takes_time = takes_time(session.world(), &last.command).is_some();
-    let detail = if is_running { "" } else { "Nothing more happens until you press Run." };
+    let detail = if is_running { "" } else { "Press Run to continue." };
     let story = Story::since(session, ledger, start_of_story(&last.command, last.time));
     if takes_time && session.now() <= last.time {
         let headline = own_event(session).unwrap_or_else(|| "The command was accepted.".to_owned());
@@ -256,19 +255,18 @@ fn most_severe_event(session: &Session) -> Option<EventId> {
 fn own_event(session: &Session) -> Option<String> {
     let time = session.journal()[..session.played()].last()?.time;
     let mut own = events_since_command(session)
-        .filter(|record| record.time == time && is_result(record, session.now()))
-        .map(|it| (entry(session.world(), &it.event).who, sentence(session.world(), &it.event)));
-    let (host, text) = own.next()?;
+        .filter(|record| record.time == time && is_result(record, session.now()));
+    let (world, newest) = (session.world(), &own.next()?.event);
+    let (first, text) = (entry(world, newest), sentence(world, newest));
     // A wizard gives one command for each host.
-    let is_same = |(other, its): &(Name, String)| {
-        *other != host && *its != text && its.replace(other.as_str(), host.as_str()) == text
-    };
-    let mut others: Vec<String> = own.take_while(is_same).map(|(other, _)| other.to_string()).collect();
+    let is_same = |it: &Entry| it.who != first.who && (it.name, &it.fields) == (first.name, &first.fields);
+    let same = own.map(|it| entry(world, &it.event)).take_while(is_same);
+    let mut others = Vec::from_iter(same.map(|it| it.who.to_string()));
     others.reverse();
     Some(match others.len() {
         0 => text,
-        1..=3 => format!("{text} The same goes for {}.", listed(others)),
-        count => format!("{text} The same goes for {count} more computers."),
+        1..=3 => format!("{text} The same applies to {}.", listed(others)),
+        count => format!("{text} The same applies to {count} more computers."),
     })
 }
 
@@ -312,7 +310,7 @@ fn failed_drain(session: &Session) -> Option<Summary> {
         ..Summary::new(
             Mark::Warn,
             sentence(session.world(), &record.event),
-            "“Why?” says what held them back.",
+            "Press “Why?” to see what kept the roles from moving.",
         )
     })
 }
@@ -323,9 +321,9 @@ fn pending_order(world: &World, command: &Command) -> Option<Summary> {
         return None;
     };
     let headline = match world.group(*group)?.state {
-        GroupState::Moving => format!("The cluster prepares to move {}.", world.group_name(*group)),
+        GroupState::Moving => format!("The cluster is preparing to move {}.", world.group_name(*group)),
         GroupState::OfflinePending => {
-            format!("The cluster waits for {} to go offline.", world.group_name(*group))
+            format!("The cluster is waiting for {} to go offline.", world.group_name(*group))
         }
         _ => return None,
     };
@@ -382,7 +380,7 @@ fn no_impact(session: &Session, command: &Command, story: &Story, done: Done) ->
     summary.followed_by(cluster_state(session, command))
 }
 
-/// What a command has broken or mended.
+/// What a command has broken or repaired.
 fn of_failure(session: &Session, command: &Command) -> Option<String> {
     match command.inner() {
         // The same command cancels a planned failure, which has broken nothing.

@@ -24,12 +24,14 @@ impl Summary {
         let (vm, to) = (&world.vms.get(migration.vm)?.name, world.host_name(migration.to));
         let state = match (migration.cut, migration.passes.len()) {
             (Some(_), _) if world.is_converged() || world.hosts[migration.to].power != Power::On => {
-                format!("No data gets through to {to}, so the copy waits.")
+                format!("No data is reaching {to}, so the copy has stalled.")
             }
-            (Some(_), _) => format!("The network to {to} is down, so the copy waits."),
+            (Some(_), _) => format!("The network to {to} is down, so the copy has stalled."),
             (None, _) if let Some(stalled) = super::stalled(world) => stalled,
-            (None, 0) => "The first pass copies all of it. Users are served meanwhile.".to_owned(),
-            (None, _) => "Each further pass copies what the guest changed during the one before.".to_owned(),
+            (None, 0) => "The first pass copies all the memory, while users keep working.".to_owned(),
+            (None, _) => {
+                "Each later pass copies the pages that the guest changed during the previous pass.".to_owned()
+            }
         };
         let others = match copying.count() {
             0 => String::new(),
@@ -84,7 +86,7 @@ pub fn missed_faults(session: &Session, first_event: usize) -> Vec<String> {
         let (title, target, moment) =
             (fault.kind().title, target_name(world, fault.target), moment_words(at));
         format!(
-            "The planned failure '{title}' has not struck {target}, and still waits for {moment} of a migration."
+            "The failure '{title}' of {target} has not happened yet. It is scheduled for {moment} of a migration."
         )
     };
     missed.flat_map(|armed| armed.faults.iter().map(|fault| words(fault, armed.at))).collect()

@@ -48,7 +48,7 @@ pub fn why_named_in(session: &Session, cluster: ClusterId, name: &str) -> Option
     let all = impacts(world, session.log(), &mut Ledger::default(), session.origin(), session.now());
     let mut entries = timeline::Entries::of(session, &thing, &all);
     let news = News::of(session, &thing, &entries)?;
-    let has_timeline = !news.is_set_up(session) && entries.tell_more_than(&news);
+    let has_timeline = !news.is_set_up(session) && entries.adds_detail_to(&news);
     let (outage, goals) = (news.outage.clone(), thing.goals(world, &all));
     let answer = answer(
         session,

@@ -9,6 +9,7 @@ use lab_world::state::Migration;
 use lab_world::{Bottleneck, Event, World};
 
 use crate::action::{Suspect, suspect};
+use crate::effect::Effect;
 use crate::why::is_trouble;
 use crate::{AT_ONCE, Cause, late};
 
@@ -87,17 +88,18 @@ fn slow_move(session: &Session, record: &Record<Event>) -> Option<Obstacle> {
     })
 }
 
-/// The log leads from a failure back to the order that failed. That order is not the reason, if an obstacle is known.
+/// The log leads from a failure back to the order that failed. An order is not the cause of its own failure.
 pub(crate) fn drop_failed_orders(
     session: &Session,
     record: &Record<Event>,
     obstacles: &[Obstacle],
     causes: &mut Vec<Cause>,
 ) {
+    let kind = |cause: &Cause| cause.command.and_then(|at| suspect(&session.journal()[at].command));
     if is_trouble(&record.event) && obstacles.iter().any(|it| !matches!(it, Obstacle::SlowMove { .. })) {
-        causes.retain(|it| {
-            it.command.is_some_and(|at| suspect(&session.journal()[at].command) == Some(Suspect::Failure))
-        });
+        causes.retain(|it| kind(it) == Some(Suspect::Failure) || it.is_setting(session));
+    } else if Effect::Event(record).is_failed_move() {
+        causes.retain(|it| kind(it) != Some(Suspect::Order));
     }
 }
 

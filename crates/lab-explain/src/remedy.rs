@@ -62,7 +62,7 @@ pub(crate) fn find(session: &Session, goals: &[Goal], obstacles: &[Obstacle]) ->
     Some(Remedy { goal, outcome: search.run().unwrap_or(Outcome::NotTried) })
 }
 
-/// Its methods return `None` once the budget of the trials is spent.
+/// The methods return `None` once the budget of the trials is spent.
 struct Search<'a> {
     trials: Trials<'a>,
     present: Engine<World>,

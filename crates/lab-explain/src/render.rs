@@ -18,7 +18,8 @@ use self::causes::{NO_EARLIER_EVENT, clauses, placement_sentence, remark_sentenc
 pub(crate) use self::commands::command_sentence;
 use self::obstacles::{is_logged, is_of_vlan};
 pub(crate) use self::obstacles::{obstacle_sentence, obstacle_sentences};
-use crate::why::{Evidence, Felt, is_set_up, is_setting};
+use crate::effect::Effect;
+use crate::why::{Evidence, Felt, is_set_up};
 use crate::{
     AT_ONCE, Answer, Cause, Impact, Obstacle, Service, State, Story, disk_io, drain, impacts, late, sentences,
 };
@@ -88,7 +89,7 @@ impl Answer {
             _ => [context.cause()].into_iter().chain(obstacles.filter(|_| failed_drain.is_none())).collect(),
         };
         cause.extend(further_causes_sentence(session, &self.impact));
-        cause.extend(networks.past.map(|it| format!("The state at that time: {it}")));
+        cause.extend(networks.past.map(|it| format!("At that time, {}.", commands::clause(&it))));
         cause.extend(self.remarks.iter().filter_map(|it| remark_sentence(session, self, it)));
         let further = [
             placement_sentence(session, self),
@@ -136,7 +137,7 @@ struct Context<'a> {
     has_failed_drain: bool,
     /// The sentence before says that users felt nothing of the event.
     is_unfelt: bool,
-    /// It also says that there was other downtime, and names the event to do so.
+    /// That sentence also says that there was other downtime, and names the event to do so.
     has_other_downtime: bool,
 }
 
@@ -145,7 +146,7 @@ impl Context<'_> {
         let Self { session, answer, record, place, said, .. } = *self;
         let start = answer.impact.outage.as_ref().map_or(record.time, Impact::from);
         let is_the_event =
-            answer.causes.iter().all(|it| it.command.is_some() && it.is_told_by(session, record.id));
+            answer.causes.iter().all(|it| it.command.is_some() && it.is_described_by(session, record.id));
         match self.caused() {
             _ if answer.causes.is_empty() => self.without_cause(start).to_owned(),
             _ if place == Place::InTimeline => String::new(),
@@ -163,8 +164,6 @@ impl Context<'_> {
     fn caused(&self) -> Caused<'_> {
         let (session, Answer { causes, impact, .. }) = (self.session, self.answer);
         let this_event = if self.has_failed_drain { Caused::Drain } else { Caused::Named(self.quoted) };
-        let is_by_setting =
-            |it: &Cause| it.event.and_then(|id| session.event(id)).is_some_and(|it| is_setting(&it.event));
         // Without a command there is no replay, and an outage is told only because it was in progress.
         let comes_later = |it: &Cause| {
             it.command.is_none() && impact.outages.iter().all(|outage| outage.from() + AT_ONCE < it.time)
@@ -172,7 +171,7 @@ impl Context<'_> {
         match self.has_failed_drain {
             _ if self.is_unfelt && !self.has_other_downtime && has_several(session, causes) => this_event,
             _ if self.is_unfelt || !self.has_pause && causes.iter().all(comes_later) => Caused::Event,
-            true if causes.iter().all(is_by_setting) => Caused::Drain,
+            true if causes.iter().all(|it| it.is_setting(session)) => Caused::Drain,
             true if !impact.outages.is_empty() => Caused::Named("the drain to fail"),
             // "It" would read as the downtime, for which one of the causes may have been enough.
             _ if !impact.fits_causes => this_event,
@@ -186,9 +185,11 @@ impl Context<'_> {
         if is_from_set_up && is_set_up(session, self.record.id) {
             "This is part of the lab's set-up."
         } else if session.log().sealed() > 0 && (is_from_set_up || start <= session.origin()) {
-            "The cause lies before the start of the lesson. The events show what Windows logged then."
+            "The cause happened before the lesson began. The events show what Windows logged at that time."
         } else if is_from_set_up {
             "The log shows no cause since the lab was set up."
+        } else if Effect::Event(self.record).is_failed_move() {
+            "No earlier failure caused this."
         } else {
             NO_EARLIER_EVENT
         }
@@ -199,7 +200,7 @@ fn further_causes_sentence(session: &Session, impact: &Felt) -> Option<String> {
     let whose = impact.only_for.as_ref().map(|it| format!(" of {}", sentences::Subject::of(it.iter()).names));
     let causes = Some(&impact.other_causes).filter(|it| !it.is_empty())?;
     Some(format!(
-        "The downtime{} also came about because {}.",
+        "The downtime{} also happened because {}.",
         whose.unwrap_or_default(),
         clauses(session, causes)
     ))
@@ -209,7 +210,7 @@ fn apart_sentence(apart: &[Impact]) -> Option<String> {
     let (lost, who) = (span(apart.iter().map(Impact::lost).max()?), sentences::Subject::of(apart.iter()));
     let (up_to, name) = (who.either("", "up to "), &apart[0].name);
     Some(format!(
-        "{} had {up_to}{lost} of downtime too, which may not have needed all of that. Ask about {name} itself.",
+        "{} had {up_to}{lost} of downtime too, perhaps from only some of these causes. Ask about {name} for details.",
         who.names
     ))
 }
@@ -231,5 +232,5 @@ fn unrelated_sentence(session: &Session, event: &str) -> Option<String> {
     others.retain(|it| !it.lost().is_zero() || it.state.is_some_and(State::is_lost));
     let names = sentences::Subject::of(others.iter()).names;
     (!others.is_empty())
-        .then(|| format!("No downtime began with {event}, although {names} had some in this run."))
+        .then(|| format!("No downtime began with {event}, although {names} had downtime at another time."))
 }

@@ -1,7 +1,7 @@
 //! The obvious repair: reverse the newest failure that is still in force, else start what stays down, else end a pause.
 
 use lab_cluster::{CORE_GROUP, Drain, GroupState, Order, StartMode};
-use lab_kernel::Model;
+use lab_kernel::{Advance, Engine, Model, SimDuration};
 use lab_session::{Entry, Session};
 use lab_units::map::Set;
 use lab_units::{ClusterId, GroupId, HostId, VmId};
@@ -14,7 +14,7 @@ use lab_world::admin::Admin;
 use lab_world::cloud::CloudCommand;
 use lab_world::command::VmAction;
 use lab_world::fault::{Fault, FaultTarget};
-use lab_world::state::{Power, VmHome};
+use lab_world::state::Power;
 use lab_world::upkeep::{NameAction, Upkeep};
 use lab_world::{Command, World};
 
@@ -25,6 +25,10 @@ use super::sentences::{exact_reason, is_left_off};
 const RECENT_COMMANDS: usize = 64;
 /// One press gives no more orders than this, because a large cluster may have thousands of failed VMs.
 const MAX_RETRIES: usize = 64;
+/// The row offers to start a role only if the role is online on a copy of the lab after this time.
+const TRIAL: SimDuration = SimDuration::from_secs(120);
+/// The due entries that this trial may take. It runs while the page draws a frame.
+const TRIAL_BUDGET: u64 = 20_000;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Repair {
@@ -112,37 +116,38 @@ fn retry(session: &Session, ledger: &Ledger, cluster: ClusterId) -> Option<Repai
     };
     database.groups.iter().find(|(id, it)| stays_down(id, it.state))?;
     let world = session.world().about(Some(cluster));
-    // A paused node takes nothing.
-    if world.leading()?.members().is_subset(database.paused_nodes()) {
-        return None;
-    }
     let start = |group| world.address(Command::Cluster(Order::Online(group)));
     let offer = |candidates: &mut dyn Iterator<Item = GroupId>, kind: &str| {
         let failed =
             candidates.filter(|id| database.groups.get(id).is_some_and(|it| stays_down(id, it.state)));
         let distinct = Set::from_iter(failed.take(MAX_RETRIES));
-        let chosen = Vec::from_iter(distinct.iter().copied().filter(|it| session.admit(&start(*it)).is_ok()));
+        let admitted =
+            Vec::from_iter(distinct.iter().copied().filter(|it| session.admit(&start(*it)).is_ok()));
+        let copy = try_on_copy(session, admitted.iter().copied().map(start))?;
+        let is_online = |group: &GroupId| {
+            copy.model().about(Some(cluster)).group(*group).is_some_and(|it| it.state == GroupState::Online)
+        };
+        let chosen = Vec::from_iter(admitted.into_iter().filter(is_online));
         let label = match chosen[..] {
             [] => return None,
-            [only] => format!("Try to start {}", world.group_name(only)),
-            _ => format!("Try to start {} {kind}", chosen.len()),
+            [only] => format!("Start {}", world.group_name(only)),
+            _ => format!("Start {} {kind}", chosen.len()),
         };
         Some(Repair { label, commands: chosen.into_iter().map(start).collect() })
     };
-    let answers = |lun| world.node_hosts().any(|host| world.reaches_lun(host, lun));
-    let volumes = world.volumes().filter(|(_, it)| answers(it.lun));
-    let services = world
-        .services
-        .values()
-        .filter(|it| it.spec.storage.iter().copied().all(answers))
-        .filter_map(|it| it.group);
-    let vms = world.vms.iter().filter(|(_, it)| match it.home {
-        VmHome::Csv(csv) => world.csvs.get(csv).is_some_and(|it| it.coordinator.is_some() && !it.maintenance),
-        VmHome::Lun(lun) => answers(lun),
-        VmHome::Local(_) => true,
-    });
-    offer(&mut volumes.map(|it| it.1.group), "volumes")
-        .or_else(|| offer(&mut vms.filter_map(|it| it.1.group).chain(services), "roles"))
+    let services = world.services.values().filter_map(|it| it.group);
+    offer(&mut world.volumes().map(|it| it.1.group), "volumes")
+        .or_else(|| offer(&mut world.vms.values().filter_map(|it| it.group).chain(services), "roles"))
+}
+
+/// A copy of the lab, some time after these commands. `None` if there are none, or if the lab is too busy to try them.
+fn try_on_copy(session: &Session, commands: impl ExactSizeIterator<Item = Command>) -> Option<Engine<World>> {
+    let mut copy = (commands.len() > 0).then(|| session.fork())?;
+    for command in commands {
+        // Starting one role may have started another that shares its disk.
+        _ = copy.submit(command);
+    }
+    (copy.advance_to(session.now() + TRIAL, TRIAL_BUDGET) == Advance::Reached).then_some(copy)
 }
 
 fn down_for(session: &Session, ledger: &Ledger, reasons: &[Reason]) -> impl Iterator<Item = VmId> {

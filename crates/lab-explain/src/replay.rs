@@ -41,8 +41,8 @@ fn was_stopped_on_request(run: &Engine<World>, host: HostId) -> bool {
     last_change.flatten() == Some(StopReason::Ordered)
 }
 
-/// When each fault struck that had waited for a migration.
-pub(super) fn strikes(session: &Session) -> Vec<(SimTime, Fault)> {
+/// When each fault happened that was scheduled for a migration.
+pub(super) fn scheduled_injections(session: &Session) -> Vec<(SimTime, Fault)> {
     let armed = session.journal().iter().flat_map(|it| match it.command.inner() {
         Command::InjectAt { faults, .. } => &faults[..],
         _ => &[],
@@ -76,7 +76,7 @@ pub(super) struct Replay {
 pub(super) struct Trials<'a> {
     pub(super) session: &'a Session,
     budget: u64,
-    strikes: Vec<(SimTime, Fault)>,
+    scheduled_injections: Vec<(SimTime, Fault)>,
 }
 
 impl<'a> Trials<'a> {
@@ -85,7 +85,7 @@ impl<'a> Trials<'a> {
     }
 
     pub(super) fn for_several(session: &'a Session, explanations: u64) -> Self {
-        Self { session, budget: BUDGET * explanations, strikes: strikes(session) }
+        Self { session, budget: BUDGET * explanations, scheduled_injections: scheduled_injections(session) }
     }
 
     /// The replay in which to look for an effect.
@@ -188,7 +188,7 @@ impl<'a> Trials<'a> {
     /// A migration only sets the time of an armed fault, so in a replay without it the fault strikes all the same.
     fn advance(&mut self, engine: &mut Engine<World>, time: SimTime) -> Option<()> {
         let span = engine.now()..time;
-        for (at, fault) in self.strikes.clone().into_iter().filter(|(at, _)| span.contains(at)) {
+        for (at, fault) in self.scheduled_injections.clone().into_iter().filter(|(at, _)| span.contains(at)) {
             self.run_until(engine, at)?;
             let world = engine.model();
             if world.migrations.values().all(|it| it.state != MigrationState::Running)

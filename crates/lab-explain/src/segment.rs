@@ -18,13 +18,13 @@ pub struct Segment {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timing {
-    /// It is over, and took this long.
+    /// The phase is over, and took this long.
     Past(SimDuration),
     Running {
         from: SimTime,
         end: End,
     },
-    /// It comes unless somebody intervenes. It has a length only if a setting fixes that.
+    /// The phase will come unless somebody intervenes. Its length is known only if a setting fixes it.
     Coming(Option<SimDuration>),
 }
 

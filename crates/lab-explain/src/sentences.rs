@@ -140,7 +140,9 @@ pub(super) fn total_sentence(impacts: &[Impact]) -> Option<String> {
 pub(super) fn requested_stop(impact: &Impact) -> String {
     match impact.time(impact.from(), impact.until(), |it| !it.state.is_lost()) {
         time if time < MIN_REPORTED => String::new(),
-        time => format!(" That leaves out {} in which {} was stopped on request.", span(time), impact.name),
+        time => {
+            format!(" This does not include {} in which {} was stopped on request.", span(time), impact.name)
+        }
     }
 }
 
@@ -153,9 +155,9 @@ fn service_sentence(world: &World, impact: &Impact) -> String {
         }
         (Service::Application(id), _) if percent == 100 => {
             let machines = listed(runs_on(world, &world.services[id]));
-            format!("{name} answers again on {machines} after {lost} of downtime{outages}.")
+            format!("{name} is available again on {machines} after {lost} of downtime{outages}.")
         }
-        _ => format!("{name} did not answer {percent} % of its clients for {lost}{outages}."),
+        _ => format!("{name} was unavailable to {percent} % of its clients for {lost}{outages}."),
     }
 }
 
@@ -194,26 +196,27 @@ fn impact_words(world: &World, impacts: &[Impact], detail: fn(&Impact, bool) -> 
         .filter(|impact| impact.state.is_some_and(State::is_lost) == lasts)
         .partition(|impact| lasts || impact.lost() * 2 >= worst.lost());
     let (names, lost) = names_and_loss(&alike);
-    let (unreached, ordered) = (unreached(world, &alike, &names, lasts), requested_stop(worst));
+    let (unreachable_clause, ordered) =
+        (unreachable_clause(world, &alike, &names, lasts), requested_stop(worst));
     if lasts {
-        return format!("{unreached} for {lost}.{ordered}");
+        return format!("{unreachable_clause} for {lost}.{ordered}");
     }
     let others = (!lesser.is_empty()).then(|| names_and_loss(&lesser));
     let others = others.map(|(names, lost)| format!(" {names} had {lost} of downtime."));
     format!(
-        "{unreached} for {lost}{}.{ordered}{}",
+        "{unreachable_clause} for {lost}{}.{ordered}{}",
         detail(worst, alike.iter().any(|it| differs(it, worst))),
         others.unwrap_or_default()
     )
 }
 
 /// `Users could not reach WEB1`. A VM that carries a service has no users of its own, and may be only its standby.
-fn unreached(world: &World, impacts: &[&Impact], names: &str, lasts: bool) -> String {
+fn unreachable_clause(world: &World, impacts: &[&Impact], names: &str, lasts: bool) -> String {
     let carriers = carriers(world, |_| true);
     if impacts.iter().all(|it| carriers.contains(&it.who)) {
         let has = if impacts.len() == 1 { "has" } else { "have" };
         return if lasts {
-            format!("{names} {has} been out of reach")
+            format!("{names} {has} been unreachable")
         } else {
             format!("{names} could not be reached")
         };
@@ -257,7 +260,10 @@ pub(super) fn obstacle_of_service(world: &World, impact: &Impact) -> Option<Stri
     let hosts =
         Vec::from_iter(left_stopped_on(world, &world.services[id]).map(|it| world.host_name(it).to_string()));
     let stopped = (!hosts.is_empty()).then(|| {
-        format!("No cluster watches it on {}, so only Start-Service starts it there again.", listed(hosts))
+        format!(
+            "No cluster monitors the service on {}, so you must restart it there with Start-Service.",
+            listed(hosts)
+        )
     });
     [volume_under(world, impact), stopped].into_iter().flatten().reduce(|all, next| format!("{all} {next}"))
 }
@@ -282,8 +288,8 @@ fn volume_under(world: &World, impact: &Impact) -> Option<String> {
 
 pub(super) fn stalled(names: &[Name]) -> Option<String> {
     let subject = Subject::of_vms(names.iter());
-    let rest = subject.either("is running, but its disk does not", "are running, but their disks do not");
-    (!names.is_empty()).then(|| format!("{} {rest} answer.", subject.names))
+    let rest = subject.either("is running, but its disk is not", "are running, but their disks are not");
+    (!names.is_empty()).then(|| format!("{} {rest} responding.", subject.names))
 }
 
 /// The name of a VM's role, if that is failed although its host reaches its files.
@@ -361,7 +367,7 @@ fn lacks_auto_start(world: &World, vm: VmId) -> bool {
 }
 
 /// The role is being saved for one of higher priority.
-fn gives_way(world: &World, role: GroupId) -> bool {
+fn is_preempted(world: &World, role: GroupId) -> bool {
     world
         .group(role)
         .is_some_and(|it| it.waits == Some(Wait::Preempted) && it.state == GroupState::OfflinePending)
@@ -370,7 +376,8 @@ fn gives_way(world: &World, role: GroupId) -> bool {
 /// The roles that give way on the node where this VM waits. Until they are saved, the cluster tries no other node.
 fn making_room(world: &World, vm: VmId) -> Option<String> {
     let node = world.group(world.vms[vm].group?).filter(|it| it.waits == Some(Wait::Memory))?.owner;
-    let saved = world.database()?.groups.iter().filter(|(id, it)| it.owner == node && gives_way(world, **id));
+    let saved =
+        world.database()?.groups.iter().filter(|(id, it)| it.owner == node && is_preempted(world, **id));
     let names = Vec::from_iter(saved.map(|(id, _)| world.group_name(*id).to_string()));
     (!names.is_empty()).then(|| listed(names))
 }
@@ -413,32 +420,34 @@ fn state_sentence(world: &World, reason: Reason, impacts: &[&Impact]) -> String 
     match (reason, period) {
         (Reason::Copying, _) => format!("{names} {is} running while {its} memory is copied."),
         (Reason::LastCopy, _) => format!("{names} {is} paused for the last step of the live migration."),
-        (Reason::Paused, _) => format!("{names} {is} paused for some seconds."),
+        (Reason::Paused, _) => format!("{names} {is} paused for a few seconds."),
         (Reason::SavedToMove | Reason::Ordered | Reason::Restart, _)
             if world.transfers.get(&vm).is_some_and(|it| it.cut && it.purpose != Purpose::CopyFiles) =>
         {
             down(&format!(
-                "The save or restore of {} is stuck, because its storage does not answer.",
+                "The save or restore of {} is stuck, because its storage is not responding.",
                 first.name
             ))
         }
         (Reason::SavedToMove, _) => down(&format!("The cluster saved {it} in order to move {it}.")),
         (Reason::StoppedToMove, _) => down(&format!("The cluster stopped {it} in order to move {it}.")),
         (Reason::NodeStopped, _) => format!("{names} {is} down because {its} host or cluster was stopped."),
-        (Reason::VolumeMaintained, _) if vms().all(|vm| has_storage(&world, vm)) => {
-            down(&format!("The maintenance of {its} volume is over, but that does not start {it}."))
-        }
+        (Reason::VolumeMaintained, _) if vms().all(|vm| has_storage(&world, vm)) => down(&format!(
+            "Maintenance of {its} volume has ended, but the cluster does not restart {it} automatically."
+        )),
         (Reason::VolumeMaintained, _) => down(&format!(
-            "Maintenance of {its} volume took {it} offline. The cluster does not start {it} even after the maintenance."
+            "Maintenance of {its} volume took {it} offline. You must start {it} yourself afterwards."
         )),
         (Reason::Unnoticed, _) => down("The cluster has not confirmed the failure yet."),
         (Reason::Hung, _) => {
-            format!("{names} {is} running, but the operating system inside does not answer.")
+            format!("{names} {is} running, but the guest operating system is not responding.")
         }
         (Reason::NodeLost, Some(period)) => down(&format!(
-            "The cluster has noticed. It gives a lost node up to {period} to come back before another node takes over."
+            "The cluster has detected the failure. It gives the lost node up to {period} to return before another node takes over."
         )),
-        (Reason::NodeLost, None) => down("The cluster has noticed, but no other node has taken over yet."),
+        (Reason::NodeLost, None) => {
+            down("The cluster has detected the failure, but no other node has taken over yet.")
+        }
         (Reason::Isolated, period) => {
             let wait = period
                 .map(|period| format!(" The cluster waits up to {period} before another node takes over."));
@@ -455,30 +464,31 @@ fn state_sentence(world: &World, reason: Reason, impacts: &[&Impact]) -> String 
             down(&format!("The cluster has formed again, but has not started {it} yet."))
         }
         (Reason::NoMemory, _)
-            if vms().all(|vm| world.vms[vm].group.is_some_and(|it| gives_way(&world, it))) =>
+            if vms().all(|vm| world.vms[vm].group.is_some_and(|it| is_preempted(&world, it))) =>
         {
             format!("{names} {is} being saved to disk, to make room for a role of higher priority.")
         }
         (Reason::NoMemory, _) if let Some(saved) = making_room(&world, vm) => {
-            down(&format!("The cluster is still saving {saved} to make room, and waits for that."))
+            down(&format!("The cluster is still saving {saved} to free enough memory."))
         }
         (Reason::NoMemory, _) => down(&format!(
-            "No node that may run {it} has enough free memory.{}",
+            "None of {its} possible owners has enough free memory.{}",
             paused_node(&world, vm).unwrap_or_default()
         )),
         (Reason::LeftOffline, _) => {
             let has_no_priority = vms().all(|vm| lacks_auto_start(&world, vm));
-            let why = if has_no_priority { ", because of the priority No Auto Start" } else { "" };
-            down(&format!("The cluster does not start {it} by itself{why}."))
+            let why = if has_no_priority { ", because the priority is No Auto Start" } else { "" };
+            down(&format!("The cluster does not start {it} automatically{why}."))
         }
         (Reason::Provider, _) => down("Another group set has to start first."),
         (Reason::NoNode, _) if vms().all(|vm| has_failed_on_member(&world, vm)) => down(&format!(
-            "The cluster has marked {it} as failed, and no other node that is up may run {it}.{}",
+            "The cluster has marked {it} as failed, and no other possible owner is available.{}",
             paused_node(&world, vm).unwrap_or_default()
         )),
-        (Reason::NoNode, _) => {
-            down(&format!("No node that is up may run {it}.{}", paused_node(&world, vm).unwrap_or_default()))
-        }
+        (Reason::NoNode, _) => down(&format!(
+            "None of {its} possible owners is available.{}",
+            paused_node(&world, vm).unwrap_or_default()
+        )),
         (Reason::Failed, _) if vms().all(|vm| is_never_restarted(&world, vm)) => {
             down(&format!("The cluster does not restart {it}, because RestartAction is 0."))
         }
@@ -486,7 +496,7 @@ fn state_sentence(world: &World, reason: Reason, impacts: &[&Impact]) -> String 
             down(&format!("The cluster cannot restart {it}, because none of {its} possible owners is up."))
         }
         (Reason::Failed, _) => {
-            down(&format!("The cluster has marked {it} as failed, and tries again later."))
+            down(&format!("The cluster has marked {it} as failed, and will try again later."))
         }
         (Reason::Restart, _)
             if vms().all(|vm| world.transfers.get(&vm).is_some_and(|it| it.purpose == Purpose::Restore)) =>
@@ -502,19 +512,21 @@ fn state_sentence(world: &World, reason: Reason, impacts: &[&Impact]) -> String 
             format!("{names} {is} running again, but the operating system is still booting.")
         }
         (Reason::QuorumLost, _) => {
-            down("The cluster has lost quorum: too few votes are left, so no node may run a VM.")
+            down("The cluster has lost quorum. With too few votes left, no node may run a VM.")
         }
         (Reason::NoDisk | Reason::Stalled, _) => {
             let is_full = || {
-                world.is_out_of_blocks(vm).then(|| "The storage is thin, and its pool is full.".to_owned())
+                world
+                    .is_out_of_blocks(vm)
+                    .then(|| "The storage is thinly provisioned, and its pool is full.".to_owned())
             };
             let why =
                 why_offline(&world, vm).or_else(is_full).map(|why| format!(" {why}")).unwrap_or_default();
-            format!("{names} {is} down because {its} storage does not answer.{why}")
+            format!("{names} {is} down because {its} storage is not responding.{why}")
         }
         (Reason::VolumeFull, _) => format!("{names} {is} paused because {its} volume is full."),
         (Reason::Ordered, _) if matches!(world.vm_instance(vm), Some((_, InstanceState::Saving))) => {
-            format!("{names} {is} being saved to disk. Only then is {its} memory free.")
+            format!("{names} {is} being saved to disk. The memory is released when the save is complete.")
         }
         (Reason::Ordered, _)
             if world.vms[vm].last_stop == Some(VmStop::HostLost) && world.vms[vm].saved.is_none() =>
@@ -530,17 +542,17 @@ fn state_sentence(world: &World, reason: Reason, impacts: &[&Impact]) -> String 
                 .node_hosts()
                 .any(|host| world.hosts[host].power == Power::On && world.awaits_directory(host)) =>
         {
-            down("The cluster service does not start, because no domain controller answers.")
+            down("The cluster service does not start, because no domain controller is available.")
         }
         (Reason::NoService, _) if world.cluster_services().next().is_some() => {
             down(&format!("The cluster has not formed, so nothing restarts {it}."))
         }
         (Reason::NoService, _) => {
-            down(&format!("No node runs the cluster service, so nothing restarts {it}."))
+            down(&format!("The cluster service is not running on any node, so nothing restarts {it}."))
         }
         (Reason::NoRole, _) if vms().all(|vm| is_left_off(&world, vm)) => down(&format!(
             "A cluster restarts only VMs that are clustered roles. {} now.",
-            subject.either("Its host reaches its files", "Their files can be reached")
+            subject.either("Its files are accessible", "Their files are accessible")
         )),
         (Reason::NoRole, _) => down("A cluster restarts only VMs that are clustered roles."),
         (Reason::Unreachable, _) => {
@@ -606,20 +618,23 @@ fn volume_obstacle(world: &World, lun: LunId, group: GroupId) -> String {
         owner.filter(|it| world.hosts[*it].service().is_some() && !world.reaches_lun(*it, lun));
     match reaching.min_by_key(|(is_barred, is_paused, _)| (*is_barred, *is_paused)) {
         Some((true, _, host)) => {
-            format!("{} reaches it, but is not a possible owner of its disk, {disk}.", world.host_name(host))
+            format!("{} can reach the volume, but is not a possible owner of {disk}.", world.host_name(host))
         }
         Some((_, true, host)) => {
-            format!("{} reaches it, but a paused node cannot take it.", world.host_name(host))
+            format!(
+                "{} can reach the volume, but a paused node cannot take ownership.",
+                world.host_name(host)
+            )
         }
         Some((.., host)) if let Some(owner) = cut_off_owner => format!(
-            "Its owner, {}, does not reach it, although {} does.",
+            "Its owner, {}, cannot reach the volume, although {} can.",
             world.host_name(owner),
             world.host_name(host)
         ),
         Some((.., host)) => {
-            format!("{} reaches it now, but its disk, {disk}, is not online yet.", world.host_name(host))
+            format!("{} can reach the volume again, but {disk} is not online yet.", world.host_name(host))
         }
-        None => "No node reaches it.".to_owned(),
+        None => "No node can reach the volume.".to_owned(),
     }
 }
 
@@ -630,7 +645,7 @@ fn differs(one: &Impact, other: &Impact) -> bool {
 }
 
 pub(super) fn own_phases(impact: &Impact) -> String {
-    format!("For {} that is {}", impact.name, phase_times(impact))
+    format!("For {}, this includes {}", impact.name, phase_times(impact))
 }
 
 /// As [`phase_times`], for a sentence that has just given the total.
@@ -646,7 +661,7 @@ pub(super) fn phase_times(impact: &Impact) -> String {
     let is_broken_off = impact.failure_during_save().is_some();
     let part = |(state, time)| match state {
         State::Vm(Reason::SavedToMove) if is_broken_off => {
-            format!("{} for a save or restore that a failure ended", span(time))
+            format!("{} for a save or restore that a failure interrupted", span(time))
         }
         _ => format!("{} {}", span(time), spent(state)),
     };
@@ -678,12 +693,12 @@ const fn spent_on(reason: Reason) -> &'static str {
     match reason {
         Reason::Copying => "to copy the memory",
         Reason::LastCopy => "for the last step of the live migration",
-        Reason::Paused => "standing still",
+        Reason::Paused => "paused",
         Reason::SavedToMove => "to be saved, moved and restored",
         Reason::StoppedToMove => "to be stopped and moved",
         Reason::NodeStopped => "because the host or cluster was stopped",
         Reason::Unnoticed => "to detect and confirm the failure",
-        Reason::Hung => "while the guest did not answer",
+        Reason::Hung => "while the guest was not responding",
         Reason::NodeLost => "waiting for the lost node",
         Reason::Isolated => "waiting for the isolated host",
         Reason::NotPlaced => "while the newly started cluster waited for its other nodes",
@@ -709,9 +724,9 @@ const fn spent_by_service(cause: OutageCause) -> &'static str {
     match cause {
         OutageCause::Paused => "while the VM was paused",
         OutageCause::AwaitsNode => "waiting for its node",
-        OutageCause::Hung => "while the guest did not answer",
+        OutageCause::Hung => "while the guest was not responding",
         OutageCause::Detection => "to detect and confirm the failure",
-        OutageCause::MachineOff => "while no computer that can run it was up",
+        OutageCause::MachineOff => "while no computer was available to run the service",
         OutageCause::Reboot => "waiting for Windows",
         OutageCause::Stopping => "to stop the service",
         OutageCause::Starting => "to start the service",

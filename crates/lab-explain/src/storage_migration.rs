@@ -23,7 +23,7 @@ impl Summary {
         let (mark, detail) = match transfer {
             Some(it) if it.cut => (
                 Mark::Warn,
-                "No data gets through, so the copy waits. If it fails, the VM keeps its old files.",
+                "No data is getting through, so the copy has stalled. If the copy fails, the VM keeps its old files.",
             ),
             _ if world.running_on(vm).is_empty() => {
                 (Mark::Moving, "The old files stay until the copy is complete.")
@@ -37,7 +37,7 @@ impl Summary {
         bar.begin(start.time, "copy the files", mark);
         let end = transfer.filter(|it| !it.cut).and_then(|it| it.wake).map_or(End::Unknown, End::At);
         let headline = format!("The files of {} are being copied to {}.", world.vms[vm].name, plan.path);
-        let others = (moving > 1).then(|| format!("In all, the files of {moving} VMs are being moved."));
+        let others = (moving > 1).then(|| format!("The files of {moving} VMs are being moved in total."));
         let summary = Self {
             segments: bar.running(end, Vec::new()),
             event: Some(start.id),

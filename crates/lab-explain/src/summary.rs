@@ -88,7 +88,7 @@ impl Story {
             (None, None) => (words.headline, downtime_sentence(impact, lead.is_mixed)),
             (None, Some(State::Service(cause))) => (
                 format!("{}.", down_clause(&impact.name, impact.last_percent())),
-                format!("Clients get no answer from {} because {}.", impact.name, cause_clause(cause)),
+                format!("Clients cannot use {} because {}.", impact.name, cause_clause(cause)),
             ),
             (None, Some(State::Vm(_))) => (words.headline, words.detail),
         };
@@ -153,7 +153,7 @@ fn downtime_sentence(impact: &Impact, is_mixed: bool) -> String {
     } else if impact.is_only(Reason::SavedToMove) {
         "A quick migration saves the memory of a VM to disk, and then restores it.".to_owned()
     } else {
-        format!("That is {}.{}", sentences::phase_times(impact), sentences::requested_stop(impact))
+        format!("This includes {}.{}", sentences::phase_times(impact), sentences::requested_stop(impact))
     }
 }
 
@@ -164,7 +164,7 @@ fn wait_words(session: &Session, impact: &Impact, state: String, wait: Wait) -> 
     let votes = votes(&world).filter(|it| it.total().0 > 1 && it.standing == Standing::Quorate);
     let has = votes.map(|it| format!("has {}, and ", it.fraction())).unwrap_or_default();
     let headline = match impact.state {
-        Some(State::Vm(Reason::NodeLost)) => format!("{state} The cluster waits for {host}."),
+        Some(State::Vm(Reason::NodeLost)) => format!("{state} The cluster is waiting for {host}."),
         _ => state,
     };
     (headline, format!("The cluster {has}gives {host} up to {period} to come back."))
@@ -181,13 +181,13 @@ fn triggers(session: &Session, worst: &Impact, all: &[Impact]) -> String {
         named.extend(hosts);
     }
     if worst.state == Some(State::Vm(Reason::QuorumLost)) {
-        sentences.extend(also_off(&worst.about(session.world()), &named));
+        sentences.extend(other_offline_nodes_sentence(&worst.about(session.world()), &named));
     }
     sentences.join(" ")
 }
 
 /// A node without VMs begins no outage, but its vote is missing too.
-fn also_off(world: &World, named: &[HostId]) -> Option<String> {
+fn other_offline_nodes_sentence(world: &World, named: &[HostId]) -> Option<String> {
     let off = world.node_hosts().filter(|host| world.hosts[*host].power == Power::Off);
     let (told, others): (Vec<_>, Vec<_>) = off.partition(|host| named.contains(host));
     let subject = Subject::named(others.iter().map(|host| &world.hosts[*host].name).collect(), "other nodes");

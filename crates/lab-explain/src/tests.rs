@@ -65,7 +65,7 @@ fn bars(session: &mut Session, waits: &[u64]) -> String {
 }
 
 #[test]
-fn a_failover_keeps_every_promise_of_its_bar() {
+fn a_failover_follows_the_phases_that_its_bar_announces() {
     let mut session = two_nodes();
     give(&mut session, Command::CutPower(vec![HV1]));
     expect_test::expect![[r#"
@@ -112,7 +112,7 @@ fn the_wait_names_the_cause_the_votes_and_the_node() {
 }
 
 #[test]
-fn no_restart_is_promised_without_quorum() {
+fn no_restart_is_announced_without_quorum() {
     let mut session = two_nodes();
     give(
         &mut session,
@@ -161,7 +161,7 @@ fn a_quick_migration_saves_and_restores() {
 }
 
 #[test]
-fn a_live_migration_is_told_apart_from_a_quick_one_beside_it() {
+fn simultaneous_live_and_quick_migrations_are_reported_separately() {
     let mut session = two_nodes();
     move_sql1(&mut session, MoveKind::Quick);
     let group = session.world().vms[VmId(1)].group.expect("WEB1 is clustered");
@@ -187,7 +187,7 @@ fn redirected_io_begins_with_a_pause_and_ends_after_the_repair() {
 }
 
 #[test]
-fn a_node_that_was_voted_out_is_not_said_to_lack_its_path() {
+fn a_removed_node_is_not_reported_as_having_lost_its_storage_path() {
     let mut session = two_nodes();
     for network in session.world().cluster_networks().collect::<Vec<_>>() {
         give(&mut session, Command::CutNetwork { network, between: None });
@@ -203,7 +203,7 @@ fn a_node_that_was_voted_out_is_not_said_to_lack_its_path() {
 }
 
 #[test]
-fn io_is_never_called_normal_between_the_pause_and_the_detour() {
+fn io_is_not_reported_as_normal_between_pause_and_redirection() {
     let mut session = two_nodes();
     let nic = adapter(&session, "iSCSI");
     give(&mut session, Command::SetNicEnabled { nic, enabled: false });
@@ -216,7 +216,7 @@ fn io_is_never_called_normal_between_the_pause_and_the_detour() {
 }
 
 #[test]
-fn a_ledger_that_is_read_in_pieces_gives_the_same_story() {
+fn reading_the_log_in_slices_gives_the_same_story() {
     let mut session = two_nodes();
     give(&mut session, Command::CutPower(vec![HV1]));
     let whole = after(&mut session, 600);
@@ -226,25 +226,28 @@ fn a_ledger_that_is_read_in_pieces_gives_the_same_story() {
 }
 
 /// The objects of the first event that a command logs.
-fn lit_by(mut session: Session, command: Command) -> Vec<ObjectRef> {
+fn highlighted_by(mut session: Session, command: Command) -> Vec<ObjectRef> {
     let before = session.log().len();
     give(&mut session, command);
     objects_of(session.world(), &session.log().get(before).expect("the command is logged").event)
 }
 
 #[test]
-fn a_step_lights_the_cable_or_the_witness_that_was_lost() {
+fn a_step_highlights_the_lost_cable_or_witness() {
     let nic = adapter(&two_nodes(), "Heartbeat");
-    assert_eq!(lit_by(two_nodes(), Command::SetNicEnabled { nic, enabled: false }), [ObjectRef::Cable(nic)]);
+    assert_eq!(
+        highlighted_by(two_nodes(), Command::SetNicEnabled { nic, enabled: false }),
+        [ObjectRef::Cable(nic)]
+    );
     let lose = Command::Inject(Fault { name: "WitnessLost", target: FaultTarget::Witness(ClusterId::FIRST) });
-    assert!(matches!(lit_by(two_nodes(), lose.clone())[..], [ObjectRef::Lun(_)]));
+    assert!(matches!(highlighted_by(two_nodes(), lose.clone())[..], [ObjectRef::Lun(_)]));
     let cloud =
         lab(Preset::Cluster { nodes: 2, witness: WitnessKind::Cloud, version: WindowsVersion::Ws2022 });
-    assert_eq!(lit_by(cloud, lose), [ObjectRef::Witness(ClusterId::FIRST)]);
+    assert_eq!(highlighted_by(cloud, lose), [ObjectRef::Witness(ClusterId::FIRST)]);
 }
 
 #[test]
-fn every_step_of_a_failover_lights_something() {
+fn every_step_of_a_failover_highlights_a_component() {
     let mut session = two_nodes();
     give(&mut session, Command::CutPower(vec![HV1]));
     let event = after(&mut session, 600).event.expect("there was an outage");
@@ -272,7 +275,7 @@ fn a_volume_that_stays_failed_after_the_repair_is_part_of_the_answer() {
 }
 
 #[test]
-fn two_outages_are_not_told_as_one() {
+fn two_outages_are_reported_separately() {
     let mut session = two_nodes();
     move_sql1(&mut session, MoveKind::Live);
     assert_eq!(after(&mut session, 60).headline, "SQL1 is running on HV2 after 324 ms of downtime.");

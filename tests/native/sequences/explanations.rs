@@ -21,6 +21,8 @@ use lab_world::preset::{GuestStorage, Preset, WitnessKind};
 use lab_world::service::OutageCause;
 
 const RUNS_IN_CI: u64 = 100;
+/// In these runs a failure costs the cluster its quorum, but does not lengthen the outage.
+const QUORUM_ONLY: [u64; 3] = [906, 929, 1_138];
 /// An outage has gone away if this much of it is missing, or half of a shorter one.
 const NOTICEABLE: SimDuration = SimDuration::from_secs(15);
 
@@ -66,6 +68,15 @@ fn an_outage_goes_away_without_its_cause_and_stays_without_any_other_failure() {
     );
 }
 
+#[test]
+fn a_failure_that_only_costs_the_quorum_is_not_blamed_for_downtime() {
+    for seed in QUORUM_ONLY {
+        let run = Case::draw(seed).expect("the run has an outage");
+        let answer = why(&run.session, run.outage.phases[0].event).expect("the event is in the log");
+        assert_ne!(run.judge(&answer), Verdict::Wrong, "seed {seed}");
+    }
+}
+
 /// Applies a remedy as a user would, and looks at the lab after the time that the answer has promised.
 fn assert_remedy_works(seed: u64, session: &Session, answer: &Answer) {
     let Some(remedy) = &answer.remedy else { return };
@@ -90,7 +101,7 @@ fn assert_is_sound(seed: u64, session: &Session, answer: &Answer, words: &Words)
     assert!(!is_circular, "seed {seed}: {words:?}");
     assert_remedy_works(seed, session, answer);
     assert!(
-        words.remedy.as_ref().is_none_or(|it| !it.contains("a further command")),
+        words.remedy.as_ref().is_none_or(|it| !it.contains("one more command")),
         "seed {seed}: {:?}",
         answer.remedy
     );

@@ -16,10 +16,10 @@ pub(super) fn describe<'a>(past: &Lookback<'a>, cause: Option<&Record<Event>>) -
     let plain = lab_view::describe::describe(world, event);
     match (event, cause.map(|cause| &cause.event)) {
         (Event::VmStarting { vm, restored: false, .. }, _) if past.starts_after_a_failure(*vm) => plain
-            .rule("S1-25", "Only a planned migration keeps a VM running. After a failure it starts cold."),
+            .rule("S1-25", "Only a planned migration keeps a VM running. After a failure, the VM has to boot again."),
         (Event::VmStarted { vm, restored: false, .. }, _) => plain
             .detail("boot", &past.boot_time(*vm))
-            .text("{vm} runs on {who}; its guest needs {boot} to boot."),
+            .text("{vm} is running on {who}, and its guest needs {boot} to boot."),
         (Event::VmCritical { host, critical: true, .. }, Some(Event::ServiceStopped { host: its, .. }))
             if its == host =>
         {
@@ -44,10 +44,10 @@ pub(super) fn describe<'a>(past: &Lookback<'a>, cause: Option<&Record<Event>>) -
         // The startup type may have been changed since.
         (Event::HostStarted(host), _) if past.starts_service_at_once(*host) => plain,
         (Event::HostStarted(host), _) if world.is_service_disabled(*host) => plain.text(
-            "Windows runs on {who}, but cannot start the cluster service: its startup type is Disabled.",
+            "Windows is running on {who}, but cannot start the cluster service because its startup type is Disabled.",
         ),
         (Event::HostStarted(host), _) if world.starts_manually(*host) => plain.text(
-            "Windows runs on {who}, but does not start the cluster service: its startup type is Manual.",
+            "Windows is running on {who}, but does not start the cluster service because its startup type is Manual.",
         ),
         _ => plain,
     }

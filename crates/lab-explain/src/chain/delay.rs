@@ -27,7 +27,7 @@ pub(super) fn delay_sentence(past: &Lookback<'_>, cause: &Record<Event>) -> Opti
         let long = if gap.as_millis() == 0 {
             String::new()
         } else {
-            format!("The cluster waited {} for the node to come back, the resiliency period. ", span(gap))
+            format!("The cluster waited {} (the resiliency period) for the node to return. ", span(gap))
         };
         return Some(format!("{long}No other node could take over."));
     }
@@ -40,11 +40,7 @@ pub(super) fn delay_sentence(past: &Lookback<'_>, cause: &Record<Event>) -> Opti
     Some(match (&past.record.event, event, &cause.event, after) {
         (Event::RouteDown { silent, host, peer, .. }, ..) if *silent > gap => {
             let (host, peer) = (past.world.host_name(*host), past.world.host_name(*peer));
-            let before = span(silent.saturating_sub(gap));
-            format!(
-                "{long} later: {host} last heard from {peer} {before} before that, and waits for {} of silence.",
-                span(*silent)
-            )
+            format!("{host} waited {} for a heartbeat from {peer}.", span(*silent))
         }
         (
             _,
@@ -61,14 +57,14 @@ pub(super) fn delay_sentence(past: &Lookback<'_>, cause: &Record<Event>) -> Opti
             // The holder removes the challenger without waiting for the end of the challenge.
             let challenged = gap >= CHALLENGE && challenged.is_some_and(|record| record.time >= cause.time);
             let witness = format!(
-                " Then a node challenged for the witness, and the holder had {} to defend it.",
+                " A node then tried to take over the witness, and its owner had {} to defend it.",
                 span(CHALLENGE)
             );
             let witness = if challenged { witness.as_str() } else { "" };
             // The wait may have begun with the loss of an earlier route.
             let quiet = span(REGROUP_QUIET.min(gap));
             format!(
-                "{long} later: the remaining nodes agreed on the new membership. {quiet} of that is a wait, so that the other side notices the loss as well.{witness}"
+                "The remaining nodes took {long} to agree on the new membership. This includes a wait of {quiet}, so that the other side also notices the loss.{witness}"
             )
         }
         (
@@ -77,7 +73,7 @@ pub(super) fn delay_sentence(past: &Lookback<'_>, cause: &Record<Event>) -> Opti
             _,
             Some(ClusterEvent::WitnessChallenged),
         ) => {
-            format!("{long} later: the holder of the witness has that long to defend it.")
+            format!("The owner of the witness had {long} to defend it.")
         }
         (
             _,
@@ -90,7 +86,7 @@ pub(super) fn delay_sentence(past: &Lookback<'_>, cause: &Record<Event>) -> Opti
             Some(ClusterEvent::NodeIsolated(_)),
         ) => {
             format!(
-                "{long} later: the cluster waited that long for the node to come back, the resiliency period."
+                "The cluster waited {long} (the resiliency period) for the node to return."
             )
         }
         (_, Some(ClusterEvent::GroupState { group, state: GroupState::OnlinePending }), ..)
@@ -98,16 +94,16 @@ pub(super) fn delay_sentence(past: &Lookback<'_>, cause: &Record<Event>) -> Opti
                 matches!(cluster_event_of(&it.event), Some(ClusterEvent::AwaitsNode { group: its, .. }) if its == group)
             }) =>
         {
-            format!("{long} later: when a cluster starts, a role waits for its own node, up to ClusterGroupWaitDelay.")
+            format!("The role waited {long} for its owner node. After a cluster starts, ClusterGroupWaitDelay limits this wait.")
         }
         (Event::VmStarted { restored: false, .. }, _, Event::VmStarting { .. }, _) => {
-            format!("{long} later: Hyper-V read its settings and started its process.")
+            format!("Hyper-V took {long} to read the VM's settings and start its worker process.")
         }
         (Event::ServiceStarted(_), _, Event::ServiceStopped { .. }, _) => {
-            format!("{long} later: Windows waits that long before it restarts the service.")
+            format!("Windows waited {long} before restarting the service.")
         }
         (Event::VmStopped { .. }, _, Event::ServiceStopped { .. }, _) => {
-            format!("{long} later: the node kept it for the resiliency period.")
+            format!("The node kept the VM for {long} (the resiliency period).")
         }
         _ => return None,
     })

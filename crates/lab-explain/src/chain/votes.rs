@@ -90,7 +90,7 @@ impl<'a> Lookback<'a> {
         is_tie.then(|| {
             let node = node_names(self.world, without);
             let (why, back) = self.missing_witness_words(database);
-            format!("{node} is in the cluster but has no vote. With one vote per node the total would be even, and {why}. So the cluster took one vote away. {back} would bring it back.")
+            format!("{node} is in the cluster but has no vote. With one vote per node the total would be even, and {why}. The cluster therefore removed one vote. {back} would restore that vote.")
         })
     }
 

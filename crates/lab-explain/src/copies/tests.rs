@@ -62,8 +62,8 @@ fn e6_a_pulled_drive_is_missed_and_then_rebuilt() {
     assert_eq!(Summary::of_copies(&lab, lab.origin()), None);
     give(&mut lab, Command::Inject(Fault { name: "DriveLost", target: FaultTarget::Drive(DriveId(0)) }), 60);
     expect![[r#"
-        Volume1 is online, but lacks its copies on the drive WP0001 of N1.
-        The pool waits 15 minutes for a missing drive, and then retires it. No node can be drained meanwhile.
+        Volume1 is online, but its copies on the drive WP0001 of N1 are unavailable.
+        The pool waits 15 minutes for a missing drive, and then retires it. No node can be drained until the volume is healthy.
         ["wait for the drive"]
         The cause of the event: the drive WP0001 was pulled.
         The drive WP0001 of N1 stopped answering.
@@ -73,7 +73,7 @@ fn e6_a_pulled_drive_is_missed_and_then_rebuilt() {
     lab.advance_by(SimDuration::from_secs(860));
     expect![[r#"
         Volume1 is online, and is being repaired.
-        The pool rebuilds the copies from the drive WP0001 of N1 on other drives: 384 GB for this volume. No node can be drained meanwhile.
+        The pool rebuilds the copies from the drive WP0001 of N1 on other drives. For this volume, it copies 384 GB. No node can be drained until the volume is healthy.
         ["copies missing", "repair"]
     "#]].assert_eq(&told(&lab));
 }
@@ -105,7 +105,7 @@ fn j3_a_suspended_repair_names_the_node_that_it_waits_for() {
 }
 
 #[test]
-fn a_new_drive_is_empty_and_not_out_of_date_until_it_has_its_copies() {
+fn a_new_drive_is_reported_as_empty_not_stale() {
     let fault = Fault { name: "DriveFailed", target: FaultTarget::Drive(DriveId(1)) };
     let mut lab = lab(3);
     give(&mut lab, Command::Inject(fault), 5);
@@ -118,11 +118,11 @@ fn a_new_drive_is_empty_and_not_out_of_date_until_it_has_its_copies() {
 }
 
 #[test]
-fn j4_a_resync_ends_when_its_story_says() {
+fn j4_a_resync_ends_at_the_announced_time() {
     let mut lab = resyncing();
     expect![[r#"
         Volume1 is online, and is being repaired.
-        The copies on N2 are out of date, so the repair writes 176 GB in all. No node can be drained meanwhile.
+        The copies on N2 are out of date, so the repair writes 176 GB in all. No node can be drained until the volume is healthy.
         ["copies missing", "repair"]
     "#]]
     .assert_eq(&told(&lab));
@@ -147,10 +147,10 @@ fn e11_a_vm_is_down_because_the_pool_lost_its_quorum() {
     give(&mut lab, Command::CutPower(vec![HostId(1)]), 300);
     give(&mut lab, Command::CutPower(vec![HostId(2)]), 600);
     expect![[r#"
-        SQL1 and WEB1 are down because their storage does not answer.
-        Volume1 is offline: the pool has lost its quorum, with 2 of 6 drive votes and 3 needed.
+        SQL1 and WEB1 are down because their storage is not responding.
+        Volume1 is offline because the pool has lost quorum (it has 2 of 6 drive votes, and needs 3).
         ["no storage"]
-        Two things together caused it: the power of N2 was cut and the power of N3 was cut.
+        Two things together caused it: N2 lost power and N3 lost power.
         4 drives of N2 stopped answering.
         4 drives of N3 stopped answering.
         The pool lost its quorum: it has 2 of 6 drive votes, and needs 3.
@@ -164,10 +164,10 @@ fn t2_a_vm_is_down_because_only_stale_copies_are_left() {
     let mut lab = resyncing();
     give(&mut lab, Command::CutPower(vec![HostId(0)]), 600);
     expect![[r#"
-        SQL1 and WEB1 are down because their storage does not answer.
-        The power of N1 was cut. Volume1 is offline: the copies on N2 are out of date, and those on N1 are missing.
+        SQL1 and WEB1 are down because their storage is not responding.
+        N1 lost power. Volume1 is offline because the copies on N2 are out of date, and those on N1 are missing.
         ["notice", "count votes", "wait for N1", "no storage"]
-        Two things together caused it: an administrator put the drives of N2 into maintenance mode and the power of N1 was cut.
+        Two things together caused it: an administrator put the drives of N2 into maintenance mode and N1 lost power.
         The drives of N2 went into maintenance mode, and miss all writes.
         4 drives of N2 came back into service.
         The drives of N2 left maintenance mode.
@@ -202,7 +202,7 @@ fn r11_during_a_repair_the_other_host_and_its_drives_are_weak_points() {
 }
 
 #[test]
-fn there_is_no_array_to_see_or_to_lose() {
+fn storage_spaces_direct_shows_no_array_and_offers_no_array_fault() {
     let lab = lab(3);
     assert!(
         lab_view::storage::arrays(lab.world()).is_empty() && lab_view::san::arrays(lab.world()).is_empty()

@@ -15,7 +15,7 @@ const LONG: SimDuration = SimDuration::from_secs(60);
 pub(crate) struct Stall {
     csv: CsvId,
     pub(super) from: SimTime,
-    /// Its end, or the present.
+    /// The end, or the present if there is none yet.
     pub(super) until: SimTime,
 }
 

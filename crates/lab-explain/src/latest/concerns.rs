@@ -55,7 +55,7 @@ fn lost_witness(world: &World) -> Option<String> {
 
 fn hung_agent(world: &World) -> Option<String> {
     let agent = world.cloud.as_ref()?.agents.iter().find(|it| it.is_hung)?;
-    Some(format!("The agent on {} hangs.", world.host_name(agent.host)))
+    Some(format!("The agent on {} is not responding.", world.host_name(agent.host)))
 }
 
 /// The worst first.
@@ -138,7 +138,7 @@ fn forced(world: &World) -> impl Iterator<Item = String> {
         info.nodes.values().filter_map(|host| world.hosts[*host].service()).find(|it| it.is_forced())?;
         let votes = cluster::votes(&world.about(Some(id)))?;
         (votes.standing == cluster::Standing::Forced && !votes.has_majority())
-            .then(|| format!("{} runs without a majority, because its start was forced.", info.name))
+            .then(|| format!("{} is running without a majority, because quorum was forced.", info.name))
     })
 }
 

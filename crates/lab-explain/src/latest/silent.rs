@@ -11,13 +11,13 @@ pub(super) fn sentence(world: &World, command: &Command) -> Option<String> {
     match command {
         Command::Rescan(host) => Some(format!("{} found no new disks.", world.host_name(*host))),
         Command::InstallGuest { vm, .. } => {
-            Some(format!("You started to install a system in {}.", world.vms.get(*vm)?.name))
+            Some(format!("You started installing an operating system in {}.", world.vms.get(*vm)?.name))
         }
         Command::Spaces(order) if matches!(**order, SpacesOrder::Optimize) => {
             Some("You asked the pool to rebalance its drives.".to_owned())
         }
         Command::Spaces(order) if matches!(**order, SpacesOrder::UpdatePool) => {
-            Some("You raised the version of the pool.".to_owned())
+            Some("You upgraded the storage pool.".to_owned())
         }
         _ => of_order(world, order_in(command)?),
     }

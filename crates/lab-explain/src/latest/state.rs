@@ -51,7 +51,7 @@ pub(super) fn present_state(session: &Session) -> Summary {
         (false, 0) => Mark::Off,
         (false, _) => Mark::Ok,
     };
-    let detail = trouble.unwrap_or("After your next command, you read here what users notice, and why.");
+    let detail = trouble.unwrap_or("The result of each command appears here.");
     Summary { event, ..Summary::new(mark, headline, detail) }
 }
 
@@ -95,7 +95,7 @@ pub(super) fn cluster_state(session: &Session, command: &Command) -> Vec<String>
         && cluster::unheard_nodes(world).is_none()
         && events_since_command(session).any(is_still_down)
     {
-        sentences.push("Heartbeats use every cluster network, and one is enough.".to_owned());
+        sentences.push("Heartbeats use every cluster network, so one working network is enough.".to_owned());
     }
     let votes = view.votes();
     if votes.held() < votes.total() || up < nodes || view.witness.is_some() && !votes.has_witness {
@@ -113,7 +113,7 @@ pub(super) fn standstill_sentence(session: &Session, world: &World) -> Option<St
     let name = &view.name;
     Some(match standstill {
         Standstill::Stopped => format!("{name} is stopped."),
-        Standstill::Silent => format!("No node of {name} answers."),
+        Standstill::Silent => format!("No node of {name} is responding."),
         Standstill::NoQuorum => format!("{name} has no quorum: {}.", view.votes().brief()),
         Standstill::NotFormed => {
             outdated(session, world).unwrap_or_else(|| format!("{name} has not formed yet."))

@@ -38,12 +38,14 @@ fn updating(session: &Session, cluster: ClusterId) -> Option<(Summary, bool)> {
         let turn = run.nodes.iter().take_while(|it| it.0 != host).count() + 1;
         let (name, count) = (world.host_name(host), run.nodes.len());
         if world.hosts[host].power == Power::Off && !world.hosts[host].restarting {
-            let headline = format!("The updating run is at {name}, node {turn} of {count}, which is off.");
+            let headline =
+                format!("The updating run has reached {name} (node {turn} of {count}), which is off.");
             return Some((Summary::new(Mark::Warn, headline, ""), is_own));
         }
         if let Some(wait) = cluster::updating_wait(session, cluster) {
-            let headline =
-                format!("The updating run waits for healthy volumes before {name}, node {turn} of {count}.");
+            let headline = format!(
+                "The updating run is waiting for healthy volumes before it updates {name} (node {turn} of {count})."
+            );
             return Some((Summary { headline, ..Summary::of_text(Mark::Warn, &wait) }, true));
         }
         let headline = format!("Updating {name}, node {turn} of {count}.");

@@ -34,9 +34,9 @@ pub(super) enum What<'a> {
     ForcedStart,
     /// A failure that a command brought about. It is its own cause.
     Fault {
-        /// Its words say until when it lasted, or that it still does.
+        /// The text says until when it lasted, or that it still does.
         has_length: bool,
-        /// It struck a network or an array that the thing only uses.
+        /// The fault hit a network or an array that the subject only uses.
         is_shared: bool,
     },
     Period {
@@ -139,7 +139,7 @@ impl<'a> Entry<'a> {
         }
         let is_said = matches!(self.what, What::Fault { .. } | What::ForcedStart)
             || matches!(self.what, What::Event { .. })
-                && self.causes.iter().all(|it| it.is_told_by(session, self.record.id));
+                && self.causes.iter().all(|it| it.is_described_by(session, self.record.id));
         let start = self.outages().map_or(self.time, |it| it.worst().from());
         if is_said { String::new() } else { cause_sentence(session, &self.causes, start, Caused::It) }
     }
@@ -168,7 +168,7 @@ impl<'a> Entry<'a> {
         let end = end_of(session, first)
             .filter(|_| self.causes.iter().all(|it| it.part == Part::Direct))
             .filter(|end| *end < second.time.min(self.time) && has_several(session, &[*first, *second]))?;
-        Some(format!("The first had ended at {}, but its effects remained.", clock(end)))
+        Some(format!("The first cause ended at {}, but its effects remained.", clock(end)))
     }
 
     pub(super) fn line(&self, session: &Session, previous: Option<&Self>, in_full: bool) -> Line {
@@ -179,7 +179,7 @@ impl<'a> Entry<'a> {
             }
             What::Event { repeats } if let Some(last) = repeats.last() => {
                 format!(
-                    "{} This happened {} times, last at {}.",
+                    "{} This happened {} times, most recently at {}.",
                     self.words,
                     repeats.len() + 1,
                     clock(last.time)

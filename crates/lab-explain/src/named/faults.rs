@@ -71,7 +71,7 @@ pub(super) fn lasts(session: &Session, failure: &Record<Event>) -> bool {
         && next_change(session, failure).is_none()
 }
 
-/// Its repair, or the same failure again. A hang may have ended without an event of its own.
+/// The repair of a fault, or the same fault again. A hang may have ended without an event of its own.
 fn next_change<'a>(session: &'a Session, failure: &Record<Event>) -> Option<&'a Record<Event>> {
     session
         .log()

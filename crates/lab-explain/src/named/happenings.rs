@@ -83,12 +83,12 @@ fn is_shared(object: &ObjectRef) -> bool {
 
 fn fault_entry<'a>(session: &Session, record: &'a Record<Event>, is_shared: bool) -> Entry<'a> {
     let end = repair_of(session, record).map(|it| format!(" This lasted until {}.", clock(it.time)));
-    let length = end.or_else(|| lasts(session, record).then(|| " This is still so.".to_owned()));
+    let length = end.or_else(|| lasts(session, record).then(|| " This has not changed since.".to_owned()));
     let what = What::Fault { has_length: length.is_some(), is_shared };
     Entry::new(record, what, sentence(session.world(), &record.event) + &length.unwrap_or_default())
 }
 
-/// Its parts, the networks and arrays that a host shares with others, and the cables that lead to a volume.
+/// The components of an object: its own parts, the networks and arrays that a host shares with others, and the cables that lead to a volume.
 fn needs_of(world: &World, thing: &Thing<'_>) -> Vec<ObjectRef> {
     let mut needs = parts_of(world, thing);
     // A VM may have been on another host at the time.

@@ -45,14 +45,14 @@ impl<'a> News<'a> {
         let newest = entries.own_outages().max_by_key(|it| (it.until(), it.lost()));
         let outage = newest.filter(|it| is_stale || is_about_users && news.is_aside(session, it));
         let told = outage.or(news.outage.as_ref()).filter(|_| is_about_users);
-        let outage = told.and_then(|it| graver_than_update(session, entries, it)).or(outage);
+        let outage = told.and_then(|it| worse_than_update(session, entries, it)).or(outage);
         if let Some(outage) = outage {
             return Some(Self {
                 outage: Some(outage.clone()),
                 ..Self::new(session, session.event(outage.phases[0].event)?)
             });
         }
-        Some(entries.gravest().filter(|_| is_stale).map_or(news, |it| Self::new(session, it.record)))
+        Some(entries.most_severe().filter(|_| is_stale).map_or(news, |it| Self::new(session, it.record)))
     }
 
     fn new(session: &Session, record: &'a Record<Event>) -> Self {
@@ -80,7 +80,7 @@ impl<'a> News<'a> {
 }
 
 /// An updating run may stop a service briefly at each node's turn. That must not hide a longer outage before it.
-fn graver_than_update<'e>(session: &Session, entries: &'e Entries<'_>, told: &Impact) -> Option<&'e Impact> {
+fn worse_than_update<'e>(session: &Session, entries: &'e Entries<'_>, told: &Impact) -> Option<&'e Impact> {
     let longest = entries.own_outages().max_by_key(|it| it.lost())?;
     let is_by_update = || {
         let command = trace_root(session, told.phases[0].event).and_then(|it| it.command);

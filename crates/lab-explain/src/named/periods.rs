@@ -22,7 +22,7 @@ enum Condition {
     CutOff(HostId, NetworkId),
     Failed(CsvId),
     InMaintenance(CsvId),
-    /// It has no coordinator.
+    /// The volume has no coordinator.
     Stalled(CsvId),
     Degraded(CsvId),
 }
@@ -89,10 +89,10 @@ impl<'a> Period<'a> {
             Condition::InMaintenance(csv) => (world.csvs[csv].folder.clone(), "in maintenance"),
             Condition::Stalled(csv) => (world.csvs[csv].folder.clone(), "unable to serve I/O"),
             Condition::Degraded(csv) => {
-                let rest = self.end.map_or("still lacks some".to_owned(), |it| {
-                    format!("had all again at {}", clock(it.time))
+                let rest = self.end.map_or("some are still missing".to_owned(), |it| {
+                    format!("had all of them again at {}", clock(it.time))
                 });
-                return format!("{} began to lack copies, and {rest}.", world.csvs[csv].folder);
+                return format!("{} lost some of its copies, and {rest}.", world.csvs[csv].folder);
             }
         };
         match self.end {

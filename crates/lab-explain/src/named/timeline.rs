@@ -51,7 +51,7 @@ impl<'a> Entries<'a> {
         let outages =
             outages.filter(|it| it.are_own || first.is_some_and(|first| first <= it.worst().until()));
         let mut outages = Vec::from_iter(outages.filter_map(|it| Entry::of_outages(session, it)));
-        let left_out = keep_gravest(&mut outages) + keep_gravest(&mut all);
+        let left_out = keep_most_severe(&mut outages) + keep_most_severe(&mut all);
         all.splice(..0, outages);
         let mut trials = Trials::for_several(session, BUDGETS);
         for entry in &mut all {
@@ -66,9 +66,9 @@ impl<'a> Entries<'a> {
             let later = prolonging_lack_of_copies(session, &mut trials, entry);
             entry.causes.extend(later.unwrap_or_default());
         }
-        drop_symptoms_that_are_told(&mut all);
+        drop_described_symptoms(&mut all);
         drop_unrelated_outages(session, &mut all);
-        drop_faults_that_are_told(&mut all);
+        drop_described_faults(&mut all);
         all.sort_by_key(|it| (it.time, it.record.id, it.outages().is_some()));
         Self { all: join_alike(session, all), left_out }
     }
@@ -83,14 +83,14 @@ impl<'a> Entries<'a> {
     }
 
     /// A VM that moves to a node is no news of that node.
-    pub(super) fn gravest(&self) -> Option<&Entry<'a>> {
+    pub(super) fn most_severe(&self) -> Option<&Entry<'a>> {
         self.all
             .iter()
             .filter(|it| it.outages().is_none_or(|it| !it.are_blackouts))
             .max_by_key(|it| it.gravity())
     }
 
-    pub(super) fn tell_more_than(&self, news: &News<'_>) -> bool {
+    pub(super) fn adds_detail_to(&self, news: &News<'_>) -> bool {
         self.all.iter().any(|it| {
             let is_plain = it
                 .outages()
@@ -192,7 +192,7 @@ fn prolonging_lack_of_copies(
 }
 
 /// Returns how many it has dropped.
-fn keep_gravest(entries: &mut Vec<Entry<'_>>) -> usize {
+fn keep_most_severe(entries: &mut Vec<Entry<'_>>) -> usize {
     entries.sort_by_key(|it| Reverse(it.gravity()));
     entries.split_off(MAX_ENTRIES.min(entries.len())).len()
 }
@@ -204,9 +204,9 @@ fn left_out_sentence(count: usize, thing: &Thing<'_>, impacts: &[Impact]) -> Str
         _ => "nothing".to_owned(),
     };
     let advice =
-        if thing.cluster.is_some() { "ask about a single node or VM" } else { "Get-LabEvent has them all" };
+        if thing.cluster.is_some() { "ask about a single node or VM" } else { "Get-LabEvent lists them all" };
     format!(
-        "This list leaves out {}; {advice}. In the whole lab, {} had downtime. Down now: {}.",
+        "This list omits {} ({advice}). In the whole lab, {} had downtime. Currently down: {}.",
         lab_text::counted(count, "event"),
         names(|it| !it.lost().is_zero()),
         names(|it| it.state.is_some_and(State::is_lost))
@@ -229,14 +229,14 @@ fn drop_unrelated_outages(session: &Session, entries: &mut Vec<Entry<'_>>) {
     });
 }
 
-fn drop_symptoms_that_are_told(entries: &mut Vec<Entry<'_>>) {
+fn drop_described_symptoms(entries: &mut Vec<Entry<'_>>) {
     let others = entries.iter().filter(|it| !matches!(it.what, What::Symptom | What::Outages(_)));
     let told = Vec::from_iter(others.flat_map(|it| it.causes.clone()));
     entries.retain(|it| !matches!(it.what, What::Symptom) || !it.causes.iter().any(|it| told.contains(it)));
 }
 
 /// A fault without a length needs no line if another line of that moment gives it as its cause.
-fn drop_faults_that_are_told(entries: &mut Vec<Entry<'_>>) {
+fn drop_described_faults(entries: &mut Vec<Entry<'_>>) {
     let effects = entries.iter().filter(|it| !matches!(it.what, What::Fault { .. }));
     let told = effects.flat_map(|it| it.causes.iter().filter(|cause| are_at_once(it.time, cause.time)));
     let told = Vec::from_iter(told.cloned());

@@ -156,7 +156,10 @@ impl Lab<'_> {
         self.world.uplink(nic).filter(|member| self.world.frame_of(*member) < self.world.frame_of(nic))?;
         let detail =
             obstacle_sentence(self.world, self.peers(nic).find_map(|peer| self.small_frames(nic, peer))?)?;
-        Some(Finding { headline: format!("{} loses its large frames.", self.adapter(nic)), detail })
+        Some(Finding {
+            headline: format!("Jumbo frames from {} are being dropped.", self.adapter(nic)),
+            detail,
+        })
     }
 
     fn networks_left(self, host: HostId) -> Option<String> {

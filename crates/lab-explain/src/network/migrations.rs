@@ -56,7 +56,7 @@ impl Lab<'_> {
         Some(Finding {
             headline: format!("A live migration slows the storage of {name}."),
             detail: format!(
-                "{name} wants {} and gets {} in all{alone}. The migration of {} takes {} of a port that they share, {}. {}",
+                "{name} needs {} but gets {}{alone}. The migration of {} uses {} of their shared port, {}. {}",
                 rate(wants),
                 rate(gets),
                 world.vms.get(migration.vm)?.name,
@@ -73,10 +73,10 @@ impl Lab<'_> {
             [migration.from, migration.to].map(|host| self.world.smb_limit(host, SmbCategory::LiveMigration));
         match (migration.transport, limits.into_iter().flatten().min()) {
             (Transport::Smb, Some(limit)) => {
-                format!("Its SMB bandwidth limit of {} leaves too little.", rate(limit))
+                format!("The migration's SMB bandwidth limit of {} is too high.", rate(limit))
             }
-            (Transport::Smb, None) => "It has no SMB bandwidth limit.".to_owned(),
-            _ => "It does not use SMB, so no SMB bandwidth limit applies.".to_owned(),
+            (Transport::Smb, None) => "The migration has no SMB bandwidth limit.".to_owned(),
+            _ => "The migration does not use SMB, so no SMB bandwidth limit applies.".to_owned(),
         }
     }
 }

@@ -71,12 +71,12 @@ impl Lab<'_> {
         };
         let switch = &self.world.networks[self.world.nics[failed].network];
         Some(match (switch.down, teams) {
-            (true, 1) => format!("{} is down, but the team carries on.", switch.name),
-            (true, _) => format!("{} is down, but the teams carry on.", switch.name),
+            (true, 1) => format!("{} is down, but the team is still working.", switch.name),
+            (true, _) => format!("{} is down, but the teams are still working.", switch.name),
             (false, _) if self.world.nics[failed].is_disabled => {
-                format!("{} is disabled, but its team carries on.", self.adapter(failed))
+                format!("{} is disabled, but its team is still working.", self.adapter(failed))
             }
-            (false, _) => format!("{} has no link, but its team carries on.", self.adapter(failed)),
+            (false, _) => format!("{} has no link, but its team is still working.", self.adapter(failed)),
         })
     }
 
@@ -89,11 +89,11 @@ impl Lab<'_> {
         let first = world.nics[*left.first()?].network;
         let switch = &world.networks[first].name;
         let outlook = if linked().count() == 1 {
-            format!("No redundancy is left: if {names} or {switch} fails, the team is down.")
+            format!("No redundancy is left. If {names} or {switch} fails, the team goes down.")
         } else if linked().all(|it| world.nics[*it].network == first) {
-            format!("It can lose another member, but not {switch}.")
+            format!("The team can survive the loss of another member, but not of {switch}.")
         } else {
-            "It can lose another member or switch.".to_owned()
+            "The team can survive the loss of another member or switch.".to_owned()
         };
         Some(format!("{} runs on {names}, at {speed}. {outlook}", self.title(team)))
     }

@@ -23,9 +23,9 @@ use lab_world::upkeep::edit::{Edit, HostEdit, Stored, VmEdit};
 
 use crate::{Place, Story, Summary, why};
 
-/// It runs on N1.
+/// The VM runs on N1.
 const SQL1: VmId = VmId(0);
-/// It runs on the last node.
+/// The VM runs on the last node.
 const WEB1: VmId = VmId(1);
 const SWITCH1_DOWN: Fault = Fault { name: "NetworkDown", target: FaultTarget::Network(NetworkId(0)) };
 
@@ -129,40 +129,40 @@ fn e6_a_migration_to_a_port_without_the_vlan_is_explained_also_after_the_repair(
     migrate(&mut lab, SQL1, 60);
     expect![[r#"
         Bad: SQL1 is running, but its users cannot reach it.
-        SQL1 is in VLAN 30, which the switch port of NIC2 on N2 does not carry. Windows shows everything green for SQL1: its adapter is connected, so nothing fails over.
+        SQL1 is in VLAN 30, which the switch port of NIC2 on N2 does not carry. Windows reports no problem for SQL1 because its adapter is connected, so nothing fails over.
         Some("Users cannot reach a VM.")
         Users have not been able to reach SQL1 for 55.2 s.
         Two things together caused it: the switch port of NIC2 on N2 was set to carry only some VLANs (711, 712) and an administrator ordered a move of SQL1.
-        SQL1 is running, but its users cannot reach it. SQL1 is in VLAN 30, which the switch port of NIC2 on N2 does not carry. Windows shows everything green for SQL1: its adapter is connected, so nothing fails over.
-        Remedy: let the switch port of NIC2 of N2 carry all VLANs. In a copy of the lab, SQL1 was back within 15 s of that.
+        SQL1 is running, but its users cannot reach it. SQL1 is in VLAN 30, which the switch port of NIC2 on N2 does not carry. Windows reports no problem for SQL1 because its adapter is connected, so nothing fails over.
+        Remedy: let the switch port of NIC2 of N2 carry all VLANs. In a test on a copy of the lab, SQL1 was back within 15 s.
     "#]].assert_eq(&told(&lab));
     change(&mut lab, "N2/NIC1", AdapterChange::PortVlans(None));
     change(&mut lab, "N2/NIC2", AdapterChange::PortVlans(None));
     assert_eq!(trouble(lab.world()), None);
-    expect!["Two things together caused it: the switch port of NIC2 on N2 was set to carry only some VLANs (711, 712) and an administrator ordered a move of SQL1. The state at that time: SQL1 is in VLAN 30, which the switch port of NIC2 on N2 does not carry. Windows shows everything green for SQL1: its adapter is connected, so nothing fails over."].assert_eq(&cause_about(&lab, "SQL1"));
+    expect!["Two things together caused it: the switch port of NIC2 on N2 was set to carry only some VLANs (711, 712) and an administrator ordered a move of SQL1. At that time, SQL1 is in VLAN 30, which the switch port of NIC2 on N2 does not carry. Windows reports no problem for SQL1 because its adapter is connected, so nothing fails over."].assert_eq(&cause_about(&lab, "SQL1"));
 }
 
 #[test]
 fn e7_a_change_of_the_port_or_a_failover_cuts_a_vm_off() {
     expect![[r#"
         Bad: SQL1 is running, but its users cannot reach it.
-        SQL1 is in VLAN 30, which the switch port of NIC1 on N1 does not carry. The port of NIC2 does, but a team does not choose its member by VLAN. Windows shows everything green for SQL1: its adapter is connected, so nothing fails over.
+        SQL1 is in VLAN 30, which the switch port of NIC1 on N1 does not carry. The port of NIC2 does, but a team does not choose its member by VLAN. Windows reports no problem for SQL1 because its adapter is connected, so nothing fails over.
         Some("Users cannot reach a VM.")
         Users have not been able to reach SQL1 for 30 s.
         The cause: the switch port of NIC1 on N1 was set to carry only some VLANs (711, 712).
-        SQL1 is running, but its users cannot reach it. SQL1 is in VLAN 30, which the switch port of NIC1 on N1 does not carry. The port of NIC2 does, but a team does not choose its member by VLAN. Windows shows everything green for SQL1: its adapter is connected, so nothing fails over.
-        Remedy: let the switch port of NIC1 of N1 carry all VLANs. In a copy of the lab, SQL1 was back within 15 s of that.
+        SQL1 is running, but its users cannot reach it. SQL1 is in VLAN 30, which the switch port of NIC1 on N1 does not carry. The port of NIC2 does, but a team does not choose its member by VLAN. Windows reports no problem for SQL1 because its adapter is connected, so nothing fails over.
+        Remedy: let the switch port of NIC1 of N1 carry all VLANs. In a test on a copy of the lab, SQL1 was back within 15 s.
     "#]].assert_eq(&told(&lacking_vlan(&["N1/NIC1"])));
     let mut lab = lacking_vlan(&["N1/NIC2"]);
     unplug(&mut lab, "N1/NIC1");
     expect![[r#"
         Bad: SQL1 is running, but its users cannot reach it.
-        The adapter NIC1 of N1 was unplugged. SQL1 is in VLAN 30, which the switch port of NIC2 on N1 does not carry. The port of NIC1 does, but it has no link. Windows shows everything green for SQL1: its adapter is connected, so nothing fails over.
+        The adapter NIC1 of N1 was unplugged. SQL1 is in VLAN 30, which the switch port of NIC2 on N1 does not carry. The port of NIC1 does, but it has no link. Windows reports no problem for SQL1 because its adapter is connected, so nothing fails over.
         Some("Users cannot reach a VM.")
         Users have not been able to reach SQL1 for 30 s.
         Two things together caused it: the switch port of NIC2 on N1 was set to carry only some VLANs (711, 712) and the adapter NIC1 of N1 was unplugged.
-        SQL1 is running, but its users cannot reach it. SQL1 is in VLAN 30, which the switch port of NIC2 on N1 does not carry. The port of NIC1 does, but it has no link. Windows shows everything green for SQL1: its adapter is connected, so nothing fails over.
-        Remedy: plug in NIC1 of N1. In a copy of the lab, SQL1 was back within 15 s of that.
+        SQL1 is running, but its users cannot reach it. SQL1 is in VLAN 30, which the switch port of NIC2 on N1 does not carry. The port of NIC1 does, but it has no link. Windows reports no problem for SQL1 because its adapter is connected, so nothing fails over.
+        Remedy: plug in NIC1 of N1. In a test on a copy of the lab, SQL1 was back within 15 s.
     "#]].assert_eq(&told(&lab));
 }
 
@@ -181,7 +181,7 @@ fn e7_a_lost_switch_names_the_vlan_that_the_other_switch_lacks() {
 }
 
 #[test]
-fn the_hidden_start_of_a_lesson_is_not_given_away() {
+fn the_hidden_start_of_a_lesson_is_not_revealed() {
     let mut lab = lacking_vlan(&["N2/NIC1", "N2/NIC2"]).frozen();
     migrate(&mut lab, SQL1, 60);
     let text = told(&lab);
@@ -189,27 +189,27 @@ fn the_hidden_start_of_a_lesson_is_not_given_away() {
 }
 
 #[test]
-fn t6_the_teams_carry_on_without_a_switch_or_a_member() {
+fn t6_teams_survive_the_loss_of_a_switch_or_member() {
     let mut lab = lab(3);
     give(&mut lab, Command::Inject(SWITCH1_DOWN), 60);
     expect![[r#"
-        Warn: Switch1 is down, but the teams carry on.
-        The team Public Virtual Network of N1 runs on NIC2, at 10 Gbps. No redundancy is left: if NIC2 or Switch2 fails, the team is down. 2 more teams are affected.
+        Warn: Switch1 is down, but the teams are still working.
+        The team Public Virtual Network of N1 runs on NIC2, at 10 Gbps. No redundancy is left. If NIC2 or Switch2 fails, the team goes down. 2 more teams are affected.
         Some("A team has lost a member.")
         Users had no downtime.
         The cause of the event: the switch Switch1 went down.
-        Switch1 is down, but the team carries on. The team Public Virtual Network of N3 runs on NIC2, at 10 Gbps. No redundancy is left: if NIC2 or Switch2 fails, the team is down.
+        Switch1 is down, but the team is still working. The team Public Virtual Network of N3 runs on NIC2, at 10 Gbps. No redundancy is left. If NIC2 or Switch2 fails, the team goes down.
     "#]].assert_eq(&told(&lab));
     give(&mut lab, Command::Clear(SWITCH1_DOWN), 60);
     assert!(told(&lab).starts_with("Ok: No VM has stopped.\n\nNone"));
     unplug(&mut lab, "N2/NIC2");
     expect![[r#"
-        Warn: NIC2 of N2 has no link, but its team carries on.
-        The team Public Virtual Network of N2 runs on NIC1, at 10 Gbps. No redundancy is left: if NIC1 or Switch1 fails, the team is down.
+        Warn: NIC2 of N2 has no link, but its team is still working.
+        The team Public Virtual Network of N2 runs on NIC1, at 10 Gbps. No redundancy is left. If NIC1 or Switch1 fails, the team goes down.
         Some("A team has lost a member.")
         Users had no downtime.
         The cause of the event: the adapter NIC2 of N2 was unplugged.
-        NIC2 of N2 has no link, but its team carries on. The team Public Virtual Network of N2 runs on NIC1, at 10 Gbps. No redundancy is left: if NIC1 or Switch1 fails, the team is down.
+        NIC2 of N2 has no link, but its team is still working. The team Public Virtual Network of N2 runs on NIC1, at 10 Gbps. No redundancy is left. If NIC1 or Switch1 fails, the team goes down.
     "#]].assert_eq(&told(&lab));
     let last = newest_in(lab.world(), lab.log(), None, "NIC2").map(|it| entry(lab.world(), &it.event));
     assert_eq!(last.map(|it| (it.who, it.name)), Some(("N2".into(), "TeamMemberLost")));
@@ -227,7 +227,7 @@ fn t6_a_team_keeps_a_broken_member_that_has_a_link() {
         Users have not been able to reach SQL1 for 60 s.
         The cause: the adapter NIC1 of N1 stopped sending.
         SQL1 is running, but its users cannot reach it. NIC1 of N1 does not send, but its link is up, so its team keeps using it.
-        Remedy: let NIC1 of N1 send again. In a copy of the lab, SQL1 was back within 15 s of that.
+        Remedy: let NIC1 of N1 send again. In a test on a copy of the lab, SQL1 was back within 15 s.
     "#]].assert_eq(&told(&lab));
 }
 
@@ -269,11 +269,11 @@ fn x3_a_migration_slows_storage_only_on_a_full_port() {
     let mut lab = moving(14);
     expect![[r#"
         Warn: A live migration slows the storage of SQL1.
-        SQL1 wants 14 Gbps and gets 9.5 Gbps in all. The migration of SQL1 takes 4.7 Gbps of a port that they share, NIC1 of N1. It has no SMB bandwidth limit.
+        SQL1 needs 14 Gbps but gets 9.5 Gbps. The migration of SQL1 uses 4.7 Gbps of their shared port, NIC1 of N1. The migration has no SMB bandwidth limit.
         None
         No VM went down, but disk I/O was slowed.
         The cause of the event: an administrator ordered a move of SQL1.
-        A live migration slows the storage of SQL1. SQL1 wants 14 Gbps and gets 9.5 Gbps in all. The migration of SQL1 takes 4.7 Gbps of a port that they share, NIC1 of N1. It has no SMB bandwidth limit.
+        A live migration slows the storage of SQL1. SQL1 needs 14 Gbps but gets 9.5 Gbps. The migration of SQL1 uses 4.7 Gbps of their shared port, NIC1 of N1. The migration has no SMB bandwidth limit.
     "#]]
     .assert_eq(&told(&lab));
     lab.advance_by(SimDuration::from_secs(60));
@@ -340,7 +340,7 @@ fn a4_a_failover_to_a_port_without_the_vlan_is_a_weak_point() {
 }
 
 #[test]
-fn no_pair_is_ruled_out_once_there_is_a_team() {
+fn weak_point_search_skips_no_pair_in_a_lab_with_teams() {
     let preset = Preset::Cluster { nodes: 2, witness: WitnessKind::Disk, version: WindowsVersion::Ws2012R2 };
     let mut lab = Session::new(Start { preset, seed: 1 });
     let (members, mode) = (vec![nic(&lab, "N1/Heartbeat")], TeamMode::SwitchIndependent);
@@ -359,7 +359,7 @@ fn no_pair_is_ruled_out_once_there_is_a_team() {
 }
 
 #[test]
-fn every_moment_of_a_random_run_can_be_told() {
+fn every_moment_of_a_random_run_has_a_summary() {
     for seed in 0..8_u64 {
         let (mut lab, mut state) = (lacking_vlan(&[]), seed);
         let mut below = |count: u64| {
@@ -393,7 +393,7 @@ fn every_moment_of_a_random_run_can_be_told() {
 }
 
 #[test]
-fn a_client_is_on_no_physical_switch_in_particular() {
+fn clients_are_not_tied_to_one_physical_switch() {
     let lab = lab(2);
     let view = lab_view::client::client(lab.world(), lab.log(), SQL1, None, lab.now());
     assert_eq!(view.map(|it| it.network), Some("Public Virtual Network".into()));

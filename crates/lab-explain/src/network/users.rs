@@ -45,7 +45,7 @@ impl Lab<'_> {
         self.world.missing_vlan(end)?;
         let reason = self.missing_vlan(name.as_str(), end).map(|it| it + " ").unwrap_or_default();
         Some(format!(
-            "{reason}Windows shows everything green for {name}: its adapter is connected, so nothing fails over."
+            "{reason}Windows reports no problem for {name} because its adapter is connected, so nothing fails over."
         ))
     }
 }

@@ -2,16 +2,18 @@
 
 use lab_cluster::{Order, StartMode};
 use lab_session::Session;
-use lab_units::{ClusterId, NicId};
-use lab_world::command::VmAction;
+use lab_units::map::Set;
+use lab_units::{Bytes, ClusterId, NicId};
 use lab_world::converged::{AdapterChange, Endpoint, NetworkEdit};
 use lab_world::guest_os::GuestCommand;
 use lab_world::obstacle::Obstacle as Blocked;
 use lab_world::spaces::Order as SpacesOrder;
-use lab_world::state::Power;
-use lab_world::upkeep::Upkeep;
+use lab_world::state::{InstanceState, Power};
+use lab_world::upkeep::edit::{Edit, HostEdit};
+use lab_world::upkeep::{NameAction, TrustChange, Upkeep, VmChange};
 use lab_world::{Command, World};
 
+use super::goal::start_vm;
 use crate::Obstacle;
 use crate::action::stops_vm;
 use crate::repair::reverse;
@@ -25,9 +27,17 @@ pub(super) fn all(session: &Session, world: &World, obstacles: &[Obstacle]) -> V
         let world = world.about(world.cluster_named_by(&entry.command));
         let reversed = reverse(&world, entry.command.inner()).into_iter().flat_map(|it| it.commands);
         all.extend(reversed.chain(undo_setting(&world, &entry.command)));
+        if let Command::Vm { vm, .. } = *entry.command.inner()
+            && stops_vm(&entry.command)
+        {
+            all.extend(start_vm(&world, vm));
+        }
     }
     all.extend(obstacles.iter().filter_map(|it| remove_obstacle(world, *it)));
     all.extend(raise_frame_sizes(world));
+    all.extend(match_switch_names(world));
+    all.extend(make_room_on_volumes(world));
+    all.extend(restore_authentication(world));
     all.extend(world.clusters.ids().flat_map(|cluster| return_nodes(world, cluster)));
     let mut distinct = Vec::new();
     for command in all {
@@ -73,7 +83,6 @@ fn undo_setting(world: &World, command: &Command) -> Option<Command> {
         Command::SetHost { host, port: Some(false), .. } => {
             Command::SetHost { host, drive: None, port: Some(true) }
         }
-        Command::Vm { vm, .. } if stops_vm(command) => Command::Vm { vm, action: VmAction::Start },
         Command::Cluster(Order::Offline(group)) => world.address(Command::Cluster(Order::Online(group))),
         _ => return None,
     })
@@ -91,6 +100,54 @@ fn raise_frame_sizes(world: &World) -> Vec<Command> {
                 Command::from(NetworkEdit::ChangeAdapter(nic.host, it, AdapterChange::Frame(frame)))
             }),
         );
+    }
+    all
+}
+
+/// Renames an unused virtual switch on each node that lacks the switch of a clustered VM.
+fn match_switch_names(world: &World) -> Vec<Command> {
+    let used = Set::from_iter(world.vms.ids().flat_map(|vm| world.switches_of(vm)));
+    let mut all = Vec::new();
+    for (host, machine) in world.hosts.iter() {
+        let Some(unused) = machine.switches.iter().find(|it| !used.contains(&&it.name)) else { continue };
+        let cluster = world.cluster_of(host);
+        let mut roles = world.vms.ids().filter(|vm| cluster.is_some() && world.cluster_of_vm(*vm) == cluster);
+        if let Some(missing) = roles.find_map(|vm| world.missing_switch(vm, host)) {
+            let rename = HostEdit::RenameSwitch(unused.name.clone(), missing.clone());
+            all.push(Command::Upkeep(Upkeep::Edit(Edit::Host(host, rename))));
+        }
+    }
+    all
+}
+
+/// Enlarges the volume of each paused VM by half, or else deletes the VM's checkpoints, and resumes the VM.
+fn make_room_on_volumes(world: &World) -> Vec<Command> {
+    let is_paused = |vm| matches!(world.vm_instance(vm), Some((_, InstanceState::Critical)));
+    let paused = Vec::from_iter(world.vms.iter().filter(|(id, _)| is_paused(*id)));
+    let enlarge = paused.iter().filter_map(|(_, vm)| {
+        let lun = world.lun_of(vm)?;
+        let gib = world.luns[lun].size.0.div_ceil(Bytes::gib(1).0);
+        Some(Upkeep::ExtendLun(lun, Bytes::gib(gib + gib.div_ceil(2))))
+    });
+    let merge = paused.iter().flat_map(|(id, vm)| {
+        vm.files.checkpoints.iter().map(|(name, _)| Upkeep::Vm(*id, VmChange::Merge(name.clone())))
+    });
+    let resume = paused.iter().map(|(id, _)| Upkeep::Vm(*id, VmChange::Resume));
+    enlarge.chain(merge).chain(resume).map(Command::Upkeep).collect()
+}
+
+/// Corrects the clocks, repairs the clusters' names, and replaces domain controllers that cannot start.
+fn restore_authentication(world: &World) -> Vec<Command> {
+    let skewed = world.hosts.iter().filter(|(_, it)| it.trust.clock != 0);
+    let mut all =
+        Vec::from_iter(skewed.map(|(host, _)| Command::Upkeep(Upkeep::Trust(host, TrustChange::Clock(0)))));
+    for (cluster, _) in world.clusters.iter().filter(|(_, it)| it.needs_repair) {
+        all.push(world.about(Some(cluster)).address(Command::Upkeep(Upkeep::Name(NameAction::Repair))));
+    }
+    if !world.has_directory(None) {
+        // Once no VM is a domain controller, the lab assumes one outside.
+        let demote = |vm: &_| Command::Upkeep(Upkeep::Vm(*vm, VmChange::Controller(false)));
+        all.extend(world.controllers.iter().map(demote));
     }
     all
 }

@@ -13,7 +13,7 @@ use crate::named::clock;
 use crate::why::{Remark, lacks_storage, subject};
 use crate::{AT_ONCE, Answer, Cause, Part, State};
 
-pub(super) const NO_EARLIER_EVENT: &str = "The log has no earlier event that explains this one.";
+pub(super) const NO_EARLIER_EVENT: &str = "No earlier event in the log explains this one.";
 
 /// How the sentence about the causes refers to their effect.
 #[derive(Clone, Copy)]
@@ -72,16 +72,16 @@ fn direct_cause_sentence(session: &Session, causes: &[Cause], start: SimTime, ca
     let longer = if later.is_empty() {
         String::new()
     } else {
-        format!("; it lasted longer because {}", clauses(session, later))
+        format!(" It lasted longer because {}.", clauses(session, later))
     };
     let ([subject, object, label], all) = (caused.words(), clauses(session, first));
     match first {
         [] if later.is_empty() => NO_EARLIER_EVENT.to_owned(),
-        [] => format!("Its start has no cause in this run{longer}."),
-        [only] if only.command.is_none() => format!("{subject} began with this: {all}."),
-        _ if !has_several(session, first) => format!("{label}: {all}{longer}."),
-        [_, _] => format!("Two things together caused {object}: {all}{longer}."),
-        _ => format!("Several things together caused {object}: {all}{longer}."),
+        [] => format!("The original cause is not in this run.{longer}"),
+        [only] if only.command.is_none() => format!("{subject} began when {all}."),
+        _ if !has_several(session, first) => format!("{label}: {all}.{longer}"),
+        [_, _] => format!("Two things together caused {object}: {all}.{longer}"),
+        _ => format!("Several things together caused {object}: {all}.{longer}"),
     }
 }
 
@@ -116,10 +116,10 @@ pub(super) fn remark_sentence(session: &Session, answer: &Answer, remark: &Remar
             span(*wait)
         ),
         Remark::LostVotes(causes) => {
-            format!("The loss of quorum had a further cause: {}.", clauses(session, causes))
+            format!("Quorum was also lost because {}.", clauses(session, causes))
         }
         Remark::Quarantine(event) => format!(
-            "The log also says: “{}” The cluster takes the roles off such a node.",
+            "The log also says: “{}” The cluster moves all roles off a quarantined node.",
             sentence(session.world(), &session.event(*event)?.event)
         ),
         Remark::ForcedQuorum(cause) => format!("At {}, {}.", clock(cause.time), cause.clause(session)),
@@ -150,7 +150,7 @@ pub(super) fn placement_sentence(session: &Session, answer: &Answer) -> Option<S
         if answer.causes.iter().any(|it| it.part != Part::Direct) {
             format!("At {}, {moved}", clock(last.time))
         } else {
-            format!("The first came {ago} earlier, and because of it {moved}")
+            format!("The first cause came {ago} earlier. Because of it, {moved}")
         }
     })
 }

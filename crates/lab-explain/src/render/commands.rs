@@ -25,12 +25,12 @@ impl Cause {
             &self
                 .own_sentence(session)
                 .or_else(logged)
-                .unwrap_or_else(|| "An administrator gave a command.".to_owned()),
+                .unwrap_or_else(|| "An administrator ran a command.".to_owned()),
         )
     }
 
     /// True if the cause has no other words than those of this event.
-    pub(crate) fn is_told_by(&self, session: &Session, event: EventId) -> bool {
+    pub(crate) fn is_described_by(&self, session: &Session, event: EventId) -> bool {
         let cuts_one_host = |at: usize| matches!(session.journal()[at].command.inner(), Command::CutPower(hosts) if hosts.len() == 1);
         self.event == Some(event)
             && (self.command.is_some_and(cuts_one_host) || self.own_sentence(session).is_none())
@@ -60,10 +60,12 @@ fn maintenance_sentence(world: &World, pause: &Command, stop: &Command) -> Optio
 }
 
 /// A sentence as a part of another one.
-fn clause(sentence: &str) -> String {
+pub(super) fn clause(sentence: &str) -> String {
     let text = sentence.trim_end_matches('.');
     match text.split_once(' ') {
-        Some((article @ ("The" | "A" | "An"), rest)) => format!("{} {rest}", article.to_ascii_lowercase()),
+        Some((article @ ("The" | "A" | "An"), rest)) => {
+            format!("{} {rest}", article.to_ascii_lowercase())
+        }
         _ => text.to_owned(),
     }
 }
@@ -74,7 +76,7 @@ pub(crate) fn command_sentence(world: &World, command: &Command) -> Option<Strin
         |hosts: &[HostId]| listed(hosts.iter().map(|host| world.host_name(*host).to_string()).collect());
     let one_of_several = || world.cluster().filter(|_| world.clusters.values().count() > 1);
     let action = match command {
-        Command::CutPower(all) => return Some(format!("The power of {} was cut.", hosts(all))),
+        Command::CutPower(all) => return Some(format!("{} lost power.", hosts(all))),
         Command::InjectAt { at, faults } => {
             let mut target = faults.iter().map(|fault| sentence(world, &Event::FaultInjected(*fault)));
             let first = target.next()?.trim_end_matches('.').to_owned();
@@ -88,7 +90,7 @@ pub(crate) fn command_sentence(world: &World, command: &Command) -> Option<Strin
                 world.luns.get(*lun)?.name
             ));
         }
-        Command::ShutDown(all) => format!("shut {} down", hosts(all)),
+        Command::ShutDown(all) => format!("shut down {}", hosts(all)),
         Command::Restart(host) => format!("restarted {}", hosts(&[*host])),
         Command::StopService(host) => format!("stopped the cluster service on {}", hosts(&[*host])),
         Command::StartService { host, mode: StartMode::ForceQuorum } => {

@@ -49,7 +49,7 @@ pub(crate) fn obstacle_sentences(world: &World, obstacles: &[Obstacle]) -> Optio
     let mut all = Vec::from_iter(blocking.filter_map(|it| obstacle_sentence(world, *it)));
     if all.len() > MAX_TOLD {
         let others = all.split_off(MAX_TOLD).len();
-        all.push(format!("That leaves out {}.", lab_text::counted(others, "more obstacle")));
+        all.push(format!("This list omits {}.", lab_text::counted(others, "more obstacle")));
     }
     (!all.is_empty()).then(|| all.join(" "))
 }
@@ -63,7 +63,7 @@ pub(crate) fn obstacle_sentence(world: &World, obstacle: Obstacle) -> Option<Str
     Some(match obstacle {
         Obstacle::Path(path) => path_sentence(world, path)?,
         Obstacle::SmallFrames { nic, frame, member, takes } => format!(
-            "{} uses jumbo frames of {frame} bytes, but {} takes only {takes}. Pings and heartbeats are small enough to pass.",
+            "{} uses jumbo frames of {frame} bytes, but {} accepts only {takes}. Pings and heartbeats are small enough to pass.",
             world.nics.get(nic)?.name,
             adapter(world, member)?
         ),
@@ -71,7 +71,7 @@ pub(crate) fn obstacle_sentence(world: &World, obstacle: Obstacle) -> Option<Str
             let migration = &world.migrations[migration];
             let took = migration.ended.map(|end| format!("took {} and ", span(end.since(migration.started))));
             format!(
-                "The live migration {}got as little as {}, because {}.",
+                "The live migration {}slowed to {}, because {}.",
                 took.unwrap_or_default(),
                 rate(lowest),
                 bottleneck_clause(world, bottleneck)?
@@ -136,7 +136,7 @@ fn path_sentence(world: &World, obstacle: Blocked) -> Option<String> {
         }
         Blocked::StoragePathsLost(id) => format!("{} has lost all its storage paths.", host(id)),
         Blocked::ArrayDown(id) => format!("{} is down.", target_name(world, FaultTarget::Array(id))),
-        Blocked::LunDown(id) => format!("The LUN {} does not answer.", lun(id)?),
+        Blocked::LunDown(id) => format!("The LUN {} is not responding.", lun(id)?),
         Blocked::LunMasked { host: id, lun: disk } => {
             format!("{} has no access to the LUN {}.", host(id), lun(disk)?)
         }
@@ -146,16 +146,30 @@ fn path_sentence(world: &World, obstacle: Blocked) -> Option<String> {
         Blocked::NoSession { host: id, lun: disk } => {
             format!("{} is not logged in to a target of the LUN {}.", host(id), lun(disk)?)
         }
+        Blocked::NoVirtualSwitch { host: id, vm } => {
+            let name = &world.vms.get(vm)?.name;
+            match world.hosts.get(id).and_then(|_| world.missing_switch(vm, id)) {
+                Some(switch) => {
+                    format!("{} has no virtual switch named '{switch}', which {name} uses.", host(id))
+                }
+                None => format!("{} lacked a virtual switch that {name} uses.", host(id)),
+            }
+        }
+        Blocked::NoMemory { host: id, free, needed } => {
+            format!("{} had {free} of free memory, but the VM needed {needed}.", host(id))
+        }
     })
 }
 
 fn bottleneck_clause(world: &World, bottleneck: Bottleneck) -> Option<String> {
     let nic = |it| adapter(world, it);
     Some(match bottleneck {
-        Bottleneck::BandwidthLimit => "its bandwidth limit allows no more".to_owned(),
-        Bottleneck::Compression => "the processors compress no faster".to_owned(),
-        Bottleneck::OneStream => "its TCP connections carry no more, although the adapters could".to_owned(),
-        Bottleneck::Port(id) => format!("it filled {}", nic(id)?),
+        Bottleneck::BandwidthLimit => "it reached its bandwidth limit".to_owned(),
+        Bottleneck::Compression => "the processors could not compress any faster".to_owned(),
+        Bottleneck::OneStream => {
+            "its TCP connections were at their limit, although the adapters had spare bandwidth".to_owned()
+        }
+        Bottleneck::Port(id) => format!("it saturated {}", nic(id)?),
         Bottleneck::SharedPort(id) => format!("it shared {} with other traffic", nic(id)?),
         Bottleneck::OneTeamMember(id) => {
             format!("one stream uses only one member of a team, here {}", nic(id)?)

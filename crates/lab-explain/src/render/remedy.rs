@@ -8,8 +8,8 @@ use lab_world::converged::{AdapterChange, NetworkEdit};
 use lab_world::fault::FaultTarget;
 use lab_world::guest_os::GuestCommand;
 use lab_world::spaces::Order as SpacesOrder;
-use lab_world::upkeep::Upkeep;
-use lab_world::upkeep::edit::Edit;
+use lab_world::upkeep::edit::{Edit, HostEdit};
+use lab_world::upkeep::{Upkeep, VmChange};
 use lab_world::{Command, World};
 
 use super::obstacles::adapter;
@@ -20,18 +20,19 @@ pub(super) fn sentence(world: &World, remedy: &Remedy) -> String {
     let result = result(world, remedy.goal);
     match &remedy.outcome {
         Outcome::Works { instructions, within } if instructions.is_empty() => {
-            format!("Waiting is enough: in a copy of the lab, {result} within {}.", span(*within))
+            format!("No action is needed. In a test on a copy of the lab, {result} within {}.", span(*within))
         }
         Outcome::Works { instructions, within } => format!(
-            "Remedy: {}. In a copy of the lab, {result} within {} of that.",
+            "Remedy: {}. In a test on a copy of the lab, {result} within {}.",
             listed(instructions.iter().flat_map(|it| steps(world, it)).collect()),
             span(*within)
         ),
         Outcome::NoneWorks => format!(
-            "The lab knows no remedy: it tried every repair in a copy, and found none after which {result}."
+            "No remedy was found. The lab tested every repair that it knows on a copy, but none would {}.",
+            aim(world, remedy.goal)
         ),
         Outcome::NotTried => {
-            "The lab offers no remedy, because trying one in a copy would take too long.".to_owned()
+            "No remedy is offered, because this lab is too large to test one quickly.".to_owned()
         }
     }
 }
@@ -51,6 +52,21 @@ fn result(world: &World, goal: Goal) -> String {
     }
 }
 
+/// The goal as an infinitive.
+fn aim(world: &World, goal: Goal) -> String {
+    let node = |cluster, node| node_name(&world.about(Some(cluster)), node);
+    match goal {
+        Goal::Served(who) => format!("restore {}", lab_view::weak_point::service_name(world, who)),
+        Goal::Healthy(csv) => format!("make {} healthy", world.csvs[csv].folder),
+        Goal::Member(host) => format!("return {} to the cluster", world.host_name(host)),
+        Goal::Witness(_) => "bring the witness online".to_owned(),
+        Goal::Moved { cluster, group, to } => {
+            format!("let {} move to {}", world.group_name(group), node(cluster, to))
+        }
+        Goal::Drained(cluster, id) => format!("let {} drain", node(cluster, id)),
+    }
+}
+
 fn steps(world: &World, Instruction { wait, command }: &Instruction) -> impl Iterator<Item = String> + use<> {
     let world = world.about(world.cluster_named_by(command));
     let words = imperative(&world, command.inner()).or_else(|| {
@@ -59,10 +75,10 @@ fn steps(world: &World, Instruction { wait, command }: &Instruction) -> impl Ite
         Some(label)
     });
     let wait = (!wait.is_zero()).then(|| format!("wait {}", span(*wait)));
-    wait.into_iter().chain([words.unwrap_or_else(|| "give a further command".to_owned())])
+    wait.into_iter().chain([words.unwrap_or_else(|| "run one more command".to_owned())])
 }
 
-/// For the commands that no repair button gives.
+/// The words for the commands that have no repair button.
 fn imperative(world: &World, command: &Command) -> Option<String> {
     let (host, node) = (|it: &_| world.host_name(*it), |it: &_| node_name(world, *it));
     Some(match command {
@@ -76,16 +92,34 @@ fn imperative(world: &World, command: &Command) -> Option<String> {
         Command::Cluster(Order::Resume(id)) => format!("resume {}", node(id)),
         Command::Cluster(Order::ClearQuarantine(id)) => format!("release {} from quarantine", node(id)),
         Command::Cluster(Order::SetPossible(group, _)) => {
-            format!("let every node own {}", world.group_name(*group))
+            format!("make every node a possible owner of {}", world.group_name(*group))
         }
         Command::AddNode(id) => format!("add {} to the cluster", host(id)),
         Command::Upkeep(Upkeep::ClearNode(id)) => {
             format!("clear the old cluster configuration of {}", host(id))
         }
         Command::Upkeep(Upkeep::DisableService(id, _)) => {
-            format!("enable the cluster service of {}", host(id))
+            format!("enable the cluster service on {}", host(id))
         }
         Command::Upkeep(Upkeep::StopBackup(id)) => format!("end the backup on {}", host(id)),
+        Command::Upkeep(Upkeep::Edit(Edit::Host(id, HostEdit::RenameSwitch(old, new)))) => {
+            format!("rename the virtual switch '{old}' on {} to '{new}'", host(id))
+        }
+        Command::Upkeep(Upkeep::ExtendLun(lun, size)) => {
+            format!("enlarge {} to {size}", world.luns.get(*lun)?.name)
+        }
+        Command::Upkeep(Upkeep::Trust(id, _)) => format!("correct the clock of {}", host(id)),
+        Command::Upkeep(Upkeep::Vm(vm, change)) => {
+            let vm = &world.vms.get(*vm)?.name;
+            match change {
+                VmChange::Merge(name) => format!("delete the checkpoint '{name}' of {vm}"),
+                VmChange::Resume => format!("resume {vm}"),
+                VmChange::Controller(_) => {
+                    format!("replace {vm} with a domain controller outside the cluster")
+                }
+                _ => return None,
+            }
+        }
         Command::Vm { vm, .. } => format!("start {}", world.vms.get(*vm)?.name),
         Command::SetHost { host: id, .. } => {
             format!("open the firewall port for live migration on {}", host(id))
@@ -103,7 +137,10 @@ fn imperative(world: &World, command: &Command) -> Option<String> {
                 format!("take the drives of {} out of maintenance mode", host(id))
             }
             SpacesOrder::Retire(drive, _) => {
-                format!("use the retired drive {} again", target_name(world, FaultTarget::Drive(*drive)))
+                format!(
+                    "return the retired drive {} to service",
+                    target_name(world, FaultTarget::Drive(*drive))
+                )
             }
             _ => return None,
         },

@@ -41,13 +41,15 @@ pub(crate) fn trace_root(session: &Session, event: EventId) -> Option<Cause> {
         .or_else(|| earlier_order(session, root, root.id == event))
         .or_else(|| command_at(session, root));
     Some(match command {
-        Some(index) if is_told_itself(&session.journal()[index].command) => Cause::of_command(session, index),
+        Some(index) if has_own_description(&session.journal()[index].command) => {
+            Cause::of_command(session, index)
+        }
         _ => Cause { command, ..Cause::of_event(root) },
     })
 }
 
 /// Any other command is told by its first event. That of a cancelled move would be given as its own cause.
-fn is_told_itself(command: &Command) -> bool {
+fn has_own_description(command: &Command) -> bool {
     suspect(command).is_some() || cancels_move(command)
 }
 

@@ -20,7 +20,6 @@ const BEFORE: i64 = 120;
 const AFTER: i64 = 5;
 /// An error that also came this many seconds before the failure is routine.
 const ROUTINE_AGE: i64 = 3600;
-const SEARCHED_LINES_MAX: usize = 200_000;
 /// A wrapped message takes no further line beyond this length.
 const PASSAGE_BYTES: usize = 300;
 /// Messages that begin with this many equal bytes count as the same.
@@ -112,13 +111,12 @@ impl Failure<'_> {
         } else {
             [0, 0, log.len(), log.len()]
         };
-        let before = |end: usize| end.saturating_sub(SEARCHED_LINES_MAX)..end;
-        let mut seen: BTreeSet<_> = before(old).filter_map(|index| log.group(index)).collect();
+        let mut seen: BTreeSet<_> = (0..old).filter_map(|index| log.group(index)).collect();
         let is_wanted = |index: &usize| match log.group(*index) {
             Some(id) => seen.insert(id),
             None => (at.saturating_sub(EXCERPT_LINES)..at).contains(index),
         };
-        before(end).filter(|index| *index >= start).filter(is_wanted).take(2 * EXCERPT_LINES).collect()
+        (start..end).filter(is_wanted).collect()
     }
 
     fn is_near(&self, at: Time, before: i64, after: i64) -> bool {

@@ -2,7 +2,7 @@
 
 use lab_cluster::{Input, VmFailure, VmOrder, VmReport, host_rules};
 use lab_kernel::SimDuration;
-use lab_units::{Bytes, HostId, NodeId, Pages, VmId};
+use lab_units::{Bytes, HostId, Name, NodeId, Pages, VmId};
 
 use crate::command::{Feature, VmAction, VmSpec, WorkloadSpec};
 use crate::due::Due;
@@ -274,11 +274,7 @@ impl World {
                 needed: vm.assigned,
             }),
             Err(VmFailure::NoSwitch) => {
-                let switch = self
-                    .switches_of(id)
-                    .find(|name| !host.has_switch(name.as_str()))
-                    .cloned()
-                    .unwrap_or_else(|| "?".into());
+                let switch = self.missing_switch(id, vm.registered).cloned().unwrap_or_else(|| "?".into());
                 Err(Refusal::NoSuchSwitch { switch, host: host.name.clone() })
             }
             Err(VmFailure::Version) => {
@@ -349,11 +345,12 @@ impl World {
         if self.vhds_of(vm).any(|vhd| !self.may_open(host, vhd.home)) {
             return Err(VmFailure::NoStorage);
         }
-        if self.switches_of(vm).all(|name| machine.has_switch(name.as_str())) {
-            Ok(())
-        } else {
-            Err(VmFailure::NoSwitch)
-        }
+        self.missing_switch(vm, host).map_or(Ok(()), |_| Err(VmFailure::NoSwitch))
+    }
+
+    /// A virtual switch that the VM is connected to, and that the host lacks.
+    pub fn missing_switch(&self, vm: VmId, host: HostId) -> Option<&Name> {
+        self.switches_of(vm).find(|name| !self.hosts[host].has_switch(name.as_str()))
     }
 
     /// An order of the cluster service to the hypervisor of its host.

@@ -8,7 +8,7 @@ mod storage;
 
 use lab_cluster::{ClusterEvent, VmFailure, Witness};
 use lab_kernel::EventId;
-use lab_units::{ArrayId, HostId, LunId, NetworkId, NicId, VmId};
+use lab_units::{ArrayId, Bytes, HostId, LunId, NetworkId, NicId, VmId};
 
 use crate::world::World;
 
@@ -74,6 +74,16 @@ pub enum Obstacle {
         host: HostId,
         lun: LunId,
     },
+    /// The host lacks a virtual switch that the VM is connected to.
+    NoVirtualSwitch {
+        host: HostId,
+        vm: VmId,
+    },
+    NoMemory {
+        host: HostId,
+        free: Bytes,
+        needed: Bytes,
+    },
 }
 
 impl World {
@@ -114,6 +124,13 @@ impl World {
             VmFailure::NoStorage | VmFailure::NoSanPort => self.storage_obstacles(vm, host),
             VmFailure::NoNetwork | VmFailure::NoMicrosoftClient => {
                 self.migration_obstacles(self.vms[vm].registered, host)
+            }
+            VmFailure::NoSwitch if self.missing_switch(vm, host).is_some() => {
+                vec![Obstacle::NoVirtualSwitch { host, vm }]
+            }
+            VmFailure::NoMemory => {
+                let (free, needed) = (self.hosts[host].free_memory(), self.vms[vm].assigned);
+                Vec::from_iter((free < needed).then_some(Obstacle::NoMemory { host, free, needed }))
             }
             _ => Vec::new(),
         }

@@ -418,7 +418,7 @@ fn the_offered_repairs_lead_to_running_vms() {
         next.commands.into_iter().try_for_each(|it| lab.session.submit(it)).expect("it was offered");
         lab.session.advance_by(SimDuration::from_secs(90));
     }
-    assert_eq!(labels, ["Mend iSCSI", "Try to start Cluster Disk 2", "Try to start 2 roles"]);
+    assert_eq!(labels, ["Mend iSCSI", "Start Cluster Disk 2", "Start 2 roles"]);
 }
 
 #[test]
