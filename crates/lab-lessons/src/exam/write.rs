@@ -7,7 +7,7 @@ use crate::format::lesson::Check;
 pub(super) fn exam(title: &str, questions: &[Drawn<'_, Question>], tasks: &[Drawn<'_, Task<'_>>]) -> String {
     let minutes = questions.len() as u32 + tasks.iter().map(|task| task.lesson.minutes).sum::<u32>();
     let mut text = format!(
-        "---\nwolfpack: lesson 1\ntitle: {title}\nkind: exam\nminutes: {minutes}\nhints: never\npanels: datacenter\n---\n"
+        "---\nwolfpack: lesson 2\ntitle: {title}\nkind: exam\nminutes: {minutes}\nhints: never\npanels: datacenter\n---\n"
     );
     if !questions.is_empty() {
         text += &block("start", "Use-LabPreset empty");
