@@ -9,7 +9,7 @@ use crate::{Answer, Task};
 pub struct Seen {
     pub host: HostId,
     pub is_on: bool,
-    /// It is starting, stopping or moving.
+    /// The VM is starting, stopping or moving.
     pub is_busy: bool,
     /// The priority of its role, if it has one.
     pub priority: Option<u32>,

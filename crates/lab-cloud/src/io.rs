@@ -7,7 +7,7 @@ use crate::{Call, HostState, State};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Input {
-    /// Its service starts. The database is as it was left.
+    /// The server's service starts. The database is as it was left.
     Start,
     /// An admitted call. For `addHost` it comes with the new host's greeting.
     Call(Call, Option<Hello>),
@@ -42,7 +42,7 @@ pub enum Timer {
 pub struct Hello {
     /// The failover cluster of which the host is a node.
     pub failover: Option<ClusterId>,
-    /// Its memory for VMs.
+    /// The host's memory for VMs.
     pub memory: Bytes,
 }
 
@@ -85,16 +85,16 @@ pub enum Answer {
     Busy,
     /// The task is done, and the VM is on this host.
     Done(HostId),
-    /// It cannot be done.
+    /// The request cannot be done.
     Failed,
 }
 
 /// The result of investigating a silent host (facts: cloudstack §10).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Finding {
-    /// Its heartbeat file is recent.
+    /// The host's heartbeat file is recent.
     Alive,
-    /// Its heartbeat file is old.
+    /// The host's heartbeat file is old.
     Dead,
     /// No other host can check the file.
     Unclear,

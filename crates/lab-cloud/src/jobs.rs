@@ -37,7 +37,7 @@ pub(crate) struct Job {
     avoid: Vec<HostId>,
     /// When the present attempt began.
     began: SimTime,
-    /// When it became known that no other copy has the disk open. A restart waits for that.
+    /// The time at which the server learnt that no other copy has the disk open. A restart waits for that.
     cleared: Option<SimTime>,
 }
 

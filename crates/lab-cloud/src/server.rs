@@ -46,14 +46,14 @@ pub enum Bug {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Host {
     pub machine: HostId,
-    /// Its cluster in the cloud.
+    /// The host's cluster in the cloud.
     pub cluster: Name,
-    /// Its greeting when it was added.
+    /// The host's greeting when it was added.
     pub hello: Hello,
     pub state: HostState,
-    /// When it last reported.
+    /// When the host last reported.
     pub heard: SimTime,
-    /// It is unreachable, and this has been logged.
+    /// The host is unreachable, and this has been logged.
     pub(crate) is_unreachable: bool,
     /// The result of its last investigation.
     pub(crate) finding: Option<Finding>,
@@ -62,17 +62,17 @@ pub struct Host {
 /// The states of a host (facts: cloudstack §10).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum HostState {
-    /// Its agent has just answered.
+    /// The host's agent has just answered.
     Connecting,
-    /// It reports.
+    /// The host reports.
     Up,
-    /// It has shut down gracefully, or the server has restarted.
+    /// The host has shut down gracefully, or the server has restarted.
     Disconnected,
-    /// It has been silent for long, and nobody knows why.
+    /// The host has been silent for long, and nobody knows why.
     Alert,
-    /// It was found dead.
+    /// The host was found dead.
     Down,
-    /// It is no longer part of the cloud.
+    /// The host is no longer part of the cloud.
     Removed,
 }
 
@@ -89,7 +89,7 @@ pub struct Instance {
     pub host: HostId,
     /// The host that last reported it, and when.
     pub reported: Option<(HostId, SimTime)>,
-    /// Its last job failed.
+    /// The instance's last job failed.
     pub has_failed: bool,
     /// The job under way.
     pub(crate) job: Option<Job>,
@@ -110,7 +110,7 @@ pub enum State {
     /// A job stops it.
     Stopping,
     Stopped,
-    /// It is off for good.
+    /// The instance is off for good.
     Destroyed,
 }
 

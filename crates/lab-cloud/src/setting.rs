@@ -23,7 +23,7 @@ impl Setting {
         Self::StartRetry,
     ];
 
-    /// Its name in CloudStack.
+    /// The setting's name in CloudStack.
     pub const fn name(self) -> &'static str {
         match self {
             Self::PingInterval => "ping.interval",
@@ -38,11 +38,11 @@ impl Setting {
 
     pub const fn about(self) -> &'static str {
         match self {
-            Self::PingInterval => "Seconds between two reports of a host.",
+            Self::PingInterval => "Seconds between a host's reports.",
             Self::PingTimeout => "After this many intervals of silence, the server investigates the host.",
-            Self::AlertWait => "Seconds of silence after which a host of unknown state becomes Alert.",
+            Self::AlertWait => "Seconds of silence after which a host in an unknown state is marked Alert.",
             Self::HaEnabled => "Whether Offer HA has an effect, and silent hosts are investigated.",
-            Self::StartRetry => "On how many hosts a start is tried before it fails.",
+            Self::StartRetry => "How many hosts are tried before a start fails.",
             Self::RestartRetry => "Seconds until the server tries again to restart an instance.",
             Self::OwnRestart => {
                 "Only in the lab: the server restarts HA instances itself, as it does on KVM."

@@ -58,7 +58,7 @@ pub struct NodeEntry {
     /// A paused node keeps its groups and takes no new ones.
     pub paused: bool,
     pub drain: Drain,
-    /// Its limit on simultaneous live migrations; `None` means the default of the Windows version.
+    /// The node's limit on simultaneous live migrations; `None` means the default of the Windows version.
     pub migrations: Option<u32>,
     pub plan: DrainPlan,
 }
@@ -155,7 +155,7 @@ pub struct Tenant {
 }
 
 impl GroupKind {
-    /// Its disks. Pass-through disks come before the one that the owner mounts.
+    /// The group's disks. Pass-through disks come before the one that the owner mounts.
     pub fn luns(&self) -> impl Iterator<Item = LunId> {
         let (first, last) = match self {
             Self::Disk(lun) | Self::Csv(_, lun) => (&[][..], Some(*lun)),
@@ -244,7 +244,7 @@ pub struct Group {
     pub preferred: Vec<NodeId>,
     /// Nodes that may own it; empty means every node.
     pub possible: NodeSet,
-    /// Its restart, failover and failback settings.
+    /// The group's restart, failover and failback settings.
     pub policy: Policy,
     /// The node that it was drained from. Cleared when that node is resumed or the group moves for another reason.
     pub drained_from: Option<NodeId>,

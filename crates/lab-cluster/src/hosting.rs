@@ -38,9 +38,9 @@ pub(crate) enum LocalState {
     Running,
     /// One of its VMs has failed; its disks and the other VMs are still here.
     Partial,
-    /// It is being saved or dismounted, before it moves to the given node, if any.
+    /// The group is being saved or dismounted, before it moves to the given node, if any.
     Stopping(Option<NodeId>),
-    /// It has stopped here, and the leader was asked to assign it to the given node.
+    /// The group has stopped here, and the leader was asked to assign it to the given node.
     HandingOver(NodeId),
     /// Another node was asked to take the running VM.
     Offering(NodeId),
@@ -134,7 +134,7 @@ impl Running {
             }
             (GroupState::OnlinePending, None) => {
                 self.hosting.queued.insert(id);
-                self.start_if_its_turn(id, out);
+                self.start_if_next_in_order(id, out);
             }
             (GroupState::OnlinePending, Some(LocalState::Running | LocalState::Partial)) => {
                 self.start_remaining_resources(id, out)
@@ -144,7 +144,7 @@ impl Running {
             }
             (GroupState::OfflinePending, Some(LocalState::Running)) if is_preempted => {
                 self.hosting.queued.insert(id);
-                self.start_if_its_turn(id, out);
+                self.start_if_next_in_order(id, out);
             }
             (GroupState::OfflinePending, Some(LocalState::Running | LocalState::Partial)) => {
                 self.take_offline(id, None, how, out)
@@ -201,10 +201,10 @@ impl Running {
             return;
         }
         let waiting: Vec<GroupId> = self.hosting.queued.iter().copied().collect();
-        waiting.into_iter().for_each(|id| self.start_if_its_turn(id, out));
+        waiting.into_iter().for_each(|id| self.start_if_next_in_order(id, out));
     }
 
-    fn start_if_its_turn(&mut self, id: GroupId, out: &mut Vec<Output>) {
+    fn start_if_next_in_order(&mut self, id: GroupId, out: &mut Vec<Output>) {
         let Some(group) = self.db.groups.get(&id) else { return };
         if self.hosting.local.contains_key(&id) {
             return self.save_after_disks(id, out);
@@ -421,7 +421,7 @@ impl Running {
                 self.send_request(Request::StoppedInside(id, vm), out);
             }
             (VmReport::Stopped, Some(LocalState::Starting)) => self.mark_failed(id, None, out),
-            // It hung while it stopped and was terminated. A move goes on.
+            // The VM hung while it stopped and was terminated. A move goes on.
             (VmReport::Crashed(VmFailure::TimedOut), Some(LocalState::Stopping(_))) => {
                 self.mark_offline(id, out)
             }

@@ -253,9 +253,9 @@ pub enum VmReport {
     MigrationFailed(VmFailure),
     /// Destination: the expected VM will not arrive.
     IncomingLost,
-    /// Its protected network is disconnected here, and connected on these nodes.
+    /// The VM's protected network is disconnected here, and connected on these nodes.
     NetworkLost(NodeSet),
-    /// Its protected network is connected here.
+    /// The VM's protected network is connected here.
     NetworkConnected,
 }
 
@@ -339,7 +339,7 @@ pub enum VmFailure {
     TimedOut,
     /// A call into the resource did not return.
     Deadlock,
-    /// Its worker process hangs.
+    /// The VM's worker process hangs.
     Stuck,
     /// A backup holds it.
     Locked,
@@ -363,7 +363,7 @@ pub enum VmFailure {
     SourceLeft,
     /// The destination of the move is not a member of the cluster.
     DestinationLeft,
-    /// It was not running when its move was to begin.
+    /// The VM was not running when its move was to begin.
     NotRunning,
     /// The switch of a protected network has no link on the destination, or is internal or private (21502).
     ProtectedNetwork,
@@ -377,7 +377,7 @@ pub enum MoveKind {
     Live,
     /// Saved, moved, restored.
     Quick,
-    /// Its guest is shut down, moved, started.
+    /// The VM's guest is shut down, moved, started.
     ShutDown,
     /// Switched off, moved, started.
     TurnOff,
@@ -391,16 +391,16 @@ pub enum StopReason {
     QuorumLost,
     /// The others formed a view without it (1006). It joins again as after a loss of quorum.
     Removed,
-    /// Its witness disk was taken from it.
+    /// The node's witness disk was taken from it.
     ReservationLost,
-    /// Its process was killed, or its host lost power.
+    /// The node's process was killed, or its host lost power.
     Killed,
     Evicted,
-    /// It has no usable network.
+    /// The node has no usable network.
     NoNetwork,
     /// The cluster was force-started elsewhere.
     ForcedElsewhere,
-    /// It is in quarantine, and its groups have been moved off.
+    /// The node is in quarantine, and its groups have been moved off.
     Quarantined,
 }
 

@@ -318,7 +318,7 @@ impl Running {
             Request::NetworkLost(group, connected) => self.on_network_lost(from, group, connected, out),
             Request::NetworkConnected(group) => self.on_network_connected(group, out),
             Request::Newer => self.on_newer(from, out),
-            // It counts only while the cluster forms.
+            // The request counts only while the cluster forms.
             Request::KeepOffline => (),
         }
     }

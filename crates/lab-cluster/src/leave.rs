@@ -134,7 +134,7 @@ impl Running {
                 self.order_move(id, to, kind, out);
                 true
             }
-            (GroupState::Online, None) if self.awaits_rival(id) => true,
+            (GroupState::Online, None) if self.awaits_anti_affinity_move(id) => true,
             (GroupState::Online, None) if why == EvacuationCause::Drain => false,
             // No node can take it, so it goes offline here.
             (GroupState::Online, None) => {
@@ -292,7 +292,7 @@ impl Running {
         }
         self.flush(out);
         let others = evicted.without(self.me);
-        self.tell_evicted(others, out);
+        self.notify_evicted(others, out);
         // The rest may now be a majority, and then votes count again (facts: quorum §6).
         let ends_force =
             self.membership.is_view_forced() && tally(&self.db, self.members()).verdict == Verdict::Nodes;

@@ -16,14 +16,14 @@ use crate::{CORE_GROUP, GroupState};
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum InterfaceState {
-    /// It reaches every other interface that has not failed.
+    /// The interface reaches every other interface that has not failed.
     #[default]
     Up,
-    /// It misses some of the others, and the fault is not known to be its own (1126).
+    /// The interface misses some of the others, and the fault is not known to be its own (1126).
     Unreachable,
     /// The fault is its own: see [`interface_state`] (1127).
     Failed,
-    /// Its node is not a member.
+    /// The interface's node is not a member.
     Unavailable,
 }
 
@@ -67,7 +67,7 @@ impl NetworkState {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Adapter {
     pub enabled: bool,
-    /// It is connected, and something on the network answers: a switch, a gateway.
+    /// The adapter is connected, and something on the network answers: a switch, a gateway.
     pub works: bool,
     /// Clients reach the cluster's address by this adapter, while its node owns the core group.
     pub clients: bool,
@@ -118,7 +118,7 @@ enum AddressStep {
     /// Another node could take it, but the core group has used up its failovers.
     GiveUp,
     Move(NodeId),
-    /// It had failed, and its interface works again.
+    /// The address had failed, and its interface works again.
     Return,
 }
 

@@ -283,7 +283,7 @@ impl Running {
             Order::ChangeSet(name, change) => {
                 let mut sets = self.db.sets.clone();
                 sets.change(name, change);
-                self.rules().group_sets && !sets.has_circle()
+                self.rules().group_sets && !sets.has_cycle()
             }
             Order::ChangeDomain(_) => self.rules().fault_domains,
             Order::RaiseLevel(version) => *version > self.db.version,

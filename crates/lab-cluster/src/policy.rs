@@ -86,7 +86,7 @@ impl Setting {
         Self::ALL.into_iter().filter(move |setting| setting.scope() == scope)
     }
 
-    /// Its name in Windows.
+    /// The setting's name in Windows.
     #[must_use]
     pub fn name(self) -> &'static str {
         self.row().name
@@ -128,7 +128,7 @@ impl Setting {
 /// The settings of one group.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Policy {
-    /// Those that an administrator has changed. Most groups have none.
+    /// The settings that an administrator has changed. Most groups have none.
     changed: Vec<(Setting, u32)>,
     /// The others have the defaults of the version in which the group was made.
     pub(crate) version: WindowsVersion,
@@ -141,7 +141,7 @@ impl Default for Policy {
 }
 
 impl Policy {
-    /// That of a group which no cluster has taken yet.
+    /// The policy of a group that is not in a cluster yet.
     pub const NEW: Self = Self::of(WindowsVersion::Ws2008);
 
     /// The defaults of this version.

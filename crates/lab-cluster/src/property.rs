@@ -108,7 +108,7 @@ impl Property {
         Self::ALL.into_iter().filter(|property| property.row().owner == OwnerKind::Cluster)
     }
 
-    /// Its name in Windows.
+    /// The property's name in Windows.
     pub fn name(self) -> &'static str {
         self.row().name
     }
@@ -266,7 +266,7 @@ mod tests {
 
     /// Facts: membership §1, the columns of 2012 R2 with Hyper-V and without.
     #[test]
-    fn without_hyper_v_a_cluster_of_2012_r2_misses_a_node_after_5_beats() {
+    fn without_hyper_v_2012_r2_detects_a_lost_node_after_5_heartbeats() {
         let missed = |version, hyper_v| {
             let properties = Properties::on(version, Hardware { hyper_v, memory: Bytes::gib(8) });
             let of = |property| properties.get(property);
@@ -286,7 +286,7 @@ mod tests {
 
     /// Facts: membership §1, “2012 R2 raises thresholds once clustered Hyper-V VMs exist”.
     #[test]
-    fn the_first_vm_of_a_cluster_of_2012_r2_raises_its_thresholds_and_no_other() {
+    fn first_vm_raises_heartbeat_thresholds_only_in_2012_r2() {
         use crate::database::{Group, GroupKind};
         use lab_units::{GroupId, NodeId, VmId};
         let servers = |version| {
@@ -308,7 +308,7 @@ mod tests {
 
     /// Facts: membership §1, ShutdownTimeoutInMinutes, with its examples.
     #[test]
-    fn a_host_has_100_minutes_for_each_64_gb_to_shut_down_and_20_at_least() {
+    fn shutdown_timeout_is_100_minutes_per_64_gb_and_at_least_20() {
         let minutes = |gib, hyper_v| {
             let hosts = Hardware { hyper_v, memory: Bytes::gib(gib) };
             Properties::on(WindowsVersion::Ws2019, hosts).get(Property::ShutdownTimeoutInMinutes)
@@ -329,7 +329,7 @@ mod tests {
     }
 
     #[test]
-    fn a_value_beyond_its_bounds_or_before_its_version_is_not_taken() {
+    fn out_of_range_or_unsupported_value_is_rejected() {
         assert!(Property::SameSubnetDelay.takes(WindowsVersion::Ws2008R2, 250));
         assert!(!Property::SameSubnetDelay.takes(WindowsVersion::Ws2008R2, 249));
         assert!(!Property::SameSubnetDelay.takes(WindowsVersion::Ws2008R2, 2_001));

@@ -13,7 +13,7 @@ pub enum WitnessHealth {
     Absent,
     /// The leader holds it.
     Online,
-    /// It is configured, but does not answer or was taken offline.
+    /// The witness is configured, but does not answer or was taken offline.
     Failed,
 }
 
@@ -55,11 +55,11 @@ pub struct Tally {
 /// Whether a partition may run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Verdict {
-    /// Its nodes hold a majority.
+    /// The partition's nodes hold a majority.
     Nodes,
-    /// Its nodes hold a majority together with the witness.
+    /// The partition's nodes hold a majority together with the witness.
     WithWitness,
-    /// It cannot have a majority.
+    /// The partition cannot have a majority.
     Never,
 }
 

@@ -312,7 +312,7 @@ mod tests {
 
     /// Facts: membership §1, HangRecoveryAction: 3 up to 2012 R2, 6 from 2016 on.
     #[test]
-    fn a_hung_service_takes_windows_down_up_to_2012_r2_and_ends_alone_from_2016_on() {
+    fn hung_service_crashes_windows_only_before_2016() {
         for version in WindowsVersion::ALL {
             assert_eq!(rules(version).hang_stops_windows, version <= WindowsVersion::Ws2012R2, "{version}");
         }

@@ -207,13 +207,13 @@ impl ClusterService {
         self.running.as_ref().is_some_and(|running| running.witness.is_held())
     }
 
-    /// Its orders that the leader has not answered yet.
+    /// The node's orders that the leader has not answered yet.
     pub fn open_orders(&self) -> impl Iterator<Item = &crate::Order> {
         self.running.iter().flat_map(|running| running.orders.iter().map(|(_, order)| order))
     }
 
     /// True while it tries to take the witness.
-    pub fn takes_witness(&self) -> bool {
+    pub fn is_taking_witness(&self) -> bool {
         self.running.as_ref().is_some_and(|running| running.witness.is_being_taken())
     }
 

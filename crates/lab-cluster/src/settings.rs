@@ -11,11 +11,11 @@ pub mod table;
 #[derive(Clone, Copy, Debug)]
 pub struct Definition {
     pub owner: OwnerKind,
-    /// Its name in Windows.
+    /// The setting's name in Windows.
     pub name: &'static str,
     /// The first version that has it.
     pub since: WindowsVersion,
-    /// Its range and default.
+    /// The setting's range and default.
     pub values: Values,
     pub effect: Effect,
 }
@@ -25,7 +25,7 @@ pub struct Definition {
 pub enum Effect {
     /// A rule reads it.
     Simulated,
-    /// It is a text for people, and does nothing on Windows either.
+    /// The setting is a text for people, and does nothing on Windows either.
     Label,
     /// The lab only stores it. On Windows it acts on something that the lab does not simulate.
     StoredOnly,
@@ -202,13 +202,13 @@ mod tests {
     }
 
     #[test]
-    fn the_variants_find_the_rows_of_their_names() {
+    fn each_variant_maps_to_the_row_of_its_name() {
         Property::ALL.iter().for_each(|it| assert_eq!(it.name(), format!("{it:?}")));
         Setting::ALL.iter().for_each(|it| assert_eq!(it.name(), format!("{it:?}")));
     }
 
     #[test]
-    fn every_default_in_the_store_is_a_value_that_the_row_takes() {
+    fn every_stored_default_is_valid_for_its_row() {
         for (row, version) in
             table::STORED.iter().flat_map(|row| WindowsVersion::ALL.map(|version| (row, version)))
         {
@@ -222,7 +222,7 @@ mod tests {
     }
 
     #[test]
-    fn a_value_of_another_type_or_beyond_the_range_is_not_read() {
+    fn value_of_wrong_type_or_out_of_range_is_rejected() {
         assert_eq!(table::PROCESSOR_COUNT.parse("0"), None);
         assert_eq!(table::PROCESSOR_COUNT.parse("many"), None);
         assert_eq!(table::NUMA_SPANNING.parse("1"), None);

@@ -17,7 +17,7 @@ pub enum Task {
     /// A move that is queued or under way.
     Move {
         group: GroupId,
-        /// Its owner when the move was ordered.
+        /// The group's owner when the move was ordered.
         from: NodeId,
         to: NodeId,
         kind: MoveKind,

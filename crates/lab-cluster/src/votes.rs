@@ -1,5 +1,7 @@
 //! The leader adjusts the votes in two steps. First the old and the new table both count. Once a majority of each has
 //! stored that change, only the new table counts.
+//!
+//! With a single step, a network cut during the change could leave two partitions that each count a majority.
 
 use lab_units::{GroupId, NodeId, NodeSet, Votes};
 

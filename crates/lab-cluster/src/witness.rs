@@ -39,7 +39,7 @@ struct WitnessHolder {
     state: WitnessState,
     /// True if it is being taken to form a view, false if the view is already installed.
     forming: bool,
-    /// It was held before the present attempt to form a view.
+    /// The witness was held before the present attempt to form a view.
     was_held: bool,
     /// The lock on the share was requested and not released, so this node may still hold it.
     claimed: bool,
@@ -234,7 +234,7 @@ impl Running {
         self.witness.holder.disk.reset();
         self.witness.holder.state = WitnessState::Nothing;
         if self.witness.holder.forming && self.witness.holder.was_held {
-            // It counts as held until the next defence finds otherwise.
+            // The witness counts as held until the next defence finds otherwise.
             self.witness.holder.state = WitnessState::Held;
             self.witness.holder.disk.resume_holding();
         }
@@ -346,7 +346,7 @@ impl Running {
         };
         if let Some(copy) = copy.filter(|copy| copy.tag > self.db.tag) {
             self.adopt_database(&copy);
-            // It was evicted while it was away. If only the disk votes, nothing else would keep it from leading.
+            // The node was evicted while it was away. If only the disk votes, nothing else would keep it from leading.
             if !copy.nodes.contains_key(&self.me) && copy.votes.disk_only {
                 self.yield_witness(out);
                 return self.on_evicted(out);

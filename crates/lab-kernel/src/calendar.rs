@@ -135,7 +135,7 @@ mod tests {
     }
 
     #[test]
-    fn entries_come_by_time_then_by_the_order_they_were_made() {
+    fn entries_are_ordered_by_time_then_by_insertion() {
         let mut calendar = Calendar::default();
         for (time, name) in [(5, 'c'), (1, 'a'), (5, 'd'), (1, 'b')] {
             calendar.insert(at(time), name);
@@ -158,7 +158,7 @@ mod tests {
     }
 
     #[test]
-    fn a_cancelled_entry_never_comes_and_its_ticket_names_no_other() {
+    fn cancelled_entry_never_fires_and_its_ticket_is_not_reused() {
         let mut calendar = Calendar::default();
         let first = calendar.insert(at(1), "first");
         calendar.insert(at(2), "second");
@@ -173,7 +173,7 @@ mod tests {
     }
 
     #[test]
-    fn any_entry_of_a_crowded_instant_can_be_cancelled() {
+    fn any_of_many_simultaneous_entries_can_be_cancelled() {
         for cancelled in 0..4 {
             let mut calendar = Calendar::default();
             let tickets: Vec<_> = (0..4).map(|number| calendar.insert(at(7), number)).collect();

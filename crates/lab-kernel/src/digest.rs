@@ -155,7 +155,7 @@ mod tests {
     }
 
     #[test]
-    fn neighbouring_lists_do_not_run_into_each_other() {
+    fn digest_distinguishes_boundaries_between_lists() {
         let digest_of = |a: &str, b: &str| {
             let mut digest = Digest::default();
             digest.text(a);

@@ -5,6 +5,9 @@
 //!
 //! A model at rest does the same routine work round after round. The engine leaves such rounds out
 //! ([`Engine::skip_quiet_rounds`]), so that the cost of a run follows what happens in it and not how long it is.
+//!
+//! An idle cluster, for example, only defends its disks and resynchronises its database. A handler may call `mark_routine`
+//! only if it does the same in every round.
 
 use crate::calendar::{Calendar, Ticket};
 use crate::digest::Digest;
@@ -311,7 +314,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn at_the_end_of_time_nothing_comes_due_any_more() {
+    fn nothing_is_due_after_the_maximum_time() {
         let mut engine = Engine::new(Countdown::default());
         engine.advance_to(SimTime::MAX, 10);
         engine.submit(u32::MAX).expect("it counts from anything but nothing");
@@ -368,7 +371,7 @@ mod tests {
     }
 
     #[test]
-    fn the_clock_stops_where_it_was_told_and_events_know_their_cause() {
+    fn clock_stops_at_the_deadline_and_events_record_their_cause() {
         let mut engine = Engine::new(Countdown::default());
         engine.submit(3).expect("three can be counted");
         assert_eq!(engine.advance_to(secs(2), u64::MAX), Advance::Reached);
@@ -378,7 +381,7 @@ mod tests {
     }
 
     #[test]
-    fn a_spent_budget_stops_between_instants_and_goes_on_to_the_same_digest() {
+    fn exhausted_budget_pauses_between_instants_without_changing_the_digest() {
         let mut whole = Engine::new(Countdown::default());
         whole.submit(5).expect("five can be counted");
         let mut sliced = whole.clone();

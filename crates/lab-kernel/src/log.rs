@@ -143,7 +143,7 @@ mod tests {
     }
 
     #[test]
-    fn a_bookmark_holds_only_in_logs_that_have_what_was_read() {
+    fn bookmark_is_valid_only_in_logs_with_the_same_prefix() {
         let mut log = Log::default();
         (0..3).for_each(|n| log.push(n));
         let (early, mut other) = (log.bookmark(3), log.clone());
@@ -157,7 +157,7 @@ mod tests {
     }
 
     #[test]
-    fn a_log_and_its_clone_grow_apart() {
+    fn log_and_its_clone_grow_independently() {
         let mut log = Log::default();
         (0..3).for_each(|n| log.push(n));
         let mut other = log.clone();

@@ -122,14 +122,14 @@ mod tests {
     }
 
     #[test]
-    fn streams_of_one_seed_do_not_follow_each_other() {
+    fn streams_from_one_seed_are_independent() {
         let (mut a, mut b) = (Rng::stream(7, "net/loss"), Rng::stream(7, "net/jitter"));
         let equal = (0..1_000).filter(|_| a.below(1_000) == b.below(1_000)).count();
         assert!(equal < 20, "about one in a thousand pairs is equal by chance, not {equal}");
     }
 
     #[test]
-    fn draws_below_a_bound_fill_it_evenly() {
+    fn bounded_draws_are_uniform() {
         let mut rng = Rng::stream(1, "even");
         let mut counts = [0_u32; 6];
         (0..60_000).for_each(|_| counts[rng.below(6) as usize] += 1);
@@ -138,7 +138,7 @@ mod tests {
 
     /// Pins the draws: a change here would lose other heartbeats in every stored link.
     #[test]
-    fn numbered_draws_are_pinned_and_hit_as_often_as_they_should() {
+    fn numbered_draws_are_pinned_and_have_the_right_frequency() {
         let stream = Numbered::stream(7, "net/loss/0/1/2");
         let hit: Vec<u64> = (0..40).filter(|number| stream.chance_permille(*number, 100)).collect();
         assert_eq!(hit, [19, 31, 35, 38]);

@@ -51,7 +51,7 @@ fn holder_that_changes_its_key_keeps_the_reservation_under_the_new_key() {
 }
 
 #[test]
-fn unregistered_port_that_unregisters_is_told_good_and_not_counted() {
+fn unregistering_an_unregistered_port_succeeds_and_is_not_counted() {
     let mut bench = after(&TWO);
     expect_reply(&mut bench, "C Register service_key=0x0", "GOOD");
     expect_reply(&mut bench, "C RegisterAndIgnore key=0xbad service_key=0x0", "GOOD");
@@ -103,7 +103,7 @@ fn all_registrants_reservation_lives_until_its_last_registrant_is_gone() {
 }
 
 #[test]
-fn holder_that_unregisters_releases_and_tells_the_others_only_for_registrants_only_types() {
+fn unregistering_holder_releases_and_notifies_only_for_registrants_only_types() {
     for (kind, attentions) in
         [("WriteExclusive", &[] as &[&str]), ("ExclusiveAccessRegistrantsOnly", &["2A/04"])]
     {
@@ -115,7 +115,7 @@ fn holder_that_unregisters_releases_and_tells_the_others_only_for_registrants_on
 }
 
 #[test]
-fn release_tells_the_other_registrants_for_shared_types_and_nobody_for_plain_ones() {
+fn release_notifies_other_registrants_only_for_shared_types() {
     for kind in ReservationType::ALL {
         let mut bench = two_and(kind.name());
         expect_reply(&mut bench, &format!("A Release key=0xa1 type={}", kind.name()), "GOOD");
@@ -128,7 +128,7 @@ fn release_tells_the_other_registrants_for_shared_types_and_nobody_for_plain_one
 }
 
 #[test]
-fn registrant_that_holds_nothing_releases_without_effect_if_its_key_is_right() {
+fn release_by_a_non_holder_with_a_valid_key_has_no_effect() {
     let mut bench = two_and("WriteExclusive");
     expect_reply(&mut bench, "B Release key=0xb1 type=WriteExclusive", "GOOD");
     expect_reply(&mut bench, "B Release key=0xbad type=WriteExclusive", CONFLICT);
@@ -159,7 +159,7 @@ fn preempting_the_holder_takes_its_registration_and_its_reservation() {
 }
 
 #[test]
-fn holder_that_preempts_itself_changes_the_type_and_the_others_are_told() {
+fn holder_that_preempts_itself_changes_the_type_and_notifies_the_others() {
     let mut bench = two_and("WriteExclusive");
     expect_reply(
         &mut bench,
@@ -214,7 +214,7 @@ fn own_key_under_an_all_registrants_reservation_removes_the_sender_too() {
 }
 
 #[test]
-fn preempt_and_abort_names_those_whose_tasks_end_and_preempt_does_not() {
+fn only_preempt_and_abort_reports_whose_tasks_are_aborted() {
     let bench = two_and("WriteExclusive");
     let [a, b] = ["A", "B"].map(nexus);
     let wanted = ReservationType::WriteExclusive.into();
@@ -237,7 +237,7 @@ fn sender_that_preempts_its_own_key_keeps_its_tasks() {
 }
 
 #[test]
-fn unit_attention_answers_each_command_but_inquiry_once_and_nothing_is_done() {
+fn unit_attention_rejects_one_command_except_inquiry() {
     for command in ["Read", "Write", "TestUnitReady", "ReadKeys", "ReadReservation", "ReadFullStatus"] {
         let mut bench = two_and("WriteExclusive");
         expect_reply(&mut bench, "B Preempt key=0xb1 service_key=0xa1 type=ExclusiveAccess", "GOOD");
@@ -277,7 +277,7 @@ fn reset_keeps_keys_reservation_and_generation_and_tells_everyone() {
 }
 
 #[test]
-fn login_finds_registration_reservation_and_waiting_conditions_again() {
+fn login_restores_registration_reservation_and_pending_conditions() {
     let mut bench = two_and("WriteExclusiveRegistrantsOnly");
     bench.unit.login(nexus("A"));
     expect_reply(&mut bench, "A Write", "GOOD");
@@ -316,14 +316,14 @@ fn power_loss_with_aptpl_keeps_keys_and_reservation_and_starts_the_generation_at
 }
 
 #[test]
-fn last_register_decides_for_all_whether_power_loss_is_survived() {
+fn last_register_command_sets_aptpl_for_all_registrants() {
     let mut bench = after(&["A Register service_key=0xa1 aptpl=1", "B Register service_key=0xb1"]);
     bench.unit.power_cycle();
     check(&mut bench, "", "", "");
 }
 
 #[test]
-fn array_without_persistence_refuses_the_wish_and_registers_nothing() {
+fn array_without_persistence_refuses_aptpl_and_registers_nothing() {
     let mut bench = Bench::new(Abilities { persistence: false, ..Abilities::FULL });
     expect_reply(&mut bench, "A Register service_key=0xa1 aptpl=1", "CHECK CONDITION 5 26/00");
     check(&mut bench, "", "", "");
@@ -331,7 +331,7 @@ fn array_without_persistence_refuses_the_wish_and_registers_nothing() {
 }
 
 #[test]
-fn array_without_reservations_refuses_every_such_command_and_serves_the_medium() {
+fn array_without_reservations_refuses_them_but_serves_io() {
     let mut bench = Bench::new(Abilities::NO_RESERVATIONS);
     assert!(!bench.unit.abilities().reservations);
     for line in [
@@ -366,7 +366,7 @@ fn full_array_takes_no_further_registration_but_lets_a_registrant_change_its_key
 }
 
 #[test]
-fn paths_of_one_host_are_registrations_of_their_own() {
+fn each_path_of_a_host_registers_separately() {
     let mut unit = LogicalUnit::new(Abilities::FULL);
     let [first, second] = [0, 1].map(|target_port| Nexus { initiator: 1, target_port });
     let register = PrOut::Register { service_key: PrKey(0xa1), persist: false };
@@ -422,7 +422,7 @@ fn reserving_again_is_good_for_a_holder_with_the_same_type_and_a_conflict_otherw
 }
 
 #[test]
-fn holder_that_releases_another_type_is_told_so_and_keeps_its_reservation() {
+fn release_with_the_wrong_type_is_rejected_and_keeps_the_reservation() {
     let mut bench = two_and("WriteExclusive");
     expect_reply(&mut bench, "A Release key=0xa1 type=ExclusiveAccess", "CHECK CONDITION 5 26/04");
     check(&mut bench, "0xa1 0xb1", "WriteExclusive", "A");
@@ -444,7 +444,7 @@ fn preempting_a_key_that_nobody_has_is_a_conflict() {
 }
 
 #[test]
-fn generation_counts_what_changes_registrations_and_nothing_else() {
+fn generation_counts_only_registration_changes() {
     let mut bench = Bench::default();
     for (line, counted) in [
         ("A Register service_key=0xa1", 1),

@@ -73,9 +73,9 @@ pub(crate) struct Undone<C> {
 /// One branch of a run as a list shows it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BranchInfo {
-    /// Its name, unique in the run.
+    /// The branch's name, unique in the run.
     pub name: String,
-    /// It is the current branch.
+    /// The branch is the current branch.
     pub current: bool,
     /// Commands in its journal.
     pub commands: usize,
@@ -95,8 +95,10 @@ pub enum BranchError {
 impl std::fmt::Display for BranchError {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         match self {
-            Self::Unknown(name) => write!(f, "No branch is named '{name}'. List them with Get-LabBranch."),
-            Self::Taken(name) => write!(f, "A branch is named '{name}' already. Choose another name."),
+            Self::Unknown(name) => {
+                write!(f, "There is no branch named '{name}'. List the branches with Get-LabBranch.")
+            }
+            Self::Taken(name) => write!(f, "A branch named '{name}' already exists. Choose another name."),
         }
     }
 }

@@ -59,7 +59,7 @@ fn a_finding_names_the_event_after_which_it_was_seen() {
 }
 
 #[test]
-fn what_is_broken_between_two_looks_of_the_reader_is_found_all_the_same() {
+fn violation_between_two_reads_is_still_detected() {
     let mut session = guarded();
     let host = session.world().hosts.ids().next().expect("there are two");
     cut(&mut session);
@@ -72,7 +72,7 @@ fn what_is_broken_between_two_looks_of_the_reader_is_found_all_the_same() {
 }
 
 #[test]
-fn a_finding_is_seen_on_every_way_that_passes_it_and_on_no_other() {
+fn finding_appears_only_in_histories_that_contain_it() {
     let mut session = guarded();
     let before = session.now();
     session.advance_by(SimDuration::from_secs(1));
@@ -101,7 +101,7 @@ fn a_finding_is_seen_on_every_way_that_passes_it_and_on_no_other() {
 }
 
 #[test]
-fn a_guarded_run_is_the_same_run() {
+fn guard_does_not_change_the_run() {
     let (mut plain, mut guarded) = (lab(), lab());
     guarded.guard(Guard::new(ALL));
     for session in [&mut plain, &mut guarded] {

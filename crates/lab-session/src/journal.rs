@@ -5,7 +5,7 @@ use lab_units::Shared;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Entry<C> {
-    /// When it was submitted. The run had already settled at that instant.
+    /// When the command was submitted. The run had already settled at that instant.
     pub time: SimTime,
     /// The command. Branches share it.
     pub command: Shared<C>,
@@ -32,7 +32,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn journals_part_where_a_command_or_its_time_differs() {
+    fn journals_diverge_where_a_command_or_its_time_differs() {
         let entry = |nanos, command| Entry::new(SimTime::from_nanos(nanos), command);
         let base = [entry(1, 'a'), entry(2, 'b')];
         assert_eq!(common_prefix(&base, &base), 2);

@@ -114,7 +114,7 @@ impl Session {
         self.start
     }
 
-    /// Whether it was built from the files of a real cluster, and so holds real names.
+    /// Whether the lab was built from the files of a real cluster, and so holds real names.
     pub fn is_imported(&self) -> bool {
         self.start.preset == Preset::Imported
     }

@@ -9,7 +9,7 @@ pub struct Kept {
     pub title: String,
     /// Tells runs apart; a run that is continued keeps its number. 0 if none was written.
     pub number: u64,
-    /// When it was saved, in milliseconds of the browser's clock; 0 if that was not written.
+    /// When the run was saved, in milliseconds of the browser's clock; 0 if that was not written.
     pub saved_ms: u64,
     /// The fragment that opens it.
     pub link: String,
@@ -88,7 +88,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_kept_comes_back_and_what_another_program_wrote_does_not() {
+    fn stored_data_round_trips_and_foreign_data_is_rejected() {
         let all = [run(7), run(8)];
         let text = all.each_ref().map(Kept::text).join("\n");
         assert_eq!(Kept::read_all(&text).collect::<Vec<_>>(), all);

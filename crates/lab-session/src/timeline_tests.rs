@@ -34,7 +34,7 @@ fn a_refused_command_leaves_no_trace() {
 }
 
 #[test]
-fn mere_time_changes_the_revision_alone() {
+fn passing_time_changes_only_the_revision() {
     let mut run = fresh();
     run.submit(Command::Roll(1)).expect("rolls are admitted");
     run.advance_to(at(2), u64::MAX);
@@ -47,7 +47,7 @@ fn mere_time_changes_the_revision_alone() {
 }
 
 #[test]
-fn what_a_command_brings_about_at_once_has_happened_when_the_next_is_given() {
+fn immediate_effects_of_a_command_precede_the_next_command() {
     let mut run = fresh();
     run.submit(Command::Roll(1)).expect("rolls are admitted");
     run.advance_to(at(2), u64::MAX);
@@ -57,7 +57,7 @@ fn what_a_command_brings_about_at_once_has_happened_when_the_next_is_given() {
 }
 
 #[test]
-fn every_moment_sought_is_the_moment_as_it_was() {
+fn seeking_restores_the_exact_earlier_state() {
     let mut run = fresh();
     let mut digests = Vec::new();
     for second in 0..60 {
@@ -75,7 +75,7 @@ fn every_moment_sought_is_the_moment_as_it_was() {
 }
 
 #[test]
-fn a_run_wound_back_plays_its_commands_again_as_time_passes() {
+fn rewound_run_replays_its_commands_as_time_passes() {
     let mut run = long_run();
     let end = run.digest();
     run.seek(at(55));
@@ -87,7 +87,7 @@ fn a_run_wound_back_plays_its_commands_again_as_time_passes() {
 }
 
 #[test]
-fn a_command_after_winding_back_forks_and_the_old_branch_stays() {
+fn command_after_rewind_forks_and_keeps_the_old_branch() {
     let mut run = long_run();
     let end = run.digest();
     run.seek(at(55));
@@ -106,7 +106,7 @@ fn a_command_after_winding_back_forks_and_the_old_branch_stays() {
 }
 
 #[test]
-fn a_command_in_time_that_had_passed_without_one_forks_too() {
+fn command_in_a_past_idle_period_also_forks() {
     let mut run = fresh();
     run.submit(Command::Roll(500)).expect("rolls are admitted");
     run.advance_to(at(100), u64::MAX);
@@ -152,7 +152,7 @@ fn another_command_after_undo_ends_redo() {
 }
 
 #[test]
-fn undo_of_a_run_wound_back_takes_the_last_command_seen_and_keeps_the_rest_as_a_branch() {
+fn undo_after_rewind_removes_last_visible_command_and_branches_the_rest() {
     let mut run = long_run();
     let end = run.digest();
     run.seek(at(55));
@@ -172,7 +172,7 @@ fn undo_without_a_command_does_nothing() {
 }
 
 #[test]
-fn checkpoints_stay_few_and_every_moment_stays_right() {
+fn checkpoints_stay_few_and_seeking_stays_exact() {
     let mut run = long_run();
     assert!(run.checkpoints.count() > 5, "a long run has some");
     run.limit_checkpoints(4);
@@ -224,7 +224,7 @@ fn the_next_instant_is_reached_exactly_and_a_deadline_is_not_passed() {
 
 /// Compares random walks through history with a full replay from the start.
 #[test]
-fn any_walk_through_history_shows_what_playing_from_the_start_shows() {
+fn any_history_navigation_matches_replay_from_the_start() {
     let mut rng = lab_kernel::Rng::stream(1, "test/walks");
     for walk in 0..60 {
         let mut run = fresh();
@@ -270,7 +270,7 @@ fn in_slices(run: &mut Timeline<Dice>, goal: SimTime) {
 }
 
 #[test]
-fn a_long_way_is_gone_in_slices_on_a_copy_and_ends_where_it_does_in_one_go() {
+fn long_seek_in_slices_matches_a_single_seek() {
     type Whole = fn(&mut Timeline<Dice>);
     type Begun = fn(&mut Timeline<Dice>) -> SimTime;
     let ways: [(Whole, Begun); 4] = [

@@ -8,7 +8,7 @@ use crate::{Drive, DriveId, Event, Spaces, Usage, distinct};
 const CACHED: Bytes = Bytes::gib(2);
 
 impl Spaces {
-    /// Its newest writes are on a cache drive that is gone.
+    /// The drive's newest writes are on a cache drive that is gone.
     pub(crate) fn waits_for_cache(&self, drive: &Drive) -> bool {
         drive.cache.is_some_and(|cache| self.drive(cache).is_broken()) && !self.is_cache_flushed()
     }

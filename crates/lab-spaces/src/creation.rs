@@ -127,7 +127,7 @@ impl Spaces {
         self.check_domains(&tier, counts.len())?;
         tier.columns = columns(&tier, self.chosen_columns(spec), drives.len())?;
         if resiliency.is_nested() && !pool.by_racks {
-            // It stays on these two, even if the cluster grows.
+            // The tier stays on these two, even if the cluster grows.
             tier.hosts = distinct(self.candidates(&tier).map(|drive| drive.host));
         }
         Ok(tier)
@@ -189,7 +189,7 @@ impl Spaces {
             // Rounded down, so that the size can be typed as it stands.
             let gigabytes = (tier.allocated().0 + self.room_for(tier).0) / Bytes::gib(1).0;
             return refusal::NO_ROOM.with(format!(
-                "{size} of {} would take {} more of the pool. There is room for a size of {gigabytes}GB.",
+                "{size} of {} would need {} more in the pool. The largest size that fits is {gigabytes}GB.",
                 tier.resiliency.name(),
                 Bytes(more * tier.layout.pieces() * SLAB.0),
             ));
@@ -216,7 +216,7 @@ impl Spaces {
         let volume = self.index_of(name)?;
         let Some(tier) = self.volumes[volume].tiers.get_mut(index).filter(|tier| tier.size < size) else {
             return refusal::SHRINK
-                .with(format!("{name} is not smaller than {size}, and a volume cannot shrink."));
+                .with(format!("{name} is already at least {size}, and a volume cannot shrink."));
         };
         tier.size = size;
         self.events.push(Event::VolumeResized(name.clone(), self.volumes[volume].size()));
@@ -246,7 +246,7 @@ fn check_size(size: Bytes) -> Result<(), Refusal> {
     if (SLAB..=Bytes::gib(4096 * 1024)).contains(&size) {
         return Ok(());
     }
-    refusal::LIMIT.with(format!("A volume has 256 MB to 4 PB, not {size}."))
+    refusal::LIMIT.with(format!("A volume must be 256 MB to 4 PB, not {size}."))
 }
 
 /// Windows counts each piece of a parity stripe as a column. Their number follows from the pool (facts: s2d R9).

@@ -40,7 +40,7 @@ pub struct DriveSpec {
 pub enum Usage {
     /// The pool may claim it.
     New,
-    /// It was taken out of the pool, which leaves it alone.
+    /// The drive was taken out of the pool, which leaves it alone.
     Removed,
     Capacity,
     Cache,
@@ -50,14 +50,14 @@ pub enum Usage {
 pub enum Retirement {
     Automatic,
     ByHand,
-    /// Its node is being removed.
+    /// The drive's node is being removed.
     WithNode,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum DriveFault {
     Pulled,
-    /// Its data is gone. The end of this fault is an empty drive in the same slot.
+    /// The drive's data is gone. The end of this fault is an empty drive in the same slot.
     Failed,
     Slow,
 }
@@ -66,7 +66,7 @@ pub enum DriveFault {
 pub enum DriveState {
     Ok,
     Slow,
-    /// Its cache drive is gone.
+    /// The drive's cache drive is gone.
     WithoutCache,
     InMaintenance,
     Lost,
@@ -83,7 +83,7 @@ pub struct Drive {
     pub usage: Usage,
     pub retired: Option<Retirement>,
     pub is_in_maintenance: bool,
-    /// It has taken the place of a failed drive, so its stale copies were never written. That ends when it has them all.
+    /// The drive has taken the place of a failed drive, so its stale copies were never written. That ends when it has them all.
     pub is_replacement: bool,
     /// The cache drive that it is bound to.
     pub cache: Option<DriveId>,
@@ -200,11 +200,11 @@ impl Spaces {
         let room = (DRIVES_PER_HOST_MAX - present).min(DRIVES_MAX - self.drives.len());
         if !(1..=room).contains(&(count as usize)) {
             return refusal::LIMIT.with(format!(
-                "{count} drives cannot be added: a host has 1 to {DRIVES_PER_HOST_MAX}, and a lab up to {DRIVES_MAX}."
+                "{count} drives cannot be added. A host can have 1 to {DRIVES_PER_HOST_MAX}, and a lab up to {DRIVES_MAX}."
             ));
         }
         if !(Bytes::gib(4)..=Bytes::gib(256 * 1024)).contains(&spec.size) {
-            return refusal::LIMIT.with(format!("A drive has 4 GB to 256 TB, not {}.", spec.size));
+            return refusal::LIMIT.with(format!("A drive must be 4 GB to 256 TB, not {}.", spec.size));
         }
         refusal::check_name(&spec.model, false)?;
         for slot in (present as u32 + 1..).take(count as usize) {

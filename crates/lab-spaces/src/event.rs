@@ -34,7 +34,7 @@ pub enum Event {
     VolumeAdded(Name),
     VolumeResized(Name, Bytes),
     VolumeRemoved(Name),
-    /// Its health has changed.
+    /// The volume's health has changed.
     Volume(Name, VolumeState),
     NeedsScan(Name, bool),
     /// With the bytes that are left.
@@ -85,7 +85,7 @@ impl Spaces {
         (0..self.volumes.len()).for_each(|index| self.report_volume(index));
     }
 
-    /// They come first, because they are the reason for the other events.
+    /// Drive events come first, because they are the reason for the other events.
     fn report_drives(&mut self) {
         let mut changes: Vec<(HostId, Vec<DriveId>, DriveState)> = Vec::new();
         for index in 0..self.drives.len() {

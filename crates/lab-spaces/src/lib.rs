@@ -5,6 +5,10 @@
 //!
 //! There is no record for a slab. A [`Run`] counts the slabs that one tier has on one drive, and `sharing.rs` knows
 //! which drives have pieces of the same stripes. So capacity costs nothing.
+//!
+//! Placement only enforces limits for each fault domain and drive (`placement.rs`). A volume's state follows from how many
+//! fault domains have lost drives that share a stripe. Between two changes, writes and repairs are constant rates, so a long
+//! run costs no more than a short one.
 
 mod audit;
 mod cache;
@@ -53,7 +57,7 @@ pub struct Node {
     pub name: Name,
     pub rack: Option<Name>,
     pub is_virtual: bool,
-    /// It is a member of a cluster that has quorum.
+    /// The node is a member of a cluster that has quorum.
     pub is_up: bool,
     pub is_drained: bool,
 }
@@ -116,7 +120,12 @@ impl Spaces {
     }
 
     pub fn next_wake(&self) -> Option<SimTime> {
-        self.timers.iter().map(|timer| timer.1).chain(self.next_copy_ends()).chain(self.next_pardon()).min()
+        self.timers
+            .iter()
+            .map(|timer| timer.1)
+            .chain(self.next_copy_ends())
+            .chain(self.next_reinstatement())
+            .min()
     }
 }
 

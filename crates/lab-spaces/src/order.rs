@@ -97,7 +97,7 @@ impl Order {
 }
 
 impl Spaces {
-    /// It is tried on a copy, so a refused order changes nothing.
+    /// The order is tried on a copy, so a refused order changes nothing.
     pub fn obey(&mut self, order: &Order) -> Result<(), Refusal> {
         self.check_order(order)?;
         if self.bug == Some(Bug::KeepsRefusedChange) {
@@ -152,7 +152,7 @@ impl Spaces {
             Order::AddPool(name, drives) => self.add_pool(name, drives)?,
             Order::RemovePool => self.remove_pool()?,
             Order::Claim(drives) => self.claim(drives)?,
-            // It goes on leaving with its node.
+            // The drive goes on leaving with its node.
             Order::Retire(id, true) if self.drive(*id).retired == Some(Retirement::WithNode) => (),
             Order::Retire(id, is_retired) => self.set_retired(*id, is_retired.then_some(Retirement::ByHand)),
             Order::RemoveDrive(id) => self.remove_drive(*id)?,
@@ -187,7 +187,7 @@ impl Spaces {
             let values: Vec<_> =
                 crate::distinct(setting.values().iter().copied()).iter().map(u32::to_string).collect();
             return refusal::LIMIT
-                .with(format!("The setting takes one of {}, not {value}.", values.join(", ")));
+                .with(format!("The value must be one of {}, not {value}.", values.join(", ")));
         }
         self.settings.retain(|it| it.0 != setting);
         self.settings.push((setting, value));

@@ -25,10 +25,10 @@ pub struct Pool {
     pub name: Name,
     /// The functional level at which it was made or last updated (facts: upgrade §5).
     pub version: Option<WindowsVersion>,
-    /// Its fault domains are racks, not nodes (facts: s2d V4).
+    /// The pool's fault domains are racks, not nodes (facts: s2d V4).
     pub by_racks: bool,
     pub domains: Vec<Name>,
-    /// It stays when nodes are added (facts: s2d M5).
+    /// The default resiliency does not change when nodes are added (facts: s2d M5).
     pub default_resiliency: Resiliency,
     pub templates: Vec<Template>,
     /// The drives with the pool's metadata.
@@ -65,7 +65,7 @@ impl Spaces {
     pub(crate) fn enable(&mut self, config: &Config, pool: Option<&Name>) -> Result<(), Refusal> {
         refusal::check_version(self.rules.exists, "Clusters with Storage Spaces Direct", 2016)?;
         if self.config.is_some() {
-            return refusal::ALREADY.with("Storage Spaces Direct is enabled already.".into());
+            return refusal::ALREADY.with("Storage Spaces Direct is already enabled.".into());
         }
         self.check_node_count(self.nodes.len())?;
         self.config = Some(config.clone());
@@ -138,7 +138,7 @@ impl Spaces {
 
     pub(crate) fn add_pool(&mut self, name: &Name, drives: &[DriveId]) -> Result<(), Refusal> {
         if self.pool.is_some() {
-            return refusal::ONE_POOL.with("The cluster has a pool already.".into());
+            return refusal::ONE_POOL.with("The cluster already has a pool.".into());
         }
         refusal::check_name(name, false)?;
         self.settings.retain(|it| it.0 != crate::Setting::ReadOnly);
@@ -236,7 +236,9 @@ impl Spaces {
     ) -> Result<(), Refusal> {
         refusal::check_version(is_allowed(self.rules), things, year)?;
         match self.existing_pool()?.version.filter(|version| !is_allowed(Rules::of(*version))) {
-            Some(old) => refusal::POOL_VERSION.with(format!("{things} need a newer pool than one of {old}.")),
+            Some(old) => {
+                refusal::POOL_VERSION.with(format!("{things} need a pool version newer than {old}."))
+            }
             None => Ok(()),
         }
     }
@@ -248,7 +250,7 @@ impl Spaces {
 
     pub(crate) fn update_pool(&mut self) -> Result<(), Refusal> {
         if !self.is_pool_outdated() {
-            return refusal::ALREADY.with("The pool has the version of its cluster already.".into());
+            return refusal::ALREADY.with("The pool is already at the cluster's version.".into());
         }
         self.pool_mut().version = self.rules.version;
         Ok(())

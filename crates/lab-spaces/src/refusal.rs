@@ -4,7 +4,7 @@ use std::fmt;
 
 use lab_units::Name;
 
-/// It carries its words, so that a page without Storage Spaces Direct need not load them.
+/// The refusal carries its words, so that a page without Storage Spaces Direct need not load them.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Refusal {
     fact: String,
@@ -26,12 +26,12 @@ macro_rules! kinds {
 
 kinds! {
     LIMIT = "OutOfRange", "Choose a value within these limits.", "the lab";
-    NAME = "NameUnusable", "Choose a new name of 1 to 64 characters that can be a folder.", "the lab";
-    ALREADY = "AlreadySo", "Nothing needs to be done.", "the lab";
+    NAME = "NameUnusable", "Choose an unused, valid folder name of 1 to 64 characters.", "the lab";
+    ALREADY = "AlreadySo", "No action is needed.", "the lab";
     ONE_POOL = "OnePool", "Use that pool; the lab has only one.", "the lab";
     NO_DRIVE = "NoSuchDrive", "List the drives with Get-PhysicalDisk.", "the lab";
     NO_VOLUME = "NoSuchVirtualDisk", "List the volumes with Get-VirtualDisk.", "the lab";
-    NO_TEMPLATE = "NoSuchTier", "List the tiers with Get-StorageTier, or make one with New-StorageTier.", "facts: s2d V12";
+    NO_TEMPLATE = "NoSuchTier", "List the tiers with Get-StorageTier, or create one with New-StorageTier.", "facts: s2d V12";
     NO_POOL = "NoPool", "Run Enable-ClusterS2D; after -Autoconfig $false, also New-StoragePool.", "facts: s2d V1";
     VERSION = "NotInVersion", "Use a later version of Windows.", "facts: s2d §2";
     POOL_VERSION = "PoolVersion", "Run Update-StoragePool.", "facts: upgrade §5";
@@ -40,12 +40,12 @@ kinds! {
     EDITION = "NeedsDatacenter", "Use hosts with the Datacenter edition.", "facts: s2d D1";
     WITNESS = "NoDiskWitness", "Use a file share or cloud witness.", "facts: s2d D1";
     DRIVES = "TooFewDrives", "Add drives with Add-LabDrive, or read CannotPoolReason in Get-PhysicalDisk.", "facts: s2d D2";
-    CANNOT_POOL = "CannotPool", "Read its CannotPoolReason; Clear-Disk removes partitions, and Reset-PhysicalDisk removes an old pool.", "facts: s2d S3";
+    CANNOT_POOL = "CannotPool", "Check its CannotPoolReason. Clear-Disk removes partitions, and Reset-PhysicalDisk removes an old pool.", "facts: s2d S3";
     RAW = "TooMuchCapacity", "Use fewer or smaller drives.", "facts: s2d D3";
     DOMAINS = "TooFewFaultDomains", "Choose another resiliency, or change the number of nodes that are up.", "facts: s2d §3";
-    COLUMNS = "Columns", "Leave -NumberOfColumns out.", "facts: s2d V5";
+    COLUMNS = "Columns", "Omit -NumberOfColumns.", "facts: s2d V5";
     NO_ROOM = "NotEnoughCapacity", "Choose a smaller size, or add drives to every node.", "facts: s2d V6";
-    SHRINK = "CannotShrink", "Give a larger size, or copy the data to a new volume.", "facts: s2d C5";
+    SHRINK = "CannotShrink", "Use a larger size, or copy the data to a new volume.", "facts: s2d C5";
     READ_ONLY = "PoolReadOnly", "Run Set-StoragePool -IsReadOnly $false.", "facts: s2d S6";
     NO_QUORUM = "NoPoolQuorum", "Bring the missing nodes or drives back.", "facts: s2d P5";
     DEGRADED = "SpaceDegraded", "Bring back missing nodes and drives, end any maintenance (Disable-StorageMaintenanceMode, Resume-ClusterNode), and wait until Get-VirtualDisk shows every volume Healthy.", "facts: s2d M3, 5987";
@@ -82,7 +82,10 @@ impl Refusal {
     }
 
     pub fn edition(host: &Name) -> Refusal {
-        Refusal { fact: format!("The edition of {host} has no Storage Spaces Direct."), kind: &EDITION }
+        Refusal {
+            fact: format!("The Windows edition on {host} does not include Storage Spaces Direct."),
+            kind: &EDITION,
+        }
     }
 
     pub fn disk_witness() -> Refusal {

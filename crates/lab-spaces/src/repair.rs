@@ -24,7 +24,7 @@ pub enum JobKind {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Job {
     pub kind: JobKind,
-    /// It has no copy to read, or no drive to write to.
+    /// The job has no copy to read, or no drive to write to.
     pub is_suspended: bool,
     pub done: Bytes,
     pub left: Bytes,

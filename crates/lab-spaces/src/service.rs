@@ -101,7 +101,7 @@ impl Spaces {
     }
 
     /// When a drive that came back too often is used again (facts: s2d J1).
-    pub(crate) fn next_pardon(&self) -> Option<SimTime> {
+    pub(crate) fn next_reinstatement(&self) -> Option<SimTime> {
         let barred = self
             .drives
             .iter()
@@ -150,7 +150,7 @@ impl Spaces {
         drives.iter().for_each(|id| self.drives[id.index()].is_in_maintenance = on);
         if on && !(self.all_are_readable() && self.writable_pool().is_ok()) {
             return refusal::UNSAFE
-                .with("These drives hold a last copy, or votes that the pool needs.".into());
+                .with("These drives hold the last copy of some data, or votes that the pool needs.".into());
         }
         self.events.push(Event::Maintenance(host, on));
         Ok(())
@@ -204,7 +204,7 @@ impl Spaces {
                 if volume.tiers[tier].columns == 1 {
                     let layout = volume.tiers[tier].resiliency.name();
                     return refusal::NEEDED.with(format!(
-                        "The other nodes are too few or too full for {} ({layout}).",
+                        "The other nodes are too few or too full to hold {} ({layout}).",
                         volume.name
                     ));
                 }

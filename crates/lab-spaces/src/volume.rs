@@ -11,7 +11,7 @@ pub struct Volume {
     /// Writes land in the first.
     pub tiers: Vec<Tier>,
     pub is_thin: bool,
-    /// Its change log is full, and it waits for a scan (facts: s2d T3).
+    /// The volume's change log is full, and it waits for a scan (facts: s2d T3).
     pub needs_scan: bool,
     pub is_scanning: bool,
     /// An administrator has taken it offline.
@@ -194,7 +194,7 @@ impl Spaces {
         self.margin(volume, &|drive, run| minds_stale && run.stale > 0 || !self.works(drive))
     }
 
-    /// Whether it stays offline even if every drive that has not failed comes back.
+    /// Whether the volume stays offline even if every drive that has not failed comes back.
     pub fn has_lost_data(&self, volume: &Volume) -> bool {
         self.margin(volume, &|_, run| run.stale > 0).is_none()
     }
@@ -204,7 +204,7 @@ impl Spaces {
         volume.tiers.iter().map(of_tier).min()?
     }
 
-    /// Its fault domain, and the part of it that a nested layout tells from others.
+    /// The drive's fault domain, and the part of it that a nested layout tells from others.
     pub fn place_of(&self, drive: &Drive) -> (u32, u32) {
         let by_racks = self.pool.as_ref().is_some_and(|pool| pool.by_racks);
         (drive.domain, if by_racks { drive.host.0 } else { drive.id.0 })

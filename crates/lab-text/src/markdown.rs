@@ -55,7 +55,7 @@ mod tests {
     }
 
     #[test]
-    fn code_ends_where_it_should() {
+    fn code_span_ends_at_its_own_delimiter() {
         assert_eq!(code_cell("Get-VM | Stop-VM"), "`Get-VM \\| Stop-VM`");
         assert_eq!(code_cell("a``b`"), "``` a``b` ```");
         assert_eq!(code_cell("<b>\n"), "`<b> `");

@@ -81,7 +81,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn bytes_read_like_a_person_would_say_them() {
+    fn sizes_are_formatted_in_readable_units() {
         let table = [
             (0, "0 B"),
             (512, "512 B"),

@@ -129,7 +129,7 @@ mod tests {
     use crate::id::HostId;
 
     #[test]
-    fn an_id_is_never_given_twice() {
+    fn ids_are_never_reused() {
         let mut arena = Arena::<HostId, &str>::default();
         let first = arena.insert("HV1");
         assert_eq!(arena.remove(first), Some("HV1"));
@@ -139,14 +139,14 @@ mod tests {
     }
 
     #[test]
-    fn a_skipped_id_has_no_value_and_the_next_one_goes_on_counting() {
+    fn skipped_id_has_no_value_and_numbering_continues() {
         let mut arena = Arena::<HostId, &str, 2>::default();
         assert_eq!((arena.skip(), arena.skip(), arena.insert("HV3")), (HostId(0), HostId(1), HostId(2)));
         assert_eq!((arena.len(), arena.get(HostId(1)), arena[HostId(2)]), (1, None, "HV3"));
     }
 
     #[test]
-    fn a_copy_keeps_what_the_original_changes() {
+    fn clone_is_unaffected_by_changes_to_the_original() {
         let mut arena = Arena::<HostId, u32, 4>::default();
         let ids: Vec<HostId> = (0..10).map(|number| arena.insert(number)).collect();
         let before = arena.clone();

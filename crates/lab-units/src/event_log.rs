@@ -38,7 +38,7 @@ macro_rules! filings {
             #[doc(hidden)]
             $vis const IDS: &[u32] = &[$($($id,)?)*];
 
-            /// Its id, level and source in the event viewer.
+            /// The event's id, level and source in the event viewer.
             $vis fn filing(&self) -> $crate::event_log::Filing {
                 match self {
                     $($($wrapper => $inner.filing(),)*)?

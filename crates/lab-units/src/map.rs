@@ -246,7 +246,7 @@ mod tests {
     }
 
     #[test]
-    fn roles_are_found_whatever_is_missing_before_them() {
+    fn roles_are_found_despite_gaps_in_their_ids() {
         let all: Map<GroupId, u32> = (2..40).map(|number| (GroupId(number), number)).collect();
         for missing in 0..41 {
             let mut some = all.clone();

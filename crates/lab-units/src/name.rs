@@ -105,14 +105,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn names_are_the_same_without_case() {
+    fn names_are_case_insensitive() {
         assert!(Name::from("HV1").is("hv1"));
         assert!(Name::from("BÜRO Ω Я").is("büro ω я"));
         assert!(!Name::from("HV1").is("HV2"));
     }
 
     #[test]
-    fn a_name_is_found_among_others_until_the_last_like_it_is_gone() {
+    fn name_is_found_until_its_last_duplicate_is_removed() {
         let mut names = Names::default();
         for name in ["VM10", "Büro", "vm2", " BÜRO ", "VM1"] {
             names.insert(name.into());
@@ -126,7 +126,7 @@ mod tests {
     }
 
     #[test]
-    fn a_blank_or_endless_name_is_not_usable() {
+    fn blank_or_overlong_name_is_invalid() {
         let unusable = ["".to_owned(), "  ".to_owned(), "a\nb".to_owned(), "x".repeat(65)];
         assert!(unusable.into_iter().all(|text| !Name::from(text).is_usable()));
         assert!(Name::from("Public Virtual Network").is_usable());

@@ -155,7 +155,7 @@ mod tests {
     }
 
     #[test]
-    fn a_code_the_standard_does_not_define_is_no_type() {
+    fn undefined_type_code_is_rejected() {
         for code in [0, 2, 4, 9, 15, 255] {
             assert_eq!(ReservationType::from_code(code), None, "code {code}");
         }

@@ -44,7 +44,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_copy_keeps_what_the_original_changes() {
+    fn clone_is_unaffected_by_changes_to_the_original() {
         let mut list = Shared::from(vec![1, 2]);
         let before = list.clone();
         list.push(3);

@@ -85,7 +85,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_quantity_is_not_read() {
+    fn invalid_quantities_are_rejected() {
         for text in ["", "GB", "4XB", "1.2.3GB", "-4GB", "0.3", "99999999999999999999GB", "4 G B"] {
             assert_eq!(parse_bytes(text), None, "{text}");
         }

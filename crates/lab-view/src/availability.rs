@@ -33,7 +33,7 @@ pub struct Span {
 pub struct AvailabilityView {
     pub vm: VmId,
     pub name: Name,
-    /// When it first ran.
+    /// When the VM first ran.
     pub began: SimTime,
     /// All spans in which it was down or degraded, in order and without overlaps.
     pub spans: Vec<Span>,
@@ -49,7 +49,7 @@ pub struct AvailabilityView {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ClusterView {
     pub name: Name,
-    /// When it was first formed.
+    /// When the cluster was first formed.
     pub began: SimTime,
     pub spans: Vec<Span>,
 }
@@ -59,7 +59,7 @@ impl AvailabilityView {
         account::total(self.spans.iter().filter(|span| span.cause == cause))
     }
 
-    /// Its availability, in parts per hundred thousand.
+    /// The availability, in parts per hundred thousand.
     fn per_100_000(&self) -> u64 {
         let (up, lost) = (u128::from(self.up.as_nanos()), u128::from(self.lost.as_nanos()));
         u64::try_from((up * 100_000).checked_div(up + lost).unwrap_or(100_000)).unwrap_or(0)

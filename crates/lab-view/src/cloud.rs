@@ -14,9 +14,9 @@ pub struct Belief {
     /// The instance or host that is compared.
     pub subject: Subject,
     pub name: Name,
-    /// Its state in the server's database.
+    /// The object's state in the server's database.
     pub believed: String,
-    /// Its real state.
+    /// The object's real state.
     pub truth: String,
     /// Whether they agree; `None` if the server makes no claim.
     pub agrees: Option<bool>,
@@ -134,7 +134,11 @@ pub fn failure(world: &World, log: &Log<Record<Event>>, at: u32) -> Option<Strin
         }
         _ => None,
     });
-    let unknown =
-        || format!("The job for {} failed: its host did not answer, or could not finish it.", instance.name);
+    let unknown = || {
+        format!(
+            "The job for {} failed because its host did not respond or could not finish it.",
+            instance.name
+        )
+    };
     Some(cause.flatten().map_or_else(unknown, |record| events::sentence(world, &record.event)))
 }

@@ -45,15 +45,15 @@ pub struct NodeRow {
     pub node: NodeId,
     pub host: HostId,
     pub name: Name,
-    /// Its status as the other nodes see it: `Up`, `Down`, …
+    /// The node's status as the other nodes see it: `Up`, `Down`, …
     pub status: NodeStatus,
     pub assigned: u32,
-    /// Its vote in [`ClusterView::votes`].
+    /// The node's vote in [`ClusterView::votes`].
     pub vote: Vote,
     pub reason: VoteReason,
-    /// Its host has no power, whether the others have noticed or not.
+    /// The node's host has no power, whether the others have noticed or not.
     pub dark: bool,
-    /// Its cluster service does not run, whether the others have noticed or not.
+    /// The node's cluster service does not run, whether the others have noticed or not.
     pub silent: bool,
 }
 
@@ -63,7 +63,7 @@ pub struct WitnessRow {
     /// `Disk witness`, …
     pub kind: &'static str,
     pub state: (Mark, &'static str),
-    /// Its vote in [`ClusterView::votes`].
+    /// The witness's vote in [`ClusterView::votes`].
     pub vote: Vote,
     pub reason: VoteReason,
 }

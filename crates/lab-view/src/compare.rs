@@ -18,7 +18,7 @@ pub enum Found {
 /// An event in which two branches differ.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Differing {
-    /// Its time in the shown branch, or else in the other one.
+    /// The event's time in the shown branch, or else in the other one.
     pub time: SimTime,
     pub found: Found,
     pub sentence: String,
@@ -132,7 +132,7 @@ mod tests {
     }
 
     #[test]
-    fn a_branch_beside_itself_differs_in_nothing() {
+    fn branch_compared_with_itself_has_no_differences() {
         let (main, _) = branches();
         assert_eq!(
             events(side(&main), side(&main), main.now()),
@@ -141,12 +141,12 @@ mod tests {
     }
 
     #[test]
-    fn events_are_found_here_there_or_at_another_time() {
+    fn comparison_finds_added_missing_and_shifted_events() {
         let (main, capped) = branches();
         let diff = events(side(&capped), side(&main), main.now());
         let found =
             |part: &str| diff.rows.iter().find(|row| row.sentence.contains(part)).map(|row| row.found);
-        assert_eq!(found("limits of live migrations"), Some(Found::Here));
+        assert_eq!(found("live migration limits"), Some(Found::Here));
         assert!(matches!(found("WEB1 is no longer on"), Some(Found::AnotherTime(_))), "{:?}", diff.rows);
         let count = |log: &Log<_>| log.len();
         let (here, there) = diff.rows.iter().fold((0, 0), |(here, there), row| match row.found {

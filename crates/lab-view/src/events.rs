@@ -26,7 +26,7 @@ pub struct EventView {
     /// The host that reports it, or the lab.
     pub who: Name,
     pub level: Level,
-    /// Its event id in Windows; `None` if only the lab has this event.
+    /// The Windows event id; `None` if only the lab has this event.
     pub number: Option<u32>,
     pub source: &'static str,
     pub name: &'static str,

@@ -203,7 +203,7 @@ pub fn witness_mark(world: &World) -> (Mark, &'static str) {
         None if known(world).is_some_and(|it| it.witness_stopped) => (Mark::Warn, "offline"),
         None if !world.witness_answers() => (Mark::Bad, "lost"),
         None if votes(world).is_some_and(|it| it.witness_vote() == Vote::Present) => {
-            (Mark::Warn, "free to take")
+            (Mark::Warn, "available to any node")
         }
         None => (Mark::Warn, "not held"),
     }
@@ -257,8 +257,8 @@ pub(crate) fn lun_mark(state: LunState) -> (Mark, &'static str) {
         LunState::Redirected => (Mark::Warn, "redirected access"),
         LunState::Lost => (Mark::Bad, "lost"),
         LunState::Damaged => (Mark::Bad, "damaged"),
-        LunState::Unreached => (Mark::Off, "reached by no host"),
-        LunState::Paused => (Mark::Bad, "waits for a coordinator"),
+        LunState::Unreached => (Mark::Off, "no host can reach it"),
+        LunState::Paused => (Mark::Bad, "waiting for a coordinator"),
         LunState::Failed => (Mark::Bad, "failed"),
         LunState::Offline => (Mark::Off, "offline"),
     }

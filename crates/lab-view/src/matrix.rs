@@ -48,7 +48,10 @@ pub fn because(world: &World, matrix: &Matrix, cell: &Cell) -> String {
     if cell.lost.len() == 1 && (matrix.exhaustive || cell.lost.witness) {
         return format!("{at_once}.");
     }
-    format!("All at once: {at_once}. One after another: {}.", in_turn(world, matrix, &cell.in_turn))
+    format!(
+        "If they fail at once: {at_once}. If they fail one after another, the cluster {}.",
+        in_turn(world, matrix, &cell.in_turn)
+    )
 }
 
 /// Describes the losses of a run: `N2, then the witness` or `N1 and N2 at once`.
@@ -66,7 +69,7 @@ fn at_once(matrix: &Matrix, cell: &Cell) -> Option<String> {
     match (alive, dead) {
         // Both outcomes occur only in a cell that stands for a count of nodes.
         (Some(alive), Some(dead)) => Some(format!(
-            "it depends on which: {} or {}",
+            "{} or {}, depending on which ones fail",
             votes_left(matrix, alive),
             votes_left(matrix, dead)
         )),
@@ -106,16 +109,16 @@ fn in_turn(world: &World, matrix: &Matrix, tried: &Tried) -> String {
         order_count => format!("all {} orders{tested}", crate::text::count(order_count)),
     };
     match (&tried.alive_run, &tried.dead_run) {
-        (Some(_), None) => format!("alive in {orders}"),
-        (None, Some(run)) => format!("down in {orders}, such as {}", fatal_sequence(world, matrix, run)),
+        (Some(_), None) => format!("survives {orders}"),
+        (None, Some(run)) => format!("stops in {orders}, such as {}", fatal_sequence(world, matrix, run)),
         (Some(alive), Some(dead)) => format!(
-            "alive in {} of {} orders{tested}, such as {}; else down, such as {}",
+            "survives {} of {} orders{tested}, such as {}. It stops in the others, such as {}",
             crate::text::count(tried.alive),
             crate::text::count(order_count),
             sequence(world, alive),
             fatal_sequence(world, matrix, dead)
         ),
-        (None, None) => "not tried".to_owned(),
+        (None, None) => "has not been tested".to_owned(),
     }
 }
 

@@ -102,7 +102,7 @@ impl ObjectRef {
         }
     }
 
-    /// Its role, if it is a clustered VM or service.
+    /// The object's role, if it is a clustered VM or service.
     pub fn role(self, world: &World) -> Option<lab_units::GroupId> {
         match self {
             ObjectRef::Vm(id) => world.vms.get(id)?.group,
@@ -124,7 +124,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn keys_lead_back_to_their_objects() {
+    fn object_keys_round_trip() {
         let objects = [
             ObjectRef::FIRST_CLUSTER,
             ObjectRef::Host(HostId(3)),

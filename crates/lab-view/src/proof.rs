@@ -186,7 +186,7 @@ impl Proving {
 
     fn try_move(&self, vm: VmId, to: HostId, order: Command) -> Result<(), Verdict> {
         let world = self.lab.world();
-        let headline = format!("{} cannot move live to {}.", world.vms[vm].name, world.host_name(to));
+        let headline = format!("{} cannot be live-migrated to {}.", world.vms[vm].name, world.host_name(to));
         let mut copy = self.lab.clone();
         if let Err(refusal) = copy.submit(order.clone()) {
             return Err(Verdict::failed(format!("{headline} {refusal} {}", refusal.remedy()), None));
@@ -197,7 +197,7 @@ impl Proving {
             // A guest that was still booting goes on with that on its new host.
             copy.advance_by(lab_world::timing::GUEST_BOOT);
             let Some(outage) = self.first_outage(&copy, &[vm]) else { return Ok(()) };
-            format!("After a live move to {}, {outage}", world.host_name(to))
+            format!("After a live migration to {}, {outage}", world.host_name(to))
         } else {
             let mut events = copy.log().iter_from(self.lab.log().len()).map(|record| &record.event);
             let sentence = events.find(|event| is_failure(copy.world(), event)).map_or_else(
@@ -270,13 +270,15 @@ fn outage_clause(world: &World, vm: VmId, reason: Option<Reason>) -> String {
     let name = &world.vms[vm].name;
     let unprotected = unprotected_sentence(world, vm);
     let why = match reason {
-        Some(Reason::Unreachable) => return format!("{name} runs, but its users cannot reach it."),
+        Some(Reason::Unreachable) => return format!("{name} is running, but its users cannot reach it."),
         Some(Reason::Stalled | Reason::NoDisk) => return format!("{name} cannot reach its disk."),
         Some(Reason::VolumeFull) => "Its volume is full.",
         _ if unprotected.is_some() => unprotected.as_deref().unwrap_or_default(),
         Some(Reason::QuorumLost) => "Too few votes are left, so the cluster stops.",
         Some(Reason::NoMemory) => "No remaining node has enough free memory for it.",
-        _ if ObjectRef::Vm(vm).in_focus(world).database().is_none() => "No node runs the cluster any more.",
+        _ if ObjectRef::Vm(vm).in_focus(world).database().is_none() => {
+            "The cluster is no longer running on any node."
+        }
         _ => "No remaining node can start it.",
     };
     format!("{name} stays down. {why}")
@@ -290,7 +292,7 @@ fn unprotected_sentence(world: &World, vm: VmId) -> Option<String> {
     });
     match (local, world.vms[vm].group) {
         (Some(host), _) => {
-            Some(format!("Its files are on a local disk of {host}, which no other host sees."))
+            Some(format!("Its files are on a local disk of {host}, which no other host can access."))
         }
         (None, None) => Some("It is not highly available, so no other host takes it over.".to_owned()),
         (None, Some(_)) => None,

@@ -17,7 +17,7 @@ pub struct Entry {
     /// The reporter: a host, or `lab` if only the lab has this event.
     pub who: Name,
     pub name: &'static str,
-    /// Its fields, in a fixed order.
+    /// The event's fields, in a fixed order.
     pub fields: Vec<(&'static str, String)>,
 }
 

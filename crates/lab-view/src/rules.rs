@@ -7,7 +7,7 @@ pub use citation::{anchor, cited};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Rule {
-    /// Its citation: a section or numbered rule of a topic, or a row of a course.
+    /// The rule's citation: a section or numbered rule of a topic, or a row of a course.
     pub cite: &'static str,
     /// The rule in plain words.
     pub says: &'static str,
@@ -58,12 +58,12 @@ const S0: &str = "Course “Guest clusters”";
 pub const ALL: &[Rule] = &[
     rule(
         "quorum §1",
-        "A quorum model says who votes: the nodes, the nodes and a witness, or a disk alone. A partition runs only with more than half of the votes.",
+        "The quorum model determines who votes: the nodes, the nodes and a witness, or a disk alone. A partition keeps running only if it has more than half of the votes.",
         QUORUM,
     ),
     rule(
         "quorum §2",
-        "Each node has a configured vote (0 or 1) and a current one that the cluster may take away and give back.",
+        "Each node has an assigned vote (0 or 1) and a current vote, which the cluster may remove and restore.",
         QUORUM,
     ),
     rule(
@@ -73,44 +73,40 @@ pub const ALL: &[Rule] = &[
     ),
     rule(
         "quorum §4",
-        "The witness is a disk, a file share or a cloud blob, and gives its vote to the side that holds it. A node without the latest configuration may not form the cluster. A file share that has failed is tried again after 15 minutes.",
+        "The witness is a disk, a file share or a cloud blob. Its vote goes to the side that holds it. A node without the latest configuration may not form the cluster. A failed file share is retried after 15 minutes.",
         QUORUM,
     ),
     rule(
         "quorum §5",
-        "A disk is held by a persistent reservation: a challenger waits long enough for a working holder to defend it, and the node that loses it stops writing.",
+        "A node holds a disk through a persistent reservation. Another node waits before taking the disk over, so that a working owner can defend it. A node that loses the reservation stops writing.",
         DISK,
     ),
     rule(
         "quorum §6",
-        "A side with too few votes stops its cluster service. An administrator may force one side to start; the other side then joins it and takes over its configuration.",
+        "A side with too few votes stops its cluster service. An administrator may force quorum on one side. The other side then joins it and adopts its configuration.",
         QUORUM,
     ),
-    rule(
-        "quorum R1",
-        "The total is the sum of all votes; a partition runs only if it holds more than half of it.",
-        QUORUM,
-    ),
+    rule("quorum R1", "A partition keeps running only if it holds more than half of all votes.", QUORUM),
     rule(
         "quorum R2",
-        "A partition that has a majority takes the votes away from nodes that left; the total shrinks with them (2012 and later).",
+        "A partition with a majority removes the votes of nodes that have left, which lowers the total (2012 and later).",
         DYNAMIC,
     ),
     rule("quorum R3", "A node that shuts down cleanly gives up its vote first (2012 and later).", DYNAMIC),
     rule("quorum R4", "A node that joins again gets its vote back (2012 and later).", DYNAMIC),
     rule(
         "quorum R5",
-        "The witness votes if the number of voting nodes is even, and does not if it is odd or if the witness does not answer (2012 R2 and later).",
+        "The witness votes only if it is reachable and the number of voting nodes is even (2012 R2 and later).",
         DYNAMIC,
     ),
     rule(
         "quorum R6",
-        "With a witness that answers, the total never falls below three: the last node and the witness hold two of three votes (2012 R2 and later).",
+        "With a working witness, the total never falls below three, so the last node and the witness still have a majority (2012 R2 and later).",
         "“Behavior of Dynamic Witness on Windows Server 2012 R2 Failover Clustering”, AskCore blog",
     ),
     rule(
         "quorum R7",
-        "With an even number of voting nodes and no working witness, one node loses its vote, so that no split is even. It is the node in LowerQuorumPriorityNodeID, or else any node (2012 R2 and later). In 2012 this holds only for the last two nodes of a cluster without a witness.",
+        "With an even number of voting nodes and no working witness, one node loses its vote, so that no split is even. LowerQuorumPriorityNodeID chooses that node; otherwise it can be any node (2012 R2 and later). In 2012 this holds only for the last two nodes of a cluster without a witness.",
         "“How Quorum works in Windows Server 2012 R2 Failover Clusters”; “Understanding quorum”, windowsserverdocs",
     ),
     rule(
@@ -123,11 +119,7 @@ pub const ALL: &[Rule] = &[
         "If more than half of the current votes are lost at the same moment, dynamic quorum cannot help.",
         QUORUM,
     ),
-    rule(
-        "quorum R10",
-        "A node to which an administrator gave no vote takes no part in dynamic quorum.",
-        QUORUM,
-    ),
+    rule("quorum R10", "A node without an assigned vote takes no part in dynamic quorum.", QUORUM),
     rule(
         "quorum R11",
         "In an even split the side that owns the core group also owns the witness, and so usually survives.",
@@ -135,32 +127,32 @@ pub const ALL: &[Rule] = &[
     ),
     rule(
         "membership §1",
-        "The cluster detects a lost node after delay × threshold. Within one subnet that is 5 s up to 2012 R2, 10 s in 2012 R2 with VMs and in 2016, and 20 s from 2019 on. Then the nodes need about four seconds to agree on who is left.",
+        "The time to detect a lost node is the heartbeat delay times the threshold. Within one subnet, that is 5 s in 2012 R2 and earlier. It is 10 s in 2012 R2 with VMs, and in 2016. It is 20 s in 2019 and later. The nodes then need about four seconds to agree on the new membership.",
         TUNING,
     ),
     rule(
         "membership §2",
-        "A cluster finds the networks of its nodes by itself. Each carries no cluster traffic, only cluster traffic, or cluster and client traffic. A node stops if it has no network that the cluster may use.",
+        "A cluster discovers its networks automatically. Each network carries no cluster traffic, only cluster traffic, or cluster and client traffic. A node stops if it has no network that the cluster may use.",
         EVENTS,
     ),
     rule(
         "membership §3",
-        "A node is up, paused (a member that takes nothing new), joining or down.",
+        "A node is up, paused (a member that accepts no new roles), joining or down.",
         POWERSHELL,
     ),
     rule(
         "membership §4",
-        "A lost node is first silent, then removed from the membership (event 1135), and only then do its roles fail over.",
+        "When a node stops sending heartbeats, it is removed from the membership (event 1135). Only then do its roles fail over.",
         EVENTS,
     ),
     rule(
         "membership §5",
-        "From Windows Server 2016 on, a node with VMs that does not answer is isolated and keeps them for four minutes. A node that leaves three times within an hour is quarantined for two hours; if it comes back with VMs, they are drained off it first. At most a quarter of the nodes can be in quarantine; in a cluster of two or three, one node.",
+        "In Windows Server 2016 and later, an unresponsive node with VMs is isolated and keeps its VMs for four minutes. A node that leaves three times within an hour is quarantined for two hours. If it rejoins with VMs, it is drained first. At most a quarter of the nodes can be in quarantine, or one node in a cluster of two or three.",
         RESILIENCY,
     ),
     rule(
         "membership §6",
-        "A drain pauses a node first and then moves its roles; a stop is refused if quorum would be lost; an evicted node may be added again after 60 s.",
+        "A drain pauses a node and then moves its roles. A node cannot be stopped if that would lose quorum. An evicted node may be added again after 60 s.",
         "“Configuring How VMs Are Moved when a Node is Drained”, clustering team blog, 2013-03; windows-powershell-docs",
     ),
     rule(
@@ -175,22 +167,22 @@ pub const ALL: &[Rule] = &[
     ),
     rule(
         "migration §2",
-        "Source and destination need compatible versions and processors, the same switch names, and storage that both reach. The VM may not use a medium that only one host has. A saved state cannot move to another processor vendor either.",
+        "Source and destination need compatible versions and processors, the same switch names, and storage that both reach. The VM may not use media that only one host has. A saved state cannot move to another processor vendor either.",
         TROUBLESHOOTING,
     ),
     rule(
         "migration §3",
-        "Networks that are allowed and open to the cluster are tried in the configured order. From 2012 R2 on memory is compressed by default. 2008 R2 moves one VM at a time and refuses a second. From 2012 on, two move at a time and the others wait. From 2022 on, the cluster sets the number for all its nodes, and the default is one.",
+        "Live migration tries the permitted cluster networks in the configured order. In 2012 R2 and later, memory is compressed by default. 2008 R2 moves one VM at a time and refuses a second. In 2012 and later, two VMs move at a time and the others wait. In 2022 and later, the cluster sets the number for all its nodes, and the default is one.",
         "Set-VMHost and Move-VM, windows-powershell-docs; “How many concurrent live migrations”, Windows IT Pro",
     ),
     rule(
         "migration §5",
-        "Each pass sends the pages that were written during the previous one. The remainder shrinks by the ratio of write rate to send rate, and a stop rule decides when to switch.",
+        "Each pass sends the pages that were written during the previous one. The remainder shrinks by the ratio of write rate to send rate, and a stop rule decides when to pause the VM.",
         PRECOPY,
     ),
     rule(
         "migration §6",
-        "A quick migration saves the VM, moves it and restores it. From 2012 on, a VM’s storage can be moved while it runs.",
+        "A quick migration saves the VM, moves it and restores it. In 2012 and later, a VM’s storage can be moved while it runs.",
         MIGRATION,
     ),
     rule(
@@ -200,37 +192,37 @@ pub const ALL: &[Rule] = &[
     ),
     rule(
         "storage §1",
-        "A host sees a LUN if an initiator reaches a portal, the target lets it in, and the array shows it the LUN; a connection outlives a restart only if it is persistent.",
+        "A host sees a LUN if its initiator reaches a portal, the target admits it, and the array presents the LUN to it. A connection survives a restart only if it is persistent.",
         "“Installing and Configuring Microsoft iSCSI Initiator”, TechNet; windows-powershell-docs",
     ),
     rule(
         "storage §2",
-        "Several paths to one LUN are used by a policy; when one fails, the others carry the I/O. On Fibre Channel, zones decide which ports can reach each other.",
+        "A policy spreads I/O over the paths to a LUN. When one path fails, the others carry the I/O. On Fibre Channel, zones decide which ports can reach each other.",
         HARDWARE,
     ),
     rule(
         "storage §3",
-        "A clustered disk needs SCSI-3 persistent reservations: keys are registered, one holds the reservation, and a key that is preempted may not write.",
+        "A clustered disk needs SCSI-3 persistent reservations. Nodes register keys, and one node holds the reservation. A node whose key is preempted may not write.",
         "SPC-4; “SCSI-3 Persistent Reservations in Windows Clustering”",
     ),
     rule(
         "storage §4",
-        "A new disk is offline on each host; it is brought online, initialised and formatted on one host only. Two hosts that write without a cluster destroy the file system.",
+        "A new disk is offline on every host. Bring it online, initialise it and format it on one host only. Two hosts that write to it without a cluster corrupt the file system.",
         "“Introduction to Cluster Shared Volumes”, Windows IT Pro",
     ),
     rule(
         "storage §5",
-        "A clustered disk has one owner and moves with all VMs on it. Up to 2008 R2 every node has to see it; later one is enough, and only nodes that see it can own it. Maintenance takes the VMs of a shared volume offline, and leaves those of another disk online.",
+        "A clustered disk has one owner and moves with all the VMs on it. In 2008 R2 and earlier, every node must see the disk. In later versions one node is enough, and only nodes that see the disk can own it. Maintenance mode takes the VMs on a shared volume offline, but leaves VMs on other disks online.",
         POWERSHELL,
     ),
     rule(
         "storage §6",
-        "Every node writes to a shared volume directly; its coordinator orders the metadata, and carries the I/O of a node that lost its own path, and all I/O during a backup. It is formatted with NTFS, from 2012 R2 on also with ReFS.",
+        "Every node writes to a shared volume directly, and the coordinator node handles metadata changes. The coordinator also carries the I/O of a node that has lost its path, and all I/O during a backup. The volume uses NTFS, or ReFS in 2012 R2 and later.",
         CSV,
     ),
     rule(
         "storage §7",
-        "A disk that is passed through is offline on the host, visible to every node, and a disk of the cluster; it cannot be a shared volume. It is in the group of its VM: both are on one node, and if the disk fails there, both go to a node that still reaches it.",
+        "A pass-through disk must be a cluster disk that is offline on the host and visible to every node. It cannot be a shared volume. The disk belongs to its VM's group, so both are on the same node. If the disk fails there, both move to a node that can still reach it.",
         S3,
     ),
     rule(
@@ -240,27 +232,27 @@ pub const ALL: &[Rule] = &[
     ),
     rule(
         "storage §9",
-        "A VM that is to be highly available may use nothing that only one host has, such as a DVD in its drive.",
+        "A highly available VM must not use anything that only one host has, such as a DVD in the host's drive.",
         TROUBLESHOOTING,
     ),
     rule(
         "roles §1",
-        "A group is the unit of failover: all in it moves together. The core group holds the name, the address and the witness.",
+        "A group is the unit of failover, so all its resources move together. The core group contains the cluster name, its IP address and the witness.",
         POWERSHELL,
     ),
     rule(
         "roles §2",
-        "A failed resource is restarted on its node, once in 15 minutes; then it goes to another node, as often as there are other nodes; then it is left failed for an hour. From 2022 on, both times are 10 minutes. A start or stop that takes over 3 minutes counts as a failure, and so does a call that takes over 5. All these numbers can be set.",
+        "A failed resource is restarted on its node once in 15 minutes. After that it fails over, at most once for each other node. Then it stays failed for an hour. In 2022 and later, both periods are 10 minutes. A start or stop that takes over 3 minutes counts as a failure. So does a call that takes over 5 minutes. All these values can be changed.",
         POLICY,
     ),
     rule(
         "roles §4",
-        "Disks come before VMs, and VMs of high priority before those of lower. From 2012 on, the cluster saves VMs of lower priority to free memory for a higher one; they start again when there is room.",
+        "Disks start before VMs, and VMs start in order of priority. In 2012 and later, the cluster saves lower-priority VMs to free memory for a higher-priority VM. The saved VMs start again when there is room.",
         "“Clustered Hyper-V Virtual Machine Prioritization”, Petri",
     ),
     rule(
         "roles §5",
-        "A role goes to a node that is a member, is not paused and may own it. Preferred owners come first. Without them, 2008 and 2008 R2 choose the node with the fewest roles, and later versions the one with the most free memory. When the whole cluster starts, a role waits up to two minutes for its node (2012 and later).",
+        "A role goes to a possible owner that is up and not paused. Preferred owners come first. Without them, 2008 and 2008 R2 choose the node with the fewest roles, and later versions the one with the most free memory. When the whole cluster starts, a role waits up to two minutes for its node (2012 and later).",
         "“Failover behavior on clusters of three or more nodes” (KB 299631), SupportArticles-docs",
     ),
     rule(
@@ -270,7 +262,7 @@ pub const ALL: &[Rule] = &[
     ),
     rule(
         "roles §8",
-        "From 2016 on a VM whose disk does not answer for a minute is paused (Paused-Critical), and resumes when the disk is back. In earlier versions, or with a pass-through disk, it crashes. The cluster restarts a VM whose heartbeat or monitored service fails. From 2012 R2 on it moves a VM whose protected network is disconnected, and refuses a live migration to a node where that network has no link or is internal or private.",
+        "In 2016 and later, a VM whose disk does not answer for a minute is paused (Paused-Critical), and resumes when the disk is back. In earlier versions, or with a pass-through disk, it crashes. The cluster restarts a VM whose heartbeat or monitored service fails. In 2012 R2 and later, it moves a VM whose protected network is disconnected, and refuses a live migration to a node where that network has no link or is internal or private.",
         RESILIENCY,
     ),
     rule(
@@ -280,12 +272,12 @@ pub const ALL: &[Rule] = &[
     ),
     rule(
         "events §5",
-        "The cluster reports a shared volume that is paused (5120), redirected (5121, 5136), out of reach (5142) or given up (5150).",
+        "The cluster reports a shared volume that is paused (5120), redirected (5121, 5136), inaccessible (5142) or failed (5150).",
         EVENTS,
     ),
     rule(
         "validation §3",
-        "The storage tests leave disks in use alone, unless you name them. Then they take them offline.",
+        "The storage tests skip disks that are in use. If you select such a disk explicitly, the tests take it offline.",
         POWERSHELL,
     ),
     rule(
@@ -295,12 +287,12 @@ pub const ALL: &[Rule] = &[
     ),
     rule(
         "roles §9",
-        "From 2016 on the cluster live-migrates VMs off a node that is more than 80 % full, when a node joins and every 30 minutes.",
+        "In 2016 and later, the cluster live-migrates VMs off a node whose load is above 80 %. It checks every 30 minutes and whenever a node joins.",
         "“Virtual Machine Load Balancing”, windowsserverdocs",
     ),
     rule(
         "roles §10",
-        "From 2016 on a group set starts 20 seconds after the set that it depends on, and waits for it 10 minutes at most. When the cluster restarts, roles that were online start again, unless their settings prevent it.",
+        "In 2016 and later, a group set starts 20 seconds after the set that it depends on. It waits at most 10 minutes for that set. When the cluster restarts, roles that were online start again, unless their settings prevent it.",
         "“Failover Clustering Sets for Start Ordering”, clustering team blog, 2016-10",
     ),
     rule(
@@ -315,17 +307,17 @@ pub const ALL: &[Rule] = &[
     ),
     rule(
         "sites §1",
-        "From 2016 on nodes can be placed in sites, racks and chassis. A role fails over within its site first. The preferred site gets the roles when the cluster starts, and wins a tie of votes.",
+        "In 2016 and later, nodes can be placed in sites, racks and chassis. A role fails over within its site first. The preferred site gets the roles when the cluster starts, and wins a tie of votes.",
         "“Site-aware Failover Clusters in Windows Server 2016”, clustering team blog; “Fault domain awareness”, windowsserverdocs",
     ),
     rule(
         "memory §1",
-        "A VM with dynamic memory starts with its startup memory and grows with its demand. A live migration needs room for what it has now.",
+        "A VM with dynamic memory starts with its startup memory and grows on demand. A live migration needs room for its current memory.",
         "Set-VMMemory, windows-powershell-docs; the need for room follows from how a live migration begins",
     ),
     rule(
         "memory §2",
-        "While a VM runs, dynamic memory cannot be switched on or off. Its minimum can only fall, and its maximum can only rise. Static memory can be resized from 2016 on.",
+        "While a VM runs, dynamic memory cannot be switched on or off. The minimum can only be lowered, and the maximum only raised. Static memory can be resized in 2016 and later.",
         "“Dynamic Memory Settings”, xuelan2.blogspot.com; IT Pro Today, 2016-04-13",
     ),
     rule(
@@ -340,17 +332,17 @@ pub const ALL: &[Rule] = &[
     ),
     rule(
         "hyper-v §6",
-        "A host keeps part of its memory for Windows itself, and gives none of that to VMs. The lab keeps 2 GB, unless you set another size.",
+        "A host reserves part of its memory for Windows, and VMs cannot use that part. The lab reserves 2 GB unless you set another size.",
         "AskCore Japan blog on the host reserve of Hyper-V, a summary of KB2962295",
     ),
     rule(
         "hyper-v §7",
-        "Without the integration service Shutdown, the host cannot shut a guest down cleanly. Without Heartbeat, it cannot tell whether the guest works.",
+        "Without the Shutdown integration service, the host cannot shut a guest down cleanly. Without Heartbeat, it cannot tell whether the guest works.",
         "“Hyper-V Integration Services”, Virtualization-Documentation",
     ),
     rule(
         "space §1",
-        "Dynamic disks and the files of checkpoints grow as the guest writes. Up to 2012 R2, Hyper-V warns below 2 GB of free space and pauses all such VMs below 200 MB. From 2016 on it pauses only a VM whose write fails. A VM that is being backed up cannot be moved.",
+        "Dynamic disks and the files of checkpoints grow as the guest writes. In 2012 R2 and earlier, Hyper-V warns below 2 GB of free space and pauses all such VMs below 200 MB. In 2016 and later, it pauses only a VM whose write fails. A VM that is being backed up cannot be moved.",
         "B. Armstrong on Paused-Critical, 2009-04-22; the blog of Microsoft's support in Japan, 2020-12-14; Hyper-V troubleshooting guidance, SupportArticles-docs",
     ),
     rule(
@@ -360,37 +352,37 @@ pub const ALL: &[Rule] = &[
     ),
     rule(
         "letters §1",
-        "Hyper-V remembers a pass-through disk by its number and a file by its drive letter. Numbers can change at a restart, and a letter can be taken on another node.",
+        "Hyper-V identifies a pass-through disk by its number and a file by its drive letter. Disk numbers can change at a restart, and a letter may be in use on another node.",
         "ceph/ceph, pull request 43079; FailoverClusterDsc, issue 199, which does not establish the cause",
     ),
     rule(
         "directory §1",
-        "The cluster name needs its computer object and its DNS record; roles run on without them. A restored object has to be repaired. Up to 2008 R2 a cluster does not start without a domain controller.",
+        "The cluster name needs its computer object and its DNS record, but roles keep running without them. After the object is restored, the name must be repaired. In 2008 R2 and earlier, a cluster does not start without a domain controller.",
         "KB 950805, SupportArticles-docs; “Cluster Shared Volumes without Active Directory”, workinghardinit",
     ),
     rule(
         "directory §2",
-        "Kerberos accepts clocks that differ by five minutes. Outside a cluster, a live migration needs you signed in on the source, or Kerberos with constrained delegation. In 2025 Credential Guard rules out CredSSP.",
+        "Kerberos accepts clocks that differ by up to five minutes. For a live migration outside a cluster, you must sign in on the source or use Kerberos with constrained delegation. In 2025 Credential Guard rules out CredSSP.",
         "“Set up hosts for live migration without Failover Clustering”, windowsserverdocs",
     ),
     rule(
         "updating §1",
-        "Cluster-Aware Updating drains, patches, restarts and resumes one node at a time. A node that is down, cannot be drained or does not come back within 15 minutes has failed. The run stops when more than MaxFailedNodes have failed: about a third of the nodes by default.",
+        "Cluster-Aware Updating drains, patches, restarts and resumes one node at a time. A node that is down, cannot be drained or does not come back within 15 minutes counts as failed. The run stops when more than MaxFailedNodes have failed. The default is about a third of the nodes.",
         "“Cluster-Aware Updating overview” and “advanced options”, windowsserverdocs",
     ),
     rule(
         "updating §2",
-        "The self-updating role begins updating runs on its schedule while it is online. When its own node is updated, it moves to another node and goes on.",
+        "The self-updating role starts scheduled updating runs while it is online. When its own node is updated, the role moves to another node and continues.",
         "“Cluster-Aware Updating overview”, windowsserverdocs; Add-CauClusterRole, windows-powershell-docs",
     ),
     rule(
         "upgrade §6",
-        "A VM keeps its generation for ever, and its configuration version until you raise it while the VM is off. 2022 and 2025 run version 8.0 and later.",
+        "A VM's generation never changes. Its configuration version changes only when you upgrade it while the VM is off. 2022 and 2025 support version 8.0 and later.",
         "“Upgrade virtual machine version in Hyper-V”, windowsserverdocs",
     ),
     rule(
         "upgrade §1",
-        "A cluster of 2012 R2 or later is upgraded node by node: the next version joins, and both run together for a while. New features come when the functional level is raised, and then there is no way back.",
+        "A cluster running 2012 R2 or later is upgraded node by node, so two versions run together for a while. Raising the functional level enables the new features and cannot be undone.",
         "“Cluster Operating System Rolling Upgrade”, windowsserverdocs",
     ),
     rule(
@@ -400,10 +392,10 @@ pub const ALL: &[Rule] = &[
     ),
     rule(
         "powershell §1",
-        "Each step of the wizards has a cmdlet, and a role or feature may need a restart before it works.",
+        "Each wizard step has an equivalent cmdlet. A role or feature may need a restart before it works.",
         POWERSHELL,
     ),
-    rule("powershell §3", "The cmdlets answer and refuse as those of Windows do.", POWERSHELL),
+    rule("powershell §3", "The cmdlets return the same results and errors as in Windows.", POWERSHELL),
     rule(
         "guest-clusters §1",
         "A host cluster restarts VMs. Only a cluster inside the VMs keeps a service up through a guest crash, a restart for patches or a failure of the application.",
@@ -416,17 +408,17 @@ pub const ALL: &[Rule] = &[
     ),
     rule(
         "guest-clusters §4",
-        "Guests share a VHDX from 2012 R2 on and a VHD Set from 2016 on. The file is on a Cluster Shared Volume or an SMB 3.0 share, and only a VHD Set can be resized while in use.",
+        "Guests can share a VHDX (2012 R2 and later) or a VHD Set (2016 and later). The file must be on a Cluster Shared Volume or an SMB 3.0 share. Only a VHD Set can be resized while in use.",
         "“Create Hyper-V VHD Set files”, windowsserverdocs; J. Savill, Mastering Windows Server 2016 Hyper-V, chapter 4",
     ),
     rule(
         "guest-clusters §5",
-        "A guest sends no heartbeats while its VM is paused. If the pause is longer than the guest cluster waits, the member is removed. Raise SameSubnetThreshold in the guest cluster to about 20.",
+        "A guest sends no heartbeats while its VM is paused. If the pause is longer than the guest cluster's heartbeat timeout, the member is removed. Raise SameSubnetThreshold in the guest cluster to about 20.",
         "“Using Guest Clustering for High Availability” (dn440540), TechNet",
     ),
     rule(
         "guest-clusters §7",
-        "Network Load Balancing has up to 32 members without shared storage. It spreads the clients of a lost member over the others within 10 seconds.",
+        "Network Load Balancing supports up to 32 members and uses no shared storage. It spreads the clients of a lost member over the others within 10 seconds.",
         "“Network Load Balancing”, windowsserverdocs",
     ),
     rule(
@@ -441,17 +433,17 @@ pub const ALL: &[Rule] = &[
     ),
     rule(
         "cloudstack §8",
-        "Hosts join their failover cluster and get the agent first. Then come zone, pod, cluster, hosts, primary and secondary storage, offerings and instances.",
+        "First join the hosts to their failover cluster and install the agent. Then add the zone, pod, cluster, hosts, primary and secondary storage, offerings and instances.",
         CLOUDSTACK,
     ),
     rule(
         "cloudstack §10",
-        "After 150 seconds of silence, another host reads the heartbeat file, which a scheduled task on the silent host writes. If it is more than 3 minutes old, the host is Down. If no other host is up, it is Alert after 30 minutes. With vm.ha.enabled false, it is Alert at once.",
+        "A scheduled task on each host writes a heartbeat file. When a host has been silent for 150 seconds, another host reads that file. If the file is more than 3 minutes old, the silent host is marked Down. If no other host is up, it is marked Alert after 30 minutes. If vm.ha.enabled is false, it is marked Alert at once.",
         CLOUDSTACK,
     ),
     rule(
         "s2d §2",
-        "Storage Spaces Direct came with 2016, nested volumes with 2019, and thin volumes with 2025.",
+        "Storage Spaces Direct was introduced in 2016, nested volumes in 2019, and thin volumes in 2025.",
         S2D_VOLUMES,
     ),
     rule(
@@ -461,26 +453,34 @@ pub const ALL: &[Rule] = &[
     ),
     rule(
         "s2d D1",
-        "It needs 2 to 16 nodes with the Datacenter edition. The witness cannot be a disk.",
+        "Storage Spaces Direct needs 2 to 16 nodes with the Datacenter edition. The witness cannot be a disk.",
         S2D_HARDWARE,
     ),
     rule(
         "s2d D2",
-        "Each node needs four empty local capacity drives, a VM two. A cache takes two more.",
+        "Each node needs four empty local capacity drives, or two if it is a VM. A cache needs two more drives.",
         S2D_HARDWARE,
     ),
-    rule("s2d D3", "A node holds up to 400 TB and a pool 4 PB; in 2016, 100 TB and 1 PB.", S2D_HARDWARE),
+    rule(
+        "s2d D3",
+        "A node holds up to 400 TB, and a pool up to 4 PB. In 2016 the limits are 100 TB and 1 PB.",
+        S2D_HARDWARE,
+    ),
     rule(
         "s2d D7",
-        "A lost cache drive takes the drives behind it along, until they are bound to another and repaired.",
+        "When a cache drive is lost, the drives bound to it are unavailable until they are rebound and repaired.",
         "“Understanding the storage pool cache”, windowsserverdocs",
     ),
     rule(
         "s2d V1",
-        "Enabling makes one pool, its cache and its tier templates.",
+        "Enabling Storage Spaces Direct creates one pool, its cache and its tier templates.",
         "“Deploy Storage Spaces Direct”, windowsserverdocs",
     ),
-    rule("s2d V2", "New-Volume makes the virtual disk, its file system and the shared volume.", S2D_VOLUMES),
+    rule(
+        "s2d V2",
+        "New-Volume creates the virtual disk, its file system and the shared volume.",
+        S2D_VOLUMES,
+    ),
     rule(
         "s2d V3",
         "A volume spreads evenly over the capacity drives, with its copies in different fault domains.",
@@ -488,15 +488,15 @@ pub const ALL: &[Rule] = &[
     ),
     rule(
         "s2d V4",
-        "The fault domain is the node, or the rack if racks were defined before enabling.",
+        "The fault domain is the node, or the rack if racks were defined before Storage Spaces Direct was enabled.",
         S2D_LABS,
     ),
     rule("s2d V5", "A stripe needs a different drive for each column of each copy.", S2D_LABS),
     rule("s2d V6", "A fixed volume must fit into the pool with all its copies.", S2D_VOLUMES),
-    rule("s2d V12", "The pool has tier templates for its kinds of drive and its number of nodes.", S2D_LABS),
+    rule("s2d V12", "The pool's tier templates depend on its drive types and the number of nodes.", S2D_LABS),
     rule(
         "s2d R11",
-        "What counts is how many fault domains are hit. A stale copy counts as lost.",
+        "Resiliency depends on how many fault domains are affected. A stale copy counts as lost.",
         S2D_TOLERANCE,
     ),
     rule(
@@ -522,9 +522,17 @@ pub const ALL: &[Rule] = &[
         S2D_HEALTH,
     ),
     rule("s2d M1", "Service one node at a time, and wait for the repair before the next.", S2D_UPKEEP),
-    rule("s2d M2", "From 2022 on, a drain also puts the node’s drives into maintenance mode.", S2D_UPKEEP),
+    rule(
+        "s2d M2",
+        "In 2022 and later, a drain also puts the node’s drives into maintenance mode.",
+        S2D_UPKEEP,
+    ),
     rule("s2d M3", "A drain is refused while any volume is not healthy.", S2D_UPKEEP),
-    rule("s2d M4", "Storage maintenance mode does not take away a last copy.", POWERSHELL),
+    rule(
+        "s2d M4",
+        "A drive cannot enter storage maintenance mode if it holds the last copy of any data.",
+        POWERSHELL,
+    ),
     rule(
         "s2d M7",
         "A node’s data is moved off only if the other nodes have enough space and fault domains.",
@@ -543,7 +551,7 @@ pub const ALL: &[Rule] = &[
     ),
     rule(
         "networks T2",
-        "An LBFO team balances by a hash, by Hyper-V port or, from 2012 R2 on, dynamically.",
+        "An LBFO team balances by a hash, by Hyper-V port or, in 2012 R2 and later, dynamically.",
         TEAMING_GUIDE,
     ),
     rule(
@@ -553,12 +561,12 @@ pub const ALL: &[Rule] = &[
     ),
     rule(
         "networks T4",
-        "From 2016 on, a virtual switch can team 1 to 8 adapters of the same kind. Such a team is switch-independent, has no standby, and balances dynamically or by Hyper-V port.",
+        "In 2016 and later, a virtual switch can team 1 to 8 adapters of the same kind. Such a team is switch-independent, has no standby, and balances dynamically or by Hyper-V port.",
         SET,
     ),
     rule(
         "networks T5",
-        "One connection uses one member of a team. With HyperVPort, so does all traffic of a virtual adapter.",
+        "One connection uses one member of a team. With HyperVPort, all traffic of a virtual adapter uses one member.",
         TEAMING,
     ),
     rule(
@@ -578,12 +586,12 @@ pub const ALL: &[Rule] = &[
     ),
     rule(
         "networks A1",
-        "An external switch gives the host a virtual adapter, unless told not to. Its speed is the sum of the team’s members.",
+        "An external switch gives the host a virtual adapter, unless you turn that off. Its speed is the combined speed of the team’s members.",
         CONVERGED,
     ),
     rule(
         "networks A2",
-        "A virtual adapter may land on any member. In an embedded team, a team mapping chooses the member.",
+        "A virtual adapter may be assigned to any member. In an embedded team, a team mapping chooses the member.",
         CONVERGED,
     ),
     rule(
@@ -593,7 +601,7 @@ pub const ALL: &[Rule] = &[
     ),
     rule(
         "networks A4",
-        "A missing VLAN leaves the link up. So no team fails over, a live migration succeeds, and a protected network does not move the VM.",
+        "A port that lacks a VLAN keeps its link up. As a result, the team does not fail over, a live migration succeeds, and a protected network does not move the VM.",
         "Derived from networks A3 and T6",
     ),
     rule(
@@ -603,7 +611,7 @@ pub const ALL: &[Rule] = &[
     ),
     rule(
         "networks A6",
-        "An interface is Failed if the fault is known to be its own. Otherwise one that misses others is Unreachable. Windows may show its adapter as Up in both cases.",
+        "An interface is Failed if the fault is known to be its own. Otherwise an interface that cannot reach the others is Unreachable. Windows may show its adapter as Up in both cases.",
         "Win32 Failover Cluster API enumerations",
     ),
     rule(
@@ -613,12 +621,12 @@ pub const ALL: &[Rule] = &[
     ),
     rule(
         "networks B1",
-        "Whether a virtual switch takes weights, absolute minimums or neither is fixed when it is created.",
+        "A virtual switch's minimum bandwidth mode (weight, absolute or none) is fixed when the switch is created.",
         POWERSHELL,
     ),
     rule(
         "networks B2",
-        "Weights run from 1 to 100. On a full port, each adapter is guaranteed its weight divided by the sum of all. Adapters without one share the default flow.",
+        "Weights range from 1 to 100. On a saturated port, each adapter is guaranteed a share in proportion to its weight. Adapters without a weight share the default flow.",
         POWERSHELL,
     ),
     rule(
@@ -628,7 +636,7 @@ pub const ALL: &[Rule] = &[
     ),
     rule(
         "networks B4",
-        "SMB Multichannel uses all the fastest adapters at once. A transfer goes on while one path is left.",
+        "SMB Multichannel uses all the fastest adapters at once. A transfer continues as long as one path is left.",
         MULTICHANNEL,
     ),
     rule(
@@ -638,26 +646,26 @@ pub const ALL: &[Rule] = &[
     ),
     rule(
         "networks B6",
-        "From 2022 on, with FS-SMBBW, the cluster by default limits live migration over SMB to a quarter of a node’s bandwidth.",
+        "In 2022 and later, with FS-SMBBW, the cluster by default limits live migration over SMB to a quarter of a node’s bandwidth.",
         BANDWIDTH,
     ),
     rule(
         "networks B7",
-        "A live migration without a limit fills its ports, and delays the storage traffic on them. The lab assumes that they share a port fairly.",
+        "A live migration without a limit saturates its ports, and delays the storage traffic on them. The lab assumes that they share a port fairly.",
         BANDWIDTH,
     ),
     rule("S0-02", "When a host fails without warning, its VMs stop with it.", S0),
     rule("S0-23", "A virtual Fibre Channel port needs a host bus adapter that supports NPIV.", S0),
     rule("S0-24", "A VM has at most four virtual host bus adapters.", S0),
-    rule("S1-05", "A cluster of 2008 R2 has at most 16 servers.", S1),
+    rule("S1-05", "A 2008 R2 cluster has at most 16 servers.", S1),
     rule(
         "S1-07",
-        "All servers of a cluster run the same version of Windows; from 2012 R2 on the next version may join while the cluster is upgraded.",
+        "All servers in a cluster run the same version of Windows. In 2012 R2 and later, the next version may join during an upgrade.",
         S1,
     ),
     rule(
         "S1-08",
-        "In 2008 R2 clustering needs the editions Enterprise or Datacenter, or Hyper-V Server; from 2012 on Standard has it, too.",
+        "In 2008 R2, clustering needs Enterprise, Datacenter or Hyper-V Server. In 2012 and later, Standard includes it too.",
         S1,
     ),
     rule(
@@ -680,18 +688,18 @@ pub const ALL: &[Rule] = &[
     ),
     rule(
         "S1-25",
-        "Only a planned migration keeps a VM running: after a crash of its host it restarts on another.",
+        "Only a planned migration keeps a VM running. If its host crashes, the VM restarts on another host.",
         S1,
     ),
     rule("S1-27", "Each host has one adapter per purpose: public, iSCSI, heartbeat, management.", S1),
-    rule("S1-31", "Hyper-V is a role of Windows and needs a restart.", S1),
+    rule("S1-31", "Hyper-V is a Windows role and needs a restart.", S1),
     rule("S1-33", "The virtual switch needs the same name on both hosts, or the move fails.", S1),
-    rule("S1-34", "A LUN of the cluster is shown to all its hosts.", S1),
+    rule("S1-34", "A cluster LUN is presented to all the cluster's hosts.", S1),
     rule("S1-35", "A host sees the disks only after its initiator has connected to the target.", S1),
     rule("S1-36", "Disks are brought online, partitioned and formatted on the first host.", S1),
     rule("S1-38", "On the second host the disks are not touched.", S1),
-    rule("S1-39", "Failover Clustering is a feature of Windows and is installed on each node.", S1),
-    rule("S1-43", "A cluster is made with its nodes, a name and an address.", S1),
+    rule("S1-39", "Failover Clustering is a Windows feature and is installed on each node.", S1),
+    rule("S1-43", "To create a cluster, specify its nodes, a name and an IP address.", S1),
     rule("S1-46", "In 2008 R2 you must enable shared volumes before you create the first.", S1),
     rule("S1-47", "To enable shared volumes, you confirm that they are for Hyper-V only.", S1),
     rule("S1-49", "Only a cluster disk can become a shared volume.", S1),
@@ -711,21 +719,21 @@ pub const ALL: &[Rule] = &[
     ),
     rule("S2-04", "The hosts of virtual machines need hardware virtualisation.", S2),
     rule("S2-06", "2008 R2 needs a 64-bit processor.", S2),
-    rule("S2-09", "A third computer can be the storage: its disks are shown as iSCSI targets.", S2),
+    rule("S2-09", "A third computer can provide the storage by presenting its disks as iSCSI targets.", S2),
     rule("S2-14", "Remote administration is allowed on the nodes.", S2),
     rule("S2-15", "Allow remote administration before the nodes join the domain.", S2),
     rule(
         "S2-16",
-        "The nodes of a cluster are in one domain. From 2016 on they may all be in a workgroup instead, where live migration needs 2025.",
+        "The nodes of a cluster are in one domain. In 2016 and later, they may all be in a workgroup instead, where live migration needs 2025.",
         S2,
     ),
-    rule("S2-21", "The target software needs a licence, which comes by mail.", S2),
+    rule("S2-21", "The target software needs a licence, which is sent by email.", S2),
     rule("S2-22", "The firewall must allow the target’s ports 3260 and 3261.", S2),
     rule("S2-23", "The target’s console connects to the local computer.", S2),
     rule("S2-24", "You cannot create a target without the licence.", S2),
     rule(
         "S2-26",
-        "A target of a cluster allows several connections at once; otherwise the second node is locked out.",
+        "A cluster's target must allow several connections at once, or the second node is locked out.",
         S2,
     ),
     rule("S2-27", "A data cache is optional, and speeds up slow disks.", S2),
@@ -733,16 +741,16 @@ pub const ALL: &[Rule] = &[
     rule("S3-13", "A guest with an initiator of its own keeps its paths to the storage when it moves.", S3),
     rule("S3-14", "On Fibre Channel, a guest needs NPIV to keep its own paths when it moves.", S3),
     rule("S3-16", "A thin LUN can be larger than its pool, because only written blocks take space.", S3),
-    rule("S3-19", "A disk of a cluster needs SCSI-3 persistent reservations.", S3),
+    rule("S3-19", "A cluster disk needs SCSI-3 persistent reservations.", S3),
     rule(
         "S3-20",
         "A generation 1 VM boots from virtual IDE only. A generation 2 VM boots from virtual SCSI.",
         S3,
     ),
     rule("S3-21", "The boot disk of a generation 1 VM must be smaller than 2,047.5 GB.", S3),
-    rule("S3-22", "Persistent reservations are switched on when a LUN is made.", S3),
-    rule("S3-25", "A new LUN is seen after a rescan.", S3),
-    rule("S3-26", "The rescan is done on all hosts.", S3),
+    rule("S3-22", "Persistent reservations are switched on when a LUN is created.", S3),
+    rule("S3-25", "A new LUN appears after a rescan.", S3),
+    rule("S3-26", "Every host must rescan.", S3),
     rule("S3-28", "A disk is offline on the host before it is passed through.", S3),
     rule("S3-36", "Hyper-V offers only the offline disks of the VM’s current host.", S3),
     rule("S3-37", "The cluster reads the settings of a VM and works out what it depends on.", S3),
@@ -751,19 +759,19 @@ pub const ALL: &[Rule] = &[
         "If a pass-through disk is set up in another order, the refresh of the VM’s configuration fails.",
         S3,
     ),
-    rule("S3-40", "A system is installed from a DVD of the host.", S3),
-    rule("S3-41", "The installation makes the partitions of a passed-through disk.", S3),
+    rule("S3-40", "The operating system is installed from a DVD in the host.", S3),
+    rule("S3-41", "The installation creates the partitions on a pass-through disk.", S3),
     rule("S3-42", "After the installation, refresh the disk so that the cluster knows its new volumes.", S3),
-    rule("S3-43", "Windows 7 and 2008 R2 make a small partition beside C:.", S3),
+    rule("S3-43", "Windows 7 and 2008 R2 create a small partition in addition to C:.", S3),
     rule("S3-44", "The paths of volumes must be valid on every node, or the VM does not move.", S3),
-    rule("S3-48", "The cluster sets the dependencies of a VM by itself.", S3),
+    rule("S3-48", "The cluster sets a VM's dependencies automatically.", S3),
     rule(
         "S3-50",
         "A DVD in a VM’s drive is not cluster storage, so the refresh of its configuration fails.",
         S3,
     ),
     rule("S3-51", "The refresh succeeds once the DVD is removed.", S3),
-    rule("S3-59", "Formatting a thin LUN in full allocates all of it in the pool.", S3),
+    rule("S3-59", "A full format of a thin LUN allocates its entire size in the pool.", S3),
 ];
 
 #[cfg(test)]

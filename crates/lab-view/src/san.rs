@@ -25,7 +25,7 @@ pub struct ArrayRow {
     pub taken: Bytes,
     /// The total size of its LUNs. With thin LUNs this can exceed the pool.
     pub promised: Bytes,
-    /// Its portals: network and address.
+    /// The array's portals: network and address.
     pub portals: Vec<(Name, Name)>,
     pub targets: Vec<TargetRow>,
     pub luns: Vec<LunRow>,
@@ -33,13 +33,13 @@ pub struct ArrayRow {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TargetRow {
-    /// Its qualified name.
+    /// The target's qualified name.
     pub iqn: Name,
     /// The LUNs behind it.
     pub luns: Vec<Name>,
     /// Several initiators may connect at once.
     pub multiple: bool,
-    /// It requires a CHAP secret.
+    /// The target requires a CHAP secret.
     pub chap: bool,
 }
 
@@ -54,9 +54,9 @@ pub struct LunRow {
     pub taken: Bytes,
     /// Blocks are allocated when they are written.
     pub thin: bool,
-    /// It understands persistent reservations.
+    /// The LUN supports persistent reservations.
     pub reservable: bool,
-    /// It tells hosts which paths it prefers.
+    /// The LUN tells hosts which paths it prefers.
     pub alua: bool,
     /// The hosts that it is unmasked for.
     pub granted: Vec<Name>,
@@ -74,7 +74,7 @@ pub struct HostRow {
     pub policy: Option<&'static str>,
     /// The sessions of its initiator: target, whether the session is persistent, and portals.
     pub sessions: Vec<(Name, bool, Vec<Name>)>,
-    /// Its paths: LUN, network, state.
+    /// The host's paths: LUN, network, state.
     pub paths: Vec<(Name, Name, PathState)>,
     pub disks: Vec<DiskRow>,
 }
@@ -82,7 +82,7 @@ pub struct HostRow {
 /// A disk as one host numbers it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DiskRow {
-    /// Its number there.
+    /// The disk's number there.
     pub number: u32,
     pub lun: LunId,
     pub name: Name,
@@ -120,20 +120,20 @@ impl DiskState {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct VolumeRow {
     pub lun: LunId,
-    /// Its name in the cluster.
+    /// The volume's name in the cluster.
     pub name: Name,
     /// The LUN's name.
     pub unit: Name,
-    /// Its use, or the VM to which it is passed through.
+    /// The volume's use, or the VM to which it is passed through.
     pub assigned: String,
-    /// Its owner or coordinator.
+    /// The volume's owner or coordinator.
     pub owner: Option<Name>,
     pub size: Bytes,
     /// The free space of its file system.
     pub free: Option<Bytes>,
     /// For a shared volume that is neither offline nor failed, each node's I/O mode.
     pub modes: Vec<(Name, CsvMode)>,
-    /// It answers, and its file system is not damaged.
+    /// The volume answers, and its file system is not damaged.
     pub healthy: bool,
 }
 
@@ -141,7 +141,7 @@ pub struct VolumeRow {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LoadRow {
     pub vm: Name,
-    /// Where it runs.
+    /// Where the VM runs.
     pub host: Name,
     /// The LUN that holds its files, if there is one.
     pub lun: Option<Name>,

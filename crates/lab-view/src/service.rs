@@ -200,12 +200,11 @@ pub fn traps(world: &World, members: &[HostId]) -> Vec<String> {
     traps.extend(local.and_then(|nic| nic.switch.as_ref()).map(|switch| {
         format!("The virtual switch {switch} is not external. It carries no heartbeats between hosts.")
     }));
-    let filtering =
-        adapters().filter_map(|nic| world.uplink(nic)).filter(|nic| world.swallows_heartbeats(*nic));
+    let filtering = adapters().filter_map(|nic| world.uplink(nic)).filter(|nic| world.drops_heartbeats(*nic));
     let filtering: Set<HostId> = filtering.map(|nic| world.nics[nic].host).collect();
     if !filtering.is_empty() {
         let hosts = listed(filtering.iter().map(|host| world.host_name(*host).to_string()).collect());
-        traps.push(format!("The performance filter on {hosts} swallows heartbeats between hosts. Unbind it with Disable-NetAdapterBinding -ComponentID ms_netftflt."));
+        traps.push(format!("The performance filter on {hosts} drops heartbeats between hosts. Unbind it with Disable-NetAdapterBinding -ComponentID ms_netftflt."));
     }
     traps
 }

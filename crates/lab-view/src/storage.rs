@@ -13,7 +13,7 @@ const HANDOVER: SimDuration = SimDuration::from_secs(2);
 pub struct ArrayView {
     pub id: ArrayId,
     pub name: Name,
-    /// How it is reached.
+    /// How the array is reached.
     pub kind: ArrayKind,
     pub pool: Bytes,
     /// The allocated part of the pool.
@@ -41,9 +41,9 @@ pub struct LunView {
 pub enum LunPurpose {
     None,
     Available,
-    /// It holds the data of a clustered service.
+    /// The LUN holds the data of a clustered service.
     Service,
-    /// It belongs to the role of a VM, which has its files on it or uses it as a pass-through disk.
+    /// The LUN belongs to the role of a VM, which has its files on it or uses it as a pass-through disk.
     Vm,
     Witness,
     /// A Cluster Shared Volume with this folder.
@@ -124,14 +124,14 @@ pub(crate) fn lun_health(world: &World, id: LunId) -> (bool, bool) {
 /// The state of a LUN. The tree, the picture, the lists and the details all show this one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum LunState {
-    /// It answers. If it is a shared volume, it has a coordinator.
+    /// The LUN answers. If it is a shared volume, it has a coordinator.
     Online,
     /// A shared volume with redirected I/O, because a node lost its path or someone turned redirection on.
     Redirected,
     /// Nothing answers there.
     Lost,
     Damaged,
-    /// It answers, but no host reaches it.
+    /// The LUN answers, but no host reaches it.
     Unreached,
     /// A shared volume that waits for a coordinator.
     Paused,

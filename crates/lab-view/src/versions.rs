@@ -67,23 +67,23 @@ fn cluster_facts(version: WindowsVersion) -> Vec<Fact> {
         restart_period: _, retry_period: _,
     } = *rules(version);
     vec![
-        fact(NODES, "Most nodes in a cluster", number(max_nodes)),
+        fact(NODES, "Maximum nodes in a cluster", number(max_nodes)),
         fact(NODES, "Time between heartbeats", time(heartbeat_delay)),
         fact(NODES, "Missed heartbeats until a route is down (same / other subnet)", beats(missed_beats)),
         fact(NODES, "Missed heartbeats on nodes without Hyper-V", beats(missed_beats_without_hyper_v)),
-        fact(NODES, "Highest threshold of missed heartbeats", number(most_missed_beats)),
-        fact(NODES, "Time for which an isolated node keeps its VMs", time(resiliency_period)),
+        fact(NODES, "Maximum heartbeat threshold", number(most_missed_beats)),
+        fact(NODES, "How long an isolated node keeps its VMs", time(resiliency_period)),
         fact(NODES, "A hung cluster service crashes Windows", yes_no(hang_stops_windows)).assumed_if(version == WindowsVersion::Ws2012R2),
-        fact(NODES, "Time for which the cluster service may hang", time(hang_limit)).assumed_if(lacks_listing(version)),
+        fact(NODES, "How long the cluster service may hang", time(hang_limit)).assumed_if(lacks_listing(version)),
         fact(NODES, "The cluster starts without a domain controller", yes_no(starts_without_directory)),
         fact(NODES, "The cluster has the role User Manager Group", yes_no(user_manager)),
         fact(QUORUM, "Dynamic quorum: nodes that leave lose their vote", yes_no(dynamic_quorum)),
         fact(QUORUM, "Dynamic witness: it votes only to make the total odd", yes_no(dynamic_witness)),
         fact(QUORUM, "Tie-breaker for an even split", yes_no(tie_breaker)),
-        fact(QUORUM, "A force-started partition wins over the other", yes_no(force_resiliency)),
-        fact(QUORUM, "A failed file share witness is tried when a node is lost", yes_no(tries_failed_share)),
+        fact(QUORUM, "A partition with forced quorum takes precedence", yes_no(force_resiliency)),
+        fact(QUORUM, "A failed file share witness is retried when a node is lost", yes_no(tries_failed_share)),
         fact(QUORUM, "Cloud witness", yes_no(cloud_witness)),
-        fact(QUORUM, "Longest quorum arbitration", time(arbitration_max)),
+        fact(QUORUM, "Maximum quorum arbitration time", time(arbitration_max)),
         fact(PLACEMENT, "Role priorities and pre-emption", yes_no(priorities)),
         fact(PLACEMENT, "Free memory decides where a VM goes", yes_no(placed_by_memory)),
         fact(PLACEMENT, "At a cluster start, a role waits for its node", yes_no(waits_for_its_node)),
@@ -101,7 +101,7 @@ fn cluster_facts(version: WindowsVersion) -> Vec<Fact> {
         fact(STORAGE, "CSV must be enabled first", yes_no(csv_needs_enabling)),
         fact(STORAGE, "CSV ownership is spread over the nodes", yes_no(csv_spread)),
         fact(STORAGE, "Each node reports how it reaches a CSV", yes_no(csv_state)),
-        fact(STORAGE, "Wait before a failed CSV is tried again", if csv { time(csv_retry) } else { NONE.to_owned() })
+        fact(STORAGE, "Delay before a failed CSV is retried", if csv { time(csv_retry) } else { NONE.to_owned() })
             .assumed_if((WindowsVersion::Ws2016..=WindowsVersion::Ws2022).contains(&version)),
         fact(UPDATES, "Cluster-Aware Updating", yes_no(aware_updating)),
         fact(UPDATES, "Cluster functional level", number(level)).assumed_if(version >= WindowsVersion::Ws2019),
@@ -124,8 +124,8 @@ fn host_facts(version: WindowsVersion) -> Vec<Fact> {
     vec![
         fact(HOSTS, "Build number", build.to_string()),
         fact(HOSTS, "Needs a 64-bit processor", yes_no(only_64_bit)),
-        fact(HOSTS, "Most logical processors in a host", number(processors)).assumed_if(version == WindowsVersion::Ws2008),
-        fact(HOSTS, "Most memory in a host", size(memory)).assumed_if(version == WindowsVersion::Ws2008),
+        fact(HOSTS, "Maximum logical processors in a host", number(processors)).assumed_if(version == WindowsVersion::Ws2008),
+        fact(HOSTS, "Maximum memory in a host", size(memory)).assumed_if(version == WindowsVersion::Ws2008),
         fact(HOSTS, "Clustering in the Standard edition", yes_no(standard_clusters)),
         fact(HOSTS, "Clustering in the free Hyper-V Server", yes_no(hyper_v_server_clusters)),
         fact(HOSTS, "Clusters without a domain", yes_no(workgroup_clusters)),
@@ -150,10 +150,10 @@ fn host_facts(version: WindowsVersion) -> Vec<Fact> {
         fact(STORAGE, "ReFS", yes_no(refs)),
         fact(STORAGE, "ReFS on a CSV or a disk witness", yes_no(refs_in_clusters)),
         fact(STORAGE, "A VM that loses its disks pauses instead of crashing", yes_no(storage_resiliency)),
-        fact(STORAGE, "Time for which a guest's I/O waits for a blocked CSV", if rules(version).csv { time(csv_timeout) } else { NONE.to_owned() }).assumed_if(rules(version).csv && version != WindowsVersion::Ws2019),
+        fact(STORAGE, "How long a guest's I/O waits for a blocked CSV", if rules(version).csv { time(csv_timeout) } else { NONE.to_owned() }).assumed_if(rules(version).csv && version != WindowsVersion::Ws2019),
         fact(STORAGE, "VMs with growing disks are paused below 200 MB of free space", yes_no(checks_free_space)),
-        fact(VMS, "Most memory in a VM (generation 1)", size(vm_memory)).assumed_if(version == WindowsVersion::Ws2008),
-        fact(VMS, "Most virtual processors in a VM (generation 1: at most 64)", number(vm_processors)).assumed_if(version == WindowsVersion::Ws2008),
+        fact(VMS, "Maximum memory in a VM (generation 1)", size(vm_memory)).assumed_if(version == WindowsVersion::Ws2008),
+        fact(VMS, "Maximum virtual processors in a VM (generation 1: at most 64)", number(vm_processors)).assumed_if(version == WindowsVersion::Ws2008),
         fact(VMS, "Static memory can be resized while the VM runs", yes_no(resizes_running_memory)),
         fact(VMS, "Largest virtual disk", size(virtual_disk)),
         fact(VMS, "VHDX files", yes_no(vhdx)),
@@ -173,7 +173,7 @@ fn setting_facts(version: WindowsVersion) -> Vec<Fact> {
     let of_role = Setting::ALL.map(|it| (it.name(), it.since(), Policy::of(version).get(it)));
     let row = |(name, since, default): (_, WindowsVersion, u32)| {
         let is_assumed = match name {
-            // Its sources describe only the version that brought it (facts: roles §4).
+            // The setting's sources describe only the version that brought it (facts: roles §4).
             "MoveTypeThreshold" => version > since,
             "RestartPeriod" | "RetryPeriodOnFailure" => lacks_listing(version),
             _ => false,
@@ -254,7 +254,7 @@ mod tests {
     }
 
     #[test]
-    fn the_page_of_versions_is_the_tables() {
+    fn versions_page_matches_the_tables() {
         let page = expect_test::expect_file!["../../../docs/versions.md"];
         let text = page.data();
         let (introduction, _) = text.split_once("\n## ").expect("the tables follow an introduction");

@@ -25,7 +25,7 @@ pub(crate) const COPY_RATE: BitsPerSec = BitsPerSec::mega(800);
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Outage {
     pub from: SimTime,
-    /// When it ended, or `None` if it is still going on.
+    /// When the outage ended, or `None` if it is still going on.
     pub until: Option<SimTime>,
     /// The VM or host lost its memory, and with it all sessions.
     pub forgets: bool,
@@ -34,11 +34,11 @@ pub struct Outage {
 /// What became of a session or copy in one outage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Survival {
-    /// It stalled and then continued.
+    /// The session stalled and then continued.
     Held { stalled: SimDuration },
-    /// It waits and tries again.
+    /// The session waits and tries again.
     Waits,
-    /// It broke.
+    /// The session broke.
     Broken {
         /// When the application got the error.
         at: SimTime,
@@ -176,7 +176,7 @@ mod tests {
     }
 
     #[test]
-    fn pings_one_by_one_are_the_pings_counted() {
+    fn individual_pings_match_the_ping_count() {
         for outages in [vec![], vec![out(9_900, 10_445)], vec![out(2_000, 3_000), out(10_000, 31_500)]] {
             let one_by_one = pings(&outages, at(500), at(45_000));
             let lost = one_by_one.iter().filter(|(_, answered)| !answered).count() as u64;
@@ -185,7 +185,7 @@ mod tests {
     }
 
     #[test]
-    fn s1_24_of_a_blackout_of_half_a_second_clients_notice_nothing() {
+    fn s1_24_clients_do_not_notice_a_half_second_blackout() {
         let seen = seen(&[out(10_100, 10_645)]);
         assert_eq!((seen.pings, seen.heartbeats), ((60, 0), (12, 0)));
         assert_eq!((seen.stalled, seen.retransmissions), (SimDuration::from_millis(900), 2));
@@ -207,13 +207,13 @@ mod tests {
     }
 
     #[test]
-    fn a_machine_that_restarted_resets_the_session_at_the_first_segment_it_hears() {
+    fn restarted_vm_resets_the_session_on_the_first_segment() {
         let outage = Outage { forgets: true, ..out(10_000, 14_000) };
         assert_eq!(survival(&outage, at(60_000)), (Survival::Broken { at: at(14_500) }, 4));
     }
 
     #[test]
-    fn while_it_lasts_the_session_waits() {
+    fn session_waits_during_an_outage() {
         let outage = Outage { until: None, ..out(10_000, 0) };
         assert_eq!(survival(&outage, at(15_000)), (Survival::Waits, 4));
         assert_eq!(survival(&outage, at(30_000)), (Survival::Broken { at: at(28_900) }, 5));

@@ -96,7 +96,7 @@ commands! { |world, now, cx|
         /// Repairs all cuts in a network.
         MendNetwork(network: NetworkId) =>
             admit world.admit_mend_network(*network),
-            run world.mend_network(network, cx);
+            run world.repair_network(network, cx);
         /// Unplugs a NIC, or disables one that has no cable. The reverse both plugs it in and enables it.
         SetNicEnabled { nic: NicId, enabled: bool } =>
             admit world.admit_nic_enabled(*nic, *enabled),
@@ -283,8 +283,8 @@ commands! { |world, now, cx|
             run world.set_migration_policy(&change, cx);
         /// Sets the networks that live migrations may use, in order. With an empty list, the cluster chooses.
         SetMigrationNetworks(networks: Vec<NetworkId>) =>
-            admit world.admit_migration_networks(networks, &world.with_ticked_networks(networks)),
-            run world.set_migration_networks(world.with_ticked_networks(&networks), cx),
+            admit world.admit_migration_networks(networks, &world.with_selected_networks(networks)),
+            run world.set_migration_networks(world.with_selected_networks(&networks), cx),
             for_cluster true;
         /// Replaces one list of networks for live migration, and keeps the other.
         SetMigrationList { list: crate::MigrationList, networks: Vec<NetworkId> } =>

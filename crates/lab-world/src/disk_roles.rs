@@ -65,7 +65,7 @@ impl World {
         let files = self.vms_of(role).find_map(|vm| self.disk_under(vm));
         let whole: Vec<LunId> = self.vms_of(role).filter_map(passed).flatten().copied().collect();
         let tenant = |vm| {
-            let wanted = known.and_then(|group| wanted_of(group, vm));
+            let wanted = known.and_then(|group| desired_state_of(group, vm));
             let runs = if self.vm_instance(vm).is_some() { Wanted::Online } else { Wanted::Offline };
             Tenant { vm, memory: self.vms[vm].memory, wanted: wanted.unwrap_or(runs) }
         };
@@ -101,7 +101,7 @@ impl World {
 }
 
 /// The desired state of a VM in this group.
-fn wanted_of(group: &Group, vm: VmId) -> Option<Wanted> {
+fn desired_state_of(group: &Group, vm: VmId) -> Option<Wanted> {
     match &group.kind {
         GroupKind::Vm(known, _) => (*known == vm).then_some(group.wanted),
         kind => kind.tenants().iter().find(|tenant| tenant.vm == vm).map(|tenant| tenant.wanted),

@@ -88,7 +88,7 @@ pub enum Due {
     GuestInstalled {
         vm: VmId,
         run: u32,
-        /// Its disk was formatted block by block.
+        /// The VM's disk was formatted block by block.
         full: bool,
     },
     /// A migration has something to do.

@@ -193,7 +193,7 @@ pub enum Event {
 /// Why a VM stopped.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum VmStop {
-    /// Its host lost power: a crash, nothing was saved (S1-25).
+    /// The VM's host lost power: a crash, nothing was saved (S1-25).
     HostLost,
     /// The cluster service on its host ended.
     ServiceEnded,
@@ -201,11 +201,11 @@ pub enum VmStop {
     ShutDown,
     Saved,
     GuestCrashed,
-    /// Its host was out of the cluster too long.
+    /// The VM's host was out of the cluster too long.
     IsolationOver,
-    /// It runs on another host now.
+    /// The VM runs on another host now.
     MovedAway,
-    /// Its disk could not be reached.
+    /// The VM's disk could not be reached.
     StorageLost,
     /// An administrator made its resource fail.
     MadeToFail,

@@ -45,7 +45,7 @@ impl World {
         self.witness_shares.get(&self.focus.cluster)
     }
 
-    /// Its Cluster Shared Volumes.
+    /// The cluster's Cluster Shared Volumes.
     pub fn volumes(&self) -> impl Iterator<Item = (CsvId, &Csv)> {
         self.csvs.iter().filter(|(_, csv)| csv.cluster == self.focus.cluster)
     }

@@ -21,7 +21,7 @@ pub use crate::storage::vhd::Vhd;
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Guest {
     pub vm: VmId,
-    /// When it was paused, if it is.
+    /// When the guest was paused, if it is.
     pub paused: Option<SimTime>,
     /// The calendar entries that came due during the pause.
     pub(crate) held: Vec<Due>,
@@ -81,9 +81,9 @@ pub enum GuestEvent {
     Deployed,
     /// Windows ended with its VM.
     Halted,
-    /// It is paused with its VM.
+    /// The guest is paused with its VM.
     Paused,
-    /// It resumed after a pause of this length.
+    /// The guest resumed after a pause of this length.
     Resumed(SimDuration),
     /// An adapter was connected to this virtual switch.
     Connected(Name),

@@ -12,11 +12,11 @@ use crate::world::{Cx, World};
 /// A change of one part. It needs the code that [`converged::install`](crate::converged::install) brings.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum HardwareEdit {
-    /// Its own drives and its iSCSI Target Server follow.
+    /// The host's own drives and its iSCSI Target Server follow.
     RenameHost(HostId, Name),
     /// The physical adapters that are named after it follow.
     RenameNetwork(NetworkId, Name),
-    /// Its targets keep their qualified names.
+    /// The array's targets keep their qualified names.
     RenameArray(ArrayId, Name),
     RenameLun(LunId, Name),
     /// Gives a network another subnet, and its adapters addresses in that.

@@ -154,7 +154,7 @@ fn admit_value(version: WindowsVersion, setting: lab_cluster::Setting, value: u3
 }
 
 /// True if repeating one of these orders could undo the other.
-pub(crate) fn decide_the_same(order: &Order, other: &Order) -> bool {
+pub(crate) fn orders_conflict(order: &Order, other: &Order) -> bool {
     if order.subject() != other.subject() {
         return false;
     }
@@ -203,7 +203,7 @@ pub(crate) fn decide_the_same(order: &Order, other: &Order) -> bool {
 }
 
 /// True if a lost order is given again even after a cold start, because the lab has recorded its result.
-pub(crate) fn outlasts_cold_start(order: &Order) -> bool {
+pub(crate) fn survives_cold_start(order: &Order) -> bool {
     matches!(
         order,
         Order::AddGroup(..) | Order::ChangeKind(..) | Order::RemoveGroup(_) | Order::SetQuorum { .. }
@@ -212,7 +212,7 @@ pub(crate) fn outlasts_cold_start(order: &Order) -> bool {
 
 /// True if a wizard's order makes an earlier one void.
 pub(crate) fn replaces(order: &Order, earlier: &Order) -> bool {
-    matches!(order, Order::ChangeKind(..) | Order::SetQuorum { .. }) && decide_the_same(order, earlier)
+    matches!(order, Order::ChangeKind(..) | Order::SetQuorum { .. }) && orders_conflict(order, earlier)
 }
 
 /// True if the database reflects a wizard's order. Other orders need no tracking.

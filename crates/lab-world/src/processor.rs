@@ -16,9 +16,9 @@ pub struct Processor {
 /// What a processor can do.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Abilities {
-    /// It runs 64-bit systems.
+    /// The processor runs 64-bit systems.
     pub(crate) wide: bool,
-    /// It has hardware virtualisation and 64 bits: Hyper-V needs both (S2-04).
+    /// The processor has hardware virtualisation and 64 bits: Hyper-V needs both (S2-04).
     pub(crate) hyper_v: bool,
 }
 
@@ -111,13 +111,13 @@ impl World {
 #[cfg(test)]
 mod tests {
     #[test]
-    fn a_brand_names_its_vendor() {
+    fn vendor_is_derived_from_the_brand() {
         let names = ["Ryzen 9 5950X", "Athlon XP", "EPYC 7302", "Core i7"];
         assert_eq!(names.map(super::vendor), ["AMD", "AMD", "AMD", "Intel"]);
     }
 
     #[test]
-    fn names_put_generations_in_order() {
+    fn processor_generations_are_ordered_by_name() {
         let intel = [
             "Intel(R) Xeon(R) CPU E5450 @ 3.00GHz",
             "Xeon 5550",

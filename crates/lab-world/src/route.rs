@@ -124,7 +124,7 @@ impl Route {
         self.settle(now, loss);
         if !same {
             let ended = self.sent.map(|train| Train { until: now, ..train });
-            if let Some(train) = ended.filter(|train| self.is_flying(train, now)) {
+            if let Some(train) = ended.filter(|train| self.has_beats_in_flight(train, now)) {
                 self.flying.get_or_insert_default().push(train);
             }
             self.sent = delay.map(|delay| Train { after: now, until: SimTime::MAX, delay });
@@ -148,7 +148,7 @@ impl Route {
         }
         self.up &= self.heard.is_some_and(|heard| now < heard + self.window);
         if let Some(mut flying) = self.flying.take() {
-            flying.retain(|train| self.is_flying(train, now));
+            flying.retain(|train| self.has_beats_in_flight(train, now));
             self.flying = Some(flying).filter(|flying| !flying.is_empty());
         }
     }
@@ -183,7 +183,7 @@ impl Route {
     }
 
     /// Some beats of a train that has ended are still on their way, even if only to be lost.
-    fn is_flying(&self, train: &Train, now: SimTime) -> bool {
+    fn has_beats_in_flight(&self, train: &Train, now: SimTime) -> bool {
         train.last(SimTime::MAX).is_some_and(|last| last + self.latency > now)
     }
 

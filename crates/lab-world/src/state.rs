@@ -57,25 +57,25 @@ pub struct Host {
     pub vhd_path: Name,
     /// VMs whose memory this host holds.
     pub instances: Shared<Map<VmId, Instance>>,
-    /// Its place in the cluster.
+    /// The host's place in the cluster.
     pub membership: Option<Membership>,
     /// The letter of its system drive.
     pub system_drive: char,
-    /// Its firewall lets live migrations in (TCP 6600).
+    /// The host's firewall lets live migrations in (TCP 6600).
     pub migration_port: bool,
-    /// It is a member of the domain.
+    /// The host is a member of the domain.
     pub domain: bool,
-    /// Its firewall lets remote administration in.
+    /// The host's firewall lets remote administration in.
     pub remote: bool,
-    /// How it sends VMs to other hosts.
+    /// How the host sends VMs to other hosts.
     pub transport: crate::transport::Transport,
-    /// It starts again by itself after it has shut down.
+    /// The host starts again by itself after it has shut down.
     pub restarting: bool,
     /// Hyper-V creates the skeletons of arriving VMs one at a time, and is busy until this time.
     pub skeletons_until: SimTime,
-    /// Its VM, if it is a guest.
+    /// The host's VM, if it is a guest.
     pub guest: Option<crate::guest_os::Guest>,
-    /// How it authenticates.
+    /// How the host authenticates.
     pub trust: Trust,
     /// The cluster that evicted it while it was off, until it is cleaned.
     pub leftover: Option<Name>,
@@ -113,7 +113,7 @@ pub struct Membership {
     pub settled: bool,
     /// The inputs that a hung or slow service has not processed yet.
     pub held: VecDeque<lab_cluster::Input>,
-    /// When it last began to hang.
+    /// When the service last began to hang.
     pub hangs_since: SimTime,
     /// The service has hung or been slow since it started: it may have defended its witness too late.
     pub late: bool,
@@ -166,7 +166,7 @@ pub struct Switch {
 pub struct PathSession {
     /// Comes back after a restart.
     pub persistent: bool,
-    /// Whether it was up when it was last logged.
+    /// Whether the path was up when it was last logged.
     pub told: bool,
 }
 
@@ -193,7 +193,7 @@ pub struct Instance {
     pub memory: Bytes,
     /// Since when its disks have not answered.
     pub waiting: Option<SimTime>,
-    /// That wait has lasted long enough for its users to notice.
+    /// The wait for the disks has lasted long enough for users to notice.
     pub(crate) is_stalled: bool,
     /// The VM's run number. A live migration preserves it.
     pub run: u32,
@@ -243,7 +243,7 @@ pub struct Network {
     pub cuts: Set<(HostId, HostId)>,
     /// The zones, where it is a Fibre Channel fabric; `None`: a network with addresses.
     pub fabric: Option<Vec<Zone>>,
-    /// It stands for private or internal virtual switches, and has no wire between hosts.
+    /// The network stands for private or internal virtual switches, and has no wire between hosts.
     pub is_virtual: bool,
 }
 
@@ -258,21 +258,21 @@ pub struct Zone {
 pub struct Nic {
     pub host: HostId,
     pub network: NetworkId,
-    /// Its name in Windows.
+    /// The adapter's name in Windows.
     pub name: Name,
     /// Empty if it has none.
     pub address: Name,
-    /// It is neither disabled nor unplugged.
+    /// The adapter is neither disabled nor unplugged.
     pub enabled: bool,
-    /// It is disabled in Windows.
+    /// The adapter is disabled in Windows.
     pub is_disabled: bool,
-    /// Its cable is pulled.
+    /// The adapter's cable is pulled.
     pub is_pulled: bool,
     /// Client for Microsoft Networks is ticked.
     pub client: bool,
     /// File and Printer Sharing is ticked.
     pub sharing: bool,
-    /// It is an HBA that supports virtual ports for VMs (NPIV).
+    /// The adapter is an HBA that supports virtual ports for VMs (NPIV).
     pub npiv: bool,
     /// The virtual switch of a guest's adapter, or of a host's virtual adapter.
     pub switch: Option<Name>,
@@ -288,7 +288,7 @@ pub struct Array {
     pub pool: Bytes,
     /// The pool space taken by users outside the lab.
     pub others: Bytes,
-    /// It is an ordinary computer with target software.
+    /// The array is an ordinary computer with target software.
     pub software: Option<TargetSoftware>,
     /// The network of its portal.
     pub network: Option<NetworkId>,
@@ -303,7 +303,7 @@ pub struct TargetSoftware {
     /// Ports that its firewall lets in.
     pub open: Set<u32>,
     pub licence: Licence,
-    /// It caches what its slow disks hold.
+    /// The software caches what its slow disks hold.
     pub cache: bool,
 }
 
@@ -311,7 +311,7 @@ pub struct TargetSoftware {
 pub struct Lun {
     pub name: Name,
     pub array: ArrayId,
-    /// Its size as hosts see it.
+    /// The LUN's size as hosts see it.
     pub size: Bytes,
     /// Blocks are taken from the pool as they are written.
     pub thin: bool,
@@ -323,7 +323,7 @@ pub struct Lun {
     pub granted: Set<HostId>,
     /// The VMs that may see it under their own SAN identity.
     pub guests: Set<VmId>,
-    /// Those of them that are unmasked with their address set A alone.
+    /// The VMs to which the LUN is unmasked for address set A only.
     pub only_set_a: Set<VmId>,
     /// Keys, reservation and unit attentions.
     pub unit: LogicalUnit,
@@ -353,9 +353,9 @@ pub struct PartitionTable {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Partition {
     pub letter: Option<char>,
-    /// Its size; `None` if it fills the disk, and grows with it.
+    /// The partition's size; `None` if it fills the disk, and grows with it.
     pub size: Option<Bytes>,
-    /// Its NTFS volume.
+    /// The partition's NTFS volume.
     pub volume: Option<Volume>,
 }
 
@@ -374,7 +374,7 @@ pub struct Volume {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Target {
     pub array: ArrayId,
-    /// Its qualified name.
+    /// The target's qualified name.
     pub iqn: Name,
     /// The LUNs behind it.
     pub luns: Vec<LunId>,
@@ -392,16 +392,16 @@ pub struct Vm {
     pub home: VmHome,
     /// The folder of its files.
     pub path: Name,
-    /// Its virtual disk, if it has one.
+    /// The VM's virtual disk, if it has one.
     pub vhd: Option<Bytes>,
     pub pass_through: Vec<PassThrough>,
     /// The fabrics on which it has a port of its own.
     pub hbas: Vec<NetworkId>,
-    /// Its ports use their address set B; each live migration changes the set (facts: guest-clusters §3.1).
+    /// The VM's ports use their address set B; each live migration changes the set (facts: guest-clusters §3.1).
     pub uses_set_b: bool,
     /// Windows inside it, if that is simulated.
     pub guest: Option<HostId>,
-    /// Its guest's own paths to LUNs.
+    /// The VM's guest's own paths to LUNs.
     pub san: Vec<GuestPath>,
     /// The disk throughput that its guest wants.
     pub disk_load: lab_units::BitsPerSec,
@@ -425,13 +425,13 @@ pub struct Vm {
     pub last_stop: Option<crate::event::VmStop>,
     /// A local DVD or ISO is attached.
     pub dvd: bool,
-    /// It sees only what processors of one vendor have in common (processor compatibility).
+    /// The VM sees only what processors of one vendor have in common (processor compatibility).
     pub compatible: bool,
-    /// Its role in the cluster.
+    /// The VM's role in the cluster.
     pub group: Option<GroupId>,
     /// Where its files are going.
     pub moving: Option<crate::compute::storage_move::StorageMove>,
-    /// Its configured memory workload.
+    /// The VM's configured memory workload.
     pub work: WorkloadSpec,
     /// How its memory is laid out.
     pub layout: Memory,
@@ -439,7 +439,7 @@ pub struct Vm {
     pub writer: Writer,
     /// The memory that it has, or will start with.
     pub assigned: Bytes,
-    /// Its other settings.
+    /// The VM's other settings.
     pub config: VmConfig,
     /// The files of its virtual disk.
     pub files: Files,
@@ -451,7 +451,7 @@ pub struct PassThrough {
     pub lun: LunId,
     /// On the virtual IDE controller, from which the VM boots; else on virtual SCSI.
     pub ide: bool,
-    /// Its number on the host on which it was attached.
+    /// The disk's number on the host on which it was attached.
     pub number: u32,
     /// The disks were renumbered, and no disk has that number now.
     pub is_lost: bool,
@@ -463,7 +463,7 @@ pub struct GuestPath {
     pub lun: LunId,
     /// The fabric, or the virtual switch by which the initiator inside reaches the portal.
     pub over: Name,
-    /// Whether it was up when it was last logged.
+    /// Whether the path was up when it was last logged.
     pub told: bool,
 }
 
@@ -496,7 +496,7 @@ pub struct Csv {
     pub coordinator: Option<HostId>,
     /// Somebody switched redirected access on.
     pub redirected: bool,
-    /// It is in maintenance: nothing starts from it.
+    /// The volume is in maintenance: nothing starts from it.
     pub maintenance: bool,
     /// Each node's access mode as last logged.
     pub modes: Map<HostId, CsvMode>,
@@ -562,7 +562,7 @@ pub struct Migration {
     pub sent: Bytes,
     /// The rate it has now; zero while it has nothing to send.
     pub rate: lab_units::BitsPerSec,
-    /// Its lowest rate, and what held it to that. No rule reads it.
+    /// The migration's lowest rate, and what held it to that. No rule reads it.
     pub bottleneck: Option<(lab_units::BitsPerSec, crate::Bottleneck)>,
     /// When the link to the destination was cut, or `None` if it is up.
     pub cut: Option<SimTime>,
@@ -587,7 +587,7 @@ pub struct Transfer {
     /// The remaining bits, multiplied by 10⁹ so that the arithmetic is exact at every rate.
     pub left: u128,
     pub rate: lab_units::BitsPerSec,
-    /// When it got that rate.
+    /// When the transfer got that rate.
     pub since: SimTime,
     /// The path to the storage is cut.
     pub cut: bool,
@@ -651,11 +651,11 @@ pub struct ClusterInfo {
     pub(crate) is_ahead_of_database: bool,
     /// The state of its name resource.
     pub name_state: NameState,
-    /// Its computer object was deleted, and has not been repaired since.
+    /// The cluster's computer object was deleted, and has not been repaired since.
     pub needs_repair: bool,
-    /// Its last updating run.
+    /// The cluster's last updating run.
     pub updating: Option<UpdatingRun>,
-    /// Its self-updating role.
+    /// The cluster's self-updating role.
     pub updating_role: Option<UpdatingRole>,
 }
 
@@ -682,7 +682,7 @@ impl NetworkRole {
         }
     }
 
-    /// Its number in Windows; 2 is known there and not supported.
+    /// The number in Windows, where 2 is defined but not supported.
     pub const fn number(self) -> u32 {
         match self {
             Self::None => 0,

@@ -173,7 +173,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_round_is_a_multiple_of_each_timer_that_repeats() {
+    fn round_length_is_a_multiple_of_every_repeating_timer() {
         let round = World::ROUND.expect("the World skips quiet rounds").as_nanos();
         assert_eq!([DEFEND, RESYNC].map(|period| round % period.as_nanos()), [0, 0]);
     }

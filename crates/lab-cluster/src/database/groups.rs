@@ -175,7 +175,7 @@ mod tests {
     }
 
     #[test]
-    fn chunks_show_neither_in_order_nor_in_digest_nor_in_print() {
+    fn chunking_does_not_affect_order_digest_or_debug_output() {
         let (groups, map) = some(&[700, 0, 1, 63, 64, 65, 128, 5_000, u32::MAX]);
         assert!(groups.iter().eq(map.iter()));
         assert_eq!((groups.len(), format!("{groups:?}")), (map.len(), format!("{map:?}")));
@@ -187,7 +187,7 @@ mod tests {
     }
 
     #[test]
-    fn a_copy_keeps_what_the_original_changes() {
+    fn clone_is_unaffected_by_changes_to_the_original() {
         let (mut groups, map) = some(&[1, 2, 64, 300]);
         let before = groups.clone();
         groups.get_mut(&GroupId(2)).expect("it is there").owner = NodeId(7);

@@ -27,7 +27,7 @@ pub(crate) enum ColocatedVm {
     /// A start or stop was ordered and is not confirmed yet.
     Awaited,
     Here,
-    /// It was shut down from inside while the others run.
+    /// The VM was shut down from inside while the others run.
     Off,
 }
 
@@ -207,7 +207,7 @@ impl Running {
     }
 
     /// Reports again the VMs that were shut down from inside, if the database does not show that yet.
-    pub(super) fn repeat_stopped_vms(&mut self, out: &mut Vec<Output>) {
+    pub(super) fn report_stopped_vms_again(&mut self, out: &mut Vec<Output>) {
         let off = |(vm, state): (&VmId, &ColocatedVm)| (*state == ColocatedVm::Off).then_some(*vm);
         let off: Vec<VmId> = self.hosting.colocated.iter().filter_map(off).collect();
         for vm in off {

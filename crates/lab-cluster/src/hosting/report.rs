@@ -103,7 +103,7 @@ impl Running {
         for (id, local) in local {
             self.repeat_report(id, local, out);
         }
-        self.repeat_stopped_vms(out);
+        self.report_stopped_vms_again(out);
         // Both lists are sorted and mostly equal, so merge them.
         let mut here = self.hosting.local.keys().peekable();
         let missing = self.db.owned().iter().filter(|id| {

@@ -133,18 +133,18 @@ mod tests {
     }
 
     #[test]
-    fn one_broken_link_costs_the_node_without_the_leader() {
+    fn broken_link_removes_the_node_that_is_not_the_leader() {
         assert_eq!(best(3, &[(1, 3)], &[1, 2, 3], 3), set(&[2, 3]));
         assert_eq!(best(3, &[(1, 3)], &[1, 2, 3], 2), set(&[1, 2]));
     }
 
     #[test]
-    fn a_clique_that_can_run_counts_before_a_larger_one() {
+    fn clique_with_quorum_is_preferred_to_a_larger_one() {
         assert_eq!(best(4, &[(1, 2), (1, 3), (1, 4)], &[1], 2), set(&[1]));
     }
 
     #[test]
-    fn a_link_seen_from_one_end_only_is_no_link() {
+    fn one_way_link_does_not_count() {
         let sees = |node: NodeId| if node == NodeId(1) { set(&[1, 2]) } else { set(&[2]) };
         let db = Database::new(WindowsVersion::Ws2012R2, &[NodeId(1), NodeId(2)], None, false);
         let ranking = Ranking { db: &db, members: NodeSet::EMPTY, leader: None };
@@ -152,7 +152,7 @@ mod tests {
     }
 
     #[test]
-    fn a_contrived_graph_of_64_nodes_is_answered_with_a_clique() {
+    fn worst_case_graph_of_64_nodes_yields_a_clique() {
         // The complement of triangles: 3^21 maximal cliques.
         let triangles: Vec<(u32, u32)> = (0..21)
             .flat_map(|t| [(3 * t + 1, 3 * t + 2), (3 * t + 1, 3 * t + 3), (3 * t + 2, 3 * t + 3)])

@@ -272,11 +272,11 @@ impl Running {
         let leads = self.membership.view.as_ref().is_some_and(|view| view.leader == self.me);
         let reached = if leads { self.db.node_set() } else { self.visible_nodes() };
         self.report_to(reached.minus(self.members()), out);
-        self.tell_evicted(self.membership.evicted.minus(self.known_nodes()), out);
+        self.notify_evicted(self.membership.evicted.minus(self.known_nodes()), out);
     }
 
     /// A node that misses this in a short outage still hears heartbeats, so nothing else would end its service.
-    pub(crate) fn tell_evicted(&mut self, nodes: NodeSet, out: &mut Vec<Output>) {
+    pub(crate) fn notify_evicted(&mut self, nodes: NodeSet, out: &mut Vec<Output>) {
         self.membership.evicted = self.membership.evicted.or(nodes).and(self.membership.reach);
         nodes.iter().for_each(|node| self.send(node, Message::Evicted, out));
     }

@@ -14,11 +14,11 @@ pub enum Reason {
     Fixed,
     /// The administrator gave it no vote.
     NoWeight,
-    /// It is a member with an assigned vote.
+    /// The node is a member with an assigned vote.
     Member,
-    /// Its vote was zeroed when it left.
+    /// The node's vote was zeroed when it left.
     Left,
-    /// It is gone and keeps its vote, so that the total stays at three.
+    /// The node is gone and keeps its vote, so that the total stays at three.
     KeptForThree,
     /// Zeroed to make the total odd; the node of LowerQuorumPriorityNodeID.
     TieChosen,

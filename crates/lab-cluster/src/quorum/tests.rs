@@ -288,7 +288,7 @@ fn q66_q67_nodes_without_weight_are_never_counted() {
 }
 
 #[test]
-fn the_node_named_for_it_loses_its_vote_first() {
+fn lower_priority_node_loses_its_vote_first() {
     let mut cluster = dynamic(4, None);
     cluster.db.lower_priority = Some(NodeId(2));
     cluster.adjust();
@@ -318,7 +318,7 @@ fn while_votes_change_a_partition_needs_both_majorities() {
 type Departure<'a> = (&'a str, Cluster, &'a [u32], &'a [u32], WitnessHealth, (u32, u32));
 
 #[test]
-fn section_6_what_is_left_when_a_node_goes_in_order() {
+fn section_6_votes_remaining_after_a_clean_shutdown() {
     use WitnessHealth::{Absent, Failed, Online};
     let without_votes = |from: u32| {
         let mut cluster = dynamic(4, None);
@@ -397,7 +397,7 @@ fn explains(db: &Database, present: NodeSet, health: WitnessHealth) {
 }
 
 #[test]
-fn r1_to_r10_say_which_of_them_set_a_vote() {
+fn r1_to_r10_each_vote_reports_the_rule_that_set_it() {
     let rule = |cluster: &Cluster, node| {
         cluster.db.node_reason(NodeId(node), cluster.up, WitnessHealth::Online).rule()
     };
@@ -434,7 +434,7 @@ fn section_1_the_witness_counts_only_for_the_side_that_holds_it() {
 }
 
 #[test]
-fn r2_during_a_change_the_figures_come_from_the_table_that_decides() {
+fn r2_counts_during_a_change_come_from_the_deciding_table() {
     let mut cluster = dynamic(5, None);
     cluster.db.apply(&Change::ProposeVotes(VoteConfig { nodes: ids(1..=3), ..cluster.db.votes }));
     assert_eq!(cluster.side([1, 2], false), (2, 5, false));
@@ -485,7 +485,7 @@ fn r1_r5_r7_give_the_reasons_for_the_last_node_and_the_witness() {
 }
 
 #[test]
-fn r1_to_r9_say_which_of_them_decided_a_loss() {
+fn r1_to_r9_each_loss_reports_the_deciding_rule() {
     for (cluster, nodes, witness, goes_on, rule) in [
         (disk_only(), 0, true, false, "§1"),
         (fixed(3, None), 1, false, true, "R1"),
@@ -503,7 +503,7 @@ fn r1_to_r9_say_which_of_them_decided_a_loss() {
 }
 
 #[test]
-fn only_a_majority_of_both_tables_can_spare_the_witness() {
+fn witness_is_optional_only_with_a_majority_in_both_tables() {
     let mut db = fixed(4, DISK).db;
     assert!(db.can_spare_witness(ids(1..=3)) && !db.can_spare_witness(ids(1..=2)));
     db.prior_votes = Some(fixed(6, DISK).db.votes);

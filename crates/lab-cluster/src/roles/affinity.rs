@@ -166,7 +166,7 @@ impl Running {
     }
 
     /// Leader: true while a group that this one must avoid is moving, and so takes two nodes.
-    pub(crate) fn awaits_rival(&self, id: GroupId) -> bool {
+    pub(crate) fn awaits_anti_affinity_move(&self, id: GroupId) -> bool {
         self.db.excluded_by(id).iter().any(|(other, _)| self.plans_move(*other))
     }
 

@@ -151,7 +151,8 @@ impl Running {
         while self.load_percent(node, used) > threshold {
             let id = self.next_to_move(node, used, threshold)?;
             let group = &self.db.groups[&id];
-            let (memory, helpful) = (self.current_memory(id), self.lighter_nodes(id, group, threshold));
+            let (memory, helpful) =
+                (self.current_memory(id), self.nodes_below_threshold(id, group, threshold));
             let to = self.choose_among(id, Occasion::Leave, helpful)?;
             let step = Step {
                 from: (node, self.load_percent(node, used)),
@@ -175,7 +176,7 @@ impl Running {
                 && !group.is_partly_off()
                 && !group.fails_back()
                 && self.db.affinity.companions(**id).is_empty();
-            is_free && !self.lighter_nodes(**id, group, threshold).is_empty()
+            is_free && !self.nodes_below_threshold(**id, group, threshold).is_empty()
         });
         let best = movable.min_by_key(|(id, _)| {
             let memory = self.current_memory(**id);
@@ -189,7 +190,7 @@ impl Running {
     }
 
     /// The nodes of the role's site that may take it and stay within the threshold.
-    fn lighter_nodes(&self, id: GroupId, group: &Group, threshold: u32) -> NodeSet {
+    fn nodes_below_threshold(&self, id: GroupId, group: &Group, threshold: u32) -> NodeSet {
         let excluded = self
             .forbidden_nodes(id)
             .or(self.nodes_with_same_class(id))

@@ -18,7 +18,7 @@ pub enum BuiltIn {
 impl BuiltIn {
     pub const ALL: [Self; 2] = [Self::AvailableStorage, Self::UserManager];
 
-    /// Its name in Windows.
+    /// The group's name in Windows.
     pub const fn name(self) -> &'static str {
         match self {
             Self::AvailableStorage => "Available Storage",

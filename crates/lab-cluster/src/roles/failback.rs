@@ -115,7 +115,7 @@ impl Running {
                 && group.owner != to;
             match group.state {
                 GroupState::OnlinePending | GroupState::OfflinePending | GroupState::Moving => (),
-                GroupState::Online if moving || !can_go && self.awaits_rival(id) => (),
+                GroupState::Online if moving || !can_go && self.awaits_anti_affinity_move(id) => (),
                 GroupState::Online if can_go && group.kind != GroupKind::Core => {
                     let kind = self.evacuation_move_kind(id, EvacuationCause::Drain);
                     self.drop_failback(id);

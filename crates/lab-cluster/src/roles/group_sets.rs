@@ -24,13 +24,13 @@ pub struct GroupSet {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Startup {
-    /// Its groups have to be online; otherwise it is enough that they have begun to start.
+    /// The set's groups have to be online; otherwise it is enough that they have begun to start.
     pub online: bool,
     /// How many of them; all, if there are fewer.
     pub count: u32,
     /// Seconds to wait after that.
     pub delay: u32,
-    /// It starts before all sets that are not global.
+    /// The set starts before all sets that are not global.
     pub is_global: bool,
 }
 
@@ -77,7 +77,7 @@ impl Sets {
 
     /// True if some sets wait for each other.
     #[must_use]
-    pub fn has_circle(&self) -> bool {
+    pub fn has_cycle(&self) -> bool {
         let mut left = self.clone();
         while let Some(first) = left.0.iter().position(|set| left.providers_of(set).is_empty()) {
             left.0.remove(first);

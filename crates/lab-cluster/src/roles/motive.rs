@@ -10,13 +10,13 @@ use crate::running::{Running, log_event};
 pub enum Motive {
     /// An administrator ordered it, for this group or for one that depends on it.
     Order,
-    /// Its owner is no longer a member.
+    /// The group's owner is no longer a member.
     OwnerLost(NodeId),
-    /// Its owner is drained.
+    /// The group's owner is drained.
     Drain(NodeId),
-    /// Its owner stops its cluster service, or is in quarantine.
+    /// The group's owner stops its cluster service, or is in quarantine.
     Leave(NodeId),
-    /// It has failed, and its restart policy applies.
+    /// The group has failed, and its restart policy applies.
     Failure,
     /// The [`Decision`] about it that was logged last.
     Decision,

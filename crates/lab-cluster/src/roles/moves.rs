@@ -101,7 +101,7 @@ struct Move {
 }
 
 /// The state of a VM after a live migration, successful or not. It may have been ordered offline as the move began.
-fn running_or_wanted_off(wanted: Wanted) -> GroupState {
+fn state_after_migration(wanted: Wanted) -> GroupState {
     match wanted {
         Wanted::Online => GroupState::Online,
         Wanted::Offline => GroupState::OfflinePending,
@@ -340,7 +340,7 @@ impl Running {
         let Some(group) = self.db.groups.get(&id) else { return };
         let running = matches!(group.state, GroupState::Online | GroupState::Moving);
         if running && (from == group.owner || from == to) && self.members().contains(to) {
-            let state = running_or_wanted_off(group.wanted);
+            let state = state_after_migration(group.wanted);
             self.change(Change::Owner { group: id, to, state }, out);
         }
         self.end_move(id, out);
@@ -363,7 +363,7 @@ impl Running {
             log_event(ClusterEvent::DrainMoveFailed { group: id, node: from }, out);
         }
         if let Some(group) = self.db.groups.get(&id).filter(|group| group.state == GroupState::Moving) {
-            self.change(Change::State(id, running_or_wanted_off(group.wanted)), out);
+            self.change(Change::State(id, state_after_migration(group.wanted)), out);
         }
         if let Some(leader) = &mut self.leader {
             leader.moves.failed.insert(id);

@@ -13,47 +13,47 @@ use crate::running::Running;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Criterion {
     Up,
-    /// It is not the node that the group has to leave.
+    /// The node is not the node that the group has to leave.
     Other,
     NotPaused,
     Possible,
     /// No enforced anti-affinity forbids it.
     Allowed,
-    /// It serves the purpose of the move: it has the VM's network, or a low load.
+    /// The node serves the purpose of the move: it has the VM's network, or a low load.
     Helps,
     /// The group has not failed there lately.
     NotFailed,
     /// The groups that an affinity rule ties to it are there, or can follow.
     Together,
     Room,
-    /// It has enough once roles of lower priority are saved.
+    /// The node has enough once roles of lower priority are saved.
     RoomByPreemption,
-    /// It owns the group now.
+    /// The node owns the group now.
     Current,
     /// No group of the same anti-affinity class runs there.
     Apart,
-    /// It is the next in the list of preferred owners.
+    /// The node is the next in the list of preferred owners.
     Preferred,
-    /// It is in the preferred site.
+    /// The node is in the preferred site.
     PreferredSite,
-    /// It is in the site where the group is now.
+    /// The node is in the site where the group is now.
     SameSite,
-    /// It has the most free memory.
+    /// The node has the most free memory.
     MostMemory,
-    /// It owns the fewest groups of this kind (clustering team blog, 2010-12-13).
+    /// The node owns the fewest groups of this kind (clustering team blog, 2010-12-13).
     Fewest,
-    /// It has the lowest id. Windows picks at random; the lab must be repeatable.
+    /// The node has the lowest id. Windows picks at random; the lab must be repeatable.
     ById,
-    /// It reaches the group's disks.
+    /// The node reaches the group's disks.
     ReachesDisks,
 }
 
 /// Why a group needs a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Occasion {
-    /// It starts; on its owner, if that is still a good place.
+    /// The group starts; on its owner, if that is still a good place.
     Start,
-    /// Its owner is lost or drained.
+    /// The group's owner is lost or drained.
     Leave,
     /// One of its resources has failed.
     Failure,

@@ -15,36 +15,36 @@ use crate::running::{Running, log_event};
 pub enum Wait {
     /// No node has enough free memory.
     Memory,
-    /// It gave its memory to a role of higher priority.
+    /// The group gave its memory to a role of higher priority.
     Preempted,
     /// Every node runs a role that this one must avoid.
     Affinity,
     /// A set that it depends on is not ready.
     Provider,
-    /// It does not start with the cluster.
+    /// The group does not start with the cluster.
     Administrator,
-    /// Its restart policy is used up.
+    /// The group's restart policy is used up.
     Retry,
 }
 
 /// The leader's decision about a role.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Decision {
-    /// It has to wait. If no node fits, the placement says why.
+    /// The group has to wait. If no node fits, the placement says why.
     Waits(Wait, Option<Box<Placement>>),
-    /// It is saved to make room for this role (1251).
+    /// The group is saved to make room for this role (1251).
     PreemptedBy(GroupId),
     /// The reason for its wait is gone.
     WaitedEnough(Wait),
     /// GroupDependencyTimeout has passed.
     ProviderOverdue,
-    /// It goes back to this node (1154).
+    /// The group goes back to this node (1154).
     FailsBack(NodeId),
-    /// It moves to balance the load.
+    /// The group moves to balance the load.
     Balanced(crate::roles::balance::Step),
-    /// It moves to this node because its network is lost (1255).
+    /// The group moves to this node because its network is lost (1255).
     NetworkCritical(NodeId),
-    /// Its network is back, so its queued move is cancelled.
+    /// The group's network is back, so its queued move is cancelled.
     NetworkBack,
 }
 

@@ -9,7 +9,7 @@ use lab_units::{Bytes, WindowsVersion};
 pub struct HostRules {
     pub version: WindowsVersion,
     pub build: u32,
-    /// It runs on 64-bit processors only (S2-06).
+    /// The version runs on 64-bit processors only (S2-06).
     pub only_64_bit: bool,
     /// Logical processors that Hyper-V uses at most.
     pub processors: u32,
@@ -35,13 +35,13 @@ pub struct HostRules {
     pub dynamic_teaming: bool,
     /// A virtual switch can be bound to an LBFO team (facts: networks T7).
     pub switch_on_lbfo: bool,
-    /// It can only with `-AllowNetLbfoTeams`.
+    /// A switch can be bound to an LBFO team only with `-AllowNetLbfoTeams`.
     pub may_force_switch_on_lbfo: bool,
     /// Virtual adapters have minimums and maximums (facts: networks B1).
     pub manages_bandwidth: bool,
     /// SMB can be limited by category (facts: networks B5).
     pub smb_limits: bool,
-    /// Its cluster limits live migration over SMB (facts: networks B6).
+    /// The cluster limits live migration over SMB (facts: networks B6).
     pub limits_smb_migrations: bool,
     /// Two versions in a row may be mixed while the cluster is upgraded (facts: upgrade §1).
     pub takes_next_version: bool,
@@ -65,7 +65,7 @@ pub struct HostRules {
     pub vhdx: bool,
     /// Guests may share a VHDX file (facts: guest-clusters §3).
     pub shared_vhdx: bool,
-    /// It knows VHD Sets, as a host and as a guest (facts: guest-clusters §3).
+    /// The version supports VHD Sets, as a host and as a guest (facts: guest-clusters §3).
     pub vhd_sets: bool,
     /// The cluster's performance filter swallows the heartbeats of guest clusters (facts: guest-clusters §2).
     pub filter_swallows_heartbeats: bool,
@@ -304,7 +304,7 @@ mod tests {
 
     /// Facts: upgrade §1, one version at a time from 2012 R2 on.
     #[test]
-    fn only_a_version_and_the_next_are_mixed_and_only_from_2012_r2_on() {
+    fn only_adjacent_versions_can_mix_and_only_since_2012_r2() {
         let mixed: Vec<(WindowsVersion, WindowsVersion)> = WindowsVersion::ALL
             .into_iter()
             .flat_map(|a| WindowsVersion::ALL.into_iter().map(move |b| (a, b)))

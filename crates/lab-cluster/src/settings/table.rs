@@ -2,6 +2,9 @@
 //!
 //! The cluster service holds the values of [`Property`] and [`Setting`] in its database, because it replicates them. The
 //! World's store holds those of [`STORED`].
+//!
+//! The cmdlets take their ranges and defaults from these rows. The console uses them to warn about a setting that is only
+//! stored, and the model card lists them.
 
 use lab_kernel::SimDuration;
 use lab_units::Bytes;

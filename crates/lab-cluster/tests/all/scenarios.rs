@@ -42,7 +42,7 @@ fn a_crashed_node_is_removed_and_its_vm_starts_on_the_survivor() {
 }
 
 #[test]
-fn a_node_that_comes_back_joins_and_gets_nothing_back_by_itself() {
+fn rejoining_node_gets_no_roles_back_automatically() {
     let mut rack = Rack::running(WindowsVersion::Ws2012R2, 2, DISK, 2);
     rack.crash(1);
     rack.run(secs(40));
@@ -112,7 +112,7 @@ fn static_votes_do_not_change() {
 }
 
 #[test]
-fn a_node_that_stops_in_order_hands_its_vms_and_its_vote_over() {
+fn cleanly_stopping_node_hands_over_its_vms_and_vote() {
     let mut rack = Rack::running(WindowsVersion::Ws2012R2, 2, None, 2);
     assert_eq!(rack.votes(1), (set(&[1]), 0));
     rack.stop(1);
@@ -164,7 +164,7 @@ fn without_a_witness_five_nodes_shrink_to_one_vote() {
 }
 
 #[test]
-fn a_live_move_runs_through_and_changes_the_owner_once() {
+fn live_migration_completes_and_changes_the_owner_once() {
     let mut rack = Rack::running(WindowsVersion::Ws2012R2, 2, DISK, 1);
     rack.order(2, Order::Move { group: vm_group(1), to: Some(node(2)), kind: MoveKind::Live });
     rack.run(secs(2));
@@ -177,7 +177,7 @@ fn a_live_move_runs_through_and_changes_the_owner_once() {
 }
 
 #[test]
-fn a_destination_that_dies_during_the_copy_costs_nothing() {
+fn destination_failure_during_copy_causes_no_downtime() {
     let mut rack = Rack::running(WindowsVersion::Ws2012R2, 2, DISK, 1);
     rack.order(1, Order::Move { group: vm_group(1), to: Some(node(2)), kind: MoveKind::Live });
     rack.run(secs(3));
@@ -256,7 +256,7 @@ fn in_2008_r2_moves_between_one_pair_take_turns() {
 }
 
 #[test]
-fn a_broken_link_between_two_of_three_costs_one_node_not_the_cluster() {
+fn broken_link_between_two_of_three_nodes_removes_only_one_node() {
     let mut rack = Rack::running(WindowsVersion::Ws2012R2, 3, DISK, 3);
     rack.cut(&[1], &[3]);
     rack.run(secs(60));
@@ -281,7 +281,7 @@ fn a_csv_moves_to_another_coordinator_while_vms_run() {
 }
 
 #[test]
-fn the_core_group_takes_the_lead_and_the_witness_with_it() {
+fn leadership_and_witness_move_with_the_core_group() {
     let mut rack = Rack::running(WindowsVersion::Ws2012R2, 2, DISK, 2);
     rack.order(1, Order::Move { group: lab_cluster::CORE_GROUP, to: Some(node(2)), kind: MoveKind::Quick });
     rack.run(secs(10));
@@ -304,7 +304,7 @@ fn a_vm_that_cannot_start_is_tried_again_and_then_fails_over() {
 
 /// Facts: roles §2. Two nodes: one failover in six hours, one restart on each node in a quarter of an hour.
 #[test]
-fn a_vm_that_starts_nowhere_is_left_failed_and_tried_again_by_the_hour() {
+fn vm_that_cannot_start_anywhere_stays_failed_and_is_retried_hourly() {
     let mut rack = Rack::running(WindowsVersion::Ws2012R2, 2, DISK, 0);
     for id in [1, 2] {
         rack.machines.get_mut(&node(id)).expect("the node is there").vms.refuses.push(VmId(1));
@@ -406,7 +406,7 @@ fn a_node_that_missed_the_last_changes_learns_them_from_a_disk_witness() {
 }
 
 #[test]
-fn a_drained_node_is_empty_and_takes_nothing() {
+fn drained_node_is_empty_and_accepts_no_roles() {
     let mut rack = Rack::running(WindowsVersion::Ws2012R2, 3, DISK, 6);
     rack.order(2, Order::Pause { node: node(1), drain: true });
     rack.run(secs(60));
@@ -436,7 +436,7 @@ fn an_added_node_joins_and_an_evicted_one_is_gone() {
 }
 
 #[test]
-fn the_votes_of_a_dead_leader_in_the_middle_of_a_change_leave_one_side() {
+fn leader_failure_during_a_vote_change_leaves_one_quorate_side() {
     for instant in 0..12 {
         let mut rack = Rack::running(WindowsVersion::Ws2012R2, 5, None, 0);
         rack.crash(5);
@@ -474,7 +474,7 @@ fn a_cluster_whose_nodes_all_stop_at_once_saves_its_vms_and_starts_them_again() 
 }
 
 #[test]
-fn a_node_that_must_not_form_waits_for_one_that_may() {
+fn node_barred_from_forming_waits_for_another_node() {
     let mut rack = Rack::running(WindowsVersion::Ws2012R2, 2, DISK, 0);
     rack.crash(1);
     rack.crash(2);
@@ -489,7 +489,7 @@ fn a_node_that_must_not_form_waits_for_one_that_may() {
 }
 
 #[test]
-fn a_group_nobody_may_take_fails_and_comes_back_when_someone_may() {
+fn group_without_an_eligible_owner_fails_until_one_is_available() {
     let mut rack = Rack::running(WindowsVersion::Ws2012R2, 3, DISK, 1);
     for id in [2, 3] {
         rack.order(1, Order::Pause { node: node(id), drain: false });
@@ -539,7 +539,7 @@ fn preferred_and_possible_owners_decide_where_a_group_goes() {
 
 /// Facts: membership §6. The vote goes first, so that the rest never has to do without a majority.
 #[test]
-fn any_node_can_be_evicted_and_the_rest_goes_on() {
+fn cluster_survives_the_eviction_of_any_node() {
     for version in
         [WindowsVersion::Ws2008R2, WindowsVersion::Ws2012, WindowsVersion::Ws2012R2, WindowsVersion::Ws2016]
     {
@@ -567,7 +567,7 @@ fn any_node_can_be_evicted_and_the_rest_goes_on() {
 
 /// Swarm seed 45897: both orders arrive together, and the copy starts before the source learns of the second.
 #[test]
-fn a_vm_ordered_offline_as_it_sets_out_is_saved_when_it_has_arrived() {
+fn vm_taken_offline_at_the_start_of_a_move_is_saved_on_arrival() {
     let mut rack = Rack::running(WindowsVersion::Ws2016, 3, SHARE, 3);
     rack.order(1, Order::Move { group: vm_group(3), to: Some(node(2)), kind: MoveKind::Live });
     rack.order(1, Order::Offline(vm_group(3)));
@@ -578,7 +578,7 @@ fn a_vm_ordered_offline_as_it_sets_out_is_saved_when_it_has_arrived() {
 
 /// Swarm seed 19180: both ends report the arrival, and both messages are lost.
 #[test]
-fn a_vm_that_has_arrived_runs_on_though_nobody_heard_of_it() {
+fn migrated_vm_keeps_running_if_its_arrival_report_is_lost() {
     let mut rack = Rack::running(WindowsVersion::Ws2016, 3, SHARE, 3);
     rack.order(1, Order::Move { group: vm_group(3), to: Some(node(2)), kind: MoveKind::Live });
     rack.run(secs(7));
@@ -595,7 +595,7 @@ fn a_vm_that_has_arrived_runs_on_though_nobody_heard_of_it() {
 
 /// The VM is ordered offline and then reported offline. Of five nodes, one leads and one owns the VM.
 #[test]
-fn only_the_other_members_overhear_the_updates_about_a_vm() {
+fn only_uninvolved_members_skip_processing_vm_updates() {
     let mut rack = Rack::running(WindowsVersion::Ws2012R2, 5, None, 2);
     rack.shortcuts = 0;
     rack.order(1, Order::Offline(vm_group(2)));
@@ -606,7 +606,7 @@ fn only_the_other_members_overhear_the_updates_about_a_vm() {
 
 /// Node 3 neither leads nor owns VM 2, but it must notice that VM 2 has started.
 #[test]
-fn a_node_whose_vm_waits_for_a_higher_priority_is_no_bystander() {
+fn node_with_a_vm_waiting_on_priority_processes_updates_in_full() {
     let mut rack = Rack::running(WindowsVersion::Ws2012R2, 5, None, 3);
     rack.order(1, Order::SetPriority(vm_group(2), 3_000));
     for order in [Order::Offline, Order::Online] {

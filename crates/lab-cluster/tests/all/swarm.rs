@@ -35,13 +35,13 @@ fn a_connected_majority_stays_up() {
 
 /// Random faults with VMs that share an ordinary disk, which moves with them (S1-11).
 #[test]
-fn no_sequence_of_faults_tears_vms_from_the_disk_they_share() {
+fn no_fault_sequence_separates_vms_from_their_shared_disk() {
     for_all_seeds(one_run_on_disk);
 }
 
 /// Random faults with a VM that has a pass-through disk and live-migrates (facts: roles §1, storage §7).
 #[test]
-fn no_sequence_of_faults_tears_a_vm_from_the_disk_passed_through_to_it() {
+fn no_fault_sequence_separates_a_vm_from_its_pass_through_disk() {
     for_all_seeds(one_run_passed_through);
 }
 

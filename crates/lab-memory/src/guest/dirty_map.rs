@@ -431,7 +431,7 @@ mod tests {
     }
 
     #[test]
-    fn a_clone_keeps_its_marks_when_the_original_goes_on() {
+    fn clone_keeps_its_marks_when_the_original_changes() {
         let mut map = map_of(300_000, &[5, 150_000]);
         let kept = map.clone();
         map.set(6);
@@ -442,7 +442,7 @@ mod tests {
     }
 
     #[test]
-    fn a_scan_stops_after_the_last_page_it_may_pass() {
+    fn scan_stops_at_its_page_limit() {
         let map = map_of(200, &[3, 64, 65, 130, 199]);
         assert_eq!(map.scan(0..200, 0), Scan { found: 0, next: 0 });
         assert_eq!(map.scan(0..200, 2), Scan { found: 2, next: 65 });

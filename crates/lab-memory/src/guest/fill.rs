@@ -16,7 +16,7 @@ const ONE: u64 = 1 << PRECISION;
 /// so the *number* of pages hit has the variance n·p·q instead of the slightly smaller one of throwing balls into
 /// boxes.
 pub(super) fn bernoulli(batch: &mut Batch<'_>, range: Range<u64>, writes: u64, rng: &mut Rng) {
-    let chance = chance_of_a_hit(range.end - range.start, writes);
+    let chance = hit_probability(range.end - range.start, writes);
     let mut page = range.start;
     while page < range.end {
         let first = page - page % 64;
@@ -26,7 +26,7 @@ pub(super) fn bernoulli(batch: &mut Batch<'_>, range: Range<u64>, writes: u64, r
 }
 
 /// 1 − (1 − 1/pages)^writes in units of 2⁻¹⁶, by squaring in 0.62 fixed point.
-fn chance_of_a_hit(pages: u64, writes: u64) -> u64 {
+fn hit_probability(pages: u64, writes: u64) -> u64 {
     const UNIT: u128 = 1 << 62;
     let mut miss = UNIT;
     let mut factor = UNIT - UNIT / u128::from(pages);
@@ -59,17 +59,17 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_chance_of_a_hit_follows_the_power() {
-        assert_eq!(chance_of_a_hit(1, 1), ONE);
-        assert_eq!(chance_of_a_hit(1_000, 0), 0);
-        assert_eq!(chance_of_a_hit(2, 2), ONE * 3 / 4);
+    fn hit_probability_follows_the_power_formula() {
+        assert_eq!(hit_probability(1, 1), ONE);
+        assert_eq!(hit_probability(1_000, 0), 0);
+        assert_eq!(hit_probability(2, 2), ONE * 3 / 4);
         // 1 - (1 - 1/1000)^2000 = 0.864800
-        assert_eq!(chance_of_a_hit(1_000, 2_000), 56_676);
-        assert_eq!(chance_of_a_hit(1_000, 1_000_000), ONE);
+        assert_eq!(hit_probability(1_000, 2_000), 56_676);
+        assert_eq!(hit_probability(1_000, 1_000_000), ONE);
     }
 
     #[test]
-    fn words_carry_the_chance_in_every_bit() {
+    fn every_bit_of_a_word_has_the_given_probability() {
         let mut rng = Rng::stream(3, "words");
         let mut counts = [0_u32; 64];
         for _ in 0..20_000 {

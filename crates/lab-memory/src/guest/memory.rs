@@ -120,7 +120,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn segments_alternate_between_held_and_zero_pages() {
+    fn segments_alternate_between_resident_and_zero_pages() {
         let memory = Memory::with_layout(Pages(100), vec![10..20, 20..30, 90..100]).expect("rising ranges");
         let mut at = 0;
         let mut walked = Vec::new();
@@ -135,7 +135,7 @@ mod tests {
     }
 
     #[test]
-    fn impossible_memories_are_refused() {
+    fn invalid_memory_layouts_are_refused() {
         assert_eq!(Memory::new(Pages(0), Pages(0)), Err(LayoutError::Size { pages: 0 }));
         let beyond = Memory::new(Pages(8), Pages(9));
         assert_eq!(beyond, Err(LayoutError::Resident { range: 0..9, pages: 8 }));

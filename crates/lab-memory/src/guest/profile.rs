@@ -10,7 +10,7 @@ use super::workload::{Pattern, Phase, Writes};
 pub enum Profile {
     /// The guest boots repeatedly, as in a boot storm, and reads files into memory.
     Boot,
-    /// It waits for work.
+    /// The guest waits for work.
     Idle,
     /// Transactions all over its buffers, and a checkpoint now and then.
     Database,

@@ -147,7 +147,7 @@ mod tests {
     use lab_units::Pages;
 
     #[test]
-    fn writes_outside_the_held_pages_are_refused() {
+    fn writes_outside_resident_pages_are_refused() {
         let memory = Memory::new(Pages(100), Pages(50)).expect("half of it is held");
         let writes = Writes { base: 40, pages: 20, per_second: 5, pattern: Pattern::Uniform };
         let refused = Workload::steady(&memory, writes);
@@ -158,7 +158,7 @@ mod tests {
     }
 
     #[test]
-    fn a_workload_needs_a_phase_that_lasts() {
+    fn workload_needs_a_phase_with_nonzero_duration() {
         let memory = Memory::new(Pages(100), Pages(50)).expect("half of it is held");
         assert_eq!(Workload::phased(&memory, Vec::new()), Err(LayoutError::Phases));
         let phase = Phase { lasts: SimDuration::ZERO, writes: Writes::NONE };

@@ -103,7 +103,7 @@ impl Writer {
         self.at
     }
 
-    /// Its speed in permille of full speed.
+    /// The guest's speed in permille of full speed.
     pub const fn speed_permille(&self) -> u32 {
         self.speed_permille
     }
@@ -162,7 +162,7 @@ impl Writer {
     }
 
     /// Advances to `now` while the guest is stopped. It writes nothing, and its phases do not advance.
-    pub fn stand_until(&mut self, now: SimTime) {
+    pub fn advance_paused_to(&mut self, now: SimTime) {
         let stood = now.since(self.at);
         self.at = self.at.max(now);
         self.phase_ends += stood;
@@ -278,7 +278,7 @@ mod tests {
     }
 
     #[test]
-    fn writes_do_not_drift_however_time_is_cut() {
+    fn writes_do_not_depend_on_the_size_of_time_steps() {
         let mut guest = guest(Pattern::Uniform, 1_000, 7_777);
         let mut map = DirtyMap::empty(Pages(4_096));
         let mut made = 0;
@@ -339,7 +339,7 @@ mod tests {
     }
 
     #[test]
-    fn a_skipped_guest_writes_nothing_but_walks_on() {
+    fn skipping_advances_the_guest_without_writing() {
         let mut guest = guest(Pattern::Sequential, 1_000, 500);
         guest.skip_until(at(SECOND));
         let mut map = DirtyMap::empty(Pages(4_096));
@@ -348,15 +348,15 @@ mod tests {
     }
 
     #[test]
-    fn a_stopped_guest_owes_nothing_when_it_resumes() {
+    fn paused_guest_does_not_catch_up_on_writes() {
         let mut guest = guest(Pattern::Uniform, 1_000, 500);
-        guest.stand_until(at(10 * SECOND));
+        guest.advance_paused_to(at(10 * SECOND));
         let mut map = DirtyMap::empty(Pages(4_096));
         assert_eq!(guest.write_until(at(11 * SECOND), &mut map), 500);
     }
 
     #[test]
-    fn a_throttled_guest_writes_its_share() {
+    fn throttled_guest_writes_proportionally_less() {
         let mut guest = guest(Pattern::Uniform, 1_000, 1_000);
         guest.set_speed(250);
         assert_eq!(guest.write_until(at(4 * SECOND), &mut DirtyMap::empty(Pages(4_096))), 1_000);

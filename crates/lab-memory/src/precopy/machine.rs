@@ -41,7 +41,7 @@ pub struct Precopy {
     /// `None` until the guest stopped.
     stopped_at: Option<SimTime>,
     /// How long the handover waited for its link.
-    held_up: SimDuration,
+    extend_handover: SimDuration,
 }
 
 impl Precopy {
@@ -60,7 +60,7 @@ impl Precopy {
             passes,
             reason: None,
             stopped_at: None,
-            held_up: SimDuration::ZERO,
+            extend_handover: SimDuration::ZERO,
         }
     }
 
@@ -95,9 +95,9 @@ impl Precopy {
     }
 
     /// Prolongs a handover by the time for which the link was cut. No effect in other phases.
-    pub fn held_up(&mut self, span: SimDuration) {
+    pub fn extend_handover(&mut self, span: SimDuration) {
         if self.phase == Phase::Handover {
-            self.held_up += span;
+            self.extend_handover += span;
         }
     }
 
@@ -175,7 +175,7 @@ impl Precopy {
             Phase::Handover => {
                 let ends = self.handover_ends();
                 self.at = now.min(ends);
-                guest.stand_until(self.at);
+                guest.advance_paused_to(self.at);
                 if self.at == ends {
                     self.phase = Phase::Done;
                     guest.set_speed(1_000);
@@ -194,7 +194,7 @@ impl Precopy {
         let progress = self.method.run(self.at, now.min(deadline), offered, &task, guest);
         self.at = progress.at;
         if self.phase == Phase::StopAndCopy {
-            guest.stand_until(self.at);
+            guest.advance_paused_to(self.at);
         }
         match progress.end {
             PauseCause::Decide(pass) => self.end_pass(pass, guest, facts),
@@ -252,7 +252,7 @@ impl Precopy {
 
     fn handover_ends(&self) -> SimTime {
         let sent = self.passes.last().map_or(self.at, |pass| pass.started + pass.took);
-        sent + self.policy.costs.handover + self.held_up
+        sent + self.policy.costs.handover + self.extend_handover
     }
 
     /// The end of the time limit; `None` if there is no limit or the guest is already stopped.
@@ -276,6 +276,6 @@ impl Digestible for Precopy {
         digest.add(&self.method);
         digest.add(&self.passes);
         digest.plain(&self.reason);
-        digest.plain(&(&self.stopped_at, self.held_up));
+        digest.plain(&(&self.stopped_at, self.extend_handover));
     }
 }

@@ -15,7 +15,7 @@ pub enum Cell {
     InFlight,
     /// All its pages are up to date on the target.
     Arrived,
-    /// It was sent, and some of its pages are out of date on the target.
+    /// The cell was sent, and some of its pages are out of date on the target.
     WrittenAgain {
         /// Share of its pages that are out of date, in permille, at least 1.
         stale_permille: u16,

@@ -111,7 +111,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_deciding_sentence_carries_the_numbers() {
+    fn stop_reason_includes_its_numbers() {
         let reason = Reason::WithinLimit {
             left: Bytes::mib(8),
             bandwidth: BitsPerSec(956_123_456),

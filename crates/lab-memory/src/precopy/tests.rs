@@ -52,7 +52,7 @@ fn live_passes(precopy: &Precopy) -> u64 {
 /// facts: migration §5, derived oracle table. A sequential walk writes min(D·t, W) distinct pages, which is the
 /// table's model; tolerances are half a unit of the table's last digit plus the time of a page.
 #[test]
-fn the_derived_table_holds_page_by_page() {
+fn page_level_copy_matches_the_derived_table() {
     #[rustfmt::skip]
     let table = [ // MiB, rate ·10, dirty, working set, rounds, total ·10 s, downtime ·100 s, sent MiB
         (  1_024,    115,   1,    64,  3,   951,   4,  1_094),
@@ -115,7 +115,7 @@ impl PageSink for Versions {
 /// Follows every page of a small guest: what a step sends is taken to be the version *before* the step's writes,
 /// the oldest it can be. At the switch every page on the target must be the last one written.
 #[test]
-fn at_the_switch_every_page_on_the_target_is_the_last_one_written() {
+fn target_has_the_latest_version_of_every_page_at_switchover() {
     let policies = [Policy::hyper_v(), Policy::xen(), Policy::vmware(), qemu_that_converges()];
     for (n, policy) in policies.into_iter().enumerate() {
         for pattern in [Pattern::Uniform, Pattern::Sequential, Pattern::HotCold] {
@@ -194,7 +194,7 @@ impl Followed {
                 self.twin.write_until(after.at(), &mut self.source);
             }
             Phase::StopAndCopy | Phase::Handover | Phase::Done | Phase::GivenUp => {
-                self.twin.stand_until(after.at());
+                self.twin.advance_paused_to(after.at());
             }
         }
         self.twin.set_speed(writer.speed_permille());
@@ -296,7 +296,7 @@ fn qemu_converges_where_rounds_do_not() {
 }
 
 #[test]
-fn qemu_s_cursor_goes_on_where_it_was() {
+fn qemu_cursor_resumes_from_its_last_position() {
     let (memory, mut writer) = guest(256, 64, 20, Pattern::Uniform);
     let policy = Policy { max_bandwidth: Some(BitsPerSec::mega(300)), ..Policy::qemu() };
     let (precopy, _) = run(policy, memory, &mut writer, BitsPerSec::giga(10));
@@ -340,7 +340,7 @@ fn zero_pages_cost_almost_nothing() {
 }
 
 #[test]
-fn a_dead_link_holds_the_copy_without_losing_it() {
+fn dead_link_suspends_the_copy_without_losing_progress() {
     let (memory, mut writer) = guest(64, 16, 1, Pattern::Uniform);
     let mut precopy = Precopy::new(textbook(), memory, SimTime::ZERO);
     let second = SimTime::ZERO + SimDuration::from_secs(1);
@@ -353,7 +353,7 @@ fn a_dead_link_holds_the_copy_without_losing_it() {
 }
 
 #[test]
-fn a_guest_that_outruns_the_copy_is_slowed_or_given_up() {
+fn guest_that_outruns_the_copy_is_throttled_or_the_copy_is_cancelled() {
     let (memory, mut writer) = guest(512, 256, 130, Pattern::Uniform);
     let rate = tenths_of_mib_per_second(1_150);
     let (slowed, facts) = run(Policy::vmware(), memory.clone(), &mut writer, rate);
@@ -392,7 +392,7 @@ fn the_time_limit_ends_a_migration_that_does_not_converge() {
 }
 
 #[test]
-fn a_cap_on_bandwidth_holds_while_the_guest_runs_and_not_after() {
+fn bandwidth_cap_applies_only_while_the_guest_runs() {
     let cap = BitsPerSec::mega(100);
     let (memory, mut writer) = guest(64, 8, 20, Pattern::Uniform);
     let policy = Policy { max_bandwidth: Some(cap), ..Policy::hyper_v() };

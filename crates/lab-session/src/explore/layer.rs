@@ -13,7 +13,7 @@ const VOLUME_RULE: &str = "s2d R11";
 pub enum Layer {
     Cluster,
     Pool,
-    /// They survive if all stay online.
+    /// The volumes survive if all of them stay online.
     Volumes,
 }
 

@@ -41,9 +41,9 @@ impl Lost {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Outcome {
-    /// It survives, in whatever order the losses come.
+    /// The cluster survives, in whatever order the losses come.
     Alive,
-    /// It stops, in whatever order the losses come.
+    /// The cluster stops, in whatever order the losses come.
     Dead,
     /// The outcome depends on the order of the losses, or on whether they are simultaneous.
     Depends,

@@ -86,7 +86,7 @@ fn q14_and_q15_a_static_cluster_goes_down_at_the_third_loss_in_turn() {
 }
 
 #[test]
-fn q29_to_q52_all_at_one_instant() {
+fn q29_to_q52_simultaneous_failures() {
     let rows: [AtOnce; 15] = [
         ("Q29 v", 2, NoWitness, &[1], Dead, (0, 1, 0)),
         ("Q30 z", 2, NoWitness, &[2], Alive, (1, 1, 1)),
@@ -116,7 +116,7 @@ fn q29_to_q52_all_at_one_instant() {
 }
 
 #[test]
-fn q34_to_q53_one_after_another() {
+fn q34_to_q53_sequential_failures() {
     for version in DYNAMIC {
         // Q34 to Q36: the outcome depends on which node fails, and on whether the witness fails before or after it.
         let two = matrix(2, Disk, version);
@@ -164,7 +164,7 @@ fn r7_in_2012_only_the_higher_of_the_last_two_nodes_votes() {
 
 /// Microsoft's summary (facts: quorum §7). "50/50" means that the outcome depends on the node.
 #[test]
-fn survivability_is_what_the_table_of_microsoft_says() {
+fn survivability_matches_microsofts_table() {
     let no = Some(Dead);
     let (yes, half) = (Some(Alive), Some(Depends));
     let rows = [
@@ -237,7 +237,7 @@ fn count_orders(matrix: &mut Matrix, engine: &Engine<World>, so_far: Lost, settl
 
 /// The shortcut is exact: merged orders end as each of them would alone.
 #[test]
-fn orders_that_go_on_as_one_are_counted_as_if_each_were_run() {
+fn merged_failure_orders_are_counted_individually() {
     for (nodes, witness, version) in [
         (4, NoWitness, WindowsVersion::Ws2022),
         (3, Disk, WindowsVersion::Ws2022),
@@ -283,7 +283,7 @@ fn every_verdict_agrees_with_the_votes_that_explain_it() {
 }
 
 #[test]
-fn what_is_down_stays_down() {
+fn further_failures_never_revive_a_stopped_cluster() {
     for (nodes, witness) in [(2, Disk), (3, NoWitness), (4, Disk)] {
         let session = session(nodes, witness, WindowsVersion::Ws2022);
         for cell in explored(&session).cells.iter().filter(|cell| cell.at_once.dead > 0) {
@@ -299,7 +299,7 @@ fn what_is_down_stays_down() {
 
 /// The time between two losses grows with the heartbeat, so slow detection is not mistaken for survival.
 #[test]
-fn a_slow_heartbeat_is_waited_for() {
+fn trial_waits_for_a_slow_heartbeat() {
     let mut session = session(3, NoWitness, WindowsVersion::Ws2022);
     let slow = Order::SetProperty(lab_cluster::Property::SameSubnetThreshold, 120);
     session.submit(Command::Cluster(slow)).expect("it is within its bounds");
@@ -325,7 +325,7 @@ fn slices_change_nothing_and_the_lab_is_left_alone() {
 }
 
 #[test]
-fn a_run_given_to_the_lab_ends_as_the_matrix_says() {
+fn replayed_trial_ends_as_the_matrix_predicts() {
     let start = session(3, Disk, WindowsVersion::Ws2022);
     let matrix = explored(&start);
     for cell in &matrix.cells {
@@ -345,7 +345,7 @@ fn a_run_given_to_the_lab_ends_as_the_matrix_says() {
 }
 
 #[test]
-fn a_node_that_is_down_is_no_part_of_it() {
+fn node_that_is_down_is_excluded() {
     let mut session = session(3, Disk, WindowsVersion::Ws2022);
     session.submit(Command::CutPower(vec![HostId(2)])).expect("it has power");
     session.advance_by(SimDuration::from_secs(60));
@@ -355,7 +355,7 @@ fn a_node_that_is_down_is_no_part_of_it() {
 }
 
 #[test]
-fn a_node_that_hangs_keeps_no_cluster_alive() {
+fn hung_node_does_not_keep_the_cluster_running() {
     let mut session = session(3, NoWitness, WindowsVersion::Ws2022);
     let hang = Fault { name: NODE_HUNG, target: FaultTarget::Host(HostId(1)) };
     session.submit(Command::Inject(hang)).expect("its service runs");
@@ -426,7 +426,7 @@ fn without_a_cluster_or_a_quorum_there_is_nothing_to_explore() {
 
 /// Microsoft's table for the pool (facts: s2d §4). The lab differs from it in the marked row.
 #[test]
-fn s2d_p3_the_pool_survives_what_the_table_of_microsoft_says() {
+fn s2d_p3_pool_survivability_matches_microsofts_table() {
     let (yes, half, no) = (Some(Alive), Some(Depends), Some(Dead));
     let rows = [
         // The table says yes first, but no pool outlives its cluster (P1).

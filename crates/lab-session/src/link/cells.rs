@@ -285,7 +285,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn names_that_count_up_differ_by_one_and_all_come_back() {
+    fn numbered_names_are_delta_encoded_and_round_trip() {
         let names =
             ["VM1", "VM2", "VM3", "SQL", "VM007", "0", "7", "", "x00", "a9999999999999999", "10.0.1.0/24"];
         let mut out = Writer::default();
@@ -302,7 +302,7 @@ mod tests {
     }
 
     #[test]
-    fn numbers_of_any_size_come_back_and_kinds_do_not_disturb_each_other() {
+    fn numbers_of_any_size_and_kind_round_trip_independently() {
         let rows =
             [(1, vec![u64::MAX, 0]), (2, vec![5]), (1, vec![0, u64::MAX]), (2, vec![6]), (1, vec![1 << 63])];
         let mut out = Writer::default();
@@ -317,7 +317,7 @@ mod tests {
     }
 
     #[test]
-    fn one_long_name_used_again_and_again_is_unreadable_in_the_end() {
+    fn endlessly_repeated_long_name_is_rejected() {
         let stems = ["x".repeat(MAX_NAMES / 4)];
         let cells = [0; 10];
         let mut input = Reader::new(&cells, &stems);
@@ -326,7 +326,7 @@ mod tests {
     }
 
     #[test]
-    fn a_list_that_claims_to_be_endless_is_unreadable() {
+    fn list_with_an_impossible_length_is_rejected() {
         let cells = [i64::MAX, 1, 2];
         assert_eq!(Reader::new(&cells, &[]).row(1, Vec::<u64>::take), Err(Unreadable));
     }

@@ -10,7 +10,7 @@ use lab_world::state::Power;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Ending {
     Same,
-    /// It ends differently, because the lab's rules have changed.
+    /// The run ends differently, because the lab's rules have changed.
     Other,
     /// The link does not say. Links of the lab's first version hold a digest of its state, which can no longer be
     /// compared.

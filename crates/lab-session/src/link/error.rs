@@ -17,11 +17,11 @@ pub enum LinkError {
         /// The latest one known here.
         known: u32,
     },
-    /// Its end is missing.
+    /// The link's end is missing.
     Cut,
     /// The link was changed or cut off in transit.
     Damaged(Part),
-    /// It exceeds one of the lab's limits.
+    /// The link exceeds one of the lab's limits.
     TooLarge(Limit),
     /// The link names a start that cannot be built.
     Start(PresetError),
@@ -69,23 +69,20 @@ impl fmt::Display for LinkError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::NotALink => {
-                write!(f, "This is not a link to a run: one begins with '#r'. Copy the whole link.")
+                write!(f, "This is not a link to a run, which begins with '#r'. Copy the whole link.")
             }
             Self::UnknownKind(kind) => {
-                write!(f, "The link is of a kind '{kind}' that this version does not know. Reload to update.")
+                write!(f, "This version does not recognise the link type '{kind}'. Reload to update.")
             }
             Self::FutureVersion { found, known } => write!(
                 f,
-                "The link has version {found}, and this version of the lab reads up to {known}. Reload to update."
+                "The link has format version {found}, but this lab reads only up to version {known}. Reload to update."
             ),
             Self::Cut => {
-                write!(
-                    f,
-                    "The link is cut off: its end is missing. Copy the whole link, up to its last letter."
-                )
+                write!(f, "The link is cut off. Copy the whole link, up to its last character.")
             }
             Self::Damaged(part) => {
-                write!(f, "The link is damaged: {part}. Copy it again from where it came from.")
+                write!(f, "The link is damaged: {part}. Copy it again from its source.")
             }
             Self::TooLarge(limit) => {
                 write!(f, "The run is too large for a link: {limit}. Save it as a script.")
@@ -93,7 +90,7 @@ impl fmt::Display for LinkError {
             Self::Frozen => write!(f, "This run belongs to a lesson. Press Share for its link."),
             Self::Lesson => write!(f, "This link holds a lesson. Open it in a browser."),
             Self::NoLesson => write!(f, "This link holds a run without a lesson."),
-            Self::Start(error) => write!(f, "The link's start cannot be built. {error}"),
+            Self::Start(error) => write!(f, "The link's starting lab cannot be built. {error}"),
         }
     }
 }
@@ -104,11 +101,11 @@ impl fmt::Display for Part {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Check => write!(f, "a piece is missing or was changed"),
-            Self::Letters => write!(f, "it has characters that no link contains"),
+            Self::Letters => write!(f, "it contains invalid characters"),
             Self::Compression => write!(f, "its content cannot be unpacked"),
-            Self::Tables => write!(f, "its tables do not fit together"),
-            Self::Start => write!(f, "it does not say what to start from"),
-            Self::Times => write!(f, "its times do not follow each other"),
+            Self::Tables => write!(f, "its tables are inconsistent"),
+            Self::Start => write!(f, "it names no starting lab"),
+            Self::Times => write!(f, "its times are out of order"),
             Self::Command(index) => write!(f, "its command {} cannot be read", index + 1),
         }
     }
@@ -119,8 +116,8 @@ impl fmt::Display for Limit {
         match self {
             Self::Text => write!(f, "its text is longer than {} characters", super::MAX_TEXT),
             Self::Time => write!(f, "it lasts too many years"),
-            Self::Work => write!(f, "it takes too long to play"),
-            Self::Bytes => write!(f, "unpacked it has more than {} bytes", super::MAX_BYTES),
+            Self::Work => write!(f, "it takes too long to replay"),
+            Self::Bytes => write!(f, "it unpacks to more than {} bytes", super::MAX_BYTES),
             Self::Commands => write!(f, "it has more than {} commands", super::MAX_COMMANDS),
         }
     }

@@ -116,7 +116,7 @@ mod tests {
 
     /// The ways in which mail and chat programs, word processors and people alter a link.
     #[test]
-    fn a_link_survives_what_programs_do_to_it() {
+    fn link_survives_mangling_by_other_programs() {
         let link = frame('r', 1, "a--b_c");
         let (first, last) = link.split_at(8);
         let around = [
@@ -153,7 +153,7 @@ mod tests {
     }
 
     #[test]
-    fn no_link_a_cut_one_and_a_changed_one_are_told_apart() {
+    fn missing_truncated_and_altered_links_are_distinguished() {
         for text in
             ["", "#", "hello", "#r", "#1.abc~defghi", "#R1.abc~defghi", "#r.x~y", "#model-card", "v1.2"]
         {
@@ -170,14 +170,14 @@ mod tests {
     }
 
     #[test]
-    fn a_head_is_cut_off_by_the_next_one() {
+    fn link_header_ends_at_the_next_header() {
         let heads = "#r1.".repeat(1_000);
         assert_eq!(unframe(&format!("{heads}v.~abcdef")), Err(LinkError::Cut));
         assert_eq!(unframe(&(heads + &frame('r', 1, "a--b_c"))), Ok(expected()));
     }
 
     #[test]
-    fn a_link_is_told_from_a_script() {
+    fn link_is_distinguished_from_a_script() {
         let link = frame('r', 1, "abc");
         let broken = link.replace("bc", "b\r\nc");
         for text in

@@ -46,7 +46,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn encoded_letters_are_decoded_and_foreign_ones_left_out() {
+    fn encoded_characters_are_decoded_and_invalid_ones_dropped() {
         assert_eq!(letters("%23r1%2eA%7EB"), "#r1.A~B");
         assert_eq!(letters("%2523%25E2%2580%259Cr"), "#r");
         assert_eq!(letters("100% r\u{ad}1\u{2011}2 %zz %"), "100r1-2zz");

@@ -50,7 +50,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn bytes_come_back_as_they_were() {
+    fn packed_bytes_round_trip() {
         for length in [0, 1, 40, 1_000, 70_000] {
             let bytes: Vec<u8> = (0..length).map(|n: u64| (n * n / 7) as u8).collect();
             assert_eq!(unpack(&pack(&bytes)), Ok(bytes));
@@ -58,14 +58,14 @@ mod tests {
     }
 
     #[test]
-    fn a_flood_is_stopped_at_the_limit() {
+    fn unpacking_stops_at_the_size_limit() {
         let flood = pack(&vec![0; super::super::MAX_BYTES + 1]);
         assert!(flood.len() < 2_000, "a mebibyte of zeros packs small: {}", flood.len());
         assert_eq!(unpack(&flood), Err(LinkError::TooLarge(Limit::Bytes)));
     }
 
     #[test]
-    fn foreign_letters_and_broken_streams_are_told_apart() {
+    fn invalid_characters_and_corrupt_streams_are_distinguished() {
         assert_eq!(unpack("ab=c"), Err(LinkError::Damaged(Part::Letters)));
         assert_eq!(unpack("____"), Err(LinkError::Damaged(Part::Compression)));
     }

@@ -14,7 +14,7 @@ pub struct Playing {
 }
 
 enum Stage {
-    /// Its start is built.
+    /// The run's start is built.
     Building(Box<Building>),
     /// This many commands have been submitted.
     Submitting(Box<Session>, usize),
@@ -88,7 +88,7 @@ impl Playing {
             Stage::Submitting(session, _) => {
                 let since = |time: SimTime| time.since(session.origin()).as_nanos();
                 let whole = self.recipe.present.max(session.origin());
-                ("Playing the run", of(since(session.now()), since(whole)))
+                ("Replaying the run", of(since(session.now()), since(whole)))
             }
             Stage::Rewinding(..) | Stage::Over => ("Going to the saved moment", 1_000),
         }

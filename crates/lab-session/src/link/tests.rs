@@ -37,7 +37,7 @@ fn all_commands() -> Recipe {
 }
 
 #[test]
-fn every_kind_of_command_comes_back_as_it_was() {
+fn every_kind_of_command_round_trips() {
     let recipe = all_commands();
     let link = recipe.encode().expect("it is small");
     assert_eq!(decode(&link), Ok(recipe));
@@ -54,7 +54,7 @@ fn the_kinds_of_commands_are_numbered_in_order() {
 }
 
 #[test]
-fn an_opened_link_goes_on_as_the_run_it_was_made_of() {
+fn opened_link_continues_like_the_original_run() {
     let mut run = two_nodes();
     let hosts: Vec<_> = run.world().hosts.ids().collect();
     run.advance_by(SimDuration::from_secs(5));
@@ -79,7 +79,7 @@ fn an_opened_link_goes_on_as_the_run_it_was_made_of() {
 
 /// Uses a command that an earlier version of the lab accepted and this one refuses.
 #[test]
-fn a_refused_command_keeps_its_place_and_the_rest_goes_on() {
+fn refused_command_keeps_its_place_and_later_commands_run() {
     let mut recipe = Recipe::of(&two_nodes());
     let [off, on] = [Command::CutPower(vec![HostId(0)]), Command::PowerOn(vec![HostId(0)])];
     let given = [on.clone(), off.clone(), off, on];
@@ -109,7 +109,7 @@ fn a_refused_command_keeps_its_place_and_the_rest_goes_on() {
 
 /// Commands refer to objects by id, so a refused creation leaves its id unused.
 #[test]
-fn the_commands_after_a_refused_one_mean_what_they_meant() {
+fn commands_after_a_refused_one_keep_their_targets() {
     let network = |name: &str| {
         let spec = NetworkSpec {
             name: name.into(),
@@ -136,7 +136,7 @@ fn the_commands_after_a_refused_one_mean_what_they_meant() {
 }
 
 #[test]
-fn a_run_that_ends_otherwise_says_so_and_an_older_digest_says_nothing() {
+fn different_ending_is_reported_unless_the_digest_is_old() {
     let ending = |change: u32| {
         let mut recipe = Recipe::of(&two_nodes());
         recipe.check ^= change;
@@ -151,7 +151,7 @@ fn a_run_that_ends_otherwise_says_so_and_an_older_digest_says_nothing() {
 
 /// A later version of the lab may take longer to build the same start.
 #[test]
-fn a_command_before_the_start_was_built_is_given_as_soon_as_it_is_there() {
+fn early_command_runs_as_soon_as_the_starting_lab_is_built() {
     let mut recipe = Recipe::of(&two_nodes());
     recipe.commands.push(Entry::new(at(1), Command::CutPower(vec![HostId(0)])));
     let run = recipe.play().session;
@@ -159,7 +159,7 @@ fn a_command_before_the_start_was_built_is_given_as_soon_as_it_is_there() {
 }
 
 #[test]
-fn branches_with_one_name_or_that_end_before_their_commands_are_damage() {
+fn duplicate_branch_names_and_commands_past_the_end_are_rejected() {
     let mut recipe = Recipe::of(&two_nodes());
     recipe.commands.push(Entry::new(recipe.present, Command::CutPower(vec![HostId(0)])));
     for (name, horizon, is_whole) in
@@ -174,7 +174,7 @@ fn branches_with_one_name_or_that_end_before_their_commands_are_damage() {
 }
 
 #[test]
-fn a_branch_and_an_undone_command_before_the_start_was_built_are_moved_to_it() {
+fn early_branch_and_undone_command_move_to_the_end_of_setup() {
     let early = Entry::new(at(1), Command::CutPower(vec![HostId(0)]));
     let others = vec![Branch { name: "old".into(), journal: vec![early.clone()], horizon: at(2) }];
     let undone = vec![Undone { entry: early, seen_at: at(2), horizon: at(3) }];
@@ -187,7 +187,7 @@ fn a_branch_and_an_undone_command_before_the_start_was_built_are_moved_to_it() {
 
 /// Two nodes exchange heartbeats for seven weeks. A run can be saved however long it is.
 #[test]
-fn a_run_of_any_length_is_kept_and_opened() {
+fn run_of_any_length_can_be_saved_and_opened() {
     let mut session = two_nodes();
     // Instant by instant, so that no quiet round is skipped.
     session.advance_until(session.now() + SimDuration::from_secs(7 * 7 * 86_400), |_| false);
@@ -200,7 +200,7 @@ fn a_run_of_any_length_is_kept_and_opened() {
 
 /// A saved run includes everything that the user can go back to.
 #[test]
-fn a_kept_run_has_its_branches_and_what_was_taken_back() {
+fn saved_run_keeps_its_branches_and_undone_commands() {
     let mut run = two_nodes();
     let give = |run: &mut Session, command| {
         run.submit(command).expect("it can be given");
@@ -256,7 +256,7 @@ fn a_refused_command_of_another_branch_keeps_its_place_too() {
 }
 
 #[test]
-fn a_link_opened_in_slices_is_the_run_it_was_made_of() {
+fn link_opened_in_slices_matches_the_original_run() {
     let preset = Preset::TwoNodeCsv(WindowsVersion::Ws2019);
     let mut session = Session::new(Start { preset, seed: 3 });
     session.advance_by(SimDuration::from_secs(60));
@@ -283,18 +283,18 @@ fn a_link_opened_in_slices_is_the_run_it_was_made_of() {
             shares.iter().filter(|(words, _)| *words == what).map(|(_, share)| *share).collect();
         of.len() > 5 && of.is_sorted()
     };
-    assert!(rises("Building the starting lab") && rises("Playing the run"), "{shares:?}");
+    assert!(rises("Building the starting lab") && rises("Replaying the run"), "{shares:?}");
 }
 
 #[test]
-fn what_links_cannot_hold_is_refused_when_they_are_made() {
+fn run_beyond_link_limits_is_refused_when_sharing() {
     let mut recipe = Recipe::of(&two_nodes());
     recipe.commands = vec![Entry::new(at(0), Command::EnableCsv); MAX_COMMANDS + 1];
     assert_eq!(recipe.encode(), Err(LinkError::TooLarge(Limit::Commands)));
 }
 
 #[test]
-fn another_kind_and_a_later_version_are_told_from_damage() {
+fn unknown_kind_and_later_version_are_distinguished_from_damage() {
     let link = frame::frame('l', 1, "abc");
     assert_eq!(decode(&link), Err(LinkError::UnknownKind('l')));
     let link = frame::frame('r', 2, "abc");
@@ -302,7 +302,7 @@ fn another_kind_and_a_later_version_are_told_from_damage() {
 }
 
 #[test]
-fn a_start_that_cannot_be_built_is_named() {
+fn unbuildable_start_is_reported() {
     let mut recipe = Recipe::of(&two_nodes());
     recipe.start.preset =
         Preset::Cluster { nodes: 17, witness: WitnessKind::None, version: WindowsVersion::Ws2008R2 };
@@ -311,7 +311,7 @@ fn a_start_that_cannot_be_built_is_named() {
 }
 
 #[test]
-fn a_text_too_long_to_be_a_link_is_not_looked_at() {
+fn overlong_text_is_rejected_without_parsing() {
     assert_eq!(decode(&"#".repeat(MAX_TEXT + 1)), Err(LinkError::TooLarge(Limit::Text)));
 }
 

@@ -120,7 +120,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn spans_come_back_and_round_ones_are_short() {
+    fn durations_round_trip_and_round_values_are_short() {
         for nanos in [0, 1, 10, 123, 30_000_000_000, 7_200_000_000_000, 33_366_700, 1 << 59] {
             let span = SimDuration::from_nanos(nanos);
             assert_eq!(time(SimTime::ZERO, encode_span(span).unwrap()), Ok(SimTime::from_nanos(nanos)));

@@ -49,7 +49,7 @@ fn v1_the_performance_history_is_repaired_without_a_new_drive() {
 }
 
 #[test]
-fn v3_ten_times_the_capacity_takes_no_more_wakes() {
+fn v3_tenfold_capacity_needs_no_more_wake_ups() {
     let [small, large] = [1, 10].map(|times| {
         let mut lab =
             Lab::of(16, &[drives(0..16, 24, Ssd, 1024 * times)]).with(ThreeWayMirror, 65_536 * times);
@@ -79,7 +79,7 @@ fn v8_the_reserve_is_a_drive_for_each_node_up_to_four() {
 }
 
 #[test]
-fn v9_a_thin_volume_fills_the_pool_and_an_absent_node_misses_that() {
+fn v9_thin_volume_fills_the_pool_and_an_absent_node_misses_the_writes() {
     let mut lab = Lab::new(2);
     lab.obey(Order::AddVolume(VolumeSpec { is_thin: true, ..volume(&[tier(TwoWayMirror, 9_000)]) }));
     lab.power(1, false);
@@ -225,7 +225,7 @@ fn p6_the_votes_spread_again_when_a_rack_returns() {
 }
 
 #[test]
-fn p6_three_racks_of_one_node_are_three_nodes() {
+fn p6_three_single_node_racks_behave_like_three_nodes() {
     let mut lab = in_racks(3, 1);
     for node in [2, 1] {
         lab.power(node, false);
@@ -235,7 +235,7 @@ fn p6_three_racks_of_one_node_are_three_nodes() {
 }
 
 #[test]
-fn p4_lost_votes_move_and_a_new_node_does_not_bring_them_back() {
+fn p4_lost_votes_move_and_do_not_return_to_a_new_node() {
     let mut lab = Lab::new(8);
     for node in 5..8 {
         lab.power(node, false);
@@ -249,7 +249,7 @@ fn p4_lost_votes_move_and_a_new_node_does_not_bring_them_back() {
 }
 
 #[test]
-fn s6_a_new_pool_is_not_read_only_because_the_last_one_was() {
+fn s6_new_pool_does_not_inherit_read_only_state() {
     let mut lab = Lab::new(2);
     lab.obey(Order::Set(Setting::ReadOnly, 1));
     assert_eq!(lab.0.pool_state(), PoolState::ReadOnly);
@@ -275,7 +275,7 @@ fn j1_a_drive_is_retired_after_15_minutes_and_may_return_three_times_in_six_hour
 }
 
 #[test]
-fn j2_no_drive_is_retired_with_its_node_or_with_two_others() {
+fn j2_drive_is_not_retired_if_its_node_or_two_other_drives_are_missing() {
     for (pulled, retired) in [(0, 0), (2, 2), (3, 0)] {
         let mut lab = mirrored(4);
         lab.power(3, false);
@@ -420,7 +420,7 @@ fn j3_a_repair_takes_its_space_when_it_begins() {
 }
 
 #[test]
-fn p2_a_new_choice_of_voters_passes_over_a_drive_that_is_away() {
+fn p2_voter_selection_skips_a_missing_drive() {
     let mut lab = Lab::new(3);
     lab.fault(0, Pulled, true);
     lab.obey(drives(3..4, 4, Ssd, 1024));

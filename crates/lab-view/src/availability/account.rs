@@ -102,7 +102,7 @@ impl Account {
             .any(|it| it.until > time)
     }
 
-    /// Why it is down at `now`. A VM that only stalls is not.
+    /// Why the VM is down at `now`. A VM that only stalls is not.
     pub(super) fn reason_at(&self, now: SimTime) -> Option<Reason> {
         let stopped = self.state.reason().filter(|reason| *reason != Reason::Copying);
         stopped.or(self.boots.reason_at(now)).or(self.cuts.reason())
@@ -110,7 +110,7 @@ impl Account {
 
     /// The most severe reason for each moment.
     pub(super) fn spans_at(&self, now: SimTime) -> Vec<Span> {
-        let spans = self.with_boots_and_cuts(self.stops_at(now).collect(), now);
+        let spans = self.add_boots_and_network_outages(self.stops_at(now).collect(), now);
         let spans = fill_gaps(spans, self.stalls.spans_at(now));
         fill_gaps(spans, self.state.spans_at(now).filter(|span| span.reason == Reason::Copying))
     }
@@ -132,14 +132,14 @@ impl Account {
                 None => stops.push(span),
             }
         }
-        self.with_boots_and_cuts(stops, now)
+        self.add_boots_and_network_outages(stops, now)
     }
 
     fn stops_at(&self, now: SimTime) -> impl Iterator<Item = Span> {
         self.state.spans_at(now).filter(|span| span.reason != Reason::Copying)
     }
 
-    fn with_boots_and_cuts(&self, stops: Vec<Span>, now: SimTime) -> Vec<Span> {
+    fn add_boots_and_network_outages(&self, stops: Vec<Span>, now: SimTime) -> Vec<Span> {
         fill_gaps(fill_gaps(stops, self.boots.spans_at(now)), self.cuts.spans_at(now))
     }
 }

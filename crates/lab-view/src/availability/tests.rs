@@ -39,7 +39,7 @@ fn move_to(engine: &mut Engine<World>, kind: MoveKind) {
 }
 
 #[test]
-fn a_vm_that_only_ran_lost_nothing() {
+fn uninterrupted_vm_has_no_downtime() {
     let mut engine = two_nodes();
     wait(&mut engine, 60);
     let web1 = web1(&engine);
@@ -96,7 +96,7 @@ fn from_2016_on_a_lost_node_costs_detection_the_resiliency_period_and_a_restart(
 
 /// A VM that pauses after waiting for its disk has served nobody since the disk was lost (facts: roles §8).
 #[test]
-fn a_frozen_disk_is_no_time_in_which_the_machine_answers() {
+fn frozen_disk_does_not_count_as_uptime() {
     let mut engine = Preset::TwoNodeCsv(WindowsVersion::Ws2019).start(1);
     let array = engine.model().arrays.ids().next().expect("there is an array");
     let fault = Fault { name: "ArrayDown", target: lab_world::fault::FaultTarget::Array(array) };
@@ -109,7 +109,7 @@ fn a_frozen_disk_is_no_time_in_which_the_machine_answers() {
 
 /// The host has been evicted since, but it was a node when the others removed it.
 #[test]
-fn a_ledger_built_after_an_eviction_is_the_one_kept_running() {
+fn ledger_rebuilt_after_eviction_matches_incremental_ledger() {
     let mut engine = Preset::TwoNodeCsv(WindowsVersion::Ws2019).start(1);
     let (host, _) = engine.model().vm_instance(WEB1).expect("WEB1 runs");
     wait(&mut engine, 60);
@@ -127,7 +127,7 @@ fn a_ledger_built_after_an_eviction_is_the_one_kept_running() {
 }
 
 #[test]
-fn what_was_saved_on_order_is_neither_up_nor_lost() {
+fn requested_save_counts_as_neither_uptime_nor_downtime() {
     let mut engine = two_nodes();
     order(&mut engine, Order::Offline);
     wait(&mut engine, 120);
@@ -138,7 +138,7 @@ fn what_was_saved_on_order_is_neither_up_nor_lost() {
 }
 
 #[test]
-fn a_crashed_guest_is_found_at_once_and_started_again() {
+fn crashed_guest_is_detected_at_once_and_restarted() {
     let mut engine = two_nodes();
     let name = "GuestCrash";
     let target = lab_world::fault::FaultTarget::Vm(WEB1);
@@ -148,7 +148,7 @@ fn a_crashed_guest_is_found_at_once_and_started_again() {
 }
 
 #[test]
-fn a_ledger_kept_up_to_date_is_the_ledger_read_at_once_also_after_winding_back() {
+fn incremental_ledger_matches_rebuilt_ledger_after_rewind() {
     let start = two_nodes();
     let (mut live, mut quick) = (start.clone(), start);
     move_to(&mut live, MoveKind::Live);
@@ -188,7 +188,7 @@ fn causes_of_cluster(engine: &Engine<World>) -> Vec<Cause> {
 }
 
 #[test]
-fn a_cluster_that_loses_one_of_three_nodes_goes_on() {
+fn cluster_survives_loss_of_one_of_three_nodes() {
     let mut engine = three_nodes();
     let first = hosts(&engine)[0];
     submit_and_wait(&mut engine, Command::CutPower(vec![first]), 60);
@@ -196,7 +196,7 @@ fn a_cluster_that_loses_one_of_three_nodes_goes_on() {
 }
 
 #[test]
-fn a_cluster_that_loses_two_of_three_is_away_until_one_is_back() {
+fn cluster_that_loses_two_of_three_nodes_is_down_until_one_returns() {
     let mut engine = three_nodes();
     let lost = hosts(&engine)[..2].to_vec();
     submit_and_wait(&mut engine, Command::CutPower(lost.clone()), 60);
@@ -210,7 +210,7 @@ fn a_cluster_that_loses_two_of_three_is_away_until_one_is_back() {
 }
 
 #[test]
-fn a_cluster_whose_hosts_all_lose_power_is_away_for_that() {
+fn power_loss_on_all_hosts_is_recorded_as_cluster_downtime() {
     let mut engine = three_nodes();
     let all = hosts(&engine);
     submit_and_wait(&mut engine, Command::CutPower(all), 60);

@@ -30,9 +30,9 @@ pub fn unheard_nodes(world: &World) -> Option<(HostId, Vec<HostId>)> {
 /// Why no node answers for a cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Standstill {
-    /// Its last members have left on an order.
+    /// The cluster's last members have left on an order.
     Stopped,
-    /// Its last members hang, or stand still with their VMs.
+    /// The cluster's last members hang, or stand still with their VMs.
     Silent,
     /// The votes would be enough, but the nodes are still starting, or none has the latest configuration.
     NotFormed,

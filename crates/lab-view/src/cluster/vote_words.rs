@@ -33,7 +33,7 @@ impl VoteReason {
         };
         match rule {
             Reason::DiskOnly => "only the witness disk has a vote",
-            Reason::Fixed => "as assigned: it does not change when nodes leave",
+            Reason::Fixed => "fixed: the vote does not change when nodes leave",
             Reason::NoWeight => "no vote assigned",
             Reason::Member => "the node is in the cluster",
             Reason::Left => "removed when the node left",
@@ -106,11 +106,11 @@ impl ClusterView {
             sentences
                 .push("Only the witness disk has a vote: the node that holds it runs the cluster.".into());
         } else {
-            sentences.extend(self.roll_call());
+            sentences.extend(self.describe_voters());
         }
         if self.sides.len() > 1 {
             let side = self.names(count.nodes);
-            sentences.push(format!("The cluster is split, and this is the count on the side of {side}."));
+            sentences.push(format!("The cluster is split. These are the votes on the side of {side}."));
         }
         if !count.unnoticed.is_empty() {
             let gone = self.names(count.unnoticed);
@@ -134,7 +134,7 @@ impl ClusterView {
     }
 
     /// Who votes, whose vote is missing, and who has none.
-    fn roll_call(&self) -> Vec<String> {
+    fn describe_voters(&self) -> Vec<String> {
         let nodes = self.nodes.iter().map(|row| {
             let is_out = row.vote == Vote::Withdrawn && !self.votes().present.contains(row.node);
             (row.vote, format!("{}{}", row.name, if is_out { "\u{a0}(down)" } else { "" }))
@@ -164,21 +164,19 @@ fn numbers(count: &VoteCount) -> String {
         (_, 0) => "There are no votes.".to_owned(),
         (0, 1) => "The only vote is missing.".to_owned(),
         (_, 1) => "The only vote is present.".to_owned(),
-        (1, _) => format!("{} is present, {} are needed.", count.fraction(), count.needed()),
-        _ => format!("{} are present, {} are needed.", count.fraction(), count.needed()),
+        (1, _) => format!("{} is present, and {} are needed.", count.fraction(), count.needed()),
+        _ => format!("{} are present, and {} are needed.", count.fraction(), count.needed()),
     }
 }
 
 /// Explains a cluster that runs without a majority, or does not run with one.
 fn remark(count: &VoteCount) -> Option<&'static str> {
     Some(match count.standing {
-        Standing::Forced if count.has_majority() => "The cluster was started by force.",
-        Standing::Forced => {
-            "The cluster was started by force, and runs without enough votes until they are back."
-        }
+        Standing::Forced if count.has_majority() => "The cluster was started with forced quorum.",
+        Standing::Forced => "The cluster runs with forced quorum until enough votes are back.",
         Standing::Unaware if count.unnoticed.is_empty() => "The cluster has not noticed the loss yet.",
         Standing::Down(Standstill::NotFormed) => {
-            "That is enough, but the nodes are still starting, or none has the latest configuration."
+            "There are enough votes, but the nodes are still starting, or none has the latest configuration."
         }
         Standing::Quorate | Standing::Unaware | Standing::Regrouping | Standing::Down(_) => return None,
     })

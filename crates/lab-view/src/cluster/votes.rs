@@ -15,11 +15,11 @@ use crate::mark::Mark;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Vote {
-    /// It counts, and is there.
+    /// The vote counts, and is there.
     Present,
-    /// It counts towards the total, but is not there.
+    /// The vote counts towards the total, but is not there.
     Missing,
-    /// It does not count at the moment.
+    /// The vote does not count at the moment.
     Withdrawn,
 }
 
@@ -53,7 +53,7 @@ impl Vote {
 /// The votes of a cluster, or of one side of a split cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct VoteCount {
-    /// They have power, and hear each other.
+    /// The nodes of this side, which have power and hear each other.
     pub nodes: NodeSet,
     /// The votes that count.
     pub(super) table: VoteConfig,
@@ -73,7 +73,7 @@ pub struct VoteCount {
 pub enum Standing {
     Quorate,
     Forced,
-    /// They still run on votes that they no longer have.
+    /// The nodes still run on votes that they no longer have.
     Unaware,
     Regrouping,
     Down(Standstill),
@@ -113,7 +113,7 @@ impl VoteCount {
         }
     }
 
-    /// Its votes by the table of another side, which has not learnt of later changes.
+    /// This side's votes, counted by the table of another side that has not learnt of later changes.
     pub const fn counted_as_by(&self, other: &Self) -> Self {
         Self { table: other.table, ..*self }
     }
@@ -177,7 +177,7 @@ pub fn votes(world: &World) -> Option<VoteCount> {
 /// The count of each side, the strongest first. A cluster that is not split has one side.
 pub fn sides(world: &World) -> Vec<VoteCount> {
     let Some(database) = known(world) else { return Vec::new() };
-    let groups = hearing_groups(world);
+    let groups = connected_node_groups(world);
     let powered = groups.iter().fold(NodeSet::EMPTY, |all, side| all.or(*side));
     if groups.len() < 2 {
         return vec![count(world, database, powered, powered)];
@@ -200,7 +200,7 @@ pub fn sides(world: &World) -> Vec<VoteCount> {
 }
 
 /// Where hearing is not transitive, the members of the running cluster are put together first.
-fn hearing_groups(world: &World) -> Vec<NodeSet> {
+fn connected_node_groups(world: &World) -> Vec<NodeSet> {
     let members = world.answering_service().map_or(NodeSet::EMPTY, ClusterService::members);
     let mut powered: Vec<(NodeId, HostId)> =
         nodes(world).filter(|(_, host)| world.hosts[*host].power != Power::Off).collect();

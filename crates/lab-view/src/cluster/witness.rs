@@ -38,5 +38,5 @@ pub fn witness_holder(world: &World) -> Option<HostId> {
         }
     }?;
     let service = world.hosts.get(holder)?.service()?;
-    (service.owns_witness() || service.takes_witness()).then_some(holder)
+    (service.owns_witness() || service.is_taking_witness()).then_some(holder)
 }

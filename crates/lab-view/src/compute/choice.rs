@@ -20,9 +20,9 @@ pub struct Choice {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Candidate {
     pub name: String,
-    /// Its free memory at the time, if memory was a criterion.
+    /// The node's free memory at the time, if memory was a criterion.
     pub free: Option<Bytes>,
-    /// Whether it met each rule; `None` for the rules after its exclusion.
+    /// Whether the node met each rule; `None` for the rules after its exclusion.
     pub met: Vec<Option<bool>>,
     pub is_chosen: bool,
 }
@@ -67,7 +67,7 @@ pub fn next(world: &World, group: GroupId) -> Option<Choice> {
             .any(|vm| !world.running_on(vm).is_empty() && world.check_protected_network(vm, host).is_err())
     };
     if placement.node().and_then(|it| world.host_of(it)).is_some_and(lacks_network) {
-        choice.sentence += " A live migration would fail, because the VM's network is not connected there. The lab then tries no other node; Windows may.";
+        choice.sentence += " A live migration would fail because the VM's network is not connected on that node. Unlike the lab, Windows may then try another node.";
     }
     Some(choice)
 }
@@ -93,12 +93,12 @@ fn sentence(world: &World, placement: &Placement) -> String {
     let (unmet, met): (Vec<&Verdict>, Vec<_>) =
         placement.verdicts.iter().partition(|verdict| verdict.met.is_empty());
     let full = if unmet.iter().any(|verdict| verdict.criterion == Criterion::Room) {
-        "No node that may take it has enough free memory. "
+        "No eligible node has enough free memory. "
     } else {
         ""
     };
     format!(
-        "{full}The choice is {}. {}",
+        "{full}The cluster chooses {}. {}",
         node_name(world, node),
         criterion_texts(met.last().map_or(Criterion::Up, |last| last.criterion)).1
     )
@@ -112,23 +112,25 @@ const fn criterion_texts(criterion: Criterion) -> (&'static str, &'static str) {
         Criterion::NotPaused => ("Not paused", "The other candidates are paused or shutting down."),
         Criterion::Possible => ("Possible owner", "It is the only possible owner left."),
         Criterion::Allowed => ("Affinity allows it", "Anti-affinity forbids the other candidates."),
-        Criterion::Helps => ("Serves the purpose", "A move to another node would not have helped."),
+        Criterion::Helps => ("Move would help", "A move to another node would not have helped."),
         Criterion::ReachesDisks => ("Reaches the disk", "The other candidates cannot reach its disk."),
         Criterion::NotFailed => ("No recent failure", "The role has failed on the other candidates."),
-        Criterion::Together => ("With its companions", "An affinity rule ties the role to it."),
-        Criterion::Room => ("Enough memory", "It alone has enough free memory."),
+        Criterion::Together => ("With related roles", "An affinity rule ties the role to this node."),
+        Criterion::Room => ("Enough memory", "It is the only node with enough free memory."),
         Criterion::RoomByPreemption => {
             ("Can make room", "It can make room by saving roles of lower priority.")
         }
-        Criterion::Current => ("Owner now", "It owns the role already."),
+        Criterion::Current => ("Current owner", "It already owns the role."),
         Criterion::Apart => {
-            ("Away from its class", "The other candidates run a role of the same anti-affinity class.")
+            ("Anti-affinity met", "The other candidates run a role of the same anti-affinity class.")
         }
         Criterion::Preferred => ("Next preferred owner", "It comes next in the list of preferred owners."),
         Criterion::PreferredSite => ("In the preferred site", "It is in the preferred site."),
         Criterion::SameSite => ("In the same site", "It is in the same site as the last owner."),
         Criterion::MostMemory => ("Most free memory", "It has the most free memory."),
         Criterion::Fewest => ("Fewest groups", "It owns the fewest groups of this kind."),
-        Criterion::ById => ("First by ID", "Nothing else separates the nodes, so the lab goes by their IDs."),
+        Criterion::ById => {
+            ("First by ID", "The candidates are otherwise equal, so the lab chooses by node ID.")
+        }
     }
 }

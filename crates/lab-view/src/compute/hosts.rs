@@ -23,15 +23,15 @@ pub struct HostView {
     pub memory: Bytes,
     /// Memory that no VM has.
     pub free: Bytes,
-    /// Its cluster service, if it is a node.
+    /// The host's cluster service, if it is a node.
     pub node: Option<NodeState>,
     /// The progress of its drain, according to the cluster.
     pub drain: Drain,
-    /// Its adapters, in the order they were plugged in.
+    /// The host's adapters, in the order they were plugged in.
     pub nics: Vec<NicView>,
     /// VMs it runs or holds, by name.
     pub vms: Vec<VmChip>,
-    /// Its storage cable is pulled.
+    /// The host's storage cable is pulled.
     pub storage_cut: bool,
 }
 
@@ -40,7 +40,7 @@ pub struct HostView {
 pub struct NodeState {
     pub node: NodeId,
     pub status: NodeStatus,
-    /// It is a member of a quorate view.
+    /// The node is a member of a quorate view.
     pub quorate: bool,
 }
 
@@ -78,7 +78,7 @@ impl NodeStatus {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NicView {
     pub id: NicId,
-    /// Its name in Windows.
+    /// The adapter's name in Windows.
     pub name: Name,
     /// The switch of a physical adapter, or the subnet of a virtual one.
     pub network: NetworkId,
@@ -182,7 +182,7 @@ fn drain(world: &World, host: &Host) -> Option<Drain> {
     Some(crate::cluster::known(&world.about(Some(member.cluster)))?.nodes.get(&member.node)?.drain)
 }
 
-/// Its cluster service is stopped, and has told the other nodes.
+/// The host's cluster service is stopped, and has told the other nodes.
 pub fn has_left_gracefully(host: &Host) -> bool {
     host.membership.as_ref().is_some_and(|it| it.service.is_none() && it.left_gracefully)
 }

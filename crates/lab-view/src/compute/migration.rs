@@ -27,7 +27,7 @@ pub struct MigrationView {
     pub network: Name,
     pub rate: BitsPerSec,
     pub memory: Bytes,
-    /// Its current stage.
+    /// The migration's current stage.
     pub stage: Stage,
     pub started: SimTime,
     pub took: SimDuration,
@@ -250,7 +250,7 @@ fn sentence(world: &World, migration: &Migration, stage: Stage, live: Option<&Li
         Stage::Copying => copying_sentence(world, migration, live, &vm),
         Stage::Blackout => {
             let reason = migration.reason.as_ref().map(reason_sentence).unwrap_or_default();
-            format!("{vm} is paused while its last memory is sent. {reason}")
+            format!("{vm} is paused for the last copy. {reason}")
         }
         Stage::Completed => {
             let reason = migration.reason.as_ref().map(reason_sentence).unwrap_or_default();
@@ -265,7 +265,7 @@ fn sentence(world: &World, migration: &Migration, stage: Stage, live: Option<&Li
             format!("{vm} arrived on {to}.{outrun} {reason}{}", blackout_parts(migration).unwrap_or_default())
         }
         Stage::Failed(VmFailure::SourceLost) => format!(
-            "{vm} went down on {from} during the copy. The memory that had already reached {to} is discarded. {vm} has to start again."
+            "{vm} went down on {from} during the copy. The memory already copied to {to} is discarded, and {vm} has to restart."
         ),
         Stage::Failed(failure) => format!("{vm} stayed on {from}: {}", failure_sentence(failure)),
     }
@@ -279,15 +279,15 @@ fn blackout_parts(migration: &Migration) -> Option<String> {
     let limit = migration
         .policy
         .downtime_limit()
-        .map(|limit| format!(" The limit of {} applies to the first part only.", span(limit)));
+        .map(|limit| format!(" The limit of {} applies only to the last copy.", span(limit)));
     let faster = match migration.reason {
         Some(Reason::PassLimit { downtime, .. }) if rest.as_nanos() < downtime.as_nanos() / 3 * 2 => {
-            " The estimate counts neither on compression nor on more bandwidth during the pause."
+            " The pause was shorter than estimated, because the estimate ignores compression and any extra bandwidth."
         }
         _ => "",
     };
     Some(format!(
-        " Users were cut off for {}: {} to send the last memory, {} to take over its devices and disks.{}{faster}",
+        " Users waited {}. The last copy took {}, and the handover of devices and disks took {}.{}{faster}",
         span(whole),
         span(rest),
         span(handover),
@@ -300,9 +300,9 @@ fn copying_sentence(world: &World, migration: &Migration, live: Option<&Live>, v
     let rate = migration.rate.bytes_per_sec();
     if migration.cut.is_some() {
         // Jumbo frames can get lost on a network that is up.
-        let state = if world.is_converged() { "lets no data through" } else { "is down" };
+        let state = if world.is_converged() { "carries no data" } else { "is down" };
         return format!(
-            "The network to the destination {state}. The copy of {vm} waits, and is cancelled after 20 s."
+            "The network to the destination {state}. The migration of {vm} waits, and is cancelled after 20 s."
         );
     }
     let written = writes_per_second(migration);
@@ -315,23 +315,28 @@ fn copying_sentence(world: &World, migration: &Migration, live: Option<&Live>, v
         false => Default::default(),
     };
     let when =
-        if matches!(migration.policy.stop, StopRule::Qemu { .. }) { "" } else { ", at the end of a pass" };
+        if matches!(migration.policy.stop, StopRule::Qemu { .. }) { "" } else { " at the end of a pass" };
     let limit = match (migration.policy.downtime_limit(), live.threshold) {
         // The copy has not measured its rate yet.
-        (Some(limit), Some(Bytes::ZERO)) => format!(" The limit is {}.", span(limit)),
+        (Some(limit), Some(Bytes::ZERO)) => {
+            format!(" Copying stops when the pause would be under {}.", span(limit))
+        }
         (Some(limit), Some(threshold)) => {
-            format!(" The limit is {}, or {threshold}{before}{when}.", span(limit))
+            format!(
+                "The downtime limit is {}, so copying stops once less than {threshold}{before} is left{when}.",
+                span(limit)
+            )
         }
         (Some(_), None) | (None, _) => String::new(),
     };
     let hopeless = written.is_some_and(|written| written / PAGE_BYTES * page_bytes >= rate);
     let outrun = if hopeless {
         let end = match migration.policy.stop {
-            StopRule::Qemu { auto_converge: None, .. } => "QEMU's rule has no limit on passes.",
+            StopRule::Qemu { auto_converge: None, .. } => "QEMU does not limit the number of passes.",
             StopRule::Qemu { .. } | StopRule::Vmware { slow_guest: true, .. } => {
-                "The stop rule slows it down."
+                "The hypervisor will slow the VM down."
             }
-            _ => "The stop rule ends them.",
+            _ => "The hypervisor will stop copying when it reaches a limit.",
         };
         format!(
             " {vm} changes memory faster than the network can send it, so the passes do not get smaller. {end}"
@@ -340,7 +345,7 @@ fn copying_sentence(world: &World, migration: &Migration, live: Option<&Live>, v
         String::new()
     };
     format!(
-        "{} are still to be sent. If {vm} paused now, they would take {} at {}/s{compressed}.{limit}{outrun}",
+        "{} is left to copy. If {vm} paused now, that would take {} at {}/s{compressed}.{limit}{outrun}",
         live.remaining,
         time(live.remaining),
         Bytes(rate)
@@ -357,14 +362,14 @@ fn writes_per_second(migration: &Migration) -> Option<u64> {
 /// Why the copying ended, in a few words.
 pub const fn reason_words(reason: &Reason) -> &'static str {
     match reason {
-        Reason::WithinLimit { .. } => "the rest fits the downtime limit",
-        Reason::OverLimit { .. } => "the rest is over the downtime limit",
-        Reason::PassLimit { .. } => "the passes were used up",
+        Reason::WithinLimit { .. } => "the remaining memory fits the downtime limit",
+        Reason::OverLimit { .. } => "the remaining memory exceeds the downtime limit",
+        Reason::PassLimit { .. } => "the pass limit was reached",
         Reason::FewPages { .. } => "few pages were left",
-        Reason::SentTooMuch { .. } => "too much was sent",
+        Reason::SentTooMuch { .. } => "the data limit was reached",
         Reason::NoLimitReached { .. } => "no limit was reached",
         Reason::NotShrinking { .. } => "the passes did not shrink",
-        Reason::TimeLimit { .. } => "the time allowed was over",
+        Reason::TimeLimit { .. } => "the time limit was reached",
     }
 }
 
@@ -373,34 +378,45 @@ pub(crate) fn reason_sentence(reason: &Reason) -> String {
     match reason {
         Reason::WithinLimit { left, downtime, limit, .. } => {
             format!(
-                "The estimate for the last {left} was {}: within the limit of {}.",
+                "Only {left} was left to copy. The estimated pause of {} was within the limit of {}.",
                 span(*downtime),
                 span(*limit)
             )
         }
         Reason::OverLimit { left, downtime, limit, .. } => format!(
-            "The last {left} would take {} to send: over the limit of {}.",
+            "{left} was left to copy. The estimated pause of {} was over the limit of {}.",
             span(*downtime),
             span(*limit)
         ),
         Reason::PassLimit { passes, left, downtime } => format!(
-            "The rule allows no pass after pass {passes}. The estimate for the last {left} was {}.",
+            "Copying stops after pass {passes}. The pause for the remaining {left} was estimated at {}.",
             span(*downtime)
         ),
         Reason::FewPages { pages, few } => {
-            format!("The last pass sent {} pages, fewer than {}.", count(pages.0), count(few.0))
+            format!(
+                "Copying stopped because the last pass sent only {} pages, below the threshold of {}.",
+                count(pages.0),
+                count(few.0)
+            )
         }
         Reason::SentTooMuch { sent, allowed } => {
-            format!("{} were sent, more than the {} that the rule allows.", sent.bytes(), allowed.bytes())
+            format!(
+                "Copying stopped because {} had been sent, more than the limit of {}.",
+                sent.bytes(),
+                allowed.bytes()
+            )
         }
         Reason::NoLimitReached { passes, sent, .. } => {
-            format!("After {passes} passes and {} sent, no limit of the rule is reached.", sent.bytes())
+            format!(
+                "Copying continues after {passes} passes and {}, because no limit has been reached.",
+                sent.bytes()
+            )
         }
         Reason::NotShrinking { sent, left, passes } => format!(
-            "Pass {passes} sent {sent}, and {left} are left: the VM changes memory as fast as the network can send it."
+            "The VM changes memory as fast as the network can send it. Pass {passes} sent {sent} and left {left} to copy."
         ),
         Reason::TimeLimit { after, left } => {
-            format!("The time limit of {} was reached, and {left} were left.", span(*after))
+            format!("The time limit of {} was reached with {left} left to copy.", span(*after))
         }
     }
 }
@@ -417,22 +433,24 @@ pub const fn failure_sentence(failure: VmFailure) -> &'static str {
         VmFailure::NoHeartbeat => "its guest no longer sends a heartbeat.",
         VmFailure::Application => "a monitored service in its guest has failed.",
         VmFailure::TimedOut => "it did not finish starting or stopping within PendingTimeout.",
-        VmFailure::Deadlock => "a call into its resource did not return within DeadlockTimeout.",
+        VmFailure::Deadlock => "a call to its resource did not return within DeadlockTimeout.",
         VmFailure::Stuck => "its worker process does not answer.",
         VmFailure::ProtectedNetwork => {
             "its protected network is not connected there: the virtual switch has no link, or is internal or private."
         }
         VmFailure::Locked => "it is locked while a backup runs.",
-        VmFailure::Version => "that host does not run its configuration version.",
-        VmFailure::TooManyProcessors => "it has more virtual processors than that host has logical ones.",
-        VmFailure::DriveLetter => "on that host the drive letter in its path does not lead to its disk.",
+        VmFailure::Version => "that host does not support its configuration version.",
+        VmFailure::TooManyProcessors => {
+            "it has more virtual processors than that host has logical processors."
+        }
+        VmFailure::DriveLetter => "its path has a drive letter that does not point to its disk on that host.",
         VmFailure::ClockSkew => "Kerberos refuses a host whose clock is more than five minutes off.",
         VmFailure::NoDirectory => "no domain controller answers.",
         VmFailure::NameAccount => "the cluster's computer object is missing or needs repair.",
         VmFailure::Dns => "DNS refuses to register the name.",
         VmFailure::NoStorage => "the VM's files cannot be reached from there.",
         VmFailure::NoSanPort => "one of its virtual SANs has no working Fibre Channel port on that host.",
-        VmFailure::NoSwitch => "the virtual switch it is connected to does not exist there (21159).",
+        VmFailure::NoSwitch => "its virtual switch does not exist on that host (21159).",
         VmFailure::Processor => {
             "the processors of the two hosts differ. Processor compatibility helps if both are from the same manufacturer."
         }
@@ -441,41 +459,41 @@ pub const fn failure_sentence(failure: VmFailure) -> &'static str {
             "the destination has live migration disabled, or its firewall blocks TCP port 6600 (0x8007274C)."
         }
         VmFailure::Registration => {
-            "its configuration cannot be registered there: the letters of the system drives differ (20413)."
+            "its configuration cannot be registered on that host, because the system drive letters differ (20413)."
         }
         VmFailure::SourceLost => "the VM went down during the copy.",
         VmFailure::SourceLeft => "the node that owned it has left the cluster.",
         VmFailure::DestinationLeft => "that node has left the cluster.",
-        VmFailure::NotRunning => "it was not running when the move was to begin.",
+        VmFailure::NotRunning => "it was not running when the move was due to start.",
         VmFailure::PeerLost => "the other host, or the connection to it, was lost.",
         VmFailure::NoMicrosoftClient => {
             "Client for Microsoft Networks or File and Printer Sharing is off on the network that carries it."
         }
         VmFailure::StaleConfiguration => {
-            "the cluster does not know its disks: refresh the virtual machine's configuration."
+            "the cluster has no record of its disks. Refresh the VM's configuration."
         }
         VmFailure::VolumePaths => {
             r"the volumes of its disk are not known by paths below \\?\GLOBALROOT\: look for new disks on its host, and then refresh the volumes of that disk."
         }
         VmFailure::NotBootable => {
-            "it finds no disk to start from: a virtual machine of generation 1 needs one on virtual IDE, smaller than 2047.5 GB."
+            "it has no boot disk. A generation 1 VM needs an IDE disk smaller than 2047.5 GB."
         }
-        VmFailure::LocalMedia => "a DVD or ISO of one host is attached (0xC03A0014). Remove it first.",
+        VmFailure::LocalMedia => "a DVD or ISO local to one host is attached (0xC03A0014). Remove it first.",
         VmFailure::Cancelled => "it was cancelled.",
-        VmFailure::NoPossibleOwner => "no node that is up is one of its possible owners (0x000013DA).",
+        VmFailure::NoPossibleOwner => "none of its possible owners is up (0x000013DA).",
         VmFailure::AddressSet => {
             "a LUN is unmasked only for address set A of its virtual Fibre Channel adapter; the destination needs set B."
         }
         VmFailure::ServiceCrashed => "its process crashed.",
         VmFailure::NoClients => "clients cannot reach that node.",
         VmFailure::Workgroup => {
-            "the hosts are in no domain: live migration in a workgroup came with Windows Server 2025."
+            "the hosts are not in a domain. Live migration in a workgroup needs Windows Server 2025."
         }
         VmFailure::StoppedOutside => "the service was stopped outside the cluster.",
         VmFailure::Simulated => "an administrator simulated the failure.",
         VmFailure::GuestCrashed => "its guest operating system crashed.",
         VmFailure::NotConverging => {
-            "the VM changes memory faster than the network can send it, so the stop rule cancelled the migration."
+            "the VM changes memory faster than the network can send it, so the migration was cancelled."
         }
     }
 }
@@ -496,7 +514,7 @@ pub const fn cure(failure: VmFailure) -> &'static str {
     match failure {
         VmFailure::NoMemory => "Shut down a VM on that host, or choose another host.",
         VmFailure::TooManyProcessors => {
-            "Choose a larger host, or give the VM fewer with Set-VMProcessor -Count."
+            "Choose a larger host, or reduce the VM's processors with Set-VMProcessor -Count."
         }
         VmFailure::NoStorage => {
             "Check that its volume is online and out of maintenance, and that the host has a path to it."
@@ -514,7 +532,7 @@ pub const fn cure(failure: VmFailure) -> &'static str {
         VmFailure::PeerLost => "Repair the host or the network, then try again.",
         VmFailure::PortBlocked => "Run Enable-VMMigration there, or Set-LabHost -MigrationPort Open.",
         VmFailure::Registration => "Use the same system drive letter on every node.",
-        VmFailure::NoMicrosoftClient => "Turn both on for that adapter on each host.",
+        VmFailure::NoMicrosoftClient => "Enable both bindings for that adapter on each host.",
         VmFailure::NoPossibleOwner => "Add a possible owner with Set-ClusterOwnerNode.",
         VmFailure::AddressSet => "Grant the LUN to both address sets.",
         VmFailure::Workgroup => "Use a quick migration.",
@@ -533,7 +551,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_move_that_was_refused_is_told_where_nothing_has_moved() {
+    fn refused_move_is_reported_without_a_migration() {
         let mut engine = Preset::TwoNodeCsv(WindowsVersion::Ws2019).start(1);
         let (vm, group) = {
             let mut roles = engine.model().vms.iter().filter_map(|(id, vm)| Some((id, vm.group?)));
@@ -552,7 +570,7 @@ mod tests {
     }
 
     #[test]
-    fn the_cost_of_a_pause_allows_for_compression() {
+    fn pause_estimate_allows_for_compression() {
         let mut engine = Preset::TwoNodeCsv(WindowsVersion::Ws2022).start(1);
         let group = engine.model().vms.values().find_map(|vm| vm.group).expect("a VM is a role");
         engine
@@ -573,12 +591,12 @@ mod tests {
     fn the_pass_limit_gives_an_estimate_and_does_not_blame_the_vm() {
         let reason =
             Reason::PassLimit { passes: 1, left: Bytes::mib(335), downtime: SimDuration::from_secs(3) };
-        let expected = "The rule allows no pass after pass 1. The estimate for the last 335 MB was 3 s.";
+        let expected = "Copying stops after pass 1. The pause for the remaining 335 MB was estimated at 3 s.";
         assert_eq!(reason_sentence(&reason), expected);
     }
 
     #[test]
-    fn a_blackout_longer_than_the_limit_says_what_it_was_made_of() {
+    fn blackout_over_the_limit_is_broken_down_into_its_parts() {
         let mut engine = Preset::TwoNodeCsv(WindowsVersion::Ws2019).start(1);
         let group = engine.model().vms.values().find_map(|vm| vm.group).expect("a VM is a role");
         let order = Order::Move { group, to: None, kind: MoveKind::Live };
@@ -590,7 +608,7 @@ mod tests {
             text.split_whitespace().filter(|word| word.starts_with(|c: char| c.is_ascii_digit())).collect();
         assert_eq!(numbers.len(), 4, "{text}");
         let handover = migration.policy.costs.handover;
-        assert!(text.contains(&format!("{} to take over", span(handover))), "{text}");
+        assert!(text.contains(&format!("devices and disks took {}", span(handover))), "{text}");
     }
 
     #[test]
@@ -607,7 +625,9 @@ mod tests {
             let view = world.migrations.ids().next().and_then(|id| migration(world, id, engine.now()));
             text.extend(view.map(|view| view.sentence));
         }
-        assert!(text.contains("The limit is 300 ms.") && text.contains("The limit is 300 ms, or "));
-        assert!(!text.contains("or 0 B"));
+        assert!(
+            text.contains("would be under 300 ms.") && text.contains("limit is 300 ms, so copying stops")
+        );
+        assert!(!text.contains("less than 0 B"));
     }
 }

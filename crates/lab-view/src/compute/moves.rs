@@ -53,9 +53,9 @@ pub struct Step {
     pub kind: StepKind,
     pub from: SimTime,
     pub until: SimTime,
-    /// What it has to copy.
+    /// What the step has to copy.
     pub size: Bytes,
-    /// What it has copied by `until`.
+    /// What the step has copied by `until`.
     pub copied: Bytes,
     /// The memory that the VM changed meanwhile.
     pub changed: Bytes,
@@ -97,7 +97,7 @@ impl Move {
         self.steps[0].from
     }
 
-    /// Its end, or the present if it is under way.
+    /// The step's end, or the present if it is under way.
     pub fn until(&self) -> SimTime {
         self.steps[self.steps.len() - 1].until
     }

@@ -77,7 +77,7 @@ mod tests {
     }
 
     #[test]
-    fn all_at_once_is_the_same_as_one_by_one_through_moves_and_failures() {
+    fn batch_placement_matches_single_lookups_through_moves_and_failures() {
         let mut run =
             Preset::Datacenter { nodes: 4, luns: 2, vms: 12, version: WindowsVersion::Ws2016 }.start(1);
         is_as_asked_one_by_one(run.model(), "at first");

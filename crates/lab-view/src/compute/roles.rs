@@ -13,7 +13,7 @@ pub struct RoleView {
     pub group: GroupId,
     /// The name of its VM.
     pub name: Name,
-    /// Its state according to the answering node, or else the last known state.
+    /// The role's state according to the answering node, or else the last known state.
     pub state: GroupState,
     /// `Running`, `Off`, …
     pub status: &'static str,

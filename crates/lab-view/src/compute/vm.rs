@@ -47,7 +47,7 @@ pub struct VmView {
     pub id: VmId,
     pub name: Name,
     pub state: VmState,
-    /// Where it is: see [`World::vm_place`].
+    /// Where the VM is: see [`World::vm_place`].
     pub host: HostId,
     pub memory: Bytes,
     pub path: Name,
@@ -56,9 +56,9 @@ pub struct VmView {
     pub clustered: bool,
     /// A DVD or ISO of one host is attached.
     pub dvd: bool,
-    /// Its guest's memory workload.
+    /// The VM's guest's memory workload.
     pub work: WorkloadSpec,
-    /// Its migration under way.
+    /// The VM's migration under way.
     pub migration: Option<MigrationId>,
 }
 
@@ -156,7 +156,7 @@ mod tests {
 
     /// Only a paused node is left. The VM and the volume show as failed, not as offline or online.
     #[test]
-    fn what_the_cluster_gave_up_is_failed_everywhere() {
+    fn abandoned_vm_shows_as_failed_in_every_view() {
         let mut run =
             Preset::Datacenter { nodes: 2, luns: 1, vms: 2, version: WindowsVersion::Ws2016 }.start(1);
         let wait = |run: &mut lab_kernel::Engine<World>, secs| {

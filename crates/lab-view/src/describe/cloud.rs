@@ -85,12 +85,12 @@ pub(super) fn describe<'a>(world: &'a World, event: &CloudEvent) -> Description<
             .detail("host", host)
             .text("The job for {of} went to {host}, where it no longer runs."),
         CloudEvent::Wrong(_) => new("CloudWrong")
-            .text("The management server lost track of {of}: it knows only what hosts have reported.")
+            .text("The management server lost track of {of}. It knows only what the hosts report.")
             .rule("facts: cloudstack §5", REPORTS),
         CloudEvent::Right(_, since) => new("CloudCorrected")
             .field("since", &since.to_string())
             .detail("clock", &clock(*since))
-            .text("The management server was wrong about {of} from {clock} until now."),
+            .text("The management server's record of {of} was wrong from {clock} until now."),
         CloudEvent::Log(event) => server_event(world, event, new),
     }
 }
@@ -125,21 +125,21 @@ fn server_event<'a>(
             .field("found", &format!("{finding:?}"))
             .text(match finding {
                 Finding::Alive => {
-                    "{of} is silent. Its heartbeat file is less than 3 minutes old, so it counts as alive."
+                    "{of} is not responding. Its heartbeat file is less than 3 minutes old, so the host is considered alive."
                 }
                 Finding::Dead => {
-                    "{of} is silent. Its heartbeat file is more than 3 minutes old, so it counts as dead."
+                    "{of} is not responding. Its heartbeat file is more than 3 minutes old, so the host is considered dead."
                 }
                 Finding::Skipped => {
-                    "{of} is silent. vm.ha.enabled is false, so the server does not investigate it."
+                    "{of} is not responding. The server does not investigate, because vm.ha.enabled is false."
                 }
                 Finding::Unclear => {
-                    "{of} is silent. No other host can read its heartbeat file for the server."
+                    "{of} is not responding, and no other host can read its heartbeat file."
                 }
             })
             .rule(
                 "facts: cloudstack §10",
-                "After 150 seconds of silence, another host reads the heartbeat file of the silent one.",
+                "When a host has been silent for 150 seconds, another host reads its heartbeat file.",
             ),
         ServerEvent::PowerReport(at, host, is_on) => new("PowerReport")
             .field("on", is_on)
@@ -164,7 +164,7 @@ fn server_event<'a>(
             .detail("event", &event.to_string())
             .detail("host", &id(host))
             .detail("before", &id(before))
-            .text("{of} goes from {former} to {state} on {event}: host {host}, before {before}."),
+            .text("{of} changes from {former} to {state} on {event} (host {host}, previously {before})."),
         ServerEvent::LeftAlone(_) => new("NotRestarted")
             .text("The server does not restart {of}: on Hyper-V only a failover cluster does that.")
             .rule("facts: cloudstack §6", "On Hyper-V, CloudStack leaves restarts to the failover cluster."),

@@ -22,7 +22,7 @@ pub(super) fn describe<'a>(world: &'a World, decision: &Decision) -> Description
         }
         Decision::WaitedEnough(wait) => new("WaitEnded").text_either(
             *wait == Wait::Provider,
-            "{group} no longer waits for its provider.",
+            "{group} is no longer waiting for the group set that it depends on.",
             "There is now a node that can run {group}.",
         ),
         Decision::PreemptedBy(other) => new("Preempted")
@@ -30,25 +30,25 @@ pub(super) fn describe<'a>(world: &'a World, decision: &Decision) -> Description
             .text("{group} is saved to make room for {other}, which has a higher priority.")
             .rule("facts: roles §4", PREEMPTION),
         Decision::ProviderOverdue => new("ProviderOverdue")
-            .text("The provider of {group} was not ready within GroupDependencyTimeout.")
+            .text("The group set that {group} depends on was not ready within GroupDependencyTimeout.")
             .rule("facts: roles §10", "A group set waits only a limited time for the set that it depends on."),
         Decision::FailsBack(to) => new("FailsBack")
             .detail("to", to)
             .text("{group} fails back to {to}.")
-            .rule("facts: roles §11", "A role returns to a drained node if the resume asks for that, and to its preferred owner if its failback is allowed."),
+            .rule("facts: roles §11", "A role fails back when its drained node is resumed with failback, or when it may return to its preferred owner."),
         Decision::Balanced(Step { from: (from, high), to: (to, low), threshold }) => new("Balanced")
             .detail("source", &format!("{} ({high} % full)", crate::record::node_name(world, *from)))
             .detail("target", &format!("{} ({low} %)", crate::record::node_name(world, *to)))
             .detail("threshold", &threshold.to_string())
-            .text("{group} moves from {source} to {target}: the balancer acts above {threshold} %.")
-            .rule("facts: roles §9", "The balancer live-migrates VMs off a node that is fuller than its threshold."),
+            .text("{group} moves from {source} to {target} because the load is above the balancing threshold of {threshold} %.")
+            .rule("facts: roles §9", "The balancer live-migrates VMs off a node whose load is above the threshold."),
         Decision::NetworkCritical(to) => new("NetworkCritical")
             .detail("to", to)
             .text("The protected network of {group} is disconnected, so it moves to {to}.")
             .rule("facts: roles §8", "The cluster checks a VM's protected network once a minute, and moves the VM to a node where that network works."),
         Decision::NetworkBack => new("NetworkBack")
             .text("The protected network of {group} is connected again, so its queued move is cancelled.")
-            .rule("facts: roles §8", "When a protected network is back, the VMs that still wait for their live migration stay."),
+            .rule("facts: roles §8", "When a protected network reconnects, VMs that are still queued for live migration stay where they are."),
     }
 }
 
@@ -57,8 +57,8 @@ pub(super) fn describe<'a>(world: &'a World, decision: &Decision) -> Description
 pub const fn wait_words(wait: Wait) -> &'static str {
     match wait {
         Wait::Memory => "it waits for free memory.",
-        Wait::Preempted => "it gave its memory to a role of higher priority.",
-        Wait::Affinity => "every node runs a role that it must avoid.",
+        Wait::Preempted => "it was saved to free memory for a higher-priority role.",
+        Wait::Affinity => "anti-affinity rules out every node.",
         Wait::Provider => "it waits for the group set that it depends on.",
         Wait::Administrator => "it is set not to start with the cluster.",
         Wait::Retry => "its restart policy allows no further attempt now.",

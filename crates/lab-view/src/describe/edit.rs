@@ -32,10 +32,10 @@ pub(super) fn predicate(world: &World, edit: &Edit) -> String {
         Edit::File(_, FileEdit::Copy(from, to)) => format!("copied {from} to {to}"),
         Edit::File(_, FileEdit::Move(from, to)) => format!("moved {from} to {to}"),
         Edit::File(_, FileEdit::Delete(path)) => format!("deleted {path}"),
-        Edit::Array(_, TargetEdit::Create(name)) => format!("got the target {name}"),
+        Edit::Array(_, TargetEdit::Create(name)) => format!("now has the target {name}"),
         Edit::Network(edit) => (crate::converged::hooks().predicate)(world, edit),
         Edit::Hardware(_) => unreachable!("it has an event of its own"),
-        Edit::Domain(name) => format!("got the name {name}"),
+        Edit::Domain(name) => format!("was renamed to {name}"),
         Edit::Array(_, TargetEdit::Initiators(id, _) | TargetEdit::InitiatorIds(id, _)) => {
             format!("changed the initiators of {}", world.target_name(*id))
         }
@@ -45,8 +45,8 @@ pub(super) fn predicate(world: &World, edit: &Edit) -> String {
 
 fn of_setting(stored: &Stored) -> String {
     match stored.key.as_str() {
-        Stored::FEATURE => format!("got the feature {}", stored.part),
-        Stored::PLACE => "assigned a drive its place on a controller".to_owned(),
+        Stored::FEATURE => format!("now has the feature {}", stored.part),
+        Stored::PLACE => "assigned a drive to a controller location".to_owned(),
         key => format!("changed its setting {key}"),
     }
 }
@@ -54,13 +54,13 @@ fn of_setting(stored: &Stored) -> String {
 fn of_vm(edit: &VmEdit) -> String {
     match edit {
         VmEdit::Store(stored) => of_setting(stored),
-        VmEdit::Rename(name) => format!("got the name {name}"),
-        VmEdit::AddAdapter(name, _) => format!("got the adapter {name}"),
+        VmEdit::Rename(name) => format!("was renamed to {name}"),
+        VmEdit::AddAdapter(name, _) => format!("now has the adapter {name}"),
         VmEdit::Connect(name, Some(switch)) => format!("connected {name} to {switch}"),
         VmEdit::Connect(name, None) => format!("disconnected {name}"),
         VmEdit::RenameAdapter(name, to) => format!("renamed {name} to {to}"),
         VmEdit::RemoveAdapter(name) | VmEdit::Detach(name) => format!("no longer has {name}"),
-        VmEdit::Attach(path, _) => format!("got the disk {path}"),
+        VmEdit::Attach(path, _) => format!("now has the disk {path}"),
         VmEdit::Export(folder) => format!("was exported to {folder}"),
         VmEdit::Resize(path, size) => format!("enlarged {path} to {size}"),
     }
@@ -75,26 +75,28 @@ fn of_host(edit: &HostEdit) -> String {
             format!("renamed an adapter to {name}")
         }
         HostEdit::Address(_, address) | HostEdit::AddressInSubnet(_, address, _) => {
-            format!("got the address {address}")
+            format!("now has the address {address}")
         }
         HostEdit::RemovePortal(_) => "removed a target portal".to_owned(),
         HostEdit::Label(disk, label) => format!("labelled disk {disk} '{label}'"),
         HostEdit::Wipe(disk, _) => format!("erased disk {disk}"),
-        HostEdit::Format { disk, unit, .. } => format!("formats disk {disk} in units of {unit} bytes"),
-        HostEdit::Partition { disk, size, .. } | HostEdit::ResizePartition(disk, size) => {
-            format!("gave the partition of disk {disk} a size of {size}")
+        HostEdit::Format { disk, unit, .. } => {
+            format!("formats disk {disk} with an allocation unit of {unit} bytes")
         }
-        HostEdit::AddDrive(size) => format!("got a drive of {size}"),
+        HostEdit::Partition { disk, size, .. } | HostEdit::ResizePartition(disk, size) => {
+            format!("resized the partition on disk {disk} to {size}")
+        }
+        HostEdit::AddDrive(size) => format!("has a new {size} drive"),
         HostEdit::Memory(size) => format!("now has {size} of memory"),
-        HostEdit::MemoryReserve(size) => format!("keeps {size} of memory for itself"),
+        HostEdit::MemoryReserve(size) => format!("reserves {size} of memory for itself"),
         HostEdit::InstallTargetServer => "installed the iSCSI Target Server".to_owned(),
         HostEdit::Persist(.., true) => "made an iSCSI session persistent".to_owned(),
         HostEdit::Persist(.., false) => "will not restore an iSCSI session after a restart".to_owned(),
         HostEdit::MpioClaim(bus, true) => format!("lets MPIO claim its {} disks", bus.name()),
         HostEdit::MpioClaim(bus, false) => format!("does not let MPIO claim its {} disks", bus.name()),
-        HostEdit::MigrationLimit(limit) => format!("set its limit of live migrations to {limit}"),
-        HostEdit::AddSwitch { name, .. } => format!("handed adapters to the virtual switch {name}"),
-        HostEdit::AddAdapter(name, switch) => format!("got the virtual adapter {name} on {switch}"),
+        HostEdit::MigrationLimit(limit) => format!("set its live migration limit to {limit}"),
+        HostEdit::AddSwitch { name, .. } => format!("assigned adapters to the virtual switch {name}"),
+        HostEdit::AddAdapter(name, switch) => format!("now has the virtual adapter {name} on {switch}"),
         HostEdit::RemoveAdapter(_) => "removed a virtual adapter".to_owned(),
     }
 }

@@ -44,17 +44,17 @@ pub(super) fn describe<'a>(world: &'a World, event: &Event) -> Description<'a> {
         Event::HostRemoved(host) => {
             new("HostRemoved").field("host", &host.to_string()).text("A host was removed from the rack.")
         }
-        Event::PowerCut(host) => new("PowerCut").by(host).text("The power of {who} was cut."),
+        Event::PowerCut(host) => new("PowerCut").by(host).text("{who} lost power."),
         Event::StopError(host) => new("StopError")
             .by(host)
             .text("{who} halted with a stop error: its cluster service hung."),
         Event::HostStarting(host) => new("HostStarting").by(host).text_either(
             world.vm_of(*host).is_some(),
-            "Windows boots in {who}.",
+            "Windows is booting in {who}.",
             "{who} was switched on.",
         ),
-        Event::HostStarted(host) => new("HostStarted").by(host).text("Windows runs on {who}."),
-        Event::HostShuttingDown(host) => new("HostShuttingDown").by(host).text("{who} shuts down."),
+        Event::HostStarted(host) => new("HostStarted").by(host).text("Windows is running on {who}."),
+        Event::HostShuttingDown(host) => new("HostShuttingDown").by(host).text("{who} is shutting down."),
         Event::HostOff(host) => new("HostOff").by(host).text("{who} is off."),
         Event::FeatureInstalled { host, feature, restart_needed } => new("FeatureInstalled")
             .by(host)
@@ -63,19 +63,19 @@ pub(super) fn describe<'a>(world: &'a World, event: &Event) -> Description<'a> {
             .detail("title", &feature.title())
             .text_either(
                 *restart_needed,
-                "{title} was installed on {who} and works after a restart.",
+                "{title} was installed on {who} and needs a restart.",
                 "{title} was installed on {who}.",
             ),
         Event::HostSet { host, drive, port } => {
             new("HostSet").by(host).field("drive", drive).field("port", port).text_either(
                 *port,
-                "The system drive of {who} is {drive}:, and its firewall lets live migrations in.",
-                "The system drive of {who} is {drive}:, and its firewall does not let live migrations in.",
+                "The system drive of {who} is {drive}:, and its firewall allows live migrations.",
+                "The system drive of {who} is {drive}:, and its firewall blocks live migrations.",
             )
         }
         Event::HostAccessSet { host, change } => {
             new("HostAccessSet").by(host).field("change", &format!("{change:?}")).text(match change {
-                HostAccess::Workgroup => "{who} is in no domain.",
+                HostAccess::Workgroup => "{who} is not in a domain.",
                 HostAccess::Domain => "{who} is in the domain.",
                 HostAccess::Remote(true) => "{who} accepts remote administration.",
                 HostAccess::Remote(false) => "{who} refuses remote administration.",
@@ -83,7 +83,7 @@ pub(super) fn describe<'a>(world: &'a World, event: &Event) -> Description<'a> {
         }
         Event::VmDefaultsSet(host) => new("VmDefaultsSet")
             .by(host)
-            .text("The default folders of {who} for virtual machines were changed."),
+            .text("The default VM folders on {who} were changed."),
 
         // Networks
         Event::NetworkAdded(network) => {
@@ -95,9 +95,9 @@ pub(super) fn describe<'a>(world: &'a World, event: &Event) -> Description<'a> {
         Event::NetworkCut { network, pairs } => new("NetworkCut")
             .field("network", network)
             .field("pairs", pairs)
-            .text_either(*pairs == 0, "The network {network} went down.", "The network {network} was cut in two."),
+            .text_either(*pairs == 0, "The network {network} went down.", "The network {network} was partitioned."),
         Event::NetworkMended(network) => {
-            new("NetworkMended").field("network", network).text("The network {network} was mended.")
+            new("NetworkMended").field("network", network).text("The network {network} was repaired.")
         }
         Event::NicEnabled { nic, enabled } => of_nic("NicEnabled", nic).field("enabled", enabled).text_either(
             *enabled,
@@ -113,12 +113,12 @@ pub(super) fn describe<'a>(world: &'a World, event: &Event) -> Description<'a> {
             .field("client", client)
             .field("sharing", sharing)
             .text(match (client, sharing) {
-                (true, true) => "The adapter {nic} of {who} has both bindings for SMB.",
+                (true, true) => "The adapter {nic} of {who} has both SMB bindings.",
                 (true, false) => "The adapter {nic} of {who} lacks File and Printer Sharing.",
                 (false, true) => "The adapter {nic} of {who} lacks Client for Microsoft Networks.",
-                (false, false) => "The adapter {nic} of {who} lacks both bindings for SMB.",
+                (false, false) => "The adapter {nic} of {who} lacks both SMB bindings.",
             })
-            .rule("facts: storage §6", "Shared volumes need both bindings for SMB."),
+            .rule("facts: storage §6", "Shared volumes need both SMB bindings."),
         Event::SwitchAdded(host) => new("SwitchAdded").by(host).text("A virtual switch was created on {who}."),
         Event::RouteDown { host, peer, network, silent } => new("RouteDown")
             .by(host)
@@ -126,7 +126,7 @@ pub(super) fn describe<'a>(world: &'a World, event: &Event) -> Description<'a> {
             .field("network", network)
             .field("silent", &silent.to_string())
             .detail("silence", silent)
-            .text("{who} heard nothing from {peer} on {network} for {silence}.")
+            .text("{who} received no heartbeat from {peer} on {network} for {silence}.")
             .rule("facts: membership §1", match world.vm_of(*host) {
                 // A guest that was paused notices the silence late.
                 Some(_) => "A route is down when its heartbeats are missing for longer than the cluster's settings allow.",
@@ -136,7 +136,7 @@ pub(super) fn describe<'a>(world: &'a World, event: &Event) -> Description<'a> {
             .by(host)
             .field("peer", peer)
             .field("network", network)
-            .text("{who} hears {peer} on {network}."),
+            .text("{who} receives heartbeats from {peer} on {network}."),
         Event::OnlyClosedNetwork { host, peer, network } => new("OnlyClosedNetwork")
             .by(host)
             .field("peer", peer)
@@ -213,7 +213,7 @@ pub(super) fn describe<'a>(world: &'a World, event: &Event) -> Description<'a> {
         Event::PortalAdded { host, array } => new("PortalAdded")
             .by(host)
             .field("array", array)
-            .text("The iSCSI initiator of {who} knows the portal."),
+            .text("The iSCSI initiator on {who} discovered the portal."),
         Event::TargetConnected { host, target } => new("TargetConnected")
             .by(host)
             .field("target", target)
@@ -226,7 +226,7 @@ pub(super) fn describe<'a>(world: &'a World, event: &Event) -> Description<'a> {
             .by(host)
             .field("target", target)
             .text("{who} did not reconnect to an iSCSI target: the connection was not persistent.")
-            .rule("facts: storage §1", "An iSCSI connection outlives a restart only if it is persistent."),
+            .rule("facts: storage §1", "An iSCSI connection survives a restart only if it is persistent."),
         Event::PathConnected { host, target, network } => new("PathConnected")
             .by(host)
             .field("target", target)
@@ -239,10 +239,10 @@ pub(super) fn describe<'a>(world: &'a World, event: &Event) -> Description<'a> {
             .field("up", up)
             .text_either(
                 *up,
-                "{who} has its path over {network} again.",
-                "{who} lost its path over {network}: the other paths carry its I/O.",
+                "{who} regained its path over {network}.",
+                "{who} lost its path over {network}. The other paths carry its I/O.",
             )
-            .rule("facts: storage §2", "With MPIO, a host uses the paths to a LUN that work."),
+            .rule("facts: storage §2", "With MPIO, a host uses whichever paths to a LUN still work."),
         Event::PathPolicySet { host, policy } => new("PathPolicySet")
             .by(host)
             .field("policy", &path_policy(world, *policy))
@@ -250,7 +250,7 @@ pub(super) fn describe<'a>(world: &'a World, event: &Event) -> Description<'a> {
         Event::ZoneSet { fabric, zone, there } => {
             new("ZoneSet").field("fabric", fabric).field("zone", zone).field("there", there).text_either(
                 *there,
-                "The zone {zone} of {fabric} was set: its members reach each other.",
+                "The zone {zone} on {fabric} was configured. Its members can reach each other.",
                 "The zone {zone} of {fabric} was removed.",
             )
         }
@@ -264,7 +264,7 @@ pub(super) fn describe<'a>(world: &'a World, event: &Event) -> Description<'a> {
                 "{who} reaches {array} over {fabric}.",
                 "{who} no longer reaches {array} over {fabric}.",
             )
-            .rule("facts: storage §2", "On Fibre Channel, two ports reach each other only over a working fabric, and only if one zone holds both."),
+            .rule("facts: storage §2", "Two Fibre Channel ports can communicate only if their fabric works and they share a zone."),
         Event::ScsiAnswered { host, lun, action, status } => new("ScsiAnswered")
             .by(host)
             .field("lun", lun)
@@ -290,7 +290,7 @@ pub(super) fn describe<'a>(world: &'a World, event: &Event) -> Description<'a> {
             new("DiskInitialized").by(host).field("disk", disk).text("Disk {disk} was initialised on {who}.")
         }
         Event::PartitionCreated { host, disk } => {
-            new("PartitionCreated").by(host).field("disk", disk).text("Disk {disk} got a partition on {who}.")
+            new("PartitionCreated").by(host).field("disk", disk).text("Disk {disk} was partitioned on {who}.")
         }
         Event::VolumeFormatted { host, disk } => {
             new("VolumeFormatted").by(host).field("disk", disk).text("Disk {disk} was formatted on {who}.")
@@ -298,8 +298,8 @@ pub(super) fn describe<'a>(world: &'a World, event: &Event) -> Description<'a> {
         Event::VolumeDamaged { lun, by } => new("VolumeDamaged")
             .by(by)
             .field("lun", lun)
-            .text("The file system on {lun} is damaged: {who} mounted it while another host was using it, and no cluster kept them apart.")
-            .rule("facts: storage §4", "Two hosts that write one volume without a cluster destroy its file system."),
+            .text("The file system on {lun} is corrupt. {who} mounted it while another host was using it, without a cluster to coordinate them.")
+            .rule("facts: storage §4", "Two hosts that write to one volume without a cluster corrupt its file system."),
         Event::DiskMounted { lun, host } => {
             new("DiskMounted").by(host).field("lun", lun).text("{who} mounted {lun}.")
         }
@@ -323,18 +323,18 @@ pub(super) fn describe<'a>(world: &'a World, event: &Event) -> Description<'a> {
             .text("The disk on {lun} is no longer a Cluster Shared Volume."),
         Event::CsvPaused(csv) => new("CsvPaused")
             .field("volume", csv)
-            .text("{volume} has no coordinator node: I/O to it is paused.")
+            .text("{volume} has no coordinator node, so its I/O is paused.")
             .rule("facts: storage §6", NEEDS_COORDINATOR),
         Event::CsvHandedOver(csv) => new("CsvHandedOver")
             .field("volume", csv)
-            .text("The coordinator node of {volume} hands it over: I/O to it pauses for a moment.")
+            .text("{volume} is moving to another coordinator node, so its I/O pauses briefly.")
             .rule("facts: storage §6", NEEDS_COORDINATOR),
         Event::CsvResumed { csv, host } => {
             new("CsvResumed").by(host).field("volume", csv).text("{who} is the coordinator node of {volume}.")
         }
         Event::CsvRedirected { csv, on } => new("CsvRedirected").field("volume", csv).field("on", on).text_either(
             *on,
-            "Redirected access to {volume} was turned on: all I/O goes through its coordinator node.",
+            "Redirected access to {volume} was turned on. All I/O goes through its coordinator node.",
             "Redirected access to {volume} was turned off.",
         ),
         Event::CsvModeChanged { csv, host, mode } => new("CsvModeChanged")
@@ -345,7 +345,7 @@ pub(super) fn describe<'a>(world: &'a World, event: &Event) -> Description<'a> {
             .rule("facts: storage §6", mode_rule(*mode)),
         Event::CsvMaintained { csv, on } => new("CsvMaintained").field("volume", csv).field("on", on).text_either(
             *on,
-            "{volume} is in maintenance: VMs with files on it go offline.",
+            "{volume} is in maintenance mode, so VMs with files on it go offline.",
             "{volume} is out of maintenance.",
         ),
         Event::CsvFailed(csv) => new("CsvFailed")
@@ -387,17 +387,17 @@ pub(super) fn describe<'a>(world: &'a World, event: &Event) -> Description<'a> {
         Event::VmJoinedRole { vm, role } => new("VmJoinedRole")
             .field("vm", vm)
             .field("role", role)
-            .text("{vm} joined the role {role}: their files are on the same disk, so they move together.")
+            .text("{vm} joined the role {role}. Their files are on the same disk, so they move together.")
             .rule("S1-11", "Without shared volumes the disk is the unit of failover: all VMs on it move together."),
         Event::VmStarting { vm, host, restored } => {
             new("VmStarting").by(host).field("vm", vm).field("restored", restored).text_either(
                 *restored,
                 "{vm} is being restored on {who} from its saved state.",
-                "{vm} starts on {who}.",
+                "{vm} is starting on {who}.",
             )
         }
         Event::VmStarted { vm, host, restored } => {
-            new("VmStarted").by(host).field("vm", vm).field("restored", restored).text("{vm} runs on {who}.")
+            new("VmStarted").by(host).field("vm", vm).field("restored", restored).text("{vm} is running on {who}.")
         }
         Event::VmStartFailed { vm, host, failure } => new("VmStartFailed")
             .by(host)
@@ -413,18 +413,18 @@ pub(super) fn describe<'a>(world: &'a World, event: &Event) -> Description<'a> {
             new("VmCritical").by(host).field("vm", vm).field("critical", critical).text_either(
                 *critical,
                 "{vm} is paused on {who}: it cannot write to its disk.",
-                "{vm} continues on {who}.",
+                "{vm} resumed on {who}.",
             )
         }
         Event::VmReachable { vm, network, reachable } => {
             new("VmReachable").field("vm", vm).field("network", network).field("reachable", reachable).text_either(
                 *reachable,
-                "The users on {network} reach {vm} again.",
-                "{vm} runs, but its users on {network} cannot reach it.",
+                "Users on {network} can reach {vm} again.",
+                "{vm} is running, but its users on {network} cannot reach it.",
             )
         }
         Event::GuestInstalled { vm, host } => {
-            new("GuestInstalled").by(host).field("vm", vm).text("A system was installed in {vm}.")
+            new("GuestInstalled").by(host).field("vm", vm).text("An operating system was installed in {vm}.")
         }
         Event::VmRefreshed(vm) => {
             new("VmRefreshed").field("vm", vm).text("The cluster refreshed the settings of {vm}.")
@@ -433,12 +433,12 @@ pub(super) fn describe<'a>(world: &'a World, event: &Event) -> Description<'a> {
             new("PassThrough").field("vm", vm).field("lun", lun).field("attached", attached).text_either(
                 *attached,
                 "The disk {lun} was passed through to {vm}.",
-                "The disk {lun} was taken from {vm}.",
+                "The disk {lun} was detached from {vm}.",
             )
         }
         Event::DvdSet { vm, attached } => new("DvdSet").field("vm", vm).field("attached", attached).text_either(
             *attached,
-            "An installation medium of its host was attached to {vm}.",
+            "Installation media on the host were attached to {vm}.",
             "The DVD drive of {vm} is now empty.",
         ),
         Event::VmProcessorSet { vm, compatible } => new("VmProcessorSet")
@@ -468,7 +468,7 @@ pub(super) fn describe<'a>(world: &'a World, event: &Event) -> Description<'a> {
             .field("vm", vm)
             .field("to", to)
             .field("network", network)
-            .text("Live migration of {vm} from {who} to {to} over {network} began.")
+            .text("The live migration of {vm} from {who} to {to} started over {network}.")
             .rule("S1-21", "The memory is copied while the VM runs, and its writes are tracked."),
         Event::PassEnded { migration, pass, sent, dirtied } => of_migration("PassEnded", migration)
             .field("pass", pass)
@@ -477,16 +477,16 @@ pub(super) fn describe<'a>(world: &'a World, event: &Event) -> Description<'a> {
             .detail("sent", sent)
             .detail("pages", &count(*dirtied))
             .text(if is_last_copy(world, *migration, *pass) {
-                "The last copy of {vm}: {sent} sent while the VM was paused."
+                "The last copy sent {sent} while {vm} was paused."
             } else {
-                "Pass {pass} of {vm}: {sent} sent; the VM changed {pages} pages in the meantime."
+                "Pass {pass} of {vm} sent {sent}. Meanwhile the VM changed {pages} pages."
             })
             .rule("S1-22", "Changed pages are copied again, pass after pass, until little is left."),
         Event::SwitchDecided { migration, reason } => of_migration("SwitchDecided", migration)
             .field("reason", &variant_name(reason))
             .detail("why", &reason_sentence(reason))
             .text("{vm} was paused for the last copy. {why}")
-            .rule("S1-23", "The stop rule estimates only the last copy of memory. The blackout also includes the handover to the other host."),
+            .rule("S1-23", "The estimated pause covers only the last copy. The blackout also includes the handover to the other host."),
         Event::MigrationCompleted { migration, blackout } => of_migration("MigrationCompleted", migration)
             .field("blackout_ms", &blackout.as_millis())
             .detail("blackout", blackout)
@@ -502,38 +502,38 @@ pub(super) fn describe<'a>(world: &'a World, event: &Event) -> Description<'a> {
             .detail("rate", &rate(*share))
             .text("The migration of {vm} gets {rate} of its link."),
         Event::MigrationPolicySet => {
-            new("MigrationPolicySet").text("The limits of live migrations were changed.")
+            new("MigrationPolicySet").text("The live migration limits were changed.")
         }
         Event::MigrationNetworksSet(networks) => new("MigrationNetworksSet")
             .field("networks", &network_names(world, networks.as_deref().unwrap_or_default()))
             .text(match networks.as_deref() {
-                None => "The cluster chooses the network of live migrations again.",
+                None => "The cluster chooses the live migration network automatically again.",
                 Some([]) => "None of the networks that the cluster uses is allowed for live migration.",
                 Some(_) => "Live migrations use {networks}, in this order.",
             }),
         Event::TransportSet { host, transport } => new("TransportSet")
             .by(host)
             .field("transport", &transport.name())
-            .text("{who} sends virtual machines by {transport} from now on."),
+            .text("{who} now uses {transport} for live migration."),
         Event::StorageMoveStarted { vm, from, to } => new("StorageMoveStarted")
             .by(from)
             .field("vm", vm)
             .field("to", &to.map_or_else(|| "-".to_owned(), |to| to.text(world)))
             .text_either(
                 to.is_some(),
-                "The files of {vm} are copied to {to}; its memory will follow.",
-                "The files of {vm} are copied to another folder.",
+                "The files of {vm} are being copied to {to}. Its memory will follow.",
+                "The files of {vm} are being copied to another folder.",
             ),
         Event::StorageMoved(vm) => {
-            new("StorageMoved").field("vm", vm).text("{vm} uses its new files; the old ones are deleted.")
+            new("StorageMoved").field("vm", vm).text("{vm} now uses its new files, and the old ones were deleted.")
         }
         Event::StorageMoveFailed(vm) => new("StorageMoveFailed")
             .field("vm", vm)
-            .text("The files of {vm} were not moved; it stays with the old ones."),
+            .text("The files of {vm} were not moved. The VM still uses the old location."),
     }
 }
 
-const NEEDS_COORDINATOR: &str = "A shared volume takes I/O only while one node coordinates it.";
+const NEEDS_COORDINATOR: &str = "A shared volume accepts I/O only while it has a coordinator node.";
 
 const fn on_off(on: bool) -> &'static str {
     if on { "on" } else { "off" }
@@ -567,10 +567,10 @@ fn array_change_words(world: &World, change: ArrayChange) -> String {
         ArrayChange::Port { port, open } => {
             format!("{} port {port} in its firewall", if open { "opened" } else { "closed" })
         }
-        ArrayChange::Licence(Licence::Valid) => "got a valid licence".to_owned(),
+        ArrayChange::Licence(Licence::Valid) => "now has a valid licence".to_owned(),
         ArrayChange::Licence(Licence::None | Licence::Expired) => "no longer has a valid licence".to_owned(),
         ArrayChange::Cache(on) => format!("switched its cache {}", if on { "on" } else { "off" }),
-        ArrayChange::Portal(network) => format!("got a portal on {}", network.text(world)),
+        ArrayChange::Portal(network) => format!("now has a portal on {}", network.text(world)),
     }
 }
 
@@ -589,7 +589,7 @@ const fn mode_rule(mode: CsvMode) -> &'static str {
         }
         CsvMode::Paused => NEEDS_COORDINATOR,
         CsvMode::NoAccess => {
-            "Only members may write to a shared volume. They need SMB to the coordinator node, and one of the two needs a path to the disk."
+            "Only members may write to a shared volume. Each needs an SMB connection to the coordinator node, and either it or the coordinator needs a path to the disk."
         }
     }
 }
@@ -611,7 +611,7 @@ const fn service_stop_sentence(reason: StopReason) -> &'static str {
             "The cluster service on {who} stopped: the node is in quarantine, and has been drained."
         }
         StopReason::ForcedElsewhere => {
-            "The cluster service on {who} stopped: the cluster was force-started elsewhere."
+            "The cluster service on {who} stopped: quorum was forced on another node."
         }
     }
 }
@@ -619,14 +619,14 @@ const fn service_stop_sentence(reason: StopReason) -> &'static str {
 fn vm_stop(event: Description<'_>, why: VmStop) -> Description<'_> {
     match why {
         VmStop::HostLost => event
-            .text("{vm} stopped because {who} failed; what was only in its memory is lost.")
+            .text("{vm} stopped because {who} failed. Any unsaved data in its memory is lost.")
             .rule("S0-02", "When a host fails without warning, its VMs stop with it."),
         VmStop::ServiceEnded => event
             .text("{vm} stopped on {who} because the cluster service stopped.")
             .rule("facts: quorum §6", "A node that is out of the cluster gives up its roles, so that no VM runs twice."),
         VmStop::IsolationOver => event
             .text("{who} was isolated for too long and stopped {vm}.")
-            .rule("facts: membership §5", "An isolated node ends its VMs when the resiliency period is over, because another node may now start them."),
+            .rule("facts: membership §5", "An isolated node stops its VMs when the resiliency period ends, because another node may then start them."),
         VmStop::TurnedOff => event.text("{vm} was turned off on {who}."),
         VmStop::ShutDown => event.text("{vm} was shut down on {who}."),
         VmStop::Saved => event.text("{vm} was saved to disk on {who}."),
@@ -640,7 +640,7 @@ fn vm_stop(event: Description<'_>, why: VmStop) -> Description<'_> {
 
 fn guest_san<'a>(event: Description<'a>, change: &GuestSan) -> Description<'a> {
     match change {
-        GuestSan::Hba(fabric) => event.field("hba", fabric).text("{vm} got its own port on {hba}."),
+        GuestSan::Hba(fabric) => event.field("hba", fabric).text("{vm} now has its own port on {hba}."),
         GuestSan::Grant(lun) => event.field("grant", lun).text("{vm} was granted access to the LUN {grant}."),
         GuestSan::GrantSetA(lun) => event
             .field("grant-set-a", lun)

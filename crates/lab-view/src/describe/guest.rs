@@ -15,16 +15,16 @@ pub(super) fn of_guest<'a>(world: &'a World, event: &GuestEvent) -> Description<
     let new = |name| Description::new(world, name);
     match event {
         GuestEvent::Deployed => new("GuestDeployed").text("Windows Server was deployed in {who}."),
-        GuestEvent::Halted => new("GuestHalted").text("Windows in {who} ended together with its VM."),
+        GuestEvent::Halted => new("GuestHalted").text("Windows in {who} stopped together with its VM."),
         GuestEvent::Paused => {
-            new("GuestPaused").text("Windows in {who} stands still and sends no heartbeats.").rule(
+            new("GuestPaused").text("Windows in {who} is paused and sends no heartbeats.").rule(
                 "facts: guest-clusters §5",
-                "If a guest is paused for longer than its cluster waits, the other members remove it.",
+                "If a guest is paused for longer than its cluster's heartbeat timeout, the other members remove it.",
             )
         }
         GuestEvent::Resumed(pause) => new("GuestResumed")
             .field("pause", pause)
-            .text("Windows in {who} continues after a pause of {pause}."),
+            .text("Windows in {who} resumed after a pause of {pause}."),
         GuestEvent::Connected(switch) => new("AdapterConnected")
             .field("switch", switch)
             .text("An adapter of {who} was connected to the virtual switch {switch}."),
@@ -50,8 +50,8 @@ pub(super) fn of_service(world: &World, service: ServiceId, event: ServiceEvent)
     let new = |name| Description::new(world, name).field("service", &service);
     match event {
         ServiceEvent::Added => new("AppAdded").text("The service {service} was installed."),
-        ServiceEvent::Starting(host) => new("AppStarting").by(&host).text("{service} starts on {who}."),
-        ServiceEvent::Started(host) => new("AppStarted").by(&host).text("{service} runs on {who}."),
+        ServiceEvent::Starting(host) => new("AppStarting").by(&host).text("{service} is starting on {who}."),
+        ServiceEvent::Started(host) => new("AppStarted").by(&host).text("{service} is running on {who}."),
         ServiceEvent::Stopped(host) => new("AppStopped").by(&host).text("{service} was stopped on {who}."),
         ServiceEvent::Failed(host, failure) => new("AppFailed")
             .by(&host)
@@ -59,12 +59,12 @@ pub(super) fn of_service(world: &World, service: ServiceId, event: ServiceEvent)
             .text("{service} failed on {who}: {reason}"),
         ServiceEvent::Dropped(host) => new("MemberDropped")
             .by(&host)
-            .text("Load balancing sends no more clients of {service} to {who}.")
+            .text("The load balancer no longer sends clients of {service} to {who}.")
             .rule("facts: guest-clusters §7", "Network Load Balancing spreads the clients of a lost member over the others within 10 seconds."),
         ServiceEvent::Down(outage) => new("AppDown")
             .field("cause", &format!("{:?}", outage.cause))
             .field("percent", &outage.percent)
             .verbatim(&down_sentence(&service.text(world).into(), outage)),
-        ServiceEvent::Up => new("AppUp").text("{service} answers all its clients."),
+        ServiceEvent::Up => new("AppUp").text("{service} is available to all its clients."),
     }
 }

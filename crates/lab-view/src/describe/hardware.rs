@@ -40,7 +40,7 @@ pub(crate) fn describe<'a>(world: &'a World, name: &Name, edit: &HardwareEdit) -
         }
         HardwareEdit::RemoveNic(nic) => new("NicRemoved", "nic")
             .field("host", &world.nic_on_record(*nic).map(|it| it.host))
-            .text("The adapter {nic} was taken out of {host}."),
+            .text("The adapter {nic} was removed from {host}."),
         HardwareEdit::RemoveNetwork(_) => {
             new("NetworkRemoved", "network").text("The network {network} was removed.")
         }

@@ -62,17 +62,21 @@ pub(crate) fn reword<'a>(plain: Description<'a>, event: &Event) -> Description<'
             "The adapter {nic} of {who} was disabled.",
         ),
         Event::NicAdded(nic) if world.nic_on_record(nic).is_none() => {
-            plain.text("A former adapter was added.")
+            plain.text("An adapter was added. It has since been removed.")
         }
         Event::NicAdminStatus { nic, enabled } | Event::NicEnabled { nic, enabled }
             if world.nic_on_record(nic).is_none() =>
         {
-            plain.text_either(enabled, "A former adapter was enabled.", "A former adapter was disabled.")
+            plain.text_either(
+                enabled,
+                "An adapter was enabled. It has since been removed.",
+                "An adapter was disabled. It has since been removed.",
+            )
         }
         Event::VmReachable { reachable, .. } if !world.teams().is_empty() => plain.text_either(
             reachable,
-            "The users of {vm} reach it again.",
-            "{vm} runs, but its users cannot reach it.",
+            "Users can reach {vm} again.",
+            "{vm} is running, but its users cannot reach it.",
         ),
         Event::Upkeep(UpkeepEvent::Edited(ref edit)) => reword_edit(plain, edit),
         _ => plain,
@@ -116,10 +120,10 @@ fn adapter(world: &World, nic: NicId) -> Name {
 /// The rest of the sentence, after the machine's name.
 pub(crate) fn predicate(world: &World, edit: &NetworkEdit) -> String {
     match edit {
-        NetworkEdit::AddTeam { name, .. } => format!("got the team {name}"),
+        NetworkEdit::AddTeam { name, .. } => format!("now has the team {name}"),
         NetworkEdit::ChangeTeam(_, _, change) => of_team(world, change),
         NetworkEdit::RemoveTeam(..) => "removed a team".to_owned(),
-        NetworkEdit::AddSwitch(switch) => format!("handed adapters to the virtual switch {}", switch.name),
+        NetworkEdit::AddSwitch(switch) => format!("assigned adapters to the virtual switch {}", switch.name),
         NetworkEdit::DefaultFlow(_, switch, change) => {
             format!("gave the default flow of {switch} {}", bandwidth(*change))
         }
@@ -141,9 +145,11 @@ fn of_team(world: &World, change: &TeamChange) -> String {
             format!("set the load balancing of a team to {}", algorithm.name())
         }
         TeamChange::Add(nic) => format!("added {} to a team", adapter(world, *nic)),
-        TeamChange::Remove(nic) => format!("took {} out of its team", adapter(world, *nic)),
+        TeamChange::Remove(nic) => format!("removed {} from its team", adapter(world, *nic)),
         TeamChange::Members(_) => "replaced the members of a team".to_owned(),
-        TeamChange::Standby(nic, true) => format!("made {} the standby of its team", adapter(world, *nic)),
+        TeamChange::Standby(nic, true) => {
+            format!("made {} the standby member of its team", adapter(world, *nic))
+        }
         TeamChange::Standby(nic, false) => format!("made {} an active member", adapter(world, *nic)),
     }
 }
@@ -157,7 +163,7 @@ fn of_adapter(world: &World, name: &Name, change: &AdapterChange) -> String {
         AdapterChange::Mapping(Some(member)) => format!("mapped {name} to {}", adapter(world, *member)),
         AdapterChange::Mapping(None) => format!("removed the team mapping of {name}"),
         AdapterChange::Frame(bytes) => format!("set the frame size of {name} to {bytes} bytes"),
-        AdapterChange::PortVlans(list) => format!("gets {} on {name}", port_vlans(list.as_ref())),
+        AdapterChange::PortVlans(list) => format!("now receives {} on {name}", port_vlans(list.as_ref())),
     }
 }
 

@@ -17,10 +17,10 @@ pub fn describe<'a>(world: &'a World, event: &Event) -> Description<'a> {
     };
     match event {
         Event::DrivesAdded(host, count) => new("DrivesAdded").field("host", host).field("count", count)
-            .text_either(*count == 1, "{host} got a drive.", "{host} got {count} drives."),
+            .text_either(*count == 1, "A drive was added to {host}.", "{count} drives were added to {host}."),
         Event::Enabled(on) => new("SpacesEnabled").field("on", on)
             .text_either(*on, "Storage Spaces Direct was enabled.", "Storage Spaces Direct was disabled."),
-        Event::PoolAdded(pool) => new("PoolAdded").field("pool", pool).text("The pool {pool} was made."),
+        Event::PoolAdded(pool) => new("PoolAdded").field("pool", pool).text("The pool {pool} was created."),
         Event::PoolRemoved(pool) => new("PoolRemoved").field("pool", pool).text("The pool {pool} was removed."),
         Event::DrivesPooled(count) => new("DrivesPooled").field("count", count)
             .text_either(*count == 1, "A drive joined the pool.", "{count} drives joined the pool."),
@@ -33,24 +33,24 @@ pub fn describe<'a>(world: &'a World, event: &Event) -> Description<'a> {
             drive_state(world, *state).field("host", host).field("count", &drives.len()).detail("drives", &which)
         }
         Event::Retired(drive, true) => of_drive("DriveRetired", drive).text("The drive {it} was retired.")
-            .rule("facts: s2d J1", "A drive is retired by a command, or by the pool if it has failed or has been missing for 15 minutes while its node is up."),
+            .rule("facts: s2d J1", "The pool retires a drive that has failed, or has been missing for 15 minutes while its node is up. An administrator can also retire a drive."),
         Event::Retired(drive, false) => of_drive("DriveUsed", drive).text("The pool uses the drive {it} again."),
-        Event::Stalled(drive) => of_drive("DriveStalled", drive).text("The drive {it} answered too late, and missed writes."),
-        Event::Rebound(drive) => of_drive("CacheRebound", drive).text("The drives behind the cache drive {it} went on without it.")
-            .rule("facts: s2d D7", "The writes in a lost cache drive are fetched from the copies on other nodes."),
+        Event::Stalled(drive) => of_drive("DriveStalled", drive).text("The drive {it} responded too slowly and missed writes."),
+        Event::Rebound(drive) => of_drive("CacheRebound", drive).text("The drives bound to the cache drive {it} continued without it.")
+            .rule("facts: s2d D7", "Writes held in a lost cache drive are recovered from the copies on other nodes."),
         Event::CacheFlushed => new("CacheFlushed").text("The cache no longer holds writes, because the other node has been down for 30 minutes."),
         Event::Maintenance(host, on) => new("StorageMaintenance").field("host", host).field("on", on)
-            .text_either(*on, "The drives of {host} went into maintenance mode, and miss all writes.", "The drives of {host} left maintenance mode.")
-            .rule("facts: s2d M2", "From 2022 on, a drain and a resume switch the node's drives too."),
-        Event::NodeEmptied(host) => new("NodeEmptied").field("host", host).text("All data has left the drives of {host}."),
+            .text_either(*on, "The drives of {host} entered maintenance mode and receive no writes.", "The drives of {host} left maintenance mode.")
+            .rule("facts: s2d M2", "In 2022 and later, draining a node puts its drives into maintenance mode, and resuming it takes them out."),
+        Event::NodeEmptied(host) => new("NodeEmptied").field("host", host).text("All data has been moved off the drives of {host}."),
         Event::VoteMoved { from, to } => of_drive("PoolVoteMoved", to).detail("from", &drive_name(world, *from))
-            .text("A vote of the pool moved from {from} to {it}."),
+            .text("A pool vote moved from {from} to {it}."),
         Event::Pool(state, votes) => pool_state(world, *state, votes.present).field("votes", &votes.present).field("of", &votes.total)
             .detail("needed", &votes.needed)
             .rule("facts: s2d P3", "The pool has a quorum of its own. Drives vote, a witness only breaks a tie, and the total never shrinks."),
         Event::OverThreshold(is_over) => new("PoolThreshold").field("over", is_over)
             .text_either(*is_over, "The pool is more than 70 % full.", "The pool is less than 70 % full again."),
-        Event::VolumeAdded(volume) => of_volume("VirtualDiskAdded", volume).text("The volume {volume} was made in the pool."),
+        Event::VolumeAdded(volume) => of_volume("VirtualDiskAdded", volume).text("The volume {volume} was created in the pool."),
         Event::VolumeResized(volume, size) => of_volume("VirtualDiskResized", volume).detail("size", size).text("The virtual disk {volume} grew to {size}."),
         Event::VolumeRemoved(volume) => of_volume("VirtualDiskRemoved", volume).text("The volume {volume} was deleted."),
         Event::Volume(volume, state) => volume_state(world, *state).field("volume", volume),
@@ -59,9 +59,9 @@ pub fn describe<'a>(world: &'a World, event: &Event) -> Description<'a> {
         Event::JobStarted(volume, kind, left) => of_job("StorageJobStarted", volume, *kind).detail("left", left)
             .text("The {job} of {volume} began, with {left} to copy."),
         Event::JobSuspended(volume) => of_volume("StorageJobSuspended", volume).text("The repair of {volume} is suspended.")
-            .rule("facts: s2d J3", "A repair needs a current copy to read, and free space on a drive that holds nothing of the same stripe."),
+            .rule("facts: s2d J3", "A repair needs a current copy to read from, and free space on a drive that holds no other part of the stripe."),
         Event::JobEnded(volume, kind, copied) => of_job("StorageJobEnded", volume, *kind).detail("copied", copied)
-            .text("The {job} of {volume} ended after {copied}."),
+            .text("The {job} of {volume} finished after copying {copied}."),
     }
 }
 
@@ -74,14 +74,14 @@ pub fn drive_name(world: &World, id: DriveId) -> String {
 fn drive_state(world: &World, state: DriveState) -> Description<'_> {
     let (name, text) = match state {
         DriveState::Ok => ("DrivesBack", "{drives} of {host} came back into service."),
-        DriveState::Slow => ("DrivesSlow", "{drives} of {host} began to answer late."),
+        DriveState::Slow => ("DrivesSlow", "{drives} of {host} began to respond slowly."),
         DriveState::WithoutCache => {
-            ("DrivesWithoutCache", "{drives} of {host} stopped, because a cache drive is gone.")
+            ("DrivesWithoutCache", "{drives} of {host} stopped, because a cache drive was lost.")
         }
         DriveState::InMaintenance | DriveState::Lost => {
             ("DrivesLost", "{drives} of {host} stopped answering.")
         }
-        DriveState::Failed => ("DrivesFailed", "{drives} of {host} reported failed media."),
+        DriveState::Failed => ("DrivesFailed", "{drives} of {host} reported a media failure."),
     };
     Description::new(world, name).text(text)
 }
@@ -107,12 +107,12 @@ fn pool_state(world: &World, state: PoolState, votes: u32) -> Description<'_> {
 fn volume_state(world: &World, state: VolumeState) -> Description<'_> {
     let new = |name, text| Description::new(world, name).text(text);
     let counted = |name, text| {
-        new(name, text).rule("facts: s2d R11", "What counts is how many nodes or racks are hit. A stale copy counts as lost until it is repaired.")
+        new(name, text).rule("facts: s2d R11", "Resiliency depends on how many nodes or racks are affected. A stale copy counts as lost until it is repaired.")
     };
     match state {
         VolumeState::Ok => new("VirtualDiskHealthy", "{volume} is healthy: all its copies are current."),
         VolumeState::Reduced { .. } => {
-            counted("VirtualDiskDegraded", "{volume} is online, but lacks some copies.")
+            counted("VirtualDiskDegraded", "{volume} is online, but some of its copies are missing.")
         }
         VolumeState::NoRedundancy => counted(
             "VirtualDiskNoRedundancy",

@@ -30,18 +30,18 @@ pub(super) fn describe<'a>(world: &'a World, event: &UpkeepEvent) -> Description
                 .text("{name} {predicate}.")
         }
         UpkeepEvent::VmRemoved(name) => {
-            new("VmRemoved").field("vm", name).text("{vm} was deleted. Its virtual disk stays.")
+            new("VmRemoved").field("vm", name).text("{vm} was deleted. Its virtual disk was kept.")
         }
         UpkeepEvent::Memory(vm, memory) => of_vm("MemoryAssigned", vm)
             .detail("memory", memory)
             .text("Dynamic memory gave {vm} {memory}.")
-            .rule("facts: memory §1", "A VM with dynamic memory grows with its demand. A live migration needs room for what it has now."),
+            .rule("facts: memory §1", "A VM with dynamic memory grows on demand. A live migration needs room for its current memory."),
         UpkeepEvent::Unhealthy(vm, host, failure) => {
             let (citation, text) = health_rule(*failure);
             of_vm("Unhealthy", vm)
                 .by(host)
                 .detail("reason", &failure_sentence(*failure))
-                .text("A health check found {vm} failed: {reason}")
+                .text("{vm} failed a health check: {reason}")
                 .rule(citation, text)
         }
         UpkeepEvent::MonitorRestarted(host) => of_host("MonitorRestarted", host)
@@ -54,9 +54,9 @@ pub(super) fn describe<'a>(world: &'a World, event: &UpkeepEvent) -> Description
         UpkeepEvent::VolumeLow(lun, free) => of_lun("VolumeLow", lun)
             .detail("free", free)
             .text("{lun} has only {free} free.")
-            .rule("facts: space §1", "Up to 2012 R2, Hyper-V warns below 2 GB, and pauses every VM with a growing disk below 200 MB."),
+            .rule("facts: space §1", "In 2012 R2 and earlier, Hyper-V warns below 2 GB, and pauses every VM with a growing disk below 200 MB."),
         UpkeepEvent::AutomaticStart(vm) => of_vm("AutomaticStart", vm)
-            .text("Hyper-V starts {vm}, because its automatic start action says so.")
+            .text("Hyper-V starts {vm} because of its automatic start action.")
             .rule("facts: hyper-v §2", "By default, a VM outside a cluster starts with its host if it was running before."),
         UpkeepEvent::Name(cluster, NameState::Online) => {
             new("NameOnline").field("cluster", cluster).text("The cluster name {cluster} is online.")
@@ -68,7 +68,7 @@ pub(super) fn describe<'a>(world: &'a World, event: &UpkeepEvent) -> Description
             .field("cluster", cluster)
             .detail("reason", &failure_sentence(*failure))
             .text("The cluster name {cluster} failed: {reason}")
-            .rule("facts: directory §1", "The cluster name needs its computer object and its DNS record. Roles run on without them."),
+            .rule("facts: directory §1", "The cluster name needs its computer object and its DNS record. Roles keep running without them."),
         UpkeepEvent::NoDirectory(host) => of_host("NoDirectory", host)
             .by(host)
             .text("The cluster service of {host} cannot start without a domain controller.")
@@ -84,25 +84,25 @@ pub(super) fn describe<'a>(world: &'a World, event: &UpkeepEvent) -> Description
             .detail("lun", lun)
             .text_either(
                 lun.is_some(),
-                "{vm} remembers disk {number}, which is {lun} since the restart.",
-                "{vm} remembers disk {number}, but the restart has changed the numbers.",
+                "{vm} refers to disk {number}, which has been {lun} since the restart.",
+                "{vm} refers to disk {number}, but the restart changed the disk numbers.",
             )
-            .rule("facts: letters §1", "Hyper-V remembers a pass-through disk by its number, which can change at a restart."),
+            .rule("facts: letters §1", "Hyper-V identifies a pass-through disk by its number, which can change at a restart."),
         UpkeepEvent::LunExtended(lun, size) => {
             of_lun("LunExtended", lun).detail("size", size).text("{lun} was enlarged to {size}.")
         }
         UpkeepEvent::DiskTest(lun, true) => of_lun("DiskTestBegan", lun)
             .text("Validation took {lun} offline for its storage tests.")
-            .rule("facts: validation §3", "The storage tests take a disk that is in use offline if you name it."),
+            .rule("facts: validation §3", "The storage tests take an in-use disk offline only if you select it explicitly."),
         UpkeepEvent::DiskTest(lun, false) => {
-            of_lun("DiskTestEnded", lun).text("The storage tests of {lun} are over.")
+            of_lun("DiskTestEnded", lun).text("The storage tests on {lun} have finished.")
         }
         UpkeepEvent::Backup(host, state) => backup(world, *state).field("host", host),
         UpkeepEvent::DiskMaintained(lun, true) => of_lun("DiskMaintenanceBegan", lun)
             .text("{lun} is in maintenance.")
             .rule("facts: storage §5", "An ordinary disk in maintenance stays online, and so do its roles."),
         UpkeepEvent::DiskMaintained(lun, false) => {
-            of_lun("DiskMaintenanceEnded", lun).text("The maintenance of {lun} is over.")
+            of_lun("DiskMaintenanceEnded", lun).text("{lun} is out of maintenance.")
         }
         UpkeepEvent::RoleRemoved(group) => {
             new("RoleRemoved").field("group", group).text("The role {group} was removed from the cluster.")
@@ -110,7 +110,7 @@ pub(super) fn describe<'a>(world: &'a World, event: &UpkeepEvent) -> Description
         UpkeepEvent::RoleLost(group) => new("RoleLost")
             .field("group", group)
             .text("The role {group} is lost, because quorum was forced on a node whose database lacks it.")
-            .rule("facts: quorum §6", "The database of the node that is forced replaces all others."),
+            .rule("facts: quorum §6", "Forcing quorum on a node makes its database replace all other copies."),
         // A volume of the pool also leaves the cluster when it is deleted.
         UpkeepEvent::DiskRemoved(lun)
             if world.spaces().is_some()
@@ -120,7 +120,7 @@ pub(super) fn describe<'a>(world: &'a World, event: &UpkeepEvent) -> Description
             of_lun("DiskRemoved", lun).text("A disk was removed from the cluster.")
         }
         UpkeepEvent::DiskRemoved(lun) => {
-            of_lun("DiskRemoved", lun).text("The disk {lun} was removed from the cluster. Its data stays.")
+            of_lun("DiskRemoved", lun).text("The disk {lun} was removed from the cluster. Its data was kept.")
         }
         UpkeepEvent::ClusterRemoved(cluster) => {
             new("ClusterRemoved").field("cluster", cluster).text("The cluster {cluster} was destroyed.")
@@ -177,7 +177,7 @@ fn vm_change<'a>(world: &'a World, change: &VmChange) -> Description<'a> {
             .detail("most", most)
             .text("{vm} has dynamic memory from {least} to {most}."),
         VmChange::Demand(memory) => {
-            new("MemoryDemand").detail("memory", memory).text("The guest of {vm} wants {memory} of memory.")
+            new("MemoryDemand").detail("memory", memory).text("The guest of {vm} demands {memory} of memory.")
         }
         VmChange::Startup(time) => {
             new("StartupSet").detail("time", time).text("{vm} now takes {time} to start.")
@@ -200,11 +200,11 @@ fn vm_change<'a>(world: &'a World, change: &VmChange) -> Description<'a> {
         }
         VmChange::Checkpoint(name) => new("CheckpointTaken")
             .detail("name", name)
-            .text("{vm} got the checkpoint '{name}' and writes to a new file."),
+            .text("The checkpoint '{name}' of {vm} was created, and writes go to a new file."),
         VmChange::Merge(name) => {
             new("CheckpointMerged").detail("name", name).text("The checkpoint '{name}' of {vm} was merged.")
         }
-        VmChange::Revert => new("CheckpointApplied").text("{vm} went back to its newest checkpoint."),
+        VmChange::Revert => new("CheckpointApplied").text("{vm} was reverted to its latest checkpoint."),
         VmChange::Resume => new("VmResumed").text("{vm} was resumed."),
     }
 }
@@ -241,7 +241,7 @@ fn update_stage(world: &World, stage: Stage) -> Description<'_> {
         Stage::Restarting => ("UpdateRestarts", "The updating run restarts {host}."),
         Stage::Resuming => ("UpdateResumes", "The updating run resumes {host} and brings its roles back."),
         Stage::Succeeded => ("UpdateSucceeded", "{host} is up to date."),
-        Stage::Failed => ("UpdateFailed", "The updating run counts {host} as failed."),
+        Stage::Failed => ("UpdateFailed", "The updating run marks {host} as failed."),
         Stage::Canceled => ("UpdateCanceled", "The updating run was stopped at {host}."),
     };
     Description::new(world, name).text(sentence).rule(
@@ -260,9 +260,9 @@ fn update_obstacle(world: &World, obstacle: Obstacle) -> Description<'_> {
             Obstacle::NotDrained(attempts) => new("UpdateNotDrained").field("attempts", &attempts).text(
                 "The updating run could not drain {host}, and MaxRetriesPerNode allows no further attempt.",
             ),
-            Obstacle::NotBack(minutes) => new("UpdateNotBack").field("minutes", &minutes).text(
-                "{host} has not come back from its restart within RebootTimeoutMinutes, which is {minutes}.",
-            ),
+            Obstacle::NotBack(minutes) => new("UpdateNotBack")
+                .field("minutes", &minutes)
+                .text("{host} did not finish restarting within RebootTimeoutMinutes ({minutes})."),
             Obstacle::NeededForQuorum => new("UpdateNeedsQuorum")
                 .text("The updating run does not restart {host}, because the cluster would lose quorum."),
             Obstacle::LastNodeUp => new("UpdateLastNodeUp")
@@ -276,17 +276,16 @@ fn update_obstacle(world: &World, obstacle: Obstacle) -> Description<'_> {
         };
     event.rule(
         "facts: updating §1",
-        "An updating run gives up a node that it cannot update, and takes the next.",
+        "An updating run skips a node that it cannot update and continues with the next.",
     )
 }
 
 fn run_event(world: &World, event: RunEvent) -> Description<'_> {
     let new = |name| Description::new(world, name);
     let of_role = |name, sentence| {
-        new(name).text(sentence).rule(
-            "facts: updating §2",
-            "The self-updating role begins runs on its schedule while it is online.",
-        )
+        new(name)
+            .text(sentence)
+            .rule("facts: updating §2", "The self-updating role starts scheduled runs while it is online.")
     };
     match event {
         RunEvent::RoleSet => of_role("UpdatingRoleSet", "The self-updating role was configured."),
@@ -297,10 +296,10 @@ fn run_event(world: &World, event: RunEvent) -> Description<'_> {
         ),
         RunEvent::TooManyFailed(allowed) => new("UpdateStops")
             .field("allowed", &allowed)
-            .text("The updating run stops: more nodes have failed than MaxFailedNodes, which is {allowed}.")
+            .text("The updating run stops because more nodes have failed than MaxFailedNodes allows ({allowed}).")
             .rule("facts: updating §1", "By default about a third of the nodes may fail before a run stops."),
         RunEvent::TimeIsUp => new("UpdateTimeIsUp")
-            .text("The updating run has lasted as long as StopAfter allows.")
+            .text("The updating run has reached its StopAfter time limit.")
             .rule("facts: updating §1", "StopAfter cancels a run that takes too long."),
     }
 }

@@ -31,7 +31,7 @@ pub fn has_hung_agent(session: &Session, host: HostId) -> bool {
     let mut agents = world.cloud.iter().flat_map(|cloud| &cloud.agents);
     agents.any(|it| it.host == host && it.is_hung)
         && world.hosts[host].power != Power::Off
-        && may_tell(session)
+        && may_reveal_faults(session)
 }
 
 pub fn of_vm(session: &Session, vm: VmId) -> Option<(Mark, &'static str)> {
@@ -40,7 +40,7 @@ pub fn of_vm(session: &Session, vm: VmId) -> Option<(Mark, &'static str)> {
         (fault::VM_STUCK, Mark::Warn, "worker hangs"),
         (fault::BACKUP, Mark::Warn, "held by backup"),
     ];
-    first_in_force(session, FaultTarget::Vm(vm), &words).filter(|_| may_tell(session))
+    first_in_force(session, FaultTarget::Vm(vm), &words).filter(|_| may_reveal_faults(session))
 }
 
 pub fn of_cluster(session: &Session, cluster: ClusterId) -> Option<(Mark, &'static str)> {
@@ -49,11 +49,11 @@ pub fn of_cluster(session: &Session, cluster: ClusterId) -> Option<(Mark, &'stat
         (fault::NAME_DELETED, Mark::Warn, "computer object deleted"),
         (fault::DNS_DENIED, Mark::Warn, "DNS refuses its name"),
     ];
-    first_in_force(session, FaultTarget::Cluster(cluster), &words).filter(|_| may_tell(session))
+    first_in_force(session, FaultTarget::Cluster(cluster), &words).filter(|_| may_reveal_faults(session))
 }
 
 /// In a lesson, finding the fault may be the task.
-fn may_tell(session: &Session) -> bool {
+fn may_reveal_faults(session: &Session) -> bool {
     !session.is_frozen()
 }
 

@@ -10,7 +10,7 @@ use super::{Mark, lun_mark, lun_mark_of};
 use crate::storage::{LunState, is_pool_stopped, lun_state};
 
 /// No drive of a stopped cluster answers. Only what would still be missing after a start is a loss.
-fn as_if_started<'a>(world: &World, spaces: &'a Spaces) -> Cow<'a, Spaces> {
+fn with_cluster_started<'a>(world: &World, spaces: &'a Spaces) -> Cow<'a, Spaces> {
     let mut spaces = Cow::Borrowed(spaces);
     if is_pool_stopped(world) {
         spaces.to_mut().nodes.iter_mut().for_each(|node| node.is_up = true);
@@ -18,14 +18,14 @@ fn as_if_started<'a>(world: &World, spaces: &'a Spaces) -> Cow<'a, Spaces> {
     spaces
 }
 
-/// Whether it is a virtual disk that lacks nothing but its cluster, which was stopped.
+/// Whether the LUN is a virtual disk that lacks nothing but its cluster, which was stopped.
 pub(crate) fn is_only_stopped(world: &World, lun: LunId) -> bool {
     let Some((spaces, volume)) = world.spaces().zip(world.virtual_disk(lun)) else { return false };
-    is_pool_stopped(world) && loss(&as_if_started(world, spaces), volume).is_none()
+    is_pool_stopped(world) && loss(&with_cluster_started(world, spaces), volume).is_none()
 }
 
 pub fn pool_mark(world: &World, spaces: &Spaces) -> (Mark, &'static str) {
-    match as_if_started(world, spaces).pool_state() {
+    match with_cluster_started(world, spaces).pool_state() {
         PoolState::NoQuorum => (Mark::Bad, "no quorum"),
         _ if is_pool_stopped(world) => (Mark::Off, "offline"),
         PoolState::Ok => (Mark::Ok, "healthy"),
@@ -44,7 +44,7 @@ pub(crate) fn disk_mark(world: &World, lun: LunId) -> (Mark, &'static str) {
 
 /// A loss comes first, then what the cluster does with the volume, then the state of its copies.
 pub fn volume_mark(world: &World, spaces: &Spaces, volume: &Volume) -> (Mark, &'static str) {
-    if let Some(words) = loss(&as_if_started(world, spaces), volume) {
+    if let Some(words) = loss(&with_cluster_started(world, spaces), volume) {
         return (Mark::Bad, words);
     }
     let access = world.lun_of_virtual_disk(&volume.name).map(|lun| lun_state(world, lun));

@@ -19,7 +19,7 @@ pub fn trouble(state: VmState, down: Option<Reason>, waits_for_disk: bool) -> Op
         }
         (VmState::Running | VmState::Moving, Some(Reason::Hung)) => (Mark::Bad, "hung"),
         (VmState::Running, Some(Reason::Paused)) => (Mark::Bad, "paused"),
-        (VmState::Running, _) if waits_for_disk => (Mark::Warn, "waits for its disk"),
+        (VmState::Running, _) if waits_for_disk => (Mark::Warn, "waiting for its disk"),
         (VmState::Running, Some(Reason::Boot)) => (Mark::Moving, "booting"),
         (VmState::Running, Some(Reason::Unreachable)) => (Mark::Warn, "no network"),
         _ => return None,
@@ -38,7 +38,7 @@ pub fn guest_trouble(world: &World, vm: VmId) -> Option<(Mark, &'static str)> {
             let is_idle = || world.services.values().all(|it| !it.processes.contains_key(&id));
             match node_state(machine)?.status {
                 _ if !has_view => Some((Mark::Warn, "not joined")),
-                // Its VM can be paused too.
+                // A guest node's VM can be paused too.
                 NodeStatus::Paused if is_idle() => Some((Mark::Warn, "node paused")),
                 _ => None,
             }

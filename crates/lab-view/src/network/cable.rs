@@ -12,7 +12,7 @@ pub enum CableFault {
     SendLost,
     ReceiveLost,
     BothLost,
-    /// Its host has lost the storage on this network. Heartbeats and the traffic of VMs still pass.
+    /// The cable's host has lost the storage on this network. Heartbeats and the traffic of VMs still pass.
     StorageLost,
     /// The cable is in, but the adapter is disabled in Windows.
     Disabled,

@@ -12,9 +12,9 @@ pub struct ClientView {
     pub name: Name,
     /// The network on which the client reaches the VM. Behind a team it is named after the virtual switch.
     pub network: Name,
-    /// It answers now.
+    /// The VM answers now.
     pub answers: bool,
-    /// When it did not.
+    /// The periods in which the VM did not answer.
     pub outages: Vec<Outage>,
     pub seen: Seen,
 }

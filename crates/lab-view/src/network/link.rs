@@ -11,7 +11,7 @@ use lab_world::traffic::{PortUse, Sender};
 pub struct LinkView {
     /// The port's description: `out of HV1 on Migration`.
     pub port: String,
-    /// Its capacity.
+    /// The link's capacity.
     pub capacity: BitsPerSec,
     /// The senders that use it.
     pub senders: Vec<SenderRow>,
@@ -28,7 +28,7 @@ pub struct SenderRow {
 /// A kind of traffic on a migration's link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum What {
-    /// Its own memory.
+    /// The migration's own memory copy.
     This,
     /// The memory of another VM.
     OtherMemory,
@@ -94,7 +94,7 @@ mod tests {
     }
 
     #[test]
-    fn a_migration_alone_has_what_it_says_it_has() {
+    fn single_migration_gets_its_reported_rate() {
         let engine = moving(1);
         let (id, migration) = engine.model().migrations.iter().next().expect("it is under way");
         let view = link(engine.model(), id).expect("it has a link");
@@ -104,7 +104,7 @@ mod tests {
     }
 
     #[test]
-    fn rates_of_all_senders_are_within_the_port_and_each_is_its_own() {
+    fn each_sender_has_its_own_rate_within_the_port_speed() {
         let engine = moving(2);
         for (id, migration) in engine.model().migrations.iter().filter(|(_, m)| m.ended.is_none()) {
             let view = link(engine.model(), id).expect("it has a link");

@@ -44,7 +44,7 @@ fn sentences(lab: &Session) -> String {
 }
 
 #[test]
-fn a_sound_cluster_passes_one_trial_at_a_time_and_is_left_alone() {
+fn healthy_cluster_passes_each_trial_and_stays_unchanged() {
     let lab = Session::new(Start { preset: Preset::TwoNodeCsv(WindowsVersion::Ws2022), seed: 1 });
     let digest = lab.digest();
     expect_test::expect![[r#"
@@ -66,7 +66,7 @@ fn nothing_is_proved_without_a_running_vm() {
 }
 
 #[test]
-fn a_vm_that_is_no_role_or_on_a_local_disk_fails() {
+fn unclustered_vm_or_vm_on_local_disk_fails() {
     let with_vm_in = |path| {
         let mut lab = cluster(WitnessKind::Disk);
         start_vm(&mut lab, path, None);
@@ -85,7 +85,7 @@ fn a_vm_that_is_no_role_or_on_a_local_disk_fails() {
 }
 
 #[test]
-fn the_commands_of_a_failure_repeat_it_in_the_real_lab() {
+fn commands_of_a_failed_trial_reproduce_it_in_the_lab() {
     let mut lab = cluster(WitnessKind::None);
     let vm = start_vm(&mut lab, SHARED, None);
     give(&mut lab, Command::AddVmRole(vm));
@@ -118,7 +118,7 @@ fn a_switch_on_one_host_only_or_a_dvd_stops_the_move() {
     give(&mut lab, Command::AddVmRole(vm));
     give(&mut lab, Command::SetDvd { vm, attached: true });
     expect_test::expect![
-        "VM1 could not be moved to N2: a DVD or ISO of one host is attached (0xC03A0014). Remove it first."
+        "VM1 could not be moved to N2: a DVD or ISO local to one host is attached (0xC03A0014). Remove it first."
     ]
     .assert_eq(&verdict(&lab, Proof::LiveMove).sentence);
 }

@@ -108,7 +108,7 @@ const SECTIONS: [(&str, &[&str]); 11] = [
 ];
 
 #[test]
-fn the_page_of_rules_is_the_table() {
+fn rules_page_matches_the_table() {
     let page = expect_test::expect_file!["../../../../docs/rules.md"];
     let mut text = page.data().split_once("\n## ").expect("the rules follow an introduction").0.to_owned();
     for (heading, topics) in SECTIONS {

@@ -21,7 +21,7 @@ pub const LEFT_OUT: &str = "In the lab a crashed service outside a guest cluster
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Failure {
     GuestCrash,
-    /// Its guest restarts after patches.
+    /// The VM's guest restarts after patches.
     PatchRestart,
     PowerCut,
     Drain,

@@ -22,7 +22,7 @@ pub struct Gap {
     /// The instance or host that it was wrong about.
     pub subject: Subject,
     pub from: SimTime,
-    /// When it ended, or `None` if it is still going on.
+    /// When the gap ended, or `None` if it is still going on.
     pub until: Option<SimTime>,
     /// The event that marks its beginning.
     pub event: EventId,

@@ -1,5 +1,9 @@
 //! A CloudStack management server above the hosts. The World carries its requests, and compares its database
 //! with reality. A request and its answer take no time: the server counts in minutes.
+//!
+//! An agent asks for one action at a time. The action is admitted like any other command, and a refusal fails the job.
+//! After every event, `gap.rs` logs where the database has begun or ceased to differ from reality. The server never reads
+//! that comparison.
 
 mod admit;
 mod agent;
@@ -79,11 +83,11 @@ pub struct Cloud {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Installed {
     pub host: HostId,
-    /// It does not answer.
+    /// The agent does not answer.
     pub is_hung: bool,
     /// The program.
     pub(crate) agent: Agent,
-    /// When it last answered.
+    /// When the agent last answered.
     pub(crate) answered: SimTime,
     /// When the host last wrote its heartbeat file, if it has stopped doing so.
     pub(crate) last_beat: Option<SimTime>,

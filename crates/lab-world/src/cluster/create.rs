@@ -66,7 +66,7 @@ impl World {
             };
         };
         let second = self.host_name(other);
-        let refusal = match used().find(|network| self.are_on(&[hosts[0], other], *network)) {
+        let refusal = match used().find(|network| self.all_have_address_on(&[hosts[0], other], *network)) {
             Some(network) => {
                 ClusterRefusal::NetworkBroken(first, second, self.networks[network].name.clone())
             }
@@ -76,7 +76,7 @@ impl World {
     }
 
     /// True if each of the hosts has an address on the network, whether that works or not.
-    fn are_on(&self, hosts: &[HostId], network: NetworkId) -> bool {
+    fn all_have_address_on(&self, hosts: &[HostId], network: NetworkId) -> bool {
         hosts.iter().all(|host| self.adapters(*host, network).any(|(_, nic)| nic.has_address()))
     }
 
@@ -147,7 +147,7 @@ impl World {
         let access = |id| {
             hosts.iter().filter_map(|host| self.access_adapter(*host)).any(|nic| self.nics[nic].network == id)
         };
-        let seen = |id| hosts.iter().any(|host| self.are_on(&[*host], id));
+        let seen = |id| hosts.iter().any(|host| self.all_have_address_on(&[*host], id));
         let is_alone = |id| self.networks.ids().all(|other| other == id || !seen(other) || storage(other));
         let mut roles = self
             .networks
@@ -198,7 +198,10 @@ impl World {
     /// True if a cluster of these hosts leaves the network to storage. It uses such a network only if no other joins them
     /// (facts: membership §2).
     pub(crate) fn is_kept_for_storage(&self, hosts: &[HostId], network: NetworkId) -> bool {
-        let joining = self.networks.iter().filter(|(id, it)| it.fabric.is_none() && self.are_on(hosts, *id));
+        let joining = self
+            .networks
+            .iter()
+            .filter(|(id, it)| it.fabric.is_none() && self.all_have_address_on(hosts, *id));
         self.is_storage_network(network)
             && joining
                 .min_by_key(|(id, it)| (self.is_storage_network(*id), is_named_for_storage(&it.name)))

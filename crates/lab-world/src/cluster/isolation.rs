@@ -46,7 +46,7 @@ impl World {
         let state = self.hosts[host].instances.get(&vm).map(|instance| instance.state);
         match state {
             Some(InstanceState::Isolated) if keeps => (),
-            // Its storage is outside the cluster, so it keeps running unmonitored.
+            // The VM's storage is outside the cluster, so it keeps running unmonitored.
             Some(InstanceState::Running | InstanceState::Critical)
                 if keeps && self.on_share(vm) && !self.has_disk_of_cluster(vm) && self.migration_of(vm).is_none() => {}
             Some(InstanceState::Running | InstanceState::Critical)

@@ -87,7 +87,7 @@ impl World {
     }
 
     /// The lists after Live Migration Settings has ticked these networks. With none ticked, the cluster chooses again.
-    pub(crate) fn with_ticked_networks(&self, ticked: &[NetworkId]) -> MigrationNetworks {
+    pub(crate) fn with_selected_networks(&self, ticked: &[NetworkId]) -> MigrationNetworks {
         let order = self.with_merged_switches(ticked);
         let known = self.cluster().into_iter().flat_map(|cluster| cluster.networks.keys().copied());
         MigrationNetworks {

@@ -7,7 +7,7 @@ use lab_cluster::{ClusterEvent, ClusterService, GroupState, Input, Order, Output
 use lab_units::{ClusterId, HostId};
 
 use crate::event::Event;
-use crate::order::{decide_the_same, is_done, outlasts_cold_start, replaces};
+use crate::order::{is_done, orders_conflict, replaces, survives_cold_start};
 use crate::refusal::Refusal;
 use crate::world::{Cx, World};
 
@@ -123,19 +123,20 @@ impl World {
         let cluster = self.cluster_id();
         let (answered, of_others): (Vec<_>, Vec<_>) =
             answered.into_iter().partition(|(it, _)| it.cluster == cluster);
-        let (lost, open): (Vec<_>, Vec<_>) =
-            open.into_iter().partition(|it| it.cluster == cluster && self.has_lost_its_node(it, leader));
+        let (lost, open): (Vec<_>, Vec<_>) = open
+            .into_iter()
+            .partition(|it| it.cluster == cluster && self.is_order_lost_with_node(it, leader));
         **self.cluster_part().sent_orders = SentOrders { answered: of_others, open };
         let unstored =
-            answered.into_iter().filter(|(it, tag)| *tag > base && self.has_lost_its_node(it, leader));
+            answered.into_iter().filter(|(it, tag)| *tag > base && self.is_order_lost_with_node(it, leader));
         let lost = unstored.map(|(sent, _)| sent).chain(lost).map(|sent| sent.order);
-        let lost: Vec<Order> = lost.filter(|order| !is_cold || outlasts_cold_start(order)).collect();
+        let lost: Vec<Order> = lost.filter(|order| !is_cold || survives_cold_start(order)).collect();
         lost.into_iter().for_each(|order| self.repeat_order(leader, order, cx));
         self.repeat_removals(leader, cx);
     }
 
     /// False if the service that took the order is in the leader's view, or runs on the other side of a split.
-    fn has_lost_its_node(&self, sent: &SentOrder, leader: HostId) -> bool {
+    fn is_order_lost_with_node(&self, sent: &SentOrder, leader: HostId) -> bool {
         let taker = self.hosts.get(sent.host).and_then(|host| host.service());
         taker.filter(|_| self.service_run(sent.host) == sent.run).is_none_or(|taker| {
             let runs_apart =
@@ -249,6 +250,6 @@ impl World {
 impl SentOrder {
     /// True if the older order went to another node and decides the same thing.
     fn overrides(&self, old: &Self) -> bool {
-        self.cluster == old.cluster && self.host != old.host && decide_the_same(&self.order, &old.order)
+        self.cluster == old.cluster && self.host != old.host && orders_conflict(&self.order, &old.order)
     }
 }

@@ -40,7 +40,7 @@ impl World {
         self.dissolve_role(id, cx);
     }
 
-    /// Its VMs stay on their node, its service stays installed, and its disks go to Available Storage.
+    /// The role's VMs stay on their node, its service stays installed, and its disks go to Available Storage.
     pub(super) fn dissolve_role(&mut self, id: GroupId, cx: &mut Cx<'_>) {
         let luns: Vec<LunId> = self.group(id).iter().flat_map(|group| group.kind.luns()).collect();
         for vm in self.vms_of(id).collect::<Vec<_>>() {

@@ -28,17 +28,17 @@ use lab_units::{HostId, NodeId, OrderBy};
 /// How far the run is with a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Stage {
-    /// Its turn has not come.
+    /// The node's turn has not come.
     Waiting,
-    /// Its roles are moved off.
+    /// The node's roles are moved off.
     Suspending,
     /// The updates are installed.
     Installing,
-    /// It restarts and joins again.
+    /// The node restarts and joins again.
     Restarting,
-    /// Its roles come back.
+    /// The node's roles come back.
     Resuming,
-    /// It is done.
+    /// The node is done.
     Succeeded,
     /// The run has skipped it because of an [`Obstacle`].
     Failed,
@@ -49,11 +49,11 @@ pub enum Stage {
 /// Why a run marks a node as failed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Obstacle {
-    /// It is not an active member.
+    /// The node is not an active member.
     Down,
-    /// Its drain has failed this many times.
+    /// The node's drain has failed this many times.
     NotDrained(u32),
-    /// It has not joined within this many minutes of its restart.
+    /// The node has not joined within this many minutes of its restart.
     NotBack(u32),
     /// The cluster would lose quorum without it.
     NeededForQuorum,
@@ -61,7 +61,7 @@ pub enum Obstacle {
     NoProgress,
     /// A volume of Storage Spaces Direct is still not healthy after this many minutes.
     NotRepaired(u32),
-    /// It cannot be drained, because every other node is paused or down.
+    /// The node cannot be drained, because every other node is paused or down.
     LastNodeUp,
 }
 
@@ -193,7 +193,7 @@ impl World {
         } else if spent >= timing::UPDATE_STAGE {
             self.fail_node(Obstacle::NoProgress, cx);
         } else if self.is_briefly_paused(host, cx.now()) {
-            // It is still a member, and may answer the next poll.
+            // The node is still a member, and may answer the next poll.
         } else if !run.is_by_role || self.is_updating_role_online() {
             match self.find_obstacle(host, stage, spent, &run.options) {
                 Some(obstacle) => self.fail_node(obstacle, cx),
@@ -288,7 +288,7 @@ impl World {
             return self.fail_node(Obstacle::LastNodeUp, cx);
         }
         let drain = Order::Pause { node, drain: true };
-        // It waits for the repair of the storage (facts: s2d M1).
+        // The run waits for the storage repair (facts: s2d M1).
         self.admit_beside_spaces(&Command::Cluster(drain.clone())).ok()?;
         self.enter_stage(Stage::Suspending, cx);
         self.send_order(drain, cx);

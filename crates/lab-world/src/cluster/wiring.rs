@@ -245,7 +245,7 @@ impl World {
 
     /// True while the leader is still trying to take the witness.
     pub fn awaits_witness(&self) -> bool {
-        self.leading().is_some_and(ClusterService::takes_witness)
+        self.leading().is_some_and(ClusterService::is_taking_witness)
     }
 
     /// The leader's service in the view of the answering node.

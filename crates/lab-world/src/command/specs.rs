@@ -56,9 +56,9 @@ pub struct NetworkSpec {
 pub struct NicSpec {
     pub host: HostId,
     pub network: NetworkId,
-    /// Its name in Windows; the network's name by default.
+    /// The adapter's name in Windows; the network's name by default.
     pub name: Name,
-    /// Its address; the next free one of the subnet by default.
+    /// The adapter's address; the next free one of the subnet by default.
     pub address: Option<Name>,
     /// Client for Microsoft Networks is ticked.
     pub client: bool,
@@ -116,7 +116,7 @@ pub enum SwitchKind {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SwitchSpec {
     pub host: HostId,
-    /// Its name; must be the same on all nodes (S1-33).
+    /// The switch's name; must be the same on all nodes (S1-33).
     pub name: Name,
     pub kind: SwitchKind,
 }

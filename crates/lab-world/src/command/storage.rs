@@ -51,7 +51,7 @@ pub enum Licence {
 pub struct LunSpec {
     pub array: ArrayId,
     pub name: Name,
-    /// Its size as hosts see it.
+    /// The LUN's size as hosts see it.
     pub size: Bytes,
     /// Blocks are taken from the pool as they are written.
     pub thin: bool,
@@ -78,7 +78,7 @@ pub enum PathPolicy {
     RoundRobin,
     /// One; the others wait until it fails.
     FailOverOnly,
-    /// Those that the array prefers, in turn; without ALUA all of them. The others wait until none of those is left.
+    /// Round robin over the paths that the array prefers (all paths without ALUA). The others are used only when those fail.
     RoundRobinWithSubset,
     /// The same paths as round robin; whichever has fewer requests waiting gets more.
     LeastQueueDepth,
@@ -93,9 +93,9 @@ pub struct HbaSpec {
     pub host: HostId,
     pub fabric: NetworkId,
     pub name: Name,
-    /// Its world-wide port name; one is made up by default.
+    /// The HBA's world-wide port name; one is made up by default.
     pub wwpn: Option<Name>,
-    /// It supports virtual ports for VMs (NPIV).
+    /// The HBA supports virtual ports for VMs (NPIV).
     pub npiv: bool,
 }
 
@@ -112,13 +112,13 @@ pub struct ZoneMembers {
 /// A change to a VM's own access to the SAN.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum GuestSan {
-    /// It gets a port of its own on a fabric (virtual Fibre Channel, 2012 and later).
+    /// The VM gets a port of its own on a fabric (virtual Fibre Channel, 2012 and later).
     Hba(NetworkId),
     /// A LUN is unmasked for it.
     Grant(LunId),
     /// The same for its address set A alone, which is all that the fabric shows before the first live migration.
     GrantSetA(LunId),
-    /// Its guest connects to a LUN.
+    /// The VM's guest connects to a LUN.
     Connect {
         lun: LunId,
         /// The fabric, or the virtual switch for the initiator inside.

@@ -14,13 +14,13 @@ pub enum Bottleneck {
     BandwidthLimit,
     /// The processors compress no faster.
     Compression,
-    /// Its TCP connections carry no more, although the ports could.
+    /// The migration's TCP connections carry no more, although the ports could.
     OneStream,
-    /// It fills this physical adapter.
+    /// The migration fills this physical adapter.
     Port(NicId),
     /// Other traffic takes a third or more of this physical adapter.
     SharedPort(NicId),
-    /// It fills this member of a team, and does not use the others.
+    /// The migration fills this member of a team, and does not use the others.
     OneTeamMember(NicId),
     /// The maximum bandwidth of this virtual adapter.
     AdapterMaximum(NicId),

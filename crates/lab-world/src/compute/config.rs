@@ -16,7 +16,7 @@ use crate::world::{Cx, World};
 pub struct VmConfig {
     /// Generation 2 has no IDE controller and boots from SCSI.
     pub is_generation_2: bool,
-    /// Its configuration version; 0 before 2012 R2.
+    /// The VM's configuration version; 0 before 2012 R2.
     pub version: u32,
     /// The minimum and maximum of dynamic memory.
     pub dynamic: Option<(Bytes, Bytes)>,
@@ -30,7 +30,7 @@ pub struct VmConfig {
     pub is_unprotected: bool,
     /// The services in the guest that the cluster watches.
     pub monitored: Vec<Name>,
-    /// It is outside a cluster, and was running when its host stopped.
+    /// The VM is outside a cluster, and was running when its host stopped.
     pub stopped_with_host: bool,
 }
 

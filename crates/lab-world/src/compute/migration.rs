@@ -193,7 +193,7 @@ impl World {
         migration.rate = rate;
         migration.cut = if cut { migration.cut.or(Some(cx.now())) } else { None };
         if let (Some(since), Some(copy)) = (mended, &mut migration.copy) {
-            copy.held_up(cx.now().since(since));
+            copy.extend_handover(cx.now().since(since));
         }
         if rate == BitsPerSec(0) && !cut && mended.is_none() {
             return;
@@ -318,7 +318,7 @@ impl World {
         // (facts: migration §1).
         let Migration { vm, to, .. } = self.migrations[id];
         // In a shared-nothing migration the files have already moved.
-        let has_files = match self.follows_its_files(vm, to) {
+        let has_files = match self.storage_move_towards(vm, to) {
             Some(plan) => self.may_open(to, plan.home),
             None => self.may_open(to, self.vms[vm].home) && self.may_open_other_homes(to, vm),
         };
@@ -336,7 +336,7 @@ impl World {
         let (vm, from, to) = (migration.vm, migration.from, migration.to);
         self.compute_part().vms[vm].registered = to;
         self.compute_part().vms[vm].uses_set_b ^= true;
-        if self.follows_its_files(vm, to).is_some() {
+        if self.storage_move_towards(vm, to).is_some() {
             self.switch_to_new_files(vm, cx);
         }
         cx.emit_as_cause(Event::MigrationCompleted { migration: id, blackout });
@@ -349,7 +349,7 @@ impl World {
         self.report_vm(vm, from, VmReport::MigratedAway, cx);
         self.follow_demand(vm, cx);
         self.on_moment(Moment::Announcement, cx);
-        // Its volume may have failed during the blackout.
+        // The VM's volume may have failed during the blackout.
         if self.host_running(vm) == Some(to) && !self.reaches_disks(to, vm) {
             self.recheck_disks_of(vm, to, cx);
         }
@@ -380,13 +380,13 @@ impl World {
             .get(&vm)
             .is_some_and(|instance| instance.state == InstanceState::Blackout)
         {
-            self.compute_part().vms[vm].writer.stand_until(cx.now());
+            self.compute_part().vms[vm].writer.advance_paused_to(cx.now());
             self.set_instance(vm, from, InstanceState::Running);
             self.follow_vm(vm, cx);
         }
         self.record_running(vm, from, cx);
         self.unreserve(vm, to);
-        if self.follows_its_files(vm, to).is_some() {
+        if self.storage_move_towards(vm, to).is_some() {
             self.fail_storage_move(vm, cx);
         }
         self.report_vm(vm, from, VmReport::MigrationFailed(failure), cx);

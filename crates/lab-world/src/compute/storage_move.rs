@@ -162,7 +162,7 @@ impl World {
     }
 
     /// The storage migration that is taking the VM to this host, if any.
-    pub(crate) fn follows_its_files(&self, vm: VmId, to: HostId) -> Option<&StorageMove> {
+    pub(crate) fn storage_move_towards(&self, vm: VmId, to: HostId) -> Option<&StorageMove> {
         self.vms[vm].moving.as_ref().filter(|plan| plan.to == Some(to))
     }
 

@@ -38,12 +38,12 @@ impl World {
         let on =
             |machine: &HostId| self.hosts[*machine].instances.keys().copied().chain(self.vm_of(*machine));
         for vm in machines.iter().flat_map(on).collect::<Vec<_>>() {
-            self.watch_users(vm, cx);
+            self.log_reachability_change(vm, cx);
         }
     }
 
     /// Logs it if the users of a running VM have lost it, or have it back.
-    pub(crate) fn watch_users(&mut self, vm: VmId, cx: &mut Cx<'_>) {
+    pub(crate) fn log_reachability_change(&mut self, vm: VmId, cx: &mut Cx<'_>) {
         // The disk traffic of a VM starts and stops with it.
         if self.vms.get(vm).is_some_and(|it| it.disk_load.0 > 0) {
             self.schedule_rate_update(cx);

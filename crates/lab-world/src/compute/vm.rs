@@ -739,7 +739,7 @@ impl World {
 
     /// Pauses a VM until its host rejoins the cluster.
     pub(crate) fn isolate_instance(&mut self, vm: VmId, host: HostId, cx: &mut Cx<'_>) {
-        // Its disks may come back before the cluster orders it to resume.
+        // The VM's disks may come back before the cluster orders it to resume.
         self.end_wait(vm, host, cx);
         self.instance(vm, host).state = InstanceState::Isolated;
         cx.emit(Event::VmCritical { vm, host, critical: true });
@@ -753,7 +753,7 @@ impl World {
         if instance.is_none_or(|instance| instance.state != InstanceState::Isolated) {
             return;
         }
-        self.compute_part().vms[vm].writer.stand_until(cx.now());
+        self.compute_part().vms[vm].writer.advance_paused_to(cx.now());
         self.set_instance(vm, host, InstanceState::Running);
         cx.emit(Event::VmCritical { vm, host, critical: false });
         self.record_running(vm, host, cx);

@@ -202,7 +202,7 @@ impl World {
         let instance = self.instance(vm, host);
         if instance.state == InstanceState::Critical {
             instance.state = InstanceState::Running;
-            self.compute_part().vms[vm].writer.stand_until(cx.now());
+            self.compute_part().vms[vm].writer.advance_paused_to(cx.now());
             cx.emit_as_cause(Event::VmCritical { vm, host, critical: false });
             self.record_running(vm, host, cx);
             self.follow_vm(vm, cx);

@@ -60,11 +60,11 @@ impl World {
             }
             _ => return,
         };
-        self.for_vms_of(role, &|world, vm| world.hold_back(vm, reason, event));
+        self.for_vms_of(role, &|world, vm| world.record_start_blocked(vm, reason, event));
     }
 
     /// The cluster cannot start a VM that is down. A missing disk stays the reason, because the rest follows from it.
-    pub(super) fn hold_back(&mut self, vm: VmId, reason: Reason, event: EventId) {
+    pub(super) fn record_start_blocked(&mut self, vm: VmId, reason: Reason, event: EventId) {
         if let Some(role) = self.vms[vm].group.filter(|role| self.downtime.verdicts.contains_key(role)) {
             self.current().verdicts.insert(role, reason);
         }
@@ -243,7 +243,7 @@ impl World {
     }
 
     /// What a VM waits for, if the cluster that goes on has already counted it or its host as lost.
-    pub(super) fn known_loss(&self, vm: VmId, host: HostId) -> Option<Reason> {
+    pub(super) fn reason_after_known_loss(&self, vm: VmId, host: HostId) -> Option<Reason> {
         let member = self.hosts[host].membership.as_ref()?;
         let is_removed =
             || !member.left_gracefully && self.views_in(member.cluster).any(|it| !it.contains(member.node));

@@ -103,7 +103,7 @@ impl World {
         let reason = match self.stop_order_for(vm) {
             _ if self.downtime_reason(vm).is_some_and(|it| it.cause() == Cause::Waiting) => return,
             Some(order) => order,
-            None if is_by_hand => self.reason_for_stop_by_hand(vm, host),
+            None if is_by_hand => self.reason_for_manual_stop(vm, host),
             None => Reason::SavedToMove,
         };
         self.record_copy_down(vm, host, reason, cx);
@@ -150,11 +150,11 @@ impl World {
             {
                 self.verdict_on(vm).unwrap_or(Reason::Failed)
             }
-            VmStop::ShutDown | VmStop::TurnedOff => self.reason_for_stop_by_hand(vm, host),
+            VmStop::ShutDown | VmStop::TurnedOff => self.reason_for_manual_stop(vm, host),
             VmStop::StorageLost => Reason::NoDisk,
-            // It was paused, and still waits for the same reason.
+            // The VM was paused, and still waits for the same reason.
             VmStop::IsolationOver if !self.counts_as_running(vm) => self.downtime_reason(vm)?,
-            _ if let Some(known) = self.known_loss(vm, host) => known,
+            _ if let Some(known) = self.reason_after_known_loss(vm, host) => known,
             VmStop::ServiceEnded if member.is_some_and(|it| it.last_stop == Some(StopReason::QuorumLost)) => {
                 Reason::QuorumLost
             }
@@ -168,7 +168,7 @@ impl World {
     }
 
     /// A host that shuts down stops its unclustered VMs as an administrator would.
-    fn reason_for_stop_by_hand(&self, vm: VmId, host: HostId) -> Reason {
+    fn reason_for_manual_stop(&self, vm: VmId, host: HostId) -> Reason {
         let is_with_host = self.vms[vm].group.is_none() && self.hosts[host].power == Power::ShuttingDown;
         if is_with_host { Reason::NodeStopped } else { Reason::Ordered }
     }
@@ -202,7 +202,7 @@ impl World {
             VmFailure::NoMemory => Reason::NoMemory,
             _ => Reason::Failed,
         };
-        self.hold_back(vm, reason, newest(cx));
+        self.record_start_blocked(vm, reason, newest(cx));
     }
 
     /// A VM that has ended for lack of this volume now only waits to be started.
@@ -231,7 +231,7 @@ impl World {
         }
     }
 
-    /// Its records stay.
+    /// The VM's downtime records are kept.
     pub(crate) fn forget_downtime(&mut self, vm: VmId) {
         self.current().hosts.remove(&vm);
         self.current().reasons.remove(&vm);

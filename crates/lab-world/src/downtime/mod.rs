@@ -35,16 +35,16 @@ pub enum Change {
 pub enum VmChange {
     /// Nothing is recorded of a VM before this.
     FirstStart,
-    /// Why it is down or degraded from now on; `None` if Hyper-V runs it normally.
+    /// Why the VM is down or degraded from now on; `None` if Hyper-V runs it normally.
     Reason(Option<Reason>),
     /// The current stop has turned out to be for this reason, as when a VM that was saved to move goes nowhere.
     Corrected(Reason),
     Boots {
         until: SimTime,
     },
-    /// Its guest, if it was booting, has stopped doing so.
+    /// The VM's guest, if it was booting, has stopped doing so.
     BootEnds,
-    /// Its users have lost the network to it, or have it back.
+    /// The VM's users have lost the network to it, or have it back.
     CutOff(bool),
     /// A stall has no event, so it has a time of its own.
     Stall {

@@ -3,31 +3,31 @@
 /// The column in which a VM's time is counted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Cause {
-    /// Its memory is being copied while it runs.
+    /// The VM's memory is being copied while it runs.
     Brownout,
-    /// It is paused for the last copy of a live migration.
+    /// The VM is paused for the last copy of a live migration.
     Blackout,
     /// The cluster saved or stopped it for a move, for the maintenance of its volume, or for a clean shutdown.
     Planned,
-    /// It is down and the cluster has not noticed yet.
+    /// The VM is down and the cluster has not noticed yet.
     Detection,
     /// The cluster has noticed. It is waiting out the resiliency period, or no node may take the VM.
     Waiting,
-    /// It is being started again.
+    /// The VM is being started again.
     Restart,
     /// The cluster service ended because quorum was lost.
     QuorumLost,
-    /// It is paused or has stopped because its disk does not answer.
+    /// The VM is paused or has stopped because its disk does not answer.
     Storage,
     /// The user switched it off or saved it.
     Ordered,
     /// No cluster service runs, for a reason other than lost quorum; or the VM is not a role.
     NoCluster,
-    /// Its guest boots after a cold start.
+    /// The VM's guest boots after a cold start.
     Boot,
-    /// It runs, but the network to its users is broken.
+    /// The VM runs, but the network to its users is broken.
     Unreachable,
-    /// It runs, but waits for its disk.
+    /// The VM runs, but waits for its disk.
     Stalled,
 }
 
@@ -60,7 +60,7 @@ impl Cause {
             Self::Restart => "Restart",
             Self::QuorumLost => "Quorum lost",
             Self::Storage => "No disk",
-            Self::Ordered => "Off on order",
+            Self::Ordered => "Stopped on request",
             Self::NoCluster => "No cluster",
             Self::Boot => "Guest boot",
             Self::Unreachable => "Unreachable",
@@ -70,25 +70,23 @@ impl Cause {
 
     pub const fn meaning(self) -> &'static str {
         match self {
-            Self::Brownout => "Its memory is copied while it runs: it answers, but more slowly.",
-            Self::Blackout => "It is paused for a moment, as for the last copy of a live migration.",
-            Self::Planned => {
-                "It was stopped in an orderly way, as in a quick migration or when its host shuts down."
-            }
-            Self::Detection => "It is down and the cluster has not noticed yet.",
-            Self::Waiting => "The cluster knows that it is down, but may not start it yet.",
-            Self::Restart => "Hyper-V starts it again.",
+            Self::Brownout => "The VM responds more slowly while its memory is copied.",
+            Self::Blackout => "The VM is paused briefly, as for the last copy of a live migration.",
+            Self::Planned => "The VM was stopped cleanly, as in a quick migration or a host shutdown.",
+            Self::Detection => "The VM is down, and the cluster has not noticed yet.",
+            Self::Waiting => "The cluster knows the VM is down but may not start it yet.",
+            Self::Restart => "Hyper-V restarts the VM.",
             Self::QuorumLost => "The cluster service stopped because it had too few votes.",
-            Self::Storage => "It is paused or has stopped, because its disk does not answer.",
+            Self::Storage => "The VM paused or stopped because its disk does not answer.",
             Self::Ordered => "An administrator stopped this VM.",
-            Self::NoCluster => "It is down, and no cluster is there to restart it.",
-            Self::Boot => "The VM runs, but its operating system is still booting.",
-            Self::Unreachable => "The VM runs, but the network between it and its users is broken.",
-            Self::Stalled => "The VM runs, but waits for its disk.",
+            Self::NoCluster => "The VM is down, with no cluster to restart it.",
+            Self::Boot => "The VM's operating system is still booting.",
+            Self::Unreachable => "The VM is running, but the network to its users is broken.",
+            Self::Stalled => "The VM is waiting for its disk.",
         }
     }
 
-    /// Its users lose that time.
+    /// Whether this cause counts as time lost to users.
     pub const fn is_lost(self) -> bool {
         !matches!(self, Self::Brownout | Self::Ordered)
     }
@@ -97,63 +95,63 @@ impl Cause {
 /// The exact state of a VM that is down or degraded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Reason {
-    /// Its memory is being copied while it runs.
+    /// The VM's memory is being copied while it runs.
     Copying,
-    /// It is paused for the last copy.
+    /// The VM is paused for the last copy.
     LastCopy,
-    /// It stands still for some seconds, as for a snapshot.
+    /// The VM stands still for some seconds, as for a snapshot.
     Paused,
     /// The cluster saved it in order to move it.
     SavedToMove,
     /// The cluster stopped it in order to move it.
     StoppedToMove,
-    /// It stopped in an orderly way with its node.
+    /// The VM stopped in an orderly way with its node.
     NodeStopped,
-    /// It has failed, and the cluster has not confirmed that.
+    /// The VM has failed, and the cluster has not confirmed that.
     Unnoticed,
-    /// Its guest does not answer.
+    /// The VM's guest does not answer.
     Hung,
     /// The cluster has removed its node, and has not assigned it to another.
     NodeLost,
-    /// Its host runs, but is out of the cluster.
+    /// The VM's host runs, but is out of the cluster.
     Isolated,
     /// The cluster has just formed and has not placed it.
     NotPlaced,
     /// No node has enough free memory.
     NoMemory,
-    /// It waits for the group set that it depends on.
+    /// The VM waits for the group set that it depends on.
     Provider,
     /// No node may run it.
     NoNode,
     /// The cluster has marked it as failed, and has not tried to start it since.
     Failed,
-    /// It is being started.
+    /// The VM is being started.
     Restart,
     Boot,
     /// The cluster has lost quorum.
     QuorumLost,
-    /// Its disk does not answer.
+    /// The VM's disk does not answer.
     NoDisk,
-    /// It runs, but waits for its disk.
+    /// The VM runs, but waits for its disk.
     Stalled,
-    /// Its volume is full.
+    /// The VM's volume is full.
     VolumeFull,
     /// An administrator stopped it.
     Ordered,
     /// No node of its cluster runs the cluster service.
     NoService,
-    /// It is not a clustered role.
+    /// The VM is not a clustered role.
     NoRole,
     /// The network to its users is broken.
     Unreachable,
-    /// Its role is offline although nobody stopped it, and starts only on an order.
+    /// The VM's role is offline although nobody stopped it, and starts only on an order.
     LeftOffline,
-    /// It went offline because its volume was put into maintenance.
+    /// The VM went offline because its volume was put into maintenance.
     VolumeMaintained,
 }
 
 impl Reason {
-    /// Whether it ends by itself, as a step of a move or a failover does.
+    /// Whether the condition ends by itself, as a step of a move or a failover does.
     pub const fn passes(self) -> bool {
         matches!(self, Self::NodeLost | Self::Isolated | Self::SavedToMove | Self::StoppedToMove)
             || matches!(self.cause(), Cause::Blackout | Cause::Detection | Cause::Restart | Cause::Boot)

@@ -81,23 +81,23 @@ pub enum FaultTargetKind {
 /// One failure and what it strikes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Fault {
-    /// Its name in [`ALL`].
+    /// The fault's name in [`ALL`].
     pub name: &'static str,
     pub target: FaultTarget,
 }
 
 #[derive(Debug)]
 pub struct Kind {
-    /// Its name on the console.
+    /// The fault's name on the console.
     pub name: &'static str,
     /// What happens, as a verb for a button: "Lose the witness".
     pub title: &'static str,
     /// The sentence for the log. `{it}` stands for the target.
     pub happened: &'static str,
-    /// What it teaches, in one sentence.
+    /// What the fault teaches, in one sentence.
     pub about: &'static str,
     pub strikes: FaultTargetKind,
-    /// It ends by itself at once and cannot be cleared.
+    /// The fault ends by itself at once and cannot be cleared.
     pub momentary: bool,
     /// Checks whether the fault can strike now. The target is known to exist and to be of the right kind.
     pub admit: fn(&World, FaultTarget) -> Result<(), Refusal>,

@@ -1,4 +1,10 @@
-//! A guest boots, pauses and stops with its VM.
+//! Windows inside a VM.
+//!
+//! A guest is a `Host` with its `guest` field set, so every command and rule for hosts also applies to guests. Three things
+//! differ. A guest boots, pauses and stops with its VM. Its packets pass through the virtual switch of its host. A shared
+//! virtual disk is a LUN that the guest reaches through that host.
+//!
+//! `world.hosts` iterates over physical hosts only; `with_guests` includes the guests.
 
 use lab_cluster::{ClusterService, Order, StopReason};
 use lab_kernel::{Model, SimDuration, SimTime};
@@ -84,7 +90,7 @@ impl World {
     /// The state of a VM has changed: its users and its guest follow. Of two copies of a VM, the guest is in the one
     /// started last.
     pub(crate) fn follow_vm(&mut self, id: VmId, cx: &mut Cx<'_>) {
-        self.watch_users(id, cx);
+        self.log_reachability_change(id, cx);
         let Some((vm, machine)) = self.vms.get(id).and_then(|vm| Some((vm, vm.guest?))) else { return };
         let state = self.hosts[vm.registered].instances.get(&id).map(|instance| instance.state);
         let is_off = self.hosts[machine].power == Power::Off;

@@ -5,7 +5,7 @@ use crate::world::World;
 
 pub(super) const INVARIANT: Invariant = Invariant {
     name: "CloudKnowsOnlyReports",
-    about: "Nothing that the management server believes is newer than the last answer of the host that told it.",
+    about: "The management server's records are never newer than the last report from each host.",
     rule: "facts: cloudstack §5",
     check,
     touched: |world, _| check(world),

@@ -5,7 +5,7 @@ use crate::world::World;
 
 pub(super) const INVARIANT: Invariant = Invariant {
     name: "CloudStartsOneCopy",
-    about: "The management server never orders the start of an instance while a copy of it has the disk open, unless an administrator asks for it.",
+    about: "The management server never starts an instance whose disk is in use, unless an administrator asks it to.",
     rule: "facts: cloudstack §6",
     check,
     touched: |world, _| check(world),

@@ -8,7 +8,7 @@ use crate::world::World;
 
 pub(super) const INVARIANT: Invariant = Invariant {
     name: "CopyAddsUp",
-    about: "A completed migration sent exactly what its passes sent.",
+    about: "The total sent by a completed migration equals the sum of its passes.",
     rule: "facts: migration §5",
     check,
     touched,

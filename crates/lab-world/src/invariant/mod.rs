@@ -32,11 +32,11 @@ use crate::world::World;
 /// One property of the World.
 #[derive(Debug)]
 pub struct Invariant {
-    /// Its name on the console.
+    /// The invariant's name on the console.
     pub name: &'static str,
     /// The invariant in one sentence.
     pub about: &'static str,
-    /// Where it comes from: a row of `docs/facts`.
+    /// Where the invariant comes from: a row of `docs/facts`.
     pub rule: &'static str,
     /// Returns `Err` with a description of the violation.
     pub check: fn(&World) -> Result<(), String>,

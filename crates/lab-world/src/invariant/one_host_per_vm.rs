@@ -10,7 +10,7 @@ use crate::world::World;
 
 pub(super) const INVARIANT: Invariant = Invariant {
     name: "OneHostPerVm",
-    about: "A virtual machine runs on at most one host whose writes to its files still arrive, unless quorum was forced.",
+    about: "A VM runs on at most one host that can write to its files, unless quorum was forced.",
     rule: "facts: quorum §5",
     check,
     touched,

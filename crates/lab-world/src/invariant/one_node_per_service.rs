@@ -9,7 +9,7 @@ use crate::world::World;
 
 pub(super) const INVARIANT: Invariant = Invariant {
     name: "OneNodePerService",
-    about: "A clustered service is online on at most one node that can write to its disk, or without a disk on one quorate node, unless quorum was forced.",
+    about: "A clustered service is online on at most one node that can write to its disk (or, without a disk, that has quorum), unless quorum was forced.",
     rule: "facts: quorum §5",
     check,
     touched,

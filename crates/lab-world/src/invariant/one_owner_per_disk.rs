@@ -7,8 +7,7 @@ use crate::world::World;
 
 pub(super) const INVARIANT: Invariant = Invariant {
     name: "OneOwnerPerDisk",
-    about: "A clustered disk is mounted for writing by at most one host whose writes still arrive, unless quorum was \
-            forced.",
+    about: "A clustered disk is mounted by at most one host that can write to it, unless quorum was forced.",
     rule: "facts: quorum §5",
     check,
     touched,

@@ -8,7 +8,7 @@ use crate::world::World;
 
 pub(super) const INVARIANT: Invariant = Invariant {
     name: "OneQuoratePartition",
-    about: "No two nodes of a cluster lead quorate partitions that do not know of each other, unless quorum was forced or one's service hangs.",
+    about: "A cluster never has two separate partitions with quorum, unless quorum was forced or a leader's service hangs.",
     rule: "facts: quorum §3",
     check,
     touched,

@@ -5,8 +5,7 @@ use crate::world::World;
 
 pub(super) const INVARIANT: Invariant = Invariant {
     name: "OneViewPerRegroup",
-    about: "Nodes whose views come from the same regroup have the same members and the same leader, and are among \
-            them.",
+    about: "After a regroup, the nodes agree on the members and the leader, and are members themselves.",
     rule: "facts: membership §4",
     check,
     touched,

@@ -8,7 +8,7 @@ use crate::world::World;
 
 pub(super) const INVARIANT: Invariant = Invariant {
     name: "OneWitnessHolder",
-    about: "In each cluster at most one quorate node holds the witness and can write to it, unless quorum was forced.",
+    about: "At most one node with quorum holds a cluster's witness and can write to it, unless quorum was forced.",
     rule: "facts: quorum §5",
     check,
     touched,

@@ -6,8 +6,7 @@ use crate::world::World;
 
 pub(super) const INVARIANT: Invariant = Invariant {
     name: "RolesNeedAService",
-    about: "A clustered virtual machine runs only where a cluster service runs; on an isolated host \
-            it stands still, unless its files are on a share.",
+    about: "A clustered VM runs only on a host with a running cluster service. On an isolated host it pauses, unless its files are on a share.",
     rule: "facts: quorum §6",
     check,
     touched,

@@ -7,8 +7,7 @@ use crate::world::World;
 
 pub(super) const INVARIANT: Invariant = Invariant {
     name: "VmDiskOnOneHost",
-    about: "A pass-through disk of a running virtual machine is open on one host, for one virtual machine, and mounted \
-            nowhere.",
+    about: "A running VM's pass-through disk is open on one host, for one VM, and is not mounted.",
     rule: "facts: storage §7",
     check,
     touched,

@@ -47,7 +47,7 @@ struct End {
     remote: NodeSet,
     subnet: Option<u32>,
     port: Option<Port>,
-    /// It is paused, and sends no beats.
+    /// The host is paused, and sends no beats.
     paused: bool,
 }
 
@@ -204,7 +204,7 @@ impl World {
         if net.down || !net.cuts.is_empty() { Ok(()) } else { Err(Refusal::NetworkWhole(net.name.clone())) }
     }
 
-    pub(crate) fn mend_network(&mut self, network: NetworkId, cx: &mut Cx<'_>) {
+    pub(crate) fn repair_network(&mut self, network: NetworkId, cx: &mut Cx<'_>) {
         let net = &mut self.network_part().networks[network];
         net.down = false;
         net.cuts.clear();
@@ -584,7 +584,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn addresses_are_of_one_subnet_by_its_prefix() {
+    fn prefix_determines_whether_addresses_share_a_subnet() {
         let subnet = |address, network| bits_of(address).map(|bits| bits >> (32 - prefix_of(network)));
         assert_eq!(subnet("10.0.1.11", "10.0.1.0/24"), subnet("10.0.1.12", "10.0.1.0/24"));
         assert_ne!(subnet("10.0.1.11", "10.0.1.0/24"), subnet("10.0.9.11", "10.0.1.0/24"));

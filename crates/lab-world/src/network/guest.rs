@@ -26,7 +26,7 @@ pub(crate) struct Port {
     outside: (bool, bool),
     /// The tag on its frames; `None` if its switch port sets the right one.
     vlan: Option<u16>,
-    /// It is plugged into a switch that is linked to that of its network, and works without that one.
+    /// The adapter is plugged into a switch that is linked to that of its network, and works without that one.
     is_elsewhere: bool,
 }
 
@@ -67,7 +67,7 @@ impl World {
     #[inline(never)]
     fn with_uplink(&self, plain: Port, nic: NicId, is_guest: bool) -> Port {
         let is_open = |uplink: &NicId| {
-            let is_swallowed = is_guest && self.swallows_heartbeats(*uplink);
+            let is_swallowed = is_guest && self.drops_heartbeats(*uplink);
             !is_swallowed && !self.is_down_over(nic, *uplink) && self.passes_vlan(nic)
         };
         let uplink = self.uplink(nic).filter(is_open);
@@ -148,7 +148,7 @@ impl World {
 
     /// True if the performance filter on this adapter of a host mistakes the heartbeats of guests for the
     /// host's own.
-    pub fn swallows_heartbeats(&self, nic: NicId) -> bool {
+    pub fn drops_heartbeats(&self, nic: NicId) -> bool {
         self.nics[nic].filter
             && self.has_filter(self.nics[nic].host)
             && self.team_with(nic).is_none_or(|team| self.nics[team.adapter].filter)

@@ -109,7 +109,7 @@ impl World {
         }
         let is_node = self.cluster_of(spec.host).is_some();
         self.add_nic_on(None, spec, cx);
-        // It may give the node SMB to the coordinator of a CSV.
+        // The adapter may give the node SMB to the coordinator of a CSV.
         if is_node {
             self.on_storage_changed(cx);
         }

@@ -20,7 +20,7 @@ pub struct Nics {
     all: Arena<NicId, Nic>,
     /// Indexed by host; each list is in the order of ids.
     of_host: Shared<Vec<Vec<NicId>>>,
-    /// Those that are not their machine's first in their subnet. Kept, because every message would parse addresses.
+    /// The adapters that are not their host's first in their subnet. Cached, so that messages need not parse addresses.
     pub(super) additional: Shared<Set<NicId>>,
 }
 

@@ -57,7 +57,7 @@ pub struct ClusterNetwork {
     /// All switches that its adapters are plugged into, that one first.
     pub switches: Vec<NetworkId>,
     pub adapters: Vec<NicId>,
-    /// It is a further subnet on its switch, behind a router.
+    /// The network is a further subnet on its switch, behind a router.
     pub is_routed: bool,
 }
 

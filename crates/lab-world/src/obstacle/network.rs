@@ -38,7 +38,7 @@ impl World {
         for network in self.migration_networks() {
             match self.connection_obstacle(from, to, network) {
                 Some(obstacle) => all.push(obstacle),
-                // It tries no further network.
+                // The migration tries no further network.
                 None => return Vec::from_iter(self.missing_smb_binding([from, to], network)),
             }
         }
@@ -124,7 +124,7 @@ impl World {
         };
         let filter = |nic: NicId| {
             let uplink = self.vm_of(self.nics[nic].host).and(self.uplink(nic))?;
-            self.swallows_heartbeats(uplink).then_some(Obstacle::PerformanceFilter(uplink))
+            self.drops_heartbeats(uplink).then_some(Obstacle::PerformanceFilter(uplink))
         };
         let across = || {
             if hosts[0] == hosts[1] {

@@ -28,7 +28,7 @@ impl World {
         named(sets, name)?;
         let mut after = sets.clone();
         after.change(name, change);
-        if after.has_circle() { Err(ArrangementRefusal::SetCircle(name.clone()).into()) } else { Ok(()) }
+        if after.has_cycle() { Err(ArrangementRefusal::SetCircle(name.clone()).into()) } else { Ok(()) }
     }
 
     fn admit_member(&self, database: &Database, group: GroupId) -> Result<(), Refusal> {

@@ -33,7 +33,7 @@ pub struct ClassroomServer {
 }
 
 impl Classroom {
-    /// Its name, as `Use-LabPreset` takes it.
+    /// The preset's name, as `Use-LabPreset` takes it.
     pub const NAME: &'static str = "classroom";
 
     /// The commands that build it in an empty lab.

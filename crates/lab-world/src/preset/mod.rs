@@ -33,18 +33,18 @@ pub enum Preset {
     TwoNodeCsv(WindowsVersion),
     /// A formed, quiet cluster of any size.
     Cluster {
-        /// Its nodes, `N1` and up.
+        /// The preset's nodes, `N1` and up.
         nodes: u32,
         witness: WitnessKind,
         version: WindowsVersion,
     },
     /// A large cluster whose VMs run already.
     Datacenter {
-        /// Its nodes, `N1` and up.
+        /// The preset's nodes, `N1` and up.
         nodes: u32,
-        /// Its Cluster Shared Volumes, `Volume1` and up.
+        /// The preset's Cluster Shared Volumes, `Volume1` and up.
         luns: u32,
-        /// Its VMs, `VM1` and up.
+        /// The preset's VMs, `VM1` and up.
         vms: u32,
         version: WindowsVersion,
     },
@@ -149,32 +149,32 @@ impl std::fmt::Display for PresetError {
             Self::Nodes { asked, limit, version } => {
                 write!(
                     f,
-                    "A cluster of {version} has 1 to {limit} nodes, not {asked}; choose another number or version."
+                    "A {version} cluster has 1 to {limit} nodes, not {asked}. Choose another number or version."
                 )
             }
             Self::Room { what, asked, limit } => {
-                write!(f, "This preset has 1 to {limit} {what}, not {asked}; choose another number.")
+                write!(f, "This preset has 1 to {limit} {what}, not {asked}. Choose another number.")
             }
             Self::Storage(storage, version) => write!(
                 f,
-                "{version} cannot give guests {} storage; choose another kind or a later version.",
+                "{version} cannot give guests {} storage. Choose another kind or a later version.",
                 storage.name()
             ),
             Self::NoWitnessDisk => f.write_str(
-                "An SMB share gives the guests no witness disk; choose a file share or cloud witness.",
+                "An SMB share cannot provide a witness disk. Choose a file share or cloud witness.",
             ),
             Self::Spaces(needs) => write!(f, "Storage Spaces Direct needs {needs}."),
-            Self::OneGuest => f.write_str("A guest cluster needs at least two VMs; choose a larger number."),
+            Self::OneGuest => f.write_str("A guest cluster needs at least two VMs."),
             Self::NoCsv { version } => {
                 write!(
                     f,
-                    "{version} has no Cluster Shared Volumes, which this preset needs; choose 2008R2 or later."
+                    "{version} has no Cluster Shared Volumes, which this preset needs. Choose 2008R2 or later."
                 )
             }
             Self::Witness { witness, version } => {
                 write!(
                     f,
-                    "{version} has no witness of the kind {}; choose another kind or version.",
+                    "{version} has no witness of type {}. Choose another type or version.",
                     witness.name()
                 )
             }

@@ -14,7 +14,7 @@ use crate::host::transport::Transport;
 const NETWORKS: [(&str, &str); 2] = [("Storage", "10.0.2.0/24"), ("Public", "10.0.1.0/24")];
 const SWITCHES: [(&str, &str); 2] = [("Switch1", "10.0.0.0/24"), ("Switch2", "10.0.0.0/24")];
 const MEMBERS: [(&str, &str); 2] = [("NIC1", ""), ("NIC2", "")];
-/// They come after the switches and the subnet for management.
+/// The SMB networks come after the switches and the management subnet.
 const SMB_NETWORKS: [NetworkId; 2] = [NetworkId(3), NetworkId(4)];
 const PUBLIC: u32 = 1;
 /// Name, GB of memory, and Mbit/s of writes.
@@ -24,11 +24,11 @@ const VMS: [(&str, u64, u64); 2] = [("SQL1", 4, 1_600), ("WEB1", 2, 80)];
 pub(super) fn check(nodes: u32, witness: WitnessKind, version: WindowsVersion) -> Result<(), &'static str> {
     match witness {
         _ if !lab_spaces::Rules::of(version).exists => {
-            Err("Windows Server 2016 or later; choose another version")
+            Err("Windows Server 2016 or later. Choose another version")
         }
-        _ if !(2..=16).contains(&nodes) => Err("2 to 16 nodes; choose another number"),
+        _ if !(2..=16).contains(&nodes) => Err("2 to 16 nodes. Choose another number"),
         WitnessKind::Disk | WitnessKind::DiskOnly => {
-            Err("a witness that is not a disk; choose FileShare or Cloud")
+            Err("a witness that is not a disk. Choose FileShare or Cloud")
         }
         _ => Ok(()),
     }

@@ -10,13 +10,13 @@ refusals! {
         NoSuchSet(name: Name) => "There is no group set named '{name}'.",
             remedy "List the sets with Get-ClusterGroupSet.", rule "facts: roles §10";
         GroupInSet(group: Name, set: Name) => "{group} is in the set {set}, and a group can be in only one.",
-            remedy "Remove it from there with Remove-ClusterGroupFromSet.", rule "facts: roles §10";
+            remedy "Remove it with Remove-ClusterGroupFromSet.", rule "facts: roles §10";
         SetEmpty(set: Name) => "The set {set} is empty.",
             remedy "Add a group with Add-ClusterGroupToSet.", rule "facts: roles §10";
         SetHasProvider(set: Name, provider: Name)
             => "{set} depends on {provider}, and a set can depend on only one.",
             remedy "Remove that dependency first, or chain the sets.", rule "facts: roles §10";
-        SetCircle(set: Name) => "{set} would have to wait for itself.",
+        SetCircle(set: Name) => "{set} would depend on itself.",
             remedy "Remove one of the dependencies. A global set starts before all others.",
             rule "facts: roles §10";
         NoSuchFaultDomain(name: Name) => "There is no fault domain named '{name}'.",

@@ -8,7 +8,7 @@ use super::table::refusals;
 refusals! {
     pub enum GuestRefusal in Refusal::Guest {
         NoGuest(vm: Name) => "The lab does not simulate Windows inside {vm}.",
-            remedy "Give it a guest with Install-LabGuest -Era.", rule "the lab";
+            remedy "Install a guest with Install-LabGuest -Era.", rule "the lab";
         GuestThere(vm: Name) => "{vm} already has a guest.",
             remedy "Create another VM for another version of Windows.", rule "the lab";
         GuestOff(vm: Name) => "The VM {vm} is off.",
@@ -17,22 +17,21 @@ refusals! {
             remedy "Wait until it runs again, or start it.", rule "facts: guest-clusters §5";
         GuestHangs(vm: Name) => "The guest of {vm} hangs, so it cannot shut down.",
             remedy "Turn it off with Stop-VM -TurnOff.", rule "the lab";
-        NoShutdownService(vm: Name) => "{vm} cannot be shut down, because its integration service Shutdown is disabled.",
+        NoShutdownService(vm: Name) => "{vm} cannot be shut down, because its Shutdown integration service is disabled.",
             remedy "Enable it with Enable-VMIntegrationService, shut the guest down from inside, or use Stop-VM -TurnOff.",
             rule "facts: hyper-v §7";
-        VmPaused(vm: Name) => "The virtual machine {vm} is paused.",
-            remedy "It continues when it has its storage and its cluster again. After a full volume, use Resume-VM.",
+        VmPaused(vm: Name) => "The VM {vm} is paused.",
+            remedy "It resumes when its storage and cluster are back. After a full volume, use Resume-VM.",
             rule "facts: membership §5";
-        NotAHost(vm: Name) => "{vm} is a guest, and this needs a host.",
-            remedy "Give a guest its adapters with Add-VMNetworkAdapter or Add-VMFibreChannelHba. The lab has no \
-                    nested Hyper-V.",
+        NotAHost(vm: Name) => "{vm} is a guest, but this command needs a host.",
+            remedy "Add adapters to a guest with Add-VMNetworkAdapter or Add-VMFibreChannelHba. The lab has no nested Hyper-V.",
             rule "the lab";
-        HostsAndGuests => "A cluster of the lab has either hosts or guests as its nodes.",
-            remedy "Name only hosts or only guests.", rule "the lab";
+        HostsAndGuests => "A cluster in the lab cannot mix hosts and guests.",
+            remedy "Specify only hosts or only guests.", rule "the lab";
         HostInUse(host: Name) => "{host} has a guest or a service that exists nowhere else.",
             remedy "Move the VM to another host first, or leave this host switched off.", rule "the lab";
         NoFilter(host: Name) => "The lab has no performance filter on {host}.",
-            remedy "Nothing needs to be done: it harms guest clusters only on 2012 hosts that are cluster nodes.",
+            remedy "No action is needed. The filter affects only clustered 2012 hosts.",
             rule "facts: guest-clusters §2";
         NoSuchVhd(path: Name) => "There is no virtual disk at '{path}'.",
             remedy "Create it with New-VHD.", rule "the lab";
@@ -49,8 +48,8 @@ refusals! {
         VhdxInUse(path: Name) => "The shared VHDX '{path}' cannot be resized while one of its VMs runs.",
             remedy "Shut all of them down, or use a VHD Set (2016 and later).",
             rule "facts: guest-clusters §4";
-        VhdShrinks(path: Name) => "'{path}' is larger than that, and the lab does not shrink disks.",
-            remedy "Give a larger size.", rule "this is a simplification";
+        VhdShrinks(path: Name) => "'{path}' is already larger, and the lab cannot shrink disks.",
+            remedy "Use a larger size.", rule "this is a simplification";
         VhdStays(vm: Name) => "The storage of {vm} cannot be moved, because it has a shared virtual disk.",
             remedy "Remove the shared disk first. Live migration of the VM itself works.",
             rule "facts: guest-clusters §4";
@@ -59,11 +58,11 @@ refusals! {
         NoService(vm: Name) => "No service is running in {vm}.",
             remedy "Get-LabService shows where services run; New-LabService creates one.", rule "the lab";
         StorageNeedsCluster => "Only a clustered service has shared storage.",
-            remedy "Leave the storage out: each load-balanced member has its own copy.",
+            remedy "Omit the storage. Each load-balanced member has its own copy.",
             rule "facts: guest-clusters §7";
         TooManyMembers => "Network Load Balancing has at most 32 members.",
-            remedy "Name fewer machines.", rule "facts: guest-clusters §7";
-        StartTooSlow => "A service of the lab starts within three minutes.",
-            remedy "Give a shorter start-up time.", rule "the lab";
+            remedy "Use fewer members.", rule "facts: guest-clusters §7";
+        StartTooSlow => "A service must start within three minutes.",
+            remedy "Use a shorter start-up time.", rule "the lab";
     }
 }

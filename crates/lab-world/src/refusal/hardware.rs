@@ -7,21 +7,21 @@ use super::table::refusals;
 
 refusals! {
     pub enum HardwareRefusal in Refusal::Hardware {
-        NodeKeepsName(host: Name) => "{host} is a node of a cluster, and keeps its name while it is one.",
+        NodeKeepsName(host: Name) => "{host} cannot be renamed while it is a cluster node.",
             remedy "Evict it with Remove-ClusterNode, rename it, and add it again.", rule "facts: membership §6";
         NameInPath(name: Name, user: Name) => "{user} uses a path that contains the name {name}.",
             remedy "Move it to other storage first.", rule "the lab";
-        NotOfRack(name: Name) => "{name} belongs to a host, and is no part of its own.",
+        NotOfRack(name: Name) => "{name} is part of a host, not a separate device.",
             remedy "Change it on that host.", rule "the lab";
-        CapacityTooSmall(array: Name, taken: Bytes) => "{taken} of {array} are taken.",
-            remedy "Give at least that much, or first remove or shrink some of its LUNs.", rule "S3-16";
+        CapacityTooSmall(array: Name, taken: Bytes) => "{taken} of {array} is in use.",
+            remedy "Specify at least that much, or remove or shrink some LUNs first.", rule "S3-16";
         ArrayInUse(array: Name, what: Name) => "{array} still holds {what}.",
             remedy "First remove its targets with Remove-LabIscsiTarget, and its LUNs with Remove-LabLun.", rule "the lab";
         AddressOnNetwork(network: Name, cluster: Name) => "The cluster {cluster} has an IP address on {network}.",
             remedy "Move that address to another network first, or remove its role or cluster.", rule "facts: roles §1";
         SubnetOfTeams(network: Name) => "Teams or virtual adapters tie {network} to another network.",
             remedy "Give the virtual adapters other addresses with New-NetIPAddress.", rule "facts: networks A5";
-        NoPorts(network: Name) => "{network} is a subnet of virtual adapters, and has no ports of its own.",
+        NoPorts(network: Name) => "{network} is a subnet of virtual adapters and has no ports.",
             remedy "Set the bandwidth of the physical switch that carries it.", rule "facts: networks A5";
         AdapterOnNetwork(network: Name, machine: Name) => "{machine} has an adapter on {network}.",
             remedy "Remove that adapter first; Remove-LabNic removes a physical one.", rule "the lab";
@@ -29,8 +29,8 @@ refusals! {
             remedy "Remove the array first with Remove-LabArray.", rule "the lab";
         CarriesSubnet(network: Name, subnet: Name) => "{network} is the last switch that carries {subnet}.",
             remedy "Remove that network first.", rule "facts: networks A5";
-        UsersOnNetwork(network: Name, vm: Name) => "The users of {vm} are on {network}, and wait for it there.",
-            remedy "Run the VM on a virtual switch of another network first, or remove it.", rule "the lab";
+        UsersOnNetwork(network: Name, vm: Name) => "The users of {vm} are on {network}.",
+            remedy "Connect the VM to a switch on another network first, or remove the VM.", rule "the lab";
         MigrationOnNetwork(network: Name) => "A live migration still uses {network}.",
             remedy "Wait until it has ended, or cancel it with Stop-LabMigration.", rule "the lab";
         CloudOnNetwork(network: Name) => "The management server reaches its hosts over {network}.",

@@ -13,14 +13,14 @@ refusals! {
         Only64Bit(version: WindowsVersion) => "{version} runs on 64-bit processors only.",
             remedy "Use a 64-bit processor.", rule "S2-06";
         MemoryTooSmall { host: Name, memory: Bytes, vms: Bytes, reserve: Bytes }
-            => "{memory} is too little for {host}: its running VMs use {vms}, and its reserve is {reserve}.",
+            => "{memory} is too little for {host}. Its running VMs use {vms}, and it reserves {reserve}.",
             remedy "Give it more memory, or first move or stop some of its VMs.", rule "facts: hyper-v §6";
-        MemoryOfGuest(guest: Name) => "{guest} is a VM, and has the memory that Hyper-V gives it.",
+        MemoryOfGuest(guest: Name) => "{guest} is a VM, so Hyper-V sets its memory.",
             remedy "Change it with Set-VMMemory.", rule "the lab";
-        NotInDomain(host: Name) => "{host} is in no domain.",
-            remedy "Join it: Add-Computer.", rule "S2-16; facts: validation §5";
+        NotInDomain(host: Name) => "{host} is not in a domain.",
+            remedy "Join it with Add-Computer.", rule "S2-16; facts: validation §5";
         DomainPolicy(host: Name) => "The firewall of {host} is set by its domain.",
-            remedy "Set it before the host joins: Remove-Computer, Set-LabHost -RemoteAccess, Add-Computer.",
+            remedy "Run Remove-Computer, then Set-LabHost -RemoteAccess, then Add-Computer.",
             rule "S2-15";
         NoRemoteAccess(host: Name) => "The firewall of {host} blocks remote administration.",
             remedy "Allow it before the host joins the domain: Set-LabHost -RemoteAccess Allowed.",
@@ -28,17 +28,17 @@ refusals! {
         Starting(host: Name) as "HostStarting" => "{host} is starting.",
             remedy "Wait until it has started.", rule "the lab";
         ShuttingDown(host: Name) as "HostShuttingDown" => "{host} is shutting down.",
-            remedy "Wait until it is off; then Start-LabHost starts it again.", rule "the lab";
-        AlreadyOff(host: Name) as "HostAlreadyOff" => "{host} is off already.",
-            remedy "Nothing needs to be done.", rule "the lab";
-        DomainNameUnfit(name: Name) => "'{name}' is not the DNS name of a domain.",
-            remedy "Write it as contoso.com, with letters, digits and hyphens.", rule "the lab";
+            remedy "Wait until it is off, then run Start-LabHost.", rule "the lab";
+        AlreadyOff(host: Name) as "HostAlreadyOff" => "{host} is already off.",
+            remedy "No action is needed.", rule "the lab";
+        DomainNameUnfit(name: Name) => "'{name}' is not a valid domain name.",
+            remedy "Use letters, digits and hyphens, as in contoso.com.", rule "the lab";
         AdapterInSwitch(adapter: Name, switch: Name)
             => "The adapter {adapter} belongs to the virtual switch {switch}.",
             remedy "Use another adapter, or remove that switch with Remove-VMSwitch.", rule "facts: membership §2";
         MixedDomain(host: Name)
             => "{host} is not in a domain, but another host is. A cluster cannot mix the two.",
-            remedy "Let it join the domain with Add-Computer, or take every node out of it with Remove-Computer.",
+            remedy "Join it with Add-Computer, or remove every node from the domain with Remove-Computer.",
             rule "S2-16";
     }
 }

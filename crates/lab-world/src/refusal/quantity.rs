@@ -34,7 +34,7 @@ impl Quantity {
         if matches!(self, Self::Count(_)) {
             "Remove one that you do not need."
         } else {
-            "Give a value within the range."
+            "Use a value within the range."
         }
     }
 
@@ -42,40 +42,37 @@ impl Quantity {
         let words = match self {
             Self::Memory(version) => {
                 return format!(
-                    "A host with {version} has 32 MB to {} of memory.",
+                    "A {version} host can have 32 MB to {} of memory.",
                     host_rules(version).memory
                 )
                 .into();
             }
-            Self::VmMemory => "A virtual machine has 32 MB to 1 TB of memory in the lab.",
+            Self::VmMemory => "A VM in the lab can have 32 MB to 1 TB of memory.",
             Self::VmMemoryIn(version) => {
                 return format!(
-                    "A virtual machine on {version} has at most {} of memory.",
+                    "A VM on {version} can have at most {} of memory.",
                     host_rules(version).vm_memory
                 )
                 .into();
             }
             Self::VmProcessors(version) => {
                 let most = host_rules(version).vm_processors;
-                return format!("A virtual machine on {version} has at most {most} virtual processors.")
-                    .into();
+                return format!("A VM on {version} can have at most {most} virtual processors.").into();
             }
-            Self::Generation1Processors => {
-                "A virtual machine of generation 1 has at most 64 virtual processors."
-            }
+            Self::Generation1Processors => "A generation 1 VM can have at most 64 virtual processors.",
             Self::Cores(version) => {
-                return format!("A host with {version} has 1 to {} cores.", host_rules(version).processors)
+                return format!("A {version} host can have 1 to {} cores.", host_rules(version).processors)
                     .into();
             }
-            Self::Disk => "The size must be between 1 MB and 64 TB, a pool up to 16,384 TB.",
+            Self::Disk => "The size must be 1 MB to 64 TB, or up to 16,384 TB for a pool.",
             Self::Vhd => "A VHD has at most 2,040 GB. A larger disk needs a .vhdx file, and 2012 or later.",
-            Self::VirtualDisk => "A virtual disk has 3 MB to 64 TB.",
+            Self::VirtualDisk => "A virtual disk must be 3 MB to 64 TB.",
             Self::Bandwidth => "The bandwidth must be between 1 Kbps and 1,000 Gbps.",
             Self::Latency => "The latency must be at most 10 s.",
             Self::Loss => "The loss must be between 0 and 1,000 per mille.",
             Self::Votes => "A node has 0 or 1 votes.",
-            Self::Pass => "Passes of a migration are counted from 1.",
-            Self::Migrations => "A host takes part in 1 to 1,000 live migrations at the same time.",
+            Self::Pass => "Passes are numbered from 1.",
+            Self::Migrations => "A host allows 1 to 1,000 simultaneous live migrations.",
             Self::Address => {
                 "An address is four numbers from 0 to 255, separated by dots and without leading zeros. A subnet adds its prefix length: 10.0.1.0/24."
             }

@@ -8,9 +8,9 @@ use super::table::refusals;
 refusals! {
     pub enum UpkeepRefusal in Refusal::Upkeep {
         VersionNotSupported(vm: Name, host: Name)
-            => "The configuration version of {vm} does not run on {host}.",
-            remedy "Get-VMHostSupportedVersion lists the versions of a host.", rule "facts: upgrade §6";
-        NoIde(vm: Name) => "{vm} is of generation 2 and has no IDE controller.",
+            => "{host} does not support the configuration version of {vm}.",
+            remedy "Get-VMHostSupportedVersion lists the supported versions.", rule "facts: upgrade §6";
+        NoIde(vm: Name) => "{vm} is a generation 2 VM and has no IDE controller.",
             remedy "Use the SCSI controller; generation 2 boots from it.", rule "facts: upgrade §6";
         SwitchInUse(vm: Name) => "The lab cannot change this switch while {vm} is connected to it.",
             remedy "Move the VM away, or use Disconnect-VMNetworkAdapter.", rule "this is a simplification";
@@ -19,25 +19,25 @@ refusals! {
         VhdIsShared(path: Name) => "{path} has been shared, so the lab can attach it only as a shared disk.",
             remedy "Add -SupportPersistentReservations.", rule "the lab";
         MountPointFixed(path: Name)
-            => "The lab renames {path} only in place, and before a VM, virtual disk, share or cloud uses it.",
+            => "The lab can rename {path} only in place, before a VM, virtual disk, share or cloud uses it.",
             remedy "Rename it right after Add-ClusterSharedVolume or New-Volume.",
             rule "facts: space §2; that a volume in use keeps its folder is a simplification";
         VmIsWired(vm: Name)
             => "The lab cannot change the name or this adapter of {vm}: a guest or a cloud relies on it.",
             remedy "Use a VM without a guest, in a lab without a cloud.", rule "this is a simplification";
-        StartTooLong => "A VM of the lab takes at most a day to start.",
-            remedy "Give a shorter time.", rule "facts: roles §2";
+        StartTooLong => "A VM must start within a day.",
+            remedy "Use a shorter time.", rule "facts: roles §2";
         MemoryOrder => "The startup memory must lie between the minimum and the maximum.",
             remedy "Change one of the three.", rule "facts: memory §1";
         MemoryRangeNarrows(vm: Name)
-            => "While {vm} runs, its minimum memory can only fall and its maximum can only rise.",
+            => "While {vm} runs, you can only lower its minimum memory or raise its maximum.",
             remedy "Shut it down first.", rule "facts: memory §2";
         TooManyProcessors { vm: Name, needed: u32, host: Name, has: u32 }
             => "{vm} has {needed} virtual processors, but {host} has only {has} logical ones.",
-            remedy "Give it fewer with Set-VMProcessor -Count while it is off, or use a larger host.",
+            remedy "Turn the VM off and lower the count with Set-VMProcessor, or use a larger host.",
             rule "facts: hyper-v §1";
-        SettingUnfit(setting: &'static str, value: Name) => "{setting} does not take the value '{value}'.",
-            remedy "The help of the cmdlet that sets it names its values.", rule "the lab";
+        SettingUnfit(setting: &'static str, value: Name) => "'{value}' is not a valid value for {setting}.",
+            remedy "The cmdlet's help lists the valid values.", rule "the lab";
         VmStuck(vm: Name) => "The worker process of {vm} does not answer.",
             remedy "Turn the VM off, which ends the process.", rule "facts: roles §8";
         VmLocked(vm: Name) => "{vm} is locked while a backup runs.",
@@ -50,17 +50,17 @@ refusals! {
             remedy "Detach that disk first.", rule "facts: space §1";
         TooManyCheckpoints(vm: Name) => "{vm} has 50 checkpoints, which is the limit.",
             remedy "Delete one first.", rule "facts: space §1";
-        LunShrinks(lun: Name) => "{lun} is at least that large already.",
-            remedy "Give a larger size.", rule "facts: space §1";
+        LunShrinks(lun: Name) => "{lun} is already at least that large.",
+            remedy "Use a larger size.", rule "facts: space §1";
         NotAuthenticated(from: Name, to: Name) => "{from} cannot authenticate to {to}.",
-            remedy "Both hosts need the domain and a domain controller that answers.",
+            remedy "Both hosts must be in the domain and reach a domain controller.",
             rule "facts: directory §2";
         CredSspIsLocal(host: Name)
             => "{host} uses CredSSP, which cannot pass on the credentials of a remote administrator (0x8009030D).",
             remedy "Switch to Kerberos with Set-VMHost, or sign in there with Set-LabHost -SignedIn $true.",
             rule "facts: directory §2";
         CredentialGuard(host: Name)
-            => "{host} uses CredSSP, which Credential Guard blocks from Windows Server 2025 on.",
+            => "{host} uses CredSSP, which Credential Guard blocks in Windows Server 2025 and later.",
             remedy "Switch that host to Kerberos with Set-VMHost -VirtualMachineMigrationAuthenticationType.",
             rule "facts: directory §2";
         NoDelegation(host: Name)
@@ -70,12 +70,12 @@ refusals! {
         ClockSkew(host: Name) => "Kerberos refuses {host}: its clock is more than five minutes off.",
             remedy "Correct it with Set-LabHost -Clock 0s.", rule "facts: directory §2";
         NameOffline(cluster: Name)
-            => "{cluster} does not answer to its name, because the resource Cluster Name is not online.",
-            remedy "Give the name of a node instead.", rule "facts: directory §1";
+            => "The name {cluster} is unreachable because the Cluster Name resource is not online.",
+            remedy "Use a node's name instead.", rule "facts: directory §1";
         ObjectDeleted(cluster: Name) => "Active Directory has no computer object {cluster}.",
-            remedy "Bring it back with Restore-ADObject, then repair the name.", rule "facts: directory §1";
+            remedy "Restore it with Restore-ADObject, then repair the name.", rule "facts: directory §1";
         NodeTooOld(host: Name, level: Name)
-            => "{host} would be older than the cluster, whose functional level is that of {level} (1547).",
+            => "{host} would be older than the cluster's functional level, {level} (1547).",
             remedy "Upgrade the host with Update-LabHost. A level cannot be lowered.",
             rule "facts: upgrade §1";
         NodeTooNew(host: Name, level: Name)
@@ -93,7 +93,7 @@ refusals! {
         // These three share their codes with the general refusals, because scripts test for those.
         LevelTooLow { property: Option<&'static str>, level: WindowsVersion, since: WindowsVersion }
             as if property.is_none() { "NotInThisVersion" } else { "PropertyNotInThisVersion" }
-            => "{} needs the functional level of {since}, and the cluster is at that of {level}."
+            => "{} needs the {since} functional level, but the cluster is at {level}."
                 (property.unwrap_or("This")),
             remedy "Once every node runs that version, raise the level with Update-ClusterFunctionalLevel.",
             rule "facts: upgrade §1";
@@ -104,7 +104,7 @@ refusals! {
             remedy "Wait for it, or end it with Stop-WBJob.", rule "facts: storage §6";
         NoBackup(host: Name) => "No backup is running on {host}.",
             remedy "Get-WBJob -Previous 1 shows the last one.", rule "facts: storage §6";
-        StorageLost(vm: Name, host: Name) => "{host} does not reach the storage of {vm}.",
+        StorageLost(vm: Name, host: Name) => "{host} cannot reach the storage of {vm}.",
             remedy "Get-ClusterSharedVolume and Get-Disk show its state.", rule "the lab";
         DiskNotMounted(disk: Name) => "{disk} cannot go into maintenance, because no node has it mounted.",
             remedy "Bring it online with Start-ClusterResource; a pass-through disk must leave its VM first.",
@@ -122,14 +122,14 @@ refusals! {
         RunInProgress => "An updating run is in progress.",
             remedy "Wait for it, or end it with Stop-CauRun.", rule "facts: updating §1";
         NoRun => "No updating run is in progress.",
-            remedy "Invoke-CauRun begins one.", rule "facts: updating §1";
+            remedy "Start one with Invoke-CauRun.", rule "facts: updating §1";
         OptionOutOfRange(name: &'static str, low: u32, high: u32)
             => "{name} must be between {low} and {high}.",
-            remedy "Give a value in that range.", rule "facts: updating §1";
+            remedy "Use a value in that range.", rule "facts: updating §1";
         StartDateTooFar => "StartDate must be within 100 years of 2026.",
             remedy "Get-Date shows the lab's date.", rule "the lab";
         NoUpdatingRole => "The cluster has no self-updating role.",
-            remedy "Add-CauClusterRole adds it.", rule "facts: updating §2";
+            remedy "Add it with Add-CauClusterRole.", rule "facts: updating §2";
         UpdatingRoleExists(role: Name) => "The cluster already has the self-updating role {role}.",
             remedy "Set-CauClusterRole changes its settings.", rule "facts: updating §2";
         UpdatingRoleOffline(role: Name) => "The self-updating role {role} is not online.",
@@ -138,20 +138,20 @@ refusals! {
             remedy "Remove-ClusterResource removes a disk, and Remove-Cluster the whole cluster.",
             rule "facts: roles §12";
         RoleBusy(role: Name) => "{role} is starting, stopping, moving or unmonitored.",
-            remedy "Wait until that is over.", rule "facts: roles §12";
+            remedy "Wait and try again.", rule "facts: roles §12";
         DiskNeeded(disk: Name) => "{disk} is the witness, a shared volume or part of a role.",
             remedy "Return it to Available Storage first.", rule "facts: roles §12";
-        RoleUsesDisks(role: Name) => "The lab cannot take the disks of {role} away from a VM that runs.",
+        RoleUsesDisks(role: Name) => "The lab cannot remove the disks of {role} from a running VM.",
             remedy "Stop the role first.", rule "this is a simplification";
         ClusterHasRoles(role: Name) => "The cluster still has roles, such as {role}.",
             remedy "Remove them first with Remove-ClusterGroup -RemoveResources.", rule "facts: roles §12";
         NodeNotCleaned(host: Name, cluster: Name)
-            => "{host} still believes that it is a node of {cluster}: it was off when it was evicted.",
+            => "{host} was off when it was evicted, so it is still configured for {cluster}.",
             remedy "Run Clear-ClusterNode on it first.", rule "facts: roles §12";
         VmIsRole(vm: Name) => "{vm} is a clustered role.",
             remedy "Remove the role first with Remove-ClusterGroup -RemoveResources.",
             rule "facts: roles §12";
-        VmHasGuest(vm: Name) => "The lab cannot delete {vm}, because it simulates the Windows inside.",
+        VmHasGuest(vm: Name) => "The lab cannot delete {vm}, because it runs a simulated guest.",
             remedy "Turn it off instead.", rule "this is a simplification";
     }
 }

@@ -1,4 +1,7 @@
 //! Services that clients use: on one machine, in a failover cluster, or load-balanced (facts: guest-clusters §1, §7).
+//!
+//! The World logs each change in the reason why a service's clients get no answer (`outage.rs`). Downtime by cause is read
+//! from those events. Presets and wizards both build the VMs of a service from a `Tier` (`preset/tier.rs`).
 
 mod outage;
 mod process;
@@ -88,9 +91,9 @@ impl ServiceSpec {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Service {
     pub spec: ServiceSpec,
-    /// Its role, if it is clustered.
+    /// The service's role, if it is clustered.
     pub group: Option<GroupId>,
-    /// Its process on each machine that has one.
+    /// The service's process on each machine that has one.
     pub processes: Map<HostId, ProcessState>,
     /// What its clients notice now.
     pub outage: Option<Outage>,
@@ -107,7 +110,7 @@ pub struct Service {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ServiceEvent {
     Added,
-    /// Its process starts on a machine.
+    /// The service's process starts on a machine.
     Starting(HostId),
     Started(HostId),
     Stopped(HostId),

@@ -27,34 +27,34 @@ impl Outage {
 /// Why clients get no answer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum OutageCause {
-    /// Its VM is paused.
+    /// The service's VM is paused.
     Paused,
     /// The cluster or load balancing has not confirmed the failure yet.
     Detection,
     MachineOff,
     /// Windows shuts down or boots.
     Reboot,
-    /// It stops in order to move.
+    /// The service stops in order to move.
     Stopping,
     Starting,
-    /// It has failed and was not restarted.
+    /// The service has failed and was not restarted.
     Failed,
-    /// It runs, but without its clients' network.
+    /// The service runs, but without its clients' network.
     CutOff,
     /// No node of its cluster can run it.
     NoCluster,
     /// An administrator took it offline.
     Offline,
-    /// It runs, but cannot write to its storage.
+    /// The service runs, but cannot write to its storage.
     NoStorage,
-    /// Its VM runs, but Windows in it hangs.
+    /// The service's VM runs, but Windows in it hangs.
     Hung,
     /// The cluster has just started, and waits for the node that it belongs on.
     AwaitsNode,
 }
 
 impl OutageCause {
-    /// Whether it usually ends without an administrator.
+    /// Whether the outage usually ends without an administrator.
     pub const fn passes(self) -> bool {
         !matches!(self, Self::Failed | Self::CutOff | Self::NoStorage | Self::NoCluster | Self::Offline)
     }

@@ -63,22 +63,22 @@ mod tests {
     const ALL: u64 = u64::MAX;
 
     #[test]
-    fn alone_a_flow_gets_its_narrowest_link() {
+    fn single_flow_gets_the_rate_of_its_slowest_link() {
         check(&[100, 40], &[(&[0, 1], ALL)], &[40]);
     }
 
     #[test]
-    fn two_on_one_link_get_half_each() {
+    fn two_flows_share_a_link_equally() {
         check(&[100], &[(&[0], ALL), (&[0], ALL)], &[50, 50]);
     }
 
     #[test]
-    fn what_one_does_not_want_the_others_get() {
+    fn unused_bandwidth_goes_to_other_flows() {
         check(&[100], &[(&[0], 10), (&[0], ALL), (&[0], ALL)], &[10, 45, 45]);
     }
 
     #[test]
-    fn a_flow_held_back_elsewhere_leaves_its_share() {
+    fn flow_limited_on_another_link_frees_its_share() {
         // The textbook's chain: one flow crosses both links, two cross one each.
         check(&[100, 30], &[(&[0, 1], ALL), (&[0], ALL), (&[1], ALL)], &[15, 85, 15]);
     }
@@ -90,7 +90,7 @@ mod tests {
 
     /// The definition of max-min fairness: a flow can grow only at the cost of an equal or smaller one.
     #[test]
-    fn every_flow_has_all_it_wants_or_a_full_link_on_which_none_has_more() {
+    fn allocation_is_max_min_fair() {
         let mut rng = lab_kernel::Rng::stream(1, "share/tests");
         for _ in 0..500 {
             let capacities: Vec<BitsPerSec> =

@@ -17,10 +17,10 @@ impl World {
             self.admit_spaces_order(order)?;
             return self.spaces_for(order).obey(order).map_err(Refusal::Spaces);
         }
-        if self.takes_pool_for_array(command) {
+        if self.treats_pool_as_array(command) {
             return Err(Refusal::Spaces(SpacesRefusal::no_array()));
         }
-        if self.takes_removed_volume(command) {
+        if self.uses_removed_volume(command) {
             return Err(Refusal::Gone);
         }
         // Nobody could retire the drives of a host that is gone.
@@ -38,7 +38,7 @@ impl World {
             Refusal::Upkeep(UpkeepRefusal::VolumeFull(name)) if self.lun_of_virtual_disk(name).is_some() => {
                 Refusal::Spaces(SpacesRefusal::full(name))
             }
-            _ if self.takes_pool_for_array(command) => Refusal::Spaces(SpacesRefusal::no_array()),
+            _ if self.treats_pool_as_array(command) => Refusal::Spaces(SpacesRefusal::no_array()),
             _ => refusal,
         }
     }
@@ -71,7 +71,7 @@ impl World {
         }
     }
 
-    fn takes_pool_for_array(&self, command: &Command) -> bool {
+    fn treats_pool_as_array(&self, command: &Command) -> bool {
         let strikes =
             |fault: &Fault| matches!(fault.target, FaultTarget::Array(array) if self.is_pool(array));
         match command {
@@ -128,8 +128,8 @@ impl World {
         if is_used { Err(UpkeepRefusal::DiskNeeded(name.clone()).into()) } else { Ok(()) }
     }
 
-    /// Its LUN stays until every node has let go of it.
-    fn takes_removed_volume(&self, command: &Command) -> bool {
+    /// The volume's LUN stays until every node has let go of it.
+    fn uses_removed_volume(&self, command: &Command) -> bool {
         let lun = match command {
             Command::AddClusterDisk(lun)
             | Command::AddCsv(lun)

@@ -2,6 +2,8 @@
 //!
 //! The pool is an array and each volume a LUN of it, which answers while the volume is online. So the cluster service and
 //! the VMs see one more shared volume.
+//!
+//! After each event, `watch.rs` reports to the model in `lab-spaces` which nodes are up.
 
 mod admit;
 pub(crate) mod local;
@@ -69,7 +71,7 @@ pub fn install() {
         preset: crate::preset::spaces::steps,
         admit: World::admit_with_spaces,
         reword: World::reword_for_pool,
-        obey: World::obey_spaces,
+        obey: World::run_spaces_order,
         watch: World::follow_cluster,
         set_fault: |world, drive, fault, on, cx| {
             world.change_spaces(&|it| it.set_fault(drive, fault, on), cx)

@@ -21,7 +21,7 @@ impl World {
         self.wiring.as_ref().expect("the lab has drives")
     }
 
-    pub(super) fn obey_spaces(&mut self, order: &Order, cx: &mut Cx<'_>) {
+    pub(super) fn run_spaces_order(&mut self, order: &Order, cx: &mut Cx<'_>) {
         if matches!(order, Order::Enable(..)) {
             self.claim_plain_drives();
         }
@@ -152,7 +152,7 @@ impl World {
             && self.wired().luns.iter().all(|(_, lun)| self.luns[*lun].mounted.is_empty())
     }
 
-    /// Whether it is offline on purpose, and its data if that has outgrown its space.
+    /// Whether the volume is offline on purpose, and its data if that has outgrown its space.
     fn inputs_of(&self, volume: &Volume) -> (bool, Option<Bytes>) {
         let Some(lun) = self.lun_of_virtual_disk(&volume.name) else { return (false, None) };
         let is_stopped = self.is_detached(lun).unwrap_or(volume.is_stopped);
@@ -268,7 +268,7 @@ impl World {
             if !self.luns[lun].granted.is_empty() {
                 self.hide_virtual_disk(lun);
             }
-            if !self.clusters.contains(cluster) || self.about(Some(cluster)).is_in_no_database(lun) {
+            if !self.clusters.contains(cluster) || self.about(Some(cluster)).is_unknown_to_all_nodes(lun) {
                 self.wiring_mut().to_remove.retain(|it| it.1 != lun);
                 self.forget_lun(lun);
             }
@@ -276,7 +276,7 @@ impl World {
     }
 
     /// A node that is away may still know the disk, and a forced start would bring its database back.
-    fn is_in_no_database(&self, lun: LunId) -> bool {
+    fn is_unknown_to_all_nodes(&self, lun: LunId) -> bool {
         let mut stored = self.node_hosts().filter_map(|host| self.hosts[host].stored_database());
         stored.all(|it| it.groups.values().all(|group| !group.kind.holds(lun)))
             && self.group_of_disk(lun).is_none()

@@ -23,20 +23,20 @@ pub struct Backup {
     /// The volumes that it copies.
     pub volumes: Vec<CsvId>,
     pub started: SimTime,
-    /// When it ended, or is going to.
+    /// When the backup ended, or is going to.
     pub ends: SimTime,
     pub state: BackupState,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum BackupState {
-    /// It holds its snapshot and copies.
+    /// The backup holds its snapshot and copies.
     Running,
-    /// It has copied everything.
+    /// The backup has copied everything.
     Completed,
     /// An administrator stopped it.
     Stopped,
-    /// Its machine lost access to a volume.
+    /// The backup's machine lost access to a volume.
     Failed,
 }
 
@@ -73,7 +73,7 @@ impl World {
     }
 
     /// The volume has failed or is offline. Such a backup is admitted and then fails, because stored runs may begin one.
-    fn waits_in_vain(&self, host: HostId, csv: CsvId) -> bool {
+    fn is_backup_volume_unavailable(&self, host: HostId, csv: CsvId) -> bool {
         self.csvs[csv].coordinator.is_none() && !self.may_open(host, VmHome::Csv(csv))
     }
 
@@ -108,7 +108,9 @@ impl World {
     pub(super) fn fail_cut_off_backups(&mut self, cx: &mut Cx<'_>) {
         let is_cut_off = |host: &HostId| {
             self.running_backup(*host).is_some_and(|it| {
-                it.volumes.iter().any(|csv| !self.can_back_up(*host, *csv) || self.waits_in_vain(*host, *csv))
+                it.volumes.iter().any(|csv| {
+                    !self.can_back_up(*host, *csv) || self.is_backup_volume_unavailable(*host, *csv)
+                })
             })
         };
         let outer = cx.cause();

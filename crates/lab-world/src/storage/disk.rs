@@ -274,7 +274,7 @@ impl World {
     }
 
     /// Space that stays taken on a volume, although no file is listed for it.
-    pub(crate) fn leave_files(&mut self, home: VmHome, size: Bytes) {
+    pub(crate) fn keep_space_allocated(&mut self, home: VmHome, size: Bytes) {
         if let Some(volume) = self.lun_at(home).and_then(|lun| self.storage_part().luns[lun].volume_mut()) {
             volume.used.0 += size.0;
         }

@@ -154,7 +154,7 @@ impl World {
         }
     }
 
-    /// Its blocks go back to the pool, and it leaves the list of every host that has kept it.
+    /// The LUN's blocks go back to the pool, and it leaves the list of every host that has kept it.
     pub(crate) fn remove_lun(&mut self, lun: LunId, cx: &mut Cx<'_>) {
         cx.emit(Event::LunRemoved(self.forget_lun(lun).name));
     }

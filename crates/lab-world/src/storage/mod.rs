@@ -1,4 +1,12 @@
 //! The storage part: arrays, LUNs, targets, volumes, and how each machine reaches them.
+//!
+//! A LUN's reservations are a state machine in `lab-scsi`. The cluster service takes, defends and hands over reservations,
+//! and the World only answers its commands.
+//!
+//! `csvfs.rs` decides how a host reaches a shared volume. The cost of the I/O follows from its route through ports, LUN and
+//! array (`compute/traffic.rs`), so redirected I/O is slow because it crosses the network. A VM whose disks do not answer
+//! waits, and then crashes or is paused (`compute/vm_disk.rs`). A thin LUN takes blocks from its pool only when they are
+//! written (`pool.rs`).
 
 pub(crate) mod backup;
 mod csvfs;

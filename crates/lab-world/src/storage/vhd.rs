@@ -22,7 +22,7 @@ pub struct Vhd {
     pub path: Name,
     /// The storage that holds it.
     pub home: VmHome,
-    /// Its size as guests see it.
+    /// The disk's size as guests see it.
     pub size: Bytes,
     /// The disk that guests see, from its first sharing on.
     pub lun: Option<LunId>,
@@ -224,7 +224,7 @@ impl World {
         let (array, name) = (self.luns[admitted(self.lun_under(vhd))].array, self.name_for_vhd(&path));
         let spec =
             LunSpec { array, name, size: vhd.size, thin: false, persistent_reservation: true, alua: false };
-        // Its blocks are those of the volume below it.
+        // The disk's blocks are those of the volume below it.
         let lun = vhd.lun.unwrap_or_else(|| {
             self.storage_part().luns.insert(Lun { allocated: Bytes::ZERO, ..Lun::new(spec) })
         });

@@ -29,7 +29,7 @@ impl World {
             used: super::disk::NTFS_OVERHEAD,
             is_refs: spec.is_refs,
         };
-        // It keeps this size when the virtual disk grows (facts: s2d C5).
+        // The partition keeps this size when the virtual disk grows (facts: s2d C5).
         let whole = spec.tiers.iter().map(|tier| tier.size).sum();
         let partition = Some(Partition { letter: None, size: Some(whole), volume: Some(volume) });
         let blank = Lun::new(LunSpec {

@@ -22,7 +22,7 @@ pub struct Trust {
     pub clock: i64,
     /// Live migrations outside a cluster use CredSSP, not Kerberos.
     pub uses_credssp: bool,
-    /// Its computer object may not pass credentials on.
+    /// The host's computer object may not pass credentials on.
     pub lacks_delegation: bool,
     /// The administrator is signed in on the host itself.
     pub is_signed_in: bool,
@@ -47,7 +47,7 @@ pub enum NameState {
     Online,
     /// An administrator has stopped it.
     Offline,
-    /// It failed, and why.
+    /// The name failed, and why.
     Failed(VmFailure),
 }
 

@@ -112,7 +112,7 @@ fn settings(world: &World, host: HostId, switch: &Switch) -> Vec<(&'static str, 
     };
     vec![
         ("embedded teaming", "on".into()),
-        ("its number of members", team.members.len().to_string()),
+        ("member count", team.members.len().to_string()),
         ("load balancing", team.algorithm.name().into()),
         ("its bandwidth mode", world.reservation_of(host, &switch.name).name().into()),
     ]

@@ -28,7 +28,7 @@ pub(super) fn configuration(world: &World, hosts: &[HostId]) -> Verdict {
             lines: vec![Line::new(
                 &[Subject::Network(*only)],
                 format!(
-                    "Only the network {} connects all nodes: it is a single point of failure.",
+                    "Only the network {} connects all nodes. It is a single point of failure.",
                     world.networks[*only].name
                 ),
             )],
@@ -84,7 +84,7 @@ fn shared_subnet(world: &World, first: NicId, second: NicId) -> Option<Line> {
     let why = match world.lan_of(one.network) == world.lan_of(other.network) {
         true if host_rules(host.version).several_adapters_per_subnet => return None,
         true => "a cluster uses only the first",
-        false => "a cluster takes their two networks for one",
+        false => "a cluster treats their two networks as one",
     };
     let text = format!(
         "The adapters {} and {} of {} are both in the subnet {subnet}: {why}.",
@@ -123,7 +123,7 @@ pub(super) fn communication(world: &World, hosts: &[HostId]) -> Verdict {
     }
     let single = |network: &NetworkId| {
         let name = &world.networks[*network].name;
-        let text = format!("Some nodes reach each other on {name} alone: it is a single point of failure.");
+        let text = format!("Some nodes reach each other only on {name}, a single point of failure.");
         Line::new(&[Subject::Network(*network)], text)
     };
     Verdict::unless(lone.iter().map(single).collect(), Outcome::Warning, "All nodes reach each other.")

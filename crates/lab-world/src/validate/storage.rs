@@ -53,7 +53,7 @@ pub(super) fn run(test: DiskTest, world: &World, hosts: &[HostId], skipped: &[Lu
 
 /// The tests that depend on a disk every node sees do not run without one (facts: validation §1).
 fn canceled() -> Verdict {
-    Verdict { outcome: Outcome::Canceled, lines: vec![Line::plain("There is no disk that every node sees.")] }
+    Verdict { outcome: Outcome::Canceled, lines: vec![Line::plain("No disk is visible to every node.")] }
 }
 
 /// From 2012 on a disk that only some nodes see can be clustered, too (facts: validation §5).
@@ -66,11 +66,11 @@ pub(super) fn potential_disks(world: &World, hosts: &[HostId], skipped: &[LunId]
             let name = &world.luns[*lun].name;
             let text = match (*all, partly) {
                 (true, _) if skipped.contains(lun) => format!("{name} is in use, so it is not tested."),
-                (true, _) => format!("{name} is seen by every node."),
+                (true, _) => format!("Every node sees {name}."),
                 (false, true) => {
-                    format!("{name} is not seen by every node: only those that see it can own it.")
+                    format!("Not every node sees {name}. Only nodes that see it can own it.")
                 }
-                (false, false) => format!("{name} is not seen by every node."),
+                (false, false) => format!("Not every node sees {name}."),
             };
             let blind = hosts.iter().filter(|host| world.disk_number(**host, *lun).is_none());
             Line { text, about: blind.map(|host| Subject::Disk(*host, *lun)).collect() }
@@ -106,7 +106,7 @@ pub(super) fn arbitration(world: &World, hosts: &[HostId], disks: Vec<LunId>) ->
             Line::new(&[Subject::Disk(host, lun)], text)
         })
         .collect();
-    Verdict::unless(wrong, Outcome::Failed, "Every node can take every tested disk.")
+    Verdict::unless(wrong, Outcome::Failed, "Every node can own every tested disk.")
 }
 
 pub(super) fn file_system(world: &World, _: &[HostId], disks: Vec<LunId>) -> Verdict {
@@ -122,9 +122,5 @@ pub(super) fn file_system(world: &World, _: &[HostId], disks: Vec<LunId>) -> Ver
             Some(Line::new(&[Subject::Lun(id)], text))
         })
         .collect();
-    Verdict::unless(
-        wrong,
-        Outcome::Warning,
-        "Every tested disk is formatted with a file system for clusters.",
-    )
+    Verdict::unless(wrong, Outcome::Warning, "Every tested disk has a supported file system.")
 }

@@ -20,7 +20,7 @@ pub(super) fn hyper_v(world: &World, hosts: &[HostId]) -> Verdict {
     }
     let missing = host_lines(world, hosts, &|host| {
         (host.guest.is_none() && !host.features.contains(&Feature::HyperV))
-            .then(|| format!("The Hyper-V role is not installed on {}, or waits for a restart.", host.name))
+            .then(|| format!("The Hyper-V role is not installed on {}, or needs a restart.", host.name))
     });
     Verdict::unless(missing, Outcome::Warning, "The Hyper-V role is installed on every node.")
 }
@@ -73,7 +73,9 @@ pub(super) fn version(world: &World, hosts: &[HostId]) -> Verdict {
     let upgrade = versions.len() == 2
         && versions.iter().all(|a| versions.iter().all(|b| a == b || may_be_mixed(*a, *b)));
     if upgrade {
-        lines.push(Line::plain("These two may be mixed during an upgrade. Finish it within four weeks."));
+        lines.push(Line::plain(
+            "These two versions may be mixed during an upgrade. Finish it within four weeks.",
+        ));
     }
     Verdict { outcome: if upgrade { Outcome::Warning } else { Outcome::Failed }, lines }
 }
@@ -94,13 +96,14 @@ pub(super) fn services(world: &World, hosts: &[HostId]) -> Verdict {
         (!host.features.contains(&Feature::FailoverClustering))
             .then(|| format!("Failover Clustering is not installed on {}.", host.name))
     });
-    Verdict::unless(missing, Outcome::Failed, "The required services are there on every node.")
+    Verdict::unless(missing, Outcome::Failed, "Every node has the required services.")
 }
 
 /// Up to 2012 R2 every node must be in the domain (facts: validation §5).
 pub(super) fn domain(world: &World, hosts: &[HostId]) -> Verdict {
-    let outside =
-        host_lines(world, hosts, &|host| (!host.domain).then(|| format!("{} is in no domain.", host.name)));
+    let outside = host_lines(world, hosts, &|host| {
+        (!host.domain).then(|| format!("{} is not in a domain.", host.name))
+    });
     let needed = hosts.iter().any(|host| !host_rules(world.hosts[*host].version).workgroup_clusters);
     let outcome = if needed { Outcome::Failed } else { Outcome::Warning };
     Verdict::unless(outside, outcome, "Every node is in the domain.")

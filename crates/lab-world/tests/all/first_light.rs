@@ -85,7 +85,7 @@ fn s1_20_to_s1_24_a_vm_moves_live_pass_by_pass_and_runs_on_one_host_at_every_ins
 }
 
 #[test]
-fn s1_25_a_crash_never_live_migrates_the_vm_restarts_cold_after_detection() {
+fn s1_25_vm_restarts_cold_after_a_host_crash_is_detected() {
     let mut lab = lab();
     let moved_before = lab.model().migrations.len();
     submit(&mut lab, Command::CutPower(vec![HV1]));
@@ -105,7 +105,7 @@ fn s1_25_a_crash_never_live_migrates_the_vm_restarts_cold_after_detection() {
 }
 
 #[test]
-fn a_crash_during_the_copy_loses_the_vm_and_never_the_rule_of_one_host() {
+fn crash_during_copy_stops_the_vm_and_never_runs_it_on_two_hosts() {
     let mut lab = lab();
     submit(&mut lab, move_live(2));
     run(&mut lab, 20);
@@ -116,7 +116,7 @@ fn a_crash_during_the_copy_loses_the_vm_and_never_the_rule_of_one_host() {
 }
 
 #[test]
-fn the_target_dies_during_the_copy_and_the_vm_runs_on_where_it_was() {
+fn vm_stays_on_source_if_target_dies_during_copy() {
     let mut lab = lab();
     submit(&mut lab, move_live(2));
     run(&mut lab, 20);
@@ -129,7 +129,7 @@ fn the_target_dies_during_the_copy_and_the_vm_runs_on_where_it_was() {
 }
 
 #[test]
-fn q4_two_nodes_and_disk_the_node_then_the_witness_gone_the_survivor_stops() {
+fn q4_survivor_stops_after_losing_the_other_node_and_then_the_witness() {
     let mut lab = lab();
     submit(&mut lab, Command::CutPower(vec![HV2]));
     run(&mut lab, 60);
@@ -202,7 +202,7 @@ fn a_second_move_of_a_moving_vm_is_refused() {
 }
 
 #[test]
-fn the_same_seed_gives_the_same_digest_and_another_seed_another() {
+fn digest_is_determined_by_the_seed() {
     let digest = |seed| {
         let mut lab = Preset::TwoNodeCsv(WindowsVersion::Ws2008R2).start(seed);
         submit(&mut lab, move_live(2));

@@ -168,14 +168,14 @@ fn compare(purpose: &str, loss: impl Fn(u64, &mut Rng) -> Loss) -> usize {
 }
 
 #[test]
-fn the_shortcut_equals_every_beat_simulated_in_twenty_thousand_random_schedules() {
+fn heartbeat_shortcut_matches_full_simulation_on_random_schedules() {
     let flips = compare("heartbeat/schedule", |_, _| Loss::NONE);
     assert!(flips > 20_000, "the schedules do something");
 }
 
 /// Covers loss rates from barely noticeable to total.
 #[test]
-fn the_shortcut_equals_every_beat_simulated_where_beats_are_lost() {
+fn heartbeat_shortcut_matches_full_simulation_with_packet_loss() {
     let flips = compare("heartbeat/lossy", |seed, rng| {
         let permille = [1, 10, 100, 300, 500, 700, 900, 990, 999, 1_000][rng.below(10) as usize];
         Loss::new(seed, HEARTBEAT, HostId(1), HostId(2), permille)
@@ -186,7 +186,7 @@ fn the_shortcut_equals_every_beat_simulated_where_beats_are_lost() {
 /// Over a day of one beat per second, both a stable route and one that loses 99.9% of beats wake up only
 /// occasionally. The wake-up times do not affect the result.
 #[test]
-fn a_lossy_route_is_looked_at_far_less_often_than_it_beats() {
+fn lossy_route_is_checked_far_less_often_than_once_per_heartbeat() {
     let (delay, window, day) = (1_000 * MILLI, 10_000 * MILLI, 86_400_000 * MILLI);
     let changes = [Change { at: 0, delay: Some(delay), window }];
     for (permille, most) in [(0, 1), (10, 100), (300, 150), (500, 300), (999, 1_500)] {
@@ -360,11 +360,11 @@ fn play(clusters: u64, loss_permille: u32) -> usize {
 /// Cuts and repairs come at once, delays and thresholds when each node's own copy of the database has
 /// changed.
 #[test]
-fn a_whole_cluster_says_what_every_beat_simulated_says() {
+fn cluster_matches_full_heartbeat_simulation() {
     assert!(play(150, 0) > 2_000, "the disturbances do something");
 }
 
 #[test]
-fn a_whole_cluster_on_a_lossy_network_says_what_every_beat_simulated_says() {
+fn cluster_on_lossy_network_matches_full_heartbeat_simulation() {
     assert!(play(50, 300) > 1_000, "the losses do something");
 }

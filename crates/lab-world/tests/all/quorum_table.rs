@@ -348,14 +348,14 @@ fn q29_two_nodes_the_voter_fails_down() {
 }
 
 #[test]
-fn q30_two_nodes_the_zeroed_fails_up() {
+fn q30_two_nodes_the_nonvoter_fails_up() {
     let mut lab = Lab::new(2, NoWitness, DYNAMIC);
     let zeroed = lab.zeroed();
     lab.fail([zeroed]).up().total_is(1);
 }
 
 #[test]
-fn q31_two_nodes_the_voter_leaves_in_order_the_vote_moves_up() {
+fn q31_two_nodes_the_voter_leaves_cleanly_the_vote_moves_up() {
     let mut lab = Lab::new(2, NoWitness, DYNAMIC);
     let voter = lab.voters(1)[0];
     lab.leave(voter).up().total_is(1);
@@ -388,7 +388,7 @@ fn q35_two_nodes_and_witness_the_witness_then_the_voter_down() {
 }
 
 #[test]
-fn q36_two_nodes_and_witness_the_witness_then_the_zeroed_up() {
+fn q36_two_nodes_and_witness_the_witness_then_the_nonvoter_up() {
     let mut lab = Lab::new(2, Disk, DYNAMIC);
     lab.lose_witness().up().total_is(1);
     let zeroed = lab.zeroed();
@@ -409,7 +409,7 @@ fn q38_three_nodes_one_then_the_voter_down() {
 }
 
 #[test]
-fn q38_three_nodes_one_then_the_zeroed_up() {
+fn q38_three_nodes_one_then_the_nonvoter_up() {
     let mut lab = Lab::new(3, NoWitness, DYNAMIC);
     lab.fail([1]).up();
     let zeroed = lab.zeroed();
@@ -439,14 +439,14 @@ fn q42_four_nodes_two_voters_at_once_down() {
 }
 
 #[test]
-fn q43_four_nodes_two_at_once_one_of_them_zeroed_up() {
+fn q43_four_nodes_two_at_once_one_of_them_a_nonvoter_up() {
     let mut lab = Lab::new(4, NoWitness, DYNAMIC);
     let two = lab.with_zeroed(2);
     lab.fail(two).up();
 }
 
 #[test]
-fn q44_four_nodes_split_two_two_the_side_without_the_zeroed_stays_up() {
+fn q44_four_nodes_split_two_two_the_side_without_the_nonvoter_stays_up() {
     let mut lab = Lab::new(4, NoWitness, DYNAMIC);
     let zeroed_in_first = lab.zeroed() <= 2;
     lab.split(2).quorate_are(if zeroed_in_first { [3, 4] } else { [1, 2] });
@@ -516,7 +516,7 @@ fn q54_eight_nodes_four_voters_at_once_down() {
 }
 
 #[test]
-fn q54_eight_nodes_four_at_once_with_the_zeroed_up() {
+fn q54_eight_nodes_four_at_once_with_the_nonvoter_up() {
     let mut lab = Lab::new(8, NoWitness, DYNAMIC);
     let four = lab.with_zeroed(4);
     lab.fail(four).up();
@@ -566,7 +566,7 @@ fn q58_sixteen_nodes_the_witness_then_eight_voters_down() {
 }
 
 #[test]
-fn q58_sixteen_nodes_the_witness_then_eight_with_the_zeroed_up() {
+fn q58_sixteen_nodes_the_witness_then_eight_with_the_nonvoter_up() {
     let mut lab = Lab::new(16, Disk, DYNAMIC);
     lab.lose_witness().up();
     let eight = lab.with_zeroed(8);
@@ -607,7 +607,7 @@ fn q63_sixty_four_nodes_32_voters_at_once_down() {
 }
 
 #[test]
-fn q63_sixty_four_nodes_32_at_once_with_the_zeroed_up() {
+fn q63_sixty_four_nodes_32_at_once_with_the_nonvoter_up() {
     let mut lab = Lab::new(64, NoWitness, DYNAMIC);
     let nodes = lab.with_zeroed(32);
     lab.fail(nodes).up();

@@ -17,7 +17,7 @@ const VERSION: WindowsVersion = WindowsVersion::Ws2022;
 const DATACENTER: Preset = Preset::Datacenter { nodes: 3, luns: 1, vms: 3, version: VERSION };
 const TEAMS: Preset =
     Preset::Spaces { nodes: 3, witness: WitnessKind::FileShare, version: VERSION, is_bare: false };
-/// It runs on `N1`.
+/// The VM runs on `N1`.
 const VM: VmId = VmId(0);
 const N1: HostId = HostId(0);
 const N2: HostId = HostId(1);
@@ -72,7 +72,7 @@ fn fault(name: &'static str, target: FaultTarget) -> Command {
 }
 
 #[test]
-fn a_failed_migration_keeps_its_missing_vlans_after_the_repair() {
+fn failed_migration_still_records_missing_vlans_after_repair() {
     let mut lab = Lab(TEAMS.start(1));
     let adapters = |host| ["vEthernet (SMB1)", "vEthernet (SMB2)"].map(|name| lab.nic(host, name));
     let (source, destination) = (adapters(N1), adapters(N2));
@@ -102,7 +102,7 @@ fn a_lost_route_names_the_port_that_lacks_its_vlan() {
 }
 
 #[test]
-fn a_vm_without_users_names_the_pulled_cable_or_the_dead_switch() {
+fn unreachable_vm_records_the_pulled_cable_or_failed_switch() {
     let start = Lab(DATACENTER.start(1));
     let network = start.world().network_of_users(VM).expect("it has users");
     let nic = start.world().nic_on(N1, network).expect("its host has an adapter there");
@@ -189,7 +189,7 @@ fn check_obstacles(world: &World, run: &str) {
 }
 
 #[test]
-fn a_migration_keeps_what_limited_it() {
+fn migration_records_its_bottleneck() {
     let limited_by = |command: Command| {
         let mut lab = Lab(TEAMS.start(1));
         lab.run(command, 0);
@@ -242,7 +242,7 @@ fn the_leader_states_why_it_moves_or_restarts_a_role() {
 }
 
 #[test]
-fn a_save_on_request_is_no_downtime_from_its_start() {
+fn requested_save_never_counts_as_downtime() {
     let start = DATACENTER.start(1);
     let group = start.model().vms[VM].group.expect("it is a role");
     for command in [Command::Vm { vm: VM, action: VmAction::Save }, Command::Cluster(Order::Offline(group))] {

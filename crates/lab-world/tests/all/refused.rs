@@ -22,7 +22,7 @@ fn refused(lab: &mut Engine<World>, command: Command) -> Refusal {
 }
 
 #[test]
-fn who_is_named_twice_in_a_list_is_refused_by_name() {
+fn duplicate_in_a_list_is_refused_and_named() {
     let mut lab = Preset::TwoNodeCsv(WindowsVersion::Ws2008R2).start(7);
     let (network, twice) = (NetworkId(0), vec![HV1, HV1]);
     let across = |these: &[HostId], those: &[HostId]| Command::CutNetwork {
@@ -76,7 +76,7 @@ fn owners_are_nodes_of_the_cluster() {
 }
 
 #[test]
-fn a_command_that_would_set_nothing_is_refused() {
+fn command_without_settings_is_refused() {
     let mut lab = Preset::TwoNodeCsv(WindowsVersion::Ws2008R2).start(7);
     let nothing = Command::SetVmDefaults { host: HV1, vm_path: None, vhd_path: None };
     assert_eq!(refused(&mut lab, nothing), Refusal::NothingToSet);
@@ -105,7 +105,7 @@ fn the_seventeenth_node_of_2008_r2_is_refused() {
 
 /// A forged link can name any failure with any target.
 #[test]
-fn a_failure_strikes_only_what_is_there_and_of_its_kind() {
+fn fault_needs_an_existing_target_of_the_right_kind() {
     let mut lab = Preset::TwoNodeCsv(WindowsVersion::Ws2008R2).start(7);
     let gone = [
         FaultTarget::Array(ArrayId(99)),

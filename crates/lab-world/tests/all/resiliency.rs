@@ -108,7 +108,7 @@ impl Lab {
 }
 
 #[test]
-fn whatever_is_cut_or_killed_no_vm_runs_twice_and_all_run_in_the_end() {
+fn vms_never_run_twice_and_all_recover_after_any_fault() {
     for seed in 0..300 {
         let mut rng = Rng::stream(seed, "resiliency/swarm");
         let mut lab = Lab::new(
@@ -130,7 +130,7 @@ fn whatever_is_cut_or_killed_no_vm_runs_twice_and_all_run_in_the_end() {
 
 /// Before 2016, and with a period of zero, what a lost node ran starts elsewhere at once.
 #[test]
-fn without_a_period_nothing_is_left_to_a_node_out_of_reach() {
+fn unreachable_node_keeps_no_vms_without_a_resiliency_period() {
     for (version, period) in [
         (WindowsVersion::Ws2012R2, None),
         (WindowsVersion::Ws2016, Some(0)),
@@ -152,7 +152,7 @@ fn without_a_period_nothing_is_left_to_a_node_out_of_reach() {
 
 /// Level 1 waits for a special heartbeat that nobody sends: as good as off (facts: membership §5).
 #[test]
-fn level_1_isolates_nobody() {
+fn resiliency_level_1_isolates_no_node() {
     let mut lab = Lab::new(1, WindowsVersion::Ws2019);
     lab.submit(Command::Cluster(Order::SetProperty(Property::ResiliencyLevel, 1)));
     lab.run(secs(5));

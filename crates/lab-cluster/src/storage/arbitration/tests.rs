@@ -175,7 +175,7 @@ fn a_challenger_whose_holder_has_changed_waits_again() {
 }
 
 #[test]
-fn a_friend_gives_way_at_once() {
+fn friendly_holder_yields_the_disk_at_once() {
     let mut disk = Disk::default();
     holder(&mut disk, 1);
     let mut two = Node::new(2);
@@ -194,7 +194,7 @@ fn a_holder_whose_key_was_preempted_notices() {
 }
 
 #[test]
-fn guests_stay_registered_and_strangers_do_not() {
+fn permitted_keys_stay_registered_and_others_are_removed() {
     let mut disk = Disk::default();
     let mut one = holder(&mut disk, 1);
     one.reservation.set_allowed(NodeSet::of(NodeId(2)));
@@ -207,7 +207,7 @@ fn guests_stay_registered_and_strangers_do_not() {
 }
 
 #[test]
-fn a_unit_attention_is_repeated_and_a_missing_path_is_a_failure() {
+fn command_is_retried_after_unit_attention_and_fails_without_a_path() {
     let mut disk = Disk { attention: true, ..Disk::default() };
     holder(&mut disk, 1);
     disk.gone = true;

@@ -14,7 +14,7 @@ pub enum Vm {
     Starting,
     Running,
     Saving,
-    /// It runs, and is being copied to this node.
+    /// The VM runs, and is being copied to this node.
     Copying(NodeId),
     /// Memory is reserved for it.
     Expected(NodeId),

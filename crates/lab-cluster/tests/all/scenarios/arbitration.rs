@@ -58,7 +58,7 @@ fn quorum_5_a_challenger_waits_7_seconds_and_loses_to_a_live_holder() {
         rack.cut(&[1], &[2]);
         rack.run_until(|out| *out == Output::Note(ClusterEvent::WitnessChallenged));
         let begun = rack.now;
-        assert!(rack.service(2).takes_witness() && !rack.service(2).can_skip_defence());
+        assert!(rack.service(2).is_taking_witness() && !rack.service(2).can_skip_defence());
         rack.input(node(2), Input::Timer(Timer::Arbitrate(0))); // stale
         rack.run_until(|out| matches!(out, Output::Note(ClusterEvent::WitnessLost(_))));
         assert_eq!(rack.now.since(begun).as_millis() / 1_000, 7);
@@ -69,7 +69,7 @@ fn quorum_5_a_challenger_waits_7_seconds_and_loses_to_a_live_holder() {
             "once more after the restart, then never"
         );
         assert_eq!(rack.up(), set(&[1]));
-        assert!(!rack.service(1).takes_witness());
+        assert!(!rack.service(1).is_taking_witness());
     }
 }
 
@@ -144,7 +144,7 @@ fn storage_3_a_unit_attention_repeats_the_command_and_other_errors_fail_the_witn
 }
 
 #[test]
-fn quorum_5_a_late_reply_does_not_cost_the_witness() {
+fn quorum_5_late_reply_does_not_lose_the_witness() {
     for command in [is_read, is_write] {
         let mut rack = survivor(DISK);
         let out = rack.run_until(command);
@@ -172,7 +172,7 @@ fn quorum_5_an_interrupted_arbitration_leaves_the_disk_with_its_former_holder() 
         rack.run_until(is_claim);
         rack.input(node(coordinator), Input::Message { from: node(other), message: Message::Goodbye });
         let service = rack.service(coordinator);
-        assert_eq!((service.owns_witness(), service.takes_witness()), (holds, false));
+        assert_eq!((service.owns_witness(), service.is_taking_witness()), (holds, false));
     }
 }
 
@@ -236,7 +236,7 @@ fn quorum_4_an_outage_is_logged_once_in_each_view() {
 }
 
 #[test]
-fn quorum_4_a_first_failure_does_not_cost_the_leadership() {
+fn quorum_4_leader_keeps_its_role_after_a_first_witness_failure() {
     let mut rack = Rack::recording(Ws2012R2, 3, DISK);
     rack.set_witness(false);
     rack.run(secs(4));

@@ -43,7 +43,7 @@ fn s1_11_moving_one_vm_takes_every_vm_on_its_disk() {
 }
 
 #[test]
-fn s1_11_a_crashed_owner_gives_disk_and_vms_to_one_node() {
+fn s1_11_disk_and_vms_of_a_crashed_owner_move_to_one_node() {
     let mut rack = rack(WindowsVersion::Ws2008, 3);
     rack.crash(1);
     rack.run(secs(60));
@@ -64,7 +64,7 @@ fn a_vm_that_crashes_is_started_again_beside_the_others() {
 
 /// The second failure within a quarter of an hour: the group fails over, and what still ran of it is saved first.
 #[test]
-fn a_vm_that_keeps_crashing_takes_the_others_with_it() {
+fn repeatedly_crashing_vm_fails_over_with_the_others_on_its_disk() {
     let mut rack = rack(WindowsVersion::Ws2008, 2);
     for _ in 0..2 {
         hypervisor::fail(&mut rack, node(1), COLOCATED[0], VmReport::Crashed(VmFailure::GuestCrashed));
@@ -90,7 +90,7 @@ fn a_vm_that_shuts_down_stays_off_until_the_group_is_brought_online() {
 }
 
 #[test]
-fn a_vm_that_starts_nowhere_leaves_the_others_running() {
+fn vm_that_cannot_start_anywhere_leaves_the_others_running() {
     let mut rack = Rack::new(WindowsVersion::Ws2008, 2, DISK);
     rack.run(secs(15));
     for id in [1, 2] {
@@ -109,7 +109,7 @@ fn a_vm_that_starts_nowhere_leaves_the_others_running() {
 }
 
 #[test]
-fn a_drain_saves_them_and_moves_the_disk() {
+fn drain_saves_the_vms_and_moves_their_disk() {
     let mut rack = rack(WindowsVersion::Ws2012R2, 2);
     rack.order(1, Order::Pause { node: node(1), drain: true });
     rack.run(secs(30));
@@ -117,7 +117,7 @@ fn a_drain_saves_them_and_moves_the_disk() {
 }
 
 #[test]
-fn a_disk_that_is_lost_takes_its_vms_with_it_and_comes_back() {
+fn lost_disk_stops_its_vms_and_recovers() {
     let mut rack = rack(WindowsVersion::Ws2008, 2);
     rack.disks.get_mut(&DISK_LUN).expect("the disk").no_path.insert(node(1));
     rack.run(secs(40));
@@ -127,7 +127,7 @@ fn a_disk_that_is_lost_takes_its_vms_with_it_and_comes_back() {
 /// The leader receives a late failure report while the owner is taking the disk again. The group stays failed, so the
 /// owner must release the disk.
 #[test]
-fn a_late_report_of_a_failure_leaves_no_disk_half_taken() {
+fn late_failure_report_leaves_no_disk_partly_acquired() {
     let mut rack = rack(WindowsVersion::Ws2008, 2);
     rack.order(1, Order::Move { group: DISK_GROUP, to: Some(node(2)), kind: MoveKind::Quick });
     rack.order(1, Order::SetGroup(DISK_GROUP, Setting::FailoverThreshold, 0));

@@ -107,7 +107,7 @@ fn r6_a_witness_that_is_needed_gives_up_its_vote_before_it_is_replaced() {
 }
 
 #[test]
-fn r6_a_change_of_witness_that_waits_is_in_the_database_for_the_next_leader() {
+fn r6_pending_witness_change_is_stored_for_the_next_leader() {
     let mut rack = replacing_a_needed_witness();
     assert_eq!(database(&rack).tasks, [lab_cluster::Task::Quorum { witness: SHARE, disk_only: false }]);
     rack.run(secs(5));
@@ -144,7 +144,7 @@ fn quorum_6_under_force_only_a_removed_witness_loses_its_vote() {
 }
 
 #[test]
-fn quorum_4_a_node_with_an_old_database_leads_by_the_disk_unless_it_was_evicted() {
+fn quorum_4_outdated_node_leads_with_the_disks_database_unless_evicted() {
     for (order, leads) in [(Order::SetDynamicQuorum(false), true), (Order::Evict(node(2)), false)] {
         let mut rack = two_nodes_and_a_disk(true);
         rack.crash(2);

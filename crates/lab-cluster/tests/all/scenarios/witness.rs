@@ -13,7 +13,7 @@ fn lose_path(rack: &mut Rack, id: u32) {
 /// Q45: four nodes and a disk, two fail at once. The leader has no path to the disk; the lead and the witness went to
 /// a node that has.
 #[test]
-fn a_leader_that_the_witness_does_not_answer_hands_it_on() {
+fn leader_that_cannot_reach_the_witness_hands_it_over() {
     let mut rack = Rack::running(WindowsVersion::Ws2016, 4, DISK, 1);
     lose_path(&mut rack, 1);
     rack.run(secs(60));
@@ -43,7 +43,7 @@ fn a_witness_that_is_needed_is_taken_by_a_member_that_reaches_it() {
 
 /// Q6: only the disk counts, and its owner loses the path to it.
 #[test]
-fn a_disk_that_alone_counts_is_taken_by_a_member_that_reaches_it() {
+fn disk_only_witness_is_taken_by_a_member_that_reaches_it() {
     let mut rack = Rack::running(WindowsVersion::Ws2008R2, 3, DISK, 1);
     rack.order(1, Order::SetQuorum { witness: DISK, disk_only: true });
     rack.run(secs(10));
@@ -56,7 +56,7 @@ fn a_disk_that_alone_counts_is_taken_by_a_member_that_reaches_it() {
 
 /// Two of three nodes form the cluster with the disk's vote. The last owner of the core group cannot reach the disk.
 #[test]
-fn a_coordinator_without_a_path_gives_way_to_one_that_has() {
+fn coordinator_without_a_path_yields_to_a_node_with_one() {
     let mut rack = Rack::running(WindowsVersion::Ws2008R2, 3, DISK, 1);
     for id in [1, 2, 3] {
         rack.crash(id);
@@ -72,7 +72,7 @@ fn a_coordinator_without_a_path_gives_way_to_one_that_has() {
 
 /// FailoverThreshold: while the witness is down, no node gets the core group twice. Each node logs the outage once.
 #[test]
-fn a_dead_witness_is_tried_by_every_node_once_and_then_left() {
+fn each_node_tries_a_failed_witness_only_once() {
     for (witness, nodes) in [(DISK, 3), (SHARE, 4)] {
         let mut rack = Rack::running(WindowsVersion::Ws2012R2, nodes, witness, 1);
         lose(&mut rack, witness);
@@ -125,7 +125,7 @@ fn with_stopped_witness(nodes: u32) -> Rack {
 }
 
 #[test]
-fn a_stopped_witness_does_not_save_half_of_the_nodes() {
+fn offline_witness_does_not_give_half_the_nodes_quorum() {
     let mut rack = with_stopped_witness(4);
     rack.crash(3);
     rack.crash(4);
@@ -134,7 +134,7 @@ fn a_stopped_witness_does_not_save_half_of_the_nodes() {
 }
 
 #[test]
-fn votes_that_come_to_need_a_stopped_witness_end_the_cluster_and_its_next_start_takes_it() {
+fn cluster_stops_when_it_needs_an_offline_witness_and_takes_it_on_restart() {
     let mut rack = with_stopped_witness(2);
     rack.order(1, Order::SetNodeWeight(node(2), 0));
     rack.run(secs(5));

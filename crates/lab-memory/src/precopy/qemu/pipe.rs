@@ -50,7 +50,7 @@ mod tests {
     }
 
     #[test]
-    fn the_source_waits_only_for_what_the_buffer_does_not_hold() {
+    fn source_waits_only_for_data_that_exceeds_the_buffer() {
         let mut pipe = Pipe::default();
         let sent = pipe.send(SimTime::ZERO, &load(0, 5));
         assert_eq!(sent, SimTime::from_nanos(100_000));
@@ -62,7 +62,7 @@ mod tests {
     }
 
     #[test]
-    fn the_slower_of_link_and_target_decides() {
+    fn rate_is_limited_by_the_slower_of_link_and_target() {
         let sent = |wire| Pipe::default().send(SimTime::ZERO, &load(wire, 0));
         assert_eq!(sent(0), SimTime::from_nanos(2_000_000));
         assert_eq!(sent(8), SimTime::from_nanos(8_000_000));

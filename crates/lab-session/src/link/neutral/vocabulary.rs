@@ -9,7 +9,7 @@ const NAMES: &str = "adapter address array available avhdx branch capacity cloud
     machine machines main management microsoft migration name network nic node on pool private programdata public \
     quorum s2d server share smb spaces storage switch team used users vethernet vhd vhds vhdx virtual vm volume windows \
     witness";
-/// Those that may end in a small number, as `Volume2` does.
+/// The words that may end in a small number, as `Volume2` does.
 const NUMBERED: [&str; 9] = ["", "array", "disk", "network", "nic", "smb", "switch", "used", "volume"];
 /// Keys and values of stored settings that have no row in the table of settings.
 const STORED: &str = "access bandwidthreservationmode change controllerplace dvddrive empty everyone false feature \

@@ -6,7 +6,7 @@ pub(crate) const KIND: Kind = Kind {
     name: "DirectoryDown",
     title: "Lose the domain controllers",
     happened: "The domain controllers of {it} stopped answering.",
-    about: "Roles run on, but live migrations fail. Up to 2008 R2 the cluster service does not start, and no name comes online.",
+    about: "Roles keep running, but live migrations fail. Before 2012 the cluster service does not start, and no name comes online.",
     strikes: FaultTargetKind::Cluster,
     momentary: false,
     admit: in_domain,

@@ -7,8 +7,8 @@ use crate::world::{Cx, World};
 pub(crate) const KIND: Kind = Kind {
     name: "DnsDenied",
     title: "Block the registration of its name",
-    happened: "DNS began to refuse the names of {it}.",
-    about: "The cluster name fails, and roles with a name of their own do not start. VMs are not affected.",
+    happened: "DNS refuses to register the names of {it}.",
+    about: "The cluster name fails, and roles with their own name do not start. VMs are not affected.",
     strikes: FaultTargetKind::Cluster,
     momentary: false,
     admit: nothing_to_ask,

@@ -5,8 +5,8 @@ use crate::fault::{FaultTargetKind, Kind};
 pub(crate) const KIND: Kind = Kind {
     name: "NodeHung",
     title: "Let the cluster service hang",
-    happened: "The cluster service of {it} began to hang.",
-    about: "Heartbeats come from the kernel, so the other nodes notice nothing. After ClusSvcHangTimeout the service is ended; before 2016, Windows crashes.",
+    happened: "The cluster service on {it} hung.",
+    about: "Heartbeats come from the kernel, so the other nodes notice nothing. After ClusSvcHangTimeout the service is terminated. Before 2016, Windows crashes.",
     strikes: FaultTargetKind::Host,
     momentary: false,
     admit: |world, target| world.admit_service_fault(target),

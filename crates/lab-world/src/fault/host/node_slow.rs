@@ -5,8 +5,8 @@ use crate::fault::{FaultTargetKind, Kind};
 pub(crate) const KIND: Kind = Kind {
     name: "NodeSlow",
     title: "Make the cluster service slow",
-    happened: "The cluster service of {it} became slow.",
-    about: "It handles every message 2 s late. Its heartbeats are on time, but every agreement of the cluster waits for it.",
+    happened: "The cluster service on {it} became slow.",
+    about: "The service handles every message 2 s late. Heartbeats are on time, but every cluster decision is delayed.",
     strikes: FaultTargetKind::Host,
     momentary: false,
     admit: |world, target| world.admit_service_fault(target),

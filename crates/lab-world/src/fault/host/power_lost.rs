@@ -7,8 +7,8 @@ use crate::world::{Cx, World};
 pub(crate) const KIND: Kind = Kind {
     name: "HostPowerLost",
     title: "Cut the power",
-    happened: "The power of {it} was cut.",
-    about: "The other nodes notice it when the heartbeats stop. Then they restart its VMs.",
+    happened: "{it} lost power.",
+    about: "The other nodes notice when its heartbeats stop, and restart its VMs.",
     strikes: FaultTargetKind::Host,
     momentary: true,
     admit,

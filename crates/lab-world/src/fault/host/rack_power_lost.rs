@@ -8,8 +8,8 @@ use crate::world::{Cx, World};
 pub(crate) const KIND: Kind = Kind {
     name: "RackPowerLost",
     title: "Cut the power of its rack",
-    happened: "The power of the rack of {it} was cut.",
-    about: "Copies survive this only if the racks were defined before the pool was made.",
+    happened: "The rack of {it} lost power.",
+    about: "Volumes survive this only if racks were defined before the pool was created.",
     strikes: FaultTargetKind::Host,
     momentary: true,
     admit,

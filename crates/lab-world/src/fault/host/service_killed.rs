@@ -9,8 +9,8 @@ use crate::world::{Cx, World};
 pub(crate) const KIND: Kind = Kind {
     name: "ClusterServiceKilled",
     title: "Kill the cluster service",
-    happened: "The cluster service of {it} was killed.",
-    about: "Windows restarts the service. Its VMs stop and restart on other nodes; from 2016 on they stay with it for a while.",
+    happened: "The cluster service on {it} was killed.",
+    about: "Windows restarts the service. The node's VMs restart elsewhere. In 2016 and later, they first stay on it for a while.",
     strikes: FaultTargetKind::Host,
     momentary: true,
     admit,

@@ -25,11 +25,11 @@ fn admit(world: &World, target: FaultTarget) -> Result<(), Refusal> {
     world.admit_cut_network(network, None)
 }
 
-/// It may have been repaired already.
+/// The network may have been repaired already.
 fn clear(world: &mut World, target: FaultTarget, cx: &mut Cx<'_>) {
     if let FaultTarget::Network(network) = target
         && world.admit_mend_network(network).is_ok()
     {
-        world.mend_network(network, cx);
+        world.repair_network(network, cx);
     }
 }

@@ -16,7 +16,7 @@ pub(crate) const KIND: Kind = Kind {
     name: "NetworkFlapping",
     title: "Make the network unstable",
     happened: "The network {it} became unstable.",
-    about: "The network is down for 15 s and up for 15 s, again and again. A second network keeps the nodes together, and so does the threshold of 20 heartbeats from 2019 on.",
+    about: "The network goes down and up every 15 s. The cluster survives with a second network, or with the threshold of 20 heartbeats in 2019 and later.",
     strikes: FaultTargetKind::Network,
     momentary: false,
     admit,
@@ -36,12 +36,12 @@ fn inject(world: &mut World, target: FaultTarget, cx: &mut Cx<'_>) {
     }
 }
 
-/// It may have been repaired already.
+/// The network may have been repaired already.
 fn clear(world: &mut World, target: FaultTarget, cx: &mut Cx<'_>) {
     let FaultTarget::Network(network) = target else { return };
     world.fault_part().flaps.remove(&network);
     if world.admit_mend_network(network).is_ok() {
-        world.mend_network(network, cx);
+        world.repair_network(network, cx);
     }
 }
 
@@ -54,7 +54,7 @@ impl World {
             return;
         }
         if self.networks[network].down {
-            self.mend_network(network, cx);
+            self.repair_network(network, cx);
         } else {
             self.cut_network(network, None, cx);
         }

@@ -6,7 +6,7 @@ pub(crate) const KIND: Kind = Kind {
     name: "NicReceiveLost",
     title: "Stop the adapter from receiving",
     happened: "The adapter {it} stopped receiving.",
-    about: "The node can send but not receive. A cluster needs nodes that hear each other, so such a link does not count.",
+    about: "The node can send but not receive. The cluster needs two-way contact, so this link does not count.",
     strikes: FaultTargetKind::Nic,
     momentary: false,
     admit: nothing_to_ask,

@@ -6,7 +6,7 @@ pub(crate) const KIND: Kind = Kind {
     name: "NicSendLost",
     title: "Stop the adapter from sending",
     happened: "The adapter {it} stopped sending.",
-    about: "The node hears the others, but they do not hear it. They continue without it and tell it so.",
+    about: "The other nodes no longer hear this node. They remove it and notify it.",
     strikes: FaultTargetKind::Nic,
     momentary: false,
     admit: nothing_to_ask,

@@ -8,7 +8,7 @@ pub(crate) const KIND: Kind = Kind {
     name: "DriveFailed",
     title: "Fail the drive",
     happened: "The drive {it} failed.",
-    about: "Its data is gone. Clearing the failure puts an empty drive into its slot.",
+    about: "Its data is gone. Clearing the failure puts an empty drive in its slot.",
     strikes: FaultTargetKind::Drive,
     momentary: false,
     admit: nothing_to_ask,

@@ -8,7 +8,7 @@ pub(crate) const KIND: Kind = Kind {
     name: "DriveLost",
     title: "Pull the drive",
     happened: "The drive {it} was pulled.",
-    about: "After 15 minutes the pool retires it, and makes its copies again elsewhere.",
+    about: "After 15 minutes the pool retires the drive and rebuilds its copies elsewhere.",
     strikes: FaultTargetKind::Drive,
     momentary: false,
     admit: nothing_to_ask,

@@ -8,7 +8,7 @@ pub(crate) const KIND: Kind = Kind {
     name: "DriveSlow",
     title: "Slow the drive down",
     happened: "The drive {it} became slow.",
-    about: "It still shows Healthy, but misses writes, so repairs start again and again.",
+    about: "The drive still shows Healthy but misses writes, so repairs keep restarting.",
     strikes: FaultTargetKind::Drive,
     momentary: false,
     admit: nothing_to_ask,

@@ -7,7 +7,7 @@ pub(crate) const KIND: Kind = Kind {
     name: "StoragePathLost",
     title: "Pull the storage cable",
     happened: "The storage cable of {it} was pulled.",
-    about: "A node without a path to a shared volume goes through the coordinator node. A coordinator node hands the volume over.",
+    about: "A node without a path to a shared volume redirects its I/O through the coordinator. A coordinator hands the volume over.",
     strikes: FaultTargetKind::Host,
     momentary: false,
     admit: nothing_to_ask,

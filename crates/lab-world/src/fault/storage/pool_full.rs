@@ -7,7 +7,7 @@ pub(crate) const KIND: Kind = Kind {
     name: "PoolFull",
     title: "Fill the pool",
     happened: "The pool of {it} became full.",
-    about: "Thin LUNs cannot be written to when the pool is full, although each of them still shows free space.", // S3-16
+    about: "Writes to thin LUNs fail when the pool is full, although each LUN still shows free space.", // S3-16
     strikes: FaultTargetKind::Array,
     momentary: false,
     admit: nothing_to_ask,

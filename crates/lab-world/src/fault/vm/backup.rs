@@ -6,8 +6,8 @@ use crate::world::{Cx, World};
 pub(crate) const KIND: Kind = Kind {
     name: "BackupRunning",
     title: "Hold it with a backup",
-    happened: "A backup that does not end holds {it}.",
-    about: "The VM runs but cannot be moved. The checkpoint of the backup grows until the backup ends.",
+    happened: "A stuck backup has locked {it}.",
+    about: "The VM runs but cannot be moved. Its checkpoint grows until the backup ends.",
     strikes: FaultTargetKind::Vm,
     momentary: false,
     admit: nothing_to_ask,

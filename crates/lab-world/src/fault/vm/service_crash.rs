@@ -13,7 +13,7 @@ pub(crate) const KIND: Kind = Kind {
     name: "ServiceCrash",
     title: "Crash its service",
     happened: "The service on {it} crashed.",
-    about: "A guest cluster restarts the service, and moves it the second time. The host cluster notices only if it monitors the service.",
+    about: "A guest cluster restarts the service, and moves it after a second crash. The host cluster notices only if it monitors the service.",
     strikes: FaultTargetKind::Vm,
     momentary: true,
     admit,

@@ -7,7 +7,7 @@ use crate::world::{Cx, World};
 pub(crate) const KIND: Kind = Kind {
     name: "VmStuck",
     title: "Hang its worker process",
-    happened: "The worker process of {it} began to hang.",
+    happened: "The worker process of {it} hung.",
     about: "The VM cannot be moved, and its next start or stop never finishes. The cluster terminates it after PendingTimeout.",
     strikes: FaultTargetKind::Vm,
     momentary: false,

@@ -45,7 +45,7 @@ pub struct ExternalSwitch {
     pub host: HostId,
     pub name: Name,
     pub members: Vec<NicId>,
-    /// It has embedded teaming.
+    /// The switch has embedded teaming.
     pub is_team: bool,
     /// The host gets a virtual adapter on it.
     pub is_shared: bool,
@@ -200,7 +200,7 @@ impl World {
             }
             Edit::Vm(vm, edit) => {
                 self.edit_vm(vm, edit, cx);
-                self.watch_users(vm, cx);
+                self.log_reachability_change(vm, cx);
                 let vm = &self.vms[vm];
                 vm.guest.or((!vm.san.is_empty()).then_some(vm.registered))
             }

@@ -45,7 +45,7 @@ pub enum Algorithm {
 pub enum MemberState {
     Active,
     Standby,
-    /// Its link is back, but the team does not trust it yet.
+    /// The member's link is back, but the team does not trust it yet.
     Waiting,
     Failed,
 }

@@ -8,6 +8,9 @@
 //! A virtual adapter of a host is a [`Nic`](crate::state::Nic). If its address is in another subnet than that of the
 //! physical switch, the subnet becomes a network of its own, which the switch carries. So no rule above this module
 //! knows of teams.
+//!
+//! A maximum bandwidth or an SMB limit is one more link that a flow crosses (`compute/shared_ports.rs`). Weights are
+//! converted to such limits (`share/weights.rs`).
 
 mod adapters;
 mod bandwidth;

@@ -133,7 +133,7 @@ impl World {
         (adapter.network, adapter.address) = (network, address);
     }
 
-    /// It is named after its first adapter.
+    /// The network is named after its first adapter.
     fn add_subnet(&mut self, nic: NicId, subnet: Subnet) -> NetworkId {
         let lan = self.lan_of(self.nics[nic].network);
         let own = self.host_adapter_name(nic).unwrap_or(&self.nics[nic].name).clone();

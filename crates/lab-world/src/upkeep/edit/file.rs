@@ -29,7 +29,7 @@ pub enum FileEdit {
 /// How a virtual disk is stored. The default is a dynamic disk; a size of 0 is the usual one.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct DiskFormat {
-    /// Its file is as large as the disk from the start.
+    /// The disk's file is as large as the disk from the start.
     pub is_fixed: bool,
     /// The disk from which it differs.
     pub parent: Option<Name>,
@@ -206,7 +206,7 @@ impl World {
     }
 
     /// A disk that leaves its VM keeps what the guest wrote. The rules go on counting that only if the VM is deleted.
-    pub(super) fn set_free(&mut self, drive: Drive, is_deleted: bool) {
+    pub(super) fn release_drive(&mut self, drive: Drive, is_deleted: bool) {
         let (vm, mut contents) = (&self.vms[drive.vm], self.contents_of(&drive));
         contents.is_left = is_deleted && !self.devices.drives.contains(&drive);
         if drive.is_system {
@@ -217,7 +217,7 @@ impl World {
         let file = Vhd { home: self.home_of_drive(&drive), ..drive.file };
         self.make_way(file.home, &file.path);
         if self.vhds.iter().any(|other| other.is_at(file.home, &file.path)) {
-            self.leave_files(file.home, contents.written);
+            self.keep_space_allocated(file.home, contents.written);
         } else {
             self.set_contents(&file, Some(contents));
             self.return_vhd(file);
@@ -233,7 +233,10 @@ impl World {
     pub(crate) fn make_way(&mut self, home: VmHome, path: &Name) {
         if let Some(at) = self.vhds.iter().position(|vhd| vhd.is_at(home, path) && self.is_left(vhd)) {
             let old = self.take_vhd(at);
-            self.leave_files(home, self.contents(&old).map_or(Bytes::ZERO, |contents| contents.written));
+            self.keep_space_allocated(
+                home,
+                self.contents(&old).map_or(Bytes::ZERO, |contents| contents.written),
+            );
             self.set_contents(&old, None);
         }
     }

@@ -57,7 +57,7 @@ pub enum HostEdit {
     AddSwitch {
         name: Name,
         members: Vec<NicId>,
-        /// It has embedded teaming.
+        /// The switch has embedded teaming.
         is_team: bool,
         /// The host gets a virtual adapter on it.
         is_shared: bool,

@@ -81,7 +81,7 @@ pub struct Stored {
     pub part: Name,
     /// The name of the setting.
     pub key: Name,
-    /// Its value; empty for the default.
+    /// The setting's value; empty for the default.
     pub value: Name,
 }
 

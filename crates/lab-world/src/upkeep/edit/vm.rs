@@ -297,7 +297,7 @@ impl World {
         let drive = admitted(self.changeable_drive(id, path));
         let (owner, is_system) = (Owner::Vm(id), drive.is_system);
         self.move_stored(owner, drive.file.file_name(), None);
-        self.set_free(drive, false);
+        self.release_drive(drive, false);
         if is_system {
             self.detach_system_vhd(id);
             self.store_whole(Place::Machine(owner), DETACHED, "True".into());
@@ -338,6 +338,6 @@ impl World {
 
     /// The disks of a VM that is about to be deleted stay as files.
     pub(crate) fn release_drives(&mut self, vm: VmId) {
-        self.vm_drives(vm).into_iter().for_each(|drive| self.set_free(drive, true));
+        self.vm_drives(vm).into_iter().for_each(|drive| self.release_drive(drive, true));
     }
 }

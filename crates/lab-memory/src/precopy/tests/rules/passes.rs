@@ -72,11 +72,11 @@ fn the_times_of_a_copy_count_from_its_start() {
 }
 
 #[test]
-fn a_cut_link_prolongs_the_handover_only_if_it_is_cut_then() {
+fn link_outage_prolongs_the_handover_only_if_they_overlap() {
     for (now, blackout) in [(3_600, 550), (3_800, 590)] {
         let mut migration = halving(HYPER_V);
         migration.until(now);
-        migration.copy.held_up(ms(40));
+        migration.copy.extend_handover(ms(40));
         migration.finish();
         assert_eq!(migration.copy.blackout(), ms(blackout));
     }
@@ -168,7 +168,7 @@ fn the_rate_is_measured_over_100_ms_and_a_dead_link_is_checked_that_often() {
 }
 
 #[test]
-fn a_page_that_is_both_unsent_and_written_again_remains_once() {
+fn unsent_page_that_is_written_again_is_counted_once() {
     let mut migration = Migration::new(HYPER_V, full(1_000)).writing(90..130, 1_000);
     migration.until(100);
     assert_eq!(migration.copy.live().remaining, Pages(900 + 10).bytes());
