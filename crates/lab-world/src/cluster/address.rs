@@ -43,7 +43,7 @@ impl World {
         self.nics.ids_of(host).filter(faces_clients).collect()
     }
 
-    /// Those of them that hold an address of a group while the node owns it. If none is in the subnet of an address, the
+    /// The adapters that hold an address of a group while the node owns it. If none is in the subnet of an address, the
     /// lab's router carries the address to any of them.
     pub(crate) fn address_adapters(&self, cluster: ClusterId, group: GroupId, host: HostId) -> Vec<NicId> {
         let mut adapters = self.client_adapters(cluster, host);

@@ -190,7 +190,7 @@ impl Preset {
     /// The name of [`Preset::Spaces`].
     pub const SPACES: &'static str = "s2d";
 
-    /// Whether it can be built.
+    /// Checks that the preset can be built.
     ///
     /// # Errors
     /// What is wrong with its parameters.
