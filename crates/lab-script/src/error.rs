@@ -102,7 +102,7 @@ pub struct Origin {
     pub(crate) source: Option<Rc<Source>>,
     /// The calls that were under way, as `ScriptStackTrace` lists them.
     pub(crate) trace: Option<String>,
-    /// It ends nothing, unless the action is Stop.
+    /// The error is non-terminating, unless the action is Stop.
     pub(crate) is_mild: bool,
     mark: Option<Mark>,
 }
@@ -220,8 +220,7 @@ impl ErrorRecord {
 
     /// A construct PowerShell has and this console has not.
     pub(crate) fn unsupported(what: &str, span: Span) -> Self {
-        Self::syntax("OutsideSubset", span, format!("{what} is outside the language of this console."))
-            .into_gap()
+        Self::syntax("OutsideSubset", span, format!("{what} is not supported by this console.")).into_gap()
     }
 
     pub(crate) fn wrong_type(id: &'static str, message: impl Into<String>) -> Self {
@@ -276,7 +275,7 @@ fn windows_note(part: &str) -> Option<String> {
     } else if let Some(text) = ends_in(" is assumed") {
         Some(format!("The lab assumes that {text}."))
     } else {
-        ends_in(" is a simplification").map(|text| format!("The lab simplifies: {text}."))
+        ends_in(" is a simplification").map(|text| format!("The lab makes this simplification: {text}."))
     }
 }
 
@@ -296,7 +295,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn of_a_rule_only_what_an_administrator_knows_is_told() {
+    fn rule_is_shown_without_internal_references() {
         let notes = |rule: &'static str| {
             ErrorRecord::refusal(Category::InvalidOperation, "X", "No.").rule(rule).in_windows().join(" ")
         };

@@ -56,7 +56,7 @@ pub(crate) struct Entry {
 #[derive(Clone)]
 enum Content {
     Folder,
-    /// It can grow in place, because logs are written line by line.
+    /// The text can grow in place, because logs are written line by line.
     Text(Rc<String>),
     /// A real file of so many bytes.
     Real(u64),
@@ -352,7 +352,7 @@ impl Files {
         let Some(folder) = self.find(folder).filter(Entry::is_folder) else {
             let message = format!("Could not find a part of the path '{full}'.");
             let error = failure("FileOpenFailure", "System.IO.DirectoryNotFoundException", message);
-            return Err(error.hint(format!("Make the folder first: mkdir '{folder}'")).at_place(full));
+            return Err(error.hint(format!("Create the folder first: mkdir '{folder}'")).at_place(full));
         };
         if self.entries.len() >= MAX_ENTRIES {
             return Err(disk_full());
@@ -369,7 +369,7 @@ impl Files {
             let message = format!("Cannot find drive. A drive with the name '{drive}' does not exist.");
             return ErrorRecord::refusal(Category::ObjectNotFound, "DriveNotFound", message)
                 .exception("System.Management.Automation.DriveNotFoundException")
-                .hint("The lab makes a drive when a script writes to it.")
+                .hint("The lab creates a drive when a script writes to it.")
                 .at_place(&full);
         }
         if self.is_in_made_folder(&full) { no_path(&full) } else { no_path(&full).at_place(&full) }
@@ -421,7 +421,7 @@ fn no_contents(file: &str) -> ErrorRecord {
 fn disk_full() -> ErrorRecord {
     let (drive, file) = (DRIVE_BYTES >> 20, MAX_TEXT_BYTES >> 20);
     io_error("DiskFull", "There is not enough space on the disk.".into()).hint(format!(
-        "This drive holds {MAX_ENTRIES} items and {drive} MB, with at most {file} MB in a file."
+        "This drive holds up to {MAX_ENTRIES} items and {drive} MB, with at most {file} MB in a file."
     ))
 }
 

@@ -1,5 +1,10 @@
 //! Gaps: what a script has asked for that Windows has and the lab does not model. A script can catch or silence the
 //! error about one, but it cannot hide the gap from the user.
+//!
+//! An error about something unmodelled carries a mark (`ErrorRecord::gap`, `lacking`). The run records each such gap,
+//! and warns of it wherever the error is caught, silenced or redirected (`eval/gaps.rs`). `Invocation::gap` reports a
+//! gap that is not an error. If a script gets a value that Windows would not return, `eval/differences.rs` or a
+//! `Difference` in the type's view reports it.
 
 use std::rc::Rc;
 
@@ -114,7 +119,7 @@ pub(crate) struct LeftOut(pub(crate) &'static str, pub(crate) &'static str);
 pub(crate) struct Mark {
     /// What the lab lacks, where the error has the words of PowerShell.
     pub(crate) what: Option<String>,
-    /// It is more likely a mistake of the script, so it counts only if the user does not see the error.
+    /// The cause is more likely a mistake in the script, so it counts only if the user does not see the error.
     pub(crate) is_doubtful: bool,
     /// The script names a command that the lab does not know Windows to have.
     pub(crate) is_unknown_command: bool,

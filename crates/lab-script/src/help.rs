@@ -6,12 +6,12 @@ use crate::cmdlet::{Cmdlet, Example};
 /// The first page.
 pub fn overview() -> Vec<String> {
     [
-        "This console runs PowerShell scripts. Cmdlets whose noun begins with Lab build and break",
-        "the simulated world; the others are those of Windows.",
+        "This console runs PowerShell scripts. Cmdlets whose noun begins with Lab build the simulated",
+        "lab and inject failures. All other cmdlets imitate those of Windows.",
         "",
         "  Get-Command              lists every cmdlet",
         "  Get-Command *-Lab*       lists those with Lab in the noun",
-        "  Get-Help NAME            tells what one does, with examples",
+        "  Get-Help NAME            describes a cmdlet, with examples",
         "  Tab                      completes names, parameters and values",
     ]
     .map(String::from)
@@ -32,6 +32,10 @@ pub fn whole(cmdlet: &Cmdlet) -> Vec<String> {
             lines.extend(parameter(param).into_iter().map(|line| format!("    {line}")));
         }
     }
+    if !cmdlet.notes.is_empty() {
+        lines.extend([String::new(), "NOTES".to_string()]);
+        lines.extend(cmdlet.notes.iter().map(|note| format!("    {note}")));
+    }
     if !cmdlet.examples.is_empty() {
         lines.extend([String::new(), "EXAMPLES".to_string()]);
         lines.extend(examples(cmdlet).into_iter().map(|line| format!("    {line}").trim_end().to_string()));
@@ -41,7 +45,7 @@ pub fn whole(cmdlet: &Cmdlet) -> Vec<String> {
 
 pub fn parameter(param: &Param) -> Vec<String> {
     let place = match param.position {
-        Some(position) => format!("By place {} or by name", u32::from(position) + 1),
+        Some(position) => format!("By position {} or by name", u32::from(position) + 1),
         None => "By name only".to_string(),
     };
     let need = if param.required { "required" } else { "optional" };

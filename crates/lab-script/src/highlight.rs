@@ -250,7 +250,7 @@ mod tests {
     }
 
     #[test]
-    fn a_word_has_the_colour_of_its_place() {
+    fn word_is_highlighted_by_its_position() {
         check(
             "foreach ($n in Get-It -Name end) { $n.End -gt 1.5GB } # done",
             "Keyword:foreach Variable:$n Keyword:in Command:Get-It Parameter:-Name Variable:$n Operator:-gt \
@@ -262,7 +262,7 @@ mod tests {
     }
 
     #[test]
-    fn strings_hold_variables_and_code() {
+    fn variables_and_code_in_strings_are_highlighted() {
         check(
             "\"a `\" $b $(f \")\") c\" 'it''s $x'",
             "String:\"a `\"  Variable:$b String: $( Command:f String:\")\" String: c\" String:'it''s $x'",
@@ -271,7 +271,7 @@ mod tests {
     }
 
     #[test]
-    fn any_text_is_read_to_its_end_in_order() {
+    fn tokens_cover_any_text_in_order() {
         let signs: Vec<char> = "$@\"'`(){}[<#>.-=:%1aé \n\r".chars().collect();
         for number in 0..signs.len().pow(3) {
             let text: String = (0..3).map(|at| signs[number / signs.len().pow(at) % signs.len()]).collect();

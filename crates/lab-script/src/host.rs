@@ -96,12 +96,12 @@ pub trait Catalog {
         ""
     }
 
-    /// Why a real command is missing here, and what to use instead.
+    /// The reason that a real command is missing here, and what to use instead.
     fn lacks_command(&self, _name: &str) -> Option<&'static str> {
         None
     }
 
-    /// Why a real parameter is missing here.
+    /// The reason that a real parameter is missing here.
     fn lacks_parameter(&self, _cmdlet: &str, _name: &str) -> Option<&'static str> {
         None
     }

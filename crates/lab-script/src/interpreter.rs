@@ -190,7 +190,7 @@ impl Run {
         self.status.borrow().gaps.all()
     }
 
-    /// Why the script may have worked on other files than on Windows, even if it has shown no error. The words go on
+    /// The reason that the script may have worked on other files than on Windows, even if it has shown no error. The words go on
     /// from "the script".
     pub fn doubt(&self) -> Option<&'static str> {
         self.status.borrow().doubt

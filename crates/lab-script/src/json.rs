@@ -27,7 +27,7 @@ pub(crate) enum Layout {
 /// What a word of an enumeration becomes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Words {
-    /// Its number, as ConvertTo-Json writes it.
+    /// The numeric value, as ConvertTo-Json writes it.
     Numbers,
     /// The word.
     Text,
@@ -39,7 +39,7 @@ pub(crate) struct Json {
     pub(crate) is_truncated: bool,
     pub(crate) has_date: bool,
     pub(crate) has_code: bool,
-    /// It has a word where PowerShell writes a number.
+    /// Whether the output has a name where PowerShell writes a number.
     pub(crate) has_word: bool,
     /// The type of an object that was written as its name.
     pub(crate) shortened: Option<String>,
@@ -253,7 +253,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_written_reads_back_with_another_parser() {
+    fn written_json_is_read_by_another_parser() {
         let odd = "quote \" backslash \\ line\n bell \u{7} é 🐺";
         let value = Value::list(vec![
             odd.into(),

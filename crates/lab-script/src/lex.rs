@@ -231,7 +231,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn continued_lines_and_comments_are_blank_and_places_stay_right() {
+    fn continuations_and_comments_are_skipped_with_correct_positions() {
         let mut scanner = Scanner::new("  `\n <# two\nlines #> x # end\ny");
         assert_eq!(scanner.skip_blanks(false), Blank::Reached);
         let here = scanner.here();
@@ -242,7 +242,7 @@ mod tests {
     }
 
     #[test]
-    fn quotes_dashes_and_line_ends_mean_the_same_however_they_are_written() {
+    fn variants_of_quotes_dashes_and_line_ends_are_equivalent() {
         let meant = |text: &str| {
             let mut scanner = Scanner::new(text);
             let next = || {
@@ -263,7 +263,7 @@ mod tests {
     }
 
     #[test]
-    fn comment_without_end_is_told() {
+    fn unterminated_comment_is_reported() {
         assert_eq!(Scanner::new(" <# open").skip_blanks(true), Blank::OpenComment);
     }
 }

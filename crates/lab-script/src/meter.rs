@@ -32,7 +32,7 @@ pub struct Meter {
     stack_start: usize,
 }
 
-/// It falls as the stack grows.
+/// The address decreases as the stack grows.
 #[inline(never)]
 fn stack_position() -> usize {
     let marker = 0_u8;
@@ -63,7 +63,7 @@ impl Meter {
                 self.steps_left = 0;
                 let message = format!("The script took more than {} steps and was stopped.", self.limit);
                 Err(ErrorRecord::mistake(Category::LimitsExceeded, "StepLimit", message)
-                    .hint("A loop may never end, or walks over more than it needs."))
+                    .hint("A loop may be endless, or may process more items than necessary."))
             }
         }
     }
@@ -82,7 +82,7 @@ impl Meter {
     /// Charges for a text of that length and refuses one that is too long.
     pub fn text(&mut self, bytes: usize) -> Result<(), ErrorRecord> {
         if bytes > MAX_TEXT_BYTES {
-            let message = format!("A text would grow beyond {MAX_TEXT_BYTES} bytes.");
+            let message = format!("A string would grow beyond {MAX_TEXT_BYTES} bytes.");
             return Err(ErrorRecord::mistake(Category::LimitsExceeded, "TextTooLong", message));
         }
         self.charge(bytes as u64 / 16)
@@ -96,7 +96,7 @@ impl Meter {
         if self.depth + weight > MAX_DEPTH || self.stack_used() + weight as usize * LEVEL_STACK > MAX_STACK {
             let message = "The script failed due to call depth overflow.";
             return Err(ErrorRecord::mistake(Category::LimitsExceeded, "CallDepthOverflow", message)
-                .hint("A function may be calling itself without end."));
+                .hint("A function may be calling itself endlessly."));
         }
         self.depth += weight;
         Ok(())

@@ -41,11 +41,11 @@ pub(crate) fn is_mistyped_command(given: &str, name: &str) -> bool {
     if !same_name(verb, known) && crate::dotnet::is_among(CLOSE_VERBS, verb) {
         return false;
     }
-    is_one_slip(given, name)
+    differs_by_one_typo(given, name)
 }
 
 /// One letter is wrong, missing or extra, or two are swapped.
-pub(crate) fn is_one_slip(given: &str, name: &str) -> bool {
+pub(crate) fn differs_by_one_typo(given: &str, name: &str) -> bool {
     osa_distance(&given.to_lowercase(), &name.to_lowercase()) <= 1
 }
 
@@ -54,7 +54,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_typo_finds_its_name_and_nonsense_finds_none() {
+    fn typo_gets_a_suggestion_and_nonsense_does_not() {
         let names = ["Get-ClusterNode", "Get-VM", "Wait-Lab"];
         assert_eq!(nearest("Get-ClusterNod", names.into_iter()), Some("Get-ClusterNode"));
         assert_eq!(nearest("wiat-lab", names.into_iter()), Some("Wait-Lab"));

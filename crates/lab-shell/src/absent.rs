@@ -15,52 +15,52 @@ const COMMANDS: &[Absent] = &[
     // Programs.
     (
         &["iscsicpl", "iscsicpl.exe"],
-        "It opens a window; Get-IscsiTarget and Connect-IscsiTarget do the same.",
+        "That program opens a window. Use Get-IscsiTarget and Connect-IscsiTarget instead.",
     ),
     (
         &["iscsicli", "iscsicli.exe"],
-        "The console lacks this program; Get-IscsiTarget and Connect-IscsiTarget do the same.",
+        "The console does not have this program. Use Get-IscsiTarget and Connect-IscsiTarget instead.",
     ),
     (
         &["diskpart", "diskpart.exe"],
-        "The console lacks this program; Set-Disk, Initialize-Disk and New-Partition do the same.",
+        "The console does not have this program. Use Set-Disk, Initialize-Disk and New-Partition instead.",
     ),
     (
         &["servermanagercmd", "servermanagercmd.exe"],
-        "The console lacks this program; Install-WindowsFeature does the same.",
+        "The console does not have this program. Use Install-WindowsFeature instead.",
     ),
     // PowerShell itself.
-    (&["Show-Command"], "It opens a window; Get-Help shows the parameters of a cmdlet."),
+    (&["Show-Command"], "That command opens a window. Get-Help shows the parameters of a cmdlet."),
     (
         &["Suspend-Job", "Resume-Job", "Debug-Job", "*-ScheduledJob"],
-        "The console runs one thing at a time; Start-Job runs a block at once.",
+        "The console runs one thing at a time. Start-Job runs a block immediately.",
     ),
     (
         &["*ScheduledTask", "schtasks", "schtasks.exe"],
-        "The lab has only some commands for tasks; Register-ScheduledTask makes one.",
+        "The lab has only some of the commands for scheduled tasks. Register-ScheduledTask creates a task.",
     ),
-    (&["*-History"], "The console keeps what it has shown; Start-Transcript writes a log that you can save."),
+    (&["*-History"], "The console keeps what it has shown. Start-Transcript writes a log that you can save."),
     (
         &["Invoke-WebRequest", "Invoke-RestMethod", "*-BitsTransfer", "Find-Module", "Update-Help"],
-        "Nothing leaves the lab; Out-File writes a report that you can save.",
+        "The lab has no outside connection. Out-File writes a report that you can save.",
     ),
-    (&["*-Process"], "The lab has no processes or compiled code; Get-Service shows what runs on a host."),
+    (&["*-Process"], "The lab has no processes or compiled code. Get-Service shows what runs on a host."),
     (
         &["*-ItemProperty*", "*-Acl", "*-PSDrive"],
-        "Hosts of the lab have no access lists. Get-ItemProperty and Set-ItemProperty reach their registry.",
+        "Hosts in the lab have no access lists. Get-ItemProperty and Set-ItemProperty reach their registry.",
     ),
-    (&["Rename-Computer"], "Set-LabHost -NewName renames a host at once, without a restart."),
+    (&["Rename-Computer"], "Set-LabHost -NewName renames a host immediately, without a restart."),
     (
         &["*-SecureString", "*-PSRemoting", "*-WSMan*"],
-        "The lab has one administrator, who may do everything; leave the line out.",
+        "The lab has one administrator, who may do everything. Omit this line.",
     ),
     (
         &["*-Xml", "Format-Custom", "Format-Hex"],
-        "The console lacks this format; use ConvertTo-Json or Export-Csv.",
+        "The console lacks this format. Use ConvertTo-Json or Export-Csv.",
     ),
     (
         &["Export-Counter", "Import-Counter"],
-        "The lab keeps no files of counters; Get-Counter reads the few that it has.",
+        "The lab has no counter log files. Get-Counter reads the few counters that the lab models.",
     ),
     (
         &[
@@ -76,12 +76,12 @@ const COMMANDS: &[Absent] = &[
     ),
     (
         &["*-WU*", "*-WindowsUpdate", "wusa", "wusa.exe", "UsoClient*", "wuauclt*"],
-        "The lab has one update; Install-WindowsUpdate and Invoke-CauRun install it.",
+        "The lab has one update. Install-WindowsUpdate and Invoke-CauRun install it.",
     ),
     // Windows Server Backup.
     (
         &["*-WB*", "wbadmin", "wbadmin.exe"],
-        "The lab makes only single backups of shared volumes, and restores nothing; Start-WBBackup starts one.",
+        "The lab can only take single backups of shared volumes, with Start-WBBackup, and cannot restore them.",
     ),
     // Storage Replica.
     (
@@ -96,21 +96,21 @@ const COMMANDS: &[Absent] = &[
             "*-SRDestination",
             "Test-SRTopology",
         ],
-        "The lab has no Storage Replica; Grant-LabLun gives several hosts the same disk.",
+        "The lab has no Storage Replica. Grant-LabLun gives several hosts the same disk.",
     ),
     // Network Load Balancing.
     (
         &["New-NlbCluster", "Add-NlbClusterNode", "Get-NlbCluster", "Get-NlbClusterNode"],
-        "New-LabService -ComputerName balances a service over several machines; Get-LabService shows it.",
+        "Use New-LabService -ComputerName to load-balance a service across computers, and Get-LabService to view it.",
     ),
 ];
 
-/// Why the console lacks a command of Windows, and what to use instead.
+/// The reason that the console lacks a Windows command, and what to use instead.
 pub fn command(name: &str) -> Option<&'static str> {
     host::command(name).or_else(|| cluster::command(name)).or_else(|| reason(COMMANDS, name))
 }
 
-/// Why a cmdlet lacks a parameter that it has in Windows.
+/// The reason that a cmdlet lacks a parameter that it has in Windows.
 pub fn parameter(cmdlet: &str, name: &str) -> Option<&'static str> {
     cluster::parameter(cmdlet, name).or_else(|| host::parameter(cmdlet, name))
 }
@@ -236,14 +236,14 @@ mod tests {
     use lab_script::cmdlet::find;
 
     #[test]
-    fn nothing_is_called_absent_that_is_there() {
+    fn no_existing_command_is_listed_as_absent() {
         for name in COMMANDS.iter().flat_map(|(names, _)| *names) {
             assert!(find(all(), name).is_none(), "{name}");
         }
     }
 
     #[test]
-    fn what_is_named_as_a_substitute_is_there() {
+    fn suggested_substitutes_exist() {
         let reasons = COMMANDS.iter().map(|(_, why)| *why);
         for word in reasons.flat_map(str::split_whitespace) {
             let word = word.trim_end_matches([',', '.', ';']);

@@ -104,7 +104,7 @@ mod tests {
     }
 
     #[test]
-    fn a_stray_character_leaves_a_file_text() {
+    fn file_with_a_stray_character_is_still_text() {
         let file = |odd: &str| format!("# a{odd}b\n{}", TEXT.repeat(9));
         for stray in ["\u{e}", "\u{fffd}"] {
             assert_eq!(read(file(stray).as_bytes()).map(|it| it.text), Ok(file(stray)));
@@ -115,7 +115,7 @@ mod tests {
     }
 
     #[test]
-    fn a_dash_that_would_end_a_string_needs_the_mark() {
+    fn dash_that_would_end_a_string_needs_a_byte_order_mark() {
         for (script, needs) in
             [("\"a — b\"", true), ("\u{feff}\"a — b\"", false), ("'é' # —", false), ("\"—", false)]
         {
@@ -170,23 +170,23 @@ mod tests {
     }
 
     #[test]
-    fn an_escape_that_is_no_colour_is_refused_and_takes_no_lines_with_it() {
+    fn non_colour_escape_is_refused_without_dropping_lines() {
         assert_eq!(read(b"1\n\x1b[2K2\n# item\n3\n"), Err(NotText { line: 2 }));
     }
 
     #[test]
-    fn colours_of_a_terminal_are_left_out() {
+    fn terminal_colour_codes_are_removed() {
         assert_eq!(read(b"\x1b[32;1mGet-Date\x1b[0m\n").map(|file| file.text), Ok("Get-Date\n".into()));
     }
 
     #[test]
-    fn lines_of_an_old_mac_end_as_others() {
+    fn classic_mac_line_endings_are_normalized() {
         assert_eq!(read(b"a\rb\r").map(|file| file.text), Ok("a\nb\n".into()));
         assert_eq!(read(b"a\r\nb").map(|file| file.text), Ok("a\r\nb".into()));
     }
 
     #[test]
-    fn what_is_no_text_is_named_with_its_line() {
+    fn binary_content_is_reported_with_its_line() {
         let zip = b"PK\x03\x04\x14\x00\x06\x00\x08\x00";
         for (bytes, line) in [(&zip[..], 1), (b"one\n\x01", 2), (b"\xff\xfea", 1)] {
             assert_eq!(read(bytes), Err(NotText { line }), "{bytes:?}");

@@ -10,7 +10,7 @@ use lab_world::fault::{FaultTarget, FaultTargetKind};
 use lab_world::refusal::GuestRefusal;
 use lab_world::{Refusal, World};
 
-use crate::cmdlet::computer_names::why_unanswered;
+use crate::cmdlet::computer_names::unreachable_name_error;
 use crate::error::{Category, ErrorRecord, error_of};
 use crate::suggest::nearest;
 
@@ -19,11 +19,11 @@ const MOST_LISTED: usize = 8;
 
 pub(crate) fn host(world: &World, given: &str) -> Result<HostId, ErrorRecord> {
     let all = world.hosts.with_guests().iter().map(|(id, host)| (id, host.name.clone()));
-    pick("host", world.short_name(given), all, "New-LabHost makes one.").map_err(|error| {
+    pick("host", world.short_name(given), all, "New-LabHost creates one.").map_err(|error| {
         match vm(world, given) {
             Ok(vm) if world.running_on(vm).is_empty() => error_of(&world.not_running(vm)),
             Ok(vm) => error_of(&Refusal::from(GuestRefusal::NoGuest(world.vms[vm].name.clone()))),
-            Err(_) => why_unanswered(world, given).unwrap_or(error),
+            Err(_) => unreachable_name_error(world, given).unwrap_or(error),
         }
     })
 }
@@ -35,7 +35,7 @@ pub(crate) fn hosts(world: &World, given: &[String]) -> Result<Vec<HostId>, Erro
 /// The node id of a member of the cluster, by the name of its machine.
 pub(crate) fn node(world: &World, given: &str) -> Result<NodeId, ErrorRecord> {
     let all = nodes(world).map(|(node, host)| (node, world.host_name(host)));
-    pick("cluster node", world.short_name(given), all, "New-Cluster makes a cluster of hosts.")
+    pick("cluster node", world.short_name(given), all, "New-Cluster creates a cluster of hosts.")
 }
 
 /// The names of the members, in the order of their ids.
@@ -51,7 +51,7 @@ pub(crate) fn vm(world: &World, given: &str) -> Result<VmId, ErrorRecord> {
     if let Some(vm) = newest_vm(world, given) {
         return Ok(vm);
     }
-    pick("VM", given, world.vms.iter().map(|(id, vm)| (id, vm.name.clone())), "New-VM makes one.")
+    pick("VM", given, world.vms.iter().map(|(id, vm)| (id, vm.name.clone())), "New-VM creates one.")
 }
 
 /// A VM by its own name, or else by that of a role that has no other VM.
@@ -84,14 +84,14 @@ pub(crate) fn service(world: &World, given: &str) -> Option<ServiceId> {
 
 pub(crate) fn network(world: &World, given: &str) -> Result<NetworkId, ErrorRecord> {
     let all = world.networks.iter().map(|(id, network)| (id, network.name.clone()));
-    pick("network", given, all, "New-LabNetwork makes one.")
+    pick("network", given, all, "New-LabNetwork creates one.")
 }
 
 /// A network adapter of a host, by its name in Windows.
 pub(crate) fn nic(world: &World, host: HostId, given: &str) -> Result<NicId, ErrorRecord> {
     let own = world.nics.iter().filter(|(_, nic)| nic.host == host);
     let what = format!("network adapter of {}", world.host_name(host));
-    pick(&what, given, own.map(|(id, nic)| (id, nic.name.clone())), "Add-LabNic plugs one in.")
+    pick(&what, given, own.map(|(id, nic)| (id, nic.name.clone())), "Add-LabNic adds one.")
 }
 
 pub(crate) fn array(world: &World, given: &str) -> Result<ArrayId, ErrorRecord> {
@@ -105,13 +105,13 @@ pub(crate) fn array(world: &World, given: &str) -> Result<ArrayId, ErrorRecord> 
 
 pub(crate) fn lun(world: &World, given: &str) -> Result<LunId, ErrorRecord> {
     let all = world.luns.iter().map(|(id, lun)| (id, lun.name.clone()));
-    pick("LUN", given, all, "New-LabLun makes one.")
+    pick("LUN", given, all, "New-LabLun creates one.")
 }
 
 /// An iSCSI target, by its qualified name.
 pub(crate) fn target(world: &World, given: &str) -> Result<TargetId, ErrorRecord> {
     let all = world.targets.iter().map(|(id, target)| (id, target.iqn.clone()));
-    pick("iSCSI target", given, all, "New-LabIscsiTarget makes one.")
+    pick("iSCSI target", given, all, "New-LabIscsiTarget creates one.")
 }
 
 /// The LUN below a disk of the cluster, by the disk's name.
@@ -136,7 +136,7 @@ pub(crate) fn witness_disk(world: &World, given: &str) -> Result<LunId, ErrorRec
 /// A Cluster Shared Volume, by the name of its disk.
 pub(crate) fn csv(world: &World, given: &str) -> Result<CsvId, ErrorRecord> {
     let all = world.volumes().map(|(id, csv)| (id, disk_name(world, csv.lun)));
-    pick("Cluster Shared Volume", given, all, "Add-ClusterSharedVolume makes one.")
+    pick("Cluster Shared Volume", given, all, "Add-ClusterSharedVolume creates one.")
 }
 
 /// The name of a disk in the cluster: `Cluster Disk 1` and so on; for an unclustered disk, the name of its
@@ -166,14 +166,14 @@ pub(crate) fn fault_target(
             "cluster",
             given,
             world.clusters.iter().map(|(id, it)| (FaultTarget::Cluster(id), it.name.clone())),
-            "New-Cluster makes one.",
+            "New-Cluster creates one.",
         ),
         FaultTargetKind::Array => array(world, given).map(FaultTarget::Array),
         FaultTargetKind::Host => host(world, given).map(FaultTarget::Host),
         FaultTargetKind::Vm => vm(world, given).map(FaultTarget::Vm),
         FaultTargetKind::Network => network(world, given).map(FaultTarget::Network),
         FaultTargetKind::Nic => {
-            pick("network adapter", given, adapters(world), "Add-LabNic plugs one in.").map(FaultTarget::Nic)
+            pick("network adapter", given, adapters(world), "Add-LabNic adds one.").map(FaultTarget::Nic)
         }
     }
 }
@@ -232,10 +232,10 @@ pub(crate) fn pick<I: Copy>(
         }
         others.push(name);
     }
-    Err(not_among(what, given, &others, when_none))
+    Err(unknown_name_error(what, given, &others, when_none))
 }
 
-fn not_among(what: &str, given: &str, known: &[Name], when_none: &str) -> ErrorRecord {
+fn unknown_name_error(what: &str, given: &str, known: &[Name], when_none: &str) -> ErrorRecord {
     unknown(what, given, &Vec::from_iter(known), when_none)
 }
 

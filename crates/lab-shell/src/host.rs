@@ -14,7 +14,7 @@ use lab_units::{HostId, Name};
 use lab_world::command::Feature;
 
 use crate::cmdlet::windows::hyper_v::disks::vm_files::FileList;
-use crate::cmdlet::windows::hyper_v::vm::seldom_read;
+use crate::cmdlet::windows::hyper_v::vm::rarely_read_properties;
 use crate::cmdlet::windows::{load, shared_folder};
 use crate::cmdlet::{self, wmi};
 use crate::error::{Category, ErrorRecord};
@@ -33,13 +33,13 @@ const REPORTS: &str = r"C:\Windows\Cluster\Reports";
 /// What the running script has done so far.
 #[derive(Default)]
 pub(crate) struct ScriptNotes {
-    /// It has shut down or restarted its own host.
+    /// Whether the script has shut down or restarted its own host.
     pub(crate) is_going_down: bool,
     /// A scheduled task has taken time, and the script has not asked how it is doing.
     pub(crate) has_waited_for_task: bool,
-    /// It has changed the lab with one of the lab's own cmdlets, so it cannot run on Windows.
+    /// Whether the script has changed the lab with a lab-only cmdlet, and so cannot run on Windows.
     pub(crate) needs_lab: bool,
-    /// It has resumed a node whose shared volumes would have failed back on Windows.
+    /// Whether the script has resumed a node whose shared volumes would have failed back on Windows.
     pub(crate) has_stranded_volumes: bool,
 }
 
@@ -142,7 +142,7 @@ impl Host for Lab {
             ErrorRecord::mistake(
                 Category::InvalidOperation,
                 "PropertyReadOnly",
-                format!("'{name}' of a {} can only be read.", object.type_name()),
+                format!("'{name}' of a {} is read-only.", object.type_name()),
             )
         };
         let preferences = Preferences::read(variable);
@@ -283,7 +283,7 @@ impl Objects for Lab {
 
     fn further_property(&self, object: &Object, name: &str) -> Option<Value> {
         let live::OfVm(vm) = object.handle().filter(|_| live::is_of(&self.session, object))?;
-        let value = seldom_read(self.session.world(), *vm, object, name)?;
+        let value = rarely_read_properties(self.session.world(), *vm, object, name)?;
         types::describe(&value, None);
         Some(value)
     }

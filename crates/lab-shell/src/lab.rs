@@ -151,7 +151,7 @@ pub(crate) fn set_property(
     }
     // A script that controls time, as an exported one does, is written for the lab.
     let is_shared = waits && changes_other_resources(&focused_world(session, asked), thing, &command);
-    let shared = is_shared.then(|| format!("In the lab all resources of a role share their {property}."));
+    let shared = is_shared.then(|| format!("In the lab, all resources of a role share their {property}."));
     Ok(stored_only_remark(session).or(shared.map(Remark::Warning)))
 }
 
@@ -181,9 +181,8 @@ pub(crate) fn command_for(
         Handle::Cluster if is("LowerQuorumPriorityNodeID") => {
             let node = NodeId(to_u32(property, value)?);
             if node.0 != 0 && world.host_of(node).is_none() {
-                return Err(
-                    invalid_value(property, &value.to_string()).hint("Give the ID of a node, or 0 for none.")
-                );
+                return Err(invalid_value(property, &value.to_string())
+                    .hint("Specify the ID of a node, or 0 for none."));
             }
             Order::SetLowerPriority((node.0 != 0).then_some(node))
         }
@@ -272,7 +271,7 @@ fn to_u32_or_unset(property: &str, value: &Value) -> Result<u32, ErrorRecord> {
 fn to_network_role(value: &Value) -> Result<NetworkRole, ErrorRecord> {
     let (given, number) = (value.to_string(), to_int(value));
     let means = |role: &NetworkRole| number == Some(role.number().into()) || same_name(role.word(), &given);
-    let hint = "Give 0 for None, 1 for Cluster or 3 for ClusterAndClient; 2 is not supported.";
+    let hint = "Specify 0 for None, 1 for Cluster or 3 for ClusterAndClient; 2 is not supported.";
     let known = NetworkRole::ALL.into_iter().find(means);
     known.ok_or_else(|| invalid_value("Role", &given).hint(hint).rule("facts: membership §2"))
 }
@@ -323,14 +322,16 @@ pub(crate) fn invalid_value(property: &str, given: &str) -> ErrorRecord {
 
 pub(crate) fn to_u32(property: &str, value: &Value) -> Result<u32, ErrorRecord> {
     let number = to_int(value).and_then(|number| u32::try_from(number).ok());
-    number.ok_or_else(|| invalid_value(property, &value.to_string()).hint("Give a whole number from 0 up."))
+    number.ok_or_else(|| {
+        invalid_value(property, &value.to_string()).hint("Specify a whole number, 0 or greater.")
+    })
 }
 
 fn to_flag(property: &str, value: &Value) -> Result<bool, ErrorRecord> {
     let fits = to_int(value).is_none_or(|number| (0..=1).contains(&number));
     to_bool(value)
         .filter(|_| fits)
-        .ok_or_else(|| invalid_value(property, &value.to_string()).hint("Give 0 or 1."))
+        .ok_or_else(|| invalid_value(property, &value.to_string()).hint("Specify 0 or 1."))
 }
 
 /// The names of the roles that are VMs. Its number is none of [`Names`].

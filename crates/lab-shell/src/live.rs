@@ -59,7 +59,7 @@ pub(crate) fn refresh(session: &Session, object: &mut Object) {
 /// For the object of a VM that has changed its host since (facts: powershell §4).
 const MOVED: Difference = Difference::new(
     &[],
-    "In the lab a VM in a variable follows the VM to another host, where Windows may keep its old values.",
+    "In the lab, a VM stored in a variable is updated when the VM moves to another host. Windows may keep the old values.",
     "Call Get-VM again after the move.",
 )
 .when(|_, _, name| !["Id", "Name", "VMId", "VMName"].iter().any(|it| it.eq_ignore_ascii_case(name)));

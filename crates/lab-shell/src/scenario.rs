@@ -27,7 +27,7 @@ pub const BEGIN_REPLAY: &str = "$LabWaitPreference = 'None'; $LabAccessPreferenc
 pub(crate) const END_REPLAY: &str = "$LabWaitPreference = $LabAccessPreference = $null";
 
 /// The first line of an exported script.
-const HEADER: &str = "# Only Wait-Lab lets time pass here: every command comes at its moment.";
+const HEADER: &str = "# Only Wait-Lab lets time pass here, so each command runs at its recorded time.";
 /// The header of early exports, in which curly quotes were ordinary characters.
 const EARLY_HEADER: &str = "# Only Wait-Lab lets time pass here, so that every command comes at its moment.";
 
@@ -83,7 +83,7 @@ fn difference(session: &Session, steps: &[String]) -> Option<String> {
     let same = session.journal().iter().zip(again.journal()).take_while(|(a, b)| a == b).count();
     let line = steps.get(same + 1).or(steps.last())?.lines().next()?;
     (again.digest() != session.digest_at_horizon())
-        .then(|| format!("This run differs from the exported one, and only its link is exact. The difference starts at: {line}"))
+        .then(|| format!("This run differs from the exported one, which only a link can reproduce exactly. The difference starts at: {line}"))
 }
 
 /// Writes the same script as [`write()`] while a new run is made, which saves playing it a second time.
@@ -185,7 +185,7 @@ pub fn news(opened: &Opened) -> Vec<String> {
 }
 
 const ENDS_DIFFERENTLY: &str =
-    "The lab's rules have been corrected since this run was made, and it ends in another way now.";
+    "The lab's rules have been corrected since this run was made, and it now ends differently.";
 
 /// A command and why it is refused, in one line whatever its names hold.
 fn one_line(line: &str, refusal: &Refusal) -> String {
@@ -199,7 +199,7 @@ impl Invocation<'_> {
         let is_exported = is_export(text);
         let script = parse(text, |text| self.parse(text)).map_err(in_scenario)?;
         if text.lines().map(str::trim).all(is_blank_or_comment) {
-            self.warn("Nothing was imported: the script has only comments. Keep its line ends, as Get-Content -Raw does.");
+            self.warn("Nothing was imported: the script has only comments. Keep its line breaks, as Get-Content -Raw does.");
             return Ok(());
         }
         let before = self.session().clone();

@@ -20,7 +20,7 @@ pub(crate) enum Remark {
 }
 
 /// The hint of a [`Remark::Gap`].
-pub(crate) const GAP_HINT: &str = "On Windows it can change the result.";
+pub(crate) const GAP_HINT: &str = "On Windows, it can change the result.";
 
 /// The remark on the command that was just accepted. A warning comes only once in a run.
 pub(crate) fn stored_only_remark(session: &Session) -> Option<Remark> {

@@ -151,7 +151,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn lesson_script_gets_additions_after_whole_calls() {
+    fn lesson_conversion_appends_to_complete_calls() {
         let cases = [
             ("Use-LabPreset cluster -Nodes 2 # two", "Use-LabPreset cluster -Nodes 2 -Era 2019 # two"),
             ("Use-LabPreset 'cluster' -E $Windows", "Use-LabPreset 'cluster' -E $Windows"),
@@ -167,7 +167,7 @@ mod tests {
     }
 
     #[test]
-    fn addition_comes_between_the_last_word_and_a_comment() {
+    fn added_argument_goes_before_a_trailing_comment() {
         for last in [
             "A", "A, B", "'A'", "\"$a\"", "$a", "$a.Name", "$a[0]", "(1)", "@(1)", "{ 1 }", "@a", "-Force",
             "-Node:$a", "2>$null", "2>&1",

@@ -171,7 +171,7 @@ mod tests {
     }
 
     #[test]
-    fn a_bare_word_becomes_what_the_parameter_asks() {
+    fn bare_word_is_converted_to_the_parameter_type() {
         check("007", Kind::Text, "007");
         check("007", Kind::Int, "7");
         check("30s", Kind::Duration, "00:00:30");
@@ -184,7 +184,7 @@ mod tests {
     }
 
     #[test]
-    fn what_does_not_fit_says_why() {
+    fn failed_conversion_gives_its_reason() {
         let out = convert(&word("9"), Kind::IntIn(1, 8));
         assert_eq!(out.unwrap_err(), ConversionError::OutOfRange { value: 9, least: 1, most: 8 });
         let out = convert(&word("200000d"), Kind::Duration);

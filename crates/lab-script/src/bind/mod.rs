@@ -16,7 +16,7 @@ use crate::error::{Category, ErrorRecord};
 use crate::host::Host;
 use crate::lex::Span;
 use crate::meter::Meter;
-use crate::suggest::{is_one_slip, is_typo_of, nearest};
+use crate::suggest::{differs_by_one_typo, is_typo_of, nearest};
 use crate::value::Value;
 
 /// An argument of a command, evaluated.
@@ -176,7 +176,7 @@ fn unknown_param(cmdlet: &Cmdlet, name: &str) -> ErrorRecord {
         Some(near) => {
             let error = error.hint(format!("Did you mean -{near}?"));
             // Anything further off may be a real parameter, as -Variable is beside -OutVariable.
-            if is_one_slip(name, near) { error.gap_if_hidden() } else { error }
+            if differs_by_one_typo(name, near) { error.gap_if_hidden() } else { error }
         }
         None if own.is_empty() => error.hint("It takes no parameters."),
         None => error.hint(format!("It takes -{}.", own.join(", -"))),
@@ -184,7 +184,7 @@ fn unknown_param(cmdlet: &Cmdlet, name: &str) -> ErrorRecord {
 }
 
 fn lacks_parameter(cmdlet: &Cmdlet, name: &str) -> String {
-    format!("In the lab {} has no parameter -{name}.", cmdlet.name)
+    format!("In the lab, {} has no parameter -{name}.", cmdlet.name)
 }
 
 pub(crate) fn bind(
@@ -302,7 +302,7 @@ fn check_combination(cmdlet: &Cmdlet, bound: &Bound) -> Result<(), ErrorRecord> 
             let message = "Parameter set cannot be resolved using the specified named parameters. One or more parameters \
                            issued cannot be used together or an insufficient number of parameters were provided.";
             return Err(binding_error("AmbiguousParameterSet", message.to_owned())
-                .hint(format!("Give -{} or -{other}, not both.", param.name)));
+                .hint(format!("Specify -{} or -{other}, not both.", param.name)));
         }
         if let Some(other) = param.needs.filter(|other| is_given(param.name) && !is_given(other)) {
             let message = format!("{} -{} needs -{other}.", cmdlet.name, param.name);
@@ -313,7 +313,7 @@ fn check_combination(cmdlet: &Cmdlet, bound: &Bound) -> Result<(), ErrorRecord> 
 }
 
 fn given_twice(param: &Param) -> ErrorRecord {
-    binding_error("ParameterAlreadyBound", format!("-{} is given more than once.", param.name))
+    binding_error("ParameterAlreadyBound", format!("-{} is specified more than once.", param.name))
 }
 
 /// The entries of `$PSDefaultParameterValues`, unless its key `Disabled` turns them off.
@@ -388,7 +388,7 @@ fn checked(cmdlet: &str, param: &Param, raw: &RawArgument) -> Result<Value, Erro
             Err(binding_error("ParameterArgumentValidationError", message).at(raw.span))
         }
         (Value::List(list), _) if list.borrow().items.len() > 1 && param.arity == Arity::List => {
-            let gap = format!("In the lab {cmdlet} takes only one value for -{}.", param.name);
+            let gap = format!("In the lab, {cmdlet} takes only one value for -{}.", param.name);
             convert(raw, param.kind).map_err(|why| refused(why).lacking(gap).hint("Call it once for each."))
         }
         _ => convert(raw, param.kind).map_err(refused),
@@ -419,15 +419,15 @@ pub(crate) fn conversion_error(command: &str, param: &Param, why: &ConversionErr
         ),
         ConversionError::Negative { shown } => (
             "ParameterArgumentValidationError",
-            format!("{who} does not accept {shown}. It cannot be negative."),
+            format!("{who} does not accept {shown}. The value cannot be negative."),
         ),
         ConversionError::TooLong { shown } => (
             "ParameterArgumentValidationError",
-            format!("{who} does not accept {shown}. It is too long: a duration has at most 292 years."),
+            format!("{who} does not accept {shown}. A duration cannot exceed 292 years."),
         ),
         ConversionError::OutOfRange { value, least, most } => (
             "ParameterArgumentValidationError",
-            format!("{who} does not accept {value}. It goes from {least} to {most}."),
+            format!("{who} does not accept {value}. The valid range is {least} to {most}."),
         ),
     };
     let error = binding_error(id, message);
@@ -487,9 +487,9 @@ fn bind_by_position(cmdlet: &Cmdlet, bound: &mut Bound, loose: Vec<RawArgument>)
         let for_block =
             places.clone().position(|(_, at)| is_block && cmdlet.signature[at].kind == Kind::Block);
         let Some((_, at)) = places.nth(for_block.unwrap_or(0)) else {
-            let message = format!("{} takes no further value such as '{}'.", cmdlet.name, raw.value);
+            let message = format!("{} does not accept the extra argument '{}'.", cmdlet.name, raw.value);
             let error = binding_error("PositionalParameterNotFound", message).gap_if_hidden();
-            let usual = || format!("Get-Help {} shows what it takes.", cmdlet.name);
+            let usual = || format!("Get-Help {} shows its parameters.", cmdlet.name);
             return Err(error
                 .at(raw.span)
                 .hint(raw.value.as_str().and_then(size_hint).unwrap_or_else(usual)));
@@ -577,14 +577,14 @@ pub(crate) fn bind_object(
     if used {
         return Ok(filled);
     }
-    let message = format!("{} has no use for the {} from the pipeline.", cmdlet.name, object.type_name());
+    let message = format!("{} does not accept the {} from the pipeline.", cmdlet.name, object.type_name());
     let error = binding_error("InputObjectNotBound", message).at(span);
     let mut given = cmdlet.signature.iter().zip(&filled.values).filter(|(_, value)| value.is_some());
     // Windows has two parameters where the lab has one with an alias.
     let is_of_windows = matches!(object, Value::Object(it) if it.borrow().is_model);
     Err(match given.find(|(param, _)| is_of_windows && param.aliases.contains(&"InputObject")) {
         Some((param, _)) => error.lacking(format!(
-            "In the lab {} takes -{} or the pipeline, where Windows may take both.",
+            "In the lab, {} accepts either -{} or pipeline input, whereas Windows may accept both.",
             cmdlet.name, param.name
         )),
         None => error.gap_if_hidden(),

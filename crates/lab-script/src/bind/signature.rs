@@ -110,7 +110,7 @@ pub enum Arity {
 /// attributes in PowerShell 7.6, unless 5.1 is known to be stricter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Empty {
-    /// They are converted to its kind, like any other value.
+    /// The values are converted to its kind, like any other value.
     Converted,
     /// `$null` is the same as leaving the parameter out.
     LeftOut,
@@ -136,7 +136,7 @@ pub struct Param {
     pub kind: Kind,
     /// One sentence for help and completion.
     pub about: &'static str,
-    /// Its position among unnamed arguments, from 0.
+    /// The parameter's position among unnamed arguments, from 0.
     pub position: Option<u8>,
     pub required: bool,
     pub pipe: Pipe,
@@ -301,7 +301,7 @@ pub const COMMON: &[Param] = &[
     )
     .alias(&["ea"]),
     Param::new("WarningAction", PREFERENCE, "Whether warnings are shown.").alias(&["wa"]),
-    Param::new("Verbose", Kind::Switch, "Tells what is done.").alias(&["vb"]),
+    Param::new("Verbose", Kind::Switch, "Shows what the cmdlet is doing.").alias(&["vb"]),
     Param::new("Debug", Kind::Switch, "Shows debug messages.").alias(&["db"]),
     Param::new("InformationAction", PREFERENCE, "Whether information messages are shown.").alias(&["infa"]),
     Param::new("ErrorVariable", Kind::Text, "A variable for the errors; +name appends.").alias(&["ev"]),
@@ -313,13 +313,13 @@ pub const COMMON: &[Param] = &[
 
 /// Parameters of every cmdlet that changes something.
 pub const CHANGING: &[Param] = &[
-    Param::new("WhatIf", Kind::Switch, "Tells what would be done and does nothing.").alias(&["wi"]),
-    Param::new("Confirm", Kind::Switch, "Asks before it acts.").alias(&["cf"]),
+    Param::new("WhatIf", Kind::Switch, "Shows what the cmdlet would do, without doing it.").alias(&["wi"]),
+    Param::new("Confirm", Kind::Switch, "Asks for confirmation first.").alias(&["cf"]),
 ];
 
 /// Parameters of every cmdlet that has `-ComputerName` or `-CimSession`, unless it has its own of that name.
 pub const REMOTE: &[Param] = &[
-    Param::new("Credential", Kind::Any, "Accepted; you are the administrator of every host."),
-    Param::new("AsJob", Kind::Switch, "Runs to its end, and returns a job that holds the results."),
-    Param::new("ThrottleLimit", Kind::Int, "Accepted; the hosts take turns."),
+    Param::new("Credential", Kind::Any, "Ignored, because you are the administrator of every host."),
+    Param::new("AsJob", Kind::Switch, "Runs to completion, and returns a job that holds the results."),
+    Param::new("ThrottleLimit", Kind::Int, "Ignored, because hosts are queried one at a time."),
 ];

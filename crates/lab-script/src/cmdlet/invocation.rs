@@ -40,7 +40,7 @@ pub struct Invocation<'i> {
     pub errors: Vec<ErrorRecord>,
     pub(super) output: Vec<Value>,
     shown: Vec<Value>,
-    /// It has an entry in [`Machine::held`].
+    /// Whether this invocation has an entry in [`Machine::held`].
     is_holding: bool,
     /// Why the pipeline stops after this run.
     stop: Option<Stop>,
@@ -280,7 +280,7 @@ impl<'i> Invocation<'i> {
             self.warn_once("The lab lists only the properties that it models. Windows may have more.".into());
         } else if object.borrow().distance == crate::value::Distance::Result && !excludes {
             self.warn_once(
-                "On Windows the result of a remote block or a job lists more properties, such as RunspaceId."
+                "On Windows, the result of a remote block or a job lists more properties, such as RunspaceId."
                     .into(),
             );
         }

@@ -46,11 +46,11 @@ pub fn find(cmdlets: &[&'static Cmdlet], word: &str) -> Option<&'static Cmdlet> 
 /// How a cmdlet takes pipeline input.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Input {
-    /// It takes nothing from the pipeline.
+    /// Takes nothing from the pipeline.
     None,
-    /// It runs once for each object, bound to its pipeline parameters.
+    /// Runs once for each object, bound to its pipeline parameters.
     Each,
-    /// It runs once with all objects.
+    /// Runs once with all objects.
     All,
     /// Like `Each`, and it also runs before the first object and after the last: see [`Invocation::phase`].
     Stream,
@@ -60,7 +60,7 @@ pub enum Input {
 #[derive(Clone, Copy, Debug)]
 pub struct Example {
     pub script: &'static str,
-    /// What they print, lines joined by line ends.
+    /// The expected output, with lines separated by `\n`.
     pub output: &'static str,
 }
 
@@ -81,16 +81,16 @@ pub enum Confirms {
     /// With `-Confirm`.
     OnRequest,
     ByDefault,
-    /// It has neither `-WhatIf` nor `-Confirm`.
+    /// The cmdlet has neither `-WhatIf` nor `-Confirm`.
     Never,
 }
 
 /// What the rest of a pipeline needs to know about a cmdlet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Trait {
-    /// It passes on the objects that meet a condition.
+    /// Passes on the objects that meet a condition.
     Filters,
-    /// It drops all objects.
+    /// Drops all objects.
     Discards,
     /// On Windows it writes each object to a file as that arrives. Here it waits for all.
     WritesAsItReads,
@@ -98,11 +98,11 @@ pub enum Trait {
     ReadsEachAtOnce,
     /// Unless it is given properties, it shows objects in their default view.
     ShowsDefaultView,
-    /// It makes columns of properties, and a computed one that fails is blank.
+    /// Shows properties as columns. A computed property that fails is blank.
     MakesColumns,
-    /// It shows one property, even if a pattern fits several.
+    /// Shows one property, even if a pattern fits several.
     ShowsOneProperty,
-    /// It lays out or exports all that it gets.
+    /// Formats or exports all its input.
     MakesReport,
 }
 
@@ -112,8 +112,10 @@ pub struct Cmdlet<R: ?Sized = dyn Body> {
     /// Verb and noun.
     pub name: &'static str,
     pub aliases: &'static [&'static str],
-    /// One sentence.
+    /// What the cmdlet does, in a sentence or two.
     pub synopsis: &'static str,
+    /// Limits and differences from Windows, one paragraph each.
+    pub notes: &'static [&'static str],
     pub signature: &'static [Param],
     pub input: Input,
     /// Changes the lab: it takes -WhatIf, and a read-only check may not call it.
@@ -133,6 +135,7 @@ impl<R> Cmdlet<R> {
             name: "",
             aliases: &[],
             synopsis: "",
+            notes: &[],
             signature: &[],
             input: Input::None,
             changes: false,
@@ -197,9 +200,9 @@ pub trait Body: Sync {
 }
 
 pub enum Run {
-    /// It finishes at once.
+    /// Finishes immediately.
     Now(fn(&mut Invocation<'_>) -> Result<(), ErrorRecord>),
-    /// It runs script code, which may be suspended: `Run::Waits(|run| Box::pin(sort(run)))`.
+    /// Runs script code, which may be suspended: `Run::Waits(|run| Box::pin(sort(run)))`.
     Waits(for<'r> fn(&'r mut Invocation<'_>) -> Task<'r>),
 }
 

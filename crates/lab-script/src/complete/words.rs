@@ -11,7 +11,7 @@ pub(super) struct Word {
     pub(super) quote: bool,
     /// Stands after a comma.
     pub(super) continues_list: bool,
-    /// It begins with brackets around this one of [`Line::pipelines`]. `start` and `text` are what follows them.
+    /// The word begins with brackets around this one of [`Line::pipelines`]. `start` and `text` are what follows them.
     pub(super) inner: Option<usize>,
 }
 
@@ -27,7 +27,7 @@ pub(super) struct Frame {
     word: Option<Word>,
     /// The variable that gets its result.
     target: Option<String>,
-    /// Its bracket has the value of its pipeline, unlike a block or the arguments of a method.
+    /// Whether the bracket evaluates to its pipeline's value, unlike a block or the arguments of a method.
     is_value: bool,
 }
 
@@ -38,7 +38,7 @@ pub(super) struct Line {
     pub(super) frame: Frame,
     /// The word being typed; empty between words.
     pub(super) current: Word,
-    /// Those that are finished.
+    /// The finished pipelines.
     pub(super) pipelines: Vec<Vec<Stage>>,
     /// Each variable that the text assigns, with its pipeline.
     pub(super) assigned: Vec<(String, usize)>,

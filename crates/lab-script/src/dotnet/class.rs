@@ -16,11 +16,11 @@ pub struct Class {
     pub short: &'static [&'static str],
     /// Makes one from a value of another type; `None` if that is impossible.
     pub cast: fn(&Value) -> Option<Value>,
-    /// Its properties; `None` if the value is not of this class.
+    /// The properties. A getter returns `None` if the value is not of this class.
     pub properties: &'static [(&'static str, Getter)],
-    /// Its methods, and the properties that need the clock.
+    /// The methods, and the properties that need the clock.
     pub methods: &'static [Method],
-    /// Its static methods and properties. The constructor is `new`.
+    /// The static methods and properties. The constructor is `new`.
     pub statics: &'static [Method],
 }
 
@@ -73,7 +73,7 @@ pub struct Call<'c> {
 pub trait Native: Any + fmt::Debug + fmt::Display {
     fn class(&self) -> &'static Class;
 
-    /// Its order relative to another of its class; `None` if only the same reference is equal.
+    /// The value's order relative to another of its class; `None` if only the same reference is equal.
     fn order(&self, _other: &dyn Native) -> Option<Ordering> {
         None
     }

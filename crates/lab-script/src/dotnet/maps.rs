@@ -143,7 +143,7 @@ fn view(map: &Shared<Map>, class: &'static Class, items: Vec<Value>) -> Value {
 pub(super) fn empty(of: &Type) -> Map {
     let mut map = Map::new();
     map.of = (!of.is(&HASHTABLE)).then(|| of.clone());
-    map.minds_case = map.is_generic();
+    map.is_case_sensitive = map.is_generic();
     map
 }
 
@@ -156,7 +156,7 @@ pub(super) fn filled(map: Map, entries: &[(Value, Value)], meter: &mut Meter) ->
 fn new(call: &mut Call<'_>) -> Outcome {
     check_capacity(call)?;
     let mut map = empty(&call.owner());
-    map.minds_case = minds_case(call);
+    map.is_case_sensitive = is_case_sensitive(call);
     match call.args.first() {
         Some(Value::Map(given)) => filled(map, given.borrow().entries(), call.meter),
         _ => Ok(map.into()),
@@ -199,7 +199,7 @@ pub(super) fn put(map: &Shared<Map>, key: &Value, value: &Value, meter: &mut Met
     Ok(())
 }
 
-/// Why the key cannot be added, if it is there.
+/// The error message for a key that the map already contains.
 pub(crate) fn duplicate(map: &Map, key: &Value) -> Option<String> {
     let (known, _) = &map.entries()[map.place(key)?];
     Some(if map.is_generic() {
@@ -247,7 +247,7 @@ fn insert(call: &mut Call<'_>) -> Outcome {
     let (at, key) = (place(call, 1)?, new_key(call, 1)?);
     let mut map = this(call)?.borrow_mut();
     if !is_ordered(&map) {
-        return Err(no_overload(call).hint("Only an [ordered] hashtable has places."));
+        return Err(no_overload(call).hint("Only an [ordered] hashtable can be indexed by position."));
     }
     charge_shift(&map, call.meter)?;
     map.set_at(at, key, call.arg(2));
@@ -337,7 +337,7 @@ fn compared(call: &Call<'_>) -> Option<Ordering> {
 }
 
 /// Unlike `@{}`, a constructed table is case-sensitive unless its comparer ignores case.
-pub(super) fn minds_case(call: &Call<'_>) -> bool {
+pub(super) fn is_case_sensitive(call: &Call<'_>) -> bool {
     call.args
         .iter()
         .find_map(Value::native::<Comparer>)

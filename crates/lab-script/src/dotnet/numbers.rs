@@ -163,7 +163,7 @@ fn malformed(text: &str) -> String {
 
 /// Reads the first argument as .NET does, which is stricter than a cast: no `1GB`, and no fraction in a whole number.
 pub(super) fn parse(call: &Call<'_>, class: &Class) -> Outcome {
-    let text = match Culture::among(call.args).filter(|culture| culture.point != ".") {
+    let text = match Culture::first_in(call.args).filter(|culture| culture.point != ".") {
         Some(culture) => call.text(0).replace(culture.group, "").replace(culture.point, "."),
         None => call.text(0),
     };

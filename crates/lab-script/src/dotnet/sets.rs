@@ -24,7 +24,7 @@ static SORTED_SET: Class = Class {
 const STATICS: &[Method] = &[method("new", 0, 2, |c| {
     maps::check_capacity(c)?;
     let items = as_list(&c.arg(0)).map(|list| list.borrow().items.clone()).unwrap_or_default();
-    filled(&c.owner(), &items, maps::minds_case(c), c.meter).map(Value::List)
+    filled(&c.owner(), &items, maps::is_case_sensitive(c), c.meter).map(Value::List)
 })];
 
 const METHODS: &[Method] = &[
@@ -58,11 +58,11 @@ pub(super) fn is_set(class: &Class) -> bool {
 pub(super) fn filled(
     of: &Type,
     items: &[Value],
-    minds_case: bool,
+    is_case_sensitive: bool,
     meter: &mut Meter,
 ) -> Outcome<Shared<List>> {
     let mut keys = Map::new();
-    keys.minds_case = minds_case;
+    keys.is_case_sensitive = is_case_sensitive;
     let set = Shared::new(List { of: Some(of.clone()), keys: Some(Box::new(keys)), ..List::default() });
     for item in items {
         add(&set, of.fit(0, item, meter)?, meter)?;
@@ -106,8 +106,8 @@ fn remove(call: &mut Call<'_>) -> Outcome {
 /// The items of this set and of the argument, each once.
 fn sides(call: &mut Call<'_>) -> Outcome<Vec<(Side, Value)>> {
     let ours = this(call)?;
-    let minds_case = ours.borrow().keys.as_ref().is_some_and(|keys| keys.minds_case);
-    let theirs = filled(&call.owner(), &operands(&call.arg(0), call.meter)?, minds_case, call.meter)?;
+    let is_case_sensitive = ours.borrow().keys.as_ref().is_some_and(|keys| keys.is_case_sensitive);
+    let theirs = filled(&call.owner(), &operands(&call.arg(0), call.meter)?, is_case_sensitive, call.meter)?;
     let mut all = Vec::new();
     for item in &ours.borrow().items {
         all.push((if has(&theirs, item, call.meter)? { Side::Both } else { Side::Ours }, item.clone()));

@@ -115,7 +115,7 @@ impl Type {
         }
     }
 
-    /// Its name as PowerShell writes it: `int`, `string[]`.
+    /// The type's name as PowerShell writes it: `int`, `string[]`.
     pub fn short_name(&self) -> String {
         match &self.0 {
             Kind::Class(class) if !self.is(&basics::CUSTOM_OBJECT) => {
@@ -129,7 +129,7 @@ impl Type {
         }
     }
 
-    /// Its namespace, and its name within that.
+    /// The type's namespace and its unqualified name.
     pub(super) fn parts(&self) -> (String, String) {
         let name = match &self.0 {
             Kind::Array(item) => {
@@ -381,7 +381,7 @@ fn not_found(name: &str) -> ErrorRecord {
     }) {
         Some(full) => error.hint(format!("Its full name is {full}.")),
         None => error
-            .hint("The console has the common types of .NET, not all; use a cmdlet instead.")
+            .hint("The console has only the common .NET types. Use a cmdlet instead.")
             .lacking(format!("The lab has no type [{name}].")),
     }
 }

@@ -43,12 +43,12 @@ impl Machine {
                 self.check_variable(variable, target.span);
             }
             if op.is_some() {
-                self.tell_inherited_start(variable, target.span);
+                self.report_inherited_initial_value(variable, target.span);
             }
         }
         if let Some(op) = op {
             if op == BinaryOp::Coalesce {
-                self.check_operator_of_7("??=", target.span);
+                self.check_powershell_7_operator("??=", target.span);
             }
             if op == BinaryOp::Add
                 && let Some(longer) = self.append(&place, &value)?
@@ -65,14 +65,14 @@ impl Machine {
     }
 
     /// PowerShell reads the caller's variable for `+=` only in code that it has not optimised.
-    fn tell_inherited_start(&mut self, variable: &Variable, span: Span) {
+    fn report_inherited_initial_value(&mut self, variable: &Variable, span: Span) {
         let scope = &self.frame.scope;
         if variable.scope.is_none()
             && scope.local(variable.key, |_| ()).is_none()
             && scope.value(&variable.name).is_true()
         {
             let what = format!(
-                "The lab starts from the caller's ${}, where PowerShell may start from $null.",
+                "The lab starts from the caller's ${}, whereas PowerShell may start from $null.",
                 variable.name
             );
             self.gap(what, "Write $script: before the name, or assign it first.", span);
@@ -376,7 +376,7 @@ impl Machine {
                     *object.borrow_mut() = renamed;
                 }
                 if let Some((what, hint)) = assigned.gap {
-                    self.tell_gap(&ErrorRecord::gap("NotModelled", what).hint(hint));
+                    self.report_one_gap(&ErrorRecord::gap("NotModelled", what).hint(hint));
                 }
                 self.state.host_warning = assigned.warning;
                 let known = object.borrow().find(name).map(|property| property.name.clone());
@@ -434,5 +434,5 @@ impl Machine {
 }
 
 fn not_assignable() -> ErrorRecord {
-    invalid("InvalidLeftHandSide", "Only a variable or a property can be given a value.")
+    invalid("InvalidLeftHandSide", "Only a variable or a property can be assigned a value.")
 }

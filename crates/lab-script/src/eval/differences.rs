@@ -15,7 +15,7 @@ const TO_STRING: &str = "Call ToString() first.";
 
 impl Machine {
     /// For what 5.1 answers differently without an error. It is no gap, because the result is true of PowerShell 7.
-    pub(crate) fn warn_of_newer(&mut self, what: &str) {
+    pub(crate) fn warn_of_powershell_7_feature(&mut self, what: &str) {
         if !self.frame.source.is_made.get() {
             self.tree().warn_once(format!(
                 "{what} works here and in PowerShell 7, but not in Windows PowerShell 5.1."
@@ -27,7 +27,7 @@ impl Machine {
     pub(crate) fn check_date_format(&mut self, format: &str) {
         if format.eq_ignore_ascii_case("o") || format.ends_with('K') {
             let text =
-                "The lab writes no time zone in the formats o and K, where Windows may add Z or an offset.";
+                "The lab omits the time zone in the formats o and K, whereas Windows may add Z or an offset.";
             self.warn_script_file(text);
         }
     }
@@ -63,7 +63,7 @@ impl Machine {
             && dotnet::text::is_new_line(separator)
             && lines.contains('\n')
         {
-            // It is no gap, because most scripts go on to drop the empty items.
+            // This is not a gap, because most scripts go on to drop the empty items.
             let text = "In the lab, Split at NewLine gives no empty items. Windows PowerShell 5.1 gives one between each CR and LF.";
             self.tree().warn_once(text.into());
         }
@@ -100,8 +100,8 @@ impl Machine {
                     && let ExprKind::Literal(name) = &name.kind
                     && self.state.host.objects().may_be_zero(&name.to_string(), word) =>
             {
-                let what = format!("In the lab {name} is text, so {word} counts as true.");
-                self.gap(what, "On Windows it may be false. Compare it with -eq.", tested.span);
+                let what = format!("In the lab, {name} is text, so {word} counts as true.");
+                self.gap(what, "On Windows, it may be false. Compare it with -eq.", tested.span);
             }
             _ => (),
         }
@@ -113,7 +113,7 @@ impl Machine {
         if is_edge(value)
             || matches!(value, Value::List(list) if list.borrow().items.last().is_some_and(is_edge))
         {
-            let what = "The lab turns the output of a Format cmdlet into its lines, where PowerShell gives only names of types.";
+            let what = "The lab turns the output of a Format cmdlet into its lines, whereas PowerShell returns only type names.";
             self.gap(what.into(), "Pipe it to Out-String first.", Span::default());
         }
     }
@@ -121,10 +121,10 @@ impl Machine {
     /// Reports a list that was given for a single value. PowerShell refuses even a list of one.
     pub(super) fn report_list(&mut self, parameter: &str, span: Span) {
         let what = format!("The lab accepts a list for -{parameter}, but PowerShell does not.");
-        self.gap(what, "Give one item, such as $list[0].", span);
+        self.gap(what, "Specify one item, such as $list[0].", span);
     }
 
-    /// It is no error, because saved scripts may have such a parameter.
+    /// Redeclaring a common parameter is not an error, because saved scripts may have such a parameter.
     pub(super) fn check_parameter_names(&mut self, advanced: &ScriptBlock) {
         if let Some(name) = advanced.name_taken_twice() {
             let what = format!("The lab lets a script declare the common parameter -{name} again.");
@@ -173,7 +173,7 @@ impl Machine {
         {
             let what =
                 format!("The script tests the {part} of an error of {command}, which is the lab's own.");
-            self.gap(what, "On Windows it may take another branch.", span);
+            self.gap(what, "On Windows, it may take another branch.", span);
         }
     }
 
@@ -184,7 +184,7 @@ impl Machine {
         if distance == Distance::Result && is_among("RunspaceId", name) {
             self.blank_property(&whole.type_name(), name, span);
         } else if distance == Distance::InsideResult {
-            let what = "The lab keeps the objects inside a remote result or argument, where Windows may keep only their text.";
+            let what = "The lab keeps the objects inside a remote result or argument, whereas Windows may keep only their text.";
             self.gap(
                 what.into(),
                 "Read their properties on the computer that they come from.",

@@ -141,7 +141,7 @@ impl Machine {
         match result {
             Err(Stop::Error(error)) if !is_limit(&error) => {
                 self.meter.charge(64)?;
-                self.tell_gap(&error);
+                self.report_one_gap(&error);
                 self.record_error(&error);
                 Ok(Value::Null)
             }
@@ -159,7 +159,7 @@ impl Machine {
             (Action::Stop, _) => false,
             (Action::Continue, Sink::Console) => !self.status.borrow_mut().gaps.show(&error),
             _ => {
-                self.tell_gap(&error);
+                self.report_one_gap(&error);
                 false
             }
         };
@@ -247,7 +247,7 @@ impl Machine {
 
     async fn handle(&mut self, handler: &Catch, error: &ErrorRecord, sink: &Sink) -> Result<(), Stop> {
         self.meter.charge(64)?;
-        self.tell_gap(error);
+        self.report_one_gap(error);
         let record = self.record_error(error);
         let _item = self.frame.scope.shadow("_", record);
         let outer = self.handling.replace(error.clone());

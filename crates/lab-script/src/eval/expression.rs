@@ -71,7 +71,7 @@ impl Machine {
             ExprKind::Chain(first, rest) => Box::pin(self.chain(first, rest)),
             ExprKind::Choice(parts) => Box::pin(async {
                 let [condition, yes, no] = &**parts;
-                self.check_operator_of_7("? :", condition.span);
+                self.check_powershell_7_operator("? :", condition.span);
                 let chosen = if self.value(condition).await?.is_true() { yes } else { no };
                 self.evaluate(chosen).await
             }),
@@ -226,7 +226,7 @@ impl Machine {
         let mut left = self.value(first).await?;
         for (op, right) in rest {
             if *op == BinaryOp::Coalesce {
-                self.check_operator_of_7("??", right.span);
+                self.check_powershell_7_operator("??", right.span);
             }
             left = match op {
                 BinaryOp::And => (left.is_true() && self.value(right).await?.is_true()).into(),

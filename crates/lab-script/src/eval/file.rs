@@ -110,7 +110,7 @@ pub struct ScriptParameter {
     /// As written, such as `string[]`.
     pub type_name: Option<String>,
     pub is_switch: bool,
-    /// It is mandatory in the default parameter set.
+    /// Whether the parameter is mandatory in the default parameter set.
     pub is_mandatory: bool,
     /// The value of a constant; otherwise the expression as written.
     pub default: Option<String>,

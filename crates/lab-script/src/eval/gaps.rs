@@ -9,7 +9,7 @@ use crate::parse::ast::{Key, Prefix, Variable};
 use crate::transcript::Item;
 use crate::value::{Object, Value, same_name};
 
-const BLANK: &str = "The script goes on with $null in its place.";
+const BLANK: &str = "The script continues with $null in its place.";
 
 /// Properties that scripts try on any object: those that PowerShell adds, and those of remoting.
 const OF_ANY_OBJECT: &str = "Count Length PSComputerName PSIsContainer PSShowComputerName RunspaceId";
@@ -60,18 +60,18 @@ impl Machine {
     pub(crate) fn gap(&mut self, what: String, hint: &str, span: Span) {
         let mut error = ErrorRecord::gap("NotModelled", what).hint(hint).at(span);
         error.locate(&self.frame.source, None);
-        self.tell_gap(&error);
+        self.report_one_gap(&error);
     }
 
     /// Warns of the gap, if any, behind an error that the user will not see.
-    pub(crate) fn tell_gap(&mut self, error: &ErrorRecord) {
+    pub(crate) fn report_one_gap(&mut self, error: &ErrorRecord) {
         if self.status.borrow_mut().gaps.add(error).is_some() {
-            self.tell_gaps();
+            self.report_pending_gaps();
         }
     }
 
     /// Warns of the gaps that the user has not heard of. No preference or redirection applies.
-    pub(super) fn tell_gaps(&mut self) {
+    pub(super) fn report_pending_gaps(&mut self) {
         for warning in self.status.borrow_mut().gaps.take_warnings() {
             self.transcript.push_item(Item::Warning(warning));
         }
@@ -160,7 +160,7 @@ impl Machine {
     /// Warns if a script file prints what Windows would lose under the headings of an earlier table.
     pub(super) fn check_columns(&mut self, value: &Value) {
         if self.transcript.shows_more(value) && !value.is_lab_only() {
-            let text = "Windows shows only the columns of the first table for what follows. Pipe each table to Format-Table.";
+            let text = "Windows uses the columns of the first table for all later output. Pipe each table to Format-Table.";
             self.warn_script_file(text);
         }
     }
@@ -176,7 +176,7 @@ impl Machine {
 
     pub(super) fn skip_null(&mut self, cmdlet: &str, span: Span) {
         let what =
-            format!("The lab skips a $null that is piped to {cmdlet}, where Windows may report an error.");
+            format!("The lab skips a $null that is piped to {cmdlet}, whereas Windows may report an error.");
         self.gap(what, "Test the value first.", span);
     }
 
@@ -193,7 +193,7 @@ impl Machine {
         }
     }
 
-    /// It decides only about warnings: values, errors and gaps are the same in a typed line.
+    /// Affects only warnings: values, errors and gaps are the same in a typed line.
     pub(crate) fn is_in_file(&self) -> bool {
         let source = &self.frame.source;
         source.file.get().or(source.main_file.get()).is_some()
@@ -232,7 +232,7 @@ impl Machine {
         }
         if !same_name(name, "Error") || self.frame.scope.named(variable.scope).outwards().nth(1).is_none() {
             let what = format!("The lab lets the script assign ${name}, which is read-only on Windows.");
-            self.gap(what, "There this is an error. Give the variable another name.", span);
+            self.gap(what, "On Windows, this is an error. Rename the variable.", span);
         }
     }
 
@@ -244,7 +244,7 @@ impl Machine {
             .is_some_and(|it| self.frame.scope.has_function_beyond(it, Key::of(name)))
         {
             let what = format!("The lab lets a remote block call the local function {name}.");
-            self.gap(what, "On Windows it is not found there. Define it inside the block.", span);
+            self.gap(what, "On Windows, it is not found there. Define it inside the block.", span);
         }
     }
 
@@ -280,10 +280,10 @@ impl Machine {
             self.check_environment(name, span);
         } else if variable.is_using && self.remote_scope.is_none() && self.job_start.is_none() {
             let what = format!("The lab reads $using:{name} outside a remote block or job.");
-            self.gap(what, &format!("On Windows that is an error. Write ${name}."), span);
+            self.gap(what, &format!("On Windows, that is an error. Write ${name}."), span);
         } else if self.is_from_caller(variable) {
             let what = format!("The lab lets a remote block read the local variable ${name}.");
-            self.gap(what, &format!("On Windows it is $null there. Write $using:{name}."), span);
+            self.gap(what, &format!("On Windows, it is $null there. Write $using:{name}."), span);
         } else if is_among(AUTOMATIC, name) && self.frame.scope.owner(variable.key).is_none() {
             self.gap(format!("The lab has no value for ${name}."), BLANK, span);
         }
@@ -310,17 +310,18 @@ impl Machine {
             return r"C:\Windows\TEMP".into();
         }
         if !value.is_null() {
-            let what = format!("The lab gives $env:{name} of the process for the target {target} too.");
-            self.gap(what, "On Windows it may have another value there, or none.", Span::default());
+            let what =
+                format!("The lab returns the process's value of $env:{name} for the target {target} too.");
+            self.gap(what, "On Windows, it may have another value there, or none.", Span::default());
         }
         value
     }
 
     /// The lab stands for Windows PowerShell 5.1, which cannot read a script with such an operator.
-    pub(super) fn check_operator_of_7(&mut self, operator: &str, span: Span) {
+    pub(super) fn check_powershell_7_operator(&mut self, operator: &str, span: Span) {
         if !self.frame.source.is_method.get() {
             let what =
-                format!("The operator {operator} needs PowerShell 7, and Windows Server comes with 5.1.");
+                format!("The operator {operator} needs PowerShell 7, but Windows Server comes with 5.1.");
             self.gap(what, "Write it with if and else.", span);
         }
     }
@@ -336,7 +337,7 @@ impl Machine {
             };
             let span = Span { line, column: 1, ..Span::default() };
             if requires_newer_powershell(rest) {
-                let what = "#Requires asks for a newer PowerShell than 5.1, which the lab stands for.";
+                let what = "#Requires asks for a newer PowerShell than 5.1, which the lab simulates.";
                 self.gap(
                     what.into(),
                     "Windows Server needs PowerShell 7 installed to run this script.",
@@ -350,7 +351,7 @@ impl Machine {
             modules.retain(|name| !self.state.host.catalog().has_module(name) && !is_imported(name));
             for module in modules {
                 let what = format!("The lab has no module named '{module}'.");
-                self.gap(what, "#Requires asks for it; the script runs without it.", span);
+                self.gap(what, "#Requires asks for it, but the script runs without it.", span);
             }
         }
     }

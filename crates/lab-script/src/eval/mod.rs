@@ -1,4 +1,12 @@
-//! Runs scripts. Everything that can reach a cmdlet is `async`, so a script can be suspended wherever it is.
+//! Runs scripts.
+//!
+//! The evaluator is a tree of `async` functions that the interpreter polls directly, without a runtime. A script can
+//! therefore be suspended in any loop, pipeline, wait or prompt, and is cancelled by dropping its future. Plain
+//! arithmetic bypasses the futures (`fast_path.rs`).
+//!
+//! One `Meter` limits steps, depth and sizes, and `catch` cannot intercept these limits. The evaluator reaches the
+//! lab only through `Host`. A job is not a second script: its block runs immediately, and all its streams are
+//! collected (`cmdlet/language/runspace.rs`).
 
 mod assign;
 pub(crate) mod calls;
@@ -75,7 +83,7 @@ impl Code {
     }
 }
 
-/// Why code did not run to its end. Cmdlets only pass it on.
+/// The reason that code stopped early. Cmdlets only pass it on.
 pub enum Stop {
     Error(Box<ErrorRecord>),
     /// An error that ends the function, and then only the statement that called it.
@@ -248,7 +256,7 @@ impl Machine {
         }
         let error = stop.and_then(Stop::into_error).map(|error| error.ending(Ends::Script));
         error.iter().for_each(|error| _ = self.status.borrow_mut().gaps.show(error));
-        self.tell_gaps();
+        self.report_pending_gaps();
         if let Some(error) = &error {
             self.record_error(error);
             self.state.succeeded = false;
@@ -283,7 +291,7 @@ impl Machine {
                 }
             }
             self.statement(statement, &script.end, &Sink::Console).await?;
-            self.tell_gaps();
+            self.report_pending_gaps();
             self.status.borrow_mut().next = at + 1;
         }
         Ok(())

@@ -51,7 +51,7 @@ impl Machine {
         if let Some(line) = self.ask(prompt, is_secret).await {
             return Ok(line);
         }
-        self.go_on_unanswered(prompt, MAX_REPEATS)?;
+        self.continue_without_answer(prompt, MAX_REPEATS)?;
         let text = format!("No input is left, so the answer to {} is empty.", quoted(prompt));
         self.print(Message { stream: Stream::Warning, text, ends_line: true });
         Ok(String::new())
@@ -61,17 +61,18 @@ impl Machine {
     pub(crate) async fn wait_for_enter(&mut self, prompt: &str) -> Result<String, ErrorRecord> {
         match self.ask(prompt, false).await {
             Some(line) => Ok(line),
-            None => self.go_on_unanswered(prompt, MAX_UNANSWERED).map(|()| String::new()),
+            None => self.continue_without_answer(prompt, MAX_UNANSWERED).map(|()| String::new()),
         }
     }
 
     /// Ends a script that would ask for ever. `catch` cannot stop that.
-    fn go_on_unanswered(&mut self, prompt: &str, max_repeats: usize) -> Result<(), ErrorRecord> {
+    fn continue_without_answer(&mut self, prompt: &str, max_repeats: usize) -> Result<(), ErrorRecord> {
         let repeats = self.unanswered.iter().filter(|asked| *asked == prompt).count();
         if repeats >= max_repeats || self.unanswered.len() >= MAX_UNANSWERED {
             let message = format!("The script keeps asking {}, but no input is left.", quoted(prompt));
-            return Err(ErrorRecord::mistake(Category::LimitsExceeded, "EndOfInput", message)
-                .hint("Give one line for each question, including the one that leaves a menu."));
+            return Err(ErrorRecord::mistake(Category::LimitsExceeded, "EndOfInput", message).hint(
+                "Provide one line of input for each question, including the choice that exits a menu.",
+            ));
         }
         self.unanswered.push(prompt.to_owned());
         if self.state.has_prompts {

@@ -17,7 +17,7 @@ pub(crate) struct Slot {
     pub(crate) of: Option<Type>,
     pub(crate) checks: Vec<Rc<Attribute>>,
     pub(crate) is_constant: bool,
-    /// It is constant only until `-Force` says otherwise. Without `is_constant`, only Windows protects it.
+    /// Whether the variable is protected unless `-Force` is used. Without `is_constant`, only Windows protects it.
     pub(crate) is_read_only: bool,
     /// Code that is called from its scope does not see it.
     pub(crate) is_private: bool,

@@ -296,7 +296,7 @@ impl State {
 }
 
 /// The hint for an unknown command, if there is no better one.
-pub(super) const LIST_COMMANDS: &str = "Get-Command lists what there is.";
+pub(super) const LIST_COMMANDS: &str = "Get-Command lists the available commands.";
 
 /// Scripts test for the version that comes with Windows Server.
 fn version_table() -> Value {

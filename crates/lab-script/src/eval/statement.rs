@@ -131,7 +131,7 @@ impl Machine {
     ) -> Result<(), Stop> {
         self.statement(first, &[], sink).await?;
         for (on_success, next) in rest {
-            self.check_operator_of_7(if *on_success { "&&" } else { "||" }, next.span);
+            self.check_powershell_7_operator(if *on_success { "&&" } else { "||" }, next.span);
             if self.state.succeeded == *on_success {
                 self.statement(next, &[], sink).await?;
             }

@@ -134,7 +134,7 @@ impl Machine {
         };
         if known.is_null() {
             let what = format!("The lab does not model {name} of the management station.");
-            self.gap(what, "Run the script on a host; Enter-PSSession enters one.", span);
+            self.gap(what, "Run the script on a host. Use Enter-PSSession to connect to one.", span);
         }
         Some(known)
     }

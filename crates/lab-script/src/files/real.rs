@@ -31,7 +31,7 @@ pub struct RealEntry {
     /// `None` for a folder.
     pub bytes: Option<u64>,
     pub written: Option<DateTime>,
-    /// It is hidden or read-only.
+    /// Whether the item is hidden or read-only.
     pub needs_force: bool,
     /// The running script has made it.
     pub is_new: bool,
@@ -75,7 +75,7 @@ impl Files {
         top.eq_ignore_ascii_case(REAL_FOLDER).then_some((folder, inner))
     }
 
-    /// Why the real folder does not let a script use this full path, if it does not.
+    /// The error if the real folder denies a script this full path.
     pub(super) fn refusal(&self, full: &str) -> Option<ErrorRecord> {
         let (folder, inner) = self.real(full)?;
         folder.find(inner).err().map(|why| refused(full, &why))
@@ -91,7 +91,7 @@ impl Files {
             _ => is_old(inner),
         };
         if self.is_dry_run && changes_old() {
-            let fact = format!("The real path '{full}' was kept as it is, because this is a dry run.");
+            let fact = format!("The real path '{full}' was not changed, because this is a dry run.");
             let hint = "Windows would change it. Pass -WhatIf on: in a remote block or a job, with -WhatIf:$using:WhatIfPreference.";
             return Some(Err(ErrorRecord::gap("DryRun", fact).hint(hint)));
         }
@@ -128,8 +128,9 @@ impl Files {
         let moved = self.real(&entry.path).and_then(|(_, from)| self.change_real(to, Change::MoveFrom(from)));
         moved.unwrap_or_else(|| {
             let message = format!("'{}' was not moved, because it would be lost at '{to}'.", entry.path);
-            let hint =
-                format!("Only {REAL_FOLDER} is kept after the run. Move it within that folder, or copy it.");
+            let hint = format!(
+                "Only {REAL_FOLDER} persists after the run. Move the item within that folder, or copy it."
+            );
             Err(io_error("MoveNotModelled", message).hint(hint))
         })
     }

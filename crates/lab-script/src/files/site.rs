@@ -59,7 +59,7 @@ impl Tree<'_> {
         let is_elsewhere = self.is_remote || admin_share(path).is_some();
         if is_elsewhere && own.starts_with("C:") && !self.host.volumes().is_shared(&own) {
             self.warn_once(
-                "In the lab all computers share the text files on drive C:. On Windows each has its own."
+                "In the lab, all computers share the text files on drive C:. On Windows, each computer has its own."
                     .into(),
             );
         }
@@ -74,7 +74,7 @@ impl Tree<'_> {
             if self.is_of_lab(path) {
                 self.tell("folder", folder);
             } else {
-                self.tell_of_root(&own);
+                self.warn_of_assumed_root(&own);
             }
         }
         Ok(own)
@@ -86,13 +86,13 @@ impl Tree<'_> {
         full.starts_with("C:") || self.host.volumes().files_within(&full, 0).is_some()
     }
 
-    pub(super) fn tell_of_root(&mut self, full: &str) {
+    pub(super) fn warn_of_assumed_root(&mut self, full: &str) {
         self.tell(if full.starts_with('\\') { "share" } else { "drive" }, path::root(full));
     }
 
     fn tell(&mut self, kind: &str, place: &str) {
         self.warn_once(format!(
-            "The lab has no {kind} '{place}', so an empty one in memory stands in. On Windows it must exist."
+            "The lab has no {kind} '{place}', so it uses an empty one in memory. On Windows, it must exist."
         ));
     }
 
@@ -124,7 +124,7 @@ impl Tree<'_> {
                 .borrow_mut()
                 .doubt
                 .get_or_insert("looked for a path on a drive or share that the lab lacks");
-            self.tell_of_root(&own);
+            self.warn_of_assumed_root(&own);
         }
         None
     }

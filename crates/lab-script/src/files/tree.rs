@@ -210,7 +210,7 @@ impl Tree<'_> {
         let own = self.place(path)?;
         self.files.make_folder(&own)?;
         if !self.is_of_lab(path) {
-            self.tell_of_root(&own);
+            self.warn_of_assumed_root(&own);
         }
         Ok(())
     }

@@ -20,7 +20,7 @@ pub(crate) fn place(full: &str) -> Option<String> {
         Some(drive) if drive.len() == 1 || is_among(PROVIDERS, drive) => [drive, ":"].concat(),
         _ => return None,
     };
-    Some(format!("The lab does not model what '{place}' holds."))
+    Some(format!("The lab does not model the contents of '{place}'."))
 }
 
 /// The gap for a command that knows only files, if this full path is on a drive of the session.
@@ -47,7 +47,7 @@ impl ErrorRecord {
     pub(super) fn at_place(self, full: &str) -> Self {
         match place(full) {
             Some(what) if self.hint.is_some() => self.lacking(what),
-            Some(what) => self.lacking(what).hint("It has only the files that scripts write there."),
+            Some(what) => self.lacking(what).hint("It contains only the files that scripts write there."),
             None => self,
         }
     }

@@ -132,7 +132,7 @@ fn wide(entries: &[Entry], columns: Option<usize>, width: usize) -> impl Iterato
 /// Stands before and after the lines of a report.
 #[derive(Debug)]
 pub(crate) enum Edge {
-    /// It keeps the report, because `Out-String -Width` may want other lines.
+    /// Holds the report, because `Out-String -Width` may want other lines.
     Start {
         report: Rc<Report>,
         width: usize,

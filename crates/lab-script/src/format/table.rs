@@ -21,7 +21,7 @@ pub(crate) enum Overflow {
     CutLast,
     /// The widest columns shrink, so that a narrow console still shows the state of the host's objects.
     CutWidest,
-    /// It goes on in the next line.
+    /// The text continues on the next line.
     Wrap,
 }
 

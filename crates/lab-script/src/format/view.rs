@@ -76,7 +76,7 @@ pub struct View {
     /// Properties that the real object has and its model lacks, and why.
     pub gaps: &'static [(&'static [&'static str], &'static str)],
     pub differences: &'static [Difference],
-    /// Its namespace in .NET, if scripts name it.
+    /// The type's .NET namespace, if scripts use it.
     pub namespace: Option<&'static str>,
     /// If all properties of the real object are known: patterns for those that neither the model nor `gaps` has.
     pub other_properties: Option<&'static str>,
@@ -128,7 +128,7 @@ impl View {
         self.aliases.iter().find(|(alias, _)| same_name(alias, name)).map(|(_, property)| *property)
     }
 
-    /// Why a property is not modelled.
+    /// The reason that a property is not modelled.
     pub fn gap(&self, name: &str) -> Option<&'static str> {
         let found = self.gaps.iter().find(|(names, _)| names.iter().any(|known| same_name(known, name)));
         found.map(|(_, why)| *why)

@@ -138,7 +138,7 @@ impl<'t> Reader<'t> {
     fn object(&mut self) -> Read<Value> {
         self.bump();
         let mut map = Map::new();
-        map.minds_case = self.as_maps;
+        map.is_case_sensitive = self.as_maps;
         while !self.eat('}') {
             let name = self.name()?;
             let key = Value::from(name.as_str());

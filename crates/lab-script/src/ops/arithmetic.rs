@@ -122,7 +122,7 @@ pub(super) fn number(op: BinaryOp, value: &Value, other: &Value) -> Result<Value
 pub(super) fn with_numbers(op: BinaryOp, left: &Value, right: &Value) -> Result<Value, ErrorRecord> {
     let (left, right) = (number(op, left, right)?, number(op, right, left)?);
     if let (Some(a), Some(b)) = (left.whole(), right.whole()) {
-        return with_wholes(op, common_width(a, b), a.1, b.1);
+        return with_integers(op, common_width(a, b), a.1, b.1);
     }
     if matches!(left, Value::Decimal(_)) || matches!(right, Value::Decimal(_)) {
         let (a, b) = to_decimal(&left).zip(to_decimal(&right)).ok_or_else(decimal_overflow)?;
@@ -148,7 +148,7 @@ fn with_floats(op: BinaryOp, a: f64, b: f64) -> Value {
 }
 
 /// Whole numbers stay whole where they can; what does not fit becomes a Double.
-fn with_wholes(op: BinaryOp, width: Width, a: i128, b: i128) -> Result<Value, ErrorRecord> {
+fn with_integers(op: BinaryOp, width: Width, a: i128, b: i128) -> Result<Value, ErrorRecord> {
     let exact = match op {
         BinaryOp::Add => Some(a + b),
         BinaryOp::Subtract => Some(a - b),

@@ -20,7 +20,7 @@ pub(crate) fn format_text(format: &str, values: &[Value], meter: &mut Meter) -> 
 
 /// `[string]::Format` and `AppendFormat`: perhaps a culture, the format, and the values or an array of them.
 pub(crate) fn format_arguments(call: &mut Call<'_>) -> Result<String, ErrorRecord> {
-    let culture = Culture::among(&call.args[..1]);
+    let culture = Culture::first_in(&call.args[..1]);
     let at = usize::from(culture.is_some());
     let values = call.spread(at + 1)?;
     composite(&call.text(at), &values, culture.unwrap_or(&EN_US), call.meter)
@@ -30,7 +30,7 @@ pub(crate) fn format_arguments(call: &mut Call<'_>) -> Result<String, ErrorRecor
 /// `ToString`, with a format, a culture, both or neither.
 pub(crate) fn to_string(call: &mut Call<'_>) -> Result<Value, ErrorRecord> {
     let format = if call.arg(0).native::<&Culture>().is_some() { String::new() } else { call.read(0)? };
-    let text = formatted_in(call.this, &format, Culture::among(call.args).unwrap_or(&EN_US));
+    let text = formatted_in(call.this, &format, Culture::first_in(call.args).unwrap_or(&EN_US));
     charged_text(text.map_err(|error| thrown(error, call))?, call)
 }
 
@@ -47,8 +47,7 @@ pub(crate) fn formatted(value: &Value, format: &str) -> Result<String, ErrorReco
 }
 
 const MALFORMED: &str = "Input string was not in a correct format.";
-const PLACES: &str =
-    "Places are written {0}, {1,8} or {0:N2} and count from 0; a brace itself is written twice.";
+const PLACES: &str = "Placeholders are written {0}, {1,8} or {0:N2}, and are numbered from 0. For a literal brace, write it twice.";
 
 fn mistake(message: impl Into<String>) -> ErrorRecord {
     ErrorRecord::mistake(Category::InvalidOperation, "FormatError", message).exception(FORMAT_EXCEPTION)

@@ -18,8 +18,8 @@ pub(super) fn order(left: &Value, right: &Value, case: Case) -> Option<Ordering>
         (Value::Int(a), Value::Int(b)) => Some(a.cmp(b)),
         (Value::Str(a), Value::Str(b)) => Some(text_order(a, b, case)),
         _ if same_reference(left, right) => Some(Ordering::Equal),
-        (Value::Null, _) => Some(beside_null(right).reverse()),
-        (_, Value::Null) => Some(beside_null(left)),
+        (Value::Null, _) => Some(order_with_null(right).reverse()),
+        (_, Value::Null) => Some(order_with_null(left)),
         (Value::Str(a), _) => Some(text_order(a, &right.to_string(), case)),
         (Value::Bool(a) | Value::Switch(a), _) => Some(a.cmp(&right.is_true())),
         (Value::Char(a), Value::Char(b)) => Some(a.cmp(b)),
@@ -52,7 +52,7 @@ fn reads_list(left: &Value, list: &Value) -> bool {
 }
 
 /// Null stands between the negative numbers and everything else.
-fn beside_null(value: &Value) -> Ordering {
+fn order_with_null(value: &Value) -> Ordering {
     if value.is_number() && to_float(value) < Some(0.0) { Ordering::Less } else { Ordering::Greater }
 }
 

@@ -9,8 +9,9 @@ use crate::value::{DateTime, TimeSpan, Value};
 
 pub(super) fn arithmetic(op: BinaryOp, left: &Value, right: &Value) -> Result<Value, ErrorRecord> {
     let sign = if op == BinaryOp::Subtract { -1 } else { 1 };
-    let nanos =
-        |value: &Value| to_time_span(value).map(TimeSpan::wide_nanos).ok_or_else(|| not_a_span(value));
+    let nanos = |value: &Value| {
+        to_time_span(value).map(TimeSpan::wide_nanos).ok_or_else(|| time_span_conversion_error(value))
+    };
     match (op, left, right) {
         (BinaryOp::Subtract, Value::Date(a), Value::Date(b)) => span(i128::from(a.0 - b.0) * 100),
         (BinaryOp::Add | BinaryOp::Subtract, Value::Date(date), _) => {
@@ -52,7 +53,7 @@ fn too_long() -> ErrorRecord {
     .exception("System.OverflowException")
 }
 
-fn not_a_span(value: &Value) -> ErrorRecord {
+fn time_span_conversion_error(value: &Value) -> ErrorRecord {
     let message = format!("Cannot convert value \"{value}\" to type \"System.TimeSpan\".");
     ErrorRecord::wrong_type("MethodArgumentConversionInvalidCastArgument", message)
         .exception("System.Management.Automation.MethodException")

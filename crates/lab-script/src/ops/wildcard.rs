@@ -122,7 +122,7 @@ mod tests {
     }
 
     #[test]
-    fn wildcards_fit_whole_texts() {
+    fn wildcards_match_the_whole_string() {
         check("HV1", "hv*", true);
         check("HV12", "HV?", false);
         check("HV2", "HV[1-3]", true);

@@ -9,7 +9,7 @@ use crate::value::Value;
 /// A script, the body of a function, or code in braces.
 #[derive(Debug, Default)]
 pub struct ScriptBlock {
-    /// Those before `param`, such as `[CmdletBinding()]`.
+    /// The attributes before `param`, such as `[CmdletBinding()]`.
     pub(crate) attributes: Vec<Attribute>,
     pub(crate) params: Vec<Parameter>,
     pub(crate) begin: Block,
@@ -30,15 +30,15 @@ pub struct ScriptBlock {
 #[derive(Debug, Default, PartialEq)]
 pub(crate) struct Source {
     pub(crate) text: Box<str>,
-    /// Its path, if another script has called or dot-sourced it.
+    /// The script's path, if another script has called or dot-sourced it.
     pub(crate) file: std::cell::OnceCell<String>,
-    /// Its path, if it was run from outside. Scripts can read it, but messages need not repeat it.
+    /// The script's path, if it was run from outside. Scripts can read it, but messages need not repeat it.
     pub(crate) main_file: std::cell::OnceCell<String>,
     /// A script has built this code from a string, so its line numbers mean nothing to the user.
     pub(crate) is_made: std::cell::Cell<bool>,
     /// A script file has built it, directly or through other such code.
     pub(crate) is_made_by_file: std::cell::Cell<bool>,
-    /// It is the console's own script for a method.
+    /// Whether this is the console's own implementation of a method.
     pub(crate) is_method: std::cell::Cell<bool>,
 }
 
@@ -84,7 +84,7 @@ pub(crate) struct Variable {
     pub(crate) name: Rc<str>,
     pub(crate) key: Key,
     pub(crate) scope: Option<Prefix>,
-    /// It is written with `using:`.
+    /// Whether the variable is written with `using:`.
     pub(crate) is_using: bool,
 }
 

@@ -128,7 +128,7 @@ impl<'s> Parser<'s> {
     fn too_deep(&self) -> Box<ErrorRecord> {
         self.syntax_error(
             "NestingTooDeep",
-            "Statements and expressions nest deeper than this console follows.",
+            "Statements and expressions are nested more deeply than this console supports.",
         )
     }
 

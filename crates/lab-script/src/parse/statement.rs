@@ -36,7 +36,7 @@ impl Parser<'_> {
 
     pub(super) fn end_of_statement(&mut self, done: &Statement) -> Parsed<()> {
         self.blanks()?;
-        if self.is_at_statement_end() || ends_itself(done) {
+        if self.is_at_statement_end() || needs_no_terminator(done) {
             Ok(())
         } else if self.is_at('&') && !self.is_at_entity() {
             Err(ErrorRecord::unsupported("A background job with &", self.scan.here()).into())
@@ -243,10 +243,10 @@ impl Parser<'_> {
 }
 
 /// Another statement may follow it without a semicolon.
-fn ends_itself(statement: &Statement) -> bool {
+fn needs_no_terminator(statement: &Statement) -> bool {
     use StatementKind::*;
     match &statement.kind {
-        Assign { value, .. } => ends_itself(value),
+        Assign { value, .. } => needs_no_terminator(value),
         If { .. } | ForEach { .. } | Loop(_) | Switch(_) | Try { .. } | Trap(_) => true,
         Function(..) | Enum { .. } | Class(_) => true,
         _ => false,

@@ -42,21 +42,21 @@ pub fn hint_for_command(name: &str) -> Option<String> {
             "Where there are begin, process and end blocks, all statements must be inside them.".into()
         }
         "true" | "false" | "null" => format!("The value is written ${lower}."),
-        _ if name.starts_with('=') => "== of other languages is written -eq.".into(),
+        _ if name.starts_with('=') => "Use -eq instead of ==.".into(),
         _ if name.starts_with('!') => format!("To negate a command, write !({} …).", &name[1..]),
         _ if name.starts_with("//") => "A comment starts with #.".into(),
         _ if name.starts_with(|c: char| c.is_ascii_digit()) => needs_quotes(name),
         _ => match operator_by_word(name.strip_prefix('-')?) {
             Some(_) => format!("{name} needs a value in front of it, on the same line."),
             None => {
-                "To continue a command, end the line before with a backtick and no blank after it.".into()
+                "To continue a command, end the previous line with a backtick, with no space after it.".into()
             }
         },
     })
 }
 
 pub(super) fn needs_quotes(text: &str) -> String {
-    format!("A duration or a rate among expressions needs quotes: '{text}'.")
+    format!("A duration or a rate in an expression needs quotes: '{text}'.")
 }
 
 pub(super) fn syntax(id: &'static str, span: Span, message: &str) -> Box<ErrorRecord> {
@@ -96,10 +96,10 @@ impl Parser<'_> {
         let is_here = |(sign, _): &&(&str, &str)| self.scan.starts_with(sign);
         if let Some((sign, means)) = ENTITIES.iter().find(is_here) {
             error.hint = Some(format!(
-                "{sign} is how the source of a web page writes {means}. Copy the text that the page shows."
+                "{sign} is the HTML code for {means}. Copy the text as the web page displays it."
             ));
         } else if let Some((sign, word)) = FOREIGN.iter().find(is_here) {
-            error.hint = Some(format!("{sign} of other languages is written {word}."));
+            error.hint = Some(format!("Instead of {sign}, PowerShell uses {word}."));
         }
         error
     }

@@ -71,7 +71,7 @@ fn work(text: &str) -> usize {
 }
 
 #[test]
-fn a_script_that_is_cut_or_shuffled_parses_or_gets_an_error_with_its_place() {
+fn truncated_or_shuffled_script_parses_or_reports_an_error_position() {
     parse_script(SCRIPT).unwrap();
     let chars: Vec<char> = format!("{SCRIPT}\nPS> \r\n>> \u{a0}\u{feff}🐺`").chars().collect();
     let mut state = 1;
@@ -87,7 +87,7 @@ fn a_script_that_is_cut_or_shuffled_parses_or_gets_an_error_with_its_place() {
 }
 
 #[test]
-fn twice_the_text_is_twice_the_work() {
+fn parsing_work_is_linear_in_script_length() {
     let shapes = [
         ("PS> @(\n", ">> 1\n"),
         ("", "PS> a\nb\n"),
@@ -109,7 +109,7 @@ fn twice_the_text_is_twice_the_work() {
 }
 
 #[test]
-fn nesting_is_roomy_and_ends_well_within_the_stack_of_a_page() {
+fn nesting_limit_is_generous_and_fits_the_browser_stack() {
     let check = || {
         for (open, close) in WRAPPERS {
             let nested = |depth| format!("{}1{}", open.repeat(depth), close.repeat(depth));
@@ -126,7 +126,7 @@ fn nesting_is_roomy_and_ends_well_within_the_stack_of_a_page() {
 }
 
 #[test]
-fn only_an_unfinished_text_wants_more() {
+fn only_incomplete_script_asks_for_more_input() {
     for text in [
         "1 +",
         "a |\n",
@@ -150,7 +150,7 @@ fn only_an_unfinished_text_wants_more() {
 }
 
 #[test]
-fn changes_are_found_wherever_they_are_written() {
+fn changing_commands_are_found_in_any_construct() {
     let changes = |text| first_change(&parse_script(text).unwrap(), &|name| name == "Stop-It").is_some();
     for text in [
         "$a.b = 1",
@@ -169,7 +169,7 @@ fn changes_are_found_wherever_they_are_written() {
 }
 
 #[test]
-fn a_hundred_brackets_may_be_open_and_no_more() {
+fn brackets_nest_at_most_100_deep() {
     for (open, close) in [("(", ")"), ("@(", ")"), ("& {", "}"), ("\"$(", ")\""), ("if (1) {", "}")] {
         let nested = |depth| parse_script(&format!("{}1{}", open.repeat(depth), close.repeat(depth)));
         assert!(nested(100).is_ok(), "{open}");

@@ -9,7 +9,7 @@ use crate::dotnet::Type;
 pub struct List {
     /// In order.
     pub items: Vec<Value>,
-    /// Its type; `None` for `Object[]`.
+    /// The list's type; `None` for `Object[]`.
     pub of: Option<Type>,
     /// The items of a set once more, as keys, to find them quickly.
     pub(crate) keys: Option<Box<Map>>,
@@ -53,10 +53,10 @@ impl List {
 pub struct Map {
     entries: Vec<(Value, Value)>,
     index: BTreeMap<Key, usize>,
-    /// Its type; `None` for a Hashtable.
+    /// The map's type; `None` for a Hashtable.
     pub(crate) of: Option<Type>,
     /// Whether keys of different case differ, as in a Dictionary.
-    pub(crate) minds_case: bool,
+    pub(crate) is_case_sensitive: bool,
     /// For [`Value::revision`]. A generic dictionary counts only new keys.
     changes: u64,
 }
@@ -83,8 +83,9 @@ impl Map {
     }
 
     fn key(&self, value: &Value) -> Key {
-        let text =
-            |text: &str| Key::Text(if self.minds_case { text.to_string() } else { text.to_lowercase() });
+        let text = |text: &str| {
+            Key::Text(if self.is_case_sensitive { text.to_string() } else { text.to_lowercase() })
+        };
         match value {
             Value::Int(number) | Value::Whole(_, number) => Key::Int(*number),
             Value::Str(name) => text(name),
@@ -144,6 +145,6 @@ impl Map {
 
     /// An empty one of the same kind.
     pub(crate) fn emptied(&self) -> Map {
-        Map { of: self.of.clone(), minds_case: self.minds_case, ..Map::default() }
+        Map { of: self.of.clone(), is_case_sensitive: self.is_case_sensitive, ..Map::default() }
     }
 }

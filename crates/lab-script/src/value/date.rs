@@ -90,7 +90,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_year_begins_and_ends_where_it_should() {
+    fn first_and_last_day_of_every_year_are_correct() {
         for year in 1..=9999 {
             for parts in [[year, 1, 1, 0, 0, 0], [year, 3, 1, 12, 0, 0], [year, 12, 31, 23, 59, 59]] {
                 assert_eq!(DateTime::from_parts(parts).unwrap().parts(), parts);

@@ -259,7 +259,7 @@ mod tests {
     }
 
     #[test]
-    fn words_that_start_like_numbers_are_no_numbers() {
+    fn words_that_start_with_digits_are_not_numbers() {
         for text in
             ["30s", "1Gbps", "10.0.1.0/24", "1-2", "GB", ".", "0x", "1..5", "e3", "-", "0x-5", "1e999"]
         {

@@ -65,7 +65,7 @@ pub struct Object {
     pub(crate) text: Option<Rc<str>>,
     /// How it is shown by default.
     pub view: Option<&'static View>,
-    /// It models a real object that may have more properties, so reading an unknown one is reported.
+    /// Whether this models a real object that may have more properties, so reading an unknown one is reported.
     pub is_model: bool,
     /// Only its name is here; the host supplies the rest on demand.
     pub is_brief: bool,
@@ -198,7 +198,7 @@ impl Object {
         &self.type_name
     }
 
-    /// Its type, or the one from which `Select-Object` took its properties. `None` if a script made them up.
+    /// The object's type, or the one from which `Select-Object` took its properties. `None` if a script made them up.
     pub fn source_type(&self) -> Option<&str> {
         if self.is_custom() { self.selected_from.as_deref() } else { Some(&self.type_name) }
     }
@@ -214,7 +214,7 @@ impl Object {
         self.is_model && self.type_name != JOB || !self.type_name.contains('.') && self.text.is_none()
     }
 
-    /// Its handle, if that is a `T`.
+    /// The object's handle, if that is a `T`.
     pub fn handle<T: Any>(&self) -> Option<&T> {
         self.handle.as_deref()?.downcast_ref()
     }

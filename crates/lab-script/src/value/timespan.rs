@@ -175,7 +175,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_duration_is_refused() {
+    fn invalid_duration_is_refused() {
         for text in ["", "-", "s", "30", "30x", "5m3", ".s", "1..2s", "999999999999h", "1:2:3:4", "é", "5é"]
         {
             check(text, None);
@@ -183,7 +183,7 @@ mod tests {
     }
 
     #[test]
-    fn shown_as_a_clock() {
+    fn time_span_is_shown_in_clock_format() {
         let shown = |text: &str| TimeSpan::parse(text).map(|span| span.to_string());
         assert_eq!(shown("90s").as_deref(), Some("00:01:30"));
         assert_eq!(shown("300ms").as_deref(), Some("00:00:00.3000000"));

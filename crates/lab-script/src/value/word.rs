@@ -9,7 +9,7 @@ use super::{Value, same_name};
 /// The words of one enumeration with their numbers.
 #[derive(Debug)]
 pub struct Words {
-    /// Its name in .NET.
+    /// The .NET type name.
     pub name: &'static str,
     /// Each word with its number, by number.
     pub words: &'static [(&'static str, i64)],
@@ -123,7 +123,7 @@ impl Word {
         self.of.name()
     }
 
-    /// Its word; empty if no single word has its number.
+    /// The value's name, or an empty string if no single name has this number.
     pub fn word(&self) -> &str {
         self.of.word(self.number).unwrap_or_default()
     }
@@ -176,7 +176,7 @@ mod tests {
     }
 
     #[test]
-    fn a_word_is_compared_by_word_and_by_number() {
+    fn enum_value_compares_by_name_and_by_number() {
         check("On", "on", Some(1));
         check("On", 1_i64, Some(1));
         check("On", "7", Some(7));
@@ -185,7 +185,7 @@ mod tests {
     }
 
     #[test]
-    fn a_word_that_the_enumeration_lacks_stays_text() {
+    fn unknown_enum_name_stays_text() {
         assert!(matches!(LIGHTS.value("Dim"), Value::Str(_)));
     }
 }

@@ -67,7 +67,7 @@ fn parameters_are_offered_once() {
 }
 
 #[test]
-fn values_follow_the_parameter_or_the_place() {
+fn values_are_offered_for_named_and_positional_parameters() {
     check("st h", "h", &["HV1"]);
     check("st ", "", &["HV1", "'Rack 2'"]);
     check("st HV1, r", "r", &["'Rack 2'"]);

@@ -12,7 +12,7 @@ use lab_script::parse::parse_script;
 use lab_script::{Category, Interpreter, IsOver, NoHost, Outcome};
 
 #[test]
-fn examples_print_what_help_says() {
+fn examples_print_their_documented_output() {
     for cmdlet in built_in() {
         assert!(!cmdlet.examples.is_empty(), "{} has no example", cmdlet.name);
         for example in cmdlet.examples {
@@ -23,7 +23,7 @@ fn examples_print_what_help_says() {
 }
 
 #[test]
-fn scripts_print_what_is_written_down() {
+fn scripts_print_their_expected_output() {
     on_deep_stack(|| {
         for file in files() {
             let text = fs::read_to_string(&file).expect("a case file is text");
@@ -36,7 +36,7 @@ fn scripts_print_what_is_written_down() {
 }
 
 #[test]
-fn a_script_suspended_at_every_chance_says_the_same() {
+fn suspending_a_script_does_not_change_its_output() {
     on_deep_stack(|| {
         let always: IsOver = Rc::new(|| true);
         for file in files() {
@@ -135,7 +135,7 @@ fn on_deep_stack(test: fn()) {
 }
 
 #[test]
-fn definitions_bring_functions_back_and_run_nothing_else() {
+fn saved_definitions_restore_functions_and_run_nothing_else() {
     let new = || Interpreter::new(NoHost, built_in());
     let (mut first, mut second) = (new(), new());
     first

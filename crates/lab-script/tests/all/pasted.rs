@@ -12,7 +12,7 @@ fn check(pasted: &str, commands: &[&str]) {
 }
 
 #[test]
-fn of_what_was_copied_from_a_console_the_commands_stay() {
+fn pasted_console_text_keeps_only_the_commands() {
     check(
         "PS C:\\> Get-ClusterNode\n\nName State\n---- -----\nN1   Up\n\nPS C:\\> 5",
         &["Get-ClusterNode", "5"],
@@ -69,7 +69,7 @@ fn output_that_resembles_a_command_is_left_out() {
 }
 
 #[test]
-fn a_script_without_prompts_stays_as_it_is() {
+fn script_without_prompts_is_unchanged() {
     for script in
         ["'PS' > 1", "PSomething\nx", "Get-VM # PS C:\\> Get-VM", "PS 5 > 3", "<#\nPS> Get-Up\n#>\n1"]
     {

@@ -7,27 +7,27 @@ const COMMANDS: &[Absent] = &[
     (&["*-ClusterSet*"], "The lab does not join clusters into cluster sets; -Cluster selects one cluster."),
     (
         &["*-ClusterStorageSpacesDirectDisk", "*-ClusterS2DDisk", "*-ClusterStorageNode"],
-        "In the lab the pool claims drives itself; use Get-PhysicalDisk.",
+        "In the lab, the pool claims drives itself. Use Get-PhysicalDisk.",
     ),
     (
         &["*-ClusterPerf*"],
-        "The lab keeps no performance history; Get-Counter, Get-Volume and Get-LabVMDiskLoad give current values.",
+        "The lab records no performance history. Get-Counter, Get-Volume and Get-LabVMDiskLoad show current values.",
     ),
     (
         &["*-AccelNet*", "Get-VMAdaptersConnectedToEnabledIntentSwitch"],
-        "Adapters of the lab have no accelerated networking; New-LabNetwork sets the bandwidth.",
+        "Adapters in the lab do not support accelerated networking. New-LabNetwork sets the bandwidth.",
     ),
     (
         &["*-WorkgroupCluster*"],
-        "The lab needs no credentials; after Remove-Computer, New-Cluster makes a workgroup cluster.",
+        "The lab needs no credentials. After Remove-Computer, New-Cluster creates a workgroup cluster.",
     ),
     (
         &["Grant-ClusterAccess", "Block-ClusterAccess", "Remove-ClusterAccess", "Get-ClusterCredential"],
-        "The lab has one administrator, who has full access; Get-ClusterAccess shows the accounts of a new cluster.",
+        "The lab has one administrator, who has full access. Get-ClusterAccess shows the accounts of a new cluster.",
     ),
     (
         &["*-ClusterCheckpoint"],
-        "The lab copies no registry keys between nodes; Set-ClusterParameter stores settings with a resource.",
+        "The lab does not copy registry keys between nodes. Set-ClusterParameter stores settings with a resource.",
     ),
     (
         &["*-ClusterExcludedAdapter"],
@@ -35,7 +35,7 @@ const COMMANDS: &[Absent] = &[
     ),
     (
         &["*-ClusterFaultDomainXML"],
-        "The lab has no XML form of fault domains; Get-ClusterFaultDomain and Set-ClusterFaultDomain do the same.",
+        "The lab has no XML format for fault domains. Use Get-ClusterFaultDomain and Set-ClusterFaultDomain instead.",
     ),
     (
         &[
@@ -43,11 +43,11 @@ const COMMANDS: &[Absent] = &[
             "Add-ClusterResourceDependency",
             "Remove-ClusterResourceDependency",
         ],
-        "In the lab the disks and files of a role determine its dependencies; Add-ClusterGroupSetDependency orders whole roles.",
+        "In the lab, the disks and files of a role determine its dependencies. Add-ClusterGroupSetDependency orders whole roles.",
     ),
     (
         &["Get-ClusterResourceDependencyReport"],
-        "The lab draws no such report; Get-ClusterResourceDependency shows the same as text.",
+        "The lab cannot generate this report. Get-ClusterResourceDependency shows the same as text.",
     ),
     (
         &["Add-ClusterGroup", "Add-ClusterResource", "Move-ClusterResource", "Add-ClusterServerRole"],
@@ -55,40 +55,40 @@ const COMMANDS: &[Absent] = &[
     ),
     (
         &["Add-ClusterResourceType", "Remove-ClusterResourceType"],
-        "The lab loads no resource libraries; Get-ClusterResourceType lists its types.",
+        "The lab cannot load resource DLLs. Get-ClusterResourceType lists the available types.",
     ),
     (
         &["Add-ClusterGenericApplicationRole", "Add-ClusterGenericScriptRole", "Add-ClusterPrintServerRole"],
-        "The lab runs no applications; Add-ClusterGenericServiceRole makes a role that fails over in the same way.",
+        "The lab does not run applications. Add-ClusterGenericServiceRole creates a role that fails over in the same way.",
     ),
     (
         &["Add-ClusteriSCSITargetServerRole"],
-        "An iSCSI target is not clustered in the lab; New-LabArray makes an iSCSI array.",
+        "An iSCSI target is not clustered in the lab. New-LabArray creates an iSCSI array.",
     ),
     (
         &["Get-ClusterDiagnosticInfo"],
-        "The lab packs no archive; Get-ClusterLog, Get-WinEvent and Test-Cluster show what it would hold.",
+        "The lab creates no diagnostic archive. Get-ClusterLog, Get-WinEvent and Test-Cluster show the same information.",
     ),
     (
         &["New-ClusterNameAccount"],
-        "In the lab New-Cluster makes the computer object, and Repair-ClusterNameAccount repairs it.",
+        "In the lab, New-Cluster creates the computer object, and Repair-ClusterNameAccount repairs it.",
     ),
     (
         &["Reset-ClusterVMMonitoredState"],
-        "In the lab a VM is healthy again once the cluster has restarted it; Remove-ClusterVMMonitoredItem ends the monitoring.",
+        "In the lab, a VM is healthy again once the cluster has restarted it. Remove-ClusterVMMonitoredItem ends the monitoring.",
     ),
-    (&["Update-ClusterIPResource"], "The lab has no DHCP leases; Set-ClusterParameter changes the Address."),
+    (&["Update-ClusterIPResource"], "The lab has no DHCP leases. Set-ClusterParameter changes the Address."),
     (
         &["Update-ClusterNetworkNameResource"],
-        "In the lab a name registers in DNS when it comes online; use Stop-ClusterResource and Start-ClusterResource.",
+        "In the lab, a name registers in DNS when it comes online. Use Stop-ClusterResource and Start-ClusterResource.",
     ),
     (
         &["Repair-ClusterSharedVolume"],
-        "The lab has no chkdsk; Suspend-ClusterResource puts a volume into maintenance.",
+        "The lab has no chkdsk. Suspend-ClusterResource puts a volume into maintenance.",
     ),
     (
         &["*-CauPlugin", "*-ClusterlessCauRun", "Get-CauDeviceInfoForFeatureUpdates"],
-        "The lab has no catalogue of updates; Invoke-CauRun starts a run.",
+        "The lab has no update catalogue. Invoke-CauRun starts a run.",
     ),
     (
         &["Export-CauReport", "Save-CauDebugTrace"],
@@ -96,19 +96,19 @@ const COMMANDS: &[Absent] = &[
     ),
     (
         &["Test-CauSetup"],
-        "In the lab a run needs only a cluster that answers; Get-ClusterNode shows its nodes.",
+        "In the lab, an updating run needs only a reachable cluster. Get-ClusterNode shows its nodes.",
     ),
     (
         &["Suspend-Service", "Resume-Service", "New-Service", "Remove-Service"],
-        "Services of the lab only start and stop; New-LabService makes one.",
+        "Services in the lab only start and stop. New-LabService creates one.",
     ),
     (
         &["Clear-EventLog", "Limit-EventLog", "wevtutil*"],
-        "The logs of the lab hold what has happened and cannot be changed; Get-WinEvent reads them.",
+        "The lab's event logs cannot be changed. Get-WinEvent reads them.",
     ),
     (
         &["Set-WmiInstance", "Set-CimInstance", "Remove-WmiObject"],
-        "Properties of WMI can only be read in the lab; use the cmdlet for that setting.",
+        "WMI properties are read-only in the lab. Use the cmdlet for that setting.",
     ),
 ];
 
@@ -116,80 +116,88 @@ const PARAMETERS: &[AbsentParameters] = &[
     (
         "Add-Cluster*Role",
         &["IgnoreNetwork"],
-        "A role of the lab has only the addresses that -StaticAddress gives it; leave it out.",
+        "A role in the lab has only the addresses that -StaticAddress gives it. Omit this parameter.",
     ),
     (
         "Add-ClusterGenericServiceRole",
         &["CheckpointKey"],
-        "The lab copies no registry keys between nodes; leave it out.",
+        "The lab does not copy registry keys between nodes. Omit this parameter.",
     ),
     (
         "New-ClusterAvailabilitySet",
         &["UpdateDomains", "FaultDomains"],
-        "In an availability set of the lab, each node counts as one domain; leave it out.",
+        "In the lab, each node counts as one domain of an availability set. Omit this parameter.",
     ),
     (
         "*-ClusterVMMonitoredItem",
         &["EventLog", "EventSource", "EventId", "OverrideServiceRecoveryActions"],
-        "Guests of the lab are monitored only by their services; use -Service.",
+        "Guests in the lab are monitored only by their services. Use -Service.",
     ),
     (
         "*-ClusterVMMonitoredItem",
         &["VMId", "Wait"],
-        "The lab finds the VM by name and answers at once; use -VirtualMachine.",
+        "The lab finds the VM by name and responds immediately. Use -VirtualMachine.",
     ),
     (
         "Invoke-*Method",
         &["Class*", "Query", "Path", "Namespace"],
-        "The lab calls only methods of an instance; pipe one in.",
+        "The lab calls only instance methods. Pipe an instance to the cmdlet.",
     ),
     (
         "Start-Cluster*",
         &["ChooseBestNode"],
-        "The lab starts a role where it is; Move-ClusterGroup without -Node chooses a node.",
+        "The lab starts a role on its current node. Move-ClusterGroup without -Node chooses a node.",
     ),
     (
         "*-ClusterNode",
         &["IgnoreStorageConnectivityLoss"],
-        "The lab evicts a node without that check; leave it out.",
+        "The lab evicts a node without that check. Omit this parameter.",
     ),
-    ("Clear-ClusterNode", &["Wait"], "The lab cleans a node at once; leave it out."),
+    ("Clear-ClusterNode", &["Wait"], "The lab cleans up a node immediately. Omit this parameter."),
     (
         "Suspend-ClusterNode",
         &["RetryDrainOnFailure", "AvoidPlacement"],
-        "The lab tries a drain once; -ForceDrain moves what is left.",
+        "The lab tries a drain once; -ForceDrain moves the remaining roles.",
     ),
     (
         "*-Cluster",
         &["S2D", "Pool"],
-        "Enable-ClusterS2D makes the pool, and Test-Cluster -Include checks its drives.",
+        "Enable-ClusterS2D creates the pool, and Test-Cluster -Include checks its drives.",
     ),
-    ("Get-ClusterLog", &["Health"], "The Health Service of the lab keeps no log; use Get-HealthFault."),
-    ("Get-ClusterResourceDependency", &["Guid"], "The lab writes dependencies with names; leave it out."),
+    ("Get-ClusterLog", &["Health"], "The Health Service in the lab keeps no log. Use Get-HealthFault."),
+    (
+        "Get-ClusterResourceDependency",
+        &["Guid"],
+        "The lab always shows dependencies by name. Omit this parameter.",
+    ),
     (
         "*-ClusterFaultDomain",
         &["Id", "Flags", "NewName"],
-        "The lab knows a fault domain only by its name; New-ClusterFaultDomain makes another.",
+        "The lab identifies a fault domain only by its name. Create another with New-ClusterFaultDomain.",
     ),
-    ("Remove-Cluster*", &["PassThru"], "The lab keeps nothing of what it removes; get it beforehand."),
-    ("*-ClusterResource", &["VolumeName"], "A disk of the lab has one volume; use -Name."),
+    (
+        "Remove-Cluster*",
+        &["PassThru"],
+        "The lab cannot return an object that it has removed. Get the object first.",
+    ),
+    ("*-ClusterResource", &["VolumeName"], "A disk in the lab has one volume. Use -Name."),
     (
         "Set-ClusterParameter",
         &["Create", "Delete"],
-        "Resources of the lab have fixed parameters; Get-ClusterParameter lists them.",
+        "Resources in the lab have fixed parameters. Get-ClusterParameter lists them.",
     ),
     (
         "Repair-ClusterNameAccount",
         &["Credentials", "Domain"],
-        "The lab has one domain and no user accounts; leave it out.",
+        "The lab has one domain and no user accounts. Omit this parameter.",
     ),
-    ("*-Cluster*", &["AsJob", "ThrottleLimit"], "Put the command into Start-Job, or leave it out."),
-    ("*-Cau*", &["Credential"], "The lab has no user accounts; leave it out."),
-    ("Get-CauReport", &["StartDate", "EndDate", "Report"], "The lab keeps only the last run; use -Last."),
+    ("*-Cluster*", &["AsJob", "ThrottleLimit"], "Run the command with Start-Job, or omit this parameter."),
+    ("*-Cau*", &["Credential"], "The lab has no user accounts. Omit this parameter."),
+    ("Get-CauReport", &["StartDate", "EndDate", "Report"], "The lab keeps only the last run. Use -Last."),
     (
         "Get-CauRun",
         &["ShowClusterNodeState", "WaitForStart"],
-        "In the lab a run starts at once and always lists its nodes; leave it out.",
+        "In the lab, a run starts immediately and always lists its nodes. Omit this parameter.",
     ),
     (
         "*-Cau*",
@@ -203,7 +211,7 @@ const PARAMETERS: &[AbsentParameters] = &[
             "PostUpdateScript",
             "SkipUpdateChecks",
         ],
-        "The lab has one update and no plug-ins or scripts; leave it out.",
+        "The lab has one update and no plug-ins or scripts. Omit this parameter.",
     ),
     (
         "*-Cau*",
@@ -216,28 +224,28 @@ const PARAMETERS: &[AbsentParameters] = &[
             "Suspend*",
             "WarnAfter",
         ],
-        "A run of the lab always drains, restarts and resumes in the same way. For another plan use Suspend-ClusterNode, Restart-Computer and Resume-ClusterNode.",
+        "In the lab, an updating run always drains, restarts and resumes nodes in the same way. For a different sequence, use Suspend-ClusterNode, Restart-Computer and Resume-ClusterNode.",
     ),
     (
         "Add-CauClusterRole",
         &["VirtualComputerObjectName"],
-        "The role has no computer object in the lab; leave it out.",
+        "The role has no computer object in the lab. Omit this parameter.",
     ),
-    ("Get-WinEvent", &["Path"], "Events of the lab are not kept in files; use -LogName."),
+    ("Get-WinEvent", &["Path"], "The lab does not store events in files. Use -LogName."),
     (
         "Get-EventLog",
         &["List", "UserName"],
-        "The lab keeps few logs and no users; Get-WinEvent -ListLog * lists the logs.",
+        "The lab has only a few logs, and records no users. Get-WinEvent -ListLog * lists the logs.",
     ),
     (
         "*-Service",
         &["DependentServices", "RequiredServices", "Include", "Exclude", "Description", "NoWait"],
-        "Services of the lab have only a name, a state and a start type; choose with -Name or Where-Object.",
+        "Services in the lab have only a name, a state and a start type. Filter with -Name or Where-Object.",
     ),
     (
         "Test-*Connection",
         &["TraceRoute", "Hops", "TimeToLive", "TimeoutSeconds"],
-        "Networks of the lab have no routers, and an echo takes a second; leave it out.",
+        "Networks in the lab have no routers, and an echo takes a second. Omit this parameter.",
     ),
 ];
 
@@ -271,14 +279,17 @@ const PRIVATE: &[Absent] = &[
             "VirtualDisk*",
             "Pool*",
         ],
-        "No rule of the lab reads it.",
+        "Nothing in the simulation depends on it.",
     ),
     (
         &["EndpointInfo", "ContainerName"],
-        "The lab knows a witness only by its name; Set-ClusterQuorum chooses it.",
+        "The lab identifies a witness only by its name. Set-ClusterQuorum chooses it.",
     ),
-    (&["DiskPath", "DiskUniqueIds", "DiskVolumeInfo", "DiskGuid"], "The lab knows a disk by DiskIdGuid."),
-    (&["Dhcp*", "Lease*"], "The lab has no DHCP; Address is static."),
+    (
+        &["DiskPath", "DiskUniqueIds", "DiskVolumeInfo", "DiskGuid"],
+        "The lab identifies a disk by DiskIdGuid.",
+    ),
+    (&["Dhcp*", "Lease*"], "The lab has no DHCP, so Address is static."),
     (
         &["StatusDNS", "StatusKerberos", "StatusNetBIOS", "ObjectGUID", "CreatingDC", "LastDNSUpdateTime"],
         "The State of the resource and Get-ADComputer show the status of the name.",
@@ -293,7 +304,7 @@ pub(super) fn parameter(cmdlet: &str, name: &str) -> Option<&'static str> {
     parameter_reason(PARAMETERS, cmdlet, name)
 }
 
-/// Why resources lack a parameter that they have in Windows.
+/// The reason that resources lack a parameter that they have in Windows.
 pub(crate) fn private_parameter(name: &str) -> Option<&'static str> {
     reason(PRIVATE, name)
 }
@@ -305,14 +316,14 @@ mod tests {
     use lab_script::cmdlet::find;
 
     #[test]
-    fn no_family_covers_a_cmdlet_that_is_there() {
+    fn absent_patterns_match_no_existing_cmdlet() {
         for cmdlet in all() {
             assert_eq!(command(cmdlet.name), None, "{}", cmdlet.name);
         }
     }
 
     #[test]
-    fn every_substitute_is_there() {
+    fn every_substitute_exists() {
         let reasons =
             COMMANDS.iter().chain(PRIVATE).map(|row| row.1).chain(PARAMETERS.iter().map(|row| row.2));
         for word in reasons.flat_map(|why| why.split([' ', ',', '.', ';'])) {

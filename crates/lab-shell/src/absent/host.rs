@@ -9,20 +9,20 @@ const PARAMETERS: &[AbsentParameters] = &[
     (
         "*-NetQos*",
         &["Interface*", "*Condition", "NetworkProfile", "NFS", "FCOE"],
-        "The lab stores only the usual QoS settings, for a whole host; leave it out.",
+        "The lab stores only the usual QoS settings, for a whole host. Omit this parameter.",
     ),
-    ("Set-NetAdapter", &["MacAddress"], "The lab assigns these addresses itself; leave it out."),
+    ("Set-NetAdapter", &["MacAddress"], "The lab assigns these addresses itself. Omit this parameter."),
     (
         "*-VM*",
         &["ManagementOS"],
-        "The lab does this only for VMs; remove the host's adapter, and add it again with Add-VMNetworkAdapter.",
+        "The lab does this only for VMs. Remove the host's adapter, and add it again with Add-VMNetworkAdapter.",
     ),
-    ("*-VM*", &["*Pool*"], "The lab has no resource pools; leave it out."),
-    ("*-VM*", &["*IOPS", "QoS*"], "The lab has no policies for storage; leave it out."),
+    ("*-VM*", &["*Pool*"], "The lab has no resource pools. Omit this parameter."),
+    ("*-VM*", &["*IOPS", "QoS*"], "The lab has no storage policies. Omit this parameter."),
     (
         "Set-VMSwitch",
         &["SwitchType", "NetAdapter*", "AllowManagementOS"],
-        "A switch of the lab keeps its uplink; use Remove-VMSwitch and New-VMSwitch.",
+        "The lab cannot change the uplink of a switch. Use Remove-VMSwitch and New-VMSwitch.",
     ),
     (
         "*-VM*",
@@ -42,17 +42,17 @@ const PARAMETERS: &[AbsentParameters] = &[
             "Extensions",
             "TestReplica*",
         ],
-        "Virtual switches of the lab do not look at packets; leave it out.",
+        "Virtual switches in the lab do not inspect packets. Omit this parameter.",
     ),
     (
         "*-VM*",
         &["*MacAddress*", "*Wwn*", "*Wwpn*", "WorldWide*"],
-        "The lab assigns these addresses itself; leave it out.",
+        "The lab assigns these addresses itself. Omit this parameter.",
     ),
     (
         "Set-VMNetworkAdapterVlan",
         &["Isolated", "Community", "Promiscuous", "PrimaryVlanId", "SecondaryVlanId*"],
-        "The lab has no private VLANs; use -Access or -Trunk.",
+        "The lab has no private VLANs. Use -Access or -Trunk.",
     ),
     (
         "*-VM*",
@@ -67,7 +67,7 @@ const PARAMETERS: &[AbsentParameters] = &[
             "Prerelease",
             "ResourceMetering*",
         ],
-        "The lab does not model the hardware of a VM in that detail; leave it out.",
+        "The lab does not model the hardware of a VM in that detail. Omit this parameter.",
     ),
     (
         "*-VM*",
@@ -80,22 +80,22 @@ const PARAMETERS: &[AbsentParameters] = &[
             "RemoveSource*",
             "AllowUnverifiedPaths",
         ],
-        "The lab keeps a VM's files together; Move-VMStorage -DestinationStoragePath moves them.",
+        "The lab keeps a VM's files together. Move-VMStorage -DestinationStoragePath moves them.",
     ),
     (
         "Compare-VM",
         &["Path", "Copy", "Register", "GenerateNewId", "Vhd*", "IncludeStorage", "DestinationStoragePath"],
-        "The lab compares only for a move on shared storage; give -Name and -DestinationHost.",
+        "The lab checks compatibility only for a move on shared storage. Specify -Name and -DestinationHost.",
     ),
     (
         "*-VM*",
         &["VMSnapshot", "ParentOf", "ChildOf"],
-        "Checkpoints of the lab are a chain of names without settings; give the VM and a name.",
+        "Checkpoints in the lab have only a name and an order. Specify the VM and a name.",
     ),
     (
         "*-VM*Drive",
         &["*Controller*"],
-        "The lab takes the place of a drive as numbers; give -ControllerNumber and -ControllerLocation.",
+        "The lab identifies a drive's location by number. Specify -ControllerNumber and -ControllerLocation.",
     ),
     (
         "*-VHD",
@@ -109,17 +109,17 @@ const PARAMETERS: &[AbsentParameters] = &[
             "BlockSizeBytes",
             "SupportPersistentReservations",
         ],
-        "A virtual disk of the lab keeps the format that New-VHD gave it; leave it out.",
+        "A virtual disk in the lab keeps the format that New-VHD gave it. Omit this parameter.",
     ),
     (
         "*-Partition",
         &["Offset", "Alignment", "GptType", "MbrType", "Is*", "NoDefaultDriveLetter"],
-        "A disk of the lab has one basic partition, at its start; leave it out.",
+        "A disk in the lab has one basic partition, at its start. Omit this parameter.",
     ),
     (
         "New-Volume",
         &["StorageSubSystem*", "*CacheSize", "Interleave"],
-        "A volume of the lab has the defaults of its pool; leave it out.",
+        "A volume in the lab has the defaults of its pool. Omit this parameter.",
     ),
     (
         "*-Volume",
@@ -133,27 +133,27 @@ const PARAMETERS: &[AbsentParameters] = &[
             "UseLargeFRS",
             "DedupMode",
         ],
-        "Volumes of the lab have no file system structures; leave it out.",
+        "Volumes in the lab have no file system structures. Omit this parameter.",
     ),
     (
         "*-Disk",
         &["Guid", "Signature", "PartitionStyle", "Sanitize"],
-        "The lab sets up a disk only as a whole; use Clear-Disk and Initialize-Disk.",
+        "The lab sets up a disk only as a whole. Use Clear-Disk and Initialize-Disk.",
     ),
     (
         "*-NetIP*",
         &["*Lifetime", "*Origin", "PolicyStore", "SkipAsSource", "Type", "AddressState", "*Compartment*"],
-        "The lab has only static addresses and no routers; leave it out.",
+        "The lab has only static addresses and no routers. Omit this parameter.",
     ),
     (
         "New-IscsiTargetPortal",
         &["AuthenticationType", "ChapUsername", "ChapSecret"],
-        "Portals ask for no secret; give it to Connect-IscsiTarget.",
+        "Portals in the lab require no secret. Pass the secret to Connect-IscsiTarget.",
     ),
     (
         "*-IscsiTarget*",
         &["Initiator*", "Is*Digest", "ReportToPnP", "TargetPortalPortNumber"],
-        "The lab uses port 3260 and the adapter on the portal's network; leave it out.",
+        "The lab uses port 3260 and the adapter on the portal's network. Omit this parameter.",
     ),
     (
         "*-IscsiServerTarget",
@@ -167,12 +167,12 @@ const PARAMETERS: &[AbsentParameters] = &[
             "Description",
             "ClusterGroupName",
         ],
-        "The lab's target server sets only disks and initiators; Set-LabIscsiTarget sets a secret.",
+        "The lab's target server sets only disks and initiators. Set-LabIscsiTarget sets a secret.",
     ),
     (
         "*-IscsiVirtualDisk*",
         &["Lun", "ParentPath", "*SizeBytes", "DoNotClearData", "Description", "ClusterGroupName"],
-        "Such a disk has only a path and a size in the lab; leave it out.",
+        "Such a disk has only a path and a size in the lab. Omit this parameter.",
     ),
     (
         "*-NetFirewall*",
@@ -189,19 +189,19 @@ const PARAMETERS: &[AbsentParameters] = &[
             "Action",
             "Enabled",
         ],
-        "The lab knows a firewall rule only by its names and ports; leave it out.",
+        "The lab identifies a firewall rule only by its names and ports. Omit this parameter.",
     ),
     (
         "*-SmbShare",
         &["*Access", "Caching*", "Continuously*", "Description", "Encrypt*", "Special", "Temporary"],
-        "A share of the lab has only a name and a path; leave it out.",
+        "A share in the lab has only a name and a path. Omit this parameter.",
     ),
-    ("Export-VM", &["CaptureLiveState"], "An export of the lab holds no memory; leave it out."),
-    ("Import-VM", &["CompatibilityReport"], "The lab cannot repair an export; give -Path."),
+    ("Export-VM", &["CaptureLiveState"], "An export in the lab holds no memory. Omit this parameter."),
+    ("Import-VM", &["CompatibilityReport"], "The lab cannot repair an export. Specify -Path."),
     (
         "Restart-VM",
         &["For", "Type", "Timeout", "Delay"],
-        "The lab only resets a VM and waits until it runs; Stop-VM shuts it down gracefully.",
+        "The lab only resets a VM and waits until it is running. Stop-VM shuts it down gracefully.",
     ),
 ];
 
@@ -220,9 +220,9 @@ const MODULES: &[&str] = &[
 
 /// Parameters that many of them have.
 const WIDESPREAD: &[Absent] = &[
-    (&["AsJob", "ThrottleLimit"], "The lab does this in the foreground; leave it out."),
-    (&["*Credential"], "The lab has one administrator, who may do everything; leave it out."),
-    (&["Passthru"], "This cmdlet returns nothing here; use its Get cmdlet afterwards."),
+    (&["AsJob", "ThrottleLimit"], "The lab does this in the foreground. Omit this parameter."),
+    (&["*Credential"], "The lab has one administrator, who may do everything. Omit this parameter."),
+    (&["Passthru"], "This cmdlet returns nothing here. Use its Get cmdlet afterwards."),
     (
         &[
             "InputObject",
@@ -236,7 +236,7 @@ const WIDESPREAD: &[Absent] = &[
             "Iscsi*",
             "InitiatorPort",
         ],
-        "The lab does not take that object as a parameter; give its name or number.",
+        "The lab does not accept that object as a parameter. Specify its name or number.",
     ),
     (
         &[
@@ -257,7 +257,7 @@ const WIDESPREAD: &[Absent] = &[
             "FileShare",
             "FileSystemLabel",
         ],
-        "The lab does not select by that; filter with Where-Object and pipe the result in.",
+        "The lab cannot select by that parameter. Filter with Where-Object, and pipe the result to the cmdlet.",
     ),
 ];
 

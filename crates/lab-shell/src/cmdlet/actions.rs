@@ -232,7 +232,9 @@ impl Invocation<'_> {
         let meter = self.meter();
         if steps > meter.steps_left() {
             let days = meter.limit() * MILLIS_PER_STEP / MILLIS_PER_DAY;
-            let message = format!("One script lets about {days} days pass at most, and this would be more.");
+            let message = format!(
+                "A script can advance simulated time by about {days} days at most, and this command would exceed that."
+            );
             return Err(ErrorRecord::mistake(Category::LimitsExceeded, "WaitTooLong", message)
                 .hint("Wait for a shorter time."));
         }
@@ -269,8 +271,11 @@ impl Invocation<'_> {
 
     fn admit_other_lab(&mut self) -> Result<(), ErrorRecord> {
         if self.session().is_frozen() {
-            let refusal =
-                ErrorRecord::refusal(Category::InvalidOperation, "InLesson", "A lesson keeps its own lab.");
+            let refusal = ErrorRecord::refusal(
+                Category::InvalidOperation,
+                "InLesson",
+                "You cannot replace the lab during a lesson.",
+            );
             return Err(refusal.hint("Open Free lab from the front page to start another one."));
         }
         Ok(())
@@ -315,7 +320,7 @@ impl Invocation<'_> {
         }
         let next = self.session().next_event_time().map_or(whole.end, |next| next.min(whole.end));
         let (_, handled) = self.advance_slice(next, whole).await;
-        let hint = "The condition is checked after every step. Let time pass with Wait-Lab first, then wait for the condition.";
+        let hint = "The condition is checked after every step. Advance time with Wait-Lab first, then wait for the condition.";
         self.charge(1 + (handled / ENTRIES_PER_STEP) as usize)
             .map(|()| true)
             .map_err(|error| error.hint(hint))
@@ -376,7 +381,7 @@ impl Invocation<'_> {
             return find::hosts(self.world(), &named);
         }
         self.entered().map(|host| vec![host]).ok_or_else(|| {
-            no_host_entered(format!("Give -{parameter}, or enter a host with Enter-PSSession."))
+            no_host_entered(format!("Specify -{parameter}, or connect to a host with Enter-PSSession."))
         })
     }
 

@@ -16,8 +16,8 @@ const SHARED_NAMES: &[(&str, Difference)] = &[
     ("ComputerName", Difference::new(&["ComputerName"], SHARED_NAME, ASK_EACH)),
     ("PSComputerName", Difference::new(&["PSComputerName"], SHARED_NAME, ASK_EACH)),
 ];
-const SHARED_NAME: &str = "The lab names the node that answered for a cluster or role.";
-const ASK_EACH: &str = "Windows may repeat the name that you gave. Ask each node by its own name.";
+const SHARED_NAME: &str = "For a cluster or role, the lab returns the name of the node that responded.";
+const ASK_EACH: &str = "Windows may return the name that you specified. Query each node by its own name.";
 
 /// Whether a name means the machine on which it is used.
 pub(crate) fn is_local(given: &str) -> bool {
@@ -32,10 +32,12 @@ pub(crate) fn computer(world: &World, here: Option<HostId>, given: &str) -> Resu
         .unwrap_or_else(|| find::host(world, given))
 }
 
-/// Why a name reaches no machine now, if the lab knows the name.
-pub(crate) fn why_unanswered(world: &World, given: &str) -> Option<ErrorRecord> {
+/// The error for a known name that currently reaches no computer.
+pub(crate) fn unreachable_name_error(world: &World, given: &str) -> Option<ErrorRecord> {
     if is_local(given) {
-        return Some(no_host_entered(format!("For '{given}' to be a host, enter one with Enter-PSSession.")));
+        return Some(no_host_entered(format!(
+            "'{given}' refers to a host only after you connect to one with Enter-PSSession."
+        )));
     }
     holder(world, given)?.err()
 }
@@ -156,9 +158,9 @@ fn holder(world: &World, given: &str) -> Option<Result<HostId, ErrorRecord>> {
         None => shared_address(world, given).map(|found| (found.name, found.host))?,
     };
     Some(host.ok_or_else(|| {
-        let message = format!("No machine answers to '{given}', because {name} is not online.");
+        let message = format!("No computer responds to '{given}', because {name} is not online.");
         ErrorRecord::refusal(Category::InvalidOperation, "NameOffline", message)
-            .hint("Give the name of a node instead.")
+            .hint("Specify the name of a node instead.")
     }))
 }
 

@@ -3,15 +3,15 @@
 
 use crate::cmdlet::prelude::*;
 
-const NAME: Param = Param::new("Name", Kind::List(&Kind::Text), "Its name.").at(0).required();
+const NAME: Param = Param::new("Name", Kind::List(&Kind::Text), "The name.").at(0).required();
 
 const fn ignored(name: &'static str, kind: Kind) -> Param {
-    Param::new(name, kind, "Accepted; nothing is downloaded.")
+    Param::new(name, kind, "Ignored, because nothing is downloaded.")
 }
 
 pub(super) const INSTALL_MODULE: Cmdlet = Cmdlet {
     name: "Install-Module",
-    synopsis: "Accepts PSWindowsUpdate, which the lab has already.",
+    synopsis: "Accepts only PSWindowsUpdate, which is already installed in the lab.",
     signature: &[
         NAME,
         ignored("Scope", Kind::Text),
@@ -33,7 +33,7 @@ pub(super) const INSTALL_PROVIDER: Cmdlet = Cmdlet {
     examples: &[Example { script: "Install-PackageProvider NuGet -Force; $?", output: "True" }],
     run: Run::Now(|run| {
         if !run.is_piped_to(|it| it.has(Trait::Discards)) {
-            run.advise_script_file("On Windows Install-PackageProvider also returns the provider.");
+            run.advise_script_file("On Windows, Install-PackageProvider also returns the provider.");
         }
         accept_only(run, "NuGet")
     }),

@@ -22,8 +22,8 @@ pub(super) fn start_named_guests(run: &mut Invocation<'_>) -> Result<(), ErrorRe
             run.submit(command)?;
             if run.world().vms[vm].pass_through.is_empty() && run.world().vm_drives(vm).is_empty() {
                 run.differs(
-                    "In the lab Windows runs even in a VM without a disk.",
-                    "On Hyper-V such a VM does not answer.",
+                    "In the lab, Windows runs even in a VM without a disk.",
+                    "On Hyper-V such a VM does not respond.",
                 );
             }
         }

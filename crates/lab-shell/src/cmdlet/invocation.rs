@@ -17,7 +17,7 @@ pub(super) const LAB_STEP: u64 = 5;
 
 /// A cmdlet of the lab takes the stack of this many expressions.
 const LAB_DEPTH: u32 = 40;
-/// It keeps this much of that while the rest of its pipeline runs, which may call it again.
+/// The part of that stack that stays in use while the rest of the pipeline runs, which may call the cmdlet again.
 const PIPE_DEPTH: u32 = 8;
 
 /// A cmdlet's progress with one target.
@@ -88,11 +88,11 @@ impl<'i> Invocation<'i> {
         }
         self.check_jobs_have_ended();
         super::own_host::check_own_host(&mut self);
-        self.tell_lab_only_parameters();
+        self.report_lab_only_parameters();
         self.check_what_if();
         super::windows::system::warn_of_credssp(&mut self);
         super::windows::system::tasks::check_tasks(&mut self);
-        super::windows::common::tell_unrelated_input(&mut self);
+        super::windows::common::report_unrelated_input(&mut self);
         let (commands, began) = (self.session().journal().len(), self.now());
         let events = self.session().log().len();
         let job_location = self.is_job().then(|| self.location());
@@ -102,7 +102,7 @@ impl<'i> Invocation<'i> {
         let has_acted = self.session().journal().len() > commands;
         if has_acted {
             self.warn_of_unknown_preference();
-            self.warn_of_question();
+            self.warn_of_default_confirmation();
         }
         if self.cmdlet.changes && self.cmdlet.origin == super::Origin::Lab {
             self.outside_mut::<Lab>().script.needs_lab = true;
@@ -126,12 +126,15 @@ impl<'i> Invocation<'i> {
         result
     }
 
-    fn tell_lab_only_parameters(&mut self) {
+    fn report_lab_only_parameters(&mut self) {
         let cmdlet = self.cmdlet;
         for name in self.written_names().to_vec() {
             let mut all = cmdlet.signature.iter().filter_map(|param| param.lab_only);
             if let Some(lab_only) = all.find(|it| it.names.contains(&name)) {
-                self.differs(&format!("On Windows {} has no parameter -{name}.", cmdlet.name), lab_only.hint);
+                self.differs(
+                    &format!("On Windows, {} has no parameter -{name}.", cmdlet.name),
+                    lab_only.hint,
+                );
             }
         }
     }
@@ -145,17 +148,19 @@ impl<'i> Invocation<'i> {
         let is_named = |name| self.written_names().contains(&name);
         let (names_what_if, names_confirm) = (is_named("WhatIf"), is_named("Confirm"));
         if names_what_if || names_confirm {
-            let hint = "A call that names either fails there.";
-            self.differs(&format!("On Windows {cmdlet} has neither -WhatIf nor -Confirm."), hint);
+            let hint = "A call that uses either parameter fails on Windows.";
+            self.differs(&format!("On Windows, {cmdlet} has neither -WhatIf nor -Confirm."), hint);
         }
         if self.is_what_if() && !names_what_if {
             self.ignore_what_if();
-            self.warn_once(format!("As on Windows, {cmdlet} has no -WhatIf, so it acts in a dry run too."));
+            self.warn_once(format!(
+                "As on Windows, {cmdlet} has no -WhatIf, so it makes its change even in a dry run."
+            ));
         }
     }
 
     /// An unattended script would wait there for ever. The lab asks no such question.
-    fn warn_of_question(&mut self) {
+    fn warn_of_default_confirmation(&mut self) {
         let cmdlet = self.cmdlet.name;
         if self.cmdlet.confirms != Confirms::ByDefault {
             return;
@@ -167,7 +172,7 @@ impl<'i> Invocation<'i> {
         };
         if !is_silenced && !self.was_given("Confirm") {
             self.advise_script_file(&format!(
-                "On Windows {cmdlet} asks for confirmation by default. An unattended script needs {switch}."
+                "On Windows, {cmdlet} asks for confirmation by default. An unattended script needs {switch}."
             ));
         }
     }
@@ -290,11 +295,11 @@ impl<'i> Invocation<'i> {
         self.script.emit(value);
     }
 
-    /// Why the lab refuses the path in this message, if Windows may take it.
+    /// The reason that the lab refuses the path in this message, if Windows may take it.
     fn limit_of_paths(&self, message: &str) -> Option<&'static str> {
         if message.contains(r"'\\") {
             return Some(
-                "In the lab Hyper-V uses only scale-out shares, and those of New-LabArray -Kind Smb.",
+                "In the lab, Hyper-V uses only scale-out shares, and those of New-LabArray -Kind Smb.",
             );
         }
         let named = self.takes("ComputerName").then(|| self.texts("ComputerName").pop()).flatten();
@@ -311,7 +316,7 @@ impl<'i> Invocation<'i> {
     /// Reports a non-terminating error.
     pub fn write_error(&mut self, mut error: ErrorRecord) {
         if error.id.contains("Locked") && self.takes("IgnoreLocked") && self.flag("IgnoreLocked") {
-            error = error.lacking("In the lab -IgnoreLocked does not override the lock of a backup.");
+            error = error.lacking("In the lab, -IgnoreLocked does not override the lock of a backup.");
         }
         if error.id == "PathUnreachable"
             && self.reports_differences()

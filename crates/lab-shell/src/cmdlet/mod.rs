@@ -1,4 +1,10 @@
 //! The cmdlets of Windows and of the lab: each is listed under its PowerShell module in its folder's `mod.rs`.
+//!
+//! A cmdlet declares what it needs from the console with [`Need`] and with its parameters. Nothing depends on its
+//! name, which a test checks by running the examples with every cmdlet renamed.
+//!
+//! A cmdlet behaves the same whether its line was typed, is in a file or is in a lesson. Only warnings depend on
+//! that (`Invocation::differs`, `advise_script_file`).
 
 pub(crate) mod actions;
 pub(crate) mod computer_names;
@@ -49,9 +55,9 @@ pub(crate) const PROGRAM: Cmdlet =
 pub type Waiting<'r> = Pin<Box<dyn Future<Output = Result<(), ErrorRecord>> + 'r>>;
 
 pub enum Run {
-    /// It finishes at once.
+    /// Finishes immediately.
     Now(fn(&mut Invocation<'_>) -> Result<(), ErrorRecord>),
-    /// It lets time pass or works for long, and the script may be suspended meanwhile.
+    /// Advances time or runs for long, so the script may be suspended.
     Waits(for<'r> fn(&'r mut Invocation<'_>) -> Waiting<'r>),
     /// The console provides for these needs around the body.
     Needs(&'static [Need], &'static Run),
@@ -61,39 +67,39 @@ pub enum Run {
 /// `Pipe::Type(&["Cluster"])`, and the Windows in a VM with [`crate::Names::Computer`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Need {
-    /// It changes a cluster. As in Windows, it waits during regroups before and after the change, and until every
+    /// Changes a cluster. As in Windows, the cmdlet waits during regroups before and after the change, and until every
     /// member has stored the change.
     StableCluster,
-    /// It repairs a cluster's name, so `-Cluster` must reach the cluster while that name does not resolve.
+    /// Repairs a cluster's name, so `-Cluster` must reach the cluster while that name does not resolve.
     ClusterWithoutName,
     /// The rest of the script depends on it, so a terminating error ends the script.
     Success,
-    /// It tells the addresses of a machine apart, so they are not replaced by the machine's name.
+    /// Distinguishes a computer's addresses, so they are not replaced by its name.
     NamesAsGiven,
-    /// It is a program whose switches may begin with a dash, so an unknown `-Name` is one of its words.
+    /// A program whose switches may begin with a dash, so an unknown `-Name` is passed on as an argument.
     DashedWords,
-    /// It is used on a node that is out of its cluster, so it needs no network to a member. It checks the path to
+    /// Runs on a node outside its cluster, so it needs no path to a member. The cmdlet checks the path to
     /// each node that it acts on.
     NoConnection,
-    /// It counts as sitting at the machine, so one without a network can still be repaired.
+    /// Counts as using the local console, so a host without a network can still be repaired.
     OwnConsole,
-    /// It reaches a guest without a network. The lab does not tell `-VMName` from `-ComputerName`.
+    /// Reaches a guest without a network. The lab does not distinguish `-VMName` from `-ComputerName`.
     PowerShellDirect,
-    /// It makes one thing with several orders, so an error takes them all back. This costs a copy of the lab.
+    /// Creates one object with several orders, so an error rolls them all back. This costs a copy of the lab.
     AllOrNothing,
-    /// Its packets are not sent again, so it does not outlast the blackout of a live migration.
+    /// Does not retransmit packets, so it does not survive the blackout of a live migration.
     NoRetries,
-    /// It is a cmdlet of clusters that also works on a computer that is not a node.
+    /// A cluster cmdlet that also works on a computer that is not a node.
     AnyComputer,
     /// Given the name of a cluster as its computer, it finds the VMs of all nodes.
     WholeCluster,
-    /// Its `-Name` is that of a node, for which the VM of a guest may stand.
+    /// `-Name` is a node name, and a guest's VM is accepted in its place.
     NodeNames,
-    /// It follows the associations of a piped virtual disk, pool or storage subsystem.
+    /// Follows the associations of a piped virtual disk, pool or storage subsystem.
     Associations,
-    /// It only waits or runs a block, and does not look at the lab itself.
+    /// Only waits or runs a block, and does not read the lab itself.
     NoLab,
-    /// It tells how a scheduled task is doing.
+    /// Reports the state of a scheduled task.
     TaskState,
 }
 

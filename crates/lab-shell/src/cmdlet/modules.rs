@@ -79,24 +79,27 @@ pub fn module_of(cmdlet: &str) -> &'static str {
 }
 
 const NAMES: Kind = Kind::List(&Kind::Text);
-const LOADED: &str = "Accepted; every cmdlet is there from the start.";
+const LOADED: &str = "Ignored, because all cmdlets are loaded from the start.";
 
 const IMPORT: Cmdlet = Cmdlet {
     name: "Import-Module",
     aliases: &["ipmo", "Add-PSSnapin", "asnp"],
-    synopsis: "Loads the functions of a .psd1, .psm1 or .ps1 file, or of a module's folder. The modules of Windows are loaded from the start.",
+    synopsis: "Loads the functions of a .psd1, .psm1 or .ps1 file, or of a module's folder. The Windows modules are always loaded.",
+    notes: &[
+        "A module name is looked up on $env:PSModulePath, but not in version subfolders. All of a module's functions are imported, and the module is named after its .psm1 file.",
+    ],
     signature: &[
         Param::new("Name", NAMES, "The modules, or their files.").at(0).required().from_pipe(Pipe::Either),
         Param::new("PassThru", Kind::Switch, "Returns the modules."),
         Param::new(
             "Force",
             Kind::Switch,
-            "Loads a module from $env:PSModulePath again. A file that is given by its path always is.",
+            "Reloads a module from $env:PSModulePath. A file specified by its path is always reloaded.",
         ),
         Param::new("Cmdlet", NAMES, LOADED).alias(&["Function"]),
         Param::new("Scope", Kind::Text, LOADED),
         Param::new("Global", Kind::Switch, LOADED),
-        Param::new("RequiredVersion", Kind::Text, "Accepted; the lab has one version of each.")
+        Param::new("RequiredVersion", Kind::Text, "Ignored, because the lab has one version of each module.")
             .alias(&["MinimumVersion"])
             .if_empty(Empty::LeftOut),
         Param::new("DisableNameChecking", Kind::Switch, LOADED),
@@ -146,7 +149,10 @@ async fn parts_of(run: &mut Invocation<'_>, mut name: String) -> Result<Vec<Stri
         && let Some(folder) = run.installed_module(&name)
     {
         if run.value("RequiredVersion").is_some() {
-            run.gap("The lab does not check the version of a module.", "It loads the one that it finds.");
+            run.gap(
+                "The lab does not check the version of a module.",
+                "The lab loads whichever version it finds.",
+            );
         }
         let base = run.full_path(&folder);
         let mut modules = run.imported_modules().iter();
@@ -176,7 +182,7 @@ async fn parts_of(run: &mut Invocation<'_>, mut name: String) -> Result<Vec<Stri
     {
         run.gap(
             "The lab ignores the formats, types, assemblies and prefix in a module's manifest.",
-            "It loads only its scripts.",
+            "The lab loads only the module's scripts.",
         );
     }
     let required = listed("RequiredModules")
@@ -203,7 +209,7 @@ const IMPORT_ALL: Cmdlet = Cmdlet {
 const REMOVE: Cmdlet = Cmdlet {
     name: "Remove-Module",
     aliases: &["rmo", "Remove-PSSnapin"],
-    synopsis: "Takes a module of your own off the list of Get-Module. Its functions stay, and so do the modules of Windows.",
+    synopsis: "Removes one of your own modules from the list that Get-Module shows. Its functions remain available, and Windows modules cannot be removed.",
     signature: &[Param::new("Name", NAMES, "The modules.").at(0).from_pipe(Pipe::Either), FORCE],
     input: Input::Each,
     examples: &[Example { script: "Remove-Module Hyper-V; (Get-Command Get-VM).Name", output: "Get-VM" }],
@@ -227,10 +233,17 @@ const GET: Cmdlet = Cmdlet {
     name: "Get-Module",
     aliases: &["gmo", "Get-PSSnapin"],
     synopsis: "Lists the modules of Windows, and those that a script has imported from files.",
+    notes: &[
+        "Lists only the modules that the lab models, without a warning. To check for a particular module, ask for it by name.",
+    ],
     signature: &[
-        Param::new("Name", NAMES, "Only these; wildcards are allowed.").at(0),
-        Param::new("ListAvailable", Kind::Switch, "Those of Windows, and a named one on $env:PSModulePath.")
-            .alias(&["Registered"]),
+        Param::new("Name", NAMES, "Only these names. Wildcards are allowed.").at(0),
+        Param::new(
+            "ListAvailable",
+            Kind::Switch,
+            "Lists the Windows modules, and a named module on $env:PSModulePath.",
+        )
+        .alias(&["Registered"]),
     ],
     examples: &[Example { script: "(Get-Module Failover*).Name", output: "FailoverClusters" }],
     run: Run::Now(get),
@@ -280,7 +293,7 @@ fn remove(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     Ok(())
 }
 
-const LISTED: &str = "Get-Module lists what there is.";
+const LISTED: &str = "Get-Module lists the available modules.";
 
 fn lacks(module: &str) -> String {
     format!("The lab has no module named '{module}'.")
@@ -310,7 +323,7 @@ mod tests {
     use crate::cmdlet::Need;
 
     #[test]
-    fn every_cmdlet_that_changes_a_cluster_waits_for_it() {
+    fn cmdlets_that_change_a_cluster_wait_until_it_is_stable() {
         for cmdlet in cluster::FAILOVER_CLUSTERS {
             assert_eq!(cmdlet.run.needs(Need::StableCluster), cmdlet.changes, "{}", cmdlet.name);
         }

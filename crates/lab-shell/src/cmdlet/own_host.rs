@@ -32,7 +32,7 @@ fn is_own_host(run: &Invocation<'_>, host: HostId) -> bool {
 
 fn report(run: &mut Invocation<'_>) {
     run.differs(
-        "The lab lets a script go on when its own host goes down.",
-        "On Windows it would end with the host.",
+        "The lab lets a script continue when its own host goes down.",
+        "On Windows, the script would end with the host.",
     );
 }

@@ -8,10 +8,10 @@ const MOST_MILLIS: i64 = 2_147_483_647;
 pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "Start-Sleep",
     aliases: &["sleep"],
-    synopsis: "Lets simulated time pass, as Wait-Lab does.",
+    synopsis: "Advances simulated time, as Wait-Lab does.",
     signature: &[
-        Param::new("Seconds", Kind::Number, "How many seconds.").at(0),
-        Param::new("Milliseconds", Kind::IntIn(0, MOST_MILLIS), "How many milliseconds.").alias(&["ms"]),
+        Param::new("Seconds", Kind::Number, "The number of seconds.").at(0),
+        Param::new("Milliseconds", Kind::IntIn(0, MOST_MILLIS), "The number of milliseconds.").alias(&["ms"]),
     ],
     changes: true,
     examples: &[Example {
@@ -29,7 +29,7 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             SimDuration::from_millis(millis.cast_unsigned())
         }
         (Some(_), None) => {
-            let message = format!("Start-Sleep -Seconds goes from 0 to {}.", MOST_MILLIS / 1_000);
+            let message = format!("Start-Sleep -Seconds must be from 0 to {}.", MOST_MILLIS / 1_000);
             return Err(ErrorRecord::mistake(
                 Category::InvalidArgument,
                 "ParameterArgumentValidationError",

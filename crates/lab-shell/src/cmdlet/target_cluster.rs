@@ -46,8 +46,7 @@ pub(super) fn resolve(run: &Invocation<'_>, body: &Run) -> Result<Option<Focus>,
 
 /// No source says whether the address and the DNS record, which both remain, are enough on Windows.
 fn name_offline(run: &Invocation<'_>, cluster: ClusterId, refusal: &lab_world::Refusal) -> ErrorRecord {
-    let hint =
-        "Give the name of a node instead. Windows may still connect while the cluster's address is online.";
+    let hint = "Specify the name of a node instead. Windows may still connect while the cluster's address is online.";
     let is_open = run.reports_differences() && !run.world().has_failed_address(cluster);
     if is_open { error_of(refusal).hint(hint).into_gap() } else { error_of(refusal) }
 }
@@ -116,8 +115,8 @@ fn check_outsider(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             .hint(format!("{} is not a node. Name the cluster that you mean.", world.host_name(host))));
     }
     run.differs(
-        "The lab answers for its cluster on a computer that is not a node.",
-        "On Windows that is an error, unless you name the cluster.",
+        "The lab uses its own cluster even though this computer is not a node.",
+        "On Windows, that is an error, unless you name the cluster.",
     );
     Ok(())
 }
@@ -149,8 +148,8 @@ fn implied_focus(run: &Invocation<'_>) -> Result<Option<Focus>, ErrorRecord> {
     };
     let cluster = |focus: Option<Focus>| focus.map_or(ClusterId::FIRST, |it| it.cluster);
     if all.any(|other| cluster(other) != cluster(first)) {
-        let fact = "The lab does not take objects of several clusters in one call.";
-        return Err(ErrorRecord::gap("NotModelled", fact).hint("Pipe them in instead."));
+        let fact = "The lab does not accept objects from several clusters in one call.";
+        return Err(ErrorRecord::gap("NotModelled", fact).hint("Pass them through the pipeline instead."));
     }
     Ok(first)
 }
@@ -172,7 +171,7 @@ fn cluster_of(world: &World, given: &Value) -> Option<ClusterId> {
 fn unknown_cluster(world: &World, given: &str) -> ErrorRecord {
     let names: Vec<_> = world.clusters.values().map(|cluster| &cluster.name).collect();
     let hint = match names[..] {
-        [] => "New-Cluster makes one.".to_owned(),
+        [] => "New-Cluster creates one.".to_owned(),
         [only] => format!(
             "The lab's cluster is {only}, and its nodes are {}.",
             find::join_names(&find::node_names(world))
@@ -200,8 +199,8 @@ pub(super) fn check_node_answers(world: &World, host: HostId) -> Result<(), Erro
     let Some(other) = other.filter(|_| world.as_seen_from(host).answering().is_none()) else { return Ok(()) };
     let (name, other) = (world.host_name(host), world.host_name(other));
     let mut error = error_of(&Refusal::ClusterNotAnswering);
-    error.message = format!("{name} does not answer as an active node of the cluster.");
-    Err(error.hint(format!("Ask {other}. Show-LabWhy {name} tells more.")))
+    error.message = format!("{name} does not respond as an active node of the cluster.");
+    Err(error.hint(format!("Query {other} instead. Show-LabWhy {name} has the details.")))
 }
 
 fn names_cluster(param: &Param) -> bool {
@@ -237,10 +236,11 @@ pub(crate) fn address_command(
         _ => {
             let (name, first) = (world.host_name(host), world.answering().map(|host| world.host_name(host)));
             let first = first.map_or_else(|| "the others".to_string(), |name| name.to_string());
-            let message =
-                format!("{name} runs a cluster of its own, and this command reaches only that of {first}.");
+            let message = format!(
+                "{name} is running a separate cluster, and this command reaches only the cluster of {first}."
+            );
             Err(ErrorRecord::refusal(Category::InvalidOperation, "OtherCluster", message)
-                .hint(format!("Give -Cluster {first}, or let the nodes find each other again first.")))
+                .hint(format!("Specify -Cluster {first}, or reconnect the nodes first.")))
         }
     }
 }

@@ -143,7 +143,7 @@ pub(super) fn order(world: &World, order: &Order) -> Line {
             .raw("MaximumVirtualMachineMigrations", *limit),
         Order::ClearQuarantine(id) => on_node("Start-ClusterNode", *id).switch("ClearQuarantine", true),
         Order::AddGroup(..) | Order::RemoveGroup(_) | Order::ChangeKind(..) | Order::AddNode(_) => {
-            Line::whole("# The lab gives this order by itself; no line does.".to_string())
+            Line::whole("# The lab issues this command automatically, so it has no script line.".to_string())
         }
     }
 }

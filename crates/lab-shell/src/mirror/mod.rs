@@ -26,7 +26,7 @@ use lab_world::command::HostAccess;
 use lab_world::preset::Preset;
 use lab_world::{Command, World};
 use words::{Line, hosts};
-pub(crate) use words::{ask_why, quoted};
+pub(crate) use words::{quoted, show_why_hint};
 
 use crate::find;
 

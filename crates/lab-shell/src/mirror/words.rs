@@ -94,8 +94,8 @@ pub(crate) fn word(name: &str) -> String {
 }
 
 /// The hint for an error about a role or VM, whose name may hold any character.
-pub(crate) fn ask_why(name: &str) -> String {
-    format!("Show-LabWhy {} tells more.", quoted(name))
+pub(crate) fn show_why_hint(name: &str) -> String {
+    format!("Show-LabWhy {} has the details.", quoted(name))
 }
 
 fn is_plain(name: &str) -> bool {

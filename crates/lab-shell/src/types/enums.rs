@@ -158,7 +158,7 @@ pub(crate) static VOLUME_FAULT: Words = Words {
     words: &[("NoFaults", 0), ("NoDirectIO", 1), ("NoAccess", 2), ("InMaintenance", 4)],
 };
 
-/// Why a file is not read directly from a shared volume.
+/// The reasons that a file is not read directly from a shared volume.
 pub(crate) static FILE_SYSTEM_REASON: Words = Words {
     name: "Microsoft.FailoverClusters.PowerShell.FileSystemRedirectedIOReason",
     words: &[
@@ -172,7 +172,7 @@ pub(crate) static FILE_SYSTEM_REASON: Words = Words {
     ],
 };
 
-/// Why a block is not read directly from a shared volume.
+/// The reasons that a block is not read directly from a shared volume.
 pub(crate) static BLOCK_REASON: Words = Words {
     name: "Microsoft.FailoverClusters.PowerShell.BlockRedirectedIOReason",
     words: &[

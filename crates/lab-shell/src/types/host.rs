@@ -30,7 +30,7 @@ pub(super) const ALL: &[View] = &[
         .differences(&[
             Difference::new(
                 &["StaticMacAddress", "PortMirroring"],
-                "On Windows a virtual adapter has no property StaticMacAddress or PortMirroring.",
+                "On Windows, a virtual adapter has no property StaticMacAddress or PortMirroring.",
                 "Use MacAddress, DynamicMacAddressEnabled and PortMirroringMode.",
             ),
             UNKNOWN_ADDRESSES
@@ -75,7 +75,7 @@ pub(super) const ALL: &[View] = &[
     .differences(&[
         Difference::new(
             &["EnableSecureBoot"],
-            "On Windows firmware has no property EnableSecureBoot.",
+            "On Windows, firmware has no property EnableSecureBoot.",
             "Use SecureBoot.",
         ),
         SHORT_TEXT,
@@ -131,7 +131,7 @@ pub(super) const ALL: &[View] = &[
     .differences(&[SHORT_TEXT]),
     list("VMCompatibilityError", "an incompatibility", &[same("Message"), same("Source")])
         .differences(&[SHORT_TEXT])
-        .gaps(&[(&["MessageId"], "The lab gives the reason only in words, as Message.")]),
+        .gaps(&[(&["MessageId"], "The lab provides the reason only as text, in Message.")]),
     table(
         "NetAdapter",
         "a network adapter",
@@ -183,8 +183,8 @@ pub(super) const ALL: &[View] = &[
     plain("IscsiServerTarget", "a target of an iSCSI server"),
     plain("IscsiVirtualDisk", "a disk of an iSCSI server").differences(&[Difference::new(
         &["SerialNumber"],
-        "In the lab the SerialNumber of an iSCSI virtual disk is its path.",
-        "On Windows it is a GUID.",
+        "In the lab, the SerialNumber of an iSCSI virtual disk is its path.",
+        "On Windows, it is a GUID.",
     )]),
     plain("IscsiConnection", "a connection of an iSCSI session"),
     plain("MPIOSetting", "the timers of MPIO"),
@@ -245,7 +245,7 @@ pub(super) const ALL: &[View] = &[
         Difference::new(
             &["MacAddressMinimum", "MacAddressMaximum"],
             "All hosts of the lab share one pool of MAC addresses.",
-            "On Windows each has 256 of its own.",
+            "On Windows, each host has its own pool of 256.",
         ),
         FIRST_AUTHENTICATION,
         SHORT_TEXT,
@@ -268,7 +268,7 @@ pub(super) const ALL: &[View] = &[
     .differences(&[
         Difference::new(
             &["ToString"],
-            "In a text the lab writes a VM as its name, where Windows writes its type.",
+            "In a string, the lab shows a VM as its name, whereas Windows shows its type.",
             "Write $($vm.Name).",
         ),
         HIGH_LOAD,

@@ -22,20 +22,20 @@ use crate::value::{Object, Value};
 
 const SHORT_TEXT: Difference = Difference::new(
     &["ToString"],
-    "In a text the lab writes this object by a short name, where Windows writes its full type.",
-    "Write one of its properties.",
+    "In a string, the lab shows this object by a short name, whereas Windows shows its full type.",
+    "Use one of its properties instead.",
 );
 
 pub(crate) const CORE_PRIORITY: Difference = Difference::new(
     &["Priority"],
-    "In the lab a core group has the default priority of a role.",
+    "In the lab, a core group has the default priority of a role.",
     "Windows may give it another.",
 );
 
 pub(crate) const UNKNOWN_ADDRESSES: Difference = Difference::new(
     &["IPAddresses"],
     "The lab does not know the IP addresses of this guest.",
-    "It gets them once you address it as a computer: run Invoke-Command NAME { } first.",
+    "The lab assigns them once you use the guest as a computer. Run Invoke-Command NAME { } first.",
 )
 .when(is_blank);
 

@@ -64,10 +64,10 @@ pub(super) const ALL: &[View] = &[
         &[same("NetAdapterName"), same("NetAdapterDeviceId"), same("ParentAdapter"), same("ComputerName")],
     )
     .differences(&[SHORT_TEXT]),
-    table("SmbBandwidthLimit", "a limit of SMB", &[same("Category"), same("BytesPerSecond")]),
+    table("SmbBandwidthLimit", "an SMB bandwidth limit", &[same("Category"), same("BytesPerSecond")]),
     table(
         "SmbMultichannelConnection",
-        "a channel of SMB",
+        "an SMB channel",
         &[
             titled("Server Name", "ServerName"),
             same("Selected"),
@@ -81,7 +81,7 @@ pub(super) const ALL: &[View] = &[
     ),
     table(
         "NetAdapterAdvancedProperty",
-        "a property of a driver",
+        "a driver property",
         &[
             same("Name"),
             same("DisplayName"),
@@ -125,11 +125,11 @@ pub(super) const ALL: &[View] = &[
         "the flow control of a priority",
         &[same("Priority"), same("Enabled"), same("PolicySet")],
     ),
-    table("NetQosDcbxSetting", "a setting of DCBX", &[same("Willing"), same("PolicySet"), same("IfAlias")]),
+    table("NetQosDcbxSetting", "a DCBX setting", &[same("Willing"), same("PolicySet"), same("IfAlias")]),
     table("DnsClient", "the DNS client of an adapter", &[same("InterfaceAlias"), same("InterfaceIndex")])
         .differences(&[GUEST_NAMES]),
     plain("VMNetworkAdapterBandwidthSetting", "the bandwidth of an adapter").differences(&[SHORT_TEXT]),
-    table("NetAdapterRdma", "the RDMA of an adapter", FEATURE),
-    table("NetAdapterVmq", "the VMQ of an adapter", FEATURE),
-    list("NetAdapterQos", "the QoS of an adapter", &[same("Name"), same("Enabled")]),
+    table("NetAdapterRdma", "the RDMA settings of an adapter", FEATURE),
+    table("NetAdapterVmq", "the VMQ settings of an adapter", FEATURE),
+    list("NetAdapterQos", "the QoS settings of an adapter", &[same("Name"), same("Enabled")]),
 ];

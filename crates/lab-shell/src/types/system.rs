@@ -13,7 +13,7 @@ pub(super) const ALL: &[View] = &[
         .aliases(&[("ServiceName", "Name")])
         .gaps(&[(
             &["DependentServices", "RequiredServices", "ServicesDependedOn"],
-            "Services of the lab do not depend on each other.",
+            "Services in the lab do not depend on each other.",
         )]),
     table(
         "EventLogRecord",
@@ -42,7 +42,7 @@ pub(super) const ALL: &[View] = &[
         ],
     ),
     plain("ProviderInfo", "the provider of a drive"),
-    plain("ProviderMetadata", "a source of events"),
+    plain("ProviderMetadata", "an event source"),
     table("ADComputer", "a computer object", &[same("Name"), same("DNSHostName"), same("Enabled")]),
     plain("ADDomain", "the domain"),
     plain("ADDomainController", "a domain controller"),
@@ -95,7 +95,7 @@ pub(super) const ALL: &[View] = &[
         ("ProtocolAddress", "IPV4Address"),
     ]),
     table("PingAddress", "an address", &[same("IPAddressToString")]),
-    plain("TestNetConnectionResult", "a test of a connection"),
+    plain("TestNetConnectionResult", "a connection test"),
     table(
         "Win32_OperatingSystem",
         "an operating system",
@@ -107,7 +107,7 @@ pub(super) const ALL: &[View] = &[
         &[same("Name"), same("Domain"), same("TotalPhysicalMemory"), same("Model"), same("Manufacturer")],
     ),
     table("Win32_Processor", "a processor", &[same("DeviceID"), same("Name"), same("NumberOfCores")])
-        .gaps(&[(&["MaxClockSpeed"], "Processors of the lab have cores, but no speed.")]),
+        .gaps(&[(&["MaxClockSpeed"], "Processors in the lab have cores, but no speed.")]),
     table(
         "Win32_LogicalDisk",
         "a drive",
@@ -118,7 +118,7 @@ pub(super) const ALL: &[View] = &[
         "a disk drive",
         &[same("DeviceID"), same("Caption"), same("Partitions"), same("Size")],
     ),
-    table("CimClass", "a class of WMI", &[same("CimClassName")]),
+    table("CimClass", "a WMI class", &[same("CimClassName")]),
     plain("Win32_PhysicalMemory", "a memory module"),
     table("Win32_Service", "a service", &[same("Name"), same("StartMode"), same("State")]),
     table(

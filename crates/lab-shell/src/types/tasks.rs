@@ -7,7 +7,7 @@ pub(super) const ALL: &[View] = &[
     table("ScheduledTask", "a scheduled task", &[same("TaskPath"), same("TaskName"), same("State")]),
     table("ClusteredScheduledTask", "a clustered task", &[same("TaskName"), same("TaskType")]),
     plain("MSFT_TaskDynamicInfo", "the last run of a task")
-        .gaps(&[(&["NextRunTime"], "The lab works it out only for a plain trigger with -Once or -Daily.")]),
+        .gaps(&[(&["NextRunTime"], "The lab calculates it only for a plain trigger with -Once or -Daily.")]),
     plain("MSFT_TaskExecAction", "an action of a task"),
     plain("MSFT_TaskBootTrigger", TRIGGER),
     plain("MSFT_TaskDailyTrigger", TRIGGER),
@@ -18,7 +18,7 @@ pub(super) const ALL: &[View] = &[
     plain("MSFT_TaskPrincipal2", "the user of a task"),
     plain("MSFT_TaskSettings3", "the settings of a task"),
     plain("MSFT_TaskIdleSettings", "the idle settings of a task"),
-    plain("WSManAuthentication", "the ways to sign in"),
+    plain("WSManAuthentication", "the logon types"),
 ];
 
 const TRIGGER: &str = "a trigger of a task";

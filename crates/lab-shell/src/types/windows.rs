@@ -15,9 +15,9 @@ const CLUSTERS: &str = "Microsoft.FailoverClusters.PowerShell";
 const UNREAD: &str = "Nothing in the lab reads or writes it.";
 
 pub(crate) const CLUSTER_NETWORK: View =
-    table("ClusterNetwork", "a cluster network", &[same("Name"), same("State")]).differences(&[Difference::new(&["Subnet"], "On Windows a cluster network has no property Subnet.", "Use Address and AddressMask."), METRIC_ORDER]).other_properties("").namespace(CLUSTERS).gaps(&[(
+    table("ClusterNetwork", "a cluster network", &[same("Name"), same("State")]).differences(&[Difference::new(&["Subnet"], "On Windows, a cluster network has no property Subnet.", "Use Address and AddressMask."), METRIC_ORDER]).other_properties("").namespace(CLUSTERS).gaps(&[(
         &["Metric", "AutoMetric"],
-        "Metrics follow from the Role and the adapters; Set-LabMigrationNetwork orders the networks of live migration.",
+        "Metrics are derived from the Role and the adapters. Set-LabMigrationNetwork orders the live migration networks.",
     )]);
 
 const OLDER_COLUMNS: [Column; 8] = volume_columns("FileSystemLabel", "FileSystem");
@@ -75,7 +75,7 @@ pub(super) const ALL: &[View] = &[
     .differences(&[
         Difference::new(
             &["Object", "Type"],
-            "On Windows a cluster parameter has no property Object or Type.",
+            "On Windows, a cluster parameter has no property Object or Type.",
             "Use ClusterObject and ParameterType.",
         ),
         Difference::new(
@@ -107,13 +107,13 @@ pub(super) const ALL: &[View] = &[
                     "DatabaseReadWriteMode",
                     "WitnessDatabaseWriteTimeout",
                 ],
-                "No rule of the lab reads it.",
+                "Nothing in the simulation depends on it.",
             ),
             (
                 &["BackupInProgress", "DumpPolicy"],
                 "The log is always complete, and Get-WBJob shows a backup.",
             ),
-            (&["DefaultNetworkRole"], "A new network gets its role from what it carries."),
+            (&["DefaultNetworkRole"], "A new network's role depends on the traffic that it carries."),
             (&["SharedVolumeBlockCacheSizeInMB"], "Reads from shared volumes are not cached."),
             (
                 &["ClusterUpgradeVersion"],
@@ -125,7 +125,7 @@ pub(super) const ALL: &[View] = &[
     table("ClusterNode", "a cluster node", &[same("Name"), same("ID"), same("State"), same("Type")])
         .differences(&[Difference::new(
             &["FaultDomain"],
-            "In the lab a node is in no site until you put it in one.",
+            "In the lab, a node is in no site until you put it in one.",
             "Windows may list a default site.",
         )
         .when(is_blank)])
@@ -141,14 +141,17 @@ pub(super) const ALL: &[View] = &[
             ),
             (&["Site"], "Get-ClusterFaultDomain shows where the nodes are."),
             (&["NeedsPreventQuorum"], UNREAD),
-            (&["DrainTarget"], "Show-LabWhy tells where a drained role went."),
+            (&["DrainTarget"], "Show-LabWhy shows where a drained role went."),
         ]),
     table("ClusterGroup", "a cluster group", &[same("Name"), same("OwnerNode"), same("State")])
         .differences(&[CORE_PRIORITY.when(|_, group, _| is_set(group, "IsCoreGroup"))])
         .other_properties("CCFEpoch* ColdStartSetting LockedFromMoving PlacementOptions")
         .namespace(CLUSTERS)
         .gaps(&[
-            (&["GroupStartDelay", "DefaultOwner", "ResiliencyPeriod"], "No rule of the lab reads it."),
+            (
+                &["GroupStartDelay", "DefaultOwner", "ResiliencyPeriod"],
+                "Nothing in the simulation depends on it.",
+            ),
             (&["FaultDomain", "UpdateDomain"], "Get-ClusterFaultDomain shows where the nodes are."),
         ]),
     table(
@@ -171,7 +174,7 @@ pub(super) const ALL: &[View] = &[
     )
     .differences(&[Difference::new(
         &["Adapter"],
-        "The lab knows no makes of network adapters.",
+        "The lab does not model the manufacturers of network adapters.",
         "Adapter holds the name instead.",
     )
     .when(|_, interface, name| text(interface, "Name").ends_with(&text(interface, name)))])
@@ -203,10 +206,10 @@ pub(super) const ALL: &[View] = &[
         &[same("Name"), STATE, titled("Node", "OwnerNode")],
     )
     .differences(&[
-        Difference::new(&["Node"], "On Windows a shared volume has no property Node.", "Use OwnerNode."),
+        Difference::new(&["Node"], "On Windows, a shared volume has no property Node.", "Use OwnerNode."),
         Difference::new(
             &["MaintenanceMode"],
-            "On Windows a shared volume has no property MaintenanceMode.",
+            "On Windows, a shared volume has no property MaintenanceMode.",
             "Read it from SharedVolumeInfo.",
         ),
     ])
@@ -216,7 +219,7 @@ pub(super) const ALL: &[View] = &[
         .differences(&[
             Difference::new(
                 &["Size", "FreeSpace"],
-                "On Windows SharedVolumeInfo has no Size or FreeSpace.",
+                "On Windows, SharedVolumeInfo has no Size or FreeSpace.",
                 "Read them from its Partition.",
             ),
             SHORT_TEXT,
@@ -305,7 +308,7 @@ pub(super) const ALL: &[View] = &[
         .namespace("Microsoft.Management.Infrastructure"),
     list(
         "IdentifyResponse",
-        "an answer of WinRM",
+        "a WinRM response",
         &[same("wsmid"), same("ProtocolVersion"), same("ProductVendor"), same("ProductVersion")],
     ),
     plain("CauClusterResult", "the result of an updating run"),

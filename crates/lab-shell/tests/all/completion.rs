@@ -14,7 +14,7 @@ fn console() -> (Shell, Session) {
 }
 
 #[test]
-fn the_first_candidate_finishes_the_line() {
+fn first_candidate_completes_the_line() {
     let (shell, session) = console();
     // `¦` marks the cursor.
     for line in [
@@ -44,14 +44,14 @@ fn the_first_candidate_finishes_the_line() {
 }
 
 #[test]
-fn only_vms_can_be_migrated() {
+fn only_vms_are_offered_for_migration() {
     let ((shell, session), line) = (console(), "Move-ClusterVirtualMachineRole -Name ");
     let offered = shell.complete(line, line.len(), &session).candidates;
     assert_eq!(offered.iter().map(|it| it.text.as_str()).collect::<Vec<_>>(), ["SQL1", "WEB1", "TEST1"]);
 }
 
 #[test]
-fn nothing_runs_that_changes_anything_or_takes_long() {
+fn completion_runs_no_changing_or_slow_cmdlet() {
     let (mut shell, mut session) = console();
     for line in [
         "(Stop-VM SQL1 -Passthru).",
@@ -71,7 +71,7 @@ fn nothing_runs_that_changes_anything_or_takes_long() {
 }
 
 #[test]
-fn names_of_the_lab_are_offered_where_they_fit() {
+fn lab_object_names_are_offered_for_matching_parameters() {
     let session = two_nodes();
     let offered = |text: &str| {
         let completion = Shell::new().complete(text, text.len(), &session);

@@ -11,7 +11,7 @@ use crate::mirror::round_trip::assert_is_written_in_an_empty_lab;
 use crate::support::empty_lab;
 
 #[test]
-fn examples_print_what_they_say() {
+fn examples_print_their_expected_output() {
     let mut differences = Vec::new();
     for cmdlet in all() {
         let works =
@@ -57,6 +57,7 @@ fn renamed(cmdlet: &'static AnyCmdlet) -> &'static AnyCmdlet {
         name,
         aliases,
         synopsis,
+        notes,
         signature,
         input,
         changes,
@@ -72,6 +73,7 @@ fn renamed(cmdlet: &'static AnyCmdlet) -> &'static AnyCmdlet {
         name,
         aliases,
         synopsis,
+        notes,
         signature,
         input,
         changes,
@@ -111,7 +113,7 @@ fn no_cmdlet_depends_on_its_name() {
 }
 
 #[test]
-fn examples_are_powershell_to_another_parser() {
+fn examples_are_accepted_by_another_parser() {
     let mut parser = tree_sitter::Parser::new();
     parser.set_language(&tree_sitter_powershell::LANGUAGE.into()).expect("the grammar fits the library");
     for example in all().iter().flat_map(|cmdlet| cmdlet.examples) {
@@ -161,7 +163,7 @@ fn check_signature(cmdlet: &AnyCmdlet) {
 }
 
 #[test]
-fn what_the_console_reads_is_powershell_to_another_parser() {
+fn accepted_scripts_are_valid_for_another_parser() {
     let mut parser = tree_sitter::Parser::new();
     parser.set_language(&tree_sitter_powershell::LANGUAGE.into()).expect("the grammar fits the library");
     let folder = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../lab-script/tests/lang");

@@ -21,7 +21,7 @@ fn every_preset_is_built_with_2022_by_default() {
 }
 
 #[test]
-fn what_if_gives_no_command_and_lets_no_time_pass() {
+fn what_if_submits_no_command_and_advances_no_time() {
     let mut session = two_nodes();
     let outcome =
         run(&mut session, "Stop-LabHost hv1, HV2 -TurnOff -WhatIf; Wait-Lab 5m -WhatIf; Undo-Lab -WhatIf");
@@ -102,7 +102,7 @@ fn undo_and_redo_restore_the_lab_and_name_the_command() {
 }
 
 #[test]
-fn without_waiting_a_cmdlet_gives_its_command_and_returns() {
+fn cmdlet_returns_after_submitting_when_waiting_is_off() {
     let mut session = two_nodes();
     let script = "$LabWaitPreference = 'None'; Move-ClusterVirtualMachineRole SQL1 -Node HV2 | Out-Null";
     assert!(run(&mut session, script).lines().is_empty());
@@ -124,7 +124,7 @@ fn the_storage_panel_names_the_file_system_that_a_disk_was_given() {
 }
 
 #[test]
-fn a_call_to_a_guest_outlasts_the_blackout_of_its_migration() {
+fn call_to_a_guest_survives_a_migration_blackout() {
     for call in [
         "Invoke-Command G1 { hostname }",
         "Invoke-Command -Session $s { hostname }",

@@ -33,7 +33,7 @@ fn a_plain_switch_has_no_virtual_adapter() {
 }
 
 #[test]
-fn the_oldest_vm_comes_first() {
+fn vms_are_listed_oldest_first() {
     check(
         ON_A_HOST,
         "$null = New-VM APP1; (Get-VM).Name",

@@ -48,7 +48,7 @@ fn in_small_stack(work: impl FnOnce() + Send + 'static) {
 }
 
 #[test]
-fn every_prefix_of_every_script_is_read() {
+fn every_prefix_of_every_script_parses_without_panic() {
     in_small_stack(|| {
         // Many scripts begin alike.
         let (corpus, mut prefixes) = (corpus(), BTreeSet::new());
@@ -106,7 +106,7 @@ fn deep_nesting_ends_in_an_error_and_not_in_an_overflow() {
 }
 
 #[test]
-fn deepest_allowed_script_that_calls_itself_keeps_within_the_stack() {
+fn deepest_allowed_recursion_fits_the_stack() {
     in_small_stack(|| {
         let inner = format!("{}1 | % $b{}", "(".repeat(20), ")".repeat(20));
         let outcome = Shell::new().run(&format!("$b = {{ {inner} }}; 1 | % $b"), &mut empty_lab());
@@ -137,7 +137,7 @@ fn values_nested_by_a_loop_end_in_an_error_and_not_in_an_overflow() {
 }
 
 #[test]
-fn shared_values_do_not_explode_when_shown() {
+fn formatting_shared_values_stays_bounded() {
     let build = "$x = 'wide text'; foreach ($i in 1..18) { $x = [pscustomobject]@{ a = $x; b = $x } };";
     for show in [
         "$x | ConvertTo-Json -Depth 100 -Compress",
@@ -154,7 +154,7 @@ fn shared_values_do_not_explode_when_shown() {
 }
 
 #[test]
-fn doubling_texts_and_arrays_is_stopped() {
+fn repeated_doubling_of_strings_and_arrays_is_stopped() {
     for script in [
         "$x = 'x'; while ($true) { $x += $x }",
         "$x = 1, 2; while ($true) { $x += $x }",

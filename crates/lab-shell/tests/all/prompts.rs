@@ -24,7 +24,7 @@ fn dialogue(script: &str, arguments: &[&str], answers: &[&str]) -> String {
 }
 
 #[test]
-fn a_question_about_a_missing_target_is_a_gap() {
+fn confirmation_for_a_missing_target_is_a_gap() {
     let call =
         "Use-LabPreset two-node-csv -Era 2008R2; Remove-NetIPAddress 10.9.9.9 -CimSession HV1 -Confirm";
     let is_told = |end| dialogue(&[call, end].concat(), &[], &["Y"]).contains("before it looks");
@@ -32,7 +32,7 @@ fn a_question_about_a_missing_target_is_a_gap() {
 }
 
 #[test]
-fn a_function_of_high_impact_asks() {
+fn high_impact_function_asks_for_confirmation() {
     let function = "function f { [CmdletBinding(SupportsShouldProcess, ConfirmImpact='High')] param()
         foreach ($n in 1, 2) { if ($PSCmdlet.ShouldProcess('x')) { 'done' } } }";
     let done = |call, answers| dialogue(&format!("{function}; {call}"), &[], answers).matches("done").count();
@@ -40,7 +40,7 @@ fn a_function_of_high_impact_asks() {
 }
 
 #[test]
-fn a_script_asks_and_goes_on() {
+fn script_continues_after_a_prompt() {
     let table: &[(&str, &[&str], &str)] = &[
         (
             "'a'; (Read-Host 'Node') + '!'; Pause",
@@ -151,6 +151,6 @@ fn a_grid_passes_on_the_rows_that_are_picked() {
 }
 
 #[test]
-fn a_question_mark_asks_for_help() {
+fn question_mark_parameter_shows_help() {
     assert_eq!(dialogue("Stop-VM SQL1 -?", &[], &[]), dialogue("Get-Help Stop-VM", &[], &[]));
 }

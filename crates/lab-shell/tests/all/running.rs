@@ -24,7 +24,7 @@ fn a_script_runs_statement_by_statement() {
 }
 
 #[test]
-fn the_step_limit_holds_over_all_statements_of_a_script() {
+fn step_limit_applies_to_the_whole_script() {
     let mut shell = Shell::new();
     shell.set_step_limit(1_000);
     let outcome = shell.run("1..400 | % { $_ } | measure\n1..400 | % { $_ } | measure", &mut empty_lab());
@@ -62,7 +62,7 @@ fn the_summary_of_gaps_omits_typing_errors() {
     let expected = [
         "This run met 1 gap in the lab, so its results may differ on Windows:",
         "  line 2: The lab has no command named 'Get-Nothing'.",
-        "    Get-Command lists what there is.",
+        "    Get-Command lists the available commands.",
     ];
     assert_eq!(Gap::summary(&run.gaps()), expected);
 }
@@ -173,7 +173,7 @@ fn cancelling_and_a_new_preset_remove_scheduled_tasks() {
 }
 
 #[test]
-fn first_change_tells_queries_from_changes() {
+fn first_change_distinguishes_queries_from_changes() {
     let shell = Shell::new();
     for line in [
         "(Get-ClusterGroup SQL1).OwnerNode -eq 'HV2'",

@@ -50,14 +50,14 @@ fn shipped_scripts_run_without_an_error_and_keep_every_invariant() {
 }
 
 #[test]
-fn shipped_scripts_say_on_top_what_they_show() {
+fn shipped_scripts_start_with_a_description() {
     for (name, text) in scripts() {
         assert!(text.starts_with("# ") || text.starts_with("<#\n.SYNOPSIS"), "{name}");
     }
 }
 
 #[test]
-fn shipped_scripts_are_powershell_to_another_parser() {
+fn shipped_scripts_are_accepted_by_another_parser() {
     let mut parser = tree_sitter::Parser::new();
     parser.set_language(&tree_sitter_powershell::LANGUAGE.into()).expect("the grammar fits the library");
     for (name, text) in scripts() {
@@ -68,7 +68,7 @@ fn shipped_scripts_are_powershell_to_another_parser() {
 }
 
 #[test]
-fn the_cmdlet_reference_is_the_descriptions() {
+fn cmdlet_reference_matches_the_help() {
     let page = expect_test::expect_file!["../../../../docs/cmdlets.md"];
     let mut text = page.data().split_once("\n## ").expect("the modules follow an introduction").0.to_owned();
     let mut all = cmdlet::all().to_vec();
@@ -96,7 +96,9 @@ fn entry(it: &AnyCmdlet) -> String {
     let text = parts.map(|lines| lines.join("\n")).collect::<Vec<_>>().join("\n\n");
     let (name, synopsis) = (it.name, lab_text::html::escape(it.synopsis));
     let summary = format!("<summary><b>{name}</b>{aliases} {synopsis}</summary>");
-    format!("<details id=\"{name}\">{summary}\n\n```text\n{text}\n```\n</details>\n")
+    let notes: String =
+        it.notes.iter().map(|note| ["<p>", &lab_text::html::escape(note), "</p>\n\n"].concat()).collect();
+    format!("<details id=\"{name}\">{summary}\n\n{notes}```text\n{text}\n```\n</details>\n")
 }
 
 #[test]

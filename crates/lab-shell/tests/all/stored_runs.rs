@@ -27,12 +27,12 @@ fn an_invalid_stored_value_is_refused() {
     for (key, value) in [("Count", "many"), ("Buffer", "1"), ("AutomaticStopAction", "Explode")] {
         let edit = VmEdit::Store(Stored { part: "".into(), key: key.into(), value: value.into() });
         let refusal = session.admit(&Command::Upkeep(Upkeep::Edit(Edit::Vm(vm, edit)))).expect_err(key);
-        assert_eq!(refusal.to_string(), format!("{key} does not take the value '{value}'."));
+        assert_eq!(refusal.to_string(), format!("'{value}' is not a valid value for {key}."));
     }
 }
 
 #[test]
-fn an_export_that_gives_another_run_names_the_line() {
+fn diverging_export_names_the_first_different_line() {
     let mut session = Console::after(WITH_A_VM).session;
     assert_eq!(scenario::write_checked(&session), scenario::write(&session));
     let host = session.world().hosts.ids().next().expect("the lab has hosts");
@@ -86,7 +86,7 @@ fn a_scenario_that_fails_in_the_middle_leaves_the_lab_as_it_was() {
 
 /// As an earlier version exported it, when its rules let the second host start twice.
 #[test]
-fn an_exported_run_is_imported_whole_although_the_rules_refuse_a_line_of_it() {
+fn import_continues_past_a_refused_line() {
     let mut session = two_nodes();
     let script = run(&mut session, "Stop-LabHost HV1 -TurnOff; Wait-Lab 90s; Export-LabScenario").lines();
     let older: Vec<String> = script.iter().map(|line| format!("'{}'", line.replace('\'', "''"))).collect();
@@ -109,7 +109,7 @@ fn an_exported_script_repeats_every_order_of_a_pool() {
 }
 
 #[test]
-fn a_stored_run_that_never_updated_its_pool_opens_whole() {
+fn stored_run_without_a_pool_update_opens_completely() {
     let Console { session, .. } = Console::after(
         "Use-LabPreset s2d -Nodes 2 -Era 2022
         'N1', 'N2' | % { Suspend-ClusterNode $_ -Drain -Wait; Update-LabHost $_ -Era 2025; Resume-ClusterNode $_; Wait-Lab 1h }
@@ -135,7 +135,7 @@ Install-WindowsFeature Multipath-IO -ComputerName HV1
 $LabWaitPreference = $null";
 
 #[test]
-fn an_earlier_export_reaches_a_host_without_a_network_and_gives_one_command_for_each_line() {
+fn old_export_reaches_disconnected_host_with_one_command_per_line() {
     for script in [EARLIER_EXPORT, r".\export.ps1", "Import-LabScenario (Get-Content export.ps1 -Raw)"] {
         let mut console = Console::after("");
         console.shell.put_file("export.ps1", EARLIER_EXPORT).unwrap();

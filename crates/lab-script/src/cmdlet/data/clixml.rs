@@ -12,13 +12,16 @@ const EXAMPLES: &[Example] = &[Example {
 pub(super) const EXPORT: Cmdlet<Run> = Cmdlet {
     name: "Export-Clixml",
     synopsis: "Saves objects with the types of their values. The lab saves no passwords.",
+    notes: &[
+        "A nested object such as OwnerNode is saved only as its name. Objects can be nested up to 14 levels deep.",
+    ],
     signature: &[
         Param::new("Path", Kind::Text, "The file.").at(0).required().alias(&["LiteralPath"]),
         INPUT,
         Param::new(
             "Depth",
             Kind::IntIn(1, i32::MAX as i64),
-            "How deep objects inside objects are written; 2 by default.",
+            "How many levels of nested objects to write. The default is 2.",
         ),
         ENCODING,
         FORCE,

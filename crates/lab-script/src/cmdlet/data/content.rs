@@ -9,10 +9,12 @@ use crate::format::render_spaced;
 
 const FILE_PATH: Param =
     Param::new("FilePath", Kind::Text, "The file.").at(0).alias(&["Path", "LiteralPath"]);
-const NO_NEWLINE: Param = Param::new("NoNewline", Kind::Switch, "Without line ends.");
+const NO_NEWLINE: Param = Param::new("NoNewline", Kind::Switch, "Omits line breaks.");
 const WRITING: &[Param] = &[
     PATH.required().from_pipe(Pipe::No),
-    Param::new("Value", Kind::Any, "What is written, a line for each item.").at(1).from_pipe(Pipe::Value),
+    Param::new("Value", Kind::Any, "The content to write, one line for each item.")
+        .at(1)
+        .from_pipe(Pipe::Value),
     NO_NEWLINE,
     PASS_THRU,
     FORCE,
@@ -25,11 +27,12 @@ pub(super) const GET_CONTENT: Cmdlet<Run> = Cmdlet {
     synopsis: "Reads the lines of a file.",
     signature: &[
         PATH.required(),
-        Param::new("Raw", Kind::Switch, "The whole file as one text.").not_with(&["TotalCount", "Tail"]),
-        Param::new("TotalCount", COUNT, "Only so many lines from the start.")
+        Param::new("Raw", Kind::Switch, "Returns the whole file as one string.")
+            .not_with(&["TotalCount", "Tail"]),
+        Param::new("TotalCount", COUNT, "The number of lines to read from the start.")
             .not_with(&["Tail"])
             .alias(&["First", "Head"]),
-        Param::new("Tail", COUNT, "Only so many lines from the end.").alias(&["Last"]),
+        Param::new("Tail", COUNT, "The number of lines to read from the end.").alias(&["Last"]),
         FORCE,
         ENCODING,
     ],
@@ -191,7 +194,7 @@ fn save_shown(run: &mut Invocation<'_>, path: &str, items: &[Value]) -> Done {
 pub(super) const TEE_OBJECT: Cmdlet<Run> = Cmdlet {
     name: "Tee-Object",
     aliases: &["tee"],
-    synopsis: "Keeps objects in a variable or a file, and passes them on.",
+    synopsis: "Saves objects in a variable or a file, and passes them on.",
     signature: &[
         FILE_PATH,
         Param::new("Variable", Kind::Text, "The name of the variable, without $.")

@@ -14,13 +14,13 @@ use crate::value::{Member, Property};
 
 const FILE: Param = Param::new("Path", Kind::Text, "The file.").at(0).required().alias(&["LiteralPath"]);
 const DELIMITER: Param =
-    Param::new("Delimiter", Kind::Text, "The separator between values; a comma by default.");
+    Param::new("Delimiter", Kind::Text, "The separator between values. The default is a comma.");
 const NO_TYPE: Param =
-    Param::new("NoTypeInformation", Kind::Switch, "Without a type line, which is the default.")
+    Param::new("NoTypeInformation", Kind::Switch, "Omits the #TYPE line. This is the default.")
         .alias(&["NTI"]);
 const WITH_TYPE: Param = Param::new("IncludeTypeInformation", Kind::Switch, "Starts with a #TYPE line.")
     .not_with(&["NoTypeInformation"]);
-const NO_HEADER: Param = Param::new("NoHeader", Kind::Switch, "Without the names of the columns.");
+const NO_HEADER: Param = Param::new("NoHeader", Kind::Switch, "Omits the header row.");
 const USE_QUOTES: Param =
     Param::new("UseQuotes", Kind::Choice(&["Never", "Always", "AsNeeded"]), "When values are quoted.");
 const QUOTE_FIELDS: Param =
@@ -31,7 +31,7 @@ const HEADER: Param = Param::new("Header", TEXTS, "The names of the columns, if 
 
 pub(super) const CONVERTTO_CSV: Cmdlet<Run> = Cmdlet {
     name: "ConvertTo-Csv",
-    synopsis: "Writes objects as lines of quoted values; the properties of the first are the columns.",
+    synopsis: "Converts objects to lines of quoted values. The properties of the first object become the columns.",
     signature: &[
         DELIMITER.at(1),
         INPUT.at(0),
@@ -63,7 +63,7 @@ fn warn_of_type_line(run: &mut Invocation<'_>) {
     // With any but the first, the script was written for 7.
     let deciding = ["NoTypeInformation", "IncludeTypeInformation", "NoHeader", "QuoteFields", "UseQuotes"];
     if deciding.iter().all(|name| run.value(name).is_none()) {
-        run.machine.warn_of_newer("Leaving out the #TYPE line without -NoTypeInformation");
+        run.machine.warn_of_powershell_7_feature("Leaving out the #TYPE line without -NoTypeInformation");
     }
 }
 
@@ -167,7 +167,7 @@ fn lines(
 
 pub(super) const CONVERTFROM_CSV: Cmdlet<Run> = Cmdlet {
     name: "ConvertFrom-Csv",
-    synopsis: "Makes objects from lines of CSV; all their values are text.",
+    synopsis: "Creates objects from lines of CSV. All their values are strings.",
     signature: &[INPUT.at(0), DELIMITER.at(1), HEADER, USE_CULTURE],
     input: Input::All,
     examples: &[Example { script: "('Name,State', 'N1,Up' | ConvertFrom-Csv).State", output: "Up" }],
@@ -183,7 +183,7 @@ fn read(run: &mut Invocation<'_>) -> Done {
 pub(super) const IMPORT_CSV: Cmdlet<Run> = Cmdlet {
     name: "Import-Csv",
     aliases: &["ipcsv"],
-    synopsis: "Makes objects from a CSV file; all their values are text.",
+    synopsis: "Creates objects from a CSV file. All their values are strings.",
     signature: &[PATH.required(), DELIMITER.at(1), HEADER, USE_CULTURE, ENCODING],
     input: Input::Each,
     examples: &[Example {

@@ -52,7 +52,7 @@ impl Drive {
             && !matches!(self, Drive::Function)
             && crate::eval::gaps::is_on_windows(pattern, matches!(self, Drive::Env))
         {
-            run.gap(format!("The lab does not model {full}."), "On Windows it exists.");
+            run.gap(format!("The lab does not model {full}."), "On Windows, it exists.");
         }
         Ok(found)
     }

@@ -19,9 +19,10 @@ pub(super) const INCLUDE: Param =
     Param::new("Include", TEXTS, "Only names that match one of these patterns.")
         .if_empty(Empty::ChoosesAllFiles);
 pub(super) const EXCLUDE: Param =
-    Param::new("Exclude", TEXTS, "Not the names that match one of these patterns.")
+    Param::new("Exclude", TEXTS, "Excludes names that match one of these patterns.")
         .if_empty(Empty::ChoosesAllFiles);
-pub(super) const RECURSE: Param = Param::new("Recurse", Kind::Switch, "With all that is in folders.");
+pub(super) const RECURSE: Param =
+    Param::new("Recurse", Kind::Switch, "Includes the contents of folders and subfolders.");
 
 pub(super) fn item(run: &Invocation<'_>, entry: &Entry) -> Object {
     let (is_folder, (folder, name)) = (entry.is_folder(), path::split(&entry.path));
@@ -117,7 +118,7 @@ fn check_deep_filter(run: &mut Invocation<'_>) {
     let has = |name| run.takes(name) && run.flag(name);
     if has("Recurse") && (has("Filter") || has("Destination") && has("Exclude")) {
         run.gap(
-            "The lab does not filter inside the folders that it copies or removes.",
+            "The lab does not filter the contents of the folders that it copies or removes.",
             "Pipe the files from Get-ChildItem -Recurse.",
         );
     }
@@ -233,14 +234,18 @@ pub(super) fn get(run: &mut Invocation<'_>, full: &str) -> Done {
 pub(super) const GET_CHILDITEM: Cmdlet<Run> = Cmdlet {
     name: "Get-ChildItem",
     aliases: &["dir", "gci", "ls"],
-    synopsis: "Lists what is in a folder.",
+    synopsis: "Lists the contents of a folder.",
+    notes: &[
+        "Unlike in PowerShell, -Include filters a folder's contents even without -Recurse.",
+        "The list has no folder heading, and its times include seconds. With -Force, it omits most of the hidden items in C:\\.",
+    ],
     signature: &[
         PATH.if_empty(Empty::ChoosesAllFiles),
         FILTER.at(1),
         INCLUDE,
         EXCLUDE,
         RECURSE,
-        Param::new("Depth", COUNT, "How many levels of folders are entered."),
+        Param::new("Depth", COUNT, "How many levels of subfolders to search."),
         Param::new("File", Kind::Switch, "Only files."),
         Param::new("Directory", Kind::Switch, "Only folders."),
         Param::new("Name", Kind::Switch, "Only the names."),
@@ -281,7 +286,7 @@ fn list(run: &mut Invocation<'_>, full: &str) -> Done {
         if same_name(&folder.path, r"C:\Windows")
             || run.machine.state.host.volumes().is_listed_in_part(&folder.path)
         {
-            run.gap(r"The lab does not model what 'C:\Windows' holds.", "On Windows the list is longer.");
+            run.gap(r"The lab does not model what 'C:\Windows' holds.", "On Windows, the list is longer.");
         }
         let mut entries = children(run, &folder.path, depth)?;
         if run.flag("Force") {

@@ -12,14 +12,14 @@ use crate::files::tree::on_drive;
 use crate::files::{Entry, REAL_FOLDER, exists, io_error, is_within, path};
 use crate::host::FileChange;
 
-const NAME: Param = Param::new("Name", Kind::Text, "Its name, if -Path is the folder above it.");
+const NAME: Param = Param::new("Name", Kind::Text, "The name of the item, if -Path is its parent folder.");
 const DESTINATION: Param =
-    Param::new("Destination", Kind::Text, "The new path, or a folder to put it in.").at(1);
+    Param::new("Destination", Kind::Text, "The new path, or the destination folder.").at(1);
 
 pub(super) const NEW_ITEM: Cmdlet<Run> = Cmdlet {
     name: "New-Item",
     aliases: &["ni"],
-    synopsis: "Makes a file, a folder or a registry key.",
+    synopsis: "Creates a file, a folder or a registry key.",
     signature: &[
         PATH,
         NAME.if_empty(Empty::LeftOut),
@@ -37,7 +37,7 @@ pub(super) const NEW_ITEM: Cmdlet<Run> = Cmdlet {
 pub(super) const MKDIR: Cmdlet<Run> = Cmdlet {
     name: "mkdir",
     aliases: &["md"],
-    synopsis: "Makes a folder.",
+    synopsis: "Creates a folder.",
     signature: &[PATH, NAME, FORCE],
     input: Input::Each,
     changes: true,
@@ -168,6 +168,7 @@ pub(super) const COPY_ITEM: Cmdlet<Run> = Cmdlet {
     name: "Copy-Item",
     aliases: &["cpi", "cp", "copy"],
     synopsis: "Copies files or folders.",
+    notes: &["-ToSession and -FromSession use the host's C$ share, so they need a full path on drive C:."],
     signature: &[
         PATH.required(),
         DESTINATION,
@@ -235,7 +236,10 @@ pub(super) const MOVE_ITEM: Cmdlet<Run> = Cmdlet {
 pub(super) const RENAME_ITEM: Cmdlet<Run> = Cmdlet {
     name: "Rename-Item",
     aliases: &["rni", "ren"],
-    synopsis: "Gives a file or a folder another name.",
+    synopsis: "Renames a file or folder.",
+    notes: &[
+        "Renaming a folder such as C:\\ClusterStorage\\Volume1 renames the mount point. This is reported as a gap once a VM, virtual disk or share uses the volume, or if the lab has a cloud.",
+    ],
     signature: &[
         PATH.required(),
         Param::new("NewName", Kind::Text, "The new name.").at(1).required(),
@@ -384,16 +388,16 @@ fn transfer_on_drive(run: &mut Invocation<'_>, entry: &Entry, to: &str, moves: b
 pub(super) const INVOKE_ITEM: Cmdlet<Run> = Cmdlet {
     name: "Invoke-Item",
     aliases: &["ii"],
-    synopsis: "Offers a file to look at or save.",
+    synopsis: "Offers a file for viewing or saving.",
     signature: &[PATH.required()],
     input: Input::Each,
     examples: &[Example {
         script: "Set-Content a.html '<p>Up</p>'; Invoke-Item a.html",
-        output: "WARNING: The lab starts no program to open a file.",
+        output: "WARNING: The lab cannot start a program to open a file.",
     }],
     run: Run::Now(|run| {
         each_entry(run, |run, entry| {
-            run.machine.tree().warn_once("The lab starts no program to open a file.".into());
+            run.machine.tree().warn_once("The lab cannot start a program to open a file.".into());
             run.files().offer_file(entry)
         })
     }),

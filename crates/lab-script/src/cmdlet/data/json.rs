@@ -7,20 +7,23 @@ use crate::value::Map;
 
 pub(super) const CONVERTTO_JSON: Cmdlet<Run> = Cmdlet {
     name: "ConvertTo-Json",
-    synopsis: "Writes objects as JSON; below -Depth an object is written as text, with a warning.",
+    synopsis: "Converts objects to JSON. An object nested deeper than -Depth is written as a string, with a warning.",
+    notes: &[
+        "Dates are written in ISO format, as in PowerShell 7. A nested object such as OwnerNode is written as its name.",
+    ],
     signature: &[
         INPUT.at(0),
         Param::new(
             "Depth",
             Kind::IntIn(0, 100),
-            "How deep objects inside objects are written; 2 by default.",
+            "How many levels of nested objects to write. The default is 2.",
         ),
-        Param::new("Compress", Kind::Switch, "Without blanks and line ends."),
-        Param::new("AsArray", Kind::Switch, "An array even for one object."),
+        Param::new("Compress", Kind::Switch, "Omits spaces and line breaks."),
+        Param::new("AsArray", Kind::Switch, "Writes an array even for a single object."),
         Param::new(
             "EnumsAsStrings",
             Kind::Switch,
-            "Writes a state such as Up as its word, not as its number.",
+            "Writes a state such as Up as its name instead of its number.",
         ),
     ],
     input: Input::All,
@@ -43,16 +46,16 @@ async fn write(run: &mut Invocation<'_>) -> Result<(), Stop> {
     let words = if run.flag("EnumsAsStrings") { Words::Text } else { Words::Numbers };
     let json = to_json(&value, (layout, words), depth, run.meter())?;
     if json.has_date {
-        run.machine.warn_of_newer("Writing a date to JSON in ISO format");
+        run.machine.warn_of_powershell_7_feature("Writing a date to JSON in ISO format");
     }
     if let Some(of) = json.shortened {
         run.machine.tree().warn_once(format!(
-            "In JSON the lab writes an inner {of} as its name, where Windows writes its properties."
+            "In JSON, the lab writes a nested {of} as its name, whereas Windows writes its properties."
         ));
     }
     if json.has_word {
         run.machine.tree().warn_once(
-            "In JSON the lab writes some enumerations as words, where Windows writes numbers.".to_owned(),
+            "In JSON, the lab writes some enumerations as names, whereas Windows writes numbers.".to_owned(),
         );
     }
     if json.has_code {
@@ -73,12 +76,15 @@ async fn write(run: &mut Invocation<'_>) -> Result<(), Stop> {
 
 pub(super) const CONVERTFROM_JSON: Cmdlet<Run> = Cmdlet {
     name: "ConvertFrom-Json",
-    synopsis: "Makes objects from JSON.",
+    synopsis: "Creates objects from JSON.",
+    notes: &[
+        "As in PowerShell 7, ISO dates become dates, and an array is passed down the pipeline item by item.",
+    ],
     signature: &[
         INPUT.at(0),
-        Param::new("AsHashtable", Kind::Switch, "Makes hashtables instead of objects."),
+        Param::new("AsHashtable", Kind::Switch, "Creates hashtables instead of objects."),
         Param::new("NoEnumerate", Kind::Switch, "Passes an array on as one object."),
-        Param::new("Depth", Kind::IntIn(1, i32::MAX as i64), "Accepted; about 100 levels are read."),
+        Param::new("Depth", Kind::IntIn(1, i32::MAX as i64), "Ignored. The lab reads about 100 levels."),
     ],
     input: Input::All,
     examples: &[Example { script: "('{ \"Votes\": 3 }' | ConvertFrom-Json).Votes", output: "3" }],
@@ -99,7 +105,7 @@ fn read(run: &mut Invocation<'_>) -> Done {
         }
         let (value, has_date) = from_json(&text, as_maps, run.meter())?;
         if has_date && run.machine.is_in_file() {
-            run.machine.warn_of_newer("Reading an ISO date in JSON as a date, not as text,");
+            run.machine.warn_of_powershell_7_feature("Reading an ISO date in JSON as a date, not as text,");
         }
         match value {
             list @ Value::List(_) if !run.flag("NoEnumerate") => {
@@ -116,10 +122,10 @@ fn read(run: &mut Invocation<'_>) -> Done {
 
 pub(super) const CONVERTFROM_STRINGDATA: Cmdlet<Run> = Cmdlet {
     name: "ConvertFrom-StringData",
-    synopsis: "Makes a hashtable from lines of the form name = value.",
+    synopsis: "Creates a hashtable from lines of the form name = value.",
     signature: &[
         Param::new("StringData", Kind::Text, "The lines.").at(0).required().from_pipe(Pipe::Value),
-        Param::new("Delimiter", Kind::Text, "What separates name and value; = by default.").at(1),
+        Param::new("Delimiter", Kind::Text, "The separator between name and value. The default is =.").at(1),
     ],
     input: Input::Each,
     examples: &[Example { script: "(ConvertFrom-StringData 'Owner = N1').Owner", output: "N1" }],

@@ -7,15 +7,16 @@ use crate::parse::ast::Variable;
 
 pub(super) const IMPORT: Cmdlet<Run> = Cmdlet {
     name: "Import-LocalizedData",
-    synopsis: "Reads a .psd1 file from the folder of a language, or from the folder above it.",
+    synopsis: "Reads a .psd1 file from a language subfolder, or from its parent folder.",
+    notes: &["The lab runs any code in the file, whereas PowerShell allows only data."],
     signature: &[
         Param::new("BindingVariable", Kind::Text, "The variable that gets the data, without $.")
             .at(0)
             .alias(&["Variable"]),
-        Param::new("UICulture", Kind::Text, "The language; en-US by default.").at(1),
-        Param::new("BaseDirectory", Kind::Text, "Where to look; the script's folder by default."),
-        Param::new("FileName", Kind::Text, "The name of the file; that of the script by default."),
-        Param::new("SupportedCommand", TEXTS, "Accepted; the lab allows every command in the file."),
+        Param::new("UICulture", Kind::Text, "The language. The default is en-US.").at(1),
+        Param::new("BaseDirectory", Kind::Text, "Where to look. The default is the script's folder."),
+        Param::new("FileName", Kind::Text, "The name of the file. The default is the name of the script."),
+        Param::new("SupportedCommand", TEXTS, "Ignored, because the lab allows every command in the file."),
     ],
     examples: &[Example {
         script: "Set-Content a.psd1 '@{ Votes = 3 }'; (Import-LocalizedData -FileName a).Votes",
@@ -28,6 +29,7 @@ pub(super) const IMPORT: Cmdlet<Run> = Cmdlet {
 pub(super) const IMPORT_DATA: Cmdlet<Run> = Cmdlet {
     name: "Import-PowerShellDataFile",
     synopsis: "Reads the hashtable in a .psd1 file.",
+    notes: &[],
     signature: &[Param::new("Path", Kind::Text, "The file.").at(0).required().alias(&["LiteralPath"])],
     examples: &[Example {
         script: "Set-Content a.psd1 '@{ Votes = 3 }'; (Import-PowerShellDataFile a.psd1).Votes",

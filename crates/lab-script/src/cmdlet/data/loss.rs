@@ -14,13 +14,13 @@ pub(super) fn doubt(run: &Invocation<'_>, why: &'static str) {
 pub(super) fn check(run: &mut Invocation<'_>, entry: &Entry) -> Done {
     let tree = run.files().real_tree(entry)?;
     run.charge(tree.len())?;
-    let kept = |why: String| format!("The real path '{}' was kept, because {why}.", entry.path);
+    let kept = |why: String| format!("The real path '{}' was not removed, because {why}.", entry.path);
     if let Some(each) = tree.iter().find(|each| each.needs_force && !run.flag("Force")) {
         let error = io_error(
             "RemoveFileSystemItemUnAuthorizedAccess",
             kept(format!("{} is hidden or read-only", each.path)),
         );
-        return Err(error.hint("If you mean that too, add -Force."));
+        return Err(error.hint("To remove it anyway, add -Force."));
     }
     if let Some(each) = excluded(run, &tree)? {
         let error = ErrorRecord::gap("ExcludeNotModelled", kept(format!("-Exclude names {}", each.path)));

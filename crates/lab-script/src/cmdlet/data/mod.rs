@@ -80,14 +80,15 @@ const PATH: Param = Param::new("Path", TEXTS, "The path of a file or folder.")
     .at(0)
     .from_pipe(Pipe::Either)
     .alias(&["LiteralPath"]);
-const INPUT: Param = Param::new("InputObject", Kind::Any, "What would otherwise come down the pipeline.")
+const INPUT: Param = Param::new("InputObject", Kind::Any, "The input objects, instead of pipeline input.")
     .from_pipe(Pipe::Value);
 const ENCODING: Param =
-    Param::new("Encoding", Kind::Any, "The encoding of a real file; files in memory hold only text.");
-const FORCE: Param = Param::new("Force", Kind::Switch, "Goes ahead even if something is in the way.");
+    Param::new("Encoding", Kind::Any, "The encoding of a real file. Files in memory hold only text.");
+const FORCE: Param =
+    Param::new("Force", Kind::Switch, "Overrides restrictions that would otherwise stop the command.");
 const APPEND: Param = Param::new("Append", Kind::Switch, "Adds to the end of the file.");
 const NO_CLOBBER: Param = Param::new("NoClobber", Kind::Switch, "Does not replace a file that exists.");
-const PASS_THRU: Param = Param::new("PassThru", Kind::Switch, "Passes the result on.");
+const PASS_THRU: Param = Param::new("PassThru", Kind::Switch, "Returns the result.");
 
 /// The drive, ready to be written to.
 fn drive<'r>(run: &'r mut Invocation<'_>) -> &'r mut Files {
@@ -149,7 +150,7 @@ fn check_listing(run: &mut Invocation<'_>, items: &[Value], span: Option<crate::
     let Some(first) = items.first() else { return };
     if first.type_name().ends_with(".FormatStartData") {
         run.gap(
-            "The lab does not model the layout records that the Format cmdlets yield.",
+            "The lab does not model the layout records that the Format cmdlets return.",
             "To export the data, use Select-Object instead.",
         );
     } else if !run.takes("Property") || run.value("Property").is_none() {

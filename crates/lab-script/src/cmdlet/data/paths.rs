@@ -8,12 +8,12 @@ use crate::files::path;
 
 pub(super) const TEST_PATH: Cmdlet<Run> = Cmdlet {
     name: "Test-Path",
-    synopsis: "Tells whether a file or a folder exists.",
+    synopsis: "Tests whether a file or folder exists.",
     signature: &[
         PATH,
         Param::new("PathType", Kind::Choice(&["Any", "Container", "Leaf"]), "Only a folder, or only a file.")
             .alias(&["Type"]),
-        Param::new("IsValid", Kind::Switch, "Only checks how the path is written."),
+        Param::new("IsValid", Kind::Switch, "Checks only the syntax of the path."),
         FILTER,
         INCLUDE,
         EXCLUDE,
@@ -52,7 +52,7 @@ fn test(run: &mut Invocation<'_>) -> Done {
             _ => match matching(run, &full) {
                 // The host does not reach the path.
                 Err(error) if error.ends == crate::Ends::Nothing => {
-                    run.machine.tell_gap(&error);
+                    run.machine.report_one_gap(&error);
                     false
                 }
                 found => {
@@ -61,7 +61,7 @@ fn test(run: &mut Invocation<'_>) -> Done {
             },
         };
         if !answer && let Some(what) = run.machine.tree().explain_missing(&full) {
-            run.gap(what, "Test-Path says False; on Windows the path may exist.");
+            run.gap(what, "Test-Path returns False, but on Windows the path may exist.");
         }
         run.emit(answer);
     }
@@ -80,7 +80,7 @@ pub(super) const JOIN_PATH: Cmdlet<Run> = Cmdlet {
     synopsis: "Joins the parts of a path with backslashes.",
     signature: &[
         PATH.required().if_empty(Empty::Refused),
-        Param::new("ChildPath", Kind::Text, "What is added.")
+        Param::new("ChildPath", Kind::Text, "The part to append.")
             .at(1)
             .required()
             .if_empty(Empty::Text)
@@ -105,46 +105,44 @@ fn join(run: &mut Invocation<'_>) -> Done {
     Ok(())
 }
 
-pub(super) const SPLIT_PATH: Cmdlet<Run> = Cmdlet {
-    name: "Split-Path",
-    synopsis: "Gives a part of a path; by default its folder.",
-    signature: &[
-        PATH.required().if_empty(Empty::Refused),
-        Param::new("Parent", Kind::Switch, "The folder.").not_with(&[
-            "Leaf",
-            "LeafBase",
-            "Extension",
-            "Qualifier",
-            "NoQualifier",
-            "IsAbsolute",
-        ]),
-        Param::new("Leaf", Kind::Switch, "The last name.").not_with(&[
-            "LeafBase",
-            "Extension",
-            "Qualifier",
-            "NoQualifier",
-            "IsAbsolute",
-        ]),
-        Param::new("LeafBase", Kind::Switch, "The last name without its extension.").not_with(&[
-            "Extension",
-            "Qualifier",
-            "NoQualifier",
-            "IsAbsolute",
-        ]),
-        Param::new("Extension", Kind::Switch, "The extension.").not_with(&[
-            "Qualifier",
-            "NoQualifier",
-            "IsAbsolute",
-        ]),
-        Param::new("Qualifier", Kind::Switch, "The drive.").not_with(&["NoQualifier", "IsAbsolute"]),
-        Param::new("NoQualifier", Kind::Switch, "All but the drive.").not_with(&["IsAbsolute"]),
-        Param::new("IsAbsolute", Kind::Switch, "Whether it starts with a drive."),
-    ],
-    input: Input::Each,
-    examples: &[Example { script: "Split-Path C:\\Temp\\a.txt -Leaf", output: "a.txt" }],
-    run: Run::Now(split),
-    ..BUILT_IN
-};
+pub(super) const SPLIT_PATH: Cmdlet<Run> =
+    Cmdlet {
+        name: "Split-Path",
+        synopsis: "Returns part of a path. The default is the parent folder.",
+        signature: &[
+            PATH.required().if_empty(Empty::Refused),
+            Param::new("Parent", Kind::Switch, "The folder.").not_with(&[
+                "Leaf",
+                "LeafBase",
+                "Extension",
+                "Qualifier",
+                "NoQualifier",
+                "IsAbsolute",
+            ]),
+            Param::new("Leaf", Kind::Switch, "Returns the last element of the path.").not_with(&[
+                "LeafBase",
+                "Extension",
+                "Qualifier",
+                "NoQualifier",
+                "IsAbsolute",
+            ]),
+            Param::new("LeafBase", Kind::Switch, "Returns the last element without its extension.")
+                .not_with(&["Extension", "Qualifier", "NoQualifier", "IsAbsolute"]),
+            Param::new("Extension", Kind::Switch, "The extension.").not_with(&[
+                "Qualifier",
+                "NoQualifier",
+                "IsAbsolute",
+            ]),
+            Param::new("Qualifier", Kind::Switch, "The drive.").not_with(&["NoQualifier", "IsAbsolute"]),
+            Param::new("NoQualifier", Kind::Switch, "Returns the path without its drive.")
+                .not_with(&["IsAbsolute"]),
+            Param::new("IsAbsolute", Kind::Switch, "Tests whether the path starts with a drive."),
+        ],
+        input: Input::Each,
+        examples: &[Example { script: "Split-Path C:\\Temp\\a.txt -Leaf", output: "a.txt" }],
+        run: Run::Now(split),
+        ..BUILT_IN
+    };
 
 fn split(run: &mut Invocation<'_>) -> Done {
     for given in run.texts("Path") {
@@ -180,7 +178,7 @@ fn split(run: &mut Invocation<'_>) -> Done {
 pub(super) const RESOLVE_PATH: Cmdlet<Run> = Cmdlet {
     name: "Resolve-Path",
     aliases: &["rvpa"],
-    synopsis: "Gives the full paths of what exists under a path or pattern.",
+    synopsis: "Returns the full paths of the items that match a path or pattern.",
     signature: &[PATH.required()],
     input: Input::Each,
     examples: &[Example { script: "(Resolve-Path C:\\Te*).Path", output: "C:\\Temp" }],
@@ -196,7 +194,7 @@ pub(super) const RESOLVE_PATH: Cmdlet<Run> = Cmdlet {
 pub(super) const GET_LOCATION: Cmdlet<Run> = Cmdlet {
     name: "Get-Location",
     aliases: &["gl", "pwd"],
-    synopsis: "Gives the current folder.",
+    synopsis: "Returns the current folder.",
     examples: &[Example { script: "(Get-Location).Path", output: "C:\\Users\\Administrator" }],
     run: Run::Now(|run| {
         let location = run.files().location();
@@ -211,7 +209,7 @@ pub(super) const SET_LOCATION: Cmdlet<Run> = Cmdlet {
     aliases: &["sl", "cd", "chdir"],
     synopsis: "Changes the current folder.",
     signature: &[
-        Param::new("Path", Kind::Text, "The folder; the home folder by default.")
+        Param::new("Path", Kind::Text, "The folder. The default is the home folder.")
             .at(0)
             .from_pipe(Pipe::Either)
             .alias(&["LiteralPath"]),
@@ -231,7 +229,7 @@ const THERE_AND_BACK: &[Example] = &[Example {
 pub(super) const PUSH_LOCATION: Cmdlet<Run> = Cmdlet {
     name: "Push-Location",
     aliases: &["pushd"],
-    synopsis: "Remembers the current folder and changes to another.",
+    synopsis: "Saves the current folder and changes to another.",
     signature: &[Param::new("Path", Kind::Text, "The folder.").at(0), PASS_THRU],
     examples: THERE_AND_BACK,
     run: Run::Now(|run| {
@@ -249,7 +247,7 @@ pub(super) const PUSH_LOCATION: Cmdlet<Run> = Cmdlet {
 pub(super) const POP_LOCATION: Cmdlet<Run> = Cmdlet {
     name: "Pop-Location",
     aliases: &["popd"],
-    synopsis: "Returns to the folder that Push-Location left.",
+    synopsis: "Returns to the folder that Push-Location saved.",
     examples: THERE_AND_BACK,
     run: Run::Now(|run| {
         if let Some(left) = run.machine.state.session.locations.pop() {

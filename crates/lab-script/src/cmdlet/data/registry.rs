@@ -7,12 +7,16 @@ use crate::dotnet::{Type, is_among};
 use crate::files::{io_error, is_within, no_path, path};
 use crate::value::Map;
 
-const NAME: Param = Param::new("Name", TEXTS, "Only these values; wildcards are allowed.").at(1);
+const NAME: Param = Param::new("Name", TEXTS, "Only these values. Wildcards are allowed.").at(1);
 
 pub(super) const GET: Cmdlet<Run> = Cmdlet {
     name: "Get-ItemProperty",
     aliases: &["gp"],
     synopsis: "Reads a file's properties, or the values of a registry key.",
+    notes: &[
+        "The lab models the registry values for the Windows version, the computer, cluster and node names, a guest's host, and a pending restart. Any other Windows key is reported as a gap.",
+        "A wildcard in a registry path is reported as a gap, except in HKLM:\\Cluster\\Nodes\\*.",
+    ],
     signature: &[PATH.required(), NAME.if_empty(Empty::LeftOut)],
     input: Input::Each,
     examples: &[Example { script: "(Get-ItemProperty C:\\Temp).Name", output: "Temp" }],
@@ -35,7 +39,7 @@ pub(super) const GET_VALUE: Cmdlet<Run> = Cmdlet {
 };
 
 const ONE_NAME: Param = Param::new("Name", Kind::Text, "The name of the value.").at(1).required();
-const VALUE: Param = Param::new("Value", Kind::Any, "Its data.").at(2);
+const VALUE: Param = Param::new("Value", Kind::Any, "The data.").at(2);
 const KINDS: Kind = Kind::Choice(&["String", "ExpandString", "Binary", "DWord", "MultiString", "QWord"]);
 const KIND: Param = Param::new("PropertyType", KINDS, "The kind of data.").alias(&["Type"]);
 const EXAMPLE: &[Example] = &[Example {
@@ -58,6 +62,9 @@ pub(super) const SET: Cmdlet<Run> = Cmdlet {
     name: "Set-ItemProperty",
     aliases: &["sp"],
     synopsis: "Adds or changes a value of a registry key.",
+    notes: &[
+        "The console stores a script's own keys and values separately for each computer. Writing to a built-in Windows key has no effect, and is reported as a gap.",
+    ],
     signature: &[PATH.required(), ONE_NAME, VALUE, KIND, FORCE, PASS_THRU],
     input: Input::Each,
     changes: true,
@@ -94,7 +101,7 @@ pub(super) fn key_path(full: &str) -> Option<String> {
 }
 
 /// Whether it lies where only programs and scripts make keys, so that a plain server has none.
-fn is_of_scripts(path: &str) -> bool {
+fn is_script_defined(path: &str) -> bool {
     let lower = path.to_lowercase().replacen(r"\wow6432node\", r"\", 1);
     let below = [r"hklm:\software\", r"hkcu:\software\"].iter().find_map(|top| lower.strip_prefix(top));
     below.and_then(|below| below.split('\\').next()).is_some_and(|first| !is_among(OF_WINDOWS, first))
@@ -108,8 +115,11 @@ fn slot(run: &Invocation<'_>, path: &str) -> String {
 /// The values that scripts have written to a key.
 fn written<'r>(run: &'r mut Invocation<'_>, path: &str) -> Result<&'r mut Map, ErrorRecord> {
     run.meter().text(64 + path.len())?;
-    if !is_of_scripts(path) {
-        run.gap(format!("What a script writes to {path} has no effect in the lab."), "It can be read back.");
+    if !is_script_defined(path) {
+        run.gap(
+            format!("What a script writes to {path} has no effect in the lab."),
+            "The script can still read it back.",
+        );
     }
     stored(run, path)
 }
@@ -126,7 +136,8 @@ pub(super) fn stored<'r>(run: &'r mut Invocation<'_>, path: &str) -> Result<&'r 
 
 /// The values of a key, if it exists. It is a model if Windows has more values, so that reading another is a gap.
 fn look_up(run: &Invocation<'_>, path: &str) -> Result<Option<Object>, ErrorRecord> {
-    let (own, is_model) = (run.machine.state.session.registry.get(&slot(run, path)), !is_of_scripts(path));
+    let (own, is_model) =
+        (run.machine.state.session.registry.get(&slot(run, path)), !is_script_defined(path));
     if own.is_none() && path.contains(['*', '?']) {
         let message = format!("The lab does not search the registry for {path}.");
         return Err(ErrorRecord::gap("NotModelled", message).hint("Name the key without wildcards."));
@@ -222,7 +233,8 @@ pub(super) fn new_key(run: &mut Invocation<'_>, path: &str) -> Done {
         return Ok(());
     }
     forget(run, path)?;
-    for above in path.match_indices('\\').map(|(at, _)| &path[..at]).filter(|above| is_of_scripts(above)) {
+    for above in path.match_indices('\\').map(|(at, _)| &path[..at]).filter(|above| is_script_defined(above))
+    {
         written(run, above)?;
     }
     let text = run.takes("Value").then(|| run.value("Value").map(Value::to_string)).flatten();
@@ -236,7 +248,7 @@ pub(super) fn remove_key(run: &mut Invocation<'_>, path: &str) -> Done {
     if key(run, path)?.is_model {
         return Err(ErrorRecord::gap(
             "NotModelled",
-            format!("The lab cannot remove {path}, a key of Windows."),
+            format!("The lab cannot remove {path}, which is a built-in Windows key."),
         ));
     }
     if !run.flag("Recurse") && !keys_below(run, path)?.is_empty() {

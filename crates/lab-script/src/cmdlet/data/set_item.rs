@@ -13,6 +13,9 @@ pub(super) const SET_ITEM: Cmdlet<Run> = Cmdlet {
     name: "Set-Item",
     aliases: &["si"],
     synopsis: "Sets an environment variable, a function, or TrustedHosts, which the lab only stores.",
+    notes: &[
+        "The lab stores WSMan:\\localhost\\Client\\TrustedHosts for each computer without asking for confirmation. Connections succeed regardless of the list.",
+    ],
     signature: &[
         PATH.required(),
         Param::new("Value", Kind::Any, "The new value.").at(1),
@@ -37,8 +40,8 @@ fn set(run: &mut Invocation<'_>, full: &str) -> Done {
         ));
     }
     if !matches!(drive, Some(Drive::Env | Drive::Function)) && !is_trusted_hosts(full) {
-        return Err(ErrorRecord::gap("NotModelled", format!("In the lab Set-Item cannot set {full}."))
-            .hint("It sets only TrustedHosts, one function or one environment variable."));
+        return Err(ErrorRecord::gap("NotModelled", format!("In the lab, Set-Item cannot set {full}."))
+            .hint("It can set only TrustedHosts, one function or one environment variable."));
     }
     if !run.should_do("Set Item", &format!("Item: {name} Value: {value}")) {
         return Ok(());

@@ -49,6 +49,9 @@ pub(super) const OUT_GRIDVIEW: Cmdlet<Run> = Cmdlet {
     name: "Out-GridView",
     aliases: &["ogv"],
     synopsis: "Shows objects as a table, and offers them as a grid.",
+    notes: &[
+        "With -PassThru or -OutputMode, the console prints the table and asks for rows. Identify each row by its first column or its position, as in WEB1, #3. Enter * for all rows, or an empty line for none.",
+    ],
     signature: &[
         INPUT,
         Param::new("Title", Kind::Text, "The title of the grid."),
@@ -56,9 +59,9 @@ pub(super) const OUT_GRIDVIEW: Cmdlet<Run> = Cmdlet {
         Param::new(
             "OutputMode",
             Kind::Choice(&["None", "Single", "Multiple"]),
-            "How many rows can be picked; Multiple is like -PassThru.",
+            "How many rows can be picked. Multiple is like -PassThru.",
         ),
-        Param::new("Wait", Kind::Switch, "Accepted; the script goes on."),
+        Param::new("Wait", Kind::Switch, "Ignored. The script always continues."),
     ],
     input: Input::All,
     examples: &[Example {
@@ -94,7 +97,7 @@ async fn grid(run: &mut Invocation<'_>) -> Result<(), Stop> {
             items =
                 items.into_iter().zip(picked).filter_map(|(it, is_picked)| is_picked.then_some(it)).collect();
         } else {
-            run.gap("No answer says which rows to pick.", "All of them are passed on.");
+            run.gap("No rows were picked, because there was no answer.", "All of them are passed on.");
         }
         items.into_iter().for_each(|each| run.emit(each));
     }

@@ -7,16 +7,16 @@ use crate::parse::ast::Key;
 
 /// How the names of the assemblies that come with Windows begin.
 const OF_WINDOWS: [&str; 4] = ["System", "Microsoft.VisualBasic", "Presentation", "WindowsBase"];
-const COMPILED: &str = "For compiled code, which is a gap.";
+const COMPILED: &str = "Applies to compiled code, which is reported as a gap.";
 
 pub(super) const CMDLET: Cmdlet<Run> = Cmdlet {
     name: "Add-Type",
-    synopsis: "Declares an enumeration written in C#. An assembly of Windows is accepted, but adds no types.",
+    synopsis: "Declares an enumeration written in C#. A Windows assembly is accepted, but adds no types.",
     signature: &[
         Param::new("TypeDefinition", Kind::Text, "One enum.").at(0),
         Param::new("AssemblyName", Kind::List(&Kind::Text), "Assemblies that come with Windows.")
             .alias(&["AN"]),
-        Param::new("Language", Kind::Text, "Accepted; the text is read as C#.").list_in_windows(),
+        Param::new("Language", Kind::Text, "Ignored. The code is always read as C#.").list_in_windows(),
         Param::new("Path", Kind::Any, COMPILED).alias(&["LiteralPath"]),
         Param::new("MemberDefinition", Kind::Any, COMPILED),
         Param::new("Name", Kind::Any, COMPILED),
@@ -39,9 +39,9 @@ fn add(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     } else if assemblies.is_empty()
         || !assemblies.iter().all(|name| OF_WINDOWS.iter().any(|it| has_prefix(name, it)))
     {
-        let error = ErrorRecord::gap("NotModelled", "Add-Type loads no compiled code in the lab.");
+        let error = ErrorRecord::gap("NotModelled", "Add-Type cannot load compiled code in the lab.");
         return Err(error
-            .hint("It takes one enum, or assemblies that come with Windows.")
+            .hint("It accepts one enum, or assemblies that come with Windows.")
             .ending(Ends::Statement));
     }
     Ok(())

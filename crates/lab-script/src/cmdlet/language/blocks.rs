@@ -43,7 +43,7 @@ async fn for_each(run: &mut Invocation<'_>) -> Result<(), Stop> {
     // Of several blocks without a name, the first is Begin and the last is End.
     blocks.extend(more);
     if let Some(other) = blocks.iter().find(|it| !matches!(it, Value::Block(_) | Value::Null)) {
-        return Err(unfit(format!("ForEach-Object cannot run \"{other}\": it is no script block.")));
+        return Err(unfit(format!("ForEach-Object cannot run \"{other}\", which is not a script block.")));
     }
     let begin = run.value("Begin").cloned().or_else(|| (blocks.len() > 1).then(|| blocks.remove(0)));
     let end = run.value("End").cloned().or_else(|| if blocks.len() > 1 { blocks.pop() } else { None });

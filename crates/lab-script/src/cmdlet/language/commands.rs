@@ -23,6 +23,9 @@ pub(super) const GET: Cmdlet<Run> = Cmdlet {
     name: "Get-Command",
     aliases: &["gcm"],
     synopsis: "Lists the cmdlets and functions of this console.",
+    notes: &[
+        "Lists only the commands that the lab models, without a warning. To check for a particular command, ask for it by name.",
+    ],
     signature: &[
         Param::new("Name", Kind::List(&Kind::Name(Names::COMMANDS)), "Names or aliases, with wildcards.")
             .at(0)
@@ -36,8 +39,8 @@ pub(super) const GET: Cmdlet<Run> = Cmdlet {
         Param::new("Module", Kind::Text, "The module, such as FailoverClusters or Hyper-V.")
             .if_empty(Empty::LeftOut)
             .list_in_windows(),
-        Param::new("CommandType", Kind::Choice(&["Cmdlet", "Function"]), "Only this kind."),
-        Param::new("Syntax", Kind::Switch, "Shows only how each is called."),
+        Param::new("CommandType", Kind::Choice(&["Cmdlet", "Function"]), "Only this type."),
+        Param::new("Syntax", Kind::Switch, "Shows only the syntax of each command."),
     ],
     input: Input::Each,
     examples: &[
@@ -104,7 +107,10 @@ fn get(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             run.write_error(not_found(run, &wanted));
         } else if !is_found && run.text("CommandType").is_none() {
             let given = ["Module", "Noun", "Verb"].iter().find_map(|it| run.text(it)).unwrap_or(&wanted);
-            run.gap(format!("The lab has no commands for '{given}'."), "Get-Command lists what there is.");
+            run.gap(
+                format!("The lab has no commands for '{given}'."),
+                "Get-Command lists the available commands.",
+            );
         }
     }
     Ok(())
@@ -121,7 +127,7 @@ pub(super) const ALIASES: Cmdlet<Run> = Cmdlet {
     synopsis: "Lists aliases.",
     signature: &[
         Param::new("Name", Kind::Text, "The alias, with wildcards.").at(0).list_in_windows(),
-        Param::new("Definition", Kind::Text, "The command that it stands for.").list_in_windows(),
+        Param::new("Definition", Kind::Text, "The command that the alias refers to.").list_in_windows(),
     ],
     examples: &[Example { script: "(Get-Alias gcm).Definition", output: "Get-Command" }],
     run: Run::Now(aliases),

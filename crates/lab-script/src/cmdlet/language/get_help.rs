@@ -7,7 +7,7 @@ use crate::help;
 pub(super) const CMDLET: Cmdlet<Run> = Cmdlet {
     name: "Get-Help",
     aliases: &["help", "man"],
-    synopsis: "Tells what a cmdlet does, with its parameters and examples.",
+    synopsis: "Shows what a cmdlet does, with its parameters and examples.",
     signature: &[
         Param::new("Name", Kind::Name(Names::COMMANDS), "A cmdlet, alias, function or script file.")
             .at(0)
@@ -15,7 +15,7 @@ pub(super) const CMDLET: Cmdlet<Run> = Cmdlet {
             .list_in_windows(),
         Param::new("Parameter", Kind::Text, "Only this parameter.").list_in_windows(),
         Param::new("Examples", Kind::Switch, "Only the examples."),
-        Param::new("Full", Kind::Switch, "Everything; this is the default.").alias(&["Detailed"]),
+        Param::new("Full", Kind::Switch, "Shows all the help. This is the default.").alias(&["Detailed"]),
     ],
     input: Input::Each,
     examples: &[Example {
@@ -68,6 +68,6 @@ fn like(cmdlets: &[&'static Cmdlet], word: &str) -> Vec<String> {
     let head = format!("No cmdlet is called {word}. Similar names:");
     std::iter::once(head)
         .chain(lines)
-        .chain(["Get-Help and one of these names tells more.".to_owned()])
+        .chain(["For details, run Get-Help with one of these names.".to_owned()])
         .collect()
 }

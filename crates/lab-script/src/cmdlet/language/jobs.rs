@@ -39,7 +39,7 @@ static VIEW: View = table(
 /// The handle of a job: the results that have not been received. A parent job has them in its children.
 struct Unread(RefCell<Vec<Value>>);
 
-const JOBS: Param = Param::new("Job", Kind::Any, "The jobs, or their ids or names; wildcards are allowed.")
+const JOBS: Param = Param::new("Job", Kind::Any, "The jobs, or their ids or names. Wildcards are allowed.")
     .at(0)
     .alias(&["Id", "Name", "InstanceId"])
     .from_pipe(Pipe::Value);
@@ -48,23 +48,28 @@ const STATE: Param = Param::new(
     Kind::Choice(&["NotStarted", "Running", "Completed", "Failed", "Stopped", "Blocked", "Suspended"]),
     "Only the jobs in this state.",
 );
-const FORCE: Param = Param::new("Force", Kind::Switch, "Accepted; every job has ended.");
+const FORCE: Param = Param::new("Force", Kind::Switch, "Ignored, because every job has ended.");
 
 pub(super) const START: Cmdlet<Run> = Cmdlet {
     name: "Start-Job",
     aliases: &["sajb", "Start-ThreadJob"],
-    synopsis: "Runs a block to its end, and keeps its results in a job. It sees only the variables named with $using:.",
+    synopsis: "Runs a script block to completion, and stores its results in a job. The block sees only its arguments and the variables named with $using:.",
+    notes: &[
+        "Jobs run one at a time, so a job is never Running. If a job takes simulated time and the script uses the lab before it waits for the job, the lab reports a gap.",
+        "A job fails with a gap after a million steps or 1,000 sleeps, or if it sleeps again after a day.",
+        "As on Windows, the caller's -WhatIf, -Confirm and -Verbose do not apply inside a job.",
+    ],
     signature: &[
         Param::new("ScriptBlock", Kind::Block, "The block.").at(0).alias(&["Command"]),
         Param::new("InitializationScript", Kind::Block, "Runs first, and may define functions.").at(1),
-        Param::new("FilePath", Kind::Text, "A script in place of the block.")
+        Param::new("FilePath", Kind::Text, "A script file to run instead of a script block.")
             .alias(&["LiteralPath"])
             .not_with(&["ScriptBlock"]),
-        Param::new("ArgumentList", Kind::Any, "Values for its parameters.").alias(&["Args"]),
+        Param::new("ArgumentList", Kind::Any, "Values for the script's parameters.").alias(&["Args"]),
         Param::new("InputObject", Kind::Any, "What the block reads as $input.").from_pipe(Pipe::Value),
         Param::new("Name", Kind::Text, "The job's name.").if_empty(Empty::LeftOut),
-        Param::new("Credential", Kind::Any, "Accepted; the lab has one administrator."),
-        Param::new("ThrottleLimit", Kind::Int, "Accepted; jobs run in turn."),
+        Param::new("Credential", Kind::Any, "Ignored, because the lab has one administrator."),
+        Param::new("ThrottleLimit", Kind::Int, "Ignored, because jobs run in turn."),
     ],
     input: Input::All,
     examples: &[Example {
@@ -82,7 +87,7 @@ async fn start(run: &mut Invocation<'_>) -> Result<(), Stop> {
     for block in run.block("InitializationScript").iter().chain([&code]) {
         if results.as_ref().is_none_or(|results: &Results| results.failure.is_none()) {
             results = Some(
-                run.run_apart(block, &input, &scope, true, crate::eval::stream::Sink::collector()).await?,
+                run.run_isolated(block, &input, &scope, true, crate::eval::stream::Sink::collector()).await?,
             );
         }
     }
@@ -136,7 +141,7 @@ impl Invocation<'_> {
         for error in &mut errors {
             error.span.get_or_insert(self.span());
             self.machine.frame.locate(error, Some(self.cmdlet.name));
-            self.machine.tell_gap(error);
+            self.machine.report_one_gap(error);
         }
         let (failure, mut output) = (errors.pop(), std::mem::take(&mut self.output));
         output.extend(errors.iter().map(record));
@@ -148,14 +153,14 @@ impl Invocation<'_> {
     /// Call this before anything that a job would have overlapped with, had it run in the background.
     pub fn check_jobs_have_ended(&mut self) {
         if std::mem::take(&mut self.machine.state.session.has_unawaited_job) {
-            self.report_turns();
+            self.report_sequential_jobs();
         }
     }
 
-    fn report_turns(&mut self) {
+    fn report_sequential_jobs(&mut self) {
         self.gap(
-            "The lab ran a job to its end first, where Windows would have gone on beside it.",
-            "So times add up, and nothing happens at once. With -Wait 0, cluster cmdlets work side by side.",
+            "The lab ran a job to completion first, whereas Windows would have run it in parallel with the script.",
+            "As a result, durations add up and nothing overlaps. To run cluster cmdlets in parallel, use -Wait 0.",
         );
     }
 
@@ -273,9 +278,13 @@ pub(super) const GET: Cmdlet<Run> = Cmdlet {
     signature: &[
         JOBS,
         STATE,
-        Param::new("HasMoreData", Kind::Bool, "Only those with, or without, results to receive."),
+        Param::new(
+            "HasMoreData",
+            Kind::Bool,
+            "Only the jobs that have results to receive, or only those that have none.",
+        ),
         Param::new("IncludeChildJob", Kind::Switch, "Lists the child jobs, too."),
-        Param::new("Newest", Kind::IntIn(0, i32::MAX as i64), "Only so many of the latest."),
+        Param::new("Newest", Kind::IntIn(0, i32::MAX as i64), "The number of most recent jobs to return."),
     ],
     input: Input::All,
     examples: &[Example {
@@ -300,12 +309,12 @@ fn get(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 pub(super) const WAIT: Cmdlet<Run> = Cmdlet {
     name: "Wait-Job",
     aliases: &["wjb"],
-    synopsis: "Returns jobs; they have ended already.",
+    synopsis: "Returns the jobs, which in the lab have already finished.",
     signature: &[
         JOBS,
         STATE,
         Param::new("Any", Kind::Switch, "Returns only the first."),
-        Param::new("Timeout", Kind::Int, "Seconds; it is reported if a job took longer.")
+        Param::new("Timeout", Kind::Int, "The timeout in seconds. The lab reports it if a job took longer.")
             .alias(&["TimeoutSec"]),
         FORCE,
     ],
@@ -319,7 +328,7 @@ fn wait(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let jobs = selected(run, false)?;
     let seconds = wait_for(run, &jobs);
     if run.int("Timeout").is_some_and(|timeout| timeout >= 0 && seconds > timeout as f64) {
-        run.report_turns();
+        run.report_sequential_jobs();
     }
     let count = if run.flag("Any") { 1 } else { jobs.len() };
     jobs.into_iter().take(count).for_each(|job| run.emit(job));
@@ -332,11 +341,11 @@ pub(super) const RECEIVE: Cmdlet<Run> = Cmdlet {
     synopsis: "Returns the results of jobs, with their errors and messages.",
     signature: &[
         JOBS,
-        Param::new("Location", Kind::List(&Kind::Text), "Only the results from these machines.")
+        Param::new("Location", Kind::List(&Kind::Text), "Only the results from these computers.")
             .at(1)
             .alias(&["ComputerName"]),
         Param::new("Keep", Kind::Switch, "The results can be received again."),
-        Param::new("Wait", Kind::Switch, "Accepted; every job has ended."),
+        Param::new("Wait", Kind::Switch, "Ignored, because every job has ended."),
         Param::new("AutoRemoveJob", Kind::Switch, "Removes the jobs afterwards.").only_with("Wait"),
         FORCE,
     ],
@@ -399,7 +408,7 @@ fn forget(run: &mut Invocation<'_>, jobs: &[Value]) {
 pub(super) const STOP: Cmdlet<Run> = Cmdlet {
     name: "Stop-Job",
     aliases: &["spjb"],
-    synopsis: "Changes nothing, because every job has ended. It is reported if one would still have been running.",
+    synopsis: "Changes nothing, because every job has finished. The lab reports it if a job would still have been running on Windows.",
     signature: &[JOBS, STATE, Param::new("PassThru", Kind::Switch, "Returns the jobs.")],
     input: Input::All,
     changes: true,

@@ -4,23 +4,24 @@ use crate::cmdlet::prelude::*;
 use crate::transcript::Item;
 
 const TEXTS: Kind = Kind::List(&Kind::Text);
-const UNUSED: &str = "Accepted; nothing is sent.";
+const UNUSED: &str = "Ignored, because nothing is sent.";
 const HEADERS: [&str; 7] = ["From", "To", "Cc", "Bcc", "Subject", "Priority", "Attachments"];
 
 pub(super) const SEND: Cmdlet<Run> = Cmdlet {
     name: "Send-MailMessage",
-    synopsis: "Sends nothing, but writes the mail to a file in the current folder and says so.",
+    synopsis: "Writes the message to a file such as mail-1.eml in the current folder, instead of sending it.",
     signature: &[
         Param::new("To", TEXTS, "The recipients.").at(0).required().if_empty(Empty::Refused),
         Param::new("Subject", Kind::Text, "The subject.").at(1).required().if_empty(Empty::Refused),
         Param::new("Body", Kind::Any, "The text.").at(2).if_empty(Empty::Refused),
         Param::new("SmtpServer", Kind::Any, UNUSED).at(3).if_empty(Empty::Refused),
         Param::new("From", Kind::Text, "The sender.").required().if_empty(Empty::Refused),
-        Param::new("Cc", TEXTS, "Who gets a copy."),
-        Param::new("Bcc", TEXTS, "Who gets a hidden copy."),
-        Param::new("Attachments", TEXTS, "Files; the mail lists their paths.").from_pipe(Pipe::Value),
+        Param::new("Cc", TEXTS, "The Cc recipients."),
+        Param::new("Bcc", TEXTS, "The Bcc recipients."),
+        Param::new("Attachments", TEXTS, "The files to attach. The message lists only their paths.")
+            .from_pipe(Pipe::Value),
         Param::new("BodyAsHtml", Kind::Switch, "The text is HTML.").alias(&["BAH"]),
-        Param::new("Priority", Kind::Choice(&["Normal", "Low", "High"]), "Its priority."),
+        Param::new("Priority", Kind::Choice(&["Normal", "Low", "High"]), "The priority."),
         Param::new("Encoding", Kind::Any, UNUSED),
         Param::new("Port", Kind::Any, UNUSED),
         Param::new("UseSsl", Kind::Switch, UNUSED),
@@ -72,7 +73,8 @@ fn save(run: &mut Invocation<'_>, name: &str, text: &str, appends: bool) -> Resu
 }
 
 const LOG: Param = Param::new("LogName", Kind::Text, "The log.").at(0).required();
-const COMPUTER: Param = Param::new("ComputerName", Kind::Any, "Accepted; one file serves all machines.");
+const COMPUTER: Param =
+    Param::new("ComputerName", Kind::Any, "Ignored, because one file serves all computers.");
 
 pub(super) const NEW_LOG: Cmdlet<Run> = Cmdlet {
     name: "New-EventLog",
@@ -95,7 +97,7 @@ pub(super) const NEW_LOG: Cmdlet<Run> = Cmdlet {
 
 pub(super) const WRITE_EVENT: Cmdlet<Run> = Cmdlet {
     name: "Write-EventLog",
-    synopsis: "Adds a line to events.log in the current folder and says so. Get-WinEvent does not show it.",
+    synopsis: "Adds a line to events.log in the current folder. Get-WinEvent does not show the entry.",
     signature: &[
         LOG,
         Param::new("Source", Kind::Text, "The source.").at(1).required(),
@@ -103,11 +105,11 @@ pub(super) const WRITE_EVENT: Cmdlet<Run> = Cmdlet {
         Param::new(
             "EntryType",
             Kind::Choice(&["Error", "Warning", "Information", "SuccessAudit", "FailureAudit"]),
-            "Its level; Information by default.",
+            "The level. The default is Information.",
         )
         .at(3),
-        Param::new("Message", Kind::Any, "Its text.").at(4).required(),
-        Param::new("Category", Kind::Int, "Accepted; the file has no categories.").list_in_windows(),
+        Param::new("Message", Kind::Any, "The text.").at(4).required(),
+        Param::new("Category", Kind::Int, "Ignored, because the file has no categories.").list_in_windows(),
         COMPUTER,
     ],
     examples: &[Example {

@@ -13,8 +13,12 @@ use crate::transcript::{Item, Transcript, without_colours};
 pub(super) const POWERSHELL: Cmdlet<Process> = Cmdlet {
     name: "powershell.exe",
     aliases: &["powershell"],
-    synopsis: "Runs a -File or a -Command with variables of its own, yields its output as text, and sets $LASTEXITCODE.",
-    signature: &[Param::new("Arguments", Kind::Any, "The words after the program's name.").at(0).rest()],
+    synopsis: "Runs a -File or a -Command with its own variables, returns the output as text, and sets $LASTEXITCODE.",
+    notes: &[
+        "The new process shares $Error, aliases, the objects in -Args and the current host with its caller. It prompts for input even with -NonInteractive.",
+        "As on Windows, the caller's -WhatIf, -Confirm and -Verbose do not apply inside it.",
+    ],
+    signature: &[Param::new("Arguments", Kind::Any, "The program's command-line arguments.").at(0).rest()],
     input: Input::All,
     examples: &[Example {
         script: "Set-Content Check.ps1 'param($Node) \"$Node is down\"; exit 2'\npowershell -NoProfile -File Check.ps1 -Node HV2\n$LASTEXITCODE",
@@ -104,12 +108,15 @@ fn check_arguments(run: &mut Invocation<'_>, given: &Given) {
     };
     if !matches!(given, Given::Block(_)) && run.items("Arguments").windows(2).any(is_list_for_parameter) {
         run.gap(
-            "The lab gives powershell.exe the items of a list as separate words.",
+            "The lab passes the items of a list to powershell.exe as separate arguments.",
             "Put the whole command in quotes.",
         );
     }
     if !run.take_input().is_empty() {
-        run.gap("The lab pipes nothing into powershell.exe.", "Give it a block, and the values after -Args.");
+        run.gap(
+            "The lab cannot pipe input to powershell.exe.",
+            "Pass a script block, and put the values after -Args.",
+        );
     }
 }
 

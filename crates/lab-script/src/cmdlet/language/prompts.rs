@@ -6,8 +6,11 @@ use crate::dotnet::credential::secure_string;
 pub(super) const READ: Cmdlet<Run> = Cmdlet {
     name: "Read-Host",
     synopsis: "Asks for a line of text.",
+    notes: &[
+        "No simulated time passes during the prompt. If no input is left, the answer is empty and a warning appears. The third time this happens for one question, the script ends.",
+    ],
     signature: &[
-        Param::new("Prompt", Kind::Written, "The question; a colon is added.").at(0).rest(),
+        Param::new("Prompt", Kind::Written, "The prompt text, to which a colon is added.").at(0).rest(),
         Param::new("AsSecureString", Kind::Switch, "Hides what is typed, and returns a SecureString."),
         Param::new("MaskInput", Kind::Switch, "Hides what is typed."),
     ],

@@ -112,7 +112,7 @@ impl Invocation<'_> {
             let error =
                 ErrorRecord::gap("InvalidManifest", format!("The file '{path}' holds more than plain data."));
             return Err(error
-                .hint("Take out its commands and variables; for a module, import its .psm1 file.")
+                .hint("Remove its commands and variables; for a module, import its .psm1 file.")
                 .into());
         }
         Ok(Value::from_output(self.invoke(&code, &[]).await?))
@@ -176,7 +176,7 @@ impl Invocation<'_> {
         crate::eval::state::reset_preferences(&scope);
         if self.is_what_if() && !code.text().to_ascii_lowercase().contains("using:whatif") {
             self.machine.tree().warn_once(
-                "As on Windows, -WhatIf does not reach into a remote block, unless you pass it in.".into(),
+                "As on Windows, -WhatIf does not apply inside a remote block, unless you pass it in.".into(),
             );
         }
         let caller = self.machine.leave_process();
@@ -196,7 +196,7 @@ impl Invocation<'_> {
             Action::Continue => (),
         }
         let outer_scope = self.machine.remote_scope.replace(scope.clone());
-        let results = self.run_apart(code, input, &scope, is_job, sink).await;
+        let results = self.run_isolated(code, input, &scope, is_job, sink).await;
         (self.machine.frame, self.machine.remote_scope) = (outer, outer_scope);
         if let Some(Runspace(kept, process)) = session {
             kept.adopt(&scope);
@@ -229,7 +229,7 @@ impl Invocation<'_> {
     }
 
     /// The lab passes `$using:x` as `$x`, which would hide a place where the block has forgotten the prefix.
-    fn tell_forgotten_using(&mut self, code: &Code, scope: &Scope) {
+    fn warn_missing_using_prefix(&mut self, code: &Code, scope: &Scope) {
         let text = code.text().to_ascii_lowercase();
         let mut passed = BTreeSet::from_iter(using_names(&text));
         // Any parameter may have the same name.
@@ -255,7 +255,7 @@ impl Invocation<'_> {
         }
         for name in passed.intersection(&read) {
             let what = format!(
-                "The lab gives ${name} the value of $using:{name}, where PowerShell leaves it empty."
+                "The lab sets ${name} to the value of $using:{name}, whereas PowerShell leaves it empty."
             );
             self.gap(what, "Write $using: in each place.");
         }
@@ -264,7 +264,7 @@ impl Invocation<'_> {
     /// Call this when a cmdlet connects to another machine. It is no gap, because a site may have set up delegation.
     pub fn warn_of_second_hop(&mut self) {
         if self.machine.remote_scope.is_some() {
-            self.machine.tree().warn_once("A remote block connects to a further computer. Windows allows that only with credentials or delegation.".into());
+            self.machine.tree().warn_once("A remote block connects to another computer. Windows allows that only with credentials or delegation.".into());
         }
     }
 
@@ -306,7 +306,7 @@ impl Invocation<'_> {
     }
 
     /// Only a limit of the console is an error of the caller. A job has a share of the steps, and fails without more.
-    pub(super) async fn run_apart(
+    pub(super) async fn run_isolated(
         &mut self,
         code: &Code,
         input: &[Value],
@@ -316,7 +316,7 @@ impl Invocation<'_> {
     ) -> Result<Results, ErrorRecord> {
         self.charge(code.text().len() / 16)?;
         self.check_using(code.text())?;
-        self.tell_forgotten_using(code, scope);
+        self.warn_missing_using_prefix(code, scope);
         self.machine.state.session.give_process_id(scope);
         for name in using_names(code.text()) {
             let variable = crate::parse::scoped(name);
@@ -337,9 +337,8 @@ impl Invocation<'_> {
         self.machine.state.session.has_unawaited_job |= is_job && self.now() != began;
         match result.err().and_then(Stop::into_error) {
             Some(error) if is_limit(&error) && is_spent && aside > 0 => {
-                let what = "The lab stopped a job that did not end, where Windows would have let it run.";
-                let hint =
-                    "The lab runs a job to its end before the script goes on, so the job must end by itself.";
+                let what = "The lab stopped a job that did not end, whereas Windows would have let it run.";
+                let hint = "The lab runs a job to completion before the script continues, so the job must end by itself.";
                 self.gap(what, hint);
                 let failure = Some(ErrorRecord::gap("EndlessJob", what).hint(hint));
                 Ok(Results { output: sink.take(), failure, began, ended: self.now() })
@@ -470,7 +469,7 @@ impl Machine {
         let name = found.map(|(_, name)| name.clone());
         let is_alike = |known: &Value| std::mem::discriminant(known) == std::mem::discriminant(value);
         if name.is_none() && !value.is_null() && known.iter().any(|(known, _)| is_alike(known)) {
-            let what = "The lab does not know from which machine this value has come.".to_owned();
+            let what = "The lab does not know which computer this value came from.".to_owned();
             self.gap(what, "Return an object from the remote block.", span.unwrap_or_default());
         }
         name

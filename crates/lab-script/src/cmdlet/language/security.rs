@@ -5,7 +5,7 @@ use crate::dotnet::credential::{credential, secure_string};
 
 pub(super) const CREDENTIAL: Cmdlet<Run> = Cmdlet {
     name: "Get-Credential",
-    synopsis: "Asks for a user and a password, where the console can ask. Any answer will do.",
+    synopsis: "Asks for a user name and password, if the console can prompt. Any answer is accepted.",
     signature: &[
         Param::new("UserName", Kind::Any, "The user, or a credential to pass on.")
             .at(0)
@@ -39,14 +39,18 @@ async fn get_credential(run: &mut Invocation<'_>) -> Result<(), Stop> {
 
 pub(super) const SECURE_STRING: Cmdlet<Run> = Cmdlet {
     name: "ConvertTo-SecureString",
-    synopsis: "Makes the password of a credential from plain text.",
+    synopsis: "Converts plain text to a password for a credential.",
     signature: &[
         Param::new("String", Kind::Text, "The text.")
             .at(0)
             .required()
             .from_pipe(Pipe::Value)
             .if_empty(Empty::Refused),
-        Param::new("AsPlainText", Kind::Switch, "The text is not encrypted; the lab takes no other."),
+        Param::new(
+            "AsPlainText",
+            Kind::Switch,
+            "The text is not encrypted. The lab supports only plain text.",
+        ),
         Param::new("Force", Kind::Switch, "Accepted."),
     ],
     input: Input::Each,
@@ -59,7 +63,7 @@ pub(super) const SECURE_STRING: Cmdlet<Run> = Cmdlet {
         if !run.flag("AsPlainText") {
             run.gap(
                 "The lab cannot decrypt a stored password.",
-                "It goes on with another, because it checks none.",
+                "The lab continues with a different password, because it never checks passwords.",
             );
         }
         run.emit(secure_string(&run.word("String")));
@@ -72,13 +76,13 @@ pub(super) const SECURE_STRING: Cmdlet<Run> = Cmdlet {
 const SCOPES: &[&str] = &["MachinePolicy", "UserPolicy", "Process", "CurrentUser", "LocalMachine"];
 const SCOPE: Param = Param::new("Scope", Kind::Choice(SCOPES), "Where the policy applies.");
 const UNDEFINED: &str = "Undefined";
-/// That of Windows Server.
+/// The default on Windows Server.
 const DEFAULT_POLICY: &str = "RemoteSigned";
 
 pub(super) const GET_POLICY: Cmdlet<Run> = Cmdlet {
     name: "Get-ExecutionPolicy",
     synopsis: "Shows the execution policy.",
-    signature: &[SCOPE.at(0), Param::new("List", Kind::Switch, "Shows that of every scope.")],
+    signature: &[SCOPE.at(0), Param::new("List", Kind::Switch, "Shows the policy for every scope.")],
     examples: &[Example { script: "Get-ExecutionPolicy", output: DEFAULT_POLICY }],
     run: Run::Now(get_policy),
     ..BUILT_IN
@@ -104,7 +108,7 @@ fn policy(run: &Invocation<'_>, scope: &str) -> String {
 
 pub(super) const SET_POLICY: Cmdlet<Run> = Cmdlet {
     name: "Set-ExecutionPolicy",
-    synopsis: "Sets the execution policy of the console. It runs every script all the same.",
+    synopsis: "Sets the console's execution policy. The console runs every script regardless.",
     signature: &[
         Param::new(
             "ExecutionPolicy",
@@ -114,7 +118,7 @@ pub(super) const SET_POLICY: Cmdlet<Run> = Cmdlet {
         .at(0)
         .required(),
         SCOPE.at(1),
-        Param::new("Force", Kind::Switch, "Accepted; nothing asks for confirmation."),
+        Param::new("Force", Kind::Switch, "Ignored, because the lab does not ask for confirmation."),
     ],
     changes: true,
     examples: &[Example {

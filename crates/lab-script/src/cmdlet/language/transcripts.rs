@@ -13,15 +13,15 @@ pub(super) const START: Cmdlet<Run> = Cmdlet {
     name: "Start-Transcript",
     synopsis: "Copies what the console shows to a file, until Stop-Transcript.",
     signature: &[
-        Param::new("Path", Kind::Text, "The file; by default a new one in Documents.")
+        Param::new("Path", Kind::Text, "The file. The default is a new one in Documents.")
             .at(0)
             .alias(&["LiteralPath"]),
         Param::new("OutputDirectory", Kind::Text, "The folder for a new file.").not_with(&["Path"]),
         Param::new("Append", Kind::Switch, "Adds to the file."),
         Param::new("NoClobber", Kind::Switch, "Refuses to replace a file.").alias(&["NoOverwrite"]),
-        Param::new("Force", Kind::Switch, "Accepted; no file is read-only."),
-        Param::new("IncludeInvocationHeader", Kind::Switch, "Accepted; commands are not copied."),
-        Param::new("UseMinimalHeader", Kind::Switch, "Accepted; the header is always short."),
+        Param::new("Force", Kind::Switch, "Ignored, because no file is read-only."),
+        Param::new("IncludeInvocationHeader", Kind::Switch, "Ignored, because commands are not copied."),
+        Param::new("UseMinimalHeader", Kind::Switch, "Ignored, because the header is always short."),
     ],
     changes: true,
     examples: &[EXAMPLE],

@@ -8,14 +8,14 @@ use crate::parse::ast::{Key, Prefix, Variable};
 
 const NAME: Param = Param::new("Name", Kind::List(&Kind::Text), "The names, without $.").at(0).required();
 const VALUE: Param = Param::new("Value", Kind::Any, "The value.").at(1).from_pipe(Pipe::Value);
-const SCOPE: Param =
-    Param::new("Scope", Kind::Text, "Global, Script, Local, or the number of callers to go up.");
+const SCOPE: Param = Param::new("Scope", Kind::Text, "Global, Script, Local, or a number of parent scopes.");
 const OPTION: Param = Param::new(
     "Option",
     Kind::List(&Kind::Choice(&["None", "ReadOnly", "Constant", "Private", "AllScope"])),
-    "ReadOnly and Constant protect it.",
+    "ReadOnly and Constant protect the variable.",
 );
-const FORCE: Param = Param::new("Force", Kind::Switch, "Even if it exists or is protected.");
+const FORCE: Param =
+    Param::new("Force", Kind::Switch, "Proceeds even if the variable exists or is protected.");
 
 static VARIABLE: View =
     table("System.Management.Automation.PSVariable", "a variable", &[same("Name"), same("Value")]);
@@ -32,7 +32,7 @@ fn scope(run: &Invocation<'_>) -> Result<Scope, ErrorRecord> {
         let callers = here.outwards().count() - 1;
         ErrorRecord::mistake(Category::InvalidArgument, "Argument", format!("There is no scope '{given}'."))
             .exception("System.Management.Automation.PSArgumentException")
-            .hint(format!("Give Global, Script, Local, or a number of callers from 0 to {callers}."))
+            .hint(format!("Specify Global, Script, Local, or a number of callers from 0 to {callers}."))
     })
 }
 
@@ -199,11 +199,11 @@ fn remove(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 pub(super) const ALIAS: Cmdlet<Run> = Cmdlet {
     name: "Set-Alias",
     aliases: &["sal", "New-Alias", "nal"],
-    synopsis: "Gives a command another name.",
+    synopsis: "Creates or changes an alias for a command.",
     signature: &[
         Param::new("Name", Kind::Text, "The new name.").at(0).required(),
         Param::new("Value", Kind::Text, "The command.").at(1).required(),
-        Param::new("Scope", Kind::Text, "Accepted; aliases are global here."),
+        Param::new("Scope", Kind::Text, "Ignored, because aliases are global here."),
         FORCE,
     ],
     examples: &[Example { script: "Set-Alias say Write-Output; say hello", output: "hello" }],
@@ -222,7 +222,11 @@ pub(super) const STRICT: Cmdlet<Run> = Cmdlet {
     name: "Set-StrictMode",
     synopsis: "Makes it an error to read a variable or property that does not exist.",
     signature: &[
-        Param::new("Version", Kind::Text, "1 checks variables; 2, 3 and Latest check properties too."),
+        Param::new(
+            "Version",
+            Kind::Text,
+            "Version 1 checks variables. Versions 2, 3 and Latest also check properties.",
+        ),
         Param::new("Off", Kind::Switch, "Turns the checks off.").not_with(&["Version"]),
     ],
     examples: &[Example {
@@ -238,7 +242,7 @@ fn strict(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         Some(given) => strict_level(given).ok_or_else(|| {
             let message = format!("Set-StrictMode -Version does not accept \"{given}\".");
             crate::bind::binding_error("ParameterArgumentValidationError", message)
-                .hint("Give 1, 2, 3 or Latest.")
+                .hint("Specify 1, 2, 3 or Latest.")
         })?,
         None if run.value("Off").is_some() => 0,
         None => {

@@ -23,9 +23,9 @@ impl Body for Echo {
 pub(super) const OUTPUT: Cmdlet<Echo> = Cmdlet {
     name: "Write-Output",
     aliases: &["echo", "write"],
-    synopsis: "Yields what it is given.",
+    synopsis: "Sends its input to the pipeline.",
     signature: &[
-        Param::new("InputObject", Kind::Any, "The values to return; arrays are returned item by item.")
+        Param::new("InputObject", Kind::Any, "The values to return. Arrays are returned item by item.")
             .at(0)
             .required()
             .rest()
@@ -60,7 +60,8 @@ const COLOUR_CODES: [u8; 16] = [30, 34, 32, 36, 31, 35, 33, 37, 90, 94, 92, 96, 
 
 pub(super) const HOST: Cmdlet<Echo> = Cmdlet {
     name: "Write-Host",
-    synopsis: "Writes a line for people; nothing goes down the pipeline.",
+    synopsis: "Writes a line to the console, not to the pipeline.",
+    notes: &["Colours are adjusted to suit the theme, so Red and DarkRed look the same."],
     signature: &[
         Param::new("Object", Kind::Written, "The values to write, separated by spaces.")
             .at(0)
@@ -68,7 +69,7 @@ pub(super) const HOST: Cmdlet<Echo> = Cmdlet {
             .from_pipe(Pipe::Value)
             .alias(&["Message", "Msg"]),
         Param::new("NoNewline", Kind::Switch, "The next output continues on the same line."),
-        Param::new("Separator", Kind::Any, "The separator between values; a space by default."),
+        Param::new("Separator", Kind::Any, "The separator between values. The default is a space."),
         Param::new("ForegroundColor", Kind::Choice(COLOURS), "The colour of the text."),
         Param::new("BackgroundColor", Kind::Choice(COLOURS), "The colour behind the text."),
     ],
@@ -130,7 +131,7 @@ fn write_stream(run: &mut Invocation<'_>, stream: Stream) -> Result<(), ErrorRec
 
 pub(super) const WARNING: Cmdlet<Run> = Cmdlet {
     name: "Write-Warning",
-    synopsis: "Writes a warning; nothing goes down the pipeline.",
+    synopsis: "Writes a warning to the console, not to the pipeline.",
     signature: &[MESSAGE],
     input: Input::Each,
     examples: &[Example { script: "Write-Warning 'one vote left'", output: "WARNING: one vote left" }],
@@ -164,7 +165,10 @@ pub(super) const DEBUG: Cmdlet<Run> = Cmdlet {
 pub(super) const INFORMATION: Cmdlet<Run> = Cmdlet {
     name: "Write-Information",
     synopsis: "Writes a message that appears with -InformationAction Continue.",
-    signature: &[MESSAGE, Param::new("Tags", Kind::Any, "Accepted; the console does not keep them.").at(1)],
+    signature: &[
+        MESSAGE,
+        Param::new("Tags", Kind::Any, "Ignored, because the console does not store tags.").at(1),
+    ],
     input: Input::Each,
     examples: &[Example {
         script: "Write-Information 'one vote left' -InformationAction Continue",
@@ -176,7 +180,7 @@ pub(super) const INFORMATION: Cmdlet<Run> = Cmdlet {
 
 pub(super) const ERROR: Cmdlet<Run> = Cmdlet {
     name: "Write-Error",
-    synopsis: "Writes an error; the script goes on unless -ErrorAction Stop says otherwise.",
+    synopsis: "Writes an error. The script continues unless you specify -ErrorAction Stop.",
     signature: &[
         Param::new("Message", Kind::Any, "The message, or an error that was caught.")
             .at(0)
@@ -227,12 +231,12 @@ pub(super) const PROGRESS: Cmdlet<Run> = Cmdlet {
     name: "Write-Progress",
     synopsis: "Accepted, but shows nothing: the console has its own progress bar.",
     signature: &[
-        Param::new("Activity", Kind::Any, "What is being done.").at(0),
-        Param::new("Status", Kind::Any, "Its state.").at(1).if_empty(Empty::Refused),
-        Param::new("Id", Kind::Int, "The number of the bar.").at(2),
-        Param::new("ParentId", Kind::Int, "The bar above it."),
+        Param::new("Activity", Kind::Any, "The activity in progress.").at(0),
+        Param::new("Status", Kind::Any, "The state.").at(1).if_empty(Empty::Refused),
+        Param::new("Id", Kind::Int, "The ID of the progress bar.").at(2),
+        Param::new("ParentId", Kind::Int, "The ID of the parent progress bar."),
         Param::new("PercentComplete", Kind::Any, "From 0 to 100."),
-        Param::new("SecondsRemaining", Kind::Any, "An estimate."),
+        Param::new("SecondsRemaining", Kind::Any, "The estimated time remaining."),
         Param::new("CurrentOperation", Kind::Any, "The current step."),
         Param::new("Completed", Kind::Switch, "The work is done."),
     ],

@@ -1,4 +1,4 @@
-use super::{INPUT, null_given, switch};
+use super::{INPUT, null_argument_error, switch};
 use crate::bind::{binding_error, missing};
 use crate::cmdlet::prelude::*;
 use crate::eval::scripted::PROPERTY_SET;
@@ -13,14 +13,19 @@ pub(super) const ADD_MEMBER: Cmdlet<Run> = Cmdlet {
             .at(0)
             .alias(&["Type"]),
         Param::new("Name", Kind::Any, "The name of the member.").at(1),
-        Param::new("Value", Kind::Any, "Its value, its block, or the property that an alias means.").at(2),
+        Param::new(
+            "Value",
+            Kind::Any,
+            "The member's value or script block, or the property to which an alias refers.",
+        )
+        .at(2),
         Param::new("SecondValue", Kind::Any, "The block that sets a script property.").at(3),
         Param::new("NotePropertyName", Kind::Text, "The name of a plain property."),
-        Param::new("NotePropertyValue", Kind::Any, "Its value."),
+        Param::new("NotePropertyValue", Kind::Any, "The value."),
         Param::new("NotePropertyMembers", Kind::Any, "A hashtable of plain properties."),
-        Param::new("TypeName", Kind::Text, "A further name for the object's type."),
+        Param::new("TypeName", Kind::Text, "An additional type name for the object."),
         switch("Force", "Replaces a member of the same name."),
-        switch("PassThru", "Yields the object."),
+        switch("PassThru", "Returns the object."),
         INPUT,
     ],
     input: Input::Each,
@@ -49,17 +54,17 @@ struct Addition {
 fn add_member(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let target = run.value("InputObject").cloned().ok_or_else(|| missing("InputObject"))?;
     if target.is_null() {
-        return Err(null_given("InputObject"));
+        return Err(null_argument_error("InputObject"));
     }
     if matches!(target, Value::Map(_)) {
-        let text = "In the lab Add-Member gives a hashtable a new key. On Windows its keys and its count stay as they are.";
+        let text = "In the lab, Add-Member adds a key to a hashtable. On Windows, the hashtable's keys and count do not change.";
         run.warn_script_file(text);
     }
     for addition in additions(run)? {
         if addition.name == STANDARD_MEMBERS && is_remote_with_view(&target) {
-            let hint = "Windows shows the set unless the module of the object is loaded. Use Format-Table to choose columns.";
+            let hint = "Windows shows the display set unless the object's module is loaded. Use Format-Table to choose columns.";
             run.gap(
-                "The lab shows the usual columns of a remote result, whatever its display set says.",
+                "The lab shows the usual columns of a remote result, whatever its display set specifies.",
                 hint,
             );
         }

@@ -4,7 +4,8 @@ use std::collections::VecDeque;
 
 use super::selector::{Selector, keys, selectors, whole_key};
 use super::{
-    CASE_INSENSITIVE, CASE_SENSITIVE, COUNT, CULTURE, INPUT, case, count, null_given, objects, switch,
+    CASE_INSENSITIVE, CASE_SENSITIVE, COUNT, CULTURE, INPUT, case, count, null_argument_error, objects,
+    switch,
 };
 use crate::bind::missing;
 use crate::cmdlet::prelude::*;
@@ -14,16 +15,20 @@ use crate::value::shown_bytes;
 pub(super) const COMPARE: Cmdlet<Run> = Cmdlet {
     name: "Compare-Object",
     aliases: &["compare", "diff"],
-    synopsis: "Tells what is only in the first of two lists (<=) or only in the second (=>).",
+    synopsis: "Shows the items that are only in the first of two lists (<=) or only in the second (=>).",
     signature: &[
         Param::new("ReferenceObject", Kind::Any, "The first list.").at(0),
         Param::new("DifferenceObject", Kind::Any, "The second list.").at(1).from_pipe(Pipe::Value),
-        Param::new("Property", Kind::List(&Kind::Any), "What to compare; by default the whole object.")
+        Param::new("Property", Kind::List(&Kind::Any), "What to compare. The default is the whole object.")
             .if_empty(Empty::LeftOut),
-        Param::new("SyncWindow", COUNT, "How far apart equal objects may stand; 0 compares place by place."),
-        switch("IncludeEqual", "Also what is in both (==)."),
-        switch("ExcludeDifferent", "Only what is in both."),
-        switch("PassThru", "Yields the objects themselves."),
+        Param::new(
+            "SyncWindow",
+            COUNT,
+            "How far apart matching objects may be. With 0, the lists are compared position by position.",
+        ),
+        switch("IncludeEqual", "Also shows items that are in both lists (==)."),
+        switch("ExcludeDifferent", "Shows only items that are in both lists."),
+        switch("PassThru", "Returns the objects themselves."),
         CASE_SENSITIVE,
         CULTURE,
     ],
@@ -39,7 +44,7 @@ pub(super) const COMPARE: Cmdlet<Run> = Cmdlet {
 pub(super) const UNIQUE: Cmdlet<Run> = Cmdlet {
     name: "Get-Unique",
     aliases: &["gu"],
-    synopsis: "Leaves out each object that equals the one before it.",
+    synopsis: "Omits each object that equals the one before it.",
     signature: &[
         switch("AsString", "Compares the objects as text.").not_with(&["OnType"]),
         switch("OnType", "Compares only their types."),
@@ -74,7 +79,9 @@ impl Side {
     ) -> Result<Side, Stop> {
         let items = match run.value(name).cloned() {
             Some(Value::Null) => {
-                return Err(null_given(name).hint("Write @($list) for a list that may be empty.").into());
+                return Err(null_argument_error(name)
+                    .hint("Write @($list) for a list that may be empty.")
+                    .into());
             }
             Some(given) => given.into_items(),
             None => Some(objects(run)).filter(|items| !items.is_empty()).ok_or_else(|| missing(name))?,

@@ -28,8 +28,12 @@ pub(super) const GET_MEMBER: Cmdlet<Run> = Cmdlet {
     name: "Get-Member",
     aliases: &["gm"],
     synopsis: "Lists the properties and methods of objects, once for each type.",
+    notes: &[
+        "Lists only the members that the lab models, without a warning. To check for a particular property, read it by name.",
+    ],
     signature: &[
-        Param::new("Name", Kind::List(&Kind::Text), "Only members with these names; wildcards.").at(0),
+        Param::new("Name", Kind::List(&Kind::Text), "Only members with these names. Wildcards are allowed.")
+            .at(0),
         Param::new("MemberType", Kind::List(&KINDS), "Only members of these kinds.").alias(&["Type"]),
         switch("Force", "Has no effect: no member is hidden."),
         INPUT,

@@ -34,15 +34,19 @@ const COUNT: Kind = Kind::IntIn(0, i32::MAX as i64);
 const POSITIVE: Kind = Kind::IntIn(1, i32::MAX as i64);
 
 const INPUT: Param =
-    Param::new("InputObject", Kind::Any, "One object, in place of the pipeline.").from_pipe(Pipe::Value);
-const PROPERTY: Param =
-    Param::new("Property", Kind::List(&Kind::Any), "Names, wildcards, or @{ n = 'Label'; e = { … } }.")
-        .at(0)
-        .if_empty(Empty::LeftOut);
-const CASE_SENSITIVE: Param = switch("CaseSensitive", "Letters of different case differ.");
-const CASE_INSENSITIVE: Param = switch("CaseInsensitive", "Letters of different case are the same.");
+    Param::new("InputObject", Kind::Any, "One object, instead of the pipeline.").from_pipe(Pipe::Value);
+const PROPERTY: Param = Param::new(
+    "Property",
+    Kind::List(&Kind::Any),
+    "Property names, wildcards, or @{ n = 'Label'; e = { … } }.",
+)
+.at(0)
+.if_empty(Empty::LeftOut);
+const CASE_SENSITIVE: Param = switch("CaseSensitive", "Compares case-sensitively.");
+const CASE_INSENSITIVE: Param = switch("CaseInsensitive", "Compares without regard to case.");
 const CULTURE: Param =
-    Param::new("Culture", Kind::Text, "Only en-US; another is reported as a gap.").if_empty(Empty::LeftOut);
+    Param::new("Culture", Kind::Text, "Must be en-US. Any other culture is reported as a gap.")
+        .if_empty(Empty::LeftOut);
 
 const fn switch(name: &'static str, about: &'static str) -> Param {
     Param::new(name, Kind::Switch, about)
@@ -83,7 +87,7 @@ fn text_of(run: &mut Invocation<'_>, value: &Value) -> Result<String, ErrorRecor
     Ok(text)
 }
 
-fn null_given(name: &str) -> ErrorRecord {
+fn null_argument_error(name: &str) -> ErrorRecord {
     let message = format!("Cannot bind argument to parameter '{name}' because it is null.");
     ErrorRecord::mistake(Category::InvalidArgument, "ParameterArgumentValidationErrorNullNotAllowed", message)
         .exception("System.Management.Automation.ParameterBindingValidationException")

@@ -9,11 +9,11 @@ use crate::format::{default_view, render_spaced};
 
 pub(super) const STRING: Cmdlet<Run> = Cmdlet {
     name: "Out-String",
-    synopsis: "Yields what the console would show as one text.",
+    synopsis: "Returns the formatted output as one string.",
     signature: &[
-        Param::new("Width", Kind::IntIn(2, i32::MAX as i64), "Characters in a line."),
-        switch("Stream", "One text for each line.").not_with(&["NoNewline"]),
-        switch("NoNewline", "Joins the lines without line ends."),
+        Param::new("Width", Kind::IntIn(2, i32::MAX as i64), "The number of characters per line."),
+        switch("Stream", "Returns a separate string for each line.").not_with(&["NoNewline"]),
+        switch("NoNewline", "Joins the lines without line breaks."),
         INPUT,
     ],
     input: Input::All,
@@ -26,7 +26,7 @@ pub(super) const STRING: Cmdlet<Run> = Cmdlet {
 pub(super) const HOST: Cmdlet<Run> = Cmdlet {
     name: "Out-Host",
     aliases: &["oh"],
-    synopsis: "Shows objects at once, in a table of their own, and yields nothing.",
+    synopsis: "Shows objects immediately in a separate table, and returns nothing.",
     signature: &[switch("Paging", "Has no effect: the console scrolls."), INPUT],
     input: Input::All,
     traits: &[Trait::ReadsEachAtOnce, Trait::ShowsDefaultView],

@@ -14,28 +14,32 @@ use crate::value::number::to_count;
 pub(super) const SELECT: Cmdlet<Run> = Cmdlet {
     name: "Select-Object",
     aliases: &["select"],
-    synopsis: "Picks properties of objects, or some of the objects.",
+    synopsis: "Selects properties of objects, or a subset of the objects.",
     signature: &[
         PROPERTY,
-        Param::new("ExcludeProperty", Kind::List(&Kind::Text), "Leaves out these properties; wildcards.")
+        Param::new(
+            "ExcludeProperty",
+            Kind::List(&Kind::Text),
+            "Omits these properties. Wildcards are allowed.",
+        )
+        .if_empty(Empty::LeftOut),
+        Param::new("ExpandProperty", Kind::Text, "Returns the values of this property instead of objects.")
             .if_empty(Empty::LeftOut),
-        Param::new("ExpandProperty", Kind::Text, "Yields the values of this property instead of objects.")
-            .if_empty(Empty::LeftOut),
-        Param::new("First", COUNT, "Only so many from the start."),
-        Param::new("Last", COUNT, "Only so many from the end."),
-        Param::new("Skip", COUNT, "Leaves out so many; with -Last from the end."),
-        Param::new("SkipLast", COUNT, "Leaves out so many at the end.").not_with(&["First", "Last"]),
-        Param::new("Index", Kind::List(&COUNT), "Only those at these places, from 0.").not_with(&[
-            "First",
-            "Last",
+        Param::new("First", COUNT, "The number of objects to select from the start."),
+        Param::new("Last", COUNT, "The number of objects to select from the end."),
+        Param::new(
             "Skip",
-            "SkipLast",
-            "SkipIndex",
-        ]),
-        Param::new("SkipIndex", Kind::List(&COUNT), "Leaves out those at these places.")
+            COUNT,
+            "The number of objects to skip. With -Last, they are counted from the end.",
+        ),
+        Param::new("SkipLast", COUNT, "The number of objects to skip at the end.")
             .not_with(&["First", "Last"]),
-        switch("Unique", "Leaves out what was there before."),
-        switch("Wait", "Lets the commands before it run to their end."),
+        Param::new("Index", Kind::List(&COUNT), "Selects the objects at these positions, counting from 0.")
+            .not_with(&["First", "Last", "Skip", "SkipLast", "SkipIndex"]),
+        Param::new("SkipIndex", Kind::List(&COUNT), "Skips the objects at these positions.")
+            .not_with(&["First", "Last"]),
+        switch("Unique", "Omits duplicates."),
+        switch("Wait", "Lets the earlier commands in the pipeline run to completion."),
         CASE_INSENSITIVE,
         INPUT,
     ],
@@ -65,7 +69,7 @@ struct Window {
     index: Option<BTreeSet<usize>>,
     skip_index: BTreeSet<usize>,
     seen: usize,
-    /// Those that may turn out to be among the last.
+    /// The objects that may turn out to be among the last.
     held: VecDeque<Value>,
 }
 
@@ -110,7 +114,7 @@ impl Window {
         }
     }
 
-    /// Those that pass at the end.
+    /// The objects to emit at the end of the input.
     fn rest(&mut self) -> Vec<Value> {
         self.held.drain(..self.held.len().saturating_sub(self.skip_last)).collect()
     }
@@ -240,7 +244,7 @@ async fn expanded(
             *value = with_properties(run, copy, item, picked).await?;
         } else {
             run.gap(
-                "The lab cannot add properties to an expanded text or number.",
+                "The lab cannot add properties to an expanded string or number.",
                 "Build an object for each value with ForEach-Object.",
             );
         }

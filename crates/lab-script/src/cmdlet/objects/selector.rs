@@ -46,7 +46,7 @@ fn calculated(map: &Map) -> Result<Selector, ErrorRecord> {
             {
                 let message =
                     format!("The {key} key takes the name of a property or a block, not \"{value}\".");
-                return Err(miswritten("DictionaryKeyIllegalType", message));
+                return Err(invalid_argument_error("DictionaryKeyIllegalType", message));
             }
             key if "expression".starts_with(key) => source = Some(Selector::of(value)),
             key if "name".starts_with(key) || "label".starts_with(key) => {
@@ -56,18 +56,25 @@ fn calculated(map: &Map) -> Result<Selector, ErrorRecord> {
             key if "width".starts_with(key) => {
                 let message = || format!("The value \"{value}\" for key \"width\" should be greater than 0.");
                 let width = Some(to_count(value)).filter(|width| *width > 0);
-                selector.width = Some(width.ok_or_else(|| miswritten("WidthOutOfRange", message()))?);
+                selector.width =
+                    Some(width.ok_or_else(|| invalid_argument_error("WidthOutOfRange", message()))?);
             }
             key if "alignment".starts_with(key) && value.as_str().is_some() => {
                 selector.align = Some(alignment(value)?)
             }
             key if "ascending".starts_with(key) => selector.is_descending = Some(!value.is_true()),
             key if "descending".starts_with(key) => selector.is_descending = Some(value.is_true()),
-            _ => return Err(miswritten("DictionaryKeyIllegal", format!("The {key} key is not valid."))),
+            _ => {
+                return Err(invalid_argument_error(
+                    "DictionaryKeyIllegal",
+                    format!("The {key} key is not valid."),
+                ));
+            }
         }
     }
-    let source = source
-        .ok_or_else(|| miswritten("NoExpression", "A calculated property has no expression.".into()))?;
+    let source = source.ok_or_else(|| {
+        invalid_argument_error("NoExpression", "A calculated property has no expression.".into())
+    })?;
     Ok(Selector { name: source.name, block: source.block, ..selector })
 }
 
@@ -75,7 +82,7 @@ fn alignment(value: &Value) -> Result<Align, ErrorRecord> {
     let word = value.to_string().to_lowercase();
     let known = [("left", Align::Left), ("center", Align::Center), ("right", Align::Right)];
     known.iter().find(|(name, _)| name.starts_with(&word)).map(|(_, align)| *align).ok_or_else(|| {
-        miswritten(
+        invalid_argument_error(
             "AlignmentIllegalValue",
             format!("The value \"{value}\" is not valid for the alignment key."),
         )
@@ -83,7 +90,7 @@ fn alignment(value: &Value) -> Result<Align, ErrorRecord> {
     })
 }
 
-fn miswritten(id: &'static str, message: String) -> ErrorRecord {
+fn invalid_argument_error(id: &'static str, message: String) -> ErrorRecord {
     ErrorRecord::mistake(Category::InvalidArgument, id, message)
         .exception("System.NotSupportedException")
         .hint("It is written @{ n = 'Label'; e = { $_.Name } }.")
@@ -192,7 +199,7 @@ fn report_unmatched(run: &mut Invocation<'_>, item: &Value, pattern: &str) -> Re
         }
     }
     let what = format!("The lab models no property like {pattern} of {}.", item.type_name());
-    run.gap(what, "Get-Member lists what there is.");
+    run.gap(what, "Get-Member lists the available members.");
     Ok(())
 }
 

@@ -13,16 +13,16 @@ use crate::value::Map;
 pub(super) const SORT: Cmdlet<Run> = Cmdlet {
     name: "Sort-Object",
     aliases: &["sort"],
-    synopsis: "Sorts objects by properties; equal ones keep their order.",
+    synopsis: "Sorts objects by their properties. Equal objects keep their order.",
     signature: &[
         Param::new("Property", Kind::List(&Kind::Any), "Names or blocks, the most important first.")
             .at(0)
             .if_empty(Empty::LeftOut),
-        switch("Descending", "The largest first."),
-        switch("Unique", "One of those that are equal."),
-        Param::new("Top", POSITIVE, "Only so many from the start.").not_with(&["Bottom"]),
-        Param::new("Bottom", POSITIVE, "Only so many from the end."),
-        switch("Stable", "Equal ones keep their order; they always do."),
+        switch("Descending", "Sorts in descending order."),
+        switch("Unique", "Omits duplicates."),
+        Param::new("Top", POSITIVE, "The number of objects to select from the start.").not_with(&["Bottom"]),
+        Param::new("Bottom", POSITIVE, "The number of objects to select from the end."),
+        switch("Stable", "Keeps equal objects in their original order. The lab always does this."),
         CASE_SENSITIVE.alias(&["C"]),
         CULTURE,
         INPUT,
@@ -39,14 +39,14 @@ pub(super) const SORT: Cmdlet<Run> = Cmdlet {
 pub(super) const GROUP: Cmdlet<Run> = Cmdlet {
     name: "Group-Object",
     aliases: &["group"],
-    synopsis: "Puts objects with equal properties together, in the order in which they first appear.",
+    synopsis: "Groups objects with equal property values, in the order in which they first appear.",
     signature: &[
-        Param::new("Property", Kind::List(&Kind::Any), "What to group by; by default the whole object.")
+        Param::new("Property", Kind::List(&Kind::Any), "What to group by. The default is the whole object.")
             .at(0)
             .if_empty(Empty::LeftOut),
-        switch("NoElement", "Counts only."),
-        switch("AsHashTable", "Yields one hashtable of the groups.").alias(&["AHT"]),
-        switch("AsString", "The keys of that hashtable are text.").only_with("AsHashTable"),
+        switch("NoElement", "Returns only the counts."),
+        switch("AsHashTable", "Returns one hashtable of the groups.").alias(&["AHT"]),
+        switch("AsString", "Converts the hashtable's keys to strings.").only_with("AsHashTable"),
         CASE_SENSITIVE,
         CULTURE,
         INPUT,
@@ -63,7 +63,7 @@ pub(super) const GROUP: Cmdlet<Run> = Cmdlet {
 struct Keyed {
     keys: Vec<Value>,
     item: Value,
-    /// Its index in the input.
+    /// The object's index in the input.
     at: usize,
 }
 

@@ -10,8 +10,13 @@ use crate::{DateTime, TimeSpan};
 pub(super) const GET_DATE: Cmdlet<Run> = Cmdlet {
     name: "Get-Date",
     synopsis: "Gets the simulated date and time, or another one.",
+    notes: &[
+        "Every lab starts on Monday, 5 January 2026, at 00:00 UTC. Computation takes no simulated time, so a polling loop must also sleep.",
+    ],
     signature: &[
-        Param::new("Date", Kind::Any, "The date to use in place of now.").at(0).from_pipe(Pipe::Value),
+        Param::new("Date", Kind::Any, "The date to use instead of the current one.")
+            .at(0)
+            .from_pipe(Pipe::Value),
         Param::new("Year", Kind::IntIn(1, 9999), "Replaces the year."),
         Param::new("Month", Kind::IntIn(1, 12), "Replaces the month."),
         Param::new("Day", Kind::IntIn(1, 31), "Replaces the day."),
@@ -19,12 +24,16 @@ pub(super) const GET_DATE: Cmdlet<Run> = Cmdlet {
         Param::new("Minute", Kind::IntIn(0, 59), "Replaces the minute."),
         Param::new("Second", Kind::IntIn(0, 59), "Replaces the second."),
         Param::new("Millisecond", Kind::IntIn(0, 999), "Replaces the millisecond."),
-        Param::new("Format", Kind::Text, "Gives text in a format of .NET, such as yyyy-MM-dd.")
+        Param::new("Format", Kind::Text, "Returns a string in a .NET format, such as yyyy-MM-dd.")
             .alias(&["f"])
             .if_empty(Empty::LeftOut),
-        Param::new("UFormat", Kind::Text, "Gives text in a format of Unix, such as %Y-%m-%d.")
+        Param::new("UFormat", Kind::Text, "Returns a string in a Unix format, such as %Y-%m-%d.")
             .not_with(&["Format"]),
-        Param::new("DisplayHint", Kind::Choice(&["Date", "Time", "DateTime"]), "Gives one part, as text."),
+        Param::new(
+            "DisplayHint",
+            Kind::Choice(&["Date", "Time", "DateTime"]),
+            "Returns one part of the date as a string.",
+        ),
         Param::new("UnixTimeSeconds", Kind::IntIn(-62_135_596_800, 253_402_300_799), "Seconds since 1970.")
             .not_with(&["Date"]),
         Param::new("AsUTC", Kind::Switch, "Changes nothing: local time is UTC."),
@@ -37,20 +46,20 @@ pub(super) const GET_DATE: Cmdlet<Run> = Cmdlet {
 
 pub(super) const NEW_TIME_SPAN: Cmdlet<Run> = Cmdlet {
     name: "New-TimeSpan",
-    synopsis: "Makes a span of time from its parts or from two dates.",
+    synopsis: "Creates a time span from its parts or from two dates.",
     signature: &[
-        Param::new("Start", Kind::Any, "When it begins; now, unless given.")
+        Param::new("Start", Kind::Any, "The start. The default is the current time.")
             .not_with(&["Days", "Hours", "Minutes", "Seconds", "Milliseconds"])
             .at(0)
             .from_pipe(Pipe::Value),
-        Param::new("End", Kind::Any, "When it ends; now, unless given.")
+        Param::new("End", Kind::Any, "The end. The default is the current time.")
             .not_with(&["Days", "Hours", "Minutes", "Seconds", "Milliseconds"])
             .at(1),
-        Param::new("Days", Kind::Int, "Its days."),
-        Param::new("Hours", Kind::Int, "Its hours."),
-        Param::new("Minutes", Kind::Int, "Its minutes."),
-        Param::new("Seconds", Kind::Int, "Its seconds."),
-        Param::new("Milliseconds", Kind::Int, "Its milliseconds."),
+        Param::new("Days", Kind::Int, "The number of days."),
+        Param::new("Hours", Kind::Int, "The number of hours."),
+        Param::new("Minutes", Kind::Int, "The number of minutes."),
+        Param::new("Seconds", Kind::Int, "The number of seconds."),
+        Param::new("Milliseconds", Kind::Int, "The number of milliseconds."),
     ],
     input: Input::Each,
     examples: &[Example { script: "(New-TimeSpan -Days 1 -Hours 12).TotalHours", output: "36" }],

@@ -6,12 +6,12 @@ use crate::ops::format::format_text;
 
 pub(super) const JOIN_STRING: Cmdlet<Run> = Cmdlet {
     name: "Join-String",
-    synopsis: "Joins objects into one text.",
+    synopsis: "Joins objects into one string.",
     signature: &[
         Param::new("Property", Kind::Any, "The property to take, or a block that computes the text.").at(0),
-        Param::new("Separator", Kind::Text, "What stands between the items.").at(1),
-        Param::new("OutputPrefix", Kind::Text, "What stands before all.").alias(&["op"]),
-        Param::new("OutputSuffix", Kind::Text, "What stands after all.").alias(&["os"]),
+        Param::new("Separator", Kind::Text, "The text between items.").at(1),
+        Param::new("OutputPrefix", Kind::Text, "The text before the first item.").alias(&["op"]),
+        Param::new("OutputSuffix", Kind::Text, "The text after the last item.").alias(&["os"]),
         Param::new("SingleQuote", Kind::Switch, "Puts each item in single quotes.")
             .not_with(&["DoubleQuote", "FormatString"]),
         Param::new("DoubleQuote", Kind::Switch, "Puts each item in double quotes.")
@@ -30,7 +30,7 @@ pub(super) const JOIN_STRING: Cmdlet<Run> = Cmdlet {
 
 async fn join(run: &mut Invocation<'_>) -> Result<(), Stop> {
     if run.machine.is_in_file() {
-        run.machine.warn_of_newer(JOIN_STRING.name);
+        run.machine.warn_of_powershell_7_feature(JOIN_STRING.name);
     }
     let (mut out, between) = (run.word("OutputPrefix"), run.word("Separator"));
     let quote = if run.flag("SingleQuote") {

@@ -9,14 +9,18 @@ pub(super) const GET_RANDOM: Cmdlet<Run> = Cmdlet {
     name: "Get-Random",
     synopsis: "Gets a random number, or picks from a collection.",
     signature: &[
-        Param::new("Maximum", Kind::Any, "The number is less than this.").at(0),
-        Param::new("Minimum", Kind::Any, "The number is at least this."),
+        Param::new("Maximum", Kind::Any, "The exclusive upper limit.").at(0),
+        Param::new("Minimum", Kind::Any, "The inclusive lower limit."),
         Param::new("InputObject", Kind::Any, "What to pick from.")
             .not_with(&["Minimum", "Maximum"])
             .from_pipe(Pipe::Value),
-        Param::new("Count", Kind::IntIn(1, i32::MAX as i64), "How many; no item is picked twice."),
-        Param::new("Shuffle", Kind::Switch, "Picks all items.").not_with(&["Count"]),
-        Param::new("SetSeed", Kind::Int, "Restarts the numbers; they differ from those of Windows."),
+        Param::new(
+            "Count",
+            Kind::IntIn(1, i32::MAX as i64),
+            "The number of results. No item is picked twice.",
+        ),
+        Param::new("Shuffle", Kind::Switch, "Returns all items in random order.").not_with(&["Count"]),
+        Param::new("SetSeed", Kind::Int, "Sets the random seed. The sequence differs from that on Windows."),
     ],
     input: Input::All,
     examples: &[Example { script: "(Get-Random -Minimum 1 -Maximum 7) -in 1..6", output: "True" }],
@@ -26,7 +30,7 @@ pub(super) const GET_RANDOM: Cmdlet<Run> = Cmdlet {
 
 pub(super) const NEW_GUID: Cmdlet<Run> = Cmdlet {
     name: "New-Guid",
-    synopsis: "Makes a unique identifier.",
+    synopsis: "Creates a unique identifier.",
     examples: &[Example { script: "(New-Guid).Guid.Length", output: "36" }],
     run: Run::Now(|run| {
         let guid = Guid::random(run.random());

@@ -10,16 +10,20 @@ use crate::value::number::to_count;
 pub(super) const SELECT_STRING: Cmdlet<Run> = Cmdlet {
     name: "Select-String",
     aliases: &["sls"],
-    synopsis: "Finds the lines of texts or files that match a pattern.",
+    synopsis: "Finds the lines in strings or files that match a pattern.",
     signature: &[
-        Param::new("Pattern", Kind::List(&Kind::Text), "Regular expressions; one must match.")
-            .at(0)
-            .required()
-            .if_empty(Empty::Refused),
+        Param::new(
+            "Pattern",
+            Kind::List(&Kind::Text),
+            "The regular expressions. A line must match at least one.",
+        )
+        .at(0)
+        .required()
+        .if_empty(Empty::Refused),
         Param::new("Path", Kind::List(&Kind::Text), "The files to search.").at(1).alias(&["LiteralPath"]),
-        Param::new("InputObject", Kind::Any, "The texts or files to search.").from_pipe(Pipe::Value),
-        Param::new("SimpleMatch", Kind::Switch, "Takes the pattern as plain text."),
-        Param::new("CaseSensitive", Kind::Switch, "Tells capitals from small letters."),
+        Param::new("InputObject", Kind::Any, "The strings or files to search.").from_pipe(Pipe::Value),
+        Param::new("SimpleMatch", Kind::Switch, "Treats the pattern as literal text."),
+        Param::new("CaseSensitive", Kind::Switch, "Matches case-sensitively."),
         Param::new("NotMatch", Kind::Switch, "Finds the lines that do not match."),
         Param::new("AllMatches", Kind::Switch, "Records every match in a line, not only the first."),
         Param::new(
@@ -28,10 +32,10 @@ pub(super) const SELECT_STRING: Cmdlet<Run> = Cmdlet {
             "How many lines to add before and after.",
         ),
         Param::new("List", Kind::Switch, "Stops at the first line found in each file."),
-        Param::new("Quiet", Kind::Switch, "Says only whether there is such a line.").not_with(&["Raw"]),
-        Param::new("Raw", Kind::Switch, "Gives the lines as plain text."),
+        Param::new("Quiet", Kind::Switch, "Returns only whether a line matches.").not_with(&["Raw"]),
+        Param::new("Raw", Kind::Switch, "Returns the lines as plain strings."),
         Param::new("NoEmphasis", Kind::Switch, "Changes nothing: matches are not highlighted."),
-        Param::new("Encoding", Kind::Any, "The encoding of a real file; files in memory hold only text."),
+        Param::new("Encoding", Kind::Any, "The encoding of a real file. Files in memory hold only text."),
     ],
     input: Input::All,
     examples: &[Example {

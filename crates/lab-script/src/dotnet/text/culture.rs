@@ -118,7 +118,7 @@ pub(super) fn known() -> String {
 
 impl Culture {
     /// The first of the values that is a culture.
-    pub(crate) fn among(values: &[Value]) -> Option<&'static Culture> {
+    pub(crate) fn first_in(values: &[Value]) -> Option<&'static Culture> {
         values.iter().find_map(|value| value.native().copied())
     }
 

@@ -208,7 +208,7 @@ struct Layout {
     /// Places before and after the point.
     before: i32,
     after: i32,
-    /// Those of them that show a zero.
+    /// The minimum number of digits before the point, padded with zeros.
     least_before: i32,
     least_after: i32,
     /// The power of ten from percent signs and from commas before the point.

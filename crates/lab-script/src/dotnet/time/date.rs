@@ -193,14 +193,14 @@ fn new(call: &mut Call<'_>) -> MethodResult {
 }
 
 fn parse(call: &mut Call<'_>) -> Result<Option<Value>, ErrorRecord> {
-    Ok(read::any_format(&call.read(0)?, call.now, Culture::among(call.args).unwrap_or(&EN_US))
+    Ok(read::any_format(&call.read(0)?, call.now, Culture::first_in(call.args).unwrap_or(&EN_US))
         .map(Value::Date))
 }
 
 fn parse_exact(call: &mut Call<'_>) -> Result<Option<Value>, ErrorRecord> {
     // Pays for all formats at once.
     call.read(1)?;
-    let (text, culture) = (call.read(0)?, Culture::among(call.args).unwrap_or(&EN_US));
+    let (text, culture) = (call.read(0)?, Culture::first_in(call.args).unwrap_or(&EN_US));
     let formats = call.arg(1).into_items();
     Ok(formats
         .iter()

@@ -82,7 +82,7 @@ pub(super) fn not_recognized(text: &str) -> String {
     format!("String '{text}' was not recognized as a valid DateTime.")
 }
 
-/// Why a text is not a date.
+/// The error message for text that is not a date.
 pub(crate) fn parse_failure(text: &str) -> String {
     let mut reader = Reader::new(text).unwrap_or_default();
     while let Some(at) = reader.rest.find(char::is_alphabetic) {

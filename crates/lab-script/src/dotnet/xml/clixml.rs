@@ -22,7 +22,7 @@ fn plain_types() -> impl Iterator<Item = (&'static str, &'static str)> {
 
 fn lacking(what: &str) -> ErrorRecord {
     ErrorRecord::gap("NotModelled", format!("The lab does not read or write {what} in CLIXML."))
-        .hint("Leave it out with Select-Object.")
+        .hint("Filter it out with Select-Object.")
 }
 
 pub(crate) fn write(items: &[Value], depth: i64, meter: &mut Meter) -> Outcome<String> {
@@ -68,7 +68,7 @@ impl Writer<'_> {
 
     fn object(&mut self, value: &Value, name: &str, depth: i64) -> Outcome<()> {
         if self.nesting == MAX_NESTING {
-            return Err(lacking("a value that nests so deep"));
+            return Err(lacking("a value that is nested this deeply"));
         }
         let (id, of) = (self.objects, escaped(&value.type_name()));
         (self.objects, self.nesting) = (id + 1, self.nesting + 1);
@@ -115,7 +115,7 @@ fn escaped(text: &str) -> String {
 
 fn damaged(why: &str) -> ErrorRecord {
     ErrorRecord::refusal(Category::InvalidOperation, "NotClixml", format!("The file is not CLIXML. {why}"))
-        .hint("Give a file that Export-Clixml has written.")
+        .hint("Specify a file that Export-Clixml has written.")
 }
 
 pub(crate) fn read(text: &str, meter: &mut Meter) -> Outcome<Vec<Value>> {
@@ -158,7 +158,7 @@ impl Reader<'_> {
             "TS" => TimeSpan::parse(&text.replace(['P', 'T'], ""))
                 .map(Value::Duration)
                 .ok_or_else(|| lacking("this time span")),
-            "Ref" => self.known.get(&id).cloned().ok_or_else(|| lacking("an object that holds itself")),
+            "Ref" => self.known.get(&id).cloned().ok_or_else(|| lacking("an object that contains itself")),
             "Obj" => {
                 let object = self.object(at)?;
                 self.known.insert(id, object.clone());

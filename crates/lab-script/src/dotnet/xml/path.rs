@@ -99,9 +99,9 @@ fn split(text: &str, sign: char) -> Vec<&str> {
 }
 
 fn unknown(part: &str) -> ErrorRecord {
-    ErrorRecord::gap("NotModelled", format!("The lab does not know '{part}' in XPath."))
+    ErrorRecord::gap("NotModelled", format!("The lab does not support '{part}' in XPath."))
         .hint(
-            "It knows names, positions and conditions such as [@Name='x']. Where-Object takes any condition.",
+            "It supports names, positions and conditions such as [@Name='x']. Where-Object takes any condition.",
         )
         .ending(Ends::Statement)
 }

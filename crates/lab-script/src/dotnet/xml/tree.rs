@@ -49,7 +49,7 @@ impl Tree {
             let at = reader.buffer_position() as usize;
             let mistake = || {
                 let line = 1 + xml.bytes().take(at).filter(|byte| *byte == b'\n').count();
-                format!("The XML has a mistake in line {line}.")
+                format!("The XML has an error on line {line}.")
             };
             let event = reader.read_event().map_err(|error| explain(&error).unwrap_or_else(mistake))?;
             let is_outside_root = open.len() == 1;
@@ -63,7 +63,7 @@ impl Tree {
             }
             match event {
                 Event::Start(_) if open.len() > MAX_DEPTH => {
-                    return Err("The XML nests deeper than this console follows.".into());
+                    return Err("The XML is nested more deeply than this console supports.".into());
                 }
                 Event::Start(_) if is_outside_root && tree.nodes.len() > 1 => return Err(mistake()),
                 Event::Start(tag) => {
@@ -142,13 +142,13 @@ mod tests {
     #[test]
     fn malformed_xml_is_refused_with_its_reason() {
         for (xml, why) in [
-            ("<a/>\n<b/>", "The XML has a mistake in line 2."),
-            ("text", "The XML has a mistake in line 1."),
-            ("<a>\n\n<b c=1/></a>", "The XML has a mistake in line 3."),
+            ("<a/>\n<b/>", "The XML has an error on line 2."),
+            ("text", "The XML has an error on line 1."),
+            ("<a>\n\n<b c=1/></a>", "The XML has an error on line 3."),
             ("<a>R&D</a>", BARE_AMPERSAND),
             ("<a b='&nbsp;'/>", BARE_AMPERSAND),
             ("<a>", "The root element is missing or is not closed."),
-            (&"<a>".repeat(49), "The XML nests deeper than this console follows."),
+            (&"<a>".repeat(49), "The XML is nested more deeply than this console supports."),
         ] {
             assert_eq!(Tree::parse(xml).err().as_deref(), Some(why), "{xml}");
         }

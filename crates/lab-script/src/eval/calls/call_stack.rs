@@ -67,6 +67,9 @@ pub(crate) const GET: Cmdlet<Run> = Cmdlet {
     name: "Get-PSCallStack",
     aliases: &["gcs"],
     synopsis: "Lists the running function and its callers, the innermost first.",
+    notes: &[
+        "Lists scripts, functions and script blocks. A call made by a method or an operator is reported as a gap, and so is the Position property.",
+    ],
     examples: &[Example {
         script: "function Test-It { (Get-PSCallStack)[0].Command }\nTest-It",
         output: "Test-It",
@@ -80,7 +83,7 @@ fn get(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     while let Some(call) = next {
         if line == 0 {
             run.gap(
-                "The lab's call stack knows only calls by commands.",
+                "The lab's call stack includes only calls made by commands.",
                 "Other names and lines may differ.",
             );
         }

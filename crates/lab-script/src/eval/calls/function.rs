@@ -23,9 +23,9 @@ const CALL_DEPTH: u32 = 3;
 pub(crate) struct Binding {
     pub(crate) matched: Matched,
     set: String,
-    /// It has called `$PSCmdlet.WriteError()`.
+    /// Whether the function has called `$PSCmdlet.WriteError()`.
     pub(crate) has_written_error: Rc<Cell<bool>>,
-    /// Its automatic variables. They end with the call, so a dot-sourced script leaves those of its caller.
+    /// The function's automatic variables. They end with the call, so a dot-sourced script leaves those of its caller.
     automatic: Vec<Shadow>,
 }
 
@@ -472,7 +472,7 @@ fn argument_error(id: &'static str, message: String, exception: &'static str) ->
 
 fn missing(param: &Parameter) -> ErrorRecord {
     crate::bind::missing(&param.variable.name)
-        .hint("Pass the value, or give the parameter a default instead of Mandatory.")
+        .hint("Pass the value, or use a default value instead of Mandatory.")
 }
 
 /// Names the kind of empty value, if a mandatory parameter rejects it.

@@ -92,7 +92,7 @@ impl Parameter {
         self.settings().find_map(|it| to_int(&it.get("Position")?))
     }
 
-    /// Its name and its aliases.
+    /// The parameter's name and aliases.
     pub(crate) fn names(&self) -> impl Iterator<Item = String> {
         let aliases = attributes_named(&self.attributes, "Alias")
             .flat_map(|it| &it.values)

@@ -95,7 +95,7 @@ impl Machine {
             result = self.enter(stage, Phase::End, None).await;
         };
         if result.is_err() {
-            stages.iter().for_each(|stage| self.tell_unwritten(stage));
+            stages.iter().for_each(|stage| self.report_unwritten_input(stage));
         }
         self.failures += u32::from(stages.iter().any(|stage| stage.has_failed.get()));
         files.iter().try_for_each(|file| self.write_file(file))?;
@@ -103,14 +103,16 @@ impl Machine {
     }
 
     /// A cmdlet that writes a file waits for all its input, so an error before it loses what Windows has written.
-    fn tell_unwritten(&mut self, stage: &Stage) {
+    fn report_unwritten_input(&mut self, stage: &Stage) {
         if let Callee::Cmdlet(cmdlet, _) = stage.callee
             && !stage.waiting.borrow().is_empty()
             && cmdlet.has(Trait::WritesAsItReads)
         {
-            let what =
-                format!("The lab drops what {} had received before the pipeline stopped.", cmdlet.name);
-            self.gap(what, "On Windows it is kept.", stage.span);
+            let what = format!(
+                "The lab discards the input that {} had received before the pipeline stopped.",
+                cmdlet.name
+            );
+            self.gap(what, "On Windows, it is kept.", stage.span);
         }
     }
 
@@ -324,7 +326,7 @@ impl Machine {
         }
         let (bound, input) = match (cmdlet.input, phase, item) {
             (Input::All, _, Some(item)) => {
-                stage.waiting.borrow_mut().push(as_it_is_now(cmdlet, item));
+                stage.waiting.borrow_mut().push(current_snapshot(cmdlet, item));
                 return Ok(());
             }
             (Input::All, Phase::End, _) => (bound.clone(), stage.waiting.take()),
@@ -442,7 +444,7 @@ pub(crate) fn operation(action: &str, target: &str) -> String {
 }
 
 /// Some cmdlets read each object as it arrives. Here they wait for all, and the script may change one meanwhile.
-fn as_it_is_now(cmdlet: &Cmdlet, item: Value) -> Value {
+fn current_snapshot(cmdlet: &Cmdlet, item: Value) -> Value {
     match &item {
         Value::Object(it) if it.borrow().is_custom() && cmdlet.has(Trait::ReadsEachAtOnce) => {
             it.borrow().clone().into()

@@ -9,7 +9,7 @@ use crate::value::Value;
 use crate::value::number::{to_count, to_float};
 
 impl Machine {
-    /// Why an attribute rejects a value, in PowerShell's words.
+    /// The reason that an attribute rejects a value, in PowerShell's words.
     pub(crate) async fn validation_failure(
         &mut self,
         attribute: &Attribute,

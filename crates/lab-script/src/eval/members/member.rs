@@ -149,7 +149,9 @@ impl Machine {
             if is_count(name)
                 && matches!(whole, Value::Object(object) if has_no_count(&object.borrow()) || self.is_in_file() && is_of_cim(&object.borrow()))
             {
-                self.warn_of_newer("Counting a single custom, remote or WMI object without @( )");
+                self.warn_of_powershell_7_feature(
+                    "Counting a single custom, remote or WMI object without @( )",
+                );
             }
             Ok(Some(is_count(name).then(|| i64::from(!whole.is_null())).into()))
         })
@@ -286,7 +288,7 @@ impl Machine {
         Some(match (object.view.and_then(|view| view.gap(name)), near) {
             (Some(why), _) => error.hint(why),
             (None, Some(near)) => error.hint(format!("Did you mean {near}?")),
-            (None, None) => error.hint("Get-Member lists what there is."),
+            (None, None) => error.hint("Get-Member lists the available members."),
         })
     }
 
@@ -486,7 +488,7 @@ fn no_method(whole: &Value, name: &str) -> ErrorRecord {
     );
     match nearest(name, dotnet::methods(whole).into_iter()) {
         Some(near) => error.hint(format!("Did you mean {near}?")),
-        None => error.hint("The console has the common methods of .NET, not all. Get-Member lists them."),
+        None => error.hint("The console has only the common .NET methods. Get-Member lists them."),
     }
 }
 

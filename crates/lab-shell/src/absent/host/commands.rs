@@ -10,35 +10,35 @@ pub(super) const COMMANDS: &[Absent] = &[
             "*-VMInitialReplication",
             "*-VMNetworkAdapterFailoverConfiguration",
         ],
-        "The lab has no Hyper-V Replica; Add-ClusterVirtualMachineRole protects a VM.",
+        "The lab has no Hyper-V Replica. Add-ClusterVirtualMachineRole protects a VM.",
     ),
     (
         &["*-VHDSnapshot"],
-        "Checkpoints of the lab take space but hold no data; Get-VMSnapshot shows that space.",
+        "Checkpoints in the lab take space but hold no data. Get-VMSnapshot shows that space.",
     ),
     (
         &["Rename-VMSnapshot", "Rename-VMCheckpoint"],
-        "The lab knows a checkpoint by its name; choose it with Checkpoint-VM -SnapshotName.",
+        "The lab cannot rename a checkpoint. Set its name with Checkpoint-VM -SnapshotName.",
     ),
     (
         &["Suspend-VM"],
-        "Invoke-LabFault VmPaused pauses a VM for 15 seconds; Save-VM stops it and keeps its state.",
+        "Invoke-LabFault VmPaused pauses a VM for 15 seconds. Save-VM stops it and keeps its state.",
     ),
     (
         &["Remove-VMSavedState"],
-        "The lab drops a saved state only when the VM starts; use Start-VM, then Stop-VM -TurnOff.",
+        "The lab discards a saved state only when the VM starts. Use Start-VM, then Stop-VM -TurnOff.",
     ),
     (
         &["Debug-VM", "Repair-VM", "*-VMTrace", "*-VMEventing"],
-        "The lab runs no real hypervisor; Show-LabWhy explains what happened to a VM.",
+        "The lab runs no real hypervisor. Show-LabWhy explains what happened to a VM.",
     ),
     (
         &["Measure-VM", "*-VMResourcePool", "*-VMStoragePath", "Add-VMSwitch"],
-        "The lab has no resource pools and meters nothing; Get-VM and Get-LabAvailability show a VM's figures.",
+        "The lab has no resource pools and no resource metering. Get-VM and Get-LabAvailability show a VM's figures.",
     ),
     (
         &["Set-VMSecurity*", "*-VMTPM", "*-VMKeyProtector"],
-        "VMs of the lab have no TPM and are not shielded; Set-VMFirmware sets secure boot.",
+        "VMs in the lab have no TPM and are not shielded. Set-VMFirmware sets secure boot.",
     ),
     (
         &[
@@ -51,24 +51,24 @@ pub(super) const COMMANDS: &[Absent] = &[
             "*-VMHostPartitionableGpu",
             "*-VM*AssignableDevice",
         ],
-        "VMs of the lab have only memory, processors, disks and adapters; Get-VM shows them.",
+        "VMs in the lab have only memory, processors, disks and adapters. Get-VM shows them.",
     ),
     (
         &["*-VMConnectAccess", "*-VMConsoleSupport", "Copy-VMFile", "vmconnect"],
-        "Guests of the lab have no screen or files; Enter-PSSession enters one.",
+        "Guests in the lab have no screen or files. Enter-PSSession connects to a guest.",
     ),
     (
         &["Remove-VMScsiController", "*-VMIdeController"],
-        "The lab only lists and adds SCSI controllers; Get-VMHardDiskDrive shows where the disks are.",
+        "The lab only lists and adds SCSI controllers. Get-VMHardDiskDrive shows where the disks are.",
     ),
     (
         &["*-VMGroup", "*-VMGroupMember", "*-VMHostCluster"],
-        "The lab groups VMs and hosts only in a cluster; see New-ClusterGroupSet and Get-Cluster.",
+        "The lab groups VMs and hosts only in a cluster. See New-ClusterGroupSet and Get-Cluster.",
     ),
-    (&["*-VMHostNumaNode*"], "A host of the lab has one pool of memory; Get-VMHost shows it."),
+    (&["*-VMHostNumaNode*"], "A host in the lab has one pool of memory. Get-VMHost shows it."),
     (
         &["*-VMSan", "*-VMFibreChannelHba"],
-        "Each fabric is a virtual SAN with fixed port names here; use New-LabFabric and Add-VMFibreChannelHba.",
+        "Each fabric is a virtual SAN with fixed port names here. Use New-LabFabric and Add-VMFibreChannelHba.",
     ),
     (
         &[
@@ -77,40 +77,40 @@ pub(super) const COMMANDS: &[Absent] = &[
             "*-VMNetworkAdapterRoutingDomainMapping",
             "Test-VMNetworkAdapter",
         ],
-        "Virtual switches of the lab do not look at packets; Disable-LabNetwork -Between blocks traffic.",
+        "Virtual switches in the lab do not inspect packets. Disable-LabNetwork -Between blocks traffic.",
     ),
     (
         &["*-NetLbfoTeamNic"],
-        "A team of the lab has one adapter; Add-VMNetworkAdapter -ManagementOS adds more on a virtual switch.",
+        "A team in the lab has one adapter. Add-VMNetworkAdapter -ManagementOS adds more on a virtual switch.",
     ),
-    (&["Rename-NetLbfoTeam"], "A team of the lab keeps its name; Rename-NetAdapter renames its adapter."),
+    (&["Rename-NetLbfoTeam"], "A team in the lab keeps its name. Rename-NetAdapter renames its adapter."),
     (
         &["*-NetSwitchTeam*"],
-        "The lab has no switch extensions; New-VMSwitch -EnableEmbeddedTeaming makes a team.",
+        "The lab has no switch extensions. New-VMSwitch -EnableEmbeddedTeaming creates a team.",
     ),
     (
         &["Get-VMNetworkAdapterIsolation"],
-        "The lab keeps isolation as an access VLAN; Get-VMNetworkAdapterVlan shows it.",
+        "The lab stores isolation as an access VLAN. Get-VMNetworkAdapterVlan shows it.",
     ),
     (
         &["*-NetQos*"],
-        "The lab only adds and removes QoS settings; see New-NetQosPolicy and Enable-NetQosFlowControl.",
+        "The lab only adds and removes QoS settings. See New-NetQosPolicy and Enable-NetQosFlowControl.",
     ),
     (
         &["*-SmbMultichannel*", "Get-Smb*NetworkInterface"],
-        "SMB in the lab always takes the fastest adapters; Get-SmbMultichannelConnection shows them.",
+        "SMB in the lab always uses the fastest adapters. Get-SmbMultichannelConnection shows them.",
     ),
     (
         &["Mount-VHD", "Dismount-VHD", "Merge-VHD", "Optimize-VHD", "Set-VHD", "*-VHDSet", "*-DiskImage"],
-        "Virtual disks of the lab have a size but no contents; use Get-VHD and Resize-VHD.",
+        "Virtual disks in the lab have a size but no contents. Use Get-VHD and Resize-VHD.",
     ),
     (
         &["New-VirtualDisk", "Set-ResiliencySetting"],
-        "New-Volume makes a virtual disk with its volume; give the resiliency there.",
+        "New-Volume creates a virtual disk with its volume. Specify the resiliency there.",
     ),
     (
         &["*-StorageHealth*", "*-StorageEnclosure*", "*-StorageReliabilityCounter"],
-        "The lab has no enclosures or counters of drives; Get-HealthFault shows what is wrong.",
+        "The lab has no enclosures or drive counters. Get-HealthFault shows what is wrong.",
     ),
     (
         &[
@@ -122,11 +122,11 @@ pub(super) const COMMANDS: &[Absent] = &[
             "*-StoragePool",
             "*-*StorageTier*",
         ],
-        "The lab lacks this part of Storage Spaces; Get-Command -Module Storage lists what it has.",
+        "The lab lacks this part of Storage Spaces. Get-Command -Module Storage lists what it has.",
     ),
-    (&["*-StorageHistory"], "The lab keeps no history of a drive's I/O; Get-PhysicalDisk shows its health."),
-    (&["*-StorageQos*"], "The lab has no Storage QoS; Get-LabVMDiskLoad shows the I/O of a VM."),
-    (&["*-StorageSetting"], "The lab has no policy for new disks; Set-Disk brings one online."),
+    (&["*-StorageHistory"], "The lab keeps no history of a drive's I/O. Get-PhysicalDisk shows its health."),
+    (&["*-StorageQos*"], "The lab has no Storage QoS. Get-LabVMDiskLoad shows the I/O of a VM."),
+    (&["*-StorageSetting"], "The lab has no policy for new disks. Set-Disk brings one online."),
     (
         &[
             "*-Storage*",
@@ -137,12 +137,12 @@ pub(super) const COMMANDS: &[Absent] = &[
             "*-DiskStorageNodeView",
             "*-OffloadDataTransferSetting",
         ],
-        "Arrays of the lab have no management provider; use Get-LabArray, New-LabLun and Grant-LabLun.",
+        "Arrays in the lab have no management provider. Use Get-LabArray, New-LabLun and Grant-LabLun.",
     ),
-    (&["*-FileShare*"], "A share of the lab is a LUN of a file server; New-LabArray -Kind SMB creates one."),
+    (&["*-FileShare*"], "A share in the lab is a LUN of a file server. New-LabArray -Kind SMB creates one."),
     (
         &["Remove-PartitionAccessPath"],
-        "The lab removes no drive letter; Set-Partition -NewDriveLetter changes one.",
+        "The lab cannot remove a drive letter. Set-Partition -NewDriveLetter changes one.",
     ),
     (
         &[
@@ -157,16 +157,16 @@ pub(super) const COMMANDS: &[Absent] = &[
             "Get-SupportedClusterSizes",
             "Get-SupportedFileSystems",
         ],
-        "Volumes of the lab have no file system structures; Get-Volume shows space and health.",
+        "Volumes in the lab have no file system structures. Get-Volume shows space and health.",
     ),
-    (&["Update-Disk"], "The lab caches no disks; Update-HostStorageCache looks for new ones."),
+    (&["Update-Disk"], "The lab has no disk cache. Update-HostStorageCache looks for new ones."),
     (
         &["Set-IscsiChapSecret", "Set-InitiatorPort"],
-        "The lab fixes these at login; give -ChapSecret to Connect-IscsiTarget.",
+        "The lab sets these only at login. Pass -ChapSecret to Connect-IscsiTarget.",
     ),
     (
         &["*-IscsiVirtualDisk*", "*-IscsiTargetServer*"],
-        "A target server of the lab has no snapshots or settings; use New-IscsiVirtualDisk and Resize-IscsiVirtualDisk.",
+        "A target server in the lab has no snapshots or settings. Use New-IscsiVirtualDisk and Resize-IscsiVirtualDisk.",
     ),
     (
         &["*-MPIO*", "*-MSDSM*", "mpclaim", "mpclaim.exe"],
@@ -174,7 +174,7 @@ pub(super) const COMMANDS: &[Absent] = &[
     ),
     (
         &["Set-NetIPAddress", "*-NetIPInterface"],
-        "An adapter of the lab has one static address; New-NetIPAddress replaces it.",
+        "An adapter in the lab has one static address. New-NetIPAddress replaces it.",
     ),
     (
         &[
@@ -191,7 +191,7 @@ pub(super) const COMMANDS: &[Absent] = &[
             "*-NetAdapterV*",
             "*-NetOffload*",
         ],
-        "Adapters of the lab have few driver settings; Get-NetAdapterAdvancedProperty lists them.",
+        "Adapters in the lab have few driver settings. Get-NetAdapterAdvancedProperty lists them.",
     ),
     (
         &[
@@ -207,10 +207,10 @@ pub(super) const COMMANDS: &[Absent] = &[
             "ipconfig",
             "netsh",
         ],
-        "The lab has no routers, sockets or DNS clients; Get-NetIPAddress shows the addresses.",
+        "The lab has no routers, sockets or DNS clients. Get-NetIPAddress shows the addresses.",
     ),
     (
         &["*-NetFirewall*"],
-        "The lab knows only the ports for live migration and remote administration; Set-LabHost opens them.",
+        "The lab models only the ports for live migration and remote administration. Set-LabHost opens them.",
     ),
 ];

@@ -12,11 +12,11 @@ use crate::cmdlet::prelude::*;
 
 pub(super) const GET_AVAILABILITY: Cmdlet = Cmdlet {
     name: "Get-LabAvailability",
-    synopsis: "Shows how long the users of VMs were served since the first start, and how many seconds they lost to which cause. StalledSeconds is the time in which a VM ran but waited for its disk.",
+    synopsis: "Shows the availability of VMs since their first start, and their downtime by cause, in seconds. StalledSeconds is the time that a running VM spent waiting for its disk.",
     signature: &[Param::new(
         "Name",
         Kind::List(&Names::Vm.kind()),
-        "Which VMs or services; all VMs that ever ran by default.",
+        "The VMs or services. The default is every VM that has ever run.",
     )
     .at(0)
     .alias(&["VMName", "VM"])
@@ -77,23 +77,24 @@ fn object(view: &AvailabilityView) -> Object {
 
 pub(super) const FIND_WEAK_POINT: Cmdlet = Cmdlet {
     name: "Find-LabWeakPoint",
-    synopsis: "Fails each part in turn on a copy of the lab, and lists what takes a service down. Everyday trouble, such as a hung guest, is not tried.",
+    synopsis: "Fails each component in turn in a copy of the lab, and lists the failures that take a service down. Routine problems, such as a hung guest, are not tested.",
     signature: &[
         Param::new(
             "Pairs",
             Kind::Switch,
             "Also tries pairs of failures, and lists those that do more harm together than alone.",
         ),
-        Param::new("Service", Kind::List(&Kind::Text), "Only these: VMs, file servers, the cluster.").at(0),
+        Param::new("Service", Kind::List(&Kind::Text), "Checks only these VMs, file servers or clusters.")
+            .at(0),
         Param::new(
             "For",
             Kind::Duration,
-            "How long each copy is watched. The default is 10m, or 6m more than a longer resiliency period.",
+            "How long each copy of the lab is observed. The default is 10m, or the resiliency period plus 6m if that is longer.",
         ),
         Param::new(
             "LongerThan",
             Kind::Duration,
-            "Ignores a service that is back within this time; 0s by default.",
+            "Ignores a service that recovers within this time. The default is 0s.",
         ),
     ],
     examples: &[Example {
@@ -157,7 +158,7 @@ pub fn row(world: &World, point: &WeakPoint) -> Object {
 
 pub(super) const TEST_INVARIANT: Cmdlet = Cmdlet {
     name: "Test-LabInvariant",
-    synopsis: "Checks every invariant and reports it as held or broken.",
+    synopsis: "Checks each of the simulator's invariants, and reports whether it holds.",
     examples: &[Example {
         script: "Test-LabInvariant",
         output: "Name                    State About\n----                    ----- -----\nCloudKnowsOnlyReports   Held  Nothing that the management server believes is newer than the last answer of the host tha…\nCloudStartsOneCopy      Held  The management server never orders the start of an instance while a copy of it has the di…\nCopiesApart             Held  No two copies share a fault domain, unless their volume is nested.\nCopyAddsUp              Held  A completed migration sent exactly what its passes sent.\nMemoryFits              Held  The virtual machines on a host, arriving ones included, have no more memory than the host.\nOneHostPerVm            Held  A virtual machine runs on at most one host whose writes to its files still arrive, unless…\nOneNodePerKey           Held  No two nodes register the same reservation key, even if they are in different clusters.\nOneNodePerService       Held  A clustered service is online on at most one node that can write to its disk, or without …\nOneOwnerPerDisk         Held  A clustered disk is mounted for writing by at most one host whose writes still arrive, un…\nOneQuoratePartition     Held  No two nodes of a cluster lead quorate partitions that do not know of each other, unless …\nOneViewPerRegroup       Held  Nodes whose views come from the same regroup have the same members and the same leader, a…\nOneWitnessHolder        Held  In each cluster at most one quorate node holds the witness and can write to it, unless qu…\nOnlineVolumeIsCurrent   Held  An online volume of a pool has a current copy of all its data.\nPoolNotExceeded         Held  The blocks allocated on an array never exceed its pool.\nRolesNeedAService       Held  A clustered virtual machine runs only where a cluster service runs; on an isolated host i…\nSameVersionSameDatabase Held  Members that have stored the same version of the cluster database have the same database.\nVmDiskOnOneHost         Held  A pass-through disk of a running virtual machine is open on one host, for one virtual mac…\nVmWithItsDisk           Held  A virtual machine on a disk that one node owns at a time runs where that disk is mounted,…\nVotesFit                Held  Only nodes of the cluster vote, and the witness has one vote at most.",

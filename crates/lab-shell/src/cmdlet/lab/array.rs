@@ -10,12 +10,21 @@ use crate::cmdlet::windows::cluster::CLUSTER;
 
 pub(super) const NEW_ARRAY: Cmdlet = Cmdlet {
     name: "New-LabArray",
-    synopsis: "Adds a storage array with a pool to carve LUNs from.",
+    synopsis: "Adds a storage array with a pool from which to create LUNs.",
     signature: &[
-        Param::new("Name", Kind::Text, "Its name.").at(0).required(),
-        Param::new("Kind", Kind::Choice(&["iSCSI", "FibreChannel", "Smb"]), "How hosts reach it.").required(),
+        Param::new("Name", Kind::Text, "The name.").at(0).required(),
+        Param::new(
+            "Kind",
+            Kind::Choice(&["iSCSI", "FibreChannel", "Smb"]),
+            "How hosts connect to the array.",
+        )
+        .required(),
         Param::new("Pool", Kind::Size, "The capacity of its pool.").required(),
-        Param::new("Network", Names::Network.kind(), "The network of its portal; iSCSI and SMB need one."),
+        Param::new(
+            "Network",
+            Names::Network.kind(),
+            "The network of the array's portal. Required for iSCSI and SMB.",
+        ),
     ],
     changes: true,
     examples: &[Example {
@@ -62,9 +71,13 @@ fn new_array(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 pub(super) const GET: Cmdlet = Cmdlet {
     name: "Get-LabArray",
     synopsis: "Lists the arrays and how full their pools are.",
-    signature: &[Param::new("Name", Kind::List(&Names::Array.kind()), "Only these; wildcards are allowed.")
-        .at(0)
-        .from_pipe(Pipe::Either)],
+    signature: &[Param::new(
+        "Name",
+        Kind::List(&Names::Array.kind()),
+        "Only these names. Wildcards are allowed.",
+    )
+    .at(0)
+    .from_pipe(Pipe::Either)],
     input: Input::Each,
     examples: &[Example {
         script: "Use-LabPreset two-node-csv -Seed 1\nGet-LabArray | Format-Table Name, Pool, Allocated",
@@ -100,10 +113,10 @@ const PORT: Kind = Kind::List(&Kind::IntIn(1, 65_535));
 
 pub(super) const SET: Cmdlet = Cmdlet {
     name: "Set-LabArray",
-    synopsis: "Makes an iSCSI array an ordinary computer with target software: its firewall, its licence, its cache. Gives any iSCSI array a further portal, and any array another pool or name.",
+    synopsis: "Changes the name or pool of an array, or adds a portal to an iSCSI array. It can also turn an iSCSI array into an ordinary computer that runs target software, with a firewall, a licence and a cache.",
     signature: &[
         // Released scripts may abbreviate it to -N.
-        Param::new("Name", Names::Array.kind(), "Which array.")
+        Param::new("Name", Names::Array.kind(), "The array.")
             .at(0)
             .required()
             .alias(&["N"])
@@ -111,22 +124,26 @@ pub(super) const SET: Cmdlet = Cmdlet {
         Param::new(
             "HomeMade",
             Kind::Switch,
-            "Installs the target software: no licence, no open port, no cache.",
+            "Installs the target software, initially without a licence, open ports or a cache.",
         ),
         Param::new(
             "OpenPort",
             PORT,
-            "Opens ports in its firewall: 3260 for initiators, 3261 for its console.",
+            "Opens firewall ports: 3260 for initiators, 3261 for the management console.",
         ),
         Param::new("ClosePort", PORT, "Closes ports."),
         Param::new(
             "Licence",
             Kind::Choice(&["None", "Valid", "Expired"]),
-            "Loads a licence, or lets it run out.",
+            "Installs a licence, or lets the licence expire.",
         ),
-        Param::new("Cache", Kind::Bool, "Caches its slow disks."),
-        Param::new("AddPortal", Names::Network.kind(), "Any iSCSI array: one more portal, on this network."),
-        Param::new("Pool", Kind::Size, "The capacity of its pool; at least what is taken."),
+        Param::new("Cache", Kind::Bool, "Uses a cache for the array's slow disks."),
+        Param::new(
+            "AddPortal",
+            Names::Network.kind(),
+            "Adds a portal on this network. Works for any iSCSI array.",
+        ),
+        Param::new("Pool", Kind::Size, "The capacity of the pool. It cannot be less than the space in use."),
         NEW_NAME,
     ],
     input: Input::Each,
@@ -197,16 +214,16 @@ const HERE: &str = "127.0.0.1";
 
 pub(super) const CONNECT: Cmdlet = Cmdlet {
     name: "Connect-LabArray",
-    synopsis: "Logs in to the console of target software, on the storage server or from elsewhere, and shows how it is set up. Set-LabArray changes it.",
+    synopsis: "Logs in to the management console of the target software, locally or remotely, and shows its configuration. Use Set-LabArray to change the configuration.",
     signature: &[
-        Param::new("Array", Names::Array.kind(), "Which array.").at(0).required(),
+        Param::new("Array", Names::Array.kind(), "The array.").at(0).required(),
         Param::new(
             "Address",
             Kind::Text,
-            "Where the console connects; 127.0.0.1, the storage server itself, by default.",
+            "The address to connect to. The default is 127.0.0.1, the storage server itself.",
         ),
         Param::new("User", Kind::Text, "The user name.").required(),
-        Param::new("Password", Kind::Text, "Its password.").required(),
+        Param::new("Password", Kind::Text, "The password.").required(),
     ],
     examples: &[Example {
         script: "New-LabNetwork LAN -Subnet 10.0.2.0/24 | Out-Null\nNew-LabArray STORE1 -Kind iSCSI -Pool 500GB -Network LAN | Out-Null\nSet-LabArray STORE1 -HomeMade\nConnect-LabArray STORE1 -User root -Password starwind",
@@ -250,7 +267,7 @@ pub(super) const NEW_WITNESS_SHARE: Cmdlet = Cmdlet {
     name: "New-LabWitnessShare",
     synopsis: "Sets up a file share, or a storage account in the cloud, that can be a cluster's witness.",
     signature: &[
-        Param::new("Name", Kind::Text, "Its name.").at(0).required(),
+        Param::new("Name", Kind::Text, "The name.").at(0).required(),
         Param::new("Cloud", Kind::Switch, "A storage account in the cloud instead of a file share."),
         CLUSTER,
     ],

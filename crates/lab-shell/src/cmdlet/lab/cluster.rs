@@ -15,9 +15,9 @@ use crate::cmdlet::windows::cluster::CLUSTER;
 
 pub(super) const GET_CLUSTER_TRUTH: Cmdlet = Cmdlet {
     name: "Get-LabClusterTruth",
-    synopsis: "Shows what every node really is and believes, whether or not anyone can see it.",
+    synopsis: "Shows the actual state of each node and its own view of the cluster, even if the node cannot be reached.",
     signature: &[
-        Param::new("Name", Kind::List(&Names::Node.kind()), "Which nodes; all by default.").at(0),
+        Param::new("Name", Kind::List(&Names::Node.kind()), "The nodes. The default is all nodes.").at(0),
         CLUSTER,
     ],
     examples: &[Example {
@@ -57,7 +57,7 @@ fn authoritative_database(world: &World) -> Option<&Database> {
 
 const NODE_TRUTH_VIEW: View = table(
     "LabNodeTruth",
-    "the truth about a node",
+    "the actual state of a node",
     &[
         same("Name"),
         same("PowerState"),
@@ -128,11 +128,11 @@ fn service_word(status: NodeStatus) -> &'static str {
 
 pub(super) const GET_ROLE_TRUTH: Cmdlet = Cmdlet {
     name: "Get-LabRoleTruth",
-    synopsis: "Shows where roles really run, whatever the cluster believes.",
+    synopsis: "Shows where roles are actually running, which may differ from what the cluster reports.",
     signature: &[Param::new(
         "Name",
         Kind::List(&Names::Vm.kind()),
-        "Which roles; by default those of VMs. Get-LabService lists the others.",
+        "The roles. The default is all VM roles. Get-LabService lists the other roles.",
     )
     .at(0)
     .from_pipe(Pipe::Either)],
@@ -145,7 +145,7 @@ pub(super) const GET_ROLE_TRUTH: Cmdlet = Cmdlet {
     ..LAB_CMDLET
 };
 
-const ROLE_TRUTH_VIEW: View = plain("LabRoleTruth", "the truth about a role");
+const ROLE_TRUTH_VIEW: View = plain("LabRoleTruth", "the actual state of a role");
 
 fn get_role_truth(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let names = run.names("Name")?;
@@ -171,7 +171,11 @@ pub(super) const GET_PLACEMENT: Cmdlet = Cmdlet {
     synopsis: "Shows, node by node and rule by rule, why the cluster chose the owner of a role.",
     signature: &[
         Param::new("Name", Names::Role.kind(), "The role.").at(0).required().from_pipe(Pipe::Either),
-        Param::new("Next", Kind::Switch, "Shows where it would go now, if it had to leave its owner."),
+        Param::new(
+            "Next",
+            Kind::Switch,
+            "Shows where the role would go if it had to leave its owner node now.",
+        ),
         CLUSTER,
     ],
     input: Input::Each,
@@ -183,7 +187,7 @@ pub(super) const GET_PLACEMENT: Cmdlet = Cmdlet {
     ..LAB_CMDLET
 };
 
-const PLACEMENT_VIEW: View = View::new("LabPlacement", "a node in a choice", Shape::Wide, &[]);
+const PLACEMENT_VIEW: View = View::new("LabPlacement", "a candidate node", Shape::Wide, &[]);
 
 fn get_placement(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let (group, asks_ahead) = (find::group(run.world(), &run.word("Name"))?, run.flag("Next"));
@@ -212,7 +216,7 @@ fn get_placement(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 
 pub(super) const GET_QUORUM_MATRIX: Cmdlet = Cmdlet {
     name: "Get-LabQuorumMatrix",
-    synopsis: "Tries every combination of lost nodes and witness on copies of the lab, and shows whether the cluster survives.",
+    synopsis: "Tries every combination of node and witness failures in copies of the lab, and shows whether the cluster survives.",
     signature: &[CLUSTER],
     examples: &[
         Example {
@@ -246,13 +250,13 @@ async fn get_quorum_matrix(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> 
 
 const CELL_VIEW: View = table(
     "LabQuorumCell",
-    "a combination of losses",
+    "a combination of failures",
     &[same("Up"), same("Down"), same("Witness"), same("Verdict"), same("Orders"), same("Because")],
 );
 
 const POOL_CELL_VIEW: View = table(
     "LabPoolQuorumCell",
-    "a combination of losses",
+    "a combination of failures",
     &[
         same("Up"),
         same("Down"),

@@ -21,14 +21,14 @@ pub(super) const IN_WINDOWS: Param = Param::new(
     "Changes only the state in Windows, and leaves the cable as it is.",
 );
 pub(super) const NICS: Param =
-    Param::new("Name", Kind::List(&Names::Nic.kind()), "Which adapters, by their name in Windows.")
+    Param::new("Name", Kind::List(&Names::Nic.kind()), "The adapters, by their name in Windows.")
         .at(1)
         .required();
-pub(super) const HOST_NAMES: Param = Param::new("Name", Kind::List(&Names::Host.kind()), "Which hosts.")
+pub(super) const HOST_NAMES: Param = Param::new("Name", Kind::List(&Names::Host.kind()), "The hosts.")
     .at(0)
     .required()
     .from_pipe(Pipe::Either);
-pub(super) const NEW_NAME: Param = Param::new("NewName", Kind::Text, "Its new name.");
+pub(super) const NEW_NAME: Param = Param::new("NewName", Kind::Text, "The new name.");
 
 /// Carries out the changes of the part that `-Name` names.
 pub(super) fn edit_part(run: &mut Invocation<'_>, commands: Vec<Command>) -> Result<(), ErrorRecord> {
@@ -78,13 +78,13 @@ pub(super) fn rate(run: &mut Invocation<'_>, param: &str) -> Option<BitsPerSec> 
         |power| bits.is_multiple_of(1_024_u64.pow(power)) && !bits.is_multiple_of(1_000_u64.pow(power));
     // An exported script means the number that it writes.
     if (1..=2).any(is_size) && !run.preferences().is_replay() {
-        run.warn(format!("-{param} counts bits per second, not bytes. For 100 MB a second, write 800Mbps."));
+        run.warn(format!("-{param} is in bits per second, not bytes. For 100 MB a second, write 800Mbps."));
     }
     Some(BitsPerSec(bits))
 }
 
 pub(super) fn nothing_to_set(run: &Invocation<'_>) -> ErrorRecord {
-    ErrorRecord::mistake(Category::InvalidArgument, "NothingToSet", "No setting was given.")
+    ErrorRecord::mistake(Category::InvalidArgument, "NothingToSet", "No setting was specified.")
         .hint(format!("Get-Help {} lists the settings.", run.cmdlet.name))
 }
 

@@ -11,7 +11,7 @@ use crate::cmdlet::windows::cluster::CLUSTER;
 
 pub(super) const GET_PATH: Cmdlet = Cmdlet {
     name: "Get-LabPath",
-    synopsis: "Lists the paths of a host to LUNs, over iSCSI or Fibre Channel: the network of the portal or the fabric, and its state.",
+    synopsis: "Lists a host's iSCSI and Fibre Channel paths to LUNs, with the network or fabric and the state of each path.",
     signature: &[HOSTS.from_pipe(Pipe::Either)],
     input: Input::Each,
     examples: &[Example {
@@ -108,13 +108,13 @@ const TYPES: &[&str] = &[
 
 pub(super) const INVOKE_SCSI: Cmdlet = Cmdlet {
     name: "Invoke-LabScsi",
-    synopsis: "Sends one SCSI command from one host to a LUN and shows the answer.",
+    synopsis: "Sends one SCSI command from one host to a LUN and shows the response.",
     signature: &[
         Param::new("Lun", Names::Lun.kind(), "The LUN.").at(0).required(),
-        Param::new("From", Names::Host.kind(), "The host that sends it.").at(1).required(),
+        Param::new("From", Names::Host.kind(), "The host that sends the command.").at(1).required(),
         Param::new("Action", Kind::Choice(WORDS), "What.").at(2).required(),
-        Param::new("Key", Kind::Int, "The sender's own key; 0 by default."),
-        Param::new("ServiceKey", Kind::Int, "The key to register or to preempt; 0 by default."),
+        Param::new("Key", Kind::Int, "The sender's own key. The default is 0."),
+        Param::new("ServiceKey", Kind::Int, "The key to register or to preempt. The default is 0."),
         Param::new("Type", Kind::Choice(TYPES), "The type of the reservation."),
     ],
     changes: true,
@@ -161,7 +161,7 @@ fn key_value(key: PrKey) -> Value {
 
 const SCSI_ANSWER_VIEW: View = table(
     "LabScsiAnswer",
-    "an answer to a SCSI command",
+    "a response to a SCSI command",
     &[same("Status"), same("Sense"), same("Keys"), same("Holder"), same("Type"), same("Generation")],
 );
 

@@ -11,17 +11,22 @@ use crate::mirror::spaces::CONTENTS;
 
 pub(super) const ADD: Cmdlet = Cmdlet {
     name: "Add-LabDrive",
-    synopsis: "Builds drives into hosts. Storage Spaces Direct can pool blank ones; a host can partition those without -Media.",
+    synopsis: "Installs drives in hosts. Storage Spaces Direct can pool blank drives. A host can partition drives that were added without -Media.",
     signature: &[
         HOSTS.from_pipe(Pipe::Either),
-        Param::new("Size", Kind::Size, "The size of each; 127GB by default."),
-        Param::new("Count", Kind::IntIn(1, 64), "How many; one by default."),
-        Param::new("Dvd", Kind::Switch, "A DVD drive instead, which takes the letter D.")
+        Param::new("Size", Kind::Size, "The size of each drive. The default is 127GB."),
+        Param::new("Count", Kind::IntIn(1, 64), "The number of drives. The default is 1."),
+        Param::new("Dvd", Kind::Switch, "Adds a DVD drive instead, with the letter D.")
             .not_with(&["Size", "Count", "Media"]),
-        Param::new("Media", Kind::Choice(&["NVMe", "SSD", "HDD"]), "Their type."),
-        Param::new("Model", Kind::Text, "Their model, which Windows shows as their name.").only_with("Media"),
-        Param::new("Contents", Kind::Choice(&CONTENTS), "What is on them; a pool takes only empty ones.")
+        Param::new("Media", Kind::Choice(&["NVMe", "SSD", "HDD"]), "The media type."),
+        Param::new("Model", Kind::Text, "The model, which Windows shows as the drive's name.")
             .only_with("Media"),
+        Param::new(
+            "Contents",
+            Kind::Choice(&CONTENTS),
+            "The existing contents of the drives. A pool accepts only empty drives.",
+        )
+        .only_with("Media"),
     ],
     input: Input::Each,
     changes: true,
@@ -51,7 +56,7 @@ fn add(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         let added =
             (0..run.count("Count").unwrap_or(1)).try_for_each(|_| submit_upkeep(run, name.as_str(), add()));
         added.map_err(|error| match run.world().vm_of(host) {
-            Some(_) => error.hint("A guest takes only drives for Storage Spaces Direct: add -Media SSD."),
+            Some(_) => error.hint("A guest accepts only drives for Storage Spaces Direct. Add -Media SSD."),
             None => error,
         })
     })
@@ -81,7 +86,7 @@ fn add_for_pool(run: &mut Invocation<'_>, media: Media, size: Bytes) -> Result<(
 
 pub(super) const GET: Cmdlet = Cmdlet {
     name: "Get-LabDrive",
-    synopsis: "Lists the drives for Storage Spaces Direct in each host, even in one that is off. Those without a media type appear once they are claimed.",
+    synopsis: "Lists each host's drives for Storage Spaces Direct, even if the host is off. Drives without a media type appear once they are claimed.",
     signature: &[Param { required: false, ..HOSTS }.from_pipe(Pipe::Either)],
     input: Input::Each,
     examples: &[Example { script: "Use-LabPreset s2d\n(Get-LabDrive N1)[0].SerialNumber", output: "WP0001" }],

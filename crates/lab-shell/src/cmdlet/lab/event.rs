@@ -19,11 +19,15 @@ use crate::value::number::to_int;
 
 pub(super) const GET_EVENT: Cmdlet = Cmdlet {
     name: "Get-LabEvent",
-    synopsis: "Lists what happened, oldest first: the hosts' event logs and what only the lab knows.",
+    synopsis: "Lists events, oldest first: those in the hosts' event logs, and those that only the lab records.",
     signature: &[
-        Param::new("Since", Kind::Duration, "Only from this moment on, counted from the start of the run."),
+        Param::new(
+            "Since",
+            Kind::Duration,
+            "Only events from this time on, measured from the start of the run.",
+        ),
         Param::new("About", Kind::Text, "Only events that mention this name."),
-        Param::new("Newest", Kind::IntIn(1, 1_000_000), "Only this many of the newest events."),
+        Param::new("Newest", Kind::IntIn(1, 1_000_000), "The number of most recent events to return."),
         crate::cmdlet::windows::cluster::CLUSTER,
     ],
     examples: &[Example {
@@ -88,11 +92,11 @@ fn object(event: &EventView) -> Object {
 pub(super) const SHOW_WHY: Cmdlet = Cmdlet {
     name: "Show-LabWhy",
     aliases: &["why"],
-    synopsis: "Explains an event, or what happened to a thing: what users felt, the cause, a remedy that has worked in a copy of the lab, and the steps in time order. If several things happened, each has a line. Add 6>&1 to get the sentences into a file too.",
+    synopsis: "Explains an event, or what happened to an object: the effect on users, the cause, a remedy that worked in a copy of the lab, and the sequence of events. Several incidents are listed one per line. Add 6>&1 to redirect the explanation to a file too.",
     signature: &[Param::new(
         "InputObject",
         Kind::Any,
-        "An event of Get-LabEvent, its number, or the name of a thing.",
+        "An event from Get-LabEvent, an event number, or the name of an object.",
     )
     .at(0)
     .required()
@@ -185,7 +189,7 @@ fn explain(run: &mut Invocation<'_>, given: &Value) -> Result<NamedAnswer, Error
     };
     if name.is_empty() {
         return Err(no_such_event(
-            "Show-LabWhy needs an event of Get-LabEvent, or something that has a name.",
+            "Show-LabWhy needs an event from Get-LabEvent, or an object that has a name.",
         ));
     }
     let events = run.session().log().len();
@@ -195,8 +199,8 @@ fn explain(run: &mut Invocation<'_>, given: &Value) -> Result<NamedAnswer, Error
     names
         .iter()
         .find_map(|it| why_named_in(run.session(), cluster, it))
-        .or_else(|| why_address_failed(run, cluster, &name))
-        .ok_or_else(|| no_such_event(&format!("No event names '{name}'.")))
+        .or_else(|| address_failure_reason(run, cluster, &name))
+        .ok_or_else(|| no_such_event(&format!("No event mentions '{name}'.")))
 }
 
 /// What the log may call a thing of the console, the most telling name first.
@@ -221,7 +225,7 @@ fn is_witness(world: &World, name: &str) -> bool {
 }
 
 /// The newest failure of the cluster's address, whose events do not name it. The cluster's name fails with it.
-fn why_address_failed(run: &mut Invocation<'_>, cluster: ClusterId, name: &str) -> Option<NamedAnswer> {
+fn address_failure_reason(run: &mut Invocation<'_>, cluster: ClusterId, name: &str) -> Option<NamedAnswer> {
     let is_address = name.to_lowercase().starts_with(&CLUSTER_ADDRESS.to_lowercase())
         || name.eq_ignore_ascii_case(CLUSTER_NAME);
     let nodes = Vec::from_iter(run.world().about(Some(cluster)).node_hosts());

@@ -10,10 +10,10 @@ use crate::cmdlet::prelude::*;
 
 pub(super) const NEW_FABRIC: Cmdlet = Cmdlet {
     name: "New-LabFabric",
-    synopsis: "Makes a Fibre Channel fabric. Hosts join it with Add-LabHba, arrays with New-LabArray -Network or Set-LabArray -AddPortal; New-LabZone sets which ports can communicate.",
+    synopsis: "Creates a Fibre Channel fabric. Connect hosts with Add-LabHba, and arrays with New-LabArray -Network or Set-LabArray -AddPortal. New-LabZone defines which ports can communicate.",
     signature: &[
-        Param::new("Name", Kind::Text, "Its name.").at(0).required(),
-        Param::new("Bandwidth", Kind::Rate, "The bandwidth of each port; 8Gbps by default."),
+        Param::new("Name", Kind::Text, "The name.").at(0).required(),
+        Param::new("Bandwidth", Kind::Rate, "The bandwidth of each port. The default is 8Gbps."),
     ],
     changes: true,
     examples: &[Example {
@@ -38,16 +38,16 @@ fn new_fabric(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 
 pub(super) const NEW_ZONE: Cmdlet = Cmdlet {
     name: "New-LabZone",
-    synopsis: "Makes a zone of a fabric: its initiators can reach its targets. Without a zone, even an unmasked LUN is invisible.",
+    synopsis: "Creates a zone in a fabric, so that its initiators can reach its targets. Without a zone, even an unmasked LUN is invisible.",
     signature: &[
         Param::new("Name", Kind::Text, "The zone's name.").at(0).required(),
         FABRIC,
         Param::new(
             "Initiator",
             Kind::List(&Names::Host.kind()),
-            "Hosts with all their HBAs on the fabric, or single HBAs as HOST/HBA.",
+            "The initiators: a host name for all its HBAs on the fabric, or HOST/HBA for a single HBA.",
         ),
-        Param::new("VM", Kind::List(&Names::Vm.kind()), "VMs with a port of their own on the fabric."),
+        Param::new("VM", Kind::List(&Names::Vm.kind()), "VMs that have their own port on the fabric."),
         Param::new("Array", Kind::List(&Names::Array.kind()), "The targets.").alias(&["Target"]),
     ],
     changes: true,
@@ -155,7 +155,7 @@ fn zone_object(world: &World, fabric: NetworkId, zone: &Zone) -> Object {
 
 pub(super) const REMOVE_ZONE: Cmdlet = Cmdlet {
     name: "Remove-LabZone",
-    synopsis: "Deletes a zone. Its members lose their connection at once.",
+    synopsis: "Deletes a zone. Its members lose their connection immediately.",
     signature: &[Param::new("Name", Kind::Text, "The zone's name.").at(0).required(), FABRIC],
     changes: true,
     examples: &[Example {

@@ -10,20 +10,26 @@ pub(super) const INVOKE: Cmdlet = Cmdlet {
     name: "Invoke-LabFault",
     synopsis: "Injects a failure, or several at the same instant.",
     signature: &[
-        Param::new("Name", Names::Fault.kind(), "Which failure; Get-LabFault lists them.").at(0).required(),
+        Param::new("Name", Names::Fault.kind(), "The failure. Get-LabFault lists the names.")
+            .at(0)
+            .required(),
         Param::new("Target", Kind::List(&Names::FaultTarget.kind()), "The target of the failure.").at(1),
         Param::new(
             "At",
             Kind::Text,
-            "Wait until a migration reaches this moment: Setup, Pass1 and so on, StopAndCopy, Handover, Announcement.",
+            "Waits until a migration reaches this stage: Setup, Pass1 (Pass2 and so on), StopAndCopy, Handover or Announcement.",
         ),
-        Param::new("With", Kind::List(&Kind::Text), "More failures at the same instant, as 'Name:Target'."),
+        Param::new(
+            "With",
+            Kind::List(&Kind::Text),
+            "Additional failures at the same instant, each written as 'Name:Target'.",
+        ),
     ],
     changes: true,
     examples: &[
         Example {
             script: "Use-LabPreset two-node-csv -Seed 1\nInvoke-LabFault HostPowerLost -Target HV2 -At Pass2\nMove-ClusterVirtualMachineRole SQL1 -Node HV2\n(Get-LabRoleTruth SQL1).RunsOn",
-            output: "ERROR: SQL1 was not moved to HV2: the other host, or the connection to it, was lost.\n  SQL1 stays where it was. Show-LabWhy 'SQL1' tells more.\n  Windows logs event 21502.\n  line 3, column 1: InvalidOperation, MoveFailed\nHV1",
+            output: "ERROR: SQL1 was not moved to HV2: the other host, or the connection to it, was lost.\n  SQL1 stays where it was. Show-LabWhy 'SQL1' has the details.\n  Windows logs event 21502.\n  line 3, column 1: InvalidOperation, MoveFailed\nHV1",
         },
         Example {
             script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2019 -Seed 1\nInvoke-LabFault WitnessLost -Target Witness -With 'ClusterServiceKilled:N2'\nGet-LabFault WitnessLost",
@@ -55,7 +61,7 @@ fn invoke(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         // One of the others may have overtaken it, as a power cut does a crash of the service.
         if let Some(refusal) = run.refusal_of(&Command::Inject(fault))? {
             run.warn(format!(
-                "{} on {target} is left out after the failures before it: {refusal}",
+                "{} on {target} was skipped because of the preceding failures: {refusal}",
                 fault.name
             ));
         } else {
@@ -76,9 +82,9 @@ fn parse_moment(given: &str) -> Result<Moment, ErrorRecord> {
         ("announcement", _) => Ok(Moment::Announcement),
         (_, Some(number)) => Ok(Moment::Pass(number)),
         (_, None) => {
-            let message = format!("A migration has no moment '{given}'.");
+            let message = format!("A migration has no stage named '{given}'.");
             Err(ErrorRecord::refusal(Category::InvalidArgument, "NoSuchMoment", message)
-                .hint("Use Setup, Pass1 and so on, StopAndCopy, Handover or Announcement. To strike at a time, run Wait-Lab first."))
+                .hint("Use Setup, Pass1 and so on, StopAndCopy, Handover or Announcement. To inject the failure at a specific time, run Wait-Lab first."))
         }
     }
 }
@@ -102,7 +108,7 @@ fn implied_witness(run: &mut Invocation<'_>, kind: &fault::Kind) -> FaultTarget 
     let (world, first) = (run.world(), FaultTarget::Witness(ClusterId::FIRST));
     let own = run.entered().and_then(|host| world.cluster_of(host)).map_or(first, FaultTarget::Witness);
     if (kind.admit)(world, own).is_err() && (kind.admit)(world, first).is_ok() {
-        run.warn("This host's cluster has no witness to lose, so the failure strikes that of the lab's first cluster.");
+        run.warn("This host's cluster has no witness, so the failure affects the witness of the lab's first cluster.");
         return first;
     }
     own
@@ -152,13 +158,13 @@ const fn target_word(kind: FaultTargetKind) -> &'static str {
 
 pub(super) const CLEAR: Cmdlet = Cmdlet {
     name: "Clear-LabFault",
-    synopsis: "Clears the failures of Invoke-LabFault, including those planned for a migration; all of them by default.",
+    synopsis: "Clears failures that Invoke-LabFault injected or scheduled for a migration. By default, it clears all of them.",
     signature: &[
-        Param::new("Name", Names::Fault.kind(), "Which failure.").at(0),
+        Param::new("Name", Names::Fault.kind(), "The failure.").at(0),
         Param::new(
             "Target",
             Kind::List(&Names::FaultTarget.kind()),
-            "The target of the failure; all by default.",
+            "The target of the failure. The default is all targets.",
         )
         .at(1),
     ],
@@ -182,14 +188,14 @@ fn clear(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let all = active.iter().copied();
     let faults: Vec<Fault> = match kind {
         None if targets.is_empty() => all.collect(),
-        None => all.filter(|fault| strikes_any(run.world(), *fault, &targets)).collect(),
+        None => all.filter(|fault| affects_any(run.world(), *fault, &targets)).collect(),
         Some(kind) if targets.is_empty() => all.filter(|fault| fault.name == kind.name).collect(),
         Some(kind) => find_faults(run, kind.name, &targets)?,
     };
     let unknown = targets.iter().find_map(|target| unknown_target(run.world(), target));
     let clears_all = kind.is_none() && targets.is_empty();
     if faults.is_empty() {
-        if let Some(rest) = other_damage(run.world()).filter(|_| clears_all) {
+        if let Some(rest) = remaining_outage_hint(run.world()).filter(|_| clears_all) {
             let mut error = error_of(&Refusal::FaultNotActive).hint(rest);
             error.message = "No failure that Clear-LabFault can clear is active.".to_owned();
             return Err(error);
@@ -206,24 +212,24 @@ fn clear(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         let target = lab_view::record::target_name(run.world(), fault.target);
         run.carry_out(&target, Command::Clear(fault))?;
     }
-    if let Some(rest) = other_damage(run.world()).filter(|_| clears_all && !run.is_what_if()) {
+    if let Some(rest) = remaining_outage_hint(run.world()).filter(|_| clears_all && !run.is_what_if()) {
         run.warn(rest);
     }
     Ok(())
 }
 
 /// What is broken without a fault, and the commands that mend it.
-fn other_damage(world: &World) -> Option<String> {
+fn remaining_outage_hint(world: &World) -> Option<String> {
     let is_cut = |it: &Network| it.down || !it.cuts.is_empty();
     let kinds = [
         (world.hosts.values().any(|it| it.power == Power::Off), "A host is still off: use Start-LabHost."),
         (world.networks.values().any(is_cut), "A network is still down or split: use Enable-LabNetwork."),
-        (world.nics.values().any(|it| it.is_pulled), "A cable is still pulled: use Enable-LabNic."),
+        (world.nics.values().any(|it| it.is_pulled), "A cable is still unplugged: use Enable-LabNic."),
     ];
     Some(Vec::from_iter(kinds.iter().filter(|it| it.0).map(|it| it.1)).join(" ")).filter(|it| !it.is_empty())
 }
 
-fn strikes_any(world: &World, fault: Fault, targets: &[String]) -> bool {
+fn affects_any(world: &World, fault: Fault, targets: &[String]) -> bool {
     targets.iter().any(|target| {
         find::fault_target(world, fault.kind().strikes, target).is_ok_and(|it| it == fault.target)
     })
@@ -239,7 +245,7 @@ fn not_active(kind: Option<&fault::Kind>, targets: &[String]) -> ErrorRecord {
     let mut error = error_of(&Refusal::FaultNotActive);
     match kind {
         Some(kind) if kind.momentary => {
-            error.message = format!("{} happens once, and leaves nothing to clear.", kind.name);
+            error.message = format!("{} is a one-time event, so there is nothing to clear.", kind.name);
             return error.hint(if kind.strikes == FaultTargetKind::Host {
                 "Start-LabHost switches a host on, and Start-ClusterNode starts its cluster service."
             } else {
@@ -256,9 +262,13 @@ fn not_active(kind: Option<&fault::Kind>, targets: &[String]) -> ErrorRecord {
 pub(super) const GET: Cmdlet = Cmdlet {
     name: "Get-LabFault",
     synopsis: "Lists the failures that can be injected, and where each is active or planned.",
-    signature: &[Param::new("Name", Kind::List(&Names::Fault.kind()), "Which failures; all by default.")
-        .at(0)
-        .from_pipe(Pipe::Either)],
+    signature: &[Param::new(
+        "Name",
+        Kind::List(&Names::Fault.kind()),
+        "The failures. The default is all failures.",
+    )
+    .at(0)
+    .from_pipe(Pipe::Either)],
     input: Input::Each,
     examples: &[
         Example {

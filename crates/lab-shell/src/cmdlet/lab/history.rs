@@ -6,7 +6,7 @@ use crate::mirror;
 
 pub(super) const UNDO: Cmdlet = Cmdlet {
     name: "Undo-Lab",
-    synopsis: "Undoes the last command and shows the moment just before it.",
+    synopsis: "Undoes the last command, and returns to the moment just before it.",
     changes: true,
     examples: &[Example {
         script: "New-LabHost HV1 | Out-Null\nWait-Lab 5s\nStop-LabHost HV1 -TurnOff\nUndo-Lab",
@@ -43,7 +43,7 @@ pub(super) const REDO: Cmdlet = Cmdlet {
 };
 
 async fn redo(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    if !run.should_process("the command taken back last") {
+    if !run.should_process("the last undone command") {
         return Ok(());
     }
     let session = run.session();
@@ -63,8 +63,8 @@ async fn redo(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 
 pub(super) const NEW_BRANCH: Cmdlet = Cmdlet {
     name: "New-LabBranch",
-    synopsis: "Keeps the current branch and continues from here on a new one.",
-    signature: &[Param::new("Name", Kind::Text, "Its name.").at(0).required()],
+    synopsis: "Starts a new branch at this point. The current branch is preserved.",
+    signature: &[Param::new("Name", Kind::Text, "The name.").at(0).required()],
     changes: true,
     examples: &[Example { script: "New-LabBranch 'without witness'", output: "" }],
     run: Run::Now(new_branch),
@@ -81,7 +81,7 @@ fn new_branch(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 
 pub(super) const GET_BRANCH: Cmdlet = Cmdlet {
     name: "Get-LabBranch",
-    synopsis: "Lists the branches of the run; the current one is shown.",
+    synopsis: "Lists the branches of the run, and marks the current one.",
     examples: &[Example {
         script: "New-LabBranch other\nGet-LabBranch",
         output: "Name  Current Commands Horizon\n----  ------- -------- -------\nmain  False          0 00:00:00\nother True           0 00:00:00",
@@ -107,8 +107,8 @@ fn get_branch(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 
 pub(super) const SWITCH_BRANCH: Cmdlet = Cmdlet {
     name: "Switch-LabBranch",
-    synopsis: "Shows another branch of the run.",
-    signature: &[Param::new("Name", Names::Branch.kind(), "Which branch.").at(0).required()],
+    synopsis: "Switches to another branch of the run.",
+    signature: &[Param::new("Name", Names::Branch.kind(), "The branch.").at(0).required()],
     changes: true,
     examples: &[Example {
         script: "New-LabHost HV1 | Out-Null\nNew-LabBranch other\nSwitch-LabBranch main\nGet-LabBranch",
@@ -129,10 +129,10 @@ async fn switch_branch(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 
 pub(super) const RENAME_BRANCH: Cmdlet = Cmdlet {
     name: "Rename-LabBranch",
-    synopsis: "Gives a branch of the run another name.",
+    synopsis: "Renames a branch of the run.",
     signature: &[
-        Param::new("Name", Names::Branch.kind(), "Which branch.").at(0).required(),
-        Param::new("NewName", Kind::Text, "Its new name.").at(1).required(),
+        Param::new("Name", Names::Branch.kind(), "The branch.").at(0).required(),
+        Param::new("NewName", Kind::Text, "The new name.").at(1).required(),
     ],
     changes: true,
     examples: &[Example {

@@ -13,21 +13,25 @@ pub(super) const NEW: Cmdlet = Cmdlet {
     name: "New-LabHost",
     synopsis: "Adds a host to the rack, powered on, with Windows installed.",
     signature: &[
-        Param::new("Name", Kind::Text, "Its name.").at(0).required(),
-        Param::new("Era", Kind::Text, "The version of Windows: 2008 to 2025, with R2; 2019 by default."),
-        Param::new("Edition", Kind::Choice(EDITIONS), "The edition; Datacenter by default."),
+        Param::new("Name", Kind::Text, "The name.").at(0).required(),
+        Param::new(
+            "Era",
+            Kind::Text,
+            "The version of Windows Server, from 2008 to 2025, including the R2 releases. The default is 2019.",
+        ),
+        Param::new("Edition", Kind::Choice(EDITIONS), "The edition. The default is Datacenter."),
         Param::new(
             "Processor",
             Kind::Text,
-            "The processor, such as 'Xeon Gold 6226'. A running VM moves only to the same vendor, and to an older generation only with processor compatibility.",
+            "The processor, such as 'Xeon Gold 6226'. A running VM can move only to a processor from the same vendor. An older generation also requires processor compatibility mode.",
         ),
         Param::new("Stepping", Kind::IntIn(0, 255), "The processor's stepping."),
-        Param::new("Cores", Kind::IntIn(0, u32::MAX as i64), "Cores; 16 by default."),
-        Param::new("Memory", Kind::Size, "Memory; 64GB by default."),
+        Param::new("Cores", Kind::IntIn(0, u32::MAX as i64), "The number of cores. The default is 16."),
+        Param::new("Memory", Kind::Size, "The amount of memory. The default is 64GB."),
         Param::new(
             "Workgroup",
             Kind::Switch,
-            "Leaves it as newly installed: outside the domain and without remote administration.",
+            "Leaves the host as newly installed: not joined to the domain, and with remote administration off.",
         ),
     ],
     changes: true,
@@ -78,10 +82,14 @@ fn new(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 pub(super) const GET: Cmdlet = Cmdlet {
     name: "Get-LabHost",
     synopsis: "Lists the hosts in the rack with their hardware, and the memory that is free for more VMs.",
-    signature: &[Param::new("Name", Kind::List(&Names::Host.kind()), "Only these; wildcards are allowed.")
-        .at(0)
-        .alias(&["Host", "ComputerName"])
-        .from_pipe(Pipe::Either)],
+    signature: &[Param::new(
+        "Name",
+        Kind::List(&Names::Host.kind()),
+        "Only these names. Wildcards are allowed.",
+    )
+    .at(0)
+    .alias(&["Host", "ComputerName"])
+    .from_pipe(Pipe::Either)],
     input: Input::Each,
     examples: &[Example {
         script: "Use-LabPreset two-node-csv -Seed 1\nGet-LabHost | Format-Table Name, Memory, MemoryReserve, FreeMemory",
@@ -120,44 +128,48 @@ fn object(host: &Host) -> Object {
 
 pub(super) const SET: Cmdlet = Cmdlet {
     name: "Set-LabHost",
-    synopsis: "Sets a host's name, memory and its reserve, system drive, firewall, clock, delegation or multipath policy.",
+    synopsis: "Sets a host's name, memory, memory reserve, system drive, firewall, clock, delegation or multipath policy.",
     signature: &[
-        Param::new("Host", Kind::List(&Names::Host.kind()), "Which hosts.")
+        Param::new("Host", Kind::List(&Names::Host.kind()), "The hosts.")
             .at(0)
             .required()
             .alias(&["ComputerName"]),
         Param::new(
             "SystemDrive",
             Kind::Text,
-            "A letter from C to Z; the nodes of a cluster should have the same.",
+            "A drive letter from C to Z. All nodes of a cluster should use the same letter.",
         ),
-        Param::new("Clock", Kind::Text, "How far its clock is off, such as '+6m' or '-90s'; 0s corrects it."),
-        Param::new("Delegation", Kind::Bool, "Whether it may pass credentials on with Kerberos."),
+        Param::new(
+            "Clock",
+            Kind::Text,
+            "The clock offset, such as '+6m' or '-90s'. Use 0s to correct the clock.",
+        ),
+        Param::new("Delegation", Kind::Bool, "Whether the host may delegate credentials with Kerberos."),
         Param::new("SignedIn", Kind::Bool, "Whether you are signed in on the host itself."),
         // Released scripts may abbreviate it to -M.
         Param::new("MigrationPort", Kind::Choice(&["Open", "Blocked"]), "TCP port 6600.").alias(&["M"]),
         Param::new(
             "RemoteAccess",
             Kind::Choice(&["Allowed", "Blocked"]),
-            "Remote Desktop and remote administration; only before the host joins a domain.",
+            "Allows Remote Desktop and remote administration. Applies only before the host joins a domain.",
         ),
-        Param::new(
-            "PathPolicy",
-            Kind::Choice(POLICIES),
-            "How its Multipath I/O uses several paths that work.",
-        ),
+        Param::new("PathPolicy", Kind::Choice(POLICIES), "How Multipath I/O uses the working paths."),
         Param::new(
             "LeastWeight",
             Names::Network.kind(),
-            "With WeightedPaths: the path over this network is preferred.",
+            "With WeightedPaths, the network whose path is preferred.",
         ),
-        Param::new("Memory", Kind::Size, "Its memory, which must hold its running VMs and its reserve."),
+        Param::new("Memory", Kind::Size, "The host's memory. It must cover the running VMs and the reserve."),
         Param::new(
             "MemoryReserve",
             Kind::Size,
-            "The memory that Windows keeps from the VMs; 2GB by default, or half of a smaller host.",
+            "The memory that Windows reserves for itself. The default is 2GB, or half the memory of a smaller host.",
         ),
-        Param::new("NewName", Kind::Text, "Its new name, which holds at once; not for a node."),
+        Param::new(
+            "NewName",
+            Kind::Text,
+            "The new name, which takes effect immediately. A cluster node cannot be renamed.",
+        ),
     ],
     changes: true,
     examples: &[Example {
@@ -197,9 +209,9 @@ fn policy(run: &Invocation<'_>, word: &str) -> Result<PathPolicy, ErrorRecord> {
         "WeightedPaths" => match run.text("LeastWeight") {
             Some(network) => PathPolicy::WeightedPaths(find::network(run.world(), network)?),
             None => {
-                let message = "WeightedPaths needs the path that has the least weight.";
+                let message = "WeightedPaths needs to know which path has the least weight.";
                 return Err(ErrorRecord::mistake(Category::InvalidArgument, "NoLeastWeight", message)
-                    .hint("Give -LeastWeight and the network of its portal, or its fabric."));
+                    .hint("Specify -LeastWeight with the path's network or fabric."));
             }
         },
         _ => PathPolicy::RoundRobin,
@@ -257,9 +269,9 @@ fn parse_letter(given: &str) -> Result<char, ErrorRecord> {
     match (letters.next(), letters.next()) {
         (Some(letter), None) => Ok(letter.to_ascii_uppercase()),
         _ => {
-            let message = format!("'{given}' is not the letter of a drive.");
+            let message = format!("'{given}' is not a drive letter.");
             Err(ErrorRecord::refusal(Category::InvalidArgument, "NotALetter", message)
-                .hint("Give one letter."))
+                .hint("Specify one letter."))
         }
     }
 }
@@ -270,7 +282,7 @@ fn parse_offset(given: &str) -> Result<i64, ErrorRecord> {
             ErrorRecord::refusal(
                 Category::InvalidArgument,
                 "NotAnOffset",
-                format!("'{given}' is not the offset of a clock."),
+                format!("'{given}' is not a clock offset."),
             )
             .hint("Write it as '+6m' or '-90s'.")
         },
@@ -280,7 +292,7 @@ fn parse_offset(given: &str) -> Result<i64, ErrorRecord> {
 
 pub(super) const REMOVE: Cmdlet = Cmdlet {
     name: "Remove-LabHost",
-    synopsis: "Removes a host that is off from the rack, with its adapters and local VMs.",
+    synopsis: "Removes a powered-off host from the rack, with its adapters and local VMs.",
     signature: &[HOST_NAMES],
     input: Input::Each,
     changes: true,
@@ -294,7 +306,7 @@ pub(super) const REMOVE: Cmdlet = Cmdlet {
 
 pub(super) const START: Cmdlet = Cmdlet {
     name: "Start-LabHost",
-    synopsis: "Switches hosts on; Windows then needs time to boot.",
+    synopsis: "Turns hosts on. Windows then takes some time to boot.",
     signature: &[HOST_NAMES],
     input: Input::Each,
     changes: true,
@@ -317,7 +329,11 @@ pub(super) const STOP: Cmdlet = Cmdlet {
     synopsis: "Shuts hosts down gracefully, or cuts their power, all at the same instant.",
     signature: &[
         HOST_NAMES,
-        Param::new("TurnOff", Kind::Switch, "Cuts the power without saving VMs or telling the other nodes."),
+        Param::new(
+            "TurnOff",
+            Kind::Switch,
+            "Cuts the power without saving VMs or notifying the other nodes.",
+        ),
     ],
     input: Input::Each,
     changes: true,

@@ -7,14 +7,14 @@ use crate::cmdlet::prelude::*;
 
 pub(super) const NEW: Cmdlet = Cmdlet {
     name: "New-LabIscsiTarget",
-    synopsis: "Offers LUNs of an array under one iSCSI target.",
+    synopsis: "Presents an array's LUNs through one iSCSI target.",
     signature: &[
         Param::new("Array", Names::Array.kind(), "Whose LUNs.").at(0).required(),
         Param::new("Lun", Kind::List(&Names::Lun.kind()), "Which LUNs.").at(1).required(),
         Param::new(
             "AllowMultipleConnections",
             Kind::Switch,
-            "Several hosts may be logged in at once, which a cluster needs.",
+            "Allows several hosts to log in at the same time, as a cluster requires.",
         ),
         Param::new("Force", Kind::Switch, "Creates the target even if the first LUN already has one."),
     ],
@@ -42,9 +42,8 @@ fn new(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     // Repeating the command would create a second target with a numeric suffix.
     let taken = first.filter(|_| !run.flag("Force")).and_then(|first| run.world().target_of(array, first));
     if let Some(taken) = taken {
-        return Err(
-            error_of(&Refusal::NameTaken(taken)).hint("The LUN has a target already; -Force makes one more.")
-        );
+        return Err(error_of(&Refusal::NameTaken(taken))
+            .hint("The LUN already has a target. Use -Force to create another."));
     }
     if run.carry_out(&run.word("Array"), command)? {
         let address = run.world().targets[target].iqn.to_string();
@@ -59,7 +58,7 @@ fn new(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 
 pub(super) const SET: Cmdlet = Cmdlet {
     name: "Set-LabIscsiTarget",
-    synopsis: "Gives a target a secret that initiators must know (one-way CHAP); without -ChapSecret it asks for none.",
+    synopsis: "Sets the secret that initiators must supply to a target (one-way CHAP). Without -ChapSecret, the target requires no secret.",
     signature: &[
         Param::new("NodeAddress", Names::Target.kind(), "The target's qualified name.")
             .at(0)
@@ -86,7 +85,7 @@ fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 
 pub(super) const REMOVE: Cmdlet = Cmdlet {
     name: "Remove-LabIscsiTarget",
-    synopsis: "Deletes an iSCSI target that has no sessions. Its LUNs stay.",
+    synopsis: "Deletes an iSCSI target that has no sessions. Its LUNs remain.",
     signature: &[Param::new(
         "NodeAddress",
         Kind::List(&Names::Target.kind()),

@@ -9,18 +9,18 @@ use crate::cmdlet::prelude::*;
 
 pub(super) const NEW: Cmdlet = Cmdlet {
     name: "New-LabLun",
-    synopsis: "Carves a LUN out of an array's pool; no host sees it until it is granted.",
+    synopsis: "Creates a LUN in an array's pool. No host sees the LUN until you run Grant-LabLun.",
     signature: &[
         Param::new("Array", Names::Array.kind(), "The array.").at(0).required(),
-        Param::new("Name", Kind::Text, "Its name.").at(1).required(),
-        Param::new("Size", Kind::Size, "Its size as hosts see it.").at(2).required(),
-        Param::new("Thin", Kind::Switch, "Blocks are taken from the pool as they are written."),
+        Param::new("Name", Kind::Text, "The name.").at(1).required(),
+        Param::new("Size", Kind::Size, "The size that hosts see.").at(2).required(),
+        Param::new("Thin", Kind::Switch, "Allocates blocks from the pool only as they are written."),
         Param::new(
             "PersistentReservation",
             Kind::Switch,
-            "Understands SCSI-3 persistent reservations by default; :$false turns them off.",
+            "Supports SCSI-3 persistent reservations. This is on by default; add :$false to turn it off.",
         ),
-        Param::new("Alua", Kind::Switch, "The LUN reports its preferred paths (ALUA)."),
+        Param::new("Alua", Kind::Switch, "Reports preferred paths (ALUA)."),
     ],
     changes: true,
     examples: &[Example {
@@ -63,9 +63,13 @@ fn new(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 pub(super) const GET: Cmdlet = Cmdlet {
     name: "Get-LabLun",
     synopsis: "Lists the LUNs with their allocated space and the hosts that reach them.",
-    signature: &[Param::new("Name", Kind::List(&Names::Lun.kind()), "Only these; wildcards are allowed.")
-        .at(0)
-        .from_pipe(Pipe::Either)],
+    signature: &[Param::new(
+        "Name",
+        Kind::List(&Names::Lun.kind()),
+        "Only these names. Wildcards are allowed.",
+    )
+    .at(0)
+    .from_pipe(Pipe::Either)],
     input: Input::Each,
     examples: &[Example {
         script: "Use-LabPreset two-node-csv -Seed 1\nGet-LabLun Volume1 | Format-List Name, Allocated, Purpose, ReachedBy, Damaged",
@@ -107,7 +111,11 @@ pub(super) const SET: Cmdlet = Cmdlet {
     synopsis: "Changes the size or name of a LUN.",
     signature: &[
         Param::new("Name", Names::Lun.kind(), "Which LUN.").at(0).required().from_pipe(Pipe::Either),
-        Param::new("Size", Kind::Size, "Once it has a partition table or is in use, it can only grow."),
+        Param::new(
+            "Size",
+            Kind::Size,
+            "The new size. A LUN that has a partition table or is in use can only grow.",
+        ),
         NEW_NAME,
     ],
     input: Input::Each,
@@ -131,10 +139,10 @@ fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 
 pub(super) const RESIZE: Cmdlet = Cmdlet {
     name: "Resize-LabLun",
-    synopsis: "Enlarges a LUN, and the volume on it.",
+    synopsis: "Extends a LUN and the volume on it.",
     signature: &[
         Param::new("Name", Names::Lun.kind(), "The LUN.").at(0).required().from_pipe(Pipe::Either),
-        Param::new("Size", Kind::Size, "Its new size.").at(1).required(),
+        Param::new("Size", Kind::Size, "The new size.").at(1).required(),
     ],
     input: Input::Each,
     changes: true,
@@ -157,7 +165,7 @@ fn resize(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 
 pub(super) const REMOVE: Cmdlet = Cmdlet {
     name: "Remove-LabLun",
-    synopsis: "Deletes a LUN that is granted to no host; its blocks go back to the pool.",
+    synopsis: "Deletes a LUN that is not granted to any host. Its blocks return to the pool.",
     signature: &[Param::new("Name", Kind::List(&Names::Lun.kind()), "The LUNs.")
         .at(0)
         .required()
@@ -182,7 +190,7 @@ pub(super) const GRANT: Cmdlet = Cmdlet {
         Param::new(
             "OnlyAddressSetA",
             Kind::Switch,
-            "With -ToVM: leaves out address set B of virtual Fibre Channel, as people do by mistake.",
+            "With -ToVM, omits virtual Fibre Channel address set B, which is a common mistake.",
         )
         .only_with("ToVM"),
     ],

@@ -12,8 +12,8 @@ use crate::cmdlet::windows::cluster::CLUSTER;
 
 pub(super) const GET_MIGRATION: Cmdlet = Cmdlet {
     name: "Get-LabMigration",
-    synopsis: "Shows live migrations, under way and ended, with every pass of the memory copy.",
-    signature: &[Param::new("VMName", Kind::List(&Names::Vm.kind()), "The VMs; all by default.")
+    synopsis: "Shows current and past live migrations, with every pass of the memory copy.",
+    signature: &[Param::new("VMName", Kind::List(&Names::Vm.kind()), "The VMs. The default is all VMs.")
         .at(0)
         .alias(&["Name", "VM"])
         .from_pipe(Pipe::Either)],
@@ -127,7 +127,7 @@ fn stop_migration(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 
 pub(super) const SET_MIGRATION_NETWORK: Cmdlet = Cmdlet {
     name: "Set-LabMigrationNetwork",
-    synopsis: "Ticks the networks that live migrations may use, in order, as Live Migration Settings in the Failover Cluster Manager does; without names the cluster chooses again.",
+    synopsis: "Selects and orders the networks that live migrations may use, like Live Migration Settings in Failover Cluster Manager. If you name no networks, the cluster chooses them.",
     signature: &[
         Param::new("Network", Kind::List(&Names::Network.kind()), "The networks, in order of preference.")
             .at(0),
@@ -136,7 +136,7 @@ pub(super) const SET_MIGRATION_NETWORK: Cmdlet = Cmdlet {
     changes: true,
     examples: &[Example {
         script: "Use-LabPreset two-node-csv -Seed 1\nSet-LabMigrationNetwork Management\nMove-ClusterVirtualMachineRole WEB1 -Node HV2 -Wait 3s | Out-Null\n(Get-LabEvent -About WEB1 | Where-Object Message -like '*Management*').Id",
-        output: "WARNING: Moving WEB1 is not finished after 3 s. It goes on as time passes.\n20413",
+        output: "WARNING: Moving WEB1 has not finished after 3 s. It continues as simulated time passes.\n20413",
     }],
     run: Run::Now(set_migration_network),
     ..LAB_CMDLET
@@ -146,24 +146,29 @@ fn set_migration_network(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let names = run.texts("Network");
     let networks =
         names.iter().map(|name| find::network(run.world(), name)).collect::<Result<Vec<_>, ErrorRecord>>()?;
-    run.carry_out("the networks of live migrations", Command::SetMigrationNetworks(networks)).map(drop)
+    run.carry_out("the live migration networks", Command::SetMigrationNetworks(networks)).map(drop)
 }
 
 pub(super) const SET_MIGRATION_POLICY: Cmdlet = Cmdlet {
     name: "Set-LabMigrationPolicy",
-    synopsis: "Sets the rule by which live migrations that begin from now on stop copying and switch.",
+    synopsis: "Sets the rule that determines when future live migrations stop copying memory and switch over.",
     signature: &[
         Param::new(
             "StopRule",
             Kind::Choice(&["HyperV", "Xen", "Qemu", "Vmware"]),
             "The stop rule, with its default limits. Memory is compressed only under HyperV.",
         ),
-        Param::new("MaxPasses", Kind::IntIn(1, 1_000_000), "Passes before the rule ends the copying."),
+        Param::new("MaxPasses", Kind::IntIn(1, 1_000_000), "The maximum number of copy passes."),
         Param::new("DowntimeLimit", Kind::Duration, "The target for the longest blackout."),
         Param::new("MaxBandwidth", Kind::Size, "The bandwidth limit of one migration, in bytes per second."),
-        Param::new("AutoConverge", Kind::Bool, "QEMU only: slow a guest that outruns the copy."),
-        Param::new("Xbzrle", Kind::Bool, "QEMU only: send only the changes to a page that was sent before."),
-        Param::new("NoBandwidthLimit", Kind::Switch, "Lifts the cap.").not_with(&["MaxBandwidth"]),
+        Param::new(
+            "AutoConverge",
+            Kind::Bool,
+            "Throttles a guest that changes memory faster than it can be copied. QEMU only.",
+        ),
+        Param::new("Xbzrle", Kind::Bool, "Sends only the changes to a page that was sent before. QEMU only."),
+        Param::new("NoBandwidthLimit", Kind::Switch, "Removes the bandwidth limit.")
+            .not_with(&["MaxBandwidth"]),
     ],
     changes: true,
     examples: &[Example { script: "Set-LabMigrationPolicy -StopRule Qemu -DowntimeLimit 100ms", output: "" }],
@@ -211,12 +216,12 @@ fn set_migration_policy(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 
 pub(super) const GET_CLIENT: Cmdlet = Cmdlet {
     name: "Get-LabClient",
-    synopsis: "Shows what a PC on the VM's network notices: pings lost, a TCP session, a file copy, a monitor's heartbeat.",
+    synopsis: "Shows what a client PC on the VM's network observes: lost pings, and the effect on a TCP session, a file copy and a monitor's heartbeat.",
     signature: &[
         Param::new(
             "VMName",
             Kind::List(&Names::Vm.kind()),
-            "The VMs; by default all that clients can reach.",
+            "The VMs. The default is every VM that clients can reach.",
         )
         .at(0)
         .alias(&["Name", "VM"])
@@ -224,7 +229,7 @@ pub(super) const GET_CLIENT: Cmdlet = Cmdlet {
         Param::new(
             "Since",
             Kind::Duration,
-            "Watch from this moment of the run; from the VM's first start by default.",
+            "The time in the run at which to start observing. The default is the VM's first start.",
         ),
     ],
     input: Input::Each,
@@ -257,7 +262,7 @@ fn get_client(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             None if names.is_empty() => (),
             None => {
                 let message = format!("No client reaches {}.", run.world().vms[vm].name);
-                let hint = "It never ran, or its virtual switch leads to no network outside.";
+                let hint = "The VM has never run, or its virtual switch has no external network.";
                 let error = ErrorRecord::refusal(Category::InvalidOperation, "NoClient", message).hint(hint);
                 run.write_error(error);
             }

@@ -13,13 +13,17 @@ const LATENCY: TimeSpan = TimeSpan::from_nanos(100_000);
 
 pub(super) const NEW: Cmdlet = Cmdlet {
     name: "New-LabNetwork",
-    synopsis: "Makes a physical switch with a subnet. Virtual adapters may bring more subnets onto it.",
+    synopsis: "Creates a physical switch with a subnet. Virtual adapters can add more subnets to the switch.",
     signature: &[
-        Param::new("Name", Kind::Text, "Its name.").at(0).required(),
-        Param::new("Subnet", Kind::Text, "Its subnet, such as 10.0.1.0/24.").required(),
-        Param::new("Bandwidth", Kind::Rate, "The bandwidth of each port; 1Gbps by default."),
-        Param::new("Latency", Kind::Duration, "The one-way latency; 100us by default."),
-        Param::new("LossPermille", Kind::IntIn(0, 1_000), "Heartbeats lost out of 1,000; none by default."),
+        Param::new("Name", Kind::Text, "The name.").at(0).required(),
+        Param::new("Subnet", Kind::Text, "The subnet, such as 10.0.1.0/24.").required(),
+        Param::new("Bandwidth", Kind::Rate, "The bandwidth of each port. The default is 1Gbps."),
+        Param::new("Latency", Kind::Duration, "The one-way latency. The default is 100us."),
+        Param::new(
+            "LossPermille",
+            Kind::IntIn(0, 1_000),
+            "The number of heartbeats lost per 1,000. The default is 0.",
+        ),
     ],
     changes: true,
     examples: &[Example {
@@ -53,7 +57,7 @@ pub(super) const GET: Cmdlet = Cmdlet {
     signature: &[Param::new(
         "Name",
         Kind::List(&Names::Network.kind()),
-        "Only these; wildcards are allowed.",
+        "Only these names. Wildcards are allowed.",
     )
     .at(0)
     .from_pipe(Pipe::Either)],
@@ -95,9 +99,17 @@ pub(super) const SET: Cmdlet = Cmdlet {
     name: "Set-LabNetwork",
     synopsis: "Changes the bandwidth, subnet or name of a network or a Fibre Channel fabric.",
     signature: &[
-        Param::new("Name", Names::Network.kind(), "Which network.").at(0).required().from_pipe(Pipe::Either),
-        Param::new("Bandwidth", Kind::Rate, "The bandwidth of each port. Running copies get it at once."),
-        Param::new("Subnet", Kind::Text, "Such as 10.0.7.0/24. Its adapters get addresses in it."),
+        Param::new("Name", Names::Network.kind(), "The network.").at(0).required().from_pipe(Pipe::Either),
+        Param::new(
+            "Bandwidth",
+            Kind::Rate,
+            "The bandwidth of each port. A change also applies to copies in progress.",
+        ),
+        Param::new(
+            "Subnet",
+            Kind::Text,
+            "The subnet, such as 10.0.7.0/24. The network's adapters get addresses in this subnet.",
+        ),
         NEW_NAME,
     ],
     input: Input::Each,
@@ -141,8 +153,8 @@ pub(super) const REMOVE: Cmdlet = Cmdlet {
 
 pub(super) const ENABLE: Cmdlet = Cmdlet {
     name: "Enable-LabNetwork",
-    synopsis: "Repairs every cut in a network.",
-    signature: &[Param::new("Name", Kind::List(&Names::Network.kind()), "Which networks.")
+    synopsis: "Restores a network that is down or partitioned.",
+    signature: &[Param::new("Name", Kind::List(&Names::Network.kind()), "The networks.")
         .at(0)
         .required()
         .from_pipe(Pipe::Either)],
@@ -158,15 +170,15 @@ pub(super) const ENABLE: Cmdlet = Cmdlet {
 
 pub(super) const DISABLE: Cmdlet = Cmdlet {
     name: "Disable-LabNetwork",
-    synopsis: "Cuts a network, wholly or between two groups of hosts.",
+    synopsis: "Takes a network down, or partitions it between two groups of hosts.",
     signature: &[
-        Param::new("Name", Names::Network.kind(), "Which network.").at(0).required(),
+        Param::new("Name", Names::Network.kind(), "The network.").at(0).required(),
         Param::new(
             "Between",
             Kind::List(&Names::Host.kind()),
-            "One side of the cut. Other hosts are not affected.",
+            "The hosts on one side of the partition. Hosts on neither side are unaffected.",
         ),
-        Param::new("And", Kind::List(&Names::Host.kind()), "The other side."),
+        Param::new("And", Kind::List(&Names::Host.kind()), "The hosts on the other side of the partition."),
     ],
     changes: true,
     examples: &[Example {
@@ -183,9 +195,9 @@ fn disable(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let between = match (run.names("Between")?, run.names("And")?) {
         (these, those) if these.is_empty() && those.is_empty() => None,
         (these, those) if these.is_empty() || those.is_empty() => {
-            let message = "A cut between two groups of hosts needs both of them.";
+            let message = "To partition a network, you must specify both groups of hosts.";
             return Err(ErrorRecord::mistake(Category::InvalidArgument, "OneSideMissing", message)
-                .hint("Give -Between and -And, or neither to cut the whole network."));
+                .hint("Specify -Between and -And, or neither to take down the whole network."));
         }
         (these, those) => Some((find::hosts(run.world(), &these)?, find::hosts(run.world(), &those)?)),
     };

@@ -13,18 +13,30 @@ use crate::cmdlet::windows::common::warn_of_former_holder;
 
 pub(super) const ADD_NIC: Cmdlet = Cmdlet {
     name: "Add-LabNic",
-    synopsis: "Plugs a network adapter into a host and a network.",
+    synopsis: "Installs a network adapter in a host, and connects it to a network.",
     signature: &[
         HOSTS.from_pipe(Pipe::Either),
         Param::new("Network", Names::Network.kind(), "The network.").at(1).required(),
-        Param::new("Name", Kind::Text, "Its name in Windows; the network's by default."),
+        Param::new(
+            "Name",
+            Kind::Text,
+            "The adapter's name in Windows. The default is the name of the network.",
+        ),
         Param::new(
             "IPAddress",
             Kind::Text,
-            "Its address; the next free one of the subnet by default. One outside the subnet counts as routed.",
+            "The IP address. The default is the next free address in the subnet. An address outside the subnet is treated as routed.",
         ),
-        Param::new("ClientForMicrosoftNetworks", Kind::Switch, "On by default; :$false turns it off."),
-        Param::new("FileAndPrinterSharing", Kind::Switch, "On by default; :$false turns it off."),
+        Param::new(
+            "ClientForMicrosoftNetworks",
+            Kind::Switch,
+            "The binding is on by default. Add :$false to turn it off.",
+        ),
+        Param::new(
+            "FileAndPrinterSharing",
+            Kind::Switch,
+            "The binding is on by default. Add :$false to turn it off.",
+        ),
         VLANS,
     ],
     input: Input::Each,
@@ -90,13 +102,13 @@ fn warn_if_routed(run: &mut Invocation<'_>, id: NicId) {
 
 pub(super) const ADD_HBA: Cmdlet = Cmdlet {
     name: "Add-LabHba",
-    synopsis: "Plugs a host bus adapter into a host and a fabric. Disable-LabNic pulls its cable.",
+    synopsis: "Installs a host bus adapter in a host, and connects it to a fabric. Disable-LabNic unplugs its cable.",
     signature: &[
         HOSTS.from_pipe(Pipe::Either),
         Param::new("Fabric", Names::Network.kind(), "The fabric.").at(1).required(),
-        Param::new("Name", Kind::Text, "Its name; that of the fabric by default."),
-        Param::new("Wwpn", Kind::Text, "Its world-wide port name; one is made up by default."),
-        Param::new("Npiv", Kind::Switch, "The adapter gives VMs their own ports (NPIV)."),
+        Param::new("Name", Kind::Text, "The adapter's name. The default is the name of the fabric."),
+        Param::new("Wwpn", Kind::Text, "The World Wide Port Name. By default, the lab generates one."),
+        Param::new("Npiv", Kind::Switch, "Lets VMs have their own ports on the adapter (NPIV)."),
     ],
     input: Input::Each,
     changes: true,
@@ -135,12 +147,12 @@ fn add_hba(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 
 pub(super) const SET: Cmdlet = Cmdlet {
     name: "Set-LabNic",
-    synopsis: "Ticks or clears the two Microsoft bindings of network adapters at once; other settings stay unchanged.",
+    synopsis: "Enables or disables the two Microsoft bindings of network adapters in one step. Other settings are unchanged.",
     signature: &[
         HOSTS,
         NICS,
-        Param::new("ClientForMicrosoftNetworks", Kind::Bool, "Ticked or not."),
-        Param::new("FileAndPrinterSharing", Kind::Bool, "Ticked or not."),
+        Param::new("ClientForMicrosoftNetworks", Kind::Bool, "Whether the binding is enabled."),
+        Param::new("FileAndPrinterSharing", Kind::Bool, "Whether the binding is enabled."),
     ],
     changes: true,
     examples: &[Example {
@@ -170,7 +182,7 @@ fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 
 pub(super) const REMOVE: Cmdlet = Cmdlet {
     name: "Remove-LabNic",
-    synopsis: "Takes network adapters or HBAs out of hosts, unless a virtual switch or a team uses them.",
+    synopsis: "Removes network adapters or HBAs from hosts, unless a virtual switch or a team uses them.",
     signature: &[HOSTS, NICS],
     changes: true,
     examples: &[Example {
@@ -193,7 +205,7 @@ fn remove(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 
 pub(super) const ENABLE: Cmdlet = Cmdlet {
     name: "Enable-LabNic",
-    synopsis: "Plugs network adapters in again, and enables them.",
+    synopsis: "Reconnects and enables network adapters.",
     signature: &[HOSTS, NICS, IN_WINDOWS],
     changes: true,
     examples: &[Example {
@@ -206,7 +218,7 @@ pub(super) const ENABLE: Cmdlet = Cmdlet {
 
 pub(super) const DISABLE: Cmdlet = Cmdlet {
     name: "Disable-LabNic",
-    synopsis: "Pulls the cables of network adapters. A virtual adapter of a host is disabled instead.",
+    synopsis: "Unplugs the cables of network adapters. A host's virtual adapter is disabled instead.",
     signature: &[HOSTS, NICS, IN_WINDOWS],
     changes: true,
     examples: &[Example {

@@ -9,7 +9,7 @@ use crate::error::Ends;
 
 pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "Use-LabPreset",
-    synopsis: "Starts from a named world: empty, two-node-csv, a formed cluster of any size, a datacenter full of VMs, a guest cluster, three designs for one service, a cloud, Storage Spaces Direct, or the bare servers of a classroom.",
+    synopsis: "Starts a new lab from a preset: an empty rack, two-node-csv, a cluster of any size, a datacenter full of VMs, a guest cluster, three designs for one service, a cloud, Storage Spaces Direct, or the bare servers of a classroom.",
     signature: &[
         Param::new(
             "Name",
@@ -21,55 +21,55 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         Param::new(
             "Nodes",
             Kind::IntIn(1, 64),
-            "cluster, datacenter and guest-cluster: how many nodes; 2 by default. s2d: 3 by default.",
+            "For cluster, datacenter, guest-cluster and s2d: the number of nodes. The default is 2, or 3 for s2d.",
         ),
         Param::new(
             "Witness",
             Kind::Choice(&["None", "Disk", "FileShare", "Cloud", "DiskOnly"]),
-            "cluster and guest-cluster: its witness; a disk by default. s2d: a file share by default.",
+            "For cluster, guest-cluster and s2d: the witness. The default is a disk, or a file share for s2d.",
         ),
-        Param::new("Luns", Kind::IntIn(1, 64), "datacenter: how many volumes; 2 by default."),
-        Param::new("VMs", Kind::IntIn(1, 8_000), "datacenter: how many running VMs; 20 by default."),
+        Param::new("Luns", Kind::IntIn(1, 64), "For datacenter: the number of volumes. The default is 2."),
+        Param::new("VMs", Kind::IntIn(1, 8_000), "For datacenter: the number of running VMs. The default is 20."),
         Param::new(
             "Hosts",
             Kind::IntIn(1, 64),
-            "guest-cluster: how many hosts; by default one more than nodes, at most 8.",
+            "For guest-cluster: the number of hosts. The default is one more than the number of nodes, up to 8.",
         ),
         Param::new(
             "Storage",
             Kind::Choice(&["iSCSI", "FibreChannel", "SMB", "SharedVHDX", "VHDSet"]),
-            "guest-cluster: its shared storage; by default the newest kind of the version.",
+            "For guest-cluster: the shared storage. The default is the newest type that the Windows version supports.",
         ),
         Param::new(
             "CloudStack",
             Kind::Choice(&["4.3", "4.4", "Clustering", "None"]),
-            "cloud: the version; Clustering by default. None leaves the cloud for you to build.",
+            "For cloud: the CloudStack version. The default is Clustering. With None, you build the cloud yourself.",
         ),
         Param::new(
             "Servers",
             Kind::List(&Kind::Text),
-            "classroom: their names; by default SEA-DC1, SEA-SVR1, SEA-SVR2 and SEA-ADM1.",
+            "For classroom: the server names. The defaults are SEA-DC1, SEA-SVR1, SEA-SVR2 and SEA-ADM1.",
         ),
-        Param::new("Domain", Kind::Text, "classroom: their domain; contoso.com by default."),
-        Param::new("Subnet", Kind::Text, "classroom: their subnet; 172.16.10.0/24 by default."),
+        Param::new("Domain", Kind::Text, "For classroom: the domain. The default is contoso.com."),
+        Param::new("Subnet", Kind::Text, "For classroom: the subnet. The default is 172.16.10.0/24."),
         Param::new(
             "Addresses",
             Kind::List(&Kind::Text),
-            "classroom: one for each server; by default from .11 on.",
+            "For classroom: one address for each server. By default, the addresses start at .11.",
         ),
         Param::new(
             "Drives",
             Kind::List(&Kind::IntIn(0, 16)),
-            "classroom: the blank drives of a server, as one number for all or one for each; 1 by default.",
+            "For classroom: the number of blank drives, as one number for all servers or one for each. The default is 1.",
         ),
-        Param::new("Bare", Kind::Switch, "s2d: only the cluster, without drives or VMs."),
+        Param::new("Bare", Kind::Switch, "For s2d: creates only the cluster, without drives or VMs."),
         Param::new(
             "Imported",
             Kind::Switch,
-            "empty: the commands that follow build a real cluster, so its links get neutral names.",
+            "For empty: marks the lab as a copy of a real cluster, so that links to it use neutral names.",
         ),
         Param::new("Era", Kind::Text, "The version of Windows, 2008 to 2025. The default is 2022. Shared volumes need 2008R2 or later."),
-        Param::new("Seed", Kind::Int, "The seed of all random streams; the present lab's by default."),
+        Param::new("Seed", Kind::Int, "The seed for all random numbers. The default is the current lab's seed."),
     ],
     changes: true,
     examples: &[Example {

@@ -7,10 +7,10 @@ use crate::scenario;
 
 pub(super) const EXPORT: Cmdlet = Cmdlet {
     name: "Export-LabScenario",
-    synopsis: "Yields this run as a script: the start, every command, and the time between them.",
+    synopsis: "Returns this run as a script, with its starting point, every command, and the time between commands.",
     examples: &[Example {
         script: "New-LabHost HV1 -Era 2019 | Out-Null\nWait-Lab 90s\nStop-LabHost HV1 -TurnOff\nExport-LabScenario",
-        output: "# Only Wait-Lab lets time pass here: every command comes at its moment.\n$LabWaitPreference = 'None'; $LabAccessPreference = 'Direct'\nUse-LabPreset empty -Seed 1\nNew-LabHost HV1 -Era 2019 -Edition Datacenter -Processor 'Xeon E5-2640' -Stepping 7 -Cores 16 -Memory 64GB\nWait-Lab 90s\nStop-LabHost HV1 -TurnOff\n$LabWaitPreference = $LabAccessPreference = $null",
+        output: "# Only Wait-Lab lets time pass here, so each command runs at its recorded time.\n$LabWaitPreference = 'None'; $LabAccessPreference = 'Direct'\nUse-LabPreset empty -Seed 1\nNew-LabHost HV1 -Era 2019 -Edition Datacenter -Processor 'Xeon E5-2640' -Stepping 7 -Cores 16 -Memory 64GB\nWait-Lab 90s\nStop-LabHost HV1 -TurnOff\n$LabWaitPreference = $LabAccessPreference = $null",
     }],
     run: Run::Now(export),
     ..LAB_CMDLET
@@ -31,7 +31,7 @@ fn export(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 
 pub(super) const IMPORT: Cmdlet = Cmdlet {
     name: "Import-LabScenario",
-    synopsis: "Plays a script that Export-LabScenario made, or opens a link; it replaces the current run.",
+    synopsis: "Runs a script from Export-LabScenario, or opens a link. This replaces the current run.",
     signature: &[Param::new("Scenario", Kind::List(&Kind::Text), "The script or the link.")
         .at(0)
         .from_pipe(Pipe::Value)],
@@ -53,7 +53,7 @@ async fn import(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     if text.is_empty() {
         let message = "Import-LabScenario needs a script or a link.";
         return Err(ErrorRecord::mistake(Category::InvalidArgument, "NothingToImport", message)
-            .hint("Put a link that begins with # in quotes: outside of them, # begins a comment."));
+            .hint("Put the link in quotes. Otherwise, its # starts a comment."));
     }
     if !run.should_process("the lab") {
         return Ok(());

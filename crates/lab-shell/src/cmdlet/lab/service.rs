@@ -14,25 +14,29 @@ use crate::lab::Handle;
 
 pub(super) const NEW_SERVICE: Cmdlet = Cmdlet {
     name: "New-LabService",
-    synopsis: "Installs a service: as a role of a cluster, on one machine, or load-balanced over several.",
+    synopsis: "Installs a service as a clustered role, on a single computer, or load-balanced across several computers.",
     signature: &[
         Param::new("Name", Kind::Text, "The name that clients use.").at(0).required(),
         Param::new(
             "Kind",
             Kind::Choice(&["Generic", "FileServer", "Database"]),
-            "What it does; Generic by default.",
+            "The type of service. The default is Generic.",
         ),
         Param::new(
             "StartupTime",
             Kind::Duration,
-            "How long it takes to start; by default 2s, 3s or 20s, by its kind.",
+            "How long the service takes to start. The default is 2s, 3s or 20s, depending on its type.",
         ),
-        Param::new("Storage", Names::ClusterDisk.kind(), "A disk of Available Storage for its data."),
-        Param::new("Share", Names::Lun.kind(), "An SMB 3.0 share for its data, in place of a disk."),
+        Param::new(
+            "Storage",
+            Names::ClusterDisk.kind(),
+            "A disk in Available Storage for the service's data.",
+        ),
+        Param::new("Share", Names::Lun.kind(), "An SMB 3.0 share for the service's data, instead of a disk."),
         Param::new(
             "ComputerName",
             Kind::List(&Names::Computer.kind()),
-            "Runs it on these machines, outside any cluster.",
+            "Runs the service on these computers, outside any cluster.",
         )
         .not_with(&["Cluster"]),
         CLUSTER,
@@ -78,14 +82,16 @@ fn storage(run: &Invocation<'_>) -> Result<Option<LunId>, ErrorRecord> {
             "AmbiguousParameterSet",
             "A service has a disk or a share, not both.",
         )
-        .hint("Give either -Storage or -Share.")),
+        .hint("Specify either -Storage or -Share.")),
     }
 }
 
 pub(super) const GET: Cmdlet = Cmdlet {
     name: "Get-LabService",
-    synopsis: "Shows where services really run and how long they were down, and warns of weaknesses in their design.",
-    signature: &[Param::new("Name", Kind::List(&Kind::Text), "Only these; wildcards are allowed.").at(0)],
+    synopsis: "Shows where services are actually running and how long they were down, and warns of weaknesses in their design.",
+    signature: &[
+        Param::new("Name", Kind::List(&Kind::Text), "Only these names. Wildcards are allowed.").at(0)
+    ],
     examples: &[Example {
         script: "Use-LabPreset three-designs -Seed 1\nGet-LabService",
         output: "Name      Design         State   RunsOn       LostSeconds Causes\n----      ------         -----   ------       ----------- ------\nSINGLE    Host HA        Running {VM1}                  0\nCLUSTERED Guest cluster  Running {G2}                   0\nBALANCED  Load balancing Running {WEB1, WEB2}           0",
@@ -138,7 +144,7 @@ pub(super) fn object(session: &Session, id: ServiceId) -> Object {
 
 pub(super) const COMPARE: Cmdlet = Cmdlet {
     name: "Compare-LabService",
-    synopsis: "Tries five failures against every service that runs in a guest, each on a copy of the lab, and shows the downtime by cause.",
+    synopsis: "Tests five failures against every service that runs in a guest, each in a copy of the lab, and shows the downtime by cause.",
     examples: &[Example {
         script: "Use-LabPreset three-designs -Era 2012R2 -Seed 1\nCompare-LabService | Where-Object Failure -eq 'Guest crash'",
         output: "WARNING: In the lab a crashed service outside a guest cluster stays down. In Windows its recovery actions can restart it, and VM monitoring (Add-ClusterVMMonitoredItem) restarts its VM.\nFailure     Service   Seconds Clients Back Causes\n-------     -------   ------- ------- ---- ------\nGuest crash SINGLE       34.5 100 %   True VM or host down 2.5 s, Windows restart 30 s, service start 2 s\nGuest crash CLUSTERED   11.21 100 %   True detection 9.2 s, service start 2 s\nGuest crash BALANCED       10 50 %    True detection 10 s",
@@ -194,13 +200,13 @@ const STARTED: SimDuration = SimDuration::from_secs(5 * 60);
 
 pub(super) const NEW_ROLE: Cmdlet = Cmdlet {
     name: "New-LabRole",
-    synopsis: "Makes a VM on the cluster's first shared volume, highly available, and starts it.",
+    synopsis: "Creates a highly available VM on the cluster's first shared volume, and starts it.",
     signature: &[
-        Param::new("Name", Kind::List(&Kind::Text), "Its name. Several names create several VMs.")
+        Param::new("Name", Kind::List(&Kind::Text), "The name of the VM. Several names create several VMs.")
             .at(0)
             .required(),
-        Param::new("Node", Names::Node.kind(), "Where it starts.").at(1).required(),
-        Param::new("Memory", Kind::Size, "Its memory; 4GB by default."),
+        Param::new("Node", Names::Node.kind(), "The node on which the VM starts.").at(1).required(),
+        Param::new("Memory", Kind::Size, "The memory. The default is 4GB."),
         Param::new(
             "Priority",
             Kind::IntIn(0, 3_000),
@@ -233,7 +239,7 @@ async fn create(run: &mut Invocation<'_>, host: HostId, name: &str) -> Result<()
     let Some((_, csv)) = run.world().volumes().next() else {
         let message = "The cluster has no shared volume for the files of the VM.";
         return Err(ErrorRecord::refusal(Category::InvalidOperation, "NoSharedVolume", message)
-            .hint("Make one with Add-ClusterSharedVolume."));
+            .hint("Create one with Add-ClusterSharedVolume."));
     };
     let path = Name::from(format!(r"C:\ClusterStorage\{}\Hyper-V", csv.folder));
     let vm = run.world().vms.next_id();
@@ -277,7 +283,7 @@ async fn wait_until_registered(run: &mut Invocation<'_>, vm: VmId) -> Result<Gro
     if is_there(run.world()) {
         return Ok(group);
     }
-    let message = "The cluster did not take the role into its database.";
+    let message = "The cluster did not add the role to its database.";
     Err(ErrorRecord::refusal(Category::InvalidOperation, "RoleNotRegistered", message)
-        .hint("Look at Get-LabEvent."))
+        .hint("Get-LabEvent shows what happened."))
 }

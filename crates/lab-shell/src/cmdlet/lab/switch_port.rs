@@ -10,12 +10,12 @@ use crate::cmdlet::prelude::*;
 pub(super) const VLANS: Param = Param::new(
     "Vlan",
     Kind::List(&Kind::Text),
-    "The VLANs that the switch port carries tagged: a list such as 10, '20-29', or None, or All as at first.",
+    "The tagged VLANs that the switch port carries: a list such as 10, '20-29', or None, or All (the initial setting).",
 );
 
 pub(super) const GET: Cmdlet = Cmdlet {
     name: "Get-LabSwitchPort",
-    synopsis: "Lists the switch port of each physical adapter: its VLANs, who uses it now, and its load.",
+    synopsis: "Lists the switch port of each physical adapter, with its VLANs, current users and load.",
     signature: &[
         Param { required: false, ..HOSTS }.from_pipe(Pipe::Either),
         Param { required: false, ..NICS },
@@ -98,7 +98,7 @@ fn list(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 
 const SWITCH_PORT_VIEW: View = table(
     "LabSwitchPort",
-    "a port of a switch",
+    "a switch port",
     &[
         same("Host"),
         same("Adapter"),

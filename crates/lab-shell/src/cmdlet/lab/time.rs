@@ -14,11 +14,15 @@ const TIMEOUT: SimDuration = SimDuration::from_secs(5 * 60);
 
 pub(super) const WAIT_LAB: Cmdlet = Cmdlet {
     name: "Wait-Lab",
-    synopsis: "Lets simulated time pass: for a while, or until a condition is true.",
+    synopsis: "Advances simulated time for a given duration, or until a condition is true.",
     signature: &[
-        Param::new("Duration", Kind::Duration, "How long.").not_with(&["Timeout"]).at(0),
-        Param::new("Until", Kind::Block, "The condition; it is checked after every step."),
-        Param::new("Timeout", Kind::Duration, "The longest wait for -Until; 5m by default."),
+        Param::new("Duration", Kind::Duration, "How long to wait.").not_with(&["Timeout"]).at(0),
+        Param::new(
+            "Until",
+            Kind::Block,
+            "The condition to wait for. It is checked after every simulation step.",
+        ),
+        Param::new("Timeout", Kind::Duration, "The longest wait for -Until. The default is 5m."),
     ],
     changes: true,
     examples: &[
@@ -43,7 +47,7 @@ async fn wait_lab(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             None => Err(ErrorRecord::mistake(
                 Category::InvalidArgument,
                 "NothingToWaitFor",
-                "Wait-Lab needs to know how long, or what for.",
+                "Wait-Lab needs a duration or a condition.",
             )
             .hint("Write Wait-Lab 30s, or Wait-Lab -Until { … }.")),
         };
@@ -80,8 +84,9 @@ async fn wait(run: &mut Invocation<'_>, limit: SimDuration) -> Result<(), ErrorR
         (_, error) => error.map(|it| format!("The condition had an error: {it}")),
     };
     let message = format!("The -Until condition was not met within {}.", lab_view::text::span(limit));
-    Err(ErrorRecord::refusal(Category::InvalidOperation, "WaitTimeout", message)
-        .hint(hint.as_deref().unwrap_or("Give a longer -Timeout, or look for the cause with Get-LabEvent.")))
+    Err(ErrorRecord::refusal(Category::InvalidOperation, "WaitTimeout", message).hint(
+        hint.as_deref().unwrap_or("Specify a longer -Timeout, or look for the cause with Get-LabEvent."),
+    ))
 }
 
 /// With nothing due, a condition may still ask the clock. The steps grow, so that a wait of months stays cheap.
@@ -100,8 +105,8 @@ fn newest_error(run: &Invocation<'_>) -> Option<Value> {
 
 pub(super) const SET_TIME: Cmdlet = Cmdlet {
     name: "Set-LabTime",
-    synopsis: "Shows the lab as it was at a moment of this run; a command given there begins a new branch.",
-    signature: &[Param::new("Time", Kind::Duration, "The moment, counted from the start of the run.")
+    synopsis: "Shows the lab as it was at a given time in this run. A command entered at that point starts a new branch.",
+    signature: &[Param::new("Time", Kind::Duration, "The time, measured from the start of the run.")
         .at(0)
         .required()],
     changes: true,
@@ -125,9 +130,9 @@ async fn set_time(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             Ok(())
         }
         None => {
-            let message = format!("This run goes from {} to {}.", time_of(origin), time_of(horizon));
+            let message = format!("This run lasts from {} to {}.", time_of(origin), time_of(horizon));
             Err(ErrorRecord::refusal(Category::InvalidArgument, "OutsideOfRun", message)
-                .hint("Wait-Lab lets more time pass."))
+                .hint("Use Wait-Lab to advance further."))
         }
     }
 }

@@ -9,23 +9,28 @@ use crate::cmdlet::prelude::*;
 use crate::cmdlet::windows::common::emit_named;
 use crate::cmdlet::windows::hyper_v::networks::host_adapter::name;
 
-const NAMES: Param = Param::new("Name", Kind::List(&Kind::Text), "Which traffic; wildcards are allowed.")
+const NAMES: Param = Param::new("Name", Kind::List(&Kind::Text), "The traffic. Wildcards are allowed.")
     .at(0)
     .from_pipe(Pipe::Either);
-const NAME: Param = Param::new("Name", Kind::Text, "Its name.").at(0).required();
-const FROM: Param = Param::new("From", Kind::Text, "The host or VM that sends; clients outside by default.");
-const TO: Param = Param::new("To", Kind::Text, "The host or VM that receives; clients outside by default.");
-const ADAPTER: &str = "Its adapter, by the name in Hyper-V or in Windows; the first that fits by default.";
+const NAME: Param = Param::new("Name", Kind::Text, "The name.").at(0).required();
+const FROM: Param =
+    Param::new("From", Kind::Text, "The sending host or VM. The default is external clients.");
+const TO: Param = Param::new("To", Kind::Text, "The receiving host or VM. The default is external clients.");
+const ADAPTER: &str =
+    "The adapter, by its name in Hyper-V or in Windows. The default is the first suitable one.";
 const FROM_ADAPTER: Param = Param::new("FromAdapter", Names::Nic.kind(), ADAPTER).only_with("From");
 const TO_ADAPTER: Param = Param::new("ToAdapter", Names::Nic.kind(), ADAPTER).only_with("To");
 const CONNECTIONS: Param =
-    Param::new("Connections", Kind::IntIn(1, 16), "How many TCP connections; one by default.");
-const RATE: Param =
-    Param::new("Rate", Kind::Rate, "What they want together; all that they can get by default.");
+    Param::new("Connections", Kind::IntIn(1, 16), "The number of TCP connections. The default is 1.");
+const RATE: Param = Param::new(
+    "Rate",
+    Kind::Rate,
+    "The combined rate that the connections request. By default, they use all available bandwidth.",
+);
 
 pub(super) const START: Cmdlet = Cmdlet {
     name: "Start-LabTraffic",
-    synopsis: "Sends test traffic until it is stopped, to show what teams, weights and limits let through.",
+    synopsis: "Sends test traffic until you stop it, to show the effect of teams, weights and limits.",
     signature: &[NAME, FROM, FROM_ADAPTER, TO, TO_ADAPTER, CONNECTIONS, RATE],
     changes: true,
     examples: &[Example {
@@ -38,7 +43,7 @@ pub(super) const START: Cmdlet = Cmdlet {
 
 pub(super) const GET: Cmdlet = Cmdlet {
     name: "Get-LabTraffic",
-    synopsis: "Lists who sends how much now: test traffic, migrations, the disk I/O of VMs, and repairs.",
+    synopsis: "Lists the current traffic and its rates: test traffic, migrations, VM disk I/O and repairs.",
     signature: &[NAMES],
     input: Input::Each,
     examples: &[Example {
@@ -72,7 +77,7 @@ pub(super) fn gbps(bits: u64) -> f64 {
 fn adapters_of(world: &World, machine: &str) -> Result<Vec<(Endpoint, Name)>, ErrorRecord> {
     let hosts = world.hosts.iter().map(|(id, it)| (Ok(id), it.name.clone()));
     let all = hosts.chain(world.vms.iter().map(|(id, it)| (Err(id), it.name.clone())));
-    Ok(match find::pick("host or VM", machine, all, "New-LabHost makes a host.")? {
+    Ok(match find::pick("host or VM", machine, all, "New-LabHost creates a host.")? {
         Ok(host) => {
             let is_usable = |id: &NicId| {
                 world.nics[*id].has_address() && world.networks[world.nics[*id].network].fabric.is_none()

@@ -10,24 +10,24 @@ use crate::cmdlet::prelude::*;
 
 pub(super) const SET_VM: Cmdlet = Cmdlet {
     name: "Set-LabVM",
-    synopsis: "Sets what goes on inside a VM: the memory it wants, how long it takes to start and to boot, and whether it is a domain controller.",
+    synopsis: "Sets a VM's simulated behaviour: its memory demand, its start and boot times, and whether it is a domain controller.",
     signature: &[
         Param::new("VM", Kind::List(&Names::Vm.kind()), "The VMs.").at(0).required().from_pipe(Pipe::Either),
         Param::new(
             "MemoryDemand",
             Kind::Size,
-            "The memory that its guest wants until it is restarted; dynamic memory follows.",
+            "The guest's memory demand until its next restart. Dynamic memory adjusts to this demand.",
         ),
-        Param::new("StartupTime", Kind::Duration, "How long it takes to come online; 2s by default."),
+        Param::new("StartupTime", Kind::Duration, "How long the VM takes to come online. The default is 2s."),
         Param::new(
             "BootTime",
             Kind::Duration,
-            "How long its guest boots after a cold start; 30s by default.",
+            "How long the guest takes to boot after a cold start. The default is 30s.",
         ),
         Param::new(
             "DomainController",
             Kind::Bool,
-            "Makes it a domain controller. The domain then depends on such VMs alone.",
+            "Makes the VM a domain controller. The domain then depends entirely on such VMs.",
         ),
     ],
     input: Input::Each,
@@ -63,7 +63,7 @@ fn set_vm(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 
 pub(super) const SET_VM_WORKLOAD: Cmdlet = Cmdlet {
     name: "Set-LabVMWorkload",
-    synopsis: "Sets a guest's memory workload, in pages of 4,096 bytes; other settings stay unchanged.",
+    synopsis: "Sets a guest's memory workload, in pages of 4,096 bytes. Other settings stay unchanged.",
     signature: &[
         Param::new("Name", Kind::List(&Names::Vm.kind()), "Which VMs.")
             .at(0)
@@ -76,8 +76,8 @@ pub(super) const SET_VM_WORKLOAD: Cmdlet = Cmdlet {
             "A typical workload with phases. The other parameters set a steady workload instead.",
         )
         .not_with(&["ResidentPages", "WorkingSetPages", "PageWritesPerSecond", "Pattern"]),
-        Param::new("ResidentPages", COUNT, "Pages that are not all zeros."),
-        Param::new("WorkingSetPages", COUNT, "Pages that are written again and again."),
+        Param::new("ResidentPages", COUNT, "The number of pages that are not all zeros."),
+        Param::new("WorkingSetPages", COUNT, "The number of pages that are written repeatedly."),
         Param::new("PageWritesPerSecond", COUNT, "Page writes per second."),
         Param::new(
             "Pattern",
@@ -140,10 +140,10 @@ fn set_vm_workload(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 
 pub(super) const SET_VM_DISK_LOAD: Cmdlet = Cmdlet {
     name: "Set-LabVMDiskLoad",
-    synopsis: "Lets a guest read and write at a steady rate; it shares paths, LUN and array with all other I/O.",
+    synopsis: "Sets a steady rate of disk I/O for a guest. This I/O shares its paths, LUN and array with all other I/O.",
     signature: &[
         LAB_VM,
-        Param::new("Rate", Kind::Rate, "Reads and writes combined, in bits per second, such as 80Mbps; 0 for none. All go to the volume with the VM's folder, even if it has disks elsewhere.").at(1).required(),
+        Param::new("Rate", Kind::Rate, "Reads and writes combined, in bits per second, such as 80Mbps, or 0 for none. All I/O goes to the volume with the VM's folder, even if the VM has disks elsewhere.").at(1).required(),
     ],
     input: Input::Each,
     changes: true,
@@ -171,7 +171,7 @@ fn warn_of_idle_disks(run: &mut Invocation<'_>, id: VmId) {
         world.vm_drives(id).iter().map(|it| &it.file).chain(world.vhds_of(id)).any(|it| it.home != vm.home);
     if is_spread || !vm.pass_through.is_empty() || !vm.san.is_empty() {
         run.warn(format!(
-            "All disk load of {} goes to the volume with {}. Its disks elsewhere stay idle.",
+            "All of the disk load of {} goes to the volume with {}. Its other disks stay idle.",
             vm.name, vm.path
         ));
     }
@@ -179,7 +179,7 @@ fn warn_of_idle_disks(run: &mut Invocation<'_>, id: VmId) {
 
 pub(super) const GET_VM_DISK_LOAD: Cmdlet = Cmdlet {
     name: "Get-LabVMDiskLoad",
-    synopsis: "Lists the guests that do I/O: the rate requested, the rate delivered and the path.",
+    synopsis: "Lists the guests that have a disk load, with the requested rate, the delivered rate and the path.",
     examples: &[Example {
         script: "Use-LabPreset two-node-csv -Seed 1\nSet-LabVMDiskLoad WEB1 80Mbps\nWait-Lab 1s\nGet-LabVMDiskLoad",
         output: "VMName Wanted  Carried Mode\n------ ------  ------- ----\nWEB1   80 Mbps 80 Mbps Direct",
@@ -212,7 +212,7 @@ pub(super) const CONNECT_GUEST_DISK: Cmdlet = Cmdlet {
     synopsis: "Connects a running guest directly to a LUN, through its virtual Fibre Channel port or its own iSCSI initiator. Connect over a second path for MPIO in the guest.",
     signature: &[
         Param::new("VMName", Names::Vm.kind(), "Which VM.").at(0).required().alias(&["Name"]),
-        Param::new("Lun", Names::Lun.kind(), "Which LUN; Grant-LabLun -ToVM unmasks it.").at(1).required(),
+        Param::new("Lun", Names::Lun.kind(), "The LUN. Unmask it with Grant-LabLun -ToVM.").at(1).required(),
         Param::new("Over", Kind::Text, "The fabric, or the virtual switch.").at(2).required(),
     ],
     changes: true,

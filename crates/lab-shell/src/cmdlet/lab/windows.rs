@@ -11,11 +11,15 @@ use crate::cmdlet::windows::{install, missing_argument};
 
 pub(super) const INSTALL_GUEST: Cmdlet = Cmdlet {
     name: "Install-LabGuest",
-    synopsis: "Installs a system in a running VM from the medium in its drive. It takes a quarter of an hour. With -Era it deploys Windows Server at once, and the VM becomes a machine that you can enter and cluster.",
+    synopsis: "Installs an operating system in a running VM from the media in its drive, which takes 15 minutes. With -Era, it deploys Windows Server immediately, and you can then connect to the guest and add it to a cluster.",
     signature: &[
         LAB_VM,
-        Param::new("FullFormat", Kind::Switch, "Formats the disk block by block, which uses up a thin LUN.")
-            .not_with(&["Era"]),
+        Param::new(
+            "FullFormat",
+            Kind::Switch,
+            "Formats the disk block by block, which fully allocates a thin LUN.",
+        )
+        .not_with(&["Era"]),
         Param::new(
             "Era",
             Kind::Text,
@@ -24,7 +28,7 @@ pub(super) const INSTALL_GUEST: Cmdlet = Cmdlet {
         Param::new(
             "Booted",
             Kind::Switch,
-            "With -Era: Windows runs at once, without a boot. The VM must be running.",
+            "With -Era, starts Windows immediately, without booting. The VM must be running.",
         ),
     ],
     input: Input::Each,
@@ -53,9 +57,9 @@ fn install_guest(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 
 pub(super) const INSTALL_HOTFIX: Cmdlet = Cmdlet {
     name: "Install-LabHotfix",
-    synopsis: "Installs the latest hotfixes on hosts; they work after a restart. All nodes of a cluster should have the same.",
+    synopsis: "Installs the latest hotfixes on hosts. They take effect after a restart. All nodes of a cluster should have the same hotfixes.",
     signature: &[
-        Param::new("Host", Kind::List(&Names::Host.kind()), "Which hosts.")
+        Param::new("Host", Kind::List(&Names::Host.kind()), "The hosts.")
             .at(0)
             .required()
             .alias(&["ComputerName"])
@@ -110,8 +114,8 @@ async fn update_host(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 
 pub(super) const SET_DOMAIN: Cmdlet = Cmdlet {
     name: "Set-LabDomain",
-    synopsis: "Renames the lab's only domain, which is lab.wolfpack at first.",
-    signature: &[Param::new("Name", Kind::Text, "Its DNS name, such as contoso.com.").at(0).required()],
+    synopsis: "Renames the lab's only domain, which is initially lab.wolfpack.",
+    signature: &[Param::new("Name", Kind::Text, "The DNS name, such as contoso.com.").at(0).required()],
     changes: true,
     examples: &[Example { script: "Set-LabDomain adatum.com\n$env:USERDNSDOMAIN", output: "ADATUM.COM" }],
     run: Run::Now(|run| {

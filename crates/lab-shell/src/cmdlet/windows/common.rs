@@ -12,7 +12,7 @@ use crate::value::TimeSpan;
 pub(super) const COMPUTER: Param = Param::new(
     "ComputerName",
     Kind::List(&Names::Computer.kind()),
-    "The hosts; without it the host entered with Enter-PSSession.",
+    "The hosts. The default is the host of the current Enter-PSSession.",
 )
 .alias(&["CimSession", "PSComputerName"])
 .from_pipe(Pipe::Property);
@@ -24,15 +24,18 @@ pub(crate) const VM_HOST: Param = Param { kind: Kind::List(&Names::Host.kind()),
 pub(crate) const CIM: Param = Param::new(
     "CimSession",
     Kind::List(&Names::Computer.kind()),
-    "The hosts; without it the host entered with Enter-PSSession.",
+    "The hosts. The default is the host of the current Enter-PSSession.",
 )
 .alias(&["PSComputerName"])
 .from_pipe(Pipe::Property)
 .exact_alias(&["Session"]);
 
 /// `-Wait`: seconds.
-pub(crate) const WAIT: Param =
-    Param::new("Wait", Kind::Duration, "How long to wait for the result; 0 returns at once.");
+pub(crate) const WAIT: Param = Param::new(
+    "Wait",
+    Kind::Duration,
+    "How long to wait for the result. With 0, the cmdlet returns immediately.",
+);
 
 /// Runs an action on each host. An error on one host does not stop the others.
 pub(crate) fn on_each_host(
@@ -72,7 +75,7 @@ pub(crate) async fn wait_on_each_host(
 }
 
 /// A query of CIM follows the associations of a piped object. Reports a gap if the lab takes only its host.
-pub(crate) fn tell_unrelated_input(run: &mut Invocation<'_>) {
+pub(crate) fn report_unrelated_input(run: &mut Invocation<'_>) {
     let Some(Value::Object(object)) = run.input().first().cloned() else { return };
     let (object, cmdlet) = (object.borrow(), run.cmdlet);
     let kind = object.type_name();
@@ -90,8 +93,8 @@ pub(crate) fn tell_unrelated_input(run: &mut Invocation<'_>) {
         && takers.next().is_some_and(|it| it.name == CIM.name && it.pipe == CIM.pipe)
         && takers.next().is_none()
     {
-        let what = format!("The lab's {} takes only the host from this piped object.", cmdlet.name);
-        run.differs(&what, "Select what belongs to it with a parameter or Where-Object.");
+        let what = format!("The lab's {} uses only the host from this piped object.", cmdlet.name);
+        run.differs(&what, "Select the related objects with a parameter or Where-Object.");
     }
 }
 
@@ -116,7 +119,7 @@ pub(super) fn known_hosts(run: &mut Invocation<'_>, param: &str) -> Result<Vec<H
     Ok(names.iter().filter_map(known).collect())
 }
 
-/// Those of the [`known_hosts`] that answer. Each of the others is an error of its own.
+/// The [`known_hosts`] that respond. Each of the others gets its own error.
 pub(super) fn answering_hosts(run: &mut Invocation<'_>, param: &str) -> Result<Vec<HostId>, ErrorRecord> {
     if run.names(param)?.len() < 2 {
         let hosts = run.hosts_or_entered(param)?;
@@ -173,7 +176,7 @@ pub(crate) fn warn_of_former_holder(run: &mut Invocation<'_>, holder: Option<lab
     if let Some(nic) = holder.filter(|_| world.nic_with_address(&address) != holder).map(|it| &world.nics[it])
     {
         let (host, new) = (world.host_name(nic.host), nic.address.clone());
-        run.warn(format!("{host} is off and had {address}. The lab gives it {new}; in Windows it would start with an address conflict."));
+        run.warn(format!("{host} is off and had {address}. The lab assigns it {new}. On Windows, it would start with an address conflict."));
     }
 }
 
@@ -222,7 +225,7 @@ async fn wait_for(
     let is_done = run.wait_until(at_most, |session| done(&focused_world(session, asked))).await?;
     if !is_done && !at_most.is_zero() && run.waits() {
         let span = lab_view::text::span(at_most);
-        run.warn(format!("{what} is not finished after {span}. It goes on as time passes."));
+        run.warn(format!("{what} has not finished after {span}. It continues as simulated time passes."));
     }
     Ok(())
 }
@@ -254,7 +257,10 @@ fn places_by_name(
     let wanted = run.names(param)?;
     let is_short = |pattern: &str| pattern.contains('*') && crate::absent::is_in_windows(what, pattern);
     if wanted.is_empty() && is_short("*") || wanted.iter().any(|pattern| is_short(pattern)) {
-        run.gap(format!("The lab does not list every {what} that Windows has."), "Ask for each by its name.");
+        run.gap(
+            format!("The lab does not list every {what} that Windows has."),
+            "Request each parameter by name.",
+        );
     }
     if wanted.is_empty() {
         return Ok((0..names.len()).collect());
@@ -285,7 +291,8 @@ pub(crate) fn is_like(run: &mut Invocation<'_>, text: &str, pattern: &str) -> Re
 }
 
 /// `-Force`, where Windows would ask.
-pub(crate) const FORCE: Param = Param::new("Force", Kind::Switch, "Accepted; nothing asks for confirmation.");
+pub(crate) const FORCE: Param =
+    Param::new("Force", Kind::Switch, "Ignored, because the lab does not ask for confirmation.");
 
 /// Submits an upkeep command, unless `-WhatIf` is set or it would change nothing.
 pub(crate) fn submit_upkeep(

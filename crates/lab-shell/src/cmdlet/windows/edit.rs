@@ -9,7 +9,7 @@ use super::common::HostAction;
 use crate::cmdlet::prelude::*;
 use crate::settings::script_value;
 
-pub(super) const PASSTHRU: Param = Param::new("Passthru", Kind::Switch, "Returns what was changed.");
+pub(super) const PASSTHRU: Param = Param::new("Passthru", Kind::Switch, "Returns the changed object.");
 
 /// The parameters of a cmdlet, some of which are stored and read back as properties of the same name.
 pub(crate) struct Settings {
@@ -50,7 +50,7 @@ pub(crate) const fn kind_of(row: &Definition) -> Kind {
 const ONLY_WHILE_OFF: [&Definition; 2] = [&table::AUTOMATIC_STOP_ACTION, &table::NESTED_VIRTUALIZATION];
 
 impl Settings {
-    /// Those that the cmdlet was given.
+    /// The settings that the cmdlet was given.
     pub(super) fn given(&self, run: &Invocation<'_>, part: &str) -> Vec<Stored> {
         self.stored
             .iter()
@@ -71,7 +71,7 @@ impl Settings {
                 && !matches!(vm_state(run.world(), vm), VmState::Off | VmState::Failed)
             {
                 run.differs(
-                    &format!("On Windows a VM must be off to change {}.", row.name),
+                    &format!("On Windows, a VM must be off to change {}.", row.name),
                     "Run Stop-VM first.",
                 );
             }
@@ -160,8 +160,12 @@ pub(super) fn on_each_given(
     }
     for given in run.items(objects) {
         if given.member("Name").is_null() || given.member(property).is_null() {
-            let fact = format!("-{objects} takes what a Get cmdlet returns, not '{given}'.");
-            return Err(invalid_argument("InputObjectUnfit", &fact, &format!("Give a name with -{name}.")));
+            let fact = format!("-{objects} takes an object from a Get cmdlet, not '{given}'.");
+            return Err(invalid_argument(
+                "InputObjectUnfit",
+                &fact,
+                &format!("Specify a name with -{name}."),
+            ));
         }
         run.replace(name, Value::list(vec![given.member("Name")]));
         run.replace(hosts, Value::list(vec![given.member(property)]));
@@ -174,7 +178,11 @@ pub(super) fn on_each_given(
 pub(super) fn require(run: &Invocation<'_>, param: &str) -> Result<(), ErrorRecord> {
     if run.cmdlet.changes && run.value(param).is_none() {
         let fact = format!("{} needs -{param}.", run.cmdlet.name);
-        return Err(invalid_argument("MissingMandatoryParameter", &fact, "Give it, or pipe an object in."));
+        return Err(invalid_argument(
+            "MissingMandatoryParameter",
+            &fact,
+            "Specify the parameter, or pipe an object to the cmdlet.",
+        ));
     }
     Ok(())
 }

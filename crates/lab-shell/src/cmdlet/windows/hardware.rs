@@ -9,7 +9,7 @@ use crate::cmdlet::prelude::*;
 /// The version in all of the lab's made-up hardware.
 pub(super) const FIRMWARE: &str = "1.0";
 
-/// Its manufacturer, model and serial number, under the names that WMI and the cluster both use.
+/// The host's manufacturer, model and serial number, under the names that WMI and the cluster both use.
 pub(super) fn make(world: &World, host: HostId) -> [(&'static str, String); 3] {
     let (maker, model) = match world.vm_of(host) {
         Some(_) => ("Microsoft Corporation", "Virtual Machine"),

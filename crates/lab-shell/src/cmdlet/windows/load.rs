@@ -94,7 +94,7 @@ pub(crate) const HIGH_LOAD: Difference = Difference::new(
 pub(crate) const MIGRATION_LOAD: Difference = Difference::new(
     LOADS,
     "The lab does not model the processor load of a live migration.",
-    "Measure after it.",
+    "Measure the load after the migration.",
 )
 .when(|lab, object, _| is_on_its_host(Lab::of(lab).session.world(), object, is_migrating));
 

@@ -11,7 +11,7 @@ pub(crate) fn check_network(run: &mut Invocation<'_>, host: HostId) -> Result<()
     let Some(fact) = why_cut_off(run.lab(), host).filter(|_| run.uses_network()) else { return Ok(()) };
     let is_guest = run.world().vm_of(host).is_some();
     if run.needs(Need::OwnConsole) || is_guest && run.needs(Need::PowerShellDirect) {
-        let_in(run, &fact);
+        allow_console_access(run, &fact);
         return Ok(());
     }
     Err(unreachable(run.world(), host, fact))
@@ -24,12 +24,12 @@ pub(super) fn check_share(lab: &Lab, host: HostId) -> Result<(), ErrorRecord> {
 }
 
 fn unreachable(world: &World, host: HostId, fact: String) -> ErrorRecord {
-    let hint = format!("Enter-PSSession {} takes you to its own console.", world.host_name(host));
+    let hint = format!("Enter-PSSession {} connects you to its local console.", world.host_name(host));
     ErrorRecord::refusal(Category::InvalidOperation, "HostUnreachable", fact).hint(hint)
 }
 
-pub(super) fn let_in(run: &mut Invocation<'_>, fact: &str) {
-    run.warn(format!("{fact} The lab lets you in, as the machine's own console would."));
+pub(super) fn allow_console_access(run: &mut Invocation<'_>, fact: &str) {
+    run.warn(format!("{fact} The lab connects you anyway, as if you were at the computer's local console."));
 }
 
 /// `None` also for a host that is off, which has its own error.
@@ -75,5 +75,5 @@ pub(super) fn lost_to_vlan(lab: &Lab, host: HostId) -> Option<String> {
     let is_lost = is_dropped(&target)
         || own.is_some_and(|own| is_dropped(&own) || world.vlan_of(&own) != world.vlan_of(&target));
     let has_path = here.is_some_and(|here| world.path(here, host, found.network));
-    (is_lost && !has_path).then(|| format!("{} does not answer at {}.", found.name, found.address))
+    (is_lost && !has_path).then(|| format!("{} does not respond at {}.", found.name, found.address))
 }

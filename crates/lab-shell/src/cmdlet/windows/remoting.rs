@@ -3,7 +3,7 @@
 use lab_script::cmdlet::{Results, Runspace};
 use lab_script::eval::Code;
 
-use super::reach::{let_in, lost_to_vlan};
+use super::reach::{allow_console_access, lost_to_vlan};
 use super::sessions;
 use super::system::arguments::missing_argument;
 use crate::cmdlet::prelude::*;
@@ -15,28 +15,35 @@ pub(in crate::cmdlet) const CORE: &[&Cmdlet] = &[&ENABLE, &ENTER, &EXIT, &INVOKE
 pub(in crate::cmdlet) const WSMAN: &[&Cmdlet] = &[&TEST];
 
 pub(super) const HOSTS: Param =
-    Param::new("ComputerName", Kind::List(&Names::Computer.kind()), "The hosts; they must be running.")
+    Param::new("ComputerName", Kind::List(&Names::Computer.kind()), "The hosts. They must be running.")
         .at(0)
         .alias(&["Cn", "VMName"]);
 pub(super) const AUTHENTICATION: Param =
-    Param::new("Authentication", Kind::Text, "Accepted; every way of signing in works.").list_in_windows();
+    Param::new("Authentication", Kind::Text, "Ignored, because every authentication method works.")
+        .list_in_windows();
 pub(super) const OPTIONS: Param =
-    Param::new("SessionOption", Kind::Any, "Accepted; a session of the lab has no options.");
+    Param::new("SessionOption", Kind::Any, "Ignored, because a session in the lab has no options.");
 
 const SESSION: Param =
-    Param::new("Session", Kind::Any, "What New-PSSession has returned, in place of a name.")
+    Param::new("Session", Kind::Any, "Sessions from New-PSSession, instead of computer names.")
         .not_with(&["ComputerName"]);
 
 const INVOKE: Cmdlet = Cmdlet {
     name: "Invoke-Command",
     aliases: &["icm"],
-    synopsis: "Runs a block on one host after another; each result names its host.",
+    synopsis: "Runs a script block on each host in turn. Each result names its host.",
+    notes: &[
+        "A pipeline receives the results only after the last host has finished. The results are copies, and have no RunspaceId.",
+        "As on Windows, the caller's -WhatIf, -Confirm and -Verbose do not apply inside the block, so a dry run can still make changes there. The caller applies its own $ErrorActionPreference to the errors that come back.",
+        "A guest can be reached even without a network, as with PowerShell Direct.",
+    ],
     signature: &[
         HOSTS,
         Param::new("ScriptBlock", Kind::Block, "The script block to run.").at(1).alias(&["Command"]),
-        Param::new("FilePath", Kind::Text, "A script in place of the block.").not_with(&["ScriptBlock"]),
+        Param::new("FilePath", Kind::Text, "A script file to run instead of a script block.")
+            .not_with(&["ScriptBlock"]),
         SESSION,
-        Param::new("ArgumentList", Kind::Any, "Values for its parameters.").alias(&["Args"]),
+        Param::new("ArgumentList", Kind::Any, "Values for the script's parameters.").alias(&["Args"]),
         Param::new("InputObject", Kind::Any, "What the block reads as $input.").from_pipe(Pipe::Value),
         Param::new("HideComputerName", Kind::Switch, "Does not show PSComputerName."),
         Param::new("AsJob", Kind::Switch, "Returns a job with a child job for each host."),
@@ -147,7 +154,7 @@ async fn run_on_host(
 /// The console gets in all the same, or nobody could correct the VLAN.
 fn go_to(run: &mut Invocation<'_>, host: HostId) {
     if let Some(fact) = lost_to_vlan(run.lab(), host) {
-        let_in(run, &fact);
+        allow_console_access(run, &fact);
     }
     run.enter(Some(host));
 }
@@ -160,9 +167,13 @@ pub(super) fn unreachable(error: ErrorRecord) -> ErrorRecord {
 const ENTER: Cmdlet = Cmdlet {
     name: "Enter-PSSession",
     aliases: &["etsn"],
-    synopsis: "Goes to a host: cmdlets that work on a host work on this one until Exit-PSSession.",
+    synopsis: "Starts an interactive session with a host. Cmdlets then run on that host until Exit-PSSession.",
+    notes: &[
+        "This counts as working at the host's local console, so you can repair a host that has no network.",
+        "The session does not see the variables and functions of a session from New-PSSession.",
+    ],
     signature: &[
-        Param::new("ComputerName", Names::Computer.kind(), "The host; it must be running.")
+        Param::new("ComputerName", Names::Computer.kind(), "The host. It must be running.")
             .at(0)
             .from_pipe(Pipe::Either)
             .alias(&["CN", "VMName"]),
@@ -185,7 +196,7 @@ fn enter(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let (host, _) = sessions::connect(run, target)?;
     // Facts: powershell §3.
     if !run.lab().script.needs_lab && run.entered() != Some(host) {
-        run.advise_script_file("On Windows Enter-PSSession works only for typed lines: the rest of a script file runs locally. Use Invoke-Command there.");
+        run.advise_script_file("On Windows, Enter-PSSession works only for typed lines: the rest of a script file runs locally. Use Invoke-Command there.");
     }
     go_to(run, host);
     Ok(())
@@ -208,7 +219,7 @@ const EXIT: Cmdlet = Cmdlet {
 
 const ENABLE: Cmdlet = Cmdlet {
     name: "Enable-PSRemoting",
-    synopsis: "Changes nothing: a host that the console has entered takes remote commands already.",
+    synopsis: "Changes nothing: any host that you can enter already accepts remote commands.",
     signature: &[FORCE, Param::new("SkipNetworkProfileCheck", Kind::Switch, "Accepted.")],
     changes: true,
     examples: &[Example { script: "Enable-PSRemoting -Force; 'ready'", output: "ready" }],
@@ -218,7 +229,7 @@ const ENABLE: Cmdlet = Cmdlet {
 
 const TEST: Cmdlet = Cmdlet {
     name: "Test-WSMan",
-    synopsis: "Returns an object if a host takes remote commands, and an error if not.",
+    synopsis: "Returns an object if a host accepts remote commands, and an error otherwise.",
     signature: &[HOSTS.from_pipe(Pipe::Value), AUTHENTICATION],
     input: Input::Each,
     examples: &[Example {

@@ -34,7 +34,10 @@ struct Connection {
 const NEW: Cmdlet = Cmdlet {
     name: "New-PSSession",
     aliases: &["nsn"],
-    synopsis: "Connects to hosts, for -Session. A session keeps its variables until it is removed or its host restarts.",
+    synopsis: "Creates sessions with hosts, for use with -Session. A session keeps its variables until it is removed or its host restarts.",
+    notes: &[
+        "After its host restarts, a session's State changes only when you run Get-PSSession or use the session again.",
+    ],
     signature: &[
         HOSTS.from_pipe(Pipe::Either),
         Param::new("Name", Kind::List(&Kind::Text), "A name for each session.").if_empty(Empty::LeftOut),
@@ -53,7 +56,8 @@ const NEW: Cmdlet = Cmdlet {
 const NEW_CIM: Cmdlet = Cmdlet {
     name: "New-CimSession",
     aliases: &["ncms"],
-    synopsis: "Connects to hosts, for -CimSession.",
+    synopsis: "Creates sessions with hosts, for use with -CimSession.",
+    notes: &[],
     examples: &[Example {
         script: "Use-LabPreset two-node-csv -Seed 1\n(Get-VM -CimSession (New-CimSession HV1)).Count",
         output: "3",
@@ -89,7 +93,7 @@ fn open(run: &mut Invocation<'_>, kind: &'static str) -> Result<(), ErrorRecord>
 }
 
 /// A session arrives as the name of its host, so `Get-VM` cannot tell whether it was given the one with the cluster.
-pub(super) fn tell_of_cluster_session(run: &mut Invocation<'_>) {
+pub(super) fn report_cluster_session(run: &mut Invocation<'_>) {
     let (world, [asked]) = (run.world(), &run.texts("ComputerName")[..]) else { return };
     let may_be_meant = |session: &Value| {
         let name = session.member("ComputerName").to_string();
@@ -99,8 +103,8 @@ pub(super) fn tell_of_cluster_session(run: &mut Invocation<'_>) {
     };
     if run.lab().sessions.open.iter().any(may_be_meant) && hyper_v_clusters(run).is_empty() {
         run.gap(
-            "In the lab a CIM session with a cluster finds only the VMs of one node.",
-            "If you meant that session, give the cluster's name instead.",
+            "In the lab, a CIM session with a cluster finds the VMs of only one node.",
+            "If you meant that session, specify the cluster's name instead.",
         );
     }
 }
@@ -131,7 +135,7 @@ pub(super) fn connect(
 fn not_open(session: &Value, state: &str) -> ErrorRecord {
     let message = format!("The session with {session} is {state}.");
     ErrorRecord::refusal(Category::InvalidOperation, "InvalidSessionState", message).hint(match state {
-        "disconnected" => "Return to it with Connect-PSSession.",
+        "disconnected" => "Reconnect with Connect-PSSession.",
         _ => "A session ends when it is removed or its host restarts. Open another with New-PSSession.",
     })
 }
@@ -161,7 +165,7 @@ fn set_state(session: &Value, state: &str) {
 }
 
 const SELECTION: &[Param] =
-    &[Param::new("Session", Kind::Any, "The sessions, or their ids, names or hosts; wildcards are allowed.")
+    &[Param::new("Session", Kind::Any, "The sessions, or their ids, names or hosts. Wildcards are allowed.")
         .at(0)
         .alias(&["CimSession", "Id", "Name", "ComputerName"])
         .from_pipe(Pipe::Value)];
@@ -235,7 +239,7 @@ fn list(run: &mut Invocation<'_>, kind: &str) -> Result<(), ErrorRecord> {
 const DISCONNECT: Cmdlet = Cmdlet {
     name: "Disconnect-PSSession",
     aliases: &["dnsn"],
-    synopsis: "Leaves sessions. They keep their variables until Connect-PSSession, and never time out.",
+    synopsis: "Disconnects sessions. They keep their variables until Connect-PSSession, and never time out.",
     examples: &[Example {
         script: "Use-LabPreset two-node-csv -Seed 1\n(New-PSSession HV2 | Disconnect-PSSession).State",
         output: "Disconnected",
@@ -247,7 +251,7 @@ const DISCONNECT: Cmdlet = Cmdlet {
 const CONNECT: Cmdlet = Cmdlet {
     name: "Connect-PSSession",
     aliases: &["cnsn"],
-    synopsis: "Returns to sessions that this console has disconnected.",
+    synopsis: "Reconnects sessions that this console has disconnected.",
     examples: &[Example {
         script: "Use-LabPreset two-node-csv -Seed 1\n(New-PSSession HV2 | Disconnect-PSSession | Connect-PSSession).State",
         output: "Opened",
@@ -257,7 +261,7 @@ const CONNECT: Cmdlet = Cmdlet {
 };
 
 fn switch(run: &mut Invocation<'_>, state: &str) -> Result<(), ErrorRecord> {
-    run.value("Session").ok_or_else(|| missing_argument("Give the sessions, or pipe them in."))?;
+    run.value("Session").ok_or_else(|| missing_argument("Specify the sessions, or pipe them in."))?;
     if let Some(closed) = run.items("Session").iter().find(|it| it.member("State").as_str() == Some("Closed"))
     {
         run.write_error(not_open(closed, "closed"));
@@ -301,7 +305,7 @@ const REMOVE_CIM: Cmdlet = Cmdlet {
 };
 
 fn close(run: &mut Invocation<'_>, kind: &str) -> Result<(), ErrorRecord> {
-    run.value("Session").ok_or_else(|| missing_argument("Give the sessions, or pipe them in."))?;
+    run.value("Session").ok_or_else(|| missing_argument("Specify the sessions, or pipe them in."))?;
     for session in selected(run, kind)? {
         if run.should_process(&session.to_string()) {
             set_state(&session, "Closed");
@@ -319,10 +323,19 @@ const NEW_OPTION: Cmdlet = Cmdlet {
     aliases: &["New-CimSessionOption"],
     synopsis: "Returns options for -SessionOption. They change nothing in the lab.",
     signature: &[
-        Param::new("Protocol", Kind::Choice(&["Default", "Dcom", "Wsman"]), "All work the same.").at(0),
-        Param::new("OpenTimeout", Kind::Int, "A host of the lab answers at once or not at all."),
-        Param::new("OperationTimeout", Kind::Int, "A command takes as long as it needs."),
-        Param::new("IdleTimeout", Kind::Int, "A session of the lab stays open."),
+        Param::new(
+            "Protocol",
+            Kind::Choice(&["Default", "Dcom", "Wsman"]),
+            "All protocols behave alike in the lab.",
+        )
+        .at(0),
+        Param::new(
+            "OpenTimeout",
+            Kind::Int,
+            "Ignored, because a host in the lab responds immediately or not at all.",
+        ),
+        Param::new("OperationTimeout", Kind::Int, "Ignored, because commands never time out."),
+        Param::new("IdleTimeout", Kind::Int, "Ignored, because sessions never time out."),
         Param::new("SkipCACheck", Kind::Switch, "The lab has no certificates."),
         Param::new("SkipCNCheck", Kind::Switch, "The lab has no certificates."),
     ],

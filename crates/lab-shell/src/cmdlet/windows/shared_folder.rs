@@ -137,7 +137,7 @@ fn out_of_reach(lab: &Lab, host: HostId, path: &str) -> Option<ErrorRecord> {
     } else {
         not_found(path)
             .hint(format!("{letter}: is the DVD drive of {}.", world.host_name(host)))
-            .lacking(format!("The lab does not model what the DVD drive {letter}: holds."))
+            .lacking(format!("The lab does not model the contents of the DVD drive {letter}:."))
     })
 }
 
@@ -175,8 +175,9 @@ fn check_volume(world: &World, host: HostId, path: &str, most: usize) -> Result<
     let Ok(VmHome::Csv(csv)) = world.home_of(host, &path.into()) else {
         let error = not_found(path).hint("Shared volumes are below C:\\ClusterStorage on running nodes.");
         return Err(if most == 0 && world.cluster_of(host).is_none() {
-            error
-                .lacking("The lab makes no ordinary folder below C:\\ClusterStorage, even outside a cluster.")
+            error.lacking(
+                "The lab cannot create an ordinary folder under C:\\ClusterStorage, even outside a cluster.",
+            )
         } else {
             error
         });
@@ -186,7 +187,9 @@ fn check_volume(world: &World, host: HostId, path: &str, most: usize) -> Result<
         let message = format!("Access to the path '{path}' is denied.");
         let owner = owner.map_or_else(|| "its owner".to_string(), |owner| world.host_name(owner).to_string());
         return Err(ErrorRecord::refusal(Category::PermissionDenied, "UnauthorizedAccess", message)
-            .hint(format!("Look from {owner}, which owns the volume: in 2008 R2 it is for Hyper-V only."))
+            .hint(format!(
+                "Access the volume from its owner, {owner}. In 2008 R2, a shared volume is for Hyper-V only."
+            ))
             .rule("S1-18, S1-51"));
     }
     Ok(())
@@ -203,7 +206,7 @@ pub(crate) fn change_file(lab: &mut Lab, path: &str, change: FileChange<'_>) -> 
             "FileChangeNotModelled",
             "The lab copies a virtual disk only where one host reaches both paths.",
         )
-        .hint("Enter a host with Enter-PSSession, or copy by way of a shared volume.")
+        .hint("Connect to a host with Enter-PSSession, or copy through a shared volume.")
     };
     let from = locate(lab, path).ok_or_else(elsewhere)??;
     let disk = if is_mount_point(lab, path) {
@@ -238,7 +241,7 @@ fn movable_disk(lab: &Lab, file: &Local, is_copied: bool) -> Result<Name, ErrorR
         }
         Some((disk, path)) if is_copied && disk.vhd.path.is(path) => Ok(disk.vhd.path.clone()),
         Some(_) | None => {
-            let message = format!("The lab keeps '{}' with its VM.", file.path);
+            let message = format!("The lab cannot separate '{}' from its VM.", file.path);
             Err(ErrorRecord::gap("FileChangeNotModelled", message)
                 .hint("Remove the VM or detach its disk first; Move-VMStorage moves its files."))
         }

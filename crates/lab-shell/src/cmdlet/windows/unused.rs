@@ -2,10 +2,11 @@
 
 use crate::cmdlet::prelude::*;
 
-const NAME: Param = Param::new("FriendlyName", Kind::List(&Kind::Text), "Only these; wildcards are allowed.")
-    .at(0)
-    .alias(&["Name"]);
-const OWNER: Param = Param::new("InputObject", Kind::Any, "Accepted; nothing has any.")
+const NAME: Param =
+    Param::new("FriendlyName", Kind::List(&Kind::Text), "Only these names. Wildcards are allowed.")
+        .at(0)
+        .alias(&["Name"]);
+const OWNER: Param = Param::new("InputObject", Kind::Any, "Ignored, because the lab has no such objects.")
     .alias(&["StoragePool", "StorageSubSystem"])
     .from_pipe(Pipe::Value);
 

@@ -41,14 +41,14 @@ fn check_preset(preset: Preset) {
 }
 
 #[test]
-fn every_command_of_the_two_node_preset_has_a_line_and_back() {
+fn two_node_preset_commands_round_trip_through_script() {
     for version in [WindowsVersion::Ws2008R2, WindowsVersion::Ws2019] {
         check_preset(Preset::TwoNodeCsv(version));
     }
 }
 
 #[test]
-fn every_command_of_cluster_presets_has_a_line_and_back() {
+fn cluster_preset_commands_round_trip_through_script() {
     for witness in WitnessKind::ALL {
         check_preset(Preset::Cluster { nodes: 3, witness, version: WindowsVersion::Ws2022 });
     }
@@ -57,7 +57,7 @@ fn every_command_of_cluster_presets_has_a_line_and_back() {
 
 /// The kinds are those of the link's samples. A kind that no story below covers is checked with its sample.
 #[test]
-fn every_kind_of_command_has_a_line_and_back() {
+fn every_kind_of_command_round_trips_through_script() {
     let stories = [
         hardware,
         storage,

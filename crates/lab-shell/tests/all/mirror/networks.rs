@@ -4,7 +4,7 @@ use super::round_trip::RoundTrip;
 use crate::support::Console;
 
 #[test]
-fn every_network_command_has_a_line_that_gives_it_back() {
+fn network_commands_round_trip_through_script() {
     let Console { mut shell, mut session } =
         Console::after("Use-LabPreset s2d -Nodes 2 -Era 2022; Enter-PSSession N1");
     let mut trip = RoundTrip::of(session.clone());

@@ -126,7 +126,10 @@ fn first(call: &mut Call<'_>) -> MethodResult {
 fn next(call: &mut Call<'_>) -> MethodResult {
     let rest = if let Value::Object(object) = call.this { object.borrow().handle().cloned() } else { None };
     let Rest { regex, text, from } = rest.ok_or_else(|| {
-        call.throws("System.NotSupportedException", "In this console only a result of Match() can go on.")
+        call.throws(
+            "System.NotSupportedException",
+            "In this console, only a result of Match() can be continued.",
+        )
     })?;
     let found = regex.program.find(&text, from, 1, call.meter)?;
     continuable(regex, text, found.first(), call.meter)

@@ -90,7 +90,7 @@ impl Program {
     fn add(&mut self, node: &Node, back: bool) -> Result<(), String> {
         self.nodes += 1;
         if self.nodes > MAX_NODES {
-            return Err("It repeats more than this console follows.".into());
+            return Err("It has more repetitions than this console supports.".into());
         }
         match node {
             Node::One(set) => self.ops.push(Op::One { set: set.clone(), back }),

@@ -43,7 +43,7 @@ impl Regex {
             // Such a reason is a limit of the console, not a mistake in the pattern.
             match why.contains("his console") {
                 true => error.lacking(["The lab cannot read a pattern. ", &why].concat()),
-                false => error.hint("To look for the text as it is, write [regex]::Escape('…')."),
+                false => error.hint("To search for literal text, use [regex]::Escape('…')."),
             }
         };
         meter.charge(pattern.len() as u64 / 4)?;
@@ -179,7 +179,7 @@ mod tests {
     use crate::dotnet::next_random;
 
     #[test]
-    fn a_pattern_that_explodes_ends_at_the_step_limit() {
+    fn catastrophic_backtracking_stops_at_the_step_limit() {
         let meter = &mut Meter::new(10_000);
         let found = Regex::new("^(a+)+b", 0, meter).unwrap().find(&"a".repeat(60), 1, meter);
         assert_eq!(found.err().unwrap().id, "StepLimit");

@@ -86,7 +86,7 @@ impl<'p> Reader<'p> {
     fn deeper(&mut self) -> Result<(), String> {
         self.depth += 1;
         if self.depth > MAX_NESTING || self.unnamed + self.named.len() > MAX_GROUPS {
-            return Err("It has more brackets than this console follows.".into());
+            return Err("It has more parentheses than this console supports.".into());
         }
         Ok(())
     }

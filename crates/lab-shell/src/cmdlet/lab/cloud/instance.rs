@@ -6,8 +6,10 @@ use lab_world::cloud::CloudCommand;
 use super::setup::name;
 use crate::cmdlet::prelude::*;
 
-const INSTANCE: Param =
-    Param::new("Name", Kind::Text, "Its name or internal name.").at(0).required().from_pipe(Pipe::Either);
+const INSTANCE: Param = Param::new("Name", Kind::Text, "The display name or internal name of the instance.")
+    .at(0)
+    .required()
+    .from_pipe(Pipe::Either);
 /// Longer than the server's job timeout.
 const LIMIT: SimDuration = SimDuration::from_secs(3_600);
 
@@ -16,9 +18,13 @@ pub(crate) const NEW: Cmdlet = Cmdlet {
     aliases: &["deployVirtualMachine"],
     synopsis: "Creates an instance and starts it.",
     signature: &[
-        Param::new("Name", Kind::Text, "Its name.").at(0).required(),
-        Param::new("Offering", Kind::Text, "Its compute offering.").required(),
-        Param::new("HostName", Names::Host.kind(), "Its host; by default the server chooses."),
+        Param::new("Name", Kind::Text, "The name.").at(0).required(),
+        Param::new("Offering", Kind::Text, "The compute offering.").required(),
+        Param::new(
+            "HostName",
+            Names::Host.kind(),
+            "The host to run on. By default, the management server chooses one.",
+        ),
     ],
     changes: true,
     examples: &[Example {
@@ -50,7 +56,11 @@ pub(crate) const STOP: Cmdlet = Cmdlet {
     synopsis: "Shuts an instance down.",
     signature: &[
         INSTANCE,
-        Param::new("Forced", Kind::Switch, "Counts it as stopped even if its host does not answer."),
+        Param::new(
+            "Forced",
+            Kind::Switch,
+            "Marks the instance as stopped even if its host does not respond.",
+        ),
     ],
     input: Input::Each,
     changes: true,
@@ -67,7 +77,7 @@ pub(crate) const STOP: Cmdlet = Cmdlet {
 pub(crate) const MOVE: Cmdlet = Cmdlet {
     name: "Move-LabCloudInstance",
     aliases: &["migrateVirtualMachine"],
-    synopsis: "Moves an instance live to another host of its cluster.",
+    synopsis: "Live-migrates an instance to another host in its cluster.",
     signature: &[INSTANCE, Param::new("HostName", Names::Host.kind(), "The destination.").at(1).required()],
     input: Input::Each,
     changes: true,
@@ -134,6 +144,6 @@ async fn run_job(run: &mut Invocation<'_>, call: Call) -> Result<(), ErrorRecord
     let failure = lab_view::cloud::failure(session.world(), session.log(), at);
     failure.map_or(Ok(()), |why| {
         Err(ErrorRecord::refusal(Category::InvalidOperation, "CloudJobFailed", why)
-            .hint("Compare-LabCloud shows where the server is wrong."))
+            .hint("Compare-LabCloud shows where the management server's records are wrong."))
     })
 }

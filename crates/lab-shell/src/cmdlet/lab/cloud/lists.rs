@@ -22,7 +22,9 @@ pub(crate) const HOSTS: Cmdlet = Cmdlet {
     name: "Get-LabCloudHost",
     aliases: &["listHosts"],
     synopsis: "Lists the hosts as the management server sees them.",
-    signature: &[Param::new("Name", Kind::List(&Kind::Text), "Only these; wildcards are allowed.").at(0)],
+    signature: &[
+        Param::new("Name", Kind::List(&Kind::Text), "Only these names. Wildcards are allowed.").at(0)
+    ],
     examples: &[Example {
         script: "Use-LabPreset cloud -Seed 1\nGet-LabCloudHost",
         output: "Name Id State ClusterName\n---- -- ----- -----------\nHV13  1 Up    CI1\nHV17  2 Up    CI1",
@@ -35,7 +37,9 @@ pub(crate) const INSTANCES: Cmdlet = Cmdlet {
     name: "Get-LabCloudInstance",
     aliases: &["listVirtualMachines"],
     synopsis: "Lists the instances as the management server sees them.",
-    signature: &[Param::new("Name", Kind::List(&Kind::Text), "Only these; wildcards are allowed.").at(0)],
+    signature: &[
+        Param::new("Name", Kind::List(&Kind::Text), "Only these names. Wildcards are allowed.").at(0)
+    ],
     examples: &[Example {
         script: "Use-LabPreset cloud -Seed 1\nGet-LabCloudInstance",
         output: "Name  InternalName Zone      State   HostName Offering\n----  ------------ ----      -----   -------- --------\nVM1   i-4-3-VM     HVCluster Running HV13     Small\nHAVM1 i-4-5-VM     HVCluster Running HV17     HA Offering\nHAVM2 i-4-6-VM     HVCluster Running HV17     HA Offering",
@@ -48,7 +52,9 @@ pub(crate) const SETTINGS: Cmdlet = Cmdlet {
     name: "Get-LabCloudSetting",
     aliases: &["listConfigurations"],
     synopsis: "Lists the global settings that have an effect in the lab.",
-    signature: &[Param::new("Name", Kind::List(&Kind::Text), "Only these; wildcards are allowed.").at(0)],
+    signature: &[
+        Param::new("Name", Kind::List(&Kind::Text), "Only these names. Wildcards are allowed.").at(0)
+    ],
     examples: &[Example {
         script: "Use-LabPreset cloud -Seed 1\nGet-LabCloudSetting ping.interval",
         output: "Name          Value Description\n----          ----- -----------\nping.interval 60    Seconds between two reports of a host.",
@@ -70,8 +76,10 @@ pub(crate) const LOG: Cmdlet = Cmdlet {
 
 pub(crate) const COMPARE: Cmdlet = Cmdlet {
     name: "Compare-LabCloud",
-    synopsis: "Shows what the management server believes, what is true, and how old each belief is.",
-    signature: &[Param::new("Name", Kind::List(&Kind::Text), "Only these; wildcards are allowed.").at(0)],
+    synopsis: "Compares the management server's records with the actual state, and shows the age of each record.",
+    signature: &[
+        Param::new("Name", Kind::List(&Kind::Text), "Only these names. Wildcards are allowed.").at(0)
+    ],
     examples: &[Example {
         script: "Use-LabPreset cloud -Seed 1\nStop-LabHost HV17 -TurnOff\nWait-Lab 30s\nCompare-LabCloud HAVM1",
         output: "Name  Believed        Truth           Agree AgeSeconds\n----  --------        -----           ----- ----------\nHAVM1 Running on HV17 Running on HV13 False         32",
@@ -121,11 +129,8 @@ fn cloud(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     Ok(())
 }
 
-const HOST_VIEW: View = table(
-    "LabCloudHost",
-    "a host of the cloud",
-    &[same("Name"), same("Id"), same("State"), same("ClusterName")],
-);
+const HOST_VIEW: View =
+    table("LabCloudHost", "a cloud host", &[same("Name"), same("Id"), same("State"), same("ClusterName")]);
 
 fn hosts(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let world = run.world();
@@ -176,11 +181,8 @@ fn settings(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     list(run, "simulated setting", Setting::ALL.map(one).to_vec())
 }
 
-const CLOUD_LOG_LINE_VIEW: View = table(
-    "LabCloudLogLine",
-    "a line of the log",
-    &[same("Time"), same("Level"), same("Class"), same("Message")],
-);
+const CLOUD_LOG_LINE_VIEW: View =
+    table("LabCloudLogLine", "a log entry", &[same("Time"), same("Level"), same("Class"), same("Message")]);
 
 fn log(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     installed(run.world())?;
@@ -199,7 +201,7 @@ fn log(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 
 const BELIEF_VIEW: View = table(
     "LabCloudBelief",
-    "a belief of the cloud",
+    "a record of the management server",
     &[same("Name"), same("Believed"), same("Truth"), same("Agree"), same("AgeSeconds")],
 );
 

@@ -10,9 +10,17 @@ pub(crate) const INSTALL: Cmdlet = Cmdlet {
     name: "Install-LabCloud",
     synopsis: "Installs a CloudStack management server.",
     signature: &[
-        Param::new("Network", Names::Network.kind(), "The network over which it reaches the hosts.")
-            .required(),
-        Param::new("Version", Kind::Choice(&["4.3", "4.4", "Clustering"]), "Clustering by default."),
+        Param::new(
+            "Network",
+            Names::Network.kind(),
+            "The network that connects the management server to the hosts.",
+        )
+        .required(),
+        Param::new(
+            "Version",
+            Kind::Choice(&["4.3", "4.4", "Clustering"]),
+            "The CloudStack version. The default is Clustering.",
+        ),
     ],
     changes: true,
     examples: &[Example {
@@ -53,7 +61,7 @@ pub(crate) const AGENT: Cmdlet = Cmdlet {
 
 pub(crate) const HANG: Cmdlet = Cmdlet {
     name: "Set-LabCloudAgent",
-    synopsis: "Makes the agent of hosts hang, or restarts it. The host stays Up, because a scheduled task writes its heartbeat file.",
+    synopsis: "Hangs or restarts the agent on hosts. The host stays Up, because a scheduled task writes its heartbeat file.",
     signature: &[
         Param::new("Name", Kind::List(&Names::Host.kind()), "The hosts.").at(0).required(),
         Param::new("State", Kind::Choice(&["Running", "Hung"]), "The new state.").at(1).required(),
@@ -73,7 +81,7 @@ pub(crate) const ZONE: Cmdlet = Cmdlet {
     name: "New-LabCloudZone",
     aliases: &["createZone"],
     synopsis: "Creates a zone: one datacenter of the cloud.",
-    signature: &[Param::new("Name", Kind::Text, "Its name.").at(0).required()],
+    signature: &[Param::new("Name", Kind::Text, "The name.").at(0).required()],
     changes: true,
     examples: &[Example {
         script: "Use-LabPreset cloud -Seed 1\nNew-LabCloudZone Z2\n(Get-LabCloud).Zones",
@@ -88,8 +96,8 @@ pub(crate) const POD: Cmdlet = Cmdlet {
     aliases: &["createPod"],
     synopsis: "Creates a pod: one rack of a zone.",
     signature: &[
-        Param::new("Name", Kind::Text, "Its name.").at(0).required(),
-        Param::new("Zone", Kind::Text, "Its zone.").required(),
+        Param::new("Name", Kind::Text, "The name.").at(0).required(),
+        Param::new("Zone", Kind::Text, "The zone.").required(),
     ],
     changes: true,
     examples: &[Example {
@@ -103,10 +111,10 @@ pub(crate) const POD: Cmdlet = Cmdlet {
 pub(crate) const CLUSTER: Cmdlet = Cmdlet {
     name: "Add-LabCloudCluster",
     aliases: &["addCluster"],
-    synopsis: "Adds a cloud cluster, which stands for one failover cluster.",
+    synopsis: "Adds a cloud cluster, which represents one failover cluster.",
     signature: &[
-        Param::new("Name", Kind::Text, "Its name.").at(0).required(),
-        Param::new("Pod", Kind::Text, "Its pod.").required(),
+        Param::new("Name", Kind::Text, "The name.").at(0).required(),
+        Param::new("Pod", Kind::Text, "The pod.").required(),
     ],
     changes: true,
     examples: &[Example {
@@ -120,7 +128,7 @@ pub(crate) const CLUSTER: Cmdlet = Cmdlet {
 pub(crate) const ADD_HOST: Cmdlet = Cmdlet {
     name: "Add-LabCloudHost",
     aliases: &["addHost"],
-    synopsis: "Adds hosts to a cloud cluster. They should be in their failover cluster first.",
+    synopsis: "Adds hosts to a cloud cluster. Add the hosts to their failover cluster first.",
     signature: &[
         Param::new("Name", Kind::List(&Names::Host.kind()), "The hosts.").at(0).required(),
         Param::new("ClusterName", Kind::Text, "The cloud cluster.").required(),
@@ -137,7 +145,7 @@ pub(crate) const ADD_HOST: Cmdlet = Cmdlet {
 pub(crate) const REMOVE_HOST: Cmdlet = Cmdlet {
     name: "Remove-LabCloudHost",
     aliases: &["deleteHost"],
-    synopsis: "Takes hosts out of the cloud.",
+    synopsis: "Removes hosts from the cloud.",
     signature: &[Param::new("Name", Kind::List(&Names::Host.kind()), "The hosts.").at(0).required()],
     changes: true,
     examples: &[Example {
@@ -153,12 +161,16 @@ pub(crate) const PRIMARY: Cmdlet = Cmdlet {
     aliases: &["createStoragePool"],
     synopsis: "Adds storage for the disks of instances.",
     signature: &[
-        Param::new("Name", Kind::Text, "Its name.").at(0).required(),
-        Param::new("Protocol", Kind::Choice(&["PreSetup", "SMB"]), "PreSetup is a Cluster Shared Volume.")
-            .required(),
+        Param::new("Name", Kind::Text, "The name.").at(0).required(),
+        Param::new(
+            "Protocol",
+            Kind::Choice(&["PreSetup", "SMB"]),
+            "The type of storage. PreSetup means a Cluster Shared Volume.",
+        )
+        .required(),
         Param::new("Path", Kind::Text, "The folder of the volume, or the share.").required(),
-        Param::new("ClusterName", Kind::Text, "The cloud cluster that uses it."),
-        Param::new("Zone", Kind::Text, "Or the zone that uses it."),
+        Param::new("ClusterName", Kind::Text, "The cloud cluster that uses the storage."),
+        Param::new("Zone", Kind::Text, "The zone that uses the storage, instead of -ClusterName."),
     ],
     changes: true,
     examples: &[Example {
@@ -175,7 +187,7 @@ pub(crate) const SECONDARY: Cmdlet = Cmdlet {
     synopsis: "Adds the share that holds the templates of a zone.",
     signature: &[
         Param::new("Path", Kind::Text, "The share.").at(0).required(),
-        Param::new("Zone", Kind::Text, "Its zone.").required(),
+        Param::new("Zone", Kind::Text, "The zone.").required(),
     ],
     changes: true,
     examples: &[Example {
@@ -191,9 +203,13 @@ pub(crate) const OFFERING: Cmdlet = Cmdlet {
     aliases: &["createServiceOffering"],
     synopsis: "Creates a compute offering.",
     signature: &[
-        Param::new("Name", Kind::Text, "Its name.").at(0).required(),
-        Param::new("Memory", Kind::Size, "512MB by default."),
-        Param::new("OfferHA", Kind::Switch, "The failover cluster restarts its instances after a failure."),
+        Param::new("Name", Kind::Text, "The name.").at(0).required(),
+        Param::new("Memory", Kind::Size, "The memory of each instance. The default is 512MB."),
+        Param::new(
+            "OfferHA",
+            Kind::Switch,
+            "Has the failover cluster restart these instances after a failure.",
+        ),
     ],
     changes: true,
     examples: &[Example {
@@ -207,10 +223,10 @@ pub(crate) const OFFERING: Cmdlet = Cmdlet {
 pub(crate) const SETTING: Cmdlet = Cmdlet {
     name: "Set-LabCloudSetting",
     aliases: &["updateConfiguration"],
-    synopsis: "Changes a global setting. In the lab it takes effect at once.",
+    synopsis: "Changes a global setting. In the lab, it takes effect immediately.",
     signature: &[
-        Param::new("Name", Kind::Text, "Its name.").at(0).required(),
-        Param::new("Value", Kind::Text, "Its new value.").at(1).required(),
+        Param::new("Name", Kind::Text, "The name.").at(0).required(),
+        Param::new("Value", Kind::Text, "The new value.").at(1).required(),
     ],
     changes: true,
     examples: &[Example {
@@ -284,7 +300,7 @@ fn primary(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             return Err(ErrorRecord::mistake(
                 Category::InvalidArgument,
                 "AmbiguousParameterSet",
-                "Give either -ClusterName or -Zone.",
+                "Specify either -ClusterName or -Zone.",
             ));
         }
     };

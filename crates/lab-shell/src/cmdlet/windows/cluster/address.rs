@@ -48,7 +48,7 @@ pub(super) fn is_for_clients(world: &World, address: Ipv4Addr) -> bool {
         .is_some_and(|it| networks(world).contains(&(it.switch, NetworkRole::ClusterAndClient)))
 }
 
-/// Those of a group's addresses that can be online on its owner: the ones in the owner's subnets, and of these the ones
+/// The group's addresses that can be online on its owner: the ones in the owner's subnets, and of these the ones
 /// for clients, if there are any. The lab's router carries the first address to an owner that has none of them.
 pub(crate) fn usable_addresses(world: &World, group: GroupId) -> Vec<Ipv4Addr> {
     let all = addresses_of(world, group);
@@ -170,7 +170,7 @@ pub(super) fn parse_static_address(
     let address = parse_address(address)?;
     match world.networks_of(hosts).into_iter().find(|it| it.subnet.holds(address)) {
         Some(network) if network.subnet.bits != bits => {
-            let message = format!("In the lab {address} can only have the prefix length of its network.");
+            let message = format!("In the lab, {address} can only have the prefix length of its network.");
             Err(ErrorRecord::gap("AddressUnfit", message)
                 .hint(format!("Write {address}/{}.", network.subnet.bits)))
         }
@@ -199,12 +199,8 @@ pub(super) fn check_addresses(
     given: &[Ipv4Addr],
 ) -> Result<(), ErrorRecord> {
     let off_network = |address: &Ipv4Addr, nodes: &str| {
-        let message = format!("The static address {address} is on no network that {nodes}.");
-        address_error(
-            "StaticAddressNotOnNetwork",
-            message,
-            "Give an address of the network that clients use.",
-        )
+        let message = format!("The static address {address} is not on any network that {nodes}.");
+        address_error("StaticAddressNotOnNetwork", message, "Specify an address on the client network.")
     };
     let nodes = if given.len() == 1 { "all nodes have" } else { "a node has" };
     let (networks, mut switches) = (world.networks_of(hosts), Vec::<NetworkId>::new());
@@ -222,7 +218,7 @@ pub(super) fn check_addresses(
         (Some(host), _) => {
             let message =
                 format!("None of the static addresses is on a network of {}.", world.host_name(*host));
-            Err(address_error("StaticAddressNotOnNetwork", message, "Give one address for each site."))
+            Err(address_error("StaticAddressNotOnNetwork", message, "Specify one address for each site."))
         }
     }
 }
@@ -247,7 +243,7 @@ pub(crate) fn check_unclaimed(
     let last = bits.filter(|bits| *bits < 31).map(|bits| u32::MAX >> bits);
     if last.is_some_and(|last| [0, last].contains(&(address.to_bits() & last))) {
         let message = format!("{address} is the first or last address of its subnet.");
-        return Err(address_error("AddressUnfit", message, "Give one between them."));
+        return Err(address_error("AddressUnfit", message, "Specify an address between them."));
     }
     Ok(())
 }
@@ -272,7 +268,7 @@ fn is_of_group(world: &World, own: Option<GroupId>, address: Ipv4Addr) -> bool {
 }
 
 fn in_use(address: Ipv4Addr) -> ErrorRecord {
-    address_error("AddressInUse", format!("The address {address} is in use."), "Give one that is free.")
+    address_error("AddressInUse", format!("The address {address} is in use."), "Specify a free address.")
 }
 
 fn address_error(id: &'static str, message: String, hint: &str) -> ErrorRecord {

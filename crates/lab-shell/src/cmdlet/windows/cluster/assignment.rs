@@ -52,7 +52,7 @@ fn rename(world: &World, thing: &Handle, name: Name) -> Result<Option<Command>, 
     let fixed = |old| {
         not_modelled(
             format!("The lab cannot rename {old}."),
-            "It renames the cluster, roles, networks and disks.",
+            "It can rename only the cluster, roles, networks and disks.",
         )
     };
     let change = match thing {

@@ -20,7 +20,7 @@ use crate::lab::Handle;
 use crate::value::number::to_int;
 
 const LIMIT: SimDuration = SimDuration::from_secs(60);
-const FORMS: &str = "It has /status, /prop, /priv, /quorum, /list and /rename; for a node /pause, /resume, /start, /stop and /evict; for a group or resource /online, /offline, /moveto and /fail.";
+const FORMS: &str = "It supports /status, /prop, /priv, /quorum, /list and /rename; for a node /pause, /resume, /start, /stop and /evict; for a group or resource /online, /offline, /moveto and /fail.";
 
 pub(super) const CLUSTER_EXE: Cmdlet = Cmdlet {
     name: "cluster.exe",
@@ -79,7 +79,7 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         }
         ("list", None) => {
             run.gap(
-                "The lab's list of clusters has other headings than cluster.exe prints.",
+                "The lab's list of clusters has different headings from those of cluster.exe.",
                 "Use Get-Cluster.",
             );
             let rows = run.world().clusters.values().map(|it| vec![it.name.to_string()]).collect();
@@ -319,7 +319,7 @@ async fn act_on_node(run: &mut Invocation<'_>, call: &CommandLine, name: &str) -
         "evict" => return run.submit_and_wait(name, Order::Evict(node)).await.map(drop),
         "pause" => run.submit_and_wait(name, Order::Pause { node, drain: false }).await?,
         "resume" => {
-            super::nodes::drain::tell_if_absent(run, node);
+            super::nodes::drain::report_if_node_absent(run, node);
             run.submit_and_wait(name, Order::Resume(node)).await?
         }
         _ => return Err(unknown_form()),

@@ -21,7 +21,7 @@ use crate::value::{List, Shared};
 
 /// `-Cluster`, as every cmdlet of a cluster has it.
 pub(crate) const CLUSTER: Param =
-    Param::new("Cluster", Kind::Text, "The cluster's name, or the node to ask. By default the cluster of the entered machine, or else the first one.")
+    Param::new("Cluster", Kind::Text, "The name of the cluster, or the node to query. The default is the current computer's cluster, or otherwise the first cluster.")
         .from_pipe(Pipe::Type(&["Cluster"]));
 
 /// The same, where Windows also takes the cluster as `-InputObject`.
@@ -78,7 +78,7 @@ pub(super) fn answering_database(world: &World) -> Result<&Database, ErrorRecord
 }
 
 pub(super) const NO_DIRECTORY: &str =
-    "In this version the cluster service starts only if a domain controller answers. Bring one back first.";
+    "In this version the cluster service starts only if a domain controller responds. Start one first.";
 
 /// The nodes given by name, in their order.
 pub(super) fn nodes(run: &Invocation<'_>, param: &str) -> Result<Vec<NodeId>, ErrorRecord> {

@@ -27,7 +27,7 @@ pub(super) const REMOVE: Cmdlet = Cmdlet {
 
 pub(super) const RESTORE: Cmdlet = Cmdlet {
     name: "Restore-ADObject",
-    synopsis: "Brings the deleted computer object of a cluster back.",
+    synopsis: "Restores the deleted computer object of a cluster.",
     signature: &[IDENTITY],
     input: Input::Each,
     changes: true,
@@ -79,6 +79,6 @@ pub(super) fn check_name(run: &Invocation<'_>) -> Result<(), ErrorRecord> {
     let NameState::Failed(failure) = cluster_info(run.world())?.name_state else { return Ok(()) };
     let message = format!("{CLUSTER_NAME} could not be brought online: {}", failure_sentence(failure));
     Err(ErrorRecord::refusal(Category::InvalidOperation, "NameFailed", message)
-        .hint("Remove the cause, then run Repair-ClusterNameAccount.")
+        .hint("Fix the cause, then run Repair-ClusterNameAccount.")
         .rule("facts: directory §1"))
 }

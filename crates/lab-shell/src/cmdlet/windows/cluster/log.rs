@@ -24,22 +24,25 @@ const SOURCE: &str = "FailoverClustering";
 
 pub(super) const GET: Cmdlet = Cmdlet {
     name: "Get-ClusterLog",
-    synopsis: "Makes a log file of each node that can be reached; the Content property lists its events.",
+    synopsis: "Creates a log file for each reachable node. The Content property lists its events.",
+    notes: &[
+        "Each line begins as it does on Windows, but the log contains only events, in the lab's own words.",
+    ],
     signature: &[
-        Param::new("Node", Kind::List(&Names::Node.kind()), "The nodes; all by default.").at(0),
+        Param::new("Node", Kind::List(&Names::Node.kind()), "The nodes. The default is all nodes.").at(0),
         Param::new(
             "Destination",
             Kind::Text,
-            "Collects the files in this folder, each with its node's name.",
+            "Collects the files in this folder. Each file name includes its node's name.",
         ),
-        Param::new("TimeSpan", Kind::IntIn(0, 1_000_000), "Only this many of the most recent minutes.")
-            .alias(&["Span"]),
         Param::new(
-            "UseLocalTime",
-            Kind::Switch,
-            "Accepted; the lab has one clock, which counts from its start.",
+            "TimeSpan",
+            Kind::IntIn(0, 1_000_000),
+            "Includes only this number of most recent minutes.",
         )
-        .alias(&["lt"]),
+        .alias(&["Span"]),
+        Param::new("UseLocalTime", Kind::Switch, "Ignored, because the lab has a single clock.")
+            .alias(&["lt"]),
         CLUSTER_INPUT,
         Param::new("SkipClusterState", Kind::Switch, "Writes only events, as the lab always does.")
             .alias(&["scs"]),
@@ -79,7 +82,7 @@ fn get(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             run.write_file(&path, &text, destination.is_some())?;
             run.gap(
                 "The lab's cluster log holds only events, in its own words.",
-                "A search for the words of Windows, such as [RCM], finds nothing. Windows may also put the domain into the file's name.",
+                "A search for Windows' own log text, such as [RCM], finds nothing. Windows may also include the domain in the file name.",
             );
         }
         let file = file_object(run, "ClusterLogFile", &path, &text);
@@ -141,10 +144,10 @@ fn line_start(time: DateTime, level: Level) -> String {
 
 pub(super) const SET: Cmdlet = Cmdlet {
     name: "Set-ClusterLog",
-    synopsis: "Stores the size and the level of the cluster log. The log of the lab stays complete.",
+    synopsis: "Stores the size and level of the cluster log. The lab's log is always complete.",
     signature: &[
-        Param::new("Size", Kind::IntIn(8, 2_048), "Its size in megabytes."),
-        Param::new("Level", Kind::IntIn(0, 5), "How much is logged; 3 by default."),
+        Param::new("Size", Kind::IntIn(8, 2_048), "The size in megabytes."),
+        Param::new("Level", Kind::IntIn(0, 5), "How much is logged. The default is 3."),
         CLUSTER_INPUT,
     ],
     input: Input::Each,

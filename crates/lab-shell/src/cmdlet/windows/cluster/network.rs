@@ -137,7 +137,7 @@ pub(crate) fn find_network(world: &World, given: &str) -> Result<NetworkId, Erro
         named_networks(world).iter().find(|(name, it)| it.is_routed && name.is(given))
     {
         let message =
-            format!("In the lab {name} has the settings of {}.", network_name(world, routed.switch));
+            format!("In the lab, {name} has the settings of {}.", network_name(world, routed.switch));
         return Err(not_modelled(message, "Change them there."));
     }
     let renamed = networks(world).into_iter().find(|(id, _)| network_name(world, *id).is(given));
@@ -172,8 +172,8 @@ fn discount(speed: u64, has_rdma: bool) -> u32 {
 /// Windows prefers the lowest metric, so it is a gap where the lab has another order.
 pub(crate) const METRIC_ORDER: Difference = Difference::new(
     &["Metric"],
-    "The lab does not choose among networks of one role by their metrics.",
-    "Set-LabMigrationNetwork orders the networks of live migration.",
+    "The lab does not use metrics to choose among networks that have the same role.",
+    "Set-LabMigrationNetwork orders the live migration networks.",
 )
 .when(|host, network, _| {
     let world = focused_world(&Lab::of(host).session, network.handle::<Handle>().and_then(|it| it.parts().0));

@@ -19,9 +19,12 @@ use crate::types::{CLUSTER_NETWORK, enums};
 
 pub(super) const GET_NETWORK: Cmdlet = Cmdlet {
     name: "Get-ClusterNetwork",
-    synopsis: "Lists the networks of the cluster, one for each subnet, and what they are used for; the Role can be set: 0, 1 or 3.",
+    synopsis: "Lists the cluster networks, one for each subnet, and what they are used for. You can set Role to 0, 1 or 3.",
+    notes: &[
+        "Cluster networks have the names of the lab's networks, not default names such as 'Cluster Network 1'.",
+    ],
     signature: &[
-        Param::new("Name", Kind::List(&Names::Network.kind()), "Only these; wildcards are allowed.")
+        Param::new("Name", Kind::List(&Names::Network.kind()), "Only these names. Wildcards are allowed.")
             .at(0)
             .from_pipe(Pipe::Either),
         CLUSTER_INPUT,
@@ -79,12 +82,12 @@ pub(super) fn network_object(world: &World, database: &Database, network: &Clust
 
 pub(super) const GET_NETWORK_INTERFACE: Cmdlet = Cmdlet {
     name: "Get-ClusterNetworkInterface",
-    synopsis: "Lists the network adapters of the nodes on the networks of the cluster.",
+    synopsis: "Lists the nodes' network adapters on the cluster networks.",
     signature: &[
-        Param::new("Name", Kind::List(&Kind::Text), "Only these; wildcards are allowed.").at(0),
-        Param::new("Node", Kind::List(&Names::Node.kind()), "Only those of these nodes.")
+        Param::new("Name", Kind::List(&Kind::Text), "Only these names. Wildcards are allowed.").at(0),
+        Param::new("Node", Kind::List(&Names::Node.kind()), "Only the adapters of these nodes.")
             .from_pipe(Pipe::Type(&["ClusterNode"])),
-        Param::new("Network", Kind::List(&Names::Network.kind()), "Only those on these networks.")
+        Param::new("Network", Kind::List(&Names::Network.kind()), "Only the adapters on these networks.")
             .from_pipe(Pipe::Type(&["ClusterNetwork"])),
         CLUSTER,
     ],
@@ -107,7 +110,7 @@ fn get_network_interface(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let objects = interface_objects(world, database, &only_nodes, &only_networks);
     let has_plain_switch = world.node_hosts().any(|host| has_virtual_twin(world, host));
     if has_plain_switch {
-        run.advise_script_file("On Windows an interface on a virtual switch is named after its vEthernet adapter. The lab may name the physical one.");
+        run.advise_script_file("On Windows, an interface on a virtual switch is named after its vEthernet adapter. The lab may name the physical one.");
     }
     emit_named(run, "Name", "network interface", objects)
 }

@@ -20,34 +20,34 @@ const LIMIT: SimDuration = SimDuration::from_secs(180);
 
 pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "New-Cluster",
-    synopsis: "Makes a cluster of hosts or of guests, with every initialized disk that they see.",
+    synopsis: "Creates a cluster of hosts or guests, and adds every initialized disk that they see.",
     signature: &[
-        Param::new("Name", Kind::Text, "Its name.").at(0).required(),
+        Param::new("Name", Kind::Text, "The name.").at(0).required(),
         Param::new(
             "Node",
             Kind::List(&Names::Computer.kind()),
-            "Its hosts, in the order of their node ids; without it the host entered with Enter-PSSession.",
+            "The hosts, in order of node ID. The default is the host of the current Enter-PSSession.",
         ),
         Param::new(
             "StaticAddress",
             Kind::List(&Kind::Text),
-            "The cluster's address. A cluster in several subnets takes one in each.",
+            "The cluster's IP address. A cluster that spans several subnets needs one in each.",
         ),
         Param::new(
             "IgnoreNetwork",
             Kind::List(&Kind::Text),
-            "Subnets that must not hold the address, such as 10.0.2.0/24.",
+            "Subnets that must not be used for the address, such as 10.0.2.0/24.",
         ),
-        Param::new("NoStorage", Kind::Switch, "Leaves all disks out."),
+        Param::new("NoStorage", Kind::Switch, "Adds no disks to the cluster."),
         Param::new(
             "AdministrativeAccessPoint",
             Kind::Choice(&["ActiveDirectoryAndDns", "Dns", "None"]),
-            "Dns for hosts in a workgroup.",
+            "Use Dns for hosts in a workgroup.",
         ),
         Param::new(
             "ManagementPointNetworkType",
             Kind::Choice(&["Automatic", "Singleton", "Distributed"]),
-            "From 2019 on. The name always gets addresses of its own; Distributed is reported as a gap.",
+            "Available in 2019 and later. The cluster name always gets its own addresses, so Distributed is reported as a gap.",
         ),
         FORCE,
     ],
@@ -109,7 +109,7 @@ fn write_report(run: &mut Invocation<'_>, name: &str, hosts: &[HostId]) -> Resul
         database.witness.is_none() && hosts.len() > 1 && lab_cluster::rules(database.version).dynamic_witness;
     let nodes = Vec::from_iter(hosts.iter().map(|host| host_name(run, *host))).join(", ");
     let advice =
-        if lacks_witness { "No disk was fit to be the witness. Set one with Set-ClusterQuorum." } else { "" };
+        if lacks_witness { "No disk was suitable as a witness. Set one with Set-ClusterQuorum." } else { "" };
     let path = dated_path(&format!("Create Cluster Wizard {name} on"), run.session().now());
     // The cluster exists, so a report that cannot be written must not fail the cmdlet.
     if let Err(error) =
@@ -184,12 +184,15 @@ fn check_access_point(run: &mut Invocation<'_>, hosts: &[HostId]) -> Result<(), 
     // The parameter came with the tools that show the type of a node.
     let is_old = |host: &HostId| !lab_cluster::tool_rules(run.world().hosts[*host].version).shows_node_type;
     if run.value("ManagementPointNetworkType").is_some() && hosts.iter().any(is_old) {
-        return Err(not_modelled("The lab has no -ManagementPointNetworkType before 2019.", "Leave it out."));
+        return Err(not_modelled(
+            "The lab has no -ManagementPointNetworkType before 2019.",
+            "Omit the parameter.",
+        ));
     }
     if run.text("ManagementPointNetworkType") == Some("Distributed") {
         run.gap(
             "The lab has no distributed network name.",
-            "The cluster's name gets addresses of its own, not those of the nodes.",
+            "The cluster name gets its own addresses instead of using those of the nodes.",
         );
     }
     let own = if hosts.iter().all(|host| run.world().hosts[*host].domain) {
@@ -201,7 +204,7 @@ fn check_access_point(run: &mut Invocation<'_>, hosts: &[HostId]) -> Result<(), 
         return Ok(());
     }
     Err(not_modelled(
-        format!("In the lab a cluster of these hosts has the access point {own}."),
-        "It follows from whether they are in the domain; Add-Computer and Remove-Computer change that.",
+        format!("In the lab, a cluster of these hosts has the access point {own}."),
+        "The access point depends on whether the hosts are in the domain. Use Add-Computer or Remove-Computer to change that.",
     ))
 }

@@ -13,6 +13,7 @@ use crate::cmdlet::windows::smb::share::has_share;
 pub(super) const GET: Cmdlet = Cmdlet {
     name: "Get-ClusterQuorum",
     synopsis: "Shows the quorum model and the witness.",
+    notes: &["The table always has a QuorumType column, which newer Windows versions omit."],
     signature: &[CLUSTER_INPUT.at(0)],
     examples: &[Example {
         script: "Use-LabPreset two-node-csv -Era 2008R2 -Seed 1\nGet-ClusterQuorum",
@@ -52,23 +53,35 @@ const LIMIT: SimDuration = SimDuration::from_secs(60);
 
 pub(super) const SET: Cmdlet = Cmdlet {
     name: "Set-ClusterQuorum",
-    synopsis: "Chooses the quorum model: nodes only, or with a disk, file share or cloud witness, or a disk alone.",
+    synopsis: "Sets the quorum model: node majority alone, node majority with a disk, file share or cloud witness, or disk only.",
     signature: &[
         Param::new("NoWitness", Kind::Switch, "Only nodes vote.").alias(&["NodeMajority"]),
-        Param::new("DiskWitness", Names::ClusterDisk.kind(), "This disk votes, too.")
+        Param::new("DiskWitness", Names::ClusterDisk.kind(), "Gives this disk a vote.")
             .alias(&["NodeAndDiskMajority"]),
-        Param::new("FileShareWitness", Kind::Text, "This share votes, too; the lab sets it up.")
-            .alias(&["NodeAndFileShareMajority"]),
-        Param::new("CloudWitness", Kind::Switch, "A blob votes, too (2016 and later); the lab sets it up."),
+        Param::new(
+            "FileShareWitness",
+            Kind::Text,
+            "Gives this file share a vote. The lab creates the share.",
+        )
+        .alias(&["NodeAndFileShareMajority"]),
+        Param::new(
+            "CloudWitness",
+            Kind::Switch,
+            "Gives a cloud blob a vote (2016 and later). The lab creates the blob.",
+        ),
         Param::new("AccountName", Kind::Text, "The storage account of the blob.").only_with("CloudWitness"),
-        Param::new("AccessKey", Kind::Text, "The key of the account; the lab does not look at it.")
-            .only_with("CloudWitness"),
-        Param::new("Endpoint", Kind::Text, "The cloud's address; the lab does not look at it.")
+        Param::new(
+            "AccessKey",
+            Kind::Text,
+            "The access key of the storage account. The lab does not check it.",
+        )
+        .only_with("CloudWitness"),
+        Param::new("Endpoint", Kind::Text, "The cloud endpoint. The lab does not check it.")
             .only_with("CloudWitness"),
         Param::new(
             "DiskOnly",
             Names::ClusterDisk.kind(),
-            "This disk alone decides: a single point of failure.",
+            "Gives this disk the only vote, which makes it a single point of failure.",
         ),
         CLUSTER_INPUT,
     ],
@@ -111,7 +124,7 @@ async fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     if let QuorumModel::Share(name, server) = choice {
         let admitted = run.world().admit_share_on(server.as_deref());
         admitted.map_err(|refusal| error_of(&refusal))?;
-        tell_of_missing_share(run, &name);
+        warn_of_missing_share(run, &name);
         set_up_share(run, name, server.is_none()).await?;
     }
     set_quorum(run, witness, disk_only).await?;
@@ -136,7 +149,7 @@ fn requested_model(run: &Invocation<'_>) -> Result<QuorumModel, ErrorRecord> {
                 "MissingMandatoryParameter",
                 message,
             )
-            .hint("Give -AccountName and -AccessKey; in the lab any will do."));
+            .hint("Specify -AccountName and -AccessKey. The lab accepts any values."));
         };
         choices.push(QuorumModel::Share(account.into(), None));
     }
@@ -144,8 +157,9 @@ fn requested_model(run: &Invocation<'_>) -> Result<QuorumModel, ErrorRecord> {
         Some(only) if choices.is_empty() => Ok(only),
         Some(_) | None => {
             let message = "A cluster has one quorum model.";
-            Err(ErrorRecord::mistake(Category::InvalidArgument, "AmbiguousParameterSet", message)
-                .hint("Give one of -NoWitness, -DiskWitness, -FileShareWitness, -CloudWitness, -DiskOnly."))
+            Err(ErrorRecord::mistake(Category::InvalidArgument, "AmbiguousParameterSet", message).hint(
+                "Specify one of -NoWitness, -DiskWitness, -FileShareWitness, -CloudWitness, -DiskOnly.",
+            ))
         }
     }
 }
@@ -166,12 +180,12 @@ fn parse_share(path: &str) -> Result<QuorumModel, ErrorRecord> {
 }
 
 /// Of a server that is not in the lab, nobody can say which shares it has.
-fn tell_of_missing_share(run: &mut Invocation<'_>, path: &Name) {
+fn warn_of_missing_share(run: &mut Invocation<'_>, path: &Name) {
     let [_, _, server, share, ..] = path.as_str().split('\\').collect::<Vec<_>>()[..] else { return };
     let Ok(host) = computer(run.world(), run.entered(), server) else { return };
     if !has_share(run.world(), host, share) {
         run.advise_script_file(&format!(
-            "The lab has no share '{path}', but makes it the witness. On Windows it must exist."
+            "The lab has no share '{path}', but accepts it as the witness. On Windows, it must exist."
         ));
     }
 }

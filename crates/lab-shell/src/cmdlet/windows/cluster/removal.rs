@@ -20,7 +20,7 @@ pub(super) const GROUP: Cmdlet = Cmdlet {
         Param::new(
             "RemoveResources",
             Kind::Switch,
-            "Removes its resources too; a role that has some needs this.",
+            "Also removes the role's resources. Required if the role has any.",
         ),
         FORCE,
         CLUSTER,
@@ -38,7 +38,7 @@ pub(super) const GROUP: Cmdlet = Cmdlet {
 
 pub(super) const RESOURCE: Cmdlet = Cmdlet {
     name: "Remove-ClusterResource",
-    synopsis: "Removes a disk of Available Storage, a VM or a service from the cluster.",
+    synopsis: "Removes a disk in Available Storage, a VM or a service from the cluster.",
     signature: &[RESOURCE_NAME.list_in_windows(), FORCE, CLUSTER],
     input: Input::Each,
     changes: true,
@@ -53,13 +53,13 @@ pub(super) const RESOURCE: Cmdlet = Cmdlet {
 
 pub(super) const DESTROY: Cmdlet = Cmdlet {
     name: "Remove-Cluster",
-    synopsis: "Destroys a cluster that has no roles. Its disks stay, offline.",
+    synopsis: "Destroys a cluster that has no roles. Its disks are left offline.",
     signature: &[
         CLUSTER_INPUT.at(0),
         Param::new(
             "CleanupAD",
             Kind::Switch,
-            "Deletes its computer object, which is otherwise only disabled.",
+            "Deletes the cluster's computer object, which is otherwise only disabled.",
         ),
         FORCE,
     ],
@@ -87,7 +87,7 @@ pub(super) const CLEAR: Cmdlet = Cmdlet {
         Param::new(
             "Name",
             Kind::List(&Names::Host.kind()),
-            "The hosts; without it the host entered with Enter-PSSession.",
+            "The hosts. The default is the host of the current Enter-PSSession.",
         )
         .at(0)
         .from_pipe(Pipe::Either),
@@ -106,7 +106,7 @@ pub(super) const CLEAR: Cmdlet = Cmdlet {
         &Run::Now(|run| {
             on_each_host(run, "Name", |run, host| {
                 submit_upkeep(run, &host_name(run, host), Upkeep::ClearNode(host)).map_err(|error| match &*error.id {
-                    "HostInCluster" => error.hint("Evict it first with Remove-ClusterNode. If you have, reconnect it, so that it learns of that."),
+                    "HostInCluster" => error.hint("Evict the node first with Remove-ClusterNode. If you have already done so, reconnect the node so that it learns of its eviction."),
                     _ => error,
                 })
             })
@@ -126,8 +126,8 @@ fn remove_groups(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         .chain(by_id)
         .collect::<Result<_, _>>()?;
     if rows.is_empty() {
-        return Err(ErrorRecord::mistake(Category::InvalidArgument, "NoRoleNamed", "No role was named.")
-            .hint("Give -Name or -VMId."));
+        return Err(ErrorRecord::mistake(Category::InvalidArgument, "NoRoleNamed", "No role was specified.")
+            .hint("Specify -Name or -VMId."));
     }
     for row in rows {
         let group = row

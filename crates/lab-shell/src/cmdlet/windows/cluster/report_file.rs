@@ -4,7 +4,7 @@ use lab_kernel::SimTime;
 
 use crate::cmdlet::prelude::*;
 
-/// Their default folder (facts: powershell §1).
+/// The default folder for reports (facts: powershell §1).
 pub(crate) const REPORTS: &str = r"C:\Windows\Cluster\Reports";
 
 /// The default path of a wizard's report.

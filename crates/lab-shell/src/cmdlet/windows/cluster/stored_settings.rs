@@ -31,7 +31,7 @@ pub(crate) fn for_type(world: &World, kind: &str) -> impl Iterator<Item = &'stat
     rows(kind).filter(move |row| version >= row.since)
 }
 
-/// Their names, in any version.
+/// The names of the stored settings, in any version.
 pub(super) fn names(kind: &str) -> impl Iterator<Item = &'static str> {
     rows(kind).map(|row| row.name)
 }
@@ -63,7 +63,7 @@ pub(crate) fn write(row: &Definition, key: Key, value: &Value) -> Result<Command
     let (number, (low, high)) = (to_u32(row.name, value)?, numbers.bounds);
     if !(low..=high).contains(&number) {
         return Err(
-            invalid_value(row.name, &value.to_string()).hint(format!("It goes from {low} to {high}."))
+            invalid_value(row.name, &value.to_string()).hint(format!("The valid range is {low} to {high}."))
         );
     }
     write_text(key, row.name, &number.to_string())

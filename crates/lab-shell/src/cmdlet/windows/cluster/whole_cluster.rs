@@ -21,11 +21,15 @@ use crate::types::enums::RESILIENCY_LEVEL;
 
 pub(super) const GET_CLUSTER: Cmdlet = Cmdlet {
     name: "Get-Cluster",
-    synopsis: "Shows the cluster; its settings are properties, some of which can be set.",
+    synopsis: "Shows the cluster. Its settings are properties, some of which you can change.",
     signature: &[
         CLUSTER_NAME,
         CLUSTER.lab_only(&["Cluster"], "Use -Name."),
-        Param::new("Domain", Kind::Text, "Lists the clusters of this domain; -Name may then have wildcards."),
+        Param::new(
+            "Domain",
+            Kind::Text,
+            "Lists the clusters of this domain; -Name may then contain wildcards.",
+        ),
     ],
     examples: &[
         Example { script: "Use-LabPreset two-node-csv -Seed 1\nGet-Cluster", output: "Name\n----\nCLUSTER1" },
@@ -43,7 +47,7 @@ const REQUEST_REPLY_SECONDS: u32 = 60;
 
 fn get_cluster(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     if let Some(domain) = run.text("Domain") {
-        // Its NetBIOS name is the first part of the full one.
+        // The domain's NetBIOS name is the first part of the full one.
         let own = run.world().domain_name();
         let names = [own].into_iter().chain(own.split('.').next());
         find::pick("domain", domain, names.map(|name| ((), name.into())), "")?;
@@ -148,8 +152,8 @@ fn millis(span: SimDuration) -> i64 {
 /// From 2016 on, Windows may wait longer than the lab does (facts: membership §1).
 const SHORT_TIMEOUTS: Difference = Difference::new(
     &["ClusSvcHangTimeout", "ClusSvcRegroupStageTimeout"],
-    "A hang or regroup timeout of the lab may be shorter than that of this version.",
-    "A real cluster of 2022 has 135 s for a hang, and 15 s for a stage of a regroup.",
+    "The lab's hang and regroup timeouts may be shorter than those of this Windows version.",
+    "A real 2022 cluster allows 135 s for a hang, and 15 s for each regroup stage.",
 )
 .when(|_, cluster, name| {
     let old_seconds = if same_name(name, "ClusSvcHangTimeout") { "60" } else { "5" };
@@ -164,7 +168,7 @@ pub(super) const GET_ACCESS: Cmdlet = Cmdlet {
     name: "Get-ClusterAccess",
     synopsis: "Lists the accounts that are assumed to have full access to a new cluster.",
     signature: &[
-        Param::new("User", Kind::List(&Kind::Text), "Only these; wildcards are allowed.").at(0),
+        Param::new("User", Kind::List(&Kind::Text), "Only these names. Wildcards are allowed.").at(0),
         CLUSTER_INPUT,
     ],
     input: Input::Each,
@@ -190,7 +194,7 @@ const START_LIMIT: SimDuration = SimDuration::from_secs(120);
 
 pub(super) const START_CLUSTER: Cmdlet = Cmdlet {
     name: "Start-Cluster",
-    synopsis: "Starts the cluster service on every node whose host runs.",
+    synopsis: "Starts the cluster service on every node whose host is running.",
     signature: &[
         CLUSTER_NAME.alias(&["Cluster", "InputObject"]),
         WAIT,
@@ -247,7 +251,7 @@ async fn start_cluster(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 
 pub(super) const STOP_CLUSTER: Cmdlet = Cmdlet {
     name: "Stop-Cluster",
-    synopsis: "Stops the cluster service on every node; running virtual machines are saved where they are.",
+    synopsis: "Stops the cluster service on every node. Running virtual machines are saved on their current nodes.",
     signature: &[CLUSTER_NAME.alias(&["Cluster", "InputObject"]), FORCE, WAIT],
     changes: true,
     confirms: Confirms::ByDefault,

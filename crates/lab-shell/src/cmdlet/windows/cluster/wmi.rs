@@ -32,15 +32,15 @@ pub(crate) const MSCLUSTER: Namespace = Namespace {
             "MSCluster_Disk",
             Difference::new(
                 &["Name"],
-                "In the lab the Name of an MSCluster_Disk is its Id.",
-                "On Windows it may be the disk's number. Use Number or Id.",
+                "In the lab, the Name of an MSCluster_Disk is its Id.",
+                "On Windows, it may be the disk's number. Use Number or Id.",
             ),
         ),
         (
             "MSCluster_Resource",
             Difference::new(
                 &["OwnerGroup"],
-                "The lab does not model the group of a shared volume.",
+                "The lab does not model the cluster group of a shared volume.",
                 "OwnerGroup holds the disk's name instead.",
             )
             .when(|_, resource, _| is_set(resource, "IsClusterSharedVolume")),

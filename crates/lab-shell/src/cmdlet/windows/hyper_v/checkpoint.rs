@@ -17,16 +17,21 @@ use crate::cmdlet::windows::guid::{GuidKind, named_guid};
 use crate::cmdlet::windows::system::arguments::not_modelled;
 
 const NAMES: Param =
-    Param::new("Name", Kind::List(&Kind::Text), "Only these checkpoints; wildcards are allowed.").at(1);
+    Param::new("Name", Kind::List(&Kind::Text), "Only these checkpoints. Wildcards are allowed.").at(1);
 
 pub(super) const TAKE: Cmdlet = Cmdlet {
     name: "Checkpoint-VM",
-    synopsis: "Freezes the virtual disk of a VM. Later writes go to a new file, which grows.",
+    synopsis: "Creates a checkpoint, which freezes a VM's virtual disk. Later writes go to a new file that grows over time.",
+    notes: &["Unlike on Windows, a checkpoint consists only of its disk files."],
     signature: &[
         VM_NAME,
-        Param::new("SnapshotName", Kind::Text, "Its name; the VM and the time by default.")
-            .at(1)
-            .alias(&["CheckpointName"]),
+        Param::new(
+            "SnapshotName",
+            Kind::Text,
+            "The name of the checkpoint. The default is the VM's name and the time.",
+        )
+        .at(1)
+        .alias(&["CheckpointName"]),
         VM_OBJECT,
         PASSTHRU,
         VM_HOST,
@@ -44,11 +49,11 @@ pub(super) const TAKE: Cmdlet = Cmdlet {
 pub(super) const GET: Cmdlet = Cmdlet {
     name: "Get-VMSnapshot",
     aliases: &["Get-VMCheckpoint"],
-    synopsis: "Lists the checkpoints of VMs, with the space that each has cost so far.",
+    synopsis: "Lists the checkpoints of VMs, with the space that each uses.",
     signature: &[
         OF_VM,
         NAMES.single_in_windows(),
-        Param::new("SnapshotType", Kind::Text, "Only this type; those of the lab are Standard."),
+        Param::new("SnapshotType", Kind::Text, "Only this type. All checkpoints in the lab are Standard."),
         VM_OBJECT,
         VM_HOST,
     ],
@@ -68,7 +73,7 @@ pub(super) const REMOVE: Cmdlet = Cmdlet {
     signature: &[
         OF_VM,
         NAMES,
-        Param::new("IncludeAllChildSnapshots", Kind::Switch, "Also deletes all later ones.")
+        Param::new("IncludeAllChildSnapshots", Kind::Switch, "Also deletes all later checkpoints.")
             .alias(&["IncludeAllChildCheckpoints"]),
         VM_OBJECT.alias(&["VMSnapshot", "VMCheckpoint"]),
         VM_HOST,
@@ -194,12 +199,15 @@ fn remove(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 pub(super) const RESTORE_SNAPSHOT: Cmdlet = Cmdlet {
     name: "Restore-VMSnapshot",
     aliases: &["Restore-VMCheckpoint"],
-    synopsis: "Turns a VM off, and drops what it has written since its newest checkpoint.",
+    synopsis: "Turns a VM off, and discards what it has written since its newest checkpoint.",
+    notes: &[
+        "Only the newest checkpoint can be applied, and not to a saved VM. Memory, settings and changes inside the guest are not reverted.",
+    ],
     signature: &[
         Param::new(
             "Name",
             Kind::List(&Kind::Text),
-            "The newest checkpoint. Of two names by position, this is the first.",
+            "The name of the newest checkpoint. If you pass two names by position, this one comes first.",
         )
         .at(1),
         OF_VM,
@@ -248,11 +256,12 @@ async fn restore(run: &mut Invocation<'_>, vm: VmId, at: usize) -> Result<(), Er
     let machine = &run.world().vms[vm];
     let name = machine.files.checkpoints[at].0.clone();
     if at + 1 < machine.files.checkpoints.len() {
-        let hint = "Its checkpoints form no tree. Delete the later ones with Remove-VMSnapshot first.";
+        let hint =
+            "The lab has no checkpoint trees. Delete the later checkpoints with Remove-VMSnapshot first.";
         return Err(not_modelled("The lab applies only the newest checkpoint of a VM.", hint));
     }
     if machine.saved.is_some() {
-        return Err(not_modelled("The lab applies no checkpoint to a saved VM.", "Start the VM first."));
+        return Err(not_modelled("The lab cannot apply a checkpoint to a saved VM.", "Start the VM first."));
     }
     check_storage(run, vm)?;
     if !run.should_process(name.as_str()) {
@@ -264,12 +273,15 @@ async fn restore(run: &mut Invocation<'_>, vm: VmId, at: usize) -> Result<(), Er
     }
     run.submit(revert)?;
     if takes_standard_checkpoints(run.world(), vm) {
-        let hint = "On Windows a standard checkpoint of a running VM also brings back its memory.";
-        run.differs("In the lab a VM is off after any checkpoint is applied.", hint);
+        let hint = "On Windows, a standard checkpoint of a running VM also restores its memory.";
+        run.differs("In the lab, a VM is off after any checkpoint is applied.", hint);
     }
     if may_have_changed(run.session(), vm, VmChange::Checkpoint(name)) {
-        let hint = "Windows also takes back the VM's settings, and all changes inside its guest.";
-        run.differs("A checkpoint of the lab takes back only the space that the VM has written.", hint);
+        let hint = "Windows also reverts the VM's settings, and all changes inside its guest.";
+        run.differs(
+            "In the lab, applying a checkpoint only frees the space that the VM has written since.",
+            hint,
+        );
     }
     if run.passes_thru() {
         let newest = objects(run.session(), vm).pop();

@@ -13,7 +13,7 @@ use crate::cmdlet::prelude::*;
 use crate::cmdlet::windows::edit::{GivenParts, PASSTHRU, require};
 use crate::cmdlet::windows::guid::{GuidKind, guid, named_guid};
 use crate::cmdlet::windows::shared_folder::is_stand_in;
-use crate::cmdlet::windows::storage::get_volume::tell_if_system_drive_is_full;
+use crate::cmdlet::windows::storage::get_volume::report_if_system_drive_is_full;
 
 // The subfolders of an export.
 pub(super) const DISKS: &str = "Virtual Hard Disks";
@@ -21,10 +21,16 @@ pub(super) const CONFIGURATION: &str = "Virtual Machines";
 
 pub(super) const EXPORT: Cmdlet = Cmdlet {
     name: "Export-VM",
-    synopsis: "Copies the disks and settings of VMs to a folder, from 2012 R2 on even while they run.",
+    synopsis: "Copies the disks and settings of VMs to a folder. In 2012 R2 and later, the VMs may be running.",
+    notes: &[
+        "The export takes no simulated time. It omits checkpoints, parent disks and storage that is not the VM's own, and reports that as a gap.",
+        "The exported configuration belongs to the console, so it is not included in links or Undo, and is lost on a reload.",
+    ],
     signature: &[
         VM_NAME,
-        Param::new("Path", Kind::Text, "The folder that gets a subfolder for each VM.").at(1).required(),
+        Param::new("Path", Kind::Text, "The destination folder. Each VM is exported to its own subfolder.")
+            .at(1)
+            .required(),
         VM_OBJECT,
         PASSTHRU,
         VM_HOST,
@@ -42,11 +48,12 @@ pub(super) const EXPORT: Cmdlet = Cmdlet {
 pub(super) const SNAPSHOT: Cmdlet = Cmdlet {
     name: "Export-VMSnapshot",
     aliases: &["Export-VMCheckpoint"],
-    synopsis: "Exports a checkpoint as a VM of its own. It has the VM's present settings, and the disks of the first checkpoint.",
+    synopsis: "Exports a checkpoint as a separate VM, with the original VM's current settings and the disks of the first checkpoint.",
+    notes: &[],
     signature: &[
         OF_VM,
         Param::new("Name", Kind::List(&Kind::Text), "The checkpoint.").at(1),
-        Param::new("Path", Kind::Text, "The folder that gets a subfolder for the VM.").at(2),
+        Param::new("Path", Kind::Text, "The destination folder. The VM is exported to a subfolder.").at(2),
         VM_OBJECT.alias(&["VMSnapshot", "VMCheckpoint"]),
         PASSTHRU,
         VM_HOST,
@@ -73,8 +80,8 @@ fn export_checkpoints(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         require(run, "Name")?;
         require(run, "Path")?;
     } else if run.value("Path").is_none() {
-        let fact = "The lab takes no path by position after a checkpoint.";
-        return Err(ErrorRecord::gap("NotModelled", fact).hint("Give it as -Path."));
+        let fact = "The lab does not accept a positional path after a checkpoint.";
+        return Err(ErrorRecord::gap("NotModelled", fact).hint("Pass the path with -Path."));
     }
     on_each_vm(run, "VMName", &|run, vm| {
         for at in selected(run, vm, &given)? {
@@ -110,10 +117,13 @@ fn write_folder(run: &mut Invocation<'_>, vm: VmId, checkpoint: Option<usize>) -
             false => gap("to this path").hint("Choose a volume or share that its host reaches."),
         })?;
         run.submit(Command::Upkeep(Upkeep::Edit(Edit::Vm(vm, VmEdit::Export(parent.into())))))?;
-        tell_if_system_drive_is_full(run, Some(home));
+        report_if_system_drive_is_full(run, Some(home));
     }
     if let Some(part) = left_out(run.world(), vm, checkpoint, &exported) {
-        run.gap(format!("The lab exports a VM without {part}."), "Its settings and its own disks are there.");
+        run.gap(
+            format!("The lab exports a VM without {part}."),
+            "The export contains the VM's settings and its own disks.",
+        );
     }
     let (files, exported) = (run.world().state_files(vm), Rc::new(exported));
     let written = run.as_if_on(Some(host), |run| {

@@ -14,31 +14,31 @@ const BIOS_DEVICES: [&str; 4] = ["CD", "IDE", "LegacyNetworkAdapter", "Floppy"];
 pub(super) const BOOT_DEVICE: Param = Param::new(
     "BootDevice",
     Kind::Choice(&["CD", "IDE", "LegacyNetworkAdapter", "Floppy", "NetworkAdapter", "VHD"]),
-    "What it boots from first. Stored only: the simulation ignores it.",
+    "The first boot device. Stored only: the simulation ignores it.",
 );
 
 const FIRMWARE: Settings = settings!(
     [
         OF_VM,
         VM_OBJECT.alias(&["VMFirmware"]),
-        Param::new("BootOrder", Kind::Any, "Its drives and adapters, in the order in which it tries them."),
-        Param::new("FirstBootDevice", Kind::Any, "The drive or adapter that it tries first.")
+        Param::new("BootOrder", Kind::Any, "The drives and adapters, in boot order."),
+        Param::new("FirstBootDevice", Kind::Any, "The drive or adapter to boot from first.")
             .not_with(&["BootOrder"]),
         PASSTHRU,
         VM_HOST
     ],
     [
-        (table::SECURE_BOOT, "Boots only signed systems; the VM must be off."),
-        (table::SECURE_BOOT_TEMPLATE, "Whose signatures it trusts."),
-        (table::BOOT_PROTOCOL, "How it boots from the network."),
-        (table::CONSOLE_MODE, "Where its firmware writes to."),
-        (table::PAUSE_AFTER_BOOT_FAILURE, "Waits after each device that fails.")
+        (table::SECURE_BOOT, "Boots only signed operating systems. The VM must be off."),
+        (table::SECURE_BOOT_TEMPLATE, "The set of trusted signatures."),
+        (table::BOOT_PROTOCOL, "The protocol for network boot."),
+        (table::CONSOLE_MODE, "Where the firmware sends its output."),
+        (table::PAUSE_AFTER_BOOT_FAILURE, "Pauses after each device that fails to boot.")
     ]
 );
 
 pub(super) const GET_FIRMWARE: Cmdlet = Cmdlet {
     name: "Get-VMFirmware",
-    synopsis: "Shows the firmware settings of VMs of generation 2.",
+    synopsis: "Shows the firmware settings of generation 2 VMs.",
     signature: &[OF_VM, VM_OBJECT, VM_HOST],
     input: Input::Each,
     examples: &[Example {
@@ -51,7 +51,7 @@ pub(super) const GET_FIRMWARE: Cmdlet = Cmdlet {
 
 pub(super) const SET_FIRMWARE: Cmdlet = Cmdlet {
     name: "Set-VMFirmware",
-    synopsis: "Sets secure boot and the boot order of VMs of generation 2. Stored only: the simulation ignores it.",
+    synopsis: "Sets secure boot and the boot order of generation 2 VMs. Stored only: the simulation ignores it.",
     signature: FIRMWARE.signature,
     input: Input::Each,
     changes: true,
@@ -65,7 +65,7 @@ pub(super) const SET_FIRMWARE: Cmdlet = Cmdlet {
 
 pub(super) const GET_BIOS: Cmdlet = Cmdlet {
     name: "Get-VMBios",
-    synopsis: "Shows the BIOS settings of VMs of generation 1.",
+    synopsis: "Shows the BIOS settings of generation 1 VMs.",
     signature: &[OF_VM, VM_OBJECT, VM_HOST],
     input: Input::Each,
     examples: &[Example {
@@ -78,7 +78,7 @@ pub(super) const GET_BIOS: Cmdlet = Cmdlet {
 
 pub(super) const SET_BIOS: Cmdlet = Cmdlet {
     name: "Set-VMBios",
-    synopsis: "Sets the startup order of VMs of generation 1 that are off. Stored only: the simulation ignores it.",
+    synopsis: "Sets the startup order of generation 1 VMs that are off. Stored only: the simulation ignores it.",
     signature: &[
         OF_VM,
         VM_OBJECT.alias(&["VMBios"]),
@@ -111,7 +111,8 @@ fn each(
     on_each_vm(run, "VMName", &|run, vm| {
         let machine = &run.world().vms[vm];
         if machine.config.is_generation_2 != of_generation_2 {
-            let fact = format!("{} is of generation {}.", machine.name, if of_generation_2 { 1 } else { 2 });
+            let fact =
+                format!("{} is a generation {} VM.", machine.name, if of_generation_2 { 1 } else { 2 });
             let remedy = "Generation 1 has Get-VMBios and Set-VMBios; generation 2 has Get-VMFirmware and Set-VMFirmware.";
             return Err(invalid_argument("WrongGeneration", &fact, remedy));
         }
@@ -137,7 +138,10 @@ fn set_firmware(run: &mut Invocation<'_>, vm: VmId) -> Result<(), ErrorRecord> {
         if run.value("BootOrder").is_some()
             && names.join(", ").split(", ").count() < boot_devices(run.world(), vm).len()
         {
-            run.gap("The lab keeps the devices that -BootOrder leaves out, at the end.", "Name them all.");
+            run.gap(
+                "The lab moves the devices that -BootOrder omits to the end of the order.",
+                "List all the devices.",
+            );
         }
     }
     FIRMWARE.store(run, vm, "")
@@ -150,7 +154,7 @@ fn boot_first(run: &mut Invocation<'_>, vm: VmId, first: &str) -> Result<(), Err
         let fact = format!("{} has no device '{unknown}' to boot from.", run.world().vms[vm].name);
         return Err(not_found(
             fact,
-            "Give what Get-VMDvdDrive, Get-VMHardDiskDrive or Get-VMNetworkAdapter returns.",
+            "Specify an object from Get-VMDvdDrive, Get-VMHardDiskDrive or Get-VMNetworkAdapter.",
         ));
     }
     store(run, vm, table::BOOT_ORDER.name, &order_with_first(run.world(), vm, first))
@@ -205,10 +209,10 @@ fn set_bios(run: &mut Invocation<'_>, vm: VmId) -> Result<(), ErrorRecord> {
         let known = |name: &str| BIOS_DEVICES.into_iter().find(|it| same_name(it, name.trim()));
         let order: Vec<&str> = given.split(',').map(known).collect::<Option<_>>().unwrap_or_default();
         if order.len() != BIOS_DEVICES.len() || !BIOS_DEVICES.iter().all(|device| order.contains(device)) {
-            let remedy = "Give CD, IDE, LegacyNetworkAdapter and Floppy, in any order.";
+            let remedy = "Specify CD, IDE, LegacyNetworkAdapter and Floppy, in any order.";
             return Err(invalid_argument(
                 "StartupOrderUnfit",
-                "A startup order names each device once.",
+                "A startup order must list each device exactly once.",
                 remedy,
             ));
         }
@@ -234,7 +238,7 @@ pub(super) fn check_boot_device(run: &Invocation<'_>) -> Result<(), ErrorRecord>
     match run.text("BootDevice") {
         Some(device) if run.count("Generation") == Some(2) && BIOS_DEVICES[1..].contains(&device) => {
             let fact = format!("Generation 2 does not boot from {device}.");
-            Err(invalid_argument("WrongGeneration", &fact, "Give CD, VHD or NetworkAdapter."))
+            Err(invalid_argument("WrongGeneration", &fact, "Specify CD, VHD or NetworkAdapter."))
         }
         Some(_) | None => Ok(()),
     }

@@ -3,27 +3,35 @@
 use lab_script::ops::sort_by_key;
 
 use super::vm::{
-    reaches_through_cluster, selected_vms, tell_if_elsewhere, vm_objects, vm_with_id, vms_of_role,
+    reaches_through_cluster, report_if_on_other_host, selected_vms, vm_objects, vm_with_id, vms_of_role,
 };
 use crate::cmdlet::computer_names::hyper_v_clusters;
 use crate::cmdlet::prelude::*;
 use crate::cmdlet::windows::common::check_connection;
 use crate::cmdlet::windows::edit::not_found;
-use crate::cmdlet::windows::sessions::tell_of_cluster_session;
+use crate::cmdlet::windows::sessions::report_cluster_session;
 
 pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "Get-VM",
-    synopsis: "Lists the virtual machines of hosts. CPUUsage is assumed from the memory writes that Set-LabVMWorkload sets.",
+    synopsis: "Lists the virtual machines of hosts. CPUUsage is estimated from the memory writes that Set-LabVMWorkload sets.",
+    notes: &[
+        "In 2016 and later, a cluster name as -ComputerName finds the clustered VMs on every node that is up. Pipe those VMs to other cmdlets, because with a cluster name the other cmdlets reach only the owner of Cluster Group.",
+        "With -Id, the lab also finds a VM on another host. Windows does not, so this is reported as a gap.",
+    ],
     signature: &[
-        Param::new("Name", Kind::List(&Names::Vm.kind()), "Only these; wildcards are allowed.")
+        Param::new("Name", Kind::List(&Names::Vm.kind()), "Only these names. Wildcards are allowed.")
             .at(0)
             .alias(&["VMName"])
             .from_pipe(Pipe::Either),
         Param::new("Id", Kind::Text, "The VM with this identifier.").not_with(&["Name"]).alias(&["VMId"]),
         VM_HOST,
-        Param::new("ClusterObject", Kind::Any, "A role, or a resource of one: its VMs on any node.")
-            .not_with(&["Name"])
-            .from_pipe(Pipe::Type(&["ClusterGroup", "ClusterResource"])),
+        Param::new(
+            "ClusterObject",
+            Kind::Any,
+            "A role or one of its resources. Returns the role's VMs on any node.",
+        )
+        .not_with(&["Name"])
+        .from_pipe(Pipe::Type(&["ClusterGroup", "ClusterResource"])),
     ],
     input: Input::Each,
     examples: &[Example {
@@ -35,7 +43,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    tell_of_cluster_session(run);
+    report_cluster_session(run);
     let mut vms = match run.value("ClusterObject") {
         Some(given) if !given.is_true() => vms_of_role(run, given)?,
         Some(_) => run
@@ -85,7 +93,7 @@ fn with_id(run: &mut Invocation<'_>, id: &str) -> Result<VmId, ErrorRecord> {
         return Err(not_found(format!("No virtual machine on that host has the identifier '{id}'."), &hint));
     }
     if let Some(here) = run.entered().filter(|_| run.value("ComputerName").is_none()) {
-        tell_if_elsewhere(run, vm, here);
+        report_if_on_other_host(run, vm, here);
     }
     Ok(vm)
 }

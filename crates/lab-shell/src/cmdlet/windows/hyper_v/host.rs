@@ -13,7 +13,7 @@ use crate::host::Lab;
 
 pub(super) const GET: Cmdlet = Cmdlet {
     name: "Get-VMHost",
-    synopsis: "Shows a host's processors, memory, and where it puts new VMs.",
+    synopsis: "Shows a host's processors, memory, and default folders for new VMs.",
     signature: &[VM_HOST.at(0).from_pipe(Pipe::Either)],
     input: Input::Each,
     examples: &[Example {
@@ -67,11 +67,11 @@ pub(super) fn show(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRe
     Ok(())
 }
 
-/// It holds until somebody chooses the authentication.
+/// This difference applies until somebody chooses the authentication.
 pub(crate) const FIRST_AUTHENTICATION: Difference = Difference::new(
     &["VirtualMachineMigrationAuthenticationType"],
-    "A host of the lab starts with Kerberos for live migrations.",
-    "Windows starts with CredSSP; Set-VMHost chooses.",
+    "In the lab, a host uses Kerberos for live migrations by default.",
+    "The Windows default is CredSSP. Set-VMHost changes the protocol.",
 )
 .when(|lab, object, _| {
     let session = &Lab::of(lab).session;
@@ -82,29 +82,29 @@ pub(crate) const FIRST_AUTHENTICATION: Difference = Difference::new(
 
 const SETTINGS: Settings = settings!(
     [
-        Param::new("VirtualMachinePath", Kind::Text, "The folder of configurations."),
-        Param::new("VirtualHardDiskPath", Kind::Text, "The folder of virtual disks."),
+        Param::new("VirtualMachinePath", Kind::Text, "The default folder for VM configurations."),
+        Param::new("VirtualHardDiskPath", Kind::Text, "The default folder for virtual disks."),
         Param::new(
             "MaximumVirtualMachineMigrations",
             Kind::IntIn(1, 1_000),
-            "Live migrations it takes part in at the same time; from Windows Server 2012 on. From 2022 on, MaximumParallelMigrations of the cluster overrides it.",
+            "The maximum number of simultaneous live migrations (2012 and later). In 2022 and later, the cluster's MaximumParallelMigrations overrides this setting.",
         ),
         Param::new(
             "VirtualMachineMigrationPerformanceOption",
             Kind::Choice(&["TCPIP", "Compression", "SMB"]),
-            "How it sends virtual machines; from Windows Server 2012 R2 on.",
+            "How the host transfers VM memory (2012 R2 and later).",
         ),
         Param::new(
             "VirtualMachineMigrationAuthenticationType",
             Kind::Choice(&["CredSSP", "Kerberos"]),
-            "How it authenticates a Move-VM. Windows starts with CredSSP, the lab with Kerberos.",
+            "The authentication protocol for Move-VM. The default is CredSSP on Windows, but Kerberos in the lab.",
         ),
         crate::cmdlet::windows::edit::PASSTHRU,
         VM_HOST.at(0)
     ],
     [
         (table::ANY_MIGRATION_NETWORK, "Accepts migrations on any network."),
-        (table::STORAGE_MIGRATIONS, "Storage moves at the same time."),
+        (table::STORAGE_MIGRATIONS, "The maximum number of simultaneous storage migrations."),
         (table::NUMA_SPANNING, "Lets a VM span NUMA nodes."),
         (table::ENHANCED_SESSIONS, "Allows enhanced sessions.")
     ]
@@ -114,8 +114,7 @@ const SETTINGS: Settings = settings!(
 /// and how it sends them (facts: migration §3).
 pub(super) const SET: Cmdlet = Cmdlet {
     name: "Set-VMHost",
-    synopsis: "Sets the folders in which a host puts new VMs and their disks, its limit of live migrations, and how it \
-               sends them.",
+    synopsis: "Sets a host's default folders for VMs and disks, and its live migration limit and options.",
     signature: SETTINGS.signature,
     input: Input::Each,
     changes: true,

@@ -17,22 +17,31 @@ use crate::cmdlet::computer_names::computer;
 use crate::cmdlet::prelude::*;
 use crate::cmdlet::windows::edit::{all_or_nothing, setting};
 use crate::cmdlet::windows::shared_folder::is_stand_in;
-use crate::cmdlet::windows::storage::get_volume::tell_if_system_drive_is_full;
+use crate::cmdlet::windows::storage::get_volume::report_if_system_drive_is_full;
 
 pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "Import-VM",
-    synopsis: "Makes a VM from what Export-VM wrote. It is off, and has a new id.",
+    synopsis: "Imports a VM that Export-VM exported. The imported VM is off and has a new ID.",
+    notes: &[
+        "If the VM's name is already in use, the imported VM is named 'NAME (2)'.",
+        "The import loses the VM's saved memory, DVDs, bandwidth settings and guest, and reports that as a gap. A disk imported from an in-memory drive or share is empty.",
+    ],
     signature: &[
         Param::new("Path", Kind::Text, "The .vmcx or .xml file of the export.")
             .at(0)
             .required()
             .from_pipe(Pipe::Value),
-        Param::new("Register", Kind::Switch, "Uses the files where they are; the default.")
+        Param::new("Register", Kind::Switch, "Uses the files in place. This is the default.")
             .not_with(&["Copy"]),
         Param::new("Copy", Kind::Switch, "Copies the files, so that the export stays as it is."),
-        of_copy("GenerateNewId", Kind::Switch, "Makes a clone, which can stand beside the original."),
-        of_copy("VhdDestinationPath", Kind::Text, "The folder for the disks; by default the host's.").at(1),
-        of_copy("VirtualMachinePath", Kind::Text, "The folder for the VM; by default the host's."),
+        of_copy("GenerateNewId", Kind::Switch, "Creates a clone that can coexist with the original."),
+        of_copy(
+            "VhdDestinationPath",
+            Kind::Text,
+            "The folder for the disks. The default is the host's folder.",
+        )
+        .at(1),
+        of_copy("VirtualMachinePath", Kind::Text, "The folder for the VM. The default is the host's folder."),
         of_copy("VhdSourcePath", Kind::Text, "Where the disks are, if not in the export."),
         of_copy("SnapshotFilePath", Kind::Text, "The folder of its checkpoints.")
             .alias(&["CheckpointFileLocation", "SnapshotFileLocation"]),
@@ -72,9 +81,9 @@ fn import(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
         // The VM's own files take their place.
         run.as_if_on(Some(host), |run| run.remove_binary_files(&format!(r"{folder}\{CONFIGURATION}")))?;
     }
-    tell_differences(run, made, &exported);
+    report_owner_differences(run, made, &exported);
     let local = run.world().vm_homes(made).find(|it| matches!(it, VmHome::Local(_)));
-    tell_if_system_drive_is_full(run, local);
+    report_if_system_drive_is_full(run, local);
     let object = vm_object(run.session(), made);
     run.emit_all(object);
     Ok(())
@@ -90,7 +99,7 @@ fn on_host(run: &Invocation<'_>, host: HostId, path: &str) -> Result<String, Err
             Ok(local)
         }
         Some(_) => {
-            Err(ErrorRecord::gap("NotModelled", "The lab imports no VM from the drive C: of another host.")
+            Err(ErrorRecord::gap("NotModelled", "The lab cannot import a VM from another host's drive C:.")
                 .hint("Export it to a shared volume."))
         }
     }
@@ -103,7 +112,7 @@ fn check_id(run: &Invocation<'_>, host: HostId, exported: &Exported) -> Result<(
         let message =
             "The operation failed because a virtual machine with the same identifier already exists.";
         Err(ErrorRecord::refusal(Category::InvalidOperation, "OperationFailed", message)
-            .hint(format!("Remove {} first, or give -Copy -GenerateNewId.", world.vms[twin].name)))
+            .hint(format!("Remove {} first, or specify -Copy -GenerateNewId.", world.vms[twin].name)))
     })
 }
 
@@ -114,7 +123,7 @@ fn build(
     exported: &Exported,
 ) -> Result<(), ErrorRecord> {
     if run.world().cloud.is_some() {
-        return Err(ErrorRecord::gap("NotModelled", "The lab imports no VM into a cloud."));
+        return Err(ErrorRecord::gap("NotModelled", "The lab cannot import a VM into a cloud."));
     }
     let (made, vm) = (run.world().vms.next_id(), &exported.vm);
     let name = free_name(run.world(), &vm.name);
@@ -153,7 +162,7 @@ fn place_of_configuration(
         Some((parent, _)) => format!(r"{parent}\").into(),
         None => {
             run.differs_slightly(
-                "The lab puts an imported VM into a subfolder with its name. Windows adds none.",
+                "The lab puts an imported VM into a subfolder with its name. Windows does not.",
             );
             path.into()
         }
@@ -169,8 +178,8 @@ fn check_is_storage(run: &mut Invocation<'_>, host: HostId, path: &str) -> Resul
 }
 
 fn only_in_memory() -> ErrorRecord {
-    ErrorRecord::gap("NotModelled", "The lab runs no VM from the files of a drive or share in memory.")
-        .hint("Give -Copy, with folders on drive C: or on a volume or share of the lab.")
+    ErrorRecord::gap("NotModelled", "The lab cannot run a VM from files on an in-memory drive or share.")
+        .hint("Specify -Copy, with folders on drive C: or on a volume or share of the lab.")
 }
 
 fn connect_adapters(run: &mut Invocation<'_>, vm: VmId, exported: &Exported) -> Result<(), ErrorRecord> {
@@ -201,7 +210,7 @@ fn bring_disk(
     check_is_storage(run, host, to.as_str())?;
     let copy = match in_memory {
         Some(disk) => {
-            run.differs_slightly("A disk that the lab imports from a drive or share in memory is empty.");
+            run.differs_slightly("A disk that the lab imports from an in-memory drive or share is empty.");
             create_command(host, to.clone(), disk.vhd.size, disk.format.clone())
         }
         None => Command::Upkeep(Upkeep::Edit(Edit::File(host, FileEdit::Copy(from, to.clone())))),
@@ -245,33 +254,29 @@ fn incompatible(reason: ErrorRecord) -> ErrorRecord {
     ErrorRecord::refusal(Category::InvalidOperation, "OperationFailed", message).hint(reason.message)
 }
 
-fn tell_differences(run: &mut Invocation<'_>, made: VmId, exported: &Exported) {
+fn report_owner_differences(run: &mut Invocation<'_>, made: VmId, exported: &Exported) {
     let (name, vm) = (run.world().vms[made].name.clone(), &exported.vm);
     if name != vm.name {
-        let what = format!("The lab cannot have two VMs of one name, so this one is '{name}'.");
-        run.gap(what, "On Windows it keeps its name. Rename-VM gives it another.");
+        let what = format!("The lab cannot have two VMs with the same name, so this one is '{name}'.");
+        run.gap(what, "On Windows, the VM keeps its name. Use Rename-VM to choose another.");
     }
     let has_drives =
         exported.settings.iter().any(|it| [DVD_DRIVE, CONTROLLERS, PLACE].iter().any(|key| it.key.is(key)));
     let lost = [
-        (exported.has_memory, "its saved memory", "On Windows it may be Saved, not Off."),
+        (exported.has_memory, "its saved memory", "On Windows, it may be Saved, not Off."),
         (
             exported.is_of_checkpoint,
             "the settings of its checkpoint",
-            "It has those of the time of the export.",
+            "The VM has the settings that applied at the time of the export.",
         ),
         (exported.has_bandwidth, "the bandwidth settings of its adapters", "Set them again."),
         (vm.guest.is_some(), "what was set up in its guest", "Set that up again."),
-        (
-            has_drives || vm.dvd,
-            "its DVDs, further controllers and the places of its drives",
-            "Add them again.",
-        ),
+        (has_drives || vm.dvd, "its DVDs, additional controllers and drive locations", "Add them again."),
     ];
     for (_, part, hint) in lost.into_iter().filter(|(applies, ..)| *applies) {
         run.gap(format!("The lab imports a VM without {part}."), hint);
     }
     if !run.flag("GenerateNewId") {
-        run.differs_slightly("The lab gives an imported VM a new id. Windows keeps the one of the export.");
+        run.differs_slightly("The lab gives an imported VM a new ID. Windows keeps the ID from the export.");
     }
 }

@@ -10,13 +10,13 @@ use crate::cmdlet::windows::common::emit_named;
 use crate::cmdlet::windows::edit::{GivenParts, PASSTHRU, edit_vm, invalid_argument, setting};
 use crate::settings::script_value;
 
-const NAMES: Param = Param::new("Name", Kind::List(&Kind::Text), "The services; wildcards are allowed.");
+const NAMES: Param = Param::new("Name", Kind::List(&Kind::Text), "The services. Wildcards are allowed.");
 const SWITCHING: &[Param] =
     &[NAMES.at(0), OF_VM.at(1), VM_OBJECT.alias(&["VMIntegrationService"]), PASSTHRU, VM_HOST];
 
 pub(super) const GET: Cmdlet = Cmdlet {
     name: "Get-VMIntegrationService",
-    synopsis: "Lists the integration services of VMs, and whether the guest answers.",
+    synopsis: "Lists the integration services of VMs, and whether the guest responds.",
     signature: &[OF_VM, NAMES.at(1), VM_OBJECT, VM_HOST],
     input: Input::Each,
     examples: &[Example {
@@ -29,7 +29,7 @@ pub(super) const GET: Cmdlet = Cmdlet {
 
 pub(super) const ENABLE: Cmdlet = Cmdlet {
     name: "Enable-VMIntegrationService",
-    synopsis: "Enables integration services. Heartbeat and Shutdown act; the others are only stored.",
+    synopsis: "Enables integration services. Only Heartbeat and Shutdown have an effect in the lab.",
     signature: SWITCHING,
     input: Input::Each,
     changes: true,
@@ -43,7 +43,7 @@ pub(super) const ENABLE: Cmdlet = Cmdlet {
 
 pub(super) const DISABLE: Cmdlet = Cmdlet {
     name: "Disable-VMIntegrationService",
-    synopsis: "Disables integration services. Without Heartbeat the cluster does not notice a hung guest, and without Shutdown a VM can only be turned off or saved. The others are only stored.",
+    synopsis: "Disables integration services. Without Heartbeat the cluster does not notice a hung guest, and without Shutdown a VM can only be turned off or saved. The other services have no effect in the lab.",
     signature: SWITCHING,
     input: Input::Each,
     changes: true,
@@ -65,7 +65,11 @@ fn list(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 fn set_enabled(run: &mut Invocation<'_>, enabled: &str) -> Result<(), ErrorRecord> {
     let parts = GivenParts::of(run, "VMIntegrationComponent", "Name");
     if parts.is_empty() && run.value("Name").is_none() {
-        return Err(invalid_argument("MissingMandatoryParameter", "No service was named.", "Give -Name."));
+        return Err(invalid_argument(
+            "MissingMandatoryParameter",
+            "No service was specified.",
+            "Specify -Name.",
+        ));
     }
     on_each_vm(run, "VMName", &|run, vm| {
         let mut all: Vec<_> = rows().map(|row| (Name::from(row.name), row)).collect();

@@ -10,7 +10,7 @@ pub(crate) const METERING: &str = "ResourceMeteringEnabled";
 
 pub(super) const ENABLE: Cmdlet = Cmdlet {
     name: "Enable-VMResourceMetering",
-    synopsis: "Switches resource metering on. Stored only: the lab measures nothing.",
+    synopsis: "Enables resource metering. Stored only: the lab measures nothing.",
     signature: &[OF_VM, VM_OBJECT, VM_HOST],
     input: Input::Each,
     changes: true,
@@ -25,14 +25,14 @@ pub(super) const ENABLE: Cmdlet = Cmdlet {
 
 pub(super) const DISABLE: Cmdlet = Cmdlet {
     name: "Disable-VMResourceMetering",
-    synopsis: "Switches resource metering off.",
+    synopsis: "Disables resource metering.",
     run: Run::Now(|run| set(run, false)),
     ..ENABLE
 };
 
 pub(super) const RESET: Cmdlet = Cmdlet {
     name: "Reset-VMResourceMetering",
-    synopsis: "Only finds the VMs: the lab has no measurements to discard.",
+    synopsis: "Only checks that the VMs exist, because the lab has no measurements to reset.",
     run: Run::Now(|run| selected_vms(run, "VMName").map(drop)),
     ..ENABLE
 };

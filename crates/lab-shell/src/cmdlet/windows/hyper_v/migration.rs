@@ -10,25 +10,26 @@ use crate::cmdlet::windows::edit::{PASSTHRU, edit_host, invalid_argument, settin
 /// A subnet is stored as a part of its host, with its priority under this key.
 const KEY: &str = lab_cluster::settings::table::MIGRATION_NETWORK.name;
 const PRIORITY: Kind = Kind::IntIn(0, u32::MAX as i64);
-const SUBNETS: Param = Param::new("Subnet", Kind::List(&Kind::Text), "The subnets; wildcards are allowed.")
+const SUBNETS: Param = Param::new("Subnet", Kind::List(&Kind::Text), "The subnets. Wildcards are allowed.")
     .at(0)
     .from_pipe(Pipe::Either);
 const ADDING: &[Param] = &[
-    Param::new("Subnet", Kind::Text, "Such as 10.0.2.0/24.").at(0).required(),
+    Param::new("Subnet", Kind::Text, "The subnet, such as 10.0.2.0/24.").at(0).required(),
     Param::new("Priority", PRIORITY, "Lower numbers come first.").at(1),
     VM_HOST,
 ];
 const CHANGING: &[Param] = &[
     SUBNETS.required().single_in_windows(),
-    Param::new("NewSubnet", Kind::Text, "The subnet to replace it.").at(1),
-    Param::new("NewPriority", PRIORITY, "Its new priority."),
+    Param::new("NewSubnet", Kind::Text, "The replacement subnet.").at(1),
+    Param::new("NewPriority", PRIORITY, "The new priority."),
     VM_HOST,
 ];
-const DESTINATION: Param = Param::new("DestinationHost", Names::Host.kind(), "Where to.").at(1).required();
+const DESTINATION: Param =
+    Param::new("DestinationHost", Names::Host.kind(), "The destination host.").at(1).required();
 
 pub(super) const ENABLE: Cmdlet = Cmdlet {
     name: "Enable-VMMigration",
-    synopsis: "Opens the live migration port of hosts. Hosts of the lab start with it open.",
+    synopsis: "Opens the live migration port on hosts. In the lab, the port is open by default.",
     signature: &[VM_HOST.at(0), PASSTHRU],
     input: Input::Each,
     changes: true,
@@ -42,7 +43,7 @@ pub(super) const ENABLE: Cmdlet = Cmdlet {
 
 pub(super) const DISABLE: Cmdlet = Cmdlet {
     name: "Disable-VMMigration",
-    synopsis: "Closes the live migration port of hosts, so that the cluster cannot migrate VMs to them live.",
+    synopsis: "Closes the live migration port on hosts, so that the cluster cannot live-migrate VMs to them.",
     signature: &[VM_HOST.at(0), PASSTHRU],
     input: Input::Each,
     changes: true,
@@ -115,7 +116,7 @@ pub(super) const REMOVE: Cmdlet = Cmdlet {
 
 pub(super) const COMPARE: Cmdlet = Cmdlet {
     name: "Compare-VM",
-    synopsis: "Reports the first thing that would keep a VM from migrating live to a host while its files stay.",
+    synopsis: "Reports the first problem that would prevent a VM from live-migrating to a host without moving its files.",
     signature: &[VM_NAME.single_in_windows(), DESTINATION, VM_OBJECT, VM_HOST],
     input: Input::Each,
     examples: &[Example {
@@ -164,7 +165,7 @@ fn add(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
 fn list(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     if run.world().cluster_of(host).is_some() {
         run.differs(
-            "The lab leaves out the migration networks that a cluster may add to its nodes.",
+            "The lab omits the migration networks that a cluster may add to its nodes.",
             "Get-ClusterNetwork lists the cluster's networks.",
         );
     }

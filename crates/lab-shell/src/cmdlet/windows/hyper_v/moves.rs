@@ -8,26 +8,26 @@ use crate::cmdlet::prelude::*;
 use crate::cmdlet::windows::cluster::move_groups;
 use crate::cmdlet::windows::common::wait;
 use crate::cmdlet::windows::edit::{given_path, invalid_argument};
-use crate::mirror::ask_why;
+use crate::mirror::show_why_hint;
 
 pub(super) const MOVE_VM: Cmdlet = Cmdlet {
     name: "Move-VM",
-    synopsis: "Moves running VMs to another host with all their files, or clustered ones to another node, and waits until it is done.",
+    synopsis: "Moves running VMs and all their files to another host, or clustered VMs to another node, and waits for the move to finish.",
     signature: &[
         VM_NAME.single_in_windows(),
-        Param::new("DestinationHost", Names::Host.kind(), "Where to.")
+        Param::new("DestinationHost", Names::Host.kind(), "The destination host.")
             .at(1)
             .alias(&["DestinationCimSession"])
             .required(),
         Param::new(
             "IncludeStorage",
             Kind::Switch,
-            "The files go with it, as they always do for a VM outside a cluster.",
+            "Moves the files too. The files of an unclustered VM always move.",
         ),
         Param::new(
             "DestinationStoragePath",
             Kind::Text,
-            "The destination folder; by default that host's folder for VMs.",
+            "The destination folder. The default is that host's folder for VMs.",
         ),
         VM_OBJECT,
         crate::cmdlet::windows::edit::PASSTHRU,
@@ -57,9 +57,9 @@ async fn move_vm(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         } else {
             match run.submit(Command::MoveStorage { vm, to: Some(host), path: path.clone() }) {
                 Err(error) if error.id == "VmClustered" && !run.flag("IncludeStorage") => {
-                    return Err(
-                        error.lacking("In the lab Move-VM moves a clustered VM only live, in its cluster.")
-                    );
+                    return Err(error.lacking(
+                        "In the lab, Move-VM moves a clustered VM only by live migration within its cluster.",
+                    ));
                 }
                 other => other?,
             }
@@ -92,7 +92,8 @@ const LIMIT: SimDuration = SimDuration::from_secs(48 * 3_600);
 
 pub(super) const MOVE_STORAGE: Cmdlet = Cmdlet {
     name: "Move-VMStorage",
-    synopsis: "Moves the files of VMs to another folder or volume while they run, and waits until it is done.",
+    synopsis: "Moves the files of running VMs to another folder or volume, and waits for the move to finish.",
+    notes: &["The cmdlet waits at most 48 hours of simulated time for the move."],
     signature: &[
         VM_NAME.single_in_windows(),
         Param::new("DestinationStoragePath", Kind::Text, "The folder.")
@@ -101,7 +102,7 @@ pub(super) const MOVE_STORAGE: Cmdlet = Cmdlet {
         Param::new(
             "VirtualMachinePath",
             Kind::Text,
-            "The folder of its configuration; the lab moves all its files there.",
+            "The folder for the VM's configuration. The lab moves all the VM's files there.",
         ),
         Param::new("SnapshotFilePath", Kind::Text, "The folder of its checkpoints.")
             .not_with(&["DestinationStoragePath"]),
@@ -117,7 +118,7 @@ pub(super) const MOVE_STORAGE: Cmdlet = Cmdlet {
     changes: true,
     examples: &[Example {
         script: "Use-LabPreset two-node-csv -Era 2022 -Seed 1\nMove-VMStorage SQL1 C:\\ClusterStorage\\Volume1\\Other -ComputerName HV1",
-        output: "WARNING: The lab moves disks into the destination itself. Windows uses its subfolder 'Virtual Hard Disks'.",
+        output: "WARNING: The lab moves disks directly into the destination folder. Windows uses the subfolder 'Virtual Hard Disks'.",
     }],
     run: Run::Waits(|run| Box::pin(move_storage(run))),
     ..WINDOWS_CMDLET
@@ -132,7 +133,7 @@ async fn move_storage(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
                 && !path.is(&super::disks::vm_folder::VmFolders::of(run.session()).path(vm))
             {
                 run.gap(
-                    "The lab cannot move a VM to the folder that New-VM was given.",
+                    "The lab cannot move a VM to the folder that was passed to New-VM.",
                     "Choose another folder.",
                 );
             }
@@ -163,7 +164,7 @@ fn destination(run: &mut Invocation<'_>) -> Result<Name, ErrorRecord> {
             }
             invalid_argument(
                 "MissingMandatoryParameter",
-                "No destination was named.",
+                "No destination was specified.",
                 "Give -DestinationStoragePath.",
             )
         })?;
@@ -186,7 +187,7 @@ fn warn_of_differences(run: &mut Invocation<'_>, vm: lab_units::VmId) {
         );
     }
     if run.value("DestinationStoragePath").is_some() {
-        run.differs_slightly("The lab moves disks into the destination itself. Windows uses its subfolder 'Virtual Hard Disks'.");
+        run.differs_slightly("The lab moves disks directly into the destination folder. Windows uses the subfolder 'Virtual Hard Disks'.");
     }
 }
 
@@ -206,5 +207,5 @@ fn check_arrival(
         "MoveFailed",
         format!("The move of {name} failed."),
     )
-    .hint(format!("{name} stays where it was. {}", ask_why(name.as_str()))))
+    .hint(format!("{name} stays where it was. {}", show_why_hint(name.as_str()))))
 }

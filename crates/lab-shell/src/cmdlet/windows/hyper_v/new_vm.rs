@@ -18,25 +18,34 @@ const MOST_FOLDERS: usize = 200;
 
 pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "New-VM",
-    synopsis: "Makes a virtual machine, off, with a new or existing virtual disk or without one.",
+    synopsis: "Creates a virtual machine with a new virtual disk, an existing one, or none. The VM is initially off.",
     signature: &[
-        Param::new("Name", Kind::Text, "Its name.").at(0).required().alias(&["VMName"]),
-        Param::new("MemoryStartupBytes", Kind::Size, "Its memory; 1GB by default.").at(1),
+        Param::new("Name", Kind::Text, "The name.").at(0).required().alias(&["VMName"]),
+        Param::new("MemoryStartupBytes", Kind::Size, "The memory. The default is 1GB.").at(1),
         Param::new(
             "Path",
             Kind::Text,
-            "Its configuration goes to a subfolder of this, with its name; by default to the host's folder for VMs.",
+            "The configuration is stored in a subfolder of this path, named after the VM. The default is the host's folder for VMs.",
         ),
         Param::new(
             "NewVHDPath",
             Kind::Text,
-            "The virtual disk to make; a bare name goes to the host's folder.",
+            "The virtual disk to create. A file name without a path goes in the host's default folder.",
         ),
         Param::new("NewVHDSizeBytes", Kind::Size, "The size of that disk."),
-        Param::new("NoVHD", Kind::Switch, "Makes no virtual disk."),
-        Param::new("SwitchName", Names::Switch.kind(), "The virtual switch of its adapter."),
-        Param::new("Generation", Kind::IntIn(1, 2), "1 by default; 2 has no IDE and boots from SCSI.").at(2),
-        Param::new("Version", Kind::Number, "Its configuration version, such as 8.0; the newest by default."),
+        Param::new("NoVHD", Kind::Switch, "Creates no virtual disk."),
+        Param::new("SwitchName", Names::Switch.kind(), "The virtual switch for the VM's adapter."),
+        Param::new(
+            "Generation",
+            Kind::IntIn(1, 2),
+            "The default is 1. A generation 2 VM has no IDE controller, and boots from SCSI.",
+        )
+        .at(2),
+        Param::new(
+            "Version",
+            Kind::Number,
+            "The configuration version, such as 8.0. The default is the newest.",
+        ),
         Param::new("VHDPath", Kind::Text, "A virtual disk that New-VHD created."),
         BOOT_DEVICE,
         FORCE,
@@ -61,7 +70,8 @@ fn round_version(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let Some(&Value::Float(given)) = run.value("Version") else { return Ok(()) };
     let whole = given.round_ties_even();
     if !(5.0..=12.0).contains(&whole) {
-        let message = format!("-Version does not accept {}. It goes from 5 to 12.", Value::Float(given));
+        let message =
+            format!("-Version does not accept {}. The valid range is 5 to 12.", Value::Float(given));
         return Err(ErrorRecord::mistake(
             Category::InvalidArgument,
             "ParameterArgumentValidationError",
@@ -70,7 +80,7 @@ fn round_version(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         .ending(Ends::Statement));
     }
     if given.fract() > 0.0 {
-        run.gap(super::vm_settings::NO_MINOR_VERSIONS, "The VM gets the nearest whole one.");
+        run.gap(super::vm_settings::NO_MINOR_VERSIONS, "The VM gets the nearest whole version.");
     }
     run.replace("Version", Value::Int(whole as i64));
     Ok(())
@@ -83,7 +93,7 @@ fn create(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
         (Some(_) | None, _) => {
             let message = "A new virtual disk needs both a path and a size.";
             return Err(ErrorRecord::mistake(Category::InvalidArgument, "AmbiguousParameterSet", message)
-                .hint("Give -NewVHDPath and -NewVHDSizeBytes, or -NoVHD."));
+                .hint("Specify -NewVHDPath and -NewVHDSizeBytes, or -NoVHD."));
         }
     };
     let existing = existing_disk(run, host)?;
@@ -161,7 +171,7 @@ fn existing_disk(run: &Invocation<'_>, host: HostId) -> Result<Option<Name>, Err
         return Err(invalid_argument(
             "AmbiguousParameterSet",
             "A new VM gets one virtual disk at most.",
-            "Give -VHDPath, -NewVHDPath or -NoVHD.",
+            "Specify -VHDPath, -NewVHDPath or -NoVHD.",
         ));
     }
     check_free(run.world(), host, &path)?;

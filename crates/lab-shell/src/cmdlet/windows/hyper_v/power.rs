@@ -16,7 +16,7 @@ const LIMIT: SimDuration = SimDuration::from_secs(3_600);
 
 pub(super) const START_VM: Cmdlet = Cmdlet {
     name: "Start-VM",
-    synopsis: "Starts VMs that are off, or resumes them from their saved state, and waits until they run.",
+    synopsis: "Starts VMs that are off, or resumes them from their saved state, and waits until they are running.",
     signature: &[VM_NAME, VM_OBJECT, PASSTHRU, VM_HOST],
     input: Input::Each,
     changes: true,
@@ -72,12 +72,17 @@ pub(super) const STOP_VM: Cmdlet = Cmdlet {
     synopsis: "Shuts VMs down, and waits until they are off.",
     signature: &[
         VM_NAME,
-        Param::new("TurnOff", Kind::Switch, "Pulls the plug instead: the guest crashes.").not_with(&["Save"]),
+        Param::new(
+            "TurnOff",
+            Kind::Switch,
+            "Turns the VM off without shutting down the guest, like pulling the plug.",
+        )
+        .not_with(&["Save"]),
         Param::new("Save", Kind::Switch, "Saves memory and state to disk instead."),
         Param::new(
             "Force",
             Kind::Switch,
-            "Turns a VM off if its guest has not shut down after five minutes, or at once if its integration service Shutdown is disabled.",
+            "Turns the VM off if its guest has not shut down after five minutes, or immediately if the Shutdown integration service is disabled.",
         ),
         VM_OBJECT,
         PASSTHRU,
@@ -95,7 +100,7 @@ pub(super) const STOP_VM: Cmdlet = Cmdlet {
 
 pub(super) const SAVE: Cmdlet = Cmdlet {
     name: "Save-VM",
-    synopsis: "Saves the memory and state of VMs to disk, and waits until that is done.",
+    synopsis: "Saves the memory and state of VMs to disk, and waits for the save to finish.",
     signature: &[VM_NAME, VM_OBJECT, PASSTHRU, VM_HOST],
     input: Input::Each,
     changes: true,
@@ -191,7 +196,8 @@ pub(super) const RESTART_VM: Cmdlet = Cmdlet {
     ..WINDOWS_CMDLET
 };
 
-const WAIT: Param = Param::new("Wait", Kind::Switch, "Waits until they run, as the lab always does.");
+const WAIT: Param =
+    Param::new("Wait", Kind::Switch, "Waits until the VMs are running. The lab always waits.");
 
 async fn restart(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     wait_on_each_vm(run, "Name", async |run, vm| {
@@ -211,7 +217,10 @@ async fn restart(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 
 pub(super) const WAIT_VM: Cmdlet = Cmdlet {
     name: "Wait-VM",
-    synopsis: "Waits until VMs run and have a heartbeat.",
+    synopsis: "Waits until VMs are running and have a heartbeat.",
+    notes: &[
+        "Without -Timeout, the cmdlet waits for at most an hour. The heartbeat starts as soon as the VM is running, whereas on Windows the guest must boot first.",
+    ],
     signature: &[
         VM_NAME,
         VM_OBJECT,
@@ -221,7 +230,7 @@ pub(super) const WAIT_VM: Cmdlet = Cmdlet {
             "The lab models only Heartbeat, the default.",
         ),
         Param::new("Timeout", Kind::IntIn(-1, 2_147_483_647), "The longest wait, in seconds."),
-        Param::new("Delay", Kind::Int, "Has no effect: the lab checks at every instant."),
+        Param::new("Delay", Kind::Int, "Has no effect, because the lab checks continuously."),
         PASSTHRU,
         VM_HOST,
     ],
@@ -252,7 +261,7 @@ async fn wait_for_heartbeat(run: &mut Invocation<'_>) -> Result<(), ErrorRecord>
             // A gap, because no source says what Windows reports here.
             let message = format!("{name} had no heartbeat within {}.", lab_view::text::span(limit));
             run.write_error(
-                ErrorRecord::gap("WaitTimeout", message).hint("Start the VM, or give a longer -Timeout."),
+                ErrorRecord::gap("WaitTimeout", message).hint("Start the VM, or specify a longer -Timeout."),
             );
         }
     }

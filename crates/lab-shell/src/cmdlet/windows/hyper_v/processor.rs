@@ -14,25 +14,33 @@ const SETTINGS: Settings = settings!(
     [
         OF_VM.alias(&["Name"]),
         VM_OBJECT.alias(&["VMProcessor"]),
-        Param::new("CompatibilityForMigrationEnabled", Kind::Bool, "$true or $false; the VM must be off."),
-        Param::new("Count", COUNT, "Virtual processors; its host needs as many logical ones."),
+        Param::new(
+            "CompatibilityForMigrationEnabled",
+            Kind::Bool,
+            "Enables or disables processor compatibility mode. The VM must be off."
+        ),
+        Param::new(
+            "Count",
+            COUNT,
+            "The number of virtual processors. The host needs at least as many logical processors."
+        ),
         PASSTHRU,
         VM_HOST
     ],
     [
-        (table::PROCESSOR_RESERVE, "The percentage reserved for it."),
-        (table::PROCESSOR_MAXIMUM, "The percentage that it may use."),
-        (table::PROCESSOR_WEIGHT, "Its weight against other VMs."),
+        (table::PROCESSOR_RESERVE, "The percentage of processor capacity reserved for the VM."),
+        (table::PROCESSOR_MAXIMUM, "The maximum percentage of processor capacity that the VM may use."),
+        (table::PROCESSOR_WEIGHT, "The VM's weight relative to other VMs."),
         (table::THREADS_PER_CORE, "Threads per core."),
         (table::NESTED_VIRTUALIZATION, "Nested virtualization."),
         (table::LIMITED_CPUID, "Limits CPUID."),
-        (table::RESOURCE_PROTECTION, "Keeps it from starving its host.")
+        (table::RESOURCE_PROTECTION, "Prevents the VM from starving its host of resources.")
     ]
 );
 
 pub(super) const SET: Cmdlet = Cmdlet {
     name: "Set-VMProcessor",
-    synopsis: "Sets the processors of a VM. With compatibility it sees only what processors of one maker have in common, so that it can move between them.",
+    synopsis: "Configures a VM's processors. In compatibility mode, the VM sees only the features common to one vendor's processors, so it can migrate between them.",
     signature: SETTINGS.signature,
     input: Input::Each,
     changes: true,
@@ -94,7 +102,7 @@ pub(super) fn object(world: &World, vm: VmId) -> Object {
 /// Facts: hyper-v §1.
 pub(crate) const THREAD_COUNT: Difference = Difference::new(
     &["HwThreadCountPerCore"],
-    "In the lab HwThreadCountPerCore starts at 0 in every version.",
+    "In the lab, HwThreadCountPerCore starts at 0 in every version.",
     "A VM from Windows Server 2016 starts with 1, and keeps it in an upgrade.",
 )
 .when(|host, processor, name| {

@@ -4,10 +4,10 @@ use super::vm::{OF_VM, VM_OBJECT, selected_or_all_vms};
 use crate::cmdlet::prelude::*;
 use crate::cmdlet::windows::edit::not_found;
 
-const NONE: &str = "WARNING: Gap in the lab, line 2: The lab has no Hyper-V Replica, so no VM is replicated. What a script does with replicas stays untested.\n0";
+const NONE: &str = "WARNING: Gap in the lab, line 2: The lab has no Hyper-V Replica, so no VM is replicated. Any part of a script that handles replicas remains untested.\n0";
 
 const fn filter(name: &'static str) -> Param {
-    Param::new(name, Kind::Text, "Accepted; there is nothing to choose from.")
+    Param::new(name, Kind::Text, "Ignored, because the lab has no replicas.")
 }
 
 pub(super) const GET: Cmdlet = Cmdlet {
@@ -45,7 +45,7 @@ pub(super) const MEASURE: Cmdlet = Cmdlet {
 
 pub(super) const SERVER: Cmdlet = Cmdlet {
     name: "Get-VMReplicationServer",
-    synopsis: "Shows whether a host accepts replicas. No host of the lab does.",
+    synopsis: "Shows whether a host accepts replicas. In the lab, no host does.",
     signature: &[VM_HOST.at(0)],
     input: Input::Each,
     examples: &[Example {
@@ -67,7 +67,7 @@ pub(super) const SERVER: Cmdlet = Cmdlet {
 fn list(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     run.gap(
         "The lab has no Hyper-V Replica, so no VM is replicated.",
-        "What a script does with replicas stays untested.",
+        "Any part of a script that handles replicas remains untested.",
     );
     for vm in selected_or_all_vms(run, "VMName")? {
         let name = &run.world().vms[vm].name;

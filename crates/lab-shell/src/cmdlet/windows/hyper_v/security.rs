@@ -13,7 +13,7 @@ const SETTINGS: [&str; 5] = [
 
 pub(super) const GET: Cmdlet = Cmdlet {
     name: "Get-VMSecurity",
-    synopsis: "Shows whether VMs have a TPM, or are shielded or encrypted. In the lab all of these are off.",
+    synopsis: "Shows whether VMs have a TPM, or are shielded or encrypted. In the lab, all of these are off.",
     signature: &[OF_VM, VM_OBJECT, VM_HOST],
     input: Input::Each,
     examples: &[Example {
@@ -29,7 +29,7 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         let host = run.world().vm_place(vm);
         // The cmdlet came with the tools of Storage Spaces Direct.
         if !lab_cluster::tool_rules(run.world().hosts[host].version).shows_s2d {
-            run.differs("Before 2016 Windows has no Get-VMSecurity.", "The call fails there.");
+            run.differs("Before 2016 Windows has no Get-VMSecurity.", "The call fails on those versions.");
         }
         let object = SETTINGS.into_iter().fold(Object::new("VMSecurity"), |all, name| all.with(name, false));
         run.emit(object.with("ComputerName", host_name(run, host)).with("IsDeleted", false));

@@ -10,13 +10,17 @@ pub(super) const SETTINGS: Settings = settings!(
     [
         VM_NAME,
         VM_OBJECT,
-        Param::new("NewVMName", Kind::Text, "Its new name."),
-        Param::new("ProcessorCount", COUNT, "Virtual processors; its host needs as many logical ones."),
-        Param::new("MemoryStartupBytes", Kind::Size, "The memory that it starts with."),
-        Param::new("MemoryMinimumBytes", Kind::Size, "The minimum of dynamic memory."),
-        Param::new("MemoryMaximumBytes", Kind::Size, "The maximum of dynamic memory."),
-        Param::new("DynamicMemory", Kind::Switch, "Its memory follows its demand."),
-        Param::new("StaticMemory", Kind::Switch, "It keeps its startup memory."),
+        Param::new("NewVMName", Kind::Text, "The new name."),
+        Param::new(
+            "ProcessorCount",
+            COUNT,
+            "The number of virtual processors. The host needs at least as many logical processors."
+        ),
+        Param::new("MemoryStartupBytes", Kind::Size, "The startup memory."),
+        Param::new("MemoryMinimumBytes", Kind::Size, "The lower limit of dynamic memory."),
+        Param::new("MemoryMaximumBytes", Kind::Size, "The upper limit of dynamic memory."),
+        Param::new("DynamicMemory", Kind::Switch, "Adjusts the VM's memory to its demand."),
+        Param::new("StaticMemory", Kind::Switch, "Fixes the VM's memory at its startup value."),
         PASSTHRU,
         VM_HOST
     ],
@@ -25,16 +29,19 @@ pub(super) const SETTINGS: Settings = settings!(
         (table::AUTOMATIC_START_ACTION, "What a VM outside a cluster does when its host starts."),
         (table::AUTOMATIC_START_DELAY, "The delay of the automatic start, in seconds."),
         (table::AUTOMATIC_STOP_ACTION, "What a VM outside a cluster does when its host shuts down."),
-        (table::CHECKPOINT_TYPE, "The kind of its checkpoints."),
+        (table::CHECKPOINT_TYPE, "The type of checkpoint."),
         (table::AUTOMATIC_CHECKPOINTS, "Takes a checkpoint at each start."),
-        (table::LOCK_ON_DISCONNECT, "Locks its console."),
+        (table::LOCK_ON_DISCONNECT, "Locks the VM's console."),
         (table::CHECKPOINT_FOLDER, "The folder of its checkpoints."),
         (table::PAGING_FOLDER, "The folder of its paging file."),
         (
             table::CRITICAL_ERROR_ACTION,
-            "What it does when it loses its disks. On an isolated node it always pauses."
+            "What the VM does when it loses access to its disks. On an isolated node, it always pauses."
         ),
-        (table::CRITICAL_ERROR_TIMEOUT, "The minutes for which it pauses then."),
+        (
+            table::CRITICAL_ERROR_TIMEOUT,
+            "How many minutes the VM stays paused after it loses access to its disks."
+        ),
         (table::GUEST_CACHE_TYPES, "Lets the guest choose cache types.")
     ]
 );
@@ -74,7 +81,7 @@ fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         return Err(invalid_argument(
             "AmbiguousParameterSet",
             "Memory is either dynamic or static.",
-            "Give one of the two.",
+            "Specify one of these sizes.",
         ));
     }
     let dynamic = run.truth("DynamicMemory").or(run.truth("StaticMemory").map(|is| !is));
@@ -101,7 +108,10 @@ fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 fn rename_vm(run: &mut Invocation<'_>, vm: VmId, name: Name) -> Result<(), ErrorRecord> {
     edit_vm(run, vm, VmEdit::Rename(name))?;
     if run.world().vms[vm].group.is_some() && !run.is_what_if() {
-        run.differs("The lab renames a VM's cluster resources with it.", "On Windows they keep their names.");
+        run.differs(
+            "The lab renames a VM's cluster resources with it.",
+            "On Windows, they keep their names.",
+        );
     }
     Ok(())
 }

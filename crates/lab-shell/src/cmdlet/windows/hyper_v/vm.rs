@@ -22,22 +22,25 @@ use crate::live::{self, OfVm};
 use crate::types::enums;
 
 pub(super) const VM_NAME: Param =
-    Param::new("Name", Kind::List(&Names::Vm.kind()), "The VMs; wildcards are allowed.")
+    Param::new("Name", Kind::List(&Names::Vm.kind()), "The VMs. Wildcards are allowed.")
         .at(0)
         .alias(&["VMName"])
         .from_pipe(Pipe::Either);
 
 /// `-VM`, in place of the name and the host.
 pub(super) const VM_OBJECT: Param =
-    Param::new("VM", Kind::Any, "The VMs as objects, in place of their names.")
+    Param::new("VM", Kind::Any, "The VMs as objects, instead of their names.")
         .from_pipe(Pipe::Type(&["VirtualMachine"]));
 
 /// The VMs a cmdlet works on: those of the hosts with `-ComputerName` or of the one entered, chosen by name.
 pub(super) fn selected_vms(run: &mut Invocation<'_>, param: &str) -> Result<Vec<VmId>, ErrorRecord> {
     if run.takes("VM") && run.value("VM").or(run.value(param)).is_none() {
-        let error =
-            ErrorRecord::mistake(Category::InvalidArgument, "MissingMandatoryParameter", "No VM was named.");
-        return Err(error.hint(format!("Give -{param} or -VM, or pipe VMs in.")));
+        let error = ErrorRecord::mistake(
+            Category::InvalidArgument,
+            "MissingMandatoryParameter",
+            "No VM was specified.",
+        );
+        return Err(error.hint(format!("Specify -{param} or -VM, or pipe VMs in.")));
     }
     selected_or_all_vms(run, param)
 }
@@ -105,7 +108,7 @@ pub(super) fn selected_or_all_vms(run: &mut Invocation<'_>, param: &str) -> Resu
         }
         if run.value(param).is_some() {
             run.gap(
-                format!("The lab ignores -{param} beside a piped VM, where Windows refuses the VM."),
+                format!("The lab ignores -{param} when a VM is piped in, whereas Windows refuses the VM."),
                 "If the value is meant for another parameter, name that parameter.",
             );
         }
@@ -177,7 +180,7 @@ pub(super) fn reaches_through_cluster(
         return false;
     }
     let (what, hint) = if world.vms[vm].group.is_none() {
-        ("unclustered VMs only on the owner of Cluster Group", "Ask each node by its own name.")
+        ("unclustered VMs only on the owner of Cluster Group", "Query each node by its own name.")
     } else if hosts.contains(&place) {
         return false;
     } else if !run.needs(Need::WholeCluster) {
@@ -231,14 +234,13 @@ fn check_host(world: &World, name: &str, hosts: &[HostId], others: &[VmId]) -> R
         return Ok(());
     };
     let asked: Vec<Name> = hosts.iter().map(|host| world.host_name(*host)).collect();
-    let message =
-        format!("Hyper-V of {} has no virtual machine with the name '{name}'.", find::join_names(&asked));
+    let message = format!("Hyper-V on {} has no virtual machine named '{name}'.", find::join_names(&asked));
     let hint = format!("{} is on {}.", vm.name, world.host_name(vm.host));
     Err(ErrorRecord::refusal(Category::ObjectNotFound, "VirtualMachineNotFound", message).hint(hint))
 }
 
 /// Reports a gap where a host answers for the VM of another. Refusing would break saved scripts.
-pub(super) fn tell_if_elsewhere(run: &mut Invocation<'_>, vm: VmId, asked: HostId) {
+pub(super) fn report_if_on_other_host(run: &mut Invocation<'_>, vm: VmId, asked: HostId) {
     let place = run.world().vm_place(vm);
     if place != asked {
         let hint = format!("Give -ComputerName {}.", run.world().host_name(place));
@@ -257,7 +259,7 @@ fn with_host_hint(run: &Invocation<'_>, param: &str, error: ErrorRecord) -> Erro
         Some(vm) => {
             let host = run.world().host_name(vm.host);
             error.hint(format!(
-                "{} is on {host}: give -ComputerName {host}, or enter it with Enter-PSSession.",
+                "{} is on {host}. Specify -ComputerName {host}, or connect to that host with Enter-PSSession.",
                 vm.name
             ))
         }
@@ -379,7 +381,7 @@ fn drives(world: &World, vm: VmId, dvds: bool) -> Vec<Object> {
 }
 
 /// Properties of a VM that few scripts read. They are made on demand, so that a list of thousands of VMs stays quick.
-pub(crate) fn seldom_read(world: &World, vm: VmId, object: &Object, name: &str) -> Option<Value> {
+pub(crate) fn rarely_read_properties(world: &World, vm: VmId, object: &Object, name: &str) -> Option<Value> {
     if same_name(name, "ParentAdapter") {
         let adapter = object.get("VMNetworkAdapterName")?.as_str();
         let all = world.vms.get(vm).map(|_| super::networks::vm_adapter::adapter_objects(world, vm))?;
@@ -448,7 +450,7 @@ fn is_migrating(vm: &VmView) -> bool {
 }
 
 pub(super) const OF_VM: Param =
-    Param::new("VMName", Kind::List(&Names::Vm.kind()), "The VMs; wildcards are allowed.")
+    Param::new("VMName", Kind::List(&Names::Vm.kind()), "The VMs. Wildcards are allowed.")
         .at(0)
         .from_pipe(Pipe::Either);
 

@@ -19,22 +19,22 @@ const MEMORY: Settings = settings!(
     [
         OF_VM,
         Param::new("StartupBytes", Kind::Size, "The startup memory."),
-        Param::new("DynamicMemoryEnabled", Kind::Bool, "Whether its memory follows its demand."),
-        Param::new("MinimumBytes", Kind::Size, "The minimum; 512MB by default."),
-        Param::new("MaximumBytes", Kind::Size, "The maximum; 1TB by default, 64GB in 2008 R2."),
+        Param::new("DynamicMemoryEnabled", Kind::Bool, "Whether the VM's memory adjusts to its demand."),
+        Param::new("MinimumBytes", Kind::Size, "The minimum. The default is 512MB."),
+        Param::new("MaximumBytes", Kind::Size, "The maximum. The default is 1TB, or 64GB in 2008 R2."),
         VM_OBJECT.alias(&["VMMemory"]),
         VM_HOST,
         PASSTHRU
     ],
     [
-        (table::MEMORY_BUFFER, "The percentage kept above its demand."),
-        (table::MEMORY_PRIORITY, "Its weight when memory is short.")
+        (table::MEMORY_BUFFER, "The percentage of extra memory above the VM's demand."),
+        (table::MEMORY_PRIORITY, "The VM's priority when memory is scarce.")
     ]
 );
 
 pub(super) const SET_MEMORY: Cmdlet = Cmdlet {
     name: "Set-VMMemory",
-    synopsis: "Sets the memory of a VM, or lets it follow its demand. While the VM runs, the range of dynamic memory can only widen; static memory can be resized from 2016 on.",
+    synopsis: "Configures a VM's static or dynamic memory. While the VM is running, the dynamic range can only be widened, and static memory can be resized only in 2016 and later.",
     signature: MEMORY.signature,
     input: Input::Each,
     changes: true,
@@ -61,7 +61,7 @@ pub(super) const GET_MEMORY: Cmdlet = Cmdlet {
 
 pub(super) const UPDATE_VERSION: Cmdlet = Cmdlet {
     name: "Update-VMVersion",
-    synopsis: "Raises the configuration version of a VM that is off. Older hosts refuse it afterwards.",
+    synopsis: "Upgrades the configuration version of a VM that is off. Older hosts can then no longer run the VM.",
     signature: &[VM_NAME, FORCE, VM_OBJECT, VM_HOST],
     input: Input::Each,
     changes: true,
@@ -76,8 +76,8 @@ pub(super) const UPDATE_VERSION: Cmdlet = Cmdlet {
 
 pub(super) const VERSIONS: Cmdlet = Cmdlet {
     name: "Get-VMHostSupportedVersion",
-    synopsis: "Lists the configuration versions that a host runs. The lab has no minor ones, such as 8.3.",
-    signature: &[VM_HOST.at(0), Param::new("Default", Kind::Switch, "Only the one that new VMs get.")],
+    synopsis: "Lists the configuration versions that a host supports. The lab has no minor versions, such as 8.3.",
+    signature: &[VM_HOST.at(0), Param::new("Default", Kind::Switch, "Only the default version for new VMs.")],
     input: Input::Each,
     examples: &[Example {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nGet-VMHostSupportedVersion N1",
@@ -103,7 +103,7 @@ pub(super) const RESUME: Cmdlet = Cmdlet {
 
 pub(super) const REMOVE: Cmdlet = Cmdlet {
     name: "Remove-VM",
-    synopsis: "Deletes a VM that is off and not clustered. Its virtual disk stays.",
+    synopsis: "Deletes a VM that is off and not clustered. Its virtual disk remains.",
     signature: &[VM_NAME, FORCE, VM_OBJECT, VM_HOST],
     input: Input::Each,
     changes: true,
@@ -152,7 +152,7 @@ pub(super) fn memory_change(
     let takes_effect = run.world().vm_instance(id).is_none() && !run.is_what_if();
     if takes_effect && dynamic == Some(false) && run.world().vms[id].config.dynamic.is_some() {
         run.differs_slightly(
-            "With static memory, the lab forgets a VM's minimum and maximum. Windows keeps them.",
+            "With static memory, the lab discards a VM's minimum and maximum. Windows keeps them.",
         );
     }
     let vm = &run.world().vms[id];
@@ -162,7 +162,7 @@ pub(super) fn memory_change(
         return Err(invalid_argument(
             "MemoryIsStatic",
             "Only dynamic memory has a minimum and a maximum.",
-            "Switch dynamic memory on in the same command.",
+            "Enable dynamic memory in the same command.",
         ));
     }
     let range = is_dynamic.then_some((least.unwrap_or(now.0), most.unwrap_or(now.1)));

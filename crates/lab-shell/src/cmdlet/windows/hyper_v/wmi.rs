@@ -26,7 +26,7 @@ pub(crate) const VIRTUALIZATION: Namespace = Namespace {
             Difference::new(
                 &["GuestIntrinsicExchangeItems"],
                 "The lab models only some of a guest's KVP items.",
-                "Rely only on its name and on the name and version of its Windows.",
+                "Rely only on the guest's name and on its operating system name and version.",
             ),
         ),
     ],
@@ -47,7 +47,7 @@ pub(crate) const OLD_VIRTUALIZATION: Namespace = Namespace {
             Difference::new(
                 &["GuestIntrinsicExchangeItems"],
                 "The lab models only some of a guest's KVP items.",
-                "Rely only on its name and on the name and version of its Windows.",
+                "Rely only on the guest's name and on its operating system name and version.",
             ),
         ),
     ],

@@ -10,13 +10,13 @@ use crate::cmdlet::windows::edit::{edit_host, not_found};
 pub(super) const PORT: i64 = 3_260;
 
 pub(super) const PORT_NUMBER: Param =
-    Param::new("TargetPortalPortNumber", Kind::IntIn(PORT, PORT), "The port; the lab supports only 3260.");
+    Param::new("TargetPortalPortNumber", Kind::IntIn(PORT, PORT), "The port. The lab supports only 3260.");
 pub(super) const INITIATOR_ADDRESS: Param =
     Param::new("InitiatorPortalAddress", Kind::Text, "The host's own address, on a network of the portal.");
 
 pub(super) const NEW: Cmdlet = Cmdlet {
     name: "New-IscsiTargetPortal",
-    synopsis: "Makes the portal of an iSCSI array known to a host's initiator, which then sees its targets.",
+    synopsis: "Adds the portal of an iSCSI array to a host's initiator, which then discovers its targets.",
     signature: &[
         Param::new(
             "TargetPortalAddress",
@@ -110,7 +110,7 @@ pub(super) fn initiator_network(
             let fact = format!("{given} is not an address of {host} on a network of {array}.");
             let error = not_found(fact, "Get-NetIPAddress lists the host's addresses.");
             if own.is_some() {
-                error.lacking("The lab routes no iSCSI traffic between its networks.")
+                error.lacking("The lab does not route iSCSI traffic between its networks.")
             } else {
                 error
             }
@@ -147,7 +147,7 @@ pub(super) const GET: Cmdlet = Cmdlet {
 
 pub(super) const REMOVE: Cmdlet = Cmdlet {
     name: "Remove-IscsiTargetPortal",
-    synopsis: "Makes a host's initiator forget all portals of an array. Its sessions stay.",
+    synopsis: "Removes all of an array's portals from a host's initiator. Existing sessions stay connected.",
     signature: &[ADDRESSES.required(), CIM],
     input: Input::Each,
     changes: true,
@@ -162,7 +162,7 @@ pub(super) const REMOVE: Cmdlet = Cmdlet {
 pub(super) const UPDATE: Cmdlet = Cmdlet {
     name: "Update-IscsiTargetPortal",
     aliases: &["Update-IscsiTarget"],
-    synopsis: "Asks portals for their targets again, and reports one that does not answer.",
+    synopsis: "Refreshes the targets of portals, and reports any portal that does not respond.",
     signature: &[ADDRESSES, INITIATOR_ADDRESS, CIM],
     input: Input::Each,
     examples: &[Example {
@@ -188,11 +188,11 @@ fn is_named(run: &Invocation<'_>, address: &Name) -> bool {
     run.texts(ADDRESSES.name).iter().any(|it| address.is(it))
 }
 
-fn tell_several(run: &mut Invocation<'_>, array: ArrayId) {
+fn report_multiple_portals(run: &mut Invocation<'_>, array: ArrayId) {
     if run.world().arrays[array].portals().count() > 1 {
         run.differs(
-            "In the lab a host knows all portals of an array, or none.",
-            "Windows adds and removes each by itself.",
+            "In the lab, a host knows all portals of an array, or none.",
+            "Windows adds and removes each portal separately.",
         );
     }
 }
@@ -213,7 +213,7 @@ fn portals(run: &mut Invocation<'_>, host: HostId) -> Result<Vec<(ArrayId, Name)
 
 fn list(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     for (array, address) in portals(run, host)? {
-        tell_several(run, array);
+        report_multiple_portals(run, array);
         run.emit(
             Object::new("IscsiTargetPortal")
                 .with("TargetPortalAddress", address.as_str())
@@ -235,7 +235,7 @@ fn remove(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     portals.dedup_by_key(|(array, _)| *array);
     for (array, address) in portals {
         if is_named(run, &address) {
-            tell_several(run, array);
+            report_multiple_portals(run, array);
         }
         edit_host(run, host, HostEdit::RemovePortal(array))?;
         run.memory::<Vec<(HostId, ArrayId)>>().push((host, array));

@@ -12,7 +12,7 @@ use crate::cmdlet::windows::edit::{PASSTHRU, invalid_argument};
 const SERVER: Param = Param::new(
     "ComputerName",
     Names::Array.kind(),
-    "The target server or iSCSI array; by default the entered host, or the only one.",
+    "The target server or iSCSI array. The default is the current host, or the only server.",
 )
 .from_pipe(Pipe::Property);
 const TARGET: Param = Param::new("TargetName", Kind::Text, "The target.").at(0).from_pipe(Pipe::Property);
@@ -21,13 +21,14 @@ const PATH: Param =
         .at(0)
         .alias(&["DevicePath"])
         .from_pipe(Pipe::Property);
-const SIZE: Param = Param::new("SizeBytes", Kind::Size, "Its size.").at(1).required().alias(&["Size"]);
-const FIXED: Param = Param::new("UseFixed", Kind::Switch, "Takes all its space from the pool at once.")
-    .exact_alias(&["Fixed"]);
+const SIZE: Param = Param::new("SizeBytes", Kind::Size, "The size.").at(1).required().alias(&["Size"]);
+const FIXED: Param =
+    Param::new("UseFixed", Kind::Switch, "Allocates all the space from the pool immediately.")
+        .exact_alias(&["Fixed"]);
 const INITIATORS: Param = Param::new(
     "InitiatorIds",
     Kind::List(&Kind::Text),
-    "The hosts that see its disks, each as IQN:, DNSName: or IPAddress: and a value.",
+    "The hosts that may access the target's disks, each written as IQN:, DNSName: or IPAddress: followed by a value.",
 );
 
 pub(super) const NEW_TARGET: Cmdlet = Cmdlet {
@@ -50,7 +51,8 @@ pub(super) const GET_TARGET: Cmdlet = Cmdlet {
     synopsis: "Lists the targets of a target server.",
     signature: &[
         TARGET,
-        Param::new("Path", Kind::Text, "Only those that offer this virtual disk.").from_pipe(Pipe::Property),
+        Param::new("Path", Kind::Text, "Only the targets that present this virtual disk.")
+            .from_pipe(Pipe::Property),
         SERVER,
     ],
     input: Input::Each,
@@ -80,7 +82,7 @@ pub(super) const SET_TARGET: Cmdlet = Cmdlet {
 
 pub(super) const REMOVE_TARGET: Cmdlet = Cmdlet {
     name: "Remove-IscsiServerTarget",
-    synopsis: "Deletes a target that has no sessions. Its disks stay.",
+    synopsis: "Deletes a target that has no sessions. Its disks remain.",
     signature: &[TARGET.required(), SERVER],
     input: Input::Each,
     changes: true,
@@ -95,13 +97,13 @@ pub(super) const REMOVE_TARGET: Cmdlet = Cmdlet {
 
 pub(super) const NEW_DISK: Cmdlet = Cmdlet {
     name: "New-IscsiVirtualDisk",
-    synopsis: "Creates a LUN on a target server, thin unless -UseFixed is given.",
+    synopsis: "Creates a LUN on a target server. The LUN is thin unless you specify -UseFixed.",
     signature: &[
         PATH.required(),
         SIZE,
         FIXED,
         SERVER,
-        Param::new("Description", Kind::Text, "Accepted; the lab does not keep it."),
+        Param::new("Description", Kind::Text, "Ignored. The lab does not store a description."),
     ],
     input: Input::Each,
     changes: true,
@@ -119,7 +121,8 @@ pub(super) const GET_DISK: Cmdlet = Cmdlet {
     synopsis: "Lists the LUNs of a target server.",
     signature: &[
         PATH,
-        Param::new("TargetName", Kind::Text, "Only those behind this target.").from_pipe(Pipe::Property),
+        Param::new("TargetName", Kind::Text, "Only the disks mapped to this target.")
+            .from_pipe(Pipe::Property),
         SERVER,
     ],
     input: Input::Each,
@@ -134,7 +137,7 @@ pub(super) const GET_DISK: Cmdlet = Cmdlet {
 
 pub(super) const RESIZE_DISK: Cmdlet = Cmdlet {
     name: "Resize-IscsiVirtualDisk",
-    synopsis: "Enlarges a LUN of a target server, and the volume on it.",
+    synopsis: "Expands a LUN on a target server, and the volume on it.",
     signature: &[PATH.required(), SIZE, SERVER],
     input: Input::Each,
     changes: true,
@@ -149,7 +152,7 @@ pub(super) const RESIZE_DISK: Cmdlet = Cmdlet {
 
 pub(super) const REMOVE_DISK: Cmdlet = Cmdlet {
     name: "Remove-IscsiVirtualDisk",
-    synopsis: "Deletes a LUN that no target offers. Windows keeps the file; the lab does not.",
+    synopsis: "Deletes a LUN that is not mapped to any target. Unlike Windows, the lab also deletes the file.",
     signature: &[PATH.required(), SERVER],
     input: Input::Each,
     changes: true,
@@ -164,7 +167,7 @@ pub(super) const REMOVE_DISK: Cmdlet = Cmdlet {
 
 pub(super) const MAP: Cmdlet = Cmdlet {
     name: "Add-IscsiVirtualDiskTargetMapping",
-    synopsis: "Puts a disk behind a target, whose initiators then see it.",
+    synopsis: "Maps a disk to a target, so that the target's initiators can see it.",
     signature: &[TARGET.required(), PATH.at(1).required(), SERVER],
     input: Input::Each,
     changes: true,
@@ -179,7 +182,7 @@ pub(super) const MAP: Cmdlet = Cmdlet {
 
 pub(super) const UNMAP: Cmdlet = Cmdlet {
     name: "Remove-IscsiVirtualDiskTargetMapping",
-    synopsis: "Takes a disk away from a target and its initiators, even while they use it.",
+    synopsis: "Unmaps a disk from a target, even while initiators are using it.",
     signature: &[TARGET.required(), PATH.at(1).required(), SERVER],
     input: Input::Each,
     changes: true,
@@ -213,8 +216,8 @@ fn named_server(run: &Invocation<'_>) -> Result<ArrayId, ErrorRecord> {
         (_, &[only], _) | (_, _, [only]) => Ok(*only),
         _ => Err(invalid_argument(
             "NoTargetServer",
-            "No target server was named.",
-            "Give -ComputerName: a host with the feature FS-iSCSITarget-Server, or an iSCSI array.",
+            "No target server was specified.",
+            "Specify -ComputerName: a host with the feature FS-iSCSITarget-Server, or an iSCSI array.",
         )),
     }
 }
@@ -252,7 +255,7 @@ fn set_initiators(run: &mut Invocation<'_>, target: TargetId, ids: Vec<Name>) ->
     for id in &ids {
         let found = run.world().hosts_identified_by(std::slice::from_ref(id));
         if found.is_empty() {
-            run.warn(format!("No host of the lab is the initiator '{id}'."));
+            run.warn(format!("No host in the lab is the initiator '{id}'."));
         }
         hosts.retain(|host| !found.contains(host));
         hosts.extend(found);

@@ -32,21 +32,21 @@ fn list(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
 
 const SESSIONS: Param =
     Param::new("SessionIdentifier", Kind::List(&Kind::Text), "The sessions.").from_pipe(Pipe::Property);
-const TARGET: Param = Param::new("NodeAddress", Kind::Text, "Only those to this target.")
+const TARGET: Param = Param::new("NodeAddress", Kind::Text, "Only the sessions with this target.")
     .from_pipe(Pipe::Property)
     .lab_only(&["NodeAddress"], "Pipe the target or the disk in.");
-const DISK: Param = Param::new("SerialNumber", Kind::Text, "Only those that carry this disk.")
+const DISK: Param = Param::new("SerialNumber", Kind::Text, "Only the sessions that provide this disk.")
     .from_pipe(Pipe::Property)
     .lab_only(&["SerialNumber"], "Pipe the target or the disk in.");
 /// Scripts for earlier releases may shorten a parameter like this, although two fit.
 const SHORTENED: &[&str] = &["S", "Se"];
-const GIVEN: Param = Param::new("InputObject", Kind::Any, "Or the sessions from Get-IscsiSession.");
+const GIVEN: Param = Param::new("InputObject", Kind::Any, "Sessions from Get-IscsiSession.");
 const MULTIPATH: Param =
-    Param::new("IsMultipathEnabled", Kind::Bool, "Accepted; Multipath-IO joins all paths.");
+    Param::new("IsMultipathEnabled", Kind::Bool, "Ignored, because Multipath-IO combines all paths.");
 
 pub(super) const REGISTER: Cmdlet = Cmdlet {
     name: "Register-IscsiSession",
-    synopsis: "Makes sessions persistent: they come back after a restart.",
+    synopsis: "Makes sessions persistent, so that they reconnect after a restart.",
     signature: &[SESSIONS, GIVEN, MULTIPATH, PASSTHRU, CIM],
     input: Input::Each,
     changes: true,
@@ -61,11 +61,11 @@ pub(super) const REGISTER: Cmdlet = Cmdlet {
 
 pub(super) const UNREGISTER: Cmdlet = Cmdlet {
     name: "Unregister-IscsiSession",
-    synopsis: "Lets sessions end with the next restart.",
+    synopsis: "Makes sessions non-persistent, so that they end at the next restart.",
     signature: &[
         SESSIONS,
         GIVEN,
-        MULTIPATH.lab_only(&["IsMultipathEnabled"], "Leave it out."),
+        MULTIPATH.lab_only(&["IsMultipathEnabled"], "Omit the parameter."),
         PASSTHRU,
         CIM,
     ],
@@ -82,7 +82,7 @@ pub(super) const UNREGISTER: Cmdlet = Cmdlet {
 
 pub(super) const CONNECTIONS: Cmdlet = Cmdlet {
     name: "Get-IscsiConnection",
-    synopsis: "Lists the connection of each session, with the addresses at its ends.",
+    synopsis: "Lists the connection of each session, with the addresses of both ends.",
     signature: &[
         SESSIONS.alias(SHORTENED).lab_only(&["SessionIdentifier"], "Pipe the session in."),
         TARGET,
@@ -143,7 +143,7 @@ fn persist(run: &mut Invocation<'_>, on: bool) -> Result<(), ErrorRecord> {
     } else if run.value("SessionIdentifier").is_none() {
         return Err(invalid_argument(
             "MissingMandatoryParameter",
-            "No session was named.",
+            "No session was specified.",
             "Pipe Get-IscsiSession in.",
         ));
     }

@@ -7,18 +7,25 @@ use super::portal::{INITIATOR_ADDRESS, PORT_NUMBER, at_portal, holder_of, initia
 use crate::cmdlet::prelude::*;
 use crate::cmdlet::windows::common::take_host_from;
 
-const PORTAL: Param =
-    Param::new("IscsiTargetPortal", Kind::Any, "Only those behind this portal from Get-IscsiTargetPortal.")
-        .from_pipe(Pipe::Type(&["IscsiTargetPortal"]));
+const PORTAL: Param = Param::new(
+    "IscsiTargetPortal",
+    Kind::Any,
+    "Only the targets of this portal, from Get-IscsiTargetPortal.",
+)
+.from_pipe(Pipe::Type(&["IscsiTargetPortal"]));
 
 pub(super) const GET: Cmdlet = Cmdlet {
     name: "Get-IscsiTarget",
-    synopsis: "Lists the iSCSI targets behind the portals that a host's initiator knows.",
+    synopsis: "Lists the iSCSI targets that a host's initiator has discovered.",
     signature: &[
-        Param::new("NodeAddress", Kind::List(&Names::Target.kind()), "Only these; wildcards are allowed.")
-            .at(0)
-            .alias(&["TargetNodeAddress"])
-            .from_pipe(Pipe::Either),
+        Param::new(
+            "NodeAddress",
+            Kind::List(&Names::Target.kind()),
+            "Only these names. Wildcards are allowed.",
+        )
+        .at(0)
+        .alias(&["TargetNodeAddress"])
+        .from_pipe(Pipe::Either),
         PORTAL,
         CIM,
     ],
@@ -67,14 +74,14 @@ const TARGET: Param = Param::new("NodeAddress", Names::Target.kind(), "The targe
 
 pub(super) const CONNECT_TARGET: Cmdlet = Cmdlet {
     name: "Connect-IscsiTarget",
-    synopsis: "Logs a host's initiator in to a target; without -IsPersistent the session is gone after a restart.",
+    synopsis: "Logs a host's initiator in to a target. Without -IsPersistent, the session does not survive a restart.",
     signature: &[
         TARGET,
-        Param::new("AuthenticationType", Kind::Choice(&["NONE", "ONEWAYCHAP"]), "NONE by default."),
+        Param::new("AuthenticationType", Kind::Choice(&["NONE", "ONEWAYCHAP"]), "The default is NONE."),
         Param::new(
             "ChapUsername",
             Kind::Text,
-            "Accepted; a target of the lab knows its initiators by their own names.",
+            "Ignored, because a target in the lab identifies initiators by their own names.",
         ),
         Param::new("ChapSecret", Kind::Text, "The secret of the target."),
         Param::new(
@@ -87,9 +94,9 @@ pub(super) const CONNECT_TARGET: Cmdlet = Cmdlet {
         Param::new(
             "IsMultipathEnabled",
             Kind::Bool,
-            "Windows needs $true for a second session. With Multipath-IO all paths appear as one disk; without it each appears as a separate disk.",
+            "Windows needs $true for a second session. With Multipath-IO, all paths appear as one disk. Without it, each path appears as a separate disk.",
         ),
-        Param::new("IsPersistent", Kind::Bool, "Comes back after a restart; $false by default."),
+        Param::new("IsPersistent", Kind::Bool, "Reconnects after a restart. The default is $false."),
         CIM,
     ],
     input: Input::Each,
@@ -106,7 +113,7 @@ pub(super) const CONNECT_TARGET: Cmdlet = Cmdlet {
 fn connect_target(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let asks_for_chap = run.text("AuthenticationType").map(|kind| kind == "ONEWAYCHAP");
     if asks_for_chap.is_some_and(|asks| asks != run.value("ChapSecret").is_some()) {
-        let message = "-AuthenticationType ONEWAYCHAP needs a -ChapSecret, and NONE takes none.";
+        let message = "-AuthenticationType ONEWAYCHAP needs a -ChapSecret, and NONE does not accept one.";
         return Err(ErrorRecord::mistake(Category::InvalidArgument, "AmbiguousParameterSet", message));
     }
     on_each_host(run, "CimSession", connect)
@@ -134,7 +141,7 @@ fn connect(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
         if made.len() > before.max(1) && !run.flag("IsMultipathEnabled") {
             run.gap(
                 "The lab allows a second session to a target without multipath, but Windows does not.",
-                "Give -IsMultipathEnabled $true.",
+                "Specify -IsMultipathEnabled $true.",
             );
         }
         let made = made.into_iter().filter(|(over, _)| network.is_none_or(|network| network == *over));
@@ -168,7 +175,7 @@ fn requested_path(
 
 pub(super) const DISCONNECT: Cmdlet = Cmdlet {
     name: "Disconnect-IscsiTarget",
-    synopsis: "Logs a host's initiator out of a target; refused while one of its disks is in use.",
+    synopsis: "Logs a host's initiator out of a target. The command is refused while one of the target's disks is in use.",
     signature: &[TARGET.list_in_windows(), CIM],
     input: Input::Each,
     changes: true,

@@ -2,7 +2,7 @@
 
 use lab_world::Subnet;
 
-use super::adapter_gaps::{add_ethernet, tell_internal_switch, tell_taken_over};
+use super::adapter_gaps::{add_ethernet, report_bound_adapter, report_internal_switch};
 use super::adapter_property::vlan_in_driver;
 use super::binding::host_adapters;
 use super::ip_address::addresses_on;
@@ -18,7 +18,7 @@ use crate::cmdlet::windows::system::arguments::missing_argument;
 use crate::cmdlet::windows::system::cim::schema::Sources;
 
 pub(super) const NAMES: Param =
-    Param::new("Name", Kind::List(&Names::Nic.kind()), "The adapters; wildcards are allowed.")
+    Param::new("Name", Kind::List(&Names::Nic.kind()), "The adapters. Wildcards are allowed.")
         .at(0)
         .alias(&["InterfaceAlias", "ifAlias"])
         .from_pipe(Pipe::Either);
@@ -32,7 +32,7 @@ pub(super) const DESCRIPTIONS: Param =
     Param::new("InterfaceDescription", Kind::List(&Kind::Text), "The adapters by description.")
         .alias(&["ifDesc"]);
 pub(super) const NO_RESTART: Param =
-    Param::new("NoRestart", Kind::Switch, "Accepted; a change acts at once, without a restart.");
+    Param::new("NoRestart", Kind::Switch, "Ignored, because changes take effect immediately.");
 /// The bytes of a frame that are not its packet.
 const ETHERNET_HEADER: u32 = 14;
 const TEAM_DEVICE: &str = "Microsoft Network Adapter Multiplexor Driver";
@@ -43,13 +43,14 @@ const VIRTUAL_DEVICE: &str = "Hyper-V Virtual Ethernet Adapter";
 pub(super) const FAMILY: Param =
     Param::new("AddressFamily", Kind::Choice(&["IPv4", "IPv6"]), "The lab has only IPv4 addresses.");
 const PHYSICAL: Param = Param::new("Physical", Kind::Switch, "Only physical adapters.");
-const HIDDEN: Param = Param::new("IncludeHidden", Kind::Switch, "Hidden adapters too; the lab has none.");
+const HIDDEN: Param =
+    Param::new("IncludeHidden", Kind::Switch, "Includes hidden adapters. The lab has none.");
 const ADDRESS: Param =
     Param::new("IPAddress", Kind::Text, "The new address.").at(0).required().exact_alias(&["LocalAddress"]);
 const PREFIX: Param = Param::new(
     "PrefixLength",
     Kind::IntIn(0, 128),
-    "That of the adapter's network, unless the adapter is virtual.",
+    "The prefix length. It must match the adapter's network, unless the adapter is virtual.",
 );
 const TYPE: Param =
     Param::new("Type", Kind::Choice(&["Unicast", "Anycast"]), "The lab has only unicast addresses.");
@@ -58,6 +59,11 @@ const GATEWAY: Param = Param::new("DefaultGateway", Kind::Text, "Reported as a g
 pub(super) const GET: Cmdlet = Cmdlet {
     name: "Get-NetAdapter",
     synopsis: "Lists the network adapters of hosts, with their state and speed.",
+    notes: &[
+        "A physical adapter's description is its name. A guest's adapter is described as 'Microsoft Hyper-V Network Adapter', and 'Network Adapter' can also be selected as 'Ethernet'.",
+        "A host that shares an external switch also lists 'vEthernet (SWITCH)'. On a plain switch, the lab treats this and the physical adapter as one: both names return the host's address, but in WMI only the virtual adapter has it.",
+        "The cluster interface on such a switch has the physical adapter's name and the virtual adapter's description.",
+    ],
     signature: &[NAMES, DESCRIPTIONS, INDEXES, PHYSICAL, HIDDEN, CIM],
     input: Input::Each,
     examples: &[Example {
@@ -111,7 +117,7 @@ pub(super) const DISABLE: Cmdlet = Cmdlet {
 
 pub(super) const RESTART: Cmdlet = Cmdlet {
     name: "Restart-NetAdapter",
-    synopsis: "Disables network adapters and enables them again at once.",
+    synopsis: "Disables network adapters and enables them again immediately.",
     signature: &[
         NAMES,
         DESCRIPTIONS,
@@ -152,7 +158,7 @@ pub(super) const RENAME: Cmdlet = Cmdlet {
 
 pub(super) const NEW_ADDRESS: Cmdlet = Cmdlet {
     name: "New-NetIPAddress",
-    synopsis: "Gives an adapter an address, which in the lab replaces the old one. A physical adapter stays in its subnet.",
+    synopsis: "Assigns an IP address to an adapter. In the lab, the new address replaces the old one, and a physical adapter must stay in its subnet.",
     signature: &[
         ADDRESS,
         ALIASES.single_in_windows(),
@@ -183,11 +189,11 @@ pub(crate) struct Listed {
 
 impl Listed {
     /// For a list of what only a physical adapter may have.
-    pub(super) fn tell_if_virtual(&self, run: &mut Invocation<'_>) {
+    pub(super) fn report_if_virtual(&self, run: &mut Invocation<'_>) {
         if self.virtual_name.is_some() || virtual_device(run.world(), self.nic).is_some() {
             run.differs(
                 "The lab gives a virtual adapter the driver settings of a physical one.",
-                "On Windows it has others.",
+                "On Windows, a virtual adapter has different settings.",
             );
         }
     }
@@ -232,7 +238,7 @@ pub(super) fn selected(
     let has_index = run.takes(INDEXES.name) && run.value(INDEXES.name).is_some();
     let only_physical = run.takes(PHYSICAL.name) && run.flag(PHYSICAL.name);
     if !has_index && !only_physical {
-        tell_internal_switch(run, host, param, |switch| format!("vEthernet ({switch})"))?;
+        report_internal_switch(run, host, param, |switch| format!("vEthernet ({switch})"))?;
     }
     let world = run.world();
     let mut adapters: Vec<_> = host_adapters(world, host)
@@ -321,7 +327,7 @@ pub(super) fn interfaces(run: &mut Invocation<'_>, host: HostId) -> Result<Vec<L
     if run.is_piped() {
         merge_piped_twins(run, host, &mut kept);
     }
-    tell_taken_over(run, host, &kept);
+    report_bound_adapter(run, host, &kept);
     Ok(kept)
 }
 
@@ -355,8 +361,8 @@ fn on_each_adapter(
             // Only a new address means the same for both.
             if it.virtual_name.is_some() && !run.takes(ADDRESS.name) {
                 run.gap(
-                    "On this host a physical adapter stands for the vEthernet adapter of its switch.",
-                    "Add-VMNetworkAdapter -ManagementOS makes a separate one.",
+                    "On this host a physical adapter represents the vEthernet adapter of its switch.",
+                    "Add-VMNetworkAdapter -ManagementOS creates a separate one.",
                 );
             }
             act(run, &it)?;
@@ -442,14 +448,14 @@ fn set_enabled(run: &mut Invocation<'_>, nic: NicId, states: &[bool]) -> Result<
             .iter()
             .try_for_each(|&enabled| submit_if_changed(run, Command::SetNicAdminStatus { nic, enabled }))?;
         if states.contains(&true) && run.world().nics[nic].is_pulled {
-            on_pulled_cable(run, nic, states == [true])?;
+            handle_unplugged_cable(run, nic, states == [true])?;
         }
     }
     pass_thru(run, nic)
 }
 
 /// Scripts and lessons for earlier releases may rely on `Enable-NetAdapter` to undo `Disable-LabNic`.
-fn on_pulled_cable(run: &mut Invocation<'_>, nic: NicId, plugs_in: bool) -> Result<(), ErrorRecord> {
+fn handle_unplugged_cable(run: &mut Invocation<'_>, nic: NicId, plugs_in: bool) -> Result<(), ErrorRecord> {
     let fact = format!("The cable of {} is unplugged.", run.world().nics[nic].name);
     if plugs_in {
         run.warn(format!("{fact} The lab plugs it in for you, which Windows cannot do."));
@@ -468,7 +474,7 @@ fn set_address(run: &mut Invocation<'_>, adapter: &Listed) -> Result<(), ErrorRe
     if run.value("InterfaceAlias").or(run.value("InterfaceIndex")).is_none() {
         return Err(invalid_argument(
             "MissingMandatoryParameter",
-            "No adapter was named.",
+            "No adapter was specified.",
             "Give -InterfaceAlias.",
         ));
     }
@@ -481,7 +487,7 @@ fn set_address(run: &mut Invocation<'_>, adapter: &Listed) -> Result<(), ErrorRe
         ));
     }
     if run.word(TYPE.name).eq_ignore_ascii_case("Anycast") {
-        return Err(invalid_argument("NotModelled", "The lab has no anycast addresses.", "Leave out -Type."));
+        return Err(invalid_argument("NotModelled", "The lab has no anycast addresses.", "Omit -Type."));
     }
     let holder = run.world().nic_with_address(&address);
     let Some(edit) = address_edit(run.world(), nic, &address, run.count("PrefixLength")) else {
@@ -499,14 +505,14 @@ fn set_address(run: &mut Invocation<'_>, adapter: &Listed) -> Result<(), ErrorRe
     warn_of_former_holder(run, holder);
     if had_address {
         run.advise_script_file(match holder == Some(nic) {
-            true => "In the lab the adapter already has this address. On Windows that is an error, unless you remove it first.",
-            false => "In the lab the new address replaces the adapter's old one. Windows keeps a static address, unless you remove it first.",
+            true => "In the lab, the adapter already has this address. On Windows, that is an error, unless you remove it first.",
+            false => "In the lab, the new address replaces the adapter's old one. Windows keeps a static address, unless you remove it first.",
 });
     }
     if run.value(GATEWAY.name).is_some() {
         run.gap(
             "The lab has no routers, so it ignores -DefaultGateway.",
-            "Hosts talk only on networks that they share.",
+            "Hosts communicate only over networks that they share.",
         );
     }
     run.emit(adapter.object(run.world(), address_object));
@@ -568,8 +574,8 @@ fn virtual_device(world: &World, id: NicId) -> Option<&'static str> {
 /// On a plain switch the address is the physical adapter's, as on Windows.
 pub(crate) const OWN_MAC_ADDRESS: Difference = Difference::new(
     &["MacAddress"],
-    "In the lab a team or management adapter has its own MAC address.",
-    "On Windows it usually takes that of a physical adapter.",
+    "In the lab, a team or management adapter has its own MAC address.",
+    "On Windows, it usually takes the MAC address of a physical adapter.",
 )
 .when(|_, adapter, _| {
     let description = crate::types::text(adapter, "InterfaceDescription");

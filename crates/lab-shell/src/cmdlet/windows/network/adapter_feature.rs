@@ -63,7 +63,7 @@ macro_rules! cmdlets {
     };
 }
 
-const RDMA_GAP: &str = "WARNING: Gap in the lab, line 2: The setting NetAdapterRdma of a host is stored only: the simulation ignores it. On Windows it can change the result.";
+const RDMA_GAP: &str = "WARNING: Gap in the lab, line 2: The setting NetAdapterRdma of a host is stored only: the simulation ignores it. On Windows, it can change the result.";
 
 pub(super) const RDMA: [Cmdlet; 3] = cmdlets!("NetAdapterRdma", "RDMA", table::ADAPTER_RDMA, [RDMA_GAP, ""]);
 pub(super) const QOS: [Cmdlet; 3] = cmdlets!("NetAdapterQos", "Data Center Bridging", table::ADAPTER_QOS);
@@ -80,7 +80,7 @@ fn is_enabled(world: &World, nic: NicId, feature: &str) -> bool {
 fn list(run: &mut Invocation<'_>, feature: &'static str) -> Result<(), ErrorRecord> {
     on_each_driver(run, &|run, it| {
         if feature != table::ADAPTER_RDMA.name {
-            it.tell_if_virtual(run);
+            it.report_if_virtual(run);
         }
         run.emit(
             driver_object(run.world(), it, feature).with("Enabled", is_enabled(run.world(), it.nic, feature)),

@@ -6,7 +6,7 @@ use super::adapter::{Listed, virtual_twins};
 use crate::cmdlet::prelude::*;
 
 /// Reports the host's adapter on an internal switch, if `param` would select it.
-pub(crate) fn tell_internal_switch(
+pub(crate) fn report_internal_switch(
     run: &mut Invocation<'_>,
     host: HostId,
     param: &str,
@@ -17,7 +17,7 @@ pub(crate) fn tell_internal_switch(
     for name in names {
         if selects(run, param, &name)? {
             run.gap(
-                "In the lab an internal switch gives its host no adapter.",
+                "In the lab, an internal switch does not add an adapter to its host.",
                 "Only an external switch does.",
             );
         }
@@ -29,7 +29,7 @@ pub(crate) fn tell_internal_switch(
 const FIRST_OF_GUEST: &str = "Network Adapter";
 pub(crate) const GUEST_NAMES: Difference = Difference::new(
     &["Name", "InterfaceAlias", "ifAlias", "NetConnectionID"],
-    "In the lab a guest's adapters have the names that they have on its host.",
+    "In the lab, a guest's adapters have the names that they have on its host.",
     "Windows calls them Ethernet, Ethernet 2 and so on.",
 )
 .when(|_, adapter, name| crate::types::text(adapter, name) == FIRST_OF_GUEST);
@@ -49,19 +49,19 @@ pub(super) fn add_ethernet(run: &mut Invocation<'_>, param: &str, all: &mut Vec<
 }
 
 /// Reports a physical adapter that shows what belongs to the virtual one above it (facts: hyper-v §4).
-pub(super) fn tell_taken_over(run: &mut Invocation<'_>, host: HostId, adapters: &[Listed]) {
+pub(super) fn report_bound_adapter(run: &mut Invocation<'_>, host: HostId, adapters: &[Listed]) {
     let is_listed = |nic| adapters.iter().any(|it| it.nic == nic && it.virtual_name.is_none());
     if virtual_twins(run.world(), host).iter().any(|(_, twin)| is_listed(twin.nic)) {
         run.differs(
-            "In the lab the physical adapter under a switch keeps the host's address and bindings.",
-            "On Windows only the vEthernet adapter has them.",
+            "In the lab, the physical adapter behind a switch keeps the host's address and bindings.",
+            "On Windows, only the vEthernet adapter has them.",
         );
     }
 }
 
 /// Reports the addresses that Windows assigns itself, unless the script filters them out. `own` are those of the
 /// selected adapters.
-pub(super) fn leave_out_addresses(
+pub(super) fn report_omitted_addresses(
     run: &mut Invocation<'_>,
     host: HostId,
     own: Vec<Object>,
@@ -91,7 +91,7 @@ pub(super) fn leave_out_addresses(
         if is_selected {
             run.leave_out(
                 stand_in.viewed(crate::types::of("NetIPAddress").expect("addresses have a view")),
-                "The lab leaves out loopback and IPv6 addresses.",
+                "The lab omits loopback and IPv6 addresses.",
                 "Ask for -PrefixOrigin Manual.",
             );
         }

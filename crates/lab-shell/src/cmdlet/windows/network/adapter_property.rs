@@ -10,8 +10,7 @@ use crate::cmdlet::prelude::*;
 use crate::cmdlet::windows::edit::{PASSTHRU, edit_adapter, edit_host, invalid_argument, not_found, setting};
 
 const TEXTS: Kind = Kind::List(&Kind::Text);
-pub(super) const VLAN: Param =
-    Param::new("VlanID", Kind::IntIn(0, 4_094), "The VLAN of its frames; 0 for none.");
+pub(super) const VLAN: Param = Param::new("VlanID", Kind::IntIn(0, 4_094), "The VLAN ID, or 0 for none.");
 const KEYWORDS: Param =
     Param::new("RegistryKeyword", TEXTS, "The properties, such as *JumboPacket.").from_pipe(Pipe::Property);
 const TITLES: Param = Param::new("DisplayName", TEXTS, "The properties, such as 'Jumbo Packet'.");
@@ -19,11 +18,11 @@ const NUMBER: Param = Param::new("RegistryValue", Kind::Text, "The value as a nu
     .not_with(&["DisplayValue"])
     .list_in_windows();
 const WORDS: Param = Param::new("DisplayValue", Kind::Text, "The value in words, such as '9014 Bytes'.");
-const ALL: Param = Param::new("AllProperties", Kind::Switch, "Hidden ones too; the lab has none.");
+const ALL: Param = Param::new("AllProperties", Kind::Switch, "Includes hidden properties. The lab has none.");
 
 pub(super) const SET_ADAPTER: Cmdlet = Cmdlet {
     name: "Set-NetAdapter",
-    synopsis: "Puts an adapter that is outside a team or virtual switch into a VLAN.",
+    synopsis: "Sets the VLAN of an adapter that is not part of a team or virtual switch.",
     signature: &[NAMES.required(), VLAN.required(), NO_RESTART, PASSTHRU, CIM],
     input: Input::Each,
     changes: true,
@@ -37,7 +36,7 @@ pub(super) const SET_ADAPTER: Cmdlet = Cmdlet {
 
 pub(super) const GET: Cmdlet = Cmdlet {
     name: "Get-NetAdapterAdvancedProperty",
-    synopsis: "Lists the properties of adapters' drivers.",
+    synopsis: "Lists the driver properties of adapters.",
     signature: &[NAMES, DESCRIPTIONS, KEYWORDS, TITLES, ALL, CIM],
     input: Input::Each,
     examples: &[Example {
@@ -50,7 +49,7 @@ pub(super) const GET: Cmdlet = Cmdlet {
 
 pub(super) const SET: Cmdlet = Cmdlet {
     name: "Set-NetAdapterAdvancedProperty",
-    synopsis: "Sets a property of adapters' drivers. *JumboPacket and VlanID act; the others are stored only.",
+    synopsis: "Sets a driver property of adapters. Only *JumboPacket and VlanID have an effect; the others are only stored.",
     signature: &[NAMES, DESCRIPTIONS, KEYWORDS, TITLES, NUMBER, WORDS, NO_RESTART, PASSTHRU, CIM],
     input: Input::Each,
     changes: true,
@@ -132,8 +131,8 @@ impl Property {
                 };
                 invalid_argument(
                     "PropertyValueUnfit",
-                    &format!("{} does not take the value '{text}'.", self.title),
-                    &format!("Give {values}."),
+                    &format!("{} does not accept the value '{text}'.", self.title),
+                    &format!("Specify {values}."),
                 )
             },
         )
@@ -153,7 +152,7 @@ pub(super) fn set_vlan(run: &mut Invocation<'_>, nic: NicId, id: u32) -> Result<
         0 if is_on_switch || !adapter.has_address() => Ok(()),
         _ if is_on_switch => {
             let fact = format!(
-                "The lab sets no VLAN in the driver of {}, which belongs to a virtual switch.",
+                "The lab cannot set a VLAN in the driver of {}, which belongs to a virtual switch.",
                 adapter.name
             );
             Err(ErrorRecord::gap("NotModelled", fact).hint("Use Set-VMNetworkAdapterVlan -ManagementOS."))
@@ -186,7 +185,7 @@ fn properties(run: &mut Invocation<'_>) -> Result<Vec<&'static Property>, ErrorR
                 format!("The adapters have no property '{pattern}'."),
                 "Get-NetAdapterAdvancedProperty lists them.",
             );
-            return Err(error.lacking("The lab has only a few properties of drivers."));
+            return Err(error.lacking("The lab models only a few driver properties."));
         }
     }
     Ok(if patterns.is_empty() && !run.cmdlet.changes { PROPERTIES.iter().collect() } else { found })
@@ -195,7 +194,7 @@ fn properties(run: &mut Invocation<'_>) -> Result<Vec<&'static Property>, ErrorR
 fn list(run: &mut Invocation<'_>, adapter: &Listed) -> Result<(), ErrorRecord> {
     for property in properties(run)? {
         if property.keyword != JUMBO {
-            adapter.tell_if_virtual(run);
+            adapter.report_if_virtual(run);
         }
         let value = property.value(run.world(), adapter.nic);
         let object = driver_object(run.world(), adapter, "NetAdapterAdvancedProperty")
@@ -213,7 +212,7 @@ fn set(run: &mut Invocation<'_>, adapter: &Listed) -> Result<(), ErrorRecord> {
     let Some(text) =
         run.text(NUMBER.name).or(run.text(WORDS.name)).filter(|_| !all.is_empty()).map(str::to_owned)
     else {
-        let remedy = "Give -RegistryKeyword and -RegistryValue, or -DisplayName and -DisplayValue.";
+        let remedy = "Specify -RegistryKeyword and -RegistryValue, or -DisplayName and -DisplayValue.";
         return Err(invalid_argument(
             "MissingMandatoryParameter",
             "The property or its value is missing.",

@@ -3,7 +3,7 @@
 use lab_world::guest_os::GuestCommand;
 
 use super::adapter::{DESCRIPTIONS, Listed, NAMES, described};
-use super::adapter_gaps::tell_taken_over;
+use super::adapter_gaps::report_bound_adapter;
 use crate::cmdlet::prelude::*;
 use crate::cmdlet::windows::edit::{PASSTHRU, invalid_argument};
 
@@ -36,19 +36,19 @@ impl Binding {
 const COMPONENT: Param = Param::new(
     "ComponentID",
     Kind::List(&Kind::Text),
-    "ms_msclient, ms_server, or ms_netftflt on a 2012 cluster node; wildcards are allowed.",
+    "ms_msclient, ms_server, or ms_netftflt on a 2012 cluster node. Wildcards are allowed.",
 )
 .from_pipe(Pipe::Property);
 const DISPLAY_NAME: Param = Param::new(
     "DisplayName",
     Kind::List(&Kind::Text),
-    "The bindings by display name; wildcards are allowed.",
+    "The bindings by display name. Wildcards are allowed.",
 );
 
 /// The bindings of a network adapter (S1-57).
 pub(super) const GET: Cmdlet = Cmdlet {
     name: "Get-NetAdapterBinding",
-    synopsis: "Shows whether Client and File Sharing for Microsoft Networks are ticked on network adapters.",
+    synopsis: "Shows whether Client and File Sharing for Microsoft Networks are enabled on network adapters.",
     signature: &[NAMES, DESCRIPTIONS, COMPONENT, DISPLAY_NAME, CIM],
     input: Input::Each,
     examples: &[Example {
@@ -65,10 +65,10 @@ fn get(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 
 fn list(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     let adapters = described(run, host, "Name")?;
-    tell_taken_over(run, host, &adapters);
+    report_bound_adapter(run, host, &adapters);
     if !names_bindings(run) {
         run.differs(
-            "The lab leaves out most bindings of an adapter, such as TCP/IP.",
+            "The lab omits most bindings of an adapter, such as TCP/IP.",
             "Ask for one with -ComponentID.",
         );
     }
@@ -128,13 +128,13 @@ const SELECTING: &[Param] = &[NAMES, DESCRIPTIONS, COMPONENT, DISPLAY_NAME, PASS
 /// needs both the client and the file sharing binding (S1-57).
 pub(super) const SET_BINDING: Cmdlet = Cmdlet {
     name: "Set-NetAdapterBinding",
-    synopsis: "Ticks or clears Client or File Sharing for Microsoft Networks on network adapters.",
+    synopsis: "Enables or disables Client or File Sharing for Microsoft Networks on network adapters.",
     signature: &[
         NAMES,
         DESCRIPTIONS,
         COMPONENT,
         DISPLAY_NAME,
-        Param::new("Enabled", Kind::Bool, "Ticked or not.").required(),
+        Param::new("Enabled", Kind::Bool, "Whether the binding is enabled.").required(),
         PASSTHRU,
         CIM,
     ],
@@ -150,7 +150,7 @@ pub(super) const SET_BINDING: Cmdlet = Cmdlet {
 
 pub(super) const ENABLE: Cmdlet = Cmdlet {
     name: "Enable-NetAdapterBinding",
-    synopsis: "Ticks a binding of network adapters.",
+    synopsis: "Enables a binding on network adapters.",
     signature: SELECTING,
     input: Input::Each,
     changes: true,
@@ -164,7 +164,7 @@ pub(super) const ENABLE: Cmdlet = Cmdlet {
 
 pub(super) const DISABLE: Cmdlet = Cmdlet {
     name: "Disable-NetAdapterBinding",
-    synopsis: "Clears a binding of network adapters.",
+    synopsis: "Disables a binding on network adapters.",
     signature: SELECTING,
     input: Input::Each,
     changes: true,
@@ -182,7 +182,7 @@ fn set_binding(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 
 fn set(run: &mut Invocation<'_>, host: HostId, enabled: bool) -> Result<(), ErrorRecord> {
     if !names_bindings(run) || [NAMES, DESCRIPTIONS].iter().all(|param| run.value(param.name).is_none()) {
-        let hint = "Give -Name, and -ComponentID or -DisplayName.";
+        let hint = "Specify -Name, and -ComponentID or -DisplayName.";
         return Err(invalid_argument(
             "MissingMandatoryParameter",
             "An adapter and a binding must be named.",

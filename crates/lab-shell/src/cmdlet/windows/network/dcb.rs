@@ -11,12 +11,16 @@ use crate::cmdlet::windows::server::install_feature::has_stored_feature;
 
 const CLASS: &str = table::QOS_CLASS.name;
 const PRIORITIES: Param =
-    Param::new("Priority", Kind::List(&Kind::IntIn(0, 7)), "The priorities of IEEE 802.1p.");
+    Param::new("Priority", Kind::List(&Kind::IntIn(0, 7)), "The IEEE 802.1p priorities.");
 const FLOWS: Param = PRIORITIES.at(0).from_pipe(Pipe::Property);
-const ALGORITHM: Param =
-    Param::new("Algorithm", Kind::Choice(&["ETS", "Strict"]), "ETS gives it a share; Strict sends it first.")
-        .required();
-const SHARE: Param = Param::new("BandwidthPercentage", Kind::IntIn(1, 100), "Its share of a port.");
+const ALGORITHM: Param = Param::new(
+    "Algorithm",
+    Kind::Choice(&["ETS", "Strict"]),
+    "ETS gives the class a share of the bandwidth. Strict sends its traffic first.",
+)
+.required();
+const SHARE: Param =
+    Param::new("BandwidthPercentage", Kind::IntIn(1, 100), "The class's share of a port's bandwidth.");
 const WILLING: Param =
     Param::new("Willing", Kind::Bool, "Whether the physical switch may override the host.").at(0).required();
 const ADAPTER: Param =
@@ -30,7 +34,7 @@ pub(super) const NEW_CLASS: Cmdlet = Cmdlet {
     changes: true,
     examples: &[Example {
         script: "Use-LabPreset classroom\nEnter-PSSession SEA-SVR1\n$WarningPreference = 'SilentlyContinue'\nInstall-WindowsFeature Data-Center-Bridging | Out-Null\n(New-NetQosTrafficClass SMB -Priority 3 -BandwidthPercentage 50 -Algorithm ETS).Bandwidth",
-        output: "WARNING: Gap in the lab, line 5: The setting NetQosTrafficClass of a host is stored only: the simulation ignores it. On Windows it can change the result.\n50",
+        output: "WARNING: Gap in the lab, line 5: The setting NetQosTrafficClass of a host is stored only: the simulation ignores it. On Windows, it can change the result.\n50",
     }],
     run: Run::Now(|run| on_each(run, new_class)),
     ..WINDOWS_CMDLET
@@ -38,12 +42,12 @@ pub(super) const NEW_CLASS: Cmdlet = Cmdlet {
 
 pub(super) const GET_CLASS: Cmdlet = Cmdlet {
     name: "Get-NetQosTrafficClass",
-    synopsis: "Lists the traffic classes. The default class has what the others leave.",
+    synopsis: "Lists the traffic classes. The default class gets the remaining bandwidth.",
     signature: &[NAMES, CIM],
     input: Input::Each,
     examples: &[Example {
         script: "Use-LabPreset classroom\nEnter-PSSession SEA-SVR1\n$WarningPreference = 'SilentlyContinue'\nInstall-WindowsFeature Data-Center-Bridging | Out-Null\nNew-NetQosTrafficClass SMB -Priority 3 -BandwidthPercentage 50 -Algorithm ETS | Out-Null\n(Get-NetQosTrafficClass).PriorityFriendly",
-        output: "WARNING: Gap in the lab, line 5: The setting NetQosTrafficClass of a host is stored only: the simulation ignores it. On Windows it can change the result.\n0-2,4-7\n3",
+        output: "WARNING: Gap in the lab, line 5: The setting NetQosTrafficClass of a host is stored only: the simulation ignores it. On Windows, it can change the result.\n0-2,4-7\n3",
     }],
     run: Run::Now(|run| on_each(run, list_classes)),
     ..WINDOWS_CMDLET
@@ -51,13 +55,13 @@ pub(super) const GET_CLASS: Cmdlet = Cmdlet {
 
 pub(super) const REMOVE_CLASS: Cmdlet = Cmdlet {
     name: "Remove-NetQosTrafficClass",
-    synopsis: "Removes traffic classes; all but the default, if none is named.",
+    synopsis: "Removes traffic classes. If you name none, it removes all but the default class.",
     signature: &[NAMES, CIM],
     input: Input::Each,
     changes: true,
     examples: &[Example {
         script: "Use-LabPreset classroom\nEnter-PSSession SEA-SVR1\n$WarningPreference = 'SilentlyContinue'\nInstall-WindowsFeature Data-Center-Bridging | Out-Null\nNew-NetQosTrafficClass SMB -Priority 3 -Algorithm Strict | Remove-NetQosTrafficClass\n(Get-NetQosTrafficClass).Name",
-        output: "WARNING: Gap in the lab, line 5: The setting NetQosTrafficClass of a host is stored only: the simulation ignores it. On Windows it can change the result.\n[Default]",
+        output: "WARNING: Gap in the lab, line 5: The setting NetQosTrafficClass of a host is stored only: the simulation ignores it. On Windows, it can change the result.\n[Default]",
     }],
     run: Run::Now(|run| on_each(run, |run, host| remove(run, host, CLASS, "traffic class"))),
     ..WINDOWS_CMDLET
@@ -178,7 +182,7 @@ fn unclaimed(world: &World, host: HostId) -> (u32, Vec<u32>) {
 fn new_class(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     let (left, free) = unclaimed(run.world(), host);
     let fact = match priorities(run).into_iter().find(|it| !free.contains(it)) {
-        Some(taken) => format!("Priority {taken} belongs to a traffic class already."),
+        Some(taken) => format!("Priority {taken} already belongs to a traffic class."),
         None if run.count(SHARE.name) > Some(left) => {
             format!("The other traffic classes leave only {left} percent.")
         }

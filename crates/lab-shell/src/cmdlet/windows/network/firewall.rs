@@ -22,7 +22,7 @@ const BUILT_IN: [[&str; 4]; 6] = [
     ["FPS-ICMP6-ERQ-In", "File and Printer Sharing (Echo Request - ICMPv6-In)", SHARING, "Any"],
     ["FPS-SMB-In-TCP", "File and Printer Sharing (SMB-In)", SHARING, "Any"],
 ];
-/// Those that come with Hyper-V. They are off at first (facts: networks C10).
+/// The rules that come with Hyper-V, initially disabled (facts: networks C10).
 const REPLICA: [[&str; 4]; 2] = [
     ["VIRT-HVRHTTPL-In-TCP-NoScope", "Hyper-V Replica HTTP Listener (TCP-In)", "Hyper-V Replica HTTP", "Any"],
     [
@@ -32,13 +32,13 @@ const REPLICA: [[&str; 4]; 2] = [
         "Any",
     ],
 ];
-const FEW_RULES: &str = "The lab has only a few of the firewall rules of Windows.";
+const FEW_RULES: &str = "The lab models only a few of the built-in Windows firewall rules.";
 const OPEN_PORTS: &str =
     "Set-LabHost opens and closes the ports for live migration and remote administration.";
 
 const NAMES: Kind = Kind::List(&Kind::Text);
 const SELECTING: &[Param] = &[
-    Param::new("Name", NAMES, "The rules by name; wildcards are allowed.").at(0).from_pipe(Pipe::Property),
+    Param::new("Name", NAMES, "The rules by name. Wildcards are allowed.").at(0).from_pipe(Pipe::Property),
     Param::new("DisplayName", NAMES, "The rules by display name."),
     Param::new("DisplayGroup", NAMES, "The rules of these groups."),
     CIM,
@@ -46,15 +46,19 @@ const SELECTING: &[Param] = &[
 
 pub(super) const NEW: Cmdlet = Cmdlet {
     name: "New-NetFirewallRule",
-    synopsis: "Stores a firewall rule that allows traffic, which passes in the lab anyway.",
+    synopsis: "Stores a firewall rule that allows traffic. The lab allows that traffic anyway.",
     signature: &[
-        Param::new("DisplayName", Kind::Text, "Its display name.").required(),
-        Param::new("Name", Kind::Text, "Its name; a GUID by default."),
-        Param::new("Direction", Kind::Choice(&["Inbound", "Outbound"]), "Inbound by default."),
-        Param::new("Action", Kind::Choice(&["Allow", "Block"]), "Allow; the lab blocks nothing by a rule."),
-        Param::new("Protocol", Kind::Text, "Such as TCP."),
+        Param::new("DisplayName", Kind::Text, "The display name.").required(),
+        Param::new("Name", Kind::Text, "The name. The default is a GUID."),
+        Param::new("Direction", Kind::Choice(&["Inbound", "Outbound"]), "The default is Inbound."),
+        Param::new(
+            "Action",
+            Kind::Choice(&["Allow", "Block"]),
+            "Only Allow is supported, because rules never block traffic in the lab.",
+        ),
+        Param::new("Protocol", Kind::Text, "The protocol, such as TCP."),
         Param::new("LocalPort", NAMES, "The ports."),
-        Param::new("Enabled", Kind::Choice(&["True", "False"]), "True by default."),
+        Param::new("Enabled", Kind::Choice(&["True", "False"]), "The default is True."),
         Param::new("Profile", NAMES, "Accepted."),
         Param::new("Description", Kind::Text, "Accepted."),
         CIM,
@@ -70,7 +74,7 @@ pub(super) const NEW: Cmdlet = Cmdlet {
 
 pub(super) const GET: Cmdlet = Cmdlet {
     name: "Get-NetFirewallRule",
-    synopsis: "Lists the stored firewall rules, and those of Windows for iSCSI, Remote Desktop, file sharing and Hyper-V Replica.",
+    synopsis: "Lists the stored firewall rules, and the built-in rules for iSCSI, Remote Desktop, file sharing and Hyper-V Replica.",
     signature: SELECTING,
     input: Input::Each,
     examples: &[Example {
@@ -97,7 +101,7 @@ pub(super) const ENABLE: Cmdlet = Cmdlet {
 
 pub(super) const DISABLE: Cmdlet = Cmdlet {
     name: "Disable-NetFirewallRule",
-    synopsis: "Disables firewall rules. The lab blocks nothing because of that.",
+    synopsis: "Disables firewall rules. This does not block any traffic in the lab.",
     signature: SELECTING,
     input: Input::Each,
     changes: true,
@@ -205,7 +209,7 @@ fn create(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
             "NotModelled",
             "The lab does not model firewall rules that block traffic.",
         )
-        .hint("Disable-LabNetwork -Between cuts hosts apart."));
+        .hint("Disable-LabNetwork -Between blocks traffic between hosts."));
     }
     let machine = &run.world().hosts[host];
     if !machine.migration_port || !machine.remote {
@@ -223,7 +227,7 @@ fn create(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     let value = format!("{direction} {protocol} {ports} {name}");
     if run.world().stored(Owner::Host(host), &shown, RULE).is_some_and(|old| old != value) {
         run.differs(
-            "In the lab a firewall rule replaces one with the same display name.",
+            "In the lab, a firewall rule replaces one with the same display name.",
             "Windows keeps both. Give each its own -DisplayName.",
         );
     }
@@ -242,17 +246,14 @@ fn change(run: &mut Invocation<'_>, key: &str, value: &str) -> Result<(), ErrorR
     if !names_rules(run) {
         return Err(invalid_argument(
             "MissingMandatoryParameter",
-            "No firewall rule was named.",
+            "No firewall rule was specified.",
             "Give -DisplayName.",
         ));
     }
     on_each_host(run, "CimSession", |run, host| {
         for rule in selected(run, host)? {
             if value != "True" && !rule.member("DisplayGroup").is_null() {
-                run.gap(
-                    "The lab keeps the firewall rules of Windows, and lets their traffic pass.",
-                    OPEN_PORTS,
-                );
+                run.gap("The lab keeps the built-in firewall rules, and allows their traffic.", OPEN_PORTS);
             }
             edit_host(
                 run,

@@ -3,27 +3,35 @@
 use super::adapter::{
     ALIASES, FAMILY, INDEXES, Listed, adapter_object, address_object, description, interface, interfaces,
 };
-use super::adapter_gaps::leave_out_addresses;
+use super::adapter_gaps::report_omitted_addresses;
 use crate::cmdlet::computer_names::shared_addresses_on;
 use crate::cmdlet::prelude::*;
 use crate::cmdlet::windows::edit::not_found;
 
 const ADDRESSES: Param =
-    Param::new("IPAddress", Kind::List(&Kind::Text), "Only these; wildcards are allowed.")
+    Param::new("IPAddress", Kind::List(&Kind::Text), "Only these names. Wildcards are allowed.")
         .at(0)
         .exact_alias(&["LocalAddress"]);
 /// Each selects addresses by the property of its name.
 const FILTERS: [Param; 6] = [
     Param::new("AddressState", Kind::List(&Kind::Text), "Only in these states, such as Preferred."),
     Param::new("PrefixLength", Kind::List(&Kind::Int), "Only with these lengths."),
-    Param::new("PrefixOrigin", Kind::List(&Kind::Text), "Only of these origins; in the lab all are Manual."),
-    Param::new("SuffixOrigin", Kind::List(&Kind::Text), "The same for the rest of the address."),
+    Param::new(
+        "PrefixOrigin",
+        Kind::List(&Kind::Text),
+        "Only addresses with these prefix origins. In the lab, all are Manual.",
+    ),
+    Param::new("SuffixOrigin", Kind::List(&Kind::Text), "Only addresses with these suffix origins."),
     Param::new(
         "SkipAsSource",
         Kind::Bool,
-        "Only with this setting; it is true for the addresses of a cluster and its roles.",
+        "Only addresses with this setting, which is true for the addresses of a cluster and its roles.",
     ),
-    Param::new("Type", Kind::List(&Kind::Text), "Only of these types; in the lab all are Unicast."),
+    Param::new(
+        "Type",
+        Kind::List(&Kind::Text),
+        "Only addresses of these types. In the lab, all are Unicast.",
+    ),
 ];
 
 pub(super) const GET_ADDRESS: Cmdlet = Cmdlet {
@@ -54,13 +62,13 @@ pub(super) const GET_ADDRESS: Cmdlet = Cmdlet {
 
 pub(super) const REMOVE_ADDRESS: Cmdlet = Cmdlet {
     name: "Remove-NetIPAddress",
-    synopsis: "Accepted before New-NetIPAddress. In the lab an adapter keeps its address until it gets another.",
+    synopsis: "Accepted as a step before New-NetIPAddress. In the lab, an adapter keeps its address until you assign another.",
     signature: &[ADDRESSES, ALIASES, INDEXES, FAMILY, CIM],
     input: Input::Each,
     changes: true,
     examples: &[Example {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nRemove-NetIPAddress 10.0.1.11 -CimSession N1",
-        output: "WARNING: Gap in the lab, line 2: In the lab an adapter keeps its address until it gets another. New-NetIPAddress replaces it; Disable-NetAdapter stops its traffic.",
+        output: "WARNING: Gap in the lab, line 2: In the lab, an adapter keeps its address until it gets another. New-NetIPAddress replaces it; Disable-NetAdapter stops its traffic.",
     }],
     run: Run::Now(|run| on_each_host(run, "CimSession", remove_addresses)),
     ..WINDOWS_CMDLET
@@ -100,7 +108,7 @@ fn remove_addresses(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorR
     for address in select_by_name(run, "IPAddress", "address", &all)? {
         if run.should_process(address.as_str()) {
             run.gap(
-                "In the lab an adapter keeps its address until it gets another.",
+                "In the lab, an adapter keeps its address until it gets another.",
                 "New-NetIPAddress replaces it; Disable-NetAdapter stops its traffic.",
             );
         }
@@ -150,7 +158,7 @@ fn list_configurations(run: &mut Invocation<'_>, host: HostId) -> Result<(), Err
 fn list_addresses(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     let adapters = with_addresses(run, host)?;
     let own = adapters.iter().map(|it| it.object(run.world(), address_object)).collect();
-    leave_out_addresses(run, host, own)?;
+    report_omitted_addresses(run, host, own)?;
     let mut all: Vec<_> = adapters.iter().flat_map(|it| address_objects(run, it)).collect();
     for Param { name, .. } in FILTERS {
         let wanted: Vec<_> = run.items(name).iter().map(Value::to_string).collect();

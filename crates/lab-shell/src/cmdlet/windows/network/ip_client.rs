@@ -7,7 +7,7 @@ use crate::cmdlet::prelude::*;
 const IGNORED: &str = "Reported as a gap.";
 const ON_OFF: Kind = Kind::Choice(&["Enabled", "Disabled"]);
 const DHCP: Param =
-    Param::new("Dhcp", ON_OFF, "Disabled, as it always is in the lab. Enabled is reported as a gap.");
+    Param::new("Dhcp", ON_OFF, "DHCP is always disabled in the lab. Enabled is reported as a gap.");
 
 pub(super) const SET_INTERFACE: Cmdlet = Cmdlet {
     name: "Set-NetIPInterface",
@@ -33,12 +33,16 @@ pub(super) const SET_INTERFACE: Cmdlet = Cmdlet {
 
 pub(super) const SET_SERVERS: Cmdlet = Cmdlet {
     name: "Set-DnsClientServerAddress",
-    synopsis: "Changes nothing: every host of the lab resolves every name.",
+    synopsis: "Changes nothing: every host in the lab resolves every name.",
     signature: &[
         ALIASES.at(0),
         INDEXES,
         Param::new("ServerAddresses", Kind::List(&Kind::Text), IGNORED).alias(&["Addresses"]),
-        Param::new("ResetServerAddresses", Kind::Switch, "Accepted; there are none."),
+        Param::new(
+            "ResetServerAddresses",
+            Kind::Switch,
+            "Ignored, because the lab has no DNS server addresses.",
+        ),
         CIM,
     ],
     input: Input::Each,
@@ -53,13 +57,17 @@ pub(super) const SET_SERVERS: Cmdlet = Cmdlet {
 
 pub(super) const SET_CLIENT: Cmdlet = Cmdlet {
     name: "Set-DnsClient",
-    synopsis: "Changes nothing: a name of the lab leads to an address on a network for clients.",
+    synopsis: "Changes nothing: names in the lab always resolve to an address on a client network.",
     signature: &[
         ALIASES.at(0),
         INDEXES,
         Param::new("RegisterThisConnectionsAddress", Kind::Bool, IGNORED),
         Param::new("ConnectionSpecificSuffix", Kind::Text, IGNORED),
-        Param::new("ResetConnectionSpecificSuffix", Kind::Switch, "Accepted; there is none."),
+        Param::new(
+            "ResetConnectionSpecificSuffix",
+            Kind::Switch,
+            "Ignored, because adapters have no DNS suffix.",
+        ),
         CIM,
     ],
     input: Input::Each,

@@ -15,7 +15,7 @@ const TEAMS: Param = Param::new("TeamOfTheMember", Kind::Any, "The teams as obje
 const MODE: Param = Param::new(
     "AdministrativeMode",
     Kind::Choice(&["Active", "Standby"]),
-    "A standby works only while another member has failed.",
+    "A standby adapter is used only while another member has failed.",
 )
 .alias(&["am"]);
 const DEFAULT: Param = Param::new("Default", Kind::Switch, "No VLAN.").not_with(&["VlanID"]);
@@ -63,7 +63,7 @@ pub(super) const SET: Cmdlet = Cmdlet {
 
 pub(super) const REMOVE: Cmdlet = Cmdlet {
     name: "Remove-NetLbfoTeamMember",
-    synopsis: "Takes adapters out of their team. The last one stays.",
+    synopsis: "Removes adapters from their team. The last member cannot be removed.",
     signature: &[NAMES.required(), TEAM, CIM],
     input: Input::Each,
     changes: true,
@@ -90,7 +90,7 @@ pub(super) const GET_NIC: Cmdlet = Cmdlet {
 
 pub(super) const SET_NIC: Cmdlet = Cmdlet {
     name: "Set-NetLbfoTeamNic",
-    synopsis: "Puts the adapter of a team into a VLAN. In the lab it keeps its name.",
+    synopsis: "Sets the VLAN of a team's adapter. In the lab, the adapter keeps its name.",
     signature: &[NAMES, TEAM, VLAN, DEFAULT, PASSTHRU, CIM],
     input: Input::Each,
     changes: true,

@@ -8,16 +8,20 @@ use crate::cmdlet::windows::edit::{
     PASSTHRU, all_or_nothing, edit_host, edit_network, on_each_given, require,
 };
 
-const NAMES: Param = Param::new("Name", Kind::List(&Kind::Text), "The teams; wildcards are allowed.").at(0);
+const NAMES: Param = Param::new("Name", Kind::List(&Kind::Text), "The teams. Wildcards are allowed.").at(0);
 const TEAMS: Param =
     Param::new("InputObject", Kind::Any, "The teams as objects.").from_pipe(Pipe::Type(&["NetLbfoTeam"]));
-const NAME: Param = Param::new("Name", Kind::Text, "Its name.").at(0).required();
+const NAME: Param = Param::new("Name", Kind::Text, "The name.").at(0).required();
 const MEMBERS: Param =
-    Param::new("TeamMembers", Kind::List(&Names::Nic.kind()), "1 to 32 adapters; wildcards are allowed.")
+    Param::new("TeamMembers", Kind::List(&Names::Nic.kind()), "1 to 32 adapters. Wildcards are allowed.")
         .at(1)
         .required();
-const NIC_NAME: Param =
-    Param::new("TeamNicName", Kind::Text, "The name of its adapter; the team's by default.").at(2);
+const NIC_NAME: Param = Param::new(
+    "TeamNicName",
+    Kind::Text,
+    "The name of the team's adapter. The default is the name of the team.",
+)
+.at(2);
 pub(crate) const MODE: Param = Param::new(
     "TeamingMode",
     Kind::Choice(&TeamMode::NAMES),
@@ -27,14 +31,14 @@ pub(crate) const MODE: Param = Param::new(
 pub(crate) const ALGORITHM: Param = Param::new(
     "LoadBalancingAlgorithm",
     Kind::Choice(&Algorithm::NAMES),
-    "How it divides traffic among its members.",
+    "How the team distributes traffic among its members.",
 )
 .alias(&["lba"]);
 const TIMER: Param = Param::new("LacpTimer", Kind::Choice(&["Slow", "Fast"]), "Reported as a gap.");
 
 pub(super) const NEW: Cmdlet = Cmdlet {
     name: "New-NetLbfoTeam",
-    synopsis: "Teams adapters outside a virtual switch. In the lab the team takes the address of its first member.",
+    synopsis: "Creates a team of adapters outside a virtual switch. In the lab, the team takes the address of its first member.",
     signature: &[NAME, MEMBERS, NIC_NAME, MODE, ALGORITHM, TIMER, CIM],
     input: Input::Each,
     changes: true,

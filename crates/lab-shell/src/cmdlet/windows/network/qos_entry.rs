@@ -8,9 +8,9 @@ use crate::cmdlet::windows::edit::{edit_host, invalid_argument, setting};
 /// Keeps an entry apart from the settings of a virtual switch with the same name.
 pub(crate) const PREFIX: &str = "QoS ";
 
-pub(super) const NAME: Param = Param::new("Name", Kind::Text, "Its name.").at(0).required();
+pub(super) const NAME: Param = Param::new("Name", Kind::Text, "The name.").at(0).required();
 pub(super) const NAMES: Param =
-    Param::new("Name", Kind::List(&Kind::Text), "Their names; wildcards are allowed.")
+    Param::new("Name", Kind::List(&Kind::Text), "The names. Wildcards are allowed.")
         .at(0)
         .from_pipe(Pipe::Either);
 
@@ -36,8 +36,8 @@ fn given(run: &Invocation<'_>) -> Result<String, ErrorRecord> {
         if value.contains(';') {
             return Err(invalid_argument(
                 "PropertyValueUnfit",
-                &format!("-{} takes no semicolon.", param.name),
-                "Give one value.",
+                &format!("-{} cannot contain a semicolon.", param.name),
+                "Specify one value.",
             ));
         } else if param.kind == Kind::Switch {
             all.extend(run.flag(param.name).then(|| param.name.to_owned()));
@@ -49,7 +49,7 @@ fn given(run: &Invocation<'_>) -> Result<String, ErrorRecord> {
         return Err(invalid_argument(
             "MissingMandatoryParameter",
             "A policy needs a condition or an action.",
-            "Give -SMB -PriorityValue8021Action 3, for example.",
+            "Specify -SMB -PriorityValue8021Action 3, for example.",
         ));
     }
     Ok(all.join(";"))
@@ -66,7 +66,7 @@ pub(super) fn create(
     let (name, text) = (run.word(NAME.name), given(run)?);
     let exists = |world: &World| entries(world, host, key).iter().any(|it| same_name(it.0, &name));
     if exists(run.world()) {
-        let fact = format!("The name {name} is taken on {}.", run.world().host_name(host));
+        let fact = format!("The name {name} is already in use on {}.", run.world().host_name(host));
         return Err(invalid_argument(
             "NameTaken",
             &fact,

@@ -9,14 +9,15 @@ const KEY: &str = table::QOS_POLICY.name;
 const WHAT: &str = "policy for network traffic";
 const PORT: Kind = Kind::IntIn(0, 65_535);
 const STORE: Param =
-    Param::new("PolicyStore", Kind::Text, "Accepted; a host of the lab has one store.").alias(&["Store"]);
+    Param::new("PolicyStore", Kind::Text, "Ignored, because a host in the lab has one store.")
+        .alias(&["Store"]);
 
 pub(super) const NEW: Cmdlet = Cmdlet {
     name: "New-NetQosPolicy",
-    synopsis: "Gives some of a host's traffic a priority or a share. Stored only: the simulation ignores it.",
+    synopsis: "Assigns a priority or a bandwidth share to some of a host's traffic. Stored only: the simulation ignores it.",
     signature: &[
         NAME,
-        Param::new("Default", Kind::Switch, "Matches what no other policy does."),
+        Param::new("Default", Kind::Switch, "Matches the traffic that no other policy matches."),
         Param::new("SMB", Kind::Switch, "Matches SMB."),
         Param::new("Cluster", Kind::Switch, "Matches the cluster's own traffic."),
         Param::new("LiveMigration", Kind::Switch, "Matches live migration."),
@@ -24,7 +25,7 @@ pub(super) const NEW: Cmdlet = Cmdlet {
         Param::new("NetDirectPortMatchCondition", PORT, "Matches RDMA on this port.")
             .exact_alias(&["NetworkDirectPort", "NDPort"]),
         Param::new("IPPortMatchCondition", PORT, "Matches this port at either end."),
-        Param::new("IPDstPortMatchCondition", PORT, "Matches this port of the receiver.")
+        Param::new("IPDstPortMatchCondition", PORT, "Matches this destination port.")
             .exact_alias(&["DestinationPort", "DstPort"]),
         Param::new(
             "IPProtocolMatchCondition",
@@ -32,17 +33,18 @@ pub(super) const NEW: Cmdlet = Cmdlet {
             "Matches this protocol.",
         )
         .exact_alias(&["Protocol"]),
-        Param::new(
-            "IPDstPrefixMatchCondition",
-            Kind::Text,
-            "Matches this address or subnet of the receiver.",
-        )
-        .alias(&["DestinationAddress"]),
+        Param::new("IPDstPrefixMatchCondition", Kind::Text, "Matches this destination address or subnet.")
+            .alias(&["DestinationAddress"]),
         Param::new("PriorityValue8021Action", Kind::IntIn(0, 7), "The priority in the VLAN tag."),
         Param::new("DSCPAction", Kind::IntIn(0, 63), "The code point in the IP header."),
-        Param::new("MinBandwidthWeightAction", Kind::IntIn(0, 100), "Its weight.").exact_alias(&["Weight"]),
-        Param::new("ThrottleRateActionBitsPerSecond", Kind::Size, "Its limit."),
-        Param::new("Precedence", Kind::IntIn(0, 255), "The higher one wins; 127 by default."),
+        Param::new("MinBandwidthWeightAction", Kind::IntIn(0, 100), "The minimum bandwidth weight.")
+            .exact_alias(&["Weight"]),
+        Param::new("ThrottleRateActionBitsPerSecond", Kind::Size, "The bandwidth limit."),
+        Param::new(
+            "Precedence",
+            Kind::IntIn(0, 255),
+            "The policy with the higher value wins. The default is 127.",
+        ),
         STORE,
         CIM,
     ],
@@ -71,7 +73,7 @@ pub(super) const GET: Cmdlet = Cmdlet {
 
 pub(super) const REMOVE: Cmdlet = Cmdlet {
     name: "Remove-NetQosPolicy",
-    synopsis: "Removes QoS policies; all of them, if none is named.",
+    synopsis: "Removes QoS policies. If you name none, it removes all of them.",
     signature: &[NAMES, STORE, CIM],
     input: Input::Each,
     changes: true,
@@ -86,7 +88,11 @@ pub(super) const REMOVE: Cmdlet = Cmdlet {
 fn new(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     if run.cmdlet.signature.iter().filter(|it| it.kind == Kind::Switch && run.flag(it.name)).count() > 1 {
         let fact = "A policy matches one kind of traffic.";
-        return Err(invalid_argument("AmbiguousParameterSet", fact, "Make a policy for each."));
+        return Err(invalid_argument(
+            "AmbiguousParameterSet",
+            fact,
+            "Create a separate policy for each kind.",
+        ));
     }
     on_each_host(run, "CimSession", |run, host| create(run, host, KEY, object))
 }

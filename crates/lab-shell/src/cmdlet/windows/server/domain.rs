@@ -7,7 +7,7 @@ use crate::cmdlet::prelude::*;
 const COMPUTERS: Param = Param::new(
     "ComputerName",
     Kind::List(&Names::Computer.kind()),
-    "The hosts; without it the host entered with Enter-PSSession.",
+    "The hosts. The default is the host of the current Enter-PSSession.",
 )
 .at(0)
 .alias(&["PSComputerName"])
@@ -24,7 +24,7 @@ pub(super) const ADD: Cmdlet = Cmdlet {
             "The domain: lab.wolfpack, unless Set-LabDomain has renamed it.",
         )
         .required(),
-        Param::new("Restart", Kind::Switch, "Windows asks for a restart; the lab needs none."),
+        Param::new("Restart", Kind::Switch, "Windows requires a restart, but the lab does not."),
     ],
     input: Input::Each,
     changes: true,
@@ -63,7 +63,7 @@ fn join(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
 
 pub(super) const REMOVE: Cmdlet = Cmdlet {
     name: "Remove-Computer",
-    synopsis: "Takes hosts out of the domain.",
+    synopsis: "Removes hosts from the domain.",
     signature: &[COMPUTERS, Param::new("WorkgroupName", Kind::Text, "The workgroup that they join.")],
     input: Input::Each,
     changes: true,

@@ -43,7 +43,7 @@ pub(super) fn brings(named: &str, other: &str) -> bool {
 }
 
 /// Whether Windows may install more with it than [`brings`] says.
-pub(super) fn may_bring_more(name: &str) -> bool {
+pub(super) fn may_install_more(name: &str) -> bool {
     TREE.iter().any(|it| it.0 == name)
         || matches!(
             name,

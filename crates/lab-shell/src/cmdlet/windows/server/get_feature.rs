@@ -10,9 +10,12 @@ use crate::cmdlet::windows::edit::edit_host;
 
 pub(super) const GET: Cmdlet = Cmdlet {
     name: "Get-WindowsFeature",
-    synopsis: "Lists the roles and features the lab knows, and whether a host has them.",
+    synopsis: "Lists the roles and features that the lab models, and whether they are installed on a host.",
+    notes: &[
+        "A host with Hyper-V or Failover Clustering always has the corresponding PowerShell module too.",
+    ],
     signature: &[
-        Param::new("Name", Kind::List(&Names::Feature.kind()), "Only these; wildcards are allowed.")
+        Param::new("Name", Kind::List(&Names::Feature.kind()), "Only these names. Wildcards are allowed.")
             .at(0)
             .from_pipe(Pipe::Either),
         COMPUTER.single_in_windows().exact_alias(&["Cn"]),
@@ -93,10 +96,15 @@ const IN_DISM: [(&str, &str); 6] = [
 
 pub(super) const OPTIONAL: Cmdlet = Cmdlet {
     name: "Get-WindowsOptionalFeature",
-    synopsis: "Shows whether the entered host has Hyper-V, clustering, their cmdlets, MPIO or backup.",
+    synopsis: "Shows whether the current host has Hyper-V, clustering, their cmdlets, MPIO or backup.",
     signature: &[
-        Param::new("FeatureName", Kind::Text, "Only this one; wildcards are allowed."),
-        Param::new("Online", Kind::Switch, "The running Windows; the lab has no images.").required(),
+        Param::new("FeatureName", Kind::Text, "Only this feature. Wildcards are allowed."),
+        Param::new(
+            "Online",
+            Kind::Switch,
+            "Uses the running operating system. The lab has no offline images.",
+        )
+        .required(),
     ],
     examples: &[Example {
         script: "Use-LabPreset two-node-csv -Seed 1\nEnter-PSSession HV1\n(Get-WindowsOptionalFeature -Online -FeatureName Microsoft-Hyper-V).State",
@@ -108,12 +116,12 @@ pub(super) const OPTIONAL: Cmdlet = Cmdlet {
 
 pub(super) const ENABLE_OPTIONAL: Cmdlet = Cmdlet {
     name: "Enable-WindowsOptionalFeature",
-    synopsis: "Installs features on the entered host by the names that DISM has for them. It never restarts the host.",
+    synopsis: "Installs features on the current host by their DISM names. It never restarts the host.",
     signature: &[
         Param::new("FeatureName", Kind::List(&Kind::Text), "The features.").required(),
         OPTIONAL.signature[1],
-        Param::new("All", Kind::Switch, "Their parents too, as always in the lab."),
-        Param::new("NoRestart", Kind::Switch, "Leaves out the reminder to restart."),
+        Param::new("All", Kind::Switch, "Also installs parent features. The lab always does this."),
+        Param::new("NoRestart", Kind::Switch, "Suppresses the reminder to restart."),
     ],
     changes: true,
     confirms: Confirms::Never,
@@ -126,7 +134,7 @@ pub(super) const ENABLE_OPTIONAL: Cmdlet = Cmdlet {
 };
 
 fn enable_optional(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    let host = run.entered().ok_or_else(|| no_host_entered("Enter a host with Enter-PSSession."))?;
+    let host = run.entered().ok_or_else(|| no_host_entered("Connect to a host with Enter-PSSession."))?;
     for name in select_by_name(run, "FeatureName", "role or feature", &IN_DISM.map(|it| (it.0.into(), it.1)))?
     {
         match Feature::ALL.into_iter().find(|feature| feature.console_name() == name) {
@@ -148,7 +156,7 @@ fn enable_optional(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 }
 
 fn list_optional(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    let host = run.entered().ok_or_else(|| no_host_entered("Enter a host with Enter-PSSession."))?;
+    let host = run.entered().ok_or_else(|| no_host_entered("Connect to a host with Enter-PSSession."))?;
     for (name, known_as) in
         select_by_name(run, "FeatureName", "role or feature", &IN_DISM.map(|it| (it.0.into(), it)))?
     {

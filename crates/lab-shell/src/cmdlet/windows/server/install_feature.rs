@@ -3,7 +3,7 @@
 use lab_world::state::Power;
 use lab_world::upkeep::edit::{Owner, Stored};
 
-use super::feature_tree::{brings, lineage, may_bring_more};
+use super::feature_tree::{brings, lineage, may_install_more};
 use super::get_feature::{TOOLS, install_state};
 use crate::cmdlet::Origin;
 use crate::cmdlet::own_host::note_own_shutdown;
@@ -18,7 +18,7 @@ pub(super) const RESTART_LIMIT: SimDuration = SimDuration::from_secs(30 * 60);
 pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "Install-WindowsFeature",
     aliases: &["Add-WindowsFeature"],
-    synopsis: "Installs roles and features on hosts; Hyper-V works after a restart.",
+    synopsis: "Installs roles and features on hosts. Hyper-V requires a restart.",
     signature: &[
         Param::new(
             "Name",
@@ -31,10 +31,10 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         Param::new(
             "IncludeManagementTools",
             Kind::Switch,
-            "Also lists their modules as installed; the lab always adds those, and no graphical tools.",
+            "Also lists the features' modules as installed. The lab always adds the modules, and never the graphical tools.",
         ),
         Param::new("Restart", Kind::Switch, "Restarts the host if necessary, and waits until it is back."),
-        Param::new("IncludeAllSubFeature", Kind::Switch, "All parts of a group of tools too."),
+        Param::new("IncludeAllSubFeature", Kind::Switch, "Also installs every part of a group of tools."),
         COMPUTER.single_in_windows().exact_alias(&["Cn"]),
 mpio::CLAIM_ISCSI,
     ],
@@ -113,7 +113,7 @@ fn find_stored_feature(name: &str) -> Option<&'static str> {
 }
 
 /// Marks a feature in a result that may be short.
-struct MayBringMore;
+struct MayInstallMore;
 
 pub(crate) const MORE_FEATURES: Difference = Difference::new(
     &["FeatureResult"],
@@ -122,7 +122,7 @@ pub(crate) const MORE_FEATURES: Difference = Difference::new(
 )
 .when(|_, result, name| {
     let mut added = result.get(name).into_iter().flat_map(|it| it.clone().into_items());
-    added.any(|it| matches!(&it, Value::Object(it) if it.borrow().handle::<MayBringMore>().is_some()))
+    added.any(|it| matches!(&it, Value::Object(it) if it.borrow().handle::<MayInstallMore>().is_some()))
 });
 
 fn find_feature(name: &str) -> Result<Feature, ErrorRecord> {
@@ -216,13 +216,13 @@ fn missing_with(run: &Invocation<'_>, host: HostId, features: &[Feature], others
     let wants_tools = run.takes("IncludeManagementTools") && run.flag("IncludeManagementTools");
     let tools = TOOLS.iter().filter(|(of, _)| wants_tools && features.contains(of)).map(|it| it.1);
     let named: Vec<_> = others.iter().copied().chain(tools).collect();
-    let is_short = named.iter().any(|it| may_bring_more(it));
+    let is_short = named.iter().any(|it| may_install_more(it));
     WITHOUT_MODEL
         .iter()
         .filter(|(name, _)| named.iter().any(|it| brings(it, name)))
         .filter(|(name, _)| install_state(run.world(), host, name) == "Available")
         .map(|(name, title)| feature_object(name, title))
-        .map(|it| if is_short { it.live(MayBringMore) } else { it })
+        .map(|it| if is_short { it.live(MayInstallMore) } else { it })
         .collect()
 }
 
@@ -257,5 +257,5 @@ pub(super) fn check_power(run: &Invocation<'_>, host: HostId) -> Result<(), Erro
     let name = host_name(run, host);
     let message = format!("{name} lost power while it restarted.");
     Err(ErrorRecord::refusal(Category::OperationStopped, "RestartFailed", message)
-        .hint(format!("Switch it on with Start-LabHost {name}.")))
+        .hint(format!("Turn it on with Start-LabHost {name}.")))
 }

@@ -10,13 +10,13 @@ use crate::cmdlet::windows::common::{known_hosts, wait};
 const HOSTS: Param = Param::new(
     "ComputerName",
     Kind::List(&Names::Computer.kind()),
-    "The hosts; without it the host entered with Enter-PSSession.",
+    "The hosts. The default is the host of the current Enter-PSSession.",
 )
 .alias(&["CN", "PSComputerName"])
 .at(0)
 .from_pipe(Pipe::Either);
 const FORCE: Param =
-    Param::new("Force", Kind::Switch, "Goes ahead even if users are logged on; the lab has none.");
+    Param::new("Force", Kind::Switch, "Proceeds even if users are logged on. The lab has no such users.");
 const PROTOCOL: Param =
     Param::new("Protocol", Kind::Choice(&["WSMan", "DCOM"]), "Both protocols work the same in the lab.");
 
@@ -26,16 +26,21 @@ pub(super) const RESTART: Cmdlet = Cmdlet {
     signature: &[
         HOSTS,
         FORCE,
-        Param::new("Wait", Kind::Switch, "Waits until Windows runs again on each."),
+        Param::new("Wait", Kind::Switch, "Waits until Windows is running again on each host."),
         Param::new(
             "For",
             Kind::Choice(&["PowerShell", "WinRM", "Wmi"]),
-            "All three answer as soon as Windows runs.",
+            "All three values behave alike: the wait ends as soon as Windows is running.",
         )
         .only_with("Wait"),
         Param::new("Timeout", Kind::IntIn(-1, i32::MAX as i64), "With -Wait: the timeout in seconds.")
             .only_with("Wait"),
-        Param::new("Delay", Kind::Int, "Seconds between checks; the lab notices at once.").only_with("Wait"),
+        Param::new(
+            "Delay",
+            Kind::Int,
+            "The seconds between checks. The lab detects the restart immediately.",
+        )
+        .only_with("Wait"),
         PROTOCOL,
     ],
     input: Input::Each,
@@ -88,7 +93,7 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     // Facts: powershell §3.
     if going.iter().any(|(host, _)| Some(*host) == run.entered()) {
         run.differs(
-            "On Windows Restart-Computer -Wait reports an error for its own host, and does not restart it.",
+            "On Windows, Restart-Computer -Wait reports an error for its own host, and does not restart it.",
             "Run the script on another computer.",
         );
     } else {

@@ -11,7 +11,9 @@ const CATEGORIES: Param =
         .at(0)
         .from_pipe(Pipe::Property);
 const BYTES: Param =
-    Param::new("BytesPerSecond", Kind::Size, "The limit in bytes, not bits; at least 1MB.").at(1).required();
+    Param::new("BytesPerSecond", Kind::Size, "The limit in bytes per second, not bits. The minimum is 1MB.")
+        .at(1)
+        .required();
 
 pub(super) const GET: Cmdlet = Cmdlet {
     name: "Get-SmbBandwidthLimit",
@@ -28,7 +30,7 @@ pub(super) const GET: Cmdlet = Cmdlet {
 
 pub(super) const SET: Cmdlet = Cmdlet {
     name: "Set-SmbBandwidthLimit",
-    synopsis: "Limits one kind of a host's SMB traffic. Live migration counts only if it runs over SMB.",
+    synopsis: "Limits one category of a host's SMB traffic. Live migration is limited only if it uses SMB.",
     signature: &[CATEGORIES.required(), BYTES, PASSTHRU, FORCE, CIM],
     input: Input::Each,
     changes: true,
@@ -42,7 +44,7 @@ pub(super) const SET: Cmdlet = Cmdlet {
 
 pub(super) const REMOVE: Cmdlet = Cmdlet {
     name: "Remove-SmbBandwidthLimit",
-    synopsis: "Removes limits of SMB.",
+    synopsis: "Removes SMB bandwidth limits.",
     signature: &[CATEGORIES.required(), FORCE, CIM],
     input: Input::Each,
     changes: true,
@@ -76,7 +78,7 @@ fn set(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
         invalid_argument(
             "SmbLimitUnfit",
             "That limit is too large.",
-            "Give it in bytes a second, as in 750MB.",
+            "Specify the limit in bytes per second, as in 750MB.",
         )
     };
     change(run, host, Some(BitsPerSec(bits.ok_or_else(too_large)?)))?;

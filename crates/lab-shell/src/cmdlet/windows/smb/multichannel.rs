@@ -11,16 +11,16 @@ use crate::cmdlet::windows::network::adapter_feature::has_rdma;
 const SERVERS: Param = Param::new(
     "ServerName",
     Kind::List(&Names::Host.kind()),
-    "The hosts at the other end; the other nodes by default.",
+    "The hosts at the other end. The default is the other nodes.",
 )
 .at(0);
 const INSTANCE: Param = Param::new(
     "SmbInstance",
     Kind::Choice(&["Default", "CSV", "SBL"]),
-    "In the lab they all use the same adapters.",
+    "In the lab, all SMB instances use the same adapters.",
 );
 const UNUSED: Param =
-    Param::new("IncludeNotSelected", Kind::Switch, "Also the pairs of adapters that SMB leaves idle.");
+    Param::new("IncludeNotSelected", Kind::Switch, "Includes the adapter pairs that SMB does not use.");
 
 pub(super) const GET: Cmdlet = Cmdlet {
     name: "Get-SmbMultichannelConnection",
@@ -41,7 +41,7 @@ fn list(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     let has_multichannel = |host: HostId| host_rules(world.hosts[host].version).smb_and_storage_migration;
     if !has_multichannel(host) {
         let fact = format!("{} has no SMB Multichannel.", world.hosts[host].version);
-        return Err(invalid_argument("NotInThisVersion", &fact, "It came with Windows Server 2012."));
+        return Err(invalid_argument("NotInThisVersion", &fact, "It was introduced in Windows Server 2012."));
     }
     let mut servers = find::hosts(world, &run.names(SERVERS.name)?)?;
     if servers.is_empty()

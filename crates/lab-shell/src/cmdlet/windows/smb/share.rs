@@ -17,7 +17,7 @@ pub(crate) const SHARE: &str = "SmbShare";
 const ADMINISTRATIVE: [(&str, &str); 3] = [("ADMIN$", r"C:\Windows"), ("C$", r"C:\"), ("IPC$", "")];
 
 pub(super) const NAMES: Param =
-    Param::new("Name", Kind::List(&Kind::Text), "The shares; wildcards are allowed.")
+    Param::new("Name", Kind::List(&Kind::Text), "The shares. Wildcards are allowed.")
         .at(0)
         .from_pipe(Pipe::Property);
 
@@ -29,20 +29,23 @@ const fn access(name: &'static str) -> Param {
     Param::new(
         name,
         Kind::List(&Kind::Text),
-        "Kept for a scale-out share, but not enforced: the lab has one administrator.",
+        "Stored for a scale-out share, but not enforced, because the lab has one administrator.",
     )
 }
 
 pub(super) const NEW: Cmdlet = Cmdlet {
     name: "New-SmbShare",
-    synopsis: "Shares a folder. A share on a disk of a cluster follows that disk; one on a Cluster Shared Volume belongs to the Scale-Out File Server.",
+    synopsis: "Shares a folder. A share on a cluster disk moves with that disk. A share on a Cluster Shared Volume belongs to the Scale-Out File Server.",
+    notes: &[
+        "A share shows its folder's files only on a clustered file server, and only while that role is online. Any other share stores its files separately from its folder.",
+    ],
     signature: &[
-        Param::new("Name", Kind::Text, "Its name.").at(0).required(),
+        Param::new("Name", Kind::Text, "The name.").at(0).required(),
         Param::new("Path", Kind::Text, "The folder.").at(1).required(),
         Param::new(
             "ScopeName",
             Kind::Text,
-            "The Scale-Out File Server, if there are several. Otherwise it follows from the disk.",
+            "The Scale-Out File Server, if there are several. Otherwise the disk determines the scope.",
         )
         .at(2)
         .list_in_windows(),
@@ -52,10 +55,14 @@ pub(super) const NEW: Cmdlet = Cmdlet {
         Param::new(
             "ContinuouslyAvailable",
             Kind::Bool,
-            "In the lab a share is so exactly if it is clustered.",
+            "In the lab, clustered shares are always continuously available, and other shares never are.",
         ),
         Param::new("FolderEnumerationMode", Kind::Choice(&["AccessBased", "Unrestricted"]), "Accepted."),
-        Param::new("Description", Kind::Text, "Accepted, but not kept: reading it is a gap."),
+        Param::new(
+            "Description",
+            Kind::Text,
+            "Accepted, but not stored. Reading the description is reported as a gap.",
+        ),
         CIM,
     ],
     changes: true,
@@ -220,13 +227,13 @@ fn create(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     permissions.into_iter().try_for_each(|command| submit_if_changed(run, command))?;
     if lacks_folder {
         let what = format!("The lab has no folder '{}', but shares it.", share.path);
-        run.differs(&what, "On Windows it must exist. Make it with New-Item.");
+        run.differs(&what, "On Windows, the folder must exist. Create it with New-Item.");
     }
     let is_clustered = share.scope(run.world(), host) != "*";
     if run.value("ContinuouslyAvailable").is_some_and(|it| it.is_true() != is_clustered) {
         run.gap(
-            "In the lab all clustered shares are continuously available, and no others.",
-            "Leave -ContinuouslyAvailable out.",
+            "In the lab, all clustered shares are continuously available, and no other shares are.",
+            "Omit -ContinuouslyAvailable.",
         );
     }
     run.emit(object(run.world(), host, &share));
@@ -258,7 +265,7 @@ fn new_share(run: &Invocation<'_>, host: HostId) -> Result<Share, ErrorRecord> {
     let lun = lun_under(world, host, &path).filter(is_formatted);
     if path.get(1..3) != Some(r":\") || !(path.starts_with(['C', 'c']) || lun.is_some_and(is_online)) {
         return Err(not_found(
-            format!("'{path}' is on no volume of {}.", world.host_name(host)),
+            format!("'{path}' is not on any volume of {}.", world.host_name(host)),
             "Get-Volume lists them.",
         ));
     }
@@ -275,8 +282,8 @@ fn new_share(run: &Invocation<'_>, host: HostId) -> Result<Share, ErrorRecord> {
     if let Some(scope) = run.text("ScopeName").filter(|it| *it != "*" && !world.host_name(host).is(it))
         && !world.short_name(scope).eq_ignore_ascii_case(share.scope(world, host))
     {
-        let fact = format!("'{path}' is on no disk of a file server named '{scope}'.");
-        return Err(not_found(fact, "Share a folder on that server's disk, or leave -ScopeName out."));
+        let fact = format!("'{path}' is not on any disk of a file server named '{scope}'.");
+        return Err(not_found(fact, "Share a folder on that server's disk, or omit -ScopeName."));
     }
     check_name(run, host, &share).map(|()| share)
 }
@@ -300,7 +307,7 @@ fn check_name(run: &Invocation<'_>, host: HostId, share: &Share) -> Result<(), E
     if name.is("") || is_stored || is_taken(world, host, share) {
         return Err(invalid_argument(
             "NameTaken",
-            "A share needs a name that no other has.",
+            "A share needs a unique name.",
             "Get-SmbShare lists them.",
         ));
     }
@@ -338,7 +345,7 @@ fn scale_out_role(run: &Invocation<'_>, host: HostId, path: &str) -> Result<Opti
 
 fn check_shared_volume(world: &World, host: HostId, path: &Name) -> Result<(), ErrorRecord> {
     if !matches!(world.home_of(host, path), Ok(VmHome::Csv(_))) {
-        let fact = format!("'{path}' is on no Cluster Shared Volume that is online.");
+        let fact = format!("'{path}' is not on an online Cluster Shared Volume.");
         return Err(not_found(
             fact,
             "A Scale-Out File Server needs one; Get-ClusterSharedVolume lists them.",
@@ -370,7 +377,7 @@ fn list(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     // A script's report of all shares is short (facts: powershell §4).
     if run.value("Name").is_none() && run.world().cluster_of(host).is_some() {
         run.differs(
-            "The lab leaves out the default shares of a cluster, such as ClusterStorage$.",
+            "The lab omits the default shares of a cluster, such as ClusterStorage$.",
             "Ask for other shares by their names.",
         );
     }

@@ -15,9 +15,9 @@ const EVERYONE: &str = "Everyone";
 const RIGHTS: &[&str] = &["Read", "Change", "Full"];
 
 const ACCOUNTS: Param =
-    Param::new("AccountName", Kind::List(&Kind::Text), "The accounts; the lab does not look them up.")
+    Param::new("AccountName", Kind::List(&Kind::Text), "The accounts. The lab does not look them up.")
         .required();
-const RIGHT: Param = Param::new("AccessRight", Kind::Choice(RIGHTS), "What they may do.").required();
+const RIGHT: Param = Param::new("AccessRight", Kind::Choice(RIGHTS), "The access right.").required();
 const SHARE_NAME: Param = Param::new("ShareName", Kind::Text, "The share.").at(0).required();
 
 pub(super) const GET: Cmdlet = Cmdlet {
@@ -35,7 +35,7 @@ pub(super) const GET: Cmdlet = Cmdlet {
 
 pub(super) const GRANT: Cmdlet = Cmdlet {
     name: "Grant-SmbShareAccess",
-    synopsis: "Gives accounts a right to a scale-out share. Stored only: the simulation ignores it.",
+    synopsis: "Grants accounts access to a scale-out share. Stored only: the simulation ignores it.",
     signature: &[NAMES.required(), SCOPE.list_in_windows(), ACCOUNTS, RIGHT, FORCE, CIM],
     input: Input::Each,
     changes: true,
@@ -50,7 +50,7 @@ pub(super) const GRANT: Cmdlet = Cmdlet {
 
 pub(super) const REVOKE: Cmdlet = Cmdlet {
     name: "Revoke-SmbShareAccess",
-    synopsis: "Takes away the rights of accounts to a scale-out share. Stored only: the simulation ignores it.",
+    synopsis: "Revokes accounts' access to a scale-out share. Stored only: the simulation ignores it.",
     signature: &[NAMES.required(), SCOPE.list_in_windows(), ACCOUNTS, FORCE, CIM],
     input: Input::Each,
     changes: true,
@@ -65,7 +65,7 @@ pub(super) const REVOKE: Cmdlet = Cmdlet {
 
 pub(super) const SET_ACL: Cmdlet = Cmdlet {
     name: "Set-SmbPathAcl",
-    synopsis: "On Windows, gives a folder the permissions of its share. The lab's folders have none, so it only checks that the share exists.",
+    synopsis: "On Windows, copies a share's permissions to its folder. Folders in the lab have no permissions, so this cmdlet only checks that the share exists.",
     signature: &[
         SHARE_NAME,
         SCOPE,
@@ -126,8 +126,8 @@ fn apply(run: &mut Invocation<'_>, host: HostId, right: Option<&str>) -> Result<
     for share in selected(run, host, NAMES.name)? {
         let Some(key) = key(&share) else {
             run.gap(
-                "The lab keeps permissions only for scale-out shares.",
-                "Its one administrator may do everything.",
+                "The lab stores permissions only for scale-out shares.",
+                "The lab's only administrator has full access.",
             );
             continue;
         };

@@ -11,7 +11,7 @@ use crate::cmdlet::windows::edit::invalid_argument;
 
 pub(crate) const NO_HISTORY: &str =
     "The lab has no disk or volume on the virtual disk ClusterPerformanceHistory.";
-pub(crate) const SKIP_HISTORY: &str = "Leave it out with Where-Object.";
+pub(crate) const SKIP_HISTORY: &str = "Filter it out with Where-Object.";
 
 /// Windows shows no disk for a drive that has the metadata of any pool.
 pub(crate) fn drives(world: &World, host: HostId) -> impl Iterator<Item = &Drive> {
@@ -43,11 +43,11 @@ pub(crate) fn object(world: &World, drive: &Drive) -> Object {
         .fold(disk, |it, name| it.with(name, false))
 }
 
-/// Why the other cmdlets for disks do not take such a drive.
-pub(crate) fn only_for_pool(drive: &Drive) -> ErrorRecord {
-    let fact = format!("In the lab disk {} can only be cleared or pooled.", number(drive));
+/// The error that other disk cmdlets give for a drive that can only be pooled.
+pub(crate) fn pool_only_drive_error(drive: &Drive) -> ErrorRecord {
+    let fact = format!("In the lab, disk {} can only be cleared or pooled.", number(drive));
     invalid_argument("NotModelled", &fact, "Add-LabDrive without -Media adds a disk that can be partitioned.")
-        .lacking("In the lab a drive for a pool can only be cleared or pooled.".to_owned())
+        .lacking("In the lab, a drive for a pool can only be cleared or pooled.".to_owned())
 }
 
 /// The host and number of the disk of a virtual or physical disk, if it has one.
@@ -78,7 +78,7 @@ pub(crate) fn of_object(
         Some(_) | None => {
             return Err(invalid_argument(
                 "WrongObject",
-                "What was given is not a virtual or physical disk that exists now.",
+                "The input is not an existing virtual or physical disk.",
                 "Get-VirtualDisk returns one.",
             ));
         }

@@ -29,7 +29,7 @@ pub(super) const GET: Cmdlet = Cmdlet {
         Param::new(
             "Type",
             Kind::Choice(&["PhysicalDisk", "StorageScaleUnit", "StorageRack"]),
-            "Only these; a scale unit is a node.",
+            "Only these types. A scale unit is a node.",
         ),
         OWNER,
         SESSION.single_in_windows(),
@@ -71,7 +71,7 @@ pub(super) const GET_NODE: Cmdlet = Cmdlet {
 
 pub(super) const BEGIN_MAINTENANCE: Cmdlet = Cmdlet {
     name: "Enable-StorageMaintenanceMode",
-    synopsis: "Stops all reads and writes on the drives of a node. Refused unless every volume is healthy.",
+    synopsis: "Stops all reads and writes on the drives of a node. The command is refused unless every volume is healthy.",
     signature: &[UNITS, SESSION.single_in_windows()],
     input: Input::Each,
     changes: true,
@@ -86,7 +86,7 @@ pub(super) const BEGIN_MAINTENANCE: Cmdlet = Cmdlet {
 
 pub(super) const END_MAINTENANCE: Cmdlet = Cmdlet {
     name: "Disable-StorageMaintenanceMode",
-    synopsis: "Uses the drives of a node again. They then catch up on the writes that they missed.",
+    synopsis: "Returns a node's drives to service. They then catch up on the writes that they missed.",
     signature: &[UNITS, SESSION.single_in_windows()],
     input: Input::Each,
     changes: true,

@@ -32,26 +32,29 @@ pub(super) const DISKS: Param =
 pub(super) const CONNECTED: Param = Param::new(
     "PhysicallyConnected",
     Kind::Switch,
-    "Pairs a node only with the drives that are built into it.",
+    "Matches a node only with the drives that are installed in it.",
 );
 
 pub(super) const GET: Cmdlet = Cmdlet {
     name: "Get-PhysicalDisk",
     synopsis: "Lists the drives and LUNs that a host sees, with their health. With Storage Spaces Direct it sees the drives of all nodes.",
+    notes: &["A LUN never has CanPool set, and a lost drive has no DeviceId."],
     signature: &[
         NAME.single_in_windows(),
-        Param::new("SerialNumber", TEXTS, "Only these; wildcards are allowed.").at(1).single_in_windows(),
+        Param::new("SerialNumber", TEXTS, "Only these names. Wildcards are allowed.")
+            .at(1)
+            .single_in_windows(),
         ID.single_in_windows(),
         Param::new("Model", TEXTS, "Only these models.").single_in_windows(),
-        Param::new("CanPool", Kind::Bool, "Only those that a pool can take, or only the others."),
-        Param::new("Usage", USAGES, "Only those in this use; cache drives are Journal."),
+        Param::new("CanPool", Kind::Bool, "Only the drives that can be pooled, or only those that cannot."),
+        Param::new("Usage", USAGES, "Only drives with this usage. Cache drives have the usage Journal."),
         HEALTH,
         OWNER,
         CONNECTED,
         Param::new(
             "HasMetadata",
             Kind::Switch,
-            "Only those that vote in the pool's quorum. In the lab a volume has no voters of its own.",
+            "Only drives that vote in the pool's quorum. In the lab, a volume has no voting drives of its own.",
         ),
         SESSION.single_in_windows(),
     ],
@@ -66,13 +69,13 @@ pub(super) const GET: Cmdlet = Cmdlet {
 
 pub(super) const SET: Cmdlet = Cmdlet {
     name: "Set-PhysicalDisk",
-    synopsis: "Retires a drive, so that its copies are rebuilt on other drives, or uses it again.",
+    synopsis: "Retires a drive, so that its copies are rebuilt on other drives, or returns it to service.",
     signature: &[
         NAME.single_in_windows(),
         ID.single_in_windows(),
         INPUT,
         Param::new("Usage", USAGES, "Retired, or the usage that it had before."),
-        Param::new("MediaType", Kind::Text, "Accepted if the drive is of this type."),
+        Param::new("MediaType", Kind::Text, "Accepted only if the drive already has this media type."),
         SESSION,
     ],
     input: Input::Each,
@@ -88,7 +91,7 @@ pub(super) const SET: Cmdlet = Cmdlet {
 
 pub(super) const ADD: Cmdlet = Cmdlet {
     name: "Add-PhysicalDisk",
-    synopsis: "Adds drives to the pool. By default the pool takes new drives by itself after a minute.",
+    synopsis: "Adds drives to the pool. By default, the pool claims new drives automatically after a minute.",
     signature: &[POOL_NAME.at(0), POOL, DISKS, SESSION],
     input: Input::Each,
     changes: true,
@@ -102,7 +105,7 @@ pub(super) const ADD: Cmdlet = Cmdlet {
 
 pub(super) const REMOVE: Cmdlet = Cmdlet {
     name: "Remove-PhysicalDisk",
-    synopsis: "Takes drives out of the pool once they hold no data.",
+    synopsis: "Removes drives from the pool once they hold no data.",
     signature: &[POOL_NAME.at(0), POOL, DISKS, SESSION],
     input: Input::Each,
     changes: true,
@@ -116,7 +119,7 @@ pub(super) const REMOVE: Cmdlet = Cmdlet {
 
 pub(super) const RESET: Cmdlet = Cmdlet {
     name: "Reset-PhysicalDisk",
-    synopsis: "Empties a drive that is not in the pool, so that the pool can take it.",
+    synopsis: "Erases a drive that is not in the pool, so that it can be pooled.",
     signature: &[NAME.single_in_windows(), ID.single_in_windows(), INPUT, SESSION.single_in_windows()],
     input: Input::Each,
     changes: true,
@@ -137,11 +140,11 @@ fn get(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         && world.luns.iter().any(|(id, it)| it.table.is_none() && !it.granted.is_empty() && is_of_array(id))
     {
         run.differs_slightly(
-            "In the lab no LUN can be pooled. On Windows a blank one may have CanPool True.",
+            "In the lab, no LUN can be pooled. On Windows, a blank one may have CanPool True.",
         );
     }
     if run.value("CanPool").is_some() && !has_drives {
-        run.gap("The lab knows CanPool only where hosts have local drives.", "Add-LabDrive adds some.");
+        run.gap("The lab models CanPool only where hosts have local drives.", "Add-LabDrive adds some.");
     }
     list(run, &DRIVES)
 }
@@ -202,14 +205,14 @@ fn reset(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             // Exported scripts empty such a drive this way.
             if scope.spaces.drive(id).spec.contents == Contents::Partitions {
                 run.differs(
-                    "In the lab Reset-PhysicalDisk also deletes ordinary partitions.",
-                    "On Windows use Clear-Disk -RemoveData for those.",
+                    "In the lab, Reset-PhysicalDisk also deletes ordinary partitions.",
+                    "On Windows, use Clear-Disk -RemoveData for those.",
                 );
             }
             if scope.spaces.drive(id).is_pooled() {
                 run.differs(
-                    "The lab does not reset a drive that the pool still lists.",
-                    "Windows may wipe it. Remove-PhysicalDisk takes it out first.",
+                    "The lab cannot reset a drive that the pool still lists.",
+                    "Windows may wipe it. Remove the drive with Remove-PhysicalDisk first.",
                 );
             }
             order(run, &id.serial_number(), Order::Wipe(id))?;
@@ -229,7 +232,7 @@ pub(super) fn given_drives(run: &Invocation<'_>, scope: &Scope) -> Result<Vec<Dr
 fn ids(things: &[Thing]) -> Result<Vec<DriveId>, ErrorRecord> {
     let id = |thing: &Thing| if let Thing::Drive(id) = thing { Some(*id) } else { None };
     things.iter().map(id).collect::<Option<_>>().ok_or_else(|| {
-        let remedy = "Get-StorageSubSystem Cluster* | Get-PhysicalDisk lists those that it can.";
+        let remedy = "Get-StorageSubSystem Cluster* | Get-PhysicalDisk lists the eligible disks.";
         invalid_argument("CannotPool", "Storage Spaces Direct cannot use one of these disks.", remedy)
     })
 }

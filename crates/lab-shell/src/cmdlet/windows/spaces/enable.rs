@@ -13,7 +13,7 @@ use crate::cmdlet::windows::edit::{invalid_argument, not_found};
 const CACHE: Param = Param::new(
     "CacheState",
     Kind::Choice(&["Enabled", "Disabled"]),
-    "Whether the fastest drives are a cache.",
+    "Whether the fastest drives are used as a cache.",
 );
 /// Facts: s2d D6.
 const CACHE_MODES: [(&str, &str); 2] = [("CacheModeHDD", "ReadWrite"), ("CacheModeSSD", "WriteOnly")];
@@ -21,13 +21,21 @@ const CACHE_MODES: [(&str, &str); 2] = [("CacheModeHDD", "ReadWrite"), ("CacheMo
 pub(super) const ENABLE: Cmdlet = Cmdlet {
     name: "Enable-ClusterStorageSpacesDirect",
     aliases: &["Enable-ClusterS2D"],
-    synopsis: "Makes one pool of the empty drives of all nodes, with a cache and tier templates.",
+    synopsis: "Creates one pool from the empty drives of all nodes, with a cache and tier templates.",
     signature: &[
-        Param::new("PoolFriendlyName", Kind::Text, "By default 'S2D on' and the cluster's name."),
+        Param::new(
+            "PoolFriendlyName",
+            Kind::Text,
+            "The name of the pool. The default is 'S2D on' followed by the cluster's name.",
+        ),
         CACHE,
         Param::new("CacheDeviceModel", Kind::Text, "The model of drive to use as the cache.")
             .list_in_windows(),
-        Param::new("Autoconfig", Kind::Bool, "With $false it makes no pool; New-StoragePool does."),
+        Param::new(
+            "Autoconfig",
+            Kind::Bool,
+            "With $false, no pool is created. Create one with New-StoragePool.",
+        ),
         Param::new(
             "SkipEligibilityChecks",
             Kind::Switch,
@@ -74,7 +82,7 @@ pub(super) const GET: Cmdlet = Cmdlet {
 pub(super) const SET: Cmdlet = Cmdlet {
     name: "Set-ClusterStorageSpacesDirect",
     aliases: &["Set-ClusterS2D"],
-    synopsis: "Accepts the cache settings that the cluster already has. The lab cannot change them after enabling.",
+    synopsis: "Accepts the cache settings that the cluster already has. The lab cannot change them once Storage Spaces Direct is enabled.",
     signature: &[
         CACHE,
         Param::new("CacheModeHDD", Kind::Text, "Only ReadWrite."),
@@ -97,7 +105,11 @@ pub(super) const REPAIR: Cmdlet = Cmdlet {
     aliases: &["Repair-ClusterS2D"],
     synopsis: "Takes drives out of storage maintenance mode. Other repairs are not modelled.",
     signature: &[
-        Param::new("DisableStorageMaintenanceMode", Kind::Switch, "Ends the maintenance of the drives."),
+        Param::new(
+            "DisableStorageMaintenanceMode",
+            Kind::Switch,
+            "Takes the drives out of maintenance mode.",
+        ),
         Param::new("Node", Names::Node.kind(), "Only the drives of this node."),
         CLUSTER_SESSION,
     ],
@@ -124,7 +136,7 @@ fn cache_state(config: &Config) -> &'static str {
     if config.is_cache_off { "Disabled" } else { "Enabled" }
 }
 
-pub(in crate::cmdlet::windows) fn tell_of_single_node(run: &mut Invocation<'_>, nodes: usize) {
+pub(in crate::cmdlet::windows) fn report_single_node(run: &mut Invocation<'_>, nodes: usize) {
     if nodes == 1 {
         run.differs("The lab has no Storage Spaces Direct on a single node.", "Azure Stack HCI allows that.");
     }
@@ -132,11 +144,11 @@ pub(in crate::cmdlet::windows) fn tell_of_single_node(run: &mut Invocation<'_>, 
 
 fn enable(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let cluster = cluster_name(run)?;
-    tell_of_single_node(run, run.world().node_hosts().count());
+    report_single_node(run, run.world().node_hosts().count());
     if run.world().node_hosts().any(|host| run.world().vm_of(host).is_some()) {
         run.differs(
-            "In the lab the drives of a guest are not files on its host.",
-            "They take no room there, and put no load on its storage.",
+            "In the lab, the drives of a guest are not files on its host.",
+            "They use no space on the host, and put no load on its storage.",
         );
     }
     let config = Config {
@@ -168,7 +180,7 @@ fn mark_second_time(world: &World, error: ErrorRecord) -> ErrorRecord {
     match config(world) {
         Some(_) => error
             .lacking("The lab refuses a second Enable-ClusterS2D, which Windows may accept.")
-            .hint("Ask Get-ClusterS2D for the State first."),
+            .hint("Check the State with Get-ClusterS2D first."),
         None => error,
     }
 }
@@ -228,7 +240,7 @@ fn warnings(world: &World, spaces: &Spaces) -> Vec<&'static str> {
         (by_racks == Some(true), "The nodes are in racks, so the pool keeps copies in different racks."),
         (
             by_racks == Some(false) && nodes.iter().any(|it| it.rack.is_some()),
-            "The pool ignores racks, because there is only one or a node is in none.",
+            "The pool ignores racks, because there is only one rack or a node is not in any rack.",
         ),
         (
             nodes.len() == 2 && world.configured_witness().is_none(),
@@ -265,7 +277,11 @@ fn enabled_config(run: &Invocation<'_>) -> Result<Config, ErrorRecord> {
 fn repair(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     if !run.flag("DisableStorageMaintenanceMode") {
         let fact = "The lab lacks this part of Storage Spaces: the recovery of drives.";
-        return Err(invalid_argument("NotModelled", fact, "It has only -DisableStorageMaintenanceMode."));
+        return Err(invalid_argument(
+            "NotModelled",
+            fact,
+            "It supports only -DisableStorageMaintenanceMode.",
+        ));
     }
     enabled_config(run)?;
     let world = run.world();
@@ -284,6 +300,6 @@ fn repair(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 
 fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let config = enabled_config(run)?;
-    check_fixed(run, CACHE.name, cache_state(&config), "Give -CacheState to Enable-ClusterS2D.")?;
-    CACHE_MODES.iter().try_for_each(|(name, mode)| check_fixed(run, name, mode, "Leave it out."))
+    check_fixed(run, CACHE.name, cache_state(&config), "Pass -CacheState to Enable-ClusterS2D.")?;
+    CACHE_MODES.iter().try_for_each(|(name, mode)| check_fixed(run, name, mode, "Omit the parameter."))
 }

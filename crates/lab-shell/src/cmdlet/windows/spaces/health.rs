@@ -11,7 +11,7 @@ use crate::cmdlet::prelude::*;
 
 pub(super) const GET: Cmdlet = Cmdlet {
     name: "Get-HealthFault",
-    synopsis: "Lists what is wrong with Storage Spaces Direct, and what to do about it. From Windows Server 2019 on.",
+    synopsis: "Lists Storage Spaces Direct faults and their recommended actions (2019 and later).",
     signature: &[SESSION],
     input: Input::Each,
     examples: &[Example {
@@ -24,7 +24,7 @@ pub(super) const GET: Cmdlet = Cmdlet {
 
 pub(super) const DEBUG: Cmdlet = Cmdlet {
     name: "Debug-StorageSubSystem",
-    synopsis: "Lists what is wrong with Storage Spaces Direct, and what to do about it.",
+    synopsis: "Lists Storage Spaces Direct faults and their recommended actions.",
     signature: &[NAME, ID, INPUT, SESSION.single_in_windows()],
     input: Input::Each,
     examples: &[Example {

@@ -23,8 +23,9 @@ const NODES: &str = "StorageFaultDomainsToUse";
 const PARAMS: [Param; 16] = [
     POOL_NAME,
     POOL,
-    Param::new("Size", Kind::Size, "Its size in the pool, without the copies.").not_with(&[TIER_SIZES]),
-    Param::new("UseMaximumSize", Kind::Switch, "As large as fits, which leaves no reserve.")
+    Param::new("Size", Kind::Size, "The usable size, not counting the redundant copies.")
+        .not_with(&[TIER_SIZES]),
+    Param::new("UseMaximumSize", Kind::Switch, "Uses all available capacity, which leaves no reserve.")
         .not_with(&["Size", TIER_SIZES]),
     SETTING,
     REDUNDANCY,
@@ -33,11 +34,12 @@ const PARAMS: [Param; 16] = [
     GROUPS,
     MEDIA,
     AWARENESS,
-    Param::new("ProvisioningType", Kind::Choice(&["Fixed", "Thin"]), "Fixed by default."),
-    Param::new(TIER_NAMES, TEXTS, "One or two tier templates; writes land in the first."),
-    Param::new("StorageTiers", Kind::Any, "The same, from Get-StorageTier.").not_with(&[TIER_NAMES]),
+    Param::new("ProvisioningType", Kind::Choice(&["Fixed", "Thin"]), "The default is Fixed."),
+    Param::new(TIER_NAMES, TEXTS, "One or two tier templates. Writes go to the first."),
+    Param::new("StorageTiers", Kind::Any, "The tier templates, from Get-StorageTier.")
+        .not_with(&[TIER_NAMES]),
     Param::new(TIER_SIZES, Kind::List(&Kind::Size), "The size of each tier."),
-    Param::new(NODES, Kind::Any, "The nodes to keep it on, from Get-StorageFaultDomain."),
+    Param::new(NODES, Kind::Any, "The nodes that store the volume, from Get-StorageFaultDomain."),
 ];
 
 /// The parameters for a whole disk, followed by those for the pool.
@@ -59,13 +61,13 @@ pub(in crate::cmdlet::windows) fn is_asked(run: &Invocation<'_>) -> bool {
 
 pub(in crate::cmdlet::windows) async fn create(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     if is_given(run, "DriveLetter") {
-        let fact = "In the lab every volume of a pool is a shared volume, without a drive letter.";
-        return Err(ErrorRecord::gap("NotModelled", fact).hint("Leave out -DriveLetter and -AccessPath."));
+        let fact = "In the lab, every volume of a pool is a shared volume, without a drive letter.";
+        return Err(ErrorRecord::gap("NotModelled", fact).hint("Omit -DriveLetter and -AccessPath."));
     }
     if let Some(param) = ["DiskNumber", "InputObject"].iter().find(|it| is_given(run, it)) {
         let fact =
             format!("-{param} is for a volume on a whole disk, but other parameters ask for one in a pool.");
-        return Err(invalid_argument("AmbiguousParameterSet", &fact, "Leave out one or the other."));
+        return Err(invalid_argument("AmbiguousParameterSet", &fact, "Omit one or the other."));
     }
     let (scope, name) = (named_pool(run)?, Name::from(run.word("FriendlyName")));
     let hosts = hosts(run, &scope)?;
@@ -80,16 +82,16 @@ pub(in crate::cmdlet::windows) async fn create(run: &mut Invocation<'_>) -> Resu
         return Ok(());
     }
     if run.text("FileSystem").is_some_and(|it| !it.starts_with("CSVFS")) {
-        run.warn("In the lab every volume of the pool becomes a Cluster Shared Volume.");
+        run.warn("In the lab, every volume of the pool becomes a Cluster Shared Volume.");
     }
     if run.bytes("AllocationUnitSize").is_some_and(|it| it != Bytes::kib(4)) {
-        run.warn("In the lab every volume of the pool has allocation units of 4 KB.");
+        run.warn("In the lab, every volume of the pool has allocation units of 4 KB.");
     }
     let Some(lun) = run.world().lun_of_virtual_disk(&name) else { return Ok(()) };
     let slowness = |tier: &Tier| (tier.resiliency.is_parity(), tier.media == Media::Hdd);
     // Facts: s2d R5. Sorting the tiers would change the runs of exported scripts.
     if run.world().virtual_disk(lun).is_some_and(|it| !it.tiers.is_sorted_by_key(slowness)) {
-        run.warn("In the lab the first tier is the performance tier, and takes the writes. Name the mirror, or the faster drives, first.");
+        run.warn("In the lab, the first tier is the performance tier, and takes the writes. Name the mirror, or the faster drives, first.");
     }
     wait(run, CLUSTER_LIMIT, &format!("Creating {name}"), |world| is_usable(world, lun)).await?;
     let disk = run.world().disk_number(scope.host, lun);
@@ -125,10 +127,10 @@ fn tiers(run: &Invocation<'_>, scope: &Scope, hosts: &[HostId]) -> Result<Vec<Ti
         sizes.push(scope.spaces.largest(&tiers[0], hosts).map_err(|it| error_of(&Refusal::Spaces(it)))?);
     }
     if sizes.len() != tiers.len() {
-        let remedy = "Give -Size, or as many -StorageTierSizes as -StorageTierFriendlyNames.";
+        let remedy = "Specify -Size, or as many -StorageTierSizes as -StorageTierFriendlyNames.";
         return Err(invalid_argument(
             "SizeMissing",
-            "A volume needs a size, or one for each of its tiers.",
+            "A volume needs a size, or a size for each of its tiers.",
             remedy,
         ));
     }
@@ -146,10 +148,10 @@ fn templates(run: &Invocation<'_>, scope: &Scope) -> Result<Vec<Name>, ErrorReco
         [_, ..] if let Some(param) = resiliency => Err(invalid_argument(
             "ResiliencyWithTiers",
             &format!(
-                "In the lab a tier has the resiliency of its template, which -{} cannot change.",
+                "In the lab, a tier has the resiliency of its template, which -{} cannot change.",
                 param.name
             ),
-            "Leave it out, or make another template with New-StorageTier.",
+            "Omit the parameter, or create another template with New-StorageTier.",
         )
         .into_gap()),
         [first, second] if first.is(second.as_str()) => Err(invalid_argument(

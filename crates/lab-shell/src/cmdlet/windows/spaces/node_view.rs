@@ -12,7 +12,7 @@ use crate::cmdlet::prelude::*;
 pub(super) const GET: Cmdlet = Cmdlet {
     name: "Get-PhysicalDiskStorageNodeView",
     aliases: &["Get-PhysicalDiskSNV"],
-    synopsis: "Lists each drive once for every node that sees it, and says which node holds it.",
+    synopsis: "Lists each drive once for every node that sees it, and shows which node it is installed in.",
     signature: &[
         Param::new("StorageNode", Kind::Any, "Only this node.").at(0).from_pipe(Pipe::Type(&["StorageNode"])),
         Param::new("PhysicalDisk", Kind::Any, "Only this drive.")
@@ -66,8 +66,8 @@ fn holder(run: &mut Invocation<'_>, scope: &Scope, drive: Thing) -> Option<HostI
     };
     if !is_known {
         run.gap(
-            "The lab does not model how each node sees a LUN, a lost drive, or any drive while a node is down.",
-            "On Windows other nodes may be listed or connected.",
+            "The lab does not model each node's view of a LUN or a lost drive, or of any drive while a node is down.",
+            "On Windows, other nodes may be listed or connected.",
         );
     }
     Some(host)

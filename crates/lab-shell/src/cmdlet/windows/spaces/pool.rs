@@ -28,17 +28,19 @@ pub(super) const REAL_POOLS: Noun = Noun {
 pub(super) const POOL: Param = Param::new("StoragePool", Kind::Any, "The pool, from Get-StoragePool.")
     .from_pipe(Pipe::Type(&["StoragePool"]));
 pub(super) const POOL_NAME: Param =
-    Param::new("StoragePoolFriendlyName", Kind::Text, "The pool; wildcards are allowed.")
+    Param::new("StoragePoolFriendlyName", Kind::Text, "The pool. Wildcards are allowed.")
         .alias(&["StoragePoolName"]);
 const WRITE_CACHE: Param =
-    Param::new("WriteCacheSizeDefault", Kind::Int, "Only 0: a volume has no cache of its own.");
-const PROVISIONING: Param = Param::new("ProvisioningTypeDefault", Kind::Text, "Only Fixed.");
-const AWARENESS: Param = Param::new("FaultDomainAwarenessDefault", Kind::Text, "Only the one that it has.");
-const RESILIENCY: Param = Param::new("ResiliencySettingNameDefault", Kind::Text, "Only Mirror.");
+    Param::new("WriteCacheSizeDefault", Kind::Int, "Must be 0, because a volume has no cache of its own.");
+const PROVISIONING: Param = Param::new("ProvisioningTypeDefault", Kind::Text, "Must be Fixed.");
+const AWARENESS: Param =
+    Param::new("FaultDomainAwarenessDefault", Kind::Text, "Must match the pool's current value.");
+const RESILIENCY: Param = Param::new("ResiliencySettingNameDefault", Kind::Text, "Must be Mirror.");
 
 pub(super) const GET: Cmdlet = Cmdlet {
     name: "Get-StoragePool",
-    synopsis: "Lists the storage pools. The primordial one stands for the disks that pools are made from.",
+    synopsis: "Lists the storage pools. The primordial pool represents the disks from which pools are created.",
+    notes: &["As on Windows, a cluster node has two primordial pools."],
     signature: &[
         NAME,
         ID,
@@ -58,11 +60,11 @@ pub(super) const GET: Cmdlet = Cmdlet {
 
 pub(super) const NEW: Cmdlet = Cmdlet {
     name: "New-StoragePool",
-    synopsis: "Makes the pool of a cluster in which Storage Spaces Direct was enabled with -Autoconfig $false.",
+    synopsis: "Creates the pool for a cluster in which Storage Spaces Direct was enabled with -Autoconfig $false.",
     signature: &[
         SUBSYSTEM_NAME.at(0).list_in_windows(),
         INPUT,
-        Param::new("FriendlyName", Kind::Text, "Its name.")
+        Param::new("FriendlyName", Kind::Text, "The name.")
             .required()
             .exact_alias(&["StoragePoolFriendlyName"]),
         DISKS,
@@ -108,7 +110,7 @@ pub(super) const SET: Cmdlet = Cmdlet {
 
 pub(super) const OPTIMIZE: Cmdlet = Cmdlet {
     name: "Optimize-StoragePool",
-    synopsis: "Spreads the data evenly over the drives. It waits for that, unless -AsJob is given.",
+    synopsis: "Rebalances the data across the drives. The cmdlet waits for this to finish, unless you specify -AsJob.",
     signature: &[NAME, ID, INPUT, SESSION],
     input: Input::Each,
     changes: true,
@@ -122,7 +124,7 @@ pub(super) const OPTIMIZE: Cmdlet = Cmdlet {
 
 pub(super) const UPDATE: Cmdlet = Cmdlet {
     name: "Update-StoragePool",
-    synopsis: "Raises the version of the pool after Update-ClusterFunctionalLevel, so that it takes the volumes of that version.",
+    synopsis: "Upgrades the pool after Update-ClusterFunctionalLevel, so that it supports the volumes of the new version.",
     signature: &[NAME, ID, INPUT, SESSION],
     input: Input::Each,
     changes: true,
@@ -165,14 +167,19 @@ fn create(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 }
 
 fn check_defaults(run: &Invocation<'_>) -> Result<(), ErrorRecord> {
-    check_fixed(run, PROVISIONING.name, "Fixed", "Give -ProvisioningType to New-Volume.")?;
-    check_fixed(run, RESILIENCY.name, "Mirror", "Give -ResiliencySettingName to New-Volume.")
+    check_fixed(run, PROVISIONING.name, "Fixed", "Pass -ProvisioningType to New-Volume.")?;
+    check_fixed(run, RESILIENCY.name, "Mirror", "Pass -ResiliencySettingName to New-Volume.")
 }
 
 fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     check_defaults(run)?;
     let own = Scope::one(run)?.fault_domain_type();
-    check_fixed(run, AWARENESS.name, own, "Racks count if they are defined before Enable-ClusterS2D.")?;
+    check_fixed(
+        run,
+        AWARENESS.name,
+        own,
+        "Racks are used only if they are defined before you run Enable-ClusterS2D.",
+    )?;
     match run.truth("IsReadOnly") {
         Some(is_on) => change(run, Order::Set(Setting::ReadOnly, is_on.into())).map(drop),
         None => targets(run, &REAL_POOLS).map(drop),

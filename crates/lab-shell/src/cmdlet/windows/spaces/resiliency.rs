@@ -10,24 +10,31 @@ use crate::cmdlet::prelude::*;
 use crate::cmdlet::windows::edit::invalid_argument;
 use crate::mirror::spaces::resiliency_words;
 
-pub(super) const SETTING: Param =
-    Param::new("ResiliencySettingName", Kind::Choice(&["Simple", "Mirror", "Parity"]), "Mirror by default.");
+pub(super) const SETTING: Param = Param::new(
+    "ResiliencySettingName",
+    Kind::Choice(&["Simple", "Mirror", "Parity"]),
+    "The default is Mirror.",
+);
 pub(super) const REDUNDANCY: Param = Param::new(
     "PhysicalDiskRedundancy",
     Kind::IntIn(0, 3),
-    "The failures that it survives; 3 is a nested mirror.",
+    "The number of failures that the volume survives. Use 3 for a nested mirror.",
 )
 .alias(&["FaultDomainRedundancy"]);
 pub(super) const COPIES: Param = Param::new(
     "NumberOfDataCopies",
     Kind::IntIn(1, 4),
-    "4 is a nested mirror; 2 with Parity is nested parity.",
+    "The number of copies. Use 4 for a nested mirror, or 2 with Parity for nested parity.",
 );
-pub(super) const COLUMNS: Param =
-    Param::new("NumberOfColumns", Kind::IntIn(1, 64), "The drives that each copy is striped over.");
+pub(super) const COLUMNS: Param = Param::new(
+    "NumberOfColumns",
+    Kind::IntIn(1, 64),
+    "The number of drives across which each copy is striped.",
+);
 pub(super) const MEDIA: Param =
     Param::new("MediaType", Kind::Choice(&["HDD", "SSD"]), "The type of capacity drive.");
-pub(super) const AWARENESS: Param = Param::new("FaultDomainAwareness", Kind::Text, "Only that of the pool.");
+pub(super) const AWARENESS: Param =
+    Param::new("FaultDomainAwareness", Kind::Text, "Must match the pool's setting.");
 pub(super) const GROUPS: Param = Param::new("NumberOfGroups", Kind::Int, "Only 1.");
 
 const INTERLEAVE: Bytes = Bytes::kib(256);
@@ -91,9 +98,9 @@ pub(super) fn requested(run: &Invocation<'_>, scope: &Scope) -> Result<TierSpec,
         run,
         AWARENESS.name,
         scope.fault_domain_type(),
-        "Racks count if they are defined before Enable-ClusterS2D.",
+        "Racks are used only if they are defined before you run Enable-ClusterS2D.",
     )?;
-    check_fixed(run, GROUPS.name, "1", "Leave it out; the pool chooses the parity layout.")?;
+    check_fixed(run, GROUPS.name, "1", "Omit the parameter. The pool chooses the parity layout.")?;
     Ok(TierSpec {
         resiliency: resiliency(run)?,
         media: Media::ALL.into_iter().find(|it| run.text(MEDIA.name) == Some(it.name())),
@@ -118,7 +125,7 @@ fn resiliency(run: &Invocation<'_>) -> Result<Option<Resiliency>, ErrorRecord> {
         invalid_argument(
             "NoSuchResiliency",
             &fact,
-            "A mirror has 2 to 4 copies and survives one failure fewer; parity survives 1 or 2.",
+            "A mirror has 2 to 4 copies, and survives one failure fewer than it has copies. Parity survives 1 or 2 failures.",
         )
     })
 }
@@ -139,7 +146,7 @@ pub(super) fn with_layout(
         .with(MEDIA.name, kind.map(|it| it.1.name()))
         .with(AWARENESS.name, kind.map(|_| scope.fault_domain_type()))
         .with("Interleave", kind.map(|_| INTERLEAVE.0))
-        // It is only a column of the table (facts: powershell §4).
+        // The efficiency is only a column of the table (facts: powershell §4).
         .with_if(false, "StorageEfficiency", "")
 }
 

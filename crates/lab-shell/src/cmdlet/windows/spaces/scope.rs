@@ -80,7 +80,7 @@ impl Scope {
     pub(super) fn one(run: &mut Invocation<'_>) -> Result<Scope, ErrorRecord> {
         let first = Scope::all(run)?.into_iter().next();
         let scope = first
-            .ok_or_else(|| not_found("None of these hosts answers.".into(), "Name a node that is up."))?;
+            .ok_or_else(|| not_found("None of these hosts responds.".into(), "Name a node that is up."))?;
         run.set_target_cluster(scope.world.cluster_of(scope.host));
         Ok(scope)
     }

@@ -9,13 +9,13 @@ use crate::cmdlet::windows::edit::{invalid_argument, not_found};
 
 pub(super) const TEXTS: Kind = Kind::List(&Kind::Text);
 pub(super) const NAME: Param =
-    Param::new("FriendlyName", TEXTS, "Only these; wildcards are allowed.").at(0).alias(&["Name"]);
+    Param::new("FriendlyName", TEXTS, "Only these names. Wildcards are allowed.").at(0).alias(&["Name"]);
 pub(super) const ID: Param =
     Param::new("UniqueId", TEXTS, "Only those with these identifiers.").exact_alias(&["Id"]);
 pub(super) const HEALTH: Param = Param::new(
     "HealthStatus",
     Kind::List(&Kind::Choice(&["Healthy", "Warning", "Unhealthy", "Unknown"])),
-    "Only those in this health.",
+    "Only objects with this health status.",
 );
 pub(super) const OWNER: Param =
     Param::new("InputObject", Kind::Any, "Only those that belong to these storage objects.")
@@ -33,7 +33,7 @@ pub(super) const OWNER: Param =
 pub(super) const INPUT: Param =
     Param::new("InputObject", Kind::Any, "The objects, instead of their names.").from_pipe(Pipe::Value);
 pub(super) const SESSION: Param = Param {
-    about: "A host or a cluster; by default the entered host, or else the cluster that has drives.",
+    about: "A host or a cluster. The default is the current host, or otherwise the cluster that has drives.",
     pipe: Pipe::No,
     ..CIM
 };
@@ -73,7 +73,7 @@ pub(super) fn list(run: &mut Invocation<'_>, noun: &Noun) -> Result<(), ErrorRec
         if scope.spaces.pool.is_some() && scope.world.is_apart(scope.host) {
             run.differs(
                 "The lab shows the pool as the cluster sees it, even on a node that is out of the cluster.",
-                "On Windows that node cannot see the others' drives. Ask a node that is up.",
+                "On Windows, that node cannot see the others' drives. Query a node that is up.",
             );
         }
         let mut things = (noun.all)(&scope);
@@ -81,8 +81,8 @@ pub(super) fn list(run: &mut Invocation<'_>, noun: &Noun) -> Result<(), ErrorRec
             let owners = given(run, &scope, "InputObject")?;
             if owners.contains(&Thing::HostPrimordial) && noun.what == super::drive::DRIVES.what {
                 run.gap(
-                    "The lab does not know which drives Windows lists in each primordial pool of a node.",
-                    "Ask Get-PhysicalDisk without a pool.",
+                    "The lab does not know which drives Windows lists in each of a node's primordial pools.",
+                    "Run Get-PhysicalDisk without a pool.",
                 );
             }
             let narrowed = |thing| match thing {
@@ -91,7 +91,7 @@ pub(super) fn list(run: &mut Invocation<'_>, noun: &Noun) -> Result<(), ErrorRec
             };
             things.retain(|it| owners.iter().any(|owner| narrowed(*it).is_related(&scope, narrowed(*owner))));
         } else {
-            things.retain(|it| is_listed_unasked(&scope, *it));
+            things.retain(|it| is_listed_by_default(&scope, *it));
         }
         if run.takes("HasMetadata") && run.flag("HasMetadata") {
             things.retain(|it| scope.spaces.voters().any(|voter| *it == Thing::Drive(voter.id)));
@@ -111,7 +111,7 @@ pub(super) fn list(run: &mut Invocation<'_>, noun: &Noun) -> Result<(), ErrorRec
 }
 
 /// A host sees the drives of the other nodes only once Storage Spaces Direct is enabled.
-pub(super) fn is_listed_unasked(scope: &Scope, thing: Thing) -> bool {
+pub(super) fn is_listed_by_default(scope: &Scope, thing: Thing) -> bool {
     match thing {
         Thing::Drive(id) => {
             scope.is_whole_cluster || Thing::Node(scope.host).has(scope, scope.spaces.drive(id))
@@ -135,8 +135,8 @@ pub(super) fn targets(run: &mut Invocation<'_>, noun: &Noun) -> Result<(Scope, V
     } else if has_key(run) {
         (noun.all)(&scope)
     } else {
-        let fact = format!("No {} was named.", noun.what);
-        return Err(invalid_argument("NothingNamed", &fact, "Give its name, or pipe it in."));
+        let fact = format!("No {} was specified.", noun.what);
+        return Err(invalid_argument("NothingNamed", &fact, "Specify its name, or pipe it in."));
     };
     let found = named(run, &scope, noun, &things)?;
     Ok((scope, found.into_iter().map(|it| it.0).collect()))
@@ -145,11 +145,9 @@ pub(super) fn targets(run: &mut Invocation<'_>, noun: &Noun) -> Result<(Scope, V
 fn given(run: &Invocation<'_>, scope: &Scope, param: &str) -> Result<Vec<Thing>, ErrorRecord> {
     let thing = |value: &Value| {
         Thing::of(scope, value).ok_or_else(|| {
-            let fact = format!(
-                "The {} given as -{param} is not a storage object that exists now.",
-                value.type_name()
-            );
-            not_found(fact, "Give what a cmdlet such as Get-PhysicalDisk or Get-VirtualDisk returns.")
+            let fact =
+                format!("The {} passed to -{param} is not an existing storage object.", value.type_name());
+            not_found(fact, "Specify an object from a cmdlet such as Get-PhysicalDisk or Get-VirtualDisk.")
         })
     };
     run.items(param).iter().map(thing).collect()
@@ -166,7 +164,7 @@ pub(super) fn given_of(
     if things.is_empty() || things.iter().any(|it| !all.contains(it)) {
         let found = if things.is_empty() { "nothing" } else { "something else" };
         let fact = format!("-{param} takes a {}, but was given {found}.", noun.what);
-        return Err(invalid_argument("WrongObject", &fact, "Check what the command before it returns."));
+        return Err(invalid_argument("WrongObject", &fact, "Check the output of the preceding command."));
     }
     Ok(things)
 }
@@ -223,7 +221,7 @@ pub(super) fn check_fixed(
     match run.value(param).map(Value::to_string).filter(|given| !same_name(given, value)) {
         Some(given) => Err(invalid_argument(
             "NotModelled",
-            &format!("{param} is {value} here, and the lab cannot make it {given}."),
+            &format!("{param} is {value} here, and the lab cannot change it to {given}."),
             remedy,
         )),
         None => Ok(()),

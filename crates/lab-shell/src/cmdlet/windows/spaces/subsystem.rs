@@ -20,7 +20,7 @@ const CLUSTERED: Noun = Noun {
 };
 
 pub(super) const SUBSYSTEM_NAME: Param =
-    Param::new("StorageSubSystemFriendlyName", Kind::Text, "The cluster's subsystem; wildcards are allowed.")
+    Param::new("StorageSubSystemFriendlyName", Kind::Text, "The cluster's subsystem. Wildcards are allowed.")
         .alias(&["StorageSubSystemName"]);
 const QUEUE_DEPTH: &str = "VirtualDiskRepairQueueDepth";
 const SETTINGS: [(&str, Setting); 2] =
@@ -28,7 +28,7 @@ const SETTINGS: [(&str, Setting); 2] =
 
 pub(super) const GET: Cmdlet = Cmdlet {
     name: "Get-StorageSubSystem",
-    synopsis: "Lists the subsystems of Storage Spaces: that of a host, and that of its cluster.",
+    synopsis: "Lists the Storage Spaces subsystems of a host and of its cluster.",
     signature: &[NAME, ID, Param::new("Model", TEXTS, "Only these models."), HEALTH, OWNER, SESSION],
     input: Input::Each,
     examples: &[Example {
@@ -41,12 +41,12 @@ pub(super) const GET: Cmdlet = Cmdlet {
 
 pub(super) const SET: Cmdlet = Cmdlet {
     name: "Set-StorageSubSystem",
-    synopsis: "Sets the speed of repairs, from Windows Server 2022 on.",
+    synopsis: "Sets the repair speed (2022 and later).",
     signature: &[
         NAME.single_in_windows(),
         ID.single_in_windows(),
         INPUT,
-        Param::new(QUEUE_DEPTH, Kind::IntIn(1, 16), "1, 2, 4, 8 or 16; it starts at 4.").required(),
+        Param::new(QUEUE_DEPTH, Kind::IntIn(1, 16), "1, 2, 4, 8 or 16. The initial value is 4.").required(),
         SESSION,
     ],
     input: Input::Each,
@@ -62,9 +62,9 @@ pub(super) const SET: Cmdlet = Cmdlet {
 
 pub(super) const GET_SETTING: Cmdlet = Cmdlet {
     name: "Get-StorageHealthSetting",
-    synopsis: "Shows the two settings of the Health Service that the lab has: automatic pooling, and the write cache while a node is down.",
+    synopsis: "Shows the two Health Service settings that the lab models: automatic pooling, and the write cache while a node is down.",
     signature: &[
-        Param::new("Name", TEXTS, "Only these; wildcards are allowed.").at(0).single_in_windows(),
+        Param::new("Name", TEXTS, "Only these names. Wildcards are allowed.").at(0).single_in_windows(),
         INPUT,
         SUBSYSTEM_NAME,
         SESSION.single_in_windows(),
@@ -82,7 +82,7 @@ pub(super) const SET_SETTING: Cmdlet = Cmdlet {
     name: "Set-StorageHealthSetting",
     synopsis: "Changes a setting of the Health Service.",
     signature: &[
-        Param::new("Name", Kind::Text, "The setting; Get-StorageHealthSetting lists them.").at(0).required(),
+        Param::new("Name", Kind::Text, "The setting. Get-StorageHealthSetting lists them.").at(0).required(),
         Param::new("Value", Kind::Text, "True or False.").at(1).required(),
         INPUT,
         SUBSYSTEM_NAME,
@@ -142,7 +142,7 @@ fn change_setting(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let setting = setting(&name)?;
     let value = ["False", "True"].iter().position(|it| same_name(it, &given));
     let value = value.ok_or_else(|| {
-        invalid_argument("NotASwitch", &format!("{name} cannot be '{given}'."), "Give True or False.")
+        invalid_argument("NotASwitch", &format!("{name} cannot be '{given}'."), "Specify True or False.")
     })?;
     order(run, &name, Order::Set(setting, value as u32)).map(drop)
 }
@@ -150,7 +150,7 @@ fn change_setting(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 fn setting(name: &str) -> Result<Setting, ErrorRecord> {
     SETTINGS.iter().find(|it| same_name(it.0, name)).map(|it| it.1).ok_or_else(|| {
         let fact = format!("The lab has no health setting named '{name}'.");
-        invalid_argument("NotModelled", &fact, "Get-StorageHealthSetting lists those that it has.")
+        invalid_argument("NotModelled", &fact, "Get-StorageHealthSetting lists the available settings.")
     })
 }
 

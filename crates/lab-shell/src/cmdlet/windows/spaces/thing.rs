@@ -12,7 +12,7 @@ pub(super) enum Thing {
     HostSubsystem,
     ClusterSubsystem,
     Primordial,
-    /// That of a node's own subsystem, where it is listed beside the cluster's.
+    /// The primordial pool of a node's own subsystem, where it is listed beside the cluster's.
     HostPrimordial,
     Pool,
     Drive(DriveId),

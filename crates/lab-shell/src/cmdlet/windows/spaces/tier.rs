@@ -35,11 +35,11 @@ pub(super) const GET: Cmdlet = Cmdlet {
 
 pub(super) const NEW: Cmdlet = Cmdlet {
     name: "New-StorageTier",
-    synopsis: "Makes a tier template for New-Volume.",
+    synopsis: "Creates a tier template for New-Volume.",
     signature: &[
         POOL_NAME.at(0).list_in_windows(),
         POOL,
-        Param::new("FriendlyName", Kind::Text, "Its name.")
+        Param::new("FriendlyName", Kind::Text, "The name.")
             .required()
             .exact_alias(&["StorageTierFriendlyName"]),
         MEDIA,
@@ -65,7 +65,7 @@ pub(super) const NEW: Cmdlet = Cmdlet {
 
 pub(super) const REMOVE: Cmdlet = Cmdlet {
     name: "Remove-StorageTier",
-    synopsis: "Deletes a tier template. Volumes that were made from it stay as they are.",
+    synopsis: "Deletes a tier template. Volumes that were created from it are unaffected.",
     signature: &[NAME, ID, INPUT, SESSION],
     input: Input::Each,
     changes: true,
@@ -79,7 +79,7 @@ pub(super) const REMOVE: Cmdlet = Cmdlet {
 
 pub(super) const RESIZE: Cmdlet = Cmdlet {
     name: "Resize-StorageTier",
-    synopsis: "Enlarges a tier of a volume. Resize-Partition then makes the space usable.",
+    synopsis: "Expands a tier of a volume. Resize-Partition then makes the space usable.",
     signature: &[NAME, ID, INPUT, NEW_SIZE, SESSION],
     input: Input::Each,
     changes: true,
@@ -94,7 +94,7 @@ pub(super) const RESIZE: Cmdlet = Cmdlet {
 pub(super) const SIZES: Cmdlet = Cmdlet {
     name: "Get-StorageTierSupportedSize",
     synopsis: "Shows the sizes that a new tier from a template could have.",
-    signature: &[NAME, ID, INPUT, Param { about: "Only that of the template.", ..SETTING }, SESSION],
+    signature: &[NAME, ID, INPUT, Param { about: "Must match the template's setting.", ..SETTING }, SESSION],
     input: Input::Each,
     examples: &[Example {
         script: "Use-LabPreset s2d\n(Get-StorageTierSupportedSize Capacity).TierSizeMin / 1mb",
@@ -105,7 +105,7 @@ pub(super) const SIZES: Cmdlet = Cmdlet {
 };
 
 fn create(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    check_fixed(run, "ColumnIsolation", "PhysicalDisk", "Leave it out.")?;
+    check_fixed(run, "ColumnIsolation", "PhysicalDisk", "Omit the parameter.")?;
     let (scope, name) = (named_pool(run)?, run.word("FriendlyName"));
     let spec = requested(run, &scope)?;
     let template = Template {
@@ -148,16 +148,11 @@ fn show_sizes(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     {
         let fact = "The lab knows the supported sizes only of a template, not of a volume's tier.";
         return Err(ErrorRecord::gap("NotModelled", fact)
-            .hint("Ask about its template: TierSizeMax is the room that is left."));
+            .hint("Query the tier's template instead. TierSizeMax is the remaining capacity."));
     }
     let (scope, things) = targets(run, &TEMPLATES)?;
     for template in templates_among(&scope, &things) {
-        check_fixed(
-            run,
-            SETTING.name,
-            resiliency_words(template.resiliency).0,
-            "Ask about another template.",
-        )?;
+        check_fixed(run, SETTING.name, resiliency_words(template.resiliency).0, "Query another template.")?;
         let spec = TierSpec { template: Some(template.name.clone()), ..TierSpec::default() };
         let refused = |refusal| error_of(&Refusal::Spaces(refusal));
         let step = scope.spaces.empty_tier(&spec, &[]).map_err(refused)?.layout.stripe().0;

@@ -27,7 +27,7 @@ pub(super) const JOBS: Noun = Noun {
     },
 };
 pub(super) const NEW_SIZE: Param =
-    Param::new("Size", Kind::Size, "Its new size; it cannot shrink.").required();
+    Param::new("Size", Kind::Size, "The new size. The disk cannot shrink.").required();
 
 pub(super) const GET: Cmdlet = Cmdlet {
     name: "Get-VirtualDisk",
@@ -66,7 +66,7 @@ pub(super) const GET_JOB: Cmdlet = Cmdlet {
 
 pub(super) const REPAIR: Cmdlet = Cmdlet {
     name: "Repair-VirtualDisk",
-    synopsis: "Waits for the repair of a virtual disk, which starts by itself. It is an error if the disk is not healthy then.",
+    synopsis: "Waits for the automatic repair of a virtual disk, and reports an error if the disk is still not healthy.",
     signature: &[NAME, ID, INPUT, SESSION],
     input: Input::Each,
     changes: true,
@@ -80,7 +80,7 @@ pub(super) const REPAIR: Cmdlet = Cmdlet {
 
 pub(super) const RESIZE: Cmdlet = Cmdlet {
     name: "Resize-VirtualDisk",
-    synopsis: "Enlarges a virtual disk without tiers. Resize-Partition then makes the space usable.",
+    synopsis: "Expands a virtual disk without tiers. Resize-Partition then makes the space usable.",
     signature: &[NAME, ID, INPUT, NEW_SIZE, SESSION],
     input: Input::Each,
     changes: true,
@@ -189,7 +189,7 @@ fn mark_in_use(mut error: ErrorRecord, name: &str) -> ErrorRecord {
         _ => return error,
     }
     error
-        .lacking("The lab keeps a virtual disk that holds a VM, a VHD file or a role's data. Windows may delete it with all that it holds.")
+        .lacking("The lab does not delete a virtual disk that holds a VM, a VHD file or a role's data. Windows may delete it with all its contents.")
         .hint("Remove the VMs, their VHD files and the roles first.")
 }
 

@@ -1,7 +1,7 @@
 //! The objects behind the storage classes of WMI.
 
 use super::scope::Scope;
-use super::select::{Noun, is_listed_unasked};
+use super::select::{Noun, is_listed_by_default};
 use super::{drive, pool, virtual_disk};
 use crate::cmdlet::prelude::*;
 use crate::cmdlet::windows::system::cim::schema::Sources;
@@ -15,6 +15,6 @@ pub(crate) const VOLUMES: Source = |session, host| objects(session, host, &virtu
 
 fn objects(session: &Session, host: HostId, noun: &Noun) -> Sources {
     let scope = Scope::new(session, host)?;
-    let things = (noun.all)(&scope).into_iter().filter(|it| is_listed_unasked(&scope, *it));
+    let things = (noun.all)(&scope).into_iter().filter(|it| is_listed_by_default(&scope, *it));
     Ok(things.map(|it| it.object(&scope, session)).collect())
 }

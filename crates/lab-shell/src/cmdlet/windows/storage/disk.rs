@@ -14,13 +14,16 @@ use crate::cmdlet::windows::spaces::disk as spaces;
 pub(super) const GET_DISK: Cmdlet = Cmdlet {
     name: "Get-Disk",
     synopsis: "Lists the disks of a host. Disk 0 holds Windows.",
+    notes: &[
+        "Disk 0 cannot be changed. To work on the other disks, filter the list with Where-Object Number -ne 0.",
+    ],
     signature: &[
-        Param::new("Number", Kind::List(&Kind::Int), "Only these.")
+        Param::new("Number", Kind::List(&Kind::Int), "Only the disks with these numbers.")
             .at(0)
             .alias(&["DiskNumber"])
             .from_pipe(Pipe::Either),
-        Param::new("FriendlyName", Kind::List(&Kind::Text), "Only these models; wildcards are allowed."),
-        Param::new("SerialNumber", Kind::List(&Kind::Text), "Only these LUNs; wildcards are allowed."),
+        Param::new("FriendlyName", Kind::List(&Kind::Text), "Only these models. Wildcards are allowed."),
+        Param::new("SerialNumber", Kind::List(&Kind::Text), "Only these LUNs. Wildcards are allowed."),
         Param::new("UniqueId", Kind::List(&Kind::Text), "Only those with these identifiers.")
             .exact_alias(&["Id"]),
         CIM,
@@ -45,7 +48,7 @@ fn get_disk(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         let wanted: Vec<i64> = run.names("Number")?.iter().filter_map(|number| number.parse().ok()).collect();
         return on_each_host(run, "CimSession", |run, host| {
             check_reachable(run.world(), host)?;
-            leave_out_own(run, host, system_disk::object(run.world(), host));
+            report_omitted_system_disk(run, host, system_disk::object(run.world(), host));
             list(run, host, &wanted)
         });
     }
@@ -58,13 +61,13 @@ fn get_disk(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 }
 
 /// Reports that a list of all disks or partitions lacks disk 0, if it does.
-pub(super) fn leave_out_own(run: &mut Invocation<'_>, host: HostId, stand_in: Object) {
+pub(super) fn report_omitted_system_disk(run: &mut Invocation<'_>, host: HostId, stand_in: Object) {
     let is_all = run.cmdlet.signature.iter().all(|it| it.name == CIM.name || run.value(it.name).is_none());
     if is_all && run.reports_differences() && !system_disk::is_listed(run.world(), host) {
         let view = crate::types::of(stand_in.type_name()).expect("disks and partitions have views");
         run.leave_out(
             stand_in.viewed(view),
-            "The lab leaves out disk 0, which holds Windows.",
+            "The lab omits disk 0, which holds Windows.",
             "Ask for it by its number.",
         );
     }
@@ -74,8 +77,8 @@ fn list(run: &mut Invocation<'_>, host: HostId, wanted: &[i64]) -> Result<(), Er
     check_reachable(run.world(), host)?;
     if run.world().vm_of(host).is_some_and(|vm| run.world().vm_drives(vm).len() > 1) {
         run.gap(
-            "A guest of the lab does not see the further virtual disks of its VM.",
-            "It sees those that are added with -SupportPersistentReservations.",
+            "A guest of the lab does not see the additional virtual disks of its VM.",
+            "The guest sees only disks that are added with -SupportPersistentReservations.",
         );
     }
     for &number in wanted {
@@ -106,7 +109,7 @@ fn list(run: &mut Invocation<'_>, host: HostId, wanted: &[i64]) -> Result<(), Er
         objects = select_by_name(run, param, "disk", &all)?;
     }
     if objects.first().is_some_and(|it| it.member("IsBoot").is_true()) {
-        system_disk::tell_layout(run, host);
+        system_disk::report_layout(run, host);
     }
     run.emit_all(objects);
     Ok(())
@@ -121,7 +124,7 @@ pub(super) fn check_disks_exist(world: &World, host: HostId, wanted: &[i64]) -> 
     match wanted.iter().find(|number| !is_there(number)) {
         None => Ok(()),
         Some(number) if let Some(drive) = spaces::numbered(world, host, *number) => {
-            Err(spaces::only_for_pool(drive))
+            Err(spaces::pool_only_drive_error(drive))
         }
         Some(number) => {
             let message = format!("{} has no disk {number}.", world.host_name(host));
@@ -224,7 +227,7 @@ pub(super) const SET_DISK: Cmdlet = Cmdlet {
     signature: &[
         NUMBER,
         Param::new("IsOffline", Kind::Bool, "$false brings it online, $true takes it offline."),
-        Param::new("IsReadOnly", Kind::Bool, "$false only: no disk of the lab is read-only."),
+        Param::new("IsReadOnly", Kind::Bool, "Must be $false, because disks in the lab cannot be read-only."),
         GIVEN,
         CIM,
     ],
@@ -252,16 +255,16 @@ fn set(run: &mut Invocation<'_>, host: HostId, disk: u32) -> Result<(), ErrorRec
     if crate::cmdlet::windows::spaces::disk::numbered(run.world(), host, disk.into()).is_some() {
         if run.flag("IsOffline") || run.flag("IsReadOnly") {
             run.gap(
-                "In the lab a drive for the pool stays online and writable.",
-                "The pool takes it either way.",
+                "In the lab, a drive for the pool stays online and writable.",
+                "The pool can use the drive either way.",
             );
         }
         return check_disks_exist(run.world(), host, &[]);
     }
     if run.flag("IsReadOnly") {
-        let message = "A disk of the lab cannot be made read-only.";
+        let message = "A disk in the lab cannot be made read-only.";
         return Err(ErrorRecord::mistake(Category::InvalidArgument, "NotModelled", message)
-            .hint("Set-Disk -IsOffline $true keeps everybody off it."));
+            .hint("Set-Disk -IsOffline $true prevents all access to it."));
     }
     if run.value("IsOffline").is_none() {
         return check_disks_exist(run.world(), host, &[i64::from(disk)]);
@@ -274,7 +277,7 @@ fn set(run: &mut Invocation<'_>, host: HostId, disk: u32) -> Result<(), ErrorRec
 
 pub(super) const INITIALIZE_DISK: Cmdlet = Cmdlet {
     name: "Initialize-Disk",
-    synopsis: "Writes an empty partition table to raw disks; GPT by default.",
+    synopsis: "Writes an empty partition table to raw disks. The default style is GPT.",
     signature: &[
         Param { kind: Kind::List(&NUMBER.kind), about: "The numbers of the disks on the host.", ..NUMBER },
         Param::new("PartitionStyle", Kind::Choice(&["GPT", "MBR"]), "MBR is limited to 2 TB."),
@@ -297,7 +300,7 @@ fn initialize(run: &mut Invocation<'_>, host: HostId, disk: u32) -> Result<(), E
         return Ok(());
     }
     if let Some(drive) = spaces::numbered(run.world(), host, disk.into()) {
-        return Err(spaces::only_for_pool(drive));
+        return Err(spaces::pool_only_drive_error(drive));
     }
     // A disk without a partition table is brought online first.
     let world = run.world();

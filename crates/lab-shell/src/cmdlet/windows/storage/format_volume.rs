@@ -4,17 +4,20 @@ use lab_world::upkeep::edit::Edit;
 
 use super::partition::drive_letter;
 use super::system_disk::CRITICAL;
-use super::volume::{DISK_OBJECT, given_disks, on_disk, tell_clustered, volume_object};
+use super::volume::{DISK_OBJECT, given_disks, on_disk, report_clustered_disk, volume_object};
 use crate::cmdlet::prelude::*;
 use crate::cmdlet::windows::edit::invalid_argument;
 
-pub(super) const UNIT: Param =
-    Param::new("AllocationUnitSize", Kind::Size, "4KB by default. Stored only: the simulation ignores it.")
-        .exact_alias(&["ClusterSize"]);
+pub(super) const UNIT: Param = Param::new(
+    "AllocationUnitSize",
+    Kind::Size,
+    "The default is 4KB. Stored only: the simulation ignores it.",
+)
+.exact_alias(&["ClusterSize"]);
 
 pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "Format-Volume",
-    synopsis: "Formats a partition with NTFS or ReFS: quickly, unless -Full asks to write every block.",
+    synopsis: "Formats a partition with NTFS or ReFS. This is a quick format unless you specify -Full.",
     signature: &[
         Param::new("DriveLetter", Kind::Text, "The letter of the partition.")
             .not_with(&["DiskNumber"])
@@ -24,17 +27,17 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         Param::new(
             "DiskNumber",
             Kind::IntIn(0, u32::MAX as i64),
-            "The disk, if its partition has no letter. On Windows you pipe such a partition in.",
+            "The disk, if its partition has no letter. On Windows, pipe the partition to this cmdlet instead.",
         )
         .from_pipe(Pipe::Property)
         .lab_only(&["DiskNumber"], "Pipe the partition in from Get-Partition."),
         Param::new(
             "FileSystem",
             Kind::Choice(&["NTFS", "ReFS"]),
-            "The file system; NTFS by default. A shared volume with ReFS is always redirected.",
+            "The file system. The default is NTFS. A shared volume with ReFS is always redirected.",
         ),
         Param::new("NewFileSystemLabel", Kind::Text, "The volume's label."),
-        Param::new("Full", Kind::Switch, "Writes every block, which uses up a thin LUN."),
+        Param::new("Full", Kind::Switch, "Writes every block, which fully allocates a thin LUN."),
         UNIT,
         DISK_OBJECT,
         FORCE,
@@ -64,7 +67,7 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 }
 
 fn format(run: &mut Invocation<'_>, host: HostId, disk: u32) -> Result<(), ErrorRecord> {
-    tell_clustered(run, host, disk);
+    report_clustered_disk(run, host, disk);
     let command = format_command(run, host, disk, run.word("NewFileSystemLabel").into(), run.flag("Full"))?;
     if run.carry_out(&format!("disk {disk} of {}", host_name(run, host)), command)? {
         show_formatted(run, host, disk)?;
@@ -90,7 +93,7 @@ pub(super) fn format_command(
         Some(_) => Err(invalid_argument(
             "UnitUnfit",
             "An allocation unit is a power of two from 512 bytes to 2 MB.",
-            "Give 4KB or 64KB.",
+            "Specify 4KB or 64KB.",
         )),
     }
 }
@@ -102,7 +105,7 @@ pub(super) fn show_formatted(run: &mut Invocation<'_>, host: HostId, disk: u32) 
         let lun = &world.luns[world.hosts[host].disks[&disk].lun];
         let message = format!("The format failed: a write to the disk {} failed.", lun.name);
         ErrorRecord::refusal(Category::InvalidOperation, "FormatFailed", message)
-            .hint("Its array has no free block left: see Get-LabArray.")
+            .hint("The disk's array is out of space. See Get-LabArray.")
     })?;
     run.emit(volume);
     Ok(())
@@ -113,8 +116,8 @@ pub(super) fn selected_disk(run: &Invocation<'_>, host: HostId) -> Result<u32, E
     let Some(letter) = run.text("DriveLetter").filter(|letter| !letter.is_empty()) else {
         let number = run.int("DiskNumber").and_then(|number| u32::try_from(number).ok());
         return number.ok_or_else(|| {
-            ErrorRecord::refusal(Category::InvalidArgument, "NoVolumeNamed", "No volume was named.")
-                .hint("Give -DriveLetter, or -DiskNumber for a partition without a letter.")
+            ErrorRecord::refusal(Category::InvalidArgument, "NoVolumeNamed", "No volume was specified.")
+                .hint("Specify -DriveLetter, or -DiskNumber for a partition without a letter.")
         });
     };
     let letter = drive_letter(letter)?;
@@ -130,6 +133,6 @@ pub(super) fn selected_disk(run: &Invocation<'_>, host: HostId) -> Result<u32, E
     found.map(|(number, _)| *number).ok_or_else(|| {
         let message = format!("{} has no partition with the letter {letter}.", host_name(run, host));
         ErrorRecord::refusal(Category::ObjectNotFound, "NoSuchVolume", message)
-            .hint("New-Partition makes one and gives it a letter.")
+            .hint("New-Partition creates a partition and assigns a letter.")
     })
 }

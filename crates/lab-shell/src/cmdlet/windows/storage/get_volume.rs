@@ -20,13 +20,16 @@ const WINDOWS: Bytes = Bytes::gib(32);
 pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "Get-Volume",
     synopsis: "Lists the system drive of a host, and the volumes on the shared disks that are online there.",
+    notes: &[
+        "With Storage Spaces Direct, the lab omits the performance history volume, so an unfiltered list is reported as a gap.",
+    ],
     signature: &[
         LETTERS.at(0),
         LABELS,
         Param::new("Path", Kind::List(&Kind::Text), r"The volumes, by their paths: \\?\Volume{…}\.")
             .alias(&["UniqueId"]),
         Param::new("ObjectId", Kind::List(&Kind::Text), "The volumes, by their ObjectId.").alias(&["Id"]),
-        Param::new("FilePath", Kind::Text, "The volume on which this file or folder lies."),
+        Param::new("FilePath", Kind::Text, "Returns the volume that contains this file or folder."),
         DISK_OBJECT,
         CIM,
     ],
@@ -65,7 +68,7 @@ fn candidates(run: &mut Invocation<'_>) -> Result<Vec<Object>, ErrorRecord> {
     }
     let mut found = Vec::new();
     for host in answering_hosts(run, "CimSession")? {
-        leave_out_history(run, host)?;
+        report_omitted_history_volume(run, host)?;
         let world = run.world();
         let is_meant = |it: &Object| disk_number(it).is_none_or(|disk| belongs_to_input(run, host, disk));
         match run.text("FilePath") {
@@ -77,7 +80,7 @@ fn candidates(run: &mut Invocation<'_>) -> Result<Vec<Object>, ErrorRecord> {
 }
 
 /// Windows also has a volume for the performance history (facts: s2d V1).
-fn leave_out_history(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
+fn report_omitted_history_volume(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     let spaces = run.world().spaces().filter(|it| it.node(host).is_some());
     let size = spaces.and_then(|it| it.volumes.iter().find(|it| it.is_history()).map(Volume::size));
     let Some(size) = size else { return Ok(()) };
@@ -113,8 +116,8 @@ fn volume_under(world: &World, host: HostId, path: &str) -> Result<Object, Error
         volumes(world, host).into_iter().map(|it| (mount_point(world, host, &it).to_lowercase(), it));
     let deepest = mounted.filter(|(at, _)| folder.starts_with(at)).max_by_key(|(at, _)| at.len());
     deepest.map(|(_, volume)| volume).ok_or_else(|| {
-        let message = format!("'{path}' is on no volume of {}.", world.host_name(host));
-        not_found(message, "Give a full path that begins with a drive letter.")
+        let message = format!("'{path}' is not on any volume of {}.", world.host_name(host));
+        not_found(message, "Specify a full path that begins with a drive letter.")
     })
 }
 
@@ -177,16 +180,16 @@ fn used_on_system_drive(world: &World, host: HostId) -> Bytes {
 }
 
 /// `written` is where a cmdlet has just put a virtual disk.
-pub(crate) fn tell_if_system_drive_is_full(run: &mut Invocation<'_>, written: Option<VmHome>) {
+pub(crate) fn report_if_system_drive_is_full(run: &mut Invocation<'_>, written: Option<VmHome>) {
     if let Some(VmHome::Local(host)) = written
         && run.world().vm_of(host).is_none()
         && used_on_system_drive(run.world(), host) > SYSTEM_DRIVE
     {
         let what = format!(
-            "Drive C: of {} is full, but the lab goes on writing to it.",
+            "Drive C: of {} is full, but the lab continues to write to it.",
             run.world().host_name(host)
         );
-        run.differs(&what, "On Windows that fails. Only the volumes of the lab refuse a file.");
+        run.differs(&what, "On Windows, the write fails. In the lab, the system drive never refuses a file.");
     }
 }
 

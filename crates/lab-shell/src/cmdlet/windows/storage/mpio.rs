@@ -22,11 +22,11 @@ const TIMERS: Settings = settings!(
     [HOSTS],
     [
         (table::PATH_VERIFICATION, "Tests the paths regularly."),
-        (table::PATH_VERIFICATION_PERIOD, "Seconds between such tests."),
-        (table::PDO_REMOVE_PERIOD, "Seconds for which a disk outlives its last path."),
-        (table::PATH_RETRY_COUNT, "Retries of a failed request."),
-        (table::PATH_RETRY_INTERVAL, "Seconds between them."),
-        (table::CUSTOM_PATH_RECOVERY, "Uses the interval below."),
+        (table::PATH_VERIFICATION_PERIOD, "The seconds between path tests."),
+        (table::PDO_REMOVE_PERIOD, "How many seconds a disk remains after its last path is lost."),
+        (table::PATH_RETRY_COUNT, "How many times a failed request is retried."),
+        (table::PATH_RETRY_INTERVAL, "The seconds between retries."),
+        (table::CUSTOM_PATH_RECOVERY, "Uses the custom path recovery interval."),
         (table::PATH_RECOVERY_INTERVAL, "Seconds until a failed path is tried again."),
         (table::DISK_TIMEOUT, "Seconds until a request times out.")
     ]
@@ -47,7 +47,7 @@ const BUS: Param = Param::new("BusType", Kind::Choice(&["iSCSI", "SAS"]), "The b
 
 pub(super) const CLAIM: Cmdlet = Cmdlet {
     name: "Enable-MSDSMAutomaticClaim",
-    synopsis: "Lets MPIO claim the disks of a bus. Until then each iSCSI path is a disk of its own.",
+    synopsis: "Lets MPIO claim the disks on a bus. Without this, each iSCSI path appears as a separate disk.",
     signature: &[BUS, HOSTS],
     changes: true,
     examples: &[Example {
@@ -85,7 +85,7 @@ pub(super) const CLAIMS: Cmdlet = Cmdlet {
 
 pub(super) const SET_POLICY: Cmdlet = Cmdlet {
     name: "Set-MSDSMGlobalDefaultLoadBalancePolicy",
-    synopsis: "Sets how MPIO uses several paths. In the lab it holds for the present disks too.",
+    synopsis: "Sets how MPIO uses several paths. In the lab, the policy also applies to existing disks.",
     signature: &[
         Param::new(
             "Policy",
@@ -126,7 +126,7 @@ pub(crate) const SET: Cmdlet = Cmdlet {
     confirms: Confirms::Never,
     examples: &[Example {
         script: "Use-LabPreset classroom\nInstall-WindowsFeature Multipath-IO -ComputerName SEA-SVR1 -Restart | Out-Null\nEnter-PSSession SEA-SVR1\nSet-MPIOSetting -NewRetryCount 6\n(Get-MPIOSetting).RetryCount",
-        output: "WARNING: Gap in the lab, line 4: The setting NewRetryCount of a host is stored only: the simulation ignores it. On Windows it can change the result.\n6",
+        output: "WARNING: Gap in the lab, line 4: The setting NewRetryCount of a host is stored only: the simulation ignores it. On Windows, it can change the result.\n6",
     }],
     run: Run::Now(|run| with_mpio(run, set_timers)),
     ..WINDOWS_CMDLET
@@ -162,7 +162,7 @@ fn claim(run: &mut Invocation<'_>, host: HostId, is_claimed: bool) -> Result<(),
 }
 
 pub(crate) const CLAIM_ISCSI: Param =
-    Param::new("ClaimIscsi", Kind::Switch, "With Multipath-IO, claims iSCSI disks at once.")
+    Param::new("ClaimIscsi", Kind::Switch, "With Multipath-IO, claims iSCSI disks immediately.")
         .lab_only(&["ClaimIscsi"], "Run Enable-MSDSMAutomaticClaim -BusType iSCSI.");
 
 /// Follows the installation of a feature: on Windows, MPIO claims no iSCSI disks yet (facts: powershell §1).

@@ -5,23 +5,27 @@ use lab_world::upkeep::edit::Edit;
 use super::disk::NUMBER;
 use super::system_disk::{FULL, NOT_MODELLED};
 use super::volume::{
-    GIVEN, blame_dvd_drive, data_partition, on_each_disk, partition_object, tell_clustered,
-    tell_shared_letter, took_data_for_reserved,
+    GIVEN, data_partition, explain_dvd_letter_conflict, on_each_disk, partition_object,
+    report_clustered_disk, report_data_partition_used, report_shared_letter,
 };
 use crate::cmdlet::prelude::*;
 use crate::cmdlet::windows::edit::not_found;
 
 pub(super) const NEW_PARTITION: Cmdlet = Cmdlet {
     name: "New-Partition",
-    synopsis: "Makes a partition. A disk of the lab has only one.",
+    synopsis: "Creates a partition. A disk in the lab can have only one.",
+    notes: &[
+        "A partition can fill its whole disk, whereas Windows reserves up to about 130 MB.",
+        "A partition has the same drive letter on every host, even outside a cluster.",
+    ],
     signature: &[
         Param { name: "DiskNumber", ..NUMBER }.alias(&["Number"]).list_in_windows(),
-        Param::new("UseMaximumSize", Kind::Switch, "The whole disk."),
-        Param::new("Size", Kind::Size, "Or its size.").not_with(&["UseMaximumSize"]),
-        Param::new("DriveLetter", Kind::Text, "Its drive letter, D to Z.")
+        Param::new("UseMaximumSize", Kind::Switch, "Uses the whole disk."),
+        Param::new("Size", Kind::Size, "The size, instead of -UseMaximumSize.").not_with(&["UseMaximumSize"]),
+        Param::new("DriveLetter", Kind::Text, "The drive letter, D to Z.")
             .not_with(&["AssignDriveLetter"])
             .exact_alias(&["NewDriveLetter"]),
-        Param::new("AssignDriveLetter", Kind::Switch, "Gives it the first free letter."),
+        Param::new("AssignDriveLetter", Kind::Switch, "Assigns the first free drive letter."),
         GIVEN,
         CIM,
     ],
@@ -37,9 +41,9 @@ pub(super) const NEW_PARTITION: Cmdlet = Cmdlet {
 };
 
 fn create(run: &mut Invocation<'_>, host: HostId, disk: u32) -> Result<(), ErrorRecord> {
-    tell_clustered(run, host, disk);
+    report_clustered_disk(run, host, disk);
     let letter = run.text("DriveLetter").map(drive_letter).transpose()?;
-    tell_shared_letter(run, host, letter);
+    report_shared_letter(run, host, letter);
     let letter = letter.or(assigned_letter(run, host));
     let command = match run.bytes("Size") {
         Some(size) => {
@@ -58,12 +62,12 @@ fn create(run: &mut Invocation<'_>, host: HostId, disk: u32) -> Result<(), Error
     let lun = run.world().hosts[host].disks.get(&disk).map(|it| &run.world().luns[it.lun]);
     if lun.is_some_and(|lun| lun.volume_size() < lun.size) {
         return Err(ErrorRecord::gap("NotModelled", "The lab does not model a second partition on a disk.")
-            .hint("Use another disk, or give the free space to the first with Resize-Partition."));
+            .hint("Use another disk, or extend the first partition with Resize-Partition."));
     }
     if !run.should_process(&format!("disk {disk} of {}", host_name(run, host))) {
         return Ok(());
     }
-    run.submit(command).map_err(|error| blame_dvd_drive(run.world(), host, error))?;
+    run.submit(command).map_err(|error| explain_dvd_letter_conflict(run.world(), host, error))?;
     run.emit_all(partition_object(run.world(), host, disk));
     Ok(())
 }
@@ -81,21 +85,25 @@ pub(super) fn drive_letter(given: &str) -> Result<char, ErrorRecord> {
         _ => {
             let message = format!("'{given}' is not a drive letter.");
             Err(ErrorRecord::refusal(Category::InvalidArgument, "DriveLetterUnfit", message)
-                .hint("Give one letter, such as F."))
+                .hint("Specify one letter, such as F."))
         }
     }
 }
 
 pub(super) const SET_PARTITION: Cmdlet = Cmdlet {
     name: "Set-Partition",
-    synopsis: "Gives a partition another drive letter.",
+    synopsis: "Changes the drive letter of a partition.",
     signature: &[
-        Param::new("DriveLetter", Kind::Text, "Its letter now.")
+        Param::new("DriveLetter", Kind::Text, "The current drive letter.")
             .not_with(&["DiskNumber", "InputObject"])
             .from_pipe(Pipe::Property),
-        Param::new("DiskNumber", Kind::IntIn(0, u32::MAX as i64), "Or its disk.")
-            .at(0)
-            .from_pipe(Pipe::Property),
+        Param::new(
+            "DiskNumber",
+            Kind::IntIn(0, u32::MAX as i64),
+            "The partition's disk, instead of -DriveLetter.",
+        )
+        .at(0)
+        .from_pipe(Pipe::Property),
         Param::new(
             "PartitionNumber",
             Kind::IntIn(0, u32::MAX as i64),
@@ -119,15 +127,15 @@ pub(super) const SET_PARTITION: Cmdlet = Cmdlet {
 
 pub(super) const ADD_PATH: Cmdlet = Cmdlet {
     name: "Add-PartitionAccessPath",
-    synopsis: "Gives a drive letter to a partition that has none.",
+    synopsis: "Assigns a drive letter to a partition that has none.",
     signature: &[
         SET_PARTITION.signature[0].list_in_windows(),
         SET_PARTITION.signature[1].list_in_windows(),
         SET_PARTITION.signature[2].list_in_windows(),
-        Param::new("AccessPath", Kind::Text, "The letter; a folder is reported as a gap.").at(2),
-        Param::new("AssignDriveLetter", Kind::Switch, "Takes the next free letter.")
+        Param::new("AccessPath", Kind::Text, "The letter. A folder is reported as a gap.").at(2),
+        Param::new("AssignDriveLetter", Kind::Switch, "Assigns the next free drive letter.")
             .not_with(&["AccessPath"]),
-        Param::new("PassThru", Kind::Switch, "Yields the partition."),
+        Param::new("PassThru", Kind::Switch, "Returns the partition."),
         GIVEN,
         CIM,
     ],
@@ -146,11 +154,11 @@ fn set(run: &mut Invocation<'_>, host: HostId, disk: u32) -> Result<(), ErrorRec
 fn add_path(run: &mut Invocation<'_>, host: HostId, disk: u32) -> Result<(), ErrorRecord> {
     let (path, world) = (run.word("AccessPath"), run.world());
     if path.trim_end_matches('\\').contains('\\') {
-        return Err(ErrorRecord::gap("NotModelled", "The lab mounts no partition in a folder.")
-            .hint("Give a drive letter, such as F:."));
+        return Err(ErrorRecord::gap("NotModelled", "The lab cannot mount a partition in a folder.")
+            .hint("Specify a drive letter, such as F:."));
     }
     if let Some(letter) = world.hosts[host].disks.get(&disk).and_then(|it| world.luns[it.lun].letter()) {
-        tell_shared_letter(run, host, Some(letter));
+        report_shared_letter(run, host, Some(letter));
         let message = format!("The partition already has the letter {letter}.");
         return Err(ErrorRecord::refusal(Category::InvalidOperation, "SecondDriveLetter", message)
             .hint("Set-Partition -NewDriveLetter changes it."));
@@ -165,7 +173,7 @@ fn add_path(run: &mut Invocation<'_>, host: HostId, disk: u32) -> Result<(), Err
 fn set_letter(run: &mut Invocation<'_>, host: HostId, disk: u32, letter: char) -> Result<(), ErrorRecord> {
     let lun = run.world().hosts[host].disks.get(&disk).map(|it| &run.world().luns[it.lun]);
     match run.int("PartitionNumber").zip(lun.map(data_partition)) {
-        Some((1, 2)) => took_data_for_reserved(run),
+        Some((1, 2)) => report_data_partition_used(run),
         Some((given, own)) if given != own => {
             return Err(not_found(
                 format!("Disk {disk} has no partition {given}."),
@@ -176,11 +184,11 @@ fn set_letter(run: &mut Invocation<'_>, host: HostId, disk: u32, letter: char) -
     }
     let target = format!("disk {disk} of {}", host_name(run, host));
     let change = Upkeep::SetLetter(host, disk, letter);
-    if tell_shared_letter(run, host, Some(letter)) == Some(disk)
+    if report_shared_letter(run, host, Some(letter)) == Some(disk)
         && matches!(run.refusal_of(&Command::Upkeep(change.clone()))?, Some(Refusal::LetterUnusable(_)))
     {
         run.should_process(&target);
         return Ok(());
     }
-    submit_upkeep(run, &target, change).map_err(|error| blame_dvd_drive(run.world(), host, error))
+    submit_upkeep(run, &target, change).map_err(|error| explain_dvd_letter_conflict(run.world(), host, error))
 }

@@ -17,9 +17,9 @@ fn has_bios(world: &World, host: HostId) -> bool {
     world.vm_of(host).is_some_and(|vm| !world.vms[vm].config.is_generation_2)
 }
 
-pub(super) fn tell_layout(run: &mut Invocation<'_>, host: HostId) {
+pub(super) fn report_layout(run: &mut Invocation<'_>, host: HostId) {
     if has_bios(run.world(), host) {
-        run.gap("The lab shows disk 0 as GPT even in a VM of generation 1.", "On Windows it is MBR.");
+        run.gap("The lab shows disk 0 as GPT even in a VM of generation 1.", "On Windows, it is MBR.");
     }
 }
 
@@ -94,7 +94,7 @@ pub(super) fn volume_of(run: &mut Invocation<'_>, host: HostId, given: &Value) -
         Some("System") => {
             run.gap(
                 "The lab has no volume on the EFI system partition.",
-                "Pipe in only those of the type Basic.",
+                "Pipe in only partitions of type Basic.",
             );
             None
         }
@@ -122,5 +122,5 @@ fn refuse(run: &mut Invocation<'_>, host: HostId, id: &'static str, why: &str) -
         return Ok(());
     }
     Err(ErrorRecord::refusal(Category::InvalidOperation, id, format!("Disk 0 of {name} {why}."))
-        .hint("Leave it out with Where-Object Number -ne 0."))
+        .hint("Filter it out with Where-Object Number -ne 0."))
 }

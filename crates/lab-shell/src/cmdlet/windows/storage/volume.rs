@@ -20,11 +20,11 @@ pub(super) const DISK_OBJECT: Param = Param::new("InputObject", Kind::Any, "Disk
     .from_pipe(Pipe::Type(&["Disk", "Partition", "Volume"]));
 /// For cmdlets that read a piped object by its properties.
 pub(super) const GIVEN: Param =
-    Param::new("InputObject", Kind::Any, "Or the objects themselves.").not_with(&["Number", "DiskNumber"]);
+    Param::new("InputObject", Kind::Any, "The objects themselves.").not_with(&["Number", "DiskNumber"]);
 const NUMBERS: Param = Param::new("DiskNumber", Kind::List(&Kind::Int), "The disks.").alias(&["Number"]);
 pub(super) const LETTERS: Param = Param::new("DriveLetter", Kind::List(&Kind::Text), "The drive letters.");
 pub(super) const LABELS: Param =
-    Param::new("FileSystemLabel", Kind::List(&Kind::Text), "The labels; wildcards are allowed.")
+    Param::new("FileSystemLabel", Kind::List(&Kind::Text), "The labels. Wildcards are allowed.")
         .alias(&["FriendlyName"]);
 const NEW_LABEL: Param = Param::new("NewFileSystemLabel", Kind::Text, "The new label.").required();
 const PARTITIONS: &[Param] = &[
@@ -42,7 +42,7 @@ const PARTITIONS: &[Param] = &[
 const RESIZING: &[Param] = &[
     NUMBERS.at(0),
     PARTITIONS[1],
-    Param::new("Size", Kind::Size, "Its new size.").at(2).required(),
+    Param::new("Size", Kind::Size, "The new size.").at(2).required(),
     LETTERS,
     DISK_OBJECT,
     CIM,
@@ -54,17 +54,17 @@ const CREATING: &[Param] = &new_volume::signature([
     Param::new(
         "FileSystem",
         Kind::Choice(&["NTFS", "ReFS", "CSVFS_NTFS", "CSVFS_ReFS"]),
-        "NTFS by default; in a pool, CSVFS_ReFS.",
+        "The default is NTFS, or CSVFS_ReFS in a pool.",
     ),
-    Param::new("DriveLetter", Kind::Text, "Its drive letter.").alias(&["AccessPath"]),
+    Param::new("DriveLetter", Kind::Text, "The drive letter.").alias(&["AccessPath"]),
     UNIT,
     CIM.single_in_windows(),
 ]);
 const CLEARING: &[Param] = &[
     NUMBERS.at(0),
     DISK_OBJECT,
-    Param::new("RemoveData", Kind::Switch, "Needed if the disk has a partition."),
-    Param::new("RemoveOEM", Kind::Switch, "Removes recovery partitions too; the lab has none."),
+    Param::new("RemoveData", Kind::Switch, "Required if the disk has a partition."),
+    Param::new("RemoveOEM", Kind::Switch, "Removes recovery partitions too. The lab has none."),
     PASSTHRU,
     CIM,
 ];
@@ -74,7 +74,8 @@ const BY_PARTITION: &[&str] = &["DiskNumber", "DriveLetter", "PartitionNumber"];
 
 pub(super) const NEW: Cmdlet = Cmdlet {
     name: "New-Volume",
-    synopsis: "Makes a shared volume in the pool of Storage Spaces Direct, or initializes, partitions and formats a whole disk.",
+    synopsis: "Creates a shared volume in the Storage Spaces Direct pool, or initializes, partitions and formats a whole disk.",
+    notes: &["On a shared disk, this cmdlet does not add the disk to the cluster. Use Add-ClusterDisk."],
     signature: CREATING,
     input: Input::Each,
     changes: true,
@@ -118,7 +119,7 @@ pub(super) const SET: Cmdlet = Cmdlet {
 
 pub(super) const GET_PARTITION: Cmdlet = Cmdlet {
     name: "Get-Partition",
-    synopsis: "Lists the partitions of a host. Those of disk 0 are listed in a script file, or if you name them.",
+    synopsis: "Lists a host's partitions. Those on disk 0 are listed only in a script file, or if you name them.",
     signature: PARTITIONS,
     input: Input::Each,
     examples: &[Example {
@@ -166,7 +167,7 @@ pub(super) const RESIZE_PARTITION: Cmdlet = Cmdlet {
 
 pub(super) const PARTITION_SIZES: Cmdlet = Cmdlet {
     name: "Get-PartitionSupportedSize",
-    synopsis: "Shows the least and the greatest size that a partition can have.",
+    synopsis: "Shows the minimum and maximum size of a partition.",
     signature: PARTITIONS,
     input: Input::Each,
     examples: &[Example {
@@ -179,7 +180,7 @@ pub(super) const PARTITION_SIZES: Cmdlet = Cmdlet {
 
 pub(super) const CLEAR_DISK: Cmdlet = Cmdlet {
     name: "Clear-Disk",
-    synopsis: "Makes a disk raw again, unless a cluster or a VM uses it.",
+    synopsis: "Returns a disk to the raw state, unless a cluster or a VM uses it.",
     signature: CLEARING,
     input: Input::Each,
     changes: true,
@@ -239,18 +240,18 @@ pub(super) fn on_disk(
 }
 
 /// Windows documents error 41018 for this, yet public scripts partition such a disk.
-pub(super) fn tell_clustered(run: &mut Invocation<'_>, host: HostId, disk: u32) {
+pub(super) fn report_clustered_disk(run: &mut Invocation<'_>, host: HostId, disk: u32) {
     let is_watched = |lun| run.world().clustered(lun) && !run.world().is_disk_maintained(lun);
     if run.world().hosts[host].disks.get(&disk).is_some_and(|it| is_watched(it.lun)) {
         run.differs(
-            "The lab lets the owner partition or format a cluster disk once it is online.",
+            "The lab lets the owner node partition or format a cluster disk once it is online.",
             "Windows may need Suspend-ClusterResource first. Or prepare the disk before Add-ClusterDisk.",
         );
     }
 }
 
 /// Reports a gap if the letter is taken by a disk that may have got it on another host. Returns that disk.
-pub(super) fn tell_shared_letter(
+pub(super) fn report_shared_letter(
     run: &mut Invocation<'_>,
     host: HostId,
     letter: Option<char>,
@@ -263,13 +264,13 @@ pub(super) fn tell_shared_letter(
     let mut disks = world.hosts[host].disks.iter();
     let (&number, _) =
         disks.find(|(_, it)| world.luns[it.lun].letter() == Some(letter) && is_shared(it.lun))?;
-    let hint = "On Windows each host has its own until a cluster takes the disk.";
-    run.differs("In the lab a partition has the same drive letter on every host.", hint);
+    let hint = "On Windows, each host assigns its own letter until a cluster takes the disk.";
+    run.differs("In the lab, a partition has the same drive letter on every host.", hint);
     Some(number)
 }
 
 /// Says so if a letter was refused because the DVD drive has it. The usual remedy would offer that very letter.
-pub(super) fn blame_dvd_drive(world: &World, host: HostId, error: ErrorRecord) -> ErrorRecord {
+pub(super) fn explain_dvd_letter_conflict(world: &World, host: HostId, error: ErrorRecord) -> ErrorRecord {
     if error.message != Refusal::LetterUnusable('D').to_string()
         || world.stored(Owner::Host(host), "", HOST_DVD_DRIVE).is_none()
     {
@@ -319,7 +320,7 @@ fn matching(
     if param == "PartitionNumber" && run.texts(param).iter().any(|given| given == "1") {
         let on_gpt: Vec<_> = all.iter().filter(|it| it.0.is("2")).map(|it| ("1".into(), it.1)).collect();
         if !on_gpt.is_empty() {
-            took_data_for_reserved(run);
+            report_data_partition_used(run);
         }
         all.extend(on_gpt);
     }
@@ -347,15 +348,15 @@ pub(crate) fn data_partition(lun: &Lun) -> i64 {
     1 + i64::from(has_reserved(lun))
 }
 
-pub(super) fn took_data_for_reserved(run: &mut Invocation<'_>) {
+pub(super) fn report_data_partition_used(run: &mut Invocation<'_>) {
     run.gap(
-        "On Windows partition 1 of a GPT disk is the reserved partition.",
-        "The lab took partition 2, with the data.",
+        "On Windows, partition 1 of a GPT disk is the reserved partition.",
+        "The lab used partition 2, which holds the data.",
     );
 }
 
 /// A list of a GPT disk's partitions is short, but the list of their volumes is not.
-fn leave_out_reserved(run: &mut Invocation<'_>, host: HostId, disk: u32) {
+fn report_omitted_reserved_partition(run: &mut Invocation<'_>, host: HostId, disk: u32) {
     let is_whole_disk = run.value("DriveLetter").or(run.value("PartitionNumber")).is_none()
         && run.items("InputObject").iter().all(|it| it.type_name() == "Disk");
     let is_missed = is_whole_disk
@@ -377,7 +378,7 @@ fn leave_out_reserved(run: &mut Invocation<'_>, host: HostId, disk: u32) {
         .with("PSComputerName", host_name(run, host));
     run.leave_out(
         stand_in.viewed(crate::types::of("Partition").expect("partitions have a view")),
-        "The lab leaves out the reserved partition of a GPT disk.",
+        "The lab omits the reserved partition of a GPT disk.",
         "Where-Object Type -ne Reserved gives the same list on Windows.",
     );
 }
@@ -386,16 +387,16 @@ fn list_partitions(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let found = selected(run, BY_PARTITION)?;
     if let Some(host) = found.first().map(|it| it.0).or(run.entered()).filter(|_| !run.is_piped()) {
         let [.., windows] = system_disk::partitions(run.world(), host);
-        super::disk::leave_out_own(run, host, windows);
+        super::disk::report_omitted_system_disk(run, host, windows);
     }
     for (host, disk) in found {
         if disk == 0 {
-            system_disk::tell_layout(run, host);
+            system_disk::report_layout(run, host);
             let mut own = Vec::from(system_disk::partitions(run.world(), host).map(Value::from));
-            own.retain(|it| is_asked_for(run, it));
+            own.retain(|it| is_explicitly_requested(run, it));
             run.emit_all(own);
         } else {
-            leave_out_reserved(run, host, disk);
+            report_omitted_reserved_partition(run, host, disk);
             run.emit_all(partition_object(run.world(), host, disk));
         }
     }
@@ -403,7 +404,7 @@ fn list_partitions(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 }
 
 /// Whether the parameters select this partition of disk 0. The caller has checked that they select the disk.
-fn is_asked_for(run: &Invocation<'_>, partition: &Value) -> bool {
+fn is_explicitly_requested(run: &Invocation<'_>, partition: &Value) -> bool {
     let number = partition.member("PartitionNumber").to_string();
     let (numbers, given) = (run.texts("PartitionNumber"), run.items("InputObject"));
     let has_letter = partition.member("DriveLetter").is_true();
@@ -422,7 +423,7 @@ fn change(run: &mut Invocation<'_>, by: &[&str], act: DiskAction, own: Answer) -
     if run.value("InputObject").is_none() && !by.iter().any(names_one) {
         return Err(invalid_argument(
             "NoVolumeNamed",
-            "No disk or volume was named.",
+            "No disk or volume was specified.",
             &format!("Give -{}.", by[0]),
         ));
     }
@@ -431,7 +432,7 @@ fn change(run: &mut Invocation<'_>, by: &[&str], act: DiskAction, own: Answer) -
 
 fn create(run: &mut Invocation<'_>, host: HostId, disk: u32) -> Result<(), ErrorRecord> {
     let letter = run.text("DriveLetter").map(drive_letter).transpose()?;
-    tell_shared_letter(run, host, letter);
+    report_shared_letter(run, host, letter);
     let format = format_command(run, host, disk, run.word("FriendlyName").into(), false)?;
     if !run.should_process(&format!("disk {disk} of {}", host_name(run, host))) {
         return Ok(());
@@ -442,7 +443,7 @@ fn create(run: &mut Invocation<'_>, host: HostId, disk: u32) -> Result<(), Error
             run.submit(Command::InitializeDisk { host, disk, gpt: true })?;
         }
         run.submit(Command::CreatePartition { host, disk, letter })
-            .map_err(|error| blame_dvd_drive(run.world(), host, error))?;
+            .map_err(|error| explain_dvd_letter_conflict(run.world(), host, error))?;
         run.submit(format.clone())
     })?;
     // Facts: powershell §4.

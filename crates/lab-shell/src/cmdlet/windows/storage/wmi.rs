@@ -104,7 +104,7 @@ pub(crate) fn mounted_volumes(session: &Session, host: HostId) -> Sources {
     Ok(volumes(world, host).into_iter().map(|volume| mounted(world, host, volume)).collect())
 }
 
-/// Those that have a drive letter.
+/// The volumes that have a drive letter.
 pub(crate) fn drives(session: &Session, host: HostId) -> Sources {
     let mut all = mounted_volumes(session, host)?;
     all.retain(|volume| volume.get("Drive").is_some_and(Value::is_true));

@@ -4,8 +4,8 @@ use crate::cmdlet::prelude::*;
 
 /// The command line of a program.
 pub(crate) const ARGUMENTS: Param =
-    Param::new("Arguments", Kind::List(&Kind::Text), "The words after the program's name.").at(0).rest();
-pub(crate) const PASS_THRU: Param = Param::new("PassThru", Kind::Switch, "Yields what was changed.");
+    Param::new("Arguments", Kind::List(&Kind::Text), "The program's command-line arguments.").at(0).rest();
+pub(crate) const PASS_THRU: Param = Param::new("PassThru", Kind::Switch, "Returns the changed object.");
 
 /// Refuses something that Windows supports but the lab does not model.
 pub(crate) fn not_modelled(message: impl Into<String>, instead: &str) -> ErrorRecord {

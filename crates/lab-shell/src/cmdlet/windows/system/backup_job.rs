@@ -13,7 +13,7 @@ const LIMIT: SimDuration = SimDuration::from_secs(24 * 3_600);
 pub(super) const START: Cmdlet = Cmdlet {
     name: "Start-WBBackup",
     synopsis: "Backs up shared volumes. While the backup holds its snapshot, their I/O is redirected.",
-    signature: &[POLICY, Param::new("Async", Kind::Switch, "Returns at once."), FORCE],
+    signature: &[POLICY, Param::new("Async", Kind::Switch, "Returns immediately."), FORCE],
     changes: true,
     confirms: Confirms::Never,
     examples: &[Example {
@@ -30,7 +30,7 @@ pub(super) const GET: Cmdlet = Cmdlet {
     signature: &[Param::new(
         "Previous",
         Kind::IntIn(0, 1_000),
-        "How many ended backups to show; the lab keeps only the last backup of a host.",
+        "The number of completed backups to show. The lab stores only each host's last backup.",
     )
     .at(0)],
     examples: &[Example {

@@ -18,7 +18,7 @@ pub(super) const POLICY: Param =
 
 pub(super) const NEW: Cmdlet = Cmdlet {
     name: "New-WBPolicy",
-    synopsis: "Makes an empty backup policy.",
+    synopsis: "Creates an empty backup policy.",
     examples: &[Example {
         script: "Use-LabPreset two-node-csv -Era 2019 -Seed 1\nEnter-PSSession HV1\nInstall-WindowsFeature Windows-Server-Backup | Out-Null\n(New-WBPolicy).VolumesToBackup.Count",
         output: "0",
@@ -45,7 +45,7 @@ pub(super) const GET_VOLUME: Cmdlet = Cmdlet {
 
 pub(super) const ADD_VOLUME: Cmdlet = Cmdlet {
     name: "Add-WBVolume",
-    synopsis: "Adds volumes to a backup policy, and lists those that it has.",
+    synopsis: "Adds volumes to a backup policy, and lists the policy's volumes.",
     signature: &[POLICY, Param::new("Volume", Kind::Any, "Volumes from Get-WBVolume.").at(1).required()],
     examples: &[Example {
         script: "Use-LabPreset two-node-csv -Era 2019 -Seed 1\nEnter-PSSession HV1\nInstall-WindowsFeature Windows-Server-Backup | Out-Null\n(Add-WBVolume (New-WBPolicy) (Get-WBVolume -AllVolumes)).MountPath",
@@ -57,10 +57,10 @@ pub(super) const ADD_VOLUME: Cmdlet = Cmdlet {
 
 pub(super) const NEW_TARGET: Cmdlet = Cmdlet {
     name: "New-WBBackupTarget",
-    synopsis: "Names the share to which a backup goes. That share lies outside the lab.",
+    synopsis: "Specifies the destination share for a backup. The share is outside the lab.",
     signature: &[
         Param::new("NetworkPath", Kind::Text, r"The share, as \\server\share.").at(0).required(),
-        Param::new("Credential", Kind::Any, "Accepted; the lab has no passwords."),
+        Param::new("Credential", Kind::Any, "Ignored, because the lab has no passwords."),
     ],
     examples: &[Example {
         script: "Use-LabPreset two-node-csv -Era 2019 -Seed 1\nEnter-PSSession HV1\nInstall-WindowsFeature Windows-Server-Backup | Out-Null\n(New-WBBackupTarget -NetworkPath \\\\NAS\\Backup).Path",
@@ -72,7 +72,7 @@ pub(super) const NEW_TARGET: Cmdlet = Cmdlet {
 
 pub(super) const ADD_TARGET: Cmdlet = Cmdlet {
     name: "Add-WBBackupTarget",
-    synopsis: "Adds a target to a backup policy, and lists those that it has.",
+    synopsis: "Adds a target to a backup policy, and lists the policy's targets.",
     signature: &[
         POLICY,
         Param::new("Target", Kind::Any, "A target from New-WBBackupTarget.").at(1).required(),
@@ -90,7 +90,7 @@ pub(super) const ADD_TARGET: Cmdlet = Cmdlet {
 pub(super) fn backup_host(run: &Invocation<'_>) -> Result<HostId, ErrorRecord> {
     let host = run
         .entered()
-        .ok_or_else(|| no_host_entered("Enter a host with Enter-PSSession, or use Invoke-Command."))?;
+        .ok_or_else(|| no_host_entered("Connect to a host with Enter-PSSession, or use Invoke-Command."))?;
     check_reachable(run.world(), host)?;
     if has_stored_feature(run.world(), host, FEATURE) {
         return Ok(host);
@@ -190,7 +190,10 @@ pub(super) fn volume_at(world: &World, host: HostId, path: &str) -> Result<CsvId
         .find(|csv| same_name(&path_of(world, *csv), path.trim_end_matches('\\')))
         .ok_or_else(|| {
             let message = format!("{} has no Cluster Shared Volume at '{path}'.", world.host_name(host));
-            not_modelled(message, "The lab backs up only those; Get-WBVolume -AllVolumes lists them.")
+            not_modelled(
+                message,
+                "The lab backs up only Cluster Shared Volumes; Get-WBVolume -AllVolumes lists them.",
+            )
         })
 }
 

@@ -40,7 +40,7 @@ fn chcp(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 pub(super) const WHOAMI: Cmdlet = Cmdlet {
     name: "whoami.exe",
     aliases: &["whoami"],
-    synopsis: "Shows the user, who is the administrator of the domain.",
+    synopsis: "Shows the current user, who is the domain administrator.",
     signature: &[ARGUMENTS],
     examples: &[Example { script: "whoami", output: "lab\\administrator" }],
     run: Run::Now(whoami),
@@ -57,7 +57,7 @@ fn whoami(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         other => {
             return Err(not_modelled(
                 format!("The lab's whoami.exe has no {other}."),
-                "It has /upn and /groups.",
+                "It supports /upn and /groups.",
             ));
         }
     };
@@ -67,7 +67,7 @@ fn whoami(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 
 /// The groups by which scripts tell that they run elevated (Microsoft, "Well-known SIDs").
 fn groups(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    run.gap("The lab lists only two groups of the user.", "They show an elevated administrator.");
+    run.gap("The lab lists only two groups of the user.", "These identify an elevated administrator.");
     run.emit(r"BUILTIN\Administrators               Alias S-1-5-32-544 Enabled group".to_owned());
     run.emit(r"Mandatory Label\High Mandatory Level Label S-1-16-12288".to_owned());
     exit_code(run, Ok(()))
@@ -133,12 +133,12 @@ async fn cmd(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 pub(super) const SHUTDOWN: Cmdlet = Cmdlet {
     name: "shutdown.exe",
     aliases: &["shutdown"],
-    synopsis: "Restarts (/r) or shuts down (/s) the entered host, or the one after /m.",
+    synopsis: "Restarts (/r) or shuts down (/s) the current host, or the one specified with /m.",
     // Without these two, -c and -d would be short for -Confirm and -Debug.
     signature: &[
         ARGUMENTS,
         Param::new("c", Kind::Text, "A comment."),
-        Param::new("d", Kind::Text, "The reason's code."),
+        Param::new("d", Kind::Text, "The reason code."),
     ],
     changes: true,
     examples: &[Example {
@@ -156,7 +156,8 @@ pub(super) const SHUTDOWN: Cmdlet = Cmdlet {
 };
 
 fn shutdown(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    let unknown = || not_modelled("The lab's shutdown.exe only restarts and shuts down.", "Give /r or /s.");
+    let unknown =
+        || not_modelled("The lab's shutdown.exe only restarts and shuts down.", "Specify /r or /s.");
     let (mut words, mut restarts, mut name, mut delay) =
         (run.texts("Arguments").into_iter(), None, None, None);
     while let Some(word) = words.next() {
@@ -179,7 +180,7 @@ fn shutdown(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     if delay.is_none_or(|seconds| seconds.parse() != Ok(0)) {
         run.gap(
             "The lab's shutdown.exe does not wait before it acts.",
-            "Windows waits as /t says, or else 30 s.",
+            "Windows waits for the time specified by /t, or 30 s by default.",
         );
     }
     if run.carry_out(&host_name(run, host), command)? {

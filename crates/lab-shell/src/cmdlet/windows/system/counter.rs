@@ -71,7 +71,7 @@ impl Counter {
         Ok((self.read)(world, host))
     }
 
-    /// Its instances for WMI, which has only whole numbers.
+    /// The counter's instances for WMI, which has only whole numbers.
     pub(super) fn objects(&self, world: &World, host: HostId) -> Result<Vec<Object>, ErrorRecord> {
         let object = |(name, value): (String, f64)| {
             Object::new("Counter").with("Name", name).with("Value", value as i64)
@@ -103,13 +103,17 @@ fn virtual_processors(world: &World, host: HostId) -> Instances {
 
 pub(super) const GET: Cmdlet = Cmdlet {
     name: "Get-Counter",
-    synopsis: "Reads counters of available memory and of processor load, which is assumed from the guests' memory writes.",
+    synopsis: "Reads the counters for available memory and processor load. The load is estimated from the guests' memory writes.",
+    notes: &[
+        "The lab has counters for available memory (also from the Dynamic Memory Balancer), the number of logical processors, and the load of Processor and of the hypervisor's logical, virtual and root processors.",
+        "Simulated time passes between samples. All other counters, and -Continuous, are reported as gaps.",
+    ],
     signature: &[
         Param::new("Counter", Kind::List(&Kind::Text), r"The paths, such as \Memory\Available MBytes, \Processor(_Total)\% Processor Time or \Hyper-V Hypervisor Logical Processor(*)\% Total Run Time.")
             .at(0)
             .from_pipe(Pipe::Value),
-        Param::new("MaxSamples", Kind::IntIn(1, i64::MAX), "The number of samples. A pipeline gets them after the last one."),
-        Param::new("SampleInterval", Kind::IntIn(1, i64::MAX), "The seconds between samples; 1 by default."),
+        Param::new("MaxSamples", Kind::IntIn(1, i64::MAX), "The number of samples. A pipeline receives the samples only after the last one is taken."),
+        Param::new("SampleInterval", Kind::IntIn(1, i64::MAX), "The seconds between samples. The default is 1."),
         COMPUTER,
     ],
     input: Input::Each,
@@ -213,6 +217,6 @@ fn sample(run: &mut Invocation<'_>, host: HostId, path: &str) -> Result<Vec<Obje
 }
 
 fn lacks(what: &str) -> ErrorRecord {
-    let hint = "Get-Help Get-Counter says which it has; Get-LabVMDiskLoad and Get-LabMigration show rates.";
+    let hint = "Get-Help Get-Counter describes the available counters; Get-LabVMDiskLoad and Get-LabMigration show rates.";
     not_modelled(format!("The lab does not model {what}."), hint)
 }

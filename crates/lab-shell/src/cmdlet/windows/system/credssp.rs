@@ -8,7 +8,7 @@ use crate::cmdlet::windows::remoting::AUTHENTICATION;
 const ROLE: Param = Param::new(
     "Role",
     Kind::Choice(&["Client", "Server"]),
-    "Whether it passes credentials on, or takes them.",
+    "Whether the computer delegates credentials or receives them.",
 )
 .at(0)
 .required();
@@ -16,12 +16,15 @@ const ROLE: Param = Param::new(
 pub(super) const ENABLE: Cmdlet = Cmdlet {
     name: "Enable-WSManCredSSP",
     synopsis: "Allows CredSSP on the computer where it runs.",
+    notes: &[
+        "The console stores this setting for each computer, but it has no effect. -Authentication CredSSP always connects, and warns if the setting or -Credential is missing.",
+    ],
     signature: &[
         ROLE,
         Param::new(
             "DelegateComputer",
             Kind::List(&Kind::Text),
-            "To whom a client passes them; wildcards are allowed.",
+            "The computers to which a client may delegate credentials. Wildcards are allowed.",
         )
         .at(1),
         FORCE,
@@ -39,6 +42,7 @@ pub(super) const ENABLE: Cmdlet = Cmdlet {
 pub(super) const DISABLE: Cmdlet = Cmdlet {
     name: "Disable-WSManCredSSP",
     synopsis: "Turns CredSSP off on the computer where it runs.",
+    notes: &[],
     signature: &[ROLE],
     run: Run::Now(|run| {
         match run.word(ROLE.name).as_str() {
@@ -53,7 +57,8 @@ pub(super) const DISABLE: Cmdlet = Cmdlet {
 
 pub(super) const GET: Cmdlet = Cmdlet {
     name: "Get-WSManCredSSP",
-    synopsis: "Says in two sentences whether the computer passes credentials on, and whether it takes them.",
+    synopsis: "Shows whether the computer delegates credentials, and whether it receives them.",
+    notes: &[],
     signature: &[],
     changes: false,
     run: Run::Now(|run| {
@@ -79,10 +84,10 @@ fn enable(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let (role, names) = (run.word(ROLE.name), run.texts("DelegateComputer"));
     let is_client = role == "Client";
     if is_client == names.is_empty() {
-        return Err(missing_argument("Give -DelegateComputer with the role Client, and not with Server."));
+        return Err(missing_argument("Specify -DelegateComputer with the role Client, and not with Server."));
     }
     if kept::here(run).delegates.len() + names.len() > MAX_DELEGATES {
-        let fact = format!("The lab keeps at most {MAX_DELEGATES} names for -DelegateComputer.");
+        let fact = format!("The lab stores at most {MAX_DELEGATES} names for -DelegateComputer.");
         return Err(not_modelled(fact, "Use a wildcard, such as HV*."));
     }
     if !run.should_process(&role) {

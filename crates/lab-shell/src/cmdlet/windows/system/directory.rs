@@ -13,15 +13,19 @@ use crate::cmdlet::windows::cluster::nt_version;
 use crate::cmdlet::windows::common::emit_named;
 use crate::error::Ends;
 
-const CREDENTIAL: Param = Param::new("Credential", Kind::Any, "Accepted; you may read the whole directory.");
+const CREDENTIAL: Param =
+    Param::new("Credential", Kind::Any, "Ignored, because you may read the whole directory.");
 const SERVER: Param =
-    Param::new("Server", Kind::Text, "Accepted; every domain controller gives the same answer.");
+    Param::new("Server", Kind::Text, "Ignored, because every domain controller gives the same answer.");
 
 pub(super) const GET_COMPUTER: Cmdlet = Cmdlet {
     name: "Get-ADComputer",
-    synopsis: "Lists the computer objects of hosts, clusters and roles with a name.",
+    synopsis: "Lists the computer objects of hosts, clusters and roles that have a network name.",
+    notes: &[
+        "The lab's directory has no users, groups, organizational units or dates. Asking for them is reported as a gap.",
+    ],
     signature: &[
-        Param::new("Identity", Kind::List(&Kind::Text), "Only these names; wildcards are allowed.")
+        Param::new("Identity", Kind::List(&Kind::Text), "Only these names. Wildcards are allowed.")
             .at(0)
             .from_pipe(Pipe::Either)
             .single_in_windows(),
@@ -30,10 +34,10 @@ pub(super) const GET_COMPUTER: Cmdlet = Cmdlet {
         Param::new(
             "Properties",
             Kind::List(&Kind::Text),
-            "The properties that are needed; the lab yields all.",
+            "The properties to return. The lab always returns all of them.",
         )
         .alias(&["Property"]),
-        Param::new("SearchBase", Kind::Text, "The container to search; the lab has only Computers."),
+        Param::new("SearchBase", Kind::Text, "The container to search. The lab has only Computers."),
         SERVER,
         CREDENTIAL,
     ],
@@ -64,11 +68,16 @@ pub(super) const GET_DOMAIN: Cmdlet = Cmdlet {
 pub(super) const GET_CONTROLLER: Cmdlet = Cmdlet {
     name: "Get-ADDomainController",
     synopsis: "Shows a running VM that Set-LabVM has made a domain controller.",
+    notes: &["Domain controllers outside the lab, sites and roles are reported as gaps."],
     signature: &[
-        Param::new("Identity", Kind::List(&Kind::Text), "These instead, running or not.")
-            .at(0)
-            .single_in_windows(),
-        Param::new("Filter", Kind::Text, "Only *, which lists all."),
+        Param::new(
+            "Identity",
+            Kind::List(&Kind::Text),
+            "Returns these domain controllers instead, even if they are not running.",
+        )
+        .at(0)
+        .single_in_windows(),
+        Param::new("Filter", Kind::Text, "Must be *, which lists all domain controllers."),
         Param::new("Discover", Kind::Switch, "Accepted."),
         SERVER,
         CREDENTIAL,
@@ -85,12 +94,12 @@ fn controllers(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let (world, domain) = (run.world(), run.world().domain_name());
     check_controller(world)?;
     if run.text("Filter").is_some_and(|it| it != "*") {
-        return Err(not_modelled("The lab cannot read this filter.", "Give *, and use Where-Object."));
+        return Err(not_modelled("The lab cannot read this filter.", "Specify *, and use Where-Object."));
     }
     let running = world.controllers.iter().find(|vm| world.serves(**vm)).ok_or_else(|| {
         not_modelled(
             "The domain controllers are outside this lab.",
-            "Set-LabVM -DomainController $true makes a VM one.",
+            "Set-LabVM -DomainController $true makes a VM a domain controller.",
         )
     })?;
     let lists_all = run.value("Identity").or(run.value("Filter")).is_some();
@@ -257,7 +266,7 @@ fn is_deleted(world: &World, cluster: ClusterId) -> bool {
     world.faults.contains(&Fault { name: NAME_DELETED, target: FaultTarget::Cluster(cluster) })
 }
 
-/// Its number follows from the name, so that it stays while other accounts come and go. Lower ones are built in.
+/// The RID is derived from the name, so it is stable as other accounts change. Lower RIDs are built in.
 fn account_sid(name: &Name) -> String {
     let letters = name.as_str().bytes().map(|it| u64::from(it.to_ascii_uppercase()));
     format!("{DOMAIN_SID}-{}", 1_100 + letters.fold(0, |number, it| (number * 131 + it) % 999_999_937))

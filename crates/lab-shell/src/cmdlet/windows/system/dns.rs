@@ -4,23 +4,23 @@ use super::arguments::not_modelled;
 use crate::cmdlet::computer_names::{LOOPBACK, computer, look_up};
 use crate::cmdlet::prelude::*;
 
-const ONE_SERVER: &str = "Accepted; the lab has one source of names.";
+const ONE_SERVER: &str = "Ignored, because the lab resolves names in only one way.";
 
 pub(super) const RESOLVE: Cmdlet = Cmdlet {
     name: "Resolve-DnsName",
-    synopsis: "Shows the address of a host, cluster or role and the machine that holds it, or the name behind an address.",
+    synopsis: "Shows the address of a host, cluster or role and the computer that holds the address, or looks up the name for an address.",
     signature: &[
         Param::new("Name", Kind::Text, "The name or address.").at(0).required().from_pipe(Pipe::Either),
         Param::new(
             "Type",
             Kind::Choice(&["A", "A_AAAA", "PTR"]),
-            "It follows from the name; the lab has only IPv4.",
+            "The lab infers the record type from the name, and supports only IPv4.",
         )
         .at(1),
         Param::new("Server", Kind::List(&Kind::Text), ONE_SERVER),
         Param::new("DnsOnly", Kind::Switch, ONE_SERVER),
         Param::new("NoHostsFile", Kind::Switch, ONE_SERVER),
-        Param::new("QuickTimeout", Kind::Switch, "Accepted; the lab answers at once."),
+        Param::new("QuickTimeout", Kind::Switch, "Ignored, because the lab responds immediately."),
     ],
     input: Input::Each,
     examples: &[Example {

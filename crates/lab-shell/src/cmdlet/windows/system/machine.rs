@@ -13,7 +13,7 @@ pub(super) const DRIVES: Cmdlet = Cmdlet {
     synopsis: "Lists a host's volumes that have a letter.",
     signature: &[
         Param::new("Name", Kind::List(&Kind::Text), "Only these letters.").at(0),
-        Param::new("PSProvider", Kind::Text, "FileSystem; the lab lists no other.")
+        Param::new("PSProvider", Kind::Text, "Must be FileSystem, the only provider that the lab lists.")
             .if_empty(Empty::LeftOut)
             .list_in_windows(),
     ],
@@ -57,7 +57,7 @@ fn drive(volume: &Value) -> (Name, Object) {
 
 pub(super) const TIME_ZONE: Cmdlet = Cmdlet {
     name: "Get-TimeZone",
-    synopsis: "Returns UTC, the time zone of every machine.",
+    synopsis: "Returns UTC, the time zone of every computer.",
     examples: &[Example { script: "(Get-TimeZone).Id", output: "UTC" }],
     run: Run::Now(|run| {
         let title = "(UTC) Coordinated Universal Time";

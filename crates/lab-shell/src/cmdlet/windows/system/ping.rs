@@ -11,15 +11,20 @@ use crate::cmdlet::prelude::*;
 use crate::cmdlet::windows::cluster::network_holding;
 use crate::host::STATION;
 
-const COUNT: Param = Param::new("Count", Kind::IntIn(1, 10_000), "How many echoes; 4 by default.");
-const SIZE: Param = Param::new("BufferSize", Kind::IntIn(0, 65_500), "Bytes in an echo; 32 by default.");
+const COUNT: Param =
+    Param::new("Count", Kind::IntIn(1, 10_000), "The number of echo requests. The default is 4.");
+const SIZE: Param = Param::new(
+    "BufferSize",
+    Kind::IntIn(0, 65_500),
+    "The size of each echo request, in bytes. The default is 32.",
+);
 const USUAL_SIZE: u32 = 32;
 /// The headers of Ethernet, IP and ICMP.
 const HEADERS: u32 = 42;
 const TARGETS: Param = Param::new(
     "ComputerName",
     Kind::List(&Names::Computer.kind()),
-    "Machines or clusters, by name or address.",
+    "Computers or clusters, by name or address.",
 )
 .at(0)
 .required()
@@ -28,18 +33,18 @@ const TARGETS: Param = Param::new(
 
 pub(super) const TEST: Cmdlet = Cmdlet {
     name: "Test-Connection",
-    synopsis: "Pings machines or clusters of the lab. Each echo takes a second.",
+    synopsis: "Pings computers or clusters in the lab. Each echo takes a second.",
     signature: &[
         TARGETS,
         COUNT,
-        Param::new("Quiet", Kind::Switch, "Yields only whether any echo came back."),
+        Param::new("Quiet", Kind::Switch, "Returns only whether any reply was received."),
         Param::new(
             "Source",
             Names::Host.kind(),
-            "The machine that sends; by default the console's current machine.",
+            "The computer that sends the requests. The default is the current computer.",
         )
         .list_in_windows(),
-        Param::new("Delay", Kind::IntIn(1, 60), "Seconds from one echo to the next."),
+        Param::new("Delay", Kind::IntIn(1, 60), "The seconds between echo requests."),
         SIZE,
     ],
     input: Input::Each,
@@ -54,7 +59,7 @@ pub(super) const TEST: Cmdlet = Cmdlet {
 pub(super) const TEST_PORT: Cmdlet = Cmdlet {
     name: "Test-NetConnection",
     aliases: &["tnc"],
-    synopsis: "Tests whether a machine of the lab answers, and whether it listens on a port such as 3343 (cluster) or 6600 (live migration).",
+    synopsis: "Tests whether a computer in the lab responds, and whether it listens on a port such as 3343 (cluster) or 6600 (live migration).",
     signature: &[
         TARGETS.single_in_windows(),
         Param::new("CommonTCPPort", Kind::Choice(&["SMB", "WINRM", "RDP", "HTTP"]), "A port by its name.")
@@ -65,7 +70,7 @@ pub(super) const TEST_PORT: Cmdlet = Cmdlet {
         Param::new(
             "InformationLevel",
             Kind::Choice(&["Quiet", "Detailed"]),
-            "Quiet yields only True or False.",
+            "Quiet returns only True or False.",
         ),
     ],
     input: Input::Each,
@@ -80,7 +85,7 @@ pub(super) const TEST_PORT: Cmdlet = Cmdlet {
 pub(super) const PING: Cmdlet = Cmdlet {
     name: "ping.exe",
     aliases: &["ping"],
-    synopsis: "Pings a machine or cluster of the lab, and yields the replies as text.",
+    synopsis: "Pings a computer or cluster in the lab, and returns the replies as text.",
     signature: &[
         Param::new("Target", Names::Host.kind(), "A name or an address.").at(0).required(),
         COUNT.alias(&["n"]),
@@ -88,7 +93,7 @@ pub(super) const PING: Cmdlet = Cmdlet {
         Param::new(
             "DontFragment",
             Kind::Switch,
-            "Sends each echo as one frame; with -l 8972 it tests jumbo frames.",
+            "Sends each echo request as one frame. Use it with -l 8972 to test jumbo frames.",
         )
         .alias(&["f"]),
     ],
@@ -160,7 +165,7 @@ fn resolve(world: &World, from: Option<HostId>, given: &str) -> Result<Option<Ad
     if found.is_none() && find::host(world, name).is_err() && is_other {
         return Err(not_modelled(
             format!("The lab cannot ping {name}."),
-            "Only hosts, guests with Windows, clusters and roles with an address answer. Get-LabAvailability shows whether a role was reachable.",
+            "Only hosts, guests with Windows, clusters and roles with an address respond. Get-LabAvailability shows whether a role was reachable.",
         ));
     }
     Ok(found)
@@ -174,7 +179,10 @@ pub(super) fn report_if_outside(run: &mut Invocation<'_>, given: &str) {
         Err(_) => run.world().short_name(given).contains('.'),
     };
     if is_outside {
-        run.gap(format!("The lab has no network that leads to {given}."), "It does not answer here.");
+        run.gap(
+            format!("The lab has no network that leads to {given}."),
+            "The address does not respond in the lab.",
+        );
     }
 }
 
@@ -207,7 +215,7 @@ fn no_reply(name: &str) -> ErrorRecord {
         "TestConnectionException",
         format!("Testing connection to computer '{name}' failed."),
     )
-    .hint("It is off, cut off, or not in the lab.")
+    .hint("The computer is off, disconnected, or not in the lab.")
 }
 
 async fn test(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
@@ -326,7 +334,7 @@ fn is_listening(world: &World, host: HostId, network: NetworkId, port: u32) -> R
         _ => {
             return Err(not_modelled(
                 format!("The lab does not model port {port}."),
-                "It has 135, 445, 3343, 3389, 5985 and 6600.",
+                "It models ports 135, 445, 3343, 3389, 5985 and 6600.",
             ));
         }
     })

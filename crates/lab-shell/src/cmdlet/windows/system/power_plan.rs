@@ -15,7 +15,7 @@ const PLANS: [[&str; 3]; 3] = [
 pub(super) const POWERCFG: Cmdlet = Cmdlet {
     name: "powercfg.exe",
     aliases: &["powercfg"],
-    synopsis: "Shows and chooses the power plan, with /list, /getactivescheme and /setactive. It has no effect.",
+    synopsis: "Shows or sets the power plan, with /list, /getactivescheme and /setactive. The plan has no effect in the lab.",
     signature: &[ARGUMENTS],
     changes: true,
     examples: &[Example {
@@ -49,7 +49,7 @@ fn powercfg(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             }
         }
         _ => {
-            let hint = "It has /list, /getactivescheme, and /setactive for the three plans of Windows.";
+            let hint = "It supports /list, /getactivescheme, and /setactive for the three built-in plans.";
             return Err(not_modelled(format!("The lab's powercfg.exe cannot do this: {line}."), hint));
         }
     }

@@ -40,8 +40,8 @@ impl Process {
         let (words, stays_open) = self.powershell_words();
         if stays_open && self.is_awaited {
             run.gap(
-                "The lab ends powershell.exe despite -NoExit.",
-                "On Windows it runs until its window is closed.",
+                "The lab exits powershell.exe despite -NoExit.",
+                "On Windows, it runs until its window is closed.",
             );
         }
         let is_powershell = self.program == POWERSHELL;
@@ -88,18 +88,19 @@ fn split(line: &str) -> Vec<String> {
 pub(super) const START: Cmdlet = Cmdlet {
     name: "Start-Process",
     aliases: &["saps", "start"],
-    synopsis: "Runs powershell.exe or another of the console's programs to its end, or offers a document to look at or save.",
+    synopsis: "Runs powershell.exe or another of the console's programs to completion, or offers a document for viewing or saving.",
+    notes: &["With -NoExit among the arguments of powershell.exe, the console shows its output."],
     signature: &[
         Param::new("FilePath", Kind::Text, "The program or document.").at(0).required(),
-        Param::new("ArgumentList", Kind::List(&Kind::Text), "The words after the program's name.")
+        Param::new("ArgumentList", Kind::List(&Kind::Text), "The program's command-line arguments.")
             .at(1)
             .alias(&["Args"]),
         Param::new("NoNewWindow", Kind::Switch, "Shows the program's output."),
         Param::new("RedirectStandardOutput", Kind::Text, "A file for the program's output."),
-        Param::new("PassThru", Kind::Switch, "Yields an object with the program's ExitCode."),
-        Param::new("Wait", Kind::Switch, "Accepted; the lab always waits."),
+        Param::new("PassThru", Kind::Switch, "Returns an object with the program's ExitCode."),
+        Param::new("Wait", Kind::Switch, "Ignored, because the lab always waits."),
         Param::new("WorkingDirectory", Kind::Text, "The folder in which the program starts."),
-        Param::new("Verb", Kind::Text, "RunAs or Open; every process is elevated.")
+        Param::new("Verb", Kind::Text, "RunAs or Open. Every process is elevated.")
             .not_with(&["NoNewWindow", "RedirectStandardOutput"]),
         Param::new("WindowStyle", Kind::Text, "Accepted.").list_in_windows(),
     ],
@@ -118,7 +119,7 @@ async fn start(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         Some(program) if is_plain => return start_program(run, program, arguments).await,
         None if is_plain && is_document(&path) && !run.flag("PassThru") => (r"PS\Invoke-Item $a", path),
         _ => {
-            let hint = "It starts only programs such as powershell, net and ping, and offers documents.";
+            let hint = "The lab starts only programs such as powershell, net and ping, and offers documents.";
             return Err(not_modelled(format!("The lab cannot start '{path}'."), hint).ending(Ends::Statement));
         }
     };
@@ -146,7 +147,7 @@ async fn start_program(
     let args = [file.into(), Value::list(lines), is_shown.into()];
     block_output(run.run_as_method(script, &args).await.map(Value::into_items))?;
     if !run.flag("Wait") && run.now() != began {
-        run.gap("The lab has waited for a process, where Windows would have gone on.", "Give -Wait.");
+        run.gap("The lab has waited for a process, whereas Windows would have continued.", "Specify -Wait.");
     }
     if run.flag("PassThru") {
         run.emit(Object::new("Process").with("ExitCode", code).with("HasExited", true));
@@ -161,17 +162,17 @@ fn working_folder(run: &mut Invocation<'_>) -> Result<String, ErrorRecord> {
     }
     let message = format!("The folder '{folder}' of -WorkingDirectory does not exist.");
     let error = ErrorRecord::refusal(Category::InvalidOperation, "DirectoryNotFoundException", message);
-    Err(error.lacking("The lab has only the folders that scripts make.").ending(Ends::Statement))
+    Err(error.lacking("The lab has only the folders that scripts create.").ending(Ends::Statement))
 }
 
 pub(super) const NOTEPAD: Cmdlet = Cmdlet {
     name: "notepad.exe",
     aliases: &["notepad"],
-    synopsis: "Offers a file to look at or save, as Invoke-Item does.",
+    synopsis: "Offers a file for viewing or saving, as Invoke-Item does.",
     signature: &[ARGUMENTS],
     examples: &[Example {
         script: "Set-Content a.txt Up; notepad a.txt",
-        output: "WARNING: The lab starts no program to open a file.",
+        output: "WARNING: The lab cannot start a program to open a file.",
     }],
     run: Run::Waits(|run| Box::pin(notepad(run))),
     ..PROGRAM
@@ -183,7 +184,7 @@ async fn notepad(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let path = run.texts("Arguments").join(" ").replace('"', "");
     if block_output(run.run_as_method(script, &[path.into()]).await.map(Value::into_items))?.is_empty() {
         return Err(not_modelled(
-            "The lab's Notepad only offers a file that exists.",
+            "The lab's Notepad can open only an existing file.",
             "Set-Content writes one.",
         ));
     }

@@ -12,7 +12,7 @@ use crate::host::STATION;
 pub(super) const HOSTNAME: Cmdlet = Cmdlet {
     name: "hostname.exe",
     aliases: &["hostname"],
-    synopsis: "Shows the name of the console's current machine.",
+    synopsis: "Shows the name of the current computer.",
     examples: &[Example {
         script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2016 -Seed 1\nEnter-PSSession N2\nhostname",
         output: "N2",
@@ -24,7 +24,7 @@ pub(super) const HOSTNAME: Cmdlet = Cmdlet {
 pub(super) const NET: Cmdlet = Cmdlet {
     name: "net.exe",
     aliases: &["net"],
-    synopsis: "Starts and stops a service: net stop clussvc, net start clussvc /fq to force quorum, /pq to prevent it.",
+    synopsis: "Starts or stops a service, as in net stop clussvc. With net start clussvc, /fq forces quorum and /pq prevents it.",
     signature: &[ARGUMENTS],
     changes: true,
     examples: &[Example {
@@ -73,7 +73,7 @@ pub(crate) fn exit_code(
 }
 
 pub(super) fn entered_host(run: &Invocation<'_>) -> Result<HostId, ErrorRecord> {
-    run.entered().ok_or_else(|| no_host_entered("Enter a host with Enter-PSSession."))
+    run.entered().ok_or_else(|| no_host_entered("Connect to a host with Enter-PSSession."))
 }
 
 /// Parses the switches after `net start clussvc`.
@@ -84,8 +84,8 @@ pub(crate) fn start_mode(switches: &[String]) -> Result<StartMode, ErrorRecord> 
         "/pq" | "/preventquorum" => Ok(StartMode::PreventQuorum),
         "/ips" | "/ignorepersistentstate" => Ok(StartMode::IgnorePersistentState),
         _ => Err(not_modelled(
-            format!("The lab starts no service with {}.", switches.join(" ")),
-            "Give one of /fq, /pq and /ips.",
+            format!("The lab cannot start a service with {}.", switches.join(" ")),
+            "Specify one of /fq, /pq and /ips.",
         )),
     }
 }
@@ -109,7 +109,7 @@ async fn net(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         }
         _ => Err(not_modelled(
             "The lab's net.exe supports only start and stop.",
-            "It has no users or mapped drives. Try net start clussvc.",
+            "The lab has no users or mapped drives. Try net start clussvc.",
         )),
     }
 }
@@ -117,7 +117,7 @@ async fn net(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 fn active_services(run: &mut Invocation<'_>, host: HostId) -> Result<Vec<WindowsService>, ErrorRecord> {
     let mut all = installed_services(run.world(), host)?;
     all.retain(|it| it.status(run.world()) != "Stopped");
-    run.gap("The lab does not list every service that Windows has.", "Ask for each by its name.");
+    run.gap("The lab does not list every service that Windows has.", "Request each parameter by name.");
     Ok(all)
 }
 
@@ -196,8 +196,8 @@ fn configure(run: &mut Invocation<'_>, service: &WindowsService, setting: &str) 
         "start=disabled" => "Disabled",
         _ => {
             return Err(not_modelled(
-                "The lab keeps only how a service starts.",
-                "Give start= auto, start= demand or start= disabled.",
+                "The lab stores only the startup type of a service.",
+                "Specify start= auto, start= demand or start= disabled.",
             ));
         }
     };

@@ -9,6 +9,9 @@ pub(super) const REG: Cmdlet = Cmdlet {
     name: "reg.exe",
     aliases: &["reg"],
     synopsis: "Adds, queries and deletes keys and values in the registry of the computer where it runs.",
+    notes: &[
+        "reg query infers a value's type from its data. A small REG_QWORD appears as REG_DWORD, and a REG_EXPAND_SZ without % appears as REG_SZ.",
+    ],
     signature: &[Param { kind: Kind::List(&Kind::Written), ..ARGUMENTS }],
     changes: true,
     examples: &[Example {
@@ -44,7 +47,7 @@ struct Line {
 }
 
 fn lacking(what: &str) -> ErrorRecord {
-    let hint = "It has add, query and delete below HKLM and HKCU, with /v, /ve, /t, /d and /f.";
+    let hint = "It supports add, query and delete below HKLM and HKCU, with /v, /ve, /t, /d and /f.";
     not_modelled(format!("The lab's reg.exe cannot do this: {what}."), hint)
 }
 
@@ -140,8 +143,8 @@ fn show(run: &mut Invocation<'_>, line: &Line, values: &Value, keys: &[Value]) -
     if !values.is_empty() {
         run.emit(line.key[1].as_str());
         for value in &values {
-            let (kind, data) =
-                shown(&value.value).ok_or_else(|| lacking(&format!("tell the type of {}", value.name)))?;
+            let (kind, data) = shown(&value.value)
+                .ok_or_else(|| lacking(&format!("determine the type of {}", value.name)))?;
             run.emit(format!("    {}    {kind}    {data}", value.name.replace(DEFAULT, "(Default)")));
         }
         run.emit("");

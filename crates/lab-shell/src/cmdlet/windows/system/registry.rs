@@ -28,10 +28,10 @@ pub(crate) fn registry_key(
     path: &str,
 ) -> Result<Option<Object>, ErrorRecord> {
     let unknown = || {
-        let hint = "It knows the version of Windows, the names of machine and cluster, and whether a restart is due.";
+        let hint = "The lab models only the Windows version, the computer and cluster names, and whether a restart is pending.";
         not_modelled(format!("The lab does not know the registry key {path}."), hint)
     };
-    let host = host.ok_or_else(|| no_host_entered("Enter a host to read its registry.").into_gap())?;
+    let host = host.ok_or_else(|| no_host_entered("Connect to a host to read its registry.").into_gap())?;
     let (machine, world) = (&world.hosts[host], &world.about(world.cluster_of(host)));
     let cluster = world.cluster_of(host).map(|id| world.clusters[id].name.as_str());
     let key = Object::new("a registry key");

@@ -44,11 +44,12 @@ const ALWAYS_RUNNING: [(&str, &str, &str); 9] = [
 ];
 const WITH_HOST: &str = "Restart-Computer restarts it with its host.";
 
-const NAME: Param = Param::new("Name", Kind::List(&Kind::Text), "The services; wildcards are allowed.")
+const NAME: Param = Param::new("Name", Kind::List(&Kind::Text), "The services. Wildcards are allowed.")
     .at(0)
     .alias(&["ServiceName"]);
-const TITLE: Param = Param::new("DisplayName", Kind::List(&Kind::Text), "The services, by their long names.")
-    .not_with(&["Name"]);
+const TITLE: Param =
+    Param::new("DisplayName", Kind::List(&Kind::Text), "The services, by their display names.")
+        .not_with(&["Name"]);
 const GIVEN: Param =
     Param::new("InputObject", Kind::Any, "Services from Get-Service, or their names.").from_pipe(Pipe::Value);
 const CONTROL: &[Param] = &[NAME, TITLE, GIVEN, COMPUTER, FORCE, PASS_THRU];
@@ -56,7 +57,10 @@ const CONTROL: &[Param] = &[NAME, TITLE, GIVEN, COMPUTER, FORCE, PASS_THRU];
 pub(super) const GET: Cmdlet = Cmdlet {
     name: "Get-Service",
     aliases: &["gsv"],
-    synopsis: "Lists the services of a machine that the lab models.",
+    synopsis: "Lists the services that the lab models on a computer.",
+    notes: &[
+        "A service's WaitForStatus() method waits in simulated time. Without a timeout, it fails with a gap after 20 minutes. Refresh() updates only Status.",
+    ],
     signature: &[NAME, TITLE, GIVEN, COMPUTER],
     input: Input::Each,
     examples: &[Example {
@@ -85,7 +89,7 @@ pub(super) const START: Cmdlet = Cmdlet {
 pub(super) const STOP: Cmdlet = Cmdlet {
     name: "Stop-Service",
     aliases: &["spsv"],
-    synopsis: "Stops a service. To the cluster, a clustered service that is stopped this way has failed.",
+    synopsis: "Stops a service. The cluster treats a clustered service that is stopped this way as failed.",
     signature: CONTROL,
     input: Input::Each,
     changes: true,
@@ -120,10 +124,10 @@ pub(super) const SET: Cmdlet = Cmdlet {
         Param::new(
             "StartupType",
             Kind::Choice(&["Automatic", "Manual", "Disabled"]),
-            "Whether it starts with Windows.",
+            "Whether the service starts with Windows.",
         )
         .alias(&["StartType", "StartMode"]),
-        Param::new("Status", Kind::Choice(&["Running", "Stopped"]), "Starts or stops it."),
+        Param::new("Status", Kind::Choice(&["Running", "Stopped"]), "Starts or stops the service."),
         COMPUTER,
         PASS_THRU,
     ],
@@ -386,7 +390,7 @@ pub(super) fn set_start_type(
 
 fn clustered_error(service: &WindowsService) -> ErrorRecord {
     not_modelled(
-        format!("In the lab only the cluster starts {}.", service.name),
+        format!("In the lab, only the cluster starts {}.", service.name),
         "Use Stop-ClusterGroup, Start-ClusterGroup or Move-ClusterGroup.",
     )
 }
@@ -414,7 +418,7 @@ pub(super) async fn stop(run: &mut Invocation<'_>, service: &WindowsService) -> 
         _ if service.status(run.world()) == "Stopped" => return Ok(()),
         ServiceOrigin::AlwaysRunning(instead) => {
             return Err(not_modelled(
-                format!("In the lab {} runs as long as Windows does.", service.name),
+                format!("In the lab, {} always runs while Windows is running.", service.name),
                 instead,
             ));
         }

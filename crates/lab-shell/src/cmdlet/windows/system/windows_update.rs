@@ -15,27 +15,27 @@ const SEVERITY: &str = "Critical";
 
 const PATTERNS: Kind = Kind::List(&Kind::Text);
 const AUTO_REBOOT: Param =
-    Param::new("AutoReboot", Kind::Switch, "Restarts the host if that is due, without asking.");
+    Param::new("AutoReboot", Kind::Switch, "Restarts the host without asking, if a restart is required.");
 
 pub(super) const GET: Cmdlet = Cmdlet {
     name: "Get-WindowsUpdate",
     aliases: &["Get-WUList"],
     synopsis: "Lists the lab's one update for hosts that lack it.",
     signature: &[
-        Param::new("Download", Kind::Switch, "Downloads it."),
-        Param::new("Install", Kind::Switch, "Downloads and installs it."),
+        Param::new("Download", Kind::Switch, "Downloads the update."),
+        Param::new("Install", Kind::Switch, "Downloads and installs the update."),
         Param::new("AcceptAll", Kind::Switch, "Does not ask first."),
         AUTO_REBOOT,
-        Param::new("IgnoreReboot", Kind::Switch, "Neither restarts the host nor asks."),
+        Param::new("IgnoreReboot", Kind::Switch, "Does not restart the host or ask to restart it."),
         Param::new("KBArticleID", PATTERNS, "Only updates with these numbers."),
         Param::new("Title", PATTERNS, "Only updates whose title matches this regular expression."),
         Param::new("Category", PATTERNS, "Only updates of these categories, such as 'Security Updates'."),
         Param::new("Severity", PATTERNS, "Only updates of these severities, such as Critical."),
-        Param::new("NotKBArticleID", PATTERNS, "No updates with these numbers."),
-        Param::new("NotTitle", PATTERNS, "No updates whose title matches this regular expression."),
-        Param::new("NotCategory", PATTERNS, "No updates of these categories."),
-        Param::new("NotSeverity", PATTERNS, "No updates of these severities."),
-        Param::new("MicrosoftUpdate", Kind::Switch, "Accepted; every source has the same update.")
+        Param::new("NotKBArticleID", PATTERNS, "Excludes updates with these numbers."),
+        Param::new("NotTitle", PATTERNS, "Excludes updates whose title matches this regular expression."),
+        Param::new("NotCategory", PATTERNS, "Excludes updates in these categories."),
+        Param::new("NotSeverity", PATTERNS, "Excludes updates with these severities."),
+        Param::new("MicrosoftUpdate", Kind::Switch, "Ignored, because every source has the same update.")
             .alias(&["WindowsUpdate"]),
         COMPUTER,
     ],
@@ -64,6 +64,12 @@ pub(super) const INSTALL: Cmdlet = Cmdlet {
     name: "Install-WindowsUpdate",
     aliases: &[],
     synopsis: "Installs the lab's one update. That takes five minutes, and the host then needs a restart.",
+    notes: &[
+        "The update is KB0000001. On the host that you entered with Enter-PSSession or --on, the cmdlet waits for the installation.",
+        "Inside Invoke-Command, access is denied, as on Windows. In a guest it succeeds, which is reported as a gap.",
+        "With -ComputerName, another host is updated immediately, which is reported as a gap. On Windows, a scheduled task does this while the script continues.",
+        "Get-WURebootStatus shows the result immediately, and Get-HotFix shows it after the restart.",
+    ],
     examples: &[Example {
         script: "Use-LabPreset two-node-csv\nEnter-PSSession HV1\nInstall-WindowsUpdate -AcceptAll -IgnoreReboot | Out-Null",
         output: "Reboot is required, but do it manually.",
@@ -75,7 +81,7 @@ pub(super) const INSTALL: Cmdlet = Cmdlet {
 pub(super) const REBOOT_STATUS: Cmdlet = Cmdlet {
     name: "Get-WURebootStatus",
     aliases: &[],
-    synopsis: "Shows whether an update waits for a restart, and offers that restart.",
+    synopsis: "Shows whether an update is waiting for a restart, and offers to restart the host.",
     signature: &[
         Param::new("Silent", Kind::Switch, "Returns only True or False, and restarts nothing."),
         AUTO_REBOOT,
@@ -105,7 +111,7 @@ async fn update_each(run: &mut Invocation<'_>, default: Stage) -> Result<(), Err
         stage => stage,
     };
     run.advise_script_file(
-        "The lab offers one made-up update. On Windows, PSWindowsUpdate must be installed first.",
+        "The lab offers one fictitious update. On Windows, PSWindowsUpdate must be installed first.",
     );
     wait_on_each_host(run, COMPUTER.name, async |run, host| update(run, host, goal).await).await
 }
@@ -159,12 +165,8 @@ async fn is_accepted(run: &mut Invocation<'_>, host: HostId) -> Result<bool, Err
     let question =
         format!("Accept {} for {}? [Y] Yes [N] No (default is Y): ", title(), host_name(run, host));
     let answer = run.ask(&question, false).await.ok_or_else(|| {
-        ErrorRecord::refusal(
-            Category::OperationStopped,
-            "UpdateNotAccepted",
-            "Nobody has accepted the update.",
-        )
-        .hint("Give -AcceptAll.")
+        ErrorRecord::refusal(Category::OperationStopped, "UpdateNotAccepted", "The update was not accepted.")
+            .hint("Give -AcceptAll.")
     })?;
     Ok(matches!(answer.trim().to_lowercase().as_str(), "" | "y" | "yes" | "a"))
 }
@@ -192,7 +194,7 @@ async fn update_here(run: &mut Invocation<'_>, host: HostId, goal: Stage) -> Res
 
 /// `Enter-PSSession` stands for sitting at the host, so only a remote block is refused.
 fn check_not_remote(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
-    const RULE: &str = "Windows Update neither downloads nor installs for a caller from the network.";
+    const RULE: &str = "Windows Update does not download or install updates for a remote caller.";
     if run.lab().callers.is_empty() {
         return Ok(());
     }
@@ -229,7 +231,7 @@ fn update_by_task(run: &mut Invocation<'_>, host: HostId, goal: Stage) -> Result
         return Ok(());
     }
     run.gap(
-        "The lab updates another computer at once. On Windows the script goes on while a scheduled task does that.",
+        "The lab updates another computer immediately. On Windows, the script continues while a scheduled task installs the update.",
         "Wait for the update before you restart or resume the node.",
     );
     install(run, host)?;
@@ -266,7 +268,7 @@ async fn offer_restart(run: &mut Invocation<'_>, host: HostId) -> Result<(), Err
     match run.ask("Reboot is required. Do it now? [Y / N] (default is 'N') ", false).await {
         Some(answer) if answer.trim().eq_ignore_ascii_case("y") => restart(run, host)?,
         Some(_) => (),
-        None => run.warn("Nobody has answered whether to restart the host, so it keeps running."),
+        None => run.warn("The restart prompt was not answered, so the host keeps running."),
     }
     Ok(())
 }

@@ -14,10 +14,10 @@ use crate::cmdlet::windows::storage::volume::data_partition;
 
 pub(crate) const GET_AVAILABLE_DISK: Cmdlet = Cmdlet {
     name: "Get-ClusterAvailableDisk",
-    synopsis: "Lists the disks that can be added to the cluster: they are initialized, every node sees them, and they can be reserved.",
+    synopsis: "Lists the disks that can be added to the cluster: those that are initialized, are visible to every node, and support reservations.",
     signature: &[
         CLUSTER_INPUT.at(0),
-        Param::new("All", Kind::Switch, "From 2012 on, also the disks that only some nodes see."),
+        Param::new("All", Kind::Switch, "Includes disks that only some nodes see (2012 and later)."),
         Param::new("Disk", Kind::Any, "Only these disks, from Get-Disk.").from_pipe(Pipe::Type(&["Disk"])),
     ],
     input: Input::Each,
@@ -97,7 +97,7 @@ const LIMIT: SimDuration = SimDuration::from_secs(60);
 
 pub(crate) const ADD_DISK: Cmdlet = Cmdlet {
     name: "Add-ClusterDisk",
-    synopsis: "Adds disks to the cluster; they go to Available Storage.",
+    synopsis: "Adds disks to the cluster's Available Storage.",
     signature: &[
         Param::new("InputObject", Kind::Any, "A disk from Get-ClusterAvailableDisk or Get-Disk.")
             .at(0)
@@ -125,7 +125,7 @@ async fn add_disk(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         run.write_error(invalid_argument(
             "CriticalDisk",
             fact,
-            "Get-ClusterAvailableDisk lists those that it can.",
+            "Get-ClusterAvailableDisk lists the eligible disks.",
         ));
     }
     let luns: Result<Vec<_>, _> = disks.iter().map(|given| lun_of(run.world(), given)).collect();
@@ -195,7 +195,7 @@ pub(crate) const CLEAR_DISK_RESERVATION: Cmdlet = Cmdlet {
         Param::new(
             "Node",
             Kind::List(&Names::Host.kind()),
-            "The nodes; without it the host entered with Enter-PSSession.",
+            "The nodes. The default is the host of the current Enter-PSSession.",
         ),
         FORCE,
     ],

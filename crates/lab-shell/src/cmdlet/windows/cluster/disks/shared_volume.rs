@@ -20,13 +20,13 @@ pub(crate) const GET_SHARED_VOLUME: Cmdlet = Cmdlet {
     name: "Get-ClusterSharedVolume",
     synopsis: "Lists the Cluster Shared Volumes with the node that coordinates each.",
     signature: &[
-        Param::new("Name", Kind::List(&Names::Csv.kind()), "Only these; wildcards are allowed.")
+        Param::new("Name", Kind::List(&Names::Csv.kind()), "Only these names. Wildcards are allowed.")
             .at(0)
             .from_pipe(Pipe::Either),
         Param::new(
             "InputObject",
             Names::Node.kind(),
-            "A node, for the volumes it coordinates, or a piped virtual disk.",
+            "A node, to list the volumes that it coordinates, or a piped virtual disk.",
         )
         .from_pipe(Pipe::Type(&["ClusterNode", "VirtualDisk"]))
         .list_in_windows(),
@@ -45,8 +45,8 @@ fn get_shared_volume(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     database(run)?;
     if run.lab().script.has_stranded_volumes {
         run.differs(
-            "In the lab drained shared volumes do not fail back. On Windows they probably do.",
-            "Move-ClusterSharedVolume brings them back.",
+            "In the lab, drained shared volumes do not fail back. On Windows, they probably do.",
+            "Move-ClusterSharedVolume moves them back.",
         );
     }
     let all = volumes(run.world());
@@ -75,7 +75,7 @@ pub(crate) const GET_SHARED_VOLUME_STATE: Cmdlet = Cmdlet {
     name: "Get-ClusterSharedVolumeState",
     synopsis: "Shows for each node whether it reaches a Cluster Shared Volume directly or through the coordinator.",
     signature: &[
-        Param::new("Name", Kind::List(&Names::Csv.kind()), "Only these; wildcards are allowed.")
+        Param::new("Name", Kind::List(&Names::Csv.kind()), "Only these names. Wildcards are allowed.")
             .at(0)
             .alias(&["InputObject"])
             .from_pipe(Pipe::Either),
@@ -152,7 +152,7 @@ const LIMIT: SimDuration = SimDuration::from_secs(60);
 
 pub(crate) const ADD_SHARED_VOLUME: Cmdlet = Cmdlet {
     name: "Add-ClusterSharedVolume",
-    synopsis: "Makes a disk in Available Storage a Cluster Shared Volume, below C:\\ClusterStorage on every node.",
+    synopsis: "Converts a disk in Available Storage to a Cluster Shared Volume, which appears under C:\\ClusterStorage on every node.",
     signature: &[
         Param::new("Name", Kind::List(&Names::ClusterDisk.kind()), "The disks.")
             .at(0)
@@ -212,7 +212,7 @@ async fn add(run: &mut Invocation<'_>, name: &str) -> Result<(), ErrorRecord> {
 
 pub(crate) const MOVE_SHARED_VOLUME: Cmdlet = Cmdlet {
     name: "Move-ClusterSharedVolume",
-    synopsis: "Gives the coordination of a Cluster Shared Volume to another node.",
+    synopsis: "Moves a Cluster Shared Volume to another coordinator node.",
     signature: &[
         Param::new("Name", Names::Csv.kind(), "The volume.")
             .at(0)
@@ -220,7 +220,7 @@ pub(crate) const MOVE_SHARED_VOLUME: Cmdlet = Cmdlet {
             .alias(&["InputObject"])
             .from_pipe(Pipe::Either)
             .shifted_to("Node", &["ClusterGroup", "ClusterSharedVolume"]),
-        Param::new("Node", Names::Node.kind(), "The new coordinator; by default the cluster chooses.").at(1),
+        Param::new("Node", Names::Node.kind(), "The new coordinator. By default, the cluster chooses.").at(1),
         WAIT,
         CLUSTER,
     ],
@@ -272,7 +272,7 @@ async fn move_shared_volume(run: &mut Invocation<'_>) -> Result<(), ErrorRecord>
 
 pub(crate) const REMOVE_SHARED_VOLUME: Cmdlet = Cmdlet {
     name: "Remove-ClusterSharedVolume",
-    synopsis: "Puts a Cluster Shared Volume back into Available Storage. Virtual machines on it lose their files.",
+    synopsis: "Returns a Cluster Shared Volume to Available Storage. Virtual machines on the volume lose access to their files.",
     signature: &[
         Param::new("Name", Names::Csv.kind(), "The volume, by the name of its disk.")
             .at(0)

@@ -16,15 +16,16 @@ const DRAIN_LIMIT: SimDuration = SimDuration::from_secs(8 * 3_600);
 
 pub(crate) const SUSPEND: Cmdlet = Cmdlet {
     name: "Suspend-ClusterNode",
-    synopsis: "Pauses nodes: they take no new roles. With -Drain (2012 and later) their roles move off.",
+    synopsis: "Pauses nodes, so that they accept no new roles. With -Drain (2012 and later), their roles move to other nodes.",
+    notes: &["The cmdlet waits at most 8 hours of simulated time for a drain."],
     signature: &[
-        optional_node("The nodes; without it the host entered with Enter-PSSession."),
-        Param::new("Drain", Kind::Switch, "Moves the roles of the node to others."),
-        Param::new("TargetNode", Names::Node.kind(), "With -Drain: where everything goes.").at(1),
+        optional_node("The nodes. The default is the host of the current Enter-PSSession."),
+        Param::new("Drain", Kind::Switch, "Moves the node's roles to other nodes."),
+        Param::new("TargetNode", Names::Node.kind(), "With -Drain, the node to which all roles move.").at(1),
         Param::new(
             "ForceDrain",
             Kind::Switch,
-            "With -Drain: a VM that cannot move live is turned off and started elsewhere.",
+            "With -Drain, turns off any VM that cannot be live-migrated, and starts it on another node.",
         ),
         Param::new("Wait", Kind::Switch, "Waits until the node is drained. A drain that fails is an error."),
         CLUSTER,
@@ -44,9 +45,9 @@ async fn suspend(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let to = run.text("TargetNode").map(|node| find::node(run.world(), node)).transpose()?;
     let plan = DrainPlan { to, force: run.flag("ForceDrain") };
     if plan != DrainPlan::default() && !drain {
-        let message = "-TargetNode and -ForceDrain say how a node is drained.";
+        let message = "-TargetNode and -ForceDrain apply only to a drain.";
         return Err(ErrorRecord::mistake(Category::InvalidArgument, "AmbiguousParameterSet", message)
-            .hint("Give -Drain, too."));
+            .hint("Add -Drain."));
     }
     for node in nodes_or_entered(run)? {
         database(run)?;
@@ -63,7 +64,7 @@ async fn suspend(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
                 );
             }
             wait(run, PROPAGATION_LIMIT, &format!("Pausing {name}"), |world| {
-                // It may have been paused before, with the status of an earlier drain.
+                // The node may have been paused before, with the status of an earlier drain.
                 world.database().is_some_and(|it| it.tag != before && it.paused_nodes().contains(node))
             })
             .await?;
@@ -110,7 +111,7 @@ fn drain_failed(world: &World, node: NodeId) -> ErrorRecord {
     let message = format!("The drain of {name} failed.{left}{failed}");
     ErrorRecord::refusal(Category::InvalidOperation, "DrainFailed", message)
         .hint(format!(
-            "{name} stays paused. Show-LabWhy {name} gives the cause; remove it, and drain the node again."
+            "{name} remains paused. Show-LabWhy {name} shows the cause. Fix it, and drain the node again."
         ))
         .rule("facts: membership §6")
 }
@@ -122,9 +123,12 @@ pub(super) fn node_entry(world: &World, node: NodeId) -> Option<NodeEntry> {
 
 pub(crate) const RESUME: Cmdlet = Cmdlet {
     name: "Resume-ClusterNode",
-    synopsis: "Lets paused nodes take roles again; drained roles stay where they are unless -Failback says otherwise.",
+    synopsis: "Resumes paused nodes, so that they accept roles again. Drained roles return only if you use -Failback.",
+    notes: &[
+        "-Failback Immediate does not move shared volumes back. Use Move-ClusterSharedVolume.",
+    ],
     signature: &[
-        optional_node("The nodes; without it the host entered with Enter-PSSession."),
+        optional_node("The nodes. The default is the host of the current Enter-PSSession."),
         Param::new(
             "Failback",
             Kind::Choice(&["NoFailback", "Immediate", "Policy"]),
@@ -144,7 +148,7 @@ examples: &[Example {
 };
 
 /// The sources describe only the resuming of a node whose state is Paused.
-pub(crate) fn tell_if_absent(run: &mut Invocation<'_>, node: NodeId) {
+pub(crate) fn report_if_node_absent(run: &mut Invocation<'_>, node: NodeId) {
     if !matches!(node_state(run.world(), node), NodeStatus::Up | NodeStatus::Paused) {
         run.gap(
             "The lab resumes a node that is down or still joining, but its drained roles do not return. Windows may refuse.",
@@ -153,8 +157,8 @@ pub(crate) fn tell_if_absent(run: &mut Invocation<'_>, node: NodeId) {
     }
 }
 
-/// It matters only to a script that goes on to look at shared volumes (facts: membership §6).
-fn note_if_volumes_stay(run: &mut Invocation<'_>, node: NodeId) -> Result<(), ErrorRecord> {
+/// The missing failback matters only to a script that goes on to look at shared volumes (facts: membership §6).
+fn note_volumes_without_failback(run: &mut Invocation<'_>, node: NodeId) -> Result<(), ErrorRecord> {
     let stays = |it: &Group| it.drained_from == Some(node) && matches!(it.kind, GroupKind::Csv(..));
     if database(run)?.groups.values().any(stays) {
         run.outside_mut::<crate::host::Lab>().script.has_stranded_volumes = true;
@@ -176,13 +180,13 @@ async fn resume(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
                 run.warn(format!("{name} is not paused. Windows may report an error for that."));
             } else if node_entry(run.world(), node).is_some_and(|entry| entry.drain == Drain::InProgress) {
                 run.gap(
-                    "In the lab the moves of a drain go on after the node is resumed, and those roles do not fail back.",
+                    "In the lab, the moves of a drain continue after the node is resumed, and those roles do not fail back.",
                     "Wait until DrainStatus is no longer InProgress.",
                 );
             }
-            tell_if_absent(run, node);
+            report_if_node_absent(run, node);
             if failback == Some(Failback::Immediate) {
-                note_if_volumes_stay(run, node)?;
+                note_volumes_without_failback(run, node)?;
             }
             let order = match failback {
                 Some(failback) => Order::ResumeAnd { node, failback },

@@ -8,10 +8,11 @@ use crate::cmdlet::windows::cluster::common::{CLUSTER_SESSION, database, node_na
 use crate::cmdlet::windows::cluster::stored_settings::{self, write_text};
 use crate::cmdlet::windows::system::arguments::PASS_THRU;
 
-const PARENT: Param = Param::new("Parent", Kind::Text, "Its parent fault domain; an empty string for none.")
-    .alias(&["FaultDomain"]);
-const DESCRIPTION: Param = Param::new("Description", Kind::Text, "Its description.");
-const LOCATION: Param = Param::new("Location", Kind::Text, "Its location.");
+const PARENT: Param =
+    Param::new("Parent", Kind::Text, "The parent fault domain, or an empty string for none.")
+        .alias(&["FaultDomain"]);
+const DESCRIPTION: Param = Param::new("Description", Kind::Text, "The description.");
+const LOCATION: Param = Param::new("Location", Kind::Text, "The location.");
 
 /// What the lab leaves out of sites (facts: sites §1).
 const NO_STORAGE_AFFINITY: &str = "The lab has no storage affinity: a VM stays in its site even if another site owns its shared volume. Windows moves the VM to that site after a minute.";
@@ -20,8 +21,8 @@ pub(crate) const NEW: Cmdlet = Cmdlet {
     name: "New-ClusterFaultDomain",
     synopsis: "Creates a site, a rack or a chassis.",
     signature: &[
-        Param::new("Name", Kind::Text, "Its name.").at(0).required(),
-        Param::new("Type", Kind::Choice(&["Site", "Rack", "Chassis"]), "Its kind.")
+        Param::new("Name", Kind::Text, "The name.").at(0).required(),
+        Param::new("Type", Kind::Choice(&["Site", "Rack", "Chassis"]), "The type of fault domain.")
             .at(1)
             .required()
             .alias(&["FaultDomainType"]),
@@ -45,8 +46,8 @@ pub(crate) const GET: Cmdlet = Cmdlet {
     name: "Get-ClusterFaultDomain",
     synopsis: "Lists the fault domains, nodes included.",
     signature: &[
-        Param::new("Name", Kind::List(&Kind::Text), "Only these; wildcards are allowed.").at(0),
-        Param::new("Type", Kind::Choice(&["Site", "Rack", "Chassis", "Node"]), "Only this kind.")
+        Param::new("Name", Kind::List(&Kind::Text), "Only these names. Wildcards are allowed.").at(0),
+        Param::new("Type", Kind::Choice(&["Site", "Rack", "Chassis", "Node"]), "Only this type.")
             .alias(&["FaultDomainType"]),
         CLUSTER_SESSION,
     ],
@@ -61,7 +62,7 @@ pub(crate) const GET: Cmdlet = Cmdlet {
 
 pub(crate) const SET: Cmdlet = Cmdlet {
     name: "Set-ClusterFaultDomain",
-    synopsis: "Puts nodes, chassis or racks into a larger fault domain, or describes them.",
+    synopsis: "Assigns nodes, chassis or racks to a parent fault domain, or sets their description.",
     signature: &[
         Param::new("Name", Kind::List(&Kind::Text), "The nodes or fault domains.")
             .at(0)

@@ -14,14 +14,21 @@ use crate::cmdlet::windows::spaces::scope::COPY_LIMIT;
 
 pub(crate) const GET: Cmdlet = Cmdlet {
     name: "Get-ClusterNode",
-    synopsis: "Lists the nodes of the cluster as the answering node sees them.",
+    synopsis: "Lists the nodes of the cluster as the responding node sees them.",
+    notes: &[
+        "The ID of a node is a number, whereas on Windows it is a string. The table always has an ID column, which newer Windows versions omit.",
+    ],
     signature: &[
-        Param::new("Name", Kind::List(&Names::Node.kind()), "Only these; wildcards are allowed.")
+        Param::new("Name", Kind::List(&Names::Node.kind()), "Only these names. Wildcards are allowed.")
             .at(0)
             .from_pipe(Pipe::Either),
         CLUSTER,
-        Param::new("InputObject", Kind::Any, "The cluster; or a role, resource or volume, for its owner.")
-            .from_pipe(Pipe::Type(&["ClusterGroup", "ClusterResource", "ClusterSharedVolume"])),
+        Param::new(
+            "InputObject",
+            Kind::Any,
+            "The cluster, or a role, resource or volume whose owner node you want.",
+        )
+        .from_pipe(Pipe::Type(&["ClusterGroup", "ClusterResource", "ClusterSharedVolume"])),
     ],
     input: Input::Each,
     examples: &[
@@ -60,12 +67,12 @@ pub(crate) const ADD: Cmdlet = Cmdlet {
         Param::new(
             "Name",
             Kind::List(&Names::Computer.kind()),
-            "The hosts; without it the host entered with Enter-PSSession.",
+            "The hosts. The default is the host of the current Enter-PSSession.",
         )
         .at(0)
         .from_pipe(Pipe::Either),
         CLUSTER_INPUT,
-        Param::new("NoStorage", Kind::Switch, "Adds no disks with the node; the lab never does."),
+        Param::new("NoStorage", Kind::Switch, "Adds no disks with the node. The lab never adds any."),
     ],
     input: Input::Each,
     changes: true,
@@ -86,7 +93,7 @@ async fn add(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         if run.carry_out(&name, Command::AddNode(host))? {
             wait(run, LIMIT, &format!("Adding {name}"), |world| is_member(world, host)).await?;
             if run.is_printed() {
-                run.advise_script_file("On Windows Add-ClusterNode may return nothing.");
+                run.advise_script_file("On Windows, Add-ClusterNode may return nothing.");
             }
             run.world().node_of(host).into_iter().for_each(|node| emit_node(run, node));
         }
@@ -114,14 +121,14 @@ fn is_member(world: &World, host: HostId) -> bool {
 
 pub(crate) const REMOVE: Cmdlet = Cmdlet {
     name: "Remove-ClusterNode",
-    synopsis: "Evicts nodes from the cluster; their roles fail over. Refused where quorum would be lost.",
+    synopsis: "Evicts nodes from the cluster, and their roles fail over. The eviction is refused if the cluster would lose quorum.",
     signature: &[
-        optional_node("The nodes; without it the host entered with Enter-PSSession."),
+        optional_node("The nodes. The default is the host of the current Enter-PSSession."),
         FORCE,
         Param::new(
             "CleanupDisks",
             Kind::Switch,
-            "First moves the data of Storage Spaces Direct off its drives, and waits for that.",
+            "First moves the Storage Spaces Direct data off the node's drives, and waits for that to finish.",
         ),
         CLUSTER,
         WAIT,
@@ -152,7 +159,7 @@ async fn remove(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
                 && run.world().drives().any(|it| Some(it.host) == host && it.is_pooled())
             {
                 run.warn(format!(
-                    "The drives of {name} stay in the pool as lost, because -CleanupDisks was not given."
+                    "The drives of {name} remain in the pool as lost drives, because -CleanupDisks was not specified."
                 ));
             }
             wait(run, wait_limit(run, limit), &format!("Evicting {name}"), |world| {

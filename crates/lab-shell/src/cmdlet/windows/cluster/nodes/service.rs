@@ -19,13 +19,13 @@ const QUICK_STOP_LIMIT: SimDuration = SimDuration::from_secs(60);
 
 pub(crate) const START_NODE: Cmdlet = Cmdlet {
     name: "Start-ClusterNode",
-    synopsis: "Starts the cluster service on nodes; with -ForceQuorum even without a majority.",
+    synopsis: "Starts the cluster service on nodes. With -ForceQuorum, the cluster starts even without a majority.",
     signature: &[
-        optional_node("The nodes; without it the host entered with Enter-PSSession."),
+        optional_node("The nodes. The default is the host of the current Enter-PSSession."),
         Param::new(
             "ForceQuorum",
             Kind::Switch,
-            "Runs without a majority; this node's configuration becomes authoritative. A service that waits for quorum is stopped first.",
+            "Starts without a majority, and makes this node's configuration authoritative. A service that is waiting for quorum is stopped first.",
         )
         .not_with(&["PreventQuorum"])
         .alias(&["FixQuorum", "FQ"]),
@@ -62,7 +62,7 @@ async fn start_node(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     };
     if run.flag("IgnorePersistentState") && mode != StartMode::IgnorePersistentState {
         run.gap(
-            "The lab starts a node in one special way at a time.",
+            "The lab supports only one special start option at a time.",
             "-IgnorePersistentState has no effect here.",
         );
     }
@@ -146,9 +146,9 @@ pub(crate) const STOP_LIMIT: SimDuration = SimDuration::from_secs(20 * 60);
 
 pub(crate) const STOP_NODE: Cmdlet = Cmdlet {
     name: "Stop-ClusterNode",
-    synopsis: "Stops the cluster service on nodes: roles move off first. Refused where quorum would be lost.",
+    synopsis: "Stops the cluster service on nodes after moving their roles. The command is refused if the cluster would lose quorum.",
     signature: &[
-        optional_node("The nodes; without it the host entered with Enter-PSSession."),
+        optional_node("The nodes. The default is the host of the current Enter-PSSession."),
         WAIT,
         CLUSTER,
     ],
@@ -230,6 +230,6 @@ impl ServiceRun {
             "The cluster service on {name} failed before it had stopped, so Windows starts it again."
         );
         ErrorRecord::refusal(Category::InvalidOperation, "NodeNotStopped", message)
-            .hint(format!("Show-LabWhy {name} tells why it failed."))
+            .hint(format!("Show-LabWhy {name} explains why it failed."))
     }
 }

@@ -13,10 +13,15 @@ use crate::cmdlet::windows::guid::{GuidKind, guid};
 
 pub(crate) const GET_RESOURCE: Cmdlet = Cmdlet {
     name: "Get-ClusterResource",
-    synopsis: "Lists the resources of the cluster: disks, names, addresses, virtual machines. The lab lacks SDDC Management.",
+    synopsis: "Lists the cluster's resources, such as disks, names, addresses and virtual machines.",
+    notes: &[
+        "With Storage Spaces Direct, the lab omits SDDC Management and the performance history disk.",
+        "The resource that has a role's name is the service, whereas on Windows it is the Network Name.",
+    ],
     signature: &[
-        Param::new("Name", Kind::List(&Kind::Text), "Only these; wildcards are allowed.").at(0),
-        Param::new("InputObject", Kind::Any, "A role, node or VM, for its resources.").from_pipe(Pipe::Value),
+        Param::new("Name", Kind::List(&Kind::Text), "Only these names. Wildcards are allowed.").at(0),
+        Param::new("InputObject", Kind::Any, "A role, node or VM whose resources you want.")
+            .from_pipe(Pipe::Value),
         CLUSTER,
         Param::new("VMId", Kind::Text, "The resource of the virtual machine with this identifier.")
             .not_with(&["Name"]),
@@ -58,7 +63,7 @@ fn get_resource(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         let name = if name.is_true() { &name } else { given };
         return emit_resource(run, &name.to_string());
     }
-    tell_of_short_list(run, given.as_ref())?;
+    report_incomplete_list(run, given.as_ref())?;
     for resource in select_by_name(run, "Name", "resource", &all)? {
         let object = resource_object(run.world(), &resource);
         if given.as_ref().is_none_or(|given| belongs(&Value::from(object.clone()), given)) {
@@ -70,8 +75,8 @@ fn get_resource(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 
 /// A report or filter that would hold a missing resource is a gap. Any other use only warns, because most scripts go
 /// on to look for some resources, and lose nothing.
-fn tell_of_short_list(run: &mut Invocation<'_>, given: Option<&Value>) -> Result<(), ErrorRecord> {
-    const WHAT: &str = "The lab leaves out SDDC Management and the disk of the performance history.";
+fn report_incomplete_list(run: &mut Invocation<'_>, given: Option<&Value>) -> Result<(), ErrorRecord> {
+    const WHAT: &str = "The lab omits SDDC Management and the disk of the performance history.";
     const HINT: &str = "Windows may list them with Storage Spaces Direct.";
     if !run.reports_differences() {
         return Ok(());
@@ -80,7 +85,9 @@ fn tell_of_short_list(run: &mut Invocation<'_>, given: Option<&Value>) -> Result
     let is_report = run.is_printed() || is_laid_out && !run.is_piped_to(|it| it.has(Trait::Filters));
     for resource in management_resources::left_out(run.world(), database(run)?) {
         let stand_in = resource_object(run.world(), &resource);
-        if !is_asked_for(run, &resource)? || given.is_some_and(|it| !belongs(&stand_in.clone().into(), it)) {
+        if !is_explicitly_requested(run, &resource)?
+            || given.is_some_and(|it| !belongs(&stand_in.clone().into(), it))
+        {
             continue;
         }
         if run.is_filtered() || is_report {
@@ -92,7 +99,7 @@ fn tell_of_short_list(run: &mut Invocation<'_>, given: Option<&Value>) -> Result
     Ok(())
 }
 
-fn is_asked_for(run: &mut Invocation<'_>, resource: &Resource) -> Result<bool, ErrorRecord> {
+fn is_explicitly_requested(run: &mut Invocation<'_>, resource: &Resource) -> Result<bool, ErrorRecord> {
     let patterns = run.names("Name")?;
     patterns
         .iter()
@@ -115,7 +122,7 @@ fn belongs(resource: &Value, given: &Value) -> bool {
 /// The dependencies of a resource, which the cluster creates itself (S3-48).
 pub(crate) const GET_RESOURCE_DEPENDENCY: Cmdlet = Cmdlet {
     name: "Get-ClusterResourceDependency",
-    synopsis: "Shows what must be online before a resource.",
+    synopsis: "Shows the resources that must be online before a resource can start.",
     signature: &[RESOURCE.alias(&["Resource", "InputObject"]).lab_only(&["Name"], "Use -Resource."), CLUSTER],
     input: Input::Each,
     examples: &[Example {

@@ -15,7 +15,7 @@ const DISK: Param = Param::new("Name", Names::ClusterDisk.kind(), "The disk or s
 
 pub(crate) const SUSPEND: Cmdlet = Cmdlet {
     name: "Suspend-ClusterResource",
-    synopsis: "Puts a disk into maintenance. The VMs of a Cluster Shared Volume go offline; the roles of another disk stay online. With -RedirectedAccess all I/O of a shared volume goes through its coordinator instead.",
+    synopsis: "Puts a disk into maintenance mode. The VMs on a Cluster Shared Volume go offline, but roles on any other disk stay online. With -RedirectedAccess, all I/O to a shared volume goes through its coordinator instead.",
     signature: &[
         DISK,
         Param::new("RedirectedAccess", Kind::Switch, "All I/O goes through the coordinator.")
@@ -42,7 +42,7 @@ fn suspend(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             let message =
                 format!("{} is not a Cluster Shared Volume, so it cannot be redirected.", run.word("Name"));
             Err(ErrorRecord::refusal(Category::InvalidOperation, "NotASharedVolume", message)
-                .hint("Leave -RedirectedAccess out to put the disk into maintenance."))
+                .hint("Omit -RedirectedAccess to put the disk into maintenance mode."))
         }
     }
 }
@@ -85,7 +85,7 @@ fn change(run: &mut Invocation<'_>, csv: CsvId, command: Command) -> Result<(), 
 
 pub(crate) const RESUME: Cmdlet = Cmdlet {
     name: "Resume-ClusterResource",
-    synopsis: "Takes a disk out of maintenance, or switches redirected access to a Cluster Shared Volume off.",
+    synopsis: "Takes a disk out of maintenance mode, or turns off redirected access to a Cluster Shared Volume.",
     signature: &[DISK, CLUSTER],
     input: Input::Each,
     changes: true,

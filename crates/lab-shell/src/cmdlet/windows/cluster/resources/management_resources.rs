@@ -12,7 +12,7 @@ const HEALTH: &str = "Health Service";
 pub(super) const KINDS: [&str; 3] = [QOS, WMI, HEALTH];
 
 pub(super) fn resources(world: &World, database: &Database) -> Vec<Resource> {
-    // They came in the same version as Storage Spaces Direct.
+    // These resources arrived in the same version as Storage Spaces Direct.
     let Some((group, core)) = database.core().filter(|_| lab_cluster::tool_rules(database.version).shows_s2d)
     else {
         return Vec::new();
@@ -36,7 +36,7 @@ pub(super) fn resources(world: &World, database: &Database) -> Vec<Resource> {
         .collect()
 }
 
-/// Those that come with the performance history. The lab does not list them, because their group is uncertain.
+/// The resources that come with the performance history. The lab does not list them, because their group is uncertain.
 pub(super) fn left_out(world: &World, database: &Database) -> Vec<Resource> {
     let health = resources(world, database).into_iter().find(|it| it.kind == HEALTH);
     let Some(health) = health else { return Vec::new() };
@@ -52,8 +52,8 @@ pub(super) fn left_out(world: &World, database: &Database) -> Vec<Resource> {
 pub(crate) fn find_to_stop(world: &World, database: &Database, given: &str) -> Result<Resource, ErrorRecord> {
     let resource = super::pool_resource::find_with_group(world, database, given)?;
     if KINDS.contains(&resource.kind) {
-        let fact = format!("In the lab {} only follows Cluster Group.", resource.name);
-        return Err(not_modelled(fact, "Leave it out with Where-Object."));
+        let fact = format!("In the lab, {} only mirrors the state of Cluster Group.", resource.name);
+        return Err(not_modelled(fact, "Filter it out with Where-Object."));
     }
     Ok(resource)
 }

@@ -33,7 +33,7 @@ pub(crate) const GET_TYPE: Cmdlet = Cmdlet {
     name: "Get-ClusterResourceType",
     synopsis: "Lists the types of resources that the cluster can have.",
     signature: &[
-        Param::new("Name", Kind::List(&Kind::Text), "Only these; wildcards are allowed.")
+        Param::new("Name", Kind::List(&Kind::Text), "Only these names. Wildcards are allowed.")
             .at(0)
             .from_pipe(Pipe::Either),
         CLUSTER,
@@ -49,9 +49,12 @@ pub(crate) const GET_TYPE: Cmdlet = Cmdlet {
 
 pub(crate) const GET: Cmdlet = Cmdlet {
     name: "Get-ClusterParameter",
-    synopsis: "Shows the parameters of a resource or a resource type, such as the cluster's address or the networks of live migration.",
+    synopsis: "Shows the parameters of a resource or a resource type, such as the cluster's address or the live migration networks.",
+    notes: &[
+        "To read the parameters of a role's network name, use the resource 'Network Name ROLE'. The resource that has the role's own name is the service.",
+    ],
     signature: &[
-        Param::new("Name", Kind::List(&Kind::Text), "Only these; wildcards are allowed.").at(0),
+        Param::new("Name", Kind::List(&Kind::Text), "Only these names. Wildcards are allowed.").at(0),
         OWNER,
         CLUSTER,
     ],
@@ -67,9 +70,12 @@ pub(crate) const GET: Cmdlet = Cmdlet {
 pub(crate) const SET: Cmdlet = Cmdlet {
     name: "Set-ClusterParameter",
     synopsis: "Sets parameters of a resource or a resource type.",
+    notes: &[
+        "Given the resource that has a role's name, this cmdlet sets the parameters of both the service and its network name.",
+    ],
     signature: &[
-        Param::new("Name", Kind::Any, "The parameter; Get-ClusterParameter lists them.").at(0),
-        Param::new("Value", Kind::Any, "Its value from now on.").at(1),
+        Param::new("Name", Kind::Any, "The parameter. Get-ClusterParameter lists them.").at(0),
+        Param::new("Value", Kind::Any, "The new value.").at(1),
         Param::new("Multiple", Kind::Any, "A hashtable of names and values."),
         OWNER,
         CLUSTER,
@@ -111,13 +117,13 @@ fn list(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         if of_network_name(run, name).is_some() {
             return Err(not_modelled(
                 ROLE_NAME.what,
-                &format!("Ask the resource '{NAME_PREFIX}{}'.", run.texts(OWNER.name).concat()),
+                &format!("Query the resource '{NAME_PREFIX}{}'.", run.texts(OWNER.name).concat()),
             ));
         }
         check_modelled(name, &all)?;
     }
     if names.is_empty() || names.concat().contains('*') {
-        run.gap("The lab does not list every parameter that Windows has.", "Ask for each by its name.");
+        run.gap("The lab does not list every parameter that Windows has.", "Request each parameter by name.");
     }
     let object = |it: Parameter| {
         let kind = if it.value.as_str().is_some() { "String" } else { "UInt32" };
@@ -171,7 +177,7 @@ fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     {
         run.warn(format!("The properties were stored, but not all changes will take effect until {name} is taken offline and then online again. (The lab applies them at once.)"));
     }
-    changes.iter().for_each(|(name, value)| check_kept(run, name, value));
+    changes.iter().for_each(|(name, value)| check_value_was_stored(run, name, value));
     Ok(())
 }
 
@@ -183,14 +189,14 @@ fn online_address(run: &Invocation<'_>) -> Option<lab_units::Name> {
 }
 
 /// The lab keeps what a text means, not the text, and a script may compare the two.
-fn check_kept(run: &mut Invocation<'_>, name: &str, given: &Value) {
+fn check_value_was_stored(run: &mut Invocation<'_>, name: &str, given: &Value) {
     let (_, all) = parameters(run).unwrap_or_default();
     if let Some(kept) = all.iter().find(|it| same_name(it.name, name))
         && kept.value.as_str().is_some_and(|text| !same_name(text, &given.to_string()))
     {
         run.gap(
-            format!("In the lab {} does not read back as it was set.", kept.name),
-            &format!("Get-ClusterParameter gives '{}'.", kept.value),
+            format!("In the lab, {} does not read back as it was set.", kept.name),
+            &format!("Get-ClusterParameter returns '{}'.", kept.value),
         );
     }
 }
@@ -244,7 +250,7 @@ fn parameters(run: &Invocation<'_>) -> Result<(Object, Vec<Parameter>), ErrorRec
         | "ClusterNode"
         | "ClusterNetwork"
         | "ClusterNetworkInterface" => Err(not_modelled(
-            "In the lab only resources and their types have parameters.",
+            "In the lab, only resources and their types have parameters.",
             "Get-ClusterResource and Get-ClusterResourceType list them.",
         )),
         // A witness has the name of its type.

@@ -56,12 +56,12 @@ pub(crate) fn find_with_group(
 ) -> Result<Resource, ErrorRecord> {
     let resource = find_resource(world, database, given)?;
     if resource.kind == KIND {
-        let fact = format!("In the lab {} only shows whether the pool has quorum.", resource.name);
-        return Err(not_modelled(fact, "Leave this step out: the pool stops and starts with the cluster."));
+        let fact = format!("In the lab, {} only shows whether the pool has quorum.", resource.name);
+        return Err(not_modelled(fact, "Omit this step: the pool stops and starts with the cluster."));
     }
     if resource.kind == crate::cmdlet::windows::cluster::roles::built_in::USER_MANAGER {
-        let fact = format!("In the lab {} can only be started, stopped and moved.", resource.name);
-        return Err(not_modelled(fact, "Leave it out with Where-Object."));
+        let fact = format!("In the lab, {} can only be started, stopped and moved.", resource.name);
+        return Err(not_modelled(fact, "Filter it out with Where-Object."));
     }
     Ok(resource)
 }
@@ -72,7 +72,7 @@ pub(super) fn is_idle(world: &World, database: &Database, given: &str) -> bool {
     resource(world, database).is_some_and(|it| it.name.is(given)) && volumes.all(|it| it.is_stopped)
 }
 
-/// Why it does not start.
+/// Fails if the pool lacks quorum.
 pub(super) fn check_quorum(world: &World) -> Result<(), ErrorRecord> {
     let Some(votes) = world.spaces().map(|it| it.votes()).filter(|it| it.present < it.needed) else {
         return Ok(());

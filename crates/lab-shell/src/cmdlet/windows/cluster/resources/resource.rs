@@ -84,7 +84,7 @@ pub(crate) fn is_resource_of(world: &World, vm: VmId, resource: &str) -> bool {
     VM_KINDS.iter().any(|kind| Name::from(format!("{kind} {}", world.vms[vm].name)).is(resource))
 }
 
-/// Their states. The configuration of a VM that was shut down stays online, as an administrator's recorded output
+/// The states of a VM's resources. The configuration of a VM that was shut down stays online, as an administrator's recorded output
 /// shows. Taking the whole role offline saves the VM, and takes the configuration offline too.
 fn vm_states(world: &World, group: &Group, vm: VmId) -> [&'static str; 2] {
     let of_group = state_word(group.state);

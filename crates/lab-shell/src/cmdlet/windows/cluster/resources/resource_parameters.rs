@@ -20,10 +20,10 @@ use crate::cmdlet::windows::hyper_v::disks::vm_folder::VmFolders;
 use crate::cmdlet::windows::system::arguments::not_modelled;
 use crate::lab::to_u32;
 
-const FOLLOWS: &str = "In the lab it follows from what the resource stands for.";
+const FOLLOWS: &str = "In the lab, the value is derived from the object that the resource represents.";
 const WITNESS: &str = "Set-ClusterQuorum chooses the witness.";
 const SUBNET: &str =
-    "In the lab the address is static, and its network and mask follow from it; set Address.";
+    "In the lab, the address is static and determines the network and mask. Set Address instead.";
 /// The mask of an address behind a load balancer. It changes nothing in the lab.
 const SINGLE_ADDRESS: &str = "255.255.255.255";
 
@@ -53,7 +53,7 @@ enum Destination {
     Mask(Key, String),
     ClusterName,
     Migration(MigrationList),
-    /// It is read-only, for this reason.
+    /// The parameter is read-only, for this reason.
     Fixed(&'static str),
 }
 
@@ -170,7 +170,7 @@ pub(crate) fn resource_parameters(
         parameter(it.name, stored_settings::read(it, world, &key), Destination::Stored(key.clone(), it))
     }));
     for (_, name, value) in DEFAULTS.iter().filter(|(kind, ..)| *kind == resource.kind) {
-        all.push(parameter(name, *value, Destination::Fixed("It keeps the default of Windows.")));
+        all.push(parameter(name, *value, Destination::Fixed("The lab uses the Windows default.")));
     }
     all
 }
@@ -198,7 +198,7 @@ fn disk_parameters(world: &World, lun: LunId, resource: &Resource) -> Vec<Parame
         parameter(
             "MaintenanceMode",
             u32::from(resource.in_maintenance),
-            Destination::Fixed("Suspend-ClusterResource begins maintenance."),
+            Destination::Fixed("Suspend-ClusterResource starts maintenance mode."),
         ),
     ]
 }
@@ -255,7 +255,7 @@ fn name_parameters(world: &World, group: GroupId) -> Vec<Parameter> {
     {
         Some(cluster) => (cluster.name.clone(), || Destination::ClusterName),
         None => (world.group_name(group), || {
-            Destination::Fixed("A role answers to its own name; set the Name of its group.")
+            Destination::Fixed("A role uses its group's name. Set the Name of the group instead.")
         }),
     };
     vec![

@@ -57,7 +57,7 @@ fn failed_part(world: &World, id: GroupId, group: &Group) -> ServicePart {
 /// Saved scripts and lessons mean the service by the name of its role, so the lab cannot follow Windows here.
 pub(crate) const ROLE_NAME: Difference = Difference::new(
     &["Name"],
-    "On Windows the Network Name resource of a role has the role's own name.",
-    "Its parameter DnsName is as on Windows.",
+    "On Windows, the Network Name resource of a role has the role's own name.",
+    "Its DnsName parameter has the same value as on Windows.",
 )
 .when(|_, resource, name| crate::types::text(resource, name).starts_with(NAME_PREFIX));

@@ -13,7 +13,7 @@ use crate::cmdlet::windows::cluster::common::{CLUSTER, database, group_state, is
 use crate::cmdlet::windows::cluster::roles::built_in;
 use crate::cmdlet::windows::cluster::roles::group::{IGNORE_AFFINITY, start_order};
 use crate::cmdlet::windows::cluster::roles::order::order_and_wait;
-use crate::mirror::ask_why;
+use crate::mirror::show_why_hint;
 
 pub(crate) const START: Cmdlet = Cmdlet {
     name: "Start-ClusterResource",
@@ -77,19 +77,19 @@ fn check_witness(run: &Invocation<'_>, resource: &Resource) -> Result<(), ErrorR
         && witness_name(world, database).as_ref() == Some(name)
         && find_resource(world, database, name.as_str())?.state == "Failed"
     {
-        let message = format!("{name} could not be brought online: it does not answer.");
+        let message = format!("{name} could not be brought online: it does not respond.");
         return Err(ErrorRecord::refusal(Category::InvalidOperation, "GroupFailed", message)
-            .hint(ask_why(name.as_str())));
+            .hint(show_why_hint(name.as_str())));
     }
     Ok(())
 }
 
 pub(crate) const STOP: Cmdlet = Cmdlet {
     name: "Stop-ClusterResource",
-    synopsis: "Takes a resource offline; dependent resources go offline first.",
+    synopsis: "Takes a resource offline. Dependent resources go offline first.",
     signature: &[
         RESOURCE,
-        FORCE.lab_only(&["Force"], "Leave it out."),
+        FORCE.lab_only(&["Force"], "Omit the parameter."),
         WAIT,
         crate::cmdlet::windows::cluster::roles::moves::IGNORE_LOCKED,
         CLUSTER,
@@ -155,7 +155,7 @@ const FAILED: SimDuration = SimDuration::from_secs(10);
 /// One failure of a resource, as its checks would have found it (facts: roles §2).
 pub(crate) const TEST_RESOURCE_FAILURE: Cmdlet = Cmdlet {
     name: "Test-ClusterResourceFailure",
-    synopsis: "Makes a resource fail once: the cluster restarts it where it is, and gives it to another node the second time.",
+    synopsis: "Simulates one failure of a resource. The cluster restarts the resource on the same node, and fails it over after a second failure.",
     signature: &[RESOURCE, CLUSTER],
     input: Input::Each,
     changes: true,
@@ -178,7 +178,8 @@ async fn test_resource_failure(run: &mut Invocation<'_>) -> Result<(), ErrorReco
     }
     let is_dependency = ["IP Address", "Network Name", "Physical Disk"].contains(&resource.kind);
     if is_dependency && run.world().service_of(group).is_some() {
-        let fact = format!("The lab fails the service of {}, not {shown}.", resource.owner_group);
+        let fact =
+            format!("The lab simulates a failure of the service of {}, not {shown}.", resource.owner_group);
         run.gap(fact, "Name the service's own resource.");
     }
     run.wait_until(FAILED, |session| group_state(session.world(), group) == Some(GroupState::Failed)).await?;

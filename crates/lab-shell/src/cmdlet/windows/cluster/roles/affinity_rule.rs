@@ -42,7 +42,7 @@ pub(crate) const GET: Cmdlet = Cmdlet {
     name: "Get-ClusterAffinityRule",
     synopsis: "Lists the affinity rules.",
     signature: &[
-        Param::new("Name", Kind::List(&Kind::Text), "Only these; wildcards are allowed.").at(0),
+        Param::new("Name", Kind::List(&Kind::Text), "Only these names. Wildcards are allowed.").at(0),
         CLUSTER_SESSION,
     ],
     examples: &[Example {
@@ -55,7 +55,7 @@ pub(crate) const GET: Cmdlet = Cmdlet {
 
 pub(crate) const SET: Cmdlet = Cmdlet {
     name: "Set-ClusterAffinityRule",
-    synopsis: "Switches an affinity rule on or off, or changes its type.",
+    synopsis: "Enables or disables an affinity rule, or changes its type.",
     signature: &[
         NAME,
         Param::new("Enabled", Kind::IntIn(0, 1), "1 for on, 0 for off."),
@@ -90,7 +90,7 @@ pub(crate) const REMOVE: Cmdlet = Cmdlet {
 
 pub(crate) const ADD_GROUP: Cmdlet = Cmdlet {
     name: "Add-ClusterGroupToAffinityRule",
-    synopsis: "Adds roles to an affinity rule. It applies from their next move or failover on.",
+    synopsis: "Adds roles to an affinity rule. The rule takes effect at their next move or failover.",
     signature: &[NAME, GROUPS, CLUSTER_SESSION, PASS_THRU],
     input: Input::Each,
     changes: true,
@@ -213,7 +213,7 @@ async fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     if run.value("RuleType").is_some() {
         change_type(run).await?;
     } else {
-        let on = run.truth("Enabled").ok_or_else(|| missing_argument("Give -Enabled or -RuleType."))?;
+        let on = run.truth("Enabled").ok_or_else(|| missing_argument("Specify -Enabled or -RuleType."))?;
         if run.should_process(&run.word("Name")) {
             submit_if_changed(
                 run,

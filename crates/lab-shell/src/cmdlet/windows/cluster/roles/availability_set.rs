@@ -7,10 +7,10 @@ use crate::cmdlet::windows::cluster::common::{CLUSTER, database};
 
 pub(crate) const CMDLET: Cmdlet = Cmdlet {
     name: "New-ClusterAvailabilitySet",
-    synopsis: "Keeps roles on different nodes by giving them one anti-affinity class name, as Virtual Machine Manager does. Windows has this cmdlet in 2025; the lab takes it in every version.",
+    synopsis: "Keeps roles on different nodes by giving them one anti-affinity class name, as Virtual Machine Manager does. Windows has this cmdlet in 2025; the lab accepts it in every version.",
     signature: &[
         Param::new("Name", Kind::Text, "The name of the set.").at(0).required(),
-        Param::new("Group", Kind::List(&Names::Role.kind()), "Its roles.").at(1).required(),
+        Param::new("Group", Kind::List(&Names::Role.kind()), "The roles in the set.").at(1).required(),
         CLUSTER,
     ],
     changes: true,

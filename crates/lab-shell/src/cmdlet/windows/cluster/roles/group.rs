@@ -17,11 +17,11 @@ pub(crate) const GET: Cmdlet = Cmdlet {
     name: "Get-ClusterGroup",
     synopsis: "Lists the roles and core groups of the cluster, with the node that owns each.",
     signature: &[
-        Param::new("Name", Kind::List(&Names::Role.kind()), "Only these; wildcards are allowed.").at(0),
+        Param::new("Name", Kind::List(&Names::Role.kind()), "Only these names. Wildcards are allowed.").at(0),
         Param::new(
             "InputObject",
             Kind::Any,
-            "A node, for the groups it owns; a resource, for its group; or a name.",
+            "A node, to list the groups that it owns; a resource, to get its group; or a name.",
         )
         .from_pipe(Pipe::Value),
         Param::new("VMId", Kind::Text, "The role of the virtual machine with this identifier.")
@@ -179,7 +179,7 @@ pub(super) fn is_partly_off(world: &World, group: GroupId) -> bool {
 pub(crate) const IGNORE_AFFINITY: Param = Param::new(
     "IgnoreAffinityRule",
     Kind::Switch,
-    "Starts it even against an affinity rule (2022 and later).",
+    "Starts the role even if that violates an affinity rule (2022 and later).",
 );
 
 pub(crate) fn start_order(run: &Invocation<'_>) -> fn(GroupId) -> Order {
@@ -192,7 +192,7 @@ pub(crate) fn start_order(run: &Invocation<'_>) -> fn(GroupId) -> Order {
 
 pub(crate) const STOP: Cmdlet = Cmdlet {
     name: "Stop-ClusterGroup",
-    synopsis: "Takes a role offline; a virtual machine is saved.",
+    synopsis: "Takes a role offline. A virtual machine is saved.",
     signature: &[ROLE, WAIT, super::moves::IGNORE_LOCKED, CLUSTER],
     input: Input::Each,
     changes: true,

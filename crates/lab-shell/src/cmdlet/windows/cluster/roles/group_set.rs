@@ -23,7 +23,7 @@ pub(crate) const NEW: Cmdlet = Cmdlet {
         NAME,
         GROUP,
         CLUSTER_SESSION,
-        Param::new("Providers", Kind::Text, "The set that starts first; the lab takes one.")
+        Param::new("Providers", Kind::Text, "The set that starts first. The lab accepts only one.")
             .list_in_windows(),
     ],
     input: Input::Each,
@@ -41,7 +41,7 @@ pub(crate) const GET: Cmdlet = Cmdlet {
     name: "Get-ClusterGroupSet",
     synopsis: "Lists the group sets.",
     signature: &[
-        Param::new("Name", Kind::List(&Kind::Text), "Only these; wildcards are allowed.").at(0),
+        Param::new("Name", Kind::List(&Kind::Text), "Only these names. Wildcards are allowed.").at(0),
         CLUSTER_SESSION,
         Param::new("IsGlobal", Kind::Bool, "Only the global sets, or only the others."),
     ],
@@ -62,18 +62,22 @@ pub(crate) const SET: Cmdlet = Cmdlet {
         Param::new(
             "StartupSetting",
             Kind::Choice(&["Delay", "Online"]),
-            "Whether its roles must have begun to start, or be online.",
+            "Whether the set's roles must only have begun to start, or must be online.",
         )
         .alias(&["StartupDelayTrigger"]),
-        Param::new("StartupCount", Kind::IntIn(0, u32::MAX as i64), "How many of them; all by default.")
-            .alias(&["Count"]),
+        Param::new(
+            "StartupCount",
+            Kind::IntIn(0, u32::MAX as i64),
+            "The number of roles that must reach that state. The default is all of them.",
+        )
+        .alias(&["Count"]),
         Param::new(
             "StartupDelay",
             Kind::IntIn(0, u32::MAX as i64),
-            "Seconds to wait after that; 20 by default.",
+            "The additional delay, in seconds. The default is 20.",
         )
         .alias(&["Delay"]),
-        Param::new("IsGlobal", Kind::Bool, "It starts before all sets that are not global."),
+        Param::new("IsGlobal", Kind::Bool, "Starts this set before all sets that are not global."),
         CLUSTER_SESSION,
         PASS_THRU,
     ],
@@ -90,8 +94,8 @@ pub(crate) const SET: Cmdlet = Cmdlet {
 
 pub(crate) const REMOVE: Cmdlet = Cmdlet {
     name: "Remove-ClusterGroupSet",
-    synopsis: "Deletes a group set. Its roles stay.",
-    signature: &[NAME, FORCE.lab_only(&["Force"], "Leave it out."), CLUSTER_SESSION],
+    synopsis: "Deletes a group set. Its roles remain.",
+    signature: &[NAME, FORCE.lab_only(&["Force"], "Omit the parameter."), CLUSTER_SESSION],
     input: Input::Each,
     changes: true,
     examples: &[Example {
@@ -166,12 +170,12 @@ pub(crate) const GET_DEPENDENCY: Cmdlet = Cmdlet {
     name: "Get-ClusterGroupSetDependency",
     synopsis: "Lists the group sets that depend on another one.",
     signature: &[
-        Param::new("Name", Kind::List(&Kind::Text), "Only these; wildcards are allowed.")
+        Param::new("Name", Kind::List(&Kind::Text), "Only these names. Wildcards are allowed.")
             .at(0)
             .single_in_windows(),
         CLUSTER_SESSION,
         Param::new("Provider", Kind::Text, "The sets that wait for this one."),
-        Param::new("ContainedGroup", Names::Role.kind(), "The sets that hold this role.")
+        Param::new("ContainedGroup", Names::Role.kind(), "The sets that contain this role.")
             .not_with(&["DependentGroup", "Provider"]),
         Param::new("DependentGroup", Names::Role.kind(), "The sets that this role waits for.")
             .not_with(&["Provider"]),

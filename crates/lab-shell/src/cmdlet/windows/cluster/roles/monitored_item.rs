@@ -16,7 +16,7 @@ const SERVICE: Param = Param::new("Service", Kind::List(&Kind::Text), "The short
 
 pub(crate) const ADD: Cmdlet = Cmdlet {
     name: "Add-ClusterVMMonitoredItem",
-    synopsis: "Makes the cluster restart a VM when a service in it fails. Invoke-LabFault ServiceCrash tries that.",
+    synopsis: "Makes the cluster restart a VM when a service in it fails. Test this with Invoke-LabFault ServiceCrash.",
     signature: &[VM, SERVICE, CLUSTER],
     input: Input::Each,
     changes: true,
@@ -31,7 +31,7 @@ pub(crate) const ADD: Cmdlet = Cmdlet {
 
 pub(crate) const REMOVE: Cmdlet = Cmdlet {
     name: "Remove-ClusterVMMonitoredItem",
-    synopsis: "Ends the monitoring of a service in a VM.",
+    synopsis: "Stops monitoring a service in a VM.",
     signature: &[VM, SERVICE, CLUSTER],
     input: Input::Each,
     changes: true,

@@ -11,24 +11,26 @@ use crate::cmdlet::windows::cluster::common::{
 };
 use crate::cmdlet::windows::hyper_v::vm::vm_with_id;
 
-const TO: Param = Param::new("Node", Names::Node.kind(), "Where to; the cluster chooses by default.").at(1);
+const TO: Param =
+    Param::new("Node", Names::Node.kind(), "The destination node. By default, the cluster chooses one.")
+        .at(1);
 
 const IGNORE_AFFINITY: Param = Param::new(
     "IgnoreAffinityRule",
     Kind::Switch,
-    "With -Node: moves it even against an affinity rule (2022).",
+    "With -Node, moves the role even if that violates an affinity rule (2022).",
 )
 .only_with("Node");
 
 pub(crate) const IGNORE_LOCKED: Param = Param::new(
     "IgnoreLocked",
     Kind::Switch,
-    "Accepted; but a VM that a backup has locked is refused, as a gap.",
+    "Ignored. The lab refuses to move a VM that a backup has locked, and reports a gap.",
 );
 
 pub(crate) const MOVE_GROUP: Cmdlet = Cmdlet {
     name: "Move-ClusterGroup",
-    synopsis: "Moves a role or core group to another node; a virtual machine is saved meanwhile.",
+    synopsis: "Moves a role or core group to another node. A virtual machine is saved during the move.",
     signature: &[
         ROLE.shifted_to("Node", &["ClusterGroup", "ClusterSharedVolume"]),
         TO,
@@ -156,7 +158,7 @@ fn has_moving_companion(world: &World, group: GroupId) -> bool {
 
 pub(crate) const MOVE_VIRTUAL_MACHINE_ROLE: Cmdlet = Cmdlet {
     name: "Move-ClusterVirtualMachineRole",
-    synopsis: "Moves a clustered virtual machine to another node while it runs (Live), saved (Quick), or off meanwhile.",
+    synopsis: "Moves a clustered virtual machine to another node by live migration, by quick migration, or while it is turned off.",
     signature: &[
         Param { kind: crate::lab::VM_ROLE, about: "The role, or the identifier of its VM.", ..ROLE }
             .alias(&["InputObject", "VMId"])
@@ -165,10 +167,14 @@ pub(crate) const MOVE_VIRTUAL_MACHINE_ROLE: Cmdlet = Cmdlet {
         Param::new(
             "MigrationType",
             Kind::Choice(&["Live", "Quick", "Shutdown", "ShutdownForce", "TurnOff"]),
-            "Live by default. Shutdown shuts the guest down first; TurnOff turns it off.",
+            "The default is Live. Shutdown shuts the guest down first, and TurnOff turns it off.",
         ),
-        Param::new("Cancel", Kind::Switch, "Cancels the live migration under way; the VM stays where it is.")
-            .not_with(&["Node", "MigrationType"]),
+        Param::new(
+            "Cancel",
+            Kind::Switch,
+            "Cancels the live migration in progress. The VM stays on its current node.",
+        )
+        .not_with(&["Node", "MigrationType"]),
         WAIT,
         IGNORE_AFFINITY,
         IGNORE_LOCKED,
@@ -184,7 +190,7 @@ pub(crate) const MOVE_VIRTUAL_MACHINE_ROLE: Cmdlet = Cmdlet {
         },
         Example {
             script: "Use-LabPreset two-node-csv -Seed 1\nMove-ClusterVirtualMachineRole SQL1 HV2 -Wait 5 | Out-Null\nMove-ClusterVirtualMachineRole SQL1 -Cancel",
-            output: "WARNING: Moving SQL1 is not finished after 5 s. It goes on as time passes.\nName OwnerNode State\n---- --------- -----\nSQL1 HV1       Online",
+            output: "WARNING: Moving SQL1 has not finished after 5 s. It continues as simulated time passes.\nName OwnerNode State\n---- --------- -----\nSQL1 HV1       Online",
         },
     ],
     run: Run::Needs(&[Need::StableCluster], &Run::Waits(|run| Box::pin(move_virtual_machine_role(run)))),

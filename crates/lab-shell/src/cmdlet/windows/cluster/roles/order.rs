@@ -13,7 +13,7 @@ use crate::cmdlet::target_cluster::focused_world;
 use crate::cmdlet::windows::cluster::common::{database, group_owner, group_state, is_settled, node_name};
 use crate::cmdlet::windows::cluster::{NO_MEMORY, lacks_memory};
 use crate::cmdlet::windows::common::wait_limit;
-use crate::mirror::ask_why;
+use crate::mirror::show_why_hint;
 
 /// Longer than saving or copying the largest VM. After it, the cmdlet reports that the work continues.
 const LIMIT: SimDuration = SimDuration::from_secs(4 * 3_600);
@@ -91,7 +91,7 @@ async fn wait_for_groups(
         }
         None if !is_over && !limit.is_zero() && run.waits() => {
             let span = lab_view::text::span(limit);
-            run.warn(format!("{what} is not finished after {span}. It goes on as time passes."));
+            run.warn(format!("{what} has not finished after {span}. It continues as simulated time passes."));
         }
         None if is_over && run.waits() => {
             let world = run.world();
@@ -222,7 +222,7 @@ fn move_failed(world: &World, group: GroupId, node: impl Display, failure: VmFai
         _ => format!("{role} stays where it was. "),
     };
     ErrorRecord::refusal(Category::InvalidOperation, "MoveFailed", message)
-        .hint(format!("{stays}{}", ask_why(role.as_str())))
+        .hint(format!("{stays}{}", show_why_hint(role.as_str())))
         .rule("facts: migration §7, 21502")
 }
 
@@ -241,7 +241,7 @@ fn goal_missed(world: &World, what: &str, group: GroupId) -> ErrorRecord {
     );
     let message = format!("{what} did not succeed: {role} is {now}.");
     ErrorRecord::refusal(Category::InvalidOperation, "OrderNotCarriedOut", message)
-        .hint(ask_why(role.as_str()))
+        .hint(show_why_hint(role.as_str()))
 }
 
 fn group_failed(world: &World, group: GroupId, why: Option<&str>) -> ErrorRecord {
@@ -250,6 +250,6 @@ fn group_failed(world: &World, group: GroupId, why: Option<&str>) -> ErrorRecord
     let what = if is_stopping { "did not stop cleanly" } else { "could not be brought online" };
     let message = format!("{role} {what}: {}", why.unwrap_or("no node could run it."));
     ErrorRecord::refusal(Category::InvalidOperation, "GroupFailed", message)
-        .hint(ask_why(role.as_str()))
+        .hint(show_why_hint(role.as_str()))
         .rule("facts: roles §2, 1069")
 }

@@ -13,12 +13,11 @@ use crate::cmdlet::windows::cluster::resources::service_resources::{NAME_PREFIX,
 use crate::cmdlet::windows::common::wait;
 use crate::lab::has_several_resources;
 
-const GROUP: Param = Param::new("Group", Names::Role.kind(), "The role, for the nodes it prefers.");
-const RESOURCE: Param = Param::new("Resource", Kind::Text, "The resource, for the nodes it may run on.");
+const GROUP: Param = Param::new("Group", Names::Role.kind(), "The role, for its preferred owners.");
+const RESOURCE: Param = Param::new("Resource", Kind::Text, "The resource, for its possible owners.");
 
 const OBJECT: Param =
-    Param::new("InputObject", Kind::Any, "A role or a resource, as the Get cmdlets show it.")
-        .from_pipe(Pipe::Value);
+    Param::new("InputObject", Kind::Any, "A role or a resource from a Get cmdlet.").from_pipe(Pipe::Value);
 
 /// The named role or resource, its groups, and whether its preferred or possible owners are wanted.
 pub(crate) struct OwnerTarget {
@@ -56,17 +55,17 @@ fn owner_target(
         (None, None) | (Some(_), Some(_)) => {
             let message = "Name either a role or a resource.";
             Err(ErrorRecord::mistake(Category::InvalidArgument, "AmbiguousParameterSet", message)
-                .hint("Give -Group for the nodes a role prefers, -Resource for the nodes it may run on."))
+                .hint("Specify -Group for a role's preferred owners, or -Resource for a resource's possible owners."))
         }
     }
 }
 
 /// No source says which list Windows takes for the object of a shared volume (facts: roles §5).
-fn tell_if_volume(run: &mut Invocation<'_>) {
+fn report_volume_owner_gap(run: &mut Invocation<'_>) {
     if run.value("InputObject").is_some_and(|it| it.type_name() == "ClusterSharedVolume") {
         run.differs(
-            "In the lab the owners of a shared volume are its possible owners.",
-            "On Windows they may be its preferred owners.",
+            "In the lab, a shared volume's owner list holds its possible owners.",
+            "On Windows, the list may hold its preferred owners.",
         );
     }
 }
@@ -105,7 +104,7 @@ pub(crate) fn owners(database: &Database, group: &Group, is_preference: bool) ->
 
 pub(crate) const GET: Cmdlet = Cmdlet {
     name: "Get-ClusterOwnerNode",
-    synopsis: "Shows the nodes a role prefers, or those a resource may run on.",
+    synopsis: "Shows the preferred owners of a role, or the possible owners of a resource.",
     signature: &[
         GROUP,
         RESOURCE,
@@ -135,7 +134,7 @@ fn get(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         Some(name) => type_owners(run, name)?,
         None => owners_object(run, &owner_target(run, find_resource)?)?,
     };
-    tell_if_volume(run);
+    report_volume_owner_gap(run);
     let given = run.value("InputObject").map(|it| it.member("Name").to_string());
     if given.is_some_and(|name| name.starts_with(NAME_PREFIX)) {
         run.advise_script_file(ROLE_NAME.what);
@@ -146,11 +145,16 @@ fn get(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 
 pub(crate) const SET: Cmdlet = Cmdlet {
     name: "Set-ClusterOwnerNode",
-    synopsis: "Sets the nodes a role prefers, in order, or those a resource may run on.",
+    synopsis: "Sets the preferred owners of a role, in order, or the possible owners of a resource.",
+    notes: &["The possible owners of one resource apply to its whole role."],
     signature: &[
-        Param::new("Owners", Kind::List(&Names::Node.kind()), "The nodes; '' clears the preferred owners.")
-            .at(0)
-            .required(),
+        Param::new(
+            "Owners",
+            Kind::List(&Names::Node.kind()),
+            "The nodes. An empty string clears the preferred owners.",
+        )
+        .at(0)
+        .required(),
         GROUP,
         RESOURCE,
         OBJECT,
@@ -168,7 +172,7 @@ pub(crate) const SET: Cmdlet = Cmdlet {
 };
 
 /// Reports what Windows would do differently with these possible owners (facts: roles §5).
-fn tell_differences(
+fn report_owner_differences(
     run: &mut Invocation<'_>,
     owned: &OwnerTarget,
     group: &Group,
@@ -182,8 +186,8 @@ fn tell_differences(
     }
     if changes_others {
         run.differs(
-            "In the lab all resources of a role share their possible owners.",
-            "On Windows the other resources keep theirs.",
+            "In the lab, all resources of a role share their possible owners.",
+            "On Windows, each resource has its own possible owners.",
         );
     }
     Ok(())
@@ -196,7 +200,7 @@ async fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     if !run.should_process(&owned.name) {
         return Ok(());
     }
-    tell_if_volume(run);
+    report_volume_owner_gap(run);
     for &group in &owned.groups {
         let order = match owned.is_preference {
             true => Order::SetPreferred(group, nodes.clone()),
@@ -205,7 +209,7 @@ async fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         let before = database(run)?.groups.get(&group).cloned();
         run.submit(Command::Cluster(order))?;
         if let Some(before) = before.filter(|_| !owned.is_preference) {
-            tell_differences(run, &owned, &before, &nodes)?;
+            report_owner_differences(run, &owned, &before, &nodes)?;
         }
         wait(run, PROPAGATION_LIMIT, "The change", |world| {
             let group = world.database().and_then(|database| database.groups.get(&group));

@@ -13,12 +13,12 @@ const NODE: Param = Param::new("CimSession", CIM.kind, "The cluster, or one of i
 
 pub(crate) const ADD: Cmdlet = Cmdlet {
     name: "Add-ClusterScaleOutFileServerRole",
-    synopsis: "Makes a file server that answers on all nodes. New-SmbShare gives it folders on Cluster Shared Volumes.",
+    synopsis: "Creates a file server that is active on all nodes. Use New-SmbShare to share folders on Cluster Shared Volumes.",
     signature: &[
         Param::new(
             "Name",
             Kind::Text,
-            "The name that clients use; by default the cluster's name followed by SOFS.",
+            "The name that clients use. The default is the cluster's name followed by SOFS.",
         )
         .at(0),
         CLUSTER_INPUT,
@@ -41,10 +41,12 @@ pub(crate) const NEW: Cmdlet = Cmdlet {
         Param::new("StorageSubSystemFriendlyName", Kind::Text, "The cluster's subsystem, such as Cluster*.")
             .at(0)
             .list_in_windows(),
-        Param::new("StorageSubSystemName", Kind::Text, "The same, by the cluster's name.").list_in_windows(),
-        Param::new("InputObject", Kind::Any, "The same, from Get-StorageSubSystem.").from_pipe(Pipe::Value),
+        Param::new("StorageSubSystemName", Kind::Text, "The subsystem, by the cluster's name.")
+            .list_in_windows(),
+        Param::new("InputObject", Kind::Any, "The subsystem, from Get-StorageSubSystem.")
+            .from_pipe(Pipe::Value),
         Param::new("HostName", Kind::Text, "The name that clients use.").required(),
-        Param::new("FriendlyName", Kind::Text, "In the lab it is always the host name."),
+        Param::new("FriendlyName", Kind::Text, "In the lab, this is always the same as the host name."),
         Param::new("Protocols", Kind::List(&Kind::Choice(&["SMB"])), "The lab has only SMB."),
         NODE,
     ],
@@ -63,7 +65,7 @@ pub(crate) const GET: Cmdlet = Cmdlet {
     name: "Get-StorageFileServer",
     synopsis: "Lists the Scale-Out File Servers of the cluster. Windows lists its other file servers too.",
     signature: &[
-        Param::new("FriendlyName", Kind::List(&Kind::Text), "Only these; wildcards are allowed.").at(0),
+        Param::new("FriendlyName", Kind::List(&Kind::Text), "Only these names. Wildcards are allowed.").at(0),
         NODE,
     ],
     examples: &[Example {
@@ -95,7 +97,7 @@ async fn new(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     check_subsystem(run)?;
     let name = run.word("HostName");
     if run.text("FriendlyName").is_some_and(|it| !it.eq_ignore_ascii_case(&name)) {
-        run.gap("A file server of the lab has one name.", "It takes that of -HostName.");
+        run.gap("A file server in the lab has one name.", "The lab uses the value of -HostName.");
     }
     if create_service_role(run, &name, command(&name)).await? {
         run.emit_all(run.world().scale_out_server(&name).map(|it| object(run.world(), it)));

@@ -18,7 +18,7 @@ use crate::cmdlet::windows::common::{wait, wait_limit};
 const ADDRESS: Param = Param::new(
     "StaticAddress",
     Kind::List(&Kind::Text),
-    "The address at which clients reach the role; in several subnets, one in each.",
+    "The IP address at which clients reach the role. A role that spans several subnets needs one in each.",
 );
 
 /// The addresses of `-StaticAddress`, if the cmdlet has it.
@@ -37,12 +37,16 @@ pub(crate) fn note_missing_address(run: &mut Invocation<'_>) {
 
 pub(crate) const ADD_GENERIC_SERVICE_ROLE: Cmdlet = Cmdlet {
     name: "Add-ClusterGenericServiceRole",
-    synopsis: "Makes a Windows service highly available. In the lab every node has a service of any name.",
+    synopsis: "Makes a Windows service highly available. The lab accepts any service name.",
     signature: &[
         Param::new("ServiceName", Kind::Text, "The service.").required(),
-        Param::new("Name", Kind::Text, "The role's name; that of the service by default.").at(0),
-        Param::new("Storage", Names::ClusterDisk.kind(), "A disk of Available Storage for its data.")
-            .list_in_windows(),
+        Param::new("Name", Kind::Text, "The role's name. The default is the name of the service.").at(0),
+        Param::new(
+            "Storage",
+            Names::ClusterDisk.kind(),
+            "A disk in Available Storage for the service's data.",
+        )
+        .list_in_windows(),
         ADDRESS,
         CLUSTER_INPUT,
         WAIT,
@@ -97,7 +101,7 @@ pub(super) async fn create_service_role(
     if !addresses.iter().all(|it| is_for_clients(run.world(), *it)) {
         run.gap(
             "The lab accepts an address on a network that is closed to clients.",
-            "On Windows it cannot come online. Set the network's Role to 3.",
+            "On Windows, it cannot come online. Set the network's Role to 3.",
         );
     }
     let is_there = |world: &World| {
@@ -122,12 +126,12 @@ pub(super) async fn create_service_role(
 
 pub(crate) const ADD_FILE_SERVER_ROLE: Cmdlet = Cmdlet {
     name: "Add-ClusterFileServerRole",
-    synopsis: "Makes a clustered file server of disks in Available Storage. It cannot use a Cluster Shared Volume, which on 2008 R2 is for Hyper-V only.",
+    synopsis: "Creates a clustered file server from disks in Available Storage. The file server cannot use a Cluster Shared Volume, which on 2008 R2 is for Hyper-V only.",
     signature: &[
-        Param::new("Storage", Kind::List(&Names::ClusterDisk.kind()), "Its disks, which move with it.")
+        Param::new("Storage", Kind::List(&Names::ClusterDisk.kind()), "The disks, which move with the role.")
             .at(0)
             .required(),
-        Param::new("Name", Kind::Text, "The role's name; by default the cluster's name followed by FS.")
+        Param::new("Name", Kind::Text, "The role's name. The default is the cluster's name followed by FS.")
             .at(1),
         ADDRESS,
         CLUSTER_INPUT,

@@ -21,7 +21,7 @@ pub(crate) const ADD: Cmdlet = Cmdlet {
             .alias(&["VirtualMachine", "VM", "VMId"])
             .from_pipe(Pipe::Either),
         CLUSTER,
-        Param::new("Name", Kind::Text, "The role's name; that of the VM by default."),
+        Param::new("Name", Kind::Text, "The role's name. The default is the name of the VM."),
     ],
     input: Input::Each,
     changes: true,
@@ -47,9 +47,8 @@ async fn add(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         run.world().admit_vm_role_name(wanted).map_err(|refusal| error_of(&refusal))?;
     }
     run.submit(Command::AddVmRole(vm)).map_err(|error| match &*error.id {
-        "VmHasLocalMedia" => {
-            error.lacking("The lab makes no role of a VM with a local DVD or ISO; Windows may only warn.")
-        }
+        "VmHasLocalMedia" => error
+            .lacking("The lab cannot cluster a VM that has a local DVD or ISO file. Windows may only warn."),
         _ => error,
     })?;
     if let Some((group, wanted)) = run.world().vms[vm].group.zip(wanted) {
@@ -67,7 +66,7 @@ async fn add(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let role = world.group_name(group).to_string();
     if world.vms_of(group).count() > 1 {
         run.warn(format!(
-            "The files of {name} are on a disk of the role {role}: {name} joins that role, and both move together."
+            "The files of {name} are on a disk of the role {role}, so {name} joins that role and both move together."
         ));
     }
     emit_role(run, &role)
@@ -75,7 +74,7 @@ async fn add(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 
 pub(crate) const UPDATE: Cmdlet = Cmdlet {
     name: "Update-ClusterVirtualMachineConfiguration",
-    synopsis: "Refreshes the settings of a clustered VM: its disks join its role; a path that only one node can reach is an error.",
+    synopsis: "Refreshes the settings of a clustered VM, and adds its disks to its role. A path that only one node can reach is an error.",
     signature: &[
         Param::new("Name", Names::Vm.kind(), "The VM, by name or identifier.")
             .at(0)

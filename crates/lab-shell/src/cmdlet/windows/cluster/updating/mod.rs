@@ -23,7 +23,7 @@ const READ_RESULT: &str = "Read (Get-CauReport -Last -Detailed).ClusterResult.St
 
 pub(super) const SCAN: Cmdlet = Cmdlet {
     name: "Invoke-CauScan",
-    synopsis: "Lists the updates that each node lacks. The lab has one, with a made-up number.",
+    synopsis: "Lists the updates that each node needs. The lab has one fictitious update.",
     signature: &[OF, PLUGIN, PLUGIN_ARGUMENTS, CREDENTIAL],
     examples: &[Example {
         script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2016 -Seed 1\nInvoke-CauScan",
@@ -35,12 +35,12 @@ pub(super) const SCAN: Cmdlet = Cmdlet {
 
 pub(super) const INVOKE: Cmdlet = Cmdlet {
     name: "Invoke-CauRun",
-    synopsis: "Drains, patches, restarts and resumes one node after the other. A node that fails is left out; the run stops when too many have failed.",
+    synopsis: "Drains, updates, restarts and resumes one node at a time. A node that fails is skipped, and the run stops if too many nodes fail.",
     signature: with_run_options![
         Param::new(
             "AsJob",
             Kind::Switch,
-            "Returns at once, so that you can watch. Only the lab has this switch.",
+            "Returns immediately, so that you can watch the run. Only the lab has this switch.",
         ),
         SUSPEND
     ],
@@ -84,14 +84,14 @@ pub(super) const STOP: Cmdlet = Cmdlet {
 
 pub(super) const REPORT: Cmdlet = Cmdlet {
     name: "Get-CauReport",
-    synopsis: "Shows what the last updating run did with each node.",
+    synopsis: "Shows the result of the last updating run for each node.",
     signature: &[
         OF,
-        Param::new("Last", Kind::Switch, "Accepted; the lab keeps only the last run."),
+        Param::new("Last", Kind::Switch, "Ignored, because the lab keeps only the last run."),
         Param::new(
             "Detailed",
             Kind::Switch,
-            "Accepted; the report always lists the nodes. Its first row also has ClusterResult, with the Status and NodeResults of the whole run.",
+            "Ignored, because the report always lists the nodes. Its first row also has ClusterResult, with the Status and NodeResults of the whole run.",
         ),
     ],
     input: Input::Each,
@@ -105,7 +105,7 @@ pub(super) const REPORT: Cmdlet = Cmdlet {
 
 pub(super) const RAISE: Cmdlet = Cmdlet {
     name: "Update-ClusterFunctionalLevel",
-    synopsis: "Ends a rolling upgrade: the cluster gets the features of the new version, and no longer accepts older nodes.",
+    synopsis: "Completes a rolling upgrade. The cluster gains the features of the new version, and no longer accepts older nodes.",
     signature: &[FORCE, CLUSTER.alias(&["InputObject"])],
     input: Input::Each,
     changes: true,
@@ -141,12 +141,12 @@ async fn invoke(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         // Exported scripts use the bare switch, and expect nothing back.
         if !run.is_printed() {
             let what = "Invoke-CauRun -AsJob returns no job, and Windows has no such switch.";
-            run.gap(what, "Leave it out, or wait with Get-CauRun -WaitForCompletion.");
+            run.gap(what, "Omit -AsJob, or wait with Get-CauRun -WaitForCompletion.");
         }
         return Ok(());
     }
     wait_for_end(run).await?;
-    tell_what_is_left(run);
+    report_unfinished_nodes(run);
     report(run, cluster_info(run.world())?.updating.as_ref().is_some_and(is_mixed))?;
     let blocked = obstacles(run, first_event);
     check_repairs(run, &blocked)?;
@@ -159,12 +159,12 @@ async fn stop(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     if run.flag("Wait") && !is_running(run.world()) {
         wait_for_end(run).await?;
     }
-    tell_what_is_left(run);
+    report_unfinished_nodes(run);
     Ok(())
 }
 
 /// A run that gives up on a node orders its resume once, whatever its state. No source says what Windows does.
-fn tell_what_is_left(run: &mut Invocation<'_>) {
+fn report_unfinished_nodes(run: &mut Invocation<'_>) {
     let Some(last) = run.world().cluster().and_then(|it| it.updating.clone()) else { return };
     for &(host, stage, since) in
         last.nodes.iter().filter(|it| matches!(it.1, Stage::Failed | Stage::Canceled))
@@ -267,7 +267,7 @@ fn failure(world: &World, last: &UpdatingRun, blocked: &[(HostId, Obstacle)]) ->
     };
     let error = ErrorRecord::refusal(Category::InvalidOperation, id, message);
     // Show-LabWhy explains the latest news of the node, which may be its return.
-    let more = format!("Show-LabWhy {first} tells more.");
+    let more = format!("Show-LabWhy {first} has the details.");
     let mut hint = match blocked.iter().find(|it| Some(it.0) == last.failed().next()) {
         Some((_, Obstacle::Down)) => format!("{first} was not an active node during its turn. {more}"),
         Some((_, Obstacle::NotDrained(_))) => more,
@@ -278,16 +278,13 @@ fn failure(world: &World, last: &UpdatingRun, blocked: &[(HostId, Obstacle)]) ->
         None => more,
     };
     if let Some(limit) = last.options().stop_after.filter(|_| last.is_out_of_time()) {
-        hint.insert_str(
-            0,
-            &format!("The time that -StopAfter allows is over. It was {}. ", time_span(limit)),
-        );
+        hint.insert_str(0, &format!("The run exceeded its -StopAfter limit of {}. ", time_span(limit)));
     }
     let waiting = last.nodes.iter().filter(|(_, stage, _)| *stage == Stage::Waiting);
     let waiting = Vec::from_iter(waiting.map(|(host, ..)| world.host_name(*host).to_string()));
     if matches!(last.current(), Some((_, Stage::Failed, _))) && !waiting.is_empty() {
         hint += &format!(
-            " More nodes failed than -MaxFailedNodes allows, so the run left out {}.",
+            " More nodes failed than -MaxFailedNodes allows, so the run skipped {}.",
             waiting.join(", ")
         );
     }
@@ -318,18 +315,18 @@ fn is_mixed(last: &UpdatingRun) -> bool {
 
 fn last_report(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     check_version(run)?;
-    tell_what_is_left(run);
+    report_unfinished_nodes(run);
     let mixed = cluster_info(run.world())?.updating.as_ref().filter(|it| is_mixed(it)).map(status);
     if !run.flag("Last") && has_earlier_run(run) {
         run.gap(
-            "The lab keeps only the last updating run, where Windows lists the earlier ones too.",
+            "The lab keeps only the last updating run, whereas Windows lists the earlier ones too.",
             "Use -Last after each run.",
         );
     }
     let is_detailed = run.flag("Detailed");
     if let Some(status) = mixed.filter(|_| !is_detailed) {
         run.gap(
-            format!("The lab gives the Status of each node, where Windows gives that of the run: {status}."),
+            format!("The lab returns the Status of each node, whereas Windows returns the status of the run: {status}."),
             READ_RESULT,
         );
     }
@@ -350,7 +347,7 @@ fn has_earlier_run(run: &mut Invocation<'_>) -> bool {
 /// For the rows of a run in which only some nodes have succeeded.
 const MIXED: Difference = Difference::new(
     &["Status"],
-    "In the lab this Status is that of one node. The run has not succeeded.",
+    "In the lab, this Status describes a single node. The run as a whole has not succeeded.",
     READ_RESULT,
 );
 

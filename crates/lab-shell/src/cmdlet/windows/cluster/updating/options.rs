@@ -13,10 +13,10 @@ pub(super) const OF: Param = CLUSTER.at(0).alias(&["ClusterName"]);
 pub(super) const MAX_FAILED: Param = Param::new(
     "MaxFailedNodes",
     Kind::Int,
-    "The run stops when more nodes than this have failed; a third of the nodes by default, but at least one.",
+    "The run stops if more than this number of nodes fail. The default is a third of the nodes, but at least one.",
 );
 pub(super) const MAX_RETRIES: Param =
-    Param::new("MaxRetriesPerNode", Kind::Int, "How often a failed drain is tried again; 3 by default.");
+    Param::new("MaxRetriesPerNode", Kind::Int, "How many times a failed drain is retried. The default is 3.");
 pub(super) const ALL_ONLINE: Param = Param::new(
     "RequireAllNodesOnline",
     Kind::Switch,
@@ -25,57 +25,57 @@ pub(super) const ALL_ONLINE: Param = Param::new(
 pub(super) const REBOOT: Param = Param::new(
     "RebootTimeoutMinutes",
     Kind::Int,
-    "A node that takes longer to restart counts as failed; 15 by default.",
+    "The restart time after which a node counts as failed. The default is 15 minutes.",
 );
 pub(super) const REPAIR: Param = Param::new(
     REPAIR_TIMEOUT,
     Kind::IntIn(1, 1_439),
-    "The run fails if it waits this long before a drain for the volumes of Storage Spaces Direct; 720 by default.",
+    "The longest wait before a drain for Storage Spaces Direct volumes to become healthy. After that, the run fails. The default is 720 minutes.",
 );
 pub(super) const SUSPEND: Param = Param::new(
     "SuspendClusterNodeTimeoutMinutes",
     REPAIR.kind,
-    "Limits the same wait as -WaitForStorageRepairTimeoutMinutes, unless that is given too.",
+    "Limits the same wait as -WaitForStorageRepairTimeoutMinutes, which takes precedence.",
 );
 pub(super) const ORDER: Param = Param::new(
     "NodeOrder",
     Kind::List(&Names::Node.kind()),
-    "These nodes go first. By default the node with the fewest roles does.",
+    "The nodes to update first. By default, the run starts with the node that has the fewest roles.",
 );
 pub(super) const FAILBACK: Param = Param::new(
     "FailbackMode",
     Kind::Choice(&["NoFailback", "Immediate", "Policy"]),
-    "Which roles return to an updated node; Immediate by default.",
+    "Which roles fail back to an updated node. The default is Immediate.",
 );
-pub(super) const STOP_AFTER: Param = Param::new(
-    "StopAfter",
-    Kind::Written,
-    "The run is cancelled when it has lasted this long, such as 02:00:00.",
-);
+pub(super) const STOP_AFTER: Param =
+    Param::new("StopAfter", Kind::Written, "Cancels the run after this time, such as 02:00:00.");
 pub(super) const FIREWALL: Param =
-    Param::new("EnableFirewallRules", Kind::Switch, "Accepted; the firewalls of the lab are open.");
+    Param::new("EnableFirewallRules", Kind::Switch, "Ignored, because the lab's firewalls are open.");
 pub(super) const PLUGIN: Param = Param::new("CauPluginName", Kind::List(&Kind::Text), ONE_UPDATE);
-const ONE_UPDATE: &str = "Accepted; the lab has one kind of update.";
+const ONE_UPDATE: &str = "Ignored, because the lab has one kind of update.";
 pub(super) const PLUGIN_ARGUMENTS: Param = Param::new("CauPluginArguments", Kind::Any, ONE_UPDATE);
 pub(super) const SERIALLY: Param = Param::new("RunPluginsSerially", Kind::Switch, ONE_UPDATE);
 pub(super) const SEPARATE_REBOOTS: Param = Param::new("SeparateReboots", Kind::Switch, ONE_UPDATE);
 pub(super) const STOP_ON_PLUGIN_FAILURE: Param = Param::new("StopOnPluginFailure", Kind::Switch, ONE_UPDATE);
 pub(super) const CREDENTIAL: Param =
-    Param::new("Credential", Kind::Any, "Accepted; you are the administrator of every host.");
+    Param::new("Credential", Kind::Any, "Ignored, because you are the administrator of every host.");
 pub(super) const START: Param = Param::new(
     "StartDate",
     Kind::Any,
-    "The earliest date of a run, and the time of day of every run; today at 03:00 by default.",
+    "The earliest date of a run, and the time of day of every run. The default is today at 03:00.",
 );
-pub(super) const DAYS: Param =
-    Param::new("DaysOfWeek", Kind::List(&Kind::Text), "The days on which a run begins; Tuesday by default.");
+pub(super) const DAYS: Param = Param::new(
+    "DaysOfWeek",
+    Kind::List(&Kind::Text),
+    "The days on which a run begins. The default is Tuesday.",
+);
 pub(super) const WEEKS: Param = Param::new(
     "WeeksOfMonth",
     Kind::List(&Kind::Int),
-    "Which of those days in a month: 1 to 4, or 5 for the last; 3 by default.",
+    "The weeks of the month in which a run begins: 1 to 4, or 5 for the last week. The default is 3.",
 );
 pub(super) const INTERVAL: Param =
-    Param::new("IntervalWeeks", Kind::Int, "Instead of -WeeksOfMonth: 1 is every week, 2 every other week.");
+    Param::new("IntervalWeeks", Kind::Int, "The number of weeks between runs, instead of -WeeksOfMonth.");
 
 /// A signature: the cluster, `-Force`, the given parameters, and the options of a run.
 macro_rules! with_run_options {
@@ -156,7 +156,7 @@ pub(super) fn schedule(run: &Invocation<'_>, base: Schedule) -> Result<Schedule,
 
 pub(super) fn ambiguous_parameters(message: &str) -> ErrorRecord {
     ErrorRecord::mistake(Category::InvalidArgument, "AmbiguousParameterSet", message)
-        .hint("Leave one of them out.")
+        .hint("Omit one of them.")
 }
 
 pub(super) fn number(run: &Invocation<'_>, name: &str) -> Result<Option<u32>, ErrorRecord> {
@@ -168,7 +168,7 @@ fn days(list: &str) -> Result<u32, ErrorRecord> {
     list.split(',').map(str::trim).try_fold(0, |days, day| {
         let named = DAY_NAMES.iter().position(|name| same_name(name, day)).map(|bit| 1 << bit);
         let error =
-            || invalid_value(DAYS.name, day).hint("Give the names of days, such as Tuesday, Saturday.");
+            || invalid_value(DAYS.name, day).hint("Specify the names of days, such as Tuesday, Saturday.");
         named.or(day.parse().ok()).map(|bits: u32| days | bits).ok_or_else(error)
     })
 }

@@ -17,12 +17,12 @@ use crate::cmdlet::windows::cluster::stored_settings::write_text;
 use crate::cmdlet::windows::common::{time_span, wait};
 
 const USE_DEFAULT: Param =
-    Param::new("UseDefault", Kind::Switch, "Every setting that is not given returns to its default.");
+    Param::new("UseDefault", Kind::Switch, "Resets every setting that you do not specify to its default.");
 const TARGET: &str = "the self-updating role";
 
 pub(crate) const ADD: Cmdlet = Cmdlet {
     name: "Add-CauClusterRole",
-    synopsis: "Adds the role with which the cluster updates itself on a schedule.",
+    synopsis: "Adds the self-updating role, which updates the cluster on a schedule.",
     signature: with_run_options![
         Param::new("GroupName", Kind::Text, "The name of the role."),
         START,
@@ -55,12 +55,12 @@ pub(crate) const GET: Cmdlet = Cmdlet {
 
 pub(crate) const SET: Cmdlet = Cmdlet {
     name: "Set-CauClusterRole",
-    synopsis: "Changes the settings of the self-updating role, or makes it begin a run.",
+    synopsis: "Changes the settings of the self-updating role, or starts a run.",
     signature: with_run_options![
         Param::new(
             "UpdateNow",
             Kind::Switch,
-            "Begins a run and returns at once; Get-CauRun shows its progress.",
+            "Starts a run and returns immediately. Get-CauRun shows its progress.",
         ),
         USE_DEFAULT,
         START,
@@ -94,7 +94,7 @@ pub(crate) const ENABLE: Cmdlet = Cmdlet {
 
 pub(crate) const DISABLE: Cmdlet = Cmdlet {
     name: "Disable-CauClusterRole",
-    synopsis: "Takes the self-updating role offline, and cancels a run of its own.",
+    synopsis: "Takes the self-updating role offline, and cancels any run that it started.",
     signature: &[OF, FORCE],
     input: Input::Each,
     changes: true,
@@ -108,7 +108,7 @@ pub(crate) const DISABLE: Cmdlet = Cmdlet {
 
 pub(crate) const REMOVE: Cmdlet = Cmdlet {
     name: "Remove-CauClusterRole",
-    synopsis: "Removes the self-updating role, and cancels a run of its own.",
+    synopsis: "Removes the self-updating role, and cancels any run that it started.",
     signature: &[OF, FORCE],
     input: Input::Each,
     changes: true,
@@ -160,7 +160,7 @@ fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     if run.flag("UpdateNow") {
         if run.flag(USE_DEFAULT.name) || timeout.is_some() || settings(run, base.clone())? != base {
             return Err(ambiguous_parameters(
-                "-UpdateNow begins a run with the role's settings, and cannot change them.",
+                "-UpdateNow starts a run with the role's settings, and cannot change them.",
             ));
         }
         return run.carry_out(TARGET, command(SelfUpdating::UpdateNow)).map(drop);
@@ -182,7 +182,7 @@ fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     show(run)
 }
 
-/// It is stored apart from the other settings, and a change of those clears it.
+/// The timeout is stored separately from the other settings, and a change of those clears it.
 fn set_repair_timeout(run: &mut Invocation<'_>, minutes: Option<u32>) -> Result<(), ErrorRecord> {
     let Some(minutes) = minutes else { return Ok(()) };
     submit_if_changed(run, write_text(Key::Group(role(run)?.group), REPAIR.name, &minutes.to_string())?)

@@ -11,7 +11,7 @@ use super::common::{CLUSTER_INPUT, cluster_info};
 use super::report_file::{as_page, dated_path, file_object};
 use crate::cmdlet::prelude::*;
 use crate::cmdlet::windows::reach::check_network;
-use crate::cmdlet::windows::spaces::enable::tell_of_single_node;
+use crate::cmdlet::windows::spaces::enable::report_single_node;
 use choice::{check_names, modelled};
 
 const SPACES: &str = "Storage Spaces Direct";
@@ -25,12 +25,12 @@ const REQUIRE_DISK: Param = Param::new(
 
 pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "Test-Cluster",
-    synopsis: "Runs the validation tests on hosts, warns of what is wrong, and yields the report.",
+    synopsis: "Runs the validation tests on hosts, warns of any problems, and returns the report.",
     signature: &[
         Param::new(
             "Node",
             Kind::List(&Names::Computer.kind()),
-            "The hosts; without it the nodes of the cluster.",
+            "The hosts. The default is the cluster's nodes.",
         )
         .at(0)
         .from_pipe(Pipe::Either),
@@ -39,14 +39,14 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
             Kind::List(&Kind::Text),
             "Only these tests or categories. Inventory runs only if it is named.",
         ),
-        Param::new("Ignore", Kind::List(&Kind::Text), "Without these tests or categories."),
+        Param::new("Ignore", Kind::List(&Kind::Text), "Skips these tests or categories."),
         Param::new(
             "Disk",
             Kind::List(&Names::ClusterDisk.kind()),
-            "Also tests these disks in use, which takes them offline.",
+            "Also tests these disks, even though they are in use. This takes them offline.",
         ),
-        Param::new("Force", Kind::Switch, "Needed for -Disk."),
-        Param::new("List", Kind::Switch, "Lists the tests and runs none."),
+        Param::new("Force", Kind::Switch, "Required with -Disk."),
+        Param::new("List", Kind::Switch, "Lists the tests without running them."),
         Param::new("ReportName", Kind::Text, "The report's name or path."),
         CLUSTER_INPUT,
         REQUIRE_DISK,
@@ -60,7 +60,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         },
         Example {
             script: "Use-LabPreset two-node-csv -Seed 1\n(Test-Cluster -Node HV1, HV2 -Include Network).Report",
-            output: "WARNING: Gap in the lab, line 2: On Windows Test-Cluster returns only a file, without the properties Report and Results. Read the file, or the warnings by -WarningVariable.\nNodes: HV1, HV2\nFinished: 00:03:08.000\n\nNetwork\n  Validate Cluster Network Configuration: Success\n    3 networks connect all nodes, not counting storage.\n  Validate IP Configuration: Success\n    No address is in use twice.\n  Validate Network Communication: Success\n    All nodes reach each other.",
+            output: "WARNING: Gap in the lab, line 2: On Windows, Test-Cluster returns only a file, without the properties Report and Results. Read the file, or capture the warnings with -WarningVariable.\nNodes: HV1, HV2\nFinished: 00:03:08.000\n\nNetwork\n  Validate Cluster Network Configuration: Success\n    3 networks connect all nodes, not counting storage.\n  Validate IP Configuration: Success\n    No address is in use twice.\n  Validate Network Communication: Success\n    All nodes reach each other.",
         },
     ],
     run: Run::Needs(
@@ -97,7 +97,10 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         .iter()
         .any(|name| run.world().clusters.values().any(|it| it.name.is(run.world().short_name(name))))
     {
-        run.gap("The lab's Test-Cluster does not take a cluster's name for a node.", "Give it to -Cluster.");
+        run.gap(
+            "In the lab, Test-Cluster does not accept a cluster name as a node.",
+            "Pass the name to -Cluster.",
+        );
     }
     let hosts: Vec<HostId> = match names.is_empty() {
         true => cluster_info(run.world())?.nodes.values().copied().collect(),
@@ -125,13 +128,13 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         );
     }
     if findings.iter().any(|it| it.category == validate::spaces::CATEGORY) {
-        tell_of_single_node(run, shown.len());
+        report_single_node(run, shown.len());
     }
     // Facts: validation §2.
     if lacks_disks(&findings) {
         run.differs(
-            "Without a shared disk the lab cancels the storage tests, where Windows may approve the cluster.",
-            "If it needs no such disk, add -Ignore Storage.",
+            "Without a shared disk, the lab cancels the storage tests, whereas Windows may approve the cluster.",
+            "If the cluster needs no shared disk, add -Ignore Storage.",
         );
     }
     let object = report_object(run, &report, &shown, &findings)?;
@@ -269,8 +272,8 @@ fn report_object(
 
 const ONLY_A_FILE: Difference = Difference::new(
     &["Report", "Results"],
-    "On Windows Test-Cluster returns only a file, without the properties Report and Results.",
-    "Read the file, or the warnings by -WarningVariable.",
+    "On Windows, Test-Cluster returns only a file, without the properties Report and Results.",
+    "Read the file, or capture the warnings with -WarningVariable.",
 );
 
 fn outcome_word(outcome: Outcome) -> &'static str {
@@ -322,7 +325,7 @@ async fn test_disks(run: &mut Invocation<'_>, hosts: Vec<HostId>) -> Result<Vali
         let error = ErrorRecord::refusal(
             Category::InvalidOperation,
             "DiskOnline",
-            "The storage tests would take these disks away from their users.",
+            "The storage tests would take these disks offline while they are in use.",
         );
         return Err(error.hint("Test a spare LUN, or add -Force.").rule("facts: validation §3"));
     }

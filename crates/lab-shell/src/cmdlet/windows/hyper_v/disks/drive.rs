@@ -14,11 +14,12 @@ pub(super) const TYPE: Param =
     Param::new("ControllerType", Kind::Choice(&["IDE", "SCSI"]), "The kind of controller.");
 pub(super) const NUMBER: Param =
     Param::new("ControllerNumber", Kind::IntIn(0, 3), "The controller.").from_pipe(Pipe::Property);
-pub(super) const LOCATION: Param = Param::new("ControllerLocation", Kind::IntIn(0, 63), "The place on it.");
+pub(super) const LOCATION: Param =
+    Param::new("ControllerLocation", Kind::IntIn(0, 63), "The location on the controller.");
 pub(crate) const UNVERIFIED: Param = Param::new(
     "AllowUnverifiedPaths",
     Kind::Switch,
-    "Accepted; the lab checks a path only when the VM moves.",
+    "Ignored, because the lab checks a path only when the VM moves.",
 );
 
 /// The limits of a disk.
@@ -31,7 +32,7 @@ const fn limit(name: &'static str) -> Param {
     Param::new(
         name,
         crate::cmdlet::windows::edit::kind_of(&table::MAXIMUM_IOPS),
-        "A limit of the disk. Stored only: the simulation ignores it.",
+        "A limit for the disk. Stored only: the simulation ignores it.",
     )
 }
 
@@ -98,19 +99,19 @@ pub(super) fn chosen(run: &Invocation<'_>, vm: VmId, dvds: bool) -> Vec<Slot> {
                 .into_iter()
                 .all(|name| is_same(name, &it.member(name)))
         };
-        is_at_asked_place(run, &drive) && (given.is_empty() || given.iter().any(is_given))
+        is_at_requested_location(run, &drive) && (given.is_empty() || given.iter().any(is_given))
     };
     slots(run.world(), vm).into_iter().filter(|slot| slot.is_dvd() == dvds && is_chosen(slot)).collect()
 }
 
-pub(super) fn is_at_asked_place(run: &Invocation<'_>, drive: &Value) -> bool {
+pub(super) fn is_at_requested_location(run: &Invocation<'_>, drive: &Value) -> bool {
     let fits = |name| run.value(name).is_none_or(|asked| drive.member(name).to_string() == asked.to_string());
     [TYPE.name, NUMBER.name, LOCATION.name].into_iter().all(|name| !run.takes(name) || fits(name))
 }
 
 pub(super) fn no_drive() -> ErrorRecord {
     not_found(
-        "The VM has no such drive at that place.".to_owned(),
+        "The VM has no such drive at that location.".to_owned(),
         "Get-VMHardDiskDrive and Get-VMDvdDrive list them.",
     )
 }
@@ -129,11 +130,11 @@ pub(super) fn free_place(
         number.is_none_or(|it| it == place.number) && location.is_none_or(|it| it == place.location)
     };
     free_places(&others, ide, scsi_controllers(world, vm)).find(fits).ok_or_else(|| {
-        let fact = format!("{} has no such free place on its controllers.", world.vms[vm].name);
+        let fact = format!("{} has no free controller location that matches.", world.vms[vm].name);
         invalid_argument(
             "NoFreeLocation",
             &fact,
-            "Choose another place, or add a controller with Add-VMScsiController.",
+            "Choose another location, or add a controller with Add-VMScsiController.",
         )
     })
 }
@@ -149,7 +150,7 @@ pub(super) fn pin(run: &mut Invocation<'_>, vm: VmId, part: &str, place: Place) 
 }
 
 /// Keeps the disks behind a drive at their places, before that drive is removed.
-pub(super) fn pin_those_behind(
+pub(super) fn pin_later_drives(
     run: &mut Invocation<'_>,
     vm: VmId,
     removed: Place,

@@ -15,13 +15,14 @@ const DRIVE: Param = VM_OBJECT.alias(&["VMDvdDrive"]);
 const MEDIUM: Param = Param::new(
     "Path",
     Kind::Any,
-    "The ISO or drive on the host; $null for none. A missing ISO is attached with a warning.",
+    "The ISO file or drive on the host, or $null for none. A missing ISO file is attached with a warning.",
 )
 .at(3);
 
 pub(crate) const SET: Cmdlet = Cmdlet {
     name: "Set-VMDvdDrive",
-    synopsis: "Attaches a DVD or ISO of the host to a VM, or sets its drive to None. Only an ISO on shared storage lets the VM move.",
+    synopsis: "Attaches a host's DVD drive or ISO file to a VM, or empties the VM's drive. The VM can move only if the attached media is an ISO file on shared storage.",
+    notes: &["-Path is required in the lab. D:\\install.iso can be attached without a file."],
     signature: &[
         VM.single_in_windows(),
         NUMBER.at(1),
@@ -44,7 +45,7 @@ pub(crate) const SET: Cmdlet = Cmdlet {
 
 pub(crate) const GET: Cmdlet = Cmdlet {
     name: "Get-VMDvdDrive",
-    synopsis: "Lists the DVD drives of VMs. Generation 1 comes with one, generation 2 without.",
+    synopsis: "Lists the DVD drives of VMs. A new generation 1 VM has one, and a generation 2 VM has none.",
     signature: &[VM, NUMBER, LOCATION, VM_OBJECT, VM_HOST],
     input: Input::Each,
     examples: &[Example {
@@ -57,7 +58,8 @@ pub(crate) const GET: Cmdlet = Cmdlet {
 
 pub(crate) const ADD: Cmdlet = Cmdlet {
     name: "Add-VMDvdDrive",
-    synopsis: "Adds a DVD drive to a VM; in generation 1 only while it is off.",
+    synopsis: "Adds a DVD drive to a VM. A generation 1 VM must be off.",
+    notes: &["D:\\install.iso can be attached without a file."],
     signature: &[VM, NUMBER.at(1), LOCATION.at(2), MEDIUM, DRIVE, UNVERIFIED, PASSTHRU, VM_HOST],
     input: Input::Each,
     changes: true,
@@ -78,7 +80,7 @@ pub(crate) const ADD: Cmdlet = Cmdlet {
 
 pub(crate) const REMOVE: Cmdlet = Cmdlet {
     name: "Remove-VMDvdDrive",
-    synopsis: "Removes DVD drives from a VM; in generation 1 only while it is off.",
+    synopsis: "Removes DVD drives from a VM. A generation 1 VM must be off.",
     signature: &[
         VM.single_in_windows(),
         NUMBER.at(1),
@@ -104,11 +106,11 @@ fn medium(run: &Invocation<'_>) -> String {
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     if run.value("Path").is_none() {
-        let message = "No medium was named for the drive.";
+        let message = "No media was specified for the drive.";
         // The cmdlet's reference has -Path as optional, but does not say whether the medium then stays.
         return Err(ErrorRecord::mistake(Category::InvalidArgument, "NothingToSet", message)
-            .lacking("In the lab Set-VMDvdDrive needs -Path, which is optional on Windows.")
-            .hint("Give -Path with an ISO, or -Path $null for none."));
+            .lacking("In the lab, Set-VMDvdDrive needs -Path, which is optional on Windows.")
+            .hint("Specify -Path with an ISO, or -Path $null for none."));
     }
     let (medium, is_placed) =
         (medium(run), run.value("ControllerNumber").or(run.value("ControllerLocation")).is_some());
@@ -163,7 +165,7 @@ fn remove(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         let drives = drive::chosen(run, vm, true);
         drives.first().ok_or_else(drive::no_drive).and_then(|first| check_pluggable(run, vm, first.place))?;
         for slot in drives {
-            drive::pin_those_behind(run, vm, slot.place)?;
+            drive::pin_later_drives(run, vm, slot.place)?;
             load(run, vm, slot.place, REMOVED, false)?;
         }
         Ok(())
@@ -178,7 +180,7 @@ fn warn_if_missing(run: &mut Invocation<'_>, medium: &str) {
     }
     let path = admin_share(medium).map_or_else(|| medium.to_owned(), |(_, local)| local);
     if run.files().read(&path).is_err_and(|error| error.category == Category::ObjectNotFound) {
-        run.warn(format!("The lab has no file '{medium}', but attaches it. On Windows it must exist."));
+        run.warn(format!("The lab has no file '{medium}', but attaches it. On Windows, it must exist."));
     }
 }
 

@@ -8,7 +8,7 @@ use crate::cmdlet::windows::hyper_v::vm::{VM_OBJECT, on_each_vm, selected_vms};
 
 pub(crate) const GET: Cmdlet = Cmdlet {
     name: "Get-VMFibreChannelHba",
-    synopsis: "Lists the virtual Fibre Channel adapters of a VM. Each has two port names: one is in use, the other waits on the destination of a live migration.",
+    synopsis: "Lists the virtual Fibre Channel adapters of a VM. Each has two port names: one is in use, and the other is reserved for the destination of a live migration.",
     signature: &[VM, VM_OBJECT, VM_HOST],
     input: Input::Each,
     examples: &[Example {
@@ -41,7 +41,7 @@ pub(crate) fn ports(world: &World, vm: lab_units::VmId) -> Vec<Object> {
 
 pub(crate) const ADD: Cmdlet = Cmdlet {
     name: "Add-VMFibreChannelHba",
-    synopsis: "Gives a VM that is off a virtual Fibre Channel adapter. A host with an NPIV adapter on a fabric has a virtual SAN named after that fabric.",
+    synopsis: "Adds a virtual Fibre Channel adapter to a VM that is off. A host with an NPIV adapter on a fabric has a virtual SAN named after that fabric.",
     signature: &[
         VM.single_in_windows(),
         Param::new("SanName", Names::Network.kind(), "The fabric.").at(1).required(),

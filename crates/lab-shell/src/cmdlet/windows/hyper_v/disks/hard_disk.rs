@@ -6,26 +6,26 @@ use lab_world::upkeep::edit::Edit;
 use super::drive;
 use super::drive::{
     IOPS, LOCATION, MAXIMUM_IOPS, MINIMUM_IOPS, NUMBER, TYPE, UNVERIFIED, chosen, given, has_path,
-    is_at_asked_place, no_drive, object, pin_those_behind,
+    is_at_requested_location, no_drive, object, pin_later_drives,
 };
 use super::vm_drives::{Medium, Place, Slot, free_places, slots};
 use crate::cmdlet::prelude::*;
 use crate::cmdlet::windows::edit::{PASSTHRU, edit_vm, invalid_argument, not_found, setting};
 use crate::cmdlet::windows::hyper_v::vm::{VM_OBJECT, on_each_vm, selected_vms};
 
-const CHECKPOINT: Param = Param::new("VMSnapshot", Kind::Any, "A checkpoint: the files that it has frozen.")
-    .alias(&["VMCheckpoint"])
-    .not_with(&["VMName", "VM"])
-    .from_pipe(Pipe::Type(&["VMSnapshot"]));
+const CHECKPOINT: Param =
+    Param::new("VMSnapshot", Kind::Any, "A checkpoint whose frozen disk files you want.")
+        .alias(&["VMCheckpoint"])
+        .not_with(&["VMName", "VM"])
+        .from_pipe(Pipe::Type(&["VMSnapshot"]));
 
-const CONTROLLER: Param =
-    Param::new("VMDriveController", Kind::Any, "A controller: the disks that are attached to it.")
-        .not_with(&["VMName", "VM", CHECKPOINT.name])
-        .from_pipe(Pipe::Type(&["VMScsiController"]));
+const CONTROLLER: Param = Param::new("VMDriveController", Kind::Any, "A controller whose disks you want.")
+    .not_with(&["VMName", "VM", CHECKPOINT.name])
+    .from_pipe(Pipe::Type(&["VMScsiController"]));
 
 pub(crate) const GET: Cmdlet = Cmdlet {
     name: "Get-VMHardDiskDrive",
-    synopsis: "Lists the disks of a VM: its virtual disks and those passed through to it.",
+    synopsis: "Lists a VM's virtual disks and pass-through disks.",
     signature: &[VM, VM_OBJECT, TYPE.at(1), NUMBER.at(2), LOCATION.at(3), CHECKPOINT, CONTROLLER, VM_HOST],
     input: Input::Each,
     examples: &[Example {
@@ -58,7 +58,7 @@ fn list_from(
             return Err(not_found(format!("'{holder}' is not a {noun}."), hint));
         };
         let mut drives = drives.borrow().items.to_vec();
-        drives.retain(|drive| drive.member("DvdMediaType").is_null() && is_at_asked_place(run, drive));
+        drives.retain(|drive| drive.member("DvdMediaType").is_null() && is_at_requested_location(run, drive));
         run.emit_all(drives);
     }
     Ok(())
@@ -72,7 +72,7 @@ pub(super) fn list(run: &mut Invocation<'_>, dvds: bool) -> Result<(), ErrorReco
 }
 
 pub(super) const VM: Param =
-    Param::new("VMName", Kind::List(&Names::Vm.kind()), "The VMs; wildcards are allowed.")
+    Param::new("VMName", Kind::List(&Names::Vm.kind()), "The VMs. Wildcards are allowed.")
         .at(0)
         .alias(&["Name"])
         .from_pipe(Pipe::Either);
@@ -82,17 +82,17 @@ const DISK: Param =
         .from_pipe(Pipe::Property);
 
 pub(super) const PATH: Param =
-    Param::new("Path", Kind::Text, "A virtual disk, in place of -DiskNumber.").at(4);
+    Param::new("Path", Kind::Text, "A virtual disk, instead of -DiskNumber.").at(4);
 
 pub(crate) const ADD_HARD_DISK_DRIVE: Cmdlet = Cmdlet {
     name: "Add-VMHardDiskDrive",
-    synopsis: "Passes a disk of the host through to a VM. It must be offline there; generation 1 boots only from virtual IDE. With -Path it attaches a virtual disk, which several VMs may share.",
+    synopsis: "Attaches a pass-through disk to a VM. The disk must be offline on the host, and a generation 1 VM boots only from virtual IDE. With -Path, attaches a virtual disk instead, which several VMs may share.",
     signature: &[
         VM,
         Param::new(
             "ControllerType",
             Kind::Choice(&["IDE", "SCSI"]),
-            "IDE by default; SCSI for a shared disk and in generation 2.",
+            "The default is IDE, or SCSI for a shared disk or a generation 2 VM.",
         )
         .at(1)
         .from_pipe(Pipe::Property),
@@ -172,7 +172,7 @@ pub(super) fn add(
     run.carry_out(&name, command)?;
     let new = slots(run.world(), vm).into_iter().find(|slot| before.iter().all(|old| old.part != slot.part));
     let Some(new) = new else { return Ok(()) };
-    // It must not push another disk aside. An exported script has its own line for that.
+    // The new disk must not displace another. An exported script has its own line for that.
     let place = place
         .or_else(|| free_places(&before, new.place.ide, 4).next().filter(|_| !run.preferences().is_replay()));
     if let Some(place) = place.filter(|place| *place != new.place) {
@@ -192,7 +192,7 @@ fn path(run: &Invocation<'_>) -> Result<Option<Name>, ErrorRecord> {
         return Err(ErrorRecord::mistake(
             Category::InvalidArgument,
             "AmbiguousParameterSet",
-            "Give either -DiskNumber or -Path.",
+            "Specify either -DiskNumber or -Path.",
         ));
     }
     Ok(run.text("Path").map(|path| run.full_path(path).into()))
@@ -200,7 +200,7 @@ fn path(run: &Invocation<'_>) -> Result<Option<Name>, ErrorRecord> {
 
 pub(crate) const REMOVE_HARD_DISK_DRIVE: Cmdlet = Cmdlet {
     name: "Remove-VMHardDiskDrive",
-    synopsis: "Detaches a virtual disk, or takes a disk that was passed through from a VM that is off.",
+    synopsis: "Detaches a virtual disk, or removes a pass-through disk from a VM that is off.",
     signature: &[
         VM.single_in_windows(),
         VM_OBJECT.alias(&["VMHardDiskDrive"]).lab_only(&["VM"], "Use -VMName, or pipe the device in."),
@@ -244,7 +244,7 @@ fn remove_named(run: &mut Invocation<'_>, vm: VmId) -> Result<(), ErrorRecord> {
     let advise = |error: ErrorRecord| {
         let message = "Name exactly one drive to remove.".to_owned();
         ErrorRecord { message, ..error }
-            .hint("Give its controller and location, or pipe it in from Get-VMHardDiskDrive.")
+            .hint("Specify its controller and location, or pipe it in from Get-VMHardDiskDrive.")
     };
     let command = match path(run).map_err(advise)? {
         None => Command::RemovePassThrough { vm, disk: run.count("DiskNumber").unwrap_or_default() },
@@ -265,7 +265,7 @@ pub(super) fn remove(run: &mut Invocation<'_>, vm: VmId, slot: &Slot) -> Result<
     };
     if run.should_process(run.world().vms[vm].name.clone().as_str()) {
         run.admit(&command)?;
-        pin_those_behind(run, vm, slot.place)?;
+        pin_later_drives(run, vm, slot.place)?;
         run.submit(command)?;
     }
     Ok(())

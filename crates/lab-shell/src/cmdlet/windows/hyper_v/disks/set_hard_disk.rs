@@ -12,18 +12,18 @@ use crate::cmdlet::windows::hyper_v::vm::{VM_OBJECT, check_off, on_each_vm, sele
 
 pub(crate) const SET: Cmdlet = Cmdlet {
     name: "Set-VMHardDiskDrive",
-    synopsis: "Moves a disk of a VM to another place on its controllers, replaces its file, or sets its limits.",
+    synopsis: "Moves a VM's disk to another controller location, replaces its file, or sets its limits.",
     signature: &[
         VM.single_in_windows(),
         VM_OBJECT.alias(&["VMHardDiskDrive"]).lab_only(&["VM"], "Use -VMName, or pipe the device in."),
         TYPE.at(1),
         NUMBER.at(2),
         LOCATION.at(3),
-        Param { about: "Another virtual disk in its place.", ..PATH },
+        Param { about: "The virtual disk that replaces the current one.", ..PATH },
         Param::new("ToControllerType", TYPE.kind, "The new kind of controller."),
         Param::new("ToControllerNumber", NUMBER.kind, "The new controller."),
-        Param::new("ToControllerLocation", LOCATION.kind, "The new place on it."),
-        Param::new("SupportPersistentReservations", Kind::Bool, "Whether VMs may share it.")
+        Param::new("ToControllerLocation", LOCATION.kind, "The new location on the controller."),
+        Param::new("SupportPersistentReservations", Kind::Bool, "Whether VMs may share the disk.")
             .exact_alias(&["ShareVirtualDisk"]),
         MAXIMUM_IOPS,
         MINIMUM_IOPS,
@@ -64,7 +64,7 @@ pub(crate) const GET_CONTROLLER: Cmdlet = Cmdlet {
 
 pub(crate) const ADD_CONTROLLER: Cmdlet = Cmdlet {
     name: "Add-VMScsiController",
-    synopsis: "Adds a SCSI controller to a VM that is off; it can have four.",
+    synopsis: "Adds a SCSI controller to a VM that is off. A VM can have up to four.",
     signature: &[VM, VM_OBJECT, PASSTHRU, VM_HOST],
     input: Input::Each,
     changes: true,

@@ -9,8 +9,8 @@ use super::vm_files::{layer_path, tidy};
 use crate::cmdlet::prelude::*;
 use crate::cmdlet::windows::edit::{PASSTHRU, edit_vm, invalid_argument};
 use crate::cmdlet::windows::guid::{GuidKind, named_guid};
-use crate::cmdlet::windows::hyper_v::vm::tell_if_elsewhere;
-use crate::cmdlet::windows::storage::get_volume::tell_if_system_drive_is_full;
+use crate::cmdlet::windows::hyper_v::vm::report_if_on_other_host;
+use crate::cmdlet::windows::storage::get_volume::report_if_system_drive_is_full;
 
 const PATH: Param = Param::new("Path", Kind::Text, "The file: .vhdx or .vhd, or .vhds for a VHD Set.")
     .at(0)
@@ -21,11 +21,11 @@ const PATHS: Param = Param::new("Path", Kind::List(&Kind::Text), "The files.")
     .at(0)
     .from_pipe(Pipe::Either)
     .exact_alias(&["FullName"]);
-const VM_IDS: Param = Param::new("VMId", Kind::List(&Kind::Text), "Or the identifiers of VMs.")
+const VM_IDS: Param = Param::new("VMId", Kind::List(&Kind::Text), "The IDs of VMs, instead of -Path.")
     .not_with(&["Path"])
     .alias(&["Id"])
     .from_pipe(Pipe::Property);
-const SIZE: Param = Param::new("SizeBytes", Kind::Size, "Its size as guests see it.").at(1).required();
+const SIZE: Param = Param::new("SizeBytes", Kind::Size, "The size that guests see.").at(1).required();
 const SECTOR: Kind = Kind::IntIn(512, 4_096);
 
 pub(crate) const NEW: Cmdlet = Cmdlet {
@@ -34,15 +34,27 @@ pub(crate) const NEW: Cmdlet = Cmdlet {
     signature: &[
         PATH,
         Param { required: false, ..SIZE },
-        Param::new("Dynamic", Kind::Switch, "Its file grows as it is written; the default.")
-            .not_with(&["Fixed", "ParentPath"]),
-        Param::new("Fixed", Kind::Switch, "Its file takes all its space at once.").not_with(&["ParentPath"]),
-        Param::new("Differencing", Kind::Switch, "It holds what differs from its parent.")
-            .only_with("ParentPath"),
-        Param::new("ParentPath", Kind::Text, "That parent, which gives it its size."),
-        Param::new("BlockSizeBytes", Kind::IntIn(512 << 10, 256 << 20), "The steps in which its file grows."),
-        Param::new("LogicalSectorSizeBytes", SECTOR, "The size of a sector as guests use it."),
-        Param::new("PhysicalSectorSizeBytes", SECTOR, "The size of a sector as it is reported to them."),
+        Param::new(
+            "Dynamic",
+            Kind::Switch,
+            "Creates a file that grows as data is written. This is the default.",
+        )
+        .not_with(&["Fixed", "ParentPath"]),
+        Param::new("Fixed", Kind::Switch, "Allocates all the space immediately.").not_with(&["ParentPath"]),
+        Param::new(
+            "Differencing",
+            Kind::Switch,
+            "Creates a disk that stores only the changes to its parent.",
+        )
+        .only_with("ParentPath"),
+        Param::new("ParentPath", Kind::Text, "The parent disk, which also determines the size."),
+        Param::new(
+            "BlockSizeBytes",
+            Kind::IntIn(512 << 10, 256 << 20),
+            "The increment by which the file grows.",
+        ),
+        Param::new("LogicalSectorSizeBytes", SECTOR, "The logical sector size that guests use."),
+        Param::new("PhysicalSectorSizeBytes", SECTOR, "The physical sector size that is reported to guests."),
         VM_HOST,
     ],
     input: Input::Each,
@@ -58,6 +70,9 @@ pub(crate) const NEW: Cmdlet = Cmdlet {
 pub(crate) const GET: Cmdlet = Cmdlet {
     name: "Get-VHD",
     synopsis: "Shows virtual disks, by their paths or by their VM. A checkpoint adds a differencing disk.",
+    notes: &[
+        "The lab also opens a disk that is in use on another host. Windows does not, so this is reported as a gap.",
+    ],
     signature: &[PATHS, VM_IDS, VM_HOST],
     input: Input::Each,
     examples: &[Example {
@@ -70,14 +85,14 @@ pub(crate) const GET: Cmdlet = Cmdlet {
 
 pub(crate) const CONVERT: Cmdlet = Cmdlet {
     name: "Convert-VHD",
-    synopsis: "Converts a virtual disk to the format that the new ending names. No VM may use it meanwhile.",
+    synopsis: "Converts a virtual disk to the format of the new file extension. The disk must not be in use by a VM.",
     signature: &[
         PATH.exact_alias(&["FullName"]),
         Param::new("DestinationPath", Kind::Text, "The new file.").at(1).required(),
         Param::new(
             "DeleteSource",
             Kind::Switch,
-            "Deletes the old file; of a disk that was shared, the lab always does.",
+            "Deletes the old file. The lab always deletes it if the disk was shared.",
         ),
         VM_HOST,
     ],
@@ -93,7 +108,10 @@ pub(crate) const CONVERT: Cmdlet = Cmdlet {
 
 pub(crate) const RESIZE: Cmdlet = Cmdlet {
     name: "Resize-VHD",
-    synopsis: "Enlarges a virtual disk. Of shared disks, only a VHD Set grows while its VMs run.",
+    synopsis: "Expands a virtual disk. A shared disk can grow while its VMs are running only if it is a VHD Set.",
+    notes: &[
+        "The lab also resizes a disk that is in use on another host. Windows does not, so this is reported as a gap.",
+    ],
     signature: &[PATH.exact_alias(&["FullName"]), SIZE, PASSTHRU, VM_HOST],
     input: Input::Each,
     changes: true,
@@ -107,7 +125,10 @@ pub(crate) const RESIZE: Cmdlet = Cmdlet {
 
 pub(crate) const TEST: Cmdlet = Cmdlet {
     name: "Test-VHD",
-    synopsis: "Answers True if a host can open a virtual disk.",
+    synopsis: "Returns True if a host can open a virtual disk.",
+    notes: &[
+        "The lab also opens a disk that is in use on another host. Windows does not, so this is reported as a gap.",
+    ],
     signature: &[PATH.exact_alias(&["FullName"]), VM_HOST],
     input: Input::Each,
     examples: &[Example {
@@ -138,9 +159,9 @@ fn find(
     found.ok_or_else(|| {
         if let Ok(Some(_)) = run.as_if_on(Some(host), |run| run.read_binary_file::<DiskFile>(path)) {
             let fact =
-                format!("The lab cannot open '{path}', a disk that was exported to a drive in memory.");
+                format!("The lab cannot open '{path}', a disk that was exported to an in-memory drive.");
             return ErrorRecord::gap("NotModelled", fact)
-                .hint("Import-VM -Copy makes a virtual disk of it again.");
+                .hint("Import-VM -Copy turns it back into a virtual disk.");
         }
         let refusal = run.world().find_vhd(host, &path.into()).err();
         error_of(&refusal.unwrap_or_else(|| GuestRefusal::NoSuchVhd(path.into()).into()))
@@ -166,7 +187,7 @@ pub(super) fn check_unused(world: &World, host: HostId, path: &Name) -> Result<(
     let user = old_disk(world, host, path.as_str()).and_then(|disk| disk.vm);
     let Some(vm) = user.filter(|_| world.find_vhd(host, path).is_err()) else { return Ok(()) };
     let error = error_of(&GuestRefusal::VhdAttached(path.clone(), world.vms[vm].name.clone()).into());
-    let gap = "In the lab a virtual disk belongs to one VM, even while that VM is off.";
+    let gap = "In the lab, a virtual disk belongs to one VM, even while that VM is off.";
     Err(if world.vm_instance(vm).is_none() { error.lacking(gap) } else { error })
 }
 
@@ -175,7 +196,7 @@ fn check_no_layer(world: &World, host: HostId, path: &Name) -> Result<(), ErrorR
     for disk in world.disk_files() {
         let is_it = |layer| path.is(&tidy(&layer_path(world, disk.vm, disk.vhd.path.as_str(), layer)));
         if (1..disk.lengths.len()).any(is_it) && world.sees(host, path, disk.vhd.home) {
-            let fact = format!("The lab cannot use '{path}', the file of a checkpoint.");
+            let fact = format!("The lab cannot use '{path}', which is a checkpoint file.");
             return Err(
                 ErrorRecord::gap("NotModelled", fact).hint("Remove-VMSnapshot merges it into its disk.")
             );
@@ -208,7 +229,7 @@ fn create(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
         invalid_argument(
             "MissingMandatoryParameter",
             "A new virtual disk needs a size.",
-            "Give -SizeBytes or -ParentPath.",
+            "Specify -SizeBytes or -ParentPath.",
         )
     })?;
     let number = |name| run.count(name).unwrap_or_default();
@@ -223,12 +244,12 @@ fn create(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
         return Err(invalid_argument(
             "SectorSizeUnfit",
             "A sector has 512 or 4096 bytes.",
-            "Give one of the two.",
+            "Specify one of these sizes.",
         ));
     }
     let is_made = run.carry_out(file.as_str(), create_command(host, file.clone(), size, format))?;
     warn_of(run, old);
-    tell_if_system_drive_is_full(run, run.world().home_of(host, &file).ok());
+    report_if_system_drive_is_full(run, run.world().home_of(host, &file).ok());
     if is_made { show(run, host, file.as_str()) } else { Ok(()) }
 }
 
@@ -247,16 +268,16 @@ fn convert(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
         run.admit(&Command::Guest(GuestCommand::CreateVhd(host, to.clone(), disk.vhd.size)))?;
         let copy = Edit::File(host, FileEdit::Copy(disk.vhd.path, to.clone()));
         run.carry_out(from.as_str(), Command::Upkeep(Upkeep::Edit(copy)))?;
-        tell_if_system_drive_is_full(run, run.world().home_of(host, &to).ok());
+        report_if_system_drive_is_full(run, run.world().home_of(host, &to).ok());
         return Ok(());
     }
     let old = old_disk(run.world(), host, to.as_str());
     let command = GuestCommand::ConvertVhd(host, from.clone(), to.clone());
     if run.carry_out(from.as_str(), Command::Guest(command))? && !run.flag("DeleteSource") {
-        run.warn("The lab deleted the old file. Windows keeps it unless you give -DeleteSource.");
+        run.warn("The lab deleted the old file. Windows keeps it unless you specify -DeleteSource.");
     }
     warn_of(run, old);
-    tell_if_system_drive_is_full(run, run.world().home_of(host, &to).ok());
+    report_if_system_drive_is_full(run, run.world().home_of(host, &to).ok());
     Ok(())
 }
 
@@ -273,8 +294,8 @@ fn resize(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
             )?
         }
     }
-    tell_if_in_use(run, host, &run.word("Path"));
-    tell_if_system_drive_is_full(run, Some(disk.vhd.home));
+    report_if_in_use(run, host, &run.word("Path"));
+    report_if_system_drive_is_full(run, Some(disk.vhd.home));
     if run.passes_thru() { show(run, host, file.as_str()) } else { Ok(()) }
 }
 
@@ -286,8 +307,8 @@ fn list(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     if given.is_empty() {
         return Err(invalid_argument(
             "MissingMandatoryParameter",
-            "No virtual disk was named.",
-            "Give -Path or -VMId.",
+            "No virtual disk was specified.",
+            "Specify -Path or -VMId.",
         ));
     }
     if !is_by_id && given.iter().any(String::is_empty) {
@@ -298,7 +319,7 @@ fn list(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
         );
         // Derived: a public report for 2012 R2, build 9600, follows ParentPath until it is null.
         let is_old = lab_cluster::host_rules(run.world().hosts[host].version).build <= 9_600;
-        let gap = "In the lab ParentPath of a base disk is empty, where 2012 R2 may give $null.";
+        let gap = "In the lab, the ParentPath of a base disk is empty, whereas 2012 R2 may return $null.";
         return Err(if is_old { error.lacking(gap) } else { error });
     }
     for given in given {
@@ -310,8 +331,8 @@ fn list(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
             found => found.ok(),
         };
         match vm {
-            Some(vm) => tell_if_elsewhere(run, vm, host),
-            None => tell_if_in_use(run, host, &given),
+            Some(vm) => report_if_on_other_host(run, vm, host),
+            None => report_if_in_use(run, host, &given),
         }
         let paths = vm.map_or_else(|| vec![run.full_path(&given)], |vm| disks_of(run.world(), vm));
         paths.iter().for_each(|path| _ = show(run, host, path).map_err(|error| run.write_error(error)));
@@ -320,13 +341,13 @@ fn list(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
 }
 
 /// Only the host that runs a VM can open the files that it writes to (facts: powershell §1).
-fn tell_if_in_use(run: &mut Invocation<'_>, host: HostId, given: &str) {
+fn report_if_in_use(run: &mut Invocation<'_>, host: HostId, given: &str) {
     let path = run.full_path(given);
     if let Ok((DiskFile { vm: Some(vm), .. }, file, ..)) = find(run, host, &path)
         && run.world().vm_instance(vm).is_some()
         && disks_of(run.world(), vm).iter().any(|written| file.is(written))
     {
-        tell_if_elsewhere(run, vm, host);
+        report_if_on_other_host(run, vm, host);
     }
 }
 
@@ -341,7 +362,7 @@ fn disks_of(world: &World, vm: VmId) -> Vec<String> {
 }
 
 fn test(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
-    tell_if_in_use(run, host, &run.word("Path"));
+    report_if_in_use(run, host, &run.word("Path"));
     let file = path(run, "Path");
     find(run, host, file.as_str()).map(|_| run.emit(true))
 }

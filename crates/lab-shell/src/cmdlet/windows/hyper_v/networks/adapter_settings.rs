@@ -18,7 +18,7 @@ const VLAN_ADAPTERS: Param =
     Param::new("VMNetworkAdapterName", Kind::List(&Kind::Text), "Only these adapters.").single_in_windows();
 
 pub(super) const DYNAMIC_MAC: Param =
-    Param::new("DynamicMacAddress", Kind::Switch, "Hyper-V chooses its MAC address.")
+    Param::new("DynamicMacAddress", Kind::Switch, "Lets Hyper-V assign the MAC address.")
         .not_with(&["StaticMacAddress"]);
 
 pub(super) const SETTINGS: Settings = settings!(
@@ -33,22 +33,22 @@ pub(super) const SETTINGS: Settings = settings!(
         Param::new(
             "NotMonitoredInCluster",
             Kind::Bool,
-            "$true switches the protection off, for all its adapters."
+            "$true turns off network protection for all of the VM's adapters."
         ),
         DYNAMIC_MAC,
         PASSTHRU,
         VM_HOST
     ],
     [
-        (table::STATIC_MAC_ADDRESS, "Twelve hexadecimal digits."),
+        (table::STATIC_MAC_ADDRESS, "The MAC address, as twelve hexadecimal digits."),
         (table::MAC_ADDRESS_SPOOFING, "Lets the guest send from other addresses."),
-        (table::DHCP_GUARD, "Drops DHCP offers of the guest."),
-        (table::ROUTER_GUARD, "Drops router advertisements of the guest."),
-        (table::ALLOW_TEAMING, "Lets the guest team it."),
-        (table::DEVICE_NAMING, "Shows its name in the guest."),
-        (table::PORT_MIRRORING, "Copies its traffic."),
-        (table::VMQ_WEIGHT, "Its weight for a hardware queue (VMQ)."),
-        (table::IOV_WEIGHT, "Its weight for SR-IOV."),
+        (table::DHCP_GUARD, "Drops DHCP offers from the guest."),
+        (table::ROUTER_GUARD, "Drops router advertisements from the guest."),
+        (table::ALLOW_TEAMING, "Lets the guest add the adapter to a team."),
+        (table::DEVICE_NAMING, "Shows the adapter's name in the guest."),
+        (table::PORT_MIRRORING, "Mirrors the adapter's traffic."),
+        (table::VMQ_WEIGHT, "The weight for a hardware queue (VMQ)."),
+        (table::IOV_WEIGHT, "The weight for SR-IOV."),
         (table::PRIORITY_TAG, "Keeps the priority tags of the guest.")
     ]
 );
@@ -86,7 +86,7 @@ const VLAN: &[Param] = &[
 
 pub(crate) const SET_VLAN: Cmdlet = Cmdlet {
     name: "Set-VMNetworkAdapterVlan",
-    synopsis: "Sets the VLANs of virtual adapters. Their frames pass only the switch ports that carry the VLAN.",
+    synopsis: "Sets the VLANs of virtual adapters. Their frames pass only through switch ports that carry the VLAN.",
     signature: VLAN,
     input: Input::Each,
     changes: true,
@@ -113,7 +113,7 @@ pub(crate) const GET_VLAN: Cmdlet = Cmdlet {
 
 pub(crate) const SET_ISOLATION: Cmdlet = Cmdlet {
     name: "Set-VMNetworkAdapterIsolation",
-    synopsis: "Puts virtual adapters into a VLAN. The lab keeps it as their access VLAN, which Get-VMNetworkAdapterVlan shows.",
+    synopsis: "Assigns virtual adapters to a VLAN. The lab stores it as their access VLAN, which Get-VMNetworkAdapterVlan shows.",
     signature: &[
         OF_VM,
         VLAN_ADAPTERS,
@@ -125,7 +125,7 @@ pub(crate) const SET_ISOLATION: Cmdlet = Cmdlet {
         Param::new(
             "AllowUntaggedTraffic",
             Kind::Bool,
-            "The lab always allows it; $false is reported as a gap.",
+            "The lab always allows untagged traffic. $false is reported as a gap.",
         ),
         PASSTHRU,
         VM_HOST,
@@ -180,7 +180,7 @@ fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 }
 
 /// As it is stored: nothing, the access VLAN, or the native VLAN and the list of a trunk.
-fn asked_vlan(run: &Invocation<'_>) -> Option<String> {
+fn requested_vlan(run: &Invocation<'_>) -> Option<String> {
     let list = run.texts("AllowedVlanIdList").join(",").replace(' ', "");
     match (run.flag("Untagged"), run.int("VlanId"), run.flag("Trunk")) {
         (true, None, false) | (false, Some(0), false) => Some(String::new()),
@@ -193,8 +193,8 @@ fn asked_vlan(run: &Invocation<'_>) -> Option<String> {
 }
 
 fn set_vlan(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    let remedy = "Give -Untagged, -Access -VlanId, or -Trunk -NativeVlanId -AllowedVlanIdList.";
-    let vlan = asked_vlan(run).ok_or_else(|| {
+    let remedy = "Specify -Untagged, -Access -VlanId, or -Trunk -NativeVlanId -AllowedVlanIdList.";
+    let vlan = requested_vlan(run).ok_or_else(|| {
         invalid_argument("AmbiguousParameterSet", "An adapter has one mode, with VLANs up to 4094.", remedy)
     })?;
     on_each_endpoint(run, &|run, end| store_vlan(run, end, &vlan))
@@ -216,7 +216,7 @@ fn isolate(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     on_each_endpoint(run, &|run, end| {
         if vlan.is_empty() && !run.world().vlan_setting(end).is_empty() {
             run.gap(
-                "In the lab this also clears a VLAN from Set-VMNetworkAdapterVlan.",
+                "In the lab, this also clears a VLAN from Set-VMNetworkAdapterVlan.",
                 "Set it again if the adapter needs it.",
             );
         }

@@ -7,21 +7,30 @@ use lab_world::state::Switch;
 use crate::cmdlet::prelude::*;
 use crate::cmdlet::windows::edit::{all_or_nothing, edit_adapter, edit_network};
 
-pub(super) const WEIGHT: Param =
-    Param::new("MinimumBandwidthWeight", Kind::IntIn(0, 100), "Its share of a busy port; 0 for none.");
-pub(super) const ABSOLUTE: Param =
-    Param::new("MinimumBandwidthAbsolute", Kind::Size, "Its minimum, in bits a second; 0 for none.");
-pub(super) const MAXIMUM: Param =
-    Param::new("MaximumBandwidth", Kind::Size, "The most that it sends, in bits a second; 0 for no limit.");
+pub(super) const WEIGHT: Param = Param::new(
+    "MinimumBandwidthWeight",
+    Kind::IntIn(0, 100),
+    "The adapter's share of a busy port, or 0 for none.",
+);
+pub(super) const ABSOLUTE: Param = Param::new(
+    "MinimumBandwidthAbsolute",
+    Kind::Size,
+    "The minimum bandwidth in bits per second, or 0 for none.",
+);
+pub(super) const MAXIMUM: Param = Param::new(
+    "MaximumBandwidth",
+    Kind::Size,
+    "The maximum send rate in bits per second, or 0 for no limit.",
+);
 pub(super) const DEFAULT_WEIGHT: Param = Param::new(
     "DefaultFlowMinimumBandwidthWeight",
     WEIGHT.kind,
-    "The weight that all adapters without one share.",
+    "The weight shared by all adapters that have no weight of their own.",
 );
 pub(super) const DEFAULT_ABSOLUTE: Param = Param::new(
     "DefaultFlowMinimumBandwidthAbsolute",
     Kind::Size,
-    "Their minimum in bits a second, on a switch of that mode.",
+    "The minimum bandwidth, in bits per second, shared by all adapters that have none of their own. For a switch in Absolute mode.",
 );
 
 fn bits(run: &Invocation<'_>, param: &str) -> Option<BitsPerSec> {

@@ -9,10 +9,10 @@ use crate::cmdlet::prelude::*;
 use crate::cmdlet::windows::edit::{Settings, edit_host, on_each_given};
 use crate::cmdlet::windows::hardware::adapter_id;
 use crate::cmdlet::windows::network::adapter::store_key;
-use crate::cmdlet::windows::network::adapter_gaps::tell_internal_switch;
+use crate::cmdlet::windows::network::adapter_gaps::report_internal_switch;
 
 pub(super) const MANAGEMENT_OS: Param =
-    Param::new("ManagementOS", Kind::Switch, "For the host itself, in place of a VM.")
+    Param::new("ManagementOS", Kind::Switch, "Applies to the host itself instead of a VM.")
         .not_with(&["VMName", "VM"]);
 
 /// The objects that stand for such an adapter.
@@ -40,11 +40,11 @@ pub(super) fn add(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         // As on Windows, the only switch need not be named.
         let only = all.clone().next().filter(|_| all.len() == 1).map(|(switch, _)| switch.name.as_str());
         let given = run.text("SwitchName").or(only).unwrap_or_default();
-        let switch = find::pick("virtual switch", given, all, "New-VMSwitch makes one.")?.clone();
+        let switch = find::pick("virtual switch", given, all, "New-VMSwitch creates one.")?.clone();
         if world.switch_members(&switch).is_empty() {
             return Err(ErrorRecord::gap(
                 "NotModelled",
-                "A host of the lab has virtual adapters only on external switches.",
+                "A host in the lab can have virtual adapters only on external switches.",
             ));
         }
         let name = run.text("Name").map_or_else(|| switch.name.clone(), Name::from);
@@ -62,12 +62,12 @@ type Action<'a> = dyn Fn(&mut Invocation<'_>, NicId) -> Result<(), ErrorRecord> 
 /// Runs an action on each adapter that was given as an object, or that `param` names.
 pub(super) fn on_each(run: &mut Invocation<'_>, param: &str, act: &Action<'_>) -> Result<(), ErrorRecord> {
     if run.items("VM").iter().any(|it| !TYPES.contains(&&*it.type_name())) {
-        let fact = "The lab does not take the adapters of a host and of VMs in one list.";
-        return Err(ErrorRecord::gap("NotModelled", fact).hint("Pipe them in instead."));
+        let fact = "The lab does not accept host adapters and VM adapters in the same list.";
+        return Err(ErrorRecord::gap("NotModelled", fact).hint("Pass them through the pipeline instead."));
     }
     on_each_given(run, ("VM", param), &|run, host| {
         let by_switch = run.takes("SwitchName") && run.value("SwitchName").is_some();
-        tell_internal_switch(run, host, if by_switch { "SwitchName" } else { param }, Name::to_string)?;
+        report_internal_switch(run, host, if by_switch { "SwitchName" } else { param }, Name::to_string)?;
         let only = run.takes("SwitchName").then(|| run.text("SwitchName")).flatten();
         let switches =
             run.world().hosts[host].switches.iter().filter(|it| only.is_none_or(|name| it.name.is(name)));
@@ -94,7 +94,7 @@ pub(super) fn change(
             let error =
                 ErrorRecord::gap("NotModelled", "On this switch the host uses the physical adapter itself.");
             return Err(error.hint(
-                "Make the switch with -AllowManagementOS $false, and add the adapters that you want.",
+                "Create the switch with -AllowManagementOS $false, and add the adapters that you want.",
             ));
         }
         edit_host(run, run.world().nics[nic].host, edit(run, nic))
@@ -114,7 +114,10 @@ pub(super) fn set(run: &mut Invocation<'_>, nic: NicId) -> Result<(), ErrorRecor
 fn report_options_of_vms(run: &mut Invocation<'_>) {
     for given in adapter_settings::SETTINGS.given(run, "") {
         if !SETTINGS.stored.iter().any(|row| given.key.is(row.name)) {
-            run.gap(format!("The lab ignores -{} for an adapter of a host.", given.key), "Leave it out.");
+            run.gap(
+                format!("The lab ignores -{} for an adapter of a host.", given.key),
+                "Omit the parameter.",
+            );
         }
     }
 }

@@ -19,7 +19,7 @@ pub(crate) const GET: Cmdlet = Cmdlet {
     name: "Get-VMSwitch",
     synopsis: "Lists the virtual switches of hosts.",
     signature: &[
-        Param::new("Name", Kind::List(&Names::Switch.kind()), "Only these; wildcards are allowed.")
+        Param::new("Name", Kind::List(&Names::Switch.kind()), "Only these names. Wildcards are allowed.")
             .at(0)
             .alias(&["SwitchName"])
             .from_pipe(Pipe::Either)
@@ -106,32 +106,44 @@ fn switch_object(world: &World, host: HostId, switch: &Switch) -> Object {
 /// A virtual switch; live migration needs the same name on every node (S1-33).
 pub(crate) const NEW: Cmdlet = Cmdlet {
     name: "New-VMSwitch",
-    synopsis: "Makes a virtual switch: external through a network adapter or a team of them, else internal or private.",
+    synopsis: "Creates a virtual switch. It is external if you specify network adapters, and otherwise internal or private.",
     signature: &[
-        Param::new("Name", Kind::Text, "Its name; use the same name on every node.")
+        Param::new("Name", Kind::Text, "The name of the switch. Use the same name on every node.")
             .at(0)
             .required()
             .alias(&["SwitchName"]),
         Param::new(
             "NetAdapterName",
             Kind::List(&Names::Nic.kind()),
-            "The adapters of an external switch; several make a team.",
+            "The adapters of an external switch. Several adapters form a team.",
         )
         .alias(&["InterfaceAlias", "NetAdapterInterfaceDescription"]),
         Param::new(
             "AllowManagementOS",
             Kind::Bool,
-            "$false leaves the adapters to the VMs; by default the host keeps an address on the switch.",
+            "$false reserves the adapters for VMs. By default, the host keeps an address on the switch.",
         ),
-        Param::new("EnableEmbeddedTeaming", Kind::Bool, "Teams its adapters; from Windows Server 2016 on."),
+        Param::new("EnableEmbeddedTeaming", Kind::Bool, "Teams the switch's adapters (2016 and later)."),
         Param::new(
             "MinimumBandwidthMode",
             Kind::Choice(&["Default", "Weight", "Absolute", "None"]),
-            "How minimums are given; Absolute by default, or None with -EnableIov. It cannot be changed later.",
+            "How minimum bandwidth is specified. The default is Absolute, or None with -EnableIov. The mode cannot be changed later.",
         ),
-        Param::new("AllowNetLbfoTeams", Kind::Bool, "Lets Windows Server 2022 bind it to an LBFO team."),
-        Param::new("EnableIov", Kind::Bool, "SR-IOV. It changes the default bandwidth mode, but no rate."),
-        Param::new("SwitchType", Kind::Choice(&["Internal", "Private"]), "For a switch without an adapter."),
+        Param::new(
+            "AllowNetLbfoTeams",
+            Kind::Bool,
+            "Lets Windows Server 2022 bind the switch to an LBFO team.",
+        ),
+        Param::new(
+            "EnableIov",
+            Kind::Bool,
+            "Enables SR-IOV. In the lab, this changes the default bandwidth mode but does not affect throughput.",
+        ),
+        Param::new(
+            "SwitchType",
+            Kind::Choice(&["Internal", "Private"]),
+            "The type of a switch that has no adapter.",
+        ),
         Param::new("Notes", Kind::Text, "Any text."),
         VM_HOST,
     ],
@@ -148,7 +160,7 @@ fn new(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     if run.text("MinimumBandwidthMode").is_some_and(|mode| mode != "None")
         && run.value("SwitchType").is_some()
     {
-        run.gap("The lab reserves bandwidth only on external switches.", "Leave -MinimumBandwidthMode out.");
+        run.gap("The lab reserves bandwidth only on external switches.", "Omit -MinimumBandwidthMode.");
     }
     on_each_host(run, "ComputerName", create)
 }
@@ -164,11 +176,11 @@ fn create(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
         ([], None) | ([_, ..], Some(_)) => {
             let message = "A virtual switch has either a network adapter or a type.";
             return Err(ErrorRecord::mistake(Category::InvalidArgument, "AmbiguousParameterSet", message)
-                .hint("Give -NetAdapterName for an external switch, else -SwitchType."));
+                .hint("Specify -NetAdapterName for an external switch, or -SwitchType for any other."));
         }
     };
     if run.carry_out(&host_name(run, host), command)? {
-        tell_shared_adapter(run, host);
+        report_shared_adapter(run, host);
         let stored = stored(run, run.word("Name").into());
         stored.into_iter().try_for_each(|edit| edit_host(run, host, edit))?;
         let made =
@@ -213,7 +225,7 @@ fn external(run: &Invocation<'_>, host: HostId, name: Name, members: Vec<NicId>)
     }
 }
 
-fn tell_shared_adapter(run: &mut Invocation<'_>, host: HostId) {
+fn report_shared_adapter(run: &mut Invocation<'_>, host: HostId) {
     let Some((new, others)) = run.world().hosts[host].switches.split_last() else { return };
     if matches!(new.kind, SwitchKind::External(_)) && others.iter().any(|other| other.kind == new.kind) {
         run.gap(
@@ -224,7 +236,7 @@ fn tell_shared_adapter(run: &mut Invocation<'_>, host: HostId) {
 }
 
 const NAMES: Param =
-    Param::new("Name", Kind::List(&Names::Switch.kind()), "The switches; wildcards are allowed.")
+    Param::new("Name", Kind::List(&Names::Switch.kind()), "The switches. Wildcards are allowed.")
         .at(0)
         .required()
         .alias(&["SwitchName"])
@@ -234,13 +246,16 @@ const SETTINGS: Settings = settings!(
     [NAMES, DEFAULT_WEIGHT, DEFAULT_ABSOLUTE, VM_HOST],
     [
         (table::SWITCH_NOTES, "Any text."),
-        (table::SWITCH_IOV, "SR-IOV, for exported scripts; Windows fixes it in New-VMSwitch.")
+        (
+            table::SWITCH_IOV,
+            "The SR-IOV setting, for exported scripts. On Windows, only New-VMSwitch can set it."
+        )
     ]
 );
 
 pub(crate) const SET: Cmdlet = Cmdlet {
     name: "Set-VMSwitch",
-    synopsis: "Sets the notes of virtual switches, and the minimum of the adapters that have none of their own.",
+    synopsis: "Sets the notes of virtual switches, and the minimum bandwidth for adapters that have none of their own.",
     signature: SETTINGS.signature,
     input: Input::Each,
     changes: true,
@@ -254,7 +269,7 @@ pub(crate) const SET: Cmdlet = Cmdlet {
 
 pub(crate) const RENAME: Cmdlet = Cmdlet {
     name: "Rename-VMSwitch",
-    synopsis: "Renames a virtual switch to which no VM of its host is connected.",
+    synopsis: "Renames a virtual switch that has no VMs connected.",
     signature: &[NAMES.single_in_windows(), NEW_NAME, VM_HOST],
     input: Input::Each,
     changes: true,
@@ -272,7 +287,7 @@ pub(crate) const RENAME: Cmdlet = Cmdlet {
 
 pub(crate) const REMOVE: Cmdlet = Cmdlet {
     name: "Remove-VMSwitch",
-    synopsis: "Removes virtual switches to which no VM of their host is connected.",
+    synopsis: "Removes virtual switches that have no VMs connected.",
     signature: &[NAMES, FORCE, VM_HOST],
     input: Input::Each,
     changes: true,

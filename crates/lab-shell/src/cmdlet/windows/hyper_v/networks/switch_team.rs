@@ -10,7 +10,7 @@ use crate::cmdlet::windows::network::adapter::named_adapters;
 use crate::cmdlet::windows::network::lbfo_team::{ALGORITHM, MODE, change, set_mode_and_algorithm};
 
 const NAMES: Param =
-    Param::new("Name", Kind::List(&Names::Switch.kind()), "The switches; wildcards are allowed.")
+    Param::new("Name", Kind::List(&Names::Switch.kind()), "The switches. Wildcards are allowed.")
         .at(0)
         .alias(&["SwitchName", "VMSwitchName"])
         .from_pipe(Pipe::Either);
@@ -47,7 +47,7 @@ pub(crate) const SET: Cmdlet = Cmdlet {
 
 pub(crate) const ADD: Cmdlet = Cmdlet {
     name: "Add-VMSwitchTeamMember",
-    synopsis: "Adds adapters to the team of a virtual switch, which holds up to eight of one speed.",
+    synopsis: "Adds adapters to the team of a virtual switch. A team can have up to eight adapters of the same speed.",
     signature: &[
         NAMES.lab_only(&["Name"], "Use -VMSwitchName."),
         SWITCHES,
@@ -67,7 +67,7 @@ pub(crate) const ADD: Cmdlet = Cmdlet {
 
 pub(crate) const REMOVE: Cmdlet = Cmdlet {
     name: "Remove-VMSwitchTeamMember",
-    synopsis: "Takes adapters out of the team of a virtual switch. The last one stays.",
+    synopsis: "Removes adapters from the team of a virtual switch. The last member cannot be removed.",
     signature: &[
         NAMES.lab_only(&["Name"], "Use -VMSwitchName."),
         SWITCHES,

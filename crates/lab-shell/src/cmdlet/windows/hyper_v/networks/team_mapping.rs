@@ -18,7 +18,7 @@ const MAPPINGS: Param = ANY_ADAPTER
 
 pub(crate) const GET: Cmdlet = Cmdlet {
     name: "Get-VMNetworkAdapterTeamMapping",
-    synopsis: "Lists the virtual adapters that are tied to a member of their team.",
+    synopsis: "Lists the virtual adapters that are mapped to a member of their team.",
     signature: &[
         OF_VM.single_in_windows(),
         NAMES.single_in_windows(),
@@ -38,7 +38,7 @@ pub(crate) const GET: Cmdlet = Cmdlet {
 
 pub(crate) const SET: Cmdlet = Cmdlet {
     name: "Set-VMNetworkAdapterTeamMapping",
-    synopsis: "Ties a virtual adapter of the host to one member, for as long as that has a link.",
+    synopsis: "Maps a host's virtual adapter to one team member, for as long as that member has a link.",
     signature: &[
         OF_VM.single_in_windows(),
         NAMES,

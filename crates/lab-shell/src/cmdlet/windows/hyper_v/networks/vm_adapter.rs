@@ -18,7 +18,7 @@ const ADAPTER_OBJECT: Param = VM_OBJECT.alias(&["VMNetworkAdapter"]);
 pub(super) const ANY_ADAPTER: Param =
     ADAPTER_OBJECT.from_pipe(Pipe::Type(&["VirtualMachine", "VMInternalNetworkAdapter"]));
 pub(super) const NAMES: Param =
-    Param::new("Name", Kind::List(&Names::Nic.kind()), "Only these adapters; wildcards are allowed.")
+    Param::new("Name", Kind::List(&Names::Nic.kind()), "Only these adapters. Wildcards are allowed.")
         .at(1)
         .alias(&["VMNetworkAdapterName"]);
 const SWITCH: Param =
@@ -30,15 +30,15 @@ const NEW_NAME: Param = crate::cmdlet::windows::hyper_v::set_vm::NEW_NAME.at(2);
 
 pub(crate) const ADD: Cmdlet = Cmdlet {
     name: "Add-VMNetworkAdapter",
-    synopsis: "Adds a network adapter to the host, or to a VM that is off. From 2016 on, a VM of generation 2 without a guest may run.",
+    synopsis: "Adds a network adapter to the host, or to a VM that is off. In 2016 and later, a generation 2 VM without a guest may be running.",
     signature: &[
         OF_VM,
         VM_OBJECT,
         SWITCH,
-        Param::new("Name", Kind::Text, "Its name; that of the switch by default."),
-        Param::new("StaticMacAddress", Kind::Text, "Twelve hexadecimal digits."),
+        Param::new("Name", Kind::Text, "The name. The default is the name of the switch."),
+        Param::new("StaticMacAddress", Kind::Text, "The MAC address, as twelve hexadecimal digits."),
         DYNAMIC_MAC,
-        Param::new("DeviceNaming", Kind::Choice(&["On", "Off"]), "Shows its name in the guest."),
+        Param::new("DeviceNaming", Kind::Choice(&["On", "Off"]), "Shows the adapter's name in the guest."),
         MANAGEMENT_OS,
         PASSTHRU,
         VM_HOST,

@@ -30,7 +30,7 @@ const OTHER_CLASSES: &str = "win32reg_ ccm_ sms_";
 
 /// A site may have the product, so a script that hides the error may take another way there.
 fn of_other_product(error: ErrorRecord, name: &str) -> ErrorRecord {
-    let error = error.hint("It belongs to another product, and the lab's hosts have only Windows.");
+    let error = error.hint("It belongs to another product, and the lab's hosts run only Windows.");
     error.lacking(format!("The lab has no {name}.")).gap_if_hidden()
 }
 
@@ -88,7 +88,7 @@ impl<'a> Connection<'a> {
         if !(known.is_on)(machine) {
             let message = format!("Invalid namespace: {} has no {}.", machine.name, known.name);
             return Err(ErrorRecord::refusal(Category::InvalidArgument, "InvalidNamespace", message).hint(
-                "Its version of Windows, or a role or feature, brings it; Get-WindowsFeature lists them.",
+                "The namespace comes with a particular Windows version, role or feature. Get-WindowsFeature lists the roles and features.",
             ));
         }
         if known.classes.is_empty() {
@@ -142,10 +142,10 @@ impl<'a> Connection<'a> {
                 if result == "MSCluster_ResourceGroup"
                     && instance.get("IsClusterSharedVolume").is_some_and(|it| it.is_true())
                 {
-                    let what = "The lab does not model the group of a shared volume.";
+                    let what = "The lab does not model the cluster group of a shared volume.";
                     return Err(not_modelled(
                         what.to_owned(),
-                        "Leave out resources with IsClusterSharedVolume.",
+                        "Use IsClusterSharedVolume to exclude those resources.",
                     ));
                 }
                 is_known = true;
@@ -162,7 +162,7 @@ impl<'a> Connection<'a> {
             let (what, class) = (what.map_or("every class", String::as_str), instance.class);
             let hint = "Name the class of the result; Get-CimClass lists the lab's classes and associations.";
             return Err(not_modelled(
-                format!("The lab does not model the way from {class} to {what}."),
+                format!("The lab does not model the association from {class} to {what}."),
                 hint,
             ));
         }
@@ -258,7 +258,7 @@ pub(super) fn selected(
 
 fn lacks_property(name: &str, instance: &Instance) -> ErrorRecord {
     let why = types::of(instance.class).and_then(|view| view.gap(name));
-    types::not_modelled(name, instance.class).hint(why.unwrap_or("Get-Member lists what there is."))
+    types::not_modelled(name, instance.class).hint(why.unwrap_or("Get-Member lists the available members."))
 }
 
 /// The values by which an instance is associated with others.

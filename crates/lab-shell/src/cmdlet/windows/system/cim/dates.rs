@@ -27,7 +27,7 @@ pub(super) fn parse(text: &str) -> Option<DateTime> {
 }
 
 pub(super) fn to_date(call: &mut Call<'_>) -> Result<Value, ErrorRecord> {
-    let why = "The argument is no date of WMI, such as 20260105140500.000000+000.";
+    let why = "The argument is not a WMI date, such as 20260105140500.000000+000.";
     let date = parse(&call.text(0)).ok_or_else(|| call.throws("System.ArgumentOutOfRangeException", why))?;
     Ok(Value::Date(date))
 }

@@ -21,7 +21,7 @@ pub(super) enum Dialect {
     Cim,
 }
 
-/// It is also the handle of the script's object.
+/// A WMI instance, which is also the handle of the script's object.
 #[derive(Clone)]
 pub(super) struct Instance {
     pub(super) server: Name,
@@ -186,7 +186,7 @@ impl Instance {
 /// For a state of storage that its table of numbers lacks.
 pub(crate) const WORD_FOR_NUMBER: Difference = Difference::new(
     &[],
-    "The lab gives a word for this state, where WMI gives a number.",
+    "The lab returns this state as a name, whereas WMI returns a number.",
     "Use the cmdlets of the Storage module.",
 )
 .when(|_, object, name| {

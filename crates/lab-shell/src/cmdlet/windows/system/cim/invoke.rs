@@ -47,16 +47,25 @@ const METHODS: &[Method] = &[
 ];
 
 const TARGET: Param = INSTANCE.at(0);
-const OF_CLASS: Param =
-    Param { about: "A class instead; the lab has no methods of classes.", position: None, ..CLASS }
-        .not_with(&["InputObject"]);
-const OWN_MACHINE: Param = Param { about: "The machines of a class; an instance knows its own.", ..SERVERS };
+const OF_CLASS: Param = Param {
+    about: "A class instead of an instance. The lab has no static methods.",
+    position: None,
+    ..CLASS
+}
+.not_with(&["InputObject"]);
+const OWN_MACHINE: Param = Param {
+    about: "The computers to use with a class. An instance already identifies its computer.",
+    ..SERVERS
+};
 const METHOD: Param = Param::new("MethodName", Kind::Text, "The method.").at(1).required().alias(&["Name"]);
 
 pub(crate) const CIM: Cmdlet = Cmdlet {
     name: "Invoke-CimMethod",
     aliases: &["icim"],
-    synopsis: "Calls a method of a cluster's node, group, resource or shared volume, of a service or of Windows, and waits for its end.",
+    synopsis: "Calls a WMI method of a cluster node, group, resource, shared volume, service or operating system, and waits for it to finish.",
+    notes: &[
+        "Methods such as Pause, MoveToNewNode, GetPreferredOwners and StopService do the same as the corresponding cmdlets.",
+    ],
     signature: &[
         TARGET,
         METHOD,
@@ -80,6 +89,7 @@ pub(crate) const WMI: Cmdlet = Cmdlet {
     name: "Invoke-WmiMethod",
     aliases: &["iwmi"],
     synopsis: "Calls the same methods as Invoke-CimMethod, with a list of arguments.",
+    notes: &[],
     signature: &[
         TARGET,
         METHOD,
@@ -123,7 +133,7 @@ async fn invoke(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         let instance = instance_behind(&given)?;
         let lacking = |what: &str| {
             let message = format!("The lab does not model {what} {name} of {}.", instance.class);
-            not_modelled(message, "Use the cmdlet that does the same.")
+            not_modelled(message, "Use the equivalent cmdlet.")
         };
         let method = find(&instance, &name).ok_or_else(|| lacking("the method"))?;
         let args = arguments(run, method.2);
@@ -146,8 +156,10 @@ async fn invoke(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 
 /// Scripts try the classes of other products this way, and expect Windows' error where those are missing.
 fn refuse_method_of_class(run: &mut Invocation<'_>, name: &str) -> Result<(), ErrorRecord> {
-    let class =
-        run.text(CLASS.name).ok_or_else(|| missing_argument("Give -InputObject, or -ClassName."))?.to_owned();
+    let class = run
+        .text(CLASS.name)
+        .ok_or_else(|| missing_argument("Specify -InputObject, or -ClassName."))?
+        .to_owned();
     let dialect = if run.takes("ArgumentList") { Dialect::Wmi } else { Dialect::Cim };
     on_each_host(run, "ComputerName", |run, host| {
         let namespace = namespace(run);

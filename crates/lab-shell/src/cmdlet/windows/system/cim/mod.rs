@@ -39,13 +39,18 @@ const INSTANCE: Param = Param::new("InputObject", Kind::Any, "An instance from G
     .from_pipe(Pipe::Value);
 const KEY_ONLY: Param = Param::new("KeyOnly", Kind::Switch, "Only the properties that identify an instance.");
 const TIMEOUT: Param =
-    Param::new("OperationTimeoutSec", Kind::Int, "Accepted; the lab answers at once.").alias(&["OT"]);
-const ALLOWED: &str = "Accepted; you are the administrator of every host.";
+    Param::new("OperationTimeoutSec", Kind::Int, "Ignored, because the lab responds immediately.")
+        .alias(&["OT"]);
+const ALLOWED: &str = "Ignored, because you are the administrator of every host.";
 
 pub(super) const GET: Cmdlet = Cmdlet {
     name: "Get-CimInstance",
     aliases: &["gcim"],
-    synopsis: "Reads machines, volumes, clusters and VMs through WMI. Get-CimClass lists the classes.",
+    synopsis: "Reads computers, volumes, clusters and VMs through WMI. Get-CimClass lists the classes.",
+    notes: &[
+        "The lab models parts of root\\cimv2, root\\MSCluster, root\\virtualization\\v2 and root\\Microsoft\\Windows\\Storage. States are numbers. The management station has only Win32_TimeZone.",
+        "Assigning to a property changes only your copy. Put() is reported as a gap, and so is any class, property or method that the lab does not model.",
+    ],
     signature: &[
         CLASS,
         FILTER,
@@ -89,7 +94,7 @@ pub(super) const GET_OBJECT: Cmdlet = Cmdlet {
         Param::new("Impersonation", Kind::Text, ALLOWED).list_in_windows(),
         Param::new("Credential", Kind::Any, ALLOWED),
         Param::new("EnableAllPrivileges", Kind::Switch, ALLOWED),
-        Param::new("ThrottleLimit", Kind::Int, "Accepted; the hosts take turns."),
+        Param::new("ThrottleLimit", Kind::Int, "Ignored, because hosts are queried one at a time."),
     ],
     input: Input::Each,
     examples: &[Example {
@@ -103,13 +108,13 @@ pub(super) const GET_OBJECT: Cmdlet = Cmdlet {
 pub(super) const GET_ASSOCIATED: Cmdlet = Cmdlet {
     name: "Get-CimAssociatedInstance",
     aliases: &["gcai"],
-    synopsis: "Goes from an instance of WMI to those that belong to it, such as from a VM to its settings.",
+    synopsis: "Gets the WMI instances that are associated with an instance, such as the settings of a VM.",
     signature: &[
         INSTANCE.at(0).required(),
-        Param::new("Association", Kind::Text, "The class that joins them.").at(1),
+        Param::new("Association", Kind::Text, "The association class.").at(1),
         Param::new("ResultClassName", Kind::Text, "The class of the result."),
-        Param { about: "Accepted; the instance knows its namespace.", ..NAMESPACE },
-        Param { about: "Accepted; the instance knows its machine.", ..SERVERS },
+        Param { about: "Ignored, because the instance identifies its namespace.", ..NAMESPACE },
+        Param { about: "Ignored, because the instance identifies its computer.", ..SERVERS },
         KEY_ONLY,
         TIMEOUT,
     ],
@@ -125,8 +130,12 @@ pub(super) const GET_ASSOCIATED: Cmdlet = Cmdlet {
 pub(super) const GET_CLASS: Cmdlet = Cmdlet {
     name: "Get-CimClass",
     aliases: &["gcls"],
-    synopsis: "Lists the classes of WMI that the lab has in a namespace.",
-    signature: &[Param { about: "Only these; wildcards are allowed.", ..CLASS }, NAMESPACE.at(1), SERVERS],
+    synopsis: "Lists the WMI classes that the lab models in a namespace.",
+    signature: &[
+        Param { about: "Only these names. Wildcards are allowed.", ..CLASS },
+        NAMESPACE.at(1),
+        SERVERS,
+    ],
     input: Input::Each,
     examples: &[Example {
         script: "Use-LabPreset two-node-csv -Seed 1\n(Get-CimClass Win32_Net* -ComputerName HV1).CimClassName",
@@ -143,7 +152,7 @@ fn get_instances(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let names_machine =
         run.value("ComputerName").is_some() && run.value("ClassName").or(run.value("Query")).is_some();
     match run.value("InputObject").filter(|_| !names_machine).map(instance_behind).transpose()? {
-        Some(old) => ask_again(run, &old, &|connection, meter| {
+        Some(old) => requery(run, &old, &|connection, meter| {
             Ok(vec![connection.follow(&Path::parse(&old.relative_path())?, meter)?.1])
         }),
         None => query(run, Dialect::Cim),
@@ -155,7 +164,7 @@ fn get_associated(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let wanted = Related { class, association, ..Related::default() };
     for given in run.items("InputObject") {
         let instance = instance_behind(&given)?;
-        ask_again(run, &instance, &|connection, meter| connection.related(&instance, &wanted, meter))?;
+        requery(run, &instance, &|connection, meter| connection.related(&instance, &wanted, meter))?;
     }
     Ok(())
 }
@@ -163,7 +172,7 @@ fn get_associated(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 fn instance_behind(value: &Value) -> Result<Instance, ErrorRecord> {
     let object = if let Value::Object(object) = value { Some(object.borrow()) } else { None };
     object.as_ref().and_then(|it| it.handle().cloned()).ok_or_else(|| {
-        let message = format!("'{value}' is not an instance of WMI.");
+        let message = format!("'{value}' is not a WMI instance.");
         let error = if object.as_ref().is_none_or(|it| it.is_custom()) {
             ErrorRecord::refusal(Category::InvalidArgument, "InputObjectNotBound", message)
         } else {
@@ -177,7 +186,7 @@ fn instance_behind(value: &Value) -> Result<Instance, ErrorRecord> {
 }
 
 /// Asks the machine from which an instance came.
-fn ask_again(
+fn requery(
     run: &mut Invocation<'_>,
     instance: &Instance,
     question: &dyn Fn(&Connection<'_>, &mut Meter) -> Answer,
@@ -203,7 +212,7 @@ fn query(run: &mut Invocation<'_>, dialect: Dialect) -> Result<(), ErrorRecord> 
         return Ok(());
     }
     on_each_host(run, "ComputerName", |run, host| {
-        tell_of_local_credential(run, host);
+        report_local_credential(run, host);
         let namespace = namespace(run);
         let found = ask(run, host, (&namespace, dialect), &|connection, meter| match &query {
             Query::Select(select) => connection.select(select, meter),
@@ -214,10 +223,10 @@ fn query(run: &mut Invocation<'_>, dialect: Dialect) -> Result<(), ErrorRecord> 
         })?;
         match &query {
             Query::Select(select) => {
-                if seeks_other_service(select, &found) {
+                if queries_unmodelled_service(select, &found) {
                     run.gap(
-                        "The lab does not model most services of Windows.",
-                        "Get-Service lists those that it has.",
+                        "The lab does not model most Windows services.",
+                        "Get-Service lists the services that the lab models.",
                     );
                 } else if same_name(&select.class, "Win32_QuickFixEngineering") {
                     win32::check_updates(
@@ -234,7 +243,7 @@ fn query(run: &mut Invocation<'_>, dialect: Dialect) -> Result<(), ErrorRecord> 
 }
 
 /// facts: wmi §1
-fn tell_of_local_credential(run: &mut Invocation<'_>, host: HostId) {
+fn report_local_credential(run: &mut Invocation<'_>, host: HostId) {
     let has_credential =
         run.takes("Credential") && run.value("Credential").is_some_and(|it| !matches!(it, Value::Null));
     if has_credential && (run.entered() == Some(host) || run.value("ComputerName").is_none()) {
@@ -256,12 +265,12 @@ fn parse_query(run: &Invocation<'_>) -> Result<Query, ErrorRecord> {
             let condition = Condition::parse(&run.word("Filter"))?;
             Ok(Query::Select(Select { class: class.to_owned(), properties, condition }))
         }
-        (None, None) => Err(missing_argument("Give -ClassName, or -Query 'SELECT * FROM class'.")),
+        (None, None) => Err(missing_argument("Specify -ClassName, or -Query 'SELECT * FROM class'.")),
     }
 }
 
 /// Whether it looks for a service that Windows may well have although the lab does not.
-fn seeks_other_service(select: &Select, found: &[Instance]) -> bool {
+fn queries_unmodelled_service(select: &Select, found: &[Instance]) -> bool {
     // Windows too has these only with their features.
     const OPTIONAL: [&str; 2] = ["ClusSvc", "vmms"];
     let mentions = |words: [&str; 2]| words.iter().any(|word| select.condition.mentions(word));
@@ -314,8 +323,8 @@ fn emit(run: &mut Invocation<'_>, host: HostId, found: &[Instance], selected: &[
         let object = instance.object(selected);
         if instance.may_have_words(&object) {
             run.differs(
-                "The lab gives the states of storage classes as numbers, where Windows gives words once the Storage module is loaded.",
-                "Cmdlets such as Get-Disk always give words, and Get-WmiObject numbers.",
+                "The lab returns the states of storage classes as numbers, whereas Windows returns names once the Storage module is loaded.",
+                "Cmdlets such as Get-Disk always return names, and Get-WmiObject always returns numbers.",
             );
         }
         run.emit(match instance.dialect {

@@ -152,8 +152,11 @@ const CLASSES: &[Class] = &[
 
 pub(crate) const HOTFIX: Cmdlet = Cmdlet {
     name: "Get-HotFix",
-    synopsis: "Lists the updates of a machine. The lab has one, with a made-up number, which Invoke-CauRun installs.",
-    signature: &[Param::new("Id", Kind::List(&Kind::Text), "Only these.").at(0), COMPUTER],
+    synopsis: "Lists the updates installed on a computer. The lab has one fictitious update, which Invoke-CauRun installs.",
+    signature: &[
+        Param::new("Id", Kind::List(&Kind::Text), "Only the disks with these numbers.").at(0),
+        COMPUTER,
+    ],
     input: Input::Each,
     examples: &[Example {
         script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2016 -Seed 1\nInvoke-CauRun -Force | Out-Null\n(Get-HotFix -ComputerName N1).HotFixID",
@@ -165,8 +168,10 @@ pub(crate) const HOTFIX: Cmdlet = Cmdlet {
 
 pub(crate) const COMPUTER_INFO: Cmdlet = Cmdlet {
     name: "Get-ComputerInfo",
-    synopsis: "Shows the make, the memory and the Windows of the entered machine.",
-    signature: &[Param::new("Property", Kind::List(&Kind::Text), "Only these; wildcards are allowed.").at(0)],
+    synopsis: "Shows the manufacturer, memory and Windows version of the current computer.",
+    signature: &[
+        Param::new("Property", Kind::List(&Kind::Text), "Only these names. Wildcards are allowed.").at(0)
+    ],
     examples: &[Example {
         script: "Use-LabPreset cluster -Era 2022\nEnter-PSSession N1\n(Get-ComputerInfo Os*).OsBuildNumber",
         output: "20348",
@@ -339,7 +344,7 @@ pub(super) fn check_updates(run: &mut Invocation<'_>, has_missed_some: bool) {
     if has_missed_some {
         run.gap(
             "The lab does not model the updates that Windows comes with.",
-            "It has one update, which shows after Invoke-CauRun, or after Install-WindowsUpdate and a restart.",
+            "The lab has one update, which appears after Invoke-CauRun, or after Install-WindowsUpdate and a restart.",
         );
     }
 }

@@ -130,7 +130,7 @@ impl Related {
                 "role" => &mut related.role,
                 "resultrole" => &mut related.result_role,
                 _ => {
-                    let hint = "It knows ResultClass, AssocClass, Role and ResultRole.";
+                    let hint = "The lab supports ResultClass, AssocClass, Role and ResultRole.";
                     return Err(not_modelled(
                         format!("The lab does not model {word} in ASSOCIATORS OF."),
                         hint,
@@ -228,7 +228,7 @@ impl Test<'_> {
             return self.rest.expect("NULL").map(|()| value.is_null() != is_negated);
         }
         let sign = self.rest.bare("a comparison")?;
-        let constant = self.rest.constant().ok_or_else(|| invalid("a number, or a text in quotes"))?;
+        let constant = self.rest.constant().ok_or_else(|| invalid("a number, or a quoted string"))?;
         if !same_name(sign, "LIKE") {
             return Ok(satisfies(order(value, &constant)?, sign)? != is_negated);
         }

@@ -188,7 +188,7 @@ fn first_use(session: &Session, host: HostId) -> Option<(VmId, SimTime)> {
     Some((vm, session.log().iter().find(|it| it.event == Event::Guest(host, GuestEvent::Deployed))?.time))
 }
 
-/// It tells whether Windows has started with an event.
+/// Returns a predicate for whether an event marks a start of Windows.
 pub(crate) fn boot_watch(session: &Session, host: HostId) -> impl Fn(&Record<Event>) -> bool {
     let guest = first_use(session, host);
     move |record| match (&record.event, guest) {

@@ -17,10 +17,14 @@ const MANY: Kind = Kind::IntIn(1, u32::MAX as i64);
 
 pub(super) const GET: Cmdlet = Cmdlet {
     name: "Get-WinEvent",
-    synopsis: "Shows what a machine has logged about the cluster and Hyper-V, newest first. The event IDs match Windows, but the messages are the lab's own.",
+    synopsis: "Shows what a computer has logged about the cluster and Hyper-V, newest first. The event IDs match Windows, but the messages are the lab's own.",
+    notes: &[
+        "The lab logs cluster and Hyper-V events, and the starts and stops of each computer and its cluster service. Event values are in Properties and, for a few events, in ToXml().",
+        "Other logs, providers and IDs are reported as gaps, and so are Keywords, UserID and .evtx files.",
+    ],
     signature: &[
-        Param::new("LogName", TEXTS, "The logs; wildcards are allowed.").at(0).from_pipe(Pipe::Property),
-        Param::new("ProviderName", TEXTS, "The sources; wildcards are allowed."),
+        Param::new("LogName", TEXTS, "The logs. Wildcards are allowed.").at(0).from_pipe(Pipe::Property),
+        Param::new("ProviderName", TEXTS, "The sources. Wildcards are allowed."),
         Param::new(
             "FilterHashtable",
             Kind::List(&Kind::Any),
@@ -32,7 +36,7 @@ pub(super) const GET: Cmdlet = Cmdlet {
         Param::new("Oldest", Kind::Switch, "Oldest first."),
         Param::new("ListLog", TEXTS, "Lists these logs instead of events."),
         Param::new("ListProvider", TEXTS, "Lists these sources instead of events."),
-        Param::new("Force", Kind::Switch, "Accepted; the lab has no debug logs."),
+        Param::new("Force", Kind::Switch, "Ignored, because the lab has no debug logs."),
         COMPUTER.single_in_windows(),
     ],
     input: Input::Each,
@@ -46,20 +50,21 @@ pub(super) const GET: Cmdlet = Cmdlet {
 
 pub(super) const CLASSIC: Cmdlet = Cmdlet {
     name: "Get-EventLog",
-    synopsis: "Shows the System log of a machine, newest first.",
+    synopsis: "Shows the System log of a computer, newest first.",
+    notes: &["The lab logs the same events as for Get-WinEvent. Their values are in ReplacementStrings."],
     signature: &[
         Param::new("LogName", Kind::Text, "The log.").at(0).required(),
         Param::new("InstanceId", Kind::List(&Kind::Int), "Only these numbers.").at(1),
-        Param::new("Source", TEXTS, "The sources; wildcards are allowed."),
+        Param::new("Source", TEXTS, "The sources. Wildcards are allowed."),
         Param::new(
             "EntryType",
             Kind::List(&Kind::Choice(&["Error", "Warning", "Information", "FailureAudit", "SuccessAudit"])),
             "Only these levels.",
         ),
-        Param::new("Message", Kind::Text, "Only those whose text is like this."),
-        Param::new("After", Kind::Any, "Only from this moment on."),
-        Param::new("Before", Kind::Any, "Only up to this moment."),
-        Param::new("Index", Kind::List(&Kind::Int), "Only the events at these places in the log."),
+        Param::new("Message", Kind::Text, "Only events whose message matches this pattern."),
+        Param::new("After", Kind::Any, "Only events from this time on."),
+        Param::new("Before", Kind::Any, "Only events up to this time."),
+        Param::new("Index", Kind::List(&Kind::Int), "Only the events at these positions in the log."),
         Param::new("Newest", MANY, "The maximum number of events."),
         COMPUTER,
     ],

@@ -45,7 +45,7 @@ fn of_entries(run: &mut Invocation<'_>, given: Vec<(String, Value)>) -> Result<C
         };
         let time = |sign| match to_date(&value) {
             Some(date) => Ok(Condition::Compare("@SystemTime".into(), sign, Value::Date(date))),
-            None => Err(invalid_value(&key, &value.to_string()).hint("Give a date.")),
+            None => Err(invalid_value(&key, &value.to_string()).hint("Specify a date.")),
         };
         all.push(match key.to_lowercase().as_str() {
             "logname" => Condition::one_of("Channel", logs(run, &items)?),
@@ -59,7 +59,7 @@ fn of_entries(run: &mut Invocation<'_>, given: Vec<(String, Value)>) -> Result<C
             // Windows does not look for another such table inside it.
             "suppresshashfilter" if value.member(&key).is_null() => of_table(run, &value)?.negated(),
             "keywords" | "path" | "userid" | "suppresshashfilter" => {
-                return Err(not_modelled(format!("The lab cannot choose events by {key}."), FILTERS));
+                return Err(not_modelled(format!("The lab cannot filter events by {key}."), FILTERS));
             }
             _ => Condition::one_of(&["Data:", &key].concat(), items),
         });
@@ -69,7 +69,7 @@ fn of_entries(run: &mut Invocation<'_>, given: Vec<(String, Value)>) -> Result<C
 
 pub(super) fn of_xpath(run: &mut Invocation<'_>, text: &str) -> Result<Condition, ErrorRecord> {
     let condition = Condition::parse(text, &|_| Value::Null).ok_or_else(|| {
-        let hint = "It reads comparisons joined by 'and' and 'or', as in *[System[EventID=1135 or Level<3]].";
+        let hint = "The lab supports comparisons joined by 'and' and 'or', as in *[System[EventID=1135 or Level<3]].";
         not_modelled("The lab cannot read this XPath query.", hint)
     })?;
     providers(run, &condition.wanted("@Name").into_iter().cloned().collect::<Vec<_>>())?;
@@ -137,7 +137,7 @@ fn matching(
 
 /// An event of the lab, one of the same level that only Windows logs beside it, and the warning (facts: events §4).
 const LEFT_OUT: [(u32, u32, &str); 2] = [
-    (1_177, 1_146, "On Windows a node that loses quorum also logs 1146. The lab does not."),
+    (1_177, 1_146, "On Windows, a node that loses quorum also logs 1146. The lab does not."),
     (
         1_069,
         1_205,
@@ -162,7 +162,7 @@ pub(super) fn select(
         |field, value: &str| condition.wanted(field).iter().any(|it| same_name(&it.to_string(), value));
     if asks("EventID", "7036") || asks("@Name", SERVICES) {
         run.gap(
-            "The lab logs the starts and stops of no service but the Cluster Service.",
+            "The lab logs service starts and stops only for the Cluster Service.",
             "Get-Service shows the state of the others.",
         );
     }

@@ -104,7 +104,7 @@ fn xml(world: &World, host: HostId, entry: &Entry, values: &[Option<String>]) ->
 pub(crate) const OWN_WORDS: Difference = Difference::new(
     &["Message"],
     "The Message of an event is in the lab's own words.",
-    "A pattern for Windows' wording may not match it. Its Id is as in Windows.",
+    "A pattern for Windows' wording may not match it. The event's Id is the same as on Windows.",
 )
 .when(|_, event, _| !matches!(event.get("Id").or(event.get("InstanceId")), Some(Value::Int(7_036))));
 

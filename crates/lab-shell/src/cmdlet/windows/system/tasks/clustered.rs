@@ -12,12 +12,13 @@ use crate::cmdlet::windows::system::kept;
 const KIND: Param = Param::new(
     "TaskType",
     Kind::Choice(&["ResourceSpecific", "AnyNode", "ClusterWide"]),
-    "Where Windows runs it.",
+    "Where Windows runs the task.",
 );
 
 pub(super) const REGISTER: Cmdlet = Cmdlet {
     name: "Register-ClusteredScheduledTask",
     synopsis: "Adds a task to a cluster. The lab never runs it.",
+    notes: &[],
     signature: &[
         NAME.required().list_in_windows(),
         KIND.at(1).required(),
@@ -25,7 +26,7 @@ pub(super) const REGISTER: Cmdlet = Cmdlet {
         TRIGGER.at(3),
         SETTINGS,
         DESCRIPTION,
-        Param::new("Resource", Kind::Text, "The resource that it follows."),
+        Param::new("Resource", Kind::Text, "The resource whose owner node runs the task."),
         INPUT,
         CLUSTER,
     ],
@@ -81,7 +82,7 @@ pub(super) fn has(run: &mut Invocation<'_>, pattern: &str) -> Result<bool, Error
 fn register(run: &mut Invocation<'_>) -> Done {
     let (place, kind, resource) = (cluster(run)?, run.word(KIND.name), run.word("Resource"));
     if (kind == "ResourceSpecific") == resource.is_empty() {
-        return Err(missing_argument("Give -Resource with the type ResourceSpecific, and with no other."));
+        return Err(missing_argument("Specify -Resource with the type ResourceSpecific, and with no other."));
     }
     if !resource.is_empty() {
         group_of_resource(run.world(), &resource)?;

@@ -44,7 +44,7 @@ const HAS_NOT_RUN: i64 = 0x41303;
 
 #[derive(Clone, Default)]
 pub(super) struct Task {
-    /// Its folder and name: `\Patching\Resume`.
+    /// The task's folder and name: `\Patching\Resume`.
     uri: String,
     /// Never changed in place, because a snapshot of the console may share it.
     definition: Value,
@@ -74,17 +74,22 @@ type Place = Option<Name>;
 
 const NAME: Param = Param::new("TaskName", Kind::Text, "The task.").at(0).from_pipe(Pipe::Property);
 const PATH: Param =
-    Param::new("TaskPath", Kind::Text, "Its folder.").at(1).from_pipe(Pipe::Property).list_in_windows();
+    Param::new("TaskPath", Kind::Text, "The folder.").at(1).from_pipe(Pipe::Property).list_in_windows();
 const NAMES: Param =
-    Param { kind: Kind::List(&Kind::Text), about: "The tasks; wildcards are allowed.", ..NAME };
+    Param { kind: Kind::List(&Kind::Text), about: "The tasks. Wildcards are allowed.", ..NAME };
 const INPUT: Param =
     Param::new("InputObject", Kind::Any, "The task as an object.").from_pipe(Pipe::Type(&[TYPE]));
-const SESSION: Param = Param { about: "The computers; by default the one where the script runs.", ..CIM };
+const SESSION: Param =
+    Param { about: "The computers. The default is the computer that runs the script.", ..CIM };
 const ACTION: Param = Param::new("Action", Kind::Any, "From New-ScheduledTaskAction.");
-const TRIGGER: Param = Param::new("Trigger", Kind::Any, "From New-ScheduledTaskTrigger; it does not fire.");
+const TRIGGER: Param = Param::new(
+    "Trigger",
+    Kind::Any,
+    "A trigger from New-ScheduledTaskTrigger. Triggers never fire in the lab.",
+);
 const SETTINGS: Param = Param::new("Settings", Kind::Any, "From New-ScheduledTaskSettingsSet.");
 const PRINCIPAL: Param = Param::new("Principal", Kind::Any, "From New-ScheduledTaskPrincipal.");
-const DESCRIPTION: Param = Param::new("Description", Kind::Text, "Its description.");
+const DESCRIPTION: Param = Param::new("Description", Kind::Text, "The description.");
 const RUN_LEVEL: Param = Param::new("RunLevel", Kind::Choice(&["Limited", "Highest"]), "Only stored.");
 const USER: Param = Param::new("User", Kind::Text, "Only stored.").not_with(&["Principal"]);
 const PASSWORD: Param = Param::new("Password", Kind::Text, "Accepted.");
@@ -98,6 +103,10 @@ const EXAMPLE: &[Example] = &[Example {
 const REGISTER: Cmdlet = Cmdlet {
     name: "Register-ScheduledTask",
     synopsis: "Adds a task to a computer. Only Start-ScheduledTask runs it.",
+    notes: &[
+        "The console stores up to 100 tasks for each computer. They are not included in links or Undo, and are lost on a reload or in a new lab.",
+        "Triggers never fire. The lab reports a gap once a trigger would have fired on Windows.",
+    ],
     signature: &[
         NAME.list_in_windows(),
         PATH,
@@ -128,6 +137,7 @@ const REGISTER: Cmdlet = Cmdlet {
 const SET: Cmdlet = Cmdlet {
     name: "Set-ScheduledTask",
     synopsis: "Replaces parts of a task, or saves what a script has changed in its object.",
+    notes: &[],
     signature: &[
         NAME.list_in_windows(),
         PATH,
@@ -156,7 +166,8 @@ const SET: Cmdlet = Cmdlet {
 
 const DISABLE: Cmdlet = Cmdlet {
     name: "Disable-ScheduledTask",
-    synopsis: "Keeps a task from running.",
+    synopsis: "Disables a task.",
+    notes: &[],
     signature: ONE_TASK,
     examples: &[Example {
         script: "$task = Register-ScheduledTask Patch -Action (New-ScheduledTaskAction hostname)\n(Disable-ScheduledTask Patch).State\n(Enable-ScheduledTask Patch).State",
@@ -168,7 +179,7 @@ const DISABLE: Cmdlet = Cmdlet {
 
 const ENABLE: Cmdlet = Cmdlet {
     name: "Enable-ScheduledTask",
-    synopsis: "Lets a task run again.",
+    synopsis: "Enables a task.",
     run: Run::Now(|run| set_enabled(run, true)),
     ..DISABLE
 };
@@ -176,6 +187,7 @@ const ENABLE: Cmdlet = Cmdlet {
 const UNREGISTER: Cmdlet = Cmdlet {
     name: "Unregister-ScheduledTask",
     synopsis: "Removes tasks.",
+    notes: &[],
     signature: &[NAMES, PATH, INPUT, SESSION, PASS_THRU],
     confirms: Confirms::ByDefault,
     run: Run::Now(|run| {
@@ -187,7 +199,8 @@ const UNREGISTER: Cmdlet = Cmdlet {
 
 const GET: Cmdlet = Cmdlet {
     name: "Get-ScheduledTask",
-    synopsis: "Lists the tasks that scripts have registered, and the data integrity scan. The lab has no other task of Windows.",
+    synopsis: "Lists the tasks that scripts have registered, and the data integrity scan. The lab has no other built-in Windows tasks.",
+    notes: &[],
     signature: &[NAMES, PATH, SESSION],
     changes: false,
     confirms: Confirms::OnRequest,
@@ -202,6 +215,7 @@ const GET: Cmdlet = Cmdlet {
 const GET_INFO: Cmdlet = Cmdlet {
     name: "Get-ScheduledTaskInfo",
     synopsis: "Shows when a task last ran, and its exit code.",
+    notes: &[],
     signature: ONE_TASK,
     changes: false,
     confirms: Confirms::OnRequest,

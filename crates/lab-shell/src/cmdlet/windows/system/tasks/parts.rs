@@ -19,8 +19,8 @@ pub(super) const NEW_ACTION: Cmdlet = Cmdlet {
     synopsis: "Describes the program that a task runs.",
     signature: &[
         Param::new("Execute", Kind::Text, "The program.").at(0).required(),
-        Param::new("Argument", Kind::Text, "Its command line.").at(1),
-        Param::new("WorkingDirectory", Kind::Text, "The folder in which it starts.").at(2),
+        Param::new("Argument", Kind::Text, "The command line.").at(1),
+        Param::new("WorkingDirectory", Kind::Text, "The folder in which the program starts.").at(2),
         stored("Id", Kind::Text),
     ],
     examples: &[Example { script: "(New-ScheduledTaskAction net 'start clussvc').Execute", output: "net" }],
@@ -33,14 +33,14 @@ pub(super) const NEW_ACTION: Cmdlet = Cmdlet {
 
 pub(super) const NEW_TRIGGER: Cmdlet = Cmdlet {
     name: "New-ScheduledTaskTrigger",
-    synopsis: "Describes when Windows would start a task. In the lab no trigger fires.",
+    synopsis: "Describes when Windows would start a task. In the lab, no trigger fires.",
     signature: &[
         Param::new("Once", Kind::Switch, "At one time.").not_with(&["Daily", "Weekly"]),
         Param::new("Daily", Kind::Switch, "Every day.").not_with(&["Weekly"]),
         Param::new("Weekly", Kind::Switch, "Every week."),
         Param::new("AtStartup", Kind::Switch, "When the computer starts.").not_with(&["At", "AtLogOn"]),
         Param::new("AtLogOn", Kind::Switch, "When a user signs in.").not_with(&["At"]),
-        Param::new("At", Kind::Any, "The first time."),
+        Param::new("At", Kind::Any, "The first start time."),
         stored("DaysInterval", Kind::IntIn(1, 365)).only_with("Daily"),
         stored("WeeksInterval", Kind::IntIn(1, 52)).only_with("Weekly"),
         stored("DaysOfWeek", Kind::List(&Kind::Choice(DAYS))).only_with("Weekly"),
@@ -64,8 +64,16 @@ pub(super) const NEW_SETTINGS: Cmdlet = Cmdlet {
     synopsis: "Describes the settings of a task.",
     signature: &[
         Param::new("Disable", Kind::Switch, "The task cannot run."),
-        Param::new("DisallowDemandStart", Kind::Switch, "Start-ScheduledTask refuses it."),
-        Param::new("ExecutionTimeLimit", Kind::Duration, "A task that runs for longer is a gap."),
+        Param::new(
+            "DisallowDemandStart",
+            Kind::Switch,
+            "Prevents Start-ScheduledTask from starting the task.",
+        ),
+        Param::new(
+            "ExecutionTimeLimit",
+            Kind::Duration,
+            "The time limit. A task that exceeds it is reported as a gap.",
+        ),
         stored("AllowStartIfOnBatteries", Kind::Switch),
         stored("Compatibility", Kind::Choice(&["At", "V1", "Vista", "Win7", "Win8"])),
         stored("DeleteExpiredTaskAfter", Kind::Duration),
@@ -92,7 +100,7 @@ pub(super) const NEW_SETTINGS: Cmdlet = Cmdlet {
 
 pub(super) const NEW_PRINCIPAL: Cmdlet = Cmdlet {
     name: "New-ScheduledTaskPrincipal",
-    synopsis: "Describes the user of a task. In the lab every task runs as the administrator.",
+    synopsis: "Describes the user of a task. In the lab, every task runs as the administrator.",
     signature: &[
         stored("UserId", Kind::Text).at(0),
         stored("GroupId", Kind::Text).not_with(&["UserId", "LogonType"]),
@@ -115,7 +123,7 @@ pub(super) const NEW_PRINCIPAL: Cmdlet = Cmdlet {
     examples: &[Example { script: "(New-ScheduledTaskPrincipal SYSTEM).RunLevel", output: "Limited" }],
     run: Run::Now(|run| {
         let logon = match (run.value("UserId"), run.value("GroupId")) {
-            (None, None) => return Err(missing_argument("Give -UserId or -GroupId.")),
+            (None, None) => return Err(missing_argument("Specify -UserId or -GroupId.")),
             (None, _) => "Group",
             _ => run.text("LogonType").unwrap_or("Interactive"),
         };
@@ -126,7 +134,7 @@ pub(super) const NEW_PRINCIPAL: Cmdlet = Cmdlet {
 
 pub(super) const NEW_TASK: Cmdlet = Cmdlet {
     name: "New-ScheduledTask",
-    synopsis: "Puts a task together, for Register-ScheduledTask -InputObject.",
+    synopsis: "Assembles a task for Register-ScheduledTask -InputObject.",
     signature: &[ACTION.at(0), TRIGGER.at(1), SETTINGS.at(2), PRINCIPAL.at(3), DESCRIPTION.at(4)],
     examples: &[Example { script: "(New-ScheduledTask -Description Patch).Description", output: "Patch" }],
     run: Run::Now(|run| {
@@ -207,7 +215,7 @@ fn trigger(run: &Invocation<'_>) -> Result<Object, ErrorRecord> {
     let at = run.value("At").map(start_boundary).transpose()?;
     let kind = KINDS.iter().find(|(switch, ..)| run.flag(switch) && switch.starts_with("At") == at.is_none());
     let missing =
-        || missing_argument("Give -AtStartup or -AtLogOn, or else -At with -Once, -Daily or -Weekly.");
+        || missing_argument("Specify -AtStartup or -AtLogOn, or else -At with -Once, -Daily or -Weekly.");
     let (_, class, own) = kind.ok_or_else(missing)?;
     let repetition = run.value("RepetitionInterval").or(run.value("RepetitionDuration")).map(|_| {
         let entries = "Duration=RepetitionDuration Interval=RepetitionInterval";
@@ -262,8 +270,8 @@ pub(super) fn definition(run: &mut Invocation<'_>, old: &Value) -> Result<Object
         parts.retain(|it| !it.is_null());
         if !parts.iter().all(|it| it.type_name().starts_with(PART) && it.type_name().contains(param.name)) {
             let message =
-                format!("The lab takes for -{0} only what New-ScheduledTask{0}… returns.", param.name);
-            return Err(not_modelled(message, "Make it with that cmdlet."));
+                format!("In the lab, -{0} accepts only an object from New-ScheduledTask{0}….", param.name);
+            return Err(not_modelled(message, "Create the object with that cmdlet."));
         }
         let is_list = name != param.name && !parts.is_empty();
         let parts = if is_list { Value::list(parts) } else { parts.pop().unwrap_or_default() };

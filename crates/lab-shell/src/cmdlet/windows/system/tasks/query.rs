@@ -95,7 +95,7 @@ pub(super) fn named_task(run: &Invocation<'_>, place: &Place) -> Result<Task, Er
     })
 }
 
-const OF_WINDOWS: &str = "The lab does not model the scheduled tasks of Windows itself.";
+const OF_WINDOWS: &str = "The lab does not model the built-in scheduled tasks of Windows.";
 const ONLY_SCAN: &str = "The lab can only show and start 'Data Integrity Scan for Crash Recovery'.";
 
 fn is_of_windows(folder: &str) -> bool {

@@ -18,7 +18,10 @@ const RUNNING: i64 = 0x41301;
 
 pub(super) const START: Cmdlet = Cmdlet {
     name: "Start-ScheduledTask",
-    synopsis: "Runs a task to its end. Also starts the data integrity scan, which takes hours, and brings back a volume whose dirty region log is full.",
+    synopsis: "Runs a task to completion. It can also start the data integrity scan, which takes hours and recovers a volume whose dirty region log is full.",
+    notes: &[
+        "The task runs powershell.exe or another of the console's programs on its own computer, and sets LastTaskResult. It runs as the administrator, with the caller's environment, and by default in C:\\Windows. It may use Windows Update.",
+    ],
     signature: ONE_TASK,
     examples: &[Example {
         script: "Use-LabPreset s2d\nInvoke-LabFault DirtyRegionLogFull -Target CLUSTER1\nStart-ScheduledTask 'Data Integrity Scan for Crash Recovery'\nWait-Lab 3h\n(Get-VirtualDisk Volume1).HealthStatus",
@@ -30,7 +33,8 @@ pub(super) const START: Cmdlet = Cmdlet {
 
 pub(super) const STOP: Cmdlet = Cmdlet {
     name: "Stop-ScheduledTask",
-    synopsis: "Changes nothing: a task has ended by the time the script goes on.",
+    synopsis: "Changes nothing, because a task always finishes before the script continues.",
+    notes: &[],
     signature: ONE_TASK,
     examples: &[Example {
         script: "$task = Register-ScheduledTask Patch -Action (New-ScheduledTaskAction hostname)\nStop-ScheduledTask Patch\n(Get-ScheduledTask Patch).State",
@@ -38,7 +42,7 @@ pub(super) const STOP: Cmdlet = Cmdlet {
     }],
     run: Run::Now(|run| {
         on_each_task(run, &|_, _, task| match task.is_running {
-            true => Err(not_modelled("The lab cannot stop a task from within.", "Use exit.")),
+            true => Err(not_modelled("The lab cannot stop a task from within itself.", "Use exit.")),
             false => Ok(()),
         })
     }),
@@ -91,7 +95,8 @@ async fn start_task(run: &mut Invocation<'_>, place: &Place, task: &Task) -> Don
     }
     if taken > 0 {
         run.warn_once(
-            "In the lab a scheduled task has ended before the script goes on, so it is never Running.".into(),
+            "In the lab, a scheduled task finishes before the script continues, so it is never Running."
+                .into(),
         );
     }
     run.outside_mut::<Lab>().script.has_waited_for_task = taken > 0;
@@ -102,7 +107,7 @@ fn process(run: &mut Invocation<'_>, action: &Value) -> Result<Process, ErrorRec
     let [path, arguments, folder] =
         ["Execute", "Arguments", "WorkingDirectory"].map(|it| action.member(it).to_string());
     let lacking = |what: &str| {
-        let hint = "It runs powershell.exe and programs such as net, in a folder that exists, and expands no %NAME%.";
+        let hint = "The lab runs only powershell.exe and programs such as net, in an existing folder. It does not expand %NAME%.";
         not_modelled(format!("The lab cannot run a task with '{what}'."), hint)
     };
     let program = find_program(&path).ok_or_else(|| lacking(&path))?;
@@ -146,7 +151,7 @@ pub(super) fn check_overlap(run: &mut Invocation<'_>) {
         && take(&mut run.outside_mut::<Lab>().script.has_waited_for_task)
         && !run.needs(Need::TaskState)
     {
-        let hint = "Wait until Get-ScheduledTask no longer says Running.";
-        run.gap("The lab has waited for a scheduled task, where Windows would have gone on.", hint);
+        let hint = "Wait until Get-ScheduledTask no longer reports Running.";
+        run.gap("The lab has waited for a scheduled task, whereas Windows would have continued.", hint);
     }
 }

@@ -54,8 +54,8 @@ pub(super) fn new_task(run: &mut Invocation<'_>, place: &Place, old: &Value) -> 
             Err(refusal(Category::InvalidOperation, "HRESULT 0x800700b7", message))
         }
         None if kept::of(run, place).tasks.len() >= MAX_TASKS => Err(not_modelled(
-            format!("The lab keeps at most {MAX_TASKS} tasks for a computer."),
-            "Remove some.",
+            format!("The lab stores at most {MAX_TASKS} tasks for a computer."),
+            "Remove some tasks first.",
         )),
         None => Ok(Task { uri, definition, ..Task::default() }),
     }
@@ -85,7 +85,7 @@ pub(super) fn save(run: &mut Invocation<'_>, place: &Place, mut task: Task) -> b
     }
     task.armed = triggers::arm(run, place, &task);
     if !triggers::active(&task).is_empty() {
-        run.warn_once("In the lab no trigger fires. Run a scheduled task with Start-ScheduledTask.".into());
+        run.warn_once("In the lab, no trigger fires. Run a scheduled task with Start-ScheduledTask.".into());
     }
     forget(run, place, &task);
     let tasks = &mut kept::change(run, place).tasks;
