@@ -49,7 +49,7 @@ fn several_hosts_lose_power_with_one_command() {
 fn the_faults_of_one_line_are_injected_all_or_none() {
     let mut session = two_nodes();
     let outcome = run(&mut session, "Invoke-LabFault StoragePathLost -Target HV1 -With 'GuestCrash:TEST1'");
-    assert_eq!(outcome.lines()[0], "ERROR: The virtual machine TEST1 is not running.");
+    assert_eq!(outcome.lines()[0], "ERROR: The VM TEST1 is not running.");
     assert!(session.journal().is_empty());
     run(&mut session, "Invoke-LabFault StoragePathLost -Target HV1 -With 'GuestCrash:WEB1', WitnessLost");
     assert_eq!(session.journal().len(), 3);

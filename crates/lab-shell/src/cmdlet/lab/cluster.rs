@@ -181,7 +181,7 @@ pub(super) const GET_PLACEMENT: Cmdlet = Cmdlet {
     input: Input::Each,
     examples: &[Example {
         script: "Use-LabPreset cluster -Nodes 3 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nNew-LabRole SQL -Node N2 -Memory 64GB | Out-Null\nStop-LabHost N1 -TurnOff\nWait-Lab 5m\nGet-LabPlacement APP",
-        output: "When APP was placed: The choice is N3. It has the most free memory.\nNode Chosen Free      Up Most free memory\n---- ------ ----      -- ----------------\nN1    False        False\nN2    False 190 GB  True False\nN3     True 254 GB  True True",
+        output: "When APP was placed: The cluster chooses N3. It has the most free memory.\nNode Chosen Free      Up Most free memory\n---- ------ ----      -- ----------------\nN1    False        False\nN2    False 190 GB  True False\nN3     True 254 GB  True True",
     }],
     run: Run::Now(get_placement),
     ..LAB_CMDLET

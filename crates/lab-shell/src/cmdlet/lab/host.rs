@@ -312,7 +312,7 @@ pub(super) const START: Cmdlet = Cmdlet {
     changes: true,
     examples: &[Example {
         script: "New-LabHost HV1 | Out-Null\nStop-LabHost HV1 -TurnOff\nStart-LabHost HV1\nWait-Lab 2m\nGet-LabEvent -About HV1 | Select-Object -Last 2 | Format-Table Time, Message",
-        output: "Time     Message\n----     -------\n00:00:00 HV1 was switched on.\n00:01:00 Windows runs on HV1.",
+        output: "Time     Message\n----     -------\n00:00:00 HV1 was switched on.\n00:01:00 Windows is running on HV1.",
     }],
     run: Run::Now(start),
     ..LAB_CMDLET

@@ -57,7 +57,7 @@ pub(crate) const SETTINGS: Cmdlet = Cmdlet {
     ],
     examples: &[Example {
         script: "Use-LabPreset cloud -Seed 1\nGet-LabCloudSetting ping.interval",
-        output: "Name          Value Description\n----          ----- -----------\nping.interval 60    Seconds between two reports of a host.",
+        output: "Name          Value Description\n----          ----- -----------\nping.interval 60    Seconds between a host's reports.",
     }],
     run: Run::Now(settings),
     ..LAB_CMDLET

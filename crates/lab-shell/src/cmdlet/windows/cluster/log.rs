@@ -49,7 +49,7 @@ pub(super) const GET: Cmdlet = Cmdlet {
     ],
     examples: &[Example {
         script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2012R2 -Seed 1\nStop-LabHost N2 -TurnOff\nWait-Lab 1m\n(Get-ClusterLog N1 -TimeSpan 1).Content[0]",
-        output: "00:06:10.000  Warning N1 heard nothing from N2 on Heartbeat for 10 s.",
+        output: "00:06:10.000  Warning N1 received no heartbeat from N2 on Heartbeat for 10 s.",
     }],
     run: Run::Needs(&[Need::NoConnection], &Run::Now(get)),
     ..WINDOWS_CMDLET

@@ -23,7 +23,7 @@ pub(crate) const ADD: Cmdlet = Cmdlet {
     confirms: Confirms::Never,
     examples: &[Example {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nAdd-ClusterVMMonitoredItem -VirtualMachine APP -Service Spooler\nInvoke-LabFault ServiceCrash -Target APP\nWait-Lab 2m\n(Get-LabEvent | Where-Object Id -eq 1250).Message",
-        output: "A health check found APP failed: a monitored service in its guest has failed.",
+        output: "APP failed a health check: a monitored service in its guest has failed.",
     }],
     run: Run::Needs(&[Need::StableCluster], &Run::Now(|run| monitor(run, true))),
     ..WINDOWS_CMDLET
