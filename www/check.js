@@ -50,11 +50,11 @@
   ];
   const ADVISED = [
     ["Type of .wasm files", () => isSentAs(wasm, /^application\/wasm$/), "Send them as application/wasm, so that the lab starts sooner."],
-    ["Compression", async () => (await firstVisit).isCompressed, "Compress application/wasm, or send the .br or .gz files that are beside the originals. The download shrinks to about a third."],
+    ["Compression", async () => (await firstVisit).isCompressed, "Compress application/wasm, or send the .br or .gz files that sit next to the originals. The download shrinks to about a third."],
     ["Second visit", async () => (await secondVisit).transferSize < UNCHANGED_BYTES, "Let the server answer 304 Not Modified for an unchanged file, and do not send Cache-Control: no-store. In Apache, add FileETag None. Otherwise every visit over plain http downloads the whole lab again."],
     ["Address without the last slash", async () => !(await isShownWithoutSlash()), "Redirect it to the address with the slash, or hand out only that address. Without the slash the lab does not start."],
     ["Offline use", () => navigator.serviceWorker, "Use https, outside a private window. Otherwise a reload needs the server."],
-    ["Storage", () => stores(localStorage) && stores(sessionStorage), "Allow site data. Otherwise a reload loses the work."],
+    ["Storage", () => stores(localStorage) && stores(sessionStorage), "Allow site data. Otherwise a reload loses your work."],
     ["Frame", () => top === window || origin !== "null", "Add allow-same-origin to the sandbox of the frame."],
   ];
 
@@ -69,5 +69,5 @@
 
   const words = await Promise.all([...NEEDED.map((it) => check(it, "Missing")), ...ADVISED.map((it) => check(it, "Advised"))]);
   if (words.includes("Missing")) say("The lab cannot run here yet.");
-  else say(`The lab can run here.${words.includes("Advised") ? " The rows marked Advised say how to make it run better." : ""}`);
+  else say(`The lab can run here.${words.includes("Advised") ? " The rows marked Advised explain how to make it run better." : ""}`);
 })();

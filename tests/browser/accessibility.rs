@@ -219,7 +219,7 @@ fn barriers_in_strong_contrast(tab: &Tab) -> Vec<String> {
 }
 
 #[test]
-fn no_screen_has_a_barrier_in_any_theme_or_loses_anything_on_a_small_laptop() {
+fn every_screen_is_accessible_in_every_theme_and_fits_a_small_laptop() {
     in_troubled_browser(|tab| {
         let judge =
             || [tab.losses(), barriers_in_light_and_dark(tab), barriers_in_strong_contrast(tab)].concat();
@@ -229,7 +229,7 @@ fn no_screen_has_a_barrier_in_any_theme_or_loses_anything_on_a_small_laptop() {
 
 /// The manual runs no script, so its colours follow the system alone.
 #[test]
-fn no_page_of_the_manual_has_a_barrier_or_loses_anything_at_any_width() {
+fn every_manual_page_is_accessible_and_fits_any_width() {
     in_browser(|tab| {
         let judge = || {
             let losses = [NARROWEST, ZOOMED, USUAL].map(|(width, height)| {
@@ -246,14 +246,14 @@ fn no_page_of_the_manual_has_a_barrier_or_loses_anything_at_any_width() {
 }
 
 #[test]
-fn nothing_is_lost_at_a_width_of_320_pixels() {
+fn no_content_is_cut_off_at_a_width_of_320_pixels() {
     in_troubled_browser(|tab| {
         assert_no_findings(SCREENS, |look| each_screen(tab, NARROWEST, look), || tab.losses())
     });
 }
 
 #[test]
-fn nothing_is_lost_at_a_zoom_of_200_percent() {
+fn no_content_is_cut_off_at_a_zoom_of_200_percent() {
     in_troubled_browser(|tab| {
         assert_no_findings(SCREENS, |look| each_screen(tab, ZOOMED, look), || tab.losses())
     });

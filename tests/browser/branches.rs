@@ -33,7 +33,7 @@ fn another_way(tab: &Tab) {
 }
 
 #[test]
-fn a_move_is_tried_another_way_and_both_runs_are_compared() {
+fn migration_is_repeated_with_other_settings_and_both_runs_are_compared() {
     in_browser(|tab| {
         another_way(tab);
         let text = tab.text();
@@ -77,7 +77,7 @@ fn branches_are_compared_event_by_event_and_renamed() {
 }
 
 #[test]
-fn the_ledger_says_who_lost_what() {
+fn availability_panel_shows_downtime_by_vm_and_cause() {
     in_browser(|tab| {
         moved(tab);
         tab.find("textbox", "PS> command").click();

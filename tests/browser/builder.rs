@@ -52,7 +52,7 @@ pub(super) fn choose(tab: &Tab, name: &str, option: &str) {
 }
 
 #[test]
-fn s1_26_the_first_documents_cluster_is_validated_and_created_by_mouse() {
+fn s1_26_a_two_node_cluster_is_validated_and_created_by_mouse() {
     in_browser(|tab| {
         ready_hosts(tab, "2008R2");
         open_wizard(tab, "Validate a configuration…");
@@ -72,7 +72,7 @@ fn s1_26_the_first_documents_cluster_is_validated_and_created_by_mouse() {
             "(Get-Cluster).EnableSharedVolumes = 'Enabled/NoticeRead'; Add-ClusterSharedVolume 'Cluster Disk 2'; 'shared' + 1",
         );
         tab.wait_for_text("shared1");
-        for (title, verb) in [("Set default folders…", "Set folders"), ("New virtual machine…", "Make it")]
+        for (title, verb) in [("Set default folders…", "Set folders"), ("New virtual machine…", "Create VM")]
         {
             open_wizard(tab, title);
             through(tab, verb);
@@ -96,8 +96,9 @@ fn a_new_cluster_waits_for_its_witness_and_shows_the_votes_of_each() {
         }
         tab.wait_until("the first option has the focus", |tab| tab.focused().name() == "Disk Quorum");
         tab.press(&[Key::Enter]);
-        tab.wait_for_text("Choose one to go on.");
+        tab.wait_for_text("Choose an option to continue.");
         assert!(tab.text().contains("3 votes, 2 needed") && tab.text().contains("Stops if HV1 fails"));
+        tab.wait_for_text("Needs a file server outside the cluster");
         tab.find("radio", "Disk Volume1").click();
         tab.press(&[Key::Down]);
         tab.find("textbox", "Path of the share");
@@ -120,7 +121,7 @@ fn a_new_cluster_waits_for_its_witness_and_shows_the_votes_of_each() {
 /// Presses a button of the selected thing.
 fn press(tab: &Tab, name: &str) {
     let button = tab.wait_for(&format!("{name} can be done"), |tab| {
-        let button = tab.find("region", "Selected thing").find("button", name);
+        let button = tab.find("region", "Selected object").find("button", name);
         (button.attribute("aria-disabled").as_deref() != Some("true")).then_some(button)
     });
     button.click();
@@ -168,7 +169,7 @@ fn s3_53_a_pass_through_vm_is_set_up_by_mouse() {
         fill(tab, "Name", "VDI1");
         tab.find("button", "Next").click();
         tab.find("checkbox", "Make a virtual hard disk").click();
-        through(tab, "Make it");
+        through(tab, "Create VM");
         tab.wait_until("the machine is selected", |tab| tab.has("heading", "VDI1"));
         tab.find("tab", "Build").click();
         builder.drop("VDI-C", "VDI1", "Pass VDI-C through to VDI1");
@@ -181,9 +182,9 @@ fn s3_53_a_pass_through_vm_is_set_up_by_mouse() {
         tab.wait_until("the system is installed", |tab| {
             tab.text().contains("A system was installed in VDI1.")
         });
-        press(tab, "Shut VDI1 down from inside");
+        press(tab, "Shut down Windows in VDI1");
         tab.wait_until("it is off", |tab| {
-            tab.has("heading", "VDI1") && tab.find("region", "Selected thing").text().contains("Off")
+            tab.has("heading", "VDI1") && tab.find("region", "Selected object").text().contains("Off")
         });
         for host in ["HV1", "HV2"] {
             select(tab, host);
@@ -203,7 +204,7 @@ fn s3_53_a_pass_through_vm_is_set_up_by_mouse() {
         press(tab, "Start VDI1");
         press(tab, "Move VDI1 to HV2, live");
         tab.wait_until("it has moved and runs", |tab| {
-            let text = tab.find("region", "Selected thing").text();
+            let text = tab.find("region", "Selected object").text();
             text.contains("Running") && text.contains("HV2") && tab.has("button", "Move VDI1 to HV1, live")
         });
         tab.find("tab", "Storage").click();
@@ -215,7 +216,7 @@ fn s3_53_a_pass_through_vm_is_set_up_by_mouse() {
 }
 
 #[test]
-fn a_wizard_is_answered_by_keys_alone_says_what_is_wrong_and_leaves_no_trace() {
+fn wizard_works_by_keyboard_reports_errors_and_cancels_cleanly() {
     in_browser(|tab| {
         tab.goto("#free");
         open_wizard(tab, "New virtual machine…");
@@ -293,19 +294,19 @@ fn a_wizard_waits_for_the_answers_that_a_lesson_asks_for() {
         tab.wait_for_lab();
         tab.goto(&Lesson::read(ASKING).and_then(|lesson| lesson.link(1)).expect("it is a small lesson"));
         tab.find("button", "New virtual machine…").click();
-        tab.wait_for_text("You decide this.");
+        tab.wait_for_text("This choice is yours.");
         tab.find("button", "Summary").click();
         tab.wait_for_text("“Memory” still needs your answer.");
-        assert!(!tab.has("group", "Console lines"), "they would show the defaults");
+        assert!(!tab.has("group", "Console commands"), "they would show the defaults");
         tab.find("button", "Go to The VM").click();
-        tab.wait_for_text("Fill this in to go on.");
+        tab.wait_for_text("Fill in this field to continue.");
         fill(tab, "Memory", "7GB");
-        for next in ["Folder for its files", "Start it", "Choose one to go on."] {
+        for next in ["Folder for its files", "Start it", "Choose an option to continue."] {
             tab.find("button", "Next").click();
             tab.wait_for_text(next);
         }
         choose(tab, "Start it", "No");
-        through(tab, "Make it");
+        through(tab, "Create VM");
         tab.wait_for_text("That was your own size.");
     });
 }

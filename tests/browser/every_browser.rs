@@ -18,7 +18,7 @@ fn cannot_start(tab: &Tab, cause: &str) {
 }
 
 #[test]
-fn a_host_that_keeps_the_lab_from_starting_is_named_with_the_cure() {
+fn misconfigured_server_is_reported_with_its_fix() {
     type Spoil = fn(Response) -> Response;
     let hosts: [(&str, Spoil, &str); 6] = [
         (".js", |usual| usual.with("Content-Type", "text/plain"), "sends .js files as text/javascript"),
@@ -76,7 +76,7 @@ fn everything_works_offline_under_both_names_of_the_page() {
 }
 
 #[test]
-fn an_update_leaves_the_running_lab_alone_and_comes_whole_through_a_cache() {
+fn update_does_not_disturb_the_running_lab_and_arrives_complete_through_a_cache() {
     in_browser_with(Setup::unvisited(), |tab| {
         tab.site.behave(|_, usual| Some(usual.with("Cache-Control", "max-age=3600")));
         tab.goto("");
@@ -98,7 +98,7 @@ fn an_update_leaves_the_running_lab_alone_and_comes_whole_through_a_cache() {
 }
 
 #[test]
-fn with_full_storage_the_lab_starts_at_every_visit_and_promises_nothing() {
+fn with_full_storage_the_lab_starts_and_warns_that_work_is_not_saved() {
     in_browser_with(Setup { has_room: false, ..Setup::complete() }, |tab| {
         tab.wait_for_script("navigator.serviceWorker.controller");
         tab.reload();
@@ -152,17 +152,17 @@ fn in_a_strict_sandbox_the_lab_works_and_offers_the_text_of_a_file() {
         assert!(!tab.text().contains("Works offline"));
         tab.script("document.getElementById('free').click()", &[]);
         cut_power(tab, 0);
-        tab.wait_for_text("This browser cannot keep your work");
+        tab.wait_for_text("This browser cannot save your work");
         crate::helpers::press_in_more(tab, "Export");
         press(tab, "Script");
         tab.wait_for_script("document.querySelector('dialog textarea')?.value.includes('Stop-LabHost HV1')");
         tab.script("location.hash = 'learn'", &[]);
-        tab.wait_for_text("This browser cannot keep your progress, so press Hand in");
+        tab.wait_for_text("This browser cannot save your progress, so press Hand in");
     });
 }
 
 #[test]
-fn a_finger_carries_a_vm_and_the_console_grows_with_a_script() {
+fn vm_is_dragged_by_touch_and_the_console_grows_with_a_script() {
     in_browser(|tab| {
         tab.goto("#free");
         wait_for_parts(tab);

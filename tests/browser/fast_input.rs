@@ -59,7 +59,7 @@ fn the_palette_runs_what_was_typed_and_picked_and_only_once() {
 }
 
 #[test]
-fn keys_that_follow_the_shortcut_at_once_go_into_the_palette() {
+fn keys_typed_right_after_the_shortcut_go_into_the_palette() {
     in_browser(|tab| {
         free_lab(tab);
         open_palette(tab);
@@ -195,7 +195,7 @@ const SPY: &str = "navigator.clipboard.writeText = async (text) => { window.copi
     HTMLAnchorElement.prototype.click = () => {};";
 
 #[test]
-fn a_lesson_takes_one_answer_and_hands_in_under_the_whole_name() {
+fn lesson_accepts_one_answer_and_hands_in_the_fully_typed_name() {
     in_browser(|tab| {
         tab.goto("#lesson-moving-a-vm");
         tab.css(".lesson-choices");
@@ -247,7 +247,7 @@ fn the_authors_page_saves_every_field_as_it_is_now() {
 }
 
 #[test]
-fn the_click_of_a_test_follows_a_button_that_moves_under_the_pointer() {
+fn test_click_follows_a_button_that_moves_under_the_pointer() {
     in_browser_with(Setup::unvisited(), |tab| {
         let page = html(
             "<button onpointerdown=\"style.marginTop = '99px'\" onclick=\"textContent += ' hit'\">Aim</button>",

@@ -23,7 +23,7 @@ fn the_question_of_a_suggestion_is_answered_below_the_picture() {
 }
 
 #[test]
-fn every_wizard_of_the_list_is_in_sight() {
+fn every_wizard_in_the_list_is_visible() {
     in_browser(|tab| {
         broken(tab);
         tab.css("#builder-all").click();
@@ -38,7 +38,7 @@ fn every_wizard_of_the_list_is_in_sight() {
 }
 
 #[test]
-fn a_lab_starts_again_with_another_version_and_the_run_before_stays() {
+fn changing_the_version_restarts_the_lab_and_keeps_the_previous_run() {
     in_browser(|tab| {
         broken(tab);
         cut_power(tab, 1);
@@ -56,7 +56,7 @@ fn a_lab_starts_again_with_another_version_and_the_run_before_stays() {
 }
 
 #[test]
-fn a_move_that_fails_is_told_to_a_reader_without_a_pointer_and_help_explains_the_words() {
+fn failed_migration_is_announced_to_screen_readers_and_help_explains_terms() {
     in_browser(|tab| {
         tab.goto("#free");
         wait_for_parts(tab);
@@ -97,7 +97,7 @@ fn two_branches_are_compared_in_one_sentence_and_a_link_can_hold_both() {
 }
 
 #[test]
-fn the_buttons_of_the_bar_overlap_at_no_width() {
+fn toolbar_buttons_do_not_overlap_at_any_width() {
     let overlapping = "const all = [...document.querySelectorAll('.bar button, .bar select, .clock')].filter((it) => it.offsetWidth);
         const edges = all.map((it) => it.getBoundingClientRect());
         return all.find((_, at) => at > 0 && edges[at].left < edges[at - 1].right - 1)?.outerHTML ?? ''";

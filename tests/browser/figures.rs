@@ -106,7 +106,7 @@ fn a_figure_gives_its_code_to_embed_and_saves_an_image() {
 }
 
 #[test]
-fn every_figure_fits_its_frame_and_has_no_barrier() {
+fn every_figure_fits_its_frame_and_is_accessible() {
     in_browser(|tab| {
         for figure in FIGURES {
             let name = figure.split('&').next().unwrap_or_default();

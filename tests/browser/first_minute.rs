@@ -20,7 +20,7 @@ fn watch(tab: &Tab) {
 }
 
 #[test]
-fn the_address_watch_opens_a_running_migration() {
+fn watch_address_opens_a_running_migration() {
     in_browser_with(Setup::complete(), |tab| {
         watch(tab);
         tab.wait_until("pages have left", |tab| tab.text().contains("Pass 1"));
@@ -31,23 +31,23 @@ fn the_address_watch_opens_a_running_migration() {
 }
 
 #[test]
-fn one_click_cuts_the_power_of_a_host_and_one_takes_it_back() {
+fn one_click_cuts_power_to_a_host_and_one_undoes_it() {
     in_browser(|tab| {
         watch(tab);
-        tab.find("button", "Cut power of HV1").click();
+        tab.find("button", "Cut power to HV1").click();
         tab.wait_until("the console shows the line of the click", |tab| {
             let text = tab.text();
             text.contains("Stop-LabHost") && text.contains("-TurnOff")
         });
         tab.screenshot("power-cut");
         tab.find("button", "Undo").click();
-        tab.wait_until("HV1 has power again", |tab| tab.has("button", "Cut power of HV1"));
+        tab.wait_until("HV1 has power again", |tab| tab.has("button", "Cut power to HV1"));
         tab.screenshot("undone");
     });
 }
 
 #[test]
-fn the_migration_has_no_barrier_in_light_and_dark() {
+fn migration_is_accessible_in_light_and_dark() {
     in_browser(|tab| {
         watch(tab);
         for dark in [false, true] {
@@ -72,7 +72,7 @@ fn the_page_can_be_read_at_three_sizes() {
 }
 
 #[test]
-fn a_damaged_link_and_one_of_a_future_version_get_one_sentence_and_the_front_page_stays() {
+fn damaged_or_newer_link_shows_an_error_on_the_front_page() {
     in_browser(|tab| {
         tab.wait_for_lab();
         for (fragment, word) in [("#r1.AAAA~00000000", "damaged"), (FUTURE, "reads up to")] {
@@ -84,7 +84,7 @@ fn a_damaged_link_and_one_of_a_future_version_get_one_sentence_and_the_front_pag
 }
 
 #[test]
-fn the_console_answers_though_it_is_fetched_only_when_it_is_used() {
+fn console_responds_although_it_is_loaded_on_first_use() {
     in_browser(|tab| {
         watch(tab);
         assert_eq!(fetched(tab, "split_console"), 0, "nobody needs it to watch a VM move");
@@ -105,11 +105,11 @@ fn fetched(tab: &Tab, part: &str) -> u64 {
 }
 
 #[test]
-fn a_shared_run_opens_in_another_browser_at_the_same_moment_and_says_the_same_link() {
+fn shared_run_opens_in_another_browser_at_the_same_moment_with_the_same_link() {
     let mut shared = String::new();
     in_browser(|tab| {
         watch(tab);
-        tab.find("button", "Cut power of HV1").click();
+        tab.find("button", "Cut power to HV1").click();
         tab.find("button", "Pause").click();
         shared = link_of(tab);
     });

@@ -14,7 +14,7 @@ fn place(tab: &Tab, selector: &str) -> String {
 }
 
 #[test]
-fn a_command_given_while_time_is_paused_waits_in_sight_and_begins_with_a_press() {
+fn command_issued_while_paused_is_shown_as_pending_until_run_is_pressed() {
     in_browser(|tab| {
         broken(tab);
         tab.css("#tree-vm-0").click();
@@ -47,7 +47,7 @@ fn a_double_click_does_one_thing() {
 }
 
 #[test]
-fn four_things_to_break_are_proposed_until_they_are_put_away() {
+fn four_failures_are_suggested_until_the_tips_are_hidden() {
     in_browser(|tab| {
         broken(tab);
         tab.find("button", "Try: cut power of HV1").click();
@@ -69,17 +69,17 @@ fn the_buttons_of_a_wizard_keep_their_places_and_it_says_what_it_has_done() {
         tab.find("textbox", "Name");
         let first = place(tab, "#wizard-go");
         let mut steps = 0;
-        while !tab.has("button", "Make it") {
+        while !tab.has("button", "Create VM") {
             tab.find("button", "Next").click();
             steps += 1;
             assert!(steps < 5, "it does not end");
-            if !tab.has("button", "Make it") {
+            if !tab.has("button", "Create VM") {
                 assert_eq!(place(tab, "#wizard-go"), first, "after {steps} steps");
             }
         }
         let foot = |text: String| text.split(' ').nth(1).map(str::to_owned);
         assert_eq!(foot(place(tab, "#wizard-go")), foot(first), "as high as before");
-        tab.find("button", "Make it").click();
+        tab.find("button", "Create VM").click();
         tab.wait_for_text("Done: New virtual machine: VM1.");
         tab.find("button", "Undo").click();
         tab.wait_until("one Undo has taken all its commands back", |tab| {
@@ -89,7 +89,7 @@ fn the_buttons_of_a_wizard_keep_their_places_and_it_says_what_it_has_done() {
 }
 
 #[test]
-fn time_waits_while_one_reads_and_goes_on_afterwards() {
+fn time_pauses_while_a_dialog_is_open_and_then_resumes() {
     in_browser(|tab| {
         tab.wait_for_lab();
         tab.css("#break").click();
@@ -106,7 +106,7 @@ fn time_waits_while_one_reads_and_goes_on_afterwards() {
 }
 
 #[test]
-fn on_a_phone_a_thing_that_is_pressed_shows_its_details_and_all_tools_can_be_reached() {
+fn on_a_phone_tapping_an_object_shows_its_details_and_all_tools_are_reachable() {
     in_browser(|tab| {
         broken(tab);
         tab.resize(390, 844);

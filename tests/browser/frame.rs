@@ -13,13 +13,13 @@ fn wait_for_size(tab: &Tab, selector: &str, condition: &str) {
 }
 
 #[test]
-fn the_dock_opens_only_for_what_was_typed_and_edges_follow_mouse_and_finger() {
+fn dock_opens_only_for_typed_commands_and_edges_resize_by_mouse_and_touch() {
     in_browser(|tab| {
         tab.resize(1366, 768);
         tab.goto("#free");
         wait_for_parts(tab);
         tab.css("#tree-host-1").click();
-        press(tab, "Cut power of HV2");
+        press(tab, "Cut power to HV2");
         tab.css(".dock-line[title^='Stop-LabHost HV2']");
         wait_for_size(tab, ".stage-box", "width >= 830 && height >= 480");
         type_line(tab, "Get-Help Suspend-ClusterNode");
@@ -41,7 +41,7 @@ fn the_dock_opens_only_for_what_was_typed_and_edges_follow_mouse_and_finger() {
 }
 
 #[test]
-fn tabs_come_with_their_subjects_and_a_lesson_has_its_own_layers_and_few_controls() {
+fn tabs_appear_when_relevant_and_lessons_have_their_own_layers_and_few_controls() {
     in_browser(|tab| {
         tab.resize(1366, 768);
         tab.goto("#free");
@@ -94,7 +94,7 @@ fn the_time_slider_is_always_in_view_and_its_labels_lead_to_their_moments() {
         wait_for_whole_picture(tab);
         tab.css(".time-marks .is-command text").click();
         tab.css("#timeline-range[aria-valuetext$='HV1 loses power']");
-        tab.wait_for_text("a new branch begins");
+        tab.wait_for_text("starts a new branch");
         tab.find("button", "Next mark").click();
         tab.css("#timeline-range:not([aria-valuetext$='HV1 loses power'])");
         tab.find("slider", "Moment").click();

@@ -22,7 +22,7 @@ fn the_front_page_can_be_read_without_scripts() {
 }
 
 #[test]
-fn the_front_page_has_no_barrier_in_light_and_dark() {
+fn front_page_is_accessible_in_light_and_dark() {
     in_browser(|tab| {
         tab.wait_for_lab();
         for dark in [false, true] {
@@ -34,7 +34,7 @@ fn the_front_page_has_no_barrier_in_light_and_dark() {
 }
 
 #[test]
-fn the_first_tab_key_lands_on_something_with_a_name() {
+fn first_tab_key_focuses_a_named_element() {
     in_browser(|tab| {
         tab.wait_for_lab();
         tab.press(&[Key::Tab]);
@@ -64,7 +64,7 @@ fn a_link_to_a_part_of_the_page_goes_there_by_click_and_by_key() {
 }
 
 #[test]
-fn what_is_open_in_the_lab_keeps_no_click_and_no_key_from_the_front_page() {
+fn open_lab_dialog_does_not_intercept_input_on_the_front_page() {
     in_browser(|tab| {
         tab.wait_for_lab();
         tab.css("#free").click();

@@ -78,7 +78,7 @@ pub(crate) fn link_of(tab: &Tab) -> String {
 pub(crate) fn cut_power(tab: &Tab, host: u32) {
     wait_for_parts(tab);
     tab.css(&format!("#tree-host-{host}")).click();
-    press(tab, &format!("Cut power of HV{}", host + 1));
+    press(tab, &format!("Cut power to HV{}", host + 1));
     // The page notes the run's commands there when it saves the run.
     tab.wait_for_script(&format!(
         "document.getElementById('crash-journal').textContent.includes('HV{} -TurnOff')",

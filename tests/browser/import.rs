@@ -108,16 +108,16 @@ fn a_bad_file_says_why_and_is_removed_while_the_answer_stays() {
 }
 
 #[test]
-fn the_night_of_the_example_is_explained_beside_a_run_that_opens() {
+fn example_incident_is_explained_and_its_simulation_opens() {
     in_browser(|tab| {
         tab.goto("#import");
         press(tab, "Try an example");
-        press(tab, "The night");
+        press(tab, "Incident");
         tab.wait_for_text("The first cause");
         tab.wait_for_script("document.querySelector('.own-cause code')?.textContent");
-        tab.wait_for_text("Open the lab’s run");
+        tab.wait_for_text("Open the simulation");
         assert_accessible_everywhere(tab);
-        press(tab, "Open the lab’s run");
+        press(tab, "Open the simulation");
         tab.wait_for_script("document.getElementById('diagram-host-0')");
         tab.script("history.back()", &[]);
         tab.wait_for_text("The first cause");
@@ -125,7 +125,7 @@ fn the_night_of_the_example_is_explained_beside_a_run_that_opens() {
 }
 
 #[test]
-fn an_autopsy_tells_the_truth_only_after_an_answer() {
+fn autopsy_reveals_the_cause_only_after_an_answer() {
     in_browser(|tab| {
         tab.prefer(false, true);
         tab.goto("#autopsy-7");

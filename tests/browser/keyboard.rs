@@ -172,7 +172,7 @@ fn s3_53_a_pass_through_vm_is_set_up_by_keys_alone() {
         });
         keys.give("shut vdi1 down");
         tab.wait_until("it is off", |tab| {
-            tab.has("heading", "VDI1") && tab.find("region", "Selected thing").text().contains("Off")
+            tab.has("heading", "VDI1") && tab.find("region", "Selected object").text().contains("Off")
         });
         for host in ["HV1", "HV2"] {
             keys.select(host);
@@ -191,7 +191,7 @@ fn s3_53_a_pass_through_vm_is_set_up_by_keys_alone() {
         keys.give("start vdi1");
         keys.give("move vdi1 to hv2, live");
         tab.wait_until("it has moved and runs", |tab| {
-            let text = tab.find("region", "Selected thing").text();
+            let text = tab.find("region", "Selected object").text();
             text.contains("Running") && text.contains("HV2") && tab.has("button", "Move VDI1 to HV1, live")
         });
         assert!(keys.pressed.get() <= 650, "{} keys were pressed", keys.pressed.get());
@@ -201,7 +201,7 @@ fn s3_53_a_pass_through_vm_is_set_up_by_keys_alone() {
 }
 
 #[test]
-fn a_cluster_is_built_by_mouse_keys_and_console_by_turns() {
+fn cluster_is_built_by_alternating_mouse_keyboard_and_console() {
     in_browser(|tab| {
         ready_hosts(tab, "2022");
         let keys = Keys::of(tab);
@@ -217,7 +217,7 @@ fn a_cluster_is_built_by_mouse_keys_and_console_by_turns() {
         keys.open("set default fol");
         keys.enter_to_the_end();
         open_wizard(tab, "New virtual machine…");
-        through(tab, "Make it");
+        through(tab, "Create VM");
         tab.wait_until("the machine is selected and runs", |tab| {
             tab.has("heading", "VM1") && tab.text().contains("Running")
         });

@@ -12,7 +12,7 @@ fn room(tab: &Tab) {
 }
 
 #[test]
-fn a_large_room_is_seen_at_three_sizes_in_light_and_dark_without_a_barrier() {
+fn large_lab_is_accessible_at_three_sizes_in_light_and_dark() {
     in_browser(|tab| {
         room(tab);
         tab.css("#diagram-host-2").click();
@@ -31,7 +31,7 @@ fn a_large_room_is_seen_at_three_sizes_in_light_and_dark_without_a_barrier() {
 }
 
 #[test]
-fn a_large_room_is_walked_by_keys_and_its_tree_scrolls_to_what_is_chosen() {
+fn large_lab_is_navigated_by_keyboard_and_its_tree_scrolls_to_the_selection() {
     in_browser(|tab| {
         room(tab);
         tab.css("#diagram-host-0").click();
@@ -55,11 +55,11 @@ fn a_large_room_is_walked_by_keys_and_its_tree_scrolls_to_what_is_chosen() {
 }
 
 #[test]
-fn a_host_lost_in_a_large_room_is_marked_and_its_vms_come_back_elsewhere() {
+fn failed_host_in_a_large_lab_is_marked_and_its_vms_restart_elsewhere() {
     in_browser(|tab| {
         room(tab);
         tab.css("#diagram-host-2").click();
-        tab.find("button", "Cut power of N3").click();
+        tab.find("button", "Cut power to N3").click();
         tab.wait_until("it is lost", |tab| tab.text().contains("15 of 16 hosts up"));
         tab.script("document.querySelector('input[name=speed][value=\"100000\"]').click()", &[]);
         tab.find("button", "Run").click();
@@ -90,7 +90,7 @@ const HOLD_WORK: &str = r"
 ";
 
 #[test]
-fn the_largest_room_is_built_in_sight_can_be_given_up_and_opened_again() {
+fn building_the_largest_lab_shows_progress_and_can_be_cancelled_and_restarted() {
     in_browser(|tab| {
         tab.wait_for_lab();
         tab.script(HOLD_WORK, &[]);
@@ -123,7 +123,7 @@ fn the_largest_room_is_built_in_sight_can_be_given_up_and_opened_again() {
 }
 
 #[test]
-fn a_long_line_is_run_in_sight_and_one_given_up_has_not_happened() {
+fn long_command_shows_progress_and_cancelling_it_changes_nothing() {
     in_browser(|tab| {
         room(tab);
         let clock = |tab: &Tab| tab.script("return document.querySelector('.clock').textContent", &[]);
@@ -131,10 +131,10 @@ fn a_long_line_is_run_in_sight_and_one_given_up_has_not_happened() {
         tab.script(HOLD_WORK, &[]);
         type_line(tab, "$x = 1; Wait-Lab 12h");
         let (words, _) = tab.wait_for("the work is shown", work);
-        assert_eq!(words, "Running the line");
+        assert_eq!(words, "Running the command");
         assert_eq!(clock(tab), before, "nothing is shown half-done");
         tab.press(&[Key::Escape]);
-        tab.wait_until("it is said", |tab| tab.text().contains("It changed nothing"));
+        tab.wait_until("it is said", |tab| tab.text().contains("cancelled and changed nothing"));
         assert_eq!((clock(tab), work(tab)), (before.clone(), None));
         tab.script("letGo()", &[]);
         type_line(tab, "\"x is '$x'\"");

@@ -24,8 +24,8 @@ pub(crate) fn open_two_incidents(tab: &Tab) {
     );
     tab.goto("#import");
     drop_files(tab, &[("OAK_cluster.log", &oak), ("ELM_cluster.log", &strange_errors())]);
-    press(tab, "The night");
-    tab.wait_for_text("2 incidents, the worst first");
+    press(tab, "Incident");
+    tab.wait_for_text("2 incidents, worst first");
 }
 
 fn strange_errors() -> String {
@@ -39,7 +39,7 @@ pub(crate) fn wait_for_selected(tab: &Tab, words: &str) {
 }
 
 #[test]
-fn story_and_lines_follow_the_chosen_incident_and_a_claim_leads_past_the_filter() {
+fn explanation_and_lines_follow_the_chosen_incident_and_evidence_links_bypass_the_filter() {
     in_browser(|tab| {
         tab.prefer(true, true);
         open_two_incidents(tab);
@@ -59,7 +59,7 @@ fn story_and_lines_follow_the_chosen_incident_and_a_claim_leads_past_the_filter(
 }
 
 #[test]
-fn lines_without_facts_are_grouped_shown_in_their_file_and_saved() {
+fn unrecognised_lines_are_grouped_shown_in_their_file_and_saved() {
     in_browser(|tab| {
         tab.prefer(false, true);
         tab.goto("#import");

@@ -8,7 +8,7 @@ use lab_tests::browser::{Response, Setup, in_browser_with};
 use super::helpers::{assert_all_parts_work, broken, cut_power, html, press, wait_until_cached};
 
 #[test]
-fn the_kept_lab_is_shown_when_a_proxy_fails_and_when_the_line_hangs() {
+fn cached_lab_is_shown_when_a_proxy_fails_or_the_connection_hangs() {
     in_browser_with(Setup::offline(), |tab| {
         wait_until_cached(tab);
         tab.site.behave(|_, _| Some(Response::text("502 Bad Gateway")));
@@ -25,7 +25,7 @@ fn the_kept_lab_is_shown_when_a_proxy_fails_and_when_the_line_hangs() {
 }
 
 #[test]
-fn on_a_slow_line_the_kept_version_runs_until_the_new_one_has_arrived() {
+fn on_a_slow_connection_the_cached_version_runs_until_the_new_one_arrives() {
     in_browser_with(Setup::offline(), |tab| {
         wait_until_cached(tab);
         let next = tab.site.publish_next("");
@@ -67,7 +67,7 @@ fn two_copies_on_one_host_keep_their_own_files_and_runs() {
 }
 
 #[test]
-fn a_sign_in_page_is_never_kept_as_a_part_of_the_lab() {
+fn sign_in_page_is_never_cached_as_part_of_the_lab() {
     in_browser_with(Setup::unvisited(), |tab| {
         tab.site.behave(|name, usual| {
             Some(match name.rsplit('/').next() {
@@ -118,7 +118,7 @@ fn the_bundle_of_small_chunks_is_fetched_again_after_a_failure() {
 }
 
 #[test]
-fn offline_is_promised_only_where_it_holds() {
+fn offline_use_is_promised_only_where_it_works() {
     in_browser_with(Setup::unvisited(), |tab| {
         tab.visit(&tab.site.insecure());
         assert_all_parts_work(tab);
@@ -138,7 +138,7 @@ fn offline_is_promised_only_where_it_holds() {
 }
 
 #[test]
-fn a_browser_with_the_worker_and_the_runs_of_the_first_release_gets_the_new_lab_and_keeps_them() {
+fn upgrade_from_the_first_release_replaces_its_worker_and_keeps_its_runs() {
     let link = include_str!("../links/v1.txt")
         .lines()
         .filter_map(|line| line.split_whitespace().find(|word| word.starts_with("#r1.")))

@@ -5,7 +5,7 @@ use lab_tests::browser::{Key, Tab, in_browser};
 use super::helpers::{broken, escape, show_panel};
 
 #[test]
-fn the_palette_finds_a_command_by_its_words_and_does_it() {
+fn palette_finds_a_command_by_its_words_and_runs_it() {
     in_browser(|tab| {
         broken(tab);
         tab.press_with(Key::Control, 'k');
@@ -31,7 +31,7 @@ fn the_palette_finds_a_command_by_its_words_and_does_it() {
 }
 
 #[test]
-fn a_menu_of_the_thing_opens_by_the_other_button_and_by_keys() {
+fn context_menu_opens_by_right_click_and_by_keyboard() {
     in_browser(|tab| {
         broken(tab);
         let open = "document.getElementById(arguments[0]).dispatchEvent(new MouseEvent('contextmenu', \
@@ -67,7 +67,7 @@ fn a_cable_is_pulled_from_a_menu_that_stays_in_the_window_and_its_cluster_offers
         );
         tab.assert_accessible();
         tab.press(&[Key::Home, Key::Enter]);
-        let details = tab.find("region", "Selected thing");
+        let details = tab.find("region", "Selected object");
         details.find("heading", "Heartbeat of HV1");
         details.find("heading", "Repair");
         tab.wait_for_script("!document.querySelector('dialog[open]')");
@@ -94,7 +94,7 @@ const CARRY: &str = r"
 ";
 
 #[test]
-fn a_vm_is_carried_onto_a_host_which_says_beforehand_whether_it_takes_it() {
+fn dragging_a_vm_shows_whether_the_host_will_accept_it() {
     in_browser(|tab| {
         broken(tab);
         tab.wait_until("the hand is watched", |tab| {
@@ -114,11 +114,11 @@ fn a_vm_is_carried_onto_a_host_which_says_beforehand_whether_it_takes_it() {
 }
 
 #[test]
-fn panels_are_moved_put_away_and_remembered_and_come_back() {
+fn panels_can_be_moved_and_hidden_and_the_layout_is_remembered() {
     in_browser(|tab| {
         broken(tab);
         tab.css(".bar .more").click();
-        let where_ = tab.find("combobox", "Place of Events");
+        let where_ = tab.find("combobox", "Position of Events");
         tab.script(
             "const s = arguments[0]; s.value = 'centre'; s.dispatchEvent(new Event('change', { bubbles: true }))",
             &[where_.as_argument()],
@@ -178,7 +178,7 @@ fn files_of_a_run_say_that_it_is_simulated() {
 }
 
 #[test]
-fn strong_contrast_has_no_barrier_and_is_one_of_the_themes() {
+fn high_contrast_theme_is_offered_and_accessible() {
     in_browser(|tab| {
         broken(tab);
         tab.press_with(Key::Control, 'k');
@@ -215,7 +215,7 @@ fn scanned(tab: &Tab) -> String {
 }
 
 #[test]
-fn the_code_of_a_link_is_read_as_the_link() {
+fn qr_code_decodes_to_the_link() {
     in_browser(|tab| {
         broken(tab);
         for more in [false, true] {
@@ -238,11 +238,11 @@ fn the_code_of_a_link_is_read_as_the_link() {
 }
 
 #[test]
-fn a_list_follows_the_page_after_the_user_has_chosen_in_it() {
+fn dropdown_stays_in_sync_with_the_page_after_a_user_selection() {
     in_browser(|tab| {
         broken(tab);
         tab.css(".bar .more").click();
-        let list = tab.find("combobox", "Place of Events").as_argument();
+        let list = tab.find("combobox", "Position of Events").as_argument();
         let choose = "for (const place of ['centre', 'dock', 'away']) { arguments[0].value = place; \
                       arguments[0].dispatchEvent(new Event('change', { bubbles: true })); await new Promise(requestAnimationFrame) }";
         tab.script(choose, std::slice::from_ref(&list));

@@ -8,7 +8,7 @@ use lab_tests::browser::{Key, Response, Setup, Site, in_browser, in_browser_with
 use super::helpers::{assert_all_parts_work, broken, cut_power, html, stored, wait_for_no_power};
 
 #[test]
-fn a_browser_that_is_too_old_and_a_frame_that_is_too_strict_are_told_so() {
+fn outdated_browser_and_restrictive_frame_are_reported() {
     in_browser_with(Setup::unvisited(), |tab| {
         let course = html("<iframe sandbox=allow-scripts src='./#watch' width=900 height=600></iframe>");
         tab.site.behave(move |name, usual| Some(if name == "course" { course.clone() } else { usual }));
@@ -75,7 +75,7 @@ fn web_config_has_every_type_of_the_site_and_the_lab_works_under_the_policy_of_t
 }
 
 #[test]
-fn long_work_goes_on_in_a_hidden_tab_whose_timers_sleep() {
+fn long_job_continues_in_a_hidden_tab_with_throttled_timers() {
     in_browser(|tab| {
         tab.wait_for_lab();
         // The fast clock splits the work into many slices on any machine.
@@ -97,7 +97,7 @@ const COUNTING: &str = r"
 ";
 
 #[test]
-fn passing_time_is_written_seldom_but_at_once_when_the_page_is_hidden() {
+fn elapsed_time_is_saved_rarely_but_immediately_when_the_page_is_hidden() {
     in_browser_with(Setup { visits: false, ..Setup::complete() }, |tab| {
         tab.before_scripts(COUNTING);
         tab.goto("#break");
@@ -120,7 +120,7 @@ fn ctrl_shift_z_redoes_and_a_bracket_typed_with_alt_changes_the_speed() {
         broken(tab);
         cut_power(tab, 0);
         tab.press_with(Key::Control, 'z');
-        tab.find("button", "Cut power of HV1");
+        tab.find("button", "Cut power to HV1");
         tab.script(
             "dispatchEvent(new KeyboardEvent('keydown', { key: 'Z', ctrlKey: true, shiftKey: true }))",
             &[],

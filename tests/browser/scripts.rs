@@ -119,7 +119,7 @@ fn dropped_and_chosen_files_go_to_the_drive_and_a_script_is_proposed() {
 }
 
 #[test]
-fn the_prompt_continues_completes_asks_and_outlasts_a_reload() {
+fn prompt_handles_continuation_completion_and_questions_and_survives_a_reload() {
     let input_is = |tab: &Tab, text: &str| tab.wait_for_script(&format!("{INPUT}.value === {text:?}"));
     in_browser(|tab| {
         open_lab(tab);
@@ -231,7 +231,7 @@ fn an_endless_loop_shows_its_output_and_is_cancelled() {
 /// The goal is one second, and `cargo xtask bench` follows it.  `--nocapture` shows the time in the page.
 #[test]
 #[expect(clippy::print_stdout)]
-fn a_million_turns_of_a_loop_are_within_the_limits() {
+fn a_million_loop_iterations_are_within_the_limits() {
     in_browser(|tab| {
         open_lab(tab);
         answer(tab, "1");

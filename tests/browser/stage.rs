@@ -11,7 +11,7 @@ pub(crate) fn wait_for_picture(tab: &Tab, words: &str) {
 }
 
 #[test]
-fn a_cable_is_tapped_and_pulled_shows_its_detour_and_is_plugged_in_by_keyboard() {
+fn cable_is_pulled_by_touch_shows_redirection_and_is_plugged_in_by_keyboard() {
     in_browser(|tab| {
         broken(tab);
         // A late layout can move the cable from under the finger.

@@ -74,7 +74,7 @@ mod tests {
     }
 
     #[test]
-    fn unknown_characters_still_take_room() {
+    fn unknown_characters_have_a_width() {
         assert_eq!(width("→", 10), 6);
     }
 }

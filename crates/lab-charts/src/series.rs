@@ -39,7 +39,7 @@ mod tests {
     }
 
     #[test]
-    fn short_series_stay_whole() {
+    fn short_series_are_not_thinned() {
         assert_eq!(thin(&ramp(10), 0, 9, 100), ramp(10));
         assert_eq!(thin(&[], 0, 9, 100), vec![]);
     }
@@ -67,7 +67,7 @@ mod tests {
     }
 
     #[test]
-    fn empty_span_is_left_alone() {
+    fn empty_span_is_not_thinned() {
         let same_instant = vec![(5, 1); 900];
         assert_eq!(thin(&same_instant, 5, 5, 10), same_instant);
     }

@@ -53,11 +53,11 @@ styles! {
     Standstill = "cause-blackout";
     /// The VM is down, and recovery has not begun.
     Detection = "cause-detection";
-    /// It is being started again.
+    /// The VM is being restarted.
     Restart = "cause-restart";
     /// Votes were missing.
     Quorum = "cause-quorum";
-    /// Its disk does not answer.
+    /// The VM's disk is not responding.
     Storage = "cause-storage";
     /// The VM was turned off on request.
     Ordered = "cause-ordered";
@@ -69,9 +69,9 @@ styles! {
     Mine = "ch-mine";
     /// The VM was stopped for a planned move.
     Planned = "cause-planned";
-    /// Its guest boots.
+    /// The guest is booting.
     Boot = "cause-boot";
-    /// It runs, but its users cannot reach it.
+    /// The VM is running, but its users cannot reach it.
     Unreachable = "cause-unreachable";
 }
 

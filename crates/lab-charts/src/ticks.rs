@@ -135,7 +135,7 @@ mod tests {
     }
 
     #[test]
-    fn time_steps_are_the_ones_people_count_in() {
+    fn time_axis_uses_familiar_steps() {
         assert_eq!(time(46 * SECOND, 5).marks[1], 10 * SECOND);
         assert_eq!(time(100 * SECOND, 5).marks[1], 30 * SECOND);
         assert_eq!(time(SECOND / 3, 5).marks[1], SECOND / 10);
@@ -150,7 +150,7 @@ mod tests {
     }
 
     #[test]
-    fn marks_between_two_moments_are_round_on_the_clock() {
+    fn ticks_fall_on_round_clock_times() {
         let marks = clock_marks(32 * SECOND, 95 * SECOND, 5);
         let texts: Vec<&str> = marks.iter().map(|(_, text)| text.as_str()).collect();
         assert_eq!(texts, ["45 s", "60 s", "75 s", "90 s"]);

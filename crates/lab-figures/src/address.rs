@@ -12,7 +12,7 @@ pub struct Address {
     pub figure: Box<dyn Figure>,
     pub settings: Settings,
     pub pinned: Option<Settings>,
-    /// It could not be read, so these are the defaults.
+    /// The address could not be read, so the settings are the defaults.
     pub is_damaged: bool,
 }
 

@@ -30,7 +30,7 @@ pub enum Style {
     /// The same, one under the other.
     Stack,
     List,
-    /// It is set in the drawing.
+    /// The control is operated inside the drawing.
     Drawn,
 }
 

@@ -83,7 +83,7 @@ impl Take {
 }
 
 impl Player {
-    /// It begins to play as soon as it can, unless `is_still`: then it shows the end.
+    /// The player starts as soon as it can. With `is_still`, it shows the end instead.
     pub fn new(
         figure: Box<dyn Figure>,
         settings: Settings,

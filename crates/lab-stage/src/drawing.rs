@@ -151,7 +151,7 @@ impl Item {
         matches!(self.object, Some(ObjectRef::Cable(_) | ObjectRef::StorageCable(_) | ObjectRef::Switch(_)))
     }
 
-    /// Its first box or area.
+    /// The item's first box or area.
     pub fn place(&self) -> Option<Rect> {
         self.shapes.iter().find_map(|shape| match shape {
             Shape::Box { rect, .. } | Shape::Area { rect, .. } => Some(rect.moved(self.origin)),

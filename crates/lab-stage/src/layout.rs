@@ -63,7 +63,7 @@ pub fn draw(scene: &Scene, (width, height): (i32, i32)) -> Drawing {
     host::draw_empty_row(&mut canvas, &plan);
     storage::draw(&mut canvas, &plan);
     spaces::draw(&mut canvas, &plan);
-    // These take the room that is left.
+    // Teams use the remaining space.
     if let Some((all, hooks)) = teams {
         (hooks.draw_shared)(&mut canvas, &plan, all);
     }

@@ -58,7 +58,7 @@ pub struct Label {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Users {
-    /// Its object is what they use, or the first of several. The name is `SQL1` or `12 VMs`; the note `cut off 1:38`.
+    /// The object is the (first) VM or service in use. The name is `SQL1` or `12 VMs`; the note `cut off 1:38`.
     pub label: Label,
     /// The network that they are on.
     pub network: Option<ObjectRef>,
@@ -167,18 +167,18 @@ pub struct Vm {
     pub has_dvd: bool,
     /// The clustered service that its guest owns, and the state of that.
     pub service: Option<(String, Mark)>,
-    /// Its guest's vote in a guest cluster.
+    /// The guest's vote in a guest cluster.
     pub vote: Option<Vote>,
-    /// Its index in [`Scene::guest_groups`].
+    /// The VM's index in [`Scene::guest_groups`].
     pub guest_group: Option<usize>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Presence {
     Here,
-    /// It is moving, or its last change of host was a move: it is drawn gliding over.
+    /// The VM is migrating, or reached this host by migration, so its change of host is animated.
     Glides,
-    /// It is still elsewhere, and is bound for this host.
+    /// The VM is still on another host, and is migrating to this one.
     Expected,
 }
 
@@ -224,7 +224,7 @@ pub struct Array {
 pub struct Disk {
     /// The note names its owner, or what is wrong.
     pub label: Label,
-    /// It is a shared virtual disk, and no LUN of the array.
+    /// Whether this is a shared virtual disk rather than a LUN of the array.
     pub is_file: bool,
     pub is_reserved: bool,
     pub vote: Option<Vote>,
@@ -234,7 +234,7 @@ pub struct Disk {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Flow {
     pub kind: FlowKind,
-    /// Its stations in the direction of the traffic. Between two machines there is always a network.
+    /// The stops in the direction of the traffic. There is always a network between two machines.
     pub stops: Vec<Stop>,
     /// `Ok`: it flows; `Warn`: slowly or by a detour; `Bad`: it is blocked; `Off`: it is idle.
     pub mark: Mark,
@@ -298,7 +298,7 @@ impl Layer {
     pub const ALL: [Layer; 6] =
         [Layer::Users, Layer::Votes, Layer::Heartbeats, Layer::Storage, Layer::Paths, Layer::Memory];
 
-    /// Its name in lessons and in storage.
+    /// The layer's name in lessons and in storage.
     pub fn name(self) -> &'static str {
         match self {
             Layer::Users => "users",

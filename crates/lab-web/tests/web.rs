@@ -190,7 +190,7 @@ async fn many_writes_in_one_task_are_one_notification() {
 }
 
 #[wasm_bindgen_test]
-async fn pump_rests_when_there_is_nothing_more_to_do() {
+async fn pump_stops_when_idle() {
     let frames = Rc::new(RefCell::new(0));
     let pump = Pump::new({
         let frames = frames.clone();
@@ -341,7 +341,7 @@ async fn chart_draws_at_its_real_width_and_shows_its_numbers() {
 }
 
 #[wasm_bindgen_test]
-async fn diagram_is_a_list_one_can_walk_and_choose_from() {
+async fn diagram_is_a_list_that_can_be_navigated_and_selected() {
     let lab = Lab::open(&Route::Free).expect("it opens");
     let focus = lab_stage::build::Focus { selected: None, hidden: &[] };
     let scene = lab_stage::build::scene(&lab.session, &mut Default::default(), &focus);
@@ -422,14 +422,14 @@ async fn matrix_has_one_tab_stop_walks_by_arrow_keys_and_says_why() {
 }
 
 #[wasm_bindgen_test]
-async fn cell_is_looked_at_by_a_press_played_by_a_button_and_taken_back_by_another() {
+async fn matrix_cell_can_be_inspected_simulated_and_undone() {
     let (root, lab) = quorum_panel(2).await;
     let before = lab.read(|lab| lab.session.digest());
     named(&root, "N1 lost: dead").click();
-    says(&root, "Play the loss of N1: dead").await;
+    says(&root, "Simulate losing N1 (goes down)").await;
     assert_eq!(lab.read(|lab| lab.session.digest()), before, "to look is not to do");
     one(&root, ".what-if-told .button").click();
-    says(&root, "Played: N1 lost: the cluster is down.").await;
+    says(&root, "Simulated: N1 lost: the cluster is down.").await;
     assert!(lab.read(|lab| lab.session.world().answering().is_none()), "the voter is gone");
     one(&root, ".what-if-notice .button").click();
     until("nothing is played any more", || all(&root, ".what-if-notice") == 0).await;
@@ -437,7 +437,7 @@ async fn cell_is_looked_at_by_a_press_played_by_a_button_and_taken_back_by_anoth
 }
 
 #[wasm_bindgen_test]
-async fn matrix_of_eight_voters_leaves_the_page_its_frames() {
+async fn matrix_of_eight_voters_does_not_block_rendering() {
     let began = lab_web::platform::pump::wall_ms();
     let (root, _) = quorum_panel(8).await;
     assert_eq!(all(&root, ".vote-cell"), 256);
@@ -445,7 +445,7 @@ async fn matrix_of_eight_voters_leaves_the_page_its_frames() {
 }
 
 #[wasm_bindgen_test]
-fn browser_memory_gives_back_what_it_kept() {
+fn browser_storage_returns_what_was_saved() {
     lab_web::platform::storage::save("test", "a=b\nc").expect("the test browser keeps");
     assert_eq!(lab_web::platform::storage::load("test").as_deref(), Some("a=b\nc"));
     assert_eq!(lab_web::platform::storage::load("never-kept"), None);

@@ -12,10 +12,10 @@ use crate::rehearsal::{Plan, Rehearsal};
 /// The sentence that says what a gesture has achieved.
 pub(crate) type Outcome = Result<String, Problem>;
 
-/// It belongs to the lab from which it was made, and must not be used once that lab has changed.
+/// A gesture belongs to the lab from which it was made, and must not be used once that lab has changed.
 #[derive(Clone)]
 pub struct Gesture {
-    /// What it will do, for a button or the pointer.
+    /// What the gesture will do, shown on a button or beside the pointer.
     pub label: String,
     /// The part that a demonstration drags. Without one, it clicks.
     pub from: Option<Part>,
@@ -98,14 +98,14 @@ fn remedy_by_hand(refusal: &Refusal) -> Option<String> {
         Refusal::NotANode(host) => format!("Drag {host} into the cluster first."),
         Refusal::FeatureMissing { host, .. } => format!("Click the role in {host} to install it."),
         Refusal::NoNicOnPortalNetwork { host, network } => format!("Drag {network} onto {host} first."),
-        Refusal::NoSuchSwitch { switch, host } => format!("Give {host} a virtual switch named {switch}."),
-        Refusal::DiskOffline(_) => "Bring it online on one host first.".to_owned(),
-        Refusal::DiskNotShared(_) => "Allow every node to see it, and log each node in.".to_owned(),
+        Refusal::NoSuchSwitch { switch, host } => format!("Add a virtual switch named {switch} to {host}."),
+        Refusal::DiskOffline(_) => "Bring the disk online on one host first.".to_owned(),
+        Refusal::DiskNotShared(_) => "Allow every node to see the LUN, and log each node in.".to_owned(),
         Refusal::VmHasLocalMedia(_) => "Eject the DVD first.".to_owned(),
         Refusal::VmNotOnClusterStorage(vm) => format!("Drag {vm} onto a Cluster Shared Volume first."),
         Refusal::TargetBusy(_) => "Select the LUN, and let its target accept several initiators.".to_owned(),
-        Refusal::Storage(StorageRefusal::DiskNotOffline { .. }) => "Take it offline first.".to_owned(),
-        Refusal::Storage(StorageRefusal::LunInUse(_)) => "Take it out of the cluster first.".to_owned(),
+        Refusal::Storage(StorageRefusal::DiskNotOffline { .. }) => "Take the disk offline first.".to_owned(),
+        Refusal::Storage(StorageRefusal::LunInUse(_)) => "Remove the disk from the cluster first.".to_owned(),
         _ => return None,
     })
 }

@@ -49,7 +49,7 @@ struct Site<'a> {
     world: &'a World,
     version: WindowsVersion,
     cluster: ClusterId,
-    /// Its nodes, and the hosts that are in no cluster.
+    /// The cluster's nodes, and the hosts that are in no cluster.
     hosts: Vec<HostId>,
     validation: Vec<state::Finding>,
 }
@@ -59,7 +59,7 @@ type Check = fn(&Site<'_>) -> Vec<Finding>;
 const NEEDS: [(&str, Check); 10] = [
     ("Two hosts", hosts::count),
     ("Same Windows and roles", hosts::roles),
-    ("Two networks join them", hosts::networks),
+    ("Two networks connect them", hosts::networks),
     ("Switches have the same name", hosts::switches),
     ("All hosts see the same disks", storage::shared_disks),
     ("Disks are formatted", storage::file_systems),

@@ -45,7 +45,7 @@ pub struct Tile {
     pub name: String,
     /// Tells it from its namesakes in other hosts, such as ` on HV1`.
     pub place: String,
-    /// Its state, in a few words.
+    /// The part's state, in a few words.
     pub note: String,
     pub mark: Mark,
 }

@@ -60,8 +60,8 @@ impl Rehearsal {
         let limit = self.engine.now() + LONGEST_WAIT;
         while !is_done(self.world()) {
             let Some(next) = self.engine.next_due().filter(|next| *next <= limit) else {
-                let fact = format!("This would not happen within ten minutes: {goal}.");
-                return Err(Problem::new(fact, "Repair what the list shows first."));
+                let fact = format!("This would time out after ten minutes of waiting until {goal}.");
+                return Err(Problem::new(fact, "Fix the problems in the checklist first."));
             };
             self.engine.advance_to(next, u64::MAX);
         }

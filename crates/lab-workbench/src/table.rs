@@ -348,7 +348,7 @@ pub(crate) fn is_csv(world: &World, lun: LunId) -> bool {
     world.csvs.values().any(|csv| csv.lun == lun)
 }
 
-/// It has no job yet.
+/// Whether the LUN has no purpose yet.
 pub(crate) fn is_free(world: &World, lun: LunId) -> bool {
     !is_csv(world, lun) && !is_witness(world, lun) && world.user_of(lun).is_none() && !world.has_service(lun)
 }

@@ -97,7 +97,7 @@ impl Gate {
             Self::Zone => format!("No zone connects {host} to {array}."),
             Self::Login => format!("The initiator of {host}, its iSCSI client, has not logged in to {lun}."),
             Self::BusyTarget => {
-                format!("The target of {lun} accepts only one initiator, so {host} is turned away.")
+                format!("The target of {lun} accepts only one initiator, so it rejects {host}.")
             }
             Self::Path => format!("{host} has no working path to {lun}."),
             Self::Rescan => format!("{host} has not found {lun} yet, and needs a rescan."),

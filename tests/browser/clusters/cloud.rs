@@ -5,18 +5,18 @@ use lab_tests::browser::in_browser;
 use crate::helpers::{escape, press, type_line, wait_for_parts};
 
 #[test]
-fn two_clicks_lead_to_a_cloud_that_has_not_noticed_and_each_difference_says_why() {
+fn cloud_with_stale_records_takes_two_clicks_and_explains_each_difference() {
     in_browser(|tab| {
         tab.wait_for_lab();
         tab.css("#cloud").click();
-        tab.find("button", "Cut the power of HV17").click();
+        tab.find("button", "Cut power to HV17").click();
         tab.wait_for_text("The cloud has not noticed yet");
         press(tab, "Pause");
         tab.css(".cloud-beliefs .why").click();
         tab.wait_for_text("The power of HV17 was cut.");
         escape(tab);
         type_line(tab, "Wait-Lab 5m");
-        tab.wait_for_text("Nothing that the cloud believes is wrong");
+        tab.wait_for_text("The cloud's records are correct");
         tab.wait_for_text("HAVM2 has moved out of band from host 2 to host 1.");
         tab.resize(390, 844);
         tab.assert_accessible();
@@ -39,7 +39,7 @@ fn s4_09_s4_10_s4_11_s4_13_s4_14_the_cluster_under_the_cloud_shows_its_tree_its_
         assert!(missing.is_empty(), "{missing:?} in {text}");
         tab.css("#tab-datacenter").click();
         tab.css("#diagram-lun-1").click();
-        tab.wait_for_text("Take it out of the shared volumes");
+        tab.wait_for_text("Remove from Cluster Shared Volumes");
         type_line(tab, "(Get-WindowsFeature Failover-Clustering -ComputerName HV13).InstallState");
         tab.wait_for_text("Installed");
     });

@@ -5,7 +5,7 @@ use lab_tests::browser::in_browser;
 use crate::helpers::{fill, open_empty_datacenter, type_line};
 
 #[test]
-fn a_converged_network_is_built_by_mouse_and_outlives_a_switch() {
+fn converged_network_is_built_by_mouse_and_survives_a_switch_failure() {
     in_browser(|tab| {
         let press = |label: &str| tab.css(".part-side").find("button", label).click();
         open_empty_datacenter(tab);
@@ -24,7 +24,7 @@ fn a_converged_network_is_built_by_mouse_and_outlives_a_switch() {
         tab.css("#tree-host-0").click();
         tab.css("#link-cable-4").click();
         tab.css("#link-net-2").click();
-        press("Cut power of Switch1");
+        press("Cut power to Switch1");
         tab.css("#link-net-3").click();
         tab.css("#link-cable-6").click();
         tab.wait_for_text("SMB1, weight 50, 316 Mbps guaranteed");

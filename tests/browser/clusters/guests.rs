@@ -18,7 +18,7 @@ fn the_wizard_builds_a_guest_cluster_whose_service_is_back_within_15_seconds() {
             tab.css("#wizard-go").click();
         }
         tab.wait_for_text("Done: Create a guest cluster: APP1.");
-        tab.find("button", "Cut power of HV2").click();
+        tab.find("button", "Cut power to HV2").click();
         type_line(tab, "Wait-Lab 15s");
         tab.wait_for_text("Running on G1");
         tab.find("button", "Why was APP1 down?").click();
@@ -52,7 +52,7 @@ fn one_click_opens_a_guest_cluster_to_break() {
 }
 
 #[test]
-fn two_failures_are_played_against_three_designs_and_compared() {
+fn two_failures_are_simulated_in_three_designs_and_compared() {
     in_browser(|tab| {
         tab.wait_for_lab();
         tab.find("link", "host HA, guest cluster and load balancing").click();

@@ -5,7 +5,7 @@ use lab_tests::browser::in_browser;
 use crate::helpers::{escape, press, show_panel, type_line, wait_for_parts};
 
 #[test]
-fn a_cluster_explains_its_choice_is_updated_and_is_destroyed() {
+fn cluster_explains_a_placement_then_is_updated_and_destroyed() {
     in_browser(|tab| {
         tab.goto("#free");
         wait_for_parts(tab);
@@ -42,7 +42,7 @@ fn a_cluster_explains_its_choice_is_updated_and_is_destroyed() {
 }
 
 #[test]
-fn a_phone_shows_the_version_and_what_another_would_change() {
+fn phone_shows_the_windows_version_and_its_differences_from_others() {
     in_browser(|tab| {
         tab.goto("#cloud");
         wait_for_parts(tab);

@@ -24,7 +24,7 @@ fn matrix(tab: &Tab, preset: &str, ready: &str) {
 }
 
 #[test]
-fn a_cell_of_the_matrix_is_looked_at_played_and_taken_back() {
+fn quorum_matrix_cell_is_inspected_simulated_and_undone() {
     in_browser(|tab| {
         matrix(tab, "Use-LabPreset cluster -Nodes 3 -Witness Disk -Era 2022", ONE_NODE_OF_THREE);
         tab.find("button", "Nothing lost: alive").click();
@@ -45,17 +45,17 @@ fn a_cell_of_the_matrix_is_looked_at_played_and_taken_back() {
         tab.script(over, &[]);
         tab.find("heading", "N3 lost");
         let text = tab.text();
-        assert!(!text.contains("Stop-LabHost") && !text.contains("Played:"), "to look is not to do: {text}");
+        assert!(!text.contains("Stop-LabHost") && !text.contains("Simulated:"), "to look is not to do: {text}");
         tab.press(&[Key::Tab]);
-        assert_eq!(tab.focused().name(), "Play the loss of N3: alive");
+        assert_eq!(tab.focused().name(), "Simulate losing N3 (survives)");
         tab.press(&[Key::Enter]);
         tab.wait_until("the loss was played", |tab| {
-            tab.text().contains("Played: N3 lost: the cluster survives.")
+            tab.text().contains("Simulated: N3 lost: the cluster survives.")
         });
         assert!(tab.text().contains("Stop-LabHost N3 -TurnOff"), "the console has its line");
         tab.screenshot("quorum-played");
-        tab.find("button", "Take it back").click();
-        tab.wait_until("nothing is played any more", |tab| !tab.text().contains("Played:"));
+        tab.find("button", "Undo these failures").click();
+        tab.wait_until("the simulated failure is undone", |tab| !tab.text().contains("Simulated:"));
         assert!(tab.has("button", TWO_NODES_AND_WITNESS), "the matrix still fits");
         for dark in [false, true] {
             tab.prefer(dark, true);

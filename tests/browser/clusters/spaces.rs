@@ -22,7 +22,7 @@ fn a_drive_fails_by_mouse_and_its_repair_is_watched_after_a_reload() {
         tab.css("#tab-storage").click();
         tab.wait_for_text("Drive votes: 6 of 6, 3 needed");
         for (row, text) in [
-            ("#tree-array-0", "At least half are needed"),
+            ("#tree-array-0", "The pool needs at least half"),
             ("#tree-lun-0", "Volume1"),
             ("#tree-host-0", "N1"),
         ] {
@@ -32,7 +32,7 @@ fn a_drive_fails_by_mouse_and_its_repair_is_watched_after_a_reload() {
         }
         tab.css("#drive-WP0001").click();
         tab.find("button", "Fail the drive").click();
-        tab.wait_for_text("The running jobs need");
+        tab.wait_for_text("which will take another");
         tab.assert_accessible();
         tab.wait_for_script("document.getElementById('crash-journal').textContent.includes('DriveFailed')");
         tab.reload();

@@ -53,7 +53,7 @@ struct Aim {
     x: f64,
     y: f64,
     why: Option<String>,
-    /// It is a text field.
+    /// Whether the target is a text field.
     is_typed: bool,
     /// The field is there, but not the value.
     is_there: bool,

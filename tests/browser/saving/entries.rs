@@ -70,7 +70,7 @@ fn mark(text: &str, line: &str) -> (u32, String) {
 }
 
 #[test]
-fn a_set_file_takes_the_place_of_the_open_set_and_every_set_stays() {
+fn set_file_replaces_the_open_set_without_losing_either() {
     let mut monday = set_of("Monday", &["a-host-dies"]);
     monday.solution_cost = Some(SolutionCost::All);
     let tuesday = set_of("Tuesday", &["moving-a-vm"]);
@@ -117,7 +117,7 @@ fn a_double_click_adds_one_exam() {
 }
 
 #[test]
-fn the_form_of_an_exercise_and_its_addresses_outlast_a_new_title_and_a_reload() {
+fn exercise_form_and_addresses_survive_a_new_title_and_a_reload() {
     const NAME: &str = "Name for a short address, if you can put a file on that site";
     in_browser(|tab| {
         tab.goto("#free");
@@ -237,7 +237,7 @@ fn a_script_that_a_second_tab_replaces_is_kept_for_the_first() {
 }
 
 #[test]
-fn undo_outlasts_another_panel_and_another_script() {
+fn editor_undo_survives_switching_panels_and_scripts() {
     in_browser(|tab| {
         open_editor(tab);
         tab.type_text("one two");
@@ -295,7 +295,7 @@ fn an_exam_in_two_tabs_stays_one_attempt() {
     };
     in_browser(|tab| {
         tab.goto(&link_to(&exam));
-        answer(tab, "Yes", "Answer and go on");
+        answer(tab, "Yes", "Answer and continue");
         wait_until_stored(tab, "step 2 of 2");
         // As in a browser that does not report the focus.
         tab.script("addEventListener('focus', (event) => event.stopImmediatePropagation(), true)", &[]);
@@ -341,7 +341,7 @@ fn with_a_full_storage_the_hand_in_has_the_work_of_this_tab_after_a_reload() {
 
         tab.script("localStorage.removeItem('other 0')", &[]);
         tab.reload();
-        tab.wait_for_text("This browser keeps your progress.");
+        tab.wait_for_text("This browser saves your progress.");
         wait_until_stored(tab, "Quiz · finished");
     });
 }

@@ -42,7 +42,7 @@ fn listed(tab: &Tab) -> String {
 }
 
 #[test]
-fn a_begun_lesson_continues_after_any_number_of_others_and_in_a_new_tab() {
+fn started_lesson_resumes_after_any_number_of_others_and_in_a_new_tab() {
     in_browser(|tab| {
         reach_step_two(tab);
         let others: Vec<_> =
@@ -59,7 +59,7 @@ fn a_begun_lesson_continues_after_any_number_of_others_and_in_a_new_tab() {
         tab.in_another_tab(|| {
             tab.goto("#lesson-moving-a-vm");
             wait_for_lesson(tab, "Step 2 of");
-            tab.wait_for_text("This lesson continues where you left it.");
+            tab.wait_for_text("This lesson continues where you left off.");
         });
         let list = listed(tab);
         assert_eq!((list.matches(" · step ").count(), list.matches(" · step 2 ").count()), (12, 1), "{list}");
@@ -90,7 +90,7 @@ fn start_over_keeps_the_old_attempt_and_a_finished_lesson_starts_anew() {
 }
 
 #[test]
-fn an_exercise_continues_at_its_link_unless_the_platform_keeps_it() {
+fn exercise_resumes_at_its_link_unless_the_platform_stores_it() {
     let link = Saved::fresh(&Lesson::read(EXERCISE).expect("it is a lesson"), 1).link().expect("it is small");
     in_browser(|tab| {
         tab.goto(&link);
@@ -135,7 +135,7 @@ fn each_address_continues_its_run_and_a_new_tab_is_offered_it() {
 }
 
 #[test]
-fn the_run_that_gives_way_is_named_and_can_still_be_opened() {
+fn replaced_run_can_be_reopened() {
     in_browser(|tab| {
         tab.goto("#free");
         for number in 0..=10 {
@@ -174,7 +174,7 @@ fn unsent_text_and_an_interrupted_script_come_back_after_a_reload() {
         tab.press(&[Key::Enter]);
         tab.find("button", "Cancel");
         tab.reload();
-        tab.wait_for_text("A script counts only when it ends");
+        tab.wait_for_text("You left while a script was running");
         input_is(tab, SCRIPT);
     });
 }
@@ -224,7 +224,7 @@ fn every_exercise_stays_with_its_tab_and_marks_its_hand_ins() {
 }
 
 #[test]
-fn deleting_all_work_reaches_open_tabs_and_tabs_that_come_back_later() {
+fn deleting_all_work_also_clears_open_and_restored_tabs() {
     let delete_elsewhere = |tab: &Tab| {
         tab.in_another_tab(|| {
             tab.goto("");
@@ -269,7 +269,7 @@ fn the_weak_points_survive_a_reload_with_their_lab() {
 }
 
 #[test]
-fn an_attempt_that_an_earlier_release_kept_among_the_runs_is_continued_and_stays_one() {
+fn attempt_saved_by_an_earlier_release_resumes_without_a_duplicate() {
     in_browser(|tab| {
         reach_step_two(tab);
         tab.goto("docs/");
@@ -288,7 +288,7 @@ fn an_attempt_that_an_earlier_release_kept_among_the_runs_is_continued_and_stays
 }
 
 #[test]
-fn a_preset_or_a_click_begins_another_run_and_watching_keeps_none() {
+fn preset_or_click_starts_a_new_run_and_only_watching_saves_none() {
     in_browser(|tab| {
         tab.goto("#watch");
         wait_for_parts(tab);
@@ -305,7 +305,7 @@ fn a_preset_or_a_click_begins_another_run_and_watching_keeps_none() {
 }
 
 #[test]
-fn start_over_can_be_taken_back_in_an_attempt_that_was_opened_by_its_link() {
+fn start_over_can_be_undone_in_an_attempt_opened_by_its_link() {
     in_browser(|tab| {
         reach_step_two(tab);
         listed(tab);

@@ -70,7 +70,7 @@ fn kept(tab: &Tab) -> String {
 fn lab_with_a_command(tab: &Tab) -> String {
     broken(tab);
     tab.css("#tree-host-0").click();
-    tab.find("button", "Cut power of HV1").click();
+    tab.find("button", "Cut power to HV1").click();
     let link = link_of(tab);
     tab.wait_until("the run that is kept is the run that is shared", |tab| kept(tab) == link);
     link
@@ -94,7 +94,7 @@ fn the_last_run_is_offered_on_the_front_page_and_opens_as_it_was() {
 }
 
 #[test]
-fn a_lab_that_is_loaded_again_goes_on_with_its_run_also_after_a_visit_to_another_lab() {
+fn reloaded_lab_resumes_its_run_even_after_visiting_another_lab() {
     in_browser(|tab| {
         let link = lab_with_a_command(tab);
         tab.reload();
@@ -102,7 +102,7 @@ fn a_lab_that_is_loaded_again_goes_on_with_its_run_also_after_a_visit_to_another
         assert!(tab.address().ends_with("#break"), "{}", tab.address());
         assert_eq!(link_of(tab), link, "the same run, to the last digit of its check");
         tab.css("#tree-host-1").click();
-        tab.find("button", "Cut power of HV2").click();
+        tab.find("button", "Cut power to HV2").click();
         let more = link_of(tab);
         tab.reload();
         tab.wait_until("it is open", |tab| tab.has("button", "Share"));
@@ -118,13 +118,13 @@ fn a_lab_that_is_loaded_again_goes_on_with_its_run_also_after_a_visit_to_another
 }
 
 #[test]
-fn another_run_leaves_the_one_before_on_the_front_page_until_it_is_removed() {
+fn previous_run_stays_on_the_front_page_until_it_is_removed() {
     in_browser(|tab| {
         let first = lab_with_a_command(tab);
         tab.goto("#free");
         tab.wait_until("another lab is open", |tab| tab.has("button", "Run"));
         tab.css("#tree-host-1").click();
-        tab.find("button", "Cut power of HV2").click();
+        tab.find("button", "Cut power to HV2").click();
         tab.wait_until("it is kept, too", |tab| !kept(tab).is_empty() && kept(tab) != first);
         let second = kept(tab);
         tab.goto("");
@@ -169,7 +169,7 @@ const NO_ROOM: &str = "const set = Storage.prototype.setItem;
     }";
 
 #[test]
-fn where_there_is_no_room_the_oldest_run_gives_way_and_the_page_says_so() {
+fn full_storage_drops_the_oldest_run_and_reports_it() {
     in_browser(|tab| {
         tab.before_scripts(NO_ROOM);
         tab.goto("");
@@ -197,7 +197,7 @@ fn crash(tab: &Tab, after: &str) {
 }
 
 #[test]
-fn after_a_trap_the_page_has_the_run_of_this_tab_up_to_its_last_command() {
+fn crash_page_shows_this_tabs_run_up_to_its_last_command() {
     in_troubled_browser(|tab| {
         lab_with_a_command(tab);
         tab.in_another_tab(|| {
@@ -206,7 +206,7 @@ fn after_a_trap_the_page_has_the_run_of_this_tab_up_to_its_last_command() {
             tab.wait_until("the other run is the last one", |tab| stored(tab, "run").contains("OTHER"));
         });
         tab.css("#tree-host-1").click();
-        tab.script("window.cut = arguments[0]", &[tab.find("button", "Cut power of HV2").as_argument()]);
+        tab.script("window.cut = arguments[0]", &[tab.find("button", "Cut power to HV2").as_argument()]);
         crash(tab, "cut.click()");
         let text = tab.css("#crash-journal").text();
         assert!(
@@ -236,7 +236,7 @@ fn a_reload_keeps_a_preset_every_branch_and_what_was_undone() {
         tab.wait_for_text("n1");
         cut_power(tab, 0);
         tab.find("button", "Undo").click();
-        tab.find("button", "Cut power of HV1");
+        tab.find("button", "Cut power to HV1");
         tab.reload();
         crate::helpers::press_in_more(tab, "Redo");
         wait_for_no_power(tab, 0);
@@ -251,7 +251,7 @@ const DO: &str = r#"
     const frame = () => new Promise(requestAnimationFrame);
     document.getElementById(thing)?.click();
     await frame();
-    const deeds = ['Cut power of', 'Switch HV', 'Move', 'Shut', 'Save', 'Start'];
+    const deeds = ['Cut power to', 'Switch HV', 'Move', 'Shut', 'Save', 'Start'];
     [...deeds.slice(number), ...deeds].some((words) => {
         const button = [...document.querySelectorAll('.part-side button')]
             .find((b) => b.textContent.trim().startsWith(words) && b.ariaDisabled !== 'true');
@@ -266,7 +266,7 @@ const DO: &str = r#"
 
 /// `LAB_MOMENTS=100` tries a hundred moments, which takes over a minute.
 #[test]
-fn after_a_trap_at_any_moment_the_same_run_is_there_again() {
+fn run_is_restored_after_a_crash_at_any_moment() {
     const THINGS: [&str; 4] = ["tree-host-0", "tree-host-1", "tree-vm-0", "tree-vm-1"];
     in_troubled_browser(|tab| {
         lab_with_a_command(tab);

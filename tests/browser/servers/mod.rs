@@ -92,20 +92,20 @@ fn assert_all_is_well(tab: &Tab, server: &Server) {
 
 #[test]
 #[ignore = "needs nginx: cargo xtask test servers"]
-fn the_lines_for_nginx_work() {
+fn documented_nginx_configuration_works() {
     visit(Server::nginx(documented("nginx")), assert_all_is_well);
 }
 
 #[test]
 #[ignore = "needs Apache: cargo xtask test servers"]
-fn the_lines_for_apache_work_in_both_places() {
+fn documented_apache_configuration_works_in_both_locations() {
     visit(Server::apache(documented("apache"), ""), assert_all_is_well);
     visit(Server::apache("", documented("apache")), assert_all_is_well);
 }
 
 #[test]
 #[ignore = "needs Apache: cargo xtask test servers"]
-fn the_check_page_finds_a_server_that_sends_everything_again() {
+fn check_page_detects_a_server_without_caching() {
     visit(Server::apache("", &documented("apache").replace("FileETag None", "")), |tab, server| {
         open_lab(tab, server);
         assert!(bytes_of_next_visit(tab, server) > 10 * SECOND_VISIT_BYTES);
@@ -115,7 +115,7 @@ fn the_check_page_finds_a_server_that_sends_everything_again() {
 
 #[test]
 #[ignore = "needs nginx: cargo xtask test servers"]
-fn the_check_page_finds_uncompressed_wasm_and_a_slash_that_is_not_added() {
+fn check_page_detects_uncompressed_wasm_and_a_missing_slash_redirect() {
     visit(Server::nginx(""), |tab, server| {
         assert_eq!(complaints(tab, server), ["Compression", "Address without the last slash", OFFLINE]);
         tab.visit(&server.address());

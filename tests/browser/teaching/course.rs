@@ -14,22 +14,22 @@ use crate::learner::{Learner, Way};
 const SHARES: usize = 4;
 
 #[test]
-fn the_first_share_of_the_lessons_is_passed_along_its_hints() {
+fn first_quarter_of_the_course_is_passed_by_following_hints() {
     take_share(0);
 }
 
 #[test]
-fn the_second_share_of_the_lessons_is_passed_along_its_hints() {
+fn second_quarter_of_the_course_is_passed_by_following_hints() {
     take_share(1);
 }
 
 #[test]
-fn the_third_share_of_the_lessons_is_passed_along_its_hints() {
+fn third_quarter_of_the_course_is_passed_by_following_hints() {
     take_share(2);
 }
 
 #[test]
-fn the_fourth_share_of_the_lessons_is_passed_along_its_hints() {
+fn fourth_quarter_of_the_course_is_passed_by_following_hints() {
     take_share(3);
 }
 

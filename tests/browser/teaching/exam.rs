@@ -28,7 +28,7 @@ fn an_exam_gives_one_try_lets_a_task_be_skipped_and_reports_by_skill() {
         tab.find("radio", "Two").click();
         assert!(!tab.has("region", "Picture"));
         tab.assert_accessible();
-        tab.find("button", "Answer and go on").click();
+        tab.find("button", "Answer and continue").click();
         wait_for_parts(tab);
         tab.css(".exam-skip summary").click();
         assert!(!tab.text().contains("less than half"));
@@ -51,7 +51,7 @@ fn an_exam_gives_one_try_lets_a_task_be_skipped_and_reports_by_skill() {
 }
 
 #[test]
-fn a_wrong_answer_comes_back_after_a_later_lesson_and_on_the_course_page_until_it_is_right() {
+fn missed_question_is_asked_again_until_it_is_answered_correctly() {
     let text = |title: &str| {
         let asks = |block, words| format!("```{block}\n{words}\n- [x] Yes\n- [ ] No\n  Think again.\n```\n");
         let start = format!("---\ntitle: {title}\n---\n```start\nUse-LabPreset empty\n```\n");
@@ -75,7 +75,7 @@ fn a_wrong_answer_comes_back_after_a_later_lesson_and_on_the_course_page_until_i
         tab.find("region", "Your progress");
         tab.find("region", "Review").find("link", "The earlier one");
         tab.find("region", "Review").find("button", "Yes").click();
-        tab.wait_for_text("This one is off your list.");
+        tab.wait_for_text("This question is off your review list.");
         assert_eq!(stored(tab, "review"), include_str!("../../links/review-v1.txt"));
         tab.assert_accessible();
         tab.reload();

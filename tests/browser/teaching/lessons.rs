@@ -19,15 +19,15 @@ fn a_command_starts_the_clock_even_if_it_comes_before_the_effects_of_its_step() 
 }
 
 #[test]
-fn a_step_that_is_paused_halfway_says_how_to_go_on() {
+fn step_paused_halfway_says_how_to_continue() {
     in_browser(|tab| {
         tab.goto("#lesson-a-host-dies");
         tab.css(".lesson-choices button").click();
         tab.css(".lesson-buttons button");
-        assert!(!tab.text().contains("Press Run to go on."));
+        assert!(!tab.text().contains("Press Run to continue."));
         press(tab, "Cut the power of HV1");
         press(tab, "Pause");
-        tab.wait_for_text("Press Run to go on.");
+        tab.wait_for_text("Press Run to continue.");
     });
 }
 
@@ -67,7 +67,7 @@ fn by_keys(tab: &Tab, label: &str) {
 }
 
 #[test]
-fn a_step_is_taken_by_keys_answers_a_wrong_prediction_and_fits_a_phone_and_double_zoom() {
+fn step_works_by_keyboard_explains_a_wrong_prediction_and_fits_a_phone_and_double_zoom() {
     in_browser(|tab| {
         tab.wait_for_lab();
         for label in ["Start lesson 1", "About 20 seconds", "Move SQL1 to HV2"] {
@@ -157,7 +157,7 @@ fn a_cluster_without_quorum_shows_its_votes_and_gets_its_witness_back_by_mouse()
 }
 
 #[test]
-fn a_wrong_way_is_taken_back_and_the_solution_has_its_price_in_the_frame_of_a_platform() {
+fn embedded_lesson_undoes_a_mistake_and_charges_for_the_solution() {
     in_browser(|tab| {
         begin(tab, include_str!("pane.lesson.md"), "Nothing");
         tab.resize(714, 666);
@@ -166,10 +166,10 @@ fn a_wrong_way_is_taken_back_and_the_solution_has_its_price_in_the_frame_of_a_pl
         click("Its VMs move");
         click("Next step");
         click("Pause N2");
-        click("Take it back");
+        click("Undo this action");
         tab.wait_until("the reply is gone", |tab| !tab.text().contains("N2 has no VMs"));
         click("Pause N2");
-        tab.find("button", "Take it back");
+        tab.find("button", "Undo this action");
         click("List the nodes");
         tab.wait_for_script("document.querySelector('#lesson pre')?.textContent.includes('Paused')");
         click("Hint");

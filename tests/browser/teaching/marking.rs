@@ -13,7 +13,7 @@ fn change(tab: &Tab, selector: &str, value: &str, event: &str) {
 }
 
 #[test]
-fn one_line_holds_two_lessons_and_the_one_that_the_trainer_lacks_gets_no_mark() {
+fn hand_in_with_two_lessons_leaves_the_unknown_one_unmarked() {
     let mut set = LessonSet::new("Monday");
     for text in [EXERCISE.to_owned(), EXERCISE.replace("SQL1 does not come back", "Another one")] {
         set.add(Member::own(Rc::new(Lesson::read(&text).expect("it is a lesson")))).expect("it is new");

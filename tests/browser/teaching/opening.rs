@@ -32,7 +32,7 @@ fn wait_for_stored_attempt(tab: &Tab) {
 }
 
 #[test]
-fn lesson_1_shows_and_takes_an_answer_with_the_counted_files_alone() {
+fn lesson_1_opens_and_accepts_an_answer_with_only_the_first_load() {
     let Some(counted) = counted_files(lesson_files) else { return };
     in_browser_with(first_visit(), |tab| {
         let (gate, served) = (Arc::new(RwLock::new(())), Arc::new(Mutex::new(Vec::new())));
@@ -70,7 +70,7 @@ fn lesson_1_shows_and_takes_an_answer_with_the_counted_files_alone() {
 }
 
 #[test]
-fn a_figure_plays_with_the_counted_files_alone() {
+fn figure_plays_with_only_the_first_load() {
     let Some(counted) = counted_files(figure_files) else { return };
     in_browser_with(first_visit(), |tab| {
         tab.site.behave(move |path, usual| {
@@ -88,7 +88,7 @@ fn a_figure_plays_with_the_counted_files_alone() {
 }
 
 #[test]
-fn early_work_in_a_packed_link_outlasts_a_failed_download_and_is_judged() {
+fn early_work_in_a_packed_link_survives_a_failed_download_and_is_checked() {
     if counted_files(lesson_files).is_none() {
         return;
     }

@@ -196,7 +196,7 @@ fn when_the_suspend_data_is_full_all_points_stay_and_unsaved_work_is_named() {
 fn the_whole_course_is_left_and_resumed_as_one_package() {
     in_browser_with(without_visit(), |tab| {
         let mut course = LessonSet::whole_course();
-        // It is played by its solutions.
+        // The test completes the course by using its solutions.
         course.solution_cost = Some(SolutionCost::None);
         let platform = Platform::with(tab, &course);
         let mut record = json!({});

@@ -23,7 +23,7 @@ pub(crate) fn without_visit() -> Setup {
 }
 
 #[test]
-fn a_set_is_made_on_the_page_opened_by_a_short_address_and_not_left_by_next() {
+fn set_is_created_opened_by_a_short_address_and_next_stays_inside_it() {
     in_browser_with(Setup { logs_errors: true, ..Setup::default() }, |tab| {
         let course: Vec<Member> = Member::of_course().collect();
         let (first, last) = (&course[0], &course[course.len() - 1]);
@@ -63,7 +63,7 @@ fn a_set_is_made_on_the_page_opened_by_a_short_address_and_not_left_by_next() {
         tab.wait_for_text("The site has no file tuesday.lesson.md.");
         tab.goto("#set-monday");
         tab.wait_for_text("0 of 3 lessons done");
-        tab.wait_for_text("This browser keeps your progress.");
+        tab.wait_for_text("This browser saves your progress.");
         tab.css("#sheet a[href^='#x1.']").click();
         finish_lesson(tab);
         tab.css(&format!("#lesson a.primary[href='#lesson-{last_name}']"));
@@ -86,7 +86,7 @@ fn without_storage_a_packed_set_keeps_its_cost_and_the_attempts_of_this_visit() 
         set.variant = 2;
         tab.goto(&format!("monday.html{}", set.address(&set.members()[0])));
         press(tab, "Hint");
-        tab.wait_for_text("This browser cannot keep your work");
+        tab.wait_for_text("This browser cannot save your work");
 
         // This list is that of variant 1.
         tab.find("link", "All lessons").click();

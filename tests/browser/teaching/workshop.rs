@@ -97,7 +97,7 @@ fn a_run_becomes_an_exercise_that_is_handed_in_and_marked_and_then_the_browser_i
 }
 
 #[test]
-fn a_lesson_counts_for_who_finishes_it_and_not_for_who_opens_the_hand_in() {
+fn lesson_is_credited_to_its_learner_and_not_to_whoever_opens_the_hand_in() {
     let mut link = String::new();
     in_browser_with(Setup::complete(), |tab| {
         tab.goto("#lesson-new-host");
@@ -139,7 +139,7 @@ fn in_platform(tab: &Tab, site: &str, record: &Value, act: impl FnOnce()) -> Val
 }
 
 #[test]
-fn the_scorm_package_is_left_and_goes_on_elsewhere_with_its_score() {
+fn scorm_package_resumes_in_another_browser_with_its_score() {
     in_browser_with(Setup { visits: false, ..Setup::default() }, |tab| {
         let record = in_platform(tab, &tab.site.elsewhere(), &json!({ "cmi.core.student_id": "7" }), || {
             tab.wait_for_script("window.first = top.API.LMSGetValue('cmi.suspend_data')");
@@ -209,7 +209,7 @@ fn the_task_is_shown_before_the_program_and_the_check_page_names_what_is_missing
 }
 
 #[test]
-fn on_a_projector_at_double_zoom_the_picture_stands_alone_and_the_code_is_whole() {
+fn projector_at_double_zoom_shows_only_the_picture_and_the_whole_qr_code() {
     in_browser_with(Setup { size: (960, 540), ..Setup::default() }, |tab| {
         tab.goto("#free");
         wait_for_parts(tab);

@@ -168,7 +168,7 @@ impl<'a> PageElement<'a> {
         });
     }
 
-    /// Its visible text.
+    /// The element's visible text.
     pub fn text(&self) -> String {
         match (self.tab.session().try_wait(self.element.text()), &self.selector) {
             (Err(CmdError::Standard(why)), Some(selector))
@@ -185,7 +185,7 @@ impl<'a> PageElement<'a> {
         self.tab.session().wait("reading an attribute", self.element.attr(name))
     }
 
-    /// Whether it can be used now.
+    /// Whether the element can be used now.
     pub fn is_enabled(&self) -> bool {
         self.tab.session().wait("asking whether it is enabled", self.element.is_enabled())
     }

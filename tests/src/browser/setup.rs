@@ -39,7 +39,7 @@ pub fn is_firefox() -> bool {
 pub struct Setup {
     /// Whether the page's scripts run. Chromium only.
     pub javascript: bool,
-    /// Whether it has WebAssembly.
+    /// Whether the browser has WebAssembly.
     pub wasm: bool,
     /// Whether its storage has room for the site.
     pub has_room: bool,

@@ -25,7 +25,7 @@ struct Host {
 
 /// A site that is being served.
 pub struct Site {
-    /// Its address, ending in `/`.
+    /// The site's address, ending in `/`.
     pub url: String,
     host: Arc<Mutex<Host>>,
     /// Where other versions are written.

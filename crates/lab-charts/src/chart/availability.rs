@@ -9,9 +9,9 @@ use crate::strip::{AXIS, Area, DrawResult, FONT_PX, Legend, NAMES_MIN, Scale, ba
 use crate::style::Style;
 use crate::table::Table;
 
-pub const TITLE: &str = "What users lost, and to what";
+pub const TITLE: &str = "Downtime by cause";
 pub const ABOUT: &str =
-    "Thin line: the VM runs. Full block: its users are cut off. Half block: it runs, but more slowly.";
+    "Thin line: the VM is running. Full block: its users are cut off. Half block: the VM is running slowly.";
 
 /// The most strips drawn. The rest are only counted.
 pub const MOST_DRAWN: usize = 20;
@@ -49,7 +49,7 @@ pub struct Availability {
 pub struct Cause {
     pub word: &'static str,
     pub ink: Style,
-    /// Whether it counts as downtime.
+    /// Whether this cause counts as downtime.
     pub is_lost: bool,
 }
 
@@ -66,7 +66,7 @@ pub struct Row {
 /// A row's history in one branch.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Strip {
-    /// When it first ran.
+    /// When the VM first ran.
     pub began_ns: u64,
     /// The periods in which it was not fully up, in order.
     pub spans: Vec<Span>,
@@ -135,11 +135,11 @@ impl Availability {
 
     pub fn summary(&self) -> String {
         let mut out = match self.worst(|row| row.own.as_ref()) {
-            None => "No VM lost any time".to_owned(),
+            None => "No VM had downtime".to_owned(),
             Some((worst, strip)) => {
                 let count = self.rows.iter().filter(|row| self.lost(row.own.as_ref()) > 0).count();
                 let of = if count > 1 {
-                    format!(", the worst of {count} VMs that lost time")
+                    format!(", the most of the {count} VMs with downtime")
                 } else {
                     String::new()
                 };
@@ -153,7 +153,7 @@ impl Availability {
                 (None, Some((worst, strip))) => {
                     format!("; in {name} {} lost {}", worst.name, strip.describe_loss(&self.causes))
                 }
-                (None, None) => format!("; in {name} no VM lost any"),
+                (None, None) => format!("; in {name} no VM had any"),
             };
         }
         if let Some(cluster) = self.cluster.as_ref().filter(|row| self.lost(row.own.as_ref()) > 0) {
@@ -187,7 +187,7 @@ impl Availability {
         let left_out = self.left_out(&drawn);
         if left_out > 0 {
             let y = top + AXIS as i32 + LINE / 2 - 1;
-            let text = format!("and {left_out} more that lost no more than these");
+            let text = format!("and {left_out} more with no more downtime than these");
             area.draw_text(&text, &text_style(Style::Note, HPos::Left), (scale.from, y))?;
         }
         Ok(())

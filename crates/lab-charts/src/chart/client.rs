@@ -11,7 +11,8 @@ use crate::style::Style;
 use crate::table::Table;
 
 pub const TITLE: &str = "What a client notices";
-pub const ABOUT: &str = "One tick is one ping. A TCP session that gets no answer breaks at the dotted line.";
+pub const ABOUT: &str =
+    "Each tick is one ping. A TCP session that gets no response times out at the dotted line.";
 
 /// Row height.
 const ROW: i32 = 24;
@@ -57,7 +58,7 @@ pub struct Run {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Outage {
     pub from_ns: u64,
-    /// Its end, or the current time if it has not ended.
+    /// The end of the outage, or the current time if it has not ended.
     pub to_ns: u64,
     /// The end of the TCP session's stall.
     pub stalled_to_ns: u64,
@@ -137,21 +138,23 @@ impl Client {
 
     pub fn summary(&self) -> String {
         let own = &self.own;
-        let mut out = format!("{} of {} pings lost", own.lost(), own.pings.len());
+        let mut out = format!("{} of {} pings were lost", own.lost(), own.pings.len());
         match own.worst() {
-            None => out += ": the VM always answered",
+            None => out += ". The VM responded throughout",
             Some(worst) => {
-                out += &format!("; the VM did not answer for {}; its TCP session ", own.length_of(worst));
+                out +=
+                    &format!(". The VM did not respond for {}, and its TCP session ", own.length_of(worst));
                 out += &self.session_outcome(worst);
             }
         }
         if let Some(other) = &self.other {
-            out += &format!("; in {} {} of {} pings lost, ", other.name, other.lost(), other.pings.len());
+            out +=
+                &format!(". In {}, {} of {} pings were lost: ", other.name, other.lost(), other.pings.len());
             out += &match other.worst() {
-                None => "it always answered".to_owned(),
+                None => "the VM responded throughout".to_owned(),
                 Some(worst) => {
                     let became = if other.broke() { "broke" } else { "held" };
-                    format!("no answer for {}, and the session {became}", other.length_of(worst))
+                    format!("the VM did not respond for {}, and the session {became}", other.length_of(worst))
                 }
             };
         }
@@ -180,11 +183,11 @@ impl Client {
         let (stalled, window) = (lab_text::duration(worst.stalled()), lab_text::duration(self.window_ns));
         match self.own.outages.iter().filter(|it| it.broke).map(Outage::stalled).max() {
             Some(waited) if waited < self.window_ns => "broke, because the VM restarted".to_owned(),
-            Some(_) => format!("broke, because it waits {window} at most"),
+            Some(_) => format!("broke, because it times out after {window}"),
             None if worst.stalled_to_ns >= self.own.end_ns => {
-                format!("is still waiting, for {window} at most")
+                format!("is still waiting, and times out after {window}")
             }
-            None => format!("waited {stalled} of {window} at most, and continued"),
+            None => format!("continued after waiting {stalled} (the timeout is {window})"),
         }
     }
 

@@ -10,8 +10,9 @@ use crate::strip::{AXIS, Area, DrawResult, FONT_PX, Legend, Scale, name_column, 
 use crate::style::Style;
 use crate::table::Table;
 
-pub const TITLE: &str = "Read and written over time";
-pub const ABOUT: &str = "One row per disk, all to the same scale; the number is the most it carried.";
+pub const TITLE: &str = "Disk throughput over time";
+pub const ABOUT: &str =
+    "Each disk has one row, and all rows use the same scale. The number is the disk's peak throughput.";
 
 /// Row height, and the height of the highest rate within it.
 const ROW: i32 = 40;
@@ -37,7 +38,7 @@ pub struct Io {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Row {
     pub name: String,
-    /// Its rate changes in the current branch. The last point marks the end.
+    /// The disk's rate changes in the current branch. The last point marks the end.
     pub own: Vec<Point>,
     /// In the compared branch.
     pub other: Vec<Point>,
@@ -66,7 +67,7 @@ impl Io {
 
     pub fn summary(&self) -> String {
         let Some(busiest) = self.rows.iter().rev().max_by_key(|row| peak(&row.own)) else {
-            return "Nothing was read or written so far.".into();
+            return "Nothing has been read or written yet.".into();
         };
         let describe = |points: &[Point]| {
             format!(

@@ -8,8 +8,9 @@ use crate::strip::{Area, DrawResult, FONT_PX, bar, name_column, text_style};
 use crate::style::Style;
 use crate::table::Table;
 
-pub const TITLE: &str = "What is read and written now";
-pub const ABOUT: &str = "Pale bar: what VMs ask of a disk. Full bar: what the disk delivers.";
+pub const TITLE: &str = "Current disk throughput";
+pub const ABOUT: &str =
+    "The pale bar is the throughput that VMs request. The solid bar is what the disk delivers.";
 
 /// Row height. When two branches are compared, a row holds two bars.
 const ROW: i32 = 26;
@@ -84,12 +85,12 @@ impl Loads {
         // short.
         let missing = |row: &&Row| (row.own.is_short(), row.own.wanted.saturating_sub(row.own.carried));
         let Some(worst) = self.rows.iter().rev().max_by_key(missing) else {
-            return "Nothing is read or written.".into();
+            return "Nothing is being read or written.".into();
         };
         let short = self.rows.iter().filter(|row| row.own.is_short()).count();
         let mut out = if worst.own.is_short() {
             let of = if short > 1 {
-                format!(", the largest gap of the {short} that carry too little")
+                format!(", the largest shortfall of the {short} overloaded disks")
             } else {
                 String::new()
             };
@@ -98,9 +99,9 @@ impl Loads {
             let all = self.total(|row| row.own);
             // Less than one per cent is only rounding.
             if all.carried < all.wanted / 100 * 99 {
-                format!("The VMs get nearly what they ask for: {}", all.label())
+                format!("The VMs get nearly the throughput they request: {}", all.label())
             } else {
-                format!("Every VM gets what it asks for: {}", lab_text::rate(all.carried))
+                format!("Every VM gets the throughput it requests: {}", lab_text::rate(all.carried))
             }
         };
         if let Some((name, at_ns)) = &self.other {

@@ -110,7 +110,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_kind_has_words_and_a_name_of_its_own() {
+    fn every_chart_kind_has_a_title_and_a_unique_name() {
         for kind in ALL {
             assert!(!kind.title.is_empty() && kind.about.ends_with('.'));
             assert_eq!(ALL.iter().filter(|other| other.name == kind.name).count(), 1);

@@ -10,7 +10,7 @@ use crate::style::Style;
 use crate::table::Table;
 
 pub const TITLE: &str = super::share::TITLE;
-pub const ABOUT: &str = "Each bar is the capacity of a physical port. The mark shows what a virtual adapter is guaranteed when all are sending.";
+pub const ABOUT: &str = "Each bar is the capacity of a physical port. The mark shows a virtual adapter's guaranteed share when all adapters are sending.";
 
 /// Above the first line; an exported drawing says "simulated" there.
 const HEAD: i32 = 24;
@@ -73,8 +73,8 @@ impl Ports {
             count => format!("{count} ports are full."),
         };
         let starved = self.starved.first().map(|(vm, gets, wants)| match self.starved.len() {
-            1 => format!("The disks of {vm} want {} and get {}.", rate(*wants), rate(*gets)),
-            count => format!("The disks of {count} VMs get less than they want."),
+            1 => format!("The disks of {vm} request {} but get only {}.", rate(*wants), rate(*gets)),
+            count => format!("The disks of {count} VMs get less throughput than they request."),
         });
         [full].into_iter().chain(starved).chain(self.notes.iter().cloned()).collect::<Vec<_>>().join(" ")
     }

@@ -38,11 +38,11 @@ impl Repair {
         let left = lab_text::bytes(last.1);
         match self.forecast {
             Some((time, _)) => {
-                format!("{left} is left to copy. The running jobs need {} more.", lab_text::duration(time))
+                format!("{left} is left to copy, which will take another {}.", lab_text::duration(time))
             }
             None if last.1 > 0 => format!("{left} is waiting to be copied, and no job is running."),
             None => format!(
-                "Nothing is left to copy. The backlog reached {}, and was gone after {}.",
+                "Nothing is left to copy. The backlog peaked at {} and was cleared after {}.",
                 lab_text::bytes(self.peak()),
                 lab_text::duration(last.0 - first.0)
             ),

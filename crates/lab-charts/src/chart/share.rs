@@ -107,9 +107,9 @@ impl Share {
             }
         }
         out += &if self.free() == 0 {
-            ", nothing is free".into()
+            ", and none is free".into()
         } else {
-            format!(", {} are free", lab_text::rate(self.free()))
+            format!(", and {} are free", lab_text::rate(self.free()))
         };
         if let Some((name, rate)) = &self.other {
             out += &format!("; in {name} it had {} on average", lab_text::rate(*rate));

@@ -63,30 +63,30 @@ fn check(name: &str, spec: Availability) {
 }
 
 #[test]
-fn the_vm_that_lost_most_stands_first_below_the_cluster() {
+fn vm_with_most_downtime_is_listed_first_below_the_cluster() {
     check("availability-host-lost.svg", host_lost());
 }
 
 #[test]
-fn of_two_branches_the_other_is_the_thinner_strip() {
+fn compared_branch_is_drawn_as_a_thinner_strip() {
     check("availability-compared.svg", compared());
 }
 
 #[test]
-fn nothing_has_run_yet() {
+fn chart_is_empty_before_any_vm_has_run() {
     check("availability-empty.svg", Availability::default());
 }
 
 #[test]
-fn summary_names_the_numbers_that_decide() {
+fn summary_reports_the_downtime_and_its_causes() {
     let summary = |spec: Availability| Spec::Availability(spec).summary();
-    let lost = "SQL1 lost 41.2 s (detection 14.5 s, restart 26.7 s), the worst of 2 VMs that lost time";
+    let lost = "SQL1 lost 41.2 s (detection 14.5 s, restart 26.7 s), the most of the 2 VMs with downtime";
     assert_eq!(summary(host_lost()), format!("{lost}."));
     assert_eq!(summary(compared()), format!("{lost}; in branch-2 90 s (quorum lost)."));
-    assert_eq!(summary(Availability::default()), "No VM lost any time.");
+    assert_eq!(summary(Availability::default()), "No VM had downtime.");
     let mut quiet = compared();
     quiet.rows.iter_mut().for_each(|row| row.own = Some(strip(&[])));
-    assert_eq!(summary(quiet), "No VM lost any time; in branch-2 SQL1 lost 90 s (quorum lost).");
+    assert_eq!(summary(quiet), "No VM had downtime; in branch-2 SQL1 lost 90 s (quorum lost).");
     let mut down = host_lost();
     down.cluster = Some(row("CLU1", &[(QUORUM, 600, 700)]));
     assert!(summary(down).ends_with("; the cluster itself was down for 10 s (quorum lost)."));
@@ -114,7 +114,7 @@ fn table_has_every_vm_with_every_cause_and_both_branches() {
 }
 
 #[test]
-fn of_many_vms_the_worst_are_drawn_and_all_are_in_the_table() {
+fn only_the_worst_vms_are_drawn_but_the_table_lists_all() {
     let vm = |number: u64| row(&format!("VM{number}"), &[(DETECTION, 600, 601 + number)]);
     let spec = Availability { rows: (1..=500).map(vm).collect(), ..host_lost() };
     let spec = Spec::Availability(spec);
@@ -122,7 +122,7 @@ fn of_many_vms_the_worst_are_drawn_and_all_are_in_the_table() {
     let names = svg.lines().filter(|line| line.starts_with("<text") && line.contains(">VM")).count();
     assert_eq!(names, MOST_DRAWN - 1, "the cluster has a strip, too");
     assert!(svg.contains(">VM500<") && !svg.contains(">VM1<"));
-    assert!(svg.contains(">and 481 more that lost no more than these<"), "{svg}");
+    assert!(svg.contains(">and 481 more with no more downtime than these<"), "{svg}");
     assert_eq!(spec.table().rows.len(), 501);
 }
 

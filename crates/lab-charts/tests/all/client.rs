@@ -60,22 +60,22 @@ fn check(name: &str, spec: Client) {
 }
 
 #[test]
-fn a_short_blackout_beside_the_time_tcp_waits() {
+fn short_blackout_is_drawn_beside_the_tcp_timeout() {
     check("client-held.svg", short());
 }
 
 #[test]
-fn a_long_one_that_breaks_the_session() {
+fn long_outage_breaks_the_session() {
     check("client-broken.svg", long());
 }
 
 #[test]
-fn two_branches_one_below_the_other() {
+fn compared_branches_are_drawn_one_below_the_other() {
     check("client-compared.svg", compared());
 }
 
 #[test]
-fn a_client_that_saw_nothing_yet() {
+fn chart_without_pings_is_empty() {
     check("client-empty.svg", Client::default());
 }
 
@@ -87,17 +87,20 @@ fn an_outage_that_outlasts_the_chart_has_no_exact_length() {
 }
 
 #[test]
-fn summary_names_the_numbers_that_decide() {
+fn summary_reports_lost_pings_and_the_session_outcome() {
     assert_eq!(
         Spec::Client(short()).summary(),
-        "1 of 60 pings lost; the VM did not answer for 0.9 s; its TCP session waited 1 s of 18.9 s at most, and continued."
+        "1 of 60 pings were lost. The VM did not respond for 0.9 s, and its TCP session continued after waiting 1 s (the timeout is 18.9 s)."
     );
     assert!(
-        Spec::Client(long()).summary().ends_with("its TCP session broke, because it waits 18.9 s at most.")
+        Spec::Client(long()).summary().ends_with("its TCP session broke, because it times out after 18.9 s.")
     );
-    assert_eq!(Spec::Client(Client::default()).summary(), "0 of 0 pings lost: the VM always answered.");
+    assert_eq!(
+        Spec::Client(Client::default()).summary(),
+        "0 of 0 pings were lost. The VM responded throughout."
+    );
     assert!(Spec::Client(compared()).summary().ends_with(
-        "and continued; in 1 Gbps <slow> 38 of 60 pings lost, no answer for 38 s, and the session broke."
+        "(the timeout is 18.9 s). In 1 Gbps <slow>, 38 of 60 pings were lost: the VM did not respond for 38 s, and the session broke."
     ));
 }
 
@@ -111,7 +114,7 @@ fn table_has_a_row_per_outage() {
 }
 
 #[test]
-fn pings_of_an_hour_are_bars_and_the_lost_ones_stay_in_sight() {
+fn an_hour_of_pings_is_drawn_as_bars_with_lost_pings_visible() {
     let own = Run { end_ns: 3_600 * SECOND, pings: pings(3_600, 1_000..1_007), ..Run::default() };
     let spec = Client { own, ..Client::default() };
     let svg = Spec::Client(spec).svg(SIZE);
@@ -121,14 +124,14 @@ fn pings_of_an_hour_are_bars_and_the_lost_ones_stay_in_sight() {
 }
 
 #[test]
-fn a_session_that_still_waits_has_not_continued() {
+fn waiting_session_is_not_reported_as_continued() {
     let mut spec = short();
     spec.own.end_ns = spec.own.outages[0].stalled_to_ns;
-    assert!(spec.summary().ends_with("is still waiting, for 18.9 s at most."));
+    assert!(spec.summary().ends_with("is still waiting, and times out after 18.9 s."));
 }
 
 #[test]
-fn a_session_that_breaks_early_has_not_timed_out() {
+fn session_that_breaks_early_is_not_reported_as_timed_out() {
     let mut spec = short();
     spec.own.outages[0].broke = true;
     assert!(spec.summary().ends_with("broke, because the VM restarted."));

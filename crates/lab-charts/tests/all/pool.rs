@@ -9,7 +9,7 @@ const MINUTE: u64 = 60_000_000_000;
 const TB: u64 = 1 << 40;
 
 #[test]
-fn each_part_is_taken_off_the_raw_capacity() {
+fn overheads_are_subtracted_from_the_raw_capacity() {
     let spec = Capacity {
         resiliency: "three-way mirror".into(),
         cache: 2 * TB,

@@ -7,7 +7,7 @@ use lab_charts::{Size, Spec};
 const GIGA: u64 = 1_000_000_000;
 
 #[test]
-fn e10_a_full_port_names_the_storage_that_it_holds_back() {
+fn e10_summary_names_the_vm_whose_storage_a_full_port_slows() {
     let senders = [("WEB1", Kind::This), ("SQL1", Kind::Storage)].map(|(name, kind)| Sender {
         name: name.into(),
         kind,
@@ -18,6 +18,6 @@ fn e10_a_full_port_names_the_storage_that_it_holds_back() {
     let ports = vec![Port { name: "Out of N1 by NIC1".into(), capacity: 10 * GIGA, lanes }];
     let spec =
         Spec::Ports(Ports { ports, starved: vec![("SQL1".into(), 5 * GIGA, 7 * GIGA)], notes: Vec::new() });
-    assert_eq!(spec.summary(), "1 port is full. The disks of SQL1 want 7 Gbps and get 5 Gbps.");
+    assert_eq!(spec.summary(), "1 port is full. The disks of SQL1 request 7 Gbps but get only 5 Gbps.");
     crate::assert_golden("ports.svg", &spec.svg(Size { width: 280, height: 0 }));
 }

@@ -84,12 +84,12 @@ fn check(name: &str, spec: Spec) {
 }
 
 #[test]
-fn what_is_wanted_is_behind_what_goes_through() {
+fn requested_rate_is_drawn_behind_the_delivered_rate() {
     check("loads-redirected.svg", Spec::Loads(redirected()));
 }
 
 #[test]
-fn loads_of_two_branches() {
+fn loads_of_two_branches_are_drawn_together() {
     check("loads-compared.svg", Spec::Loads(loads_compared()));
 }
 
@@ -105,18 +105,18 @@ fn summary_of_loads_names_the_lun_that_gets_too_little() {
     swapped.rows.iter_mut().for_each(|row| (row.own, row.other) = (row.other, row.own));
     assert_eq!(
         summary(swapped),
-        "Every VM gets what it asks for: 1.2 Gbps; in two paths at 00:01:35.000 740 Mbps of 1.5 Gbps."
+        "Every VM gets the throughput it requests: 1.2 Gbps; in two paths at 00:01:35.000 740 Mbps of 1.5 Gbps."
     );
     let mut nearly = redirected();
     nearly.rows.truncate(1);
     nearly.rows[0].own.carried = 1_100_000_000;
-    assert_eq!(summary(nearly), "The VMs get nearly what they ask for: 1.1 Gbps of 1.2 Gbps.");
-    assert_eq!(summary(Loads::default()), "Nothing is read or written.");
+    assert_eq!(summary(nearly), "The VMs get nearly the throughput they request: 1.1 Gbps of 1.2 Gbps.");
+    assert_eq!(summary(Loads::default()), "Nothing is being read or written.");
 }
 
 /// Data1 misses 50 Mbps of 1,000 and is not short; the other two are, though they miss less.
 #[test]
-fn summary_of_loads_looks_among_the_short_ones_first() {
+fn summary_of_loads_prefers_overloaded_disks() {
     let row = |name: &str, own| Row { name: name.into(), own, other: Rate::default() };
     let mut rows = vec![row("Data1", rate(1_000, 950)), row("Logs", rate(60, 20))];
     let summary = |rows: &[Row]| Spec::Loads(Loads { rows: rows.to_vec(), ..Loads::default() }).summary();
@@ -124,7 +124,7 @@ fn summary_of_loads_looks_among_the_short_ones_first() {
     rows.push(row("Temp", rate(60, 50)));
     assert_eq!(
         summary(&rows),
-        "Logs carries 20 Mbps of 60 Mbps, the largest gap of the 2 that carry too little."
+        "Logs carries 20 Mbps of 60 Mbps, the largest shortfall of the 2 overloaded disks."
     );
 }
 
@@ -138,18 +138,18 @@ fn table_of_loads_has_both_branches_in_one_unit() {
 }
 
 #[test]
-fn a_link_with_two_moves_and_a_redirected_disk() {
+fn link_shared_by_two_migrations_and_redirected_io_is_drawn() {
     check("share-three.svg", Spec::Share(shared()));
 }
 
 #[test]
-fn a_link_beside_what_the_move_had_in_another_branch() {
+fn link_share_is_drawn_beside_that_of_another_branch() {
     let other = Some(("alone".into(), 903 * MEGA));
     check("share-compared.svg", Spec::Share(Share { other, ..shared() }));
 }
 
 #[test]
-fn summary_of_a_link_says_who_has_how_much() {
+fn link_summary_reports_each_senders_rate() {
     let summary = |spec: Share| Spec::Share(spec).summary();
     assert_eq!(
         summary(shared()),
@@ -162,7 +162,7 @@ fn summary_of_a_link_says_who_has_how_much() {
     alone.other = Some(("two at once".into(), 470 * MEGA));
     assert_eq!(
         summary(alone),
-        "This migration uses 949 Mbps of the 949 Mbps out of HV1 on Migration, nothing is free; in two at once it had \
+        "This migration uses 949 Mbps of the 949 Mbps out of HV1 on Migration, and none is free; in two at once it had \
          470 Mbps on average."
     );
 }
@@ -175,17 +175,17 @@ fn table_of_a_link_names_every_sender_and_what_is_free() {
 }
 
 #[test]
-fn rates_over_time_in_steps() {
+fn rates_over_time_are_drawn_as_steps() {
     check("io-over-time.svg", Spec::Io(over_time()));
 }
 
 #[test]
-fn rates_over_time_in_two_branches() {
+fn rates_over_time_are_drawn_for_two_branches() {
     check("io-compared.svg", Spec::Io(over_time_compared()));
 }
 
 #[test]
-fn summary_over_time_weighs_each_rate_by_how_long_it_held() {
+fn summary_over_time_weights_each_rate_by_its_duration() {
     // 50 s and 30 s of 1,200 Mbps and 30 s of 440 Mbps in 120 s.
     assert_eq!(Spec::Io(over_time()).summary(), "Data1 carried at most 1.2 Gbps, 910 Mbps on average.");
     assert!(
@@ -193,7 +193,7 @@ fn summary_over_time_weighs_each_rate_by_how_long_it_held() {
             .summary()
             .ends_with("; in two paths at most 1.2 Gbps, 1.1 Gbps on average.")
     );
-    assert_eq!(Spec::Io(Io::default()).summary(), "Nothing was read or written so far.");
+    assert_eq!(Spec::Io(Io::default()).summary(), "Nothing has been read or written yet.");
 }
 
 #[test]

@@ -48,12 +48,12 @@ pub(crate) struct SharedDisk;
 /// What a host can do with the disk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Access {
-    /// It sees the disk, but leaves it alone.
+    /// The host sees the disk, but keeps it offline.
     Offline,
     Writes,
     /// Another host's reservation keeps it out.
     Refused,
-    /// It writes through the other host.
+    /// The host writes through the other host.
     Redirected,
     NoPath,
 }
@@ -86,14 +86,14 @@ fn sentence(world: &World) -> (Mark, String) {
     let (first, second) = if one == Access::Writes { ("HV1", "HV2") } else { ("HV2", "HV1") };
     let (mark, sentence) = match if one == Access::Writes { (one, two) } else { (two, one) } {
         _ if is_damaged(world) => {
-            (Mark::Bad, "The volume is damaged, because each host changed the NTFS tables without knowing of the other.".to_owned())
+            (Mark::Bad, "The volume is damaged, because each host changed the NTFS tables without knowing about the other.".to_owned())
         }
         (Access::Writes, Access::Writes) => (
             Mark::Ok,
             "Both hosts write safely, because only one of them, the coordinator, changes the file system's tables.".to_owned(),
         ),
         (Access::Writes, Access::Refused) => {
-            (Mark::Ok, format!("Only {first} can write, because its reservation makes the disk refuse {second}."))
+            (Mark::Ok, format!("Only {first} can write, because its reservation makes the disk refuse writes from {second}."))
         }
         (Access::Writes, Access::Redirected) => {
             (Mark::Warn, format!("{second} keeps working without its cable, because it sends its writes through {first}."))

@@ -156,7 +156,7 @@ fn draw_downtime(sheet: &mut Sheet, area: Rect, lane: &Lane, now: SimDuration, e
         }
         Some(_) => (Mark::Bad, format!("Users are waiting: {}", span(waited))),
         None if waited.is_zero() => (Mark::Ok, "Users are served".to_owned()),
-        None => (Mark::Ok, format!("Served again after {} of downtime", span(waited))),
+        None => (Mark::Ok, format!("Service restored after {} of downtime", span(waited))),
     };
     sheet.status((area.x, area.y + 11), mark, &text);
     sheet.say(&format!("{text}."));

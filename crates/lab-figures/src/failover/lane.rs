@@ -1,4 +1,4 @@
-//! What users lost in each of several runs, and the chapters in which that changes.
+//! The downtime in each of several runs, and the chapters in which its cause changes.
 
 use lab_design::Run;
 use lab_kernel::{SimDuration, SimTime};
@@ -27,7 +27,7 @@ pub(super) struct Comparison {
 
 /// One run, seen by the users who lost the most.
 pub(super) struct Lane {
-    /// It can begin a sentence: `With a witness`.
+    /// A phrase that can begin a sentence: `With a witness`.
     pub(super) name: String,
     pub(super) waits: Vec<Wait>,
     /// The last wait does not end by itself.
@@ -41,8 +41,10 @@ pub(super) struct Wait {
     pub(super) from: SimDuration,
     pub(super) until: SimDuration,
     pub(super) word: &'static str,
-    /// It follows "because".
+    /// The reason, worded to follow "because".
     clause: String,
+    /// The cluster delays the failover on purpose, in case the host comes back.
+    is_grace_period: bool,
     /// The share of the users who wait.
     pub(super) percent: u32,
 }
@@ -92,13 +94,26 @@ impl Lane {
         }
     }
 
+    /// Explains why a newer version can take minutes where an older one takes seconds.
+    fn grace_period_note(&self) -> &'static str {
+        let longest = self.waits.iter().max_by_key(|wait| wait.until.saturating_sub(wait.from));
+        if longest.is_some_and(|wait| wait.is_grace_period) {
+            ", mostly because this version gives a lost host time to come back before restarting its VMs"
+        } else {
+            ""
+        }
+    }
+
     fn result(&self) -> String {
         let result = match self.waits.last() {
             None => "users never waited".to_owned(),
             Some(last) if self.is_endless => {
                 format!("{} are still waiting, because {}", self.users(), last.clause)
             }
-            Some(_) => format!("{} waited {}", self.users(), span(total(&self.waits, SimDuration::MAX))),
+            Some(_) => {
+                let downtime = span(total(&self.waits, SimDuration::MAX));
+                format!("{} waited {downtime}{}", self.users(), self.grace_period_note())
+            }
         };
         let refused = match self.refused {
             0 => String::new(),
@@ -127,6 +142,7 @@ fn service_waits(run: &Run) -> Vec<Vec<Wait>> {
             until: since_began(run, gap.until),
             word: cause_word(gap.outage.cause),
             clause: format!("{} is down: {}", service.spec.name, cause_clause(gap.outage.cause)),
+            is_grace_period: false,
             percent: gap.outage.percent,
         };
         gaps.map(wait).collect()
@@ -143,6 +159,7 @@ fn vm_waits(run: &Run) -> Vec<Vec<Wait>> {
             until: since_began(run, span.until),
             word: span.cause.word(),
             clause: clause(vm.name.as_str(), span.reason),
+            is_grace_period: matches!(span.reason, Reason::NodeLost | Reason::Isolated),
             percent: 100,
         };
         spans.map(wait).collect()
@@ -152,14 +169,16 @@ fn vm_waits(run: &Run) -> Vec<Vec<Wait>> {
 
 fn clause(vm: &str, reason: Reason) -> String {
     match (reason, reason.cause()) {
-        (Reason::NodeLost | Reason::Isolated, _) => "the cluster gives the host time to come back".to_owned(),
+        (Reason::NodeLost | Reason::Isolated, _) => {
+            "the cluster is waiting for the host to come back".to_owned()
+        }
         (_, Cause::Detection) => "the cluster has not noticed the failure yet".to_owned(),
-        (_, Cause::Waiting) => format!("no host may start {vm}"),
+        (_, Cause::Waiting) => format!("no host is allowed to start {vm}"),
         (_, Cause::Restart) => format!("{vm} is starting"),
         (_, Cause::Boot) => format!("Windows is booting in {vm}"),
         (_, Cause::QuorumLost) => "the cluster has lost quorum".to_owned(),
-        (_, Cause::NoCluster) => format!("no cluster is there to restart {vm}"),
-        (_, Cause::Storage | Cause::Stalled) => format!("the disk of {vm} does not answer"),
+        (_, Cause::NoCluster) => format!("there is no cluster to restart {vm}"),
+        (_, Cause::Storage | Cause::Stalled) => format!("the disk of {vm} is not responding"),
         (_, Cause::Unreachable) => format!("{vm} has lost its network"),
         (_, Cause::Blackout | Cause::Brownout) => format!("{vm} is paused"),
         (_, Cause::Planned | Cause::Ordered) => format!("{vm} has been stopped"),

@@ -37,7 +37,7 @@ const ABOUT: About = About {
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Variant {
     Same,
-    /// Whether it has one.
+    /// Whether the design has a witness.
     Witness(bool),
     Version(WindowsVersion),
 }
@@ -178,7 +178,7 @@ impl Figure for OtherDesign {
     fn read(&self, settings: &Settings, runs: &[Run]) -> Box<dyn Reading> {
         let names = ["In this lab", DESIGNS[settings.get("design") as usize].1].map(str::to_owned);
         Box::new(Comparison::new(
-            "Your commands are repeated in both designs, from the first failure on.".to_owned(),
+            "Your commands from the first failure onward are repeated in both designs.".to_owned(),
             names,
             runs,
         ))

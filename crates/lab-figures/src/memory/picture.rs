@@ -15,7 +15,7 @@ const KINDS_HEIGHT: i32 = 92;
 
 /// A move at one moment.
 pub struct Picture<'a> {
-    /// It may be known beyond that moment, and its future is then drawn in outline.
+    /// The migration may be known beyond the moment shown. Its future is then drawn in outline.
     pub shown: &'a Move,
     /// The lab at that moment.
     pub session: &'a Session,
@@ -50,7 +50,7 @@ impl Picture<'_> {
                 let inside = sheet.card(column, title);
                 draw(sheet, inside);
             }
-            let inside = sheet.card(bottom, "Kinds of migration, on one time axis");
+            let inside = sheet.card(bottom, "Migration types on one time axis");
             draw_kinds(sheet, inside);
         } else {
             let titles: Vec<&str> = panels.iter().map(|panel| panel.0).chain(["Kinds"]).collect();

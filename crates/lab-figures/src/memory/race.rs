@@ -37,7 +37,7 @@ pub(super) fn draw(sheet: &mut Sheet, area: Rect, picture: &Picture<'_>) {
         (None, _) => {
             sheet.paragraph(
                 rates,
-                "No memory crosses the network, so its speed and the write rate do not matter.",
+                "No memory crosses the network, so network speed and write rate do not matter.",
                 Font::Note,
                 "",
             );

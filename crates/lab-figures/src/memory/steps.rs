@@ -12,7 +12,7 @@ const FIGURES: i32 = 104;
 
 pub(super) const fn title(kind: Kind) -> &'static str {
     match kind {
-        Kind::Live => "Each pass sends what changed in the last",
+        Kind::Live => "Each pass resends the pages that changed",
         Kind::Quick | Kind::Storage => "What each step copies",
     }
 }

@@ -85,7 +85,7 @@ pub fn sentence(moved: &Move, step: &Step) -> String {
         (StepKind::Start, _) => format!("Users still wait while {name} starts and boots on {to}."),
         (StepKind::CopyFiles, _) => {
             format!(
-                "{name} keeps running while its files are copied, because it writes to both the old and the new ones."
+                "{name} keeps running while its files are copied, because it writes to both the old and the new files."
             )
         }
     }
@@ -121,7 +121,7 @@ fn reason_for_wait(moved: &Move) -> String {
         {
             "the copy never caught up".to_owned()
         }
-        (Some(_), Some(pause)) => format!("it paused while the last {} was sent", pause.size),
+        (Some(_), Some(pause)) => format!("it paused while the final {} was sent", pause.size),
         _ => "it was stopped for the whole move".to_owned(),
     }
 }

@@ -31,7 +31,7 @@ pub(super) fn draw(sheet: &mut Sheet, area: Rect, votes: &Votes, session: &Sessi
         let halves = columns(bottom, &[3, 2]);
         let inside = sheet.card(halves[0], "The votes, step by step");
         draw_rounds(sheet, inside, votes, session);
-        let inside = sheet.card(halves[1], "What it survives when all is up");
+        let inside = sheet.card(halves[1], "Failures it survives from full health");
         draw_verdicts(sheet, inside, votes);
     } else {
         match sheet.tabs(bottom, &["What it survives", "Step by step"]) {
@@ -112,7 +112,7 @@ fn draw_voters(sheet: &mut Sheet, area: Rect, votes: &Votes, session: &Session, 
     let hint = "Click a node to turn it off.";
     if area.width / 2 - 84 > Font::Note.width(hint) + 40 {
         sheet.text((area.x, area.y + 11), hint, Font::Note, "");
-        sheet.text((area.x, area.y + 11 + LINE), "Drag the scissors between two.", Font::Note, "");
+        sheet.text((area.x, area.y + 11 + LINE), "Drag the scissors between two nodes.", Font::Note, "");
     }
 }
 
@@ -219,7 +219,7 @@ fn draw_rounds(sheet: &mut Sheet, area: Rect, votes: &Votes, session: &Session) 
     if votes.rounds.is_empty() {
         sheet.paragraph(
             area,
-            "Turn nodes off, and see here how the cluster counts its votes after each failure.",
+            "Turn off some nodes to see how the cluster counts its votes after each failure.",
             Font::Note,
             "",
         );

@@ -51,12 +51,12 @@ pub(super) fn outcome(round: &Round) -> String {
         }
         _ if settled.nodes.is_empty() => "The cluster stops, because no node is left.".to_owned(),
         (_, false) => format!(
-            "The cluster stops, because it has {} of its {}, which is no majority.",
+            "The cluster stops, because it has only {} of its {}, which is not a majority.",
             settled.held(),
             votes(settled.total())
         ),
         (_, true) if at_failure.held() == at_failure.total() => {
-            "The cluster keeps running, because what it lost had no vote.".to_owned()
+            "The cluster keeps running, because it has not lost a vote.".to_owned()
         }
         (_, true) => {
             let recount = if settled.total() < at_failure.total() {

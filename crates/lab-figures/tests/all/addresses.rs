@@ -5,7 +5,7 @@ use lab_kernel::Rng;
 use crate::random_settings;
 
 #[test]
-fn an_address_brings_back_both_of_its_settings() {
+fn address_restores_the_current_and_the_pinned_settings() {
     let mut rng = Rng::stream(2, "addresses");
     for figure in lab_figures::all() {
         for _ in 0..100 {

@@ -20,7 +20,7 @@ fn every_chapter_stays_on_screen_long_enough_however_short_it_is() {
 }
 
 #[test]
-fn a_key_plays_one_chapter_and_a_second_key_skips_its_rest() {
+fn first_key_press_plays_a_chapter_and_second_skips_to_its_end() {
     let read = address::read("figure-memory-copy");
     let mut player = Player::new(read.figure, read.settings, None, false);
     replay(&mut player);
@@ -37,7 +37,7 @@ fn a_key_plays_one_chapter_and_a_second_key_skips_its_rest() {
 }
 
 #[test]
-fn a_control_that_another_makes_impossible_takes_its_nearest_value() {
+fn control_falls_back_to_its_nearest_valid_value() {
     let mut player = open("figure-quorum&nodes=7&cut=6&n7=1");
     player.set(&[("nodes", 3)]);
     assert_eq!(player.address(), "figure-quorum&nodes=3&cut=2");

@@ -13,7 +13,7 @@ use lab_world::preset::Preset;
 use crate::{open, random_addresses, replay, sentence};
 
 #[test]
-fn the_numbers_of_200_settings_equal_those_of_their_runs_in_the_lab() {
+fn figures_agree_with_the_lab_for_200_random_settings() {
     for address in random_addresses(50) {
         let player = open(&address);
         for run in player.runs() {
@@ -56,6 +56,7 @@ fn each_setting_says_what_happens_and_why() {
             "figure-failover",
             "Without a witness, users are still waiting, because the cluster has lost quorum",
         ),
+        ("figure-failover&compare=version", "min, mostly because this version gives a lost host time"),
         ("figure-failover&compare=version&failure=network", "On 2022, users never waited"),
         ("figure-failover&compare=service", "With load balancing, some users waited"),
         ("figure-shared-disk", "The volume is damaged"),
@@ -101,6 +102,9 @@ fn a_run_of_the_lab_is_repeated_in_each_other_design() {
     player.set(&[("design", 2)]);
     replay(&mut player);
     let (here, there) = sentence(&player).split_once(". ").unwrap();
-    assert!(here.starts_with("In this lab, users waited 5") && here.ends_with(" min"), "{here}");
+    assert!(
+        here.starts_with("In this lab, users waited 5") && here.contains(" min, mostly because"),
+        "{here}"
+    );
     assert!(there.starts_with("On 2012 R2, users waited ") && there.ends_with(" s."), "{there}");
 }

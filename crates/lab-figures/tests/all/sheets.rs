@@ -8,7 +8,7 @@ use crate::{open, random_addresses};
 const FRAMES: [(i32, i32); 4] = [(1_088, 610), (1_568, 900), (590, 330), (378, 410)];
 
 #[test]
-fn no_label_covers_another_or_leaves_its_sheet() {
+fn labels_neither_overlap_nor_leave_the_sheet() {
     let (folder, mut faults) = (std::env::var("LAB_FIGURES"), Vec::new());
     for address in SCENES.iter().map(|scene| scene.address.to_owned()).chain(random_addresses(6)) {
         let mut player = open(&address);
@@ -41,7 +41,7 @@ fn no_label_covers_another_or_leaves_its_sheet() {
 }
 
 #[test]
-fn a_frame_without_room_gets_the_smallest_sheet() {
+fn tiny_frame_gets_the_minimum_sheet_size() {
     for scene in SCENES {
         let mut player = open(scene.address);
         for tab in 0..4 {

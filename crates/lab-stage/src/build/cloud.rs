@@ -12,7 +12,7 @@ use super::Lab;
 use super::words::label;
 use crate::scene::{Remark, Remote, RemoteKind};
 
-/// It cannot be selected itself, so it stands for the network over which it manages the hosts.
+/// The management server is not an object, so selecting it selects its management network.
 pub(super) fn server(lab: &Lab<'_>) -> Option<Remote> {
     let cloud = lab.world.cloud.as_ref()?;
     let is_wrong = Subject::all(&cloud.server).any(|subject| lab.world.cloud_agrees(subject) == Some(false));

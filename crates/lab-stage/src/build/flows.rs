@@ -57,7 +57,7 @@ pub(super) fn vm_stop(vm: VmId, host: HostId) -> Stop {
     Stop::Vm { vm: ObjectRef::Vm(vm), host: ObjectRef::Host(host) }
 }
 
-/// It is spoken as its subject, its stops and its state.
+/// Screen readers get the flow's subject, stops and state.
 pub(super) fn flow(world: &World, kind: FlowKind, stops: Vec<Stop>, mark: Mark, caption: String) -> Flow {
     let name = |object: ObjectRef| object.name(world).map(|name| name.to_string()).unwrap_or_default();
     let stop_words = |stop: &Stop| match *stop {

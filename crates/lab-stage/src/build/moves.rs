@@ -76,7 +76,7 @@ pub(super) fn is_restored_by_move(vm: &VmStatus) -> bool {
     vm.state == VmState::Starting && vm.down == Some(Reason::SavedToMove)
 }
 
-/// Those of the selected VM first.
+/// The migration flows, starting with those of the selected VM.
 pub(super) fn flows(lab: &Lab<'_>) -> Vec<Flow> {
     let mut transfers: Vec<_> = lab.world.transfers.iter().filter(|_| lab.shows(Layer::Storage)).collect();
     transfers.order_by(|(vm, _)| !lab.is_selected(ObjectRef::Vm(**vm)));
@@ -116,7 +116,7 @@ fn over_network(world: &World, id: MigrationId) -> Flow {
     let (mark, progress) = match view.stage {
         _ if state.cut.is_some() => (Mark::Bad, "connection lost".to_owned()),
         Stage::Setup => (Mark::Off, "setting up".to_owned()),
-        Stage::Blackout => (Mark::Ok, "last copy".to_owned()),
+        Stage::Blackout => (Mark::Ok, "final copy".to_owned()),
         _ => (Mark::Ok, format!("pass {} at {}", view.pass, lab_text::rate_whole(state.rate.0))),
     };
     let network = Stop::Network(ObjectRef::Network(state.network));

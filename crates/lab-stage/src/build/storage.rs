@@ -65,7 +65,7 @@ fn disk(lab: &Lab<'_>, id: LunId) -> Disk {
         LunState::Offline if witness_of.is_some() => "witness, offline",
         LunState::Online | LunState::Redirected => usage.as_ref().or(file.as_ref()).unwrap_or(&size),
         LunState::Paused => "no coordinator",
-        LunState::Unreached if witness_of.is_some() => "witness, unreached",
+        LunState::Unreached if witness_of.is_some() => "witness, unreachable",
         LunState::Unreached
             if !lun.guests.is_empty() && lun.guests.iter().all(|vm| world.vm_instance(*vm).is_none()) =>
         {

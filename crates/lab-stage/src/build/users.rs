@@ -26,7 +26,7 @@ enum Quality {
     CutOff,
     /// Load balancing sends this percentage of them to a member that does not answer.
     PartlyCutOff(u32),
-    /// Their VM's disk has not answered since then. The ledger counts this as lost only if the VM gives up.
+    /// The VM's disk has not responded since this time. This counts as downtime only if the VM gives up.
     Stalled(SimTime),
     Slowed,
     Served,

@@ -18,9 +18,9 @@ pub(super) struct VmStatus {
     pub(super) state: VmState,
     pub(super) mark: Mark,
     pub(super) word: &'static str,
-    /// Why it does not serve its users.
+    /// Why the VM is not serving its users.
     pub(super) down: Option<Reason>,
-    /// It has run, and was not switched off on purpose.
+    /// The VM has run, and was not turned off on purpose.
     pub(super) has_users: bool,
     pub(super) disk: DiskAccess,
 }
@@ -29,9 +29,9 @@ pub(super) struct VmStatus {
 pub(super) enum DiskAccess {
     Normal,
     Redirected,
-    /// It gets less than it asks for.
+    /// The VM gets less throughput than it requests.
     Starved,
-    /// Its disks do not answer, and its timeout has not run out yet.
+    /// The VM's disks are not responding, but its timeout has not expired yet.
     WaitingSince(SimTime),
 }
 
@@ -85,7 +85,7 @@ impl VmStatus {
         self.state == VmState::Moving || self.disk != DiskAccess::Normal
     }
 
-    /// It is off or saved, and nothing is wrong with that.
+    /// Whether the VM is off or saved on purpose.
     pub(super) fn is_idle(&self) -> bool {
         self.mark == Mark::Off
     }

@@ -28,7 +28,7 @@ enum Importance {
     Selected,
     /// A flow begins or ends at it.
     InFlow,
-    /// It moves, or holds up a drain.
+    /// The VM is migrating or blocking a drain.
     Involved,
     Troubled,
     Guest,
@@ -108,7 +108,7 @@ fn present(lab: &Lab<'_>, status: &VmStatus, guest_group: Option<(usize, &str)>)
         news.as_deref().filter(|news| *news != state).unwrap_or_default(),
         duty.as_deref().unwrap_or_default(),
         &memory,
-        if vm.dvd { "a DVD of its host is attached" } else { "" },
+        if vm.dvd { "a host DVD is attached" } else { "" },
         &guest_group.map(|(_, name)| format!("in {name}")).unwrap_or_default(),
         vote_words(vote),
     ];

@@ -173,7 +173,7 @@ fn tile_port(mut item: Item, cable: &Cable, at: Point) -> Item {
 
 fn virtual_switch(label: &Label, port: Point, side: Side) -> Item {
     let mut item = Item::selectable(label, "d-switch", port);
-    // Its target lies inside the host, so that the cable keeps its own.
+    // The click target lies inside the host, so that it does not cover the cable's target.
     item.area(
         Rect::new(-REACH, if side == Side::Above { -6 } else { 6 - 2 * REACH }, 2 * REACH, 2 * REACH),
         4,

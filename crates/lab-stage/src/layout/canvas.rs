@@ -109,7 +109,7 @@ impl Item {
         item
     }
 
-    /// What it shows is spoken by another item.
+    /// An item that screen readers skip, because another item describes it.
     pub(super) fn decoration(class: &'static str) -> Item {
         Item { id: class.to_owned(), classes: vec![class], ..Item::default() }
     }

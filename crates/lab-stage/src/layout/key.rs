@@ -27,7 +27,7 @@ pub fn key() -> Vec<(Item, &'static str)> {
         (vote(Vote::Present), "A vote that counts"),
         (vote(Vote::Missing), "A vote that counts, but is missing"),
         (vote(Vote::Withdrawn), "No vote at the moment"),
-        (icon(glyph::HEART, "beat-left"), "Heartbeats leave over this cable"),
+        (icon(glyph::HEART, "beat-left"), "This cable carries heartbeats"),
         (symbol(&|item| cables::draw_break(item, (0, 0), 8)), "An unplugged or faulty cable"),
         (icon(glyph::SWITCH, "d-icon"), "A virtual switch"),
         (icon(glyph::LOCK, "d-icon"), "A disk that a node has reserved"),

@@ -81,7 +81,7 @@ fn draw_shared(canvas: &mut Canvas, plan: &Plan<'_>, storage: &Storage) {
     racks::draw(canvas, plan, storage);
     cards::draw(canvas, storage, Rect { height: row.height - for_key, ..row });
     key::draw(canvas, storage, Rect { y: row.bottom() - for_key, height: for_key, ..row });
-    // Those that cross teams are drawn with them.
+    // Repair flows that cross teams are drawn with the teams.
     let streams = || plan.scene.converged.iter().flat_map(|all| &all.streams);
     let plain = storage.repairs.iter().filter(|it| streams().all(|stream| stream.label != it.label));
     plain.for_each(|it| repair::draw(canvas, plan, it));

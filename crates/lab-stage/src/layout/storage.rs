@@ -103,7 +103,7 @@ fn count_of_rest(array: &Array, shown: usize, room: Rect) -> Item {
     item
 }
 
-/// Its name, the count of its disks, and the most important of them.
+/// Draws the array's name, its number of disks, and its most important disk.
 fn draw_narrow_array(canvas: &mut Canvas, array: &Array, rect: Rect) {
     let mut item = Item::boxed(&array.label, "d-array", rect, 10);
     let left = PAD + 8 + item.name((PAD + 2, 16), &array.label.name, rect.width - 2 * PAD - 2);

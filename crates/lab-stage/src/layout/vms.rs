@@ -93,7 +93,7 @@ pub(super) fn draw(canvas: &mut Canvas, plan: &Plan<'_>, place: &HostPlace<'_>, 
     }
 }
 
-/// It is in trouble, on the move, or at the end of a path. Such a VM is drawn even where a count would say more.
+/// Whether the VM is unhealthy, migrating, or at the end of a path. Such a VM is never replaced by a count.
 fn is_news(plan: &Plan<'_>, vm: &Vm) -> bool {
     let is_it = |stop: &Stop| matches!(stop, Stop::Vm { vm: object, .. } if *object == vm.label.object);
     !matches!(vm.label.mark, Mark::Ok | Mark::Off)

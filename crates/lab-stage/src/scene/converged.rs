@@ -41,7 +41,7 @@ pub struct Lan {
 /// A subnet of the hosts, or all VLANs of the VMs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Subnet {
-    /// Its object is a switch, unless the subnet is a network of its own.
+    /// The label's object is a switch, unless the subnet is a separate network.
     pub label: Label,
     /// From `SMB1 · 10.71.1.0/24 · VLAN 711` down to `SMB1 711`.
     pub wordings: [String; 3],
@@ -60,7 +60,7 @@ pub struct Bundle {
     /// `Switch Embedded Teaming, HyperVPort`.
     pub about: String,
     pub has_virtual_switch: bool,
-    /// It is selected, or one of its adapters is.
+    /// The team or one of its adapters is selected.
     pub is_open: bool,
     /// Neighbours among their host's cables, in their order.
     pub members: Vec<Member>,
@@ -68,7 +68,7 @@ pub struct Bundle {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Member {
-    /// Its object is its cable. The note is its state: `standby`, `failed, unplugged`.
+    /// The object is the member's cable. The note is its state: `standby`, `failed, unplugged`.
     pub label: Label,
     pub switch: ObjectRef,
     pub is_selected: bool,
@@ -81,12 +81,12 @@ pub struct Member {
 /// Traffic that gets nowhere although its cable is whole.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Block {
-    /// Its object is the cable. The name is `no VLAN 30`, the note `Port drops VLAN 30: SQL1`.
+    /// The object is the cable. The name is `no VLAN 30`, the note `Port drops VLAN 30: SQL1`.
     pub label: Label,
     pub host: ObjectRef,
     /// The switch whose port lacks a VLAN; `None` if a virtual adapter is at fault.
     pub switch: Option<ObjectRef>,
-    /// Those that the port drops.
+    /// The VLANs that the port drops.
     pub vlans: Vec<u32>,
 }
 
@@ -110,7 +110,7 @@ pub struct End {
 /// Test traffic, or the copies of a storage job.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Stream {
-    /// Its object is a network that it crosses. The note is its caption.
+    /// The object is a network that the stream crosses. The note is the stream's caption.
     pub label: Label,
     pub is_repair: bool,
     pub crossing: Crossing,

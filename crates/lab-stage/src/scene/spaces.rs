@@ -19,7 +19,7 @@ pub struct Storage {
 /// The drives of one host.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Bay {
-    /// Its object is the host. The note is `4 × SSD`, or the news: `41 GB out of date`, `WP0003 failed`.
+    /// The object is the host. The note is `4 × SSD`, or a problem: `41 GB out of date`, `WP0003 failed`.
     pub label: Label,
     /// For narrow places: `4 drives`, `out of date`, `1 failed`.
     pub short_note: String,
@@ -29,12 +29,12 @@ pub struct Bay {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Drive {
-    /// Its object is its host, and its name its serial number.
+    /// The object is the drive's host, and the name is its serial number.
     pub label: Label,
     pub badge: Option<Badge>,
     /// The bytes of each of [`Space::ALL`]. All are 0 for a drive that takes no copies.
     pub bytes: [u64; 6],
-    /// Its vote in the pool.
+    /// The drive's vote in the pool.
     pub vote: Option<Vote>,
 }
 
@@ -78,7 +78,7 @@ pub struct Card {
 /// The copies that cross one network.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Repair {
-    /// Its object is the network. The name is `Repair`, the note `Repair traffic to N2, 6.7 Gbps`.
+    /// The object is the network. The name is `Repair`, the note `Repair traffic to N2, 6.7 Gbps`.
     pub label: Label,
     pub from: Vec<ObjectRef>,
     pub to: Vec<ObjectRef>,

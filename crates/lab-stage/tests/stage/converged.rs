@@ -167,7 +167,7 @@ fn a_subnet_of_two_linked_switches_is_named_once() {
 }
 
 #[test]
-fn a5_subnets_are_no_switches_and_virtual_adapters_have_no_cables() {
+fn a5_subnets_are_not_drawn_as_switches_and_virtual_adapters_have_no_cables() {
     let scene = look(&preset(2, ""), None);
     assert!(scene.networks.iter().map(|it| &it.label.name).eq(["Switch1", "Switch2"]));
     assert!(scene.groups[0].hosts[0].cables.iter().map(|it| &it.label.name).eq(["NIC1 of N1", "NIC2 of N1"]));
@@ -178,7 +178,7 @@ fn a5_subnets_are_no_switches_and_virtual_adapters_have_no_cables() {
 }
 
 #[test]
-fn t6_riders_and_heartbeats_leave_a_member_that_is_pulled() {
+fn t6_traffic_and_heartbeats_leave_an_unplugged_team_member() {
     let mut session = preset(3, "");
     assert_eq!(members(&session), ["NIC1 active: Management SMB1 SQL1", "NIC2 active: SMB2"]);
     run(&mut session, "Disable-LabNic N1 NIC1");
@@ -196,7 +196,7 @@ fn no_member_carries_a_disabled_adapter() {
 }
 
 #[test]
-fn t3_the_standby_works_while_the_other_member_waits() {
+fn t3_standby_member_carries_traffic_while_the_other_waits() {
     let mut session = play(LBFO_BESIDE_SAN);
     assert_eq!(members(&session), ["Heartbeat active: Team1", "Spare standby: "]);
     run(&mut session, "Disable-LabNic HV1 Heartbeat; Wait-Lab 5s; Enable-LabNic HV1 Heartbeat; Wait-Lab 5s");
@@ -265,7 +265,7 @@ fn teams_are_drawn_while_they_are_built_and_taken_apart() {
 }
 
 #[test]
-fn the_button_of_a_member_lies_in_its_team_and_hides_nothing() {
+fn team_member_button_lies_inside_its_team_and_covers_nothing() {
     let session = preset(3, "");
     let bundle = &look(&session, None).converged.unwrap().bundles[0];
     for member in bundle.members.iter().map(|it| it.label.object) {

@@ -113,7 +113,7 @@ fn missed_heartbeats_reach_the_threshold_when_the_cluster_notices() {
 }
 
 #[test]
-fn each_side_of_a_split_has_its_own_count() {
+fn each_side_of_a_split_has_its_own_vote_count() {
     let scene = plain(&situation("split"));
     assert_eq!(
         boundaries(&scene),
@@ -140,7 +140,7 @@ fn a_split_is_shown_before_the_cluster_notices() {
 }
 
 #[test]
-fn a_lone_host_is_a_partition_and_the_stronger_side_speaks_for_the_cluster() {
+fn lone_host_is_a_partition_and_the_stronger_side_represents_the_cluster() {
     let scene = plain(&play(
         "Use-LabPreset cluster -Nodes 3 -Witness None -Era 2022 -Seed 1
         'Heartbeat', 'Public' | % { Disable-LabNetwork $_ -Between N1 -And N2, N3 }
@@ -173,7 +173,7 @@ fn the_smallest_partitions_share_a_group_and_dead_hosts_stay_with_the_strongest(
 }
 
 #[test]
-fn a_dead_host_stands_with_the_partition_that_counts_its_vote() {
+fn failed_host_is_drawn_in_the_partition_that_counts_its_vote() {
     let scene = plain(&play(
         "Use-LabPreset cluster -Nodes 5 -Witness None -Era 2022 -Seed 1
         'Heartbeat', 'Public' | % { Disable-LabNetwork $_ -Between N1 -And N2, N3, N4, N5 }
@@ -183,7 +183,7 @@ fn a_dead_host_stands_with_the_partition_that_counts_its_vote() {
 }
 
 #[test]
-fn a_cable_says_what_still_passes() {
+fn faulty_cable_shows_which_traffic_still_passes() {
     let cable = |script: &str, network: &str| {
         let scene = after(&mut play(TWO_NODES), script);
         let name = format!("{network} of HV1");
@@ -206,7 +206,7 @@ fn a_cable_says_what_still_passes() {
 }
 
 #[test]
-fn a_vm_that_was_off_on_purpose_costs_its_group_no_ping() {
+fn deliberately_stopped_vm_causes_no_lost_pings() {
     let mut session = play(TWO_NODES);
     let scene =
         after(&mut session, "Stop-ClusterGroup WEB1; Wait-Lab 40s; Start-ClusterGroup WEB1; Wait-Lab 5s");
@@ -215,7 +215,7 @@ fn a_vm_that_was_off_on_purpose_costs_its_group_no_ping() {
 }
 
 #[test]
-fn the_count_stays_without_quorum() {
+fn vote_count_is_shown_without_quorum() {
     let scene = plain(&situation("quorum-lost"));
     assert_eq!(boundaries(&scene), ["3: 1 of 3 votes, 2 needed; no quorum"]);
     assert_eq!(["N1", "N2"].map(|name| host(&scene, name).vote), [Some(Vote::Present), Some(Vote::Missing)]);
@@ -226,7 +226,7 @@ fn the_count_stays_without_quorum() {
 }
 
 #[test]
-fn a_lost_witness_misses_its_vote() {
+fn lost_witness_shows_a_missing_vote() {
     let scene = plain(&situation("witness-lost"));
     assert_eq!(
         scene.remotes[0].label.spoken,
@@ -253,7 +253,7 @@ fn redirected_io_goes_through_the_coordinator_and_slows_its_users() {
 }
 
 #[test]
-fn without_public_the_vms_run_and_their_users_are_cut_off() {
+fn losing_the_public_network_cuts_off_users_while_vms_keep_running() {
     let session = situation("public-cut");
     let scene = selecting(&session, "SQL1");
     assert_eq!(users(&scene), ["SQL1: cut off 0:22", "WEB1: cut off 0:22"]);
@@ -301,7 +301,7 @@ fn a_quick_migration_goes_through_the_disk() {
 }
 
 #[test]
-fn a_failed_drain_names_what_held_it_up() {
+fn failed_drain_names_its_obstacle() {
     let scene = plain(&situation("failed-drain"));
     assert_eq!(remarks(host(&scene, "HV1")), ["Maintenance: drain failed"]);
     assert_eq!(vms(host(&scene, "HV1")), ["SQL1: not moved: DVD"]);
@@ -333,7 +333,7 @@ fn a_pass_through_disk_is_tied_to_its_vm() {
 }
 
 #[test]
-fn a_volume_in_maintenance_says_so() {
+fn volume_in_maintenance_is_labelled() {
     let mut session = situation("redirected");
     let mut shows = |line| disks(&after(&mut session, line)).concat().contains("in maintenance");
     assert!(shows("Suspend-ClusterResource 'Cluster Disk 2' -Force"));
@@ -341,7 +341,7 @@ fn a_volume_in_maintenance_says_so() {
 }
 
 #[test]
-fn a_phone_has_the_caption_of_a_pass_through_disk_only_with_that_disk() {
+fn phone_shows_a_pass_through_caption_only_when_its_disk_is_drawn() {
     let session = situation("pass-through");
     for (selected, is_drawn) in [("SQL1", true), ("Volume1", false)] {
         let drawing = lab_stage::layout::draw(&selecting(&session, selected), (372, 320));
@@ -363,7 +363,7 @@ fn a_fresh_guest_cluster_has_lost_no_ping() {
 }
 
 #[test]
-fn a_service_has_the_users_of_its_guests() {
+fn service_shows_the_users_of_its_guests() {
     let session = situation("guest-failover");
     let scene = selecting(&session, "APP1");
     assert_eq!(users(&scene), ["APP1: served"]);
@@ -384,7 +384,7 @@ fn a_service_has_the_users_of_its_guests() {
 }
 
 #[test]
-fn load_balancing_loses_a_part_of_its_users() {
+fn load_balanced_service_cuts_off_only_some_users() {
     let scene = plain(&play(
         "Use-LabPreset three-designs -Era 2012R2 -Seed 1; Stop-LabHost N2 -TurnOff; Wait-Lab 2s",
     ));
@@ -412,7 +412,7 @@ fn a_quarantine_counts_down_through_a_restart_of_the_cluster() {
 }
 
 #[test]
-fn a_healthy_lab_changes_only_its_beat() {
+fn only_the_heartbeat_changes_in_a_healthy_lab() {
     let mut session = situation("healthy");
     let before = plain(&session);
     assert_eq!(users(&before), ["SQL1: served", "WEB1: served"], "a VM that never ran has no users");
@@ -421,7 +421,7 @@ fn a_healthy_lab_changes_only_its_beat() {
 }
 
 #[test]
-fn the_cloud_believes_what_was_last_reported() {
+fn cloud_shows_the_last_reported_state() {
     let scene = plain(&situation("cloud-belief"));
     assert_eq!(
         remarks(host(&scene, "HV17")),
@@ -499,7 +499,7 @@ fn an_empty_lab_has_an_empty_scene() {
 }
 
 #[test]
-fn the_network_of_the_users_is_no_storage_network_when_the_cluster_does_not_use_it() {
+fn client_network_is_not_shown_as_storage_network_unless_the_cluster_uses_it() {
     let scene = after(&mut play(TWO_NODES), "(Get-ClusterNetwork Public).Role = 0");
     let purpose = |name: &str| scene.networks.iter().find(|it| it.label.name == name).map(|it| it.purpose);
     assert_eq!(purpose("Public"), Some(Purpose::Client));
@@ -530,7 +530,7 @@ fn a_forced_cluster_counts_the_same_votes_in_the_picture_and_in_words() {
 }
 
 #[test]
-fn the_note_of_a_broken_cable_keeps_away_from_the_next_host() {
+fn broken_cable_label_does_not_overlap_the_next_host() {
     let session =
         play("Use-LabPreset cluster -Era 2019 -Nodes 2 -Witness Disk -Seed 1; Disable-LabNic N1 Heartbeat");
     let drawing = lab_stage::layout::draw(&plain(&session), (372, 320));
@@ -547,7 +547,7 @@ fn a_shared_virtual_disk_stays_connected_to_vms_that_are_off() {
 }
 
 #[test]
-fn a_guest_that_is_cut_off_has_the_vote_that_its_cluster_counts() {
+fn isolated_guest_shows_the_vote_that_its_cluster_counts() {
     let scene = plain(&play(
         "Use-LabPreset guest-cluster -Era 2012
         Invoke-Command N1, N2, N3 { Enable-NetAdapterBinding * -ComponentID ms_netftflt }; Wait-Lab 3m",
@@ -576,7 +576,7 @@ fn a_migration_keeps_the_memory_and_workload_of_its_start() {
 }
 
 #[test]
-fn a_refusal_is_news_until_the_next_migration_begins() {
+fn refused_migration_is_shown_until_the_next_one_begins() {
     let mut session = play(&format!("{TWO_NODES}; {MOVE}"));
     let mut refusal_after = |script: &str| {
         run(
@@ -617,7 +617,7 @@ fn a_cluster_disk_has_the_state_and_owner_that_the_console_prints() {
 }
 
 #[test]
-fn every_node_of_a_healthy_pool_is_redirected_as_usual() {
+fn redirected_io_in_a_healthy_pool_is_shown_as_normal() {
     let session = play("Use-LabPreset s2d -Seed 1");
     let row = san::volumes(session.world()).into_iter().find(|row| row.modes.len() > 1).unwrap();
     let usual = storage::usual_mode(session.world(), row.lun);
@@ -626,7 +626,7 @@ fn every_node_of_a_healthy_pool_is_redirected_as_usual() {
 }
 
 #[test]
-fn the_load_on_a_hosts_own_disk_is_summed_too() {
+fn load_on_a_local_disk_is_summed() {
     let session = play(&format!(
         r"{TWO_NODES}
         New-VM L1 -ComputerName HV1 -MemoryStartupBytes 1GB -Path C:\VMs -NewVHDPath C:\VMs\l.vhdx -NewVHDSizeBytes 10GB
@@ -637,7 +637,7 @@ fn the_load_on_a_hosts_own_disk_is_summed_too() {
 }
 
 #[test]
-fn a_pulled_storage_cable_and_its_detour_concern_the_cluster_of_the_host() {
+fn pulled_storage_cable_and_redirection_are_shown_in_the_hosts_cluster() {
     use lab_world::Event;
     let session = play(
         "Use-LabPreset guest-cluster -Era 2012R2 -Seed 1; Invoke-LabFault StoragePathLost N2; Wait-Lab 90s",
@@ -652,7 +652,7 @@ fn a_pulled_storage_cable_and_its_detour_concern_the_cluster_of_the_host() {
 }
 
 #[test]
-fn a_new_resiliency_period_leaves_the_running_countdown_alone() {
+fn changing_the_resiliency_period_does_not_affect_a_running_countdown() {
     let mut session = situation("host-lost");
     let scene = after(&mut session, "(Get-Cluster).ResiliencyDefaultPeriod = 30; Wait-Lab 173s");
     assert_eq!(remarks(host(&scene, "HV1")), ["Cluster sees: isolated, waits 0:01"]);
@@ -671,7 +671,7 @@ fn redirected_io_avoids_a_network_without_smb() {
 }
 
 #[test]
-fn pings_are_slow_from_when_their_own_disk_fell_short() {
+fn pings_are_slow_only_after_their_own_disk_became_overloaded() {
     let mut session = play(TWO_NODES);
     let mut slow_after =
         |script| after(&mut session, script).users[0].pings.iter().filter(|it| **it == Ping::Slow).count();

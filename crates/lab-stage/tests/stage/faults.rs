@@ -56,7 +56,7 @@ fn every_fault_changes_the_picture_at_once() {
 }
 
 #[test]
-fn a_fault_that_stops_nothing_yet_is_named_where_it_has_struck() {
+fn faulty_component_is_labelled_before_it_causes_an_outage() {
     let lab = play(TWO_NODES);
     let scene =
         after(&lab, "Invoke-LabFault BackupRunning SQL1; Invoke-LabFault DirectoryDown (Get-Cluster).Name");
@@ -76,7 +76,7 @@ fn a_fault_that_stops_nothing_yet_is_named_where_it_has_struck() {
 }
 
 #[test]
-fn the_tree_names_what_the_picture_names() {
+fn tree_and_picture_label_the_same_faults() {
     let (vm, cluster) = (ObjectRef::Vm(VmId(0)), ObjectRef::FIRST_CLUSTER);
     for (script, object, expected) in [
         ("Invoke-LabFault BackupRunning SQL1", vm, (Mark::Warn, "held by backup")),
@@ -102,7 +102,7 @@ fn the_tree_names_what_the_picture_names() {
 }
 
 #[test]
-fn a_lesson_does_not_give_such_a_fault_away() {
+fn lessons_hide_the_labels_of_latent_faults() {
     let mut lab = play(TWO_NODES);
     run(&mut lab, "Invoke-LabFault BackupRunning SQL1; Invoke-LabFault DirectoryDown (Get-Cluster).Name");
     assert_eq!(plain(&lab.frozen()).groups, plain(&play(TWO_NODES).frozen()).groups);
@@ -112,7 +112,7 @@ fn a_lesson_does_not_give_such_a_fault_away() {
 }
 
 #[test]
-fn no_memory_travels_while_a_migration_is_set_up() {
+fn no_memory_flows_during_migration_setup() {
     let scene = after(&play(TWO_NODES), "Move-ClusterVirtualMachineRole SQL1 -Node HV2 -Wait 0; Wait-Lab 2s");
     let flow = scene.flows.iter().find(|flow| flow.kind == FlowKind::Memory).expect("it has begun");
     assert_eq!((flow.caption.as_str(), flow.mark), ("Live migration of SQL1: setting up", Mark::Off));
@@ -139,7 +139,7 @@ fn a_volume_that_is_moved_does_not_look_failed() {
 }
 
 #[test]
-fn a_survivor_without_storage_has_no_witness_and_its_past_pings_stay_slow() {
+fn surviving_node_without_storage_has_no_witness_and_keeps_its_slow_pings() {
     let lab =
         play(&format!("{TWO_NODES}; Disable-LabNic HV1 iSCSI; Wait-Lab 30s; Stop-LabHost HV2 -TurnOff"));
     let scene = after(&lab, "Wait-Lab 18s");

@@ -147,7 +147,7 @@ fn odd_labs_and_hidden_layers_are_drawn_without_overlap() {
 }
 
 #[test]
-fn a_moving_vm_is_drawn_on_both_hosts_however_many_others_they_have() {
+fn migrating_vm_is_drawn_on_both_hosts_even_when_they_are_crowded() {
     let start = "Use-LabPreset datacenter -Nodes 6 -Luns 1 -Vms 60 -Era 2022; Move-ClusterVirtualMachineRole VM55 -Wait 0";
     let [scene, _] = scenes(&play(&format!("{start}; Wait-Lab 1500ms")));
     // In the lowest frame, six hosts are tiles.
@@ -190,7 +190,7 @@ fn every_cable_of_a_small_lab_can_be_selected_and_has_room_for_its_button() {
 }
 
 #[test]
-fn a_low_but_wide_host_keeps_its_vms_beside_a_remark() {
+fn short_wide_host_shows_its_vms_beside_a_remark() {
     let [scene, _] = scenes(&play(
         "Use-LabPreset two-node-csv -Era 2022
         'SQL1', 'WEB1', 'TEST1' | % { Set-ClusterOwnerNode -Resource \"Virtual Machine $_\" -Owners HV1 }
@@ -204,7 +204,7 @@ fn a_low_but_wide_host_keeps_its_vms_beside_a_remark() {
 }
 
 #[test]
-fn clicks_on_a_count_bring_every_vm_and_disk_into_the_picture() {
+fn clicking_a_count_reveals_every_vm_and_disk_in_turn() {
     let session = play(
         r"Use-LabPreset two-node-csv -Era 2022
         1..9 | % { New-VM V$_ -ComputerName HV1; New-LabLun ARRAY1 L$_ 1GB }",

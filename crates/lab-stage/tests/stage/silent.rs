@@ -37,7 +37,7 @@ fn all_words(drawing: &Drawing, class: &'static str) -> Vec<String> {
 }
 
 #[test]
-fn the_witness_of_a_split_is_joined_to_the_winner_and_the_losers_have_no_votes() {
+fn after_a_split_the_witness_connects_to_the_winner_and_the_losers_have_no_votes() {
     for lab in ["cluster -Witness Disk", "cluster -Witness FileShare", "cluster -Witness Cloud", "s2d"] {
         let mut session = play(&format!("Use-LabPreset {lab} -Nodes 4 -Era 2022 -Seed 1"));
         assert!(look(&session).flows.is_empty(), "{lab}");
@@ -96,7 +96,7 @@ fn a_guest_cluster_shows_its_name_its_service_and_its_files() {
 }
 
 #[test]
-fn cables_pass_over_the_label_of_a_cluster_and_between_its_words() {
+fn cables_cross_a_cluster_label_only_between_its_words() {
     let spaces = (2..=6).map(|nodes| format!("Use-LabPreset s2d -Nodes {nodes}; Stop-LabHost N2 -TurnOff"));
     for script in SITUATIONS[..12].iter().map(|it| it.1.to_owned()).chain(spaces) {
         let scene = look(&play(&script));
@@ -122,7 +122,7 @@ fn cables_pass_over_the_label_of_a_cluster_and_between_its_words() {
 }
 
 #[test]
-fn the_label_of_a_whole_cluster_keeps_its_name_among_many_cables() {
+fn cluster_label_keeps_its_name_among_many_cables() {
     for nodes in 2..=6 {
         let script = format!("Use-LabPreset cluster -Nodes {nodes} -Era 2022; Stop-LabHost N2; Wait-Lab 1m");
         let scene = look(&play(&script));
@@ -134,7 +134,7 @@ fn the_label_of_a_whole_cluster_keeps_its_name_among_many_cables() {
 }
 
 #[test]
-fn a_pool_without_quorum_has_no_current_copy_and_its_cluster_says_so() {
+fn pool_without_quorum_shows_no_current_copy_and_marks_its_cluster() {
     let mut session = play("Use-LabPreset s2d; 'N2', 'N3' | % { Stop-LabHost $_ -TurnOff; Wait-Lab 5m }");
     let held = |scene: &Scene, space| -> u64 {
         scene.spaces.iter().flat_map(|it| &it.bays[0].drives).map(|it| it.bytes_of(space)).sum()
@@ -170,7 +170,7 @@ fn a_missing_vlan_marks_its_cable_its_adapter_and_its_subnet() {
 }
 
 #[test]
-fn the_note_on_a_cable_stays_with_its_host() {
+fn cable_label_stays_next_to_its_host() {
     let scene = look(&play(
         "Use-LabPreset datacenter -Nodes 4 -Luns 1 -Vms 4 -Era 2022
         Get-ClusterNetwork | % { Disable-LabNic N2 $_.Name; Disable-LabNic N3 $_.Name }; Wait-Lab 45s",
@@ -186,7 +186,7 @@ fn the_note_on_a_cable_stays_with_its_host() {
 
 /// The end of a flow is at its place at once, while its VM still glides there.
 #[test]
-fn the_end_of_a_flow_is_only_an_outline() {
+fn flow_endpoint_is_drawn_as_an_outline() {
     let [_, scene] = scenes(&situation("healthy"));
     let mut shapes = draw(&scene, LAPTOP).items.into_iter().flat_map(|item| item.shapes);
     assert!(shapes.any(|it| matches!(it, Shape::Area { class: "d-end", .. })));

@@ -90,7 +90,7 @@ fn look(session: &Session) -> Scene {
 }
 
 #[test]
-fn every_situation_fits_shows_all_drives_and_has_no_array() {
+fn every_pool_layout_fits_and_shows_all_drives_and_no_array() {
     let mut all = Vec::new();
     for (name, session) in situations() {
         all.extend(faults(name, &session));
@@ -126,7 +126,7 @@ fn the_pool_of_a_stopped_cluster_is_offline_and_has_lost_nothing() {
 }
 
 #[test]
-fn a_stop_neither_hides_a_loss_nor_adds_one() {
+fn stopping_the_cluster_neither_hides_nor_adds_data_loss() {
     let offline = (Mark::Off, "offline");
     let fail = |drives: &str| format!("{drives} | % {{ Invoke-LabFault DriveFailed WP000$_ }}");
     for (script, pool, volume, broken) in [
@@ -157,7 +157,7 @@ fn a_stop_neither_hides_a_loss_nor_adds_one() {
 }
 
 #[test]
-fn a_healthy_cluster_has_no_detour_and_no_slow_users() {
+fn healthy_cluster_shows_no_redirection_and_no_slow_users() {
     let scene = look(&preset(3, "Wait-Lab 1m"));
     assert!(scene.flows.is_empty(), "{:?}", scene.flows);
     assert!(scene.users.iter().all(|users| users.label.mark == Mark::Ok));
@@ -165,7 +165,7 @@ fn a_healthy_cluster_has_no_detour_and_no_slow_users() {
 }
 
 #[test]
-fn a_host_catches_up_between_events() {
+fn resync_progress_advances_between_events() {
     let mut session = preset(3, &format!("{PAUSE}; {RESUME}"));
     assert_eq!(look(&session).groups[0].hosts[1].label.note, "catching up");
     let [early, later, done] = ["1s", "20s", "1h"].map(|span| {
@@ -181,7 +181,7 @@ fn a_host_catches_up_between_events() {
 }
 
 #[test]
-fn odd_drives_have_badges_and_the_hosts_of_a_rack_stand_together() {
+fn unusual_drives_have_badges_and_hosts_are_grouped_by_rack() {
     let scene = look(&odd_drives());
     let names: Vec<&str> = scene.groups[0].hosts.iter().map(|host| host.label.name.as_str()).collect();
     assert_eq!(names, ["N1", "N3", "N2", "N4"]);
@@ -195,7 +195,7 @@ fn odd_drives_have_badges_and_the_hosts_of_a_rack_stand_together() {
 }
 
 #[test]
-fn one_failed_drive_among_hundreds_is_told_in_words() {
+fn one_failed_drive_among_hundreds_is_named_in_a_label() {
     let scene = look(&cluster(16, 24, 1, "Invoke-LabFault DriveFailed -Target WP0100"));
     for frame in FRAMES {
         let mut shapes = draw(&scene, frame).items.into_iter().flat_map(|item| item.shapes);
@@ -209,7 +209,7 @@ fn one_failed_drive_among_hundreds_is_told_in_words() {
 }
 
 #[test]
-fn a_removed_volume_is_drawn_no_more_even_if_it_was_selected() {
+fn removed_volume_is_not_drawn_even_if_it_was_selected() {
     let mut session = cluster(3, 6, 2, "");
     let selected = Some(look(&session).spaces.unwrap().volumes[1].label.object);
     order(&mut session, Order::RemoveVolume("Volume2".into()));
@@ -227,7 +227,7 @@ fn the_storage_layer_hides_drives_and_volumes() {
 }
 
 #[test]
-fn an_updating_run_says_whose_turn_it_is() {
+fn updating_run_marks_the_node_being_updated() {
     let session = preset(2, "Invoke-CauRun -Force -AsJob; Wait-Lab 2m");
     let scene = scene(&session, &mut lab_view::availability::Ledger::default(), &Focus::default());
     let remarks = scene.groups[0].hosts.iter().flat_map(|host| &host.remarks);
@@ -235,7 +235,7 @@ fn an_updating_run_says_whose_turn_it_is() {
 }
 
 #[test]
-fn in_a_low_frame_drives_give_way_to_guests() {
+fn short_frame_hides_drives_before_guests() {
     let mut scene = scene(&preset(3, ""), &mut lab_view::availability::Ledger::default(), &Focus::default());
     let lowest_with_vms = |scene: &Scene| {
         (250..600).step_by(10).find(|height| draw(scene, (900, *height)).item("vm-0").is_some()).unwrap()
@@ -254,7 +254,7 @@ fn plain_scene(script: &str) -> Scene {
 }
 
 #[test]
-fn the_pool_has_as_much_free_as_its_healthy_drives() {
+fn pool_free_space_counts_only_healthy_drives() {
     let scene = plain_scene(
         "New-Volume -FriendlyName Archive -Size 1900GB -NumberOfColumns 3
         Invoke-LabFault DriveFailed -Target WP0008; Wait-Lab 2m",
@@ -263,13 +263,13 @@ fn the_pool_has_as_much_free_as_its_healthy_drives() {
 }
 
 #[test]
-fn a_vm_that_shuts_down_says_so() {
+fn vm_that_is_shutting_down_is_labelled() {
     let scene = plain_scene("$LabWaitPreference = 'None'; Stop-VM SQL1 -ComputerName N1; Wait-Lab 1s");
     assert_eq!(scene.groups[0].hosts[0].vms[0].label.note, "shutting down");
 }
 
 #[test]
-fn a_low_picture_still_names_the_only_vm_of_a_host() {
+fn short_picture_still_names_the_only_vm_of_a_host() {
     let drawing = draw(&plain_scene(""), (700, 342));
     let mut shapes = drawing.items.iter().flat_map(|item| &item.shapes);
     assert!(shapes.any(|it| matches!(it, Shape::Text { text, .. } if text == "SQL1")));

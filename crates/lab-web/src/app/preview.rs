@@ -70,7 +70,7 @@ fn follow(preview: Rc<PreviewState>) {
             Err(LoadFailed) => {
                 let preview = preview.clone();
                 let reason = Reason {
-                    fact: "The rest of the lesson could not be loaded, so nothing is checked or saved yet."
+                    fact: "The rest of the lesson could not be loaded, so your work is not checked or saved yet."
                         .into(),
                     ..LoadFailed.into()
                 };

@@ -115,8 +115,8 @@ fn offer_shared_run(page: &Page) {
     page.ui.write(|ui| {
         // Without a saved copy, the changed run would be lost.
         if let Some(link) = shared.filter(|_| !ui.has_reported_not_saved) {
-            let remedy = "The link itself still holds the original run.".to_owned();
-            ui.toast_with_run(Mark::Off, "This tab continues where you left this link.", remedy, &link);
+            let remedy = "The link still holds the original run.".to_owned();
+            ui.toast_with_run(Mark::Off, "This tab resumes your work on this link.", remedy, &link);
         }
     });
 }

@@ -67,7 +67,7 @@ pub(crate) async fn yield_for(how_long: Duration) {
     let mut listener = None;
     let received = Promise::new(&mut |resolve, _| {
         listener = Some(EventListener::once(&window, "message", move |_| {
-            // It cannot fail: a promise may be resolved at any time.
+            // This call cannot fail: a promise may be resolved at any time.
             let _ = resolve.call0(&JsValue::NULL);
         }));
     });

@@ -40,7 +40,7 @@ pub(crate) fn set_text(id: &str, text: &str) {
 
 /// Sets an attribute of the element with this id.
 pub(crate) fn set_attribute(id: &str, name: &str, value: &str) {
-    // It fails only for an invalid name.
+    // This call fails only for an invalid name.
     let _ = by_id(id).map(|element| element.set_attribute(name, value));
 }
 

@@ -49,7 +49,7 @@ pub(crate) fn result_of_saving(name: &str, is_saved: bool) -> Result<String, Str
     match (is_saved, super::browser::is_framed()) {
         (true, false) => Ok(format!("{name} was sent to your downloads.")),
         (true, true) => Ok(format!(
-            "{name} was sent to your downloads, but the page around the lab may block it. If it is not there, open the lab in its own tab."
+            "{name} was sent to your downloads, but the embedding page may block it. If it is missing, open the lab in its own tab."
         )),
         (false, _) => {
             Err("The browser did not save the file. Open the lab in its own tab and try again.".into())

@@ -44,7 +44,7 @@ impl Slice {
         Slice { began: wall_ms() }
     }
 
-    /// Whether it is over.
+    /// Whether the slice has used up its time.
     pub(crate) fn is_over(&self) -> bool {
         wall_ms() - self.began >= SLICE_MS
     }
@@ -168,7 +168,7 @@ fn show((what, permille): Progress) {
         dom::set_attribute("work-share", "value", &permille.to_string());
         dom::set_text("work-percent", &format!("{} %", permille / 10));
     } else {
-        // It cannot fail: the name is valid.
+        // This call cannot fail: the name is valid.
         let _ = dom::by_id("work-share").map(|bar| bar.remove_attribute("value"));
         dom::set_text("work-percent", "");
     }

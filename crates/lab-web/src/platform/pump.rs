@@ -157,14 +157,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_frame_at_real_time_is_worth_its_own_length() {
+    fn frame_at_real_time_advances_by_its_own_duration() {
         assert_eq!(simulated_ns(16.0, 1_000), 16_000_000);
         assert_eq!(simulated_ns(16.0, 100), 1_600_000);
         assert_eq!(simulated_ns(10.0, 1_000_000), 10_000_000_000);
     }
 
     #[test]
-    fn a_tab_that_slept_does_not_jump() {
+    fn time_does_not_jump_after_the_tab_slept() {
         assert_eq!(simulated_ns(3_600_000.0, 1_000), simulated_ns(200.0, 1_000));
         assert_eq!(simulated_ns(-5.0, 1_000), 0);
     }
@@ -178,7 +178,7 @@ mod tests {
     }
 
     #[test]
-    fn speeds_read_as_factors() {
+    fn speeds_are_shown_as_factors() {
         assert_eq!(SPEEDS.map(speed_text), ["0.1×", "1×", "10×", "100×", "1000×"]);
     }
 }

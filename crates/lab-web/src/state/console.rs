@@ -176,7 +176,7 @@ impl Console {
                 )
             }),
             Err(why) => {
-                Some(OutputBlock::text(LineKind::Error, format!("{name} was not put on drive C:. {why}")))
+                Some(OutputBlock::text(LineKind::Error, format!("{name} was not copied to drive C:. {why}")))
             }
         };
         let notes = std::mem::take(&mut self.opened).into_iter().filter_map(note).collect();
@@ -475,7 +475,7 @@ mod tests {
     }
 
     #[test]
-    fn lines_typed_before_the_shell_is_there_or_while_it_runs_one_wait_and_run_once_in_turn() {
+    fn queued_commands_run_once_and_in_order() {
         let mut console = Console::new();
         assert!(console.claim_fetch());
         console.queue("one".to_owned().into());
@@ -501,14 +501,14 @@ mod tests {
     }
 
     #[test]
-    fn the_log_is_emptied_by_its_names() {
+    fn clear_commands_empty_the_log() {
         let mut console = Console::new();
         console.queue(" CLS ".to_owned().into());
         assert!(console.lines().is_empty() && console.waiting.is_empty());
     }
 
     #[test]
-    fn a_shell_that_cannot_be_had_is_said_and_asked_for_again() {
+    fn failure_to_load_the_shell_is_reported_and_retried() {
         let mut console = Console::new();
         assert!(console.claim_fetch());
         console.queue("one".to_owned().into());

@@ -46,7 +46,7 @@ pub(crate) fn post(kind: &str, lab: &Lab, link: &str) {
             ("answers", score.answers.iter().map(answer).collect::<Array>().into()),
         ]);
     }
-    // It cannot fail for a plain object.
+    // This call cannot fail for a plain object.
     let _ = parent.post_message(&object(&fields), "*");
 }
 

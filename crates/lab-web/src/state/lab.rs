@@ -33,7 +33,7 @@ const LONGEST_STEP: SimDuration = SimDuration::from_secs(60);
 /// The console's greeting for an empty rack.
 const BUILD: [&str; 2] = [
     "This rack is empty. Add hosts, networks and storage in the Build tab. The commands of each step appear here.",
-    "To build with commands only, start with New-LabNetwork, New-LabHost and Add-LabNic. Get-Help and a name shows examples.",
+    "To build with commands only, start with New-LabNetwork, New-LabHost and Add-LabNic. Get-Help shows examples.",
 ];
 const SHARED: &str = "You opened this run from a link. Export-LabScenario prints its commands.";
 
@@ -468,7 +468,7 @@ mod tests {
     }
 
     #[test]
-    fn the_line_of_the_first_move_is_what_the_mirror_says() {
+    fn first_migration_prints_its_equivalent_command() {
         for version in versions() {
             VERSION.set(Some(version));
             let lab = Lab::open(&Route::Watch).expect("it is a lab");

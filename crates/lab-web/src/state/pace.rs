@@ -85,7 +85,7 @@ mod tests {
     }
 
     #[test]
-    fn the_clock_shows_milliseconds_only_while_it_stands_still() {
+    fn clock_shows_milliseconds_only_while_paused() {
         let mut lab = Lab::open(&Route::Build).expect("it is a lab");
         lab.session.advance_by(SimDuration::from_millis(7_318));
         let texts = [(false, 1_000), (true, 100), (true, 1_000), (true, 10_000)].map(|pace| {

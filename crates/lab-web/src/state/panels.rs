@@ -13,7 +13,7 @@ pub enum Place {
 }
 
 impl Place {
-    /// Its name in storage.
+    /// The name used in storage.
     pub fn name(self) -> &'static str {
         match self {
             Self::Centre => "centre",

@@ -203,7 +203,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn fragments_are_wishes() {
+    fn url_fragments_parse_to_routes() {
         let table = [
             ("", Route::Front),
             ("#", Route::Front),

@@ -228,7 +228,7 @@ impl Lab {
     pub fn seek(&self, time: SimTime) -> Seek {
         let mut session = self.session.clone();
         let goal = session.begin_seek(time);
-        Seek::new("Going to another moment", session, goal)
+        Seek::new("Moving through time", session, goal)
     }
 
     /// To the next instant that leaves a line in the event list, at most an hour ahead.
@@ -338,7 +338,7 @@ mod tests {
     }
 
     #[test]
-    fn a_seek_in_slices_ends_where_it_does_at_once_and_one_given_up_leaves_no_trace() {
+    fn sliced_seek_matches_an_immediate_seek_and_cancelling_changes_nothing() {
         let mut lab = lab();
         let before = (lab.session.digest(), lab.session.revision(), lab.console.lines().len());
         let second = lab.session.origin() + SimDuration::from_secs(700);
@@ -364,7 +364,7 @@ mod tests {
     }
 
     #[test]
-    fn undo_and_redo_say_what_they_did_when_they_have_arrived() {
+    fn undo_and_redo_report_their_result_when_finished() {
         let mut lab = lab();
         let (before, lines) = (lab.session.digest(), lab.console.lines().len());
         let seek = lab.undo().expect("much was done");
@@ -411,7 +411,7 @@ mod tests {
     }
 
     #[test]
-    fn commands_after_a_step_or_in_its_place_are_no_part_of_it() {
+    fn later_or_replacing_commands_do_not_join_an_undo_step() {
         let mut lab = lab_with_step();
         lab.session.submit(Command::PowerOn(vec![HostId(1)])).expect("it is off");
         assert_eq!([Step::Undo; 2].map(|step| take(&mut lab, step)), [5, 2]);
@@ -423,7 +423,7 @@ mod tests {
     }
 
     #[test]
-    fn a_step_stays_one_in_every_branch() {
+    fn undo_step_stays_grouped_in_every_branch() {
         let mut lab = lab_with_step();
         let (main, middle) = (lab.branch(), lab.session.journal()[3].time);
         lab.seek(middle).at_once(&mut lab);
@@ -464,7 +464,7 @@ mod tests {
     }
 
     #[test]
-    fn the_part_of_a_step_that_a_lesson_has_settled_stays() {
+    fn undo_keeps_the_commands_of_completed_lesson_steps() {
         let mut lab = lab_with_step();
         lab.lesson = Some(Rc::new(Passed(3)));
         assert_eq!(take(&mut lab, Step::Undo), 3);
@@ -474,7 +474,7 @@ mod tests {
 
     /// A branch is played out for a limited amount of work, to which its earlier rest must not count.
     #[test]
-    fn a_compared_branch_finishes_its_migration_however_long_it_was_at_rest() {
+    fn compared_branch_finishes_its_migration_after_any_idle_time() {
         let mut lab = lab();
         lab.session.advance_by(SimDuration::from_secs(30 * 86_400));
         let group = lab.session.world().vms.values().find_map(|vm| vm.group).expect("the lab has roles");

@@ -29,7 +29,7 @@ pub const ALL: &[(&str, Shortcut, &str)] = &[
     ("[", Shortcut::Slower, "Slower"),
     ("]", Shortcut::Faster, "Faster"),
     ("n", Shortcut::NextEvent, "Run to the next logged event"),
-    ("p", Shortcut::Present, "Present on a projector, or stop"),
+    ("p", Shortcut::Present, "Start or stop presenting"),
     ("Ctrl+z", Shortcut::Undo, "Undo the last command"),
     ("Ctrl+y", Shortcut::Redo, "Redo"),
     ("Ctrl+k", Shortcut::Palette, "Find any command or object"),
@@ -113,7 +113,7 @@ mod tests {
     }
 
     #[test]
-    fn other_combinations_belong_to_the_browser() {
+    fn other_key_combinations_are_left_to_the_browser() {
         assert_eq!(Press { alt: true, ..press(".") }.action(true), None);
         assert_eq!(Press { control: true, ..press("n") }.action(true), None);
     }
@@ -127,7 +127,7 @@ mod tests {
     }
 
     #[test]
-    fn brackets_are_keys_also_where_they_are_written_with_alt() {
+    fn bracket_shortcuts_work_on_layouts_that_need_alt() {
         let alt_gr = Press { control: true, alt: true, ..press("]") };
         assert_eq!(alt_gr.action(true), Some(Shortcut::Faster));
         assert_eq!(Press { alt: true, ..press("[") }.action(true), Some(Shortcut::Slower));

@@ -40,7 +40,7 @@ impl Theme {
     /// All, in the order of the list.
     pub const ALL: [Theme; 4] = [Theme::System, Theme::Light, Theme::Dark, Theme::Contrast];
 
-    /// Its name in menus and in storage.
+    /// The name used in menus and in storage.
     pub fn name(self) -> &'static str {
         match self {
             Theme::System => "system",
@@ -67,7 +67,7 @@ pub enum Part {
 impl Part {
     const ALL: [Part; 4] = [Part::Tree, Part::Centre, Part::Side, Part::Dock];
 
-    /// Its name in storage and in the style sheet.
+    /// The name used in storage and in the style sheet.
     pub fn name(self) -> &'static str {
         match self {
             Part::Tree => "tree",
@@ -136,7 +136,7 @@ impl PauseOn {
         }
     }
 
-    /// Its name in storage and in the select field.
+    /// The name used in storage and in the select field.
     pub fn name(self) -> &'static str {
         match self {
             PauseOn::Nothing => "never",
@@ -209,7 +209,7 @@ pub struct UiState {
     pub simple: Option<ReducedLayout>,
     /// The layers of the picture that the user has switched off.
     own_hidden_layers: Vec<Layer>,
-    /// Those that the open lesson leaves out. They replace the user's, and are not saved.
+    /// The layers that the open lesson hides. They override the user's choice, and are not saved.
     lesson_hidden_layers: Option<Vec<Layer>>,
     /// The layout for a projector is on.
     pub is_presenting: bool,
@@ -334,7 +334,7 @@ impl UiState {
     /// Reports a failure to save, once. The notice stays until it is closed.
     pub(crate) fn report_not_saved(&mut self, why: &str) {
         if !std::mem::replace(&mut self.has_reported_not_saved, true) {
-            let remedy = "The lab still works. Export, under More, saves a run as a file. In a lesson, press Hand in before you go on.";
+            let remedy = "The lab still works. To save a run as a file, press More, then Export. In a lesson, press Hand in first.";
             self.toast(Mark::Bad, why.to_owned(), remedy);
         }
     }
@@ -644,7 +644,7 @@ fn panel_places(stored: &str, first: &[PanelPlace]) -> Vec<PanelPlace> {
 }
 
 /// Shown when saving fails.
-pub(crate) const NOT_SAVED: &str = "This browser cannot keep your work: its storage is full or turned off.";
+pub(crate) const NOT_SAVED: &str = "This browser cannot save your work: its storage is full or turned off.";
 
 impl Store<UiState> {
     /// For changes that outlast a reload.
@@ -661,7 +661,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_kept_comes_back() {
+    fn saved_settings_are_restored() {
         let mut ui = UiState { theme: Theme::Dark, letters: false, ..UiState::default() };
         ui.fold(Part::Tree);
         ui.fold(Part::Dock);
@@ -677,7 +677,7 @@ mod tests {
     }
 
     #[test]
-    fn a_panel_that_is_new_or_gone_disturbs_no_arrangement() {
+    fn added_or_removed_panel_does_not_disturb_a_saved_layout() {
         let ui = UiState::read("panels=quorum:dock,palantir:centre,datacenter:centre,console:centre\n");
         let centre = panels::tabs(Place::Centre, &ui.panel_places);
         let names =
@@ -691,14 +691,14 @@ mod tests {
     }
 
     #[test]
-    fn rubbish_in_the_store_gives_the_default_ui_state() {
+    fn corrupt_storage_gives_the_default_ui_state() {
         for rubbish in ["", "theme", "theme=neon\nfolded=centre,attic\n\u{0}", "====", "letters=maybe"] {
             assert_eq!(UiState::read(rubbish), UiState::default(), "{rubbish:?}");
         }
     }
 
     #[test]
-    fn a_lesson_has_layers_of_its_own_and_leaves_the_users_alone() {
+    fn lesson_layers_do_not_change_the_users_layers() {
         let mut ui = UiState::read("hidden=memory,palantir");
         ui.begin_lab(Some(vec![Layer::Votes]));
         ui.toggle_layer(Layer::Users);
@@ -712,7 +712,7 @@ mod tests {
     }
 
     #[test]
-    fn a_panel_without_a_subject_has_a_tab_once_it_is_asked_for_and_until_another_lab_opens() {
+    fn empty_panel_gets_a_tab_on_request_until_another_lab_opens() {
         let mut ui = UiState::default();
         let names = |ui: &UiState| {
             ui.tabs(Place::Centre, &["datacenter", "storage"])
@@ -749,7 +749,7 @@ mod tests {
     }
 
     #[test]
-    fn folding_twice_brings_a_part_back() {
+    fn collapsing_a_part_twice_restores_it() {
         let mut ui = UiState::default();
         ui.fold(Part::Side);
         ui.fold(Part::Side);
@@ -757,7 +757,7 @@ mod tests {
     }
 
     #[test]
-    fn only_the_news_that_work_is_not_saved_outlasts_its_lab() {
+    fn only_the_unsaved_work_notice_survives_opening_another_lab() {
         let mut ui = UiState::default();
         ui.toast(Mark::Ok, "Done.", "");
         ui.report_not_saved("Not saved.");

@@ -19,7 +19,7 @@ pub(crate) fn oldest_version(lab: &Lab) -> (Option<WindowsVersion>, &'static str
         | Route::Figure(_)
         | Route::Front => (None, LESSON),
         Route::Imported => {
-            (None, "To change the version, correct it on the page Your cluster and build the lab again.")
+            (None, "To change the version, correct it on the Your cluster page and rebuild the lab.")
         }
         Route::Link(_) => {
             (None, "You cannot change the version here, because a link replays a run as it was recorded.")

@@ -37,7 +37,7 @@ pub struct Button {
     pub weight: Weight,
     /// Pressed state of a switch; `None` for an ordinary button.
     pub pressed: Option<bool>,
-    /// Why it cannot be pressed now; `None` if it can.
+    /// Why the button is unavailable now; `None` if it is available.
     pub refused: Option<Reason>,
     /// The key that does the same, for the hint on hover.
     pub key_hint: Option<&'static str>,

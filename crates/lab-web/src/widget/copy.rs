@@ -41,7 +41,7 @@ pub(crate) fn CopyField(CopyProps { label, text }: &CopyProps) -> Html {
 
 async fn copy(text: &str, field: &NodeRef) -> &'static str {
     if browser::copy(text).await {
-        return "It is on the clipboard.";
+        return "Copied to the clipboard.";
     }
     // A textarea has the same method.
     if let Some(field) = field.cast::<HtmlInputElement>() {

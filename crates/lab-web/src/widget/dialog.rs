@@ -15,12 +15,12 @@ pub(crate) struct ModalProps {
     /// A click outside does not close it.
     #[prop_or_default]
     pub stays: bool,
-    /// It was closed, by button, Escape or a click outside.
+    /// Called when the dialog is closed by button, Escape or a click outside.
     pub onclose: Callback<()>,
     /// An extra CSS class, for menus and the palette.
     #[prop_or_default]
     pub class: &'static str,
-    /// Where it was asked for. The style sheet gets it as `--x` and `--y`.
+    /// Where the dialog was requested. The style sheet gets this as `--x` and `--y`.
     #[prop_or_default]
     pub at: Option<(i32, i32)>,
     pub children: Html,
@@ -41,7 +41,7 @@ pub(crate) fn Modal(props: &ModalProps) -> Html {
         dom::set_style(node, "--x", &px(at.map(|at| at.0)));
         dom::set_style(node, "--y", &px(at.map(|at| at.1)));
         match (*open, dialog.open()) {
-            // It cannot fail: the element is in the page and not open.
+            // This call cannot fail: the element is in the page and not open.
             (true, false) => drop(dialog.show_modal()),
             (false, true) => dialog.close(),
             (true, true) | (false, false) => (),

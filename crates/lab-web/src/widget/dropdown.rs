@@ -58,6 +58,6 @@ fn place_list(name: &str) -> Option<()> {
 fn close_list(name: &str) {
     // A dialog that opens now later restores the focus, so it must be on an element that stays visible.
     dom::focus_id(&button_id(name));
-    // It fails only if the list is closed already.
+    // This call fails only if the list is already closed.
     let _ = dom::by_id(&list_id(name)).map(|list| list.hide_popover());
 }

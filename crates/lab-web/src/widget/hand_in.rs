@@ -59,7 +59,7 @@ pub(crate) fn CourseHandIn(CourseHandInProps { title, attempts, site }: &CourseH
         Callback::from(move |(file, text): (String, String)| status.set(save(&file, text.as_bytes())));
     html! {
         <div class="stack wizard-field">
-            <p>{ format!("It holds your work on {}, finished or not. You can go on and hand in again.", lab_text::counted(lessons, "lesson")) }</p>
+            <p>{ format!("The hand-in contains your work on {}, finished or not. You can continue and hand in again.", lab_text::counted(lessons, "lesson")) }</p>
             <HandInForm {make} {onsave} />
             { outcome(&saved) }
         </div>
@@ -98,7 +98,7 @@ fn ways_to_give(HandIn { line, link, file }: HandIn, onsave: &Callback<(String, 
     let code = qr(&link, "Your trainer can scan this.");
     let advice = match (line.len() > LONG_LINE, &code) {
         (true, _) => {
-            "Give your trainer the file. The line holds the same, but it is too long for some chats."
+            "Give your trainer the file. The line has the same content, but is too long for some chats."
         }
         (false, Some(_)) => "Give your trainer this line, the file or the code.",
         (false, None) => "Give your trainer this line or the file.",

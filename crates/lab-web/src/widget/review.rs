@@ -73,10 +73,10 @@ pub(crate) fn ReviewCard(ReviewCardProps { due, onright }: &ReviewCardProps) -> 
     }
 }
 
-/// It does not name the right choice, because the question comes back.
+/// The verdict does not name the right choice, because the question is asked again.
 fn verdict(question: &Question, picked: usize) -> Html {
     let (mark, word, ending) = if picked == question.right {
-        (Mark::Ok, "Right. ", " This one is off your list.")
+        (Mark::Ok, "Right. ", " This question is off your review list.")
     } else {
         (Mark::Warn, "Not quite. ", " You will be asked again later.")
     };

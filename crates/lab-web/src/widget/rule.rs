@@ -15,5 +15,5 @@ pub(crate) fn source(citation: &str) -> Html {
 
 fn link(citation: &str, words: &str) -> Html {
     let href = format!("docs/rules.html#{}", anchor(citation));
-    html! { <a class="rule small" {href} target="_blank" title="What this rule says, and where it comes from">{ words }</a> }
+    html! { <a class="rule small" {href} target="_blank" title="What this rule says, and its source">{ words }</a> }
 }

@@ -37,7 +37,7 @@ pub(crate) fn SheetView(SheetProps { draw, onaction }: &SheetProps) -> Html {
         Callback::from(move |event: PointerEvent| {
             if event.target_unchecked_into::<Element>().class_list().contains("f-drag") {
                 is_dragging.replace(true);
-                // It fails only if the pointer is already gone.
+                // Capturing fails only if the pointer is already gone.
                 let _ = frame.cast::<Element>().map(|frame| frame.set_pointer_capture(event.pointer_id()));
                 follow(&event);
             }
@@ -56,7 +56,7 @@ pub(crate) fn SheetView(SheetProps { draw, onaction }: &SheetProps) -> Html {
     }
 }
 
-/// They lie in a layer of their own, so that a button keeps the focus while the drawing is replaced.
+/// Hotspots have their own layer, so that a button keeps the focus while the drawing is replaced.
 fn hotspots(sheet: &Sheet, onaction: &Callback<Action>) -> Html {
     let outline = |Hotspot { rect, .. }: &Hotspot| {
         format!("M{} {}h{}v{}h-{2}z", rect.x, rect.y, rect.width, rect.height)

@@ -16,7 +16,7 @@ thread_local! {
 pub(crate) fn term(place: &str, shown: &str, definition: &'static str) -> Html {
     let id = format!("term-{}", place.replace(' ', "-"));
     let show = |event: &Event| {
-        // It fails harmlessly if the popover is already shown.
+        // This call fails harmlessly if the popover is already shown.
         let _ = sentence(event).map(|(_, definition)| definition.show_popover());
     };
     let onfocusin = Callback::from(move |event: FocusEvent| show(&event));
@@ -49,7 +49,7 @@ pub(crate) fn term(place: &str, shown: &str, definition: &'static str) -> Html {
 }
 
 fn hide(event: &Event) {
-    // It fails harmlessly if the popover is already hidden.
+    // This call fails harmlessly if the popover is already hidden.
     let _ = sentence(event).map(|(_, definition)| definition.hide_popover());
 }
 

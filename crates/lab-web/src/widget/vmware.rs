@@ -24,25 +24,25 @@ macro_rules! equivalents {
 
 equivalents! {
     "Admission control", ["failover capacity"], ["weak points", "show: placement"],
-        "A failover cluster has none: it lets you fill every host. Keep memory free for a failover yourself, and give important VMs a high priority.";
+        "A failover cluster has no admission control, so it lets you fill every host. Reserve memory for failover yourself, and give important VMs a high priority.";
     "Affinity rule", ["anti affinity", "drs rule", "vm host rule"], ["change role settings", "show: placement"],
         "Anti-affinity keeps VMs apart, but is only a preference unless you enforce it. Preferred owners are like a 'should' rule for hosts, and possible owners like a 'must' rule.";
     "Datastore", ["vmfs"], ["cluster shared volume", "show: storage"],
-        "Cluster Shared Volume (CSV). Unlike VMFS it has a coordinator node, through which a host that loses its storage paths can go on working.";
+        "Cluster Shared Volume (CSV). Unlike VMFS, it has a coordinator node, through which a host that loses its storage paths can keep working.";
     "Datastore heartbeat", ["datastore heartbeating"], ["show: quorum", "configure the quorum"],
-        "A failover cluster has none. When nodes cannot hear each other, votes decide which side goes on, and a witness breaks the tie.";
+        "A failover cluster has no equivalent. When nodes lose contact, votes decide which side keeps running, and a witness breaks a tie.";
     "DRS", ["distributed resource scheduler"], ["set the balancer", "show: placement"],
-        "The balancer, from Windows Server 2016 on. It does less: by default it moves VMs off nodes that are over 80% loaded, when a node joins and every 30 minutes.";
+        "The balancer, in Windows Server 2016 and later, is simpler. By default it moves VMs off nodes that are over 80% loaded. It checks when a node joins and every 30 minutes.";
     "ESXi", ["esx"], ["new host"],
         "A Hyper-V host. Hyper-V is installed as a role of Windows Server, and a host in a cluster is called a node.";
     "EVC", ["enhanced vmotion compatibility"], ["show: console"],
-        "Processor compatibility mode. You set it for each VM while that is off, with Set-VMProcessor, and not for the cluster.";
+        "Processor compatibility mode. You set it per VM, not per cluster, by running Set-VMProcessor while the VM is off.";
     "Fault Tolerance", ["ft"], ["create a guest cluster"],
-        "Hyper-V runs no second copy of a VM in step with the first. The closest thing is a guest cluster, which moves the service to a VM that is already running.";
+        "Hyper-V cannot run a second copy of a VM in lockstep. The closest equivalent is a guest cluster, which moves the service to a VM that is already running.";
     "HA", ["vsphere ha", "high availability"], ["virtual machine highly available"],
         "Failover. It protects only the VMs that you have made highly available, and only while the cluster has quorum.";
     "Isolation response", ["host isolation"], ["show: quorum"],
-        "Quorum decides: nodes without a majority of the votes give up their roles. From 2016 on, the cluster first waits 4 minutes for an isolated node.";
+        "Quorum decides: nodes without a majority of the votes give up their roles. In 2016 and later, the cluster first waits 4 minutes for an isolated node.";
     "Maintenance mode", [], [", drain roles"],
         "Pause a node and drain its roles. A pause alone leaves the VMs on it. Resume ends the pause.";
     "Port group", ["portgroup", "vswitch"], ["new virtual switch"],
@@ -50,11 +50,11 @@ equivalents! {
     "RDM", ["raw device mapping"], ["pass-through"],
         "Pass-through disk. It has no mapping file: the LUN is offline on the host, and is attached to the VM itself.";
     "Restart priority", [], ["change role settings"],
-        "The priority of a role: High, Medium, Low or No Auto Start. It also decides which VMs give way when memory is short.";
+        "The priority of a role: High, Medium, Low or No Auto Start. It also decides which VMs are preempted when memory is short.";
     "Snapshot", [], ["checkpoint"],
         "Checkpoint. Its changes go into an AVHDX file, which is merged when you delete the checkpoint.";
     "Storage vMotion", ["svmotion"], ["show: console"],
-        "Storage migration, from Windows Server 2012 on. In the console, use Move-VMStorage.";
+        "Storage migration, in Windows Server 2012 and later. In the console, use Move-VMStorage.";
     "Update Manager", ["lifecycle manager", "vum", "vlcm"], ["updating run"],
         "Cluster-Aware Updating. It drains, updates and resumes one node after another.";
     "vCenter", ["vsphere client"], ["show: lists"],
@@ -62,7 +62,7 @@ equivalents! {
     "VMDK", [], ["new virtual machine"],
         "A VHDX file, or a VHD file before Windows Server 2012.";
     "VMkernel adapter", ["vmkernel", "vmk"], ["choose networks for live migration"],
-        "A network adapter of the host itself. You choose what to use for heartbeats and live migration by network, for the whole cluster.";
+        "A network adapter of the host itself. You assign heartbeats and live migration to networks for the whole cluster, not to single adapters.";
     "vMotion", [], [", live", "show: migration"],
         "Live migration. It needs no management server. Do not confuse it with quick migration, which stops the VM for the whole move.";
 }

@@ -13,7 +13,7 @@ const SPARE: usize = 6;
 
 #[derive(Properties, Clone, PartialEq)]
 pub(crate) struct WindowedProps {
-    /// Its accessible name.
+    /// The list's accessible name.
     pub label: AttrValue,
     /// The CSS class that sets the column widths.
     pub class: &'static str,
@@ -128,13 +128,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_rows_in_sight_and_some_spare_are_built() {
+    fn only_visible_rows_and_a_margin_are_rendered() {
         let (first, last) = visible_range(28_000, 280, ROW_PX, 10_000);
         assert_eq!((first, last), (994, 1_017));
     }
 
     #[test]
-    fn short_lists_are_built_whole() {
+    fn short_lists_are_rendered_in_full() {
         assert_eq!(visible_range(0, 280, ROW_PX, 3), (0, 3));
         assert_eq!(visible_range(0, 280, ROW_PX, 0), (0, 0));
     }

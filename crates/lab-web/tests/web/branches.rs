@@ -43,14 +43,14 @@ async fn press(root: &Element, name: &str) {
 }
 
 #[wasm_bindgen_test]
-async fn a_run_without_branches_says_how_one_comes_about() {
+async fn run_without_branches_explains_how_to_create_one() {
     let root = show("timeline", &Store::new(moved())).await;
     assert_eq!(all(&root, ".branches tbody tr"), 1);
-    assert!(words(&root).contains("Go back in time and do something else"));
+    assert!(words(&root).contains("Go back in time and try something else"));
 }
 
 #[wasm_bindgen_test]
-async fn two_branches_are_compared_event_by_event_and_the_one_on_show_stays() {
+async fn comparing_branches_lists_differing_events_and_keeps_the_open_branch() {
     let lab = Store::new(branched());
     let root = show("timeline", &lab).await;
     let before = lab.read(|lab| lab.session.digest());
@@ -65,7 +65,7 @@ async fn two_branches_are_compared_event_by_event_and_the_one_on_show_stays() {
 }
 
 #[wasm_bindgen_test]
-async fn a_branch_gets_another_name_and_a_taken_one_is_refused_beside_the_field() {
+async fn branch_can_be_renamed_and_a_duplicate_name_is_refused() {
     let lab = Store::new(branched());
     let root = show("timeline", &lab).await;
     press(&root, "Rename trial").await;
@@ -127,14 +127,14 @@ async fn client_sees_the_blackout_in_the_migration_panel() {
 }
 
 #[wasm_bindgen_test]
-async fn ledger_of_an_empty_rack_says_when_it_begins() {
+async fn availability_panel_of_an_empty_rack_says_when_measuring_begins() {
     let lab = Lab::open(&Route::Build).expect("it opens at once");
     let root = show("availability", &Store::new(lab)).await;
     says(&root, "No VM has started yet").await;
 }
 
 #[wasm_bindgen_test]
-async fn ledger_has_a_strip_per_vm_and_follows_a_change() {
+async fn availability_panel_has_a_strip_per_vm_and_updates() {
     let lab = Store::new(moved());
     let root = show("availability", &lab).await;
     until("there is one chart", || all(&root, ".ledger svg.ch") == 1).await;
@@ -150,7 +150,7 @@ async fn ledger_has_a_strip_per_vm_and_follows_a_change() {
 }
 
 #[wasm_bindgen_test]
-async fn ledgers_of_two_branches_are_on_one_chart() {
+async fn availability_of_two_branches_is_on_one_chart() {
     let mut lab = branched();
     lab.compare_with("main").expect("it is there").at_once(&mut lab);
     let root = show("availability", &Store::new(lab)).await;
@@ -164,7 +164,7 @@ async fn ledgers_of_two_branches_are_on_one_chart() {
 }
 
 #[wasm_bindgen_test]
-async fn ledger_of_many_vms_builds_only_the_rows_in_sight() {
+async fn availability_panel_renders_only_visible_rows() {
     let mut lab = Lab::open(&Route::Build).expect("it opens at once");
     let many = "Use-LabPreset cluster -Nodes 16 -Witness Disk -Era 2019 -Seed 1\n\
         1..300 | ForEach-Object { New-LabRole \"VM$_\" -Node N1 -Memory 128MB | Out-Null }\nWait-Lab 30s";

@@ -119,7 +119,7 @@ async fn enter(input: &HtmlInputElement, text: &str) {
 }
 
 #[wasm_bindgen_test]
-async fn every_wizard_opens_in_every_lab_and_keeps_what_makes_no_sense() {
+async fn every_wizard_opens_in_every_lab_and_keeps_invalid_input() {
     for lab in [empty(), typical(), large()] {
         let shown = whole(lab).await;
         let (root, page) = (shown.root.clone(), shown.page.clone());
@@ -213,7 +213,7 @@ fn light(root: &Element) -> String {
 }
 
 #[wasm_bindgen_test]
-async fn a_broken_invariant_stops_time_says_so_and_is_forgotten_when_wound_back() {
+async fn broken_invariant_stops_time_is_reported_and_clears_on_rewind() {
     let shown = whole(typical()).await;
     let (root, page) = (shown.root.clone(), shown.page.clone());
     let all_hold = Some((lab_world::invariant::ALL.len(), 0));

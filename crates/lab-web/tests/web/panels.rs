@@ -222,7 +222,7 @@ async fn every_panel_shows_an_empty_a_typical_and_a_large_lab_and_follows_a_chan
 }
 
 #[wasm_bindgen_test]
-async fn word_shows_its_sentence_with_the_focus_and_escape_takes_it_away() {
+async fn term_shows_its_definition_on_focus_and_escape_hides_it() {
     let root = show("quorum", &Store::new(typical())).await;
     let says = one(&root, "#term-quorum-assigned");
     let is_shown = || says.offset_height() > 0;

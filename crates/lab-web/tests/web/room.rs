@@ -25,7 +25,7 @@ async fn tell(element: &web_sys::Element, name: &str) {
 }
 
 #[wasm_bindgen_test]
-async fn a_room_has_a_tile_for_every_host_and_marks_the_one_that_is_lost() {
+async fn large_lab_has_a_tile_for_every_host_and_marks_the_failed_one() {
     let lab = room();
     let root = show("datacenter", &lab).await;
     until("every host has a tile", || all(&root, ".d-host") == 16).await;

@@ -30,7 +30,7 @@ fn now(store: &Store<Lab>) -> SimTime {
 }
 
 #[wasm_bindgen_test]
-async fn a_step_asked_for_while_one_is_under_way_is_taken_from_where_that_leads() {
+async fn step_requested_during_another_starts_where_that_one_ends() {
     let store = lab();
     let (before, cut) = (given(&store), now(&store));
     assert!(seek::take_step(&store, Step::Redo) && seek::take_step(&store, Step::Back));
@@ -40,7 +40,7 @@ async fn a_step_asked_for_while_one_is_under_way_is_taken_from_where_that_leads(
 }
 
 #[wasm_bindgen_test]
-async fn what_is_given_up_leaves_time_running_and_takes_what_waited_behind_it_along() {
+async fn cancelling_a_step_leaves_time_running_and_drops_queued_steps() {
     let store = lab();
     let is_running = || store.read(|lab| lab.is_running);
     let before = (given(&store), now(&store));

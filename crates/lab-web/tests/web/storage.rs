@@ -54,7 +54,7 @@ async fn loads_are_drawn_and_those_of_another_branch_below_them() {
 }
 
 #[wasm_bindgen_test]
-async fn the_run_is_played_again_to_draw_what_each_lun_carried_when() {
+async fn throughput_chart_replays_the_run_for_each_lun() {
     let (root, lab) = fetched(&Route::Free, "storage").await;
     lab.write(|lab| {
         Shell::new().run("Set-LabVMDiskLoad SQL1 200Mbps\nWait-Lab 30s", &mut lab.session);

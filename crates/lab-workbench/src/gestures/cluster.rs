@@ -58,7 +58,7 @@ pub(crate) fn add_node(world: &World, cluster: ClusterId, host: HostId) -> Gestu
 /// Waits for a node that runs Windows, but is not a member.
 pub(crate) fn rejoin(world: &World, host: HostId) -> Gesture {
     let name = world.host_name(host);
-    Gesture::click(Part::Host(host), format!("Let {name} join its cluster"), move |lab| {
+    Gesture::click(Part::Host(host), format!("Rejoin {name} to its cluster"), move |lab| {
         if lab.world().hosts[host].service().is_none() {
             lab.give(Command::StartService { host, mode: lab_cluster::StartMode::Normal })?;
         }
@@ -71,7 +71,7 @@ pub(crate) fn add_disk(world: &World, cluster: ClusterId, lun: LunId) -> Gesture
     let (name, to) = (world.luns[lun].name.clone(), name_of(world, cluster));
     Gesture::drag((Part::Lun(lun), Part::Cluster(cluster)), format!("Add {name} to {to}"), move |lab| {
         lab.give_to(cluster, Command::AddClusterDisk(lun))?;
-        lab.wait("the cluster has taken the disk", &|world| {
+        lab.wait("the cluster has added the disk", &|world| {
             let group = world.about(Some(cluster)).group_of_disk(lun).and_then(|it| world.group(it));
             group.is_some_and(|it| matches!(it.state, GroupState::Online | GroupState::Failed))
         })?;
@@ -105,7 +105,12 @@ fn wait_for_coordinator(lab: &mut Rehearsal, lun: LunId) -> Result<(), Problem> 
 pub(crate) fn set_witness(world: &World, cluster: ClusterId, lun: Option<LunId>) -> Gesture {
     let name = lun.map_or_else(|| "a file share".into(), |lun| world.luns[lun].name.clone());
     let path = (lun.map_or(Part::Shelf(Stock::Share), Part::Lun), Part::Witness(cluster));
-    Gesture::drag(path, format!("Make {name} the witness"), move |lab| {
+    let label = match lun {
+        Some(lun) if world.is_share(lun) => format!("Use the share {name} as a file share witness"),
+        Some(lun) => format!("Use {name} ({}) as a disk witness", lab_text::bytes(world.luns[lun].size.0)),
+        None => "Use a share on a separate file server as the witness".to_owned(),
+    };
+    Gesture::drag(path, label, move |lab| {
         match lun {
             Some(lun) if !lab.world().is_share(lun) => set_quorum(lab, cluster, Some(Witness::Disk(lun)))?,
             share => use_share(lab, cluster, share)?,
@@ -167,7 +172,8 @@ pub(crate) fn enable_pool(world: &World, cluster: ClusterId) -> Gesture {
     Gesture::click(Part::Pool, "Enable Storage Spaces Direct".to_owned(), move |lab| {
         let order = spaces::Order::Enable(Config::default(), Some(name.clone()));
         lab.give_to(cluster, Command::Spaces(Box::new(order)))?;
-        Ok("The drives of all nodes form one pool. A volume in it keeps copies on several nodes.".to_owned())
+        Ok("The drives of all nodes form one pool. Its volumes store copies of their data on several nodes."
+            .to_owned())
     })
 }
 
@@ -184,7 +190,7 @@ pub(crate) fn add_volume(world: &World, cluster: ClusterId) -> Gesture {
             lab.made = Some(Part::Lun(lun));
             wait_for_coordinator(lab, lun)?;
             Ok(format!(
-                "{name} is a Cluster Shared Volume at once: it needs no masking, login or formatting."
+                "{name} is already a Cluster Shared Volume. It needs no masking, login or formatting."
             ))
         },
     )

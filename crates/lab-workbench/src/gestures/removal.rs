@@ -100,7 +100,7 @@ fn disconnect(lab: &mut Rehearsal, lun: LunId) -> Result<(), Problem> {
 
 pub(crate) fn disk_from_cluster(world: &World, lun: LunId) -> Gesture {
     let name = world.luns[lun].name.clone();
-    Gesture::click(Part::Lun(lun), format!("Take {name} out of the cluster"), move |lab| {
+    Gesture::click(Part::Lun(lun), format!("Remove {name} from the cluster"), move |lab| {
         let cluster = lab.world().cluster_of_disk(lun);
         let is_settled = |world: &World| !world.about(cluster).orders_are_open();
         let csv = lab.world().csvs.iter().find(|(_, it)| it.lun == lun).map(|(id, _)| id);

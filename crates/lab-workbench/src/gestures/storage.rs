@@ -33,7 +33,7 @@ pub(crate) fn add_lun(world: &World, stock: Stock, array: Option<ArrayId>) -> Ge
             "a small disk for the witness"
         };
         Ok(format!(
-            "The array offers {name} as {what}. It is masked, so drag it onto each host that may see it."
+            "The array presents {name} as {what}. The LUN is masked, so drag it onto each host that should see it."
         ))
     })
 }
@@ -88,7 +88,7 @@ pub(crate) fn hide(world: &World, lun: LunId, host: HostId) -> Gesture {
     let (name, who) = (world.luns[lun].name.clone(), world.host_name(host));
     Gesture::click(Part::Lun(lun), format!("Hide {name} from {who}"), move |lab| {
         lab.give(Command::RevokeLun { lun, hosts: vec![host] })?;
-        Ok(format!("{name} is masked for {who}, which loses it at once."))
+        Ok(format!("{name} is masked for {who}, which loses access immediately."))
     })
 }
 
@@ -151,7 +151,7 @@ pub(crate) fn log_out(world: &World, lun: LunId, host: HostId) -> Gesture {
         let sessions = lab.world().hosts[host].sessions.keys().copied();
         let targets: Vec<_> = sessions.filter(|it| lab.world().targets[*it].luns.contains(&lun)).collect();
         targets.into_iter().try_for_each(|target| lab.give(Command::DisconnectTarget { host, target }))?;
-        Ok(format!("The initiator of {who} has logged out, so {name} is gone from its disks."))
+        Ok(format!("The initiator of {who} has logged out, so the host no longer sees {name}."))
     })
 }
 
@@ -254,7 +254,7 @@ pub(crate) fn set_online(world: &World, lun: LunId, host: HostId, online: bool) 
         Ok(match lab.world().luns[lun].volume() {
             _ if !online => format!("{name} is offline on {who}."),
             Some(volume) if volume.damaged && users.len() > 1 => format!(
-                "{} write to {name} without knowing of each other, so its file system is damaged.",
+                "{} write to {name} without knowing about each other, so its file system is damaged.",
                 host_names(lab.world(), &users)
             ),
             Some(_) => format!("{who} has mounted {name}. Outside a cluster, only one host may do that."),
@@ -278,7 +278,7 @@ pub(crate) fn set_resource_online(world: &World, lun: LunId, online: bool) -> Op
     Some(Gesture::click(Part::Lun(lun), label, move |lab| {
         lab.give(Command::Cluster(if online { Order::Online(group) } else { Order::Offline(group) }))?;
         let wanted = if online { GroupState::Online } else { GroupState::Offline };
-        lab.wait("the cluster has done it", &|world| {
+        lab.wait("the cluster has changed the disk's state", &|world| {
             world.group(group).is_some_and(|it| it.state == wanted)
         })?;
         Ok(format!("{name} is {}, and stays in the cluster.", if online { "online" } else { "offline" }))
@@ -292,7 +292,10 @@ pub(crate) fn format(world: &World, lun: LunId) -> Gesture {
         let world = lab.world();
         let host = way::online_on(world, lun).first().or(world.luns[lun].mounted.first()).copied();
         let host = host.ok_or_else(|| {
-            Problem::new(format!("{name} is not online on any host."), "Bring it online on one host first.")
+            Problem::new(
+                format!("{name} is not online on any host."),
+                "Bring the disk online on one host first.",
+            )
         })?;
         let disk = disk_number(world, host, lun)?;
         let letter = ('F'..='Z').find(|it| world.hosts.ids().all(|host| !world.letters(host).contains(it)));

@@ -30,7 +30,10 @@ pub(crate) fn add_on(world: &World, lun: LunId, host: Option<HostId>) -> Gesture
     Gesture::drag(path, format!("Create {name} on {on}"), move |lab| {
         let folder = folder(lab.world(), lun)?;
         let host = host.or(host_for(lab.world(), &folder)).ok_or_else(|| {
-            Problem::new(format!("No host can write to {on}."), "Follow its row from left to right.")
+            Problem::new(
+                format!("No host can write to {on}."),
+                "Complete the steps in its row from left to right.",
+            )
         })?;
         let vm = create(lab, host, &name, folder)?;
         let world = lab.world();
@@ -85,7 +88,7 @@ pub(crate) fn make_role(world: &World, vm: VmId) -> Gesture {
         format!("Make {name} highly available"),
         move |lab| {
             lab.give_to(cluster, Command::AddVmRole(vm))?;
-            lab.wait("the cluster knows the role", &|world| {
+            lab.wait("the cluster has added the role", &|world| {
                 world.vms[vm].group.is_some_and(|it| world.group(it).is_some())
                     && !world.about(Some(cluster)).orders_are_open()
             })?;
@@ -178,7 +181,7 @@ pub(crate) fn move_files(world: &World, vm: VmId, to: Option<LunId>) -> Gesture 
             let fact = format!("The copy of the files of {name} to {place} would fail.");
             return Err(Problem::new(
                 fact,
-                "Check that its host reaches both places, and that there is room.",
+                "Check that the host can reach both locations, and that there is enough free space.",
             ));
         }
         Ok(format!("The files of {name} are in {}.", lab.world().vms[vm].path))
@@ -227,7 +230,7 @@ pub(crate) fn pass_through(world: &World, lun: LunId, vm: VmId) -> Gesture {
         lab.give(Command::AddPassThrough { vm, disk: disk_number(world, world.vm_place(vm), lun)?, ide })?;
         let controller = if ide { "IDE" } else { "SCSI" };
         Ok(format!(
-            "{name} has all of {disk} on its {controller} controller. The disk stays offline on the host."
+            "{name} has the whole of {disk} on its {controller} controller. The disk stays offline on the host."
         ))
     })
 }
@@ -236,8 +239,8 @@ pub(crate) fn refresh(world: &World, vm: VmId) -> Gesture {
     let name = world.vms[vm].name.clone();
     Gesture::click(Part::Vm(vm), format!("Refresh the configuration of {name}"), move |lab| {
         lab.give(Command::RefreshVm(vm))?;
-        lab.wait("the cluster knows the disks", &|world| !world.is_stale(vm))?;
-        Ok(format!("The cluster knows the disks of {name}, and moves them with it."))
+        lab.wait("the cluster has recorded the VM's disks", &|world| !world.is_stale(vm))?;
+        Ok(format!("The cluster has recorded the disks of {name}, and moves them with the VM."))
     })
 }
 

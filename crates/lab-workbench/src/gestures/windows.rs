@@ -16,7 +16,7 @@ pub(crate) fn install(world: &World, host: HostId, feature: Feature) -> Gesture 
     Gesture::click(Part::Host(host), format!("Install {title} on {name}"), move |lab| {
         lab.give(Command::InstallFeature { host, feature })?;
         Ok(if lab.world().hosts[host].pending.contains(&feature) {
-            format!("{title} is installed on {name}, and works after a restart.")
+            format!("{title} is installed on {name}, but needs a restart.")
         } else {
             format!("{title} is installed on {name}. It needs no restart.")
         })
@@ -64,7 +64,9 @@ pub(crate) fn add_external_switch(world: &World, host: HostId, nic: Option<NicId
         let network = world.networks[world.nics[nic].network].name.clone();
         let switch = defaults::switch_name(world, host, SwitchKind::External(nic));
         new_switch(lab, host, &switch, SwitchKind::External(nic))?;
-        Ok(format!("VMs on {name} reach {network} through {switch}. Every node needs a switch of that name."))
+        Ok(format!(
+            "VMs on {name} reach {network} through {switch}. Every node needs a switch with that name."
+        ))
     })
 }
 
@@ -116,7 +118,7 @@ pub(crate) fn rename_switch(world: &World, host: HostId, place: usize, to: Name)
     Gesture::click(Part::Switch(host, place), format!("Rename {from} on {name} to {to}"), move |lab| {
         lab.give(on_host(host, HostEdit::RenameSwitch(from.clone(), to.clone())))?;
         Ok(format!(
-            "The switch on {name} is now named {to}. A VM moves only between switches of the same name."
+            "The switch on {name} is now named {to}. A VM can move only between switches with the same name."
         ))
     })
 }

@@ -38,7 +38,7 @@ pub(super) fn nodes(site: &Site<'_>) -> Vec<Finding> {
 pub(super) fn witness(site: &Site<'_>) -> Vec<Finding> {
     let (world, parts) = (site.world, vec![Part::Witness(site.cluster)]);
     let Some(database) = lab_view::cluster::known(world) else {
-        return vec![Finding::missing("A witness votes when half of the nodes are lost.", None)];
+        return vec![Finding::missing("A witness breaks the tie when half of the nodes fail.", None)];
     };
     if database.witness.is_some() {
         let (mark, state) = witness_mark(world);

@@ -18,7 +18,7 @@ pub(super) fn count(site: &Site<'_>) -> Vec<Finding> {
     let world = site.world;
     if site.hosts.len() < 2 {
         let text = "A cluster needs a second host that can take over.";
-        let text = if site.hosts.is_empty() { "Take a host from the shelf." } else { text };
+        let text = if site.hosts.is_empty() { "Add a host from the shelf." } else { text };
         return vec![Finding::missing(text, Some(hardware::add_host(world, site.version)))];
     }
     let is_off = |host: &&HostId| world.hosts[**host].power != Power::On;
@@ -62,7 +62,7 @@ pub(super) fn networks(site: &Site<'_>) -> Vec<Finding> {
         Subject::Nic(nic) => fix_address(site, nic),
         _ => None,
     });
-    // These are about what is missing between the hosts, and one more cable helps them all.
+    // These findings concern missing links between the hosts, and one more cable helps with all of them.
     for finding in findings.iter_mut().filter(|it| !matches!(it.parts.first(), Some(Part::Port(_)))) {
         finding.fix = next_cable(site);
     }
@@ -143,8 +143,10 @@ fn miswired_switches(site: &Site<'_>, host: HostId) -> Vec<Finding> {
             (world.nics[nic].network, world.nics[world.behind_switch(first, name)?].network);
         let (text, fix) = if world.lan_of(network) != world.lan_of(wanted) {
             let [here, there] = [network, wanted].map(|it| &world.networks[it].name);
-            let text =
-                format!("{name} leads to {here} on {who}, but to {there} on {}.", world.host_name(first));
+            let text = format!(
+                "{name} is connected to {here} on {who}, but to {there} on {}.",
+                world.host_name(first)
+            );
             (text, Some(windows::move_switch(world, host, place, wanted)))
         } else if !world.has_link(nic) {
             let fix = (!world.nics[nic].enabled).then(|| hardware::set_plugged(world, nic, true));

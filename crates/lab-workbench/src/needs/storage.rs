@@ -21,7 +21,7 @@ impl Site<'_> {
         })
     }
 
-    /// Its VMs are to live on the drives of its hosts.
+    /// Whether the VMs are to be stored on the hosts' own drives.
     pub(super) fn uses_pool(&self) -> bool {
         self.world.drives().next().is_some()
             && self.luns().all(|lun| !defaults::has_room_for_vms(self.world, lun))
@@ -51,7 +51,7 @@ pub(super) fn shared_disks(site: &Site<'_>) -> Vec<Finding> {
                 Some(storage::add_lun(world, Stock::Lun, None)),
             ),
             false => Finding::missing(
-                "A host can take over a VM only from storage that both can reach.",
+                "A host can take over a VM only if it can reach the VM's storage.",
                 Some(hardware::add_array(world, ArrayKind::Iscsi, None)),
             ),
         });
@@ -109,7 +109,10 @@ fn mounted_twice(world: &World, lun: LunId) -> Option<Finding> {
     let last = *hosts.last().filter(|_| hosts.len() > 1)?;
     let names = lab_text::abridged_list(hosts.iter().map(|host| world.host_name(*host)));
     Some(Finding {
-        text: format!("{} is online on {names}. Outside a cluster, that damages it.", world.luns[lun].name),
+        text: format!(
+            "{} is online on {names}. Without a cluster, this damages its file system.",
+            world.luns[lun].name
+        ),
         mark: Mark::Bad,
         parts: hosts.iter().map(|host| Part::Disk(*host, lun)).chain([Part::Lun(lun)]).collect(),
         fix: Some(storage::set_online(world, lun, last, false)),
@@ -149,7 +152,7 @@ pub(super) fn shared_volume(site: &Site<'_>) -> Vec<Finding> {
     }
     if site.uses_pool() {
         return vec![Finding::missing(
-            "The drives must become a pool with a volume.",
+            "Combine the drives into a pool, and create a volume.",
             Some(table::of_pool(world)),
         )];
     }

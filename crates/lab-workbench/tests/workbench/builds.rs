@@ -123,7 +123,7 @@ fn a_second_storage_network_with_mpio_gives_two_paths() {
 }
 
 #[test]
-fn a_third_host_joins_a_running_cluster_and_is_told_about_the_masking() {
+fn third_host_joins_a_running_cluster_and_gets_a_masking_warning() {
     let mut bench = Bench::finished();
     bench.add("Host");
     let texts: Vec<String> = bench.findings().into_iter().map(|it| it.text).collect();
@@ -143,7 +143,7 @@ fn a_disk_is_passed_through_only_while_it_is_offline() {
     }
     bench.click("Add Volume2 to CLUSTER1");
     let refused = bench.try_to(&bench.drop("Volume2", "VM1")).expect_err("the cluster has it online");
-    assert_eq!(refused.remedy, "Take it offline first.");
+    assert_eq!(refused.remedy, "Take the disk offline first.");
     bench.click("Take Volume2 offline on HV1");
     bench.drag("Volume2", "VM1");
     assert_eq!(bench.note("Disk 3 · Volume2 on HV1"), "offline, used by VM1");

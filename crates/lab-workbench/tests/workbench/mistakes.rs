@@ -18,55 +18,55 @@ fn check(mut bench: Bench, mistake: impl Fn(&mut Bench), pinned: &str, text: &st
 }
 
 #[test]
-fn a_lun_granted_to_one_host() {
+fn checklist_reports_a_lun_granted_to_only_one_host() {
     let hide = |bench: &mut Bench| bench.click("Hide Volume1 from HV2");
     check(Bench::with_disks(), hide, "Volume1", "HV2 is not allowed to see Volume1.");
 }
 
 #[test]
-fn one_disk_online_on_both_hosts() {
+fn checklist_reports_a_disk_online_on_both_hosts() {
     let online = |bench: &mut Bench| bench.click("Bring Volume1 online on HV2");
     check(Bench::with_disks(), online, "Disk 2 · Volume1 on HV2", "Volume1 is online on HV1 and HV2.");
 }
 
 #[test]
-fn unequal_switch_names() {
+fn checklist_reports_different_switch_names() {
     let rename = |bench: &mut Bench| bench.set("Users on HV2", "Name", "LAN");
     check(Bench::with_disks(), rename, "HV2", "'Users' does not exist on HV2");
 }
 
 #[test]
-fn equal_switch_names_on_different_networks() {
+fn checklist_reports_equal_switch_names_on_different_networks() {
     let rewire = |bench: &mut Bench| bench.drag("Users on HV2", "Heartbeat");
     check(
         Bench::with_disks(),
         rewire,
         "Users on HV2",
-        "Users leads to Heartbeat on HV2, but to Public on HV1.",
+        "Users is connected to Heartbeat on HV2, but to Public on HV1.",
     );
 }
 
 #[test]
-fn a_single_network() {
+fn checklist_reports_a_single_network() {
     let remove = |bench: &mut Bench| bench.choose("Heartbeat", "Remove Heartbeat");
     check(Bench::with_disks(), remove, "Public", "single point of failure");
 }
 
 /// From 2016 on, a cluster uses both adapters.
 #[test]
-fn two_adapters_on_one_network() {
+fn checklist_reports_two_adapters_on_one_network() {
     let bench = Bench::with_hosts_of(WindowsVersion::Ws2012R2);
     check(bench, |bench| bench.drag("Public", "HV1"), "Public 1 of HV1", "subnet");
 }
 
 #[test]
-fn two_networks_with_one_subnet() {
+fn checklist_reports_two_networks_with_one_subnet() {
     let renumber = |bench: &mut Bench| bench.set("Heartbeat", "Subnet", "10.0.1.0/24");
     check(Bench::with_disks(), renumber, "Heartbeat of HV1", "subnet");
 }
 
 #[test]
-fn a_vm_on_a_local_disk() {
+fn checklist_reports_a_vm_on_a_local_disk() {
     let create = |bench: &mut Bench| {
         bench.drag("Virtual machine", "HV1");
         let refused =
@@ -77,7 +77,7 @@ fn a_vm_on_a_local_disk() {
 }
 
 #[test]
-fn a_dvd_left_in() {
+fn checklist_reports_a_dvd_left_in_a_vm() {
     let insert = |bench: &mut Bench| {
         bench.drag("DVD", "VM1");
         let refused = bench.try_to(&bench.drop("VM1", "HV2")).expect_err("HV2 lacks the DVD");

@@ -130,7 +130,7 @@ fn check(seed: u64) -> bool {
 }
 
 #[test]
-fn random_gestures_keep_the_picture_the_list_and_the_script_true() {
+fn picture_checklist_and_script_stay_correct_after_random_gestures() {
     let number = |name| std::env::var(name).ok().map(|it| it.parse::<u64>().expect("it is a number"));
     let (first, runs) = (number("WORKBENCH_SEED").unwrap_or(0), number("WORKBENCH_RUNS").unwrap_or(RUNS));
     let results: Vec<_> =

@@ -46,7 +46,7 @@ fn bundle(lab: &Lab<'_>, host: HostId, team: &Team, cables: &[Cable]) -> Bundle 
     let spoken: [&str; 3] = [
         &format!("team of {speed} to {}", listed(&switches, "")),
         if note.is_empty() { "up" } else { note.as_str() },
-        if is_open { "select it to hide its members" } else { "select it to show its members" },
+        if is_open { "select to hide its members" } else { "select to show its members" },
     ];
     let name = format!("{} of {}", world.team_name(team), world.host_name(host));
     Bundle {

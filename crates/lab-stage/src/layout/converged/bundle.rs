@@ -57,7 +57,7 @@ fn ports<'a>(
     place.ports.iter().filter_map(|port| Some((port, bundle.member(port.cable.label.object)?)))
 }
 
-/// Its first and last port, and their side of the host.
+/// The bundle's first and last port, and their side of the host.
 pub(super) fn span(place: &HostPlace<'_>, bundle: &Bundle) -> Option<(i32, i32, Side)> {
     let (first, last) = (ports(place, bundle).next()?.0, ports(place, bundle).last()?.0);
     Some((first.x, last.x, first.side))
@@ -83,7 +83,7 @@ pub(super) fn draw(canvas: &mut Canvas, plan: &Plan<'_>, place: &HostPlace<'_>, 
     let mut item = handle(bundle, rail);
     if bundle.is_open {
         let inwards = if side == Side::Above { 1 } else { -1 };
-        // Its target lies inside the host, so that the cables keep their own.
+        // The click target lies inside the host, so that it does not cover the cables' targets.
         item.area(collar.grown(3, 6).moved((0, 5 * inwards)), 4, "d-hit");
         draw_collar(&mut item, bundle, collar.moved((0, -inwards)));
     } else {
@@ -127,7 +127,7 @@ fn draw_sign(item: &mut Item, place: &HostPlace<'_>, bundle: &Bundle, at: Point)
     }
 }
 
-/// It is named after an object, so that it keeps its id when another bundle opens.
+/// The strand is named after an object, so that it keeps its id when another bundle opens.
 pub(super) fn draw_strand(canvas: &mut Canvas, of: ObjectRef, from: Point, rail: Rail<'_>, is_dead: bool) {
     let mut item = Item::decoration("d-strand")
         .prefixed(&of.key())
@@ -139,7 +139,7 @@ pub(super) fn draw_strand(canvas: &mut Canvas, of: ObjectRef, from: Point, rail:
     canvas.add(Depth::Band, item);
 }
 
-/// Its card is the member's main item, so this one is lit to show that it is selected too.
+/// The member's main item is its card, so this item is highlighted to show that it is selected too.
 fn draw_member(canvas: &mut Canvas, member: &Member, port: &Port<'_>, edge: i32, rail: Rail<'_>) {
     let item = Item::selectable(&port.cable.label, "d-cable", (0, 0))
         .prefixed("member")

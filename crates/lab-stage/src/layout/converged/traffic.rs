@@ -12,7 +12,7 @@ use crate::scene::{FlowKind, Stop};
 /// From a machine to a switch.
 struct Branch {
     way: Vec<Point>,
-    /// Where it meets the switch.
+    /// Where the branch meets the switch.
     joint: Point,
 }
 

@@ -53,7 +53,7 @@ pub(super) fn strand_of(trunks: &[Trunk<'_>], cable: ObjectRef) -> Option<Point>
 }
 
 impl Trunk<'_> {
-    /// Its first and last strand.
+    /// The trunk's first and last strand.
     pub(super) fn span(&self) -> (i32, i32) {
         (self.strands[0].1, self.strands[self.strands.len() - 1].1)
     }

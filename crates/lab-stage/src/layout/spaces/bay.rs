@@ -209,7 +209,7 @@ mod tests {
     use super::shares;
 
     #[test]
-    fn every_kind_of_copy_gets_a_cell_and_none_is_made_up() {
+    fn cells_show_exactly_the_kinds_of_data_on_the_drive() {
         let amounts = [0, 1, 1 << 30, 1 << 46];
         for (at, cells) in (1..1_024).flat_map(|at| [(at, 4), (at, 24), (at, 90)]) {
             let [current, offline, stale, awaited, free] =

@@ -62,7 +62,7 @@ fn take_focus(panel: &NodeRef) {
 fn return_focus(opener: Option<Element>) {
     let is_lost = || gloo::utils::document().active_element().is_none_or(|it| it.tag_name() == "BODY");
     if let Some(opener) = opener.filter(|_| is_lost()) {
-        // It fails only if the opener has left the page.
+        // Focusing fails only if the opener has left the page.
         let _ = opener.unchecked_into::<HtmlElement>().focus();
     }
     if is_lost() {

@@ -36,7 +36,7 @@ pub(super) fn Edge(&EdgeProps { part }: &EdgeProps) -> Html {
     });
     let onpointerdown = Callback::from(|event: PointerEvent| {
         if event.button() == 0 {
-            // It fails only if the pointer is gone already.
+            // Capturing fails only if the pointer is already gone.
             let _ = edge_of(&event).set_pointer_capture(event.pointer_id());
             event.prevent_default();
         }

@@ -94,7 +94,7 @@ impl Frame {
                     { edges }
                     <nav class={class(Part::Tree)} aria-label="Cluster manager">{ self.tree.clone() }</nav>
                     <section class={class(Part::Centre)} id="centre" tabindex="-1" aria-label="Picture">{ self.centre.clone() }</section>
-                    <section class={class(Part::Side)} aria-label="Selected thing">{ self.side.clone() }</section>
+                    <section class={class(Part::Side)} aria-label="Selected object">{ self.side.clone() }</section>
                     <section class={class(Part::Dock)} aria-label="Dock">{ self.dock.clone() }</section>
                 </main>
                 { self.phone_bar() }

@@ -29,7 +29,7 @@ fn press(session: &mut Session, object: ObjectRef, label: &str) {
 }
 
 #[test]
-fn s3_53_a_pass_through_vm_is_set_up_by_what_the_page_offers() {
+fn s3_53_pass_through_vm_can_be_set_up_with_the_pages_actions() {
     let mut session = two_nodes();
     let (host1, host2, lun) =
         (ObjectRef::Host(HostId(0)), ObjectRef::Host(HostId(1)), ObjectRef::Lun(LunId(2)));
@@ -57,7 +57,7 @@ fn s3_53_a_pass_through_vm_is_set_up_by_what_the_page_offers() {
     press(&mut session, vm, "Start VDI1");
     press(&mut session, vm, "Install a system from the DVD, quick format");
     session.advance_by(SimDuration::from_secs(1_200));
-    press(&mut session, vm, "Shut VDI1 down from inside");
+    press(&mut session, vm, "Shut down Windows in VDI1");
     session.advance_by(SimDuration::from_secs(60));
     // 9, 10: the volumes, on every node and in the cluster.
     press(&mut session, host1, "Look for new disks on HV1");
@@ -75,7 +75,7 @@ fn s3_53_a_pass_through_vm_is_set_up_by_what_the_page_offers() {
 }
 
 #[test]
-fn what_is_refused_offers_its_way_out() {
+fn refused_action_offers_a_fix() {
     let session = two_nodes();
     let world = session.world();
     let lun = ObjectRef::Lun(LunId(1));
@@ -101,7 +101,7 @@ fn what_is_refused_offers_its_way_out() {
 }
 
 #[test]
-fn every_action_is_taken_or_refused_with_words() {
+fn every_action_succeeds_or_is_refused_with_a_reason() {
     let session = two_nodes();
     let world = session.world();
     let hosts = world.hosts.ids().map(ObjectRef::Host);
@@ -122,7 +122,7 @@ fn every_action_is_taken_or_refused_with_words() {
 }
 
 #[test]
-fn a_cluster_is_upgraded_to_2025_by_what_the_page_offers() {
+fn cluster_can_be_upgraded_to_2025_with_the_pages_actions() {
     let mut session = Session::new(Start { preset: Preset::TwoNodeCsv(WindowsVersion::Ws2022), seed: 3 });
     for _ in 0..2 {
         play(&mut session, "upgrade", None, &[]);
@@ -136,7 +136,7 @@ fn a_cluster_is_upgraded_to_2025_by_what_the_page_offers() {
 }
 
 #[test]
-fn wizards_of_upkeep_order_only_what_was_changed() {
+fn maintenance_wizards_submit_only_changed_settings() {
     let mut session = Session::new(Start { preset: Preset::TwoNodeCsv(WindowsVersion::Ws2022), seed: 3 });
     let vm = ObjectRef::Vm(VmId(0));
     let answers = [("priority", "1000"), ("owners", "hv2, HV1"), ("FailbackWindowStart", "22")];
@@ -149,7 +149,7 @@ fn wizards_of_upkeep_order_only_what_was_changed() {
 }
 
 #[test]
-fn nothing_is_offered_for_what_undo_took_away() {
+fn object_removed_by_undo_has_no_actions() {
     let mut session = crate::features::wizard::tests::empty();
     let script = "New-LabNetwork LAN -Subnet 10.0.1.0/24; New-LabHost HV1; Add-LabNic HV1 -Network LAN
         New-LabArray ARRAY1 -Kind iSCSI -Pool 4TB -Network LAN; New-LabLun ARRAY1 Quorum 1GB";

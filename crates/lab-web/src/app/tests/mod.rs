@@ -68,7 +68,7 @@ fn tree_has_every_object_of_the_diagram() {
 
 /// Roles stay listed while their state is unknown.
 #[test]
-fn roles_are_shown_as_they_were_known_last_while_no_node_answers() {
+fn roles_show_their_last_known_state_while_no_node_responds() {
     let mut session = two_nodes();
     let roles = |session: &Session| {
         let rows = rows(session, &Set::new());
@@ -87,7 +87,7 @@ fn roles_are_shown_as_they_were_known_last_while_no_node_answers() {
 }
 
 #[test]
-fn folded_folder_hides_what_is_in_it_and_nothing_else() {
+fn collapsed_folder_hides_only_its_contents() {
     let session = two_nodes();
     let all = rows(&session, &Set::new());
     let folded = rows(&session, &Set::from(["folder-roles".to_owned()]));
@@ -122,7 +122,7 @@ fn an_lbfo_team_has_details_with_and_without_a_virtual_switch() {
 }
 
 #[test]
-fn cut_power_marks_the_host_lost_and_offers_to_switch_it_on() {
+fn cutting_power_marks_the_host_lost_and_offers_to_turn_it_on() {
     let mut session = two_nodes();
     let host = session.world().hosts.ids().next().expect("has hosts");
     let cut = actions(session.world(), ObjectRef::Host(host))
@@ -152,7 +152,7 @@ fn every_failure_of_the_catalogue_is_offered_somewhere() {
         }
     }
     let listed = |kind: &&lab_world::fault::Kind| kind.name != crate::state::actions::POWER_LOSS_FAULT;
-    assert!(all.iter().any(|action| action.label.starts_with("Cut power of")));
+    assert!(all.iter().any(|action| action.label.starts_with("Cut power to")));
     for kind in lab_world::fault::ALL.iter().filter(listed) {
         assert!(
             all.iter().any(|action| action.label.starts_with(kind.title) && action.breaks),
@@ -163,7 +163,7 @@ fn every_failure_of_the_catalogue_is_offered_somewhere() {
 }
 
 #[test]
-fn watching_a_move_begins_with_one_that_runs() {
+fn watch_page_starts_with_a_running_migration() {
     let mut lab = Lab::open(&Route::Watch).expect("is a lab");
     assert!(lab.is_running && lab.subject.is_some());
     lab.session.advance_by(lab_kernel::SimDuration::from_secs(5));
@@ -181,7 +181,7 @@ fn watching_a_move_begins_with_one_that_runs() {
 }
 
 #[test]
-fn every_click_prints_the_line_that_does_the_same() {
+fn every_click_prints_the_equivalent_command() {
     let mut lab = Lab::open(&Route::Break).expect("is a lab");
     let host = lab.session.world().hosts.ids().next().expect("has hosts");
     let cut = actions(lab.session.world(), ObjectRef::Host(host))
@@ -198,7 +198,7 @@ fn every_click_prints_the_line_that_does_the_same() {
 }
 
 #[test]
-fn a_compared_branch_is_played_until_its_vms_are_served_again() {
+fn compared_branch_runs_until_its_vms_serve_users_again() {
     let mut lab = Lab::open(&Route::Free).expect("is a lab");
     let script = "Stop-LabHost HV1 -TurnOff; Wait-Lab 17s; New-LabBranch other";
     lab_shell::Shell::new().run(script, &mut lab.session);
@@ -225,7 +225,7 @@ fn a_client_pings_on_whole_seconds_and_a_failed_blackout_ends() {
 }
 
 #[test]
-fn events_are_rows_and_lead_back_to_what_started_them() {
+fn event_rows_link_to_their_causes() {
     let mut lab = Lab::open(&Route::Watch).expect("is a lab");
     lab.session.advance_by(lab_kernel::SimDuration::from_secs(600));
     let count = lab.session.log().len();
@@ -271,7 +271,7 @@ fn matrix_of(nodes: u32, witness: WitnessKind) -> (Session, Matrix) {
 
 /// The row and column headers of each cell must match its bits.
 #[test]
-fn every_cell_of_the_matrix_stands_under_the_losses_it_is_about() {
+fn matrix_cells_match_their_row_and_column_headers() {
     for (nodes, witness) in
         [(1, WitnessKind::None), (2, WitnessKind::Disk), (3, WitnessKind::None), (5, WitnessKind::FileShare)]
     {
@@ -316,7 +316,7 @@ fn a_large_cluster_is_shown_by_count() {
 }
 
 #[test]
-fn a_cell_tells_why_and_how_it_can_be_played() {
+fn matrix_cell_gives_a_reason_and_a_run_to_simulate() {
     let (session, matrix) = matrix_of(3, WitnessKind::None);
     let detail = quorum::model::detail(session.world(), &matrix, 0b101, Timing::Any).expect("N1 and N3");
     assert_eq!(detail.title, "N1 and N3 lost");
@@ -348,7 +348,7 @@ fn a_large_lab_counts_every_vm_once() {
 }
 
 #[test]
-fn lines_of_a_tree_know_where_they_belong() {
+fn tree_rows_know_their_position_in_the_hierarchy() {
     let session = full_room();
     let lines = tree::model::lines(session.world(), &Set::new());
     let rows = tree::model::rows(&session, &lines);

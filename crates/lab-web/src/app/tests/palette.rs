@@ -19,7 +19,7 @@ fn labels(typed: &str, selected: Option<ObjectRef>) -> Vec<(String, bool)> {
 }
 
 #[test]
-fn words_in_any_order_find_commands_of_the_selected_object_and_say_what_is_refused() {
+fn words_match_in_any_order_and_refused_commands_show_why() {
     let vm = ObjectRef::parse("vm-0");
     let found = labels("live move sql1", vm);
     assert_eq!(found, [("Move SQL1 to HV2, live".to_owned(), false)]);
@@ -36,7 +36,7 @@ fn objects_and_panels_are_found_without_a_selection() {
 }
 
 #[test]
-fn every_wizard_is_found_and_one_of_no_use_says_why() {
+fn every_wizard_is_found_and_unavailable_ones_give_a_reason() {
     for wizard in crate::state::wizards::all(None) {
         let kind = if wizard.is_replaced() { "build" } else { "wizard" };
         let found = labels(&format!("{} {kind}", wizard.title.to_lowercase()), None);
@@ -54,7 +54,7 @@ fn every_wizard_is_found_and_one_of_no_use_says_why() {
 }
 
 #[test]
-fn a_moment_of_the_run_is_gone_to_and_one_outside_of_it_says_so() {
+fn palette_seeks_to_a_time_and_refuses_one_outside_the_run() {
     let mut lab = Lab::open(&Route::Break).expect("is a lab");
     lab.session.advance_by(lab_kernel::SimDuration::from_secs(600));
     let found = |typed: &str| find(&lab, &(None, typed.to_owned())).0.into_iter().next().expect("is found");
@@ -68,7 +68,7 @@ fn a_moment_of_the_run_is_gone_to_and_one_outside_of_it_says_so() {
 }
 
 #[test]
-fn every_term_says_what_it_means_before_anything_that_breaks() {
+fn glossary_terms_are_listed_before_destructive_actions() {
     let lab = Lab::open(&Route::Break).expect("is a lab");
     for term in glossary::ALL {
         let (found, _) = find(&lab, &(ObjectRef::parse("host-0"), term.word.to_owned()));
@@ -81,7 +81,7 @@ fn every_term_says_what_it_means_before_anything_that_breaks() {
 }
 
 #[test]
-fn a_word_of_vmware_is_explained_first_and_leads_to_our_commands() {
+fn vmware_term_is_explained_first_and_lists_equivalent_commands() {
     let first = |typed| labels(typed, None).remove(0).0;
     assert_eq!(first("vMotion SQL1"), "Move SQL1 to HV2, live");
     assert_eq!(first("hv1 maintenance mode"), "Pause HV1, drain roles");
@@ -105,7 +105,7 @@ fn a_word_of_vmware_is_explained_first_and_leads_to_our_commands() {
 }
 
 #[test]
-fn a_word_is_explained_before_what_is_refused() {
+fn definitions_are_listed_before_refused_commands() {
     let found = labels("quorum", None);
     let term = found.iter().position(|(label, _)| label.starts_with("Quorum: ")).expect("it is a term");
     assert!(found[..term].iter().all(|(_, refused)| !refused), "{found:?}");
@@ -116,7 +116,7 @@ fn settings_and_branches_are_found() {
     for (typed, label) in [
         ("speed 10×", "Speed: 10×"),
         ("hide tree", "Show or hide: tree"),
-        ("letters", "Single-key shortcuts: switch off"),
+        ("letters", "Single-key shortcuts: turn off"),
         ("stops error", "Time stops by itself when an error is logged"),
         ("theme dark", "Theme: dark"),
         ("branch main", "Show the branch main"),
@@ -137,7 +137,7 @@ fn a_command_is_found_by_the_name_of_its_object_whatever_is_selected() {
             |typed: &str| find(&lab, &(ObjectRef::parse(selected), typed.to_owned())).0.remove(0).label;
         assert_eq!(first("move sql1"), "Move SQL1 to HV2, live");
         assert_eq!(first("drain hv1"), "Pause HV1, drain roles");
-        assert_eq!(first("cut power hv2"), "Cut power of HV2");
+        assert_eq!(first("cut power hv2"), "Cut power to HV2");
         assert_eq!([first("hv2 host"), first("go to sql1")], ["Go to HV2", "Go to SQL1"]);
         let (moves, _) = find(&lab, &(ObjectRef::parse(selected), "move sql1".to_owned()));
         assert!(moves.iter().all(|it| !it.label.starts_with("Remove the role")));

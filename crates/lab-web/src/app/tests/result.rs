@@ -85,7 +85,7 @@ fn a_vm_that_was_stopped_and_started_is_named() {
 }
 
 #[test]
-fn a_command_is_not_told_by_the_failure_of_the_one_before() {
+fn result_ignores_the_failure_of_the_previous_command() {
     let mut lab = Lab::open(&Route::Break).expect("it is a lab");
     let mut run = |line| {
         lab_shell::Shell::new().run(line, &mut lab.session);
@@ -109,7 +109,7 @@ fn users_without_a_network_are_not_served() {
 }
 
 #[test]
-fn the_question_who_restarts_the_vms_is_answered_on_the_spot() {
+fn result_explains_what_restarts_the_vms() {
     let mut lab = Lab::open(&Route::Break).expect("it is a lab");
     lab.session.advance_by(SimDuration::from_secs(10));
     assert!(words_of(&lab).starts_with("2 of 3 VMs are running."), "nothing was done");
@@ -144,7 +144,7 @@ fn each_suggestion_has_a_repair_until_it_is_repaired() {
 }
 
 #[test]
-fn an_updating_run_tells_its_progress_and_its_end() {
+fn updating_run_reports_progress_and_completion() {
     let start = [Command::Upkeep(lab_world::upkeep::Upkeep::Update(true))];
     let (during, afterwards) = (after(&start, 120), after(&start, 7_200));
     assert!(during.contains(", node 1 of 2."), "{during}");
@@ -152,7 +152,7 @@ fn an_updating_run_tells_its_progress_and_its_end() {
 }
 
 #[test]
-fn good_news_does_not_hide_a_failed_drain_or_updating_run() {
+fn later_success_does_not_hide_a_failed_drain_or_updating_run() {
     let dvd = |host, vm| format!(r"Set-VMDvdDrive -ComputerName {host} -VMName {vm} -Path D:\a.iso");
     let both = "Invoke-CauRun CLUSTER1 -Force -AsJob; Wait-Lab 5s; Invoke-CauRun GUEST1 -Force -AsJob";
     for (script, start) in [
@@ -190,7 +190,7 @@ fn each_power_cut_behind_an_outage_is_named() {
 }
 
 #[test]
-fn the_repair_after_a_change_to_the_pool_is_the_story() {
+fn result_reports_the_repair_after_a_pool_change() {
     let lab = after_script("s2d; Get-PhysicalDisk -SerialNumber WP0003 | Set-PhysicalDisk -Usage Retired");
     assert!(summary(&lab, &mut Ledger::default()).deadline.is_some(), "{}", words_of(&lab));
 }
@@ -208,7 +208,7 @@ fn a_drive_receives_no_copies_of_data_that_is_lost() {
 }
 
 #[test]
-fn an_earlier_state_does_not_stand_for_the_present_one() {
+fn result_reports_the_current_state_and_not_an_earlier_one() {
     let crash = "Stop-LabHost HV1 -TurnOff; Wait-Lab 1m; Start-LabHost HV1";
     for (script, says, not) in [
         (
@@ -240,7 +240,7 @@ fn an_earlier_state_does_not_stand_for_the_present_one() {
 }
 
 #[test]
-fn a_failure_during_a_move_is_told() {
+fn failure_during_a_migration_is_reported() {
     let start = "Use-LabPreset two-node-csv -Era 2022; $LabWaitPreference = 'None'; Move-ClusterVirtualMachineRole SQL1; Wait-Lab 10s";
     for (rest, says) in [
         ("Invoke-LabFault ArrayDown ARRAY1; Wait-Lab 5s", "their disks do not answer"),
@@ -253,7 +253,7 @@ fn a_failure_during_a_move_is_told() {
 }
 
 #[test]
-fn a_quarantine_is_told() {
+fn quarantine_is_reported() {
     let words = words_of(&after_script(
         "two-node-csv -Era 2022; 1..3 | % { Invoke-LabFault ClusterServiceKilled HV1; Wait-Lab 150s }",
     ));
@@ -276,7 +276,7 @@ fn after_script(script: &str) -> Lab {
 }
 
 #[test]
-fn the_story_tells_what_a_command_has_led_to() {
+fn result_reports_the_effects_of_a_command() {
     let pool =
         "s2d -Bare; Add-LabDrive N1, N2, N3 -Media SSD -Size 1TB -Count 4; Enable-ClusterS2D -Confirm:$false";
     let scripts = [
@@ -298,7 +298,7 @@ fn the_story_tells_what_a_command_has_led_to() {
 }
 
 #[test]
-fn a_cluster_that_a_node_joins_is_never_said_to_run_on_none() {
+fn result_never_reports_zero_running_nodes_while_a_node_joins() {
     let mut lab = after_script("datacenter -Era 2019 -Nodes 3 -VMs 2; Stop-ClusterNode N3");
     let mut shell = lab_shell::Shell::new();
     shell.run("$LabWaitPreference = 'None'; Start-ClusterNode N3", &mut lab.session);
@@ -311,7 +311,7 @@ fn a_cluster_that_a_node_joins_is_never_said_to_run_on_none() {
 }
 
 #[test]
-fn a_lab_that_begins_in_trouble_says_which() {
+fn lab_that_starts_with_a_problem_names_it() {
     for (script, detail, has_why) in [
         ("Stop-LabHost N2 -TurnOff", "A node is missing.", false),
         ("Stop-LabHost N2, N3 -TurnOff", "Several nodes are missing.", false),
@@ -328,7 +328,7 @@ fn a_lab_that_begins_in_trouble_says_which() {
 }
 
 #[test]
-fn a_drain_without_a_destination_has_failed_and_was_not_ignored() {
+fn drain_without_a_destination_is_reported_as_failed() {
     let script = "two-node-csv -Era 2022
         'SQL1', 'WEB1', 'TEST1' | % { Set-ClusterOwnerNode -Resource \"Virtual Machine $_\" -Owners HV1 }
         Suspend-ClusterNode HV1 -Drain; Wait-Lab 2m";
@@ -357,7 +357,7 @@ fn after_a_planned_restart_why_is_not_about_missed_heartbeats() {
 }
 
 #[test]
-fn the_good_end_of_a_move_does_not_hide_a_disk_that_does_not_answer() {
+fn successful_migration_does_not_hide_an_unresponsive_disk() {
     let mut lab = Lab::open(&Route::Build).expect("it is a lab");
     let night =
         "Use-LabPreset s2d; Suspend-ClusterNode N2 -Drain -Wait; Move-ClusterVirtualMachineRole WEB1 -Node N3
@@ -367,7 +367,7 @@ fn the_good_end_of_a_move_does_not_hide_a_disk_that_does_not_answer() {
 }
 
 #[test]
-fn a_storage_migration_is_started_by_its_wizard_and_told_to_its_end() {
+fn wizard_starts_a_storage_migration_that_is_reported_until_it_ends() {
     let mut lab = after_script("two-node-csv -Era 2022");
     play(&mut lab.session, "move-storage", None, &[]);
     for (seconds, says) in [
@@ -380,7 +380,7 @@ fn a_storage_migration_is_started_by_its_wizard_and_told_to_its_end() {
 }
 
 #[test]
-fn a_start_is_forced_by_its_wizard_and_told_until_a_majority_is_back() {
+fn wizard_forces_quorum_which_is_reported_until_a_majority_returns() {
     let mut lab = after_script("datacenter -Era 2019 -Nodes 3 -VMs 3; Stop-LabHost N1, N2 -TurnOff");
     play(&mut lab.session, "forced-start", None, &[]);
     lab.session.advance_by(SimDuration::from_secs(600));
@@ -390,7 +390,7 @@ fn a_start_is_forced_by_its_wizard_and_told_until_a_majority_is_back() {
 }
 
 #[test]
-fn work_that_is_stuck_does_not_read_as_progress() {
+fn stalled_work_is_not_reported_as_progress() {
     for (script, says) in [
         ("Invoke-CauRun -Force; Wait-Lab 5s; Stop-LabHost HV1, HV2 -TurnOff", "which is off."),
         (
@@ -435,7 +435,7 @@ fn an_updating_run_says_what_it_waits_for() {
 }
 
 #[test]
-fn a_lesson_is_not_told_the_trouble_that_it_begins_with() {
+fn lesson_does_not_reveal_its_initial_fault() {
     let mut lab = after_script(
         "two-node-csv -Era 2008R2; Invoke-LabFault StoragePathLost HV1; Wait-Lab 1m; (Get-ClusterGroup SQL1).FailoverPeriod = 5",
     );
@@ -445,7 +445,7 @@ fn a_lesson_is_not_told_the_trouble_that_it_begins_with() {
 }
 
 #[test]
-fn the_details_show_what_keeps_a_disk_or_a_vm_from_a_host() {
+fn details_show_why_a_host_cannot_use_a_disk_or_a_vm() {
     let value = |script: &str, object, name| {
         let lab = after_script(&format!("two-node-csv -Era 2008R2; {script}"));
         let details = crate::features::details::model::details(&lab.session, object).expect("it exists");
@@ -472,7 +472,7 @@ fn a_lost_leader_does_not_make_a_volume_unreachable() {
 }
 
 #[test]
-fn a_planned_failure_that_is_cancelled_is_not_told_as_a_repair() {
+fn cancelling_a_planned_failure_is_not_reported_as_a_repair() {
     let said = words_of(&after_script(
         "two-node-csv -Era 2008R2; Invoke-LabFault ArrayDown ARRAY1 -At Pass2; Clear-LabFault ArrayDown ARRAY1",
     ));
@@ -533,7 +533,7 @@ fn the_row_explains_the_last_failure_and_not_an_earlier_one() {
 }
 
 #[test]
-fn one_undo_takes_back_a_whole_remedy() {
+fn one_undo_reverses_a_whole_remedy() {
     let mut lab = Lab::open(&Route::Break).expect("it is a lab");
     let witness = crate::features::wizard::toolbar::tips::suggestions(&lab)[3].2.command.clone();
     for command in [witness, Command::CutPower(vec![HostId(0), HostId(1)])] {

@@ -24,7 +24,7 @@ fn count(session: &Session) -> String {
 }
 
 #[test]
-fn without_quorum_the_votes_are_still_counted_and_a_host_with_power_does_not_look_dead() {
+fn without_quorum_votes_are_still_counted_and_powered_hosts_do_not_look_failed() {
     let start =
         "Use-LabPreset two-node-csv -Era 2008R2; Set-ClusterQuorum -NoWitness; Stop-LabHost HV2 -TurnOff";
     // Before the loss is noticed, after the service has stopped, and after it has started again.
@@ -38,7 +38,7 @@ fn without_quorum_the_votes_are_still_counted_and_a_host_with_power_does_not_loo
 }
 
 #[test]
-fn the_count_is_of_the_nodes_that_could_work_together() {
+fn vote_count_includes_only_nodes_that_could_form_a_cluster() {
     let start = "Use-LabPreset cluster -Nodes 4 -Witness FileShare -Era 2012R2";
     for (script, votes, hosts) in [
         ("", "5 of 5 votes, 3 needed", "4 of 4 hosts up"),
@@ -62,7 +62,7 @@ fn the_count_is_of_the_nodes_that_could_work_together() {
 }
 
 #[test]
-fn a_cluster_that_has_lost_something_is_amber() {
+fn degraded_cluster_is_amber() {
     for version in ["2008R2", "2022"] {
         for (script, mark) in [
             ("", Mark::Ok),
@@ -80,7 +80,7 @@ fn a_cluster_that_has_lost_something_is_amber() {
 }
 
 #[test]
-fn a_vm_that_died_is_red_until_it_runs_again() {
+fn failed_vm_is_red_until_it_runs_again() {
     for (script, mark, note) in [
         ("Stop-LabHost HV1 -TurnOff; Wait-Lab 1m", Mark::Bad, "crashed"),
         ("Stop-VM SQL1 -TurnOff -ComputerName HV1", Mark::Off, "off"),
@@ -92,7 +92,7 @@ fn a_vm_that_died_is_red_until_it_runs_again() {
 }
 
 #[test]
-fn no_lesson_starts_with_a_detour_that_is_over() {
+fn no_lesson_starts_with_stale_redirected_io() {
     for (name, lesson) in lab_lessons::course::lessons() {
         let (_, session) = lab_lessons::Attempt::begin(lesson.into(), 1).expect("it starts");
         let shown = scene(&session);

@@ -117,7 +117,7 @@ pub(crate) fn Availability(props: &AvailabilityProps) -> Html {
             { heading(&spec, &format!("From {} to {}{other_end}.", clock(first), clock(snapshot.now))) }
             <Chart {spec} ondownload={downloads::reporter()} />
             { causes(&snapshot) }
-            <p class="sub">{ "Redirected I/O is slower, but is not downtime." }</p>
+            <p class="sub">{ "Redirected I/O is slower, but does not count as downtime." }</p>
             { props.services.emit(cluster) }
             <div class="ledger-tools">
                 <h3>{ "Every VM" }</h3>

@@ -26,18 +26,18 @@ impl Draw<'_> {
         let wrong: Vec<String> =
             all.iter().filter(|it| it.agrees == Some(false)).map(|it| it.name.to_string()).collect();
         let (mark, headline, about) = match wrong.len() {
-            0 => (Mark::Ok, "Nothing that the cloud believes is wrong", String::new()),
+            0 => (Mark::Ok, "The cloud's records are correct", String::new()),
             count => (
                 Mark::Warn,
                 "The cloud has not noticed yet",
                 format!(
-                    "It is wrong about {}. ",
-                    if count > MAX_NAMED { format!("{count} things") } else { listed(wrong) }
+                    "Its records are wrong about {}. ",
+                    if count > MAX_NAMED { format!("{count} objects") } else { listed(wrong) }
                 ),
             ),
         };
         let next = if self.cloud.is_running {
-            format!("It asks its hosts again in {}.", duration_text(now, self.cloud.server.next_ping))
+            format!("It polls its hosts again in {}.", duration_text(now, self.cloud.server.next_ping))
         } else {
             "Its management server is stopped.".to_owned()
         };
@@ -46,7 +46,7 @@ impl Draw<'_> {
                 <h2 aria-live="polite">{ status(mark, headline) }</h2>
                 <p class="sub">{ about }{ next }</p>
                 if self.lab.lesson.is_none() { <div class="cloud-tools">{ for self.failures() }</div> }
-                { table("Believed and true", &["Name", "Believed", "Age", "True", "Agree"], all.iter().map(|it| self.row(it, now)).collect()) }
+                { table("Recorded and actual state", &["Name", "Believed", "Age", "True", "Agree"], all.iter().map(|it| self.row(it, now)).collect()) }
             </section>
         }
     }
@@ -86,11 +86,11 @@ impl Draw<'_> {
         let mend = Some(Command::MendNetwork(network)).filter(|it| self.lab.session.admit(it).is_ok());
         let all = [
             if world.runs_windows(host) {
-                (format!("Cut the power of {name}"), Command::CutPower(vec![host]))
+                (format!("Cut power to {name}"), Command::CutPower(vec![host]))
             } else {
                 (format!("Switch {name} on"), Command::PowerOn(vec![host]))
             },
-            ("Shut it down".into(), Command::ShutDown(vec![host])),
+            ("Shut down".into(), Command::ShutDown(vec![host])),
             (
                 if is_hung { "Restart its agent" } else { "Hang its agent" }.into(),
                 Command::Cloud(CloudCommand::HangAgent(host, !is_hung)),

@@ -41,7 +41,7 @@ pub(crate) fn Cloud() -> Html {
         None => html! {
             <div class="card empty">
                 <h2>{ "There is no cloud yet" }</h2>
-                <p>{ "Apache CloudStack can manage hosts of Windows Server 2012 R2. It knows only what they report." }</p>
+                <p>{ "Apache CloudStack can manage Windows Server 2012 R2 hosts. It knows only what those hosts report." }</p>
                 <p class="row-tools">{ wizard_buttons(ui, &["cloud"], None) }<a class="button" href="#cloud">{ "Open a lab with a cloud" }</a></p>
             </div>
         },

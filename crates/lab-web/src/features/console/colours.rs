@@ -60,7 +60,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn known_codes_colour_and_others_vanish() {
+    fn known_ansi_codes_set_colours_and_others_are_dropped() {
         let found = pieces("a\x1b[92m\x1b[41mb\x1b[0m\x1b[2J\x1b[38;5;31mc\x1bü");
         let (plain, set) = (Colours::default(), Colours { ink: Some(2), ground: Some(1) });
         assert_eq!(found, [(plain, "a"), (set, "b"), (plain, "c"), (plain, "ü")]);

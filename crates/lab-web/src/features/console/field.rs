@@ -39,7 +39,7 @@ impl Field {
 
     pub(super) fn select(&mut self, range: Range<usize>) {
         let units = |end: usize| self.text.get(..end).unwrap_or(&self.text).encode_utf16().count() as u32;
-        // It cannot fail in a textarea.
+        // This call cannot fail on a textarea.
         let _ = self.element.set_selection_range(units(range.start), units(range.end));
         self.selection = range;
     }

@@ -86,7 +86,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn arrows_walk_through_what_was_entered_and_back_to_what_is_being_typed() {
+    fn arrow_keys_browse_history_and_return_to_the_draft() {
         let (entered, mut recall) = (["one", "two\n2"].map(String::from), Recall::default());
         let shown =
             [true, true, true, false, false, false].map(|is_older| recall.step_in(&entered, is_older, "thr"));

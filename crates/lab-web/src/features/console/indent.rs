@@ -63,7 +63,7 @@ mod tests {
     }
 
     #[test]
-    fn a_closing_bracket_goes_back_once() {
+    fn closing_bracket_outdents_once() {
         let closed = |text: &str| close(text, text.len(), "}").map(|edit| edit.text);
         assert_eq!(["{\n    ", "    a\n    "].map(closed), [Some("}".into()), Some("}".into())]);
         assert_eq!(["        a\n    ", "a\n  b", "  "].map(closed), [None, None, None]);

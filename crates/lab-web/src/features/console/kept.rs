@@ -18,8 +18,8 @@ const FILE: &str = "file";
 /// A tenth of the usual quota, because the runs need their room.
 const MAX_BYTES: usize = 500_000;
 
-const RESTORED: &str = "Your functions and files from before the reload are back. Variables are not kept.";
-const NOT_KEPT: &str = "A reload would lose functions or files: they are larger than 500 kB together, or the browser's storage is full or turned off. Save the files that you need.";
+const RESTORED: &str = "Your functions and files were restored after the reload. Variables are not restored.";
+const NOT_KEPT: &str = "Save the files that you need, or a reload will lose functions or files. They exceed 500 kB in total, or the browser's storage is full or turned off.";
 
 #[derive(Default)]
 pub(super) struct Kept {
@@ -109,7 +109,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn functions_folders_and_the_files_that_fit_come_back() {
+    fn functions_folders_and_files_within_the_limit_are_restored() {
         let (mut first, mut second) = (Shell::new(), Shell::new());
         let mut session = Session::new(Start { preset: Preset::Empty, seed: 0 });
         first.run("function f($a) { $a }; mkdir x, y; 'ü' > x\\b.txt; 'a' * 600000 > x\\a.txt", &mut session);

@@ -11,7 +11,7 @@ pub(super) type Complete = Callback<(String, usize), Vec<Suggestion>>;
 /// Keys that leave the word, so that the list no longer fits.
 const LEAVING: [&str; 6] = ["ArrowLeft", "ArrowRight", "Home", "End", "PageUp", "PageDown"];
 
-/// It is closed while it is empty.
+/// The list of completions, which is closed while it is empty.
 #[derive(Clone, Default)]
 pub(super) struct Offers {
     all: Vec<Suggestion>,

@@ -26,7 +26,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn texts_come_back_and_damage_ends_the_list() {
+    fn texts_round_trip_and_reading_stops_at_corrupt_data() {
         assert_eq!(write(["a:\nü", "", "7"]), "5:a:\nü0:1:7");
         assert_eq!(read("5:a:\nü0:1:7"), ["a:\nü", "", "7"]);
         for damaged in ["1:a9:b", "1:a1:ü", "1:a-1:b", "1:ax"] {

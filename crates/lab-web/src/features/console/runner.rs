@@ -23,7 +23,7 @@ use crate::state::ui::UiState;
 pub(crate) type Load<T> = Callback<(), Pin<Box<dyn Future<Output = Option<T>>>>>;
 
 const CANCELLED: &str =
-    "The command was cancelled. It changed nothing, and the commands waiting behind it did not run.";
+    "The command was cancelled and changed nothing. The commands queued after it did not run.";
 const OUTDATED: &str = "The lab was changed while the command ran.";
 
 /// What the prompt and the editor need to run something.
@@ -110,7 +110,7 @@ impl Job for Line {
         if !blocks.is_empty() {
             self.runner.lab.write(|lab| lab.console.print(blocks));
         }
-        share.filter(|_| self.shell.question().is_none()).map(|share| ("Running the line", share))
+        share.filter(|_| self.shell.question().is_none()).map(|share| ("Running the command", share))
     }
 
     fn finish(self: Box<Self>) {

@@ -12,7 +12,7 @@ use crate::state::lab::Lab;
 
 /// The file names of the sample scripts.
 pub(crate) const SAMPLE_NAMES: &[&str] = &include!(concat!(env!("OUT_DIR"), "/sample_names.rs"));
-/// Their texts, in the same order.
+/// The samples' texts, in the same order.
 pub(crate) const SAMPLE_TEXTS: &[&str] = &include!(concat!(env!("OUT_DIR"), "/sample_texts.rs"));
 
 /// A shell and what it is running.

@@ -17,7 +17,7 @@ use crate::widget::question::points;
 
 const RULES: [&str; 3] = [
     "You have one try at each question, and see the answers at the end.",
-    "A task has no hints. It earns its points when all its goals are met; if you cannot solve it, skip it.",
+    "Tasks have no hints. A task earns its points when all its goals are met, and you can skip one that you cannot solve.",
     "There is no time limit. You can leave and continue later.",
 ];
 
@@ -35,7 +35,7 @@ pub(super) fn offer(stops: &[Stop], taken: &[StoredAttempt]) -> Html {
         <section class="chapter course-exam">
             <header>
                 <h2>{ "Final exam" }</h2>
-                <p class="outcome quiet">{ "Questions and tasks without hints, on the whole course or on the chapters that you choose. The report shows which skills to practise." }</p>
+                <p class="outcome quiet">{ "The exam has questions and tasks without hints, on the whole course or on chapters that you choose. Its report shows which skills to practise." }</p>
             </header>
             <p class="start">
                 <a class="button" href="#exam">{ "Go to the exam" }</a>
@@ -132,11 +132,11 @@ fn for_a_class(exam: &Exam, lesson: Lesson, saved: &UseStateHandle<Result<String
         <section class="card stack exam-class">
             <div>
                 <h2>{ "For a class" }</h2>
-                <p class="quiet">{ "The seed decides the questions and tasks, so everybody who opens this address gets the same exam. Keep the lesson file too: a later version of the lab may draw other questions." }</p>
+                <p class="quiet">{ "The seed determines the questions and tasks, so everybody who opens this address gets the same exam. Save the lesson file too, because a later version of the lab may choose other questions." }</p>
             </div>
             <CopyField label="Address of this exam" text={format!("{}#{}", route::site(), exam.name())} />
             if let Some(warning) = lab_workshop::site_warning(&route::site()) { <p class="quiet">{ warning }</p> }
-            <p class="start">{ Button::text("Save as a lesson file", onsave).html() }<a class="button" href={other}>{ "Take another seed" }</a></p>
+            <p class="start">{ Button::text("Save as a lesson file", onsave).html() }<a class="button" href={other}>{ "Use another seed" }</a></p>
             { outcome(saved) }
         </section>
     }

@@ -42,7 +42,7 @@ pub(crate) fn of_set(set: &LessonSet) -> Html {
     let changed = stops.iter().filter(|stop| outdated.iter().any(|it| it.lesson.title == stop.lesson.title));
     let notice = |stop: &Stop| {
         let words = format!(
-            "“{}” has changed since you first worked on it. That work stays on the front page, and is handed in too.",
+            "“{}” has changed since you first worked on it. Your earlier work stays on the front page and is included in your hand-in.",
             stop.lesson.title
         );
         html! { <p class="quiet">{ words }</p> }
@@ -64,7 +64,7 @@ fn set_other_variant_aside(stop: &mut Stop, set: &LessonSet) -> Option<Html> {
         stop.attempts.iter().find(is_opened).map_or(Progress::New, |it| Progress::Begun(it.standing));
     Some(html! {
         <p class="quiet">
-            { format!("This list opens variant {variant} of “{}”, but you have begun another. ", stop.lesson.title) }
+            { format!("This list opens variant {variant} of “{}”, but you have started a different variant. ", stop.lesson.title) }
             <a href={format!("#{}", begun.link)}>{ format!("Continue variant {}", begun.saved.variant) }</a>
         </p>
     })
@@ -121,7 +121,7 @@ fn invitation(Stop { number, lesson, address, progress, .. }: &Stop) -> Html {
 fn all_done(has_exam: bool) -> Html {
     html! {
         <div class="course-invitation">
-            <h2>{ "You have done every lesson" }</h2>
+            <h2>{ "You have completed every lesson" }</h2>
             if has_exam { <a class="button primary large" href="#exam">{ "Take the final exam" }</a> }
         </div>
     }
@@ -134,11 +134,11 @@ fn progress(stops: &[Stop]) -> Html {
     let earned = earned.map(|it| format!(", with {}", points(it))).unwrap_or_default();
     autosave::store_refused_attempts();
     let kept = if !storage::is_allowed() {
-        "This browser cannot keep your progress, so press Hand in at the end of each lesson."
+        "This browser cannot save your progress, so press Hand in at the end of each lesson."
     } else if autosave::has_refused_attempts() || !storage::has_room() {
         "This browser’s storage is full, so hand in your work before you close this tab."
     } else {
-        "A lesson is done once you press Finish. This browser keeps your progress."
+        "A lesson is done once you press Finish. This browser saves your progress."
     };
     html! {
         <div class="course-progress">

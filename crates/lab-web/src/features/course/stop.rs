@@ -76,5 +76,5 @@ impl Stop {
 }
 
 pub(super) fn begun(Standing { step: (at, count), .. }: Standing) -> String {
-    format!("Begun: step {at} of {count}")
+    format!("In progress: step {at} of {count}")
 }

@@ -125,7 +125,7 @@ fn on_pointer_move(dragged: &mut Option<Dragged>, event: &web_sys::Event) {
     }
     unmark(one.over.take());
     let (text, class) = match &over {
-        None => (format!("{}: drop it on a host to move it there", name(&page, one.vm)), ""),
+        None => (format!("Drop {} on a host to move it there", name(&page, one.vm)), ""),
         Some((host, _)) => match move_refusal(&page, one.vm, *host) {
             None => {
                 (format!("Move {} to {}, live", name(&page, one.vm), host_name(&page, *host)), "takes-it")

@@ -12,9 +12,9 @@ use crate::widget::dropdown::Dropdown;
 /// A layer's label, and what it draws.
 fn words(layer: Layer) -> (&'static str, &'static str) {
     match layer {
-        Layer::Users => ("Users", "Whether they are served, slowed or cut off"),
-        Layer::Votes => ("Votes", "Who has one, and how many are needed"),
-        Layer::Heartbeats => ("Heartbeats", "Their network, and how many were missed"),
+        Layer::Users => ("Users", "Served, slowed or cut off"),
+        Layer::Votes => ("Votes", "Who votes, and how many votes are needed"),
+        Layer::Heartbeats => ("Heartbeats", "Their network and missed beats"),
         Layer::Storage => ("Storage", "Disks, drives and their networks"),
         Layer::Paths => ("Paths", "How a VM reaches its users and its disks"),
         Layer::Memory => ("Memory", "Free memory, and the pages of a live migration"),

@@ -39,7 +39,7 @@ fn action(world: &World, refusal: &Refusal, command: &Command, object: ObjectRef
     if let Refusal::VmNotOff(name) = refusal {
         // Taking its role offline would only save it.
         return Some(safe_action(
-            format!("Shut {name} down"),
+            format!("Shut down {name}"),
             Command::Vm { vm: vm?, action: VmAction::ShutDown },
         ));
     }

@@ -62,7 +62,7 @@ pub(crate) fn DetailsPanel(props: &DetailsPanelProps) -> Html {
     escape::use_escape(&ui);
     use_effect_with(object, |_| scroll_to_title());
     let Some(view) = view else {
-        return html! { <p class="empty">{ "Select a host, a VM, a cable or a disk to see its state and its actions." }</p> };
+        return html! { <p class="empty">{ "Select a host, VM, cable or disk to see its state and actions." }</p> };
     };
     let draw = |fits: fn(Group) -> bool| -> Html {
         sections.iter().filter(|it| fits(it.group)).map(|it| buttons::section(it, None, &lab, &ui)).collect()
@@ -140,7 +140,7 @@ fn paused_notice(lab: &Store<Lab>) -> Html {
     };
     html! {
         <div class="time-paused" role="status">
-            <p>{ "Time is paused. Press Run (Space) to see what follows." }</p>
+            <p>{ "Time is paused. Press Run (Space) to continue." }</p>
             { run.html() }
         </div>
     }

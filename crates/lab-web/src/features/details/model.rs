@@ -134,7 +134,7 @@ fn of_guest(world: &World, view: hosts::HostView) -> Details {
 fn of_cluster(world: &World) -> Option<Details> {
     let view = cluster::cluster(world)?;
     let mut properties =
-        Vec::from_iter(cluster::trouble(world).map(|trouble| ("Trouble", trouble.to_owned())));
+        Vec::from_iter(cluster::trouble(world).map(|trouble| ("Problem", trouble.to_owned())));
     let addresses = cluster_address::given(world);
     properties.extend((!addresses.is_empty()).then(|| ("IP address", addresses.join(", "))));
     properties.push(("Nodes", view.nodes.len().to_string()));

@@ -102,7 +102,7 @@ pub(crate) fn MoreActions(props: &MoreActionsProps) -> Html {
             }
             <>{ section(&set_up, leading, &lab, &ui) }</>
             // In a lesson this list would name the cure before anything was tried.
-            if !refused.is_empty() && !is_lesson { { fold(format!("Unavailable now, and why ({})", refused.len()), rows()) } }
+            if !refused.is_empty() && !is_lesson { { fold(format!("Unavailable actions ({})", refused.len()), rows()) } }
         </>
     }
 }

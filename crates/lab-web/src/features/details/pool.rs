@@ -33,9 +33,9 @@ pub(super) fn of_pool(world: &World) -> Option<Details> {
 /// A reader who has learned about majorities takes "1 needed" for a mistake.
 const fn voting_rule(needed: u32) -> &'static str {
     if needed == 1 {
-        "The drives that hold the pool’s metadata. With at most two nodes or racks, the lab assumes that one is enough while the cluster has quorum."
+        "The drives that hold the pool’s metadata have votes. With up to two nodes or racks, the lab assumes that one vote is enough while the cluster has quorum."
     } else {
-        "The drives that hold the pool’s metadata. At least half are needed, and the cluster must have quorum. Four nodes or racks without a witness need more than half."
+        "The drives that hold the pool’s metadata have votes. The pool needs at least half, and the cluster must have quorum. With four nodes or racks and no witness, it needs more than half."
     }
 }
 

@@ -67,7 +67,7 @@ pub(super) fn of_storage_cable(world: &World, host: HostId) -> Details {
     let name = format!("Storage cable of {}", world.host_name(host));
     let arrays = cabled_arrays(world).map(|id| Link::to(world, ObjectRef::Array(id)));
     Details {
-        properties: vec![("Carries", "every path of this host to shared storage".to_owned())],
+        properties: vec![("Carries", "all of this host's paths to shared storage".to_owned())],
         lists: vec![Links::new("Host", [host_link(world, host)]), Links::new("Arrays", arrays)],
         ..Details::new("Cable", name)
     }

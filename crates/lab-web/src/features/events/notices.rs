@@ -25,11 +25,7 @@ pub(crate) fn FailureNotices() -> Html {
         move |newest| {
             if let Some((_, words)) = newest.clone() {
                 ui.write(|ui| {
-                    ui.toast(
-                        Mark::Warn,
-                        words,
-                        "Wait until it is back, or until another node has taken over.",
-                    )
+                    ui.toast(Mark::Warn, words, "Wait until the host is back or another node takes over.")
                 });
             }
         }
@@ -82,7 +78,7 @@ fn unanswered_command(session: &Session) -> Option<(usize, String)> {
     };
     let owner = world.owner_of(*group).or_else(|| world.host_of(world.group(*group)?.owner))?;
     let words = format!(
-        "The command has no effect yet: {} is on {}, which does not answer.",
+        "The command has no effect yet: {} is on {}, which is not responding.",
         world.group_name(*group),
         world.host_name(owner)
     );
@@ -117,7 +113,7 @@ mod tests {
     use crate::state::route::Route;
 
     #[test]
-    fn a_vm_of_a_dead_host_does_not_move_live_and_other_commands_say_that_they_wait() {
+    fn vm_on_a_failed_host_cannot_live_migrate_and_other_commands_report_waiting() {
         let preset = lab_world::preset::Preset::TwoNodeCsv(lab_units::WindowsVersion::Ws2022);
         let mut session = Session::new(lab_session::Start { preset, seed: 1 });
         let group = session.world().vms[VmId(0)].group.expect("it is a role");
@@ -132,7 +128,7 @@ mod tests {
     }
 
     #[test]
-    fn a_move_that_fails_is_told() {
+    fn failed_migration_is_reported() {
         let mut lab = Lab::open(&Route::Break).expect("it is a lab");
         let world = lab.session.world();
         let vm = VmId(0);

@@ -40,7 +40,7 @@ pub(crate) fn Chooser(ChooserProps { open }: &ChooserProps) -> Html {
     html! {
         <div class="chooser">
             { CHOSEN.with_borrow(|chosen| knobs(chooser::controls(chosen), chosen, &onset)) }
-            <p class="quiet">{ "Each node has 64 GB of memory. If you have given commands in this lab, you can reopen it from the front page." }</p>
+            <p class="quiet">{ "Each node has 64 GB of memory. If you have run commands in the current lab, you can reopen it from the front page." }</p>
             { Button { weight: Weight::Primary, ..Button::text("Start this cluster", onstart) }.html() }
         </div>
     }

@@ -9,9 +9,9 @@ use crate::state::autosave::{self, FINISHED_LESSONS, SavedRun};
 use crate::state::route::{self, Route};
 
 /// MDN, "Storage quotas and eviction criteria": proactive eviction.
-const RETENTION: &str = "Your lessons and your last ten runs stay here until the browser deletes them. Safari does so after seven days without a visit. To keep a run, open it and press More, then Export.";
+const RETENTION: &str = "Your lessons and last ten runs stay here until the browser deletes them. Safari does so after seven days without a visit. To save a run, open it and press More, then Export.";
 /// WebKit holds the storage of a frame from another site in memory only (WebKit bug 168631).
-const RETENTION_IN_FRAME: &str = "The lab is inside another page, so the browser may delete these runs when you close it. To keep a run, open it and press More, then Export.";
+const RETENTION_IN_FRAME: &str = "The lab is inside another page, so the browser may delete these runs when you close it. To save a run, open it and press More, then Export.";
 
 /// Shows a message at the top; an empty one removes it.
 pub(crate) fn show_message(text: &str) {

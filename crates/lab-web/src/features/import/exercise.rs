@@ -158,9 +158,9 @@ fn solution(Autopsy { seed, incident, work }: &Autopsy) -> Html {
     let (is_what, is_where) = (work.what == Some(incident.root_cause), suspect == incident.on);
     let verdict = match (is_what, is_where) {
         (true, true) => "You found the cause",
-        (true, false) => "The right failure, but in another place",
-        (false, true) => "The right place, but another failure",
-        (false, false) => "It was something else",
+        (true, false) => "Right failure, wrong location",
+        (false, true) => "Right location, wrong failure",
+        (false, false) => "The cause was something else",
     };
     let what = incident.choices.iter().find(|(it, _)| Some(*it) == work.what).map_or("", |(_, words)| words);
     let open = || {

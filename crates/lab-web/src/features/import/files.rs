@@ -94,7 +94,7 @@ pub(super) fn view(import: &Import) -> Html {
             <section class="card stack own-drop">
                 <h2 id="own-files" tabindex="-1">{ heading }</h2>
                 if is_empty {
-                    <p class="quiet">{ "PowerShell output as text, CSV, JSON or XML, exported events, cluster.log, a validation report, or a ZIP of them. Several at once, in any order." }</p>
+                    <p class="quiet">{ "Add PowerShell output (text, CSV, JSON or XML), exported events, cluster.log, a validation report, or a ZIP of these. You can add several files at once, in any order." }</p>
                 } else {
                     <ul class="own-files">{ for import.findings.files.iter().enumerate().map(|(at, report)| file(report, import.files.iter().find(|it| it.report == at))) }</ul>
                 }

@@ -30,7 +30,7 @@ pub(super) fn view(state: &State) -> Html {
             { log::view(state) }
             if !import.findings.events.is_empty() {
                 <section class="card stack own-timeline">
-                    if import.can_replay() { <h2>{ "Your night beside the lab’s run" }</h2>{ comparison(import) } } else { <h2>{ "The events that were understood" }</h2> }
+                    if import.can_replay() { <h2>{ "Your incident compared with the simulation" }</h2>{ comparison(import) } } else { <h2>{ "Recognised events" }</h2> }
                     { timeline(state) }
                 </section>
             }
@@ -60,10 +60,10 @@ fn comparison(import: &Import) -> Html {
         Some(Ok(replay)) => {
             html! {
                 <>
-                    if replay.differences.is_empty() { <p>{ "The lab found no difference between its run and your files." }</p> }
-                    { points("Where the lab’s run differs", &replay.differences) }
-                    <p class="quiet">{ "An empty cell below is not by itself a difference, because the two sides log different details." }</p>
-                    <div>{ button("Open the lab’s run", open_run).html() }</div>
+                    if replay.differences.is_empty() { <p>{ "The lab found no difference between the simulation and your files." }</p> }
+                    { points("Where the simulation differs", &replay.differences) }
+                    <p class="quiet">{ "An empty cell below does not always mean a difference, because your cluster and the lab log different details." }</p>
+                    <div>{ button("Open the simulation", open_run).html() }</div>
                 </>
             }
         }
@@ -86,9 +86,9 @@ pub(super) fn explanation(state: &State, findings: &Findings, story: &Story, quo
     let (earlier, later) = story.claims.iter().map(|it| (it, None)).partition(|(it, _)| it.is_before_cause());
     html! {
         <section class="card stack">
-            <h2>{ "What the files say" }</h2>
+            <h2>{ "What the files show" }</h2>
             <div class="own-cause">
-                if story.causes.is_empty() { <p>{ "These events name no cause." }</p> }
+                if story.causes.is_empty() { <p>{ "These events do not identify a cause." }</p> }
                 { list("The first cause", causes.clone().take(1).collect()) }
                 <p>{ story.quorum_sentence() }</p>
             </div>
@@ -122,9 +122,9 @@ fn claim(findings: &Findings, claim: &Claim, at: Option<Time>, quote: Quote) -> 
     let lines = claim.facts.iter().take(MAX_LINES).filter_map(|at| findings.events.get(*at));
     let lines = lines.map(|fact| quote(findings, &fact.source));
     let summary = match claim.facts.len() {
-        1 => "The line behind it".to_owned(),
-        count if count > MAX_LINES => format!("The first {MAX_LINES} of {count} lines behind it"),
-        count => format!("The {count} lines behind it"),
+        1 => "The supporting log line".to_owned(),
+        count if count > MAX_LINES => format!("The first {MAX_LINES} of {count} supporting log lines"),
+        count => format!("The {count} supporting log lines"),
     };
     html! {
         <li class="own-claim">

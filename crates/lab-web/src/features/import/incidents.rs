@@ -28,7 +28,7 @@ pub(super) fn list(state: &State) -> Html {
     };
     html! {
         <section class="card stack own-incidents">
-            <h2>{ counted(all.len(), "incident") }if all.len() > 1 { { ", the worst first" } }</h2>
+            <h2>{ counted(all.len(), "incident") }if all.len() > 1 { { ", worst first" } }</h2>
             <ol>{ for shown.iter().map(incident) }</ol>
             { pager }
             if !import.viewer.log.is_empty() {
@@ -44,10 +44,10 @@ pub(super) fn summary(import: &Import) -> Html {
     let (title, advice) = if import.incidents.is_empty() {
         (
             "No incident was recognised",
-            "There may still have been one. Start with the errors and warnings below.",
+            "An incident may still have occurred. Start with the errors and warnings below.",
         )
     } else {
-        ("Overview", "Choose an incident to see its cause and the lab’s run of it.")
+        ("Overview", "Choose an incident to see its cause and a simulation of it.")
     };
     let figure = |name: &str, value: String| html! { <div><dt>{ name }</dt><dd>{ value }</dd></div> };
     html! {
@@ -55,7 +55,7 @@ pub(super) fn summary(import: &Import) -> Html {
             <h2>{ title }</h2>
             <dl class="figures">
                 { figure("Lines", grouped(log.len() as u64)) }
-                { figure("Events understood", grouped(import.findings.events.len() as u64)) }
+                { figure("Recognised events", grouped(import.findings.events.len() as u64)) }
                 { figure("Other errors and warnings", grouped(import.viewer.unknown_lines() as u64)) }
             </dl>
             <p>{ advice }</p>

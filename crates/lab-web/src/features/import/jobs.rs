@@ -11,7 +11,7 @@ use yew::prelude::*;
 use super::{button, read_state, write_state};
 use crate::platform::job::{self, Job, Progress, Slice};
 
-const CANCELLED: &str = "This was cancelled.";
+const CANCELLED: &str = "The operation was cancelled.";
 
 /// The result of long work or why there is none; `None` while it is under way.
 pub(super) type Pending<T> = Option<Result<T, String>>;
@@ -70,7 +70,7 @@ pub(super) fn report(begun: Result<Reporting, String>, then: fn(Result<Report, S
     match begun {
         Ok(mut work) => {
             let step = move || work.advance().map_or_else(|| Continue(work.permille()), Break);
-            start("Trying the failures", step, then);
+            start("Testing failures", step, then);
         }
         Err(why) => then(Err(why)),
     }
@@ -80,7 +80,7 @@ pub(super) fn replay(begun: Result<Replaying, String>, then: fn(Result<Replay, S
     match begun {
         Ok(mut work) => {
             let step = move || work.advance().map_or_else(|| Continue(work.permille()), Break);
-            start("Playing the night in the lab", step, then);
+            start("Simulating the incident", step, then);
         }
         Err(why) => then(Err(why)),
     }
@@ -91,7 +91,7 @@ pub(super) fn placeholder<T>(awaited: &Pending<T>, again: fn()) -> Html {
     let words = match awaited {
         Some(Ok(_)) => return Html::default(),
         Some(Err(why)) => why,
-        None => "The lab is working on it…",
+        None => "Working…",
     };
     html! {
         <div class="own-tools">

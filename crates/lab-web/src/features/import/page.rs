@@ -221,7 +221,7 @@ pub(super) fn view(state: &State) -> Html {
     let tab = |label, view| switch(button(label, move || choose(view)), import.view == view);
     html! {
         <>
-            <p class="lead">{ "See your own cluster in the lab, find its weak points, and have a bad night explained. Nothing leaves this browser." }</p>
+            <p class="lead">{ "See your own cluster in the lab, find its weak points, and find out what caused an outage. Nothing leaves this browser." }</p>
             { files::view(import) }
             <div id="own-trouble" tabindex="-1">{ outcome(&Err(import.error.clone())) }</div>
             if import.is_log_freed {
@@ -234,7 +234,7 @@ pub(super) fn view(state: &State) -> Html {
                     <div class="own-tools own-views">
                         { tab("What was read", View::Plan) }
                         { tab("Weak points", View::Report) }
-                        if import.has_log() { { tab("The night", View::Incident) } }
+                        if import.has_log() { { tab("Incident", View::Incident) } }
                         { primary(button("Build the lab", build_lab)) }
                     </div>
                     { match import.view {

@@ -15,7 +15,7 @@ use crate::platform::job::{self, Job, Progress, Slice};
 const FETCH_BYTES: f64 = 4_194_304.0;
 /// Bytes parsed between checks of the wall clock.
 const FEED_BYTES: usize = 65_536;
-const UNREADABLE: &str = "It is a folder, or it has changed since it was chosen: add the file itself again.";
+const UNREADABLE: &str = "It is a folder, or it changed after you chose it. Add the file again.";
 
 /// A file or pasted text. The browser holds the bytes.
 #[derive(Clone)]
@@ -23,7 +23,7 @@ pub(super) struct InputFile {
     pub(super) name: String,
     pub(super) blob: Blob,
     pub(super) is_example: bool,
-    /// Its place in `Findings::files`, once it is read. The members of an archive follow it there.
+    /// The file's index in `Findings::files`, once it is read. The members of an archive come after it.
     pub(super) report: usize,
 }
 

@@ -16,7 +16,7 @@ struct Light {
     name: &'static str,
     about: &'static str,
     rule: &'static str,
-    /// When it was broken, by what, and the last event before.
+    /// When the invariant was broken, by what, and the last event before that.
     broken: Option<(String, String, Option<u64>)>,
 }
 
@@ -55,7 +55,7 @@ pub(crate) fn Invariants() -> Html {
     };
     html! {
         <div class="stack">
-            <p>{ "These rules must always be true. The lab checks them after every event. If one is broken, the simulator has a bug, and time stops." }</p>
+            <p>{ "These rules must always hold, and the lab checks them after every event. A broken rule means that the simulator has a bug, so time stops." }</p>
             <ul class="lights">{ for lights.iter().map(row) }</ul>
             <p class="quiet small">{ "In the console, Test-LabInvariant shows the same list." }</p>
         </div>

@@ -41,7 +41,7 @@ pub(crate) fn Arrange() -> Html {
                 <tbody>{ for panel_places.iter().enumerate().map(|(at, placed)| row(&ui, &panel_places, at, placed)) }</tbody>
             </table>
             <div>{ Button::text("Reset the layout", reset).html() }</div>
-            <p class="quiet">{ "A panel gets its tab when the lab has something for it to show. Drag the edges between the parts, or move them with the arrow keys; a double click resets one. This browser remembers the layout. Links do not contain it." }</p>
+            <p class="quiet">{ "A panel's tab appears when it has something to show. To resize a part of the page, drag its edge or use the arrow keys; double-click the edge to reset it. The layout is saved in this browser, but not in links." }</p>
         </div>
     }
 }
@@ -124,7 +124,7 @@ fn row(ui: &Store<UiState>, panel_places: &[PanelPlace], at: usize, (name, place
                         .set_value(old.map_or("away", Place::name));
                     ui.toast(
                         crate::widget::status::Mark::Warn,
-                        "Each part keeps at least one panel.",
+                        "Each part needs at least one panel.",
                         "Move another panel there first.",
                     );
                 }
@@ -141,7 +141,7 @@ fn row(ui: &Store<UiState>, panel_places: &[PanelPlace], at: usize, (name, place
         <tr key={*name}>
             <th scope="row">{ tab.title }</th>
             <td>
-                <select class="field" {onchange} aria-label={format!("Place of {}", tab.title)}>
+                <select class="field" {onchange} aria-label={format!("Position of {}", tab.title)}>
                     { for PLACES.iter().map(|(one, word, words)| option(word, words, one == place)) }
                 </select>
             </td>

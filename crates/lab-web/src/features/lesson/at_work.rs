@@ -56,7 +56,7 @@ async fn copy(text: &str, shown: &NodeRef) -> bool {
     if let (false, Ok(Some(selection)), Some(node)) =
         (is_copied, gloo::utils::window().get_selection(), shown.get())
     {
-        // It fails only for a doctype.
+        // Selecting fails only for a doctype node.
         let _ = selection.select_all_children(&node);
     }
     is_copied

@@ -76,7 +76,7 @@ fn question(page: &Page, state: &Rc<LessonState>, card: &Card, asked: &Question)
     let choice = |(at, (text, _)): (usize, &(String, String))| {
         html! { <label><input type="radio" name="exam-choice" value={at.to_string()} /><span>{ words(text) }</span></label> }
     };
-    let label = if step + 1 < steps { "Answer and go on" } else { "Answer and finish" };
+    let label = if step + 1 < steps { "Answer and continue" } else { "Answer and finish" };
     html! {
         <>
             <h2 id="lesson-title" tabindex="-1">{ if card.title.is_empty() { "Question" } else { &card.title } }</h2>
@@ -180,7 +180,7 @@ fn skipped_task((title, explanation): (String, String)) -> Html {
     html! {
         <li>
             <p><strong>{ "Skipped. " }</strong>{ title }</p>
-            if !explanation.is_empty() { <p><span class="quiet">{ "After solving it, you would have read: " }</span>{ explanation }</p> }
+            if !explanation.is_empty() { <p><span class="quiet">{ "Explanation of the solution: " }</span>{ explanation }</p> }
         </li>
     }
 }

@@ -40,14 +40,18 @@ pub(super) fn HandInDialog(HandInProps { lesson_state }: &HandInProps) -> Html {
     let has_earlier = (*work).as_ref().is_ok_and(|(saved, _)| saved.is_bundle());
     let so_far = (*work).as_ref().ok().map(|(_, points)| match lesson.points() {
         _ if is_unfinished_exam => {
-            "The exam is not finished, so its points are not shown yet. You can go on and hand in again."
+            "The exam is not finished, so its points are not shown yet. You can continue and hand in again."
                 .to_owned()
         }
         possible if lesson.is_exam => format!("Your points: {points} of {possible}."),
         possible if has_earlier => {
-            format!("Your points in this attempt: {points} of {possible}. You can go on and hand in again.")
+            format!(
+                "Your points in this attempt: {points} of {possible}. You can continue and hand in again."
+            )
         }
-        possible => format!("Your points so far: {points} of {possible}. You can go on and hand in again."),
+        possible => {
+            format!("Your points so far: {points} of {possible}. You can continue and hand in again.")
+        }
     });
     let is_in_task = !lesson.is_exam && lesson_state.attempt.borrow().phase() == Phase::Doing;
     // Without storage, the other lessons of a set are forgotten.
@@ -65,9 +69,9 @@ pub(super) fn HandInDialog(HandInProps { lesson_state }: &HandInProps) -> Html {
     html! {
         <div class="stack wizard-field">
             if let Some(words) = so_far { <p>{ words }</p> }
-            if can_hand_in_set { <p>{ "This hands in only this lesson. For the whole set, choose “All lessons” and then “Hand in all lessons”." }</p> }
-            if is_in_task { <p>{ "A goal that is met without your doing earns its points only when the whole step is done." }</p> }
-            if has_earlier { <p>{ "Earlier attempts go along if they may have more points, or had a solution or a mistake." }</p> }
+            if can_hand_in_set { <p>{ "This hand-in covers only this lesson. For the whole set, choose “All lessons” and then “Hand in all lessons”." }</p> }
+            if is_in_task { <p>{ "A goal that is met without any action from you earns its points only when you finish the step." }</p> }
+            if has_earlier { <p>{ "Earlier attempts are included if they may score higher, or if they contain a viewed solution or a mistake." }</p> }
             <HandInForm {make} {onsave} />
         </div>
     }

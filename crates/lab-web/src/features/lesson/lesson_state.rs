@@ -29,8 +29,7 @@ const CHECK_SHARE: f64 = 8.0;
 /// The simulation pauses after this long without an event. It exceeds the cluster's wait for a lost host.
 const CALM: SimDuration = SimDuration::from_secs(330);
 
-const MODEL_LAB: &str = "One of your earlier changes would get in the way here, so this step begins in a new lab with the \
-                         earlier tasks already done. You keep your points.";
+const MODEL_LAB: &str = "One of your earlier changes would interfere with this step, so it begins in a new lab with the earlier tasks already done. You keep your points.";
 
 /// What a learner can ask for.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -166,8 +165,8 @@ impl LessonState {
         attempt.take_back(&mut lab.session).map_err(to_reason)?;
         self.begin_step(lab);
         lab.console.note(&match before.saturating_sub(lab.session.played()) {
-            0 | 1 => "The wrong move was taken back.".to_owned(),
-            count => format!("The last {count} commands were taken back."),
+            0 | 1 => "The wrong action was undone.".to_owned(),
+            count => format!("The last {count} commands were undone."),
         });
         // A command that remains may not have had all its effects yet.
         lab.is_running = lab.session.to_undo().is_some() && !is_calm(&lab.session);
@@ -233,7 +232,7 @@ impl CardSource for LessonState {
             && self.seconds() / 60 < minutes
         {
             return Err(to_reason(format!(
-                "Hints open in {}.",
+                "Hints become available in {}.",
                 lab_text::counted((minutes - self.seconds() / 60) as usize, "minute")
             )));
         }
@@ -263,7 +262,7 @@ impl CardSource for LessonState {
             Request::RestartStep => {
                 attempt.restart_step(&mut lab.session);
                 self.begin_step(lab);
-                lab.console.note("The step starts again.");
+                lab.console.note("The step has been restarted.");
             }
             Request::Advance => {
                 attempt.advance(&mut lab.session).map_err(to_reason)?;

@@ -87,7 +87,9 @@ fn of_course(fragment: &str) -> Result<Saved, Reason> {
 fn lesson_of(saved: &Saved) -> Result<Lesson, Reason> {
     let mut lesson = if saved.source.is_empty() {
         let known = course::with_fingerprint(saved.fingerprint);
-        known.ok_or_else(|| to_reason("It is a hand-in without its lesson. Open it under Mark hand-ins."))?.1
+        known
+            .ok_or_else(|| to_reason("This is a hand-in without its lesson. Open it under Mark hand-ins."))?
+            .1
     } else {
         Lesson::read(&saved.source).map_err(to_reason)?
     };
@@ -108,7 +110,7 @@ fn open(saved: &Saved, link: &str, route: &Route) -> Result<(Lab, Vec<String>), 
     lab.lesson = Some(Rc::new(lesson_state::LessonState::new(attempt, saved, &lab)));
     let warning = failed.map(|step| {
         format!(
-            "The saved run does not pass step {step} under today's rules, so the lesson goes on from there."
+            "The saved run no longer passes step {step} in this version, so the lesson continues from that step."
         )
     });
     Ok((lab, warning.into_iter().collect()))
@@ -118,7 +120,7 @@ fn open(saved: &Saved, link: &str, route: &Route) -> Result<(Lab, Vec<String>), 
 fn recall_commands(lab: &mut Lab) {
     let lines = last_commands(lab);
     if !lines.is_empty() {
-        lab.console.note("The last commands in the lab of this step:");
+        lab.console.note("The most recent commands in this step's lab:");
     }
     lines.iter().for_each(|line| lab.console.mirror(line));
 }

@@ -149,7 +149,7 @@ impl Draw<'_> {
             if let Err(reason) = page.lab.write(|lab| source.apply(lab, what)) {
                 page.ui.write(|ui| ui.refuse(&reason));
             } else if what == Request::TakeBack {
-                // Its button goes away.
+                // The pressed button disappears, so the focus moves to the title.
                 dom::focus_id("lesson-title");
             } else if what == Request::Advance {
                 page.ui.write(|ui| ui.deselect_pluggable());
@@ -269,7 +269,7 @@ impl Draw<'_> {
                     if let Some(reply) = &card.reply {
                         <div id="lesson-reply" class={classes!("lesson-note", card.is_mistake.then_some("is-warn"))}>
                             { self.prose.text(reply) }
-                            if card.can_take_back { { self.action("Take it back", Weight::Normal, Request::TakeBack) } }
+                            if card.can_take_back { { self.action("Undo this action", Weight::Normal, Request::TakeBack) } }
                         </div>
                     }
                 </div>
@@ -280,7 +280,7 @@ impl Draw<'_> {
                     { self.action("Start this step again", Weight::Plain, Request::RestartStep) }
                     { self.source.clone().skip_button(&self.page, card) }
                 </div>
-                if is_interrupted && !(card.reply.is_some() && card.can_take_back) { <p class="quiet">{ "Time is paused. Press Run to go on." }</p> }
+                if is_interrupted && !(card.reply.is_some() && card.can_take_back) { <p class="quiet">{ "Time is paused. Press Run to continue." }</p> }
             </>
         }
     }
@@ -318,7 +318,7 @@ impl Draw<'_> {
         html! {
             <>
                 { goals(&card.goals) }
-                { aside(attempt.has_goal_on_copy().then(|| "A copy of the lab was used to look ahead, so your own lab may not show all of this.".into())) }
+                { aside(attempt.has_goal_on_copy().then(|| "This result was simulated on a copy of the lab, so your own lab may not show all of it.".into())) }
                 { aside(score::of_goals(&attempt, card)) }
                 if let Some((question, picked)) = card.question.as_ref().zip(card.picked) {
                     <p class="quiet">{ self.prose.line(&question.asks) }</p>
@@ -367,7 +367,7 @@ impl Draw<'_> {
     }
 }
 
-/// They open in a tab of their own, so that the lesson stays where it is.
+/// The links open in a new tab, so that the lesson stays open.
 fn figure_links(lesson: &str) -> Html {
     let links = SCENES.iter().filter(|scene| scene.lesson == lesson).map(|scene| {
         html! { <li><a href={format!("#{}", scene.address)} target="_blank">{ scene.question }</a></li> }

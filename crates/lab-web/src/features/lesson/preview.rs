@@ -156,9 +156,9 @@ impl CardSource for PreviewState {
             };
         }
         let next = if !self.waiting.borrow().is_empty() {
-            " Your click takes effect as soon as it is ready."
+            " Your click takes effect as soon as the lesson has loaded."
         } else if lab.session.played() > 0 || self.preview.borrow().is_answered() {
-            " Your work is checked as soon as it is ready."
+            " Your work is checked as soon as the lesson has loaded."
         } else {
             ""
         };

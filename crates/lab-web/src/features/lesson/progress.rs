@@ -11,7 +11,7 @@ pub(super) fn name_of(lesson: &Lesson) -> Option<&'static str> {
     attempts::name_in(&course::names_by_fingerprint(), lesson)
 }
 
-/// Its number in the course, from 1.
+/// The lesson's number in the course, from 1.
 pub(super) fn number_of(lesson: &Lesson) -> Option<usize> {
     let name = name_of(lesson)?;
     course::lessons().position(|(known, _)| known == name).map(|at| at + 1)

@@ -70,7 +70,7 @@ impl Prose {
 
 /// The first whole-word occurrence of a term, including a plural s.
 fn place_of(term: &Term, words: &str) -> Option<(usize, usize)> {
-    // These are everyday words too, and a network team is people.
+    // Some terms are also everyday words. A "network team" means people.
     let is_people = *term == glossary::TEAM && words.contains("network team");
     if is_people || [glossary::PASS.word, glossary::PARTITION.word].contains(&term.word) {
         return None;

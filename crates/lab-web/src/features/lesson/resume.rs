@@ -13,9 +13,9 @@ use crate::state::route::{self, Route};
 use crate::widget::button::Reason;
 use crate::widget::status::Mark;
 
-const CONTINUED: &str = "This lesson continues where you left it. To begin again, press Start over.";
+const CONTINUED: &str = "This lesson continues where you left off. To begin again, press Start over.";
 /// An exam cannot be started over.
-const EXAM_CONTINUED: &str = "This exam continues where you left it.";
+const EXAM_CONTINUED: &str = "This exam continues where you left off.";
 const EXAM_FINISHED: &str = "You have already finished this exam, so this is your report.";
 
 /// Separates the link of a lesson from the work that a learning platform has kept.
@@ -86,7 +86,7 @@ fn has_work(saved: &Saved) -> bool {
 pub(super) fn foreign_work(opened: &Saved) -> Option<String> {
     let is_own = |stored: &SavedLesson| Saved::read(&stored.link).is_ok_and(|it| it.is_same_work(opened));
     (is_on() && has_work(opened) && !saved_lessons().iter().any(is_own)).then(|| {
-        "This link holds work on the lesson. If you run or change it, it counts as yours, also in a hand-in.".to_owned()
+        "This link contains work on the lesson. If you run or change that work, it counts as yours, including in a hand-in.".to_owned()
     })
 }
 
@@ -111,7 +111,7 @@ pub(super) fn continue_work(link: &str, route: &Route) -> Result<(Lab, Vec<Strin
     let continued = Saved::read(link).map_err(to_reason).and_then(|work| {
         if work.variant > variants {
             return Err(to_reason(format!(
-                "It was at variant {}, which the lesson no longer has.",
+                "It used variant {}, which the lesson no longer has.",
                 work.variant
             )));
         }
@@ -134,7 +134,7 @@ pub(super) fn start_over(page: &Page, lesson: &Lesson, variant: u32) {
     };
     let current = current.as_ref().map_or(lesson, |member| &member.lesson);
     let mut fresh = Saved::fresh(current, variant.min(current.variants));
-    // Its link must differ from the exercise's address, or a reload would bring the earlier attempt back.
+    // The new attempt's link must differ from the exercise's address, or a reload would restore the earlier attempt.
     fresh.seconds = 1;
     match fresh.link().map_err(to_reason).and_then(|link| open(&fresh, link.trim_start_matches('#'), &route))
     {

@@ -13,7 +13,7 @@ pub(super) fn of_question(attempt: &Attempt) -> Option<String> {
 }
 
 pub(super) fn at_stake(worth: u32) -> String {
-    format!("A right first choice earns {}.", points(worth))
+    format!("A correct first choice earns {}.", points(worth))
 }
 
 /// Said while the learner works on the goals.
@@ -97,7 +97,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn hints_and_solutions_are_counted_apart() {
+    fn hints_and_solutions_are_counted_separately() {
         let step = |hints, is_solution_shown| StepResult {
             hints,
             is_solution_shown,

@@ -15,7 +15,7 @@ use crate::state::page::Page;
 use crate::widget::button::Reason;
 
 pub(super) trait CardSource: LessonHandle {
-    /// Its number in its set or in the course; `None` for an exercise.
+    /// The lesson's number in its set or in the course; `None` for an exercise.
     fn number(&self) -> Option<usize>;
     /// The address that lists the trainer's set, if the lesson is in one.
     fn list_of_set(&self) -> Option<String>;

@@ -37,10 +37,10 @@ const NODES: [&str; 4] = ["Name", "Status", "Assigned vote", "Current vote"];
 /// The status of a role that the cluster holds back.
 fn wait_status(wait: Wait) -> (Mark, &'static str) {
     match wait {
-        Wait::Memory => (Mark::Warn, "Waits for memory"),
+        Wait::Memory => (Mark::Warn, "Waiting for memory"),
         Wait::Preempted => (Mark::Warn, "Pre-empted"),
         Wait::Affinity => (Mark::Warn, "Blocked by affinity"),
-        Wait::Provider => (Mark::Warn, "Waits for a group set"),
+        Wait::Provider => (Mark::Warn, "Waiting for a group set"),
         Wait::Administrator => (Mark::Off, "Needs a manual start"),
         Wait::Retry => (Mark::Bad, "Failed, no restarts left"),
     }
@@ -196,7 +196,7 @@ pub(crate) fn Lists() -> Html {
                 <p class="quiet" role="status">{ count_text(shown.len(), is_known_last) }</p>
             </div>
             if shown.is_empty() {
-                <p class="empty">{ if words.is_empty() { "This list is empty because there is no cluster yet, or it has no roles." } else { "No entry matches these words." } }</p>
+                <p class="empty">{ if words.is_empty() { "This list is empty because there is no cluster yet, or the cluster has no roles." } else { "No entry matches these words." } }</p>
             } else {
                 <Windowed label={if *nodes { "Nodes" } else { "Roles" }} class={if is_known_last { "of-list quiet" } else { "of-list" }} {columns} count={shown.len()} {cells} {row_id} selected={at} />
             }
@@ -239,13 +239,13 @@ mod tests {
     }
 
     #[test]
-    fn names_are_in_the_order_of_their_numbers() {
+    fn names_sort_in_numeric_order() {
         assert_eq!(names("", 0)[8..11], ["VM9", "VM10", "VM11"]);
         assert_eq!(names("", 2)[..2], ["VM1", "VM17"], "all of N1 first");
     }
 
     #[test]
-    fn priorities_go_from_high_to_low_and_every_number_in_a_name_counts() {
+    fn priorities_sort_high_to_low_and_names_sort_by_every_number() {
         let row = |(name, priority): (&str, &str)| Row {
             object: ObjectRef::FIRST_CLUSTER,
             name: name.into(),
@@ -258,7 +258,7 @@ mod tests {
     }
 
     #[test]
-    fn a_vm_in_trouble_has_the_words_of_the_tree() {
+    fn unhealthy_vm_has_the_same_status_as_in_the_tree() {
         for (script, word) in
             [("Stop-LabHost HV1 -TurnOff", "crashed"), ("Disable-LabNic HV1 Public", "no network")]
         {
@@ -271,7 +271,7 @@ mod tests {
     }
 
     #[test]
-    fn all_words_must_fit() {
+    fn filter_requires_every_word_to_match() {
         assert_eq!(names("n16 vm160", 0), ["VM160"]);
         assert_eq!(names("running", 0).len(), 200);
         assert!(names("zebra", 0).is_empty());

@@ -48,7 +48,7 @@ pub(crate) fn MigrationPanel(props: &MigrationProps) -> Html {
     // The move in front, and the one that it is compared with.
     let other_branch = live.and_then(|id| store.read(|lab| on_compared_branch(lab, id)));
     let (shown, pinned) = match &preview.tried {
-        Some((_, tried)) => (tried.clone(), Some(("As it really ran".to_owned(), actual.clone()))),
+        Some((_, tried)) => (tried.clone(), Some(("Actual run".to_owned(), actual.clone()))),
         None => (actual.clone(), other_branch.clone().map(|(branch, moved)| (format!("In {branch}"), moved))),
     };
     let now = shown.step_at(shown.until()).map_or_else(|| result(&shown), |step| sentence(&shown, step));

@@ -23,7 +23,7 @@ pub(super) struct Preview {
     /// The finished run with the changed settings, and its migration.
     pub(super) tried: Option<(Rc<Run>, Move)>,
     pub(super) knobs: Html,
-    /// They keep or drop the changes.
+    /// The buttons that keep or discard the changes.
     pub(super) buttons: Html,
 }
 

@@ -61,9 +61,9 @@ pub(crate) struct MenuItem {
     pub label: String,
     /// Secondary text at the right: a shortcut or a kind.
     pub note: String,
-    /// Why it cannot be done now.
+    /// Why the item is unavailable now.
     pub refused: Option<Reason>,
-    /// It breaks something.
+    /// Whether the item causes a failure.
     pub breaks: bool,
     pub effect: Effect,
 }

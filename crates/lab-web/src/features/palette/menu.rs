@@ -80,7 +80,7 @@ pub(crate) fn Menu(props: &MenuProps) -> Html {
     // The attribute `autofocus` does the same if the dialog opens after this effect.
     use_effect_with(menu.clone(), |menu| focus_item(menu, |at, _| at.unwrap_or(0)));
     if blocks.is_empty() {
-        return html! { <p class="quiet">{ "No actions are available for it here." }</p> };
+        return html! { <p class="quiet">{ "No actions are available for this object." }</p> };
     }
     let onkeydown = {
         let menu = menu.clone();
@@ -158,7 +158,7 @@ fn focus_item(menu: &NodeRef, goal: fn(Option<u32>, u32) -> u32) {
     let focused = gloo::utils::document().active_element().map(web_sys::Node::from);
     let at = (0..items.length()).find(|at| items.get(*at) == focused);
     if let Some(item) = items.get(goal(at, items.length())) {
-        // It fails only for detached elements.
+        // Focusing fails only for detached elements.
         let _ = item.unchecked_into::<HtmlElement>().focus();
     }
 }
@@ -168,7 +168,7 @@ fn press_fold(event: &KeyboardEvent, state: &str) {
     let fold = event.target_dyn_into::<Element>().and_then(|item| item.closest(".menu-fold").ok()?);
     if let Some(button) = fold.and_then(|fold| fold.query_selector(state).ok()?) {
         let button: HtmlElement = button.unchecked_into();
-        // It fails only for detached elements.
+        // Focusing fails only for detached elements.
         let _ = button.focus();
         button.click();
     }

@@ -97,7 +97,7 @@ fn status_text(found: &[MenuItem], more: usize) -> String {
     match (shown, more) {
         (0, _) => "Nothing found. Try fewer letters.".to_owned(),
         (_, 0) if found.iter().all(|it| it.refused.is_some()) => {
-            format!("{shown} found, but not possible now.")
+            format!("{shown} found, but unavailable now.")
         }
         (_, 0) => format!("{shown} found. Press Enter to run the selected one."),
         (_, more) => format!("{shown} shown, {more} more. Type another word to narrow the list."),
@@ -147,7 +147,7 @@ pub(crate) fn find(
     (all, more)
 }
 
-/// Those of the page, of the selected object, and of an object that one of several words names, as in `drain hv1`.
+/// The commands of the page, of the selected object, and of an object named in the query, as in `drain hv1`.
 fn matching_commands(lab: &Lab, selected: Option<ObjectRef>, wanted: &[String]) -> Vec<MenuItem> {
     let mut found: Vec<MenuItem> =
         commands(lab, selected).filter(|item| contains_all(item, wanted)).collect();

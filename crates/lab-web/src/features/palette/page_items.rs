@@ -60,7 +60,7 @@ pub(super) fn page_items(lab: &Lab) -> Vec<MenuItem> {
         MenuItem::new("Start a new cluster", "nodes, witness, storage, preset", Effect::Chooser),
         MenuItem::new("Share a link to this run", "", Effect::Share),
         MenuItem::new("Save this run as a file", "", Effect::Export),
-        MenuItem::new("Arrange the page, and when time stops by itself", "", Effect::Arrange),
+        MenuItem::new("Arrange the page, and choose when time stops by itself", "", Effect::Arrange),
         MenuItem::new("Reset the layout of the page", "", Effect::Reset),
     ];
     let worlds = WORLDS.map(|(words, fragment)| MenuItem::new(words, "", Effect::Go(fragment)));
@@ -105,7 +105,7 @@ fn settings() -> Vec<MenuItem> {
     });
     let letters = [true, false].map(|on| {
         let word = if on { "on" } else { "off" };
-        MenuItem::new(format!("Single-key shortcuts: switch {word}"), "letters, setting", Effect::Letters(on))
+        MenuItem::new(format!("Single-key shortcuts: turn {word}"), "letters, setting", Effect::Letters(on))
     });
     speeds.chain(folds).chain(pauses).chain(letters).collect()
 }

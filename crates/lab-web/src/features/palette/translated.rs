@@ -25,7 +25,7 @@ pub(super) fn add(found: &mut Vec<MenuItem>, lab: &Lab, selected: Option<ObjectR
     }
 }
 
-/// They act on an object that the `rest` of the words names, or on the selected one.
+/// The commands act on an object that the `rest` of the words names, or on the selected one.
 fn our_commands(
     lab: &Lab,
     selected: Option<ObjectRef>,

@@ -91,7 +91,7 @@ impl Draw<'_> {
                     { "Mode " }{ setting(Property::AutoBalancerMode, BALANCER_MODES) }
                     { "Level " }{ setting(Property::AutoBalancerLevel, BALANCER_LEVELS) }
                 </p>
-                if moves.is_empty() { <p>{ "It has not moved a VM yet." }</p> } else { <h3>{ "Latest moves" }</h3><ul>{ for moves }</ul> }
+                if moves.is_empty() { <p>{ "The balancer has not moved a VM yet." }</p> } else { <h3>{ "Latest moves" }</h3><ul>{ for moves }</ul> }
             </>
         };
         card("Balancer", self.wizard("balancer", None), body)
@@ -118,7 +118,7 @@ impl Draw<'_> {
         };
         let body = html! {
             <>
-                <p class="sub">{ "A run drains, patches, restarts and resumes one node at a time. Each node takes minutes, so choose a higher speed to watch." }</p>
+                <p class="sub">{ "An updating run drains, patches, restarts and resumes one node at a time. Each node takes several minutes, so choose a higher speed to watch." }</p>
                 { for run.map(|run| table("Updating run", &["Node", "Stage", "Since"], run.nodes.iter().map(row).collect())) }
             </>
         };
@@ -130,10 +130,10 @@ fn stage_mark(stage: Stage, is_running: bool) -> (Mark, &'static str) {
     match stage {
         Stage::Waiting if is_running => (Mark::Off, "Waiting for its turn"),
         Stage::Waiting => (Mark::Off, "Not updated"),
-        Stage::Suspending => (Mark::Moving, "Moving its roles off"),
+        Stage::Suspending => (Mark::Moving, "Draining roles"),
         Stage::Installing => (Mark::Moving, "Installing updates"),
         Stage::Restarting => (Mark::Moving, "Restarting"),
-        Stage::Resuming => (Mark::Moving, "Taking its roles back"),
+        Stage::Resuming => (Mark::Moving, "Failing roles back"),
         Stage::Succeeded => (Mark::Ok, "Updated"),
         Stage::Failed => (Mark::Bad, "The run failed here"),
         Stage::Canceled => (Mark::Warn, "The run was stopped here"),

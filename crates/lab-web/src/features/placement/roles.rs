@@ -35,8 +35,8 @@ impl Draw<'_> {
         let body = html! {
             <>
                 <p class="sub">{ "The cluster applies the rules from left to right. Select another role to see its placement." }</p>
-                <h3>{ "Last choice" }</h3>
-                { shown(last(world, self.lab.session.log(), group), "The role is on the node where it was created or sent.") }
+                <h3>{ "Last placement" }</h3>
+                { shown(last(world, self.lab.session.log(), group), "The role is on the node where it was created, or to which it was moved.") }
                 <h3>{ "If it had to move now" }</h3>
                 { shown(next(world, group), "The cluster cannot choose a node now.") }
             </>
@@ -56,7 +56,7 @@ impl Draw<'_> {
             html! { <li><p class="status-line">{ dot(Mark::Warn) }{ words }</p></li> }
         });
         let more = (all.len() > MAX_WAITING)
-            .then(|| html! { <li>{ format!("Lists shows all {}.", all.len()) }</li> });
-        card("Roles held back", Html::default(), html! { <ul>{ for lines.chain(more) }</ul> })
+            .then(|| html! { <li>{ format!("The Lists tab shows all {}.", all.len()) }</li> });
+        card("Waiting roles", Html::default(), html! { <ul>{ for lines.chain(more) }</ul> })
     }
 }

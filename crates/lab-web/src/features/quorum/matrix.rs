@@ -82,7 +82,7 @@ pub(crate) fn WhatIf() -> Html {
             { title() }
             { notice(&context, &now, is_answering) }
             <details class="what-if-all">
-                <summary>{ "Every combination of losses" }</summary>
+                <summary>{ "Every combination of failures" }</summary>
                 <header>
                     <p class="sub">{ if matrix.exhaustive { HOW_TO_READ } else { HOW_TO_READ_COUNTS } }</p>
                     { layer_switch(&now, layer, &wanted) }
@@ -100,9 +100,10 @@ pub(crate) fn WhatIf() -> Html {
     }
 }
 
-const NOT_YET: &str = "No node is running the cluster, so there is nothing to test. Bring enough nodes back, or go back in time.";
-const HOW_TO_READ: &str = "Each cell shows what happens if these parts fail. Select one for the reason; press Play to try it in this lab.";
-const HOW_TO_READ_COUNTS: &str = "Each cell shows what happens if this many nodes fail, whichever they are. Select one for the reason; press Play to try an example in this lab.";
+const NOT_YET: &str =
+    "No node is running the cluster, so there is nothing to test. Restart enough nodes, or go back in time.";
+const HOW_TO_READ: &str = "Each cell shows what happens if these components fail. Select a cell to see why, and to simulate the failure in this lab.";
+const HOW_TO_READ_COUNTS: &str = "Each cell shows what happens if this many nodes fail, whichever they are. Select a cell to see why, and to simulate an example in this lab.";
 
 fn title() -> Html {
     html! { <h2>{ "Which failures the cluster survives" }</h2> }
@@ -111,7 +112,7 @@ fn title() -> Html {
 fn switch(timing: &UseStateHandle<Timing>) -> Html {
     html! {
         <fieldset class="segments">
-            <legend class="unseen">{ "How it is lost" }</legend>
+            <legend class="unseen">{ "Timing of the failures" }</legend>
             { for Timing::ALL.into_iter().map(|choice| {
                 let pick = timing.clone();
                 let onchange = Callback::from(move |_: Event| pick.set(choice));
@@ -140,7 +141,7 @@ fn layer_switch(now: &MatrixNow, shown: Option<Layer>, wanted: &UseStateHandle<L
     }
 }
 
-/// It names its layer if there are several.
+/// The verdict names its layer if there are several.
 fn verdict(now: &MatrixNow, layer: Layer, (mark, word): (Mark, &str)) -> Html {
     let text = if now.storage.is_empty() { word.to_owned() } else { format!("{}: {word}", layer.name()) };
     status(mark, &text)
@@ -176,7 +177,7 @@ fn notice(context: &Context, now: &MatrixNow, is_answering: bool) -> Html {
         let words = context.lab.read(|lab| model::ending_text(&lab.about(context.cluster), &played.run));
         let lives = played.run.last().is_none_or(|step| step.alive);
         let back = Button::text(
-            "Take it back",
+            "Undo these failures",
             context.handler(|lab| {
                 lab.undo_played_run();
                 Ok(())
@@ -184,7 +185,7 @@ fn notice(context: &Context, now: &MatrixNow, is_answering: bool) -> Html {
         );
         return html! {
             <div class="what-if-notice" role="status">
-                <p>{ dot(if lives { Mark::Ok } else { Mark::Bad }) }{ "Played: " }{ words }</p>
+                <p>{ dot(if lives { Mark::Ok } else { Mark::Bad }) }{ "Simulated: " }{ words }</p>
                 { Button { icon: Some(Icon::Undo), weight: Weight::Primary, ..back }.html() }
                 if is_answering { { recompute_button(context).html() } }
             </div>
@@ -193,10 +194,10 @@ fn notice(context: &Context, now: &MatrixNow, is_answering: bool) -> Html {
     let is_finished = now.layers().all(|(_, matrix)| matrix.is_finished());
     match (now.is_stale, is_finished) {
         (true, _) => html! {
-            <div class="what-if-notice"><p>{ dot(Mark::Warn) }{ "The cluster has changed since this table was made." }</p>{ recompute_button(context).html() }</div>
+            <div class="what-if-notice"><p>{ dot(Mark::Warn) }{ "The cluster has changed since this table was calculated." }</p>{ recompute_button(context).html() }</div>
         },
         (false, false) => html! {
-            <div class="what-if-notice"><p>{ dot(Mark::Off) }{ "Stopped before every combination was tested." }</p>{ recompute_button(context).html() }</div>
+            <div class="what-if-notice"><p>{ dot(Mark::Off) }{ "Testing stopped before it covered every combination." }</p>{ recompute_button(context).html() }</div>
         },
         (false, true) => summary(now),
     }
@@ -204,7 +205,7 @@ fn notice(context: &Context, now: &MatrixNow, is_answering: bool) -> Html {
 
 fn recompute_button(context: &Context) -> Button {
     let cluster = context.cluster;
-    Button::text("Compute from here", context.handler(move |lab| lab.begin_matrix(cluster)))
+    Button::text("Recalculate", context.handler(move |lab| lab.begin_matrix(cluster)))
 }
 
 fn summary(now: &MatrixNow) -> Html {
@@ -240,8 +241,8 @@ fn cell_details(context: &Context, detail: &Detail, fates: Html) -> Html {
             <p id="cell-why">{ &detail.because }</p>
             <div class="actions-list">
                 { for detail.runs.iter().map(|(words, alive, run)| {
-                    let end = if *alive { "alive" } else { "dead" };
-                    let label = format!("Play the loss of {words}: {end}");
+                    let end = if *alive { "survives" } else { "goes down" };
+                    let label = format!("Simulate losing {words} ({end})");
                     Button { icon: Some(Icon::Run), ..Button::text(label, context.play(run.clone())) }.html()
                 }) }
             </div>

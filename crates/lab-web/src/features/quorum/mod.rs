@@ -46,7 +46,7 @@ pub(crate) fn Quorum() -> Html {
             <matrix::WhatIf />
             <section class="card">
                 <h2>{ "Who votes, and why" }</h2>
-                <p class="sub">{ "Assigned: the vote that the administrator gave the node. Current: the vote that counts now. The rule in the last column explains it." }</p>
+                <p class="sub">{ "The assigned vote is the one that the administrator configured. The current vote is the one that counts now, and the last column explains why." }</p>
                 { table(&view) }
             </section>
             <p class="to-report"><a class="button" href="#weak-points">{ "Report the weak points" }</a></p>

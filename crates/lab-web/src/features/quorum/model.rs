@@ -180,7 +180,7 @@ pub(crate) fn detail(world: &World, shown: &Matrix, place: usize, timing: Timing
     }
     Some(Detail {
         title: title(world, shown, cell),
-        because: if is_known { matrix::because(world, shown, cell) } else { "Not tried yet.".to_owned() },
+        because: if is_known { matrix::because(world, shown, cell) } else { "Not tested yet.".to_owned() },
         runs: if is_known { runs } else { Vec::new() },
     })
 }

@@ -21,7 +21,7 @@ pub(crate) struct VoteGridView {
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct HeadRow {
     pub name: AttrValue,
-    /// Its column headers.
+    /// The grid's column headers.
     pub edges: Vec<Edge>,
     /// The names above the row headers; only the first row has them.
     pub left: Vec<AttrValue>,
@@ -43,9 +43,9 @@ pub(crate) struct GridRow {
 /// A header that marks a voter as up or lost across some columns or rows.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Edge {
-    /// Its name, or a number.
+    /// The voter's name, or a number.
     pub name: AttrValue,
-    /// It is lost here, or up; `None` for a number.
+    /// Whether the voter has failed here; `None` for a number.
     pub lost: Option<bool>,
     /// Columns or rows it spans.
     pub span: usize,
@@ -55,7 +55,7 @@ pub(crate) struct Edge {
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct GridCell {
     pub mark: Mark,
-    /// Its word, where there is room for it.
+    /// The cell's text, shown where there is room.
     pub word: &'static str,
     /// What is lost, and what becomes of the cluster.
     pub label: AttrValue,

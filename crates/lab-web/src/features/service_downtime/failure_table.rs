@@ -66,7 +66,7 @@ pub(super) fn Table() -> Html {
     html! {
         <section class="card contrast">
             <h2>{ "How long clients wait after each failure" }</h2>
-            <p class="sub">{ "Each failure hits the VM that runs the service, or its host. Press one to play it as a new branch." }</p>
+            <p class="sub">{ "Each failure affects the VM that runs the service, or its host. Select a failure to simulate it on a new branch." }</p>
             if !view.rows.is_empty() {
                 <div class="wide-table" tabindex="0" role="group" aria-label="Downtime by failure and design">
                     <table class="table">
@@ -78,7 +78,7 @@ pub(super) fn Table() -> Html {
                     </table>
                 </div>
                 if view.rows.iter().any(|(_, trial)| trial.costs.len() < view.columns.len()) {
-                    <p class="quiet small">{ "Not tested: the service was already down in whole or in part, was tested on another host, or cannot have that failure." }</p>
+                    <p class="quiet small">{ "“Not tested” means that the service was already partly or fully down, was tested on another host, or cannot have that failure." }</p>
                 }
                 <p class="quiet small">{ lab_view::service::contrast::LEFT_OUT }</p>
             }
@@ -99,7 +99,7 @@ fn notice(view: &View, lab: Store<Lab>) -> Html {
                 <label>{ "Testing each failure" }<progress max="1000" value={view.permille.to_string()}></progress></label>
             } else {
                 <p class="quiet">{ format!("{words} {}.", clock(view.at)) }</p>
-                { Button::text("Compute from here", Callback::from(move |()| lab.write(Lab::begin_failure_table))).html() }
+                { Button::text("Recalculate", Callback::from(move |()| lab.write(Lab::begin_failure_table))).html() }
             }
         </div>
     }

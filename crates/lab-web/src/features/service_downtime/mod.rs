@@ -29,7 +29,7 @@ pub(crate) fn Services() -> Html {
         return html! {
             <div class="card empty">
                 <h2>{ "There is no service yet" }</h2>
-                <p>{ "A host cluster restarts VMs, but it does not see what runs inside them. Add a service to measure what its clients notice." }</p>
+                <p>{ "A host cluster restarts VMs, but it does not monitor what runs inside them. Add a service to measure the downtime that its clients see." }</p>
                 { more }
             </div>
         };

@@ -105,7 +105,7 @@ pub(crate) fn ThisRun(props: &ThisRunProps) -> Html {
                     }) }</tbody>
                 </table>
             </div>
-            if other_branch.is_some() { <p class="quiet small">{ "Each column counts from the start of the lab, so it includes the failures before its branch." }</p> }
+            if other_branch.is_some() { <p class="quiet small">{ "Each column counts from the start of the lab, so it includes failures from before the branch began." }</p> }
             { for rows.iter().flat_map(|row| row.traps.iter().map(move |trap| warning(row, trap))) }
         </div>
     }

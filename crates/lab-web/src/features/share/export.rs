@@ -22,9 +22,9 @@ pub(crate) fn export(onscript: fn(())) -> Html {
     };
     html! {
         <div class="stack">
-            <p>{ "Every file says that its data is simulated." }</p>
+            <p>{ "Every file states that its data is simulated." }</p>
             if current_page().is_some_and(|page| page.lab.read(|lab| lab.session.is_imported())) {
-                <p>{ "These files hold the real names of your cluster. Only the link has neutral ones." }</p>
+                <p>{ "These files contain your cluster's real names. Only the link uses neutral names." }</p>
             }
             <div class="card-tools">
                 { script_button(onscript) }
@@ -49,7 +49,7 @@ pub(crate) fn export(onscript: fn(())) -> Html {
 pub(crate) fn to_copy(name: &AttrValue, text: &AttrValue) -> Html {
     html! {
         <div class="stack">
-            <p>{ format!("The page around the lab may block downloads. If {name} is not in your downloads, copy its text here.") }</p>
+            <p>{ format!("The page that embeds the lab may block downloads. If {name} is not in your downloads, copy its text here.") }</p>
             <CopyField label={format!("Text of {name}")} {text} />
         </div>
     }
@@ -79,7 +79,7 @@ pub(crate) fn save_script(write: fn(&Session) -> String) {
     let Some(page) = current_page() else { return };
     let text = page.lab.read(|lab| {
         let how = match lab.session.is_frozen() {
-            true => "It plays only in the console of its lesson, from the step that built this lab.",
+            true => "It runs only in its lesson's console, starting at the step that built this lab.",
             false => "Replay it with: wolfpack run FILE",
         };
         format!("# Wolfpack: a simulated run. {how}\n{}\n", write(&lab.session))

@@ -17,7 +17,7 @@ use crate::widget::status::{Mark, dot};
 const MAX_SCANNED: usize = 2_000;
 /// Many programs truncate longer links.
 const MAX_SENT: usize = 8_000;
-const LOCAL: &str = "This lab is a file, so the link works only where that file has the same path. Others can open their own copy and add the part from # on to its address.";
+const LOCAL: &str = "This lab runs from a file, so the link works only on computers that have the file at the same path. Others can open their own copy and append the part of the link that starts with #.";
 
 pub(crate) fn share(link: &str, sharing: Sharing, onscript: fn(())) -> Html {
     let is_imported = current_page().is_some_and(|page| page.lab.read(|lab| lab.session.is_imported()));
@@ -33,8 +33,8 @@ pub(crate) fn share(link: &str, sharing: Sharing, onscript: fn(())) -> Html {
                 { for for_trainers() }
                 { for choices(sharing) }
                 <p>
-                    if offers_script { { "The script plays the same run again: paste it into the console, or run it with the command line. " } }
-                    { "The text file holds the whole link." }
+                    if offers_script { { "The script replays this run. Paste it into the console, or run it from the command line. " } }
+                    { "The text file contains the whole link." }
                 </p>
                 { files }
             </div>
@@ -48,13 +48,13 @@ pub(crate) fn share(link: &str, sharing: Sharing, onscript: fn(())) -> Html {
     let has_code = link.len() <= MAX_SCANNED && !is_local;
     html! {
         <div class={classes!("stack", has_code.then_some("has-code"))}>
-            <p class={lab_workshop::site_warning(link).map(|_| "has-warning")}><span>{ "The link holds the start, every command with its time, and this moment. " }</span>{ reach }</p>
+            <p class={lab_workshop::site_warning(link).map(|_| "has-warning")}><span>{ "The link contains the starting lab, every command with its time, and the current moment. " }</span>{ reach }</p>
             { for for_trainers() }
             { for choices(sharing) }
             <CopyField key={link} label="Link to this run" text={link.to_owned()} />
             if !is_local { <p class="quiet">{ length_note(link.len()) }</p> }
             if has_code {
-                { for qr(link, "Scan it with a camera to open the same run there.") }
+                { for qr(link, "Scan the code to open this run on another device.") }
             } else {
                 { files }
             }
@@ -106,9 +106,11 @@ fn choices(sharing: Sharing) -> Option<Html> {
 fn length_note(length: usize) -> String {
     let fits = match length {
         0..=1_000 => "short enough for a projected QR code",
-        1_001..=MAX_SCANNED => "short enough for chats and forms; a camera must be near to the QR code",
-        2_001..=MAX_SENT => "some chats and forms cut links of this length; a file is safer",
-        _ => "too long for many programs; save it as a file and send that",
+        1_001..=MAX_SCANNED => {
+            "short enough for chats and forms, but the QR code must be scanned from close up"
+        }
+        2_001..=MAX_SENT => "some chats and forms truncate links this long, so a file is safer",
+        _ => "too long for many programs, so send it as a file",
     };
     format!("{} characters: {fits}.", lab_text::grouped(length as u64))
 }
@@ -118,9 +120,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn length_is_said_with_what_it_means() {
+    fn link_length_comes_with_advice() {
         assert_eq!(length_note(512), "512 characters: short enough for a projected QR code.");
         assert!(length_note(5_000).starts_with("5,000 characters: some chats"));
-        assert!(length_note(8_001).contains("save it as a file"));
+        assert!(length_note(8_001).contains("send it as a file"));
     }
 }

@@ -213,7 +213,7 @@ pub(super) fn markdown(lab: &Lab) -> String {
             ]
         }),
     );
-    out += "\n## What users lost\n\n";
+    out += "\n## Downtime\n\n";
     let story = Story::since(session, &mut Ledger::default(), origin).text(session.world());
     if !story.is_empty() {
         out += &format!("{}\n\n", escape(&story));
@@ -258,7 +258,7 @@ mod tests {
     }
 
     #[test]
-    fn a_report_tells_the_whole_run_and_says_that_it_is_simulated() {
+    fn report_covers_the_whole_run_and_states_that_it_is_simulated() {
         let report = markdown(&watched());
         for part in [
             "simulated",
@@ -272,7 +272,7 @@ mod tests {
 
     /// Names may come with a shared link.
     #[test]
-    fn a_command_is_quoted_with_the_host_of_its_moment() {
+    fn report_quotes_a_command_with_the_host_it_ran_on() {
         let mut lab = Lab::open(&Route::Free).expect("is a lab");
         let script = "Stop-VM WEB1 -TurnOff -ComputerName HV1; Move-ClusterGroup WEB1 HV2";
         lab_shell::Shell::new().run(script, &mut lab.session);

@@ -82,7 +82,7 @@ mod tests {
     use crate::state::route::Route;
 
     #[test]
-    fn the_line_is_the_same_whether_or_not_it_was_watched_and_undo_takes_it_back() {
+    fn backlog_chart_is_the_same_watched_or_replayed_and_follows_undo() {
         let mut session = Lab::open(&Route::Spaces).expect("it is a lab").session;
         let mut watched = Backlog::new(&session);
         session

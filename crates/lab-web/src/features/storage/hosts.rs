@@ -49,13 +49,13 @@ fn section(host: &HostRow, selection: &Selection) -> Html {
             <h2 id={heading}>{ selection.name(ObjectRef::Host(host.id), host.name.as_str()) }{ ", disks and paths" }</h2>
             <p class="sub">{ policy }</p>
             if host.disks.is_empty() {
-                <p class="quiet">{ "This host sees no shared disk. Grant it a LUN, connect it to the target, or look for new disks." }</p>
+                <p class="quiet">{ "This host sees no shared disks. Grant it access to a LUN, connect it to the target, or look for new disks." }</p>
             } else {
                 <div class="wide-table" tabindex="0" role="group" aria-label={format!("Disks of {}", host.name)}>
                     <table class="table">
                         <thead><tr>
                             <th scope="col" class="number">{ "Disk" }</th><th scope="col">{ "LUN" }</th><th scope="col">{ "State" }</th>
-                            <th scope="col">{ "Contents" }</th><th scope="col">{ "Device path" }</th>
+                            <th scope="col">{ "Contents" }</th><th scope="col">{ "asks for a CHAP secret" }</th>
                         </tr></thead>
                         <tbody>{ for host.disks.iter().map(|disk| row(disk, selection)) }</tbody>
                     </table>
@@ -76,7 +76,7 @@ fn section(host: &HostRow, selection: &Selection) -> Html {
 
 fn session((target, persistent, portals): &(Name, bool, Vec<Name>)) -> Html {
     let over: Vec<&str> = portals.iter().map(Name::as_str).collect();
-    let note = if *persistent { "comes back after a restart" } else { "lost at a restart" };
+    let note = if *persistent { "reconnects after a restart" } else { "does not reconnect after a restart" };
     html! { <li><code>{ target.to_string() }</code><span class="quiet">{ format!(" over {}; {note}", over.join(", ")) }</span></li> }
 }
 

@@ -94,7 +94,7 @@ fn machines(loads: &[LoadRow]) -> Html {
         <table class="table">
             <thead><tr>
                 <th scope="col">{ "VM" }</th><th scope="col">{ "On" }</th><th scope="col">{ "Disk access" }</th>
-                <th scope="col" class="number">{ "Wants" }</th><th scope="col" class="number">{ "Gets" }</th>
+                <th scope="col" class="number">{ "Requested" }</th><th scope="col" class="number">{ "Delivered" }</th>
             </tr></thead>
             <tbody>{ for loads.iter().map(|load| html! {
                 <tr>
@@ -112,13 +112,13 @@ fn sentence(loads: &[LoadRow]) -> String {
     let redirected = loads.iter().filter(|load| load.way.starts_with("through")).count();
     let mut words = match short {
         0 => String::new(),
-        1 => "One VM gets less than it needs.".to_owned(),
-        short => format!("{short} VMs get less than they need."),
+        1 => "One VM gets less throughput than it needs.".to_owned(),
+        short => format!("{short} VMs get less throughput than they need."),
     };
     let reach = match redirected {
         0 => return words,
-        1 => "One reaches its disk".to_owned(),
-        many => format!("{many} reach their disk"),
+        1 => "One VM reaches its disk".to_owned(),
+        many => format!("{many} VMs reach their disks"),
     };
     words += &format!(" {reach} over the network, through the coordinator.");
     words

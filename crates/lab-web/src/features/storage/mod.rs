@@ -133,7 +133,7 @@ pub(crate) fn Storage() -> Html {
 
 fn volumes(rows: &[Volume], selection: &Selection) -> Html {
     if rows.is_empty() {
-        return html! { <p class="quiet">{ "No disk is in a cluster." }</p> };
+        return html! { <p class="quiet">{ "No disk has been added to a cluster." }</p> };
     }
     html! {
         <div class="wide-table" tabindex="0" role="group" aria-label="Disks and volumes">

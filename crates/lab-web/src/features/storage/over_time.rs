@@ -185,7 +185,7 @@ pub(super) fn OverTime() -> Html {
         })
     };
     let body = match &*shown {
-        Shown::Nothing => html! { <p class="row-tools">{ Button::text("Draw it", draw).html() }</p> },
+        Shown::Nothing => html! { <p class="row-tools">{ Button::text("Draw the chart", draw).html() }</p> },
         Shown::Playing(percent) => html! {
             <p class="row-tools" role="status">
                 { format!("Replaying a copy of the run: {percent} %.") }{ Button::text("Cancel", cancel).html() }
@@ -195,15 +195,15 @@ pub(super) fn OverTime() -> Html {
             <>
                 <Chart spec={(**spec).clone()} ondownload={downloads::reporter()} />
                 if present.is_none_or(|present| present != *of) {
-                    <p class="row-tools">{ "The run has changed since this chart was drawn." }{ Button::text("Draw it again", draw).html() }</p>
+                    <p class="row-tools">{ "The run has changed since this chart was drawn." }{ Button::text("Redraw the chart", draw).html() }</p>
                 }
             </>
         },
     };
     html! {
         <section class="card" aria-labelledby="st-over-time">
-            <h2 id="st-over-time">{ "Read and written over time" }</h2>
-            <p class="sub">{ "Shows how much each disk read and wrote during this run. The lab replays a copy of the run for it." }</p>
+            <h2 id="st-over-time">{ "Disk throughput over time" }</h2>
+            <p class="sub">{ "This chart shows how much each disk read and wrote during this run. The lab replays a copy of the run to draw it." }</p>
             { body }
         </section>
     }

@@ -49,7 +49,7 @@ pub(super) fn Repairs() -> Html {
     let body = match (*points).clone() {
         None => html! { <p class="sub">{ "Replaying a copy of the run…" }</p> },
         Some(points) if points.is_empty() => {
-            html! { <p class="sub">{ "Nothing so far. To see a repair, select a node and fail one of its drives." }</p> }
+            html! { <p class="sub">{ "There have been no repairs yet. To see one, select a node and fail one of its drives." }</p> }
         }
         Some(points) => html! {
             <>
@@ -71,7 +71,7 @@ pub(super) fn Repairs() -> Html {
 fn job(volume: &Volume, job: Job) -> Html {
     let kind = if job.kind == JobKind::Repair { "Repair" } else { "Rebalance" };
     let state = if job.is_suspended {
-        " It is suspended: it has no current copy to read, or no drive to write to."
+        " The job is suspended, because it has no current copy to read or no drive to write to."
     } else {
         ""
     };

@@ -48,7 +48,7 @@ pub(super) fn Branches() -> Html {
             if other_branch.is_some() {
                 <EventDiff />
             } else if branches.len() == 1 {
-                <p class="quiet">{ "Go back in time and do something else. The run so far stays as a branch, so that you can compare both." }</p>
+                <p class="quiet">{ "Go back in time and try something else. The current run is saved as a branch, so you can compare the two." }</p>
             }
         </>
     }

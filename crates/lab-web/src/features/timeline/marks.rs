@@ -213,7 +213,7 @@ mod tests {
     }
 
     #[test]
-    fn marks_stay_when_time_is_rewound_and_go_with_an_undone_command() {
+    fn marks_survive_a_rewind_but_are_removed_by_undo() {
         let (mut lab, mut marks) = (failed_over(), Marks::default());
         let all = read(&mut marks, &lab);
         lab.seek(lab.session.origin()).at_once(&mut lab);

@@ -80,7 +80,7 @@ pub(crate) struct Line {
     open: Option<bool>,
     /// A cluster node shows its votes; any other host shows its memory.
     cluster: Option<ClusterId>,
-    /// Its network has a line under an earlier cluster too.
+    /// The network also has a row under an earlier cluster.
     is_repeat: bool,
 }
 

@@ -15,16 +15,16 @@ pub struct TreeRow {
     pub key: AttrValue,
     /// 0 for a heading at the root.
     pub depth: u8,
-    /// It belongs to a guest cluster.
+    /// The row belongs to a guest cluster.
     pub is_guest: bool,
     pub label: AttrValue,
     /// Secondary text at the right: owner, size, count.
     pub note: AttrValue,
-    /// Its state; `None` for a folder.
+    /// The object's state; `None` for a folder.
     pub mark: Option<Mark>,
     /// The word for the state, for those who do not see the mark.
     pub state: AttrValue,
-    /// Whether it can be folded and is open; `None` for a leaf.
+    /// Whether the row is expanded; `None` for a leaf.
     pub open: Option<bool>,
     /// Index of its parent row.
     pub parent: Option<usize>,

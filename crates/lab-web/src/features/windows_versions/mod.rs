@@ -23,10 +23,10 @@ pub(crate) fn choice() -> Html {
     };
     html! {
         <div class="stack">
-            <p>{ "Versions differ in their features and in what they do after a failure. " }{ reason }</p>
+            <p>{ "Versions differ in their features and in how they respond to a failure. " }{ reason }</p>
             <ul class="version-list">{ for WindowsVersion::ALL.into_iter().rev().map(row) }</ul>
             if !offered.is_empty() {
-                <p class="quiet">{ "The lab starts again with the version that you choose. If you have given commands, you can reopen that run from the front page." }</p>
+                <p class="quiet">{ "The lab restarts with the version that you choose. If you have run any commands, you can reopen the current run from the front page." }</p>
             }
             <p><a class="button" href="docs/versions.html" target="_blank">{ "All versions side by side" }</a></p>
         </div>

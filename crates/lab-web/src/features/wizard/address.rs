@@ -34,17 +34,20 @@ pub(super) fn entered(world: &World, entries: &Entries) -> Result<Option<Ipv4Add
     let wrong = |fact: String, remedy: &str| Err(Todo::Wrong(FIELD, Problem::new(fact, remedy)));
     match common_networks(world, &entries.hosts()).find(|network| network.subnet.holds(address)) {
         None => wrong(
-            format!("The static address {address} is on no network that all nodes have."),
-            "Give an address of the network that clients use.",
+            format!("The static address {address} is not on a network that all nodes share."),
+            "Enter an address on the network that clients use.",
         ),
         Some(ClusterNetwork { subnet, .. })
             if [subnet.address, subnet.address | !subnet.mask()].contains(&address) =>
         {
-            wrong(format!("{address} stands for the whole network {subnet}."), "Give one that is free.")
+            wrong(
+                format!("{address} is the address of the whole network {subnet}."),
+                "Enter an unused address.",
+            )
         }
         // Once the cluster is made, the address may be its own default.
         Some(_) if is_new && is_address_taken(world, address) => {
-            wrong(format!("The address {address} is in use."), "Give one that is free.")
+            wrong(format!("The address {address} is in use."), "Enter an unused address.")
         }
         Some(_) => Ok(Some(address)),
     }

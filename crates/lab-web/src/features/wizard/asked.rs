@@ -14,7 +14,7 @@ pub(super) fn leave_open(steps: &mut [Step], labels: &[String], entered: &Entrie
         field.is_open = !is_decided(field, entered, entries);
         // The usual help often names the answer. These words stay after an answer, so that the fields below do not jump.
         if !has_no_options(field) {
-            field.help = "You decide this.";
+            field.help = "This choice is yours.";
         }
     }
 }
@@ -39,9 +39,9 @@ fn is_decided(field: &Field, entered: &Entries, entries: &Entries) -> bool {
 pub(super) fn reminder(field: &Field, is_summary: bool) -> Problem {
     let words = match field.kind {
         _ if is_summary => format!("“{}” still needs your answer.", field.label),
-        FieldKind::Text => "Fill this in to go on.".to_owned(),
-        FieldKind::Choice(_) | FieldKind::Check => "Choose one to go on.".to_owned(),
-        FieldKind::Many(_) => "Tick at least one to go on.".to_owned(),
+        FieldKind::Text => "Fill in this field to continue.".to_owned(),
+        FieldKind::Choice(_) | FieldKind::Check => "Choose an option to continue.".to_owned(),
+        FieldKind::Many(_) => "Tick at least one option to continue.".to_owned(),
     };
     Problem::new(words, "")
 }

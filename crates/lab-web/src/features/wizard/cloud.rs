@@ -45,7 +45,7 @@ pub(super) static OFFERING: Wizard = Wizard {
         let ha = Field::check("ha", "Offer HA", false)
             .help("The instance is monitored and restarted after a failure.");
         let fields = vec![Field::text("name", "Name", name), Field::text("memory", "Memory", "512MB"), ha];
-        vec![Step::new("The offering", "An offering is a size of instance that users can order.", fields)]
+        vec![Step::new("The offering", "An offering defines an instance size that users can order.", fields)]
     },
     next: |_, entries, done| {
         call_once(
@@ -101,7 +101,7 @@ pub(super) static MIGRATE: Wizard = Wizard {
             choice_field("instance", "Instance", server.instances.iter().map(|it| &it.name)),
             Field::choice("to", "To", places, String::new()),
         ];
-        vec![Step::new("The move", "The instance keeps running.", fields)]
+        vec![Step::new("Migration", "The instance keeps running.", fields)]
     },
     next: |_, entries, done| {
         let to_pool = || Verb::MigrateVolume(entries.text("to").replacen(POOL, "", 1).into());
@@ -126,7 +126,7 @@ pub(super) static SETTING: Wizard = Wizard {
             |it: Setting| Field::text(it.name(), it.name(), it.text(server.setting(it))).help(it.about());
         vec![Step::new(
             "Global settings",
-            "In the lab a change takes effect at once.",
+            "In the lab, changes take effect immediately.",
             Setting::ALL.map(field).to_vec(),
         )]
     },
@@ -192,8 +192,9 @@ fn set_up_steps(world: &World, _: &Entries) -> Vec<Step> {
     let networks = network_choices(world, false);
     let usual =
         networks.iter().find(|(_, name)| name == "Management").map(|it| it.0.clone()).unwrap_or_default();
-    let version = choice_field("version", "Version", Version::ALL.into_iter().rev().map(Version::name))
-        .help("Only Clustering uses failover clusters. It was proposed, and never released.");
+    let version = choice_field("version", "Version", Version::ALL.into_iter().rev().map(Version::name)).help(
+        "Only the Clustering version uses failover clusters. That version was proposed but never released.",
+    );
     let cluster = world.cluster().map_or("CI1", |it| it.name.as_str());
     let secondary = choice_field("store", "Secondary storage", shares(world).into_iter().rev())
         .help("An SMB share for templates.");
@@ -271,7 +272,7 @@ fn storage_steps(world: &World, entries: &Entries) -> Vec<Step> {
     ];
     vec![
         Step::new("Scope", "Primary storage holds the disks of instances.", place),
-        Step::new("Storage", "Every host in the scope must reach it.", storage),
+        Step::new("Storage", "Every host in the scope must be able to reach this storage.", storage),
     ]
 }
 

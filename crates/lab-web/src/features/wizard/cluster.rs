@@ -51,7 +51,7 @@ pub(super) static CREATE: Wizard = Wizard {
     steps: |world, entries| {
         let nodes = Step::new(
             "Nodes",
-            "Hosts with the same version of Windows and the feature Failover Clustering.",
+            "Choose hosts that run the same version of Windows and have the Failover Clustering feature.",
             vec![hosts_field(world, entries, "Nodes")],
         );
         vec![nodes, validation_step(world, entries), name_step(world, entries), witness::step(world, entries)]
@@ -62,7 +62,7 @@ pub(super) static CREATE: Wizard = Wizard {
 
 fn validation_step(world: &World, entries: &Entries) -> Step {
     let (hosts, has_passed) = (entries.hosts(), has_passed(world, entries));
-    let help = if has_passed { "These hosts were validated before, and nothing failed." } else { "" };
+    let help = if has_passed { "These hosts have already passed validation." } else { "" };
     let field = Field::check("validate", "Run the validation tests first", !has_passed).help(help);
     let has_report = !hosts.is_empty() && (has_passed || entries.is("validate"));
     let words = "Microsoft supports a cluster only if none of these tests fails.";
@@ -78,11 +78,11 @@ fn name_step(world: &World, entries: &Entries) -> Step {
     let networks = address::networks_sentence(world, &hosts);
     Step::new(
         "Name and address",
-        format!("You reach the cluster under this name and address, whichever node is up. {networks}"),
+        format!("This name and address reach the cluster no matter which node is up. {networks}"),
         vec![
             Field::text("name", "Name of the cluster", free_name("CLUSTER", taken)),
             address::field(world, &hosts),
-            Field::check("storage", "Add the disks that all nodes see", true).help("Raw disks are left out."),
+            Field::check("storage", "Add the disks that all nodes see", true).help("Raw disks are skipped."),
         ],
     )
 }
@@ -142,7 +142,7 @@ fn next_storage_step(world: &World, done: &[Command]) -> Option<Todo> {
     if !done.iter().any(is_ordered)
         && done.iter().filter_map(added).any(|lun| world.group_of_disk(lun).is_none())
     {
-        return Some(Todo::Wait("the cluster has its disks"));
+        return Some(Todo::Wait("the cluster has added its disks"));
     }
     let lun = world.unclustered_disks().find(|lun| world.admit_shared_disk(*lun).is_ok())?;
     Some(Todo::Do("storage", world.address(Command::AddClusterDisk(lun))))
@@ -162,8 +162,9 @@ fn no_failure(world: &World) -> Result<(), Todo> {
     if failed == 0 {
         return Ok(());
     }
-    let fact = format!("Validation stops the wizard, because {} failed.", counted(failed, "test"));
-    Err(Todo::Wrong("validate", Problem::new(fact, "Press Cancel, and repair what the report shows.")))
+    let fact =
+        format!("The wizard cannot continue, because {} failed during validation.", counted(failed, "test"));
+    Err(Todo::Wrong("validate", Problem::new(fact, "Press Cancel, and fix the problems in the report.")))
 }
 
 /// Whether every node has joined, the witness is held, and nothing is pending.
@@ -188,7 +189,7 @@ pub(super) static FILE_SERVER: Wizard = Wizard {
         let fits = |lun| world.clustered(lun) && is_free_disk(world, lun);
         vec![Step::new(
             "The role",
-            "The file server keeps its shares on one clustered disk, which moves with it. It cannot use a shared volume.",
+            "The file server stores its shares on one clustered disk, which moves with it. It cannot use a shared volume.",
             vec![
                 Field::choice("lun", "Disk", lun_choices(world, fits), entries.subject_id("lun")),
                 Field::text("name", "Name of the file server", "FS1"),
@@ -223,9 +224,9 @@ pub(super) static MIGRATION: Wizard = Wizard {
             used.into_iter().map(|(id, network)| numeric_choice(id, network.name.as_str())).collect();
         let now = Some(now.iter().map(|id| id.0.to_string()).collect::<Vec<_>>().join("\n"));
         let words = if world.is_converged() {
-            "SMB uses all the fastest networks at once. Without SMB, the first one that works is used."
+            "SMB uses all of the fastest networks at once. Without SMB, a migration uses the first working network."
         } else {
-            "Memory is copied over the first one that works, in this order."
+            "Memory is copied over the first working network in this list."
         };
         // A lesson may leave the boxes empty, which would read as the present setting.
         let chosen = world.chosen_migration_networks().into_iter().filter_map(|id| world.networks.get(id));
@@ -235,7 +236,7 @@ pub(super) static MIGRATION: Wizard = Wizard {
             format!("{words} Chosen so far: {}.", listed(&chosen, "none")),
             vec![
                 Field::many("networks", "Live migration uses", networks, now)
-                    .help("With none ticked, the cluster chooses."),
+                    .help("If you tick none, the cluster chooses."),
             ],
         )]
     },
@@ -257,7 +258,7 @@ pub(super) static RENAME: Wizard = Wizard {
         let own = lun_of(world, entries).map(|(_, lun)| lun.name.to_string()).unwrap_or_default();
         vec![Step::new(
             "The name",
-            "Use a name that says what the disk is for, such as the name of its VM, instead of \"Cluster Disk 1\".",
+            "Use a name that shows what the disk is for, such as the name of its VM, instead of \"Cluster Disk 1\".",
             vec![
                 Field::choice("lun", "Disk", disks, entries.subject_id("lun")),
                 Field::text("name", "New name", own),

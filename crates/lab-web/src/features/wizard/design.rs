@@ -98,8 +98,8 @@ impl Designs {
             <div class="designs">
                 <p role="status">{ &self.note }</p>
                 if let Some(spec) = self.chart.clone() {
-                    <p class="quiet small">{ "The worst outcome for a large volume, if these nodes or capacity drives fail at the same moment:" }</p>
-                    { table("What each resiliency survives", &columns, self.rows.iter().map(row).collect()) }
+                    <p class="quiet small">{ "The table shows the worst outcome for a large volume if these nodes or capacity drives fail at the same time." }</p>
+                    { table("Failures that each resiliency type survives", &columns, self.rows.iter().map(row).collect()) }
                     <Chart {spec} ondownload={downloads::reporter()} />
                 }
             </div>
@@ -122,7 +122,7 @@ pub(super) fn cost(spaces: &Spaces, volume: &Volume) -> String {
         "If a drive fails, the repair waits for a new drive. Fewer columns or a smaller size may help."
     };
     format!(
-        "It takes {} of the pool, and leaves {}. {repair}",
+        "The volume uses {} of the pool and leaves {}. {repair}",
         size(volume.footprint()),
         size(spaces.capacity().free())
     )

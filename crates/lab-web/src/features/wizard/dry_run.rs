@@ -93,7 +93,7 @@ fn foreseen_problem(copy: &Engine<World>, first_event: usize, what: &str) -> Pro
     let mut events = copy.log().iter_from(first_event).map(|record| &record.event);
     let why = events.rfind(|event| event.filing().level != Level::Information);
     Problem::new(
-        format!("This would not happen within ten minutes: {what}."),
+        format!("The wizard would time out after ten minutes of waiting until {what}."),
         why.map(|event| events::sentence(copy.model(), event)).unwrap_or_default(),
     )
 }
@@ -101,7 +101,7 @@ fn foreseen_problem(copy: &Engine<World>, first_event: usize, what: &str) -> Pro
 /// The message for a wait that timed out.
 pub(super) fn timeout_problem(what: &str) -> Problem {
     Problem::new(
-        format!("The wizard waited ten minutes, and this still has not happened: {what}."),
+        format!("The wizard timed out after ten minutes of waiting until {what}."),
         "Open Events to see why.",
     )
 }

@@ -64,7 +64,7 @@ pub(super) fn field_html(
             html! {
                 <label>{ field.label }
                     <select id={id} class="field" {onchange} {onkeydown} autofocus={is_first} aria-invalid={invalid} aria-describedby={note.clone()}>
-                        if choices.is_empty() { <option value="">{ "There is none" }</option> }
+                        if choices.is_empty() { <option value="">{ "None available" }</option> }
                         if field.is_open { <option value="?" selected=true disabled=true>{ "Choose…" }</option> }
                         { for choices.iter().map(|(value, label)| option(value, label, !field.is_open && value == answer)) }
                     </select>
@@ -146,7 +146,7 @@ fn many(
         <fieldset id={format!("w-{}", field.name)} tabindex="-1" aria-describedby={note.to_owned()}>
             <legend>{ field.label }</legend>
             <div class="wizard-many">
-                if choices.is_empty() { <p class="quiet">{ "There is none yet." }</p> }
+                if choices.is_empty() { <p class="quiet">{ "None is available yet." }</p> }
                 { for choices.iter().map(tick) }
             </div>
         </fieldset>

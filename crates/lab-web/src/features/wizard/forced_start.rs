@@ -15,8 +15,7 @@ pub(super) static FORCED_START: Wizard =
 fn steps(world: &World, entries: &Entries) -> Vec<Step> {
     let nodes = world.node_hosts().filter(|host| can_be_forced(world, *host));
     let nodes = nodes.map(|host| numeric_choice(host, world.host_name(host).to_string())).collect();
-    let words = "The node runs the cluster without a majority, and its copy of the configuration replaces all others. \
-                 First make sure that the other nodes are really down: if they still run, there will be two clusters.";
+    let words = "The node runs the cluster without a majority, and its copy of the configuration replaces all others. First make sure that the other nodes are really down. If they are still running, you will have two clusters.";
     vec![Step::new("The node", words, vec![Field::choice("host", "Node", nodes, entries.subject_id("host"))])]
 }
 
@@ -34,10 +33,11 @@ fn next(world: &World, entries: &Entries, done: &[Command]) -> Next {
 fn why_no_node(world: &World) -> Problem {
     match (world.cluster(), world.answering()) {
         (None, _) => (&Refusal::NoCluster).into(),
-        (_, Some(_)) => {
-            Problem::new("The cluster is running.", "A forced start is for one that has lost quorum.")
-        }
-        (_, None) => Problem::new("No node is running.", "Switch one on first."),
+        (_, Some(_)) => Problem::new(
+            "The cluster is running.",
+            "A forced start is only for a cluster that has lost quorum.",
+        ),
+        (_, None) => Problem::new("No node is running.", "Turn on a node first."),
     }
 }
 
@@ -45,5 +45,5 @@ fn why_no_node(world: &World) -> Problem {
 pub(super) fn lost_roles(world: &World, command: &Command) -> Option<String> {
     let Command::StartService { host, mode: StartMode::ForceQuorum } = *command.inner() else { return None };
     lab_view::cluster::lacks_roles(world, host)
-        .then(|| format!("{} has never heard of some roles. They will be lost.", world.host_name(host)))
+        .then(|| format!("{} has no record of some roles. They will be lost.", world.host_name(host)))
 }

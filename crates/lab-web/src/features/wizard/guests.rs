@@ -17,7 +17,7 @@ pub(super) static CLUSTER: Wizard = Wizard {
     steps: |world, entries| {
         let world = hosts_in_focus(world, entries);
         vec![
-            vms(&world, "G", "Two to 64 VMs become the nodes of a cluster of their own."),
+            vms(&world, "G", "Between 2 and 64 VMs become the nodes of their own cluster."),
             cluster(&world),
             storage(&world, entries),
             service(&world, "The service runs on one node. If that node fails, another one starts it."),
@@ -126,7 +126,7 @@ fn vms(world: &World, stem: &str, words: &str) -> Step {
 fn cluster(world: &World) -> Step {
     Step::new(
         "Cluster",
-        "The guest cluster gets a heartbeat network of its own, on an external switch. A private switch would not connect VMs on different hosts.",
+        "The guest cluster gets its own heartbeat network on an external switch. A private switch would not connect VMs on different hosts.",
         vec![
             Field::text(
                 "name",
@@ -173,7 +173,7 @@ fn storage(world: &World, entries: &Entries) -> Step {
             one_of("witness", "Witness", &WitnessKind::ALL, chosen.usual_witness(), |kind| {
                 witness(kind).map(str::to_owned)
             })
-            .help("With an even number of VMs, its vote decides when half of them fail."),
+            .help("With an even number of VMs, the witness breaks the tie when half of them fail."),
         ],
     )
 }
@@ -187,7 +187,7 @@ fn advice(storage: GuestStorage, guests: WindowsVersion) -> &'static str {
         GuestStorage::Smb if lab_cluster::tool_rules(guests).multichannel_without_rss => {
             "A 2012 VM has no Receive Side Scaling, so SMB Multichannel gains speed only from several virtual adapters."
         }
-        GuestStorage::Smb => "The guests reach the file server over a storage network of their own.",
+        GuestStorage::Smb => "The guests reach the file server over their own storage network.",
         GuestStorage::SharedVhdx | GuestStorage::VhdSet => {
             "The disks are files on the shared volume. The guests never see the physical storage."
         }

@@ -47,7 +47,7 @@ pub(crate) use lab_workbench::Problem;
 pub(crate) use view::WizardView;
 
 pub(crate) struct Wizard {
-    /// Its name in [`wizards`], which has its title.
+    /// The wizard's name in [`wizards`], which holds its title.
     pub(crate) name: &'static str,
     /// The label of the final button.
     pub(crate) verb: &'static str,
@@ -55,14 +55,14 @@ pub(crate) struct Wizard {
     pub(crate) steps: fn(&World, &Entries) -> Vec<Step>,
     /// What to do next, given the commands so far.
     pub(crate) next: fn(&World, &Entries, &[Command]) -> Next,
-    /// It ends with a validation report.
+    /// Whether the wizard ends with a validation report.
     pub(crate) reports: bool,
 }
 
 /// One page of a wizard.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Step {
-    /// Its name in the list of steps.
+    /// The step's name in the list of steps.
     pub(crate) title: &'static str,
     /// Explains the step.
     pub(crate) words: String,
@@ -84,7 +84,7 @@ pub(crate) struct Field {
     /// The answer until another one is given.
     pub(crate) default: String,
     pub(crate) help: &'static str,
-    /// It has no default, or a lesson has left it to the learner, and there is no answer yet.
+    /// The field is still unanswered, because it has no default or a lesson leaves it to the learner.
     pub(crate) is_open: bool,
     /// For a choice of witness, the votes that each option gives.
     pub(crate) votes: Vec<votes::Outlook>,
@@ -182,7 +182,10 @@ impl Wizard {
         if let Some((first, cluster)) = steps.first_mut().zip(cluster) {
             first.words.insert_str(
                 0,
-                &format!("This changes {}. For another cluster, select that one first. ", cluster.name),
+                &format!(
+                    "This wizard changes {}. To change another cluster, select it first. ",
+                    cluster.name
+                ),
             );
         }
         steps
@@ -205,7 +208,7 @@ impl Wizard {
         let world = session.world();
         if let Some(version) = wizards::version_without(self.name, world) {
             return Some(Problem::new(
-                format!("A cluster of {version} does not have this."),
+                format!("A {version} cluster does not have this feature."),
                 "Use a newer version.",
             ));
         }

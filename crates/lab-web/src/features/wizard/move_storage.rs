@@ -21,9 +21,9 @@ fn steps(world: &World, entries: &Entries) -> Vec<Step> {
             vm.map(|it| destinations(world, it)).unwrap_or_default(),
             String::new(),
         )
-        .help("The lab copies its first disk at full size, so a real move of a dynamic disk is faster."),
+        .help("The lab copies the VM's first disk at full size, so moving a real dynamic disk is faster."),
     ];
-    let now = vm.map(|it| format!(" They are now in {}.", world.vms[it].path)).unwrap_or_default();
+    let now = vm.map(|it| format!(" The files are now in {}.", world.vms[it].path)).unwrap_or_default();
     vec![Step::new(
         "The files",
         format!("The VM stays on its host and can keep running while its files are copied.{now}"),

@@ -10,8 +10,7 @@ use super::disks::lun_choices;
 use super::votes::Outlook;
 use super::{Choice, Entries, Field, Next, Problem, Step, Todo, Wizard};
 
-pub(super) const WORDS: &str = "A cluster runs while it has more than half of the votes. A witness adds one vote outside the \
-                                hosts. From 2012 R2 on, always add one; before, with an even number of nodes.";
+pub(super) const WORDS: &str = "A cluster runs while it has more than half of the votes. A witness adds one vote outside the hosts. From 2012 R2 onward, always add one. On earlier versions, add one if the number of nodes is even.";
 
 /// Chooses the witness.
 pub(super) static QUORUM: Wizard = Wizard {
@@ -26,7 +25,7 @@ pub(super) static QUORUM: Wizard = Wizard {
     },
     next: |world, entries, done| match Quorum::entered("model", entries)?.next(world, done)? {
         Todo::Done if done.is_empty() => {
-            let fact = "This is how the quorum is set now.";
+            let fact = "This is already the quorum configuration.";
             Err(Todo::Wrong("model", Problem::new(fact, "Choose another setting to change it.")))
         }
         todo => Ok(todo),
@@ -51,12 +50,12 @@ pub(super) fn place_field(world: &World, value: &str, exists: bool) -> Option<Fi
     match model(value).0? {
         Witness::FileShare => {
             let path = path_now(world).filter(|_| exists).unwrap_or_else(|| free_path(world));
-            let help = "A server that the lab does not have is set up outside the cluster.";
+            let help = "If the lab does not have this server yet, it creates one outside the cluster.";
             Some(Field::text("path", "Path of the share", path).help(help))
         }
         Witness::Cloud => {
             let account = account_now(world).filter(|_| exists).unwrap_or("labwitness");
-            let help = "The lab sets it up. A real cluster also needs its access key.";
+            let help = "The lab creates the account. A real cluster also needs its access key.";
             Some(Field::text("account", "Storage account", account).help(help))
         }
         Witness::Disk(_) => None,
@@ -146,7 +145,7 @@ fn set_quorum(
         (None, false) => Todo::Do(field, Command::Cluster(Order::SetQuorum { witness, disk_only })),
         (Some(_), false) => Todo::Done,
         (Some(database), true) if database.prior_votes.is_none() => Todo::Done,
-        (_, true) => Todo::Wait("the votes are settled"),
+        (_, true) => Todo::Wait("the votes have been recounted"),
     }
 }
 

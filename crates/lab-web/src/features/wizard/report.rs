@@ -20,10 +20,10 @@ pub(super) fn count(findings: &[Finding], outcome: Outcome) -> usize {
 fn verdict(findings: &[Finding]) -> String {
     let not_run = count(findings, Outcome::Canceled);
     match (count(findings, Outcome::Failed), count(findings, Outcome::Warning)) {
-        (0, _) if not_run > 0 => format!("Nothing failed, but {} could not run.", counted(not_run, "test")),
+        (0, _) if not_run > 0 => format!("No test failed, but {} could not run.", counted(not_run, "test")),
         (0, 0) => format!("All {} tests passed. The hosts are ready for a cluster.", findings.len()),
         (0, warned) => format!(
-            "Nothing failed. {}: such a cluster is supported, but you can improve it.",
+            "No test failed. {}: the cluster is supported, but you can improve it.",
             counted(warned, "warning")
         ),
         (failed, _) => {
@@ -49,7 +49,7 @@ pub(super) fn report_html(findings: &[Finding]) -> Html {
             <div class="wizard-report" tabindex="0" role="group" aria-label="Report">
                 <table class="table">
                     <caption class="unseen">{ "Validation report" }</caption>
-                    <thead><tr><th scope="col">{ "Test and what it found" }</th><th scope="col">{ "Result" }</th></tr></thead>
+                    <thead><tr><th scope="col">{ "Test and findings" }</th><th scope="col">{ "Result" }</th></tr></thead>
                     <tbody>{ for rows }</tbody>
                 </table>
             </div>

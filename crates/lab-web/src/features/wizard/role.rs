@@ -10,7 +10,7 @@ use lab_world::{Command, World};
 use super::entries::numeric_choice;
 use super::{Entries, Field, Next, Problem, Step, Todo, Wizard};
 
-/// It opens with the present settings, and orders only those that were changed.
+/// The wizard opens with the current settings, and submits only those that were changed.
 pub(super) static SETTINGS: Wizard =
     Wizard { name: "role-settings", verb: "Apply", steps, next, reports: false };
 
@@ -27,7 +27,7 @@ fn steps(world: &World, entries: &Entries) -> Vec<Step> {
     });
     let roles = roles.map(|(id, _)| numeric_choice(*id, world.group_name(*id).as_str())).collect();
     let fields = vec![Field::choice("role", "Role", roles, String::new())];
-    let mut first = Step::new("Placement", "When the role starts, and which nodes it prefers.", fields);
+    let mut first = Step::new("Placement", "Choose when the role starts and which nodes it prefers.", fields);
     let Some((_, group, version)) = role(world, entries) else { return vec![first] };
     if rules(version).priorities {
         let all = [3_000, 2_000, 1_000, 0].map(|value| (value, priority_word(value)));
@@ -36,7 +36,7 @@ fn steps(world: &World, entries: &Entries) -> Vec<Step> {
     let owners: Vec<String> = group.preferred.iter().map(|node| node_name(world, *node)).collect();
     first.fields.push(
         Field::text("owners", "Preferred owners", owners.join(", "))
-            .help("Node names in order, separated by commas. Empty: no preference."),
+            .help("Enter node names in order, separated by commas. Leave this empty for no preference."),
     );
     vec![first, failback(group), failures(group, version)]
 }
@@ -58,7 +58,7 @@ fn failures(group: &Group, version: WindowsVersion) -> Step {
         number(group, Setting::RestartThreshold, "Restarts allowed per period"),
         number(group, Setting::RestartPeriod, "Restart period in milliseconds"),
         number(group, Setting::FailoverThreshold, "Failovers allowed")
-            .help("Empty: one less than the number of nodes."),
+            .help("If this is empty, the limit is one less than the number of nodes."),
     ];
     if group.kind.has_vms() && version >= Setting::CheckHeartbeat.since() {
         fields.push(one_of(
@@ -68,7 +68,7 @@ fn failures(group: &Group, version: WindowsVersion) -> Step {
             &[(1, "On: a hung guest is a failure"), (0, "Off")],
         ));
     }
-    Step::new("Failures", "What the cluster does when the role fails.", fields)
+    Step::new("Failures", "Choose what the cluster does when the role fails.", fields)
 }
 
 fn one_of(group: &Group, setting: Setting, label: &'static str, all: &[(u32, &str)]) -> Field {

@@ -25,7 +25,7 @@ pub(super) struct Progress {
     pub(super) waits: Option<&'static str>,
 }
 
-/// How it ended.
+/// The outcome of a wizard's run.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Ended {
     /// The commands that were given.

@@ -33,7 +33,7 @@ pub(super) static ENABLE: Wizard = Wizard {
                 Field::text("size", "Size of each drive", "2TB"),
             ];
             (
-                "Each node without drives gets these, and all drives become one pool. A cache adds two drives of 800 GB.",
+                "Each node that has no drives gets this set, and all drives form one pool. A cache adds two 800 GB drives.",
                 fields,
             )
         };
@@ -100,7 +100,7 @@ pub(super) static VOLUME: Wizard = Wizard {
             designs,
             ..Step::new(
                 "The volume",
-                "It becomes a Cluster Shared Volume. Its resiliency cannot be changed later.",
+                "The volume becomes a Cluster Shared Volume. You cannot change its resiliency later.",
                 fields,
             )
         }]
@@ -202,7 +202,7 @@ fn kind(entries: &Entries) -> Option<design::Kind> {
 fn volume(world: &World, entries: &Entries) -> Result<Order, Todo> {
     let (spaces, kind) = world.spaces().zip(kind(entries)).ok_or_else(|| {
         let remedy = "Enable Storage Spaces Direct, and start all its nodes.";
-        Todo::Wrong("kind", Problem::new("There is no storage pool that can take a volume.", remedy))
+        Todo::Wrong("kind", Problem::new("There is no storage pool available for a new volume.", remedy))
     })?;
     let mut tiers = design::tiers(spaces, kind, entries.size("size")?);
     tiers[0].columns = entries.number("columns").filter(|it| *it > 0);

@@ -152,7 +152,7 @@ fn s1_26_the_wizards_lead_from_ready_hosts_to_a_vm_that_moves() {
 }
 
 #[test]
-fn a_cluster_gets_another_witness_and_a_disk_another_name() {
+fn wizards_change_the_witness_and_rename_a_disk() {
     let mut session = racked();
     play(&mut session, "cluster", None, &[("validate", "false"), DISK_WITNESS]);
     play(&mut session, "quorum", None, &[("model", "share")]);
@@ -209,7 +209,7 @@ fn the_votes_of_a_witness_follow_the_version() {
 }
 
 #[test]
-fn every_witness_is_set_as_chosen_and_its_forecast_comes_true() {
+fn every_witness_is_set_as_chosen_and_matches_its_forecast() {
     let versions = [WindowsVersion::Ws2008R2, WindowsVersion::Ws2012, WindowsVersion::Ws2022];
     for (version, hosts, storage) in versions
         .into_iter()
@@ -261,7 +261,7 @@ fn the_quorum_wizard_opens_with_what_is_set_and_changes_nothing_by_itself() {
 }
 
 #[test]
-fn bad_answers_are_said_beside_their_field_in_the_consoles_words() {
+fn invalid_answers_show_the_consoles_error_beside_their_field() {
     let session = racked();
     type Answers = &'static [(&'static str, &'static str)];
     let cases: [(&str, Answers, &str, &str); 9] = [
@@ -323,7 +323,7 @@ fn every_wizard_opens_in_every_world() {
 }
 
 #[test]
-fn a_choice_that_has_gone_is_replaced_and_everything_else_stays() {
+fn only_a_choice_that_no_longer_exists_is_reset() {
     let session = racked();
     let wizard = named("vm").expect("it is in the list");
     let entered = Entries::default().with("host", "77".into()).with("name", "Mine".into());
@@ -363,7 +363,7 @@ fn s0_36_a_guest_cluster_on_shared_vhdx_is_deployed_without_touching_the_san() {
 }
 
 #[test]
-fn s0_21_s0_22_s0_27_the_choice_of_storage_comes_with_its_caution() {
+fn s0_21_s0_22_s0_27_each_storage_choice_shows_its_warning() {
     let (session, wizard) =
         (hosts(WindowsVersion::Ws2012), named("guest-cluster").expect("it is in the list"));
     let help = |kind: &str| {
@@ -404,7 +404,7 @@ fn the_guest_cluster_wizard_says_what_is_wrong_beside_its_field() {
 }
 
 #[test]
-fn the_quorum_wizard_leads_from_every_witness_to_every_other() {
+fn quorum_wizard_can_change_from_any_witness_to_any_other() {
     let mut session = hosts(WindowsVersion::Ws2022);
     let places: [(&str, &str, &str); 5] = [
         ("share", "path", r"\\FS1\Votes"),
@@ -451,7 +451,7 @@ fn s1_43_a_cluster_gets_a_name_and_an_address() {
     let mut session = racked();
     let cases = [
         ("10.0.1", "is not an address"),
-        ("10.9.9.9", "is on no network"),
+        ("10.9.9.9", "is not on a network"),
         ("10.0.1.255", "the whole network"),
         (session.world().nics.values().next().expect("there are adapters").address.as_str(), "is in use"),
     ];
@@ -494,7 +494,7 @@ fn a_field_that_a_lesson_asks_for_is_open_until_it_is_answered() {
 }
 
 #[test]
-fn the_test_of_lessons_knows_the_label_of_every_field() {
+fn lesson_field_list_contains_every_wizard_field_label() {
     let mut labels = BTreeSet::new();
     let mut old = racked();
     play(&mut old, "cluster", None, &[DISK_WITNESS]);
@@ -590,7 +590,7 @@ fn foreseen(session: &Session, name: &str, entered: &Entries) -> String {
 }
 
 #[test]
-fn the_proposed_networks_for_live_migration_are_those_in_force() {
+fn proposed_live_migration_networks_are_the_current_ones() {
     let mut session = after("");
     let before = session.world().migration_networks();
     assert_eq!(play(&mut session, "migration", None, &[]), [Command::SetMigrationNetworks(before)]);
@@ -604,7 +604,7 @@ fn a_summary_says_what_would_fail() {
     let held = after("Invoke-LabFault BackupRunning SQL1");
     assert!(foreseen(&held, "upgrade", &none).starts_with("Not every role"));
     let said = foreseen(&after(""), "vm", &none.with("memory", "100GB".into()));
-    assert!(said.starts_with("This would not happen") && said.contains("memory"), "{said}");
+    assert!(said.starts_with("The wizard would time out") && said.contains("memory"), "{said}");
 }
 
 #[test]

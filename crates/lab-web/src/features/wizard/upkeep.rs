@@ -24,7 +24,11 @@ fn balancer_steps(world: &World, _: &Entries) -> Vec<Step> {
         Field::numbered("mode", "Mode", &BALANCER_MODES, set.get(Property::AutoBalancerMode)),
         Field::numbered("level", "Level", &BALANCER_LEVELS, set.get(Property::AutoBalancerLevel)),
     ];
-    vec![Step::new("The balancer", "It live-migrates VMs off nodes whose memory is too full.", fields)]
+    vec![Step::new(
+        "The balancer",
+        "The balancer live-migrates VMs away from nodes that are low on memory.",
+        fields,
+    )]
 }
 
 fn balancer_next(world: &World, entries: &Entries, done: &[Command]) -> Next {
@@ -84,7 +88,7 @@ fn upgrade_next(world: &World, entries: &Entries, done: &[Command]) -> Next {
         Some(last) if *last == resume && is_paused => Todo::Wait("the node has resumed"),
         Some(last) if *last == resume => Todo::Done,
         Some(last) if *last == upgrade && is_back(world, host) => Todo::Do("host", resume),
-        Some(last) if *last == upgrade => Todo::Wait("the node has joined again"),
+        Some(last) if *last == upgrade => Todo::Wait("the node has rejoined"),
         // If the version does not fit, this refusal says so before anything is drained.
         None if !lab_cluster::may_be_mixed(world.level_of(host), version) => Todo::Do("era", upgrade),
         None if is_paused && !is_draining && has_roles => {
@@ -94,7 +98,7 @@ fn upgrade_next(world: &World, entries: &Entries, done: &[Command]) -> Next {
         _ if !is_paused || is_draining => Todo::Wait("the node is drained"),
         Some(_) if drain == Some(Drain::Failed) => Todo::Wrong(
             "host",
-            Problem::new("Not every role can leave this node.", "Drain it by hand to see why."),
+            Problem::new("Not every role can leave this node.", "Drain the node manually to see why."),
         ),
         _ => Todo::Do("host", upgrade),
     })

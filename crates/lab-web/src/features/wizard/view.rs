@@ -34,7 +34,7 @@ enum Phase {
     Asking,
     /// The lab is being changed.
     Running(Progress),
-    /// It stopped early, after this many commands.
+    /// The wizard stopped early, after this many commands.
     Stopped(usize, Option<Problem>),
     Report,
 }
@@ -193,7 +193,7 @@ impl Run {
             let (given, all) = (ended.done.len(), page.dry_run.lines.len());
             if given < all && stop.get() && !ui.read(|ui| matches!(ui.dialog, Some(Dialog::Wizard(_)))) {
                 let text =
-                    format!("Closing “{}” stopped it after {given} of {all} commands.", wizard.title());
+                    format!("You closed “{}” after {given} of its {all} commands had run.", wizard.title());
                 return ui.write(|ui| ui.toast(Mark::Warn, text, "Some of your answers were not applied."));
             }
             if ended.problem.is_some() || stop.get() {
@@ -223,7 +223,7 @@ impl Run {
 /// Summarises the result in a sentence.
 fn result_text(lab: &Lab, wizard: &Wizard, object: Option<ObjectRef>) -> String {
     let name = object.and_then(|object| object.name(lab.session.world())).map(|name| format!(": {name}"));
-    // These only begin a long copy.
+    // These wizards only start a long copy.
     let state = if matches!(wizard.name, "move-storage" | "cloud-migrate") { "Started" } else { "Done" };
     format!("{state}: {}{}.", wizard.title(), name.unwrap_or_default())
 }
@@ -277,7 +277,7 @@ fn form_html(
                     <div class="wizard-fields">{ for step.fields.iter().enumerate().map(field) }</div>
                     if !step.report.is_empty() { { report_html(&step.report) } }
                     { for step.designs.as_ref().map(super::design::Designs::html) }
-                    // It would show the defaults of open fields.
+                    // The forecast would reveal the defaults of unanswered fields.
                     { for step.forecast.as_ref().map(|it| it.html(step.fields.iter().all(|field| !field.is_open))) }
                 } else {
                     { summary(page, place) }
@@ -287,7 +287,7 @@ fn form_html(
                 { Button::text("Cancel", close.clone()).html() }
                 <span class="grow"></span>
                 { Button { refused: disabled_if(page.at == 0, "This is the first step."), ..Button::text("Back", back) }.html() }
-                { Button { refused: disabled_if(page.at + 1 >= page.steps.len(), "Next leads there."), ..Button::text("Summary", to_end) }.html() }
+                { Button { refused: disabled_if(page.at + 1 >= page.steps.len(), "Press Next to reach this step."), ..Button::text("Summary", to_end) }.html() }
                 <button type="submit" id="wizard-go" class="button primary" aria-disabled={(is_last && !problems.is_empty()).then_some("true")}>
                     { if is_last { wizard.verb } else { "Next" } }
                 </button>
@@ -311,10 +311,10 @@ fn summary(page: &Rc<Page>, place: &UseStateHandle<Place>) -> Html {
             if page.fields().all(|field| !field.is_open) {
                 <p class="quiet">{ match lines.len() {
                     0 => "No command will run.",
-                    1 => "This command will run. You can type the same in the console.",
-                    _ => "These commands will run. You can type the same in the console.",
+                    1 => "This command will run. You can also type it in the console.",
+                    _ => "These commands will run. You can also type them in the console.",
                 } }</p>
-                <pre class="wizard-lines" tabindex="0" role="group" aria-label="Console lines">{ command_text(&lines.join("\n")) }</pre>
+                <pre class="wizard-lines" tabindex="0" role="group" aria-label="Console commands">{ command_text(&lines.join("\n")) }</pre>
             }
             if let Some((_, problem)) = &problem {
                 <div class="wizard-problem" role="alert">
@@ -354,7 +354,7 @@ fn progress_html(progress: &Progress, all: usize, stop: &Rc<Cell<bool>>) -> Html
 }
 
 fn stopped_html(count: usize, problem: Option<&Problem>, again: &Callback<()>, close: &Callback<()>) -> Html {
-    let words = problem.map_or_else(|| "It was stopped.".to_owned(), Problem::sentence);
+    let words = problem.map_or_else(|| "The wizard was stopped.".to_owned(), Problem::sentence);
     html! {
         <div class="wizard">
             <div class="wizard-step" role="alert">
@@ -372,9 +372,9 @@ fn stopped_html(count: usize, problem: Option<&Problem>, again: &Callback<()>, c
 
 fn submitted_text(count: usize) -> String {
     match count {
-        0 => "No command had run before that.".to_owned(),
-        1 => "1 command had run before that. Undo reverses it.".to_owned(),
-        count => format!("{count} commands had run before that. One Undo reverses them all."),
+        0 => "No command had run yet.".to_owned(),
+        1 => "1 command had already run. Undo reverses it.".to_owned(),
+        count => format!("{count} commands had already run. One Undo reverses them all."),
     }
 }
 

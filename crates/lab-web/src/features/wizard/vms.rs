@@ -49,7 +49,7 @@ fn shared_folders(world: &World, host: Option<&Host>) -> Vec<String> {
 /// A new virtual machine, highly available if wanted.
 pub(super) static VM: Wizard = Wizard {
     name: "vm",
-    verb: "Make it",
+    verb: "Create VM",
     steps: |world, entries| {
         let host = entries.number("host").and_then(|id| world.hosts.get(HostId(id)));
         let switches = host.iter().flat_map(|host| &host.switches);
@@ -62,7 +62,7 @@ pub(super) static VM: Wizard = Wizard {
         vec![
             Step::new(
                 "The VM",
-                "Its host, its name and its memory.",
+                "Choose the VM's host, name and memory.",
                 vec![
                     Field::choice("host", "On host", host_choices(world), entries.subject_id("host")),
                     Field::text("name", "Name", free_name("VM", world.vms.values().map(|vm| &vm.name))),
@@ -77,14 +77,14 @@ pub(super) static VM: Wizard = Wizard {
                 vec![
                     Field::choice("path", "Folder for its files", folders, shared_or_default(world, host)),
                     Field::check("vhd", "Make a virtual hard disk", true).help(
-                        "Without a disk here, you can pass a LUN through to it later, in the Build tab.",
+                        "If you create no disk here, you can pass a LUN through to the VM later, in the Build tab.",
                     ),
                     Field::text("size", "Size of the disk", "40GB"),
                 ],
             ),
             Step::new(
                 "Availability",
-                "Highly available: the cluster starts it on another node when its host fails, and moves it while it runs.",
+                "The cluster can live-migrate a highly available VM, and restarts it on another node if its host fails.",
                 vec![
                     Field::check("role", "Make it highly available", shared && is_node),
                     Field::check("start", "Start it", entries.is("vhd")),
@@ -145,7 +145,7 @@ fn start(world: &World, entries: &Entries, done: &[Command], id: VmId, vm: &Vm) 
     }
     // The cluster hears of a new role a moment later.
     let known = vm.group.is_none_or(|group| world.group(group).is_some());
-    Ok(if known { Todo::Do("start", command) } else { Todo::Wait("the cluster knows the role") })
+    Ok(if known { Todo::Do("start", command) } else { Todo::Wait("the cluster has added the role") })
 }
 
 /// The host's default folder if it is on a shared volume, or else a shared volume.

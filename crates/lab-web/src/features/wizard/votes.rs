@@ -1,6 +1,6 @@
 //! What a choice of witness means: the votes that it gives, and whether the cluster survives the loss of a host.
 
-use lab_cluster::{Database, WitnessHealth};
+use lab_cluster::{Database, Witness, WitnessHealth};
 use lab_text::{counted, listed};
 use lab_units::{NodeId, NodeSet};
 use lab_view::cluster::{Vote, VoteCount};
@@ -21,6 +21,8 @@ pub(crate) struct Outlook {
     pub(super) count: String,
     pub(super) mark: Mark,
     pub(super) verdict: String,
+    /// What sets this type of witness apart, since all types give the same votes.
+    description: Option<&'static str>,
 }
 
 impl Outlook {
@@ -71,6 +73,7 @@ impl Outlook {
             count: count + idle,
             mark,
             verdict,
+            description: database.witness.filter(|_| !database.disk_only).map(describe_witness),
         }
     }
 
@@ -89,7 +92,18 @@ impl Outlook {
                     <span>{ &self.count }<span class="unseen">{ ". " }</span></span>
                 </span>
                 <span class="outlook-verdict">{ dot(self.mark) }<span>{ &self.verdict }</span></span>
+                if let Some(description) = self.description {
+                    <span class="outlook-description"><span class="unseen">{ ". " }</span>{ description }</span>
+                }
             </span>
         }
+    }
+}
+
+fn describe_witness(witness: Witness) -> &'static str {
+    match witness {
+        Witness::Disk(_) => "Uses a small shared disk, which cannot also hold VMs.",
+        Witness::FileShare => "Needs a file server outside the cluster, but no shared disk.",
+        Witness::Cloud => "Needs an Azure storage account and internet access, but no extra server.",
     }
 }

@@ -10,7 +10,7 @@ use super::{Choice, Entries, Field, FieldKind, Problem, Step, Todo};
 
 const FIELD: &str = "witness";
 
-/// It has no default, because the answer decides which failures the cluster survives.
+/// The step has no default, because the answer decides which failures the cluster survives.
 pub(super) fn step(world: &World, entries: &Entries) -> Step {
     let hosts = Vec::from_iter(entries.hosts().into_iter().filter(|host| world.hosts.contains(*host)));
     let version =
@@ -19,7 +19,7 @@ pub(super) fn step(world: &World, entries: &Entries) -> Step {
     let mut choices: Vec<Choice> =
         disks.map(|(id, lun)| (format!("disk-{}", id.0), format!("Disk {}", lun.name))).collect();
     let help = if choices.is_empty() {
-        "A disk is offered once it is formatted and every node sees it."
+        "A disk is listed once it is formatted and visible to every node."
     } else {
         ""
     };

@@ -21,7 +21,7 @@ impl Painter<'_> {
                 { self.uplinks(course) }
                 <div class={classes!("array-card", self.light(part))} data-drop={part.key()} role="group" aria-label={array.tile.name.clone()}>
                     { self.heading(&array.tile, "array-name") }
-                    if array.ways.is_empty() { <p class="quiet small">{ "It has no disks yet. Drop a LUN here." }</p> }
+                    if array.ways.is_empty() { <p class="quiet small">{ "This array has no disks yet. Drop a LUN here." }</p> }
                     <div class="lun-ways">{ for array.ways.iter().map(|way| self.way(way)) }</div>
                 </div>
             </div>

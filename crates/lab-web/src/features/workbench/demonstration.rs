@@ -13,7 +13,8 @@ use crate::platform::{browser, dom};
 use crate::state::store::use_store;
 use crate::state::ui::UiState;
 
-pub(super) const FINISHED: &str = "The cluster is ready. Drag a VM onto another node, or try the proofs.";
+pub(super) const FINISHED: &str =
+    "The cluster is ready. Drag a VM onto another node, or run the failure tests.";
 /// A little longer than the transition of `.ghost.is-flying`.
 const FLIGHT: Duration = Duration::from_millis(900);
 

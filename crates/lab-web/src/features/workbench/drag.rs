@@ -156,8 +156,8 @@ fn show(bench: &Bench, held: &mut Held) {
         let (verdict, class) = match target {
             Some(Target { problem: Some(problem), .. }) => (problem.sentence(), "is-refused"),
             Some(target) => (target.gesture.label.clone(), "is-accepted"),
-            None if carried.targets.is_empty() => ("There is no place for it yet.".to_owned(), ""),
-            None => ("Drop it on a highlighted place.".to_owned(), ""),
+            None if carried.targets.is_empty() => ("There is nowhere to put this part yet.".to_owned(), ""),
+            None => ("Drop the part on a highlighted target.".to_owned(), ""),
         };
         overlay::show_ghost(&held.source.get_attribute("data-name").unwrap_or_default(), &verdict, class);
     }
@@ -202,9 +202,9 @@ fn release(bench: &Bench, shared: &Shared, event: &Event) {
             let places: Vec<Part> =
                 carried.targets.iter().filter(|it| it.problem.is_none()).map(|it| it.part).collect();
             let advice = if places.is_empty() {
-                "Click it to see what it can do."
+                "Click the part to see its actions."
             } else {
-                "Drop it on a highlighted place."
+                "Drop the part on a highlighted target."
             };
             bench.say(ReportKind::Hint, format!("Nothing has changed. {advice}"), places);
         }

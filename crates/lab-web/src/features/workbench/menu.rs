@@ -101,9 +101,9 @@ fn tried_gestures(bench: &Bench, part: Part) -> Vec<(Gesture, Option<Problem>)> 
 
 fn missing_place(part: Part) -> &'static str {
     if part == Part::Shelf(Stock::Dvd) {
-        "It goes into a VM. Create one first."
+        "This part goes into a VM. Create a VM first."
     } else {
-        "It goes into a host. Add one first."
+        "This part goes into a host. Add a host first."
     }
 }
 

@@ -34,7 +34,7 @@ use crate::state::view_model::is_large;
 struct View {
     picture: Picture,
     needs: Vec<Need>,
-    /// Its gestures are valid until the next command.
+    /// The view's gestures are valid until the next command.
     mark: CommandMark,
     /// A lesson has its own hints and solutions.
     offers_help: bool,

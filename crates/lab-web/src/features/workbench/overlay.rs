@@ -70,7 +70,7 @@ pub(super) fn show_ghost(name: &str, verdict: &str, class: &str) {
     dom::set_attribute(GHOST, "class", &format!("ghost is-shown {class}"));
 }
 
-/// It stays above the pointer, where no finger covers it.
+/// The dragged image stays above the pointer, where no finger covers it.
 pub(super) fn move_ghost(from: Point, to: Point) -> Option<()> {
     let (ghost, (from, _), (to, room)) = (dom::by_id(GHOST)?, local(from)?, local(to)?);
     let (width, height) = size_of(&ghost);

@@ -20,7 +20,7 @@ pub(super) struct ProofsProps {
 pub(super) fn Proofs(ProofsProps { bench, mark }: &ProofsProps) -> Html {
     html! {
         <section aria-labelledby="bench-proofs">
-            <h2 id="bench-proofs">{ "Then prove it" }</h2>
+            <h2 id="bench-proofs">{ "Test the cluster" }</h2>
             <ul class="proofs">
                 { for Proof::ALL.map(|proof| html! { <ProofRow bench={bench.clone()} mark={*mark} {proof} /> }) }
             </ul>

@@ -12,7 +12,7 @@ impl Painter<'_> {
         let is_lit = |stock: &Stock| self.light(Part::Shelf(*stock)).is_some();
         html! {
             <section class="bench-shelf" aria-label="Parts">
-                <header><h2>{ "Parts" }</h2><p class="quiet small">{ "Drag one, or click it." }</p></header>
+                <header><h2>{ "Parts" }</h2><p class="quiet small">{ "Drag or click a part." }</p></header>
                 { for Stock::COMMON.map(|stock| self.stock(stock)) }
                 <details open={Stock::MORE.iter().any(is_lit)}>
                     <summary>{ "More parts" }</summary>

@@ -38,7 +38,7 @@ impl Painter<'_> {
 
     fn advice(&self) -> &str {
         match self.next_need().and_then(|need| need.findings.first()) {
-            _ if !self.view.offers_help => "Drag a part onto another, or click it to see what it can do.",
+            _ if !self.view.offers_help => "Drag a part onto another, or click it to see its actions.",
             Some(finding) => &finding.text,
             None => demonstration::FINISHED,
         }

@@ -84,7 +84,7 @@ impl Painter<'_> {
         }
     }
 
-    /// It stays a button when it is done, so that it keeps the focus.
+    /// A finished chip remains a button, so that it keeps the focus.
     pub(super) fn chip(&self, chip: &Chip) -> Html {
         let label = chip.gesture.as_ref().map(|gesture| gesture.label.clone());
         let is_shown =

@@ -124,7 +124,7 @@ pub(crate) fn Author(props: &AuthorProps) -> Html {
             <>
                 <p class="lead">{ "Build a lab, then choose Share and Make an exercise. Or edit a lesson file here: " }<a href="docs/lessons.html" target="_blank">{ "the format" }</a>{ "." }</p>
                 if !storage::is_allowed() {
-                    <p class="lesson-note is-warn">{ "This browser keeps no exercise. Save the lesson file before you leave this page; a set can take that file." }</p>
+                    <p class="lesson-note is-warn">{ "This browser cannot store exercises. Save the lesson file before you leave this page. You can add that file to a set." }</p>
                 }
                 <div class="workbench">
                     <section class="card stack">
@@ -158,7 +158,7 @@ fn list(open: &str, edit: &Callback<Edit>) -> Html {
         if !others.is_empty() {
             <div class="exercises">
                 <h3>{ "Your other exercises" }</h3>
-                <p class="quiet small">{ "This browser keeps them, newest first, and marks their hand-ins." }</p>
+                <p class="quiet small">{ "This browser stores them, newest first, and uses them to mark hand-ins." }</p>
                 <ul>{ for others }</ul>
             </div>
         }

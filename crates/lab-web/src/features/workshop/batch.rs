@@ -36,6 +36,6 @@ impl<T, Step: Fn(&mut T, u32) -> Result<(), String>, Finish: FnOnce(Result<T, St
     }
 
     fn cancel(self: Box<Self>) {
-        (self.finish)(Err("It was cancelled.".into()));
+        (self.finish)(Err("The operation was cancelled.".into()));
     }
 }

@@ -19,7 +19,7 @@ pub(super) fn form(draft: &Draft, onchange: &Callback<(Setter, String)>) -> Html
         <div class="stack wizard-field">
             <label>{ "Title" }<input class="field" value={draft.title.clone()} oninput={on(|it, text| it.title = text)} /></label>
             <label>{ "Task" }<textarea class="field" rows="3" value={draft.task.clone()} oninput={on(|it, text| it.task = text)} /></label>
-            <label>{ "The start ends after this command. Later commands are the solution." }
+            <label>{ "The setup ends after this command. Later commands are the solution." }
                 <select class="field" oninput={on(|it, at| it.start_ends = at.parse().unwrap_or_default())}>
                     { for draft.commands.iter().enumerate().map(|(at, command)| option(&at.to_string(), command.lines().next().unwrap_or_default(), at == draft.start_ends)) }
                 </select>
@@ -29,7 +29,7 @@ pub(super) fn form(draft: &Draft, onchange: &Callback<(Setter, String)>) -> Html
                 { for draft.goals.iter().map(|goal| html! {
                     <label class="check"><input type="checkbox" value={goal.title.clone()} checked={goal.is_chosen} oninput={&toggle} />{ &goal.title }</label>
                 }) }
-                <p class="quiet small">{ "The list has up to eight VMs and services and eight volumes, first those of your last commands. Write other goals into the lesson file." }</p>
+                <p class="quiet small">{ "The list shows up to eight VMs and services and eight volumes, starting with those in your latest commands. Write other goals in the lesson file." }</p>
             </fieldset>
             <label>{ "Hints, one on each line" }<textarea class="field" rows="2" value={draft.hints.clone()} oninput={on(|it, text| it.hints = text)} /></label>
             <label>{ "Offer hints and the solution" }
@@ -37,7 +37,7 @@ pub(super) fn form(draft: &Draft, onchange: &Callback<(Setter, String)>) -> Html
                     { for HELP.map(|when| option(when, when, when == draft.help)) }
                 </select>
             </label>
-            <label>{ "Variants. They differ in their random timing; use $Variant in the file to vary more." }
+            <label>{ "Variants. They differ in their random timing. To vary more, use $Variant in the file." }
                 <input class="field" type="number" min="1" max="500" value={draft.variants.clone()} oninput={on(|it, text| it.variants = text)} />
             </label>
         </div>

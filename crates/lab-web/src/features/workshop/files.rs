@@ -166,9 +166,11 @@ fn offers(
         Subject::Lesson(_) => {
             ("Link to variant 1", "Lesson file", "Keep the lesson file: you need it to mark the hand-ins.")
         }
-        Subject::Set(_) => {
-            ("Link to the set", "Set file", "Keep the set file: it holds your choice and your own lessons.")
-        }
+        Subject::Set(_) => (
+            "Link to the set",
+            "Set file",
+            "Keep the set file: it contains your selection and your own lessons.",
+        ),
     };
     // A second job would cancel the first.
     let refused = is_busy.then(|| Reason {
@@ -191,7 +193,7 @@ fn offers(
         <div class="stack wizard-field" onclick={order.subject.keeper::<MouseEvent>()} oncopy={order.subject.keeper::<Event>()}>
             <CopyField label={link} text={address.to_owned()} />
             if !order.short_name.is_empty() {
-                <p>{ format!("Press {source}, and put {} beside the lab’s index.html. Only then does the address work.", file.0) }</p>
+                <p>{ format!("Press {source}, and put {} beside the lab’s index.html. The address does not work until you do.", file.0) }</p>
             }
             if order.is_for_one_file() {
                 <p>{ "Without a web address, give your class the Lab in one file. The handout and the worksheet tell them to double-click it." }</p>
@@ -216,7 +218,7 @@ async fn write(output: Output, order: Order, set_status: SetStatus) {
         false if order.site.contains("://") => Ok(String::new()),
         false if order.is_for_one_file() && output != Output::Links => Ok(String::new()),
         false => Err(
-            "Enter the whole address at which participants open the lab, such as https://example.org/lab/ or file:///S:/class/wolfpack.html.",
+            "Enter the full address at which participants open the lab, such as https://example.org/lab/ or file:///S:/class/wolfpack.html.",
         ),
     };
     match lab.map_err(str::to_owned).and_then(|lab| Ok((lab, order.pack()?))) {

@@ -23,7 +23,7 @@ pub(super) fn tick(lesson: Rc<Lesson>) {
 #[derive(Clone, PartialEq)]
 pub(super) struct MadeSet {
     pub(super) set: Rc<LessonSet>,
-    /// Its text in the storage; empty before its first edit.
+    /// The set's text in storage; empty before the first edit.
     pub(super) stored: String,
     /// What went wrong in the last edit.
     pub(super) error: String,
@@ -157,7 +157,7 @@ fn number_in_course(member: &Member) -> Option<usize> {
     course::FILES.iter().position(|(file, _)| course::name_of(file) == name)
 }
 
-/// It asks only about chapters that the set has whole.
+/// The exam covers only chapters that the set contains in full.
 fn exam_on(set: &LessonSet) -> Result<Member, String> {
     let course: Vec<Member> = Member::of_course().collect();
     let is_whole = |title: &str| {
@@ -168,6 +168,6 @@ fn exam_on(set: &LessonSet) -> Result<Member, String> {
     let seed = 1 + (js_sys::Math::random() * 9_999.0) as u32;
     let exam = Exam::on(&whole.map(|(number, _)| number).collect::<Vec<_>>(), seed);
     Ok(Member::own(
-        exam.ok_or("An exam asks about whole chapters. Tick at least one first.")?.lesson()?.into(),
+        exam.ok_or("An exam covers whole chapters. Tick at least one chapter first.")?.lesson()?.into(),
     ))
 }

@@ -17,7 +17,7 @@ use crate::widget::icon::Icon;
 use crate::widget::upload;
 
 const COSTS: [(&str, Option<SolutionCost>); 4] = [
-    ("what each lesson says", None),
+    ("what each lesson specifies", None),
     ("nothing", Some(SolutionCost::None)),
     ("half the points of that step’s goals, rounded up", Some(SolutionCost::Half)),
     ("all the points of that step’s goals", Some(SolutionCost::All)),
@@ -42,7 +42,7 @@ pub(crate) fn MakeSet() -> Html {
         onread.clone(),
         html! {
             <>
-                <p class="lead">{ "Choose lessons of the course and your own. Your class gets them as one link, one file or one SCORM package." }</p>
+                <p class="lead">{ "Choose from the course's lessons and your own. Your class gets them as one link, one file or one SCORM package." }</p>
                 <div class="workbench make-set">
                     <section class="card stack wizard-field">
                         <h2>{ "1. Choose the lessons" }</h2>
@@ -108,7 +108,7 @@ fn lesson_box(member: &Member, newer: &[Member], set: &LessonSet, edit: &Callbac
     tick_box(&format!("{title}{note}"), "", std::slice::from_ref(member), set, edit)
 }
 
-/// It is ticked while the set has all these lessons.
+/// The box is ticked while the set contains all these lessons.
 fn tick_box(
     label: &str,
     class: &'static str,
@@ -156,7 +156,7 @@ fn test_of_own_lessons(set: &LessonSet) -> Html {
     html! {
         if !lessons.is_empty() {
             <SelfTest label="Test your own lessons" {lessons}>
-                <p class="quiet">{ "Handing out does not check that a lesson can be solved." }</p>
+                <p class="quiet">{ "Lessons are not tested automatically when you hand them out." }</p>
             </SelfTest>
         }
     }
@@ -171,7 +171,7 @@ fn row(from: usize, count: usize, member: &Member, edit: &Callback<Edit>) -> Htm
     let remove = Button { once: true, ..Button::icon(format!("Remove {title}"), Icon::Close, onremove) };
     html! {
         <li key={format!("{from} {title}")}>
-            <select id={place_id(from)} class="field" aria-label={format!("Place of {title}")} {onchange}>
+            <select id={place_id(from)} class="field" aria-label={format!("Position of {title}")} {onchange}>
                 { for (0..count).map(|at| html! { <option value={at.to_string()} selected={at == from}>{ at + 1 }</option> }) }
             </select>
             <span>{ title }</span>

@@ -42,7 +42,7 @@ pub(super) fn failures(world: &World, object: ObjectRef) -> Vec<Action> {
         }
         ObjectRef::Network(network) if members_on(world, network).next().is_some() => {
             let fault = Fault { name: SWITCH_FAULT, target: FaultTarget::Network(network) };
-            vec![breaks(format!("Cut power of {}", world.networks[network].name), Command::Inject(fault))]
+            vec![breaks(format!("Cut power to {}", world.networks[network].name), Command::Inject(fault))]
         }
         ObjectRef::Network(network) => {
             let cut = Command::CutNetwork { network, between: None };
@@ -53,14 +53,14 @@ pub(super) fn failures(world: &World, object: ObjectRef) -> Vec<Action> {
     };
     actions.extend(catalogue(world, object));
     if let ObjectRef::Vm(vm) = object {
-        // These come last, because a migration adds one.
+        // These actions come last, because a migration adds one.
         actions.extend(source_and_destination(world, vm).into_iter().map(|host| cut_power(world, host)));
     }
     actions
 }
 
 fn cut_power(world: &World, host: HostId) -> Action {
-    breaks(format!("Cut power of {}", world.host_name(host)), Command::CutPower(vec![host]))
+    breaks(format!("Cut power to {}", world.host_name(host)), Command::CutPower(vec![host]))
 }
 
 fn unplug(world: &World, nic: NicId) -> Action {
@@ -82,7 +82,7 @@ fn of_vm(world: &World, id: VmId) -> Vec<Action> {
     let vm = &world.vms[id];
     let patch =
         vm.guest.map(|guest| breaks(format!("Patch and restart {}", vm.name), Command::Restart(guest)));
-    let turn_off = breaks(format!("Turn {} off", vm.name), Command::Vm { vm: id, action: VmAction::TurnOff });
+    let turn_off = breaks(format!("Turn off {}", vm.name), Command::Vm { vm: id, action: VmAction::TurnOff });
     patch.into_iter().chain([turn_off]).collect()
 }
 
@@ -106,7 +106,7 @@ pub(crate) fn service_failure(world: &World, service: &Service, failure: Failure
     let label = match failure {
         Failure::GuestCrash => format!("Crash Windows in {vm}"),
         Failure::PatchRestart => format!("Patch and restart {vm}"),
-        Failure::PowerCut => format!("Cut power of {host}"),
+        Failure::PowerCut => format!("Cut power to {host}"),
         Failure::Drain => format!("Drain {host}"),
         Failure::ServiceCrash => format!("Crash {} in {vm}", service.spec.name),
     };

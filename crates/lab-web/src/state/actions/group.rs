@@ -43,7 +43,7 @@ impl Group {
             Group::Resume => "Resume",
             Group::Actions => "Actions",
             Group::Break => "Break something",
-            Group::Trouble => "Everyday trouble",
+            Group::Trouble => "Everyday problems",
             Group::SetUp => "Set up",
         }
     }

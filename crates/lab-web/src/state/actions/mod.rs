@@ -31,7 +31,7 @@ pub(crate) struct Action {
     pub label: String,
     pub command: Command,
     pub group: Group,
-    /// It is rare, and out of sight until the fold of its group is opened.
+    /// The action is rare, so it is hidden until its group is expanded.
     pub is_folded: bool,
     pub breaks: bool,
     /// Shares a button with the previous action, which it reverses.
@@ -68,7 +68,7 @@ pub(crate) fn safe_action(label: impl Into<String>, command: Command) -> Action 
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct ActionState {
     pub action: Action,
-    /// Why it cannot be done now.
+    /// Why the action is unavailable now.
     pub refused: Option<Refusal>,
 }
 

@@ -36,7 +36,7 @@ fn order(label: impl Into<String>, order: Order) -> Action {
 
 fn of_host(world: &World, host: HostId) -> Vec<Action> {
     let name = world.host_name(host);
-    let mut actions = vec![safe_action(format!("Shut {name} down"), Command::ShutDown(vec![host]))];
+    let mut actions = vec![safe_action(format!("Shut down {name}"), Command::ShutDown(vec![host]))];
     let Some(node) = world.node_of(host) else { return actions };
     let entry = lab_view::cluster::known(world).and_then(|database| database.nodes.get(&node));
     if entry.is_some_and(|entry| entry.paused && matches!(entry.drain, Drain::NotInitiated | Drain::Failed)) {
@@ -79,15 +79,15 @@ fn of_vm(world: &World, id: VmId) -> Vec<Action> {
                 actions.extend(moves.into_iter().map(|action| action.under(heading)));
             }
             let stop = match world.group(group).map(|it| it.policy.offline_action()) {
-                Some(MoveKind::TurnOff) => format!("Turn {name} off"),
-                Some(MoveKind::ShutDown) => format!("Shut {name} down"),
+                Some(MoveKind::TurnOff) => format!("Turn off {name}"),
+                Some(MoveKind::ShutDown) => format!("Shut down {name}"),
                 _ => format!("Save {name}"),
             };
             (order(format!("Start {name}"), Order::Online(group)), order(stop, Order::Offline(group)))
         }
         None => (
             safe_action(format!("Start {name}"), Command::Vm { vm: id, action: VmAction::Start }),
-            safe_action(format!("Shut {name} down"), Command::Vm { vm: id, action: VmAction::ShutDown }),
+            safe_action(format!("Shut down {name}"), Command::Vm { vm: id, action: VmAction::ShutDown }),
         ),
     };
     actions.push(start);
@@ -96,7 +96,7 @@ fn of_vm(world: &World, id: VmId) -> Vec<Action> {
     let cancel = world.migration_of(id).map(Command::CancelMigration);
     actions.extend(cancel.map(|command| safe_action("Cancel the migration", command).sharing_button()));
     let shut_down = Command::Vm { vm: id, action: VmAction::ShutDown };
-    actions.extend(vm.group.map(|_| safe_action(format!("Shut {name} down from inside"), shut_down)));
+    actions.extend(vm.group.map(|_| safe_action(format!("Shut down Windows in {name}"), shut_down)));
     let eject = Command::SetDvd { vm: id, attached: false };
     actions.extend(vm.dvd.then(|| safe_action(format!("Remove the DVD of {name}"), eject)));
     actions
@@ -125,7 +125,7 @@ fn of_disk(world: &World, lun: LunId) -> Vec<Action> {
         safe_action(format!("Move {moved} to {}", world.host_name(host)), command)
     });
     if let Some(csv) = csv.filter(|it| world.csvs[*it].redirected) {
-        actions.push(safe_action("Switch redirected access off", Command::RedirectCsv { csv, on: false }));
+        actions.push(safe_action("Turn off redirected access", Command::RedirectCsv { csv, on: false }));
     }
     if let Some(csv) = csv.filter(|it| world.csvs[*it].maintenance) {
         actions.push(safe_action("End maintenance mode", Command::MaintainCsv { csv, on: false }));

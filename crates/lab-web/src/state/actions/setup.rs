@@ -113,7 +113,7 @@ pub(crate) fn wizards(world: &World, object: ObjectRef) -> Vec<&'static str> {
     all.iter().filter(fits).copied().filter(|name| version_without(name, &in_focus).is_none()).collect()
 }
 
-/// Those of [`more_actions`] that can be done now.
+/// The actions of [`more_actions`] that are available now.
 pub(crate) fn set_up(lab: &Lab, object: ObjectRef) -> Section {
     let all =
         more_actions(lab.session.world(), object).into_iter().map(|action| ActionState::of(lab, action));
@@ -188,7 +188,7 @@ fn of_cluster(world: &World) -> Vec<Action> {
         })
         .collect();
     actions.push(safe_action("Enable Cluster Shared Volumes", Command::EnableCsv));
-    actions.push(rare("Shut the cluster down", Command::StopCluster));
+    actions.push(rare("Shut down the cluster", Command::StopCluster));
     actions
 }
 
@@ -215,7 +215,7 @@ fn of_host(world: &World, id: HostId) -> Vec<Action> {
     let allow = Command::SetAccess { host: id, change: HostAccess::Remote(true) };
     actions.extend((!host.remote).then(|| safe_action("Allow remote administration", allow)));
     let (label, change) = if host.domain {
-        ("Take it out of the domain", HostAccess::Workgroup)
+        ("Leave the domain", HostAccess::Workgroup)
     } else {
         ("Join the domain", HostAccess::Domain)
     };
@@ -243,7 +243,7 @@ fn of_host(world: &World, id: HostId) -> Vec<Action> {
         }));
     }
     if host.power == Power::Off && host.guest.is_none() {
-        actions.push(safe_action(format!("Take {name} out of the rack"), Command::RemoveHost(id)));
+        actions.push(safe_action(format!("Remove {name} from the rack"), Command::RemoveHost(id)));
     }
     actions
 }
@@ -301,18 +301,18 @@ fn of_array(world: &World, id: ArrayId) -> Vec<Action> {
             }
             let (label, licence) = match software.licence {
                 Licence::None | Licence::Expired => ("Load a licence", Licence::Valid),
-                Licence::Valid => ("Let its licence run out", Licence::Expired),
+                Licence::Valid => ("Expire its licence", Licence::Expired),
             };
             actions.push(safe_action(label, of(ArrayChange::Licence(licence))));
             let (label, on) =
-                if software.cache { ("Switch its cache off", false) } else { ("Switch its cache on", true) };
+                if software.cache { ("Turn off its cache", false) } else { ("Turn on its cache", true) };
             actions.push(safe_action(label, of(ArrayChange::Cache(on))));
         }
     }
     let wires = world.networks.iter().filter(|(_, network)| network.fabric.is_none());
     let without = wires.filter(|(network, _)| array.portals().all(|portal| portal != *network));
     actions.extend(without.map(|(network, its)| {
-        rare(format!("Give {} a portal on {}", array.name, its.name), of(ArrayChange::Portal(network)))
+        rare(format!("Add a portal to {} on {}", array.name, its.name), of(ArrayChange::Portal(network)))
     }));
     actions
 }
@@ -330,12 +330,12 @@ fn of_lun(world: &World, id: LunId) -> Vec<Action> {
         None => actions.push(safe_action("Make it a Cluster Shared Volume", Command::AddCsv(id))),
         Some((csv, volume)) => {
             if !volume.redirected {
-                actions.push(rare("Switch redirected access on", Command::RedirectCsv { csv, on: true }));
+                actions.push(rare("Turn on redirected access", Command::RedirectCsv { csv, on: true }));
             }
             if !volume.maintenance {
                 actions.push(rare("Begin maintenance mode", Command::MaintainCsv { csv, on: true }));
             }
-            actions.push(safe_action("Take it out of the shared volumes", Command::RemoveCsv(csv)));
+            actions.push(safe_action("Remove from Cluster Shared Volumes", Command::RemoveCsv(csv)));
         }
     }
     actions.push(safe_action("Refresh its volumes", Command::RefreshDisk(id)));

@@ -25,12 +25,12 @@ fn press(lab: &mut Lab, object: ObjectRef, label: &str) {
 }
 
 #[test]
-fn what_is_pressed_leaves_every_other_offer_in_its_place() {
+fn pressing_an_action_does_not_move_the_other_buttons() {
     let (host, vm) = (ObjectRef::Host(HostId(0)), ObjectRef::Vm(VmId(0)));
     // Object, button pressed, and the one label that changes: before and after.
     let presses = [
-        (host, "Cut power of HV1", "Shut HV1 down", "Shut HV1 down"),
-        (host, "Shut HV1 down", "Shut HV1 down", "Shut HV1 down"),
+        (host, "Cut power to HV1", "Shut down HV1", "Shut down HV1"),
+        (host, "Shut down HV1", "Shut down HV1", "Shut down HV1"),
         (host, "Unplug Heartbeat of HV1", "Unplug Heartbeat of HV1", "Unplug Heartbeat of HV1"),
         (vm, "Move SQL1 to HV2, live", "Save SQL1", "Cancel the migration"),
     ];
@@ -53,11 +53,11 @@ fn what_is_pressed_leaves_every_other_offer_in_its_place() {
 }
 
 #[test]
-fn what_is_ordered_while_time_rests_waits_until_it_runs() {
+fn command_issued_while_paused_waits_until_time_runs() {
     let mut lab = Lab::open(&Route::Free).expect("a lab opens");
     assert_eq!(lab.waiting(), []);
     press(&mut lab, ObjectRef::Vm(VmId(0)), "Move SQL1 to HV2, live");
-    press(&mut lab, ObjectRef::Host(HostId(1)), "Shut HV2 down");
+    press(&mut lab, ObjectRef::Host(HostId(1)), "Shut down HV2");
     assert_eq!(lab.waiting(), [ObjectRef::Host(HostId(1)), ObjectRef::Vm(VmId(0))]);
     assert!(
         lab.session.undo().is_some() && lab.waiting() == [ObjectRef::Vm(VmId(0))],
@@ -73,7 +73,7 @@ fn what_is_ordered_while_time_rests_waits_until_it_runs() {
 }
 
 #[test]
-fn what_the_cluster_is_told_of_a_volume_waits_where_its_disk_is_shown() {
+fn pending_volume_command_is_shown_on_its_disk() {
     let mut lab = Lab::open(&Route::Free).expect("a lab opens");
     let (csv, volume) = lab.session.world().csvs.iter().next().expect("it has a volume");
     let (lun, to) = (volume.lun, HostId(1));
@@ -82,7 +82,7 @@ fn what_the_cluster_is_told_of_a_volume_waits_where_its_disk_is_shown() {
 }
 
 #[test]
-fn the_buttons_of_a_disk_name_the_role_that_goes_with_it() {
+fn disk_buttons_name_the_role_that_they_also_affect() {
     let lab = after(
         "Use-LabPreset two-node-csv -Era 2008R2
         New-LabLun ARRAY1 -Name Boot -Size 50GB -Thin; Grant-LabLun Boot -To HV1, HV2
@@ -108,7 +108,7 @@ fn a_pulled_storage_cable_is_plugged_in_where_the_picture_shows_it() {
 }
 
 #[test]
-fn whatever_can_be_pulled_is_put_back_by_the_same_button_and_by_its_cluster() {
+fn every_pulled_component_can_be_restored_by_its_own_button_and_from_its_cluster() {
     let disk = "Use-LabPreset two-node-csv -Era 2022";
     let share = "Use-LabPreset cluster -Nodes 2 -Witness FileShare -Era 2022";
     for (script, object, pull, put_back) in [
@@ -150,13 +150,13 @@ fn a_host_offers_the_repairs_of_its_own_cables_only() {
     let mut lab = Lab::open(&Route::Free).expect("a lab opens");
     let (first, second) = (ObjectRef::Host(HostId(0)), ObjectRef::Host(HostId(1)));
     press(&mut lab, first, "Unplug Heartbeat of HV1");
-    press(&mut lab, first, "Cut power of HV1");
+    press(&mut lab, first, "Cut power to HV1");
     assert_eq!(labels(&lab, first, true), ["Plug in Heartbeat of HV1", "Switch HV1 on"]);
     assert_eq!(labels(&lab, second, true), [""; 0]);
 }
 
 #[test]
-fn a_guest_cluster_has_the_host_under_it_released_by_the_cluster_of_hosts() {
+fn guest_cluster_releases_its_quarantined_host_through_the_host_cluster() {
     let lab = after(
         "Use-LabPreset guest-cluster -Era 2016 -Seed 1; (Get-Cluster).QuarantineThreshold = 1; \
          Invoke-LabFault ClusterServiceKilled N2; Wait-Lab 25s",
@@ -211,7 +211,7 @@ fn a_team_and_a_free_adapter_both_offer_to_join_them() {
 }
 
 #[test]
-fn what_needs_a_disk_offers_its_repair() {
+fn objects_that_depend_on_a_disk_offer_its_repair() {
     let (vm, guests) = (ObjectRef::Vm(VmId(0)), ObjectRef::Cluster(ClusterId(1)));
     for (script, object, first) in [
         ("two-node-csv -Era 2008R2; Invoke-LabFault ArrayDown ARRAY1", vm, "Switch ARRAY1 on"),
@@ -233,7 +233,7 @@ fn what_needs_a_disk_offers_its_repair() {
 }
 
 #[test]
-fn in_a_lesson_a_vm_keeps_the_repair_of_its_disk_out_of_sight() {
+fn in_a_lesson_a_vm_hides_the_repair_of_its_disk() {
     let lab = after("Use-LabPreset two-node-csv -Era 2008R2; Revoke-LabLun Volume1 -From HV2");
     for is_lesson in [false, true] {
         let first = listed(lab.session.world(), ObjectRef::Vm(VmId(0)), is_lesson).remove(0);

@@ -286,7 +286,7 @@ mod tests {
     }
 
     #[test]
-    fn the_last_runs_stay_newest_first_and_one_that_goes_on_stays_one() {
+    fn recent_runs_are_listed_newest_first_and_a_continued_run_only_once() {
         let stored: Vec<Kept> = (1..=10).rev().map(run).collect();
         assert_eq!(numbers_after(&stored, &run(3), 99), Ok(vec![3, 10, 9, 8, 7, 6, 5, 4, 2, 1]));
         assert_eq!(numbers_after(&stored, &run(11), 99), Ok((2..=11).rev().collect()));
@@ -294,7 +294,7 @@ mod tests {
     }
 
     #[test]
-    fn without_room_the_oldest_runs_go_but_no_lesson() {
+    fn full_storage_drops_the_oldest_runs_but_no_lesson() {
         let stored = [run(3), run(2), attempt(1)];
         assert_eq!(numbers_after(&stored, &run(4), 3), Ok(vec![4, 3, 1]));
         assert_eq!(numbers_after(&stored, &run(4), 2), Ok(vec![4, 1]));
@@ -302,7 +302,7 @@ mod tests {
     }
 
     #[test]
-    fn no_number_of_attempts_pushes_one_out() {
+    fn lesson_attempts_are_never_evicted() {
         let stored: Vec<Kept> = (1..=100).rev().map(attempt).collect();
         assert_eq!(numbers_after(&stored, &run(101), 999), Ok((1..=101).rev().collect()));
     }
@@ -325,7 +325,7 @@ mod tests {
     }
 
     #[test]
-    fn age_is_told_in_the_largest_unit_that_fits() {
+    fn age_is_shown_in_the_largest_unit_that_fits() {
         let ages = [0, 59_000, 60_000, 3_599_000, 3_600_000, 86_400_000 * 3];
         let words = ages.map(|ms| age(&run(1), ms + 1));
         assert_eq!(

@@ -175,7 +175,8 @@ impl Saver {
         }
         let link = link::keep(&lab.session).or_else(|error| {
             let branch = link::encode(&lab.session);
-            let rest = if branch.is_ok() { "Only the open branch is kept." } else { "It is no longer kept." };
+            let rest =
+                if branch.is_ok() { "Only the open branch is saved." } else { "It is no longer saved." };
             self.page.ui.write(|ui| ui.report_not_saved(&format!("{error} {rest}")));
             branch
         });
@@ -191,7 +192,8 @@ fn is_offered_again(route: &Route) -> bool {
 /// The notice holds the last link to a dropped run, so it stays until it is closed.
 fn report_dropped(ui: &mut UiState, result: &SaveResult) {
     let Some(oldest) = result.dropped.last() else { return };
-    let why = if result.is_full { "has no more room".to_owned() } else { format!("keeps {MAX_RUNS} runs") };
+    let why =
+        if result.is_full { "is out of space".to_owned() } else { format!("stores only {MAX_RUNS} runs") };
     let what = match result.dropped.len() {
         1 => "the oldest run was dropped from the list".to_owned(),
         count => format!("the {count} oldest runs were dropped from the list"),
@@ -242,7 +244,7 @@ fn title(lab: &Lab) -> String {
 fn commands(lab: &Lab) -> String {
     let (session, journal) = (&lab.session, lab.session.journal());
     if session.is_imported() {
-        return "They name a real cluster. Press Continue, then Share, for a link with neutral names.".into();
+        return "The commands name a real cluster. For a link with neutral names, press Continue, then Share.".into();
     }
     let skipped = journal.len().saturating_sub(MAX_LISTED);
     let mut text = mirror::start(&session.start()) + if skipped > 0 { "\n…" } else { "" };
@@ -261,7 +263,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_command_is_kept_at_once_and_passing_time_now_and_then() {
+    fn commands_are_saved_immediately_and_elapsed_time_periodically() {
         let mut lab = Lab::open(&Route::Break).expect("a lab opens");
         let stored = State::of(&lab);
         let is_due = |lab: &Lab, trigger, ticks| State::of(lab).is_due(stored, trigger, ticks);

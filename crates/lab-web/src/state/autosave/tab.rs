@@ -122,7 +122,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_tab_finds_its_run_again_at_its_own_address_only() {
+    fn tab_restores_its_run_only_at_the_same_address() {
         let run = TabRun { link: "r1.A~1".into(), speed_permille: 10_000, is_running: true };
         for route in [Route::Free, Route::Link("r1.B~2".into())] {
             assert_eq!(TabRun::read(&route, &run.text(&route)).as_ref(), Some(&run));

@@ -8,7 +8,8 @@ use crate::state::route::Route;
 const RUNNING: &str = "running";
 const TYPED: &str = "typed";
 
-const INTERRUPTED: &str = "A script was still running when you left. A script counts only when it ends, so it changed nothing. Its text is back in the input.";
+const INTERRUPTED: &str =
+    "You left while a script was running, so it changed nothing. Its text is back at the prompt.";
 
 /// What the tab should store for this lab; empty if nothing.
 pub(super) fn text(lab: &Lab) -> String {

@@ -107,7 +107,7 @@ mod tests {
     }
 
     #[test]
-    fn only_an_address_without_a_variant_continues_any() {
+    fn address_without_a_variant_resumes_any_attempt() {
         let lesson = lab_lessons::Member::named("challenge-run").unwrap().lesson;
         let [first, second] = [1, 2].map(|variant| lesson.link(variant).unwrap());
         for (address, variant, expected) in [

@@ -15,11 +15,11 @@ pub(crate) const STILL_LOADING: &str = "The lesson is still loading.";
 /// A lesson that is being taken.
 pub trait LessonHandle {
     fn title(&self) -> String;
-    /// Its title in the list of runs.
+    /// The lesson's title in the list of runs.
     fn title_with_step(&self) -> String {
         self.title()
     }
-    /// Whether it is shown from its opening, until the interpreter has arrived. Nothing is judged or saved yet.
+    /// Whether the lesson is a preview, shown until the interpreter loads. Nothing is checked or saved yet.
     fn is_preview(&self) -> bool {
         false
     }
@@ -76,7 +76,7 @@ impl Lab {
         match self.session.played() {
             0 => Some("There is nothing to undo yet."),
             played if played <= self.settled_commands() => {
-                Some("The remaining commands belong to steps that you have passed, so they stay.")
+                Some("The remaining commands belong to completed steps and cannot be undone.")
             }
             _ => None,
         }

@@ -35,10 +35,10 @@ fn why_missing(file: &str, missing: Missing) -> String {
         Missing::Status(404) => {
             format!("The site has no file {file}. Check the address, or ask your trainer to put the file beside the lab.")
         }
-        Missing::Status(status) => format!("The site answers with error {status} for {file}. Tell your trainer."),
+        Missing::Status(status) => format!("The site returned error {status} for {file}. Tell your trainer."),
         Missing::NoAnswer if crate::state::route::site().is_empty() => {
             "A short address works only on a web site, and this lab is a file. Ask your trainer for the full link.".into()
         }
-        Missing::NoAnswer => format!("{file} did not arrive from this site. Check the connection and try again."),
+        Missing::NoAnswer => format!("{file} could not be downloaded. Check the connection and try again."),
     }
 }

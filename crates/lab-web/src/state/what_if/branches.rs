@@ -23,7 +23,7 @@ pub(crate) struct ComparedBranch {
     pub branch: String,
     /// The lab there.
     pub end: Engine<World>,
-    /// Its [`Lab::extent_of`] at that time.
+    /// The branch's [`Lab::extent_of`] at that time.
     extent: (u64, usize, SimTime),
 }
 

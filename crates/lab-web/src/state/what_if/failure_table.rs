@@ -102,7 +102,7 @@ mod tests {
     use crate::state::route::Route;
 
     #[test]
-    fn every_played_failure_costs_what_the_table_says_and_keeps_its_branch() {
+    fn simulated_failures_match_the_table_and_keep_their_branches() {
         let mut lab = Lab::open(&Route::Designs).expect("it is a lab");
         lab.begin_failure_table();
         while !lab.failure_table.as_mut().expect("it was begun").table.advance(SLICE) {}

@@ -31,7 +31,7 @@ pub struct Exploration {
 pub struct Played {
     /// Commands in the journal before it.
     before: usize,
-    /// Its own journal entries.
+    /// The journal entries of the simulated failure.
     commands: Vec<Entry<Command>>,
     pub run: Run,
 }
@@ -41,7 +41,7 @@ pub struct Played {
 pub struct MatrixNow {
     /// The matrix, as far as it is filled.
     pub matrix: Option<Rc<Matrix>>,
-    /// Those of the pool and the volumes.
+    /// The matrices of the pool and the volumes.
     pub storage: Vec<(Layer, Rc<Matrix>)>,
     /// How much of it is done in thousandths, while it is being computed.
     pub permille: Option<u32>,
@@ -186,8 +186,8 @@ impl Lab {
     }
 }
 
-const CHANGED: &str = "The cluster is no longer as it was when the matrix was computed.";
-const COMPUTE_AGAIN: &str = "Compute it again from here.";
+const CHANGED: &str = "The cluster has changed since the table was calculated.";
+const COMPUTE_AGAIN: &str = "Press Recalculate.";
 
 /// The console's line for the wait between two losses.
 fn wait_line(span: SimDuration) -> String {
@@ -229,7 +229,7 @@ mod tests {
     }
 
     #[test]
-    fn a_run_is_played_with_ordinary_commands_and_taken_back_as_one() {
+    fn simulated_failure_uses_ordinary_commands_and_is_undone_in_one_step() {
         let mut lab = lab();
         let (before, run) = (lab.session.digest(), run_of(&lab, 1));
         lab.play(&run).unwrap_or_else(|reason| panic!("{reason:?}"));
@@ -248,7 +248,7 @@ mod tests {
     }
 
     #[test]
-    fn another_run_takes_the_place_of_the_one_before() {
+    fn new_simulated_failure_replaces_the_previous_one() {
         let mut lab = lab();
         for node in [1, 2] {
             let run = run_of(&lab, node);
@@ -258,7 +258,7 @@ mod tests {
     }
 
     #[test]
-    fn as_many_other_commands_are_not_the_run() {
+    fn equally_many_other_commands_are_not_mistaken_for_the_simulated_failure() {
         let mut lab = lab();
         let run = run_of(&lab, 1);
         lab.play(&run).unwrap_or_else(|reason| panic!("{reason:?}"));
@@ -268,7 +268,7 @@ mod tests {
     }
 
     #[test]
-    fn what_was_done_since_is_never_taken_back_and_the_matrix_is_due_anew() {
+    fn later_commands_are_never_undone_and_make_the_matrix_stale() {
         let mut lab = lab();
         let run = run_of(&lab, 1);
         lab.submit(lab_world::Command::CutPower(vec![lab_units::HostId(1)])).expect("it has power");

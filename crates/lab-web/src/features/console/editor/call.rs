@@ -119,7 +119,7 @@ fn type_of(parameter: &ScriptParameter) -> String {
     parameter.type_name.as_deref().and_then(|name| name.rsplit('.').next()).unwrap_or_default().to_lowercase()
 }
 
-/// Whether it is a truth value or a number, such as `4GB`.
+/// Whether the text is a Boolean or a number, such as `4GB`.
 fn is_literal(text: &str) -> bool {
     let lower = text.to_lowercase();
     let number =

@@ -50,7 +50,7 @@ pub(super) fn Form(FormProps { script, parameters, run_on, onrun }: &FormProps) 
     };
     html! {
         <form class="parameters" {onsubmit}>
-            <p class="quiet">{ "An empty field keeps the script's default. If the script needs a value, the console asks for it." }</p>
+            <p class="quiet">{ "Leave a field empty to use the script's default. The console prompts for any required value." }</p>
             { for parameters.iter().enumerate().map(field) }
             <footer>
                 <pre class="mono" tabindex="0" role="group" aria-label="Console line">{ command_text(&call::line(script, parameters, &values.borrow())) }</pre>
@@ -74,10 +74,12 @@ fn first_value(parameter: &ScriptParameter) -> String {
 fn field(at: usize, parameter: &ScriptParameter, value: &str, onvalue: Callback<String>) -> Html {
     let (id, control) = (format!("parameter-{at}"), Control::of(parameter));
     let how = match control {
-        Control::List if parameter.choices.is_empty() => "Put commas between several values.".to_owned(),
+        Control::List if parameter.choices.is_empty() => "Separate multiple values with commas.".to_owned(),
         Control::List => format!("One or more of: {}.", parameter.choices.join(", ")),
-        Control::Code => "Write it as in a script.".to_owned(),
-        Control::Secret => "If this is ticked, the console asks for it when the script starts.".to_owned(),
+        Control::Code => "Enter the value in PowerShell syntax.".to_owned(),
+        Control::Secret => {
+            "If you tick this, the console prompts for the value when the script starts.".to_owned()
+        }
         Control::Switch | Control::Truth | Control::Choice | Control::Number | Control::Text => String::new(),
     };
     let facts = [parameter.type_name.as_deref(), parameter.is_mandatory.then_some("mandatory")];

@@ -44,12 +44,12 @@ impl Place {
         }
     }
 
-    /// Its line in a later version of the script; `None` once the line itself has been changed.
+    /// The mark's line in a later version of the script; `None` once that line has been edited.
     fn line_in(&self, lines: &[&str]) -> Option<usize> {
         self.nearest_line(lines, |line| line.trim() == &*self.line_text)
     }
 
-    /// Its line in a later version of the script, even if more stands on that line.
+    /// The mark's line in a later version of the script, even if text was added to that line.
     pub(super) fn line_within(&self, lines: &[&str]) -> Option<usize> {
         self.nearest_line(lines, |line| line.contains(&*self.line_text))
     }
@@ -92,7 +92,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_mark_follows_its_line_until_that_is_changed() {
+    fn error_mark_follows_its_line_until_the_line_is_edited() {
         let span = Span { start: 4, end: 5, line: 2, column: 3 };
         let place = Place::new("a.ps1".into(), "a\n  b\nc".into(), span).expect("it is in the text");
         let line_in = |text: &str| place.line_in(&text.split('\n').collect::<Vec<_>>());

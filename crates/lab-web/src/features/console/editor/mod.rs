@@ -39,8 +39,8 @@ use crate::widget::upload;
 
 /// The syntax is checked once typing has paused this long.
 const PAUSE_MS: u32 = 500;
-const KEYS: &str = "Tab completes or indents. Esc, then Tab leaves the editor.";
-const UNKEPT: &str = "A reload would lose scripts: they are larger than 500 kB together, or the browser's storage is full or turned off. Save them.";
+const KEYS: &str = "Tab completes or indents. To leave the editor, press Esc and then Tab.";
+const UNKEPT: &str = "Save your scripts, or a reload will lose them. They exceed 500 kB in total, or the browser's storage is full or turned off.";
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct EditorProps {
@@ -209,7 +209,7 @@ fn closing() -> Html {
     let close = Callback::from(|()| scripts::change(Scripts::close));
     html! {
         <div class="stack">
-            <p>{ "It has changes that you have not saved." }</p>
+            <p>{ "This script has unsaved changes." }</p>
             <p class="row-tools">
                 { Button { weight: Weight::Primary, ..Button::text("Save and close", close.reform(|()| actions::save())) }.html() }
                 { Button { weight: Weight::Danger, ..Button::text("Close without saving", close) }.html() }

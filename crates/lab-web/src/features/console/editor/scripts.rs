@@ -26,7 +26,7 @@ pub(super) struct Script {
     pub(super) id: u32,
     pub(super) name: String,
     pub(super) text: Rc<str>,
-    /// It differs from the file that was opened or saved.
+    /// The script differs from the file that was opened or saved.
     pub(super) is_edited: bool,
     /// A byte offset.
     pub(super) caret: usize,
@@ -244,7 +244,7 @@ mod tests {
     }
 
     #[test]
-    fn a_tab_replaces_its_own_text_and_leaves_that_of_another() {
+    fn browser_tab_overwrites_only_its_own_saved_script() {
         let stored =
             record::write(["", "a.ps1", EDITED, "other", "b.ps1", EDITED, "old", "c.ps1", "", "saved"]);
         let [before, now] =
@@ -253,7 +253,7 @@ mod tests {
     }
 
     #[test]
-    fn a_mark_ends_with_any_change_of_its_line() {
+    fn error_mark_is_removed_when_its_line_changes() {
         let marked = |open: &str, ran: &str, later: &str| {
             let mut scripts = Scripts::read("");
             scripts.open_file("a.ps1", open);
@@ -270,7 +270,7 @@ mod tests {
     }
 
     #[test]
-    fn what_has_no_other_copy_is_kept_first() {
+    fn unsaved_scripts_are_stored_first() {
         let mut scripts = Scripts::read("5:b.ps15:b.ps16:edited1:2");
         scripts.open_file("long.ps1", &"x".repeat(MAX_KEPT_BYTES - 10));
         scripts.open.reverse();

@@ -30,7 +30,7 @@ pub(crate) fn PlugButton(props: &PlugProps) -> Html {
     let PlugProps { object, drawing } = props;
     let action = use_lab_cached(*object, |lab, object| toggle(lab.session.world(), *object));
     let label = action.as_ref().map(|action| action.label.clone());
-    // It stays in its place while its words and its object do, so that it does not slip from under the pointer.
+    // The button keeps its position while its label and object are unchanged, so that it stays under the pointer.
     let place = drawing.item(&object.key()).and_then(Item::place);
     let at = use_memo((*object, label, place, drawing.zoom_percent), |(object, label, ..)| {
         let unzoomed = |length: i32| length * 100 / drawing.zoom_percent;

@@ -49,7 +49,7 @@ impl Axis {
     /// Round times, with their places.
     pub(super) fn ticks(&self) -> Vec<(f64, String)> {
         let Some(Range { start, end }) = self.times else {
-            return vec![(0.5, "In the order of the lines".into())];
+            return vec![(0.5, "In line order".into())];
         };
         let least = (end - start) / TICKS_MAX;
         let mut steps = STEPS.iter().flat_map(|(unit, counts)| counts.iter().map(move |count| count * unit));
@@ -73,7 +73,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn ticks_are_round_and_midnight_gives_the_date() {
+    fn ticks_are_round_and_midnight_shows_the_date() {
         let axis = Axis { lines: 0..2, times: Some(2 * DAY - 100 * MINUTE..2 * DAY + 130 * MINUTE) };
         let labels: Vec<String> = axis.ticks().into_iter().map(|(_, label)| label).collect();
         assert_eq!(labels, ["23:00", "1970-01-03", "01:00", "02:00"]);

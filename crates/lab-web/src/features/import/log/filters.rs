@@ -35,7 +35,7 @@ pub(super) fn view(viewer: &Viewer) -> Html {
             <input class="field" type="search" spellcheck="false" aria-label="Search the lines"
                 placeholder="Search: words, \"a phrase\", -without" value={filter.words.clone()} {oninput} {onkeydown} />
             <div class="segments" role="radiogroup" aria-label="Levels">{ for LEVELS.map(level) }</div>
-            { switch(button("Only understood", || change(|filter| filter.only_understood ^= true)), filter.only_understood) }
+            { switch(button("Recognised only", || change(|filter| filter.only_understood ^= true)), filter.only_understood) }
             if filter.group.is_some() { { switch(Button { icon: Some(Icon::Close), ..button("Only one group", leave_group) }, true) } }
             if viewer.is_filtered() { { button("Clear filters", clear).html() } }
             <p id="log-count" class="own-end quiet" role="status">{ count(viewer) }</p>

@@ -24,7 +24,7 @@ pub(super) fn legend() -> Html {
         ("is-error", "Errors"),
         ("is-warning", "Warnings"),
         ("is-routine", "Other lines"),
-        ("is-understood", "Understood"),
+        ("is-understood", "Recognised"),
         ("is-out", "Out of the cluster"),
     ];
     html! { <ul class="log-legend" aria-hidden="true">{ for keys.map(|(class, words)| html! { <li {class}>{ words }</li> }) }</ul> }
@@ -84,7 +84,7 @@ fn empty_lane(viewer: &Viewer, name: &str) -> Html {
         <>
             <p class="check quiet" title={name.to_owned()}><span>{ name }</span></p>
             <div class="log-lane"><svg aria-hidden="true">{ absences(viewer, name) }{ cursor(viewer) }</svg></div>
-            <span class="log-sum">{ "No log of this node" }</span>
+            <span class="log-sum">{ "No log for this node" }</span>
         </>
     }
 }
@@ -129,7 +129,7 @@ fn absences(viewer: &Viewer, node: &str) -> Html {
             span(axis.place_of_time(absence.at)?, axis.place_of_time(absence.back.unwrap_or(*end))?);
         let back = absence
             .back
-            .map_or("The files do not show its return.".into(), |at| format!("Back at {}.", at.spoken()));
+            .map_or("The files do not show it rejoining.".into(), |at| format!("Back at {}.", at.spoken()));
         Some(html! {
             <rect class={classes!("is-out", absence.back.is_none().then_some("is-open"))} x={percent(x)} width={percent(width)} height="100%">
                 <title>{ format!("{node} left at {}. {back}", absence.at.spoken()) }</title>

@@ -121,7 +121,7 @@ fn row(viewer: &Viewer, row: usize, key: isize, letters: usize) -> Html {
             <span>{ &viewer.log.lanes()[line.mark.lane] }</span>
             { text::level(line.mark.level) }
             <code>{ text::marked(&text::excerpt(line.message(), &viewer.terms, letters), &viewer.terms) }</code>
-            if line.mark.is_understood { <span class="unseen">{ "Understood" }</span> }
+            if line.mark.is_understood { <span class="unseen">{ "Recognised" }</span> }
         </div>
     }
 }

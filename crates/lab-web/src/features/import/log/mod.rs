@@ -61,7 +61,7 @@ pub(super) fn view(state: &State) -> Html {
 pub(super) fn jump_to(source: &Source) {
     match read_state(|state| state.import.viewer.log.index_of(source)) {
         Some(index) => update(|viewer| viewer.uncover(index)),
-        None => write_state(|state| state.saved = Some(Err("The viewer does not hold that line.".into()))),
+        None => write_state(|state| state.saved = Some(Err("That line is not loaded in the viewer.".into()))),
     }
     focus_list();
 }

@@ -49,7 +49,7 @@ fn view(Import { viewer, findings, .. }: &Import, index: usize) -> Html {
             <header>
                 <p role="status">
                     <strong>{ place_text(findings, own.file, own.number) }</strong>
-                    if let Some(fact) = fact { <span class="quiet">{ format!(" · Understood as: {}", fact.sentence()) }</span> }
+                    if let Some(fact) = fact { <span class="quiet">{ format!(" · Recognised as: {}", fact.sentence()) }</span> }
                 </p>
                 { Button { key_hint: Some("Esc"), ..Button::icon("Close the original", Icon::Close, Callback::from(|()| close())) }.html() }
             </header>

@@ -80,12 +80,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn overlapping_hits_are_joined_in_any_case() {
+    fn overlapping_matches_are_merged_ignoring_case() {
         assert_eq!(hits("Ü Quorum rum", &["rum".into(), "quoru".into()]), [3..9, 10..13]);
     }
 
     #[test]
-    fn a_hit_beyond_the_row_is_brought_into_it() {
+    fn match_beyond_the_visible_text_is_brought_into_view() {
         assert_eq!(excerpt("クラスターの disk", &["disk".into()], 10), "…ーの disk");
     }
 }

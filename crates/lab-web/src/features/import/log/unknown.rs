@@ -13,7 +13,7 @@ pub(super) fn view(state: &State) -> Html {
     let viewer = &state.import.viewer;
     let (shown, pager) = state.pages.of("Groups", &viewer.groups, GROUPS_PER_PAGE);
     let summary = match viewer.unknown_lines() {
-        0 => "There are none among these lines.".to_owned(),
+        0 => "These lines contain none.".to_owned(),
         lines => format!(
             "{} in {}. The cause may be among them. Choose a group to see its lines.",
             counted(lines, "line"),
@@ -22,7 +22,7 @@ pub(super) fn view(state: &State) -> Html {
     };
     html! {
         <section class="card stack log-unknown">
-            <div><h2>{ "Errors and warnings that were not understood" }</h2><p class="sub">{ summary }</p></div>
+            <div><h2>{ "Unrecognised errors and warnings" }</h2><p class="sub">{ summary }</p></div>
             if !shown.is_empty() { <ul>{ for shown.iter().map(|it| group(viewer, it)) }</ul> }
             { pager }
         </section>

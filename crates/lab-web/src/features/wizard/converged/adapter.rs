@@ -28,7 +28,7 @@ pub(crate) static ADAPTER: Wizard = Wizard {
         all.extend(chosen(world, entries).into_iter().flat_map(|end| fields(world, &end)));
         vec![Step::new(
             "The adapter",
-            "Two adapters reach each other only in the same VLAN, and only if their switch ports carry it.",
+            "Two adapters can communicate only if they are in the same VLAN and their switch ports carry it.",
             all,
         )]
     },
@@ -69,7 +69,7 @@ fn fields(world: &World, end: &Endpoint) -> Vec<Field> {
         let present = world.adapter_options(*nic).mapping.map(|it| it.0.to_string()).unwrap_or_default();
         all.push(
             Field::choice("member", "Team member", choices, present)
-                .help("It uses another only while this one has no link."),
+                .help("The adapter uses another member only while this one has no link."),
         );
     }
     all

@@ -55,7 +55,7 @@ impl Forecast {
         Self { note, rows: rows.into() }
     }
 
-    /// It is hidden and not left out, so that the fields keep their columns.
+    /// The forecast is hidden rather than omitted, so that the fields keep their columns.
     pub(crate) fn html(&self, is_shown: bool) -> Html {
         let row = |[name, guaranteed, after]: &[String; 3]| html! { <tr><th scope="row">{ name }</th><td>{ lab_text::unbroken(guaranteed) }</td><td>{ lab_text::unbroken(after) }</td></tr> };
         html! {

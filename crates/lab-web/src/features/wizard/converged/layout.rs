@@ -71,7 +71,7 @@ pub(super) fn entered(world: &World, entries: &Entries) -> Result<Layout, Todo> 
         let prefix = prefix(entries, field)?;
         let earlier = layout.adapters[..at].iter().find(|it| it.prefix.is(&prefix)).map(|it| &it.name);
         if let Some(other) = earlier.or_else(|| used_elsewhere(world, &switches, &prefix)) {
-            return Err(wrong(field, format!("{other} has this subnet already."), "Choose another."));
+            return Err(wrong(field, format!("{other} already uses this subnet."), "Choose another subnet."));
         }
         (layout.adapters[at].prefix, layout.adapters[at].vlan) = (prefix.into(), vlan(entries, VLANS[at].0)?);
     }
@@ -100,8 +100,9 @@ pub(super) fn commands(
         addresses.all(|address| others().all(|(_, nic)| nic.address.as_str() != address))
     };
     let last = (11 + host.0..255).chain(11..255).find(is_free);
-    let last = last
-        .ok_or_else(|| wrong(SUBNETS[0].0, "These subnets have no free address left.", "Choose others."))?;
+    let last = last.ok_or_else(|| {
+        wrong(SUBNETS[0].0, "These subnets have no free address left.", "Choose other subnets.")
+    })?;
     let first = world.nics.ids_of(host).find(|it| is_ours(*it)).unwrap_or(world.nics.next_id());
     Ok(layout.commands(host, members, last, first))
 }

@@ -12,7 +12,7 @@ const LATENCY_NANOS: u64 = 100_000;
 const WAYS: [(&str, &str); 3] = [
     ("two", "Two new adapters on two switches"),
     ("one", "Two new adapters on one switch"),
-    ("own", "Adapters that the hosts have"),
+    ("own", "Existing adapters"),
 ];
 
 pub(super) fn fields(world: &World, entries: &Entries) -> Vec<Field> {
@@ -30,7 +30,9 @@ pub(super) fn fields(world: &World, entries: &Entries) -> Vec<Field> {
             free.iter().map(choice).collect(),
             Some(spare.join("\n")),
         );
-        all.push(field.help("They lose their addresses, and whatever uses those stops."));
+        all.push(field.help(
+            "These adapters lose their IP addresses, and any traffic that uses those addresses stops.",
+        ));
     } else if switches(world, entries).is_empty() {
         all.push(Field::text("bandwidth", "Speed of each port", "10Gbps"));
     }
@@ -40,7 +42,11 @@ pub(super) fn fields(world: &World, entries: &Entries) -> Vec<Field> {
 /// Adds the next switch or adapter that is missing.
 pub(super) fn next(world: &World, entries: &Entries) -> Result<Option<Todo>, Todo> {
     if new_ones(entries).is_empty() && entries.text("adapters").is_empty() {
-        return Err(wrong("adapters", "A team needs a member.", "Tick adapters, or choose new ones."));
+        return Err(wrong(
+            "adapters",
+            "A team needs at least one member.",
+            "Tick adapters, or choose new ones.",
+        ));
     }
     for (name, switch) in new_ones(entries) {
         let Some(network) = switch_named(world, switch) else {
@@ -60,10 +66,10 @@ pub(super) fn next(world: &World, entries: &Entries) -> Result<Option<Todo>, Tod
             };
             if world.nics[nic].network != network {
                 let fact = format!(
-                    "{} has an adapter {name} already, which is not on {switch}.",
+                    "{} already has an adapter named {name}, which is not on {switch}.",
                     world.host_name(host)
                 );
-                return Err(wrong("members", fact, "Team the adapters that the hosts have."));
+                return Err(wrong("members", fact, "Team the existing adapters."));
             }
         }
     }

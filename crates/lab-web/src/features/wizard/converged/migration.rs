@@ -36,9 +36,9 @@ pub(super) fn step(world: &World, entries: &Entries, mut fields: Vec<Field>) -> 
             "Limit for live migration",
             present.map_or(ADVISED.into(), |it| bytes_exact(it.0 / 8)),
         )
-        .help("In bytes a second, or none."),
+        .help("Enter bytes per second, or none."),
     ]);
-    let words = "Live migration and storage use the same virtual adapters, so no weight keeps them apart. A limit does.";
+    let words = "Live migration and storage share the same virtual adapters, so weights cannot separate them. A bandwidth limit can.";
     let forecast = Forecast { note: effect(world, entries), rows: Vec::new() };
     Step { forecast: Some(forecast), ..Step::new("Live migration", words, fields) }
 }
@@ -58,10 +58,10 @@ fn effect(world: &World, entries: &Entries) -> String {
         }
         (Ok(None), _) => "Without a limit, migrations can fill the ports and slow storage down.".into(),
         (Ok(Some(own)), _) => format!(
-            "All migrations of a host together get at most {}.{}",
+            "All migrations on a host share a limit of {}.{}",
             rate(own.0),
             if may_follow {
-                " By default, a cluster of this version also holds them to a quarter of a node's bandwidth."
+                " By default, a cluster of this version also limits them to a quarter of a node's bandwidth."
             } else {
                 ""
             }

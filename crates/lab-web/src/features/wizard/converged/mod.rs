@@ -37,17 +37,17 @@ fn steps(world: &World, entries: &Entries) -> Vec<Step> {
     vec![
         step(
             "The team",
-            "Each host gets a virtual switch that teams its members. Existing VMs stay on their present switch.",
+            "Each host gets a virtual switch with a team of adapters. Existing VMs stay on their current switch.",
             team,
         ),
         step(
             "Virtual adapters",
-            "Each host gets one for management, and two for storage and live migration.",
+            "Each host gets one virtual adapter for management, and two for storage and live migration.",
             layout::address_fields(&proposal),
         ),
         step(
             "Weights",
-            "A weight counts only while a port is full. What one adapter leaves, the others may use.",
+            "Weights apply only while a port is saturated. Bandwidth that one adapter does not use is available to the others.",
             layout::weight_fields(&proposal),
         ),
         migration::step(world, entries, Vec::new()),
@@ -56,7 +56,7 @@ fn steps(world: &World, entries: &Entries) -> Vec<Step> {
 
 fn next(world: &World, entries: &Entries, done: &[Command]) -> Next {
     if done.is_empty() && !world.hosts.ids().any(|host| can_converge(world, host)) {
-        let fact = "Every host has an embedded team already, or is older than Windows Server 2016.";
+        let fact = "Every host already has an embedded team or is older than Windows Server 2016.";
         return Err(wrong(
             "hosts",
             if world.hosts.is_empty() { "There is no host." } else { fact },
@@ -107,7 +107,7 @@ fn wrong(field: &'static str, fact: impl Into<String>, remedy: &str) -> Todo {
 fn until_same(change: Option<Todo>, done: &[Command]) -> Next {
     match change {
         None if done.is_empty() => {
-            Err(wrong("", "Everything is set like this already.", "Change a value, or cancel."))
+            Err(wrong("", "These settings are already in effect.", "Change a value, or cancel."))
         }
         change => Ok(change.unwrap_or(Todo::Done)),
     }

@@ -31,7 +31,7 @@ pub(crate) static PORT_VLANS: Wizard = Wizard {
         ];
         vec![Step::new(
             "The port",
-            "The physical switch drops the frames of other VLANs, and Windows is not told. Untagged frames always pass.",
+            "The physical switch drops frames from other VLANs without notifying Windows. Untagged frames always pass.",
             fields,
         )]
     },

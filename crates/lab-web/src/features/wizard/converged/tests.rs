@@ -44,7 +44,7 @@ fn guaranteed_in_chart(session: &Session) -> String {
 }
 
 #[test]
-fn b2_t6_the_forecast_comes_true_before_and_after_a_switch_fails() {
+fn b2_t6_bandwidth_forecast_is_accurate_before_and_after_a_switch_fails() {
     for (members, after) in [("two", "3.2 Gbps (33 %)"), ("one", "cut off")] {
         let mut session = lab(true);
         let (steps, _) =
@@ -55,7 +55,7 @@ fn b2_t6_the_forecast_comes_true_before_and_after_a_switch_fails() {
         assert_eq!(channels(&session, 1), 2);
         assert!(row[1].starts_with(&guaranteed_in_chart(&session)));
         let failure = toggle(session.world(), ObjectRef::Network(NetworkId(2))).expect("a switch can fail");
-        assert_eq!(failure.label, "Cut power of Switch1");
+        assert_eq!(failure.label, "Cut power to Switch1");
         session.submit(failure.command).expect("it was on");
         assert!(after.starts_with(&guaranteed_in_chart(&session)));
     }
@@ -130,13 +130,13 @@ fn a_bad_answer_is_named_beside_its_field() {
     let (bare, built) = (lab(true), lab(false));
     let table = [
         (&bare, "converged", "bandwidth", "fast", "not a rate"),
-        (&bare, "converged", "subnet", "10.0.1.0/24", "Public has this subnet"),
+        (&bare, "converged", "subnet", "10.0.1.0/24", "Public already uses this subnet"),
         (&bare, "converged", "subnet1", "10.5.0.0/16", "ends in .0/24"),
-        (&bare, "converged", "subnet2", "10.71.1.0/24", "SMB1 has this subnet"),
+        (&bare, "converged", "subnet2", "10.71.1.0/24", "SMB1 already uses this subnet"),
         (&bare, "converged", "vlan1", "4095", "from 1 to 4094"),
         (&bare, "converged", "vm-weight", "0", "from 1 to 100"),
         (&bare, "converged", "limit", "750", "at least 1 MB"),
-        (&built, "converged", "hosts", "0", "team already"),
+        (&built, "converged", "hosts", "0", "already has an embedded team"),
         (&built, "smb-limit", "limit", "3Gbps", "number of bytes"),
         (&built, "port-vlans", "vlans", "7 11", "does not name VLANs"),
         (&built, "adapter", "maximum", "9000Gbps", "at most 1,000"),

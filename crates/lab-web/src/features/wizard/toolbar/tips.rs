@@ -40,7 +40,7 @@ pub(crate) fn suggestions(lab: &Lab) -> Vec<Suggestion> {
     let network =
         |wanted| hosts::networks(world).into_iter().find(|one| one.purpose == wanted).map(|one| one.id);
     let all = [
-        ("Who restarts the VMs of a dead host, and when?", Some((host, Command::CutPower(vec![HostId(0)])))),
+        ("What restarts a failed host's VMs, and when?", Some((host, Command::CutPower(vec![HostId(0)])))),
         (
             "Does the cluster stay up without this network?",
             network(Purpose::Heartbeat)
@@ -76,9 +76,9 @@ fn against_guests(lab: &Lab) -> Vec<Suggestion> {
     let world = lab.session.world();
     let all = [
         ("Does the service wait for its VM?", Failure::PowerCut),
-        ("Can the host cluster help with this?", Failure::GuestCrash),
-        ("Do patches cost downtime?", Failure::PatchRestart),
-        ("Who restarts the application?", Failure::ServiceCrash),
+        ("Can the host cluster help here?", Failure::GuestCrash),
+        ("Does patching cause downtime?", Failure::PatchRestart),
+        ("What restarts the application?", Failure::ServiceCrash),
     ];
     let of = |(why, failure)| {
         let (id, service) = world.services.iter().next()?;
@@ -142,7 +142,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn four_failures_are_proposed_and_only_where_one_came_to_break() {
+    fn four_failures_are_suggested_only_in_labs_meant_for_breaking() {
         let mut lab = Lab::open(&Route::Break).expect("a lab opens");
         let tries = suggestions(&lab);
         assert_eq!(tries.len(), 4);

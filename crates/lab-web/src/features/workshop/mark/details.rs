@@ -82,7 +82,7 @@ fn steps(row: &Row, lesson: &Lesson, rules: Rules) -> Html {
         }
     };
     let lines = lesson.step_points().into_iter().enumerate().map(line).collect();
-    table("Steps", &["Step", "Points", "Hints", "Answers and wrong ways"], lines)
+    table("Steps", &["Step", "Points", "Hints", "Answers and mistakes"], lines)
 }
 
 fn step_cells(step: &StepResult, most: u32, cost: SolutionCost, wrong_ideas: &[String]) -> Html {
@@ -99,7 +99,7 @@ fn step_cells(step: &StepResult, most: u32, cost: SolutionCost, wrong_ideas: &[S
                 if let Some((_, true)) = step.answer { <p>{ "Answered correctly." }</p> }
                 { for wrong_ideas.iter().map(|words| html! { <p>{ words }</p> }) }
                 { for step.unmet_goals.iter().map(|title| html! { <p>{ format!("Not met: {title}") }</p> }) }
-                if !step.is_passed { <p class="quiet">{ "Not passed, so only goals that the learner brought about earn points." }</p> }
+                if !step.is_passed { <p class="quiet">{ "This step was not passed, so only goals that the learner's own actions met earn points." }</p> }
             </td>
         </>
     }

@@ -53,7 +53,7 @@ pub(super) fn grid(
                     <tbody>{ for table.learners.iter().enumerate().map(line) }</tbody>
                 </table>
             </div>
-            <p class="quiet small">{ format!("A mark opens its answers, hints and run. {} –: not handed in.", Cell::KEY) }</p>
+            <p class="quiet small">{ format!("Select a mark to see its answers, hints and run. {} –: not handed in.", Cell::KEY) }</p>
         </>
     }
 }

@@ -15,7 +15,7 @@ const LINES: &str = "hand-ins";
 const LESSONS: &str = "marked-lesson";
 const FILES: &str = "hand-in-files";
 
-pub(super) const NOT_KEPT: &str = "This tab cannot keep the files. After a reload, open them again.";
+pub(super) const NOT_KEPT: &str = "This tab cannot store the files. After a reload, open them again.";
 
 /// Stands between stored texts. The reader of text files refuses it, so none holds it.
 const BETWEEN: &str = "\u{1e}";
@@ -117,7 +117,7 @@ impl Input {
             Ok(file) if is_own_name(&name) => self.add_lesson_file(file),
             Err(why) if is_own_name(&name) && !has_hand_in() => return Err(why),
             Ok(file) if !has_hand_in() => {
-                let why = format!("{name} holds the {} “{}”, not a hand-in.", file.kind(), file.title);
+                let why = format!("{name} contains the {} “{}”, not a hand-in.", file.kind(), file.title);
                 self.offered.push(Rc::new(file));
                 return Err(why);
             }
@@ -210,7 +210,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_links_of_a_packed_set_stand_for_that_set() {
+    fn links_of_a_packed_set_are_recognised_as_that_set() {
         let mut set = LessonSet::new("Monday");
         Member::of_course().take(2).try_for_each(|member| set.add(member)).expect("the titles differ");
         let mut pack = Pack::of_set(&set, "https://lab.example/").expect("it has a link");
@@ -223,7 +223,7 @@ mod tests {
     }
 
     #[test]
-    fn a_numbered_copy_of_a_set_file_is_a_set_and_any_other_name_is_only_offered() {
+    fn numbered_copy_of_a_set_file_is_used_and_other_names_are_only_suggested() {
         let link = LessonSet::whole_course().link().expect("it is small");
         for (name, expected) in [
             ("Monday.set (1).txt", (1, 0)),

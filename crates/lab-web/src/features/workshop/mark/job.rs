@@ -10,7 +10,7 @@ use super::super::shelf::EXERCISES;
 use super::input::{self, File, Input, NOT_KEPT};
 use crate::platform::job::{self, Job, Progress, Slice};
 
-const NO_HAND_IN: &str = "The pasted text holds no hand-in. Each has a link with #x1. in it.";
+const NO_HAND_IN: &str = "The pasted text contains no hand-in. A hand-in includes a link with #x1. in it.";
 
 pub(super) enum Status {
     Working,
@@ -26,7 +26,7 @@ pub(super) struct Marked {
     pub(super) troubles: Vec<String>,
 }
 
-/// It never changes once it is done.
+/// A result never changes once marking is done.
 impl PartialEq for Marked {
     fn eq(&self, other: &Self) -> bool {
         std::ptr::eq(self, other)

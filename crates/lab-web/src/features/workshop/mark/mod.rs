@@ -45,7 +45,7 @@ pub(crate) fn Marking(_: &MarkingProps) -> Html {
         change.reform(Change::Files),
         html! {
             <>
-                <p class="lead">{ "Paste the lines that learners handed in, or drop their files or a ZIP here. Add the files of your own lessons. Each run is played again, and only those points count. Nothing leaves this browser." }</p>
+                <p class="lead">{ "Paste the lines that learners handed in, or drop their files or a ZIP here. Add the files of your own lessons. Each run is replayed, and only the points from that replay count. Nothing leaves this browser." }</p>
                 <textarea class="field mono" rows="3" wrap="off" spellcheck="false" aria-label="Hand-ins" placeholder="One hand-in on each line. A whole chat log works too." value={input.lines.clone()} {oninput} />
                 <div class="lesson-tools">
                     { upload::button("Open hand-ins or lessons…", true, change.reform(Change::Files)) }
@@ -62,7 +62,7 @@ pub(crate) fn Marking(_: &MarkingProps) -> Html {
     )
 }
 
-/// It is only offered, because the hand-ins may be from another class.
+/// The set is only suggested, because the hand-ins may be from another class.
 fn offer_of_own_set(change: &Callback<Change>) -> Option<Html> {
     let set = made_set::load().or_else(|| LessonSet::read(&lesson_set::packed_link()?).ok())?;
     Some(offer("set", &set.title, set.link().ok()?, change))
@@ -99,7 +99,7 @@ fn trouble_text(status: &Status, mut troubles: Vec<String>) -> String {
     const MOST_LISTED: usize = 30;
     if troubles.len() > MOST_LISTED {
         let rest = troubles.split_off(MOST_LISTED - 1);
-        troubles.push(format!("{} more files gave no hand-in.", lab_text::grouped(rest.len() as u64)));
+        troubles.push(format!("{} more files contained no hand-in.", lab_text::grouped(rest.len() as u64)));
     }
     troubles.extend(matches!(status, Status::Cancelled).then(|| "Marking was cancelled.".to_owned()));
     troubles.join("\n")

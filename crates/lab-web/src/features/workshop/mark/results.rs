@@ -33,7 +33,7 @@ const COSTS: Choice<Option<SolutionCost>> = Choice {
     key: "mark-cost",
     label: "A solution costs",
     options: &[
-        ("What the lesson or set says", None),
+        ("What the lesson or set specifies", None),
         ("Nothing", Some(SolutionCost::None)),
         ("Half the points of its goals, rounded up", Some(SolutionCost::Half)),
         ("All the points of its goals", Some(SolutionCost::All)),
@@ -54,7 +54,7 @@ type Sheet = fn(&ClassTable<'_>) -> Table;
 const SHEETS: [(&str, &str, Sheet); 3] = [
     ("Save the class table", "class.csv", |table| table.class_sheet_with_notes()),
     ("Save the details", "marks.csv", |table| table.details_sheet()),
-    ("Save the wrong ideas", "wrong-ideas.csv", |table| table.ideas_sheet()),
+    ("Save the misconceptions", "wrong-ideas.csv", |table| table.ideas_sheet()),
 ];
 
 #[derive(PartialEq, Properties)]
@@ -164,7 +164,7 @@ fn wrong_ideas(table: &ClassTable<'_>) -> Html {
                 <th scope="row">{ &lesson.title }</th>
                 <td class="number">{ lesson.percent().map(|share| format!("{share} %")).unwrap_or_default() }</td>
                 <td>
-                    { lesson.wrong_ideas.first().map_or_else(|| html! { <p class="quiet">{ "No wrong answer, and no known wrong way." }</p> }, idea) }
+                    { lesson.wrong_ideas.first().map_or_else(|| html! { <p class="quiet">{ "There were no wrong answers or known mistakes." }</p> }, idea) }
                     if let [_, others @ ..] = &lesson.wrong_ideas[..] {
                         if !others.is_empty() {
                             <details><summary>{ counted(others.len(), "other") }</summary>{ for others.iter().map(idea) }</details>
@@ -179,7 +179,7 @@ fn wrong_ideas(table: &ClassTable<'_>) -> Html {
             <section class="card stack">
                 <h2>{ "What went wrong" }</h2>
                 <table class="table class-ideas">
-                    <thead><tr><th scope="col">{ "Lesson" }</th><th scope="col" class="number">{ "Average" }</th><th scope="col">{ "Most common wrong idea" }</th></tr></thead>
+                    <thead><tr><th scope="col">{ "Lesson" }</th><th scope="col" class="number">{ "Average" }</th><th scope="col">{ "Most common misconception" }</th></tr></thead>
                     <tbody>{ for table.lessons.iter().filter(|lesson| lesson.marked > 0).map(line) }</tbody>
                 </table>
             </section>
