@@ -70,7 +70,7 @@ impl Setup {
     }
 
     /// Says that these files are gone with the run, and how to keep them.
-    pub(crate) fn name_unsaved(&self, paths: &[String]) {
+    pub(crate) fn warn_unsaved_files(&self, paths: &[String]) {
         if paths.is_empty() {
             return;
         }
@@ -116,7 +116,7 @@ impl Console {
         // But only between slices can Ctrl+C stop a command.
         let is_watched =
             interrupt::is_caught() || output::terminal_width().is_some() && io::stdin().is_terminal();
-        while !run.is_done() && !interrupt::has_come() {
+        while !run.is_done() && !interrupt::is_interrupted() {
             let items = if is_watched {
                 self.shell.advance(run, &mut self.session, &slice())
             } else {
@@ -165,7 +165,7 @@ impl Console {
     }
 }
 
-/// Why a run may not have meant its changes to real files. The words go on from "the script".
+/// Why a run's changes to real files may be unintended. The text continues a sentence after "the script".
 pub(crate) fn objection(run: &Run, has_shown_error: bool) -> Option<&'static str> {
     match run.doubt() {
         _ if !run.is_done() => Some("was stopped"),
@@ -179,7 +179,7 @@ pub(crate) fn objection(run: &Run, has_shown_error: bool) -> Option<&'static str
 #[expect(clippy::disallowed_types, reason = "it decides only when a person sees the output")]
 fn slice() -> IsOver {
     let begun = std::time::Instant::now();
-    Rc::new(move || interrupt::has_come() || begun.elapsed() > SLICE)
+    Rc::new(move || interrupt::is_interrupted() || begun.elapsed() > SLICE)
 }
 
 /// The text of an item, with its last line end.

@@ -34,7 +34,7 @@ pub(crate) fn explore(script: &mut Script, seed: u64, pairs: bool, json: bool) -
     if search.ruled_out() > 0 {
         let count = search.ruled_out();
         output::note(&format!(
-            "{count} pairs needed no trial, because a spare network covers one of the two"
+            "{count} pairs were skipped, because a spare network covers one of the two failures"
         ));
     }
     // A failure has a row for each service that it takes down.

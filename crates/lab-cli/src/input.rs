@@ -47,7 +47,7 @@ impl Input {
             Self::File(path) => fs::read(path),
             Self::Standard if io::stdin().is_terminal() => {
                 return Err(Error::Usage(
-                    "name a file, or send something to standard input; `wolfpack --help` says more".into(),
+                    "name a file, or send something to standard input; see `wolfpack --help`".into(),
                 ));
             }
             Self::Standard => {

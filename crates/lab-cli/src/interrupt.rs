@@ -16,8 +16,8 @@ static SAVING: Mutex<()> = Mutex::new(());
 /// How long a script has to finish its statement, so that the program can end in order.
 const GRACE: Duration = Duration::from_secs(2);
 
-/// Lets Ctrl+C end the program, but not without a word, and not while files are being saved.
-pub(crate) fn end_in_order() {
+/// Lets Ctrl+C end the program, but only with a message, and never while files are being saved.
+pub(crate) fn exit_cleanly_on_interrupt() {
     let handler = || {
         raise();
         std::thread::sleep(GRACE);
@@ -58,7 +58,7 @@ pub(crate) fn raise() {
     HAS_COME.store(true, Ordering::Relaxed);
 }
 
-pub(crate) fn has_come() -> bool {
+pub(crate) fn is_interrupted() -> bool {
     HAS_COME.load(Ordering::Relaxed)
 }
 

@@ -138,7 +138,7 @@ fn set_named(word: &str, not_read: Error) -> Result<LessonSet, Error> {
         (None, Error::File(name, why)) if is_bare(word) => {
             return Err(Error::File(
                 name,
-                format!("{why}; nor is it a name that `wolfpack lesson list` gives"),
+                format!("{why}; it is not a name from `wolfpack lesson list` either"),
             ));
         }
         (None, error) => return Err(error),
@@ -165,7 +165,7 @@ pub(crate) fn shared_cost(named: &[Named]) -> Result<Option<SolutionCost>, Error
             own.all(|own| shared.unwrap_or(own) == one.cost_of_set().unwrap_or(own))
         })
     };
-    let refusal = "these have different costs of solutions; choose one with --solution-cost";
+    let refusal = "these have different solution costs; choose one with --solution-cost";
     [named.iter().find_map(Named::cost_of_set), None]
         .into_iter()
         .find(keeps)

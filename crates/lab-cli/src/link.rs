@@ -57,7 +57,7 @@ pub(crate) fn open(source: &LinkSource) -> Result<(), Error> {
 fn refusal(error: LinkError) -> Error {
     match error {
         LinkError::Lesson => {
-            Error::Other(format!("{error} If it is a hand-in, `wolfpack mark` gives its points."))
+            Error::Other(format!("{error} If it is a hand-in, use `wolfpack mark` to get its points."))
         }
         _ => Error::Link(error),
     }

@@ -49,7 +49,7 @@ fn main() -> ExitCode {
 }
 
 fn run_and_report() -> ExitCode {
-    let outcome = if serve::is_double_click() { serve::after_double_click() } else { follow_arguments() };
+    let outcome = if serve::is_double_click() { serve::after_double_click() } else { run_command_line() };
     match outcome {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {
@@ -59,7 +59,7 @@ fn run_and_report() -> ExitCode {
     }
 }
 
-fn follow_arguments() -> Result<(), Error> {
+fn run_command_line() -> Result<(), Error> {
     let words = std::env::args_os().skip(1).collect();
     let Call { command, out } =
         args::parse(if cfg!(windows) { windows::restore_words(words) } else { words })?;
@@ -81,7 +81,7 @@ fn execute(command: Command) -> Result<(), Error> {
         ) if io::stdin().is_terminal() && OutFile::current().is_none() => prompt::prompt(&setup, seed),
         Command::Script(order, task) => {
             let mut script = Script::read(order)?;
-            interrupt::end_in_order();
+            interrupt::exit_cleanly_on_interrupt();
             let result = perform(&mut script, task);
             script.close(result)
         }

@@ -23,7 +23,7 @@ pub(crate) struct Request {
     pub(crate) sheet: Option<Sheet>,
     /// `None` for text.
     pub(crate) csv: Option<Separator>,
-    /// It may lie among the hand-ins, from an earlier call.
+    /// The output file. An earlier run may have left it among the hand-ins.
     pub(crate) out: Option<PathBuf>,
 }
 
@@ -42,7 +42,7 @@ pub(crate) fn mark(request: &Request) -> Result<(), Error> {
     let mut result = Ok(());
     for input in request.hand_ins.iter().flat_map(|input| input.files(FOLDER_DEPTH)) {
         for submission in submissions(&input) {
-            match (submission, request.writes_over(&input)) {
+            match (submission, request.would_overwrite(&input)) {
                 (Ok(_), true) => return Err(overwrites(&input)),
                 (Ok(submission), false) => submission.found.iter().for_each(|found| class.add(found)),
                 // The marks of an earlier call.
@@ -60,7 +60,7 @@ pub(crate) fn mark(request: &Request) -> Result<(), Error> {
     }
     let text = request.text_of(&table);
     if cfg!(windows) && request.out.is_none() && !text.is_ascii() && !io::stdout().is_terminal() {
-        output::note("if you save this with >, accents may come out wrong; --out FILE keeps them");
+        output::note("if you save this with >, accented letters may be corrupted; use --out FILE instead");
     }
     output::stdout(&text)?;
     if !request.shows_notes() {
@@ -88,7 +88,7 @@ fn read_lessons(request: &Request) -> Result<Lessons, Error> {
         lessons.limit_totals_to_chosen();
     }
     for input in request.lessons.iter().filter(|input| !is_course(input)) {
-        if request.writes_over(input) {
+        if request.would_overwrite(input) {
             return Err(overwrites(input));
         }
         match lesson::look_up(input)? {
@@ -115,7 +115,7 @@ fn submissions(input: &Input) -> Vec<Result<mark::Submission, Error>> {
 }
 
 fn overwrites(input: &Input) -> Error {
-    Error::Usage(format!("--out would write over {input}; name another file"))
+    Error::Usage(format!("--out would overwrite {input}; name another file"))
 }
 
 impl Request {
@@ -123,7 +123,7 @@ impl Request {
         !matches!((self.sheet, self.csv), (Some(Sheet::Ideas), _) | (Some(Sheet::Class), Some(_)))
     }
 
-    fn writes_over(&self, input: &Input) -> bool {
+    fn would_overwrite(&self, input: &Input) -> bool {
         self.out.as_ref().is_some_and(|out| input.is_at(out))
     }
 

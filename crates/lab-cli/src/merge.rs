@@ -41,11 +41,11 @@ fn print(script: &str, outcomes: Vec<Outcome>, json: bool) -> Result<(), Error> 
     rows.end()?;
     let Some((seed, exit_code)) = failure else {
         let Some(seed) = gap else { return Ok(()) };
-        output::note(&format!("the sweep is whole; seed {seed} is the first that met a gap in the lab"));
+        output::note(&format!("the sweep is complete; seed {seed} is the first that met a gap in the lab"));
         return Err(Error::Gap);
     };
     output::note(&format!(
-        "the sweep is whole; seed {seed} is the first that failed, with exit code {exit_code}"
+        "the sweep is complete; seed {seed} is the first that failed, with exit code {exit_code}"
     ));
     Err(Error::Exit(exit_code))
 }

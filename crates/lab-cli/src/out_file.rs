@@ -47,7 +47,7 @@ impl OutFile {
         if path.is_file() && is_binary(&path).map_err(|error| unwritable(&path, &error))? {
             return Err(refusal(
                 &path,
-                "it is not a text file, so it is no earlier result; name another file",
+                "it is not a text file, so it cannot be an earlier result; name another file",
             ));
         }
         Ok(Self { path, encoding, text: Mutex::default(), is_read: false.into() })
@@ -124,7 +124,7 @@ fn is_among(path: &Path, inputs: &[Input]) -> bool {
 
 fn overwrites(path: &Path) -> Error {
     Error::Usage(format!(
-        "--out would write over {}, which this call reads; name another file",
+        "--out would overwrite {}, which is an input of this command; name another file",
         path.display()
     ))
 }
@@ -154,7 +154,7 @@ pub(crate) fn replace(path: &Path, mut content: impl Read) -> io::Result<()> {
     if permissions.as_ref().is_some_and(fs::Permissions::readonly) {
         return Err(io::Error::other("the file is read-only"));
     }
-    let draft = draft_beside(path);
+    let draft = temporary_path_beside(path);
     let mut file = File::create_new(&draft)?;
     // Some shares take no permissions.
     permissions.into_iter().for_each(|old| _ = file.set_permissions(old));
@@ -164,7 +164,7 @@ pub(crate) fn replace(path: &Path, mut content: impl Read) -> io::Result<()> {
     filled.and_then(|_| fs::rename(&draft, path)).inspect_err(|_| _ = fs::remove_file(&draft))
 }
 
-pub(crate) fn draft_beside(path: &Path) -> PathBuf {
+pub(crate) fn temporary_path_beside(path: &Path) -> PathBuf {
     path.with_file_name(format!(".wolfpack-{}.tmp", std::process::id()))
 }
 
@@ -175,13 +175,15 @@ fn check_path(path: &Path) -> Result<(), Error> {
     }
     match path.parent().filter(|folder| !folder.as_os_str().is_empty()) {
         _ if path.is_dir() => Err(refusal(path, "it is a folder; name a file")),
-        Some(folder) if !folder.is_dir() => Err(refusal(path, "its folder does not exist; make that first")),
+        Some(folder) if !folder.is_dir() => {
+            Err(refusal(path, "its folder does not exist; create the folder first"))
+        }
         _ => Ok(()),
     }
 }
 
 fn check_name(path: &Path) -> Result<(), Error> {
-    let fault = windows::fault_in_path(path).filter(|_| cfg!(windows));
+    let fault = windows::path_problem(path).filter(|_| cfg!(windows));
     fault.map_or(Ok(()), |fault| Err(refusal(path, &format!("{fault}; choose another name"))))
 }
 

@@ -67,7 +67,7 @@ impl fmt::Display for Error {
             }
             Self::Link(error) => writeln!(f, "wolfpack: {error}"),
             Self::Output(error) => writeln!(f, "wolfpack: the output cannot be written: {error}"),
-            Self::Stopped(None) => writeln!(f, "wolfpack: the run was stopped before its end"),
+            Self::Stopped(None) => writeln!(f, "wolfpack: the run was stopped before it finished"),
             Self::Stopped(Some(seed)) => {
                 writeln!(f, "wolfpack: the sweep was stopped at seed {seed}, so its result is incomplete")
             }

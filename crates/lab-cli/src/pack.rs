@@ -42,7 +42,7 @@ pub(crate) fn pack(order: Order) -> Result<(), Error> {
     let named = order.lessons.iter().map(lesson::look_up).collect::<Result<Vec<_>, _>>()?;
     let mut pack = begin(&order, &named)?;
     let lab = if order.files.iter().any(|file| file.holds_lab()) { find_lab(&order)? } else { None };
-    order.lessons.iter().try_for_each(|lesson| require_kept(&order, lesson))?;
+    order.lessons.iter().try_for_each(|lesson| refuse_overwriting_input(&order, lesson))?;
     for file in &order.files {
         (0..pack.work_left(*file)).try_for_each(|_| pack.prepare(*file)).map_err(Error::Other)?;
     }
@@ -73,7 +73,7 @@ pub(crate) fn pack(order: Order) -> Result<(), Error> {
     }
     files.iter().try_for_each(|(name, bytes)| write(&order.out, name, bytes))?;
     if let Some((name, _)) = &site_file {
-        output::note(&format!("the short address works once {name} lies beside the index.html of your site"));
+        output::note(&format!("the short address works once {name} is next to your site's index.html"));
     }
     if lacking.is_empty() { Ok(()) } else { Err(no_lab(&lacking)) }
 }
@@ -98,7 +98,7 @@ fn begin(order: &Order, named: &[Named]) -> Result<Pack, Error> {
     Ok(pack)
 }
 
-/// What comes from the course has been tested.
+/// Lessons from the course have already been tested.
 fn test_and_warn(named: &Named) {
     if let Named::Lesson(file, Member { name: None, lesson }) = named
         && !lesson.is_exam
@@ -125,7 +125,7 @@ fn site_file_bytes(order: &Order, name: &str, text: &str) -> Result<Vec<u8>, Err
     }
     if path.exists() && old.read().ok().and_then(|old| titles(&old.text, order)) != titles(text, order) {
         return Err(Error::Usage(format!(
-            "--short would write over {old}, which is another lesson or set; remove it, or choose another name"
+            "--short would overwrite {old}, which is another lesson or set; remove it, or choose another name"
         )));
     }
     Ok(text.into())
@@ -141,10 +141,10 @@ fn titles(text: &str, order: &Order) -> Option<Vec<String>> {
     Some(lessons.chain([set.title.clone()]).collect())
 }
 
-fn require_kept(order: &Order, input: &Input) -> Result<(), Error> {
+fn refuse_overwriting_input(order: &Order, input: &Input) -> Result<(), Error> {
     if order.files.iter().any(|file| input.is_at(&order.out.join(file.name()))) {
         return Err(Error::Usage(format!(
-            "--out would write over {input}, which this call reads; name another folder"
+            "--out would overwrite {input}, which is an input of this command; name another folder"
         )));
     }
     Ok(())
@@ -166,13 +166,13 @@ fn no_lab(files: &[Output]) -> Error {
 /// The text of the lab that was named, or else of the one in this program, or else of the nearest one.
 fn find_lab(order: &Order) -> Result<Option<String>, Error> {
     if order.lab.is_none()
-        && let Some(lab) = site::carried_lab()?
+        && let Some(lab) = site::embedded_lab()?
     {
         return Ok(Some(lab));
     }
     let nearest = nearest_lab().map(Input::File);
     let Some(file) = order.lab.as_ref().or(nearest.as_ref()) else { return Ok(None) };
-    require_kept(order, file)?;
+    refuse_overwriting_input(order, file)?;
     Ok(Some(file.read()?.text))
 }
 

@@ -23,7 +23,7 @@ const HISTORY_ENTRIES: usize = 2_000;
 /// Runs what is typed, until `exit` or the end of the input.
 pub(crate) fn prompt(setup: &Setup, seed: u64) -> Result<(), Error> {
     let mut prompt = Prompt { console: setup.open(seed)?, setup, unsaved: Vec::new(), objection: None };
-    let exit_code = if io::stdin().is_terminal() { prompt.serve_person()? } else { prompt.serve_pipe()? };
+    let exit_code = if io::stdin().is_terminal() { prompt.run_interactive()? } else { prompt.run_piped()? };
     script::exit(exit_code)
 }
 
@@ -38,7 +38,7 @@ struct Prompt<'a> {
 }
 
 impl Prompt<'_> {
-    fn serve_person(self) -> Result<i64, Error> {
+    fn run_interactive(self) -> Result<i64, Error> {
         let unusable = |error: ReadlineError| Error::Other(format!("the terminal cannot be used: {error}"));
         let config = Config::builder().completion_type(CompletionType::List).behavior(Behavior::PreferTerm);
         let config = config.history_ignore_space(true).max_history_size(HISTORY_ENTRIES).map_err(unusable)?;
@@ -63,7 +63,7 @@ impl Prompt<'_> {
             if let Some(Err(error)) = history.as_ref().map(|file| editor.append_history(file)) {
                 let file = history.take().unwrap_or_default();
                 output::note(&format!(
-                    "the history is not kept, because {} cannot be written: {error}",
+                    "the history is not saved, because {} cannot be written: {error}",
                     file.display()
                 ));
             }
@@ -76,11 +76,11 @@ impl Prompt<'_> {
         }
     }
 
-    fn serve_pipe(&mut self) -> Result<i64, Error> {
+    fn run_piped(&mut self) -> Result<i64, Error> {
         let mut text = String::new();
         while let Some(line) = answers::read_line() {
             text += &line;
-            if self.wants_more(&text) {
+            if self.needs_more_input(&text) {
                 text.push('\n');
             } else if let Some(exit_code) = self.enter(&std::mem::take(&mut text))? {
                 return Ok(exit_code);
@@ -90,7 +90,7 @@ impl Prompt<'_> {
     }
 
     fn greet(&self) {
-        output::stderr("Tab completes, Get-Help explains a command, and Ctrl+D or `exit` leaves.\n");
+        output::stderr("Tab completes, Get-Help explains a command, and Ctrl+D or `exit` quits.\n");
         if self.setup.preset.is_none() {
             output::stderr("The lab is empty. For a cluster, type: Use-LabPreset two-node-csv -Era 2022\n");
         }
@@ -103,7 +103,7 @@ impl Prompt<'_> {
         format!("{host}PS {}> ", shell.location())
     }
 
-    fn wants_more(&self, text: &str) -> bool {
+    fn needs_more_input(&self, text: &str) -> bool {
         self.console.shell.start(text).is_err_and(|error| error.wants_more())
     }
 
@@ -139,7 +139,7 @@ impl Prompt<'_> {
             Err(error) => output::report(&error),
         }
         unsaved.retain(|path| !self.unsaved.contains(path));
-        self.setup.name_unsaved(&unsaved);
+        self.setup.warn_unsaved_files(&unsaved);
         self.unsaved.append(&mut unsaved);
         Ok(exit_code)
     }
@@ -182,7 +182,7 @@ impl Completer for Prompt<'_> {
 
 impl Validator for Prompt<'_> {
     fn validate(&self, entry: &mut ValidationContext<'_>) -> rustyline::Result<ValidationResult> {
-        Ok(if self.wants_more(entry.input()) {
+        Ok(if self.needs_more_input(entry.input()) {
             ValidationResult::Incomplete
         } else {
             ValidationResult::Valid(None)

@@ -179,8 +179,8 @@ impl Script {
                 "the lab ran with its own seed {seed}, not with yours; remove -Seed from Use-LabPreset"
             ));
         }
-        self.order.setup.name_unsaved(&self.unsaved);
-        name_gaps(&self.gaps);
+        self.order.setup.warn_unsaved_files(&self.unsaved);
+        print_gaps(&self.gaps);
         output::stderr(&colour::warning(&self.dropped.concat()));
         result
     }
@@ -226,7 +226,7 @@ impl Script {
     }
 }
 
-fn name_gaps(gaps: &[Gap]) {
+fn print_gaps(gaps: &[Gap]) {
     output::stderr(&colour::warning(
         &Gap::list(gaps, gaps.len()).into_iter().map(|line| line + "\n").collect::<String>(),
     ));

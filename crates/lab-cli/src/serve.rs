@@ -13,7 +13,7 @@ use crate::site;
 
 /// A browser keeps its work by address and port, so the port never changes by itself. On a phone's keys it spells WOLF.
 const PORT: u16 = 9653;
-const NO_SITE: &str = "this program does not carry the site, so unpack wolfpack-site.zip of a release, or run `cargo xtask build` in the source, and name the folder that you get: wolfpack serve FOLDER";
+const NO_SITE: &str = "this build does not include the site; unpack wolfpack-site.zip from a release, or run `cargo xtask build` in the source, and name the resulting folder: wolfpack serve FOLDER";
 
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) struct Order {
@@ -108,7 +108,7 @@ fn cannot_listen(address: SocketAddr, error: &io::Error) -> Error {
             url(address)
         ),
         ErrorKind::AddrNotAvailable => {
-            format!("{ip} is not an address of this computer; give --listen one that is")
+            format!("{ip} is not an address of this computer; give --listen one of its addresses")
         }
         _ => format!("port {port} cannot be used ({error}); choose another with `wolfpack serve --port N`"),
     })
@@ -169,7 +169,7 @@ mod tests {
     }
 
     #[test]
-    fn other_computers_are_let_in_only_on_request() {
+    fn remote_access_is_allowed_only_on_request() {
         for (line, opened, said) in [
             ("", "http://127.0.0.1:9653/", "Only this computer"),
             ("site --port 80 --listen ::1", "http://[::1]:80/", "Only this computer"),
@@ -183,7 +183,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_not_understood_is_named() {
+    fn usage_errors_name_the_bad_argument() {
         for (line, word) in
             [("--port 70000", "65535"), ("--listen pc1", "IP address"), ("a b", "'b'"), ("--json", "--json")]
         {

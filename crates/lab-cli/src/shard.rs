@@ -111,7 +111,7 @@ fn read_one(location: String, first: Line, rest: impl Iterator<Item = Line>) -> 
                 return Ok(Shard { location, head, outcomes });
             }
             Line::End { .. } => {
-                return Err(format!("{name} has lost or changed lines; copy or run it again"));
+                return Err(format!("{name} has missing or changed lines; copy or run it again"));
             }
             Line::Head(_) => break,
         }

@@ -18,7 +18,7 @@ pub(crate) fn carried() -> Result<Option<Contents>, Error> {
 }
 
 /// The text of the carried `wolfpack.html`.
-pub(crate) fn carried_lab() -> Result<Option<String>, Error> {
+pub(crate) fn embedded_lab() -> Result<Option<String>, Error> {
     let lab = carried()?.and_then(|mut site| site.remove(Output::OneFile.name()));
     Ok(lab.and_then(|bytes| String::from_utf8(bytes).ok()))
 }

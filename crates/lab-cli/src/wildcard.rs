@@ -75,7 +75,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_star_is_any_text_a_question_mark_is_one_letter_and_a_bracket_is_itself() {
+    fn star_and_question_mark_are_wildcards_but_brackets_are_literal() {
         let many_stars = "*a".repeat(40) + "b";
         for (pattern, name, expected) in [
             ("*.txt", "a.b.txt", true),
@@ -96,7 +96,7 @@ mod tests {
     }
 
     #[test]
-    fn the_link_of_a_set_is_no_pattern() {
+    fn a_set_link_is_not_treated_as_a_wildcard() {
         assert!(!is_pattern("https://example.org/lab/?hints=off#set".as_ref()));
     }
 }

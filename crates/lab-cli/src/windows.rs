@@ -38,14 +38,14 @@ pub(crate) fn check_quotes(word: &OsStr) -> Result<(), Error> {
 
 /// Why Windows would not store a file under this path. It gives no error for some: `12:30.csv` becomes a hidden stream
 /// of the file `12`, and `aux.csv` is a device (Microsoft Learn, "Naming Files, Paths, and Namespaces").
-pub(crate) fn fault_in_path(path: &Path) -> Option<String> {
+pub(crate) fn path_problem(path: &Path) -> Option<String> {
     path.components().find_map(|part| match part {
-        Component::Normal(name) => fault_in_name(&name.to_string_lossy()),
+        Component::Normal(name) => file_name_problem(&name.to_string_lossy()),
         _ => None,
     })
 }
 
-pub(crate) fn fault_in_name(name: &str) -> Option<String> {
+pub(crate) fn file_name_problem(name: &str) -> Option<String> {
     if let Some(letter) = name.chars().find(|letter| ILLEGAL.contains(letter)) {
         return Some(format!("Windows allows no {letter} in a name"));
     }
@@ -91,7 +91,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn words_that_a_last_backslash_has_joined_are_restored() {
+    fn arguments_joined_by_a_trailing_backslash_are_split_again() {
         for (given, restored) in [
             (&["import", ".\""][..], &["import", "."][..]),
             (&["import", ".\" --out  a.txt"], &["import", ".", "--out", "a.txt"]),
@@ -105,12 +105,12 @@ mod tests {
     }
 
     #[test]
-    fn devices_and_illegal_signs_are_found_in_any_part_of_a_path() {
+    fn device_names_and_illegal_characters_are_found_anywhere_in_a_path() {
         for path in ["aux.csv", "out/Con.lesson.md", "com1/a.txt", "marks 12:30.csv", "why?.txt"] {
-            assert!(fault_in_path(Path::new(path)).is_some(), "{path}");
+            assert!(path_problem(Path::new(path)).is_some(), "{path}");
         }
         for path in ["../console.txt", "com10.csv", "Prüfung (2).csv", ".nul"] {
-            assert_eq!(fault_in_path(Path::new(path)), None, "{path}");
+            assert_eq!(path_problem(Path::new(path)), None, "{path}");
         }
     }
 }

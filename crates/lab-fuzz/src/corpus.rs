@@ -68,7 +68,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_byte_comes_back_from_one_line_that_is_no_comment() {
+    fn every_byte_round_trips_through_a_corpus_line() {
         let bytes: Vec<u8> = (*b"#").into_iter().chain(0..=u8::MAX).collect();
         let line = line(&bytes);
         assert!(line.lines().count() == 1 && !line.starts_with('#'));

@@ -42,27 +42,27 @@ fn assert_no_panic(target: &Target, count: usize) {
 }
 
 #[test]
-fn links_keep_their_promises() {
+fn link_inputs_pass_all_checks() {
     assert_no_panic(&links::TARGET, 100);
 }
 
 #[test]
-fn kept_runs_keep_their_promises() {
+fn stored_run_inputs_pass_all_checks() {
     assert_no_panic(&stored::TARGET, 50);
 }
 
 #[test]
-fn scripts_keep_their_promises() {
+fn script_inputs_pass_all_checks() {
     assert_no_panic(&scripts::TARGET, 500);
 }
 
 #[test]
-fn lessons_keep_their_promises() {
+fn lesson_inputs_pass_all_checks() {
     assert_no_panic(&lessons::TARGET, 25);
 }
 
 #[test]
-fn imports_keep_their_promises() {
+fn import_inputs_pass_all_checks() {
     assert_no_panic(&imports::TARGET, 250);
 }
 

@@ -83,7 +83,7 @@ mod tests {
     }
 
     #[test]
-    fn names_are_read_in_the_code_page_of_their_file_also_after_a_long_start_in_ascii() {
+    fn the_code_page_is_detected_even_after_a_long_ascii_prefix() {
         for (name, encoding) in [
             ("Košice", WINDOWS_1252),
             ("Büro", WINDOWS_1252),

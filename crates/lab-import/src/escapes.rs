@@ -27,7 +27,7 @@ pub(crate) fn without_margin<'a>(line: &'a str, marks: &[char]) -> &'a str {
 #[cfg(test)]
 mod tests {
     #[test]
-    fn an_escape_takes_no_text_and_no_other_line_with_it() {
+    fn removing_an_escape_sequence_keeps_the_surrounding_text() {
         let pasted = "\x1b[32;1mName\x1b[0m\tTür\n\x1b[Kitem\n\x1b]0;title\nlast\n";
         assert_eq!(super::without_colours(pasted), "Name\tTür\nitem\n\nlast\n");
     }

@@ -16,9 +16,9 @@ pub(crate) const SIGNATURE_BYTES: usize = 512;
 const BUFFER_BYTES_MAX: usize = 64 << 20;
 /// The log viewer holds this many lines of all files, at about 70 bytes each.
 const LINES_MAX: usize = 20_000_000;
-const TOO_LARGE: &str = "The file holds more than 64 MB, which only a cluster.log may; export fewer properties, or only the hours of the incident.";
+const TOO_LARGE: &str = "The file is larger than 64 MB, which is allowed only for a cluster.log; export fewer properties, or only the hours of the incident.";
 const EMPTY: &str = "The file is empty; run the command again and check that it prints something.";
-const UNKNOWN: &str = "No nodes, roles, VMs or events of a cluster were found; bring the output of a command such as Get-ClusterNode with its titles in the first 60 lines and the column Name, an event export or a cluster.log.";
+const UNKNOWN: &str = "No nodes, roles, VMs or events of a cluster were found; add an event export, a cluster.log, or the output of a command such as Get-ClusterNode with a Name column and its headings in the first 60 lines.";
 
 enum Content {
     Unseen(Vec<u8>),
@@ -46,7 +46,7 @@ pub(crate) struct ClosedFile {
     pub(crate) lines: FileLog,
     pub(crate) dates: Option<SlashDates>,
     pub(crate) clock: FileClock,
-    /// It is a log, and no line shows that the cluster wrote it.
+    /// The file is a log, and no line shows that the cluster wrote it.
     pub(crate) is_doubtful_log: bool,
 }
 
@@ -240,19 +240,19 @@ fn advice_for_binary(head: &[u8]) -> Option<&'static str> {
     let is_wide = begins(&[b"\xff\xfe", b"\xfe\xff"]) || memchr::memmem::find(head, b"\r\0\n").is_some();
     let controls = head.iter().filter(|byte| matches!(byte, 1..=8 | 14..=25)).count();
     Some(if archive::is_office(head) || begins(&[b"\xd0\xcf\x11\xe0"]) {
-        "This is an Excel workbook or another Office document; save the sheet as CSV and bring that."
+        "This is an Excel workbook or another Office document; save the sheet as CSV and add that file."
     } else if archive::is_zip(head) || begins(&[b"\x1f\x8b", b"7z\xbc\xaf", b"Rar!", b"MSCF\0"]) {
-        "This is an archive that cannot be read here; unpack it and bring the files inside."
+        "This is an archive that cannot be read here; unpack it and add the files inside."
     } else if begins(&[b"\x89PNG", b"\xff\xd8\xff", b"GIF8", b"RIFF", b"II*\0"])
         || begins(&[b"BM"]) && head.contains(&0)
     {
-        "This is a picture; select the text in the console, copy it and bring that."
+        "This is a picture; copy the text from the console and paste it instead."
     } else if begins(&[b"%PDF", b"{\\rtf"]) {
-        "This is a PDF or RTF document; copy its text and bring that."
+        "This is a PDF or RTF document; copy its text and paste it instead."
     } else if begins(&[b"\xff\xfe\0\0", b"\0\0\xfe\xff"]) {
-        "This text is in the encoding UTF-32; save it as UTF-8."
+        "This text is encoded as UTF-32; save it as UTF-8."
     } else if !is_wide && controls * 25 > head.len() {
-        "This is a binary file of an unknown kind; bring text, CSV, JSON, XML, HTML or an .evtx file."
+        "This is a binary file of an unknown kind; use text, CSV, JSON, XML, HTML or an .evtx file."
     } else {
         return None;
     })

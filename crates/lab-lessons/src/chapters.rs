@@ -21,7 +21,7 @@ pub(crate) const BROKEN_CLUSTERS: Chapter = Chapter {
 pub const ALL: [Chapter; 9] = [
     Chapter {
         title: "First steps",
-        outcome: "move a running VM, and say what happens when a host, a cable or the witness fails",
+        outcome: "move a running VM, and explain what happens when a host, a cable or the witness fails",
     },
     Chapter {
         title: "Build a cluster",
@@ -37,7 +37,7 @@ pub const ALL: [Chapter; 9] = [
     },
     Chapter {
         title: "A cloud above the cluster",
-        outcome: "put CloudStack on a cluster, and tell when its records are wrong",
+        outcome: "put CloudStack on a cluster, and recognise when its records are wrong",
     },
     BROKEN_CLUSTERS,
     Chapter {
@@ -46,11 +46,11 @@ pub const ALL: [Chapter; 9] = [
     },
     Chapter {
         title: "Storage Spaces Direct",
-        outcome: "build a cluster without an array, say what its copies survive, and patch it safely",
+        outcome: "build a cluster without an array, explain which failures it survives, and patch it safely",
     },
     Chapter {
         title: "Converged networks",
-        outcome: "put all traffic on one team, and keep it apart with VLANs and limits",
+        outcome: "put all traffic on one team, and separate it with VLANs and limits",
     },
 ];
 

@@ -2,6 +2,8 @@
 //!
 //! `docs/lessons.md` describes the file format. A [`Lesson`] is a parsed file, an [`Attempt`] is one learner's
 //! progress through it, and a [`Card`] is that learner's current view.
+//!
+//! `format` reads a lesson file, `judge` runs an attempt and its checks, and `saved` stores an attempt as a link.
 
 pub mod chapters;
 pub mod course;

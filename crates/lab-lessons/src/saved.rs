@@ -2,6 +2,9 @@
 //!
 //! The link holds no points. For each step that was passed it holds the run that passed it, and opening the link plays
 //! and checks those runs again.
+//!
+//! Marking replays the runs in the same way, but with the trainer's text of the lesson. The course page replays nothing: it
+//! reads points and due review questions from the stored links.
 
 pub(crate) mod first_answer;
 pub(crate) mod hand_in;

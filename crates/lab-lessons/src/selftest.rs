@@ -25,7 +25,7 @@ pub const WIZARD_FIELDS: &str = include_str!("../wizard-fields.txt");
 pub const PASSED_UNSOLVED: &str = "The step is passed although nothing was done.";
 
 /// The message for a step that the test has no way to pass.
-pub const NO_SOLUTION: &str = "It is missing. Add a solution block, or a button that solves the step. \
+pub const NO_SOLUTION: &str = "The solution is missing. Add a solution block, or a button that solves the step. \
                                Without one the lesson can be handed out, but not tested.";
 
 /// The result of testing one variant.
@@ -90,7 +90,7 @@ pub fn test_with_warnings(
     let end = attempt.look(&session, "")?;
     let again = Saved::of(&attempt, &session).ok().and_then(|saved| saved.play(lesson.clone()).ok());
     if again.and_then(|(mut attempt, session, _)| attempt.look(&session, "").ok()) != Some(end) {
-        let message = "The solved lesson gives another result when its link is opened.";
+        let message = "The solved lesson gives a different result when its link is opened.";
         return Err(LessonError::new(1, "check", message));
     }
     Ok(report)
@@ -149,11 +149,13 @@ fn require_nothing_ignored(step: &Step) -> Result<(), LessonError> {
         && let Some((field, line)) =
             of_task.iter().find_map(|(field, text)| Some((field, text.as_ref()?.line)))
     {
-        let message = "It would be ignored, because this step has no check. Add one, or remove this block.";
+        let message =
+            "This block would be ignored, because the step has no check. Add a check, or remove the block.";
         return Err(LessonError::new(line, field, message));
     }
     if step.again.iter().any(Question::has_live_value) {
-        let message = "It is asked without the lab, so it cannot have a live value. Write the value itself.";
+        let message =
+            "This question is asked without the lab, so it cannot have a live value. Write the value itself.";
         return Err(LessonError::new(step.title.line, "again", message));
     }
     Ok(())
@@ -235,7 +237,7 @@ fn test_wrong_way(attempt: &mut Attempt, wrong: &WrongWay) -> Result<(), LessonE
     let message = match card.reply {
         _ if card.phase == Phase::Passed => "This wrong way passes the step.".to_owned(),
         Some(reply) if reply == attempt.checker(&session, "").fill(&wrong.reply)?.text => return Ok(()),
-        Some(other) => format!("This wrong way gets the reply of another: '{other}'"),
+        Some(other) => format!("This wrong way gets the reply of another wrong way: '{other}'"),
         None => format!("'when:' does not recognise this wrong way. {error}"),
     };
     let tests = attempt.step().checks.iter().map(|check| &check.test).chain([&wrong.when]);
@@ -255,7 +257,7 @@ fn test_solution(attempt: &mut Attempt, step: &Step, session: &mut Session) -> R
     if step.solution.is_none() {
         return Ok(());
     }
-    let message = "It fails when the learner types it, because it needs a variable of the start. Write {{ $Name }} in \
+    let message = "The script fails when the learner types it, because it needs a variable from the start. Write {{ $Name }} in \
                    place of $Name, so that the value is shown.";
     Err(LessonError::new(script.line, "solution", message))
 }
@@ -282,7 +284,7 @@ fn require_passed(
     let (card, replies) = run_until_passed(attempt, session, "")?;
     match card.goals.iter().zip(&attempt.step().checks).find(|(goal, _)| !goal.is_met) {
         Some((goal, check)) => {
-            let message = format!("It does not meet the check '{}'. {}", goal.title, goal.why);
+            let message = format!("The script does not meet the check '{}'. {}", goal.title, goal.why);
             Err(LessonError::new(script.line, field, with_record(&message, [&check.test], attempt, session)))
         }
         None => require_no_reply(

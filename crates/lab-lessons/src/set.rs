@@ -1,6 +1,7 @@
-//! A set: lessons that a trainer has chosen, in her order and under her title. Its link is `#set-x1.…`.
+//! A set: lessons that a trainer has chosen, with an order and a title. Its link is `#set-x1.…`.
 //!
 //! The link holds only the name of a course lesson, so it is short and always opens the current text.
+//! A trainer's own lessons are included in full. Each lesson keeps its own address, and the browser remembers its set.
 
 use std::rc::Rc;
 
@@ -161,7 +162,7 @@ impl LessonSet {
         match (name, self.variant_of(lesson)) {
             (Some(name), 1) => format!("#lesson-{name}"),
             (Some(name), variant) => format!("#lesson-{name}/{variant}"),
-            // What fits into the link of a set fits into its own.
+            // A lesson that fits into a set's link also fits into a link of its own.
             (None, variant) => lesson.link(variant).unwrap_or_default(),
         }
     }
@@ -222,7 +223,7 @@ impl LessonSet {
         let frame = frame_in(text).ok_or(if is_list_of_links(text) {
             "These links hold no set, only a short address or a single lesson. Use the .set.txt or the lesson file."
         } else {
-            "This is not the link of a set: one has '#set-x1.' in it."
+            "This is not the link of a set, because it does not contain '#set-x1.'."
         })?;
         let bytes = link::unwrap(frame).map_err(to_message)?;
         let damaged = || LinkError::Damaged(Part::Tables).to_string();
@@ -292,7 +293,7 @@ mod tests {
     }
 
     #[test]
-    fn a_link_is_found_in_a_mail_and_is_no_attempt() {
+    fn a_set_link_is_found_in_a_mail_and_is_not_read_as_an_attempt() {
         let (set, link) = (monday(), monday().link().expect("it is small"));
         let scanned =
             format!("https://scan.example/?url=lab{}&id=1", link.replace('#', "%23").replace('~', "%7E"));
@@ -314,7 +315,7 @@ mod tests {
     }
 
     #[test]
-    fn the_questions_of_its_exam_are_known_until_that_is_finished() {
+    fn a_set_knows_its_exam_questions_until_the_exam_is_finished() {
         let (mut set, exam) = (monday(), crate::exam::Exam::whole(1).lesson().unwrap());
         set.add(Member::own(exam.clone().into())).unwrap();
         let forms: Vec<_> = course::lessons().flat_map(|(_, it)| it.steps).flat_map(|it| it.again).collect();

@@ -152,7 +152,7 @@ fn deleting_a_vm_keeps_its_downtime_except_in_work_of_the_first_edition() {
 }
 
 #[test]
-fn lost_time_is_eased_for_the_first_edition_however_the_cmdlet_is_capitalised() {
+fn first_edition_downtime_allowance_ignores_cmdlet_capitalisation() {
     // A guest's boot counts as lost time today, and did not then.
     let crash = "Invoke-LabFault GuestCrash -Target SQL1; Wait-Lab 10m";
     for cmdlet in ["Get-LabAvailability", "get-labavailability", "GET-LABAVAILABILITY"] {
@@ -190,7 +190,7 @@ fn points_are_read_however_they_are_written() {
 }
 
 #[test]
-fn what_would_be_misread_without_a_word_fails_the_test() {
+fn lines_that_would_be_silently_misread_fail_the_test() {
     for (block, words) in [
         (
             "```predict\nUp?\n- [x] Yes\n[bool] says so.\nIt does.\n- [ ] No\nIt is.\n```",
@@ -204,7 +204,7 @@ fn what_would_be_misread_without_a_word_fails_the_test() {
 }
 
 #[test]
-fn a_comment_in_a_check_is_no_clause() {
+fn a_comment_in_a_check_is_not_a_clause() {
     assert!(
         run_selftest(&EXAMPLE.replace(CHECK, &format!("# It must be online\n{CHECK}\n# That is all")))
             .is_ok()
@@ -234,7 +234,7 @@ fn points(attempt: &mut Attempt, session: &Session) -> u32 {
 }
 
 #[test]
-fn a_goal_that_the_start_meets_pays_only_with_the_others() {
+fn a_goal_met_at_the_start_earns_points_only_when_the_step_passes() {
     let (mut attempt, mut session) =
         begin(&EXAMPLE.replace("```hint", "```check Guard\nSQL1 online\n```\n```hint"));
     assert_eq!(points(&mut attempt, &session), 0);
@@ -330,7 +330,7 @@ fn another_lab_does_not_pass_a_lesson() {
 }
 
 #[test]
-fn a_check_that_meets_a_stopped_cluster_is_not_met_and_is_no_mistake_of_its_author() {
+fn a_check_on_a_stopped_cluster_is_unmet_rather_than_an_authoring_error() {
     let owner = "(Get-ClusterNode -Name (Get-ClusterGroup SQL1).OwnerNode.Name).State";
     let text = EXAMPLE.replace(CHECK, &format!("{owner} -eq 'Paused'"));
     let (mut attempt, mut session) = begin(&format!("{text}\nIts node is {{{{ {owner} }}}}."));
@@ -343,7 +343,7 @@ fn a_check_that_meets_a_stopped_cluster_is_not_met_and_is_no_mistake_of_its_auth
 }
 
 #[test]
-fn each_form_tells_a_lab_that_meets_it_from_one_that_does_not() {
+fn each_check_clause_passes_and_fails_in_the_right_labs() {
     let (off, pause) = ("Stop-LabHost N1 -TurnOff; Wait-Lab 1m", "Suspend-ClusterNode N2");
     let free = "Set-ClusterOwnerNode -Resource 'Virtual Machine SQL1' -Owners N1,N2";
     for (form, meets, fails) in [
@@ -376,7 +376,7 @@ fn each_form_tells_a_lab_that_meets_it_from_one_that_does_not() {
 }
 
 #[test]
-fn markup_knows_lists_bold_and_code_and_leaves_html_as_text() {
+fn markup_supports_lists_bold_and_code_and_leaves_html_as_text() {
     assert_eq!(
         blocks("<b>a\nb\n- c\n  d"),
         [Block::Paragraph("<b>a b".into()), Block::List(vec!["c d".into()], false)]
@@ -444,7 +444,7 @@ fn after_script(text: &str, script: &str) -> (Attempt, Session) {
 }
 
 #[test]
-fn taking_back_leaves_nothing_in_the_way_of_the_hints_but_keeps_a_goal() {
+fn taking_back_restores_a_solvable_lab_and_keeps_a_met_goal() {
     let (mut attempt, mut session) = begin(include_str!("../course/070-first-cluster.lesson.md"));
     let switch =
         "New-VMSwitch Users -NetAdapterName Public -ComputerName HV2; Add-LabNic HV2 -Network Public -Name B";
@@ -489,11 +489,11 @@ fn a_forced_start_is_taken_back_with_its_stop() {
 }
 
 #[test]
-fn a_banned_command_is_quoted_with_the_host_of_its_moment() {
+fn a_banned_command_is_quoted_with_the_host_it_had_at_the_time() {
     let script = "Restart-VM SQL1 -ComputerName HV1 -Force; Move-ClusterVirtualMachineRole SQL1 -Node HV2";
     let (mut attempt, session) = after_script(&one_step("not used Stop-VM", "Get-VM"), script);
     let why = attempt.look(&session, "").expect("the check runs").goals.remove(0).why;
-    assert!(why.contains("-TurnOff -ComputerName HV1”, with which your restart began."), "{why}");
+    assert!(why.contains("-TurnOff -ComputerName HV1”, which was the first part of your restart."), "{why}");
 }
 
 #[test]
@@ -505,11 +505,11 @@ fn a_goal_names_the_failure_that_its_script_has_tried() {
 }
 
 #[test]
-fn a_learner_who_causes_the_failure_is_told_that_the_goal_does_that() {
+fn a_learner_who_causes_the_failure_is_told_that_it_is_tested_on_a_copy() {
     let lesson = include_str!("../course/210-node-drops-out.lesson.md");
     let (mut attempt, session) = after_script(lesson, "Disable-LabNic N1 Public; Wait-Lab 2s");
     let why = attempt.look(&session, "").expect("the check runs").goals.remove(0).why;
-    assert_eq!(why, "Users cannot reach SQL1. You need not cause the failure: it is tested on a copy.");
+    assert_eq!(why, "Users cannot reach SQL1. You do not need to cause the failure: it is tested on a copy.");
 }
 
 #[test]
@@ -519,7 +519,7 @@ fn the_stop_of_a_shared_volume_is_known_by_both_its_spellings() {
 }
 
 #[test]
-fn used_reads_each_command_with_the_names_of_its_moment() {
+fn the_used_clause_sees_names_as_they_were_when_each_command_ran() {
     let evict = "Suspend-ClusterNode HV1 -Drain -Wait; Remove-ClusterNode HV1 -Force";
     let moved = "Move-ClusterVirtualMachineRole SQL1 -Node HV2";
     for (check, script, earned) in [
@@ -534,7 +534,7 @@ fn used_reads_each_command_with_the_names_of_its_moment() {
 }
 
 #[test]
-fn used_forgets_a_command_that_was_undone() {
+fn the_used_clause_ignores_an_undone_command() {
     let (mut attempt, mut session) = after_script(&one_step("used HV2", "Get-VM"), "Suspend-ClusterNode HV1");
     assert_eq!(points(&mut attempt, &session), 0);
     session.undo();
@@ -582,7 +582,7 @@ fn the_learner_is_not_blamed_for_an_outage_of_the_start() {
 }
 
 #[test]
-fn a_list_that_a_check_only_works_with_is_no_mistake() {
+fn an_intermediate_list_in_a_check_is_not_an_error() {
     let check = "$Paused = Get-ClusterNode |\n Where-Object { $_.State -eq 'Paused' }\n\
                  $Names = @(\n$Paused.Name -ne 'ä;'\n)\n\
                  $Names.Count -eq 1 -and # Größe\n [bool]((Get-ClusterNode).State -eq 'Paused')";
@@ -611,7 +611,7 @@ fn with_check(start: &str, check: &str, solution: &str) -> Rc<Lesson> {
 }
 
 #[test]
-fn a_vm_whose_disk_will_not_answer_again_does_not_pass_for_served() {
+fn a_vm_with_a_permanently_stalled_disk_does_not_count_as_reachable() {
     let start = "Use-LabPreset s2d; Suspend-ClusterNode N2 -Drain -Wait";
     for clause in ["at most 5 seconds lost", "SQL1 lost at most 5 seconds", "users reach SQL1"] {
         let lesson =
@@ -639,7 +639,7 @@ fn the_test_warns_once_of_a_gap_that_a_check_meets() {
 }
 
 #[test]
-fn a_node_of_a_pool_that_has_been_drained_can_be_drained() {
+fn a_drained_pool_node_meets_the_can_be_drained_clause() {
     let start = "Use-LabPreset s2d; Suspend-ClusterNode N2 -Drain -Wait";
     let solution = "Resume-ClusterNode N2; Wait-Lab 3h; Suspend-ClusterNode N3 -Drain -Wait; Wait-Lab 5m";
     assert_eq!(selftest::test(&with_check(start, "N3 can be drained", solution), 1).err(), None);
@@ -662,8 +662,8 @@ fn a_check_can_be_about_a_guest_cluster() {
     ] {
         let mut warnings = Vec::new();
         let report = selftest::test_with_warnings(&with_check(start, check, solution), 1, &mut warnings);
-        let expected =
-            expected.map_err(|why| format!("It does not meet the check 'Done'. {why}").trim_end().to_owned());
+        let expected = expected
+            .map_err(|why| format!("The script does not meet the check 'Done'. {why}").trim_end().to_owned());
         let reason = |it: LessonError| it.message.split(" A check reads").take(1).collect::<String>();
         assert_eq!(report.map(|_| warnings.len()).map_err(reason), expected, "{check}: {warnings:?}");
     }
@@ -710,7 +710,7 @@ fn a_drain_that_will_break_a_limit_does_not_pass_before_it_does() {
 }
 
 #[test]
-fn the_test_warns_of_a_solution_that_does_its_harm_after_the_pass() {
+fn the_test_warns_of_a_solution_that_breaks_a_check_after_passing() {
     let (start, check) =
         ("Use-LabPreset two-node-csv -Era 2022", "used Disable-LabNetwork; at most 5 seconds lost");
     for (network, count) in [("Heartbeat", 0), ("Public", 1)] {

@@ -77,7 +77,7 @@ pub(crate) fn connect_adapters(world: &World, hosts: &[String]) -> Vec<Command> 
 }
 
 impl InjectedCause {
-    /// It has no commands if the lab has nothing of these names. For flapping it covers one outage.
+    /// The result has no commands if the lab has no object with these names. For flapping it covers one outage.
     pub(crate) fn of(world: &World, cause: RootCause, targets: &[String]) -> Self {
         let hosts = hosts_named(world, targets);
         let each = hosts.iter().copied();

@@ -74,7 +74,7 @@ mod tests {
     }
 
     #[test]
-    fn a_changed_byte_never_gives_other_contents() {
+    fn a_corrupted_archive_never_gives_different_contents() {
         let zip = pack(&site(), 1_800_000_000).unwrap();
         for at in 0..zip.len() {
             let mut changed = zip.clone();

@@ -116,7 +116,7 @@ mod tests {
     }
 
     #[test]
-    fn accepted_compressions_and_kept_copies_are_read() {
+    fn accepted_encodings_and_cache_validators_are_read() {
         let head =
             "GET / HTTP/1.1\r\naccept-encoding: GZIP;q=0.5, br; q=0\r\nIf-None-Match: W/\"a\", \"b\"\r\n\r\n";
         let (encodings, tags) = (vec!["gzip".into()], vec!["\"a\"".into(), "\"b\"".into()]);
@@ -124,7 +124,7 @@ mod tests {
     }
 
     #[test]
-    fn other_methods_are_told_apart_from_rubbish() {
+    fn unsupported_methods_are_distinguished_from_malformed_requests() {
         check("POST / HTTP/1.1\r\n\r\n", Request::OtherMethod);
         check("hello\r\n\r\n", Request::Malformed);
         check("GET http://elsewhere/ HTTP/1.1\r\n\r\n", Request::Malformed);
@@ -132,7 +132,7 @@ mod tests {
     }
 
     #[test]
-    fn a_head_without_an_end_is_cut_off() {
+    fn an_endless_request_header_is_cut_off() {
         check(&"a".repeat(HEAD_BYTES_MAX + 1), Request::Malformed);
     }
 }

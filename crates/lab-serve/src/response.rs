@@ -258,7 +258,7 @@ mod tests {
     }
 
     #[test]
-    fn a_browser_asks_again_only_for_names_without_a_hash_and_gets_no_file_twice() {
+    fn only_unhashed_files_are_revalidated_and_unchanged_files_are_not_resent() {
         let [page, program] = ["/", "/lab-0123456789abcdef/a.wasm"].map(FileRequest::of).map(get_published);
         assert_eq!(header(&page, "Cache-Control"), Some("no-cache"));
         assert_eq!(header(&program, "Cache-Control"), Some("max-age=31536000, immutable"));
@@ -271,7 +271,7 @@ mod tests {
     }
 
     #[test]
-    fn the_policy_header_is_on_every_answer() {
+    fn every_response_has_the_policy_header() {
         let options = Options::new(env!("CARGO_MANIFEST_DIR")).with_policy("default-src 'self'");
         for request in [Request::Malformed, Request::File(FileRequest::of("/nothing"))] {
             assert_eq!(

@@ -28,7 +28,7 @@ const MOST_TRIED: (usize, usize) = (6, 12);
 
 /// What to do about an exercise that needs no work.
 pub const STARTS_SOLVED: &str = "The goals are met at once, or by waiting alone. Under “The start ends after this command”, \
-                                 choose the last command before your repair, or tick a goal that the fault breaks for good.";
+                                 choose the last command before your repair, or tick a goal that stays unmet until the fault is repaired.";
 
 /// A goal that the author can choose.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

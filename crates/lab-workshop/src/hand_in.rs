@@ -26,7 +26,7 @@ impl HandIn {
     /// The title in the line of the whole course. Any other is that of a set.
     pub const WHOLE_COURSE: &str = "The course";
 
-    /// What to hand in for one attempt so that the `earlier` ones, oldest first, go along.
+    /// A hand-in for one attempt that also includes the `earlier` ones, oldest first.
     pub fn with_earlier(saved: Saved, mut earlier: Vec<Saved>) -> Saved {
         if earlier.is_empty() {
             return saved;

@@ -31,7 +31,7 @@ pub fn site_warning(site: &str) -> Option<&'static str> {
     let host = address.split([':', '/']).next()?;
     let is_loopback = host.starts_with("127.") && host.bytes().all(|it| it == b'.' || it.is_ascii_digit());
     (is_loopback || ["localhost", "0.0.0.0"].contains(&host) || address.starts_with("[::1]")).then_some(
-        "Only this computer can open this address of the lab. For others, use one that their computers reach.",
+        "Only this computer can open this address of the lab. For other people, use an address that their computers can reach.",
     )
 }
 

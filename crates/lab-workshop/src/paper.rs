@@ -45,19 +45,19 @@ pub(crate) fn cover(set: &LessonSet, variant: &str, address: &str) -> String {
 }
 
 /// No site, or a Windows path, stands for the lab in one file.
-pub(crate) fn means_one_file(site: &str) -> bool {
+pub(crate) fn is_one_file_lab(site: &str) -> bool {
     site.is_empty() || site.contains('\\')
 }
 
 /// How to open the lab.
 pub(crate) fn link(address: &str) -> String {
     let site = address.split('#').next().unwrap_or_default();
-    if means_one_file(site) {
+    if is_one_file_lab(site) {
         let path = html::escape(&site.trim_end_matches('/').replace("%20", " "));
         let place =
             if path.is_empty() { "from your trainer".to_owned() } else { format!("at <code>{path}</code>") };
         return format!(
-            "<h2>Open the lab</h2>\n<p>Double-click <b>wolfpack.html</b>, which you get {place}. If it asks for your variant, that is at the top of this sheet.</p>\n"
+            "<h2>Open the lab</h2>\n<p>Double-click <b>wolfpack.html</b>, which you get {place}. If it asks for your variant, use the one at the top of this sheet.</p>\n"
         );
     }
     let code = match qr::path(address) {

@@ -50,7 +50,7 @@ fn hand_ins_are_found_in_chats_spreadsheets_and_wrapped_mails() {
 }
 
 #[test]
-fn tampering_is_found_out_by_the_replay() {
+fn replay_detects_tampering() {
     let (idle, honest) = (hand_in(EXAMPLE, "P2", ""), hand_in(EXAMPLE, "P1", SOLUTION));
     let easy = hand_in(&EXAMPLE.replace("lose host-of SQL1; ", ""), "P2", "");
     for (text, row, note) in [
@@ -75,7 +75,7 @@ fn the_line_of_an_unfinished_exam_shows_no_points_and_claims_none() {
 }
 
 #[test]
-fn a_name_is_never_a_formula() {
+fn a_name_never_becomes_a_spreadsheet_formula() {
     let line = hand_in(EXAMPLE, "=1+1\t", SOLUTION);
     assert!(line.starts_with("'=1+1\tSQL1"), "{line}");
     assert_eq!(marked(&line), ["\"'=1+1\",2,2,2,0,0,"]);
@@ -102,7 +102,7 @@ fn a_heading_in_the_task_stays_in_its_place() {
 }
 
 #[test]
-fn a_title_stays_text_in_every_file_and_the_handout_keeps_the_trap_to_itself() {
+fn a_title_is_escaped_in_every_file_and_the_handout_does_not_reveal_the_trap() {
     let mut pack = Pack::new(lesson(&EXAMPLE.replace("title: ", "title: <i>&\"")), SITE);
     (1..=3).try_for_each(|_| pack.add_variant()).expect("all start");
     let text = |output| {
@@ -238,7 +238,7 @@ fn what_a_trainer_types_into_the_form_reaches_the_learner_as_text() {
 }
 
 #[test]
-fn a_solution_of_several_commands_has_only_round_waits_between_them() {
+fn waits_between_solution_commands_are_rounded() {
     let run = "Stop-ClusterGroup SQL1; (Get-ClusterGroup SQL1).Priority = 3000; Start-ClusterGroup SQL1; \
                Move-ClusterVirtualMachineRole SQL1 -Node HV2";
     let text = Draft { start_ends: 1, ..draft_of(run) }.text();
@@ -306,7 +306,7 @@ fn an_address_that_only_the_trainer_reaches_gets_a_warning() {
 }
 
 #[test]
-fn a_goal_can_name_a_vm_whose_name_has_a_word_of_the_checks() {
+fn a_goal_can_name_a_vm_whose_name_contains_a_check_keyword() {
     for name in ["used cars", "refused mail", "App is"] {
         let mut draft = draft_of(&format!(
             "New-LabRole '{name}' -Node HV1 -Memory 1GB; Stop-ClusterGroup '{name}'; Start-ClusterGroup '{name}'"

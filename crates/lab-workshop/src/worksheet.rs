@@ -11,7 +11,7 @@ const CONTROLS: &str = "<form><p>This file holds the answers. For learners, unti
     <label><input id=\"sheets\" type=\"checkbox\" checked> the worksheet</label>\
     <label><input id=\"keys\" type=\"checkbox\" checked> the answer key</label></form>\n";
 
-const LIVE_VALUES: &str = "<p class=\"lead\"><small>Names and times are those of one right way. In a learner’s lab they may differ.</small></p>\n";
+const LIVE_VALUES: &str = "<p class=\"lead\"><small>Names and times come from one correct solution. In a learner’s lab they may differ.</small></p>\n";
 
 const FIRST_VARIANT: &str = "<p class=\"lead\"><small>This sheet is for variant 1. In another variant, names and answers may differ.</small></p>\n";
 

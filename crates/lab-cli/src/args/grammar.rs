@@ -36,15 +36,15 @@ pub(super) fn program() -> Command {
   wolfpack lesson pack course --files scorm --lab wolfpack.html --out class
   wolfpack mark course hand-ins --csv
 
-`wolfpack COMMAND --help` explains one command. In place of a file, - reads
-standard input, and names of files may have * and ?.
+`wolfpack COMMAND --help` explains one command. A file name of - reads
+standard input, and file names may contain * and ?.
 
 Results go to standard output, and messages to standard error. The exit status
-is 0 after success, 1 after a mistake in the input, 2 if the command line is
+is 0 for success, 1 for a mistake in the input, 2 if the command line is
 not understood, and 3 if a script met a gap in the lab. A script can set its
 own with `exit`.";
     let colour =
-        option("color", "WHEN", "Whether to use colour; auto does so on a terminal, unless NO_COLOR is set");
+        option("color", "WHEN", "When to use colour; auto uses it in a terminal, unless NO_COLOR is set");
     command("wolfpack", "The failover-cluster lab on the command line", examples)
         .bin_name("wolfpack")
         .version(env!("CARGO_PKG_VERSION"))
@@ -81,14 +81,18 @@ fn serve() -> Command {
   wolfpack serve
   wolfpack serve --listen 0.0.0.0 --port 8080";
     command("serve", "Open the lab in your browser", examples).args([
-        word("folder", "FOLDER", "The unpacked wolfpack-site.zip; the program of a release has its own")
+        word("folder", "FOLDER", "The unpacked wolfpack-site.zip; release builds include it")
             .value_hint(ValueHint::DirPath),
         option("port", "N", "The port; 9653 by default, and 0 takes any free one")
             .value_parser(parsed::<u16>("a number up to 65535, or 0 for any free port")),
-        option("listen", "ADDRESS", "Let other computers in, by this IP address or by all with 0.0.0.0")
-            .value_parser(parsed::<IpAddr>(
-                "an IP address of this computer without a port, or 0.0.0.0 for all of them",
-            )),
+        option(
+            "listen",
+            "ADDRESS",
+            "Accept connections from other computers on this IP address, or on all with 0.0.0.0",
+        )
+        .value_parser(parsed::<IpAddr>(
+            "an IP address of this computer without a port, or 0.0.0.0 for all of them",
+        )),
         flag("no-browser", "Only print the address"),
     ])
 }
@@ -104,8 +108,8 @@ fn run() -> Command {
   # Keep the report that it writes
   wolfpack run Report.ps1 --preset 'datacenter -Nodes 4' --dir reports
 
-Read-Host reads standard input. The run ends with a list of its gaps: what the
-script has asked for that the lab does not model. Its exit status is then 3.";
+Read-Host reads standard input. The run ends with a list of gaps, the features
+that the script used but the lab does not model. The exit status is then 3.";
     script_command("run", "Run a PowerShell script in the lab", examples).args([
         seed(),
         flag("json", "Print the objects as one JSON array"),
@@ -119,7 +123,7 @@ fn console() -> Command {
   wolfpack console --preset 'cluster -Nodes 4' --era 2016 --dir scripts
 
 Tab completes, Up and Ctrl+R find earlier lines, Ctrl+C stops a command, and
-Ctrl+D or `exit` leaves.";
+Ctrl+D or `exit` quits.";
     command("console", "Type commands at a prompt", examples)
         .aliases(["shell", "repl"])
         .args(setup())
@@ -144,19 +148,19 @@ fn sweep() -> Command {
     let examples = "
   wolfpack sweep failover.ps1 --seeds 1..100
 
-  # One of four machines; `wolfpack merge` joins their files
+  # One of four computers; `wolfpack merge` joins their files
   wolfpack sweep lab.ps1 --seeds 1..9000 --shard 1/4 --for-merge --out 1.txt
 
 On Slurm, I is $SLURM_ARRAY_TASK_ID of --array=1-N. On Kubernetes, it is
 $JOB_COMPLETION_INDEX plus 1.";
-    script_command("sweep", "Run a script under each seed, and print a line for each", examples)
+    script_command("sweep", "Run a script with each seed, and print one line per seed", examples)
         .override_usage("wolfpack sweep FILE.ps1 --seeds A..B [OPTIONS] [-- ARGUMENTS...]")
         .args([
             option("seeds", "A..B", "The first and the last seed, for a script that does not name its own"),
             option("shard", "I/N", "Run part I of N equal parts of the seeds; I starts at 1"),
             flag(
                 "for-merge",
-                "Print the shard for `wolfpack merge`; a seed that fails then fails the merge, not the shard",
+                "Print the shard for `wolfpack merge`; a failed seed then makes the merge fail, not the shard",
             ),
             flag("json", "Print the lines as one JSON array"),
             out(),
@@ -168,7 +172,7 @@ fn merge() -> Command {
   wolfpack merge shard-*.txt
   wolfpack merge shards --json --out sweep.json
 
-The lines and the exit status are those of the same sweep on one machine.";
+The lines and the exit status are those of the same sweep on one computer.";
     command("merge", "Join the shards of a sweep", examples).args([
         words("shards", "SHARDS", "Files or folders with the output of `sweep --for-merge`").required(true),
         flag("json", "Print the lines as one JSON array"),
@@ -181,8 +185,8 @@ fn link() -> Command {
   wolfpack link failover.ps1
   wolfpack link Drain.ps1 --preset two-node-csv --on HV1 -- -Node HV2
 
-Add the result to the address of the lab to watch the run in a browser.";
-    script_command("link", "Run a script, and print the link of its run", examples).args([
+Append the result to the lab's address to watch the run in a browser.";
+    script_command("link", "Run a script, and print a link to its run", examples).args([
         seed(),
         flag("real-names", "Keep the names and addresses of an imported cluster in the link"),
         out(),
@@ -193,7 +197,7 @@ fn open() -> Command {
     let examples = "
   wolfpack open link.txt
   wolfpack open mail.txt --out failover.ps1";
-    command("open", "Print the script of a link", examples).args([
+    command("open", "Print the script that a link contains", examples).args([
         word("link", "LINK", "A link in quotes, or a file that holds one; standard input by default"),
         out(),
     ])
@@ -211,16 +215,16 @@ fn import() -> Command {
             "Files, folders or ZIP files with console output, CSV, JSON, Clixml, HTML, events or cluster.log",
         )
         .required(true),
-        flag("json", "Print what they say as one JSON object"),
+        flag("json", "Print the imported data as one JSON object"),
         flag("script", "Print the script that builds the cluster as a lab"),
         flag("report", "Print the weak points of the cluster as Markdown"),
-        flag("neutral-names", "Replace the names and addresses in the report, to pass it on")
+        flag("neutral-names", "Replace the names and addresses in the report, so that you can share it")
             .requires("report"),
-        option("incident", "NUMBER", "Explain this incident of the list, not the worst one")
+        option("incident", "NUMBER", "Explain this incident from the list instead of the worst one")
             .value_parser(parsed::<usize>("a number from the list of incidents")),
-        flag("lines", "Print the lines of all logs, or of the incident, in order of time"),
+        flag("lines", "Print the lines of all logs, or of the incident, in time order"),
         option("search", "WORDS", "Print only lines with these words, \"a phrase\", and without -this"),
-        option("node", "NAME", "Print only lines of these nodes")
+        option("node", "NAME", "Print only lines from these nodes")
             .action(ArgAction::Append)
             .value_delimiter(','),
         option("level", "LEVEL", "Print only lines of this level or worse")
@@ -242,8 +246,12 @@ fn lesson() -> Command {
     let test_examples = "
   wolfpack lesson test
   wolfpack lesson test lessons/*.lesson.md";
-    let test = command("test", "Play lessons unsolved, solved and by their wrong ways", test_examples)
-        .arg(words("lessons", "LESSONS", "Lesson files, or names of lessons; the whole course by default"));
+    let test = command(
+        "test",
+        "Test lessons by doing nothing, making each expected mistake and solving them",
+        test_examples,
+    )
+    .arg(words("lessons", "LESSONS", "Lesson files, or names of lessons; the whole course by default"));
     command("lesson", "List, test or pack lessons", examples).arg_required_else_help(true).subcommands([
         list.arg(out()),
         test.arg(out()),
@@ -259,7 +267,8 @@ fn pack() -> Command {
 Several lessons make a set, in the order in which you name them.";
     let lessons =
         "Lesson files, names from `lesson list`, an exam such as exam-4711, or the link or file of a set";
-    let files = "Some of links,handout,worksheet,lab,scorm; by default all but the worksheet, which has an answer key";
+    let files =
+        "Any of links,handout,worksheet,lab,scorm; by default all but the worksheet, which has an answer key";
     command("pack", "Write the links, handouts and packages of a workshop", examples)
         .args([
             words("lessons", "LESSONS", lessons).required(true),
@@ -275,7 +284,7 @@ Several lessons make a set, in the order in which you name them.";
                 "NAME",
                 "Also write a file to put beside the lab; links and QR codes then name only that file",
             ),
-            path_option("lab", "FILE", "The site's wolfpack.html; the program of a release has its own"),
+            path_option("lab", "FILE", "The site's wolfpack.html; release builds include it"),
         ])
         .args(separators())
 }
@@ -284,7 +293,7 @@ fn mark() -> Command {
     let examples = "
   wolfpack mark course submissions.zip
   wolfpack mark my.lesson.md hand-ins --count last --out marks.csv";
-    let table = "Which table: a row for each learner, a row for each learner and lesson, or the wrong ideas";
+    let table = "The table to print: one row per learner, one row per learner and lesson, or common mistakes";
     command("mark", "Replay hand-ins, and print the marks", examples)
         .args([
             word("lesson", "LESSON", "A lesson file, a set, an exam, or a name from `lesson list`")
@@ -296,7 +305,7 @@ fn mark() -> Command {
                 .value_parser(COUNTS.map(|(name, _)| name)),
             solution_cost(),
             option("table", "TABLE", table).value_parser(SHEETS.map(|(name, _)| name)),
-            flag("csv", "Print CSV; without --table, of the details"),
+            flag("csv", "Print CSV; the default table is the details"),
         ])
         .args(separators())
         .arg(out().help("Write the marks to a file; as CSV for Excel if its name ends in .csv"))
@@ -313,7 +322,7 @@ fn shell_completions() -> Command {
   # Once, for fish
   wolfpack completions fish > ~/.config/fish/completions/wolfpack.fish";
     let shell = Arg::new("shell").value_name("SHELL").value_parser(value_parser!(clap_complete::Shell));
-    command("completions", "Print the script that makes Tab work for wolfpack in a shell", examples)
+    command("completions", "Print a shell's tab completion script for wolfpack", examples)
         .arg(shell.required(true))
 }
 
@@ -364,14 +373,14 @@ fn seed() -> Arg {
 }
 
 fn out() -> Arg {
-    path_option("out", "FILE", "Write the result to a file; on Windows, > may ruin its accents")
+    path_option("out", "FILE", "Write the result to a file; on Windows, > may corrupt accented letters")
 }
 
 fn solution_cost() -> Arg {
     option(
         "solution-cost",
         "COST",
-        "What a solution costs of its step's points; by default, what the lesson says",
+        "How many of a step's points its solution costs; the lesson's own setting by default",
     )
     .value_parser(SolutionCost::NAMES.map(|(name, _)| name))
 }

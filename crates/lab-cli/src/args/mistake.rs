@@ -39,18 +39,18 @@ fn sentence(error: &clap::Error, program: &clap::Command, words: &[OsString]) ->
         }
         ErrorKind::UnknownArgument if argument.starts_with('-') => unknown_option(&argument, command, &call),
         ErrorKind::UnknownArgument if command.get_arguments().any(clap::Arg::is_last_set) => {
-            format!("'{argument}' is one word too many; if it is meant for the script, put -- before it")
+            format!("unexpected argument '{argument}'; if it is meant for the script, put -- before it")
         }
-        ErrorKind::UnknownArgument => format!("'{argument}' is one word too many; {see_help}"),
+        ErrorKind::UnknownArgument => format!("unexpected argument '{argument}'; {see_help}"),
         ErrorKind::MissingRequiredArgument => {
             format!(
-                "this call lacks {}; {see_help}",
+                "the command needs {}; {see_help}",
                 argument.replace(['<', '>', '.'], "").replace(", ", " and ")
             )
         }
         ErrorKind::InvalidValue if value.is_empty() => format!("{name} needs a value; {see_help}"),
         ErrorKind::InvalidValue => {
-            format!("{name} is one of {}, and not '{value}'", said(ContextKind::ValidValue))
+            format!("{name} must be one of {}, not '{value}'", said(ContextKind::ValidValue))
         }
         ErrorKind::ValueValidation if let Some(takes) = error.source() => format!("{name} takes {takes}"),
         ErrorKind::ArgumentConflict => {
@@ -91,7 +91,7 @@ fn unknown_option(option: &str, command: &clap::Command, call: &str) -> String {
     let names = command.get_arguments().filter_map(clap::Arg::get_long).chain(["help", "color"]);
     let has_it = |inner: &&clap::Command| inner.get_arguments().any(|arg| arg.get_long() == Some(name));
     let remedy = match (command.get_subcommands().find(has_it), nearest(name, names)) {
-        (Some(inner), _) => format!("it follows a command, as in `{call} {} {option}`", inner.get_name()),
+        (Some(inner), _) => format!("put it after a command, as in `{call} {} {option}`", inner.get_name()),
         (None, Some(name)) => format!("did you mean --{name}?"),
         (None, None) => format!("`{call} --help` lists them"),
     };

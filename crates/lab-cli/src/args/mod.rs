@@ -72,7 +72,7 @@ pub(crate) enum Task {
 }
 
 impl Command {
-    /// What `--out` must not write over. `mark` and `lesson pack` see to that themselves.
+    /// What `--out` must not write over. `mark` and `lesson pack` check that themselves.
     fn inputs(&self) -> &[Input] {
         match self {
             Self::Script(script::Order { source: Source::File(file), .. }, _)
@@ -200,7 +200,7 @@ impl<'a> Given<'a> {
             "completions" => {
                 Ok(Command::Print(self.one("shell").map(grammar::completions).unwrap_or_default()))
             }
-            _ => Err(usage("say what to do; `wolfpack --help` lists the commands")),
+            _ => Err(usage("no command was given; `wolfpack --help` lists the commands")),
         }
     }
 
@@ -220,15 +220,15 @@ impl<'a> Given<'a> {
                 Err(usage("--out writes CSV or text; end the name in .csv, which Excel opens"))
             }
             (Some("docx" | "doc" | "odt" | "ods" | "pptx" | "pdf" | "zip"), _) => {
-                Err(usage("--out writes plain text; give it another ending, such as .txt"))
+                Err(usage("--out writes plain text; use another extension, such as .txt"))
             }
             (Some("json"), "run") => Ok(Encoding::Ascii),
             (Some("csv"), "mark" | "run") if !self.has("json") => Ok(Encoding::Text),
             (Some("csv" | "xlsx" | "xls"), _) => {
-                Err(usage("this result is no CSV or Excel file; give --out another ending"))
+                Err(usage("this result is not a CSV or Excel file; use another extension with --out"))
             }
             (Some("json"), _) if !is_ascii => Err(usage(
-                "this result is text; give --out another ending, or add --json where the command has it",
+                "this result is text; use another extension with --out, or add --json if the command supports it",
             )),
             _ => Ok(if is_ascii { Encoding::Ascii } else { Encoding::Text }),
         }
@@ -280,7 +280,9 @@ impl<'a> Given<'a> {
         match (self.seeds()?, self.has("for-merge"), self.has("json")) {
             (seeds, false, json) => Ok(Task::Sweep { seeds, json }),
             (seeds, true, false) => Ok(Task::Shard { seeds }),
-            (_, true, true) => Err(usage("--for-merge has only one form; give --json to `wolfpack merge`")),
+            (_, true, true) => {
+                Err(usage("--for-merge has only one output format; give --json to `wolfpack merge`"))
+            }
         }
     }
 
@@ -292,7 +294,7 @@ impl<'a> Given<'a> {
         let part = self.one::<String>("shard").map_or(Some((1, 1)), |shard| parse_pair(&shard, "/"));
         let part = part.filter(|(part, parts)| (1..=*parts).contains(part));
         let (shard, shards) =
-            part.ok_or_else(|| usage("--shard takes which part of how many, counted from 1: 1/4 to 4/4"))?;
+            part.ok_or_else(|| usage("--shard takes the part and the number of parts, such as 1/4 to 4/4"))?;
         Ok(Seeds { first, last, shard, shards })
     }
 
@@ -318,7 +320,7 @@ impl<'a> Given<'a> {
                 return Err(usage("lines are printed as text; leave out --json, --script and --report"));
             }
             (false, ..) if incident.is_some() => {
-                return Err(usage("a script or report covers no incident; leave out --incident"));
+                return Err(usage("a script or report is not about an incident; leave out --incident"));
             }
             (true, false, false) => Format::Json,
             (false, true, false) => Format::Script,
@@ -394,9 +396,7 @@ impl<'a> Given<'a> {
 fn parse_files(list: &str) -> Result<Vec<Output>, Error> {
     let words: Vec<&str> = list.split([',', ' ']).filter(|word| !word.is_empty()).collect();
     if words.is_empty() || !words.iter().all(|word| pack::FILES.iter().any(|(name, _)| name == word)) {
-        return Err(usage(format!(
-            "--files takes some of links,handout,worksheet,lab,scorm, and not '{list}'"
-        )));
+        return Err(usage(format!("--files takes any of links,handout,worksheet,lab,scorm, not '{list}'")));
     }
     Ok(pack::FILES.into_iter().filter(|(name, _)| words.contains(name)).map(|(_, file)| file).collect())
 }

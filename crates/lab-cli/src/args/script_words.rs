@@ -38,7 +38,7 @@ fn split(options: &[&Arg], words: Vec<OsString>, own: &mut Vec<OsString>) -> Res
         let parameter = text.strip_prefix('-').filter(|name| !name.is_empty());
         if parameter.and_then(option).is_some() {
             return Err(usage(format!(
-                "write -{text} for the option of wolfpack, or put -- before {text} if it is the script's"
+                "write -{text} for wolfpack's own option, or put -- before {text} to pass it to the script"
             )));
         }
         let begins_arguments = has_script && parameter.is_some() && text != "-h";

@@ -13,7 +13,7 @@ fn script(line: &str) -> (script::Order, Task) {
 }
 
 #[test]
-fn options_stand_before_or_after_the_file_and_the_last_one_counts() {
+fn options_may_precede_or_follow_the_file_and_the_last_wins() {
     for line in [
         "run --seed 7 a.ps1 --json",
         "run a.ps1 --seed 2 --json --json --seed=7",
@@ -29,7 +29,7 @@ fn options_stand_before_or_after_the_file_and_the_last_one_counts() {
 }
 
 #[test]
-fn a_script_gets_what_follows_two_dashes_or_its_first_parameter() {
+fn script_arguments_start_at_two_dashes_or_the_first_parameter() {
     for (line, arguments, json) in [
         ("run a.ps1 -- x --json -h", "x --json -h", false),
         ("run a.ps1 -Name x --json y -h", "-Name x y -h", true),
@@ -71,7 +71,7 @@ fn a_link_is_distinguished_from_a_file_that_holds_one() {
 }
 
 #[test]
-fn the_shards_of_a_sweep_are_all_its_seeds_each_once() {
+fn shards_cover_every_seed_exactly_once() {
     let seeds = |words: &str| match parsed(&format!("sweep a.ps1 --seeds 3..9{words}")) {
         Ok(Command::Script(_, Task::Sweep { seeds, .. })) => seeds.each().collect::<Vec<u64>>(),
         other => panic!("{other:?}"),
@@ -83,7 +83,7 @@ fn the_shards_of_a_sweep_are_all_its_seeds_each_once() {
 }
 
 #[test]
-fn what_is_not_understood_is_named() {
+fn usage_errors_name_the_bad_argument() {
     for (line, word) in [
         ("frobnicate", "frobnicate"),
         ("--frobnicate", "--frobnicate"),

@@ -84,7 +84,7 @@ impl Format {
         let lacking = |name: &str, letter: Option<char>| {
             let letter = letter.unwrap_or_default();
             io::Error::other(format!(
-                "its encoding, {name}, has no '{letter}'; save the whole file with -Encoding UTF8"
+                "its encoding, {name}, cannot store '{letter}'; save the whole file with -Encoding UTF8"
             ))
         };
         match self.charset {
@@ -121,5 +121,5 @@ fn named(word: &str) -> io::Result<&'static Encoding> {
             codepage::to_encoding_no_replacement,
         ),
     };
-    found.ok_or_else(|| io::Error::other(format!("the lab lacks the encoding '{word}'")))
+    found.ok_or_else(|| io::Error::other(format!("the lab does not support the encoding '{word}'")))
 }

@@ -26,7 +26,7 @@ use crate::output::Error;
 #[expect(clippy::disallowed_types, reason = "real files have real times")]
 type RealTime = std::time::SystemTime;
 
-/// As much as a script may have.
+/// The same limit as for a script.
 const MAX_READ_BYTES: usize = 4 << 20;
 const MAX_LISTED: usize = 100_000;
 const NANOS_PER_TICK: u128 = 100;
@@ -45,7 +45,7 @@ impl Folder {
         let root = fs::read_dir(path).and_then(|_| path::absolute(path)).map_err(|error| {
             let why = match error.kind() {
                 _ if path.is_file() => "it is a file; give --dir a folder".into(),
-                ErrorKind::NotFound => "there is no such folder; make it first".into(),
+                ErrorKind::NotFound => "there is no such folder; create it first".into(),
                 _ => error.to_string(),
             };
             Error::File(path.display().to_string(), why)
@@ -133,7 +133,7 @@ impl Folder {
         let bytes = first_bytes(node.bytes()?.reader()?)?;
         if bytes.len() > MAX_READ_BYTES {
             return Err(io::Error::other(format!(
-                "a script reads no file of more than {} MiB",
+                "a script cannot read a file larger than {} MiB",
                 MAX_READ_BYTES >> 20
             )));
         }
@@ -189,7 +189,7 @@ fn write(tree: &mut Tree, place: Place, text: &str, style: &TextStyle, appends: 
     let (own, has_content) = match tree.find(&place.names)? {
         Some(node) if node.is_misread && !appends => {
             return Err(io::Error::other(
-                "the script could not read all its characters, so it may not replace it",
+                "the script could not read all of the file's characters, so it may not replace the file",
             ));
         }
         Some(node) => {

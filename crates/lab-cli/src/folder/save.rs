@@ -5,7 +5,7 @@ use std::io::{self, Read, Write};
 use std::path::{Path, PathBuf};
 
 use super::tree::{Content, Names, Node, Step};
-use crate::out_file::{draft_beside, replace, unwritable};
+use crate::out_file::{replace, temporary_path_beside, unwritable};
 use crate::output::Error;
 
 /// Stops at the first change that fails, because a later one may remove the original of a failed copy.
@@ -95,7 +95,7 @@ fn rename(from: &Path, to: &Path) -> io::Result<()> {
     if from.to_string_lossy().to_lowercase() != to.to_string_lossy().to_lowercase() {
         return fs::rename(from, to);
     }
-    let draft = draft_beside(from);
+    let draft = temporary_path_beside(from);
     fs::rename(from, &draft)?;
     fs::rename(&draft, to).inspect_err(|_| _ = fs::rename(&draft, from))
 }

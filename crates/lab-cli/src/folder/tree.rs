@@ -133,7 +133,7 @@ impl Node {
     pub(super) fn bytes(&mut self) -> io::Result<&mut Bytes> {
         match &mut self.content {
             Content::File(bytes) => Ok(bytes),
-            _ => Err(io::Error::other("it is not a plain file")),
+            _ => Err(io::Error::other("it is not a regular file")),
         }
     }
 
@@ -185,7 +185,7 @@ fn key(name: &str) -> (String, String) {
 
 /// Names are those of Windows on every system.
 fn check_name(name: &str) -> io::Result<()> {
-    let fault = match windows::fault_in_name(name) {
+    let fault = match windows::file_name_problem(name) {
         Some(fault) => fault,
         None if name.ends_with(['.', ' ']) => "Windows allows no dot or space at the end of a name".into(),
         None if name.contains(|it: char| it == '/' || it.is_ascii_control()) => {
@@ -213,7 +213,7 @@ impl Tree {
         for name in path.split('\\').filter(|name| !name.is_empty()) {
             check_name(name)?;
             if place.names.len() >= MAX_DEPTH {
-                return Err(io::Error::other("it has too many folders"));
+                return Err(io::Error::other("its path is nested too deeply"));
             }
             let folder = self.follow(place)?;
             let lower = name.to_lowercase();
@@ -240,7 +240,7 @@ impl Tree {
         };
         let (target, root) = (fs::canonicalize(link).ok(), fs::canonicalize(&self.root)?);
         let below = target.as_ref().and_then(|target| target.strip_prefix(root).ok()).ok_or_else(|| {
-            io::Error::other("a link on the way is broken, or leads out of the folder of --dir")
+            io::Error::other("a link in the path is broken, or leads out of the --dir folder")
         })?;
         Ok(Place { names: below.iter().map(|name| name.to_string_lossy().into()).collect(), ..place })
     }
@@ -274,7 +274,7 @@ impl Tree {
     fn slot(&mut self, names: &[String]) -> io::Result<(&mut Children, (String, String))> {
         let (name, above) = names
             .split_last()
-            .ok_or_else(|| io::Error::other("the folder of --dir itself cannot be removed or replaced"))?;
+            .ok_or_else(|| io::Error::other("the --dir folder itself cannot be removed or replaced"))?;
         Ok((self.children(above)?.ok_or_else(not_found)?, key(name)))
     }
 
@@ -347,7 +347,7 @@ impl Tree {
         for names in (1..=place.names.len()).map(|count| &place.names[..count]) {
             match self.find(names)? {
                 Some(Node { content: Content::Folder(_), .. }) => continue,
-                Some(_) => return Err(io::Error::other("a file has the name of this folder")),
+                Some(_) => return Err(io::Error::other("a file with this folder's name already exists")),
                 None => self.reserve(0)?,
             }
             let (folder, key) = self.slot(names)?;
@@ -377,7 +377,7 @@ impl Tree {
             return Err(io::Error::other("a folder cannot be moved into itself"));
         }
         if self.find(&to.names)?.is_some_and(|other| is_folder || other.length().is_none()) {
-            return Err(io::Error::other("it exists already"));
+            return Err(io::Error::other("it already exists"));
         }
         self.slot(&to.names)?;
         self.reserve(0)?;

@@ -31,7 +31,7 @@ fn script(name: &str, text: &str) -> String {
 }
 
 #[test]
-fn a_script_prints_what_it_says_and_ends_with_0() {
+fn a_successful_script_prints_its_output_and_exits_with_0() {
     let file = script("good.ps1", "1..3 | ForEach-Object { $_ * 2 }\n");
     let output = wolfpack(&["run", &file]);
     assert_eq!((text(&output.stdout).as_str(), output.status.code()), ("2\n4\n6\n", Some(0)));
@@ -39,7 +39,7 @@ fn a_script_prints_what_it_says_and_ends_with_0() {
 }
 
 #[test]
-fn objects_come_as_one_json_array() {
+fn objects_are_printed_as_one_json_array() {
     let file = script("json.ps1", "'a'\n@{ Name = 'N1'; Votes = 1 }\n");
     let output = wolfpack(&["run", &file, "--json"]);
     let value: serde_json::Value = serde_json::from_slice(&output.stdout).expect("it is JSON");
@@ -48,7 +48,7 @@ fn objects_come_as_one_json_array() {
 }
 
 #[test]
-fn a_script_goes_on_after_an_error_and_ends_with_1_and_says_where() {
+fn a_script_continues_after_an_error_reports_its_line_and_exits_with_1() {
     let file = script("bad.ps1", "'before'\n\n  Get-Nonsense\n'after'\n");
     let output = wolfpack(&["run", &file]);
     assert_eq!((text(&output.stdout).as_str(), output.status.code()), ("before\nafter\n", Some(1)));
@@ -58,14 +58,14 @@ fn a_script_goes_on_after_an_error_and_ends_with_1_and_says_where() {
 }
 
 #[test]
-fn json_is_whole_even_when_the_script_is_not() {
+fn json_output_is_valid_even_when_the_script_fails() {
     let file = script("half.ps1", "1\nGet-Nonsense\n2\n");
     let output = wolfpack(&["run", &file, "--json"]);
     assert_eq!((text(&output.stdout).as_str(), output.status.code()), ("[\n1,\n2\n]\n", Some(1)));
 }
 
 #[test]
-fn a_script_that_cannot_be_read_says_so() {
+fn an_unreadable_script_is_reported() {
     let file = script("syntax.ps1", "1 +\n");
     let output = wolfpack(&["run", &file]);
     assert_eq!(output.status.code(), Some(1));
@@ -127,7 +127,7 @@ fn a_script_is_read_in_every_encoding_that_windows_writes() {
 
 /// A run that would take days ends when its standard output is closed.
 #[test]
-fn the_work_ends_when_nobody_reads_any_more() {
+fn the_program_stops_when_its_output_pipe_closes() {
     let file = script("empty.ps1", "Use-LabPreset empty\n");
     for words in [
         &["sweep", &file, "--seeds", "1..1000000000"][..],
@@ -146,7 +146,7 @@ fn the_work_ends_when_nobody_reads_any_more() {
 }
 
 #[test]
-fn a_value_that_can_never_be_right_ends_with_1_whoever_says_so() {
+fn an_invalid_value_exits_with_1_wherever_it_is_detected() {
     for line in ["New-LabHost HV1 -Cores many", "New-LabNetwork LAN -Subnet LAN", "New-LabHost (' ' * 3)"] {
         let file = script("value.ps1", &format!("{line}\n"));
         let output = wolfpack(&["run", &file]);
@@ -157,7 +157,7 @@ fn a_value_that_can_never_be_right_ends_with_1_whoever_says_so() {
 }
 
 #[test]
-fn a_year_can_be_waited_for_and_too_long_a_wait_is_refused_at_once() {
+fn a_one_year_wait_works_and_an_excessive_wait_is_refused_at_once() {
     let file = script("year.ps1", "Use-LabPreset empty\nWait-Lab 365d\n'a year later'\n");
     assert_eq!(text(&wolfpack(&["run", &file]).stdout), "a year later\n");
     let file = script("ages.ps1", "Use-LabPreset two-node-csv -Era 2008R2\nWait-Lab 36500d\n");
@@ -167,14 +167,14 @@ fn a_year_can_be_waited_for_and_too_long_a_wait_is_refused_at_once() {
 }
 
 #[test]
-fn a_broken_link_is_named_as_broken() {
+fn a_broken_link_is_reported() {
     let output = wolfpack(&["open", "#r1.abc~defghi"]);
     assert_eq!(output.status.code(), Some(1));
     assert!(text(&output.stderr).contains("damaged"), "{}", text(&output.stderr));
 }
 
 #[test]
-fn a_word_that_is_neither_a_link_nor_a_file_is_named_as_neither() {
+fn an_argument_that_is_neither_a_link_nor_a_file_is_reported() {
     let output = wolfpack(&["open", "zzz"]);
     assert_eq!(output.status.code(), Some(1));
     assert!(text(&output.stderr).contains("'zzz' is neither a link nor a file"), "{}", text(&output.stderr));
@@ -246,7 +246,7 @@ fn a_refusal_names_the_real_obstacle() {
 }
 
 #[test]
-fn the_largest_seeds_are_shown_as_they_are() {
+fn the_largest_seeds_are_printed_exactly() {
     let file = script("large-seed.ps1", "Use-LabPreset two-node-csv -Era 2008R2\n");
     let last = u64::MAX.to_string();
     let output = wolfpack(&["sweep", &file, "--seeds", &format!("{last}..{last}")]);
@@ -270,7 +270,7 @@ fn a_link_is_found_inside_other_text() {
 fn a_chapter_is_tested_by_its_name() {
     let tested = wolfpack(&["lesson", "test", "first-steps", "no-such-chapter"]);
     assert!(text(&tested.stdout).contains("first-steps, A host dies"), "{}", text(&tested.stdout));
-    assert!(text(&tested.stderr).contains("nor is it a name that `wolfpack lesson list` gives"));
+    assert!(text(&tested.stderr).contains("it is not a name from `wolfpack lesson list` either"));
 }
 
 #[test]
@@ -291,7 +291,7 @@ fn a_lesson_is_tested_packed_and_marked() {
 
     let links = format!("{out}/links.csv");
     let own = wolfpack(&["mark", lesson, &links, "--table", "class", "--csv"]);
-    assert_eq!((text(&own.stderr).matches("holds no work").count(), own.status.code()), (3, Some(0)));
+    assert_eq!((text(&own.stderr).matches("contains no work").count(), own.status.code()), (3, Some(0)));
 
     let table = fs::read_to_string(&links).expect("it was written");
     let mut saved = lab_lessons::Saved::read(table.lines().last().unwrap()).expect("it is a link");
@@ -415,7 +415,7 @@ fn the_script_and_the_report_of_an_import_say_what_the_lab_leaves_out() {
 }
 
 #[test]
-fn an_import_names_its_lines_and_says_why_a_file_is_of_no_use() {
+fn an_import_cites_source_lines_and_explains_unusable_files() {
     let nodes = script("nodes.csv", "Name,State\nN1,Up\nN2,Up\n");
     let archive = script("logs.zip", "PK\x03\x04");
     let both = wolfpack(&["import", &nodes, &archive]);

@@ -56,7 +56,7 @@ fn a_script_works_with_real_files() {
 
 #[test]
 #[expect(clippy::disallowed_types, reason = "real files have real times")]
-fn a_file_keeps_its_age_in_the_calendar_of_the_lab() {
+fn a_file_keeps_its_age_in_simulated_time() {
     let folder = with_outside("age");
     let file = fs::File::options().write(true).open(folder.0.join("in/own.txt")).unwrap();
     file.set_modified(std::time::SystemTime::now() - std::time::Duration::from_secs(40 * 86_400)).unwrap();
@@ -65,14 +65,17 @@ fn a_file_keeps_its_age_in_the_calendar_of_the_lab() {
 }
 
 #[test]
-fn a_long_log_is_read_and_a_file_that_is_too_long_is_named_even_if_the_script_hides_that() {
+fn an_oversized_file_is_reported_even_if_the_script_hides_errors() {
     let folder = Folder::new("sizes");
     let line = "x".repeat(1 << 16) + "\n";
     folder.write("in/long.log", line.repeat(17));
     folder.write("in/huge.log", line.repeat(64));
     let (printed, said) = run(&folder, "(Get-Content *.log -ErrorAction Ignore).Count");
     assert_eq!(printed, "17\n");
-    assert!(said.contains("huge.log' cannot be used: a script reads no file of more than 4 MiB"), "{said}");
+    assert!(
+        said.contains("huge.log' cannot be used: a script cannot read a file larger than 4 MiB"),
+        "{said}"
+    );
 }
 
 #[test]
@@ -186,7 +189,7 @@ fn writing_to_a_hard_link_leaves_its_other_name_alone() {
 
 #[cfg(unix)]
 #[test]
-fn no_link_leads_out_of_the_folder_or_in_a_circle() {
+fn links_that_leave_the_folder_or_loop_are_refused() {
     let folder = with_outside("links");
     let absolute = folder.0.join("out").display().to_string();
     for (name, target) in [
@@ -201,7 +204,7 @@ fn no_link_leads_out_of_the_folder_or_in_a_circle() {
     }
     for commands in ["Get-Content file.txt", "1 > file.txt", "1 >> dangling.txt", "Copy-Item file.txt a.txt"]
     {
-        assert!(run(&folder, commands).1.contains("leads out of the folder"), "{commands}");
+        assert!(run(&folder, commands).1.contains("leads out of the --dir folder"), "{commands}");
     }
     for path in ["relative", "absolute", "chain", r"circle\relative"] {
         assert_stays_inside(&folder, path);
@@ -221,7 +224,7 @@ fn copying_a_binary_file_into_the_lab_is_a_gap() {
 }
 
 #[test]
-fn a_run_that_goes_wrong_changes_no_existing_file_and_saves_its_new_ones() {
+fn a_failed_run_saves_new_files_but_changes_no_existing_file() {
     let folder = Folder::new("wrong");
     let files =
         [("in/a.txt", "a"), ("in/b.txt", "b"), ("in/c.txt", "c"), ("in/d.txt", "d"), ("in/logs/e.txt", "e")];
@@ -272,7 +275,7 @@ fn a_remote_block_writes_on_its_own_host() {
 }
 
 #[test]
-fn a_file_is_written_in_the_encoding_that_is_asked_for_or_else_in_its_own() {
+fn a_file_keeps_its_encoding_unless_another_is_requested() {
     let folder = Folder::new("encodings");
     let cyrillic = b"\xd1\xea\xeb\xe0\xe4 \xe7\xe0\xea\xf0\xfb\xf2 1\r\n";
     let edited = b"\xd1\xea\xeb\xe0\xe4 \xe7\xe0\xea\xf0\xfb\xf2 2\r\n";

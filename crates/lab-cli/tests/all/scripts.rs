@@ -35,7 +35,7 @@ fn commas_make_a_list_except_in_single_quotes() {
 }
 
 #[test]
-fn a_preset_has_a_current_windows_unless_the_call_names_another() {
+fn a_preset_defaults_to_a_current_windows_version() {
     let folder = Folder::new("era");
     let build = |words: &[&str]| {
         folder.answer(&[&["-c", "(Get-ClusterNode)[0].BuildNumber", "--preset"], words].concat(), "").0
@@ -47,7 +47,7 @@ fn a_preset_has_a_current_windows_unless_the_call_names_another() {
 }
 
 #[test]
-fn a_run_ends_with_its_unsaved_files_and_its_gaps() {
+fn a_run_finally_lists_its_unsaved_files_and_gaps() {
     let folder = Folder::new("gaps");
     let script = "try { Add-Type Nothing } catch { }; 'x' > report.txt; 'done'";
     for (words, status) in [(&["-c", script][..], 3), (&["-c", script, "--strict"], 1)] {
@@ -103,7 +103,7 @@ fn a_failed_drain_fails_the_run_only_if_the_script_stops_on_errors() {
 }
 
 #[test]
-fn a_failed_seed_counts_for_more_than_a_gap_in_a_sweep_and_in_its_merge() {
+fn a_failed_seed_outranks_a_gap_in_the_exit_code_of_sweep_and_merge() {
     let folder = Folder::new("gap-seeds");
     // The second seed finds the file of the first.
     folder.write("a.ps1", "if (Test-Path seen) { exit 7 }; 1 > seen; $PROFILE");
@@ -149,7 +149,7 @@ fn each_seed_gets_the_same_answers_and_shards_with_other_options_do_not_merge() 
 }
 
 #[test]
-fn colour_comes_only_on_request_in_a_pipe_and_never_in_a_file() {
+fn piped_output_has_colour_only_on_request_and_files_never_do() {
     let folder = Folder::new("colour");
     let script = "Write-Host up -ForegroundColor Green; Write-Warning low";
     assert_eq!(folder.answer(&["-c", script], ""), ("up\n".into(), "WARNING: low\n".into(), 0));
@@ -168,7 +168,7 @@ fn the_prompt_keeps_its_state_over_errors_and_waits_for_unfinished_commands() {
 }
 
 #[test]
-fn the_bare_program_prints_its_help_and_each_shell_gets_completions() {
+fn no_arguments_print_help_and_each_shell_gets_completions() {
     let folder = Folder::new("help");
     assert_eq!(folder.answer(&[], ""), (String::new(), folder.prints("--help"), 2));
     for shell in ["bash", "zsh", "fish", "powershell", "elvish"] {
@@ -186,7 +186,7 @@ fn a_warning_of_the_script_is_shown_even_if_it_reads_like_a_gap() {
 }
 
 #[test]
-fn a_gap_is_told_before_an_endless_script_is_killed() {
+fn a_gap_is_reported_before_an_endless_script_is_killed() {
     let mut child = Command::new(WOLFPACK)
         .args(["-c", "while ($true) { $PROFILE; Write-Warning again; Start-Sleep 1 }"])
         .stdin(Stdio::null())

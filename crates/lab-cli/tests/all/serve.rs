@@ -138,7 +138,7 @@ impl Drop for Server {
 }
 
 #[test]
-fn a_released_program_serves_its_site_and_packs_a_lesson_with_no_second_file() {
+fn a_release_build_serves_its_site_and_packs_a_lesson_without_other_files() {
     let folder = folder("carried");
     let program = released(&folder, &site_zip());
     Server::start(&program, &folder, "serve --port 0").assert_serves_the_site_and_nothing_else();
@@ -150,14 +150,14 @@ fn a_released_program_serves_its_site_and_packs_a_lesson_with_no_second_file() {
 }
 
 #[test]
-fn a_program_without_the_site_says_how_to_get_it_and_serves_only_a_folder_that_holds_it() {
+fn a_build_without_the_site_explains_how_to_get_it_and_needs_a_site_folder() {
     let (folder, program) = (folder("named"), Path::new(WOLFPACK));
     site().iter().for_each(|(name, bytes)| write(&folder.join("site").join(name), bytes));
     Server::start(program, &folder, "serve site --port 0").assert_serves_the_site_and_nothing_else();
 
     let taken = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).unwrap();
     for (line, words) in [
-        ("serve --port 0", "unpack wolfpack-site.zip of a release"),
+        ("serve --port 0", "unpack wolfpack-site.zip from a release"),
         ("serve . --port 0", ". is not the folder of the site"),
         ("serve nowhere --port 0", "nowhere cannot be read"),
         (&format!("serve site --port {}", taken.local_addr().unwrap().port()), "--port N"),

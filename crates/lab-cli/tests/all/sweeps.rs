@@ -77,7 +77,7 @@ fn succeeded(output: &Output) -> String {
 }
 
 #[test]
-fn a_merge_has_the_bytes_and_the_exit_code_of_one_machine() {
+fn merged_shards_match_the_output_and_exit_code_of_an_unsharded_sweep() {
     let folder = Folder::new("equal", ENDS_BY_SEED);
     let largest = format!("{}..{}", u64::MAX - 1, u64::MAX);
     // The first seed that fails is not in the first shard, and some shards have no seed at all.
@@ -90,7 +90,7 @@ fn a_merge_has_the_bytes_and_the_exit_code_of_one_machine() {
 }
 
 #[test]
-fn a_script_may_have_another_path_and_other_line_ends_on_each_machine() {
+fn shards_merge_despite_different_script_paths_and_line_endings() {
     let folder = Folder::new("paths", ENDS_BY_SEED);
     folder.write("copy.ps1", format!("\u{feff}{}", ENDS_BY_SEED.replace('\n', "\r\n")));
     folder.write("a", folder.shard("sweep.ps1", "3..6", "1/2"));
@@ -99,7 +99,7 @@ fn a_script_may_have_another_path_and_other_line_ends_on_each_machine() {
 }
 
 #[test]
-fn a_shard_is_read_as_windows_saves_it_and_as_a_log_holds_it() {
+fn a_shard_is_read_from_windows_encodings_and_from_inside_a_log() {
     let folder = Folder::new("saved", ENDS_BY_SEED);
     let shard = folder.shard("sweep.ps1", "4..6", "1/1");
     assert!(shard.is_ascii(), "no code page can change it: {shard}");
@@ -117,7 +117,7 @@ fn a_shard_is_read_as_windows_saves_it_and_as_a_log_holds_it() {
 }
 
 #[test]
-fn shards_that_do_not_make_one_whole_sweep_get_one_sentence() {
+fn incomplete_or_mismatched_shards_are_refused_in_one_sentence() {
     let folder = Folder::new("refused", QUIET);
     folder.write("other.ps1", QUIET.replace("1s", "2s"));
     let shard = |seeds: &str, shard: &str| folder.shard("sweep.ps1", seeds, shard);
@@ -140,8 +140,8 @@ fn shards_that_do_not_make_one_whole_sweep_get_one_sentence() {
         (&[&one, &without(4)], "b:1: shard 2/2 is cut off after seed 6"),
         (&[&one, two.lines().next().unwrap()], "b:1: shard 2/2 is cut off before its first seed"),
         (&[&one, &without(0)], "b:1: this shard lacks its first line"),
-        (&[&one, &without(2)], "b:1: shard 2/2 has lost or changed lines"),
-        (&[&one, &two.replace("\"vms\":0", "\"vms\":1")], "b:1: shard 2/2 has lost or changed lines"),
+        (&[&one, &without(2)], "b:1: shard 2/2 has missing or changed lines"),
+        (&[&one, &two.replace("\"vms\":0", "\"vms\":1")], "b:1: shard 2/2 has missing or changed lines"),
         (&[&one, &two.replace("(model ", "(model 0")], "b:1: shard 2/2 is from wolfpack "),
         (&[&one, &folder.shard("other.ps1", "1..6", "2/2")], "different text (sweep.ps1 and other.ps1)"),
         (&[&one, &shard("1..7", "2/2")], "a:1 and b:1 have different seeds (1..6 and 1..7)"),
@@ -183,7 +183,7 @@ mod schedulers {
     }
 
     #[test]
-    fn the_pods_of_the_kubernetes_job_make_the_sweep_of_one_machine() {
+    fn kubernetes_job_shards_merge_into_the_full_sweep() {
         let folder = Folder::new("kubernetes", "");
         let value = |name: &str| between(JOB, &format!("{{ name: {name}, value: \""), '"');
         folder.write(value("SCRIPT"), FAILOVER);
@@ -200,7 +200,7 @@ mod schedulers {
     }
 
     #[test]
-    fn the_tasks_of_the_slurm_array_make_the_sweep_of_one_machine_and_one_can_run_again() {
+    fn slurm_array_shards_merge_into_the_full_sweep_and_can_be_rerun() {
         let folder = Folder::new("slurm", FAILOVER);
         folder.write("array.sh", ARRAY);
         let task = |id: u32, count: &str, more: &[&str]| {
@@ -217,7 +217,7 @@ mod schedulers {
 }
 
 #[test]
-fn centuries_of_lost_time_add_up() {
+fn very_large_downtime_totals_do_not_overflow() {
     let script =
         "Use-LabPreset datacenter -Era 2019 -Nodes 2 -VMs 220; Stop-LabHost N1, N2 -TurnOff; Wait-Lab 1000d";
     let folder = Folder::new("centuries", script);

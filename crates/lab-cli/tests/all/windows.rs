@@ -18,7 +18,7 @@ fn redirected(text: &str) -> Vec<u8> {
 }
 
 #[test]
-fn a_wildcard_names_lessons_in_the_order_of_their_names() {
+fn a_wildcard_lists_lessons_in_name_order() {
     let folder = Folder::new("lessons");
     for name in ["b/2.lesson.md", "a/ü.lesson.md", "b/1.lesson.md"] {
         folder.write(name, LESSON);
@@ -60,7 +60,7 @@ fn a_wildcard_without_a_match_does_not_stop_the_other_hand_ins() {
 
 #[cfg(unix)]
 #[test]
-fn a_name_that_exists_is_no_pattern() {
+fn an_existing_file_name_is_not_treated_as_a_wildcard() {
     let folder = Folder::new("literal");
     folder.write("why?.ps1", "1");
     folder.write("why2.ps1", "2");
@@ -68,7 +68,7 @@ fn a_name_that_exists_is_no_pattern() {
 }
 
 #[test]
-fn out_gets_what_would_be_printed_as_marked_text_or_as_ascii() {
+fn out_writes_the_printed_result_as_ascii_or_with_a_bom() {
     let folder = Folder::new("out");
     folder.write("a.ps1", redirected(GREETING));
     folder.write("nodes.csv", NODES);
@@ -95,17 +95,17 @@ fn out_gets_what_would_be_printed_as_marked_text_or_as_ascii() {
 }
 
 #[test]
-fn out_destroys_no_input_and_no_older_result() {
+fn out_does_not_destroy_an_input_or_an_older_result() {
     let folder = Folder::new("keeps");
     folder.write("a.ps1", GREETING);
     folder.write("exports/nodes.txt", NODES);
     folder.write("old.txt", "old");
-    folder.assert_refuses("run a.ps1 --out ./a.ps1", 2, "would write over");
-    folder.assert_refuses("import exports --out exports/nodes.txt", 2, "would write over");
+    folder.assert_refuses("run a.ps1 --out ./a.ps1", 2, "would overwrite");
+    folder.assert_refuses("import exports --out exports/nodes.txt", 2, "would overwrite");
     folder.assert_refuses("run missing.ps1 --out old.txt", 1, "missing.ps1 cannot be read");
     folder.assert_refuses("run a.ps1 --out exports", 1, "it is a folder");
     folder.assert_refuses("run a.ps1 --out new/a.txt", 1, "its folder does not exist");
-    folder.assert_refuses("explore a.ps1 --out a.csv", 2, "no CSV");
+    folder.assert_refuses("explore a.ps1 --out a.csv", 2, "not a CSV");
     folder.assert_refuses("explore a.ps1 --out a.json", 2, "--json");
     assert_eq!(
         ["a.ps1", "exports/nodes.txt", "old.txt"].map(|name| folder.read(name)),
@@ -134,7 +134,7 @@ fn marks_with_umlauts_and_links_become_csv_files_for_excel() {
 }
 
 #[test]
-fn what_windows_powershell_has_redirected_is_read_back() {
+fn output_redirected_by_windows_powershell_can_be_read_back() {
     let folder = Folder::new("redirected");
     folder.write("a.ps1", GREETING);
     for shard in 1..=2 {
@@ -185,7 +185,7 @@ mod only_windows {
     }
 
     #[test]
-    fn the_working_folder_may_be_written_in_any_way_that_windows_knows() {
+    fn the_working_folder_accepts_every_windows_path_form() {
         let folder = Folder::new("working");
         folder.write("my files/in/tools/a.ps1", r"$PSScriptRoot; 1 >> .\tools\log.txt; 2 > ..\up.txt");
         let whole = format!(r"{}\my files\in", folder.0.display());
@@ -201,7 +201,7 @@ mod only_windows {
     }
 
     #[test]
-    fn a_verbatim_path_is_no_pattern_but_may_have_one_in_any_case() {
+    fn a_verbatim_prefix_is_not_a_wildcard_and_wildcards_ignore_case() {
         let folder = Folder::new("verbatim");
         folder.write("a.ps1", GREETING);
         for name in ["a.ps1", "*.PS1"] {
@@ -227,13 +227,13 @@ mod only_windows {
 }
 
 #[test]
-fn out_keeps_a_file_that_the_script_reads_or_has_no_result_for() {
+fn out_does_not_replace_a_script_input_or_write_an_empty_result() {
     let folder = Folder::new("reads");
     folder.write("d/v.txt", "old");
     folder.write("reads.ps1", "'Report'; Get-Content V.txt");
     folder.write("broken.ps1", "throw 'no'");
     folder.write("other.ps1", "'new'");
-    folder.assert_refuses("run reads.ps1 --dir d --out d/v.txt", 2, "would write over");
+    folder.assert_refuses("run reads.ps1 --dir d --out d/v.txt", 2, "would overwrite");
     folder.assert_refuses("run broken.ps1 --json --out d/v.txt", 1, "no");
     assert_eq!(folder.read("d/v.txt"), "old");
     folder.prints("run other.ps1 --dir d --out d/v.txt");
@@ -265,7 +265,7 @@ fn out_replaces_a_file_only_after_success() {
 }
 
 #[test]
-fn packing_replaces_no_other_set() {
+fn packing_does_not_overwrite_another_set() {
     let folder = Folder::new("other-set");
     let pack = |words: &str| format!("lesson pack {words} --site https://lab.example/ --files links --out .");
     for (first, other, same) in [
@@ -301,7 +301,7 @@ fn packing_keeps_the_sources_and_the_costs_of_solutions() {
     folder.assert_refuses(
         "lesson pack moving-a-vm --files lab --lab wolfpack.html --out .",
         2,
-        "would write over",
+        "would overwrite",
     );
     assert_eq!([folder.read("own.lesson.md"), folder.read("wolfpack.html")], [LESSON, "lab"]);
     for _ in 0..2 {
@@ -309,7 +309,7 @@ fn packing_keeps_the_sources_and_the_costs_of_solutions() {
     }
     folder.prints(&pack("moving-a-vm --solution-cost all --short a"));
     folder.prints(&pack("a-host-dies --solution-cost none --short b"));
-    folder.assert_refuses(&pack("a.set.txt b.set.txt"), 2, "different costs");
+    folder.assert_refuses(&pack("a.set.txt b.set.txt"), 2, "different solution costs");
     folder.prints(&pack("a.set.txt b.set.txt --solution-cost half"));
     folder.prints(&pack("b.set.txt own.lesson.md"));
 }

@@ -43,7 +43,9 @@ fn check(input: &[u8]) {
     let Ok(saved) = Saved::read(&seal('x', input)).inspect_err(oracle::assert_sentence) else { return };
     if saved.is_bundle() {
         let attempts = saved.into_attempts().inspect_err(oracle::assert_sentence).unwrap_or_default();
-        black_box(attempts.iter().map(|attempt| (attempt.title(), attempt.work_alone())).collect::<Vec<_>>());
+        black_box(
+            attempts.iter().map(|attempt| (attempt.title(), attempt.replay_inputs())).collect::<Vec<_>>(),
+        );
     } else if forge::runs_of_attempt(input).iter().all(|run| is_short(run)) {
         assert_marked(saved);
     }

@@ -99,7 +99,7 @@ impl Contents {
     /// The archive itself, then its files.
     pub(super) fn finish(mut self) -> Vec<ClosedFile> {
         let mut sentences = self.troubles.iter().map(|(trouble, files)| trouble.sentence(files));
-        let problem = self.files.is_empty().then(|| sentences.next().unwrap_or_else(|| self.why_useless()));
+        let problem = self.files.is_empty().then(|| sentences.next().unwrap_or_else(|| self.why_unusable()));
         let mut reads = vec![("form", "zip".to_owned())];
         reads.extend(self.left_out().map(|what| (LEFT_OUT, what)));
         let mut own = ClosedFile::empty(FileReport { name: self.name, reads, problem });
@@ -118,11 +118,11 @@ impl Contents {
         parts.into_iter().flatten().reduce(|one, other| format!("{one}; {other}"))
     }
 
-    fn why_useless(&self) -> String {
+    fn why_unusable(&self) -> String {
         match self.skipped.count {
             0 => "The archive holds no files; pack it again.".to_owned(),
             _ => format!(
-                "Nothing about a cluster was found in {}; bring a cluster.log, an event export or the output of a command such as Get-ClusterNode.",
+                "Nothing about a cluster was found in {}; add a cluster.log, an event export or the output of a command such as Get-ClusterNode.",
                 self.skipped.names()
             ),
         }
@@ -153,7 +153,7 @@ impl Tally {
 
 impl Trouble {
     fn sentence(self, files: &Tally) -> String {
-        const UNPACK: &str = "unpack the archive and bring the files that you need";
+        const UNPACK: &str = "unpack the archive and add the files that you need";
         const COPY: &str = "copy or download it again";
         let names = files.names();
         match self {
@@ -163,14 +163,16 @@ impl Trouble {
             }
             Self::Cut => format!("The archive is cut off at {names}; {COPY}."),
             Self::Lost => format!("The archive is damaged after {names}, and the rest was not read; {COPY}."),
-            Self::Encrypted => format!("A password protects {names}; {UNPACK}."),
+            Self::Encrypted => format!("A password is needed for {names}; {UNPACK}."),
             Self::Method => format!("A method other than Deflate was used to pack {names}; {UNPACK}."),
             Self::Damaged => format!("The archive is damaged, so {names} could not be read; {COPY}."),
             Self::Expands => format!(
-                "Data may expand to 500 times its packed size, so {names} could not be read; {UNPACK}."
+                "Data may expand to at most 500 times its packed size, so {names} could not be read; {UNPACK}."
             ),
             Self::TooDeep => {
-                format!("Archives may be nested {DEPTH_MAX} deep, so {names} could not be read; {UNPACK}.")
+                format!(
+                    "Archives may be nested at most {DEPTH_MAX} levels deep, so {names} could not be read; {UNPACK}."
+                )
             }
             Self::TooLarge => format!(
                 "Only a cluster.log may hold more than 64 MB, so {names} could not be read; export only the hours of the incident."

@@ -54,7 +54,7 @@ fn names(findings: &Findings) -> Vec<&str> {
 }
 
 #[test]
-fn members_become_files_in_every_style_of_entry() {
+fn every_style_of_zip_entry_is_unpacked() {
     for style in 0..16 {
         let inner = zip(&[entry(style, b"N1_cluster.log", LOG), entry(style, b"roles.csv", ROLES)]);
         let findings = read(&zip(&[
@@ -82,7 +82,7 @@ fn a_descriptor_or_a_header_may_straddle_two_blocks() {
 }
 
 #[test]
-fn the_next_input_follows_the_members() {
+fn the_next_input_is_read_after_the_members_of_an_archive() {
     let mut reader = Reader::default();
     reader.open("p.zip");
     assert_eq!(reader.file_count(), 1);
@@ -107,7 +107,7 @@ fn unrelated_members_and_copies_are_only_counted() {
 }
 
 #[test]
-fn nodes_with_the_same_team_each_keep_theirs() {
+fn identical_team_files_are_kept_for_each_node() {
     let team = b"Name : T\nMembers : {A, B}\nTeamNics : T\n";
     let entries =
         [entry(0, b"Node_A/GetNetLbfoTeam.txt", team), entry(0, b"Node_B/GetNetLbfoTeam.txt", team)];
@@ -116,7 +116,7 @@ fn nodes_with_the_same_team_each_keep_theirs() {
 }
 
 #[test]
-fn a_bad_member_gets_one_sentence_and_spares_the_others() {
+fn a_bad_member_is_reported_and_the_others_are_still_read() {
     let changed = |style, at: usize, byte| {
         let mut bytes = entry(style, b"r", ROLES);
         bytes[at] = byte;
@@ -124,7 +124,7 @@ fn a_bad_member_gets_one_sentence_and_spares_the_others() {
     };
     let deep = (0..3).fold(entry(0, b"r", ROLES), |inner, _| entry(0, b"z.zip", &zip(&[inner])));
     for (bad, why) in [
-        (changed(0, 6, 1), "A password protects r;"),
+        (changed(0, 6, 1), "A password is needed for r;"),
         (changed(DESCRIPTOR, 8, 9), "other than Deflate"),
         (changed(0, 53, b'x'), "damaged, so r could not"),
         (changed(DEFLATE, 31, 255), "damaged, so r could not"),
@@ -140,7 +140,7 @@ fn a_bad_member_gets_one_sentence_and_spares_the_others() {
 }
 
 #[test]
-fn an_archive_that_is_cut_anywhere_says_so_and_gives_no_half_file() {
+fn a_truncated_archive_is_reported_and_yields_no_partial_file() {
     let bytes = zip(&[entry(0, b"n", NODES), entry(DESCRIPTOR | DEFLATE, b"r", ROLES)]);
     for end in 4..bytes.len() {
         let findings = read(&bytes[..end]);

@@ -23,7 +23,7 @@ const MINUTE: i64 = 60_000;
 /// What a file says about those of its times that have no zone.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct FileClock {
-    /// It is a cluster.log without its head, which may be in UTC or in local time. Anything else is in local time.
+    /// The file is a cluster.log without its header, so it may use UTC or local time. Other files use local time.
     pub(crate) is_unstated: bool,
     /// Local time minus UTC when the file was written.
     pub(crate) zone_minutes: Option<i64>,

@@ -58,7 +58,7 @@ fn events_pasted_into_a_log_have_a_clock_of_their_own() {
 }
 
 #[test]
-fn the_offset_also_moves_the_events_and_files_without_a_match() {
+fn a_clock_offset_also_applies_to_unmatched_events_and_files() {
     let findings = read(&[
         export("ASH", &[("2026-06-15 07:00:00", FAILURE)]),
         export("ELM", &[("2026-06-14 05:42:16", LOSS), ("2026-06-14 05:43:00", FAILURE)]),
@@ -68,7 +68,7 @@ fn the_offset_also_moves_the_events_and_files_without_a_match() {
 }
 
 #[test]
-fn clocks_that_nothing_links_share_no_incident() {
+fn unlinked_clocks_give_separate_incidents() {
     let findings =
         read(&[log("", &["2026/06/14-03:42:16"]), export("ELM", &[("2026-06-14 03:42:50", FAILURE)])]);
     let all = incidents(&findings);
@@ -77,7 +77,7 @@ fn clocks_that_nothing_links_share_no_incident() {
 }
 
 #[test]
-fn summer_and_winter_get_their_own_offsets() {
+fn summer_and_winter_time_get_separate_offsets() {
     let in_utc = ["2026-07-01 10:00:05 UTC", "2026-12-01 10:00:05 UTC"];
     let utc_log = log(&head(-60, "UTC"), &["2026/07/01-10:00:05", "2026/12/01-10:00:05"]);
     let local_log = || log(&head(-60, "local time"), &["2026/07/01-12:00:05", "2026/12/01-11:00:05"]);
@@ -92,7 +92,7 @@ fn summer_and_winter_get_their_own_offsets() {
 }
 
 #[test]
-fn a_head_gives_its_offset_only_since_the_last_change_of_its_region() {
+fn a_header_offset_applies_only_since_the_last_daylight_saving_change() {
     let events = || export("ELM", &[("2026-10-20 12:00:00", FAILURE), ("2026-10-26 12:00:00", FAILURE)]);
     let with_offset = |offset| times(&read(&[log(&head(offset, "UTC"), &["2026/10/28-09:00:00"]), events()]));
     assert_eq!(with_offset(-60)[..2], ["2026-10-20 12:00:00", "2026-10-26 11:00:00 UTC"]);
@@ -100,7 +100,7 @@ fn a_head_gives_its_offset_only_since_the_last_change_of_its_region() {
 }
 
 #[test]
-fn what_happens_on_each_node_in_turn_is_no_match() {
+fn events_that_repeat_on_each_node_in_turn_do_not_align_clocks() {
     let findings = read(&[
         export("ELM", &[("2026-06-14 02:00:00", FAILURE), ("2026-06-14 02:10:00", LOSS)]),
         export(
@@ -112,7 +112,7 @@ fn what_happens_on_each_node_in_turn_is_no_match() {
 }
 
 #[test]
-fn two_possible_offsets_give_none() {
+fn an_ambiguous_offset_is_not_used() {
     let hourly = log("", &["2026/06/14-03:42:16", "2026/06/14-04:42:16"]);
     let findings = read(&[hourly, export("ELM", &[("2026-06-14 06:42:16", LOSS)])]);
     assert_eq!(Vec::from_iter(findings.events.iter().map(|it| it.timeline)), [0, 0, 1]);

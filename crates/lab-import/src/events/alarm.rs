@@ -46,7 +46,7 @@ pub(super) fn is_report(text: &str) -> bool {
 }
 
 /// The cluster logs many of its errors as INFO.
-pub(crate) fn is_telling(message: &str) -> bool {
+pub(crate) fn is_significant(message: &str) -> bool {
     names_fault(message) || status::has_code(message)
 }
 
@@ -56,7 +56,7 @@ pub(crate) fn names_fault(message: &str) -> bool {
 
 /// Whether it says nothing of a cause, as a title such as `Level: Error` does not.
 pub(crate) fn is_aside(message: &str) -> bool {
-    let is_title = message.len() < 20 && !is_telling(message);
+    let is_title = message.len() < 20 && !is_significant(message);
     is_title && message.contains(':')
         || is_advice(message) && !is_complaint(message)
         || mentions(&message.to_lowercase(), ASIDES)

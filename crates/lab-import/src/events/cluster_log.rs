@@ -32,7 +32,7 @@ const ECHOED: [FactKind; 11] = [
     HeartbeatLimit,
 ];
 
-const FROM_LAB: &str = "The lab wrote this cluster.log with only the events of the cluster service; for those of hosts and storage, run Get-ClusterInventory.ps1 in the lab and bring its file.";
+const FROM_LAB: &str = "The lab wrote this cluster.log with only the events of the cluster service; for those of hosts and storage, run Get-ClusterInventory.ps1 in the lab and add its file.";
 
 /// Reads a cluster.log line by line.
 #[derive(Default)]
@@ -150,7 +150,7 @@ impl ClusterLog {
     }
 
     pub(crate) fn finish(mut self) -> Evidence {
-        self.facts = super::departures::in_place_of_lists(self.facts);
+        self.facts = super::departures::replace_lists_with_departures(self.facts);
         name_disk_owners(&mut self.facts);
         self.name_writers();
         if self.is_from_lab == Some(true) {
@@ -217,7 +217,7 @@ impl ClusterLog {
         let level = if self.is_error_open && level == Level::Warning { Level::Error } else { level };
         self.has_lead |= self.lines.len() < super::PASTE_LINES_MAX
             && line.is_of_cluster()
-            && super::alarm::is_telling(line.message);
+            && super::alarm::is_significant(line.message);
         if let Some(fact) = fact {
             line.nodes().for_each(|(name, id)| self.add_node(name, id, number, text));
             self.add_fact(Fact { on: self.signer.clone(), source: source(self.file, number, text), ..fact });
@@ -251,7 +251,7 @@ impl ClusterLog {
             _ if self.now.is_none() && !self.has_head => "no times".to_owned(),
             (None, _) => "not said".to_owned(),
             (Some(false), _) => "UTC".to_owned(),
-            (Some(true), None) => "local time, zone not said".to_owned(),
+            (Some(true), None) => "local time, zone not stated".to_owned(),
             (Some(true), Some(zone)) if zone % 60 == 0 => format!("local, UTC{:+}", zone / 60),
             (Some(true), Some(zone)) => format!("local, UTC{:+}:{:02}", zone / 60, zone.abs() % 60),
         };
@@ -300,7 +300,7 @@ impl ClusterLog {
             fact.about = fact.about.map(|node| node.parse::<u32>().map_or(node, node_with_id));
         }
         if self.is_from_lab != Some(true) {
-            self.tell_joiner(&mut fact);
+            self.identify_joiner(&mut fact);
         }
         let is_echo = |old: &Fact| {
             (old.says, &old.about, &old.on) == (fact.says, &fact.about, &fact.on)
@@ -315,7 +315,7 @@ impl ClusterLog {
     }
 
     /// Both sides write `Join Succeeded`. The view tells who is new, or else that the writer has just started.
-    fn tell_joiner(&mut self, fact: &mut Fact) {
+    fn identify_joiner(&mut self, fact: &mut Fact) {
         match fact.says {
             ServiceRunning | QuorumLostHere => self.is_outside = true,
             View => {

@@ -7,14 +7,14 @@ use crate::MOST_NODES;
 use crate::events::FactKind::*;
 
 /// Replaces the lists in the facts of one log by the exits that no other line reports. No list is left.
-pub(super) fn in_place_of_lists(facts: Vec<Fact>) -> Vec<Fact> {
+pub(super) fn replace_lists_with_departures(facts: Vec<Fact>) -> Vec<Fact> {
     let (mut told, mut known, mut reported) = (Vec::new(), None, Vec::new());
     let mut facts = facts.into_iter();
     while let Some(fact) = facts.next() {
         match fact.says {
             Members => {
                 let now = members(&fact);
-                let mut gone = known.take().unwrap_or_else(|| missed_next(facts.as_slice()));
+                let mut gone = known.take().unwrap_or_else(|| members_lost_later(facts.as_slice()));
                 gone.retain(|node| !now.contains(node) && !reported.contains(node));
                 gone.truncate(super::FACTS_MAX.saturating_sub(told.len()));
                 let exit = |node| Fact { says: NodeLeft, about: Some(node), ..fact.clone() };
@@ -38,7 +38,7 @@ fn members(list: &Fact) -> Vec<String> {
 }
 
 /// A short log lacks the list before its first one. A node whose routes end afterwards was on it.
-fn missed_next(later: &[Fact]) -> Vec<String> {
+fn members_lost_later(later: &[Fact]) -> Vec<String> {
     let routes = later.iter().take_while(|it| it.says != Members).filter(|it| it.says == RouteDown);
     let nodes: std::collections::BTreeSet<_> = routes.filter_map(|it| it.about.clone()).collect();
     nodes.into_iter().take(MOST_NODES).collect()

@@ -130,7 +130,7 @@ fn is_by(pattern: &Pattern, id: u32, record: &EventRecord) -> bool {
             "kernel-power" => is_cut,
             // Applications, Group Policy and others use these ids too.
             CLUSTERING if pattern.reason.is_some() => is_cut && has_any(&text(), &CLUSTER),
-            CLUSTERING if stem.is_empty() && is_of_other_matter(&text()) => false,
+            CLUSTERING if stem.is_empty() && is_unrelated_message(&text()) => false,
             _ => is_cut && id >= TELLING_IDS,
         }
     })
@@ -171,7 +171,7 @@ fn with_kind_of_link(fact: Fact, provider: &str, message: &str) -> Option<Fact> 
 }
 
 /// Whether it is a whole English message that names no part of a cluster.
-fn is_of_other_matter(lower: &str) -> bool {
+fn is_unrelated_message(lower: &str) -> bool {
     let parts = ["cluster", "node", "quorum", "witness", "volume", "csv", "role", "resource '"];
     lower.contains(" the ") && !is_cut(lower) && !has_any(lower, &parts)
 }

@@ -19,7 +19,7 @@ const COMPONENTS: [&str; 11] =
 pub(crate) struct LogLine<'a> {
     pub(super) at: Option<Time>,
     pub(super) level: Option<Level>,
-    /// It begins with the ids of a process and a thread.
+    /// The line begins with the ids of a process and a thread.
     has_thread: bool,
     pub(crate) message: &'a str,
 }

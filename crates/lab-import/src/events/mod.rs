@@ -1,4 +1,7 @@
 //! Turns events and log lines into facts. Each form becomes `EventRecord`s, and only `patterns.txt` knows what they mean.
+//!
+//! To support a new wording or event id, add a row to `patterns.txt`. A new kind of fact also needs a variant in `kind.rs`
+//! and a sentence in `sentence.rs`.
 
 pub(crate) mod alarm;
 mod cluster_log;

@@ -108,8 +108,8 @@ impl EventRecord {
 
     /// A paste may lack the time, and the message then shows that this is an event.
     pub(super) fn is_timeless_event(&self) -> bool {
-        let is_telling = !self.provider.is_empty() || interpret::event(self, Time::UNKNOWN).is_some();
-        self.id.parse::<u32>().is_ok() && !self.message.is_empty() && is_telling
+        let is_significant = !self.provider.is_empty() || interpret::event(self, Time::UNKNOWN).is_some();
+        self.id.parse::<u32>().is_ok() && !self.message.is_empty() && is_significant
     }
 
     /// The message on one line, or else the values.
@@ -185,11 +185,11 @@ pub(super) fn evidence(file: usize, form: &str, records: &[EventRecord], damaged
         reads.push(("levels", "guessed where an event has none".to_owned()));
     }
     let is_utc = timed.iter().all(|(at, _)| at.is_utc);
-    reads.push(("clock", if is_utc { "UTC" } else { "local time, zone not said" }.to_owned()));
+    reads.push(("clock", if is_utc { "UTC" } else { "local time, zone not stated" }.to_owned()));
     name_writer(&mut facts, &mut lines, &mut reads);
     let problem = (facts.is_empty() && !lines.has_unknown()).then(|| match timed.len() {
         0 => "It holds no event with a readable time and id; save the log again from Event Viewer, as XML.".to_owned(),
-        count => format!("None of its events ({count} read) tells of a cluster's trouble; export the System log of a node for the time of the incident."),
+        count => format!("None of its events ({count} read) is about a cluster problem; export the System log of a node for the time of the incident."),
     });
     Evidence { facts, lines, reads, problem, dates: SlashDates::of(records), ..Evidence::default() }
 }

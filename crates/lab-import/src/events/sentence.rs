@@ -179,7 +179,7 @@ impl Fact {
         let name = |id: &u32| if *id == 0 { "the witness".to_owned() } else { node_with_id(id) };
         let members = listed(&self.members.iter().map(name).collect::<Vec<_>>(), "nobody");
         match self.says {
-            NodeRemoved => format!("removed {node} from the members of the cluster"),
+            NodeRemoved => format!("removed {node} from the cluster membership"),
             NodeIsolated => format!("marked {node} as isolated: its VMs may keep running, unmonitored"),
             NodeQuarantined => {
                 format!(
@@ -190,8 +190,8 @@ impl Fact {
             }
             NodeLeft => format!("no longer listed {node} as a member"),
             NodeEvicted => format!("reported that {node} was evicted"),
-            JoinedHere => "joined a cluster that was running".into(),
-            ClusterFormed => "started the cluster: nobody held the quorum".into(),
+            JoinedHere => "joined a running cluster".into(),
+            ClusterFormed => "formed the cluster, because no node had quorum".into(),
             JoinFailed => format!("could not join the cluster{because}"),
             ConnectFailed if self.detail.is_some() => {
                 format!("could not connect to {node}{because}{reported}")
@@ -205,20 +205,20 @@ impl Fact {
                 )
             }
             QuorumLostHere => "lost the quorum".into(),
-            HeartbeatsMissed => format!("missed heartbeats of {node}"),
+            HeartbeatsMissed => format!("missed heartbeats from {node}"),
             RouteDown => format!("lost a route to {node}"),
             ConnectionLost => format!("lost its connection to {node}"),
             View => format!("saw a cluster of {members}"),
             ShutdownInOrder => format!("noted that {node} was leaving gracefully"),
             RestartAsked => "was asked to shut down or restart".into(),
-            RestartedUnexpectedly => "started again without having shut down".into(),
+            RestartedUnexpectedly => "restarted without a clean shutdown".into(),
             ServiceCrashed => "reported that its cluster service ended unexpectedly".into(),
             ServiceStopped => "reported its cluster service stopped".into(),
             ServiceRunning => "started its cluster service".into(),
             WitnessUnhealthy => "could not use the witness".into(),
-            WitnessNotWon => "did not get the vote of the witness".into(),
-            WitnessWon if self.on == self.about => "got the vote of the witness".into(),
-            WitnessWon => format!("noted that {node} got the vote of the witness"),
+            WitnessNotWon => "did not get the witness vote".into(),
+            WitnessWon if self.on == self.about => "got the witness vote".into(),
+            WitnessWon => format!("noted that {node} got the witness vote"),
             NewerDataElsewhere => "found that another node or the witness holds a newer configuration".into(),
             ResourceFailed => format!("reported a failure of {}", about("a resource")),
             RoleIncomplete => format!("could not bring {role} fully online or offline"),
@@ -242,7 +242,7 @@ impl Fact {
             DiskTaken => format!("lost its reservation of {}", about("a disk")),
             CsvPaused => format!("paused its access to {volume}"),
             CsvRedirected => format!("reached {volume} only through another node"),
-            CsvNormal => format!("reached {volume} as before"),
+            CsvNormal => format!("had normal access to {volume} again"),
             CsvLost => format!("lost all access to {volume}"),
             StorageConnectionLost => "lost its connection to the storage".into(),
             StorageConnectionBack => "reached the storage again".into(),
@@ -254,8 +254,8 @@ impl Fact {
             InterfaceFailed => {
                 format!("reported a failed interface{}{}", part("of", &self.about), part("on", &self.detail))
             }
-            LinkDown => format!("lost the link of {}", about("a network adapter")),
-            LinkUp => format!("had the link of {} again", about("a network adapter")),
+            LinkDown => format!("lost the link on {}", about("a network adapter")),
+            LinkUp => format!("regained the link on {}", about("a network adapter")),
             AddressLost => format!("lost its own address {}", about("")),
             AllRoutesDown => format!("had no route left to {node}"),
             ConnectionDropped => format!("lost its connection to {node}, and got it back"),
@@ -266,16 +266,16 @@ impl Fact {
                 format!("reported that not all nodes reached {node}{}", part("on", &self.detail))
             }
             CutOff => format!("could not stay in the cluster{because}"),
-            StaleConnection => "turned a node away, because it still held an old connection to it".into(),
+            StaleConnection => "refused a node, because an old connection to that node was still open".into(),
             NodeJoined => format!("reported that {node} joined the cluster"),
             FormFailed => format!("could not form the cluster{because}"),
             IsolationEnded => format!("reported that {node} was no longer isolated"),
             VmsUnmonitored => format!("no longer monitored the VMs on {node}"),
-            VoteMissing => "was one vote short of the quorum, and waited for it".into(),
+            VoteMissing => "was one vote short of quorum, and waited for that vote".into(),
             Voters => format!("counted the votes of {members}"),
             StopAsked => "was told to stop its cluster service".into(),
             ServiceDisabled => "had its cluster service stopped and disabled".into(),
-            StopError => "started again after a stop error".into(),
+            StopError => "restarted after a stop error".into(),
             HostMaintenance => "was told that Azure was about to service its host".into(),
             HostStalled => format!("stopped responding, and reported{reported}"),
 

@@ -56,7 +56,7 @@ fn a_zone_may_be_written_without_its_colon() {
 }
 
 #[test]
-fn file_cut_anywhere_gives_no_false_name() {
+fn a_truncated_file_never_gives_a_partial_name() {
     for form in FORMS {
         for (end, _) in form.char_indices() {
             assert!(facts(&form[..end]).iter().flat_map(|fact| &fact.about).all(|name| name == "N2"));
@@ -74,7 +74,7 @@ fn id_from_a_spreadsheet_is_read_and_a_missing_one_reported() {
 }
 
 #[test]
-fn same_id_of_another_provider_says_nothing() {
+fn the_same_event_id_from_another_provider_is_ignored() {
     let read = from_text(0, &XML.replace("FailoverClustering", "GroupPolicy"), false).unwrap();
     assert!(read.facts.is_empty() && read.problem.is_some());
 }
@@ -92,7 +92,7 @@ fn cluster_log_gives_inventory_and_its_zone() {
 }
 
 #[test]
-fn flood_is_thinned_and_reported_and_the_rare_line_stays() {
+fn a_flood_of_events_is_thinned_and_reported_but_rare_events_are_kept() {
     let flood = "13:05:07.000 WARN of the heart beats with node\n".repeat(FACTS_MAX / 2);
     let read = log(&format!("{flood}13:05:07.000 WARN Lost quorum (1)\n{flood}"));
     assert!(read.facts.len() < FACTS_MAX);
@@ -243,13 +243,13 @@ fn events_are_read_once_when_quoted_coloured_or_beside_a_log() {
 }
 
 #[test]
-fn a_message_is_read_beside_an_inventory_but_not_within_it() {
+fn an_event_message_is_read_next_to_an_inventory_but_not_inside_it() {
     assert_eq!(told(&[&format!("Name State\n---- -----\nN1   Up\n\n{REMOVED}")]), ["no time node-removed"]);
     assert!(told(&[&format!("Name  : A\nState : Running\nNotes : {REMOVED}")]).is_empty());
 }
 
 #[test]
-fn known_words_about_something_else_say_nothing() {
+fn known_phrases_in_unrelated_messages_are_ignored() {
     let services = "Service Control Manager";
     for (provider, id, message, says) in [
         (services, 7034, "The SQL Server Agent (CLUSTER1) service terminated unexpectedly.", ""),
@@ -271,7 +271,7 @@ fn known_words_about_something_else_say_nothing() {
 }
 
 #[test]
-fn a_file_lends_its_order_of_day_and_month_to_those_that_write_times_alike() {
+fn the_date_order_of_one_file_applies_to_files_with_the_same_time_format() {
     let first = |others: &[&str]| {
         let times = ["4/03/2025 2:00 AM"].iter().chain(others);
         let files = Vec::from_iter(times.map(|time| format!("Time,Id\n{time},1177")));
@@ -284,7 +284,7 @@ fn a_file_lends_its_order_of_day_and_month_to_those_that_write_times_alike() {
 }
 
 #[test]
-fn a_title_can_say_that_times_are_in_utc() {
+fn a_column_heading_can_mark_times_as_utc() {
     for time in ["2025-03-14 02:00:00", "3/14/2025 2:00 AM", "2025-03-14T03:00:00+01:00"] {
         assert_eq!(
             facts(&format!("TimeCreatedUtc,Id\n{time},1177"))[0].at.spoken(),

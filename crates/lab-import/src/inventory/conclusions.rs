@@ -16,8 +16,8 @@ const MEANINGS: [(Kind, &str, &str, &str); 13] = [
         "0",
         "starts the VMs of a silent node elsewhere at once: ResiliencyDefaultPeriod 0",
     ),
-    (Kind::Cluster, "WitnessDynamicWeight", "1", "has a witness that votes now"),
-    (Kind::Node, "status", "DrainCompleted", "is in maintenance: its drain is done"),
+    (Kind::Cluster, "WitnessDynamicWeight", "1", "has a witness that currently has a vote"),
+    (Kind::Node, "status", "DrainCompleted", "is in maintenance: its drain is complete"),
     (Kind::Node, "vote", "0", "never votes: NodeWeight 0"),
     (Kind::Group, "priority", "0", "does not start by itself: priority 0"),
     (Kind::Group, "type", "Cluster", "is the core group, not a role: type Cluster"),
@@ -62,7 +62,8 @@ pub(super) fn follows(inventory: &Inventory) -> Vec<String> {
     sentences.extend(inventory.of(Kind::Cluster).filter_map(detection_time));
     let voters = values(rows_with(inventory, Kind::Node, "currentVote", "1"), "name");
     if voters.len() == 1 && rows_with(inventory, Kind::Node, "currentVote", "0").count() > 0 {
-        sentences.push(format!("{} is the only listed node that votes now.", abridged_list(voters)));
+        sentences
+            .push(format!("{} is the only listed node that currently has a vote.", abridged_list(voters)));
     }
     sentences
 }
@@ -93,7 +94,7 @@ pub(super) fn not_said(inventory: &Inventory) -> Vec<String> {
         ),
         (
             inventory.of(Kind::Group).any(|role| role.field("memoryBytes").is_some()),
-            "whether the hand-made column of the roles means memory: only its title suggests it",
+            "whether the custom column in the role list means memory: only its heading suggests it",
         ),
     ];
     missing.extend(gaps.iter().filter(|gap| gap.0).map(|gap| gap.1.to_owned()));

@@ -21,7 +21,7 @@ pub(super) fn date(text: &str, day_first: Option<bool>) -> Result<String, &'stat
     let order = is_day_first(text).or(day_first).or(usual_order);
     let time = Time::parse(&full, order.unwrap_or(true)).ok_or(NO_DATE)?;
     if order.is_none() && Time::parse(&full, false) != Some(time) {
-        return Err("is a date with the day or the month first; write it as 2025-12-31");
+        return Err("is a date that could have either the day or the month first; write it as 2025-12-31");
     }
     let written = Time { millis: time.millis / 1000 * 1000, ..time }.to_string().replace(".000", "");
     Ok(if is_day_only { format!("{written:.10}") } else { written })

@@ -352,7 +352,7 @@ fn node_with_access(wanted: &str, state: &str, record: &Record) -> Result<Option
     match enums::canonical(enums::ACCESS, state) {
         // Three fields read this cell, and one complaint is enough.
         None if wanted == "Direct" => {
-            Err("is not a known state of a shared volume; bring the output of Format-List")
+            Err("is not a known state of a shared volume; add the output of Format-List")
         }
         access => Ok((access == Some(wanted)).then(|| Datum::List(vec![node]))),
     }

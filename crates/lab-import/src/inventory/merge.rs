@@ -74,7 +74,7 @@ impl Rows {
                     format!("{all}\n{count}")
                 }
             };
-            let identity = self.apart_from_namesake(&row, identity);
+            let identity = self.disambiguated_identity(&row, identity);
             let index = *self.indices.entry((row.kind, identity)).or_insert(self.rows.len());
             match self.rows.get_mut(index) {
                 Some(known) => row.fields.into_iter().for_each(|field| merge_field(known, field)),
@@ -97,7 +97,7 @@ impl Rows {
 
     /// Hyper-V tells VMs apart by their ids, so even one host may have two with the same name. The adapters of a VM
     /// usually have one name, too.
-    fn apart_from_namesake(&self, row: &Row, identity: String) -> String {
+    fn disambiguated_identity(&self, row: &Row, identity: String) -> String {
         let field = if row.field("vm").is_some() { "mac" } else { "vmId" };
         let id = row.text(field);
         let has_other_id = |index: &usize| !["", id].contains(&self.rows[*index].text(field));

@@ -55,7 +55,7 @@ pub(super) fn bytes(cell: &Cell, unit: Option<i64>, decimal: Option<char>) -> Re
     };
     let bytes = number(digits, decimal)? * unit.unwrap_or(1) as f64;
     if unit.is_none() && bytes > 0.0 && bytes < 4e6 {
-        return Err("has no unit; add MB or GB to the column's title");
+        return Err("has no unit; add MB or GB to the column heading");
     }
     if bytes < 1e18 { Ok(bytes.round() as i64) } else { Err(NO_NUMBER) }
 }
@@ -67,14 +67,13 @@ fn number(text: &str, decimal: Option<char>) -> Result<f64, &'static str> {
     }
     let text = text.trim_start_matches('+').replace([' ', '\u{a0}', '\u{202f}', '\'', '’'], "");
     if text.contains("e+") || text.contains("E+") {
-        return Err("may have been rounded by a spreadsheet; bring the file as PowerShell wrote it");
+        return Err("may have been rounded by a spreadsheet; add the file as PowerShell wrote it");
     }
     let sign = match decimal_sign(&text) {
         Some(sign) => sign,
         None if text.matches([',', '.']).count() != 1 => ' ',
-        None => {
-            decimal.ok_or("may have a decimal sign or a thousands separator; write it with two decimals")?
-        }
+        None => decimal
+            .ok_or("may have a decimal separator or a thousands separator; write it with two decimals")?,
     };
     let (whole, part) = text.rsplit_once(sign).unwrap_or((&text, "0"));
     let is_grouped_well = whole.split([',', '.']).skip(1).all(|group| group.len() == 3);

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use super::{Inventory, Kind, Reading, Row};
 
-const ONLY_OWNERS: &str = "whether there are nodes that own nothing: add the output of Get-ClusterNode";
+const ONLY_OWNERS: &str = "whether there are nodes that own no role: add the output of Get-ClusterNode";
 const PROPOSED_NETWORKS: &str =
     "The networks come from a validation report; the cluster may have given them other names and roles.";
 

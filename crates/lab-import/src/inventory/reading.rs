@@ -21,7 +21,7 @@ pub(crate) struct Reading {
     pub(super) is_validation: bool,
     /// The text holds nothing but JSON.
     pub(crate) is_json: bool,
-    /// It is JSON with an error, which stops the reader of events too.
+    /// The file is JSON with an error, which stops the reader of events too.
     pub(crate) is_broken: bool,
     pub(super) follows: Vec<String>,
     pub(crate) reads: Vec<(&'static str, String)>,
@@ -121,7 +121,7 @@ struct RowBuilder<'a> {
     line_ends: Vec<usize>,
     region: Region,
     reading: Reading,
-    /// Those of the row being read. The row then gets exactly the room that it needs.
+    /// The fields of the row being read. The row then gets exactly the room that it needs.
     fields: Vec<Field>,
 }
 
@@ -246,7 +246,7 @@ impl RowBuilder<'_> {
     fn leave_out(&mut self, at: usize, why: &str) {
         let why = match self.reading.unread.len() {
             ..UNREAD_MAX => why,
-            UNREAD_MAX => "more is left out from here on; correct the lines above first",
+            UNREAD_MAX => "further problems are not listed; correct the lines above first",
             _ => return,
         };
         self.reading.unread.push(format!("Line {}: {why}.", self.source(at).line));

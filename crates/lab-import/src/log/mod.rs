@@ -1,4 +1,6 @@
 //! Every line and event of all files on one clock, whether it was understood or not.
+//!
+//! Lines are stored in compressed blocks, which a search unpacks a few at a time.
 
 mod file_log;
 mod search;

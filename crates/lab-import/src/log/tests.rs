@@ -59,7 +59,7 @@ fn unknown_errors_are_grouped_across_files() {
 }
 
 #[test]
-fn a_complaint_that_continues_an_error_is_an_error() {
+fn an_error_message_continues_across_lines() {
     let mut reader = Reader::default();
     reader.open("A_cluster.log");
     for level in ["ERR  ", "INFO "] {

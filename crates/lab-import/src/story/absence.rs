@@ -20,13 +20,13 @@ pub enum Exit {
     Silent,
     /// Its VMs kept running.
     Isolated,
-    /// It restarted without a shutdown.
+    /// The host restarted without a shutdown.
     Crashed,
     /// Its cluster service ended.
     ServiceEnded,
-    /// It had too few votes.
+    /// The node had too few votes.
     QuorumLost,
-    /// It shut down in order.
+    /// The node shut down cleanly.
     InOrder,
 }
 
@@ -39,7 +39,7 @@ pub struct Absence {
     /// When it was back, if the files say.
     pub back: Option<Time>,
     pub exit: Exit,
-    /// It was quarantined, with the end if the files give it.
+    /// Set if the node was quarantined, with the end time if the files give it.
     pub quarantine: Option<Option<Time>>,
     /// Indices into the events; never empty.
     pub facts: Vec<usize>,
@@ -77,7 +77,7 @@ impl Absence {
             (None, Exit::Crashed) => "stopped without a shutdown",
             (None, Exit::ServiceEnded) => "cluster service ended",
             (None, Exit::QuorumLost) => "quorum lost",
-            (None, Exit::InOrder) => "shut down in order",
+            (None, Exit::InOrder) => "shut down cleanly",
         };
         words.to_owned()
     }
@@ -92,14 +92,14 @@ impl Absence {
     }
 
     /// Whether the exit counts as orderly only because nobody complained.
-    pub(super) fn is_order_concluded(&self, timeline: &Timeline<'_>) -> bool {
+    pub(super) fn is_clean_exit_inferred(&self, timeline: &Timeline<'_>) -> bool {
         let is_proof = |it: &Entry<'_>| {
             it.is([ShutdownInOrder, NodeEvicted]) || it.is(ServiceStopped) && was_asked(timeline, it)
         };
         self.exit == Exit::InOrder && !self.cited(timeline).any(is_proof)
     }
 
-    /// That is a consequence of its earlier losses, and nobody's plan.
+    /// Such a drain results from the node's earlier failures, and is not planned work.
     pub(super) fn is_drained_by_quarantine(&self, timeline: &Timeline<'_>) -> bool {
         let before = timeline.left.iter().rfind(|it| it.node == self.node && it.at < self.at);
         self.exit == Exit::InOrder
@@ -111,7 +111,7 @@ impl Absence {
     fn why(&self, timeline: &Timeline<'_>) -> String {
         match self.cited(timeline).first_of(NodeQuarantined) {
             None => self.reason(timeline).to_owned(),
-            Some(_) if self.is_drained_by_quarantine(timeline) => ": its drain was over".to_owned(),
+            Some(_) if self.is_drained_by_quarantine(timeline) => ": its drain had finished".to_owned(),
             Some(it) if is_within(it.at, self.at, 2) => format!(": it was {}", self.how()),
             Some(it) => format!("{}. Then{} it was {}", self.reason(timeline), it.at.clause(), self.how()),
         }
@@ -127,11 +127,11 @@ impl Absence {
             Exit::Silent => ": its heartbeats did not arrive",
             Exit::Isolated => ": it was isolated",
             Exit::Crashed => ": it stopped without a shutdown",
-            Exit::ServiceEnded if self.late_end(timeline).is_some() => ": it did not answer",
+            Exit::ServiceEnded if self.late_service_end(timeline).is_some() => ": it did not answer",
             Exit::ServiceEnded => ": its cluster service ended",
             Exit::QuorumLost => ": it lost the quorum",
             Exit::InOrder if first.is(NodeEvicted) => ": it was evicted",
-            Exit::InOrder if self.is_order_concluded(timeline) => "",
+            Exit::InOrder if self.is_clean_exit_inferred(timeline) => "",
             Exit::InOrder => ": it left gracefully",
         }
     }
@@ -171,7 +171,7 @@ impl Absence {
     }
 
     /// The end of a service that the others had given up well before.
-    pub(super) fn late_end<'a>(&self, timeline: &'a Timeline<'a>) -> Option<&'a Entry<'a>> {
+    pub(super) fn late_service_end<'a>(&self, timeline: &'a Timeline<'a>) -> Option<&'a Entry<'a>> {
         let own = self.cited(timeline).find(|it| it.writer == self.node);
         own.filter(|it| it.is([ServiceCrashed, ServiceStopped]) && self.at.plus(15) < it.at)
     }
@@ -193,12 +193,16 @@ impl Absence {
             }
             Some(back) => format!("It was back{}", back.clause()),
             None => match &signs.iter().map(|it| it.at.clause()).collect::<Vec<_>>()[..] {
-                [] if timeline.has_sequel() => "The files show no return during this incident".to_owned(),
+                [] if timeline.has_later_events() => {
+                    "The files show no return during this incident".to_owned()
+                }
                 [] => "The files do not show its return".to_owned(),
                 [start] if last.is(NodeQuarantined) && signs[0].at <= last.at => {
                     format!("Its cluster service started again{start}, but the quarantine kept it out")
                 }
-                [start] => format!("Its cluster service started again{start}; no line says when it joined"),
+                [start] => {
+                    format!("Its cluster service started again{start}; no log entry shows when it joined")
+                }
                 [start, role, ..] => {
                     format!("Its cluster service started again{start}, and it took a role{role}")
                 }
@@ -370,7 +374,7 @@ impl Tracker<'_> {
         let mut before = self.timeline.around(entry.at, 30, 0).rev();
         let exit = match entry.says {
             NodeIsolated => Exit::Isolated,
-            _ if before.any(|old| self.timeline.may_miss(old, node)) => Exit::Silent,
+            _ if before.any(|old| self.timeline.may_report_missed_heartbeats(old, node)) => Exit::Silent,
             _ => Exit::Unexplained,
         };
         self.record_exit(node, entry, exit);

@@ -106,7 +106,7 @@ fn ends_detour(timeline: &Timeline<'_>, causes: &[Cause], new: &Cause) -> bool {
             causes.iter().filter(|it| it.root_cause == RootCause::StoragePath && it.on.contains(host));
         paths.any(|it| it.lasts_until(new.from))
     };
-    new.root_cause.is_of_storage()
+    new.root_cause.is_storage_cause()
         && timeline.cited(&new.claim).all(|it| is_redirected(it.host()) || new.from.plus(DETECTION) < it.at)
         && timeline.left.iter().any(|it| is_within(it.at, new.from, DETECTION) && !is_redirected(&it.node))
 }
@@ -120,7 +120,7 @@ fn blame_drive(timeline: &Timeline<'_>, drive: Cause, causes: &mut Vec<Cause>) {
             && (it.root_cause == RootCause::Flapping
                 || drive.from <= it.from.plus(EPISODE)
                 || !timeline.left.is_empty())
-            || it.root_cause.is_of_storage() && it.from <= drive.from
+            || it.root_cause.is_storage_cause() && it.from <= drive.from
     };
     if causes.iter().any(covers_it) {
         return;
@@ -129,7 +129,7 @@ fn blame_drive(timeline: &Timeline<'_>, drive: Cause, causes: &mut Vec<Cause>) {
     let blows = Vec::from_iter(exits.chain(timeline.cited(&drive.claim).map(|it| it.at)));
     causes.retain(|it| {
         let is_of_volume =
-            it.root_cause.is_of_storage() || it.on.iter().any(|name| Inventory::is_disk_name(name));
+            it.root_cause.is_storage_cause() || it.on.iter().any(|name| Inventory::is_disk_name(name));
         // Neither a drive nor an exit makes a volume need a scan of its data (facts: s2d T3).
         let needs_scan = timeline.around(it.from, 5, 5).any(|it| it.id == Some(311));
         !is_of_volume || needs_scan || !blows.iter().any(|at| is_within(*at, it.from, EPISODE))
@@ -290,7 +290,7 @@ fn fold_flapping(timeline: &Timeline<'_>, causes: &mut Vec<Cause>, on: &[String]
     } else {
         ", as when a network fails and comes back"
     };
-    let sentence = format!("{} dropped out again and again{why}.", listed(on, "it"));
+    let sentence = format!("{} dropped out repeatedly{why}.", listed(on, "it"));
     let facts = drops.iter().flat_map(|drop| drop.claim.facts.iter().take(3).copied());
     let claim = Claim::new(confidence, sentence, facts.chain(waking.map(|it| it.index)));
     let (from, until) = (first.from, last.until);

@@ -71,7 +71,7 @@ impl<'a> Overlap<'a> {
             (self.claim(), causes[last].is_work(), causes[earlier].claim.facts.last().copied());
         let claim = &mut causes[last].claim;
         if is_news {
-            claim.lead_with(link)
+            claim.prepend_headline(link)
         } else {
             claim.note(&link.sentence)
         }
@@ -165,7 +165,11 @@ pub(super) fn recent_drain(timeline: &Timeline<'_>, causes: &[Cause]) -> Option<
 
 /// A drive takes no node down, and its repair leaves no line that the import knows. So one that failed well before the loss
 /// of a node is at most a further cause. Returns the reason.
-pub(super) fn why_drive_is_aside(timeline: &Timeline<'_>, drive: &Cause, causes: usize) -> Option<String> {
+pub(super) fn why_drive_is_secondary(
+    timeline: &Timeline<'_>,
+    drive: &Cause,
+    causes: usize,
+) -> Option<String> {
     let is_of_drive = timeline.cited(&drive.claim).all(|it| it.is_of_drive() && !is_loss(it));
     let last = timeline.cited(&drive.claim).map(|it| it.at).max().filter(|_| is_of_drive && causes > 1)?;
     let exit = timeline.lost().next()?;
@@ -212,7 +216,9 @@ pub(super) fn cause_of(absence: &Absence, causes: &[Cause]) -> Option<usize> {
     // A node that stops for lack of quorum has no cause of its own, and its earlier restart is none.
     let fits = |it: &Cause| match it.root_cause {
         RootCause::Planned => absence.exit == Exit::InOrder,
-        other => !other.is_of_storage() && it.until.is_none_or(|until| absence.at <= until.plus(DETECTION)),
+        other => {
+            !other.is_storage_cause() && it.until.is_none_or(|until| absence.at <= until.plus(DETECTION))
+        }
     };
     own.filter(|(_, it)| fits(it)).max_by_key(|(_, it)| it.from).map(|(index, _)| index)
 }
@@ -221,7 +227,7 @@ pub(super) fn cause_of(absence: &Absence, causes: &[Cause]) -> Option<usize> {
 /// (facts: s2d L2).
 pub(super) fn add_doubt(timeline: &Timeline<'_>, cause: &mut Cause) {
     let cited = Vec::from_iter(timeline.cited(&cause.claim));
-    if !cause.root_cause.is_of_storage() || cited.iter().any(|it| owner_of_drive(timeline, it).is_some()) {
+    if !cause.root_cause.is_storage_cause() || cited.iter().any(|it| owner_of_drive(timeline, it).is_some()) {
         return;
     }
     let (unseen, claim) = (absence::unseen(timeline), &mut cause.claim);
@@ -230,9 +236,9 @@ pub(super) fn add_doubt(timeline: &Timeline<'_>, cause: &mut Cause) {
         && cited.iter().all(|it| it.is_of_drive())
     {
         let doubt = format!("Either {} left the cluster, or a drive failed.", listed(&unseen, "a node"));
-        claim.lead_with(Claim::new(Likely, doubt, []).naming(&unseen));
+        claim.prepend_headline(Claim::new(Likely, doubt, []).naming(&unseen));
     } else if !unseen.is_empty() && (has_pool || cited.iter().all(|it| it.is(CsvPaused))) {
-        claim.note(&format!("The storage may be sound: {} may have left then.", listed(&unseen, "")));
+        claim.note(&format!("The storage may be healthy: {} may have left then.", listed(&unseen, "")));
         claim.confidence = Likely;
     }
 }

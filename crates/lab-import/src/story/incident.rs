@@ -10,7 +10,7 @@ use std::cmp::Reverse;
 use super::layers::is_bridged;
 use super::*;
 
-/// Only the worst are listed, because each costs a story.
+/// Only the worst incidents are listed, because building each story takes time.
 const INCIDENTS_MAX: usize = 200;
 const CLUSTER_ADDRESS: &str = "Cluster IP Address";
 
@@ -120,7 +120,7 @@ impl Incident {
     /// Stands for all events of mixed logs. An empty list would say that nothing went wrong.
     fn of_several_clusters(timeline: &Timeline<'_>) -> Option<Incident> {
         let (first, until) = (timeline.all.first()?.at, timeline.all.last()?.at);
-        nodes::doubt_of_one_cluster(timeline).map(|doubt| Incident {
+        nodes::several_clusters_warning(timeline).map(|doubt| Incident {
             title: "The logs seem to come from several clusters, so no cause is given.".to_owned(),
             harm: Harm::Warning,
             from: first,
@@ -140,7 +140,7 @@ impl Incident {
         let mut story = tell(findings, &self.facts);
         story.missing.extend((self.unlisted > 0).then(|| {
             format!(
-                "Lesser incidents beyond the limit of {INCIDENTS_MAX}: {}. Export a shorter time.",
+                "Minor incidents beyond the limit of {INCIDENTS_MAX} are left out: {}. Export a shorter period.",
                 self.unlisted
             )
         }));
@@ -250,7 +250,7 @@ impl<'a> Group<'a> {
 /// that of a quarantine.
 fn is_open(timeline: &Timeline<'_>, is_chronic: bool, story: &Story, harm: Harm) -> bool {
     let lasts = |it: &Cause| {
-        it.root_cause.is_of_storage()
+        it.root_cause.is_storage_cause()
             || matches!(
                 it.root_cause,
                 RootCause::NetworkDown | RootCause::NodeCutOff | RootCause::WitnessLost
@@ -313,7 +313,7 @@ fn weigh(timeline: &Timeline<'_>, story: &Story) -> Harm {
     };
     let mut storage = timeline.all.iter().filter(|it| harm_of(it) == Some(Harm::StorageLost));
     let is_storage_sound =
-        story.causes.iter().all(|it| !it.root_cause.is_of_storage()) && storage.all(is_out);
+        story.causes.iter().all(|it| !it.root_cause.is_storage_cause()) && storage.all(is_out);
     // A volume without an owner logs no loss of access.
     let has_lost_pool = story.quorum_kept == Some(true)
         && timeline.all.iter().any(|it| it.is(StorageError) && copies::is_loss(it) && !is_out(it));

@@ -98,7 +98,7 @@ pub(super) fn diagnose_network(timeline: &Timeline<'_>, burst: &Burst<'_>) -> Ca
         let host = listed(&hosts, "a node");
         let sentence = match &distinct(burst.iter().flat_map(|entry| &entry.detail))[..] {
             _ if !unplugged.is_empty() => format!(
-                "{host} lost the network link of {}.",
+                "{host} lost the network link on {}.",
                 listed(&subjects(burst, LinkDown), "an adapter")
             ),
             [] => format!("A network interface of {host} failed."),
@@ -127,7 +127,7 @@ pub(super) fn diagnose_network(timeline: &Timeline<'_>, burst: &Burst<'_>) -> Ca
     with_repair(timeline, burst, Cause { until: recovery_time(timeline, burst, LinkUp), ..cause })
 }
 
-/// It is over when all that failed works again.
+/// The fault ends when everything that failed works again.
 fn with_repair(timeline: &Timeline<'_>, burst: &Burst<'_>, mut cause: Cause) -> Cause {
     let repair = |fault: &&Entry<'_>| {
         timeline.all[fault.index..]
@@ -213,7 +213,7 @@ pub(super) fn split_at_repairs<'b, 'a>(timeline: &Timeline<'_>, burst: &'b Burst
         .rfind(|pair| was_repaired_between(timeline, pair[0], pair[1]))
         .map(|pair| pair[1].index);
     let is_near = |entry: &Entry<'_>, harm, reach| timeline.around(entry.at, reach, reach).has(harm);
-    let begins_anew = |earlier: &Entry<'_>, later: &Entry<'_>| {
+    let starts_new_incident = |earlier: &Entry<'_>, later: &Entry<'_>| {
         let is_disk_back = |it: &Entry<'_>| {
             it.is(ResourceOnline) && it.about.as_deref().is_some_and(Inventory::is_disk_name)
         };
@@ -225,7 +225,7 @@ pub(super) fn split_at_repairs<'b, 'a>(timeline: &Timeline<'_>, burst: &'b Burst
             || Some(later.index) == last
             || is_at_harm && was_repaired_between(timeline, earlier, later)
     };
-    burst.chunk_by(|a, b| is_within(a.at, b.at, QUIET / 6) || !begins_anew(a, b)).collect()
+    burst.chunk_by(|a, b| is_within(a.at, b.at, QUIET / 6) || !starts_new_incident(a, b)).collect()
 }
 
 /// Whether the witness or a path worked for five minutes between two errors.
@@ -317,8 +317,7 @@ pub(super) fn diagnose_storage(timeline: &Timeline<'_>, burst: &Burst<'_>) -> Ca
         Cause { claim: cause.claim.naming(hosts.iter().filter(|_| !timeline.are_all_nodes(&hosts))), ..cause }
     } else if burst.iter().all(|it| it.id == Some(5142)) && points_to_network(timeline, origin) {
         let again = if origin.at.plus(5) < burst[burst.len() - 1].at { " repeatedly" } else { "" };
-        let sentence =
-            format!("{who}{again} lost access to {what}, probably through a fault of the network.");
+        let sentence = format!("{who}{again} lost access to {what}, probably because of a network fault.");
         new_cause(burst, RootCause::StoragePath, false, hosts, sentence)
     } else {
         let has_disk_failed = has(CsvLost) && is_disk_failure_near(timeline, burst[0]);
@@ -461,7 +460,7 @@ pub(super) fn diagnose_role(timeline: &Timeline<'_>, burst: &Burst<'_>) -> Cause
     let errors = reasons::of_resource(timeline, first);
     reasons::add_quotes(&errors, cause.on.first().filter(|_| !is_hung), &mut cause.claim);
     if errors.is_empty() {
-        cause.claim.sentence += " The lines that were understood do not say why.";
+        cause.claim.sentence += " The recognised log entries do not give a reason.";
     }
     cause
 }
@@ -525,18 +524,19 @@ pub(super) fn lost_heartbeats(timeline: &Timeline<'_>) -> Option<Cause> {
     let burst: Vec<_> = timeline.of_kinds(kinds).collect();
     let on = subjects(&burst, kinds);
     let has_run = |it: &&Entry<'_>| {
-        !it.is(UNHEARD) || timeline.unheard_node(it).is_some_and(|node| timeline.writers.contains(&node))
+        !it.is(UNHEARD)
+            || timeline.node_with_missed_heartbeats(it).is_some_and(|node| timeline.writers.contains(&node))
     };
     // No version waits this long by default. A node that was frozen counts its own pause too.
     let is_late = |it: &&Entry<'_>| node_causes::stated_silence(&it.source.text).is_some_and(|it| it.0 > 30);
     let doubt = if !burst.iter().any(has_run) {
         ", or the other side was not running"
     } else if burst.iter().any(is_late) {
-        ", or the nodes had stood still until then, as paused VMs do"
+        ", or the nodes had been frozen until then, as paused VMs do"
     } else {
         ""
     };
-    let sentence = format!("The network to {} was disturbed{doubt}.", listed(&on, "another node"));
+    let sentence = format!("The network to {} was disrupted{doubt}.", listed(&on, "another node"));
     (!burst.is_empty()).then(|| new_cause(&burst, RootCause::NetworkDown, false, on, sentence))
 }
 
@@ -547,8 +547,13 @@ pub(super) fn routine(timeline: &Timeline<'_>) -> Option<Cause> {
     let first = burst.iter().copied().find(is_work).or(burst.first().copied())?;
     let what = if is_work(&first) { "a move or a restart" } else { "a stop" };
     let on = first.from.iter().chain((first.is(RestartAsked)).then_some(&first.writer)).cloned().collect();
-    let mut cause =
-        new_cause(&burst, RootCause::Planned, false, on, format!("The known lines show only {what}."));
+    let mut cause = new_cause(
+        &burst,
+        RootCause::Planned,
+        false,
+        on,
+        format!("The recognised log entries show only {what}."),
+    );
     // A VM is reported offline only once it is saved.
     let stops = timeline.stops.iter().filter(|_| !is_work(&first));
     if let Some(start) = stops.map(|it| it.start).min_by_key(|it| it.index).filter(|it| it.at < cause.from) {

@@ -168,7 +168,7 @@ fn passages(lines: impl Iterator<Item = Line>) -> Vec<Line> {
 }
 
 fn is_alarm(line: &Line) -> bool {
-    line.mark.level >= Level::Warning || alarm::is_telling(line.message())
+    line.mark.level >= Level::Warning || alarm::is_significant(line.message())
 }
 
 /// A line that was understood is told in other words, which may leave out its reason or its code.

@@ -24,7 +24,7 @@ pub(super) fn all(timeline: &Timeline<'_>, story: &Story) -> Vec<String> {
     let unseen = absence::unseen(timeline);
     if !unseen.is_empty() {
         missing.push(format!(
-            "When and why {} left the cluster. No line of this incident says so.",
+            "When and why {} left the cluster. No log entry for this incident shows that.",
             listed(&unseen, "")
         ));
     }
@@ -38,9 +38,9 @@ pub(super) fn all(timeline: &Timeline<'_>, story: &Story) -> Vec<String> {
     for writer in distinct(timeline.all.iter().filter(|entry| entry.on.is_none()).map(|entry| &entry.writer))
     {
         missing.push(if writer.starts_with(UNNAMED) {
-            format!("The name of {writer}. A whole cluster.log holds it, and so do events saved as XML.")
+            format!("The name of {writer}. A complete cluster.log contains it, and so do events saved as XML.")
         } else {
-            format!("A file does not name its writer; {writer} is a guess, from the file's name or from the nodes that it reports as lost.")
+            format!("A file does not say which node wrote it; {writer} is a guess, from the file's name or from the nodes that it reports as lost.")
         });
     }
     missing.extend(gaps(timeline, story).map(str::to_owned));
@@ -71,7 +71,7 @@ fn unlinked_clocks(timeline: &Timeline<'_>) -> Option<String> {
     let files = timeline.files_on_other_clocks(timeline.all.first()?, timeline.all.last()?).into_iter();
     let names = Vec::from_iter(files.map(|file| short_file_name(timeline.findings, file).to_owned()));
     few(names.iter()).map(|files| format!(
-        "What {files} recorded at this time. No shared event links the clocks, so those incidents are listed separately. Save the events as XML, and add each cluster.log with its head."
+        "What {files} recorded at this time. No shared event links the clocks, so those incidents are listed separately. Save the events as XML, and add each cluster.log with its header."
     ))
 }
 
@@ -117,11 +117,11 @@ fn may_be_forced(timeline: &Timeline<'_>, story: &Story) -> bool {
         })
     };
     story.quorum_kept != Some(true)
-        && (!lost.is_empty() && losers.iter().any(is_back_alone) || forms_alone(timeline))
+        && (!lost.is_empty() && losers.iter().any(is_back_alone) || formed_cluster_alone(timeline))
 }
 
 /// A node that could not form the cluster was stopped, and then formed it before any other node or the witness was back.
-fn forms_alone(timeline: &Timeline<'_>) -> bool {
+fn formed_cluster_alone(timeline: &Timeline<'_>) -> bool {
     timeline.of_kinds(FormFailed).last().is_some_and(|failure| {
         let later = || timeline.all[failure.index..].iter();
         let Some(formed) = later().find(|it| it.is(BACK) || it.is(NodeJoined)) else { return false };
@@ -148,15 +148,15 @@ fn gaps(timeline: &Timeline<'_>, story: &Story) -> impl Iterator<Item = &'static
         (!is_cluster, "No file mentions a cluster. If this host is a node, add its cluster.log."),
         (
             !timeline.all[0].at.is_known(),
-            "Times are missing, so lines without one are taken in the order of their file.",
+            "Times are missing, so lines without a time are read in file order.",
         ),
         (
             story.causes.is_empty(),
-            "No known line points to a cause. If something failed, add the logs of the hours before.",
+            "No recognised log entry points to a cause. If something failed, add the logs for the preceding hours.",
         ),
         (
             is_cluster,
-            "Whether the VMs and their applications worked. One that is slow, suspended, turned off, unreachable or waiting for lost or full storage may leave no line here. Check the logs of Hyper-V, the guests and the array.",
+            "Whether the VMs and their applications worked. One that is slow, suspended, turned off, unreachable or waiting for lost or full storage may leave no trace in these logs. Check the logs of Hyper-V, the guests and the array.",
         ),
         (
             timeline.left.len() == 1 && story.causes.len() == 1 && timeline.all.iter().any(copies::is_loss),
@@ -172,7 +172,7 @@ fn gaps(timeline: &Timeline<'_>, story: &Story) -> impl Iterator<Item = &'static
         ),
         (
             is_quorum_open && !has_all_logs,
-            "Whether any node kept the quorum. The logs of the other nodes would tell.",
+            "Whether any node kept the quorum. Add the logs of the other nodes.",
         ),
         (
             has_left && !has_votes,
@@ -184,14 +184,14 @@ fn gaps(timeline: &Timeline<'_>, story: &Story) -> impl Iterator<Item = &'static
         ),
         (
             longest >= STATEMENTS_MAX,
-            "Too much happened to tell it all, and the story stops early. Export only the hours of the incident.",
+            "The incident has too many events, so the story stops early. Export only the hours of the incident.",
         ),
     ];
     gaps.into_iter().filter(|gap| gap.0).map(|gap| gap.1)
 }
 
 /// A graceful stop without a sign of maintenance. Nobody may have meant it: a group policy stops a service in the same way.
-pub(super) fn is_bare_stop(timeline: &Timeline<'_>, cause: &Cause) -> bool {
+pub(super) fn is_unexplained_stop(timeline: &Timeline<'_>, cause: &Cause) -> bool {
     let cites = |kinds: &[FactKind]| timeline.cites(cause, kinds);
     cause.is_work()
         && cites(&[StopAsked, ShutdownInOrder])
@@ -216,28 +216,28 @@ fn open_question(timeline: &Timeline<'_>, story: &Story, cause: &Cause) -> Optio
         && !cites(NETWORK)
         && !cites(&[QuorumLostHere, ConnectionDropped, InterfaceUnreachable]);
     Some(match cause.root_cause {
-        RootCause::Planned if is_bare_stop(timeline, cause) => format!("Who stopped the cluster service of {on}: a person, a script or a group policy. Look in its System log for events 1074, 7036 and 7040."),
+        RootCause::Planned if is_unexplained_stop(timeline, cause) => format!("Who stopped the cluster service of {on}: a person, a script or a group policy. Look in its System log for events 1074, 7036 and 7040."),
         RootCause::Planned if cites(&[NodeLeft]) => format!("Whether {on} was shut down, stopped or evicted: to the other nodes these can look alike. Look in its System log for events 1074, 7036 and 4621."),
         RootCause::Planned => return None,
         _ if cause.claim.has_quote => return None,
-        RootCause::PowerLost if cites(&[StopError]) => format!("What caused the stop error of {on}. Its memory dump would tell."),
+        RootCause::PowerLost if cites(&[StopError]) => format!("What caused the stop error of {on}. Check its memory dump."),
         RootCause::NodeCutOff if cites(&[AddressLost]) => format!("What removed the adapter of {on}. Look in its System log for drivers and updates."),
         RootCause::PowerLost if cites(&[ServiceRunning]) && !cites(BOOT) => format!("Why {on} stopped. Look in its own System log for events 41, 6008 and 7031."),
         RootCause::NodeLost if timeline.cited(&cause.claim).any(|it| it.id == Some(1006)) => format!("Why {on} was silent. If it is a VM, look in the logs of its host for a pause, a save, a backup or a migration."),
         RootCause::NodeLost => format!("Why {on} was lost. Look in its own System log for events 41, 6008 and 1074, and for lost links."),
-        RootCause::PowerLost => format!("Whether {on} crashed or lost power. Look for a memory dump and in the log of its hardware."),
+        RootCause::PowerLost => format!("Whether {on} crashed or lost power. Look for a memory dump and check its hardware log."),
         RootCause::ServiceEnded if cites(KEPT_OUT) => return None,
         RootCause::ServiceEnded if cites(&[ServiceDisabled]) => format!("Who disabled the cluster service of {on}: an eviction, a script or a group policy. Look for event 7040."),
         RootCause::ServiceEnded => format!("Why the cluster service of {on} ended. Read the last lines before that in its cluster.log."),
         RootCause::Flapping if timeline.cited(&cause.claim).any(|it| it.id == Some(1006)) => format!("Why {on} was silent. If it is a VM, look in the logs of its host for pauses, saves, backups and migrations; otherwise in the switches' logs."),
         RootCause::NetworkDown | RootCause::Flapping if may_have_stopped => format!("Whether {on} kept running. Look in the System log there for events 41, 1074 and 7031; if there are none, in the switches' logs."),
         RootCause::NetworkDown if is_blamed_for_storage(timeline, story, cause) => "What broke in the network, and whether the storage uses it. If it does not, the storage failed by itself at about the same time. Check the logs of the switches and the array.".into(),
-        RootCause::NodeCutOff | RootCause::NetworkDown | RootCause::Flapping => "What broke in the network: card, cable, switch or firewall. The switches' logs would tell.".into(),
+        RootCause::NodeCutOff | RootCause::NetworkDown | RootCause::Flapping => "What broke in the network: card, cable, switch or firewall. Check the switches' logs.".into(),
         RootCause::WitnessLost => "Why the witness could not be used. Look at the server or storage that holds it.".into(),
         RootCause::StoragePath | RootCause::StorageDown if timeline.findings.inventory.storage_spaces_direct().is_some() => "Whether drives, a virtual disk or the network between the nodes failed. Look in the log Microsoft-Windows-StorageSpaces-Driver/Operational of each node.".into(),
-        RootCause::StoragePath | RootCause::StorageDown => "What broke on the way to the disks, and which VMs had to wait. Check the storage, its paths, and the network to the volume's owner.".into(),
+        RootCause::StoragePath | RootCause::StorageDown => "What failed on the path to the disks, and which VMs had to wait. Check the storage, its paths, and the network to the volume's owner.".into(),
         RootCause::RoleFailed => format!("Why {on} failed. Look in the cluster.log and the Application log of its node, and for a VM in the logs of Hyper-V."),
-        RootCause::MoveFailed if targets::why_none(timeline, cause).is_some() => return None,
+        RootCause::MoveFailed if targets::why_no_target_node(timeline, cause).is_some() => return None,
         RootCause::MoveFailed if timeline.cited(&cause.claim).all(|it| it.is(DrainFailed)) => format!("Which roles stayed on {on}, and why. Look in its own logs for events 1137 and 21502."),
         RootCause::MoveFailed if !cites(&[MigrationFailed, SwitchMissing]) => format!("Whether any node could take {on}. Check the possible owners, anti-affinity, paused nodes and free memory."),
         RootCause::MoveFailed => "How the target differs from the source. Compare Get-VMSwitch and Get-VMHost of both.".into(),

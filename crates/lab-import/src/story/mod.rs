@@ -116,7 +116,7 @@ pub struct Cause {
     pub from: Time,
     /// When it was over.
     pub until: Option<Time>,
-    /// It is planned work that nothing links to the first cause.
+    /// The cause is planned work that nothing links to the first cause.
     pub is_unrelated: bool,
     /// The reasoning and its evidence.
     pub claim: Claim,
@@ -211,7 +211,7 @@ impl Story {
         (causes, work)
     }
 
-    /// What came before the cause must not pass for its consequence. It is told last, because a move may uncover a fault.
+    /// Events before the cause must not look like its consequences. They are listed last, because a move may uncover a fault.
     fn mark_earlier_claims(&mut self, timeline: &Timeline<'_>) {
         let Some(cause) = self.causes.first() else { return };
         // Volumes, drives and interfaces miss a node before its heartbeats run out. Moves miss an array before its volumes do.
@@ -299,7 +299,7 @@ impl Cause {
 }
 
 impl RootCause {
-    fn is_of_storage(self) -> bool {
+    fn is_storage_cause(self) -> bool {
         matches!(self, Self::StoragePath | Self::StorageDown)
     }
 
@@ -375,7 +375,7 @@ impl Claim {
     }
 
     /// Puts a new headline before the sentences.
-    fn lead_with(&mut self, claim: Claim) {
+    fn prepend_headline(&mut self, claim: Claim) {
         self.sentence = format!("{} {}", claim.sentence, self.sentence);
         (self.headline, self.names, self.confidence) = (claim.headline, claim.names, claim.confidence);
     }

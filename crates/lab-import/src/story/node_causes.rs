@@ -62,7 +62,7 @@ fn add_later_crashes(timeline: &Timeline<'_>, causes: &mut Vec<Cause>) {
                 && old.until.is_none_or(|until| boot.at <= until.plus(EPISODE))
         };
         if causes.len() < STATEMENTS_MAX && !causes.iter().any(is_reported) {
-            let sentence = format!("{} started again without having shut down.", boot.writer);
+            let sentence = format!("{} restarted without a clean shutdown.", boot.writer);
             let claim = Claim::new(Shown, sentence, [boot.index]);
             causes
                 .push(Cause { until: Some(boot.at), ..Cause::new(RootCause::PowerLost, on, boot.at, claim) });
@@ -72,7 +72,7 @@ fn add_later_crashes(timeline: &Timeline<'_>, causes: &mut Vec<Cause>) {
 
 /// Addresses come and go with their roles, so one counts only if a route of the cluster began at it. No role has a
 /// link-local address, and its adapter's routes go down at once, whichever address they use.
-fn went_with(route: &Entry<'_>, lost: &Entry<'_>) -> bool {
+fn was_route_lost_with_address(route: &Entry<'_>, lost: &Entry<'_>) -> bool {
     let is_link_local = lost.about.as_ref().is_some_and(|it| it.starts_with("fe80:"));
     let is_at_once = route.writer == lost.writer && (lost.at..=lost.at.plus(1)).contains(&route.at);
     route.detail == lost.about || route.about == lost.about || is_link_local && is_at_once
@@ -104,7 +104,7 @@ impl<'a> Diagnosis<'a> {
             Exit::QuorumLost => self.diagnose_partition(loss?),
             Exit::ServiceEnded => self.in_own_words(first).or_else(|| Some(self.diagnose_service_end())),
             Exit::Unexplained | Exit::Silent | Exit::Isolated => {
-                let named = self.in_own_words(first).or_else(|| self.diagnose_deaf_reporter());
+                let named = self.in_own_words(first).or_else(|| self.diagnose_faulty_reporter());
                 named.or_else(|| Some(self.diagnose_silence()))
             }
         })
@@ -158,7 +158,7 @@ impl<'a> Diagnosis<'a> {
     }
 
     /// A node that only one other has missed may be healthy, and that other one at fault.
-    fn diagnose_deaf_reporter(&self) -> Option<Cause> {
+    fn diagnose_faulty_reporter(&self) -> Option<Cause> {
         let reporter = &self.first.writer;
         let is_alone = self.absence.facts.iter().all(|it| self.timeline.all[*it].writer == *reporter);
         let keeps_others = self.near(0, 30).any(|it| !it.gone.is_empty() && it.present.len() > 1);
@@ -169,8 +169,9 @@ impl<'a> Diagnosis<'a> {
     fn diagnose_address_loss(&self, node: &str) -> Option<Cause> {
         let routes = |lost: &Entry<'_>| self.timeline.around(lost.at, 1, 30).of(RouteDown);
         let mut losses = self.near(EPISODE, 1).filter(|it| it.is_from(node, AddressLost));
-        let (lost, route) =
-            losses.find_map(|lost| Some((lost, routes(lost).find(|route| went_with(route, lost))?)))?;
+        let (lost, route) = losses.find_map(|lost| {
+            Some((lost, routes(lost).find(|route| was_route_lost_with_address(route, lost))?))
+        })?;
         let sentence =
             format!("{node} lost its own network adapter with the address {}.", lost.about.as_ref()?);
         let cause = self
@@ -196,21 +197,23 @@ impl<'a> Diagnosis<'a> {
     }
 
     /// Whether this node misses the heartbeats of one that should still send them.
-    fn misses_another(&self, entry: &Entry<'_>) -> bool {
+    fn misses_heartbeats_of_peer(&self, entry: &Entry<'_>) -> bool {
         let has_left = |node: String| {
             self.timeline
                 .left
                 .iter()
                 .any(|it| it.node == node && it.exit == Exit::InOrder && it.covers(entry.at))
         };
-        entry.is_from(&self.absence.node, UNHEARD) && !self.timeline.unheard_node(entry).is_some_and(has_left)
+        entry.is_from(&self.absence.node, UNHEARD)
+            && !self.timeline.node_with_missed_heartbeats(entry).is_some_and(has_left)
     }
 
     /// A node fails some seconds before any log mentions it.
     fn backdated(&self, mut cause: Cause) -> Cause {
         let kept_running = matches!(cause.root_cause, RootCause::NodeCutOff | RootCause::NetworkDown);
         let is_sign = |it: &&Entry<'_>| {
-            self.timeline.may_miss(it, &self.absence.node) || kept_running && self.misses_another(it)
+            self.timeline.may_report_missed_heartbeats(it, &self.absence.node)
+                || kept_running && self.misses_heartbeats_of_peer(it)
         };
         let Some(first) = self.near(30, 1).find(is_sign) else {
             return cause;
@@ -231,16 +234,16 @@ impl<'a> Diagnosis<'a> {
         cause.from = first.at.plus(-missed);
         cause.claim.facts.insert(0, first.index);
         if stated.is_some() {
-            cause.claim.sentence += &format!(" The log gives a silence of {limit} s.");
+            cause.claim.sentence += &format!(" The log shows {limit} s without heartbeats.");
         } else if logged.is_some() {
             cause.claim.sentence += &format!(" The log gives a limit of {limit} missed heartbeats.");
         } else if first.at.is_known() && missed > 2 {
             cause.claim.sentence += &match configured {
                 Some(_) => format!(
-                    " The time of the failure is counted back by {missed} s, going by SameSubnetDelay and SameSubnetThreshold."
+                    " The failure is estimated to have happened {missed} s earlier, based on SameSubnetDelay and SameSubnetThreshold."
                 ),
                 None => {
-                    " The time of the failure is counted back, assuming a limit of ten heartbeats of one second.".to_owned()
+                    " The time of the failure is estimated, assuming a limit of ten missed heartbeats, one per second.".to_owned()
                 }
             };
         }
@@ -270,7 +273,7 @@ impl<'a> Diagnosis<'a> {
         // A node that still takes roles is not being emptied yet.
         let arrival =
             before.clone().rfind(|it| it.is_move() && self.is_node(it.to.as_deref()) && it.from != it.to);
-        // What moves with the new list of members was left behind.
+        // A role that moves when the membership changes had not been handed over.
         let is_seen_late = self.first.is(NodeLeft);
         // Nobody hands roles to a node that is stopped with it.
         let is_stopped_too = |to: &String| {
@@ -338,7 +341,7 @@ impl<'a> Diagnosis<'a> {
                 })
                 .last()
         });
-        let is_concluded = self.absence.is_order_concluded(self.timeline);
+        let is_concluded = self.absence.is_clean_exit_inferred(self.timeline);
         let first = match steps.first() {
             _ if self.timeline.pauses.iter().any(|it| it.covers(self.absence) && it.has_failed_drain()) => {
                 &format!(" {NOT_DRAINED}, and later")
@@ -350,7 +353,7 @@ impl<'a> Diagnosis<'a> {
             _ => "",
         };
         let (how, doubt) = match is_concluded {
-            true => (ON_PURPOSE, "No node reports it as lost, but no line shows a request."),
+            true => (ON_PURPOSE, "No node reports it as lost, but no log entry shows a request to stop it."),
             false => (GRACEFULLY, ""),
         };
         let drain = self.timeline.pauses.iter().find_map(|it| it.before(self.absence, self.timeline));
@@ -360,7 +363,7 @@ impl<'a> Diagnosis<'a> {
             format!("{node}{first} {how}.")
         };
         let mut cause = self.new_cause(RootCause::Planned, Shown, sentence, &steps).and(doubt);
-        drain.into_iter().for_each(|drain| cause.claim.lead_with(drain));
+        drain.into_iter().for_each(|drain| cause.claim.prepend_headline(drain));
         cause.claim.confidence = cause.claim.confidence.max(Confidence::shown_if(!is_concluded));
         Cause { until: refilled.map(|entry| entry.at).or(cause.until), ..cause }
     }
@@ -378,16 +381,16 @@ impl<'a> Diagnosis<'a> {
         } else if let Some(Entry { writer, .. }) = takeover {
             &format!("It had stopped logging when {writer} started and took the cluster over.")
         } else if self.absence.is_unnoticed(self.timeline) && self.noticed.is_known() {
-            "The time is that of the start; it may have stopped long before."
+            "The time shown is when it started again; it may have stopped long before."
         } else {
             ""
         };
         let sentence = if self.first.is_sudden_start {
             format!(
-                "{node} probably crashed or lost power: it started again, and no known line shows a stop."
+                "{node} probably crashed or lost power: it restarted, and no recognised log entry shows a shutdown."
             )
         } else {
-            format!("{node} crashed, froze or lost power: it started again without having shut down.")
+            format!("{node} crashed, froze or lost power: it restarted without a clean shutdown.")
         };
         let confidence = Confidence::shown_if(boot.is_some() && !is_undated && takeover.is_none());
         let proof = Vec::from_iter(takeover.into_iter().chain(boot));
@@ -410,7 +413,7 @@ impl<'a> Diagnosis<'a> {
 
     fn diagnose_service_end(&self) -> Cause {
         let node = &self.absence.node;
-        if let Some(end) = self.absence.late_end(self.timeline) {
+        if let Some(end) = self.absence.late_service_end(self.timeline) {
             let sentence = format!("{node} stopped answering while the host kept running.");
             return self
                 .new_cause(RootCause::ServiceEnded, Likely, sentence, &[end])
@@ -418,9 +421,9 @@ impl<'a> Diagnosis<'a> {
         }
         // A service also ends when it is cut off, and the line about its quorum may be missing.
         let had_trouble = self.near(30, 0).any(|entry| {
-            self.timeline.may_miss(entry, node) && entry.at < self.noticed
+            self.timeline.may_report_missed_heartbeats(entry, node) && entry.at < self.noticed
                 || entry.writer == *node
-                    && (!entry.gone.is_empty() || self.misses_another(entry) || entry.is(CutOff))
+                    && (!entry.gone.is_empty() || self.misses_heartbeats_of_peer(entry) || entry.is(CutOff))
         });
         let end = self.near(0, 3).find(|entry| entry.is_from(node, ServiceCrashed));
         let sentence =
@@ -442,7 +445,7 @@ impl<'a> Diagnosis<'a> {
         }
         let adapters = listed(&distinct(links.iter().flat_map(|link| &link.about)), "an adapter");
         let sentence =
-            format!("{node} kept running, but was cut off: it lost the network link of {adapters}.");
+            format!("{node} kept running, but was cut off: it lost the network link on {adapters}.");
         let confidence = Confidence::shown_if(self.absence.exit != Exit::Crashed);
         let mut ends = self.timeline.since(last.at).filter(|it| it.is_from(node, LinkUp));
         let recovery = ends.find(|end| links.iter().any(|it| it.may_share_subject(end)));
@@ -499,8 +502,9 @@ impl<'a> Diagnosis<'a> {
             let is_beside = |it: &&Loss| is_within(it.at, loss.at, 5) && it.unheard == loss.unheard;
             let beside = timeline.losses.iter().filter(is_beside).filter(|it| !it.unheard.is_empty());
             let side = listed(&distinct(beside.map(|it| &it.node).chain([node])), "");
-            let split =
-                format!("The network was split: {side} could not reach {others}, though both sides ran.");
+            let split = format!(
+                "The network was split: {side} could not reach {others}, though both sides were running."
+            );
             let (sentence, witness) = self.total_split(loss, &losers).map_or((split, witness), |it| (it, ""));
             let network =
                 self.only_network().filter(|_| loss.unheard.len() + 1 >= self.timeline.nodes().count());
@@ -536,10 +540,11 @@ impl<'a> Diagnosis<'a> {
         };
         let own = self.timeline.around(loss.at, DETECTION, 0).find(|it| it.is_from(node, UNHEARD))?;
         let next = self.timeline.around(loss.at, DETECTION, HOUR).find(|it| it.writer == *other)?;
-        let sentence =
-            format!("{other} fell silent, and missed {node} only after {node} had lost the quorum.");
+        let sentence = format!(
+            "{other} fell silent, and noticed the loss of {node} only after {node} had lost the quorum."
+        );
         let doubt = format!(
-            "{other} may have frozen, its VM may have been paused or saved, or the network failed in one direction. If the clock of {other} is ahead, it was a plain split."
+            "{other} may have frozen, its VM may have been paused or saved, or the network failed in one direction. If the clock of {other} is ahead, it was an ordinary network split."
         );
         let cause = self.new_cause(RootCause::NodeLost, Likely, sentence, &[own, next]).and(&doubt);
         (next.is(UNHEARD) && loss.at.plus(3) < next.at).then(|| Cause {
@@ -552,7 +557,8 @@ impl<'a> Diagnosis<'a> {
     /// The node that gives up first is no more to blame than the others.
     fn total_split(&self, loss: &Loss, losers: &[String]) -> Option<String> {
         let silences = self.timeline.around(loss.at, DETECTION, DETECTION).of(UNHEARD);
-        let pairs = silences.filter_map(|it| Some(distinct([&it.writer, &self.timeline.unheard_node(it)?])));
+        let pairs = silences
+            .filter_map(|it| Some(distinct([&it.writer, &self.timeline.node_with_missed_heartbeats(it)?])));
         let apart =
             BTreeSet::from_iter(pairs.filter(|it| it.len() == 2 && it.iter().all(|it| losers.contains(it))));
         let what = match losers.len() {
@@ -562,7 +568,7 @@ impl<'a> Diagnosis<'a> {
             _ => return None,
         };
         let who = if self.timeline.are_all_nodes(losers) { "all nodes".into() } else { listed(losers, "") };
-        Some(format!("The network failed: {who} ran, but none could reach {what}."))
+        Some(format!("The network failed: {who} were running, but none could reach {what}."))
     }
 
     /// When the last network fails, no cluster remains to log its name.
@@ -632,7 +638,7 @@ impl<'a> Diagnosis<'a> {
         let (what, why) = if start.is_some() {
             (
                 "fell silent",
-                "Its own log goes on only with a new start, so the host or its cluster service had probably stopped.",
+                "Its own log resumes only with a new start, so the host or its cluster service had probably stopped.",
             )
         } else if self.is_reported_lost() {
             ("fell silent", "It may have crashed, frozen, lost power or lost its network.")
@@ -662,8 +668,9 @@ impl<'a> Diagnosis<'a> {
 
     /// A late event 1006 that ends the node's silence. One that ran on would have missed the others first.
     fn waking(&self) -> Option<&Entry<'_>> {
-        // It may wake between the missed heartbeats and the new view.
-        let missed = self.near(25, 0).find(|it| self.timeline.may_miss(it, &self.absence.node));
+        // The node may resume between the missed heartbeats and the new view.
+        let missed =
+            self.near(25, 0).find(|it| self.timeline.may_report_missed_heartbeats(it, &self.absence.node));
         let missed = missed.map_or(self.noticed, |it| it.at);
         let later = self.timeline.since(self.noticed.plus(-25));
         let mut late = later

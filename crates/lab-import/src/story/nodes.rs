@@ -1,5 +1,5 @@
 //! Who is who: one name for each node, the names behind ids, and the writers of files that name no host.
-//! It is built once from all events, so that no incident has to search them.
+//! The list of nodes is built once from all events, so that no incident has to search them.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -143,7 +143,7 @@ fn ids_by_coincidence(facts: &[Fact]) -> BTreeMap<String, String> {
 }
 
 /// Why the logs seem to be of several clusters, and what to do. Their nodes, ids and votes would be mixed in a story.
-pub(super) fn doubt_of_one_cluster(timeline: &Timeline<'_>) -> Option<String> {
+pub(super) fn several_clusters_warning(timeline: &Timeline<'_>) -> Option<String> {
     if timeline.writers.len() < 2 {
         return None;
     }

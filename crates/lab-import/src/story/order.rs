@@ -16,7 +16,8 @@ pub(super) fn arrange(
     let night = Night::new(timeline, &known, stranded);
     causes.sort_by_cached_key(|it| (night.is_aside(it), it.from));
     let mut unlinked = 0..0;
-    if let Some(why) = causes.first().and_then(|it| copies::why_drive_is_aside(timeline, it, known.len())) {
+    if let Some(why) = causes.first().and_then(|it| copies::why_drive_is_secondary(timeline, it, known.len()))
+    {
         causes[0].claim.note(&why);
         causes.rotate_left(1);
     }
@@ -28,7 +29,7 @@ pub(super) fn arrange(
         // A fault comes before planned work, unless the files link that work to the harm.
         let at = causes.iter().take_while(|it| it.is_work()).count();
         let fault = causes.get(at).filter(|it| at > 0 && it.from.is_known());
-        if fault.is_some_and(|fault| !has_work_a_part(timeline, &causes[..at], fault)) {
+        if fault.is_some_and(|fault| !did_work_contribute(timeline, &causes[..at], fault)) {
             causes[..=at].rotate_right(1);
             unlinked = 1..at + 1;
         }
@@ -70,14 +71,14 @@ fn put_failed_drain_first<'a>(timeline: &'a Timeline<'a>, causes: &mut [Cause]) 
 /// What planned work had to do with the faults.
 enum Link<'a> {
     Unknown,
-    /// It may have mattered all the same: the logs do not always show a pause, or a repair of the storage.
+    /// The work may still have mattered: the logs do not always show a pause, or a repair of the storage.
     BackBefore {
         is_paused: bool,
     },
     /// Its node was still a member when the first fault began.
     LeftLater(&'a Absence),
     StoppedCluster,
-    /// It began after the last harm, while these nodes were still lost. It stays in the list, because a replay must play it.
+    /// The work began after the last harm, while these nodes were still lost. It stays listed, because a replay needs it.
     Later(Vec<&'a String>),
 }
 
@@ -93,7 +94,7 @@ impl Link<'_> {
 
     fn sentence(&self, work: &Cause) -> String {
         match self {
-            Link::Unknown => "The files do not show whether that work had a part in the failure.".to_owned(),
+            Link::Unknown => "The files do not show whether that work contributed to the failure.".to_owned(),
             Link::BackBefore { is_paused } => {
                 let verb = if work.on.len() > 1 { "were" } else { "was" };
                 let but = if *is_paused { ", but still paused" } else { "" };
@@ -181,13 +182,13 @@ impl<'a> Night<'a> {
                 // A role takes no node down, unless a resource hangs for 20 minutes: the cluster then stops the host.
                 RootCause::RoleFailed if !timeline.cites(cause, ResourceHung) => {
                     // A role may be the first to notice the loss of its storage.
-                    let is_victim = self.faults().any(|it| it.root_cause.is_of_storage())
+                    let is_victim = self.faults().any(|it| it.root_cause.is_storage_cause())
                         && timeline.cited(&cause.claim).any(reasons::blames_storage);
                     timeline
                         .lost()
                         .next()
                         .is_some_and(|it| Some(it.at) == harm && cause.from.plus(QUIET / 3) < it.at)
-                        || worst.is_some() && (is_victim || is_from_within(timeline, cause))
+                        || worst.is_some() && (is_victim || is_internal_failure(timeline, cause))
                         || harm.is_some_and(|harm| is_back_before(timeline, cause, harm.plus(-EPISODE)))
                 }
                 _ => false,
@@ -252,7 +253,7 @@ impl<'a> Night<'a> {
 }
 
 /// Whether the work did harm of its own, or had taken away a vote or a copy that was then missed (facts: s2d M2).
-fn has_work_a_part(timeline: &Timeline<'_>, work: &[Cause], fault: &Cause) -> bool {
+fn did_work_contribute(timeline: &Timeline<'_>, work: &[Cause], fault: &Cause) -> bool {
     let near_exits = |seconds| timeline.orderly().filter(move |it| is_within(it.at, fault.from, seconds));
     // A node that is lost takes its vote and its copies along, however recent its restart.
     let is_lost_again = |it: &Absence| {
@@ -271,7 +272,7 @@ fn has_work_a_part(timeline: &Timeline<'_>, work: &[Cause], fault: &Cause) -> bo
         || !lacks_spare && timeline.orderly().any(|it| has_failure_at(timeline, it))
         || match fault.root_cause {
             RootCause::MoveFailed => true,
-            RootCause::RoleFailed if is_from_within(timeline, fault) => false,
+            RootCause::RoleFailed if is_internal_failure(timeline, fault) => false,
             RootCause::RoleFailed => near_exits(60).any(|exit| {
                 let start = copies::cause_of(exit, work).map_or(exit.at, |own| work[own].from);
                 owner_at(timeline, &fault.on, start).is_none_or(|it| reasons::may_be(&it, &exit.node))
@@ -288,7 +289,7 @@ fn has_work_a_part(timeline: &Timeline<'_>, work: &[Cause], fault: &Cause) -> bo
         }
 }
 
-fn is_from_within(timeline: &Timeline<'_>, failure: &Cause) -> bool {
+fn is_internal_failure(timeline: &Timeline<'_>, failure: &Cause) -> bool {
     timeline.cited(&failure.claim).any(|it| reasons::is_own_fault(timeline, it))
 }
 

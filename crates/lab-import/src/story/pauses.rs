@@ -190,7 +190,7 @@ impl Pause<'_> {
     ) -> Option<&'t Absence> {
         let [work, fault, ..] = causes else { return None };
         let is_own = work.is_work() && work.on == [self.node] && self.lasts_at(work.from);
-        self.drained.filter(|it| is_own && it.at <= fault.from && fault.root_cause.is_of_storage())?;
+        self.drained.filter(|it| is_own && it.at <= fault.from && fault.root_cause.is_storage_cause())?;
         let exit = timeline
             .left
             .iter()
@@ -218,7 +218,7 @@ impl Pause<'_> {
         other.map(|it| self.with_claim(self.overlap(it))).or_else(|| self.cause_of_lost_volume(timeline))
     }
 
-    /// It may also be one if a drive took a volume down meanwhile (facts: s2d M2).
+    /// The pause may also be a cause if a drive took a volume down meanwhile (facts: s2d M2).
     fn cause_of_lost_volume(&self, timeline: &Timeline<'_>) -> Option<Cause> {
         let drained = self.drained?;
         let loss =

@@ -107,7 +107,7 @@ fn verdict(timeline: &Timeline<'_>, lost: &Entry<'_>, unheard: &[String]) -> Opt
     let removals = || near().filter(|it| it.gone.contains(node) && joined.is_none_or(|at| at <= it.at));
     let others = || removals().filter(|entry| !losers.contains(&entry.writer));
     if let Some(other) = others().find(|other| stop(other).is_none()) {
-        let sentence = format!("{} went on without {node} and reports no loss of quorum.", other.writer);
+        let sentence = format!("{} continued without {node} and reports no loss of quorum.", other.writer);
         return conclude(true, Likely, other, sentence);
     }
     if let Some(stop) = others().find_map(stop).filter(|_| unheard.len() < 2) {
@@ -262,7 +262,7 @@ fn vote_count_claim(timeline: &Timeline<'_>, loss: &Loss) -> Claim {
     let (had, total) = (voting(&side).len(), voters.len());
     let (needed, voters) = (total / 2 + 1, listed(&voters, "nobody"));
     let basis = if nodes.iter().all(|node| vote(node).is_some()) {
-        "These are the votes of the inventory; dynamic quorum may have moved them."
+        "These votes come from the inventory; dynamic quorum may have changed them."
     } else {
         "The votes are unknown: this counts one for each node that the files name."
     };
@@ -309,7 +309,8 @@ fn verdict_without_loss(timeline: &Timeline<'_>) -> Option<(bool, Claim)> {
     let is_sudden = unnoticed.clone().any(|it| timeline.all[it.facts[0]].is_sudden_start);
     if nodes.len() > 1 && (timeline.are_all_nodes(&nodes) || is_sudden && named.all(|it| nodes.contains(it)))
     {
-        let why = "The whole cluster had been down: every node had stopped, and none saw another go.";
+        let why =
+            "The whole cluster had been down: every node had stopped, and none logged the loss of another.";
         return Some((false, Claim::new(Likely, why.to_owned(), unnoticed.map(|it| it.facts[0]))));
     }
     // If any other node had been a member, it would have reported the crash.
@@ -330,7 +331,7 @@ fn verdict_without_loss(timeline: &Timeline<'_>) -> Option<(bool, Claim)> {
         is_unproved && nodes.contains(node)
             || timeline.left.iter().any(|it| it.node == *node && it.back.is_none())
     };
-    let is_doubtful = timeline.of_kinds(FormFailed).any(|it| !has_run_through(timeline, it))
+    let is_doubtful = timeline.of_kinds(FormFailed).any(|it| !was_cluster_running_throughout(timeline, it))
         && !has_steady_half(timeline)
         || !timeline.findings.describes_cluster();
     if is_doubtful || is_sudden || timeline.writers.iter().all(is_out) || may_all_be_out(timeline) {
@@ -339,7 +340,7 @@ fn verdict_without_loss(timeline: &Timeline<'_>) -> Option<(bool, Claim)> {
     let why = if timeline.left.is_empty() {
         "No event says that a node left or that the quorum was lost."
     } else if timeline.left.iter().all(|absence| absence.exit == Exit::InOrder) {
-        "The cluster kept its quorum: a node that leaves gracefully gives its vote back first."
+        "The cluster kept its quorum: a node that leaves gracefully gives up its vote first."
     } else {
         "The cluster kept its quorum: no node reports losing it in these files."
     };
@@ -348,7 +349,7 @@ fn verdict_without_loss(timeline: &Timeline<'_>) -> Option<(bool, Claim)> {
 
 /// Whether another node was a member all the while, and then admitted or removed a node. One that starts while the others
 /// wait for a silent member cannot join, and tries in vain to form a cluster of its own.
-fn has_run_through(timeline: &Timeline<'_>, failure: &Entry<'_>) -> bool {
+fn was_cluster_running_throughout(timeline: &Timeline<'_>, failure: &Entry<'_>) -> bool {
     let near = || timeline.around(failure.at, EPISODE, EPISODE);
     let has_stayed = |change: &Entry<'_>| {
         let mut exits =

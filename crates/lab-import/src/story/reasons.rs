@@ -34,7 +34,7 @@ pub(super) fn is_own_fault(timeline: &Timeline<'_>, failure: &Entry<'_>) -> bool
 
 fn errors_near<'a>(timeline: &'a Timeline<'a>, failure: &Entry<'_>, before: i64) -> Vec<&'a Entry<'a>> {
     let near = timeline.around(failure.at, before, 2).rev();
-    // What came before its last recovery belongs to an earlier failure.
+    // Errors before the last recovery belong to an earlier failure.
     let near = near
         .take_while(|it| !(it.is(ResourceOnline) && it.about == failure.about && it.at.plus(5) < failure.at));
     let mut errors: Vec<_> =

@@ -94,7 +94,7 @@ fn is_of_pool(entry: &Entry<'_>) -> bool {
 
 /// Each once, though every node logs it. The drives that go with a node are no news while the volumes work.
 fn pool_errors<'a>(timeline: &'a Timeline<'a>, story: &Story) -> Vec<&'a Entry<'a>> {
-    let is_harmed = story.causes.iter().any(|it| it.root_cause.is_of_storage());
+    let is_harmed = story.causes.iter().any(|it| it.root_cause.is_storage_cause());
     let is_expected = |entry: &Entry<'_>| {
         !is_harmed
             && entry.is_of_drive()
@@ -125,7 +125,7 @@ fn recoveries<'a>(timeline: &'a Timeline<'a>, story: &Story) -> impl Iterator<It
         {
             failed.insert(&entry.about);
         }
-        // What moves live has no outage, and a stop is told with its own end.
+        // A live migration has no outage, and a stop is reported with its own recovery.
         untold.extend(entry.is([MigrationStarted, ResourceOffline]).then_some(&entry.about));
         if entry.is(ResourceFailed) {
             untold.remove(&entry.about);

@@ -164,7 +164,7 @@ pub(super) fn without_volume(timeline: &Timeline<'_>) -> Vec<Claim> {
         let who = few(Vec::from_iter(users.map(|it| it.name().to_owned())).iter())?;
         seen.insert(volume);
         let sentence = format!(
-            "Any VM whose host lost access to {volume} froze or failed. The inventory puts {who} on it."
+            "Any VM whose host lost access to {volume} froze or failed. The inventory shows {who} on that volume."
         );
         Some(Claim::new(Likely, sentence, [loss.index]))
     });
@@ -173,7 +173,7 @@ pub(super) fn without_volume(timeline: &Timeline<'_>) -> Vec<Claim> {
 
 /// Whether a resource that had recovered fails minutes later for another stated reason. Words with digits, such as the id
 /// of a process, change in a crash loop too.
-fn fails_anew(timeline: &Timeline<'_>, last: &Entry<'_>, next: &Entry<'_>) -> bool {
+fn fails_for_new_reason(timeline: &Timeline<'_>, last: &Entry<'_>, next: &Entry<'_>) -> bool {
     let reason = |it| {
         let quote = reasons::own_errors(timeline, it).last()?.quote();
         Some(String::from_iter(quote.split(' ').filter(|word| !word.contains(|c: char| c.is_ascii_digit()))))
@@ -199,7 +199,7 @@ pub(super) fn independent<'a>(timeline: &Timeline<'_>, burst: &[&'a Entry<'a>]) 
     let mut failures = BTreeMap::new();
     for &entry in burst {
         let last = (entry.is(ResourceFailed)).then(|| failures.insert(&entry.about, entry)).flatten();
-        if last.is_some_and(|last| fails_anew(timeline, last, entry)) {
+        if last.is_some_and(|last| fails_for_new_reason(timeline, last, entry)) {
             places.extend([entry.about.clone(), role_of(timeline, entry)].map(|it| (it, parts.len())));
             parts.push(Vec::new());
         }
@@ -297,7 +297,7 @@ fn outcome(timeline: &Timeline<'_>, entry: &Entry<'_>) -> Option<Outcome> {
         None if entry.is(MOVES) => format!("{role} could not be moved{at}{}.", entry.code_clause()),
         None if let Some(lost) = lost_target(timeline, entry) => {
             format!(
-                "{role}{at}: {how}{route}. {lost} was found lost seconds later, so this may have been only an attempt."
+                "{role}{at}: {how}{route}. {lost} was reported lost seconds later, so this may have been only an attempt."
             )
         }
         None if !is_failover
@@ -319,7 +319,7 @@ fn outcome(timeline: &Timeline<'_>, entry: &Entry<'_>) -> Option<Outcome> {
         claim.add(&format!("The cluster had waited {waited} for the isolated node."), isolation.index);
     }
     if is_concluded && stays_off(timeline, entry) {
-        claim.add("No line shows it online there, so it may have been off before.", entry.index);
+        claim.add("No log entry shows it online there, so it may have been off before.", entry.index);
     }
     let at = entry.to.as_ref().map(|_| entry.at);
     Some(Outcome { role, from, to: entry.to.clone(), at, how: how.to_owned(), claim, is_failover })
@@ -386,7 +386,7 @@ fn how(timeline: &Timeline<'_>, entry: &Entry<'_>) -> &'static str {
         (ResourceFailed, _) if is_witness() => "witness resource failed",
         (ResourceFailed, _) => "a resource failed",
         (RoleIncomplete, _) => "partly or not online",
-        (RoleGivenUp, _) => "given up, failed until somebody starts it",
+        (RoleGivenUp, _) => "left failed until somebody starts it",
         _ => "could not be moved and stayed where it was",
     }
 }

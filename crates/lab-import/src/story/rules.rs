@@ -43,13 +43,13 @@ const RULES: &[Rule] = &[
     Rule(NETWORK_DOWN, &[STORAGE], &[Soon, During], &[not_for_storage]),
     Rule(NETWORK_DOWN, &[WITNESS_AWAY], &[Soon, During], &[later_witness_fault]),
     Rule(NETWORK_DOWN, &[MOVES], &[Ahead, During], &[other_reason]),
-    Rule(NETWORK_DOWN, &[ROLES], &[Soon, During], &[ran_on]),
+    Rule(NETWORK_DOWN, &[ROLES], &[Soon, During], &[kept_running_after_fault]),
     Rule(&[Flapping], ALL_BUT_MOVES, &[Soon, During], &[]),
     Rule(&[Flapping], &[MOVES], &[Soon, During], &[other_reason]),
     Rule(&[StoragePath, StorageDown], &[NETWORK, STORAGE], &[During], &[]),
     Rule(&[StoragePath], &[WITNESS_AWAY], &[During], &[on_share, later_witness_fault]),
     Rule(&[StoragePath], &[MOVES], &[During], &[needs_no_path]),
-    Rule(&[StoragePath], &[ROLES], &[During], &[ran_on]),
+    Rule(&[StoragePath], &[ROLES], &[During], &[kept_running_after_fault]),
     Rule(&[StorageDown], &[WITNESS_AWAY, MOVES, ROLES], &[During], &[on_share]),
     // A move or the witness may run into a dead array before the volumes' requests time out.
     Rule(&[StorageDown], ANY, &[Soon], &[|it| !needs_array(it.symptom)]),
@@ -148,7 +148,7 @@ fn later_path_fault(&Case { timeline, fault, symptom }: &Case<'_>) -> bool {
     symptom.is(STORAGE)
         && timeline.cited(&fault.claim).all(|it| it.is([InterfaceFailed, NetworkBack]))
         && !timeline.around(fault.from, DETECTION, EPISODE).has(STORAGE)
-        && is_calm(timeline, symptom)
+        && is_cluster_unchanged(timeline, symptom)
 }
 
 /// Planned work lasts until the roles are back, but its node reaches the disks whenever it is a member.
@@ -188,7 +188,8 @@ fn later_witness_fault(&Case { timeline, fault, symptom }: &Case<'_>) -> bool {
     let first = timeline.since(fault.from.plus(-DETECTION)).first_of(WITNESS_AWAY);
     fault.from.plus(3 * EPISODE) < symptom.at
         && !fault.on.contains(symptom.host())
-        && first.is_some_and(|first| is_within(first.at, symptom.at, 5) && is_calm(timeline, first))
+        && first
+            .is_some_and(|first| is_within(first.at, symptom.at, 5) && is_cluster_unchanged(timeline, first))
 }
 
 /// A move failed for a stated reason in which no network figures. A lost node may be behind any reason.
@@ -198,7 +199,7 @@ fn other_reason(&Case { timeline, symptom, .. }: &Case<'_>) -> bool {
 }
 
 /// A role had run on without the network or path. One that needs it fails within minutes, or when it moves.
-fn ran_on(&Case { timeline, fault, symptom }: &Case<'_>) -> bool {
+fn kept_running_after_fault(&Case { timeline, fault, symptom }: &Case<'_>) -> bool {
     const SETTLED: i64 = 3 * EPISODE / 2;
     let before = |seconds| timeline.around(symptom.at, seconds, 0);
     let mut at_once = timeline.around(fault.from, DETECTION, SETTLED).of(ROLES);
@@ -230,13 +231,13 @@ fn on_share(case: &Case<'_>) -> bool {
 }
 
 fn is_named_for_storage(network: &str) -> bool {
-    let is_telling = |word: &str| word == "san" || word.starts_with("stor") || word.contains("iscsi");
-    network.to_lowercase().split(|c: char| !c.is_alphabetic()).any(is_telling)
+    let is_significant = |word: &str| word == "san" || word.starts_with("stor") || word.contains("iscsi");
+    network.to_lowercase().split(|c: char| !c.is_alphabetic()).any(is_significant)
 }
 
 /// Whether nothing has moved, and no node has come or gone, that could uncover an old fault at this entry. The stop of
 /// its own writer does not count: that follows from the fault.
-fn is_calm(timeline: &Timeline<'_>, entry: &Entry<'_>) -> bool {
+fn is_cluster_unchanged(timeline: &Timeline<'_>, entry: &Entry<'_>) -> bool {
     let is_change = |it: &Entry<'_>| {
         (it.is_move() || it.is(ABOUT_NODE) || it.is(OF_SERVICE)) && !it.is_from(&entry.writer, ServiceStopped)
     };

@@ -5,20 +5,23 @@ use super::*;
 /// Says so if a move or a role failed while no node could take it.
 pub(super) fn add_lack_of_nodes(timeline: &Timeline<'_>, cause: &mut Cause) {
     let (start, reason) = match cause.root_cause {
-        RootCause::MoveFailed => ("There was no target", why_none(timeline, cause)),
-        RootCause::RoleFailed => ("No node could take a role then", others_away(timeline, cause.from, None)),
+        RootCause::MoveFailed => ("There was no target", why_no_target_node(timeline, cause)),
+        RootCause::RoleFailed => {
+            ("No node could take a role then", unavailable_node_states(timeline, cause.from, None))
+        }
         _ => return,
     };
     cause.claim.sentence.extend(reason.map(|it| format!(" {start}: {it}.")));
 }
 
-pub(super) fn why_none(timeline: &Timeline<'_>, cause: &Cause) -> Option<String> {
+pub(super) fn why_no_target_node(timeline: &Timeline<'_>, cause: &Cause) -> Option<String> {
     // A migration that was tried had a target.
     if timeline.cites(cause, [MigrationFailed, SwitchMissing]) {
         return None;
     }
     let source = own_drain(timeline, cause)?.about.as_deref()?;
-    only_owner(timeline, cause, source).or_else(|| others_away(timeline, cause.from, Some(source)))
+    only_owner(timeline, cause, source)
+        .or_else(|| unavailable_node_states(timeline, cause.from, Some(source)))
 }
 
 /// The failure of the drain that was under way when the move failed.
@@ -40,7 +43,7 @@ fn only_owner(timeline: &Timeline<'_>, cause: &Cause, source: &str) -> Option<St
 }
 
 /// The state of the nodes, if none of them takes roles. `source` is the node that a role has to leave.
-fn others_away(timeline: &Timeline<'_>, at: Time, source: Option<&str>) -> Option<String> {
+fn unavailable_node_states(timeline: &Timeline<'_>, at: Time, source: Option<&str>) -> Option<String> {
     let nodes = distinct(timeline.nodes());
     let others = nodes.iter().filter(|it| source.is_none_or(|source| !it.eq_ignore_ascii_case(source)));
     let (paused, out): (Vec<_>, Vec<_>) = others.partition(|node| timeline.pause_of(node, at).is_some());
@@ -68,7 +71,9 @@ impl<'a> Stranding<'a> {
         let exits = timeline.orderly().filter(|it| it.at.is_known());
         exits
             .filter(|exit| has_failure_at(timeline, exit) && are_pauses_certain(timeline, exit.at))
-            .filter_map(|exit| Some(Self { exit, others: others_away(timeline, exit.at, Some(&exit.node))? }))
+            .filter_map(|exit| {
+                Some(Self { exit, others: unavailable_node_states(timeline, exit.at, Some(&exit.node))? })
+            })
             .collect()
     }
 

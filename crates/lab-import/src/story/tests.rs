@@ -64,7 +64,7 @@ fn node_that_removes_the_others_and_loses_quorum_is_the_one_cut_off() {
 }
 
 #[test]
-fn whole_cluster_falls() {
+fn an_outage_of_the_whole_cluster_is_reported() {
     check(
         "0 A node-removed B, 0 B node-removed A, 5 A quorum-lost-here, 5 B quorum-lost-here",
         "Likely NetworkDown A+B; lost",
@@ -96,7 +96,7 @@ fn failure_to_form_is_no_loss_of_quorum_if_another_node_ran_through_it() {
 }
 
 #[test]
-fn repeated_losses_are_one_trouble() {
+fn repeated_node_losses_are_one_cause() {
     check(
         "0 A node-removed B, 200 A node-removed B, 400 A node-removed B, 401 A node-quarantined B",
         "Likely Flapping B; kept",
@@ -104,7 +104,7 @@ fn repeated_losses_are_one_trouble() {
 }
 
 #[test]
-fn lowest_layer_that_complains_is_the_cause() {
+fn the_lowest_layer_with_errors_is_the_cause() {
     check("0 A network-partitioned N, 3 A csv-paused V", "Shown NetworkDown N; kept");
     check("0 A storage-connection-lost, 5 A csv-redirected V", "Shown StoragePath A; kept");
     check("0 A csv-lost V, 1 B csv-lost V, 5 A role-given-up R", "Likely StorageDown V; kept");
@@ -121,7 +121,7 @@ fn trouble_that_was_long_over_is_not_the_first_cause() {
 }
 
 #[test]
-fn what_is_over_is_no_part_of_a_later_failure() {
+fn a_resolved_fault_is_not_part_of_a_later_failure() {
     let harms = |facts| Vec::from_iter(incidents(&dated(facts)).iter().map(|it| it.harm));
     let restart = "0 B service-stopped, 0 B restart-asked, 70 B service-running, 9000 A node-removed B";
     assert_eq!(harms(restart), [Harm::NodeLost, Harm::Planned]);
@@ -178,13 +178,13 @@ fn a_missing_switch_explains_only_its_own_vm() {
 }
 
 #[test]
-fn a_host_does_not_lose_the_volume_of_another() {
+fn a_volume_loss_is_not_attributed_to_another_host() {
     assert_says(&dated("0 A csv-lost V, 600 B csv-lost W"), "A and B lost at least one of V and W");
     assert_says(&dated("0 A csv-lost V, 0 A csv-lost W, 1 B csv-lost V, 1 B csv-lost W"), "lost V and W");
 }
 
 #[test]
-fn the_return_of_another_adapter_or_volume_ends_nothing() {
+fn recovery_of_another_adapter_or_volume_does_not_end_a_fault() {
     let ends = [
         "0 B link-down X, 20 B link-up Y, 90 B link-up X",
         "0 B link-down X, 9 A node-removed B, 20 B link-up Y, 90 B link-up X",
@@ -208,7 +208,7 @@ fn a_link_that_had_come_back_does_not_prove_a_later_loss() {
 fn an_error_from_before_a_recovery_is_not_the_reason_of_a_failure() {
     assert_says(
         &dated("0 A resource-error R, 10 A resource-online R, 100 A resource-failed R"),
-        "do not say why",
+        "do not give a reason",
     );
 }
 
@@ -219,7 +219,7 @@ fn the_witness_goes_to_the_node_that_won_it_at_the_loss() {
 }
 
 #[test]
-fn a_drain_is_not_complete_before_its_line() {
+fn a_drain_is_not_complete_until_that_is_logged() {
     assert_says(
         &dated("0 A node-paused A, 60 A node-removed B, 300 A node-drained A"),
         "A was being drained when B left",
@@ -227,14 +227,14 @@ fn a_drain_is_not_complete_before_its_line() {
 }
 
 #[test]
-fn a_node_that_was_off_cannot_vouch_for_the_quorum() {
+fn a_node_that_was_off_is_not_evidence_that_quorum_was_kept() {
     check("0 B restarted-unexpectedly, 9 B service-running", "Shown PowerLost B; open");
     check("0 B restarted-unexpectedly, 9 B joined-here", "Shown PowerLost B; kept");
     assert_says(&dated("0 A node-removed B"), "no node reports losing it in these files");
 }
 
 #[test]
-fn the_role_of_a_node_without_a_log_may_have_run_on() {
+fn a_role_on_a_node_without_a_log_may_have_kept_running() {
     let mut findings = dated("0 A node-removed B, 1 A role-taken R, 5 A quorum-lost-here");
     findings.events[1].from = Some("B".into());
     assert_says(&findings, "R stopped or stayed on B");
@@ -273,17 +273,21 @@ fn a_later_drain_does_not_explain_a_failed_move() {
 }
 
 #[test]
-fn a_split_is_of_all_nodes_only_if_the_files_list_them() {
+fn a_split_covers_all_nodes_only_if_the_files_list_them() {
     let story = story(
         "0 A heartbeats-missed B, 0 B heartbeats-missed C, 0 C heartbeats-missed A,
         1 A node-removed B, 1 A node-removed C, 1 B node-removed A, 1 B node-removed C, 1 C node-removed A,
         1 C node-removed B, 2 A quorum-lost-here, 2 B quorum-lost-here, 2 C quorum-lost-here",
     );
-    assert!(story.causes[0].claim.sentence.contains("A, B and C ran, but none"), "{:?}", story.causes);
+    assert!(
+        story.causes[0].claim.sentence.contains("A, B and C were running, but none"),
+        "{:?}",
+        story.causes
+    );
 }
 
 #[test]
-fn what_came_before_the_cause_is_told_last() {
+fn events_before_the_cause_are_reported_last() {
     let story = explain(&dated(
         "0 A node-paused C, 9 A node-resumed C, 100 A heartbeats-missed B, 101 A node-removed B",
     ));
@@ -292,7 +296,7 @@ fn what_came_before_the_cause_is_told_last() {
 }
 
 #[test]
-fn an_outage_after_a_quiet_run_is_a_new_one_but_a_failed_start_is_not() {
+fn an_outage_after_stable_running_is_new_but_a_failed_start_is_not() {
     for (facts, outages) in [
         ("0 B restarted-unexpectedly, 30 B service-running, 900 A node-removed B", 2),
         ("0 B restarted-unexpectedly, 30 B service-running, 900 B service-crashed", 2),
@@ -310,7 +314,7 @@ fn an_outage_after_a_quiet_run_is_a_new_one_but_a_failed_start_is_not() {
 }
 
 #[test]
-fn a_restart_just_before_a_failure_is_told_although_no_line_shows_that_node_leaving() {
+fn a_restart_just_before_a_failure_is_reported_without_a_logged_departure() {
     let tellings = |facts| {
         story(facts).causes.iter().filter(|it| it.claim.sentence.contains("A had been asked")).count()
     };

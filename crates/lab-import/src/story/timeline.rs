@@ -265,7 +265,7 @@ impl<'a> Timeline<'a> {
                 .is_some_and(|start| self.around(start.at, 0, 30).any(|it| it.is_from(node, BOOT)))
         });
         let routes = own(30).of([RouteDown, AllRoutesDown]);
-        let unheard = routes.filter_map(|it| Some((self.unheard_node(it)?, it.index)));
+        let unheard = routes.filter_map(|it| Some((self.node_with_missed_heartbeats(it)?, it.index)));
         crashed
             .map(|node| (node.clone(), loss.index))
             .chain(unheard)
@@ -284,7 +284,7 @@ impl<'a> Timeline<'a> {
     }
 
     /// The node whose heartbeats were missed, if the files tell whose name or address the line gives.
-    pub(super) fn unheard_node(&self, entry: &Entry<'_>) -> Option<String> {
+    pub(super) fn node_with_missed_heartbeats(&self, entry: &Entry<'_>) -> Option<String> {
         let about = entry.about.as_deref()?;
         let interface = self.findings.inventory.of(Kind::Interface).find(|row| row.text("address") == about);
         let name = self.canonical_name(interface.map_or(about, |row| row.text("node")));
@@ -294,8 +294,9 @@ impl<'a> Timeline<'a> {
     }
 
     /// Whether it tells of missed heartbeats that may be those of this node.
-    pub(super) fn may_miss(&self, entry: &Entry<'_>, node: &str) -> bool {
-        entry.is(UNHEARD) && (!Nodes::is_name(node) || self.unheard_node(entry).is_none_or(|it| it == node))
+    pub(super) fn may_report_missed_heartbeats(&self, entry: &Entry<'_>, node: &str) -> bool {
+        entry.is(UNHEARD)
+            && (!Nodes::is_name(node) || self.node_with_missed_heartbeats(entry).is_none_or(|it| it == node))
     }
 
     /// Some events name a shared volume by its resource, and others by its folder.
@@ -369,7 +370,7 @@ impl<'a> Timeline<'a> {
     }
 
     /// Whether the files go on after the end of this incident.
-    pub(super) fn has_sequel(&self) -> bool {
+    pub(super) fn has_later_events(&self) -> bool {
         self.all.last().zip(self.findings.events.last()).is_some_and(|(own, last)| own.at < last.at)
     }
 

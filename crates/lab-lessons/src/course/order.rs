@@ -101,7 +101,7 @@ fn the_solution_of_a_design_challenge_reaches_its_par() {
 }
 
 #[test]
-fn a_proof_that_fails_tells_the_learner_why() {
+fn a_failed_proof_tells_the_learner_why() {
     let (mut attempt, mut lab) = at_step("challenge-least-memory", 2, 1);
     let goal = type_and_wait(&mut attempt, &mut lab, "Add-ClusterNode HV3, HV4").goals.remove(0);
     assert!(goal.why.ends_with("stays down. No remaining node has enough free memory for it."), "{goal:?}");

@@ -32,7 +32,7 @@ fn assert_of_steps(rule: impl Fn(&Step) -> bool) {
 }
 
 #[test]
-fn every_lesson_names_its_version_and_its_skill_sums_up_and_gives_no_points_for_a_solution() {
+fn every_lesson_has_a_version_a_skill_a_summary_and_a_full_solution_cost() {
     assert!(FILES.len() >= 24 && lessons().count() == FILES.len());
     assert_of_lessons(|lesson| lesson.windows.is_some() && SKILLS.contains(&lesson.skill.as_str()));
     assert_of_lessons(|lesson| lesson.steps.iter().all(|step| SKILLS.contains(&lesson.skill_of(step))));
@@ -83,7 +83,7 @@ fn every_lesson_after_the_first_three_answers_a_wrong_way() {
 }
 
 #[test]
-fn every_question_comes_again_in_a_form_that_needs_no_lab() {
+fn every_question_has_a_review_form_that_needs_no_lab() {
     let stands_alone = |question: &Question| {
         let mut texts =
             question.choices.iter().flat_map(|(choice, reply)| [choice, reply]).chain([&question.asks]);
@@ -169,7 +169,7 @@ fn a_solution_that_is_typed_slowly_takes_no_wrong_way() {
 }
 
 #[test]
-fn no_lesson_hides_a_layer_that_it_speaks_of() {
+fn no_lesson_hides_a_layer_that_it_mentions() {
     let words = |layer| match layer {
         "users" => &["user", "client"][..],
         "votes" => &["vote", "quorum", "witness"],
@@ -244,7 +244,7 @@ fn a_step_shows_each_panel_that_its_text_or_its_hints_name() {
 }
 
 #[test]
-fn the_situation_stays_with_the_task_that_follows_a_prediction() {
+fn a_task_after_a_prediction_still_describes_the_situation() {
     let (_, lesson) = lessons().find(|(name, _)| *name == "a-pool-of-drives").unwrap();
     let (mut attempt, session) = Attempt::begin(Rc::new(lesson), 1).unwrap();
     let before = attempt.look(&session, "").unwrap();
@@ -283,7 +283,7 @@ fn solved(lesson: &Rc<Lesson>, variant: u32) -> (Attempt, Session) {
 
 /// The other challenges end with the commands that find a fault, or with those of an older Windows.
 #[test]
-fn a_challenge_that_ends_with_its_repair_gives_all_of_it() {
+fn a_challenge_that_prints_its_repair_prints_all_of_it() {
     for name in ["challenge-first-steps", "challenge-run", "challenge-guest-clusters"] {
         let lesson = crate::Member::named(name).unwrap().lesson;
         for variant in 1..=lesson.variants {

@@ -1,6 +1,6 @@
 //! An exam on the course, drawn from a seed.
 //!
-//! It is written out as an ordinary lesson with `kind: exam`. So it is linked, saved, handed in and marked like any
+//! An exam is written out as an ordinary lesson with `kind: exam`. So it is linked, saved, handed in and marked like any
 //! other, and an attempt still opens when the course has changed.
 
 mod draw;
@@ -119,7 +119,7 @@ impl Exam {
     fn drawn_from(&self, course: &[(&str, Lesson)]) -> Result<Lesson, String> {
         let (questions, tasks) = (self.questions(course), self.tasks(course));
         if questions.is_empty() && tasks.is_empty() {
-            return Err("These chapters have no questions for an exam. Choose another one too.".to_owned());
+            return Err("These chapters have no questions for an exam. Add another chapter.".to_owned());
         }
         Lesson::read(&write::exam(&self.title(), &questions, &tasks)).map_err(|error| error.to_string())
     }

@@ -114,7 +114,7 @@ fn a_wrong_prediction_comes_back_in_another_form_once_its_step_is_passed() {
 }
 
 #[test]
-fn every_seed_covers_every_skill_evenly_and_the_right_choice_has_no_favourite_place() {
+fn every_seed_covers_skills_and_answer_positions_evenly() {
     let course: Vec<_> = course::lessons().collect();
     let (mut places, mut texts) = ([0; 3], Vec::new());
     for seed in 0..200 {
@@ -200,7 +200,7 @@ fn a_wrong_answer_in_an_exam_on_the_course_is_reviewed_as_one_in_its_lesson() {
 }
 
 #[test]
-fn a_wrong_answer_in_a_trainers_exam_comes_back_itself() {
+fn a_missed_question_from_a_trainers_exam_is_reviewed_unchanged() {
     let exam = small_exam();
     let mistakes = after_wrong_answer(&exam).1.mistakes(&exam, 1);
     assert_eq!(Vec::from_iter(mistakes.iter().map(|it| &*it.question.asks)), ["And here?"]);

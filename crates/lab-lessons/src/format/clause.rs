@@ -14,7 +14,7 @@ pub(crate) enum Clause {
     /// A VM or service runs; on this machine, if one is named.
     Online(String, Option<String>),
     Offline(String),
-    /// It runs, has booted, and the network to its users is whole.
+    /// The VM or service runs, has booted, and has a working network to its users.
     Reached(String),
     /// A live migration of the VM to the host succeeds, or the VM already runs there.
     Movable(String, String),

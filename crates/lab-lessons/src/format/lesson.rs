@@ -274,9 +274,9 @@ impl Text {
         while let Some((before, after)) = rest.split_once("{{") {
             text.push_str(before);
             let line = self.line + text.matches('\n').count();
-            let (expression, after) = after
-                .split_once("}}")
-                .ok_or_else(|| LessonError::new(line, "live value", "It has no end. Close it with }}."))?;
+            let (expression, after) = after.split_once("}}").ok_or_else(|| {
+                LessonError::new(line, "live value", "The live value is not closed. Close it with }}.")
+            })?;
             text += &value(Text::at(line, expression.trim()))?;
             rest = after;
         }

@@ -24,7 +24,7 @@ pub(crate) fn split(label: &str) -> Option<(&str, &str)> {
 }
 
 /// Whether a label that [`split`] does not read seems to state points all the same.
-pub(crate) fn are_suspected(label: &str) -> bool {
+pub(crate) fn seems_to_state_points(label: &str) -> bool {
     let words: Vec<&str> =
         label.split(|letter: char| !letter.is_alphanumeric()).filter(|it| !it.is_empty()).collect();
     let has_short_head =

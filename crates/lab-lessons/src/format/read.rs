@@ -73,12 +73,13 @@ impl Lesson {
                     .set_field(number, &field.trim().to_lowercase(), value.trim())
                     .map_err(|message| LessonError::new(number, field.trim(), message))?,
                 None => {
-                    let message = "Write 'field: value' here, or end the head with a line of three hyphens.";
+                    let message =
+                        "Write 'field: value' here, or end the header with a line of three hyphens.";
                     return fail(number, message);
                 }
             }
         }
-        fail(1, "It has no end. Close it with a line of three hyphens.")
+        fail(1, "The header is not closed. Close it with a line of three hyphens.")
     }
 
     fn set_field(&mut self, line: usize, field: &str, value: &str) -> Result<(), String> {
@@ -155,12 +156,12 @@ impl Lesson {
 
     fn require_complete(&self) -> Read {
         if self.title.is_empty() {
-            let message = "It is missing. Add a line such as 'title: My lesson' to the head.";
+            let message = "The title is missing. Add a line such as 'title: My lesson' to the header.";
             return Err(LessonError::new(1, "title", message));
         }
         let fail = |step: &Step, field, message| Err(LessonError::new(step.title.line, field, message));
         if self.steps[0].start.is_none() {
-            let message = "It is missing. Add a start block with the script that builds the lab.";
+            let message = "The start is missing. Add a start block with the script that builds the lab.";
             return fail(&self.steps[0], "start", message);
         }
         if let Some(step) = self.steps.get(MOST_STEPS) {
@@ -182,9 +183,12 @@ impl Step {
     fn require_fit_for_exam(&self) -> Read {
         let fail = |field, message| Err(LessonError::new(self.title.line, field, message));
         match (self.question.is_some(), !self.checks.is_empty()) {
-            (true, true) => fail("step", "In an exam, a step has a question or checks, not both. Divide it."),
+            (true, true) => fail(
+                "step",
+                "In an exam, a step has a question or checks, not both. Split it into two steps.",
+            ),
             (_, true) if self.start.is_none() => {
-                fail("start", "It is missing. In an exam, each task has its own start block.")
+                fail("start", "The start is missing. In an exam, each task has its own start block.")
             }
             _ if self.title.text.contains("{{") || self.question.iter().any(Question::has_live_value) => {
                 fail(
@@ -205,7 +209,7 @@ impl Step {
         let fail = |message: &str| Err(LessonError::new(line, kind, message));
         let once = |was_there: bool| {
             if was_there {
-                fail("A step has only one. Begin the next step with '## ' and its title.")
+                fail("A step can have only one such block. Begin the next step with '## ' and its title.")
             } else {
                 Ok(())
             }
@@ -263,7 +267,7 @@ fn read_block(opened: usize, kind: &str, lines: Lines<'_, '_>) -> Read<Text> {
             None => body.push(number, line),
         }
     }
-    Err(LessonError::new(opened, kind, "The block has no end. Close it with a line of three backticks."))
+    Err(LessonError::new(opened, kind, "The block is not closed. Close it with a line of three backticks."))
 }
 
 /// `2 points: SQL1 runs`, or a title alone for one point.
@@ -280,7 +284,7 @@ fn parse_check(label: &Text, test: Text) -> Read<Check> {
         _ => (1, label.text.trim_start_matches(':')),
     };
     if title.trim().is_empty() {
-        return Err(fail("It has no title. Write one, such as 'check 2 points: SQL1 runs'.".into()));
+        return Err(fail("The check has no title. Write one, such as 'check 2 points: SQL1 runs'.".into()));
     }
     clause::require_readable("check", &test)?;
     Ok(Check { title: Text::at(label.line, title.trim()), points, test })
@@ -297,9 +301,9 @@ fn doubt_about_label(kind: &str, label: &Text) -> Option<LessonError> {
         _ if label.text.is_empty() => return None,
         ("check" | "predict" | "question", Some((Err(message), _))) => message,
         ("check", Some((_, true))) => {
-            "It has no title. Write one, such as 'check 2 points: SQL1 runs'.".to_owned()
+            "The check has no title. Write one, such as 'check 2 points: SQL1 runs'.".to_owned()
         }
-        ("check", None) if points::are_suspected(&label.text) => {
+        ("check", None) if points::seems_to_state_points(&label.text) => {
             format!(
                 "It is unclear what '{}' is worth. Begin with its points, as in 'check 2 points: SQL1 runs'.",
                 label.text
@@ -360,7 +364,7 @@ fn parse_question(kind: &str, body: &Text) -> Read<Question> {
     };
     match choices.iter().enumerate().find(|(at, (_, reply))| at != right && reply.is_empty()) {
         Some((_, (choice, _))) => {
-            fail(&format!("'{choice}' has no reply. Write on the line below it why it is wrong."))
+            fail(&format!("'{choice}' has no reply. On the next line, explain why it is wrong."))
         }
         None => Ok(Question { asks: asks.join(" "), choices, right: *right }),
     }
@@ -417,8 +421,7 @@ fn parse_topic(body: &Text) -> Read<Topic> {
             "skill" if topic.skill.is_empty() => text.clone_into(&mut topic.skill),
             "lesson" if topic.lesson.is_empty() => text.clone_into(&mut topic.lesson),
             _ => {
-                let message =
-                    "Each line begins with 'skill:' or 'lesson:', and each of them comes only once.";
+                let message = "Each line begins with 'skill:' or 'lesson:', and each may appear only once.";
                 return Err(LessonError::new(number, "topic", message));
             }
         }

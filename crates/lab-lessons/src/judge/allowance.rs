@@ -1,4 +1,4 @@
-//! What the work of an earlier release is allowed, so that it keeps its points.
+//! Allowances for work from an earlier release, so that it keeps its points.
 //!
 //! Points come from a replay, so stored work cannot be converted. A link names the [`Edition`] of the rules under which
 //! it was made, and the rest of the crate asks that edition the questions below.

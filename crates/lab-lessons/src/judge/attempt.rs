@@ -171,7 +171,7 @@ impl Attempt {
         &self.step().asked_fields
     }
 
-    /// How many rungs of hints were asked for in all steps.
+    /// How many hints and solutions were asked for in all steps.
     pub fn hints_used(&self) -> usize {
         self.progress.iter().map(|progress| progress.rungs).sum()
     }

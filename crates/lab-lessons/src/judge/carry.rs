@@ -16,8 +16,7 @@ const PAUSES: [SimDuration; 2] = [SimDuration::ZERO, SimDuration::from_secs(600)
 
 const NOT_JUDGED: &str = "You have gone back to before this step began, so its goals are not checked. Earlier steps keep \
                           their points. Return to the end of the timeline, or start this step again.";
-const STILL_JUDGED: &str = "You have gone back to before this step began, so the lab may lack work of earlier steps. \
-                            To get it back, start this step again.";
+const STILL_JUDGED: &str = "You have gone back to before this step began, so the lab may be missing your earlier work. To restore it, start this step again.";
 
 impl Attempt {
     /// Whether this step begins in the model lab, because the learner's own was in the way.
@@ -91,7 +90,7 @@ impl Attempt {
         self.progress_mut().is_in_model_lab = true;
     }
 
-    /// It is frozen like a start, because its commands are not the learner's.
+    /// The model lab is frozen like a start, because its commands are not the learner's.
     fn model_lab(&self) -> Option<Session> {
         let mut tasks = self.earlier_tasks();
         Some(

@@ -22,7 +22,7 @@ use crate::format::condition::ADVICE;
 use crate::format::lesson::{LessonError, Text};
 use crate::judge::allowance::{self, Edition};
 use crate::judge::console::{Console, error_at_line, first_error};
-use crate::judge::journal::{RecordedLine, ban_in_words, haste_in_words, trial_in_words};
+use crate::judge::journal::{RecordedLine, describe_banned_command, describe_early_command, describe_trial};
 
 /// Success, or the reason for failure. The reason is empty if the check's title is enough.
 pub(crate) type Verdict = Result<(), String>;
@@ -86,7 +86,7 @@ impl<'a> Checker<'a> {
     pub(crate) fn fill(&self, text: &Text) -> Result<Text, LessonError> {
         text.filled(&mut |expression| {
             if let Some(name) = expression.text.strip_prefix("lost ") {
-                return self.loss_in_words(expression.line, &clause::unquoted(name));
+                return self.describe_downtime(expression.line, &clause::unquoted(name));
             }
             let outcome = self.console.run("live value", &expression, &mut self.session.clone())?;
             self.console.require_set_variables("live value", &expression, self.session)?;
@@ -104,7 +104,7 @@ impl<'a> Checker<'a> {
         })
     }
 
-    fn loss_in_words(&self, line: usize, name: &str) -> Result<String, LessonError> {
+    fn describe_downtime(&self, line: usize, name: &str) -> Result<String, LessonError> {
         match (self.worst_loss(self.session, Some(name)), running_hosts(self.session.world(), name)) {
             (Some((lost, _)), _) => Ok(span(lost)),
             (None, Err(why)) if self.console.is_strict => Err(LessonError::new(line, "live value", why)),
@@ -122,7 +122,7 @@ impl<'a> Checker<'a> {
                 lost.extend(failure_commands(copy.world(), target).into_iter().flatten().map(|it| it.0));
             }
             if let Err(why) = self.test_clause(*line, clause, at + 1 == clauses.len(), &mut copy)? {
-                if let Some(harm) = clauses[at..].iter().find_map(|it| self.harm_done(&it.1)) {
+                if let Some(harm) = clauses[at..].iter().find_map(|it| self.already_broken_limit(&it.1)) {
                     return Ok(Err(harm));
                 }
                 if let Some(haste) = clauses[..at].iter().rev().find_map(|it| self.haste(&it.1)) {
@@ -140,10 +140,10 @@ impl<'a> Checker<'a> {
                             && !why.is_empty()
                             && clauses[at..].iter().any(|it| matches!(it.1, Clause::Lose(_))) =>
                     {
-                        format!("{why} You need not cause the failure: it is tested on a copy.")
+                        format!("{why} You do not need to cause the failure: it is tested on a copy.")
                     }
                     (false, _) => why,
-                    (true, true) => match trial_in_words(&copy).filter(|_| only_looks) {
+                    (true, true) => match describe_trial(&copy).filter(|_| only_looks) {
                         Some(trial) => format!("Tested on a copy, {trial}: {why}"),
                         None => format!("Tested on a copy: {why}"),
                     },
@@ -167,14 +167,14 @@ impl<'a> Checker<'a> {
     /// The reason if a clause after this one is not met. That clause's own reason would be about the past.
     fn haste(&self, clause: &Clause) -> Option<String> {
         let Clause::BackTo(which, texts) = clause else { return None };
-        Some(haste_in_words(*which, &self.command_with(*which, texts)?.1.text))
+        Some(describe_early_command(*which, &self.command_with(*which, texts)?.1.text))
     }
 
     /// A limit that the learner's own lab has broken. No repair meets it now, and no test on a copy is to blame.
-    fn harm_done(&self, clause: &Clause) -> Option<String> {
+    fn already_broken_limit(&self, clause: &Clause) -> Option<String> {
         let Clause::LostAtMost(name, most) = clause else { return None };
         let (lost, who) = self.worst_loss(self.session, name.as_deref()).filter(|(lost, _)| lost > most)?;
-        let advice = if losing_time(self.step_start).iter().any(|it| it.is(&who)) {
+        let advice = if unavailable_names(self.step_start).iter().any(|it| it.is(&who)) {
             "It was already down at the start, and the time counts from your first change. Start this step again."
         } else {
             "Undo what caused that, or start this step again."
@@ -231,7 +231,7 @@ impl<'a> Checker<'a> {
                 let lines = self.recorded_lines();
                 match lines.iter().position(|line| uses(line, text)) {
                     Some(at) if !wanted => {
-                        Err(ban_in_words(self.session, self.first_place() + at, &lines[at].text))
+                        Err(describe_banned_command(self.session, self.first_place() + at, &lines[at].text))
                     }
                     found => met_if(found.is_some() == *wanted),
                 }
@@ -435,7 +435,7 @@ fn host_named(world: &World, name: &str) -> Result<HostId, String> {
 }
 
 /// The services that do not answer now, and the VMs that are down other than by an order.
-pub(crate) fn losing_time(lab: &Session) -> Vec<&Name> {
+pub(crate) fn unavailable_names(lab: &Session) -> Vec<&Name> {
     let down = proof::unserved(lab).into_iter();
     let services = lab.world().services.values().filter(|it| it.outage.is_some()).map(|it| &it.spec.name);
     down.filter_map(|(vm, _)| Some(&lab.world().vms.get(vm)?.name)).chain(services).collect()
@@ -446,7 +446,7 @@ fn check_reached(lab: &Session, name: &str) -> Verdict {
     check_online(world, name, None)?;
     let is_cut_off = match world.services.values().find(|service| service.spec.name.is(name)) {
         Some(service) => service.outage.is_some(),
-        None => losing_time(lab).iter().any(|it| it.is(name)),
+        None => unavailable_names(lab).iter().any(|it| it.is(name)),
     };
     if is_cut_off { Err(format!("Users cannot reach {}.", display_name(world, name))) } else { Ok(()) }
 }

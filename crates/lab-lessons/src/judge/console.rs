@@ -32,7 +32,7 @@ pub(crate) struct Console {
     convert: fn(&str) -> String,
     /// The script that has set its variables.
     start: String,
-    /// They hold for one start, as the variables do.
+    /// The recorded lines are valid for one start, like the variables.
     pub(crate) recorded: RefCell<RecordedLines>,
     /// For the test of a lesson: the gaps that its checks have met, each once.
     pub(crate) gaps: RefCell<Vec<LessonError>>,
@@ -196,7 +196,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn scripts_that_are_each_within_the_limit_are_stopped_by_their_sum() {
+    fn scripts_share_one_work_budget() {
         let console = Console::of_learner();
         let mut session =
             Session::new(lab_session::Start { preset: lab_world::preset::Preset::Empty, seed: 1 });

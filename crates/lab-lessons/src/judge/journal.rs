@@ -99,10 +99,10 @@ pub(crate) fn begins_restart(session: &Session, place: usize) -> bool {
 }
 
 /// Quotes a banned command.
-pub(crate) fn ban_in_words(session: &Session, place: usize, line: &str) -> String {
+pub(crate) fn describe_banned_command(session: &Session, place: usize, line: &str) -> String {
     if begins_restart(session, place) {
         format!(
-            "This goal does not allow “{line}”, with which your restart began. Undo the start and the stop."
+            "This goal does not allow “{line}”, which was the first part of your restart. Undo the start and the stop."
         )
     } else {
         format!("This goal does not allow “{line}”. Undo that command.")
@@ -110,7 +110,7 @@ pub(crate) fn ban_in_words(session: &Session, place: usize, line: &str) -> Strin
 }
 
 /// Quotes a command that was given before the lab was ready for it.
-pub(crate) fn haste_in_words(which: Occurrence, line: &str) -> String {
+pub(crate) fn describe_early_command(which: Occurrence, line: &str) -> String {
     let advice = match which {
         Occurrence::First => "Undo that command, or start this step again.",
         Occurrence::Last => "Repeat it once the lab is ready.",
@@ -120,12 +120,12 @@ pub(crate) fn haste_in_words(which: Occurrence, line: &str) -> String {
 
 /// The last thing that a check did to its copy: `60 s after a crash of G2`. Other commands than failures and moves may
 /// be part of the answer, so they are not told.
-pub(crate) fn trial_in_words(copy: &Session) -> Option<String> {
+pub(crate) fn describe_trial(copy: &Session) -> Option<String> {
     let (world, last) = (copy.world(), copy.journal().last()?);
     let names = |hosts: &[_]| listed(hosts.iter().map(|host| world.host_name(*host).to_string()).collect());
     let what = match last.command.inner() {
         Command::Vm { vm, action: VmAction::TurnOff } => format!("a crash of {}", world.vms.get(*vm)?.name),
-        Command::CutPower(hosts) => format!("a power cut of {}", names(hosts)),
+        Command::CutPower(hosts) => format!("a power cut to {}", names(hosts)),
         Command::Restart(host) => format!("a restart of {}", world.host_name(*host)),
         Command::Inject(fault) => format!("the failure {}", fault.name),
         Command::Cluster(Order::Move { .. }) => "a move".to_owned(),

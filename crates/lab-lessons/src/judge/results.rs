@@ -116,8 +116,7 @@ impl Lesson {
             Some(format!("Answered “{choice}” to “{asks}”"))
         };
         let ways = result.wrong_ways.iter().filter_map(|at| step.wrong_ways.get(*at));
-        let ways =
-            ways.map(|way| format!("Took a wrong way, and was told “{}”", plain_words(&way.reply.text)));
+        let ways = ways.map(|way| format!("Made a mistake, and was told “{}”", plain_words(&way.reply.text)));
         wrong_choice().into_iter().chain(ways).collect()
     }
 }

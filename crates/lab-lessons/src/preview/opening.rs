@@ -1,6 +1,10 @@
 //! The first step of a lesson, worked out in advance, so that the page can show it before the interpreter has arrived.
 //!
 //! An opening comes from anyone's link and may be stale, so it is only ever shown; see [`Preview`](crate::Preview).
+//!
+//! The interpreter is the largest download, so a first visit does not wait for it. The build writes an opening for each
+//! variant of the course, and packing a lesson adds one to its link. A browser skips the preview if it has a stored
+//! attempt, or has saved the site for offline use.
 
 use std::rc::Rc;
 

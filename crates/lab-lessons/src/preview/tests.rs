@@ -66,7 +66,7 @@ fn a_forged_start_earns_nothing() {
 }
 
 #[test]
-fn a_link_holds_its_opening_unless_that_costs_it_the_qr_code_and_an_attempt_holds_none() {
+fn a_lesson_link_includes_its_opening_if_it_still_fits_a_qr_code_but_an_attempt_never_does() {
     let lesson = read(LESSON);
     let plain = lesson.link(1).expect("it fits");
     let link = |site: usize| Opening::link(&lesson, 1, &"a".repeat(site)).expect("it fits");

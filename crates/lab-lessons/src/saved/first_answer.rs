@@ -1,4 +1,4 @@
-//! The answers that a learning platform is told.
+//! The answers that are reported to a learning platform.
 
 use crate::Attempt;
 

@@ -34,7 +34,7 @@ struct Claim<'a> {
     slips: Vec<Slip>,
 }
 
-/// What starting over must not hide, each with the index of its step.
+/// Viewed solutions and mistakes, which starting over must not hide, each with the index of its step.
 #[derive(PartialEq, Eq)]
 enum Slip {
     Solution(usize),
@@ -101,7 +101,7 @@ impl Saved {
         let mut others = Self::worth_marking(&all).concat();
         others.pop_if(|last| last.is_same_work(self));
         // An attempt whose only step was started again looks like a new one, and is stored too.
-        others.retain(|it| it.work_alone() != self.work_alone());
+        others.retain(|it| it.replay_inputs() != self.replay_inputs());
         others
     }
 
@@ -227,7 +227,7 @@ impl Saved {
 
     /// All that decides the result of playing it on a given lesson.
     #[must_use]
-    pub fn work_alone(&self) -> Self {
+    pub fn replay_inputs(&self) -> Self {
         let is_work =
             |extra: &&Extra| !matches!(extra, Extra::HandedIn(_) | Extra::Title(_) | Extra::Outline(_));
         Self {

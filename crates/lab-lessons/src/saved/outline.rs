@@ -17,11 +17,11 @@ pub struct Carried {
     pub saved: Saved,
     /// A clause for each thing that could not be shown to mean the same.
     pub doubts: Vec<String>,
-    /// The start of a step that was begun differs, so commands may go to other objects.
+    /// The start of a step that was begun differs, so commands may apply to different objects.
     pub has_other_start: bool,
 }
 
-/// What has become of a position. The words complete “in step 2, …”.
+/// Whether a stored position still has the same meaning. The words complete “in step 2, …”.
 enum Meaning {
     Same,
     Unsure(String),
@@ -36,7 +36,7 @@ struct StepOutline {
     headings: Checksum,
     start: Option<Checksum>,
     choices: Vec<Checksum>,
-    /// Those of all steps follow the last step, where earlier releases neither wrote nor read anything.
+    /// This field is stored for all steps after the last step, where earlier releases neither wrote nor read anything.
     #[serde(skip)]
     help: Option<Help>,
 }
@@ -58,7 +58,7 @@ impl Saved {
         let (old, new) = (self.seen_outline().unwrap_or_default(), outline(lesson));
         let mut carried = Carried { saved: self.clone(), doubts: Vec::new(), has_other_start: false };
         if old.len() < self.steps.len() {
-            let doubt = "the mark holds only if steps, choices, hints and the objects of the start have kept their places";
+            let doubt = "the mark is valid only if the steps, choices, hints and starting objects are still in the same order";
             carried.doubts.push(doubt.into());
         }
         for at in 0..self.steps.len().min(old.len()).min(new.len()) {
@@ -83,9 +83,11 @@ impl Saved {
         let (work, old, new) = (&self.steps[at], &old[at], &new[at]);
         let picks = self.first_choice(at).into_iter().chain(work.picked.map(usize::from));
         all.extend(picks.map(|pick| of_item("the choices", pick, &old.choices, &new.choices)));
-        all.push(of_rungs(work.rungs.into(), old, new));
+        all.push(meaning_of_hint_count(work.rungs.into(), old, new));
         if old.start != new.start {
-            all.push(Meaning::Unsure("the start has changed, so commands may go to other objects".into()));
+            all.push(Meaning::Unsure(
+                "the start has changed, so commands may apply to different objects".into(),
+            ));
         }
         all
     }
@@ -127,14 +129,14 @@ fn of_item(what: &str, at: usize, old: &[Checksum], new: &[Checksum]) -> Meaning
     if old.get(at) == new.get(at) {
         Meaning::Same
     } else if old.len() == new.len() && old.iter().zip(new).filter(|(was, is)| was != is).count() == 1 {
-        Meaning::Unsure(format!("{what} have other words, which are taken to mean the same"))
+        Meaning::Unsure(format!("{what} have been reworded, and are assumed to mean the same"))
     } else {
-        Meaning::Other(format!("{what} may have changed places"))
+        Meaning::Other(format!("{what} may have been reordered"))
     }
 }
 
 /// The rung after the last hint is the solution.
-fn of_rungs(rungs: usize, old: &StepOutline, new: &StepOutline) -> Meaning {
+fn meaning_of_hint_count(rungs: usize, old: &StepOutline, new: &StepOutline) -> Meaning {
     let shows_solution = |step: &StepOutline| step.help.as_ref().map(|it| rungs > it.hints);
     if rungs == 0 || shows_solution(old) == shows_solution(new) {
         Meaning::Same
@@ -189,7 +191,7 @@ mod tests {
 
     /// Stored hand-ins hold these bytes. With others, an unchanged step would count as changed.
     #[test]
-    fn the_bytes_of_an_outline_stay() {
+    fn the_outline_encoding_is_stable() {
         let mut lesson = Lesson::read(TEXT).unwrap();
         lesson.steps[0].hints = vec![Text::default(); 3];
         lesson.steps[0].wrong_ways.push(WrongWay { reply: Text::at(1, "A"), ..WrongWay::default() });

@@ -4,7 +4,7 @@
 use crate::saved::Extra;
 use crate::{Lesson, Saved, StepResult};
 
-/// What a saved attempt says of itself.
+/// The progress that a saved attempt claims, unverified.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Standing {
     pub is_finished: bool,

@@ -6,7 +6,7 @@ use lab_session::Session;
 use super::clauses_of;
 use crate::format::clause::Clause;
 use crate::format::lesson::Step;
-use crate::judge::check::losing_time;
+use crate::judge::check::unavailable_names;
 use crate::{Attempt, LessonError};
 
 /// Long enough for the moves of a drain, and for the failover from an isolated node.
@@ -14,7 +14,7 @@ const AFTERMATH: SimDuration = SimDuration::from_secs(600);
 
 /// The warnings about the current step, which its solution has just passed.
 pub(super) fn of_step(attempt: &Attempt, solved: &Session) -> Vec<LessonError> {
-    let late = broken_later(attempt, solved);
+    let late = checks_broken_later(attempt, solved);
     [attempt.console.gaps.take(), unnamed_clusters(attempt.step(), solved), races(attempt, solved), late]
         .concat()
 }
@@ -24,7 +24,7 @@ fn unnamed_clusters(step: &Step, session: &Session) -> Vec<LessonError> {
     let world = session.world();
     let Some(first) = world.cluster().filter(|_| world.clusters.len() > 1) else { return Vec::new() };
     let message = format!(
-        "It is only about {}. To name the cluster that you mean, write 'quorum of NAME' or 'the witness of NAME'.",
+        "This check covers only {}. To name the cluster that you mean, write 'quorum of NAME' or 'the witness of NAME'.",
         first.name
     );
     let tests = step.checks.iter().map(|it| &it.test).chain(step.wrong_ways.iter().map(|it| &it.when));
@@ -40,7 +40,7 @@ fn races(attempt: &Attempt, solved: &Session) -> Vec<LessonError> {
     let start = &attempt.step_start;
     let race = |(line, clause)| {
         let Clause::LostAtMost(limited, _) = clause else { return None };
-        let mut down = losing_time(start).into_iter();
+        let mut down = unavailable_names(start).into_iter();
         let name = down.find(|it| limited.as_ref().is_none_or(|limited| it.is(limited)))?;
         let message = format!(
             "{name} is down at the start, so the time between the learner's changes counts as lost. Try the step by hand."
@@ -52,7 +52,7 @@ fn races(attempt: &Attempt, solved: &Session) -> Vec<LessonError> {
 }
 
 /// A warning for each promise that holds only until the solution's work is over. A step passes at the first chance.
-fn broken_later(attempt: &Attempt, solved: &Session) -> Vec<LessonError> {
+fn checks_broken_later(attempt: &Attempt, solved: &Session) -> Vec<LessonError> {
     let is_promise = |(_, it): &(usize, Clause)| {
         matches!(
             it,
@@ -74,7 +74,8 @@ fn broken_later(attempt: &Attempt, solved: &Session) -> Vec<LessonError> {
             let why = attempt.checker(&later, "").test(&check.test).ok()?.err()?;
             // What follows the first sentence is advice to the learner.
             let why = why.split_inclusive(". ").next().unwrap_or_default();
-            let message = format!("The solution meets it at first, but no longer after ten minutes. {why}");
+            let message =
+                format!("The solution meets this check at first, but no longer after ten minutes. {why}");
             Some(LessonError::new(check.test.line, "check", message.trim_end()))
         })
         .collect()

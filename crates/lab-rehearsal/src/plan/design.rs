@@ -61,7 +61,7 @@ pub(super) fn read_design(plan: &Plan) -> Design {
     let cluster = groups(CLUSTER).next().unwrap_or_default();
     let mut nodes: Vec<Node> = groups(NODES).map(node).collect();
     if cluster.get(processors::MOVES) == processors::MOVES_WORK {
-        processors::level_models(&mut nodes);
+        processors::unify_processor_models(&mut nodes);
     }
     let volumes: Vec<Volume> = groups(VOLUMES).map(|it| volume(it, &nodes)).collect();
     let down = (0..).zip(groups(NETWORKS)).filter(|(_, it)| it.get("State") == "Down");

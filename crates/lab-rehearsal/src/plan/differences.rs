@@ -32,8 +32,8 @@ pub(super) const NOT_IMPORTED: [&str; 8] = [
 ];
 
 pub(super) const SEVERAL_POOLS: &str = "The files list several pools. The lab builds one over all nodes, without Storage Replica, so its volumes may not survive the same failures.";
-pub(super) const UNHEALTHY_POOL: &str = "The files show unhealthy storage. The lab reproduces only whole nodes that are down or in maintenance mode, so it may survive more than the real cluster does now.";
-pub(super) const UNKNOWN_MAINTENANCE: &str = "The files do not show whether the drives of a paused node are in maintenance mode. The lab keeps using them, so it may survive more than the real cluster does now.";
+pub(super) const UNHEALTHY_POOL: &str = "The files show unhealthy storage. The lab reproduces only whole nodes that are down or in maintenance mode, so it may survive more failures than the real cluster does now.";
+pub(super) const UNKNOWN_MAINTENANCE: &str = "The files do not show whether the drives of a paused node are in maintenance mode. The lab keeps using them, so it may survive more failures than the real cluster does now.";
 pub(super) const IMPAIRED_VOLUME: &str = "The files show a volume that is offline, or that a node does not reach directly. The lab reproduces that only if it follows from nodes that are down or in maintenance mode.";
 pub(super) const FAILED_INTERFACE: &str = "In the lab every network interface works, unlike in the files.";
 pub(super) const FAILED_TEAM_INTERFACE: &str =
@@ -47,9 +47,9 @@ pub(super) const PASS_THROUGH_DISKS: &str = "These VMs have pass-through disks. 
 pub(super) const SPREAD_DISKS: &str =
     "These VMs also have disks in other places, whose loss affects them in reality but not in the lab";
 pub(super) const UNKNOWN_POOL: &str = "The files show a virtual disk, but not that its pool is one of Storage \
-    Spaces Direct. The lab uses a healthy array, and may survive more than the real cluster. Add the output of Get-StoragePool.";
+    Spaces Direct. The lab uses a healthy array, and may survive more failures than the real cluster. Add the output of Get-StoragePool.";
 pub(super) const STAND_INS: &str =
-    "These roles are not VMs, but a VM stands in for each, so they may be back sooner than in the lab";
+    "These roles are not VMs, so the lab represents each by a VM. The real roles may recover sooner";
 
 /// The fixed part of each note, with words that complete "assumptions about".
 const ALL: [(&str, &str); 14] = [

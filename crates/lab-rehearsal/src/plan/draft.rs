@@ -162,7 +162,7 @@ impl<'a> Draft<'a> {
                 continue;
             }
             if kept.len() == most {
-                self.leave_out(format!("The lab takes {most} {what}; the others are left out."));
+                self.leave_out(format!("The lab supports up to {most} {what}; the others are left out."));
                 break;
             }
             match name.is_usable() {
@@ -214,7 +214,7 @@ impl<'a> Draft<'a> {
                 Some(Err(_)) => {
                     let gap = format!("The lab cannot use {}", entry.others[0].0);
                     match values::exceeded_limit(&entry, &entry.others[0].0) {
-                        Some(most) => (most, Origin::Assumed(gap + "; this is its limit.")),
+                        Some(most) => (most, Origin::Assumed(gap + "; this value is the lab's limit.")),
                         None => assumed(&gap),
                     }
                 }
@@ -232,7 +232,7 @@ impl<'a> Draft<'a> {
     /// Adds a value only if the files give one.
     pub(super) fn add_if_known(&mut self, label: &'static str, readings: Readings, choices: &[&str]) {
         if !readings.is_empty() {
-            self.add(label, readings, choices, "", "it is left unset");
+            self.add(label, readings, choices, "", "the lab leaves it unset");
         }
     }
 
@@ -240,7 +240,7 @@ impl<'a> Draft<'a> {
         let row = self.rows(Kind::Cluster).first().copied();
         let name = read_text(row, "name");
         self.current = (CLUSTER, name.first().map_or("CLUSTER1", |(name, _)| name).into());
-        self.add("Name", name, &[], "CLUSTER1", "the name changes nothing");
+        self.add("Name", name, &[], "CLUSTER1", "the name has no effect");
         let versions = VERSIONS.map(|version| version.to_string());
         let choices = versions.each_ref().map(String::as_str);
         self.add(
@@ -264,7 +264,7 @@ impl<'a> Draft<'a> {
         for property in Property::ALL {
             if property == Property::ResiliencyDefaultPeriod && isolates && self.has_only_stand_ins() {
                 // Only VMs wait for an isolated node (facts: membership), and the lab has no period for each role.
-                let why = "No role is a VM, so the VMs that stand in must not wait for an isolated node.";
+                let why = "No role is a VM, so the VMs that represent the roles must not wait for an isolated node.";
                 self.add_typed(property.name(), Vec::new(), &[], "0", "").origin =
                     Origin::Assumed(why.into());
             } else {
@@ -327,7 +327,7 @@ impl<'a> Draft<'a> {
             .iter()
             .all(|name| self.row(Kind::Network, name).is_some_and(|row| text(row, "role") == "None"))
         {
-            self.leave_out("The files name no network for the cluster, so one is made up; add the output of Get-ClusterNetwork.".into());
+            self.leave_out("The files name no network for the cluster, so the lab assumes one; add the output of Get-ClusterNetwork.".into());
             names.push(super::ASSUMED_NETWORK.into());
         }
         if !self.has_teams() {
@@ -372,7 +372,7 @@ impl<'a> Draft<'a> {
                 first_of([read_text(row, "subnet"), of_adapter.unwrap_or_default()]),
                 &[],
                 &format!("198.18.{index}.0/24"),
-                "it gets a subnet that is reserved for tests",
+                "the lab uses a subnet that is reserved for tests",
             );
             match row.map_or("", |row| row.text("state")) {
                 "Up" | "" => (),
@@ -404,7 +404,7 @@ impl<'a> Draft<'a> {
                 first_of([disk, row].map(|it| read_size(it, "sizeBytes"))),
                 &[],
                 "4096 GB",
-                "it gets plenty of room",
+                "the lab assumes plenty of space",
             );
             self.add_if_known("Used space", read_used_space(row), &[]);
             self.add("Owner", read_host(row, "owner"), nodes, node, "volumes are spread over the nodes");

@@ -110,10 +110,10 @@ impl<'a> Draft<'a> {
             "Nodes",
             "most pools keep their copies apart by node",
         );
-        self.say_how_the_pool_differs();
+        self.note_pool_differences();
     }
 
-    fn say_how_the_pool_differs(&mut self) {
+    fn note_pool_differences(&mut self) {
         if self.rows(Kind::Pool).len() > 1 {
             self.leave_out(differences::SEVERAL_POOLS.into());
         }

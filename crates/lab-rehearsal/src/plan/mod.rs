@@ -1,4 +1,8 @@
 //! The plan of a lab, with the origin of each value.
+//!
+//! `lab-import` reports only what the files contain. Every default is added here, where the user can see and correct it.
+//! The plan becomes a `Design`, which `lab-design` turns into ordinary commands. An imported lab can therefore be shared
+//! and exported like any other.
 
 mod assumptions;
 mod corrections;
@@ -32,7 +36,7 @@ pub(crate) use values::{is_same_host, size_text};
 pub(crate) const ASSUMED_NETWORK: &str = "Assumed network";
 /// With a number, the name of a node that the lab needs and the files do not name.
 pub(crate) const ASSUMED_NODE: &str = "ASSUMED-";
-pub(crate) const ASSUMED_CLUSTER: &str = "The files describe no failover cluster. The lab assumes one, to show how these hosts and VMs would fare in it.";
+pub(crate) const ASSUMED_CLUSTER: &str = "The files describe no failover cluster. The lab assumes one, to show how these hosts and VMs would behave in it.";
 pub(crate) const NO_CLUSTER: &str = "The files describe no cluster; add the output of Get-ClusterNode or the file of Get-ClusterInventory.ps1.";
 pub(crate) const CLUSTER: &str = "Cluster";
 pub(crate) const NODES: &str = "Nodes";

@@ -25,7 +25,7 @@ pub(crate) fn evicted_before(findings: &Findings, millis: i64) -> Vec<&str> {
 
 impl Plan {
     /// With every node that the files name but these, and with the user's corrections.
-    pub(crate) fn with_all_nodes_but(&self, findings: &Findings, evicted: &[&str]) -> Plan {
+    pub(crate) fn with_all_nodes_except(&self, findings: &Findings, evicted: &[&str]) -> Plan {
         if evicted == evicted_before(findings, i64::MAX) {
             return self.clone();
         }
@@ -116,8 +116,11 @@ impl Draft<'_> {
         let known =
             self.rows(Kind::Host).into_iter().flat_map(|row| read_size(Some(row), "memoryBytes")).next();
         let (memory, why) = match known {
-            Some((memory, _)) => (memory, "it gets as much as another node has"),
-            None => (size_text(self.ample_memory()), "it gets plenty, so a shortage will not show"),
+            Some((memory, _)) => (memory, "the lab assumes as much memory as another node has"),
+            None => (
+                size_text(self.ample_memory()),
+                "the lab assumes plenty of memory, so a shortage will not show",
+            ),
         };
         let has_spaces = self.has_spaces();
         let switches = if self.has_teams() { Vec::new() } else { self.ranked_switches() };
@@ -140,12 +143,12 @@ impl Draft<'_> {
                 first_of([state, maintenance]),
                 &["Up", "Paused", "Down"],
                 "Up",
-                "it is taken to be up",
+                "the lab assumes that the node is up",
             );
             // A node that was drained and then shut down comes back paused.
             if node.is_some_and(|it| it.text("state") == "Down" && it.text("status").starts_with("Drain")) {
                 let read = read_with(node, "status", &|_| Some("Yes".into()));
-                self.add("Paused", read, &["Yes", "No"], "Yes", "it was drained");
+                self.add("Paused", read, &["Yes", "No"], "Yes", "the node was drained");
             }
             self.add("Vote", read_text(node, "vote"), &["1", "0"], "1", "a node has a vote by default");
             self.add_if_known("Current vote", read_text(node, "currentVote"), &["1", "0"]);
@@ -170,7 +173,7 @@ impl Draft<'_> {
         if workloads.iter().any(Workload::may_be_vm) {
             let text = |bytes: i64| size_text(Bytes(bytes.unsigned_abs()));
             let own = read_with(host, "freeBytes", &|_| own_memory(host?, workloads).map(text));
-            let why = "Windows keeps this much, or as much as the node's running VMs leave";
+            let why = "Windows reserves this much, or whatever the node's running VMs leave free";
             self.add(RESERVE, own, &[], &size_text(lab_units::HOST_RESERVE), why);
         }
     }

@@ -44,7 +44,7 @@ impl<'a> Draft<'a> {
         if siblings.is_empty() {
             return;
         }
-        let why = "they usually work within a generation, and towards a newer one";
+        let why = "moves usually work within a generation, and to a newer one";
         self.add(MOVES, Vec::new(), &[MOVES_WORK, "Need compatibility"], MOVES_WORK, why);
         if let Some(entry) = self.plan.entries.last_mut() {
             entry.question =
@@ -67,19 +67,24 @@ impl<'a> Draft<'a> {
         let (logical, count) = (read_text(host, "logicalProcessors"), read_text(host, "processors"));
         if logical.is_empty() && count.first().is_some_and(|it| it.0.parse().is_ok_and(|it: u32| it < needed))
         {
-            let why =
-                "The files may count cores or sockets, so it gets enough logical processors for every VM.";
+            let why = "The files may count cores or sockets, so the node gets enough logical processors for every VM.";
             self.add_typed("Processors", Vec::new(), &[], &needed.to_string(), "").origin =
                 Origin::Assumed(why.into());
         } else {
             self.add_if_known("Processors", if logical.is_empty() { count } else { logical }, &[]);
         }
         if let Some(usual) = models.first() {
-            self.add(MODEL, read_text(host, "processorModel"), &[], usual, "it gets that of another node");
+            self.add(
+                MODEL,
+                read_text(host, "processorModel"),
+                &[],
+                usual,
+                "the lab uses the model of another node",
+            );
         }
     }
 
-    /// That compatibility is off is worth an entry only where it `matters`.
+    /// Disabled processor compatibility gets an entry only where it `matters`.
     pub(super) fn add_vm_processors(&mut self, workload: &Workload<'_>, matters: bool) {
         let vm = workload.vm;
         self.add_if_known("Processors", read_text(vm, "processors"), &[]);
@@ -88,7 +93,10 @@ impl<'a> Draft<'a> {
         if matters || read.iter().any(|it| it.0 == "Yes") {
             let (default, why) = match workload.may_be_vm() {
                 true => ("No", "it is off by default"),
-                false => ("Yes", "it is no VM, so its stand-in must move between models"),
+                false => (
+                    "Yes",
+                    "the role is not a VM, so the VM that represents it must be able to move between models",
+                ),
             };
             self.add(COMPATIBILITY, read, &["Yes", "No"], default, why);
         }
@@ -96,7 +104,7 @@ impl<'a> Draft<'a> {
 }
 
 /// Gives each node the first model of its vendor.
-pub(super) fn level_models(nodes: &mut [Node]) {
+pub(super) fn unify_processor_models(nodes: &mut [Node]) {
     let mut models: Vec<Name> = nodes.iter().filter_map(|it| it.processor.clone()).collect();
     // A name without a vendor would match both.
     models.sort_by_key(|it| processor_vendor(it.as_str()).is_none());

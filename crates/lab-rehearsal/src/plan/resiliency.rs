@@ -62,7 +62,13 @@ impl<'a> Draft<'a> {
             _ => "Three-way mirror",
         };
         let read = read_with(first, "resiliency", &|_| word.clone());
-        self.add("Resiliency", read, &LAYOUTS.map(|it| it.0), usual, "this is the default for so many nodes");
+        self.add(
+            "Resiliency",
+            read,
+            &LAYOUTS.map(|it| it.0),
+            usual,
+            "this is the default for this number of nodes",
+        );
         self.add_if_known("Mirror size", read_size(first.filter(|_| tiers.len() > 1), "sizeBytes"), &[]);
         self.add_if_known("Columns", read_text(first.filter(|_| !is_parity), "columns"), &[]);
         if !is_parity && first.and_then(|it| it.field("columns")).is_none() {

@@ -21,8 +21,7 @@ const MOST_DISKS: usize = 256;
 const NO_DISKS: &str = "The lab's VMs are idle, so migrations and storage \
     repairs end sooner than real ones; add load with Set-LabVMDiskLoad and Set-LabVMWorkload. Fixed disks such as \
     Used1.vhdx take up a volume's used space, if the files give it. Otherwise the volume is empty.";
-const SHARED_DISKS: &str = "These VMs have shared disks, but not in the lab. It allows \
-    what such a disk forbids, such as a checkpoint";
+const SHARED_DISKS: &str = "These VMs have shared disks, which the lab leaves out. The lab therefore allows actions that such a disk prevents, such as a checkpoint";
 
 /// A workload with its name in the lab.
 type Named<'a> = (String, Workload<'a>);
@@ -61,11 +60,11 @@ const DOUBTS: [Doubt; 9] = [
     (|(_, it)| is_stand_in(it), differences::STAND_INS),
     (
         |(_, it)| it.is_guessed,
-        "No name or VmId links these VMs to a role, so the lab assumes one that is left over on the same node",
+        "No name or VmId links these VMs to a role, so the lab matches each to an unmatched role on the same node",
     ),
     (
         |(name, it)| it.vm.is_some() && name != it.name().trim(),
-        "These VMs got a number, because another has the same name",
+        "These VMs have a number added to their names, because another VM has the same name",
     ),
     (
         |(_, it)| it.role.is_some() && is_all_local(it),
@@ -251,7 +250,7 @@ impl<'a> Draft<'a> {
             );
         }
         if named.len() > MOST_VMS {
-            self.leave_out(format!("The lab takes {MOST_VMS} VMs; the others are left out."));
+            self.leave_out(format!("The lab supports up to {MOST_VMS} VMs; the others are left out."));
             named.truncate(MOST_VMS);
         }
         named
@@ -276,8 +275,11 @@ impl<'a> Draft<'a> {
     fn add_clustered(&mut self, vm: Option<&Row>, has_roles: bool) {
         let clustered =
             read_with(vm, "clustered", &|truth| Some(if truth == "0" { "No" } else { "Yes" }.into()));
-        let (default, why) =
-            if has_roles { ("No", "no role has its name") } else { ("Yes", "most VMs on a node are") };
+        let (default, why) = if has_roles {
+            ("No", "no role has its name")
+        } else {
+            ("Yes", "most VMs on a node are clustered")
+        };
         self.add("Clustered", clustered, &["Yes", "No"], default, why);
     }
 
@@ -297,14 +299,14 @@ impl<'a> Draft<'a> {
     fn add_vm_settings(&mut self, workload: &Workload<'_>) {
         let (group, vm) = (workload.role, workload.vm);
         let states = [read_with(group, "state", &state), read_with(vm, "state", &state)].concat();
-        self.add("State", states, &["Running", "Off"], "Running", "it is taken to run");
+        self.add("State", states, &["Running", "Off"], "Running", "the lab assumes that the VM is running");
         let memory = first_of([
             read_size(vm, "assignedBytes"),
             read_size(vm, "startupBytes"),
             read_size(group, "memoryBytes"),
         ]);
         let (size, why) = match is_stand_in(workload) {
-            true => ("32 MB", "it is no VM, so its stand-in must fit on any node"),
+            true => ("32 MB", "the role is not a VM, so the VM that represents it must fit on any node"),
             false => ("4 GB", "4 GB is a common size"),
         };
         self.add("Memory", memory, &[], size, why);

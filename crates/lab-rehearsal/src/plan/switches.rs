@@ -35,7 +35,13 @@ impl<'a> Draft<'a> {
             .filter(|it| is_same_host(it.node, node))
             .flat_map(|it| it.external_switches());
         let own = own.min_by_key(|it| ranked.iter().position(|name| *name == it.text("name")));
-        self.add("Virtual switch", read_text(own, "name"), &[], usual, "it gets the one that most VMs use");
+        self.add(
+            "Virtual switch",
+            read_text(own, "name"),
+            &[],
+            usual,
+            "the lab assumes the switch that most VMs use",
+        );
         let built = own.map_or(usual, |it| it.text("name"));
         if self.adapters_of_vms().any(|it| it.text("switch") != built && is_same_host(it.text("node"), node))
         {

@@ -13,7 +13,7 @@ impl Draft<'_> {
             self.read_witness(),
             &WITNESSES,
             "None",
-            "the lab counts on no witness until you name one",
+            "the lab assumes no witness until you name one",
         );
         if let Some(entry) =
             self.plan.entries.last_mut().filter(|entry| matches!(entry.origin, Origin::Assumed(_)))
@@ -34,7 +34,7 @@ impl Draft<'_> {
                 state,
                 &["Online", "Failed", "Offline"],
                 "Online",
-                "it is taken to work",
+                "the lab assumes that the witness works",
             );
         }
     }
@@ -94,7 +94,7 @@ fn witness_in(text: &str) -> Option<String> {
 #[cfg(test)]
 mod tests {
     #[test]
-    fn a_disk_that_is_named_after_a_cloud_is_a_disk() {
+    fn a_witness_disk_with_cloud_in_its_name_is_still_a_disk() {
         let kinds = ["CLOUD01 Witness Disk", "Cloud Witness"].map(super::witness_in);
         assert_eq!(kinds, [Some("Disk".into()), Some("Cloud".into())]);
     }

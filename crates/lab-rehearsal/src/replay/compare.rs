@@ -28,7 +28,7 @@ const OUTCOMES: [Outcome; 7] = [
     Outcome {
         says: &[QuorumLostHere],
         phrase: "lost quorum",
-        only_real: "A vote that the lab counts on may have been missing: check the witness, who owned it, and the node weights.",
+        only_real: "A vote that the lab assumes may have been missing: check the witness, who owned it, and the node weights.",
         only_lab: "The real cluster may have a witness, a node or a network that the plan lacks, or another node owned the witness.",
     },
     Outcome {
@@ -58,13 +58,13 @@ const OUTCOMES: [Outcome; 7] = [
     Outcome {
         says: &[RoleGivenUp],
         phrase: "used up the allowed failovers",
-        only_real: "Look for what the lab does not know: memory, possible owners, or a fault in the role itself.",
+        only_real: "Check what the plan may be missing: memory, possible owners, or a fault in the role itself.",
         only_lab: "Memory, storage or failover limits may differ from the plan.",
     },
     Outcome {
         says: &[DrainMoveFailed, MigrationFailed],
         phrase: "could not be moved",
-        only_real: "The lab does not repeat the reason. If the files give none, compare virtual switches, processors and free memory.",
+        only_real: "The lab does not reproduce the cause. If the files give none, compare virtual switches, processors and free memory.",
         only_lab: "Open the lab's run and ask “Why?” for its reason, such as too little memory in the plan.",
     },
 ];
@@ -200,20 +200,25 @@ pub(super) fn differences(real: &[Fact], lab: &[Fact], window: Window) -> Vec<St
         sentences.extend(
             outcome
                 .describe_one_sided(played, lab)
-                .map(|what| format!("In the files {what}, but not in the lab. {}", outcome.only_real)),
+                .map(|what| format!("In the files, {what}, but not in the lab. {}", outcome.only_real)),
         );
         let visible = lab.iter().filter(|fact| coverage.includes(fact) && !is_implied(fact));
         sentences.extend(
             outcome
                 .describe_one_sided(visible, real)
-                .map(|what| format!("In the lab {what}, but not in the files. {}", outcome.only_lab)),
+                .map(|what| format!("In the lab, {what}, but not in the files. {}", outcome.only_lab)),
         );
     }
     sentences
 }
 
 /// The moves of VMs and the starts of nodes that only one side has at that time.
-pub(super) fn other_course(world: &World, real: &[Fact], lab: &[Fact], window: Window) -> Vec<String> {
+pub(super) fn unmatched_moves_and_starts(
+    world: &World,
+    real: &[Fact],
+    lab: &[Fact],
+    window: Window,
+) -> Vec<String> {
     let vms: BTreeSet<_> = world
         .vms
         .values()

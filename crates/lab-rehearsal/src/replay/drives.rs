@@ -41,7 +41,7 @@ impl Plan {
         let first = story.causes.first().filter(|it| it.from.is_known());
         let start = first.map(|first| span_of(findings, story, first).0 - MINUTE);
         let evicted = evicted_before(findings, start.unwrap_or(i64::MIN));
-        let plan = self.with_all_nodes_but(findings, &evicted);
+        let plan = self.with_all_nodes_except(findings, &evicted);
         let Some(start) = start.filter(|_| !retired.is_empty()) else { return plan };
         let played = story.causes.iter().filter(|it| start <= it.from.millis);
         let target = Vec::from_iter(played.flat_map(|it| failures(findings, it)).map(|it| it.drive));
@@ -67,13 +67,13 @@ fn reports<'a>(findings: &'a Findings, drive: &Row) -> impl Iterator<Item = &'a 
     findings.events.iter().filter(move |it| names(it, drive))
 }
 
-pub(super) fn is_of_drives(cause: &Cause, facts: &[Fact]) -> bool {
+pub(super) fn is_about_drives(cause: &Cause, facts: &[Fact]) -> bool {
     cause.root_cause == RootCause::StoragePath && cited(cause, facts).any(Fact::is_of_drive)
 }
 
 /// The drives that a cause names, and the retired ones that followed. Other reports may only tell of a restart (facts: s2d L2).
 fn failures<'a>(findings: &'a Findings, cause: &Cause) -> Vec<Failure<'a>> {
-    if !is_of_drives(cause, &findings.events) {
+    if !is_about_drives(cause, &findings.events) {
         return Vec::new();
     }
     let (drives, signs) = (|| findings.inventory.of(Kind::Drive), || cited(cause, &findings.events));

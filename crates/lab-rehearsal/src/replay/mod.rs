@@ -24,7 +24,7 @@ const MINUTE: i64 = 60_000;
 /// An error can repeat for months.
 const MOST_DAYS: i64 = 10;
 const DAY: i64 = 24 * 60 * MINUTE;
-/// What ended longer than this before the first cause is not played.
+/// Events that ended more than this long before the first cause are not replayed.
 const LONGEST_PRELUDE: i64 = DAY / 2;
 /// The time allowed for nodes to return, and for roles to move to where they were before the incident.
 const PREPARATION: SimDuration = SimDuration::from_secs(900);
@@ -94,9 +94,9 @@ impl Replaying {
         let first = story
             .causes
             .first()
-            .ok_or("The files show no cause to play; add the System log or cluster.log of each node.")?;
+            .ok_or("The files show no cause to replay; add the System log or cluster.log of each node.")?;
         if !first.from.is_known() {
-            return Err("Lines without times cannot be played; add the log that they come from.".into());
+            return Err("Lines without times cannot be replayed; add the log that they come from.".into());
         }
         let facts = with_disk_names(lab.world(), findings.events.clone());
         let (start, last) = span_of(findings, story, first);
@@ -104,13 +104,13 @@ impl Replaying {
         let (timed_commands, mut notes) =
             commands_and_notes(lab.world(), findings, story, &facts, start - MINUTE..=until);
         let Some(&(first_command, _)) = timed_commands.first() else {
-            notes.push("The lab can play none of the causes; the collector's file or the logs of the other nodes may help.".into());
+            notes.push("The lab cannot replay any of the causes; the collector's file or the logs of the other nodes may help.".into());
             return Err(notes.join(" "));
         };
         let from = Time { millis: (start - MINUTE).min(first_command), ..first.from };
         let window = Window { from, until, start: lab.now() + PREPARATION };
         if last > until {
-            notes.push(format!("Only the first {MOST_DAYS} days of the incident are played."));
+            notes.push(format!("Only the first {MOST_DAYS} days of the incident are replayed."));
         }
         let mut steps = script::repairs(lab.world(), story, &facts, window);
         steps.extend(script::preparation(&facts, window));
@@ -130,7 +130,7 @@ impl Replaying {
         let session = self.building.advance()?.expect("a replay has no step that must succeed");
         let own = facts_of(&session, self.window);
         let mut found = compare::differences(&self.facts, &own, self.window);
-        found.extend(compare::other_course(session.world(), &self.facts, &own, self.window));
+        found.extend(compare::unmatched_moves_and_starts(session.world(), &self.facts, &own, self.window));
         found.extend(self.doubt.clone().filter(|_| !found.is_empty()));
         let refused =
             refusals::notes(session.world(), self.building.attempts(), &self.facts, &own, self.window);

@@ -72,7 +72,7 @@ pub(super) fn work(
     commands.extend(failed_moves(world, facts));
     let note = (!unplayed.is_empty()).then(|| {
         format!(
-            "Not played, because the lab lacks the role or its new node: the move of {}.",
+            "Not replayed, because the lab lacks the role or its new node: the move of {}.",
             abridged_list(unplayed)
         )
     });
@@ -96,7 +96,7 @@ fn unfinished_migrations(nodes: &[Node<'_>], story: &Story, facts: &[Fact]) -> O
     }));
     (!roles.is_empty()).then(|| {
         format!(
-            "Not played, because the files do not show its end: the live migration of {}.",
+            "Not replayed, because the files do not show its end: the live migration of {}.",
             abridged_list(roles)
         )
     })
@@ -117,7 +117,7 @@ pub(super) fn left_out(world: &World, cause: &Cause, facts: &[Fact]) -> Option<S
         RootCause::Planned if cited(cause, facts).all(is_stop) => "a replay takes nothing offline".to_owned(),
         _ => return None,
     };
-    Some(format!("Not played, because {why}: {}", cause.claim.sentence))
+    Some(format!("Not replayed, because {why}: {}", cause.claim.sentence))
 }
 
 /// The lab tries each once. If it succeeds, that difference is reported.
@@ -228,7 +228,7 @@ impl Node<'_> {
     }
 
     /// Whether a fault began or ended during some work, or so shortly before it that the cluster had not yet noticed.
-    fn meets_fault(&self, start: i64, end: i64) -> bool {
+    fn overlaps_fault(&self, start: i64, end: i64) -> bool {
         let unnoticed = self.world.detection_time().as_millis() as i64 + SETTLE;
         self.faults.iter().any(|at| (start - unnoticed..=end).contains(at))
     }
@@ -237,17 +237,17 @@ impl Node<'_> {
     /// fault has to be under way by then.
     fn time_of_drain(&self, previous: Option<&Fact>, end: i64) -> i64 {
         let start = previous.filter(|it| starts_pause(it)).map(|it| it.at.millis);
-        start.filter(|start| self.meets_fault(*start, end)).unwrap_or(end)
+        start.filter(|start| self.overlaps_fault(*start, end)).unwrap_or(end)
     }
 
     /// Says so if a drain may have met a fault, and the files show only its end.
     fn undated_drain(&self) -> Option<String> {
         let has_start = |end: i64| self.changes().any(|it| starts_pause(it) && it.at.millis <= end + MOMENT);
         let mut ends = self.changes().filter(|it| ends_drain(it)).map(|it| it.at);
-        let end =
-            ends.find(|it| !has_start(it.millis) && self.meets_fault(it.millis - LONGEST_DRAIN, it.millis))?;
+        let end = ends
+            .find(|it| !has_start(it.millis) && self.overlaps_fault(it.millis - LONGEST_DRAIN, it.millis))?;
         Some(format!(
-            "Not played, because the files do not show it: the start of the drain of {}. The lab drains the node only at {}; the real drain may have begun before the fault.",
+            "Not replayed, because the files do not show it: the start of the drain of {}. The lab drains the node only at {}; the real drain may have begun before the fault.",
             self.world.host_name(self.host),
             end.spoken()
         ))
@@ -336,7 +336,7 @@ impl Node<'_> {
         let before = &self.facts[since(exit.at.millis - LONGEST_DRAIN)..since(exit.at.millis)];
         let request = before.iter().rfind(|it| it.says == RestartAsked && self.is(&it.on))?.at;
         let mut moves = self.story.roles.iter().filter(|it| self.is(&it.from)).filter_map(|it| it.at);
-        if self.meets_fault(request.millis, exit.at.millis)
+        if self.overlaps_fault(request.millis, exit.at.millis)
             && moves.clone().any(|at| request < at && at <= exit.at)
         {
             return Some(request.millis);

@@ -38,11 +38,11 @@ pub(super) fn notes(
             continue;
         }
         if notes.len() == MOST_NOTES {
-            notes.push("The lab refused further steps of the files.".to_owned());
+            notes.push("The lab also refused other steps from the files.".to_owned());
             break;
         }
         let (deed, at) = (deed(world, &attempt.command, at, theirs), at.spoken());
-        notes.push(format!("Not played, because the lab refused it: {deed} at {at}. {why}"));
+        notes.push(format!("Not replayed, because the lab refused it: {deed} at {at}. {why}"));
     }
     notes
 }

@@ -174,13 +174,14 @@ pub(super) fn play(
     if let Some(millis) = unseen_crash(&cause, story, facts) {
         let at = Time { millis, ..cause.from }.spoken();
         note = Some(format!(
-            "The files show a crash only by the next start. The lab cuts the power at {at}; the real outage may have begun much earlier."
+            "The only sign of the crash in the files is the next start. The lab cuts the power at {at}; the real outage may have begun much earlier."
         ));
     }
     if commands.is_empty() {
         let what = cause.claim.sentence;
-        note =
-            Some(format!("Not played, because the lab lacks the part or cannot fail it in this way: {what}"));
+        note = Some(format!(
+            "Not replayed, because the lab lacks the part or cannot fail it in this way: {what}"
+        ));
     }
     (commands, note)
 }
@@ -189,7 +190,7 @@ pub(super) fn play(
 fn stand_in(world: &World, cause: &Cause, facts: &[Fact]) -> Option<(String, String)> {
     let nodes = Vec::from_iter(world.node_hosts().map(|host| world.host_name(host).to_string()));
     let named = nodes.iter().find(|node| is_target(cause, node));
-    if is_of_drives(world, cause, facts) {
+    if is_about_drives(world, cause, facts) {
         // The node that reports a drive need not hold it.
         let holds = |node: &&String| cited(cause, facts).any(|it| it.names_drive_of(node));
         let node = nodes.iter().find(holds).or(named).or(nodes.first())?;
@@ -208,8 +209,8 @@ pub(super) fn cited<'a>(cause: &Cause, facts: &'a [Fact]) -> impl Iterator<Item 
     cause.claim.facts.iter().map(|index| &facts[*index])
 }
 
-fn is_of_drives(world: &World, cause: &Cause, facts: &[Fact]) -> bool {
-    world.spaces().is_some() && drives::is_of_drives(cause, facts)
+fn is_about_drives(world: &World, cause: &Cause, facts: &[Fact]) -> bool {
+    world.spaces().is_some() && drives::is_about_drives(cause, facts)
 }
 
 /// Facts: s2d T3.
@@ -305,7 +306,7 @@ fn timed_commands(world: &World, cause: &Cause, story: &Story, facts: &[Fact]) -
         (RootCause::NodeCutOff, _) if has_no_link => InjectedCause::disable_adapters(world, &cause.on),
         (RootCause::NodeCutOff, Some(links)) => InjectedCause::disable_named(world, &cause.on, &links),
         _ if needs_scan(cause, facts) => InjectedCause::fill_dirty_region_log(world),
-        _ if is_of_drives(world, cause, facts) => InjectedCause::pull_drives(world, &cause.on),
+        _ if is_about_drives(world, cause, facts) => InjectedCause::pull_drives(world, &cause.on),
         (other, _) => InjectedCause::of(world, other, &cause.on),
     };
     match cause.root_cause {

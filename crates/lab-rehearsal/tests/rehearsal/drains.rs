@@ -58,7 +58,11 @@ fn the_same_drain_fails_for_the_same_reason_in_the_copy_and_its_script() {
             "Set-VMProcessor shop -CompatibilityForMigrationEnabled $true",
             "The vendors differ",
         ),
-        ("-Processor 'Xeon Gold 6226' -Cores 8", "Set-VMProcessor shop -Count 12", "fewer logical ones: B."),
+        (
+            "-Processor 'Xeon Gold 6226' -Cores 8",
+            "Set-VMProcessor shop -Count 12",
+            "fewer logical processors: B.",
+        ),
         ("", "Set-LabHost B -MemoryReserve 57GB", "too little memory for the loss of A"),
     ] {
         let mut lab = lab_with(host, before);
@@ -71,7 +75,7 @@ fn the_same_drain_fails_for_the_same_reason_in_the_copy_and_its_script() {
 }
 
 #[test]
-fn a_shared_iso_and_a_reserve_that_leaves_room_stop_nothing() {
+fn a_shared_iso_and_a_small_reserve_do_not_block_a_drain() {
     let mut lab = lab_with(
         "",
         r"Set-VMDvdDrive shop -Path C:\ClusterStorage\Volume1\a.iso; Set-LabHost B -MemoryReserve 56GB",
@@ -122,7 +126,7 @@ fn a_reserve_leaves_a_running_vm_its_memory() {
 }
 
 #[test]
-fn the_reserve_is_derived_only_from_figures_that_are_whole_and_add_up() {
+fn the_reserve_is_derived_only_from_complete_and_consistent_figures() {
     let [host, free] = ["Name,MemoryCapacity\nA,64GB\n", "CSName,FreePhysicalMemory\nA,52428800\n"];
     for (vm, reserve) in [
         ("A,Running,True,8GB", "6 GB"),

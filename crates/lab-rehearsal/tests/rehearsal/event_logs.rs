@@ -13,7 +13,7 @@ fn an_export_of_the_labs_own_messages_names_the_node() {
 }
 
 #[test]
-fn the_vote_of_a_dead_node_is_still_missed_after_its_eviction() {
+fn a_dead_nodes_vote_counts_as_missing_even_after_its_eviction() {
     let events = "TimeCreated,MachineName,ProviderName,Id,Message
 2026-01-05T01:00:00Z,N1,Microsoft-Windows-FailoverClustering,1135,Cluster node 'N3' was removed.
 2026-01-05T03:00:00Z,N1,Microsoft-Windows-FailoverClustering,1011,Cluster node N3 has been evicted from the failover cluster.

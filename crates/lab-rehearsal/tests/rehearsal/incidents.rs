@@ -11,7 +11,7 @@ use crate::support::{lab_after, number_from, read, replay_of};
 
 #[test]
 #[expect(clippy::print_stdout, reason = "the score is of interest with --nocapture")]
-fn the_first_cause_is_found_in_90_of_100_and_never_wrong_with_certainty() {
+fn the_first_cause_is_found_in_90_of_100_incidents_and_never_confidently_wrong() {
     let first = number_from("WOLFPACK_FIRST_INCIDENT", 0);
     let mut missed = [0, 0];
     for seed in first..first + 100 {

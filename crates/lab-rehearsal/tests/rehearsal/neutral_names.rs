@@ -54,7 +54,7 @@ fn the_link_and_the_neutral_report_hold_no_real_name() {
 }
 
 #[test]
-fn the_script_of_an_import_stays_imported() {
+fn a_lab_built_from_an_import_script_is_still_marked_as_imported() {
     let mut lab = Session::new(Start { preset: Preset::Imported, seed: 1 });
     Shell::new().run("New-LabHost ACME1", &mut lab);
     let mut replayed = Session::new(Start { preset: Preset::Empty, seed: 1 });

@@ -41,7 +41,7 @@ fn files_that_describe_no_cluster_give_no_lab() {
 }
 
 #[test]
-fn only_the_witness_is_asked() {
+fn the_plan_asks_only_about_the_witness() {
     assert!(
         plan(&[NODES]).entries.iter().all(|entry| entry.question.is_some() == (entry.label == "Witness"))
     );
@@ -114,7 +114,7 @@ fn names_stay_text_in_the_report() {
 }
 
 #[test]
-fn a_pool_that_cannot_be_built_as_read_says_what_it_became() {
+fn the_plan_explains_how_it_changed_a_pool_that_cannot_be_built() {
     let disks = "FriendlyName,ResiliencySettingName,PhysicalDiskRedundancy,Size\nClusterPerformanceHistory,Mirror,2,16GB\nGold,Mirror,2,1TB\n";
     for (nodes, words) in [("OAK,Up,1\n", "An array stands in"), ("OAK,Up,1\nELM,Up,1\n", "needs 3 nodes")] {
         let nodes = format!("Name,State,NodeWeight\n{nodes}");

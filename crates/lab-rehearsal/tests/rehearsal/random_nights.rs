@@ -81,7 +81,7 @@ enum Mistake {
 
 #[test]
 #[expect(clippy::print_stdout, reason = "the wrong stories are what a reader of this test's output wants")]
-fn the_story_of_a_random_night_agrees_with_the_simulator() {
+fn the_story_of_a_random_incident_agrees_with_the_simulator() {
     let first = number_from("WOLFPACK_FIRST_NIGHT", 0);
     let mut found = Vec::new();
     for seed in (first..first + number_from("WOLFPACK_NIGHTS", 20)).chain(MENDED.iter().copied()) {
@@ -97,7 +97,7 @@ fn the_story_of_a_random_night_agrees_with_the_simulator() {
 }
 
 #[test]
-fn some_nights_are_still_told_wrongly() {
+fn known_misdiagnosed_incidents_are_still_misdiagnosed() {
     // WRONG: a service that is killed during a shutdown is missed, and a lost path and a dead array become one fault.
     for (seed, expected) in [(860, &[Mistake::Missed][..]), (2_810, &[Mistake::Misguessed, Mistake::Missed])]
     {

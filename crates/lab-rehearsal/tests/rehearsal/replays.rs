@@ -24,7 +24,7 @@ fn drives_of(replay: &Replay) -> (Vec<String>, usize) {
 }
 
 #[test]
-fn the_drive_that_the_files_name_is_there_at_first_and_fails_in_the_same_way() {
+fn a_replay_starts_with_the_named_drive_working_and_fails_it_the_same_way() {
     let (pair, update) = ("s2d -Nodes 2 -Era 2022", "Invoke-CauRun -Force -AsJob; Wait-Lab 3m");
     for (preset, before, faults, after, count) in [
         (S2D, "sleep 1", &["DriveLost WP0006"][..], "", 12),
@@ -75,7 +75,7 @@ fn a_drive_that_no_event_names_is_assumed_and_a_corrected_plan_is_kept() {
 }
 
 #[test]
-fn what_broke_after_the_incident_works_in_its_replay() {
+fn parts_that_failed_after_the_incident_work_in_its_replay() {
     for fault in ["NetworkDown Heartbeat", "WitnessLost"] {
         let night = format!(
             "Stop-LabHost N2 -TurnOff; Wait-Lab 5m; Start-LabHost N2; Wait-Lab 20h; Invoke-LabFault {fault}"
@@ -86,7 +86,7 @@ fn what_broke_after_the_incident_works_in_its_replay() {
 }
 
 #[test]
-fn a_cable_that_is_still_out_is_plugged_in_first() {
+fn a_replay_first_plugs_in_a_cable_that_is_still_unplugged() {
     let mut lab = lab_after("Use-LabPreset s2d; Wait-Lab 1h; Disable-LabNic N2 NIC1; Wait-Lab 5m");
     let mut files = files_of(&mut lab, &[COLLECTOR]);
     let event = "2026-01-05T01:06:00Z,N2,Driver,1,Adapter NIC1 is now in a disconnected state.";
@@ -133,7 +133,7 @@ fn a_second_cable_and_a_second_crash_are_played_too() {
 }
 
 #[test]
-fn the_loss_of_an_unknown_network_cuts_no_other() {
+fn losing_an_unknown_network_does_not_cut_another_network() {
     let events = "TimeCreated,MachineName,ProviderName,Id,Message\n\
         2026-03-20T02:00:00Z,A,Microsoft-Windows-FailoverClustering,1130,Cluster network 'Old' is down.\n";
     let nodes = "Name,State,NodeWeight\nA,Up,1\nB,Up,1\n";
@@ -143,7 +143,7 @@ fn the_loss_of_an_unknown_network_cuts_no_other() {
     let replay = lab_rehearsal::replay::Replaying::new(lab, &findings, &explain(&findings));
     let refusal = replay.err().expect("there is nothing to play");
     assert_has(&refusal, "cannot fail it in this way: The network Old was down");
-    assert_has(&refusal, "can play none");
+    assert_has(&refusal, "cannot replay any");
 }
 
 #[test]
@@ -161,7 +161,7 @@ fn moves_of_roles_that_the_lab_lacks_are_named() {
         ([moved("WEB"), moved("OLD"), moved("Available Storage")].concat(), "its new node: the move of OLD."),
         (
             stuck("WEB") + &stuck("OLD"),
-            "Not played, because the lab lacks OLD: OLD and WEB could not be moved",
+            "Not replayed, because the lab lacks OLD: OLD and WEB could not be moved",
         ),
     ] {
         let events = format!("TimeCreated,MachineName,ProviderName,Id,Message\n{rows}");

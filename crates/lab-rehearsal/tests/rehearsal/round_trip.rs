@@ -93,7 +93,7 @@ fn collected_clusters_have_the_same_quorum_matrix() {
 }
 
 #[test]
-fn vms_and_sites_come_back_as_they_were() {
+fn vms_and_sites_survive_export_and_import() {
     let mut lab = Session::new(Start { preset: Preset::TwoNodeCsv(WindowsVersion::Ws2019), seed: 1 });
     let group = lab.world().vms.values().find_map(|vm| vm.group).unwrap();
     for order in [
@@ -141,7 +141,7 @@ fn the_collector_survives_a_node_that_is_still_listed_as_up() {
 }
 
 #[test]
-fn a_pool_comes_back_with_its_drives_racks_and_volumes() {
+fn a_pool_is_imported_with_its_drives_racks_and_volumes() {
     for script in [
         "Use-LabPreset s2d",
         "Use-LabPreset s2d -Nodes 2 -Bare; Add-LabDrive N1,N2 -Media HDD -Size 2TB -Count 4
@@ -204,7 +204,7 @@ fn a_failed_migration_is_collected() {
 }
 
 #[test]
-fn enabled_affinity_rules_and_drives_in_maintenance_come_back() {
+fn enabled_affinity_rules_and_drives_in_maintenance_are_imported() {
     let mut copy = imported(&mut lab_after(
         "Use-LabPreset s2d; Suspend-ClusterNode N3 -Drain -Wait; Wait-Lab 2m
         'Apart','Off' | % { New-ClusterAffinityRule $_ -RuleType DifferentNode; Add-ClusterGroupToAffinityRule $_ -Groups SQL1,WEB1 }
@@ -233,7 +233,7 @@ fn a_cluster_log_of_the_lab_points_to_the_collector() {
 }
 
 #[test]
-fn the_cluster_logs_of_the_lab_tell_their_incident() {
+fn simulated_cluster_logs_explain_their_incident() {
     for (fault, cause) in [
         ("Stop-LabHost HV1 -TurnOff; Wait-Lab 5m; Start-LabHost HV1", "HV1 fell silent"),
         ("Invoke-LabFault ArrayDown ARRAY1", "lost Volume1"),

@@ -60,7 +60,7 @@ fn lab_of(preset: &str) -> Session {
 }
 
 #[test]
-fn changed_labs_come_back_as_they_were() {
+fn changed_labs_survive_export_and_import() {
     for (preset, look) in LABS {
         let (mut lab, look) = (lab_of(preset), format!("{look}\n{STATE}\n{NETWORKS}"));
         assert_eq!(said(&mut imported(&mut lab), &look), said(&mut lab, &look), "{preset}");
@@ -68,7 +68,7 @@ fn changed_labs_come_back_as_they_were() {
 }
 
 #[test]
-fn every_property_and_every_setting_of_a_role_comes_back() {
+fn every_property_and_role_setting_survives_export_and_import() {
     let mut lab = lab_of("datacenter -Nodes 2 -VMs 2 -Era 2025");
     let group = |lab: &Session| lab.world().vms[VmId(0)].group.unwrap();
     let values = |lab: &Session| {
@@ -96,7 +96,7 @@ fn small_plan(role_type: &str) -> Plan {
 }
 
 #[test]
-fn a_stand_in_fits_a_small_node_whose_limit_becomes_that_of_the_cluster() {
+fn a_stand_in_vm_fits_a_small_node_whose_limit_applies_to_the_cluster() {
     let mut lab = small_plan("GenericService").begin().finish().unwrap();
     let look = "\"$((Get-ClusterGroup APP1).State) $((Get-Cluster).MaximumParallelMigrations)\"";
     assert_eq!(said(&mut lab, look), ["Online 4"]);
@@ -125,7 +125,7 @@ fn the_plan_and_the_guide_name_what_is_not_imported() {
 }
 
 #[test]
-fn a_host_whose_node_is_down_is_read_and_its_other_switch_is_wrong_now() {
+fn a_host_whose_node_is_down_is_read_and_its_mismatched_switch_is_reported() {
     let findings = collected(&mut lab_of(&format!("{OTHER_SWITCH}; Stop-ClusterNode N3")));
     assert_eq!(findings.inventory.unread, [""; 0]);
     assert!(findings.wrong_now().iter().any(|it| it.sentence.contains("Virtual Network is missing on N3,")));

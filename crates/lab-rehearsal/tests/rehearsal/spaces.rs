@@ -13,7 +13,7 @@ fn said(lab: &mut Session, script: &str) -> String {
 }
 
 #[test]
-fn a_full_volume_comes_back_full_and_its_hint_works() {
+fn a_full_volume_is_imported_as_full_and_its_hint_works() {
     let mut lab = lab_after(
         r"Use-LabPreset s2d; New-VHD C:\ClusterStorage\Volume1\a.vhdx 1900GB -Fixed -ComputerName N1",
     );

@@ -67,7 +67,7 @@ fn retries_are_no_causes_and_the_last_role_ends_the_incident() {
 }
 
 #[test]
-fn a_saved_guest_is_not_said_to_be_reached_on_a_closed_network() {
+fn a_saved_guest_is_not_reported_as_reachable_on_a_closed_network() {
     let mut lab = lab_after(
         "Use-LabPreset guest-cluster -Era 2022 -Storage iSCSI
         Move-ClusterVirtualMachineRole G2 -Node N3 -MigrationType Quick; Wait-Lab 10m",

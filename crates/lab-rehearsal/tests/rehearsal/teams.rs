@@ -94,7 +94,7 @@ fn x2_validation_names_interfaces_that_do_not_reach_each_other_and_teams_that_di
 }
 
 #[test]
-fn the_usual_layout_comes_back_with_its_settings_and_its_faults() {
+fn the_usual_team_layout_is_imported_with_its_settings_and_faults() {
     let mut lab = lab(S2D);
     has(&wrong(&collected(&mut lab)), &["no limit on N1 and N2"]);
     run(
@@ -129,7 +129,7 @@ fn the_usual_layout_comes_back_with_its_settings_and_its_faults() {
 }
 
 #[test]
-fn lbfo_teams_come_back_with_and_without_a_switch() {
+fn lbfo_teams_are_imported_with_and_without_a_switch() {
     let mut lab = lab(LBFO);
     has(&wrong(&collected(&mut lab)), &["Guests of N2 is bound to an LBFO team"]);
     check_copy(
@@ -170,7 +170,7 @@ fn tables_from_one_node_give_every_node_its_layout() {
 }
 
 #[test]
-fn mappings_name_the_members_that_csv_has_lost() {
+fn team_mappings_supply_the_members_missing_from_csv() {
     let switch = "Name,NetAdapterInterfaceDescription,TeamingMode\nS,System.String[],SwitchIndependent";
     let adapter = "Name,IsManagementOs,SwitchName,NetAdapterName\nSMB1,True,S,A";
     let plan = Plan::of(&read(&[("nodes", NODES), ("switch", switch), ("adapter", adapter)]));
@@ -219,7 +219,7 @@ fn a_cluster_network_may_be_named_like_an_assumed_switch() {
 }
 
 #[test]
-fn virtual_adapters_without_their_switch_do_not_pass_for_separate_cables() {
+fn virtual_adapters_without_their_switch_are_not_mistaken_for_separate_cables() {
     let adapters = "Name,IsManagementOs,SwitchName\nSMB1,True,S\nSMB2,True,S";
     let plan = Plan::of(&read(&[("nodes", NODES), ("adapters", adapters)]));
     has(&plan.left_out.concat(), &["may share their ports"]);

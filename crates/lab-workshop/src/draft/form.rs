@@ -60,7 +60,7 @@ mod tests {
     }
 
     #[test]
-    fn a_stored_form_comes_back_whole() {
+    fn a_stored_form_round_trips() {
         assert_eq!(Draft::from_stored(&draft().to_stored()), Some(draft()));
         assert_eq!(Draft::from_stored("rubbish"), None);
     }

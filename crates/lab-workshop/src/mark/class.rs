@@ -11,15 +11,15 @@ use super::{Column, Found, Lessons, Row, twins};
 
 const UNKNOWN_LESSON: &str = "A lesson that is not known here gets no mark. Add your set or the lesson file, or use the learner's release of the lab.";
 
-const NOT_CHOSEN: &str = "It is not among the lessons that you chose, so the total leaves it out.";
-const OTHER_SET: &str = "It is from a set that you have not added, where a solution may have another cost. Add that set to get the points that the learner saw.";
-const OTHER_COST: &str = "A solution was used, and your set changes its cost. If the learner opened the lesson from the course, which a hand-in does not say, they were shown the usual cost.";
-const UNVERIFIED: &str = "This release draws another exam from that seed, so it is marked by the text in the hand-in, which could not be verified.";
-const UNFINISHED_EXAM: &str = "The exam was handed in before its end.";
+const NOT_CHOSEN: &str = "This lesson is not among those that you chose, so the total leaves it out.";
+const OTHER_SET: &str = "This lesson is from a set that you have not added, where a solution may have a different cost. Add that set to get the points that the learner saw.";
+const OTHER_COST: &str = "A solution was used, and your set changes its cost. A learner who opened the lesson from the course was shown the usual cost. The hand-in does not record how it was opened.";
+const UNVERIFIED: &str = "This release generates a different exam from that seed, so the exam is marked against the text in the hand-in, which could not be verified.";
+const UNFINISHED_EXAM: &str = "The exam was handed in unfinished.";
 
 pub(super) const OTHER_RELEASE: &str =
-    "It is marked by the text that this lesson had in the learner's release.";
-const OTHER_TEXT: &str = "It was made with another text of this lesson.";
+    "This attempt is marked against the version of the lesson in the learner's release.";
+const OTHER_TEXT: &str = "This attempt was made with a different version of the lesson.";
 
 /// The marks of all attempts that a class has handed in.
 pub struct Class {
@@ -94,7 +94,7 @@ impl Class {
         let Some(known) = self.lessons.find(saved, title.as_deref()) else { return unknown() };
         let known = self.lessons.with_cost_of_its_set(known, found);
         let play = || self.replays.play(saved, &known.lesson);
-        if known.fit == Fit::Guess && !play().is_ok_and(|it| it.bears_out_its_lesson()) {
+        if known.fit == Fit::Guess && !play().is_ok_and(|it| it.confirms_its_lesson()) {
             return unknown();
         }
         let not_chosen = (!self.lessons.is_in_totals(&known.column)).then(|| NOT_CHOSEN.to_owned());
@@ -120,7 +120,7 @@ impl Class {
     fn mark_on_other_text(&self, saved: &Saved, known: Match, found: &Found) -> Result<Row, String> {
         let refusal = |why: String| {
             format!(
-                "The lesson has changed since, so it has no mark: {why}. Undo that change, or use only the file that you handed out."
+                "The lesson has changed, so this attempt has no mark: {why}. Undo that change, or use only the file that you handed out."
             )
         };
         let Carried { saved, doubts, has_other_start } =
@@ -132,7 +132,7 @@ impl Class {
             }
             if step < saved.standing(&known.lesson).step.0 {
                 return Err(refusal(format!(
-                    "step {step} no longer passes, so the learner's later steps cannot be played"
+                    "step {step} no longer passes, so the learner's later steps cannot be replayed"
                 )));
             }
         }
@@ -151,7 +151,7 @@ fn is_repeat(first: &Row, second: &Row) -> bool {
 
 impl Replays {
     fn play(&self, saved: &Saved, lesson: &Rc<Lesson>) -> Result<Outcome, String> {
-        let work = saved.work_alone();
+        let work = saved.replay_inputs();
         if let Some(known) = self.0.borrow().iter().find(|it| it.work == work && it.lesson == *lesson) {
             return known.outcome.clone();
         }
@@ -166,7 +166,7 @@ impl Replays {
 
 impl Outcome {
     /// The run of one lesson does not solve another by chance.
-    fn bears_out_its_lesson(&self) -> bool {
+    fn confirms_its_lesson(&self) -> bool {
         self.failed.is_none() && self.steps.iter().any(|step| step.check_points > 0)
     }
 
@@ -192,7 +192,7 @@ impl Outcome {
             Fit::OtherRelease => Some(OTHER_RELEASE),
             Fit::Same => saved
                 .has_eased_limits()
-                .then_some("It says that it is from an earlier release, so limits on time were eased."),
+                .then_some("The hand-in claims to be from an earlier release, so time limits were relaxed."),
         };
         let doubt = if fit.is_other_text() {
             " If you have changed that step's check, test it: the mistake may be there."

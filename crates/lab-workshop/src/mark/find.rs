@@ -161,7 +161,7 @@ impl Found {
         let other_points = (points != row.points).then(|| {
             let claimed = counted(points as usize, "point");
             if SolutionCost::NAMES.into_iter().any(is_earned) {
-                format!("The line claims {claimed}, which fits another cost of solutions. If it is from a set, add that set.")
+                format!("The line claims {claimed}, which matches a different solution cost. If it is from a set, add that set.")
             } else {
                 format!("The line claims {claimed}, but the run earns {}.", row.points)
             }
@@ -178,7 +178,7 @@ impl Found {
         let is_missing = parts.any(|part| !self.claim.contains(part));
         is_missing.then(|| {
             format!(
-                "The name differs from the link's in {}, so somebody else may have sent this work there.",
+                "The name differs from the link's in {}, so somebody else may have handed in this work.",
                 self.place
             )
         })

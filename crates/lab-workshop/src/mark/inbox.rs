@@ -58,7 +58,7 @@ impl Inbox {
                 Err("it is inside too many other mails; save it as a file of its own".into())
             }
             [0x89, b'P', b'N', b'G', ..] | [0xff, 0xd8, 0xff, ..] => {
-                Err("it is a picture; ask the learner for the line of the hand-in, or for its file".into())
+                Err("it is a picture; ask the learner for the hand-in as text or as a file".into())
             }
             [b'%', b'P', b'D', b'F', ..] => Err("it is a PDF; open it, and copy its text".into()),
             [0xd0, 0xcf, 0x11, 0xe0, ..] => {
@@ -188,7 +188,7 @@ impl Submission {
     }
 }
 
-/// Their indices; none if the ZIP is no document.
+/// The indices of a document's parts; empty if the ZIP is not a document.
 fn document_parts(zip: &Zip) -> Vec<usize> {
     let paths = document::PARTS
         .iter()

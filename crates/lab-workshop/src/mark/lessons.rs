@@ -31,7 +31,7 @@ type Sought = (u32, Option<String>);
 
 struct Chosen {
     lesson: Rc<Lesson>,
-    /// What its set puts in place of the lesson's own.
+    /// The set's override of the lesson's own value.
     solution_cost: Option<SolutionCost>,
     is_text_of_set: bool,
 }
@@ -104,7 +104,7 @@ impl Lessons {
         lessons
     }
 
-    /// It corrects a set's own lesson with the same title, whichever of the two is chosen first.
+    /// The chosen lesson replaces a set's own lesson with the same title, whichever of the two is chosen first.
     pub fn choose(&mut self, lesson: Rc<Lesson>) {
         self.add(Chosen { lesson, solution_cost: None, is_text_of_set: false });
     }

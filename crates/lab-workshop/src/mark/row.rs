@@ -11,7 +11,7 @@ use super::Column;
 /// Begins a note on something that may mean another thing in the text that marks it.
 pub(super) const UNCERTAIN: &str = "Uncertain: ";
 
-pub(super) const HANDED_OUT: &str = "This link hands the lesson out, and holds no work.";
+pub(super) const HANDED_OUT: &str = "This link only opens the lesson, and contains no work.";
 
 /// The mark of one attempt at one lesson.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -31,7 +31,7 @@ pub struct Row {
     pub column: Option<Column>,
     /// The text on which it was played.
     pub lesson: Option<Rc<Lesson>>,
-    /// That text came with the hand-in, and could not be compared with a trusted one.
+    /// The lesson text came with the hand-in, and could not be compared with a trusted one.
     pub is_unverified: bool,
     /// One for each step that was begun.
     pub steps: Vec<StepResult>,

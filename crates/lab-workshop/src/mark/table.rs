@@ -70,7 +70,7 @@ pub struct Cell<'a> {
     pub others: Vec<&'a Row>,
     /// How many of the others came before the learner first had the result that counts.
     pub(super) earlier: usize,
-    /// One that was handed in again counts once.
+    /// An attempt that was handed in again counts once.
     pub(super) attempts: usize,
 }
 
@@ -251,7 +251,7 @@ impl<'a> Cell<'a> {
     }
 
     /// What the learner knew from earlier attempts, and the one that counts does not show.
-    fn head_starts(&self) -> impl Iterator<Item = String> {
+    fn prior_knowledge_notes(&self) -> impl Iterator<Item = String> {
         let in_any_step = |differs: fn(&StepResult, &StepResult) -> bool| {
             let mut pairs =
                 self.others[..self.earlier].iter().flat_map(|it| it.steps.iter().zip(&self.row.steps));
@@ -274,14 +274,14 @@ impl<'a> Cell<'a> {
         let mut others = self.others.iter().filter(|it| it.place != self.row.place);
         let other = others.find(|it| variant(it).is_some_and(|its| its != own))?;
         Some(format!(
-            "This name has also handed in another variant, in {}. If these are two learners, they share one row: each must hand in again with an initial.",
+            "This name has also handed in another variant, in {}. If these are two learners, they share one row: each must add an initial to the name and hand in again.",
             other.place
         ))
     }
 
-    /// Those of the attempt that counts, and of any other that has no sure mark or the run of another learner.
+    /// Notes on the attempt that counts, and on any other that has an uncertain mark or another learner's run.
     pub fn notes(&self) -> Vec<String> {
-        let of_others = self.head_starts().chain(self.namesake()).chain(self.warnings_of_others());
+        let of_others = self.prior_knowledge_notes().chain(self.namesake()).chain(self.warnings_of_others());
         self.row.notes.iter().cloned().chain(of_others).collect()
     }
 

@@ -81,7 +81,7 @@ fn marks(class: &Class, rules: Rules) -> Vec<String> {
 }
 
 #[test]
-fn thirty_learners_by_ten_lessons_are_marked_right_in_one_go() {
+fn thirty_learners_with_ten_lessons_each_are_marked_correctly() {
     let work = |learner: usize, number: usize| {
         let dice = (learner * 31 + number * 17) * (learner + number * 7 + 3) / 5;
         let (goes_wrong, solves) = ((dice / 9).is_multiple_of(3), !(dice / 27).is_multiple_of(4));
@@ -130,7 +130,7 @@ fn thirty_learners_by_ten_lessons_are_marked_right_in_one_go() {
         let mut expected = vec![
             ("Answered “Gone” to “Where is [Vm]?”".to_owned(), count(|it| it.choice == 2)),
             ("Answered “There” to “Where is [Vm]?”".to_owned(), count(|it| it.choice == 1)),
-            ("Took a wrong way, and was told “Not the priority.”".to_owned(), count(|it| it.goes_wrong)),
+            ("Made a mistake, and was told “Not the priority.”".to_owned(), count(|it| it.goes_wrong)),
         ];
         expected.retain(|(_, count)| *count > 0);
         expected.sort_by_key(|(_, count)| std::cmp::Reverse(*count));
@@ -151,14 +151,14 @@ fn the_best_or_the_last_attempt_counts_in_whatever_order_they_arrive() {
 }
 
 #[test]
-fn an_unknown_lesson_gets_a_blank_and_a_corrected_one_is_known_by_its_title() {
+fn an_unknown_lesson_is_unmarked_and_a_corrected_one_is_matched_by_title() {
     let line = course_line("P1", &[1, 2].map(|number| attempt(&lesson(number), PERFECT)), 1);
     let corrected = Rc::new(Lesson::read(&lesson(1).source.replace("Look.", "Look again.")).unwrap());
     let class = class_of(&[corrected], &line);
     assert_eq!(marks(&class, Rules::default()), ["P1,2,,2,2,1,1,0,0"]);
     let notes: Vec<_> =
         class.table(Rules::default()).notes().iter().map(|it| it.subject() + &it.text).collect();
-    assert!(notes[0].starts_with("P1, Lesson 1It was made with another text"), "{notes:?}");
+    assert!(notes[0].starts_with("P1, Lesson 1This attempt was made with a different version"), "{notes:?}");
     assert!(notes[1].starts_with("P1, Lesson 2A lesson that is not known"), "{notes:?}");
     assert_eq!(marks(&class_of(&[], &line), Rules::default()), ["P1,,,,,,,,"]);
 }
@@ -174,8 +174,8 @@ fn a_correction_that_would_misread_the_work_gives_no_mark() {
     let saved = Saved::of(&attempt, &session).unwrap();
     let with_and_without_text = [saved.link().unwrap(), course_line("P1", &[saved], 1)];
     for (old, new, points, note) in [
-        ("- [x] Here\n- [ ] There\n  No.", "- [ ] There\n  No.\n- [x] Here", None, "changed places"),
-        ("## Set", "## New\n```question\nA?\n- [ ] B\n  No.\n- [x] C\n```\n## Set", None, "changed places"),
+        ("- [x] Here\n- [ ] There\n  No.", "- [ ] There\n  No.\n- [x] Here", None, "been reordered"),
+        ("## Set", "## New\n```question\nA?\n- [ ] B\n  No.\n- [x] C\n```\n## Set", None, "been reordered"),
         (
             "New-LabRole NEW1 -Node HV1",
             "New-LabRole NEW0 -Node HV1; New-LabRole NEW1 -Node HV1",
@@ -186,10 +186,10 @@ fn a_correction_that_would_misread_the_work_gives_no_mark() {
             "New-LabRole NEW1 -Node HV1",
             "New-LabRole NEW1 -Node HV1; New-LabRole NEW2 -Node HV1",
             Some(1),
-            "another text",
+            "a different version",
         ),
-        ("There", "Over there", Some(1), "another text"),
-        ("- [x] Here\n- [ ] There", "- [ ] Here\n  No.\n- [x] There", Some(2), "another text"),
+        ("There", "Over there", Some(1), "a different version"),
+        ("- [x] Here\n- [ ] There", "- [ ] Here\n  No.\n- [x] There", Some(2), "a different version"),
     ] {
         for line in &with_and_without_text {
             let class = class_of(&[Rc::new(Lesson::read(&text.replace(old, new)).unwrap())], line);
@@ -209,7 +209,7 @@ fn a_name_has_one_row_however_its_accents_are_encoded() {
 }
 
 #[test]
-fn a_corrected_file_comes_before_the_earlier_text_in_the_browser() {
+fn a_corrected_file_takes_precedence_over_the_text_stored_in_the_browser() {
     let corrected = Rc::new(Lesson::read(&lesson(1).source.replace("check 1 ", "check 5 ")).unwrap());
     let line = course_line("P1", &[attempt(&lesson(1), PERFECT)], 1);
     let class = marked_on(Lessons::new(vec![corrected], vec![lesson(1)]), &line);
@@ -226,7 +226,7 @@ fn an_unknown_text_of_a_known_lesson_does_not_count_as_missing() {
 }
 
 #[test]
-fn each_set_has_its_own_cost_and_a_lesson_outside_them_is_in_no_total() {
+fn each_set_has_its_own_solution_cost_and_totals_leave_out_other_lessons() {
     let mut lessons = Lessons::new(Vec::new(), vec![lesson(6)]);
     for (number, cost) in [(2, SolutionCost::All), (4, SolutionCost::Half)] {
         let mut set = LessonSet::new("Monday");
@@ -274,7 +274,7 @@ fn an_exam_is_drawn_again_from_its_seed_or_else_marked_by_its_own_text_with_a_no
         assert_eq!(totals, [1, 1, 3, 3]);
         let doubts = table.notes().into_iter().filter(|it| it.text.contains("could not be verified"));
         assert_eq!(doubts.map(|it| it.learner).collect::<Vec<_>>(), ["P3", "P4"]);
-        assert_eq!(table.notes().iter().filter(|it| it.text.contains("before its end")).count(), 4);
+        assert_eq!(table.notes().iter().filter(|it| it.text.contains("handed in unfinished")).count(), 4);
     }
 }
 
@@ -360,12 +360,12 @@ fn a_corrected_file_takes_the_column_and_the_cost_of_its_lesson_in_a_set() {
         after.into_iter().for_each(|it| lessons.choose(it));
         let class = marked_on(lessons, &line);
         assert_eq!(marks(&class, Rules::default()), ["P1,5,5,9,1,1,1,1"]);
-        assert_eq!(notes_of(&class), "It was made with another text of this lesson.");
+        assert_eq!(notes_of(&class), "This attempt was made with a different version of the lesson.");
     }
 }
 
 #[test]
-fn nobody_owes_two_texts_of_one_lesson() {
+fn two_versions_of_a_lesson_count_once_in_the_total() {
     let line = |number| course_line(&format!("P{number}"), &[attempt(&lesson(number), PERFECT)], 1);
     let class = class_of(&[lesson(1), worth_more(&lesson(2)), lesson(2)], &[1, 2].map(line).join("\n"));
     assert_eq!(marks(&class, Rules::default()), ["P1,2,,,2,11,1,1,0,0", "P2,,,3,3,5,1,1,0,0"]);
@@ -416,7 +416,7 @@ fn the_title_of_a_set_is_recognised_in_html() {
 }
 
 #[test]
-fn a_note_says_that_the_course_shows_another_cost_than_the_set_charges() {
+fn a_note_warns_when_course_and_set_have_different_solution_costs() {
     let lesson = Member::named("challenge-first-steps").unwrap().lesson;
     for (cost, hints, points, has_note) in [
         (SolutionCost::Half, 3, 2, true),
@@ -436,7 +436,7 @@ fn a_note_says_that_the_course_shows_another_cost_than_the_set_charges() {
 }
 
 #[test]
-fn starting_over_hides_nothing_from_either_kind_of_hand_in() {
+fn starting_over_is_visible_in_both_kinds_of_hand_in() {
     let clean = attempt(&lesson(2), PERFECT);
     for (first, note, ideas) in [
         (Work { hints: 2, ..Work::default() }, "A solution was shown in an earlier attempt.", 0),
@@ -462,7 +462,7 @@ fn starting_over_hides_nothing_from_either_kind_of_hand_in() {
 }
 
 #[test]
-fn an_attempt_does_not_go_along_with_itself() {
+fn a_hand_in_does_not_include_the_same_attempt_twice() {
     // With two goals, an unfinished step may have points.
     let second = "```check 1 point: Raise\n(Get-ClusterGroup WEB1).Priority -eq 3000\n```\n```hint";
     let lesson = Rc::new(Lesson::read(&lesson(2).source.replace("```hint", second)).unwrap());
@@ -471,7 +471,7 @@ fn an_attempt_does_not_go_along_with_itself() {
 }
 
 #[test]
-fn a_better_attempt_goes_along_with_a_later_one() {
+fn a_hand_in_includes_a_better_earlier_attempt() {
     let stored = [Work::default(), PERFECT].map(|work| attempt(&lesson(2), work));
     for known in [&stored[..], &stored[1..]] {
         let work = HandIn::with_earlier(stored[0].clone(), stored[0].hidden_by_starting_over(known));
@@ -496,7 +496,7 @@ fn a_step_that_is_not_passed_names_its_unmet_goals_and_has_a_sign() {
 }
 
 #[test]
-fn a_second_hand_in_does_not_make_a_later_solution_an_earlier_one() {
+fn a_second_hand_in_does_not_backdate_a_viewed_solution() {
     let work = [PERFECT, Work { hints: 2, ..PERFECT }].map(|work| attempt(&lesson(2), work));
     let text = [1, 2].map(|time| course_line("P1", &work, time)).join("\n");
     assert_eq!(notes_of(&class_of(&[lesson(2)], &text)), "");
@@ -520,24 +520,24 @@ fn after_change(saved: &Saved, old: &str, new: &str) -> Row {
 }
 
 #[test]
-fn a_position_is_trusted_only_if_it_still_means_the_same() {
+fn a_stored_position_is_used_only_if_its_meaning_is_unchanged() {
     let (hint, choices) = ("```hint\nLook.\n```\n", "- [x] Here\n- [ ] There\n  No.");
     let two_hints = hint.repeat(2);
     for (hints, old, new, points, note) in [
-        (0, hint, "", Some(3), "another text"),
+        (0, hint, "", Some(3), "a different version"),
         (1, hint, "", None, "in step 1, the number of hints"),
-        (1, hint, two_hints.as_str(), Some(3), "another text"),
-        (2, hint, "", Some(1), "another text"),
+        (1, hint, two_hints.as_str(), Some(3), "a different version"),
+        (2, hint, "", Some(1), "a different version"),
         (2, hint, two_hints.as_str(), None, "in step 1, the number of hints"),
         (
             0,
             choices,
             "- [ ] Over there\n  No.\n- [x] Right here",
             None,
-            "the choices may have changed places",
+            "the choices may have been reordered",
         ),
         (0, "Here", "Right here", Some(3), "Uncertain: in step 1, the choices"),
-        (0, "There", "Over there", Some(3), "another text"),
+        (0, "There", "Over there", Some(3), "a different version"),
         (0, "Where is", "Where is not", Some(3), "Uncertain: in step 1, the title, question"),
         (0, "$Vm = ", "$Other = 1; $Vm = ", Some(3), "Uncertain: in step 1, the start"),
     ] {
@@ -548,11 +548,11 @@ fn a_position_is_trusted_only_if_it_still_means_the_same() {
 }
 
 #[test]
-fn a_wrong_way_is_known_by_its_reply_or_left_out() {
+fn a_wrong_way_is_matched_by_its_reply_or_left_out() {
     let saved = attempt(&lesson(2), Work { goes_wrong: true, ..PERFECT });
     let moved =
         after_change(&saved, "```wrong", "```wrong\ntry: 1\nwhen: used Stop\nsay: No.\n```\n```wrong");
-    assert_eq!(moved.wrong_ideas(), [(0, "Took a wrong way, and was told “Not the priority.”".to_owned())]);
+    assert_eq!(moved.wrong_ideas(), [(0, "Made a mistake, and was told “Not the priority.”".to_owned())]);
     let gone = after_change(&saved, "Not the priority.", "No.");
     assert!(gone.wrong_ideas().is_empty() && gone.notes[1].contains("left out"), "{:?}", gone.notes);
 }
@@ -570,11 +570,11 @@ fn a_stricter_check_does_not_wipe_later_steps() {
 }
 
 #[test]
-fn the_text_in_a_set_tells_what_an_old_hand_in_cannot() {
+fn the_lesson_text_in_a_set_supplies_what_an_old_hand_in_lacks() {
     let mut saved = attempt(&lesson(2), Work { hints: 1, ..PERFECT });
     let changed = Lesson::read(&std::mem::take(&mut saved.source).replace("```hint\nLook.\n```\n", ""));
     let (changed, link) = (vec![Rc::new(changed.unwrap())], saved.link().unwrap());
-    assert!(notes_of(&class_of(&changed, &link)).contains("Uncertain: the mark holds only"));
+    assert!(notes_of(&class_of(&changed, &link)).contains("Uncertain: the mark is valid only"));
     let mut lessons = Lessons::new(changed, Vec::new());
     lessons.choose_set(&monday(lesson(2)));
     assert!(notes_of(&marked_on(lessons, &link)).contains("no mark: in step 1, the number of hints"));
@@ -638,7 +638,7 @@ fn a_forgotten_set_and_an_earlier_solution_are_warnings() {
 }
 
 #[test]
-fn the_link_that_was_handed_out_is_no_learner() {
+fn the_handed_out_link_is_not_counted_as_a_learner() {
     let hand_in = course_line("P1", &[attempt(&lesson(1), PERFECT)], 0);
     let class = class_of(&[lesson(1)], &format!("{}\n{hand_in}", lesson(1).link(1).unwrap()));
     let table = class.table(Rules::default());

@@ -7,7 +7,7 @@ use lab_text::listed;
 use super::{ClassTable, Note, Row};
 
 /// Ends each of these notes.
-const SAME_RUN: &str = "the same run. In a short task that can be chance.";
+const SAME_RUN: &str = "the same run. In a short task, that can be a coincidence.";
 /// In the note of one attempt. That of the group names everybody.
 const MOST_NAMED: usize = 3;
 
@@ -25,11 +25,11 @@ pub(super) fn note(new: &mut Row, earlier: &mut [Row]) {
     let names: BTreeMap<_, _> = group.iter().map(|row| (row.learner_key(), row.learner.clone())).collect();
     for row in group.into_iter().filter(|_| names.len() > 1) {
         row.notes.retain(|text| !is_note(text));
-        row.notes.push(format!("{} {SAME_RUN}", who_else_has(row, &names)));
+        row.notes.push(format!("{} {SAME_RUN}", same_run_note(row, &names)));
     }
 }
 
-fn who_else_has(row: &Row, names: &BTreeMap<String, String>) -> String {
+fn same_run_note(row: &Row, names: &BTreeMap<String, String>) -> String {
     let count = names.len() - 1;
     if count > MOST_NAMED {
         return format!("{count} others have");

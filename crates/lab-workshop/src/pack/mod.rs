@@ -150,7 +150,7 @@ impl Pack {
     pub fn add_variant(&mut self) -> Result<(), String> {
         let is_in_set = self.set.is_some();
         let open = self.lessons.iter_mut().find(|it| it.links.len() < it.member.lesson.variants as usize);
-        let next = open.ok_or("There is no further variant.")?;
+        let next = open.ok_or("There are no more variants.")?;
         let (lesson, variant) = (next.member.lesson.clone(), next.links.len() as u32 + 1);
         if !is_in_set || next.member.name.is_none() {
             let card =
@@ -167,7 +167,7 @@ impl Pack {
 
     fn add_walkthrough(&mut self) -> Result<(), String> {
         let at = self.lessons.iter().position(|it| it.walkthroughs.len() < self.sheets_of(it) as usize);
-        let next = &mut self.lessons[at.ok_or("There is no further variant.")?];
+        let next = &mut self.lessons[at.ok_or("There are no more variants.")?];
         let variant = next.walkthroughs.len() as u32 + 1;
         let walked = Walkthrough::of(&next.member.lesson, variant);
         next.walkthroughs.push(walked.map_err(|error| next.message(error, variant, self.set.is_some()))?);
@@ -223,7 +223,7 @@ impl Pack {
     /// What the trainer must know before printing this file.
     pub fn warning(&self, output: Output) -> Option<&'static str> {
         let has_link = matches!(output, Output::Handout | Output::Worksheet)
-            && !crate::paper::means_one_file(&self.site);
+            && !crate::paper::is_one_file_lab(&self.site);
         (has_link && crate::qr::path(&self.printed_address(1).ok()?).is_none())
             .then_some("The link is too long to print. Send it to your class, or use a short address.")
     }
@@ -263,7 +263,7 @@ impl Pack {
 
     /// The variants of a set that a learner can open by its handout.
     pub(crate) fn variants_on_paper(&self) -> u32 {
-        if crate::paper::means_one_file(&self.site) { self.variants_in_one_file() } else { self.variants() }
+        if crate::paper::is_one_file_lab(&self.site) { self.variants_in_one_file() } else { self.variants() }
     }
 
     fn start_links(&self) -> Result<Vec<String>, String> {
@@ -284,7 +284,7 @@ impl Pack {
         let advice = if links.len() == 1 {
             ""
         } else {
-            " Choose the variant that your trainer gave you, or else any."
+            " Choose the variant that your trainer gave you. If you were not given one, choose any."
         };
         Ok(format!(
             "{before}{SLOT}<h2>{}</h2><p>The work for your class starts here.{advice}</p>{buttons}</nav>{after}",

@@ -95,7 +95,7 @@ fn the_whole_course_is_the_course_page_and_any_choice_from_it_fits_a_qr_code() {
 }
 
 #[test]
-fn paper_for_the_one_file_says_where_it_is_and_has_no_link() {
+fn a_handout_for_the_one_file_lab_says_where_the_file_is_and_has_no_link() {
     assert!(crate::paper::link("#x1.abc").contains("<b>wolfpack.html</b>, which you get from your trainer."));
     let on_a_share = crate::paper::link(&(site::tidy(r"S:\my class") + "#x1.abc"));
     assert!(on_a_share.contains(r"<code>S:\my class</code>") && !on_a_share.contains("x1"), "{on_a_share}");
@@ -119,7 +119,7 @@ fn the_worksheet_of_a_set_names_its_variant_only_where_there_are_others() {
 }
 
 #[test]
-fn the_trainer_hears_of_a_link_that_is_too_long_to_print() {
+fn the_trainer_is_warned_of_a_link_that_is_too_long_to_print() {
     let warning =
         |site: &str| Pack::of_set(&LessonSet::whole_course(), site).unwrap().warning(Output::Handout);
     assert!(warning(&format!("https://example.org/{}/", "a".repeat(3_000))).is_some());

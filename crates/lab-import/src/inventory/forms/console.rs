@@ -49,8 +49,10 @@ pub(super) fn read(text: &str, parsed: &mut ParsedFile) {
         } else if line.text.starts_with(">>") || matches!(parsed.form, "json" | "csv") {
             1
         } else if hint.starts_with("get") && is_bare_row(&line.text) && follows_prompt(&lines[..index]) {
-            parsed
-                .leave_out(line.at, "the rows have no titles; copy the table again with its first two lines");
+            parsed.leave_out(
+                line.at,
+                "the rows have no headings; copy the table again with its first two lines",
+            );
             1
         } else {
             for object in inline::objects(&line.text).filter(|object| !inline::is_code(object)) {
@@ -177,7 +179,8 @@ fn detect_special_form(text: &str, parsed: &mut ParsedFile) {
     } else if text.contains("Listing status for") {
         parsed.form = "cluster.exe";
         parsed.follows.push(
-            "An old version of Windows Server is likely: from 2012 on, cluster.exe is an extra.".to_owned(),
+            "An old version of Windows Server is likely: from 2012 on, cluster.exe is an optional feature."
+                .to_owned(),
         );
     }
 }

@@ -19,7 +19,7 @@ pub(super) fn read(text: &str, parsed: &mut ParsedFile) -> bool {
                     let mut cursor =
                         Cursor { text, at: offset(text, rest), room: CELLS_MAX, too_deep_at: None };
                     cursor.tree(0).flatten("json", &hint, parsed);
-                    cursor.too_deep_at.into_iter().for_each(|at| parsed.name_limit(at, TOO_DEEP));
+                    cursor.too_deep_at.into_iter().for_each(|at| parsed.report_limit(at, TOO_DEEP));
                     if cursor.room == 0 {
                         let why = "reading stops after a million values; export with a smaller -Depth";
                         parsed.leave_out(offset(text, rest), why);
@@ -60,7 +60,7 @@ fn begins_value(text: &str) -> bool {
 struct Cursor<'a> {
     text: &'a str,
     at: usize,
-    /// So many more values may be read.
+    /// The number of values that may still be read.
     room: usize,
     /// The first value that was skipped for its depth.
     too_deep_at: Option<usize>,

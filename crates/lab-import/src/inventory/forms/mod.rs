@@ -70,7 +70,7 @@ impl ParsedFile {
             return;
         };
         if record.cells.len() == COLUMNS_MAX {
-            self.name_limit(first.at, TOO_WIDE);
+            self.report_limit(first.at, TOO_WIDE);
         }
         self.cells += record.cells.len();
         if self.is_full() {
@@ -93,7 +93,7 @@ impl ParsedFile {
     }
 
     /// Once for the whole file.
-    fn name_limit(&mut self, at: usize, limit: &str) {
+    fn report_limit(&mut self, at: usize, limit: &str) {
         if self.unread.iter().all(|known| known.1 != limit) {
             self.leave_out(at, limit);
         }

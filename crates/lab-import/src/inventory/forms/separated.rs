@@ -30,12 +30,12 @@ pub(super) fn read(text: &str, parsed: &mut ParsedFile) {
         if SEPARATORS.iter().any(|it| {
             memchr::memchr_iter(*it, line.as_bytes()).count() >= COLUMNS_MAX && !line.starts_with(['[', '{'])
         }) {
-            parsed.name_limit(start, TOO_WIDE);
+            parsed.report_limit(start, TOO_WIDE);
         }
         if let Some(separator) = SEPARATORS.iter().copied().find(has_titles).filter(|_| !is_table) {
             parsed.separator = Some(separator.into());
             if text[start + line.len()..].trim().is_empty() {
-                parsed.leave_out(start, "there are titles but no rows; export again");
+                parsed.leave_out(start, "there are headings but no rows; export again");
             }
             return read_rows(text, start, separator, hint, parsed);
         }
@@ -60,13 +60,12 @@ fn read_rows(text: &str, start: usize, separator: u8, mut hint: String, parsed: 
             continue;
         } else if filled.len() == 1 && (columns.len() > 2 || row.len() == 1) || is_sum(&filled) {
             let why =
-                format!("'{first:.60}' looks like a remark or a sum; if it is a row, fill in its columns");
+                format!("'{first:.60}' looks like a comment or a total; if it is a row, fill in its columns");
             parsed.leave_out(at, &why);
         } else if columns.len() < COLUMNS_MAX
             && row.iter().skip(columns.len()).any(|cell| !cell.trim().is_empty())
         {
-            let why =
-                "the row has more values than there are titles; put values that hold the separator in quotes";
+            let why = "the row has more values than there are headings; put values that contain the separator in quotes";
             parsed.leave_out(at, why);
         } else {
             let cells = columns

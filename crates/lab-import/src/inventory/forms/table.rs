@@ -50,7 +50,7 @@ pub(super) fn read(
         lines[..count].iter().enumerate().skip(2).take(super::CELLS_MAX / dashes.len().max(1) + 1)
     {
         let Some(values) = split(index).or_else(|| split_after_name(&line.text, &titles)) else {
-            let why = "the row does not line up with the titles; copy the table again as plain text";
+            let why = "the row does not line up with the headings; copy the table again as plain text";
             parsed.leave_out(line.at, why);
             continue;
         };
@@ -75,7 +75,7 @@ fn add_records(records: Vec<Record>, parsed: &mut ParsedFile) {
             kind == Some(Kind::Node) && (lacks("state") || lacks("nodeweight") || is_odd && is_certain);
         match record.cells.iter().find(|cell| !cell.text.is_empty()) {
             Some(cell) if is_foreign || kind.is_some() && lacks("state") => {
-                let why = "is under titles that are not its own, or continues the line above; export each command with Format-List";
+                let why = "is under another table's headings, or continues the line above; export each command with Format-List";
                 parsed.leave_out(cell.at, &format!("'{:.60}' {why}", cell.text));
             }
             _ => parsed.add("console", record),

@@ -103,7 +103,7 @@ fn part_of_a_validation_report_is_not_taken_for_the_whole() {
 }
 
 #[test]
-fn a_nested_owner_gives_its_name_and_a_node() {
+fn a_nested_owner_object_gives_an_owner_name_and_a_node() {
     for text in [
         r#"{"Name":"web","State":2,"OwnerNode":{"Name":"N1","NodeWeight":0,"State":2}}"#,
         r#"{"Name":"web","State":2,"OwnerNode":"@{Name=N1; NodeWeight=0; State=Paused}"}"#,
@@ -117,19 +117,19 @@ fn a_nested_owner_gives_its_name_and_a_node() {
         let groups = json!([{ "name": "web", "owner": "N1", "state": "Failed" }]);
         let nodes = json!([{ "name": "N1", "state": "Paused", "vote": 0 }]);
         assert_eq!(answer["inventory"], json!({ "groups": groups, "nodes": nodes }), "{text}");
-        assert!(answer["notSaid"].to_string().contains("nodes that own nothing"));
+        assert!(answer["notSaid"].to_string().contains("nodes that own no role"));
     }
 }
 
 #[test]
-fn the_quorum_gives_the_state_of_its_witness_but_no_cluster_of_one_node() {
+fn quorum_output_gives_the_witness_state_without_implying_a_one_node_cluster() {
     let text = r#"{"QuorumType":1,"QuorumResource":{"Name":"W","State":4,"OwnerNode":"N1","OwnerGroup":"G","ResourceType":{"Name":"Cloud Witness"}}}"#;
     let witness = json!({ "name": "W", "state": "Failed", "type": "Cloud Witness" });
     assert_eq!(answer(&[text])["inventory"], json!({ "resources": [witness] }));
 }
 
 #[test]
-fn a_bundle_of_tss_gives_its_parts_and_its_formatted_settings() {
+fn a_tss_bundle_gives_cluster_parts_and_formatted_settings() {
     let text = "<Objs><Obj><MS><S N='Name'>C</S><Nil N='Quorum' /><Obj N='Node'><Props><S N='Name'>N1</S></Props></Obj>\
         <Obj N='Param'><Props><S N='ClassId2e4f51ef'>x</S><Obj N='listViewFieldList'><LST><Obj><Props>\
         <S N='propertyName'>SameSubnetDelay</S><Obj N='formatPropertyField'><Props><S N='propertyValue'>500</S>\
@@ -139,7 +139,7 @@ fn a_bundle_of_tss_gives_its_parts_and_its_formatted_settings() {
 }
 
 #[test]
-fn a_cluster_may_hold_its_parts_under_the_nouns_of_the_cmdlets() {
+fn cluster_parts_may_be_nested_under_cmdlet_nouns() {
     let text = r#"{"Name":"C","ClusterNodes":["N1"],"ClusterNetwork":[{"Name":"CSV"}]}"#;
     let inventory =
         json!({ "cluster": { "name": "C" }, "nodes": [{ "name": "N1" }], "networks": [{ "name": "CSV" }] });
@@ -147,7 +147,7 @@ fn a_cluster_may_hold_its_parts_under_the_nouns_of_the_cmdlets() {
 }
 
 #[test]
-fn tables_survive_comments_mails_and_forums() {
+fn tables_are_read_from_comments_mails_and_forum_posts() {
     for text in [
         "Name   OwnerNode  State\nweb 1  N1         Failed\n",
         "Name    Status   Owner Node\nweb 1   Failed   N1\n",
@@ -177,7 +177,7 @@ fn prose_and_other_programs_give_no_rows() {
 }
 
 #[test]
-fn a_value_does_not_decide_the_form_of_its_file() {
+fn cell_contents_do_not_affect_format_detection() {
     for note in ["<table><tr><td>x</table>", "<Objs>"] {
         let object = json!({"Name": "Sum", "State": "Failed", "OwnerNode": "N1", "Notes": note});
         for text in
@@ -244,7 +244,7 @@ fn blank_lines_between_the_rows_change_nothing() {
 }
 
 #[test]
-fn prose_after_a_table_is_no_row() {
+fn prose_after_a_table_is_not_read_as_a_row() {
     let table = "Name OwnerNode State\n---- --------- -----\nshop HV1       Online\n";
     for table in [table.to_owned() + "\n", table.replace('\n', "\n\n")] {
         for prose in ["As you can see it is Failed", "# after the node is Up"] {
@@ -277,7 +277,7 @@ fn a_property_that_several_kinds_have_does_not_decide_the_kind() {
 }
 
 #[test]
-fn the_hint_is_the_command_whose_output_is_printed() {
+fn the_type_hint_comes_from_the_command_whose_output_is_printed() {
     for (typed, kind) in [
         ("Get-VM -ComputerName (Get-Cluster | Get-ClusterNode).Name | ft", "Vm"),
         ("Get-ClusterNode | % { Get-VM -ComputerName $_.Name }", "Vm"),
@@ -295,7 +295,7 @@ fn the_hint_is_the_command_whose_output_is_printed() {
 }
 
 #[test]
-fn values_that_are_also_titles_do_not_begin_a_table() {
+fn values_that_look_like_headings_do_not_start_a_table() {
     let text = "Name,Role\nDomain,Cluster\nLM,Cluster\nNode,Status\nA,Up\n";
     assert_eq!(rows(text, ""), ["Network Domain", "Network LM", "Node A"]);
 }
@@ -316,11 +316,11 @@ fn a_grouped_table_keeps_its_command_and_gets_the_value_of_its_heading() {
 #[test]
 fn rows_without_titles_are_not_dropped_silently() {
     let paste = "PS> Get-ClusterNode\nA Up\nB Down\n\nPS> Get-ClusterQuorum\nCluster QuorumResource\nC1      Cloud Witness";
-    assert_eq!(answer(&[paste]).to_string().matches("the rows have no titles").count(), 1);
+    assert_eq!(answer(&[paste]).to_string().matches("the rows have no headings").count(), 1);
 }
 
 #[test]
-fn a_limit_that_drops_input_is_named() {
+fn input_dropped_by_a_limit_is_reported() {
     let (titles, values) = (String::from_iter((0..500).map(|n| format!("c{n},"))), "x,".repeat(500));
     let last = answer(&[&format!("{titles}Name,OwnerNode\n{values}shop,N1\n")]);
     assert!(last["problems"][0]["problem"].to_string().contains("400 columns"), "{last}");
@@ -336,7 +336,7 @@ fn a_limit_that_drops_input_is_named() {
 }
 
 #[test]
-fn a_host_and_its_memory_are_enough() {
+fn a_table_with_only_host_and_memory_is_recognised() {
     for titles in ["Host,Memory GB", "Host name,RAM (GB)", "Node,Memory GB"] {
         let hosts = &answer(&[&format!("{titles}\nN1,64\n")])["details"]["hosts"];
         assert_eq!(hosts, &json!([{ "name": "N1", "memoryBytes": 64_u64 << 30 }]), "{titles}");

@@ -42,7 +42,7 @@ fn t6_a_team_of_either_kind_is_degraded_by_a_lost_member() {
 }
 
 #[test]
-fn a_list_that_is_cut_short_is_no_team_of_one() {
+fn a_truncated_member_list_is_not_reported_as_a_one_member_team() {
     assert_eq!(wrong(&[&TEAM.replace(", B", "")]), "The team T has only one member, A.");
     assert_eq!(wrong(&[&TEAM.replace(", B", "...")]), "");
     assert_eq!(wrong(&["Name,SwitchType,NetAdapterInterfaceDescription\nS,External,Teamed-Interface"]), "");
@@ -92,14 +92,14 @@ fn x5_smb_adapters_on_one_member_are_found_in_lists_and_in_json() {
 }
 
 #[test]
-fn clixml_gives_the_numbers_of_cim() {
+fn numeric_cim_values_are_read_from_clixml() {
     let xml = r#"<Objs><Obj RefId="0"><TN RefId="0"><T>Microsoft.Management.Infrastructure.CimInstance#ROOT/StandardCimv2/MSFT_NetLbfoTeam</T></TN>
         <Props><S N="Name">T</S><U32 N="TeamingMode">1</U32><U32 N="Status">2</U32><S N="PSComputerName">n1.example.com</S></Props></Obj></Objs>"#;
     assert_eq!(wrong(&[xml]), "The team T of n1 is Degraded.");
 }
 
 #[test]
-fn a_column_about_networks_does_not_change_what_a_list_is_about() {
+fn a_network_column_does_not_change_the_kind_of_a_list() {
     for (text, kind) in [
         ("Name,MemoryCapacity,LinkSpeed\nN1,64 GB,10 Gbps", Kind::Host),
         ("Name,State,NodeWeight,TeamingMode\nN1,Up,1,Lacp", Kind::Node),
@@ -138,7 +138,7 @@ fn a7_a_virtual_adapter_may_have_smaller_frames_than_its_port_but_not_larger_one
             ),
         ])
     };
-    assert_eq!(found(9014, 1514), "SMB1 uses frames of 9014 bytes, but A under it takes only 1514.");
+    assert_eq!(found(9014, 1514), "SMB1 uses frames of 9014 bytes, but the underlying A allows only 1514.");
     assert_eq!([found(1514, 9014), found(9014, 9000)], ["", ""]);
 }
 

@@ -156,7 +156,7 @@ impl<'a> Wiring<'a> {
         all
     }
 
-    /// It may have been renamed there. A member of the team may have the same MAC address.
+    /// The adapter may have been renamed in Windows. A member of the team may have the same MAC address.
     fn in_windows(&self, adapter: &Row) -> Option<&'a Row> {
         let (name, mac) = (adapter.text("name"), adapter.text("mac"));
         let is_virtual =
@@ -200,7 +200,7 @@ impl<'a> HostInterface<'a> {
         self.adapter?.list("addresses").first()?.split('/').next()?.parse().ok()
     }
 
-    /// That of its first address, as in `10.0.1.0/24`.
+    /// The subnet of the first address, as in `10.0.1.0/24`.
     pub fn subnet(&self) -> Option<String> {
         let bits: u32 = self.adapter?.list("addresses").first()?.split_once('/')?.1.parse().ok()?;
         let mask = u32::MAX.checked_shl(32_u32.checked_sub(bits)?)?;

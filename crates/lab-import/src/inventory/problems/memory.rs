@@ -69,7 +69,7 @@ fn after_loss(lost: &Host<'_>, others: &[&Host<'_>]) -> Option<Problem> {
     } else if let Some(why) = too_few_places(lost, others) {
         ("too little", why)
     } else if free - needed < HOST_RESERVE.0.cast_signed() * others.len() as i64 {
-        ("hardly enough", totals + ", of which Windows needs some itself")
+        ("hardly enough", totals + ", and Windows itself needs some of that")
     } else {
         return None;
     };

@@ -25,7 +25,7 @@ use crate::{Findings, Source};
 /// The limit on problems of one kind. A last one counts the rest.
 const MOST_OF_A_KIND: usize = 25;
 const MOST_SOURCES: usize = 3;
-const RESUME_FIRST: &str = "Its owner is down, and a paused node cannot take it over. Run Resume-ClusterNode first, with the name of a paused node.";
+const RESUME_FIRST: &str = "Its owner is down, and a paused node cannot take it over. First resume a paused node with Resume-ClusterNode.";
 
 type Check = fn(&Cluster<'_>) -> Vec<Problem>;
 
@@ -155,7 +155,8 @@ impl Findings {
         let all =
             others.into_iter().chain(SUBJECTS.iter().map(|(what, kind, fields)| (*what, has(*kind, fields))));
         let open: Vec<String> = all.filter(|(_, is_known)| !is_known).map(|(what, _)| what.into()).collect();
-        (!open.is_empty()).then(|| format!("The files say too little to check {}.", listed(&open)))
+        (!open.is_empty())
+            .then(|| format!("The files have too little information to check {}.", listed(&open)))
     }
 }
 

@@ -73,13 +73,13 @@ pub(super) fn processor_counts(cluster: &Cluster<'_>) -> Vec<Problem> {
         let small = Vec::from_iter(hosts.iter().filter(|it| it.number("logicalProcessors") < Some(count)));
         let fields = [workload.vm?.field("processors"), small.first()?.field("logicalProcessors")];
         let sentence = format!(
-            "{} has {count} virtual processors, so it cannot run on a node with fewer logical ones: {}.",
+            "{} has {count} virtual processors, so it cannot run on a node with fewer logical processors: {}.",
             workload.name(),
             some_of(&Vec::from_iter(small.iter().map(|it| it.text("name"))))
         );
         Some(Problem::new(
             sentence,
-            "Lower its count with Set-VMProcessor, or keep room for it on another large node.",
+            "Lower its processor count with Set-VMProcessor, or keep room for it on another large node.",
             fields,
         ))
     };

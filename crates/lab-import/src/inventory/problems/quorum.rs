@@ -30,7 +30,9 @@ pub(super) fn failed_witness(cluster: &Cluster<'_>) -> Vec<Problem> {
     }
     let weight = inventory.of(Kind::Cluster).find_map(|row| row.field("WitnessDynamicWeight"));
     let sentence = match weight.is_some_and(|weight| weight.value.to_string() == "1") {
-        true => format!("The witness is {state}. The cluster still counts its vote, but cannot get it."),
+        true => format!(
+            "The witness is {state}. Its vote still counts towards the total, but no node can claim it."
+        ),
         false => format!("The witness is {state} and has no vote."),
     };
     let advice = "Check that every node reaches it, then bring it online with Start-ClusterResource.";
@@ -58,10 +60,10 @@ pub(super) fn absent_nodes(cluster: &Cluster<'_>) -> Vec<Problem> {
     let (paused, resume) = if cluster.nodes_without_successor().is_empty() {
         (
             "is paused, so no role fails over to it",
-            "Run Resume-ClusterNode with its name when its maintenance is over.",
+            "When its maintenance is over, resume the node with Resume-ClusterNode.",
         )
     } else {
-        ("is paused, and no other node may take roles either", "Run Resume-ClusterNode now, with its name.")
+        ("is paused, and no other node can take roles either", "Resume the node now with Resume-ClusterNode.")
     };
     let mut problems = cluster.check_each(Kind::Node, |node| {
         let says = |word| ["status", "state"].into_iter().find(|field| node.text(field).contains(word));
@@ -69,7 +71,7 @@ pub(super) fn absent_nodes(cluster: &Cluster<'_>) -> Vec<Problem> {
             (
                 "Quarantined",
                 "is quarantined, because it left the cluster too often",
-                "Find out why it left, then run Start-ClusterNode NAME -ClearQuarantine, with its name.",
+                "Find out why it left, then run Start-ClusterNode NAME -ClearQuarantine.",
             ),
             ("Isolated", "is isolated: the cluster has lost contact with it", WHY),
             ("Down", "is down", WHY),
@@ -77,7 +79,7 @@ pub(super) fn absent_nodes(cluster: &Cluster<'_>) -> Vec<Problem> {
             (
                 "DrainFailed",
                 "could not be drained",
-                "Move any roles that are left on it, or run Resume-ClusterNode with its name.",
+                "Move any roles that are left on it, or resume it with Resume-ClusterNode.",
             ),
             ("Paused", paused, resume),
         ];
@@ -88,7 +90,11 @@ pub(super) fn absent_nodes(cluster: &Cluster<'_>) -> Vec<Problem> {
     problems.extend(cluster.check_each(Kind::Host, |host| {
         let sentence = format!("{} is in maintenance mode, so it takes no VMs.", host.text("name"));
         host.truth("maintenance")?.then(|| {
-            Problem::new(sentence, "End that mode when the work is done.", [host.field("maintenance")])
+            Problem::new(
+                sentence,
+                "Exit maintenance mode when the work is done.",
+                [host.field("maintenance")],
+            )
         })
     }));
     problems

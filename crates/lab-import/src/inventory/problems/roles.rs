@@ -20,7 +20,7 @@ pub(super) fn failed_roles(cluster: &Cluster<'_>) -> Vec<Problem> {
             "Failed" if without_volume.contains(name) => ("has failed", VOLUME_FIRST),
             "Failed" => ("has failed", EVENTS),
             "PartialOnline" if is_core || roles.contains(name) => {
-                ("is only partly online", "Get-ClusterResource shows which resource is not.")
+                ("is only partly online", "Get-ClusterResource shows which resource is not online.")
             }
             "Offline" if is_core => {
                 ("is offline, so the cluster's name does not answer", "Start it with Start-ClusterGroup.")
@@ -154,7 +154,7 @@ pub(super) fn unclustered_vms(cluster: &Cluster<'_>) -> Vec<Problem> {
                 format!("The VM {} is not a role of the cluster, so it does not fail over.", vm.text("name"));
             Problem::new(
                 sentence,
-                "If it should, run Add-ClusterVirtualMachineRole.",
+                "To make it highly available, run Add-ClusterVirtualMachineRole.",
                 [vm.field("clustered")],
             )
         })

@@ -42,7 +42,7 @@ const DRIVE: &Advice = &[
         "lostcommunication,retired",
         "Bring it or its node back if you can. Otherwise remove it with Remove-PhysicalDisk after the repair.",
     ),
-    ("lostcomm", "Start its node if that is down. Otherwise reseat or replace the drive."),
+    ("lostcomm", "If its node is down, start the node. Otherwise reseat or replace the drive."),
     (
         "retired",
         "Remove it after the repair, and replace it. If the repair is suspended, add the new drive first.",
@@ -110,8 +110,10 @@ pub(super) fn maintenance(cluster: &Cluster<'_>) -> Vec<Problem> {
 }
 
 pub(super) fn drives(cluster: &Cluster<'_>) -> Vec<Problem> {
-    const KEEP: &Advice =
-        &[("lostcomm", MISSING), ("", "Keep it: a virtual disk lacks the copies that a repair needs.")];
+    const KEEP: &Advice = &[
+        ("lostcomm", MISSING),
+        ("", "Do not remove the drive, because a virtual disk lacks the copies that a repair needs."),
+    ];
     let is_stuck = cluster.inventory.of(Kind::VirtualDisk).any(lacks_copies);
     let is_given_up = |row: &Row| has_status(row, "Failed") || row.text("usage") == "Retired";
     cluster.check_each(Kind::Drive, |row| {

@@ -169,7 +169,7 @@ pub(super) fn frames_too_large(cluster: &Cluster<'_>) -> Vec<Problem> {
             let most = member.adapter?.number("frameBytes")?;
             let (name, port) = (title(wiring, it.name), member.name);
             (most < size && size.abs_diff(most) > HEADER_BYTES).then_some(Problem::new(
-                format!("{name} uses frames of {size} bytes, but {port} under it takes only {most}."),
+                format!("{name} uses frames of {size} bytes, but the underlying {port} allows only {most}."),
                 FRAME_ADVICE,
                 [own.field("frameBytes"), member.adapter?.field("frameBytes")],
             ))

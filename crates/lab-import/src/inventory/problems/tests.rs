@@ -32,7 +32,7 @@ fn names(texts: &[&str]) -> Vec<String> {
 }
 
 #[test]
-fn a_witness_that_is_failed_or_missing_is_named_but_an_unknown_one_is_not() {
+fn a_failed_or_missing_witness_is_reported_but_an_unknown_one_is_not() {
     let failed = format!("{RESOURCES}Old,Failed,Kern,Cloud Witness\n");
     check(&[NODES, &failed], &["witness is Failed"]);
     check(&[NODES, &format!("{failed}New,Online,Kern,Cloud Witness\n")], &["resource Old"]);
@@ -75,7 +75,7 @@ fn only_a_path_that_other_nodes_cannot_reach_is_local() {
 }
 
 #[test]
-fn memory_is_short_only_if_every_host_is_known() {
+fn a_memory_shortage_is_reported_only_if_every_host_is_known() {
     let vms = |state, size| format!("{VMS}one,A,Running,True,40GB,\ntwo,B,{state},True,{size}GB,\n");
     check(&[NODES, HOSTS, &vms("Running", 30)], &["too little memory for the loss of A", "loss of B"]);
     check(&[NODES, HOSTS, &vms("Running", 24)], &["hardly enough"; 2]);
@@ -108,7 +108,7 @@ fn a_volume_that_is_redirected_by_design_is_no_problem() {
 }
 
 #[test]
-fn the_owners_of_a_resource_are_possible_and_those_of_a_role_preferred() {
+fn resource_owners_are_possible_owners_and_role_owners_are_preferred() {
     let owners = |name: &str| {
         format!("ClusterObject         OwnerNodes\n-------------         ----------\n{name:22}{{A}}\n")
     };
@@ -126,7 +126,7 @@ fn v4_a_running_role_with_no_auto_start_would_stay_off() {
 }
 
 #[test]
-fn groups_of_windows_are_no_workloads_in_any_language() {
+fn built_in_groups_are_not_workloads_in_any_language() {
     let groups = "Name,OwnerNode,State,GroupType,IsCoreGroup\nKüme,A,Online,,True\nCAUx,A,Online,117,False\n\
         叢集群組,A,Online,,\nVerf?gbarer Speicher,A,Offline,,\nKern,A,Online,,\nCloud Management,A,Online,111,\n";
     assert_eq!(names(&[groups, &format!("{RESOURCES}W,Online,Kern,Cloud Witness\n")]), ["Cloud Management"]);
@@ -183,13 +183,13 @@ fn a_role_may_be_named_like_the_core_group() {
 fn a_witness_that_is_failed_or_left_out_by_the_collector_does_not_vote() {
     let failed = format!("{RESOURCES}W,Failed,Kern,Cloud Witness\n");
     let findings = read(&[r#"{"Cluster":{"Name":"C","WitnessDynamicWeight":1}}"#, &failed]);
-    assert!(!findings.inventory.follows.concat().contains("votes now"));
+    assert!(!findings.inventory.follows.concat().contains("currently has a vote"));
     let findings = read(&[r#"{"Quorum":{"QuorumType":"Majority"}}"#]);
     assert_eq!(findings.inventory.missing_witness().unwrap().name, "hasWitness");
 }
 
 #[test]
-fn roles_that_belong_apart_are_named_if_they_share_a_node() {
+fn anti_affine_roles_on_one_node_are_reported() {
     let roles = "Name,OwnerNode,State,AntiAffinityClassNames\ng1,A,Online,pair\ng2,A,Online,pair\n";
     check(&[NODES, roles], &["g1 and g2 run on A"]);
     check(&[NODES, &roles.replace("g2,A", "g2,B")], &[]);
@@ -202,11 +202,11 @@ fn roles_that_belong_apart_are_named_if_they_share_a_node() {
 }
 
 #[test]
-fn a_paused_survivor_is_the_reason_for_what_failed_on_the_lost_node() {
+fn a_paused_survivor_explains_why_roles_did_not_fail_over() {
     let role = ROLE.replace("Online", "Failed");
     let resource = format!("{RESOURCES}Virtual Machine shop,Failed,shop,Virtual Machine\n");
     let nodes = "Name,State,NodeWeight\nA,Down,1\nB,Paused,1\n";
-    check(&[nodes, &role, &resource], &["A is down", "no other node may take roles", "role shop"]);
+    check(&[nodes, &role, &resource], &["A is down", "no other node can take roles", "role shop"]);
     assert!(read(&[nodes, &role]).wrong_now()[2].advice.contains("Resume-ClusterNode"));
     assert!(read(&[&format!("{nodes}C,Up,1\n"), &role]).wrong_now()[2].advice.contains("1069"));
 }
@@ -222,14 +222,14 @@ fn several_clusters_are_the_first_problem() {
 }
 
 #[test]
-fn a_service_pack_is_no_other_version() {
+fn a_service_pack_does_not_count_as_a_different_version() {
     let nodes = "Name,State,NodeWeight,BuildNumber\nA,Up,1,7600\nB,Up,1,7601\n";
     check(&[nodes], &[]);
     assert!(read(&[nodes]).inventory.follows.contains(&"Build 7600 is Windows Server 2008 R2.".into()));
 }
 
 #[test]
-fn commands_that_ask_different_clusters_are_a_problem_unless_one_asks_through_a_node() {
+fn output_from_different_clusters_is_reported_unless_one_name_is_a_node() {
     let ask = |it| {
         format!(
             "PS C:\\> Get-ClusterGroup -Cluster {it}\n\nName OwnerNode State\n---- --------- -----\nshop OAK       Online\n\n"
@@ -271,7 +271,7 @@ fn only_different_vendors_are_certain_to_stop_a_move() {
 }
 
 #[test]
-fn memory_that_suffices_only_in_sum_is_too_little() {
+fn free_memory_split_across_hosts_can_still_be_a_shortage() {
     let (nodes, hosts) = (format!("{NODES}C,Up,1\n"), format!("{HOSTS}C,128GB\n"));
     let vms =
         |size| format!("{VMS}a,C,Running,True,40GB,\nb,C,Running,True,40GB,\nc,C,Running,True,{size}GB,\n");
@@ -295,7 +295,7 @@ fn a_slow_drive_is_not_called_unhealthy_while_windows_calls_it_healthy() {
 }
 
 #[test]
-fn a_default_is_no_setting_however_a_spreadsheet_writes_it() {
+fn a_default_value_is_recognised_in_any_spreadsheet_format() {
     let findings =
         read(&["Name,OwnerNode,State,FailoverThreshold\nshop,A,Online,4294967295.0\nweb,A,Online,3\n"]);
     let is_set = findings.inventory.of(Kind::Group).map(|it| it.field("failoverThreshold").is_some());
@@ -326,7 +326,7 @@ fn team_members_must_match_in_speed_and_in_an_embedded_team_also_in_model() {
 }
 
 #[test]
-fn owners_of_a_volume_that_may_be_preferred_ones_raise_no_alarm() {
+fn possibly_preferred_volume_owners_are_not_reported_as_a_problem() {
     let volume = |key: &str| {
         format!(r#"{{"Volumes": [{{"Name": "Data", "OwnerNode": "B", "State": "Online", "{key}": ["B"]}}]}}"#)
     };

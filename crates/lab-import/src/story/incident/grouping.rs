@@ -133,7 +133,9 @@ fn joined<'a>(timeline: &'a Timeline<'a>, bursts: Vec<Group<'a>>) -> Vec<Group<'
         so_far.note_unseen_resumes(&burst);
         let place = so_far.continued_by(timeline, &burst, &troubles).unwrap_or(next);
         if place == next {
-            parted.extend(so_far.namesakes(&burst, &troubles, 1).last().map(|earlier| (*earlier, next)));
+            parted.extend(
+                so_far.groups_with_same_subjects(&burst, &troubles, 1).last().map(|earlier| (*earlier, next)),
+            );
         }
         so_far.add(burst, &troubles, place);
     }
@@ -175,24 +177,29 @@ impl<'a> SoFar<'a> {
         burst: &Group<'a>,
         troubles: &Burst<'a>,
     ) -> Option<usize> {
-        let namesakes = self.namesakes(burst, troubles, 1);
+        let namesakes = self.groups_with_same_subjects(burst, troubles, 1);
         let own = LazyCell::new(|| Part::of(timeline, burst));
         let part = |place: &usize| Part::of(timeline, &self.groups[*place]);
         let earlier = [
             self.with_lost_path(timeline, troubles)
-                .or_else(|| namesakes.iter().copied().find(|it| !own.begins_anew(&part(it)))),
+                .or_else(|| namesakes.iter().copied().find(|it| !own.starts_new_incident(&part(it)))),
             self.awaiting(burst),
             self.unfinished_work(timeline, burst, troubles),
             self.with_lost_volume(timeline, burst, troubles),
             self.cut_short(burst, troubles),
         ];
         // A fault may come back after another one has troubled the same things.
-        let older = &self.namesakes(burst, troubles, NAMESAKES_MAX) - &namesakes;
+        let older = &self.groups_with_same_subjects(burst, troubles, NAMESAKES_MAX) - &namesakes;
         earlier.into_iter().flatten().min().or_else(|| older.into_iter().find(|it| own.repeats(&part(it))))
     }
 
     /// The groups of this night that are about the same things. Of each thing, only the last `depth` troubles count.
-    fn namesakes(&self, burst: &Group<'a>, troubles: &Burst<'a>, depth: usize) -> BTreeSet<usize> {
+    fn groups_with_same_subjects(
+        &self,
+        burst: &Group<'a>,
+        troubles: &Burst<'a>,
+        depth: usize,
+    ) -> BTreeSet<usize> {
         let named = burst.entries.iter().flat_map(|it| things(it)).filter_map(|it| self.named.get(it));
         // New trouble does not continue what is over merely because a role moves between the same nodes.
         let is_open =

@@ -31,7 +31,7 @@ impl<'a> Part<'a> {
     }
 
     /// Whether this is neither a fault of `earlier` again, nor more of its work, nor harm that it may have prepared.
-    pub(super) fn begins_anew(&self, earlier: &Part<'_>) -> bool {
+    pub(super) fn starts_new_incident(&self, earlier: &Part<'_>) -> bool {
         let is_work = |it: &Cause| it.root_cause.is_of_work();
         let is_news = match self.faults().next() {
             Some(new) if !is_work(new) => {
@@ -63,7 +63,7 @@ impl<'a> Part<'a> {
 
     /// No known line says when copies were repaired. A node that is back is assumed not to matter if two more are lost.
     fn may_lack_copies(&self, earlier: &Part<'_>) -> bool {
-        let has_lost_drive = earlier.faults().any(|it| it.root_cause.is_of_storage())
+        let has_lost_drive = earlier.faults().any(|it| it.root_cause.is_storage_cause())
             && earlier.lines.iter().any(|it| it.is_of_drive());
         self.lines.iter().any(copies::is_loss)
             && (has_lost_drive || !earlier.left.is_empty() && self.lost_nodes() < 2)
@@ -118,5 +118,5 @@ impl<'a> Part<'a> {
 
 fn is_repeat(old: &Cause, new: &Cause) -> bool {
     let is_same_thing = old.on == new.on || old.on.iter().any(|it| new.on.contains(it));
-    is_same_thing && old.root_cause.is_of_storage() == new.root_cause.is_of_storage()
+    is_same_thing && old.root_cause.is_storage_cause() == new.root_cause.is_storage_cause()
 }

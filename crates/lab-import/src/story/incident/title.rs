@@ -70,7 +70,7 @@ fn own_clock(timeline: &Timeline<'_>) -> Option<String> {
     let (first, last) = (timeline.all.first()?, timeline.all.last()?);
     let is_one_of_several = !timeline.files_on_other_clocks(first, last).is_empty();
     let file = short_file_name(timeline.findings, last.source.file);
-    (is_one_of_several && !last.at.is_utc).then(|| format!("Times are by the clock of {file}."))
+    (is_one_of_several && !last.at.is_utc).then(|| format!("Times follow the clock of {file}."))
 }
 
 /// The methods that return `Some` have added a sentence.
@@ -133,7 +133,7 @@ impl<'a> Title<'a> {
             during.any(|it| it.is(RestartAsked) && cause.on.contains(&it.writer))
         };
         let how =
-            if stops.iter().any(|it| it.is_order_concluded(timeline)) { ON_PURPOSE } else { GRACEFULLY };
+            if stops.iter().any(|it| it.is_clean_exit_inferred(timeline)) { ON_PURPOSE } else { GRACEFULLY };
         let who = (nodes.len() > 1).then(|| listed(&nodes, ""))?;
         let sentence = match is_in_turn {
             true if work.iter().all(is_restart) => format!("{who} were restarted in turn."),
@@ -296,10 +296,11 @@ impl<'a> Title<'a> {
                     && stop.on.iter().any(|node| returners(it).contains(&node.as_str()))
             }
         };
-        let bare = self.causes.iter().filter(|it| it.until.is_none() && missing::is_bare_stop(timeline, it));
+        let bare =
+            self.causes.iter().filter(|it| it.until.is_none() && missing::is_unexplained_stop(timeline, it));
         let open = bare.filter(|stop| !whole.all.iter().any(|it| explains(stop, it)));
         self.name(open.flat_map(|it| &it.on), |who| {
-            format!("The files show neither the return of {who} nor that anybody intended the stop.")
+            format!("The files do not show that {who} returned, or that the stop was planned.")
         })
     }
 
@@ -316,7 +317,7 @@ impl<'a> Title<'a> {
                     .any(|it| it.writer == exit.node || it.present.contains(&exit.node))
         };
         self.name(left.iter().filter(is_gone).map(|it| &it.node), |who| {
-            format!("The files do not show the return of {who}.")
+            format!("The files do not show that {who} returned.")
         })
     }
 

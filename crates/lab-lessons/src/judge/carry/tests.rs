@@ -65,7 +65,7 @@ fn a_stray_action_in_the_first_lesson_costs_no_points() {
 }
 
 #[test]
-fn a_step_begins_in_the_model_lab_each_time_the_learners_own_is_in_the_way() {
+fn a_step_uses_the_model_lab_whenever_the_learners_lab_blocks_it() {
     let learner = Learner::after_first_step(LESSON, "Stop-ClusterGroup WEB1; Stop-ClusterGroup SQL1");
     assert!(learner.attempt.is_in_model_lab() && learner.lab.journal().is_empty());
     let mut learner = learner.reopened();
@@ -77,7 +77,7 @@ fn a_step_begins_in_the_model_lab_each_time_the_learners_own_is_in_the_way() {
 }
 
 #[test]
-fn an_action_whose_harm_comes_later_is_in_the_way_too() {
+fn an_action_with_delayed_harm_also_triggers_the_model_lab() {
     let script = "Stop-ClusterGroup SQL1; $LabWaitPreference = 'None'; Disable-LabNetwork iSCSI";
     let text = LESSON.replace("SQL1 online; WEB1 online", "used Priority; WEB1 online");
     let text = text.replace("Start-ClusterGroup SQL1", "(Get-ClusterGroup WEB1).Priority = 3000");

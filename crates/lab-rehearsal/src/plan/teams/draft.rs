@@ -86,7 +86,7 @@ impl Draft<'_> {
         self.current = (section, format!("{}: {name}", host.name));
     }
 
-    /// Those that the lab can take.
+    /// The items that the lab can build.
     pub(super) fn usable<T>(&mut self, mut all: Vec<T>, name: fn(&T) -> &str, what: &str) -> Vec<T> {
         let mut names =
             self.usable_names(all.iter().map(|it| name(it).into()).collect(), MOST_OF_A_KIND, what);
@@ -178,7 +178,7 @@ impl Draft<'_> {
         let assumed = assumed_ports(host.wiring, name, row, usual);
         let read = read_field(field, &|_| Some(names.clone()));
         let ports =
-            self.add_typed("Members", read, &[], &assumed.join(", "), "that number is usual").value.clone();
+            self.add_typed("Members", read, &[], &assumed.join(", "), "that number is typical").value.clone();
         let speed = speed_of(&members);
         let pair = 2 * speeds.iter().position(|it| *it == speed).unwrap_or(0);
         let is_spread = !row.is_some_and(|it| matches!(it.text("mode"), "Static" | "Lacp"));
@@ -210,7 +210,7 @@ impl Draft<'_> {
             read_rate(adapter, "bitsPerSecond"),
             &[],
             speed,
-            "it gets that of another member, or 10 Gbps",
+            "the lab uses the speed of another member, or 10 Gbps",
         );
         self.add_if_known("Frame size", read_frame(adapter), &[]);
         let failure = member.and_then(Member::failure).filter(|_| !host.is_copy);

@@ -42,8 +42,8 @@ impl Draft<'_> {
                 _ => self.add_plain_adapter(&it),
             }
             let (default, why) = match networks.iter().find(|name| name.eq_ignore_ascii_case(it.name)) {
-                Some(name) => (*name, "that network has its name"),
-                None => (NO_NETWORK, "it has no address in a known subnet"),
+                Some(name) => (*name, "that network has the same name as the adapter"),
+                None => (NO_NETWORK, "the adapter has no address in a known subnet"),
             };
             self.add("Network", network, &networks, default, why);
             if !host.is_copy {
@@ -56,7 +56,7 @@ impl Draft<'_> {
     fn add_virtual_adapter(&mut self, host: &Host<'_>, it: &HostInterface<'_>) {
         let switches: Vec<&str> = host.wiring.external_switches().map(|switch| switch.text("name")).collect();
         let default = switches.iter().find(|name| **name == it.name).unwrap_or(&switches[0]);
-        let why = "it is on the switch of its name, or else on the first";
+        let why = "the lab uses the switch of the same name, or else the first switch";
         self.add("Virtual switch", read_text(Some(it.row), "switch"), &switches, default, why);
         // An assumed 0 beside another node's VLAN would cut the two off from each other.
         let others =
@@ -64,7 +64,7 @@ impl Draft<'_> {
         let mut vlans = others.map(|field| field.value.to_string());
         let vlan = vlans.find(|it| matches!(super::check("VLAN", it), Some((true, _)))).unwrap_or("0".into());
         let read = read_field(it.vlan(), &|text| Some(text.into()));
-        self.add("VLAN", read, &[], &vlan, "it gets that of another node, or none");
+        self.add("VLAN", read, &[], &vlan, "the lab uses the VLAN of another node, or none");
         self.add_bandwidth(it.row);
         self.add_if_known(
             "Team member",

@@ -45,7 +45,7 @@ impl Draft<'_> {
             if limit.is_empty() {
                 continue;
             }
-            let entry = self.add_typed(label, limit, &[], "0", "it is left unset");
+            let entry = self.add_typed(label, limit, &[], "0", "the lab leaves it unset");
             if own.is_none() && matches!(entry.origin, Origin::Read(_)) {
                 entry.origin = Origin::Assumed(
                     "The files do not say which node has this limit; every node gets it.".into(),

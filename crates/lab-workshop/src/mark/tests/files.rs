@@ -82,7 +82,7 @@ fn a_zip_gives_its_hand_ins_and_names_each_file_that_has_none() {
         "in.zip/P3/c.docx",
         "in.zip/P4/d.txt holds no hand-in: no line has a link with #x1. in it",
         "in.zip/P5/e.txt cannot be read: it is larger than 10 MB",
-        "in.zip/P6/f.png cannot be read: it is a picture; ask the learner for the line of the hand-in, or for its file",
+        "in.zip/P6/f.png cannot be read: it is a picture; ask the learner for the hand-in as text or as a file",
     ];
     assert_eq!(opened(zip(&files)), expected);
     let whole = zip(&files[..1]);
@@ -102,7 +102,7 @@ fn a_folder_keeps_its_accents_in_a_zip_that_does_not_declare_utf_8() {
 }
 
 #[test]
-fn a_document_gives_the_links_of_all_sheets_and_behind_labels_each_once() {
+fn a_document_gives_each_link_once_including_other_sheets_and_hyperlinks() {
     let [shown, other] = [1, 2].map(|number| attempt(&lesson(number), PERFECT).link().unwrap());
     let first = format!("<c><a href=\"{SITE}{}\">{SITE}{shown}</a></c>", &shown[..40]);
     for (path, xml) in [
@@ -119,7 +119,7 @@ fn a_document_gives_the_links_of_all_sheets_and_behind_labels_each_once() {
 }
 
 #[test]
-fn a_document_gives_its_entities_as_letters_and_is_named_if_damaged() {
+fn document_entities_are_decoded_and_damage_is_reported() {
     let document = |xml: &str| zip(&[("word/document.xml", xml.as_bytes())]);
     let line = line_of("Ann");
     let xml =

@@ -29,13 +29,12 @@ pub(super) fn read(text: &str, parsed: &mut ParsedFile) {
     let sections = outline::sections(text, parsed);
     let results = results::read(&sections);
     if results.sentences.is_empty() && !text.contains(TITLE) {
-        return parsed
-            .leave_out(0, "this report of a wizard lists no tests; bring the report of Test-Cluster");
+        return parsed.leave_out(0, "this wizard report lists no tests; add the report from Test-Cluster");
     }
     let nodes = read_nodes(&sections[0], parsed);
     if nodes.0.is_empty() {
         let why =
-            "this validation report names no node at its top; bring the .htm file as Test-Cluster wrote it";
+            "this validation report names no node at its top; add the .htm file as Test-Cluster wrote it";
         return parsed.leave_out(0, why);
     }
     for (node, table) in nodes.tables(&sections) {
