@@ -47,7 +47,7 @@ fn press(tab: &Tab, selector: &str) {
 }
 
 /// Runs a script that returns a list of strings.
-fn asked(tab: &Tab, script: &str) -> Vec<String> {
+fn script_results(tab: &Tab, script: &str) -> Vec<String> {
     let answer = tab.script(script, &[]);
     answer.as_array().into_iter().flatten().filter_map(|one| one.as_str().map(str::to_owned)).collect()
 }
@@ -128,7 +128,7 @@ fn panels(tab: &Tab, look: &mut dyn FnMut(&str)) {
     show_panel(tab, "services");
     show_panel(tab, "cloud");
     show_panel(tab, "editor");
-    let ids = asked(tab, "return [...document.querySelectorAll('[role=tab]')].map((tab) => tab.id)");
+    let ids = script_results(tab, "return [...document.querySelectorAll('[role=tab]')].map((tab) => tab.id)");
     assert!(ids.len() >= 9, "the page has panels: {ids:?}");
     for id in ids {
         press(tab, &format!("#{id}"));
@@ -146,7 +146,8 @@ fn details(tab: &Tab, size: (u32, u32), look: &mut dyn FnMut(&str)) {
     let kinds = "const kinds = new Map(); for (const row of document.querySelectorAll('[role=treeitem]')) { \
         const [, kind] = /^tree-(cluster|[a-z]+-\\d+)$/.exec(row.id) ?? []; \
         const name = kind?.split('-')[0]; if (name && !kinds.has(name)) kinds.set(name, row.id); } return [...kinds.values()]";
-    let ids = tab.wait_for("the tree has grown", |tab| Some(asked(tab, kinds)).filter(|ids| ids.len() > 5));
+    let ids = tab
+        .wait_for("the tree has grown", |tab| Some(script_results(tab, kinds)).filter(|ids| ids.len() > 5));
     assert_eq!(ids.len(), 6, "the tree has things of every kind: {ids:?}");
     for id in ids {
         tab.resize(roomy.0, roomy.1);
@@ -165,7 +166,7 @@ fn wizards(tab: &Tab, look: &mut dyn FnMut(&str)) {
     press(tab, "#tab-datacenter");
     tab.script("document.getElementById('builder-list').showPopover()", &[]);
     look("the bar, unfolded");
-    let titles = asked(
+    let titles = script_results(
         tab,
         "return [...document.querySelectorAll('.builder-groups > :not(:first-child) button')].map((b) => b.textContent)",
     );

@@ -17,7 +17,7 @@ fn moved(tab: &Tab) {
 }
 
 /// Repeats the move on a new branch with a longer downtime limit, and plays it to its end.
-fn another_way(tab: &Tab) {
+fn repeat_on_new_branch(tab: &Tab) {
     moved(tab);
     slide(tab, "Downtime limit", 4);
     tab.wait_for_text("With these settings: SQL1 moved to HV2");
@@ -35,7 +35,7 @@ fn another_way(tab: &Tab) {
 #[test]
 fn migration_is_repeated_with_other_settings_and_both_runs_are_compared() {
     in_browser(|tab| {
-        another_way(tab);
+        repeat_on_new_branch(tab);
         let text = tab.text();
         for line in
             ["Set-LabTime", "New-LabBranch 'Downtime limit: 4 s'", "Set-LabMigrationPolicy -DowntimeLimit 4s"]
@@ -58,7 +58,7 @@ fn migration_is_repeated_with_other_settings_and_both_runs_are_compared() {
 #[test]
 fn branches_are_compared_event_by_event_and_renamed() {
     in_browser(|tab| {
-        another_way(tab);
+        repeat_on_new_branch(tab);
         tab.find("tab", "Timeline").click();
         tab.wait_until("events are compared", |tab| tab.has("table", "Events that differ"));
         assert!(tab.text().contains("only here"));

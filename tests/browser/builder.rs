@@ -31,7 +31,7 @@ pub(super) fn open_wizard(tab: &Tab, title: &str) {
 }
 
 /// Accepts the defaults of the open wizard, and presses its last button.
-pub(super) fn through(tab: &Tab, verb: &str) {
+pub(super) fn accept_wizard_defaults(tab: &Tab, verb: &str) {
     for _ in 0..6 {
         if tab.has("button", verb) {
             break;
@@ -66,7 +66,7 @@ fn s1_26_a_two_node_cluster_is_validated_and_created_by_mouse() {
         tab.find("button", "Go to Witness").click();
         tab.wait_for_text("Stops if any host fails");
         tab.find("radio", "Disk Quorum").click();
-        through(tab, "Create cluster");
+        accept_wizard_defaults(tab, "Create cluster");
         type_line(
             tab,
             "(Get-Cluster).EnableSharedVolumes = 'Enabled/NoticeRead'; Add-ClusterSharedVolume 'Cluster Disk 2'; 'shared' + 1",
@@ -75,7 +75,7 @@ fn s1_26_a_two_node_cluster_is_validated_and_created_by_mouse() {
         for (title, verb) in [("Set default folders…", "Set folders"), ("New virtual machine…", "Create VM")]
         {
             open_wizard(tab, title);
-            through(tab, verb);
+            accept_wizard_defaults(tab, verb);
         }
         // S1-56
         press(tab, "Move VM1 to HV2, live");
@@ -104,7 +104,7 @@ fn a_new_cluster_waits_for_its_witness_and_shows_the_votes_of_each() {
         tab.find("textbox", "Path of the share");
         look_at(tab, "witness");
         assert_accessible_everywhere(tab);
-        through(tab, "Create cluster");
+        accept_wizard_defaults(tab, "Create cluster");
         open_wizard(tab, "Configure the quorum…");
         tab.wait_until("the present setting has the focus", |tab| {
             tab.focused().name() == "Nodes and a file share"
@@ -162,14 +162,14 @@ fn s3_53_a_pass_through_vm_is_set_up_by_mouse() {
         select(tab, "VDI-C");
         press(tab, "Rename a clustered disk…");
         fill(tab, "New name", "VDI C");
-        through(tab, "Rename");
+        accept_wizard_defaults(tab, "Rename");
         press(tab, "Take it offline");
         select(tab, "HV1");
         press(tab, "New virtual machine…");
         fill(tab, "Name", "VDI1");
         tab.find("button", "Next").click();
         tab.find("checkbox", "Make a virtual hard disk").click();
-        through(tab, "Create VM");
+        accept_wizard_defaults(tab, "Create VM");
         tab.wait_until("the machine is selected", |tab| tab.has("heading", "VDI1"));
         tab.find("tab", "Build").click();
         builder.drop("VDI-C", "VDI1", "Pass VDI-C through to VDI1");
@@ -197,7 +197,7 @@ fn s3_53_a_pass_through_vm_is_set_up_by_mouse() {
         for other in ["Public", "Management"] {
             tab.find("checkbox", other).click();
         }
-        through(tab, "Choose networks");
+        accept_wizard_defaults(tab, "Choose networks");
         select(tab, "VDI1");
         press(tab, "Remove the DVD of VDI1");
         press(tab, "Refresh the configuration of VDI1");
@@ -306,7 +306,7 @@ fn a_wizard_waits_for_the_answers_that_a_lesson_asks_for() {
             tab.wait_for_text(next);
         }
         choose(tab, "Start it", "No");
-        through(tab, "Create VM");
+        accept_wizard_defaults(tab, "Create VM");
         tab.wait_for_text("That was your own size.");
     });
 }

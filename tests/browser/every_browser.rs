@@ -4,8 +4,8 @@
 use lab_tests::browser::{Key, Response, Setup, Site, Tab, in_browser, in_browser_with, in_troubled_browser};
 
 use super::helpers::{
-    assert_all_parts_work, broken, course, cut_power, finish_lesson, html, packed, press, type_line,
-    wait_for_no_power, wait_for_parts, wait_until_cached,
+    assert_all_parts_work, course, cut_power, finish_lesson, html, open_lab_to_break, packed, press,
+    type_line, wait_for_no_power, wait_for_parts, wait_until_cached,
 };
 use super::log_viewer::{open_two_incidents, wait_for_selected};
 
@@ -112,7 +112,7 @@ fn with_full_storage_the_lab_starts_and_warns_that_work_is_not_saved() {
 #[test]
 fn a_restored_tab_continues_its_run_and_a_click_starts_a_new_one() {
     in_browser(|tab| {
-        broken(tab);
+        open_lab_to_break(tab);
         tab.type_text("]");
         cut_power(tab, 0);
         // A restored tab keeps its storage, and reports its load as an ordinary navigation.
@@ -121,7 +121,7 @@ fn a_restored_tab_continues_its_run_and_a_click_starts_a_new_one() {
         wait_for_no_power(tab, 0);
         tab.css("input[name=speed][value='10000']:checked");
         tab.goto("");
-        broken(tab);
+        open_lab_to_break(tab);
         assert!(!tab.text().to_lowercase().contains("no power"), "{}", tab.text());
     });
 }

@@ -2,12 +2,12 @@
 
 use lab_tests::browser::in_browser;
 
-use super::helpers::{broken, cut_power, escape, press, type_line, wait_for_parts};
+use super::helpers::{cut_power, escape, open_lab_to_break, press, type_line, wait_for_parts};
 
 #[test]
 fn the_question_of_a_suggestion_is_answered_below_the_picture() {
     in_browser(|tab| {
-        broken(tab);
+        open_lab_to_break(tab);
         tab.find("button", "Try: cut power of HV1").click();
         type_line(tab, "Wait-Lab 1s");
         tab.wait_until("it is said that nobody knows yet", |tab| {
@@ -25,7 +25,7 @@ fn the_question_of_a_suggestion_is_answered_below_the_picture() {
 #[test]
 fn every_wizard_in_the_list_is_visible() {
     in_browser(|tab| {
-        broken(tab);
+        open_lab_to_break(tab);
         tab.css("#builder-all").click();
         let is_whole = "const list = document.getElementById('builder-list').getBoundingClientRect();
             const last = document.querySelector('#builder-list button:last-child').getBoundingClientRect();
@@ -40,7 +40,7 @@ fn every_wizard_in_the_list_is_visible() {
 #[test]
 fn changing_the_version_restarts_the_lab_and_keeps_the_previous_run() {
     in_browser(|tab| {
-        broken(tab);
+        open_lab_to_break(tab);
         cut_power(tab, 1);
         tab.find("button", "Version: 2022").click();
         tab.find("button", "Start with 2008 R2").click();
@@ -102,7 +102,7 @@ fn toolbar_buttons_do_not_overlap_at_any_width() {
         const edges = all.map((it) => it.getBoundingClientRect());
         return all.find((_, at) => at > 0 && edges[at].left < edges[at - 1].right - 1)?.outerHTML ?? ''";
     in_browser(|tab| {
-        broken(tab);
+        open_lab_to_break(tab);
         // One pixel above each width at which the bar hides something.
         for width in [761, 861, 1_041, 1_101, 1_201, 1_271, 1_331] {
             tab.resize(width, 600);

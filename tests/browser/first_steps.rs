@@ -4,7 +4,7 @@
 use lab_tests::browser::{Key, Tab, in_browser};
 
 use super::builder::open_wizard;
-use super::helpers::broken;
+use super::helpers::open_lab_to_break;
 
 /// The position of an element: left, top, width, height.
 fn place(tab: &Tab, selector: &str) -> String {
@@ -16,7 +16,7 @@ fn place(tab: &Tab, selector: &str) -> String {
 #[test]
 fn command_issued_while_paused_is_shown_as_pending_until_run_is_pressed() {
     in_browser(|tab| {
-        broken(tab);
+        open_lab_to_break(tab);
         tab.css("#tree-vm-0").click();
         tab.find("button", "Move SQL1 to HV2, live").click();
         tab.wait_until("it is said", |tab| tab.text().contains("· time is paused"));
@@ -32,7 +32,7 @@ fn command_issued_while_paused_is_shown_as_pending_until_run_is_pressed() {
 #[test]
 fn a_double_click_does_one_thing() {
     in_browser(|tab| {
-        broken(tab);
+        open_lab_to_break(tab);
         tab.css("#tree-host-0").click();
         let unplug = tab.find("button", "Unplug Heartbeat of HV1");
         let twice = "for (const detail of [1, 2]) arguments[0].dispatchEvent(new MouseEvent('click', { bubbles: true, detail }))";
@@ -49,7 +49,7 @@ fn a_double_click_does_one_thing() {
 #[test]
 fn four_failures_are_suggested_until_the_tips_are_hidden() {
     in_browser(|tab| {
-        broken(tab);
+        open_lab_to_break(tab);
         tab.find("button", "Try: cut power of HV1").click();
         tab.wait_until("the host is selected", |tab| tab.has("heading", "HV1"));
         assert!(tab.text().contains("No power"));
@@ -108,7 +108,7 @@ fn time_pauses_while_a_dialog_is_open_and_then_resumes() {
 #[test]
 fn on_a_phone_tapping_an_object_shows_its_details_and_all_tools_are_reachable() {
     in_browser(|tab| {
-        broken(tab);
+        open_lab_to_break(tab);
         tab.resize(390, 844);
         tab.find("button", "Cluster").click();
         tab.css("#tree-host-0").click();

@@ -5,7 +5,7 @@ use lab_tests::browser::{Key, Response, Site, Tab};
 use lab_workshop::{Output, Pack};
 
 /// The lab to break, with all its parts loaded; time is paused.
-pub(crate) fn broken(tab: &Tab) {
+pub(crate) fn open_lab_to_break(tab: &Tab) {
     tab.wait_for_lab();
     tab.css("#break").click();
     tab.find("button", "Pause").click();

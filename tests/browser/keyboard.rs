@@ -5,7 +5,7 @@ use std::cell::Cell;
 
 use lab_tests::browser::{Key, Tab, in_browser};
 
-use super::builder::{add_boot_lun, open_wizard, ready_hosts, through};
+use super::builder::{accept_wizard_defaults, add_boot_lun, open_wizard, ready_hosts};
 use super::helpers::type_line;
 use super::workbench::Builder;
 
@@ -217,7 +217,7 @@ fn cluster_is_built_by_alternating_mouse_keyboard_and_console() {
         keys.open("set default fol");
         keys.enter_to_the_end();
         open_wizard(tab, "New virtual machine…");
-        through(tab, "Create VM");
+        accept_wizard_defaults(tab, "Create VM");
         tab.wait_until("the machine is selected and runs", |tab| {
             tab.has("heading", "VM1") && tab.text().contains("Running")
         });

@@ -23,12 +23,12 @@ pub(crate) fn open_two_incidents(tab: &Tab) {
         "ERR   [System] Cluster node 'ELM' was removed from the active failover cluster membership.",
     );
     tab.goto("#import");
-    drop_files(tab, &[("OAK_cluster.log", &oak), ("ELM_cluster.log", &strange_errors())]);
+    drop_files(tab, &[("OAK_cluster.log", &oak), ("ELM_cluster.log", &unrecognised_errors())]);
     press(tab, "Incident");
     tab.wait_for_text("2 incidents, worst first");
 }
 
-fn strange_errors() -> String {
+fn unrecognised_errors() -> String {
     (1..=3).map(|at| line(20, at, &format!("ERR   [FAN] <b>rotor</b> {at} wobbles"))).collect()
 }
 
@@ -63,7 +63,10 @@ fn unrecognised_lines_are_grouped_shown_in_their_file_and_saved() {
     in_browser(|tab| {
         tab.prefer(false, true);
         tab.goto("#import");
-        drop_files(tab, &[("cluster.log", &(line(20, 0, "INFO  [API] routine call") + &strange_errors()))]);
+        drop_files(
+            tab,
+            &[("cluster.log", &(line(20, 0, "INFO  [API] routine call") + &unrecognised_errors()))],
+        );
         tab.wait_for_text("No incident was recognised");
         tab.wait_for_text("3 lines in 1 group");
         tab.css(".log-unknown button").click();

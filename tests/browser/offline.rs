@@ -5,7 +5,7 @@ use std::thread;
 
 use lab_tests::browser::{Response, Setup, in_browser_with};
 
-use super::helpers::{assert_all_parts_work, broken, cut_power, html, press, wait_until_cached};
+use super::helpers::{assert_all_parts_work, cut_power, html, open_lab_to_break, press, wait_until_cached};
 
 #[test]
 fn cached_lab_is_shown_when_a_proxy_fails_or_the_connection_hangs() {
@@ -50,7 +50,7 @@ fn on_a_slow_connection_the_cached_version_runs_until_the_new_one_arrives() {
 fn two_copies_on_one_host_keep_their_own_files_and_runs() {
     in_browser_with(Setup::offline(), |tab| {
         wait_until_cached(tab);
-        broken(tab);
+        open_lab_to_break(tab);
         cut_power(tab, 0);
         tab.site.publish_next("v2/");
         tab.goto("v2/");

@@ -2,12 +2,12 @@
 
 use lab_tests::browser::{Key, Tab, in_browser};
 
-use super::helpers::{broken, escape, show_panel};
+use super::helpers::{escape, open_lab_to_break, show_panel};
 
 #[test]
 fn palette_finds_a_command_by_its_words_and_runs_it() {
     in_browser(|tab| {
-        broken(tab);
+        open_lab_to_break(tab);
         tab.press_with(Key::Control, 'k');
         tab.find("combobox", "Name of a command or an object");
         tab.type_text("sql1");
@@ -33,7 +33,7 @@ fn palette_finds_a_command_by_its_words_and_runs_it() {
 #[test]
 fn context_menu_opens_by_right_click_and_by_keyboard() {
     in_browser(|tab| {
-        broken(tab);
+        open_lab_to_break(tab);
         let open = "document.getElementById(arguments[0]).dispatchEvent(new MouseEvent('contextmenu', \
                     { bubbles: true, cancelable: true, button: arguments[1], clientX: 300, clientY: 300 }))";
         tab.script(open, &["diagram-vm-0".into(), 2.into()]);
@@ -52,7 +52,7 @@ fn context_menu_opens_by_right_click_and_by_keyboard() {
 #[test]
 fn a_cable_is_pulled_from_a_menu_that_stays_in_the_window_and_its_cluster_offers_the_repair() {
     in_browser(|tab| {
-        broken(tab);
+        open_lab_to_break(tab);
         tab.css("#tree-host-0").click();
         let open_in_corner = "arguments[0].dispatchEvent(new MouseEvent('contextmenu', \
             { bubbles: true, cancelable: true, button: 2, clientX: innerWidth - 9, clientY: innerHeight - 9 }))";
@@ -96,7 +96,7 @@ const CARRY: &str = r"
 #[test]
 fn dragging_a_vm_shows_whether_the_host_will_accept_it() {
     in_browser(|tab| {
-        broken(tab);
+        open_lab_to_break(tab);
         tab.wait_until("the hand is watched", |tab| {
             let carried = tab.script(CARRY, &["diagram-vm-0".into(), "diagram-host-1".into(), false.into()]);
             tab.press(&[Key::Escape]);
@@ -116,7 +116,7 @@ fn dragging_a_vm_shows_whether_the_host_will_accept_it() {
 #[test]
 fn panels_can_be_moved_and_hidden_and_the_layout_is_remembered() {
     in_browser(|tab| {
-        broken(tab);
+        open_lab_to_break(tab);
         tab.css(".bar .more").click();
         let where_ = tab.find("combobox", "Position of Events");
         tab.script(
@@ -150,7 +150,7 @@ fn panels_can_be_moved_and_hidden_and_the_layout_is_remembered() {
 #[test]
 fn files_of_a_run_say_that_it_is_simulated() {
     in_browser(|tab| {
-        broken(tab);
+        open_lab_to_break(tab);
         tab.script(
             "window.saved = []; const make = URL.createObjectURL; URL.createObjectURL = (blob) => { blob.text().then((t) => saved.push(t)); return make.call(URL, blob); }",
             &[],
@@ -180,7 +180,7 @@ fn files_of_a_run_say_that_it_is_simulated() {
 #[test]
 fn high_contrast_theme_is_offered_and_accessible() {
     in_browser(|tab| {
-        broken(tab);
+        open_lab_to_break(tab);
         tab.press_with(Key::Control, 'k');
         tab.find("combobox", "Name of a command or an object");
         tab.type_text("theme contrast");
@@ -217,7 +217,7 @@ fn scanned(tab: &Tab) -> String {
 #[test]
 fn qr_code_decodes_to_the_link() {
     in_browser(|tab| {
-        broken(tab);
+        open_lab_to_break(tab);
         for more in [false, true] {
             if more {
                 tab.find("textbox", "PS> command").click();
@@ -240,7 +240,7 @@ fn qr_code_decodes_to_the_link() {
 #[test]
 fn dropdown_stays_in_sync_with_the_page_after_a_user_selection() {
     in_browser(|tab| {
-        broken(tab);
+        open_lab_to_break(tab);
         tab.css(".bar .more").click();
         let list = tab.find("combobox", "Position of Events").as_argument();
         let choose = "for (const place of ['centre', 'dock', 'away']) { arguments[0].value = place; \
@@ -256,7 +256,7 @@ fn dropdown_stays_in_sync_with_the_page_after_a_user_selection() {
 #[test]
 fn a_dialog_of_the_editor_does_not_block_the_next_page() {
     in_browser(|tab| {
-        broken(tab);
+        open_lab_to_break(tab);
         show_panel(tab, "editor");
         tab.css("#editor-text").click();
         tab.type_text("1");

@@ -5,7 +5,7 @@ use std::path::Path;
 
 use lab_tests::browser::{Key, Response, Setup, Site, in_browser, in_browser_with};
 
-use super::helpers::{assert_all_parts_work, broken, cut_power, html, stored, wait_for_no_power};
+use super::helpers::{assert_all_parts_work, cut_power, html, open_lab_to_break, stored, wait_for_no_power};
 
 #[test]
 fn outdated_browser_and_restrictive_frame_are_reported() {
@@ -41,10 +41,10 @@ fn both_themes_have_their_colours_without_the_css_function_light_dark() {
     });
 }
 
-fn endings(folder: &Path) -> Vec<String> {
+fn file_extensions(folder: &Path) -> Vec<String> {
     let paths = fs::read_dir(folder).expect("the site can be read").flatten().map(|entry| entry.path());
     let ending = |path: &Path| path.extension().unwrap_or_default().display().to_string();
-    paths.flat_map(|path| if path.is_dir() { endings(&path) } else { vec![ending(&path)] }).collect()
+    paths.flat_map(|path| if path.is_dir() { file_extensions(&path) } else { vec![ending(&path)] }).collect()
 }
 
 #[test]
@@ -52,7 +52,7 @@ fn web_config_has_every_type_of_the_site_and_the_lab_works_under_the_policy_of_t
     let read = |name| fs::read_to_string(Site::folder().join(name)).expect("it is part of the site");
     let (config, page) = (read("web.config"), read("docs/hosting.html"));
     // `.nojekyll` has no ending, and is never requested.
-    for ending in endings(&Site::folder())
+    for ending in file_extensions(&Site::folder())
         .iter()
         .filter(|ending| !["", "config", "br", "gz"].contains(&ending.as_str()))
     {
@@ -117,7 +117,7 @@ fn elapsed_time_is_saved_rarely_but_immediately_when_the_page_is_hidden() {
 #[test]
 fn ctrl_shift_z_redoes_and_a_bracket_typed_with_alt_changes_the_speed() {
     in_browser(|tab| {
-        broken(tab);
+        open_lab_to_break(tab);
         cut_power(tab, 0);
         tab.press_with(Key::Control, 'z');
         tab.find("button", "Cut power to HV1");

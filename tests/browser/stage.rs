@@ -2,7 +2,7 @@
 
 use lab_tests::browser::{Key, Tab, in_browser};
 
-use super::helpers::{broken, press};
+use super::helpers::{open_lab_to_break, press};
 
 /// Waits until the picture's words, written or spoken, hold these.
 pub(crate) fn wait_for_picture(tab: &Tab, words: &str) {
@@ -13,7 +13,7 @@ pub(crate) fn wait_for_picture(tab: &Tab, words: &str) {
 #[test]
 fn cable_is_pulled_by_touch_shows_redirection_and_is_plugged_in_by_keyboard() {
     in_browser(|tab| {
-        broken(tab);
+        open_lab_to_break(tab);
         // A late layout can move the cable from under the finger.
         tab.wait_until("the cable has its button", |tab| {
             tab.drag("#diagram-cable-1 .d-hit", [0.0, 0.0], true);

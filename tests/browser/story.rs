@@ -2,7 +2,7 @@
 
 use lab_tests::browser::{Key, Tab, in_browser};
 
-use super::helpers::{broken, cut_power, escape, type_line};
+use super::helpers::{cut_power, escape, open_lab_to_break, type_line};
 
 fn row_height(tab: &Tab) -> Option<u64> {
     tab.css(".result");
@@ -16,7 +16,7 @@ const PICTURE_IS_FREE: &str =
 #[test]
 fn the_row_keeps_its_height_and_why_steps_through_the_past_beside_the_picture() {
     in_browser(|tab| {
-        broken(tab);
+        open_lab_to_break(tab);
         let height = row_height(tab);
         cut_power(tab, 0);
         type_line(tab, "Wait-Lab 1m");

@@ -35,7 +35,7 @@ pub(crate) struct Scale {
 impl Scale {
     /// `span_ns` from zero to a round number, in a drawing of this width with room for names at the left.
     pub(crate) fn of(span_ns: u64, left: i32, width: u32) -> Scale {
-        let axis = ticks::time(span_ns.max(SHORTEST_NS), most_marks(width));
+        let axis = ticks::time(span_ns.max(SHORTEST_NS), max_tick_count(width));
         let last = metrics::width(&axis.mark_text(axis.end), FONT_PX) as i32;
         let marks = axis.marks.iter().map(|at| (*at, axis.mark_text(*at))).collect();
         Scale { span_ns: axis.end, from: left, to: width as i32 - last / 2 - 6, marks }
@@ -44,7 +44,7 @@ impl Scale {
     /// From one moment to another, with room at both sides; the numbers are those of the simulated clock.
     pub(crate) fn between(from_ns: u64, to_ns: u64, (left, right): (i32, i32), width: u32) -> Scale {
         let span_ns = to_ns.saturating_sub(from_ns).max(SHORTEST_NS);
-        let marks = ticks::clock_marks(from_ns, from_ns + span_ns, most_marks(width));
+        let marks = ticks::clock_marks(from_ns, from_ns + span_ns, max_tick_count(width));
         let marks = marks.into_iter().map(|(at, text)| (at - from_ns, text)).collect();
         Scale { span_ns, from: left, to: width as i32 - right, marks }
     }
@@ -118,7 +118,7 @@ pub(crate) fn name_column<'a>(names: impl Iterator<Item = &'a String>, gap: i32,
     widest.min(width / 3).clamp(NAMES_MIN, NAMES_MAX)
 }
 
-fn most_marks(width: u32) -> u64 {
+fn max_tick_count(width: u32) -> u64 {
     u64::from(width / 110).max(2)
 }
 

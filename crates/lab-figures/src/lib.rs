@@ -1,5 +1,12 @@
 //! Interactive figures. Controls choose an experiment, the simulator plays it whole, and a player seeks in the finished
 //! run. A figure computes no result of its own, and knows no browser.
+//!
+//! A `Figure` turns its settings into experiments. Each experiment is a design with timed actions, which the ordinary
+//! engine runs to its end whenever a control changes. The figure's `Reading` of the finished runs provides the chapters
+//! and draws a `Sheet`. A figure therefore shows the same numbers as its run in the lab.
+//!
+//! Controls offer only valid values, and [`address`] accepts no others. The page (`features/figure/` in `lab-web`) adds
+//! the clock, the keys and sharing. The Migration panel draws the lab's own migrations with the memory figure's `Picture`.
 
 pub mod address;
 pub mod chapters;

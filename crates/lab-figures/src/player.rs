@@ -1,4 +1,7 @@
 //! The player of one figure: it plays the experiments whenever a control changes, and seeks in the finished runs.
+//!
+//! The work is done in small pieces: the current settings first, and the map of other settings last. The previous drawing
+//! stays on screen until the next one is ready.
 
 use lab_design::{BuiltLabs, Experiment, Playing, Run};
 use lab_kernel::SimDuration;
@@ -16,14 +19,14 @@ pub struct Player {
     figure: Box<dyn Figure>,
     settings: Settings,
     /// The last finished take. It stays on screen until the next one is ready.
-    shown: Option<Take>,
-    pinned: Option<Take>,
+    shown: Option<Recording>,
+    pinned: Option<Recording>,
     next: Option<Replay>,
     next_pinned: Option<Replay>,
     labs: BuiltLabs,
     /// On the track of the shown take.
     place: u32,
-    /// While it plays, the place at which it pauses.
+    /// The position at which playback will pause.
     stop: Option<u32>,
     /// Nothing plays unless the user asks for it.
     is_still: bool,
@@ -35,7 +38,7 @@ pub struct Player {
 }
 
 /// The finished runs for one setting.
-struct Take {
+struct Recording {
     settings: Settings,
     runs: Vec<Run>,
     reading: Box<dyn Reading>,
@@ -55,7 +58,7 @@ impl Replay {
         Self { waiting: figure.experiments(&settings).into_iter(), settings, playing: None, runs: Vec::new() }
     }
 
-    fn advance(&mut self, figure: &dyn Figure, labs: &mut BuiltLabs) -> Option<Result<Take, String>> {
+    fn advance(&mut self, figure: &dyn Figure, labs: &mut BuiltLabs) -> Option<Result<Recording, String>> {
         if let Some(playing) = &mut self.playing {
             match playing.advance(labs)? {
                 Ok(run) => self.runs.push(run),
@@ -66,12 +69,12 @@ impl Replay {
         self.playing.is_none().then(|| {
             let (settings, runs) = (self.settings.clone(), std::mem::take(&mut self.runs));
             let reading = figure.read(&settings, &runs);
-            Ok(Take { track: Track::new(reading.chapters()), settings, runs, reading })
+            Ok(Recording { track: Track::new(reading.chapters()), settings, runs, reading })
         })
     }
 }
 
-impl Take {
+impl Recording {
     fn seek(&mut self, place: u32) {
         let time = self.track.time_at(place);
         self.runs.iter_mut().for_each(|run| run.session.seek(run.began + time));
@@ -188,7 +191,7 @@ impl Player {
         self.is_surveyed = false;
     }
 
-    fn show(&mut self, take: Take) {
+    fn show(&mut self, take: Recording) {
         let end = take.track.end();
         let place = match (&self.shown, self.figure.about().after_change) {
             (None, _) => self.place,

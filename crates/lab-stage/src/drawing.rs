@@ -138,7 +138,7 @@ impl Item {
         self.object.filter(|_| !self.classes.contains(&IS_OPEN))
     }
 
-    /// If it is a note, the id of the item that a click on it selects.
+    /// For a note, the id of the item that a click on the note selects.
     pub fn note_on(&self) -> Option<&str> {
         self.id.strip_prefix(NOTE_ON)
     }

@@ -44,7 +44,7 @@ pub fn draw(scene: &Scene, (width, height): (i32, i32)) -> Drawing {
     if plan.size != frame && zoom_percent > 100 {
         (plan, zoom_percent) = (Plan::new(scene, (width, height)), 100);
     }
-    let teams = converged::hooked(scene);
+    let teams = converged::scene_with_hooks(scene);
     if let Some((all, hooks)) = teams {
         (hooks.tie)(&mut plan, all);
     }

@@ -52,7 +52,7 @@ pub struct Label {
     pub mark: Mark,
     /// A few words: `no power`, `coordinator: HV2`, `4 GB`.
     pub note: String,
-    /// All that its marks show, for a screen reader and as its tooltip. It begins with the name.
+    /// The full description for screen readers and the tooltip, beginning with the name.
     pub spoken: String,
 }
 
@@ -92,7 +92,7 @@ pub enum RemoteKind {
 pub struct Network {
     /// The note is empty while it is whole. Direct cables to an array are drawn as a network with that array as its object.
     pub label: Label,
-    /// Gives its hue and its place: clients above the hosts, storage below the cluster, all others between.
+    /// Decides the network's colour and position: clients above the hosts, storage below the cluster, all others between.
     pub purpose: Purpose,
 }
 
@@ -131,7 +131,7 @@ pub struct Host {
     pub memory: Option<Gauge>,
     /// The most important first, and otherwise in a fixed order; at most [`MAX_NAMED`].
     pub vms: Vec<Vm>,
-    /// Of all its VMs.
+    /// The counts of all the host's VMs.
     pub counts: VmCounts,
     pub cables: Vec<Cable>,
 }
@@ -195,7 +195,7 @@ pub struct Cable {
     /// The object of a [`Network`].
     pub network: ObjectRef,
     pub state: CableState,
-    /// Heartbeats leave over it now.
+    /// Whether the cable carries heartbeats now.
     pub has_beats: bool,
     /// The virtual switch at its host's end.
     pub switch: Option<Label>,

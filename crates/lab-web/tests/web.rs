@@ -37,7 +37,7 @@ use lab_web::widget::button::{Button, Reason};
 use lab_web::widget::chart::Chart;
 use lab_web::widget::status::Mark;
 use lab_world::preset::{Preset, WitnessKind};
-use wait::{frame, says, settle, there, until, words};
+use wait::{frame, says, settle, until, wait_for_element, words};
 use wasm_bindgen::JsCast;
 use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};
 use web_sys::{Element, HtmlElement, HtmlTextAreaElement, KeyboardEvent, KeyboardEventInit};
@@ -290,7 +290,7 @@ async fn ten_thousand_events_keep_the_page_small() {
     .await;
     let list = one(&root, ".events");
     list.style().set_property("height", "280px").expect("height is a property");
-    there(&root, ".why").await.click();
+    wait_for_element(&root, ".why").await.click();
     assert_eq!(heard.borrow().len(), 1);
     assert!(all(&root, "*") < 1_000, "{} elements", all(&root, "*"));
     assert_eq!(list.get_attribute("aria-rowcount").as_deref(), Some("10001"));
@@ -333,7 +333,7 @@ async fn chart_draws_at_its_real_width_and_shows_its_numbers() {
         ondownload: Callback::noop()
     }))
     .await;
-    assert_eq!(there(&root, "svg.ch").await.get_attribute("width").as_deref(), Some("600"));
+    assert_eq!(wait_for_element(&root, "svg.ch").await.get_attribute("width").as_deref(), Some("600"));
     assert!(one(&root, "figcaption p").inner_text().contains("out of HV1"));
     one(&root, ".chart-tools button").click();
     until("the numbers are there", || all(&root, "table") == 1 && all(&root, "tbody tr") == rows).await;

@@ -71,7 +71,7 @@ pub(crate) fn lun(world: &World) -> (Name, Bytes) {
 }
 
 /// A default size shrinks to what the array has left.
-pub(crate) fn fitted(world: &World, array: ArrayId, size: Bytes) -> Bytes {
+pub(crate) fn size_that_fits(world: &World, array: ArrayId, size: Bytes) -> Bytes {
     Some(world.pool_free(array)).filter(|free| *free >= Bytes::gib(1)).map_or(size, |free| size.min(free))
 }
 

@@ -37,7 +37,7 @@ impl Gesture {
         Self { from: Some(from), ..Self::click(at, label, act) }
     }
 
-    /// Tries it on a copy of the lab, so that it is either done whole or not at all.
+    /// Tries the gesture on a copy of the lab, so that it is applied completely or not at all.
     pub fn rehearse(&self, session: &Session) -> Result<Plan, Problem> {
         let mut rehearsal = Rehearsal::new(session);
         let sentence = self.perform(&mut rehearsal)?;
@@ -87,7 +87,7 @@ impl From<&Refusal> for Problem {
 
 impl Problem {
     /// The remedy names a gesture, where one does what the refusal's cmdlet does.
-    pub(crate) fn by_hand(refusal: Refusal) -> Self {
+    pub(crate) fn with_gesture_remedy(refusal: Refusal) -> Self {
         remedy_by_hand(&refusal).map_or_else(|| (&refusal).into(), |it| Self::new(refusal.to_string(), it))
     }
 }

@@ -75,7 +75,7 @@ pub enum Part {
 }
 
 impl Part {
-    /// Names it in the page.
+    /// The part's identifier in the page.
     pub fn key(self) -> String {
         match self {
             Self::Shelf(stock) => format!("shelf-{}", stock as u8),

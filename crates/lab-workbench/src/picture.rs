@@ -43,7 +43,7 @@ fn left_out(world: &World) -> Option<String> {
 pub struct Tile {
     pub part: Part,
     pub name: String,
-    /// Tells it from its namesakes in other hosts, such as ` on HV1`.
+    /// A suffix that distinguishes parts of the same name in different hosts, such as ` on HV1`.
     pub place: String,
     /// The part's state, in a few words.
     pub note: String,

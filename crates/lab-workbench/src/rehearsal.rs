@@ -45,13 +45,13 @@ impl Rehearsal {
 
     pub(crate) fn give(&mut self, command: impl Into<Command>) -> Result<(), Problem> {
         let (command, now) = (command.into(), self.engine.now());
-        self.engine.submit(command.clone()).map_err(Problem::by_hand)?;
+        self.engine.submit(command.clone()).map_err(Problem::with_gesture_remedy)?;
         self.engine.advance_to(now, u64::MAX);
         self.commands.push((now, command));
         Ok(())
     }
 
-    pub(crate) fn give_to(&mut self, cluster: ClusterId, command: Command) -> Result<(), Problem> {
+    pub(crate) fn submit_to(&mut self, cluster: ClusterId, command: Command) -> Result<(), Problem> {
         self.give(self.world().about(Some(cluster)).address(command))
     }
 
@@ -79,7 +79,11 @@ impl Rehearsal {
     }
 
     /// Gives the order to move a role. Returns why the cluster will refuse it, if it will.
-    pub(crate) fn give_move(&mut self, role: GroupId, order: Command) -> Result<Option<VmFailure>, Problem> {
+    pub(crate) fn submit_move(
+        &mut self,
+        role: GroupId,
+        order: Command,
+    ) -> Result<Option<VmFailure>, Problem> {
         let known = self.engine.log().len();
         self.give(order)?;
         let mut ahead = self.engine.clone();

@@ -153,14 +153,16 @@ pub fn menu(world: &World, version: WindowsVersion, part: Part) -> Vec<Gesture> 
         }
         Part::Pool => gestures.push(of_pool(world)),
         Part::Lun(lun) => {
-            gestures.extend(world.hosts.ids().flat_map(|host| on_the_way(world, host, lun)));
+            gestures.extend(world.hosts.ids().flat_map(|host| access_gestures(world, host, lun)));
             gestures.extend(of_disk(world, id, lun));
             gestures.extend(onto(
                 world.vms.ids().take(MOST_VMS).map(Part::Vm).filter(|_| is_free(world, lun)).collect(),
             ));
             gestures.extend((!world.is_virtual_disk(lun)).then(|| removal::lun(world, lun)));
         }
-        Part::Disk(host, lun) => gestures.extend(on_the_way(world, host, lun).chain(of_disk(world, id, lun))),
+        Part::Disk(host, lun) => {
+            gestures.extend(access_gestures(world, host, lun).chain(of_disk(world, id, lun)))
+        }
         Part::Vm(vm) => {
             let host = world.vm_place(vm);
             let switches = (0..world.hosts[host].switches.len()).map(|place| Part::Switch(host, place));
@@ -198,7 +200,7 @@ fn of_windows(world: &World, host: HostId) -> Vec<Gesture> {
 }
 
 /// Opens or closes each gate between a LUN and a host.
-fn on_the_way(world: &World, host: HostId, lun: LunId) -> impl Iterator<Item = Gesture> {
+fn access_gestures(world: &World, host: HostId, lun: LunId) -> impl Iterator<Item = Gesture> {
     let is_on_array = !world.is_virtual_disk(lun);
     let gate = way::closed_gate(world, host, lun).filter(|it| matches!(it, Gate::Rescan | Gate::BusyTarget));
     let opener = gate.and_then(|it| it.opener(world, host, lun));

@@ -199,7 +199,7 @@ impl<'a> Learner<'a> {
             if wizard_button != "Next" && !may_finish_wizard {
                 return Err(whys.concat());
             }
-            self.go_on_in_wizard().map_err(|why| whys.concat() + why.as_str())?;
+            self.continue_wizard().map_err(|why| whys.concat() + why.as_str())?;
         }
         Ok(())
     }
@@ -249,12 +249,12 @@ impl<'a> Learner<'a> {
     /// A route need not name the buttons that only lead on through a wizard.
     fn finish_wizard(&self) -> Outcome {
         while !self.pane().wizard_button.is_empty() {
-            self.go_on_in_wizard()?;
+            self.continue_wizard()?;
         }
         Ok(())
     }
 
-    fn go_on_in_wizard(&self) -> Outcome {
+    fn continue_wizard(&self) -> Outcome {
         let before = self.pane();
         let has_clicked = before.wizard_button != "Change the answers"
             && self.click(|| self.see("aimAt", &[json!("#wizard-go")])).is_ok();

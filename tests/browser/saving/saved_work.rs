@@ -35,7 +35,7 @@ fn reach_step_two(tab: &Tab) {
     tab.wait_for_script("Object.values(localStorage).join().includes('step 2 of')");
 }
 
-fn listed(tab: &Tab) -> String {
+fn saved_runs_text(tab: &Tab) -> String {
     tab.goto("#");
     tab.wait_for_text("Your runs");
     tab.css("#runs").text()
@@ -61,7 +61,7 @@ fn started_lesson_resumes_after_any_number_of_others_and_in_a_new_tab() {
             wait_for_lesson(tab, "Step 2 of");
             tab.wait_for_text("This lesson continues where you left off.");
         });
-        let list = listed(tab);
+        let list = saved_runs_text(tab);
         assert_eq!((list.matches(" · step ").count(), list.matches(" · step 2 ").count()), (12, 1), "{list}");
         assert_accessible_everywhere(tab);
         tab.script("document.getElementById('kept').scrollIntoView()", &[]);
@@ -80,7 +80,7 @@ fn start_over_keeps_the_old_attempt_and_a_finished_lesson_starts_anew() {
         tab.reload();
         wait_for_lesson(tab, "Step 1 of");
         finish_lesson(tab);
-        let list = listed(tab);
+        let list = saved_runs_text(tab);
         assert!(list.contains(" · step 2 of") && list.contains(" · finished"), "{list}");
         tab.in_another_tab(|| {
             tab.goto("#lesson-moving-a-vm");
@@ -130,7 +130,7 @@ fn each_address_continues_its_run_and_a_new_tab_is_offered_it() {
         tab.goto("#free");
         tab.wait_until("it has left the link", |tab| !tab.text().contains("You opened this run"));
         wait_for_no_power(tab, 1);
-        assert_eq!(listed(tab).matches("Two nodes").count(), 1);
+        assert_eq!(saved_runs_text(tab).matches("Two nodes").count(), 1);
     });
 }
 
@@ -283,7 +283,7 @@ fn attempt_saved_by_an_earlier_release_resumes_without_a_duplicate() {
         wait_for_lesson(tab, "Step 2 of");
         press(tab, "It stayed on HV1");
         tab.wait_until("it has its own key", |tab| stored(tab, "run").is_empty());
-        assert_eq!(listed(tab).matches("Move a VM").count(), 1);
+        assert_eq!(saved_runs_text(tab).matches("Move a VM").count(), 1);
     });
 }
 
@@ -297,7 +297,7 @@ fn preset_or_click_starts_a_new_run_and_only_watching_saves_none() {
             type_line(tab, &format!("Use-LabPreset two-node-csv -Era 2008R2; New-LabHost {name}"));
             tab.wait_until("it is kept", |tab| stored(tab, "run").contains(name));
         }
-        let list = listed(tab);
+        let list = saved_runs_text(tab);
         assert!(list.contains("FIRST") && list.matches("Two nodes").count() == 2, "{list}");
         tab.css("#front a[href='#break']").click();
         tab.wait_for_text("You have an earlier run of this lab.");
@@ -308,7 +308,7 @@ fn preset_or_click_starts_a_new_run_and_only_watching_saves_none() {
 fn start_over_can_be_undone_in_an_attempt_opened_by_its_link() {
     in_browser(|tab| {
         reach_step_two(tab);
-        listed(tab);
+        saved_runs_text(tab);
         tab.css("#continue").click();
         wait_for_lesson(tab, "Step 2 of");
         press(tab, "Start over");

@@ -2,7 +2,7 @@
 
 use lab_tests::browser::{Tab, in_browser, in_troubled_browser};
 
-use crate::helpers::{broken, cut_power, link_of, stored, type_line, wait_for_no_power};
+use crate::helpers::{cut_power, link_of, open_lab_to_break, stored, type_line, wait_for_no_power};
 
 /// Runs before the page's own scripts.
 const STATES: [(&str, &str); 13] = [
@@ -62,17 +62,17 @@ fn the_page_starts_and_works_in_every_state_of_the_browsers_storage() {
     });
 }
 
-fn kept(tab: &Tab) -> String {
+fn stored_run_link(tab: &Tab) -> String {
     stored(tab, "run").split_once('\n').map_or_else(String::new, |(_, link)| format!("#{link}"))
 }
 
 /// Cuts off a host in a paused lab. Returns the link once the run is saved.
 fn lab_with_a_command(tab: &Tab) -> String {
-    broken(tab);
+    open_lab_to_break(tab);
     tab.css("#tree-host-0").click();
     tab.find("button", "Cut power to HV1").click();
     let link = link_of(tab);
-    tab.wait_until("the run that is kept is the run that is shared", |tab| kept(tab) == link);
+    tab.wait_until("the run that is kept is the run that is shared", |tab| stored_run_link(tab) == link);
     link
 }
 
@@ -125,8 +125,10 @@ fn previous_run_stays_on_the_front_page_until_it_is_removed() {
         tab.wait_until("another lab is open", |tab| tab.has("button", "Run"));
         tab.css("#tree-host-1").click();
         tab.find("button", "Cut power to HV2").click();
-        tab.wait_until("it is kept, too", |tab| !kept(tab).is_empty() && kept(tab) != first);
-        let second = kept(tab);
+        tab.wait_until("it is kept, too", |tab| {
+            !stored_run_link(tab).is_empty() && saved_runs_text(tab) != first
+        });
+        let second = stored_run_link(tab);
         tab.goto("");
         tab.reload();
         tab.wait_for_lab();
@@ -137,7 +139,7 @@ fn previous_run_stays_on_the_front_page_until_it_is_removed() {
         tab.css("#runs li:nth-child(2) a").click();
         tab.wait_until("the first is open", |tab| tab.has("button", "Share"));
         assert_eq!(link_of(tab), first, "as it was");
-        tab.wait_until("it is the last one now", |tab| kept(tab) == first);
+        tab.wait_until("it is the last one now", |tab| stored_run_link(tab) == first);
         tab.goto("");
         tab.wait_until("both are still there, once each", |tab| {
             tab.css("#continue").attribute("href") == Some(first.clone())
@@ -148,7 +150,7 @@ fn previous_run_stays_on_the_front_page_until_it_is_removed() {
         tab.wait_until("it is gone", |tab| tab.css("#runs").text().matches("1 command").count() == 1);
         tab.css("#runs button").click();
         tab.wait_until("nothing is offered", |tab| !tab.text().contains("Continue your last run"));
-        assert_eq!(kept(tab), "");
+        assert_eq!(stored_run_link(tab), "");
     });
 }
 
@@ -177,7 +179,7 @@ fn full_storage_drops_the_oldest_run_and_reports_it() {
         tab.wait_until("it is told", |tab| tab.text().contains("the oldest run was dropped from the list"));
         let runs = stored(tab, "runs");
         assert!(!runs.contains("oldest"), "{runs}");
-        assert!(!kept(tab).is_empty());
+        assert!(!stored_run_link(tab).is_empty());
     });
 }
 
@@ -283,7 +285,7 @@ fn run_is_restored_after_a_crash_at_any_moment() {
             }
             let link = link_by_script(tab);
             crash(tab, "");
-            assert_eq!(kept(tab), link, "moment {moment}: what is kept is what was there");
+            assert_eq!(stored_run_link(tab), link, "moment {moment}: what is kept is what was there");
             tab.script("document.getElementById('crash-continue').click()", &[]);
             tab.wait_for_script("document.querySelector('#lab:not([hidden]) .run')");
             tab.wait_until("it is the same run, to the last digit of its check", |tab| {

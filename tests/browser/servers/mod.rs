@@ -76,7 +76,7 @@ fn bytes_of_next_visit(tab: &Tab, server: &Server) -> u64 {
 }
 
 /// The names of the checks that are not OK.
-fn complaints(tab: &Tab, server: &Server) -> Vec<String> {
+fn failed_checks(tab: &Tab, server: &Server) -> Vec<String> {
     tab.visit(&format!("{}/check.html", server.address()));
     tab.wait_for_text("The lab can run here.");
     let failed = "return [...document.querySelectorAll('#checks tr:not(:has(.OK))')].map((row) => row.cells[0].innerText)";
@@ -87,7 +87,7 @@ fn assert_all_is_well(tab: &Tab, server: &Server) {
     open_lab(tab, server);
     assert_files_arrive_as_documented(tab);
     assert!((1..SECOND_VISIT_BYTES).contains(&bytes_of_next_visit(tab, server)));
-    assert_eq!(complaints(tab, server), [OFFLINE]);
+    assert_eq!(failed_checks(tab, server), [OFFLINE]);
 }
 
 #[test]
@@ -109,7 +109,7 @@ fn check_page_detects_a_server_without_caching() {
     visit(Server::apache("", &documented("apache").replace("FileETag None", "")), |tab, server| {
         open_lab(tab, server);
         assert!(bytes_of_next_visit(tab, server) > 10 * SECOND_VISIT_BYTES);
-        assert_eq!(complaints(tab, server), ["Second visit", OFFLINE]);
+        assert_eq!(failed_checks(tab, server), ["Second visit", OFFLINE]);
     });
 }
 
@@ -117,7 +117,7 @@ fn check_page_detects_a_server_without_caching() {
 #[ignore = "needs nginx: cargo xtask test servers"]
 fn check_page_detects_uncompressed_wasm_and_a_missing_slash_redirect() {
     visit(Server::nginx(""), |tab, server| {
-        assert_eq!(complaints(tab, server), ["Compression", "Address without the last slash", OFFLINE]);
+        assert_eq!(failed_checks(tab, server), ["Compression", "Address without the last slash", OFFLINE]);
         tab.visit(&server.address());
         tab.wait_for_text("end with a slash");
         // The style sheet is missing too.

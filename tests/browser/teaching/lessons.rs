@@ -3,7 +3,7 @@
 use lab_lessons::Lesson;
 use lab_tests::browser::{Key, Pointer, Tab, in_browser};
 
-use crate::builder::{choose, open_wizard, through};
+use crate::builder::{accept_wizard_defaults, choose, open_wizard};
 use crate::helpers::{finish_lesson, press};
 use crate::stage::wait_for_picture;
 use crate::workbench::Builder;
@@ -103,7 +103,7 @@ fn begin(tab: &Tab, text: &str, choice: &str) {
     tab.find("button", choice).click();
 }
 
-fn look_everywhere(tab: &Tab, name: &str) {
+fn screenshot_each_layout(tab: &Tab, name: &str) {
     for (width, height, is_dark) in
         [(390, 844, true), (390, 844, false), (1366, 768, true), (1366, 768, false)]
     {
@@ -133,9 +133,9 @@ fn a_new_disk_becomes_the_witness_by_mouse() {
         tab.find("textbox", "Path of the share");
         tab.find("radio", "Nodes and a cloud witness").click();
         tab.find("textbox", "Storage account");
-        look_everywhere(tab, "wizard-quorum");
+        screenshot_each_layout(tab, "wizard-quorum");
         tab.find("radio", "Nodes and the disk Volume2, 500 GB").click();
-        through(tab, "Set quorum");
+        accept_wizard_defaults(tab, "Set quorum");
         tab.wait_for_text("The share was in a VM on N1");
     });
 }
@@ -148,11 +148,11 @@ fn a_cluster_without_quorum_shows_its_votes_and_gets_its_witness_back_by_mouse()
         wait_for_picture(tab, "2 of 5 votes, 3 needed, no quorum");
         tab.css("#diagram-cluster").click();
         tab.wait_for_text("2 of 4 hosts on, 2 of them not joined");
-        look_everywhere(tab, "no-quorum");
+        screenshot_each_layout(tab, "no-quorum");
         tab.find("button", "Bring the witness back").click();
         wait_for_picture(tab, "CLUSTER1, cluster, degraded");
         tab.find("button", "All panels").click();
-        look_everywhere(tab, "degraded");
+        screenshot_each_layout(tab, "degraded");
     });
 }
 
@@ -202,7 +202,7 @@ fn a_link_to_a_wizard_opens_it_on_the_selection() {
         tab.css("#diagram-vm-1").click();
         tab.css(".lesson-card").find("button", "Change role settings…").click();
         choose(tab, "Priority", "High");
-        through(tab, "Apply");
+        accept_wizard_defaults(tab, "Apply");
         tab.wait_for_text("WEB1 starts first.");
     });
 }

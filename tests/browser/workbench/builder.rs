@@ -44,7 +44,7 @@ impl<'a> Builder<'a> {
         self.tab.wait_for(selector, |tab| serde_json::from_value(centre(tab)).ok())
     }
 
-    /// Clicks or taps it, or goes there with Tab and presses Space.
+    /// Clicks or taps the element, or goes there with Tab and presses Space.
     pub(crate) fn press(&self, selector: &str) {
         let Some(pointer) = self.pointer else {
             self.tab_to(selector);

@@ -138,7 +138,7 @@ impl<'a> PageElement<'a> {
         self.tab.session().computed(self.element.element_id().as_ref(), "computedlabel").unwrap_or_default()
     }
 
-    /// Scrolls to it, waits until it is visible and uncovered, and clicks its centre.
+    /// Scrolls to the element, waits until it is visible and uncovered, and clicks its centre.
     pub fn click(&self) {
         match self.free_centre() {
             Some([x, y]) => self.tab.click_at(x, y),

@@ -43,7 +43,7 @@ impl Browser {
         Self { session, is_ordinary: setup.is_ordinary(), profile, _driver: driver }
     }
 
-    /// Offers it to the next test. The last running test ends all browsers, because statics are never dropped.
+    /// Offers the browser to the next test. The last running test ends all browsers, because statics are never dropped.
     pub(super) fn return_to_pool(self, has_passed: bool) {
         let reusable = (has_passed && self.is_ordinary && self.replace_tabs().is_some()).then_some(self);
         let mut pool = pool();

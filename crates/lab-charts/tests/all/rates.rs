@@ -59,7 +59,7 @@ fn over_time_compared() -> Io {
 }
 
 /// Two moves and a redirected disk on one link of 1 Gbps.
-fn shared() -> Share {
+fn shared_link() -> Share {
     let sender = |name: &str, kind, rate| Sender { name: name.into(), kind, rate: rate * MEGA };
     Share {
         port: "out of HV1 on Migration".into(),
@@ -139,24 +139,24 @@ fn table_of_loads_has_both_branches_in_one_unit() {
 
 #[test]
 fn link_shared_by_two_migrations_and_redirected_io_is_drawn() {
-    check("share-three.svg", Spec::Share(shared()));
+    check("share-three.svg", Spec::Share(shared_link()));
 }
 
 #[test]
 fn link_share_is_drawn_beside_that_of_another_branch() {
     let other = Some(("alone".into(), 903 * MEGA));
-    check("share-compared.svg", Spec::Share(Share { other, ..shared() }));
+    check("share-compared.svg", Spec::Share(Share { other, ..shared_link() }));
 }
 
 #[test]
 fn link_summary_reports_each_senders_rate() {
     let summary = |spec: Share| Spec::Share(spec).summary();
     assert_eq!(
-        summary(shared()),
+        summary(shared_link()),
         "This migration uses 320 Mbps of the 949 Mbps out of HV1 on Migration, other migrations have 320 Mbps, \
          storage has 200 Mbps, 109 Mbps are free."
     );
-    let mut alone = shared();
+    let mut alone = shared_link();
     alone.senders.truncate(1);
     alone.senders[0].rate = alone.capacity;
     alone.other = Some(("two at once".into(), 470 * MEGA));
@@ -169,7 +169,7 @@ fn link_summary_reports_each_senders_rate() {
 
 #[test]
 fn table_of_a_link_names_every_sender_and_what_is_free() {
-    let table = Spec::Share(shared()).table();
+    let table = Spec::Share(shared_link()).table();
     assert_eq!(table.rows[1], ["WEB1", "other migrations", "300"]);
     assert_eq!(table.rows[4], ["", "free", "109"]);
 }

@@ -105,7 +105,7 @@ impl OtherDesign {
         };
         let (first, last) =
             (self.failures[0].time, self.before.last().map_or(self.origin.now(), |entry| entry.time));
-        let mut preparation = repeated(&self.before, self.origin.now(), variant, Step::May);
+        let mut preparation = repeat_commands(&self.before, self.origin.now(), variant, Step::May);
         preparation.push(Step::Wait(first.since(last)));
         if let Variant::Witness(wanted) = variant {
             let share = wanted.then(|| Command::AddWitnessShare { name: "Witness".into(), cloud: false });
@@ -117,14 +117,14 @@ impl OtherDesign {
                     .chain([Step::Must(Command::Cluster(quorum)), Step::wait(SETTLE)]),
             );
         }
-        let failures = repeated(&self.failures, first, variant, Step::Try);
+        let failures = repeat_commands(&self.failures, first, variant, Step::Try);
         let actions = [Step::Wait(LEAD)].into_iter().chain(failures).chain([Step::Wait(WATCHED)]).collect();
         Experiment { origin: Origin::Lab(Box::new(Building::new(lab, preparation))), actions }
     }
 }
 
 /// The commands with the same waits between them.
-fn repeated(
+fn repeat_commands(
     entries: &[Entry<Command>],
     mut since: SimTime,
     variant: Variant,

@@ -11,7 +11,7 @@ use crate::sheet::{LINE, Sheet, scaled, span};
 pub(super) fn draw(sheet: &mut Sheet, area: Rect, picture: &Picture<'_>) {
     let moves = || [picture.shown].into_iter().chain(picture.pinned);
     let steps = || moves().flat_map(|moved| &moved.steps);
-    let highest = steps().map(|step| step.size.max(left_after(step))).max().unwrap_or_default();
+    let highest = steps().map(|step| step.size.max(remaining_after(step))).max().unwrap_or_default();
     let longest = moves().map(Move::took).max().unwrap_or_default();
     let plot = Rect::new(area.x, area.y + LINE, area.width, area.height - 2 * LINE);
     let point = |moved: &Move, time: SimTime, bytes: Bytes| -> Point {
@@ -25,7 +25,7 @@ pub(super) fn draw(sheet: &mut Sheet, area: Rect, picture: &Picture<'_>) {
         let outline = [
             (step.from, Bytes::ZERO),
             (step.from, step.size),
-            (step.until, left_after(step)),
+            (step.until, remaining_after(step)),
             (step.until, Bytes::ZERO),
         ];
         sheet.line(&outline.map(|(time, bytes)| corner(time, bytes)), "f-ahead");
@@ -41,7 +41,7 @@ pub(super) fn draw(sheet: &mut Sheet, area: Rect, picture: &Picture<'_>) {
     }
     if let Some(pinned) = picture.pinned {
         let steps = pinned.steps.iter().filter(|step| step.size.0 > 0);
-        let corners = steps.flat_map(|step| [(step.from, step.size), (step.until, left_after(step))]);
+        let corners = steps.flat_map(|step| [(step.from, step.size), (step.until, remaining_after(step))]);
         let line: Vec<Point> = corners.map(|(time, bytes)| point(pinned, time, bytes)).collect();
         if !line.is_empty() {
             sheet.line(&line, "f-pinned-line");
@@ -57,6 +57,6 @@ pub(super) fn draw(sheet: &mut Sheet, area: Rect, picture: &Picture<'_>) {
     sheet.text_before((plot.right(), area.bottom() - 1), &span(longest), Font::Note, "");
 }
 
-fn left_after(step: &Step) -> Bytes {
+fn remaining_after(step: &Step) -> Bytes {
     step.size.saturating_sub(step.copied) + step.changed
 }

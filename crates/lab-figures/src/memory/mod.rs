@@ -138,7 +138,7 @@ impl Figure for MemoryCopy {
     fn read(&self, settings: &Settings, runs: &[Run]) -> Box<dyn Reading> {
         let (setup, moved) = (Setup::of(settings), move_of(&runs[0]));
         self.survey.borrow_mut().aim_at(setup, &moved);
-        Box::new(Moved { setup, moved, began: runs[0].began, survey: self.survey.clone() })
+        Box::new(FinishedMigration { setup, moved, began: runs[0].began, survey: self.survey.clone() })
     }
 }
 
@@ -199,14 +199,14 @@ fn move_of(run: &Run) -> Move {
 }
 
 /// A finished move.
-struct Moved {
+struct FinishedMigration {
     setup: Setup,
     moved: Move,
     began: lab_kernel::SimTime,
     survey: Rc<RefCell<Survey>>,
 }
 
-impl Reading for Moved {
+impl Reading for FinishedMigration {
     fn chapters(&self) -> Vec<Chapter> {
         let Self { moved, began, .. } = self;
         let steps = moved.steps.iter().map(|step| Chapter {

@@ -8,7 +8,7 @@ use lab_view::mark::Mark;
 use lab_world::World;
 use lab_world::state::Power;
 
-use super::{Blow, VOTERS, Votes, WITNESS, is_running, sides, toggle, vote_words, words};
+use super::{Disruption, VOTERS, Votes, WITNESS, is_running, sides, toggle, vote_words, words};
 use crate::sheet::{GAP, LINE, PAD, Sheet, columns, is_roomy, split_off_top};
 
 /// A mark for the cut, with a grip to drag it by.
@@ -102,7 +102,10 @@ fn draw_voters(sheet: &mut Sheet, area: Rect, votes: &Votes, session: &Session, 
         if after as u32 != votes.settings.get("cut") {
             continue;
         }
-        if votes.rounds.iter().any(|round| matches!(round.blow, Blow::Cut(_)) && round.from <= session.now())
+        if votes
+            .rounds
+            .iter()
+            .any(|round| matches!(round.blow, Disruption::Cut(_)) && round.from <= session.now())
         {
             sheet.line(&[(x, card(0).y - 4), (x, rail)], "f-cut");
         }

@@ -85,7 +85,7 @@ pub(crate) struct Quorum {
 
 /// What happens to the cluster at one instant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Blow {
+enum Disruption {
     Loss(Lost),
     /// Between this many nodes and the others.
     Cut(u32),
@@ -93,7 +93,7 @@ enum Blow {
 
 /// A blow, and the votes around it.
 struct Round {
-    blow: Blow,
+    blow: Disruption,
     from: SimTime,
     /// Shortly after the cluster has reacted.
     until: SimTime,
@@ -147,15 +147,18 @@ impl Figure for Quorum {
         let strike = |blow| {
             let hosts = hosts.clone();
             let commands = move |world: &World| match blow {
-                Blow::Loss(lost) => explore::commands(world, lost),
-                Blow::Cut(after) => designs::cut(&hosts[..after as usize], &hosts[after as usize..]).into(),
+                Disruption::Loss(lost) => explore::commands(world, lost),
+                Disruption::Cut(after) => {
+                    designs::cut(&hosts[..after as usize], &hosts[after as usize..]).into()
+                }
             };
             [
                 Step::then(move |world| commands(world).into_iter().map(Step::Must).collect()),
                 Step::Wait(SETTLE),
             ]
         };
-        let actions = [Step::Wait(LEAD)].into_iter().chain(blows(settings).into_iter().flat_map(strike));
+        let actions =
+            [Step::Wait(LEAD)].into_iter().chain(disruptions_in_order(settings).into_iter().flat_map(strike));
         vec![Experiment::on(design(settings), actions.collect())]
     }
 
@@ -163,7 +166,7 @@ impl Figure for Quorum {
         let (began, mut session) = (runs[0].began, runs[0].session.clone());
         session.seek(began);
         let (at_first, trials) = (sides(session.world()), self.trials_for(design(settings), &session));
-        let round = |(turn, blow): (u64, Blow)| {
+        let round = |(turn, blow): (u64, Disruption)| {
             let from = began + LEAD + SETTLE * turn;
             session.seek(from);
             let (at_failure, events) = (sides(session.world()), session.log().len());
@@ -172,7 +175,7 @@ impl Figure for Quorum {
             let until = reaction.map_or(from, |record| record.time) + SimDuration::from_secs(3);
             Round { blow, from, until, at_failure, settled: sides(session.world()) }
         };
-        let rounds = (0..).zip(blows(settings)).map(round).collect();
+        let rounds = (0..).zip(disruptions_in_order(settings)).map(round).collect();
         Box::new(Votes { settings: settings.clone(), began, at_first, rounds, trials })
     }
 }
@@ -213,7 +216,7 @@ fn toggle(settings: &Settings, voter: usize) -> Vec<Change> {
 }
 
 /// The losses in their order, and then the cut.
-fn blows(settings: &Settings) -> Vec<Blow> {
+fn disruptions_in_order(settings: &Settings) -> Vec<Disruption> {
     let loss = |voter| if voter == WITNESS { Lost::WITNESS } else { Lost::node(NodeId(voter as u32 + 1)) };
     let losses = lost_voters(settings).into_iter().map(loss);
     let losses: Vec<Lost> = if settings.get("timing") == 0 {
@@ -222,7 +225,7 @@ fn blows(settings: &Settings) -> Vec<Blow> {
         losses.reduce(Lost::and).into_iter().collect()
     };
     let cut = Some(settings.get("cut")).filter(|after| *after > 0);
-    losses.into_iter().map(Blow::Loss).chain(cut.map(Blow::Cut)).collect()
+    losses.into_iter().map(Disruption::Loss).chain(cut.map(Disruption::Cut)).collect()
 }
 
 fn changes_votes(event: &Event) -> bool {
@@ -242,7 +245,7 @@ fn is_running(sides: &[VoteCount]) -> bool {
 impl Reading for Votes {
     fn chapters(&self) -> Vec<Chapter> {
         let (label, sentence) =
-            ("All up".to_owned(), words::at_first(&self.at_first[0], self.settings.get("nodes")));
+            ("All up".to_owned(), words::opening_sentence(&self.at_first[0], self.settings.get("nodes")));
         let until = if self.rounds.is_empty() { SimDuration::ZERO } else { LEAD };
         let mut chapters = vec![Chapter { label, sentence, mark: Mark::Ok, from: SimDuration::ZERO, until }];
         let mut has_stopped = false;

@@ -4,7 +4,7 @@ use lab_text::{counted, listed};
 use lab_units::{NodeSet, Votes};
 use lab_view::cluster::{Vote, VoteCount};
 
-use super::{Blow, Round, is_running};
+use super::{Disruption, Round, is_running};
 
 pub(super) fn names(nodes: NodeSet) -> Vec<String> {
     nodes.iter().map(|node| format!("N{}", node.0)).collect()
@@ -23,16 +23,16 @@ pub(crate) const fn vote_words(vote: Vote) -> (&'static str, &'static str) {
     }
 }
 
-pub(super) fn label(blow: Blow) -> String {
+pub(super) fn label(blow: Disruption) -> String {
     match blow {
-        Blow::Loss(lost) if lost.len() > 1 => format!("{} lost", lost.len()),
-        Blow::Loss(lost) if lost.witness => "Witness lost".to_owned(),
-        Blow::Loss(lost) => format!("{} off", names(lost.nodes).join("")),
-        Blow::Cut(_) => "Cut".to_owned(),
+        Disruption::Loss(lost) if lost.len() > 1 => format!("{} lost", lost.len()),
+        Disruption::Loss(lost) if lost.witness => "Witness lost".to_owned(),
+        Disruption::Loss(lost) => format!("{} off", names(lost.nodes).join("")),
+        Disruption::Cut(_) => "Cut".to_owned(),
     }
 }
 
-pub(super) fn at_first(all: &VoteCount, nodes: u32) -> String {
+pub(super) fn opening_sentence(all: &VoteCount, nodes: u32) -> String {
     let has_witness_vote = all.witness_vote() != Vote::Withdrawn;
     let why = match (all.total().0.cmp(&nodes), has_witness_vote) {
         (std::cmp::Ordering::Less, _) => " One node has no vote, so that a split cannot end in a tie.",

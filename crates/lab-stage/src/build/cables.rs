@@ -122,7 +122,8 @@ pub(super) fn cables(lab: &Lab<'_>, host: HostId, network: &Network) -> Vec<Cabl
     match network.label.object {
         ObjectRef::Network(id) => {
             let nics = world.nics.ids_of(host).filter(|nic| world.nics[*nic].network == id);
-            nics.map(|nic| of_adapter(world, nic, network, heartbeats::beats_on(lab, host, id))).collect()
+            nics.map(|nic| of_adapter(world, nic, network, heartbeats::sends_heartbeats_on(lab, host, id)))
+                .collect()
         }
         _ => {
             let fault = world.storage_cut.contains(&host).then_some(CableFault::Unplugged);

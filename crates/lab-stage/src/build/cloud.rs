@@ -62,14 +62,15 @@ pub(super) fn remarks(world: &World, host: HostId) -> Vec<Remark> {
             _ => (),
         }
     }
-    let of_instances = [claim(&gone, "runs here", "run here"), claim(&unknown, "is off", "are off")];
+    let of_instances =
+        [belief_text(&gone, "runs here", "run here"), belief_text(&unknown, "is off", "are off")];
     (of_host.map(|(mark, what)| (mark, what.to_owned())).into_iter())
         .chain(of_instances.into_iter().flatten().map(|what| (Mark::Warn, what)))
         .map(|(mark, what)| Remark { mark, who: "Cloud believes", what })
         .collect()
 }
 
-fn claim(names: &[&Name], of_one: &str, of_several: &str) -> Option<String> {
+fn belief_text(names: &[&Name], of_one: &str, of_several: &str) -> Option<String> {
     match names {
         [] => None,
         [name] => Some(format!("{name} {of_one}")),

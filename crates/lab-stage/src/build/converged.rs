@@ -32,12 +32,12 @@ fn connect(lab: &Lab<'_>, scene: &mut Scene) {
     for host in scene.groups.iter_mut().flat_map(|group| &mut group.hosts) {
         let ObjectRef::Host(id) = host.label.object else { continue };
         host.cables = physical_cables(lab, id, &scene.networks);
-        all.bundles.extend(bundles::gather(lab, id, &mut host.cables));
+        all.bundles.extend(bundles::team_bundles(lab, id, &mut host.cables));
         all.loose.extend(loose_cables(lab.world, &all, &host.cables));
         all.blocks.extend(riders::blocks(lab, id, &host.cables));
     }
     all.lans.iter_mut().for_each(|lan| lans::mark_dropped(lab.world, lan, &all.blocks));
-    lans::plug_in_outsiders(lab.world, scene);
+    lans::attach_external_endpoints(lab.world, scene);
     let tracer = Tracer::new(lab);
     all.crossings = tracer.reroute(&all, scene);
     all.streams = streams::repairs(&tracer, &all, scene);
@@ -63,7 +63,7 @@ fn switch_of(world: &World, nic: NicId) -> NetworkId {
 }
 
 fn physical_cables(lab: &Lab<'_>, host: HostId, networks: &[Network]) -> Vec<Cable> {
-    let (world, beating) = (lab.world, beating_cables(lab, host));
+    let (world, beating) = (lab.world, heartbeat_cables(lab, host));
     let to = |network: &Network| match network.label.object {
         ObjectRef::Network(id) => (world.nics.ids_of(host))
             .filter(|nic| world.is_physical(*nic) && switch_of(world, *nic) == id)
@@ -75,13 +75,13 @@ fn physical_cables(lab: &Lab<'_>, host: HostId, networks: &[Network]) -> Vec<Cab
 }
 
 /// The cluster sends heartbeats from adapters with an address, so a member has only those of its riders (facts: networks A5).
-fn beating_cables(lab: &Lab<'_>, host: HostId) -> Vec<NicId> {
+fn heartbeat_cables(lab: &Lab<'_>, host: HostId) -> Vec<NicId> {
     let world = lab.world;
     let beats = |nic: &NicId| {
         world.nics[*nic].has_address()
             && world.nics[*nic].enabled
             && CableFault::of(world, *nic).is_none_or(CableFault::still_sends)
-            && heartbeats::beats_on(lab, host, world.nics[*nic].network)
+            && heartbeats::sends_heartbeats_on(lab, host, world.nics[*nic].network)
     };
     world
         .nics

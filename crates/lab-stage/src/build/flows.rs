@@ -153,7 +153,7 @@ fn selected_disks(lab: &Lab<'_>) -> Vec<Flow> {
             active_machines(lab, id).into_iter().flat_map(|it| of_service(lab, id, it)).collect()
         }
         Some(ObjectRef::Lun(lun)) => {
-            let users = lab.vms.iter().filter(|vm| !vm.is_idle() && may_use(lab.world, vm.id, lun));
+            let users = lab.vms.iter().filter(|vm| !vm.is_idle() && may_use_lun(lab.world, vm.id, lun));
             let flows =
                 users.map(|vm| of_vm(lab, vm, |path| path.lun == lun)).filter(|flows| !flows.is_empty());
             flows.take(MAX_ALIKE).flatten().collect()
@@ -163,7 +163,7 @@ fn selected_disks(lab: &Lab<'_>) -> Vec<Flow> {
 }
 
 /// A cheap test that spares most VMs the search for their paths.
-fn may_use(world: &World, vm: VmId, lun: LunId) -> bool {
+fn may_use_lun(world: &World, vm: VmId, lun: LunId) -> bool {
     let vm = &world.vms[vm];
     world.lun_of(vm) == Some(lun) || vm.uses(lun) || vm.guest.is_some() || !vm.san.is_empty()
 }
@@ -233,7 +233,9 @@ fn redirected(lab: &Lab<'_>) -> Vec<Flow> {
             _ => counted(vms.len(), "VM"),
         };
         flows.extend(
-            paths::to_home(lab.world, *host, *home).iter().map(|path| along(lab, vms[0], path, &whose)),
+            paths::paths_to_storage(lab.world, *host, *home)
+                .iter()
+                .map(|path| along(lab, vms[0], path, &whose)),
         );
     }
     flows

@@ -95,7 +95,7 @@ pub(super) fn owned_service(world: &World, machine: HostId) -> Option<(String, M
 }
 
 /// `runs APP1`, `standby`; `None` for a VM that is saved, or has nothing to do with a service.
-pub(super) fn duty(world: &World, vm: VmId) -> Option<String> {
+pub(super) fn service_role_text(world: &World, vm: VmId) -> Option<String> {
     let machine = world.vms[vm].guest.filter(|_| world.vms[vm].saved.is_none())?;
     let duties = services_of(world, machine).filter_map(|(_, service)| {
         let name = &service.spec.name;

@@ -17,7 +17,7 @@ pub(super) fn is_odd_beat(lab: &Lab<'_>) -> bool {
     delay.is_some_and(|delay| lab.now.as_nanos() / delay.as_nanos() % 2 == 1)
 }
 
-pub(super) fn beats_on(lab: &Lab<'_>, host: HostId, network: NetworkId) -> bool {
+pub(super) fn sends_heartbeats_on(lab: &Lab<'_>, host: HostId, network: NetworkId) -> bool {
     let nics = &lab.world.nics;
     let is_peer = |other| {
         other != host && nics.ids_of(other).any(|id| nics[id].network == network && nics[id].has_address())
@@ -46,7 +46,7 @@ pub(super) fn missed_beats(lab: &Lab<'_>, host: HostId) -> Option<(u32, u32)> {
     if lab_view::hosts::has_left_gracefully(&world.hosts[host]) && !is_missed {
         return None;
     }
-    let (missed, threshold) = match silence(lab, quorum, listener, (node, host)) {
+    let (missed, threshold) = match heartbeat_silence(lab, quorum, listener, (node, host)) {
         Some(counted) => counted,
         None => {
             let is_out = world.hosts[host].power == Power::Off || !quorum.strongest().nodes.contains(node);
@@ -58,7 +58,7 @@ pub(super) fn missed_beats(lab: &Lab<'_>, host: HostId) -> Option<(u32, u32)> {
 }
 
 /// `None` if the listener is not listening, or has heard nothing since its service started.
-fn silence(
+fn heartbeat_silence(
     lab: &Lab<'_>,
     quorum: &Quorum<'_>,
     listener: HostId,

@@ -133,8 +133,9 @@ fn over_network(world: &World, id: MigrationId) -> Flow {
 /// A VM's memory is saved or restored, or its files are copied. Of several paths, the first is drawn.
 fn through_disk(lab: &Lab<'_>, status: &VmStatus, transfer: &Transfer) -> Option<Flow> {
     let (world, vm) = (lab.world, &lab.world.vms[status.id]);
-    let stops_to =
-        |host, home| Some(paths::to_home(world, host, home).first()?.stops(world, vm_stop(status.id, host)));
+    let stops_to = |host, home| {
+        Some(paths::paths_to_storage(world, host, home).first()?.stops(world, vm_stop(status.id, host)))
+    };
     let stops_from =
         |host, home| stops_to(host, home).map(|stops| stops.into_iter().rev().collect::<Vec<_>>());
     let name = &vm.name;

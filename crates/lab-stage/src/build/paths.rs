@@ -7,7 +7,7 @@ use lab_world::command::SwitchKind;
 use lab_world::multipath::PathState;
 use lab_world::state::VmHome;
 
-use super::vm_status::is_detour;
+use super::vm_status::is_abnormal_redirection;
 use super::{cables, spaces};
 use crate::scene::Stop;
 
@@ -48,7 +48,8 @@ pub(super) fn of_vm(world: &World, id: VmId, host: HostId) -> Vec<DiskPath> {
             homes.push(drive.file.home);
         }
     }
-    let mut paths: Vec<DiskPath> = homes.into_iter().flat_map(|home| to_home(world, host, home)).collect();
+    let mut paths: Vec<DiskPath> =
+        homes.into_iter().flat_map(|home| paths_to_storage(world, host, home)).collect();
     paths.extend(
         vm.pass_through
             .iter()
@@ -78,12 +79,12 @@ pub(super) fn of_vm(world: &World, id: VmId, host: HostId) -> Vec<DiskPath> {
 pub(super) fn of_machine(world: &World, machine: HostId, lun: LunId) -> Vec<DiskPath> {
     let is_open = world.may_write(machine, lun);
     let Some(file) = world.vhd_of(lun) else { return to_lun(world, machine, lun, is_open) };
-    let paths = to_home(world, world.host_under(machine), file.home).into_iter();
+    let paths = paths_to_storage(world, world.host_under(machine), file.home).into_iter();
     paths.map(|path| DiskPath { lun, is_open, ..path }).collect()
 }
 
 /// Empty for a disk inside the host.
-pub(super) fn to_home(world: &World, host: HostId, home: VmHome) -> Vec<DiskPath> {
+pub(super) fn paths_to_storage(world: &World, host: HostId, home: VmHome) -> Vec<DiskPath> {
     let is_open = world.reaches_home(host, home);
     match home {
         VmHome::Local(_) => Vec::new(),
@@ -99,9 +100,9 @@ pub(super) fn to_home(world: &World, host: HostId, home: VmHome) -> Vec<DiskPath
 }
 
 fn detour(world: &World, host: HostId, csv: CsvId) -> Option<(NetworkId, HostId)> {
-    let coordinator = world.csvs[csv]
-        .coordinator
-        .filter(|_| world.csv_mode(host, csv).is_some_and(|mode| is_detour(world, csv, mode)))?;
+    let coordinator = world.csvs[csv].coordinator.filter(|_| {
+        world.csv_mode(host, csv).is_some_and(|mode| is_abnormal_redirection(world, csv, mode))
+    })?;
     Some((world.redirection_network(host, coordinator)?, coordinator))
 }
 

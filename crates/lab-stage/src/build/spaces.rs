@@ -115,7 +115,7 @@ fn describe_host(host: &mut Host, bays: &[Bay], spaces: &Spaces, backlog: &[u64]
     let (Some(bay), ObjectRef::Host(id)) = (bay_of(host, bays), host.label.object) else { return };
     let label = &mut host.label;
     let is_behind = bay.drives.iter().any(|drive| drive.bytes_of(Space::Stale) > 0);
-    if is_behind && label.mark == Mark::Ok && received(spaces, backlog, id) > 0 {
+    if is_behind && label.mark == Mark::Ok && repair_write_rate(spaces, backlog, id) > 0 {
         (label.mark, label.note) = (Mark::Moving, "catching up".to_owned());
         label.spoken += ", catching up";
     }
@@ -124,7 +124,7 @@ fn describe_host(host: &mut Host, bays: &[Bay], spaces: &Spaces, backlog: &[u64]
 }
 
 /// The bytes a second that jobs write to a host's drives.
-fn received(spaces: &Spaces, backlog: &[u64], host: HostId) -> u64 {
+fn repair_write_rate(spaces: &Spaces, backlog: &[u64], host: HostId) -> u64 {
     spaces
         .drives_of(host)
         .filter(|drive| backlog[drive.id.0 as usize] > 0)
@@ -134,7 +134,7 @@ fn received(spaces: &Spaces, backlog: &[u64], host: HostId) -> u64 {
 
 fn repair(world: &World, spaces: &Spaces, backlog: &[u64], network: NetworkId) -> Option<Repair> {
     let receives = |host: &HostId| {
-        received(spaces, backlog, *host) > 0 && network_to_peers(world, *host) == Some(network)
+        repair_write_rate(spaces, backlog, *host) > 0 && network_to_peers(world, *host) == Some(network)
     };
     let to: Vec<HostId> = spaces.nodes.iter().map(|node| node.host).filter(receives).collect();
     let first = *to.first()?;
@@ -144,7 +144,7 @@ fn repair(world: &World, spaces: &Spaces, backlog: &[u64], network: NetworkId) -
         if jobs.any(|job| job.kind == JobKind::Repair && !job.is_suspended) { "Repair" } else { "Rebalance" };
     let names: Vec<String> = to.iter().map(|host| world.host_name(*host).to_string()).collect();
     let whom = if to.len() > 2 { counted(to.len(), "host") } else { listed(&names, "") };
-    let rate = lab_text::rate(to.iter().map(|host| 8 * received(spaces, backlog, *host)).sum());
+    let rate = lab_text::rate(to.iter().map(|host| 8 * repair_write_rate(spaces, backlog, *host)).sum());
     let spoken = format!("copies flow over {} to {whom} at {rate}", world.networks[network].name);
     Some(Repair {
         label: label(

@@ -12,7 +12,7 @@ use lab_world::service::{OutageCause, Service, ServiceEvent};
 use lab_world::state::VmHome;
 
 use super::history::first_ping;
-use super::vm_status::{DiskAccess, VmStatus, is_detour, is_in_pool};
+use super::vm_status::{DiskAccess, VmStatus, is_abnormal_redirection, is_in_pool};
 use super::words::{SECOND, elapsed, label, whole_seconds};
 use super::{Lab, cables, guests};
 use crate::scene::{Layer, MAX_USERS, Ping, Users};
@@ -34,13 +34,13 @@ enum Quality {
 
 /// The users of one VM or service.
 #[derive(Clone, Copy)]
-struct Audience {
+struct UserGroup {
     object: ObjectRef,
     quality: Quality,
 }
 
 /// What users have seen lately.
-struct Past {
+struct RecentHistory {
     /// Nobody used it before, so earlier pings do not count.
     began: SimTime,
     /// For each ping since [`first_ping`].
@@ -56,14 +56,14 @@ pub(super) fn users(lab: &Lab<'_>) -> (Vec<Users>, Vec<Users>) {
     }
     let services = lab.world.services.iter().filter_map(|(id, service)| of_service(lab, id, service));
     let vms = lab.vms.iter().filter(|vm| has_own_users(lab, vm));
-    let all: Vec<Audience> = services.chain(vms.map(of_vm)).collect();
+    let all: Vec<UserGroup> = services.chain(vms.map(of_vm)).collect();
     let each = all.iter().filter(|_| all.len() <= MAX_USERS).filter_map(|one| card(lab, &[*one])).collect();
 
     let selected = selected(lab);
-    let (chosen, others): (Vec<Audience>, Vec<Audience>) =
+    let (chosen, others): (Vec<UserGroup>, Vec<UserGroup>) =
         all.iter().partition(|one| selected.contains(&one.object));
     let alike =
-        |mark: Mark| -> Vec<Audience> { others.iter().filter(|one| one.mark() == mark).copied().collect() };
+        |mark: Mark| -> Vec<UserGroup> { others.iter().filter(|one| one.mark() == mark).copied().collect() };
     let groups = chosen.into_iter().map(|one| vec![one]).chain([Mark::Bad, Mark::Warn, Mark::Ok].map(alike));
     (each, groups.filter_map(|group| card(lab, &group)).collect())
 }
@@ -106,8 +106,8 @@ fn has_own_users(lab: &Lab<'_>, vm: &VmStatus) -> bool {
             .is_none_or(|guest| guests::services_of(lab.world, guest).next().is_none())
 }
 
-fn of_vm(vm: &VmStatus) -> Audience {
-    Audience {
+fn of_vm(vm: &VmStatus) -> UserGroup {
+    UserGroup {
         object: ObjectRef::Vm(vm.id),
         quality: if vm.down.is_some() { Quality::CutOff } else { pace(vm) },
     }
@@ -121,7 +121,7 @@ fn pace(vm: &VmStatus) -> Quality {
     }
 }
 
-fn of_service(lab: &Lab<'_>, id: ServiceId, service: &Service) -> Option<Audience> {
+fn of_service(lab: &Lab<'_>, id: ServiceId, service: &Service) -> Option<UserGroup> {
     let quality = match service.outage {
         Some(outage) if outage.cause == OutageCause::Offline => return None,
         Some(_) if downtime(lab, id).up.is_none() => return None,
@@ -129,7 +129,7 @@ fn of_service(lab: &Lab<'_>, id: ServiceId, service: &Service) -> Option<Audienc
         Some(_) => Quality::CutOff,
         None => serving_vms(lab, service).map(pace).min().unwrap_or(Quality::Served),
     };
-    Some(Audience { object: ObjectRef::Service(id), quality })
+    Some(UserGroup { object: ObjectRef::Service(id), quality })
 }
 
 fn serving_vms<'a>(lab: &'a Lab<'_>, service: &Service) -> impl Iterator<Item = &'a VmStatus> + use<'a> {
@@ -137,7 +137,7 @@ fn serving_vms<'a>(lab: &'a Lab<'_>, service: &Service) -> impl Iterator<Item = 
     world.serving(service).into_iter().filter_map(move |machine| vms.get(world.vm_of(machine)?))
 }
 
-impl Audience {
+impl UserGroup {
     fn mark(&self) -> Mark {
         match self.quality {
             Quality::CutOff | Quality::PartlyCutOff(_) => Mark::Bad,
@@ -148,9 +148,9 @@ impl Audience {
 }
 
 /// The card of users who have the same mark. Each of its pings is the worst of theirs.
-fn card(lab: &Lab<'_>, group: &[Audience]) -> Option<Users> {
+fn card(lab: &Lab<'_>, group: &[UserGroup]) -> Option<Users> {
     let first = group.first()?;
-    let pasts: Vec<Past> =
+    let pasts: Vec<RecentHistory> =
         group.iter().filter(|_| group.len() <= MAX_MERGED).filter_map(|one| past(lab, one.object)).collect();
     let durations = || pasts.iter().map(|past| elapsed(past.cut_off_for));
     let is_alike = group.iter().all(|one| one.quality == first.quality);
@@ -176,7 +176,7 @@ fn card(lab: &Lab<'_>, group: &[Audience]) -> Option<Users> {
     Some(Users { label, network, pings })
 }
 
-fn name(lab: &Lab<'_>, group: &[Audience]) -> Option<String> {
+fn name(lab: &Lab<'_>, group: &[UserGroup]) -> Option<String> {
     let services = group.iter().filter(|one| matches!(one.object, ObjectRef::Service(_))).count();
     Some(match (group, group.len() - services) {
         ([one], _) => one.object.name(lab.world)?.to_string(),
@@ -186,7 +186,7 @@ fn name(lab: &Lab<'_>, group: &[Audience]) -> Option<String> {
     })
 }
 
-fn worst_pings(lab: &Lab<'_>, pasts: &[Past]) -> Vec<Ping> {
+fn worst_pings(lab: &Lab<'_>, pasts: &[RecentHistory]) -> Vec<Ping> {
     let Some(began) = pasts.iter().map(|past| past.began).min() else { return Vec::new() };
     let worst = |(at, time): (usize, SimTime)| {
         let any = |kind: &Ping| pasts.iter().any(|past| past.began <= time && past.pings[at] == *kind);
@@ -199,7 +199,7 @@ fn ping_times(now: SimTime) -> impl Iterator<Item = SimTime> {
     (whole_seconds(first_ping(now))..=whole_seconds(now)).map(|second| SimTime::ZERO + SECOND * second)
 }
 
-fn past(lab: &Lab<'_>, used: ObjectRef) -> Option<Past> {
+fn past(lab: &Lab<'_>, used: ObjectRef) -> Option<RecentHistory> {
     match used {
         ObjectRef::Vm(vm) => past_of_vm(lab, lab.vms.get(vm)?),
         ObjectRef::Service(id) => Some(past_of_service(lab, id)),
@@ -207,7 +207,7 @@ fn past(lab: &Lab<'_>, used: ObjectRef) -> Option<Past> {
     }
 }
 
-fn past_of_vm(lab: &Lab<'_>, vm: &VmStatus) -> Option<Past> {
+fn past_of_vm(lab: &Lab<'_>, vm: &VmStatus) -> Option<RecentHistory> {
     let view = lab.ledger.view_of(lab.world, vm.id, lab.now)?;
     let recent = &view.spans[view.spans.partition_point(|span| span.until < first_ping(lab.now))..];
     let ping = |time: SimTime| match recent.iter().find(|span| covers(span.from, span.until, time, lab.now)) {
@@ -219,16 +219,16 @@ fn past_of_vm(lab: &Lab<'_>, vm: &VmStatus) -> Option<Past> {
     // A VM that was off on purpose had no users.
     let switched_on = view.spans.iter().rfind(|span| span.reason == Reason::Ordered).map(|span| span.until);
     let lost = view.spans.iter().filter(|span| span.cause.is_lost());
-    Some(Past {
+    Some(RecentHistory {
         began: switched_on.unwrap_or(view.began),
         pings: ping_times(lab.now).map(ping).collect(),
-        cut_off_for: unbroken_until(lost.map(|span| (span.from, span.until)), lab.now),
+        cut_off_for: continuous_duration_until(lost.map(|span| (span.from, span.until)), lab.now),
     })
 }
 
-fn past_of_service(lab: &Lab<'_>, id: ServiceId) -> Past {
+fn past_of_service(lab: &Lab<'_>, id: ServiceId) -> RecentHistory {
     let downtime = downtime(lab, id);
-    let vms: Vec<Past> =
+    let vms: Vec<RecentHistory> =
         serving_vms(lab, &lab.world.services[id]).filter_map(|vm| past_of_vm(lab, vm)).collect();
     let ping = |(at, time): (usize, SimTime)| {
         let gap = downtime.gaps.iter().find(|gap| covers(gap.from, gap.until, time, lab.now));
@@ -246,10 +246,10 @@ fn past_of_service(lab: &Lab<'_>, id: ServiceId) -> Past {
         .iter()
         .rfind(|gap| gap.outage.cause == OutageCause::Offline || gap.until < lab.session.origin());
     let lost = downtime.gaps.iter().filter(|gap| gap.outage.cause != OutageCause::Offline);
-    Past {
+    RecentHistory {
         began: offline.map(|gap| gap.until).or(downtime.up.map(|(_, first)| first)).unwrap_or(SimTime::ZERO),
         pings: ping_times(lab.now).enumerate().map(ping).collect(),
-        cut_off_for: unbroken_until(lost.map(|gap| (gap.from, gap.until)), lab.now),
+        cut_off_for: continuous_duration_until(lost.map(|gap| (gap.from, gap.until)), lab.now),
     }
 }
 
@@ -275,8 +275,10 @@ fn was_disk_slow(lab: &Lab<'_>, vm: &VmStatus, time: SimTime) -> bool {
     };
     // The log does not say which mode a change has ended. It is taken to be the other one.
     let was_redirected = changes.and_then(|(changes, csv)| {
-        let last =
-            changes.iter().find(|(at, _)| *at <= time).map(|(_, mode)| is_detour(lab.world, csv, *mode));
+        let last = changes
+            .iter()
+            .find(|(at, _)| *at <= time)
+            .map(|(_, mode)| is_abnormal_redirection(lab.world, csv, *mode));
         last.or(changes
             .last()
             .filter(|_| !is_in_pool(lab.world, csv))
@@ -286,7 +288,7 @@ fn was_disk_slow(lab: &Lab<'_>, vm: &VmStatus, time: SimTime) -> bool {
     let is_still_redirected = || {
         let VmHome::Csv(csv) = lab.world.vms[vm.id].home else { return false };
         let mode = lab.world.csvs.get(csv).and_then(|it| it.modes.get(&vm.host));
-        mode.is_some_and(|mode| is_detour(lab.world, csv, *mode))
+        mode.is_some_and(|mode| is_abnormal_redirection(lab.world, csv, *mode))
     };
     was_redirected.unwrap_or_else(is_still_redirected)
         || lab.world.vms[vm.id].last_slow_disk.is_some_and(|(from, until)| (from..until).contains(&time))
@@ -303,6 +305,9 @@ fn covers(from: SimTime, until: SimTime, time: SimTime, now: SimTime) -> bool {
 }
 
 /// The length of the periods that lead up to `now` without a break.
-fn unbroken_until(periods: impl DoubleEndedIterator<Item = (SimTime, SimTime)>, now: SimTime) -> SimDuration {
+fn continuous_duration_until(
+    periods: impl DoubleEndedIterator<Item = (SimTime, SimTime)>,
+    now: SimTime,
+) -> SimDuration {
     now.since(periods.rev().fold(now, |began, (from, until)| if until == began { from } else { began }))
 }

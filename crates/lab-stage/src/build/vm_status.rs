@@ -91,7 +91,7 @@ impl VmStatus {
     }
 }
 
-pub(super) fn is_detour(world: &World, csv: CsvId, mode: CsvMode) -> bool {
+pub(super) fn is_abnormal_redirection(world: &World, csv: CsvId, mode: CsvMode) -> bool {
     matches!(mode, CsvMode::FileSystem(_) | CsvMode::Block)
         && world.csvs.get(csv).is_none_or(|volume| mode != lab_view::storage::usual_mode(world, volume.lun))
 }
@@ -103,7 +103,9 @@ pub(super) fn is_in_pool(world: &World, csv: CsvId) -> bool {
 fn detours(world: &World) -> Set<(HostId, CsvId)> {
     let of_volume = |(csv, volume): (CsvId, &lab_world::state::Csv)| {
         let modes = lab_view::storage::redirected(world, volume.lun).into_iter();
-        modes.filter(move |(_, mode)| is_detour(world, csv, *mode)).map(move |(host, _)| (host, csv))
+        modes
+            .filter(move |(_, mode)| is_abnormal_redirection(world, csv, *mode))
+            .map(move |(host, _)| (host, csv))
     };
     world.csvs.iter().flat_map(of_volume).collect()
 }

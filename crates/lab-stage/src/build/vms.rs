@@ -93,7 +93,7 @@ fn present(lab: &Lab<'_>, status: &VmStatus, guest_group: Option<(usize, &str)>)
     // A slow disk matters less than a guest that is of no use.
     let news = news(lab, status).filter(|(its, _)| *its != Mark::Ok || mark == Mark::Ok);
     let (mark, news) = news.map_or((mark, None), |(mark, news)| (mark, Some(news)));
-    let duty = guests::duty(world, status.id)
+    let duty = guests::service_role_text(world, status.id)
         .or_else(|| lab.instance_names.get(&status.id).map(|it| it.to_string()));
     let memory = lab_text::bytes(vm.assigned.0);
     let note = match (&news, mark) {

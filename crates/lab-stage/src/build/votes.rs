@@ -125,7 +125,7 @@ impl<'a> Quorum<'a> {
             ""
         };
         let note = if lab.shows(Layer::Votes) { note } else { "" };
-        // Red needs its word even where votes are left out.
+        // A red mark needs its label even when the votes layer is hidden.
         let verdict = if lab.shows(Layer::Votes) || mark == Mark::Bad { verdict } else { "" };
         let spoken = [kind, &side, degraded, note, verdict];
         Boundary {

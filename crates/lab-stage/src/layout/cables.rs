@@ -209,7 +209,10 @@ fn gap_between_partitions(plan: &Plan<'_>) -> Option<i32> {
 }
 
 /// What is wrong with these cables, with its subject and without: `iSCSI unplugged`, `unplugged`.
-pub(super) fn trouble<'a>(plan: &Plan<'_>, cables: impl Iterator<Item = &'a Cable>) -> Option<[String; 2]> {
+pub(super) fn cable_fault_labels<'a>(
+    plan: &Plan<'_>,
+    cables: impl Iterator<Item = &'a Cable>,
+) -> Option<[String; 2]> {
     let broken: Vec<&Cable> = cables.filter(|it| it.state == CableState::Broken).collect();
     let first = broken.first()?;
     let note =
@@ -227,7 +230,7 @@ fn draw_cable_note(canvas: &mut Canvas, plan: &Plan<'_>, place: &HostPlace<'_>, 
     let ports =
         || place.ports.iter().filter(|port| port.side == side && plan.member_name(port.cable).is_none());
     let (Some(left), Some(right)) = (ports().next(), ports().next_back()) else { return };
-    let Some([full, note]) = trouble(plan, ports().map(|port| port.cable)) else { return };
+    let Some([full, note]) = cable_fault_labels(plan, ports().map(|port| port.cable)) else { return };
     let y = mark_of((0, edge(place, side)), side).1 + 4;
     let after = |text| (text, (right.x + REACH + 3, y));
     let before = |text| (text, (left.x - REACH - 3 - Font::Strong.width(text), y));

@@ -85,10 +85,11 @@ pub(super) fn chosen<'a>(plan: &Plan<'a>) -> Vec<Card<'a>> {
 /// From a card to where its cable turns to the network.
 pub(super) fn way_out(plan: &Plan<'_>, object: ObjectRef, card: Rect, rail: Rail<'_>) -> Vec<Point> {
     if Side::of(rail.network) != Side::Above {
-        // Behind a host it would look like that host's cable, so it goes round them all.
+        // A cable behind a host would look like that host's cable, so it goes round all hosts.
         return vec![card.centre(), (plan.size.0 - EDGE - 5, card.centre().1)];
     }
-    if let Some(x) = converged::hooked(plan.scene).and_then(|(all, hooks)| (hooks.card_tap)(plan, all, card))
+    if let Some(x) =
+        converged::scene_with_hooks(plan.scene).and_then(|(all, hooks)| (hooks.card_tap)(plan, all, card))
     {
         return vec![(x, card.bottom())];
     }

@@ -53,7 +53,7 @@ pub(crate) fn hooks() -> Hooks {
     }
 }
 
-pub(super) fn hooked(scene: &Scene) -> Option<(&Converged, &'static Hooks)> {
+pub(super) fn scene_with_hooks(scene: &Scene) -> Option<(&Converged, &'static Hooks)> {
     Some((scene.converged.as_deref()?, &crate::converged_hooks()?.layout))
 }
 

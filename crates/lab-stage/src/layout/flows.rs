@@ -17,7 +17,7 @@ const CLEAR_OF_GAUGE: i32 = 36;
 const BEND: i32 = 8;
 
 pub(super) fn draw(canvas: &mut Canvas, plan: &Plan<'_>) {
-    let legs_of = |at: usize, flow: &Flow| match converged::hooked(plan.scene) {
+    let legs_of = |at: usize, flow: &Flow| match converged::scene_with_hooks(plan.scene) {
         Some((all, hooks)) => (hooks.legs)(canvas, plan, all, at),
         None => flow.stops.windows(3).filter_map(|it| leg(canvas, plan, flow.kind, it)).collect(),
     };
@@ -40,12 +40,12 @@ pub(super) fn draw(canvas: &mut Canvas, plan: &Plan<'_>) {
         let mark =
             if flow.kind == FlowKind::Memory && flow.mark != Mark::Bad { Mark::Moving } else { flow.mark };
         let middles: Vec<Point> = legs.iter().map(|leg| leg.middle).collect();
-        tag::draw(canvas, &shorter_and_shorter(&flow.caption), mark, &middles, 300);
+        tag::draw(canvas, &caption_variants(&flow.caption), mark, &middles, 300);
     }
 }
 
 /// A caption, and ever shorter parts of it that keep its point.
-fn shorter_and_shorter(caption: &str) -> [&str; 3] {
+fn caption_variants(caption: &str) -> [&str; 3] {
     fn first_clause(text: &str) -> &str {
         [", ", " at ", " through "]
             .into_iter()
@@ -133,8 +133,8 @@ fn out_of_host(
         return vec![(x, y), (rect.right() + 3, y)];
     };
     let ways = match from {
-        Some(from) => ways_from(from, rect, side, x),
-        None => return way_through(canvas, place, side, x),
+        Some(from) => routes_from_vm(from, rect, side, x),
+        None => return route_through_host(canvas, place, side, x),
     };
     let is_free = |pair: &[Point]| {
         let stretch = Rect::between(pair[0], pair[1]);
@@ -145,7 +145,7 @@ fn out_of_host(
 }
 
 /// From a VM to a port of its host: the direct ways first, and last the one along the wall, which is always free.
-fn ways_from(from: Rect, host: Rect, side: Side, x: i32) -> Vec<Vec<Point>> {
+fn routes_from_vm(from: Rect, host: Rect, side: Side, x: i32) -> Vec<Vec<Point>> {
     let (start, gap, lane, edge) = match side {
         Side::Above => (from.y, from.y - 3, host.y + LANE, host.y),
         Side::Inside | Side::Below => (from.bottom(), from.bottom() + 3, host.bottom() - LANE, host.bottom()),
@@ -172,7 +172,7 @@ fn ways_from(from: Rect, host: Rect, side: Side, x: i32) -> Vec<Vec<Point>> {
 }
 
 /// Traffic that a host passes on turns inside it, at a point that all its ports share.
-fn way_through(canvas: &Canvas, place: &HostPlace<'_>, side: Side, x: i32) -> Vec<Point> {
+fn route_through_host(canvas: &Canvas, place: &HostPlace<'_>, side: Side, x: i32) -> Vec<Point> {
     let rect = place.rect;
     if side == Side::Above {
         return vec![(x, rect.y)];

@@ -36,7 +36,9 @@ pub(super) fn body(plan: &Plan<'_>, host: Rect) -> Rect {
 pub(super) fn draw(canvas: &mut Canvas, plan: &Plan<'_>, place: &HostPlace<'_>) {
     let (host, rect, room) = (place.host, place.rect, body(plan, place.rect));
     let mut item = Item::boxed(&host.label, "d-host", rect, 10).with_class("is-dark", !host.has_power);
-    if let Some([trouble, _]) = cables::trouble(plan, host.cables.iter()).filter(|_| place.ports.is_empty()) {
+    if let Some([trouble, _]) =
+        cables::cable_fault_labels(plan, host.cables.iter()).filter(|_| place.ports.is_empty())
+    {
         cables::draw_break(&mut item, (rect.width - 12, rect.height), 6);
         item.spoken = format!("{}, {trouble}", item.spoken);
     }

@@ -123,10 +123,10 @@ impl<'a> Plan<'a> {
         let width = width.max(storage::least_width(scene));
         let names_end = names_end(scene, width);
         let pool = spaces::pool_height(scene, (width, height));
-        let room = converged::hooked(scene)
+        let room = converged::scene_with_hooks(scene)
             .map_or_else(Room::default, |(all, hooks)| (hooks.room)(scene, all, width));
         let rows = |wants| Rows::new(scene, width, has_bands, pool, &room, wants);
-        let least = Wants { hosts: 0, gap: 0, disk_rows: 1, top: 0 };
+        let least = HeightBudget { hosts: 0, gap: 0, disk_rows: 1, top: 0 };
         let columns = Columns::new(scene, width, height - rows(least).height, names_end);
         let rows = rows(share_height(scene, &columns, height, storage::wanted_rows(scene, width), &|it| {
             rows(it).height
@@ -158,7 +158,8 @@ impl<'a> Plan<'a> {
 
     /// The name of its adapter, if the cable is in a team and so is drawn with its bundle.
     pub(super) fn member_name(&self, cable: &Cable) -> Option<&'a str> {
-        converged::hooked(self.scene).and_then(|(all, hooks)| (hooks.member_name)(all, cable.label.object))
+        converged::scene_with_hooks(self.scene)
+            .and_then(|(all, hooks)| (hooks.member_name)(all, cable.label.object))
     }
 
     /// Where the cable with this index, of so many, leaves a box.
@@ -174,7 +175,7 @@ fn names_end(scene: &Scene, width: i32) -> i32 {
 
 /// How the height is used.
 #[derive(Clone, Copy)]
-struct Wants {
+struct HeightBudget {
     hosts: i32,
     gap: i32,
     disk_rows: i32,
@@ -188,13 +189,13 @@ fn share_height(
     columns: &Columns,
     height: i32,
     disk_rows: i32,
-    used: &dyn Fn(Wants) -> i32,
-) -> Wants {
-    let mut wants = Wants { hosts: columns.height(tile::lowest(scene)), gap: 0, disk_rows: 1, top: 0 };
+    used: &dyn Fn(HeightBudget) -> i32,
+) -> HeightBudget {
+    let mut wants = HeightBudget { hosts: columns.height(tile::lowest(scene)), gap: 0, disk_rows: 1, top: 0 };
     if columns.is_wired {
         wants.hosts = host::LOWEST;
     }
-    let mut grow = |field: fn(&mut Wants) -> &mut i32, most: i32| {
+    let mut grow = |field: fn(&mut HeightBudget) -> &mut i32, most: i32| {
         let mut next = wants;
         while *field(&mut next) < most {
             *field(&mut next) += 1;
@@ -207,11 +208,18 @@ fn share_height(
     grow(|it| &mut it.disk_rows, disk_rows);
     grow(|it| &mut it.hosts, columns.height(TALLEST_HOST));
     grow(|it| &mut it.gap, WIDEST_GAP);
-    Wants { top: (height - used(wants)).max(0) / 2, ..wants }
+    HeightBudget { top: (height - used(wants)).max(0) / 2, ..wants }
 }
 
 impl<'a> Rows<'a> {
-    fn new(scene: &'a Scene, width: i32, has_bands: bool, pool: i32, room: &Room, wants: Wants) -> Rows<'a> {
+    fn new(
+        scene: &'a Scene,
+        width: i32,
+        has_bands: bool,
+        pool: i32,
+        room: &Room,
+        wants: HeightBudget,
+    ) -> Rows<'a> {
         let mut rows = Rows { height: wants.top + 4 + wants.gap, ..Rows::default() };
         let has_cards = !scene.user_groups.is_empty() || !scene.remotes.is_empty();
         let has_guest_row = !has_bands && !scene.guest_groups.is_empty();

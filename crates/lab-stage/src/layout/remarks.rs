@@ -32,7 +32,7 @@ fn height_of(lines: usize) -> i32 {
     if lines == 0 { 0 } else { lines as i32 * LINE + AROUND }
 }
 
-/// Draws it along the bottom of the room, and returns the height that it took.
+/// Draws the remarks along the bottom of the area, and returns the height used.
 pub(super) fn draw(item: &mut Item, host: &Host, room: Rect, most: i32) -> i32 {
     let (left, width) = (room.x + PAD, room.width - 2 * PAD);
     let mut lines = lines(host, width, height(host, room.width) <= most);
@@ -60,7 +60,7 @@ pub(super) fn draw(item: &mut Item, host: &Host, room: Rect, most: i32) -> i32 {
 }
 
 /// `Cluster: isolated`. It keeps who says so, because a belief must not read as a fact.
-pub(super) fn briefly(remark: &Remark) -> String {
+pub(super) fn short_remark(remark: &Remark) -> String {
     let first = |text: &str, joint| text.split(joint).next().unwrap_or_default().to_owned();
     let who = if remark.who == "Cluster service" { "Service" } else { remark.who };
     format!("{}: {}", first(who, ' '), first(&remark.what, ','))
@@ -71,7 +71,7 @@ fn lines(host: &Host, width: i32, is_full: bool) -> Vec<Line> {
     let mut lines = Vec::new();
     for remark in &host.remarks {
         let whole = format!("{}: {}", remark.who, remark.what);
-        let text = if is_full || Font::Strong.width(&whole) <= width { whole } else { briefly(remark) };
+        let text = if is_full || Font::Strong.width(&whole) <= width { whole } else { short_remark(remark) };
         let wrapped = Font::Strong.wrap(&text, width, if is_full { 4 } else { 1 });
         lines.extend(wrapped.into_iter().map(|line| Line::Text(line, Font::Strong, remark.mark)));
     }

@@ -38,34 +38,34 @@ pub(crate) fn hooks() -> Hooks {
     }
 }
 
-fn hooked(scene: &Scene) -> Option<(&Storage, &'static Hooks)> {
+fn scene_with_hooks(scene: &Scene) -> Option<(&Storage, &'static Hooks)> {
     Some((scene.spaces.as_ref()?, &crate::spaces_hooks()?.layout))
 }
 
 /// The height of the cards and the key, in a frame of this size.
 pub(super) fn pool_height(scene: &Scene, frame: (i32, i32)) -> i32 {
-    hooked(scene).map_or(0, |(storage, hooks)| (hooks.pool_height)(storage, frame))
+    scene_with_hooks(scene).map_or(0, |(storage, hooks)| (hooks.pool_height)(storage, frame))
 }
 
 /// How much of a host's height its drives take.
 pub(super) fn bay_height(scene: &Scene, host: Rect) -> i32 {
-    hooked(scene).map_or(0, |(storage, hooks)| (hooks.bay_height)(scene, storage, host))
+    scene_with_hooks(scene).map_or(0, |(storage, hooks)| (hooks.bay_height)(scene, storage, host))
 }
 
 /// What is wrong with a tile's drives, if they have no caption to say it.
 pub(super) fn tile_line(plan: &Plan<'_>, place: &HostPlace<'_>) -> Option<News> {
-    hooked(plan.scene).and_then(|(storage, hooks)| (hooks.tile_line)(plan, storage, place))
+    scene_with_hooks(plan.scene).and_then(|(storage, hooks)| (hooks.tile_line)(plan, storage, place))
 }
 
 pub(super) fn draw_bay(canvas: &mut Canvas, plan: &Plan<'_>, place: &HostPlace<'_>) {
-    if let Some((storage, hooks)) = hooked(plan.scene) {
+    if let Some((storage, hooks)) = scene_with_hooks(plan.scene) {
         (hooks.draw_bay)(canvas, plan, storage, place);
     }
 }
 
 /// Draws all that lies outside the hosts.
 pub(super) fn draw(canvas: &mut Canvas, plan: &Plan<'_>) {
-    if let Some((storage, hooks)) = hooked(plan.scene) {
+    if let Some((storage, hooks)) = scene_with_hooks(plan.scene) {
         (hooks.draw)(canvas, plan, storage);
     }
 }
@@ -92,9 +92,9 @@ fn bay_of<'a>(storage: &'a Storage, place: &HostPlace<'_>) -> Option<&'a Bay> {
 }
 
 /// As many of a text's clauses as fit, or the beginning of the first.
-pub(super) fn clauses(font: Font, text: &str, room: i32) -> String {
+pub(super) fn fitting_clauses(font: Font, text: &str, room: i32) -> String {
     match text.rsplit_once(", ") {
-        Some((start, _)) if font.width(text) > room => clauses(font, start, room),
+        Some((start, _)) if font.width(text) > room => fitting_clauses(font, start, room),
         _ => font.fit(text, room),
     }
 }

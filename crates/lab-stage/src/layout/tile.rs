@@ -61,11 +61,11 @@ pub(super) fn line(plan: &Plan<'_>, place: &HostPlace<'_>) -> (Mark, [String; 2]
     let host = place.host;
     let (label, all) = (&host.label, counted(host.counts.all as usize, "VM"));
     let of_all = |count: u32, what: &str| [format!("{count} of {all} {what}"), format!("{count} {what}")];
-    let remark = host.remarks.first().map(|remark| (remark.mark, remarks::briefly(remark)));
+    let remark = host.remarks.first().map(|remark| (remark.mark, remarks::short_remark(remark)));
     let missed = host
         .missed_beats
         .map(|(missed, of)| [format!("{missed}/{of} beats missed"), format!("{missed} missed")]);
-    match (remark, missed.or_else(|| cables::trouble(plan, host.cables.iter()))) {
+    match (remark, missed.or_else(|| cables::cable_fault_labels(plan, host.cables.iter()))) {
         (Some((_, remark)), _) if label.mark != Mark::Ok => {
             (label.mark, [format!("{}; {remark}", label.note), label.note.clone()])
         }

@@ -54,7 +54,7 @@ pub(super) fn least_height(plan: &Plan<'_>, host: &Host) -> i32 {
     bands_height(plan) + if host.vms.len().max(host.counts.all as usize) > in_bands { LOW_ROW } else { 0 }
 }
 
-/// Draws them from the top of the room.
+/// Draws the VMs from the top of the area.
 pub(super) fn draw(canvas: &mut Canvas, plan: &Plan<'_>, place: &HostPlace<'_>, room: Rect) {
     let (host, mut shown) = (place.host, Vec::new());
     for at in 0..band_count(plan) {
@@ -65,7 +65,7 @@ pub(super) fn draw(canvas: &mut Canvas, plan: &Plan<'_>, place: &HostPlace<'_>, 
     }
     let rest = Rect { y: room.y + bands_height(plan), height: room.height - bands_height(plan), ..room };
     let others: Vec<&Vm> = host.vms.iter().filter(|vm| !plan.has_bands || vm.guest_group.is_none()).collect();
-    let unnamed = host.counts.all as usize - residents(host.vms.iter()).min(host.counts.all as usize);
+    let unnamed = host.counts.all as usize - resident_count(host.vms.iter()).min(host.counts.all as usize);
     let left_out = host.vms.len() - others.len() - shown.len() + unnamed;
     let (mut slots, mut tally) = arrange(rest, others.len(), left_out > 0);
     // The icon of a DVD would leave no room for the name.
@@ -78,7 +78,7 @@ pub(super) fn draw(canvas: &mut Canvas, plan: &Plan<'_>, place: &HostPlace<'_>, 
         *beside = Rect { x: beside.x + LENT_TO_ICON, width: beside.width - LENT_TO_ICON, ..*beside };
     }
     if let Some(only) =
-        tally.filter(|_| slots.is_empty() && others.first().is_some_and(|vm| is_news(plan, vm)))
+        tally.filter(|_| slots.is_empty() && others.first().is_some_and(|vm| needs_own_chip(plan, vm)))
     {
         slots.push(Rect { width: only.width - SHORT_COUNT, ..only });
         tally = Some(Rect { x: only.right() - SHORT_COUNT, width: SHORT_COUNT, ..only });
@@ -94,13 +94,13 @@ pub(super) fn draw(canvas: &mut Canvas, plan: &Plan<'_>, place: &HostPlace<'_>, 
 }
 
 /// Whether the VM is unhealthy, migrating, or at the end of a path. Such a VM is never replaced by a count.
-fn is_news(plan: &Plan<'_>, vm: &Vm) -> bool {
+fn needs_own_chip(plan: &Plan<'_>, vm: &Vm) -> bool {
     let is_it = |stop: &Stop| matches!(stop, Stop::Vm { vm: object, .. } if *object == vm.label.object);
     !matches!(vm.label.mark, Mark::Ok | Mark::Off)
         || plan.scene.flows.iter().flat_map(|flow| &flow.stops).any(is_it)
 }
 
-fn residents<'a>(vms: impl Iterator<Item = &'a Vm>) -> usize {
+fn resident_count<'a>(vms: impl Iterator<Item = &'a Vm>) -> usize {
     vms.filter(|vm| vm.presence != Presence::Expected).count()
 }
 
@@ -186,8 +186,8 @@ pub(super) fn write_label(item: &mut Item, label: &Label, slot: Rect, right: i32
 
 /// Stands for the VMs without a slot.
 fn count(host: &Host, shown: &[(&Vm, Rect)], slot: Rect) -> Item {
-    let drawn = |mark| residents(shown.iter().map(|it| it.0).filter(|vm| vm.label.mark == mark)) as u32;
-    let rest = host.counts.all.saturating_sub(residents(shown.iter().map(|it| it.0)) as u32);
+    let drawn = |mark| resident_count(shown.iter().map(|it| it.0).filter(|vm| vm.label.mark == mark)) as u32;
+    let rest = host.counts.all.saturating_sub(resident_count(shown.iter().map(|it| it.0)) as u32);
     let (down, moving) = (
         host.counts.down.saturating_sub(drawn(Mark::Bad)),
         host.counts.moving.saturating_sub(drawn(Mark::Moving)),

@@ -71,7 +71,7 @@ pub struct Card {
     pub label: Label,
     /// `three-way mirror, 2 TB`, `6 TB free`.
     pub about: String,
-    /// Of its repair or rebalance.
+    /// The progress of a repair or rebalance.
     pub done_percent: Option<u32>,
 }
 

@@ -54,12 +54,12 @@ fn missing_vlan(hosts: u32) -> Session {
     preset(hosts, script)
 }
 
-fn look(session: &Session, selected: Option<ObjectRef>) -> Scene {
+fn build_scene(session: &Session, selected: Option<ObjectRef>) -> Scene {
     scene(session, &mut Default::default(), &Focus { selected, hidden: &[] })
 }
 
 fn opened(session: &Session) -> Scene {
-    look(session, look(session, None).converged.map(|all| all.bundles[0].label.object))
+    build_scene(session, build_scene(session, None).converged.map(|all| all.bundles[0].label.object))
 }
 
 /// `NIC1 active: Management SMB1` for each member of the first team.
@@ -72,7 +72,7 @@ fn members(session: &Session) -> Vec<String> {
         .collect()
 }
 
-fn says(drawing: &Drawing, words: &str) -> bool {
+fn shows_text(drawing: &Drawing, words: &str) -> bool {
     let mut shapes = drawing.items.iter().flat_map(|item| &item.shapes);
     shapes.any(|shape| matches!(shape, Shape::Text { text, .. } if text.contains(words)))
 }
@@ -141,12 +141,12 @@ fn closed_and_open_teams_fit_and_every_member_can_be_pulled() {
 
 #[test]
 fn cables_outside_a_team_are_named() {
-    let scene = look(&preset(2, LOOSE), None);
+    let scene = build_scene(&preset(2, LOOSE), None);
     // The first is the picture beside a lesson on a laptop.
     for frame in [(700, 510), (1200, 700)] {
         let drawing = draw(&scene, frame);
         for name in ["NIC2", "NIC4", "NIC5", "NIC6", "1 × 10"] {
-            assert!(says(&drawing, name), "{name} in {frame:?}");
+            assert!(shows_text(&drawing, name), "{name} in {frame:?}");
         }
         for (cable, name) in &scene.converged.as_ref().unwrap().loose {
             let ring = drawing.item(&cable.key()).and_then(Item::place).unwrap();
@@ -159,21 +159,24 @@ fn cables_outside_a_team_are_named() {
 #[test]
 fn a_subnet_of_two_linked_switches_is_named_once() {
     let loose = "New-LabHost N3; Add-LabNic N3 Switch1 -Name A; Add-LabNic N3 Switch2 -Name B";
-    let scene = look(&preset(2, loose), None);
+    let scene = build_scene(&preset(2, loose), None);
     let names: Vec<_> =
         scene.converged.as_ref().unwrap().lans[0].subnets.iter().map(|it| &it.label.name).collect();
     assert_eq!(names, ["10.0.0.0/24", "Management", "SMB1", "SMB2"]);
-    assert!(FRAMES.iter().all(|frame| says(&draw(&scene, *frame), "Subnets:")));
+    assert!(FRAMES.iter().all(|frame| shows_text(&draw(&scene, *frame), "Subnets:")));
 }
 
 #[test]
 fn a5_subnets_are_not_drawn_as_switches_and_virtual_adapters_have_no_cables() {
-    let scene = look(&preset(2, ""), None);
+    let scene = build_scene(&preset(2, ""), None);
     assert!(scene.networks.iter().map(|it| &it.label.name).eq(["Switch1", "Switch2"]));
     assert!(scene.groups[0].hosts[0].cables.iter().map(|it| &it.label.name).eq(["NIC1 of N1", "NIC2 of N1"]));
     for frame in FRAMES {
         let drawing = draw(&scene, frame);
-        assert!(["Management", "SMB1", "712", "10 Gbps"].iter().all(|it| says(&drawing, it)), "{frame:?}");
+        assert!(
+            ["Management", "SMB1", "712", "10 Gbps"].iter().all(|it| shows_text(&drawing, it)),
+            "{frame:?}"
+        );
     }
 }
 
@@ -183,9 +186,9 @@ fn t6_traffic_and_heartbeats_leave_an_unplugged_team_member() {
     assert_eq!(members(&session), ["NIC1 active: Management SMB1 SQL1", "NIC2 active: SMB2"]);
     run(&mut session, "Disable-LabNic N1 NIC1");
     assert_eq!(members(&session), ["NIC1 failed, unplugged: ", "NIC2 active: Management SMB1 SMB2 SQL1"]);
-    let scene = look(&session, SQL1);
+    let scene = build_scene(&session, SQL1);
     assert!(scene.groups[0].hosts[0].cables.iter().map(|it| it.has_beats).eq([false, true]));
-    assert!(FRAMES.iter().all(|frame| says(&draw(&scene, *frame), "1 lost")));
+    assert!(FRAMES.iter().all(|frame| shows_text(&draw(&scene, *frame), "1 lost")));
     assert_eq!(cables(&session, &scene.converged.unwrap().crossings[0].1), "outside > N1.NIC2");
 }
 
@@ -206,13 +209,13 @@ fn t3_standby_member_carries_traffic_while_the_other_waits() {
 #[test]
 fn a4_a_missing_vlan_is_shown_at_its_port_while_the_cable_stays_green() {
     for hosts in [2, 8] {
-        let scene = look(&missing_vlan(hosts), SQL1);
+        let scene = build_scene(&missing_vlan(hosts), SQL1);
         let all = scene.converged.as_ref().unwrap();
         assert_eq!(all.bundles[0].label.mark, Mark::Ok);
         assert!(scene.groups[0].hosts[0].cables.iter().all(|cable| cable.state == CableState::Up));
         assert!(all.crossings[0].1.to[0].is_dropped);
         for drawing in FRAMES.map(|frame| draw(&scene, frame)) {
-            assert!(says(&drawing, "no VLAN 30") || says(&drawing, "drops VLAN 30"));
+            assert!(shows_text(&drawing, "no VLAN 30") || shows_text(&drawing, "drops VLAN 30"));
         }
     }
 }
@@ -221,7 +224,7 @@ fn a4_a_missing_vlan_is_shown_at_its_port_while_the_cable_stays_green() {
 fn b4_migrations_storage_and_repairs_use_both_members() {
     for (script, selected) in [(MIGRATE, None), ("", SQL1), (REPAIR, None)] {
         let session = preset(2, script);
-        let all = look(&session, selected).converged.unwrap();
+        let all = build_scene(&session, selected).converged.unwrap();
         let crossing = all.streams.first().map(|it| &it.crossing).or(all.crossings.last().map(|it| &it.1));
         assert_eq!(cables(&session, crossing.unwrap()), "N1.NIC1 N1.NIC2 > N2.NIC1 N2.NIC2", "{script}");
     }
@@ -231,7 +234,7 @@ fn b4_migrations_storage_and_repairs_use_both_members() {
 fn t5_one_connection_of_test_traffic_uses_one_member() {
     let session = preset(3, TEST_TRAFFIC);
     assert_eq!(
-        cables(&session, &look(&session, None).converged.unwrap().streams[0].crossing),
+        cables(&session, &build_scene(&session, None).converged.unwrap().streams[0].crossing),
         "N1.NIC1 > N3.NIC2"
     );
 }
@@ -253,7 +256,7 @@ fn teams_are_drawn_while_they_are_built_and_taken_apart() {
         loop {
             let place = format!("after {} commands", session.journal().len());
             for (selected, frame) in [&SQL1].into_iter().chain(&adapters).zip(FRAMES.iter().cycle()) {
-                let scene = look(&session, *selected);
+                let scene = build_scene(&session, *selected);
                 check_references(&scene, &place);
                 assert_eq!(collision(&draw(&scene, *frame)), None, "{place}");
             }
@@ -267,9 +270,9 @@ fn teams_are_drawn_while_they_are_built_and_taken_apart() {
 #[test]
 fn team_member_button_lies_inside_its_team_and_covers_nothing() {
     let session = preset(3, "");
-    let bundle = &look(&session, None).converged.unwrap().bundles[0];
+    let bundle = &build_scene(&session, None).converged.unwrap().bundles[0];
     for member in bundle.members.iter().map(|it| it.label.object) {
-        for drawing in FRAMES.map(|frame| draw(&look(&session, Some(member)), frame)) {
+        for drawing in FRAMES.map(|frame| draw(&build_scene(&session, Some(member)), frame)) {
             let (x, y) = drawing.room_beside(&member.key(), (150, 28)).unwrap();
             let under = drawing
                 .items

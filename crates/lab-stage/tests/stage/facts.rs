@@ -17,13 +17,13 @@ use crate::situations::{play, run, situation};
 const TWO_NODES: &str = "Use-LabPreset two-node-csv -Era 2022 -Seed 1; Wait-Lab 40s";
 const MOVE: &str = "Move-ClusterVirtualMachineRole SQL1 -Node HV2";
 
-fn plain(session: &Session) -> Scene {
+fn default_scene(session: &Session) -> Scene {
     scene(session, &mut Ledger::default(), &Focus::default())
 }
 
-fn after(session: &mut Session, script: &str) -> Scene {
+fn scene_after(session: &mut Session, script: &str) -> Scene {
     run(session, script);
-    plain(session)
+    default_scene(session)
 }
 
 fn selecting(session: &Session, name: &str) -> Scene {
@@ -70,7 +70,7 @@ fn flows(scene: &Scene) -> Vec<&str> {
 #[test]
 fn a_lost_host_has_no_power_while_the_cluster_waits_for_it() {
     let mut session = situation("host-lost");
-    let scene = plain(&session);
+    let scene = default_scene(&session);
     assert_eq!(users(&scene), ["SQL1: cut off 1:38", "WEB1: served"]);
     assert_eq!(boundaries(&scene), ["2: 2 of 3 votes, 2 needed; has quorum"]);
     assert_eq!(
@@ -80,11 +80,11 @@ fn a_lost_host_has_no_power_while_the_cluster_waits_for_it() {
     assert_eq!(vms(host(&scene, "HV2")), ["WEB1: 2 GB", "TEST1: off"], "no destination is decided yet");
 
     assert_eq!(
-        remarks(host(&after(&mut session, "Wait-Lab 173s"), "HV1")),
+        remarks(host(&scene_after(&mut session, "Wait-Lab 173s"), "HV1")),
         ["Cluster sees: isolated, waits 0:01"]
     );
-    assert_eq!(remarks(host(&after(&mut session, "Wait-Lab 1s"), "HV1")), ["Cluster sees: down"]);
-    let scene = after(&mut session, "Wait-Lab 10s");
+    assert_eq!(remarks(host(&scene_after(&mut session, "Wait-Lab 1s"), "HV1")), ["Cluster sees: down"]);
+    let scene = scene_after(&mut session, "Wait-Lab 10s");
     let restarted = &host(&scene, "HV2").vms[0];
     assert_eq!((restarted.label.note.as_str(), restarted.presence), ("booting", Presence::Here));
 }
@@ -101,7 +101,7 @@ fn missed_heartbeats_reach_the_threshold_when_the_cluster_notices() {
         .filter_map(|host| host.service())
         .any(|it| !it.reachable().is_empty())
     {
-        let scene = plain(&session);
+        let scene = default_scene(&session);
         counts.push(host(&scene, "HV2").missed_beats.map_or(0, |(missed, _)| missed));
         assert_eq!(remarks(host(&scene, "HV2")), ["Cluster sees: still up"]);
         assert_eq!(host(&scene, "HV1").missed_beats, None);
@@ -109,12 +109,12 @@ fn missed_heartbeats_reach_the_threshold_when_the_cluster_notices() {
     }
     counts.dedup();
     assert_eq!(counts, (0..20).collect::<Vec<_>>());
-    assert_eq!(host(&plain(&session), "HV2").missed_beats, Some((20, 20)));
+    assert_eq!(host(&default_scene(&session), "HV2").missed_beats, Some((20, 20)));
 }
 
 #[test]
 fn each_side_of_a_split_has_its_own_vote_count() {
-    let scene = plain(&situation("split"));
+    let scene = default_scene(&situation("split"));
     assert_eq!(
         boundaries(&scene),
         ["2: 3 of 5 votes, now 3 of 3; has quorum", "2: 2 of 5 votes, 3 needed; no quorum"]
@@ -125,7 +125,7 @@ fn each_side_of_a_split_has_its_own_vote_count() {
 #[test]
 fn a_split_is_shown_before_the_cluster_notices() {
     let mut session = play("Use-LabPreset cluster -Nodes 4 -Witness FileShare -Era 2022 -Seed 1");
-    let scene = after(
+    let scene = scene_after(
         &mut session,
         "'Heartbeat', 'Public' | % { Disable-LabNetwork $_ -Between N1, N2 -And N3, N4 }",
     );
@@ -134,14 +134,14 @@ fn a_split_is_shown_before_the_cluster_notices() {
         ["2: 3 of 5 votes, 3 needed; not noticed yet", "2: 2 of 5 votes, 3 needed; not noticed yet"]
     );
     assert_eq!(
-        boundaries(&after(&mut session, "'Heartbeat', 'Public' | Enable-LabNetwork")),
+        boundaries(&scene_after(&mut session, "'Heartbeat', 'Public' | Enable-LabNetwork")),
         ["4: 5 of 5 votes, 3 needed; "]
     );
 }
 
 #[test]
 fn lone_host_is_a_partition_and_the_stronger_side_represents_the_cluster() {
-    let scene = plain(&play(
+    let scene = default_scene(&play(
         "Use-LabPreset cluster -Nodes 3 -Witness None -Era 2022 -Seed 1
         'Heartbeat', 'Public' | % { Disable-LabNetwork $_ -Between N1 -And N2, N3 }
         Wait-Lab 5500ms",
@@ -156,7 +156,7 @@ fn lone_host_is_a_partition_and_the_stronger_side_represents_the_cluster() {
 
 #[test]
 fn the_smallest_partitions_share_a_group_and_dead_hosts_stay_with_the_strongest() {
-    let scene = plain(&play(
+    let scene = default_scene(&play(
         "Use-LabPreset cluster -Nodes 8 -Witness Disk -Era 2022 -Seed 1
         Stop-LabHost N8 -TurnOff; Wait-Lab 1m
         foreach ($net in 'Heartbeat', 'Public') { 'N5', 'N6', 'N7' | % { Disable-NetAdapter $net -CimSession $_ -Confirm:$false } }
@@ -174,7 +174,7 @@ fn the_smallest_partitions_share_a_group_and_dead_hosts_stay_with_the_strongest(
 
 #[test]
 fn failed_host_is_drawn_in_the_partition_that_counts_its_vote() {
-    let scene = plain(&play(
+    let scene = default_scene(&play(
         "Use-LabPreset cluster -Nodes 5 -Witness None -Era 2022 -Seed 1
         'Heartbeat', 'Public' | % { Disable-LabNetwork $_ -Between N1 -And N2, N3, N4, N5 }
         Wait-Lab 1m; Stop-LabHost N5 -TurnOff",
@@ -185,7 +185,7 @@ fn failed_host_is_drawn_in_the_partition_that_counts_its_vote() {
 #[test]
 fn faulty_cable_shows_which_traffic_still_passes() {
     let cable = |script: &str, network: &str| {
-        let scene = after(&mut play(TWO_NODES), script);
+        let scene = scene_after(&mut play(TWO_NODES), script);
         let name = format!("{network} of HV1");
         let cable = host(&scene, "HV1").cables.iter().find(|cable| cable.label.name == name);
         cable.map(|cable| (cable.label.note.clone(), cable.has_beats)).expect("there is such a cable")
@@ -208,15 +208,17 @@ fn faulty_cable_shows_which_traffic_still_passes() {
 #[test]
 fn deliberately_stopped_vm_causes_no_lost_pings() {
     let mut session = play(TWO_NODES);
-    let scene =
-        after(&mut session, "Stop-ClusterGroup WEB1; Wait-Lab 40s; Start-ClusterGroup WEB1; Wait-Lab 5s");
+    let scene = scene_after(
+        &mut session,
+        "Stop-ClusterGroup WEB1; Wait-Lab 40s; Start-ClusterGroup WEB1; Wait-Lab 5s",
+    );
     let [group] = &scene.user_groups[..] else { panic!("{:?}", scene.user_groups) };
     assert_eq!(group.label.spoken, "2 VMs, users served");
 }
 
 #[test]
 fn vote_count_is_shown_without_quorum() {
-    let scene = plain(&situation("quorum-lost"));
+    let scene = default_scene(&situation("quorum-lost"));
     assert_eq!(boundaries(&scene), ["3: 1 of 3 votes, 2 needed; no quorum"]);
     assert_eq!(["N1", "N2"].map(|name| host(&scene, name).vote), [Some(Vote::Present), Some(Vote::Missing)]);
     assert_eq!(
@@ -227,7 +229,7 @@ fn vote_count_is_shown_without_quorum() {
 
 #[test]
 fn lost_witness_shows_a_missing_vote() {
-    let scene = plain(&situation("witness-lost"));
+    let scene = default_scene(&situation("witness-lost"));
     assert_eq!(
         scene.remotes[0].label.spoken,
         "File share witness, Witness of CLUSTER1, lost, its vote is missing"
@@ -238,7 +240,7 @@ fn lost_witness_shows_a_missing_vote() {
 #[test]
 fn redirected_io_goes_through_the_coordinator_and_slows_its_users() {
     let mut session = situation("redirected");
-    let scene = plain(&session);
+    let scene = default_scene(&session);
     assert_eq!(
         flows(&scene),
         ["Disk traffic from SQL1 on HV1 through Heartbeat, HV2 and iSCSI to Volume1 on ARRAY1, slowed. \
@@ -247,7 +249,7 @@ fn redirected_io_goes_through_the_coordinator_and_slows_its_users() {
     assert_eq!(users(&scene), ["SQL1: slowed", "WEB1: served"]);
     assert_eq!(host(&scene, "HV1").cables.last().map(|cable| cable.state), Some(CableState::Broken));
 
-    let scene = after(&mut session, "Clear-LabFault StoragePathLost -Target HV1; Wait-Lab 25s");
+    let scene = scene_after(&mut session, "Clear-LabFault StoragePathLost -Target HV1; Wait-Lab 25s");
     assert_eq!((scene.flows.len(), &users(&scene)[0][..]), (0, "SQL1: served"));
     assert!(scene.users[0].pings.contains(&Ping::Slow) && scene.users[0].pings.ends_with(&[Ping::Answered]));
 }
@@ -270,7 +272,7 @@ fn losing_the_public_network_cuts_off_users_while_vms_keep_running() {
 #[test]
 fn a_live_migration_shows_its_memory_and_then_the_vm_glides_over() {
     let mut session = situation("live-migration");
-    let scene = plain(&session);
+    let scene = default_scene(&session);
     assert_eq!(scene.flows[0].caption, "Live migration of SQL1: pass 1 at 949 Mbps");
     assert_eq!(host(&scene, "HV2").vms[0].presence, Presence::Expected);
     let copy = scene.copy.expect("it is under way");
@@ -279,14 +281,14 @@ fn a_live_migration_shows_its_memory_and_then_the_vm_glides_over() {
         (MEMORY_CELLS as usize, "Arrived: 2 GB of 4 GB")
     );
 
-    let scene = after(&mut session, "Wait-Lab 30s");
+    let scene = scene_after(&mut session, "Wait-Lab 30s");
     assert_eq!((host(&scene, "HV2").vms[0].presence, scene.flows.len()), (Presence::Glides, 0));
 }
 
 #[test]
 fn a_quick_migration_goes_through_the_disk() {
     let mut session = situation("quick-migration");
-    let scene = plain(&session);
+    let scene = default_scene(&session);
     assert_eq!(
         flows(&scene),
         [
@@ -295,19 +297,19 @@ fn a_quick_migration_goes_through_the_disk() {
     );
     assert_eq!(vms(host(&scene, "HV2")), ["SQL1: expected here"]);
 
-    let scene = after(&mut session, "Wait-Lab 40s");
+    let scene = scene_after(&mut session, "Wait-Lab 40s");
     assert!(flows(&scene)[0].starts_with("Memory from Volume1 on ARRAY1 through iSCSI to SQL1 on HV2"));
     assert!(scene.flows[0].caption.starts_with("Quick migration: restoring SQL1"));
 }
 
 #[test]
 fn failed_drain_names_its_obstacle() {
-    let scene = plain(&situation("failed-drain"));
+    let scene = default_scene(&situation("failed-drain"));
     assert_eq!(remarks(host(&scene, "HV1")), ["Maintenance: drain failed"]);
     assert_eq!(vms(host(&scene, "HV1")), ["SQL1: not moved: DVD"]);
     assert!(host(&scene, "HV1").vms[0].has_dvd);
 
-    let scene = plain(&play(
+    let scene = default_scene(&play(
         "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022 -Seed 1
         New-LabRole BIG1 -Node N1 -Memory 200GB; New-LabRole BIG2 -Node N2 -Memory 200GB
         Suspend-ClusterNode N1 -Drain; Wait-Lab 1m",
@@ -316,15 +318,16 @@ fn failed_drain_names_its_obstacle() {
 
     let owners = "Set-ClusterOwnerNode -Resource 'Virtual Machine SQL1' -Owners";
     let mut session = play(TWO_NODES);
-    let scene = after(&mut session, &format!("{owners} HV1; Suspend-ClusterNode HV1 -Drain; Wait-Lab 90s"));
+    let scene =
+        scene_after(&mut session, &format!("{owners} HV1; Suspend-ClusterNode HV1 -Drain; Wait-Lab 90s"));
     assert_eq!(vms(host(&scene, "HV1")), ["SQL1: not moved: no host"]);
-    let scene = after(&mut session, &format!("{owners} HV1, HV2"));
+    let scene = scene_after(&mut session, &format!("{owners} HV1, HV2"));
     assert_eq!(vms(host(&scene, "HV1")), ["SQL1: not moved"], "it has somewhere to go now");
 }
 
 #[test]
 fn a_pass_through_disk_is_tied_to_its_vm() {
-    let scene = plain(&situation("pass-through"));
+    let scene = default_scene(&situation("pass-through"));
     assert_eq!(
         disks(&scene),
         ["Data: passed to SQL1", "Quorum: witness, held by HV1", "Volume1: coordinator: HV1"]
@@ -335,7 +338,7 @@ fn a_pass_through_disk_is_tied_to_its_vm() {
 #[test]
 fn volume_in_maintenance_is_labelled() {
     let mut session = situation("redirected");
-    let mut shows = |line| disks(&after(&mut session, line)).concat().contains("in maintenance");
+    let mut shows = |line| disks(&scene_after(&mut session, line)).concat().contains("in maintenance");
     assert!(shows("Suspend-ClusterResource 'Cluster Disk 2' -Force"));
     assert!(!shows("Resume-ClusterResource 'Cluster Disk 2'"));
 }
@@ -358,7 +361,7 @@ fn phone_shows_a_pass_through_caption_only_when_its_disk_is_drawn() {
 
 #[test]
 fn a_fresh_guest_cluster_has_lost_no_ping() {
-    let pings = &plain(&play("Use-LabPreset guest-cluster -Era 2012R2")).users[0].pings;
+    let pings = &default_scene(&play("Use-LabPreset guest-cluster -Era 2012R2")).users[0].pings;
     assert!(!pings.is_empty() && !pings.contains(&Ping::Lost));
 }
 
@@ -385,7 +388,7 @@ fn service_shows_the_users_of_its_guests() {
 
 #[test]
 fn load_balanced_service_cuts_off_only_some_users() {
-    let scene = plain(&play(
+    let scene = default_scene(&play(
         "Use-LabPreset three-designs -Era 2012R2 -Seed 1; Stop-LabHost N2 -TurnOff; Wait-Lab 2s",
     ));
     assert_eq!(users(&scene), ["SINGLE: cut off 0:02", "CLUSTERED: cut off 0:02", "BALANCED: 50 % cut off"]);
@@ -394,7 +397,7 @@ fn load_balanced_service_cuts_off_only_some_users() {
 #[test]
 fn a_quarantine_counts_down_through_a_restart_of_the_cluster() {
     let mut session = situation("quarantine");
-    let scene = plain(&session);
+    let scene = default_scene(&session);
     assert_eq!(host(&scene, "N4").label.note, "quarantined");
     assert_eq!(remarks(host(&scene, "N4")), ["Cluster sees: quarantined, 1:55:15 left"]);
 
@@ -404,7 +407,7 @@ fn a_quarantine_counts_down_through_a_restart_of_the_cluster() {
     );
     let mut last = Vec::new();
     while session.world().database().is_some_and(|database| !database.quarantined().is_empty()) {
-        last = remarks(host(&plain(&session), "N4"));
+        last = remarks(host(&default_scene(&session), "N4"));
         assert!(!last[0].contains(" 0:00 left"));
         run(&mut session, "Wait-Lab 50s");
     }
@@ -414,15 +417,18 @@ fn a_quarantine_counts_down_through_a_restart_of_the_cluster() {
 #[test]
 fn only_the_heartbeat_changes_in_a_healthy_lab() {
     let mut session = situation("healthy");
-    let before = plain(&session);
+    let before = default_scene(&session);
     assert_eq!(users(&before), ["SQL1: served", "WEB1: served"], "a VM that never ran has no users");
-    assert_eq!(after(&mut session, "Wait-Lab 1s"), Scene { is_odd_beat: !before.is_odd_beat, ..before });
-    assert_eq!(users(&after(&mut session, "Stop-ClusterGroup WEB1")), ["SQL1: served"]);
+    assert_eq!(
+        scene_after(&mut session, "Wait-Lab 1s"),
+        Scene { is_odd_beat: !before.is_odd_beat, ..before }
+    );
+    assert_eq!(users(&scene_after(&mut session, "Stop-ClusterGroup WEB1")), ["SQL1: served"]);
 }
 
 #[test]
 fn cloud_shows_the_last_reported_state() {
-    let scene = plain(&situation("cloud-belief"));
+    let scene = default_scene(&situation("cloud-belief"));
     assert_eq!(
         remarks(host(&scene, "HV17")),
         ["Cluster sees: down", "Cloud believes: still up", "Cloud believes: 2 VMs run here"]
@@ -432,7 +438,7 @@ fn cloud_shows_the_last_reported_state() {
 
 #[test]
 fn hosts_of_one_site_are_neighbours() {
-    let scene = plain(&situation("two-sites"));
+    let scene = default_scene(&situation("two-sites"));
     let sites: Vec<_> = scene.groups[0].hosts.iter().filter_map(|host| host.site.as_deref()).collect();
     assert_eq!(sites, ["East", "East", "West", "West"]);
     assert_eq!((scene.remotes[0].kind, scene.remotes[0].vote), (RemoteKind::Cloud, Some(Vote::Present)));
@@ -440,7 +446,7 @@ fn hosts_of_one_site_are_neighbours() {
 
 #[test]
 fn each_cluster_has_a_boundary_and_other_hosts_have_none() {
-    let scene = plain(&situation("two-clusters"));
+    let scene = default_scene(&situation("two-clusters"));
     assert_eq!(boundaries(&scene), ["2: 3 of 3 votes, 2 needed; ", "2: 1 of 1 vote, 1 needed; "]);
     assert_eq!((&scene.groups[2].boundary, host(&scene, "N4").vote), (&None, Some(Vote::Withdrawn)));
 }
@@ -473,7 +479,7 @@ fn a_large_lab_groups_its_users() {
         ["VM1: served", "72 VMs: cut off 0:25", "127 VMs: served"]
     );
     assert_eq!(
-        boundaries(&plain(&situation("64-hosts-split"))),
+        boundaries(&default_scene(&situation("64-hosts-split"))),
         ["40: 41 of 65 votes, now 41 of 41; has quorum", "24: 24 of 65 votes, 33 needed; no quorum"]
     );
 }
@@ -493,14 +499,14 @@ fn a_move_keeps_its_network_when_every_layer_is_hidden() {
 #[test]
 fn an_empty_lab_has_an_empty_scene() {
     assert_eq!(
-        plain(&play("")),
+        default_scene(&play("")),
         Scene { summary: "0 of 0 hosts up; no VMs.".to_owned(), ..Scene::default() }
     );
 }
 
 #[test]
 fn client_network_is_not_shown_as_storage_network_unless_the_cluster_uses_it() {
-    let scene = after(&mut play(TWO_NODES), "(Get-ClusterNetwork Public).Role = 0");
+    let scene = scene_after(&mut play(TWO_NODES), "(Get-ClusterNetwork Public).Role = 0");
     let purpose = |name: &str| scene.networks.iter().find(|it| it.label.name == name).map(|it| it.purpose);
     assert_eq!(purpose("Public"), Some(Purpose::Client));
     assert_eq!(purpose("iSCSI"), Some(Purpose::Storage));
@@ -508,7 +514,7 @@ fn client_network_is_not_shown_as_storage_network_unless_the_cluster_uses_it() {
 
 #[test]
 fn a_quarantined_node_is_not_also_called_isolated() {
-    let scene = plain(&play(
+    let scene = default_scene(&play(
         "Use-LabPreset cluster -Nodes 4 -Witness Disk -Era 2022 -Seed 1
         1..3 | ForEach-Object { Invoke-LabFault ClusterServiceKilled N2; Wait-Lab 3m }",
     ));
@@ -525,7 +531,7 @@ fn a_forced_cluster_counts_the_same_votes_in_the_picture_and_in_words() {
     let view = lab_view::cluster::cluster(session.world()).expect("there is a cluster");
     let (votes, sentence) = (view.votes(), view.vote_sentence());
     assert_eq!(votes.brief(), "2 of 5 votes, quorum forced");
-    assert!(boundaries(&plain(&session))[0].contains(&votes.brief()));
+    assert!(boundaries(&default_scene(&session))[0].contains(&votes.brief()));
     assert!(sentence.contains("the witness (not held)."), "{sentence}");
 }
 
@@ -533,7 +539,7 @@ fn a_forced_cluster_counts_the_same_votes_in_the_picture_and_in_words() {
 fn broken_cable_label_does_not_overlap_the_next_host() {
     let session =
         play("Use-LabPreset cluster -Era 2019 -Nodes 2 -Witness Disk -Seed 1; Disable-LabNic N1 Heartbeat");
-    let drawing = lab_stage::layout::draw(&plain(&session), (372, 320));
+    let drawing = lab_stage::layout::draw(&default_scene(&session), (372, 320));
     let mut shapes = drawing.items.iter().flat_map(|item| &item.shapes);
     assert!(shapes.any(|it| matches!(it, Shape::Text { text, .. } if text == "unplugged")));
 }
@@ -541,14 +547,14 @@ fn broken_cable_label_does_not_overlap_the_next_host() {
 #[test]
 fn a_shared_virtual_disk_stays_connected_to_vms_that_are_off() {
     let mut session = play("Use-LabPreset guest-cluster -Era 2022 -Seed 1");
-    let scene = after(&mut session, "Get-VM -ComputerName N1, N2 | Stop-VM -TurnOff; Wait-Lab 2m");
+    let scene = scene_after(&mut session, "Get-VM -ComputerName N1, N2 | Stop-VM -TurnOff; Wait-Lab 2m");
     let disk = scene.arrays.iter().flat_map(|it| &it.disks).find(|it| it.label.name == "GUEST1-Data.vhds");
     assert_eq!(disk.expect("it is shown").label.note, "its VMs are off");
 }
 
 #[test]
 fn isolated_guest_shows_the_vote_that_its_cluster_counts() {
-    let scene = plain(&play(
+    let scene = default_scene(&play(
         "Use-LabPreset guest-cluster -Era 2012
         Invoke-Command N1, N2, N3 { Enable-NetAdapterBinding * -ComponentID ms_netftflt }; Wait-Lab 3m",
     ));
@@ -654,9 +660,9 @@ fn pulled_storage_cable_and_redirection_are_shown_in_the_hosts_cluster() {
 #[test]
 fn changing_the_resiliency_period_does_not_affect_a_running_countdown() {
     let mut session = situation("host-lost");
-    let scene = after(&mut session, "(Get-Cluster).ResiliencyDefaultPeriod = 30; Wait-Lab 173s");
+    let scene = scene_after(&mut session, "(Get-Cluster).ResiliencyDefaultPeriod = 30; Wait-Lab 173s");
     assert_eq!(remarks(host(&scene, "HV1")), ["Cluster sees: isolated, waits 0:01"]);
-    assert_eq!(remarks(host(&after(&mut session, "Wait-Lab 1s"), "HV1")), ["Cluster sees: down"]);
+    assert_eq!(remarks(host(&scene_after(&mut session, "Wait-Lab 1s"), "HV1")), ["Cluster sees: down"]);
 }
 
 #[test]
@@ -666,15 +672,16 @@ fn redirected_io_avoids_a_network_without_smb() {
         Set-LabVMDiskLoad SQL1 500Mbps; Move-ClusterSharedVolume 'Cluster Disk 2' -Node HV2
         Disable-LabNic HV1 iSCSI; Wait-Lab 90s"
     ));
-    let spoken = flows(&plain(&session)).join("; ");
+    let spoken = flows(&default_scene(&session)).join("; ");
     assert!(spoken.contains("through Public, HV2 and iSCSI"), "{spoken}");
 }
 
 #[test]
 fn pings_are_slow_only_after_their_own_disk_became_overloaded() {
     let mut session = play(TWO_NODES);
-    let mut slow_after =
-        |script| after(&mut session, script).users[0].pings.iter().filter(|it| **it == Ping::Slow).count();
+    let mut slow_after = |script| {
+        scene_after(&mut session, script).users[0].pings.iter().filter(|it| **it == Ping::Slow).count()
+    };
     assert_eq!(slow_after("Set-LabVMDiskLoad SQL1 1050Mbps; Wait-Lab 60s"), 30);
     assert_eq!(slow_after("Set-LabVMDiskLoad TEST1 1Mbps; Set-LabVMDiskLoad WEB1 1Mbps; Wait-Lab 2s"), 30);
     assert_eq!(slow_after("Set-LabVMDiskLoad SQL1 0; Wait-Lab 60500ms"), 0);
@@ -692,7 +699,7 @@ fn a_node_that_was_shut_down_does_not_look_like_one_that_has_failed() {
             Some((20, 20)),
         ),
     ] {
-        let scene = after(&mut session, script);
+        let scene = scene_after(&mut session, script);
         assert_eq!(
             (host(&scene, "HV2").label.note.as_str(), host(&scene, "HV2").missed_beats),
             (note, missed)
@@ -702,7 +709,7 @@ fn a_node_that_was_shut_down_does_not_look_like_one_that_has_failed() {
 
 #[test]
 fn a_drained_guest_is_not_on_standby() {
-    let scene = plain(&play(
+    let scene = default_scene(&play(
         "Use-LabPreset guest-cluster -Era 2012R2; Suspend-ClusterNode G1 -Cluster GUEST1 -Drain -Wait",
     ));
     let label = &host(&scene, "N1").vms[0].label;

@@ -19,14 +19,14 @@ const GUESTS: &str = "Use-LabPreset guest-cluster -Era 2012R2 -Seed 1; Wait-Lab 
 const POOL: &str = "Use-LabPreset s2d -Seed 1; New-ClusterFaultDomain R1 -Type Rack
     Set-ClusterFaultDomain N1 -Parent R1; Wait-Lab 40s";
 
-fn plain(session: &Session) -> Scene {
+fn default_scene(session: &Session) -> Scene {
     scene(session, &mut Ledger::default(), &Focus::default())
 }
 
-fn after(session: &Session, script: &str) -> Scene {
+fn scene_after(session: &Session, script: &str) -> Scene {
     let mut session = session.clone();
     run(&mut session, script);
-    let scene = plain(&session);
+    let scene = default_scene(&session);
     check_marks(&scene, &session, script);
     scene
 }
@@ -47,9 +47,9 @@ fn every_fault_changes_the_picture_at_once() {
             FaultTargetKind::Cluster => (&pool, "(Get-Cluster).Name"),
             FaultTargetKind::Drive => (&pool, "(Get-PhysicalDisk)[0].SerialNumber"),
         };
-        after(lab, &format!("Invoke-LabFault {} {target}; Wait-Lab 90s", kind.name));
-        after(lab, &format!("Invoke-LabFault {} {target}; Wait-Lab 1s", kind.name))
-            == after(lab, "Wait-Lab 1s")
+        scene_after(lab, &format!("Invoke-LabFault {} {target}; Wait-Lab 90s", kind.name));
+        scene_after(lab, &format!("Invoke-LabFault {} {target}; Wait-Lab 1s", kind.name))
+            == scene_after(lab, "Wait-Lab 1s")
     };
     let unseen: Vec<&str> = fault::ALL.iter().filter(is_unseen).map(|kind| kind.name).collect();
     assert_eq!(unseen, [""; 0]);
@@ -58,17 +58,20 @@ fn every_fault_changes_the_picture_at_once() {
 #[test]
 fn faulty_component_is_labelled_before_it_causes_an_outage() {
     let lab = play(TWO_NODES);
-    let scene =
-        after(&lab, "Invoke-LabFault BackupRunning SQL1; Invoke-LabFault DirectoryDown (Get-Cluster).Name");
+    let scene = scene_after(
+        &lab,
+        "Invoke-LabFault BackupRunning SQL1; Invoke-LabFault DirectoryDown (Get-Cluster).Name",
+    );
     let vm = &scene.groups[0].hosts[0].vms[0].label;
     assert_eq!((vm.name.as_str(), vm.mark, vm.note.as_str()), ("SQL1", Mark::Warn, "held by backup"));
     let boundary = scene.groups[0].boundary.as_ref().expect("the hosts are a cluster");
     assert_eq!((boundary.label.mark, boundary.verdict.as_str()), (Mark::Warn, "no domain controller"));
 
-    let scene = after(&lab, "Invoke-LabFault DirectoryDown CLUSTER1; Stop-LabHost HV2 -TurnOff; Wait-Lab 6m");
+    let scene =
+        scene_after(&lab, "Invoke-LabFault DirectoryDown CLUSTER1; Stop-LabHost HV2 -TurnOff; Wait-Lab 6m");
     assert_eq!(scene.groups[0].boundary.as_ref().map(|it| it.verdict.as_str()), Some("no domain controller"));
 
-    let scene = after(&play("Use-LabPreset cloud -Seed 1"), "Set-LabCloudAgent HV17 -State Hung");
+    let scene = scene_after(&play("Use-LabPreset cloud -Seed 1"), "Set-LabCloudAgent HV17 -State Hung");
     let remarks = scene.groups.iter().flat_map(|group| &group.hosts).flat_map(|host| {
         host.remarks.iter().map(|remark| format!("{}, {}: {}", host.label.name, remark.who, remark.what))
     });
@@ -105,7 +108,7 @@ fn tree_and_picture_label_the_same_faults() {
 fn lessons_hide_the_labels_of_latent_faults() {
     let mut lab = play(TWO_NODES);
     run(&mut lab, "Invoke-LabFault BackupRunning SQL1; Invoke-LabFault DirectoryDown (Get-Cluster).Name");
-    assert_eq!(plain(&lab.frozen()).groups, plain(&play(TWO_NODES).frozen()).groups);
+    assert_eq!(default_scene(&lab.frozen()).groups, default_scene(&play(TWO_NODES).frozen()).groups);
     for object in [ObjectRef::Vm(VmId(0)), ObjectRef::FIRST_CLUSTER] {
         assert_eq!(object_mark(&lab.frozen(), object).map(|it| it.0), Some(Mark::Ok));
     }
@@ -113,7 +116,8 @@ fn lessons_hide_the_labels_of_latent_faults() {
 
 #[test]
 fn no_memory_flows_during_migration_setup() {
-    let scene = after(&play(TWO_NODES), "Move-ClusterVirtualMachineRole SQL1 -Node HV2 -Wait 0; Wait-Lab 2s");
+    let scene =
+        scene_after(&play(TWO_NODES), "Move-ClusterVirtualMachineRole SQL1 -Node HV2 -Wait 0; Wait-Lab 2s");
     let flow = scene.flows.iter().find(|flow| flow.kind == FlowKind::Memory).expect("it has begun");
     assert_eq!((flow.caption.as_str(), flow.mark), ("Live migration of SQL1: setting up", Mark::Off));
 }
@@ -129,7 +133,7 @@ fn a_volume_that_is_moved_does_not_look_failed() {
             let mark = object_mark(&lab, ObjectRef::Lun(lun)).expect("it exists");
             if seen.last() != Some(&mark) {
                 seen.push(mark);
-                check_marks(&plain(&lab), &lab, preset);
+                check_marks(&default_scene(&lab), &lab, preset);
                 let row = Summary::latest(&lab, &mut Ledger::default(), true, |_, _| String::new());
                 assert_eq!(row.detail.contains("hands it over"), mark == HANDED_OVER, "{}", row.detail);
             }
@@ -142,7 +146,7 @@ fn a_volume_that_is_moved_does_not_look_failed() {
 fn surviving_node_without_storage_has_no_witness_and_keeps_its_slow_pings() {
     let lab =
         play(&format!("{TWO_NODES}; Disable-LabNic HV1 iSCSI; Wait-Lab 30s; Stop-LabHost HV2 -TurnOff"));
-    let scene = after(&lab, "Wait-Lab 18s");
+    let scene = scene_after(&lab, "Wait-Lab 18s");
     let boundary = scene.groups[0].boundary.as_ref().expect("the hosts are a cluster");
     assert_eq!((boundary.short_note.as_str(), boundary.verdict.as_str()), ("1 of 3", "not noticed yet"));
     assert!(scene.users[0].pings.iter().all(|it| *it == Ping::Slow), "{:?}", scene.users[0].pings);

@@ -49,7 +49,7 @@ fn overflow(drawing: &Drawing, (width, height): (i32, i32)) -> Option<String> {
 }
 
 /// A host, a count of votes or a VM's users that the scene has and the drawing lacks.
-fn omission(scene: &Scene, drawing: &Drawing) -> Option<String> {
+fn find_omission(scene: &Scene, drawing: &Drawing) -> Option<String> {
     let hosts = scene.groups.iter().flat_map(|group| &group.hosts).map(|host| &host.label);
     let boundaries = scene.groups.iter().filter_map(|group| Some(&group.boundary.as_ref()?.label));
     let mut labels = hosts.chain(boundaries).chain(scene.arrays.iter().map(|array| &array.label));
@@ -62,7 +62,7 @@ fn omission(scene: &Scene, drawing: &Drawing) -> Option<String> {
 }
 
 /// Bad news that the scene has, and of which the drawing shows no sign.
-fn silence(scene: &Scene, drawing: &Drawing) -> Option<String> {
+fn find_unmarked_problem(scene: &Scene, drawing: &Drawing) -> Option<String> {
     let shapes_of = |label: &Label| drawing.item(&label.object.key()).map_or(&[][..], |item| &item.shapes);
     let is_red_or_amber = |shape: &Shape| matches!(shape, Shape::Text { class: "ink-warn" | "ink-bad", .. });
     let is_cross = |shape: &Shape| matches!(shape, Shape::Area { class: "d-break", .. });
@@ -94,10 +94,14 @@ pub(crate) fn faults(name: &str, session: &Session) -> Vec<String> {
         for frame in FRAMES {
             let drawing = draw(&scene, frame);
             let too_large = overflow(&drawing, frame).filter(|_| session.world().hosts.len() <= 16);
-            let found =
-                [collision(&drawing), too_large, omission(&scene, &drawing), silence(&scene, &drawing)]
-                    .into_iter()
-                    .flatten();
+            let found = [
+                collision(&drawing),
+                too_large,
+                find_omission(&scene, &drawing),
+                find_unmarked_problem(&scene, &drawing),
+            ]
+            .into_iter()
+            .flatten();
             faults.extend(found.map(|fault| format!("{name} in {frame:?}: {fault}")));
         }
     }
@@ -123,7 +127,7 @@ fn a_frame_that_is_too_small_scrolls_and_loses_nothing() {
         let [_, scene] = scenes(&situation(name));
         for frame in [(0, 0), (120, 900), (300, 200), (3_000, 150)] {
             let drawing = draw(&scene, frame);
-            assert_eq!(collision(&drawing).or(omission(&scene, &drawing)), None, "{name} in {frame:?}");
+            assert_eq!(collision(&drawing).or(find_omission(&scene, &drawing)), None, "{name} in {frame:?}");
         }
     }
 }
@@ -140,7 +144,7 @@ fn odd_labs_and_hidden_layers_are_drawn_without_overlap() {
         for hidden in [&[][..], &Layer::ALL] {
             let scene = scene(&session, &mut Default::default(), &Focus { selected: None, hidden });
             for drawing in FRAMES.map(|frame| draw(&scene, frame)) {
-                assert_eq!(collision(&drawing).or(omission(&scene, &drawing)), None, "{script}");
+                assert_eq!(collision(&drawing).or(find_omission(&scene, &drawing)), None, "{script}");
             }
         }
     }

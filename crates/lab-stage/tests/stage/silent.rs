@@ -16,7 +16,7 @@ const LAPTOP: (i32, i32) = FRAMES[0];
 const SPLIT: &str =
     "Get-ClusterNetwork | % { Disable-LabNetwork $_.Name -Between N1, N2 -And N3, N4 }; Wait-Lab 1m";
 
-fn look(session: &Session) -> Scene {
+fn build_scene(session: &Session) -> Scene {
     scene(session, &mut Default::default(), &Focus::default())
 }
 
@@ -40,10 +40,10 @@ fn all_words(drawing: &Drawing, class: &'static str) -> Vec<String> {
 fn after_a_split_the_witness_connects_to_the_winner_and_the_losers_have_no_votes() {
     for lab in ["cluster -Witness Disk", "cluster -Witness FileShare", "cluster -Witness Cloud", "s2d"] {
         let mut session = play(&format!("Use-LabPreset {lab} -Nodes 4 -Era 2022 -Seed 1"));
-        assert!(look(&session).flows.is_empty(), "{lab}");
+        assert!(build_scene(&session).flows.is_empty(), "{lab}");
         run(&mut session, SPLIT);
         assert_eq!(faults(lab, &session), [""; 0]);
-        let scene = look(&session);
+        let scene = build_scene(&session);
         check_references(&scene, lab);
         let votes: Vec<_> = scene.groups.iter().flat_map(|it| &it.hosts).filter_map(|it| it.vote).collect();
         assert_eq!(votes, [Vote::Present, Vote::Present, Vote::Withdrawn, Vote::Withdrawn], "{lab}");
@@ -64,7 +64,8 @@ fn after_a_split_the_witness_connects_to_the_winner_and_the_losers_have_no_votes
 
 #[test]
 fn both_sides_of_a_tie_keep_their_votes() {
-    let scene = look(&play(&format!("Use-LabPreset cluster -Nodes 4 -Witness None -Era 2008R2; {SPLIT}")));
+    let scene =
+        build_scene(&play(&format!("Use-LabPreset cluster -Nodes 4 -Witness None -Era 2008R2; {SPLIT}")));
     assert!(scene.groups.iter().flat_map(|it| &it.hosts).all(|host| host.vote == Some(Vote::Present)));
 }
 
@@ -76,7 +77,7 @@ fn a_guest_cluster_shows_its_name_its_service_and_its_files() {
     let services = |scene: &Scene| -> Vec<_> {
         scene.groups[0].hosts.iter().flat_map(|host| &host.vms).map(|vm| vm.service.clone()).collect()
     };
-    let scene = look(&session);
+    let scene = build_scene(&session);
     assert_eq!(services(&scene), [None, Some(("APP1".to_owned(), Mark::Bad))]);
     for frame in FRAMES {
         let pills = all_words(&draw(&scene, frame), "d-pill");
@@ -92,14 +93,14 @@ fn a_guest_cluster_shows_its_name_its_service_and_its_files() {
     );
 
     run(&mut session, "Wait-Lab 1m");
-    assert_eq!(services(&look(&session))[0], Some(("APP1".to_owned(), Mark::Ok)));
+    assert_eq!(services(&build_scene(&session))[0], Some(("APP1".to_owned(), Mark::Ok)));
 }
 
 #[test]
 fn cables_cross_a_cluster_label_only_between_its_words() {
     let spaces = (2..=6).map(|nodes| format!("Use-LabPreset s2d -Nodes {nodes}; Stop-LabHost N2 -TurnOff"));
     for script in SITUATIONS[..12].iter().map(|it| it.1.to_owned()).chain(spaces) {
-        let scene = look(&play(&script));
+        let scene = build_scene(&play(&script));
         for drawing in [FRAMES[0], FRAMES[1], FRAMES[3]].map(|frame| draw(&scene, frame)) {
             let is_cable =
                 |item: &&Item| item.classes.contains(&"d-cable") || item.classes.contains(&"d-bundle");
@@ -125,7 +126,7 @@ fn cables_cross_a_cluster_label_only_between_its_words() {
 fn cluster_label_keeps_its_name_among_many_cables() {
     for nodes in 2..=6 {
         let script = format!("Use-LabPreset cluster -Nodes {nodes} -Era 2022; Stop-LabHost N2; Wait-Lab 1m");
-        let scene = look(&play(&script));
+        let scene = build_scene(&play(&script));
         for frame in FRAMES {
             let pill = &all_words(&draw(&scene, frame), "d-pill")[0];
             assert!(pill.starts_with("CLUSTER1 ") && pill.contains(" of "), "{nodes} in {frame:?}: {pill}");
@@ -139,7 +140,7 @@ fn pool_without_quorum_shows_no_current_copy_and_marks_its_cluster() {
     let held = |scene: &Scene, space| -> u64 {
         scene.spaces.iter().flat_map(|it| &it.bays[0].drives).map(|it| it.bytes_of(space)).sum()
     };
-    let scene = look(&session);
+    let scene = build_scene(&session);
     assert!(held(&scene, Space::Current) == 0 && held(&scene, Space::Offline) > 0);
     let drawing = draw(&scene, LAPTOP);
     assert_eq!(all_words(&drawing, "d-pill"), ["CLUSTER1 2 of 3 votes, 2 needed runs without its pool"]);
@@ -152,13 +153,13 @@ fn pool_without_quorum_shows_no_current_copy_and_marks_its_cluster() {
     assert_eq!(signs, [2, 4]);
 
     run(&mut session, "Start-LabHost N3; Wait-Lab 10m");
-    let scene = look(&session);
+    let scene = build_scene(&session);
     assert!(held(&scene, Space::Current) > 0 && held(&scene, Space::Offline) == 0);
 }
 
 #[test]
 fn a_missing_vlan_marks_its_cable_its_adapter_and_its_subnet() {
-    let scene = look(&play("Use-LabPreset s2d; Set-LabSwitchPort N2 NIC1 -Vlan 712; Wait-Lab 40s"));
+    let scene = build_scene(&play("Use-LabPreset s2d; Set-LabSwitchPort N2 NIC1 -Vlan 712; Wait-Lab 40s"));
     let subnets = &scene.converged.as_ref().unwrap().lans[0].subnets;
     assert_eq!(
         subnets.iter().map(|it| it.label.note.as_str()).collect::<Vec<_>>(),
@@ -171,7 +172,7 @@ fn a_missing_vlan_marks_its_cable_its_adapter_and_its_subnet() {
 
 #[test]
 fn cable_label_stays_next_to_its_host() {
-    let scene = look(&play(
+    let scene = build_scene(&play(
         "Use-LabPreset datacenter -Nodes 4 -Luns 1 -Vms 4 -Era 2022
         Get-ClusterNetwork | % { Disable-LabNic N2 $_.Name; Disable-LabNic N3 $_.Name }; Wait-Lab 45s",
     ));

@@ -85,7 +85,7 @@ fn situations() -> Vec<(&'static str, Session)> {
     ]
 }
 
-fn look(session: &Session) -> Scene {
+fn build_scene(session: &Session) -> Scene {
     scene(session, &mut Default::default(), &Focus::default())
 }
 
@@ -117,7 +117,7 @@ fn every_pool_layout_fits_and_shows_all_drives_and_no_array() {
 
 #[test]
 fn the_pool_of_a_stopped_cluster_is_offline_and_has_lost_nothing() {
-    let storage = look(&preset(3, "Stop-Cluster -Force; Wait-Lab 5m")).spaces.unwrap();
+    let storage = build_scene(&preset(3, "Stop-Cluster -Force; Wait-Lab 5m")).spaces.unwrap();
     let pool = storage.pool.unwrap().label;
     assert_eq!((pool.mark, pool.note.as_str()), (Mark::Off, "offline"));
     for drive in storage.bays.iter().flat_map(|bay| &bay.drives) {
@@ -146,7 +146,7 @@ fn stopping_the_cluster_neither_hides_nor_adds_data_loss() {
         ),
     ] {
         let session = preset(3, &format!("{script}; Stop-Cluster -Force; Wait-Lab 5m"));
-        let storage = look(&session).spaces.unwrap();
+        let storage = build_scene(&session).spaces.unwrap();
         for (card, expected) in [(storage.pool.as_ref().unwrap(), pool), (&storage.volumes[0], volume)] {
             assert_eq!((card.label.mark, card.label.note.as_str()), expected, "{script}");
             assert_eq!(object_mark(&session, card.label.object).unwrap().0, expected.0, "{script}");
@@ -158,7 +158,7 @@ fn stopping_the_cluster_neither_hides_nor_adds_data_loss() {
 
 #[test]
 fn healthy_cluster_shows_no_redirection_and_no_slow_users() {
-    let scene = look(&preset(3, "Wait-Lab 1m"));
+    let scene = build_scene(&preset(3, "Wait-Lab 1m"));
     assert!(scene.flows.is_empty(), "{:?}", scene.flows);
     assert!(scene.users.iter().all(|users| users.label.mark == Mark::Ok));
     assert_eq!(scene.spaces.unwrap().pool.unwrap().label.note, "6 of 6 drive votes, 3 needed");
@@ -167,10 +167,10 @@ fn healthy_cluster_shows_no_redirection_and_no_slow_users() {
 #[test]
 fn resync_progress_advances_between_events() {
     let mut session = preset(3, &format!("{PAUSE}; {RESUME}"));
-    assert_eq!(look(&session).groups[0].hosts[1].label.note, "catching up");
+    assert_eq!(build_scene(&session).groups[0].hosts[1].label.note, "catching up");
     let [early, later, done] = ["1s", "20s", "1h"].map(|span| {
         run(&mut session, &format!("Wait-Lab {span}"));
-        look(&session).spaces.unwrap()
+        build_scene(&session).spaces.unwrap()
     });
     let stale = [&early, &later, &done].map(|it| it.bays[1].drives[0].bytes_of(Space::Stale));
     assert!(stale[0] > stale[1] && stale[1] > 0 && stale[2] == 0, "{stale:?}");
@@ -182,7 +182,7 @@ fn resync_progress_advances_between_events() {
 
 #[test]
 fn unusual_drives_have_badges_and_hosts_are_grouped_by_rack() {
-    let scene = look(&odd_drives());
+    let scene = build_scene(&odd_drives());
     let names: Vec<&str> = scene.groups[0].hosts.iter().map(|host| host.label.name.as_str()).collect();
     assert_eq!(names, ["N1", "N3", "N2", "N4"]);
     let drives: Vec<_> = scene.spaces.unwrap().bays.into_iter().flat_map(|bay| bay.drives).collect();
@@ -196,7 +196,7 @@ fn unusual_drives_have_badges_and_hosts_are_grouped_by_rack() {
 
 #[test]
 fn one_failed_drive_among_hundreds_is_named_in_a_label() {
-    let scene = look(&cluster(16, 24, 1, "Invoke-LabFault DriveFailed -Target WP0100"));
+    let scene = build_scene(&cluster(16, 24, 1, "Invoke-LabFault DriveFailed -Target WP0100"));
     for frame in FRAMES {
         let mut shapes = draw(&scene, frame).items.into_iter().flat_map(|item| item.shapes);
         assert!(
@@ -211,7 +211,7 @@ fn one_failed_drive_among_hundreds_is_named_in_a_label() {
 #[test]
 fn removed_volume_is_not_drawn_even_if_it_was_selected() {
     let mut session = cluster(3, 6, 2, "");
-    let selected = Some(look(&session).spaces.unwrap().volumes[1].label.object);
+    let selected = Some(build_scene(&session).spaces.unwrap().volumes[1].label.object);
     order(&mut session, Order::RemoveVolume("Volume2".into()));
     for _ in 0..2 {
         let scene = scene(&session, &mut Default::default(), &Focus { selected, hidden: &[] });
@@ -277,7 +277,7 @@ fn short_picture_still_names_the_only_vm_of_a_host() {
 
 #[test]
 fn a_phone_says_which_of_two_volumes_is_offline() {
-    let scene = look(&preset(
+    let scene = build_scene(&preset(
         4,
         "New-Volume -FriendlyName Two -Size 1TB -PhysicalDiskRedundancy 1
         Stop-LabHost N4; Wait-Lab 2m; Invoke-LabFault DriveLost -Target WP0005",
@@ -292,7 +292,7 @@ fn a_drive_that_replaces_a_failed_one_holds_no_old_data() {
         let script = format!(
             "{drives} | % {{ Invoke-LabFault DriveFailed $_ }}; Wait-Lab 5s; Clear-LabFault; Wait-Lab 40s"
         );
-        let spaces = look(&preset(3, &script)).spaces.unwrap();
+        let spaces = build_scene(&preset(3, &script)).spaces.unwrap();
         let new = &spaces.bays[0].drives[1];
         assert!(new.bytes_of(Space::Stale) == 0 && new.bytes_of(space) > 0, "{drives}: {new:?}");
     }
@@ -301,21 +301,23 @@ fn a_drive_that_replaces_a_failed_one_holds_no_old_data() {
 #[test]
 fn a_repair_keeps_what_it_has_rebuilt_when_the_failed_drive_is_replaced() {
     let mut session = preset(3, "Invoke-LabFault DriveFailed WP0006; Wait-Lab 800s");
-    let before = look(&session).spaces.unwrap();
+    let before = build_scene(&session).spaces.unwrap();
     run(&mut session, "Clear-LabFault; Wait-Lab 1s");
-    let after = look(&session).spaces.unwrap();
+    let after = build_scene(&session).spaces.unwrap();
     let done = [&before, &after].map(|it| it.volumes[0].done_percent);
     assert!(done[0] > Some(80) && done[1] > Some(80), "{done:?}");
     assert!((1..Bytes::gib(100).0).contains(&after.bays[1].drives[1].bytes_of(Space::Awaited)));
     run(&mut session, "Wait-Lab 10m");
-    assert_eq!(look(&session).spaces.unwrap().volumes[0].label.note, "healthy");
+    assert_eq!(build_scene(&session).spaces.unwrap().volumes[0].label.note, "healthy");
 }
 
 #[test]
 fn slow_pings_stay_after_the_disk_has_recovered() {
     let load = "Set-LabVMDiskLoad SQL1 12Gbps; New-LabRole APP1 -Node N1 -Memory 32GB; Wait-Lab 1m";
-    let scene =
-        look(&preset(2, &format!("{load}; Move-ClusterVirtualMachineRole APP1 -Node N2; Wait-Lab 2s")));
+    let scene = build_scene(&preset(
+        2,
+        &format!("{load}; Move-ClusterVirtualMachineRole APP1 -Node N2; Wait-Lab 2s"),
+    ));
     let users = scene.users.iter().find(|it| it.label.name.contains("SQL1")).expect("it has users");
     assert!(users.label.mark == Mark::Ok && users.label.spoken.contains("pings slow"), "{users:?}");
 }

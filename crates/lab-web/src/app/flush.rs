@@ -26,7 +26,7 @@ pub(crate) fn listen() {
         let options = EventListenerOptions::run_in_capture_phase();
         EventListener::new_with_options(&gloo::utils::window(), name, options, handle).forget();
     };
-    on("keydown", |_| catch_up());
+    on("keydown", |_| flush_pending_renders());
     on("input", |_| IS_EDITED.set(true));
     on("click", on_click);
 }
@@ -36,11 +36,11 @@ pub(crate) fn listen() {
 fn on_click(event: &Event) {
     let pressed = event.target_dyn_into::<Element>().and_then(|target| target.closest("button, a").ok()?);
     if IS_EDITED.get() && pressed.is_some() {
-        catch_up();
+        flush_pending_renders();
     }
 }
 
-fn catch_up() {
+fn flush_pending_renders() {
     IS_EDITED.set(false);
     crate::state::store::notify_pending();
     // The first poll does all the work. The rest of the future only waits for Yew's timer.

@@ -1,6 +1,9 @@
 //! Runs long jobs in slices, so that the page stays responsive. A progress bar appears after a moment.
 //! Cancel, Escape or the next job cancels a job. Each job works on its own copy, so cancelling changes
 //! nothing.
+//!
+//! Building a preset, replaying a link and seeking are all jobs. Copying a session is cheap, because copies share their
+//! checkpoints. A simulated instant is never divided between two slices.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;

@@ -95,7 +95,7 @@ pub(crate) fn clear() {
     let _ = save(CLEARED, &(js_sys::Date::now() as u64).to_string());
 }
 
-/// Call it before anything is loaded. Deletes this tab's work if another tab has since deleted all work, and returns
+/// Call this before anything is loaded. Deletes this tab's work if another tab has since deleted all work, and returns
 /// whether there was any.
 pub(crate) fn init() -> bool {
     let cleared = CLEARED_AT_START.with(|known| known.get_or_init(|| load(CLEARED)).clone());

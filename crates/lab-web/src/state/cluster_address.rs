@@ -11,7 +11,7 @@ fn resource() -> Key {
 }
 
 /// Empty if the cluster has chosen its address itself.
-pub(crate) fn given(world: &World) -> Vec<&str> {
+pub(crate) fn static_addresses(world: &World) -> Vec<&str> {
     let Some(first) = world.written(&resource(), FIRST_ADDRESS) else { return Vec::new() };
     let further = world.written(&resource(), FURTHER_ADDRESSES).unwrap_or_default();
     [first].into_iter().chain(further.split_terminator(';')).collect()
@@ -23,7 +23,7 @@ pub(crate) fn given_by(command: &Command) -> Option<&str> {
     (*key == resource() && name.is(FIRST_ADDRESS) && !value.is("")).then_some(value.as_str())
 }
 
-pub(crate) fn give(world: &World, address: Ipv4Addr) -> Command {
+pub(crate) fn set_address_command(world: &World, address: Ipv4Addr) -> Command {
     let write = Admin::Write(resource(), FIRST_ADDRESS.into(), address.to_string().as_str().into());
     world.address(Command::Admin(write))
 }

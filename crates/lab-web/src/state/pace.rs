@@ -1,7 +1,11 @@
 //! How often the page shows a running lab.
 //!
-//! The simulation advances on every frame, so that a command happens at the true moment. That costs almost nothing.
-//! Drawing does, so the page hears of a frame only if something has happened, and otherwise a few times a second.
+//! The simulation advances on every frame, so that a command takes effect at the right moment. This is cheap.
+//! Drawing is not, so the page is notified only when something has happened, and otherwise a few times a second.
+//!
+//! Most of what the page shows does not depend on the time. `Session::changes` stays the same while time merely passes,
+//! and `use_lab_cached` recomputes a projection only when that count has grown. The stage renders only the items that
+//! have changed, and trees and tables render only their visible rows. `cargo xtask frames` measures the result.
 
 use lab_kernel::SimDuration;
 use lab_world::state::MigrationState;

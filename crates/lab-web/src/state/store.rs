@@ -1,4 +1,8 @@
 //! Shared state with listeners. Many changes in one browser task become one notification after it.
+//!
+//! After 16 ms of work, Yew returns control to the browser before it runs effects, and drops those effects if another
+//! render comes first. An effect may therefore miss a value: compare with a count that only rises, or use `use_whenever`.
+//! For the same reason, a handler reads the field and the state when its event arrives, never a value from the last render.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;

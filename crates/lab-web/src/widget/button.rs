@@ -42,7 +42,7 @@ pub struct Button {
     /// The key that does the same, for the hint on hover.
     pub key_hint: Option<&'static str>,
     pub onpress: Callback<()>,
-    /// Pressed although it is refused: the page shows the reason.
+    /// Called when an unavailable button is pressed, so that the page can show the reason.
     pub onrefused: Callback<Reason>,
     /// Ignore the second click of a double-click, because the button may show another action by then.
     pub once: bool,
@@ -60,7 +60,7 @@ impl Button {
         Button { icon: Some(icon), icon_only: true, weight: Weight::Plain, ..Button::text(label, onpress) }
     }
 
-    /// Draws it; a refused one stays reachable by keyboard, says why, and does nothing else.
+    /// Draws the button. A refused one stays reachable by keyboard, says why, and does nothing else.
     pub fn html(self) -> Html {
         let hint = hint(&self);
         let Button { label, refused, onpress, onrefused, .. } = self;

@@ -76,7 +76,7 @@ pub(crate) fn HandInForm(HandInProps { make, onsave }: &HandInProps) -> Html {
     let name = use_state(|| storage::load(LEARNER).unwrap_or_default());
     let oninput = use_callback(name.setter(), |event: InputEvent, name| {
         let text = value(&event);
-        // Without storage it is typed again next time.
+        // Without storage, the learner types the name again next time.
         let _ = storage::save(LEARNER, &text);
         name.set(text);
     });
@@ -87,13 +87,13 @@ pub(crate) fn HandInForm(HandInProps { make, onsave }: &HandInProps) -> Html {
             { match make.emit(name.to_string()) {
                 Err(why) => html! { <p role="alert">{ why }</p> },
                 Ok(_) if name.trim().is_empty() => html! { <p class="quiet">{ "Enter your name to get the line for your trainer." }</p> },
-                Ok(hand_in) => ways_to_give(hand_in, onsave),
+                Ok(hand_in) => delivery_options(hand_in, onsave),
             } }
         </>
     }
 }
 
-fn ways_to_give(HandIn { line, link, file }: HandIn, onsave: &Callback<(String, String)>) -> Html {
+fn delivery_options(HandIn { line, link, file }: HandIn, onsave: &Callback<(String, String)>) -> Html {
     let text = format!("{line}\n");
     let code = qr(&link, "Your trainer can scan this.");
     let advice = match (line.len() > LONG_LINE, &code) {

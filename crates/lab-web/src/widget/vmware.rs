@@ -8,7 +8,7 @@ const MOST_WORDS: usize = 3;
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) struct Equivalent {
     pub(crate) term: Term,
-    /// Other words for it, in lower case and without hyphens.
+    /// Synonyms, in lower case and without hyphens.
     also: &'static [&'static str],
     /// A piece of the label of each of our commands that stands for it, in lower case.
     pub(crate) ours: &'static [&'static str],
@@ -82,13 +82,13 @@ pub(crate) fn named_in(typed: &str) -> Option<(&'static Equivalent, Vec<String>)
     let words: Vec<String> = typed.split_whitespace().map(str::to_lowercase).collect();
     let mut phrases = (1..=MOST_WORDS).rev().flat_map(|count| words.windows(count).enumerate());
     phrases.find_map(|(at, phrase)| {
-        let found = spelled(&normalised(&phrase.join(" ")))?;
+        let found = find_by_spelling(&normalised(&phrase.join(" ")))?;
         Some((found, [&words[..at], &words[at + phrase.len()..]].concat()))
     })
 }
 
 /// Takes the plural too.
-fn spelled(phrase: &str) -> Option<&'static Equivalent> {
+fn find_by_spelling(phrase: &str) -> Option<&'static Equivalent> {
     let is_phrase = |words: String| matches!(phrase.strip_prefix(&words), Some("" | "s"));
     ALL.iter().find(|it| it.spellings().any(is_phrase))
 }

@@ -9,7 +9,7 @@ use wasm_bindgen::JsCast;
 use wasm_bindgen_test::wasm_bindgen_test;
 use web_sys::{Element, HtmlElement, HtmlInputElement};
 
-use super::wait::{says, settle, there, until, wait_for, words};
+use super::wait::{says, settle, until, wait_for, wait_for_element, words};
 use super::{all, one, show};
 
 /// A paused lab in which SQL1 has migrated.
@@ -73,7 +73,7 @@ async fn branch_can_be_renamed_and_a_duplicate_name_is_refused() {
     field.set_value("main");
     press(&root, "Rename").await;
     says(&root, "named 'main' already").await;
-    there(&root, "[role='alert']").await;
+    wait_for_element(&root, "[role='alert']").await;
     field.set_value("without WEB1");
     press(&root, "Rename").await;
     until("it has its name", || lab.read(Lab::branch) == "without WEB1").await;

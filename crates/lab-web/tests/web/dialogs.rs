@@ -15,7 +15,7 @@ use web_sys::{Element, Event, EventInit, HtmlElement, HtmlInputElement};
 use yew::AppHandle;
 
 use super::panels::{empty, large, typical};
-use super::wait::{settle, there, until, wait_for, words};
+use super::wait::{settle, until, wait_for, wait_for_element, words};
 use super::{all, find, new_root, one};
 
 /// The entries of "Add or change…" that open a wizard.
@@ -35,7 +35,7 @@ impl Drop for Layout {
     }
 }
 
-async fn whole(lab: Lab) -> Layout {
+async fn mount_page(lab: Lab) -> Layout {
     let page = Page::new(lab, UiState::default());
     page.ui.write(|ui| ui.open("datacenter"));
     let root = new_root();
@@ -50,8 +50,8 @@ fn buttons(root: &Element, selector: &str) -> Vec<HtmlElement> {
     (0..found.length()).filter_map(|i| found.item(i)).map(|button| button.unchecked_into()).collect()
 }
 
-/// One dialog of each kind. The match in [`said`] fails to compile when a kind is added.
-fn kinds() -> Vec<Dialog> {
+/// One dialog of each kind. The match in [`expected_text`] fails to compile when a kind is added.
+fn dialog_of_each_kind() -> Vec<Dialog> {
     vec![
         Dialog::Help,
         Dialog::Share("http://localhost/#r1.AAAA~00000000".into(), Default::default()),
@@ -68,7 +68,7 @@ fn kinds() -> Vec<Dialog> {
 }
 
 /// Text that a dialog shows in every lab. For a dialog about an event or an object, that is only its title.
-fn said(dialog: &Dialog) -> &'static str {
+fn expected_text(dialog: &Dialog) -> &'static str {
     match dialog {
         Dialog::Help => "Use single-key shortcuts",
         Dialog::File(..) => "If run.ps1 is not in your downloads",
@@ -88,11 +88,11 @@ fn said(dialog: &Dialog) -> &'static str {
 #[wasm_bindgen_test]
 async fn every_dialog_opens_in_every_lab_and_closes_again() {
     for lab in [empty(), typical(), large()] {
-        let shown = whole(lab).await;
+        let shown = mount_page(lab).await;
         let (root, page) = (shown.root.clone(), shown.page.clone());
-        for kind in kinds() {
+        for kind in dialog_of_each_kind() {
             page.ui.write(|ui| ui.dialog = Some(kind.clone()));
-            let wanted = said(&kind);
+            let wanted = expected_text(&kind);
             let (open, body, close) = match kind {
                 Dialog::Why(_) => (".why-panel", ".why-answer", ".why-head button"),
                 _ => ("dialog[open]", "dialog[open] .dialog-body", "dialog header button"),
@@ -121,7 +121,7 @@ async fn enter(input: &HtmlInputElement, text: &str) {
 #[wasm_bindgen_test]
 async fn every_wizard_opens_in_every_lab_and_keeps_invalid_input() {
     for lab in [empty(), typical(), large()] {
-        let shown = whole(lab).await;
+        let shown = mount_page(lab).await;
         let (root, page) = (shown.root.clone(), shown.page.clone());
         until("the bar is there", || all(&root, WIZARDS) > 0).await;
         let count = buttons(&root, WIZARDS).len();
@@ -160,19 +160,19 @@ async fn every_wizard_opens_in_every_lab_and_keeps_invalid_input() {
 
 #[wasm_bindgen_test]
 async fn the_empty_rack_and_the_list_of_wizards_lead_to_the_build_tab() {
-    let shown = whole(empty()).await;
+    let shown = mount_page(empty()).await;
     for way in [".stage .empty button", ".builder-groups button"] {
         shown.page.ui.write(|ui| ui.open("datacenter"));
         until(way, || all(&shown.root, way) > 0).await;
         one(&shown.root, way).click();
-        there(&shown.root, "#panel-build").await;
+        wait_for_element(&shown.root, "#panel-build").await;
         assert_eq!(shown.page.ui.read(|ui| ui.centre.clone()), "build");
     }
 }
 
 #[wasm_bindgen_test]
 async fn an_open_wizard_follows_the_lab() {
-    let shown = whole(typical()).await;
+    let shown = mount_page(typical()).await;
     let (root, page) = (shown.root.clone(), shown.page.clone());
     until("the bar is there", || all(&root, WIZARDS) > 0).await;
     let all_buttons = buttons(&root, WIZARDS);
@@ -214,7 +214,7 @@ fn light(root: &Element) -> String {
 
 #[wasm_bindgen_test]
 async fn broken_invariant_stops_time_is_reported_and_clears_on_rewind() {
-    let shown = whole(typical()).await;
+    let shown = mount_page(typical()).await;
     let (root, page) = (shown.root.clone(), shown.page.clone());
     let all_hold = Some((lab_world::invariant::ALL.len(), 0));
     until("all hold", || page.lab.read(|lab| lab.light()) == all_hold).await;
@@ -237,7 +237,7 @@ async fn broken_invariant_stops_time_is_reported_and_clears_on_rewind() {
     until("it is closed", || all(&root, "dialog[open]") == 0).await;
     let why = || buttons(&root, ".toast button").into_iter().find(|b| b.inner_text() == "Why?");
     wait_for("the way from the notice to the event", why).await.click();
-    let panel = there(&root, ".why-panel").await;
+    let panel = wait_for_element(&root, ".why-panel").await;
     until("the event is explained", || words(&panel).contains("The power of HV1 was cut.")).await;
     page.ui.write(|ui| ui.dialog = None);
     page.lab.write(|lab| lab.seek(before).at_once(lab));

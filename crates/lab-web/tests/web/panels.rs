@@ -198,7 +198,7 @@ async fn shown(panel: &'static str, lab: &Store<Lab>, wanted: &str) -> Element {
     root
 }
 
-async fn judge(row: &Row) {
+async fn check_panel(row: &Row) {
     shown(row.panel, &Store::new(empty()), row.empty).await;
     let lab = Store::new(typical());
     let root = shown(row.panel, &lab, row.typical).await;
@@ -216,7 +216,7 @@ async fn every_panel_shows_an_empty_a_typical_and_a_large_lab_and_follows_a_chan
     for tab in panels::TABS {
         let began = wall_ms();
         let row = ROWS.iter().find(|row| row.panel == tab.name);
-        judge(row.unwrap_or_else(|| panic!("{} has no row here", tab.name))).await;
+        check_panel(row.unwrap_or_else(|| panic!("{} has no row here", tab.name))).await;
         gloo::console::log!(format!("{} judged in {:.0} ms", tab.name, wall_ms() - began));
     }
 }

@@ -21,7 +21,7 @@ fn lab() -> Store<Lab> {
     Store::new(lab)
 }
 
-fn given(store: &Store<Lab>) -> usize {
+fn command_count(store: &Store<Lab>) -> usize {
     store.read(|lab| lab.session.played())
 }
 
@@ -32,18 +32,18 @@ fn now(store: &Store<Lab>) -> SimTime {
 #[wasm_bindgen_test]
 async fn step_requested_during_another_starts_where_that_one_ends() {
     let store = lab();
-    let (before, cut) = (given(&store), now(&store));
+    let (before, cut) = (command_count(&store), now(&store));
     assert!(seek::take_step(&store, Step::Redo) && seek::take_step(&store, Step::Back));
-    assert_eq!((given(&store), now(&store)), (before, cut), "it takes more than a slice");
+    assert_eq!((command_count(&store), now(&store)), (before, cut), "it takes more than a slice");
     let end = cut + SimDuration::from_secs(59);
-    until("both steps are done", || (given(&store), now(&store)) == (before + 1, end)).await;
+    until("both steps are done", || (command_count(&store), now(&store)) == (before + 1, end)).await;
 }
 
 #[wasm_bindgen_test]
 async fn cancelling_a_step_leaves_time_running_and_drops_queued_steps() {
     let store = lab();
     let is_running = || store.read(|lab| lab.is_running);
-    let before = (given(&store), now(&store));
+    let before = (command_count(&store), now(&store));
     let start = || {
         store.write(|lab| lab.is_running = true);
         assert!(seek::take_step(&store, Step::Redo) && seek::take_step(&store, Step::Back));
@@ -55,9 +55,9 @@ async fn cancelling_a_step_leaves_time_running_and_drops_queued_steps() {
     start();
     seek::start(&store, store.read(|lab| lab.seek(lab.session.now())));
     assert!(!is_running(), "one who goes to another moment looks at it");
-    assert_eq!((given(&store), now(&store)), before, "nothing of it has happened");
+    assert_eq!((command_count(&store), now(&store)), before, "nothing of it has happened");
     // If the cancelled step had left any state, this one would end elsewhere.
     assert!(seek::take_step(&store, Step::Redo));
-    until("the command is given again", || given(&store) > before.0).await;
-    assert_eq!((given(&store), now(&store)), (before.0 + 1, before.1 + SimDuration::from_secs(60)));
+    until("the command is given again", || command_count(&store) > before.0).await;
+    assert_eq!((command_count(&store), now(&store)), (before.0 + 1, before.1 + SimDuration::from_secs(60)));
 }

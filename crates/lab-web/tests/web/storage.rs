@@ -9,7 +9,7 @@ use lab_web::state::ui::UiState;
 use wasm_bindgen_test::wasm_bindgen_test;
 use web_sys::Element;
 
-use super::wait::{says, there, until, words};
+use super::wait::{says, until, wait_for_element, words};
 use super::{PanelPage, PanelPageProps, all, mount, one, show};
 
 async fn fetched(route: &Route, name: &'static str) -> (Element, Store<Lab>) {
@@ -60,7 +60,7 @@ async fn throughput_chart_replays_the_run_for_each_lun() {
         Shell::new().run("Set-LabVMDiskLoad SQL1 200Mbps\nWait-Lab 30s", &mut lab.session);
     });
     let before = lab.read(|lab| (lab.session.digest(), lab.session.now()));
-    there(&root, "section[aria-labelledby='st-over-time'] .row-tools button").await.click();
+    wait_for_element(&root, "section[aria-labelledby='st-over-time'] .row-tools button").await.click();
     says(&root, "carried at most 200 Mbps").await;
     assert_eq!(all(&root, "#st-over-time ~ .chart"), 1);
     assert_eq!(lab.read(|lab| (lab.session.digest(), lab.session.now())), before, "nothing has changed");
@@ -72,7 +72,7 @@ async fn a_name_selects_its_disk_and_the_row_shows_it() {
     let ui = Store::new(UiState::default());
     let page = PanelPageProps { name: "storage", lab, ui: ui.clone() };
     let root = mount::<PanelPage>(page).await;
-    there(&root, ".as-link").await.click();
+    wait_for_element(&root, ".as-link").await.click();
     assert!(ui.read(|ui| ui.selected.as_deref().is_some_and(|key| key.starts_with("lun-"))));
     until("the volume and the LUN below it stand out", || all(&root, "tr.is-shown") >= 2).await;
 }

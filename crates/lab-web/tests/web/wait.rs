@@ -22,7 +22,7 @@ pub(super) async fn wait_for<T>(sentence: &str, look: impl Fn() -> Option<T>) ->
         if let Some(found) = look() {
             return found;
         }
-        assert!(wall_ms() - began < LIMIT_MS, "never seen: {sentence}\nseen instead: {}", seen());
+        assert!(wall_ms() - began < LIMIT_MS, "never seen: {sentence}\nseen instead: {}", visible_text());
         frame().await;
     }
 }
@@ -34,7 +34,7 @@ pub(super) async fn says(root: &Element, wanted: &str) {
 }
 
 /// Waits until there is such an element.
-pub(super) async fn there(root: &Element, selector: &str) -> HtmlElement {
+pub(super) async fn wait_for_element(root: &Element, selector: &str) -> HtmlElement {
     wait_for(selector, || find(root, selector)).await
 }
 
@@ -61,7 +61,7 @@ pub(super) async fn settle() {
 }
 
 /// The open dialog, or what was put on the page last.
-fn seen() -> String {
+fn visible_text() -> String {
     let body = gloo::utils::body();
     let shown = find(&body, "dialog[open]").map(Element::from).or(body.last_element_child());
     shown.map_or_else(String::new, |shown| words(&shown).chars().take(1_500).collect())

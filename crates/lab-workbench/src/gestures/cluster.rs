@@ -45,7 +45,7 @@ fn wait_for_member(lab: &mut Rehearsal, host: HostId) -> Result<(), Problem> {
 pub(crate) fn add_node(world: &World, cluster: ClusterId, host: HostId) -> Gesture {
     let (name, to) = (world.host_name(host), name_of(world, cluster));
     Gesture::drag((Part::Host(host), Part::Cluster(cluster)), format!("Add {name} to {to}"), move |lab| {
-        lab.give_to(cluster, Command::AddNode(host))?;
+        lab.submit_to(cluster, Command::AddNode(host))?;
         wait_for_member(lab, host)?;
         let world = lab.world();
         let unseen =
@@ -70,7 +70,7 @@ pub(crate) fn rejoin(world: &World, host: HostId) -> Gesture {
 pub(crate) fn add_disk(world: &World, cluster: ClusterId, lun: LunId) -> Gesture {
     let (name, to) = (world.luns[lun].name.clone(), name_of(world, cluster));
     Gesture::drag((Part::Lun(lun), Part::Cluster(cluster)), format!("Add {name} to {to}"), move |lab| {
-        lab.give_to(cluster, Command::AddClusterDisk(lun))?;
+        lab.submit_to(cluster, Command::AddClusterDisk(lun))?;
         lab.wait("the cluster has added the disk", &|world| {
             let group = world.about(Some(cluster)).group_of_disk(lun).and_then(|it| world.group(it));
             group.is_some_and(|it| matches!(it.state, GroupState::Online | GroupState::Failed))
@@ -86,9 +86,9 @@ pub(crate) fn make_csv(world: &World, cluster: ClusterId, lun: LunId) -> Gesture
             add_disk(lab.world(), cluster, lun).perform(lab)?;
         }
         if lab.world().clusters.get(cluster).is_some_and(|it| !it.csv_enabled) {
-            lab.give_to(cluster, Command::EnableCsv)?;
+            lab.submit_to(cluster, Command::EnableCsv)?;
         }
-        lab.give_to(cluster, Command::AddCsv(lun))?;
+        lab.submit_to(cluster, Command::AddCsv(lun))?;
         wait_for_coordinator(lab, lun)?;
         let folder = defaults::folder_on(lab.world(), lun).unwrap_or_else(|| name.clone());
         Ok(format!("All nodes can now write to {name} at once, at {folder}. Drop a VM on it."))
@@ -124,7 +124,7 @@ pub(crate) fn set_witness(world: &World, cluster: ClusterId, lun: Option<LunId>)
 /// A cluster knows one share, so it first gives up the one that it uses.
 fn use_share(lab: &mut Rehearsal, cluster: ClusterId, share: Option<LunId>) -> Result<(), Problem> {
     let world = lab.world().about(Some(cluster)).into_owned();
-    world.cluster().ok_or(Refusal::NoCluster).map_err(Problem::by_hand)?;
+    world.cluster().ok_or(Refusal::NoCluster).map_err(Problem::with_gesture_remedy)?;
     let outside = || {
         let machines = world.hosts.with_guests().values().map(|it| &it.name);
         let taken = machines.chain(world.vms.values().map(|it| &it.name));
@@ -135,13 +135,13 @@ fn use_share(lab: &mut Rehearsal, cluster: ClusterId, share: Option<LunId>) -> R
         if world.may_use_share() {
             set_quorum(lab, cluster, None)?;
         }
-        lab.give_to(cluster, Command::AddWitnessShare { name, cloud: false })?;
+        lab.submit_to(cluster, Command::AddWitnessShare { name, cloud: false })?;
     }
     set_quorum(lab, cluster, Some(Witness::FileShare))
 }
 
 fn set_quorum(lab: &mut Rehearsal, cluster: ClusterId, witness: Option<Witness>) -> Result<(), Problem> {
-    lab.give_to(cluster, Command::Cluster(Order::SetQuorum { witness, disk_only: false }))?;
+    lab.submit_to(cluster, Command::Cluster(Order::SetQuorum { witness, disk_only: false }))?;
     lab.wait("the cluster has the new witness", &|world| {
         let world = world.about(Some(cluster));
         world.database().is_some_and(|it| it.witness == witness && it.prior_votes.is_none())
@@ -153,7 +153,7 @@ fn set_quorum(lab: &mut Rehearsal, cluster: ClusterId, witness: Option<Witness>)
 
 pub(crate) fn start_witness(cluster: ClusterId) -> Gesture {
     Gesture::click(Part::Witness(cluster), "Bring the witness online".to_owned(), move |lab| {
-        lab.give_to(cluster, Command::Cluster(Order::Online(lab_cluster::CORE_GROUP)))?;
+        lab.submit_to(cluster, Command::Cluster(Order::Online(lab_cluster::CORE_GROUP)))?;
         lab.wait("the witness is online", &|world| witness_holder(&world.about(Some(cluster))).is_some())?;
         lab.pass(VOTES_FOLLOW);
         Ok("The witness is online again.".to_owned())
@@ -171,7 +171,7 @@ pub(crate) fn enable_pool(world: &World, cluster: ClusterId) -> Gesture {
     let name = Name::from(format!("S2D on {}", name_of(world, cluster)));
     Gesture::click(Part::Pool, "Enable Storage Spaces Direct".to_owned(), move |lab| {
         let order = spaces::Order::Enable(Config::default(), Some(name.clone()));
-        lab.give_to(cluster, Command::Spaces(Box::new(order)))?;
+        lab.submit_to(cluster, Command::Spaces(Box::new(order)))?;
         Ok("The drives of all nodes form one pool. Its volumes store copies of their data on several nodes."
             .to_owned())
     })
@@ -184,9 +184,12 @@ pub(crate) fn add_volume(world: &World, cluster: ClusterId) -> Gesture {
         format!("Add the volume {name} to the pool"),
         move |lab| {
             let order = spaces::Order::AddVolume(VolumeSpec::new(name.clone(), Bytes::gib(500)));
-            lab.give_to(cluster, Command::Spaces(Box::new(order)))?;
-            let lun =
-                lab.world().lun_of_virtual_disk(&name).ok_or(Refusal::Gone).map_err(Problem::by_hand)?;
+            lab.submit_to(cluster, Command::Spaces(Box::new(order)))?;
+            let lun = lab
+                .world()
+                .lun_of_virtual_disk(&name)
+                .ok_or(Refusal::Gone)
+                .map_err(Problem::with_gesture_remedy)?;
             lab.made = Some(Part::Lun(lun));
             wait_for_coordinator(lab, lun)?;
             Ok(format!(

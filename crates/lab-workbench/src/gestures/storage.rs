@@ -20,7 +20,7 @@ pub(crate) fn add_lun(world: &World, stock: Stock, array: Option<ArrayId>) -> Ge
     let path = (Part::Shelf(stock), array.map_or(Part::Rack, Part::Array));
     Gesture::drag(path, format!("Add the LUN {name}{place}"), move |lab| {
         let array = array.map_or_else(|| new_array(lab, ArrayKind::Iscsi, None), Ok)?;
-        let size = if thin { size } else { defaults::fitted(lab.world(), array, size) };
+        let size = if thin { size } else { defaults::size_that_fits(lab.world(), array, size) };
         let spec =
             LunSpec { array, name: name.clone(), size, thin, persistent_reservation: true, alua: false };
         let lun = new_lun(lab, spec)?;
@@ -44,7 +44,7 @@ pub(crate) fn add_share(world: &World, server: Option<ArrayId>, network: Option<
     let name = free_name("Share", world.luns.values().map(|lun| &lun.name));
     Gesture::drag((Part::Shelf(Stock::Share), at), format!("Add the file share {name}"), move |lab| {
         let array = server.map_or_else(|| new_array(lab, ArrayKind::Smb, network), Ok)?;
-        let size = defaults::fitted(lab.world(), array, Bytes::gib(500));
+        let size = defaults::size_that_fits(lab.world(), array, Bytes::gib(500));
         new_lun(
             lab,
             LunSpec {
@@ -159,8 +159,9 @@ pub(crate) fn log_out(world: &World, lun: LunId, host: HostId) -> Gesture {
 pub(crate) fn share_target(world: &World, lun: LunId) -> Gesture {
     let name = world.luns[lun].name.clone();
     Gesture::click(Part::Lun(lun), format!("Let several initiators log in to {name}"), move |lab| {
-        let target =
-            way::target_of(lab.world(), lun).ok_or(lab_world::Refusal::Gone).map_err(Problem::by_hand)?;
+        let target = way::target_of(lab.world(), lun)
+            .ok_or(lab_world::Refusal::Gone)
+            .map_err(Problem::with_gesture_remedy)?;
         let (luns, machines) = (lab.world().targets[target].luns.clone(), lab.world().hosts.with_guests());
         let user = machines.iter().find(|(_, it)| it.sessions.contains_key(&target)).map(|(id, _)| id);
         user.map_or(Ok(()), |host| lab.give(Command::DisconnectTarget { host, target }))?;

@@ -87,7 +87,7 @@ pub(crate) fn make_role(world: &World, vm: VmId) -> Gesture {
         (Part::Vm(vm), Part::Cluster(cluster)),
         format!("Make {name} highly available"),
         move |lab| {
-            lab.give_to(cluster, Command::AddVmRole(vm))?;
+            lab.submit_to(cluster, Command::AddVmRole(vm))?;
             lab.wait("the cluster has added the role", &|world| {
                 world.vms[vm].group.is_some_and(|it| world.group(it).is_some())
                     && !world.about(Some(cluster)).orders_are_open()
@@ -144,11 +144,14 @@ pub(crate) fn migrate(world: &World, vm: VmId, to: HostId) -> Gesture {
             lab.give(Command::MoveStorage { vm, to: Some(to), path: path.clone() })?;
             return Ok(format!("{name} is not clustered, so it moves to {target} together with its files."));
         };
-        let node = world.node_of(to).ok_or(Refusal::NotANode(target.clone())).map_err(Problem::by_hand)?;
+        let node = world
+            .node_of(to)
+            .ok_or(Refusal::NotANode(target.clone()))
+            .map_err(Problem::with_gesture_remedy)?;
         let is_live = world.vm_instance(vm).is_some() && rules(world.level_of(to)).live_migration;
         let kind = if is_live { MoveKind::Live } else { MoveKind::Quick };
         let order = Command::Cluster(Order::Move { group, to: Some(node), kind });
-        if let Some(failure) = lab.give_move(group, order)? {
+        if let Some(failure) = lab.submit_move(group, order)? {
             let fact = format!("{name} cannot move to {target}: {}", failure_sentence(failure));
             return Err(Problem::new(fact, cure(failure)));
         }
@@ -253,7 +256,7 @@ pub(crate) fn detach(world: &World, lun: LunId, vm: VmId) -> Gesture {
             .iter()
             .find(|it| it.lun == lun)
             .ok_or(Refusal::Gone)
-            .map_err(Problem::by_hand)?;
+            .map_err(Problem::with_gesture_remedy)?;
         lab.give(Command::RemovePassThrough { vm, disk: world.number_of(world.vm_place(vm), attached) })?;
         Ok(format!("{name} no longer has {disk}."))
     })

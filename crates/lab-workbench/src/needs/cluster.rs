@@ -71,7 +71,8 @@ pub(super) fn vms(site: &Site<'_>) -> Vec<Finding> {
     let own: Vec<VmId> =
         world.vms.iter().filter(|(_, vm)| site.hosts.contains(&vm.registered)).map(|(id, _)| id).collect();
     let is_protected = |id: &VmId| world.vms[*id].group.is_some();
-    let mut findings: Vec<Finding> = own.iter().filter_map(|vm| flaw(site, *vm)).take(MOST_FLAWS).collect();
+    let mut findings: Vec<Finding> =
+        own.iter().filter_map(|vm| vm_problem(site, *vm)).take(MOST_FLAWS).collect();
     let is_running =
         |id: &VmId| matches!(vm_state(world, *id), VmState::Running | VmState::Moving | VmState::Blackout);
     if !own.iter().filter(|it| is_protected(it)).any(is_running) {
@@ -91,7 +92,7 @@ pub(super) fn vms(site: &Site<'_>) -> Vec<Finding> {
 const MOST_FLAWS: usize = 20;
 
 /// What keeps a VM from moving to another node, or from serving its users.
-fn flaw(site: &Site<'_>, id: VmId) -> Option<Finding> {
+fn vm_problem(site: &Site<'_>, id: VmId) -> Option<Finding> {
     let (world, vm) = (site.world, &site.world.vms[id]);
     let (name, host) = (&vm.name, world.vm_place(id));
     let (text, fix) = if vm.dvd {

@@ -30,7 +30,7 @@ impl Site<'_> {
 
 pub(super) fn shared_disks(site: &Site<'_>) -> Vec<Finding> {
     let world = site.world;
-    let mut findings: Vec<Finding> = site.luns().flat_map(|lun| unseen(site, lun)).collect();
+    let mut findings: Vec<Finding> = site.luns().flat_map(|lun| visibility_findings(site, lun)).collect();
     // Validation only says that a disk is missing, and the way of the LUN says why.
     if findings.is_empty() {
         findings = site.validated(Topic::SharedDisks, |_| None);
@@ -60,7 +60,7 @@ pub(super) fn shared_disks(site: &Site<'_>) -> Vec<Finding> {
 }
 
 /// Why each host does not see a LUN, or would not after a restart.
-fn unseen(site: &Site<'_>, lun: LunId) -> Vec<Finding> {
+fn visibility_findings(site: &Site<'_>, lun: LunId) -> Vec<Finding> {
     let (world, name) = (site.world, &site.world.luns[lun].name);
     if world.luns[lun].granted.is_empty() {
         let fix = storage::allow(world, lun, &site.hosts[..1]);
@@ -87,7 +87,7 @@ pub(super) fn file_systems(site: &Site<'_>) -> Vec<Finding> {
     let world = site.world;
     let mut findings: Vec<Finding> = site.luns().filter_map(|lun| mounted_twice(world, lun)).collect();
     findings.extend(site.validated(Topic::FileSystems, |it| match it {
-        Subject::Lun(lun) => prepare(site, lun),
+        Subject::Lun(lun) => next_formatting_step(site, lun),
         _ => None,
     }));
     // A VM formats its pass-through disk by itself.
@@ -97,7 +97,7 @@ pub(super) fn file_systems(site: &Site<'_>) -> Vec<Finding> {
     let mut raw = site.luns().filter(|lun| table::of_format(world, *lun).is_some()).filter(is_untested);
     if let Some(lun) = raw.next() {
         let text = format!("{} has no usable file system yet.", world.luns[lun].name);
-        findings.push(Finding::missing(text, prepare(site, lun)));
+        findings.push(Finding::missing(text, next_formatting_step(site, lun)));
     } else if site.luns().next().is_none() && !site.uses_pool() {
         findings.push(Finding::missing("There is no shared disk yet.", None));
     }
@@ -120,7 +120,7 @@ fn mounted_twice(world: &World, lun: LunId) -> Option<Finding> {
 }
 
 /// The next step towards a file system.
-fn prepare(site: &Site<'_>, lun: LunId) -> Option<Gesture> {
+fn next_formatting_step(site: &Site<'_>, lun: LunId) -> Option<Gesture> {
     let world = site.world;
     if world.clustered(lun) || !way::online_on(world, lun).is_empty() {
         return table::of_format(world, lun);

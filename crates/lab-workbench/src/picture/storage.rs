@@ -61,8 +61,9 @@ pub(super) fn array(world: &World, id: ArrayId, networks: &[NetworkId]) -> Array
 fn way_of(world: &World, lun: LunId) -> Way {
     let array = world.luns[lun].array;
     let masking = |title| {
-        let chip =
-            |host| (done_if(world.is_granted(host, lun)), "", Some(table::of_masking(world, host, lun)));
+        let chip = |host| {
+            (mark_for_done(world.is_granted(host, lun)), "", Some(table::of_masking(world, host, lun)))
+        };
         by_host(world, title, chip, Some(&|hosts| storage::allow(world, lun, hosts)))
     };
     let access = |title| by_host(world, title, |host| access(world, host, lun), None);
@@ -75,8 +76,9 @@ fn way_of(world: &World, lun: LunId) -> Way {
             ]
         }
         ArrayKind::FibreChannel => {
-            let zone =
-                |host| (done_if(way::is_zoned(world, host, array)), "", table::of_zone(world, host, array));
+            let zone = |host| {
+                (mark_for_done(way::is_zoned(world, host, array)), "", table::of_zone(world, host, array))
+            };
             vec![by_host(world, "Zoned", zone, None), masking("Masking allows"), access("Disk found")]
         }
         ArrayKind::Smb => vec![masking("Permission"), access("Reachable")],
@@ -119,12 +121,12 @@ fn by_host(
         return Stage { title, chips: states.into_iter().map(chip).chain(all).collect() };
     }
     let is_exception = |(_, state): &(HostId, HostState)| (state.0 == Mark::Ok) == (done * 2 < count);
-    let total = Chip::new(format!("{done} of {count}"), done_if(done == count), None);
+    let total = Chip::new(format!("{done} of {count}"), mark_for_done(done == count), None);
     let exceptions = states.into_iter().filter(is_exception).take(MOST_HOSTS).map(chip);
     Stage { title, chips: [total].into_iter().chain(exceptions).chain(all).collect() }
 }
 
-fn done_if(is_done: bool) -> Mark {
+fn mark_for_done(is_done: bool) -> Mark {
     if is_done { Mark::Ok } else { Mark::Off }
 }
 
@@ -135,7 +137,7 @@ fn login(world: &World, host: HostId, lun: LunId) -> HostState {
         _ if way::has_temporary_login(world, host, lun) => (Mark::Warn, ": until restart", gesture),
         _ if table::can_improve_login(world, host, lun) => (Mark::Warn, ": path unused", gesture),
         _ if world.sessions_to(host, lun).count() > 1 => (Mark::Ok, ": multipath", gesture),
-        _ => (done_if(way::is_logged_in(world, host, lun)), "", gesture),
+        _ => (mark_for_done(way::is_logged_in(world, host, lun)), "", gesture),
     }
 }
 
@@ -207,7 +209,7 @@ fn in_cluster(world: &World, lun: LunId) -> Stage {
     } else {
         chips.push(Chip::new(
             "Disk",
-            done_if(is_clustered),
+            mark_for_done(is_clustered),
             (!is_clustered).then(|| cluster::add_disk(world, id, lun)),
         ));
         chips.extend(
@@ -224,12 +226,12 @@ pub(super) fn pool(world: &World) -> Option<ArrayCard> {
     let pool = world.spaces().and_then(|it| it.pool.as_ref()).filter(|_| world.spaces_cluster().is_some());
     let drives = |host| {
         let has_drives = world.drives().any(|drive| drive.host == host);
-        (done_if(has_drives), "", (!has_drives).then(|| hardware::add_drives(world, host)))
+        (mark_for_done(has_drives), "", (!has_drives).then(|| hardware::add_drives(world, host)))
     };
     let id = world.spaces_cluster().unwrap_or(ClusterId::FIRST);
     let node = |host| {
         let is_node = world.cluster_of(host).is_some();
-        (done_if(is_node), "", (!is_node).then(|| cluster::add_node(world, id, host)))
+        (mark_for_done(is_node), "", (!is_node).then(|| cluster::add_node(world, id, host)))
     };
     let single = |title, chip| Stage { title, chips: vec![chip] };
     let stages = vec![
@@ -237,7 +239,11 @@ pub(super) fn pool(world: &World) -> Option<ArrayCard> {
         by_host(world, "Is a node", node, None),
         single(
             "Pool",
-            Chip::new("Enabled", done_if(pool.is_some()), pool.is_none().then(|| table::of_pool(world))),
+            Chip::new(
+                "Enabled",
+                mark_for_done(pool.is_some()),
+                pool.is_none().then(|| table::of_pool(world)),
+            ),
         ),
         single("Volumes", Chip::new("Add one", Mark::Off, Some(cluster::add_volume(world, id)))),
     ];
@@ -260,7 +266,7 @@ pub(super) fn pool(world: &World) -> Option<ArrayCard> {
             Part::Pool,
             name,
             lab_text::counted(world.drives().count(), "drive"),
-            done_if(pool.is_some()),
+            mark_for_done(pool.is_some()),
         ),
         buses: Vec::new(),
         ways: [Way { tile: None, stages }].into_iter().chain(world.luns.ids().filter_map(volume)).collect(),

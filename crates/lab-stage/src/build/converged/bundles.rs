@@ -15,7 +15,7 @@ use crate::scene::converged::{Bundle, Member};
 use crate::scene::{Cable, CableState, Label};
 
 /// The teams of a host. Their cables move behind the others, which leaves room for their words on the right.
-pub(super) fn gather(lab: &Lab<'_>, host: HostId, cables: &mut Vec<Cable>) -> Vec<Bundle> {
+pub(super) fn team_bundles(lab: &Lab<'_>, host: HostId, cables: &mut Vec<Cable>) -> Vec<Bundle> {
     let mut bundles = Vec::new();
     for team in
         lab.world.nics.ids_of(host).filter_map(|nic| lab.world.teams().iter().find(|it| it.adapter == nic))

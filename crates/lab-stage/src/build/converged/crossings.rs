@@ -61,12 +61,12 @@ impl<'a> Tracer<'a> {
             }
             (Stop::Card(_), _) => {
                 let served = self.on_host(flow, other, network, Direction::In);
-                served.iter().map(|end| outsider(stop, end.switch)).collect()
+                served.iter().map(|end| external_end(stop, end.switch)).collect()
             }
             (Stop::Disk { .. }, _) if world.is_carried(network) => {
-                vec![outsider(stop, ObjectRef::Network(lans::working_switch(world, network)))]
+                vec![external_end(stop, ObjectRef::Network(lans::working_switch(world, network)))]
             }
-            (Stop::Disk { .. }, _) => vec![outsider(stop, ObjectRef::Network(network))],
+            (Stop::Disk { .. }, _) => vec![external_end(stop, ObjectRef::Network(network))],
             _ => self.on_host(flow, stop, network, direction),
         };
         Crossing { from: side(from, Direction::Out, to), to: side(to, Direction::In, from) }
@@ -163,14 +163,14 @@ fn host_of(stop: Stop) -> Option<HostId> {
     }
 }
 
-fn outsider(stop: Stop, switch: ObjectRef) -> End {
+fn external_end(stop: Stop, switch: ObjectRef) -> End {
     End { stop, switch, cable: None, is_dropped: false }
 }
 
 pub(super) fn over(world: &World, stop: Stop, member: NicId) -> End {
     End {
         cable: Some(ObjectRef::Cable(member)),
-        ..outsider(stop, ObjectRef::Network(switch_of(world, member)))
+        ..external_end(stop, ObjectRef::Network(switch_of(world, member)))
     }
 }
 

@@ -64,7 +64,7 @@ pub(super) fn working_switch(world: &World, network: NetworkId) -> NetworkId {
 }
 
 /// Moves the users, witnesses and arrays of a carried subnet to a switch that carries it.
-pub(super) fn plug_in_outsiders(world: &World, scene: &mut Scene) {
+pub(super) fn attach_external_endpoints(world: &World, scene: &mut Scene) {
     let users = scene.users.iter_mut().chain(&mut scene.user_groups).flat_map(|users| &mut users.network);
     let remotes = scene.remotes.iter_mut().flat_map(|remote| &mut remote.network);
     for network in users.chain(remotes).chain(scene.arrays.iter_mut().flat_map(|array| &mut array.networks)) {

@@ -48,7 +48,8 @@ fn volume(lab: &Lab<'_>, spaces: &Spaces, volume: &Volume, backlog: &[u64]) -> O
     if let Some(percent) = done_percent {
         note += &format!(" {percent} %");
         note.extend(
-            seconds_left(spaces, volume, backlog).map(|seconds| format!(", {} left", roughly(seconds))),
+            seconds_left(spaces, volume, backlog)
+                .map(|seconds| format!(", {} left", approximate_duration(seconds))),
         );
     }
     let about = format!(
@@ -77,7 +78,7 @@ fn seconds_left(spaces: &Spaces, volume: &Volume, backlog: &[u64]) -> Option<u64
     busy.filter_map(|(drive, left)| left.checked_div(spaces.rate(drive))).max()
 }
 
-fn roughly(seconds: u64) -> String {
+fn approximate_duration(seconds: u64) -> String {
     match seconds {
         ..90 => format!("{} s", seconds.max(1)),
         90..7_200 => format!("{} min", (seconds + 30) / 60),

@@ -5,7 +5,7 @@ use lab_view::mark::Mark;
 use crate::drawing::{Font, Item, Rect};
 use crate::layout::canvas::{Canvas, Depth, fill, ink, note_font};
 use crate::layout::plan::{EDGE, GROUP_PAD, HostPlace, Plan};
-use crate::layout::spaces::clauses;
+use crate::layout::spaces::fitting_clauses;
 use crate::scene::converged::{Bundle, Converged, Member};
 
 const HEADING: i32 = 25;
@@ -82,7 +82,7 @@ fn frame(bundle: &Bundle, rect: Rect, host: Rect) -> Item {
     let about = format!("{}, {}", bundle.speed, bundle.about);
     item.spoken = format!("Members of {}, {about}", bundle.label.name);
     let left = 18 + item.name((10, 17), &bundle.label.name, rect.width - 20);
-    item.text((left, 17), clauses(Font::Note, &about, rect.width - left - 8), Font::Note, "");
+    item.text((left, 17), fitting_clauses(Font::Note, &about, rect.width - left - 8), Font::Note, "");
     if rect.y - host.bottom() <= LONGEST_POINTER {
         let class = if bundle.label.mark == Mark::Ok { "d-joint" } else { fill(bundle.label.mark) };
         item.path((host.centre().0 - rect.x, 0), "M-8 0L0-7 8 0Z", class);
@@ -96,7 +96,7 @@ fn card(all: &Converged, member: &Member, rect: Rect) -> Item {
     item.mark((INDENT - 1, 6), label.mark);
     let state = font.width(label.note.split(", ").next().unwrap_or_default());
     let left = 30 + item.name((23, 16), &label.name, right - 30 - state);
-    item.text((left, 16), clauses(font, &label.note, right - left), font, ink(label.mark));
+    item.text((left, 16), fitting_clauses(font, &label.note, right - left), font, ink(label.mark));
     for (row, (text, font, class)) in (1..).zip(lines(all, member, rect.width)) {
         item.text((INDENT, 17 + row * LINE), text, font, class);
     }

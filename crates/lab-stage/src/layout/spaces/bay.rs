@@ -3,7 +3,7 @@
 use lab_view::mark::Mark;
 
 use super::symbols::{BADGE, HUE, draw_badge, draw_cells, draw_small_bolt};
-use super::{News, bay_of, clauses};
+use super::{News, bay_of, fitting_clauses};
 use crate::drawing::{Font, Item, Rect};
 use crate::layout::canvas::{Canvas, Depth, fill, ink, note_font};
 use crate::layout::host::{PAD, WIDE};
@@ -53,7 +53,7 @@ pub(super) fn draw(canvas: &mut Canvas, plan: &Plan<'_>, storage: &Storage, plac
     let mut room = Rect::new(host.x + pad, host.bottom() - plan.bay, host.width - 2 * pad, plan.bay - 7);
     if has_caption(plan, host) {
         let (mut caption, font) = (Item::decoration("d-bay"), note_font(bay.label.mark));
-        let note = clauses(font, &bay.label.note, room.width);
+        let note = fitting_clauses(font, &bay.label.note, room.width);
         let note = if note.ends_with('…') { font.fit(&bay.short_note, room.width) } else { note };
         caption.text((room.x, room.y + 9), note, font, ink(bay.label.mark));
         canvas.add(Depth::Front, caption);

@@ -4,7 +4,7 @@ use lab_text::counted;
 use lab_units::OrderBy;
 use lab_view::mark::Mark;
 
-use super::clauses;
+use super::fitting_clauses;
 use crate::drawing::{Font, Item, Rect};
 use crate::layout::canvas::{Canvas, Depth, ink, note_font};
 use crate::layout::plan::spread;
@@ -100,11 +100,11 @@ fn card(Card { label, about, done_percent }: &Card, place: Rect) -> Item {
     let end = 24 + item.name((PAD + 16, top), &label.name, room - 16);
     let below = if place.height > HEIGHT && !about.is_empty() { LINE } else { 0 };
     let indent = if below > 0 { 0 } else { end };
-    item.text((PAD + indent, top + below), clauses(Font::Note, about, room - indent), Font::Note, "");
+    item.text((PAD + indent, top + below), fitting_clauses(Font::Note, about, room - indent), Font::Note, "");
     // The bar shows that a job runs, so its name gives way to its figures.
     let brief =
         label.note.split_once(' ').filter(|_| label.note.contains('%') && font.width(&label.note) > room);
-    let note = clauses(font, brief.map_or(&label.note, |(_, figures)| figures), room);
+    let note = fitting_clauses(font, brief.map_or(&label.note, |(_, figures)| figures), room);
     item.text((PAD, top + below + 15), note, font, ink(label.mark));
     if let Some(percent) = done_percent {
         let bar = Rect::new(PAD, place.height - 9, room, 4);

@@ -40,7 +40,7 @@ pub(crate) fn DialogContent() -> Html {
         }
         Some(Dialog::Menu(key, _)) => html! { <Menu object={key.clone()} /> },
         Some(Dialog::Export) => export::export(save_script),
-        Some(Dialog::File(name, text)) => export::to_copy(name, text),
+        Some(Dialog::File(name, text)) => export::copyable_text(name, text),
         Some(Dialog::Version) => crate::features::windows_versions::choice(),
         Some(Dialog::Chooser) => html! { <Chooser open={figures::open_in_lab()} /> },
         Some(Dialog::Arrange) => html! { <Arrange /> },

@@ -21,7 +21,7 @@ pub(crate) struct Tabs {
 }
 
 impl Tabs {
-    /// Draws them as the ARIA practices describe: one tab stop, arrows move and open.
+    /// Draws the tabs as the ARIA practices describe: one tab stop, arrows move and open.
     pub(crate) fn html(&self) -> Html {
         let count = self.tabs.len();
         let tab = |(i, tab): (usize, &Tab)| {

@@ -12,7 +12,7 @@ use crate::state::lab::Lab;
 use crate::state::object::ObjectRef;
 use crate::state::route::Route;
 
-fn words_of(lab: &Lab) -> String {
+fn result_text(lab: &Lab) -> String {
     let summary = summary(lab, &mut Ledger::default());
     format!("{} {}", summary.headline, summary.detail).trim().to_owned()
 }
@@ -30,7 +30,7 @@ fn after(commands: &[Command], seconds: u64) -> String {
         lab.session.submit(command.clone()).expect("it can be done");
         lab.session.advance_by(SimDuration::from_secs(seconds));
     }
-    words_of(&lab)
+    result_text(&lab)
 }
 
 #[test]
@@ -89,7 +89,7 @@ fn result_ignores_the_failure_of_the_previous_command() {
     let mut lab = Lab::open(&Route::Break).expect("it is a lab");
     let mut run = |line| {
         lab_shell::Shell::new().run(line, &mut lab.session);
-        words_of(&lab)
+        result_text(&lab)
     };
     let words = run("Set-LabHost HV2 -MigrationPort Blocked; Move-ClusterVirtualMachineRole WEB1 -Node HV2");
     assert!(words.starts_with("WEB1 could not be moved"), "{words}");
@@ -112,17 +112,17 @@ fn users_without_a_network_are_not_served() {
 fn result_explains_what_restarts_the_vms() {
     let mut lab = Lab::open(&Route::Break).expect("it is a lab");
     lab.session.advance_by(SimDuration::from_secs(10));
-    assert!(words_of(&lab).starts_with("2 of 3 VMs are running."), "nothing was done");
+    assert!(result_text(&lab).starts_with("2 of 3 VMs are running."), "nothing was done");
     lab.submit(Command::CutPower(vec![HostId(0)])).unwrap_or_else(|reason| panic!("{reason:?}"));
-    assert_eq!(words_of(&lab), "The power of HV1 was cut.", "no time has passed");
+    assert_eq!(result_text(&lab), "The power of HV1 was cut.", "no time has passed");
     lab.session.advance_by(SimDuration::from_secs(1));
-    let words = words_of(&lab);
+    let words = result_text(&lab);
     assert!(
         words.ends_with("down. The power of HV1 was cut. The cluster has not confirmed the failure yet."),
         "{words}"
     );
     lab.session.advance_by(SimDuration::from_secs(330));
-    let words = words_of(&lab);
+    let words = result_text(&lab);
     assert!(words.contains("running on HV2 after"), "{words}");
     assert!(words.contains("to detect and confirm the failure"), "{words}");
 }
@@ -176,14 +176,14 @@ fn later_success_does_not_hide_a_failed_drain_or_updating_run() {
             "The updating run of CLUSTER1 has ended without updating every node. The updating run of GUEST1 has finished.",
         ),
     ] {
-        let words = words_of(&after_script(&script));
+        let words = result_text(&after_script(&script));
         assert!(words.starts_with(start), "{script}: {words}");
     }
 }
 
 #[test]
 fn each_power_cut_behind_an_outage_is_named() {
-    let words = words_of(&after_script(
+    let words = result_text(&after_script(
         "datacenter -Era 2019 -Nodes 4 -VMs 8; (Get-Cluster).ResiliencyDefaultPeriod = 900; 'N1', 'N2' | % { Stop-LabHost $_ -TurnOff; Wait-Lab 1m }",
     ));
     assert!(words.contains("The power of N1 was cut. The power of N2 was cut."), "{words}");
@@ -192,7 +192,7 @@ fn each_power_cut_behind_an_outage_is_named() {
 #[test]
 fn result_reports_the_repair_after_a_pool_change() {
     let lab = after_script("s2d; Get-PhysicalDisk -SerialNumber WP0003 | Set-PhysicalDisk -Usage Retired");
-    assert!(summary(&lab, &mut Ledger::default()).deadline.is_some(), "{}", words_of(&lab));
+    assert!(summary(&lab, &mut Ledger::default()).deadline.is_some(), "{}", result_text(&lab));
 }
 
 #[test]
@@ -234,7 +234,7 @@ fn result_reports_the_current_state_and_not_an_earlier_one() {
             "is running",
         ),
     ] {
-        let words = words_of(&after_script(&format!("two-node-csv -Era 2022; {script}")));
+        let words = result_text(&after_script(&format!("two-node-csv -Era 2022; {script}")));
         assert!(words.contains(says) && !words.contains(not), "{script}: {words}");
     }
 }
@@ -248,13 +248,13 @@ fn failure_during_a_migration_is_reported() {
     ] {
         let mut lab = Lab::open(&Route::Break).expect("it is a lab");
         lab_shell::Shell::new().run(&format!("{start}; {rest}"), &mut lab.session);
-        assert!(words_of(&lab).contains(says), "{}", words_of(&lab));
+        assert!(result_text(&lab).contains(says), "{}", result_text(&lab));
     }
 }
 
 #[test]
 fn quarantine_is_reported() {
-    let words = words_of(&after_script(
+    let words = result_text(&after_script(
         "two-node-csv -Era 2022; 1..3 | % { Invoke-LabFault ClusterServiceKilled HV1; Wait-Lab 150s }",
     ));
     assert!(words.ends_with("HV1 was lost too often and is quarantined."), "{words}");
@@ -293,7 +293,7 @@ fn result_reports_the_effects_of_a_command() {
         "The cluster is running on 2 of 2 nodes.",
         "VM1 runs on HV1. The cluster is running on 2 of 2 nodes.",
     ];
-    let told = scripts.map(|script| words_of(&after_script(script)));
+    let told = scripts.map(|script| result_text(&after_script(script)));
     assert!(told.iter().zip(ends).all(|(words, end)| words.ends_with(end)), "{told:#?}");
 }
 
@@ -305,7 +305,7 @@ fn result_never_reports_zero_running_nodes_while_a_node_joins() {
     let mut told = String::new();
     for _ in 0..200 {
         shell.run("Wait-Lab 100ms", &mut lab.session);
-        told += &words_of(&lab);
+        told += &result_text(&lab);
     }
     assert!(told.contains("is counting its votes") && !told.contains("on 0 of"), "{told}");
 }
@@ -332,7 +332,7 @@ fn drain_without_a_destination_is_reported_as_failed() {
     let script = "two-node-csv -Era 2022
         'SQL1', 'WEB1', 'TEST1' | % { Set-ClusterOwnerNode -Resource \"Virtual Machine $_\" -Owners HV1 }
         Suspend-ClusterNode HV1 -Drain; Wait-Lab 2m";
-    let words = words_of(&after_script(script));
+    let words = result_text(&after_script(script));
     assert!(words.starts_with("The node HV1 could not be drained"), "{words}");
 }
 
@@ -341,7 +341,7 @@ fn a_change_on_several_hosts_names_them_all() {
     let mut lab = Lab::open(&Route::Break).expect("it is a lab");
     lab_shell::Shell::new()
         .run("New-VMSwitch Test -SwitchType Private -ComputerName HV1, HV2", &mut lab.session);
-    assert_eq!(words_of(&lab), "A virtual switch was created on HV2. The same goes for HV1.");
+    assert_eq!(result_text(&lab), "A virtual switch was created on HV2. The same goes for HV1.");
 }
 
 #[test]
@@ -363,7 +363,11 @@ fn successful_migration_does_not_hide_an_unresponsive_disk() {
         "Use-LabPreset s2d; Suspend-ClusterNode N2 -Drain -Wait; Move-ClusterVirtualMachineRole WEB1 -Node N3
         $LabWaitPreference = 'None'; Stop-Computer N3 -Force; Wait-Lab 45s";
     lab_shell::Shell::new().run(night, &mut lab.session);
-    assert!(words_of(&lab).contains("are running, but their disks do not answer."), "{}", words_of(&lab));
+    assert!(
+        result_text(&lab).contains("are running, but their disks do not answer."),
+        "{}",
+        result_text(&lab)
+    );
 }
 
 #[test]
@@ -375,7 +379,7 @@ fn wizard_starts_a_storage_migration_that_is_reported_until_it_ends() {
         (3_600, "The files of SQL1 are now in"),
     ] {
         lab.session.advance_by(SimDuration::from_secs(seconds));
-        assert!(words_of(&lab).starts_with(says), "{}", words_of(&lab));
+        assert!(result_text(&lab).starts_with(says), "{}", result_text(&lab));
     }
 }
 
@@ -384,9 +388,9 @@ fn wizard_forces_quorum_which_is_reported_until_a_majority_returns() {
     let mut lab = after_script("datacenter -Era 2019 -Nodes 3 -VMs 3; Stop-LabHost N1, N2 -TurnOff");
     play(&mut lab.session, "forced-start", None, &[]);
     lab.session.advance_by(SimDuration::from_secs(600));
-    assert!(words_of(&lab).ends_with("because its start was forced."), "{}", words_of(&lab));
+    assert!(result_text(&lab).ends_with("because its start was forced."), "{}", result_text(&lab));
     lab_shell::Shell::new().run("Start-LabHost N1, N2; Wait-Lab 10m", &mut lab.session);
-    assert!(!words_of(&lab).contains("forced"), "{}", words_of(&lab));
+    assert!(!result_text(&lab).contains("forced"), "{}", result_text(&lab));
 }
 
 #[test]
@@ -405,7 +409,7 @@ fn stalled_work_is_not_reported_as_progress() {
         let mut lab = after_script("two-node-csv -Era 2022");
         lab_shell::Shell::new()
             .run(&format!("$LabWaitPreference = 'None'; {script}; Wait-Lab 3s"), &mut lab.session);
-        assert!(words_of(&lab).contains(says), "{}", words_of(&lab));
+        assert!(result_text(&lab).contains(says), "{}", result_text(&lab));
     }
 }
 
@@ -425,7 +429,7 @@ fn the_offered_repairs_lead_to_running_vms() {
 fn an_updating_run_says_what_it_waits_for() {
     let night =
         "s2d; Invoke-CauRun -Force -AsJob -NodeOrder N1; Wait-Lab 2m; Stop-LabHost N2 -TurnOff; Wait-Lab 1h";
-    let words = words_of(&after_script(night));
+    let words = result_text(&after_script(night));
     assert!(
         words.starts_with(
             "The updating run waits for healthy volumes before N3, node 3 of 3. The volume Volume1"
@@ -439,9 +443,9 @@ fn lesson_does_not_reveal_its_initial_fault() {
     let mut lab = after_script(
         "two-node-csv -Era 2008R2; Invoke-LabFault StoragePathLost HV1; Wait-Lab 1m; (Get-ClusterGroup SQL1).FailoverPeriod = 5",
     );
-    assert!(words_of(&lab).contains("goes through HV2"), "{}", words_of(&lab));
+    assert!(result_text(&lab).contains("goes through HV2"), "{}", result_text(&lab));
     lab.session = lab.session.frozen();
-    assert!(!words_of(&lab).contains("HV"), "{}", words_of(&lab));
+    assert!(!result_text(&lab).contains("HV"), "{}", result_text(&lab));
 }
 
 #[test]
@@ -468,12 +472,12 @@ fn a_lost_leader_does_not_make_a_volume_unreachable() {
         "two-node-csv -Era 2022; Invoke-LabFault ArrayDown ARRAY1; Wait-Lab 42m; Clear-LabFault ArrayDown ARRAY1",
     );
     lab_shell::Shell::new().run("Stop-LabHost HV2 -TurnOff; Wait-Lab 5s", &mut lab.session);
-    assert!(words_of(&lab).contains("HV1 reaches it now"), "{}", words_of(&lab));
+    assert!(result_text(&lab).contains("HV1 reaches it now"), "{}", result_text(&lab));
 }
 
 #[test]
 fn cancelling_a_planned_failure_is_not_reported_as_a_repair() {
-    let said = words_of(&after_script(
+    let said = result_text(&after_script(
         "two-node-csv -Era 2008R2; Invoke-LabFault ArrayDown ARRAY1 -At Pass2; Clear-LabFault ArrayDown ARRAY1",
     ));
     assert!(said.starts_with("The planned failure") && said.contains("was cancelled for ARRAY1."), "{said}");
@@ -481,7 +485,7 @@ fn cancelling_a_planned_failure_is_not_reported_as_a_repair() {
 
 #[test]
 fn a_lost_quorum_names_every_node_that_is_off() {
-    let said = words_of(&after_script("s2d; Stop-LabHost N1 -TurnOff; Stop-LabHost N2 -TurnOff"));
+    let said = result_text(&after_script("s2d; Stop-LabHost N1 -TurnOff; Stop-LabHost N2 -TurnOff"));
     assert!(said.contains("The power of N1 was cut. N2 is off too. The cluster has lost quorum"), "{said}");
 }
 
@@ -503,7 +507,7 @@ fn in_a_split_brain_neither_side_is_said_to_be_out_of_the_cluster() {
     lab_shell::Shell::new().run("Start-ClusterNode N4 -ForceQuorum", &mut lab.session);
     let told = Vec::from_iter((0..120).map(|_| {
         lab.session.advance_by(SimDuration::from_millis(500));
-        words_of(&lab)
+        result_text(&lab)
     }));
     let is_told = |words| told.iter().any(|it| it.contains(words));
     assert!(

@@ -7,7 +7,7 @@ use lab_world::Command;
 use lab_world::cloud::CloudCommand;
 use yew::prelude::*;
 
-use super::{Draw, table};
+use super::{CardContext, table};
 use crate::widget::status::{Mark, status};
 
 /// More objects than this are counted, not named.
@@ -20,7 +20,7 @@ fn duration_text(from: SimTime, until: SimTime) -> String {
     }
 }
 
-impl Draw<'_> {
+impl CardContext<'_> {
     pub(super) fn beliefs(&self) -> Html {
         let (all, now) = (beliefs(self.lab.session.world()), self.lab.session.now());
         let wrong: Vec<String> =

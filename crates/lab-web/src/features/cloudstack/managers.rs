@@ -8,7 +8,7 @@ use lab_world::Command;
 use lab_world::cloud::CloudCommand;
 use yew::prelude::*;
 
-use super::{Draw, table};
+use super::{CardContext, table};
 use crate::state::controls::wizard_buttons;
 use crate::widget::button::Button;
 
@@ -20,7 +20,7 @@ fn row(cells: &[&dyn ToString]) -> Html {
     html! { <tr>{ for cells.iter().map(|cell| html! { <td>{ cell.to_string() }</td> }) }</tr> }
 }
 
-impl Draw<'_> {
+impl CardContext<'_> {
     pub(super) fn cloudstack(&self) -> Html {
         let (session, server) = (&self.lab.session, &self.cloud.server);
         let world = session.world();

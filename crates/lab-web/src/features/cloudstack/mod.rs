@@ -14,7 +14,7 @@ use crate::state::ui::{Dialog, UiState};
 use crate::widget::button::Button;
 
 /// The inputs for drawing the cards.
-struct Draw<'a> {
+struct CardContext<'a> {
     lab: &'a Lab,
     cloud: &'a lab_world::cloud::Cloud,
     store: &'a Store<Lab>,
@@ -35,7 +35,7 @@ pub(crate) fn Cloud() -> Html {
     });
     store.read(|lab| match lab.session.world().cloud.as_deref() {
         Some(cloud) => {
-            let draw = Draw { lab, cloud, store, ui };
+            let draw = CardContext { lab, cloud, store, ui };
             html! { <div class="cloud"><div class="cloud-cards">{ draw.beliefs() }{ draw.cloudstack() }{ draw.cluster_manager() }</div></div> }
         }
         None => html! {
@@ -59,7 +59,7 @@ fn table(label: &'static str, columns: &[&'static str], rows: Html) -> Html {
     }
 }
 
-impl Draw<'_> {
+impl CardContext<'_> {
     fn button(&self, label: String, command: Command) -> Button {
         command_button(self.store, self.ui, label, command)
     }

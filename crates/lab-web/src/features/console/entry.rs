@@ -7,7 +7,7 @@ use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
 use super::field::Field;
-use super::history::{self, Recall};
+use super::history::{self, HistoryCursor};
 use super::offers::Offers;
 use super::view::{ConsoleViewProps, is_selecting};
 use crate::platform::dom;
@@ -22,7 +22,7 @@ const MAX_ROWS: usize = 24;
 #[derive(Clone, Default)]
 struct Draft {
     text: String,
-    recall: Recall,
+    recall: HistoryCursor,
     offers: Offers,
     /// Enter has begun a line instead of running the text.
     is_incomplete: bool,
@@ -71,7 +71,7 @@ impl Input {
     }
 
     fn on_key(&self, event: &KeyboardEvent) {
-        if !is_own(event) {
+        if !claim_key(event) {
             return;
         }
         let mut line = None;
@@ -104,7 +104,7 @@ impl Draft {
     ) -> bool {
         let (key, has_control) = (event.key(), event.ctrl_key() || event.meta_key());
         match key.as_str() {
-            "}" | ")" => return field.close_level(&key),
+            "}" | ")" => return field.outdent_closing_bracket(&key),
             _ if event.shift_key() => return false,
             _ if self.offers.on_key(&key, field) => (),
             "Enter" => {
@@ -216,7 +216,7 @@ fn answer(question: &Question) -> Html {
     let reply = question.reply.clone();
     let onkeydown = Callback::from(move |event: KeyboardEvent| {
         let field: HtmlInputElement = event.target_unchecked_into();
-        if is_own(&event) && ["Enter", "Escape"].contains(&event.key().as_str()) {
+        if claim_key(&event) && ["Enter", "Escape"].contains(&event.key().as_str()) {
             let text = field.value();
             field.set_value("");
             event.prevent_default();
@@ -235,7 +235,7 @@ fn answer(question: &Question) -> Html {
 }
 
 /// Keeps a key from the page's shortcuts, and returns whether a field may act on it.
-pub(super) fn is_own(event: &KeyboardEvent) -> bool {
+pub(super) fn claim_key(event: &KeyboardEvent) -> bool {
     // Ctrl+K must reach the page, as it does from every other field.
     if !(event.ctrl_key() || event.meta_key()) {
         event.stop_propagation();

@@ -74,7 +74,7 @@ impl Field {
     }
 
     /// Types a closing bracket further left, if it ends a level of indent. Returns whether it did.
-    pub(super) fn close_level(&mut self, bracket: &str) -> bool {
+    pub(super) fn outdent_closing_bracket(&mut self, bracket: &str) -> bool {
         let edit = indent::close(&self.text, self.caret(), bracket).filter(|_| self.selection.is_empty());
         edit.map(|edit| self.edit(edit)).is_some()
     }

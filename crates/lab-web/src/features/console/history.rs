@@ -21,13 +21,13 @@ thread_local! {
 
 /// A position in the history.
 #[derive(Clone, Default)]
-pub(super) struct Recall {
+pub(super) struct HistoryCursor {
     /// The number of entries between it and the text that is being typed.
     back: usize,
     typed: String,
 }
 
-impl Recall {
+impl HistoryCursor {
     pub(super) fn is_on_entry(&self) -> bool {
         self.back > 0
     }
@@ -87,7 +87,7 @@ mod tests {
 
     #[test]
     fn arrow_keys_browse_history_and_return_to_the_draft() {
-        let (entered, mut recall) = (["one", "two\n2"].map(String::from), Recall::default());
+        let (entered, mut recall) = (["one", "two\n2"].map(String::from), HistoryCursor::default());
         let shown =
             [true, true, true, false, false, false].map(|is_older| recall.step_in(&entered, is_older, "thr"));
         assert_eq!(shown.map(Option::unwrap_or_default), ["two\n2", "one", "", "two\n2", "thr", ""]);

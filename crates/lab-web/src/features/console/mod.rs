@@ -2,6 +2,9 @@
 //!
 //! The prompt and the log come with the picture. `shell` and `editor`, and what only they use, come with the
 //! interpreter, so this file reaches them only through its properties.
+//!
+//! The console prints a script's output after each slice, and offers its files and tables when it ends. A script that
+//! asks a question is suspended until the answer arrives. `build.rs` compiles the sample scripts into a separate part.
 
 mod colours;
 pub(crate) mod editor;

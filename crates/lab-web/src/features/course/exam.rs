@@ -6,7 +6,7 @@ use lab_text::counted;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::stop::{Stop, begun};
+use super::stop::{Stop, in_progress_text};
 use crate::platform::pump::wall_ms;
 use crate::state::course::attempts::{StoredAttempt, attempts_at};
 use crate::state::route::{self, Route, Subpage};
@@ -28,7 +28,7 @@ pub(super) fn offer(stops: &[Stop], taken: &[StoredAttempt]) -> Html {
         (1..).zip(chapters::ALL).filter(|(_, it)| is_done(it.title)).map(|(at, _)| at).collect();
     let so_far = Exam::on(&done, new_seed()).filter(|_| done.len() < chapters::ALL.len());
     let row = |StoredAttempt { link, lesson, standing, .. }: &StoredAttempt| {
-        let result = if standing.is_finished { points(standing.points) } else { begun(*standing) };
+        let result = if standing.is_finished { points(standing.points) } else { in_progress_text(*standing) };
         html! { <li><a href={format!("#{link}")}>{ &lesson.title }</a>{ " " }<span class="quiet">{ result }</span></li> }
     };
     html! {
@@ -97,14 +97,14 @@ fn Setup(props: &SetupProps) -> Html {
         <div class="exam-setup">
             <fieldset class="card"><legend>{ "Chapters" }</legend>{ for (1..).zip(chapters::ALL).map(tick_box) }</fieldset>
             { match drawn {
-                Ok((link, exam, lesson)) => html! { <>{ cover(&lesson, link) }{ for_a_class(&exam, lesson, &saved) }</> },
+                Ok((link, exam, lesson)) => html! { <>{ exam_cover(&lesson, link) }{ class_sharing_section(&exam, lesson, &saved) }</> },
                 Err(why) => html! { <p class="card" role="alert">{ why }</p> },
             } }
         </div>
     }
 }
 
-fn cover(lesson: &Lesson, fresh: String) -> Html {
+fn exam_cover(lesson: &Lesson, fresh: String) -> Html {
     let (questions, tasks) = lesson.questions_and_tasks();
     let (label, link) = match attempts_at([lesson]).concat().first() {
         Some(latest) if latest.standing.is_finished => ("See your report", format!("#{}", latest.link)),
@@ -123,7 +123,11 @@ fn cover(lesson: &Lesson, fresh: String) -> Html {
     }
 }
 
-fn for_a_class(exam: &Exam, lesson: Lesson, saved: &UseStateHandle<Result<String, String>>) -> Html {
+fn class_sharing_section(
+    exam: &Exam,
+    lesson: Lesson,
+    saved: &UseStateHandle<Result<String, String>>,
+) -> Html {
     let status = saved.setter();
     let file = format!("{}.lesson.md", exam.name());
     let onsave = Callback::from(move |()| status.set(save(&file, lesson.source.as_bytes())));

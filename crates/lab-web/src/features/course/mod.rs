@@ -35,8 +35,7 @@ pub(crate) fn whole() -> Html {
 pub(crate) fn of_set(set: &LessonSet) -> Html {
     let lessons = set.members().iter().map(|it| (it.lesson.clone(), set.address(it), it.name));
     let mut stops = stop::stops(lessons.collect());
-    let other_variants: Html =
-        stops.iter_mut().filter_map(|stop| set_other_variant_aside(stop, set)).collect();
+    let other_variants: Html = stops.iter_mut().filter_map(|stop| other_variant_notice(stop, set)).collect();
     let mut outdated = attempts::all();
     outdated.retain(|it| it.name.is_none() && set.members().iter().any(|own| own.has_other_text(&it.lesson)));
     let changed = stops.iter().filter(|stop| outdated.iter().any(|it| it.lesson.title == stop.lesson.title));
@@ -52,7 +51,7 @@ pub(crate) fn of_set(set: &LessonSet) -> Html {
 }
 
 /// A learner may come back by the link of another variant, which does not continue the begun attempt. Returns a way to it.
-fn set_other_variant_aside(stop: &mut Stop, set: &LessonSet) -> Option<Html> {
+fn other_variant_notice(stop: &mut Stop, set: &LessonSet) -> Option<Html> {
     let begun = stop.attempts.first().filter(|_| !stop.is_done())?;
     let (route, variant) = (Route::parse(&stop.address), set.variant_of(&stop.lesson));
     let belongs = attempts::belongs_to(&route, &stop.lesson, variant);

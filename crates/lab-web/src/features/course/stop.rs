@@ -66,7 +66,7 @@ impl Stop {
     pub(super) fn status(&self) -> String {
         match self.progress {
             Progress::New => format!("{} min", self.lesson.minutes),
-            Progress::Begun(standing) => begun(standing),
+            Progress::Begun(standing) => in_progress_text(standing),
             Progress::Done(Some(Standing { has_used_solution: true, .. })) => {
                 "Done with the solution".to_owned()
             }
@@ -75,6 +75,6 @@ impl Stop {
     }
 }
 
-pub(super) fn begun(Standing { step: (at, count), .. }: Standing) -> String {
+pub(super) fn in_progress_text(Standing { step: (at, count), .. }: Standing) -> String {
     format!("In progress: step {at} of {count}")
 }

@@ -23,7 +23,7 @@ pub(super) struct DrivesProps {
 struct Row {
     drive: Drive,
     state: (Mark, &'static str),
-    /// Empty unless it is open, because each is tried on a copy of the pool.
+    /// Empty unless the row is open, because each action is tried on a copy of the pool.
     actions: Vec<ActionState>,
 }
 

@@ -52,7 +52,7 @@ pub(crate) struct DetailsPanelProps {
 pub(crate) fn DetailsPanel(props: &DetailsPanelProps) -> Html {
     let lab = use_context::<Store<Lab>>().expect("the page provides the lab");
     let ui = use_context::<Store<UiState>>().expect("the page provides the UI state");
-    // With nothing selected it is about the cluster, if there is one.
+    // With nothing selected, the panel shows the cluster, if there is one.
     let cluster = crate::state::object::use_cluster();
     let object = use_selected().unwrap_or(ObjectRef::Cluster(cluster));
     let view = use_lab_cached(object, |lab, object| details(&lab.session, *object));
@@ -77,7 +77,7 @@ pub(crate) fn DetailsPanel(props: &DetailsPanelProps) -> Html {
             { head(&view, waiting.contains(&object), &ui) }
             { draw(|group| group == Group::Repair) }
             <dl class="properties">
-                { for view.properties.iter().map(|(name, value)| html! { <><dt>{ property(name) }</dt><dd>{ breakable(value) }</dd></> }) }
+                { for view.properties.iter().map(|(name, value)| html! { <><dt>{ property(name) }</dt><dd>{ wrappable_path(value) }</dd></> }) }
             </dl>
             { draw(|group| !matches!(group, Group::Repair | Group::Break | Group::Trouble)) }
             if let Some(failed) = failed { <p class="status-line failed-here">{ dot(Mark::Warn) }{ failed }</p> }
@@ -124,7 +124,7 @@ fn property(name: &'static str) -> Html {
 }
 
 /// Lets a path wrap after each backslash.
-fn breakable(value: &str) -> Html {
+fn wrappable_path(value: &str) -> Html {
     html! { <>{ for value.split_inclusive('\\').map(|part| html! { <>{ part.to_owned() }<wbr /></> }) }</> }
 }
 

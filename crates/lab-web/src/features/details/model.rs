@@ -135,7 +135,7 @@ fn of_cluster(world: &World) -> Option<Details> {
     let view = cluster::cluster(world)?;
     let mut properties =
         Vec::from_iter(cluster::trouble(world).map(|trouble| ("Problem", trouble.to_owned())));
-    let addresses = cluster_address::given(world);
+    let addresses = cluster_address::static_addresses(world);
     properties.extend((!addresses.is_empty()).then(|| ("IP address", addresses.join(", "))));
     properties.push(("Nodes", view.nodes.len().to_string()));
     if let Some(witness) = &view.witness {

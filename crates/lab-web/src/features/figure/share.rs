@@ -56,7 +56,10 @@ pub(super) fn Share(ShareProps { player, address }: &ShareProps) -> Html {
             let report = move |is_saved| {
                 outcome.set(files::result_of_saving(&file, is_saved).unwrap_or_else(|why| why))
             };
-            match player.read(Player::poster).and_then(|sheet| painted(&sheet.svg()).ok().flatten()) {
+            match player
+                .read(Player::poster)
+                .and_then(|sheet| svg_with_inline_colours(&sheet.svg()).ok().flatten())
+            {
                 Some((svg, Size { width, height })) => image::save_png(name, svg, (width, height), report),
                 None => report(false),
             }
@@ -80,7 +83,7 @@ pub(super) fn Share(ShareProps { player, address }: &ShareProps) -> Html {
 }
 
 /// The drawing with the colours of the present theme written into it, and its size.
-fn painted(svg: &str) -> Result<Option<(String, Size)>, JsValue> {
+fn svg_with_inline_colours(svg: &str) -> Result<Option<(String, Size)>, JsValue> {
     let holder = gloo::utils::document().create_element("div")?;
     holder.set_class_name("diagram unseen");
     holder.set_inner_html(svg);

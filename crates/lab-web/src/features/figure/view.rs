@@ -161,19 +161,19 @@ fn on_key(event: &KeyboardEvent, store: &Store<Player>, onleave: &Callback<bool>
         "ArrowRight" if is_free => true,
         "ArrowLeft" if is_free => false,
         " " if is_free && !is_on("button, a") => {
-            consume(event);
+            consume_key_event(event);
             return store.write(Player::toggle_playing);
         }
         _ => return,
     };
-    consume(event);
+    consume_key_event(event);
     if !store.write(if is_forward { Player::step_forward } else { Player::step_back }) {
         onleave.emit(is_forward);
     }
 }
 
 /// Neither the browser nor the lab around the figure acts on the key.
-fn consume(event: &KeyboardEvent) {
+fn consume_key_event(event: &KeyboardEvent) {
     event.prevent_default();
     event.stop_propagation();
 }

@@ -26,7 +26,7 @@ pub(super) fn view(state: &State) -> Html {
                 if !import.incidents.is_empty() { { incidents::list(state) } }
                 { if has_story { explanation(state, &import.findings, &import.story, quote_with_link) } else { incidents::summary(import) } }
             </div>
-            if !import.leads.is_empty() { { leads(import) } }
+            if !import.leads.is_empty() { { errors_to_read_first(import) } }
             { log::view(state) }
             if !import.findings.events.is_empty() {
                 <section class="card stack own-timeline">
@@ -38,7 +38,7 @@ pub(super) fn view(state: &State) -> Html {
     }
 }
 
-fn leads(import: &Import) -> Html {
+fn errors_to_read_first(import: &Import) -> Html {
     let lead = |it: &Lead| {
         html! {
             <li class="own-claim">

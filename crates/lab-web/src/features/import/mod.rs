@@ -2,6 +2,10 @@
 //!
 //! The state outlives the page, so that the files are still there after a visit to the lab. It is never
 //! written to storage.
+//!
+//! The browser holds the files, and all of them are read again when one is added or removed. The imported lab is handed
+//! over as a session at `#imported`, so that no real name enters the browser's history. Its start is `Preset::Imported`,
+//! so a shared link gets neutral names.
 
 mod exercise;
 mod files;

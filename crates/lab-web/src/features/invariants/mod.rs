@@ -1,4 +1,8 @@
 //! The invariants, with one light each.
+//!
+//! The page fetches the session's guard after it has started. The guard then checks the invariants after every instant.
+//! A violation belongs to every run that began with the same commands, so seeking and branches need no extra bookkeeping.
+//! A broken invariant stops time and shows a button in the top bar.
 
 use lab_view::text::clock;
 use yew::prelude::*;

@@ -49,7 +49,7 @@ pub(super) struct LessonState {
     number: Option<usize>,
     pub(super) owner: Option<Owner>,
     printed: RefCell<String>,
-    /// Which lab it belongs to.
+    /// Identifies the lab that this lesson belongs to.
     pub(super) serial: u64,
     /// The attempt as it was opened; `None` if it is too large for a link.
     opened: Option<Saved>,
@@ -169,7 +169,7 @@ impl LessonState {
             count => format!("The last {count} commands were undone."),
         });
         // A command that remains may not have had all its effects yet.
-        lab.is_running = lab.session.to_undo().is_some() && !is_calm(&lab.session);
+        lab.is_running = lab.session.to_undo().is_some() && !has_settled(&lab.session);
         Ok(())
     }
 
@@ -192,7 +192,7 @@ impl LessonState {
 }
 
 /// Whether the last command has had all its effects.
-pub(super) fn is_calm(session: &Session) -> bool {
+pub(super) fn has_settled(session: &Session) -> bool {
     let command = session.journal()[..session.played()].last().map_or(session.origin(), |entry| entry.time);
     let last = session.log().iter().next_back().map_or(command, |record| record.time.max(command));
     session.now().since(last) > CALM && session.world().migrations.values().all(|it| it.ended.is_some())
@@ -301,11 +301,11 @@ impl CardSource for LessonState {
         (attempt.has_new_lab() && !self.is_exam()).then(|| "This step begins in a new lab.".into())
     }
 
-    fn about_question(&self) -> Option<String> {
+    fn question_points_note(&self) -> Option<String> {
         score::of_question(&self.attempt.borrow())
     }
 
-    fn about_goals(&self, card: &Card) -> Option<String> {
+    fn goal_points_note(&self, card: &Card) -> Option<String> {
         score::of_task(&self.attempt.borrow(), card)
     }
 

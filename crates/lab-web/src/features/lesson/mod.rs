@@ -43,7 +43,11 @@ pub(crate) fn open_lesson(route: &Route, link: Option<&str>) -> Result<(Lab, Vec
         Some(begun) => resume::continue_or_start(&begun, &saved, route),
         None => {
             let (lab, mut notes) = open(&saved, link.unwrap_or_default(), route)?;
-            notes.extend(if is_address { resume::foreign_work(&saved) } else { resume::changed_work(route) });
+            notes.extend(if is_address {
+                resume::linked_work_warning(&saved)
+            } else {
+                resume::changed_work(route)
+            });
             Ok((lab, notes))
         }
     }

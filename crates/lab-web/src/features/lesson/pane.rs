@@ -7,7 +7,7 @@ use lab_lessons::{Card, Goal, LessonError, Phase, Question};
 use yew::prelude::*;
 
 use super::at_work::OnRealCluster;
-use super::lesson_state::{LessonState, Request, is_calm};
+use super::lesson_state::{LessonState, Request, has_settled};
 use super::progress;
 use super::prose::Prose;
 use super::score;
@@ -55,7 +55,7 @@ pub(super) fn Pane(PaneProps { source }: &PaneProps) -> Html {
     });
     let place = (*card).as_ref().map_or(((0, 1), Phase::Asking), |card| (card.step, card.phase));
     use_phase(&page, source, place);
-    use_news_in_view(&page, (*card).as_ref().ok());
+    use_scroll_to_reply(&page, (*card).as_ref().ok());
     if let Some(sheet) = (*card).as_ref().ok().and_then(|card| source.clone().exam_sheet(&page, card)) {
         return sheet;
     }
@@ -88,7 +88,7 @@ pub(super) fn Pane(PaneProps { source }: &PaneProps) -> Html {
 /// or nothing more happens. Nothing is set up again when the lesson takes over from its preview.
 #[hook]
 fn use_phase(page: &Page, source: &Rc<dyn CardSource>, place: ((usize, usize), Phase)) {
-    let activity = use_lab((), |lab, ()| (lab.session.submitted(), is_calm(&lab.session)));
+    let activity = use_lab((), |lab, ()| (lab.session.submitted(), has_settled(&lab.session)));
     use_effect_with((page.clone(), activity), {
         let source = source.clone();
         move |(page, _)| page.lab.write(|lab| source.set_clock(lab))
@@ -122,7 +122,7 @@ fn use_phase(page: &Page, source: &Rc<dyn CardSource>, place: ((usize, usize), P
 /// On a small screen, a new reply or hint may lie outside the part of the pane that is seen. A solution is typed
 /// into the console, which the lesson may not have opened.
 #[hook]
-fn use_news_in_view(page: &Page, card: Option<&Card>) {
+fn use_scroll_to_reply(page: &Page, card: Option<&Card>) {
     let has_reply = card.is_some_and(|card| card.reply.is_some());
     let help = card.map_or((0, false), |card| (card.hints.len(), card.solution.is_some()));
     use_effect_with(has_reply, |_| dom::scroll_into_row("lesson-reply"));
@@ -222,7 +222,7 @@ impl Draw<'_> {
                 </div>
                 <div role="status">
                     { for card.picked.map(|picked| self.verdict(question, picked)) }
-                    { aside(self.source.about_question()) }
+                    { aside(self.source.question_points_note()) }
                 </div>
             </>
         }
@@ -243,7 +243,7 @@ impl Draw<'_> {
         let is_interrupted = self
             .page
             .lab
-            .read(|lab| !lab.is_running && self.source.has_commands(lab) && !is_calm(&lab.session));
+            .read(|lab| !lab.is_running && self.source.has_commands(lab) && !has_settled(&lab.session));
         let weight = if card.buttons.len() == 1
             && !is_interrupted
             && !self.page.lab.read(|lab| lab.is_running)
@@ -290,7 +290,7 @@ impl Draw<'_> {
             <div role="status">
                 { for card.hints.iter().map(|hint| html! { <div class="lesson-note lesson-hint">{ self.prose.text(hint) }</div> }) }
                 if let Some(solution) = &card.solution { <pre class="lesson-solution">{ command_text(&solution.replace(" | Out-Null", "")) }</pre> }
-                { aside(self.source.about_goals(card)) }
+                { aside(self.source.goal_points_note(card)) }
             </div>
         }
     }
@@ -349,7 +349,7 @@ impl Draw<'_> {
         html! {
             <>
                 <p class={classes!("lesson-note", "lesson-score", (card.points == attempt.lesson.points()).then_some("is-ok"))}>
-                    <strong>{ score::total(&attempt, card) }</strong>{ " " }{ score::account(&attempt) }
+                    <strong>{ score::total(&attempt, card) }</strong>{ " " }{ score::attempt_summary(&attempt) }
                 </p>
                 { self.prose.text(&card.text) }
                 { progress::name_of(&attempt.lesson).map(figure_links) }

@@ -23,7 +23,7 @@ pub(crate) struct PreviewState {
     pub(super) preview: RefCell<Preview>,
     /// What the learner has asked for and only the interpreter can do.
     pub(super) waiting: RefCell<Vec<Request>>,
-    /// Which lab it belongs to.
+    /// Identifies the lab that this preview belongs to.
     pub(super) serial: u64,
     /// The lesson that has taken over. Until the pane is drawn again, its clicks and effects still arrive here.
     pub(super) successor: OnceCell<Rc<dyn CardSource>>,
@@ -89,11 +89,11 @@ impl CardSource for PreviewState {
         None
     }
 
-    fn about_question(&self) -> Option<String> {
-        self.preview.borrow().points_at_stake().map(super::score::at_stake)
+    fn question_points_note(&self) -> Option<String> {
+        self.preview.borrow().points_at_stake().map(super::score::first_choice_points_text)
     }
 
-    fn about_goals(&self, _: &Card) -> Option<String> {
+    fn goal_points_note(&self, _: &Card) -> Option<String> {
         None
     }
 

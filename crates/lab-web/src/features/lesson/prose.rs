@@ -89,7 +89,7 @@ fn is_in_word(letter: char) -> bool {
     letter.is_alphanumeric() || "-“”".contains(letter)
 }
 
-/// Opens it on the selected object, as the menu of wizards does.
+/// Opens the wizard on the selected object, as the menu of wizards does.
 fn open_wizard(wizard: WizardRequest) {
     let Some(page) = crate::state::page::current_page() else { return };
     let selected = page.ui.read(|ui| ui.selected.as_deref().and_then(ObjectRef::parse));

@@ -83,7 +83,7 @@ fn has_work(saved: &Saved) -> bool {
 }
 
 /// A link lets a learner go on at another laptop, so one who only wants to watch has to be told.
-pub(super) fn foreign_work(opened: &Saved) -> Option<String> {
+pub(super) fn linked_work_warning(opened: &Saved) -> Option<String> {
     let is_own = |stored: &SavedLesson| Saved::read(&stored.link).is_ok_and(|it| it.is_same_work(opened));
     (is_on() && has_work(opened) && !saved_lessons().iter().any(is_own)).then(|| {
         "This link contains work on the lesson. If you run or change that work, it counts as yours, including in a hand-in.".to_owned()
@@ -100,7 +100,7 @@ pub(super) fn continue_or_start(
     match Saved::read(link).map_err(to_reason).and_then(|begun| open(&begun, link, route)) {
         Ok((lab, notes)) if notes.is_empty() => Ok((lab, vec![continued.to_owned()])),
         Ok(opened) => Ok(opened),
-        Err(why) => start_instead(fresh, &why.fact, route),
+        Err(why) => start_new_attempt(fresh, &why.fact, route),
     }
 }
 
@@ -117,10 +117,10 @@ pub(super) fn continue_work(link: &str, route: &Route) -> Result<(Lab, Vec<Strin
         }
         open(&work, link, route)
     });
-    continued.or_else(|why| start_instead(&fresh, &why.fact, route))
+    continued.or_else(|why| start_new_attempt(&fresh, &why.fact, route))
 }
 
-fn start_instead(fresh: &Saved, why: &str, route: &Route) -> Result<(Lab, Vec<String>), Reason> {
+fn start_new_attempt(fresh: &Saved, why: &str, route: &Route) -> Result<(Lab, Vec<String>), Reason> {
     let note = format!("Your earlier attempt cannot be opened, so the lesson starts over. {why}");
     Ok((open(fresh, "", route)?.0, vec![note]))
 }

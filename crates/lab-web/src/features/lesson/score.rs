@@ -7,12 +7,12 @@ use lab_text::counted;
 pub(super) fn of_question(attempt: &Attempt) -> Option<String> {
     let (worth, result) = (attempt.question_points(), attempt.results().pop()?);
     (worth > 0).then(|| match result.answer {
-        None => at_stake(worth),
+        None => first_choice_points_text(worth),
         Some(_) => format!("Your first choice earned {} out of {worth}.", points(result.question_points)),
     })
 }
 
-pub(super) fn at_stake(worth: u32) -> String {
+pub(super) fn first_choice_points_text(worth: u32) -> String {
     format!("A correct first choice earns {}.", points(worth))
 }
 
@@ -27,7 +27,7 @@ pub(super) fn of_task(attempt: &Attempt, card: &Card) -> Option<String> {
 /// Said while the solution is the next rung.
 fn price_of_solution(attempt: &Attempt, card: &Card) -> Option<String> {
     let is_next = card.next_rung.is_some() && card.hints.len() == attempt.hints_of_step();
-    is_next.then(|| match loss(attempt.lesson.solution_cost, worth_of_goals(card)) {
+    is_next.then(|| match points_deducted(attempt.lesson.solution_cost, worth_of_goals(card)) {
         0 => "Seeing the solution costs no points.".to_owned(),
         lost => format!("Seeing the solution costs {}.", points(lost)),
     })
@@ -47,7 +47,7 @@ pub(super) fn total(attempt: &Attempt, card: &Card) -> String {
 }
 
 /// How the predictions and questions went, and which help was used.
-pub(super) fn account(attempt: &Attempt) -> String {
+pub(super) fn attempt_summary(attempt: &Attempt) -> String {
     let predictions = match attempt.predictions() {
         (_, 0) => String::new(),
         (0, 1) => "Your prediction was wrong. ".to_owned(),
@@ -77,14 +77,18 @@ fn help_used(results: &[StepResult], cost: SolutionCost) -> String {
 }
 
 pub(super) fn lost_to_solutions(results: &[StepResult], cost: SolutionCost) -> u32 {
-    results.iter().filter(|step| step.is_solution_shown).map(|step| loss(cost, step.check_points)).sum()
+    results
+        .iter()
+        .filter(|step| step.is_solution_shown)
+        .map(|step| points_deducted(cost, step.check_points))
+        .sum()
 }
 
 fn worth_of_goals(card: &Card) -> u32 {
     card.goals.iter().map(|goal| goal.points).sum()
 }
 
-fn loss(cost: SolutionCost, worth: u32) -> u32 {
+fn points_deducted(cost: SolutionCost, worth: u32) -> u32 {
     worth - cost.leaves(worth)
 }
 

@@ -7,7 +7,7 @@ use std::rc::Rc;
 use lab_lessons::{Card, LessonError};
 use yew::Html;
 
-use super::lesson_state::{Request, is_calm};
+use super::lesson_state::{Request, has_settled};
 use super::pane::Draw;
 use crate::state::course::lesson::LessonHandle;
 use crate::state::lab::Lab;
@@ -32,9 +32,9 @@ pub(super) trait CardSource: LessonHandle {
         None
     }
     /// What the question is worth, or has earned.
-    fn about_question(&self) -> Option<String>;
+    fn question_points_note(&self) -> Option<String>;
     /// What the goals pay, where that is not simply their points.
-    fn about_goals(&self, card: &Card) -> Option<String>;
+    fn goal_points_note(&self, card: &Card) -> Option<String>;
     /// Whether the step is passed by now, which the last card may not show yet.
     fn is_passed(&self) -> bool;
     /// How many times faster than real time this step runs.
@@ -68,6 +68,6 @@ pub(super) trait CardSource: LessonHandle {
     fn set_clock(&self, lab: &mut Lab) {
         let submitted = lab.session.submitted();
         let is_new = submitted > self.commands_seen().replace(submitted);
-        lab.is_running = is_new || lab.is_running && !is_calm(&lab.session);
+        lab.is_running = is_new || lab.is_running && !has_settled(&lab.session);
     }
 }

@@ -56,7 +56,7 @@ impl Learner {
     }
 
     /// Does the action, and then types the solution. Returns whether the step lets that pass.
-    fn strays(&mut self, action: &Action, solution: &str) -> bool {
+    fn passes_despite_action(&mut self, action: &Action, solution: &str) -> bool {
         self.lab.submit(action.command.clone()).expect("it is admitted");
         self.lab.advance_by(SimDuration::from_secs(30));
         Shell::new().run(solution, &mut self.lab);
@@ -123,7 +123,7 @@ fn no_action_in_one_step_makes_a_later_step_impossible() {
             for action in offered(&start.lab) {
                 let mut stray = start.clone();
                 tried += 1;
-                if stray.strays(&action, &solution) && !stray.solves_the_rest() {
+                if stray.passes_despite_action(&action, &solution) && !stray.solves_the_rest() {
                     dead_ends.push(format!("{name}, step {step}: {}", action.label));
                 }
             }

@@ -17,7 +17,7 @@ pub(crate) struct CurvesProps {
     pub id: MigrationId,
 }
 
-/// All of them, one below the other.
+/// All the charts, one below the other.
 #[component]
 pub(crate) fn Curves(props: &CurvesProps) -> Html {
     use_charts(props.id).into_iter().map(card).collect()

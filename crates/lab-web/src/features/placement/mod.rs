@@ -18,7 +18,7 @@ use crate::state::ui::UiState;
 const REDRAWS_PER_SECOND: f64 = 4.0;
 
 /// The inputs for drawing the cards.
-struct Draw<'a> {
+struct CardContext<'a> {
     lab: &'a Lab,
     world: &'a World,
     database: &'a Database,
@@ -42,7 +42,7 @@ pub(crate) fn Placement() -> Html {
     store.read(|lab| {
         let world = &*lab.about(cluster);
         let Some(database) = lab_view::cluster::known(world) else { return empty() };
-        let draw = Draw { lab, world, database, store, ui };
+        let draw = CardContext { lab, world, database, store, ui };
         html! {
             <div class="placement">
                 { for picker }
@@ -71,7 +71,7 @@ fn card(title: &str, tools: Html, body: Html) -> Html {
     }
 }
 
-impl Draw<'_> {
+impl CardContext<'_> {
     fn button(&self, action: Action) -> Html {
         command_button(self.store, self.ui, action.label, self.world.address(action.command)).html()
     }

@@ -12,7 +12,7 @@ use lab_world::state::Power;
 use lab_world::upkeep::Stage;
 use yew::prelude::*;
 
-use super::{Draw, card};
+use super::{CardContext, card};
 use crate::state::actions::upkeep;
 use crate::state::ui::Dialog;
 use crate::state::view_model::{BALANCER_LEVELS, BALANCER_MODES, member_mark, size};
@@ -23,7 +23,7 @@ use crate::widget::table::table;
 /// The balancer's latest moves that are listed.
 const MAX_MOVES: usize = 8;
 
-impl Draw<'_> {
+impl CardContext<'_> {
     pub(super) fn nodes(&self) -> Html {
         let nodes = cluster(self.world).map(|it| it.nodes).unwrap_or_default();
         let rows = nodes.iter().map(|node| self.node(node)).collect();

@@ -4,7 +4,7 @@ use lab_view::choice::{Choice, last, next};
 use lab_view::events::wait_words;
 use yew::prelude::*;
 
-use super::{Draw, card};
+use super::{CardContext, card};
 use crate::state::actions::upkeep;
 use crate::state::object::ObjectRef;
 use crate::widget::choice::choice;
@@ -13,7 +13,7 @@ use crate::widget::status::{Mark, dot};
 /// Waiting roles that are listed by name.
 const MAX_WAITING: usize = 8;
 
-impl Draw<'_> {
+impl CardContext<'_> {
     /// The selected role, or else the cluster's first.
     pub(super) fn role(&self, selected: Option<ObjectRef>) -> Html {
         let world = self.world;

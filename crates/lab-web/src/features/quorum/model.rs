@@ -45,7 +45,7 @@ impl Timing {
 }
 
 /// A fate as mark and word.
-pub(crate) fn fate_mark(fate: Option<Outcome>) -> (Mark, &'static str) {
+pub(crate) fn outcome_mark(fate: Option<Outcome>) -> (Mark, &'static str) {
     match fate {
         Some(Outcome::Alive) => (Mark::Ok, "alive"),
         Some(Outcome::Dead) => (Mark::Bad, "dead"),
@@ -72,7 +72,7 @@ pub(crate) fn grid(world: &World, shown: &Matrix, timing: Timing, most_bits: usi
 pub(crate) fn fate(shown: &Matrix, cell: &Cell, timing: Timing) -> (Mark, &'static str) {
     // An unfinished round has tried only some of the orders.
     let is_known = shown.finished.is_some_and(|finished| cell.lost.len() <= finished);
-    fate_mark(timing.fate(cell).filter(|_| is_known))
+    outcome_mark(timing.fate(cell).filter(|_| is_known))
 }
 
 fn cell_view(world: &World, shown: &Matrix, cell: &Cell, timing: Timing) -> GridCell {

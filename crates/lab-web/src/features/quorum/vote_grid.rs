@@ -113,7 +113,7 @@ impl VoteGrid {
         let onwalk = self.onselect.clone();
         // An unfocused window sends no focus events, so report the move directly.
         let onkeydown = Callback::from(move |event: KeyboardEvent| {
-            if let Some(place) = walk(&event, &rows.rows, at) {
+            if let Some(place) = move_focus(&event, &rows.rows, at) {
                 onwalk.emit(place);
             }
         });
@@ -153,7 +153,7 @@ fn edge_mark(edge: &Edge) -> Html {
 }
 
 /// Moves the focus for a key, and returns the new cell's index.
-fn walk(event: &KeyboardEvent, rows: &[GridRow], (row, column): (usize, usize)) -> Option<usize> {
+fn move_focus(event: &KeyboardEvent, rows: &[GridRow], (row, column): (usize, usize)) -> Option<usize> {
     let last = |row: usize| rows[row].places.len().saturating_sub(1);
     let (row, column) = match event.key().as_str() {
         "ArrowRight" => (row, column + 1),

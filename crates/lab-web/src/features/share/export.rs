@@ -46,7 +46,7 @@ pub(crate) fn export(onscript: fn(())) -> Html {
 }
 
 /// The text of a file, for a page that may not save files.
-pub(crate) fn to_copy(name: &AttrValue, text: &AttrValue) -> Html {
+pub(crate) fn copyable_text(name: &AttrValue, text: &AttrValue) -> Html {
     html! {
         <div class="stack">
             <p>{ format!("The page that embeds the lab may block downloads. If {name} is not in your downloads, copy its text here.") }</p>

@@ -30,8 +30,8 @@ pub(crate) fn share(link: &str, sharing: Sharing, onscript: fn(())) -> Html {
         return html! {
             <div class="stack">
                 <p class="status-line">{ dot(Mark::Warn) }{ length_note(link.len()) }</p>
-                { for for_trainers() }
-                { for choices(sharing) }
+                { for make_exercise_link() }
+                { for link_options(sharing) }
                 <p>
                     if offers_script { { "The script replays this run. Paste it into the console, or run it from the command line. " } }
                     { "The text file contains the whole link." }
@@ -49,8 +49,8 @@ pub(crate) fn share(link: &str, sharing: Sharing, onscript: fn(())) -> Html {
     html! {
         <div class={classes!("stack", has_code.then_some("has-code"))}>
             <p class={lab_workshop::site_warning(link).map(|_| "has-warning")}><span>{ "The link contains the starting lab, every command with its time, and the current moment. " }</span>{ reach }</p>
-            { for for_trainers() }
-            { for choices(sharing) }
+            { for make_exercise_link() }
+            { for link_options(sharing) }
             <CopyField key={link} label="Link to this run" text={link.to_owned()} />
             if !is_local { <p class="quiet">{ length_note(link.len()) }</p> }
             if has_code {
@@ -63,7 +63,7 @@ pub(crate) fn share(link: &str, sharing: Sharing, onscript: fn(())) -> Html {
 }
 
 /// A lesson cannot be made into an exercise from here, because that would show its start.
-fn for_trainers() -> Option<Html> {
+fn make_exercise_link() -> Option<Html> {
     let page = current_page().filter(|page| page.lab.read(|lab| lab.lesson.is_none()))?;
     let onmake = Callback::from(move |()| {
         page.ui.write(|ui| ui.wants_exercise = true);
@@ -73,7 +73,7 @@ fn for_trainers() -> Option<Html> {
 }
 
 /// Offers the other branches if there are any, and the real names of an imported cluster.
-fn choices(sharing: Sharing) -> Option<Html> {
+fn link_options(sharing: Sharing) -> Option<Html> {
     let page = current_page().filter(|page| page.lab.read(|lab| lab.lesson.is_none()))?;
     let (has_branches, is_imported) =
         page.lab.read(|lab| (lab.session.branches().len() > 1, lab.session.is_imported()));

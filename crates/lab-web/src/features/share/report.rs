@@ -251,7 +251,7 @@ mod tests {
     use super::*;
     use crate::state::route::Route;
 
-    fn watched() -> Lab {
+    fn lab_after_migration() -> Lab {
         let mut lab = Lab::open(&Route::Watch).expect("is a lab");
         lab.session.advance_by(lab_kernel::SimDuration::from_secs(120));
         lab
@@ -259,7 +259,7 @@ mod tests {
 
     #[test]
     fn report_covers_the_whole_run_and_states_that_it_is_simulated() {
-        let report = markdown(&watched());
+        let report = markdown(&lab_after_migration());
         for part in [
             "simulated",
             "## What was done",
@@ -285,7 +285,7 @@ mod tests {
 
     #[test]
     fn names_in_a_report_stay_text() {
-        let mut lab = watched();
+        let mut lab = lab_after_migration();
         let network = lab_world::command::NetworkSpec {
             name: "<img src=x onerror=alert(1)>".into(),
             subnet: "10.9.0.0/24".into(),
@@ -305,7 +305,7 @@ mod tests {
 
     #[test]
     fn series_have_as_many_cells_as_their_header_and_say_that_they_are_simulated() {
-        let lab = watched();
+        let lab = lab_after_migration();
         for series in [events(&lab), availability(&lab), migrations(&lab)] {
             assert!(!series.rows.is_empty(), "{}", series.name);
             assert!(series.rows.iter().all(|row| row.len() == series.header.len()), "{}", series.name);

@@ -91,7 +91,7 @@ impl Marks {
         let first = self.records.0.max(session.events_at_origin());
         if first < log.len() {
             for record in log.iter_from(first.max(log.len().saturating_sub(MAX_NEW_RECORDS))) {
-                if let Some(words) = words_of(world, &record.event) {
+                if let Some(words) = describe_event(world, &record.event) {
                     self.add(record.time, words);
                 }
             }
@@ -133,7 +133,7 @@ impl Marks {
     }
 }
 
-fn words_of(world: &World, event: &Event) -> Option<Words> {
+fn describe_event(world: &World, event: &Event) -> Option<Words> {
     use Kind::{Action, Failure, Recovery};
     let host = |id: &HostId| world.host_name(*id).to_string();
     let vm = |id: &VmId| target_name(world, FaultTarget::Vm(*id));

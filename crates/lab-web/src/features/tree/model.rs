@@ -124,7 +124,7 @@ impl Lines<'_> {
         let own = if let Subject::Object(ObjectRef::Cluster(id)) = subject { Some(id) } else { None };
         let (depth, cluster) =
             (above.map_or(0, |line| line.depth + 1), own.or(above.and_then(|line| line.cluster)));
-        let is_repeat = matches!(subject, Subject::Object(ObjectRef::Network(id)) if cluster.is_some() && home_of(self.world, id) != cluster);
+        let is_repeat = matches!(subject, Subject::Object(ObjectRef::Network(id)) if cluster.is_some() && cluster_of_network(self.world, id) != cluster);
         let mut line = Line { subject, depth, parent, open: None, cluster, is_repeat };
         if matches!(subject, Subject::Folder(..) | Subject::Object(ObjectRef::Cluster(_))) {
             line.open = Some(!self.closed.contains(line.key().as_str()));
@@ -222,14 +222,16 @@ impl Lines<'_> {
         world
             .networks
             .ids()
-            .filter(|id| (has(*id) || home_of(world, *id) == cluster) && !is_only_switch(world, *id))
+            .filter(|id| {
+                (has(*id) || cluster_of_network(world, *id) == cluster) && !is_only_switch(world, *id)
+            })
             .map(ObjectRef::Network)
             .collect()
     }
 }
 
 /// The first cluster that has this network, or else the first of all.
-fn home_of(world: &World, network: NetworkId) -> Option<ClusterId> {
+fn cluster_of_network(world: &World, network: NetworkId) -> Option<ClusterId> {
     world.find_cluster(&|info| info.networks.contains_key(&network)).or(world.clusters.ids().next())
 }
 

@@ -55,7 +55,7 @@ pub(super) fn entered(world: &World, entries: &Entries) -> Result<Option<Ipv4Add
 
 /// Gives the address to the cluster of this host.
 pub(super) fn assign(world: &World, host: HostId, address: Ipv4Addr) -> Todo {
-    Todo::Do(FIELD, cluster_address::give(&world.about(world.cluster_of(host)), address))
+    Todo::Do(FIELD, cluster_address::set_address_command(&world.about(world.cluster_of(host)), address))
 }
 
 fn common_networks<'a>(world: &'a World, hosts: &'a [HostId]) -> impl Iterator<Item = ClusterNetwork> {

@@ -93,7 +93,7 @@ fn create(world: &World, entries: &Entries, done: &[Command]) -> Next {
         if done.is_empty() {
             return Ok(Todo::Do("hosts", Command::Validate(hosts)));
         }
-        no_failure(world)?;
+        require_passed_validation(world)?;
     }
     if matches!(done.last().map(Command::inner), Some(Command::Admin(_))) {
         return Ok(Todo::Done);
@@ -153,11 +153,11 @@ fn has_passed(world: &World, entries: &Entries) -> bool {
     let is_of_today = |report: &ValidationReport| {
         report.hosts == entries.hosts() && report.findings == world.findings(&report.hosts)
     };
-    world.validation.as_ref().is_some_and(is_of_today) && no_failure(world).is_ok()
+    world.validation.as_ref().is_some_and(is_of_today) && require_passed_validation(world).is_ok()
 }
 
 /// Blocks the wizard if the last validation had failures.
-fn no_failure(world: &World) -> Result<(), Todo> {
+fn require_passed_validation(world: &World) -> Result<(), Todo> {
     let failed = world.validation.as_ref().map_or(0, |it| report::count(&it.findings, Outcome::Failed));
     if failed == 0 {
         return Ok(());

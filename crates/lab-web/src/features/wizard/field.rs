@@ -81,7 +81,7 @@ pub(super) fn field_html(
                 </label>
             }
         }
-        FieldKind::Many(choices) => many(field, choices, answer, &note, onanswer, is_first),
+        FieldKind::Many(choices) => checkbox_list(field, choices, answer, &note, onanswer, is_first),
     };
     html! {
         <div class="wizard-field" key={field.name}>
@@ -123,7 +123,7 @@ fn cards(
     }
 }
 
-fn many(
+fn checkbox_list(
     field: &Field,
     choices: &[Choice],
     answer: &str,

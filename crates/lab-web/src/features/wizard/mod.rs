@@ -77,7 +77,7 @@ pub(crate) struct Step {
 
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Field {
-    /// Names its entry.
+    /// The name of the field's entry.
     pub(crate) name: &'static str,
     pub(crate) label: &'static str,
     pub(crate) kind: FieldKind,
@@ -273,7 +273,7 @@ impl Field {
         Field::choice(name, label, choices, present.to_string())
     }
 
-    /// All of them are ticked unless `default` says which.
+    /// All choices are ticked unless `default` lists some.
     fn many(name: &'static str, label: &'static str, choices: Vec<Choice>, default: Option<String>) -> Field {
         let all = || choices.iter().map(|(value, _)| value.as_str()).collect::<Vec<_>>().join("\n");
         let default = default.unwrap_or_else(all);

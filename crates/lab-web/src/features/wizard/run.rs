@@ -100,7 +100,7 @@ fn pass_time(lab: &mut Lab, waits: &dyn Fn(&World) -> bool) -> bool {
 }
 
 /// The object that the wizard created, to select afterwards.
-pub(super) fn created(world: &World, done: &[Command]) -> Option<ObjectRef> {
+pub(super) fn created_object(world: &World, done: &[Command]) -> Option<ObjectRef> {
     if let Some(Command::AddService(spec)) =
         done.iter().map(Command::inner).rfind(|it| matches!(it, Command::AddService(_)))
     {

@@ -37,7 +37,7 @@ pub(super) static ENABLE: Wizard = Wizard {
                 fields,
             )
         };
-        let designs = designs_after(world, enabling(world, entries), |spaces| {
+        let designs = designs_after(world, enable_orders(world, entries), |spaces| {
             Designs::of(world, spaces, &TierSpec::default())
         });
         vec![Step { designs, ..Step::new("Drives", words, fields) }]
@@ -53,7 +53,7 @@ pub(super) static ENABLE: Wizard = Wizard {
             Some(Command::Spaces(order)) => order.hosts().to_vec(),
             _ => empty_nodes(world),
         };
-        let order = orders_for(world, entries, hosts)?.into_iter().nth(done.len());
+        let order = add_drives_and_enable(world, entries, hosts)?.into_iter().nth(done.len());
         Ok(order.map_or(Todo::Done, |order| Todo::Do("", Command::Spaces(Box::new(order)))))
     },
     reports: false,
@@ -133,7 +133,7 @@ fn designs_after(
 
 fn pool_after(world: &World, orders: &[Order]) -> Result<Spaces, Refusal> {
     let mut spaces = world.spaces().cloned().unwrap_or_default();
-    // Until it is enabled, the model knows neither the nodes nor their plain drives.
+    // Until Storage Spaces Direct is enabled, the model knows neither the nodes nor their plain drives.
     if spaces.config.is_none() {
         spaces.rules = Rules::of(world.database().ok_or(Refusal::ClusterNotAnswering)?.version);
         spaces.has_witness = world.configured_witness().is_some();
@@ -167,12 +167,12 @@ fn empty_nodes(world: &World) -> Vec<HostId> {
     world.node_hosts().filter(is_empty).collect()
 }
 
-fn enabling(world: &World, entries: &Entries) -> Result<Vec<Order>, Todo> {
-    orders_for(world, entries, empty_nodes(world))
+fn enable_orders(world: &World, entries: &Entries) -> Result<Vec<Order>, Todo> {
+    add_drives_and_enable(world, entries, empty_nodes(world))
 }
 
 /// Plugs drives into `hosts`, and enables.
-fn orders_for(world: &World, entries: &Entries, hosts: Vec<HostId>) -> Result<Vec<Order>, Todo> {
+fn add_drives_and_enable(world: &World, entries: &Entries, hosts: Vec<HostId>) -> Result<Vec<Order>, Todo> {
     let add = |media: Media, size, count| {
         let spec = DriveSpec {
             media,

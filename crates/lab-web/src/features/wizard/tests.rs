@@ -465,7 +465,7 @@ fn s1_43_a_cluster_gets_a_name_and_an_address() {
     assert_eq!(lab_shell::Shell::new().run(line, &mut session).lines(), ["10.0.1.50"]);
     let line = "Get-ClusterResource 'Cluster IP Address' | Set-ClusterParameter Address 10.0.1.60";
     lab_shell::Shell::new().run(line, &mut session);
-    assert_eq!(cluster_address::given(session.world()), ["10.0.1.60"]);
+    assert_eq!(cluster_address::static_addresses(session.world()), ["10.0.1.60"]);
 }
 
 #[test]
@@ -477,7 +477,7 @@ fn a_field_that_a_lesson_asks_for_is_open_until_it_is_answered() {
         let entered =
             answers.iter().fold(Entries::default(), |all, (name, answer)| all.with(name, (*answer).into()));
         let (mut steps, entries) = apply_defaults(wizard, session.world(), &entered);
-        asked::leave_open(&mut steps, &labels, &entered, &entries);
+        asked::clear_defaults(&mut steps, &labels, &entered, &entries);
         steps
             .iter()
             .flat_map(|step| &step.fields)

@@ -87,7 +87,7 @@ fn upgrade_next(world: &World, entries: &Entries, done: &[Command]) -> Next {
     Ok(match done.last().map(Command::inner) {
         Some(last) if *last == resume && is_paused => Todo::Wait("the node has resumed"),
         Some(last) if *last == resume => Todo::Done,
-        Some(last) if *last == upgrade && is_back(world, host) => Todo::Do("host", resume),
+        Some(last) if *last == upgrade && has_rejoined(world, host) => Todo::Do("host", resume),
         Some(last) if *last == upgrade => Todo::Wait("the node has rejoined"),
         // If the version does not fit, this refusal says so before anything is drained.
         None if !lab_cluster::may_be_mixed(world.level_of(host), version) => Todo::Do("era", upgrade),
@@ -105,7 +105,7 @@ fn upgrade_next(world: &World, entries: &Entries, done: &[Command]) -> Next {
 }
 
 /// Whether a node that was restarted is a member again.
-fn is_back(world: &World, host: HostId) -> bool {
+fn has_rejoined(world: &World, host: HostId) -> bool {
     let machine = &world.hosts[host];
     !machine.restarting
         && machine.service().is_some_and(|it| it.is_quorate())

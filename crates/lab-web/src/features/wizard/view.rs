@@ -10,7 +10,7 @@ use super::Problem;
 use super::dry_run::{DryRun, run_dry};
 use super::field::{field_html, first_id};
 use super::report::report_html;
-use super::run::{Progress, created, run_wizard};
+use super::run::{Progress, created_object, run_wizard};
 use super::{Entries, Field, Step, Wizard, apply_defaults, asked, named};
 use crate::platform::dom;
 use crate::state::lab::{Lab, use_lab_cached};
@@ -61,7 +61,7 @@ impl Page {
     fn of(lab: &Lab, wizard: &Wizard, place: &Place) -> Page {
         let (mut steps, entries) = apply_defaults(wizard, lab.session.world(), &place.entered);
         let labels = lab.lesson.as_ref().map(|lesson| lesson.asked_fields()).unwrap_or_default();
-        asked::leave_open(&mut steps, &labels, &place.entered, &entries);
+        asked::clear_defaults(&mut steps, &labels, &place.entered, &entries);
         let at = place.at.min(steps.len());
         let dry_run = run_dry(&lab.session, wizard, &entries, at == steps.len());
         Page { steps, entries, dry_run, at }
@@ -79,7 +79,7 @@ impl Page {
         let open: Vec<_> = self
             .fields()
             .filter(|it| it.is_open)
-            .map(|it| (it.name, asked::reminder(it, is_summary)))
+            .map(|it| (it.name, asked::unanswered_problem(it, is_summary)))
             .collect();
         if !open.is_empty() {
             return open;
@@ -203,7 +203,7 @@ impl Run {
             if wizard.reports {
                 return phase.set(Phase::Report);
             }
-            let object = lab.read(|lab| created(lab.session.world(), &ended.done));
+            let object = lab.read(|lab| created_object(lab.session.world(), &ended.done));
             let (done, last_command) = lab.read(|lab| (result_text(lab, wizard, object), lab.command_mark()));
             ui.write(|ui| {
                 ui.dialog = None;

@@ -21,7 +21,7 @@ pub(super) struct Bench {
 pub(super) struct State {
     /// The part whose menu is open.
     pub(super) selected: Option<Part>,
-    pub(super) carried: Option<Rc<Carried>>,
+    pub(super) carried: Option<Rc<DraggedPart>>,
     /// The gesture that Show me is acting out, with the lab that it is for.
     pub(super) demonstrated: Option<(Gesture, CommandMark)>,
     pub(super) report: Option<Report>,
@@ -31,7 +31,7 @@ pub(super) struct State {
 
 /// A part that is being dragged.
 #[derive(PartialEq)]
-pub(super) struct Carried {
+pub(super) struct DraggedPart {
     pub(super) part: Part,
     pub(super) mark: CommandMark,
     pub(super) targets: Vec<Target>,

@@ -22,13 +22,13 @@ const FLIGHT: Duration = Duration::from_millis(900);
 pub(super) fn show_next_step(bench: &Bench) {
     finish(bench);
     match bench.lab.read(|lab| needs::next_step(&lab.session, lab.version())) {
-        Ok(Some(gesture)) => yew::platform::spawn_local(act_out(bench.clone(), gesture)),
+        Ok(Some(gesture)) => yew::platform::spawn_local(animate_gesture(bench.clone(), gesture)),
         Ok(None) => bench.say(ReportKind::Hint, FINISHED.to_owned(), Vec::new()),
         Err(problem) => bench.say(ReportKind::Refused, problem.sentence(), Vec::new()),
     }
 }
 
-async fn act_out(bench: Bench, gesture: Gesture) {
+async fn animate_gesture(bench: Bench, gesture: Gesture) {
     let demonstrated = Some((gesture.clone(), bench.mark()));
     bench.state.write(|state| (state.demonstrated, state.selected) = (demonstrated.clone(), None));
     browser::yield_for(browser::FRAME).await;

@@ -12,7 +12,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, KeyboardEvent, PointerEvent};
 use yew::prelude::*;
 
-use super::bench::{Bench, Carried, ReportKind, Target};
+use super::bench::{Bench, DraggedPart, ReportKind, Target};
 use super::overlay::{self, Point};
 use crate::platform::dom;
 
@@ -26,12 +26,12 @@ const SCROLL_MS: u32 = 16;
 
 #[derive(Default)]
 struct Pointer {
-    held: Option<Held>,
+    held: Option<DragState>,
     /// The click that ends a drag must not also open a menu.
     has_dragged: bool,
 }
 
-struct Held {
+struct DragState {
     source: Element,
     from: Point,
     at: Point,
@@ -88,7 +88,7 @@ fn press(bench: &Bench, shared: &Shared, event: &Event) {
     let pointer = event.dyn_ref::<PointerEvent>().filter(|it| it.button() == 0 && it.is_primary());
     let source = closest(event.target().and_then(|it| it.dyn_into().ok()), "[data-drag]");
     let held = pointer.map(place_of).zip(source);
-    let held = held.map(|(at, source)| Held { source, from: at, at, over: None, scrolling: None });
+    let held = held.map(|(at, source)| DragState { source, from: at, at, over: None, scrolling: None });
     shared.replace(Pointer { held, has_dragged: false });
 }
 
@@ -130,13 +130,13 @@ fn pick_up(bench: &Bench, source: &Element) -> Option<()> {
         Some(Target { part: onto, problem: bench.rehearse(&gesture).err(), gesture })
     };
     let carried =
-        Carried { part, mark: bench.mark(), targets: places.into_iter().filter_map(target).collect() };
+        DraggedPart { part, mark: bench.mark(), targets: places.into_iter().filter_map(target).collect() };
     bench.state.write(|state| (state.carried, state.selected) = (Some(Rc::new(carried)), None));
     Some(())
 }
 
 /// The innermost place under the pointer that answers. A host hides the cluster around it.
-fn target_at(carried: &Carried, (x, y): Point) -> Option<(Element, &Target)> {
+fn target_at(carried: &DraggedPart, (x, y): Point) -> Option<(Element, &Target)> {
     let innermost = closest(gloo::utils::document().element_from_point(x as f32, y as f32), "[data-drop]");
     let places = std::iter::successors(innermost, |it| closest(it.parent_element(), "[data-drop]"));
     places.enumerate().find_map(|(depth, place)| {
@@ -146,7 +146,7 @@ fn target_at(carried: &Carried, (x, y): Point) -> Option<(Element, &Target)> {
     })
 }
 
-fn show(bench: &Bench, held: &mut Held) {
+fn show(bench: &Bench, held: &mut DragState) {
     let Some(carried) = bench.state.read(|state| state.carried.clone()) else { return };
     let (place, target) = target_at(&carried, held.at).unzip();
     if held.over.as_ref() != Some(&place) {
@@ -164,7 +164,7 @@ fn show(bench: &Bench, held: &mut Held) {
     overlay::move_ghost(overlay::centre(&held.source), held.at);
 }
 
-fn unmark(held: &mut Held) {
+fn unmark(held: &mut DragState) {
     held.over.take().flatten().iter().for_each(|it| _ = it.remove_attribute("data-over"));
 }
 

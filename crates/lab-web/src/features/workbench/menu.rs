@@ -80,7 +80,7 @@ pub(super) fn Menu(MenuProps { bench, view, part }: &MenuProps) -> Html {
             <header><h2>{ title }</h2><span class="quiet small">{ tile.map(|it| it.note.clone()) }</span></header>
             { for view.findings_of(part).take(3).map(|it| html! { <p class="small">{ dot(it.mark) }{ &it.text }</p> }) }
             { for fields.into_iter().map(|field| html! { <FieldRow key={field.label} bench={bench.clone()} {part} field={field.clone()} /> }) }
-            if gestures.is_empty() && more.is_none() { <p class="quiet">{ missing_place(part) }</p> }
+            if gestures.is_empty() && more.is_none() { <p class="quiet">{ no_target_text(part) }</p> }
             <div class="actions-list">{ for gestures.iter().map(button) }{ for more }</div>
             { Button { class: "close", ..close }.html() }
         </div>
@@ -99,7 +99,7 @@ fn tried_gestures(bench: &Bench, part: Part) -> Vec<(Gesture, Option<Problem>)> 
     all
 }
 
-fn missing_place(part: Part) -> &'static str {
+fn no_target_text(part: Part) -> &'static str {
     if part == Part::Shelf(Stock::Dvd) {
         "This part goes into a VM. Create a VM first."
     } else {

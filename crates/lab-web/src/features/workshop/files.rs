@@ -52,7 +52,7 @@ impl Subject {
         storage::load_own_or_last(&handed_out).or_else(|| storage::load_in_tab(typed))
     }
 
-    /// Without storage it is typed again next time.
+    /// Without storage, the user types the value again next time.
     fn save_short_name(&self, name: &str) {
         let _ = match self.name_keys() {
             (key, _) if storage::load_own_or_last(&key).is_some() => storage::save_in_both(&key, name),
@@ -61,7 +61,7 @@ impl Subject {
     }
 
     /// Keeps the text and the short name that may be handed out with this event. A failure is reported with the next edit.
-    fn keeper<E>(&self) -> Callback<E> {
+    fn save_callback<E>(&self) -> Callback<E> {
         let subject = self.clone();
         Callback::from(move |_| {
             let _ = match &subject {
@@ -129,7 +129,7 @@ pub(super) fn Files(FilesProps { subject }: &FilesProps) -> Html {
         Callback::from(move |event: InputEvent| text.set(value(&event)))
     };
     let onsite = field(&site).reform(|event: InputEvent| {
-        // Without storage it is typed again next time.
+        // Without storage, the user types the value again next time.
         let _ = storage::save_in_both(SITE, &value(&event));
         event
     });
@@ -190,7 +190,7 @@ fn offers(
         saved => set_status.set(saved),
     });
     html! {
-        <div class="stack wizard-field" onclick={order.subject.keeper::<MouseEvent>()} oncopy={order.subject.keeper::<Event>()}>
+        <div class="stack wizard-field" onclick={order.subject.save_callback::<MouseEvent>()} oncopy={order.subject.save_callback::<Event>()}>
             <CopyField label={link} text={address.to_owned()} />
             if !order.short_name.is_empty() {
                 <p>{ format!("Press {source}, and put {} beside the lab’s index.html. The address does not work until you do.", file.0) }</p>

@@ -85,7 +85,7 @@ impl ActionState {
 /// share a button, it shows the last allowed one, or the first if none is allowed.
 pub(crate) fn states(lab: &Lab, object: ObjectRef) -> Vec<ActionState> {
     let mut buttons: Vec<ActionState> = Vec::new();
-    for action in listed(lab.session.world(), object, lab.lesson.is_some()) {
+    for action in list_actions(lab.session.world(), object, lab.lesson.is_some()) {
         let mut state = ActionState::of(lab, action);
         if state.action.group == Group::Repair {
             state.action.is_folded |= buttons.len() >= MAX_REPAIRS;
@@ -101,11 +101,11 @@ pub(crate) fn states(lab: &Lab, object: ObjectRef) -> Vec<ActionState> {
 
 /// The repairs, operations and failures of an object. Empty if it no longer exists.
 pub(crate) fn actions(world: &World, object: ObjectRef) -> Vec<Action> {
-    listed(world, object, false)
+    list_actions(world, object, false)
 }
 
 /// In a lesson, a cluster that named the repairs of its parts would give the answer away. So would a VM with its storage.
-fn gives_away(world: &World, object: ObjectRef, broken: ObjectRef) -> bool {
+fn reveals_answer(world: &World, object: ObjectRef, broken: ObjectRef) -> bool {
     match object {
         ObjectRef::Cluster(_) => !is_own(world, object, broken),
         ObjectRef::Vm(_) | ObjectRef::Service(_) => matches!(broken, ObjectRef::Lun(_) | ObjectRef::Array(_)),
@@ -113,15 +113,16 @@ fn gives_away(world: &World, object: ObjectRef, broken: ObjectRef) -> bool {
     }
 }
 
-fn listed(world: &World, object: ObjectRef, is_lesson: bool) -> Vec<Action> {
+fn list_actions(world: &World, object: ObjectRef, is_lesson: bool) -> Vec<Action> {
     if !object.is_in(world) {
         return Vec::new();
     }
     let world = &*object.in_focus(world);
-    let fold = |it: repairs::Repair| it.action.folded_if(is_lesson && gives_away(world, object, it.broken));
+    let fold =
+        |it: repairs::Repair| it.action.folded_if(is_lesson && reveals_answer(world, object, it.broken));
     let mut actions: Vec<Action> = repairs(world, object).into_iter().map(fold).collect();
-    actions.extend(addressed(world, operations::operations(world, object)));
-    actions.extend(addressed(world, failures::failures(world, object)));
+    actions.extend(for_cluster_in_focus(world, operations::operations(world, object)));
+    actions.extend(for_cluster_in_focus(world, failures::failures(world, object)));
     actions
 }
 
@@ -144,10 +145,10 @@ pub(crate) fn toggle(world: &World, object: ObjectRef) -> Option<Action> {
     let repair = repairs(world, object).into_iter().find(|it| is_own(world, object, it.broken));
     repair
         .map(|it| it.action)
-        .or_else(|| addressed(world, failures::failures(world, object)).into_iter().next())
+        .or_else(|| for_cluster_in_focus(world, failures::failures(world, object)).into_iter().next())
 }
 
 /// Addresses the actions to the cluster in focus.
-fn addressed(world: &World, actions: Vec<Action>) -> Vec<Action> {
+fn for_cluster_in_focus(world: &World, actions: Vec<Action>) -> Vec<Action> {
     actions.into_iter().map(|action| Action { command: world.address(action.command), ..action }).collect()
 }

@@ -30,7 +30,7 @@ fn repair(broken: ObjectRef, label: impl Into<String>, command: Command) -> Repa
 }
 
 /// A repair that the row under the picture offers too.
-fn shared(world: &World, broken: ObjectRef, command: Command) -> Option<Repair> {
+fn shared_repair(world: &World, broken: ObjectRef, command: Command) -> Option<Repair> {
     Some(repair(broken, repair_label(world, &command)?, command))
 }
 
@@ -38,13 +38,19 @@ fn shared(world: &World, broken: ObjectRef, command: Command) -> Option<Repair> 
 /// Each is addressed to the cluster of what it repairs: a guest cluster also offers those of the hosts under it.
 pub(super) fn repairs(world: &World, object: ObjectRef) -> Vec<Repair> {
     let mut all: Vec<Repair> = world.faults.iter().filter_map(|fault| of_fault(world, *fault)).collect();
-    all.extend(world.armed.iter().flat_map(|armed| &armed.faults).map(|fault| disarm(world, *fault)));
-    all.extend(world.networks.ids().filter_map(|network| mend(world, network)));
+    all.extend(
+        world.armed.iter().flat_map(|armed| &armed.faults).map(|fault| cancel_planned_fault(world, *fault)),
+    );
+    all.extend(world.networks.ids().filter_map(|network| repair_network(world, network)));
     all.extend(world.nics.iter().filter(|(_, nic)| !nic.enabled).filter_map(|(nic, _)| {
-        shared(world, ObjectRef::Cable(nic), Command::SetNicEnabled { nic, enabled: true })
+        shared_repair(world, ObjectRef::Cable(nic), Command::SetNicEnabled { nic, enabled: true })
     }));
-    let luns = || world.luns.ids().filter(|lun| offers(world, object, ObjectRef::Lun(*lun)));
-    let hosts = world.hosts.with_guests().ids().filter(|host| offers(world, object, ObjectRef::Host(*host)));
+    let luns = || world.luns.ids().filter(|lun| offers_repairs_of(world, object, ObjectRef::Lun(*lun)));
+    let hosts = world
+        .hosts
+        .with_guests()
+        .ids()
+        .filter(|host| offers_repairs_of(world, object, ObjectRef::Host(*host)));
     all.extend(luns().filter_map(|lun| unmask(world, lun)));
     let (guests, hosts): (Vec<_>, Vec<_>) = hosts.partition(|host| world.vm_of(*host).is_some());
     all.extend(hosts.into_iter().filter_map(|host| start_host(world, host)));
@@ -59,14 +65,14 @@ pub(super) fn repairs(world: &World, object: ObjectRef) -> Vec<Repair> {
         let command = broken.in_focus(world).address(action.command);
         Repair { broken, action: Action { command, ..action } }
     };
-    all.into_iter().filter(|it| offers(world, object, it.broken)).map(address).collect()
+    all.into_iter().filter(|it| offers_repairs_of(world, object, it.broken)).map(address).collect()
 }
 
 /// Whether `object` offers the repairs of `broken`.
-fn offers(world: &World, object: ObjectRef, broken: ObjectRef) -> bool {
+fn offers_repairs_of(world: &World, object: ObjectRef, broken: ObjectRef) -> bool {
     is_own(world, object, broken)
-        || world.is_converged() && runs_over(world, object, broken)
-        || matches!(object, ObjectRef::Vm(vm) if cuts_off(world, broken, vm))
+        || world.is_converged() && depends_on_link(world, object, broken)
+        || matches!(object, ObjectRef::Vm(vm) if disconnects_vm(world, broken, vm))
         || match (object, broken) {
             (ObjectRef::Cluster(cluster), _) => is_used_by(world, cluster, broken),
             (ObjectRef::Host(host), ObjectRef::Cable(nic)) => world.nics[nic].host == host,
@@ -92,11 +98,12 @@ fn offers(world: &World, object: ObjectRef, broken: ObjectRef) -> bool {
 }
 
 /// Whether a VM lacks its network, and `broken` is under one of its virtual switches.
-fn cuts_off(world: &World, broken: ObjectRef, vm: VmId) -> bool {
+fn disconnects_vm(world: &World, broken: ObjectRef, vm: VmId) -> bool {
     let is_uplink =
         |nic| switch_on(world, nic).is_some_and(|name| world.switches_of(vm).any(|it| it == name));
     let mut nics = world.nics.ids_of(world.vm_place(vm));
-    world.is_cut_off(vm) && nics.any(|nic| is_uplink(nic) && offers(world, ObjectRef::Switch(nic), broken))
+    world.is_cut_off(vm)
+        && nics.any(|nic| is_uplink(nic) && offers_repairs_of(world, ObjectRef::Switch(nic), broken))
 }
 
 /// Whether a disk or an array has files of this VM.
@@ -117,7 +124,7 @@ fn holds_guest(world: &World, storage: ObjectRef, machines: impl Iterator<Item =
 }
 
 /// Whether `broken` is a member or a physical switch under `object`.
-fn runs_over(world: &World, object: ObjectRef, broken: ObjectRef) -> bool {
+fn depends_on_link(world: &World, object: ObjectRef, broken: ObjectRef) -> bool {
     match (object, broken) {
         (ObjectRef::Cable(nic), _) if !has_no_cable(world, nic) => false,
         (ObjectRef::Cable(nic) | ObjectRef::Switch(nic), _) => cables_under(world, nic)
@@ -195,14 +202,14 @@ pub(super) fn clear(world: &World, fault: Fault) -> Repair {
     repair(target_of(world, fault).0, clearing_label(world, fault), Command::Clear(fault))
 }
 
-fn disarm(world: &World, fault: Fault) -> Repair {
+fn cancel_planned_fault(world: &World, fault: Fault) -> Repair {
     let (broken, name) = target_of(world, fault);
     repair(broken, format!("Cancel the planned failure {} of {name}", fault.name), Command::Clear(fault))
 }
 
 /// A network that a fault keeps down is repaired by clearing that fault, and damage that a carried subnet has from its
 /// switches is repaired there.
-fn mend(world: &World, id: NetworkId) -> Option<Repair> {
+fn repair_network(world: &World, id: NetworkId) -> Option<Repair> {
     let network = &world.networks[id];
     let has_fault = || world.faults.iter().any(|fault| fault.target == FaultTarget::Network(id));
     let switches =
@@ -216,7 +223,7 @@ fn mend(world: &World, id: NetworkId) -> Option<Repair> {
             }
     };
     let is_broken = (network.down || !network.cuts.is_empty()) && !has_fault() && !is_inherited();
-    is_broken.then(|| shared(world, ObjectRef::Network(id), Command::MendNetwork(id)))?
+    is_broken.then(|| shared_repair(world, ObjectRef::Network(id), Command::MendNetwork(id)))?
 }
 
 /// The hosts that had this LUN as a disk, and may no longer see it.
@@ -229,14 +236,14 @@ pub(crate) fn masked_from(world: &World, lun: LunId) -> Vec<HostId> {
 
 fn unmask(world: &World, lun: LunId) -> Option<Repair> {
     let hosts = Some(masked_from(world, lun)).filter(|it| !it.is_empty())?;
-    shared(world, ObjectRef::Lun(lun), Command::GrantLun { lun, hosts })
+    shared_repair(world, ObjectRef::Lun(lun), Command::GrantLun { lun, hosts })
 }
 
 /// The next step that brings a host back into its cluster.
 fn start_host(world: &World, id: HostId) -> Option<Repair> {
     let (host, broken) = (&world.hosts[id], ObjectRef::Host(id));
     if host.power == Power::Off {
-        return shared(world, broken, Command::PowerOn(vec![id]));
+        return shared_repair(world, broken, Command::PowerOn(vec![id]));
     }
     let member = host.membership.as_ref()?;
     if world.database_of(member.cluster).is_some_and(|it| it.quarantined().contains(member.node)) {
@@ -244,7 +251,7 @@ fn start_host(world: &World, id: HostId) -> Option<Repair> {
         return Some(repair(broken, format!("Release {} from quarantine", host.name), release));
     }
     let start = Command::StartService { host: id, mode: StartMode::Normal };
-    member.service.is_none().then(|| shared(world, broken, start))?
+    member.service.is_none().then(|| shared_repair(world, broken, start))?
 }
 
 /// A failed disk stays failed until its next retry, although it answers again. What needs an offline shared volume
@@ -267,7 +274,7 @@ fn start_witness(world: &World) -> Option<Repair> {
         Witness::Disk(lun) => ObjectRef::Lun(lun),
         Witness::FileShare | Witness::Cloud => ObjectRef::Witness(world.cluster_id()),
     };
-    shared(world, broken, Command::Cluster(Order::Online(CORE_GROUP)))
+    shared_repair(world, broken, Command::Cluster(Order::Online(CORE_GROUP)))
 }
 
 /// VMs that still wait for a disk that answers again, as they do after a full volume.
@@ -278,7 +285,7 @@ fn resume_vms(world: &World, object: ObjectRef) -> impl Iterator<Item = Repair> 
         .flat_map(|(id, host)| host.instances.iter().map(move |(vm, it)| (id, *vm, it.state)));
     instances
         .filter(move |(_, vm, state)| {
-            *state == InstanceState::Critical && offers(world, object, ObjectRef::Vm(*vm))
+            *state == InstanceState::Critical && offers_repairs_of(world, object, ObjectRef::Vm(*vm))
         })
         .take(MAX_WAITING_VMS)
         .filter(|(host, vm, _)| world.reaches_home(*host, world.vms[*vm].home))
@@ -293,6 +300,6 @@ fn of_cluster_name(world: &World) -> Vec<Repair> {
         return Vec::new();
     }
     let broken = ObjectRef::Cluster(world.cluster_id());
-    let offer = |action| shared(world, broken, Command::Upkeep(Upkeep::Name(action)));
+    let offer = |action| shared_repair(world, broken, Command::Upkeep(Upkeep::Name(action)));
     [NameAction::Start, NameAction::Repair].into_iter().filter_map(offer).collect()
 }

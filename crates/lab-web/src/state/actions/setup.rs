@@ -144,11 +144,11 @@ pub(crate) fn more_actions(world: &World, object: ObjectRef) -> Vec<Action> {
         ObjectRef::Lun(lun) => of_lun(world, lun),
     };
     actions.extend(super::upkeep::actions(world, object));
-    super::addressed(world, actions.into_iter().map(|action| action.under(Group::SetUp)).collect())
+    super::for_cluster_in_focus(world, actions.into_iter().map(|action| action.under(Group::SetUp)).collect())
 }
 
 /// An action under More Actions.
-pub(super) fn rare(label: impl Into<String>, command: Command) -> Action {
+pub(super) fn rare_action(label: impl Into<String>, command: Command) -> Action {
     safe_action(label, command).folded_if(true)
 }
 
@@ -188,7 +188,7 @@ fn of_cluster(world: &World) -> Vec<Action> {
         })
         .collect();
     actions.push(safe_action("Enable Cluster Shared Volumes", Command::EnableCsv));
-    actions.push(rare("Shut down the cluster", Command::StopCluster));
+    actions.push(rare_action("Shut down the cluster", Command::StopCluster));
     actions
 }
 
@@ -199,8 +199,8 @@ fn of_host(world: &World, id: HostId) -> Vec<Action> {
     match world.node_of(id) {
         None => actions.push(safe_action(format!("Make {name} a node of the cluster"), Command::AddNode(id))),
         Some(node) => actions.extend([
-            rare("Stop the cluster service", Command::StopService(id)),
-            rare(format!("Evict {name}"), Command::Cluster(Order::Evict(node))),
+            rare_action("Stop the cluster service", Command::StopService(id)),
+            rare_action(format!("Evict {name}"), Command::Cluster(Order::Evict(node))),
         ]),
     }
     actions.extend(host.disks.iter().filter(|(_, disk)| !world.is_virtual_disk(disk.lun)).map(
@@ -209,7 +209,7 @@ fn of_host(world: &World, id: HostId) -> Vec<Action> {
             let (verb, online) = if disk.online { ("Take", false) } else { ("Bring", true) };
             let end = if disk.online { "offline" } else { "online" };
             let command = Command::SetDiskOnline { host: id, disk: *number, online };
-            rare(format!("{verb} disk {number} ({lun}) {end}"), command)
+            rare_action(format!("{verb} disk {number} ({lun}) {end}"), command)
         },
     ));
     let allow = Command::SetAccess { host: id, change: HostAccess::Remote(true) };
@@ -229,14 +229,14 @@ fn of_host(world: &World, id: HostId) -> Vec<Action> {
     );
     actions.extend(host.sessions.keys().map(|target| {
         let iqn = &world.targets[*target].iqn;
-        rare(format!("Disconnect {iqn}"), Command::DisconnectTarget { host: id, target: *target })
+        rare_action(format!("Disconnect {iqn}"), Command::DisconnectTarget { host: id, target: *target })
     }));
     if host.features.contains(&Feature::MultipathIo) {
         let is_unclaimed = !host.claimed_buses.contains(&Bus::Iscsi);
         actions
             .extend(is_unclaimed.then(|| safe_action("Add MPIO support for iSCSI devices", claim_iscsi(id))));
         actions.extend(POLICIES.into_iter().filter(|policy| *policy != host.path_policy).map(|policy| {
-            rare(
+            rare_action(
                 format!("Set the MPIO policy: {}", policy_words(policy)),
                 Command::SetPathPolicy { host: id, policy },
             )
@@ -312,7 +312,10 @@ fn of_array(world: &World, id: ArrayId) -> Vec<Action> {
     let wires = world.networks.iter().filter(|(_, network)| network.fabric.is_none());
     let without = wires.filter(|(network, _)| array.portals().all(|portal| portal != *network));
     actions.extend(without.map(|(network, its)| {
-        rare(format!("Add a portal to {} on {}", array.name, its.name), of(ArrayChange::Portal(network)))
+        rare_action(
+            format!("Add a portal to {} on {}", array.name, its.name),
+            of(ArrayChange::Portal(network)),
+        )
     }));
     actions
 }
@@ -330,10 +333,11 @@ fn of_lun(world: &World, id: LunId) -> Vec<Action> {
         None => actions.push(safe_action("Make it a Cluster Shared Volume", Command::AddCsv(id))),
         Some((csv, volume)) => {
             if !volume.redirected {
-                actions.push(rare("Turn on redirected access", Command::RedirectCsv { csv, on: true }));
+                actions
+                    .push(rare_action("Turn on redirected access", Command::RedirectCsv { csv, on: true }));
             }
             if !volume.maintenance {
-                actions.push(rare("Begin maintenance mode", Command::MaintainCsv { csv, on: true }));
+                actions.push(rare_action("Begin maintenance mode", Command::MaintainCsv { csv, on: true }));
             }
             actions.push(safe_action("Remove from Cluster Shared Volumes", Command::RemoveCsv(csv)));
         }

@@ -236,7 +236,7 @@ fn objects_that_depend_on_a_disk_offer_its_repair() {
 fn in_a_lesson_a_vm_hides_the_repair_of_its_disk() {
     let lab = after("Use-LabPreset two-node-csv -Era 2008R2; Revoke-LabLun Volume1 -From HV2");
     for is_lesson in [false, true] {
-        let first = listed(lab.session.world(), ObjectRef::Vm(VmId(0)), is_lesson).remove(0);
+        let first = list_actions(lab.session.world(), ObjectRef::Vm(VmId(0)), is_lesson).remove(0);
         assert_eq!((first.label.as_str(), first.is_folded), ("Give Volume1 back to HV2", is_lesson));
     }
 }

@@ -6,7 +6,7 @@ use lab_world::state::InstanceState;
 use lab_world::upkeep::{NameAction, NameState, Upkeep, VmChange};
 use lab_world::{Command, Refusal, World};
 
-use super::setup::rare;
+use super::setup::rare_action;
 use super::{Action, safe_action};
 use crate::state::object::ObjectRef;
 
@@ -19,7 +19,7 @@ pub(super) fn actions(world: &World, object: ObjectRef) -> Vec<Action> {
             vec![upkeep("Clear its old cluster configuration", Upkeep::ClearNode(host))]
         }
         ObjectRef::Lun(lun) if world.clustered(lun) => {
-            vec![rare("Remove the disk from the cluster", Command::Upkeep(Upkeep::RemoveDisk(lun)))]
+            vec![rare_action("Remove the disk from the cluster", Command::Upkeep(Upkeep::RemoveDisk(lun)))]
         }
         ObjectRef::Host(_)
         | ObjectRef::Lun(_)
@@ -33,7 +33,10 @@ pub(super) fn actions(world: &World, object: ObjectRef) -> Vec<Action> {
     };
     if let Some(group) = object.role(world) {
         actions.push(move_to_best(world, group).folded_if(true));
-        actions.push(rare("Remove the role from the cluster", Command::Upkeep(Upkeep::RemoveRole(group))));
+        actions.push(rare_action(
+            "Remove the role from the cluster",
+            Command::Upkeep(Upkeep::RemoveRole(group)),
+        ));
     }
     actions
 }
@@ -67,9 +70,12 @@ fn of_cluster(world: &World) -> Vec<Action> {
     let mut actions = vec![updating(world)];
     actions.extend(raise_level(world));
     if world.cluster().is_some_and(|it| it.name_state == NameState::Online) {
-        actions.push(rare("Take the cluster name offline", Command::Upkeep(Upkeep::Name(NameAction::Stop))));
+        actions.push(rare_action(
+            "Take the cluster name offline",
+            Command::Upkeep(Upkeep::Name(NameAction::Stop)),
+        ));
     }
-    actions.push(rare("Destroy the cluster", Command::Upkeep(Upkeep::RemoveCluster(true))));
+    actions.push(rare_action("Destroy the cluster", Command::Upkeep(Upkeep::RemoveCluster(true))));
     actions
 }
 
@@ -83,7 +89,9 @@ fn of_vm(world: &World, id: VmId) -> Vec<Action> {
         taken().map(|name| change(&format!("Delete and merge {name}"), VmChange::Merge(name.clone()))),
     );
     actions.push(change("Update the configuration version", VmChange::UpdateVersion).folded_if(true));
-    actions.extend(vm.group.is_none().then(|| rare("Delete the VM", Command::Upkeep(Upkeep::RemoveVm(id)))));
+    actions.extend(
+        vm.group.is_none().then(|| rare_action("Delete the VM", Command::Upkeep(Upkeep::RemoveVm(id)))),
+    );
     actions
 }
 

@@ -2,6 +2,9 @@
 //!
 //! If the whole browser is killed, the last seconds can be lost: Chromium writes storage to disk after five seconds,
 //! and later the more a page writes (`local_storage_impl.cc`). So passing time alone is saved only now and then.
+//!
+//! A run is saved as a link: `#h1.…` holds every branch, and `#r1.…` a single one. `tab` and `unsent` save for the current
+//! tab, and `saved_runs` for the front page. Each lesson attempt has its own storage key.
 
 mod saved_runs;
 mod saver;
@@ -11,7 +14,7 @@ pub(crate) mod unsent;
 pub(crate) use lab_session::stored::Kept as SavedRun;
 pub(crate) use saved_runs::{SavedLesson, lesson_title, saved_lessons};
 pub(crate) use saved_runs::{
-    age, all_runs, has_refused_attempts, remove, sift_removed, store_refused_attempts,
+    age, all_runs, has_refused_attempts, remove, retain_removed_attempts, store_refused_attempts,
 };
 pub(crate) use saver::Saver;
 

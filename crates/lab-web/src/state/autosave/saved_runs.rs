@@ -250,7 +250,7 @@ pub(crate) fn remove(link: &str) {
 }
 
 /// The removed attempts for which `read` gives a value, the latest first. The others are deleted.
-pub(crate) fn sift_removed<T>(read: impl Fn(&str) -> Option<T>) -> Vec<T> {
+pub(crate) fn retain_removed_attempts<T>(read: impl Fn(&str) -> Option<T>) -> Vec<T> {
     let mut all: Vec<Kept> = stored_under(REMOVED).collect();
     all.order_by(|run| Reverse(run.saved_ms));
     let sift = |run: &Kept| {

@@ -27,7 +27,7 @@ const EARLIER_RUN: &str = "You have an earlier run of this lab.";
 /// Compared with the last saved state to detect changes.
 #[derive(Clone, Copy, Debug, PartialEq)]
 struct State {
-    /// Which lab it is, and which of its runs.
+    /// Identifies the lab and its run.
     run: (u64, Option<u64>),
     commands: usize,
     /// Grows with each answer and step of a lesson.

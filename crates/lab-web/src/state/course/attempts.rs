@@ -5,12 +5,12 @@ use std::cmp::Reverse;
 use lab_lessons::{Lesson, Saved, Standing, course};
 
 use super::lesson_set;
-use crate::state::autosave::{saved_lessons, sift_removed};
+use crate::state::autosave::{retain_removed_attempts, saved_lessons};
 use crate::state::route::Route;
 
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct StoredAttempt {
-    /// Opens it; without `#`.
+    /// The link that opens the attempt, without `#`.
     pub(crate) link: String,
     pub(crate) saved: Saved,
     /// The text that was taken, which may be an earlier one.
@@ -36,7 +36,7 @@ pub(crate) fn all() -> Vec<StoredAttempt> {
 /// exam. They are handed in with any other attempt at their lesson, as the earliest ones.
 pub(crate) fn removed_with_answers() -> Vec<StoredAttempt> {
     let names = course::names_by_fingerprint();
-    sift_removed(|link| {
+    retain_removed_attempts(|link| {
         read(&names, usize::MAX, link.to_owned())
             .filter(|it| it.standing.has_used_solution || it.lesson.is_exam && it.standing.is_finished)
     })

@@ -70,7 +70,7 @@ impl Lab {
         session.begin_switch(branch).ok()?;
         let end = session.horizon();
         session.begin_seek(end);
-        let on_arrival = Box::new(|_: &mut Lab, session| Some(run_until_calm(session, name)));
+        let on_arrival = Box::new(|_: &mut Lab, session| Some(run_until_settled(session, name)));
         Some(Seek { what: REPLAYING, session, goal: end, stop_when: None, on_arrival })
     }
 
@@ -210,7 +210,7 @@ pub(crate) fn branch_refusal(error: &BranchError) -> Reason {
 }
 
 /// Plays a branch on from its end until it is calm, and makes it the compared branch.
-fn run_until_calm(session: Session, name: String) -> Seek {
+fn run_until_settled(session: Session, name: String) -> Seek {
     let (steps, goal) = (session.steps() + MAX_STEPS, session.now() + LONGEST);
     let ledger = RefCell::new(Ledger::default());
     let is_over = move |session: &Session| {

@@ -43,7 +43,7 @@ pub struct MatrixNow {
     pub matrix: Option<Rc<Matrix>>,
     /// The matrices of the pool and the volumes.
     pub storage: Vec<(Layer, Rc<Matrix>)>,
-    /// How much of it is done in thousandths, while it is being computed.
+    /// The progress in thousandths, while the matrix is being computed.
     pub permille: Option<u32>,
     /// The cluster is no longer as it was when the matrix was begun.
     pub is_stale: bool,

@@ -11,7 +11,7 @@ use super::super::indent::line_start;
 use super::super::runner::Runner;
 use super::call;
 use super::marks::Place;
-use super::scripts::{self, Asking, Script};
+use super::scripts::{self, Script, ScriptDialog};
 use crate::state::console::{DriveFile, LineKind, Request};
 use crate::state::downloads;
 use crate::state::page::current_page;
@@ -44,7 +44,7 @@ pub(super) fn open_files(runner: &Runner, files: Files) -> Option<String> {
     for (name, text) in files.iter().flatten().rev().filter(|(name, _)| is_script(name)) {
         scripts::change(|scripts| {
             scripts.open_file(name, text);
-            scripts.asking = has_parameters(text).then_some(Asking::Parameters);
+            scripts.asking = has_parameters(text).then_some(ScriptDialog::Parameters);
         });
         runner.ui.write(|ui| ui.open("editor"));
         shown = Some(name.clone());
@@ -70,7 +70,7 @@ pub(crate) fn show_place(place: &Place) {
 pub(super) fn run_script(runner: &Runner) {
     let script = scripts::store().read(|scripts| scripts.shown().clone());
     if has_parameters(&script.text) {
-        return scripts::store().write(|scripts| scripts.asking = Some(Asking::Parameters));
+        return scripts::store().write(|scripts| scripts.asking = Some(ScriptDialog::Parameters));
     }
     call_script(runner, plain_call(&script.name, &script.text));
     if let Ok((_, Some(names))) = outline(&script.text) {
@@ -109,7 +109,7 @@ pub(super) fn save() {
 pub(super) fn close() {
     scripts::change(|scripts| match scripts.shown() {
         script if script.is_edited && !script.text.trim().is_empty() => {
-            scripts.asking = Some(Asking::Closing)
+            scripts.asking = Some(ScriptDialog::Closing)
         }
         _ => scripts.close(),
     });

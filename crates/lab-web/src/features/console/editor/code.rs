@@ -9,7 +9,7 @@ use lab_shell::highlight;
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::super::entry::is_own;
+use super::super::entry::claim_key;
 use super::super::field::{Edit, Field};
 use super::super::indent::{self, INDENT, line_start};
 use super::super::offers::{Complete, Offers};
@@ -99,7 +99,7 @@ impl Typing {
             "Tab" if is_after_word => offers.open(field, &self.complete),
             "Tab" => field.edit(Edit { range: field.selection.clone(), text: INDENT.into() }),
             "Enter" => field.break_line(),
-            "}" | ")" => return field.close_level(&key),
+            "}" | ")" => return field.outdent_closing_bracket(&key),
             _ => return false,
         }
         true
@@ -169,7 +169,7 @@ pub(super) fn Code(CodeProps { script, marks, node, wants_focus, complete }: &Co
     let (numbers, rows) = paint::rows(&script.text, &tokens, marks, in_sight, line);
     let onscroll = Callback::from(move |event: Event| scroll.set(measure(&event.target_unchecked_into())));
     let onkeydown = typing.on(|typing, offers, field, event: &KeyboardEvent| {
-        if is_own(event) && typing.on_key(offers, field, event) {
+        if claim_key(event) && typing.on_key(offers, field, event) {
             event.prevent_default();
         }
     });

@@ -24,9 +24,9 @@ use self::code::{Code, KEYS_ID};
 use self::form::Form;
 use self::marks::{Kind, Mark, Place};
 pub(crate) use self::scripts::watch_other_tabs;
-use self::scripts::{Asking, Script, Scripts};
+use self::scripts::{Script, ScriptDialog, Scripts};
 use self::toolbar::{RunOn, toolbar};
-use super::entry::is_own;
+use super::entry::claim_key;
 use super::runner::{Load, Runner};
 use super::shell::{SAMPLE_NAMES, SAMPLE_TEXTS};
 use super::{completer, samples, use_runner};
@@ -83,7 +83,7 @@ pub(crate) fn Editor(props: &EditorProps) -> Html {
             if script.text.is_empty() { { empty_state() } }
             { status(&scripts, &marks) }
             // The page's shortcuts know only its own dialogs.
-            <div onkeydown={|event: KeyboardEvent| _ = is_own(&event)}>{ dialog(&runner, &scripts) }</div>
+            <div onkeydown={|event: KeyboardEvent| _ = claim_key(&event)}>{ dialog(&runner, &scripts) }</div>
         </>
     };
     upload::drop_zone("editor", onread, view)
@@ -189,7 +189,7 @@ fn dialog(runner: &Runner, scripts: &Scripts) -> Html {
     let script = scripts.shown();
     let (title, content) = match scripts.asking {
         None => (String::new(), Html::default()),
-        Some(Asking::Parameters) => {
+        Some(ScriptDialog::Parameters) => {
             let parameters = actions::outline(&script.text).unwrap_or_default().0;
             let run_on = html! { <RunOn runner={runner.clone()} /> };
             let runner = runner.clone();
@@ -199,7 +199,7 @@ fn dialog(runner: &Runner, scripts: &Scripts) -> Html {
                 html! { <Form script={script.name.clone()} {parameters} {run_on} {onrun} /> },
             )
         }
-        Some(Asking::Closing) => (format!("Close {}?", script.name), closing()),
+        Some(ScriptDialog::Closing) => (format!("Close {}?", script.name), closing()),
     };
     let onclose = scripts::store().callback(|scripts, ()| scripts.asking = None);
     html! { <Modal {title} class="editor-dialog" open={scripts.asking.is_some()} stays=true {onclose}>{ content }</Modal> }

@@ -37,7 +37,7 @@ pub(super) struct Script {
 
 /// A dialog about the shown script.
 #[derive(Clone, Copy, PartialEq)]
-pub(super) enum Asking {
+pub(super) enum ScriptDialog {
     Parameters,
     Closing,
 }
@@ -49,7 +49,7 @@ pub(crate) struct Scripts {
     pub(super) shown: usize,
     /// From the last run.
     pub(super) marks: Rc<[Mark]>,
-    pub(super) asking: Option<Asking>,
+    pub(super) asking: Option<ScriptDialog>,
     /// The editor should take the focus, with the caret in view.
     pub(super) wants_focus: bool,
     /// A reload would lose something.
@@ -80,7 +80,7 @@ pub(crate) fn watch_other_tabs() {
     let restore = || {
         let Some(own) = storage::load_in_tab(KEY) else { return };
         let stored = Scripts::read(&storage::load(KEY).unwrap_or_default());
-        let all = stored.with_others(&own, &[]);
+        let all = stored.merged_with_other_tabs(&own, &[]);
         if all.open.len() > stored.open.len() {
             // The editor reports a full storage with the next edit.
             let _ = storage::save(KEY, &all.write().0);
@@ -172,7 +172,7 @@ impl Scripts {
 
     fn save(&mut self, before: &[Script]) {
         let (own, is_whole) = self.write();
-        let (all, _) = self.with_others(&storage::load(KEY).unwrap_or_default(), before).write();
+        let (all, _) = self.merged_with_other_tabs(&storage::load(KEY).unwrap_or_default(), before).write();
         let saved = [storage::save_in_tab(KEY, &own), storage::save(KEY, &all)];
         // The tab's copy is read first, so it must not be the older one.
         if let [Err(_), Ok(())] = saved {
@@ -182,7 +182,7 @@ impl Scripts {
     }
 
     /// Adds the stored scripts with changes that this tab has not just held. Their tab may be closed by now.
-    fn with_others(&self, stored: &str, before: &[Script]) -> Scripts {
+    fn merged_with_other_tabs(&self, stored: &str, before: &[Script]) -> Scripts {
         let mut all = self.clone();
         for other in Scripts::read(stored).open {
             let is_own = before.iter().chain(&self.open).any(|script| script.text == other.text);
@@ -249,7 +249,10 @@ mod tests {
             record::write(["", "a.ps1", EDITED, "other", "b.ps1", EDITED, "old", "c.ps1", "", "saved"]);
         let [before, now] =
             ["old", "new"].map(|text| Scripts::read(&record::write(["", "a.ps1", EDITED, text])));
-        assert_eq!(listed(&now.with_others(&stored, &before.open)), ["a.ps1 new", "a-2.ps1 other"]);
+        assert_eq!(
+            listed(&now.merged_with_other_tabs(&stored, &before.open)),
+            ["a.ps1 new", "a-2.ps1 other"]
+        );
     }
 
     #[test]

@@ -40,11 +40,11 @@ impl Undo {
 
 /// The smallest single edit that turns one text into the other.
 pub(super) fn difference(before: &str, after: &str) -> Edit {
-    fn common(pairs: impl Iterator<Item = (char, char)>) -> usize {
+    fn common_length(pairs: impl Iterator<Item = (char, char)>) -> usize {
         pairs.take_while(|(one, other)| one == other).map(|(letter, _)| letter.len_utf8()).sum()
     }
-    let start = common(before.chars().zip(after.chars()));
-    let tail = common(before[start..].chars().rev().zip(after[start..].chars().rev()));
+    let start = common_length(before.chars().zip(after.chars()));
+    let tail = common_length(before[start..].chars().rev().zip(after[start..].chars().rev()));
     Edit { range: start..before.len() - tail, text: after[start..after.len() - tail].to_owned() }
 }
 

@@ -60,7 +60,8 @@ fn lane(viewer: &Viewer, lane: usize, name: &str) -> Html {
     let onchange = move |_| update(|viewer| toggle(viewer, lane));
     let is_shown = !viewer.filter.hidden_lanes.contains(&lane);
     let bin = viewer.selected.map_or(0, |index| viewer.density.bin_of(index, &viewer.log.mark(index)));
-    let value = viewer.selected.map_or("No line is selected".into(), |it| text::spoken(viewer, it));
+    let value =
+        viewer.selected.map_or("No line is selected".into(), |it| text::screen_reader_text(viewer, it));
     let (errors, warnings) =
         viewer.density.bins(lane).fold((0, 0), |sum, (_, bin)| (sum.0 + bin.errors, sum.1 + bin.warnings));
     let counts = format!("{}, {}", counted(errors as usize, "error"), counted(warnings as usize, "warning"));

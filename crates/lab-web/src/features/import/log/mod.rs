@@ -60,7 +60,7 @@ pub(super) fn view(state: &State) -> Html {
 /// Selects a line in the list, and takes the user there.
 pub(super) fn jump_to(source: &Source) {
     match read_state(|state| state.import.viewer.log.index_of(source)) {
-        Some(index) => update(|viewer| viewer.uncover(index)),
+        Some(index) => update(|viewer| viewer.select_even_if_hidden(index)),
         None => write_state(|state| state.saved = Some(Err("That line is not loaded in the viewer.".into()))),
     }
     focus_list();

@@ -28,7 +28,7 @@ pub(super) fn level(level: Level) -> Html {
 }
 
 /// A line for a screen reader.
-pub(super) fn spoken(viewer: &Viewer, index: usize) -> String {
+pub(super) fn screen_reader_text(viewer: &Viewer, index: usize) -> String {
     let line = viewer.line(index);
     let (time, node) = (line.mark.at.spoken(), &viewer.log.lanes()[line.mark.lane]);
     format!("{time}, {node}, {}: {}", line.mark.level.word(), shortened(line.message()))

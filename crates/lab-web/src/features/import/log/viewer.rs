@@ -105,7 +105,7 @@ impl Viewer {
     }
 
     /// Selects a line even if the filter or the range hides it.
-    pub(super) fn uncover(&mut self, index: usize) {
+    pub(super) fn select_even_if_hidden(&mut self, index: usize) {
         self.select(index);
         if self.is_busy() || self.selected_row().is_none() {
             let Range { start, end } = self.range();

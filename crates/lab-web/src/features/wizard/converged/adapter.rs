@@ -10,7 +10,10 @@ use lab_world::upkeep::edit::{Edit, Stored, VmEdit};
 use lab_world::{Command, World};
 
 use super::port::belongs_to;
-use super::{Entries, Field, NONE, Step, Todo, Wizard, is_none, or_none, until_same, vlan, weight, wrong};
+use super::{
+    Entries, Field, NONE, Step, Todo, Wizard, invalid_field, is_none, or_none, submit_differences, vlan,
+    weight,
+};
 use crate::features::wizard::entries::numeric_choice;
 use crate::state::object::ObjectRef;
 
@@ -34,14 +37,18 @@ pub(crate) static ADAPTER: Wizard = Wizard {
     },
     next: |world, entries, done| {
         let end = chosen(world, entries).ok_or_else(|| {
-            wrong("adapter", "There is no virtual adapter.", "Add a VM, or build a converged network.")
+            invalid_field(
+                "adapter",
+                "There is no virtual adapter.",
+                "Add a VM, or build a converged network.",
+            )
         })?;
         let changes = [
             vlan_change(world, entries, &end)?,
             bandwidth_change(world, entries, &end)?,
             member_change(world, entries, &end),
         ];
-        until_same(changes.into_iter().flatten().next(), done)
+        submit_differences(changes.into_iter().flatten().next(), done)
     },
     reports: false,
 };

@@ -6,7 +6,7 @@ use lab_units::{HostId, Name, NetworkId, NicId};
 use lab_world::converged::{Endpoint, Layout, Reservation};
 use lab_world::{Command, World};
 
-use super::{Entries, Field, Todo, members, or_none, vlan, weight, wrong};
+use super::{Entries, Field, Todo, invalid_field, members, or_none, vlan, weight};
 
 /// The names and labels of the fields, in the order of [`Layout::usual`].
 const SUBNETS: [(&str, &str); 3] =
@@ -71,7 +71,11 @@ pub(super) fn entered(world: &World, entries: &Entries) -> Result<Layout, Todo> 
         let prefix = prefix(entries, field)?;
         let earlier = layout.adapters[..at].iter().find(|it| it.prefix.is(&prefix)).map(|it| &it.name);
         if let Some(other) = earlier.or_else(|| used_elsewhere(world, &switches, &prefix)) {
-            return Err(wrong(field, format!("{other} already uses this subnet."), "Choose another subnet."));
+            return Err(invalid_field(
+                field,
+                format!("{other} already uses this subnet."),
+                "Choose another subnet.",
+            ));
         }
         (layout.adapters[at].prefix, layout.adapters[at].vlan) = (prefix.into(), vlan(entries, VLANS[at].0)?);
     }
@@ -101,7 +105,7 @@ pub(super) fn commands(
     };
     let last = (11 + host.0..255).chain(11..255).find(is_free);
     let last = last.ok_or_else(|| {
-        wrong(SUBNETS[0].0, "These subnets have no free address left.", "Choose other subnets.")
+        invalid_field(SUBNETS[0].0, "These subnets have no free address left.", "Choose other subnets.")
     })?;
     let first = world.nics.ids_of(host).find(|it| is_ours(*it)).unwrap_or(world.nics.next_id());
     Ok(layout.commands(host, members, last, first))

@@ -4,7 +4,7 @@ use lab_units::{BitsPerSec, HostId, NetworkId, NicId};
 use lab_world::command::{NetworkSpec, NicSpec};
 use lab_world::{Command, World};
 
-use super::{Entries, Field, Todo, layout, wrong};
+use super::{Entries, Field, Todo, invalid_field, layout};
 use crate::state::hardware::members_on;
 
 const LATENCY_NANOS: u64 = 100_000;
@@ -22,7 +22,7 @@ pub(super) fn fields(world: &World, entries: &Entries) -> Vec<Field> {
     let ways = WAYS.map(|(value, label)| (value.into(), label.into())).into();
     let mut all =
         vec![Field::choice("members", "Members", ways, if spare.len() == 2 { "own" } else { "two" }.into())];
-    if new_ones(entries).is_empty() {
+    if new_adapter_names(entries).is_empty() {
         let choice = |nic: &NicId| (name(nic), format!("{} ({})", name(nic), world.link_speed(*nic)));
         let field = Field::many(
             "adapters",
@@ -41,14 +41,14 @@ pub(super) fn fields(world: &World, entries: &Entries) -> Vec<Field> {
 
 /// Adds the next switch or adapter that is missing.
 pub(super) fn next(world: &World, entries: &Entries) -> Result<Option<Todo>, Todo> {
-    if new_ones(entries).is_empty() && entries.text("adapters").is_empty() {
-        return Err(wrong(
+    if new_adapter_names(entries).is_empty() && entries.text("adapters").is_empty() {
+        return Err(invalid_field(
             "adapters",
             "A team needs at least one member.",
             "Tick adapters, or choose new ones.",
         ));
     }
-    for (name, switch) in new_ones(entries) {
+    for (name, switch) in new_adapter_names(entries) {
         let Some(network) = switch_named(world, switch) else {
             return Ok(Some(Todo::Do("members", add_switch(world, entries, switch)?)));
         };
@@ -69,7 +69,7 @@ pub(super) fn next(world: &World, entries: &Entries) -> Result<Option<Todo>, Tod
                     "{} already has an adapter named {name}, which is not on {switch}.",
                     world.host_name(host)
                 );
-                return Err(wrong("members", fact, "Team the existing adapters."));
+                return Err(invalid_field("members", fact, "Team the existing adapters."));
             }
         }
     }
@@ -78,7 +78,7 @@ pub(super) fn next(world: &World, entries: &Entries) -> Result<Option<Todo>, Tod
 
 /// The chosen members of a host, as far as it has them.
 pub(super) fn of(world: &World, entries: &Entries, host: HostId) -> Vec<NicId> {
-    let names = new_ones(entries).iter().map(|it| it.0).chain(entries.text("adapters").lines());
+    let names = new_adapter_names(entries).iter().map(|it| it.0).chain(entries.text("adapters").lines());
     names.filter_map(|name| adapter_named(world, host, name)).collect()
 }
 
@@ -89,12 +89,12 @@ pub(super) fn switches(world: &World, entries: &Entries) -> Vec<NetworkId> {
         .into_iter()
         .flat_map(|host| of(world, entries, host))
         .map(|it| world.nics[it].network);
-    new_ones(entries).iter().filter_map(|it| switch_named(world, it.1)).chain(own).collect()
+    new_adapter_names(entries).iter().filter_map(|it| switch_named(world, it.1)).chain(own).collect()
 }
 
 /// The name of the physical switch of each member of a host.
 pub(super) fn switch_names<'a>(world: &'a World, entries: &Entries, host: HostId) -> Vec<&'a str> {
-    match new_ones(entries) {
+    match new_adapter_names(entries) {
         [] => of(world, entries, host)
             .iter()
             .map(|it| world.networks[world.nics[*it].network].name.as_str())
@@ -110,7 +110,7 @@ pub(super) fn speed(world: &World, entries: &Entries) -> Result<BitsPerSec, Todo
 }
 
 /// The name of each new adapter, and that of its switch.
-fn new_ones(entries: &Entries) -> &'static [(&'static str, &'static str)] {
+fn new_adapter_names(entries: &Entries) -> &'static [(&'static str, &'static str)] {
     match entries.text("members") {
         "two" => &[("NIC1", "Switch1"), ("NIC2", "Switch2")],
         "one" => &[("NIC1", "Switch1"), ("NIC2", "Switch1")],

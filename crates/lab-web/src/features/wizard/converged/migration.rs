@@ -10,7 +10,7 @@ use lab_world::upkeep::Upkeep;
 use lab_world::upkeep::edit::{Edit, HostEdit, Stored};
 use lab_world::{Command, World};
 
-use super::{Entries, Field, Forecast, Step, Todo, Wizard, is_none, layout, until_same};
+use super::{Entries, Field, Forecast, Step, Todo, Wizard, is_none, layout, submit_differences};
 use crate::features::wizard::entries::host_choices;
 
 const CATEGORY: SmbCategory = SmbCategory::LiveMigration;
@@ -22,7 +22,7 @@ pub(crate) static SMB_LIMIT: Wizard = Wizard {
     steps: |world, entries| {
         vec![step(world, entries, vec![Field::many("hosts", "Hosts", host_choices(world), None)])]
     },
-    next: |world, entries, done| until_same(next(world, entries)?, done),
+    next: |world, entries, done| submit_differences(next(world, entries)?, done),
     reports: false,
 };
 
@@ -88,7 +88,7 @@ pub(super) fn next(world: &World, entries: &Entries) -> Result<Option<Todo>, Tod
 }
 
 /// Lets the cluster of a host migrate over SMB1 and SMB2, once all its nodes are on them.
-pub(super) fn onto_smb_networks(world: &World, host: HostId, layout: &Layout) -> Option<Todo> {
+pub(super) fn use_smb_networks(world: &World, host: HostId, layout: &Layout) -> Option<Todo> {
     let world = world.about(Some(world.cluster_of(host)?));
     let adapters = layout.adapters[1..].iter().filter_map(|plan| layout::adapter(&world, host, &plan.name));
     let networks: Vec<_> = adapters.map(|it| world.nics[it].network).collect();

@@ -57,7 +57,7 @@ fn steps(world: &World, entries: &Entries) -> Vec<Step> {
 fn next(world: &World, entries: &Entries, done: &[Command]) -> Next {
     if done.is_empty() && !world.hosts.ids().any(|host| can_converge(world, host)) {
         let fact = "Every host already has an embedded team or is older than Windows Server 2016.";
-        return Err(wrong(
+        return Err(invalid_field(
             "hosts",
             if world.hosts.is_empty() { "There is no host." } else { fact },
             "Add a host first.",
@@ -71,7 +71,7 @@ fn next(world: &World, entries: &Entries, done: &[Command]) -> Next {
     if let Some(command) = next_of_layout(world, entries, &layout, done)? {
         return Ok(Todo::Do(if teamed_host(&command).is_some() { "name" } else { "" }, command));
     }
-    let networks = || hosts.iter().find_map(|host| migration::onto_smb_networks(world, *host, &layout));
+    let networks = || hosts.iter().find_map(|host| migration::use_smb_networks(world, *host, &layout));
     Ok(migration::next(world, entries)?.or_else(networks).unwrap_or(Todo::Done))
 }
 
@@ -99,15 +99,15 @@ fn teamed_host(command: &Command) -> Option<HostId> {
     edit.host().filter(|_| matches!(**edit, NetworkEdit::AddSwitch(_)))
 }
 
-fn wrong(field: &'static str, fact: impl Into<String>, remedy: &str) -> Todo {
+fn invalid_field(field: &'static str, fact: impl Into<String>, remedy: &str) -> Todo {
     Todo::Wrong(field, Problem::new(fact, remedy))
 }
 
 /// For a wizard that sets only what differs from the lab.
-fn until_same(change: Option<Todo>, done: &[Command]) -> Next {
+fn submit_differences(change: Option<Todo>, done: &[Command]) -> Next {
     match change {
         None if done.is_empty() => {
-            Err(wrong("", "These settings are already in effect.", "Change a value, or cancel."))
+            Err(invalid_field("", "These settings are already in effect.", "Change a value, or cancel."))
         }
         change => Ok(change.unwrap_or(Todo::Done)),
     }
@@ -126,14 +126,14 @@ fn is_none(entries: &Entries, field: &str) -> bool {
 
 /// 0 for none.
 fn vlan(entries: &Entries, field: &'static str) -> Result<u32, Todo> {
-    if is_none(entries, field) { Ok(0) } else { up_to(entries, field, 4_094, "a VLAN") }
+    if is_none(entries, field) { Ok(0) } else { number_up_to(entries, field, 4_094, "a VLAN") }
 }
 
 fn weight(entries: &Entries, field: &'static str) -> Result<u32, Todo> {
-    up_to(entries, field, 100, "a weight")
+    number_up_to(entries, field, 100, "a weight")
 }
 
-fn up_to(entries: &Entries, field: &'static str, most: u32, what: &str) -> Result<u32, Todo> {
+fn number_up_to(entries: &Entries, field: &'static str, most: u32, what: &str) -> Result<u32, Todo> {
     let number = entries.whole_number(field).ok().filter(|it| (1..=most).contains(it));
     number.ok_or_else(|| entries.invalid(field, &format!("{what} from 1 to {most}")))
 }

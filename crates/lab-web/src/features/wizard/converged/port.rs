@@ -4,7 +4,7 @@ use lab_units::NicId;
 use lab_world::World;
 use lab_world::converged::{AdapterChange, NetworkEdit};
 
-use super::{Entries, Field, NONE, Step, Todo, Wizard, until_same, wrong};
+use super::{Entries, Field, NONE, Step, Todo, Wizard, invalid_field, submit_differences};
 use crate::features::wizard::entries::numeric_choice;
 use crate::state::hardware::{cable_name, port_vlans};
 use crate::state::object::ObjectRef;
@@ -37,7 +37,7 @@ pub(crate) static PORT_VLANS: Wizard = Wizard {
     },
     next: |world, entries, done| {
         let nic = chosen(world, entries)
-            .ok_or_else(|| wrong("port", "No host has an adapter.", "Add one first."))?;
+            .ok_or_else(|| invalid_field("port", "No host has an adapter.", "Add one first."))?;
         let list = entries.text("vlans").split(',').map(str::trim).collect::<Vec<_>>().join(",");
         let list = match list.to_ascii_lowercase().as_str() {
             "all" => None,
@@ -46,7 +46,7 @@ pub(crate) static PORT_VLANS: Wizard = Wizard {
         };
         let differs = world.adapter_options(nic).port_vlans != list;
         let edit = NetworkEdit::ChangeAdapter(world.nics[nic].host, nic, AdapterChange::PortVlans(list));
-        until_same(differs.then(|| Todo::Do("vlans", edit.into())), done)
+        submit_differences(differs.then(|| Todo::Do("vlans", edit.into())), done)
     },
     reports: false,
 };

@@ -30,7 +30,7 @@ pub(super) type Suggestion = (&'static str, ObjectRef, Action, Option<Reason>);
 /// The failures to suggest first.
 pub(crate) fn suggestions(lab: &Lab) -> Vec<Suggestion> {
     if lab.route == Route::Guests {
-        return against_guests(lab);
+        return guest_failure_suggestions(lab);
     }
     if lab.route != Route::Break {
         return Vec::new();
@@ -72,7 +72,7 @@ pub(crate) fn suggestions(lab: &Lab) -> Vec<Suggestion> {
 }
 
 /// The failures that a guest cluster is built for.
-fn against_guests(lab: &Lab) -> Vec<Suggestion> {
+fn guest_failure_suggestions(lab: &Lab) -> Vec<Suggestion> {
     let world = lab.session.world();
     let all = [
         ("Does the service wait for its VM?", Failure::PowerCut),
@@ -111,7 +111,7 @@ pub(super) fn suggestion_tip(tries: &[Suggestion], lab: &Store<Lab>, ui: &Store<
     let more = Dropdown { name: "tries", label: "More to try".into(), about: "Things to break", content };
     Some(Tip {
         text: html! { <p><strong>{ "Break something. " }</strong>{ first.0 }</p> },
-        buttons: html! { <>{ button(first) }if !others.is_empty() { { more.html() } }{ hide(ui) }</> },
+        buttons: html! { <>{ button(first) }if !others.is_empty() { { more.html() } }{ hide_button(ui) }</> },
     })
 }
 
@@ -132,7 +132,7 @@ fn button_for(action: &Action, object: ObjectRef, lab: &Store<Lab>, ui: &Store<U
     Button { once: true, ..Button::text(action.label.clone(), onpress) }
 }
 
-fn hide(ui: &Store<UiState>) -> Html {
+fn hide_button(ui: &Store<UiState>) -> Html {
     let onpress = ui.callback(move |ui, ()| ui.hints = false);
     Button::icon("Hide these tips", Icon::Close, onpress).html()
 }

@@ -55,7 +55,7 @@ pub(crate) fn Marking(_: &MarkingProps) -> Html {
                     { for input.offered.iter().map(|file| offer(file.kind(), &file.title, file.text.clone(), &change)) }
                 </div>
                 { opened_files(&input, &change) }
-                { outcome(&Err(trouble_text(&status, troubles.cloned().collect()))) }
+                { outcome(&Err(problems_text(&status, troubles.cloned().collect()))) }
                 <Results {marked} />
             </>
         },
@@ -95,7 +95,7 @@ fn opened_files(input: &Input, change: &Callback<Change>) -> Html {
 }
 
 /// The wrong ZIP may hold thousands of files.
-fn trouble_text(status: &Status, mut troubles: Vec<String>) -> String {
+fn problems_text(status: &Status, mut troubles: Vec<String>) -> String {
     const MOST_LISTED: usize = 30;
     if troubles.len() > MOST_LISTED {
         let rest = troubles.split_off(MOST_LISTED - 1);
