@@ -51,6 +51,11 @@ impl Fact {
         self.says == StorageError && matches!(self.id, Some(203 | 205))
     }
 
+    /// Whether a drive reported a media failure. Earlier releases of the lab wrote "failed media".
+    pub fn reports_failed_media(&self) -> bool {
+        ["media failure", "failed media"].iter().any(|words| self.source.text.contains(words))
+    }
+
     /// Whether it says that the drive is in this node, as the lab's own events do.
     pub fn names_drive_of(&self, node: &str) -> bool {
         self.is_of_drive() && self.source.text.contains(&format!(" of {node} "))

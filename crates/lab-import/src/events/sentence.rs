@@ -120,7 +120,15 @@ impl Fact {
 
     /// Whether the report of a failure says more than that it happened.
     pub(crate) fn gives_reason(&self) -> bool {
-        let words = ["because", " failed: ", "error", "0x", "authenticate", "failing resource"];
+        let words = [
+            "because",
+            " failed: ",
+            " failed a health check: ",
+            "error",
+            "0x",
+            "authenticate",
+            "failing resource",
+        ];
         self.id == Some(21502) || has_any(&self.quote().to_ascii_lowercase(), &words)
     }
 

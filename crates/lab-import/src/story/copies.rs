@@ -260,8 +260,7 @@ pub(super) fn lost_drive(timeline: &Timeline<'_>) -> Option<Cause> {
                     || had_crashed(timeline, it, entry))
         };
         // A drive that reports on its media is still reached.
-        (entry.source.text.contains("failed media") || !timeline.left.iter().any(is_out))
-            .then_some((entry, node))
+        (entry.reports_failed_media() || !timeline.left.iter().any(is_out)).then_some((entry, node))
     });
     let (first, node) = lost.next()?;
     let mut cause = quoted_cause(&[first], RootCause::StoragePath, true, vec![node.clone()]);

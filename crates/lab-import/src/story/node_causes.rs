@@ -682,9 +682,15 @@ impl<'a> Diagnosis<'a> {
     }
 }
 
-/// The seconds in the lab's "heard nothing from N1 on Public for 20 s.", and by how many they may be rounded.
+/// The rest of the lab's line about missed heartbeats, from the peer's name on. Earlier releases used the second wording.
+pub(super) fn after_missed_heartbeats(line: &str) -> Option<&str> {
+    let wordings = [" received no heartbeat from ", " heard nothing from "];
+    wordings.into_iter().find_map(|words| Some(line.split_once(words)?.1))
+}
+
+/// The seconds in the lab's "received no heartbeat from N1 on Public for 20 s.", and by how many they may be rounded.
 pub(super) fn stated_silence(line: &str) -> Option<(i64, i64)> {
-    let (_, span) = line.split_once(" heard nothing from ")?.1.rsplit_once(" for ")?;
+    let (_, span) = after_missed_heartbeats(line)?.rsplit_once(" for ")?;
     let (number, unit) = span.split_once(' ')?;
     let (whole, tenth) = number.split_once('.').unwrap_or((number, "0"));
     let tenths = i64::from(whole.parse::<u16>().ok()?) * 10 + i64::from(tenth.chars().next()?.to_digit(10)?);

@@ -213,7 +213,7 @@ fn loss_claim(loss: &Loss) -> Claim {
     Claim::new(Shown, sentence, [loss.fact])
 }
 
-/// The lab's "N2 has 1 of 3 votes, none from a witness, and needs 2".
+/// The lab's "It has 1 of 3 votes (none from the witness) and needs 2".
 fn stated_votes(timeline: &Timeline<'_>, loss: &Loss) -> Option<Claim> {
     let (_, rest) = timeline.all[loss.fact].source.text.split_once(" has ")?;
     let (had, total) = rest.split_once(" votes")?.0.split_once(" of ")?;

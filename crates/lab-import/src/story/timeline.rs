@@ -289,7 +289,7 @@ impl<'a> Timeline<'a> {
         let interface = self.findings.inventory.of(Kind::Interface).find(|row| row.text("address") == about);
         let name = self.canonical_name(interface.map_or(about, |row| row.text("node")));
         // The lab's line always gives a name.
-        let is_name = entry.source.text.contains(" heard nothing from ");
+        let is_name = super::node_causes::after_missed_heartbeats(&entry.source.text).is_some();
         (is_name || self.nodes().any(|node| *node == name)).then_some(name)
     }
 

@@ -104,8 +104,7 @@ pub(super) fn play(
         let id = alike.min_by_key(|it| it.id.serial_number() != drive.text("name"))?.id;
         taken.push(id);
         // The pool waits for a lost drive, but not for a failed one (facts: s2d J1).
-        let has_failed =
-            has_failed_media(drive) || report.is_some_and(|it| it.source.text.contains("failed media"));
+        let has_failed = has_failed_media(drive) || report.is_some_and(|it| it.reports_failed_media());
         let name = if has_failed { "DriveFailed" } else { "DriveLost" };
         let fault = Fault { name, target: FaultTarget::Drive(id) };
         let at = report.map_or(cause.from, |it| it.at).millis;
