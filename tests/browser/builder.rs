@@ -180,7 +180,7 @@ fn s3_53_a_pass_through_vm_is_set_up_by_mouse() {
         press(tab, "Install a system from the DVD, quick format");
         tab.find("tab", "Events").click();
         tab.wait_until("the system is installed", |tab| {
-            tab.text().contains("A system was installed in VDI1.")
+            tab.text().contains("An operating system was installed in VDI1.")
         });
         press(tab, "Shut down Windows in VDI1");
         tab.wait_until("it is off", |tab| {

@@ -128,7 +128,7 @@ fn a_wizard_that_is_closed_while_it_runs_says_how_far_it_got() {
         tab.find("button", "Summary").click();
         tab.css(".wizard-lines");
         burst(tab, "one('form.wizard').requestSubmit(); one('dialog[open] [aria-label=Close]').click()");
-        tab.wait_for_text("Closing “Create a guest cluster” stopped it after");
+        tab.wait_for_text("You closed “Create a guest cluster” after");
     });
 }
 

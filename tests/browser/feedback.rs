@@ -8,7 +8,7 @@ use super::helpers::{cut_power, escape, open_lab_to_break, press, type_line, wai
 fn the_question_of_a_suggestion_is_answered_below_the_picture() {
     in_browser(|tab| {
         open_lab_to_break(tab);
-        tab.find("button", "Try: cut power of HV1").click();
+        tab.find("button", "Try: cut power to HV1").click();
         type_line(tab, "Wait-Lab 1s");
         tab.wait_until("it is said that nobody knows yet", |tab| {
             tab.text().contains("The cluster has not confirmed the failure yet.")

@@ -75,7 +75,7 @@ fn the_page_can_be_read_at_three_sizes() {
 fn damaged_or_newer_link_shows_an_error_on_the_front_page() {
     in_browser(|tab| {
         tab.wait_for_lab();
-        for (fragment, word) in [("#r1.AAAA~00000000", "damaged"), (FUTURE, "reads up to")] {
+        for (fragment, word) in [("#r1.AAAA~00000000", "damaged"), (FUTURE, "reads only up to")] {
             tab.goto(fragment);
             tab.wait_until("the link's fault is said", |tab| tab.text().to_lowercase().contains(word));
             assert!(tab.has("link", "Watch a VM move"), "the way in is still there: {}", tab.text());

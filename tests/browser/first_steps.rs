@@ -50,7 +50,7 @@ fn a_double_click_does_one_thing() {
 fn four_failures_are_suggested_until_the_tips_are_hidden() {
     in_browser(|tab| {
         open_lab_to_break(tab);
-        tab.find("button", "Try: cut power of HV1").click();
+        tab.find("button", "Try: cut power to HV1").click();
         tab.wait_until("the host is selected", |tab| tab.has("heading", "HV1"));
         assert!(tab.text().contains("No power"));
         tab.find("button", "More to try").click();

@@ -168,9 +168,9 @@ fn s3_53_a_pass_through_vm_is_set_up_by_keys_alone() {
         keys.give("quick format");
         keys.give("show: events");
         tab.wait_until("the system is installed", |tab| {
-            tab.text().contains("A system was installed in VDI1.")
+            tab.text().contains("An operating system was installed in VDI1.")
         });
-        keys.give("shut vdi1 down");
+        keys.give("shut down windows in vdi1");
         tab.wait_until("it is off", |tab| {
             tab.has("heading", "VDI1") && tab.find("region", "Selected object").text().contains("Off")
         });

@@ -18,7 +18,7 @@ fn palette_finds_a_command_by_its_words_and_runs_it() {
         tab.press_with(Key::Control, 'k');
         tab.find("combobox", "Name of a command or an object");
         tab.type_text("start sql1");
-        tab.wait_for_text("The role SQL1 is online already.");
+        tab.wait_for_text("The role SQL1 is already online.");
         tab.screenshot("palette-refused");
         escape(tab);
         tab.press_with(Key::Control, 'k');

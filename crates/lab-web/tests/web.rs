@@ -412,11 +412,11 @@ fn named(root: &Element, label: &str) -> HtmlElement {
 async fn matrix_has_one_tab_stop_walks_by_arrow_keys_and_says_why() {
     let (root, _) = quorum_panel(3).await;
     assert_eq!((all(&root, ".vote-cell"), all(&root, ".vote-cell[tabindex='0']")), (8, 1));
-    let first = named(&root, "Nothing lost: alive");
+    let first = named(&root, "Nothing lost: survives");
     first.focus().expect("a button takes the focus");
     press(&first, "ArrowRight").await;
     press(&focused(), "ArrowRight").await;
-    assert_eq!(focused().get_attribute("aria-label").as_deref(), Some("N2 lost: alive"));
+    assert_eq!(focused().get_attribute("aria-label").as_deref(), Some("N2 lost: survives"));
     says(&one(&root, "#cell-why"), "2 of 3 votes left, 2 needed.").await;
     assert_eq!(all(&root, ".vote-cell[tabindex='0']"), 1);
 }
@@ -425,8 +425,8 @@ async fn matrix_has_one_tab_stop_walks_by_arrow_keys_and_says_why() {
 async fn matrix_cell_can_be_inspected_simulated_and_undone() {
     let (root, lab) = quorum_panel(2).await;
     let before = lab.read(|lab| lab.session.digest());
-    named(&root, "N1 lost: dead").click();
-    says(&root, "Simulate losing N1 (goes down)").await;
+    named(&root, "N1 lost: stops").click();
+    says(&root, "Simulate losing N1 (stops)").await;
     assert_eq!(lab.read(|lab| lab.session.digest()), before, "to look is not to do");
     one(&root, ".what-if-told .button").click();
     says(&root, "Simulated: N1 lost: the cluster is down.").await;

@@ -13,7 +13,7 @@ fn cloud_with_stale_records_takes_two_clicks_and_explains_each_difference() {
         tab.wait_for_text("The cloud has not noticed yet");
         press(tab, "Pause");
         tab.css(".cloud-beliefs .why").click();
-        tab.wait_for_text("The power of HV17 was cut.");
+        tab.wait_for_text("HV17 lost power.");
         escape(tab);
         type_line(tab, "Wait-Lab 5m");
         tab.wait_for_text("The cloud's records are correct");

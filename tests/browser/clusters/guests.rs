@@ -28,7 +28,7 @@ fn the_wizard_builds_a_guest_cluster_whose_service_is_back_within_15_seconds() {
         assert!(first.ends_with("The cause: the power of HV2 was cut."), "{first}");
         escape(tab);
         tab.find("tab", "Quorum").click();
-        tab.wait_for_text("2 of 3 votes are present, 2 are needed. Voting: G1");
+        tab.wait_for_text("2 of 3 votes are present, and 2 are needed. Voting: G1");
         tab.find("tab", "Lists").click();
         tab.wait_for_text("G1 on HV1");
     });

@@ -4,11 +4,11 @@ use lab_tests::browser::{Key, Tab, in_browser};
 
 use crate::helpers::type_line;
 
-const ONE_NODE_OF_THREE: &str = "N1 lost: alive";
-const TWO_NODES_AND_WITNESS: &str = "N1, N2 and the witness lost: dead";
+const ONE_NODE_OF_THREE: &str = "N1 lost: survives";
+const TWO_NODES_AND_WITNESS: &str = "N1, N2 and the witness lost: stops";
 
-const N3: &str = "N3 lost: alive";
-const N3_AND_WITNESS: &str = "N3 and the witness lost: alive";
+const N3: &str = "N3 lost: survives";
+const N3_AND_WITNESS: &str = "N3 and the witness lost: survives";
 
 /// The quorum view of a cluster from the preset.
 fn matrix(tab: &Tab, preset: &str, ready: &str) {
@@ -27,13 +27,13 @@ fn matrix(tab: &Tab, preset: &str, ready: &str) {
 fn quorum_matrix_cell_is_inspected_simulated_and_undone() {
     in_browser(|tab| {
         matrix(tab, "Use-LabPreset cluster -Nodes 3 -Witness Disk -Era 2022", ONE_NODE_OF_THREE);
-        tab.find("button", "Nothing lost: alive").click();
+        tab.find("button", "Nothing lost: survives").click();
         tab.press(&[Key::Right]);
         assert_eq!(tab.focused().name(), ONE_NODE_OF_THREE);
         assert!(tab.text().contains("2 of 3 votes left, 2 needed."), "the cell says why: {}", tab.text());
         tab.press(&[Key::End]);
         tab.press(&[Key::Down]);
-        assert_eq!(tab.focused().name(), "N1, N2 and N3 lost: dead");
+        assert_eq!(tab.focused().name(), "N1, N2 and N3 lost: stops");
         tab.press(&[Key::Home]);
         tab.press(&[Key::Enter]);
         let over = "document.getElementById('vote-cell-0').dispatchEvent(new MouseEvent('mouseover', { bubbles: true }));
@@ -71,10 +71,10 @@ fn quorum_matrix_cell_is_inspected_simulated_and_undone() {
 fn the_matrix_can_be_read_at_three_sizes_in_light_and_dark() {
     let sizes = [(1280, 800), (1920, 1080), (390, 844)];
     let presets = [
-        ("2", "Use-LabPreset cluster -Nodes 2 -Witness None -Era 2022", "N1 lost: dead"),
+        ("2", "Use-LabPreset cluster -Nodes 2 -Witness None -Era 2022", "N1 lost: stops"),
         ("4", "Use-LabPreset cluster -Nodes 4 -Witness Disk -Era 2022", ONE_NODE_OF_THREE),
         ("8", "Use-LabPreset cluster -Nodes 7 -Witness FileShare -Era 2022", ONE_NODE_OF_THREE),
-        ("16", "Use-LabPreset cluster -Nodes 16 -Witness Disk -Era 2022", "1 of 16 nodes lost: alive"),
+        ("16", "Use-LabPreset cluster -Nodes 16 -Witness Disk -Era 2022", "1 of 16 nodes lost: survives"),
     ];
     for (name, preset, ready) in presets {
         in_browser(|tab| {

@@ -64,7 +64,7 @@ fn the_wizards_show_what_a_design_costs_and_survives() {
         tab.wait_for_text("Done: Enable");
         tab.css(".part-side").find("button", "New volume…").click();
         fill(tab, "Size", "1TB");
-        tab.wait_for_text("It takes 3 TB of the pool");
+        tab.wait_for_text("The volume uses 3 TB of the pool");
         tab.find("button", "Next").click();
         tab.find("button", "Create volume").click();
         tab.wait_for_text("Done: New volume");

@@ -53,7 +53,7 @@ fn started_lesson_resumes_after_any_number_of_others_and_in_a_new_tab() {
         wait_for_lesson(tab, "Step 2 of");
         others[1..].iter().for_each(|lesson| begin(tab, lesson));
         tab.goto("#learn");
-        tab.wait_for_text("Begun: step 2 of");
+        tab.wait_for_text("In progress: step 2 of");
         tab.find("link", &format!("Continue lesson {latest}"));
         look_at(tab, "begun");
         tab.in_another_tab(|| {

@@ -25,7 +25,7 @@ fn step_paused_halfway_says_how_to_continue() {
         tab.css(".lesson-choices button").click();
         tab.css(".lesson-buttons button");
         assert!(!tab.text().contains("Press Run to continue."));
-        press(tab, "Cut the power of HV1");
+        press(tab, "Cut power to HV1");
         press(tab, "Pause");
         tab.wait_for_text("Press Run to continue.");
     });
@@ -42,7 +42,7 @@ fn a_stray_action_gives_the_next_step_a_new_lab_and_undo_stops_at_the_start_of_a
         begin(tab, text, "Stop both");
         let click = |label| tab.find("button", label).click();
         click("Next step");
-        tab.wait_for_text("this step begins in a new lab");
+        tab.wait_for_text("so it begins in a new lab");
         tab.screenshot("lesson-model-lab");
         ["Start it", "Next step"].into_iter().for_each(click);
         tab.find("button", "Stop it");

@@ -42,7 +42,7 @@ fn hand_in_with_two_lessons_leaves_the_unknown_one_unmarked() {
         let store = "localStorage.setItem(document.documentElement.dataset.keys + 'exercise', arguments[0])";
         tab.script(store, &[EXERCISE.into()]);
         tab.goto(&line[line.find('#').expect("it has a link")..]);
-        tab.wait_for_text("1 of 1: Took a wrong way, and was told “Priority decides");
+        tab.wait_for_text("1 of 1: Made a mistake, and was told “Priority decides");
         tab.find("button", "2 of 2, a solution was used");
         change(
             tab,

@@ -83,7 +83,7 @@ fn chart_without_pings_is_empty() {
 fn an_outage_that_outlasts_the_chart_has_no_exact_length() {
     let mut chart = short();
     chart.own.end_ns = chart.own.outages[0].to_ns;
-    assert!(chart.summary().contains("did not answer for at least 0.9 s"), "{}", chart.summary());
+    assert!(chart.summary().contains("did not respond for at least 0.9 s"), "{}", chart.summary());
 }
 
 #[test]

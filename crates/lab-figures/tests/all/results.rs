@@ -51,7 +51,10 @@ fn each_setting_says_what_happens_and_why() {
         ("figure-quorum&witness=none&cut=2", "keep running, because they have 2 of the 3 votes"),
         ("figure-quorum&witness=none&version=2008r2&cut=2", "Both sides stop"),
         ("figure-quorum&n4=1&n3=2&n2=3", "The cluster keeps running"),
-        ("figure-quorum&version=2008r2&n4=1&n3=2&n2=3", "it has 1 of its 5 votes, which is no majority"),
+        (
+            "figure-quorum&version=2008r2&n4=1&n3=2&n2=3",
+            "it has only 1 of its 5 votes, which is not a majority",
+        ),
         (
             "figure-failover",
             "Without a witness, users are still waiting, because the cluster has lost quorum",

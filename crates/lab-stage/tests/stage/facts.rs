@@ -466,7 +466,7 @@ fn a_vm_on_a_share_waits_for_its_file_server() {
     let mut session = situation("smb-share");
     run(&mut session, "Invoke-LabFault ArrayDown -Target FS1; Wait-Lab 5s");
     let scene = selecting(&session, "FILE1");
-    assert_eq!(vms(host(&scene, "N3")), ["FILE1: waits for its disk"]);
+    assert_eq!(vms(host(&scene, "N3")), ["FILE1: waiting for its disk"]);
     assert_eq!(users(&scene), ["FILE1: stalled 0:05"]);
     assert_eq!(flows(&scene)[1], "Disk traffic from FILE1 on N3 through Files to VMs on FS1, blocked");
 }

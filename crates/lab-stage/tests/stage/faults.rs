@@ -135,7 +135,12 @@ fn a_volume_that_is_moved_does_not_look_failed() {
                 seen.push(mark);
                 check_marks(&default_scene(&lab), &lab, preset);
                 let row = Summary::latest(&lab, &mut Ledger::default(), true, |_, _| String::new());
-                assert_eq!(row.detail.contains("hands it over"), mark == HANDED_OVER, "{}", row.detail);
+                assert_eq!(
+                    row.detail.contains("moving to another coordinator"),
+                    mark == HANDED_OVER,
+                    "{}",
+                    row.detail
+                );
             }
         }
         assert!(seen.contains(&HANDED_OVER) && seen.iter().all(|it| it.0 != Mark::Bad), "{seen:?}");

@@ -123,7 +123,7 @@ async fn the_migration_panel_shows_the_newest_move_of_any_kind() {
 async fn client_sees_the_blackout_in_the_migration_panel() {
     let root = show("migration", &Store::new(moved())).await;
     says(&root, "What a client notices").await;
-    says(&root, "of 18.9 s at most, and continued.").await;
+    says(&root, "(the timeout is 18.9 s).").await;
 }
 
 #[wasm_bindgen_test]

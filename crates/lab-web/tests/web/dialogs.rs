@@ -238,7 +238,7 @@ async fn broken_invariant_stops_time_is_reported_and_clears_on_rewind() {
     let why = || buttons(&root, ".toast button").into_iter().find(|b| b.inner_text() == "Why?");
     wait_for("the way from the notice to the event", why).await.click();
     let panel = wait_for_element(&root, ".why-panel").await;
-    until("the event is explained", || words(&panel).contains("The power of HV1 was cut.")).await;
+    until("the event is explained", || words(&panel).contains("HV1 lost power.")).await;
     page.ui.write(|ui| ui.dialog = None);
     page.lab.write(|lab| lab.seek(before).at_once(lab));
     until("wound back, all hold", || light(&root).is_empty()).await;

@@ -101,7 +101,7 @@ const ROWS: [Row; 14] = [
         typical: "SQL1",
         large: "VM1",
         change: lose_hv2,
-        changed: "The power of HV2 was cut.",
+        changed: "HV2 lost power.",
     },
     Row {
         panel: "lists",

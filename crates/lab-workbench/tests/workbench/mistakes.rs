@@ -81,8 +81,7 @@ fn checklist_reports_a_dvd_left_in_a_vm() {
     let insert = |bench: &mut Bench| {
         bench.drag("DVD", "VM1");
         let refused = bench.try_to(&bench.drop("VM1", "HV2")).expect_err("HV2 lacks the DVD");
-        let reason =
-            "VM1 cannot move to HV2: a DVD or ISO of one host is attached (0xC03A0014). Remove it first.";
+        let reason = "VM1 cannot move to HV2: a DVD or ISO local to one host is attached (0xC03A0014). Remove it first.";
         assert_eq!(refused.sentence(), reason);
     };
     check(Bench::finished(), insert, "VM1", "has a DVD");

@@ -309,8 +309,8 @@ fn a_large_cluster_is_shown_by_count() {
     let view = quorum::model::grid(session.world(), &matrix, Timing::AtOnce, 4);
     let labels: Vec<_> = view.rows.iter().map(|row| row.label.clone().expect("words").to_string()).collect();
     assert_eq!(labels, ["witness up", "witness lost"]);
-    assert_eq!(view.cells[6].label, "6 of 12 nodes lost: alive");
-    assert_eq!(view.cells[7].label, "7 of 12 nodes lost: dead");
+    assert_eq!(view.cells[6].label, "6 of 12 nodes lost: survives");
+    assert_eq!(view.cells[7].label, "7 of 12 nodes lost: stops");
     let narrow = quorum::model::grid(session.world(), &matrix, Timing::AtOnce, 3);
     assert_eq!(narrow.rows.iter().map(|row| row.places.len()).collect::<Vec<_>>(), [9, 4, 9, 4]);
 }
@@ -320,7 +320,11 @@ fn matrix_cell_gives_a_reason_and_a_run_to_simulate() {
     let (session, matrix) = matrix_of(3, WitnessKind::None);
     let detail = quorum::model::detail(session.world(), &matrix, 0b101, Timing::Any).expect("N1 and N3");
     assert_eq!(detail.title, "N1 and N3 lost");
-    assert!(detail.because.starts_with("All at once: 1 of 3 votes left, 2 needed."), "{}", detail.because);
+    assert!(
+        detail.because.starts_with("If they fail at once: 1 of 3 votes left, 2 needed."),
+        "{}",
+        detail.because
+    );
     let runs: Vec<_> = detail.runs.iter().map(|(words, alive, _)| (words.as_str(), *alive)).collect();
     assert_eq!(runs, [("N1 and N3 at once", false), ("N1, then N3", true), ("N3, then N1", false)]);
 }

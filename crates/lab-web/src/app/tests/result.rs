@@ -257,7 +257,7 @@ fn quarantine_is_reported() {
     let words = result_text(&after_script(
         "two-node-csv -Era 2022; 1..3 | % { Invoke-LabFault ClusterServiceKilled HV1; Wait-Lab 150s }",
     ));
-    assert!(words.ends_with("HV1 was lost too often and is quarantined."), "{words}");
+    assert!(words.ends_with("HV1 left the cluster too often and is quarantined."), "{words}");
 }
 
 #[test]
@@ -288,7 +288,7 @@ fn result_reports_the_effects_of_a_command() {
     ];
     let ends = [
         "12 drives joined the pool.",
-        "The volume Data was made in the pool.",
+        "The volume Data was created in the pool.",
         "N2 is paused. Volume1 is offline: the pool has lost its quorum, because none of its voting drives answers. N1 is off.",
         "The cluster is running on 2 of 2 nodes.",
         "VM1 runs on HV1. The cluster is running on 2 of 2 nodes.",
@@ -353,7 +353,11 @@ fn after_a_planned_restart_why_is_not_about_missed_heartbeats() {
     let answer = lab_explain::why(&lab.session, event).expect("it is explained");
     let cause = answer.words(&lab.session, lab_explain::Place::Alone).cause;
     assert!(cause.contains("restarted HV2"), "{cause}");
-    assert!(answer.steps.iter().all(|it| !it.event.sentence.contains("heard nothing")), "{:?}", answer.steps);
+    assert!(
+        answer.steps.iter().all(|it| !it.event.sentence.contains("received no heartbeat")),
+        "{:?}",
+        answer.steps
+    );
 }
 
 #[test]

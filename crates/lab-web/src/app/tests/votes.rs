@@ -79,7 +79,7 @@ fn a_witness_whose_holder_has_failed_counts_for_the_nodes_that_will_take_it() {
     let session = after(&format!("{FOUR_NODES}; Stop-LabHost N1, N2 -TurnOff; Wait-Lab 1s"));
     assert_eq!(
         panel(&view(&session)),
-        "Quorate: 3 of 5 votes are present, 3 are needed. Voting: N3, N4, the witness (free to take). Missing: N1, N2. \
+        "Quorate: 3 of 5 votes are present, and 3 are needed. Voting: N3, N4, the witness (available to any node). Missing: N1, N2. \
          The cluster has not noticed yet that it has lost N1 and N2."
     );
 }
@@ -90,7 +90,7 @@ fn a_cluster_that_has_not_noticed_the_loss_of_its_majority_is_not_called_quorate
         Stop-LabHost N5 -TurnOff; Wait-Lab 2m; Stop-LabHost N1, N3, N4 -TurnOff";
     let session = after(script);
     let words = panel(&view(&session));
-    assert!(words.starts_with("Not noticed yet: 1 of 5 votes is present, 3 are needed."), "{words}");
+    assert!(words.starts_with("Not noticed yet: 1 of 5 votes is present, and 3 are needed."), "{words}");
     assert!(words.ends_with("has not noticed yet that it has lost N1, N3 and N4."), "{words}");
     check(&session, "unnoticed");
 
@@ -220,8 +220,14 @@ fn check_panel(view: &ClusterView, script: &str) {
     assert!(total < 2 || counts_in(&words) == [(held, total)], "{case}");
 
     let has_majority = 2 * held > total;
-    assert!(has_majority || !words.starts_with("Quorate") && !words.contains("That is enough"), "{case}");
-    assert!(!has_majority || !words.starts_with("No quorum") && !words.contains("without enough"), "{case}");
+    assert!(
+        has_majority || !words.starts_with("Quorate") && !words.contains("There are enough votes"),
+        "{case}"
+    );
+    assert!(
+        !has_majority || !words.starts_with("No quorum") && !words.contains("until enough votes"),
+        "{case}"
+    );
     let node_votes = view.nodes.iter().filter(|it| it.vote != Vote::Withdrawn).count();
     for (vote, reason) in voters {
         let fits = match reason {
@@ -236,7 +242,7 @@ fn check_panel(view: &ClusterView, script: &str) {
         assert!(fits, "{case}\n{}: {}", vote.word(), reason.words());
     }
     if let Some(witness) = view.witness.as_ref().filter(|it| it.vote == Vote::Present) {
-        assert!(["online", "free to take"].contains(&witness.state.1), "{case}");
+        assert!(["online", "available to any node"].contains(&witness.state.1), "{case}");
     }
 }
 

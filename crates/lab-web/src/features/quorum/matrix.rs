@@ -224,7 +224,8 @@ fn summary(now: &MatrixNow) -> Html {
 }
 
 fn legend([alive, depends, dead]: [usize; 3]) -> Html {
-    let entries = [(Mark::Ok, "alive", alive), (Mark::Moving, "depends", depends), (Mark::Bad, "dead", dead)];
+    let entries =
+        [(Mark::Ok, "survives", alive), (Mark::Moving, "depends", depends), (Mark::Bad, "stops", dead)];
     html! {
         <ul class="legend">
             { for entries.into_iter().map(|(mark, word, count)| html! { <li>{ dot(mark) }{ format!("{word} {count}") }</li> }) }
@@ -241,7 +242,7 @@ fn cell_details(context: &Context, detail: &Detail, fates: Html) -> Html {
             <p id="cell-why">{ &detail.because }</p>
             <div class="actions-list">
                 { for detail.runs.iter().map(|(words, alive, run)| {
-                    let end = if *alive { "survives" } else { "goes down" };
+                    let end = if *alive { "survives" } else { "stops" };
                     let label = format!("Simulate losing {words} ({end})");
                     Button { icon: Some(Icon::Run), ..Button::text(label, context.play(run.clone())) }.html()
                 }) }

@@ -47,8 +47,8 @@ impl Timing {
 /// A fate as mark and word.
 pub(crate) fn outcome_mark(fate: Option<Outcome>) -> (Mark, &'static str) {
     match fate {
-        Some(Outcome::Alive) => (Mark::Ok, "alive"),
-        Some(Outcome::Dead) => (Mark::Bad, "dead"),
+        Some(Outcome::Alive) => (Mark::Ok, "survives"),
+        Some(Outcome::Dead) => (Mark::Bad, "stops"),
         Some(Outcome::Depends) => (Mark::Moving, "depends on the order"),
         None => (Mark::Off, "not known yet"),
     }
@@ -185,7 +185,7 @@ pub(crate) fn detail(world: &World, shown: &Matrix, place: usize, timing: Timing
     })
 }
 
-/// Cells of each fate: alive, depends, dead.
+/// The number of cells with each outcome: survives, depends, stops.
 pub(crate) fn counts(view: &VoteGridView) -> [usize; 3] {
     [Mark::Ok, Mark::Moving, Mark::Bad].map(|mark| view.cells.iter().filter(|cell| cell.mark == mark).count())
 }

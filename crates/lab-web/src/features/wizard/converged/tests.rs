@@ -138,7 +138,7 @@ fn a_bad_answer_is_named_beside_its_field() {
         (&bare, "converged", "limit", "750", "at least 1 MB"),
         (&built, "converged", "hosts", "0", "already has an embedded team"),
         (&built, "smb-limit", "limit", "3Gbps", "number of bytes"),
-        (&built, "port-vlans", "vlans", "7 11", "does not name VLANs"),
+        (&built, "port-vlans", "vlans", "7 11", "is not a VLAN list"),
         (&built, "adapter", "maximum", "9000Gbps", "at most 1,000"),
     ];
     for (session, wizard, field, answer, words) in table {
