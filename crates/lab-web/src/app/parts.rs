@@ -97,27 +97,27 @@ entries! {
     opening: stage -> DrawPiece = panels::draw_stage;
     unpack: opening_in_link -> fn(&str) -> Option<String> = lesson::opening_in_link;
     picture: picture -> DrawPiece = panels::draw_picture;
-    picture: presets -> fn(Route, EnterLab) = with_optional_parts(opening::build);
+    picture: presets -> fn(Route, EnterLab) = with_late(opening::build);
     moves: migration_panel -> DrawPiece = panels::draw_migration;
     figures: figure -> fn(String) = crate::app::figures::show;
     figures: other_design -> DrawPiece = panels::draw_other_design;
-    panels: other_panels -> DrawPiece = with_optional_parts(panels::draw_others);
-    workbench: workbench -> DrawPiece = with_optional_parts(panels::draw_workbench);
-    console: shell -> Box<dyn ConsoleShell> = with_optional_parts(Box::new(ShellAdapter::default()));
-    console: script_writer -> fn(&Session) -> String = with_optional_parts(lab_shell::scenario::write_checked);
+    panels: other_panels -> DrawPiece = with_late(panels::draw_others);
+    workbench: workbench -> DrawPiece = with_late(panels::draw_workbench);
+    console: shell -> Box<dyn ConsoleShell> = with_late(Box::new(ShellAdapter::default()));
+    console: script_writer -> fn(&Session) -> String = with_late(lab_shell::scenario::write_checked);
     samples: samples -> &'static [&'static str] = SAMPLE_TEXTS;
     editor: open_files -> OpenFiles = editor::open_files_at_prompt;
     editor: editor_panel -> DrawPiece = panels::draw_editor;
-    lessons: lessons -> OpenLesson = with_optional_parts(open_lesson);
+    lessons: lessons -> OpenLesson = with_late(open_lesson);
     address: short_address -> fn(String) -> Resolving = crate::state::course::short_address::resolve;
-    lessons: take_over -> TakeOver = with_optional_parts(lesson::take_over);
-    lessons: openings -> fn() -> Vec<(&'static str, String)> = with_optional_parts(lesson::course_openings);
-    pages: pages -> ShowPage = with_optional_parts(crate::app::pages::show);
-    import: import -> ShowPage = with_optional_parts(import::show);
+    lessons: take_over -> TakeOver = with_late(lesson::take_over);
+    lessons: openings -> fn() -> Vec<(&'static str, String)> = with_late(lesson::course_openings);
+    pages: pages -> ShowPage = with_late(crate::app::pages::show);
+    import: import -> ShowPage = with_late(import::show);
     guard: guard -> fn(&mut Session) = |session| session.guard(Guard::new(ALL));
     links: share -> fn(&Page) = Page::share;
     links: encode -> fn(&Session) -> Result<String, String> = |run| lab_session::link::encode(run).map_err(|it| it.to_string());
-    links: replay -> Replay = with_optional_parts(opening::replay);
+    links: replay -> Replay = with_late(opening::replay);
     links: autosave -> fn(Page) -> SaveHook = crate::app::autosave::start;
 }
 
@@ -135,7 +135,7 @@ type Replay = fn(Route, &str, EnterRun) -> Result<(), Reason>;
 
 /// Storage Spaces Direct and teams are in neither the first load nor the part `opening`. Every entry that can make or
 /// decode a command about them must bring them along.
-fn with_optional_parts<T>(entry: T) -> T {
+fn with_late<T>(entry: T) -> T {
     lab_world::spaces::install();
     lab_world::converged::install();
     lab_view::spaces::install();
