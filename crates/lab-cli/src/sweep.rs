@@ -1,4 +1,6 @@
 //! `wolfpack sweep`: runs a script with each seed and prints one line per seed.
+//!
+//! A sweep and a merge of its shards both print from `Ending`, so their output cannot differ.
 
 use std::time::Duration;
 

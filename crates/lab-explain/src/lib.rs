@@ -2,6 +2,32 @@
 //!
 //! [`Story`] reads the log and is cheap enough for every frame. [`why`] plays copies of the run: without each action to find
 //! the causes, and with repairs to find a remedy. It returns an [`Answer`], which [`Answer::words`] puts into sentences.
+//!
+//! The row under the picture, "Why?", lessons, reports and the console all use this crate, so they describe a run in the
+//! same way. Like the Availability panel and the search for weak points, it builds on the downtime ledger. A stall counts
+//! as lost time, but the story treats it as an outage only if the VM stops waiting for its disk.
+//!
+//! `latest.rs` reports the result of the last command. `latest/concerns.rs` adds any other current problem, whichever
+//! command caused it. `tests/native/sequences/story.rs` checks both in random runs.
+//!
+//! An answer is data. `render.rs` turns it into text, and no code parses that text.
+//!
+//! | Part of an answer | Source |
+//! |---|---|
+//! | impact | the ledger (`why/downtime.rs`) |
+//! | obstacles | the World's records (`obstacle.rs`) |
+//! | causes | replays that each omit one action (`search.rs`) |
+//! | steps | the log (`chain/`), without the steps that also occur in a replay without the causes |
+//! | remedy | repairs tried on a copy, reduced to those that the goal needs (`remedy.rs`) |
+//!
+//! `action.rs` groups the journal into actions, so that a drain and its restart count as one. `effect.rs` decides whether a
+//! replay has the same effect. Recoveries and planned moves need no replay: their only cause is the order that the log
+//! leads back to (`why/trace.rs`).
+//!
+//! A question about a name (`named/`) is answered with a timeline, in which each outage and each absence has its own
+//! causes.
+//!
+//! To add a repair, define it in `remedy/repairs.rs` and its text in `render/remedy.rs`.
 
 mod action;
 mod cause;

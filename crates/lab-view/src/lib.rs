@@ -1,4 +1,7 @@
 //! Plain projections of a lab, which callers compare and draw. They change nothing and know no HTML.
+//!
+//! Projections take the World, so tests and the console can use them on a bare engine. The two searches (`weak_point.rs`
+//! and `service/contrast.rs`) take the Session, because they replay it.
 
 pub mod availability;
 pub mod cloud;

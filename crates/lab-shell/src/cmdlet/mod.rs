@@ -5,6 +5,9 @@
 //!
 //! A cmdlet behaves the same whether its line was typed, is in a file or is in a lesson. Only warnings depend on
 //! that (`Invocation::differs`, `advise_script_file`).
+//!
+//! The parameter `CLUSTER` sets the focus to the named cluster. A parameter of the kind `Names::Host` accepts a host, and
+//! one of the kind `Names::Computer` also accepts a guest.
 
 pub(crate) mod actions;
 pub(crate) mod computer_names;

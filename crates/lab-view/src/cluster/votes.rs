@@ -1,5 +1,7 @@
 //! The count of votes that the picture, the panels and the explanations all show. It holds what is true beside what the
 //! cluster has noticed. The World has the cluster in focus.
+//!
+//! Windows cmdlets do not use this count. They read the cluster database.
 
 use std::cmp::Reverse;
 

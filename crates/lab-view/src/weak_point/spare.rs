@@ -4,6 +4,8 @@
 //! carries, the cluster logs the loss and goes on as before. Such a failure adds nothing to a second one, unless the
 //! second strikes the last alternative, or starts a copy that depends on one particular network. Whenever the lab holds
 //! something that this reasoning does not cover, no network has an alternative and every pair is tried.
+//!
+//! If you add a new use of networks to the simulator, account for it here.
 
 use lab_cluster::ClusterEvent;
 use lab_units::NetworkId;

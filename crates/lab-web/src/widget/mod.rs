@@ -1,4 +1,7 @@
 //! The widgets that panels use. They take props and callbacks, and have no access to the session.
+//!
+//! Controls are native HTML elements with thin wrappers. patternfly-yew is not an option: it sets inline styles, which
+//! `style-src 'self'` blocks, and it would add 150 kB to the first load.
 
 pub mod button;
 pub mod chart;

@@ -1,4 +1,6 @@
 //! Failures a user can inject: one file each, one line in [`ALL`].
+//!
+//! A [`Kind`] is a struct of function pointers rather than a trait, because a fault has no state of its own.
 
 mod active;
 mod moment;

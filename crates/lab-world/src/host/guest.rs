@@ -5,6 +5,9 @@
 //! virtual disk is a LUN that the guest reaches through that host.
 //!
 //! `world.hosts` iterates over physical hosts only; `with_guests` includes the guests.
+//!
+//! Hosts and guests share `HostId`. A second id type would duplicate every Windows command, and links refer to both by this
+//! number.
 
 use lab_cluster::{ClusterService, Order, StopReason};
 use lab_kernel::{Model, SimDuration, SimTime};

@@ -7,6 +7,9 @@
 //!                                        └> refusal: shown beside its field
 //! ```
 //! The same `next` drives the real lab once the last button is pressed, so the summary shows what will run.
+//!
+//! A wizard has no rules of its own. Undo reverts a whole wizard as one step (`Lab::as_one_step`). Only the open page knows
+//! these steps; links and `Undo-Lab` deal in single commands.
 
 mod address;
 mod asked;

@@ -1,4 +1,8 @@
 //! The editor for scripts. It runs them in the console, which shows their output.
+//!
+//! The editor is a plain textarea, which supports input methods and screen readers. Its colours come from
+//! `lab-script/src/highlight.rs`. A JavaScript editor library would need a second PowerShell grammar, and its own bundle in
+//! both the site and the one-file lab.
 
 mod actions;
 mod call;
