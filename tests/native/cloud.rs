@@ -90,7 +90,7 @@ fn campaign(seed: u64, cloud_bug: Option<Bug>) -> Result<(), String> {
         hide_an_instance(&mut engine)?;
     }
     for _ in 0..40 {
-        // Many of them are refused, as they would be for a person.
+        // Many of these commands are refused, as they would be for a user.
         let _ = engine.submit(draw(&mut rng, engine.model()));
         wait(&mut engine, SimDuration::from_secs([0, 1, 5, 30, 300][rng.below(5) as usize]))?;
     }

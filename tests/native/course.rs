@@ -1,7 +1,7 @@
-//! The course cannot be passed without thinking, and what it says about real clusters is PowerShell.
+//! The course cannot be passed by guessing, and its commands for real clusters are valid PowerShell.
 //!
-//! Some random commands are right ways. `tests/lesson-luck.txt` lists every random run that passes a step, cut down to
-//! the commands that it needs, and each new line there must be read: if it is no right way, mend the check.
+//! Some random commands are valid solutions. `tests/lesson-luck.txt` lists every random run that passes a step, cut down to
+//! the commands that it needs, and each new line there must be read: if it is not a solution, fix the check.
 //! `LESSON_RUNS=200` makes more runs for each step, and shows their lines as a difference from that file.
 
 use std::collections::BTreeSet;
@@ -20,11 +20,11 @@ const INTRODUCTORY: usize = 3;
 /// The random runs for each step, shared among its variants.
 const RUNS: u32 = 4;
 const COMMANDS_IN_A_RUN: usize = 5;
-/// The seconds between looks at the checks after a command. They add up to half an hour.
+/// The seconds between evaluations of the checks after a command. They add up to half an hour.
 const PATIENT: [u64; 6] = [0, 5, 25, 90, 480, 1_200];
-/// The same for random commands, of which there are many.
+/// The intervals for random commands, which are far more numerous.
 const BRIEF: [u64; 2] = [20, 400];
-/// After the last of them, so that no command is needed only for the time that it takes.
+/// The wait after the last random command, so that no command is needed only because it takes time.
 const IN_THE_END: u64 = 1_200;
 
 /// An attempt with its lab.
@@ -69,7 +69,7 @@ impl Play {
         assert!(self.passes_within(&PATIENT), "{}", self.attempt.lesson.title);
     }
 
-    /// A patient learner waits after each button, and the page then takes a wrong way back.
+    /// A patient learner waits after each button, and the page then undoes a wrong approach.
     fn passes_by_buttons(&mut self, order: &[usize], is_patient: bool) -> bool {
         self.attempt.restart_step(&mut self.session);
         let passes = |button: &usize| {
@@ -88,7 +88,7 @@ fn lessons() -> impl Iterator<Item = (&'static str, Rc<Lesson>)> {
     course::lessons().map(|(name, lesson)| (name, Rc::new(lesson)))
 }
 
-/// Every order of the numbers below `count`.
+/// Every permutation of the numbers below `count`.
 fn orders(count: usize) -> Vec<Vec<usize>> {
     let Some(last) = count.checked_sub(1) else { return vec![Vec::new()] };
     let with_last =
@@ -108,7 +108,7 @@ fn is_finished_by_buttons(mut play: Play) -> bool {
 }
 
 #[test]
-fn the_offered_buttons_in_any_order_finish_no_lesson_after_the_third() {
+fn clicking_the_offered_buttons_finishes_no_lesson_after_the_third() {
     let is_easy =
         |lesson: &Rc<Lesson>| (1..=lesson.variants).any(|it| is_finished_by_buttons(Play::begin(lesson, it)));
     let control = Lesson::read(include_str!("../browser/teaching/pane.lesson.md")).expect("it is a lesson");
@@ -119,7 +119,7 @@ fn the_offered_buttons_in_any_order_finish_no_lesson_after_the_third() {
 }
 
 #[test]
-fn the_commands_for_a_real_cluster_can_be_read_and_are_not_the_labs_own() {
+fn commands_for_a_real_cluster_parse_and_use_no_lab_cmdlet() {
     let mut wrong = BTreeSet::new();
     for (name, lesson) in lessons() {
         for variant in 1..=lesson.variants {
@@ -201,7 +201,7 @@ impl Task {
 }
 
 #[test]
-fn random_commands_pass_a_step_only_by_ways_that_were_read_and_found_right() {
+fn random_commands_pass_a_step_only_with_reviewed_solutions() {
     let runs = env::var("LESSON_RUNS").map_or(RUNS, |it| it.parse().expect("LESSON_RUNS is a number"));
     let (mut lucky, mut errors) = (BTreeSet::new(), BTreeSet::new());
     for (name, lesson) in lessons() {
@@ -211,7 +211,7 @@ fn random_commands_pass_a_step_only_by_ways_that_were_read_and_found_right() {
                 let card = play.look();
                 let saved = Saved::of(&play.attempt, &play.session).expect("it is a short run");
                 let mut task = Task { play, saved, errors: BTreeSet::new() };
-                // Each task has seeds of its own, which stay when another lesson changes.
+                // Each task has its own seeds, which are unaffected when another lesson changes.
                 let place = format!("{name}/{variant}, step {}", card.step.0 + 1);
                 let first =
                     place.bytes().fold(0_u64, |sum, byte| sum.wrapping_mul(31).wrapping_add(byte.into()));
@@ -229,7 +229,7 @@ fn random_commands_pass_a_step_only_by_ways_that_were_read_and_found_right() {
     assert!(errors.is_empty(), "{errors:#?}");
 }
 
-/// A learner's own way is longer than the solution, so half of SCORM's 4,096 characters must stay free.
+/// A learner's attempt is longer than the solution, so half of SCORM's 4,096 characters must stay free.
 #[test]
 fn each_solved_lesson_of_the_course_takes_at_most_half_of_the_suspend_data() {
     for lesson in course::lessons().map(|(_, lesson)| Rc::new(lesson)) {

@@ -26,7 +26,7 @@ fn facts(commands: usize, horizon: SimTime) -> String {
 }
 
 #[test]
-fn every_kept_link_opens_with_all_its_commands_and_its_whole_length() {
+fn every_stored_link_opens_with_all_its_commands_and_its_full_duration() {
     let mut wrong = Vec::new();
     for StoredLink { title, link, facts: kept } in stored_links() {
         let commands =
@@ -41,7 +41,7 @@ fn every_kept_link_opens_with_all_its_commands_and_its_whole_length() {
 }
 
 #[test]
-fn every_kept_link_says_the_same_when_it_is_made_again() {
+fn every_stored_link_keeps_its_content_when_encoded_again() {
     for StoredLink { title, link, .. } in stored_links() {
         let recipe = link::decode(&link).unwrap_or_else(|error| panic!("{title}: {error}"));
         let again = recipe.encode().and_then(|link| link::decode(&link));
@@ -51,7 +51,7 @@ fn every_kept_link_says_the_same_when_it_is_made_again() {
 
 /// The console accepts every command that the lab accepts from a link.
 #[test]
-fn the_script_of_every_kept_link_plays_the_same_run() {
+fn the_script_of_every_stored_link_reproduces_its_run() {
     let mut wrong = Vec::new();
     for StoredLink { title, link, .. } in stored_links() {
         let session = link::open(&link).unwrap_or_else(|error| panic!("{title}: {error}")).session;
@@ -85,7 +85,7 @@ fn an_order_for_a_node_of_the_first_partition_is_exported_as_the_same_run() {
 
 /// In an empty lab most commands are refused. None is lost, and the run can still be described.
 #[test]
-fn a_run_whose_commands_are_refused_is_told_all_the_same() {
+fn a_run_with_refused_commands_can_still_be_described() {
     for StoredLink { title, link, .. } in stored_links() {
         let mut recipe = link::decode(&link).unwrap_or_else(|error| panic!("{title}: {error}"));
         recipe.start.preset = Preset::Empty;
@@ -104,7 +104,7 @@ fn a_run_whose_commands_are_refused_is_told_all_the_same() {
 /// Links refer to objects by number, and a preset numbers objects in order of creation. Another order would change the
 /// meaning of every link. So new objects in a preset come last. A name may change, but a number never does.
 #[test]
-fn the_things_of_a_preset_keep_their_numbers() {
+fn the_objects_of_a_preset_keep_their_numbers() {
     use lab_units::WindowsVersion::{Ws2008R2, Ws2012R2, Ws2022};
     let guests = |storage| Preset::GuestCluster {
         hosts: 2,

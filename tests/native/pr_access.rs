@@ -6,7 +6,7 @@
 use lab_tests::pr::Bench;
 use lab_units::scsi::ReservationType;
 
-/// What holder, registrant and stranger get: of the medium, then of every other command.
+/// The replies to a holder, a registrant and a stranger: first for medium access, then for every other command.
 /// `+` GOOD, `!` RESERVATION CONFLICT, `4` CHECK CONDITION 5 26/04, `0` CHECK CONDITION 5 26/00.
 type Line = (&'static str, [&'static str; 3]);
 
@@ -41,7 +41,7 @@ const ONE_HOLDER: [Line; 19] = [
     ("PreemptAndAbort key=OWN service_key=0xa1 type=OTHER", ["+", "+", "!"]),
 ];
 
-/// The same where every registrant holds (WE-AR, EA-AR): only these differ.
+/// The replies that differ when every registrant is a holder (WE-AR, EA-AR).
 const ALL_HOLD: [Line; 4] = [
     ("Reserve key=OWN type=SAME", ["+", "+", "!"]),
     ("Release key=OWN type=OTHER", ["4", "4", "!"]),

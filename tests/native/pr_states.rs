@@ -91,7 +91,7 @@ fn step_rules(
         before.registrations().ne(after.registrations()) || before.reservation() != after.reservation();
     let right = match command {
         Command::Out { action, .. } if is_good => match action {
-            // The generation counts each, except a REGISTER that finds nothing to remove.
+            // The generation counts each such command, except a REGISTER that finds nothing to remove.
             PrOut::Register { service_key, .. } | PrOut::RegisterAndIgnore { service_key, .. } => {
                 counted == u32::from(had_effect || service_key != PrKey(0))
             }
@@ -126,7 +126,7 @@ fn situation(unit: &LogicalUnit) -> Situation {
 }
 
 #[test]
-fn every_reachable_state_of_three_ports_and_two_keys_keeps_the_rules() {
+fn every_reachable_state_of_three_ports_and_two_keys_obeys_the_rules() {
     let commands = every_command();
     let mut seen: BTreeMap<Situation, LogicalUnit> = BTreeMap::new();
     let mut open = vec![LogicalUnit::new(Abilities::FULL)];
@@ -159,7 +159,7 @@ fn every_reachable_state_of_three_ports_and_two_keys_keeps_the_rules() {
 }
 
 /// Plays commands without fetching conditions in between; the index of the first broken rule.
-fn first_wrong(sent: &[(Nexus, Command)]) -> Option<(usize, String)> {
+fn first_violation(sent: &[(Nexus, Command)]) -> Option<(usize, String)> {
     let mut unit = LogicalUnit::new(Abilities { max_registrations: Some(2), ..Abilities::FULL });
     for (index, (port, command)) in sent.iter().enumerate() {
         let before = unit.clone();
@@ -175,13 +175,13 @@ fn first_wrong(sent: &[(Nexus, Command)]) -> Option<(usize, String)> {
     None
 }
 
-/// Drops commands as long as the rest still goes wrong.
+/// Drops commands as long as the remaining ones still fail.
 fn shrunk(mut sent: Vec<(Nexus, Command)>) -> Vec<(Nexus, Command)> {
     let mut index = 0;
     while index < sent.len() {
         let mut shorter = sent.clone();
         shorter.remove(index);
-        if first_wrong(&shorter).is_some() {
+        if first_violation(&shorter).is_some() {
             sent = shorter;
         } else {
             index += 1;
@@ -191,21 +191,21 @@ fn shrunk(mut sent: Vec<(Nexus, Command)>) -> Vec<(Nexus, Command)> {
 }
 
 #[test]
-fn random_runs_with_pending_conditions_keep_the_rules() {
+fn random_runs_with_pending_conditions_obey_the_rules() {
     let commands = every_command();
     for seed in 0..200 {
         let mut rng = Rng::stream(seed, "pr/random-runs");
         let mut pick = |count: usize| rng.below(u32::try_from(count).expect("a short list")) as usize;
         let sent: Vec<(Nexus, Command)> =
             (0..500).map(|_| (PORTS[pick(PORTS.len())], commands[pick(commands.len())])).collect();
-        if let Some((index, wrong)) = first_wrong(&sent) {
+        if let Some((index, wrong)) = first_violation(&sent) {
             panic!("seed {seed}, command {index}: {wrong}; shortest: {:#?}", shrunk(sent));
         }
     }
 }
 
 #[test]
-fn digest_tells_states_apart_and_is_the_same_for_equal_ones() {
+fn digests_are_equal_only_for_equal_states() {
     let digest_of = |unit: &LogicalUnit| {
         let mut digest = Digest::default();
         unit.write(&mut digest);

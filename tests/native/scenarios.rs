@@ -1,4 +1,4 @@
-//! Every scenario answers as written, keeps every invariant, and its link plays the same again.
+//! Every scenario produces its expected output and satisfies every invariant, and its link reproduces the run.
 
 use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
@@ -8,12 +8,12 @@ use expect_test::expect_file;
 use lab_tests::scenario::{ALL, digest_line, judge};
 
 #[test]
-fn every_scenario_answers_as_written() {
+fn every_scenario_produces_its_expected_output() {
     assert!(ALL.len() >= 10, "the scenarios are there");
     let (mut wrong, mut digests) = (String::new(), String::new());
     for (name, text) in ALL {
         let path = folder().join(name).with_extension("txt");
-        // The file as it is now: the program may be older than its last change.
+        // Read the file from disk, because it may have changed since this program was built.
         let text = fs::read_to_string(&path).unwrap_or_else(|_| (*text).to_owned());
         let verdict = match judge(&text) {
             Ok(verdict) => verdict,
@@ -37,7 +37,7 @@ fn every_scenario_answers_as_written() {
 }
 
 #[test]
-fn no_digest_is_kept_of_a_scenario_that_is_gone() {
+fn every_stored_digest_has_a_scenario() {
     let kept = lab_tests::scenario::DIGESTS.lines().filter_map(|line| line.split(' ').next());
     let gone: Vec<_> = kept.filter(|kept| !ALL.iter().any(|(name, _)| name == kept)).collect();
     assert!(gone.is_empty(), "{gone:?}");

@@ -62,7 +62,7 @@ fn every_form_in_every_encoding_gives_the_same_role_and_its_line() {
 }
 
 #[test]
-fn a_file_that_ends_anywhere_gives_rows_or_a_reason() {
+fn a_file_truncated_anywhere_gives_rows_or_a_reason() {
     for bytes in
         FORMS.iter().flat_map(|(text, _)| (0..text.len()).step_by(11).map(|end| &text.as_bytes()[..end]))
     {
@@ -72,7 +72,7 @@ fn a_file_that_ends_anywhere_gives_rows_or_a_reason() {
 }
 
 #[test]
-fn files_contradict_each_other_the_same_way_in_any_order() {
+fn conflicts_between_files_do_not_depend_on_their_order() {
     let files: [(&str, &[u8]); 2] = [("a", b"Name,State\nN1,Up"), ("b", b"Name,State,NodeWeight\nn1,Down,0")];
     for answer in [read(&files).json(), read(&[files[1], files[0]]).json()] {
         assert_eq!(answer["inventory"]["nodes"], json!([{ "name": "N1", "state": "Up", "vote": 0 }]));
@@ -81,14 +81,14 @@ fn files_contradict_each_other_the_same_way_in_any_order() {
 }
 
 #[test]
-fn cut_names_stay_apart_and_resources_name_their_role() {
+fn truncated_names_stay_distinct_and_resources_name_their_role() {
     let answer = answer("Name  OwnerGroup\n----  ----------\nDi... G\nDi... G\n");
     assert_eq!(answer["cut"], json!([["resources", 0, "name"], ["resources", 1, "name"]]));
     assert_eq!(answer["inventory"]["groups"], json!([{ "name": "G" }]));
 }
 
 #[test]
-fn other_managers_count_megabytes_and_mean_other_computers() {
+fn exports_of_other_tools_are_read_with_their_own_units_and_host_columns() {
     let machine = json!([{ "name": "A", "host": "n1", "state": "Off", "startupBytes": 1 << 30 }]);
     for text in [
         "Name,ComputerName,VMHost,Status,Memory\nA,guest,n1.example.org,PowerOff,1024",
@@ -99,7 +99,7 @@ fn other_managers_count_megabytes_and_mean_other_computers() {
 }
 
 #[test]
-fn what_is_in_doubt_is_left_out_with_its_line() {
+fn doubtful_data_is_omitted_and_reported_with_its_line() {
     for (text, why) in [
         ("VMName,State,CreationTime\nA,Off,03/04/2025 10:00:00", "Line 2: '03/04/2025 10:00:00' is a date"),
         ("Name;MemoryStartup\nA;5,15396E+10", "rounded"),
@@ -111,7 +111,7 @@ fn what_is_in_doubt_is_left_out_with_its_line() {
 }
 
 #[test]
-fn a_file_of_no_use_says_what_it_is() {
+fn an_unusable_file_is_reported_with_its_type() {
     for (text, why) in [
         ("", "empty"),
         ("PK\x03\x04", "unpack"),

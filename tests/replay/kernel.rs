@@ -6,7 +6,7 @@ use lab_kernel::{Calendar, Digest, Rng, SimDuration, SimTime};
 use wasm_bindgen_test::wasm_bindgen_test as test;
 
 #[test]
-fn draws_order_and_digest_are_the_same_everywhere() {
+fn random_numbers_order_and_digest_match_on_every_target() {
     let mut rng = Rng::stream(7, "replay/kernel");
     let mut calendar = Calendar::default();
     let mut digest = Digest::default();

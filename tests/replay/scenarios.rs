@@ -6,7 +6,7 @@ use lab_tests::scenario::{ALL, judge, stored_digest};
 use wasm_bindgen_test::wasm_bindgen_test as test;
 
 #[test]
-fn every_scenario_has_the_kept_digests() {
+fn every_scenario_matches_its_stored_digest() {
     for (name, text) in ALL {
         let verdict = judge(text).unwrap_or_else(|malformed| panic!("{name}: {malformed}"));
         assert_eq!(Some(verdict.digest), stored_digest(name), "{name}");

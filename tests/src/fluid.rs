@@ -8,7 +8,7 @@ use lab_units::{BitsPerSec, Bytes};
 use lab_world::precopy::Textbook;
 use lab_world::share::{Flow, max_min};
 
-/// Bits times nanoseconds per second of one byte.
+/// One byte in the unit of rate × time: bits per second times nanoseconds.
 const BYTE: u128 = 8 * 1_000_000_000;
 
 /// One migration to play. The rate in its `textbook` is ignored.
@@ -16,7 +16,7 @@ const BYTE: u128 = 8 * 1_000_000_000;
 pub struct Move {
     /// The memory to copy, and the stop rule.
     pub textbook: Textbook,
-    /// The links it crosses.
+    /// The links that the migration crosses.
     pub crosses: Vec<u32>,
 }
 
@@ -32,9 +32,9 @@ pub struct Finished {
 
 struct Link {
     capacity: BitsPerSec,
-    /// Workers whose migrations cross it.
+    /// Workers whose migrations cross this link.
     on: Vec<u32>,
-    /// The last round of sharing that visited it, and its index in that round.
+    /// The last round of sharing that visited this link, and its index in that round.
     seen: (u32, u32),
 }
 

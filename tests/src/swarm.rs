@@ -31,14 +31,14 @@ pub struct Campaign {
     pub steps: Vec<Step>,
     /// Changes the lab before the first step, as no command can: a seeded bug.
     pub tamper: Option<fn(&mut World)>,
-    /// How long it goes on after the last command, before everything is repaired.
+    /// How long the lab runs after the last command, before everything is repaired.
     pub tail: SimDuration,
 }
 
 /// The statistics of a campaign that passed.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Lived {
-    /// How long the cluster lived.
+    /// The simulated time of the campaign.
     pub time: SimDuration,
     /// The due entries handled in that time.
     pub events: u64,
@@ -81,7 +81,7 @@ const QUARANTINE: SimDuration = SimDuration::from_secs(7_200 + 600);
 /// The longest time for which a host that shuts down waits for its cluster service (facts: membership §1).
 const SHUTDOWN: SimDuration = SimDuration::from_secs(20 * 60);
 
-/// No wait of a campaign needs this many due entries, unless the lab goes round in circles.
+/// No wait of a campaign needs this many due entries, unless the lab is in an endless loop.
 const STEPS_MAX: u64 = 5_000_000;
 
 /// Draws and runs the campaign of this seed.
@@ -92,7 +92,7 @@ pub fn run(seed: u64, sizes: Sizes) -> Result<Lived, String> {
     run_tampered(seed, sizes, None)
 }
 
-/// The same with a seeded bug.
+/// Runs a campaign with a seeded bug.
 ///
 /// # Errors
 /// The report.
@@ -332,7 +332,7 @@ fn report(seed: u64, campaign: &Campaign, failure: &Failure) -> String {
     )
 }
 
-/// The text of a scenario that does the same.
+/// The campaign as the text of a scenario.
 fn scenario(campaign: &Campaign, failure: &Failure) -> String {
     let mut lines =
         vec![format!("# {}?", failure.what), mirror::start(&campaign.start), "----".into(), String::new()];

@@ -11,10 +11,10 @@ use wasmparser::{BinaryReader, FunctionBody, Parser, Payload, TypeRef, ValType};
 
 use crate::Result;
 
-/// Where the code stands that copies a small value.
+/// Where the code that copies a small value is placed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Copies {
-    /// In place, which saves a call.
+    /// Inline, which saves a call.
     Inline,
     /// In a function for each common size.
     Shared,
@@ -91,7 +91,7 @@ fn code_section(bodies: &[Vec<u8>]) -> Result<CodeSection> {
     Ok(code)
 }
 
-/// A section that lists entries, with this entry added so many times.
+/// A section that lists entries, with copies of one entry appended.
 fn appended(section: &[u8], entry: &[u8], times: usize) -> Result<Vec<u8>> {
     let mut reader = BinaryReader::new(section, 0);
     let count = reader.read_var_u32()? as usize + times;

@@ -100,7 +100,7 @@ static SMALL: LazyLock<Vec<Timed>> = LazyLock::new(|| {
 });
 
 #[test]
-fn ten_and_twenty_small_machines_take_as_long_as_measured() {
+fn ten_and_twenty_small_vms_take_as_long_as_measured() {
     assert_near(&SMALL);
 }
 
@@ -147,7 +147,7 @@ fn peak_row(peak: &Peak) -> Row {
 }
 
 #[test]
-fn one_stream_cannot_fill_ten_gigabit_and_many_share_all_of_it() {
+fn one_stream_cannot_saturate_ten_gigabit_but_several_can() {
     let [one, ten] = &*PEAKS;
     assert_eq!(one.modelled, 338_000_000);
     assert!((1_186_000_000..1_187_000_000).contains(&ten.modelled), "{}", ten.modelled);

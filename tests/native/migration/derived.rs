@@ -69,7 +69,7 @@ impl Line {
 }
 
 #[test]
-fn the_closed_form_is_the_table() {
+fn the_closed_form_reproduces_the_table() {
     for line in &TABLE {
         let Expected { total, downtime, passes, sent } = line.closed_form();
         let given = (format!("{:.1}", total.as_secs_f64()), format!("{:.2}", downtime.as_secs_f64()));
@@ -79,7 +79,7 @@ fn the_closed_form_is_the_table() {
 }
 
 #[test]
-fn page_by_page_it_takes_as_long() {
+fn the_page_level_copy_takes_as_long_as_the_closed_form() {
     for line in &TABLE {
         let (got, expected) = (line.page_by_page().as_secs_f64(), line.closed_form().total.as_secs_f64());
         let off = 100.0 * (got / expected - 1.0);

@@ -24,15 +24,15 @@ const MOMENTS: [Moment; 6] = [
 /// The state of the VM five minutes later.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Outcome {
-    /// It runs on the destination and nothing was lost.
+    /// The VM runs on the destination and nothing was lost.
     Moved,
-    /// It runs where it was and nothing was lost; the migration failed for this reason.
+    /// The VM runs on the source and nothing was lost; the migration failed for this reason.
     Stayed(VmFailure),
-    /// It lost its memory and restarted on some node. The migration ended in this state.
+    /// The VM lost its memory and restarted on some node. The migration ended in this state.
     Cold(MigrationState),
-    /// It runs nowhere: the cluster lost its quorum.
+    /// The VM runs nowhere: the cluster lost its quorum.
     Down,
-    /// It runs nowhere: its disk is gone. The migration ended like this.
+    /// The VM runs nowhere: its disk is gone. The migration ended in this state.
     NoDisk(MigrationState),
 }
 
@@ -44,7 +44,7 @@ fn fault(name: &'static str, target: FaultTarget) -> Fault {
     Fault { name, target }
 }
 
-/// A busy VM moves from the first to the second of three nodes; at `at` these failures strike at one instant.
+/// A busy VM moves from the first to the second of three nodes; at `at` these failures occur at one instant.
 fn begin(at: Moment, faults: Vec<Fault>) -> Lab {
     let mut lab = Lab::cluster(3, WindowsVersion::Ws2012R2, BitsPerSec::giga(1));
     let (vm, group) = lab.add_vm("VM1", Bytes::gib(1), 100);
@@ -145,7 +145,7 @@ fn the_source_loses_its_storage() {
     table(&[fault("StoragePathLost", SOURCE)], [Moved; 6]);
 }
 
-/// The copy needs no storage; the switch does, and the VM itself wherever it runs.
+/// The memory copy needs no storage. The switchover does, and so does the VM wherever it runs.
 #[test]
 fn the_array_dies() {
     let none = NoDisk(MigrationState::Failed(VmFailure::NoStorage));
@@ -162,7 +162,7 @@ fn the_guest_crashes() {
 }
 
 #[test]
-fn a_failure_taken_back_before_its_moment_does_not_strike() {
+fn a_scheduled_failure_that_is_cleared_does_not_occur() {
     let faults = vec![fault("HostPowerLost", TARGET), fault("NetworkDown", HEARTBEAT)];
     let mut lab = begin(Moment::Pass(2), faults.clone());
     for fault in faults {
@@ -177,7 +177,7 @@ fn a_failure_taken_back_before_its_moment_does_not_strike() {
 }
 
 #[test]
-fn what_strikes_and_waits_again_is_taken_back_as_a_whole() {
+fn clearing_a_failure_that_is_active_and_scheduled_removes_both() {
     let cut = fault("NetworkDown", FaultTarget::Network(NetworkId(1)));
     let mut lab = begin(Moment::Pass(2), vec![cut]);
     lab.submit(Command::Inject(cut));
@@ -202,13 +202,13 @@ fn a_link_cut_in_the_blackout_holds_the_vm_until_the_connection_times_out() {
 
 /// The source gets no message. Its cluster service misses ten beats and regroups before TCP gives up.
 #[test]
-fn a_dead_target_is_noticed_by_its_silence() {
+fn a_dead_target_is_detected_by_missed_heartbeats() {
     let (_, blackout) = end(&play(Moment::StopAndCopy, vec![fault("HostPowerLost", TARGET)]));
     assert!(blackout >= SimDuration::from_secs(9) && blackout <= SimDuration::from_secs(20), "{blackout}");
 }
 
 #[test]
-fn a_cut_that_is_mended_in_time_costs_only_its_time() {
+fn a_short_network_cut_only_delays_the_migration() {
     for at in [Moment::Pass(2), Moment::StopAndCopy, Moment::Handover] {
         let mut lab = begin(at, vec![fault("NetworkDown", HEARTBEAT)]);
         lab.until(SimDuration::from_secs(60), |world| world.networks[NetworkId(0)].down);
@@ -255,7 +255,7 @@ fn a_drain_does_not_wait_for_files_that_are_being_moved() {
 
 /// A power loss destroys the skeleton on the target, however short it is.
 #[test]
-fn a_target_that_is_back_soon_knows_nothing_of_the_vm() {
+fn a_brief_power_loss_on_the_target_leaves_the_vm_on_the_source() {
     let mut lab = begin(Moment::Pass(1), vec![fault("HostPowerLost", TARGET)]);
     lab.until(SimDuration::from_secs(60), |world| world.armed.is_empty());
     lab.watch(SimDuration::from_millis(100));

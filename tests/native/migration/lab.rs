@@ -88,7 +88,7 @@ impl Lab {
         self.add_vm_on(name, memory, resident_percent, "Public Virtual Network")
     }
 
-    /// The same, connected to this virtual switch.
+    /// Adds such a VM, connected to this virtual switch.
     pub(crate) fn add_vm_on(
         &mut self,
         name: &str,

@@ -10,8 +10,8 @@ use lab_world::{Refusal, World};
 
 use super::lab::{Lab, N1, N2};
 
-/// Two nodes with 1 GbE and a machine on the first.
-fn two(version: WindowsVersion) -> (Lab, VmId, GroupId) {
+/// Two nodes with 1 GbE and a VM on the first.
+fn two_nodes(version: WindowsVersion) -> (Lab, VmId, GroupId) {
     let mut lab = Lab::cluster(2, version, BitsPerSec::giga(1));
     let (vm, group) = lab.add_vm("VM1", Bytes::gib(1), 100);
     (lab, vm, group)
@@ -41,7 +41,11 @@ fn live(group: GroupId, node: u32) -> Command {
 }
 
 /// Builds a cluster whose second node has a different processor.
-fn unlike(version: WindowsVersion, processor: &str, stepping: u32) -> (Lab, VmId, GroupId) {
+fn with_different_processors(
+    version: WindowsVersion,
+    processor: &str,
+    stepping: u32,
+) -> (Lab, VmId, GroupId) {
     let change = |spec: HostSpec| match spec.name.as_str() {
         "N2" => HostSpec { processor: processor.into(), stepping, ..spec },
         _ => spec,
@@ -53,7 +57,7 @@ fn unlike(version: WindowsVersion, processor: &str, stepping: u32) -> (Lab, VmId
 
 #[test]
 fn shared_storage() {
-    let (mut lab, ..) = two(WindowsVersion::Ws2008R2);
+    let (mut lab, ..) = two_nodes(WindowsVersion::Ws2008R2);
     let (host, path) = (N1, Some(r"C:\ProgramData\Microsoft\Windows\Hyper-V".into()));
     let spec = VmSpec { host, name: "LOCAL".into(), memory: Bytes::gib(1), path, vhd: None, switch: None };
     lab.submit(Command::AddVm(spec));
@@ -81,14 +85,14 @@ fn editions() {
 }
 
 #[test]
-fn s1_09_same_processor_in_2008_r2_even_the_stepping() {
-    let (mut lab, vm, group) = unlike(WindowsVersion::Ws2008R2, "Xeon E5-2640", 8);
+fn s1_09_in_2008_r2_even_the_processor_stepping_must_match() {
+    let (mut lab, vm, group) = with_different_processors(WindowsVersion::Ws2008R2, "Xeon E5-2640", 8);
     assert_eq!(fails(&mut lab, (vm, group), VmFailure::Processor), 0);
 }
 
 #[test]
-fn no_older_processor_in_2012_unless_compatible() {
-    let (mut lab, vm, group) = unlike(WindowsVersion::Ws2012R2, "Xeon 5550", 5);
+fn in_2012_an_older_processor_needs_compatibility_mode() {
+    let (mut lab, vm, group) = with_different_processors(WindowsVersion::Ws2012R2, "Xeon 5550", 5);
     assert_eq!(fails(&mut lab, (vm, group), VmFailure::Processor), 0);
     // Compatibility is set while the VM is off. Then any processor of the same vendor works.
     let set = Command::SetCompatible { vm, compatible: true };
@@ -103,8 +107,8 @@ fn no_older_processor_in_2012_unless_compatible() {
 }
 
 #[test]
-fn no_compatibility_between_makers() {
-    let (mut lab, vm, group) = unlike(WindowsVersion::Ws2012R2, "EPYC 7302", 0);
+fn compatibility_mode_does_not_work_across_vendors() {
+    let (mut lab, vm, group) = with_different_processors(WindowsVersion::Ws2012R2, "EPYC 7302", 0);
     lab.submit(Command::Vm { vm, action: VmAction::TurnOff });
     lab.watch(SimDuration::from_secs(10));
     lab.submit(Command::SetCompatible { vm, compatible: true });
@@ -114,9 +118,9 @@ fn no_compatibility_between_makers() {
 }
 
 #[test]
-fn client_for_microsoft_networks_and_sharing() {
+fn a_migration_needs_the_microsoft_client_and_file_sharing() {
     for (client, sharing) in [(false, true), (true, false)] {
-        let (mut lab, vm, group) = two(WindowsVersion::Ws2008R2);
+        let (mut lab, vm, group) = two_nodes(WindowsVersion::Ws2008R2);
         lab.submit(Command::SetNicBindings { nic: NicId(2), client, sharing });
         assert_eq!(fails(&mut lab, (vm, group), VmFailure::NoMicrosoftClient), 0);
     }
@@ -124,7 +128,7 @@ fn client_for_microsoft_networks_and_sharing() {
 
 /// 21125, 21502.
 #[test]
-fn same_virtual_switch() {
+fn the_target_needs_the_same_virtual_switch() {
     let mut lab = Lab::cluster(2, WindowsVersion::Ws2012R2, BitsPerSec::giga(1));
     let name = "Public Virtual Network ";
     lab.submit(Command::AddSwitch(SwitchSpec { host: N1, name: name.into(), kind: SwitchKind::Internal }));
@@ -134,24 +138,24 @@ fn same_virtual_switch() {
 
 /// 20413, at 90 to 100 %: all passes are copied in vain.
 #[test]
-fn s3_05_same_system_drive() {
-    let (mut lab, vm, group) = two(WindowsVersion::Ws2012R2);
+fn s3_05_the_target_needs_the_same_system_drive() {
+    let (mut lab, vm, group) = two_nodes(WindowsVersion::Ws2012R2);
     lab.submit(Command::SetHost { host: N2, drive: Some('D'), port: None });
     assert!(fails(&mut lab, (vm, group), VmFailure::Registration) >= 2);
 }
 
 /// 0xC03A0014.
 #[test]
-fn no_dvd() {
-    let (mut lab, vm, group) = two(WindowsVersion::Ws2012R2);
+fn an_attached_dvd_prevents_a_migration() {
+    let (mut lab, vm, group) = two_nodes(WindowsVersion::Ws2012R2);
     lab.submit(Command::SetDvd { vm, attached: true });
     assert_eq!(fails(&mut lab, (vm, group), VmFailure::LocalMedia), 0);
 }
 
 /// 0x80071398.
 #[test]
-fn possible_owners() {
-    let (mut lab, _, group) = two(WindowsVersion::Ws2012R2);
+fn the_target_must_be_a_possible_owner() {
+    let (mut lab, _, group) = two_nodes(WindowsVersion::Ws2012R2);
     lab.order(Order::SetPossible(group, [NodeId(1)].into_iter().collect()));
     lab.watch(SimDuration::from_secs(1));
     let refusal = refused(&mut lab, live(group, 2));
@@ -160,7 +164,7 @@ fn possible_owners() {
 
 /// 0x800705AA.
 #[test]
-fn free_memory_on_the_target() {
+fn the_target_needs_enough_free_memory() {
     let change = |spec: HostSpec| match spec.name.as_str() {
         "N2" => HostSpec { memory: Bytes::mib(512), ..spec },
         _ => spec,
@@ -172,8 +176,8 @@ fn free_memory_on_the_target() {
 
 /// TCP 6600; 0x8007274C when nothing comes back.
 #[test]
-fn ports() {
-    let (mut lab, vm, group) = two(WindowsVersion::Ws2012R2);
+fn a_blocked_port_prevents_a_migration() {
+    let (mut lab, vm, group) = two_nodes(WindowsVersion::Ws2012R2);
     lab.submit(Command::SetHost { host: N2, drive: None, port: Some(false) });
     assert_eq!(fails(&mut lab, (vm, group), VmFailure::PortBlocked), 0);
     assert_eq!(lab.world().migrations.len(), 0, "no page leaves");
@@ -181,8 +185,8 @@ fn ports() {
 
 /// 0x000013AB.
 #[test]
-fn a_network_for_it() {
-    let (mut lab, vm, group) = two(WindowsVersion::Ws2012R2);
+fn a_migration_needs_a_working_migration_network() {
+    let (mut lab, vm, group) = two_nodes(WindowsVersion::Ws2012R2);
     lab.submit(Command::SetMigrationNetworks(vec![lab_units::NetworkId(0)]));
     lab.submit(Command::SetNicEnabled { nic: NicId(2), enabled: false });
     assert_eq!(fails(&mut lab, (vm, group), VmFailure::NoNetwork), 0);
@@ -190,16 +194,16 @@ fn a_network_for_it() {
 
 /// 5023: only a running VM can live-migrate.
 #[test]
-fn a_machine_that_is_off() {
-    let (mut lab, vm, group) = two(WindowsVersion::Ws2012R2);
+fn a_stopped_vm_cannot_live_migrate() {
+    let (mut lab, vm, group) = two_nodes(WindowsVersion::Ws2012R2);
     lab.submit(Command::Vm { vm, action: VmAction::TurnOff });
     lab.watch(SimDuration::from_secs(10));
     assert_eq!(refused(&mut lab, live(group, 2)), Refusal::RoleNotOnline("VM1".into()));
 }
 
 #[test]
-fn a_machine_that_moves_already() {
-    let (mut lab, _, group) = two(WindowsVersion::Ws2012R2);
+fn a_vm_that_is_already_moving_cannot_start_another_move() {
+    let (mut lab, _, group) = two_nodes(WindowsVersion::Ws2012R2);
     lab.move_to(group, 2);
     assert_eq!(refused(&mut lab, live(group, 2)), Refusal::VmMoving("VM1".into()));
     lab.watch(SimDuration::from_secs(5));
@@ -208,8 +212,8 @@ fn a_machine_that_moves_already() {
 
 /// 21501: refused in 2008 R2, queued from 2012 on.
 #[test]
-fn one_at_a_time_in_2008_r2() {
-    let (mut lab, _, group) = two(WindowsVersion::Ws2008R2);
+fn in_2008_r2_only_one_migration_runs_at_a_time() {
+    let (mut lab, _, group) = two_nodes(WindowsVersion::Ws2008R2);
     let (_, other) = lab.add_vm("VM2", Bytes::gib(1), 100);
     lab.move_to(group, 2);
     lab.watch(SimDuration::from_secs(3));

@@ -44,7 +44,7 @@ fn assert_within(bars: &[Bar]) {
     }
 }
 
-/// Every bar of this file, for the model card.
+/// Every tolerance of this file, for the model card.
 pub(crate) fn bars() -> Vec<Bar> {
     [amounts(), stops(), link_downtime(), loopback_downtime(), auto_converge(), multifd(), xbzrle()].concat()
 }
@@ -121,7 +121,7 @@ fn xbzrle() -> Vec<Bar> {
 }
 
 #[test]
-fn plain_cases_end_as_measured() {
+fn plain_cases_have_the_measured_outcome() {
     let scores = scores(Case::is_plain);
     assert_eq!(scores.0.len(), 42);
     assert!(scores.wrong_outcomes().len() <= 1, "{:?}", scores.wrong_outcomes());
@@ -138,7 +138,7 @@ fn plain_cases_sync_and_stop_where_measured() {
 }
 
 #[test]
-fn downtime_over_a_link_is_the_link_s() {
+fn downtime_over_a_link_matches_the_measurements() {
     assert_within(&link_downtime());
 }
 
@@ -156,7 +156,7 @@ fn auto_converge_slows_the_guest_until_it_converges() {
 }
 
 #[test]
-fn multifd_charges_whole_packets() {
+fn multifd_counts_whole_packets() {
     let scores = scores(|case| case.id == "M01");
     assert_eq!(scores.0.len(), 1);
     assert_eq!(scores.wrong_outcomes(), Vec::<&str>::new());
@@ -172,7 +172,7 @@ fn xbzrle_sends_a_page_once_and_then_its_differences() {
 }
 
 #[test]
-fn what_is_not_modelled_is_refused_by_name() {
+fn an_unmodelled_parameter_is_named_in_the_error() {
     let (case, _) = PLAYED.iter().find(|(case, _)| case.is_plain()).expect("the recording has one");
     let mut other = case.clone();
     other.parameters.capabilities.push("postcopy-ram".to_owned());
@@ -184,7 +184,7 @@ fn what_is_not_modelled_is_refused_by_name() {
 
 /// Numbers so large that sums of them wrap around would otherwise pass for small ones.
 #[test]
-fn a_guest_that_cannot_be_is_refused() {
+fn an_impossible_guest_is_rejected() {
     let (case, _) = PLAYED.iter().find(|(case, _)| case.is_plain()).expect("the recording has one");
     let changes: [fn(&mut Case); 5] = [
         |case| case.parameters.working_set_pages = u64::MAX,
@@ -202,7 +202,7 @@ fn a_guest_that_cannot_be_is_refused() {
 
 /// An oracle run sees only inputs, so the recorded results must not affect the answer.
 #[test]
-fn answers_need_nothing_but_the_inputs() {
+fn predictions_depend_only_on_the_inputs() {
     for (case, answer) in PLAYED.iter().filter(|(case, _)| case.is_plain()).take(5) {
         let blind = Case { outcome: None, summary: None, ..case.clone() };
         assert_eq!(predict(&blind), *answer);

@@ -44,7 +44,7 @@ fn row(line: &str) -> Reference {
 }
 
 /// The error of a figure in percent, less one unit of the last recorded digit.
-fn off(given: f64, recorded: f64, digit: f64) -> f64 {
+fn error_percent(given: f64, recorded: f64, digit: f64) -> f64 {
     let off = (given - recorded).abs() - digit;
     if off > 0.0 { 100.0 * off / recorded } else { 0.0 }
 }
@@ -99,11 +99,13 @@ pub(crate) fn page_by_page(textbook: &Textbook, stop: StopRule, pattern: Pattern
 pub(crate) fn bars() -> Vec<Bar> {
     let rows = rows();
     let played: Vec<_> = rows.iter().map(|row| (row, row.textbook().play())).collect();
-    let total = played.iter().map(|(row, got)| off(got.total.as_secs_f64(), row.total_s, 1e-6));
-    let downtime = played.iter().map(|(row, got)| off(got.downtime.as_secs_f64(), row.downtime_s, 1e-6));
-    let sent = played.iter().map(|(row, got)| off(got.sent.0 as f64, row.sent as f64, 0.0));
+    let total = played.iter().map(|(row, got)| error_percent(got.total.as_secs_f64(), row.total_s, 1e-6));
+    let downtime =
+        played.iter().map(|(row, got)| error_percent(got.downtime.as_secs_f64(), row.downtime_s, 1e-6));
+    let sent = played.iter().map(|(row, got)| error_percent(got.sent.0 as f64, row.sent as f64, 0.0));
     let walked = rows.iter().filter(|row| row.is_small());
-    let walked = walked.map(|row| off(row.page_by_page(Pattern::Sequential).as_secs_f64(), row.total_s, 0.0));
+    let walked = walked
+        .map(|row| error_percent(row.page_by_page(Pattern::Sequential).as_secs_f64(), row.total_s, 0.0));
     let bar = |what, off, most| Bar { what, unit: " %", off, most };
     vec![
         bar("120 migrations in the comparison mode: total time, the worst", worst(total), 0.01),
@@ -134,14 +136,14 @@ fn the_closed_form_gives_all_120_answers() {
     }
 }
 
-/// Many at once are played pass by pass; one alone has its link to itself.
+/// Concurrent migrations are simulated pass by pass. A single one has its link to itself.
 #[test]
-fn alone_among_many_a_migration_is_the_closed_form() {
+fn a_migration_with_its_own_link_matches_the_closed_form() {
     for (n, row) in rows().iter().enumerate() {
         let plan = fluid::Move { textbook: row.textbook(), crosses: vec![0] };
         let done = fluid::play(&[BitsPerSec(row.rate * 8)], &[vec![plan]])[0];
         let expected = row.textbook().play();
-        // Time is whole nanoseconds, in which a fast link carries dozens of bytes: each pass rounds a little.
+        // A fast link carries dozens of bytes per nanosecond, so each pass has a small rounding error.
         let near = |a: u64, b: u64| a.abs_diff(b) <= b / 1_000_000 + 1;
         assert!(near(done.total.as_nanos(), expected.total.as_nanos()), "row {n}: {done:?}, {expected:?}");
         assert!(
@@ -154,7 +156,7 @@ fn alone_among_many_a_migration_is_the_closed_form() {
 
 /// Two simultaneous migrations get half of the link each. The third waits for its turn.
 #[test]
-fn those_that_share_a_link_take_twice_as_long_and_others_take_no_notice() {
+fn sharing_a_link_doubles_the_time_and_affects_no_other_migration() {
     let textbook = Textbook { dirtied: 0, ..rows()[0].textbook() };
     let plan = |link| fluid::Move { textbook, crosses: vec![link] };
     let rate = BitsPerSec(textbook.rate * 8);
@@ -167,7 +169,7 @@ fn those_that_share_a_link_take_twice_as_long_and_others_take_no_notice() {
 
 /// A sequential walk is what a model without page identity assumes.
 #[test]
-fn simgrid_s_figures_come_out_in_its_mode_and_page_by_page() {
+fn the_comparison_mode_and_the_page_level_copy_match_simgrid() {
     assert!(rows().iter().filter(|row| row.is_small()).count() >= 40);
     for Bar { what, unit, off, most } in bars() {
         assert!(off <= most, "{what}: off by {off:.4}{unit}, the bar is {most}{unit}");
@@ -175,7 +177,7 @@ fn simgrid_s_figures_come_out_in_its_mode_and_page_by_page() {
 }
 
 #[test]
-fn written_at_random_no_migration_takes_longer_than_simgrid_says() {
+fn with_random_writes_no_migration_takes_longer_than_in_simgrid() {
     let (least, most) = at_random();
     assert!(least > 25.0 && most < 100.1, "{least:.1} to {most:.1} %");
 }

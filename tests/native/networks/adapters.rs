@@ -108,7 +108,7 @@ fn a5_the_cluster_has_one_network_for_each_subnet() {
 }
 
 #[test]
-fn a6_a_node_outlasts_a_missing_vlan_but_not_its_team() {
+fn a6_a_node_survives_a_missing_vlan_but_not_the_loss_of_its_team() {
     let mut lab = Lab::usual(Ws2022);
     let is_up = |lab: &Lab| lab.hosts[N2].service().is_some_and(|it| it.is_quorate());
     set_ports(&mut lab, N2, "712");
@@ -171,7 +171,7 @@ fn a3_iscsi_in_a_guest_needs_its_vlan() {
 }
 
 #[test]
-fn a7_a_migration_names_the_network_that_passes_its_data() {
+fn a7_a_migration_names_the_network_that_carries_its_data() {
     let mut lab = Lab::usual(Ws2022);
     for host in [N1, N2] {
         lab.change(host, "SMB1", Frame(9_014));

@@ -23,7 +23,7 @@ fn limit(megabits: u64) -> NetworkEdit {
 }
 
 #[test]
-fn b1_a_switch_takes_only_the_minimums_of_its_mode() {
+fn b1_a_switch_accepts_only_the_minimums_of_its_mode() {
     for (reservation, expected) in
         Reservation::ALL.into_iter().zip([[true, false], [false, true], [false, false]])
     {
@@ -36,7 +36,7 @@ fn b1_a_switch_takes_only_the_minimums_of_its_mode() {
 }
 
 #[test]
-fn b2_a_weight_binds_only_under_contention() {
+fn b2_a_weight_applies_only_under_contention() {
     let mut lab = Lab::usual(Ws2022);
     let management = lab.send(Some(lab.end(N1, "Management")), None, 1);
     assert_eq!(lab.percent(management), 100);
@@ -56,7 +56,7 @@ fn b3_a_maximum_caps_what_is_sent_on_an_idle_link() {
 }
 
 #[test]
-fn b4_smb_uses_both_adapters_and_lasts_while_one_is_left() {
+fn b4_smb_uses_both_adapters_and_survives_the_loss_of_one() {
     let mut lab = Lab::usual(Ws2022);
     let migration = lab.migrate();
     assert_eq!(lab.percent(migration), 200);

@@ -43,7 +43,7 @@ fn t1_lbfo_takes_32_members_and_lacp_needs_one_switch() {
 }
 
 #[test]
-fn t2_dynamic_comes_with_2012_r2() {
+fn t2_dynamic_load_balancing_needs_2012_r2() {
     assert_eq!([Ws2012, Ws2012R2].map(Algorithm::default_of_lbfo), [TransportPorts, Dynamic]);
     let (mut lab, team, _) = with_lbfo(Ws2012, SwitchIndependent);
     lab.refuses(ChangeTeam(N1, team, TeamChange::Algorithm(Dynamic)), "2012 R2");
@@ -65,7 +65,7 @@ fn t3_the_standby_works_until_30_seconds_after_the_repair() {
 }
 
 #[test]
-fn t4_an_embedded_team_has_few_choices() {
+fn t4_an_embedded_team_refuses_lacp_address_hashing_and_standby() {
     for (version, algorithm) in [(Ws2016, Dynamic), (Ws2019, HyperVPort)] {
         let mut lab = Lab::usual(version);
         assert_eq!(lab.teams()[0].algorithm, algorithm);
@@ -99,7 +99,7 @@ fn t5_one_flow_uses_one_member() {
 }
 
 #[test]
-fn t6_traffic_lasts_until_the_last_switch_is_down() {
+fn t6_traffic_continues_until_the_last_switch_is_down() {
     let mut lab = Lab::usual(Ws2022);
     let stream = lab.send(Some(lab.end(N1, "SMB1")), Some(lab.end(N2, "SMB1")), 1);
     for (network, expected) in
@@ -111,7 +111,7 @@ fn t6_traffic_lasts_until_the_last_switch_is_down() {
 }
 
 #[test]
-fn t6_storage_on_the_second_switch_or_on_a_team_outlasts_the_first_switch() {
+fn t6_storage_on_the_second_switch_or_a_team_survives_losing_the_first_switch() {
     let mut lab = Lab::usual(Ws2022);
     for (host, address) in [(N1, "10.0.0.51"), (N2, "10.0.0.52")] {
         lab.run(of_host(host, HostEdit::AddressInSubnet(lab.nic(host, "Management"), address.into(), 24)));
@@ -130,7 +130,7 @@ fn t6_storage_on_the_second_switch_or_on_a_team_outlasts_the_first_switch() {
 }
 
 #[test]
-fn t7_a_switch_on_lbfo_ends_with_2022() {
+fn t7_a_switch_on_lbfo_needs_an_override_in_2022_and_is_refused_in_2025() {
     for (version, expected) in [(Ws2019, [true, true]), (Ws2022, [false, true]), (Ws2025, [false, false])] {
         let (lab, team, _) = with_lbfo(version, SwitchIndependent);
         let add = |allows_lbfo| AddSwitch(ExternalSwitch { allows_lbfo, ..switch_on(&[team]) });

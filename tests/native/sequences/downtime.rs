@@ -11,7 +11,7 @@ use lab_world::fault::FaultTarget;
 use super::nights::{self, Doubt, Judge, TICK};
 
 #[test]
-fn the_reason_that_is_given_for_a_vm_is_true_of_it() {
+fn the_recorded_reason_for_downtime_matches_the_state_of_the_vm() {
     nights::play::<OfDowntime>();
 }
 
@@ -51,10 +51,10 @@ fn has_fault(world: &World, vm: VmId, name: &str) -> bool {
     world.faults.iter().any(|it| it.name == name && it.target == FaultTarget::Vm(vm))
 }
 
-/// What speaks against a reason, and for how many seconds that may be so while the cluster acts.
+/// The evidence against a reason, and for how many seconds it is tolerated while the cluster reacts.
 type Objection = Option<(&'static str, u64)>;
 
-/// Whether the time is rightly counted as downtime or not.
+/// Whether the time is correctly classified as uptime or downtime.
 fn objection(world: &World, vm: VmId, reason: Option<Reason>, was_stopped: bool) -> Objection {
     use Reason::*;
     let runs = !world.running_on(vm).is_empty();

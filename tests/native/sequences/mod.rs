@@ -28,7 +28,7 @@ const SETTLE: &str = "50s";
 const RETURN: &str = "200s";
 
 #[test]
-fn what_survives_is_what_the_rules_say() {
+fn the_surviving_nodes_follow_the_quorum_rules() {
     let mut wrong = Vec::new();
     for row in rows::ROWS {
         wrong.extend(play(row).err());
@@ -37,7 +37,7 @@ fn what_survives_is_what_the_rules_say() {
 }
 
 #[test]
-fn the_rows_are_many_and_of_every_kind() {
+fn the_table_has_enough_rows_of_every_kind() {
     assert!(rows::ROWS.len() >= 40);
     for version in lab_units::WindowsVersion::ALL {
         assert!(rows::ROWS.iter().any(|row| row.cluster.ends_with(version.short())), "{version}");

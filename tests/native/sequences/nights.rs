@@ -1,4 +1,4 @@
-//! Random nights, in which a judge compares what the lab says with its state every 5 s.
+//! Random runs ("nights"), in which a judge compares the lab's reports with its state every 5 s.
 //!
 //! `NIGHT_RUNS=6000` plays more nights. Each kind of contradiction is printed with the shortest script that shows it.
 
@@ -80,7 +80,7 @@ pub(super) trait Judge: Default {
 pub(super) struct Doubt {
     pub(super) kind: String,
     pub(super) about: String,
-    /// It is a contradiction once it has held for this many seconds.
+    /// The doubt becomes a contradiction once it has lasted for this many seconds.
     pub(super) grace: u64,
 }
 
@@ -147,14 +147,14 @@ impl Night {
         Self { preset, steps }
     }
 
-    /// The kind of the first one, and its subject and time.
+    /// The kind of the first contradiction, and its subject and time.
     fn contradiction<J: Judge>(&self) -> Option<(String, String)> {
         let (mut session, mut shell) = (Session::new(Start { preset: Preset::Empty, seed: 1 }), Shell::new());
         shell.run(&self.preset, &mut session);
         assert!(!session.world().vms.is_empty(), "{}", self.preset);
         let (mut judge, mut was_split, mut doubts) = (J::default(), false, BTreeMap::new());
         self.steps.iter().find_map(|(line, seconds)| {
-            // Many steps are refused, as they would be on a real night.
+            // Many steps are refused, as they would be on a real cluster.
             shell.run(line, &mut session);
             judge.on_line(line, session.world());
             (0..seconds.div_ceil(TICK)).find_map(|_| {

@@ -130,7 +130,7 @@ pub(crate) const ROWS: &[Row] = &[
     // Votes that were zeroed while the witness was away stay so until there is a majority.
     row("4 FileShare 2012R2", "lower 4; wlost; cut 1,2; = -; wback; = -; on 1; = 1,3,4"),
     row("5 None 2012R2", "lower 4; cut 5; split 1,2|3,4; = 1,2; on 5; = 1,2,5; mend; = 1,2,3,4,5"),
-    // Evicted nodes count no more.
+    // Evicted nodes no longer count.
     row("5 None 2008R2", "evict 5; = 1,2,3,4; cut 1,2; = -"),
     row("2 Disk 2012R2", "evict 2; = 1; wlost; = 1"),
     row("2 Disk 2008R2", "evict 2; = 1; wlost; = -"),

@@ -13,7 +13,7 @@ use lab_world::state::InstanceState;
 use super::nights::{self, Doubt, Judge, TICK};
 
 const HOSTS: &str = "two-node-csv -Era 2022";
-/// In place of a command, it presses the row's button.
+/// A placeholder command that presses the row's button.
 const PRESS: &str = "press";
 
 /// A preset, and commands with the seconds after which the row is read.
@@ -122,7 +122,7 @@ const CASES: &[(&str, &[(&str, u64)])] = &[
 ];
 
 #[test]
-fn the_row_tells_what_each_command_has_led_to() {
+fn the_story_row_reports_the_result_of_each_command() {
     let mut told = String::new();
     for (preset, steps) in CASES {
         let (mut session, mut shell) = (Session::new(Start { preset: Preset::Empty, seed: 1 }), Shell::new());
@@ -146,7 +146,7 @@ fn the_row_tells_what_each_command_has_led_to() {
 }
 
 #[test]
-fn the_button_finds_a_vm_behind_many_that_need_no_help() {
+fn the_repair_button_finds_the_affected_vm_among_many_others() {
     let (mut session, mut ledger) =
         (Session::new(Start { preset: Preset::Empty, seed: 1 }), Ledger::default());
     let script = r#"Use-LabPreset datacenter -Era 2019 -Nodes 4 -VMs 70; Remove-ClusterGroup VM70 -RemoveResources -Force
@@ -162,7 +162,7 @@ fn printed(script: &str) -> String {
 }
 
 #[test]
-fn a_lack_of_copies_names_the_failures_that_made_it_longer() {
+fn failures_that_prolong_a_lack_of_copies_are_named() {
     let restart = "The cause: an administrator restarted N1";
     for (meanwhile, cause) in [
         ("DriveLost WP0009", format!("{restart}; it lasted longer because the drive WP0009 was pulled.")),
@@ -179,7 +179,7 @@ fn a_lack_of_copies_names_the_failures_that_made_it_longer() {
 }
 
 #[test]
-fn of_two_things_that_each_took_the_spare_vote_the_first_is_named() {
+fn the_first_of_two_losses_of_the_spare_vote_is_named() {
     let told = printed(
         "Use-LabPreset cluster -Nodes 4 -Witness FileShare -Era 2022; New-LabRole APP -Node N1; Wait-Lab 1h
         Invoke-LabFault WitnessLost Witness; Wait-Lab 1m; Invoke-CauRun -Force -AsJob; Wait-Lab 330s
@@ -216,7 +216,7 @@ fn a_resume_is_not_blamed_for_a_drive_that_was_slow_before_the_lesson() {
 }
 
 #[test]
-fn the_console_warns_once_of_a_failure_whose_pass_never_came() {
+fn the_console_warns_once_if_a_failure_waits_for_a_pass_that_never_ran() {
     let warnings = |moment| {
         let told = printed(&format!(
             "Use-LabPreset two-node-csv -Era 2008R2 -Seed 1; Invoke-LabFault GuestCrash WEB1 -At {moment}; Wait-Lab 10s
@@ -228,7 +228,7 @@ fn the_console_warns_once_of_a_failure_whose_pass_never_came() {
 }
 
 #[test]
-fn in_random_nights_the_row_hides_no_trouble_and_tells_no_past_state() {
+fn in_random_runs_the_story_row_is_current_and_hides_no_problem() {
     nights::play::<OfRow>();
 }
 

@@ -19,7 +19,7 @@ fn after(script: &str) -> (Session, String) {
 }
 
 #[test]
-fn the_tree_and_the_storage_panel_give_a_disk_one_state() {
+fn the_tree_and_the_storage_panel_agree_on_the_state_of_a_disk() {
     for (script, expected) in [
         ("two-node-csv -Era 2008R2; Stop-ClusterResource 'Cluster Disk 1'", "degraded: offline, online"),
         (

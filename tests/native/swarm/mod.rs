@@ -22,10 +22,10 @@ const ANY: Sizes = Sizes { least: 2, most: 16, shape: Shape::Hosts };
 const GUESTS: Sizes = Sizes { least: 2, most: 5, shape: Shape::Guests };
 const NEIGHBOURS: Sizes = Sizes { least: 4, most: 6, shape: Shape::Neighbours };
 const LARGE: Sizes = Sizes { least: 64, most: 64, shape: Shape::Hosts };
-/// Campaigns that fail as it is, by size, seed and what breaks, each with its `// WRONG: reason`; printed each time.
+/// Campaigns that are known to fail, by size, seed and broken condition, each with its `// WRONG: reason`; printed each time.
 const KNOWN: [(&str, u64, &str); 0] = [];
 /// Campaigns that once failed, by size and seed. They run every time.
-const MENDED: [(&str, u64); 8] = [
+const REGRESSION_SEEDS: [(&str, u64); 8] = [
     // A leader that hangs, or is slow, is behind: no second quorate partition.
     ("small", 337),
     ("small", 1_046),
@@ -105,7 +105,7 @@ fn campaigns(size: &str, nodes: &str, sizes: Sizes, usual: u64) {
         (None, Some(from)) => (from..from + number("SWARM_RUNS").unwrap_or(usual)).collect(),
         (None, None) => {
             let runs = number("SWARM_RUNS").unwrap_or(usual);
-            let mended = MENDED.into_iter().filter(|(of, seed)| *of == size && *seed > runs);
+            let mended = REGRESSION_SEEDS.into_iter().filter(|(of, seed)| *of == size && *seed > runs);
             (1..=runs).chain(mended.map(|(_, seed)| seed)).collect()
         }
     };

@@ -2,7 +2,7 @@
 
 use lab_tests::swarm::recovery::networks::run;
 
-/// Each occurs in a command that the lab accepts in some run.
+/// Each of these texts must occur in an accepted command of some run.
 const PLAYED: &str = "AddTeam RemoveTeam AddSwitch RemoveSwitch Lacp Mode( Algorithm( Add( Remove( Members( Standby( \
     DefaultFlow Vlan( Mapping( Frame( PortVlans( Weight( Absolute( Maximum( VmBandwidth SmbLimit StartStream StopStream";
 
@@ -18,7 +18,7 @@ fn every_run_shares_its_ports_by_the_rules_and_recovers() {
         }
     }
     let lines: Vec<_> = failures.iter().map(|(seed, it)| format!("seed {seed}: {:?}", it.failure)).collect();
-    // To shrink a run takes much longer than to play it.
+    // Shrinking a run takes much longer than playing it.
     let scenario = if let [(_, only)] = failures.as_slice() {
         only.scenario()
     } else {

@@ -1,4 +1,4 @@
-//! After any random run, a repaired lab comes to rest.
+//! After any random run, a repaired lab reaches a stable state.
 //!
 //! `RECOVERY_RUNS=10000 cargo test -p lab-tests recovery::` plays more runs, from `RECOVERY_FROM` on.
 
@@ -18,14 +18,14 @@ fn every_random_run_recovers() {
     let mut causes: Vec<(u64, Box<Stuck>)> = Vec::new();
     for seed in from..from + runs {
         let Err(stuck) = run(seed, &mut tally) else { continue };
-        say(&format!("seed {seed}: {} does not hold: {}", stuck.failure.what, stuck.failure.by));
+        print_uncaptured(&format!("seed {seed}: {} does not hold: {}", stuck.failure.what, stuck.failure.by));
         if causes.iter().all(|(_, known)| known.failure.what != stuck.failure.what) {
             causes.push((seed, stuck));
         }
     }
     report(&tally, runs, (computed_ms() - begun) / 1_000.0);
     for (seed, stuck) in &causes {
-        say(&format!("RECOVERY_FROM={seed} RECOVERY_RUNS=1:\n{}", stuck.scenario()));
+        print_uncaptured(&format!("RECOVERY_FROM={seed} RECOVERY_RUNS=1:\n{}", stuck.scenario()));
     }
     assert!(causes.is_empty(), "some runs did not recover; the first of each kind is shrunk above");
     let missed: Vec<&str> = tally.iter().filter(|(_, count)| *count == 0).map(|(kind, _)| kind).collect();
@@ -45,10 +45,10 @@ fn runs_that_once_failed_recover() {
 
 fn report(tally: &Tally, runs: u64, seconds: f64) {
     if runs > QUICK {
-        tally.iter().for_each(|(kind, count)| say(&format!("{count:>8} {kind}")));
+        tally.iter().for_each(|(kind, count)| print_uncaptured(&format!("{count:>8} {kind}")));
     }
     let counts = || tally.iter().map(|(_, count)| count);
-    say(&format!(
+    print_uncaptured(&format!(
         "{runs} runs in {seconds:.1} s: {} commands of {} kinds were accepted, at least {} of each",
         counts().sum::<u64>(),
         counts().count(),
@@ -57,6 +57,6 @@ fn report(tally: &Tally, runs: u64, seconds: f64) {
 }
 
 /// Writes to the descriptor directly, because the test runner hides the output of a passing test.
-fn say(line: &str) {
+fn print_uncaptured(line: &str) {
     let _ = writeln!(std::io::stderr(), "recovery: {line}");
 }

@@ -5,7 +5,7 @@ use lab_world::World;
 use lab_world::spaces::Bug;
 use lab_world::world::Defect;
 
-/// Each occurs in a command that the lab accepts in some run.
+/// Each of these texts must occur in an accepted command of some run.
 const PLAYED: [&str; 14] = [
     "DriveLost",
     "DriveFailed",
@@ -24,7 +24,7 @@ const PLAYED: [&str; 14] = [
 ];
 
 #[test]
-fn every_run_keeps_the_invariants_and_recovers() {
+fn every_run_satisfies_the_invariants_and_recovers() {
     let (mut missed, mut failures) = (PLAYED.to_vec(), std::collections::BTreeMap::new());
     for seed in 0..std::env::var("SPACES_RUNS").map_or(150, |runs| runs.parse().unwrap()) {
         match run(seed, None).map(|commands| format!("{commands:?}")) {

@@ -13,7 +13,7 @@ const TITLES: usize = 18;
 const OBJECTS: usize = 15;
 const CONSTRUCTS: usize = 35;
 
-/// The lab that the scripts of the list find.
+/// The lab in which the listed scripts run.
 const BEFORE: &str = "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2012R2 -Seed 1\nNew-LabRole VM1 -Node N1 | Out-Null\nEnter-PSSession N1";
 
 fn lines(kind: &str) -> impl Iterator<Item = &'static str> {
@@ -29,7 +29,7 @@ fn run(script: &str) -> (Vec<Value>, Vec<String>) {
     (outcome.values(), outcome.lines())
 }
 
-fn takes(cmdlet: &AnyCmdlet, name: &str) -> bool {
+fn has_parameter(cmdlet: &AnyCmdlet, name: &str) -> bool {
     let is = |word: &str| word.eq_ignore_ascii_case(name);
     let is_remote = cmdlet.signature.iter().any(|param| param.name == "ComputerName");
     let mut all = cmdlet.signature.iter().chain(REMOTE.iter().filter(|_| is_remote));
@@ -37,7 +37,7 @@ fn takes(cmdlet: &AnyCmdlet, name: &str) -> bool {
 }
 
 #[test]
-fn cmdlets_and_parameters_are_there() {
+fn every_promised_cmdlet_and_parameter_exists() {
     let mut wrong = Vec::new();
     let mut cmdlets = 0;
     for line in LIST.lines().filter(|line| line.starts_with(char::is_alphabetic)) {
@@ -47,7 +47,7 @@ fn cmdlets_and_parameters_are_there() {
             continue;
         };
         cmdlets += 1;
-        let missing = params.iter().filter(|param| !takes(cmdlet, param));
+        let missing = params.iter().filter(|param| !has_parameter(cmdlet, param));
         wrong.extend(missing.map(|param| format!("{name} has no -{param}")));
     }
     assert!(wrong.is_empty() && cmdlets > 90, "{cmdlets} cmdlets\n{}", wrong.join("\n"));
@@ -57,7 +57,7 @@ fn known(name: &str) -> Option<&'static &'static AnyCmdlet> {
     cmdlet::all().iter().find(|cmdlet| cmdlet.name == name || cmdlet.aliases.contains(&name))
 }
 
-/// A cmdlet and parameters of it.
+/// A cmdlet and some of its parameters.
 fn named(line: &str) -> (&str, Vec<&str>) {
     let mut words = line.split(' ');
     let name = words.next().expect("a line begins with a name");
@@ -65,7 +65,7 @@ fn named(line: &str) -> (&str, Vec<&str>) {
 }
 
 #[test]
-fn the_console_says_why_it_lacks_something_of_windows() {
+fn the_console_explains_each_missing_windows_feature() {
     let mut wrong = Vec::new();
     for line in lines("!") {
         match line.rsplit_once(" | ") {
@@ -86,14 +86,14 @@ fn the_console_says_why_it_lacks_something_of_windows() {
     assert!(wrong.is_empty() && lines("!").count() > 15, "{}", wrong.join("\n"));
 }
 
-/// Whether the error for a property that is not modelled tells why.
+/// Whether the error for a property that is not modelled gives a reason.
 fn is_explained(script: &str, property: &str) -> bool {
     let (_, said) = run(&format!("({script}).{property}"));
     matches!(&said[..], [error, why, _] if error.contains("does not model") && !why.contains("Get-Member"))
 }
 
 #[test]
-fn what_is_shown_has_the_titles_of_windows() {
+fn output_has_the_same_column_titles_as_windows() {
     assert!(lines(">").count() >= TITLES);
     for line in lines(">") {
         let (script, titles) = line.rsplit_once(" | ").expect("a script and its titles");
@@ -111,7 +111,7 @@ fn what_is_shown_has_the_titles_of_windows() {
 }
 
 #[test]
-fn objects_have_the_properties_of_windows() {
+fn objects_have_the_same_properties_as_on_windows() {
     assert!(lines(".").count() >= OBJECTS);
     let mut wrong = Vec::new();
     for line in lines(".") {
@@ -126,7 +126,7 @@ fn objects_have_the_properties_of_windows() {
 }
 
 #[test]
-fn constructs_of_the_language_do_what_they_say() {
+fn language_constructs_give_the_listed_results() {
     assert!(lines("?").count() >= CONSTRUCTS);
     for script in lines("?") {
         let (values, said) = run(&script.replace("; $true", "\n$true"));

@@ -191,7 +191,7 @@ fn the_parser_reads_every_form_of_citation() {
 }
 
 #[test]
-fn code_prose_and_cut_off_output_are_no_citations() {
+fn code_prose_and_truncated_output_are_not_citations() {
     assert_eq!(targets("a.rs", "fn tell(facts: usize) {} // The roles N1 owns have quorum."), "");
     assert_eq!(targets("a.txt", "N1 joined. facts: quor…"), "");
 }

@@ -1,11 +1,11 @@
-//! Each thing that has its own file is in its list, and is exercised.
+//! Each item that has its own file is registered in its list, and is tested.
 
 use std::collections::BTreeSet;
 
 use super::source::{Source, rust_files};
 
 #[test]
-fn every_file_of_a_list_is_in_the_list() {
+fn every_item_with_its_own_file_is_registered() {
     let faults: Vec<_> = lab_world::fault::ALL.iter().map(|kind| kind.name).collect();
     let invariants: Vec<_> = lab_world::invariant::ALL.iter().map(|invariant| invariant.name).collect();
     for (folder, constant, names) in [("fault", "KIND", faults), ("invariant", "INVARIANT", invariants)] {

@@ -198,7 +198,7 @@ fn no_dependency_points_up() {
     for (name, manifest) in manifests() {
         let allowed =
             may_know.get(name.as_str()).unwrap_or_else(|| panic!("{name} has no place in the direction"));
-        let too_much: Vec<_> = ours(&manifest)
+        let too_much: Vec<_> = workspace_dependencies(&manifest)
             .into_iter()
             .filter(|known| known != "lab-text" && !allowed.contains(known.as_str()))
             .collect();
@@ -208,7 +208,7 @@ fn no_dependency_points_up() {
 
 /// Core state is written out only through the link's own tables.
 #[test]
-fn only_the_session_can_write_state_out() {
+fn only_the_session_can_serialise_state() {
     for (name, manifest) in manifests() {
         let below = [
             "lab-kernel",
@@ -238,7 +238,7 @@ pub(crate) fn manifests() -> Vec<(String, String)> {
 }
 
 /// The workspace crates that a manifest depends on, including its dev-dependencies.
-fn ours(manifest: &str) -> Vec<String> {
+fn workspace_dependencies(manifest: &str) -> Vec<String> {
     let entries = manifest.lines().filter_map(|line| line.split(['.', ' ', '=']).next());
     let ours = entries.filter(|name| name.starts_with("lab-") || *name == "xtask");
     ours.map(str::to_owned).collect()

@@ -72,7 +72,7 @@ const NOT_IN_CORE: [(&str, &str); 16] = [
 ];
 
 #[test]
-fn the_core_knows_no_hash_order_no_clock_and_no_float_that_differs() {
+fn the_core_uses_no_hash_order_wall_clock_or_unportable_float() {
     let mut found = Vec::new();
     for krate in CORE {
         for file in rust_files(&format!("crates/{krate}/src")) {
@@ -86,7 +86,7 @@ fn the_core_knows_no_hash_order_no_clock_and_no_float_that_differs() {
 }
 
 #[test]
-fn no_path_of_one_machine_is_written_down() {
+fn no_file_contains_a_machine_specific_path() {
     // Built at run time, so that this file does not match itself.
     let homes = ["home", "root", "Users", "work", "tmp"].map(|folder| format!("/{folder}/"));
     let mut found = Vec::new();
@@ -106,11 +106,11 @@ fn names_a_path(text: &str, home: &str) -> bool {
 }
 
 #[test]
-fn nothing_prints_that_was_only_meant_to_look() {
+fn no_debug_output_is_left_in_the_code() {
     let prints = ["dbg!(", "println!(", "print!(", "console::log_1("];
     let mut found = Vec::new();
     for file in rust_files("crates") {
-        // These two talk to a terminal, and a test may say what it found.
+        // These two write to a terminal, and a test may print its results.
         let talks = file.path.starts_with("crates/xtask/") || file.path.starts_with("crates/lab-cli/");
         if talks || !file.path.contains("/src/") {
             continue;
@@ -124,7 +124,7 @@ fn nothing_prints_that_was_only_meant_to_look() {
 }
 
 #[test]
-fn the_top_of_the_repository_holds_only_what_belongs_there() {
+fn the_repository_root_has_only_the_allowed_entries() {
     let ignored = source::ignored_at_the_top();
     let strangers: Vec<_> = std::fs::read_dir(root())
         .expect("the repository can be read")
@@ -136,7 +136,7 @@ fn the_top_of_the_repository_holds_only_what_belongs_there() {
 }
 
 #[test]
-fn a_path_is_told_from_an_address() {
+fn a_path_is_distinguished_from_a_url() {
     let home = format!("/{}/", "tmp");
     assert!(names_a_path(&format!("cd {home}x"), &home));
     assert!(!names_a_path(&format!("http://lab{home}x"), &home));

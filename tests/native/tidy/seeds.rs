@@ -40,8 +40,8 @@ fn rows() -> Vec<Row> {
     lines.map(row).collect()
 }
 
-/// Ids that a test carries.
-fn carried() -> BTreeSet<String> {
+/// The ids that occur in a test's name or a scenario's comment.
+fn tested_ids() -> BTreeSet<String> {
     let mut ids = BTreeSet::new();
     for file in rust_files("crates").into_iter().chain(rust_files("tests")) {
         let tests = file.text.split("#[test]").skip(1);
@@ -92,7 +92,7 @@ fn the_list_has_every_row_once_in_order() {
 }
 
 #[test]
-fn steps_limits_and_errors_are_no_background() {
+fn steps_limits_and_errors_are_never_marked_as_background() {
     let wrong: Vec<_> = rows()
         .into_iter()
         .filter(|row| row.status == Status::Background && ["P", "L", "E"].contains(&row.kind))
@@ -103,8 +103,8 @@ fn steps_limits_and_errors_are_no_background() {
 
 /// Also prints the coverage, bypassing the test harness's capture.
 #[test]
-fn every_row_has_its_test_or_is_said_to_have_none() {
-    let (carried, rows) = (carried(), rows());
+fn every_row_has_a_test_or_is_marked_as_untested() {
+    let (carried, rows) = (tested_ids(), rows());
     let of = |status| rows.iter().filter(move |row| row.status == status).map(|row| row.id);
     let missing: Vec<_> = of(Status::Shown).filter(|id| !carried.contains(*id)).collect();
     assert!(missing.is_empty(), "no test carries {missing:?}: write one, or say `open` in tests/seeds.txt");

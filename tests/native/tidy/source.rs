@@ -55,14 +55,14 @@ pub(crate) fn rust_files(folder: &str) -> Vec<Source> {
     files
 }
 
-/// Everything written as text.
+/// Every text file.
 pub(crate) fn text_files() -> Vec<Source> {
     let mut files = Vec::new();
     collect(&root(), &TEXT, &mut files);
     files
 }
 
-/// Names at the top that version control passes over.
+/// The top-level names that version control ignores.
 pub(crate) fn ignored_at_the_top() -> Vec<String> {
     let ignored = fs::read_to_string(root().join(".gitignore")).unwrap_or_default();
     ignored.lines().map(|line| line.trim_matches('/').to_owned()).collect()

@@ -39,7 +39,7 @@ fn compares_a_version(code: &str) -> bool {
 }
 
 #[test]
-fn a_comparison_is_told_from_a_value() {
+fn a_version_comparison_is_distinguished_from_a_plain_value() {
     for code in [
         "era >= WindowsVersion::Ws2012",
         "era < lab_units::WindowsVersion::Ws2012 && a",

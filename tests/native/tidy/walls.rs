@@ -14,7 +14,7 @@ fn no_part_of_the_world_hands_out_a_mutable_reference() {
 }
 
 #[test]
-fn a_leak_is_told_from_a_mutable_parameter() {
+fn a_mutable_result_is_distinguished_from_a_mutable_parameter() {
     let code = "pub(crate) fn lun(&mut self) -> Option<&mut Lun> {} \
                 pub fn part(&mut self) -> StoragePart<'_> {} \
                 pub fn halt(&mut self, why: fn(HostId) -> Event, cx: &mut Cx<'_>) {} \

@@ -62,7 +62,7 @@ pub struct RunStart {
 pub enum Outcome {
     /// The guest runs on the target.
     Completed,
-    /// It was cancelled at its time limit.
+    /// The migration was cancelled at its time limit.
     NotConvergedCancelled,
 }
 

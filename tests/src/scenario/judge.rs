@@ -1,4 +1,4 @@
-//! Judges a played scenario: its answers, its invariants, and whether its link plays the same again.
+//! Judges a played scenario: its answers, its invariants, and whether its link reproduces the run.
 
 use lab_kernel::Digest;
 use lab_session::{Session, Start, link};
@@ -11,7 +11,7 @@ use super::play::play;
 use super::text::Scenario;
 
 pub struct Verdict {
-    /// The file as it would be with the answers given now.
+    /// The text of the file with the current answers.
     pub text: String,
     /// The digest of all that happened.
     pub digest: u64,

@@ -80,7 +80,7 @@ mod tests {
     }
 
     #[test]
-    fn variables_stay_from_block_to_block_and_errors_are_answers() {
+    fn variables_persist_between_blocks_and_errors_are_recorded() {
         let answers = answers("# Q\n$a = 20\n$a + 1\n----\n\n$a * 2\nGet-Nonsense\n----\n");
         assert_eq!(answers[0], ["21"]);
         assert_eq!(answers[1][0], "40");
@@ -91,7 +91,7 @@ mod tests {
     }
 
     #[test]
-    fn a_script_that_cannot_be_read_says_so() {
+    fn a_syntax_error_is_reported() {
         let answers = answers("# Q\n1 +\n----\n");
         assert!(answers[0][0].starts_with("ERROR: "), "{answers:?}");
     }

@@ -24,9 +24,9 @@ pub struct Block {
 /// Why a text is not a scenario.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Malformed {
-    /// It does not begin with its question.
+    /// The file does not begin with its question.
     NoTitle,
-    /// Nothing is typed in it.
+    /// The file has no console lines.
     NoBlock,
     /// No script precedes the mark on this line.
     EmptyScript(usize),
@@ -105,7 +105,7 @@ mod tests {
     const TEXT: &str = "# What is 1 + 1?\n# And 2?\n1 + 1\n----\n2\n\nfunction\n\n2\n----\n\n3\n----\n3\n";
 
     #[test]
-    fn a_file_is_taken_apart_and_put_together_again() {
+    fn a_file_is_unchanged_after_parsing_and_writing() {
         let scenario = Scenario::parse(TEXT).expect("it is well-formed");
         assert_eq!(scenario.title.len(), 2);
         let scripts: Vec<_> =
@@ -117,7 +117,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_missing_is_named_with_its_line() {
+    fn a_missing_part_is_reported_with_its_line() {
         assert_eq!(Scenario::parse("1 + 1\n----\n"), Err(Malformed::NoTitle));
         assert_eq!(Scenario::parse("# Nothing?\n\n"), Err(Malformed::NoBlock));
         assert_eq!(Scenario::parse("# Q\n1\n----\n1\n\n2\n"), Err(Malformed::NoMark(6)));

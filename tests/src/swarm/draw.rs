@@ -200,7 +200,7 @@ impl Draw<'_> {
 
     fn fault(&mut self) -> Command {
         // Everyday trouble has its own swarm, and the last of the others needs a service. Without them, the seeds in
-        // `MENDED` still draw the campaigns that failed.
+        // `REGRESSION_SEEDS` still draw the campaigns that failed.
         let kinds =
             common_faults().len() - fault::TROUBLE.len() - usize::from(self.world.services.is_empty());
         let kind = &fault::ALL[self.rng.below(kinds as u32) as usize];

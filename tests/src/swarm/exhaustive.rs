@@ -55,7 +55,7 @@ fn descend(engine: &Engine<World>, campaign: &mut Campaign, depth: usize) -> Res
     Ok(sequences)
 }
 
-/// All that can happen now.
+/// The moves that are possible now.
 fn moves(engine: &Engine<World>) -> Vec<Command> {
     let world = engine.model();
     let mut moves =

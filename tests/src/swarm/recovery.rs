@@ -1,4 +1,4 @@
-//! What must happen in the end. Invariants say only what must never happen, so a lab that is stuck keeps them all.
+//! The recovery check. Invariants define only what must never happen, so even a stuck lab satisfies them.
 //!
 //! A run gives random commands of every kind to a random preset. Then it clears all failures, switches everything on
 //! and waits. It does not start, move or resume anything: the lab has to come to rest by itself.
@@ -26,7 +26,7 @@ use self::kinds::KINDS;
 use self::verdict::History;
 use super::{Campaign, CampaignRun, Failure, Step, draw, guarded, scenario, shrink};
 
-/// The minutes between the rounds of repairs, 33 hours in all. They are odd, so that a role which is tried again every
+/// The minutes between the rounds of repairs, 33 hours in all. The intervals are irregular, so that a role which is tried again every
 /// hour is not always found starting.
 const ROUNDS: [u64; 10] = [2, 3, 23, 7, 37, 97, 193, 11, 499, 1_123];
 /// The rounds before the first verdict. A host may need 20 minutes to shut down before it can be switched on.
@@ -233,7 +233,7 @@ fn draw_kind(rng: &mut Rng, world: &World, now: SimTime, kind: usize) -> Option<
     })
 }
 
-/// Draws something about a random cluster.
+/// Draws a value with a random cluster in focus.
 fn with_dice<T>(rng: &mut Rng, world: &World, draw: impl FnOnce(&mut Dice<'_>) -> Option<T>) -> Option<T> {
     let clusters: Vec<ClusterId> = world.clusters.ids().collect();
     let cluster = Dice { rng, world }.pick(clusters);

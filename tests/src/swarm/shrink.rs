@@ -60,7 +60,7 @@ mod tests {
     use lab_world::preset::Preset;
 
     #[test]
-    fn steps_that_stay_keep_their_times() {
+    fn the_remaining_steps_keep_their_times() {
         let steps = (1..=3).map(|n| (SimDuration::from_secs(n), Command::StopCluster)).collect();
         let campaign = Campaign {
             start: Start { preset: Preset::Empty, seed: 0 },

@@ -1,6 +1,6 @@
 //! Gives every load and store the same alignment.
 //!
-//! It is only a hint: a load or store gives the same result at any address.
+//! Alignment is only a hint: a load or store gives the same result at any address.
 
 use std::ops::RangeInclusive;
 

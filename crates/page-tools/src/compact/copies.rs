@@ -14,7 +14,7 @@ use crate::Result;
 
 /// The type of the added functions: `(to: i32, from: i32)`, without a result.
 pub(super) const SIGNATURE: &[u8] = &[0x60, 2, 0x7F, 0x7F, 0];
-/// A rarer shape does not pay for its function.
+/// A less frequent shape would save fewer bytes than its function costs.
 pub(super) const FEWEST_USES: usize = 8;
 
 /// The offset and the width of each word of a value, in the order in which they are copied.
@@ -49,13 +49,13 @@ struct ValueCopy {
     shape: Shape,
 }
 
-/// Rewrites the bodies and appends the functions that they now call. Returns the count of those.
+/// Rewrites the bodies and appends the functions that they now call. Returns their number.
 pub(super) fn share(bodies: &mut Vec<Vec<u8>>, imported: usize) -> Result<usize> {
     let copies = bodies.iter().map(|body| find_copies(body)).collect::<Result<Vec<_>>>()?;
     let shapes = common_shapes(copies.iter().flatten());
     let first_added = imported + bodies.len();
     for (body, copies) in bodies.iter_mut().zip(&copies) {
-        // From the end, so that the positions of the others stay true.
+        // Work backwards, so that the earlier positions stay valid.
         for copy in copies.iter().rev() {
             if let Ok(at) = shapes.binary_search(&&copy.shape) {
                 body.splice(copy.code.clone(), copy.as_call(u32::try_from(first_added + at)?)?);

@@ -1,5 +1,5 @@
 //! The presets that runs begin with, and an administrator's longer jobs. Single random commands would hardly ever
-//! prepare a disk or upgrade every node. A job is planned at once, so other commands may make its later steps void.
+//! prepare a disk or upgrade every node. A job is planned at once, so other commands may invalidate its later steps.
 
 use lab_cloud::Version;
 use lab_cluster::{Failback, MoveKind, Order, Witness};

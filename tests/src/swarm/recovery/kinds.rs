@@ -35,7 +35,7 @@ use super::dice::Dice;
 pub(super) struct Kind {
     /// Its pattern, as text.
     pub(super) name: &'static str,
-    /// How often it is drawn; 0 if the lab accepts it from no user.
+    /// How often this kind is drawn; 0 if users cannot submit it.
     pub(super) weight: u32,
     pub(super) draw: fn(&mut Dice<'_>) -> Option<Command>,
     matches: fn(&Command) -> bool,

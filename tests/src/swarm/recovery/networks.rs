@@ -22,7 +22,7 @@ use crate::swarm::{Failure, guarded};
 const SWITCH: &str = "Teamed";
 const VM_ADAPTER: &str = "Network Adapter";
 
-/// Plays the run of this seed, and gives the commands that the lab accepted.
+/// Plays the run of this seed, and returns the commands that the lab accepted.
 ///
 /// # Errors
 /// If an invariant or a rule of traffic breaks, or the lab does not recover.
@@ -66,7 +66,7 @@ fn of_host(host: HostId, edit: HostEdit) -> Command {
     Command::Upkeep(Upkeep::Edit(Edit::Host(host, edit)))
 }
 
-fn give(
+fn submit_drawn(
     run: &mut Run,
     rng: &mut Rng,
     draw: impl FnOnce(&mut Dice<'_>) -> Vec<Command>,
@@ -97,8 +97,8 @@ fn build(run: &mut Run, rng: &mut Rng) -> Result<(), Failure> {
         loss_permille: 0,
     }))?;
     for host in hosts {
-        give(run, rng, |dice| cables(dice, host, switches))?;
-        give(run, rng, |dice| team(dice, host, switches))?;
+        submit_drawn(run, rng, |dice| cables(dice, host, switches))?;
+        submit_drawn(run, rng, |dice| team(dice, host, switches))?;
         for number in 1..=2 {
             let (nic, address) = (run.world().nics.next_id(), format!("10.71.{number}.{}", 11 + host.0));
             run.submit_if_admitted(of_host(
@@ -111,7 +111,7 @@ fn build(run: &mut Run, rng: &mut Rng) -> Result<(), Failure> {
     let connect = |vm| {
         Command::Upkeep(Upkeep::Edit(Edit::Vm(vm, VmEdit::Connect(VM_ADAPTER.into(), Some(SWITCH.into())))))
     };
-    give(run, rng, |dice| dice.world.vms.ids().map(connect).collect())
+    submit_drawn(run, rng, |dice| dice.world.vms.ids().map(connect).collect())
 }
 
 fn cables(dice: &mut Dice<'_>, host: HostId, switches: [NetworkId; 2]) -> Vec<Command> {
@@ -189,7 +189,7 @@ fn command(dice: &mut Dice<'_>) -> Option<Command> {
     })
 }
 
-/// Now and then it names what the lab does not have, as a damaged link would.
+/// Occasionally the command names an object that does not exist, as a damaged link would.
 fn edit(dice: &mut Dice<'_>) -> Option<NetworkEdit> {
     let (world, host) = (dice.world, if dice.below(30) == 0 { HostId(u32::MAX) } else { dice.host()? });
     let mut adapter = || dice.pick(world.nics.ids_of(host).chain([NicId(0), NicId(u32::MAX)]));

@@ -13,7 +13,7 @@ use super::dice::Dice;
 use super::{Run, Stuck, TRIES, jobs, pause, random_command, with_dice};
 use crate::swarm::{CampaignRun, Failure, draw, guarded};
 
-/// Plays the run of this seed, perhaps with a planted defect, and gives the commands that the lab accepted.
+/// Plays the run of this seed, perhaps with a planted defect, and returns the commands that the lab accepted.
 ///
 /// # Errors
 /// If an invariant breaks, or the lab does not recover.

@@ -105,7 +105,7 @@ fn class_of(world: &World, end: &Endpoint) -> (String, u64) {
 /// Pulls each cable of the first and the last sound team, on a copy of the lab. All that worked must still work: at once,
 /// and after the cluster has had time to miss heartbeats.
 pub(super) fn lose_each_member(lab: &Engine<World>) -> Result<(), Failure> {
-    let mut sound = lab.model().teams().iter().filter(|team| is_sound(lab.model(), team));
+    let mut sound = lab.model().teams().iter().filter(|team| is_redundant(lab.model(), team));
     let members: Vec<NicId> =
         [sound.next(), sound.next_back()].into_iter().flatten().flat_map(|it| it.members.clone()).collect();
     if members.is_empty() {
@@ -133,8 +133,8 @@ pub(super) fn lose_each_member(lab: &Engine<World>) -> Result<(), Failure> {
     })
 }
 
-/// It has several members, which all work and are set up alike.
-fn is_sound(world: &World, team: &Team) -> bool {
+/// Whether the team has several members, which all work and are set up alike.
+fn is_redundant(world: &World, team: &Team) -> bool {
     let setup = |nic| (world.adapter_options(nic).port_vlans, world.frame_of(nic), world.nics[nic].filter);
     team.members.len() > 1
         && team.status() == TeamStatus::Up

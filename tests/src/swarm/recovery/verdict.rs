@@ -15,7 +15,7 @@ fn demand(holds: bool, what: &str, by: impl FnOnce() -> String) -> Verdict {
     if holds { Ok(()) } else { Err(Failure { what: what.into(), by: by() }) }
 }
 
-/// What the verdict needs to know of the run.
+/// The history of the run that the verdict needs.
 pub(super) struct History {
     /// The groups that failed during the last wait. A restart policy may have them start over and over.
     pub(super) failing: Vec<GroupId>,
@@ -81,7 +81,7 @@ fn machines_at_rest(world: &World, history: &History) -> Verdict {
     Ok(())
 }
 
-/// A VM stands still for good if an administrator has taken its disk away, or its volume is full.
+/// A VM stays paused permanently if an administrator has taken its disk away, or its volume is full.
 fn is_up(state: InstanceState) -> bool {
     matches!(state, InstanceState::Running | InstanceState::Critical)
 }
