@@ -47,7 +47,7 @@ fn press(tab: &Tab, selector: &str) {
 }
 
 /// Runs a script that returns a list of strings.
-fn asked(tab: &Tab, script: &str) -> Vec<String> {
+fn script_results(tab: &Tab, script: &str) -> Vec<String> {
     let answer = tab.script(script, &[]);
     answer.as_array().into_iter().flatten().filter_map(|one| one.as_str().map(str::to_owned)).collect()
 }
@@ -128,7 +128,7 @@ fn panels(tab: &Tab, look: &mut dyn FnMut(&str)) {
     show_panel(tab, "services");
     show_panel(tab, "cloud");
     show_panel(tab, "editor");
-    let ids = asked(tab, "return [...document.querySelectorAll('[role=tab]')].map((tab) => tab.id)");
+    let ids = script_results(tab, "return [...document.querySelectorAll('[role=tab]')].map((tab) => tab.id)");
     assert!(ids.len() >= 9, "the page has panels: {ids:?}");
     for id in ids {
         press(tab, &format!("#{id}"));
@@ -146,7 +146,8 @@ fn details(tab: &Tab, size: (u32, u32), look: &mut dyn FnMut(&str)) {
     let kinds = "const kinds = new Map(); for (const row of document.querySelectorAll('[role=treeitem]')) { \
         const [, kind] = /^tree-(cluster|[a-z]+-\\d+)$/.exec(row.id) ?? []; \
         const name = kind?.split('-')[0]; if (name && !kinds.has(name)) kinds.set(name, row.id); } return [...kinds.values()]";
-    let ids = tab.wait_for("the tree has grown", |tab| Some(asked(tab, kinds)).filter(|ids| ids.len() > 5));
+    let ids = tab
+        .wait_for("the tree has grown", |tab| Some(script_results(tab, kinds)).filter(|ids| ids.len() > 5));
     assert_eq!(ids.len(), 6, "the tree has things of every kind: {ids:?}");
     for id in ids {
         tab.resize(roomy.0, roomy.1);
@@ -165,7 +166,7 @@ fn wizards(tab: &Tab, look: &mut dyn FnMut(&str)) {
     press(tab, "#tab-datacenter");
     tab.script("document.getElementById('builder-list').showPopover()", &[]);
     look("the bar, unfolded");
-    let titles = asked(
+    let titles = script_results(
         tab,
         "return [...document.querySelectorAll('.builder-groups > :not(:first-child) button')].map((b) => b.textContent)",
     );
@@ -219,7 +220,7 @@ fn barriers_in_strong_contrast(tab: &Tab) -> Vec<String> {
 }
 
 #[test]
-fn no_screen_has_a_barrier_in_any_theme_or_loses_anything_on_a_small_laptop() {
+fn every_screen_is_accessible_in_every_theme_and_fits_a_small_laptop() {
     in_troubled_browser(|tab| {
         let judge =
             || [tab.losses(), barriers_in_light_and_dark(tab), barriers_in_strong_contrast(tab)].concat();
@@ -229,7 +230,7 @@ fn no_screen_has_a_barrier_in_any_theme_or_loses_anything_on_a_small_laptop() {
 
 /// The manual runs no script, so its colours follow the system alone.
 #[test]
-fn no_page_of_the_manual_has_a_barrier_or_loses_anything_at_any_width() {
+fn every_manual_page_is_accessible_and_fits_any_width() {
     in_browser(|tab| {
         let judge = || {
             let losses = [NARROWEST, ZOOMED, USUAL].map(|(width, height)| {
@@ -246,14 +247,14 @@ fn no_page_of_the_manual_has_a_barrier_or_loses_anything_at_any_width() {
 }
 
 #[test]
-fn nothing_is_lost_at_a_width_of_320_pixels() {
+fn no_content_is_cut_off_at_a_width_of_320_pixels() {
     in_troubled_browser(|tab| {
         assert_no_findings(SCREENS, |look| each_screen(tab, NARROWEST, look), || tab.losses())
     });
 }
 
 #[test]
-fn nothing_is_lost_at_a_zoom_of_200_percent() {
+fn no_content_is_cut_off_at_a_zoom_of_200_percent() {
     in_troubled_browser(|tab| {
         assert_no_findings(SCREENS, |look| each_screen(tab, ZOOMED, look), || tab.losses())
     });

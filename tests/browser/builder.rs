@@ -31,7 +31,7 @@ pub(super) fn open_wizard(tab: &Tab, title: &str) {
 }
 
 /// Accepts the defaults of the open wizard, and presses its last button.
-pub(super) fn through(tab: &Tab, verb: &str) {
+pub(super) fn accept_wizard_defaults(tab: &Tab, verb: &str) {
     for _ in 0..6 {
         if tab.has("button", verb) {
             break;
@@ -52,7 +52,7 @@ pub(super) fn choose(tab: &Tab, name: &str, option: &str) {
 }
 
 #[test]
-fn s1_26_the_first_documents_cluster_is_validated_and_created_by_mouse() {
+fn s1_26_a_two_node_cluster_is_validated_and_created_by_mouse() {
     in_browser(|tab| {
         ready_hosts(tab, "2008R2");
         open_wizard(tab, "Validate a configuration…");
@@ -66,16 +66,16 @@ fn s1_26_the_first_documents_cluster_is_validated_and_created_by_mouse() {
         tab.find("button", "Go to Witness").click();
         tab.wait_for_text("Stops if any host fails");
         tab.find("radio", "Disk Quorum").click();
-        through(tab, "Create cluster");
+        accept_wizard_defaults(tab, "Create cluster");
         type_line(
             tab,
             "(Get-Cluster).EnableSharedVolumes = 'Enabled/NoticeRead'; Add-ClusterSharedVolume 'Cluster Disk 2'; 'shared' + 1",
         );
         tab.wait_for_text("shared1");
-        for (title, verb) in [("Set default folders…", "Set folders"), ("New virtual machine…", "Make it")]
+        for (title, verb) in [("Set default folders…", "Set folders"), ("New virtual machine…", "Create VM")]
         {
             open_wizard(tab, title);
-            through(tab, verb);
+            accept_wizard_defaults(tab, verb);
         }
         // S1-56
         press(tab, "Move VM1 to HV2, live");
@@ -96,14 +96,15 @@ fn a_new_cluster_waits_for_its_witness_and_shows_the_votes_of_each() {
         }
         tab.wait_until("the first option has the focus", |tab| tab.focused().name() == "Disk Quorum");
         tab.press(&[Key::Enter]);
-        tab.wait_for_text("Choose one to go on.");
+        tab.wait_for_text("Choose an option to continue.");
         assert!(tab.text().contains("3 votes, 2 needed") && tab.text().contains("Stops if HV1 fails"));
+        tab.wait_for_text("Needs a file server outside the cluster");
         tab.find("radio", "Disk Volume1").click();
         tab.press(&[Key::Down]);
         tab.find("textbox", "Path of the share");
         look_at(tab, "witness");
         assert_accessible_everywhere(tab);
-        through(tab, "Create cluster");
+        accept_wizard_defaults(tab, "Create cluster");
         open_wizard(tab, "Configure the quorum…");
         tab.wait_until("the present setting has the focus", |tab| {
             tab.focused().name() == "Nodes and a file share"
@@ -120,7 +121,7 @@ fn a_new_cluster_waits_for_its_witness_and_shows_the_votes_of_each() {
 /// Presses a button of the selected thing.
 fn press(tab: &Tab, name: &str) {
     let button = tab.wait_for(&format!("{name} can be done"), |tab| {
-        let button = tab.find("region", "Selected thing").find("button", name);
+        let button = tab.find("region", "Selected object").find("button", name);
         (button.attribute("aria-disabled").as_deref() != Some("true")).then_some(button)
     });
     button.click();
@@ -161,14 +162,14 @@ fn s3_53_a_pass_through_vm_is_set_up_by_mouse() {
         select(tab, "VDI-C");
         press(tab, "Rename a clustered disk…");
         fill(tab, "New name", "VDI C");
-        through(tab, "Rename");
+        accept_wizard_defaults(tab, "Rename");
         press(tab, "Take it offline");
         select(tab, "HV1");
         press(tab, "New virtual machine…");
         fill(tab, "Name", "VDI1");
         tab.find("button", "Next").click();
         tab.find("checkbox", "Make a virtual hard disk").click();
-        through(tab, "Make it");
+        accept_wizard_defaults(tab, "Create VM");
         tab.wait_until("the machine is selected", |tab| tab.has("heading", "VDI1"));
         tab.find("tab", "Build").click();
         builder.drop("VDI-C", "VDI1", "Pass VDI-C through to VDI1");
@@ -179,11 +180,11 @@ fn s3_53_a_pass_through_vm_is_set_up_by_mouse() {
         press(tab, "Install a system from the DVD, quick format");
         tab.find("tab", "Events").click();
         tab.wait_until("the system is installed", |tab| {
-            tab.text().contains("A system was installed in VDI1.")
+            tab.text().contains("An operating system was installed in VDI1.")
         });
-        press(tab, "Shut VDI1 down from inside");
+        press(tab, "Shut down Windows in VDI1");
         tab.wait_until("it is off", |tab| {
-            tab.has("heading", "VDI1") && tab.find("region", "Selected thing").text().contains("Off")
+            tab.has("heading", "VDI1") && tab.find("region", "Selected object").text().contains("Off")
         });
         for host in ["HV1", "HV2"] {
             select(tab, host);
@@ -196,14 +197,14 @@ fn s3_53_a_pass_through_vm_is_set_up_by_mouse() {
         for other in ["Public", "Management"] {
             tab.find("checkbox", other).click();
         }
-        through(tab, "Choose networks");
+        accept_wizard_defaults(tab, "Choose networks");
         select(tab, "VDI1");
         press(tab, "Remove the DVD of VDI1");
         press(tab, "Refresh the configuration of VDI1");
         press(tab, "Start VDI1");
         press(tab, "Move VDI1 to HV2, live");
         tab.wait_until("it has moved and runs", |tab| {
-            let text = tab.find("region", "Selected thing").text();
+            let text = tab.find("region", "Selected object").text();
             text.contains("Running") && text.contains("HV2") && tab.has("button", "Move VDI1 to HV1, live")
         });
         tab.find("tab", "Storage").click();
@@ -215,7 +216,7 @@ fn s3_53_a_pass_through_vm_is_set_up_by_mouse() {
 }
 
 #[test]
-fn a_wizard_is_answered_by_keys_alone_says_what_is_wrong_and_leaves_no_trace() {
+fn wizard_works_by_keyboard_reports_errors_and_cancels_cleanly() {
     in_browser(|tab| {
         tab.goto("#free");
         open_wizard(tab, "New virtual machine…");
@@ -293,19 +294,19 @@ fn a_wizard_waits_for_the_answers_that_a_lesson_asks_for() {
         tab.wait_for_lab();
         tab.goto(&Lesson::read(ASKING).and_then(|lesson| lesson.link(1)).expect("it is a small lesson"));
         tab.find("button", "New virtual machine…").click();
-        tab.wait_for_text("You decide this.");
+        tab.wait_for_text("This choice is yours.");
         tab.find("button", "Summary").click();
         tab.wait_for_text("“Memory” still needs your answer.");
-        assert!(!tab.has("group", "Console lines"), "they would show the defaults");
+        assert!(!tab.has("group", "Console commands"), "they would show the defaults");
         tab.find("button", "Go to The VM").click();
-        tab.wait_for_text("Fill this in to go on.");
+        tab.wait_for_text("Fill in this field to continue.");
         fill(tab, "Memory", "7GB");
-        for next in ["Folder for its files", "Start it", "Choose one to go on."] {
+        for next in ["Folder for its files", "Start it", "Choose an option to continue."] {
             tab.find("button", "Next").click();
             tab.wait_for_text(next);
         }
         choose(tab, "Start it", "No");
-        through(tab, "Make it");
+        accept_wizard_defaults(tab, "Create VM");
         tab.wait_for_text("That was your own size.");
     });
 }

@@ -2,13 +2,13 @@
 
 use lab_tests::browser::in_browser;
 
-use super::helpers::{broken, cut_power, escape, press, type_line, wait_for_parts};
+use super::helpers::{cut_power, escape, open_lab_to_break, press, type_line, wait_for_parts};
 
 #[test]
 fn the_question_of_a_suggestion_is_answered_below_the_picture() {
     in_browser(|tab| {
-        broken(tab);
-        tab.find("button", "Try: cut power of HV1").click();
+        open_lab_to_break(tab);
+        tab.find("button", "Try: cut power to HV1").click();
         type_line(tab, "Wait-Lab 1s");
         tab.wait_until("it is said that nobody knows yet", |tab| {
             tab.text().contains("The cluster has not confirmed the failure yet.")
@@ -23,9 +23,9 @@ fn the_question_of_a_suggestion_is_answered_below_the_picture() {
 }
 
 #[test]
-fn every_wizard_of_the_list_is_in_sight() {
+fn every_wizard_in_the_list_is_visible() {
     in_browser(|tab| {
-        broken(tab);
+        open_lab_to_break(tab);
         tab.css("#builder-all").click();
         let is_whole = "const list = document.getElementById('builder-list').getBoundingClientRect();
             const last = document.querySelector('#builder-list button:last-child').getBoundingClientRect();
@@ -38,9 +38,9 @@ fn every_wizard_of_the_list_is_in_sight() {
 }
 
 #[test]
-fn a_lab_starts_again_with_another_version_and_the_run_before_stays() {
+fn changing_the_version_restarts_the_lab_and_keeps_the_previous_run() {
     in_browser(|tab| {
-        broken(tab);
+        open_lab_to_break(tab);
         cut_power(tab, 1);
         tab.find("button", "Version: 2022").click();
         tab.find("button", "Start with 2008 R2").click();
@@ -56,7 +56,7 @@ fn a_lab_starts_again_with_another_version_and_the_run_before_stays() {
 }
 
 #[test]
-fn a_move_that_fails_is_told_to_a_reader_without_a_pointer_and_help_explains_the_words() {
+fn failed_migration_is_announced_to_screen_readers_and_help_explains_terms() {
     in_browser(|tab| {
         tab.goto("#free");
         wait_for_parts(tab);
@@ -97,12 +97,12 @@ fn two_branches_are_compared_in_one_sentence_and_a_link_can_hold_both() {
 }
 
 #[test]
-fn the_buttons_of_the_bar_overlap_at_no_width() {
+fn toolbar_buttons_do_not_overlap_at_any_width() {
     let overlapping = "const all = [...document.querySelectorAll('.bar button, .bar select, .clock')].filter((it) => it.offsetWidth);
         const edges = all.map((it) => it.getBoundingClientRect());
         return all.find((_, at) => at > 0 && edges[at].left < edges[at - 1].right - 1)?.outerHTML ?? ''";
     in_browser(|tab| {
-        broken(tab);
+        open_lab_to_break(tab);
         // One pixel above each width at which the bar hides something.
         for width in [761, 861, 1_041, 1_101, 1_201, 1_271, 1_331] {
             tab.resize(width, 600);

@@ -4,7 +4,7 @@
 use lab_tests::browser::{Key, Tab, in_browser};
 
 use super::builder::open_wizard;
-use super::helpers::broken;
+use super::helpers::open_lab_to_break;
 
 /// The position of an element: left, top, width, height.
 fn place(tab: &Tab, selector: &str) -> String {
@@ -14,9 +14,9 @@ fn place(tab: &Tab, selector: &str) -> String {
 }
 
 #[test]
-fn a_command_given_while_time_is_paused_waits_in_sight_and_begins_with_a_press() {
+fn command_issued_while_paused_is_shown_as_pending_until_run_is_pressed() {
     in_browser(|tab| {
-        broken(tab);
+        open_lab_to_break(tab);
         tab.css("#tree-vm-0").click();
         tab.find("button", "Move SQL1 to HV2, live").click();
         tab.wait_until("it is said", |tab| tab.text().contains("· time is paused"));
@@ -32,7 +32,7 @@ fn a_command_given_while_time_is_paused_waits_in_sight_and_begins_with_a_press()
 #[test]
 fn a_double_click_does_one_thing() {
     in_browser(|tab| {
-        broken(tab);
+        open_lab_to_break(tab);
         tab.css("#tree-host-0").click();
         let unplug = tab.find("button", "Unplug Heartbeat of HV1");
         let twice = "for (const detail of [1, 2]) arguments[0].dispatchEvent(new MouseEvent('click', { bubbles: true, detail }))";
@@ -47,10 +47,10 @@ fn a_double_click_does_one_thing() {
 }
 
 #[test]
-fn four_things_to_break_are_proposed_until_they_are_put_away() {
+fn four_failures_are_suggested_until_the_tips_are_hidden() {
     in_browser(|tab| {
-        broken(tab);
-        tab.find("button", "Try: cut power of HV1").click();
+        open_lab_to_break(tab);
+        tab.find("button", "Try: cut power to HV1").click();
         tab.wait_until("the host is selected", |tab| tab.has("heading", "HV1"));
         assert!(tab.text().contains("No power"));
         tab.find("button", "More to try").click();
@@ -69,17 +69,17 @@ fn the_buttons_of_a_wizard_keep_their_places_and_it_says_what_it_has_done() {
         tab.find("textbox", "Name");
         let first = place(tab, "#wizard-go");
         let mut steps = 0;
-        while !tab.has("button", "Make it") {
+        while !tab.has("button", "Create VM") {
             tab.find("button", "Next").click();
             steps += 1;
             assert!(steps < 5, "it does not end");
-            if !tab.has("button", "Make it") {
+            if !tab.has("button", "Create VM") {
                 assert_eq!(place(tab, "#wizard-go"), first, "after {steps} steps");
             }
         }
         let foot = |text: String| text.split(' ').nth(1).map(str::to_owned);
         assert_eq!(foot(place(tab, "#wizard-go")), foot(first), "as high as before");
-        tab.find("button", "Make it").click();
+        tab.find("button", "Create VM").click();
         tab.wait_for_text("Done: New virtual machine: VM1.");
         tab.find("button", "Undo").click();
         tab.wait_until("one Undo has taken all its commands back", |tab| {
@@ -89,7 +89,7 @@ fn the_buttons_of_a_wizard_keep_their_places_and_it_says_what_it_has_done() {
 }
 
 #[test]
-fn time_waits_while_one_reads_and_goes_on_afterwards() {
+fn time_pauses_while_a_dialog_is_open_and_then_resumes() {
     in_browser(|tab| {
         tab.wait_for_lab();
         tab.css("#break").click();
@@ -106,9 +106,9 @@ fn time_waits_while_one_reads_and_goes_on_afterwards() {
 }
 
 #[test]
-fn on_a_phone_a_thing_that_is_pressed_shows_its_details_and_all_tools_can_be_reached() {
+fn on_a_phone_tapping_an_object_shows_its_details_and_all_tools_are_reachable() {
     in_browser(|tab| {
-        broken(tab);
+        open_lab_to_break(tab);
         tab.resize(390, 844);
         tab.find("button", "Cluster").click();
         tab.css("#tree-host-0").click();

@@ -5,7 +5,7 @@ use lab_tests::browser::{Key, Response, Site, Tab};
 use lab_workshop::{Output, Pack};
 
 /// The lab to break, with all its parts loaded; time is paused.
-pub(crate) fn broken(tab: &Tab) {
+pub(crate) fn open_lab_to_break(tab: &Tab) {
     tab.wait_for_lab();
     tab.css("#break").click();
     tab.find("button", "Pause").click();
@@ -78,7 +78,7 @@ pub(crate) fn link_of(tab: &Tab) -> String {
 pub(crate) fn cut_power(tab: &Tab, host: u32) {
     wait_for_parts(tab);
     tab.css(&format!("#tree-host-{host}")).click();
-    press(tab, &format!("Cut power of HV{}", host + 1));
+    press(tab, &format!("Cut power to HV{}", host + 1));
     // The page notes the run's commands there when it saves the run.
     tab.wait_for_script(&format!(
         "document.getElementById('crash-journal').textContent.includes('HV{} -TurnOff')",

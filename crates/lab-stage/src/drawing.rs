@@ -138,7 +138,7 @@ impl Item {
         self.object.filter(|_| !self.classes.contains(&IS_OPEN))
     }
 
-    /// If it is a note, the id of the item that a click on it selects.
+    /// For a note, the id of the item that a click on the note selects.
     pub fn note_on(&self) -> Option<&str> {
         self.id.strip_prefix(NOTE_ON)
     }
@@ -151,7 +151,7 @@ impl Item {
         matches!(self.object, Some(ObjectRef::Cable(_) | ObjectRef::StorageCable(_) | ObjectRef::Switch(_)))
     }
 
-    /// Its first box or area.
+    /// The item's first box or area.
     pub fn place(&self) -> Option<Rect> {
         self.shapes.iter().find_map(|shape| match shape {
             Shape::Box { rect, .. } | Shape::Area { rect, .. } => Some(rect.moved(self.origin)),

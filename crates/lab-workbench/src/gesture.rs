@@ -12,10 +12,10 @@ use crate::rehearsal::{Plan, Rehearsal};
 /// The sentence that says what a gesture has achieved.
 pub(crate) type Outcome = Result<String, Problem>;
 
-/// It belongs to the lab from which it was made, and must not be used once that lab has changed.
+/// A gesture belongs to the lab from which it was made, and must not be used once that lab has changed.
 #[derive(Clone)]
 pub struct Gesture {
-    /// What it will do, for a button or the pointer.
+    /// What the gesture will do, shown on a button or beside the pointer.
     pub label: String,
     /// The part that a demonstration drags. Without one, it clicks.
     pub from: Option<Part>,
@@ -37,7 +37,7 @@ impl Gesture {
         Self { from: Some(from), ..Self::click(at, label, act) }
     }
 
-    /// Tries it on a copy of the lab, so that it is either done whole or not at all.
+    /// Tries the gesture on a copy of the lab, so that it is applied completely or not at all.
     pub fn rehearse(&self, session: &Session) -> Result<Plan, Problem> {
         let mut rehearsal = Rehearsal::new(session);
         let sentence = self.perform(&mut rehearsal)?;
@@ -87,7 +87,7 @@ impl From<&Refusal> for Problem {
 
 impl Problem {
     /// The remedy names a gesture, where one does what the refusal's cmdlet does.
-    pub(crate) fn by_hand(refusal: Refusal) -> Self {
+    pub(crate) fn with_gesture_remedy(refusal: Refusal) -> Self {
         remedy_by_hand(&refusal).map_or_else(|| (&refusal).into(), |it| Self::new(refusal.to_string(), it))
     }
 }
@@ -98,14 +98,14 @@ fn remedy_by_hand(refusal: &Refusal) -> Option<String> {
         Refusal::NotANode(host) => format!("Drag {host} into the cluster first."),
         Refusal::FeatureMissing { host, .. } => format!("Click the role in {host} to install it."),
         Refusal::NoNicOnPortalNetwork { host, network } => format!("Drag {network} onto {host} first."),
-        Refusal::NoSuchSwitch { switch, host } => format!("Give {host} a virtual switch named {switch}."),
-        Refusal::DiskOffline(_) => "Bring it online on one host first.".to_owned(),
-        Refusal::DiskNotShared(_) => "Allow every node to see it, and log each node in.".to_owned(),
+        Refusal::NoSuchSwitch { switch, host } => format!("Add a virtual switch named {switch} to {host}."),
+        Refusal::DiskOffline(_) => "Bring the disk online on one host first.".to_owned(),
+        Refusal::DiskNotShared(_) => "Allow every node to see the LUN, and log each node in.".to_owned(),
         Refusal::VmHasLocalMedia(_) => "Eject the DVD first.".to_owned(),
         Refusal::VmNotOnClusterStorage(vm) => format!("Drag {vm} onto a Cluster Shared Volume first."),
         Refusal::TargetBusy(_) => "Select the LUN, and let its target accept several initiators.".to_owned(),
-        Refusal::Storage(StorageRefusal::DiskNotOffline { .. }) => "Take it offline first.".to_owned(),
-        Refusal::Storage(StorageRefusal::LunInUse(_)) => "Take it out of the cluster first.".to_owned(),
+        Refusal::Storage(StorageRefusal::DiskNotOffline { .. }) => "Take the disk offline first.".to_owned(),
+        Refusal::Storage(StorageRefusal::LunInUse(_)) => "Remove the disk from the cluster first.".to_owned(),
         _ => return None,
     })
 }

@@ -3,7 +3,7 @@
 use lab_lessons::Lesson;
 use lab_tests::browser::{Key, Pointer, Tab, in_browser};
 
-use crate::builder::{choose, open_wizard, through};
+use crate::builder::{accept_wizard_defaults, choose, open_wizard};
 use crate::helpers::{finish_lesson, press};
 use crate::stage::wait_for_picture;
 use crate::workbench::Builder;
@@ -19,15 +19,15 @@ fn a_command_starts_the_clock_even_if_it_comes_before_the_effects_of_its_step() 
 }
 
 #[test]
-fn a_step_that_is_paused_halfway_says_how_to_go_on() {
+fn step_paused_halfway_says_how_to_continue() {
     in_browser(|tab| {
         tab.goto("#lesson-a-host-dies");
         tab.css(".lesson-choices button").click();
         tab.css(".lesson-buttons button");
-        assert!(!tab.text().contains("Press Run to go on."));
-        press(tab, "Cut the power of HV1");
+        assert!(!tab.text().contains("Press Run to continue."));
+        press(tab, "Cut power to HV1");
         press(tab, "Pause");
-        tab.wait_for_text("Press Run to go on.");
+        tab.wait_for_text("Press Run to continue.");
     });
 }
 
@@ -42,7 +42,7 @@ fn a_stray_action_gives_the_next_step_a_new_lab_and_undo_stops_at_the_start_of_a
         begin(tab, text, "Stop both");
         let click = |label| tab.find("button", label).click();
         click("Next step");
-        tab.wait_for_text("this step begins in a new lab");
+        tab.wait_for_text("so it begins in a new lab");
         tab.screenshot("lesson-model-lab");
         ["Start it", "Next step"].into_iter().for_each(click);
         tab.find("button", "Stop it");
@@ -67,7 +67,7 @@ fn by_keys(tab: &Tab, label: &str) {
 }
 
 #[test]
-fn a_step_is_taken_by_keys_answers_a_wrong_prediction_and_fits_a_phone_and_double_zoom() {
+fn step_works_by_keyboard_explains_a_wrong_prediction_and_fits_a_phone_and_double_zoom() {
     in_browser(|tab| {
         tab.wait_for_lab();
         for label in ["Start lesson 1", "About 20 seconds", "Move SQL1 to HV2"] {
@@ -103,7 +103,7 @@ fn begin(tab: &Tab, text: &str, choice: &str) {
     tab.find("button", choice).click();
 }
 
-fn look_everywhere(tab: &Tab, name: &str) {
+fn screenshot_each_layout(tab: &Tab, name: &str) {
     for (width, height, is_dark) in
         [(390, 844, true), (390, 844, false), (1366, 768, true), (1366, 768, false)]
     {
@@ -133,9 +133,9 @@ fn a_new_disk_becomes_the_witness_by_mouse() {
         tab.find("textbox", "Path of the share");
         tab.find("radio", "Nodes and a cloud witness").click();
         tab.find("textbox", "Storage account");
-        look_everywhere(tab, "wizard-quorum");
+        screenshot_each_layout(tab, "wizard-quorum");
         tab.find("radio", "Nodes and the disk Volume2, 500 GB").click();
-        through(tab, "Set quorum");
+        accept_wizard_defaults(tab, "Set quorum");
         tab.wait_for_text("The share was in a VM on N1");
     });
 }
@@ -148,16 +148,16 @@ fn a_cluster_without_quorum_shows_its_votes_and_gets_its_witness_back_by_mouse()
         wait_for_picture(tab, "2 of 5 votes, 3 needed, no quorum");
         tab.css("#diagram-cluster").click();
         tab.wait_for_text("2 of 4 hosts on, 2 of them not joined");
-        look_everywhere(tab, "no-quorum");
+        screenshot_each_layout(tab, "no-quorum");
         tab.find("button", "Bring the witness back").click();
         wait_for_picture(tab, "CLUSTER1, cluster, degraded");
         tab.find("button", "All panels").click();
-        look_everywhere(tab, "degraded");
+        screenshot_each_layout(tab, "degraded");
     });
 }
 
 #[test]
-fn a_wrong_way_is_taken_back_and_the_solution_has_its_price_in_the_frame_of_a_platform() {
+fn embedded_lesson_undoes_a_mistake_and_charges_for_the_solution() {
     in_browser(|tab| {
         begin(tab, include_str!("pane.lesson.md"), "Nothing");
         tab.resize(714, 666);
@@ -166,10 +166,10 @@ fn a_wrong_way_is_taken_back_and_the_solution_has_its_price_in_the_frame_of_a_pl
         click("Its VMs move");
         click("Next step");
         click("Pause N2");
-        click("Take it back");
+        click("Undo this action");
         tab.wait_until("the reply is gone", |tab| !tab.text().contains("N2 has no VMs"));
         click("Pause N2");
-        tab.find("button", "Take it back");
+        tab.find("button", "Undo this action");
         click("List the nodes");
         tab.wait_for_script("document.querySelector('#lesson pre')?.textContent.includes('Paused')");
         click("Hint");
@@ -202,7 +202,7 @@ fn a_link_to_a_wizard_opens_it_on_the_selection() {
         tab.css("#diagram-vm-1").click();
         tab.css(".lesson-card").find("button", "Change role settings…").click();
         choose(tab, "Priority", "High");
-        through(tab, "Apply");
+        accept_wizard_defaults(tab, "Apply");
         tab.wait_for_text("WEB1 starts first.");
     });
 }

@@ -13,7 +13,7 @@ fn change(tab: &Tab, selector: &str, value: &str, event: &str) {
 }
 
 #[test]
-fn one_line_holds_two_lessons_and_the_one_that_the_trainer_lacks_gets_no_mark() {
+fn hand_in_with_two_lessons_leaves_the_unknown_one_unmarked() {
     let mut set = LessonSet::new("Monday");
     for text in [EXERCISE.to_owned(), EXERCISE.replace("SQL1 does not come back", "Another one")] {
         set.add(Member::own(Rc::new(Lesson::read(&text).expect("it is a lesson")))).expect("it is new");
@@ -42,7 +42,7 @@ fn one_line_holds_two_lessons_and_the_one_that_the_trainer_lacks_gets_no_mark() 
         let store = "localStorage.setItem(document.documentElement.dataset.keys + 'exercise', arguments[0])";
         tab.script(store, &[EXERCISE.into()]);
         tab.goto(&line[line.find('#').expect("it has a link")..]);
-        tab.wait_for_text("1 of 1: Took a wrong way, and was told “Priority decides");
+        tab.wait_for_text("1 of 1: Made a mistake, and was told “Priority decides");
         tab.find("button", "2 of 2, a solution was used");
         change(
             tab,

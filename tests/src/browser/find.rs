@@ -138,7 +138,7 @@ impl<'a> PageElement<'a> {
         self.tab.session().computed(self.element.element_id().as_ref(), "computedlabel").unwrap_or_default()
     }
 
-    /// Scrolls to it, waits until it is visible and uncovered, and clicks its centre.
+    /// Scrolls to the element, waits until it is visible and uncovered, and clicks its centre.
     pub fn click(&self) {
         match self.free_centre() {
             Some([x, y]) => self.tab.click_at(x, y),
@@ -168,7 +168,7 @@ impl<'a> PageElement<'a> {
         });
     }
 
-    /// Its visible text.
+    /// The element's visible text.
     pub fn text(&self) -> String {
         match (self.tab.session().try_wait(self.element.text()), &self.selector) {
             (Err(CmdError::Standard(why)), Some(selector))
@@ -185,7 +185,7 @@ impl<'a> PageElement<'a> {
         self.tab.session().wait("reading an attribute", self.element.attr(name))
     }
 
-    /// Whether it can be used now.
+    /// Whether the element can be used now.
     pub fn is_enabled(&self) -> bool {
         self.tab.session().wait("asking whether it is enabled", self.element.is_enabled())
     }

@@ -8,7 +8,7 @@ use lab_view::mark::Mark;
 use lab_world::World;
 use lab_world::state::Power;
 
-use super::{Blow, VOTERS, Votes, WITNESS, is_running, sides, toggle, vote_words, words};
+use super::{Disruption, VOTERS, Votes, WITNESS, is_running, sides, toggle, vote_words, words};
 use crate::sheet::{GAP, LINE, PAD, Sheet, columns, is_roomy, split_off_top};
 
 /// A mark for the cut, with a grip to drag it by.
@@ -31,7 +31,7 @@ pub(super) fn draw(sheet: &mut Sheet, area: Rect, votes: &Votes, session: &Sessi
         let halves = columns(bottom, &[3, 2]);
         let inside = sheet.card(halves[0], "The votes, step by step");
         draw_rounds(sheet, inside, votes, session);
-        let inside = sheet.card(halves[1], "What it survives when all is up");
+        let inside = sheet.card(halves[1], "Failures it survives from full health");
         draw_verdicts(sheet, inside, votes);
     } else {
         match sheet.tabs(bottom, &["What it survives", "Step by step"]) {
@@ -102,7 +102,10 @@ fn draw_voters(sheet: &mut Sheet, area: Rect, votes: &Votes, session: &Session, 
         if after as u32 != votes.settings.get("cut") {
             continue;
         }
-        if votes.rounds.iter().any(|round| matches!(round.blow, Blow::Cut(_)) && round.from <= session.now())
+        if votes
+            .rounds
+            .iter()
+            .any(|round| matches!(round.blow, Disruption::Cut(_)) && round.from <= session.now())
         {
             sheet.line(&[(x, card(0).y - 4), (x, rail)], "f-cut");
         }
@@ -112,7 +115,7 @@ fn draw_voters(sheet: &mut Sheet, area: Rect, votes: &Votes, session: &Session, 
     let hint = "Click a node to turn it off.";
     if area.width / 2 - 84 > Font::Note.width(hint) + 40 {
         sheet.text((area.x, area.y + 11), hint, Font::Note, "");
-        sheet.text((area.x, area.y + 11 + LINE), "Drag the scissors between two.", Font::Note, "");
+        sheet.text((area.x, area.y + 11 + LINE), "Drag the scissors between two nodes.", Font::Note, "");
     }
 }
 
@@ -219,7 +222,7 @@ fn draw_rounds(sheet: &mut Sheet, area: Rect, votes: &Votes, session: &Session) 
     if votes.rounds.is_empty() {
         sheet.paragraph(
             area,
-            "Turn nodes off, and see here how the cluster counts its votes after each failure.",
+            "Turn off some nodes to see how the cluster counts its votes after each failure.",
             Font::Note,
             "",
         );

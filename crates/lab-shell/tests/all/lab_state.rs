@@ -21,7 +21,7 @@ fn every_preset_is_built_with_2022_by_default() {
 }
 
 #[test]
-fn what_if_gives_no_command_and_lets_no_time_pass() {
+fn what_if_submits_no_command_and_advances_no_time() {
     let mut session = two_nodes();
     let outcome =
         run(&mut session, "Stop-LabHost hv1, HV2 -TurnOff -WhatIf; Wait-Lab 5m -WhatIf; Undo-Lab -WhatIf");
@@ -49,7 +49,7 @@ fn several_hosts_lose_power_with_one_command() {
 fn the_faults_of_one_line_are_injected_all_or_none() {
     let mut session = two_nodes();
     let outcome = run(&mut session, "Invoke-LabFault StoragePathLost -Target HV1 -With 'GuestCrash:TEST1'");
-    assert_eq!(outcome.lines()[0], "ERROR: The virtual machine TEST1 is not running.");
+    assert_eq!(outcome.lines()[0], "ERROR: The VM TEST1 is not running.");
     assert!(session.journal().is_empty());
     run(&mut session, "Invoke-LabFault StoragePathLost -Target HV1 -With 'GuestCrash:WEB1', WitnessLost");
     assert_eq!(session.journal().len(), 3);
@@ -102,7 +102,7 @@ fn undo_and_redo_restore_the_lab_and_name_the_command() {
 }
 
 #[test]
-fn without_waiting_a_cmdlet_gives_its_command_and_returns() {
+fn cmdlet_returns_after_submitting_when_waiting_is_off() {
     let mut session = two_nodes();
     let script = "$LabWaitPreference = 'None'; Move-ClusterVirtualMachineRole SQL1 -Node HV2 | Out-Null";
     assert!(run(&mut session, script).lines().is_empty());
@@ -124,7 +124,7 @@ fn the_storage_panel_names_the_file_system_that_a_disk_was_given() {
 }
 
 #[test]
-fn a_call_to_a_guest_outlasts_the_blackout_of_its_migration() {
+fn call_to_a_guest_survives_a_migration_blackout() {
     for call in [
         "Invoke-Command G1 { hostname }",
         "Invoke-Command -Session $s { hostname }",

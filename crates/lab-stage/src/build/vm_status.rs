@@ -18,9 +18,9 @@ pub(super) struct VmStatus {
     pub(super) state: VmState,
     pub(super) mark: Mark,
     pub(super) word: &'static str,
-    /// Why it does not serve its users.
+    /// Why the VM is not serving its users.
     pub(super) down: Option<Reason>,
-    /// It has run, and was not switched off on purpose.
+    /// The VM has run, and was not turned off on purpose.
     pub(super) has_users: bool,
     pub(super) disk: DiskAccess,
 }
@@ -29,9 +29,9 @@ pub(super) struct VmStatus {
 pub(super) enum DiskAccess {
     Normal,
     Redirected,
-    /// It gets less than it asks for.
+    /// The VM gets less throughput than it requests.
     Starved,
-    /// Its disks do not answer, and its timeout has not run out yet.
+    /// The VM's disks are not responding, but its timeout has not expired yet.
     WaitingSince(SimTime),
 }
 
@@ -85,13 +85,13 @@ impl VmStatus {
         self.state == VmState::Moving || self.disk != DiskAccess::Normal
     }
 
-    /// It is off or saved, and nothing is wrong with that.
+    /// Whether the VM is off or saved on purpose.
     pub(super) fn is_idle(&self) -> bool {
         self.mark == Mark::Off
     }
 }
 
-pub(super) fn is_detour(world: &World, csv: CsvId, mode: CsvMode) -> bool {
+pub(super) fn is_abnormal_redirection(world: &World, csv: CsvId, mode: CsvMode) -> bool {
     matches!(mode, CsvMode::FileSystem(_) | CsvMode::Block)
         && world.csvs.get(csv).is_none_or(|volume| mode != lab_view::storage::usual_mode(world, volume.lun))
 }
@@ -103,7 +103,9 @@ pub(super) fn is_in_pool(world: &World, csv: CsvId) -> bool {
 fn detours(world: &World) -> Set<(HostId, CsvId)> {
     let of_volume = |(csv, volume): (CsvId, &lab_world::state::Csv)| {
         let modes = lab_view::storage::redirected(world, volume.lun).into_iter();
-        modes.filter(move |(_, mode)| is_detour(world, csv, *mode)).map(move |(host, _)| (host, csv))
+        modes
+            .filter(move |(_, mode)| is_abnormal_redirection(world, csv, *mode))
+            .map(move |(host, _)| (host, csv))
     };
     world.csvs.iter().flat_map(of_volume).collect()
 }

@@ -173,7 +173,7 @@ fn tile_port(mut item: Item, cable: &Cable, at: Point) -> Item {
 
 fn virtual_switch(label: &Label, port: Point, side: Side) -> Item {
     let mut item = Item::selectable(label, "d-switch", port);
-    // Its target lies inside the host, so that the cable keeps its own.
+    // The click target lies inside the host, so that it does not cover the cable's target.
     item.area(
         Rect::new(-REACH, if side == Side::Above { -6 } else { 6 - 2 * REACH }, 2 * REACH, 2 * REACH),
         4,
@@ -209,7 +209,10 @@ fn gap_between_partitions(plan: &Plan<'_>) -> Option<i32> {
 }
 
 /// What is wrong with these cables, with its subject and without: `iSCSI unplugged`, `unplugged`.
-pub(super) fn trouble<'a>(plan: &Plan<'_>, cables: impl Iterator<Item = &'a Cable>) -> Option<[String; 2]> {
+pub(super) fn cable_fault_labels<'a>(
+    plan: &Plan<'_>,
+    cables: impl Iterator<Item = &'a Cable>,
+) -> Option<[String; 2]> {
     let broken: Vec<&Cable> = cables.filter(|it| it.state == CableState::Broken).collect();
     let first = broken.first()?;
     let note =
@@ -227,7 +230,7 @@ fn draw_cable_note(canvas: &mut Canvas, plan: &Plan<'_>, place: &HostPlace<'_>, 
     let ports =
         || place.ports.iter().filter(|port| port.side == side && plan.member_name(port.cable).is_none());
     let (Some(left), Some(right)) = (ports().next(), ports().next_back()) else { return };
-    let Some([full, note]) = trouble(plan, ports().map(|port| port.cable)) else { return };
+    let Some([full, note]) = cable_fault_labels(plan, ports().map(|port| port.cable)) else { return };
     let y = mark_of((0, edge(place, side)), side).1 + 4;
     let after = |text| (text, (right.x + REACH + 3, y));
     let before = |text| (text, (left.x - REACH - 3 - Font::Strong.width(text), y));

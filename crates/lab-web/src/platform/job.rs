@@ -1,6 +1,9 @@
 //! Runs long jobs in slices, so that the page stays responsive. A progress bar appears after a moment.
 //! Cancel, Escape or the next job cancels a job. Each job works on its own copy, so cancelling changes
 //! nothing.
+//!
+//! Building a preset, replaying a link and seeking are all jobs. Copying a session is cheap, because copies share their
+//! checkpoints. A simulated instant is never divided between two slices.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -44,7 +47,7 @@ impl Slice {
         Slice { began: wall_ms() }
     }
 
-    /// Whether it is over.
+    /// Whether the slice has used up its time.
     pub(crate) fn is_over(&self) -> bool {
         wall_ms() - self.began >= SLICE_MS
     }
@@ -168,7 +171,7 @@ fn show((what, permille): Progress) {
         dom::set_attribute("work-share", "value", &permille.to_string());
         dom::set_text("work-percent", &format!("{} %", permille / 10));
     } else {
-        // It cannot fail: the name is valid.
+        // This call cannot fail: the name is valid.
         let _ = dom::by_id("work-share").map(|bar| bar.remove_attribute("value"));
         dom::set_text("work-percent", "");
     }

@@ -59,7 +59,7 @@ pub(crate) fn CourseHandIn(CourseHandInProps { title, attempts, site }: &CourseH
         Callback::from(move |(file, text): (String, String)| status.set(save(&file, text.as_bytes())));
     html! {
         <div class="stack wizard-field">
-            <p>{ format!("It holds your work on {}, finished or not. You can go on and hand in again.", lab_text::counted(lessons, "lesson")) }</p>
+            <p>{ format!("The hand-in contains your work on {}, finished or not. You can continue and hand in again.", lab_text::counted(lessons, "lesson")) }</p>
             <HandInForm {make} {onsave} />
             { outcome(&saved) }
         </div>
@@ -76,7 +76,7 @@ pub(crate) fn HandInForm(HandInProps { make, onsave }: &HandInProps) -> Html {
     let name = use_state(|| storage::load(LEARNER).unwrap_or_default());
     let oninput = use_callback(name.setter(), |event: InputEvent, name| {
         let text = value(&event);
-        // Without storage it is typed again next time.
+        // Without storage, the learner types the name again next time.
         let _ = storage::save(LEARNER, &text);
         name.set(text);
     });
@@ -87,18 +87,18 @@ pub(crate) fn HandInForm(HandInProps { make, onsave }: &HandInProps) -> Html {
             { match make.emit(name.to_string()) {
                 Err(why) => html! { <p role="alert">{ why }</p> },
                 Ok(_) if name.trim().is_empty() => html! { <p class="quiet">{ "Enter your name to get the line for your trainer." }</p> },
-                Ok(hand_in) => ways_to_give(hand_in, onsave),
+                Ok(hand_in) => delivery_options(hand_in, onsave),
             } }
         </>
     }
 }
 
-fn ways_to_give(HandIn { line, link, file }: HandIn, onsave: &Callback<(String, String)>) -> Html {
+fn delivery_options(HandIn { line, link, file }: HandIn, onsave: &Callback<(String, String)>) -> Html {
     let text = format!("{line}\n");
     let code = qr(&link, "Your trainer can scan this.");
     let advice = match (line.len() > LONG_LINE, &code) {
         (true, _) => {
-            "Give your trainer the file. The line holds the same, but it is too long for some chats."
+            "Give your trainer the file. The line has the same content, but is too long for some chats."
         }
         (false, Some(_)) => "Give your trainer this line, the file or the code.",
         (false, None) => "Give your trainer this line or the file.",

@@ -20,7 +20,7 @@ pub(crate) fn add_lun(world: &World, stock: Stock, array: Option<ArrayId>) -> Ge
     let path = (Part::Shelf(stock), array.map_or(Part::Rack, Part::Array));
     Gesture::drag(path, format!("Add the LUN {name}{place}"), move |lab| {
         let array = array.map_or_else(|| new_array(lab, ArrayKind::Iscsi, None), Ok)?;
-        let size = if thin { size } else { defaults::fitted(lab.world(), array, size) };
+        let size = if thin { size } else { defaults::size_that_fits(lab.world(), array, size) };
         let spec =
             LunSpec { array, name: name.clone(), size, thin, persistent_reservation: true, alua: false };
         let lun = new_lun(lab, spec)?;
@@ -33,7 +33,7 @@ pub(crate) fn add_lun(world: &World, stock: Stock, array: Option<ArrayId>) -> Ge
             "a small disk for the witness"
         };
         Ok(format!(
-            "The array offers {name} as {what}. It is masked, so drag it onto each host that may see it."
+            "The array presents {name} as {what}. The LUN is masked, so drag it onto each host that should see it."
         ))
     })
 }
@@ -44,7 +44,7 @@ pub(crate) fn add_share(world: &World, server: Option<ArrayId>, network: Option<
     let name = free_name("Share", world.luns.values().map(|lun| &lun.name));
     Gesture::drag((Part::Shelf(Stock::Share), at), format!("Add the file share {name}"), move |lab| {
         let array = server.map_or_else(|| new_array(lab, ArrayKind::Smb, network), Ok)?;
-        let size = defaults::fitted(lab.world(), array, Bytes::gib(500));
+        let size = defaults::size_that_fits(lab.world(), array, Bytes::gib(500));
         new_lun(
             lab,
             LunSpec {
@@ -88,7 +88,7 @@ pub(crate) fn hide(world: &World, lun: LunId, host: HostId) -> Gesture {
     let (name, who) = (world.luns[lun].name.clone(), world.host_name(host));
     Gesture::click(Part::Lun(lun), format!("Hide {name} from {who}"), move |lab| {
         lab.give(Command::RevokeLun { lun, hosts: vec![host] })?;
-        Ok(format!("{name} is masked for {who}, which loses it at once."))
+        Ok(format!("{name} is masked for {who}, which loses access immediately."))
     })
 }
 
@@ -151,7 +151,7 @@ pub(crate) fn log_out(world: &World, lun: LunId, host: HostId) -> Gesture {
         let sessions = lab.world().hosts[host].sessions.keys().copied();
         let targets: Vec<_> = sessions.filter(|it| lab.world().targets[*it].luns.contains(&lun)).collect();
         targets.into_iter().try_for_each(|target| lab.give(Command::DisconnectTarget { host, target }))?;
-        Ok(format!("The initiator of {who} has logged out, so {name} is gone from its disks."))
+        Ok(format!("The initiator of {who} has logged out, so the host no longer sees {name}."))
     })
 }
 
@@ -159,8 +159,9 @@ pub(crate) fn log_out(world: &World, lun: LunId, host: HostId) -> Gesture {
 pub(crate) fn share_target(world: &World, lun: LunId) -> Gesture {
     let name = world.luns[lun].name.clone();
     Gesture::click(Part::Lun(lun), format!("Let several initiators log in to {name}"), move |lab| {
-        let target =
-            way::target_of(lab.world(), lun).ok_or(lab_world::Refusal::Gone).map_err(Problem::by_hand)?;
+        let target = way::target_of(lab.world(), lun)
+            .ok_or(lab_world::Refusal::Gone)
+            .map_err(Problem::with_gesture_remedy)?;
         let (luns, machines) = (lab.world().targets[target].luns.clone(), lab.world().hosts.with_guests());
         let user = machines.iter().find(|(_, it)| it.sessions.contains_key(&target)).map(|(id, _)| id);
         user.map_or(Ok(()), |host| lab.give(Command::DisconnectTarget { host, target }))?;
@@ -254,7 +255,7 @@ pub(crate) fn set_online(world: &World, lun: LunId, host: HostId, online: bool) 
         Ok(match lab.world().luns[lun].volume() {
             _ if !online => format!("{name} is offline on {who}."),
             Some(volume) if volume.damaged && users.len() > 1 => format!(
-                "{} write to {name} without knowing of each other, so its file system is damaged.",
+                "{} write to {name} without knowing about each other, so its file system is damaged.",
                 host_names(lab.world(), &users)
             ),
             Some(_) => format!("{who} has mounted {name}. Outside a cluster, only one host may do that."),
@@ -278,7 +279,7 @@ pub(crate) fn set_resource_online(world: &World, lun: LunId, online: bool) -> Op
     Some(Gesture::click(Part::Lun(lun), label, move |lab| {
         lab.give(Command::Cluster(if online { Order::Online(group) } else { Order::Offline(group) }))?;
         let wanted = if online { GroupState::Online } else { GroupState::Offline };
-        lab.wait("the cluster has done it", &|world| {
+        lab.wait("the cluster has changed the disk's state", &|world| {
             world.group(group).is_some_and(|it| it.state == wanted)
         })?;
         Ok(format!("{name} is {}, and stays in the cluster.", if online { "online" } else { "offline" }))
@@ -292,7 +293,10 @@ pub(crate) fn format(world: &World, lun: LunId) -> Gesture {
         let world = lab.world();
         let host = way::online_on(world, lun).first().or(world.luns[lun].mounted.first()).copied();
         let host = host.ok_or_else(|| {
-            Problem::new(format!("{name} is not online on any host."), "Bring it online on one host first.")
+            Problem::new(
+                format!("{name} is not online on any host."),
+                "Bring the disk online on one host first.",
+            )
         })?;
         let disk = disk_number(world, host, lun)?;
         let letter = ('F'..='Z').find(|it| world.hosts.ids().all(|host| !world.letters(host).contains(it)));

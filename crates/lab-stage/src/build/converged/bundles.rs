@@ -15,7 +15,7 @@ use crate::scene::converged::{Bundle, Member};
 use crate::scene::{Cable, CableState, Label};
 
 /// The teams of a host. Their cables move behind the others, which leaves room for their words on the right.
-pub(super) fn gather(lab: &Lab<'_>, host: HostId, cables: &mut Vec<Cable>) -> Vec<Bundle> {
+pub(super) fn team_bundles(lab: &Lab<'_>, host: HostId, cables: &mut Vec<Cable>) -> Vec<Bundle> {
     let mut bundles = Vec::new();
     for team in
         lab.world.nics.ids_of(host).filter_map(|nic| lab.world.teams().iter().find(|it| it.adapter == nic))
@@ -46,7 +46,7 @@ fn bundle(lab: &Lab<'_>, host: HostId, team: &Team, cables: &[Cable]) -> Bundle 
     let spoken: [&str; 3] = [
         &format!("team of {speed} to {}", listed(&switches, "")),
         if note.is_empty() { "up" } else { note.as_str() },
-        if is_open { "select it to hide its members" } else { "select it to show its members" },
+        if is_open { "select to hide its members" } else { "select to show its members" },
     ];
     let name = format!("{} of {}", world.team_name(team), world.host_name(host));
     Bundle {

@@ -12,7 +12,7 @@ use crate::state::lab::Lab;
 use crate::state::object::ObjectRef;
 use crate::state::route::Route;
 
-fn words_of(lab: &Lab) -> String {
+fn result_text(lab: &Lab) -> String {
     let summary = summary(lab, &mut Ledger::default());
     format!("{} {}", summary.headline, summary.detail).trim().to_owned()
 }
@@ -30,7 +30,7 @@ fn after(commands: &[Command], seconds: u64) -> String {
         lab.session.submit(command.clone()).expect("it can be done");
         lab.session.advance_by(SimDuration::from_secs(seconds));
     }
-    words_of(&lab)
+    result_text(&lab)
 }
 
 #[test]
@@ -85,11 +85,11 @@ fn a_vm_that_was_stopped_and_started_is_named() {
 }
 
 #[test]
-fn a_command_is_not_told_by_the_failure_of_the_one_before() {
+fn result_ignores_the_failure_of_the_previous_command() {
     let mut lab = Lab::open(&Route::Break).expect("it is a lab");
     let mut run = |line| {
         lab_shell::Shell::new().run(line, &mut lab.session);
-        words_of(&lab)
+        result_text(&lab)
     };
     let words = run("Set-LabHost HV2 -MigrationPort Blocked; Move-ClusterVirtualMachineRole WEB1 -Node HV2");
     assert!(words.starts_with("WEB1 could not be moved"), "{words}");
@@ -109,20 +109,20 @@ fn users_without_a_network_are_not_served() {
 }
 
 #[test]
-fn the_question_who_restarts_the_vms_is_answered_on_the_spot() {
+fn result_explains_what_restarts_the_vms() {
     let mut lab = Lab::open(&Route::Break).expect("it is a lab");
     lab.session.advance_by(SimDuration::from_secs(10));
-    assert!(words_of(&lab).starts_with("2 of 3 VMs are running."), "nothing was done");
+    assert!(result_text(&lab).starts_with("2 of 3 VMs are running."), "nothing was done");
     lab.submit(Command::CutPower(vec![HostId(0)])).unwrap_or_else(|reason| panic!("{reason:?}"));
-    assert_eq!(words_of(&lab), "The power of HV1 was cut.", "no time has passed");
+    assert_eq!(result_text(&lab), "The power of HV1 was cut.", "no time has passed");
     lab.session.advance_by(SimDuration::from_secs(1));
-    let words = words_of(&lab);
+    let words = result_text(&lab);
     assert!(
         words.ends_with("down. The power of HV1 was cut. The cluster has not confirmed the failure yet."),
         "{words}"
     );
     lab.session.advance_by(SimDuration::from_secs(330));
-    let words = words_of(&lab);
+    let words = result_text(&lab);
     assert!(words.contains("running on HV2 after"), "{words}");
     assert!(words.contains("to detect and confirm the failure"), "{words}");
 }
@@ -144,7 +144,7 @@ fn each_suggestion_has_a_repair_until_it_is_repaired() {
 }
 
 #[test]
-fn an_updating_run_tells_its_progress_and_its_end() {
+fn updating_run_reports_progress_and_completion() {
     let start = [Command::Upkeep(lab_world::upkeep::Upkeep::Update(true))];
     let (during, afterwards) = (after(&start, 120), after(&start, 7_200));
     assert!(during.contains(", node 1 of 2."), "{during}");
@@ -152,7 +152,7 @@ fn an_updating_run_tells_its_progress_and_its_end() {
 }
 
 #[test]
-fn good_news_does_not_hide_a_failed_drain_or_updating_run() {
+fn later_success_does_not_hide_a_failed_drain_or_updating_run() {
     let dvd = |host, vm| format!(r"Set-VMDvdDrive -ComputerName {host} -VMName {vm} -Path D:\a.iso");
     let both = "Invoke-CauRun CLUSTER1 -Force -AsJob; Wait-Lab 5s; Invoke-CauRun GUEST1 -Force -AsJob";
     for (script, start) in [
@@ -176,23 +176,23 @@ fn good_news_does_not_hide_a_failed_drain_or_updating_run() {
             "The updating run of CLUSTER1 has ended without updating every node. The updating run of GUEST1 has finished.",
         ),
     ] {
-        let words = words_of(&after_script(&script));
+        let words = result_text(&after_script(&script));
         assert!(words.starts_with(start), "{script}: {words}");
     }
 }
 
 #[test]
 fn each_power_cut_behind_an_outage_is_named() {
-    let words = words_of(&after_script(
+    let words = result_text(&after_script(
         "datacenter -Era 2019 -Nodes 4 -VMs 8; (Get-Cluster).ResiliencyDefaultPeriod = 900; 'N1', 'N2' | % { Stop-LabHost $_ -TurnOff; Wait-Lab 1m }",
     ));
     assert!(words.contains("The power of N1 was cut. The power of N2 was cut."), "{words}");
 }
 
 #[test]
-fn the_repair_after_a_change_to_the_pool_is_the_story() {
+fn result_reports_the_repair_after_a_pool_change() {
     let lab = after_script("s2d; Get-PhysicalDisk -SerialNumber WP0003 | Set-PhysicalDisk -Usage Retired");
-    assert!(summary(&lab, &mut Ledger::default()).deadline.is_some(), "{}", words_of(&lab));
+    assert!(summary(&lab, &mut Ledger::default()).deadline.is_some(), "{}", result_text(&lab));
 }
 
 #[test]
@@ -208,7 +208,7 @@ fn a_drive_receives_no_copies_of_data_that_is_lost() {
 }
 
 #[test]
-fn an_earlier_state_does_not_stand_for_the_present_one() {
+fn result_reports_the_current_state_and_not_an_earlier_one() {
     let crash = "Stop-LabHost HV1 -TurnOff; Wait-Lab 1m; Start-LabHost HV1";
     for (script, says, not) in [
         (
@@ -234,13 +234,13 @@ fn an_earlier_state_does_not_stand_for_the_present_one() {
             "is running",
         ),
     ] {
-        let words = words_of(&after_script(&format!("two-node-csv -Era 2022; {script}")));
+        let words = result_text(&after_script(&format!("two-node-csv -Era 2022; {script}")));
         assert!(words.contains(says) && !words.contains(not), "{script}: {words}");
     }
 }
 
 #[test]
-fn a_failure_during_a_move_is_told() {
+fn failure_during_a_migration_is_reported() {
     let start = "Use-LabPreset two-node-csv -Era 2022; $LabWaitPreference = 'None'; Move-ClusterVirtualMachineRole SQL1; Wait-Lab 10s";
     for (rest, says) in [
         ("Invoke-LabFault ArrayDown ARRAY1; Wait-Lab 5s", "their disks do not answer"),
@@ -248,16 +248,16 @@ fn a_failure_during_a_move_is_told() {
     ] {
         let mut lab = Lab::open(&Route::Break).expect("it is a lab");
         lab_shell::Shell::new().run(&format!("{start}; {rest}"), &mut lab.session);
-        assert!(words_of(&lab).contains(says), "{}", words_of(&lab));
+        assert!(result_text(&lab).contains(says), "{}", result_text(&lab));
     }
 }
 
 #[test]
-fn a_quarantine_is_told() {
-    let words = words_of(&after_script(
+fn quarantine_is_reported() {
+    let words = result_text(&after_script(
         "two-node-csv -Era 2022; 1..3 | % { Invoke-LabFault ClusterServiceKilled HV1; Wait-Lab 150s }",
     ));
-    assert!(words.ends_with("HV1 was lost too often and is quarantined."), "{words}");
+    assert!(words.ends_with("HV1 left the cluster too often and is quarantined."), "{words}");
 }
 
 #[test]
@@ -276,7 +276,7 @@ fn after_script(script: &str) -> Lab {
 }
 
 #[test]
-fn the_story_tells_what_a_command_has_led_to() {
+fn result_reports_the_effects_of_a_command() {
     let pool =
         "s2d -Bare; Add-LabDrive N1, N2, N3 -Media SSD -Size 1TB -Count 4; Enable-ClusterS2D -Confirm:$false";
     let scripts = [
@@ -288,30 +288,30 @@ fn the_story_tells_what_a_command_has_led_to() {
     ];
     let ends = [
         "12 drives joined the pool.",
-        "The volume Data was made in the pool.",
+        "The volume Data was created in the pool.",
         "N2 is paused. Volume1 is offline: the pool has lost its quorum, because none of its voting drives answers. N1 is off.",
         "The cluster is running on 2 of 2 nodes.",
         "VM1 runs on HV1. The cluster is running on 2 of 2 nodes.",
     ];
-    let told = scripts.map(|script| words_of(&after_script(script)));
+    let told = scripts.map(|script| result_text(&after_script(script)));
     assert!(told.iter().zip(ends).all(|(words, end)| words.ends_with(end)), "{told:#?}");
 }
 
 #[test]
-fn a_cluster_that_a_node_joins_is_never_said_to_run_on_none() {
+fn result_never_reports_zero_running_nodes_while_a_node_joins() {
     let mut lab = after_script("datacenter -Era 2019 -Nodes 3 -VMs 2; Stop-ClusterNode N3");
     let mut shell = lab_shell::Shell::new();
     shell.run("$LabWaitPreference = 'None'; Start-ClusterNode N3", &mut lab.session);
     let mut told = String::new();
     for _ in 0..200 {
         shell.run("Wait-Lab 100ms", &mut lab.session);
-        told += &words_of(&lab);
+        told += &result_text(&lab);
     }
     assert!(told.contains("is counting its votes") && !told.contains("on 0 of"), "{told}");
 }
 
 #[test]
-fn a_lab_that_begins_in_trouble_says_which() {
+fn lab_that_starts_with_a_problem_names_it() {
     for (script, detail, has_why) in [
         ("Stop-LabHost N2 -TurnOff", "A node is missing.", false),
         ("Stop-LabHost N2, N3 -TurnOff", "Several nodes are missing.", false),
@@ -328,11 +328,11 @@ fn a_lab_that_begins_in_trouble_says_which() {
 }
 
 #[test]
-fn a_drain_without_a_destination_has_failed_and_was_not_ignored() {
+fn drain_without_a_destination_is_reported_as_failed() {
     let script = "two-node-csv -Era 2022
         'SQL1', 'WEB1', 'TEST1' | % { Set-ClusterOwnerNode -Resource \"Virtual Machine $_\" -Owners HV1 }
         Suspend-ClusterNode HV1 -Drain; Wait-Lab 2m";
-    let words = words_of(&after_script(script));
+    let words = result_text(&after_script(script));
     assert!(words.starts_with("The node HV1 could not be drained"), "{words}");
 }
 
@@ -341,7 +341,7 @@ fn a_change_on_several_hosts_names_them_all() {
     let mut lab = Lab::open(&Route::Break).expect("it is a lab");
     lab_shell::Shell::new()
         .run("New-VMSwitch Test -SwitchType Private -ComputerName HV1, HV2", &mut lab.session);
-    assert_eq!(words_of(&lab), "A virtual switch was created on HV2. The same goes for HV1.");
+    assert_eq!(result_text(&lab), "A virtual switch was created on HV2. The same goes for HV1.");
 }
 
 #[test]
@@ -353,21 +353,29 @@ fn after_a_planned_restart_why_is_not_about_missed_heartbeats() {
     let answer = lab_explain::why(&lab.session, event).expect("it is explained");
     let cause = answer.words(&lab.session, lab_explain::Place::Alone).cause;
     assert!(cause.contains("restarted HV2"), "{cause}");
-    assert!(answer.steps.iter().all(|it| !it.event.sentence.contains("heard nothing")), "{:?}", answer.steps);
+    assert!(
+        answer.steps.iter().all(|it| !it.event.sentence.contains("received no heartbeat")),
+        "{:?}",
+        answer.steps
+    );
 }
 
 #[test]
-fn the_good_end_of_a_move_does_not_hide_a_disk_that_does_not_answer() {
+fn successful_migration_does_not_hide_an_unresponsive_disk() {
     let mut lab = Lab::open(&Route::Build).expect("it is a lab");
     let night =
         "Use-LabPreset s2d; Suspend-ClusterNode N2 -Drain -Wait; Move-ClusterVirtualMachineRole WEB1 -Node N3
         $LabWaitPreference = 'None'; Stop-Computer N3 -Force; Wait-Lab 45s";
     lab_shell::Shell::new().run(night, &mut lab.session);
-    assert!(words_of(&lab).contains("are running, but their disks do not answer."), "{}", words_of(&lab));
+    assert!(
+        result_text(&lab).contains("are running, but their disks do not answer."),
+        "{}",
+        result_text(&lab)
+    );
 }
 
 #[test]
-fn a_storage_migration_is_started_by_its_wizard_and_told_to_its_end() {
+fn wizard_starts_a_storage_migration_that_is_reported_until_it_ends() {
     let mut lab = after_script("two-node-csv -Era 2022");
     play(&mut lab.session, "move-storage", None, &[]);
     for (seconds, says) in [
@@ -375,22 +383,22 @@ fn a_storage_migration_is_started_by_its_wizard_and_told_to_its_end() {
         (3_600, "The files of SQL1 are now in"),
     ] {
         lab.session.advance_by(SimDuration::from_secs(seconds));
-        assert!(words_of(&lab).starts_with(says), "{}", words_of(&lab));
+        assert!(result_text(&lab).starts_with(says), "{}", result_text(&lab));
     }
 }
 
 #[test]
-fn a_start_is_forced_by_its_wizard_and_told_until_a_majority_is_back() {
+fn wizard_forces_quorum_which_is_reported_until_a_majority_returns() {
     let mut lab = after_script("datacenter -Era 2019 -Nodes 3 -VMs 3; Stop-LabHost N1, N2 -TurnOff");
     play(&mut lab.session, "forced-start", None, &[]);
     lab.session.advance_by(SimDuration::from_secs(600));
-    assert!(words_of(&lab).ends_with("because its start was forced."), "{}", words_of(&lab));
+    assert!(result_text(&lab).ends_with("because its start was forced."), "{}", result_text(&lab));
     lab_shell::Shell::new().run("Start-LabHost N1, N2; Wait-Lab 10m", &mut lab.session);
-    assert!(!words_of(&lab).contains("forced"), "{}", words_of(&lab));
+    assert!(!result_text(&lab).contains("forced"), "{}", result_text(&lab));
 }
 
 #[test]
-fn work_that_is_stuck_does_not_read_as_progress() {
+fn stalled_work_is_not_reported_as_progress() {
     for (script, says) in [
         ("Invoke-CauRun -Force; Wait-Lab 5s; Stop-LabHost HV1, HV2 -TurnOff", "which is off."),
         (
@@ -405,7 +413,7 @@ fn work_that_is_stuck_does_not_read_as_progress() {
         let mut lab = after_script("two-node-csv -Era 2022");
         lab_shell::Shell::new()
             .run(&format!("$LabWaitPreference = 'None'; {script}; Wait-Lab 3s"), &mut lab.session);
-        assert!(words_of(&lab).contains(says), "{}", words_of(&lab));
+        assert!(result_text(&lab).contains(says), "{}", result_text(&lab));
     }
 }
 
@@ -425,7 +433,7 @@ fn the_offered_repairs_lead_to_running_vms() {
 fn an_updating_run_says_what_it_waits_for() {
     let night =
         "s2d; Invoke-CauRun -Force -AsJob -NodeOrder N1; Wait-Lab 2m; Stop-LabHost N2 -TurnOff; Wait-Lab 1h";
-    let words = words_of(&after_script(night));
+    let words = result_text(&after_script(night));
     assert!(
         words.starts_with(
             "The updating run waits for healthy volumes before N3, node 3 of 3. The volume Volume1"
@@ -435,17 +443,17 @@ fn an_updating_run_says_what_it_waits_for() {
 }
 
 #[test]
-fn a_lesson_is_not_told_the_trouble_that_it_begins_with() {
+fn lesson_does_not_reveal_its_initial_fault() {
     let mut lab = after_script(
         "two-node-csv -Era 2008R2; Invoke-LabFault StoragePathLost HV1; Wait-Lab 1m; (Get-ClusterGroup SQL1).FailoverPeriod = 5",
     );
-    assert!(words_of(&lab).contains("goes through HV2"), "{}", words_of(&lab));
+    assert!(result_text(&lab).contains("goes through HV2"), "{}", result_text(&lab));
     lab.session = lab.session.frozen();
-    assert!(!words_of(&lab).contains("HV"), "{}", words_of(&lab));
+    assert!(!result_text(&lab).contains("HV"), "{}", result_text(&lab));
 }
 
 #[test]
-fn the_details_show_what_keeps_a_disk_or_a_vm_from_a_host() {
+fn details_show_why_a_host_cannot_use_a_disk_or_a_vm() {
     let value = |script: &str, object, name| {
         let lab = after_script(&format!("two-node-csv -Era 2008R2; {script}"));
         let details = crate::features::details::model::details(&lab.session, object).expect("it exists");
@@ -468,12 +476,12 @@ fn a_lost_leader_does_not_make_a_volume_unreachable() {
         "two-node-csv -Era 2022; Invoke-LabFault ArrayDown ARRAY1; Wait-Lab 42m; Clear-LabFault ArrayDown ARRAY1",
     );
     lab_shell::Shell::new().run("Stop-LabHost HV2 -TurnOff; Wait-Lab 5s", &mut lab.session);
-    assert!(words_of(&lab).contains("HV1 reaches it now"), "{}", words_of(&lab));
+    assert!(result_text(&lab).contains("HV1 reaches it now"), "{}", result_text(&lab));
 }
 
 #[test]
-fn a_planned_failure_that_is_cancelled_is_not_told_as_a_repair() {
-    let said = words_of(&after_script(
+fn cancelling_a_planned_failure_is_not_reported_as_a_repair() {
+    let said = result_text(&after_script(
         "two-node-csv -Era 2008R2; Invoke-LabFault ArrayDown ARRAY1 -At Pass2; Clear-LabFault ArrayDown ARRAY1",
     ));
     assert!(said.starts_with("The planned failure") && said.contains("was cancelled for ARRAY1."), "{said}");
@@ -481,7 +489,7 @@ fn a_planned_failure_that_is_cancelled_is_not_told_as_a_repair() {
 
 #[test]
 fn a_lost_quorum_names_every_node_that_is_off() {
-    let said = words_of(&after_script("s2d; Stop-LabHost N1 -TurnOff; Stop-LabHost N2 -TurnOff"));
+    let said = result_text(&after_script("s2d; Stop-LabHost N1 -TurnOff; Stop-LabHost N2 -TurnOff"));
     assert!(said.contains("The power of N1 was cut. N2 is off too. The cluster has lost quorum"), "{said}");
 }
 
@@ -503,7 +511,7 @@ fn in_a_split_brain_neither_side_is_said_to_be_out_of_the_cluster() {
     lab_shell::Shell::new().run("Start-ClusterNode N4 -ForceQuorum", &mut lab.session);
     let told = Vec::from_iter((0..120).map(|_| {
         lab.session.advance_by(SimDuration::from_millis(500));
-        words_of(&lab)
+        result_text(&lab)
     }));
     let is_told = |words| told.iter().any(|it| it.contains(words));
     assert!(
@@ -533,7 +541,7 @@ fn the_row_explains_the_last_failure_and_not_an_earlier_one() {
 }
 
 #[test]
-fn one_undo_takes_back_a_whole_remedy() {
+fn one_undo_reverses_a_whole_remedy() {
     let mut lab = Lab::open(&Route::Break).expect("it is a lab");
     let witness = crate::features::wizard::toolbar::tips::suggestions(&lab)[3].2.command.clone();
     for command in [witness, Command::CutPower(vec![HostId(0), HostId(1)])] {

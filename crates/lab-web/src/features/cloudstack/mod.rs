@@ -14,7 +14,7 @@ use crate::state::ui::{Dialog, UiState};
 use crate::widget::button::Button;
 
 /// The inputs for drawing the cards.
-struct Draw<'a> {
+struct CardContext<'a> {
     lab: &'a Lab,
     cloud: &'a lab_world::cloud::Cloud,
     store: &'a Store<Lab>,
@@ -35,13 +35,13 @@ pub(crate) fn Cloud() -> Html {
     });
     store.read(|lab| match lab.session.world().cloud.as_deref() {
         Some(cloud) => {
-            let draw = Draw { lab, cloud, store, ui };
+            let draw = CardContext { lab, cloud, store, ui };
             html! { <div class="cloud"><div class="cloud-cards">{ draw.beliefs() }{ draw.cloudstack() }{ draw.cluster_manager() }</div></div> }
         }
         None => html! {
             <div class="card empty">
                 <h2>{ "There is no cloud yet" }</h2>
-                <p>{ "Apache CloudStack can manage hosts of Windows Server 2012 R2. It knows only what they report." }</p>
+                <p>{ "Apache CloudStack can manage Windows Server 2012 R2 hosts. It knows only what those hosts report." }</p>
                 <p class="row-tools">{ wizard_buttons(ui, &["cloud"], None) }<a class="button" href="#cloud">{ "Open a lab with a cloud" }</a></p>
             </div>
         },
@@ -59,7 +59,7 @@ fn table(label: &'static str, columns: &[&'static str], rows: Html) -> Html {
     }
 }
 
-impl Draw<'_> {
+impl CardContext<'_> {
     fn button(&self, label: String, command: Command) -> Button {
         command_button(self.store, self.ui, label, command)
     }

@@ -39,7 +39,7 @@ impl Field {
 
     pub(super) fn select(&mut self, range: Range<usize>) {
         let units = |end: usize| self.text.get(..end).unwrap_or(&self.text).encode_utf16().count() as u32;
-        // It cannot fail in a textarea.
+        // This call cannot fail on a textarea.
         let _ = self.element.set_selection_range(units(range.start), units(range.end));
         self.selection = range;
     }
@@ -74,7 +74,7 @@ impl Field {
     }
 
     /// Types a closing bracket further left, if it ends a level of indent. Returns whether it did.
-    pub(super) fn close_level(&mut self, bracket: &str) -> bool {
+    pub(super) fn outdent_closing_bracket(&mut self, bracket: &str) -> bool {
         let edit = indent::close(&self.text, self.caret(), bracket).filter(|_| self.selection.is_empty());
         edit.map(|edit| self.edit(edit)).is_some()
     }

@@ -6,7 +6,7 @@ use lab_text::counted;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::stop::{Stop, begun};
+use super::stop::{Stop, in_progress_text};
 use crate::platform::pump::wall_ms;
 use crate::state::course::attempts::{StoredAttempt, attempts_at};
 use crate::state::route::{self, Route, Subpage};
@@ -17,7 +17,7 @@ use crate::widget::question::points;
 
 const RULES: [&str; 3] = [
     "You have one try at each question, and see the answers at the end.",
-    "A task has no hints. It earns its points when all its goals are met; if you cannot solve it, skip it.",
+    "Tasks have no hints. A task earns its points when all its goals are met, and you can skip one that you cannot solve.",
     "There is no time limit. You can leave and continue later.",
 ];
 
@@ -28,14 +28,14 @@ pub(super) fn offer(stops: &[Stop], taken: &[StoredAttempt]) -> Html {
         (1..).zip(chapters::ALL).filter(|(_, it)| is_done(it.title)).map(|(at, _)| at).collect();
     let so_far = Exam::on(&done, new_seed()).filter(|_| done.len() < chapters::ALL.len());
     let row = |StoredAttempt { link, lesson, standing, .. }: &StoredAttempt| {
-        let result = if standing.is_finished { points(standing.points) } else { begun(*standing) };
+        let result = if standing.is_finished { points(standing.points) } else { in_progress_text(*standing) };
         html! { <li><a href={format!("#{link}")}>{ &lesson.title }</a>{ " " }<span class="quiet">{ result }</span></li> }
     };
     html! {
         <section class="chapter course-exam">
             <header>
                 <h2>{ "Final exam" }</h2>
-                <p class="outcome quiet">{ "Questions and tasks without hints, on the whole course or on the chapters that you choose. The report shows which skills to practise." }</p>
+                <p class="outcome quiet">{ "The exam has questions and tasks without hints, on the whole course or on chapters that you choose. Its report shows which skills to practise." }</p>
             </header>
             <p class="start">
                 <a class="button" href="#exam">{ "Go to the exam" }</a>
@@ -97,14 +97,14 @@ fn Setup(props: &SetupProps) -> Html {
         <div class="exam-setup">
             <fieldset class="card"><legend>{ "Chapters" }</legend>{ for (1..).zip(chapters::ALL).map(tick_box) }</fieldset>
             { match drawn {
-                Ok((link, exam, lesson)) => html! { <>{ cover(&lesson, link) }{ for_a_class(&exam, lesson, &saved) }</> },
+                Ok((link, exam, lesson)) => html! { <>{ exam_cover(&lesson, link) }{ class_sharing_section(&exam, lesson, &saved) }</> },
                 Err(why) => html! { <p class="card" role="alert">{ why }</p> },
             } }
         </div>
     }
 }
 
-fn cover(lesson: &Lesson, fresh: String) -> Html {
+fn exam_cover(lesson: &Lesson, fresh: String) -> Html {
     let (questions, tasks) = lesson.questions_and_tasks();
     let (label, link) = match attempts_at([lesson]).concat().first() {
         Some(latest) if latest.standing.is_finished => ("See your report", format!("#{}", latest.link)),
@@ -123,7 +123,11 @@ fn cover(lesson: &Lesson, fresh: String) -> Html {
     }
 }
 
-fn for_a_class(exam: &Exam, lesson: Lesson, saved: &UseStateHandle<Result<String, String>>) -> Html {
+fn class_sharing_section(
+    exam: &Exam,
+    lesson: Lesson,
+    saved: &UseStateHandle<Result<String, String>>,
+) -> Html {
     let status = saved.setter();
     let file = format!("{}.lesson.md", exam.name());
     let onsave = Callback::from(move |()| status.set(save(&file, lesson.source.as_bytes())));
@@ -132,11 +136,11 @@ fn for_a_class(exam: &Exam, lesson: Lesson, saved: &UseStateHandle<Result<String
         <section class="card stack exam-class">
             <div>
                 <h2>{ "For a class" }</h2>
-                <p class="quiet">{ "The seed decides the questions and tasks, so everybody who opens this address gets the same exam. Keep the lesson file too: a later version of the lab may draw other questions." }</p>
+                <p class="quiet">{ "The seed determines the questions and tasks, so everybody who opens this address gets the same exam. Save the lesson file too, because a later version of the lab may choose other questions." }</p>
             </div>
             <CopyField label="Address of this exam" text={format!("{}#{}", route::site(), exam.name())} />
             if let Some(warning) = lab_workshop::site_warning(&route::site()) { <p class="quiet">{ warning }</p> }
-            <p class="start">{ Button::text("Save as a lesson file", onsave).html() }<a class="button" href={other}>{ "Take another seed" }</a></p>
+            <p class="start">{ Button::text("Save as a lesson file", onsave).html() }<a class="button" href={other}>{ "Use another seed" }</a></p>
             { outcome(saved) }
         </section>
     }

@@ -52,7 +52,7 @@ pub(crate) struct DetailsPanelProps {
 pub(crate) fn DetailsPanel(props: &DetailsPanelProps) -> Html {
     let lab = use_context::<Store<Lab>>().expect("the page provides the lab");
     let ui = use_context::<Store<UiState>>().expect("the page provides the UI state");
-    // With nothing selected it is about the cluster, if there is one.
+    // With nothing selected, the panel shows the cluster, if there is one.
     let cluster = crate::state::object::use_cluster();
     let object = use_selected().unwrap_or(ObjectRef::Cluster(cluster));
     let view = use_lab_cached(object, |lab, object| details(&lab.session, *object));
@@ -62,7 +62,7 @@ pub(crate) fn DetailsPanel(props: &DetailsPanelProps) -> Html {
     escape::use_escape(&ui);
     use_effect_with(object, |_| scroll_to_title());
     let Some(view) = view else {
-        return html! { <p class="empty">{ "Select a host, a VM, a cable or a disk to see its state and its actions." }</p> };
+        return html! { <p class="empty">{ "Select a host, VM, cable or disk to see its state and actions." }</p> };
     };
     let draw = |fits: fn(Group) -> bool| -> Html {
         sections.iter().filter(|it| fits(it.group)).map(|it| buttons::section(it, None, &lab, &ui)).collect()
@@ -77,7 +77,7 @@ pub(crate) fn DetailsPanel(props: &DetailsPanelProps) -> Html {
             { head(&view, waiting.contains(&object), &ui) }
             { draw(|group| group == Group::Repair) }
             <dl class="properties">
-                { for view.properties.iter().map(|(name, value)| html! { <><dt>{ property(name) }</dt><dd>{ breakable(value) }</dd></> }) }
+                { for view.properties.iter().map(|(name, value)| html! { <><dt>{ property(name) }</dt><dd>{ wrappable_path(value) }</dd></> }) }
             </dl>
             { draw(|group| !matches!(group, Group::Repair | Group::Break | Group::Trouble)) }
             if let Some(failed) = failed { <p class="status-line failed-here">{ dot(Mark::Warn) }{ failed }</p> }
@@ -124,7 +124,7 @@ fn property(name: &'static str) -> Html {
 }
 
 /// Lets a path wrap after each backslash.
-fn breakable(value: &str) -> Html {
+fn wrappable_path(value: &str) -> Html {
     html! { <>{ for value.split_inclusive('\\').map(|part| html! { <>{ part.to_owned() }<wbr /></> }) }</> }
 }
 
@@ -140,7 +140,7 @@ fn paused_notice(lab: &Store<Lab>) -> Html {
     };
     html! {
         <div class="time-paused" role="status">
-            <p>{ "Time is paused. Press Run (Space) to see what follows." }</p>
+            <p>{ "Time is paused. Press Run (Space) to continue." }</p>
             { run.html() }
         </div>
     }

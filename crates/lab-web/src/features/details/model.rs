@@ -134,8 +134,8 @@ fn of_guest(world: &World, view: hosts::HostView) -> Details {
 fn of_cluster(world: &World) -> Option<Details> {
     let view = cluster::cluster(world)?;
     let mut properties =
-        Vec::from_iter(cluster::trouble(world).map(|trouble| ("Trouble", trouble.to_owned())));
-    let addresses = cluster_address::given(world);
+        Vec::from_iter(cluster::trouble(world).map(|trouble| ("Problem", trouble.to_owned())));
+    let addresses = cluster_address::static_addresses(world);
     properties.extend((!addresses.is_empty()).then(|| ("IP address", addresses.join(", "))));
     properties.push(("Nodes", view.nodes.len().to_string()));
     if let Some(witness) = &view.witness {

@@ -29,8 +29,7 @@ const CHECK_SHARE: f64 = 8.0;
 /// The simulation pauses after this long without an event. It exceeds the cluster's wait for a lost host.
 const CALM: SimDuration = SimDuration::from_secs(330);
 
-const MODEL_LAB: &str = "One of your earlier changes would get in the way here, so this step begins in a new lab with the \
-                         earlier tasks already done. You keep your points.";
+const MODEL_LAB: &str = "One of your earlier changes would interfere with this step, so it begins in a new lab with the earlier tasks already done. You keep your points.";
 
 /// What a learner can ask for.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -50,7 +49,7 @@ pub(super) struct LessonState {
     number: Option<usize>,
     pub(super) owner: Option<Owner>,
     printed: RefCell<String>,
-    /// Which lab it belongs to.
+    /// Identifies the lab that this lesson belongs to.
     pub(super) serial: u64,
     /// The attempt as it was opened; `None` if it is too large for a link.
     opened: Option<Saved>,
@@ -166,11 +165,11 @@ impl LessonState {
         attempt.take_back(&mut lab.session).map_err(to_reason)?;
         self.begin_step(lab);
         lab.console.note(&match before.saturating_sub(lab.session.played()) {
-            0 | 1 => "The wrong move was taken back.".to_owned(),
-            count => format!("The last {count} commands were taken back."),
+            0 | 1 => "The wrong action was undone.".to_owned(),
+            count => format!("The last {count} commands were undone."),
         });
         // A command that remains may not have had all its effects yet.
-        lab.is_running = lab.session.to_undo().is_some() && !is_calm(&lab.session);
+        lab.is_running = lab.session.to_undo().is_some() && !has_settled(&lab.session);
         Ok(())
     }
 
@@ -193,7 +192,7 @@ impl LessonState {
 }
 
 /// Whether the last command has had all its effects.
-pub(super) fn is_calm(session: &Session) -> bool {
+pub(super) fn has_settled(session: &Session) -> bool {
     let command = session.journal()[..session.played()].last().map_or(session.origin(), |entry| entry.time);
     let last = session.log().iter().next_back().map_or(command, |record| record.time.max(command));
     session.now().since(last) > CALM && session.world().migrations.values().all(|it| it.ended.is_some())
@@ -233,7 +232,7 @@ impl CardSource for LessonState {
             && self.seconds() / 60 < minutes
         {
             return Err(to_reason(format!(
-                "Hints open in {}.",
+                "Hints become available in {}.",
                 lab_text::counted((minutes - self.seconds() / 60) as usize, "minute")
             )));
         }
@@ -263,7 +262,7 @@ impl CardSource for LessonState {
             Request::RestartStep => {
                 attempt.restart_step(&mut lab.session);
                 self.begin_step(lab);
-                lab.console.note("The step starts again.");
+                lab.console.note("The step has been restarted.");
             }
             Request::Advance => {
                 attempt.advance(&mut lab.session).map_err(to_reason)?;
@@ -302,11 +301,11 @@ impl CardSource for LessonState {
         (attempt.has_new_lab() && !self.is_exam()).then(|| "This step begins in a new lab.".into())
     }
 
-    fn about_question(&self) -> Option<String> {
+    fn question_points_note(&self) -> Option<String> {
         score::of_question(&self.attempt.borrow())
     }
 
-    fn about_goals(&self, card: &Card) -> Option<String> {
+    fn goal_points_note(&self, card: &Card) -> Option<String> {
         score::of_task(&self.attempt.borrow(), card)
     }
 

@@ -70,7 +70,7 @@ impl Prose {
 
 /// The first whole-word occurrence of a term, including a plural s.
 fn place_of(term: &Term, words: &str) -> Option<(usize, usize)> {
-    // These are everyday words too, and a network team is people.
+    // Some terms are also everyday words. A "network team" means people.
     let is_people = *term == glossary::TEAM && words.contains("network team");
     if is_people || [glossary::PASS.word, glossary::PARTITION.word].contains(&term.word) {
         return None;
@@ -89,7 +89,7 @@ fn is_in_word(letter: char) -> bool {
     letter.is_alphanumeric() || "-“”".contains(letter)
 }
 
-/// Opens it on the selected object, as the menu of wizards does.
+/// Opens the wizard on the selected object, as the menu of wizards does.
 fn open_wizard(wizard: WizardRequest) {
     let Some(page) = crate::state::page::current_page() else { return };
     let selected = page.ui.read(|ui| ui.selected.as_deref().and_then(ObjectRef::parse));

@@ -21,7 +21,7 @@ pub(crate) struct VoteGridView {
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct HeadRow {
     pub name: AttrValue,
-    /// Its column headers.
+    /// The grid's column headers.
     pub edges: Vec<Edge>,
     /// The names above the row headers; only the first row has them.
     pub left: Vec<AttrValue>,
@@ -43,9 +43,9 @@ pub(crate) struct GridRow {
 /// A header that marks a voter as up or lost across some columns or rows.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Edge {
-    /// Its name, or a number.
+    /// The voter's name, or a number.
     pub name: AttrValue,
-    /// It is lost here, or up; `None` for a number.
+    /// Whether the voter has failed here; `None` for a number.
     pub lost: Option<bool>,
     /// Columns or rows it spans.
     pub span: usize,
@@ -55,7 +55,7 @@ pub(crate) struct Edge {
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct GridCell {
     pub mark: Mark,
-    /// Its word, where there is room for it.
+    /// The cell's text, shown where there is room.
     pub word: &'static str,
     /// What is lost, and what becomes of the cluster.
     pub label: AttrValue,
@@ -113,7 +113,7 @@ impl VoteGrid {
         let onwalk = self.onselect.clone();
         // An unfocused window sends no focus events, so report the move directly.
         let onkeydown = Callback::from(move |event: KeyboardEvent| {
-            if let Some(place) = walk(&event, &rows.rows, at) {
+            if let Some(place) = move_focus(&event, &rows.rows, at) {
                 onwalk.emit(place);
             }
         });
@@ -153,7 +153,7 @@ fn edge_mark(edge: &Edge) -> Html {
 }
 
 /// Moves the focus for a key, and returns the new cell's index.
-fn walk(event: &KeyboardEvent, rows: &[GridRow], (row, column): (usize, usize)) -> Option<usize> {
+fn move_focus(event: &KeyboardEvent, rows: &[GridRow], (row, column): (usize, usize)) -> Option<usize> {
     let last = |row: usize| rows[row].places.len().saturating_sub(1);
     let (row, column) = match event.key().as_str() {
         "ArrowRight" => (row, column + 1),

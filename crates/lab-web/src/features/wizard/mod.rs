@@ -7,6 +7,9 @@
 //!                                        └> refusal: shown beside its field
 //! ```
 //! The same `next` drives the real lab once the last button is pressed, so the summary shows what will run.
+//!
+//! A wizard has no rules of its own. Undo reverts a whole wizard as one step (`Lab::as_one_step`). Only the open page knows
+//! these steps; links and `Undo-Lab` deal in single commands.
 
 mod address;
 mod asked;
@@ -47,7 +50,7 @@ pub(crate) use lab_workbench::Problem;
 pub(crate) use view::WizardView;
 
 pub(crate) struct Wizard {
-    /// Its name in [`wizards`], which has its title.
+    /// The wizard's name in [`wizards`], which holds its title.
     pub(crate) name: &'static str,
     /// The label of the final button.
     pub(crate) verb: &'static str,
@@ -55,14 +58,14 @@ pub(crate) struct Wizard {
     pub(crate) steps: fn(&World, &Entries) -> Vec<Step>,
     /// What to do next, given the commands so far.
     pub(crate) next: fn(&World, &Entries, &[Command]) -> Next,
-    /// It ends with a validation report.
+    /// Whether the wizard ends with a validation report.
     pub(crate) reports: bool,
 }
 
 /// One page of a wizard.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Step {
-    /// Its name in the list of steps.
+    /// The step's name in the list of steps.
     pub(crate) title: &'static str,
     /// Explains the step.
     pub(crate) words: String,
@@ -77,14 +80,14 @@ pub(crate) struct Step {
 
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Field {
-    /// Names its entry.
+    /// The name of the field's entry.
     pub(crate) name: &'static str,
     pub(crate) label: &'static str,
     pub(crate) kind: FieldKind,
     /// The answer until another one is given.
     pub(crate) default: String,
     pub(crate) help: &'static str,
-    /// It has no default, or a lesson has left it to the learner, and there is no answer yet.
+    /// The field is still unanswered, because it has no default or a lesson leaves it to the learner.
     pub(crate) is_open: bool,
     /// For a choice of witness, the votes that each option gives.
     pub(crate) votes: Vec<votes::Outlook>,
@@ -182,7 +185,10 @@ impl Wizard {
         if let Some((first, cluster)) = steps.first_mut().zip(cluster) {
             first.words.insert_str(
                 0,
-                &format!("This changes {}. For another cluster, select that one first. ", cluster.name),
+                &format!(
+                    "This wizard changes {}. To change another cluster, select it first. ",
+                    cluster.name
+                ),
             );
         }
         steps
@@ -205,7 +211,7 @@ impl Wizard {
         let world = session.world();
         if let Some(version) = wizards::version_without(self.name, world) {
             return Some(Problem::new(
-                format!("A cluster of {version} does not have this."),
+                format!("A {version} cluster does not have this feature."),
                 "Use a newer version.",
             ));
         }
@@ -270,7 +276,7 @@ impl Field {
         Field::choice(name, label, choices, present.to_string())
     }
 
-    /// All of them are ticked unless `default` says which.
+    /// All choices are ticked unless `default` lists some.
     fn many(name: &'static str, label: &'static str, choices: Vec<Choice>, default: Option<String>) -> Field {
         let all = || choices.iter().map(|(value, _)| value.as_str()).collect::<Vec<_>>().join("\n");
         let default = default.unwrap_or_else(all);

@@ -33,11 +33,11 @@ pub(super) static ENABLE: Wizard = Wizard {
                 Field::text("size", "Size of each drive", "2TB"),
             ];
             (
-                "Each node without drives gets these, and all drives become one pool. A cache adds two drives of 800 GB.",
+                "Each node that has no drives gets this set, and all drives form one pool. A cache adds two 800 GB drives.",
                 fields,
             )
         };
-        let designs = designs_after(world, enabling(world, entries), |spaces| {
+        let designs = designs_after(world, enable_orders(world, entries), |spaces| {
             Designs::of(world, spaces, &TierSpec::default())
         });
         vec![Step { designs, ..Step::new("Drives", words, fields) }]
@@ -53,7 +53,7 @@ pub(super) static ENABLE: Wizard = Wizard {
             Some(Command::Spaces(order)) => order.hosts().to_vec(),
             _ => empty_nodes(world),
         };
-        let order = orders_for(world, entries, hosts)?.into_iter().nth(done.len());
+        let order = add_drives_and_enable(world, entries, hosts)?.into_iter().nth(done.len());
         Ok(order.map_or(Todo::Done, |order| Todo::Do("", Command::Spaces(Box::new(order)))))
     },
     reports: false,
@@ -100,7 +100,7 @@ pub(super) static VOLUME: Wizard = Wizard {
             designs,
             ..Step::new(
                 "The volume",
-                "It becomes a Cluster Shared Volume. Its resiliency cannot be changed later.",
+                "The volume becomes a Cluster Shared Volume. You cannot change its resiliency later.",
                 fields,
             )
         }]
@@ -133,7 +133,7 @@ fn designs_after(
 
 fn pool_after(world: &World, orders: &[Order]) -> Result<Spaces, Refusal> {
     let mut spaces = world.spaces().cloned().unwrap_or_default();
-    // Until it is enabled, the model knows neither the nodes nor their plain drives.
+    // Until Storage Spaces Direct is enabled, the model knows neither the nodes nor their plain drives.
     if spaces.config.is_none() {
         spaces.rules = Rules::of(world.database().ok_or(Refusal::ClusterNotAnswering)?.version);
         spaces.has_witness = world.configured_witness().is_some();
@@ -167,12 +167,12 @@ fn empty_nodes(world: &World) -> Vec<HostId> {
     world.node_hosts().filter(is_empty).collect()
 }
 
-fn enabling(world: &World, entries: &Entries) -> Result<Vec<Order>, Todo> {
-    orders_for(world, entries, empty_nodes(world))
+fn enable_orders(world: &World, entries: &Entries) -> Result<Vec<Order>, Todo> {
+    add_drives_and_enable(world, entries, empty_nodes(world))
 }
 
 /// Plugs drives into `hosts`, and enables.
-fn orders_for(world: &World, entries: &Entries, hosts: Vec<HostId>) -> Result<Vec<Order>, Todo> {
+fn add_drives_and_enable(world: &World, entries: &Entries, hosts: Vec<HostId>) -> Result<Vec<Order>, Todo> {
     let add = |media: Media, size, count| {
         let spec = DriveSpec {
             media,
@@ -202,7 +202,7 @@ fn kind(entries: &Entries) -> Option<design::Kind> {
 fn volume(world: &World, entries: &Entries) -> Result<Order, Todo> {
     let (spaces, kind) = world.spaces().zip(kind(entries)).ok_or_else(|| {
         let remedy = "Enable Storage Spaces Direct, and start all its nodes.";
-        Todo::Wrong("kind", Problem::new("There is no storage pool that can take a volume.", remedy))
+        Todo::Wrong("kind", Problem::new("There is no storage pool available for a new volume.", remedy))
     })?;
     let mut tiers = design::tiers(spaces, kind, entries.size("size")?);
     tiers[0].columns = entries.number("columns").filter(|it| *it > 0);

@@ -52,7 +52,7 @@ impl Subject {
         storage::load_own_or_last(&handed_out).or_else(|| storage::load_in_tab(typed))
     }
 
-    /// Without storage it is typed again next time.
+    /// Without storage, the user types the value again next time.
     fn save_short_name(&self, name: &str) {
         let _ = match self.name_keys() {
             (key, _) if storage::load_own_or_last(&key).is_some() => storage::save_in_both(&key, name),
@@ -61,7 +61,7 @@ impl Subject {
     }
 
     /// Keeps the text and the short name that may be handed out with this event. A failure is reported with the next edit.
-    fn keeper<E>(&self) -> Callback<E> {
+    fn save_callback<E>(&self) -> Callback<E> {
         let subject = self.clone();
         Callback::from(move |_| {
             let _ = match &subject {
@@ -129,7 +129,7 @@ pub(super) fn Files(FilesProps { subject }: &FilesProps) -> Html {
         Callback::from(move |event: InputEvent| text.set(value(&event)))
     };
     let onsite = field(&site).reform(|event: InputEvent| {
-        // Without storage it is typed again next time.
+        // Without storage, the user types the value again next time.
         let _ = storage::save_in_both(SITE, &value(&event));
         event
     });
@@ -166,9 +166,11 @@ fn offers(
         Subject::Lesson(_) => {
             ("Link to variant 1", "Lesson file", "Keep the lesson file: you need it to mark the hand-ins.")
         }
-        Subject::Set(_) => {
-            ("Link to the set", "Set file", "Keep the set file: it holds your choice and your own lessons.")
-        }
+        Subject::Set(_) => (
+            "Link to the set",
+            "Set file",
+            "Keep the set file: it contains your selection and your own lessons.",
+        ),
     };
     // A second job would cancel the first.
     let refused = is_busy.then(|| Reason {
@@ -188,10 +190,10 @@ fn offers(
         saved => set_status.set(saved),
     });
     html! {
-        <div class="stack wizard-field" onclick={order.subject.keeper::<MouseEvent>()} oncopy={order.subject.keeper::<Event>()}>
+        <div class="stack wizard-field" onclick={order.subject.save_callback::<MouseEvent>()} oncopy={order.subject.save_callback::<Event>()}>
             <CopyField label={link} text={address.to_owned()} />
             if !order.short_name.is_empty() {
-                <p>{ format!("Press {source}, and put {} beside the lab’s index.html. Only then does the address work.", file.0) }</p>
+                <p>{ format!("Press {source}, and put {} beside the lab’s index.html. The address does not work until you do.", file.0) }</p>
             }
             if order.is_for_one_file() {
                 <p>{ "Without a web address, give your class the Lab in one file. The handout and the worksheet tell them to double-click it." }</p>
@@ -216,7 +218,7 @@ async fn write(output: Output, order: Order, set_status: SetStatus) {
         false if order.site.contains("://") => Ok(String::new()),
         false if order.is_for_one_file() && output != Output::Links => Ok(String::new()),
         false => Err(
-            "Enter the whole address at which participants open the lab, such as https://example.org/lab/ or file:///S:/class/wolfpack.html.",
+            "Enter the full address at which participants open the lab, such as https://example.org/lab/ or file:///S:/class/wolfpack.html.",
         ),
     };
     match lab.map_err(str::to_owned).and_then(|lab| Ok((lab, order.pack()?))) {

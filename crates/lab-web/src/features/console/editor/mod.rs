@@ -1,4 +1,8 @@
 //! The editor for scripts. It runs them in the console, which shows their output.
+//!
+//! The editor is a plain textarea, which supports input methods and screen readers. Its colours come from
+//! `lab-script/src/highlight.rs`. A JavaScript editor library would need a second PowerShell grammar, and its own bundle in
+//! both the site and the one-file lab.
 
 mod actions;
 mod call;
@@ -24,9 +28,9 @@ use self::code::{Code, KEYS_ID};
 use self::form::Form;
 use self::marks::{Kind, Mark, Place};
 pub(crate) use self::scripts::watch_other_tabs;
-use self::scripts::{Asking, Script, Scripts};
+use self::scripts::{Script, ScriptDialog, Scripts};
 use self::toolbar::{RunOn, toolbar};
-use super::entry::is_own;
+use super::entry::claim_key;
 use super::runner::{Load, Runner};
 use super::shell::{SAMPLE_NAMES, SAMPLE_TEXTS};
 use super::{completer, samples, use_runner};
@@ -39,8 +43,8 @@ use crate::widget::upload;
 
 /// The syntax is checked once typing has paused this long.
 const PAUSE_MS: u32 = 500;
-const KEYS: &str = "Tab completes or indents. Esc, then Tab leaves the editor.";
-const UNKEPT: &str = "A reload would lose scripts: they are larger than 500 kB together, or the browser's storage is full or turned off. Save them.";
+const KEYS: &str = "Tab completes or indents. To leave the editor, press Esc and then Tab.";
+const UNKEPT: &str = "Save your scripts, or a reload will lose them. They exceed 500 kB in total, or the browser's storage is full or turned off.";
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct EditorProps {
@@ -83,7 +87,7 @@ pub(crate) fn Editor(props: &EditorProps) -> Html {
             if script.text.is_empty() { { empty_state() } }
             { status(&scripts, &marks) }
             // The page's shortcuts know only its own dialogs.
-            <div onkeydown={|event: KeyboardEvent| _ = is_own(&event)}>{ dialog(&runner, &scripts) }</div>
+            <div onkeydown={|event: KeyboardEvent| _ = claim_key(&event)}>{ dialog(&runner, &scripts) }</div>
         </>
     };
     upload::drop_zone("editor", onread, view)
@@ -189,7 +193,7 @@ fn dialog(runner: &Runner, scripts: &Scripts) -> Html {
     let script = scripts.shown();
     let (title, content) = match scripts.asking {
         None => (String::new(), Html::default()),
-        Some(Asking::Parameters) => {
+        Some(ScriptDialog::Parameters) => {
             let parameters = actions::outline(&script.text).unwrap_or_default().0;
             let run_on = html! { <RunOn runner={runner.clone()} /> };
             let runner = runner.clone();
@@ -199,7 +203,7 @@ fn dialog(runner: &Runner, scripts: &Scripts) -> Html {
                 html! { <Form script={script.name.clone()} {parameters} {run_on} {onrun} /> },
             )
         }
-        Some(Asking::Closing) => (format!("Close {}?", script.name), closing()),
+        Some(ScriptDialog::Closing) => (format!("Close {}?", script.name), closing()),
     };
     let onclose = scripts::store().callback(|scripts, ()| scripts.asking = None);
     html! { <Modal {title} class="editor-dialog" open={scripts.asking.is_some()} stays=true {onclose}>{ content }</Modal> }
@@ -209,7 +213,7 @@ fn closing() -> Html {
     let close = Callback::from(|()| scripts::change(Scripts::close));
     html! {
         <div class="stack">
-            <p>{ "It has changes that you have not saved." }</p>
+            <p>{ "This script has unsaved changes." }</p>
             <p class="row-tools">
                 { Button { weight: Weight::Primary, ..Button::text("Save and close", close.reform(|()| actions::save())) }.html() }
                 { Button { weight: Weight::Danger, ..Button::text("Close without saving", close) }.html() }

@@ -10,7 +10,10 @@ use lab_world::upkeep::edit::{Edit, Stored, VmEdit};
 use lab_world::{Command, World};
 
 use super::port::belongs_to;
-use super::{Entries, Field, NONE, Step, Todo, Wizard, is_none, or_none, until_same, vlan, weight, wrong};
+use super::{
+    Entries, Field, NONE, Step, Todo, Wizard, invalid_field, is_none, or_none, submit_differences, vlan,
+    weight,
+};
 use crate::features::wizard::entries::numeric_choice;
 use crate::state::object::ObjectRef;
 
@@ -28,20 +31,24 @@ pub(crate) static ADAPTER: Wizard = Wizard {
         all.extend(chosen(world, entries).into_iter().flat_map(|end| fields(world, &end)));
         vec![Step::new(
             "The adapter",
-            "Two adapters reach each other only in the same VLAN, and only if their switch ports carry it.",
+            "Two adapters can communicate only if they are in the same VLAN and their switch ports carry it.",
             all,
         )]
     },
     next: |world, entries, done| {
         let end = chosen(world, entries).ok_or_else(|| {
-            wrong("adapter", "There is no virtual adapter.", "Add a VM, or build a converged network.")
+            invalid_field(
+                "adapter",
+                "There is no virtual adapter.",
+                "Add a VM, or build a converged network.",
+            )
         })?;
         let changes = [
             vlan_change(world, entries, &end)?,
             bandwidth_change(world, entries, &end)?,
             member_change(world, entries, &end),
         ];
-        until_same(changes.into_iter().flatten().next(), done)
+        submit_differences(changes.into_iter().flatten().next(), done)
     },
     reports: false,
 };
@@ -69,7 +76,7 @@ fn fields(world: &World, end: &Endpoint) -> Vec<Field> {
         let present = world.adapter_options(*nic).mapping.map(|it| it.0.to_string()).unwrap_or_default();
         all.push(
             Field::choice("member", "Team member", choices, present)
-                .help("It uses another only while this one has no link."),
+                .help("The adapter uses another member only while this one has no link."),
         );
     }
     all

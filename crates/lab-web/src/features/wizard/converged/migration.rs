@@ -10,7 +10,7 @@ use lab_world::upkeep::Upkeep;
 use lab_world::upkeep::edit::{Edit, HostEdit, Stored};
 use lab_world::{Command, World};
 
-use super::{Entries, Field, Forecast, Step, Todo, Wizard, is_none, layout, until_same};
+use super::{Entries, Field, Forecast, Step, Todo, Wizard, is_none, layout, submit_differences};
 use crate::features::wizard::entries::host_choices;
 
 const CATEGORY: SmbCategory = SmbCategory::LiveMigration;
@@ -22,7 +22,7 @@ pub(crate) static SMB_LIMIT: Wizard = Wizard {
     steps: |world, entries| {
         vec![step(world, entries, vec![Field::many("hosts", "Hosts", host_choices(world), None)])]
     },
-    next: |world, entries, done| until_same(next(world, entries)?, done),
+    next: |world, entries, done| submit_differences(next(world, entries)?, done),
     reports: false,
 };
 
@@ -36,9 +36,9 @@ pub(super) fn step(world: &World, entries: &Entries, mut fields: Vec<Field>) -> 
             "Limit for live migration",
             present.map_or(ADVISED.into(), |it| bytes_exact(it.0 / 8)),
         )
-        .help("In bytes a second, or none."),
+        .help("Enter bytes per second, or none."),
     ]);
-    let words = "Live migration and storage use the same virtual adapters, so no weight keeps them apart. A limit does.";
+    let words = "Live migration and storage share the same virtual adapters, so weights cannot separate them. A bandwidth limit can.";
     let forecast = Forecast { note: effect(world, entries), rows: Vec::new() };
     Step { forecast: Some(forecast), ..Step::new("Live migration", words, fields) }
 }
@@ -58,10 +58,10 @@ fn effect(world: &World, entries: &Entries) -> String {
         }
         (Ok(None), _) => "Without a limit, migrations can fill the ports and slow storage down.".into(),
         (Ok(Some(own)), _) => format!(
-            "All migrations of a host together get at most {}.{}",
+            "All migrations on a host share a limit of {}.{}",
             rate(own.0),
             if may_follow {
-                " By default, a cluster of this version also holds them to a quarter of a node's bandwidth."
+                " By default, a cluster of this version also limits them to a quarter of a node's bandwidth."
             } else {
                 ""
             }
@@ -88,7 +88,7 @@ pub(super) fn next(world: &World, entries: &Entries) -> Result<Option<Todo>, Tod
 }
 
 /// Lets the cluster of a host migrate over SMB1 and SMB2, once all its nodes are on them.
-pub(super) fn onto_smb_networks(world: &World, host: HostId, layout: &Layout) -> Option<Todo> {
+pub(super) fn use_smb_networks(world: &World, host: HostId, layout: &Layout) -> Option<Todo> {
     let world = world.about(Some(world.cluster_of(host)?));
     let adapters = layout.adapters[1..].iter().filter_map(|plan| layout::adapter(&world, host, &plan.name));
     let networks: Vec<_> = adapters.map(|it| world.nics[it].network).collect();

@@ -16,14 +16,14 @@ const SERVICE: Param = Param::new("Service", Kind::List(&Kind::Text), "The short
 
 pub(crate) const ADD: Cmdlet = Cmdlet {
     name: "Add-ClusterVMMonitoredItem",
-    synopsis: "Makes the cluster restart a VM when a service in it fails. Invoke-LabFault ServiceCrash tries that.",
+    synopsis: "Makes the cluster restart a VM when a service in it fails. Test this with Invoke-LabFault ServiceCrash.",
     signature: &[VM, SERVICE, CLUSTER],
     input: Input::Each,
     changes: true,
     confirms: Confirms::Never,
     examples: &[Example {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nAdd-ClusterVMMonitoredItem -VirtualMachine APP -Service Spooler\nInvoke-LabFault ServiceCrash -Target APP\nWait-Lab 2m\n(Get-LabEvent | Where-Object Id -eq 1250).Message",
-        output: "A health check found APP failed: a monitored service in its guest has failed.",
+        output: "APP failed a health check: a monitored service in its guest has failed.",
     }],
     run: Run::Needs(&[Need::StableCluster], &Run::Now(|run| monitor(run, true))),
     ..WINDOWS_CMDLET
@@ -31,7 +31,7 @@ pub(crate) const ADD: Cmdlet = Cmdlet {
 
 pub(crate) const REMOVE: Cmdlet = Cmdlet {
     name: "Remove-ClusterVMMonitoredItem",
-    synopsis: "Ends the monitoring of a service in a VM.",
+    synopsis: "Stops monitoring a service in a VM.",
     signature: &[VM, SERVICE, CLUSTER],
     input: Input::Each,
     changes: true,
