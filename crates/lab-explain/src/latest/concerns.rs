@@ -55,7 +55,7 @@ fn lost_witness(world: &World) -> Option<String> {
 
 fn hung_agent(world: &World) -> Option<String> {
     let agent = world.cloud.as_ref()?.agents.iter().find(|it| it.is_hung)?;
-    Some(format!("The agent on {} is not responding.", world.host_name(agent.host)))
+    Some(format!("The agent on {} hangs.", world.host_name(agent.host)))
 }
 
 /// The worst first.
