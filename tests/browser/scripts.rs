@@ -271,7 +271,7 @@ mod every_browser {
                 assert!(said.contains("call depth overflow"), "{body}: {said}");
             }
             let said = answer(tab, &format!("function f {{ {} }}; f", nested(101, "f")));
-            assert!(said.contains("nested more deeply than this console supports"), "{said}");
+            assert!(said.contains("are nested more deeply than this console supports"), "{said}");
             let sum = "function sum($n) { if ($n -eq 0) { 0 } else { $n + (sum ($n - 1)) } }; sum 100";
             assert_eq!(answer(tab, sum), "5050");
         });

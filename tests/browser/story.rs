@@ -20,7 +20,7 @@ fn the_row_keeps_its_height_and_why_steps_through_the_past_beside_the_picture() 
         let height = row_height(tab);
         cut_power(tab, 0);
         type_line(tab, "Wait-Lab 1m");
-        tab.wait_for_text("The cluster waits for HV1.");
+        tab.wait_for_text("The cluster is waiting for HV1.");
         assert_eq!(row_height(tab), height);
 
         tab.css(".result").find("button", "Why?").click();

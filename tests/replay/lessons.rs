@@ -65,7 +65,7 @@ fn released_hand_ins_keep_their_points_and_forged_ones_gain_none() {
         let Row { points: earned, notes, .. } = &marks.rows[0];
         let has_note = |words: &str| notes.iter().any(|note| note.contains(words));
         assert!(
-            !has_note("another text"),
+            !has_note("a different version of the lesson"),
             "{name} has changed: keep its released text in lab-lessons/earlier/"
         );
         assert_eq!(

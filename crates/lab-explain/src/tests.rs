@@ -100,10 +100,10 @@ fn the_wait_names_the_cause_the_votes_and_the_node() {
     let mut session = two_nodes();
     give(&mut session, Command::CutPower(vec![HV1]));
     let Summary { headline, detail, deadline, event, .. } = after(&mut session, 60);
-    assert_eq!(headline, "SQL1 and WEB1 are down. The cluster waits for HV1.");
+    assert_eq!(headline, "SQL1 and WEB1 are down. The cluster is waiting for HV1.");
     assert_eq!(
         detail,
-        "The power of HV1 was cut. The cluster has 2 of 3 votes, and gives HV1 up to 4 min to come back."
+        "HV1 lost power. The cluster has 2 of 3 votes, and gives HV1 up to 4 min to come back."
     );
     let answer = event.and_then(|event| why(&session, event)).expect("it is in the log");
     assert!(answer.impact.outage.is_some(), "\"Why?\" is about the VM, not about its node");

@@ -43,7 +43,7 @@ fn one_click_opens_a_guest_cluster_to_break() {
         tab.find("option", "GUEST1, guest cluster, 3 of 3 votes, 2 needed");
         tab.find("button", "More to try").click();
         tab.find("button", "Try: patch and restart G2").click();
-        tab.wait_for_text("APP1 answers again on G1 after 3 s");
+        tab.wait_for_text("APP1 is available again on G1 after 3 s");
         tab.find("button", "Pause").click();
         tab.find("tab", "Events").click();
         tab.find("checkbox", "Only its events").click();

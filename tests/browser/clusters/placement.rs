@@ -10,7 +10,7 @@ fn cluster_explains_a_placement_then_is_updated_and_destroyed() {
         tab.goto("#free");
         wait_for_parts(tab);
         tab.css("#tab-placement").click();
-        tab.wait_for_text("The choice is HV2. It is the only other node.");
+        tab.wait_for_text("The cluster chooses HV2. It is the only other node.");
         press(tab, "Start an updating run");
         tab.wait_for_text("Waiting for its turn");
         press(tab, "Stop the updating run");

@@ -146,7 +146,7 @@ fn replaced_run_can_be_reopened() {
             );
             tab.wait_until("it is kept", |tab| stored(tab, "run").contains(&format!("Z{number}")));
         }
-        tab.wait_for_text("This browser keeps 10 runs: the oldest run was dropped from the list.");
+        tab.wait_for_text("This browser stores only 10 runs: the oldest run was dropped from the list.");
         look_at(tab, "gave-way");
         tab.find("link", "Open it").click();
         tab.wait_for_text("You opened this run from a link.");

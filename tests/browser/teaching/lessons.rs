@@ -48,7 +48,7 @@ fn a_stray_action_gives_the_next_step_a_new_lab_and_undo_stops_at_the_start_of_a
         tab.find("button", "Stop it");
         tab.css(".bar-time [aria-disabled=true]").click();
         tab.wait_for_script(
-            "document.querySelector('.toast')?.textContent.includes('steps that you have passed')",
+            "document.querySelector('.toast')?.textContent.includes('belong to completed steps')",
         );
         click("Stop it");
         click("Finish");

@@ -165,15 +165,15 @@ fn printed(script: &str) -> String {
 fn failures_that_prolong_a_lack_of_copies_are_named() {
     let restart = "The cause: an administrator restarted N1";
     for (meanwhile, cause) in [
-        ("DriveLost WP0009", format!("{restart}; it lasted longer because the drive WP0009 was pulled.")),
-        ("DriveFailed WP0009", format!("{restart}; it lasted longer because the drive WP0009 failed.")),
+        ("DriveLost WP0009", format!("{restart}. It lasted longer because the drive WP0009 was pulled.")),
+        ("DriveFailed WP0009", format!("{restart}. It lasted longer because the drive WP0009 failed.")),
         ("DnsDenied CLUSTER1", format!("{restart}.")),
     ] {
         let told = printed(&format!(
             "Use-LabPreset s2d -Seed 1; Restart-Computer N1 -Force; Wait-Lab 20s
             Invoke-LabFault {meanwhile}; Wait-Lab 1h; $null = Show-LabWhy Volume1"
         ));
-        let lack = told.lines().find(|it| it.contains("began to lack copies"));
+        let lack = told.lines().find(|it| it.contains("lost some of its copies"));
         assert!(lack.is_some_and(|it| it.contains(&cause)), "{told}");
     }
 }
@@ -186,7 +186,7 @@ fn the_first_of_two_losses_of_the_spare_vote_is_named() {
         Stop-LabHost N1, N3 -TurnOff; Wait-Lab 20m; Start-LabHost N1, N3; Wait-Lab 30m; $null = Show-LabWhy APP",
     );
     let cause = told.lines().find(|it| it.contains("without quorum"));
-    assert!(cause.is_some_and(|it| it.contains("witness") && it.contains("N1 and N3 was cut")), "{told}");
+    assert!(cause.is_some_and(|it| it.contains("witness") && it.contains("N1 and N3 lost power")), "{told}");
 }
 
 #[test]
@@ -206,13 +206,16 @@ fn a_resume_is_not_blamed_for_a_drive_that_was_slow_before_the_lesson() {
     Shell::new().run(start, &mut session);
     let mut lesson = session.frozen();
     Shell::new().run("Resume-ClusterNode N2; Wait-Lab 11m", &mut lesson);
-    let is_lack = |event| lab_view::events::sentence(lesson.world(), event).contains("lacks some copies");
+    let is_lack = |event| {
+        lab_view::events::sentence(lesson.world(), event)
+            .contains("is online, but some of its copies are missing")
+    };
     let lack = lesson.log().iter().rfind(|it| is_lack(&it.event)).expect("the drive has missed writes");
     let cause = lab_explain::why(&lesson, lack.id)
         .expect("it is in the log")
         .words(&lesson, lab_explain::Place::Alone)
         .cause;
-    assert!(cause.contains("WP0002 of N1 answered too late") && !cause.contains("resumed"), "{cause}");
+    assert!(cause.contains("WP0002 of N1 responded too slowly") && !cause.contains("resumed"), "{cause}");
 }
 
 #[test]
@@ -222,7 +225,7 @@ fn the_console_warns_once_if_a_failure_waits_for_a_pass_that_never_ran() {
             "Use-LabPreset two-node-csv -Era 2008R2 -Seed 1; Invoke-LabFault GuestCrash WEB1 -At {moment}; Wait-Lab 10s
             $null = Move-ClusterVirtualMachineRole SQL1 -Node HV2; Wait-Lab 10s"
         ));
-        told.matches("has not struck WEB1, and still waits for pass").count()
+        told.matches("of WEB1 has not happened yet. It is scheduled for pass").count()
     };
     assert_eq!(["Pass9", "Pass2"].map(warnings), [1, 0]);
 }
@@ -249,7 +252,11 @@ impl Judge for OfRow {
             ("calm, but no cluster runs", is_calm && world.answering().is_none()),
             ("calm, but a failure is in force", is_calm && !world.faults.is_empty()),
             ("calm, but a service is down", is_calm && world.services.values().any(|it| it.outage.is_some())),
-            ("a service runs", words.contains("No node runs") && world.cluster_services().next().is_some()),
+            (
+                "a service runs",
+                words.contains("The cluster service is not running on any node, so")
+                    && world.cluster_services().next().is_some(),
+            ),
         ];
         // The VMs under a service are left out of its story.
         for (vm, reason) in self.0.reasons(session.now()).filter(|_| world.services.is_empty() && !was_split)

@@ -154,7 +154,7 @@ fn link_summary_reports_each_senders_rate() {
     assert_eq!(
         summary(shared_link()),
         "This migration uses 320 Mbps of the 949 Mbps out of HV1 on Migration, other migrations have 320 Mbps, \
-         storage has 200 Mbps, 109 Mbps are free."
+         storage has 200 Mbps, and 109 Mbps are free."
     );
     let mut alone = shared_link();
     alone.senders.truncate(1);

@@ -163,7 +163,11 @@ fn a_one_year_wait_works_and_an_excessive_wait_is_refused_at_once() {
     let file = script("ages.ps1", "Use-LabPreset two-node-csv -Era 2008R2\nWait-Lab 36500d\n");
     let output = wolfpack(&["run", &file]);
     assert_eq!(output.status.code(), Some(1));
-    assert!(text(&output.stderr).contains(":2:1: One script lets about"), "{}", text(&output.stderr));
+    assert!(
+        text(&output.stderr).contains(":2:1: A script can advance simulated time by about"),
+        "{}",
+        text(&output.stderr)
+    );
 }
 
 #[test]
@@ -237,7 +241,7 @@ fn sweep_prints_a_line_for_each_seed_and_goes_on_after_one_that_fails() {
 #[test]
 fn a_refusal_names_the_real_obstacle() {
     for (script, sentence) in [
-        ("Move-LabCloudInstance VM1 HV13", "The server lists VM1 on that host already."),
+        ("Move-LabCloudInstance VM1 HV13", "The server already lists VM1 on that host."),
         ("Set-LabMigrationPolicy -MaxBandwidth 4000000TB", "The bandwidth limit is too high."),
     ] {
         let said = text(&wolfpack(&["-c", script, "--preset", "cloud"]).stderr);

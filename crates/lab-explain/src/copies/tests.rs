@@ -67,7 +67,7 @@ fn e6_a_pulled_drive_is_missed_and_then_rebuilt() {
         ["wait for the drive"]
         The cause of the event: the drive WP0001 was pulled.
         The drive WP0001 of N1 stopped answering.
-        Volume1 is online, but lacks some copies.
+        Volume1 is online, but some of its copies are missing.
     "#]]
     .assert_eq(&explained(&lab));
     lab.advance_by(SimDuration::from_secs(860));
@@ -96,12 +96,12 @@ fn j3_a_suspended_repair_names_the_node_that_it_waits_for() {
     give(&mut lab, fails.clone(), 0);
     give(&mut lab, Command::CutPower(vec![HostId(2)]), 900);
     let detail = |lab: &Session| Summary::of_copies(lab, lab.origin()).expect("copies are missing").detail;
-    assert!(detail(&lab).contains("The drives of N3 are away"), "{}", detail(&lab));
+    assert!(detail(&lab).contains("The drives of N3 are unavailable"), "{}", detail(&lab));
 
     let mut lab = self::lab(3);
     give(&mut lab, Command::Spaces(Box::new(Order::Maintain(HostId(2), true))), 5);
     give(&mut lab, fails, 3_600);
-    assert!(detail(&lab).contains("retires none while it is in maintenance mode"), "{}", detail(&lab));
+    assert!(detail(&lab).contains("does not retire a drive in maintenance mode"), "{}", detail(&lab));
 }
 
 #[test]
@@ -135,7 +135,7 @@ fn j4_a_resync_ends_at_the_announced_time() {
         4 drives of N2 came back into service.
         The drives of N2 left maintenance mode.
         The repair of Volume1 began, with 176 GB to copy.
-        The repair of Volume1 ended after 176 GB.
+        The repair of Volume1 finished after copying 176 GB.
         Volume1 is healthy: all its copies are current.
     "#]]
     .assert_eq(&explained(&lab));
@@ -168,7 +168,7 @@ fn t2_a_vm_is_down_because_only_stale_copies_are_left() {
         N1 lost power. Volume1 is offline because the copies on N2 are out of date, and those on N1 are missing.
         ["notice", "count votes", "wait for N1", "no storage"]
         Two things together caused it: an administrator put the drives of N2 into maintenance mode and N1 lost power.
-        The drives of N2 went into maintenance mode, and miss all writes.
+        The drives of N2 entered maintenance mode and receive no writes.
         4 drives of N2 came back into service.
         The drives of N2 left maintenance mode.
         The repair of Volume1 began, with 176 GB to copy.

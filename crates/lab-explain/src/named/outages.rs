@@ -88,7 +88,7 @@ impl Outages {
         match self.all.len() {
             1 if self.are_blackouts && !in_full => format!("A live migration paused {names} for {lost}."),
             count @ 2.. if self.are_blackouts => {
-                format!("Live migrations paused {names} {count} times, each time for up to {lost}.")
+                format!("Live migrations paused {names} on {count} occasions, each time for up to {lost}.")
             }
             _ if in_full => impact_sentence(world, &self.all),
             _ => short_impact_sentence(world, &self.all),

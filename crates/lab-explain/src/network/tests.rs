@@ -58,7 +58,7 @@ fn a_disabled_member_is_not_mistaken_for_an_unplugged_one() {
     let nic = nic(&lab, "N2/NIC2");
     give(&mut lab, Command::SetNicAdminStatus { nic, enabled: false }, 30);
     assert!(
-        told(&lab).starts_with("Warn: NIC2 of N2 is disabled, but its team carries on."),
+        told(&lab).starts_with("Warn: NIC2 of N2 is disabled, but its team is still working."),
         "{}",
         told(&lab)
     );
@@ -277,7 +277,7 @@ fn x3_a_migration_slows_storage_only_on_a_full_port() {
     "#]]
     .assert_eq(&told(&lab));
     lab.advance_by(SimDuration::from_secs(60));
-    assert!(cause_about(&lab, "SQL1").contains("SQL1 wants 14 Gbps and gets"));
+    assert!(cause_about(&lab, "SQL1").contains("SQL1 needs 14 Gbps but gets"));
 }
 
 #[test]
@@ -288,17 +288,17 @@ fn x4_a_migration_fails_on_jumbo_frames() {
     for name in ["N1/NIC1", "N1/NIC2"].into_iter().chain(adapters.iter().map(String::as_str)) {
         change(&mut lab, name, AdapterChange::Frame(9_014));
     }
-    assert!(told(&lab).starts_with("Warn: vEthernet (SMB2) of N2 loses its large frames."));
+    assert!(told(&lab).starts_with("Warn: Jumbo frames from vEthernet (SMB2) of N2 are being dropped."));
     migrate(&mut lab, WEB1, 5);
     assert!(told(&lab).starts_with("Warn: The live migration of WEB1 to N1 is stuck."));
     lab.advance_by(SimDuration::from_secs(60));
     expect![[r#"
         Warn: The live migration of WEB1 to N1 failed.
-        vEthernet (SMB1) uses jumbo frames of 9014 bytes, but NIC1 of N2 takes only 1514. Pings and heartbeats are small enough to pass.
+        vEthernet (SMB1) uses jumbo frames of 9014 bytes, but NIC1 of N2 accepts only 1514. Pings and heartbeats are small enough to pass.
         None
         Users had no downtime.
-        The cause: vEthernet (SMB1) uses jumbo frames of 9014 bytes, but NIC1 of N2 takes only 1514. Pings and heartbeats are small enough to pass.
-        Remedy: set the frame size of NIC1 of N2 to 9014 and move WEB1 to N1. In a copy of the lab, WEB1 was on N1 within 15 s of that.
+        The cause: vEthernet (SMB1) uses jumbo frames of 9014 bytes, but NIC1 of N2 accepts only 1514. Pings and heartbeats are small enough to pass.
+        Remedy: set the frame size of NIC1 of N2 to 9014 and move WEB1 to N1. In a test on a copy of the lab, WEB1 was on N1 within 15 s.
     "#]].assert_eq(&told(&lab));
 }
 

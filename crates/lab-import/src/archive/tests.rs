@@ -129,7 +129,7 @@ fn a_bad_member_is_reported_and_the_others_are_still_read() {
         (changed(0, 53, b'x'), "damaged, so r could not"),
         (changed(DEFLATE, 31, 255), "damaged, so r could not"),
         (entry(0, b"z.zip", b"hello"), "damaged, so z.zip could not"),
-        (deep, "nested 3 deep"),
+        (deep, "nested at most 3 levels deep"),
     ] {
         let alone = read(&zip(std::slice::from_ref(&bad)));
         assert!(alone.files[0].problem.as_ref().unwrap().contains(why), "{why}");

@@ -83,7 +83,7 @@ fn an_outcome_that_the_causes_do_not_explain_is_a_difference() {
         "2026-01-20T02:00:05Z,A,Microsoft-Windows-FailoverClustering,1672,Cluster node 'C' has been quarantined.\n",
     );
     assert!(
-        replay.differences[0].starts_with("In the files C went into quarantine"),
+        replay.differences[0].starts_with("In the files, C went into quarantine"),
         "{:?}",
         replay.differences
     );

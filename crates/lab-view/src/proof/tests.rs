@@ -78,8 +78,8 @@ fn unclustered_vm_or_vm_on_local_disk_fails() {
         passed: VM1 survives the loss of any cable (6 cables tried).
     "#]].assert_eq(&with_vm_in(SHARED));
     expect_test::expect![[r#"
-        failed: The cluster cannot move VM1. Its files are on a local disk of N1, which no other host sees.
-        failed: When N1 loses power, VM1 stays down. Its files are on a local disk of N1, which no other host sees. [host-0]
+        failed: The cluster cannot move VM1. Its files are on a local disk of N1, which no other host can access.
+        failed: When N1 loses power, VM1 stays down. Its files are on a local disk of N1, which no other host can access. [host-0]
         passed: VM1 survives the loss of any cable (6 cables tried).
     "#]].assert_eq(&with_vm_in(r"C:\VMs"));
 }
@@ -108,9 +108,9 @@ fn a_switch_on_one_host_only_or_a_dvd_stops_the_move() {
     let vm = start_vm(&mut lab, SHARED, Some("Office"));
     give(&mut lab, Command::AddVmRole(vm));
     expect_test::expect![[r#"
-        failed: VM1 could not be moved to N2: the virtual switch it is connected to does not exist there (21159). Create a switch of the same name on that host. [vm-0]
+        failed: VM1 could not be moved to N2: its virtual switch does not exist on that host (21159). Create a switch of the same name on that host. [vm-0]
         failed: When N1 loses power, VM1 stays down. No remaining node can start it. [host-0]
-        failed: When the cable Heartbeat of N1 is pulled, VM1 runs, but its users cannot reach it. [cable-0]
+        failed: When the cable Heartbeat of N1 is pulled, VM1 is running, but its users cannot reach it. [cable-0]
     "#]].assert_eq(&sentences(&lab));
 
     let mut lab = cluster(WitnessKind::Disk);
@@ -129,7 +129,7 @@ fn before_protected_networks_a_pulled_cable_cuts_users_off() {
     expect_test::expect![[r#"
         passed: Every VM moves to another node while it runs.
         passed: Every VM survives the loss of any host (2 hosts tried).
-        failed: When the cable Public of HV1 is pulled, SQL1 runs, but its users cannot reach it. [cable-0]
+        failed: When the cable Public of HV1 is pulled, SQL1 is running, but its users cannot reach it. [cable-0]
     "#]]
     .assert_eq(&sentences(&lab));
 }

@@ -225,7 +225,7 @@ pub(super) const GET_QUORUM_MATRIX: Cmdlet = Cmdlet {
         },
         Example {
             script: "Use-LabPreset cluster -Nodes 3 -Witness None -Era 2022 -Seed 1\n(Get-LabQuorumMatrix | Where-Object Verdict -eq Depends)[0].Because",
-            output: "All at once: 1 of 3 votes left, 2 needed. One after another: alive in 1 of 2 orders, such as N1, then N3; else down, such as N3, then N1: 0 of 1 vote left, 1 needed.",
+            output: "If they fail at once: 1 of 3 votes left, 2 needed. If they fail one after another, the cluster survives 1 of 2 orders, such as N1, then N3. It stops in the others, such as N3, then N1: 0 of 1 vote left, 1 needed.",
         },
         Example {
             script: "Use-LabPreset s2d -Seed 1\n(Get-LabQuorumMatrix)[1, 3]",

@@ -43,7 +43,7 @@ fn each_suggestion_gets_its_own_reason() {
         (vec![heartbeat.clone()], "Heartbeats use every cluster network"),
         (vec![storage], "HV1 reaches Volume1"),
         (vec![witness.clone()], "It has 1 of 1 vote and needs 1."),
-        (vec![witness, power.clone()], "are down. The power of HV1 was cut. The cluster has lost quorum"),
+        (vec![witness, power.clone()], "are down. HV1 lost power. The cluster has lost quorum"),
         (vec![off], "You stopped SQL1."),
     ];
     for (commands, reason) in table {
@@ -114,11 +114,11 @@ fn result_explains_what_restarts_the_vms() {
     lab.session.advance_by(SimDuration::from_secs(10));
     assert!(result_text(&lab).starts_with("2 of 3 VMs are running."), "nothing was done");
     lab.submit(Command::CutPower(vec![HostId(0)])).unwrap_or_else(|reason| panic!("{reason:?}"));
-    assert_eq!(result_text(&lab), "The power of HV1 was cut.", "no time has passed");
+    assert_eq!(result_text(&lab), "HV1 lost power.", "no time has passed");
     lab.session.advance_by(SimDuration::from_secs(1));
     let words = result_text(&lab);
     assert!(
-        words.ends_with("down. The power of HV1 was cut. The cluster has not confirmed the failure yet."),
+        words.ends_with("down. HV1 lost power. The cluster has not confirmed the failure yet."),
         "{words}"
     );
     lab.session.advance_by(SimDuration::from_secs(330));
@@ -186,7 +186,7 @@ fn each_power_cut_behind_an_outage_is_named() {
     let words = result_text(&after_script(
         "datacenter -Era 2019 -Nodes 4 -VMs 8; (Get-Cluster).ResiliencyDefaultPeriod = 900; 'N1', 'N2' | % { Stop-LabHost $_ -TurnOff; Wait-Lab 1m }",
     ));
-    assert!(words.contains("The power of N1 was cut. The power of N2 was cut."), "{words}");
+    assert!(words.contains("N1 lost power. N2 lost power."), "{words}");
 }
 
 #[test]
@@ -213,7 +213,7 @@ fn result_reports_the_current_state_and_not_an_earlier_one() {
     for (script, says, not) in [
         (
             "Disable-LabNetwork Public; Wait-Lab 5s; Invoke-LabFault ArrayDown ARRAY1; Wait-Lab 100s; Enable-LabNetwork Public",
-            "storage does not answer",
+            "storage is not responding",
             "Public went down",
         ),
         (
@@ -225,7 +225,7 @@ fn result_reports_the_current_state_and_not_an_earlier_one() {
         ),
         (
             "Stop-ClusterGroup WEB1; Move-ClusterVirtualMachineRole SQL1 -MigrationType Quick -Wait 0; Wait-Lab 5s; Stop-LabHost HV1 -TurnOff",
-            "that a failure ended",
+            "that a failure interrupted",
             "moved and restored",
         ),
         (
@@ -243,7 +243,7 @@ fn result_reports_the_current_state_and_not_an_earlier_one() {
 fn failure_during_a_migration_is_reported() {
     let start = "Use-LabPreset two-node-csv -Era 2022; $LabWaitPreference = 'None'; Move-ClusterVirtualMachineRole SQL1; Wait-Lab 10s";
     for (rest, says) in [
-        ("Invoke-LabFault ArrayDown ARRAY1; Wait-Lab 5s", "their disks do not answer"),
+        ("Invoke-LabFault ArrayDown ARRAY1; Wait-Lab 5s", "their disks are not responding"),
         ("Stop-LabHost HV2 -TurnOff; Wait-Lab 5m", "SQL1 could not be moved to HV2: the other host"),
     ] {
         let mut lab = Lab::open(&Route::Break).expect("it is a lab");
@@ -289,9 +289,9 @@ fn result_reports_the_effects_of_a_command() {
     let ends = [
         "12 drives joined the pool.",
         "The volume Data was created in the pool.",
-        "N2 is paused. Volume1 is offline: the pool has lost its quorum, because none of its voting drives answers. N1 is off.",
+        "N2 is paused. Volume1 is offline because no voting drive of the pool responds, so the pool has lost quorum. N1 is off.",
         "The cluster is running on 2 of 2 nodes.",
-        "VM1 runs on HV1. The cluster is running on 2 of 2 nodes.",
+        "VM1 is running on HV1. The cluster is running on 2 of 2 nodes.",
     ];
     let told = scripts.map(|script| result_text(&after_script(script)));
     assert!(told.iter().zip(ends).all(|(words, end)| words.ends_with(end)), "{told:#?}");
@@ -341,7 +341,7 @@ fn a_change_on_several_hosts_names_them_all() {
     let mut lab = Lab::open(&Route::Break).expect("it is a lab");
     lab_shell::Shell::new()
         .run("New-VMSwitch Test -SwitchType Private -ComputerName HV1, HV2", &mut lab.session);
-    assert_eq!(result_text(&lab), "A virtual switch was created on HV2. The same goes for HV1.");
+    assert_eq!(result_text(&lab), "A virtual switch was created on HV2. The same applies to HV1.");
 }
 
 #[test]
@@ -368,7 +368,7 @@ fn successful_migration_does_not_hide_an_unresponsive_disk() {
         $LabWaitPreference = 'None'; Stop-Computer N3 -Force; Wait-Lab 45s";
     lab_shell::Shell::new().run(night, &mut lab.session);
     assert!(
-        result_text(&lab).contains("are running, but their disks do not answer."),
+        result_text(&lab).contains("are running, but their disks are not responding."),
         "{}",
         result_text(&lab)
     );
@@ -392,7 +392,7 @@ fn wizard_forces_quorum_which_is_reported_until_a_majority_returns() {
     let mut lab = after_script("datacenter -Era 2019 -Nodes 3 -VMs 3; Stop-LabHost N1, N2 -TurnOff");
     play(&mut lab.session, "forced-start", None, &[]);
     lab.session.advance_by(SimDuration::from_secs(600));
-    assert!(result_text(&lab).ends_with("because its start was forced."), "{}", result_text(&lab));
+    assert!(result_text(&lab).ends_with("because quorum was forced."), "{}", result_text(&lab));
     lab_shell::Shell::new().run("Start-LabHost N1, N2; Wait-Lab 10m", &mut lab.session);
     assert!(!result_text(&lab).contains("forced"), "{}", result_text(&lab));
 }
@@ -407,7 +407,7 @@ fn stalled_work_is_not_reported_as_progress() {
         ),
         (
             r"Move-VMStorage SQL1 C:\ClusterStorage\Volume1\X -ComputerName HV1; Wait-Lab 3s; Invoke-LabFault ArrayDown ARRAY1",
-            "the copy waits",
+            "the copy has stalled",
         ),
     ] {
         let mut lab = after_script("two-node-csv -Era 2022");
@@ -436,7 +436,7 @@ fn an_updating_run_says_what_it_waits_for() {
     let words = result_text(&after_script(night));
     assert!(
         words.starts_with(
-            "The updating run waits for healthy volumes before N3, node 3 of 3. The volume Volume1"
+            "The updating run is waiting for healthy volumes before it updates N3 (node 3 of 3). The volume Volume1"
         ),
         "{words}"
     );
@@ -476,7 +476,7 @@ fn a_lost_leader_does_not_make_a_volume_unreachable() {
         "two-node-csv -Era 2022; Invoke-LabFault ArrayDown ARRAY1; Wait-Lab 42m; Clear-LabFault ArrayDown ARRAY1",
     );
     lab_shell::Shell::new().run("Stop-LabHost HV2 -TurnOff; Wait-Lab 5s", &mut lab.session);
-    assert!(result_text(&lab).contains("HV1 reaches it now"), "{}", result_text(&lab));
+    assert!(result_text(&lab).contains("HV1 can reach the volume again"), "{}", result_text(&lab));
 }
 
 #[test]
@@ -490,7 +490,7 @@ fn cancelling_a_planned_failure_is_not_reported_as_a_repair() {
 #[test]
 fn a_lost_quorum_names_every_node_that_is_off() {
     let said = result_text(&after_script("s2d; Stop-LabHost N1 -TurnOff; Stop-LabHost N2 -TurnOff"));
-    assert!(said.contains("The power of N1 was cut. N2 is off too. The cluster has lost quorum"), "{said}");
+    assert!(said.contains("N1 lost power. N2 is off too. The cluster has lost quorum"), "{said}");
 }
 
 #[test]
