@@ -69,21 +69,10 @@ impl Effect<'_> {
     /// The same, if an outage may be shorter by `most`.
     pub(super) fn occurs_within(&self, most: SimDuration, session: &Session, run: &Engine<World>) -> bool {
         match self {
-            Self::Outage(outage) => {
-                let (from, until) = (outage.from(), outage.until());
-                let other = impact_of(run.model(), run.log(), outage.who, run.now());
-                let has_same_request = |other: &Impact| {
-                    !self.is_requested() || !other.time(from, until, |it| !it.state.is_lost()).is_zero()
-                };
-                let percent = outage.phases.iter().map(|it| it.percent).min().unwrap_or_default();
-                let slack = slack(outage).min(most);
-                other.filter(has_same_request).is_some_and(|other| {
-                    let down = other.time(from, until, |it| it.percent >= percent);
-                    // A save that completes is no downtime, so it must not hide the failure that broke it off.
-                    let lost = other.time(from, until, |it| it.state.is_lost());
-                    !down.is_zero() && down + slack >= until.since(from) && lost + slack >= outage.lost()
-                })
-            }
+            // A drain may have kept the VM down just as long. It must not hide what cost the quorum.
+            Self::Outage(outage) => equally_long(outage, most, run).is_some_and(|other| {
+                without_quorum(outage, outage) <= LATER || !without_quorum(&other, outage).is_zero()
+            }),
             Self::Stall(stall) => stall.is_as_long_in(run.log()),
             // Each new leader asks a lost witness again. What made it the leader did not break the witness.
             Self::Event(record) if lacks_witness_as_before(session, record, run) => true,
@@ -95,6 +84,11 @@ impl Effect<'_> {
                     && has_same_obstacles(run, session, record)
             }
         }
+    }
+
+    /// True if users are down just as long in another run, for whatever reason.
+    pub(super) fn is_as_long_in(&self, run: &Engine<World>) -> bool {
+        matches!(self, Self::Outage(outage) if equally_long(outage, SLACK, run).is_some())
     }
 
     /// True if this outage began with a move or is the routine of an updating run, and by its end another run has had as many of those.
@@ -174,8 +168,33 @@ impl Effect<'_> {
 
     /// True for an outage that began with a request to stop.
     fn is_requested(&self) -> bool {
-        matches!(self, Self::Outage(outage) if outage.phases.first().is_some_and(|it| !it.state.is_lost()))
+        matches!(self, Self::Outage(outage) if began_on_request(outage))
     }
+}
+
+fn began_on_request(outage: &Impact) -> bool {
+    outage.phases.first().is_some_and(|it| !it.state.is_lost())
+}
+
+/// The downtime of the same VM or service in another run, unless it is shorter by more than `most` during this outage.
+fn equally_long(outage: &Impact, most: SimDuration, run: &Engine<World>) -> Option<Impact> {
+    let (from, until) = (outage.from(), outage.until());
+    let other = impact_of(run.model(), run.log(), outage.who, run.now())?;
+    let has_same_request =
+        !began_on_request(outage) || !other.time(from, until, |it| !it.state.is_lost()).is_zero();
+    let percent = outage.phases.iter().map(|it| it.percent).min().unwrap_or_default();
+    let down = other.time(from, until, |it| it.percent >= percent);
+    // A save that completes is no downtime, so it must not hide the failure that broke it off.
+    let lost = other.time(from, until, |it| it.state.is_lost());
+    let slack = slack(outage).min(most);
+    let is_as_long = !down.is_zero() && down + slack >= until.since(from) && lost + slack >= outage.lost();
+    (has_same_request && is_as_long).then_some(other)
+}
+
+/// For how long `impact` lacked a cluster during `outage`.
+fn without_quorum(impact: &Impact, outage: &Impact) -> SimDuration {
+    let lacks_it = |state| matches!(state, State::Vm(Reason::QuorumLost | Reason::NoService));
+    impact.time(outage.from(), outage.until(), |it| lacks_it(it.state))
 }
 
 /// How much shorter an outage may be in a replay, and still be the same one.

@@ -89,7 +89,7 @@ impl Answer {
             _ => [context.cause()].into_iter().chain(obstacles.filter(|_| failed_drain.is_none())).collect(),
         };
         cause.extend(further_causes_sentence(session, &self.impact));
-        cause.extend(networks.past.map(|it| format!("At that time, {}.", commands::clause(&it))));
+        cause.extend(networks.past.map(|it| format!("The state at that time: {it}")));
         cause.extend(self.remarks.iter().filter_map(|it| remark_sentence(session, self, it)));
         let further = [
             placement_sentence(session, self),

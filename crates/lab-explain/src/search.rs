@@ -80,16 +80,20 @@ impl Trials<'_> {
             }
             let only_delays =
                 || action.kind == Suspect::Failure && effect.comes_sooner_in(session, &replay.engine);
-            if effect.occurs_in(session, &replay.engine) || only_delays() {
+            let prolongs = has_trigger
+                && action.start + AT_ONCE < effect.start()
+                && effect.is_only_shorter_in(&replay.engine);
+            // An action that did not begin the outage is a cause only if it has really made the outage longer.
+            let adds_no_time = || {
+                (prolongs || effect.start() + AT_ONCE < action.start) && effect.is_as_long_in(&replay.engine)
+            };
+            if effect.occurs_in(session, &replay.engine) || only_delays() || adds_no_time() {
                 found.innocent.extend((action.kind == Suspect::Failure).then_some(action));
                 skips_old |= is_old;
                 continue;
             }
             let later = Vec::from_iter(found.causes.iter().map(|(it, _)| it.commands[0]));
-            let part = if has_trigger
-                && action.start + AT_ONCE < effect.start()
-                && effect.is_only_shorter_in(&replay.engine)
-            {
+            let part = if prolongs {
                 Part::Prolonged
             } else if self.only_places_roles(action, &later, effect) {
                 Part::PlacedRoles

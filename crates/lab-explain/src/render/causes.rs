@@ -101,7 +101,12 @@ pub(super) fn clauses(session: &Session, causes: &[Cause]) -> String {
         2 => format!("{} twice", same[0].clause(session)),
         times => format!("{} {times} times", same[0].clause(session)),
     };
-    listed(causes.chunk_by(|cause, next| is_repeat(session, cause, next)).map(clause).collect())
+    let all = Vec::from_iter(causes.chunk_by(|cause, next| is_repeat(session, cause, next)).map(clause));
+    // Without the comma, "a drain of N2 and N1 lost power" would read as one clause.
+    match &all[..] {
+        [earlier @ .., last] if !earlier.is_empty() => format!("{}, and {last}", earlier.join(", ")),
+        _ => all.concat(),
+    }
 }
 
 pub(super) fn remark_sentence(session: &Session, answer: &Answer, remark: &Remark) -> Option<String> {

@@ -60,7 +60,7 @@ fn maintenance_sentence(world: &World, pause: &Command, stop: &Command) -> Optio
 }
 
 /// A sentence as a part of another one.
-pub(super) fn clause(sentence: &str) -> String {
+fn clause(sentence: &str) -> String {
     let text = sentence.trim_end_matches('.');
     match text.split_once(' ') {
         Some((article @ ("The" | "A" | "An"), rest)) => {
