@@ -93,7 +93,9 @@ fn every_address_of_the_manual_in_the_product_has_its_page_and_anchor() {
     let (mut count, mut broken) = (0, Vec::new());
     for file in files.iter().filter(is_product) {
         // Code completes an address that ends in `#{}`.
-        for address in between(&file.text, "\"docs/", '"').map(|address| address.trim_end_matches("#{}")) {
+        let addresses = between(&file.text, "\"docs/", '"').map(|address| address.trim_end_matches("#{}"));
+        // The build writes that list.
+        for address in addresses.filter(|address| *address != "offline.txt") {
             count += 1;
             let source =
                 format!("docs/{}", address.replace(".html", ".md").replace("docs.css", "theme/docs.css"));

@@ -2,6 +2,9 @@
 
 mod folder;
 mod logs;
+// The manual shows the output on Linux.
+#[cfg(unix)]
+mod manual;
 mod program;
 mod real_files;
 mod scripts;

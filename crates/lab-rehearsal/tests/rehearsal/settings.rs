@@ -111,10 +111,12 @@ fn a_vm_that_does_not_fit_is_named() {
 
 #[test]
 fn the_plan_and_the_guide_name_what_is_not_imported() {
-    let guide = include_str!("../../../../docs/import.md").replace("\n  ", " ").replace("\n* ", "\n");
+    let page = expect_test::expect_file!["../../../../docs/reference/not-imported.md"];
+    let text = page.data();
+    let (introduction, _) = text.split_once("\n* ").expect("the list follows an introduction");
     let notes = small_plan("VirtualMachine").left_out;
     let notes = &notes[notes.iter().position(|it| it.starts_with("Not imported")).unwrap()..];
-    assert!(guide.contains(&format!("\n\n{}\n\n", notes.join("\n"))), "{notes:#?}");
+    page.assert_eq(&format!("{introduction}\n* {}\n", notes.join("\n* ")));
     let built = [table::SMB_LIMIT_SET.name, table::SMB_LIMIT_FACTOR.name, table::PROCESSOR_COUNT.name];
     for row in table::STORED
         .iter()

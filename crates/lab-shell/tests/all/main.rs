@@ -8,6 +8,7 @@ mod lessons;
 mod limits;
 mod mirror;
 mod prompts;
+mod reference;
 mod running;
 mod shipped;
 mod stored_runs;

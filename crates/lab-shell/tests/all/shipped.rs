@@ -1,14 +1,13 @@
 //! Every script that is shipped with the page runs to its end, and an independent PowerShell parser accepts
-//! it. The cmdlet reference is generated here; `UPDATE_EXPECT=1` rewrites it.
+//! it.
 
 use std::fs;
 use std::path::Path;
 
 use lab_session::Session;
-use lab_shell::cmdlet::{self, AnyCmdlet};
-use lab_shell::{Item, Shell, help};
+use lab_shell::{Item, Shell};
 
-use crate::support::{Console, empty_lab};
+use crate::support::empty_lab;
 
 /// The scripts by name.
 fn scripts() -> Vec<(String, String)> {
@@ -65,48 +64,4 @@ fn shipped_scripts_are_accepted_by_another_parser() {
         let tree = parser.parse(text.to_lowercase(), None).expect("no time limit is set");
         assert!(!tree.root_node().has_error(), "{name}\n{}", tree.root_node().to_sexp());
     }
-}
-
-#[test]
-fn cmdlet_reference_matches_the_help() {
-    let page = expect_test::expect_file!["../../../../docs/cmdlets.md"];
-    let mut text = page.data().split_once("\n## ").expect("the modules follow an introduction").0.to_owned();
-    let mut all = cmdlet::all().to_vec();
-    all.sort_by_key(|it| (heading(it).to_lowercase(), it.noun(), it.name));
-    for module in all.chunk_by(|a, b| heading(a) == heading(b)) {
-        text += &format!("\n## {}\n\n", heading(module[0]));
-        text.extend(module.iter().map(|it| entry(it)));
-    }
-    page.assert_eq(&text);
-}
-
-fn heading(it: &AnyCmdlet) -> &'static str {
-    match cmdlet::module_of(it.name) {
-        _ if it.noun().starts_with("Lab") => "The lab",
-        module if module.is_empty() || module.starts_with("Microsoft.PowerShell") => "PowerShell and Windows",
-        module => module,
-    }
-}
-
-fn entry(it: &AnyCmdlet) -> String {
-    let aliases = if it.aliases.is_empty() { String::new() } else { format!(" ({})", it.aliases.join(", ")) };
-    let params = it.signature.iter().map(|param| format!("-{}: {}", param.name, param.about)).collect();
-    let parts =
-        [vec![help::syntax(it)], params, help::examples(it)].into_iter().filter(|lines| !lines.is_empty());
-    let text = parts.map(|lines| lines.join("\n")).collect::<Vec<_>>().join("\n\n");
-    let (name, synopsis) = (it.name, lab_text::html::escape(it.synopsis));
-    let summary = format!("<summary><b>{name}</b>{aliases} {synopsis}</summary>");
-    let notes: String =
-        it.notes.iter().map(|note| ["<p>", &lab_text::html::escape(note), "</p>\n\n"].concat()).collect();
-    format!("<details id=\"{name}\">{summary}\n\n{notes}```text\n{text}\n```\n</details>\n")
-}
-
-#[test]
-fn the_classroom_script_of_the_manual_builds_a_file_server() {
-    let (_, section) =
-        include_str!("../../../../docs/console.md").split_once("id=\"classroom\"").expect("it is there");
-    let script =
-        section.split("```").nth(1).and_then(|it| it.strip_prefix("powershell")).expect("it has a script");
-    let question = "(Get-ClusterGroup FILES).State; (Get-ClusterNetwork).Role; (Get-Cluster).Domain";
-    assert_eq!(Console::after(script).run(question), ["Online", "ClusterAndClient", "school.example"]);
 }

@@ -12,6 +12,8 @@ pub(crate) mod dialog;
 pub(crate) mod dropdown;
 pub(crate) mod form;
 pub(crate) mod glossary;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod glossary_page;
 pub(crate) mod hand_in;
 pub(crate) mod icon;
 pub(crate) mod knobs;
