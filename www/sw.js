@@ -12,6 +12,8 @@ const OWN = /^([^/]+\.(js|css|wasm|svg)|(lab-[0-9a-f]{16}|snippets|fonts|docs)\/
 const HASHED = /-[0-9a-f]{8,16}(\/[^/]+|(_bg)?\.(js|wasm|css))$/;
 const CODE = /\.(js|css|wasm)$/;
 const DOCUMENT = /(\/|\.html)$/;
+// The build lists the files of the manual here.
+const MANUAL_LIST = "docs/offline.txt";
 // The page does not name these, and the lab works without them.
 const EXTRAS = [
   "fonts/red-hat-text-400.woff2",
@@ -19,42 +21,7 @@ const EXTRAS = [
   "fonts/red-hat-mono-400.woff2",
   "style.css",
   "mark.html",
-  "docs/docs.css",
-  "docs/memory-copy.html",
-  "docs/quorum.html",
-  "docs/failover.html",
-  "docs/shared-disk.html",
-  "docs/half-day.html",
-  "docs/handout.html",
-  "docs/scripts/half-day.set.txt",
-  "docs/cmdlets.html",
-  "docs/command-line.html",
-  "docs/console.html",
-  "docs/import.html",
-  "docs/storage-spaces-direct.html",
-  "docs/converged-networks.html",
-  "docs/scripts/Get-ClusterInventory.ps1",
-  "docs/lessons.html",
-  "docs/rules.html",
-  "docs/sweeps.html",
-  "docs/sweeps/array.sh",
-  "docs/sweeps/failover.ps1",
-  "docs/sweeps/job.yaml",
-  "docs/upgrading.html",
-  "docs/versions.html",
-  "docs/workshop.html",
-  "docs/scripts/sql1.lesson.md",
-  "docs/scripts/s1-two-node-csv.ps1",
-  "docs/scripts/Export-ClusterInventory.ps1",
-  "docs/scripts/Get-ClusterCapacity.ps1",
-  "docs/scripts/Get-GuestReport.ps1",
-  "docs/scripts/Invoke-RollingPatch.ps1",
-  "docs/scripts/Measure-Failover.ps1",
-  "docs/scripts/New-HyperVCluster.ps1",
-  "docs/scripts/Optimize-CsvOwnership.ps1",
-  "docs/scripts/Set-AntiAffinity.ps1",
-  "docs/scripts/Test-ClusterHealth.ps1",
-  "docs/scripts/Test-MigrationReadiness.ps1",
+  MANUAL_LIST,
 ];
 // A hung connection never fails, so serve the cached response after this time.
 const PATIENCE_MS = 3000;
@@ -130,9 +97,17 @@ async function keepSite() {
   const [html, before] = [await page.clone().text(), await keptPage()];
   const extras = allFiles(html).filter((url) => !CODE.test(url)).concat(EXTRAS.map(absolute));
   await Promise.all(codeOf(html).map(keepFile));
-  await Promise.allSettled(extras.map(async (url) => (html === before && (await kept(keyOf(url)))) || keepFile(url)));
+  const refresh = async (url) => (html === before && (await kept(keyOf(url)))) || keepFile(url);
+  await Promise.allSettled(extras.map(refresh));
+  await Promise.allSettled((await manualFiles()).map(refresh));
   if (!(await areKept(codeOf(html)) && await put(PAGE, page))) throw new Error("no room");
   if (before && html !== before) await keepOnly(codeOf(html).concat(codeOf(before)));
+}
+
+/** @returns {Promise<string[]>} The addresses in the cached list of the manual's files. */
+async function manualFiles() {
+  const list = (await (await kept(absolute(MANUAL_LIST)))?.text()) ?? "";
+  return list.split("\n").filter(Boolean).map((name) => absolute(`docs/${name}`));
 }
 
 // Learning platforms serve index.html only by that name, and answer a request for its folder with a file list.

@@ -113,11 +113,12 @@ fn each_screen(tab: &Tab, size: (u32, u32), look: &mut dyn FnMut(&str)) {
 
 /// Visits every page of the manual, and passes its name to `look`.
 fn each_page(tab: &Tab, look: &mut dyn FnMut(&str)) {
-    let folder = Site::folder().join("docs");
-    let files = fs::read_dir(folder).expect("there are pages").flatten();
-    let mut names: Vec<String> = files.filter_map(|file| file.file_name().into_string().ok()).collect();
-    names.sort();
-    for name in names.iter().filter(|name| name.ends_with(".html")) {
+    // The search index has every page that is not a redirect.
+    let index = fs::read_to_string(Site::folder().join("docs/search.txt")).expect("the manual has a search");
+    let addresses = index.lines().filter_map(|line| line.split('\t').next());
+    // The pages of the cmdlets all have the same form.
+    let is_distinct = |name: &&str| !name.starts_with("cmdlets/") || *name == "cmdlets/mpio.html";
+    for name in addresses.filter(|address| !address.contains('#')).filter(is_distinct) {
         tab.goto(&format!("docs/{name}"));
         tab.wait_until("it is read", |tab| tab.script("return document.readyState", &[]) == "complete");
         look(&format!("docs/{name}"));

@@ -193,7 +193,7 @@ fn the_one_file_lab_runs_a_lesson_and_shows_the_guide_without_a_server() {
         assert_all_parts_work(tab);
         tab.css(".home").click();
         tab.css("[href='docs/index.html']").click();
-        tab.wait_for_text("Select, do, break");
+        tab.wait_for_text("Where to begin");
     });
 }
 

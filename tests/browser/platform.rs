@@ -50,7 +50,7 @@ fn file_extensions(folder: &Path) -> Vec<String> {
 #[test]
 fn web_config_has_every_type_of_the_site_and_the_lab_works_under_the_policy_of_the_hosting_page() {
     let read = |name| fs::read_to_string(Site::folder().join(name)).expect("it is part of the site");
-    let (config, page) = (read("web.config"), read("docs/hosting.html"));
+    let (config, page) = (read("web.config"), read("docs/how-to/host.html"));
     // `.nojekyll` has no ending, and is never requested.
     for ending in file_extensions(&Site::folder())
         .iter()

@@ -165,7 +165,7 @@ mod tests {
     #[test]
     fn the_page_for_trainers_names_the_budget_of_lesson_1() {
         let figure = format!("at most {} kB", LESSON_BUDGET / 1_000);
-        assert!(include_str!("../../../docs/workshop.md").contains(&figure), "{figure}");
+        assert!(include_str!("../../../docs/how-to/teach.md").contains(&figure), "{figure}");
     }
 
     #[test]

@@ -27,6 +27,7 @@ fn listed(test: &str, licence: &str, (file, text): (&str, &str)) -> Result<Strin
         ("lab/web/src/lib.rs", ""),
         ("lab/.cargo/deny.toml", "[licenses]\nallow = [\n  \"MIT\", # not \"Zlib\"\n  \"Apache-2.0\",\n]"),
         ("lab/.tools/npm/node_modules/esbuild/LICENSE.md", "The text of esbuild"),
+        ("lab/.tools/npm/node_modules/minisearch/LICENSE.txt", "The text of MiniSearch"),
         ("lab/www/fonts/OFL.txt", "The text of the fonts"),
         ("lab/LICENSE-MIT", "The MIT text"),
         ("lab/LICENSE-APACHE", "The Apache text"),

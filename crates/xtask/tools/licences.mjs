@@ -78,6 +78,7 @@ function add(user, text) {
 add("the Rust standard library", read("LICENSE-APACHE"));
 add("the fonts", read("www/fonts/OFL.txt"));
 add("esbuild", read(".tools/npm/node_modules/esbuild/LICENSE.md"));
+add("MiniSearch", read(".tools/npm/node_modules/minisearch/LICENSE.txt"));
 crates.forEach((it) => textsOf(it).forEach((text) => add(it.name, text)));
 
 const lines = [
@@ -86,6 +87,7 @@ const lines = [
   "The Rust standard library: MIT OR Apache-2.0, and Unicode-3.0 for its Unicode tables; The Rust Project Developers",
   "The fonts Red Hat Text and Red Hat Mono: OFL-1.1; The Red Hat Project Authors",
   "Helper functions that esbuild adds to scripts: MIT; Evan Wallace",
+  "MiniSearch, which searches the manual: MIT; Luca Ongaro",
   ...crates.map((it) => `${it.name} ${it.version}: ${it.license}${it.authors.map((who) => `; ${who.replace(/ <.*/, "")}`).join("")}`),
   ...[...texts.values()].map(({ text, users }) => `\n${"=".repeat(80)}\nFor ${[...users].join(", ")}:\n\n${text}`),
 ];

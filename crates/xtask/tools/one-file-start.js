@@ -7,7 +7,7 @@
   let source;
 
   window.fetch = async (path) => {
-    const name = address(path).pathname.slice(1);
+    const name = address(path, shown).pathname.slice(1);
     if (name === "wolfpack.html") return new Response(source);
     const bytes = Uint8Array.from(atob(stored(name).text), (letter) => letter.charCodeAt());
     return new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream("gzip")));
@@ -29,15 +29,17 @@
     const name = link && new URL(link.href).searchParams.get("page");
     if (!name || event.button > 1) return;
     event.preventDefault();
-    const href = URL.createObjectURL(new Blob([await (await fetch(name)).blob()], { type: "application/octet-stream" }));
+    const href = URL.createObjectURL(new Blob([await (await fetch(`/${name}`)).blob()], { type: "application/octet-stream" }));
     Object.assign(document.createElement("a"), { href, download: link.download || name.split("/").pop() }).click();
   }
 
   async function showPage() {
-    const text = await (await fetch(shown)).text();
+    const text = await (await fetch(`/${shown}`)).text();
     if (shown.endsWith(".html")) document.body.innerHTML = text.slice(text.indexOf("<div"));
     else document.body.replaceChildren(Object.assign(document.createElement("pre"), { textContent: text }));
+    for (const target of document.links) redirect({ target });
     if (location.hash) location.replace(location.hash);
+    dispatchEvent(new Event("manual-shown"));
   }
 
   // Offers a lesson that is packed into this file. If it has one variant, it opens at once where the learner left it.

@@ -15,6 +15,7 @@ const bundle = ["--bundle", "--minify", "--global-name=oneFile", `--define:impor
 const script = [
   esbuild(`${site}/${program}`, ...bundle),
   readFileSync(new URL("one-file-start.js", import.meta.url), "utf8"),
+  read("docs/manual.js"),
   read("boot.js"),
 ].join("\n").replaceAll("\r", "");
 
@@ -29,8 +30,8 @@ const LEFT_OUT = /<(picture|iframe)\b.*?<\/\1>/gs;
 const packed = (name) => (name.endsWith(".html") ? read(name).replace(LEFT_OUT, "") : read(name, null));
 const data = filesOf(site)
   .filter((name) => /\.wasm$|^docs\/(?!pictures\/)|^[^/]+\.txt$/.test(name))
-  // It holds only copies.
-  .filter((name) => !name.endsWith("figure_chunks.wasm"))
+  // The first holds only copies, and the second is inline.
+  .filter((name) => !name.endsWith("figure_chunks.wasm") && name !== "docs/manual.js")
   .map((name) => `<script type="text/plain" data-file="${name}">${gzipSync(packed(name), { level: 9 }).toString("base64")}</script>`);
 
 const hash = createHash("sha256").update(script).digest("base64");

@@ -189,7 +189,7 @@ fn the_one_file_lab_saves_what_its_download_links_name() {
     let file = format!("file://{}", Site::folder().join("wolfpack.html").display());
     in_browser_with(Setup { visits: false, ..Setup::default() }, |tab| {
         for (page, link) in
-            [("#import", "a[download]"), ("?page=docs/import.html", "a[href$='Inventory.ps1']")]
+            [("#import", "a[download]"), ("?page=docs/how-to/import.html", "a[href$='Inventory.ps1']")]
         {
             tab.visit(&format!("{file}{page}"));
             tab.script(WATCH_SAVING, &[]);

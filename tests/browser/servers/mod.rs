@@ -1,4 +1,4 @@
-//! The settings that `docs/hosting.md` prints, on real servers: `cargo xtask test build servers`.
+//! The settings that `docs/how-to/host.md` prints, on real servers: `cargo xtask test build servers`.
 
 mod server;
 
@@ -10,7 +10,7 @@ use serde_json::json;
 use crate::helpers::wait_for_parts;
 use server::{Folder, OWN_HEADERS, Server, files, program};
 
-const PAGE: &str = include_str!("../../../docs/hosting.md");
+const PAGE: &str = include_str!("../../../docs/how-to/host.md");
 const SECOND_VISIT_BYTES: u64 = 50_000;
 /// Plain http never has it.
 const OFFLINE: &str = "Offline use";

@@ -253,9 +253,9 @@ impl Tab {
         self.session().devtools("HeapProfiler.collectGarbage", &json!({}));
     }
 
-    /// A screenshot of the viewport, as WebP.
-    pub fn webp(&self) -> Vec<u8> {
-        self.capture(&json!({ "format": "webp", "quality": 90 }))
+    /// A screenshot of the viewport, as lossy WebP with a quality below 100.
+    pub fn webp(&self, quality: u8) -> Vec<u8> {
+        self.capture(&json!({ "format": "webp", "quality": quality }))
     }
 
     fn capture(&self, wanted: &Value) -> Vec<u8> {

@@ -65,6 +65,9 @@ pub(super) fn write(workspace: &Workspace, program: &Program, profile: Profile) 
 /// Writes the files that are not copies of those in `www/`.
 pub(super) fn write_generated(workspace: &Workspace, site: &Path) -> Result {
     manual::write(&workspace.root, site)?;
+    let mut bundler = esbuild(workspace)?;
+    bundler.current_dir(workspace.root.join("docs/theme")).args([manual::SCRIPT, "--bundle"]);
+    workspace.run_quietly("esbuild", bundler.arg(format!("--outdir={}", site.join("docs").display())))?;
     write_styles(workspace, site)
 }
 

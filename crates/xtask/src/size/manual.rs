@@ -6,7 +6,7 @@ use super::weigh::Bytes;
 use crate::error::{Error, Result};
 use crate::workspace::Workspace;
 
-const PAGE: &str = "docs/hosting.md";
+const PAGE: &str = "docs/how-to/host.md";
 /// A figure in the manual may be off by this much.
 const TOLERANCE_PERCENT: u64 = 3;
 

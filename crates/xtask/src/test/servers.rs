@@ -1,4 +1,4 @@
-//! The settings of `docs/hosting.md` on real nginx and Apache, and the site after Jekyll: `tests/browser/servers`.
+//! The settings of `docs/how-to/host.md` on real nginx and Apache, and the site after Jekyll: `tests/browser/servers`.
 
 use crate::build::Profile;
 use crate::error::{Error, Result};

@@ -46,8 +46,8 @@ pub(crate) struct Package {
 
 pub(super) const TOOLS: Package = Package {
     tool: Tool::Npm,
-    what: "binaryen, esbuild, axe-core, oxlint, typescript",
-    why: "they make the site small, and check it",
+    what: "binaryen, esbuild, axe-core, oxlint, typescript, minisearch",
+    why: "they make the site small, check it, and search its manual",
     folder: Workspace::npm,
     manifest: include_str!("../../tools/package.json"),
     lock: LOCK,

@@ -1,51 +1,34 @@
-//! Takes the pictures of the README and the manual in both themes, for `cargo xtask pictures`. Each always shows the
-//! same moment of the built site.
+//! Takes the pictures of the manual in both themes, and the README's animation, for `cargo xtask pictures`. Each always
+//! shows the same moment of the built site.
+
+mod animation;
 
 use std::fs;
 use std::path::Path;
 
 use lab_tests::browser::{Key, Setup, Tab, in_browser_with};
+use serde_json::json;
 
-/// The name, the console line, the panel, and the words that appear once the picture is ready.
-const PICTURES: [(&str, &str, &str, [&str; 2]); 7] = [
-    ("build", HALF_BUILT, "Build", ["Masking allows", "HV2 is not allowed to see Volume1"]),
-    (
-        "migration",
-        "Move-ClusterVirtualMachineRole SQL1 -Node HV2 -MigrationType Live -Wait 0; Wait-Lab 16s",
-        "Migration",
-        ["00:03:24.000", "Live migration of SQL1 from HV1 to HV2"],
-    ),
-    (
-        "stage",
-        "Move-ClusterVirtualMachineRole SQL1 -Node HV2 -MigrationType Live -Wait 0; Wait-Lab 13s",
-        "Datacenter",
-        ["00:03:21.000", "Live migration of SQL1"],
-    ),
-    (
-        "datacenter",
-        "Move-ClusterVirtualMachineRole WEB1 -Node HV2 | Out-Null; Wait-Lab 1m; Stop-LabHost HV1 -TurnOff; Wait-Lab 98s",
-        "Datacenter",
-        ["cut off 1:38", "20 of 20 heartbeats missed"],
-    ),
-    (
-        "quorum",
-        "Use-LabPreset cluster -Nodes 3 -Witness Disk -Era 2022",
-        "Quorum",
-        ["00:06:00.000", "Any one node fails"],
-    ),
-    (
-        "storage",
-        "Set-LabVMDiskLoad SQL1 400Mbps; Wait-Lab 5s",
-        "Storage",
-        ["00:03:13.000", "over its own path"],
-    ),
-    (
-        "guests",
-        "Use-LabPreset guest-cluster -Nodes 3 -Storage VHDSet -Era 2022",
-        "Datacenter",
-        ["00:07:00.000", "4 of 4 hosts up"],
-    ),
+use crate::animation::Frame;
+
+type Scene = fn(&Tab);
+
+const PICTURES: [(&str, Scene); 6] = [
+    ("migration", migration),
+    ("isolated", isolated),
+    ("build", build),
+    ("editor", editor),
+    ("incident", incident),
+    ("storage", storage),
 ];
+const PICTURE_QUALITY: u8 = 80;
+
+const ANIMATION_SIZE: (u32, u32) = (800, 450);
+const ANIMATION_QUALITY: u8 = 55;
+const FRAME_COUNT: u32 = 40;
+const FRAME_MS: u32 = 250;
+/// The last frame shows the result.
+const LAST_FRAME_MS: u32 = 2_500;
 
 /// Two hosts, of which only one may see the large LUN.
 const HALF_BUILT: &str = "Use-LabPreset empty; $both = 'HV1', 'HV2'; $both | % { New-LabHost $_ }; \
@@ -58,39 +41,113 @@ const HALF_BUILT: &str = "Use-LabPreset empty; $both = 'HV1', 'HV2'; $both | % {
     icm HV1 { Set-Disk 1 -IsOffline $false; Initialize-Disk 1; New-Partition 1 -UseMaximumSize | Format-Volume }; Clear-Host";
 
 fn main() {
-    for (name, line, panel, words) in PICTURES {
+    for (name, scene) in PICTURES {
         in_browser_with(Setup::complete(), |tab| {
-            show(tab, line, panel, words);
+            tab.resize(1366, 768);
+            tab.wait_for_lab();
+            scene(tab);
+            tab.wait_for_frames(60);
             for (theme, dark) in [("light", false), ("dark", true)] {
                 tab.prefer(dark, true);
-                let file = format!("../docs/pictures/{name}-{theme}.webp");
-                let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(file);
-                fs::write(path, tab.webp()).expect("the folder can be written");
+                save(&format!("pictures/{name}-{theme}.webp"), &tab.webp(PICTURE_QUALITY));
             }
         });
     }
+    in_browser_with(Setup::default(), |tab| save("memory-copy.webp", &record_memory_copy(tab)));
 }
 
-fn show(tab: &Tab, line: &str, panel: &str, words: [&str; 2]) {
-    tab.resize(1366, 768);
-    tab.wait_for_lab();
+fn save(name: &str, picture: &[u8]) {
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs").join(name);
+    fs::write(path, picture).expect("the folder can be written");
+}
+
+fn migration(tab: &Tab) {
+    let line = "Move-ClusterVirtualMachineRole SQL1 -Node HV2 -MigrationType Live -Wait 0; Wait-Lab 13s";
+    show_lab(tab, line, "Datacenter", "00:03:21.000");
+}
+
+fn isolated(tab: &Tab) {
+    let line =
+        "Move-ClusterVirtualMachineRole SQL1 -Node HV2 | Out-Null; Stop-LabHost HV2 -TurnOff; Wait-Lab 1m";
+    show_lab(tab, line, "Datacenter", "00:04:30.966");
+}
+
+fn build(tab: &Tab) {
+    show_lab(tab, HALF_BUILT, "Build", "Volume1");
+}
+
+fn storage(tab: &Tab) {
+    show_lab(tab, "Set-LabVMDiskLoad SQL1 400Mbps; Wait-Lab 5s", "Storage", "00:03:13.000");
+}
+
+fn editor(tab: &Tab) {
+    open_lab(tab);
+    drop_files(
+        tab,
+        ".console",
+        &[("Drain-Node.ps1", include_str!("../../../../docs/samples/Drain-Node.ps1"))],
+    );
+    tab.css("dialog[open] option[value=HV1]").click();
+    tab.css("#parameter-0").click();
+    tab.type_text("HV1");
+    tab.press(&[Key::Enter]);
+    tab.wait_for_text("HV1 is drained");
+}
+
+fn incident(tab: &Tab) {
+    tab.css("#import").click();
+    let files = [
+        ("cluster.txt", include_str!("../../../../docs/samples/cluster.txt")),
+        ("events.txt", include_str!("../../../../docs/samples/events.txt")),
+    ];
+    drop_files(tab, ".own-drop", &files);
+    tab.find("button", "Incident").click();
+    tab.wait_for_text("FS1");
+}
+
+fn open_lab(tab: &Tab) {
     tab.css("#free").click();
     tab.wait_until("the lab is there", |tab| tab.has("tab", "Timeline"));
+}
+
+/// Runs a line in the console, and waits until the panel shows the given text.
+fn show_lab(tab: &Tab, line: &str, panel: &str, text: &str) {
+    open_lab(tab);
     tab.css(".console-entry textarea").click();
     tab.type_text(line);
     tab.press(&[Key::Enter]);
     tab.find("tab", panel).click();
-    tab.wait_until("the moment has come", |tab| {
-        let text = tab.text();
-        words.iter().all(|words| text.contains(words))
-    });
+    tab.wait_for_text(text);
     // Closes the dock.
     tab.css(".console-entry textarea").click();
     tab.press(&[Key::Escape]);
     // The Build tab hides the tree.
     if panel != "Build" {
-        tab.css("#tree-host-0").click();
+        tab.css("#tree-host-1").click();
         tab.css(".tree-row[aria-selected=true]");
     }
-    tab.wait_for_frames(60);
+}
+
+fn drop_files(tab: &Tab, selector: &str, files: &[(&str, &str)]) {
+    let script = "const dataTransfer = new DataTransfer();
+        for (const [name, text] of arguments[1]) dataTransfer.items.add(new File([text], name));
+        arguments[0].dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true }))";
+    tab.script(script, &[tab.css(selector).as_argument(), json!(files)]);
+}
+
+/// Steps the figure's own player from its start to its end.
+fn record_memory_copy(tab: &Tab) -> Vec<u8> {
+    const SEEK: &str = "const [scrubber, frame, last] = arguments;
+        scrubber.value = Math.round(scrubber.max * frame / last);
+        scrubber.dispatchEvent(new Event('input', { bubbles: true }))";
+    tab.resize(ANIMATION_SIZE.0, ANIMATION_SIZE.1);
+    tab.goto("?ui=embed#figure-memory-copy");
+    tab.wait_for_script("document.querySelector('.figure:not([aria-busy]) .figure-scrubber')?.max > 0");
+    let capture = |frame| {
+        tab.script(SEEK, &[tab.css(".figure-scrubber").as_argument(), json!(frame), json!(FRAME_COUNT - 1)]);
+        tab.wait_for_frames(3);
+        let milliseconds = if frame + 1 == FRAME_COUNT { LAST_FRAME_MS } else { FRAME_MS };
+        Frame { still: tab.webp(ANIMATION_QUALITY), milliseconds }
+    };
+    animation::join(&(0..FRAME_COUNT).map(capture).collect::<Vec<_>>(), ANIMATION_SIZE)
 }
