@@ -166,7 +166,7 @@
   // Apply the last chosen theme before anything is drawn.
   const theme = /^theme=(light|dark|contrast)$/m.exec(attempt(() => localStorage.getItem(`${root.dataset.keys}desk`)));
   if (theme) root.dataset.theme = theme[1];
-  // The switches of docs/workshop.html, for the style sheets and the program.
+  // The switches of docs/how-to/embed.html, for the style sheets and the program.
   const switches = new URLSearchParams(location.search);
   for (const name of ["ui", "panels", "theme", "nav", "hints", "resume", "solution-cost"]) {
     if (switches.has(name)) root.setAttribute(`data-switch-${name}`, switches.get(name));

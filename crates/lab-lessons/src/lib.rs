@@ -1,6 +1,6 @@
 //! Lessons as text files: read, played, checked and tested in the same way on the page and on the command line.
 //!
-//! `docs/lessons.md` describes the file format. A [`Lesson`] is a parsed file, an [`Attempt`] is one learner's
+//! `docs/reference/lesson-format.md` describes the file format. A [`Lesson`] is a parsed file, an [`Attempt`] is one learner's
 //! progress through it, and a [`Card`] is that learner's current view.
 //!
 //! `format` reads a lesson file, `judge` runs an attempt and its checks, and `saved` stores an attempt as a link.

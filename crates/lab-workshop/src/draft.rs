@@ -18,7 +18,7 @@ pub use self::form::in_form;
 use crate::one_line;
 
 /// Goals are offered for this many VMs and services, and as many volumes of Storage Spaces Direct.
-/// Others can be written into the file. The form and `docs/workshop.md` repeat the number.
+/// Others can be written into the file. The form repeats the number.
 const MOST_OFFERED: usize = 8;
 
 const FENCE: &str = "```";

@@ -1,6 +1,6 @@
 //! A trainer's tools to make a lesson from a run, hand it out and mark the hand-ins. No server takes part.
 //!
-//! `docs/workshop.md` is the manual.
+//! The manual begins at `docs/how-to/exercises.md`.
 
 pub mod draft;
 mod hand_in;

@@ -30,7 +30,7 @@ const REACTION: u64 = 30;
 
 const ABOUT: About = About {
     name: "shared-disk",
-    manual: "docs/shared-disk.html",
+    manual: "docs/concepts/storage.html",
     subject: "Shared disk",
     title: "One disk, two hosts",
     defaults: &[("sharing", 0), ("cable", 0)],

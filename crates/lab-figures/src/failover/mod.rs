@@ -35,7 +35,7 @@ const WATCHED: SimDuration = SimDuration::from_secs(900);
 
 const ABOUT: About = About {
     name: "failover",
-    manual: "docs/failover.html",
+    manual: "docs/concepts/failover.html",
     subject: "Failover",
     title: "Same failure, other design",
     defaults: &[

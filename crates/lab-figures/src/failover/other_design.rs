@@ -26,7 +26,7 @@ const SETTLE: u64 = 60;
 
 const ABOUT: About = About {
     name: "failover",
-    manual: "docs/failover.html",
+    manual: "docs/concepts/failover.html",
     subject: "Failover",
     title: "Same failure, other design",
     defaults: &[("design", 0)],

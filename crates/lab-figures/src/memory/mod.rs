@@ -59,7 +59,7 @@ const LONGEST_MOVE: SimDuration = SimDuration::from_secs(24 * 3_600);
 
 const ABOUT: About = About {
     name: "memory-copy",
-    manual: "docs/memory-copy.html",
+    manual: "docs/concepts/live-migration.html",
     subject: "Memory copy",
     title: "How a live migration copies memory",
     defaults: &[

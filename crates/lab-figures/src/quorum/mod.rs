@@ -47,7 +47,7 @@ const SETTLE: SimDuration = SimDuration::from_secs(300);
 
 const ABOUT: About = About {
     name: "quorum",
-    manual: "docs/quorum.html",
+    manual: "docs/concepts/quorum.html",
     subject: "Quorum",
     title: "How votes keep a cluster running",
     defaults: &[

@@ -3,7 +3,7 @@
 use super::Plan;
 
 /// What can change a drain, move or failover, and never reaches the lab. Every plan says so, and a test holds
-/// docs/import.md to the same words.
+/// docs/reference/not-imported.md to the same words.
 pub(super) const NOT_IMPORTED: [&str; 8] = [
     "Not imported for hosts: processor features, editions, hotfixes, system drive letters, domain membership, a \
     missing Hyper-V role, whether live migration is enabled and how it authenticates, and the startup type \

@@ -61,7 +61,7 @@ fn Frame(props: &FrameProps) -> Html {
         <div class="front sheet">
             <header class="front-bar">
                 { crate::widget::icon::mark() }<a class="name" href="#">{ "Wolfpack" }</a>
-                <nav aria-label="Pages"><a href="#learn">{ "Course" }</a><a href="#author">{ "Make" }</a><a href="#make-set">{ "Hand out" }</a><a href="#mark">{ "Mark" }</a><a href="docs/workshop.html" target="_blank">{ "Help" }</a></nav>
+                <nav aria-label="Pages"><a href="#learn">{ "Course" }</a><a href="#author">{ "Make" }</a><a href="#make-set">{ "Hand out" }</a><a href="#mark">{ "Mark" }</a><a href="docs/how-to/exercises.html" target="_blank">{ "Help" }</a></nav>
             </header>
             <main><h1 id="sheet-title" tabindex="-1">{ title }</h1>{ body }</main>
         </div>

@@ -1,4 +1,4 @@
-//! Messages to and from a page that embeds the lab. `docs/workshop.md` lists them.
+//! Messages to and from a page that embeds the lab. `docs/how-to/embed.md` lists them.
 
 use std::time::Duration;
 

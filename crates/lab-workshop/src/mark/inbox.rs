@@ -10,7 +10,7 @@ use super::document::{self, Document};
 use super::mail::{self, Mail, is_mail};
 use super::{Found, find};
 
-/// The limits of one ZIP, with the ZIPs inside it. The texts of their messages and `docs/workshop.md` repeat them.
+/// The limits of one ZIP, with the ZIPs inside it. The texts of their messages and `docs/reference/limits.md` repeat them.
 const MOST_UNPACKED: usize = 100_000_000;
 const MOST_IN_ONE_FILE: usize = 10_000_000;
 const MOST_FILES: usize = 10_000;

@@ -21,7 +21,7 @@ pub(crate) fn help(ui: &Store<UiState>, letters: bool) -> Html {
             </dl>
             <label class="check"><input type="checkbox" checked={letters} {onchange} />{ " Use single-key shortcuts" }</label>
             <p class="quiet">{ "In the picture and the tree, move with the arrow keys and select with Enter. Everything shown is simulated." }</p>
-            <p><a class="button" href="docs/index.html" target="_blank">{ "The guide" }</a></p>
+            <p><a class="button" href="docs/index.html" target="_blank">{ "Open the manual" }</a></p>
             <h3>{ "Glossary" }</h3>
             { definitions(glossary::by_word()) }
             <h3>{ "If you know VMware" }</h3>

@@ -160,7 +160,7 @@ fn collector() -> Html {
             <p>{ "Run the collector on one node. It reads the cluster’s settings, quorum, nodes, networks, volumes, roles, VMs and recent events, and writes one JSON file. It changes nothing and sends nothing." }</p>
             <div class="own-tools">
                 <a class="button" href="docs/scripts/Get-ClusterInventory.ps1" download="Get-ClusterInventory.ps1">{ "Save the collector" }</a>
-                <a href="docs/import.html#collect" target="_blank">{ "How to run it" }</a>
+                <a href="docs/how-to/import.html#collect-the-data" target="_blank">{ "How to run it" }</a>
             </div>
         </section>
     }

@@ -85,7 +85,7 @@ fn Frame() -> Html {
         <div class={classes!("front", "sheet", "own", has_log.then_some("is-wide"))}>
             <header class="front-bar">
                 { crate::widget::icon::mark() }<a class="name" href="#">{ "Wolfpack" }</a>
-                <nav aria-label="Pages"><a href="#import">{ "Import" }</a><a href="#autopsy">{ "Autopsy" }</a><a href="docs/import.html" target="_blank">{ "Help" }</a></nav>
+                <nav aria-label="Pages"><a href="#import">{ "Import" }</a><a href="#autopsy">{ "Autopsy" }</a><a href="docs/how-to/import.html" target="_blank">{ "Help" }</a></nav>
             </header>
             <main><h1 id="own-title" tabindex="-1">{ title.clone() }</h1><div key={title} class="stack">{ body }</div></main>
         </div>

@@ -122,7 +122,7 @@ pub(crate) fn Author(props: &AuthorProps) -> Html {
         onread.clone(),
         html! {
             <>
-                <p class="lead">{ "Build a lab, then choose Share and Make an exercise. Or edit a lesson file here: " }<a href="docs/lessons.html" target="_blank">{ "the format" }</a>{ "." }</p>
+                <p class="lead">{ "Build a lab, then choose Share and Make an exercise. Or edit a lesson file here: " }<a href="docs/reference/lesson-format.html" target="_blank">{ "the format" }</a>{ "." }</p>
                 if !storage::is_allowed() {
                     <p class="lesson-note is-warn">{ "This browser cannot store exercises. Save the lesson file before you leave this page. You can add that file to a set." }</p>
                 }
