@@ -6,11 +6,13 @@ use lab_cluster::{Property, RuleType};
 use lab_units::{BitsPerSec, Bytes, Name, WindowsVersion};
 use lab_world::Command;
 use lab_world::preset::{Tier, WitnessKind};
+use lab_world::rates::Rates;
 use lab_world::spaces::TierSpec;
 use lab_world::state::NetworkRole;
+use lab_world::transport::Transport;
 
-use crate::teams::{Cabling, VmNetwork};
-use crate::{Batch, DynamicMemory, Policy};
+use crate::teams::{Base, Cabling, VmNetwork};
+use crate::{Batch, DynamicMemory, Policy, Storage};
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Design {
@@ -24,6 +26,25 @@ pub struct Design {
     pub vms: Vec<Vm>,
 }
 
+impl Design {
+    /// Sets the speed of every network, port and cable.
+    pub fn set_link_speed(&mut self, speed: BitsPerSec) {
+        self.networks.iter_mut().for_each(|network| network.bandwidth = Some(speed));
+        self.settings.cabling.ports.iter_mut().for_each(|port| port.speed = speed);
+        for adapter in &mut self.settings.cabling.adapters {
+            if let Base::Cable(own) = &mut adapter.base {
+                *own = speed;
+            }
+        }
+    }
+
+    /// The highest speed that the design states for a network or a port.
+    pub fn fastest_link(&self) -> Option<BitsPerSec> {
+        let ports = self.settings.cabling.ports.iter().map(|port| port.speed);
+        self.networks.iter().filter_map(|network| network.bandwidth).chain(ports).max()
+    }
+}
+
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Settings {
     pub share: Option<Name>,
@@ -34,12 +55,15 @@ pub struct Settings {
     pub properties: Vec<(Property, u32)>,
     pub is_witness_failed: bool,
     pub is_witness_offline: bool,
-    pub has_spaces_direct: bool,
+    pub storage: Storage,
     pub is_pool_by_racks: bool,
     pub down_networks: Vec<u32>,
     /// Empty: the cluster chooses.
     pub migration_networks: Vec<String>,
     pub cabling: Cabling,
+    /// The live migration transport of every host. It overrides what `limits` set.
+    pub transport: Option<Transport>,
+    pub rates: Rates,
     /// They set the migration options and the limits of SMB.
     pub limits: Vec<Command>,
     /// Services that run in VMs of their own.

@@ -7,6 +7,7 @@ mod experiment;
 mod policy;
 mod pool;
 mod steps;
+mod storage;
 pub mod teams;
 
 pub use building::{Attempt, Building, Step};
@@ -16,3 +17,4 @@ pub use experiment::{BuiltLabs, Experiment, Origin, Playing, Run};
 pub use policy::{GroupSet, Policy};
 pub use pool::{Batch, SPACES_STAND_IN, disk_name};
 pub use steps::{SWITCH, add_network_command, add_nic_command};
+pub use storage::Storage;

@@ -2,16 +2,18 @@
 
 use lab_cluster::{DomainChange, DomainKind, Order as ClusterOrder};
 use lab_units::{Bytes, HostId, Name, NodeId};
-use lab_world::preset::WitnessKind;
 use lab_world::spaces::{Config, Contents, DriveSpec, Media, Order, Rules, TierSpec, VolumeSpec};
 use lab_world::{Command, World};
 
 use crate::Step::{self, May, Must};
+use crate::Storage;
 use crate::design::{Design, Volume};
 use crate::steps::rename_disk;
 
 /// The array that stands in for Storage Spaces Direct where the lab cannot build it.
 pub const SPACES_STAND_IN: &str = "S2D-STAND-IN";
+/// The number of drives in a node whose design names none.
+const DRIVES: u32 = 8;
 const CACHE_MODEL: &str = "Cache drive";
 pub(crate) const CANNOT_BUILD: &str = "An array stands in for Storage Spaces Direct, which the lab builds only with 2016 or later, 2 to 16 nodes, up to 64 volumes and no disk witness.";
 
@@ -29,11 +31,25 @@ fn must(order: Order) -> Step {
 
 impl Design {
     pub(crate) fn builds_pool(&self) -> bool {
-        self.settings.has_spaces_direct
+        self.settings.storage == Storage::SpacesDirect
             && Rules::of(self.version).exists
             && (2..=16).contains(&self.nodes.len())
             && self.volumes.len() <= 64
-            && !matches!(self.witness, WitnessKind::Disk | WitnessKind::DiskOnly)
+            && !self.has_disk_witness()
+    }
+
+    /// Nodes without drives get enough SSDs for three copies of all volumes and a reserve. Volumes without tiers get the
+    /// default mirror.
+    pub(crate) fn complete_pool(&mut self) {
+        let volumes: u64 = self.volumes.iter().map(|it| it.size.0).sum();
+        let share = (4 * volumes).div_ceil(self.nodes.len() as u64 * u64::from(DRIVES));
+        let size = Bytes(share.next_multiple_of(Bytes::gib(1_024).0)).max(Bytes::gib(2_048));
+        for node in self.nodes.iter_mut().filter(|it| it.drives.is_empty()) {
+            node.drives = vec![(DRIVES, size, Media::Ssd)];
+        }
+        for volume in self.volumes.iter_mut().filter(|it| it.tiers.is_empty()) {
+            volume.tiers = vec![TierSpec { size: volume.size, ..TierSpec::default() }];
+        }
     }
 
     pub(crate) fn add_drives(&self) -> Vec<Step> {

@@ -8,16 +8,17 @@ use lab_cluster::{
 };
 use lab_session::{Session, Start};
 use lab_text::abridged_list;
-use lab_units::{ArrayId, BitsPerSec, Bytes, CsvId, HostId, LunId, NetworkId, NicId, NodeId, VmId};
+use lab_units::{BitsPerSec, Bytes, HostId, LunId, NetworkId, NicId, NodeId, VmId};
 use lab_world::admin::Admin;
 use lab_world::command::{
-    ArrayKind, ArraySpec, Edition, Feature, HostSpec, LunSpec, NetworkSpec, NicSpec, SwitchKind, SwitchSpec,
-    VmAction, VmSpec,
+    Edition, Feature, HostSpec, NetworkSpec, NicSpec, SwitchKind, SwitchSpec, VmAction, VmSpec,
 };
 use lab_world::fault::{Fault, FaultTarget};
 use lab_world::guest_os::GuestCommand;
-use lab_world::preset::{Next, Tier, WitnessKind, format_commands};
+use lab_world::preset::{Next, Tier, WitnessKind};
+use lab_world::rates::Rates;
 use lab_world::state::NetworkRole;
+use lab_world::transport::Transport;
 use lab_world::upkeep::edit::{DiskFile, DiskFormat, Edit, FileEdit, HostEdit, Stored, VmEdit};
 use lab_world::upkeep::{Upkeep, VmChange};
 use lab_world::{Command, World};
@@ -25,7 +26,7 @@ use lab_world::{Command, World};
 use crate::Step::{self, May, Must};
 use crate::design::{Design, Vm};
 use crate::dynamic_memory::START;
-use crate::{Building, SPACES_STAND_IN, policy};
+use crate::{Building, policy};
 
 /// The virtual switch of a node that names none.
 pub const SWITCH: &str = "VM switch";
@@ -105,6 +106,13 @@ pub(crate) fn paced<S: IntoIterator<Item = Step>>(
     })
 }
 
+fn set_transport(transport: Transport) -> Step {
+    Step::then(move |world| {
+        let others = world.hosts.iter().filter(|(_, it)| it.transport != transport);
+        others.map(|(host, _)| May(Command::SetTransport { host, transport })).collect()
+    })
+}
+
 /// The rest of a service's plan, after `given` commands and `waits` waits.
 fn add_service(tier: Tier, given: usize, waits: u32) -> Step {
     Step::then(move |world| match tier.next(world, given) {
@@ -122,7 +130,11 @@ fn add_service(tier: Tier, given: usize, waits: u32) -> Step {
 
 impl Design {
     /// Starts to build the lab. The preset of `start` must be an empty rack.
-    pub fn begin(self, start: Start) -> Building {
+    pub fn begin(mut self, start: Start) -> Building {
+        self.add_storage_networks();
+        if self.builds_pool() {
+            self.complete_pool();
+        }
         let mut stages: Vec<Stage> = vec![
             Self::add_hosts,
             Self::add_storage,
@@ -151,12 +163,14 @@ impl Design {
         }
         let services: Vec<Step> =
             self.settings.services.iter().map(|it| add_service(it.clone(), 0, 0)).collect();
+        // The waits of the build are made for the default rates.
+        let rates = self.settings.rates.commands_from(&Rates::DEFAULT).into_iter().map(Must);
         let design = std::rc::Rc::new(self);
         let steps = stages.into_iter().flat_map(|stage| {
             let design = design.clone();
             [Step::then(move |world| stage(&design, world)), Step::wait(SETTLE)]
         });
-        Building::new(Session::new(start), steps.chain(services).collect())
+        Building::new(Session::new(start), steps.chain(services).chain(rates).collect())
     }
 
     pub(crate) fn hosts(&self) -> Vec<HostId> {
@@ -187,46 +201,12 @@ impl Design {
                 [Feature::HyperV, Feature::FailoverClustering]
                     .map(|feature| Command::InstallFeature { host, feature }),
             );
+            commands.extend(
+                self.needs_mpio().then_some(Command::InstallFeature { host, feature: Feature::MultipathIo }),
+            );
             commands.push(Command::Restart(host));
         }
         commands.into_iter().map(Must).chain([Step::wait(90)]).collect()
-    }
-
-    fn add_storage(&self, _: &World) -> Vec<Step> {
-        if self.builds_pool() {
-            return self.add_drives();
-        }
-        let pool = Bytes::gib(16_384 * 1_024);
-        let mut commands = vec![Command::AddArray(ArraySpec {
-            name: if self.settings.has_spaces_direct { SPACES_STAND_IN } else { "ARRAY1" }.into(),
-            kind: ArrayKind::FibreChannel,
-            pool,
-            network: None,
-        })];
-        let mut disks: Vec<(String, Bytes)> =
-            (1..).zip(&self.volumes).map(|(number, it)| (format!("Volume{number}"), it.size)).collect();
-        if matches!(self.witness, WitnessKind::Disk | WitnessKind::DiskOnly) {
-            disks.push(("Witness".into(), Bytes::gib(1)));
-        }
-        for (lun, (name, size)) in (0..).map(LunId).zip(&disks) {
-            commands.push(Command::AddLun(LunSpec {
-                array: ArrayId(0),
-                name: name.as_str().into(),
-                size: *size,
-                thin: true,
-                persistent_reservation: true,
-                alua: false,
-            }));
-            commands.push(Command::GrantLun { lun, hosts: self.hosts() });
-        }
-        commands.extend(self.hosts().into_iter().map(Command::Rescan));
-        commands.extend(
-            (1..)
-                .zip(disks)
-                .flat_map(|(disk, (name, _))| format_commands(HostId(0), disk, None, name.into())),
-        );
-        let note = self.settings.has_spaces_direct.then(|| Step::Note(crate::pool::CANNOT_BUILD.into()));
-        commands.into_iter().map(Must).chain(note).collect()
     }
 
     fn create_cluster(&self, world: &World) -> Vec<Step> {
@@ -257,7 +237,8 @@ impl Design {
         }));
         steps.extend(self.name_networks(world));
         steps.extend(self.settings.limits.iter().cloned().map(May));
-        if self.builds_pool() {
+        steps.extend(self.settings.transport.map(set_transport));
+        if self.builds_pool() || !self.has_csvs() {
             return steps;
         }
         // Rename each disk before adding the next, whose default name might collide with the wanted one.
@@ -383,10 +364,8 @@ impl Design {
     }
 
     fn move_to_owners(&self, world: &World) -> Vec<Step> {
-        let volumes = (0..)
-            .map(CsvId)
-            .zip(&self.volumes)
-            .filter(|(csv, it)| world.csvs[*csv].coordinator != Some(HostId(it.owner)));
+        let volumes = world.csvs.ids().zip(&self.volumes);
+        let volumes = volumes.filter(|(csv, it)| world.csvs[*csv].coordinator != Some(HostId(it.owner)));
         let core = self.settings.core_owner.filter(|index| {
             world.database().and_then(|it| it.groups.get(&CORE_GROUP)).map(|core| core.owner)
                 != Some(node(*index))
@@ -405,22 +384,22 @@ impl Design {
     }
 
     fn add_vms(&self, world: &World) -> Vec<Step> {
+        let starts_first = self.starts_vms_first();
         let add = |(vm, it): (VmId, &Vm)| {
             let spec = VmSpec {
                 host: HostId(it.owner),
                 name: it.name.as_str().into(),
                 memory: it.startup_memory(),
-                path: (!it.is_local)
-                    .then(|| format!(r"C:\ClusterStorage\{}", world.csvs[CsvId(it.volume)].folder).into()),
+                path: (!it.is_local).then(|| self.volume_path(world, it.volume).into()),
                 vhd: it.disk,
                 switch: it.network.switch_on(world, HostId(it.owner)),
             };
             let network = it.network.steps(vm, spec.switch.is_some());
-            let start = (!it.is_off && self.starts_vms_first())
-                .then_some(May(Command::Vm { vm, action: VmAction::Start }));
+            let start =
+                (!it.is_off && starts_first).then_some(May(Command::Vm { vm, action: VmAction::Start }));
             let role = (!it.is_unclustered).then_some(May(Command::AddVmRole(vm)));
             let disks = Vec::from_iter(it.other_volumes.iter().flat_map(|csv| {
-                let path = self.disk_path(world, CsvId(*csv), &format!("Disk{}-{}", vm.0 + 1, csv + 1));
+                let path = self.disk_path(world, *csv, &format!("Disk{}-{}", vm.0 + 1, csv + 1));
                 let create = GuestCommand::CreateVhd(spec.host, path.clone(), DiskFile::HEADER);
                 let attach = Edit::Vm(vm, VmEdit::Attach(path, false));
                 [Command::Guest(create), Command::Upkeep(Upkeep::Edit(attach))].map(May)
@@ -482,8 +461,9 @@ impl Design {
     /// Starts VMs before setting placement rules, so they stay on their imported hosts.
     fn start_roles(&self, world: &World) -> Vec<Step> {
         let (mut starts, mut settings, mut names) = (Vec::new(), Vec::new(), Vec::new());
+        let have_started = self.starts_vms_first();
         for (vm, it) in (0..).map(VmId).zip(&self.vms) {
-            let must_start = !it.is_off && !it.has_shrunk() && !self.starts_vms_first();
+            let must_start = !it.is_off && !it.has_shrunk() && !have_started;
             starts.extend(must_start.then(|| [May(start_command(world, vm))]));
             let Some(group) = world.vms[vm].group else { continue };
             settings.extend(it.priority.map(|priority| Order::SetPriority(group, priority)));
@@ -526,7 +506,7 @@ impl Design {
             let sizes =
                 (0..megabytes.div_ceil(most)).map(|index| Bytes::mib(most.min(megabytes - index * most)));
             for (number, size) in (1..).zip(sizes.filter(|it| *it >= DiskFile::HEADER)) {
-                let path = self.disk_path(world, id, &format!("Used{number}"));
+                let path = self.disk_path(world, id.0, &format!("Used{number}"));
                 let file =
                     FileEdit::Create(path, size, DiskFormat { is_fixed: true, ..DiskFormat::default() });
                 steps.push(May(Command::Upkeep(Upkeep::Edit(Edit::File(HostId(volume.owner), file)))));
@@ -535,9 +515,9 @@ impl Design {
         steps
     }
 
-    fn disk_path(&self, world: &World, csv: CsvId, name: &str) -> lab_units::Name {
+    fn disk_path(&self, world: &World, volume: u32, name: &str) -> lab_units::Name {
         let ending = if host_rules(self.version).vhdx { "vhdx" } else { "vhd" };
-        format!(r"C:\ClusterStorage\{}\{name}.{ending}", world.csvs[csv].folder).into()
+        format!(r"{}\{name}.{ending}", self.volume_path(world, volume)).into()
     }
 
     fn add_rules(&self, world: &World) -> Vec<Step> {

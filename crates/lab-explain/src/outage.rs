@@ -13,7 +13,7 @@ use lab_world::fault::FaultTarget;
 use lab_world::route::Loss;
 use lab_world::service::OutageCause;
 use lab_world::state::Purpose;
-use lab_world::timing::{GUEST_BOOT, VM_START};
+use lab_world::timing::VM_START;
 use lab_world::{Event, World};
 
 use super::segment::{End, Segment};
@@ -124,7 +124,7 @@ impl Outage<'_> {
             _ => return None,
         };
         let config = &self.world.vms[vm].config;
-        let (start, boot) = (config.startup.unwrap_or(VM_START), config.boot.unwrap_or(GUEST_BOOT));
+        let (start, boot) = (config.startup.unwrap_or(VM_START), self.world.guest_boot_time(vm));
         let coming = |reason, length| Segment::coming(reason_label(reason), Mark::Bad, Some(length));
         let end_at = |time: SimTime| (time > self.session.now()).then_some(End::At(time));
         match phase.state {

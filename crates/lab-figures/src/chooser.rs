@@ -67,7 +67,7 @@ fn design(settings: &Settings) -> Design {
     design.vms = (0..nodes * settings.get("vms")).map(vm).collect();
     design.volumes[0].size = Bytes::gib(4_096);
     if has_pool(settings) {
-        design.settings.has_spaces_direct = true;
+        design.settings.storage = lab_design::Storage::SpacesDirect;
         design.volumes[0].tiers = vec![TierSpec { size: design.volumes[0].size, ..TierSpec::default() }];
         for node in &mut design.nodes {
             node.drives = vec![(4, Bytes::gib(2_048), Media::Ssd)];

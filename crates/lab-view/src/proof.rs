@@ -195,7 +195,7 @@ impl Proving {
         copy.advance_until(deadline, |it| it.world().vm_place(vm) == to && moves::are_over(it.world()));
         let sentence = if copy.world().vm_place(vm) == to {
             // A guest that was still booting goes on with that on its new host.
-            copy.advance_by(lab_world::timing::GUEST_BOOT);
+            copy.advance_by(world.guest_boot_time(vm));
             let Some(outage) = self.first_outage(&copy, &[vm]) else { return Ok(()) };
             format!("After a live move to {}, {outage}", world.host_name(to))
         } else {

@@ -4,6 +4,7 @@
 
 use lab_kernel::{Digest, Digestible};
 
+use crate::rates::Rates;
 use crate::world::World;
 
 impl World {
@@ -46,6 +47,9 @@ impl World {
         digest.bool(self.shares_due);
         digest.bool(self.modes_due);
         digest.plain(&self.policy);
+        if self.rates != Rates::DEFAULT {
+            digest.plain(&self.rates);
+        }
         self.clusters.iter().for_each(|cluster| digest.plain(&cluster));
         digest.plain(&(self.clusters_created, self.next_group, &self.witness_shares, &self.lost_witnesses));
         digest.plain(&(&self.faults, &self.armed));

@@ -42,7 +42,7 @@ impl World {
     pub(crate) fn install_guest(&mut self, vm: VmId, full: bool, cx: &mut Cx<'_>) {
         let run = self.vms[vm].runs;
         let disk = self.system_disk(vm).map(|lun| self.luns[lun].size).filter(|_| full);
-        let formats = disk.and_then(|size| timing::SAVE_RATE.nanos_to_send(size)).unwrap_or(0);
+        let formats = disk.and_then(|size| self.rates.save.nanos_to_send(size)).unwrap_or(0);
         let takes = timing::GUEST_INSTALL + SimDuration::from_nanos(formats);
         cx.after(takes, Due::GuestInstalled { vm, run, full });
     }

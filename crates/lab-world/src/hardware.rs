@@ -4,6 +4,7 @@ use lab_units::{ArrayId, BitsPerSec, Bytes, HostId, LunId, Name, NetworkId, NicI
 
 use crate::Command;
 use crate::limits::admit_name;
+use crate::rates::Rate;
 use crate::refusal::Refusal;
 use crate::upkeep::edit::Edit;
 use crate::upkeep::{Upkeep, UpkeepEvent, log};
@@ -31,6 +32,8 @@ pub enum HardwareEdit {
     RemoveNic(NicId),
     RemoveNetwork(NetworkId),
     RemoveArray(ArrayId),
+    /// Replaces an assumed speed or duration of all hosts.
+    Rate(Rate, u64),
 }
 
 impl From<HardwareEdit> for Command {
@@ -53,6 +56,7 @@ impl HardwareEdit {
             }
             Self::RenameLun(lun, _) | Self::LunSize(lun, _) => world.lun_name(lun),
             Self::RemoveNic(nic) => world.nic_on_record(nic).map_or_else(|| "?".into(), |it| it.name.clone()),
+            Self::Rate(rate, _) => rate.name().into(),
         }
     }
 }
@@ -80,6 +84,7 @@ impl World {
             HardwareEdit::RemoveNic(nic) => self.admit_remove_nic(*nic),
             HardwareEdit::RemoveNetwork(network) => self.admit_remove_network(*network),
             HardwareEdit::RemoveArray(array) => self.admit_remove_array(*array),
+            HardwareEdit::Rate(rate, value) => rate.admit(*value),
         }
     }
 
@@ -97,6 +102,7 @@ impl World {
             HardwareEdit::RemoveNic(nic) => self.remove_nic(nic, cx),
             HardwareEdit::RemoveNetwork(network) => self.remove_network(network, cx),
             HardwareEdit::RemoveArray(array) => self.remove_array(array, cx),
+            HardwareEdit::Rate(rate, value) => self.set_assumed_rate(rate, value, cx),
         }
     }
 }

@@ -562,6 +562,8 @@ pub struct Migration {
     pub sent: Bytes,
     /// The rate it has now; zero while it has nothing to send.
     pub rate: lab_units::BitsPerSec,
+    /// The most that its transport carries on each path, by the rates at its start.
+    pub transport_limit: lab_units::BitsPerSec,
     /// Its lowest rate, and what held it to that. No rule reads it.
     pub bottleneck: Option<(lab_units::BitsPerSec, crate::Bottleneck)>,
     /// When the link to the destination was cut, or `None` if it is up.

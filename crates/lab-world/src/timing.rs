@@ -1,10 +1,9 @@
 //! Durations and rates. Each gives its source or says that it is assumed. The model card lists them.
+//! Those that a user can change are in [`rates`](crate::rates).
 
 use lab_kernel::SimDuration;
 use lab_units::BitsPerSec;
 
-/// A host from power-on to a running Windows. Assumed.
-pub const HOST_START: SimDuration = SimDuration::from_secs(60);
 /// A host from the end of its services to power-off. Assumed.
 pub(crate) const HOST_SHUTDOWN: SimDuration = SimDuration::from_secs(10);
 /// How often a host that shuts down checks whether its VMs are saved. Assumed.
@@ -21,17 +20,12 @@ pub const VM_START: SimDuration = SimDuration::from_secs(2);
 pub(crate) const VM_TURN_OFF: SimDuration = SimDuration::from_millis(200);
 /// A guest shuts down when asked. Assumed.
 pub const GUEST_SHUTDOWN: SimDuration = SimDuration::from_secs(15);
-/// A host's total throughput for saving and restoring VMs. At 150 MB/s a 2 GB VM is down for 31 s; the source
-/// reports 30 s for "a couple of GB" (facts: migration §4, ITPLM).
-pub(crate) const SAVE_RATE: BitsPerSec = BitsPerSec::mega(1_200);
 /// The destination checks whether it can take a VM. Assumed.
 pub(crate) const PRECHECK: SimDuration = SimDuration::from_millis(100);
 /// The destination makes a skeleton and reserves memory, one VM after the other. Assumed: over 10 GbE each
 /// extra VM adds 0.8 to 0.9 s to a bulk move, independent of the link (facts: migration §8, 5, 13 and 21 s
 /// for 1, 10, 20).
 pub const RESERVE: SimDuration = SimDuration::from_millis(800);
-/// The maximum rate of one TCP stream on any link (facts: migration §8, peak 338 MB/s on 10 GbE).
-pub(crate) const ONE_STREAM: BitsPerSec = BitsPerSec::mega(338 * 8);
 /// No node is added for this long after one was evicted: AddEvictDelay (facts: membership §6).
 pub const ADD_EVICT_DELAY: SimDuration = SimDuration::from_secs(60);
 /// A system is installed from its medium. Assumed.
@@ -65,8 +59,6 @@ pub(crate) const MIGRATION_CONNECT: SimDuration = SimDuration::from_secs(30);
 /// 1 Gbit/s (facts: migration §4, PVE).
 pub const LINK_PAYLOAD: (u64, u64) = (1_460, 1_538);
 
-/// A guest from the start of its VM to a running Windows. Assumed.
-pub const GUEST_BOOT: SimDuration = SimDuration::from_secs(30);
 /// A service stops. Assumed.
 pub(crate) const SERVICE_STOP: SimDuration = SimDuration::from_secs(1);
 /// Load balancing spreads the clients of a silent member over the others “within 10 s” (facts: guest-clusters §7).
@@ -89,9 +81,6 @@ pub const DISK_TEST: SimDuration = SimDuration::from_secs(90);
 
 /// How often an updating run polls its node; assumed.
 pub(crate) const UPDATE_POLL: SimDuration = SimDuration::from_secs(5);
-
-/// The installation of updates; assumed.
-pub const UPDATE_INSTALL: SimDuration = SimDuration::from_secs(300);
 
 /// The start or stop of the self-updating role; assumed.
 pub(crate) const UPDATE_COORDINATOR: SimDuration = SimDuration::from_secs(1);

@@ -66,7 +66,8 @@ impl Design {
         for (index, network) in self.networks.iter().enumerate() {
             let own = adapters.iter().filter(|it| it.network == Some(index));
             let cables = own.map(|it| if let Base::Cable(speed) = it.base { Some(speed) } else { None });
-            if let Some(speeds) = cables.collect() {
+            if let Some(mut speeds) = cables.collect::<Option<Vec<_>>>() {
+                speeds.extend(network.bandwidth.filter(|_| speeds.is_empty()));
                 steps.extend(add_physical_switch(&network.name, &network.subnet, speeds));
             }
             steps.extend(assign_addresses(

@@ -65,7 +65,7 @@ impl<'a> Lookback<'a> {
             Event::Upkeep(UpkeepEvent::Vm(id, VmChange::Boot(time))) if id == vm => Some(time),
             _ => None,
         });
-        set.unwrap_or(lab_world::timing::GUEST_BOOT)
+        set.unwrap_or(self.world.rates.guest_boot)
     }
 
     /// The earlier event that has caused this kind of failure.

@@ -1,7 +1,7 @@
 //! Reads the entries of a plan into a design.
 
 use lab_cluster::Property;
-use lab_design::{Design, Network, Node, Settings, Vm, Volume};
+use lab_design::{Design, Network, Node, Settings, Storage, Vm, Volume};
 use lab_units::{Bytes, HostId, Name, WindowsVersion};
 use lab_world::preset::WitnessKind;
 use lab_world::spaces::TierSpec;
@@ -15,7 +15,7 @@ use super::teams::{cluster_limits, host_limits, read_cabling, read_vm_network};
 use super::values::{PRIORITIES, WITNESSES, is_same_host, parse_rule, parse_size, parse_version, split_list};
 use super::{
     CHECKPOINT, CLUSTER, Entry, LOCAL_DISK, LOCAL_DVD, NETWORKS, NODES, OTHER_VOLUMES, Origin, PASS_THROUGH,
-    PASS_THROUGH_KINDS, Plan, RESERVE, SPACES_DIRECT, VMS, VOLUMES, drives, processors,
+    PASS_THROUGH_KINDS, Plan, RESERVE, VMS, VOLUMES, drives, processors,
 };
 
 /// The entries of one node, network, volume or VM.
@@ -99,7 +99,7 @@ fn settings(cluster: Entries<'_>, down_networks: Vec<u32>) -> Settings {
         properties: Property::ALL.into_iter().filter_map(value).collect(),
         is_witness_failed: cluster.get("Witness state") == "Failed",
         is_witness_offline: cluster.get("Witness state") == "Offline",
-        has_spaces_direct: cluster.get("Storage") == SPACES_DIRECT,
+        storage: Storage::ALL.into_iter().find(|it| it.title() == cluster.get("Storage")).unwrap_or_default(),
         is_pool_by_racks: cluster.get("Fault domains") == "Racks",
         down_networks,
         migration_networks: split_list(cluster.get("Migration networks")).map(String::from).collect(),

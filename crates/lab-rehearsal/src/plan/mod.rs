@@ -17,7 +17,7 @@ pub(crate) mod teams;
 mod values;
 mod witness;
 
-use lab_design::Building;
+use lab_design::{Building, Design};
 use lab_import::{Findings, Source};
 use lab_session::Start;
 use lab_text::abridged_list;
@@ -115,12 +115,17 @@ impl Plan {
         Ok(())
     }
 
+    /// The cluster as data, or `None` if the files describe none.
+    pub fn design(&self) -> Option<Design> {
+        (!self.entries.is_empty()).then(|| design::read_design(self))
+    }
+
     /// Starts to build the lab.
     pub fn begin(&self) -> Building {
-        if self.entries.is_empty() {
-            return Building::refusing(NO_CLUSTER);
+        match self.design() {
+            Some(design) => design.begin(Start { preset: Preset::Imported, seed: 1 }),
+            None => Building::refusing(NO_CLUSTER),
         }
-        design::read_design(self).begin(Start { preset: Preset::Imported, seed: 1 })
     }
 
     /// The names of the objects in a section.

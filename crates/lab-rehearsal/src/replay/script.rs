@@ -19,7 +19,7 @@ const NOTICED: [FactKind; 6] =
 /// Enough to show what repeated outages lead to.
 const MOST_FLAPS: usize = 20;
 /// The files say when a host ran again, not when it was switched on.
-pub(super) const BOOT: i64 = lab_world::timing::HOST_START.as_millis() as i64;
+pub(super) const BOOT: i64 = lab_world::rates::Rates::DEFAULT.host_boot.as_millis() as i64;
 
 /// A node reports what it lacks within this time after its start.
 const FOUND: i64 = 10_000;

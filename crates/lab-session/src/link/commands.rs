@@ -30,6 +30,7 @@ use lab_world::guest_os::GuestCommand;
 use lab_world::hardware::HardwareEdit;
 use lab_world::multipath::Bus;
 use lab_world::preset::{GuestStorage, Preset, WitnessKind};
+use lab_world::rates::Rate;
 use lab_world::service::{ServiceKind, ServiceSpec};
 use lab_world::state::NetworkRole;
 use lab_world::transport::Transport;
@@ -301,7 +302,9 @@ coded! { HardwareEdit {
     8 => RemoveNic(nic);
     9 => RemoveNetwork(network);
     10 => RemoveArray(array);
+    11 => Rate(rate, value);
 } }
+coded! { Rate { 0 => MigrationStream; 1 => Compression; 2 => VmSave; 3 => GuestBoot; 4 => HostBoot; 5 => UpdateInstall; } }
 coded! { FileEdit { 0 => Create(path, size, format); 1 => Copy(from, to); 2 => Move(from, to); 3 => Delete(path); } }
 record! { DiskFormat { is_fixed, parent, block, logical_sector, physical_sector } }
 coded! { VmEdit {

@@ -20,6 +20,7 @@ use lab_world::fault::{self, Fault, FaultTarget, Moment};
 use lab_world::guest::Pattern;
 use lab_world::guest_os::GuestCommand;
 use lab_world::hardware::HardwareEdit;
+use lab_world::rates::Rate;
 use lab_world::service::{ServiceKind, ServiceSpec};
 use lab_world::state::NetworkRole;
 use lab_world::transport::Transport;
@@ -95,7 +96,7 @@ fn networks() -> impl Iterator<Item = Command> {
         .map(Command::from)
 }
 
-fn hardware_edits() -> [Command; 11] {
+fn hardware_edits() -> [Command; 13] {
     [
         HardwareEdit::RenameHost(HOST, "Node B".into()),
         HardwareEdit::RenameNetwork(NETWORK, "Cluster only".into()),
@@ -108,6 +109,8 @@ fn hardware_edits() -> [Command; 11] {
         HardwareEdit::RemoveNic(NicId(6)),
         HardwareEdit::RemoveNetwork(NETWORK),
         HardwareEdit::RemoveArray(ARRAY),
+        HardwareEdit::Rate(Rate::VmSave, BitsPerSec::mega(2_500).0),
+        HardwareEdit::Rate(Rate::HostBoot, lab_kernel::SimDuration::from_secs(240).as_nanos()),
     ]
     .map(Command::from)
 }

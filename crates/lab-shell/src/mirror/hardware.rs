@@ -1,7 +1,7 @@
 //! Lines of the Lab verbs.
 
 use lab_units::scsi::PrKey;
-use lab_units::{HostId, LunId, MigrationId, Name, NetworkId, NicId, VmId};
+use lab_units::{BitsPerSec, HostId, LunId, MigrationId, Name, NetworkId, NicId, VmId};
 use lab_world::World;
 use lab_world::command::{
     ArrayChange, ArraySpec, HostSpec, Licence, LunSpec, NetworkSpec, NicSpec, PathPolicy, PolicyChange,
@@ -54,6 +54,10 @@ pub(super) fn edit(world: &World, edit: &HardwareEdit) -> Line {
         HardwareEdit::RemoveNic(nic) => nic_line(world, "Remove-LabNic", *nic),
         HardwareEdit::RemoveNetwork(_) => line("Remove-LabNetwork"),
         HardwareEdit::RemoveArray(_) => line("Remove-LabArray"),
+        HardwareEdit::Rate(which, value) => {
+            let value = if which.is_duration() { duration(*value) } else { rate(BitsPerSec(*value)) };
+            Line::new("Set-LabRate").raw(which.name(), value)
+        }
     }
 }
 

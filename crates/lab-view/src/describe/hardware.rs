@@ -45,5 +45,8 @@ pub(crate) fn describe<'a>(world: &'a World, name: &Name, edit: &HardwareEdit) -
             new("NetworkRemoved", "network").text("The network {network} was removed.")
         }
         HardwareEdit::RemoveArray(_) => new("ArrayRemoved", "array").text("The array {array} was removed."),
+        HardwareEdit::Rate(rate, value) => new("RateSet", "rate")
+            .detail("value", &rate.format(*value))
+            .text("The rate {rate} was set to {value}."),
     }
 }

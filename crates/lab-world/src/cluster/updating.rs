@@ -246,7 +246,7 @@ impl World {
             Stage::Waiting => return self.drain_node(host, cx),
             Stage::Suspending if drain == Drain::Completed => return self.enter_stage(Stage::Installing, cx),
             Stage::Suspending if drain != Drain::InProgress => return self.retry_node(cx),
-            Stage::Installing if spent >= timing::UPDATE_INSTALL => {
+            Stage::Installing if spent >= self.rates.update => {
                 self.try_command(Command::InstallFeature { host, feature: Feature::Hotfixes }, cx);
                 // Another node or the witness may have failed since the drain.
                 if self.is_needed_for_quorum(host) {

@@ -28,6 +28,19 @@ pub enum Bottleneck {
     SmbLimit(HostId),
 }
 
+impl Bottleneck {
+    /// The value of `LimitedBy` in the console.
+    pub const fn word(self) -> &'static str {
+        match self {
+            Self::Port(_) | Self::OneTeamMember(_) => "Link",
+            Self::SharedPort(_) => "OtherTraffic",
+            Self::OneStream => "OneStream",
+            Self::Compression => "Compression",
+            Self::BandwidthLimit | Self::AdapterMaximum(_) | Self::SmbLimit(_) => "Cap",
+        }
+    }
+}
+
 impl World {
     /// Keeps the bottleneck of each migration whose rate is lower than ever before. `rates` are those of the flows.
     pub(super) fn record_bottlenecks(&mut self, all: &Flows, rates: &[BitsPerSec]) {
@@ -78,9 +91,11 @@ impl World {
         let links = all.flows[own.clone()].iter().flat_map(|flow| &flow.crosses).copied();
         let demand = migration.copy.as_ref().map(|copy| copy.demand().0);
         links.filter(is_full).find_map(of_link).unwrap_or(match migration.transport {
-            _ if demand < Some(migration.transport.most().0 * own.len() as u64) => Bottleneck::BandwidthLimit,
-            Transport::Compression => Bottleneck::Compression,
-            Transport::TcpIp | Transport::Smb => Bottleneck::OneStream,
+            _ if demand < Some(migration.transport_limit.0 * own.len() as u64) => Bottleneck::BandwidthLimit,
+            Transport::Compression if migration.transport_limit != self.rates.stream => {
+                Bottleneck::Compression
+            }
+            Transport::TcpIp | Transport::Compression | Transport::Smb => Bottleneck::OneStream,
         })
     }
 }

@@ -137,6 +137,7 @@ impl World {
         let copy = Precopy::new(policy, self.vms[vm].layout.clone(), cx.now());
         let (memory, work) = (self.vms[vm].assigned, self.vms[vm].work);
         let bandwidth = self.networks[network].bandwidth;
+        let transport_limit = transport.most(&self.rates);
         let migration = self.compute_part().migrations.insert(Migration {
             vm,
             from,
@@ -156,6 +157,7 @@ impl World {
             reason: None,
             sent: lab_units::Bytes::ZERO,
             rate: BitsPerSec(0),
+            transport_limit,
             bottleneck: None,
             cut: None,
             generation: 0,

@@ -12,6 +12,7 @@ use crate::converged::SmbCategory;
 use crate::due::Due;
 use crate::event::VmStop;
 use crate::host::transport::Transport;
+use crate::rates::Rate;
 use crate::share::{Flow, max_min};
 use crate::spaces::{Paths, hooks};
 use crate::state::{CsvMode, Migration, MigrationState, Purpose, Transfer, VmHome};
@@ -83,6 +84,11 @@ impl World {
         }
     }
 
+    pub(crate) fn set_assumed_rate(&mut self, rate: Rate, value: u64, cx: &mut Cx<'_>) {
+        self.compute_part().rates.set(rate, value);
+        self.schedule_rate_update(cx);
+    }
+
     pub(crate) fn update_rates(&mut self, cx: &mut Cx<'_>) {
         // With jumbo frames, any change of channels can open or close the way to a disk.
         if self.has_jumbo_frames() {
@@ -144,7 +150,8 @@ impl World {
     }
 
     fn add_migration(&self, id: MigrationId, all: &mut Flows) {
-        let Migration { vm, from, to, network, transport, ref copy, .. } = self.migrations[id];
+        let Migration { vm, from, to, network, transport, transport_limit, ref copy, .. } =
+            self.migrations[id];
         let wants = copy.as_ref().map_or(BitsPerSec(0), |copy| copy.demand());
         let mut paths = match transport {
             // A destination that has restarted no longer expects the VM.
@@ -157,7 +164,7 @@ impl World {
             paths.iter_mut().for_each(|path| path.push(all.capacities.len() as u32));
             all.capacities.push(wants);
         }
-        all.add(Sender::Migration(id), paths, wants.min(transport.most()));
+        all.add(Sender::Migration(id), paths, wants.min(transport_limit));
     }
 
     fn add_storage(&self, all: &mut Flows) {
@@ -176,7 +183,7 @@ impl World {
                 Purpose::CopyFiles => self.paths_of_file_copy(*vm, transfer.host),
             };
             let limit = self.redirection_limit(transfer.host, home);
-            add(Sender::Transfer(*vm), transfer.host, crosses, timing::SAVE_RATE.min(limit));
+            add(Sender::Transfer(*vm), transfer.host, crosses, self.rates.save.min(limit));
         }
         for (vm, host) in self.disk_loads() {
             let guest = &self.vms[vm];
@@ -199,12 +206,13 @@ impl World {
             all[port(id, Direction::Out) as usize] = rate;
             all[port(id, Direction::In) as usize] = rate;
         }
-        all.extend((0..self.hosts.next_id().0).map(|_| timing::SAVE_RATE));
+        all.extend((0..self.hosts.next_id().0).map(|_| self.rates.save));
         all.resize(self.lun_link(LunId(0)) as usize, BitsPerSec(0));
-        all.extend((0..self.luns.next_id().0).map(|_| timing::LUN_RATE));
+        // Storage on which a host saves VMs at a given speed carries at least that much.
+        all.extend((0..self.luns.next_id().0).map(|_| timing::LUN_RATE.max(self.rates.save)));
         let mut arrays = vec![BitsPerSec(0); self.arrays.next_id().0 as usize];
         for (id, array) in self.arrays.iter() {
-            arrays[id.0 as usize] = array.rate();
+            arrays[id.0 as usize] = array.rate(self.rates.save);
         }
         all.extend(arrays);
         all

@@ -100,6 +100,11 @@ impl World {
         all
     }
 
+    /// The VM's own boot time, or else the lab's.
+    pub fn guest_boot_time(&self, vm: VmId) -> SimDuration {
+        self.vms[vm].config.boot.unwrap_or(self.rates.guest_boot)
+    }
+
     /// Where the VM is: the host that has its memory, else the owner of its role, else the host that lists it.
     pub fn vm_place(&self, vm: VmId) -> HostId {
         let guest = &self.vms[vm];

@@ -9,7 +9,6 @@ use lab_units::{HostId, VmId};
 use super::{Cause, Reason, VmChange, newest};
 use crate::event::VmStop;
 use crate::state::{InstanceState, Power, VmHome};
-use crate::timing;
 use crate::world::{Cx, World};
 
 impl World {
@@ -74,7 +73,7 @@ impl World {
     }
 
     fn record_boot(&mut self, vm: VmId, since: EventId, now: SimTime) {
-        let until = now + self.vms[vm].config.boot.unwrap_or(timing::GUEST_BOOT);
+        let until = now + self.guest_boot_time(vm);
         self.record(vm, VmChange::Boots { until }, since);
     }
 

@@ -71,8 +71,7 @@ impl World {
         let boot = machine.boot;
         cx.emit_as_cause(Event::HostStarting(host));
         self.record_guest_power(host, cx);
-        let of_guest = |vm| self.vms[vm].config.boot.unwrap_or(timing::GUEST_BOOT);
-        let takes = self.vm_of(host).map_or(timing::HOST_START, of_guest);
+        let takes = self.vm_of(host).map_or(self.rates.host_boot, |vm| self.guest_boot_time(vm));
         cx.after(takes, Due::HostStarted { host, boot });
     }
 

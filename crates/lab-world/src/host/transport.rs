@@ -6,15 +6,13 @@ use lab_units::{BitsPerSec, HostId, WindowsVersion};
 
 use crate::event::Event;
 use crate::precopy::{Policy, StopRule};
+use crate::rates::Rates;
 use crate::refusal::Refusal;
-use crate::timing;
 use crate::version_checks::admit_on_host;
 use crate::world::{Cx, World};
 
 /// The size of a compressed page, in percent of the original. Assumed.
 const COMPRESSED_PERCENT: u32 = 50;
-/// The rate at which idle processors compress memory. Assumed.
-const COMPRESSION: BitsPerSec = BitsPerSec::mega(500 * 8);
 /// The number of streams that SMB Multichannel opens on each adapter. Assumed. SMB Direct is treated the same.
 pub(crate) const SMB_STREAMS: u64 = 4;
 
@@ -56,13 +54,13 @@ impl Transport {
     }
 
     /// The maximum rate of one migration on each of its paths.
-    pub const fn most(self) -> BitsPerSec {
-        let stream = timing::ONE_STREAM.0;
+    pub const fn most(self, rates: &Rates) -> BitsPerSec {
+        let stream = rates.stream.0;
         match self {
-            Self::TcpIp => timing::ONE_STREAM,
+            Self::TcpIp => rates.stream,
             Self::Smb => BitsPerSec(stream * SMB_STREAMS),
             Self::Compression => {
-                let compressed = COMPRESSION.0 * COMPRESSED_PERCENT as u64 / 100;
+                let compressed = rates.compression.0 * COMPRESSED_PERCENT as u64 / 100;
                 BitsPerSec(if compressed < stream { compressed } else { stream })
             }
         }

@@ -542,7 +542,7 @@ pub(crate) fn payload_of(bandwidth: BitsPerSec) -> BitsPerSec {
     BitsPerSec((u128::from(bandwidth.0) * u128::from(data) / u128::from(frame)) as u64)
 }
 
-pub(crate) fn is_named_for_storage(network: &Name) -> bool {
+pub fn is_named_for_storage(network: &Name) -> bool {
     let name = network.as_str().to_ascii_lowercase();
     ["iscsi", "storage"].iter().any(|word| name.contains(word))
 }

@@ -9,6 +9,7 @@ mod hardware;
 mod nics;
 mod subnet;
 
+pub use connectivity::is_named_for_storage;
 pub(crate) use converged::Switching;
 pub use nics::Nics;
 pub use subnet::{ClusterNetwork, Subnet};

@@ -187,6 +187,7 @@ state! {
         /// Live migrations, running and ended.
         pub migrations: Migrations,
         pub policy: Policy,
+        pub rates: crate::rates::Rates,
         /// VMs that are being saved or restored.
         pub transfers: Map<VmId, Transfer>,
         /// The volumes whose low free space Hyper-V has warned of.
@@ -330,6 +331,7 @@ impl World {
             shares_due: false,
             modes_due: false,
             policy: Policy::hyper_v(),
+            rates: crate::rates::Rates::DEFAULT,
             clusters: Arena::default(),
             clusters_created: 0,
             next_group: GroupId(1),

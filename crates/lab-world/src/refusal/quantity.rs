@@ -27,6 +27,8 @@ pub enum Quantity {
     VmProcessors(WindowsVersion),
     Generation1Processors,
     VirtualDisk,
+    AssumedSpeed,
+    AssumedDuration,
 }
 
 impl Quantity {
@@ -71,6 +73,8 @@ impl Quantity {
             Self::Vhd => "A VHD has at most 2,040 GB. A larger disk needs a .vhdx file, and 2012 or later.",
             Self::VirtualDisk => "A virtual disk has 3 MB to 64 TB.",
             Self::Bandwidth => "The bandwidth must be between 1 Kbps and 1,000 Gbps.",
+            Self::AssumedSpeed => "The speed must be between 1 Mbps and 1,000 Gbps.",
+            Self::AssumedDuration => "The duration must be between 1 second and 12 hours.",
             Self::Latency => "The latency must be at most 10 s.",
             Self::Loss => "The loss must be between 0 and 1,000 per mille.",
             Self::Votes => "A node has 0 or 1 votes.",

@@ -87,11 +87,11 @@ impl Array {
             })
     }
 
-    /// The total throughput of its disks.
-    pub(crate) fn rate(&self) -> BitsPerSec {
+    /// The total throughput of its disks. An array with a cache carries at least the `save` speed of a host.
+    pub(crate) fn rate(&self, save: BitsPerSec) -> BitsPerSec {
         match &self.software {
             Some(software) if !software.cache => timing::HOME_MADE_RATE,
-            Some(_) | None => timing::ARRAY_RATE,
+            Some(_) | None => timing::ARRAY_RATE.max(save),
         }
     }
 }

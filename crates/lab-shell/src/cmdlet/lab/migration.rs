@@ -12,16 +12,22 @@ use crate::cmdlet::windows::cluster::CLUSTER;
 
 pub(super) const GET_MIGRATION: Cmdlet = Cmdlet {
     name: "Get-LabMigration",
-    synopsis: "Shows live migrations, under way and ended, with every pass of the memory copy.",
+    synopsis: "Shows live migrations, under way and ended, with every pass of the memory copy. LimitedBy names what set the lowest rate: Link, OtherTraffic, OneStream, Compression or Cap.",
     signature: &[Param::new("VMName", Kind::List(&Names::Vm.kind()), "The VMs; all by default.")
         .at(0)
         .alias(&["Name", "VM"])
         .from_pipe(Pipe::Either)],
     input: Input::Each,
-    examples: &[Example {
-        script: "Use-LabPreset two-node-csv -Era 2008R2 -Seed 1\nMove-ClusterVirtualMachineRole SQL1 -Node HV2 | Out-Null\n$migration = Get-LabMigration SQL1\n$migration | Format-Table State, TotalTimeSeconds, BlackoutSeconds, TransferredBytes\n$migration.Passes",
-        output: "State     TotalTimeSeconds BlackoutSeconds TransferredBytes\n-----     ---------------- --------------- ----------------\nCompleted     43.749430173     0.544384948       4918414176\n\nNumber   Pages Bytes        Seconds DirtiedPages\n------   ----- -----        ------- ------------\n     1 1048576 4 GB    36.266089772       115410\n     2  115410 452 MB   3.991574689        27392\n     3   27392 107 MB   0.947380764         7066\n     4    7066 27.7 MB  0.244384948            0",
-    }],
+    examples: &[
+        Example {
+            script: "Use-LabPreset two-node-csv -Era 2008R2 -Seed 1\nMove-ClusterVirtualMachineRole SQL1 -Node HV2 | Out-Null\n$migration = Get-LabMigration SQL1\n$migration | Format-Table State, TotalTimeSeconds, BlackoutSeconds, TransferredBytes\n$migration.Passes",
+            output: "State     TotalTimeSeconds BlackoutSeconds TransferredBytes\n-----     ---------------- --------------- ----------------\nCompleted     43.749430173     0.544384948       4918414176\n\nNumber   Pages Bytes        Seconds DirtiedPages\n------   ----- -----        ------- ------------\n     1 1048576 4 GB    36.266089772       115410\n     2  115410 452 MB   3.991574689        27392\n     3   27392 107 MB   0.947380764         7066\n     4    7066 27.7 MB  0.244384948            0",
+        },
+        Example {
+            script: "Use-LabPreset two-node-csv -Era 2022 -Seed 1\nGet-LabNetwork | ForEach-Object { Set-LabNetwork $_.Name -Bandwidth 25Gbps }\nMove-ClusterVirtualMachineRole SQL1 -Node HV2 | Out-Null\n(Get-LabMigration SQL1).LimitedBy",
+            output: "Compression",
+        },
+    ],
     run: Run::Now(get_migration),
     ..LAB_CMDLET
 };
@@ -76,6 +82,7 @@ fn migration(run: &mut Invocation<'_>, id: MigrationId) -> Object {
         .with("TransferredBytes", view.sent.0)
         .with("Passes", Value::from(passes))
         .with("Network", view.network.as_str())
+        .with("LimitedBy", world.migrations[id].bottleneck.map(|(_, limit)| limit.word()))
         .with("Explanation", view.sentence)
 }
 

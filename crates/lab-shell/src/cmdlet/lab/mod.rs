@@ -18,6 +18,7 @@ pub(crate) mod migration;
 mod network;
 mod nic;
 mod preset;
+mod rate;
 mod scenario;
 mod service;
 mod switch_port;
@@ -90,6 +91,7 @@ pub(super) const ALL: &[&Cmdlet] = &[
     &disk_access::GET_PATH,
     &cluster::GET_PLACEMENT,
     &cluster::GET_QUORUM_MATRIX,
+    &rate::GET,
     &cluster::GET_ROLE_TRUTH,
     &service::GET,
     &vm::GET_VM_DISK_LOAD,
@@ -131,6 +133,7 @@ pub(super) const ALL: &[&Cmdlet] = &[
     &migration::SET_MIGRATION_POLICY,
     &network::SET,
     &nic::SET,
+    &rate::SET,
     &time::SET_TIME,
     &vm::SET_VM,
     &vm::SET_VM_DISK_LOAD,

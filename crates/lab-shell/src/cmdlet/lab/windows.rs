@@ -97,7 +97,8 @@ async fn update_host(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let name = run.word("Name");
     let host = find::host(run.world(), &name)?;
     submit_upkeep(run, &name, Upkeep::Upgrade(host, find::windows_version(&run.word("Era"))?))?;
-    run.wait_until(lab_world::timing::UPDATE_RESTART, |session| {
+    let limit = lab_world::timing::UPDATE_RESTART.max(run.world().rates.host_boot * 2);
+    run.wait_until(limit, |session| {
         let (world, machine) = (session.world(), &session.world().hosts[host]);
         machine.power == Power::On
             && machine

@@ -104,7 +104,7 @@ fn rate_limit(migration: &Migration, rate: BitsPerSec) -> RateLimit {
         RateLimit::Setting
     } else if reaches(migration.payload_rate()) {
         RateLimit::Network(migration.bandwidth)
-    } else if reaches(migration.transport.most()) {
+    } else if reaches(migration.transport_limit) {
         RateLimit::Transport(migration.transport)
     } else {
         RateLimit::Sharing

@@ -2,7 +2,6 @@
 //! update that an updating run installs.
 
 use lab_world::state::Power;
-use lab_world::timing::UPDATE_INSTALL;
 
 use super::cim::UPDATE;
 use crate::cmdlet::invocation::block_output;
@@ -213,7 +212,8 @@ async fn wait_for_installer(run: &mut Invocation<'_>, host: HostId) -> Result<()
     let boot = run.world().hosts[host].boot;
     let is_cut_short =
         |world: &World| world.hosts.get(host).is_none_or(|it| it.power != Power::On || it.boot != boot);
-    run.wait_until(UPDATE_INSTALL, |session| is_cut_short(session.world())).await?;
+    let takes = run.world().rates.update;
+    run.wait_until(takes, |session| is_cut_short(session.world())).await?;
     if is_cut_short(run.world()) {
         let message = format!("{} went down while it installed the update.", host_name(run, host));
         return Err(ErrorRecord::refusal(Category::OperationStopped, "UpdateInterrupted", message)
