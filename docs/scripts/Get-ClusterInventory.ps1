@@ -458,6 +458,7 @@ foreach ($node in $found['Nodes']) {
         if ($disks.Count -eq 0) { return }
         $feature = Get-WindowsFeature -Name Multipath-IO -ComputerName $computer -ErrorAction Stop
         $row = [ordered]@{ Name = $computer; MultipathInstalled = [bool]$feature.Installed }
+        $row['StorageBus'] = [string]$disks[0].BusType
         if ($feature.Installed) {
             $mpio = Get-CimInstance -ComputerName $computer -Namespace root\wmi -ClassName MPIO_DISK_INFO -ErrorAction Stop
             $counts = @($mpio.DriveInfo | Where-Object { $_ } | ForEach-Object { $_.NumberPaths } | Sort-Object)

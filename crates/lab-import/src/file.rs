@@ -13,7 +13,7 @@ use crate::{FileReport, archive};
 const HEAD_BYTES: usize = 1 << 16;
 pub(crate) const SIGNATURE_BYTES: usize = 512;
 /// Reading a buffered file needs several times its size in memory, which must fit in a browser tab.
-const BUFFER_BYTES_MAX: usize = 64 << 20;
+pub(crate) const BUFFER_BYTES_MAX: usize = 64 << 20;
 /// The log viewer holds this many lines of all files, at about 70 bytes each.
 const LINES_MAX: usize = 20_000_000;
 const TOO_LARGE: &str = "The file holds more than 64 MB, which only a cluster.log may; export fewer properties, or only the hours of the incident.";
@@ -240,7 +240,7 @@ fn advice_for_binary(head: &[u8]) -> Option<&'static str> {
     let is_wide = begins(&[b"\xff\xfe", b"\xfe\xff"]) || memchr::memmem::find(head, b"\r\0\n").is_some();
     let controls = head.iter().filter(|byte| matches!(byte, 1..=8 | 14..=25)).count();
     Some(if archive::is_office(head) || begins(&[b"\xd0\xcf\x11\xe0"]) {
-        "This is an Excel workbook or another Office document; save the sheet as CSV and bring that."
+        "This Office document cannot be read here; in Excel, save it as CSV, or as .xlsx without a password."
     } else if archive::is_zip(head) || begins(&[b"\x1f\x8b", b"7z\xbc\xaf", b"Rar!", b"MSCF\0"]) {
         "This is an archive that cannot be read here; unpack it and bring the files inside."
     } else if begins(&[b"\x89PNG", b"\xff\xd8\xff", b"GIF8", b"RIFF", b"II*\0"])

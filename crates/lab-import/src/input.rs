@@ -1,7 +1,8 @@
-//! One input of the user: a single file, or an archive of many.
+//! One input of the user: a single file, a workbook, or an archive of many files.
 
 use crate::archive::{self, Archive};
 use crate::file::{ClosedFile, OpenFile, SIGNATURE_BYTES};
+use crate::workbook::Workbook;
 
 pub(crate) enum Input {
     /// Too few bytes have come to tell which.
@@ -12,6 +13,7 @@ pub(crate) enum Input {
     },
     File(Box<OpenFile>),
     Archive(Box<Archive>),
+    Workbook(Workbook),
 }
 
 impl Input {
@@ -29,12 +31,13 @@ impl Input {
             }
             Self::File(file) => file.feed(bytes),
             Self::Archive(archive) => archive.feed(bytes),
+            Self::Workbook(workbook) => workbook.feed(bytes),
         }
     }
 
     pub(crate) fn file_count(&self) -> usize {
         match self {
-            Self::Unseen { .. } | Self::File(_) => 1,
+            Self::Unseen { .. } | Self::File(_) | Self::Workbook(_) => 1,
             Self::Archive(archive) => archive.file_count(),
         }
     }
@@ -44,15 +47,18 @@ impl Input {
             Self::Unseen { index, name, head } => Self::beginning_with(index, &name, &head).finish(),
             Self::File(file) => vec![file.finish()],
             Self::Archive(archive) => archive.finish(),
+            Self::Workbook(workbook) => workbook.finish(),
         }
     }
 
     fn beginning_with(index: usize, name: &str, bytes: &[u8]) -> Self {
         let head = &bytes[..bytes.len().min(SIGNATURE_BYTES)];
-        let mut input = if archive::is_zip(head) && !archive::is_office(head) {
-            Self::Archive(Box::new(Archive::new(index, name)))
-        } else {
+        let mut input = if !archive::is_zip(head) {
             Self::File(Box::new(OpenFile::new(index, name)))
+        } else if archive::is_office(head) || name.to_ascii_lowercase().ends_with(".xlsx") {
+            Self::Workbook(Workbook::new(index, name))
+        } else {
+            Self::Archive(Box::new(Archive::new(index, name)))
         };
         input.feed(bytes);
         input

@@ -13,8 +13,10 @@ mod json;
 pub mod log;
 mod reader;
 pub mod story;
+mod workbook;
 mod xml;
 
+pub use inventory::{ClusterChoice, Clusters};
 pub use reader::{FileReport, Findings, Reader, Source};
 
 /// No cluster has more nodes.

@@ -4,7 +4,7 @@ use crate::clocks::{self, FileClock};
 use crate::events::{self, ClusterLog, Fact, SlashDates};
 use crate::file::ClosedFile;
 use crate::input::Input;
-use crate::inventory::{Inventory, Reading};
+use crate::inventory::{Clusters, Inventory, Reading};
 use crate::log::{FileLog, Log};
 use crate::story::Nodes;
 
@@ -57,6 +57,8 @@ pub struct Findings {
     pub inventory: Inventory,
     /// In order of time.
     pub events: Vec<Fact>,
+    /// See [`Self::clusters`].
+    pub clusters: Clusters,
 }
 
 /// Reads files piece by piece, so that a large log need not fit into memory.
@@ -104,9 +106,10 @@ impl Reader {
         self.share_date_order(false);
         self.align_clocks();
         self.drop_needless_caveats();
+        let clusters = Clusters::of(&mut self.readings);
         let inventory = Inventory::from_readings(self.readings);
         events::sort(&mut self.facts);
-        let mut findings = Findings { files: self.files, inventory, events: self.facts };
+        let mut findings = Findings { files: self.files, inventory, events: self.facts, clusters };
         let nodes = Nodes::of(&findings);
         findings.events.iter_mut().for_each(|fact| nodes.replace_ids(fact));
         events::drop_copies(&mut findings.events, |fact| nodes.writer(fact));

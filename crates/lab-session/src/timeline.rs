@@ -30,6 +30,9 @@ pub struct Timeline<M: Model> {
     pub(crate) revision: u64,
     /// Revisions in which nothing but the time changed.
     pub(crate) idle: u64,
+    /// `Clone::clone`, behind a pointer. The page then fetches its 15 kB with the code that begins a run, not in the
+    /// first load.
+    copy_command: fn(&M::Command) -> M::Command,
 }
 
 impl<M: Model<Command: PartialEq>> Timeline<M> {
@@ -45,6 +48,7 @@ impl<M: Model<Command: PartialEq>> Timeline<M> {
             aside: SideHistory::default(),
             revision: 0,
             idle: 0,
+            copy_command: M::Command::clone,
         }
     }
 
@@ -305,7 +309,7 @@ impl<M: Model<Command: PartialEq>> Timeline<M> {
     fn play_next(&mut self) {
         let command = &*self.journal[self.played].command;
         let is_known = self.refused.binary_search_by_key(&self.played, |(place, _)| *place).is_ok();
-        if let Err(refusal) = self.engine.replay(command.clone())
+        if let Err(refusal) = self.engine.replay((self.copy_command)(command))
             && !is_known
         {
             self.refused.push((self.played, Arc::new(refusal)));

@@ -7,8 +7,8 @@ use std::io::{self, Cursor, Write};
 
 use lab_lessons::{Member, SolutionCost};
 use lab_text::html;
-use zip::ZipWriter;
 use zip::write::SimpleFileOptions;
+use zip::{CompressionMethod, ZipWriter};
 
 use crate::pack::{Pack, Prepared};
 
@@ -18,7 +18,8 @@ const MOST_LETTERS: usize = 200;
 pub(crate) fn write(pack: &Pack, lab: &str) -> io::Result<Vec<u8>> {
     let mut zip = ZipWriter::new(Cursor::new(Vec::new()));
     let mut add = |name: &str, text: &str| {
-        zip.start_file(name, SimpleFileOptions::default())?;
+        // The one large file is compressed already.
+        zip.start_file(name, SimpleFileOptions::default().compression_method(CompressionMethod::STORE))?;
         zip.write_all(text.as_bytes())
     };
     add("imsmanifest.xml", &manifest(pack))?;

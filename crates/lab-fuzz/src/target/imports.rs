@@ -1,6 +1,7 @@
 //! An administrator's files. An input is one file, or several with [`NEXT_FILE`] between them.
 
 use std::hint::black_box;
+use std::io::{self, Cursor, Write};
 
 use lab_import::log::Log;
 use lab_import::story::{self, Story};
@@ -12,6 +13,8 @@ use lab_session::{Session, Start};
 use lab_shell::{Offer, Shell};
 use lab_units::WindowsVersion;
 use lab_world::preset::Preset;
+use zip::write::SimpleFileOptions;
+use zip::{CompressionMethod, ZipWriter};
 
 use crate::mutate::{self, lossy};
 use crate::{Target, corpus, oracle, samples};
@@ -58,20 +61,43 @@ fn check(input: &[u8]) {
 fn files(mut input: &[u8]) -> Vec<Vec<u8>> {
     let mut files = Vec::new();
     while let Some(end) = input.windows(NEXT_FILE.len()).position(|bytes| bytes == NEXT_FILE) {
-        files.push(with_evtx_head(&input[..end]));
+        files.push(completed(&input[..end]));
         input = &input[end + NEXT_FILE.len()..];
     }
-    files.push(with_evtx_head(input));
+    files.push(completed(input));
     files
 }
 
-fn with_evtx_head(file: &[u8]) -> Vec<u8> {
+/// Adds the head of an .evtx file to its chunk, and a workbook to a sheet.
+fn completed(file: &[u8]) -> Vec<u8> {
+    if file.starts_with(b"<worksheet") {
+        return workbook_with(file).expect("writing to memory succeeds");
+    }
     let mut head = Vec::new();
     if file.starts_with(b"ElfChnk") {
         head.extend(b"ElfFile");
         head.resize(EVTX_HEAD, 0);
     }
     [&head, file].concat()
+}
+
+/// A mutation of a whole workbook would only break its checksums.
+fn workbook_with(sheet: &[u8]) -> io::Result<Vec<u8>> {
+    let link = |kind: &str, target: &str| {
+        let kind = format!("http://schemas.openxmlformats.org/officeDocument/2006/relationships/{kind}");
+        format!(r#"<Relationships><Relationship Id="r1" Type="{kind}" Target="{target}"/></Relationships>"#)
+    };
+    let mut zip = ZipWriter::new(Cursor::new(Vec::new()));
+    for (name, content) in [
+        ("_rels/.rels", link("officeDocument", "xl/workbook.xml").as_bytes()),
+        ("xl/_rels/workbook.xml.rels", link("worksheet", "worksheets/sheet1.xml").as_bytes()),
+        ("xl/workbook.xml", br#"<workbook><sheets><sheet name="vInfo" r:id="r1"/></sheets></workbook>"#),
+        ("xl/worksheets/sheet1.xml", sheet),
+    ] {
+        zip.start_file(name, SimpleFileOptions::default().compression_method(CompressionMethod::STORE))?;
+        zip.write_all(content)?;
+    }
+    Ok(zip.finish()?.into_inner())
 }
 
 fn read(files: &[Vec<u8>], piece: usize) -> (Findings, Log) {
@@ -120,7 +146,21 @@ fn seeds() -> Vec<Vec<u8>> {
         seeds.extend(files);
     }
     seeds.extend(collector_output());
+    seeds.push(rvtools_sheet());
     seeds
+}
+
+fn rvtools_sheet() -> Vec<u8> {
+    let cell = |(column, text): (char, &str), row: u32| match text.parse::<u32>() {
+        Ok(number) => format!(r#"<c r="{column}{row}"><v>{number}</v></c>"#),
+        Err(_) => format!(r#"<c r="{column}{row}" t="inlineStr"><is><t>{text}</t></is></c>"#),
+    };
+    let lines =
+        ["VM,Powerstate,Memory,Cluster,Host", "web,poweredOn,8192,A,esx1", "sql,poweredOff,512,B,esx2"];
+    let rows = (1..).zip(lines).map(|(row, line)| {
+        format!("<row>{}</row>", String::from_iter(('A'..).zip(line.split(',')).map(|it| cell(it, row))))
+    });
+    format!("<worksheet><sheetData>{}</sheetData></worksheet>", String::from_iter(rows)).into_bytes()
 }
 
 /// The file that the collector writes in the lab with two nodes.
@@ -130,4 +170,15 @@ fn collector_output() -> Option<Vec<u8>> {
     shell.run(&samples::texts("docs/scripts", "Get-ClusterInventory.ps1").concat(), &mut lab);
     let Offer::File { text, .. } = shell.take_offers().pop()? else { return None };
     Some(text.split_whitespace().collect::<Vec<_>>().join(" ").into_bytes())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_sheet_among_the_seeds_reaches_the_table_reader() {
+        let (findings, _) = read(&files(&rvtools_sheet()), usize::MAX);
+        assert_eq!(findings.clusters().len(), 2, "{:?}", findings.files);
+    }
 }

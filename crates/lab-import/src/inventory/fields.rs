@@ -128,6 +128,7 @@ const HOST: &[Rule] = &[
     ("maintenance", "inmaintenancemode", FieldType::Truth),
     ("multipath", "multipathinstalled", FieldType::Truth),
     ("storagePaths", "feweststoragepaths", FieldType::Number),
+    ("storageBus", "storagebus", FieldType::Text),
     (
         "migrationOption",
         "virtualmachinemigrationperformanceoption",

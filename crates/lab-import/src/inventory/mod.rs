@@ -5,6 +5,7 @@
 //! with their VMs, and `problems` finds what is wrong now.
 
 mod built_in;
+mod choice;
 mod cluster;
 mod conclusions;
 mod dates;
@@ -28,6 +29,8 @@ mod spaces;
 use std::borrow::Cow;
 use std::fmt;
 
+pub use choice::{ClusterChoice, Clusters};
+pub(crate) use forms::{CELLS_MAX, COLUMNS_MAX};
 pub use networking::{HostInterface, Member, Wiring};
 pub use problems::{Problem, may_share_vendor, own_memory, processor_vendor};
 pub(crate) use reading::Reading;
@@ -44,7 +47,7 @@ pub enum Kind {
     Quorum,
     /// `name`, `id`, `state`, `status`, `vote`, `currentVote`, `build`, `site`, `rack`.
     Node,
-    /// `name`, `memoryBytes`, `processors`, `migrations`, `maintenance`, `multipath`, `storagePaths`,
+    /// `name`, `memoryBytes`, `processors`, `migrations`, `maintenance`, `multipath`, `storagePaths`, `storageBus`,
     /// `migrationOption`, `smbLimitFeature`, `freeBytes`, `processorModel`, `logicalProcessors` (`processors` may count
     /// cores or sockets).
     Host,

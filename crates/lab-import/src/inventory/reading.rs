@@ -1,5 +1,6 @@
 //! The rows of one file.
 
+use super::choice::Membership;
 use super::fields::{self, FieldType, Region, Rule};
 use super::forms::{self, ParsedFile};
 use super::layout::Layouts;
@@ -11,9 +12,10 @@ use crate::Source;
 const EXCERPT_BYTES: usize = 160;
 const UNREAD_MAX: usize = 50;
 
-#[derive(Default)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Reading {
     pub(crate) rows: Vec<Row>,
+    pub(super) memberships: Vec<Membership>,
     /// Roles that resources refer to. They are used only if no file lists them.
     pub(super) named: Vec<Row>,
     /// Its nodes were found inside other objects, so the cluster may have more.
@@ -33,7 +35,19 @@ impl Reading {
     pub(crate) fn of(file: usize, name: &str, text: &str) -> Self {
         let page = forms::mht::page(text);
         let text = page.as_deref().unwrap_or(text);
-        let parsed = forms::read(text);
+        let mut reading = Self::of_parsed(file, name, text, forms::read(text));
+        if page.is_some() {
+            reading.reads.insert(1, ("lines", "counted in the decoded page".to_owned()));
+        }
+        reading
+    }
+
+    /// `csv` holds the cells of one sheet of a workbook.
+    pub(crate) fn of_sheet(file: usize, name: &str, csv: &str) -> Self {
+        Self::of_parsed(file, name, csv, forms::read_sheet(csv))
+    }
+
+    fn of_parsed(file: usize, name: &str, text: &str, parsed: ParsedFile) -> Self {
         let region = region(&parsed);
         let mut reading = Self {
             follows: parsed.follows,
@@ -43,7 +57,6 @@ impl Reading {
         };
         reading.reads.push(("form", parsed.form.to_owned()));
         reading.is_validation = parsed.form == forms::validation::FORM;
-        reading.reads.extend(page.is_some().then(|| ("lines", "counted in the decoded page".to_owned())));
         reading.reads.extend(parsed.separator.map(|sign| ("separator", sign.to_string())));
         reading.reads.extend((region.decimal == Some(',')).then(|| ("decimal", ",".to_owned())));
         let line_ends = memchr::memchr_iter(b'\n', text.as_bytes()).collect();
@@ -108,7 +121,7 @@ fn region(parsed: &ParsedFile) -> Region {
     let day_first =
         parsed.records.iter().find_map(|record| dates::is_day_first(&record.get(fields::CREATED)?.text));
     // Text that a script formatted is the same in every region.
-    let is_invariant = matches!(parsed.form, "json" | "clixml" | forms::INLINE);
+    let is_invariant = matches!(parsed.form, "json" | "clixml" | forms::INLINE | forms::SHEET);
     Region {
         decimal: decimal.or(is_invariant.then_some('.')),
         day_first: day_first.or((parsed.form == forms::INLINE).then_some(false)),
@@ -139,12 +152,17 @@ impl RowBuilder<'_> {
                 record.hint = super::record::key(stem);
                 kind = kinds::kind(&record);
             }
+            let membership = Membership::of(&record, kind, self.reading.rows.len());
             match kind {
                 Some(kind) if kind.is_networking() => self.add_networking(&record, kind, &hosts),
                 Some(Kind::Host) if layout.kind.is_none() && kinds::is_host_part(&record) => {
                     self.add_host_part(record, &hosts)
                 }
                 _ => self.add_record(&record, kind, layout.kind.map(|_| &layout.rules[..])),
+            }
+            if let Some(mut membership) = membership {
+                membership.rows.end = self.reading.rows.len();
+                self.reading.memberships.extend((!membership.rows.is_empty()).then_some(membership));
             }
         }
     }

@@ -11,7 +11,9 @@ use lab_world::transport::Transport;
 use super::dynamic_memory::read_dynamic_memory;
 use super::policy::read_policy;
 use super::resiliency::LAYOUTS;
-use super::teams::{cluster_limits, host_limits, read_cabling, read_vm_network};
+use super::speeds::SPEED;
+use super::storage::STORAGE;
+use super::teams::{cluster_limits, host_limits, parse_rate, read_cabling, read_vm_network};
 use super::values::{PRIORITIES, WITNESSES, is_same_host, parse_rule, parse_size, parse_version, split_list};
 use super::{
     CHECKPOINT, CLUSTER, Entry, LOCAL_DISK, LOCAL_DVD, NETWORKS, NODES, OTHER_VOLUMES, Origin, PASS_THROUGH,
@@ -99,7 +101,7 @@ fn settings(cluster: Entries<'_>, down_networks: Vec<u32>) -> Settings {
         properties: Property::ALL.into_iter().filter_map(value).collect(),
         is_witness_failed: cluster.get("Witness state") == "Failed",
         is_witness_offline: cluster.get("Witness state") == "Offline",
-        storage: Storage::ALL.into_iter().find(|it| it.title() == cluster.get("Storage")).unwrap_or_default(),
+        storage: Storage::ALL.into_iter().find(|it| it.title() == cluster.get(STORAGE)).unwrap_or_default(),
         is_pool_by_racks: cluster.get("Fault domains") == "Racks",
         down_networks,
         migration_networks: split_list(cluster.get("Migration networks")).map(String::from).collect(),
@@ -136,7 +138,7 @@ fn network(entries: Entries<'_>) -> Network {
         name: entries.name(),
         subnet: entries.get("Subnet").into(),
         role: role.unwrap_or(NetworkRole::ClusterAndClient),
-        bandwidth: None,
+        bandwidth: parse_rate(entries.get(SPEED)),
     }
 }
 

@@ -23,7 +23,7 @@ pub(super) const NOT_IMPORTED: [&str; 8] = [
     shared disks, virtual HBAs, further adapters and unprotected networks.",
     "Not imported for networks: latency, packet loss, metrics, firewalls, SMB bindings, RDMA, DCB, internal \
     and private switches, spaces around the name of a switch, and live migration over a network that the \
-    cluster does not use. Without teams, also speeds, VLANs, frame sizes, bandwidth limits, and all but one \
+    cluster does not use. Without teams, also VLANs, frame sizes, bandwidth limits, and all but one \
     virtual switch of a node. A node without any gets one.",
     "Not imported for storage: iSCSI sessions, zones, masking, paths, MPIO settings such as \
     NewPDORemovePeriod, the room left on the array, file systems, cluster disks that are neither shared \

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use lab_cluster::{Property, rules};
+use lab_design::Storage;
 use lab_import::events::{FactKind, Kinds};
 use lab_import::inventory::{Datum, Field, Inventory, Kind, Row, Wiring};
 use lab_import::{Findings, Source};
@@ -10,10 +11,9 @@ use lab_units::{Bytes, Name, WindowsVersion};
 use lab_world::state::NetworkRole;
 use lab_world::{MAX_LUNS, MAX_NETWORKS};
 
+use super::storage::STORAGE;
 use super::values::{self, VERSIONS, short_name, size_text, version_of_build};
-use super::{
-    ASSUMED_CLUSTER, CLUSTER, Entry, NETWORKS, NO_CLUSTER, Origin, Plan, SPACES_DIRECT, VOLUMES, differences,
-};
+use super::{ASSUMED_CLUSTER, CLUSTER, Entry, NETWORKS, NO_CLUSTER, Origin, Plan, VOLUMES, differences};
 
 /// The lab's limit for LUNs, less one for a witness.
 const MOST_VOLUMES: usize = MAX_LUNS - 1;
@@ -274,9 +274,8 @@ impl<'a> Draft<'a> {
         self.add_cluster_limits(row);
         self.add_moves_between_models(nodes);
         self.add_if_known("Migration networks", read_text(row, "migrationNetworks"), &[]);
-        let spaces =
-            read_field(self.findings.inventory.storage_spaces_direct(), &|_| Some(SPACES_DIRECT.into()));
-        self.add_if_known("Storage", spaces, &[SPACES_DIRECT, "Array"]);
+        let storage = self.read_storage().map(|(kind, field)| (kind.title().into(), field.source.clone()));
+        self.add_if_known(STORAGE, Vec::from_iter(storage), &Storage::ALL.map(Storage::title));
         if self.has_spaces() {
             self.add_pool();
         }
@@ -330,7 +329,10 @@ impl<'a> Draft<'a> {
             self.leave_out("The files name no network for the cluster, so one is made up; add the output of Get-ClusterNetwork.".into());
             names.push(super::ASSUMED_NETWORK.into());
         }
-        if !self.has_teams() {
+        let reads_speeds = !self.has_teams() && self.has_link_speeds();
+        if reads_speeds {
+            self.leave_out("The lab connects all VMs to the first network that serves clients.".into());
+        } else if !self.has_teams() {
             self.leave_out("The lab runs every network at 10 Gbps, and connects all VMs to the first one that serves clients.".into());
         }
         if self
@@ -374,6 +376,9 @@ impl<'a> Draft<'a> {
                 &format!("198.18.{index}.0/24"),
                 "it gets a subnet that is reserved for tests",
             );
+            if reads_speeds {
+                self.add_network_speed(name);
+            }
             match row.map_or("", |row| row.text("state")) {
                 "Up" | "" => (),
                 "Down" if has_client_network => {
@@ -391,6 +396,10 @@ impl<'a> Draft<'a> {
         let has_spaces = self.has_spaces();
         if names.is_empty() && has_spaces {
             names = self.usable_names(self.volumes_of_virtual_disks(), MOST_VOLUMES, "volumes");
+        }
+        if names.is_empty() && !has_spaces {
+            let shares = self.shares().into_iter().map(|(path, _)| path.to_owned()).collect();
+            names = self.usable_names(shares, MOST_VOLUMES, "shares");
         }
         if names.is_empty() {
             names.push("Assumed volume".into());
@@ -431,11 +440,13 @@ impl<'a> Draft<'a> {
         if !has_spaces && self.rows(Kind::Pool).is_empty() && has_virtual_disks {
             self.leave_out(differences::UNKNOWN_POOL.into());
         }
-        if !has_spaces {
-            self.leave_out(
-                "The lab puts all volumes on one Fibre Channel array, without their contents.".into(),
-            );
-        }
+        let place = match self.read_storage().map(|it| it.0).unwrap_or_default() {
+            Storage::FibreChannel => "Fibre Channel array",
+            Storage::Iscsi => "iSCSI array",
+            Storage::SmbShare => "file server",
+            Storage::SpacesDirect => return names,
+        };
+        self.leave_out(format!("The lab puts all volumes on one {place}, without their contents."));
         names
     }
 }

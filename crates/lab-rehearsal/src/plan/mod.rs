@@ -12,6 +12,8 @@ mod policy;
 mod processors;
 mod resiliency;
 mod roles;
+mod speeds;
+mod storage;
 mod switches;
 pub(crate) mod teams;
 mod values;
@@ -49,7 +51,6 @@ const CHECKPOINT: &str = "Checkpoint";
 const PASS_THROUGH: &str = "Pass-through disks";
 /// The choices for them.
 const PASS_THROUGH_KINDS: [&str; 2] = ["Cluster disks", "Not in the cluster"];
-const SPACES_DIRECT: &str = "Storage Spaces Direct";
 
 /// Where a value comes from.
 #[derive(Clone, Debug, PartialEq)]

@@ -335,7 +335,11 @@ impl<'a> Draft<'a> {
 
     /// The volumes by their folders, in lower case.
     fn volume_folders<'b>(&self, volumes: &'b [String]) -> BTreeMap<String, &'b str> {
-        let folder = |name| Some(root(self.row(Kind::Volume, name)?.text("path")).to_lowercase());
+        // A share is named by its path.
+        let folder = |name: &str| match self.row(Kind::Volume, name) {
+            Some(row) => Some(root(row.text("path")).to_lowercase()),
+            None => name.starts_with(r"\\").then(|| name.to_lowercase()),
+        };
         volumes.iter().filter_map(|name| Some((folder(name)?, name.as_str()))).collect()
     }
 }
@@ -386,7 +390,7 @@ fn volume_of(workload: &Workload<'_>, folders: &BTreeMap<String, &str>, is_plann
 }
 
 /// The shared volume, file share, drive or VMware datastore that a path begins with.
-fn root(path: &str) -> &str {
+pub(super) fn root(path: &str) -> &str {
     let parts = match path {
         _ if path.starts_with('[') => return path.split_inclusive(']').next().unwrap_or(path),
         _ if path.starts_with(r"\\") => 4,

@@ -3,6 +3,7 @@
 mod drains;
 mod event_logs;
 mod fault_matrix;
+mod hardware;
 mod incidents;
 mod neutral_names;
 mod noise;
@@ -11,6 +12,7 @@ mod random_nights;
 mod replays;
 mod report;
 mod round_trip;
+mod rvtools;
 mod settings;
 mod spaces;
 mod stories;

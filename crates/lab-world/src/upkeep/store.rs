@@ -111,18 +111,26 @@ impl World {
 
     /// The settings of a part follow it to its new name, or end with it.
     pub(crate) fn move_stored(&mut self, owner: Owner, part: &str, to: Option<&Name>) {
-        self.upkeep_part().settings.retain_mut(|(place, stored)| {
-            *place != Place::Machine(owner)
-                || !stored.part.is(part)
-                || to.map(|to| stored.part = to.clone()).is_some()
-        });
+        let place = Place::Machine(owner);
+        for at in self.entries_near(&place).rev() {
+            let settings = &mut self.upkeep_part().settings;
+            if settings[at].0 == place && settings[at].1.part.is(part) {
+                match to {
+                    Some(to) => settings[at].1.part = to.clone(),
+                    None => drop(settings.remove(at)),
+                }
+            }
+        }
     }
 
     /// Deletes the settings of those objects of a cluster that are removed.
     pub(crate) fn forget_settings(&mut self, cluster: ClusterId, is_removed: &dyn Fn(&Key) -> bool) {
-        self.upkeep_part().settings.retain(
-            |(place, _)| !matches!(place, Place::Cluster(its, key) if *its == cluster && is_removed(key)),
-        );
+        for at in self.entries_near(&Place::Cluster(cluster, Key::Cluster)).rev() {
+            if matches!(&self.settings[at].0, Place::Cluster(its, key) if *its == cluster && is_removed(key))
+            {
+                self.upkeep_part().settings.remove(at);
+            }
+        }
     }
 }
 

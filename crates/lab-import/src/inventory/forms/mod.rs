@@ -22,9 +22,10 @@ use super::record::{Cell, Record};
 
 /// The form of `@{Name=HV1; State=Up}`.
 pub(super) const INLINE: &str = "objects as text";
+pub(super) const SHEET: &str = "sheet";
 /// The largest cluster has 8,000 VMs, each with about 100 properties.
-const CELLS_MAX: usize = 1_000_000;
-const COLUMNS_MAX: usize = 400;
+pub(crate) const CELLS_MAX: usize = 1_000_000;
+pub(crate) const COLUMNS_MAX: usize = 400;
 const TOO_MANY: &str = "reading stops after a million values; export fewer properties";
 const TOO_WIDE: &str = "only the first 400 columns are read; export fewer properties";
 const TOO_DEEP: &str = "only the first 12 levels of nesting are read; export with a smaller -Depth";
@@ -127,6 +128,13 @@ pub(super) fn read(text: &str) -> ParsedFile {
     // Any markup was only inside a value, such as the notes of a VM.
     let plain = read_plain(text);
     if plain.form.is_empty() && !parsed.unread.is_empty() { parsed } else { plain }
+}
+
+/// A sheet of a workbook, written as CSV. Text in its cells is never taken for another form.
+pub(super) fn read_sheet(text: &str) -> ParsedFile {
+    let mut parsed = ParsedFile::default();
+    separated::read(text, &mut parsed);
+    ParsedFile { form: SHEET, separator: None, ..parsed }
 }
 
 fn read_plain(text: &str) -> ParsedFile {

@@ -15,6 +15,7 @@ const ADAPTER: &[(&str, Derive)] = &[
     ("=memberstate", |it| it.get("operationalmode operationalstatus").filter(|_| it.has("team")).cloned()),
     ("=vlan", |it| it.get("vlanid").or_else(|| advanced(it, "vlanid")).map(first_word)),
     ("=mac", mac),
+    ("=speed", vmware_speed),
 ];
 const SWITCH: &[(&str, Derive)] =
     &[("=embedded", embedded), ("=members", |it| it.get(UPLINKS).filter(|cell| !is_teamed(cell)).cloned())];
@@ -44,6 +45,17 @@ pub(in crate::inventory) fn completed(kind: Kind, record: &Record) -> Option<Rec
     };
     new.cells.extend(record.cells.iter().cloned());
     (!is_useless).then_some(new)
+}
+
+/// A row of RVTools' tab vNIC.
+pub(super) fn is_vmware_adapter(record: &Record) -> bool {
+    record.has("networkdevice") && record.has("speed") && record.has("host")
+}
+
+/// RVTools counts it in Mbps.
+fn vmware_speed(record: &Record) -> Option<Cell> {
+    let cell = record.get("speed").filter(|_| is_vmware_adapter(record))?;
+    (!cell.text.contains(char::is_alphabetic)).then(|| rewritten(cell, &format!("{} Mbps", cell.text)))
 }
 
 fn rewritten(cell: &Cell, text: &str) -> Cell {

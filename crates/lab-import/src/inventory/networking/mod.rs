@@ -43,11 +43,11 @@ const MAC: Rule = ("mac", "=mac", Text);
 const VLAN: Rule = ("vlan", "=vlan", Text);
 const ALGORITHM: Rule = ("algorithm", "loadbalancingalgorithm", Enum(ALGORITHMS));
 pub(super) const ADAPTER: &[Rule] = &[
-    ("name", "interfacealias name", Text),
+    ("name", "interfacealias networkdevice name", Text),
     NODE,
     ("description", "interfacedescription", Text),
     ("link", "status", Enum(LINKS)),
-    ("bitsPerSecond", "linkspeed transmitlinkspeed speed", Rate),
+    ("bitsPerSecond", "=speed linkspeed transmitlinkspeed speed", Rate),
     ("addresses", "=addresses", Names),
     ("frameBytes", "=frame", Number),
     ("team", "team", Text),
@@ -122,7 +122,7 @@ pub(super) fn kind(record: &Record) -> Option<Kind> {
         || has("vmname") && has("switchname accessvlanid")
     {
         Some(Kind::VirtualAdapter)
-    } else if has("interfacealias") && has("ipaddress") {
+    } else if has("interfacealias") && has("ipaddress") || cells::is_vmware_adapter(record) {
         Some(Kind::Adapter)
     } else {
         has("name").then(|| kind_of_named(record))?

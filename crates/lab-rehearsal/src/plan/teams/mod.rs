@@ -12,7 +12,7 @@ mod vms;
 
 pub(super) use design::read_cabling;
 pub(super) use limits::{cluster_limits, host_limits};
-pub(super) use values::check;
+pub(super) use values::{check, parse_rate, read_rate};
 pub(super) use vms::read_vm_network;
 
 pub(crate) const PORTS: &str = "Ports";

@@ -46,7 +46,7 @@ fn is_vlan(text: &str) -> bool {
 }
 
 /// `2.5 Gbps`. Only zero needs no unit.
-pub(super) fn parse_rate(text: &str) -> Option<BitsPerSec> {
+pub(in crate::plan) fn parse_rate(text: &str) -> Option<BitsPerSec> {
     let (number, unit) = text.split_at(text.find(char::is_alphabetic).unwrap_or(text.len()));
     let power = ["bps", "Kbps", "Mbps", "Gbps"].iter().position(|it| it.eq_ignore_ascii_case(unit));
     let places = 3 * power.or((text == "0").then_some(0))?;
@@ -55,7 +55,7 @@ pub(super) fn parse_rate(text: &str) -> Option<BitsPerSec> {
     (!whole.is_empty() && part.len() <= places && bits <= BitsPerSec::giga(1_000)).then_some(bits)
 }
 
-pub(super) fn read_rate(row: Option<&Row>, name: &str) -> Readings {
+pub(in crate::plan) fn read_rate(row: Option<&Row>, name: &str) -> Readings {
     read_with(row, name, &|text| text.parse().ok().filter(|bits| *bits > 0).map(lab_text::rate_exact))
 }
 
