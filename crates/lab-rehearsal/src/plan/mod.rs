@@ -16,12 +16,14 @@ mod policy;
 mod processors;
 mod resiliency;
 mod roles;
+mod speeds;
+mod storage;
 mod switches;
 pub(crate) mod teams;
 mod values;
 mod witness;
 
-use lab_design::Building;
+use lab_design::{Building, Design};
 use lab_import::{Findings, Source};
 use lab_session::Start;
 use lab_text::abridged_list;
@@ -53,7 +55,6 @@ const CHECKPOINT: &str = "Checkpoint";
 const PASS_THROUGH: &str = "Pass-through disks";
 /// The choices for them.
 const PASS_THROUGH_KINDS: [&str; 2] = ["Cluster disks", "Not in the cluster"];
-const SPACES_DIRECT: &str = "Storage Spaces Direct";
 
 /// Where a value comes from.
 #[derive(Clone, Debug, PartialEq)]
@@ -119,12 +120,17 @@ impl Plan {
         Ok(())
     }
 
+    /// The cluster as data, or `None` if the files describe none.
+    pub fn design(&self) -> Option<Design> {
+        (!self.entries.is_empty()).then(|| design::read_design(self))
+    }
+
     /// Starts to build the lab.
     pub fn begin(&self) -> Building {
-        if self.entries.is_empty() {
-            return Building::refusing(NO_CLUSTER);
+        match self.design() {
+            Some(design) => design.begin(Start { preset: Preset::Imported, seed: 1 }),
+            None => Building::refusing(NO_CLUSTER),
         }
-        design::read_design(self).begin(Start { preset: Preset::Imported, seed: 1 })
     }
 
     /// The names of the objects in a section.
