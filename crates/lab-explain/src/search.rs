@@ -84,10 +84,12 @@ impl Trials<'_> {
                 && action.start + AT_ONCE < effect.start()
                 && effect.is_only_shorter_in(&replay.engine);
             // An action that did not begin the outage is a cause only if it has really made the outage longer.
-            let adds_no_time = || {
-                (prolongs || effect.start() + AT_ONCE < action.start) && effect.is_as_long_in(&replay.engine)
-            };
-            if effect.occurs_in(session, &replay.engine) || only_delays() || adds_no_time() {
+            let could_only_prolong = prolongs || effect.start() + AT_ONCE < action.start;
+            let stays = effect.occurs_in(session, &replay.engine) || only_delays();
+            if !stays && could_only_prolong && effect.is_as_long_in(&replay.engine) {
+                continue;
+            }
+            if stays {
                 found.innocent.extend((action.kind == Suspect::Failure).then_some(action));
                 skips_old |= is_old;
                 continue;

@@ -150,7 +150,7 @@ fn e11_a_vm_is_down_because_the_pool_lost_its_quorum() {
         SQL1 and WEB1 are down because their storage is not responding.
         Volume1 is offline because the pool has lost quorum (it has 2 of 6 drive votes, and needs 3).
         ["no storage"]
-        Two things together caused it: N2 lost power and N3 lost power.
+        Two things together caused it: N2 lost power, and N3 lost power.
         4 drives of N2 stopped answering.
         4 drives of N3 stopped answering.
         The pool lost its quorum: it has 2 of 6 drive votes, and needs 3.
@@ -167,7 +167,7 @@ fn t2_a_vm_is_down_because_only_stale_copies_are_left() {
         SQL1 and WEB1 are down because their storage is not responding.
         N1 lost power. Volume1 is offline because the copies on N2 are out of date, and those on N1 are missing.
         ["notice", "count votes", "wait for N1", "no storage"]
-        Two things together caused it: an administrator put the drives of N2 into maintenance mode and N1 lost power.
+        Two things together caused it: an administrator put the drives of N2 into maintenance mode, and N1 lost power.
         The drives of N2 entered maintenance mode and receive no writes.
         4 drives of N2 came back into service.
         The drives of N2 left maintenance mode.

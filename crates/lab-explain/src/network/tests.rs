@@ -132,14 +132,14 @@ fn e6_a_migration_to_a_port_without_the_vlan_is_explained_also_after_the_repair(
         SQL1 is in VLAN 30, which the switch port of NIC2 on N2 does not carry. Windows reports no problem for SQL1 because its adapter is connected, so nothing fails over.
         Some("Users cannot reach a VM.")
         Users have not been able to reach SQL1 for 55.2 s.
-        Two things together caused it: the switch port of NIC2 on N2 was set to carry only some VLANs (711, 712) and an administrator ordered a move of SQL1.
+        Two things together caused it: the switch port of NIC2 on N2 was set to carry only some VLANs (711, 712), and an administrator ordered a move of SQL1.
         SQL1 is running, but its users cannot reach it. SQL1 is in VLAN 30, which the switch port of NIC2 on N2 does not carry. Windows reports no problem for SQL1 because its adapter is connected, so nothing fails over.
         Remedy: let the switch port of NIC2 of N2 carry all VLANs. In a test on a copy of the lab, SQL1 was back within 15 s.
     "#]].assert_eq(&told(&lab));
     change(&mut lab, "N2/NIC1", AdapterChange::PortVlans(None));
     change(&mut lab, "N2/NIC2", AdapterChange::PortVlans(None));
     assert_eq!(trouble(lab.world()), None);
-    expect!["Two things together caused it: the switch port of NIC2 on N2 was set to carry only some VLANs (711, 712) and an administrator ordered a move of SQL1. At that time, SQL1 is in VLAN 30, which the switch port of NIC2 on N2 does not carry. Windows reports no problem for SQL1 because its adapter is connected, so nothing fails over."].assert_eq(&cause_about(&lab, "SQL1"));
+    expect!["Two things together caused it: the switch port of NIC2 on N2 was set to carry only some VLANs (711, 712), and an administrator ordered a move of SQL1. The state at that time: SQL1 is in VLAN 30, which the switch port of NIC2 on N2 does not carry. Windows reports no problem for SQL1 because its adapter is connected, so nothing fails over."].assert_eq(&cause_about(&lab, "SQL1"));
 }
 
 #[test]
@@ -160,7 +160,7 @@ fn e7_a_change_of_the_port_or_a_failover_cuts_a_vm_off() {
         The adapter NIC1 of N1 was unplugged. SQL1 is in VLAN 30, which the switch port of NIC2 on N1 does not carry. The port of NIC1 does, but it has no link. Windows reports no problem for SQL1 because its adapter is connected, so nothing fails over.
         Some("Users cannot reach a VM.")
         Users have not been able to reach SQL1 for 30 s.
-        Two things together caused it: the switch port of NIC2 on N1 was set to carry only some VLANs (711, 712) and the adapter NIC1 of N1 was unplugged.
+        Two things together caused it: the switch port of NIC2 on N1 was set to carry only some VLANs (711, 712), and the adapter NIC1 of N1 was unplugged.
         SQL1 is running, but its users cannot reach it. SQL1 is in VLAN 30, which the switch port of NIC2 on N1 does not carry. The port of NIC1 does, but it has no link. Windows reports no problem for SQL1 because its adapter is connected, so nothing fails over.
         Remedy: plug in NIC1 of N1. In a test on a copy of the lab, SQL1 was back within 15 s.
     "#]].assert_eq(&told(&lab));
