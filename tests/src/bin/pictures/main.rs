@@ -25,8 +25,8 @@ const PICTURE_QUALITY: u8 = 80;
 
 const ANIMATION_SIZE: (u32, u32) = (800, 450);
 const ANIMATION_QUALITY: u8 = 55;
-const FRAME_COUNT: u32 = 40;
-const FRAME_MS: u32 = 250;
+const FRAME_COUNT: u32 = 28;
+const FRAME_MS: u32 = 350;
 /// The last frame shows the result.
 const LAST_FRAME_MS: u32 = 2_500;
 
@@ -103,6 +103,7 @@ fn incident(tab: &Tab) {
     drop_files(tab, ".own-drop", &files);
     tab.find("button", "Incident").click();
     tab.wait_for_text("FS1");
+    tab.script("arguments[0].scrollIntoView(); scrollBy(0, -70)", &[tab.css(".own-night").as_argument()]);
 }
 
 fn open_lab(tab: &Tab) {
