@@ -30,14 +30,8 @@ pub(super) fn index(file: &str, markdown: &str) -> String {
                 sections.push(Section { anchor: anchor.into(), heading, text: String::new() });
             }
             Event::Html(html) if let Some(name) = between(html, "<details id=\"", "\"") => {
-                let synopsis = between(html, "</b>", "</summary>").unwrap_or_default();
-                sections.push(Section {
-                    anchor: name.into(),
-                    heading: name.into(),
-                    text: unescape(synopsis),
-                });
-                // The parameters and examples of all cmdlets would triple the index.
-                take_until(&mut events, TagEnd::CodeBlock);
+                let text = describe_cmdlet(html, &take_until(&mut events, TagEnd::CodeBlock));
+                sections.push(Section { anchor: name.into(), heading: name.into(), text });
             }
             Event::SoftBreak | Event::End(TagEnd::Paragraph | TagEnd::Item | TagEnd::TableCell) => {
                 append(&mut sections, " ");
@@ -64,9 +58,15 @@ fn text_of(events: &[Event<'_>]) -> String {
     events.iter().filter_map(plain_text).collect()
 }
 
-/// Markdown has the same entities as HTML.
-fn unescape(html: &str) -> String {
-    text_of(&Parser::new(html).collect::<Vec<_>>())
+/// Its synopsis and notes. The parameters and examples of all cmdlets would triple the index.
+fn describe_cmdlet(summary: &str, body: &[Event<'_>]) -> String {
+    let notes = body.iter().filter_map(|event| match event {
+        Event::Html(html) => between(html, "<p>", "</p>"),
+        _ => None,
+    });
+    let parts: Vec<_> = between(summary, "</b>", "</summary>").into_iter().chain(notes).collect();
+    // The Markdown parser decodes HTML entities.
+    text_of(&Parser::new(&parts.join(" ")).collect::<Vec<_>>())
 }
 
 fn between<'a>(text: &'a str, start: &str, end: &str) -> Option<&'a str> {
@@ -80,12 +80,13 @@ mod tests {
     #[test]
     fn headings_anchored_rows_and_cmdlets_each_begin_a_section() {
         let markdown = "# Title\nOne\ntwo.\n## The `end`\n| A | B |\n|---|---|\n| <a id=\"vm\"></a>VM | A guest. |\n\n\
-            <details id=\"Get-VM\"><summary><b>Get-VM</b> A host&#39;s VMs.</summary>\n\n```text\nsyntax\n```\n</details>";
+            <details id=\"Get-VM\"><summary><b>Get-VM</b> A host&#39;s VMs.</summary>\n\n\
+            <p>A note.</p>\n\n```text\nsyntax\n```\n</details>";
         let expected = [
             "a.html\tTitle\tTitle\tOne two.",
             "a.html#the-end\tTitle\tThe end\tA B",
             "a.html#vm\tTitle\tVM\tA guest.",
-            "a.html#Get-VM\tTitle\tGet-VM\tA host's VMs.",
+            "a.html#Get-VM\tTitle\tGet-VM\tA host's VMs. A note.",
         ];
         assert_eq!(index("a.html", markdown).lines().collect::<Vec<_>>(), expected);
     }
