@@ -51,6 +51,7 @@ impl Membership {
 
 impl Clusters {
     pub(crate) fn of(readings: &mut [(String, Reading)]) -> Self {
+        unify_spellings(readings);
         qualify_namesakes(readings);
         let mut members = BTreeMap::<&str, (BTreeSet<String>, BTreeSet<(&str, &str)>)>::new();
         for (_, reading) in &*readings {
@@ -72,6 +73,14 @@ impl Clusters {
         choices.sort_by_key(|it| it.name == NO_CLUSTER);
         let readings = if choices.len() > 1 { readings.to_vec() } else { Vec::new() };
         Self { choices, readings }
+    }
+}
+
+/// Names that differ only in letter case get the first spelling, as in the inventory.
+fn unify_spellings(readings: &mut [(String, Reading)]) {
+    let mut spellings = BTreeMap::new();
+    for it in readings.iter_mut().flat_map(|(_, reading)| &mut reading.memberships) {
+        it.cluster = spellings.entry(it.cluster.to_lowercase()).or_insert_with(|| it.cluster.clone()).clone();
     }
 }
 
@@ -102,9 +111,7 @@ impl Findings {
     /// A sentence that lists the clusters, if none has this name.
     pub fn choose_cluster(&mut self, name: &str) -> Result<(), String> {
         let names = || self.clusters().iter().map(|it| it.name.as_str());
-        let chosen = names()
-            .find(|it| *it == name)
-            .or_else(|| names().find(|it| it.to_lowercase() == name.trim().to_lowercase()));
+        let chosen = names().find(|it| it.to_lowercase() == name.trim().to_lowercase());
         let chosen = chosen.ok_or_else(|| match self.clusters() {
             [] => "The files do not list clusters to choose from.".to_owned(),
             _ => format!("The files have no cluster named '{name}'; choose from {}.", abridged_list(names())),

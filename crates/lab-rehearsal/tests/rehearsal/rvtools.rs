@@ -110,6 +110,12 @@ fn an_unknown_cluster_is_refused_with_the_list() {
 }
 
 #[test]
+fn the_letter_case_of_a_name_makes_no_other_cluster() {
+    let retyped = VHOST.replacen("PROD", "Prod", 1);
+    assert_eq!(choices(&read(&[TABS[0], ("vHost", &retyped)])), choices(&read(&TABS)));
+}
+
+#[test]
 fn clusters_of_one_name_in_two_datacenters_are_two_choices() {
     let tabs = TABS.map(|(name, csv)| (name, csv.replace("North,Test", "South,PROD")));
     assert_eq!(choices(&read(&tabs))[..2], [("North/PROD", 2, 2), ("South/PROD", 2, 1)]);
