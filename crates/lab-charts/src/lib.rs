@@ -15,5 +15,5 @@ mod ticks;
 
 pub use chart::{ALL, Kind, Spec};
 pub use style::Style;
-pub use svg::{Size, Svg};
+pub use svg::{STYLE_SHEET, Size, Svg};
 pub use table::Table;

@@ -67,11 +67,13 @@ pub(crate) fn titled(elements: &str, size: Size, heading: &str) -> (String, Size
 pub(crate) fn standalone(svg: &str) -> String {
     let note = "<text class=\"ch-note\" x=\"4\" y=\"12\">simulated</text>\n</svg>\n";
     let body = svg.trim_end().strip_suffix("</svg>").unwrap_or(svg);
-    body.replacen("</title>", &format!("</title>\n<style>{STANDALONE}</style>"), 1) + note
+    body.replacen("</title>", &format!("</title>\n<style>{STYLE_SHEET}</style>"), 1) + note
 }
 
+/// The colours of the light theme, for a chart outside the page.
+///
 /// A file cannot use the page's font. Arial is about as wide, and a system's own font may be much wider.
-const STANDALONE: &str = "\
+pub const STYLE_SHEET: &str = "\
     text{font:12px 'Red Hat Text',Arial,sans-serif;fill:#5a6472}.ch-title{font-size:16px;font-weight:600;fill:#1c232d}\
     .ch-axis{stroke:#5a6472}.ch-grid{stroke:#d9dde3}path,line{fill:none}\
     .ch-line{stroke:#0b6bcb;stroke-width:2}.ch-other{stroke:#8a5cc2;stroke-width:2;stroke-dasharray:2 4}\

@@ -78,6 +78,14 @@ impl Building {
         Self::new(Session::new(Start { preset: Preset::Empty, seed: 1 }), vec![Step::Refuse(why)])
     }
 
+    /// Adds steps at the end.
+    #[must_use]
+    pub fn followed_by(mut self, steps: Vec<Step>) -> Self {
+        (self.total, self.left) = (self.total + steps.len(), self.left + steps.len());
+        self.steps.extend(steps);
+        self
+    }
+
     /// Works for a few milliseconds. Returns the lab or an error message when it is done.
     pub fn advance(&mut self) -> Option<Result<Session, String>> {
         let Some(step) = self.steps.pop_front() else { return Some(Ok(self.session.clone())) };

@@ -6,6 +6,7 @@ mod dynamic_memory;
 mod experiment;
 mod policy;
 mod pool;
+mod revive;
 mod steps;
 pub mod teams;
 
@@ -15,4 +16,5 @@ pub use dynamic_memory::DynamicMemory;
 pub use experiment::{BuiltLabs, Experiment, Origin, Playing, Run};
 pub use policy::{GroupSet, Policy};
 pub use pool::{Batch, SPACES_STAND_IN, disk_name};
+pub use revive::revive;
 pub use steps::{SWITCH, add_network_command, add_nic_command};

@@ -12,14 +12,16 @@
 
 mod spare;
 
+use lab_cluster::Wait;
 use lab_kernel::{Engine, Model, SimDuration, SimTime};
 use lab_session::Session;
 use lab_session::explore::{COPY, Rehearsal, possible_failures};
 use lab_units::{ClusterId, Name, ServiceId, VmId};
 use lab_world::fault::{Fault, FaultTarget};
+use lab_world::state::InstanceState;
 use lab_world::{Command, World};
 
-use crate::availability::Ledger;
+use crate::availability::{Ledger, Reason};
 use crate::record::target_name;
 use crate::service::{Downtime, MIN_REPORTED};
 use crate::text::{listed, span};
@@ -74,6 +76,8 @@ pub struct WeakPoint {
     pub down: SimDuration,
     /// True if it is up again at the end.
     pub is_back: bool,
+    /// It is a VM that is not back yet, but the cluster is still working on that.
+    pub is_recovering: bool,
 }
 
 /// Tries the failures one by one.
@@ -248,8 +252,11 @@ impl Search {
             "Where a service is not back but has hardly any downtime, it failed just as the watch ended."
                 .to_owned()
         });
+        let recovering = self.found.iter().any(|it| it.is_recovering).then(|| {
+            "Some VMs were still recovering when the watch ended, so their downtime is longer than listed.".to_owned()
+        });
         let partial = self.services.iter().filter_map(|it| self.partial_sentence(*it));
-        [self.downtime_without_failure(), drives, late].into_iter().flatten().chain(partial).collect()
+        [self.downtime_without_failure(), drives, late, recovering].into_iter().flatten().chain(partial).collect()
     }
 
     fn partial_sentence(&self, service: Service) -> Option<String> {
@@ -334,7 +341,10 @@ impl Search {
             };
             let boots = matches!(service, Service::Vm(vm) if after.is_booting(vm, engine.now()));
             let runs = is_up(engine.model(), service);
-            let point = WeakPoint { failures: failures.to_vec(), service, down, is_back: runs && !boots };
+            let is_back = runs && !boots;
+            let is_recovering = matches!(service, Service::Vm(vm)
+                if !is_back && is_recovering(engine.model(), vm, after.reason_of(vm, engine.now())));
+            let point = WeakPoint { failures: failures.to_vec(), service, down, is_back, is_recovering };
             let is_new = |outage: &crate::availability::Span| outage.until > self.root.now();
             let has_only_stalled = matches!(service, Service::Vm(vm)
                 if !down.is_zero() && after.outages_of(vm, engine.now()).is_some_and(|it| !it.0.iter().any(is_new)));
@@ -425,6 +435,22 @@ fn lost(ledger: &Ledger, engine: &Engine<World>, service: Service) -> SimDuratio
     match service {
         Service::Vm(vm) => ledger.lost(vm, engine.now()),
         Service::Cluster(_) | Service::Application(_) => SimDuration::ZERO,
+    }
+}
+
+/// Whether a VM that is down for this reason is on its way back without anybody's help. A VM that waits for memory is,
+/// while other VMs are being saved on its host.
+pub fn is_recovering(world: &World, vm: VmId, reason: Option<Reason>) -> bool {
+    let Some(reason) = reason else { return false };
+    let role = || world.database_of(world.cluster_of_vm(vm)?)?.groups.get(&world.vms.get(vm)?.group?);
+    match reason {
+        Reason::Restart | Reason::Boot => true,
+        Reason::Hung => false,
+        Reason::NoMemory => role().filter(|role| role.waits == Some(Wait::Memory)).is_some_and(|role| {
+            let owner = world.cluster_of_vm(vm).and_then(|it| world.clusters[it].nodes.get(&role.owner));
+            owner.is_some_and(|it| world.hosts[*it].instances.values().any(|it| it.state == InstanceState::Saving))
+        }),
+        _ => reason.passes() && role().is_some(),
     }
 }
 

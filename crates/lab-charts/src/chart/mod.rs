@@ -9,8 +9,10 @@ use crate::table::Table;
 pub mod availability;
 pub mod capacity;
 pub mod client;
+pub mod headroom;
 pub mod io;
 pub mod loads;
+pub mod patching;
 pub mod ports;
 pub mod repair;
 pub mod share;
@@ -70,6 +72,8 @@ charts! {
     repair: Repair,
     capacity: Capacity,
     ports: Ports,
+    patching: Patching,
+    headroom: Headroom,
 }
 
 /// One kind of chart, for pickers.

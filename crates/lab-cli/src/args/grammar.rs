@@ -10,6 +10,7 @@ use lab_lessons::SolutionCost;
 use lab_workshop::mark::Counts;
 use lab_world::preset;
 
+use super::cluster_options;
 use crate::colour;
 use crate::import::LEVELS;
 use crate::mark::Sheet;
@@ -29,7 +30,8 @@ pub(super) fn program() -> Command {
   wolfpack merge shards
   wolfpack import logs.zip --incident 2
   wolfpack import logs.zip --node HV1 --level warning --search quorum
-  wolfpack import exports --report
+  wolfpack plan --hosts 4 --memory 384GB --vms 4x128GB:high,40x8GB
+  wolfpack plan exports --out plan.html
   wolfpack import exports --script
   wolfpack lesson test my.lesson.md
   wolfpack lesson pack course --site https://lab.example/ --out class
@@ -63,6 +65,7 @@ own with `exit`.";
             link(),
             open(),
             import(),
+            plan(),
             lesson(),
             mark(),
         ])
@@ -202,7 +205,7 @@ fn open() -> Command {
 fn import() -> Command {
     let examples = "
   wolfpack import nodes.csv cluster.log
-  wolfpack import exports --report --out weak-points.md
+  wolfpack import exports --report --out plan.html
   wolfpack import exports --script --out lab.ps1";
     command("import", "Read the exports and logs of a real cluster", examples).args([
         words(
@@ -213,7 +216,7 @@ fn import() -> Command {
         .required(true),
         flag("json", "Print what they say as one JSON object"),
         flag("script", "Print the script that builds the cluster as a lab"),
-        flag("report", "Print the weak points of the cluster as Markdown"),
+        flag("report", "Print the plan of the cluster as Markdown, or write it as HTML to --out FILE.html"),
         flag("neutral-names", "Replace the names and addresses in the report, to pass it on")
             .requires("report"),
         option("incident", "NUMBER", "Explain this incident of the list, not the worst one")
@@ -227,6 +230,31 @@ fn import() -> Command {
             .value_parser(LEVELS.map(|(name, _)| name)),
         out(),
     ])
+}
+
+fn plan() -> Command {
+    let examples = "
+  # A cluster that you describe
+  wolfpack plan --hosts 4 --memory 384GB --link 10Gbps --vms 4x128GB:high,40x8GB
+
+  # The VMs of an export on new hosts, as a page for the change ticket
+  wolfpack plan rvtools.xlsx --hosts 8 --memory 1TB --out plan.html
+
+  # The lab of a script, with one migration that you have timed
+  wolfpack plan lab.ps1 --measured 64GB:95s
+
+With files or a preset, the options change that cluster. Without them, the
+defaults are 4 hosts of 384GB, 10Gbps, compression, fc and a disk witness.";
+    command("plan", "Plan the patching, failover and size of a cluster", examples)
+        .args([
+            words("exports", "FILE", "The files of an import, or one .ps1 script that builds a lab"),
+            option("command", "TEXT", "Build the lab with these commands").short('c').conflicts_with("exports"),
+            preset(),
+            flag("json", "Print the answers as one JSON object"),
+            flag("neutral-names", "Replace the names and addresses of an imported cluster"),
+            out().help("Write the plan to a file; as a page with charts if its name ends in .html"),
+        ])
+        .args(cluster_options::args())
 }
 
 fn lesson() -> Command {
@@ -341,12 +369,7 @@ fn script_command(name: &'static str, about: &'static str, examples: &str) -> Co
 
 fn setup() -> [Arg; 4] {
     [
-        option(
-            "preset",
-            "NAME",
-            "Start in this lab; parameters of Use-LabPreset may follow the name, all in quotes",
-        )
-        .value_parser(PresetWords),
+        preset(),
         option("era", "VERSION", "").help("The preset's version of Windows Server; 2022 by default"),
         option("on", "HOST", "Start on this host of the preset, not on the management station"),
         path_option(
@@ -356,6 +379,11 @@ fn setup() -> [Arg; 4] {
         )
         .value_hint(ValueHint::DirPath),
     ]
+}
+
+fn preset() -> Arg {
+    option("preset", "NAME", "Start in this lab; parameters of Use-LabPreset may follow the name, all in quotes")
+        .value_parser(PresetWords)
 }
 
 fn seed() -> Arg {

@@ -1,5 +1,6 @@
 //! Parses the command line: `grammar` says what there is, and this module makes a command of it.
 
+mod cluster_options;
 mod grammar;
 mod mistake;
 mod script_words;
@@ -18,12 +19,12 @@ use lab_workshop::mark::{Rules, Separator};
 use serde::{Deserialize, Serialize};
 
 use crate::console::Setup;
-use crate::import::{Format, LEVELS, Wanted};
+use crate::import::{Files, Format, LEVELS, Wanted};
 use crate::input::Input;
 use crate::out_file::{Encoding, OutFile};
 use crate::output::Error;
 use crate::script::{self, OnGap, Source};
-use crate::{colour, mark, pack, serve, wildcard, windows};
+use crate::{colour, mark, pack, plan, serve, wildcard, windows};
 
 /// The default seed, the same as for Use-LabPreset.
 const SEED: u64 = 1;
@@ -47,10 +48,11 @@ pub(crate) enum Command {
     Script(script::Order, Task),
     Open(LinkSource),
     Import {
-        files: Vec<Input>,
+        files: Files,
         format: Format,
         incident: Option<usize>,
     },
+    Plan(plan::Order),
     TestLessons(Vec<Input>),
     ListLessons,
     Pack(pack::Order),
@@ -77,9 +79,9 @@ impl Command {
         match self {
             Self::Script(script::Order { source: Source::File(file), .. }, _)
             | Self::Open(LinkSource::File(file)) => slice::from_ref(file),
-            Self::Import { files, .. } | Self::TestLessons(files) | Self::Merge { shards: files, .. } => {
-                files
-            }
+            Self::Import { files, .. } => &files.inputs,
+            Self::Plan(order) => order.cluster.inputs(),
+            Self::TestLessons(files) | Self::Merge { shards: files, .. } => files,
             Self::Print(_)
             | Self::Serve(_)
             | Self::Console { .. }
@@ -193,6 +195,7 @@ impl<'a> Given<'a> {
             "merge" => Ok(Command::Merge { shards: self.inputs("shards")?, json }),
             "open" => self.open(),
             "import" => self.import(),
+            "plan" => self.plan(),
             "test" => Ok(Command::TestLessons(self.inputs("lessons")?)),
             "list" => Ok(Command::ListLessons),
             "pack" => self.pack(),
@@ -322,10 +325,56 @@ impl<'a> Given<'a> {
             }
             (true, false, false) => Format::Json,
             (false, true, false) => Format::Script,
-            (false, false, true) => Format::Report { has_neutral_names: self.has("neutral-names") },
+            (false, false, true) => Format::Report(self.layout(plan::Format::Markdown)?),
             _ => return Err(usage("choose one of --json, --script and --report")),
         };
-        Ok(Command::Import { files: self.inputs("exports")?, format, incident })
+        Ok(Command::Import { files: self.files()?, format, incident })
+    }
+
+    fn files(&self) -> Result<Files, Error> {
+        Ok(Files { inputs: self.inputs("exports")? })
+    }
+
+    fn plan(&self) -> Result<Command, Error> {
+        let (mut options, mut files) = (cluster_options::parse(self.matches)?, self.files()?);
+        let preset: Option<String> = self.one("preset");
+        let is_script = |input: &Input| input.to_string().to_lowercase().ends_with(".ps1");
+        let script = match (self.one("command"), &files.inputs[..]) {
+            (Some(commands), _) => Some(Source::Commands(commands)),
+            (None, [file]) if is_script(file) => files.inputs.pop().map(Source::File),
+            (None, []) => preset.is_some().then(|| Source::Commands(String::new())),
+            (None, _) if preset.is_some() => return Err(usage("plan either the files of an import or a preset")),
+            (None, _) => None,
+        };
+        let cluster = match script {
+            Some(source) => {
+                // A preset is built in that version, so the plan need not change it.
+                let version = options.version.take_if(|_| preset.is_some()).map(|it| it.short().to_owned());
+                let setup = Setup { preset, version, host: None, dir: None };
+                let (arguments, on_gap) = (Vec::new(), OnGap::Report);
+                plan::Cluster::Script(script::Order { source, arguments, setup, on_gap, is_seed_given: false }, SEED)
+            }
+            None if !files.inputs.is_empty() => plan::Cluster::Imported(files),
+            None if options.vms.is_some() => plan::Cluster::Described,
+            None => {
+                return Err(usage(
+                    "describe a cluster, as in `wolfpack plan --hosts 4 --memory 384GB --vms 40x8GB`, or name its files",
+                ));
+            }
+        };
+        Ok(Command::Plan(plan::Order { cluster, options, layout: self.layout(plan::Format::Text)? }))
+    }
+
+    /// The ending of `--out` chooses the format of a plan.
+    fn layout(&self, usual: plan::Format) -> Result<plan::Layout, Error> {
+        let format = match (self.out_ending().as_deref(), self.has("json")) {
+            (Some("html" | "htm"), true) => return Err(usage("choose one of --json and an HTML file")),
+            (_, true) => plan::Format::Json,
+            (Some("html" | "htm"), false) => plan::Format::Html,
+            (Some("md"), false) => plan::Format::Markdown,
+            (_, false) => usual,
+        };
+        Ok(plan::Layout { format, has_neutral_names: self.has("neutral-names") })
     }
 
     fn separator(&self) -> Option<Separator> {

@@ -9,7 +9,8 @@ use std::fs::File;
 use std::io::{self, Read};
 use std::path::Path;
 
-use lab_import::Reader;
+use lab_import::{Findings, Reader};
+use lab_import::log::Log;
 use lab_import::story::Lead;
 use log::Excerpt;
 pub(crate) use log::{LEVELS, Wanted};
@@ -19,20 +20,27 @@ use text::warn;
 
 use crate::input::{self, Input};
 use crate::output::{self, Error};
+use crate::{interrupt, plan};
+
+/// The files that a command line names.
+#[derive(Debug, PartialEq, Eq)]
+pub(crate) struct Files {
+    pub(crate) inputs: Vec<Input>,
+}
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Format {
     Text,
     Json,
     Script,
-    Report { has_neutral_names: bool },
+    Report(plan::Layout),
     Lines(Wanted),
 }
 
-/// Fails only if no file is usable, because a folder usually holds unrelated files too.
-pub(crate) fn import(inputs: &[Input], format: &Format, incident: Option<usize>) -> Result<(), Error> {
+/// Reads the files, and warns of those that it cannot use.
+fn read_files(files: &Files) -> Result<(Findings, Log), Error> {
     let mut reader = Reader::default();
-    for input in inputs {
+    for input in &files.inputs {
         match input {
             Input::File(path) => read_path(path, &mut reader)?,
             Input::Standard => read(&input.to_string(), io::stdin().lock(), &mut reader)
@@ -43,18 +51,34 @@ pub(crate) fn import(inputs: &[Input], format: &Format, incident: Option<usize>)
     if findings.files.is_empty() {
         return Err(Error::Other("the folder holds no files; name the one with the exports".into()));
     }
-    // The text and the report have it as the first thing that is wrong.
-    if let Some(mixed) = findings.inventory.mixed_clusters()
-        && !matches!(format, Format::Text | Format::Report { .. })
-    {
-        warn(&format!("{} {}", mixed.sentence, mixed.advice));
-    }
     let problems =
         findings.files.iter().filter_map(|file| Some(format!("{}: {}", file.name, file.problem.as_ref()?)));
     problems.chain(findings.inventory.unread.iter().cloned()).for_each(|why| warn(&why));
-    let is_useless = findings.inventory.rows.is_empty()
+    Ok((findings, log))
+}
+
+fn is_useless(findings: &Findings) -> bool {
+    findings.inventory.rows.is_empty()
         && findings.events.is_empty()
-        && findings.files.iter().all(|file| file.problem.is_some());
+        && findings.files.iter().all(|file| file.problem.is_some())
+}
+
+/// Fails if no file is usable.
+pub(crate) fn read_findings(files: &Files) -> Result<Findings, Error> {
+    let (findings, _) = read_files(files)?;
+    if is_useless(&findings) { Err(Error::Reported) } else { Ok(findings) }
+}
+
+/// Fails only if no file is usable, because a folder usually holds unrelated files too.
+pub(crate) fn import(files: &Files, format: &Format, incident: Option<usize>) -> Result<(), Error> {
+    let (findings, log) = read_files(files)?;
+    // The text and the report have it as the first thing that is wrong.
+    if let Some(mixed) = findings.inventory.mixed_clusters()
+        && !matches!(format, Format::Text | Format::Report(_))
+    {
+        warn(&format!("{} {}", mixed.sentence, mixed.advice));
+    }
+    let is_useless = is_useless(&findings);
     let night = Night::new(&findings, incident)?;
     // Lines are searched in the whole log, unless an incident is named.
     let told = night.incident().filter(|_| incident.is_some() || *format == Format::Text);
@@ -76,7 +100,10 @@ pub(crate) fn import(inputs: &[Input], format: &Format, incident: Option<usize>)
         ]
         .concat(),
         Format::Script => rehearse::script(findings)?,
-        Format::Report { has_neutral_names } => rehearse::report(&findings, *has_neutral_names)?,
+        Format::Report(layout) => {
+            interrupt::end_in_order();
+            plan::write(&plan::imported_source(&findings)?, &lab_planner::Options::default(), *layout)?
+        }
     })?;
     if is_useless { Err(Error::Reported) } else { Ok(()) }
 }

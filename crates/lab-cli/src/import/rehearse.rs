@@ -1,8 +1,7 @@
-//! The lab that the files describe, and its report.
+//! The script that builds the lab that the files describe.
 
 use lab_import::Findings;
 use lab_rehearsal::plan::Plan;
-use lab_rehearsal::report::Reporting;
 use lab_shell::scenario::Recorder;
 
 use super::text::warn;
@@ -25,19 +24,6 @@ pub(super) fn script(findings: Findings) -> Result<String, Error> {
 /// A note may quote the files, and a line break in it would begin a command.
 fn comment(note: &str) -> String {
     format!("# {}\n", note.replace(|it: char| it.is_control() || it.is_whitespace(), " "))
-}
-
-pub(super) fn report(findings: &Findings, has_neutral_names: bool) -> Result<String, Error> {
-    let plan = Plan::of(findings);
-    let mut building = plan.begin();
-    let begun =
-        building.finish().and_then(|lab| Reporting::of_import(&lab, findings, &plan, building.refused()));
-    let mut reporting = begun.map_err(Error::Other)?;
-    loop {
-        if let Some(report) = reporting.advance() {
-            return Ok(report.neutral.as_deref().filter(|_| has_neutral_names).unwrap_or(&report).markdown());
-        }
-    }
 }
 
 /// The command line cannot ask questions, so it reports every default that it uses.

@@ -3,14 +3,14 @@
 use std::collections::BTreeSet;
 
 use lab_cluster::{CORE_GROUP, MoveKind, Order, Witness};
-use lab_design::Step;
+use lab_design::{Step, revive};
 use lab_import::events::FactKind::{self, *};
 use lab_import::events::{Fact, Time};
 use lab_import::story::{Cause, Exit, RootCause, Story};
 use lab_world::{Command, World};
 
 use super::{MINUTE, Window, drives, planned};
-use crate::injected_cause::{InjectedCause, connect_adapters, hosts_named, revive, vm_name};
+use crate::injected_cause::{InjectedCause, connect_adapters, hosts_named, vm_name};
 use crate::plan::is_same_host;
 
 /// These are written only once the heartbeats have run out.

@@ -16,5 +16,5 @@ mod tests;
 pub use explorer::Explorer;
 pub use layer::Layer;
 pub use matrix::{Cell, Lost, Matrix, Outcome, Run, Step, Tried};
-pub use rehearsal::{COPY, Rehearsal, possible_failures};
+pub use rehearsal::{COPY, Rehearsal, possible_failures, possible_failures_where};
 pub use trial::{commands, standing};

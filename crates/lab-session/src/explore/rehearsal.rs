@@ -62,8 +62,13 @@ impl Rehearsal {
 /// Every failure of a part that is possible now, with each of its targets, in catalogue order. One drive stands for
 /// those of its kind in its host, and one host for its rack.
 pub fn possible_failures(engine: &Engine<World>) -> Vec<Fault> {
+    possible_failures_where(engine, |name| !fault::TROUBLE.contains(&name))
+}
+
+/// The same for the kinds of failure whose names are wanted.
+pub fn possible_failures_where(engine: &Engine<World>, is_wanted: fn(&'static str) -> bool) -> Vec<Fault> {
     let world = engine.model();
-    let all = fault::ALL.iter().filter(|kind| !fault::TROUBLE.contains(&kind.name)).flat_map(|kind| {
+    let all = fault::ALL.iter().filter(|kind| is_wanted(kind.name)).flat_map(|kind| {
         let targets = targets(world, kind.strikes).into_iter();
         targets.map(|target| Fault { name: kind.name, target })
     });

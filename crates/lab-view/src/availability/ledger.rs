@@ -95,8 +95,13 @@ impl Ledger {
         self.vms.get(&vm).map(|account| (account.outages_at(now), account.reason_at(now)))
     }
 
+    /// Why one VM is down at `now`.
+    pub fn reason_of(&self, vm: VmId, now: SimTime) -> Option<Reason> {
+        self.vms.get(&vm)?.reason_at(now)
+    }
+
     pub fn is_booting(&self, vm: VmId, now: SimTime) -> bool {
-        self.vms.get(&vm).is_some_and(|account| account.reason_at(now) == Some(Reason::Boot))
+        self.reason_of(vm, now) == Some(Reason::Boot)
     }
 
     /// The downtime of one VM at `now`.

@@ -144,8 +144,12 @@ fn named_services(run: &Invocation<'_>) -> Result<Option<Vec<Service>>, ErrorRec
 const WEAK_POINT_VIEW: View = table(
     "LabWeakPoint",
     "a weak point",
-    &[same("Failure"), same("Service"), same("DownSeconds"), same("Back")],
+    &[same("Failure"), same("Service"), same("DownSeconds"), same("Back").shown(back_or_recovering)],
 );
+
+fn back_or_recovering(point: &Value, back: Value) -> Value {
+    if point.member("StillRecovering").is_true() { "Still recovering".into() } else { back }
+}
 
 pub fn row(world: &World, point: &WeakPoint) -> Object {
     Object::of(&WEAK_POINT_VIEW)
@@ -153,6 +157,7 @@ pub fn row(world: &World, point: &WeakPoint) -> Object {
         .with("Service", service_name(world, point.service).as_str())
         .with("DownSeconds", seconds(point.down))
         .with("Back", point.is_back)
+        .with("StillRecovering", point.is_recovering)
 }
 
 pub(super) const TEST_INVARIANT: Cmdlet = Cmdlet {

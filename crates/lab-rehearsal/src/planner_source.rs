@@ -1,25 +1,24 @@
-//! The parts of a report that come from the files and the plan, not from the simulation.
+//! Gives an imported cluster to the planner, with what the files show to be wrong and what the import assumed.
 
 use std::collections::BTreeSet;
 
 use lab_design::SPACES_STAND_IN;
-use lab_import::inventory::{Datum, Kind, Problem};
+use lab_import::inventory::{Datum, Kind, Problem, Row};
 use lab_import::{Findings, Source};
+use lab_planner::{ImportNotes, Section, Topic};
+use lab_session::Session;
 use lab_text::abridged_list;
 use lab_units::NodeId;
 use lab_world::World;
 
-use super::Section;
-use super::premises::Premises;
-use super::sections::prose;
-use crate::plan::{ASSUMED_CLUSTER, ASSUMED_NODE, Entry, NO_CLUSTER, NODES, Origin, Plan};
+use crate::plan::{ASSUMED_CLUSTER, ASSUMED_NETWORK, ASSUMED_NODE, Entry, NO_CLUSTER, NODES, Origin, Plan};
 
 const MOST_UNREAD: usize = 10;
 const ASSUMED_SWITCHES: &str = "No file shows the physical switches or the VLANs of their ports. The lab assumes that \
     every port carries every VLAN, and that each team uses two switches (one if it is static or uses LACP). If a team \
     really uses only one, that switch is a single point of failure.";
-const ASSUMED_STORAGE_NETWORK: &str = "The storage network was assumed and not judged: the lab connects every node to \
-    the shared storage by Fibre Channel. If the real paths share one switch, such as a single iSCSI switch, that is a \
+const ASSUMED_STORAGE_NETWORK: &str = "The paths to the shared storage were assumed. \
+    If the real paths share one switch, such as a single iSCSI switch, that is a \
     single point of failure.";
 const OWN_COPIES: &str = "An availability group usually keeps a copy on each node, so it may well survive the loss of \
     the shared storage. The VM that stands in for it does not.";
@@ -27,58 +26,44 @@ const UNKNOWN_RULES: &str = "No affinity rules were read. If the cluster has any
     stay down. The current Get-ClusterInventory.ps1 collects them.";
 const DIFFERENT_RULES: &str = "The lab's affinity rules differ from the cluster's, so VMs may fail over differently. \
     It leaves out soft rules, and members that are not clustered VMs.";
-const NOT_AS_PLANNED: &str = "Parts of the lab were not built as planned; see “What the lab assumed”.";
+const NO_NETWORK: &str =
+    "The files name no network, so the loss of one was not tried; add the output of Get-ClusterNetwork.";
+const STAND_IN: &str = "The cluster uses Storage Spaces Direct, in a form that the lab cannot build. In reality a lost node \
+    takes its disks with it, so volumes may go offline in cases that this plan shows as survived.";
 
-pub(super) struct Imported {
-    /// What the title calls a cluster whose name the files do not give.
-    pub(super) stand_in_name: Option<&'static str>,
-    /// Otherwise the lab made one up.
-    pub(super) lists_volumes: bool,
-    pub(super) wrong_now: Section,
-    /// What to know before reading the summary.
-    pub(super) caveats: Vec<String>,
-    pub(super) premises: Premises,
-    pub(super) assumptions: Section,
+/// The source of a plan for a lab that was built from `plan`. `refused` holds the settings that the lab did not take.
+/// Fails if the files name no node.
+pub fn planner_source(
+    lab: &Session,
+    findings: &Findings,
+    plan: &Plan,
+    refused: &[String],
+) -> Result<lab_planner::Source, String> {
+    let (world, assumed) = (lab.world(), assumed_nodes(plan).len());
+    // More than two were counted by their drives.
+    if assumed == plan.things(NODES).len() && assumed <= 2 {
+        return Err("The files name no node, so there is no report; add the output of Get-ClusterNode.".into());
+    }
+    let design = plan.design().filter(|_| findings.describes_cluster() || assumed == 0).ok_or(NO_CLUSTER)?;
+    let is_nameless = plan.entries.iter().any(|it| it.label == "Name" && matches!(it.origin, Origin::Assumed(_)));
+    let mut caveats = caveats(world, findings, plan);
+    caveats.extend(plan.differences().map(|(note, _)| note).chain(missing_rules(world, findings)).map(String::from));
+    let caveats = (!caveats.is_empty()).then(|| Section::new(Topic::Caveats, caveats));
+    let notes = ImportNotes {
+        stand_in_name: match findings.describes_cluster() {
+            true => is_nameless.then_some("your cluster"),
+            false => Some("an assumed cluster"),
+        },
+        assumed_network: has_assumed_network(world).then_some(ASSUMED_NETWORK),
+        sections: [Some(wrong_now(findings, plan)), caveats, Some(assumptions(plan, refused))].into_iter().flatten().collect(),
+        further_names: findings.inventory.rows.iter().flat_map(Row::identifiers).map(String::from).collect(),
+        file_names: findings.files.iter().map(|file| file.name.clone()).collect(),
+    };
+    Ok(lab_planner::Source::imported(lab, design, notes))
 }
 
-impl Imported {
-    pub(super) fn new(
-        world: &World,
-        findings: &Findings,
-        plan: &Plan,
-        refused: &[String],
-    ) -> Result<Self, String> {
-        let assumed = assumed_nodes(plan).len();
-        // More than two were counted by their drives.
-        if assumed == plan.things(NODES).len() && assumed <= 2 {
-            return Err(
-                "The files name no node, so there is no report; add the output of Get-ClusterNode.".into()
-            );
-        }
-        if !findings.describes_cluster() && assumed > 0 {
-            return Err(NO_CLUSTER.into());
-        }
-        let is_nameless =
-            plan.entries.iter().any(|it| it.label == "Name" && matches!(it.origin, Origin::Assumed(_)));
-        let rules = missing_rules(world, findings).map(|note| (note, "affinity rules"));
-        let (notes, differences): (Vec<_>, Vec<_>) = plan.differences().chain(rules).unzip();
-        let mut caveats = caveats(world, findings, plan);
-        caveats.extend(notes.into_iter().chain(refused.first().map(|_| NOT_AS_PLANNED)).map(String::from));
-        Ok(Self {
-            stand_in_name: if findings.describes_cluster() {
-                is_nameless.then_some("your cluster")
-            } else {
-                Some("an assumed cluster")
-            },
-            lists_volumes: [Kind::Volume, Kind::VirtualDisk]
-                .into_iter()
-                .any(|kind| findings.inventory.of(kind).next().is_some()),
-            wrong_now: wrong_now(findings, plan),
-            caveats,
-            premises: Premises::new(findings, plan, differences),
-            assumptions: assumptions(plan, refused),
-        })
-    }
+fn has_assumed_network(world: &World) -> bool {
+    world.networks.values().any(|network| network.name.is(ASSUMED_NETWORK))
 }
 
 fn wrong_now(findings: &Findings, plan: &Plan) -> Section {
@@ -96,11 +81,7 @@ fn wrong_now(findings: &Findings, plan: &Plan) -> Section {
     let mut unread = findings.inventory.unread.iter().cloned().chain(unusable);
     sentences.extend(unread.by_ref().take(MOST_UNREAD));
     sentences.extend(unread.next().map(|_| "Further parts of the files could not be read.".into()));
-    Section {
-        columns: vec!["Problem", "What to do", "Source"],
-        rows,
-        ..prose("What is wrong now", sentences)
-    }
+    Section::new(Topic::WrongNow, sentences).with_table(&["Problem", "What to do", "Source"], rows)
 }
 
 /// `nodes.csv, lines 2 and 3; quorum.txt, line 4`
@@ -140,6 +121,8 @@ fn caveats(world: &World, findings: &Findings, plan: &Plan) -> Vec<String> {
     let has_san = world.spaces_cluster().is_none()
         && world.arrays.values().any(|array| !array.name.is(SPACES_STAND_IN));
     sentences.extend(has_san.then(|| ASSUMED_STORAGE_NETWORK.into()));
+    sentences.extend(world.arrays.values().any(|array| array.name.is(SPACES_STAND_IN)).then(|| STAND_IN.into()));
+    sentences.extend(has_assumed_network(world).then(|| NO_NETWORK.into()));
     let has_copies =
         findings.inventory.of(Kind::Resource).any(|it| it.text("type").ends_with("Availability Group"));
     sentences.extend((has_san && has_copies).then(|| OWN_COPIES.into()));
@@ -176,7 +159,8 @@ fn differing_votes<'a>(world: &World, plan: &'a Plan) -> Vec<&'a str> {
 }
 
 fn assumptions(plan: &Plan, refused: &[String]) -> Section {
-    let mut sentences = plan.left_out.clone();
+    let is_caveat = |note: &String| plan.differences().any(|(caveat, _)| caveat == note);
+    let mut sentences = Vec::from_iter(plan.left_out.iter().filter(|note| !is_caveat(note)).cloned());
     sentences
         .push("Timeouts and other settings that the files do not give have the defaults of Windows.".into());
     sentences.extend(refused.iter().map(|why| format!("Not built as planned: {why}")));
@@ -185,9 +169,6 @@ fn assumptions(plan: &Plan, refused: &[String]) -> Section {
     let corrected = plan.entries.iter().filter(|entry| entry.origin == Origin::Corrected);
     let corrected =
         corrected.map(|it| vec![it.label.into(), it.thing.clone(), it.value.clone(), "You set it.".into()]);
-    Section {
-        columns: vec!["Setting", "Of", "Value", "Why"],
-        rows: assumed.chain(corrected).collect(),
-        ..prose("What the lab assumed", sentences)
-    }
+    let columns = ["Setting", "Of", "Value", "Why"];
+    Section::new(Topic::ImportAssumptions, sentences).with_table(&columns, assumed.chain(corrected))
 }

@@ -1,0 +1,146 @@
+//! `wolfpack plan`: plans a described cluster, an imported one, or the lab that a script builds.
+
+#[expect(clippy::disallowed_types, reason = "it only decides when progress is shown")]
+use std::time::{Duration, Instant};
+
+use lab_import::Findings;
+use lab_planner::{Figures, Options, Planning, Progress, Report, Row, Source, Topic, Turn};
+use lab_rehearsal::plan::Plan;
+use serde_json::{Value, json};
+
+use crate::input::Input;
+use crate::output::{self, Error};
+use crate::script::{self, Script};
+use crate::{import, interrupt};
+
+/// The time before the first line of progress, and between the others.
+const PROGRESS_INTERVAL: Duration = Duration::from_secs(2);
+
+#[derive(Debug, PartialEq, Eq)]
+pub(crate) struct Order {
+    pub(crate) cluster: Cluster,
+    pub(crate) options: Options,
+    pub(crate) layout: Layout,
+}
+
+#[derive(Debug, PartialEq, Eq)]
+pub(crate) enum Cluster {
+    Described,
+    Imported(import::Files),
+    Script(script::Order, u64),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Layout {
+    pub(crate) format: Format,
+    pub(crate) has_neutral_names: bool,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Format {
+    Text,
+    Markdown,
+    Html,
+    Json,
+}
+
+impl Cluster {
+    pub(crate) fn inputs(&self) -> &[Input] {
+        match self {
+            Self::Imported(files) => &files.inputs,
+            Self::Script(script::Order { source: script::Source::File(file), .. }, _) => std::slice::from_ref(file),
+            Self::Described | Self::Script(..) => &[],
+        }
+    }
+}
+
+pub(crate) fn plan(Order { cluster, options, layout }: Order) -> Result<(), Error> {
+    let print = |source: &Source| output::stdout(&write(source, &options, layout)?);
+    match cluster {
+        Cluster::Described => {
+            interrupt::end_in_order();
+            print(&Source::described())
+        }
+        Cluster::Imported(files) => {
+            let findings = import::read_findings(&files)?;
+            interrupt::end_in_order();
+            print(&imported_source(&findings)?)
+        }
+        Cluster::Script(order, seed) => {
+            let mut script = Script::read(order)?;
+            interrupt::end_in_order();
+            let result = script.run(seed, |_| Ok(())).and_then(|finished| {
+                print(&Source::of_lab(&finished.session).map_err(Error::Other)?)?;
+                finished.result()
+            });
+            script.close(result)
+        }
+    }
+}
+
+pub(crate) fn imported_source(findings: &Findings) -> Result<Source, Error> {
+    let plan = Plan::of(findings);
+    let mut building = plan.begin();
+    let lab = building.finish().map_err(Error::Other)?;
+    lab_rehearsal::planner_source(&lab, findings, &plan, building.refused()).map_err(Error::Other)
+}
+
+pub(crate) fn write(source: &Source, options: &Options, layout: Layout) -> Result<String, Error> {
+    let mut report = finish_with_progress(Planning::new(source, options))?;
+    if layout.has_neutral_names {
+        report = report.with_neutral_names(source);
+    }
+    Ok(match layout.format {
+        Format::Text => report.text(),
+        Format::Markdown => report.markdown(),
+        Format::Html => report.html(),
+        Format::Json => format!("{:#}\n", json(&report)),
+    })
+}
+
+#[expect(clippy::disallowed_types, reason = "it only decides when progress is shown")]
+fn finish_with_progress(mut planning: Planning) -> Result<Report, Error> {
+    let mut last_shown = Instant::now();
+    while planning.advance().map_err(Error::Other)? != Progress::Done {
+        if interrupt::has_come() {
+            return Err(interrupt::stopped());
+        }
+        if last_shown.elapsed() >= PROGRESS_INTERVAL {
+            last_shown = Instant::now();
+            output::note(&format!("{} % done. {}", planning.permille() / 10, planning.activity()));
+        }
+    }
+    planning.finish().map_err(Error::Other)
+}
+
+/// Times are whole seconds. A value that no run gives is null.
+fn json(report: &Report) -> Value {
+    let Figures { patching, sizes, .. } = &report.figures;
+    let seconds = |millis: u64| (millis + 500) / 1_000;
+    let drain = |turn: &Turn| {
+        json!({ "Host": turn.host, "Seconds": seconds(turn.drain_time().as_millis()), "Completed": turn.is_drained() })
+    };
+    let table = |topic, keys: &[&str]| {
+        let object = |row: &Row| Value::from_iter(keys.iter().copied().zip(row.cells.iter().map(String::as_str)));
+        Value::from_iter(report.section(topic).iter().flat_map(|section| &section.rows).map(object))
+    };
+    json!({
+        "VMsFit": report.figures.fits,
+        "HostsNeeded": sizes[0].hosts,
+        "HostsNeededForTwoLosses": sizes[1].hosts,
+        "HostsNeededByMemory": sizes[0].by_memory,
+        "SurvivesHostLoss": report.figures.survives_host_loss,
+        "VMsDownIfHostLost": report.figures.vms_off_after_host_loss,
+        "FailoverSeconds": report.figures.longest_failover.map(|it| seconds(it.as_millis())),
+        "PlacementDoesWorse": report.figures.placement_does_worse,
+        "PatchSeconds": patching.as_ref().map(|it| seconds(it.duration().as_millis())),
+        "PatchCompleted": patching.as_ref().is_some_and(|it| it.is_complete()),
+        "Drains": Value::from_iter(patching.iter().flat_map(|it| &it.turns).map(drain)),
+        "VMsDownIfHostLostWhilePatching": report.figures.vms_off_while_patching,
+        "Answers": Value::from_iter(
+            report.answers.iter().map(|it| json!({ "Question": it.question, "Answer": it.value, "Detail": it.detail }))
+        ),
+        "WeakPoints": table(Topic::WeakPoints, &["Cause", "LossOf", "WorstCase"]),
+        "WhatWouldHelp": table(Topic::Remedies, &["Change", "Effect"]),
+    })
+}

@@ -1,0 +1,39 @@
+//! Plans a cluster: how long patching takes, which losses it survives, how many hosts it needs, and what would help.
+//!
+//! ```text
+//! Source + Options -> a lab -> runs on copies of it -> Report -> HTML, Markdown or text
+//! ```
+//!
+//! Every time and every verdict is read from a run of the simulator, and the report holds a [`Moment`] that replays
+//! that run. Arithmetic only places the VMs at the start, and proposes the sizes that are then tried.
+
+mod adjust;
+mod calibration;
+mod hardware;
+mod host_kinds;
+mod moment;
+mod options;
+mod packing;
+mod patching;
+mod planning;
+mod read_lab;
+mod remedy;
+mod report;
+mod sizing;
+mod source;
+mod survey;
+mod trial;
+mod vm_kind;
+mod work;
+
+pub use adjust::Repair;
+pub use lab_design::Storage;
+pub use moment::Moment;
+pub use options::{FIELDS, Field, MAX_HOSTS, Measured, Options, field};
+pub use patching::{Patching, Turn};
+pub use planning::{Planning, Progress};
+pub use report::{Action, Answer, Figures, Report, Row, Section, Tone, Topic, rounded_time};
+pub use sizing::Size;
+pub use source::{ImportNotes, Source};
+pub use trial::Cause;
+pub use vm_kind::{MAX_VM_KINDS, MAX_VMS, Priority, VmKind};

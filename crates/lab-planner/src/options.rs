@@ -1,0 +1,268 @@
+//! The description of a cluster. One table gives its fields to the command line, the form and the address.
+
+use std::fmt;
+use std::ops::RangeInclusive;
+use std::str::FromStr;
+
+use lab_design::Storage;
+use lab_kernel::SimDuration;
+use lab_text::{bytes_exact, rate_exact};
+use lab_units::text::{parse_bits_per_sec, parse_bytes, parse_nanos};
+use lab_units::{BitsPerSec, Bytes, WindowsVersion};
+use lab_world::preset::WitnessKind;
+use lab_world::rates::{Rate, Rates};
+use lab_world::transport::Transport;
+
+use crate::adjust::Repair;
+use crate::vm_kind::{VmKind, parse_kinds};
+
+pub const MAX_HOSTS: u32 = lab_world::MAX_HOSTS as u32;
+
+const SECOND: u64 = 1_000_000_000;
+/// One MB/s, in bits per second.
+pub(crate) const MEGABYTE_PER_SECOND: u64 = 8_000_000;
+pub(crate) const SPEEDS: RangeInclusive<u64> = BitsPerSec::mega(1).0..=BitsPerSec::giga(1_000).0;
+const TIMES: RangeInclusive<u64> = SECOND..=12 * 3_600 * SECOND;
+
+/// Describes a cluster, or the changes to an imported one or a lab. What is `None` stays as the source has it.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Options {
+    pub hosts: Option<u32>,
+    /// Of each host, as are the cores.
+    pub memory: Option<Bytes>,
+    pub cores: Option<u32>,
+    pub link: Option<BitsPerSec>,
+    pub transport: Option<Transport>,
+    pub storage: Option<Storage>,
+    pub witness: Option<WitnessKind>,
+    pub version: Option<WindowsVersion>,
+    pub vms: Option<Vec<VmKind>>,
+    /// In the order of [`Rate::ALL`], in bits per second or nanoseconds.
+    pub rates: [Option<u64>; Rate::ALL.len()],
+    pub measured: Option<Measured>,
+    pub repairs: Vec<Repair>,
+}
+
+/// One live migration that was timed on the real cluster.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Measured {
+    pub memory: Bytes,
+    pub time: SimDuration,
+}
+
+pub struct Field {
+    /// Its name in an address, and on the command line after `--`.
+    pub key: &'static str,
+    pub label: &'static str,
+    /// The values that it takes, in words that follow "takes".
+    pub takes: &'static str,
+    pub example: &'static str,
+    /// The word and the label of each value, if there are only a few.
+    pub choices: &'static [(&'static str, &'static str)],
+    pub rate: Option<Rate>,
+}
+
+const fn typed(key: &'static str, label: &'static str, takes: &'static str, example: &'static str) -> Field {
+    Field { key, label, takes, example, choices: &[], rate: None }
+}
+
+const fn assumed(rate: Rate, key: &'static str, example: &'static str) -> Field {
+    let takes = if rate.is_duration() { "a time from 1s to 12h" } else { "a speed from 1MB/s to 125GB/s" };
+    Field { rate: Some(rate), ..typed(key, rate.title(), takes, example) }
+}
+
+const STORAGES: [Storage; 4] = [Storage::Iscsi, Storage::FibreChannel, Storage::SmbShare, Storage::SpacesDirect];
+
+/// The choices are in the order of [`Transport::ALL`], [`STORAGES`] and [`WitnessKind::ALL`].
+pub const FIELDS: [Field; 17] = [
+    typed("hosts", "Hosts", "a number from 1 to 64", "4"),
+    typed("memory", "Memory of a host", "a size from 1GB to 48TB", "384GB"),
+    typed("cores", "Cores of a host", "a number from 1 to 2048", "32"),
+    typed("link", "Network speed", "a speed from 100Mbps to 1000Gbps", "10Gbps"),
+    Field {
+        choices: &[("tcp", "TCP/IP"), ("compression", "Compression"), ("smb", "SMB")],
+        ..typed("transport", "Live migration", "tcp, compression or smb", "smb")
+    },
+    Field {
+        choices: &[("iscsi", "iSCSI"), ("fc", "FC"), ("smb", "SMB"), ("s2d", "S2D")],
+        ..typed("storage", "Storage", "iscsi, fc, smb or s2d", "iscsi")
+    },
+    Field {
+        choices: &[("none", "None"), ("disk", "Disk"), ("share", "Share"), ("cloud", "Cloud")],
+        ..typed("witness", "Witness", "none, disk, share or cloud", "share")
+    },
+    typed("era", "Windows Server", "a version from 2008R2 to 2025", "2022"),
+    typed("vms", "VMs", "kinds of VM", "4x128GB:high:16cpu,40x8GB"),
+    assumed(Rate::MigrationStream, "stream-rate", "900MB/s"),
+    assumed(Rate::Compression, "compression-rate", "800MB/s"),
+    assumed(Rate::VmSave, "save-rate", "500MB/s"),
+    assumed(Rate::GuestBoot, "boot-time", "45s"),
+    assumed(Rate::HostBoot, "restart-time", "8m"),
+    assumed(Rate::UpdateInstall, "patch-time", "20m"),
+    typed("measured", "Measured migration", "a VM's memory and the time of its live migration", "64GB:95s"),
+    typed("repairs", "Repairs", "names of repairs", "hosts,witness"),
+];
+
+pub fn field(key: &str) -> Option<&'static Field> {
+    FIELDS.iter().find(|field| field.key == key)
+}
+
+impl Field {
+    fn choose<T: Copy>(&self, text: &str, values: &[T]) -> Option<T> {
+        self.choices.iter().position(|(word, _)| word.eq_ignore_ascii_case(text)).map(|index| values[index])
+    }
+
+    fn word_for<T: PartialEq>(&self, value: T, values: &[T]) -> Option<String> {
+        Some(self.choices.get(values.iter().position(|it| *it == value)?)?.0.into())
+    }
+}
+
+impl Options {
+    /// The cluster that the form shows at first.
+    pub fn example() -> Self {
+        "hosts=4&memory=384GB&cores=48&link=10Gbps&storage=iscsi&witness=disk&vms=4x128GB:high:16cpu,16x16GB:4cpu,40x8GB:2cpu"
+            .parse()
+            .expect("the example is valid")
+    }
+
+    /// Sets a field from its text, or unsets it if the text is empty. After an error nothing has changed.
+    pub fn set(&mut self, key: &str, text: &str) -> Result<(), String> {
+        let field = field(key).ok_or_else(|| format!("A plan has no setting '{key:.40}'."))?;
+        let text = text.trim();
+        let mut new = self.clone();
+        if key == "vms" && !text.is_empty() {
+            new.vms = Some(parse_kinds(text)?);
+        } else {
+            new.set_or_unset(field, text);
+        }
+        if !text.is_empty() && new.get(key).is_none() {
+            let Field { label, takes, example, .. } = field;
+            return Err(format!("“{label}” takes {takes}, such as {example}, and not '{text:.40}'."));
+        }
+        *self = new;
+        Ok(())
+    }
+
+    fn set_or_unset(&mut self, field: &Field, text: &str) {
+        let number = |most| text.parse().ok().filter(|number| (1..=most).contains(number));
+        if let Some(rate) = field.rate {
+            return self.set_rate(rate, if rate.is_duration() { parse_time(text) } else { parse_speed(text) });
+        }
+        match field.key {
+            "hosts" => self.hosts = number(MAX_HOSTS),
+            "memory" => self.memory = parse_size(text, Bytes::gib(48 * 1_024)),
+            "cores" => self.cores = number(2_048),
+            "link" => {
+                let speeds = BitsPerSec::mega(100)..=BitsPerSec::giga(1_000);
+                self.link = parse_bits_per_sec(text).filter(|speed| speeds.contains(speed));
+            }
+            "transport" => self.transport = field.choose(text, &Transport::ALL),
+            "storage" => self.storage = field.choose(text, &STORAGES),
+            "witness" => self.witness = field.choose(text, &WitnessKind::ALL),
+            "era" => self.version = WindowsVersion::from_short(text).filter(|it| lab_cluster::rules(*it).csv),
+            "vms" => self.vms = None,
+            "measured" => self.measured = parse_measured(text),
+            _ => self.repairs = text.split(',').map(Repair::parse).collect::<Option<_>>().unwrap_or_default(),
+        }
+    }
+
+    /// The text of a field, which [`Self::set`] reads back.
+    pub fn get(&self, key: &str) -> Option<String> {
+        let field = field(key)?;
+        if let Some(rate) = field.rate {
+            return self.rate(rate).map(if rate.is_duration() { time_text } else { speed_text });
+        }
+        let list = |items: Vec<String>| (!items.is_empty()).then(|| items.join(","));
+        match key {
+            "hosts" => Some(self.hosts?.to_string()),
+            "memory" => Some(bytes_exact(self.memory?.0)),
+            "cores" => Some(self.cores?.to_string()),
+            "link" => Some(rate_exact(self.link?.0).replace(' ', "")),
+            "transport" => field.word_for(self.transport?, &Transport::ALL),
+            "storage" => field.word_for(self.storage?, &STORAGES),
+            "witness" => field.word_for(self.witness?, &WitnessKind::ALL),
+            "era" => Some(self.version?.short().into()),
+            "vms" => list(self.vms.iter().flatten().map(VmKind::to_string).collect()),
+            "measured" => {
+                self.measured.map(|it| format!("{}:{}", bytes_exact(it.memory.0), time_text(it.time.as_nanos())))
+            }
+            _ => list(self.repairs.iter().map(|repair| repair.word().into()).collect()),
+        }
+    }
+
+    pub fn rate(&self, rate: Rate) -> Option<u64> {
+        self.rates[rate as usize]
+    }
+
+    pub(crate) fn set_rate(&mut self, rate: Rate, value: Option<u64>) {
+        self.rates[rate as usize] = value;
+    }
+
+    /// Replaces those of the rates that the options set.
+    pub(crate) fn apply_to_rates(&self, mut rates: Rates) -> Rates {
+        for rate in Rate::ALL {
+            rates.set(rate, self.rate(rate).unwrap_or(rates.get(rate)));
+        }
+        rates
+    }
+}
+
+/// The form for an address: `hosts=4&memory=384GB`. It needs no escaping.
+impl fmt::Display for Options {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let pairs = FIELDS.iter().filter_map(|field| Some(format!("{}={}", field.key, self.get(field.key)?)));
+        out.write_str(&pairs.collect::<Vec<_>>().join("&"))
+    }
+}
+
+impl FromStr for Options {
+    type Err = String;
+
+    fn from_str(text: &str) -> Result<Self, String> {
+        let mut options = Self::default();
+        for pair in text.split('&').filter(|pair| !pair.is_empty()) {
+            let (key, value) = pair.split_once('=').unwrap_or((pair, ""));
+            options.set(key, value)?;
+        }
+        Ok(options)
+    }
+}
+
+fn parse_size(text: &str, most: Bytes) -> Option<Bytes> {
+    parse_bytes(text).filter(|size| (Bytes::gib(1)..=most).contains(size))
+}
+
+/// Reads `45s`, `20m` or `20 min`, in whole seconds.
+fn parse_time(text: &str) -> Option<u64> {
+    let nanos = parse_nanos(text.strip_suffix("in").unwrap_or(text)).filter(|it| TIMES.contains(it))?;
+    Some(nanos / SECOND * SECOND)
+}
+
+fn time_text(nanos: u64) -> String {
+    match nanos / SECOND {
+        seconds if seconds.is_multiple_of(60) => format!("{}m", seconds / 60),
+        seconds => format!("{seconds}s"),
+    }
+}
+
+/// Reads `500MB/s` or `4Gbps`. Both are decimal.
+fn parse_speed(text: &str) -> Option<u64> {
+    let bits = match text.to_ascii_lowercase().strip_suffix("b/s") {
+        Some(bytes) => parse_bits_per_sec(&format!("{bytes}bps"))?.0.checked_mul(8)?,
+        None => parse_bits_per_sec(text)?.0,
+    };
+    SPEEDS.contains(&bits).then_some(bits)
+}
+
+fn speed_text(bits: u64) -> String {
+    match bits % MEGABYTE_PER_SECOND {
+        0 => format!("{}MB/s", bits / MEGABYTE_PER_SECOND),
+        _ => rate_exact(bits).replace(' ', ""),
+    }
+}
+
+fn parse_measured(text: &str) -> Option<Measured> {
+    let (memory, time) = text.split_once(':')?;
+    let memory = parse_size(memory, Bytes::gib(4 * 1_024))?;
+    Some(Measured { memory, time: SimDuration::from_nanos(parse_time(time)?) })
+}

@@ -1,0 +1,76 @@
+//! The updating run on a time axis, and what decides its length.
+
+use lab_charts::Spec;
+use lab_charts::chart::patching::{self as chart, Lane, Phase};
+use lab_kernel::SimDuration;
+use lab_text::{abridged_list, counted};
+use lab_world::Bottleneck;
+use lab_world::upkeep::Obstacle;
+
+use super::words::rounded_time;
+use super::{Action, Row, Section, Topic};
+use crate::patching::{Patching, Turn};
+use crate::planning::Study;
+
+pub(super) fn section(study: &Study) -> Option<Section> {
+    let patching = study.patching()?;
+    let mut sentences = vec![format!(
+        "Cluster-Aware Updating drains, patches and restarts one host at a time. The longest drain takes {}.",
+        time(patching.turns.iter().map(Turn::drain_time).max()?)
+    )];
+    sentences.extend(patching.bottleneck.map(|it| format!("Most live migrations are limited by {}.", limit(it))));
+    sentences.extend((patching.outcome.saved_vms > 0).then(|| {
+        let vms = counted(patching.outcome.saved_vms, "VM");
+        format!("The drains move {vms} by quick migration, which interrupts them. That is the default for low priority.")
+    }));
+    let mut obstacles = Vec::from_iter(patching.turns.iter().filter_map(|turn| turn.obstacle).map(reason));
+    obstacles.sort_unstable();
+    obstacles.dedup();
+    sentences.extend(obstacles.into_iter().map(|why| {
+        let hosts = patching.turns.iter().filter(|turn| turn.obstacle.map(reason) == Some(why));
+        format!("The run skips {}, because {why}.", abridged_list(hosts.map(|turn| &turn.host)))
+    }));
+    let lanes = patching.turns.iter().map(|turn| Lane { host: turn.host.clone(), spans: turn.spans.clone() });
+    let chart = Some(Spec::Patching(chart::Patching { lanes: lanes.collect() }));
+    let columns = ["Host", "Drain", "Updates and restart", "Failback", "Done after"];
+    let rows = patching.turns.iter().map(|turn| row(patching, turn));
+    Some(Section { chart, ..Section::new(Topic::Patching, sentences) }.with_table(&columns, rows))
+}
+
+fn row(patching: &Patching, turn: &Turn) -> Row {
+    let cells = vec![
+        turn.host.clone(),
+        time(turn.drain_time()),
+        time(turn.time_in(Phase::Install) + turn.time_in(Phase::Restart)),
+        time(turn.time_in(Phase::Failback)),
+        if turn.is_patched() { time(turn.ended) } else { "Not patched".into() },
+    ];
+    let drained = turn.spans.first().map_or(turn.ended, |span| SimDuration::from_nanos(span.until_ns));
+    Row { cells, action: Some(Action::Open(patching.moment(drained))) }
+}
+
+fn time(span: SimDuration) -> String {
+    if span.is_zero() { "–".into() } else { rounded_time(span) }
+}
+
+const fn limit(bottleneck: Bottleneck) -> &'static str {
+    match bottleneck {
+        Bottleneck::Port(_) | Bottleneck::OneTeamMember(_) => "the speed of the link",
+        Bottleneck::SharedPort(_) => "the link, which they share with each other or with other traffic",
+        Bottleneck::Compression => "the rate of compression, so a faster link would not help",
+        Bottleneck::OneStream => "the rate of their streams, so a faster link would not help",
+        Bottleneck::BandwidthLimit | Bottleneck::AdapterMaximum(_) | Bottleneck::SmbLimit(_) => "a bandwidth limit",
+    }
+}
+
+const fn reason(obstacle: Obstacle) -> &'static str {
+    match obstacle {
+        Obstacle::Down => "the node is down",
+        Obstacle::NotDrained(_) => "some VMs cannot move to another host",
+        Obstacle::NotBack(_) => "the node does not rejoin in time",
+        Obstacle::NeededForQuorum => "the cluster would lose quorum",
+        Obstacle::NoProgress => "one step takes more than a day",
+        Obstacle::NotRepaired(_) => "the storage repair does not finish in time",
+        Obstacle::LastNodeUp => "no other host can take the VMs",
+    }
+}
