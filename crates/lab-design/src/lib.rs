@@ -8,6 +8,7 @@ mod policy;
 mod pool;
 mod revive;
 mod steps;
+mod storage;
 pub mod teams;
 
 pub use building::{Attempt, Building, Step};
@@ -18,3 +19,4 @@ pub use policy::{GroupSet, Policy};
 pub use pool::{Batch, SPACES_STAND_IN, disk_name};
 pub use revive::revive;
 pub use steps::{SWITCH, add_network_command, add_nic_command};
+pub use storage::Storage;
