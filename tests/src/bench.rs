@@ -7,6 +7,7 @@ mod cluster;
 mod import;
 mod kernel;
 mod moves;
+mod plan;
 mod precopy;
 mod script;
 mod session;
@@ -112,6 +113,9 @@ pub const ALL: &[Bench] = &[
         .in_the_page(50.0),
     row("link of 64 nodes and 8,000 VMs, there and back", "ms", session::link).in_the_page(16.0),
     row("weak points of 16 hosts and 20 VMs, with pairs", "ms", session::pairs).natively(5_000.0),
+    row("a whole plan for 4 hosts and 60 VMs", "ms", plan::small).in_the_page(300.0),
+    row("a whole plan for 16 hosts and 800 VMs", "ms", plan::medium).in_the_page(3_000.0),
+    row("a whole plan for 64 hosts and 8,000 VMs", "ms", plan::largest).natively(20_000.0),
 ];
 
 /// The number of rounds per measurement.

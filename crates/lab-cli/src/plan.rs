@@ -48,7 +48,9 @@ impl Cluster {
     pub(crate) fn inputs(&self) -> &[Input] {
         match self {
             Self::Imported(files) => &files.inputs,
-            Self::Script(script::Order { source: script::Source::File(file), .. }, _) => std::slice::from_ref(file),
+            Self::Script(script::Order { source: script::Source::File(file), .. }, _) => {
+                std::slice::from_ref(file)
+            }
             Self::Described | Self::Script(..) => &[],
         }
     }
@@ -117,11 +119,10 @@ fn finish_with_progress(mut planning: Planning) -> Result<Report, Error> {
 fn json(report: &Report) -> Value {
     let Figures { patching, sizes, .. } = &report.figures;
     let seconds = |millis: u64| (millis + 500) / 1_000;
-    let drain = |turn: &Turn| {
-        json!({ "Host": turn.host, "Seconds": seconds(turn.drain_time().as_millis()), "Completed": turn.is_drained() })
-    };
+    let drain = |turn: &Turn| json!({ "Host": turn.host, "Seconds": seconds(turn.drain_time().as_millis()), "Completed": turn.is_drained() });
     let table = |topic, keys: &[&str]| {
-        let object = |row: &Row| Value::from_iter(keys.iter().copied().zip(row.cells.iter().map(String::as_str)));
+        let object =
+            |row: &Row| Value::from_iter(keys.iter().copied().zip(row.cells.iter().map(String::as_str)));
         Value::from_iter(report.section(topic).iter().flat_map(|section| &section.rows).map(object))
     };
     json!({

@@ -86,7 +86,8 @@ fn set_hardware(world: &World, options: &Options) -> Vec<Command> {
     for (id, host) in world.node_hosts().map(|id| (id, &world.hosts[id])) {
         let memory = options.memory.filter(|memory| *memory != host.memory);
         commands.extend(memory.map(|it| Command::Upkeep(Upkeep::Edit(Edit::Host(id, HostEdit::Memory(it))))));
-        let transport = options.transport.filter(|it| *it != host.transport && world.admit_running(id).is_ok());
+        let transport =
+            options.transport.filter(|it| *it != host.transport && world.admit_running(id).is_ok());
         commands.extend(transport.map(|transport| Command::SetTransport { host: id, transport }));
     }
     for (id, network) in world.networks.iter() {
@@ -105,7 +106,8 @@ fn set_witness(world: &World, kind: WitnessKind) -> Vec<Step> {
         WitnessKind::Cloud => Some(Witness::Cloud),
         WitnessKind::None | WitnessKind::Disk | WitnessKind::DiskOnly => None,
     };
-    let share = witness.map(|it| Command::AddWitnessShare { name: "New witness".into(), cloud: it == Witness::Cloud });
+    let share = witness
+        .map(|it| Command::AddWitnessShare { name: "New witness".into(), cloud: it == Witness::Cloud });
     let set = Command::Cluster(Order::SetQuorum { witness, disk_only: false });
     share.map(Step::May).into_iter().chain([Step::Must(set)]).collect()
 }
@@ -124,7 +126,11 @@ fn restore_witness(world: &World) -> Vec<Step> {
 }
 
 fn restore_networks(world: &World) -> Vec<Step> {
-    world.networks.ids().filter_map(|network| clear(world, "NetworkDown", FaultTarget::Network(network))).collect()
+    world
+        .networks
+        .ids()
+        .filter_map(|network| clear(world, "NetworkDown", FaultTarget::Network(network)))
+        .collect()
 }
 
 /// `None` if the lab does not have this fault.
@@ -149,7 +155,10 @@ fn add_network(world: &World) -> Vec<Step> {
 fn migrate_all_live(world: &World) -> Vec<Step> {
     let is_needed = world.database().is_some_and(|database| {
         let threshold = database.properties.get(Property::MoveTypeThreshold);
-        database.groups.values().any(|it| it.kind.has_vms() && (LOW_PRIORITY..threshold).contains(&it.priority))
+        database
+            .groups
+            .values()
+            .any(|it| it.kind.has_vms() && (LOW_PRIORITY..threshold).contains(&it.priority))
     });
     let set = Command::Cluster(Order::SetProperty(Property::MoveTypeThreshold, LOW_PRIORITY));
     is_needed.then_some(Step::Must(set)).into_iter().collect()

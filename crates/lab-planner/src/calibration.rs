@@ -17,7 +17,11 @@ use crate::work::{advance_by, finish_build};
 
 /// Finds the lowest rates at which the simulated migration is as fast as the measured one. `cluster` has the link, the
 /// transport and the version on which it was measured.
-pub(crate) async fn calibrate(measured: Measured, cluster: &Options, options: &Options) -> Result<Options, String> {
+pub(crate) async fn calibrate(
+    measured: Measured,
+    cluster: &Options,
+    options: &Options,
+) -> Result<Options, String> {
     let vm = VmKind { count: 1, memory: measured.memory, priority: Priority::Medium, processors: None };
     let two_hosts = Options {
         hosts: Some(2),
@@ -31,7 +35,8 @@ pub(crate) async fn calibrate(measured: Measured, cluster: &Options, options: &O
     let lab = finish_build(&mut Source::described().build(&two_hosts)?).await?;
     let compresses = lab.world().hosts.values().any(|host| host.transport == Transport::Compression);
     let with_stream = |megabytes: u64| {
-        let (mut options, stream) = (Options { measured: None, ..options.clone() }, megabytes * MEGABYTE_PER_SECOND);
+        let (mut options, stream) =
+            (Options { measured: None, ..options.clone() }, megabytes * MEGABYTE_PER_SECOND);
         options.set_rate(Rate::MigrationStream, Some(stream));
         if compresses {
             // One measurement cannot separate the two rates, so they keep their proportion.
@@ -51,7 +56,11 @@ pub(crate) async fn calibrate(measured: Measured, cluster: &Options, options: &O
     }
     while fast - slow > 1 {
         let middle = (slow * fast).isqrt().max(slow + 1);
-        if migrates_within(&lab, &with_stream(middle), measured.time).await { fast = middle } else { slow = middle }
+        if migrates_within(&lab, &with_stream(middle), measured.time).await {
+            fast = middle
+        } else {
+            slow = middle
+        }
     }
     Ok(with_stream(fast))
 }
@@ -60,7 +69,8 @@ async fn migrates_within(lab: &Session, options: &Options, time: SimDuration) ->
     let (world, mut copy) = (lab.world(), lab.fork());
     let mut commands = options.apply_to_rates(world.rates).commands_from(&world.rates);
     let role = world.vms[VmId(0)].group;
-    commands.extend(role.map(|group| Command::Cluster(Order::Move { group, to: None, kind: MoveKind::Live })));
+    commands
+        .extend(role.map(|group| Command::Cluster(Order::Move { group, to: None, kind: MoveKind::Live })));
     if commands.into_iter().try_for_each(|command| copy.submit(command)).is_err() {
         return false;
     }

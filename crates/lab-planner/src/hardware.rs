@@ -16,7 +16,12 @@ const MOST_POOL_HOSTS: u32 = 16;
 
 /// The cluster that a description changes.
 pub(crate) fn default_design() -> Design {
-    let network = |name: &str, subnet: &str, role| Network { name: name.into(), subnet: subnet.into(), role, bandwidth: None };
+    let network = |name: &str, subnet: &str, role| Network {
+        name: name.into(),
+        subnet: subnet.into(),
+        role,
+        bandwidth: None,
+    };
     let node = |number| Node {
         name: format!("HV{number}"),
         memory: Bytes::gib(384),
@@ -81,7 +86,9 @@ fn offers_disks(storage: Storage) -> bool {
 fn check(design: &Design, options: &Options) -> Result<(), String> {
     let storage = design.settings.storage;
     if options.witness == Some(WitnessKind::Disk) && !offers_disks(storage) {
-        return Err("A disk witness needs iSCSI or Fibre Channel; choose a file share or cloud witness.".into());
+        return Err(
+            "A disk witness needs iSCSI or Fibre Channel; choose a file share or cloud witness.".into()
+        );
     }
     let is_changed = options.storage.is_some() || options.hosts.is_some() || options.version.is_some();
     let can_have_pool = lab_world::spaces::Rules::of(design.version).exists
@@ -102,7 +109,8 @@ pub(crate) fn most_hosts(design: &Design) -> u32 {
 /// A healthy host of the most common size; among equally common sizes, the smallest.
 pub(crate) fn typical_host(design: &Design) -> Node {
     let others = |node: &Node| design.nodes.iter().filter(|it| it.memory != node.memory).count();
-    let node = design.nodes.iter().min_by_key(|node| (others(node), node.memory)).cloned().unwrap_or_default();
+    let node =
+        design.nodes.iter().min_by_key(|node| (others(node), node.memory)).cloned().unwrap_or_default();
     Node {
         version: None,
         is_reserve_typed: false,
@@ -126,7 +134,8 @@ fn set_host_count(design: &mut Design, count: u32) {
     }
     let exists = |host: &u32| *host < count;
     let settings = &mut design.settings;
-    (settings.core_owner, settings.loses_tie) = (settings.core_owner.filter(exists), settings.loses_tie.filter(exists));
+    (settings.core_owner, settings.loses_tie) =
+        (settings.core_owner.filter(exists), settings.loses_tie.filter(exists));
     (settings.cabling, settings.limits) = (Cabling::default(), Vec::new());
     for volume in &mut design.volumes {
         volume.owner %= count;
@@ -178,7 +187,8 @@ pub(crate) fn is_overfull(design: &Design) -> bool {
 pub(crate) fn place_vms(design: &mut Design) -> bool {
     let in_service = |node: &Node| if node.is_down || node.is_paused { Bytes::ZERO } else { room(node) };
     let mut rooms = Vec::from_iter(design.nodes.iter().map(in_service));
-    let (tied, free): (Vec<_>, Vec<_>) = design.vms.iter_mut().filter(|vm| !vm.is_off).partition(|vm| is_tied(vm));
+    let (tied, free): (Vec<_>, Vec<_>) =
+        design.vms.iter_mut().filter(|vm| !vm.is_off).partition(|vm| is_tied(vm));
     for vm in tied {
         let room = &mut rooms[vm.owner as usize];
         *room = room.saturating_sub(vm.memory);

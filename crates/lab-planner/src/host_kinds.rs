@@ -74,5 +74,7 @@ fn vm_profile(world: &World, database: &Database, id: VmId, memory: Bytes) -> Vm
             || database.affinity.rules.iter().any(|rule| rule.groups.contains(id));
         is_portable && group.possible.is_empty() && group.preferred.is_empty() && !has_rule
     });
-    role.map_or(VmProfile::Special(id), |(_, it)| VmProfile::Plain(memory, vm.memory, it.priority, world.vm_processors(id)))
+    role.map_or(VmProfile::Special(id), |(_, it)| {
+        VmProfile::Plain(memory, vm.memory, it.priority, world.vm_processors(id))
+    })
 }

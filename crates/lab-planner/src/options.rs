@@ -71,7 +71,8 @@ const fn assumed(rate: Rate, key: &'static str, example: &'static str) -> Field 
     Field { rate: Some(rate), ..typed(key, rate.title(), takes, example) }
 }
 
-const STORAGES: [Storage; 4] = [Storage::Iscsi, Storage::FibreChannel, Storage::SmbShare, Storage::SpacesDirect];
+const STORAGES: [Storage; 4] =
+    [Storage::Iscsi, Storage::FibreChannel, Storage::SmbShare, Storage::SpacesDirect];
 
 /// The choices are in the order of [`Transport::ALL`], [`STORAGES`] and [`WitnessKind::ALL`].
 pub const FIELDS: [Field; 17] = [
@@ -146,7 +147,8 @@ impl Options {
     fn set_or_unset(&mut self, field: &Field, text: &str) {
         let number = |most| text.parse().ok().filter(|number| (1..=most).contains(number));
         if let Some(rate) = field.rate {
-            return self.set_rate(rate, if rate.is_duration() { parse_time(text) } else { parse_speed(text) });
+            return self
+                .set_rate(rate, if rate.is_duration() { parse_time(text) } else { parse_speed(text) });
         }
         match field.key {
             "hosts" => self.hosts = number(MAX_HOSTS),
@@ -183,9 +185,9 @@ impl Options {
             "witness" => field.word_for(self.witness?, &WitnessKind::ALL),
             "era" => Some(self.version?.short().into()),
             "vms" => list(self.vms.iter().flatten().map(VmKind::to_string).collect()),
-            "measured" => {
-                self.measured.map(|it| format!("{}:{}", bytes_exact(it.memory.0), time_text(it.time.as_nanos())))
-            }
+            "measured" => self
+                .measured
+                .map(|it| format!("{}:{}", bytes_exact(it.memory.0), time_text(it.time.as_nanos()))),
             _ => list(self.repairs.iter().map(|repair| repair.word().into()).collect()),
         }
     }

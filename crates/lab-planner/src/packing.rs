@@ -25,7 +25,8 @@ pub(crate) fn pack(vms: &[Bytes], hosts: &[Bytes]) -> Option<Vec<usize>> {
 /// Each VM goes to the host with the most free memory.
 fn spread(sizes: &[Bytes], mut free: Vec<Bytes>) -> Option<Vec<usize>> {
     let place = |size: &Bytes| {
-        let host = (0..free.len()).min_by_key(|host| Reverse(free[*host])).filter(|host| free[*host] >= *size)?;
+        let host =
+            (0..free.len()).min_by_key(|host| Reverse(free[*host])).filter(|host| free[*host] >= *size)?;
         free[host] = free[host] - *size;
         Some(host)
     };
@@ -37,7 +38,8 @@ fn search(sizes: &[Bytes], mut free: Vec<Bytes>) -> Option<Vec<usize>> {
     let (mut chosen, mut next, mut retries) = (Vec::<usize>::new(), 0, 0);
     while let Some(&size) = sizes.get(chosen.len()) {
         let first = chosen.last().copied().filter(|_| sizes[chosen.len() - 1] == size).unwrap_or(0);
-        let is_worth_trying = |host: &usize| free[*host] >= size && !free[first..*host].contains(&free[*host]);
+        let is_worth_trying =
+            |host: &usize| free[*host] >= size && !free[first..*host].contains(&free[*host]);
         if let Some(host) = (first.max(next)..free.len()).find(is_worth_trying) {
             free[host] = free[host] - size;
             chosen.push(host);

@@ -70,7 +70,10 @@ impl Patching {
     }
 
     pub(crate) fn is_limited_by_link(&self) -> bool {
-        matches!(self.bottleneck, Some(Bottleneck::Port(_) | Bottleneck::SharedPort(_) | Bottleneck::OneTeamMember(_)))
+        matches!(
+            self.bottleneck,
+            Some(Bottleneck::Port(_) | Bottleneck::SharedPort(_) | Bottleneck::OneTeamMember(_))
+        )
     }
 
     /// The run at this time since its start.
@@ -150,7 +153,9 @@ fn phase_between(stage: Stage, next: Stage) -> Option<Phase> {
 fn commonest_bottleneck(lab: &Lab, world: &World) -> Option<Bottleneck> {
     let mut counts = BTreeMap::new();
     let own = world.migrations.values().filter(|it| it.started >= lab.session.now());
-    for (_, bottleneck) in own.filter(|it| it.state == MigrationState::Completed).filter_map(|it| it.bottleneck) {
+    for (_, bottleneck) in
+        own.filter(|it| it.state == MigrationState::Completed).filter_map(|it| it.bottleneck)
+    {
         counts.entry(bottleneck.word()).or_insert((0, bottleneck)).0 += 1;
     }
     counts.into_values().max_by_key(|(count, _)| *count).map(|(_, bottleneck)| bottleneck)

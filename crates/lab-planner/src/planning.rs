@@ -19,7 +19,8 @@ use crate::report::{Report, write_report};
 use crate::sizing::{Size, Sizing};
 use crate::source::Source;
 use crate::survey::{
-    Case, Losses, are_survived, lose_host_and_part, lose_host_while_patching, lose_hosts, lose_parts, part_losses, worst,
+    Case, Losses, are_survived, lose_host_and_part, lose_host_while_patching, lose_hosts, lose_parts,
+    part_losses, worst,
 };
 use crate::trial::{Cause, Lab};
 use crate::work::{Meter, finish_build, pause};
@@ -109,7 +110,12 @@ pub(crate) struct Study {
     pub(crate) remedies: Option<Vec<Remedy>>,
 }
 
-async fn plan(source: Source, options: Options, meter: Rc<Meter>, news: Rc<RefCell<Option<Report>>>) -> Result<(), String> {
+async fn plan(
+    source: Source,
+    options: Options,
+    meter: Rc<Meter>,
+    news: Rc<RefCell<Option<Report>>>,
+) -> Result<(), String> {
     let publish = |study: &Study| news.replace(Some(write_report(study)));
     meter.begin("Building the cluster", 0..30);
     let mut study = Study::build(&source, options).await?;
@@ -210,7 +216,9 @@ fn could_be_packed(lab: &Lab, case: &Case) -> bool {
     let (world, lost) = (lab.world(), case.kinds[0][0]);
     let paused = world.database().map(|database| database.paused_nodes()).unwrap_or_default();
     let is_open = |host: &_| {
-        *host != lost && world.admit_running(*host).is_ok() && world.node_of(*host).is_some_and(|it| !paused.contains(it))
+        *host != lost
+            && world.admit_running(*host).is_ok()
+            && world.node_of(*host).is_some_and(|it| !paused.contains(it))
     };
     let hosts = world.node_hosts().filter(is_open).map(|host| &world.hosts[host]);
     let rooms: Vec<Bytes> = hosts.map(|host| host.memory.saturating_sub(host.memory_reserve())).collect();

@@ -32,6 +32,9 @@ pub(crate) fn read_design(world: &World, database: &Database) -> Design {
     };
     design.settings.storage = storage_kind(world);
     design.settings.rates = world.rates;
+    if let Some(link) = migration_link(world) {
+        design.set_link_speed(link);
+    }
     design
 }
 

@@ -61,7 +61,9 @@ pub(crate) async fn try_remedies(study: &Study, meter: &Meter) -> Vec<Remedy> {
     let candidates = [repairs(study), hardware(study), faster_migration(study)].concat();
     let (mut remedies, count) = (Vec::new(), candidates.len());
     let sample = match &study.lab {
-        Some(lab) if study.design.nodes.len() > MOST_FULLY_PATCHED => patch(lab, SAMPLE_OF_HOSTS, &Meter::default()).await.ok(),
+        Some(lab) if study.design.nodes.len() > MOST_FULLY_PATCHED => {
+            patch(lab, SAMPLE_OF_HOSTS, &Meter::default()).await.ok()
+        }
         _ => study.patching().cloned(),
     };
     for (done, candidate) in candidates.into_iter().enumerate() {
@@ -73,7 +75,11 @@ pub(crate) async fn try_remedies(study: &Study, meter: &Meter) -> Vec<Remedy> {
 }
 
 /// `None` if the changed lab cannot be built.
-async fn try_remedy(study: &Study, sample: Option<&Patching>, (title, options, scope): Candidate) -> Option<Remedy> {
+async fn try_remedy(
+    study: &Study,
+    sample: Option<&Patching>,
+    (title, options, scope): Candidate,
+) -> Option<Remedy> {
     let lab = Lab::new(finish_build(&mut study.source.build(&options).ok()?).await.ok()?).await;
     lab.world().database()?;
     let mut losses = None;
@@ -84,22 +90,31 @@ async fn try_remedy(study: &Study, sample: Option<&Patching>, (title, options, s
             hosts: lose_hosts(&lab, 1, Breadth::OneOfEachKind).await,
             while_patching: lose_host_while_patching(&lab, Breadth::OneOfEachKind).await,
             pairs: lose_hosts(&lab, 2, Breadth::OneOfEachKind).await,
-            parts: if scope == Scope::AllLosses { lose_parts(&lab, &faults).await } else { study.losses.parts.clone() },
+            parts: if scope == Scope::AllLosses {
+                lose_parts(&lab, &faults).await
+            } else {
+                study.losses.parts.clone()
+            },
         });
     }
     let mut patching = None;
     if let Some(before) = sample.filter(|it| scope == Scope::Patching || !it.is_complete()) {
-        let hosts = if before.turns.len() < study.design.nodes.len() { before.turns.len() } else { usize::MAX };
+        let hosts =
+            if before.turns.len() < study.design.nodes.len() { before.turns.len() } else { usize::MAX };
         patching = patch(&lab, hosts, &Meter::default()).await.ok().map(|after| [before.clone(), after]);
     }
     // A sample stands for the whole run.
     let of_run = |run: Option<&Patching>| {
-        run.map_or(0, |it| it.outcome.downtime.as_millis() * study.design.nodes.len() as u64 / it.turns.len() as u64)
+        run.map_or(0, |it| {
+            it.outcome.downtime.as_millis() * study.design.nodes.len() as u64 / it.turns.len() as u64
+        })
     };
     let comparable = patching.as_ref().filter(|_| scope == Scope::Patching);
     let before = weigh(&study.losses) + of_run(sample);
-    let after = weigh(losses.as_ref().unwrap_or(&study.losses)) + of_run(comparable.map(|it| &it[1]).or(sample));
-    let percent_removed = if study.is_running() { before.saturating_sub(after) * 100 / before.max(1) } else { 100 };
+    let after =
+        weigh(losses.as_ref().unwrap_or(&study.losses)) + of_run(comparable.map(|it| &it[1]).or(sample));
+    let percent_removed =
+        if study.is_running() { before.saturating_sub(after) * 100 / before.max(1) } else { 100 };
     let time_saved = comparable.map_or(SimDuration::ZERO, time_saved);
     Some(Remedy { title, options, losses, patching, percent_removed, time_saved })
 }
@@ -155,10 +170,16 @@ fn hardware(study: &Study) -> Vec<Candidate> {
     let (hosts, options) = (study.design.nodes.len() as u32, || study.options.clone());
     let needed = study.sizes.iter().filter_map(|size| size.hosts).find(|needed| *needed > hosts);
     let more_hosts = needed.map(|needed| {
-        (format!("Add {}", counted((needed - hosts) as usize, "host")), Options { hosts: Some(needed), ..options() })
+        (
+            format!("Add {}", counted((needed - hosts) as usize, "host")),
+            Options { hosts: Some(needed), ..options() },
+        )
     });
     let more_memory = propose_memory(study).map(|memory| {
-        (format!("Install {} of memory in every host", bytes(memory.0)), Options { memory: Some(memory), ..options() })
+        (
+            format!("Install {} of memory in every host", bytes(memory.0)),
+            Options { memory: Some(memory), ..options() },
+        )
     });
     let more_cores = excess_processors(&study.design)
         .map(|cores| (format!("Use hosts with {cores} cores"), Options { cores: Some(cores), ..options() }));
@@ -188,11 +209,14 @@ fn propose_memory(study: &Study) -> Option<Bytes> {
 }
 
 fn faster_migration(study: &Study) -> Vec<Candidate> {
-    let Some(patching) = study.patching().filter(|patching| patching.bottleneck.is_some()) else { return Vec::new() };
+    let Some(patching) = study.patching().filter(|patching| patching.bottleneck.is_some()) else {
+        return Vec::new();
+    };
     let options = || study.options.clone();
     let smb = (study.cluster.transport != Some(Transport::Smb))
         .then(|| ("Migrate over SMB".to_owned(), Options { transport: Some(Transport::Smb), ..options() }));
-    let faster = [10, 25, 100].map(BitsPerSec::giga).into_iter().find(|link| Some(*link) > study.cluster.link);
+    let faster =
+        [10, 25, 100].map(BitsPerSec::giga).into_iter().find(|link| Some(*link) > study.cluster.link);
     let faster = faster.filter(|_| patching.is_limited_by_link()).map(|link| {
         (format!("Upgrade the networks to {}", rate_exact(link.0)), Options { link: Some(link), ..options() })
     });

@@ -10,7 +10,9 @@ use lab_world::preset::{Preset, WitnessKind};
 use lab_world::transport::Transport;
 
 use crate::adjust::adjust;
-use crate::hardware::{change, default_design, excess_processors, is_overfull, place_vms, typical_host, untie};
+use crate::hardware::{
+    change, default_design, excess_processors, is_overfull, place_vms, typical_host, untie,
+};
 use crate::options::Options;
 use crate::read_lab::{migration_link, read_design};
 use crate::report::Section;
@@ -54,12 +56,19 @@ pub(crate) struct Blueprint {
 impl Source {
     /// The options describe everything.
     pub fn described() -> Self {
-        Self { design: Rc::new(default_design()), lab: None, notes: Rc::default(), is_imported: false, migration: (None, None) }
+        Self {
+            design: Rc::new(default_design()),
+            lab: None,
+            notes: Rc::default(),
+            is_imported: false,
+            migration: (None, None),
+        }
     }
 
     /// Fails if no cluster is running.
     pub fn of_lab(lab: &Session) -> Result<Self, String> {
-        let database = lab.world().database().ok_or("No cluster is running in this lab; create or start one first.")?;
+        let database =
+            lab.world().database().ok_or("No cluster is running in this lab; create or start one first.")?;
         Ok(Self::imported(lab, read_design(lab.world(), database), ImportNotes::default()))
     }
 
@@ -99,12 +108,15 @@ impl Source {
         let fits = (!must_place || place_vms(&mut design)) && excess_processors(&design).is_none();
         design.witness = options.witness.unwrap_or(design.witness);
         let (link, transport) = self.migration;
-        if let Some(link) = options.link.or(link.filter(|_| design.settings.cabling.is_empty())) {
+        if let Some(link) =
+            options.link.or(link.filter(|_| design.settings.cabling != self.design.settings.cabling))
+        {
             design.set_link_speed(link);
         }
         let has_choice = lab_cluster::host_rules(design.version).compresses_migrations;
         design.settings.transport = options.transport.or(transport).filter(|_| has_choice);
-        let start = Start { preset: if self.is_imported() { Preset::Imported } else { Preset::Empty }, seed: 1 };
+        let start =
+            Start { preset: if self.is_imported() { Preset::Imported } else { Preset::Empty }, seed: 1 };
         let building = fits.then(|| design.clone().begin(start).followed_by(adjust(options)));
         Ok(Blueprint { design, building, is_rebuilt: self.lab.is_some() })
     }
@@ -112,8 +124,12 @@ impl Source {
     /// Commands can add memory to a lab's hosts, but make no other change of the design.
     fn is_adjustable_to(&self, design: &Design, options: &Options) -> bool {
         let mut enlarged = (*self.design).clone();
-        enlarged.nodes.iter_mut().for_each(|node| node.memory = node.memory.max(options.memory.unwrap_or_default()));
-        enlarged == *design && (options.witness != Some(WitnessKind::Disk) || design.witness == WitnessKind::Disk)
+        enlarged
+            .nodes
+            .iter_mut()
+            .for_each(|node| node.memory = node.memory.max(options.memory.unwrap_or_default()));
+        enlarged == *design
+            && (options.witness != Some(WitnessKind::Disk) || design.witness == WitnessKind::Disk)
     }
 
     /// The VMs of the design, free to move, on equal and healthy hosts.
@@ -130,7 +146,8 @@ impl Source {
 
     pub(crate) fn neutral_names(&self) -> Option<NeutralNames> {
         let lab = self.lab.as_ref().filter(|_| self.is_imported)?;
-        let mut names = NeutralNames::of(lab, &Vec::from_iter(self.notes.further_names.iter().map(String::as_str)));
+        let mut names =
+            NeutralNames::of(lab, &Vec::from_iter(self.notes.further_names.iter().map(String::as_str)));
         self.notes.file_names.iter().for_each(|file| names.add(file, "File"));
         Some(names)
     }

@@ -59,10 +59,17 @@ pub(crate) fn paired_kinds(lab: &Lab) -> usize {
 }
 
 /// The losses of some hosts at once: the hosts, their kinds, and the number of such losses.
-pub(crate) fn host_losses(lab: &Lab, count: usize, breadth: Breadth) -> Vec<(Vec<Fault>, Vec<Vec<HostId>>, u64)> {
+pub(crate) fn host_losses(
+    lab: &Lab,
+    count: usize,
+    breadth: Breadth,
+) -> Vec<(Vec<Fault>, Vec<Vec<HostId>>, u64)> {
     let mut kinds = host_kinds(lab.world(), breadth);
     if count == 1 {
-        return kinds.into_iter().map(|kind| (vec![host_loss(kind[0])], vec![kind.clone()], kind.len() as u64)).collect();
+        return kinds
+            .into_iter()
+            .map(|kind| (vec![host_loss(kind[0])], vec![kind.clone()], kind.len() as u64))
+            .collect();
     }
     kinds.truncate(paired_kinds(lab));
     let mut pairs = Vec::new();
@@ -70,7 +77,11 @@ pub(crate) fn host_losses(lab: &Lab, count: usize, breadth: Breadth) -> Vec<(Vec
         for other in &kinds[index..] {
             let Some(second) = other.iter().find(|host| **host != one[0]) else { continue };
             let weight = if one == other { one.len() * (one.len() - 1) / 2 } else { one.len() * other.len() };
-            pairs.push((vec![host_loss(one[0]), host_loss(*second)], vec![one.clone(), other.clone()], weight as u64));
+            pairs.push((
+                vec![host_loss(one[0]), host_loss(*second)],
+                vec![one.clone(), other.clone()],
+                weight as u64,
+            ));
         }
     }
     pairs
@@ -95,7 +106,13 @@ pub(crate) async fn lose_host_while_patching(lab: &Lab, breadth: Breadth) -> Vec
         let losses = host_losses(&drained, 1, breadth).into_iter().filter(|it| it.0 != [host_loss(kind[0])]);
         for (faults, kinds, weight) in losses.take(paired_kinds(lab)) {
             let (outcome, weight) = (drained.try_failures(&faults).await, weight * kind.len() as u64);
-            cases.extend(outcome.map(|outcome| Case { faults, patched: Some(kind[0]), kinds, weight, outcome }));
+            cases.extend(outcome.map(|outcome| Case {
+                faults,
+                patched: Some(kind[0]),
+                kinds,
+                weight,
+                outcome,
+            }));
         }
     }
     cases
@@ -139,7 +156,8 @@ pub(crate) async fn lose_parts(lab: &Lab, faults: &[Fault]) -> Vec<Case> {
     let mut cases = Vec::new();
     for fault in faults {
         let outcome = lab.try_failures(slice::from_ref(fault)).await;
-        let case = |outcome| Case { faults: vec![*fault], patched: None, kinds: Vec::new(), weight: 1, outcome };
+        let case =
+            |outcome| Case { faults: vec![*fault], patched: None, kinds: Vec::new(), weight: 1, outcome };
         cases.extend(outcome.map(case));
     }
     cases
@@ -153,7 +171,9 @@ pub(crate) async fn lose_host_and_part(lab: &Lab, hosts: &[Case], parts: &[Case]
         let parts = || parts.iter().filter(is_survived).map(|part| part.faults[0]);
         let witness = parts().find(|part| matches!(part.target, FaultTarget::Witness(_)));
         let drive = parts().find(|part| {
-            lab.world().drives().any(|it| part.target == FaultTarget::Drive(it.id) && it.host != host.kinds[0][0])
+            lab.world()
+                .drives()
+                .any(|it| part.target == FaultTarget::Drive(it.id) && it.host != host.kinds[0][0])
         });
         for faults in witness.into_iter().chain(drive).map(|part| vec![host.faults[0], part]) {
             let outcome = lab.try_failures(&faults).await;

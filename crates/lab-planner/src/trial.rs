@@ -71,10 +71,13 @@ impl Lab {
         }
         let hosted: BTreeSet<VmId> =
             world.node_hosts().flat_map(|host| world.hosts[host].instances.keys().copied()).collect();
-        let up = ledger.reasons(session.now()).filter(|(vm, reason)| reason.is_none_or(Reason::passes) && hosted.contains(vm));
+        let up = ledger
+            .reasons(session.now())
+            .filter(|(vm, reason)| reason.is_none_or(Reason::passes) && hosted.contains(vm));
         let vms = Rc::new(up.map(|(vm, _)| vm).collect());
         let is_down = |reason: Reason| reason != Reason::Ordered && !reason.passes();
-        let vms_down = ledger.reasons(session.now()).filter(|(_, reason)| reason.is_some_and(is_down)).count();
+        let vms_down =
+            ledger.reasons(session.now()).filter(|(_, reason)| reason.is_some_and(is_down)).count();
         Self { session: Rc::new(session), ledger, vms, vms_down }
     }
 
@@ -109,7 +112,8 @@ impl Lab {
             while !ledger.catch_up_by(copy.model(), copy.log(), 10_000) {
                 pause().await;
             }
-            let is_busy = ledger.reasons(copy.now()).any(|(vm, reason)| is_recovering(copy.model(), vm, reason));
+            let is_busy =
+                ledger.reasons(copy.now()).any(|(vm, reason)| is_recovering(copy.model(), vm, reason));
             if !is_busy || extension > LONGEST_EXTENSION {
                 return self.read_outcome(copy, &ledger, commands);
             }
@@ -122,7 +126,9 @@ impl Lab {
         let (world, began) = (copy.model(), self.session.now());
         let (mut vms_off, mut causes) = (Vec::new(), BTreeMap::<Cause, usize>::new());
         let (mut longest_outage, mut downtime, mut saved_vms) = (SimDuration::ZERO, SimDuration::ZERO, 0);
-        for (vm, reason, mut spans) in ledger.spans_since(began, copy.now()).filter(|it| self.vms.contains(&it.0)) {
+        for (vm, reason, mut spans) in
+            ledger.spans_since(began, copy.now()).filter(|it| self.vms.contains(&it.0))
+        {
             if let Some(reason) = reason {
                 vms_off.push(vm);
                 *causes.entry(Cause::of(world, reason)).or_default() += 1;
@@ -153,7 +159,8 @@ impl Lab {
 impl Cause {
     fn of(world: &World, reason: Reason) -> Self {
         let lacks_storage = || {
-            world.arrays.values().any(|array| !array.up) || world.csvs.values().any(|csv| csv.coordinator.is_none())
+            world.arrays.values().any(|array| !array.up)
+                || world.csvs.values().any(|csv| csv.coordinator.is_none())
         };
         match reason {
             Reason::NoMemory => Self::Memory,

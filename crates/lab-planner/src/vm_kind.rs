@@ -48,12 +48,15 @@ impl VmKind {
     fn parse(text: &str) -> Option<Self> {
         let mut parts = text.split(':');
         let (count, memory) = parts.next()?.split_once(['x', '×'])?;
-        let memory = parse_bytes(memory).filter(|it| (Bytes::mib(32)..=Bytes::gib(12 * 1_024)).contains(it))?;
+        let memory =
+            parse_bytes(memory).filter(|it| (Bytes::mib(32)..=Bytes::gib(12 * 1_024)).contains(it))?;
         let count = count.parse().ok().filter(|count| *count > 0)?;
         let mut kind = Self { count, memory, priority: Priority::Medium, processors: None };
         for part in parts {
             match part.strip_suffix("cpu") {
-                Some(count) => kind.processors = Some(count.parse().ok().filter(|it| (1..=2_048).contains(it))?),
+                Some(count) => {
+                    kind.processors = Some(count.parse().ok().filter(|it| (1..=2_048).contains(it))?)
+                }
                 None => kind.priority = Priority::ALL.into_iter().find(|it| it.word() == part)?,
             }
         }
@@ -109,6 +112,7 @@ pub(crate) fn kinds_of(vms: &[Vm]) -> Option<Vec<VmKind>> {
         let priority = Priority::ALL.into_iter().find(|it| it.number() == vm.priority).unwrap_or_default();
         *counts.entry((Reverse(vm.memory), priority, vm.processors)).or_default() += 1;
     }
-    let kind = |((Reverse(memory), priority, processors), count)| VmKind { count, memory, priority, processors };
+    let kind =
+        |((Reverse(memory), priority, processors), count)| VmKind { count, memory, priority, processors };
     (1..=MAX_VM_KINDS).contains(&counts.len()).then(|| counts.into_iter().map(kind).collect())
 }

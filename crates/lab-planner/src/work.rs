@@ -16,8 +16,10 @@ const BUDGET: u64 = 400;
 /// Ends the current slice.
 pub(crate) async fn pause() {
     let mut has_paused = false;
-    std::future::poll_fn(|_| if std::mem::replace(&mut has_paused, true) { Poll::Ready(()) } else { Poll::Pending })
-        .await;
+    std::future::poll_fn(|_| {
+        if std::mem::replace(&mut has_paused, true) { Poll::Ready(()) } else { Poll::Pending }
+    })
+    .await;
 }
 
 pub(crate) async fn advance_by(engine: &mut Engine<World>, span: SimDuration) {

@@ -1,12 +1,10 @@
 //! Commands that inject and clear a root cause.
 
-use lab_cluster::Order;
-use lab_design::Step;
 use lab_import::story::RootCause;
 use lab_units::{HostId, Name, NetworkId, NicId, VmId};
 use lab_world::admin::Key;
 use lab_world::fault::{Fault, FaultTarget};
-use lab_world::spaces::{self, Usage};
+use lab_world::spaces::Usage;
 use lab_world::{Command, World};
 
 use crate::plan::is_same_host;

@@ -42,12 +42,17 @@ pub fn planner_source(
     let (world, assumed) = (lab.world(), assumed_nodes(plan).len());
     // More than two were counted by their drives.
     if assumed == plan.things(NODES).len() && assumed <= 2 {
-        return Err("The files name no node, so there is no report; add the output of Get-ClusterNode.".into());
+        return Err(
+            "The files name no node, so there is no report; add the output of Get-ClusterNode.".into()
+        );
     }
     let design = plan.design().filter(|_| findings.describes_cluster() || assumed == 0).ok_or(NO_CLUSTER)?;
-    let is_nameless = plan.entries.iter().any(|it| it.label == "Name" && matches!(it.origin, Origin::Assumed(_)));
+    let is_nameless =
+        plan.entries.iter().any(|it| it.label == "Name" && matches!(it.origin, Origin::Assumed(_)));
     let mut caveats = caveats(world, findings, plan);
-    caveats.extend(plan.differences().map(|(note, _)| note).chain(missing_rules(world, findings)).map(String::from));
+    caveats.extend(
+        plan.differences().map(|(note, _)| note).chain(missing_rules(world, findings)).map(String::from),
+    );
     let caveats = (!caveats.is_empty()).then(|| Section::new(Topic::Caveats, caveats));
     let notes = ImportNotes {
         stand_in_name: match findings.describes_cluster() {
@@ -55,7 +60,10 @@ pub fn planner_source(
             false => Some("an assumed cluster"),
         },
         assumed_network: has_assumed_network(world).then_some(ASSUMED_NETWORK),
-        sections: [Some(wrong_now(findings, plan)), caveats, Some(assumptions(plan, refused))].into_iter().flatten().collect(),
+        sections: [Some(wrong_now(findings, plan)), caveats, Some(assumptions(plan, refused))]
+            .into_iter()
+            .flatten()
+            .collect(),
         further_names: findings.inventory.rows.iter().flat_map(Row::identifiers).map(String::from).collect(),
         file_names: findings.files.iter().map(|file| file.name.clone()).collect(),
     };
@@ -121,7 +129,8 @@ fn caveats(world: &World, findings: &Findings, plan: &Plan) -> Vec<String> {
     let has_san = world.spaces_cluster().is_none()
         && world.arrays.values().any(|array| !array.name.is(SPACES_STAND_IN));
     sentences.extend(has_san.then(|| ASSUMED_STORAGE_NETWORK.into()));
-    sentences.extend(world.arrays.values().any(|array| array.name.is(SPACES_STAND_IN)).then(|| STAND_IN.into()));
+    sentences
+        .extend(world.arrays.values().any(|array| array.name.is(SPACES_STAND_IN)).then(|| STAND_IN.into()));
     sentences.extend(has_assumed_network(world).then(|| NO_NETWORK.into()));
     let has_copies =
         findings.inventory.of(Kind::Resource).any(|it| it.text("type").ends_with("Availability Group"));

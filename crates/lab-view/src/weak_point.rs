@@ -256,7 +256,11 @@ impl Search {
             "Some VMs were still recovering when the watch ended, so their downtime is longer than listed.".to_owned()
         });
         let partial = self.services.iter().filter_map(|it| self.partial_sentence(*it));
-        [self.downtime_without_failure(), drives, late, recovering].into_iter().flatten().chain(partial).collect()
+        [self.downtime_without_failure(), drives, late, recovering]
+            .into_iter()
+            .flatten()
+            .chain(partial)
+            .collect()
     }
 
     fn partial_sentence(&self, service: Service) -> Option<String> {
@@ -448,7 +452,9 @@ pub fn is_recovering(world: &World, vm: VmId, reason: Option<Reason>) -> bool {
         Reason::Hung => false,
         Reason::NoMemory => role().filter(|role| role.waits == Some(Wait::Memory)).is_some_and(|role| {
             let owner = world.cluster_of_vm(vm).and_then(|it| world.clusters[it].nodes.get(&role.owner));
-            owner.is_some_and(|it| world.hosts[*it].instances.values().any(|it| it.state == InstanceState::Saving))
+            owner.is_some_and(|it| {
+                world.hosts[*it].instances.values().any(|it| it.state == InstanceState::Saving)
+            })
         }),
         _ => reason.passes() && role().is_some(),
     }

@@ -38,7 +38,8 @@ fn gigabytes(bytes: u64) -> String {
 
 impl Headroom {
     pub fn table(&self) -> Table {
-        let rows = self.bars.iter().map(|it| vec![it.label.clone(), gigabytes(it.bytes), gigabytes(self.needed)]);
+        let rows =
+            self.bars.iter().map(|it| vec![it.label.clone(), gigabytes(it.bytes), gigabytes(self.needed)]);
         Table { rows: rows.collect(), ..Table::new(&["Hosts", "Available (GB)", "Needed (GB)"]) }
     }
 
@@ -54,12 +55,23 @@ impl Headroom {
     pub fn draw<DB: DrawingBackend>(&self, area: &Area<DB>) -> DrawResult<DB> {
         let width = area.dim_in_pixel().0 as i32;
         let most = self.bars.iter().map(|it| it.bytes).fold(self.needed.max(1), u64::max);
-        let x = |bytes: u64| LEFT + (i128::from(bytes) * i128::from(width - LEFT - RIGHT) / i128::from(most)) as i32;
+        let x = |bytes: u64| {
+            LEFT + (i128::from(bytes) * i128::from(width - LEFT - RIGHT) / i128::from(most)) as i32
+        };
         for (row, it) in (0..).zip(&self.bars) {
             let y = row * ROW + ROW / 2;
             area.draw_text(&it.label, &text_style(Style::Note, HPos::Left), (0, y))?;
-            bar(area, (LEFT, x(it.bytes)), (y, 9), if it.bytes >= self.needed { Style::Good } else { Style::Lost })?;
-            area.draw_text(&format!("{} GB", gigabytes(it.bytes)), &text_style(Style::Note, HPos::Right), (width, y))?;
+            bar(
+                area,
+                (LEFT, x(it.bytes)),
+                (y, 9),
+                if it.bytes >= self.needed { Style::Good } else { Style::Lost },
+            )?;
+            area.draw_text(
+                &format!("{} GB", gigabytes(it.bytes)),
+                &text_style(Style::Note, HPos::Right),
+                (width, y),
+            )?;
         }
         let (line, bottom) = (x(self.needed), self.bars.len() as i32 * ROW + 4);
         area.draw(&PathElement::new(vec![(line, 0), (line, bottom)], Style::Limit.stroke(1)))?;

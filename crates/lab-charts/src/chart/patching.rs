@@ -107,7 +107,11 @@ impl Patching {
     }
 
     pub fn summary(&self) -> String {
-        format!("The updating run on {} takes {}.", lab_text::counted(self.lanes.len(), "host"), lab_text::duration(self.end()))
+        format!(
+            "The updating run on {} takes {}.",
+            lab_text::counted(self.lanes.len(), "host"),
+            lab_text::duration(self.end())
+        )
     }
 
     pub fn height(&self, width: u32) -> Option<u32> {

@@ -18,10 +18,13 @@ fn arg(field: &'static Field) -> Arg {
     let (value, help) = match *key {
         _ if !choices.is_empty() => ("KIND", format!("{label}: {takes}")),
         "vms" => ("KINDS", "Kinds of VM, each as COUNTxMEMORY; :high, :low and :4cpu may follow".into()),
-        "measured" => ("SIZE:TIME", format!("Calibrate the rates by one timed live migration, such as {example}")),
+        "measured" => {
+            ("SIZE:TIME", format!("Calibrate the rates by one timed live migration, such as {example}"))
+        }
         _ => ("VALUE", format!("{label}, such as {example}")),
     };
-    let heading = if rate.is_some() || *key == "measured" { "Assumed rates and times" } else { "The cluster" };
+    let heading =
+        if rate.is_some() || *key == "measured" { "Assumed rates and times" } else { "The cluster" };
     Arg::new(key).long(key).value_name(value).help(help).help_heading(heading).action(ArgAction::Set)
 }
 

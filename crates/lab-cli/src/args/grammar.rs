@@ -248,7 +248,9 @@ defaults are 4 hosts of 384GB, 10Gbps, compression, fc and a disk witness.";
     command("plan", "Plan the patching, failover and size of a cluster", examples)
         .args([
             words("exports", "FILE", "The files of an import, or one .ps1 script that builds a lab"),
-            option("command", "TEXT", "Build the lab with these commands").short('c').conflicts_with("exports"),
+            option("command", "TEXT", "Build the lab with these commands")
+                .short('c')
+                .conflicts_with("exports"),
             preset(),
             flag("json", "Print the answers as one JSON object"),
             flag("neutral-names", "Replace the names and addresses of an imported cluster"),
@@ -382,8 +384,12 @@ fn setup() -> [Arg; 4] {
 }
 
 fn preset() -> Arg {
-    option("preset", "NAME", "Start in this lab; parameters of Use-LabPreset may follow the name, all in quotes")
-        .value_parser(PresetWords)
+    option(
+        "preset",
+        "NAME",
+        "Start in this lab; parameters of Use-LabPreset may follow the name, all in quotes",
+    )
+    .value_parser(PresetWords)
 }
 
 fn seed() -> Arg {

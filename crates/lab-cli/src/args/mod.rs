@@ -343,7 +343,9 @@ impl<'a> Given<'a> {
             (Some(commands), _) => Some(Source::Commands(commands)),
             (None, [file]) if is_script(file) => files.inputs.pop().map(Source::File),
             (None, []) => preset.is_some().then(|| Source::Commands(String::new())),
-            (None, _) if preset.is_some() => return Err(usage("plan either the files of an import or a preset")),
+            (None, _) if preset.is_some() => {
+                return Err(usage("plan either the files of an import or a preset"));
+            }
             (None, _) => None,
         };
         let cluster = match script {
@@ -352,7 +354,10 @@ impl<'a> Given<'a> {
                 let version = options.version.take_if(|_| preset.is_some()).map(|it| it.short().to_owned());
                 let setup = Setup { preset, version, host: None, dir: None };
                 let (arguments, on_gap) = (Vec::new(), OnGap::Report);
-                plan::Cluster::Script(script::Order { source, arguments, setup, on_gap, is_seed_given: false }, SEED)
+                plan::Cluster::Script(
+                    script::Order { source, arguments, setup, on_gap, is_seed_given: false },
+                    SEED,
+                )
             }
             None if !files.inputs.is_empty() => plan::Cluster::Imported(files),
             None if options.vms.is_some() => plan::Cluster::Described,

@@ -9,9 +9,9 @@ use std::fs::File;
 use std::io::{self, Read};
 use std::path::Path;
 
-use lab_import::{Findings, Reader};
 use lab_import::log::Log;
 use lab_import::story::Lead;
+use lab_import::{Findings, Reader};
 use log::Excerpt;
 pub(crate) use log::{LEVELS, Wanted};
 use night::Night;

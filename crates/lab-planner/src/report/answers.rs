@@ -60,7 +60,8 @@ fn patching_answer(patching: &Result<Patching, String>) -> Answer {
         Err(refusal) => return answer(QUESTION, Tone::Warning, "Not simulated", refusal),
     };
     let (outcome, time) = (&patching.outcome, format!("About {}", rounded_time(patching.duration())));
-    let skipped = Vec::from_iter(patching.turns.iter().filter(|turn| !turn.is_patched()).map(|turn| &turn.host));
+    let skipped =
+        Vec::from_iter(patching.turns.iter().filter(|turn| !turn.is_patched()).map(|turn| &turn.host));
     let (tone, value, detail) = if !skipped.is_empty() {
         let detail = format!("Cluster-Aware Updating cannot patch {}.", abridged_list(&skipped));
         (Tone::Bad, format!("Fails on {}", counted(skipped.len(), "host")), detail)
@@ -69,7 +70,11 @@ fn patching_answer(patching: &Result<Patching, String>) -> Answer {
     } else if outcome.longest_outage < UNNOTICED {
         (Tone::Good, time, "No VM pauses for more than a moment.".into())
     } else {
-        (Tone::Warning, time, format!("Some VMs are down for up to {} while they move.", rounded_time(outcome.longest_outage)))
+        (
+            Tone::Warning,
+            time,
+            format!("Some VMs are down for up to {} while they move.", rounded_time(outcome.longest_outage)),
+        )
     };
     Answer { moment: Some(outcome.moment.clone()), ..answer(QUESTION, tone, value, detail) }
 }
@@ -80,7 +85,10 @@ fn host_loss(study: &Study, lab: &Lab) -> Answer {
     let unjudged = lab.vms_down.max(running_vms(&study.design).count().saturating_sub(lab.vms.len()));
     let (tone, value, detail) = match case.outcome.cause {
         None if unjudged > 0 => {
-            let caveat = format!("{} down already.", if unjudged == 1 { "1 VM is".into() } else { format!("{unjudged} VMs are") });
+            let caveat = format!(
+                "{} down already.",
+                if unjudged == 1 { "1 VM is".into() } else { format!("{unjudged} VMs are") }
+            );
             (Tone::Warning, "Only what runs now", format!("{caveat} {}", recovery(lab, case)))
         }
         None => (Tone::Good, "Yes", recovery(lab, case)),
@@ -107,7 +115,11 @@ fn loss_while_patching(study: &Study, lab: &Lab) -> Answer {
         None => (Tone::Good, vms_off(0), recovery(lab, case)),
         Some(cause) => {
             let patched = lab.world().host_name(case.patched.expect("a host is being patched"));
-            let detail = format!("If {} fails while {patched} is patched, {}.", lost_host(lab, case), cause_clause(cause));
+            let detail = format!(
+                "If {} fails while {patched} is patched, {}.",
+                lost_host(lab, case),
+                cause_clause(cause)
+            );
             (Tone::Bad, if count > 0 { vms_off(count) } else { "The cluster stops".into() }, detail)
         }
     };

@@ -47,8 +47,11 @@ pub(super) fn limits(study: &Study) -> Section {
 }
 
 fn not_judged(lab: &Lab) -> Option<String> {
-    let down = Vec::from_iter(lab.world().vms.iter().filter(|(id, _)| !lab.vms.contains(id)).map(|(_, vm)| &vm.name));
-    (!down.is_empty()).then(|| format!("VMs that are already off or unreachable were not judged: {}.", abridged_list(down)))
+    let down = Vec::from_iter(
+        lab.world().vms.iter().filter(|(id, _)| !lab.vms.contains(id)).map(|(_, vm)| &vm.name),
+    );
+    (!down.is_empty())
+        .then(|| format!("VMs that are already off or unreachable were not judged: {}.", abridged_list(down)))
 }
 
 fn trial_limits(lab: &Lab) -> Vec<String> {

@@ -27,7 +27,10 @@ pub(super) fn memory(study: &Study) -> Section {
         let percent = (needed.0 * 100).div_ceil(bar.bytes.max(1));
         format!("That is {percent} % of the memory that remains for VMs without the largest host.")
     }));
-    Section { chart: Some(Spec::Headroom(Headroom { needed: needed.0, bars })), ..Section::new(Topic::Memory, sentences) }
+    Section {
+        chart: Some(Spec::Headroom(Headroom { needed: needed.0, bars })),
+        ..Section::new(Topic::Memory, sentences)
+    }
 }
 
 pub(super) fn sizing(study: &Study) -> Option<Section> {
@@ -35,7 +38,9 @@ pub(super) fn sizing(study: &Study) -> Option<Section> {
     let size = size_text(typical_host(&study.design).memory);
     let mut sentences = vec![format!("Each count was simulated with hosts of {size} and evenly spread VMs.")];
     let tied = running_vms(&study.design).filter(|vm| is_tied(vm)).count();
-    sentences.extend((tied > 0).then(|| format!("The counts assume that every VM can move, which is not true of {tied}.")));
+    sentences.extend(
+        (tied > 0).then(|| format!("The counts assume that every VM can move, which is not true of {tied}.")),
+    );
     let rows = [size_row("N+1: one host fails", one), size_row("N+2: two hosts fail", two)];
     Some(Section::new(Topic::Sizing, sentences).with_table(&["Goal", "Hosts", "Why not fewer"], rows))
 }
@@ -46,7 +51,9 @@ fn size_row(goal: &str, size: &Size) -> Row {
             "A tight packing would work with {}, but the cluster's own placement leaves VMs off.",
             counted(*hosts as usize, "host")
         ),
-        (Some((hosts, cause, _)), _) => format!("With {}, {}.", counted(*hosts as usize, "host"), cause_clause(*cause)),
+        (Some((hosts, cause, _)), _) => {
+            format!("With {}, {}.", counted(*hosts as usize, "host"), cause_clause(*cause))
+        }
         (None, None) => "The VMs do not fit on any cluster of such hosts.".into(),
         (None, by_memory) if size.hosts.is_none() || size.hosts > by_memory => {
             "No smaller cluster of such hosts runs all VMs.".into()
@@ -59,9 +66,11 @@ fn size_row(goal: &str, size: &Size) -> Row {
 
 /// `None` unless the cores of all hosts and the processors of some VMs are known.
 pub(super) fn processors(study: &Study) -> Option<Section> {
-    let cores = study.design.nodes.iter().map(|node| node.cores.map(u64::from)).collect::<Option<Vec<u64>>>()?;
+    let cores =
+        study.design.nodes.iter().map(|node| node.cores.map(u64::from)).collect::<Option<Vec<u64>>>()?;
     running_vms(&study.design).find(|vm| vm.processors.is_some())?;
-    let virtual_processors: u64 = running_vms(&study.design).map(|vm| u64::from(vm.processors.unwrap_or(1))).sum();
+    let virtual_processors: u64 =
+        running_vms(&study.design).map(|vm| u64::from(vm.processors.unwrap_or(1))).sum();
     let all: u64 = cores.iter().sum();
     let ratio = |cores: u64| {
         let tenths = (virtual_processors * 10 + cores / 2) / cores;

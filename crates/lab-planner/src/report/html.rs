@@ -38,13 +38,16 @@ fn answer(answer: &Answer) -> String {
         Tone::Warning => "warning",
         Tone::Bad => "bad",
     };
-    let parts = [element("h2", answer.question), element("strong", &answer.value), element("p", &answer.detail)];
+    let parts =
+        [element("h2", answer.question), element("strong", &answer.value), element("p", &answer.detail)];
     format!("<section class=\"{tone}\">{}</section>\n", parts.concat())
 }
 
 fn section(section: &Section) -> String {
-    let is_narrow = matches!(section.topic, Topic::Memory | Topic::Remedies | Topic::Sizing | Topic::Processors);
-    let is_list = matches!(section.topic, Topic::WrongNow | Topic::Caveats | Topic::ImportAssumptions | Topic::Limits);
+    let is_narrow =
+        matches!(section.topic, Topic::Memory | Topic::Remedies | Topic::Sizing | Topic::Processors);
+    let is_list =
+        matches!(section.topic, Topic::WrongNow | Topic::Caveats | Topic::ImportAssumptions | Topic::Limits);
     let mut html = element("h2", section.title);
     match is_list {
         true => html.extend(section.sentences.iter().map(|sentence| element("p", sentence))),
@@ -54,7 +57,8 @@ fn section(section: &Section) -> String {
     html.extend(section.chart.as_ref().map(|chart| chart.svg(size)));
     if !section.rows.is_empty() {
         let rows: String = section.rows.iter().map(|it| row("td", &it.cells)).collect();
-        html += &format!("<table><thead>{}</thead><tbody>\n{rows}</tbody></table>", row("th", &section.columns));
+        html +=
+            &format!("<table><thead>{}</thead><tbody>\n{rows}</tbody></table>", row("th", &section.columns));
     }
     format!("<section class=\"{}\">{html}</section>\n", if is_narrow { "narrow" } else { "wide" })
 }

@@ -129,7 +129,11 @@ impl Section {
     }
 
     #[must_use]
-    pub fn with_table(self, columns: &[&'static str], rows: impl IntoIterator<Item = impl Into<Row>>) -> Self {
+    pub fn with_table(
+        self,
+        columns: &[&'static str],
+        rows: impl IntoIterator<Item = impl Into<Row>>,
+    ) -> Self {
         Self { columns: columns.into(), rows: rows.into_iter().map(Into::into).collect(), ..self }
     }
 }
@@ -165,7 +169,8 @@ pub(crate) fn write_report(study: &Study) -> Report {
         study.is_running().then(|| assumptions::rates(study)),
         Some(assumptions::limits(study)),
     ];
-    let mut sections = Vec::from_iter(study.source.notes.sections.iter().cloned().chain(own.into_iter().flatten()));
+    let mut sections =
+        Vec::from_iter(study.source.notes.sections.iter().cloned().chain(own.into_iter().flatten()));
     sections.sort_by_key(|section| section.topic);
     let (hosts, vms) = (study.design.nodes.len(), running_vms(&study.design).count());
     let vms_off = |cases: &[Case]| worst(cases).map(|case| case.outcome.vms_off.len());
@@ -203,9 +208,13 @@ impl Report {
         let Some(mut names) = source.neutral_names() else { return report };
         let mut texts = vec![&mut report.title];
         texts.extend(report.answers.iter_mut().map(|answer| &mut answer.detail));
-        texts.extend(report.figures.patching.iter_mut().flat_map(|it| &mut it.turns).map(|turn| &mut turn.host));
+        texts.extend(
+            report.figures.patching.iter_mut().flat_map(|it| &mut it.turns).map(|turn| &mut turn.host),
+        );
         for section in &mut report.sections {
-            texts.extend(section.sentences.iter_mut().chain(section.rows.iter_mut().flat_map(|row| &mut row.cells)));
+            texts.extend(
+                section.sentences.iter_mut().chain(section.rows.iter_mut().flat_map(|row| &mut row.cells)),
+            );
             if let Some(Spec::Patching(chart)) = &mut section.chart {
                 texts.extend(chart.lanes.iter_mut().map(|lane| &mut lane.host));
             }

@@ -18,7 +18,8 @@ pub(super) fn section(study: &Study) -> Option<Section> {
         "Cluster-Aware Updating drains, patches and restarts one host at a time. The longest drain takes {}.",
         time(patching.turns.iter().map(Turn::drain_time).max()?)
     )];
-    sentences.extend(patching.bottleneck.map(|it| format!("Most live migrations are limited by {}.", limit(it))));
+    sentences
+        .extend(patching.bottleneck.map(|it| format!("Most live migrations are limited by {}.", limit(it))));
     sentences.extend((patching.outcome.saved_vms > 0).then(|| {
         let vms = counted(patching.outcome.saved_vms, "VM");
         format!("The drains move {vms} by quick migration, which interrupts them. That is the default for low priority.")
@@ -59,7 +60,9 @@ const fn limit(bottleneck: Bottleneck) -> &'static str {
         Bottleneck::SharedPort(_) => "the link, which they share with each other or with other traffic",
         Bottleneck::Compression => "the rate of compression, so a faster link would not help",
         Bottleneck::OneStream => "the rate of their streams, so a faster link would not help",
-        Bottleneck::BandwidthLimit | Bottleneck::AdapterMaximum(_) | Bottleneck::SmbLimit(_) => "a bandwidth limit",
+        Bottleneck::BandwidthLimit | Bottleneck::AdapterMaximum(_) | Bottleneck::SmbLimit(_) => {
+            "a bandwidth limit"
+        }
     }
 }
 

@@ -10,14 +10,20 @@ use crate::survey::{Case, Losses, are_survived, worst};
 
 pub(super) fn section(study: &Study) -> Option<Section> {
     let remedies = study.remedies.as_ref()?;
-    let (helpful, useless): (Vec<_>, Vec<_>) =
-        remedies.iter().map(|remedy| (remedy, effects(study, remedy))).partition(|(_, effects)| !effects.is_empty());
+    let (helpful, useless): (Vec<_>, Vec<_>) = remedies
+        .iter()
+        .map(|remedy| (remedy, effects(study, remedy)))
+        .partition(|(_, effects)| !effects.is_empty());
     let mut sentences = vec![match helpful.is_empty() {
         true => "The plan has no change to suggest.".to_owned(),
-        false => "Each change was tried on a copy. The one that removes the most downtime comes first.".into(),
+        false => {
+            "Each change was tried on a copy. The one that removes the most downtime comes first.".into()
+        }
     }];
     let useless = Vec::from_iter(useless.iter().map(|(remedy, _)| format!("“{}”", remedy.title)));
-    sentences.extend((!useless.is_empty()).then(|| format!("Tried without gain: {}.", lab_text::listed(&useless, ""))));
+    sentences.extend(
+        (!useless.is_empty()).then(|| format!("Tried without gain: {}.", lab_text::listed(&useless, ""))),
+    );
     let rows = helpful.into_iter().map(|(remedy, effects)| Row {
         cells: vec![remedy.title.clone(), effects.join(" ")],
         action: Some(Action::Try(Box::new(remedy.options.clone()))),
@@ -32,7 +38,8 @@ fn effects(study: &Study, remedy: &Remedy) -> Vec<String> {
         let but = if survives { "and survives" } else { "but does not survive" };
         return vec![format!("The cluster runs, {but} the loss of a host.")];
     }
-    let completes = remedy.patching.as_ref().is_some_and(|[before, after]| !before.is_complete() && after.is_complete());
+    let completes =
+        remedy.patching.as_ref().is_some_and(|[before, after]| !before.is_complete() && after.is_complete());
     if !remedy.helps() && !completes {
         return Vec::new();
     }
@@ -40,7 +47,11 @@ fn effects(study: &Study, remedy: &Remedy) -> Vec<String> {
     sentences.extend(remedy.losses.as_ref().and_then(|losses| best_gain(&study.losses, losses)));
     if let Some([before, after]) = &remedy.patching {
         let is_sample = before.turns.len() < study.design.nodes.len();
-        let hosts = if is_sample { format!(" the first {}", counted(before.turns.len(), "host")) } else { String::new() };
+        let hosts = if is_sample {
+            format!(" the first {}", counted(before.turns.len(), "host"))
+        } else {
+            String::new()
+        };
         sentences.extend((!remedy.time_saved.is_zero()).then(|| {
             let [before, after] = [before, after].map(|run| rounded_time(run.duration()));
             format!("Patching{hosts} takes about {after} instead of {before}.")
@@ -48,7 +59,9 @@ fn effects(study: &Study, remedy: &Remedy) -> Vec<String> {
         let is_live = before.outcome.saved_vms > 0 && after.outcome.saved_vms == 0;
         sentences.extend(is_live.then(|| "Patching interrupts no VM.".to_owned()));
     }
-    sentences.extend((remedy.percent_removed >= 5).then(|| format!("Downtime falls by {} %.", remedy.percent_removed)));
+    sentences.extend(
+        (remedy.percent_removed >= 5).then(|| format!("Downtime falls by {} %.", remedy.percent_removed)),
+    );
     sentences
 }
 
@@ -64,7 +77,9 @@ fn best_gain(before: &Losses, after: &Losses) -> Option<String> {
     failures.into_iter().find_map(|(before, after, failure)| match (most_off(before), most_off(after)) {
         (1.., 0) => Some(format!("No VM stays off if {failure}.")),
         _ if stops(before) && !stops(after) => Some(format!("The cluster keeps quorum if {failure}.")),
-        (before, after) if after < before => Some(format!("If {failure}, the VMs left off fall from {before} to {after}.")),
+        (before, after) if after < before => {
+            Some(format!("If {failure}, the VMs left off fall from {before} to {after}."))
+        }
         _ => None,
     })
 }

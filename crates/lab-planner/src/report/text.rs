@@ -11,18 +11,25 @@ impl Report {
     pub fn text(&self) -> String {
         let mut lines = vec![format!("{}: {}", self.title, self.subtitle), self.hardware()];
         for answer in &self.answers {
-            lines.extend([String::new(), format!("{}: {}", answer.question, answer.value), format!("  {}", answer.detail)]);
+            lines.extend([
+                String::new(),
+                format!("{}: {}", answer.question, answer.value),
+                format!("  {}", answer.detail),
+            ]);
         }
         for section in &self.sections {
             lines.extend([String::new(), section.title.to_owned()]);
-            lines.extend(section.sentences.iter().cloned().chain(text_table(section)).map(|line| format!("  {line}")));
+            lines.extend(
+                section.sentences.iter().cloned().chain(text_table(section)).map(|line| format!("  {line}")),
+            );
         }
         // A name from a file must not control the terminal.
         lines.iter().map(|line| line.trim_end().replace(char::is_control, " ") + "\n").collect()
     }
 
     pub fn markdown(&self) -> String {
-        let mut text = format!("# {}\n\n{}: {}.\n\n", escape(&self.title), self.subtitle, escape(&self.hardware()));
+        let mut text =
+            format!("# {}\n\n{}: {}.\n\n", escape(&self.title), self.subtitle, escape(&self.hardware()));
         for answer in &self.answers {
             text += &format!("* **{}: {}.** {}\n", answer.question, answer.value, escape(&answer.detail));
         }
@@ -30,7 +37,11 @@ impl Report {
             text += &format!("\n## {}\n", section.title);
             text.extend(section.sentences.iter().map(|sentence| format!("\n{}\n", escape(sentence))));
             if !section.rows.is_empty() {
-                text += &format!("\n{}|{}\n", markdown_row(&section.columns), "---|".repeat(section.columns.len()));
+                text += &format!(
+                    "\n{}|{}\n",
+                    markdown_row(&section.columns),
+                    "---|".repeat(section.columns.len())
+                );
                 text.extend(section.rows.iter().map(|row| markdown_row(&row.cells)));
             }
         }
@@ -51,7 +62,9 @@ fn text_table(section: &Section) -> Vec<String> {
     let width = |column: usize| rows().map(|cells| cells[column].chars().count() + 2).max().unwrap_or(0);
     let widths = Vec::from_iter((0..header.len()).map(width));
     if widths.iter().sum::<usize>() <= WIDTH {
-        let line = |cells: &Vec<String>| cells.iter().zip(&widths).map(|(cell, width)| format!("{cell:width$}")).collect();
+        let line = |cells: &Vec<String>| {
+            cells.iter().zip(&widths).map(|(cell, width)| format!("{cell:width$}")).collect()
+        };
         return rows().map(line).collect();
     }
     let item = |cells: &Vec<String>| {

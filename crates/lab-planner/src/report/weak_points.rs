@@ -26,9 +26,14 @@ pub(super) fn section(study: &Study) -> Option<Section> {
     let sentence = match (are_survived(hosts) && are_survived(parts), rows.is_empty()) {
         (_, true) => "No failure that was tried leaves a VM off.",
         (true, false) => "No single failure that was tried leaves a VM off, but these double failures do.",
-        (false, false) => "These failures leave VMs off until somebody repairs them. Single failures come first.",
+        (false, false) => {
+            "These failures leave VMs off until somebody repairs them. Single failures come first."
+        }
     };
-    Some(Section::new(Topic::WeakPoints, vec![sentence.into()]).with_table(&["Cause", "Loss of", "Worst case"], rows))
+    Some(
+        Section::new(Topic::WeakPoints, vec![sentence.into()])
+            .with_table(&["Cause", "Loss of", "Worst case"], rows),
+    )
 }
 
 /// The worst first.
@@ -76,7 +81,9 @@ fn loss_names(world: &World, case: &Case) -> Vec<String> {
         ([one, other], ..) => {
             let pairs = one.iter().flat_map(|first| other.iter().map(move |second| (first, second)));
             let pairs = pairs.filter(|(first, second)| one != other || first < second);
-            pairs.map(|(first, second)| format!("{} and {}", host(first.min(second)), host(first.max(second)))).collect()
+            pairs
+                .map(|(first, second)| format!("{} and {}", host(first.min(second)), host(first.max(second))))
+                .collect()
         }
         (.., faults) => faults.iter().map(|part| part_name(world, *part)).collect(),
     }
@@ -107,7 +114,11 @@ fn effect(world: &World, case: &Case) -> String {
     let vms = match count {
         0 => None,
         2.. if count == world.vms.len() => Some("All VMs stay off.".to_owned()),
-        _ => Some(format!("{}: {}.", vms_off(count), abridged_list(outcome.vms_off.iter().map(|vm| &world.vms[*vm].name)))),
+        _ => Some(format!(
+            "{}: {}.",
+            vms_off(count),
+            abridged_list(outcome.vms_off.iter().map(|vm| &world.vms[*vm].name))
+        )),
     };
     cluster.into_iter().chain(vms).collect::<Vec<_>>().join(" ")
 }

@@ -31,7 +31,11 @@ pub fn rounded_time(span: SimDuration) -> String {
 
 /// Always in GB from 10 GB on, so that sums can be compared with hosts.
 pub(crate) fn memory(size: Bytes) -> String {
-    if size < Bytes::gib(10) { lab_text::bytes(size.0) } else { format!("{} GB", grouped((size.0 + (1 << 29)) >> 30)) }
+    if size < Bytes::gib(10) {
+        lab_text::bytes(size.0)
+    } else {
+        format!("{} GB", grouped((size.0 + (1 << 29)) >> 30))
+    }
 }
 
 /// `1 VM stays off`, `20 VMs stay off`.
@@ -100,6 +104,9 @@ mod tests {
     fn longer_times_are_rounded_more_coarsely() {
         let texts = [300, 4_400, 43_000, 89_000, 636_000, 3_590_000, 8_790_000, 20_000_000, 200_000_000]
             .map(|millis| rounded_time(SimDuration::from_millis(millis)));
-        assert_eq!(texts, ["under 1 s", "4 s", "45 s", "90 s", "11 min", "1 h", "2 h 25 min", "5 h 30 min", "56 h"]);
+        assert_eq!(
+            texts,
+            ["under 1 s", "4 s", "45 s", "90 s", "11 min", "1 h", "2 h 25 min", "5 h 30 min", "56 h"]
+        );
     }
 }

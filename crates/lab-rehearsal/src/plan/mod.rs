@@ -26,7 +26,7 @@ use lab_world::preset::Preset;
 pub use assumptions::Assumption;
 pub(crate) use drives::{has_failed_media, is_retired, media_and_size};
 pub(crate) use nodes::evicted_before;
-pub(crate) use values::{is_same_host, size_text};
+pub(crate) use values::is_same_host;
 
 /// The name that is used if the files name no network.
 pub(crate) const ASSUMED_NETWORK: &str = "Assumed network";
