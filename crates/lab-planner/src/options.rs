@@ -121,7 +121,7 @@ impl Field {
 impl Options {
     /// The cluster that the form shows at first.
     pub fn example() -> Self {
-        "hosts=4&memory=384GB&cores=48&link=10Gbps&storage=iscsi&witness=disk&vms=4x128GB:high:16cpu,16x16GB:4cpu,40x8GB:2cpu"
+        "hosts=4&memory=384GB&cores=48&link=10Gbps&storage=iscsi&witness=disk&vms=4x64GB:high:16cpu,40x16GB:4cpu,16x8GB:2cpu"
             .parse()
             .expect("the example is valid")
     }

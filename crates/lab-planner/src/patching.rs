@@ -3,8 +3,9 @@
 use std::collections::BTreeMap;
 
 use lab_charts::chart::patching::{Phase, Span};
+use lab_cluster::{ClusterEvent, VmFailure};
 use lab_kernel::{Engine, SimDuration};
-use lab_units::HostId;
+use lab_units::{GroupId, HostId};
 use lab_world::state::MigrationState;
 use lab_world::upkeep::{Obstacle, RunOptions, Stage, Upkeep, UpkeepEvent};
 use lab_world::{Bottleneck, Command, Event, World};
@@ -38,6 +39,8 @@ pub struct Turn {
     /// `Succeeded`, `Failed`, or `Waiting` if the run stopped before this host.
     pub(crate) stage: Stage,
     pub(crate) obstacle: Option<Obstacle>,
+    /// The roles that its last drain could not move, each with the failure of its move if it had a destination.
+    pub(crate) stuck: BTreeMap<GroupId, Option<VmFailure>>,
 }
 
 impl Turn {
@@ -57,6 +60,28 @@ impl Turn {
 
     pub fn is_patched(&self) -> bool {
         self.stage == Stage::Succeeded
+    }
+
+    fn read_event(&mut self, event: &Event, now: SimDuration) {
+        match *event {
+            Event::Upkeep(UpkeepEvent::Updating(_, stage)) => {
+                let span = |phase| Span { phase, from_ns: self.ended.as_nanos(), until_ns: now.as_nanos() };
+                self.spans.extend(phase_between(self.stage, stage).map(span));
+                (self.stage, self.ended) = (stage, now);
+                if matches!(stage, Stage::Suspending | Stage::Installing) {
+                    self.stuck.clear();
+                }
+            }
+            Event::Upkeep(UpkeepEvent::UpdateBlocked(_, obstacle)) => self.obstacle = Some(obstacle),
+            _ if self.stage != Stage::Suspending => (),
+            Event::Cluster { note: ClusterEvent::MoveFailed { group, failure, .. }, .. } => {
+                self.stuck.insert(group, Some(failure));
+            }
+            Event::Cluster { note: ClusterEvent::DrainMoveFailed { group, .. }, .. } => {
+                self.stuck.entry(group).or_default();
+            }
+            _ => (),
+        }
     }
 }
 
@@ -118,22 +143,16 @@ fn read_turns(lab: &Lab, copy: &Engine<World>, hosts: &[HostId]) -> Vec<Turn> {
         spans: Vec::new(),
         ended: SimDuration::ZERO,
         stage: Stage::Waiting,
-        obstacle: None,
+        obstacle: None, stuck: BTreeMap::new(),
     };
     let mut turns = BTreeMap::from_iter(hosts.iter().map(|host| (*host, turn(host))));
+    let mut current = None;
     for record in copy.log().iter_from(lab.session.log().len()) {
-        let Event::Upkeep(event) = &record.event else { continue };
-        match *event {
-            UpkeepEvent::Updating(host, stage) if let Some(turn) = turns.get_mut(&host) => {
-                let now = record.time.since(lab.session.now());
-                let span = |phase| Span { phase, from_ns: turn.ended.as_nanos(), until_ns: now.as_nanos() };
-                turn.spans.extend(phase_between(turn.stage, stage).map(span));
-                (turn.stage, turn.ended) = (stage, now);
-            }
-            UpkeepEvent::UpdateBlocked(host, obstacle) if let Some(turn) = turns.get_mut(&host) => {
-                turn.obstacle = Some(obstacle);
-            }
-            _ => (),
+        if let Event::Upkeep(UpkeepEvent::Updating(host, _) | UpkeepEvent::UpdateBlocked(host, _)) = record.event {
+            current = Some(host);
+        }
+        if let Some(turn) = current.and_then(|host| turns.get_mut(&host)) {
+            turn.read_event(&record.event, record.time.since(lab.session.now()));
         }
     }
     hosts.iter().filter_map(|host| turns.remove(host)).collect()

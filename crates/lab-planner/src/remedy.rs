@@ -22,7 +22,7 @@ use crate::work::{Meter, finish_build};
 /// A double failure is far less likely than a single one, and counts this many times less. Assumed.
 pub(crate) const DOUBLE_FAILURE_DIVISOR: u64 = 10;
 /// A change of less than one part in this many is noise.
-const NOISE_DIVISOR: u64 = 20;
+pub(crate) const NOISE_DIVISOR: u64 = 20;
 /// In a larger cluster, a change is tried on the first hosts of the updating run only.
 const MOST_FULLY_PATCHED: usize = 16;
 const SAMPLE_OF_HOSTS: usize = 4;
@@ -41,8 +41,9 @@ pub(crate) struct Remedy {
 }
 
 impl Remedy {
-    pub(crate) fn helps(&self) -> bool {
-        self.percent_removed * NOISE_DIVISOR >= 100 || !self.time_saved.is_zero()
+    /// Every host can be patched with the change, but not without it.
+    pub(crate) fn completes_patching(&self) -> bool {
+        self.patching.as_ref().is_some_and(|[before, after]| !before.is_complete() && after.is_complete())
     }
 }
 
@@ -56,12 +57,13 @@ enum Scope {
 
 type Candidate = (String, Options, Scope);
 
-/// The best first.
+/// The best first. A cluster that cannot be patched has no more urgent problem.
 pub(crate) async fn try_remedies(study: &Study, meter: &Meter) -> Vec<Remedy> {
-    let candidates = [repairs(study), hardware(study), faster_migration(study)].concat();
+    let mut candidates = [repairs(study), hardware(study), faster_migration(study)].concat();
+    candidates.retain(|(.., scope)| *scope != Scope::Patching || study.patching().is_some_and(Patching::is_complete));
     let (mut remedies, count) = (Vec::new(), candidates.len());
     let sample = match &study.lab {
-        Some(lab) if study.design.nodes.len() > MOST_FULLY_PATCHED => {
+        Some(lab) if study.design.nodes.len() > MOST_FULLY_PATCHED && count > 0 => {
             patch(lab, SAMPLE_OF_HOSTS, &Meter::default()).await.ok()
         }
         _ => study.patching().cloned(),
@@ -70,7 +72,7 @@ pub(crate) async fn try_remedies(study: &Study, meter: &Meter) -> Vec<Remedy> {
         meter.record(done, count);
         remedies.extend(try_remedy(study, sample.as_ref(), candidate).await);
     }
-    remedies.sort_by_key(|remedy| Reverse((remedy.percent_removed, remedy.time_saved)));
+    remedies.sort_by_key(|remedy| Reverse((remedy.completes_patching(), remedy.percent_removed, remedy.time_saved)));
     remedies
 }
 

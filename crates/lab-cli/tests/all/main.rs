@@ -2,6 +2,7 @@
 
 mod folder;
 mod logs;
+mod plan;
 mod program;
 mod real_files;
 mod scripts;

@@ -1,10 +1,13 @@
 //! The updating run on a time axis, and what decides its length.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use lab_charts::Spec;
 use lab_charts::chart::patching::{self as chart, Lane, Phase};
 use lab_kernel::SimDuration;
 use lab_text::{abridged_list, counted};
-use lab_world::Bottleneck;
+use lab_view::compute::migration::failure_sentence;
+use lab_world::{Bottleneck, World};
 use lab_world::upkeep::Obstacle;
 
 use super::words::rounded_time;
@@ -31,11 +34,25 @@ pub(super) fn section(study: &Study) -> Option<Section> {
         let hosts = patching.turns.iter().filter(|turn| turn.obstacle.map(reason) == Some(why));
         format!("The run skips {}, because {why}.", abridged_list(hosts.map(|turn| &turn.host)))
     }));
+    sentences.extend(stuck_roles(study.lab.as_ref()?.world(), patching));
     let lanes = patching.turns.iter().map(|turn| Lane { host: turn.host.clone(), spans: turn.spans.clone() });
     let chart = Some(Spec::Patching(chart::Patching { lanes: lanes.collect() }));
     let columns = ["Host", "Drain", "Updates and restart", "Failback", "Done after"];
     let rows = patching.turns.iter().map(|turn| row(patching, turn));
     Some(Section { chart, ..Section::new(Topic::Patching, sentences) }.with_table(&columns, rows))
+}
+
+/// One sentence for each reason why roles cannot move.
+fn stuck_roles(world: &World, patching: &Patching) -> Vec<String> {
+    let mut by_reason = BTreeMap::<_, BTreeSet<_>>::new();
+    for (group, failure) in patching.turns.iter().flat_map(|turn| &turn.stuck) {
+        let reason = failure.map_or("no other host is allowed as an owner.", failure_sentence);
+        by_reason.entry(reason).or_default().insert(*group);
+    }
+    let sentence = |(reason, groups): (_, BTreeSet<_>)| {
+        format!("{} cannot move: {reason}", abridged_list(groups.into_iter().map(|group| world.group_name(group))))
+    };
+    by_reason.into_iter().map(sentence).collect()
 }
 
 fn row(patching: &Patching, turn: &Turn) -> Row {

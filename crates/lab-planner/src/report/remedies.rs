@@ -5,7 +5,7 @@ use lab_text::counted;
 use super::words::rounded_time;
 use super::{Action, Row, Section, Topic};
 use crate::planning::Study;
-use crate::remedy::Remedy;
+use crate::remedy::{NOISE_DIVISOR, Remedy};
 use crate::survey::{Case, Losses, are_survived, worst};
 
 pub(super) fn section(study: &Study) -> Option<Section> {
@@ -17,7 +17,7 @@ pub(super) fn section(study: &Study) -> Option<Section> {
     let mut sentences = vec![match helpful.is_empty() {
         true => "The plan has no change to suggest.".to_owned(),
         false => {
-            "Each change was tried on a copy. The one that removes the most downtime comes first.".into()
+            "Each change was tried on a copy. They are ranked by the downtime that they remove.".into()
         }
     }];
     let useless = Vec::from_iter(useless.iter().map(|(remedy, _)| format!("“{}”", remedy.title)));
@@ -38,12 +38,7 @@ fn effects(study: &Study, remedy: &Remedy) -> Vec<String> {
         let but = if survives { "and survives" } else { "but does not survive" };
         return vec![format!("The cluster runs, {but} the loss of a host.")];
     }
-    let completes =
-        remedy.patching.as_ref().is_some_and(|[before, after]| !before.is_complete() && after.is_complete());
-    if !remedy.helps() && !completes {
-        return Vec::new();
-    }
-    let mut sentences = Vec::from_iter(completes.then(|| "Every host can be patched.".to_owned()));
+    let mut sentences = Vec::from_iter(remedy.completes_patching().then(|| "Every host can be patched.".to_owned()));
     sentences.extend(remedy.losses.as_ref().and_then(|losses| best_gain(&study.losses, losses)));
     if let Some([before, after]) = &remedy.patching {
         let is_sample = before.turns.len() < study.design.nodes.len();
@@ -60,7 +55,7 @@ fn effects(study: &Study, remedy: &Remedy) -> Vec<String> {
         sentences.extend(is_live.then(|| "Patching interrupts no VM.".to_owned()));
     }
     sentences.extend(
-        (remedy.percent_removed >= 5).then(|| format!("Downtime falls by {} %.", remedy.percent_removed)),
+        (remedy.percent_removed * NOISE_DIVISOR >= 100).then(|| format!("Downtime falls by {} %.", remedy.percent_removed)),
     );
     sentences
 }

@@ -1,14 +1,13 @@
 //! A shared copy of an imported cluster hides the real names, and behaves like the original.
 
 use lab_rehearsal::plan::Plan;
-use lab_rehearsal::report::Reporting;
 use lab_session::link::{self, Ending, Sharing};
 use lab_session::{Session, Start};
 use lab_shell::{Shell, scenario};
 use lab_world::preset::Preset;
 
 use crate::round_trip::collected;
-use crate::support::run_to_end;
+use crate::support::report_with_source;
 
 const ON_SAN: &str = "Use-LabPreset two-node-csv -Era 2022
     (Get-ClusterNetwork Public).Name = 'Acme offices'
@@ -34,10 +33,9 @@ fn the_link_and_the_neutral_report_hold_no_real_name() {
         let findings = collected(&mut real);
         let plan = Plan::of(&findings);
         let mut lab = plan.begin().finish().expect("it is built");
-        let mut reporting = Reporting::of_import(&lab, &findings, &plan, &[]).expect("it has nodes");
-        let report = run_to_end(|| reporting.advance());
-        assert_ne!(real_names_in(&report.markdown()), [""; 0]);
-        let neutral = report.neutral.expect("it is imported").markdown();
+        let (report, source) = report_with_source(&lab, &findings, &plan).expect("it has nodes");
+        assert_ne!(real_names_in(&report.html()), [""; 0]);
+        let neutral = report.with_neutral_names(&source).html();
         assert_eq!(real_names_in(&neutral), [""; 0], "{neutral}");
 
         let night = "Get-ClusterNode | Select-Object -First 1 | ForEach-Object { Stop-LabHost $_.Name -TurnOff }; Wait-Lab 10m";

@@ -1,11 +1,11 @@
 //! Plans, the labs built from them, and their reports.
 
 use lab_import::Findings;
+use lab_planner::{Report, Topic};
 use lab_rehearsal::plan::Plan;
-use lab_rehearsal::report::{Report, Reporting};
 use lab_units::Bytes;
 
-use crate::support::{read, run_to_end};
+use crate::support::{read, report_of, rows};
 
 const NODES: &str = "Name,Id,State,NodeWeight\nB,2,Up,1\nA,1,Up,1\n";
 const GROUPS: &str = "Name,OwnerNode,State,Priority\n<b>|SQL,B,Online,3000\nWEB,A,Online,2000\n";
@@ -20,12 +20,12 @@ fn entry_index(plan: &Plan, thing: &str, label: &str) -> usize {
 }
 
 fn report(texts: &[&str], corrections: &[(&str, &str, &str)]) -> Report {
-    let mut plan = plan(texts);
+    let findings = read(&texts.iter().map(|text| ("export", text)).collect::<Vec<_>>());
+    let mut plan = Plan::of(&findings);
     for (thing, label, value) in corrections {
         plan.correct(entry_index(&plan, thing, label), value).expect("the value fits");
     }
-    let mut reporting = Reporting::new(&plan.begin().finish().expect("it can be built")).expect("it runs");
-    run_to_end(|| reporting.advance())
+    report_of(&findings, &plan).expect("it can be built")
 }
 
 #[test]
@@ -85,24 +85,16 @@ fn a_correction_is_checked_and_reaches_the_lab() {
 }
 
 #[test]
-fn the_report_finds_the_change_that_helps_most() {
+fn the_report_finds_the_change_that_a_cluster_lacks() {
     let (old, share) =
         (("CLUSTER1", "Version", "Windows Server 2012 R2"), ("CLUSTER1", "Witness", "File share"));
     let large = [share, ("WEB", "Memory", "40 GB"), ("<b>|SQL", "Memory", "40 GB")];
     for (report, advice) in [
         (report(&[NODES, GROUPS, NETWORKS], &[old]), "Add a file share witness"),
-        (
-            report(&[NODES, GROUPS, "Name,State,Metric,Role\nFront,Up,1,3\n"], &[share]),
-            "Add a second cluster network",
-        ),
-        (report(&[NODES, GROUPS, NETWORKS], &large), "Bring every host up to 96 GB"),
-        (report(&[NODES, GROUPS, NETWORKS], &[share]), "The lab has no change"),
+        (report(&[NODES, GROUPS, "Name,State,Metric,Role\nFront,Up,1,3\n"], &[share]), "Add a second cluster network"),
+        (report(&[NODES, GROUPS, NETWORKS], &large), "Install 96 GB of memory in every host"),
     ] {
-        assert!(
-            report.sections[0].sentences.iter().any(|it| it.starts_with(advice)),
-            "{}",
-            report.markdown()
-        );
+        assert!(rows(&report, Topic::Remedies).iter().any(|row| row[0] == advice), "{}", report.text());
     }
 }
 
@@ -154,8 +146,7 @@ fn a_role_is_known_by_the_type_of_its_resource() {
     let resources = "Name,State,OwnerGroup,ResourceType\nshop,Online,shop,SQL Server Availability Group\n";
     let findings = read(&[("nodes", NODES), ("resources", resources)]);
     let plan = Plan::of(&findings);
-    let mut reporting = Reporting::of_import(&plan.begin().finish().unwrap(), &findings, &plan, &[]).unwrap();
-    let text = run_to_end(|| reporting.advance()).markdown();
+    let text = report_of(&findings, &plan).unwrap().markdown();
     assert!(text.contains("These roles are not VMs") && text.contains("a copy on each node"), "{text}");
 }
 

@@ -1,9 +1,9 @@
 //! The report on imported files: its simulated findings agree with what the files show to be wrong.
 
+use lab_planner::{Planning, Report, Tone, Topic};
 use lab_rehearsal::plan::Plan;
-use lab_rehearsal::report::{Report, Reporting};
 
-use crate::support::{read, run_to_end};
+use crate::support::{read, report_of, report_with_source, rows, sentences};
 
 const SOUND: &str = r#"{
 "Cluster": {"Name": "FARM", "S2DEnabled": 0, "SameSubnetThreshold": 20},
@@ -20,11 +20,7 @@ const SOUND: &str = r#"{
 
 fn report_on(texts: &[&str]) -> Result<Report, String> {
     let findings = read(&texts.iter().map(|text| ("farm", text)).collect::<Vec<_>>());
-    let plan = Plan::of(&findings);
-    let mut building = plan.begin();
-    let mut reporting = Reporting::of_import(&building.finish()?, &findings, &plan, &[])?;
-    assert_eq!(building.refused(), [""; 0]);
-    Ok(run_to_end(|| reporting.advance()))
+    report_of(&findings, &Plan::of(&findings))
 }
 
 fn report_with(changes: &[(&str, &str)]) -> Report {
@@ -32,24 +28,28 @@ fn report_with(changes: &[(&str, &str)]) -> Report {
         .expect("it describes a cluster")
 }
 
-/// The cells of the table of single failures.
-fn loss_of<'a>(report: &'a Report, part: &str) -> &'a [String] {
-    let row = report.sections[2].rows.iter().find(|row| row[0].contains(part));
-    row.unwrap_or_else(|| panic!("{}", report.markdown()))
+/// The worst case among the weak points that include the loss of this part alone.
+fn loss_of<'a>(report: &'a Report, part: &str) -> Option<&'a str> {
+    let has_part = |row: &&[String]| row[1].split("; ").any(|loss| loss == part || loss == "any host");
+    rows(report, Topic::WeakPoints).into_iter().find(has_part).map(|row| row[2].as_str())
 }
 
 #[track_caller]
-fn assert_summary(report: &Report, words: &str) {
-    assert!(report.sections[1].sentences.concat().contains(words), "{}", report.markdown());
+fn assert_caveat(report: &Report, words: &str) {
+    assert!(sentences(report, Topic::Caveats).contains(words), "{}", report.text());
+}
+
+#[track_caller]
+fn assert_remedy(report: &Report, title: &str) {
+    assert!(rows(report, Topic::Remedies).iter().any(|row| row[0] == title), "{}", report.text());
 }
 
 #[test]
-fn a_finding_names_the_assumptions_that_it_rests_on() {
+fn a_sound_cluster_has_no_problem_and_survives_the_loss_of_a_host() {
     let sound = report_with(&[]);
-    assert!(sound.sections[0].rows.is_empty());
-    assert_eq!([1, 2, 4].map(|cell| &loss_of(&sound, "OAK")[cell]), ["–", "shop", "–"]);
-    assert_eq!(loss_of(&sound, "storage")[4], "the number of arrays");
-    assert_eq!(loss_of(&report_with(&[(r#""32GB""#, "null")]), "OAK")[4], "memory");
+    assert!(rows(&sound, Topic::WrongNow).is_empty() && sound.figures.survives_host_loss);
+    assert_eq!((loss_of(&sound, "OAK"), loss_of(&sound, "the shared storage")), (None, Some("1 VM stays off: shop.")));
+    assert_caveat(&sound, "The paths to the shared storage were assumed");
 }
 
 #[test]
@@ -58,10 +58,10 @@ fn a_witness_that_is_not_online_has_no_vote() {
         for state in ["Failed", "Offline"] {
             let vote = (r#""DynamicWeight": 1"#, r#""DynamicWeight": 0"#);
             let report = report_with(&[("Cloud Witness", kind), ("Online", state), vote]);
-            assert_eq!(report.sections[0].rows[0][2], "farm, line 3");
-            assert_eq!(loss_of(&report, "OAK")[1], "the cluster and shop");
-            assert!(report.sections[2].rows.iter().all(|row| !row[0].contains("ELM")));
-            assert_summary(&report, "Bring the witness back online");
+            assert_eq!(rows(&report, Topic::WrongNow)[0][2], "farm, line 3");
+            assert_eq!(loss_of(&report, "OAK"), Some("The cluster stops. 1 VM stays off: shop."));
+            assert_eq!(loss_of(&report, "ELM"), None);
+            assert_remedy(&report, "Bring the witness back online");
         }
     }
 }
@@ -76,62 +76,72 @@ fn a_vm_that_cannot_fail_over_stays_down() {
         (r#"1, "State": "Up""#, r#"1, "State": "Paused""#),
     ] {
         let report = report_with(&[change]);
-        assert_eq!((report.sections[0].rows.len(), &*loss_of(&report, "OAK")[1]), (1, "shop"), "{change:?}");
+        assert_eq!(rows(&report, Topic::WrongNow).len(), 1, "{change:?}");
+        assert_eq!(loss_of(&report, "OAK"), Some("1 VM stays off: shop."), "{change:?}");
     }
 }
 
 #[test]
 fn a_network_that_is_down_is_down_in_the_lab() {
     let report = report_with(&[(r#""Up"}"#, r#""Down"}"#)]);
-    assert!(
-        report.markdown().contains("Repair each network") && !report.markdown().contains("+ network Back")
-    );
+    assert!(report.text().contains("Repair each network") && loss_of(&report, "network Back").is_none());
 }
 
 #[test]
 fn storage_spaces_direct_has_no_array_to_lose() {
     let report = report_with(&[(r#""S2DEnabled": 0"#, r#""S2DEnabled": 1"#)]);
-    assert_summary(&report, "the pool and the volumes' resiliency");
-    assert!(!report.markdown().contains("Fibre Channel"));
-    assert!(report.markdown().contains("OAK + one SSD of ELM"), "{}", report.markdown());
-    assert!(report.sections[2].rows.iter().all(|row| !row[0].contains("storage")));
+    assert!(!report.text().contains("Fibre Channel") && loss_of(&report, "the shared storage").is_none());
+    assert!(report.text().contains("OAK and one SSD of ELM"), "{}", report.text());
 }
 
 #[test]
 fn a_cluster_that_does_not_run_still_gets_its_problems() {
     let report = report_on(&["Name,State,NodeWeight\nOAK,Down,1\nELM,Down,1\n"]).unwrap();
-    assert_eq!(report.sections[0].rows.len(), 2);
-    assert_summary(&report, "does not run");
+    assert_eq!(rows(&report, Topic::WrongNow).len(), 2);
+    assert_eq!(report.answers[0].value, "The cluster does not run");
     assert!(report_on(&["Name,State,Metric\nFront,Up,1\n"]).unwrap_err().contains("name no node"));
 }
 
+const VMWARE: [&str; 2] = [
+    "Host,# Cores,# Memory\n192.0.2.1,8,65536\n192.0.2.2,8,16384\n",
+    "VM,Powerstate,Memory,Host\nshop,poweredOn,32768,192.0.2.1\n",
+];
+
 #[test]
 fn hosts_of_vmware_keep_their_addresses_and_their_cluster_is_assumed() {
-    let hosts = "Host,# Cores,# Memory\n192.0.2.1,8,65536\n192.0.2.2,8,16384\n";
-    let report = report_on(&[hosts, "VM,Powerstate,Memory,Host\nshop,poweredOn,32768,192.0.2.1\n"]).unwrap();
-    assert_eq!(report.title, "Weak points of an assumed cluster");
-    assert!(report.sections[0].rows[0][0].contains("too little memory"));
-    assert!(loss_of(&report, "192.0.2.1")[1].contains("shop"));
+    let report = report_on(&VMWARE).unwrap();
+    assert_eq!(report.title, "Plan for an assumed cluster");
+    assert!(rows(&report, Topic::WrongNow)[0][0].contains("too little memory"));
+    assert!(loss_of(&report, "192.0.2.1").unwrap().contains("shop"));
+}
+
+#[test]
+fn the_vms_of_an_import_can_be_tried_on_other_hosts() {
+    let findings = read(&VMWARE.map(|text| ("export", text)));
+    let plan = Plan::of(&findings);
+    let (_, source) = report_with_source(&plan.begin().finish().unwrap(), &findings, &plan).unwrap();
+    let on = |hosts: &str| Planning::new(&source, &hosts.parse().unwrap()).finish().unwrap();
+    let larger = on("hosts=3&memory=48GB&storage=iscsi&witness=disk");
+    assert_eq!((larger.subtitle.as_str(), larger.answers[1].value.as_str()), ("3 hosts, 1 VM", "Yes"));
+    assert_eq!(larger.figures.sizes[0].hosts, Some(2));
+    assert!(larger.lab.unwrap().open().finish().unwrap().is_imported());
+    assert!(!on("memory=32GB").figures.fits);
 }
 
 #[test]
 fn a_network_that_the_lab_made_up_gives_neither_findings_nor_advice() {
     let report = report_on(&["Name,State,NodeWeight\nOAK,Up,1\nELM,Up,1\n"]).unwrap();
-    assert_summary(&report, "Add a file share witness");
-    assert_summary(&report, "the loss of one was not tried");
-    assert_summary(&report, "no role or VM");
-    assert!(report.sections[2..5].iter().flat_map(|it| &it.rows).all(|row| !row[0].contains("network")));
+    assert_remedy(&report, "Add a file share witness");
+    assert_caveat(&report, "the loss of one was not tried");
+    assert_caveat(&report, "no role or VM");
+    let findings = [rows(&report, Topic::WeakPoints), rows(&report, Topic::Remedies)].concat().concat();
+    assert!(!findings.concat().contains("network"), "{findings:?}");
 }
 
 #[test]
 fn one_host_outside_a_cluster_gets_no_report() {
     let vms = "Name,ComputerName,State,MemoryStartup,IsClustered\nshop,PC7,Running,1GB,False\n";
     assert!(report_on(&[vms]).unwrap_err().contains("describe no cluster"));
-}
-
-#[test]
-fn the_summary_says_that_the_storage_network_was_not_judged() {
-    assert_summary(&report_with(&[]), "The storage network was assumed and not judged");
 }
 
 #[test]
@@ -145,11 +155,8 @@ fn nodes_that_only_the_state_of_a_volume_names_keep_their_names() {
 fn nodes_that_only_their_drives_show_are_all_named_as_assumed() {
     let drives = "DeviceId,CanPool,MediaType\n1001,False,SSD\n2001,False,SSD\n3001,False,SSD\n";
     let findings = read(&[("drives", drives)]);
-    let lab =
-        lab_session::Session::new(lab_session::Start { preset: lab_world::preset::Preset::Empty, seed: 1 });
-    let mut reporting = Reporting::of_import(&lab, &findings, &Plan::of(&findings), &[]).unwrap();
-    let summary = &run_to_end(|| reporting.advance()).sections[1].sentences[0];
-    assert!(summary.ends_with("adds ASSUMED-1, ASSUMED-2 and ASSUMED-3."), "{summary}");
+    let report = report_of(&findings, &Plan::of(&findings)).unwrap();
+    assert_caveat(&report, "adds ASSUMED-1, ASSUMED-2 and ASSUMED-3.");
 }
 
 #[test]
@@ -164,15 +171,14 @@ fn a_mistyped_owner_is_refused_instead_of_allowing_every_node() {
 }
 
 #[test]
-fn what_the_lab_does_not_carry_over_stands_beside_the_verdict() {
+fn what_the_lab_does_not_carry_over_is_a_caveat() {
     let report = report_with(&[
         (r#""S2DEnabled""#, r#""AffinityRuleMembers": 2, "S2DEnabled""#),
         (r#""DiskPaths""#, r#""DynamicMemoryEnabled": true, "DiskPaths""#),
     ]);
     for words in ["affinity rules differ", "dynamic memory"] {
-        assert_summary(&report, words);
+        assert_caveat(&report, words);
     }
-    assert_eq!(loss_of(&report, "OAK")[4], "memory, affinity rules");
     assert!(report.markdown().contains("Get-VMDvdDrive, if they have a drive: shop."));
 }
 
@@ -182,7 +188,7 @@ fn the_proposal_of_more_memory_allows_for_the_reserve() {
         ("MemoryStartup", "MemoryAssigned"),
         (r#""Networks""#, r#""Free": [{"CSName": "ELM", "FreePhysicalMemory": 4194304}], "Networks""#),
     ]);
-    assert!(report.markdown().contains("up to 48 GB"), "{}", report.markdown());
+    assert_remedy(&report, "Install 64 GB of memory in every host");
 }
 
 #[test]
@@ -196,35 +202,27 @@ fn the_proposal_of_more_memory_counts_the_largest_vm_once() {
         &format!("Name,LogicalProcessorCount,MemoryCapacity\n{hosts}"),
         &format!("Name,ComputerName,State,MemoryAssigned,IsClustered\n{vms}"),
     ]);
-    assert_summary(&report.unwrap(), "Bring every host up to 304 GB");
+    assert_remedy(&report.unwrap(), "Install 304 GB of memory in every host");
 }
 
 #[test]
 fn files_that_are_silent_on_affinity_rules_do_not_pass_for_having_none() {
     let report = report_on(&["Name,OwnerNode,State\nshop,OAK,Online\nmail,ELM,Online\n"]).unwrap();
-    assert_summary(&report, "No affinity rules were read");
+    assert_caveat(&report, "No affinity rules were read");
 }
 
 #[test]
 fn a_service_does_not_wait_for_an_isolated_node_as_a_vm_does() {
     let without_vms = SOUND.split(",\n\"VMs\"").next().unwrap().replace("111", "\"GenericService\"") + "}";
     let report = report_on(&[&without_vms]).unwrap();
-    assert_eq!(loss_of(&report, "OAK")[3], "56.2 s");
-    assert!(loss_of(&report, "OAK")[4].contains("roles that are not VMs"));
+    assert_eq!(report.figures.longest_failover.unwrap().as_millis() / 100, 562);
+    assert_caveat(&report, "These roles are not VMs");
 }
 
 #[test]
-fn the_summary_refers_to_what_is_wrong_now() {
-    let report = report_with(&[(r#""State": "Up""#, r#""State": "Paused""#)]);
-    assert_summary(&report, "Begin with the advice under “What is wrong now”.");
-    assert!(!report.markdown().contains("no change to suggest"));
-    assert!(!report_with(&[]).markdown().contains("Begin with"));
-}
-
-#[test]
-fn the_summary_names_the_roles_that_were_not_judged() {
+fn the_report_names_the_roles_that_were_not_judged() {
     let report = report_with(&[(r#""OAK", "State": "Online""#, r#""OAK", "State": "Failed""#)]);
-    assert_summary(&report, "shop is already down or unreachable, so it was not judged.");
+    assert!(sentences(&report, Topic::Limits).contains("were not judged: shop."));
 }
 
 const MORE_VOLUMES: (&str, &str) = (
@@ -234,12 +232,11 @@ const MORE_VOLUMES: (&str, &str) = (
 );
 
 #[test]
-fn a_data_disk_that_cannot_be_built_is_named_and_so_is_its_unused_volume() {
+fn a_data_disk_that_cannot_be_built_is_named() {
     let disks = r#"["C:\\ClusterStorage\\Tin\\a.vhds", "\\\\FS\\VMs\\b.vhdx", "C:\\ClusterStorage\\Zinc\\c.vhds",
         "c:\\clusterstorage\\zinc\\d.vhdx", "C:\\ClusterStorage\\Lead\\e.vhdx"]"#;
     let report = report_with(&[MORE_VOLUMES, ("[]", disks)]);
-    assert_summary(&report, r"shop (C:\ClusterStorage\Tin, \\FS\VMs and C:\ClusterStorage\Lead).");
-    assert_summary(&report, "their loss is not counted: Tin.");
+    assert_caveat(&report, r"shop (C:\ClusterStorage\Tin, \\FS\VMs and C:\ClusterStorage\Lead).");
 }
 
 #[test]
@@ -264,14 +261,14 @@ fn past_the_limit_only_the_first_data_disk_of_a_volume_is_planned() {
 #[test]
 fn a_longer_wait_for_an_isolated_node_is_watched_to_its_end() {
     let report = report_with(&[(r#""S2DEnabled": 0"#, r#""S2DEnabled": 0, "ResiliencyDefaultPeriod": 600"#)]);
-    assert_eq!(loss_of(&report, "OAK")[1..3], ["–", "shop"]);
-    assert!(report.markdown().contains("watched for 16 minutes"));
+    assert_eq!(report.answers[1].tone, Tone::Good);
+    assert!(report.figures.longest_failover.unwrap().as_millis() > 600_000);
 }
 
 #[test]
 fn a_vm_above_the_limit_stays_large() {
     let report = report_with(&[("64GB", "2TB"), ("32GB", "1TB"), ("8GB", "1536GB")]);
-    assert_eq!(loss_of(&report, "OAK")[1], "shop");
+    assert_eq!(loss_of(&report, "OAK"), Some("1 VM stays off: shop."));
 }
 
 #[test]
@@ -280,12 +277,12 @@ fn a_vm_outside_the_cluster_is_left_out() {
         r#""VMs": [{"Name": "far", "ComputerName": "ASH", "IsClustered": false, "State": "Running"}, "#;
     let report = report_with(&[(r#""VMs": ["#, other)]);
     assert!(report.markdown().contains("outside the cluster: far."));
-    assert!(!report.sections[2].rows.concat().concat().contains("far"));
+    assert!(!rows(&report, Topic::WeakPoints).concat().concat().contains("far"));
 }
 
 #[test]
 fn resuming_a_node_is_proposed_only_if_one_is_paused() {
-    let proposes = |report: Report| report.markdown().contains("Bring back each node");
+    let proposes = |report: Report| report.markdown().contains("Start and resume each host");
     assert!(proposes(report_with(&[(
         r#"1, "State": "Up", "NodeWeight""#,
         r#"1, "State": "Paused", "NodeWeight""#

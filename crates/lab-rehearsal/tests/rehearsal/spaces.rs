@@ -1,12 +1,12 @@
 //! Storage Spaces Direct in the plan and the report of an imported cluster.
 
+use lab_planner::{Tone, Topic};
 use lab_rehearsal::plan::Plan;
-use lab_rehearsal::report::Reporting;
 use lab_session::Session;
 use lab_shell::{Item, Shell};
 
 use crate::round_trip::{collected, imported};
-use crate::support::{lab_after, read, run_to_end};
+use crate::support::{lab_after, read, report_with_source, rows, sentences};
 
 fn said(lab: &mut Session, script: &str) -> String {
     Shell::new().run(script, lab).items.iter().flat_map(Item::lines).collect::<Vec<_>>().join("\n")
@@ -46,11 +46,9 @@ fn a_pool_without_quorum_gets_no_all_clear() {
         "Use-LabPreset s2d; Suspend-ClusterNode N2 -Drain -Wait; Stop-LabHost N1 -TurnOff; Wait-Lab 10m",
     );
     let (findings, copy) = (collected(&mut lab), imported(&mut lab));
-    let mut reporting =
-        Reporting::of_import(&copy, &findings, &Plan::of(&findings), &[]).expect("it has nodes");
-    let summary = run_to_end(|| reporting.advance()).sections[1].sentences.join(" ");
-    assert!(summary.contains("so they were not judged. No VM or service is up in the lab"), "{summary}");
-    assert!(!summary.contains("No single failure") && !summary.contains("is online"), "{summary}");
+    let (report, _) = report_with_source(&copy, &findings, &Plan::of(&findings)).expect("it has nodes");
+    assert!(report.answers.iter().skip(1).all(|answer| answer.tone != Tone::Good), "{}", report.text());
+    assert!(sentences(&report, Topic::Limits).contains("were not judged: SQL1"), "{}", report.text());
 }
 
 #[test]
@@ -62,16 +60,8 @@ fn a_vm_goes_down_with_the_volume_of_its_data_disk() {
         Suspend-ClusterNode N3 -Drain -Wait; Wait-Lab 1m",
     );
     let (findings, copy) = (collected(&mut lab), imported(&mut lab));
-    let mut reporting =
-        Reporting::of_import(&copy, &findings, &Plan::of(&findings), &[]).expect("it has nodes");
-    let report = run_to_end(|| reporting.advance());
-    let text = report.markdown();
-    assert!(report.sections[2].rows.iter().any(|it| it[0].contains("N2") && it[1] == "SQL1"), "{text}");
-    assert!(
-        text.contains(
-            "any two of: N1 or one SSD of N1; N2 or one SSD of N2; N4 or one SSD of N4; N5 or one SSD of N5"
-        ),
-        "{text}"
-    );
-    assert!(!text.contains("is not counted") && !text.contains("in other places"), "{text}");
+    let (report, _) = report_with_source(&copy, &findings, &Plan::of(&findings)).expect("it has nodes");
+    let (text, worst) = (report.text(), rows(&report, Topic::WeakPoints)[0]);
+    assert!(worst[0] == "Storage unavailable" && worst[1].contains("N2") && worst[2].ends_with(": SQL1."), "{text}");
+    assert!(text.contains("one SSD of N") && !text.contains("in other places"), "{text}");
 }

@@ -2,6 +2,7 @@
 
 use lab_import::story::{Story, explain};
 use lab_import::{Findings, Reader};
+use lab_planner::{Options, Planning, Report, Source, Topic};
 use lab_rehearsal::plan::Plan;
 use lab_rehearsal::replay::{Replay, Replaying};
 use lab_session::{Session, Start};
@@ -73,4 +74,23 @@ pub(crate) fn number_from(variable: &str, default: u64) -> u64 {
 #[track_caller]
 pub(crate) fn assert_has(text: &str, words: &str) {
     assert!(text.contains(words), "{text}");
+}
+
+/// The plan of a lab that was built from `plan`, and its source.
+pub(crate) fn report_with_source(lab: &Session, findings: &Findings, plan: &Plan) -> Result<(Report, Source), String> {
+    let source = lab_rehearsal::planner_source(lab, findings, plan, &[])?;
+    Ok((Planning::new(&source, &Options::default()).finish()?, source))
+}
+
+pub(crate) fn report_of(findings: &Findings, plan: &Plan) -> Result<Report, String> {
+    Ok(report_with_source(&plan.begin().finish()?, findings, plan)?.0)
+}
+
+/// Empty if the report has no such section.
+pub(crate) fn sentences(report: &Report, topic: Topic) -> String {
+    report.section(topic).map(|section| section.sentences.join(" ")).unwrap_or_default()
+}
+
+pub(crate) fn rows(report: &Report, topic: Topic) -> Vec<&[String]> {
+    report.section(topic).iter().flat_map(|section| &section.rows).map(|row| &row.cells[..]).collect()
 }

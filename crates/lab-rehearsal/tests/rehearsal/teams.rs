@@ -1,14 +1,14 @@
 //! Teams and VLANs in validation, through the collector, and from pasted output.
 
 use lab_import::Findings;
+use lab_planner::Topic;
 use lab_rehearsal::plan::Plan;
-use lab_rehearsal::report::Reporting;
 use lab_session::{Session, Start};
 use lab_shell::{Item, Shell};
 use lab_world::preset::Preset;
 
 use crate::round_trip::{collected, collected_after, imported};
-use crate::support::{read, run_to_end};
+use crate::support::{read, report_of, sentences};
 
 const S2D: &str = "Use-LabPreset s2d -Nodes 2";
 const LBFO: &str = "Use-LabPreset cluster -Nodes 2 -Era 2012R2 -Witness FileShare
@@ -180,13 +180,9 @@ fn mappings_name_the_members_that_csv_has_lost() {
 #[test]
 fn the_report_says_that_the_switches_are_assumed_until_they_are_corrected() {
     let findings = read(&[("nodes", NODES), ("team", TEAM)]);
-    let summary = |plan: &Plan| {
-        let mut reporting =
-            Reporting::of_import(&plan.begin().finish().unwrap(), &findings, plan, &[]).unwrap();
-        run_to_end(|| reporting.advance()).sections[1].sentences.concat()
-    };
+    let summary = |plan: &Plan| sentences(&report_of(&findings, plan).unwrap(), Topic::Caveats);
     let mut plan = Plan::of(&findings);
-    has(&summary(&plan), &["No file shows the physical switches", "the teams, the physical switches"]);
+    has(&summary(&plan), &["No file shows the physical switches"]);
     for index in 0..plan.entries.len() {
         match plan.entries[index].label {
             "Physical switch" => plan.correct(index, "Switch A").unwrap(),
