@@ -143,12 +143,15 @@ fn read_turns(lab: &Lab, copy: &Engine<World>, hosts: &[HostId]) -> Vec<Turn> {
         spans: Vec::new(),
         ended: SimDuration::ZERO,
         stage: Stage::Waiting,
-        obstacle: None, stuck: BTreeMap::new(),
+        obstacle: None,
+        stuck: BTreeMap::new(),
     };
     let mut turns = BTreeMap::from_iter(hosts.iter().map(|host| (*host, turn(host))));
     let mut current = None;
     for record in copy.log().iter_from(lab.session.log().len()) {
-        if let Event::Upkeep(UpkeepEvent::Updating(host, _) | UpkeepEvent::UpdateBlocked(host, _)) = record.event {
+        if let Event::Upkeep(UpkeepEvent::Updating(host, _) | UpkeepEvent::UpdateBlocked(host, _)) =
+            record.event
+        {
             current = Some(host);
         }
         if let Some(turn) = current.and_then(|host| turns.get_mut(&host)) {

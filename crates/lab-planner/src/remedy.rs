@@ -60,7 +60,9 @@ type Candidate = (String, Options, Scope);
 /// The best first. A cluster that cannot be patched has no more urgent problem.
 pub(crate) async fn try_remedies(study: &Study, meter: &Meter) -> Vec<Remedy> {
     let mut candidates = [repairs(study), hardware(study), faster_migration(study)].concat();
-    candidates.retain(|(.., scope)| *scope != Scope::Patching || study.patching().is_some_and(Patching::is_complete));
+    candidates.retain(|(.., scope)| {
+        *scope != Scope::Patching || study.patching().is_some_and(Patching::is_complete)
+    });
     let (mut remedies, count) = (Vec::new(), candidates.len());
     let sample = match &study.lab {
         Some(lab) if study.design.nodes.len() > MOST_FULLY_PATCHED && count > 0 => {
@@ -72,7 +74,9 @@ pub(crate) async fn try_remedies(study: &Study, meter: &Meter) -> Vec<Remedy> {
         meter.record(done, count);
         remedies.extend(try_remedy(study, sample.as_ref(), candidate).await);
     }
-    remedies.sort_by_key(|remedy| Reverse((remedy.completes_patching(), remedy.percent_removed, remedy.time_saved)));
+    remedies.sort_by_key(|remedy| {
+        Reverse((remedy.completes_patching(), remedy.percent_removed, remedy.time_saved))
+    });
     remedies
 }
 

@@ -661,10 +661,12 @@ mod tests {
     #[test]
     fn a_vm_that_is_on_its_way_back_is_still_recovering() {
         let session = two_nodes();
-        let mut search = Search::new(&session, Plan { watch: SimDuration::from_secs(30), ..Plan::USUAL }, None);
+        let mut search =
+            Search::new(&session, Plan { watch: SimDuration::from_secs(30), ..Plan::USUAL }, None);
         while !search.advance(u64::MAX) {}
         let state = |failure: &str| {
-            let point = search.found().iter().find(|it| failures_text(session.world(), &it.failures) == failure);
+            let point =
+                search.found().iter().find(|it| failures_text(session.world(), &it.failures) == failure);
             point.map(|it| (it.is_back, it.is_recovering))
         };
         assert_eq!(state("HostPowerLost N2"), Some((false, true)));

@@ -2,6 +2,7 @@
 
 mod availability;
 mod client;
+mod plan;
 mod pool;
 mod ports;
 mod rates;

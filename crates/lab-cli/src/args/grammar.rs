@@ -211,10 +211,11 @@ fn import() -> Command {
         words(
             "exports",
             "FILE",
-            "Files, folders or ZIP files with console output, CSV, JSON, Clixml, HTML, events or cluster.log",
+            "Files, folders or ZIP files with RVTools, console output, CSV, JSON, Clixml, HTML, events or cluster.log",
         )
         .required(true),
         flag("json", "Print what they say as one JSON object"),
+        cluster(),
         flag("script", "Print the script that builds the cluster as a lab"),
         flag("report", "Print the plan of the cluster as Markdown, or write it as HTML to --out FILE.html"),
         flag("neutral-names", "Replace the names and addresses in the report, to pass it on")
@@ -238,7 +239,7 @@ fn plan() -> Command {
   wolfpack plan --hosts 4 --memory 384GB --link 10Gbps --vms 4x128GB:high,40x8GB
 
   # The VMs of an export on new hosts, as a page for the change ticket
-  wolfpack plan rvtools.xlsx --hosts 8 --memory 1TB --out plan.html
+  wolfpack plan rvtools.xlsx --cluster PROD --hosts 8 --memory 1TB --out plan.html
 
   # The lab of a script, with one migration that you have timed
   wolfpack plan lab.ps1 --measured 64GB:95s
@@ -252,6 +253,7 @@ defaults are 4 hosts of 384GB, 10Gbps, compression, fc and a disk witness.";
                 .short('c')
                 .conflicts_with("exports"),
             preset(),
+            cluster().requires("exports"),
             flag("json", "Print the answers as one JSON object"),
             flag("neutral-names", "Replace the names and addresses of an imported cluster"),
             out().help("Write the plan to a file; as a page with charts if its name ends in .html"),
@@ -390,6 +392,10 @@ fn preset() -> Arg {
         "Start in this lab; parameters of Use-LabPreset may follow the name, all in quotes",
     )
     .value_parser(PresetWords)
+}
+
+fn cluster() -> Arg {
+    option("cluster", "NAME", "The cluster to read, if an RVTools export has several")
 }
 
 fn seed() -> Arg {

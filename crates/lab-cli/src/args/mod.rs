@@ -332,7 +332,7 @@ impl<'a> Given<'a> {
     }
 
     fn files(&self) -> Result<Files, Error> {
-        Ok(Files { inputs: self.inputs("exports")? })
+        Ok(Files { inputs: self.inputs("exports")?, cluster: self.one("cluster") })
     }
 
     fn plan(&self) -> Result<Command, Error> {

@@ -11,12 +11,12 @@ use std::path::Path;
 
 use lab_import::log::Log;
 use lab_import::story::Lead;
-use lab_import::{Findings, Reader};
+use lab_import::{ClusterChoice, Findings, Reader};
 use log::Excerpt;
 pub(crate) use log::{LEVELS, Wanted};
 use night::Night;
 use serde_json::json;
-use text::warn;
+use text::{warn, without_controls};
 
 use crate::input::{self, Input};
 use crate::output::{self, Error};
@@ -26,6 +26,8 @@ use crate::{interrupt, plan};
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) struct Files {
     pub(crate) inputs: Vec<Input>,
+    /// The one to import, if the files hold several.
+    pub(crate) cluster: Option<String>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -47,13 +49,16 @@ fn read_files(files: &Files) -> Result<(Findings, Log), Error> {
                 .map_err(|error| Error::File(input.to_string(), error.to_string()))?,
         }
     }
-    let (findings, log) = reader.finish_with_log();
+    let (mut findings, log) = reader.finish_with_log();
     if findings.files.is_empty() {
         return Err(Error::Other("the folder holds no files; name the one with the exports".into()));
     }
     let problems =
         findings.files.iter().filter_map(|file| Some(format!("{}: {}", file.name, file.problem.as_ref()?)));
     problems.chain(findings.inventory.unread.iter().cloned()).for_each(|why| warn(&why));
+    if let Some(name) = files.cluster.as_ref().filter(|_| !is_useless(&findings)) {
+        findings.choose_cluster(name).map_err(|why| Error::Other(without_controls(&why)))?;
+    }
     Ok((findings, log))
 }
 
@@ -63,15 +68,32 @@ fn is_useless(findings: &Findings) -> bool {
         && findings.files.iter().all(|file| file.problem.is_some())
 }
 
-/// Fails if no file is usable.
+/// Fails if no file is usable, or if the files hold several clusters and none is chosen.
 pub(crate) fn read_findings(files: &Files) -> Result<Findings, Error> {
     let (findings, _) = read_files(files)?;
-    if is_useless(&findings) { Err(Error::Reported) } else { Ok(findings) }
+    if is_useless(&findings) {
+        return Err(Error::Reported);
+    }
+    match choice_of_clusters(&findings).filter(|_| files.cluster.is_none()) {
+        Some(sentence) => Err(Error::Other(without_controls(&sentence))),
+        None => Ok(findings),
+    }
+}
+
+/// `None` unless the files hold several clusters.
+fn choice_of_clusters(findings: &Findings) -> Option<String> {
+    let describe = |it: &ClusterChoice| format!("{} (hosts: {}, VMs: {})", it.name, it.hosts, it.vms);
+    let clusters: Vec<String> = findings.clusters().iter().map(describe).collect();
+    (clusters.len() > 1)
+        .then(|| format!("choose one of these clusters with --cluster NAME: {}", clusters.join(", ")))
 }
 
 /// Fails only if no file is usable, because a folder usually holds unrelated files too.
 pub(crate) fn import(files: &Files, format: &Format, incident: Option<usize>) -> Result<(), Error> {
     let (findings, log) = read_files(files)?;
+    if let Some(sentence) = choice_of_clusters(&findings).filter(|_| files.cluster.is_none()) {
+        warn(&sentence);
+    }
     // The text and the report have it as the first thing that is wrong.
     if let Some(mixed) = findings.inventory.mixed_clusters()
         && !matches!(format, Format::Text | Format::Report(_))

@@ -7,7 +7,7 @@ use std::{env, fs};
 
 use crate::text;
 
-fn wolfpack(words: &[&str]) -> Output {
+pub(crate) fn wolfpack(words: &[&str]) -> Output {
     Command::new(env!("CARGO_BIN_EXE_wolfpack")).args(words).output().expect("the program was just built")
 }
 
@@ -24,7 +24,7 @@ fn with_stdin(words: &[&str], input: &[u8]) -> Output {
     child.wait_with_output().expect("it ends")
 }
 
-fn script(name: &str, text: &str) -> String {
+pub(crate) fn script(name: &str, text: &str) -> String {
     let path = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join(name);
     fs::write(&path, text).expect("the folder for this is there");
     path.to_string_lossy().into_owned()

@@ -6,9 +6,9 @@ use lab_charts::Spec;
 use lab_charts::chart::patching::{self as chart, Lane, Phase};
 use lab_kernel::SimDuration;
 use lab_text::{abridged_list, counted};
-use lab_view::compute::migration::failure_sentence;
-use lab_world::{Bottleneck, World};
+use lab_view::migration::failure_sentence;
 use lab_world::upkeep::Obstacle;
+use lab_world::{Bottleneck, World};
 
 use super::words::rounded_time;
 use super::{Action, Row, Section, Topic};
@@ -50,7 +50,10 @@ fn stuck_roles(world: &World, patching: &Patching) -> Vec<String> {
         by_reason.entry(reason).or_default().insert(*group);
     }
     let sentence = |(reason, groups): (_, BTreeSet<_>)| {
-        format!("{} cannot move: {reason}", abridged_list(groups.into_iter().map(|group| world.group_name(group))))
+        format!(
+            "{} cannot move: {reason}",
+            abridged_list(groups.into_iter().map(|group| world.group_name(group)))
+        )
     };
     by_reason.into_iter().map(sentence).collect()
 }

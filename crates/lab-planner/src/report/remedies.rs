@@ -16,9 +16,7 @@ pub(super) fn section(study: &Study) -> Option<Section> {
         .partition(|(_, effects)| !effects.is_empty());
     let mut sentences = vec![match helpful.is_empty() {
         true => "The plan has no change to suggest.".to_owned(),
-        false => {
-            "Each change was tried on a copy. They are ranked by the downtime that they remove.".into()
-        }
+        false => "Each change was tried on a copy. They are ranked by the downtime that they remove.".into(),
     }];
     let useless = Vec::from_iter(useless.iter().map(|(remedy, _)| format!("“{}”", remedy.title)));
     sentences.extend(
@@ -38,7 +36,8 @@ fn effects(study: &Study, remedy: &Remedy) -> Vec<String> {
         let but = if survives { "and survives" } else { "but does not survive" };
         return vec![format!("The cluster runs, {but} the loss of a host.")];
     }
-    let mut sentences = Vec::from_iter(remedy.completes_patching().then(|| "Every host can be patched.".to_owned()));
+    let mut sentences =
+        Vec::from_iter(remedy.completes_patching().then(|| "Every host can be patched.".to_owned()));
     sentences.extend(remedy.losses.as_ref().and_then(|losses| best_gain(&study.losses, losses)));
     if let Some([before, after]) = &remedy.patching {
         let is_sample = before.turns.len() < study.design.nodes.len();
@@ -55,7 +54,8 @@ fn effects(study: &Study, remedy: &Remedy) -> Vec<String> {
         sentences.extend(is_live.then(|| "Patching interrupts no VM.".to_owned()));
     }
     sentences.extend(
-        (remedy.percent_removed * NOISE_DIVISOR >= 100).then(|| format!("Downtime falls by {} %.", remedy.percent_removed)),
+        (remedy.percent_removed * NOISE_DIVISOR >= 100)
+            .then(|| format!("Downtime falls by {} %.", remedy.percent_removed)),
     );
     sentences
 }

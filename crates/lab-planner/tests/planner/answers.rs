@@ -22,14 +22,20 @@ fn a_cluster_with_one_spare_host_loses_vms_only_during_patching() {
     assert_eq!(values(&report)[1..], ["Yes", "6 VMs stay off"]);
     assert_eq!(hosts_needed(&report), [Some(4), Some(5)]);
     let processors = report.section(Topic::Processors).unwrap().sentences.join(" ");
-    assert!(processors.contains("ratio is 1.3 to 1. Without the largest host, it is 1.7 to 1."), "{processors}");
+    assert!(
+        processors.contains("ratio is 1.3 to 1. Without the largest host, it is 1.7 to 1."),
+        "{processors}"
+    );
 }
 
 #[test]
 fn each_remedy_does_what_it_says_when_it_is_tried() {
     let report = plan("hosts=4&memory=64GB&vms=20x8GB");
     let rows = &report.section(Topic::Remedies).unwrap().rows;
-    assert_eq!(column(&report, Topic::Remedies, 0), ["Add 1 host", "Install 96 GB of memory in every host", "Migrate over SMB"]);
+    assert_eq!(
+        column(&report, Topic::Remedies, 0),
+        ["Add 1 host", "Install 96 GB of memory in every host", "Migrate over SMB"]
+    );
     for row in rows {
         let Some(Action::Try(options)) = &row.action else { panic!("{row:?}") };
         let tried = Planning::new(&Source::described(), options).finish().unwrap();
@@ -80,7 +86,10 @@ fn vms_that_do_not_fit_get_one_answer_and_what_would_fit() {
     let report = plan("hosts=2&memory=64GB&vms=20x8GB");
     assert_eq!(values(&report), ["The VMs do not fit"]);
     assert!(report.answers[0].detail.contains("would fit on 3 such hosts"));
-    assert_eq!(column(&report, Topic::Remedies, 0), ["Add 2 hosts", "Install 176 GB of memory in every host"]);
+    assert_eq!(
+        column(&report, Topic::Remedies, 0),
+        ["Add 2 hosts", "Install 176 GB of memory in every host"]
+    );
 
     let large = plan("hosts=3&memory=64GB&vms=1x100GB");
     assert_eq!(hosts_needed(&large), [None, None]);
@@ -126,5 +135,8 @@ fn the_answers_come_before_the_rest_and_progress_never_falls() {
     }
     let (first, last) = (&reports[0], &reports[reports.len() - 1]);
     assert!(first.section(Topic::Remedies).is_none() && first.answers == last.answers && permille == 1_000);
-    assert_eq!(last.answers.iter().map(|it| it.tone).collect::<Vec<_>>(), [Tone::Good, Tone::Good, Tone::Bad]);
+    assert_eq!(
+        last.answers.iter().map(|it| it.tone).collect::<Vec<_>>(),
+        [Tone::Good, Tone::Good, Tone::Bad]
+    );
 }

@@ -26,10 +26,16 @@ impl SmallDesign {
         let goal = hosts * (memory - RESERVE) * (30 + below(50)) / 100;
         while vms.iter().sum::<u64>() < goal && vms.len() < 8 {
             let (count, size) = (1 + below(3), 1 + below(memory * 2 / 3));
-            kinds.push(format!("{count}x{size}GB:{}", ["high", "medium", "medium", "low"][below(4) as usize]));
+            kinds
+                .push(format!("{count}x{size}GB:{}", ["high", "medium", "medium", "low"][below(4) as usize]));
             vms.extend((0..count).map(|_| size));
         }
-        Self { hosts, memory, vms, description: format!("hosts={hosts}&memory={memory}GB&vms={}", kinds.join(",")) }
+        Self {
+            hosts,
+            memory,
+            vms,
+            description: format!("hosts={hosts}&memory={memory}GB&vms={}", kinds.join(",")),
+        }
     }
 
     /// For each subset of the VMs, the fewest hosts and the least load on the last of them.
@@ -76,7 +82,11 @@ fn survival_and_hosts_needed_agree_with_an_exhaustive_packing_or_show_the_run() 
         let report = plan_until_sized(description);
         let figures = &report.figures;
         assert_eq!(figures.fits, fewest <= design.hosts, "{description}");
-        assert_eq!(figures.survives_host_loss || figures.placement_does_worse, fewest < design.hosts, "{description}");
+        assert_eq!(
+            figures.survives_host_loss || figures.placement_does_worse,
+            fewest < design.hosts,
+            "{description}"
+        );
         if figures.placement_does_worse {
             assert!(!figures.survives_host_loss && report.answers[1].detail.contains("own placement"));
             assert_run_fails(report.answers[1].moment.as_ref().unwrap(), design.hosts, description);

@@ -19,5 +19,11 @@ fn plan(description: &str) -> Report {
 /// One column of a section's table.
 #[track_caller]
 fn column(report: &Report, topic: Topic, index: usize) -> Vec<&str> {
-    report.section(topic).expect("the report has it").rows.iter().map(|row| row.cells[index].as_str()).collect()
+    report
+        .section(topic)
+        .expect("the report has it")
+        .rows
+        .iter()
+        .map(|row| row.cells[index].as_str())
+        .collect()
 }

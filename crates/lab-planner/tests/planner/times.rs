@@ -29,7 +29,8 @@ fn the_times_of_patching_are_those_of_the_opened_run() {
         let began = report.lab.as_ref().unwrap().open().finish().unwrap().now();
         assert_eq!(entered(&lab, HostId(2), Stage::Succeeded).since(began), run.duration(), "{storage}");
         assert_eq!(report.answers[0].value, format!("About {}", rounded_time(run.duration())));
-        let drain = |host| entered(&lab, host, Stage::Installing).since(entered(&lab, host, Stage::Suspending));
+        let drain =
+            |host| entered(&lab, host, Stage::Installing).since(entered(&lab, host, Stage::Suspending));
         let drains = [0, 1, 2].map(HostId).map(drain);
         assert_eq!(Vec::from_iter(run.turns.iter().map(|turn| turn.drain_time())), drains);
         assert_eq!(column(&report, Topic::Patching, 1), drains.map(rounded_time));
@@ -45,17 +46,22 @@ fn the_time_of_a_failover_is_that_of_the_opened_run() {
     assert!(report.answers[1].detail.contains(&rounded_time(longest)));
 }
 
-/// Each host has 48 GB to move. Compression halves that.
+/// The balancer may move VMs during the run, so the test looks at what each host holds when its drain begins.
 #[test]
 fn no_drain_beats_its_link() {
-    for (transport, gigabytes) in [("tcp", 48_u64), ("smb", 48), ("compression", 24)] {
+    for (transport, compression) in [("tcp", 1), ("smb", 1), ("compression", 2)] {
         for megabits in [100, 1_000, 10_000, 100_000] {
             let fast = "stream-rate=100GB/s&compression-rate=100GB/s";
-            let report =
-                plan(&format!("hosts=3&memory=96GB&vms=3x32GB,6x8GB&transport={transport}&link={megabits}Mbps&{fast}"));
-            let on_the_wire = SimDuration::from_micros((gigabytes << 30) * 8 / megabits);
-            for turn in &patching(&report).turns {
-                assert!(turn.is_drained() && turn.drain_time() >= on_the_wire, "{transport}, {megabits} Mbps: {turn:?}");
+            let report = plan(&format!(
+                "hosts=3&memory=96GB&vms=3x32GB,6x8GB&transport={transport}&link={megabits}Mbps&{fast}"
+            ));
+            let run = patching(&report);
+            for (host, turn) in (0..).map(HostId).zip(&run.turns) {
+                let lab = run.moment(SimDuration::from_nanos(turn.spans[0].from_ns)).open().finish().unwrap();
+                let bytes: u64 = lab.world().hosts[host].instances.values().map(|vm| vm.memory.0).sum();
+                let on_the_wire = SimDuration::from_micros(bytes * 8 / compression / megabits);
+                assert!(bytes >= 32 << 30 && turn.is_drained(), "{transport}, {megabits} Mbps: {turn:?}");
+                assert!(turn.drain_time() >= on_the_wire, "{transport}, {megabits} Mbps: {turn:?}");
             }
         }
     }
@@ -63,7 +69,8 @@ fn no_drain_beats_its_link() {
 
 #[test]
 fn the_set_times_lengthen_the_run() {
-    let duration = |more| patching(&plan(&format!("hosts=2&vms=2x4GB&{more}"))).duration().as_millis() / 60_000;
+    let duration =
+        |more| patching(&plan(&format!("hosts=2&vms=2x4GB&{more}"))).duration().as_millis() / 60_000;
     assert_eq!(duration("patch-time=35m&restart-time=21m"), duration("") + 2 * (30 + 20));
 }
 

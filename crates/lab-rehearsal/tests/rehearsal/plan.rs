@@ -91,7 +91,10 @@ fn the_report_finds_the_change_that_a_cluster_lacks() {
     let large = [share, ("WEB", "Memory", "40 GB"), ("<b>|SQL", "Memory", "40 GB")];
     for (report, advice) in [
         (report(&[NODES, GROUPS, NETWORKS], &[old]), "Add a file share witness"),
-        (report(&[NODES, GROUPS, "Name,State,Metric,Role\nFront,Up,1,3\n"], &[share]), "Add a second cluster network"),
+        (
+            report(&[NODES, GROUPS, "Name,State,Metric,Role\nFront,Up,1,3\n"], &[share]),
+            "Add a second cluster network",
+        ),
         (report(&[NODES, GROUPS, NETWORKS], &large), "Install 96 GB of memory in every host"),
     ] {
         assert!(rows(&report, Topic::Remedies).iter().any(|row| row[0] == advice), "{}", report.text());

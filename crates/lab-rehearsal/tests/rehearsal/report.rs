@@ -48,7 +48,10 @@ fn assert_remedy(report: &Report, title: &str) {
 fn a_sound_cluster_has_no_problem_and_survives_the_loss_of_a_host() {
     let sound = report_with(&[]);
     assert!(rows(&sound, Topic::WrongNow).is_empty() && sound.figures.survives_host_loss);
-    assert_eq!((loss_of(&sound, "OAK"), loss_of(&sound, "the shared storage")), (None, Some("1 VM stays off: shop.")));
+    assert_eq!(
+        (loss_of(&sound, "OAK"), loss_of(&sound, "the shared storage")),
+        (None, Some("1 VM stays off: shop."))
+    );
     assert_caveat(&sound, "The paths to the shared storage were assumed");
 }
 

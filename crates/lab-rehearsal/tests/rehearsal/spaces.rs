@@ -62,6 +62,9 @@ fn a_vm_goes_down_with_the_volume_of_its_data_disk() {
     let (findings, copy) = (collected(&mut lab), imported(&mut lab));
     let (report, _) = report_with_source(&copy, &findings, &Plan::of(&findings)).expect("it has nodes");
     let (text, worst) = (report.text(), rows(&report, Topic::WeakPoints)[0]);
-    assert!(worst[0] == "Storage unavailable" && worst[1].contains("N2") && worst[2].ends_with(": SQL1."), "{text}");
+    assert!(
+        worst[0] == "Storage unavailable" && worst[1].contains("N2") && worst[2].ends_with(": SQL1."),
+        "{text}"
+    );
     assert!(text.contains("one SSD of N") && !text.contains("in other places"), "{text}");
 }

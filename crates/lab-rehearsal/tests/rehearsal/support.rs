@@ -77,7 +77,11 @@ pub(crate) fn assert_has(text: &str, words: &str) {
 }
 
 /// The plan of a lab that was built from `plan`, and its source.
-pub(crate) fn report_with_source(lab: &Session, findings: &Findings, plan: &Plan) -> Result<(Report, Source), String> {
+pub(crate) fn report_with_source(
+    lab: &Session,
+    findings: &Findings,
+    plan: &Plan,
+) -> Result<(Report, Source), String> {
     let source = lab_rehearsal::planner_source(lab, findings, plan, &[])?;
     Ok((Planning::new(&source, &Options::default()).finish()?, source))
 }

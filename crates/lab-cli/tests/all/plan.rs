@@ -1,0 +1,124 @@
+//! `wolfpack plan`, and the same page from `wolfpack import --report`.
+
+use std::fs;
+
+use serde_json::{Value, json};
+
+use crate::program::{script, wolfpack};
+use crate::text;
+
+#[track_caller]
+fn plan_json(words: &[&str]) -> Value {
+    let output = wolfpack(&[&["plan", "--json"], words].concat());
+    assert_eq!(output.status.code(), Some(0), "{}", text(&output.stderr));
+    serde_json::from_slice(&output.stdout).expect("it is JSON")
+}
+
+/// The hosts and the VMs of two clusters.
+fn export(prefix: &str) -> [String; 2] {
+    let hosts = "Host,Cluster,# Cores,# Memory\n<i>h1,Red,8,65536\nh2,Red,8,65536\nh3,Blue,8,65536\n";
+    let vms =
+        "VM,Powerstate,Memory,Host,Cluster\n<b>shop,poweredOn,8192,<i>h1,Red\nmail,poweredOn,4096,h3,Blue\n";
+    [script(&format!("{prefix}-vHost.csv"), hosts), script(&format!("{prefix}-vInfo.csv"), vms)]
+}
+
+#[test]
+fn a_described_cluster_gets_its_answers_as_json() {
+    let plan = plan_json(&[
+        "--hosts",
+        "4",
+        "--memory",
+        "64GB",
+        "--link",
+        "1Gbps",
+        "--transport",
+        "tcp",
+        "--vms",
+        "20x8GB",
+    ]);
+    let keys = ["HostsNeeded", "SurvivesHostLoss", "VMsDownIfHostLostWhilePatching"];
+    assert_eq!(keys.map(|key| &plan[key]), [&json!(4), &json!(true), &json!(6)]);
+    let drains = plan["Drains"].as_array().unwrap();
+    assert_eq!((drains.len(), &drains[0]["Host"], &drains[0]["Completed"]), (4, &json!("HV1"), &json!(true)));
+    // 40 GB take 344 s at 1 Gbps.
+    assert!(drains[0]["Seconds"].as_u64() > Some(344) && plan["PatchSeconds"].as_u64() > Some(8 * 344));
+}
+
+#[test]
+fn vms_that_do_not_fit_are_an_answer_and_no_error() {
+    let plan = plan_json(&["--hosts", "2", "--memory", "64GB", "--vms", "20x8GB"]);
+    let keys = ["VMsFit", "SurvivesHostLoss", "HostsNeeded", "PatchSeconds"];
+    assert_eq!(keys.map(|key| &plan[key]), [&json!(false), &json!(false), &json!(4), &Value::Null]);
+}
+
+#[test]
+fn options_change_the_lab_of_a_script() {
+    let file = script("plan-lab.ps1", "Use-LabPreset datacenter -Nodes 3 -VMs 6");
+    assert_eq!(plan_json(&[&file])["Drains"][2]["Host"], "N3");
+    assert_eq!(plan_json(&[&file, "--hosts", "2", "--memory", "16GB"])["SurvivesHostLoss"], false);
+}
+
+#[test]
+fn an_export_with_several_clusters_needs_a_choice() {
+    let [hosts, vms] = export("plan-choice");
+    let output = wolfpack(&["plan", &hosts, &vms]);
+    assert!(output.status.code() == Some(1) && text(&output.stderr).contains("Red (hosts: 2, VMs: 1)"));
+    assert_eq!(plan_json(&[&hosts, &vms, "--cluster", "red"])["Drains"].as_array().unwrap().len(), 2);
+    assert_eq!(wolfpack(&["plan", &hosts, &vms, "--cluster", "Green"]).status.code(), Some(1));
+}
+
+#[test]
+fn plan_and_import_write_the_same_page_in_which_names_stay_text() {
+    let [hosts, vms] = export("plan-page");
+    let page = |command: &[&str]| {
+        let out = script("plan-page.html", "");
+        wolfpack(&[command, &[&hosts, &vms, "--cluster", "Red", "--out", &out]].concat());
+        fs::read_to_string(out).unwrap()
+    };
+    let html = page(&["plan"]);
+    assert_eq!(html, page(&["import", "--report"]));
+    assert!(
+        html.matches("<svg").count() == 2 && html.contains("&lt;b&gt;shop") && html.contains("&lt;i&gt;h1")
+    );
+    assert!(["<b>", "<i>", "<script", "src=", "href="].iter().all(|it| !html.contains(it)));
+    assert!(!page(&["plan", "--neutral-names"]).contains("shop"));
+}
+
+#[test]
+fn a_wrong_description_gets_one_line_and_status_2() {
+    for words in [&["plan"][..], &["plan", "--vms", "40x8"], &["plan", "--vms", "1x1GB", "--hosts", "65"]] {
+        let output = wolfpack(words);
+        assert_eq!((output.status.code(), text(&output.stderr).lines().count()), (Some(2), 1), "{words:?}");
+    }
+}
+
+#[cfg(unix)]
+#[test]
+fn a_long_plan_shows_progress_and_ends_on_ctrl_c_without_touching_the_file() {
+    use std::io::{BufRead, BufReader};
+    use std::process::{Command, Stdio};
+
+    let out = script("plan-stopped.html", "the earlier plan");
+    let mut child = Command::new(env!("CARGO_BIN_EXE_wolfpack"))
+        .args([
+            "plan",
+            "--hosts",
+            "64",
+            "--memory",
+            "2TB",
+            "--link",
+            "1Gbps",
+            "--vms",
+            "8000x12GB",
+            "--out",
+            &out,
+        ])
+        .stderr(Stdio::piped())
+        .spawn()
+        .expect("the program was just built");
+    let mut lines = BufReader::new(child.stderr.take().unwrap()).lines();
+    assert!(lines.next().unwrap().unwrap().contains("% done"));
+    Command::new("kill").args(["-INT", &child.id().to_string()]).status().unwrap();
+    assert_eq!(child.wait().unwrap().code(), Some(130));
+    assert_eq!(fs::read_to_string(out).unwrap(), "the earlier plan");
+}
