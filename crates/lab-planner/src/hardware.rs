@@ -13,6 +13,8 @@ use crate::vm_kind::{VmKind, kinds_of, make_vms};
 const MIGRATION_NETWORK: &str = "Live Migration";
 /// The most hosts of Storage Spaces Direct.
 const MOST_POOL_HOSTS: u32 = 16;
+/// The priority of a role that only an administrator starts.
+const NO_AUTO_START: u32 = 0;
 
 /// The cluster that a description changes.
 pub(crate) fn default_design() -> Design {
@@ -159,12 +161,22 @@ fn replace_vms(design: &mut Design, kinds: &[VmKind]) {
 }
 
 /// Whether the VM must start on its present host.
-pub(crate) fn is_tied(vm: &Vm) -> bool {
+fn is_tied(vm: &Vm) -> bool {
     vm.is_local || vm.is_unclustered || vm.has_local_dvd || !vm.possible.is_empty()
 }
 
+/// Whether something other than a lack of memory can keep the VM from failing over.
+pub(crate) fn is_restricted(vm: &Vm) -> bool {
+    is_tied(vm) || vm.priority == Some(NO_AUTO_START)
+}
+
+pub(crate) fn lift_restrictions(vm: &mut Vm) {
+    untie(vm);
+    vm.priority = vm.priority.filter(|priority| *priority != NO_AUTO_START);
+}
+
 /// Lets the VM run on any host.
-pub(crate) fn untie(vm: &mut Vm) {
+fn untie(vm: &mut Vm) {
     (vm.is_local, vm.is_unclustered, vm.has_local_dvd, vm.owner) = (false, false, false, 0);
     vm.possible.clear();
 }

@@ -11,7 +11,7 @@ use lab_world::transport::Transport;
 
 use crate::adjust::adjust;
 use crate::hardware::{
-    change, default_design, excess_processors, is_overfull, place_vms, typical_host, untie,
+    change, default_design, excess_processors, is_overfull, place_vms, typical_host, lift_restrictions,
 };
 use crate::options::Options;
 use crate::read_lab::{migration_link, read_design};
@@ -136,7 +136,7 @@ impl Source {
     pub(crate) fn on_equal_hosts(&self, mut design: Design) -> Self {
         let typical = Node { site: None, rack: None, ..typical_host(&design) };
         design.nodes.iter_mut().for_each(|node| *node = Node { name: node.name.clone(), ..typical.clone() });
-        design.vms.iter_mut().for_each(untie);
+        design.vms.iter_mut().for_each(lift_restrictions);
         let settings = &mut design.settings;
         (settings.is_witness_failed, settings.is_witness_offline) = (false, false);
         (settings.preferred_site, settings.is_pool_by_racks) = (None, false);

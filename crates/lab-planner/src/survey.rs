@@ -8,6 +8,7 @@ use lab_kernel::SimDuration;
 use lab_session::explore::possible_failures_where;
 use lab_units::HostId;
 use lab_world::fault::{Fault, FaultTarget};
+use lab_world::state::Power;
 use lab_world::{Command, World};
 
 use crate::host_kinds::{Breadth, host_kinds};
@@ -16,8 +17,8 @@ use crate::work::finish_build;
 
 const PART_LOSSES: [&str; 5] = ["WitnessLost", "NetworkDown", "ArrayDown", "DriveFailed", "RackPowerLost"];
 const LONGEST_DRAIN: SimDuration = SimDuration::from_secs(24 * 3_600);
-/// Seconds in which a host shuts down and the votes settle.
-const SHUT_DOWN: u64 = 120;
+/// Seconds in which the votes settle, and the VMs that a shutdown has moved start.
+const SETTLE: u64 = 120;
 
 /// One trial.
 #[derive(Clone, Debug, PartialEq)]
@@ -118,15 +119,17 @@ pub(crate) async fn lose_host_while_patching(lab: &Lab, breadth: Breadth) -> Vec
     cases
 }
 
-/// As in an updating run, a host is not shut down if its drain fails or the cluster needs its vote.
+/// As in an updating run, a host is not shut down if its drain fails or the cluster needs its vote. In a version
+/// without drains, the shutdown moves the VMs.
 fn take_out_of_service(world: &World, host: HostId) -> Vec<Step> {
     let node = world.node_of(host).expect("it is a node");
     let is_done = |world: &World| {
         world.database().is_some_and(|it| it.nodes.values().all(|node| node.drain != Drain::InProgress))
     };
     let shut_down = move |world: &World| {
-        let is_empty = world.hosts[host].instances.is_empty();
-        let may_stop = is_empty && world.admit_stop_services(&[host]).is_ok();
+        let is_paused = world.database().is_some_and(|database| database.paused_nodes().contains(node));
+let has_failed = is_paused && !world.hosts[host].instances.is_empty();
+        let may_stop = !has_failed && world.admit_stop_services(&[host]).is_ok();
         may_stop.then_some(Step::May(Command::ShutDown(vec![host]))).into_iter().collect()
     };
     vec![
@@ -134,7 +137,8 @@ fn take_out_of_service(world: &World, host: HostId) -> Vec<Step> {
         Step::wait(5),
         Step::Await(is_done, LONGEST_DRAIN),
         Step::then(shut_down),
-        Step::wait(SHUT_DOWN),
+        Step::Await(|world| world.hosts.values().all(|host| host.power != Power::ShuttingDown), LONGEST_DRAIN),
+Step::wait(SETTLE),
     ]
 }
 

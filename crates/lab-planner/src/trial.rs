@@ -39,6 +39,8 @@ pub enum Cause {
     Storage,
     Network,
     NotClustered,
+    /// The VMs' priority or policy leaves their start to an administrator.
+    NoAutoStart,
     /// Possible owners, affinity rules or local files keep the VMs from the other hosts.
     NoOwner,
 }
@@ -167,7 +169,7 @@ impl Cause {
             Reason::QuorumLost | Reason::NoService => Self::Quorum,
             Reason::NoDisk | Reason::VolumeFull | Reason::Stalled => Self::Storage,
             Reason::Unreachable => Self::Network,
-            Reason::NoRole => Self::NotClustered,
+            Reason::NoRole => Self::NotClustered, Reason::LeftOffline => Self::NoAutoStart,
             _ if lacks_storage() => Self::Storage,
             _ => Self::NoOwner,
         }

@@ -239,7 +239,7 @@ fn plan() -> Command {
   wolfpack plan --hosts 4 --memory 384GB --link 10Gbps --vms 4x128GB:high,40x8GB
 
   # The VMs of an export on new hosts, as a page for the change ticket
-  wolfpack plan rvtools.xlsx --cluster PROD --hosts 8 --memory 1TB --out plan.html
+  wolfpack plan rv.xlsx --cluster PROD --hosts 8 --memory 1TB --out plan.html
 
   # The lab of a script, with one migration that you have timed
   wolfpack plan lab.ps1 --measured 64GB:95s

@@ -57,7 +57,10 @@ fn patching_answer(patching: &Result<Patching, String>) -> Answer {
     const QUESTION: &str = "Patching all hosts";
     let patching = match patching {
         Ok(patching) => patching,
-        Err(refusal) => return answer(QUESTION, Tone::Warning, "Not simulated", refusal),
+        Err(refusal) => {
+let detail = format!("Cluster-Aware Updating cannot run. {refusal}");
+return answer(QUESTION, Tone::Warning, "Not simulated", detail);
+}
     };
     let (outcome, time) = (&patching.outcome, format!("About {}", rounded_time(patching.duration())));
     let skipped =

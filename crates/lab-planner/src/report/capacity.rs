@@ -9,7 +9,7 @@ use lab_units::Bytes;
 
 use super::words::{cause_clause, memory as size_text};
 use super::{Action, Row, Section, Topic};
-use crate::hardware::{is_tied, room, running_vms, typical_host};
+use crate::hardware::{is_restricted, room, running_vms, typical_host};
 use crate::planning::Study;
 use crate::sizing::Size;
 use crate::trial::Cause;
@@ -36,16 +36,18 @@ pub(super) fn memory(study: &Study) -> Section {
 pub(super) fn sizing(study: &Study) -> Option<Section> {
     let [one, two] = &study.sizes[..] else { return None };
     let size = size_text(typical_host(&study.design).memory);
-    let mut sentences = vec![format!("Each count was simulated with hosts of {size} and evenly spread VMs.")];
-    let tied = running_vms(&study.design).filter(|vm| is_tied(vm)).count();
+    let mut sentences = vec![
+"N+1 survives the loss of one host, and N+2 the loss of two at once.".to_owned(),
+format!("Each count was simulated with hosts of {size} and evenly spread VMs.")];
+    let tied = running_vms(&study.design).filter(|vm| is_restricted(vm)).count();
     sentences.extend(
-        (tied > 0).then(|| format!("The counts assume that every VM can move, which is not true of {tied}.")),
+        (tied > 0).then(|| format!("The counts assume that all VMs can fail over, although {} cannot yet.", counted(tied, "VM"))),
     );
-    let rows = [size_row("N+1: one host fails", one), size_row("N+2: two hosts fail", two)];
+    let rows = [size_row("N+1", 1, one), size_row("N+2", 2, two)];
     Some(Section::new(Topic::Sizing, sentences).with_table(&["Goal", "Hosts", "Why not fewer"], rows))
 }
 
-fn size_row(goal: &str, size: &Size) -> Row {
+fn size_row(goal: &str, lost: u32, size: &Size) -> Row {
     let why = match (&size.shortfall, size.by_memory) {
         (Some((hosts, Cause::Memory, _)), _) => format!(
             "A tight packing would work with {}, but the cluster's own placement leaves VMs off.",
@@ -58,7 +60,8 @@ fn size_row(goal: &str, size: &Size) -> Row {
         (None, by_memory) if size.hosts.is_none() || size.hosts > by_memory => {
             "No smaller cluster of such hosts runs all VMs.".into()
         }
-        (None, Some(_)) => "The remaining hosts would have too little memory.".into(),
+        (None, Some(hosts)) if hosts == lost + 1 => "No host would remain.".into(),
+(None, Some(_)) => "The remaining hosts would have too little memory.".into(),
     };
     let hosts = size.hosts.map_or_else(|| "Not possible".into(), |hosts| hosts.to_string());
     Row { cells: vec![goal.into(), hosts, why], action: size.shortfall.clone().map(|it| Action::Open(it.2)) }

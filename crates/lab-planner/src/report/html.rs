@@ -2,6 +2,7 @@
 
 use lab_charts::Size;
 use lab_text::html::escape;
+use lab_text::unbroken;
 
 use super::{Answer, Report, Section, Tone, Topic};
 
@@ -29,7 +30,7 @@ impl Report {
 }
 
 fn element(tag: &str, text: &str) -> String {
-    format!("<{tag}>{}</{tag}>", escape(text))
+    format!("<{tag}>{}</{tag}>", escape(&unbroken(text)))
 }
 
 fn answer(answer: &Answer) -> String {

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use lab_text::abridged_list;
+use lab_text::{abridged_list, counted};
 use lab_view::record::target_name;
 use lab_world::World;
 use lab_world::fault::{Fault, FaultTarget};
@@ -11,11 +11,14 @@ use super::words::{cause_title, vms_off};
 use super::{Action, Row, Section, Topic};
 use crate::planning::Study;
 use crate::survey::{Case, Losses, are_survived, worst};
+use crate::trial::Cause;
 
 pub(super) fn section(study: &Study) -> Option<Section> {
     let lab = study.lab.as_ref().filter(|_| study.is_running() && !study.sizes.is_empty())?;
     let Losses { hosts, while_patching, pairs, parts } = &study.losses;
-    // Each list, and its name if all its cases have the same cause.
+    // Nobody expects two hosts to survive the loss of both.
+let pairs = if study.design.nodes.len() > 2 { pairs } else { &Vec::new() };
+// Each list, and its name if all its cases have the same cause.
     let singles = [(hosts, Some("any host")), (parts, None)];
     let doubles = [
         (while_patching, Some("any host during patching")),
@@ -27,7 +30,7 @@ pub(super) fn section(study: &Study) -> Option<Section> {
         (_, true) => "No failure that was tried leaves a VM off.",
         (true, false) => "No single failure that was tried leaves a VM off, but these double failures do.",
         (false, false) => {
-            "These failures leave VMs off until somebody repairs them. Single failures come first."
+            "These failures cause an outage that lasts until somebody repairs them. Single failures come first."
         }
     };
     Some(
@@ -113,6 +116,7 @@ fn effect(world: &World, case: &Case) -> String {
     let cluster = outcome.stops_cluster.then(|| "The cluster stops.".to_owned());
     let vms = match count {
         0 => None,
+_ if outcome.cause == Some(Cause::Network) => Some(format!("Users cannot reach {}.", counted(count, "VM"))),
         2.. if count == world.vms.len() => Some("All VMs stay off.".to_owned()),
         _ => Some(format!(
             "{}: {}.",
