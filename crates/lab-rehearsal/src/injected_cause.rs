@@ -1,12 +1,10 @@
 //! Commands that inject and clear a root cause.
 
-use lab_cluster::Order;
-use lab_design::Step;
 use lab_import::story::RootCause;
 use lab_units::{HostId, Name, NetworkId, NicId, VmId};
 use lab_world::admin::Key;
 use lab_world::fault::{Fault, FaultTarget};
-use lab_world::spaces::{self, Usage};
+use lab_world::spaces::Usage;
 use lab_world::{Command, World};
 
 use crate::plan::is_same_host;
@@ -50,18 +48,6 @@ fn vms_named(world: &World, names: &[String]) -> impl Iterator<Item = VmId> {
             .iter()
             .any(|name| vm.name.is(vm_name(name)) || vm.group.is_some_and(|it| world.group_name(it).is(name)))
     })
-}
-
-/// The steps that make these hosts full members again, after a failure or maintenance.
-pub(crate) fn revive(world: &World, hosts: &[HostId]) -> Vec<Step> {
-    let starts = hosts.iter().map(|host| Command::PowerOn(vec![*host]));
-    let drives = hosts
-        .iter()
-        .filter(|host| world.drives().any(|it| it.host == **host && it.is_in_maintenance))
-        .map(|host| Command::Spaces(Box::new(spaces::Order::Maintain(*host, false))));
-    let resumes =
-        hosts.iter().filter_map(|host| Some(Command::Cluster(Order::Resume(world.node_of(*host)?))));
-    starts.chain(drives).map(Step::May).chain([Step::wait(240)]).chain(resumes.map(Step::May)).collect()
 }
 
 fn adapters(world: &World, hosts: &[String]) -> impl Iterator<Item = NicId> {

@@ -5,6 +5,7 @@ mod logs;
 // The manual shows the output on Linux.
 #[cfg(unix)]
 mod manual;
+mod plan;
 mod program;
 mod real_files;
 mod scripts;
