@@ -9,6 +9,7 @@ mod frame;
 mod pages;
 pub mod panels;
 mod parts;
+mod plan;
 pub mod preview;
 pub mod router;
 #[cfg(test)]

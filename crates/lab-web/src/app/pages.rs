@@ -55,7 +55,7 @@ fn Frame(props: &FrameProps) -> Html {
             ("Make a set of lessons", html! { <make_set::MakeSet key={props.visit.to_bits()} /> })
         }
         Subpage::Mark => ("Mark hand-ins", html! { <mark::Marking visit={props.visit} /> }),
-        Subpage::ImportPage(_) => return Html::default(),
+        Subpage::ImportPage(_) | Subpage::Plan(_) => return Html::default(),
     };
     html! {
         <div class="front sheet">

@@ -16,6 +16,7 @@ use crate::features::{import, lesson};
 use crate::platform::dom;
 use crate::state::console::ConsoleShell;
 use crate::state::course::short_address::Resolving;
+use crate::state::imported;
 use crate::state::lab::Lab;
 use crate::state::opening::{self, EnterLab, EnterRun};
 use crate::state::page::Page;
@@ -114,6 +115,8 @@ entries! {
     lessons: openings -> fn() -> Vec<(&'static str, String)> = with_late(lesson::course_openings);
     pages: pages -> ShowPage = with_late(crate::app::pages::show);
     import: import -> ShowPage = with_late(import::show);
+    import: import_for_plan -> fn(imported::Request, imported::Reply) = with_late(import::answer_plan);
+    plan: plan -> ShowPage = with_late(crate::app::plan::show);
     guard: guard -> fn(&mut Session) = |session| session.guard(Guard::new(ALL));
     links: share -> fn(&Page) = Page::share;
     links: encode -> fn(&Session) -> Result<String, String> = |run| lab_session::link::encode(run).map_err(|it| it.to_string());
@@ -122,8 +125,8 @@ entries! {
 }
 
 pub(super) use entry::{
-    autosave, encode, guard, open_files, opening_in_link, openings, presets, replay, samples, script_writer,
-    share, short_address,
+    autosave, encode, guard, import_for_plan, open_files, opening_in_link, openings, presets, replay,
+    samples, script_writer, share, short_address,
 };
 
 pub(super) type DrawPiece = fn(Piece) -> yew::Html;
@@ -190,11 +193,13 @@ pub(super) async fn figure() -> Result<fn(String), LoadFailed> {
 /// The code that draws a page without a lab.
 pub(super) async fn page(subpage: Subpage) -> Result<ShowPage, LoadFailed> {
     load_later_styles().await;
-    if matches!(subpage, Subpage::ImportPage(_)) {
-        load_console_styles().await;
-        entry::import().await
-    } else {
-        entry::pages().await
+    match subpage {
+        Subpage::ImportPage(_) => {
+            load_console_styles().await;
+            entry::import().await
+        }
+        Subpage::Plan(_) => entry::plan().await,
+        _ => entry::pages().await,
     }
 }
 

@@ -11,7 +11,7 @@ use crate::platform::{crash, dom, job, storage};
 use crate::state::autosave::tab::{self, TabRun};
 use crate::state::lab::Lab;
 use crate::state::page::{Page, current_page};
-use crate::state::route::{self, ImportPage, Route, Subpage};
+use crate::state::route::{self, PlanSource, Route, Subpage};
 use crate::state::ui::UiState;
 use crate::widget::button::Reason;
 use crate::widget::status::Mark;
@@ -57,8 +57,8 @@ fn on_navigation() {
     } else if let Some(run) = tab::load(&route) {
         return open_run(route, run);
     }
-    // After a reload, the report needs its lab back first.
-    if route == Route::Subpage(Subpage::ImportPage(ImportPage::WeakPoints))
+    // After a reload, the plan of a lab needs that lab back first.
+    if route == Route::Subpage(Subpage::Plan(PlanSource::OpenLab))
         && current_page().is_none()
         && let Some((lab, run)) = tab::last()
     {
@@ -74,6 +74,7 @@ fn on_navigation() {
         Route::ShortAddress(fragment) => open_short_address(fragment.clone()),
         // This tab has saved no such lab, so the files are needed again.
         Route::Imported => drop(gloo::utils::window().location().replace("#import")),
+        Route::PlanRun => drop(gloo::utils::window().location().replace("#plan")),
         Route::Room(_)
         | Route::Watch
         | Route::Build
@@ -95,7 +96,7 @@ fn enter(lab: Lab) {
     show_lab();
 }
 
-/// Shows a lab that was replayed, or else the report for which it was replayed.
+/// Shows a lab that was replayed, or else the plan for which it was replayed.
 fn enter_replayed(lab: Lab, changes: &[String]) {
     enter(lab);
     current_page().inspect(|page| page.report_changes(changes)).inspect(offer_shared_run);

@@ -19,6 +19,7 @@ pub(crate) mod lists;
 pub(crate) mod migration;
 pub(crate) mod palette;
 pub(crate) mod placement;
+pub(crate) mod plan;
 pub(crate) mod quorum;
 pub(crate) mod service_downtime;
 pub(crate) mod share;

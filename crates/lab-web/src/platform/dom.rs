@@ -121,5 +121,7 @@ fn new_style(id: &str, tag: &Element) -> Result<Element, wasm_bindgen::JsValue> 
 
 /// Shows one of the screens of `index.html`, and hides the others.
 pub(crate) fn show_screen(shown: &str) {
-    ["front", "lab", "sheet", "own", "figure"].into_iter().for_each(|id| set_visible(id, id == shown));
+    ["front", "lab", "sheet", "own", "figure", "planner"]
+        .into_iter()
+        .for_each(|id| set_visible(id, id == shown));
 }

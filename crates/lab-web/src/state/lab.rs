@@ -102,6 +102,7 @@ impl Lab {
             | Route::ShortAddress(_)
             | Route::Subpage(_)
             | Route::Figure(_)
+            | Route::PlanRun
             | Route::Imported => {
                 return None;
             }
@@ -169,6 +170,7 @@ impl Lab {
             | Route::Subpage(_)
             | Route::Figure(_)
             | Route::Imported
+            | Route::PlanRun
             | Route::Front
             | Route::Watch
             | Route::Break

@@ -9,6 +9,7 @@ pub(crate) mod course;
 pub(crate) mod downloads;
 pub(crate) mod embed;
 pub(crate) mod hardware;
+pub(crate) mod imported;
 pub mod lab;
 pub(crate) mod link;
 pub(crate) mod object;

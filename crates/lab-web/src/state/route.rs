@@ -23,6 +23,8 @@ pub enum Route {
     Spaces,
     /// The lab that was built from files, or the run of an incident.
     Imported,
+    /// One of the runs behind a plan.
+    PlanRun,
     /// A lesson of the course: its name, and after a slash its variant.
     Lesson(String),
     /// A figure with its settings, or a scene of the lecture; the whole fragment.
@@ -54,14 +56,23 @@ pub enum Subpage {
     Mark,
     /// About the user's own cluster.
     ImportPage(ImportPage),
+    /// The plan of a cluster.
+    Plan(PlanSource),
+}
+
+/// Where the cluster of a plan comes from.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum PlanSource {
+    /// The form. The page reads its values from the address.
+    Form,
+    OpenLab,
+    Files,
 }
 
 /// The pages about an administrator's files.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ImportPage {
     Import,
-    /// The report on the open lab.
-    WeakPoints,
     /// The exercise with this seed.
     Autopsy(u32),
 }
@@ -88,7 +99,10 @@ impl Route {
             name if name == "exam" || name.starts_with("exam-") => Route::Subpage(Subpage::Exam),
             "imported" => Route::Imported,
             "import" => Route::Subpage(Subpage::ImportPage(ImportPage::Import)),
-            "weak-points" => Route::Subpage(Subpage::ImportPage(ImportPage::WeakPoints)),
+            "plan-lab" | "weak-points" => Route::Subpage(Subpage::Plan(PlanSource::OpenLab)),
+            "plan-run" => Route::PlanRun,
+            "plan-files" => Route::Subpage(Subpage::Plan(PlanSource::Files)),
+            name if name.starts_with("plan") => Route::Subpage(Subpage::Plan(PlanSource::Form)),
             name if name.starts_with("autopsy") => {
                 let seed = name.strip_prefix("autopsy-").and_then(|seed| seed.parse().ok());
                 Route::Subpage(Subpage::ImportPage(ImportPage::Autopsy(seed.unwrap_or(1))))
@@ -121,9 +135,12 @@ impl Route {
             Route::Subpage(Subpage::MakeSet) => "make-set".into(),
             Route::Subpage(Subpage::Mark) => "mark".into(),
             Route::Subpage(Subpage::ImportPage(ImportPage::Import)) => "import".into(),
-            Route::Subpage(Subpage::ImportPage(ImportPage::WeakPoints)) => "weak-points".into(),
+            Route::Subpage(Subpage::Plan(PlanSource::Form)) => "plan".into(),
+            Route::Subpage(Subpage::Plan(PlanSource::OpenLab)) => "plan-lab".into(),
+            Route::Subpage(Subpage::Plan(PlanSource::Files)) => "plan-files".into(),
             Route::Subpage(Subpage::ImportPage(ImportPage::Autopsy(seed))) => format!("autopsy-{seed}"),
             Route::Imported => "imported".into(),
+            Route::PlanRun => "plan-run".into(),
             Route::Lesson(name) => format!("lesson-{name}"),
             Route::Guests => "guests".into(),
             Route::Cloud => "cloud".into(),
@@ -216,6 +233,9 @@ mod tests {
             ("#autopsy", Route::Subpage(Subpage::ImportPage(ImportPage::Autopsy(1)))),
             ("#autopsy-42", Route::Subpage(Subpage::ImportPage(ImportPage::Autopsy(42)))),
             ("#exam-7-chapters-1-2", Route::Subpage(Subpage::Exam)),
+            ("#plan&hosts=5", Route::Subpage(Subpage::Plan(PlanSource::Form))),
+            ("#plan-files", Route::Subpage(Subpage::Plan(PlanSource::Files))),
+            ("#weak-points", Route::Subpage(Subpage::Plan(PlanSource::OpenLab))),
             ("#figure-quorum&cut=2", Route::Figure("figure-quorum&cut=2".into())),
             ("#hosts-65", Route::Front),
             ("#model-card", Route::Front),

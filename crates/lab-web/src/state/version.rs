@@ -21,6 +21,7 @@ pub(crate) fn oldest_version(lab: &Lab) -> (Option<WindowsVersion>, &'static str
         Route::Imported => {
             (None, "To change the version, correct it on the page Your cluster and build the lab again.")
         }
+        Route::PlanRun => (None, "To change the version, go back to the plan."),
         Route::Link(_) => {
             (None, "You cannot change the version here, because a link replays a run as it was recorded.")
         }

@@ -49,9 +49,13 @@ pub(crate) fn drop_zone<T: Content>(class: &'static str, onread: Callback<Files<
     html! { <div {class} {ondragover} {ondrop}>{ inside }</div> }
 }
 
+/// A copy of the list, which the browser empties when its field is reset.
+pub(crate) fn files_of(list: &FileList) -> Vec<File> {
+    (0..list.length()).filter_map(|at| list.get(at)).collect()
+}
+
 fn read_all<T: Content>(list: Option<FileList>, onread: Callback<Files<T>>) {
-    let files: Vec<File> =
-        list.iter().flat_map(|list| (0..list.length()).filter_map(|at| list.get(at))).collect();
+    let files = list.as_ref().map(files_of).unwrap_or_default();
     yew::platform::spawn_local(async move {
         let mut all = Vec::new();
         for file in files {

@@ -4,17 +4,19 @@ use gloo::events::{EventListener, EventListenerOptions};
 use lab_import::FileReport;
 use lab_rehearsal::exercise::Incident;
 use wasm_bindgen::JsCast;
-use web_sys::{DataTransfer, Element, FileList, HtmlInputElement};
+use web_sys::{DataTransfer, Element, File, FileList, HtmlInputElement};
 use yew::prelude::*;
 
 use super::page::Import;
-use super::reading::{InputFile, read};
+use super::reading::{InputFile, read, read_and_reply};
 use super::{button, write_state};
+use crate::state::imported::Reply;
 use crate::state::route::{self, ImportPage, Route, Subpage};
 use crate::widget::button::Button;
 use crate::widget::form::value;
 use crate::widget::icon::Icon;
 use crate::widget::status::{Mark, dot};
+use crate::widget::upload;
 
 /// The exercises count from 1, so the example gives none of them away.
 const EXAMPLE_SEED: u64 = 0;
@@ -48,11 +50,15 @@ fn receive(event: &Event, carrier: &str) -> Option<()> {
 }
 
 fn add_files(list: &FileList) {
-    let chosen = (0..list.length()).filter_map(|at| list.get(at));
-    read(|files| {
+    add_and_reply(upload::files_of(list), None);
+}
+
+pub(super) fn add_and_reply(chosen: Vec<File>, reply: Option<Reply>) {
+    let add = |files: &mut Vec<InputFile>| {
         files.retain(|file| !file.is_example);
-        files.extend(chosen.map(|file| InputFile::new(file.name(), file.into())));
-    });
+        files.extend(chosen.into_iter().map(|file| InputFile::new(file.name(), file.into())));
+    };
+    read_and_reply(add, reply);
 }
 
 fn add_text(text: &str) {

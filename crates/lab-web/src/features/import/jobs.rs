@@ -1,10 +1,9 @@
-//! Building, reporting and replaying as long work with progress and Cancel.
+//! Building and replaying as long work with progress and Cancel.
 
 use std::ops::ControlFlow::{self, Break, Continue};
 
 use lab_design::Building;
 use lab_rehearsal::replay::{Replay, Replaying};
-use lab_rehearsal::report::{Report, Reporting};
 use lab_session::Session;
 use yew::prelude::*;
 
@@ -46,7 +45,7 @@ impl<T> Job for Steps<T> {
 }
 
 /// Builds the lab of the plan.
-pub(super) fn build(then: fn(Result<Session, String>)) {
+pub(super) fn build(then: impl FnOnce(Result<Session, String>) + 'static) {
     build_from(read_state(|state| state.import.plan.begin()), then);
 }
 
@@ -57,23 +56,13 @@ pub(super) fn build_for_replay(then: fn(Result<Session, String>)) {
     build_from(plan.begin(), then);
 }
 
-fn build_from(mut work: Building, then: fn(Result<Session, String>)) {
+fn build_from(mut work: Building, then: impl FnOnce(Result<Session, String>) + 'static) {
     let step = move || {
         let Some(built) = work.advance() else { return Continue(work.permille()) };
         write_state(|state| state.import.not_taken = work.refused().to_vec());
         Break(built)
     };
     start("Building your cluster", step, move |built| then(built.and_then(|lab| lab)));
-}
-
-pub(super) fn report(begun: Result<Reporting, String>, then: fn(Result<Report, String>)) {
-    match begun {
-        Ok(mut work) => {
-            let step = move || work.advance().map_or_else(|| Continue(work.permille()), Break);
-            start("Trying the failures", step, then);
-        }
-        Err(why) => then(Err(why)),
-    }
 }
 
 pub(super) fn replay(begun: Result<Replaying, String>, then: fn(Result<Replay, String>)) {

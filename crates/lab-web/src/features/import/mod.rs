@@ -1,10 +1,11 @@
-//! The user's own cluster: its files, plan, weak points and incident, and incidents to practise on.
+//! The user's own cluster: its files, plan and incident, and incidents to practise on.
 //!
 //! The state outlives the page, so that the files are still there after a visit to the lab. It is never
 //! written to storage.
 
 mod exercise;
 mod files;
+mod for_plan;
 mod incident;
 mod incidents;
 mod jobs;
@@ -13,12 +14,12 @@ mod page;
 mod pager;
 mod plan;
 mod reading;
-mod report;
 
 use lab_import::{Findings, Source};
 use lab_session::Session;
 use yew::prelude::*;
 
+pub(crate) use self::for_plan::answer_plan;
 use crate::platform::dom;
 use crate::state::lab::Lab;
 use crate::state::opening::EnterLab;
@@ -32,10 +33,6 @@ struct State {
     shown: Option<ImportPage>,
     enter: Option<EnterLab>,
     import: page::Import,
-    /// The report on the open lab.
-    report: jobs::Pending<lab_rehearsal::report::Report>,
-    /// A report is shown, printed and saved with neutral names.
-    hides_names: bool,
     autopsy: Option<exercise::Autopsy>,
     pages: pager::Pages,
     /// The result of the last attempt to save a file.
@@ -55,8 +52,7 @@ pub(crate) fn show(subpage: Subpage, enter: EnterLab) {
         state.shown.replace(own)
     });
     match own {
-        ImportPage::Import => (),
-        ImportPage::WeakPoints => report::of_open_lab(),
+        ImportPage::Import => page::start_pending_work(),
         ImportPage::Autopsy(seed) => exercise::begin(seed),
     }
     crate::platform::dom::show_screen("own");
@@ -73,7 +69,6 @@ fn Frame() -> Html {
     use_effect(|| read_state(|state| state.focus.take()).into_iter().for_each(dom::focus_id));
     let (title, body) = read_state(|state| match state.shown {
         None | Some(ImportPage::Import) => ("Your cluster".to_owned(), page::view(state)),
-        Some(ImportPage::WeakPoints) => ("Weak points".to_owned(), report::page(state)),
         Some(ImportPage::Autopsy(seed)) => (format!("Autopsy of incident {seed}"), exercise::view(state)),
     });
     let has_log = read_state(|state| state.shown == Some(ImportPage::Import) && state.import.has_log());
@@ -81,7 +76,7 @@ fn Frame() -> Html {
         <div class={classes!("front", "sheet", "own", has_log.then_some("is-wide"))}>
             <header class="front-bar">
                 { crate::widget::icon::mark() }<a class="name" href="#">{ "Wolfpack" }</a>
-                <nav aria-label="Pages"><a href="#import">{ "Import" }</a><a href="#autopsy">{ "Autopsy" }</a><a href="docs/import.html" target="_blank">{ "Help" }</a></nav>
+                <nav aria-label="Pages"><a href="#import">{ "Import" }</a><a href="#plan">{ "Plan" }</a><a href="#autopsy">{ "Autopsy" }</a><a href="docs/import.html" target="_blank">{ "Help" }</a></nav>
             </header>
             <main><h1 id="own-title" tabindex="-1">{ title.clone() }</h1><div key={title} class="stack">{ body }</div></main>
         </div>

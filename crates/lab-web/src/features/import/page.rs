@@ -1,4 +1,4 @@
-//! The import page: what was read, and the three ways to look at it.
+//! The import page: what was read, and the ways to look at it.
 
 use lab_import::Findings;
 use lab_import::inventory::Problem;
@@ -6,16 +6,17 @@ use lab_import::log::Log;
 use lab_import::story::{Incident, Lead, Story, explain, incidents};
 use lab_rehearsal::plan::{Entry, Plan};
 use lab_rehearsal::replay::{Replay, Replaying};
-use lab_rehearsal::report::Report;
 use yew::prelude::*;
 
 use super::jobs::{self, Pending};
 use super::log::{self, Viewer};
-use super::reading::{InputFile, read};
+use super::reading::{InputFile, read, read_cluster};
 use super::{
-    State, button, files, incident, open_lab, plan, primary, read_state, report, switch, write_state,
+    State, button, files, for_plan, incident, open_lab, plan, primary, read_state, switch, write_state,
 };
 use crate::platform::job;
+use crate::state::imported::Clusters;
+use crate::widget::button::Button;
 use crate::widget::form::outcome;
 
 /// A longer log is freed before the files are read again, because two of them may not fit in a tab.
@@ -25,7 +26,6 @@ const KEPT_LINES_MAX: usize = 500_000;
 enum View {
     #[default]
     Plan,
-    Report,
     Incident,
 }
 
@@ -52,6 +52,7 @@ pub(super) struct Import {
     pub(super) pasted: Option<String>,
     pub(super) error: String,
     pub(super) findings: Findings,
+    pub(super) clusters: Clusters,
     /// The worst comes first.
     pub(super) incidents: Vec<Incident>,
     /// The incident that the story, the viewer and the replay show; `None` for the whole log.
@@ -71,13 +72,19 @@ pub(super) struct Import {
     pub(super) query: String,
     pub(super) only_doubts: bool,
     pub(super) replay: Pending<Replay>,
-    report: Pending<Report>,
     view: View,
 }
 
 impl Import {
     /// Starts again from other files. Corrections stay as long as one of the earlier files does.
-    pub(super) fn replace_files(&mut self, files: Vec<InputFile>, findings: Findings, log: Log) {
+    pub(super) fn replace_files(
+        &mut self,
+        files: Vec<InputFile>,
+        mut findings: Findings,
+        log: Log,
+        cluster: Option<&str>,
+    ) {
+        let clusters = Clusters::choose(&mut findings, cluster.or(self.clusters.chosen()));
         let continues = files.iter().any(|new| self.files.iter().any(|old| old.blob == new.blob));
         let is_blank = findings.inventory.rows.is_empty() && findings.events.is_empty();
         let plan = if is_blank { Plan::default() } else { Plan::of(&findings) };
@@ -85,7 +92,17 @@ impl Import {
         let (wrong_now, not_checked) = (findings.wrong_now(), findings.not_checked());
         let before = std::mem::replace(
             self,
-            Import { files, findings, plan, wrong_now, not_checked, incidents, viewer, ..Import::default() },
+            Import {
+                files,
+                findings,
+                clusters,
+                plan,
+                wrong_now,
+                not_checked,
+                incidents,
+                viewer,
+                ..Import::default()
+            },
         );
         self.pasted = before.pasted;
         before.corrections.into_iter().filter(|_| continues).for_each(|it| self.correct(it));
@@ -146,7 +163,7 @@ impl Import {
         self.corrections.push(new);
         self.wrong_now = self.plan.wrong_now(&self.findings);
         self.not_taken.clear();
-        (self.report, self.replay) = (None, None);
+        self.replay = None;
     }
 
     pub(super) fn correction(&self, entry: &Entry) -> Option<&Correction> {
@@ -174,22 +191,16 @@ pub(super) fn choose_incident(chosen: Option<usize>) {
 pub(super) fn start_pending_work() {
     job::cancel();
     log::start_work();
-    let (view, has_report, needs_replay) = write_state(|State { import, .. }| {
-        import.report.take_if(|it| it.is_err());
+    let needs_replay = write_state(|State { import, .. }| {
         import.replay.take_if(|it| it.is_err());
-        (import.view, import.report.is_some(), import.replay.is_none() && import.can_replay())
+        import.view == View::Incident && import.replay.is_none() && import.can_replay()
     });
-    match view {
-        View::Report if !has_report => jobs::build(|lab| {
-            let begun = lab.and_then(|lab| report::of_import(&lab));
-            jobs::report(begun, |report| write_state(|state| state.import.report = Some(report)));
-        }),
-        View::Incident if needs_replay => jobs::build_for_replay(|lab| {
+    if needs_replay {
+        jobs::build_for_replay(|lab| {
             let begun =
                 read_state(|State { import, .. }| Replaying::new(lab?, &import.findings, &import.story));
             jobs::replay(begun, |replay| write_state(|state| state.import.replay = Some(replay)));
-        }),
-        View::Plan | View::Report | View::Incident => (),
+        });
     }
 }
 
@@ -201,10 +212,14 @@ fn build_lab() {
             crate::state::page::current_page()
                 .inspect(|page| page.report_changes(&read_state(|state| state.import.not_taken.clone())));
         }
-        Err(why) => write_state(|state| {
-            state.import.error = why;
-            state.focus.set(Some("own-trouble"));
-        }),
+        Err(why) => show_error(why),
+    });
+}
+
+pub(super) fn show_error(why: String) {
+    write_state(|state| {
+        state.import.error = why;
+        state.focus.set(Some("own-trouble"));
     });
 }
 
@@ -229,17 +244,17 @@ pub(super) fn view(state: &State) -> Html {
             } else if !import.has_plan() {
                 if import.has_log() { <div id="own-result" class="stack">{ incident::view(state) }</div> }
             } else {
+                { import.clusters.select(Callback::from(|name| read_cluster(name, None))) }
                 { plan::questions(import) }
                 <div id="own-result" class="stack">
                     <div class="own-tools own-views">
                         { tab("What was read", View::Plan) }
-                        { tab("Weak points", View::Report) }
                         if import.has_log() { { tab("The night", View::Incident) } }
+                        { Button { class: "own-end", ..button("Plan this cluster", for_plan::open_plan) }.html() }
                         { primary(button("Build the lab", build_lab)) }
                     </div>
                     { match import.view {
                         View::Plan => plan::tables(state),
-                        View::Report => report::view(state, &import.report, start_pending_work),
                         View::Incident => incident::view(state),
                     } }
                     { plan::notes(state, "Settings that the lab could not apply", &import.not_taken) }

@@ -8,8 +8,9 @@ use wasm_bindgen_futures::JsFuture;
 use web_sys::Blob;
 
 use super::page::start_pending_work;
-use super::{State, read_state, write_state};
+use super::{State, for_plan, read_state, write_state};
 use crate::platform::job::{self, Job, Progress, Slice};
+use crate::state::imported::Reply;
 
 /// Bytes requested from the browser at a time.
 const FETCH_BYTES: f64 = 4_194_304.0;
@@ -60,10 +61,27 @@ struct Reading {
     fed: usize,
     fed_of_all: f64,
     unreadable: Vec<usize>,
+    /// `None`: the cluster that was chosen before.
+    cluster: Option<String>,
+    /// The plan page waits for these files.
+    reply: Option<Reply>,
 }
 
 /// Changes the list of files and reads them all, because each may complete or contradict the others.
 pub(super) fn read(edit: impl FnOnce(&mut Vec<InputFile>)) {
+    read_and_reply(edit, None);
+}
+
+pub(super) fn read_and_reply(edit: impl FnOnce(&mut Vec<InputFile>), reply: Option<Reply>) {
+    start(edit, Reading { reply, ..Reading::default() });
+}
+
+/// The findings hold only the chosen cluster, so another one needs the files again.
+pub(super) fn read_cluster(name: String, reply: Option<Reply>) {
+    start(|_| (), Reading { cluster: Some(name), reply, ..Reading::default() });
+}
+
+fn start(edit: impl FnOnce(&mut Vec<InputFile>), reading: Reading) {
     let mut files =
         read_state(|state| state.import.being_read.as_ref().unwrap_or(&state.import.files).clone());
     edit(&mut files);
@@ -72,7 +90,7 @@ pub(super) fn read(edit: impl FnOnce(&mut Vec<InputFile>)) {
         (import.being_read, import.error) = (Some(files.clone()), String::new());
         import.free_large_log();
     });
-    job::start(Box::new(Reading { files, ..Reading::default() }));
+    job::start(Box::new(Reading { files, ..reading }));
 }
 
 impl Reading {
@@ -133,7 +151,7 @@ impl Job for Reading {
     }
 
     fn finish(self: Box<Self>) {
-        let Reading { reader, files, unreadable, .. } = *self;
+        let Reading { reader, files, unreadable, cluster, reply, .. } = *self;
         let (mut findings, log) = reader.finish_with_log();
         for (at, file) in findings.files.iter_mut().enumerate() {
             if unreadable.contains(&at) {
@@ -143,9 +161,12 @@ impl Job for Reading {
         write_state(|state| {
             state.focus.set(Some(if files.is_empty() { "own-title" } else { "own-files" }));
             state.pages.clear();
-            state.import.replace_files(files, findings, log);
+            state.import.replace_files(files, findings, log, cluster.as_deref());
         });
-        start_pending_work();
+        match reply {
+            Some(reply) => for_plan::build(reply),
+            None => start_pending_work(),
+        }
     }
 
     fn cancel(self: Box<Self>) {

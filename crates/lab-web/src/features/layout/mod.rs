@@ -11,7 +11,7 @@ use crate::state::store::{Store, use_store};
 use crate::state::ui::{Dialog, PanelPlace, Part, Theme, UiState};
 use crate::widget::button::Button;
 use crate::widget::form::{option, value};
-use crate::widget::icon::Icon;
+use crate::widget::icon::{Icon, icon};
 
 const PLACES: [(Option<Place>, &str, &str); 3] = [
     (Some(Place::Centre), "centre", "in the middle"),
@@ -66,6 +66,7 @@ fn more_tools() -> Html {
             { on("Find", Icon::Find, "in-bar", |page| page.run_shortcut(Shortcut::Palette)) }
             { on("Help", Icon::Help, "in-bar", |page| page.run_shortcut(Shortcut::Help)) }
             { on("New cluster", Icon::Cluster, "new-cluster", |page| page.ui.write(|ui| ui.dialog = Some(Dialog::Chooser))) }
+            <a class="button to-report" href="#plan-lab">{ icon(Icon::Chart) }{ "Plan this cluster" }</a>
             { on("Redo", Icon::Redo, "", |page| page.run_shortcut(Shortcut::Redo)) }
             { on("Step", Icon::Step, "", |page| page.run_shortcut(Shortcut::Step)) }
             { on("Export", Icon::Export, "", |page| page.ui.write(|ui| ui.dialog = Some(Dialog::Export))) }

@@ -31,7 +31,8 @@ const WORLDS: [(&str, &str); 19] = [
     ("Open: 16 hosts, 64 LUNs, 200 VMs", "hosts-16"),
     ("Open: 64 hosts, 64 LUNs, 8,000 VMs", "hosts-64"),
     ("Your cluster: import its files and logs", "import"),
-    ("Weak points of this lab: the report", "weak-points"),
+    ("Plan a cluster: patching, failures and sizing", "plan"),
+    ("Plan this lab: patching, sizing and weak points", "plan-lab"),
     ("Autopsy: find the cause of an incident", "autopsy"),
 ];
 

@@ -49,7 +49,7 @@ pub(crate) fn Quorum() -> Html {
                 <p class="sub">{ "Assigned: the vote that the administrator gave the node. Current: the vote that counts now. The rule in the last column explains it." }</p>
                 { table(&view) }
             </section>
-            <p class="to-report"><a class="button" href="#weak-points">{ "Report the weak points" }</a></p>
+            <p class="to-report"><a class="button" href="#plan-lab">{ "Plan this cluster" }</a></p>
         </div>
     }
 }

@@ -30,7 +30,7 @@ pub(crate) fn export(onscript: fn(())) -> Html {
                 { script_button(onscript) }
                 { save("Report", |lab| ("wolfpack-report-simulated.md".into(), "text/markdown", report::markdown(lab))) }
                 { link_button(Sharing::default()) }
-                <a class="button to-report" href="#weak-points">{ "Weak points" }</a>
+                <a class="button to-report" href="#plan-lab">{ "Plan this cluster" }</a>
             </div>
             <table class="table">
                 <caption class="unseen">{ "Series" }</caption>

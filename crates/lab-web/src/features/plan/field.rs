@@ -1,0 +1,136 @@
+//! The controls of the form. The planner reads and checks every value.
+
+use lab_planner::{Options, field};
+use yew::prelude::*;
+
+use super::edit_plan;
+use super::model::Plan;
+use crate::widget::form::{option, value};
+
+fn label_of(key: &str) -> &'static str {
+    field(key).map_or("", |field| field.label)
+}
+
+/// A field whose text is applied on Enter, or when it loses the focus.
+pub(super) fn text_field(
+    plan: &Plan,
+    name: &str,
+    label: &str,
+    text: &str,
+    apply: impl Fn(&mut Plan, &str) -> Result<(), String> + 'static,
+) -> Html {
+    let draft = plan.draft(name);
+    let is_refused = draft.is_some_and(|draft| draft.error.is_some());
+    let oninput = {
+        let name = name.to_owned();
+        move |event: InputEvent| edit_plan(|plan| plan.set_draft(&name, &value(&event), None))
+    };
+    let onchange = {
+        let name = name.to_owned();
+        move |event: Event| {
+            let text = value(&event);
+            edit_plan(|plan| plan.commit(&name, &text, |plan| apply(plan, text.trim())));
+        }
+    };
+    // Text that is typed and then deleted again sends no `change`.
+    let onblur = |_| edit_plan(|plan| plan.remove_drafts(|draft| draft.error.is_none()));
+    html! {
+        <input id={format!("plan-{name}")} class="field" aria-label={label.to_owned()} spellcheck="false" autocomplete="off"
+            aria-invalid={is_refused.then_some("true")} aria-describedby={is_refused.then(|| format!("plan-{name}-error"))}
+            value={draft.map_or_else(|| with_space(text), |draft| draft.text.clone())} {oninput} {onchange} {onblur} />
+    }
+}
+
+/// Why the text of a field was refused.
+pub(super) fn error(plan: &Plan, name: &str) -> Html {
+    let why = plan.draft(name).and_then(|draft| draft.error.as_ref());
+    html! { if let Some(why) = why { <p id={format!("plan-{name}-error")} class="plan-error" role="alert">{ why }</p> } }
+}
+
+/// `384GB` as `384 GB`, and `5m` as `5 min`.
+fn with_space(text: &str) -> String {
+    match text.find(char::is_alphabetic).map(|unit| text.split_at(unit)) {
+        Some((number, "m")) => format!("{number} min"),
+        Some((number, unit)) => format!("{number} {unit}"),
+        None => text.to_owned(),
+    }
+}
+
+/// A bare number gets the unit that its field usually shows.
+pub(super) fn with_unit(text: &str, unit: &str) -> String {
+    if text.ends_with(|last: char| last.is_ascii_digit()) { format!("{text}{unit}") } else { text.to_owned() }
+}
+
+/// A label and a text field for one option, above an optional slider.
+pub(super) fn typed_option(plan: &Plan, key: &'static str, unit: &'static str, slider: Html) -> Html {
+    let apply = move |plan: &mut Plan, text: &str| plan.set_value(key, &with_unit(text, unit));
+    html! {
+        <div class="plan-field">
+            <label for={format!("plan-{key}")}>{ label_of(key) }</label>
+            { text_field(plan, key, label_of(key), &plan.value(key), apply) }
+            { slider }
+            { error(plan, key) }
+        </div>
+    }
+}
+
+/// The slider offers the usual values, and stands at the one that is nearest to `current`.
+pub(super) fn slider(
+    plan: &Plan,
+    key: &'static str,
+    unit: &'static str,
+    stops: &'static [u64],
+    current: u64,
+) -> Html {
+    let nearest = (0..stops.len()).min_by_key(|index| stops[*index].abs_diff(current)).unwrap_or(0);
+    let oninput = move |event: InputEvent| {
+        if let Some(stop) = value(&event).parse().ok().and_then(|index: usize| stops.get(index)) {
+            edit_plan(|plan| plan.drag_value(key, &format!("{stop}{unit}")));
+        }
+    };
+    // A drag that ends where it began sends no `change`.
+    html! {
+        <input type="range" min="0" max={(stops.len() - 1).to_string()} value={nearest.to_string()} aria-label={label_of(key)}
+            aria-valuetext={with_space(&plan.value(key))} {oninput} onchange={|_| edit_plan(Plan::end_drag)}
+            onblur={|_| edit_plan(Plan::end_drag)} />
+    }
+}
+
+fn on_choice(key: &'static str) -> Callback<Event> {
+    Callback::from(move |event: Event| {
+        let word = value(&event);
+        edit_plan(|plan| plan.commit(key, &word, |plan| plan.set_value(key, &word)));
+    })
+}
+
+/// All choices side by side.
+pub(super) fn segments(plan: &Plan, key: &'static str) -> Html {
+    let chosen = plan.value(key);
+    let choice = |(word, label): &(&'static str, &'static str)| {
+        html! {
+            <label>
+                <input type="radio" name={key} value={*word} checked={*word == chosen} onchange={on_choice(key)} />
+                <span>{ *label }</span>
+            </label>
+        }
+    };
+    html! {
+        <div class="plan-field" role="radiogroup" aria-label={label_of(key)}>
+            <span aria-hidden="true">{ label_of(key) }</span>
+            <div class="segments">{ for field(key).iter().flat_map(|field| field.choices).map(choice) }</div>
+        </div>
+    }
+}
+
+/// A list of the words that the planner accepts for this option.
+pub(super) fn list(plan: &Plan, key: &'static str, words: &[&str]) -> Html {
+    let chosen = plan.value(key);
+    let accepted = words.iter().filter(|word| Options::default().set(key, word).is_ok());
+    let choices = accepted.map(|word| option(word, &with_space(word), *word == chosen));
+    html! {
+        <label class="plan-field">
+            <span>{ label_of(key) }</span>
+            <select class="field" onchange={on_choice(key)}>{ for choices }</select>
+        </label>
+    }
+}

@@ -1,0 +1,145 @@
+//! The report: three answers, and the sections below them.
+
+use std::rc::Rc;
+
+use lab_planner::{Action, Answer, Row, Section, Tone, Topic};
+use lab_text::unbroken;
+use yew::prelude::*;
+
+use super::chart::PlanChart;
+use super::model::{Plan, Status};
+use super::{apply_options, button, edit_plan, focus_answers, runs};
+use crate::widget::status::{Mark, dot};
+use crate::widget::table::table;
+
+pub(super) fn answers(plan: &Plan) -> Html {
+    let answers = plan.report.as_ref().map_or(&[][..], |report| &report.answers);
+    let spoken = answers.iter().map(|answer| format!("{}: {}. ", answer.question, answer.value));
+    let body = match &plan.status {
+        Status::Failed(why) => failure(plan, why),
+        Status::Cancelled if answers.is_empty() => {
+            html! { <p class="card empty">{ "There are no answers yet." }</p> }
+        }
+        _ if answers.is_empty() => html! { <p class="card empty">{ "Simulating your cluster…" }</p> },
+        _ => answers.iter().map(|answer| answer_card(plan, answer)).collect(),
+    };
+    html! {
+        <section id="plan-answers" class="plan-answers" aria-label="Answers" tabindex="-1">
+            <div>{ body }</div>
+            <p class="unseen" role="status">{ spoken.collect::<String>() }</p>
+        </section>
+    }
+}
+
+fn failure(plan: &Plan, why: &str) -> Html {
+    let undo = || {
+        edit_plan(Plan::undo);
+        focus_answers();
+    };
+    html! {
+        <div class="card plan-failure">
+            <h2>{ dot(Mark::Bad) }{ "This cluster cannot be planned" }</h2>
+            <p role="alert">{ why }</p>
+            if plan.can_undo() { { button("Undo the last change", undo).html() } }
+        </div>
+    }
+}
+
+fn answer_card(plan: &Plan, answer: &Answer) -> Html {
+    let mark = match answer.tone {
+        Tone::Good => Mark::Ok,
+        Tone::Warning => Mark::Warn,
+        Tone::Bad => Mark::Bad,
+    };
+    let earlier =
+        plan.earlier_answers.iter().find(|it| it.question == answer.question && it.value != answer.value);
+    let open = answer.moment.clone().map(|moment| action_button(&Action::Open(moment), answer.question));
+    html! {
+        <div class={classes!("card", "plan-answer", mark.class())} inert={plan.is_outdated}>
+            <h2>{ answer.question }</h2>
+            <p class="plan-value">{ dot(mark) }<strong>{ &answer.value }</strong></p>
+            <p>{ unbroken(&answer.detail) }</p>
+            <div class="plan-answer-foot">
+                <span class="quiet">{ for earlier.map(|earlier| format!("Before: {}", earlier.value)) }</span>
+                { for open }
+            </div>
+        </div>
+    }
+}
+
+/// `subject` tells the buttons apart for a screen reader.
+fn action_button(action: &Action, subject: &str) -> Html {
+    let (label, class) = match action {
+        Action::Open(_) => ("Show the run", "as-link"),
+        Action::Try(_) => ("Try it", "button"),
+    };
+    let action = action.clone();
+    let onclick = move |_| match &action {
+        Action::Open(moment) => runs::open(moment),
+        Action::Try(options) => apply_options((**options).clone()),
+    };
+    html! { <button type="button" {class} aria-label={format!("{label}: {subject}")} {onclick}>{ label }</button> }
+}
+
+pub(super) fn sections(plan: &Plan) -> Html {
+    let shown = plan.sections.iter().filter(|_| !matches!(plan.status, Status::Failed(_)));
+    let cards = shown.map(|(section, is_current)| {
+        html! { <SectionCard key={section.topic as u8} section={section.clone()} is_current={*is_current} /> }
+    });
+    html! { <div class="plan-sections">{ for cards }</div> }
+}
+
+#[derive(Properties, PartialEq)]
+struct SectionProps {
+    section: Rc<Section>,
+    is_current: bool,
+}
+
+#[component]
+fn SectionCard(SectionProps { section, is_current }: &SectionProps) -> Html {
+    let is_half =
+        matches!(section.topic, Topic::Memory | Topic::Remedies | Topic::Sizing | Topic::Processors);
+    html! {
+        <section class={classes!("card", "plan-section", is_half.then_some("is-half"))} aria-label={section.title} inert={!is_current}>
+            <h2>{ section.title }</h2>
+            <div class="plan-sentences">{ for section.sentences.iter().map(|it| html! { <p>{ unbroken(it) }</p> }) }</div>
+            if let Some(spec) = &section.chart { <PlanChart spec={spec.clone()} /> }
+            { rows(section) }
+        </section>
+    }
+}
+
+fn rows(section: &Section) -> Html {
+    if section.rows.is_empty() {
+        return Html::default();
+    }
+    if section.topic == Topic::Remedies {
+        return html! { <ul class="plan-remedies">{ for section.rows.iter().map(remedy) }</ul> };
+    }
+    let has_actions = section.rows.iter().any(|row| row.action.is_some());
+    let columns: Vec<&str> =
+        section.columns.iter().copied().chain(has_actions.then_some("In the lab")).collect();
+    let row = |row: &Row| {
+        html! {
+            <tr>
+                { for row.cells.iter().map(|cell| html! { <td>{ unbroken(cell) }</td> }) }
+                if has_actions { <td class="plan-action">{ row_button(row) }</td> }
+            </tr>
+        }
+    };
+    table(section.title, &columns, section.rows.iter().map(row).collect())
+}
+
+fn remedy(row: &Row) -> Html {
+    html! {
+        <li>
+            <div>{ for row.cells.iter().map(|cell| html! { <p>{ unbroken(cell) }</p> }) }</div>
+            { row_button(row) }
+        </li>
+    }
+}
+
+fn row_button(row: &Row) -> Html {
+    let subject = row.cells.first().map_or("", String::as_str);
+    row.action.iter().map(|action| action_button(action, subject)).collect()
+}
