@@ -1,9 +1,10 @@
-//! Imports an administrator's files as a lab, a report and an explained incident. Also tests the autopsy.
+//! Imports an administrator's files as a lab, a plan and an explained incident. Also tests the autopsy.
 
 use lab_tests::browser::{Tab, in_browser};
 use serde_json::json;
 
 use crate::helpers::{assert_accessible_everywhere, fill, press};
+use crate::plan::wait_for_plan;
 
 const NODES: (&str, &str) = ("nodes.csv", "Name,Id,State,NodeWeight\nOAK,1,Up,1\nELM,2,Up,1\n");
 const GROUPS: (&str, &str) =
@@ -18,7 +19,7 @@ pub(crate) fn drop_files(tab: &Tab, files: &[(&str, &str)]) {
 }
 
 #[test]
-fn three_files_and_one_answer_give_the_weak_points_and_a_lab_within_four_clicks() {
+fn three_files_and_one_answer_give_a_plan_and_a_lab_within_four_clicks() {
     in_browser(|tab| {
         tab.prefer(false, true);
         tab.goto("#");
@@ -28,28 +29,35 @@ fn three_files_and_one_answer_give_the_weak_points_and_a_lab_within_four_clicks(
         assert_eq!(tab.script("return document.querySelectorAll('.own-question').length", &[]), 1);
         assert_accessible_everywhere(tab);
         tab.css(".own-question button").click();
-        press(tab, "Weak points");
-        assert!(tab.css(".own-report").text().contains("OAK"));
+        press(tab, "Plan this cluster");
+        wait_for_plan(tab);
+        assert!(tab.css(".plan-sections").text().contains("OAK"));
         assert_accessible_everywhere(tab);
 
+        tab.script("history.back()", &[]);
+        tab.find("button", "Build the lab");
         press(tab, "Build the lab");
         tab.wait_for_script("document.getElementById('diagram-host-0')");
         tab.script("location.hash = 'weak-points'", &[]);
         tab.wait_for_text("Back to the lab");
-        assert!(tab.css(".own-report").text().contains("OAK"));
+        wait_for_plan(tab);
+        assert!(tab.css(".plan-sections").text().contains("OAK"));
     });
 }
 
 #[test]
-fn links_exercises_and_reports_of_an_imported_cluster_have_neutral_names_unless_asked() {
+fn links_exercises_and_plans_of_an_imported_cluster_have_neutral_names_unless_asked() {
     in_browser(|tab| {
         tab.goto("#import");
         drop_files(tab, &[VMS, NODES, GROUPS]);
-        press(tab, "Weak points");
+        press(tab, "Plan this cluster");
+        wait_for_plan(tab);
         tab.find("checkbox", "Use neutral names").click();
         tab.wait_for_text("HOST1");
-        assert!(!tab.css(".own-report").text().contains("OAK"));
+        assert!(!tab.css("#planner").text().contains("OAK"));
 
+        tab.script("history.back()", &[]);
+        tab.find("button", "Build the lab");
         press(tab, "Build the lab");
         tab.wait_for_script("document.getElementById('diagram-host-0')");
         press(tab, "Share");

@@ -25,6 +25,7 @@ mod learner;
 mod log_viewer;
 mod offline;
 mod palette_and_layout;
+mod plan;
 mod platform;
 mod remedy;
 mod saving;

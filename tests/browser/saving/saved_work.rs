@@ -254,7 +254,7 @@ fn deleting_all_work_reaches_open_tabs_and_tabs_that_come_back_later() {
 }
 
 #[test]
-fn the_weak_points_survive_a_reload_with_their_lab() {
+fn the_plan_of_a_lab_survives_a_reload_with_that_lab() {
     in_browser(|tab| {
         tab.goto("#free");
         cut_power(tab, 0);
@@ -262,7 +262,7 @@ fn the_weak_points_survive_a_reload_with_their_lab() {
         tab.goto("#weak-points");
         tab.find("link", "Back to the lab");
         tab.reload();
-        tab.css(".own-report");
+        crate::plan::wait_for_plan(tab);
         tab.find("link", "Back to the lab").click();
         assert_eq!(link_of(tab), link);
     });

@@ -53,7 +53,7 @@ pub(crate) struct Clusters {
 impl Clusters {
     /// Reduces the findings to the wanted cluster, or else to the first.
     pub(crate) fn choose(findings: &mut Findings, wanted: Option<&str>) -> Clusters {
-        let all = findings.clusters();
+        let all = findings.clusters().to_vec();
         let chosen = all.iter().position(|cluster| Some(cluster.name.as_str()) == wanted).unwrap_or(0);
         if all.len() > 1 && findings.choose_cluster(&all[chosen].name).is_ok() {
             Clusters { all, chosen }

@@ -5,15 +5,18 @@ use lab_rehearsal::planner_source;
 use lab_session::Session;
 use yew::Callback;
 
-use super::page::{Import, show_error};
-use super::{files, jobs, read_state, reading};
+use super::page::{Import, choose_cluster, show_error};
+use super::{files, jobs, read_state};
 use crate::state::imported::{self, FileSummary, ImportedCluster, Reply, Request};
 use crate::state::route::{self, PlanSource, Route, Subpage};
 
 pub(crate) fn answer_plan(request: Request, reply: Reply) {
     match request {
         Request::AddFiles(chosen) => files::add_and_reply(chosen, Some(reply)),
-        Request::ChooseCluster(name) => reading::read_cluster(name, Some(reply)),
+        Request::ChooseCluster(name) => {
+            choose_cluster(&name);
+            build(reply);
+        }
     }
 }
 

@@ -1,5 +1,7 @@
 //! The import page: what was read, and the ways to look at it.
 
+use std::mem::take;
+
 use lab_import::Findings;
 use lab_import::inventory::Problem;
 use lab_import::log::Log;
@@ -10,7 +12,7 @@ use yew::prelude::*;
 
 use super::jobs::{self, Pending};
 use super::log::{self, Viewer};
-use super::reading::{InputFile, read, read_cluster};
+use super::reading::{InputFile, read};
 use super::{
     State, button, files, for_plan, incident, open_lab, plan, primary, read_state, switch, write_state,
 };
@@ -177,6 +179,17 @@ pub(super) fn correct(entry: &Entry, value: String) {
     start_pending_work();
 }
 
+pub(super) fn choose_cluster(name: &str) {
+    job::cancel();
+    write_state(|State { import, pages, .. }| {
+        pages.clear();
+        import.corrections.clear();
+        let (findings, log) = (take(&mut import.findings), take(&mut import.viewer.log));
+        import.replace_files(import.files.clone(), findings, log, Some(name));
+    });
+    start_pending_work();
+}
+
 pub(super) fn choose_incident(chosen: Option<usize>) {
     job::cancel();
     write_state(|state| {
@@ -244,7 +257,7 @@ pub(super) fn view(state: &State) -> Html {
             } else if !import.has_plan() {
                 if import.has_log() { <div id="own-result" class="stack">{ incident::view(state) }</div> }
             } else {
-                { import.clusters.select(Callback::from(|name| read_cluster(name, None))) }
+                { import.clusters.select(Callback::from(|name: String| choose_cluster(&name))) }
                 { plan::questions(import) }
                 <div id="own-result" class="stack">
                     <div class="own-tools own-views">

@@ -61,8 +61,6 @@ struct Reading {
     fed: usize,
     fed_of_all: f64,
     unreadable: Vec<usize>,
-    /// `None`: the cluster that was chosen before.
-    cluster: Option<String>,
     /// The plan page waits for these files.
     reply: Option<Reply>,
 }
@@ -73,15 +71,6 @@ pub(super) fn read(edit: impl FnOnce(&mut Vec<InputFile>)) {
 }
 
 pub(super) fn read_and_reply(edit: impl FnOnce(&mut Vec<InputFile>), reply: Option<Reply>) {
-    start(edit, Reading { reply, ..Reading::default() });
-}
-
-/// The findings hold only the chosen cluster, so another one needs the files again.
-pub(super) fn read_cluster(name: String, reply: Option<Reply>) {
-    start(|_| (), Reading { cluster: Some(name), reply, ..Reading::default() });
-}
-
-fn start(edit: impl FnOnce(&mut Vec<InputFile>), reading: Reading) {
     let mut files =
         read_state(|state| state.import.being_read.as_ref().unwrap_or(&state.import.files).clone());
     edit(&mut files);
@@ -90,7 +79,7 @@ fn start(edit: impl FnOnce(&mut Vec<InputFile>), reading: Reading) {
         (import.being_read, import.error) = (Some(files.clone()), String::new());
         import.free_large_log();
     });
-    job::start(Box::new(Reading { files, ..reading }));
+    job::start(Box::new(Reading { files, reply, ..Reading::default() }));
 }
 
 impl Reading {
@@ -151,7 +140,7 @@ impl Job for Reading {
     }
 
     fn finish(self: Box<Self>) {
-        let Reading { reader, files, unreadable, cluster, reply, .. } = *self;
+        let Reading { reader, files, unreadable, reply, .. } = *self;
         let (mut findings, log) = reader.finish_with_log();
         for (at, file) in findings.files.iter_mut().enumerate() {
             if unreadable.contains(&at) {
@@ -161,7 +150,7 @@ impl Job for Reading {
         write_state(|state| {
             state.focus.set(Some(if files.is_empty() { "own-title" } else { "own-files" }));
             state.pages.clear();
-            state.import.replace_files(files, findings, log, cluster.as_deref());
+            state.import.replace_files(files, findings, log, None);
         });
         match reply {
             Some(reply) => for_plan::build(reply),

@@ -227,7 +227,7 @@ impl Plan {
         self.sections.retain(|(section, _)| is_awaited(section));
         self.sections
             .extend(report.sections.iter().map(|section| (Rc::new(section.clone()), !self.is_outdated)));
-        self.sections.order_by(|(section, _)| section.topic as u8);
+        self.sections.order_by(|(section, _)| section.topic);
         self.report = Some(report);
     }
 }

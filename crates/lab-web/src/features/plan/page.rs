@@ -78,7 +78,7 @@ fn bar(state: &State) -> Html {
                 <div class="plan-name">
                     <h1 id="plan-title" tabindex="-1">{ report.map_or("Plan", |report| &report.title) }</h1>
                     <p class="quiet">{ report.map_or("", |report| &report.subtitle) }</p>
-                    <p class="plan-printed">{ "Simulated with Wolfpack" }</p>
+                    <p class="plan-printed">{ for report.map(|report| format!("{}. Simulated with Wolfpack.", report.hardware())) }</p>
                 </div>
                 <div class="plan-progress">{ for state.plan().map(progress) }</div>
                 <div class="plan-tools">

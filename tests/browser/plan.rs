@@ -1,0 +1,139 @@
+//! The plan of a cluster: its form, the runs behind its answers, and its files.
+
+use lab_planner::{Options, Planning, Report, Source, rounded_time};
+use lab_tests::browser::{Key, Tab, in_browser};
+use serde_json::json;
+
+use crate::helpers::{WATCH_SAVING, assert_accessible_everywhere, fill, link_of, press, slide, value_of};
+
+/// It survives the loss of one host, but not the loss of another during patching.
+const SMALL: &str = "hosts=3&memory=64GB&cores=16&link=10Gbps&storage=fc&witness=disk&vms=6x16GB";
+
+fn plan_natively(options: &str) -> Report {
+    let options: Options = options.parse().expect("the options are valid");
+    Planning::new(&Source::described(), &options).finish().expect("the cluster can be planned")
+}
+
+pub(crate) fn wait_for_plan(tab: &Tab) {
+    tab.wait_for_script(
+        "document.querySelector('#planner:not([hidden]) .plan-page:not([data-working]) .plan-section')",
+    );
+}
+
+fn open_small_plan(tab: &Tab) {
+    tab.prefer(false, true);
+    tab.goto(&format!("#plan&{SMALL}"));
+    wait_for_plan(tab);
+}
+
+fn enter(tab: &Tab, field: &str, text: &str) {
+    fill(tab, field, text);
+    tab.press(&[Key::Enter]);
+}
+
+/// Waits until the page shows the answers that the planner gives for these options.
+fn expect_answers(tab: &Tab, options: &str) {
+    let values = Vec::from_iter(plan_natively(options).answers.into_iter().map(|answer| answer.value));
+    let script = "return [...document.querySelectorAll('.plan-answer:not([inert]) strong')].map((it) => it.textContent)";
+    tab.wait_until(&format!("the answers are {values:?}"), |tab| tab.script(script, &[]) == json!(values));
+}
+
+#[test]
+fn the_answers_and_the_address_follow_the_controls_and_undo_restores_them() {
+    in_browser(|tab| {
+        open_small_plan(tab);
+        expect_answers(tab, SMALL);
+        assert!(!tab.text().contains("No VM stays off"));
+        assert_accessible_everywhere(tab);
+
+        slide(tab, "Hosts", 1);
+        expect_answers(tab, &format!("{SMALL}&hosts=4"));
+        tab.wait_for_text("No VM stays off");
+        tab.wait_for_script("location.hash.includes('hosts=4')");
+
+        enter(tab, "Memory of a host", "plenty");
+        assert!(tab.css("#plan-memory-error").text().contains("plenty"));
+        tab.prefer(true, true);
+        wait_for_plan(tab);
+        tab.assert_accessible();
+        enter(tab, "Memory of a host", "40");
+        expect_answers(tab, &format!("{SMALL}&hosts=4&memory=40GB"));
+
+        press(tab, "Undo");
+        press(tab, "Undo");
+        expect_answers(tab, SMALL);
+        assert_eq!(value_of(tab, "Memory of a host"), "64 GB");
+    });
+}
+
+#[test]
+fn a_drain_takes_as_long_as_in_the_run_that_it_opens_and_back_returns_to_the_plan() {
+    in_browser(|tab| {
+        open_small_plan(tab);
+        enter(tab, "Network speed", "1");
+        tab.wait_for_script("location.hash.includes('link=1Gbps')");
+        wait_for_plan(tab);
+        let row = "[aria-label='The patch window'] tbody tr";
+        let drain = tab.css(&format!("{row} td:nth-child(2)")).text().replace('\u{a0}', " ");
+
+        tab.css(&format!("{row} button")).click();
+        tab.wait_for_script("document.getElementById('diagram-host-0')");
+        let run = lab_session::link::open(&link_of(tab)).expect("the link is whole").session;
+        let began = run.journal().last().expect("a command starts the patching").at;
+        assert_eq!(rounded_time(run.now().since(began)), drain);
+
+        tab.script("history.back()", &[]);
+        wait_for_plan(tab);
+        assert_eq!(value_of(tab, "Network speed"), "1 Gbps");
+        tab.wait_until("the pressed button has the focus", |tab| {
+            tab.focused().name().starts_with("Show the run")
+        });
+
+        slide(tab, "Moment of the patch window", 3);
+        press(tab, "Open the lab at 3 min");
+        tab.wait_for_script("location.hash === '#plan-run'");
+        let run = lab_session::link::open(&link_of(tab)).expect("the link is whole").session;
+        assert_eq!(rounded_time(run.now().since(began)), "3 min");
+    });
+}
+
+#[test]
+fn vms_that_do_not_fit_get_an_answer_and_a_remedy_that_can_be_tried() {
+    in_browser(|tab| {
+        open_small_plan(tab);
+        enter(tab, "Count of kind 1", "12");
+        tab.wait_for_text("The VMs do not fit");
+        wait_for_plan(tab);
+        assert!(!tab.text().contains("The patch window"));
+        assert_accessible_everywhere(tab);
+
+        press(tab, "Try it");
+        tab.wait_for_text("Patching all hosts");
+        assert_eq!(value_of(tab, "Count of kind 1"), "12");
+    });
+}
+
+#[test]
+fn the_saved_page_is_that_of_the_planner_even_if_it_is_requested_early() {
+    in_browser(|tab| {
+        open_small_plan(tab);
+        tab.script(WATCH_SAVING, &[]);
+        fill(tab, "Hosts", "5");
+        tab.find("button", "Save as HTML").click();
+        let saved = tab
+            .wait_for("the file", |tab| tab.script("return window.saved", &[]).as_str().map(str::to_owned));
+        assert_eq!(saved, plan_natively(&format!("{SMALL}&hosts=5")).html());
+    });
+}
+
+#[test]
+fn a_damaged_address_and_missing_files_each_get_a_sentence() {
+    in_browser(|tab| {
+        tab.goto("#plan-files");
+        tab.wait_for_text("The page does not store your files.");
+        tab.assert_accessible();
+        tab.goto("#plan&hosts=65");
+        tab.wait_for_text("This address is damaged");
+        assert_eq!(value_of(tab, "Hosts"), "4");
+    });
+}
