@@ -2,6 +2,7 @@
 
 use lab_planner::{Options, Planning, Report, Source, rounded_time};
 use lab_tests::browser::{Key, Tab, in_browser};
+use rust_xlsxwriter::Workbook;
 use serde_json::json;
 
 use crate::helpers::{WATCH_SAVING, assert_accessible_everywhere, fill, link_of, press, slide, value_of};
@@ -123,6 +124,74 @@ fn the_saved_page_is_that_of_the_planner_even_if_it_is_requested_early() {
         let saved = tab
             .wait_for("the file", |tab| tab.script("return window.saved", &[]).as_str().map(str::to_owned));
         assert_eq!(saved, plan_natively(&format!("{SMALL}&hosts=5")).html());
+    });
+}
+
+const VINFO: &str = "\
+VM,Powerstate,CPUs,Memory,Cluster,Host
+shop,poweredOn,4,8192,<b>North,oak.example
+ledger,poweredOn,4,16384,<b>North,elm.example
+wiki,poweredOn,2,4096,South,ash.example";
+const VHOST: &str = "\
+Host,Cluster,# Cores,# Memory
+oak.example,<b>North,16,65536
+elm.example,<b>North,16,65536
+ash.example,South,8,32768
+fir.example,South,8,32768
+yew.example,South,8,32768";
+
+fn rvtools_workbook() -> Vec<u8> {
+    let mut workbook = Workbook::new();
+    for (name, table) in [("vInfo", VINFO), ("vHost", VHOST)] {
+        let sheet = workbook.add_worksheet().set_name(name).expect("the name is valid");
+        sheet.write_row_matrix(0, 0, table.lines().map(|line| line.split(','))).expect("the table is small");
+    }
+    workbook.save_to_buffer().expect("it is written to memory")
+}
+
+fn drop_file(tab: &Tab, name: &str, bytes: &[u8]) {
+    let script = "const dataTransfer = new DataTransfer();
+        dataTransfer.items.add(new File([new Uint8Array(arguments[1])], arguments[0]));
+        document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true }))";
+    tab.script(script, &[name.into(), json!(bytes)]);
+}
+
+#[test]
+fn a_workbook_offers_its_clusters_and_its_names_stay_out_of_the_address() {
+    in_browser(|tab| {
+        open_small_plan(tab);
+        let workbook = rvtools_workbook();
+        drop_file(tab, "half.xlsx", &workbook[..workbook.len() / 2]);
+        assert!(tab.css(".plan-notice .is-bad").text().starts_with("half.xlsx: "));
+        expect_answers(tab, SMALL);
+
+        drop_file(tab, "export.xlsx", &workbook);
+        tab.wait_for_text("<b>North (2 hosts, 2 VMs)");
+        wait_for_plan(tab);
+        assert_eq!(value_of(tab, "Memory of a host"), "64 GB");
+        assert_accessible_everywhere(tab);
+
+        tab.css(".plan-source option[value=South]").click();
+        tab.wait_until("the form shows the other cluster", |tab| {
+            tab.css(".plan-name").text().contains("3 hosts, 1 VM")
+        });
+        enter(tab, "Hosts", "2");
+        tab.wait_until("the same VM is on other hosts", |tab| {
+            tab.css(".plan-name").text().contains("2 hosts, 1 VM")
+        });
+        wait_for_plan(tab);
+        assert!(tab.address().ends_with("#plan-files"));
+        press(tab, "Share");
+        let link = value_of(tab, "Link to this plan").to_lowercase();
+        assert!(link.contains("#plan&hosts=2&memory=32gb"), "{link}");
+        assert!(!["south", "ash.", "wiki"].iter().any(|name| link.contains(name)), "{link}");
+        tab.press(&[Key::Escape]);
+
+        press(tab, "Open in the lab");
+        tab.wait_for_text("wiki");
+        assert!(tab.address().ends_with("#plan-run"));
+        tab.script("history.back()", &[]);
+        assert_eq!(value_of(tab, "Hosts"), "2");
     });
 }
 

@@ -13,7 +13,7 @@ use crate::state::{panels, shortcuts};
 use crate::widget::button::Reason;
 
 /// The presets: label and URL fragment.
-const WORLDS: [(&str, &str); 19] = [
+const WORLDS: [(&str, &str); 20] = [
     ("Figure: the memory copy of a live migration", "figure-memory-copy"),
     ("Figure: quorum", "figure-quorum"),
     ("Figure: same failure, other design", "figure-failover"),
