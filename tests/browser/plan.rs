@@ -74,6 +74,7 @@ fn a_drain_takes_as_long_as_in_the_run_that_it_opens_and_back_returns_to_the_pla
         enter(tab, "Network speed", "1");
         tab.wait_for_script("location.hash.includes('link=1Gbps')");
         wait_for_plan(tab);
+        tab.css("[aria-label='The patch window'] summary").click();
         let row = "[aria-label='The patch window'] tbody tr";
         let drain = tab.css(&format!("{row} td:nth-child(2)")).text().replace('\u{a0}', " ");
 
@@ -102,7 +103,7 @@ fn a_drain_takes_as_long_as_in_the_run_that_it_opens_and_back_returns_to_the_pla
 fn vms_that_do_not_fit_get_an_answer_and_a_remedy_that_can_be_tried() {
     in_browser(|tab| {
         open_small_plan(tab);
-        enter(tab, "Count of kind 1", "12");
+        enter(tab, "VMs of kind 1", "12");
         tab.wait_for_text("The VMs do not fit");
         wait_for_plan(tab);
         assert!(!tab.text().contains("The patch window"));
@@ -110,7 +111,7 @@ fn vms_that_do_not_fit_get_an_answer_and_a_remedy_that_can_be_tried() {
 
         press(tab, "Try it");
         tab.wait_for_text("Patching all hosts");
-        assert_eq!(value_of(tab, "Count of kind 1"), "12");
+        assert_eq!(value_of(tab, "VMs of kind 1"), "12");
     });
 }
 

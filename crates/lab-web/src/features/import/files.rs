@@ -8,9 +8,8 @@ use web_sys::{DataTransfer, Element, File, FileList, HtmlInputElement};
 use yew::prelude::*;
 
 use super::page::Import;
-use super::reading::{InputFile, read, read_and_reply};
+use super::reading::{InputFile, read};
 use super::{button, write_state};
-use crate::state::imported::Reply;
 use crate::state::route::{self, ImportPage, Route, Subpage};
 use crate::widget::button::Button;
 use crate::widget::form::value;
@@ -50,15 +49,12 @@ fn receive(event: &Event, carrier: &str) -> Option<()> {
 }
 
 fn add_files(list: &FileList) {
-    add_and_reply(upload::files_of(list), None);
+    read(|files| append(files, upload::files_of(list)));
 }
 
-pub(super) fn add_and_reply(chosen: Vec<File>, reply: Option<Reply>) {
-    let add = |files: &mut Vec<InputFile>| {
-        files.retain(|file| !file.is_example);
-        files.extend(chosen.into_iter().map(|file| InputFile::new(file.name(), file.into())));
-    };
-    read_and_reply(add, reply);
+pub(super) fn append(files: &mut Vec<InputFile>, chosen: Vec<File>) {
+    files.retain(|file| !file.is_example);
+    files.extend(chosen.into_iter().map(|file| InputFile::new(file.name(), file.into())));
 }
 
 fn add_text(text: &str) {

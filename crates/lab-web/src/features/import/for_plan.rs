@@ -3,21 +3,35 @@
 use lab_rehearsal::plan::Origin;
 use lab_rehearsal::planner_source;
 use lab_session::Session;
+use web_sys::File;
 use yew::Callback;
 
 use super::page::{Import, choose_cluster, show_error};
-use super::{files, jobs, read_state};
+use super::reading::{InputFile, read_and_reply};
+use super::{State, files, jobs, read_state};
 use crate::state::imported::{self, FileSummary, ImportedCluster, Reply, Request};
 use crate::state::route::{self, PlanSource, Route, Subpage};
 
 pub(crate) fn answer_plan(request: Request, reply: Reply) {
     match request {
-        Request::AddFiles(chosen) => files::add_and_reply(chosen, Some(reply)),
+        Request::AddFiles(chosen) => add_files(chosen, reply),
         Request::ChooseCluster(name) => {
             choose_cluster(&name);
             build(reply);
         }
     }
+}
+
+/// The plan page cannot remove a file, so new files replace those that could not be read.
+fn add_files(chosen: Vec<File>, reply: Reply) {
+    let edit = |inputs: &mut Vec<InputFile>| {
+        read_state(|State { import, .. }| {
+            let has_problem = |old: &&InputFile| import.findings.files[old.report].problem.is_some();
+            inputs.retain(|input| import.files.iter().filter(has_problem).all(|old| old.blob != input.blob));
+        });
+        files::append(inputs, chosen);
+    };
+    read_and_reply(edit, Some(reply));
 }
 
 pub(super) fn open_plan() {

@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use super::field::{list, segments, slider, typed_option};
 use super::model::Plan;
-use super::{apply_options, rates, sources, vm_kinds};
+use super::{apply_options, rates, results, sources, vm_kinds};
 use crate::widget::button::Button;
 use crate::widget::icon::Icon;
 
@@ -54,7 +54,8 @@ pub(super) fn view(plan: &Plan) -> Html {
     html! {
         <section class="card plan-form" aria-label="Cluster">
             { sources::view(plan) }
-            <div class="plan-group">{ for SCALES.iter().map(scale) }</div>
+            { results::strip(plan) }
+            <div class="plan-group plan-scales">{ for SCALES.iter().map(scale) }</div>
             <div class="plan-group">
                 { segments(plan, "transport") }
                 { segments(plan, "storage") }

@@ -29,8 +29,8 @@ pub(super) fn view(plan: &Plan) -> Html {
     let defaults = Options { rates: Default::default(), measured: None, ..plan.options.clone() };
     html! {
         <>
-            <details class="plan-details">
-                <summary>{ "Assumed rates and times" }</summary>
+            <details id="plan-rates" class="plan-details">
+                <summary id="plan-rates-title">{ "Assumed rates and times" }</summary>
                 <div class="plan-group">
                     <>{ for FIELDS.iter().filter_map(rate) }</>
                     if defaults != plan.options {
@@ -44,6 +44,13 @@ pub(super) fn view(plan: &Plan) -> Html {
             </details>
         </>
     }
+}
+
+/// Unfolds the rates in the form, and moves the focus there.
+pub(super) fn reveal() {
+    dom::set_attribute("plan-rates", "open", "");
+    dom::scroll_into_row("plan-rates");
+    dom::focus_id("plan-rates-title");
 }
 
 fn calibration(plan: &Plan) -> Html {

@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use super::chart::PlanChart;
 use super::model::{Plan, Status};
-use super::{apply_options, button, edit_plan, focus_answers, runs};
+use super::{apply_options, button, edit_plan, focus_answers, rates, runs};
 use crate::widget::status::{Mark, dot};
 use crate::widget::table::table;
 
@@ -45,12 +45,32 @@ fn failure(plan: &Plan, why: &str) -> Html {
     }
 }
 
-fn answer_card(plan: &Plan, answer: &Answer) -> Html {
-    let mark = match answer.tone {
+fn mark_of(answer: &Answer) -> Mark {
+    match answer.tone {
         Tone::Good => Mark::Ok,
         Tone::Warning => Mark::Warn,
         Tone::Bad => Mark::Bad,
+    }
+}
+
+/// The answers in brief. On a narrow screen they stay in sight above the form.
+pub(super) fn strip(plan: &Plan) -> Html {
+    let brief = |answer: &Answer| {
+        html! { <p class={mark_of(answer).class()}><span>{ answer.question }</span><strong>{ &answer.value }</strong></p> }
     };
+    html! {
+        <div class="plan-strip" aria-hidden="true">
+            if let Status::Failed(why) = &plan.status {
+                <p class="plan-error">{ why }</p>
+            } else {
+                <div inert={plan.is_outdated}>{ for plan.report.iter().flat_map(|report| &report.answers).map(brief) }</div>
+            }
+        </div>
+    }
+}
+
+fn answer_card(plan: &Plan, answer: &Answer) -> Html {
+    let mark = mark_of(answer);
     let earlier =
         plan.earlier_answers.iter().find(|it| it.question == answer.question && it.value != answer.value);
     let open = answer.moment.clone().map(|moment| action_button(&Action::Open(moment), answer.question));
@@ -99,12 +119,29 @@ struct SectionProps {
 fn SectionCard(SectionProps { section, is_current }: &SectionProps) -> Html {
     let is_half =
         matches!(section.topic, Topic::Memory | Topic::Remedies | Topic::Sizing | Topic::Processors);
+    // The sentences beside a chart or a figure belong together. Elsewhere each is a point of its own.
+    let paragraphs = if is_half || section.chart.is_some() {
+        vec![section.sentences.join(" ")]
+    } else {
+        section.sentences.clone()
+    };
+    let text = html! { <div class="plan-sentences">{ for paragraphs.iter().map(|it| html! { <p>{ unbroken(it) }</p> }) }</div> };
+    let title = html! { <h2>{ section.title }</h2> };
+    let chart = html! { if let Some(spec) = &section.chart { <PlanChart spec={spec.clone()} /> } };
+    let rows = rows(section);
+    let body = match section.topic {
+        Topic::Patching => {
+            html! { <>{ title }{ text }{ chart }<details><summary>{ "Times of each host" }</summary>{ rows }</details></> }
+        }
+        Topic::ImportAssumptions => html! { <details><summary>{ title }</summary>{ text }{ rows }</details> },
+        Topic::Assumptions => html! {
+            <><div class="card-head">{ title }{ button("Change…", rates::reveal).html() }</div>{ text }{ rows }</>
+        },
+        _ => html! { <>{ title }{ text }{ chart }{ rows }</> },
+    };
     html! {
         <section class={classes!("card", "plan-section", is_half.then_some("is-half"))} aria-label={section.title} inert={!is_current}>
-            <h2>{ section.title }</h2>
-            <div class="plan-sentences">{ for section.sentences.iter().map(|it| html! { <p>{ unbroken(it) }</p> }) }</div>
-            if let Some(spec) = &section.chart { <PlanChart spec={spec.clone()} /> }
-            { rows(section) }
+            { body }
         </section>
     }
 }

@@ -100,12 +100,26 @@ fn ask_import(request: Request) {
 
 fn receive_cluster(cluster: Result<ImportedCluster, String>) {
     let files = Route::Subpage(Subpage::Plan(PlanSource::Files));
+    let changes = cluster.as_ref().ok().and_then(|cluster| changes_to_keep(&cluster.files));
     match cluster.map(imported::offer) {
-        Ok(()) if route::current() == files => show_source(PlanSource::Files),
+        Ok(()) if route::current() == files => {
+            show_source(PlanSource::Files);
+            edit_plan(|plan| plan.set_options(changes.unwrap_or_default()));
+        }
         Ok(()) if is_shown() => route::navigate(&files),
         Ok(()) => (),
         Err(why) => write_state(|state| state.notice = Some(Err(why))),
     }
+}
+
+/// The user's changes stay when files are added, but not when another cluster is chosen.
+fn changes_to_keep(new: &FileSummary) -> Option<Options> {
+    read_state(|state| {
+        let plan = state.plan()?;
+        let is_same =
+            matches!(&plan.origin, Origin::Files(old) if old.clusters.chosen() == new.clusters.chosen());
+        is_same.then(|| plan.options.clone())
+    })
 }
 
 fn file_button(label: &'static str) -> Html {
@@ -124,7 +138,7 @@ pub(super) fn view(plan: &Plan) -> Html {
         Origin::Form => html! {
             <>
                 <div class="card-head"><h2>{ "Your cluster" }</h2>{ file_button("Import…") }</div>
-                <p class="sub">{ "Describe it here, or drop an RVTools workbook or other exports." }</p>
+                <p class="sub">{ "Describe it, or drop an RVTools or other export." }</p>
             </>
         },
         Origin::Lab { address, .. } => html! {
@@ -162,7 +176,7 @@ fn file_summary(files: &FileSummary) -> Html {
             <>{ for files.problems.iter().map(|problem| html! { <p class="plan-error" role="alert">{ problem }</p> }) }</>
             <a href="#import">{ review }</a>
             { files.clusters.select(Callback::from(|name| ask_import(Request::ChooseCluster(name)))) }
-            <p class="sub">{ "To try the same VMs on other hosts, change the values below." }</p>
+            <p class="sub">{ "Change the hosts to try the same VMs on others." }</p>
         </>
     }
 }

@@ -33,7 +33,7 @@ struct Column {
 const COLUMNS: [Column; 3] = [
     Column {
         name: "count",
-        title: "Count",
+        title: "VMs",
         show: |kind| kind.count.to_string(),
         read: |kind, text| Some(VmKind { count: parse_count(text)?, ..kind }),
         hint: "Enter the number of VMs as a whole number, such as 40.",
@@ -99,7 +99,7 @@ pub(super) fn view(plan: &Plan) -> Html {
     html! {
         <div class="plan-group">
             <table class="plan-vms">
-                <caption><h3>{ "VMs" }</h3></caption>
+                <caption class="unseen">{ "Kinds of VM" }</caption>
                 <thead><tr>
                     { for COLUMNS.iter().map(|column| html! { <th scope="col">{ column.title }</th> }) }
                     <th scope="col">{ "Priority" }</th><td></td>
