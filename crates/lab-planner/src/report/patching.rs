@@ -6,7 +6,7 @@ use lab_charts::Spec;
 use lab_charts::chart::patching::{self as chart, Lane, Phase};
 use lab_kernel::SimDuration;
 use lab_text::{abridged_list, counted};
-use lab_view::compute::migration::failure_sentence;
+use lab_view::migration::failure_sentence;
 use lab_world::{Bottleneck, World};
 use lab_world::upkeep::Obstacle;
 
