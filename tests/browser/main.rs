@@ -26,6 +26,7 @@ mod log_viewer;
 mod manual;
 mod offline;
 mod palette_and_layout;
+mod plan;
 mod platform;
 mod remedy;
 mod saving;
