@@ -13,6 +13,7 @@ use lab_world::preset::Preset;
 use crate::answers::Answers;
 use crate::folder::{Effect, Folder};
 use crate::output::{self, Error};
+use crate::plan::OwnCluster;
 use crate::{colour, interrupt};
 
 /// How long a script runs before its output is shown on a terminal.
@@ -26,6 +27,7 @@ pub(crate) struct Setup {
     pub(crate) version: Option<String>,
     pub(crate) host: Option<String>,
     pub(crate) dir: Option<PathBuf>,
+    pub(crate) cluster: Option<Box<OwnCluster>>,
 }
 
 pub(crate) struct Console {
@@ -35,8 +37,16 @@ pub(crate) struct Console {
 }
 
 impl Setup {
+    /// False if the script starts with an empty rack.
+    pub(crate) fn has_lab(&self) -> bool {
+        self.preset.is_some() || self.cluster.is_some()
+    }
+
     pub(crate) fn open(&self, seed: u64) -> Result<Console, Error> {
         let mut console = self.lab(seed)?;
+        if let Some(cluster) = &self.cluster {
+            console.session = cluster.build(self.preset.is_some().then_some(&console.session))?;
+        }
         if let Some(host) = &self.host {
             console.prepare("--on", &format!("Enter-PSSession {}", quoted(host)))?;
         }

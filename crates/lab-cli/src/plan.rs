@@ -6,6 +6,7 @@ use std::time::{Duration, Instant};
 use lab_import::Findings;
 use lab_planner::{Figures, Options, Planning, Progress, Report, Row, Source, Topic, Turn};
 use lab_rehearsal::plan::Plan;
+use lab_session::Session;
 use serde_json::{Value, json};
 
 use crate::input::Input;
@@ -45,14 +46,34 @@ pub(crate) enum Format {
 }
 
 impl Cluster {
-    pub(crate) fn inputs(&self) -> &[Input] {
+    pub(crate) fn inputs(&self) -> Vec<Input> {
         match self {
-            Self::Imported(files) => &files.inputs,
-            Self::Script(script::Order { source: script::Source::File(file), .. }, _) => {
-                std::slice::from_ref(file)
-            }
-            Self::Described | Self::Script(..) => &[],
+            Self::Described => Vec::new(),
+            Self::Imported(files) => files.inputs.clone(),
+            Self::Script(order, _) => order.inputs(),
         }
+    }
+}
+
+/// The imported or described cluster in which a script or the console starts.
+#[derive(Debug, PartialEq, Eq)]
+pub(crate) struct OwnCluster {
+    /// Without any, the options describe the cluster or change a preset.
+    pub(crate) files: import::Files,
+    pub(crate) options: Options,
+}
+
+impl OwnCluster {
+    pub(crate) fn build(&self, preset: Option<&Session>) -> Result<Session, Error> {
+        let source = match preset {
+            Some(lab) => Source::of_lab(lab).map_err(Error::Other)?,
+            None if self.files.inputs.is_empty() => Source::described(),
+            None => imported_source(&import::read_findings(&self.files)?)?,
+        };
+        let mut building = source.build(&self.options).map_err(Error::Other)?;
+        let lab = building.finish().map_err(Error::Other)?;
+        building.refused().iter().for_each(|sentence| output::note(sentence));
+        Ok(lab)
     }
 }
 

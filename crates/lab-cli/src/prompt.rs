@@ -91,7 +91,7 @@ impl Prompt<'_> {
 
     fn greet(&self) {
         output::stderr("Tab completes, Get-Help explains a command, and Ctrl+D or `exit` quits.\n");
-        if self.setup.preset.is_none() {
+        if !self.setup.has_lab() {
             output::stderr("The lab is empty. For a cluster, type: Use-LabPreset two-node-csv -Era 2022\n");
         }
     }

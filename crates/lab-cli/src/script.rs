@@ -22,6 +22,14 @@ pub(crate) struct Order {
     pub(crate) is_seed_given: bool,
 }
 
+impl Order {
+    /// The files that it reads.
+    pub(crate) fn inputs(&self) -> Vec<Input> {
+        let script = if let Source::File(file) = &self.source { Some(file) } else { None };
+        script.into_iter().chain(self.setup.cluster.iter().flat_map(|it| &it.files.inputs)).cloned().collect()
+    }
+}
+
 /// What a gap does to the exit status of a script that has reached its end.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum OnGap {

@@ -8,9 +8,17 @@ use crate::output::Error;
 /// Only the plan's own suggestions set it.
 const REPAIRS: &str = "repairs";
 
+const NOT_HARDWARE: [&str; 3] = [REPAIRS, "measured", "era"];
+pub(super) const HEADING: &str = "The cluster";
+
 /// One option for each field.
 pub(super) fn args() -> impl Iterator<Item = Arg> {
     FIELDS.iter().filter(|field| field.key != REPAIRS).map(arg)
+}
+
+/// The options with which a script or the console starts in such a cluster. They have an `--era` of their own.
+pub(super) fn hardware_args() -> impl Iterator<Item = Arg> {
+    FIELDS.iter().filter(|field| !NOT_HARDWARE.contains(&field.key) && field.rate.is_none()).map(arg)
 }
 
 fn arg(field: &'static Field) -> Arg {
@@ -23,14 +31,15 @@ fn arg(field: &'static Field) -> Arg {
         }
         _ => ("VALUE", format!("{label}, such as {example}")),
     };
-    let heading =
-        if rate.is_some() || *key == "measured" { "Assumed rates and times" } else { "The cluster" };
+    let heading = if rate.is_some() || *key == "measured" { "Assumed rates and times" } else { HEADING };
     Arg::new(key).long(key).value_name(value).help(help).help_heading(heading).action(ArgAction::Set)
 }
 
+/// With a preset, `--era` belongs to that preset and is left out.
 pub(super) fn parse(matches: &ArgMatches) -> Result<Options, Error> {
     let mut options = Options::default();
-    for Field { key, .. } in &FIELDS {
+    let has_preset = matches.try_contains_id("preset").unwrap_or(false);
+    for Field { key, .. } in FIELDS.iter().filter(|field| !has_preset || field.key != "era") {
         if let Ok(Some(text)) = matches.try_get_one::<String>(key) {
             options.set(key, text).map_err(|why| Error::Usage(format!("--{key}: {why}")))?;
         }

@@ -108,22 +108,24 @@ fn run() -> Command {
   # A script for a real cluster, unchanged, on a node and with its parameters
   wolfpack run Drain.ps1 --preset two-node-csv --on HV1 -- -Node HV2 -Verbose
 
+  # The same script in a copy of your own cluster
+  wolfpack run Drain.ps1 --import ClusterInventory.json -- -Node HV2
+
   # Keep the report that it writes
   wolfpack run Report.ps1 --preset 'datacenter -Nodes 4' --dir reports
 
 Read-Host reads standard input. The run ends with a list of gaps, the features
 that the script used but the lab does not model. The exit status is then 3.";
-    script_command("run", "Run a PowerShell script in the lab", examples).args([
-        seed(),
-        flag("json", "Print the objects as one JSON array"),
-        out(),
-    ])
+    script_command("run", "Run a PowerShell script in the lab", examples)
+        .args([seed(), flag("json", "Print the objects as one JSON array"), out()])
+        .args(own_cluster())
 }
 
 fn console() -> Command {
     let examples = "
   wolfpack console --preset two-node-csv --on HV1
   wolfpack console --preset 'cluster -Nodes 4' --era 2016 --dir scripts
+  wolfpack console --hosts 3 --memory 256GB --storage iscsi --vms 20x8GB
 
 Tab completes, Up and Ctrl+R find earlier lines, Ctrl+C stops a command, and
 Ctrl+D or `exit` quits.";
@@ -131,20 +133,22 @@ Ctrl+D or `exit` quits.";
         .aliases(["shell", "repl"])
         .args(setup())
         .arg(seed())
+        .args(own_cluster())
 }
 
 fn explore() -> Command {
     let examples = "
   wolfpack explore lab.ps1
+  wolfpack explore --import ClusterInventory.json
   wolfpack explore -c 'Stop-LabHost N1' --preset 'datacenter -Nodes 3' --pairs";
-    script_command("explore", "Run a script, then find the failures that take a service down", examples).args(
-        [
+    script_command("explore", "Run a script, then find the failures that take a service down", examples)
+        .args([
             flag("pairs", "Also list pairs of failures that do more harm together than alone"),
             seed(),
             flag("json", "Print the failures as one JSON array"),
             out(),
-        ],
-    )
+        ])
+        .args(own_cluster())
 }
 
 fn sweep() -> Command {
@@ -392,6 +396,15 @@ fn setup() -> [Arg; 4] {
         )
         .value_hint(ValueHint::DirPath),
     ]
+}
+
+/// The options that start a script or the console in a described or imported cluster, or change a preset's hardware.
+fn own_cluster() -> impl Iterator<Item = Arg> {
+    let import = path_option("import", "FILE", "Start in the cluster of this export; may be repeated")
+        .action(ArgAction::Append)
+        .conflicts_with("preset");
+    let files = [import, cluster().requires("import")].map(|arg| arg.help_heading(cluster_options::HEADING));
+    files.into_iter().chain(cluster_options::hardware_args()).map(|arg| arg.conflicts_with("seed"))
 }
 
 fn preset() -> Arg {

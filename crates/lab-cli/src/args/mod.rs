@@ -9,7 +9,6 @@ mod tests;
 
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
-use std::slice;
 
 use clap::ArgMatches;
 use lab_lessons::SolutionCost;
@@ -23,6 +22,7 @@ use crate::import::{Files, Format, LEVELS, Wanted};
 use crate::input::Input;
 use crate::out_file::{Encoding, OutFile};
 use crate::output::Error;
+use crate::plan::OwnCluster;
 use crate::script::{self, OnGap, Source};
 use crate::{colour, mark, pack, plan, serve, wildcard, windows};
 
@@ -75,21 +75,20 @@ pub(crate) enum Task {
 
 impl Command {
     /// What `--out` must not write over. `mark` and `lesson pack` check that themselves.
-    fn inputs(&self) -> &[Input] {
+    fn inputs(&self) -> Vec<Input> {
         match self {
-            Self::Script(script::Order { source: Source::File(file), .. }, _)
-            | Self::Open(LinkSource::File(file)) => slice::from_ref(file),
-            Self::Import { files, .. } => &files.inputs,
+            Self::Script(order, _) => order.inputs(),
+            Self::Open(LinkSource::File(file)) => vec![file.clone()],
+            Self::Import { files, .. } => files.inputs.clone(),
             Self::Plan(order) => order.cluster.inputs(),
-            Self::TestLessons(files) | Self::Merge { shards: files, .. } => files,
+            Self::TestLessons(files) | Self::Merge { shards: files, .. } => files.clone(),
             Self::Print(_)
             | Self::Serve(_)
             | Self::Console { .. }
-            | Self::Script(script::Order { source: Source::Commands(_), .. }, _)
             | Self::Open(LinkSource::Link(_))
             | Self::ListLessons
             | Self::Pack(_)
-            | Self::Mark(_) => &[],
+            | Self::Mark(_) => Vec::new(),
         }
     }
 }
@@ -134,7 +133,7 @@ pub(crate) fn parse(words: Vec<OsString>) -> Result<Call, Error> {
     let given = Given::innermost("", &matches);
     let command = given.command()?;
     let path = given.out_file()?.filter(|_| given.name != "pack");
-    let out = path.map(|path| OutFile::new(path, given.encoding()?, command.inputs())).transpose()?;
+    let out = path.map(|path| OutFile::new(path, given.encoding()?, &command.inputs())).transpose()?;
     Ok(Call { command, out })
 }
 
@@ -242,8 +241,9 @@ impl<'a> Given<'a> {
         if dir.as_ref().is_some_and(|dir| dir.as_os_str().is_empty()) {
             return Err(usage("--dir takes the name of a folder; for the current one, write --dir ."));
         }
-        let setup = Setup { preset: self.one("preset"), version: self.one("era"), host: self.one("on"), dir };
-        if setup.preset.is_none() && (setup.version.is_some() || setup.host.is_some()) {
+        let (preset, version, host) = (self.one("preset"), self.one("era"), self.one("on"));
+        let setup = Setup { preset, version, host, dir, cluster: self.own_cluster()? };
+        if !setup.has_lab() && (setup.version.is_some() || setup.host.is_some()) {
             let option = if setup.host.is_some() { "--on" } else { "--era" };
             return Err(usage(format!(
                 "{option} needs a lab with hosts; add one, such as --preset two-node-csv"
@@ -252,8 +252,18 @@ impl<'a> Given<'a> {
         Ok(setup)
     }
 
+    /// `None` if no option imports or describes a cluster.
+    fn own_cluster(&self) -> Result<Option<Box<OwnCluster>>, Error> {
+        let files = Files { inputs: self.inputs("import")?, cluster: self.one("cluster") };
+        let is_given = |arg: clap::Arg| self.one::<String>(arg.get_id().as_str()).is_some();
+        if files.inputs.is_empty() && !cluster_options::hardware_args().any(is_given) {
+            return Ok(None);
+        }
+        Ok(Some(Box::new(OwnCluster { files, options: cluster_options::parse(self.matches)? })))
+    }
+
     fn script(&self, task: Task) -> Result<Command, Error> {
-        let mut arguments: Vec<String> = self.all("arguments");
+        let (mut arguments, setup) = (self.all::<String>("arguments"), self.setup()?);
         let source = match (self.one("command"), self.path("script")?) {
             (Some(commands), _) => Source::Commands(commands),
             (None, Some(file)) => Source::File(wildcard::expand_one(file)?),
@@ -261,6 +271,7 @@ impl<'a> Given<'a> {
             (None, None) if !arguments.is_empty() => {
                 Source::File(wildcard::expand_one(arguments.remove(0).into())?)
             }
+            (None, None) if self.name == "explore" && setup.has_lab() => Source::Commands(String::new()),
             (None, None) => {
                 return Err(usage(format!(
                     "name a script, as in `wolfpack {} FILE.ps1`, or give commands with -c",
@@ -275,7 +286,7 @@ impl<'a> Given<'a> {
             (true, false) => OnGap::Fail,
             (true, true) => return Err(usage("choose one of --strict and --allow-gaps")),
         };
-        let order = script::Order { source, arguments, setup: self.setup()?, on_gap, is_seed_given };
+        let order = script::Order { source, arguments, setup, on_gap, is_seed_given };
         Ok(Command::Script(order, task))
     }
 
@@ -338,7 +349,7 @@ impl<'a> Given<'a> {
     }
 
     fn plan(&self) -> Result<Command, Error> {
-        let (mut options, mut files) = (cluster_options::parse(self.matches)?, self.files()?);
+        let (options, mut files) = (cluster_options::parse(self.matches)?, self.files()?);
         let preset: Option<String> = self.one("preset");
         let is_script = |input: &Input| input.to_string().to_lowercase().ends_with(".ps1");
         let script = match (self.one("command"), &files.inputs[..]) {
@@ -352,9 +363,8 @@ impl<'a> Given<'a> {
         };
         let cluster = match script {
             Some(source) => {
-                // A preset is built in that version, so the plan need not change it.
-                let version = options.version.take_if(|_| preset.is_some()).map(|it| it.short().to_owned());
-                let setup = Setup { preset, version, host: None, dir: None };
+                let version = self.one("era").filter(|_| preset.is_some());
+                let setup = Setup { preset, version, host: None, dir: None, cluster: None };
                 let (arguments, on_gap) = (Vec::new(), OnGap::Report);
                 plan::Cluster::Script(
                     script::Order { source, arguments, setup, on_gap, is_seed_given: false },

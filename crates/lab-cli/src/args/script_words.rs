@@ -5,7 +5,7 @@ use std::ffi::OsString;
 
 use clap::{Arg, Command};
 
-use super::usage;
+use super::{cluster_options, usage};
 use crate::output::Error;
 
 /// The same call in its full form: with its command, and with the script's arguments last, after `--`.
@@ -36,7 +36,9 @@ fn split(options: &[&Arg], words: Vec<OsString>, own: &mut Vec<OsString>) -> Res
     while let Some(word) = words.next().filter(|word| word != "--") {
         let text = word.to_string_lossy().into_owned();
         let parameter = text.strip_prefix('-').filter(|name| !name.is_empty());
-        if parameter.and_then(option).is_some() {
+        // Scripts often have parameters such as -memory or -cluster.
+        let is_general = |option: &&&Arg| option.get_help_heading() != Some(cluster_options::HEADING);
+        if parameter.and_then(option).filter(is_general).is_some() {
             return Err(usage(format!(
                 "write -{text} for wolfpack's own option, or put -- before {text} to pass it to the script"
             )));

@@ -122,3 +122,46 @@ fn a_long_plan_shows_progress_and_ends_on_ctrl_c_without_touching_the_file() {
     assert_eq!(child.wait().unwrap().code(), Some(130));
     assert_eq!(fs::read_to_string(out).unwrap(), "the earlier plan");
 }
+
+#[track_caller]
+fn printed(words: &[&str]) -> String {
+    let output = wolfpack(words);
+    assert_eq!(output.status.code(), Some(0), "{}", text(&output.stderr));
+    text(&output.stdout).trim().to_owned()
+}
+
+const COUNTS: &str = "@(Get-ClusterNode).Count, ((Get-LabHost)[0].Memory / 1GB) -join ' '";
+
+#[test]
+fn a_script_starts_in_a_described_cluster() {
+    let words = ["-c", COUNTS, "--hosts", "3", "--memory", "96GB", "--vms", "6x8GB", "--on", "HV2"];
+    assert_eq!(printed(&words), "3 96");
+}
+
+#[test]
+fn a_script_starts_in_an_imported_cluster_that_options_can_change() {
+    let [hosts, vms] = export("run");
+    let words = ["-c", COUNTS, "--import", &hosts, "--import", &vms, "--cluster", "Red"];
+    assert_eq!(printed(&words), "2 64");
+    assert_eq!(printed(&[&words[..], &["--hosts", "3", "--memory", "128GB"]].concat()), "3 128");
+}
+
+#[test]
+fn explore_needs_no_script_in_a_described_cluster() {
+    let found = printed(&["explore", "--hosts", "2", "--vms", "1x8GB", "--json"]);
+    assert!(found.contains("ArrayDown"), "{found}");
+}
+
+#[test]
+fn a_script_still_receives_parameters_that_are_named_like_cluster_options() {
+    let file = script("own-memory.ps1", "param($memory) $memory");
+    assert_eq!(printed(&["run", &file, "-memory", "7"]), "7");
+}
+
+#[test]
+fn out_never_overwrites_an_imported_file() {
+    let [hosts, _] = export("kept");
+    let before = fs::read(&hosts).unwrap();
+    assert_ne!(wolfpack(&["-c", "1", "--import", &hosts, "--out", &hosts]).status.code(), Some(0));
+    assert_eq!(fs::read(&hosts).unwrap(), before);
+}
