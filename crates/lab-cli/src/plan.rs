@@ -81,17 +81,17 @@ pub(crate) fn plan(Order { cluster, options, layout }: Order) -> Result<(), Erro
     let print = |source: &Source| output::stdout(&write(source, &options, layout)?);
     match cluster {
         Cluster::Described => {
-            interrupt::end_in_order();
+            interrupt::exit_cleanly_on_interrupt();
             print(&Source::described())
         }
         Cluster::Imported(files) => {
             let findings = import::read_findings(&files)?;
-            interrupt::end_in_order();
+            interrupt::exit_cleanly_on_interrupt();
             print(&imported_source(&findings)?)
         }
         Cluster::Script(order, seed) => {
             let mut script = Script::read(order)?;
-            interrupt::end_in_order();
+            interrupt::exit_cleanly_on_interrupt();
             let result = script.run(seed, |_| Ok(())).and_then(|finished| {
                 print(&Source::of_lab(&finished.session).map_err(Error::Other)?)?;
                 finished.result()
@@ -125,7 +125,7 @@ pub(crate) fn write(source: &Source, options: &Options, layout: Layout) -> Resul
 fn finish_with_progress(mut planning: Planning) -> Result<Report, Error> {
     let mut last_shown = Instant::now();
     while planning.advance().map_err(Error::Other)? != Progress::Done {
-        if interrupt::has_come() {
+        if interrupt::is_interrupted() {
             return Err(interrupt::stopped());
         }
         if last_shown.elapsed() >= PROGRESS_INTERVAL {

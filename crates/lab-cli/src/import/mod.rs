@@ -123,7 +123,7 @@ pub(crate) fn import(files: &Files, format: &Format, incident: Option<usize>) ->
         .concat(),
         Format::Script => rehearse::script(findings)?,
         Format::Report(layout) => {
-            interrupt::end_in_order();
+            interrupt::exit_cleanly_on_interrupt();
             plan::write(&plan::imported_source(&findings)?, &lab_planner::Options::default(), *layout)?
         }
     })?;

@@ -27,7 +27,10 @@ fn run(folder: &Folder, words: &[&str], input: &str) -> (String, i32) {
         .stderr(screen)
         .status()
         .expect("the program was just built");
-    (folder.read(".screen"), status.code().expect("the program ends by itself"))
+    // A plan shows its progress only on a slow or busy computer.
+    let printed =
+        folder.read(".screen").split_inclusive('\n').filter(|line| !line.contains("% done.")).collect();
+    (printed, status.code().expect("the program ends by itself"))
 }
 
 fn files_in(folder: &str) -> impl Iterator<Item = PathBuf> {
