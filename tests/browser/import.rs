@@ -142,7 +142,7 @@ fn autopsy_reveals_the_cause_only_after_an_answer() {
         assert!(!tab.text().contains("What really happened"));
         tab.css("#own [type=search]").click();
         tab.type_text("zebra");
-        tab.wait_for_text("No line of this file matches.");
+        tab.wait_for_text("No line of this file matches your search.");
         assert_accessible_everywhere(tab);
 
         tab.css("[name=what]").click();

@@ -50,7 +50,7 @@ fn explanation_and_lines_follow_the_chosen_incident_and_evidence_links_bypass_th
         assert!(tab.css(".own-cause").text().contains("SHOP"));
 
         tab.find("checkbox", "OAK").click();
-        tab.wait_for_text("No line around this incident matches.");
+        tab.wait_for_text("No log line near this incident matches your search.");
         tab.assert_accessible();
         tab.css(".own-cause summary").click();
         tab.css(".own-cause .as-link").click();

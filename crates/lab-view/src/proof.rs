@@ -181,7 +181,8 @@ impl Proving {
                 Err(verdict) => first = first.or(Some(verdict)),
             }
         }
-        Err(first.unwrap_or_else(|| refused("It has no other node. Add a second host to the cluster.")))
+        Err(first
+            .unwrap_or_else(|| refused("The cluster has no other node. Add a second host to the cluster.")))
     }
 
     fn try_move(&self, vm: VmId, to: HostId, order: Command) -> Result<(), Verdict> {

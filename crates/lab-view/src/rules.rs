@@ -83,7 +83,7 @@ pub const ALL: &[Rule] = &[
     ),
     rule(
         "quorum §6",
-        "A side with too few votes stops its cluster service. An administrator may force quorum on one side. The other side then joins it and adopts its configuration.",
+        "A side with too few votes stops its cluster service. An administrator may force quorum on one side. The other nodes then join that side and adopt its configuration.",
         QUORUM,
     ),
     rule("quorum R1", "A partition keeps running only if it holds more than half of all votes.", QUORUM),
@@ -106,7 +106,7 @@ pub const ALL: &[Rule] = &[
     ),
     rule(
         "quorum R7",
-        "With an even number of voting nodes and no working witness, one node loses its vote, so that no split is even. LowerQuorumPriorityNodeID chooses that node; otherwise it can be any node (2012 R2 and later). In 2012 this holds only for the last two nodes of a cluster without a witness.",
+        "With an even number of voting nodes and no working witness, one node loses its vote, so that no split is even. LowerQuorumPriorityNodeID chooses that node; otherwise it can be any node (2012 R2 and later). In 2012, this applies only to the last two nodes of a cluster without a witness.",
         "“How Quorum works in Windows Server 2012 R2 Failover Clusters”; “Understanding quorum”, windowsserverdocs",
     ),
     rule(
@@ -122,17 +122,17 @@ pub const ALL: &[Rule] = &[
     rule("quorum R10", "A node without an assigned vote takes no part in dynamic quorum.", QUORUM),
     rule(
         "quorum R11",
-        "In an even split the side that owns the core group also owns the witness, and so usually survives.",
+        "In an even split, the side that owns the core group usually survives, because that side also owns the witness.",
         DYNAMIC,
     ),
     rule(
         "membership §1",
-        "The time to detect a lost node is the heartbeat delay times the threshold. Within one subnet, that is 5 s in 2012 R2 and earlier. It is 10 s in 2012 R2 with VMs, and in 2016. It is 20 s in 2019 and later. The nodes then need about four seconds to agree on the new membership.",
+        "The time to detect a lost node is the heartbeat delay times the threshold. Within one subnet, the detection time is 5 s in 2012 R2 and earlier. It is 10 s in 2016, and in a 2012 R2 cluster that has VMs. It is 20 s in 2019 and later. The nodes then need about four seconds to agree on the new membership.",
         TUNING,
     ),
     rule(
         "membership §2",
-        "A cluster discovers its networks automatically. Each network carries no cluster traffic, only cluster traffic, or cluster and client traffic. A node stops if it has no network that the cluster may use.",
+        "A cluster discovers its networks automatically. Each network is set to carry cluster and client traffic, cluster traffic only, or no cluster traffic. A node stops if it has no network that the cluster may use.",
         EVENTS,
     ),
     rule(
@@ -147,7 +147,7 @@ pub const ALL: &[Rule] = &[
     ),
     rule(
         "membership §5",
-        "In Windows Server 2016 and later, an unresponsive node with VMs is isolated and keeps its VMs for four minutes. A node that leaves three times within an hour is quarantined for two hours. If it rejoins with VMs, it is drained first. At most a quarter of the nodes can be in quarantine, or one node in a cluster of two or three.",
+        "In Windows Server 2016 and later, an unresponsive node with VMs is isolated and keeps its VMs for four minutes. A node that leaves three times within an hour is quarantined for two hours. If the node rejoins with VMs, it is drained first. At most a quarter of the nodes can be in quarantine, or one node in a cluster of two or three.",
         RESILIENCY,
     ),
     rule(
@@ -177,7 +177,7 @@ pub const ALL: &[Rule] = &[
     ),
     rule(
         "migration §5",
-        "Each pass sends the pages that were written during the previous one. The remainder shrinks by the ratio of write rate to send rate, and a stop rule decides when to pause the VM.",
+        "Each pass sends the pages that were written during the previous one. With each pass, the memory left to copy shrinks by the ratio of write rate to send rate. A stop rule decides when to pause the VM.",
         PRECOPY,
     ),
     rule(
@@ -222,7 +222,7 @@ pub const ALL: &[Rule] = &[
     ),
     rule(
         "storage §7",
-        "A pass-through disk must be a cluster disk that is offline on the host and visible to every node. It cannot be a shared volume. The disk belongs to its VM's group, so both are on the same node. If the disk fails there, both move to a node that can still reach it.",
+        "A pass-through disk must be a cluster disk that is offline on the host and visible to every node. It cannot be a shared volume. The disk belongs to its VM's group, so both are on the same node. If that node loses the disk, the VM and the disk move to a node that can still reach it.",
         S3,
     ),
     rule(
@@ -242,7 +242,7 @@ pub const ALL: &[Rule] = &[
     ),
     rule(
         "roles §2",
-        "A failed resource is restarted on its node once in 15 minutes. After that it fails over, at most once for each other node. Then it stays failed for an hour. In 2022 and later, both periods are 10 minutes. A start or stop that takes over 3 minutes counts as a failure. So does a call that takes over 5 minutes. All these values can be changed.",
+        "A failed resource is restarted on its node once in 15 minutes. After that, the role fails over, at most once for each other node. Then it stays failed for an hour. In 2022 and later, both periods are 10 minutes. A start or stop that takes over 3 minutes counts as a failure. So does a call that takes over 5 minutes. All these values can be changed.",
         POLICY,
     ),
     rule(
@@ -252,17 +252,17 @@ pub const ALL: &[Rule] = &[
     ),
     rule(
         "roles §5",
-        "A role goes to a possible owner that is up and not paused. Preferred owners come first. Without them, 2008 and 2008 R2 choose the node with the fewest roles, and later versions the one with the most free memory. When the whole cluster starts, a role waits up to two minutes for its node (2012 and later).",
+        "A role goes to a possible owner that is up and not paused. Preferred owners come first. Without preferred owners, 2008 and 2008 R2 choose the node with the fewest roles. Later versions choose the one with the most free memory. When the whole cluster starts, a role waits up to two minutes for its node (2012 and later).",
         "“Failover behavior on clusters of three or more nodes” (KB 299631), SupportArticles-docs",
     ),
     rule(
         "roles §6",
-        "Roles that share an anti-affinity class name are kept on different nodes if possible. If that is enforced, or an affinity rule asks for it, the second role stays offline instead.",
+        "Roles that share an anti-affinity class name are kept on different nodes if possible. If anti-affinity is enforced or set by an affinity rule, the second role stays offline instead.",
         "“Cluster affinity”, windowsserverdocs; Win32 Failover Cluster API property pages",
     ),
     rule(
         "roles §8",
-        "In 2016 and later, a VM whose disk does not answer for a minute is paused (Paused-Critical), and resumes when the disk is back. In earlier versions, or with a pass-through disk, it crashes. The cluster restarts a VM whose heartbeat or monitored service fails. In 2012 R2 and later, it moves a VM whose protected network is disconnected, and refuses a live migration to a node where that network has no link or is internal or private.",
+        "In 2016 and later, a VM whose disk does not answer for a minute is paused (Paused-Critical), and resumes when the disk is back. In earlier versions, or with a pass-through disk, the VM crashes. The cluster restarts a VM whose heartbeat or monitored service fails. In 2012 R2 and later, the cluster moves a VM whose protected network is disconnected. It refuses a live migration to a node where that network has no link or is internal or private.",
         RESILIENCY,
     ),
     rule(
@@ -292,7 +292,7 @@ pub const ALL: &[Rule] = &[
     ),
     rule(
         "roles §10",
-        "In 2016 and later, a group set starts 20 seconds after the set that it depends on. It waits at most 10 minutes for that set. When the cluster restarts, roles that were online start again, unless their settings prevent it.",
+        "In 2016 and later, a group set starts 20 seconds after the set that it depends on. The set waits at most 10 minutes for this. When the cluster restarts, roles that were online start again, unless their settings prevent it.",
         "“Failover Clustering Sets for Start Ordering”, clustering team blog, 2016-10",
     ),
     rule(
@@ -312,7 +312,7 @@ pub const ALL: &[Rule] = &[
     ),
     rule(
         "memory §1",
-        "A VM with dynamic memory starts with its startup memory and grows on demand. A live migration needs room for its current memory.",
+        "A VM with dynamic memory starts with its startup memory and grows on demand. A live migration needs room for the VM's current memory.",
         "Set-VMMemory, windows-powershell-docs; the need for room follows from how a live migration begins",
     ),
     rule(
@@ -337,17 +337,17 @@ pub const ALL: &[Rule] = &[
     ),
     rule(
         "hyper-v §7",
-        "Without the Shutdown integration service, the host cannot shut a guest down cleanly. Without Heartbeat, it cannot tell whether the guest works.",
+        "Without the Shutdown integration service, the host cannot shut a guest down cleanly. Without the Heartbeat service, the host cannot tell whether the guest works.",
         "“Hyper-V Integration Services”, Virtualization-Documentation",
     ),
     rule(
         "space §1",
-        "Dynamic disks and the files of checkpoints grow as the guest writes. In 2012 R2 and earlier, Hyper-V warns below 2 GB of free space and pauses all such VMs below 200 MB. In 2016 and later, it pauses only a VM whose write fails. A VM that is being backed up cannot be moved.",
+        "Dynamic disks and the files of checkpoints grow as the guest writes. In 2012 R2 and earlier, Hyper-V warns below 2 GB of free space and pauses all such VMs below 200 MB. In 2016 and later, Hyper-V pauses only a VM whose write fails. A VM that is being backed up cannot be moved.",
         "B. Armstrong on Paused-Critical, 2009-04-22; the blog of Microsoft's support in Japan, 2020-12-14; Hyper-V troubleshooting guidance, SupportArticles-docs",
     ),
     rule(
         "space §2",
-        "Renaming the folder of a shared volume changes its path on every node. The lab allows it only while nothing uses the volume.",
+        "Renaming the folder of a shared volume changes its path on every node. The lab allows this only while nothing uses the volume.",
         "Assumed from public build scripts",
     ),
     rule(
@@ -387,7 +387,7 @@ pub const ALL: &[Rule] = &[
     ),
     rule(
         "upgrade §5",
-        "A storage pool is upgraded separately from its cluster, with Update-StoragePool. Until then it works, but lacks the new features.",
+        "A storage pool is upgraded separately from its cluster, with Update-StoragePool. Until then, the pool works but lacks the new features.",
         "Update-StoragePool, windows-powershell-docs",
     ),
     rule(
@@ -438,7 +438,7 @@ pub const ALL: &[Rule] = &[
     ),
     rule(
         "cloudstack §10",
-        "A scheduled task on each host writes a heartbeat file. When a host has been silent for 150 seconds, another host reads that file. If the file is more than 3 minutes old, the silent host is marked Down. If no other host is up, it is marked Alert after 30 minutes. If vm.ha.enabled is false, it is marked Alert at once.",
+        "A scheduled task on each host writes a heartbeat file. When a host has not responded for 150 seconds, another host reads that file. If the file is more than 3 minutes old, the unresponsive host is marked Down. If no other host is up, it is marked Alert after 30 minutes. If vm.ha.enabled is false, it is marked Alert at once.",
         CLOUDSTACK,
     ),
     rule(
@@ -501,7 +501,7 @@ pub const ALL: &[Rule] = &[
     ),
     rule(
         "s2d P3",
-        "The pool needs more than half of its drive votes. A cluster with quorum breaks a tie, but with four nodes or racks only if it has a witness. The total never shrinks. With two nodes or racks, the lab assumes that one drive is enough.",
+        "The pool needs more than half of its drive votes. If the drive votes are tied, the cluster's quorum decides. With four nodes or racks, this needs a witness. The total never shrinks. With two nodes or racks, the lab assumes that one drive is enough.",
         "“Understanding cluster and pool quorum”, windowsserverdocs",
     ),
     rule("s2d P5", "Without pool quorum, all volumes are detached.", S2D_STATES),
@@ -521,7 +521,11 @@ pub const ALL: &[Rule] = &[
         "The copies of a retired drive are rebuilt in free space. Without a suitable drive, the repair is suspended.",
         S2D_HEALTH,
     ),
-    rule("s2d M1", "Service one node at a time, and wait for the repair before the next.", S2D_UPKEEP),
+    rule(
+        "s2d M1",
+        "Service one node at a time, and wait for the repair before you start on the next node.",
+        S2D_UPKEEP,
+    ),
     rule(
         "s2d M2",
         "In 2022 and later, a drain also puts the node’s drives into maintenance mode.",
@@ -576,12 +580,12 @@ pub const ALL: &[Rule] = &[
     ),
     rule(
         "networks T7",
-        "A virtual switch can be bound to an LBFO team up to 2019. In 2022 that needs -AllowNetLbfoTeams, and 2025 refuses it.",
+        "A virtual switch can be bound to an LBFO team up to 2019. In 2022 this needs -AllowNetLbfoTeams, and in 2025 it is not allowed.",
         "Microsoft’s list of deprecated features; reports 139 and 302 of the eryph project on GitHub",
     ),
     rule(
         "networks T8",
-        "A member must be a physical adapter that no other team or virtual switch has. The lab assumes that Windows refuses any other.",
+        "A member must be a physical adapter that no other team or virtual switch uses. The lab assumes that Windows refuses any other adapter.",
         SET,
     ),
     rule(
@@ -601,17 +605,17 @@ pub const ALL: &[Rule] = &[
     ),
     rule(
         "networks A4",
-        "A port that lacks a VLAN keeps its link up. As a result, the team does not fail over, a live migration succeeds, and a protected network does not move the VM.",
+        "A port's link stays up even if the port does not carry the required VLAN. As a result, the team does not fail over, a live migration succeeds, and a protected network does not move the VM.",
         "Derived from networks A3 and T6",
     ),
     rule(
         "networks A5",
-        "The cluster has one network for each subnet. It sees the adapters that have an address, not the members of a team. Before 2016 it uses only a node’s first adapter in each subnet.",
+        "The cluster has one network for each subnet. The cluster sees the adapters that have an address, not the members of a team. Before 2016, the cluster uses only a node’s first adapter in each subnet.",
         MULTICHANNEL,
     ),
     rule(
         "networks A6",
-        "An interface is Failed if the fault is known to be its own. Otherwise an interface that cannot reach the others is Unreachable. Windows may show its adapter as Up in both cases.",
+        "An interface is Failed if the cluster knows that the fault lies in that interface. Otherwise an interface that cannot reach the others is Unreachable. Windows may show its adapter as Up in both cases.",
         "Win32 Failover Cluster API enumerations",
     ),
     rule(
@@ -641,7 +645,7 @@ pub const ALL: &[Rule] = &[
     ),
     rule(
         "networks B5",
-        "An SMB bandwidth limit needs the feature FS-SMBBW and is at least 1 MB per second. It applies to a live migration only if that uses SMB.",
+        "An SMB bandwidth limit needs the feature FS-SMBBW and is at least 1 MB per second. The limit applies only to live migrations that use SMB.",
         POWERSHELL,
     ),
     rule(
@@ -674,12 +678,8 @@ pub const ALL: &[Rule] = &[
         S1,
     ),
     rule("S1-17", "In 2008 R2 a shared volume is for Hyper-V only.", S1),
-    rule(
-        "S1-18",
-        "In 2008 R2 a node that does not coordinate a shared volume is denied access to its folder.",
-        S1,
-    ),
-    rule("S1-21", "The memory is copied while the VM runs, and its writes are tracked.", S1),
+    rule("S1-18", "In 2008 R2, only the coordinator node can open the folder of a shared volume.", S1),
+    rule("S1-21", "The memory is copied while the VM runs, and the VM's writes are tracked.", S1),
     rule("S1-22", "Changed pages are copied again, pass after pass, until little is left.", S1),
     rule(
         "S1-23",
@@ -738,7 +738,7 @@ pub const ALL: &[Rule] = &[
     ),
     rule("S2-27", "A data cache is optional, and speeds up slow disks.", S2),
     rule("S2-30", "An initiator lists the targets of a portal that it can reach.", S2),
-    rule("S3-13", "A guest with an initiator of its own keeps its paths to the storage when it moves.", S3),
+    rule("S3-13", "A guest with its own initiator keeps its storage paths when the VM moves.", S3),
     rule("S3-14", "On Fibre Channel, a guest needs NPIV to keep its own paths when it moves.", S3),
     rule("S3-16", "A thin LUN can be larger than its pool, because only written blocks take space.", S3),
     rule("S3-19", "A cluster disk needs SCSI-3 persistent reservations.", S3),

@@ -235,7 +235,7 @@ impl Search {
         let names = listed(down.map(|it| service_name(self.root.model(), it.service).to_string()).collect());
         Some(format!(
             "Even without a new failure, {names} will be down for up to {longest}. A failure is listed only if it \
-             adds an outage, and its time is the total."
+             adds an outage. The time shown is the total downtime."
         ))
     }
 
@@ -249,11 +249,12 @@ impl Search {
         let drives =
             has_drive.then(|| "A listed drive stands for all drives of its kind in its host.".to_owned());
         let late = self.found.iter().any(|it| !it.is_back && it.down <= CHECK_INTERVAL).then(|| {
-            "Where a service is not back but has hardly any downtime, it failed just as the watch ended."
+            "If a service is still down but shows little downtime, it failed just before the test ended."
                 .to_owned()
         });
         let recovering = self.found.iter().any(|it| it.is_recovering).then(|| {
-            "Some VMs were still recovering when the watch ended, so their downtime is longer than listed.".to_owned()
+            "Some VMs were still recovering when the test ended, so their downtime is longer than listed."
+                .to_owned()
         });
         let partial = self.services.iter().filter_map(|it| self.partial_sentence(*it));
         [self.downtime_without_failure(), drives, late, recovering]

@@ -53,7 +53,7 @@ impl Rate {
             Self::MigrationStream => Row {
                 name: "MigrationStream",
                 title: "Migration stream speed",
-                meaning: "The maximum speed of one TCP connection in a live migration. SMB opens four per adapter.",
+                meaning: "The maximum speed of one TCP connection in a live migration. SMB opens four connections per adapter.",
                 source: Some("a peak of 338 MB/s measured on 10 GbE (facts: migration §8)"),
             },
             Self::Compression => Row {

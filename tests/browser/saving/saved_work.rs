@@ -244,7 +244,7 @@ fn deleting_all_work_also_clears_open_and_restored_tabs() {
             if is_away {
                 tab.goto("");
             }
-            tab.wait_for_text("All work in this browser was deleted from another tab.");
+            tab.wait_for_text("All saved data in this browser was deleted in another tab.");
             tab.goto("#free");
             wait_for_parts(tab);
             assert!(!tab.text().to_lowercase().contains("no power"), "{}", tab.text());

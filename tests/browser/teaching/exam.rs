@@ -75,7 +75,7 @@ fn missed_question_is_asked_again_until_it_is_answered_correctly() {
         tab.find("region", "Your progress");
         tab.find("region", "Review").find("link", "The earlier one");
         tab.find("region", "Review").find("button", "Yes").click();
-        tab.wait_for_text("This question is off your review list.");
+        tab.wait_for_text("This question was removed from your review list.");
         assert_eq!(stored(tab, "review"), include_str!("../../links/review-v1.txt"));
         tab.assert_accessible();
         tab.reload();

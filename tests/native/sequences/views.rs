@@ -106,7 +106,7 @@ fn the_search_for_weak_points_tries_guests_and_says_what_it_leaves_out() {
             "s2d -Nodes 2; Suspend-ClusterNode N1 -Drain -Wait; Find-LabWeakPoint -For 2m",
             "stands for all drives",
         ),
-        ("two-node-csv -Era 2012R2; Find-LabWeakPoint SQL1 -For 1m", "it failed just as the watch ended"),
+        ("two-node-csv -Era 2012R2; Find-LabWeakPoint SQL1 -For 1m", "it failed just before the test ended"),
         (
             "three-designs -Era 2012R2; Wait-Lab 2m; Find-LabWeakPoint BALANCED -For 2m",
             "BALANCED is down for only a part of its clients",

@@ -9,8 +9,7 @@ use crate::style::Style;
 use crate::table::Table;
 
 pub const TITLE: &str = "From raw to usable capacity";
-pub const ABOUT: &str =
-    "The reserve stays free for repairs. Space is stranded if the other nodes have no room for its copies.";
+pub const ABOUT: &str = "The reserve stays free for repairs. Free space on a node is unusable if the other nodes have no room for the matching copies.";
 
 /// An exported drawing says "simulated" above the rows.
 const HEAD: i32 = 16;

@@ -57,7 +57,7 @@ pub(super) fn delay_sentence(past: &Lookback<'_>, cause: &Record<Event>) -> Opti
             // The holder removes the challenger without waiting for the end of the challenge.
             let challenged = gap >= CHALLENGE && challenged.is_some_and(|record| record.time >= cause.time);
             let witness = format!(
-                " A node then tried to take over the witness, and its owner had {} to defend it.",
+                " A node then tried to take over the witness, whose owner had {} to defend it.",
                 span(CHALLENGE)
             );
             let witness = if challenged { witness.as_str() } else { "" };

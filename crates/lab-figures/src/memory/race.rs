@@ -32,7 +32,12 @@ pub(super) fn draw(sheet: &mut Sheet, area: Rect, picture: &Picture<'_>) {
     match (picture.shown.copy, picture.shown.kind) {
         (Some(copy), _) => draw_rates(sheet, rates, picture, copy),
         (None, Kind::Storage) => {
-            _ = sheet.paragraph(rates, "Only the files move. The memory stays on its host.", Font::Note, "")
+            _ = sheet.paragraph(
+                rates,
+                "Only the files move. The VM's memory stays on the same host.",
+                Font::Note,
+                "",
+            )
         }
         (None, _) => {
             sheet.paragraph(

@@ -111,7 +111,7 @@ const fn criterion_texts(criterion: Criterion) -> (&'static str, &'static str) {
         Criterion::Other => ("Not the owner", "It is the only other node."),
         Criterion::NotPaused => ("Not paused", "The other candidates are paused or shutting down."),
         Criterion::Possible => ("Possible owner", "It is the only possible owner left."),
-        Criterion::Allowed => ("Affinity allows it", "Anti-affinity forbids the other candidates."),
+        Criterion::Allowed => ("Affinity allows it", "Anti-affinity rules out the other candidates."),
         Criterion::Helps => ("Move would help", "A move to another node would not have helped."),
         Criterion::ReachesDisks => ("Reaches the disk", "The other candidates cannot reach its disk."),
         Criterion::NotFailed => ("No recent failure", "The role has failed on the other candidates."),

@@ -83,7 +83,7 @@ pub(super) fn describe<'a>(world: &'a World, event: &CloudEvent) -> Description<
             .text("The job for {of} was refused: {refusal}"),
         CloudEvent::NotHere(_, host) => new("NotOnHost")
             .detail("host", host)
-            .text("The job for {of} went to {host}, where it no longer runs."),
+            .text("The job for {of} went to {host}, but the VM no longer runs there."),
         CloudEvent::Wrong(_) => new("CloudWrong")
             .text("The management server lost track of {of}. It knows only what the hosts report.")
             .rule("facts: cloudstack §5", REPORTS),
@@ -139,7 +139,7 @@ fn server_event<'a>(
             })
             .rule(
                 "facts: cloudstack §10",
-                "When a host has been silent for 150 seconds, another host reads its heartbeat file.",
+                "When a host has not responded for 150 seconds, another host reads the first host's heartbeat file.",
             ),
         ServerEvent::PowerReport(at, host, is_on) => new("PowerReport")
             .field("on", is_on)

@@ -16,7 +16,8 @@ const MAJORITY: &str = "A partition keeps running only if it has more than half 
 const WITNESS_VOTE: &str = "The witness's vote goes to the side that holds the witness.";
 const QUARANTINE: &str =
     "A node that leaves the cluster too often within an hour is quarantined for a while.";
-const DRAIN: &str = "A drain pauses a node and then moves its roles. It fails if one of them cannot move.";
+const DRAIN: &str =
+    "A drain pauses a node and then moves its roles. The drain fails if one of the roles cannot move.";
 
 /// The caller sets the reporter.
 pub(super) fn describe<'a>(world: &'a World, host: HostId, event: &ClusterEvent) -> Description<'a> {
@@ -139,7 +140,7 @@ pub(super) fn describe<'a>(world: &'a World, host: HostId, event: &ClusterEvent)
             .rule(
                 "facts: quorum §3",
                 if applies(|rules| rules.dynamic_witness) {
-                    "Only members vote, and the cluster keeps the total odd."
+                    "Only members vote, and the cluster keeps the number of votes odd."
                 } else {
                     "Only members vote, so the total shrinks when nodes leave."
                 },

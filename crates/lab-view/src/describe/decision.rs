@@ -35,7 +35,7 @@ pub(super) fn describe<'a>(world: &'a World, decision: &Decision) -> Description
         Decision::FailsBack(to) => new("FailsBack")
             .detail("to", to)
             .text("{group} fails back to {to}.")
-            .rule("facts: roles §11", "A role fails back when its drained node is resumed with failback, or when it may return to its preferred owner."),
+            .rule("facts: roles §11", "A role fails back when its drained node is resumed with failback, or when the role's settings let it return to its preferred owner."),
         Decision::Balanced(Step { from: (from, high), to: (to, low), threshold }) => new("Balanced")
             .detail("source", &format!("{} ({high} % full)", crate::record::node_name(world, *from)))
             .detail("target", &format!("{} ({low} %)", crate::record::node_name(world, *to)))

@@ -469,7 +469,7 @@ pub(super) fn describe<'a>(world: &'a World, event: &Event) -> Description<'a> {
             .field("to", to)
             .field("network", network)
             .text("The live migration of {vm} from {who} to {to} started over {network}.")
-            .rule("S1-21", "The memory is copied while the VM runs, and its writes are tracked."),
+            .rule("S1-21", "The memory is copied while the VM runs, and the VM's writes are tracked."),
         Event::PassEnded { migration, pass, sent, dirtied } => of_migration("PassEnded", migration)
             .field("pass", pass)
             .field("bytes", &sent.0)
@@ -589,7 +589,7 @@ const fn mode_rule(mode: CsvMode) -> &'static str {
         }
         CsvMode::Paused => NEEDS_COORDINATOR,
         CsvMode::NoAccess => {
-            "Only members may write to a shared volume. Each needs an SMB connection to the coordinator node, and either it or the coordinator needs a path to the disk."
+            "Only members may write to a shared volume. Each node needs an SMB connection to the coordinator node, and one of the two needs a path to the disk."
         }
     }
 }

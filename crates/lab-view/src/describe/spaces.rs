@@ -47,7 +47,7 @@ pub fn describe<'a>(world: &'a World, event: &Event) -> Description<'a> {
             .text("A pool vote moved from {from} to {it}."),
         Event::Pool(state, votes) => pool_state(world, *state, votes.present).field("votes", &votes.present).field("of", &votes.total)
             .detail("needed", &votes.needed)
-            .rule("facts: s2d P3", "The pool has a quorum of its own. Drives vote, a witness only breaks a tie, and the total never shrinks."),
+            .rule("facts: s2d P3", "The pool has a quorum of its own. The drives vote, and their total of votes never shrinks. A witness only breaks a tie."),
         Event::OverThreshold(is_over) => new("PoolThreshold").field("over", is_over)
             .text_either(*is_over, "The pool is more than 70 % full.", "The pool is less than 70 % full again."),
         Event::VolumeAdded(volume) => of_volume("VirtualDiskAdded", volume).text("The volume {volume} was created in the pool."),

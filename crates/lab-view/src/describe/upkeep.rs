@@ -35,7 +35,7 @@ pub(super) fn describe<'a>(world: &'a World, event: &UpkeepEvent) -> Description
         UpkeepEvent::Memory(vm, memory) => of_vm("MemoryAssigned", vm)
             .detail("memory", memory)
             .text("Dynamic memory gave {vm} {memory}.")
-            .rule("facts: memory §1", "A VM with dynamic memory grows on demand. A live migration needs room for its current memory."),
+            .rule("facts: memory §1", "A VM with dynamic memory grows on demand. A live migration needs room for the VM's current memory."),
         UpkeepEvent::Unhealthy(vm, host, failure) => {
             let (citation, text) = health_rule(*failure);
             of_vm("Unhealthy", vm)

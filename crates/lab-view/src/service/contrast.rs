@@ -15,7 +15,7 @@ use super::Downtime;
 pub const WATCHED: SimDuration = SimDuration::from_secs(600);
 
 /// What the comparison leaves out (facts: roles §8).
-pub const LEFT_OUT: &str = "In the lab a crashed service outside a guest cluster stays down. In Windows its recovery actions can restart it, and VM monitoring (Add-ClusterVMMonitoredItem) restarts its VM.";
+pub const LEFT_OUT: &str = "In the lab a crashed service outside a guest cluster stays down. In Windows, recovery actions can restart the service, and VM monitoring (Add-ClusterVMMonitoredItem) restarts the VM.";
 
 /// A failure of the VM in which a service is active, or of its host.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

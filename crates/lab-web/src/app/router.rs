@@ -32,7 +32,7 @@ pub fn start() {
     front::connect_clear_button();
     on_navigation();
     if was_cleared && route::current() == Route::Front {
-        front::show_message("All work in this browser was deleted from another tab.");
+        front::show_message("All saved data in this browser was deleted in another tab.");
     }
     EventListener::new(&gloo::utils::window(), "hashchange", |_| on_navigation()).forget();
 }
@@ -117,7 +117,12 @@ fn offer_shared_run(page: &Page) {
         // Without a saved copy, the changed run would be lost.
         if let Some(link) = shared.filter(|_| !ui.has_reported_not_saved) {
             let remedy = "The link still holds the original run.".to_owned();
-            ui.toast_with_run(Mark::Off, "This tab resumes your work on this link.", remedy, &link);
+            ui.toast_with_run(
+                Mark::Off,
+                "This tab continues your earlier changes to this link's run.",
+                remedy,
+                &link,
+            );
         }
     });
 }

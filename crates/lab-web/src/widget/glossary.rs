@@ -37,10 +37,10 @@ terms! {
     MASKING = "Masking", "The array's list of which hosts may see a LUN.";
     CHAP = "CHAP", "A password check when a host connects to an iSCSI target.";
     STEPPING = "Stepping", "The revision of a processor model.";
-    QUORUM = "Quorum", "More than half of the votes. Only nodes that hold this majority may run the cluster, so it never runs twice.";
+    QUORUM = "Quorum", "More than half of the votes. Only nodes that hold this majority may run the cluster, so two parts never run at once.";
     QUORATE = "Quorate", "More than half of the votes are present: the cluster service may run roles.";
     FORCED = "Forced quorum", "An administrator started the cluster on these nodes although they have too few votes.";
-    WITNESS = "Witness", "An extra vote that breaks ties. With it, one of two nodes can keep the cluster running.";
+    WITNESS = "Witness", "An extra vote that breaks ties. With a witness, one of two nodes can keep the cluster running.";
     ASSIGNED = "Assigned vote", "The vote that the administrator configures for a node: one or none.";
     CURRENT = "Current vote", "Whether a node's vote counts now. The cluster can remove and restore votes.";
     DYNAMIC = "Dynamic quorum", "The cluster removes the votes of nodes that have left, so that the remaining nodes can keep running.";
@@ -50,16 +50,16 @@ terms! {
     ISOLATED = "Isolated", "The node has lost contact with the cluster. Its VMs stay on it for a while, in case it comes back.";
     QUARANTINED = "Quarantined", "The node left the cluster too often in a short time, and may not rejoin for a while.";
     DRAIN = "Drain", "Moving all roles off a node as it is paused, so that it can be serviced.";
-    FAILOVER = "Failover", "Another node restarts a role after its owner fails.";
+    FAILOVER = "Failover", "When a role's owner fails, another node restarts the role.";
     FAILBACK = "Failback", "A role moves back to its preferred owner when that node returns.";
-    OWNERS = "Possible owners", "The only nodes that may run a role, even if all of them are down.";
+    OWNERS = "Possible owners", "The only nodes that may run a role. If all of them are down, the role stays offline.";
     CSV = "Cluster Shared Volume", "CSV: a volume that all nodes can write to at the same time, in the same folder on each node.";
     COORDINATOR = "Coordinator node", "The node that owns a shared volume's disk and makes all changes to file names and sizes on it.";
     DIRECT_IO = "Direct I/O", "A node reads and writes a shared volume over its own path to the disk.";
     REDIRECTED_IO = "Redirected I/O", "A node sends its shared volume I/O over the network to the coordinator, which has a path to the disk.";
     LUN = "LUN", "Logical unit number: a disk that an array presents to hosts.";
     RESERVATION = "Persistent reservation", "An entry on the disk that controls which hosts may write to it. It survives a host restart.";
-    KEY = "Registration key", "A value that a host registers with a disk to take part in its reservation. Removing the key locks the host out.";
+    KEY = "Registration key", "A value that a host registers with a disk to take part in the disk's reservation. Removing the key locks the host out.";
     ALUA = "ALUA", "The array tells the hosts which paths to a disk are fast and which are slower.";
     MPIO = "Multipath I/O", "MPIO: the host sees several paths to a disk as one disk, and switches paths when one fails.";
     TARGET = "Target", "The part of an iSCSI array that hosts connect to in order to use its LUNs.";
@@ -98,7 +98,7 @@ pub(crate) fn of_property(name: &str) -> Option<&'static str> {
         "Node" => "The node's ID and the state of its cluster service.",
         "Free" => "Memory that is not assigned to a VM.",
         "Writes" => {
-            "How much memory the VM changes each second, and in how large an area. A live migration must send it again."
+            "How much memory the VM changes each second, and in how large an area. A live migration must send the changed memory again."
         }
         "Files" => "The folder with the VM's configuration and disks.",
         "Clustered" => "Highly available: the cluster restarts the VM on another node if its host fails.",

@@ -50,7 +50,7 @@ pub(crate) fn CourseHandIn(CourseHandInProps { title, attempts, site }: &CourseH
     });
     let (lessons, title, site, status) = (work.1, title.clone(), site.clone(), saved.setter());
     if lessons == 0 {
-        return html! { <p>{ "There is nothing to hand in yet. This browser has no work on any of these lessons." }</p> };
+        return html! { <p>{ "There is nothing to hand in yet. This browser has no saved progress in any of these lessons." }</p> };
     }
     let make = Callback::from(move |name: String| {
         HandIn::of_course(work.0.clone(), &name, &title, lessons, &site).map_err(|error| error.to_string())
@@ -98,7 +98,7 @@ fn delivery_options(HandIn { line, link, file }: HandIn, onsave: &Callback<(Stri
     let code = qr(&link, "Your trainer can scan this.");
     let advice = match (line.len() > LONG_LINE, &code) {
         (true, _) => {
-            "Give your trainer the file. The line has the same content, but is too long for some chats."
+            "Give your trainer the file. The line of text has the same content, but is too long for some chat programs."
         }
         (false, Some(_)) => "Give your trainer this line, the file or the code.",
         (false, None) => "Give your trainer this line or the file.",

@@ -76,7 +76,7 @@ pub(crate) fn ReviewCard(ReviewCardProps { due, onright }: &ReviewCardProps) -> 
 /// The verdict does not name the right choice, because the question is asked again.
 fn verdict(question: &Question, picked: usize) -> Html {
     let (mark, word, ending) = if picked == question.right {
-        (Mark::Ok, "Right. ", " This question is off your review list.")
+        (Mark::Ok, "Right. ", " This question was removed from your review list.")
     } else {
         (Mark::Warn, "Not quite. ", " You will be asked again later.")
     };

@@ -28,11 +28,11 @@ equivalents! {
     "Affinity rule", ["anti affinity", "drs rule", "vm host rule"], ["change role settings", "show: placement"],
         "Anti-affinity keeps VMs apart, but is only a preference unless you enforce it. Preferred owners are like a 'should' rule for hosts, and possible owners like a 'must' rule.";
     "Datastore", ["vmfs"], ["cluster shared volume", "show: storage"],
-        "Cluster Shared Volume (CSV). Unlike VMFS, it has a coordinator node, through which a host that loses its storage paths can keep working.";
+        "Cluster Shared Volume (CSV). Unlike VMFS, it has a coordinator node. A host that loses its storage paths can keep working through that node.";
     "Datastore heartbeat", ["datastore heartbeating"], ["show: quorum", "configure the quorum"],
         "A failover cluster has no equivalent. When nodes lose contact, votes decide which side keeps running, and a witness breaks a tie.";
     "DRS", ["distributed resource scheduler"], ["set the balancer", "show: placement"],
-        "The balancer, in Windows Server 2016 and later, is simpler. By default it moves VMs off nodes that are over 80% loaded. It checks when a node joins and every 30 minutes.";
+        "The balancer, in Windows Server 2016 and later, is simpler. By default, the balancer moves VMs off nodes that are over 80% loaded. It checks when a node joins and every 30 minutes.";
     "ESXi", ["esx"], ["new host"],
         "A Hyper-V host. Hyper-V is installed as a role of Windows Server, and a host in a cluster is called a node.";
     "EVC", ["enhanced vmotion compatibility"], ["show: console"],
@@ -44,7 +44,7 @@ equivalents! {
     "Isolation response", ["host isolation"], ["show: quorum"],
         "Quorum decides: nodes without a majority of the votes give up their roles. In 2016 and later, the cluster first waits 4 minutes for an isolated node.";
     "Maintenance mode", [], [", drain roles"],
-        "Pause a node and drain its roles. A pause alone leaves the VMs on it. Resume ends the pause.";
+        "Pause a node and drain its roles. Pausing a node without a drain leaves its VMs there. Resume ends the pause.";
     "Port group", ["portgroup", "vswitch"], ["new virtual switch"],
         "Hyper-V has no port groups. A VM connects straight to a virtual switch, which needs the same name on every host, and its VLAN is set on its own adapter.";
     "RDM", ["raw device mapping"], ["pass-through"],
@@ -52,7 +52,7 @@ equivalents! {
     "Restart priority", [], ["change role settings"],
         "The priority of a role: High, Medium, Low or No Auto Start. It also decides which VMs are preempted when memory is short.";
     "Snapshot", [], ["checkpoint"],
-        "Checkpoint. Its changes go into an AVHDX file, which is merged when you delete the checkpoint.";
+        "Checkpoint. The VM's changes go into an AVHDX file, which is merged when you delete the checkpoint.";
     "Storage vMotion", ["svmotion"], ["show: console"],
         "Storage migration, in Windows Server 2012 and later. In the console, use Move-VMStorage.";
     "Update Manager", ["lifecycle manager", "vum", "vlcm"], ["updating run"],

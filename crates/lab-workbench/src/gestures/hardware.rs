@@ -58,7 +58,7 @@ pub(crate) fn cable(world: &World, host: HostId, network: NetworkId) -> Gesture 
         if lab.world().networks[network].fabric.is_some() {
             lab.give(Command::AddHba(HbaSpec { host, fabric: network, name, wwpn: None, npiv: true }))?;
             return Ok(format!(
-                "{host_name} has a host bus adapter on {network_name}. To reach an array, it needs a zone."
+                "{host_name} has a host bus adapter on {network_name}. The adapter needs a zone to reach an array."
             ));
         }
         lab.give(Command::AddNic(NicSpec {
@@ -99,7 +99,10 @@ pub(crate) fn add_array(world: &World, kind: ArrayKind, network: Option<NetworkI
         lab.made = Some(Part::Array(id));
         let array = &lab.world().arrays[id];
         let networks = lab_text::abridged_list(array.portals().map(|id| &lab.world().networks[id].name));
-        Ok(format!("{} is on {networks}. Hosts need a cable there to use its disks.", array.name))
+        Ok(format!(
+            "{} is on {networks}. Hosts need a cable to that network to use the array's disks.",
+            array.name
+        ))
     })
 }
 

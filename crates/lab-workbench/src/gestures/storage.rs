@@ -201,7 +201,7 @@ pub(crate) fn zone(world: &World, host: HostId, array: ArrayId) -> Gesture {
             let members = ZoneMembers { ports, guests: Vec::new(), arrays: vec![array] };
             lab.give(Command::SetZone { fabric, name: free_name("Zone", taken), members })?;
         }
-        Ok(format!("A zone lets {who} talk to {name}. Masking still decides which LUNs it sees."))
+        Ok(format!("A zone lets {who} talk to {name}. Masking still decides which LUNs the host sees."))
     })
 }
 

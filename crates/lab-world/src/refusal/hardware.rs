@@ -32,7 +32,7 @@ refusals! {
         UsersOnNetwork(network: Name, vm: Name) => "The users of {vm} are on {network}.",
             remedy "Connect the VM to a switch on another network first, or remove the VM.", rule "the lab";
         MigrationOnNetwork(network: Name) => "A live migration still uses {network}.",
-            remedy "Wait until it has ended, or cancel it with Stop-LabMigration.", rule "the lab";
+            remedy "Wait for it, or cancel it with Stop-LabMigration.", rule "the lab";
         CloudOnNetwork(network: Name) => "The management server reaches its hosts over {network}.",
             remedy "Keep this network.", rule "the lab";
     }

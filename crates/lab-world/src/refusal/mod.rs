@@ -79,7 +79,7 @@ refusals! {
 
         // Hosts and networks
         HostNotRunning(host: Name) => "{host} is not running.",
-            remedy "Switch it on with Start-LabHost and wait until it has started.", rule "the lab";
+            remedy "Run Start-LabHost and wait until it boots.", rule "the lab";
         HostNotOff(host: Name) => "{host} is not off.",
             remedy "Shut it down first with Stop-LabHost.", rule "the lab";
         HostAlreadyOn(host: Name) => "{host} is already on.",
@@ -117,7 +117,7 @@ refusals! {
             remedy "Restart the host if a restart is pending.", rule "facts: powershell §1";
         EditionLacksFeature { edition: &'static str, version: WindowsVersion }
             => "{version} {edition} has no failover clustering.",
-            remedy "Use Enterprise, Datacenter, Hyper-V Server 2008 R2 or later, or Standard 2012 or later.",
+            remedy "Use Enterprise or Datacenter. Standard works from 2012, and Hyper-V Server from 2008 R2.",
             rule "S1-08";
         FeatureMissing { host: Name, feature: Feature } => "{} is not installed on {host}." (feature.title()),
             remedy "Install it with Install-WindowsFeature.", rule "S1-31, S1-39";
@@ -261,7 +261,7 @@ refusals! {
         DiskIsWitness(lun: Name) => "The disk {lun} is the quorum witness.",
             remedy "Choose another disk, or change the witness first.", rule "facts: quorum §4";
         DiskIsCsv(lun: Name) => "The disk {lun} is a Cluster Shared Volume.",
-            remedy "Choose a disk that is not a CSV.", rule "facts: quorum §4";
+            remedy "Choose a disk that is not a shared volume.", rule "facts: quorum §4";
         WitnessTooSmall(lun: Name) => "The disk {lun} is too small for a witness.",
             remedy "Use a disk of at least 512 MB.", rule "facts: quorum §4";
         DiskInUse { disk: Name, vm: Name } => "The disk {disk} holds the files of {vm}.",

@@ -107,7 +107,7 @@ refusals! {
         StorageLost(vm: Name, host: Name) => "{host} cannot reach the storage of {vm}.",
             remedy "Get-ClusterSharedVolume and Get-Disk show its state.", rule "the lab";
         DiskNotMounted(disk: Name) => "{disk} cannot go into maintenance, because no node has it mounted.",
-            remedy "Bring it online with Start-ClusterResource; a pass-through disk must leave its VM first.",
+            remedy "Bring it online with Start-ClusterResource. Detach a pass-through disk first.",
             rule "facts: storage §5";
         MigrationsBlocked(host: Name) => "{host} does not accept live migrations.",
             remedy "Run Enable-VMMigration there.", rule "facts: migration §2";

@@ -147,7 +147,7 @@ pub(super) const COMPARE: Cmdlet = Cmdlet {
     synopsis: "Tests five failures against every service that runs in a guest, each in a copy of the lab, and shows the downtime by cause.",
     examples: &[Example {
         script: "Use-LabPreset three-designs -Era 2012R2 -Seed 1\nCompare-LabService | Where-Object Failure -eq 'Guest crash'",
-        output: "WARNING: In the lab a crashed service outside a guest cluster stays down. In Windows its recovery actions can restart it, and VM monitoring (Add-ClusterVMMonitoredItem) restarts its VM.\nFailure     Service   Seconds Clients Back Causes\n-------     -------   ------- ------- ---- ------\nGuest crash SINGLE       34.5 100 %   True VM or host down 2.5 s, Windows restart 30 s, service start 2 s\nGuest crash CLUSTERED   11.21 100 %   True detection 9.2 s, service start 2 s\nGuest crash BALANCED       10 50 %    True detection 10 s",
+        output: "WARNING: In the lab a crashed service outside a guest cluster stays down. In Windows, recovery actions can restart the service, and VM monitoring (Add-ClusterVMMonitoredItem) restarts the VM.\nFailure     Service   Seconds Clients Back Causes\n-------     -------   ------- ------- ---- ------\nGuest crash SINGLE       34.5 100 %   True VM or host down 2.5 s, Windows restart 30 s, service start 2 s\nGuest crash CLUSTERED   11.21 100 %   True detection 9.2 s, service start 2 s\nGuest crash BALANCED       10 50 %    True detection 10 s",
     }],
     run: Run::Waits(|run| Box::pin(compare(run))),
     ..LAB_CMDLET

@@ -41,7 +41,7 @@ pub(crate) fn of_set(set: &LessonSet) -> Html {
     let changed = stops.iter().filter(|stop| outdated.iter().any(|it| it.lesson.title == stop.lesson.title));
     let notice = |stop: &Stop| {
         let words = format!(
-            "“{}” has changed since you first worked on it. Your earlier work stays on the front page and is included in your hand-in.",
+            "“{}” has changed since you first worked on it. Your earlier progress stays on the front page and is included in your hand-in.",
             stop.lesson.title
         );
         html! { <p class="quiet">{ words }</p> }

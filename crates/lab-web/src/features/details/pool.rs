@@ -35,7 +35,7 @@ const fn voting_rule(needed: u32) -> &'static str {
     if needed == 1 {
         "The drives that hold the pool’s metadata have votes. With up to two nodes or racks, the lab assumes that one vote is enough while the cluster has quorum."
     } else {
-        "The drives that hold the pool’s metadata have votes. The pool needs at least half, and the cluster must have quorum. With four nodes or racks and no witness, it needs more than half."
+        "The drives that hold the pool’s metadata have votes. The pool needs at least half of its drive votes, and the cluster must have quorum. With four nodes or racks and no witness, the pool needs more than half of the votes."
     }
 }
 

@@ -108,7 +108,7 @@ fn evidence(state: &State, Autopsy { incident, work, .. }: &Autopsy) -> Html {
             { save_outcome(state) }
             <div class="own-tools" role="group" aria-label="Files">{ for incident.files.iter().enumerate().map(tab) }</div>
             <pre key={format!("{name} {}", shown.first().map_or(0, |line| line.0))} class="sample own-lines" tabindex="0" role="group" aria-label={name.clone()}>
-                if shown.is_empty() { { "No line of this file matches." } }
+                if shown.is_empty() { { "No line of this file matches your search." } }
                 { for shown.iter().map(|(number, line)| html! { <span data-line={number.to_string()}>{ *line }</span> }) }
             </pre>
             { pager }

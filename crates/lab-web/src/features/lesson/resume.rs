@@ -86,7 +86,7 @@ fn has_work(saved: &Saved) -> bool {
 pub(super) fn linked_work_warning(opened: &Saved) -> Option<String> {
     let is_own = |stored: &SavedLesson| Saved::read(&stored.link).is_ok_and(|it| it.is_same_work(opened));
     (is_on() && has_work(opened) && !saved_lessons().iter().any(is_own)).then(|| {
-        "This link contains work on the lesson. If you run or change that work, it counts as yours, including in a hand-in.".to_owned()
+        "This link contains saved progress in the lesson. If you continue or change that progress, it counts as your own work, including in a hand-in.".to_owned()
     })
 }
 

@@ -118,7 +118,7 @@ impl CardContext<'_> {
         };
         let body = html! {
             <>
-                <p class="sub">{ "An updating run drains, patches, restarts and resumes one node at a time. Each node takes several minutes, so choose a higher speed to watch." }</p>
+                <p class="sub">{ "An updating run drains, patches, restarts and resumes one node at a time. Each node takes several minutes, so increase the simulation speed." }</p>
                 { for run.map(|run| table("Updating run", &["Node", "Stage", "Since"], run.nodes.iter().map(row).collect())) }
             </>
         };

@@ -69,7 +69,7 @@ fn cards(session: &Session, spaces: &Spaces, selection: &Selection) -> Html {
             }
             <section class="card" aria-labelledby="st-drives">
                 <h2 id="st-drives">{ "Drives in the nodes" }</h2>
-                <p class="sub">{ "Select a node to pull, fail or replace its drives. Data that a repair or rebalance copies appears under Holds when the job ends." }</p>
+                <p class="sub">{ "Select a node to pull, fail or replace its drives. The Holds column includes data from a repair or rebalance only after the job ends." }</p>
                 { table("All drives", &["Drive", "Node", "Status", "Kind", "Use", "Holds", "Pool vote"], drives) }
                 if spaces.config.is_none() { <p class="row-tools">{ wizard("s2d") }</p> }
             </section>

@@ -47,7 +47,7 @@ pub(crate) fn Timeline() -> Html {
         <div class="timeline">
             <div class="timeline-tools">{ next.html() }{ to_end.html() }{ pause_choice(&ui, &store, pause_on) }</div>
             if is_rewound {
-                <p class="quiet">{ "Acting now starts a new branch. The later events stay in the old one." }</p>
+                <p class="quiet">{ "Acting now starts a new branch. The later events stay in the old branch." }</p>
             }
             <section class="timeline-branches" aria-label="Branches"><Branches /></section>
         </div>

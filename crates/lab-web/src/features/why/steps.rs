@@ -51,7 +51,7 @@ pub(super) fn Steps(props: &Props) -> Html {
             { props.children.clone() }
             <ol class="chain" aria-label="Steps" {onkeydown}>{ for (0..=list.present()).map(|at| list.entry(at, chosen)) }</ol>
             if why.evidence == Evidence::Replay {
-                <p class="quiet small">{ "To find the cause, the lab played this run again without each failure." }</p>
+                <p class="quiet small">{ "To find the cause, the lab replayed this run, leaving out one failure at a time." }</p>
             }
         </div>
         <div class="why-foot">

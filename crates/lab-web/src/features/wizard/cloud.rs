@@ -193,7 +193,7 @@ fn set_up_steps(world: &World, _: &Entries) -> Vec<Step> {
     let usual =
         networks.iter().find(|(_, name)| name == "Management").map(|it| it.0.clone()).unwrap_or_default();
     let version = choice_field("version", "Version", Version::ALL.into_iter().rev().map(Version::name)).help(
-        "Only the Clustering version uses failover clusters. That version was proposed but never released.",
+        "Only the CloudStack version “Clustering” uses failover clusters. That version was proposed but never released.",
     );
     let cluster = world.cluster().map_or("CI1", |it| it.name.as_str());
     let secondary = choice_field("store", "Secondary storage", shares(world).into_iter().rev())

@@ -50,7 +50,7 @@ pub(super) fn place_field(world: &World, value: &str, exists: bool) -> Option<Fi
     match model(value).0? {
         Witness::FileShare => {
             let path = path_now(world).filter(|_| exists).unwrap_or_else(|| free_path(world));
-            let help = "If the lab does not have this server yet, it creates one outside the cluster.";
+            let help = "If this server does not exist yet, the lab creates it outside the cluster.";
             Some(Field::text("path", "Path of the share", path).help(help))
         }
         Witness::Cloud => {

@@ -196,7 +196,7 @@ fn offers(
                 <p>{ format!("Press {source}, and put {} beside the lab’s index.html. The address does not work until you do.", file.0) }</p>
             }
             if order.is_for_one_file() {
-                <p>{ "Without a web address, give your class the Lab in one file. The handout and the worksheet tell them to double-click it." }</p>
+                <p>{ "If you have no web address, use “Lab in one file” for your class. The handout and the worksheet tell them to double-click it." }</p>
             }
             <div class="lesson-tools">
                 { for FILES.map(|(label, output)| button(label, onfile(output), refused.clone())) }

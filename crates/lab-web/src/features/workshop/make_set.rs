@@ -138,7 +138,7 @@ fn arrangement(set: &LessonSet, edit: &Callback<Edit>) -> Html {
             <h2>{ "2. Name and order them" }</h2>
             <label>{ "Title" }<input class="field" maxlength={LessonSet::MOST_LETTERS.to_string()} value={set.title.clone()} {oninput} /></label>
             <fieldset><legend>{ "Asking for a solution costs" }</legend>{ for COSTS.map(cost) }</fieldset>
-            <p class="quiet">{ "Hints cost nothing, and the last one often gives the answer. The class table counts them." }</p>
+            <p class="quiet">{ "Hints cost nothing, and the last one often gives the answer. They are counted in the class table." }</p>
             <p class="quiet" role="status">{ match count {
                 0 => "No lesson is chosen yet.".to_owned(),
                 _ => format!("{}, about {minutes} minutes.", counted(count, "lesson")),

@@ -9,7 +9,7 @@ const RUNNING: &str = "running";
 const TYPED: &str = "typed";
 
 const INTERRUPTED: &str =
-    "You left while a script was running, so it changed nothing. Its text is back at the prompt.";
+    "You left while a script was running, so it changed nothing. The command's text is back at the prompt.";
 
 /// What the tab should store for this lab; empty if nothing.
 pub(super) fn text(lab: &Lab) -> String {

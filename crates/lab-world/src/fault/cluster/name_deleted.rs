@@ -7,7 +7,7 @@ pub(crate) const KIND: Kind = Kind {
     name: "NameDeleted",
     title: "Delete its computer object",
     happened: "The computer object of {it} was deleted.",
-    about: "Roles keep running, but the name, live migrations and a file share witness fail. Restore the object, then repair the name.",
+    about: "Roles keep running, but the cluster name, live migrations and a file share witness fail. Restore the object, then repair the name.",
     strikes: FaultTargetKind::Cluster,
     momentary: false,
     admit: in_domain,

@@ -10,7 +10,7 @@ pub(crate) const KIND: Kind = Kind {
     name: "ClusterServiceKilled",
     title: "Kill the cluster service",
     happened: "The cluster service on {it} was killed.",
-    about: "Windows restarts the service. The node's VMs restart elsewhere. In 2016 and later, they first stay on it for a while.",
+    about: "Windows restarts the service. The node's VMs restart elsewhere. From 2016, the VMs first stay on the node for a while.",
     strikes: FaultTargetKind::Host,
     momentary: true,
     admit,

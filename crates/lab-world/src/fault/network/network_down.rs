@@ -8,7 +8,7 @@ pub(crate) const KIND: Kind = Kind {
     name: "NetworkDown",
     title: "Switch the network off",
     happened: "The network {it} went down.",
-    about: "A live migration waits for its network and is cancelled after the TCP time-out. The VM keeps running.",
+    about: "If its network is down, a live migration waits, and is cancelled when TCP times out. The VM keeps running.",
     strikes: FaultTargetKind::Network,
     momentary: false,
     admit,

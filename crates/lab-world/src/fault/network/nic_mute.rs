@@ -6,7 +6,7 @@ pub(crate) const KIND: Kind = Kind {
     name: "NicSendLost",
     title: "Stop the adapter from sending",
     happened: "The adapter {it} stopped sending.",
-    about: "The other nodes no longer hear this node. They remove it and notify it.",
+    about: "The other nodes miss its heartbeats. They remove the node and notify it.",
     strikes: FaultTargetKind::Nic,
     momentary: false,
     admit: nothing_to_ask,

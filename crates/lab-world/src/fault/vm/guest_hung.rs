@@ -8,7 +8,7 @@ pub(crate) const KIND: Kind = Kind {
     name: "GuestHung",
     title: "Hang the guest",
     happened: "The guest of {it} stopped answering.",
-    about: "The VM still counts as running. The cluster restarts it at its next thorough check, unless heartbeat monitoring or the Heartbeat integration service is off.",
+    about: "The VM still counts as running. The cluster restarts the VM at the next thorough check, unless heartbeat monitoring or the Heartbeat integration service is off.",
     strikes: FaultTargetKind::Vm,
     momentary: false,
     admit: super::guest_crash::admit,

@@ -102,7 +102,7 @@ fn node_width(viewer: &Viewer) -> Option<&'static str> {
 
 fn why_empty(viewer: &Viewer) -> &'static str {
     if viewer.range().len() < viewer.log.len() {
-        "No line around this incident matches. Clear the filters, or choose the whole log."
+        "No log line near this incident matches your search. Clear the filters, or choose the whole log."
     } else {
         "No line matches. Try fewer words, or clear the filters."
     }

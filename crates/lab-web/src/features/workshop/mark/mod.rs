@@ -46,7 +46,7 @@ pub(crate) fn Marking(_: &MarkingProps) -> Html {
         html! {
             <>
                 <p class="lead">{ "Paste the lines that learners handed in, or drop their files or a ZIP here. Add the files of your own lessons. Each run is replayed, and only the points from that replay count. Nothing leaves this browser." }</p>
-                <textarea class="field mono" rows="3" wrap="off" spellcheck="false" aria-label="Hand-ins" placeholder="One hand-in on each line. A whole chat log works too." value={input.lines.clone()} {oninput} />
+                <textarea class="field mono" rows="3" wrap="off" spellcheck="false" aria-label="Hand-ins" placeholder="One hand-in on each line. You can also paste a whole chat log." value={input.lines.clone()} {oninput} />
                 <div class="lesson-tools">
                     { upload::button("Open hand-ins or lessons…", true, change.reform(Change::Files)) }
                     { Button::text("Clear", change.reform(|()| Change::Clear)).html() }
