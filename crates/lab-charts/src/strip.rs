@@ -49,6 +49,12 @@ impl Scale {
         Scale { span_ns, from: left, to: width as i32 - right, marks }
     }
 
+    /// Replaces the text of each tick.
+    pub(crate) fn labelled(mut self, label: fn(u64) -> String) -> Scale {
+        self.marks.iter_mut().for_each(|(at, text)| *text = label(*at));
+        self
+    }
+
     pub(crate) fn x(&self, since_ns: u64) -> i32 {
         let share = i128::from(since_ns.min(self.span_ns)) * i128::from(self.to - self.from);
         self.from + i32::try_from(share / i128::from(self.span_ns)).unwrap_or(0)

@@ -24,8 +24,8 @@ pub(crate) const DOUBLE_FAILURE_DIVISOR: u64 = 10;
 /// A change of less than one part in this many is noise.
 pub(crate) const NOISE_DIVISOR: u64 = 20;
 /// In a larger cluster, a change is tried on the first hosts of the updating run only.
-const MOST_FULLY_PATCHED: usize = 16;
-const SAMPLE_OF_HOSTS: usize = 4;
+const MOST_FULLY_PATCHED: usize = 8;
+const SAMPLE_OF_HOSTS: usize = 2;
 
 pub(crate) struct Remedy {
     pub(crate) title: String,

@@ -11,7 +11,7 @@ use lab_world::transport::Transport;
 
 use crate::adjust::adjust;
 use crate::hardware::{
-    change, default_design, excess_processors, is_overfull, place_vms, typical_host, lift_restrictions,
+    change, default_design, excess_processors, is_overfull, lift_restrictions, place_vms, typical_host,
 };
 use crate::options::Options;
 use crate::read_lab::{migration_link, read_design};
@@ -20,8 +20,8 @@ use crate::report::Section;
 /// What the files of an import add to a plan.
 #[derive(Clone, Debug, Default)]
 pub struct ImportNotes {
-    /// What the title calls a cluster whose name the files do not give.
-    pub stand_in_name: Option<&'static str>,
+    /// What the title calls a cluster whose lab has a made-up name.
+    pub stand_in_name: Option<String>,
     /// The name of a network that the lab made up. Its loss is not tried.
     pub assumed_network: Option<&'static str>,
     /// What is wrong now, and what the import assumed.

@@ -50,21 +50,18 @@ pub fn planner_source(
     let is_nameless =
         plan.entries.iter().any(|it| it.label == "Name" && matches!(it.origin, Origin::Assumed(_)));
     let mut caveats = caveats(world, findings, plan);
-    caveats.extend(
-        plan.differences().map(|(note, _)| note).chain(missing_rules(world, findings)).map(String::from),
-    );
+    caveats.extend(plan.differences().chain(missing_rules(world, findings)).map(String::from));
     let caveats = (!caveats.is_empty()).then(|| Section::new(Topic::Caveats, caveats));
+    let stand_in = if findings.describes_cluster() { "your cluster" } else { "an assumed cluster" };
+    let identifiers = findings.inventory.rows.iter().flat_map(Row::identifiers);
     let notes = ImportNotes {
-        stand_in_name: match findings.describes_cluster() {
-            true => is_nameless.then_some("your cluster"),
-            false => Some("an assumed cluster"),
-        },
+        stand_in_name: is_nameless.then(|| findings.chosen_cluster().unwrap_or(stand_in).to_owned()),
         assumed_network: has_assumed_network(world).then_some(ASSUMED_NETWORK),
         sections: [Some(wrong_now(findings, plan)), caveats, Some(assumptions(plan, refused))]
             .into_iter()
             .flatten()
             .collect(),
-        further_names: findings.inventory.rows.iter().flat_map(Row::identifiers).map(String::from).collect(),
+        further_names: identifiers.chain(findings.chosen_cluster()).map(String::from).collect(),
         file_names: findings.files.iter().map(|file| file.name.clone()).collect(),
     };
     Ok(lab_planner::Source::imported(lab, design, notes))
@@ -168,7 +165,7 @@ fn differing_votes<'a>(world: &World, plan: &'a Plan) -> Vec<&'a str> {
 }
 
 fn assumptions(plan: &Plan, refused: &[String]) -> Section {
-    let is_caveat = |note: &String| plan.differences().any(|(caveat, _)| caveat == note);
+    let is_caveat = |note: &String| plan.differences().any(|caveat| caveat == note);
     let mut sentences = Vec::from_iter(plan.left_out.iter().filter(|note| !is_caveat(note)).cloned());
     sentences
         .push("Timeouts and other settings that the files do not give have the defaults of Windows.".into());

@@ -1,7 +1,7 @@
 //! The memory that hosts have for VMs, against what the VMs need.
 
 use lab_text::grouped;
-use plotters::element::PathElement;
+
 use plotters::prelude::DrawingBackend;
 use plotters::style::text_anchor::HPos;
 
@@ -74,8 +74,9 @@ impl Headroom {
             )?;
         }
         let (line, bottom) = (x(self.needed), self.bars.len() as i32 * ROW + 4);
-        area.draw(&PathElement::new(vec![(line, 0), (line, bottom)], Style::Limit.stroke(1)))?;
+        // In the colour of text, because a thin line would vanish on the bars.
+        bar(area, (line - 1, line + 1), (bottom / 2, bottom / 2), Style::Quorum)?;
         let label = format!("{} GB needed", gigabytes(self.needed));
-        area.draw_text(&label, &text_style(Style::Limit, HPos::Center), (line, bottom + 10))
+        area.draw_text(&label, &text_style(Style::Note, HPos::Center), (line, bottom + 10))
     }
 }

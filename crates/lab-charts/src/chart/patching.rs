@@ -57,6 +57,16 @@ pub struct Patching {
     pub lanes: Vec<Lane>,
 }
 
+fn tick_text(ns: u64) -> String {
+    match ns / 1_000_000_000 {
+        0 if ns == 0 => "0".into(),
+        seconds if seconds == 0 || !seconds.is_multiple_of(60) => lab_text::duration(ns),
+        seconds @ ..3_600 => format!("{} min", seconds / 60),
+        seconds if seconds.is_multiple_of(3_600) => format!("{} h", seconds / 3_600),
+        seconds => format!("{} h {} min", seconds / 3_600, seconds / 60 % 60),
+    }
+}
+
 impl Patching {
     fn spans(&self) -> impl Iterator<Item = &Span> {
         self.lanes.iter().flat_map(|lane| &lane.spans)
@@ -69,6 +79,7 @@ impl Patching {
 
     fn scale(&self, width: u32) -> Scale {
         Scale::of(self.end(), name_column(self.lanes.iter().map(|lane| &lane.host), GAP, width as i32), width)
+            .labelled(tick_text)
     }
 
     /// The x of the run's start and of its [end](Self::end), in a drawing of this width.

@@ -16,9 +16,8 @@ fn plan_json(words: &[&str]) -> Value {
 
 /// The hosts and the VMs of two clusters.
 fn export(prefix: &str) -> [String; 2] {
-    let hosts = "Host,Cluster,# Cores,# Memory\n<i>h1,Red,8,65536\nh2,Red,8,65536\nh3,Blue,8,65536\n";
-    let vms =
-        "VM,Powerstate,Memory,Host,Cluster\n<b>shop,poweredOn,8192,<i>h1,Red\nmail,poweredOn,4096,h3,Blue\n";
+    let hosts = "Host,Cluster,# Cores,# Memory\n<i>h1,Rhine,8,65536\nh2,Rhine,8,65536\nh3,Blue,8,65536\n";
+    let vms = "VM,Powerstate,Memory,Host,Cluster\n<b>shop,poweredOn,8192,<i>h1,Rhine\nmail,poweredOn,4096,h3,Blue\n";
     [script(&format!("{prefix}-vHost.csv"), hosts), script(&format!("{prefix}-vInfo.csv"), vms)]
 }
 
@@ -62,8 +61,8 @@ fn options_change_the_lab_of_a_script() {
 fn an_export_with_several_clusters_needs_a_choice() {
     let [hosts, vms] = export("plan-choice");
     let output = wolfpack(&["plan", &hosts, &vms]);
-    assert!(output.status.code() == Some(1) && text(&output.stderr).contains("Red (hosts: 2, VMs: 1)"));
-    assert_eq!(plan_json(&[&hosts, &vms, "--cluster", "red"])["Drains"].as_array().unwrap().len(), 2);
+    assert!(output.status.code() == Some(1) && text(&output.stderr).contains("Rhine (hosts: 2, VMs: 1)"));
+    assert_eq!(plan_json(&[&hosts, &vms, "--cluster", "rhine"])["Drains"].as_array().unwrap().len(), 2);
     assert_eq!(wolfpack(&["plan", &hosts, &vms, "--cluster", "Green"]).status.code(), Some(1));
 }
 
@@ -72,7 +71,7 @@ fn plan_and_import_write_the_same_page_in_which_names_stay_text() {
     let [hosts, vms] = export("plan-page");
     let page = |command: &[&str]| {
         let out = script("plan-page.html", "");
-        wolfpack(&[command, &[&hosts, &vms, "--cluster", "Red", "--out", &out]].concat());
+        wolfpack(&[command, &[&hosts, &vms, "--cluster", "Rhine", "--out", &out]].concat());
         fs::read_to_string(out).unwrap()
     };
     let html = page(&["plan"]);
@@ -81,7 +80,8 @@ fn plan_and_import_write_the_same_page_in_which_names_stay_text() {
         html.matches("<svg").count() == 2 && html.contains("&lt;b&gt;shop") && html.contains("&lt;i&gt;h1")
     );
     assert!(["<b>", "<i>", "<script", "src=", "href="].iter().all(|it| !html.contains(it)));
-    assert!(!page(&["plan", "--neutral-names"]).contains("shop"));
+    let neutral = page(&["plan", "--neutral-names"]);
+    assert!(html.contains("Plan for Rhine") && !neutral.contains("Rhine") && !neutral.contains("shop"));
 }
 
 #[test]

@@ -25,6 +25,7 @@ pub struct ClusterChoice {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Clusters {
     choices: Vec<ClusterChoice>,
+    chosen: Option<String>,
     /// The rows of all files, if there are several clusters. They are not merged, because the hosts of two clusters may
     /// have the same short name.
     readings: Vec<(String, Reading)>,
@@ -72,7 +73,8 @@ impl Clusters {
         let mut choices: Vec<ClusterChoice> = members.into_iter().map(choice).collect();
         choices.sort_by_key(|it| it.name == NO_CLUSTER);
         let readings = if choices.len() > 1 { readings.to_vec() } else { Vec::new() };
-        Self { choices, readings }
+        let chosen = choices.first().filter(|_| choices.len() == 1).map(|it| it.name.clone());
+        Self { choices, chosen, readings }
     }
 }
 
@@ -105,6 +107,11 @@ impl Findings {
         if self.describes_cluster() { &[] } else { &self.clusters.choices }
     }
 
+    /// The name of the chosen cluster, or of the only one.
+    pub fn chosen_cluster(&self) -> Option<&str> {
+        self.clusters.chosen.as_deref().filter(|name| *name != NO_CLUSTER && !self.describes_cluster())
+    }
+
     /// Leaves the other clusters out of the inventory. A later call replaces the choice.
     ///
     /// # Errors
@@ -116,11 +123,13 @@ impl Findings {
             [] => "The files do not list clusters to choose from.".to_owned(),
             _ => format!("The files have no cluster named '{name}'; choose from {}.", abridged_list(names())),
         })?;
+        let chosen = chosen.to_owned();
         if self.clusters().len() > 1 {
             let readings = self.clusters.readings.iter();
-            let own = readings.map(|(file, reading)| (file.clone(), reading.of_cluster(chosen)));
+            let own = readings.map(|(file, reading)| (file.clone(), reading.of_cluster(&chosen)));
             self.inventory = Inventory::from_readings(own.collect());
         }
+        self.clusters.chosen = Some(chosen);
         Ok(())
     }
 }

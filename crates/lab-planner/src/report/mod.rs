@@ -175,7 +175,10 @@ pub(crate) fn write_report(study: &Study) -> Report {
     let (hosts, vms) = (study.design.nodes.len(), running_vms(&study.design).count());
     let vms_off = |cases: &[Case]| worst(cases).map(|case| case.outcome.vms_off.len());
     Report {
-        title: format!("Plan for {}", study.source.notes.stand_in_name.unwrap_or(study.design.name.as_str())),
+        title: format!(
+            "Plan for {}",
+            study.source.notes.stand_in_name.as_deref().unwrap_or(study.design.name.as_str())
+        ),
         subtitle: format!("{}, {}", counted(hosts, "host"), counted(vms, "VM")),
         answers: answers::answers(study),
         sections,

@@ -1,4 +1,4 @@
-//! The notes of a plan that can change a verdict. The report's summary repeats those that the files show to apply.
+//! The notes of a plan that can change a verdict. The planner lists those that apply as caveats.
 
 use super::Plan;
 
@@ -51,29 +51,26 @@ pub(super) const UNKNOWN_POOL: &str = "The files show a virtual disk, but not th
 pub(super) const STAND_INS: &str =
     "These roles are not VMs, but a VM stands in for each, so they may be back sooner than in the lab";
 
-/// The fixed part of each note, with words that complete "assumptions about".
-const ALL: [(&str, &str); 14] = [
-    (UNKNOWN_POOL, "the pool"),
-    (SEVERAL_POOLS, "the pool"),
-    (UNHEALTHY_POOL, "the pool's health"),
-    (UNKNOWN_MAINTENANCE, "the pool's health"),
-    (IMPAIRED_VOLUME, "the volumes' state"),
-    (FAILED_INTERFACE, "the networks"),
-    (FAILED_TEAM_INTERFACE, "the networks"),
-    (MISSING_INTERFACE, "the networks"),
-    (IMPAIRED_NETWORK, "the networks"),
-    (OTHER_SWITCH, "the networks"),
-    (UNKNOWN_DEMAND, "memory"),
-    (PASS_THROUGH_DISKS, "where VMs are stored"),
-    (SPREAD_DISKS, "where VMs are stored"),
-    (STAND_INS, "roles that are not VMs"),
+/// The fixed part of each note.
+const ALL: [&str; 14] = [
+    UNKNOWN_POOL,
+    SEVERAL_POOLS,
+    UNHEALTHY_POOL,
+    UNKNOWN_MAINTENANCE,
+    IMPAIRED_VOLUME,
+    FAILED_INTERFACE,
+    FAILED_TEAM_INTERFACE,
+    MISSING_INTERFACE,
+    IMPAIRED_NETWORK,
+    OTHER_SWITCH,
+    UNKNOWN_DEMAND,
+    PASS_THROUGH_DISKS,
+    SPREAD_DISKS,
+    STAND_INS,
 ];
 
 impl Plan {
-    /// Each note with what it is about.
-    pub(crate) fn differences(&self) -> impl Iterator<Item = (&str, &'static str)> {
-        self.left_out
-            .iter()
-            .filter_map(|note| Some((note.as_str(), ALL.iter().find(|it| note.contains(it.0))?.1)))
+    pub(crate) fn differences(&self) -> impl Iterator<Item = &str> {
+        self.left_out.iter().map(String::as_str).filter(|note| ALL.iter().any(|it| note.contains(it)))
     }
 }
