@@ -170,6 +170,8 @@ impl Running {
     /// The smallest VM that brings the node within the threshold, or else the largest (assumed). A VM with failback is
     /// skipped, because it would return.
     fn next_to_move(&self, node: NodeId, used: Bytes, threshold: u32) -> Option<GroupId> {
+        // In a full cluster, this saves a search of all nodes for each VM.
+        self.candidates().iter().find(|it| self.load_percent(*it, self.used_memory(*it)) <= threshold)?;
         let movable = self.settled_roles(node).filter(|(id, group)| {
             let is_free = self.vm_of(**id).is_some()
                 && !group.is_partly_off()

@@ -272,9 +272,10 @@ impl World {
     }
 
     fn are_groups_settled(&self, database: &Database) -> bool {
+        let leader = self.leading();
         database.groups.iter().all(|(id, group)| {
             (group.is_down() || group.state == GroupState::Online)
-                && self.leading().is_none_or(|leader| !leader.plans_move(*id))
+                && leader.is_none_or(|leader| !leader.plans_move(*id))
         })
     }
 

@@ -175,15 +175,23 @@ impl World {
             }
             all.divide(sender, paths, wants);
         };
+        // A drain saves many VMs at once, and they all take the same paths.
+        let mut known: Vec<(_, (Paths, BitsPerSec))> = Vec::new();
         for (vm, transfer) in &self.transfers {
-            let home = self.vms[*vm].home;
-            let crosses = match transfer.purpose {
-                Purpose::Save => self.paths_to_storage(transfer.host, home, Direction::Out),
-                Purpose::Restore => self.paths_to_storage(transfer.host, home, Direction::In),
-                Purpose::CopyFiles => self.paths_of_file_copy(*vm, transfer.host),
-            };
-            let limit = self.redirection_limit(transfer.host, home);
-            add(Sender::Transfer(*vm), transfer.host, crosses, self.rates.save.min(limit));
+            let (host, home) = (transfer.host, self.vms[*vm].home);
+            let key = (host, home, transfer.purpose);
+            let (crosses, limit) =
+                known.iter().find(|it| it.0 == key).map(|it| it.1.clone()).unwrap_or_else(|| {
+                    let crosses = match transfer.purpose {
+                        Purpose::Save => self.paths_to_storage(host, home, Direction::Out),
+                        Purpose::Restore => self.paths_to_storage(host, home, Direction::In),
+                        Purpose::CopyFiles => self.paths_of_file_copy(*vm, host),
+                    };
+                    let route = (crosses, self.redirection_limit(host, home));
+                    known.extend((transfer.purpose != Purpose::CopyFiles).then(|| (key, route.clone())));
+                    route
+                });
+            add(Sender::Transfer(*vm), host, crosses, self.rates.save.min(limit));
         }
         for (vm, host) in self.disk_loads() {
             let guest = &self.vms[vm];
