@@ -41,7 +41,7 @@ const TABS: [(&str, &str); 3] = [("vInfo", VINFO), ("vHost", VHOST), ("vNIC", VN
 fn workbook(tabs: &[(&str, &str)]) -> Workbook {
     let mut workbook = Workbook::new();
     for (name, csv) in tabs {
-        let sheet = workbook.add_worksheet().set_name(*name).unwrap();
+        let sheet = workbook.add_worksheet().set_name(*name).expect("it is a valid name for a sheet");
         for (row, line) in (0..).zip(csv.lines()) {
             for (column, text) in (0..).zip(line.split(',')) {
                 match (text.parse::<u32>(), text) {
@@ -49,7 +49,7 @@ fn workbook(tabs: &[(&str, &str)]) -> Workbook {
                     (_, "True" | "False") => sheet.write(row, column, text == "True"),
                     _ => sheet.write(row, column, text),
                 }
-                .unwrap();
+                .expect("the cell is within the sheet");
             }
         }
     }
@@ -64,13 +64,13 @@ fn read_bytes(bytes: &[u8]) -> Findings {
 }
 
 fn read_workbook(mut workbook: Workbook) -> Findings {
-    read_bytes(&workbook.save_to_buffer().unwrap())
+    read_bytes(&workbook.save_to_buffer().expect("the workbook can be saved"))
 }
 
 fn design_of(findings: &mut Findings, cluster: &str) -> Design {
-    findings.choose_cluster(cluster).unwrap();
+    findings.choose_cluster(cluster).expect("the export has this cluster");
     assert!(findings.inventory.mixed_clusters().is_none());
-    Plan::of(findings).design().unwrap()
+    Plan::of(findings).design().expect("the cluster has hosts")
 }
 
 fn choices(findings: &Findings) -> Vec<(&str, usize, usize)> {
@@ -81,7 +81,7 @@ fn choices(findings: &Findings) -> Vec<(&str, usize, usize)> {
 #[track_caller]
 fn refusal(findings: Findings) -> String {
     assert_eq!((findings.files.len(), findings.inventory.rows.len()), (1, 0));
-    findings.files[0].problem.clone().unwrap()
+    findings.files[0].problem.clone().expect("the file is refused")
 }
 
 #[test]
