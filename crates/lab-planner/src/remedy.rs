@@ -24,8 +24,8 @@ pub(crate) const DOUBLE_FAILURE_DIVISOR: u64 = 10;
 /// A change of less than one part in this many is noise.
 pub(crate) const NOISE_DIVISOR: u64 = 20;
 /// In a larger cluster, a change is tried on the first hosts of the updating run only.
-const MOST_FULLY_PATCHED: usize = 16;
-const SAMPLE_OF_HOSTS: usize = 4;
+const MOST_FULLY_PATCHED: usize = 8;
+const SAMPLE_OF_HOSTS: usize = 2;
 
 pub(crate) struct Remedy {
     pub(crate) title: String,
@@ -60,7 +60,9 @@ type Candidate = (String, Options, Scope);
 /// The best first. A cluster that cannot be patched has no more urgent problem.
 pub(crate) async fn try_remedies(study: &Study, meter: &Meter) -> Vec<Remedy> {
     let mut candidates = [repairs(study), hardware(study), faster_migration(study)].concat();
-    candidates.retain(|(.., scope)| *scope != Scope::Patching || study.patching().is_some_and(Patching::is_complete));
+    candidates.retain(|(.., scope)| {
+        *scope != Scope::Patching || study.patching().is_some_and(Patching::is_complete)
+    });
     let (mut remedies, count) = (Vec::new(), candidates.len());
     let sample = match &study.lab {
         Some(lab) if study.design.nodes.len() > MOST_FULLY_PATCHED && count > 0 => {
@@ -72,7 +74,9 @@ pub(crate) async fn try_remedies(study: &Study, meter: &Meter) -> Vec<Remedy> {
         meter.record(done, count);
         remedies.extend(try_remedy(study, sample.as_ref(), candidate).await);
     }
-    remedies.sort_by_key(|remedy| Reverse((remedy.completes_patching(), remedy.percent_removed, remedy.time_saved)));
+    remedies.sort_by_key(|remedy| {
+        Reverse((remedy.completes_patching(), remedy.percent_removed, remedy.time_saved))
+    });
     remedies
 }
 

@@ -11,7 +11,7 @@ use lab_world::transport::Transport;
 
 use crate::adjust::adjust;
 use crate::hardware::{
-    change, default_design, excess_processors, is_overfull, place_vms, typical_host, untie,
+    change, default_design, excess_processors, is_overfull, lift_restrictions, place_vms, typical_host,
 };
 use crate::options::Options;
 use crate::read_lab::{migration_link, read_design};
@@ -20,8 +20,8 @@ use crate::report::Section;
 /// What the files of an import add to a plan.
 #[derive(Clone, Debug, Default)]
 pub struct ImportNotes {
-    /// What the title calls a cluster whose name the files do not give.
-    pub stand_in_name: Option<&'static str>,
+    /// What the title calls a cluster whose lab has a made-up name.
+    pub stand_in_name: Option<String>,
     /// The name of a network that the lab made up. Its loss is not tried.
     pub assumed_network: Option<&'static str>,
     /// What is wrong now, and what the import assumed.
@@ -136,7 +136,7 @@ impl Source {
     pub(crate) fn on_equal_hosts(&self, mut design: Design) -> Self {
         let typical = Node { site: None, rack: None, ..typical_host(&design) };
         design.nodes.iter_mut().for_each(|node| *node = Node { name: node.name.clone(), ..typical.clone() });
-        design.vms.iter_mut().for_each(untie);
+        design.vms.iter_mut().for_each(lift_restrictions);
         let settings = &mut design.settings;
         (settings.is_witness_failed, settings.is_witness_offline) = (false, false);
         (settings.preferred_site, settings.is_pool_by_racks) = (None, false);

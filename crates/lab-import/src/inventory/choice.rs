@@ -25,6 +25,7 @@ pub struct ClusterChoice {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Clusters {
     choices: Vec<ClusterChoice>,
+    chosen: Option<String>,
     /// The rows of all files, if there are several clusters. They are not merged, because the hosts of two clusters may
     /// have the same short name.
     readings: Vec<(String, Reading)>,
@@ -51,6 +52,7 @@ impl Membership {
 
 impl Clusters {
     pub(crate) fn of(readings: &mut [(String, Reading)]) -> Self {
+        unify_spellings(readings);
         qualify_namesakes(readings);
         let mut members = BTreeMap::<&str, (BTreeSet<String>, BTreeSet<(&str, &str)>)>::new();
         for (_, reading) in &*readings {
@@ -71,7 +73,16 @@ impl Clusters {
         let mut choices: Vec<ClusterChoice> = members.into_iter().map(choice).collect();
         choices.sort_by_key(|it| it.name == NO_CLUSTER);
         let readings = if choices.len() > 1 { readings.to_vec() } else { Vec::new() };
-        Self { choices, readings }
+        let chosen = choices.first().filter(|_| choices.len() == 1).map(|it| it.name.clone());
+        Self { choices, chosen, readings }
+    }
+}
+
+/// Names that differ only in letter case get the first spelling, as in the inventory.
+fn unify_spellings(readings: &mut [(String, Reading)]) {
+    let mut spellings = BTreeMap::new();
+    for it in readings.iter_mut().flat_map(|(_, reading)| &mut reading.memberships) {
+        it.cluster = spellings.entry(it.cluster.to_lowercase()).or_insert_with(|| it.cluster.clone()).clone();
     }
 }
 
@@ -96,24 +107,29 @@ impl Findings {
         if self.describes_cluster() { &[] } else { &self.clusters.choices }
     }
 
+    /// The name of the chosen cluster, or of the only one.
+    pub fn chosen_cluster(&self) -> Option<&str> {
+        self.clusters.chosen.as_deref().filter(|name| *name != NO_CLUSTER && !self.describes_cluster())
+    }
+
     /// Leaves the other clusters out of the inventory. A later call replaces the choice.
     ///
     /// # Errors
     /// A sentence that lists the clusters, if none has this name.
     pub fn choose_cluster(&mut self, name: &str) -> Result<(), String> {
         let names = || self.clusters().iter().map(|it| it.name.as_str());
-        let chosen = names()
-            .find(|it| *it == name)
-            .or_else(|| names().find(|it| it.to_lowercase() == name.trim().to_lowercase()));
+        let chosen = names().find(|it| it.to_lowercase() == name.trim().to_lowercase());
         let chosen = chosen.ok_or_else(|| match self.clusters() {
             [] => "The files do not list clusters to choose from.".to_owned(),
             _ => format!("The files have no cluster named '{name}'; choose from {}.", abridged_list(names())),
         })?;
+        let chosen = chosen.to_owned();
         if self.clusters().len() > 1 {
             let readings = self.clusters.readings.iter();
-            let own = readings.map(|(file, reading)| (file.clone(), reading.of_cluster(chosen)));
+            let own = readings.map(|(file, reading)| (file.clone(), reading.of_cluster(&chosen)));
             self.inventory = Inventory::from_readings(own.collect());
         }
+        self.clusters.chosen = Some(chosen);
         Ok(())
     }
 }
