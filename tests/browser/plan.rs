@@ -81,7 +81,7 @@ fn a_drain_takes_as_long_as_in_the_run_that_it_opens_and_back_returns_to_the_pla
         tab.css(&format!("{row} button")).click();
         tab.wait_for_script("document.getElementById('diagram-host-0')");
         let run = lab_session::link::open(&link_of(tab)).expect("the link is whole").session;
-        let began = run.journal().last().expect("a command starts the patching").at;
+        let began = run.journal().last().expect("a command starts the patching").time;
         assert_eq!(rounded_time(run.now().since(began)), drain);
 
         tab.script("history.back()", &[]);

@@ -9,7 +9,7 @@ use lab_units::text::parse_bytes;
 use yew::prelude::*;
 
 use super::field::{error, text_field, with_unit};
-use super::model::Plan;
+use super::model::{Origin, Plan};
 use super::{edit_plan, write_state};
 use crate::platform::dom;
 use crate::widget::button::Button;
@@ -83,7 +83,7 @@ fn field_name(index: usize, column: &Column) -> String {
 
 pub(super) fn view(plan: &Plan) -> Html {
     let kinds = kinds_of(plan);
-    if kinds.is_empty() {
+    if kinds.is_empty() && !matches!(plan.origin, Origin::Form) {
         return html! {
             if plan.report.is_some() {
                 <div class="plan-group">
