@@ -70,6 +70,8 @@ fn everything_works_offline_under_both_names_of_the_page() {
             tab.goto(page);
             assert_all_parts_work(tab);
         }
+        tab.css(".home").click();
+        crate::plan::visit_example(tab);
         tab.goto("docs/");
         tab.wait_for_script("getComputedStyle(document.body).fontFamily.includes('Red Hat')");
     });
@@ -192,6 +194,7 @@ fn the_one_file_lab_runs_a_lesson_and_shows_the_guide_without_a_server() {
         tab.css(".home").click();
         assert_all_parts_work(tab);
         tab.css(".home").click();
+        crate::plan::visit_example(tab);
         tab.css("[href='docs/index.html']").click();
         tab.wait_for_text("Select, do, break");
     });

@@ -21,6 +21,13 @@ pub(crate) fn wait_for_plan(tab: &Tab) {
     );
 }
 
+/// Opens the plan from the front page, and returns there.
+pub(crate) fn visit_example(tab: &Tab) {
+    tab.css("#plan").click();
+    tab.wait_for_text("Patching all hosts");
+    tab.css(".plan-home").click();
+}
+
 fn open_small_plan(tab: &Tab) {
     tab.prefer(false, true);
     tab.goto(&format!("#plan&{SMALL}"));
@@ -197,8 +204,9 @@ fn a_workbook_offers_its_clusters_and_its_names_stay_out_of_the_address() {
 }
 
 #[test]
-fn a_damaged_address_and_missing_files_each_get_a_sentence() {
+fn the_front_page_leads_to_an_example_and_bad_addresses_get_a_sentence() {
     in_browser(|tab| {
+        visit_example(tab);
         tab.goto("#plan-files");
         tab.wait_for_text("The page does not store your files.");
         tab.assert_accessible();
