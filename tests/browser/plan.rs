@@ -21,6 +21,13 @@ pub(crate) fn wait_for_plan(tab: &Tab) {
     );
 }
 
+/// Opens the plan from the front page, and returns there.
+pub(crate) fn visit_example(tab: &Tab) {
+    tab.css("#plan").click();
+    tab.wait_for_text("Patching all hosts");
+    tab.css(".plan-home").click();
+}
+
 fn open_small_plan(tab: &Tab) {
     tab.prefer(false, true);
     tab.goto(&format!("#plan&{SMALL}"));
@@ -81,7 +88,7 @@ fn a_drain_takes_as_long_as_in_the_run_that_it_opens_and_back_returns_to_the_pla
         tab.css(&format!("{row} button")).click();
         tab.wait_for_script("document.getElementById('diagram-host-0')");
         let run = lab_session::link::open(&link_of(tab)).expect("the link is whole").session;
-        let began = run.journal().last().expect("a command starts the patching").at;
+        let began = run.journal().last().expect("a command starts the patching").time;
         assert_eq!(rounded_time(run.now().since(began)), drain);
 
         tab.script("history.back()", &[]);
@@ -197,8 +204,9 @@ fn a_workbook_offers_its_clusters_and_its_names_stay_out_of_the_address() {
 }
 
 #[test]
-fn a_damaged_address_and_missing_files_each_get_a_sentence() {
+fn the_front_page_leads_to_an_example_and_bad_addresses_get_a_sentence() {
     in_browser(|tab| {
+        visit_example(tab);
         tab.goto("#plan-files");
         tab.wait_for_text("The page does not store your files.");
         tab.assert_accessible();
