@@ -37,16 +37,16 @@ pub(crate) fn on_stderr() -> bool {
 
 /// An error, for standard error.
 pub(crate) fn error(text: &str) -> String {
-    painted(AnsiColor::BrightRed, text)
+    colour_lines(AnsiColor::BrightRed, text)
 }
 
 /// A warning, for standard error.
 pub(crate) fn warning(text: &str) -> String {
-    painted(AnsiColor::Yellow, text)
+    colour_lines(AnsiColor::Yellow, text)
 }
 
 /// Indented lines give details and advice, and stay plain.
-fn painted(colour: AnsiColor, text: &str) -> String {
+fn colour_lines(colour: AnsiColor, text: &str) -> String {
     let style = colour.on_default();
     let paint = |line: &str| match line.strip_suffix('\n') {
         Some(words) if on_stderr() && !words.starts_with(' ') => format!("{style}{words}{style:#}\n"),

@@ -46,7 +46,7 @@ impl Setup {
                 _ => None,
             };
             let folder = Rc::new(Folder::open(dir, now)?);
-            console.shell.mount(folder.clone()).map_err(|error| refused("--dir", &error))?;
+            console.shell.mount(folder.clone()).map_err(|error| refusal_error("--dir", &error))?;
             console.folder = Some(folder);
         }
         console.shell.set_prompts(true);
@@ -92,7 +92,7 @@ impl Console {
         let outcome = self.shell.run(command, &mut self.session);
         for item in &outcome.items {
             if let Item::Error(error) = item {
-                return Err(refused(option, error));
+                return Err(refusal_error(option, error));
             }
         }
         Ok(outcome.values())
@@ -118,7 +118,7 @@ impl Console {
             interrupt::is_caught() || output::terminal_width().is_some() && io::stdin().is_terminal();
         while !run.is_done() && !interrupt::is_interrupted() {
             let items = if is_watched {
-                self.shell.advance(run, &mut self.session, &slice())
+                self.shell.advance(run, &mut self.session, &time_slice())
             } else {
                 self.shell.step(run, &mut self.session)
             };
@@ -177,7 +177,7 @@ pub(crate) fn objection(run: &Run, has_shown_error: bool) -> Option<&'static str
 }
 
 #[expect(clippy::disallowed_types, reason = "it decides only when a person sees the output")]
-fn slice() -> IsOver {
+fn time_slice() -> IsOver {
     let begun = std::time::Instant::now();
     Rc::new(move || interrupt::is_interrupted() || begun.elapsed() > SLICE)
 }
@@ -187,7 +187,7 @@ pub(crate) fn lines(item: &Item) -> String {
     item.lines().into_iter().map(|line| line + "\n").collect()
 }
 
-fn refused(option: &str, error: &ErrorRecord) -> Error {
+fn refusal_error(option: &str, error: &ErrorRecord) -> Error {
     let sentences = format!("{} {}", error.message, error.hint.as_deref().unwrap_or_default());
     Error::Usage(format!("{option}: {}", sentences.trim_end().replace('\n', " ")))
 }

@@ -43,7 +43,7 @@ pub(crate) fn mark(request: &Request) -> Result<(), Error> {
     for input in request.hand_ins.iter().flat_map(|input| input.files(FOLDER_DEPTH)) {
         for submission in submissions(&input) {
             match (submission, request.would_overwrite(&input)) {
-                (Ok(_), true) => return Err(overwrites(&input)),
+                (Ok(_), true) => return Err(overwrite_error(&input)),
                 (Ok(submission), false) => submission.found.iter().for_each(|found| class.add(found)),
                 // The marks of an earlier call.
                 (Err(_), true) => (),
@@ -89,7 +89,7 @@ fn read_lessons(request: &Request) -> Result<Lessons, Error> {
     }
     for input in request.lessons.iter().filter(|input| !is_course(input)) {
         if request.would_overwrite(input) {
-            return Err(overwrites(input));
+            return Err(overwrite_error(input));
         }
         match lesson::look_up(input)? {
             Named::Lesson(_, member) => lessons.choose(member.lesson),
@@ -114,7 +114,7 @@ fn submissions(input: &Input) -> Vec<Result<mark::Submission, Error>> {
     }
 }
 
-fn overwrites(input: &Input) -> Error {
+fn overwrite_error(input: &Input) -> Error {
     Error::Usage(format!("--out would overwrite {input}; name another file"))
 }
 

@@ -42,10 +42,10 @@ impl OutFile {
     pub(crate) fn new(path: PathBuf, encoding: Encoding, inputs: &[Input]) -> Result<Self, Error> {
         check_path(&path)?;
         if is_among(&path, inputs) {
-            return Err(overwrites(&path));
+            return Err(overwrite_error(&path));
         }
         if path.is_file() && is_binary(&path).map_err(|error| unwritable(&path, &error))? {
-            return Err(refusal(
+            return Err(write_error(
                 &path,
                 "it is not a text file, so it cannot be an earlier result; name another file",
             ));
@@ -67,7 +67,7 @@ impl OutFile {
         let out = REDIRECTION.get_or_init(|| self);
         let result = work();
         if out.is_read.load(Ordering::Relaxed) {
-            return Err(overwrites(&out.path));
+            return Err(overwrite_error(&out.path));
         }
         let _saving = interrupt::defer();
         out.save(result.is_ok()).and(result)
@@ -122,7 +122,7 @@ fn is_among(path: &Path, inputs: &[Input]) -> bool {
         .is_ok_and(|path| path.ancestors().any(|it| inputs.iter().any(|input| input.is_at(it))))
 }
 
-fn overwrites(path: &Path) -> Error {
+fn overwrite_error(path: &Path) -> Error {
     Error::Usage(format!(
         "--out would overwrite {}, which is an input of this command; name another file",
         path.display()
@@ -174,9 +174,9 @@ fn check_path(path: &Path) -> Result<(), Error> {
         return Err(Error::Usage("--out takes the name of a file".into()));
     }
     match path.parent().filter(|folder| !folder.as_os_str().is_empty()) {
-        _ if path.is_dir() => Err(refusal(path, "it is a folder; name a file")),
+        _ if path.is_dir() => Err(write_error(path, "it is a folder; name a file")),
         Some(folder) if !folder.is_dir() => {
-            Err(refusal(path, "its folder does not exist; create the folder first"))
+            Err(write_error(path, "its folder does not exist; create the folder first"))
         }
         _ => Ok(()),
     }
@@ -184,16 +184,16 @@ fn check_path(path: &Path) -> Result<(), Error> {
 
 fn check_name(path: &Path) -> Result<(), Error> {
     let fault = windows::path_problem(path).filter(|_| cfg!(windows));
-    fault.map_or(Ok(()), |fault| Err(refusal(path, &format!("{fault}; choose another name"))))
+    fault.map_or(Ok(()), |fault| Err(write_error(path, &format!("{fault}; choose another name"))))
 }
 
 pub(crate) fn unwritable(path: &Path, error: &io::Error) -> Error {
     if cfg!(windows) && error.raw_os_error() == Some(FILE_IN_USE) {
-        return refusal(path, "it is open in another program, such as Excel; close it there");
+        return write_error(path, "it is open in another program, such as Excel; close it there");
     }
-    refusal(path, &error.to_string())
+    write_error(path, &error.to_string())
 }
 
-fn refusal(path: &Path, why: &str) -> Error {
+fn write_error(path: &Path, why: &str) -> Error {
     Error::Other(format!("{} cannot be written: {why}", path.display()))
 }

@@ -57,7 +57,7 @@ pub(crate) fn serve(order: &Order) -> Result<(), Error> {
     output::stdout(&format!("Wolfpack is at {}\n", url(address)))?;
     output::stderr(&format!(
         "{}\nKeep this window open while you work. Ctrl+C stops the server.\n",
-        audience(address)
+        access_notice(address)
     ));
     if order.opens_browser && io::stdout().is_terminal() {
         open_browser(&url(address));
@@ -124,7 +124,7 @@ fn url(mut address: SocketAddr) -> String {
     format!("http://{address}/")
 }
 
-fn audience(address: SocketAddr) -> String {
+fn access_notice(address: SocketAddr) -> String {
     if address.ip().is_loopback() {
         "Only this computer can open it.".into()
     } else if address.ip().is_unspecified() {
@@ -178,7 +178,7 @@ mod tests {
         ] {
             let address = address(line).unwrap();
             assert_eq!(url(address), opened);
-            assert!(audience(address).contains(said), "{line}");
+            assert!(access_notice(address).contains(said), "{line}");
         }
     }
 

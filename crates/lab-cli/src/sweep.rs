@@ -116,7 +116,7 @@ impl<'a> Rows<'a> {
         };
         match &mut self.array {
             Some(array) => array.push(self.script, &Value::from(row)),
-            None => output::stdout(&line(&row)),
+            None => output::stdout(&format_properties(&row)),
         }
     }
 
@@ -126,7 +126,7 @@ impl<'a> Rows<'a> {
 }
 
 /// Formats each property that has a value as `Name=value`, always on one line.
-fn line(row: &Object) -> String {
+fn format_properties(row: &Object) -> String {
     let cells = row.properties().iter().filter(|property| !matches!(property.value, Value::Null));
     let cells = cells.map(|property| format!("{}={}", property.name, property.value)).collect::<Vec<_>>();
     cells.join("  ").lines().map(str::trim).collect::<Vec<_>>().join(" ") + "\n"

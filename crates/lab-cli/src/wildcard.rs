@@ -96,7 +96,7 @@ mod tests {
     }
 
     #[test]
-    fn a_set_link_is_not_treated_as_a_wildcard() {
+    fn a_link_to_a_lesson_set_is_not_treated_as_a_wildcard() {
         assert!(!is_pattern("https://example.org/lab/?hints=off#set".as_ref()));
     }
 }

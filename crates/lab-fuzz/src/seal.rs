@@ -6,7 +6,7 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 
 /// The link of this kind that holds a payload.
 pub(crate) fn seal(kind: char, payload: &[u8]) -> String {
-    let checked = format!("{kind}1.{}", URL_SAFE_NO_PAD.encode(stored(payload)));
+    let checked = format!("{kind}1.{}", URL_SAFE_NO_PAD.encode(deflate_uncompressed(payload)));
     let check = URL_SAFE_NO_PAD.encode(crc32fast::hash(checked.as_bytes()).to_be_bytes());
     format!("#{checked}~{check}")
 }
@@ -19,7 +19,7 @@ pub(crate) fn unseal(link: &str) -> Vec<u8> {
 }
 
 /// Deflate without compression (RFC 1951, 3.2.4). Setting up a compressor takes longer than most inputs do.
-fn stored(bytes: &[u8]) -> Vec<u8> {
+fn deflate_uncompressed(bytes: &[u8]) -> Vec<u8> {
     let block = |is_last: bool, bytes: &[u8]| {
         let length = bytes.len() as u16;
         [&[u8::from(is_last)][..], &length.to_le_bytes(), &(!length).to_le_bytes(), bytes].concat()

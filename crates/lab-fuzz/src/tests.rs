@@ -68,7 +68,7 @@ fn import_inputs_pass_all_checks() {
 
 /// If the seal or a structure in `forge` were wrong, the targets would test nothing but the first refusal.
 #[test]
-fn forged_links_get_past_the_checksum_and_the_tables() {
+fn enough_mutated_links_pass_the_checksum_to_exercise_the_decoder() {
     for (target, kind) in [(&links::TARGET, 'r'), (&stored::TARGET, 'h')] {
         let read =
             mutations(target, 100).iter().filter(|input| link::decode(&seal(kind, input)).is_ok()).count();

@@ -101,7 +101,7 @@ mod tests {
     }
 
     #[test]
-    fn each_form_of_unicode_gives_the_same_lines_and_is_named() {
+    fn every_unicode_encoding_is_identified_and_decodes_to_the_same_lines() {
         let text = format!("{TITLES}Büro\rlast");
         let marked = format!("\u{feff}{text}");
         let wide = |text: &str, bytes: fn(u16) -> [u8; 2]| text.encode_utf16().flat_map(bytes).collect();

@@ -41,7 +41,7 @@ impl Findings {
             |file: &FileReport| Some(json!({ "file": file.name, "problem": file.problem.as_ref()? }));
         let mut root = json!({
             "files": self.files.iter().map(|file| file.name.as_str()).collect::<Value>(),
-            "reads": reads(&self.files),
+            "reads": file_reads_json(&self.files),
             "follows": self.inventory.follows,
             "notSaid": self.inventory.not_said,
             "wrongNow": self.wrong_now().iter().map(|it| json!({ "what": it.sentence, "advice": it.advice })).collect::<Value>(),
@@ -55,8 +55,8 @@ impl Findings {
             }
         }
         if !self.events.is_empty() {
-            root["incidents"] = story::incidents(self).iter().map(incident).collect();
-            root["events"] = events(&self.events);
+            root["incidents"] = story::incidents(self).iter().map(incident_json).collect();
+            root["events"] = events_json(&self.events);
             root["truth"] = story.json();
             story.missing.iter().for_each(|what| push(&mut root["notSaid"], json!(what)));
         }
@@ -69,7 +69,7 @@ impl Findings {
     fn put_conflicts(&self, root: &mut Value, key: &str, index: usize, row: &Row) {
         let reading = |datum: &Datum, source: &Source| {
             let file = self.files.get(source.file).map(|file| &file.name);
-            json!({ "value": value(datum), "file": file, "line": source.line })
+            json!({ "value": datum_json(datum), "file": file, "line": source.line })
         };
         for field in &row.fields {
             let place = || json!([key, index, field.name]);
@@ -87,12 +87,12 @@ impl Findings {
     }
 }
 
-fn incident(it: &Incident) -> Value {
+fn incident_json(it: &Incident) -> Value {
     json!({ "what": it.title, "harm": it.harm.words(), "from": it.from.json(), "until": it.until.json() })
 }
 
 /// The writer is named only where there are several.
-fn events(facts: &[Fact]) -> Value {
+fn events_json(facts: &[Fact]) -> Value {
     let has_one_writer = facts.windows(2).all(|pair| pair[0].on == pair[1].on);
     let event = |fact: &Fact| Fact { on: fact.on.clone().filter(|_| !has_one_writer), ..fact.clone() }.json();
     facts.iter().filter(|fact| !ECHOES.contains(&fact.says)).map(event).collect()
@@ -109,7 +109,7 @@ fn put_row(root: &mut Value, key: &str, row: &Row) {
             "failbackTo" => &mut main["failback"]["toHour"],
             name => &mut main[name],
         };
-        *place = value(&field.value);
+        *place = datum_json(&field.value);
     }
     if let Some(name) = main.get("name").filter(|_| !details.is_null()) {
         details["name"] = name.clone();
@@ -124,7 +124,7 @@ fn put_row(root: &mut Value, key: &str, row: &Row) {
 }
 
 /// Values that all files share appear once. The others appear under each file's writer, or else its name.
-fn reads(files: &[FileReport]) -> Value {
+fn file_reads_json(files: &[FileReport]) -> Value {
     let read = |file: &FileReport, key: &str| {
         file.reads.iter().find(|read| read.0 == key).map(|read| read.1.clone())
     };
@@ -159,7 +159,7 @@ fn push(list: &mut Value, item: Value) {
     }
 }
 
-fn value(datum: &Datum) -> Value {
+fn datum_json(datum: &Datum) -> Value {
     match datum {
         Datum::Text(text) => json!(text),
         Datum::Number(number) => json!(number),

@@ -48,10 +48,10 @@ fn events(xml: &str) -> impl Iterator<Item = (usize, Event<'_>)> {
 
 /// The character that `&name;` stands for. An unknown name stays as it is written.
 pub(crate) fn entity(name: &str) -> String {
-    unescaped(&format!("&{name};"))
+    decode_entities(&format!("&{name};"))
 }
 
-fn unescaped(text: &str) -> String {
+fn decode_entities(text: &str) -> String {
     quick_xml::escape::unescape(text).map_or_else(|_| text.to_owned(), Cow::into_owned)
 }
 
@@ -70,6 +70,6 @@ impl Tag<'_> {
     /// Empty if the tag lacks it.
     pub(crate) fn attribute(&self, name: &str) -> String {
         let Event::Start(start) = &self.event else { return String::new() };
-        start.try_get_attribute(name).ok().flatten().map(|it| unescaped(&it.value)).unwrap_or_default()
+        start.try_get_attribute(name).ok().flatten().map(|it| decode_entities(&it.value)).unwrap_or_default()
     }
 }

@@ -293,7 +293,7 @@ mod tests {
     }
 
     #[test]
-    fn a_set_link_is_found_in_a_mail_and_is_not_read_as_an_attempt() {
+    fn a_link_to_a_lesson_set_is_found_in_an_email() {
         let (set, link) = (monday(), monday().link().expect("it is small"));
         let scanned =
             format!("https://scan.example/?url=lab{}&id=1", link.replace('#', "%23").replace('~', "%7E"));
@@ -306,7 +306,7 @@ mod tests {
     }
 
     #[test]
-    fn a_corrected_lesson_is_known_by_its_title() {
+    fn a_corrected_lesson_is_matched_by_its_title() {
         let own = &monday().members[0];
         let fits =
             |old, new| own.has_other_text(&Lesson::read(&own.lesson.source.replace(old, new)).unwrap());
@@ -315,7 +315,7 @@ mod tests {
     }
 
     #[test]
-    fn a_set_knows_its_exam_questions_until_the_exam_is_finished() {
+    fn a_set_identifies_the_questions_used_by_its_unfinished_exam() {
         let (mut set, exam) = (monday(), crate::exam::Exam::whole(1).lesson().unwrap());
         set.add(Member::own(exam.clone().into())).unwrap();
         let forms: Vec<_> = course::lessons().flat_map(|(_, it)| it.steps).flat_map(|it| it.again).collect();

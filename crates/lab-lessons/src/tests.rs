@@ -21,7 +21,7 @@ fn begin(text: &str) -> (Attempt, Session) {
 }
 
 #[test]
-fn a_mistake_is_named_with_its_line_its_field_and_what_is_allowed() {
+fn a_lesson_error_reports_its_line_field_and_allowed_values() {
     for (right, wrong, line, field, allowed) in [
         ("---\nwolfpack", "wolfpack", 1, "head", "three hyphens"),
         ("minutes: 20", "minutes: soon", 4, "minutes", "1 to 600"),
@@ -99,7 +99,7 @@ fn one_step(check: &str, solution: &str) -> String {
 }
 
 #[test]
-fn a_command_that_is_recorded_under_another_name_is_shown() {
+fn a_check_on_a_command_recorded_under_another_name_reports_that_name() {
     for check in ["used Move-ClusterGroup", "SQL1 online on HV2; not used Move-ClusterGroup"] {
         let error = run_selftest(&one_step(check, "Move-ClusterGroup SQL1 -Node HV2")).expect_err(check);
         assert!(error.message.contains("records them: Move-ClusterVirtualMachineRole"), "{error}");
@@ -177,7 +177,7 @@ fn a_file_from_a_windows_editor_is_the_same_lesson() {
 }
 
 #[test]
-fn points_are_read_however_they_are_written() {
+fn points_are_parsed_in_every_common_spelling() {
     for label in ["2 Points:", "2 points :", "2 points -", "2 pts:", "2:", "(2 points):", "2 Punkte:"] {
         let lesson = Lesson::read(&EXAMPLE.replace("2 points:", label)).expect(label);
         let title = &*lesson.steps[0].checks[0].title.text;
@@ -190,7 +190,7 @@ fn points_are_read_however_they_are_written() {
 }
 
 #[test]
-fn lines_that_would_be_silently_misread_fail_the_test() {
+fn lines_that_would_be_misread_fail_the_lesson_selftest() {
     for (block, words) in [
         (
             "```predict\nUp?\n- [x] Yes\n[bool] says so.\nIt does.\n- [ ] No\nIt is.\n```",
@@ -246,7 +246,7 @@ fn a_goal_met_at_the_start_earns_points_only_when_the_step_passes() {
 }
 
 #[test]
-fn the_solution_costs_what_the_lesson_says() {
+fn showing_the_solution_deducts_the_points_that_the_lesson_specifies() {
     for (cost, left) in [("none", 2), ("half", 1), ("all", 0)] {
         let (mut attempt, mut session) =
             begin(&EXAMPLE.replace("minutes: 20", &format!("solution-cost: {cost}")));
@@ -282,7 +282,7 @@ fn only_the_first_answer_earns_the_points_of_a_question() {
 }
 
 #[test]
-fn a_wrong_way_is_taken_back_with_what_followed_it_and_stays_on_record() {
+fn undoing_a_mistake_also_undoes_later_commands_but_stays_recorded() {
     let (mut attempt, mut session) = begin(EXAMPLE);
     Shell::new().run(
         "Suspend-ClusterNode N2; (Get-ClusterGroup SQL1).Priority = 3000; Suspend-ClusterNode N3",
@@ -295,7 +295,7 @@ fn a_wrong_way_is_taken_back_with_what_followed_it_and_stays_on_record() {
 }
 
 #[test]
-fn taking_back_keeps_earlier_work_that_has_a_reply_of_its_own() {
+fn undoing_a_mistake_preserves_earlier_work_with_its_own_feedback() {
     let half = "```wrong\ntry: Suspend-ClusterNode N2\nwhen: used Suspend-ClusterNode\nsay: Go on.\n```\n```solution";
     let (mut attempt, mut session) = begin(&EXAMPLE.replace("```solution", half));
     Shell::new().run("Suspend-ClusterNode N2; (Get-ClusterGroup SQL1).Priority = 3000", &mut session);
@@ -307,7 +307,7 @@ fn taking_back_keeps_earlier_work_that_has_a_reply_of_its_own() {
 }
 
 #[test]
-fn the_start_is_not_in_undo_the_export_or_the_events() {
+fn lesson_setup_is_hidden_from_undo_export_and_the_event_list() {
     let (_, mut session) = begin(EXAMPLE);
     assert!(session.to_undo().is_none() && session.journal().is_empty());
     let output = Shell::new()
@@ -323,7 +323,7 @@ fn the_start_is_not_in_undo_the_export_or_the_events() {
 }
 
 #[test]
-fn another_lab_does_not_pass_a_lesson() {
+fn loading_another_preset_does_not_pass_a_lesson() {
     let (mut attempt, mut session) = begin(EXAMPLE);
     Shell::new().run("Use-LabPreset two-node-csv", &mut session);
     assert_eq!(attempt.look(&session, "").map(|card| card.phase), Ok(Phase::Doing));
@@ -399,7 +399,7 @@ fn any_name_in_a_check_may_be_quoted() {
 }
 
 #[test]
-fn a_goal_names_the_command_that_rules_it_out() {
+fn an_unmet_goal_quotes_the_forbidden_command() {
     let (mut attempt, mut session) = begin(&EXAMPLE.replace(CHECK, "not used Suspend-"));
     Shell::new().run("Suspend-ClusterNode N2", &mut session);
     let why = attempt.look(&session, "").expect("the check runs").goals.remove(0).why;
@@ -417,7 +417,7 @@ fn a_limit_on_time_may_be_a_fraction_of_a_second() {
 }
 
 #[test]
-fn a_test_on_a_copy_is_not_blamed_for_the_learners_own_outage() {
+fn a_failure_test_on_a_copy_is_not_blamed_for_the_learners_own_outage() {
     let mistake = "Stop-ClusterGroup SQL1; Start-ClusterGroup SQL1; Wait-Lab 2m";
     let (mut attempt, mut session) =
         begin(&one_step("HV1 can be drained; SQL1 lost at most 2 seconds", mistake));
@@ -427,7 +427,7 @@ fn a_test_on_a_copy_is_not_blamed_for_the_learners_own_outage() {
 }
 
 #[test]
-fn a_goal_names_the_failure_that_it_has_tried() {
+fn an_unmet_goal_describes_the_failure_that_was_tested() {
     let (mut attempt, mut session) =
         begin(&EXAMPLE.replace(CHECK, "lose N1; lose N2; lose N3; wait 1m; SQL1 online"));
     Shell::new().run("Suspend-ClusterNode N2", &mut session);
@@ -444,7 +444,7 @@ fn after_script(text: &str, script: &str) -> (Attempt, Session) {
 }
 
 #[test]
-fn taking_back_restores_a_solvable_lab_and_keeps_a_met_goal() {
+fn undoing_a_mistake_restores_a_solvable_lab() {
     let (mut attempt, mut session) = begin(include_str!("../course/070-first-cluster.lesson.md"));
     let switch =
         "New-VMSwitch Users -NetAdapterName Public -ComputerName HV2; Add-LabNic HV2 -Network Public -Name B";
@@ -463,7 +463,7 @@ fn taking_back_restores_a_solvable_lab_and_keeps_a_met_goal() {
 }
 
 #[test]
-fn taking_back_keeps_the_first_half_of_the_solution() {
+fn undoing_a_mistake_preserves_the_first_half_of_the_solution() {
     let (mut attempt, mut session) = begin(include_str!("../course/500-a-pool-of-drives.lesson.md"));
     attempt.pick(0);
     Shell::new().run("Enable-ClusterS2D -Confirm:$false", &mut session);
@@ -474,7 +474,7 @@ fn taking_back_keeps_the_first_half_of_the_solution() {
 }
 
 #[test]
-fn a_forced_start_is_taken_back_with_its_stop() {
+fn undoing_a_forced_quorum_start_also_undoes_the_preceding_stop() {
     for (script, left) in
         [("Start-ClusterNode N1 -ForceQuorum", 0), ("New-LabHost N9; Start-ClusterNode N1 -ForceQuorum", 1)]
     {
@@ -497,7 +497,7 @@ fn a_banned_command_is_quoted_with_the_host_it_had_at_the_time() {
 }
 
 #[test]
-fn a_goal_names_the_failure_that_its_script_has_tried() {
+fn an_unmet_goal_describes_the_failure_that_its_script_injected() {
     let lesson = include_str!("../course/310-failover-on-every-move.lesson.md");
     let (mut attempt, session) = after_script(lesson, "(Get-Cluster GUEST1).SameSubnetThreshold = 100");
     let why = attempt.look(&session, "").expect("the check runs").goals.remove(0).why;
@@ -513,7 +513,7 @@ fn a_learner_who_causes_the_failure_is_told_that_it_is_tested_on_a_copy() {
 }
 
 #[test]
-fn the_stop_of_a_shared_volume_is_known_by_both_its_spellings() {
+fn stopping_a_shared_volume_matches_both_cmdlet_names_in_a_check() {
     let check = "used Stop-ClusterResource; used Stop-ClusterGroup";
     assert_eq!(run_selftest(&one_step(check, "Get-ClusterSharedVolume | Stop-ClusterResource")).err(), None);
 }
@@ -543,7 +543,7 @@ fn the_used_clause_ignores_an_undone_command() {
 }
 
 #[test]
-fn a_goal_that_waiting_alone_meets_earns_nothing_by_itself() {
+fn a_goal_met_only_by_waiting_earns_no_points() {
     let lesson = one_step("SQL1 offline", "Stop-ClusterGroup SQL1")
         .replace("csv", "csv; Stop-LabHost HV1 -TurnOff")
         .replace("```solution", "```check 1 point: Back\nusers reach WEB1\n```\n```solution");
@@ -564,7 +564,7 @@ fn a_limit_on_commands_says_what_was_counted() {
 }
 
 #[test]
-fn the_learner_is_not_blamed_for_an_outage_of_the_start() {
+fn the_learner_is_not_blamed_for_an_outage_caused_by_the_lesson_setup() {
     let (lesson, cut) = (one_step("at most 5 seconds lost", "Get-VM"), "Stop-LabHost HV1 -TurnOff");
     for (lesson, change, advice) in [
         (lesson.replace("csv", &format!("csv; {cut}")), "New-LabHost N9", "already down at the start"),
@@ -590,7 +590,7 @@ fn an_intermediate_list_in_a_check_is_not_an_error() {
 }
 
 #[test]
-fn a_question_shows_the_text_below_it_and_refuses_what_it_cannot_show() {
+fn text_below_a_question_is_shown_with_its_answer() {
     let choices = "- [x] a\n- [ ] b\n  No.";
     let with = |block: &str| {
         let head = "---\ntitle: T\nvariants: 2\n---\n```start\nUse-LabPreset empty\n```";
@@ -626,7 +626,7 @@ fn a_vm_with_a_permanently_stalled_disk_does_not_count_as_reachable() {
 }
 
 #[test]
-fn the_test_warns_once_of_a_gap_that_a_check_meets() {
+fn the_selftest_warns_once_when_a_check_hits_a_gap() {
     let check = "[bool]((Get-CauReport -Last).Status -eq 'Succeeded')";
     let (lesson, mut warnings) = (
         with_check("Use-LabPreset s2d", check, "Invoke-CauRun -Force -AsJob -StopAfter 00:07:00"),
@@ -670,7 +670,7 @@ fn a_check_can_be_about_a_guest_cluster() {
 }
 
 #[test]
-fn the_test_warns_of_a_limit_that_runs_while_the_learner_types() {
+fn the_selftest_warns_if_downtime_accrues_while_the_learner_types() {
     let start =
         "Use-LabPreset two-node-csv -Era 2022; Disconnect-VMNetworkAdapter -VMName SQL1 -ComputerName HV1";
     let repair = "Connect-VMNetworkAdapter -VMName SQL1 -ComputerName HV1 -SwitchName (Get-VMSwitch -ComputerName HV1)[0].Name";
@@ -693,7 +693,7 @@ fn a_vm_that_was_stopped_on_purpose_loses_no_time_while_the_learner_types() {
 }
 
 #[test]
-fn a_drain_that_will_break_a_limit_does_not_pass_before_it_does() {
+fn a_drain_that_will_exceed_a_downtime_limit_does_not_pass_early() {
     let drain = "Suspend-ClusterNode HV1 -Drain";
     for (priority, edition, is_passed) in
         [(2000, Edition::Second, true), (1000, Edition::Second, false), (1000, Edition::First, true)]
@@ -710,7 +710,7 @@ fn a_drain_that_will_break_a_limit_does_not_pass_before_it_does() {
 }
 
 #[test]
-fn the_test_warns_of_a_solution_that_breaks_a_check_after_passing() {
+fn the_selftest_warns_of_a_solution_that_breaks_a_check_after_passing() {
     let (start, check) =
         ("Use-LabPreset two-node-csv -Era 2022", "used Disable-LabNetwork; at most 5 seconds lost");
     for (network, count) in [("Heartbeat", 0), ("Public", 1)] {
@@ -724,7 +724,7 @@ fn the_test_warns_of_a_solution_that_breaks_a_check_after_passing() {
 }
 
 #[test]
-fn a_step_knows_whether_its_lab_is_new_and_whether_a_copy_looks_ahead() {
+fn a_step_reports_whether_it_resets_the_lab_or_tests_on_a_copy() {
     let start = "```start\nUse-LabPreset two-node-csv\n```";
     let steps = [(start, "SQL1 online"), ("", "wait 1m; SQL1 online"), (start, "SQL1 can move to HV2")]
         .map(|(start, check)| format!("## Step\n{start}\nDo it.\n```check 1 point: Done\n{check}\n```\n"));
@@ -737,7 +737,7 @@ fn a_step_knows_whether_its_lab_is_new_and_whether_a_copy_looks_ahead() {
 }
 
 #[test]
-fn a_harmless_drain_brings_no_warning() {
+fn a_harmless_drain_causes_no_selftest_warning() {
     let check = "HV1 can be drained; used Drain\n```\n\n```check 1 point: Safe\nat most 5 seconds lost";
     let lesson = with_check("Use-LabPreset two-node-csv -Era 2022", check, "Suspend-ClusterNode HV1 -Drain");
     let mut warnings = Vec::new();
@@ -746,7 +746,7 @@ fn a_harmless_drain_brings_no_warning() {
 }
 
 #[test]
-fn only_earlier_work_and_earlier_texts_have_hosts_without_a_reserve() {
+fn hosts_lack_a_memory_reserve_only_in_old_attempts_and_old_lessons() {
     let reserve = |text: &str, edition| {
         let (_, lab) = Attempt::begin_under(Rc::new(Lesson::read(text).unwrap()), 1, edition).unwrap();
         lab.world().hosts.values().next().unwrap().memory_reserve().0 >> 30

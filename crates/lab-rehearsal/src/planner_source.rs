@@ -75,7 +75,7 @@ fn has_assumed_network(world: &World) -> bool {
 }
 
 fn wrong_now(findings: &Findings, plan: &Plan) -> Section {
-    let row = |it: Problem| vec![it.sentence, it.advice.into(), places(findings, &it.sources)];
+    let row = |it: Problem| vec![it.sentence, it.advice.into(), format_sources(findings, &it.sources)];
     let rows: Vec<_> = plan.wrong_now(findings).into_iter().map(row).collect();
     let mut sentences = vec![match rows.is_empty() {
         true => "The checks found nothing wrong in the files.".into(),
@@ -93,7 +93,7 @@ fn wrong_now(findings: &Findings, plan: &Plan) -> Section {
 }
 
 /// `nodes.csv, lines 2 and 3; quorum.txt, line 4`
-fn places(findings: &Findings, sources: &[Source]) -> String {
+fn format_sources(findings: &Findings, sources: &[Source]) -> String {
     let in_file = |sources: &[Source]| {
         let name = findings.files.get(sources[0].file).map_or("", |file| &file.name);
         let lines: BTreeSet<u32> = sources.iter().map(|source| source.line).collect();

@@ -295,7 +295,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn rule_is_shown_without_internal_references() {
+    fn an_error_shows_its_rule_without_internal_references() {
         let notes = |rule: &'static str| {
             ErrorRecord::refusal(Category::InvalidOperation, "X", "No.").rule(rule).in_windows().join(" ")
         };

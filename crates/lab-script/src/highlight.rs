@@ -271,7 +271,7 @@ mod tests {
     }
 
     #[test]
-    fn tokens_cover_any_text_in_order() {
+    fn highlight_tokens_are_ordered_and_non_empty_for_any_text() {
         let signs: Vec<char> = "$@\"'`(){}[<#>.-=:%1aé \n\r".chars().collect();
         for number in 0..signs.len().pow(3) {
             let text: String = (0..3).map(|at| signs[number / signs.len().pow(at) % signs.len()]).collect();

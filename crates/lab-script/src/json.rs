@@ -253,7 +253,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn written_json_is_read_by_another_parser() {
+    fn json_output_is_parsed_correctly_by_serde_json() {
         let odd = "quote \" backslash \\ line\n bell \u{7} é 🐺";
         let value = Value::list(vec![
             odd.into(),

@@ -40,8 +40,8 @@ impl Item {
         match self {
             Item::Objects { lines, .. } => lines.clone(),
             Item::Error(error) => error_lines(error),
-            Item::Warning(text) => prefixed("WARNING: ", text),
-            Item::Verbose(text) => prefixed("VERBOSE: ", text),
+            Item::Warning(text) => prefix_first_line("WARNING: ", text),
+            Item::Verbose(text) => prefix_first_line("VERBOSE: ", text),
             // An empty line counts as a line.
             Item::Host(text) => {
                 text.split('\n').map(|line| line.trim_end_matches('\r').to_string()).collect()
@@ -57,7 +57,7 @@ pub fn without_colours(text: &str) -> String {
 }
 
 /// As in PowerShell, only the first line has the prefix.
-fn prefixed(prefix: &str, text: &str) -> Vec<String> {
+fn prefix_first_line(prefix: &str, text: &str) -> Vec<String> {
     format!("{prefix}{text}").lines().map(String::from).collect()
 }
 

@@ -174,12 +174,12 @@ pub(crate) fn is_in_windows(kind: &str, name: &str) -> bool {
         "network adapter of this host" => "Loopback*Pseudo*",
         _ => return false,
     };
-    lacking.split(' ').any(|known| fits(known, name) || fits(name, known))
+    lacking.split(' ').any(|known| matches_pattern(known, name) || matches_pattern(name, known))
 }
 
 /// Whether Windows too lacks a property that the lab lacks (facts: powershell §2).
 pub(crate) fn is_unreal(view: &View, name: &str) -> bool {
-    view.other_properties.is_some_and(|others| !others.split(' ').any(|it| fits(it, name)))
+    view.other_properties.is_some_and(|others| !others.split(' ').any(|it| matches_pattern(it, name)))
 }
 
 /// Parameters that public scripts give to cmdlets which lack them in Windows too (facts: powershell §3).
@@ -191,7 +191,7 @@ const UNREAL_PARAMETERS: &[(&str, &str)] = &[
 ];
 
 pub(crate) fn is_unreal_parameter(cmdlet: &str, name: &str) -> bool {
-    UNREAL_PARAMETERS.iter().any(|(of, unreal)| fits(of, cmdlet) && fits(unreal, name))
+    UNREAL_PARAMETERS.iter().any(|(of, unreal)| matches_pattern(of, cmdlet) && matches_pattern(unreal, name))
 }
 
 /// Words that Windows takes for a parameter, and the lab does not.
@@ -206,7 +206,9 @@ const CHOICES: &[(&str, &str)] = &[
 ];
 
 pub(crate) fn is_choice_in_windows(parameter: &str, word: &str) -> bool {
-    CHOICES.iter().any(|(of, words)| fits(of, parameter) && words.split(' ').any(|it| fits(it, word)))
+    CHOICES.iter().any(|(of, words)| {
+        matches_pattern(of, parameter) && words.split(' ').any(|it| matches_pattern(it, word))
+    })
 }
 
 fn reason(rows: &[Absent], name: &str) -> Option<&'static str> {
@@ -214,14 +216,16 @@ fn reason(rows: &[Absent], name: &str) -> Option<&'static str> {
 }
 
 fn parameter_reason(rows: &[AbsentParameters], cmdlet: &str, name: &str) -> Option<&'static str> {
-    rows.iter().find(|(of, names, _)| fits(of, cmdlet) && any_fits(names, name)).map(|(.., why)| *why)
+    rows.iter()
+        .find(|(of, names, _)| matches_pattern(of, cmdlet) && any_fits(names, name))
+        .map(|(.., why)| *why)
 }
 
 fn any_fits(patterns: &[&str], name: &str) -> bool {
-    patterns.iter().any(|pattern| fits(pattern, name))
+    patterns.iter().any(|pattern| matches_pattern(pattern, name))
 }
 
-fn fits(pattern: &str, name: &str) -> bool {
+fn matches_pattern(pattern: &str, name: &str) -> bool {
     let (pattern, name) = (pattern.to_ascii_lowercase(), name.to_ascii_lowercase());
     let mut pieces = pattern.split('*');
     let (Some(head), Some(tail)) = (pieces.next(), pieces.next_back()) else { return pattern == name };

@@ -115,7 +115,7 @@ mod tests {
     }
 
     #[test]
-    fn dash_that_would_end_a_string_needs_a_byte_order_mark() {
+    fn a_dash_that_could_be_misread_as_a_quote_needs_a_byte_order_mark() {
         for (script, needs) in
             [("\"a — b\"", true), ("\u{feff}\"a — b\"", false), ("'é' # —", false), ("\"—", false)]
         {
@@ -157,7 +157,7 @@ mod tests {
     }
 
     #[test]
-    fn an_umlaut_needs_a_byte_order_mark_in_a_name_but_not_in_a_text() {
+    fn an_umlaut_needs_a_byte_order_mark_in_a_name_but_not_in_a_string() {
         assert_eq!(["$für = 1", "$a = 'für'"].map(|it| needs_byte_order_mark(it.as_bytes())), [true, false]);
         for (script, is_needed) in [
             ("Get-VM –Name A –ComputerName N1", true),

@@ -40,7 +40,7 @@ pub(crate) fn refresh(session: &Session, object: &mut Object) {
     let (fresh, focus) = match (object.handle::<OfVm>(), object.handle::<Handle>().map(Handle::parts)) {
         (Some(OfVm(vm)), _) => (reread(session, *vm, object), None),
         (None, Some((focus, thing))) => {
-            (lab::expand(&focused_world(session, focus), thing).or_else(|| unknown(thing)), focus)
+            (lab::expand(&focused_world(session, focus), thing).or_else(|| unknown_state(thing)), focus)
         }
         (None, None) => return,
     };
@@ -65,7 +65,7 @@ const MOVED: Difference = Difference::new(
 .when(|_, _, name| !["Id", "Name", "VMId", "VMName"].iter().any(|it| it.eq_ignore_ascii_case(name)));
 
 /// The state of something that is gone, or whose cluster does not answer.
-fn unknown(thing: &Handle) -> Option<Object> {
+fn unknown_state(thing: &Handle) -> Option<Object> {
     let states = match thing {
         Handle::ClusterNode(_) => &enums::NODE_STATE,
         Handle::ClusterGroup(_) => &enums::GROUP_STATE,

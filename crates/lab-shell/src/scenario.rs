@@ -49,7 +49,7 @@ fn is_blank_or_comment(line: &str) -> bool {
 /// The script of the whole current branch; it ends at the moment that is shown. Commands that today's rules refuse
 /// are comments in it.
 pub fn write(session: &Session) -> String {
-    script(steps(session), session)
+    assemble_script(steps(session), session)
 }
 
 /// [`write_checked`] does not play a run of more commands, which would hold up the page.
@@ -62,13 +62,13 @@ pub fn write_checked(session: &Session) -> String {
     // A refused command has its comment already.
     if session.journal().len() <= MOST_CHECKED && session.refused().is_empty() {
         steps.extend(
-            difference(session, &steps).map(|text| format!("Write-Warning {}", mirror::quoted(&text))),
+            first_difference(session, &steps).map(|text| format!("Write-Warning {}", mirror::quoted(&text))),
         );
     }
-    script(steps, session)
+    assemble_script(steps, session)
 }
 
-fn difference(session: &Session, steps: &[String]) -> Option<String> {
+fn first_difference(session: &Session, steps: &[String]) -> Option<String> {
     let (text, mut again) = (steps.join("\n"), session.at_origin());
     let (_start, rest) = text.split_once('\n')?;
     let outcome = Shell::new().run(&format!("{BEGIN_REPLAY}\n{rest}"), &mut again);
@@ -104,7 +104,7 @@ impl Recorder {
     pub fn finish(mut self, session: &Session) -> String {
         self.catch_up(session);
         self.lines.insert(0, mirror::start(&session.start()));
-        script(self.lines, session)
+        assemble_script(self.lines, session)
     }
 
     fn catch_up(&mut self, session: &Session) {
@@ -124,7 +124,7 @@ pub fn script_line(world: &lab_world::World, command: &Command) -> String {
     }
 }
 
-fn script(steps: Vec<String>, session: &Session) -> String {
+fn assemble_script(steps: Vec<String>, session: &Session) -> String {
     let mut lines = vec![HEADER.to_owned(), BEGIN_REPLAY.to_owned()];
     lines.extend(steps);
     lines.extend(session.is_rewound().then(|| mirror::show(session.now())));
@@ -142,7 +142,7 @@ pub fn steps(session: &Session) -> Vec<String> {
     };
     let mut lines = vec![start];
     for Entry { time, command } in session.journal() {
-        wait(&mut played, *time, &mut lines);
+        append_wait(&mut played, *time, &mut lines);
         let line = script_line(played.world(), command);
         let known = played.refused().len();
         played.replay((**command).clone());
@@ -151,11 +151,11 @@ pub fn steps(session: &Session) -> Vec<String> {
             Some((_, refusal)) => format!("# Refused: {}", one_line(&line, refusal)),
         });
     }
-    wait(&mut played, session.horizon(), &mut lines);
+    append_wait(&mut played, session.horizon(), &mut lines);
     lines
 }
 
-fn wait(played: &mut Session, until: lab_kernel::SimTime, lines: &mut [String]) {
+fn append_wait(played: &mut Session, until: lab_kernel::SimTime, lines: &mut [String]) {
     let span = until.since(played.now());
     if let Some(last) = lines.last_mut().filter(|_| !span.is_zero()) {
         last.extend(["\n", &mirror::wait(span)]);

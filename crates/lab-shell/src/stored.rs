@@ -151,7 +151,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn lesson_conversion_appends_to_complete_calls() {
+    fn converting_a_stored_lesson_appends_arguments_to_complete_calls() {
         let cases = [
             ("Use-LabPreset cluster -Nodes 2 # two", "Use-LabPreset cluster -Nodes 2 -Era 2019 # two"),
             ("Use-LabPreset 'cluster' -E $Windows", "Use-LabPreset 'cluster' -E $Windows"),

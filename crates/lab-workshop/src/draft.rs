@@ -65,7 +65,7 @@ impl Draft {
         let commands = scenario::steps(session);
         let goals = offered_goals(session, &commands);
         let checks = Vec::from_iter(goals.iter().map(|it| it.1.as_str()));
-        let (start_ends, chosen) = suggest(session, &commands, &checks);
+        let (start_ends, chosen) = suggest_start_and_goal(session, &commands, &checks);
         Self {
             title: "My exercise".into(),
             task: String::new(),
@@ -116,18 +116,18 @@ impl Draft {
         text += &block("start", &self.with_variant_seed(timed_script(start)));
         text += &format!("\n{}\n", as_prose(self.task.trim()));
         let chosen = self.goals.iter().filter(|goal| goal.is_chosen);
-        text.extend(
-            chosen.map(|goal| {
-                block(&format!("check 1 point: {}", literal(&goal.title)), &literal(&goal.check))
-            }),
-        );
+        text.extend(chosen.map(|goal| {
+            block(&format!("check 1 point: {}", escape_braces(&goal.title)), &escape_braces(&goal.check))
+        }));
         text.extend(
             self.hints
                 .lines()
                 .filter(|it| !it.trim().is_empty())
-                .map(|hint| block("hint", &literal(&hint.replace(FENCE, "`")))),
+                .map(|hint| block("hint", &escape_braces(&hint.replace(FENCE, "`")))),
         );
-        text.extend((!solution.is_empty()).then(|| block("solution", &literal(&solution_script(solution)))));
+        text.extend(
+            (!solution.is_empty()).then(|| block("solution", &escape_braces(&solution_script(solution)))),
+        );
         text
     }
 
@@ -143,7 +143,7 @@ impl Draft {
 }
 
 /// The end of the start and the index of a goal, such that the exercise needs work.
-fn suggest(session: &Session, commands: &[String], checks: &[&str]) -> (usize, usize) {
+fn suggest_start_and_goal(session: &Session, commands: &[String], checks: &[&str]) -> (usize, usize) {
     let (usual, end) = (end_of_start(session), session.journal().len());
     let lab_at = |start_ends: usize| {
         if start_ends < end {
@@ -185,7 +185,7 @@ fn end_of_start(session: &Session) -> usize {
 }
 
 /// Double braces would begin a live value, so they become one that gives them.
-fn literal(text: &str) -> String {
+fn escape_braces(text: &str) -> String {
     text.replace("{{", "{{ '{{' }}")
 }
 
@@ -206,7 +206,7 @@ fn as_prose(task: &str) -> String {
         }
         is_code ^= is_fence(line);
     }
-    literal(&lines.join("\n"))
+    escape_braces(&lines.join("\n"))
 }
 
 /// A line that closes its backticks again is inline code.

@@ -84,17 +84,18 @@ pub(crate) fn question(question: &Question, points: u32) -> String {
     format!(
         "<div class=\"whole\"><p><b>{}</b>{}</p>\n<ol class=\"choices\">{}</ol></div>\n",
         inline(&question.asks),
-        worth(points),
+        points_label(points),
         question.choices.iter().map(choice).collect::<String>()
     )
 }
 
 pub(crate) fn goals(goals: &[Goal]) -> String {
-    let goal = |goal: &Goal| format!("<li><b>Goal:</b> {}{}</li>", inline(&goal.title), worth(goal.points));
+    let goal =
+        |goal: &Goal| format!("<li><b>Goal:</b> {}{}</li>", inline(&goal.title), points_label(goal.points));
     format!("<ul class=\"goals\">{}</ul>\n", goals.iter().map(goal).collect::<String>())
 }
 
-fn worth(points: u32) -> String {
+fn points_label(points: u32) -> String {
     if points == 0 {
         String::new()
     } else {
@@ -134,7 +135,7 @@ pub(crate) fn inline(text: &str) -> String {
 #[cfg(test)]
 mod tests {
     #[test]
-    fn a_numbered_list_goes_on_after_code_and_a_blank_line() {
+    fn list_numbering_continues_after_code_or_a_blank_line() {
         let page = super::prose("1. Do\n```\nGet-VM\n```\n2. Do\n\n3. Do");
         assert!((1..=3).all(|number| page.contains(&format!("<ol start=\"{number}\">"))), "{page}");
     }

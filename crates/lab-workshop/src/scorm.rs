@@ -31,7 +31,7 @@ pub(crate) fn write(pack: &Pack, lab: &str) -> io::Result<Vec<u8>> {
 
 fn manifest(pack: &Pack) -> String {
     let fingerprints = pack.lessons.iter().map(|it| it.member.lesson.fingerprint());
-    fill(
+    fill_template(
         include_str!("../files/imsmanifest.xml"),
         &[("id", &fingerprints.fold(0, u32::wrapping_add).to_string()), ("title", &title(pack.title()))],
     )
@@ -40,7 +40,7 @@ fn manifest(pack: &Pack) -> String {
 fn page(pack: &Pack) -> String {
     let cost = pack.set.as_ref().and_then(|set| set.solution_cost);
     let cost = SolutionCost::NAMES.into_iter().find(|(_, named)| Some(*named) == cost);
-    fill(
+    fill_template(
         include_str!("../files/scorm.html"),
         &[
             ("title", &title(pack.title())),
@@ -86,7 +86,7 @@ fn title(text: &str) -> String {
 }
 
 /// Replaces each `{name}` in one pass, so that nothing in a value is mistaken for another.
-fn fill(template: &str, values: &[(&str, &str)]) -> String {
+fn fill_template(template: &str, values: &[(&str, &str)]) -> String {
     let mut pieces = template.split('{');
     let mut text = pieces.next().unwrap_or_default().to_owned();
     for piece in pieces {

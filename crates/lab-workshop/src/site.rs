@@ -16,7 +16,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_folder_ends_with_a_slash_and_a_page_does_not() {
+    fn a_site_url_gets_a_trailing_slash_only_if_it_is_a_folder() {
         for (typed, tidied) in [
             ("https://example.org/wolfpack", "https://example.org/wolfpack/"),
             ("https://example.org/wolfpack/", "https://example.org/wolfpack/"),

@@ -66,7 +66,7 @@ fn replay_detects_tampering() {
 }
 
 #[test]
-fn the_line_of_an_unfinished_exam_shows_no_points_and_claims_none() {
+fn the_hand_in_of_an_unfinished_exam_shows_no_points() {
     let line = hand_in(EXAMPLE, "P1", SOLUTION);
     let saved = Saved::read(line.rsplit_once(SITE).expect("the link is last").1).expect("it is a link");
     let line = HandIn::of_unfinished_exam(saved, "P1", "Exam 7", SITE).expect("it is small").line;
@@ -95,7 +95,7 @@ fn a_run_becomes_a_lesson_whose_solution_is_the_rest_of_the_run() {
 }
 
 #[test]
-fn a_heading_in_the_task_stays_in_its_place() {
+fn a_heading_in_the_task_text_becomes_bold_text() {
     let lab = Attempt::begin(lesson(EXAMPLE), 1).expect("it starts").1;
     let draft = Draft { task: "Move it.\n## Note\nBe quick.".into(), ..Draft::of(&lab) };
     assert!(draft.text().contains("\nMove it.\n\n**Note**\n\nBe quick.\n"), "{}", draft.text());
@@ -143,7 +143,7 @@ fn a_repair_of_storage_becomes_an_exercise_with_a_solution_of_one_line() {
 }
 
 #[test]
-fn the_one_file_of_a_set_offers_the_variants_of_a_trainers_lesson() {
+fn the_single_file_lab_offers_the_variants_of_a_trainers_lesson() {
     let mut set = lab_lessons::LessonSet::default();
     set.add(lab_lessons::Member::own(lesson(EXAMPLE))).expect("it is the first");
     let pack = Pack::of_set(&set, "").expect("it has a link");
@@ -169,7 +169,7 @@ fn draft_of(script: &str) -> Draft {
 }
 
 #[test]
-fn the_start_ends_with_the_last_failure_that_was_repaired() {
+fn the_setup_of_a_draft_ends_with_the_last_repaired_failure() {
     let both_off = "Stop-LabHost HV1 -TurnOff; Stop-LabHost HV2 -TurnOff; Wait-Lab 1m";
     let repaired = draft_of(&format!("{both_off}; Start-LabHost HV1, HV2; Wait-Lab 10m"));
     assert_eq!(repaired.start_ends, 2, "{:?}", repaired.commands);
@@ -195,7 +195,7 @@ fn the_start_ends_with_the_last_failure_that_was_repaired() {
 }
 
 #[test]
-fn an_exercise_from_a_run_needs_work_and_its_solution_does_it() {
+fn an_exercise_from_a_run_starts_unsolved_and_has_a_working_solution() {
     let restart = "Stop-ClusterGroup SQL1; Wait-Lab 1m; Start-ClusterGroup SQL1";
     let fail_and_repair = "Disable-LabNetwork Heartbeat; Wait-Lab 1m; Enable-LabNetwork Heartbeat";
     let both_off = "Stop-LabHost HV1, HV2 -TurnOff; Wait-Lab 1m; Start-LabHost HV1, HV2; Wait-Lab 10m";
@@ -253,7 +253,7 @@ fn waits_between_solution_commands_are_rounded() {
 }
 
 #[test]
-fn a_failed_test_of_a_draft_says_what_to_do_in_the_form() {
+fn a_failed_draft_selftest_advises_what_to_change_in_the_form() {
     for (run, words) in [
         ("Stop-ClusterGroup SQL1", "earlier command under “The start ends after"),
         ("", "Under “The start ends after"),
@@ -296,7 +296,7 @@ fn the_vm_that_was_repaired_has_the_first_goal_however_many_there_are() {
 }
 
 #[test]
-fn an_address_that_only_the_trainer_reaches_gets_a_warning() {
+fn a_site_url_that_learners_cannot_reach_gets_a_warning() {
     for site in ["http://127.0.0.1:9653/", "http://LocalHost", "http://[::1]:80/lab/"] {
         assert!(crate::site_warning(site).is_some(), "{site}");
     }
@@ -328,7 +328,7 @@ fn the_goal_of_a_drain_says_that_a_vm_outside_the_cluster_must_go_too() {
 }
 
 #[test]
-fn the_form_can_ask_for_a_finished_drain_also_of_a_guest() {
+fn the_form_offers_a_drain_goal_for_host_and_guest_clusters() {
     for (preset, node, cluster) in [("two-node-csv", "HV1", "CLUSTER1"), ("guest-cluster", "G1", "GUEST1")] {
         let mut session =
             lab_session::Session::new(Attempt::begin(lesson(EXAMPLE), 1).expect("it starts").1.start());

@@ -37,14 +37,14 @@ pub(crate) fn write(pack: &Pack) -> Result<String, String> {
                     paper::link(&pack.printed_address(variant)?),
                 ),
             };
-            sheets += &sheet(lesson, &which, &link, walked);
-            keys += &key(lesson, &which, walked);
+            sheets += &worksheet_html(lesson, &which, &link, walked);
+            keys += &answer_key_html(lesson, &which, walked);
         }
     }
     Ok(paper::document(pack.title(), &[CONTROLS, &sheets, &keys].concat()))
 }
 
-fn sheet(lesson: &Lesson, which: &str, link: &str, walked: &Walkthrough) -> String {
+fn worksheet_html(lesson: &Lesson, which: &str, link: &str, walked: &Walkthrough) -> String {
     let about = format!(
         "{which} · about {} minutes · {}",
         lesson.minutes,
@@ -57,13 +57,13 @@ fn sheet(lesson: &Lesson, which: &str, link: &str, walked: &Walkthrough) -> Stri
 fn step_to_fill_in(WalkedStep { first, question_points, task, .. }: &WalkedStep) -> String {
     let mut html = heading(first) + &prose(&first.text);
     if let Some(question) = &first.question {
-        html += &(paper::question(question, *question_points) + &room("Why?", 2));
+        html += &(paper::question(question, *question_points) + &answer_space("Why?", 2));
     }
     if let Some(task) = task {
         if task.text != first.text {
             html += &prose(&task.text);
         }
-        html += &(paper::goals(&task.goals) + &room("What did you do, and what happened?", 4));
+        html += &(paper::goals(&task.goals) + &answer_space("What did you do, and what happened?", 4));
     }
     html
 }
@@ -78,11 +78,11 @@ fn heading(card: &Card) -> String {
     format!("<h2>{}</h2>\n", html::escape(&title))
 }
 
-fn room(prompt: &str, lines: usize) -> String {
+fn answer_space(prompt: &str, lines: usize) -> String {
     format!("<div class=\"room whole\"><div>{prompt}</div>{}</div>\n", "<div></div>".repeat(lines - 1))
 }
 
-fn key(lesson: &Lesson, which: &str, walked: &Walkthrough) -> String {
+fn answer_key_html(lesson: &Lesson, which: &str, walked: &Walkthrough) -> String {
     let mut body = if lesson.source.contains("{{") { LIVE_VALUES } else { "" }.to_owned();
     body.extend(walked.steps.iter().map(step_answered));
     if !walked.summary.is_empty() {
@@ -97,7 +97,9 @@ fn key(lesson: &Lesson, which: &str, walked: &Walkthrough) -> String {
 fn step_answered(WalkedStep { first, task, passed, .. }: &WalkedStep) -> String {
     let mut html = heading(first);
     // A reply may hold a value that only the experiment gives.
-    html.extend(passed.as_ref().unwrap_or(first).question.as_ref().map(|it| choices(it, passed.is_some())));
+    html.extend(
+        passed.as_ref().unwrap_or(first).question.as_ref().map(|it| choices_html(it, passed.is_some())),
+    );
     for hint in task.iter().flat_map(|task| &task.hints) {
         html += &prose(&format!("**Hint:** {hint}"));
     }
@@ -116,7 +118,7 @@ fn step_answered(WalkedStep { first, task, passed, .. }: &WalkedStep) -> String 
     html
 }
 
-fn choices(question: &Question, has_replies: bool) -> String {
+fn choices_html(question: &Question, has_replies: bool) -> String {
     let choice = |(at, (choice, reply)): (usize, &(String, String))| {
         let (choice, reply) = (inline(choice), if has_replies { inline(reply) } else { String::new() });
         let choice = if at == question.right { format!("<b>Right: {choice}</b>") } else { choice };

@@ -84,16 +84,16 @@ fn serve() -> Command {
   wolfpack serve
   wolfpack serve --listen 0.0.0.0 --port 8080";
     command("serve", "Open the lab in your browser", examples).args([
-        word("folder", "FOLDER", "The unpacked wolfpack-site.zip; release builds include it")
+        positional("folder", "FOLDER", "The unpacked wolfpack-site.zip; release builds include it")
             .value_hint(ValueHint::DirPath),
         option("port", "N", "The port; 9653 by default, and 0 takes any free one")
-            .value_parser(parsed::<u16>("a number up to 65535, or 0 for any free port")),
+            .value_parser(value_parser_for::<u16>("a number up to 65535, or 0 for any free port")),
         option(
             "listen",
             "ADDRESS",
             "Accept connections from other computers on this IP address, or on all with 0.0.0.0",
         )
-        .value_parser(parsed::<IpAddr>(
+        .value_parser(value_parser_for::<IpAddr>(
             "an IP address of this computer without a port, or 0.0.0.0 for all of them",
         )),
         flag("no-browser", "Only print the address"),
@@ -116,7 +116,7 @@ that the script used but the lab does not model. The exit status is then 3.";
     script_command("run", "Run a PowerShell script in the lab", examples).args([
         seed(),
         flag("json", "Print the objects as one JSON array"),
-        out(),
+        out_option(),
     ])
 }
 
@@ -129,7 +129,7 @@ Tab completes, Up and Ctrl+R find earlier lines, Ctrl+C stops a command, and
 Ctrl+D or `exit` quits.";
     command("console", "Type commands at a prompt", examples)
         .aliases(["shell", "repl"])
-        .args(setup())
+        .args(setup_options())
         .arg(seed())
 }
 
@@ -142,7 +142,7 @@ fn explore() -> Command {
             flag("pairs", "Also list pairs of failures that do more harm together than alone"),
             seed(),
             flag("json", "Print the failures as one JSON array"),
-            out(),
+            out_option(),
         ],
     )
 }
@@ -166,7 +166,7 @@ $JOB_COMPLETION_INDEX plus 1.";
                 "Print the shard for `wolfpack merge`; a failed seed then makes the merge fail, not the shard",
             ),
             flag("json", "Print the lines as one JSON array"),
-            out(),
+            out_option(),
         ])
 }
 
@@ -177,9 +177,10 @@ fn merge() -> Command {
 
 The lines and the exit status are those of the same sweep on one computer.";
     command("merge", "Join the shards of a sweep", examples).args([
-        words("shards", "SHARDS", "Files or folders with the output of `sweep --for-merge`").required(true),
+        positional_list("shards", "SHARDS", "Files or folders with the output of `sweep --for-merge`")
+            .required(true),
         flag("json", "Print the lines as one JSON array"),
-        out(),
+        out_option(),
     ])
 }
 
@@ -192,7 +193,7 @@ Append the result to the lab's address to watch the run in a browser.";
     script_command("link", "Run a script, and print a link to its run", examples).args([
         seed(),
         flag("real-names", "Keep the names and addresses of an imported cluster in the link"),
-        out(),
+        out_option(),
     ])
 }
 
@@ -201,8 +202,8 @@ fn open() -> Command {
   wolfpack open link.txt
   wolfpack open mail.txt --out failover.ps1";
     command("open", "Print the script that a link contains", examples).args([
-        word("link", "LINK", "A link in quotes, or a file that holds one; standard input by default"),
-        out(),
+        positional("link", "LINK", "A link in quotes, or a file that holds one; standard input by default"),
+        out_option(),
     ])
 }
 
@@ -212,7 +213,7 @@ fn import() -> Command {
   wolfpack import exports --report --out plan.html
   wolfpack import exports --script --out lab.ps1";
     command("import", "Read the exports and logs of a real cluster", examples).args([
-        words(
+        positional_list(
             "exports",
             "FILE",
             "Files, folders or ZIP files with RVTools, console output, CSV, JSON, Clixml, HTML, events or cluster.log",
@@ -225,7 +226,7 @@ fn import() -> Command {
         flag("neutral-names", "Replace the names and addresses in the report, so that you can share it")
             .requires("report"),
         option("incident", "NUMBER", "Explain this incident from the list instead of the worst one")
-            .value_parser(parsed::<usize>("a number from the list of incidents")),
+            .value_parser(value_parser_for::<usize>("a number from the list of incidents")),
         flag("lines", "Print the lines of all logs, or of the incident, in time order"),
         option("search", "WORDS", "Print only lines with these words, \"a phrase\", and without -this"),
         option("node", "NAME", "Print only lines from these nodes")
@@ -233,7 +234,7 @@ fn import() -> Command {
             .value_delimiter(','),
         option("level", "LEVEL", "Print only lines of this level or worse")
             .value_parser(LEVELS.map(|(name, _)| name)),
-        out(),
+        out_option(),
     ])
 }
 
@@ -252,7 +253,11 @@ With files or a preset, the options change that cluster. Without them, the
 defaults are 4 hosts of 384GB, 10Gbps, compression, fc and a disk witness.";
     command("plan", "Plan the patching, failover and size of a cluster", examples)
         .args([
-            words("exports", "FILE", "The files of an import, or one .ps1 script that builds a lab"),
+            positional_list(
+                "exports",
+                "FILE",
+                "The files of an import, or one .ps1 script that builds a lab",
+            ),
             option("command", "TEXT", "Build the lab with these commands")
                 .short('c')
                 .conflicts_with("exports"),
@@ -260,7 +265,7 @@ defaults are 4 hosts of 384GB, 10Gbps, compression, fc and a disk witness.";
             cluster().requires("exports"),
             flag("json", "Print the answers as one JSON object"),
             flag("neutral-names", "Replace the names and addresses of an imported cluster"),
-            out().help("Write the plan to a file; as a page with charts if its name ends in .html"),
+            out_option().help("Write the plan to a file; as a page with charts if its name ends in .html"),
         ])
         .args(cluster_options::args())
 }
@@ -283,10 +288,14 @@ fn lesson() -> Command {
         "Test lessons by doing nothing, making each expected mistake and solving them",
         test_examples,
     )
-    .arg(words("lessons", "LESSONS", "Lesson files, or names of lessons; the whole course by default"));
+    .arg(positional_list(
+        "lessons",
+        "LESSONS",
+        "Lesson files, or names of lessons; the whole course by default",
+    ));
     command("lesson", "List, test or pack lessons", examples).arg_required_else_help(true).subcommands([
-        list.arg(out()),
-        test.arg(out()),
+        list.arg(out_option()),
+        test.arg(out_option()),
         pack(),
     ])
 }
@@ -303,7 +312,7 @@ Several lessons make a set, in the order in which you name them.";
         "Any of links,handout,worksheet,lab,scorm; by default all but the worksheet, which has an answer key";
     command("pack", "Write the links, handouts and packages of a workshop", examples)
         .args([
-            words("lessons", "LESSONS", lessons).required(true),
+            positional_list("lessons", "LESSONS", lessons).required(true),
             path_option("out", "DIR", "The folder for the files")
                 .value_hint(ValueHint::DirPath)
                 .required(true),
@@ -328,9 +337,9 @@ fn mark() -> Command {
     let table = "The table to print: one row per learner, one row per learner and lesson, or common mistakes";
     command("mark", "Replay hand-ins, and print the marks", examples)
         .args([
-            word("lesson", "LESSON", "A lesson file, a set, an exam, or a name from `lesson list`")
+            positional("lesson", "LESSON", "A lesson file, a set, an exam, or a name from `lesson list`")
                 .required(true),
-            words("hand-ins", "HANDINS", "Files, folders or ZIPs with hand-ins").required(true),
+            positional_list("hand-ins", "HANDINS", "Files, folders or ZIPs with hand-ins").required(true),
             path_option("with", "LESSON", "One more lesson or set; may be repeated")
                 .action(ArgAction::Append),
             option("count", "WHICH", "Which of a learner's attempts counts; the best by default")
@@ -340,7 +349,7 @@ fn mark() -> Command {
             flag("csv", "Print CSV; the default table is the details"),
         ])
         .args(separators())
-        .arg(out().help("Write the marks to a file; as CSV for Excel if its name ends in .csv"))
+        .arg(out_option().help("Write the marks to a file; as CSV for Excel if its name ends in .csv"))
 }
 
 fn shell_completions() -> Command {
@@ -369,18 +378,18 @@ fn script_command(name: &'static str, about: &'static str, examples: &str) -> Co
         "The script's own arguments; -- can be left out if the first is a parameter such as -Name";
     command(name, about, examples)
         .args([
-            word("script", "FILE.ps1", "The script; - reads it from standard input"),
+            positional("script", "FILE.ps1", "The script; - reads it from standard input"),
             Arg::new("arguments").value_name("ARGUMENTS").help(arguments).num_args(0..).last(true),
             option("command", "TEXT", "Run these commands in place of a file")
                 .short('c')
                 .conflicts_with_all(["script", "arguments"]),
         ])
-        .args(setup())
+        .args(setup_options())
         .arg(flag("allow-gaps", "Exit with 0, not 3, if the script meets a gap in the lab"))
         .arg(flag("strict", "Exit with 1, not 3, if the script meets a gap in the lab"))
 }
 
-fn setup() -> [Arg; 4] {
+fn setup_options() -> [Arg; 4] {
     [
         preset(),
         option("era", "VERSION", "").help("The preset's version of Windows Server; 2022 by default"),
@@ -409,10 +418,10 @@ fn cluster() -> Arg {
 
 fn seed() -> Arg {
     option("seed", "N", "The seed of the lab; 1 by default")
-        .value_parser(parsed::<u64>("a whole number from 0 up"))
+        .value_parser(value_parser_for::<u64>("a whole number from 0 up"))
 }
 
-fn out() -> Arg {
+fn out_option() -> Arg {
     path_option("out", "FILE", "Write the result to a file; on Windows, > may corrupt accented letters")
 }
 
@@ -445,7 +454,7 @@ fn path_option(name: &'static str, value: &'static str, help: &'static str) -> A
 }
 
 /// An argument without a name, which may be a path.
-fn word(id: &'static str, value: &'static str, help: &'static str) -> Arg {
+fn positional(id: &'static str, value: &'static str, help: &'static str) -> Arg {
     Arg::new(id)
         .value_name(value)
         .help(help)
@@ -453,12 +462,12 @@ fn word(id: &'static str, value: &'static str, help: &'static str) -> Arg {
         .value_hint(ValueHint::AnyPath)
 }
 
-fn words(id: &'static str, value: &'static str, help: &'static str) -> Arg {
-    word(id, value, help).action(ArgAction::Append)
+fn positional_list(id: &'static str, value: &'static str, help: &'static str) -> Arg {
+    positional(id, value, help).action(ArgAction::Append)
 }
 
 /// Its error says what the option takes.
-fn parsed<T: FromStr + Clone + Send + Sync + 'static>(takes: &'static str) -> ValueParser {
+fn value_parser_for<T: FromStr + Clone + Send + Sync + 'static>(takes: &'static str) -> ValueParser {
     ValueParser::new(move |text: &str| text.parse::<T>().map_err(|_| takes))
 }
 

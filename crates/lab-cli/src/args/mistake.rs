@@ -23,13 +23,13 @@ pub(super) fn explain(
         ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand => {
             Err(Error::NoCommand(page(colour::on_stderr())))
         }
-        _ => Err(usage(sentence(error, program, words))),
+        _ => Err(usage(error_sentence(error, program, words))),
     }
 }
 
-fn sentence(error: &clap::Error, program: &clap::Command, words: &[OsString]) -> String {
+fn error_sentence(error: &clap::Error, program: &clap::Command, words: &[OsString]) -> String {
     let said = |kind| error.get(kind).map(ToString::to_string).unwrap_or_default();
-    let (command, call) = reached(program, words);
+    let (command, call) = innermost_command(program, words);
     let (argument, value) = (said(ContextKind::InvalidArg), said(ContextKind::InvalidValue));
     let name = argument.split(' ').next().unwrap_or_default().trim_matches(['<', '>']);
     let see_help = format!("see `{call} --help`");
@@ -62,7 +62,7 @@ fn sentence(error: &clap::Error, program: &clap::Command, words: &[OsString]) ->
 }
 
 /// The innermost command that the words name, and how it is called.
-fn reached<'a>(program: &'a clap::Command, words: &[OsString]) -> (&'a clap::Command, String) {
+fn innermost_command<'a>(program: &'a clap::Command, words: &[OsString]) -> (&'a clap::Command, String) {
     words.iter().fold((program, "wolfpack".to_owned()), |(command, call), word| {
         match command.find_subcommand(word) {
             Some(inner) => (inner, format!("{call} {}", inner.get_name())),

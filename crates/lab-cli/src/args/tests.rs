@@ -13,7 +13,7 @@ fn script(line: &str) -> (script::Order, Task) {
 }
 
 #[test]
-fn options_may_precede_or_follow_the_file_and_the_last_wins() {
+fn options_may_precede_or_follow_the_script_file() {
     for line in [
         "run --seed 7 a.ps1 --json",
         "run a.ps1 --seed 2 --json --json --seed=7",
@@ -59,7 +59,7 @@ fn each_command_has_its_own_help_with_examples_in_80_columns() {
 }
 
 #[test]
-fn a_link_is_distinguished_from_a_file_that_holds_one() {
+fn the_open_command_distinguishes_a_link_from_a_file_name() {
     for link in ["#r1.abc~defghi", "r1.abc~defghi", "https://lab.example/#r1.abc", "#r1.abc"] {
         assert_eq!(parsed(&format!("open {link}")), Ok(Command::Open(LinkSource::Link(link.into()))));
     }

@@ -68,7 +68,7 @@ impl Format {
             ("default" | "ansi" | "oem", own @ Charset::CodePage(_)) => own,
             ("default" | "ansi", _) => Charset::CodePage(WINDOWS_1252),
             ("oem", _) => Charset::Ascii,
-            _ => Charset::of(named(word)?),
+            _ => Charset::of(encoding_by_name(word)?),
         };
         let has_mark = !matches!(charset, Charset::Ascii | Charset::CodePage(_)) && word != "utf8nobom";
         Ok(Self { charset, has_mark, ..self })
@@ -108,10 +108,10 @@ impl Format {
 
 /// The encoding in which a script wants a file read; `None` if its word leaves that to the file.
 pub(super) fn for_reading(word: Option<&str>) -> io::Result<Option<&'static Encoding>> {
-    word.filter(|word| !["ansi", "ascii", "default", "oem"].contains(word)).map(named).transpose()
+    word.filter(|word| !["ansi", "ascii", "default", "oem"].contains(word)).map(encoding_by_name).transpose()
 }
 
-fn named(word: &str) -> io::Result<&'static Encoding> {
+fn encoding_by_name(word: &str) -> io::Result<&'static Encoding> {
     let found = match word {
         "utf8bom" | "utf8nobom" => Some(UTF_8),
         "string" | "unknown" => Some(UTF_16LE),

@@ -45,19 +45,19 @@ pub(super) fn new_only(folder: &Path, node: &Node) -> Result<(), Error> {
 }
 
 fn apply(root: &Path, names: &Names, step: &Step) -> io::Result<()> {
-    let path = &below(root, names)?;
+    let path = &resolve_inside_root(root, names)?;
     match step {
         Step::Write(bytes) => replace(path, &bytes[..]),
         Step::Append(bytes) => append(without_link(path)?, bytes),
         Step::MakeFolder => fs::create_dir_all(path),
         Step::Remove => remove(path),
-        Step::CopyFrom(from) => replace(path, File::open(without_link(&below(root, from)?)?)?),
-        Step::MoveFrom(from) => rename(&below(root, from)?, path),
+        Step::CopyFrom(from) => replace(path, File::open(without_link(&resolve_inside_root(root, from)?)?)?),
+        Step::MoveFrom(from) => rename(&resolve_inside_root(root, from)?, path),
     }
 }
 
 /// The names led through no link when the script used them, but another program may have made one since.
-fn below(root: &Path, names: &Names) -> io::Result<PathBuf> {
+fn resolve_inside_root(root: &Path, names: &Names) -> io::Result<PathBuf> {
     let mut path = root.to_owned();
     for (at, name) in names.iter().enumerate() {
         if at > 0 {

@@ -14,7 +14,7 @@ fn with_logs(test: &str) -> Folder {
 }
 
 #[test]
-fn incidents_are_listed_and_chosen_and_unknown_errors_are_counted() {
+fn the_import_command_lists_incidents_and_selects_one_by_number() {
     let folder = with_logs("incidents");
     let worst = folder.prints("import logs");
     for words in [
@@ -33,7 +33,7 @@ fn incidents_are_listed_and_chosen_and_unknown_errors_are_counted() {
 }
 
 #[test]
-fn lines_are_merged_and_filtered() {
+fn the_lines_option_merges_and_filters_the_logs_of_all_nodes() {
     let folder = with_logs("lines");
     let nodes = |options: &str| {
         let lines = folder.prints(&format!("import logs {options}"));

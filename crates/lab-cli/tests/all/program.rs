@@ -76,7 +76,7 @@ fn an_unreadable_script_is_reported() {
 }
 
 #[test]
-fn a_link_opens_as_a_script_that_makes_the_same_link() {
+fn opening_a_link_prints_a_script_that_reproduces_the_link() {
     let file = script(
         "story.ps1",
         "Use-LabPreset cluster -Nodes 3 -Witness Disk -Era 2016 -Seed 7\nWait-Lab 30s\n\
@@ -185,7 +185,7 @@ fn an_argument_that_is_neither_a_link_nor_a_file_is_reported() {
 }
 
 #[test]
-fn an_unknown_command_gets_one_sentence() {
+fn an_unknown_command_prints_a_one_line_error() {
     let output = wolfpack(&["explode"]);
     assert_eq!(output.status.code(), Some(2));
     let said = text(&output.stderr);
@@ -200,7 +200,7 @@ const TWO_NODES: &str =
     "Use-LabPreset cluster -Nodes 2 -Witness None -Era 2012R2\nNew-LabRole VM1 -Node N1\n";
 
 #[test]
-fn explore_lists_what_takes_a_service_down() {
+fn the_explore_command_lists_failures_that_cause_an_outage() {
     let file = script("explore.ps1", TWO_NODES);
     let output = wolfpack(&["explore", &file, "--json"]);
     assert_eq!(output.status.code(), Some(0), "{}", text(&output.stderr));
@@ -217,7 +217,7 @@ fn explore_lists_what_takes_a_service_down() {
 }
 
 #[test]
-fn sweep_prints_a_line_for_each_seed_and_goes_on_after_one_that_fails() {
+fn the_sweep_command_continues_after_a_failed_seed() {
     let file = script("sweep.ps1", TWO_NODES);
     let output = wolfpack(&["sweep", &file, "--seeds", "1..5", "--shard", "2/2"]);
     let said = text(&output.stdout);
@@ -239,7 +239,7 @@ fn sweep_prints_a_line_for_each_seed_and_goes_on_after_one_that_fails() {
 }
 
 #[test]
-fn a_refusal_names_the_real_obstacle() {
+fn a_refused_command_reports_the_actual_reason() {
     for (script, sentence) in [
         ("Move-LabCloudInstance VM1 HV13", "The server already lists VM1 on that host."),
         ("Set-LabMigrationPolicy -MaxBandwidth 4000000TB", "The bandwidth limit is too high."),
@@ -271,14 +271,14 @@ fn a_link_is_found_inside_other_text() {
 }
 
 #[test]
-fn a_chapter_is_tested_by_its_name() {
+fn the_lesson_test_command_accepts_a_chapter_name() {
     let tested = wolfpack(&["lesson", "test", "first-steps", "no-such-chapter"]);
     assert!(text(&tested.stdout).contains("first-steps, A host dies"), "{}", text(&tested.stdout));
     assert!(text(&tested.stderr).contains("it is not a name from `wolfpack lesson list` either"));
 }
 
 #[test]
-fn a_lesson_is_tested_packed_and_marked() {
+fn a_lesson_file_can_be_tested_packed_and_marked() {
     let lesson = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/scripts/sql1.lesson.md");
     let wrong = script("wrong.lesson.md", "---\nminutes: soon\n---\n");
     let tested = wolfpack(&["lesson", "test", &wrong, lesson]);
@@ -322,7 +322,7 @@ fn a_failure_that_takes_two_services_down_is_counted_once() {
 }
 
 #[test]
-fn a_table_without_notes_does_not_hide_a_link_that_is_cut_off() {
+fn marking_warns_of_a_truncated_link_even_if_the_table_has_no_notes() {
     let cut = script("cut-hand-in.txt", "Anna\tMonday\t2 lessons\t#x1.Y2BgYHHMy0tk");
     for table in ["class", "ideas"] {
         let marked = wolfpack(&["mark", "course", &cut, "--table", table, "--csv"]);
@@ -347,7 +347,7 @@ fn a_zip_of_hand_ins_becomes_a_class_table_that_excel_reads() {
 }
 
 #[test]
-fn the_course_is_one_package_and_a_set_is_packed_again_from_its_file() {
+fn the_whole_course_is_packed_as_one_scorm_package() {
     let lab = script("set-lab.html", "<nav id=\"packed\" hidden=\"\"></nav>");
     let out = concat!(env!("CARGO_TARGET_TMPDIR"), "/set");
     let pack = |words: &[&str]| {

@@ -31,7 +31,7 @@ fn assert_stays_inside(folder: &Folder, path: &str) {
 }
 
 #[test]
-fn a_script_works_with_real_files() {
+fn a_script_reads_and_writes_files_on_the_real_disk() {
     let folder = Folder::new("real");
     let utf_16 = |text: &str| text.encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<u8>>();
     folder.write("in/Tools/a.ps1", r". $PSScriptRoot\LIB.ps1");
@@ -79,7 +79,7 @@ fn an_oversized_file_is_reported_even_if_the_script_hides_errors() {
 }
 
 #[test]
-fn a_script_deletes_no_real_file_that_it_would_keep_on_windows() {
+fn a_script_never_deletes_a_real_file_that_windows_would_preserve() {
     let folder = Folder::new("loss");
     let files = [("in/a1.txt", "a"), ("in/b.txt", "b"), ("in/logs/c.keep", "c"), ("in/d.dat", "\0\0\u{1}")];
     files.iter().for_each(|(name, text)| folder.write(name, text));
@@ -151,7 +151,7 @@ fn hidden_and_read_only_files_are_deleted_only_by_force() {
 }
 
 #[test]
-fn no_path_leads_out_of_the_folder() {
+fn no_path_can_escape_the_working_folder() {
     let folder = with_outside("paths");
     let absolute = folder.0.join("out").display().to_string();
     let verbatim = format!(r"\\?\{absolute}");
@@ -175,7 +175,7 @@ fn no_path_leads_out_of_the_folder() {
 }
 
 #[test]
-fn writing_to_a_hard_link_leaves_its_other_name_alone() {
+fn writing_to_a_hard_link_does_not_change_the_other_linked_file() {
     let folder = with_outside("hard");
     for name in ["in/a.txt", "in/b.txt"] {
         fs::hard_link(folder.0.join("out/kept.txt"), folder.0.join(name)).unwrap();
@@ -189,7 +189,7 @@ fn writing_to_a_hard_link_leaves_its_other_name_alone() {
 
 #[cfg(unix)]
 #[test]
-fn links_that_leave_the_folder_or_loop_are_refused() {
+fn symbolic_links_that_loop_or_escape_the_folder_are_refused() {
     let folder = with_outside("links");
     let absolute = folder.0.join("out").display().to_string();
     for (name, target) in [
@@ -216,7 +216,7 @@ fn links_that_leave_the_folder_or_loop_are_refused() {
 }
 
 #[test]
-fn copying_a_binary_file_into_the_lab_is_a_gap() {
+fn copying_a_binary_file_into_the_lab_is_reported_as_a_gap() {
     let folder = Folder::new("binary");
     folder.write("a.bin", b"PK\0\x01\xff");
     let (_, said, _) = folder.answer(&["-c", r"Copy-Item a.bin C:\b.bin -ea 0", "--dir", "."], "");

@@ -26,7 +26,7 @@ fn a_script_runs_on_a_node_with_its_arguments_and_answers() {
 }
 
 #[test]
-fn commas_make_a_list_except_in_single_quotes() {
+fn a_comma_separated_argument_becomes_a_list_unless_it_is_quoted() {
     let folder = Folder::new("lists");
     folder.write("a.ps1", "param([string[]]$Set) $Set -join '|'");
     for (given, seen) in [("a,b", "a|b\n"), ("'a,b'", "a,b\n")] {
@@ -47,7 +47,7 @@ fn a_preset_defaults_to_a_current_windows_version() {
 }
 
 #[test]
-fn a_run_finally_lists_its_unsaved_files_and_gaps() {
+fn a_run_ends_with_a_summary_of_unsaved_files_and_gaps() {
     let folder = Folder::new("gaps");
     let script = "try { Add-Type Nothing } catch { }; 'x' > report.txt; 'done'";
     for (words, status) in [(&["-c", script][..], 3), (&["-c", script, "--strict"], 1)] {
@@ -66,7 +66,7 @@ fn a_run_finally_lists_its_unsaved_files_and_gaps() {
 }
 
 #[test]
-fn every_kind_of_gap_gives_the_status_3() {
+fn every_kind_of_gap_exits_with_status_3() {
     let folder = Folder::new("gap-status");
     let statuses = |script: &str| {
         [&[][..], &["--allow-gaps"], &["--strict"]]
@@ -136,7 +136,7 @@ fn a_script_may_end_by_restarting_its_own_host() {
 }
 
 #[test]
-fn each_seed_gets_the_same_answers_and_shards_with_other_options_do_not_merge() {
+fn every_seed_of_a_sweep_receives_the_same_prompt_answers() {
     let folder = Folder::new("seeds");
     let (_, said, status) =
         folder.answer(&["sweep", "-c", "exit [int](Read-Host) - 7", "--seeds", "1..2"], "7\n");
@@ -160,7 +160,7 @@ fn piped_output_has_colour_only_on_request_and_files_never_do() {
 }
 
 #[test]
-fn the_prompt_keeps_its_state_over_errors_and_waits_for_unfinished_commands() {
+fn the_interactive_console_keeps_its_variables_after_an_error() {
     let typed = "$a = 2\nthrow 'no'\n1..2 |\n% { $_ * $a }\nRead-Host\nanswer\nexit 3\n'never'\n";
     let (printed, said, status) = Folder::new("prompt").answer(&["console"], typed);
     assert_eq!((printed.as_str(), status), ("2\n4\nanswer\n", 3));
@@ -177,7 +177,7 @@ fn no_arguments_print_help_and_each_shell_gets_completions() {
 }
 
 #[test]
-fn a_warning_of_the_script_is_shown_even_if_it_reads_like_a_gap() {
+fn a_script_warning_that_resembles_a_gap_warning_is_still_shown() {
     let (_, said, _) =
         Folder::new("own-warning").answer(&["-c", "$PROFILE; Write-Warning 'Gap in the lab: mine'"], "");
     let (gap, rest) = said.split_once('\n').expect("it has several lines");

@@ -150,7 +150,7 @@ fn a_release_build_serves_its_site_and_packs_a_lesson_without_other_files() {
 }
 
 #[test]
-fn a_build_without_the_site_explains_how_to_get_it_and_needs_a_site_folder() {
+fn a_build_without_the_embedded_site_requires_a_site_folder() {
     let (folder, program) = (folder("named"), Path::new(WOLFPACK));
     site().iter().for_each(|(name, bytes)| write(&folder.join("site").join(name), bytes));
     Server::start(program, &folder, "serve site --port 0").assert_serves_the_site_and_nothing_else();

@@ -227,7 +227,7 @@ fn very_large_downtime_totals_do_not_overflow() {
 }
 
 #[test]
-fn a_seed_that_the_script_overrides_is_noted_once() {
+fn a_sweep_warns_once_if_the_script_overrides_the_seed() {
     let folder = Folder::new("own-seed", "Use-LabPreset empty -Seed 2");
     folder.write("quiet.ps1", QUIET);
     for (line, notes) in [

@@ -31,7 +31,7 @@ fn a_wildcard_lists_lessons_in_name_order() {
 }
 
 #[test]
-fn a_wildcard_without_a_match_or_with_too_many_is_refused_everywhere() {
+fn every_command_refuses_a_wildcard_with_no_match_or_too_many() {
     let folder = Folder::new("matches");
     for call in ["run", "link", "explore", "merge", "import", "lesson test", "mark course"] {
         folder.assert_refuses(&format!("{call} *.txt"), 1, "*.txt cannot be read: no file matches");
@@ -68,7 +68,7 @@ fn an_existing_file_name_is_not_treated_as_a_wildcard() {
 }
 
 #[test]
-fn out_writes_the_printed_result_as_ascii_or_with_a_bom() {
+fn the_out_option_writes_ascii_or_adds_a_byte_order_mark() {
     let folder = Folder::new("out");
     folder.write("a.ps1", redirected(GREETING));
     folder.write("nodes.csv", NODES);
@@ -95,7 +95,7 @@ fn out_writes_the_printed_result_as_ascii_or_with_a_bom() {
 }
 
 #[test]
-fn out_does_not_destroy_an_input_or_an_older_result() {
+fn the_out_option_never_destroys_an_input_or_an_older_result() {
     let folder = Folder::new("keeps");
     folder.write("a.ps1", GREETING);
     folder.write("exports/nodes.txt", NODES);
@@ -214,7 +214,7 @@ mod only_windows {
     }
 
     #[test]
-    fn a_file_that_windows_would_not_store_is_refused() {
+    fn an_output_file_name_that_windows_forbids_is_refused() {
         let folder = Folder::new("names");
         folder.write("a.ps1", GREETING);
         folder.assert_refuses("run a.ps1 --out aux.txt", 1, "reserves the name AUX");
@@ -227,7 +227,7 @@ mod only_windows {
 }
 
 #[test]
-fn out_does_not_replace_a_script_input_or_write_an_empty_result() {
+fn the_out_option_refuses_to_overwrite_a_file_that_the_script_reads() {
     let folder = Folder::new("reads");
     folder.write("d/v.txt", "old");
     folder.write("reads.ps1", "'Report'; Get-Content V.txt");
@@ -241,7 +241,7 @@ fn out_does_not_replace_a_script_input_or_write_an_empty_result() {
 }
 
 #[test]
-fn out_replaces_a_file_only_after_success() {
+fn the_out_option_replaces_a_file_only_after_a_successful_run() {
     let folder = Folder::new("success");
     folder.write("r.txt", "old");
     folder.write("hand-ins.zip", HAND_INS);
@@ -292,7 +292,7 @@ fn packing_does_not_overwrite_another_set() {
 }
 
 #[test]
-fn packing_keeps_the_sources_and_the_costs_of_solutions() {
+fn packing_preserves_source_files_and_solution_costs() {
     let folder = Folder::new("sources");
     let pack = |words: &str| format!("lesson pack {words} --site https://lab.example/ --files links --out .");
     folder.write("own.lesson.md", LESSON);

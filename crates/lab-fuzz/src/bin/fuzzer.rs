@@ -98,7 +98,7 @@ fn record_panics<T>(input: &[u8], work: impl FnOnce() -> T) -> Option<T> {
         return Some(done);
     }
     let message = LAST_PANIC.take();
-    let file = folder.join(format!("panic-{:08x}", crc32fast::hash(kind(&message).as_bytes())));
+    let file = folder.join(format!("panic-{:08x}", crc32fast::hash(panic_signature(&message).as_bytes())));
     if !fs::metadata(&file).is_ok_and(|known| known.len() <= input.len() as u64) {
         let shown = panic::catch_unwind(|| (TARGET.show)(input)).unwrap_or_default();
         let note = format!("{message}\n\n{shown}\n\nAs a line for regressions/:\n{}\n", corpus::line(input));
@@ -109,7 +109,7 @@ fn record_panics<T>(input: &[u8], work: impl FnOnce() -> T) -> Option<T> {
 }
 
 /// The place of a panic, and the words of its message before the first detail.
-fn kind(message: &str) -> String {
+fn panic_signature(message: &str) -> String {
     let (place, words) = message.split_once(' ').unwrap_or_default();
     let is_detail = |letter: char| !letter.is_ascii_alphabetic() && !" -_".contains(letter);
     format!("{place} {}", words.split(is_detail).next().unwrap_or_default())

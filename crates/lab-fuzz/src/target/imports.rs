@@ -61,15 +61,15 @@ fn check(input: &[u8]) {
 fn files(mut input: &[u8]) -> Vec<Vec<u8>> {
     let mut files = Vec::new();
     while let Some(end) = input.windows(NEXT_FILE.len()).position(|bytes| bytes == NEXT_FILE) {
-        files.push(completed(&input[..end]));
+        files.push(wrap_in_container(&input[..end]));
         input = &input[end + NEXT_FILE.len()..];
     }
-    files.push(completed(input));
+    files.push(wrap_in_container(input));
     files
 }
 
 /// Adds the head of an .evtx file to its chunk, and a workbook to a sheet.
-fn completed(file: &[u8]) -> Vec<u8> {
+fn wrap_in_container(file: &[u8]) -> Vec<u8> {
     if file.starts_with(b"<worksheet") {
         return workbook_with(file).expect("writing to memory succeeds");
     }
@@ -177,7 +177,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_sheet_among_the_seeds_reaches_the_table_reader() {
+    fn the_rvtools_seed_input_is_parsed_as_two_clusters() {
         let (findings, _) = read(&files(&rvtools_sheet()), usize::MAX);
         assert_eq!(findings.clusters().len(), 2, "{:?}", findings.files);
     }

@@ -148,7 +148,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_planted_text_is_found_unless_it_is_quoted_properly() {
+    fn the_injection_check_detects_planted_code_unless_it_is_quoted() {
         let is_code = |script: String| code_of(&script).contains("$planted");
         assert!(is_code(format!("Get-VM {PLANTED}")));
         assert!(is_code(format!("Get-VM '{PLANTED}'")));

@@ -73,7 +73,7 @@ fn every_style_of_zip_entry_is_unpacked() {
 }
 
 #[test]
-fn a_descriptor_or_a_header_may_straddle_two_blocks() {
+fn a_zip_header_or_descriptor_is_read_across_a_block_boundary() {
     for length in super::BLOCK_BYTES - 140..super::BLOCK_BYTES {
         let style = DESCRIPTOR | ZIP64;
         let bytes = zip(&[entry(style, b"a.etl", &vec![0; length]), entry(style | DEFLATE, b"n", NODES)]);
@@ -93,7 +93,7 @@ fn the_next_input_is_read_after_the_members_of_an_archive() {
 }
 
 #[test]
-fn unrelated_members_and_copies_are_only_counted() {
+fn unrelated_and_duplicate_zip_entries_are_counted_but_not_imported() {
     let mut entries = vec![entry(0, b"GetNetRoute.txt", NODES), entry(0, b"N1_health.log", LOG)];
     entries.extend(vec![entry(0, b"notes.txt", b"hello"); 199]);
     entries.push(entry(0, b"setup.log", b"2025/03/04-13:05:07.000 ERR [Setup] No licence."));
@@ -116,7 +116,7 @@ fn identical_team_files_are_kept_for_each_node() {
 }
 
 #[test]
-fn a_bad_member_is_reported_and_the_others_are_still_read() {
+fn a_damaged_zip_entry_is_reported_without_losing_the_others() {
     let changed = |style, at: usize, byte| {
         let mut bytes = entry(style, b"r", ROLES);
         bytes[at] = byte;
@@ -151,7 +151,7 @@ fn a_truncated_archive_is_reported_and_yields_no_partial_file() {
 }
 
 #[test]
-fn expansion_and_the_number_of_files_are_limited() {
+fn a_zip_that_expands_too_much_or_has_too_many_files_is_refused() {
     let problem = |bytes: &[u8]| read_in_pieces(bytes, usize::MAX).files.remove(0).problem.unwrap();
     let inner = zip(&vec![entry(DEFLATE, b"b", &vec![1; 1 << 20]); 200]);
     assert!(problem(&zip(&[entry(DEFLATE, b"z.zip", &inner)])).contains("500 times"));

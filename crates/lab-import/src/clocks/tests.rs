@@ -38,7 +38,7 @@ fn times(findings: &Findings) -> Vec<String> {
 }
 
 #[test]
-fn one_failure_on_two_clocks_is_one_incident() {
+fn a_failure_logged_in_two_time_zones_is_one_incident() {
     for local in ["05:42:16", "03:42:17", "09:12:16", "00:42:16"] {
         let events = || export("ELM", &[(&format!("2026-06-14 {local}"), LOSS)]);
         let utc = export("ASH", &[("2026-06-14T03:42:16Z", LOSS)]);
@@ -51,7 +51,7 @@ fn one_failure_on_two_clocks_is_one_incident() {
 }
 
 #[test]
-fn events_pasted_into_a_log_have_a_clock_of_their_own() {
+fn events_pasted_into_a_log_get_their_own_clock_offset() {
     let event = "TimeCreated : 2026-06-14 05:42:16\nId          : 1135\nMessage     : Cluster node 'OAK' was removed\n";
     let findings = read(&[("paste", log("", &["2026/06/14-03:42:16"]).1 + "\n" + event)]);
     assert_eq!(times(&findings), ["2026-06-14 03:42:16"; 2]);
@@ -68,7 +68,7 @@ fn a_clock_offset_also_applies_to_unmatched_events_and_files() {
 }
 
 #[test]
-fn unlinked_clocks_give_separate_incidents() {
+fn files_whose_clocks_cannot_be_aligned_give_separate_incidents() {
     let findings =
         read(&[log("", &["2026/06/14-03:42:16"]), export("ELM", &[("2026-06-14 03:42:50", FAILURE)])]);
     let all = incidents(&findings);

@@ -47,7 +47,7 @@ pub(super) fn records(bytes: &[u8]) -> (Vec<EventRecord>, usize) {
     // The head of a log that was copied while it was open lags behind, so it may name a record that is overwritten.
     let last = Cursor { chunk: bytes, at: 24 }.number(4).and_then(|next| next.checked_sub(1));
     promised.extend(last.filter(|last| found.iter().all(|number| number < last)));
-    (records, unreadable + missing(found, promised))
+    (records, unreadable + count_missing_records(found, promised))
 }
 
 /// The offset and number of each record. It searches past any damage, also in the head of the chunk.
@@ -72,7 +72,7 @@ fn record_starts(chunk: &[u8]) -> Vec<(usize, usize)> {
 }
 
 /// Records are numbered in sequence, so a gap counts those that are gone without a trace.
-fn missing(found: Vec<usize>, promised: Vec<usize>) -> usize {
+fn count_missing_records(found: Vec<usize>, promised: Vec<usize>) -> usize {
     let found = BTreeSet::from_iter(found);
     let known = Vec::from_iter(&found | &BTreeSet::from_iter(promised.into_iter().filter(|it| *it > 0)));
     // After a damaged number, the gap means nothing.

@@ -13,7 +13,7 @@ const CLUSTER: [&str; 7] = ["cluster", "clúster", "clussvc", "кластер", 
 const TELLING_IDS: u32 = 1000;
 
 pub(super) fn line(line: &LogLine<'_>, at: Time) -> Option<Fact> {
-    let message = plain(line.message);
+    let message = normalize_punctuation(line.message);
     let speaker = || resource_words(&message).map(|(name, _)| name.map(str::to_owned));
     match TABLE.find(&message) {
         // The drivers' few words also occur in the components' chatter.
@@ -64,7 +64,7 @@ pub(super) fn line_of_lab(message: &str, at: Time) -> Option<Fact> {
 pub(super) fn event(record: &EventRecord, at: Time) -> Option<Fact> {
     let id = record.id.parse().ok()?;
     let words = record.words();
-    let message = plain(&words);
+    let message = normalize_punctuation(&words);
     let quoted = quoted_names(&record.message);
     // The name of a VM may hold the one word that shows a migration.
     let is_only_in_name = |it: &Pattern| {
@@ -106,7 +106,7 @@ pub(super) fn level_by_words(message: &str) -> Level {
 }
 
 /// Undoes what a web page or a word processor does to quotes, dashes and spaces.
-fn plain(message: &str) -> Cow<'_, str> {
+fn normalize_punctuation(message: &str) -> Cow<'_, str> {
     let is_plain =
         |pair: &[u8]| pair[1].is_ascii() && pair[1] != b'"' && (pair[0] != b' ' || pair[1] != b' ');
     if message.as_bytes().windows(2).all(is_plain) {

@@ -38,7 +38,7 @@ impl<'a> LogLine<'a> {
             }
             if line.at.is_none()
                 && place < 3
-                && let Some(at) = stamp(word, head)
+                && let Some(at) = parse_timestamp(word, head)
             {
                 line = LogLine { at: Some(at), message: rest, ..line };
             }
@@ -122,7 +122,7 @@ fn level(word: &str) -> Option<Level> {
 }
 
 /// `head` is what stands before the word, and may be its date.
-fn stamp(word: &str, head: &str) -> Option<Time> {
+fn parse_timestamp(word: &str, head: &str) -> Option<Time> {
     if let Some(usual) = word.as_bytes().last_chunk().and_then(usual_stamp) {
         return Some(usual);
     }

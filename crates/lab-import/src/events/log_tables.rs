@@ -232,7 +232,7 @@ C:\ClusterStorage\Volume1,r-2,
 ";
 
     #[test]
-    fn ids_become_names_and_doubtful_values_are_left_out() {
+    fn log_tables_resolve_ids_to_names_and_omit_doubtful_values() {
         let mut reader = crate::Reader::default();
         reader.feed(HEAD.as_bytes());
         let findings = reader.finish();

@@ -13,7 +13,11 @@ pub(super) fn records(text: &str) -> Vec<EventRecord> {
     for (number, line) in (1..).zip(text.lines()) {
         let line = &*without_colours(line);
         let (title, value) = line.split_once([':', '：']).unwrap_or_default();
-        match (on_one_line(line).or_else(|| head(line)), records.last_mut(), EventField::titled(title)) {
+        match (
+            on_one_line(line).or_else(|| parse_event_heading(line)),
+            records.last_mut(),
+            EventField::titled(title),
+        ) {
             _ if number as usize > super::PASTE_LINES_MAX => return Vec::new(),
             (Some(record), ..) => records.push(EventRecord { line: number, ..record }),
             (None, Some(last), Some(EventField::Message)) => value.clone_into(&mut last.message),
@@ -41,7 +45,7 @@ fn on_one_line(line: &str) -> Option<EventRecord> {
 }
 
 /// `Error Event ID 1069: …`, or a row that has a provider, a level and an id.
-fn head(line: &str) -> Option<EventRecord> {
+fn parse_event_heading(line: &str) -> Option<EventRecord> {
     let words =
         || line.split(|c: char| c.is_whitespace() || c == ',').filter(|word| !word.is_empty()).take(10);
     let level = words().find(|word| LEVELS.contains(word)).unwrap_or_default();

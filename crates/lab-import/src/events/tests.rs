@@ -28,7 +28,7 @@ fn log(text: &str) -> Evidence {
 }
 
 #[test]
-fn every_form_gives_the_same_fact() {
+fn every_event_export_format_gives_the_same_fact() {
     let copied = format!("{}\nEvent Xml:\n{XML}", FORMS[9]);
     for form in FORMS.into_iter().chain([copied.as_str()]) {
         let read: Vec<_> = facts(form)
@@ -50,7 +50,7 @@ fn events_in_xml_are_read_among_prose_and_keep_their_lines() {
 }
 
 #[test]
-fn a_zone_may_be_written_without_its_colon() {
+fn a_time_zone_offset_is_parsed_without_its_colon() {
     let read = |text| super::Time::parse(text, true).unwrap();
     assert_eq!(read("2025-03-04T14:05:06+0130"), read("2025-03-04T12:35:06Z"));
 }
@@ -65,7 +65,7 @@ fn a_truncated_file_never_gives_a_partial_name() {
 }
 
 #[test]
-fn id_from_a_spreadsheet_is_read_and_a_missing_one_reported() {
+fn an_event_id_in_spreadsheet_number_format_is_read() {
     let rows = "Id;TimeCreated\n1.177;04.03.2025 13:05\n1177,0;04.03.2025 13:06\n;04.03.2025 13:07";
     let read = from_text(0, rows, false).unwrap();
     assert_eq!(read.facts.len(), 2);
@@ -80,7 +80,7 @@ fn the_same_event_id_from_another_provider_is_ignored() {
 }
 
 #[test]
-fn cluster_log_gives_inventory_and_its_zone() {
+fn a_cluster_log_supplies_the_inventory_and_its_time_zone() {
     let read = log(
         "[=== Cluster ===]\nthe time zone offset of this machine is 300 minutes\nThe logs were generated using local time\n\
         [=== Nodes ===]\nName,Odd,NodeWeight,Name\nN1,x,1,other\n\n[=== Cluster Logs ===]\n\
@@ -92,7 +92,7 @@ fn cluster_log_gives_inventory_and_its_zone() {
 }
 
 #[test]
-fn a_flood_of_events_is_thinned_and_reported_but_rare_events_are_kept() {
+fn rare_events_are_retained_when_a_flood_of_events_is_reduced() {
     let flood = "13:05:07.000 WARN of the heart beats with node\n".repeat(FACTS_MAX / 2);
     let read = log(&format!("{flood}13:05:07.000 WARN Lost quorum (1)\n{flood}"));
     assert!(read.facts.len() < FACTS_MAX);
@@ -165,7 +165,7 @@ fn a_damaged_evtx_file_gives_its_other_events_and_counts_the_lost_ones() {
 }
 
 #[test]
-fn every_pattern_has_a_source_and_no_other_row_hides_it() {
+fn every_event_pattern_cites_a_source_and_is_not_shadowed() {
     let sources = include_str!("../../../../docs/facts/sources.md");
     for row in pattern::ROWS.lines().filter(|row| !row.is_empty() && !row.starts_with('#')) {
         let cells: Vec<_> = row.split('|').map(str::trim).collect();
@@ -180,7 +180,7 @@ fn every_pattern_has_a_source_and_no_other_row_hides_it() {
 }
 
 #[test]
-fn events_without_a_zone_get_the_one_that_a_log_states() {
+fn events_without_a_time_zone_use_the_zone_of_the_cluster_log() {
     let head = "[=== Cluster ===]\nthe time zone offset of this machine is 300 minutes\n";
     let mut reader = crate::Reader::default();
     for (name, text) in [("N1_cluster.log", head), ("events.csv", FORMS[1])] {

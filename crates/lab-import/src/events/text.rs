@@ -104,7 +104,7 @@ fn has_event_titles(parts: &[Option<EventField>]) -> bool {
 /// One text can mix tables, lists and XML.
 pub(super) fn pasted(text: &str) -> ParsedEvents {
     let text = &*without_colours(text);
-    let (tables, lists, xml) = (tables(text), lists(text), structured::xml(text));
+    let (tables, lists, xml) = (parse_tables(text), parse_lists(text), structured::xml(text));
     let form = match (tables.is_empty(), lists.is_empty()) {
         (false, _) => "table",
         (true, false) if xml.is_empty() && text.contains("TimeCreated") => "list",
@@ -126,7 +126,7 @@ pub(super) fn pasted(text: &str) -> ParsedEvents {
     (form, all.into_iter().map(|(_, record)| record).collect())
 }
 
-fn lists(text: &str) -> Vec<EventRecord> {
+fn parse_lists(text: &str) -> Vec<EventRecord> {
     let mut records = Vec::new();
     let mut record = EventRecord::default();
     // Inside a message: the indent that Format-List gives it, or 0 below "Description:".
@@ -202,7 +202,7 @@ fn lists(text: &str) -> Vec<EventRecord> {
     records
 }
 
-fn tables(text: &str) -> Vec<EventRecord> {
+fn parse_tables(text: &str) -> Vec<EventRecord> {
     let mut records = Vec::new();
     let (mut provider, mut above) = ("", "");
     let mut lines = (1..).zip(text.lines().map(|line| without_margin(line, &['#', '>'])));
@@ -216,7 +216,7 @@ fn tables(text: &str) -> Vec<EventRecord> {
             if has_event_titles(&parts) {
                 let rows = lines.by_ref().take_while(|(_, row)| !row.is_empty() && !row.starts_with("PS "));
                 let rows: Vec<_> = rows.map(|(number, row)| (number, row.chars().collect())).collect();
-                records.extend(table(line, &parts, &rows, std::mem::take(&mut provider)));
+                records.extend(parse_table(line, &parts, &rows, std::mem::take(&mut provider)));
             }
         }
         above = line;
@@ -224,7 +224,7 @@ fn tables(text: &str) -> Vec<EventRecord> {
     records
 }
 
-fn table(
+fn parse_table(
     dashes: &str,
     parts: &[Option<EventField>],
     rows: &[(u32, Vec<char>)],

@@ -82,8 +82,8 @@ impl FileLog {
             return;
         }
         let words = if self.shapes.len() < SHAPES_MAX { SHAPE_WORDS } else { 1 };
-        let group =
-            (is_alarm && !is_understood).then(|| id_of((level, shape(text, words)), &mut self.shapes));
+        let group = (is_alarm && !is_understood)
+            .then(|| id_of((level, message_signature(text, words)), &mut self.shapes));
         let (lane, Time { millis, is_utc }) = (self.lane_of(writer), at);
         self.entries.push(Entry { millis, number, index: 0, group, level, lane, is_utc, is_understood });
         self.unpacked.extend([text, "\n"]);
@@ -179,7 +179,7 @@ fn id_of(shape: (Level, String), shapes: &mut Shapes) -> NonZeroU16 {
 }
 
 /// The first words, without those that hold a digit. The id of an event and an error code stay: they tell errors apart.
-fn shape(text: &str, count: usize) -> String {
+fn message_signature(text: &str, count: usize) -> String {
     let words = LogLine::of(text).message.split([' ', '(', ')', '=', ':']).filter(|word| !word.is_empty());
     let (mut shape, mut is_code) = (String::new(), false);
     for word in words.take(count) {

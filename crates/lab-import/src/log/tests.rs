@@ -25,7 +25,7 @@ fn search(log: &Log, filter: &Filter) -> Vec<u32> {
 }
 
 #[test]
-fn files_merge_on_one_clock_with_a_lane_for_each_node() {
+fn log_files_are_merged_in_time_order_with_a_lane_for_each_node() {
     let (findings, log) = read();
     assert_eq!(log.lanes(), ["A", "B"]);
     for index in (0..3000).step_by(7) {
@@ -38,7 +38,7 @@ fn files_merge_on_one_clock_with_a_lane_for_each_node() {
 }
 
 #[test]
-fn search_takes_words_phrases_and_exclusions() {
+fn log_search_supports_words_phrases_and_exclusions() {
     let (_, log) = read();
     let words = |words: &str| Filter { words: words.into(), ..Filter::default() };
     assert_eq!(search(&log, &words("N2999. Über")), [2999]);

@@ -232,7 +232,7 @@ impl<'a> Group<'a> {
         let own = timeline::excerpt(&self.entries);
         let timeline = &Timeline::of_incident(whole.findings, whole.nodes, &own);
         let story = Story::outline(timeline);
-        let harm = weigh(timeline, &story);
+        let harm = assess_harm(timeline, &story);
         let (first, until) = (self.first().at, self.last().at);
         let trouble = own.iter().find(|it| harm_of(it) > Some(Harm::Planned)).map(|it| it.at);
         // A cluster stops its roles before its nodes leave.
@@ -286,7 +286,7 @@ fn are_failures_bridged(timeline: &Timeline<'_>) -> bool {
 }
 
 /// The story knows better than single facts whether a node left gracefully, and whether others kept the quorum.
-fn weigh(timeline: &Timeline<'_>, story: &Story) -> Harm {
+fn assess_harm(timeline: &Timeline<'_>, story: &Story) -> Harm {
     let is_kept_out = (timeline.of_kinds(KEPT_OUT))
         .any(|entry| story.causes.iter().any(|it| it.claim.facts.first() == Some(&entry.index)));
     let have_all_left_in_order =

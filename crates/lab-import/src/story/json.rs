@@ -16,12 +16,12 @@ impl Story {
         json!({
             "kind": chain.iter().map(|cause| label(cause.root_cause)).collect::<Vec<_>>().join("-then-"),
             "sure": chain.first().map(|cause| confidence_label(cause.claim.confidence)),
-            "cause": joined(&chain),
+            "cause": cause_chain_json(&chain),
             "causes": self.causes.iter().map(cause).collect::<Value>(),
-            "left": self.left.iter().map(absence).collect::<Value>(),
+            "left": self.left.iter().map(absence_json).collect::<Value>(),
             "quorum": quorum,
-            "roles": self.roles.iter().map(outcome).collect::<Value>(),
-            "claims": self.claims.iter().map(claim).collect::<Value>(),
+            "roles": self.roles.iter().map(outcome_json).collect::<Value>(),
+            "claims": self.claims.iter().map(claim_json).collect::<Value>(),
         })
     }
 
@@ -36,7 +36,7 @@ impl Story {
     }
 }
 
-fn joined(chain: &[&Cause]) -> Value {
+fn cause_chain_json(chain: &[&Cause]) -> Value {
     let Some(first) = chain.first() else { return Value::Null };
     let mut on: Vec<_> = chain.iter().flat_map(|cause| &cause.on).collect();
     on.dedup();
@@ -45,23 +45,23 @@ fn joined(chain: &[&Cause]) -> Value {
 }
 
 fn cause(cause: &Cause) -> Value {
-    let mut value = joined(&[cause]);
+    let mut value = cause_chain_json(&[cause]);
     value["kind"] = json!(label(cause.root_cause));
     value["sure"] = json!(confidence_label(cause.claim.confidence));
     value
 }
 
-fn absence(absence: &Absence) -> Value {
+fn absence_json(absence: &Absence) -> Value {
     json!({"node": absence.node, "at": absence.at.json(), "back": time(absence.back), "how": absence.how()})
 }
 
-fn outcome(outcome: &Outcome) -> Value {
+fn outcome_json(outcome: &Outcome) -> Value {
     without_nulls(
         json!({"role": outcome.role, "from": outcome.from, "to": outcome.to, "at": time(outcome.at), "how": outcome.how}),
     )
 }
 
-fn claim(claim: &Claim) -> Value {
+fn claim_json(claim: &Claim) -> Value {
     json!({"what": claim.sentence, "sure": confidence_label(claim.confidence)})
 }
 

@@ -55,7 +55,8 @@ impl Story {
             _ => Vec::new(),
         };
         let claims = self.causes.iter().map(|cause| &cause.claim).chain(&self.claims);
-        let quotes = Vec::from_iter(claims.clone().flat_map(|claim| &claim.told).map(|it| spaced(it)));
+        let quotes =
+            Vec::from_iter(claims.clone().flat_map(|claim| &claim.told).map(|it| collapse_whitespace(it)));
         let codes =
             claims.flat_map(|claim| &claim.facts).filter_map(|it| findings.events[*it].code.as_deref());
         let in_quotes = quotes.iter().filter_map(|it| Some(status::find(it)?.1));
@@ -67,12 +68,12 @@ impl Story {
         };
         let reasons = reasons.filter(|it| !self.is_expected(it) && !is_foreign(it.at));
         let reasons: BTreeSet<_> = reasons.map(|fact| (fact.source.file, fact.source.line)).collect();
-        let mut lines = passages(indices.into_iter().map(|index| log.line(index)));
+        let mut lines = join_wrapped_lines(indices.into_iter().map(|index| log.line(index)));
         lines.retain(|line| adds_to(&quotes, &meanings, line, reasons.contains(&(line.file, line.number))));
         // Of equals, the first tends to be the cause and the others its results.
         lines.sort_by_cached_key(|line| Reverse(failure.weight(line)));
         let mut seen = BTreeSet::new();
-        lines.retain(|line| seen.insert(kind(line)));
+        lines.retain(|line| seen.insert(repeat_key(line)));
         lines.into_iter().take(LEADS_MAX).map(lead).collect()
     }
 
@@ -141,7 +142,7 @@ impl Failure<'_> {
 }
 
 /// Joins the lines of a wrapped message.
-fn passages(lines: impl Iterator<Item = Line>) -> Vec<Line> {
+fn join_wrapped_lines(lines: impl Iterator<Item = Line>) -> Vec<Line> {
     let (mut passages, mut next) = (Vec::<Line>::new(), None);
     for line in lines {
         let goes_on = next.replace((line.file, line.number.saturating_add(1)))
@@ -171,7 +172,7 @@ fn is_alarm(line: &Line) -> bool {
 
 /// A line that was understood is told in other words, which may leave out its reason or its code.
 fn adds_to(quotes: &[String], meanings: &BTreeSet<&str>, line: &Line, is_reason: bool) -> bool {
-    let words = spaced(&quote(&line.text));
+    let words = collapse_whitespace(&quote(&line.text));
     let has_new_code = status::find(&words).is_some_and(|(_, meaning)| !meanings.contains(meaning));
     (if line.mark.is_understood { is_reason || has_new_code } else { is_alarm(line) })
         && !alarm::is_aside(&words)
@@ -179,12 +180,12 @@ fn adds_to(quotes: &[String], meanings: &BTreeSet<&str>, line: &Line, is_reason:
 }
 
 /// Repeats differ only in numbers other than their code.
-fn kind(line: &Line) -> (String, Option<&'static str>) {
+fn repeat_key(line: &Line) -> (String, Option<&'static str>) {
     let words = quote(&line.text);
     (words.replace(|c: char| !c.is_alphabetic(), ""), status::find(&words).map(|code| code.1))
 }
 
-fn spaced(text: &str) -> String {
+fn collapse_whitespace(text: &str) -> String {
     text.split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
@@ -196,7 +197,7 @@ fn lead(line: Line) -> Lead {
         .unwrap_or_default();
     let code = status::find(&words).map(|(code, meaning)| format!(" (code {code}: {meaning})"));
     Lead {
-        sentence: format!("{time}{speaker}“{}”{}.", spaced(&words), code.unwrap_or_default()),
+        sentence: format!("{time}{speaker}“{}”{}.", collapse_whitespace(&words), code.unwrap_or_default()),
         source: Source { file: line.file, line: line.number, text: line.text },
     }
 }

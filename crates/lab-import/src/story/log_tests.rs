@@ -75,7 +75,7 @@ fn a_host_that_loses_its_address_is_the_cause_though_it_wins_the_witness() {
 }
 
 #[test]
-fn the_logged_voters_and_limit_replace_the_guesses() {
+fn logged_quorum_settings_override_assumed_ones() {
     let lines = "0 INFO  [QUORUM] Node 1: <QuorumConfig tag='4' set='(0 1 2 3 4)' weights='(0 1 2 3 4)'/>
         60 WARN  [NDP] All routes for route (virtual) local fe80::1:~0~ to remote fe80::3:~0~ are down
         60 INFO  [IM] Heartbeats counter/threshold: 5/5
@@ -213,7 +213,7 @@ fn a_witness_that_fails_every_day_is_one_incident() {
 }
 
 #[test]
-fn a_paste_may_lack_its_times_levels_and_ids() {
+fn pasted_messages_are_understood_without_times_levels_or_ids() {
     let hung =
         "ERR   [RHS] RhsCall::DeadlockMonitor: Call ISALIVE timed out by 9 milliseconds for resource 'Till'.";
     assert_tells(&pasted(hung), &["Till hung", "Times are missing", "-no time"]);
@@ -225,7 +225,7 @@ fn a_paste_may_lack_its_times_levels_and_ids() {
 }
 
 #[test]
-fn events_may_be_quoted_with_little_more_than_their_ids() {
+fn an_event_is_recognised_from_little_more_than_its_id() {
     assert_tells(&pasted("* Error Event ID 1135\n\nDer Knoten „ELM“ wurde entfernt."), &["ELM fell silent"]);
     assert_tells(
         &pasted("IP Address <Till>: Bind failed with status 10048"),
@@ -237,7 +237,7 @@ fn events_may_be_quoted_with_little_more_than_their_ids() {
 }
 
 #[test]
-fn a_message_may_lack_its_title_and_put_its_code_first() {
+fn an_untitled_message_with_a_leading_error_code_is_understood() {
     let event =
         "Source: FailoverClustering\nEvent ID: 5142\nWegen des Fehlers '(1460)' fehlt 'Volume7' ('Platte').";
     assert_tells(&pasted(event), &["lost all access to Volume7 (code 1460"]);
@@ -252,7 +252,7 @@ fn leads(text: &str) -> Vec<String> {
 }
 
 #[test]
-fn leads_are_new_errors_before_the_failure_that_the_story_does_not_quote() {
+fn leads_list_only_new_unquoted_errors_from_before_the_failure() {
     let line = |thread, time, text| format!("00000a10.0000000{thread}::2026/03/02-{time}.000 {text}\n");
     for chatter in [0, 500] {
         let routine = line(1, "09:59:50", "ERR   [API] The probe was denied, status 5");
@@ -272,7 +272,7 @@ fn leads_are_new_errors_before_the_failure_that_the_story_does_not_quote() {
 }
 
 #[test]
-fn an_unknown_error_is_a_lead_in_any_layout() {
+fn an_unknown_error_is_listed_as_a_lead_in_any_log_format() {
     let message = "The cluster agent cannot open its\nledger on the second shelf";
     for head in [
         "",
@@ -293,14 +293,14 @@ fn an_unknown_error_is_a_lead_in_any_layout() {
 }
 
 #[test]
-fn numbers_of_other_programs_are_not_read_as_those_of_windows() {
+fn event_ids_of_other_programs_are_not_read_as_windows_events() {
     assert!(pasted("Event ID 1129: Group Policy could not reach the domain.").events.is_empty());
     assert!(!leads("Event 9: Error: 1453, Severity: 16. Error: 1455, Severity: 16.")[0].contains("paging"));
     assert!(leads("The ledger stays shut (0x80070534).")[0].contains("no account matches"));
 }
 
 #[test]
-fn an_event_may_have_lost_its_line_breaks() {
+fn an_event_is_parsed_even_without_its_line_breaks() {
     let event = "Log Name: System Source: BugCheck Date: 3/20/2026 Time: 10:00:00 AM Event ID: 1001 User: N/A \
         Computer: OAK Description: The bugcheck was 0x0000009E (0x1, 0x3c).";
     for text in [event, &event.replace(' ', "\u{a0}")] {
@@ -370,7 +370,7 @@ fn storage_loss_is_never_blamed_on_the_heartbeat_network_and_only_tentatively_on
 }
 
 #[test]
-fn planned_work_does_not_begin_with_an_earlier_failback() {
+fn an_earlier_failback_is_not_taken_as_the_start_of_maintenance() {
     for sign in ["The node N1 was paused.", "WEB1 moved from N3 to N1."] {
         let lines = format!(
             "01:00 SQL1 moved from N1 to N2.
@@ -404,7 +404,7 @@ fn a_second_outage_is_reported_but_a_retry_is_not() {
 }
 
 #[test]
-fn a_failover_before_a_shutdown_is_no_handover() {
+fn a_failover_before_a_shutdown_is_not_reported_as_a_planned_move() {
     let lines = "01:00 [1069] SQL1 failed: its storage cannot be reached from there.
         01:00 SQL1 moved from N1 to N2.
         01:02 The node N1 leaves the cluster because it is being stopped.";
@@ -413,7 +413,7 @@ fn a_failover_before_a_shutdown_is_no_handover() {
 }
 
 #[test]
-fn a_virtual_disk_that_fails_as_another_node_leaves_is_no_cause() {
+fn a_virtual_disk_failure_during_a_node_departure_is_not_a_separate_cause() {
     let lines = "01:00 The node N2 leaves the cluster because it is being stopped.
         01:00 [1069] Cluster Virtual Disk (Volume1) failed: its storage cannot be reached from there.";
     let causes = |lines: &str| explain(&of_lab(lines, None)).causes.len();
@@ -446,7 +446,7 @@ fn simulated_log_and_events_share_a_clock_and_need_no_more_files() {
 }
 
 #[test]
-fn lists_of_nodes_tell_whether_two_logs_are_of_one_cluster() {
+fn node_lists_decide_whether_two_logs_belong_to_one_cluster() {
     let has_cause = |lost: &str, lists: &[&str]| {
         let mut reader = Reader::default();
         for (writer, lost) in [("OAK", "ELM"), ("ASH", lost)] {
@@ -466,7 +466,7 @@ fn lists_of_nodes_tell_whether_two_logs_are_of_one_cluster() {
 }
 
 #[test]
-fn a_view_or_a_lost_route_alone_does_not_rule_out_a_shutdown() {
+fn a_membership_change_or_lost_route_does_not_rule_out_a_shutdown() {
     let view = "0 INFO  [CORE] Node 1: New View is <ViewChanged joiners=() downers=(2) newView=7(1) oldView=6(1 2)/>";
     assert_tells(&read(&[("A", view)]), &["may have been shut down", "-fell silent"]);
     let route = "0 INFO  [IM] Marking Route from 10.0.0.1:~3343~ to 10.0.0.2:~3343~ as down";
@@ -474,7 +474,7 @@ fn a_view_or_a_lost_route_alone_does_not_rule_out_a_shutdown() {
 }
 
 #[test]
-fn a_short_log_of_the_lab_shows_who_left() {
+fn a_short_simulated_log_identifies_the_node_that_left() {
     let findings = pasted(
         "00000000.00000000::2026/01/05-00:05:00.000 INFO  [System] N1 is alone in the cluster and has the only vote.\n\
         00000000.00000000::2026/01/05-00:05:20.000 WARN  [System] N1 heard nothing from N2 on Public for 20 s.",

@@ -48,7 +48,8 @@ impl Nodes {
         nodes.file_starts = facts.iter().rev().map(|it| (it.source.file, it.at)).collect();
         let nameless: BTreeSet<_> =
             facts.iter().filter(|it| it.on.is_none()).map(|it| it.source.file).collect();
-        let guess = |file| nodes.guess_writer(findings, file).unwrap_or_else(|| unnamed(findings, file));
+        let guess =
+            |file| nodes.guess_writer(findings, file).unwrap_or_else(|| placeholder_name(findings, file));
         nodes.guesses = nameless.into_iter().map(|file| (file, guess(file))).collect();
         nodes.writers = Vec::from_iter(facts.iter().map(|fact| nodes.writer(fact)).collect::<BTreeSet<_>>());
         nodes
@@ -104,15 +105,15 @@ impl Nodes {
         let words =
             |text: &str| format!(" {} ", text.to_uppercase().replace(|c: char| !c.is_alphanumeric(), " "));
         let mut parts = findings.files.get(file)?.name.rsplit(['/', '\\']).map(words);
-        let named = parts.find_map(|part| only(self.all().filter(|node| part.contains(&words(node)))));
+        let named = parts.find_map(|part| single_item(self.all().filter(|node| part.contains(&words(node)))));
         let is_listed = findings.inventory.lists_all_nodes();
-        let last = only(self.all().filter(|node| !removed.contains(*node)))
+        let last = single_item(self.all().filter(|node| !removed.contains(*node)))
             .filter(|_| is_listed && !removed.is_empty());
         named.filter(|node| !removed.contains(*node)).or(last).cloned()
     }
 }
 
-fn only<T>(mut items: impl Iterator<Item = T>) -> Option<T> {
+fn single_item<T>(mut items: impl Iterator<Item = T>) -> Option<T> {
     items.next().filter(|_| items.next().is_none())
 }
 
@@ -120,10 +121,10 @@ fn only<T>(mut items: impl Iterator<Item = T>) -> Option<T> {
 pub(super) fn short_file_name(findings: &Findings, file: usize) -> &str {
     let path = findings.files.get(file).map_or("", |file| &file.name);
     let name = path.rsplit(['/', '\\']).next().unwrap_or(path);
-    only(findings.files.iter().filter(|file| file.name.ends_with(name))).map_or(path, |_| name)
+    single_item(findings.files.iter().filter(|file| file.name.ends_with(name))).map_or(path, |_| name)
 }
 
-fn unnamed(findings: &Findings, file: usize) -> String {
+fn placeholder_name(findings: &Findings, file: usize) -> String {
     let is_only = findings.events.iter().all(|fact| fact.source.file == file);
     format!("{UNNAMED} {}", if is_only { "the log" } else { short_file_name(findings, file) })
 }
@@ -137,7 +138,7 @@ fn ids_by_coincidence(facts: &[Fact]) -> BTreeMap<String, String> {
             facts[place.saturating_sub(20)..].iter().take(40).filter(|it| is_within(it.at, view.at, 3));
         let losses = near.filter(|it| it.on == view.on && it.is([NodeRemoved, ConnectionLost]));
         let names: BTreeSet<_> = losses.flat_map(|it| &it.about).filter(|name| !Nodes::is_id(name)).collect();
-        Some((node_with_id(id), only(names.into_iter())?.clone()))
+        Some((node_with_id(id), single_item(names.into_iter())?.clone()))
     };
     views.filter_map(pair).collect()
 }

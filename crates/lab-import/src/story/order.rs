@@ -242,7 +242,7 @@ impl<'a> Night<'a> {
 
     fn link_after_harm(&self, work: &Cause) -> Option<Link<'a>> {
         let (timeline, fault) = (self.timeline, self.faults().map(|it| it.from).max()?);
-        harms(timeline).chain([fault]).max().filter(|last| last.is_known() && *last < work.from)?;
+        harm_times(timeline).chain([fault]).max().filter(|last| last.is_known() && *last < work.from)?;
         let mut exits = timeline.left.iter().filter(|it| work.claim.facts.contains(&it.facts[0]));
         if last_to_leave(timeline).is_some_and(|stop| exits.any(|it| is_within(it.at, stop.at, 5))) {
             return Some(Link::StoppedCluster);
@@ -265,7 +265,7 @@ fn did_work_contribute(timeline: &Timeline<'_>, work: &[Cause], fault: &Cause) -
     let is_out = timeline.orderly().any(|it| !it.misses(fault.from) && !is_lost_again(it));
     let is_paused = timeline.pauses.iter().any(|it| it.lasts_at(fault.from));
     let has_lost_copies = timeline.all.iter().any(copies::is_loss);
-    let first_harm = harms(timeline).next();
+    let first_harm = harm_times(timeline).next();
     let lacks_spare = timeline.has([QuorumLostHere, FormFailed, NewerDataElsewhere, CsvLost]);
     first_harm.is_some_and(|it| it.plus(DETECTION) < fault.from)
         || last_to_leave(timeline).is_some_and(|it| it.exit == Exit::InOrder && it.at <= fault.from)
@@ -320,7 +320,7 @@ fn is_harm(entry: &Entry<'_>) -> bool {
     entry.is(MOVES) || entry.is(ROLES) && !is_of_witness(entry) || entry.is([CsvLost, QuorumLostHere])
 }
 
-fn harms(timeline: &Timeline<'_>) -> impl DoubleEndedIterator<Item = Time> {
+fn harm_times(timeline: &Timeline<'_>) -> impl DoubleEndedIterator<Item = Time> {
     timeline.all.iter().filter(|it| is_harm(it)).map(|it| it.at)
 }
 

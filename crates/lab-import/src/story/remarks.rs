@@ -61,7 +61,7 @@ pub(super) fn all(timeline: &Timeline<'_>, story: &Story) -> (Vec<Claim>, usize)
             it.says != CsvLost
                 || lost.insert((&it.writer, it.about.as_ref().map(|name| timeline.folder_of(name))))
         })
-        .filter(|entry| !told().any(|it| says(it, entry)));
+        .filter(|entry| !told().any(|it| quotes_entry(it, entry)));
     let (errors, others): (Vec<_>, Vec<_>) = news.partition(|entry| entry.is(ResourceError));
     let lists = [
         ([others, errors].concat(), REMARKS_MAX),
@@ -103,11 +103,11 @@ fn pool_errors<'a>(timeline: &'a Timeline<'a>, story: &Story) -> Vec<&'a Entry<'
     let mut seen = BTreeSet::new();
     (timeline.all.iter())
         .filter(|entry| is_of_pool(entry) && !is_expected(entry) && seen.insert(entry.quote()))
-        .filter(|entry| !story.causes.iter().any(|it| says(&it.claim, entry)))
+        .filter(|entry| !story.causes.iter().any(|it| quotes_entry(&it.claim, entry)))
         .collect()
 }
 
-fn says(claim: &Claim, entry: &Entry<'_>) -> bool {
+fn quotes_entry(claim: &Claim, entry: &Entry<'_>) -> bool {
     claim.facts.contains(&entry.index) && claim.told.contains(&entry.quote())
 }
 

@@ -279,7 +279,8 @@ fn outcome(timeline: &Timeline<'_>, entry: &Entry<'_>) -> Option<Outcome> {
     let is_taken_for = |reason| entry.is(RoleTaken) && entry.detail.as_deref() == Some(reason);
     let is_after_loss = is_concluded || is_taken_for("NodeDown");
     let is_failover = is_after_loss || is_taken_for("Failover");
-    let how = if is_after_loss { "failed over after its node was lost" } else { how(timeline, entry) };
+    let how =
+        if is_after_loss { "failed over after its node was lost" } else { describe_move(timeline, entry) };
     let route: String = from
         .iter()
         .map(|from| format!(", from {from}"))
@@ -369,7 +370,7 @@ fn is_handed_over(timeline: &Timeline<'_>, moved: &Entry<'_>) -> bool {
     ends.any(|it| Some(&it.writer) == moved.from.as_ref() && (&it.about, &it.to) == (&moved.about, &moved.to))
 }
 
-fn how(timeline: &Timeline<'_>, entry: &Entry<'_>) -> &'static str {
+fn describe_move(timeline: &Timeline<'_>, entry: &Entry<'_>) -> &'static str {
     let is_witness = || {
         timeline
             .around(entry.at, EPISODE, EPISODE)

@@ -113,7 +113,7 @@ fn the_lowest_layer_with_errors_is_the_cause() {
 }
 
 #[test]
-fn trouble_that_was_long_over_is_not_the_first_cause() {
+fn a_fault_resolved_long_before_is_not_the_first_cause() {
     check(
         "0 A link-down, 5 A link-up, 9000 A node-removed B",
         "Likely NodeLost B, Likely NodeCutOff A; kept",
@@ -144,7 +144,7 @@ fn a_finished_restart_is_not_blamed_for_a_loss_minutes_later() {
 }
 
 #[test]
-fn a_move_before_the_cause_is_marked() {
+fn a_role_move_before_the_root_cause_is_marked_as_earlier() {
     let story = explain(&dated("0 A role-moving R, 140 A node-removed B, 150 A role-moving S"));
     let earlier = story.claims.iter().filter(|it| it.sentence.contains("before the first sign"));
     assert_eq!(Vec::from_iter(earlier.map(|it| it.facts[0])), [0]);
@@ -167,7 +167,7 @@ fn assert_says(findings: &Findings, phrase: &str) {
 }
 
 #[test]
-fn a_split_network_is_not_down_because_another_is() {
+fn a_partitioned_network_is_not_reported_as_down_when_another_network_is() {
     assert_says(&dated("0 A network-down N, 1 A network-partitioned M"), "were down or split.");
     assert_says(&dated("0 A network-down N, 1 A network-down M"), "no node could use them");
 }
@@ -194,7 +194,7 @@ fn recovery_of_another_adapter_or_volume_does_not_end_a_fault() {
 }
 
 #[test]
-fn the_start_of_one_node_does_not_date_the_loss_of_another() {
+fn the_restart_time_of_one_node_is_not_used_for_the_loss_of_another() {
     assert_says(&dated("0 A node-removed B, 2 C restarted-unexpectedly"), "-at the same time");
     assert_says(&dated("0 C restarted-unexpectedly, 2 B service-crashed"), "-So did B");
 }
@@ -241,7 +241,7 @@ fn a_role_on_a_node_without_a_log_may_have_kept_running() {
 }
 
 #[test]
-fn a_missing_line_does_not_prove_that_a_pause_lasted() {
+fn a_missing_resume_event_does_not_prove_that_a_node_stayed_paused() {
     check(
         "0 A node-paused A, 9 A node-drained A, 60 A node-removed B, 300 A shutdown-in-order A",
         "Likely NodeLost B, Likely Planned A; open",
@@ -249,7 +249,7 @@ fn a_missing_line_does_not_prove_that_a_pause_lasted() {
 }
 
 #[test]
-fn a_fault_that_comes_again_ends_at_its_last_recovery() {
+fn a_recurring_fault_ends_at_its_last_recovery() {
     for facts in [
         "0 A csv-redirected V, 5 A csv-normal V, 20 A csv-redirected V, 90 A csv-normal V",
         "0 A storage-connection-lost, 5 A storage-connection-back, 20 A storage-connection-lost, 90 A storage-connection-back",
@@ -273,7 +273,7 @@ fn a_later_drain_does_not_explain_a_failed_move() {
 }
 
 #[test]
-fn a_split_covers_all_nodes_only_if_the_files_list_them() {
+fn a_partition_is_said_to_affect_all_nodes_only_if_the_files_list_them() {
     let story = story(
         "0 A heartbeats-missed B, 0 B heartbeats-missed C, 0 C heartbeats-missed A,
         1 A node-removed B, 1 A node-removed C, 1 B node-removed A, 1 B node-removed C, 1 C node-removed A,

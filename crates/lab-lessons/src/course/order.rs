@@ -75,7 +75,7 @@ fn a_validation_from_before_the_repair_earns_its_point_only_when_it_is_repeated(
 }
 
 #[test]
-fn validating_first_as_the_hint_says_is_no_wrong_way() {
+fn validating_first_as_the_hint_advises_is_not_counted_as_a_mistake() {
     for variant in 1..=4 {
         let (mut attempt, mut lab) = at_step("challenge-build", variant, 1);
         Shell::new().run(VALIDATE, &mut lab);
@@ -87,7 +87,7 @@ fn validating_first_as_the_hint_says_is_no_wrong_way() {
 }
 
 #[test]
-fn the_solution_of_a_design_challenge_reaches_its_par() {
+fn the_solution_of_a_design_challenge_uses_the_target_number_of_parts() {
     for name in ["challenge-fewest-parts", "challenge-two-arrays", "challenge-least-memory"] {
         for variant in 1..=3 {
             let (mut attempt, mut lab) = at_step(name, variant, 1);
@@ -101,7 +101,7 @@ fn the_solution_of_a_design_challenge_reaches_its_par() {
 }
 
 #[test]
-fn a_failed_proof_tells_the_learner_why() {
+fn a_failed_survival_check_explains_the_reason() {
     let (mut attempt, mut lab) = at_step("challenge-least-memory", 2, 1);
     let goal = type_and_wait(&mut attempt, &mut lab, "Add-ClusterNode HV3, HV4").goals.remove(0);
     assert!(goal.why.ends_with("stays down. No remaining node has enough free memory for it."), "{goal:?}");

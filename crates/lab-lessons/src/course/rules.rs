@@ -40,7 +40,7 @@ fn every_lesson_has_a_version_a_skill_a_summary_and_a_full_solution_cost() {
 }
 
 #[test]
-fn the_chapters_come_in_their_order_and_each_ends_in_its_challenges() {
+fn chapters_are_in_order_and_each_ends_with_its_challenges() {
     let course: Vec<Lesson> = lessons().map(|(_, lesson)| lesson).collect();
     let found: Vec<&[Lesson]> = course.chunk_by(|one, next| one.chapter == next.chapter).collect();
     assert_eq!(found.iter().map(|it| &it[0].chapter).collect::<Vec<_>>(), chapters::ALL.map(|it| it.title));
@@ -51,7 +51,7 @@ fn the_chapters_come_in_their_order_and_each_ends_in_its_challenges() {
 }
 
 #[test]
-fn a_challenge_is_one_task_in_three_variants_and_every_other_lesson_begins_with_a_question() {
+fn challenges_have_three_variants_and_other_lessons_begin_with_a_question() {
     assert_of_lessons(|lesson| match (lesson.challenge(), &lesson.steps[..]) {
         (None, steps) => steps[0].question.is_some(),
         (Some(_), [step]) => lesson.variants >= 3 && step.question.is_none() && step.buttons.is_empty(),
@@ -68,7 +68,7 @@ fn every_task_is_one_button_or_has_two_hints_and_a_solution() {
 }
 
 #[test]
-fn every_task_is_explained_and_ends_with_its_command_and_its_place_on_a_real_cluster() {
+fn every_task_has_an_explanation_and_its_real_cluster_equivalent() {
     let is_whole = |(commands, place): &(Text, Text)| !commands.text.is_empty() && !place.text.is_empty();
     assert_of_steps(|step| {
         step.checks.is_empty() || !step.answer.text.is_empty() && step.at_work.as_ref().is_some_and(is_whole)
@@ -76,7 +76,7 @@ fn every_task_is_explained_and_ends_with_its_command_and_its_place_on_a_real_clu
 }
 
 #[test]
-fn every_lesson_after_the_first_three_answers_a_wrong_way() {
+fn every_lesson_after_the_first_three_has_feedback_for_a_mistake() {
     let later = lessons().skip(INTRODUCTORY);
     let silent = later.filter(|(_, lesson)| lesson.steps.iter().all(|step| step.wrong_ways.is_empty()));
     assert_eq!(silent.map(|(name, _)| name).collect::<Vec<_>>(), [""; 0]);
@@ -95,7 +95,7 @@ fn every_question_has_a_review_form_that_needs_no_lab() {
 }
 
 #[test]
-fn neither_the_place_nor_the_length_of_a_choice_gives_the_answers_away() {
+fn the_correct_choice_cannot_be_guessed_from_its_position_or_length() {
     let steps = lessons().flat_map(|(_, lesson)| lesson.steps);
     let questions: Vec<Question> = steps.flat_map(|step| step.again).collect();
     let percent = |guess: &dyn Fn(&Question) -> Option<usize>| {
@@ -138,7 +138,7 @@ fn complaints_about_tasks(complaints: impl Fn(&Attempt, &Session) -> Vec<String>
 
 /// A script waits for the end of a move, but after a click the page judges the lab while the move is under way.
 #[test]
-fn no_wrong_way_passes_while_it_is_under_way() {
+fn no_anticipated_mistake_passes_a_task_while_it_is_running() {
     let passed = complaints_about_tasks(|attempt, start| {
         let passes = |wrong: &&WrongWay| {
             let (mut attempt, mut session) = (attempt.clone(), start.clone());
@@ -153,7 +153,7 @@ fn no_wrong_way_passes_while_it_is_under_way() {
 
 /// After a command, the page lets more than five minutes pass before it stops the clock.
 #[test]
-fn a_solution_that_is_typed_slowly_takes_no_wrong_way() {
+fn a_slowly_typed_solution_triggers_no_mistake_feedback() {
     let blamed = complaints_about_tasks(|attempt, start| {
         let Some(solution) = &attempt.step().solution else { return Vec::new() };
         let solution = attempt.checker(start, "").fill(solution).unwrap().text;
@@ -283,7 +283,7 @@ fn solved(lesson: &Rc<Lesson>, variant: u32) -> (Attempt, Session) {
 
 /// The other challenges end with the commands that find a fault, or with those of an older Windows.
 #[test]
-fn a_challenge_that_prints_its_repair_prints_all_of_it() {
+fn a_challenge_that_shows_its_repair_commands_shows_all_of_them() {
     for name in ["challenge-first-steps", "challenge-run", "challenge-guest-clusters"] {
         let lesson = crate::Member::named(name).unwrap().lesson;
         for variant in 1..=lesson.variants {

@@ -40,7 +40,7 @@ impl Exam {
         }
         let count = MOST_QUESTIONS.min(QUESTIONS_PER_CHAPTER * self.chapters.len());
         let chosen =
-            spread(shuffled(all, &mut rng), count, |it| [it.skill, it.lesson.chapter.as_str(), it.name]);
+            pick_varied(shuffled(all, &mut rng), count, |it| [it.skill, it.lesson.chapter.as_str(), it.name]);
         shuffled(chosen, &mut rng)
     }
 
@@ -53,7 +53,7 @@ impl Exam {
         }
         let count = MOST_TASKS.min(self.chapters.len());
         let mut chosen =
-            spread(shuffled(all, &mut rng), count, |it| [it.lesson.chapter.as_str(), it.skill, it.name]);
+            pick_varied(shuffled(all, &mut rng), count, |it| [it.lesson.chapter.as_str(), it.skill, it.name]);
         chosen.sort_by_key(|task| course.iter().position(|(name, _)| *name == task.name));
         chosen
     }
@@ -78,7 +78,7 @@ impl<'a> Task<'a> {
 }
 
 /// Takes `count` items, each time the first whose traits are the rarest among those taken. An earlier trait counts more.
-fn spread<'a, T>(
+fn pick_varied<'a, T>(
     mut pool: Vec<Drawn<'a, T>>,
     count: usize,
     traits: fn(&Drawn<'a, T>) -> [&'a str; 3],

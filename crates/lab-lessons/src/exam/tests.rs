@@ -42,7 +42,7 @@ fn an_exam_is_found_by_its_name_and_by_its_title() {
 }
 
 #[test]
-fn a_question_has_one_try_and_a_task_can_be_skipped_also_in_a_link() {
+fn an_exam_allows_one_try_per_question_and_lets_a_task_be_skipped() {
     let lesson = small_exam();
     let (mut attempt, mut session) = Attempt::begin(lesson.clone(), 1).expect("it starts");
     attempt.skip(&mut session).expect("nothing happens to a question");
@@ -97,7 +97,7 @@ fn an_exam_refuses_steps_that_need_another_step_or_a_hidden_lab() {
 }
 
 #[test]
-fn a_wrong_prediction_comes_back_in_another_form_once_its_step_is_passed() {
+fn a_wrong_prediction_is_reviewed_in_a_reworded_form_after_its_step() {
     let lesson = Rc::new(small());
     let mistakes = |choice, is_solved: bool| {
         let (mut attempt, mut session) = Attempt::begin(lesson.clone(), 1).expect("it starts");
@@ -146,7 +146,7 @@ fn exams_on_the_whole_course_and_on_each_chapter_are_solved_with_full_points() {
 
 /// Each task has its own start, so this holds for every seed.
 #[test]
-fn every_task_that_can_be_drawn_has_the_lab_of_its_lesson_and_is_solved() {
+fn every_possible_exam_task_is_solvable_in_the_lab_of_its_lesson() {
     for (name, lesson) in course::lessons() {
         let own = Rc::new(lesson.clone());
         for task in (1..=lesson.variants).filter_map(|variant| Task::of(name, &lesson, variant)) {
@@ -187,7 +187,7 @@ fn after_wrong_answer(exam: &Rc<Lesson>) -> (Attempt, Saved) {
 }
 
 #[test]
-fn a_wrong_answer_in_an_exam_on_the_course_is_reviewed_as_one_in_its_lesson() {
+fn a_wrong_exam_answer_is_reviewed_like_a_wrong_lesson_answer() {
     let exam = Rc::new(Exam::whole(4711).lesson().expect("it has questions"));
     let (attempt, saved) = after_wrong_answer(&exam);
     let [mistake] = &saved.mistakes(&exam, 1)[..] else { panic!("one answer was wrong") };

@@ -12,12 +12,12 @@ pub(super) fn exam(title: &str, questions: &[Drawn<'_, Question>], tasks: &[Draw
     if !questions.is_empty() {
         text += &block("start", "Use-LabPreset empty");
     }
-    text.extend((1..).zip(questions).map(|(number, drawn)| question(number, drawn)));
-    text.extend((1..).zip(tasks).map(|(number, drawn)| task(number, drawn)));
+    text.extend((1..).zip(questions).map(|(number, drawn)| question_text(number, drawn)));
+    text.extend((1..).zip(tasks).map(|(number, drawn)| task_text(number, drawn)));
     text
 }
 
-fn question(number: usize, Drawn { name, skill, item, .. }: &Drawn<'_, Question>) -> String {
+fn question_text(number: usize, Drawn { name, skill, item, .. }: &Drawn<'_, Question>) -> String {
     let mut body = item.asks.clone();
     for (at, (choice, reply)) in item.choices.iter().enumerate() {
         let mark = if at == item.right { 'x' } else { ' ' };
@@ -27,7 +27,7 @@ fn question(number: usize, Drawn { name, skill, item, .. }: &Drawn<'_, Question>
 }
 
 /// Buttons, hints and the replies to wrong ways are left out. The solution stays for the test; no learner is offered it.
-fn task(number: usize, drawn: &Drawn<'_, Task<'_>>) -> String {
+fn task_text(number: usize, drawn: &Drawn<'_, Task<'_>>) -> String {
     let Drawn { name, lesson, skill, item: Task { start, step, variant } } = drawn;
     let title = lesson.challenge().unwrap_or_else(|| lesson.title.clone());
     let windows = lesson.windows_name();

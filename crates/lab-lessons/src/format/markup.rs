@@ -28,7 +28,7 @@ pub fn numbered_blocks(text: &str) -> Vec<(Block, Option<u8>)> {
     let (mut blocks, mut continues) = (Vec::<(Block, _)>::new(), false);
     let mut lines = text.lines();
     while let Some(line) = lines.next().map(str::trim) {
-        match (item(line), blocks.last_mut().filter(|_| continues).map(|(block, _)| block)) {
+        match (parse_list_item(line), blocks.last_mut().filter(|_| continues).map(|(block, _)| block)) {
             _ if line.is_empty() => (),
             _ if line == "```" => blocks.push((
                 Block::Code(lines.by_ref().take_while(|line| *line != "```").collect::<Vec<_>>().join("\n")),
@@ -49,7 +49,7 @@ pub fn numbered_blocks(text: &str) -> Vec<(Block, Option<u8>)> {
     blocks
 }
 
-fn item(line: &str) -> Option<(&str, Option<u8>)> {
+fn parse_list_item(line: &str) -> Option<(&str, Option<u8>)> {
     let (mark, item) = line.split_once(' ')?;
     let number = mark.strip_suffix('.').and_then(|number| number.parse().ok());
     (number.is_some() || ["-", "*"].contains(&mark)).then_some((item, number))

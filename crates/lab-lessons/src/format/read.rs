@@ -242,11 +242,11 @@ impl Step {
     }
 
     fn read_show_line(&mut self, line: &str) -> Result<(), String> {
-        let (field, value) = keyed(line).unwrap_or_default();
+        let (field, value) = split_key_value(line).unwrap_or_default();
         match (&*field, value) {
             ("panels", _) => self.panels = parse_names(value, &PANELS)?,
             ("speed", "1" | "10" | "100") => self.speed = value.parse().ok(),
-            ("ask", _) => self.asked_fields = list(value).map(str::to_owned).collect(),
+            ("ask", _) => self.asked_fields = split_list(value).map(str::to_owned).collect(),
             _ if line.is_empty() => (),
             _ => return Err(not_allowed(line, "'panels: …', 'ask: …', or 'speed:' with 1, 10 or 100")),
         }
@@ -377,7 +377,7 @@ fn parse_wrong_way(kind: &str, body: &Text) -> Read<WrongWay> {
     };
     let mut wrong = WrongWay { is_reminder: kind == "reminder", ..WrongWay::default() };
     for (number, line) in body.lines().filter(|(_, line)| !line.is_empty()) {
-        let (key, text) = keyed(line).unwrap_or_default();
+        let (key, text) = split_key_value(line).unwrap_or_default();
         let part = match &*key {
             "try" => &mut wrong.script,
             "when" => &mut wrong.when,
@@ -397,7 +397,7 @@ fn parse_wrong_way(kind: &str, body: &Text) -> Read<WrongWay> {
 fn parse_at_work(body: &Text) -> Read<(Text, Text)> {
     let (mut commands, mut place) = (Text::default(), Text::default());
     for (number, line) in body.lines().filter(|(_, line)| !line.is_empty()) {
-        let (key, text) = keyed(line).unwrap_or_default();
+        let (key, text) = split_key_value(line).unwrap_or_default();
         match &*key {
             "command" => commands.push(number, text),
             "where" => place.push(number, text),
@@ -416,7 +416,7 @@ fn parse_at_work(body: &Text) -> Read<(Text, Text)> {
 fn parse_topic(body: &Text) -> Read<Topic> {
     let mut topic = Topic::default();
     for (number, line) in body.lines().filter(|(_, line)| !line.is_empty()) {
-        let (key, text) = keyed(line).unwrap_or_default();
+        let (key, text) = split_key_value(line).unwrap_or_default();
         match &*key {
             "skill" if topic.skill.is_empty() => text.clone_into(&mut topic.skill),
             "lesson" if topic.lesson.is_empty() => text.clone_into(&mut topic.lesson),
@@ -430,11 +430,11 @@ fn parse_topic(body: &Text) -> Read<Topic> {
 }
 
 /// `key: value`. The key is in lower case, because Word capitalises the first word of a line.
-fn keyed(line: &str) -> Option<(String, &str)> {
+fn split_key_value(line: &str) -> Option<(String, &str)> {
     line.split_once(':').map(|(key, value)| (key.trim().to_lowercase(), value.trim()))
 }
 
-fn list(value: &str) -> impl Iterator<Item = &str> {
+fn split_list(value: &str) -> impl Iterator<Item = &str> {
     value.split(',').map(str::trim).filter(|item| !item.is_empty())
 }
 
@@ -459,7 +459,7 @@ fn parse_names(value: &str, allowed: &[&'static str]) -> Result<Vec<&'static str
         let found = allowed.iter().copied().find(|known| known.eq_ignore_ascii_case(name));
         found.ok_or_else(|| not_allowed(name, &format!("some of: {}", allowed.join(", "))))
     };
-    list(value).map(known).collect()
+    split_list(value).map(known).collect()
 }
 
 fn parse_version(value: &str) -> Result<WindowsVersion, String> {

@@ -159,7 +159,7 @@ impl<'a> Checker<'a> {
     /// The command of this step that `back to` means, with its place in the journal.
     fn command_with(&self, which: Occurrence, texts: &[String]) -> Option<(usize, RecordedLine)> {
         let lines = self.recorded_lines().into_iter().enumerate();
-        let mut found = lines.filter(|(_, line)| texts.iter().any(|text| uses(line, text)));
+        let mut found = lines.filter(|(_, line)| texts.iter().any(|text| line_mentions(line, text)));
         let (at, line) = if which == Occurrence::First { found.next() } else { found.next_back() }?;
         Some((self.first_place() + at, line))
     }
@@ -222,14 +222,14 @@ impl<'a> Checker<'a> {
                 None => name.as_ref().map_or(Ok(()), |name| running_hosts(world, name).and(met_if(false))),
             },
             Clause::QuorumKept(cluster) => {
-                about(world, cluster).and_then(|world| self.quorum_kept(copy, &world))
+                world_of_cluster(world, cluster).and_then(|world| self.quorum_kept(copy, &world))
             }
             Clause::QuorumLost(cluster) => {
-                about(world, cluster).and_then(|world| met_if(world.database().is_none()))
+                world_of_cluster(world, cluster).and_then(|world| met_if(world.database().is_none()))
             }
             Clause::Used(text, wanted) => {
                 let lines = self.recorded_lines();
-                match lines.iter().position(|line| uses(line, text)) {
+                match lines.iter().position(|line| line_mentions(line, text)) {
                     Some(at) if !wanted => {
                         Err(describe_banned_command(self.session, self.first_place() + at, &lines[at].text))
                     }
@@ -238,7 +238,10 @@ impl<'a> Checker<'a> {
             }
             Clause::UsedInOrder(first, second) => {
                 let mut lines = self.recorded_lines().into_iter();
-                met_if(lines.any(|line| uses(&line, first)) && lines.any(|line| uses(&line, second)))
+                met_if(
+                    lines.any(|line| line_mentions(&line, first))
+                        && lines.any(|line| line_mentions(&line, second)),
+                )
             }
             Clause::BackTo(which, texts) => {
                 self.command_with(*which, texts).map_or(met_if(false), |(place, _)| {
@@ -368,7 +371,7 @@ fn authors_mistake(outcome: &Outcome) -> Option<&ErrorRecord> {
     outcome.error.as_ref().filter(|mistake| first_error(outcome).is_none_or(|first| first == *mistake))
 }
 
-fn uses(line: &RecordedLine, text: &str) -> bool {
+fn line_mentions(line: &RecordedLine, text: &str) -> bool {
     line.alias.iter().chain([&line.text]).any(|it| contains_ignoring_case(it, text))
 }
 
@@ -413,7 +416,7 @@ fn display_name<'a>(world: &'a World, name: &'a str) -> &'a str {
 }
 
 /// The lab as seen from the named cluster, or else from the first.
-fn about<'a>(world: &'a World, cluster: &Option<String>) -> Result<Cow<'a, World>, String> {
+fn world_of_cluster<'a>(world: &'a World, cluster: &Option<String>) -> Result<Cow<'a, World>, String> {
     let id = |name: &String| {
         world.clusters.ids().find(|id| world.clusters[*id].name.is(name)).ok_or_else(|| not_found(name))
     };
@@ -465,7 +468,7 @@ fn failure_commands(world: &World, target: &Target) -> Result<Vec<(String, Comma
             cluster.as_ref().map_or("the witness".to_owned(), |name| format!("the witness of {name}")),
             Command::Inject(Fault {
                 name: "WitnessLost",
-                target: FaultTarget::Witness(about(world, cluster)?.cluster_id()),
+                target: FaultTarget::Witness(world_of_cluster(world, cluster)?.cluster_id()),
             }),
         )],
         Target::Network(name) => {

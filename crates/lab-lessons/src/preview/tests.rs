@@ -49,7 +49,7 @@ fn every_lesson_of_the_course_looks_the_same_in_its_preview() {
 }
 
 #[test]
-fn an_early_answer_and_an_early_press_count() {
+fn answers_and_clicks_in_the_preview_count_in_the_full_lesson() {
     let lesson = read(LESSON);
     let (card, session, shown) = taken_over(&lesson, preview_of(&lesson, 1).expect("it has one"));
     assert_eq!((card.phase, card.picked, card.points), (Phase::Passed, Some(0), 1));
@@ -57,7 +57,7 @@ fn an_early_answer_and_an_early_press_count() {
 }
 
 #[test]
-fn a_forged_start_earns_nothing() {
+fn a_forged_starting_lab_earns_no_points() {
     let solved = "two-node-csv\nMove-ClusterVirtualMachineRole SQL1 -Node HV2";
     let forged = LESSON.replace("SQL1 -Node", "WEB1 -Node").replace("two-node-csv", solved);
     let forged = preview_of(&read(&forged.replace("online on HV2", "offline")), 1).expect("it has one");
@@ -66,7 +66,7 @@ fn a_forged_start_earns_nothing() {
 }
 
 #[test]
-fn a_lesson_link_includes_its_opening_if_it_still_fits_a_qr_code_but_an_attempt_never_does() {
+fn a_lesson_link_includes_its_preview_only_if_it_still_fits_a_qr_code() {
     let lesson = read(LESSON);
     let plain = lesson.link(1).expect("it fits");
     let link = |site: usize| Opening::link(&lesson, 1, &"a".repeat(site)).expect("it fits");
@@ -81,7 +81,7 @@ fn a_lesson_link_includes_its_opening_if_it_still_fits_a_qr_code_but_an_attempt_
 
 /// Lines are added to this file, never changed.
 #[test]
-fn released_links_show_their_opening() {
+fn links_from_earlier_releases_still_show_their_preview() {
     for link in include_str!("../../../../tests/links/openings-v1.txt").lines() {
         let opening = Opening::of(&Saved::read(link).expect("it is a link")).expect("it has an opening");
         let (preview, session) = Preview::begin(opening).expect("its start is played");
@@ -90,7 +90,7 @@ fn released_links_show_their_opening() {
 }
 
 #[test]
-fn an_opening_says_whether_its_start_or_a_button_needs_storage_spaces_direct() {
+fn a_preview_records_whether_it_needs_storage_spaces_direct() {
     let needs = |from, to| {
         let opening = Opening::prepare(&read(&LESSON.replace(from, to)), 1).expect("it starts");
         opening.expect("it has one").needs_late_code()

@@ -200,7 +200,7 @@ mod tests {
     }
 
     #[test]
-    fn an_earlier_outline_leaves_only_hints_and_wrong_ways_in_doubt() {
+    fn an_old_outline_is_uncertain_only_about_hints_and_mistakes() {
         let lesson = Lesson::read(TEXT).unwrap();
         let steps = vec![SavedStep { picked: Some(0), rungs: 0, passed: None }];
         let mut saved =

@@ -15,8 +15,13 @@ const AFTERMATH: SimDuration = SimDuration::from_secs(600);
 /// The warnings about the current step, which its solution has just passed.
 pub(super) fn of_step(attempt: &Attempt, solved: &Session) -> Vec<LessonError> {
     let late = checks_broken_later(attempt, solved);
-    [attempt.console.gaps.take(), unnamed_clusters(attempt.step(), solved), races(attempt, solved), late]
-        .concat()
+    [
+        attempt.console.gaps.take(),
+        unnamed_clusters(attempt.step(), solved),
+        running_downtime_warnings(attempt, solved),
+        late,
+    ]
+    .concat()
 }
 
 /// A warning for each clause that leaves open which of several clusters it means.
@@ -36,7 +41,7 @@ fn unnamed_clusters(step: &Step, session: &Session) -> Vec<LessonError> {
 }
 
 /// A warning for each limit on downtime that runs while the learner types. The test takes no time between two lines.
-fn races(attempt: &Attempt, solved: &Session) -> Vec<LessonError> {
+fn running_downtime_warnings(attempt: &Attempt, solved: &Session) -> Vec<LessonError> {
     let start = &attempt.step_start;
     let race = |(line, clause)| {
         let Clause::LostAtMost(limited, _) = clause else { return None };

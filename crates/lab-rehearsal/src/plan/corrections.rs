@@ -85,7 +85,7 @@ impl Plan {
             {
                 for (old, new) in read.rows.iter().zip(&mut inventory.rows) {
                     if old.kind == *kind && is_about(entry, workload, read, old) {
-                        names.split(' ').for_each(|name| set(new, name, convert(&entry.value)));
+                        names.split(' ').for_each(|name| set_field(new, name, convert(&entry.value)));
                     }
                 }
             }
@@ -100,10 +100,10 @@ impl Plan {
         for entry in self.entries.iter().filter(is_known) {
             let is_host = |row: &Row| row.kind == Kind::Host && is_same_host(row.text("name"), &entry.thing);
             let Some(host) = inventory.rows.iter().position(is_host) else { continue };
-            set(&mut inventory.rows[host], "freeBytes", Some(Datum::Number(0)));
+            set_field(&mut inventory.rows[host], "freeBytes", Some(Datum::Number(0)));
             let unassigned = own_memory(&inventory.rows[host], &inventory.workloads());
             let free = unassigned.zip(parse_size(&entry.value)).map(|(all, own)| all - own.0.cast_signed());
-            set(&mut inventory.rows[host], "freeBytes", free.map(Datum::Number));
+            set_field(&mut inventory.rows[host], "freeBytes", free.map(Datum::Number));
         }
     }
 }
@@ -128,7 +128,7 @@ fn is_about(entry: &Entry, workload: Option<&Workload<'_>>, inventory: &Inventor
 }
 
 /// The new field cites the line of the old one, or else that of the row.
-fn set(row: &mut Row, name: &str, value: Option<Datum>) {
+fn set_field(row: &mut Row, name: &str, value: Option<Datum>) {
     let source = row.field(name).or(row.fields.first()).map(|it| it.source.clone()).unwrap_or_default();
     row.fields.retain(|field| field.name != name);
     row.fields.extend(value.map(|value| Field {

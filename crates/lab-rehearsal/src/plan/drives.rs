@@ -74,7 +74,7 @@ impl Plan {
 }
 
 /// The share of each of so many nodes. A kind of which there are fewer drives than nodes is taken for a boot disk.
-fn share(drives: &[&Row], nodes: usize) -> String {
+fn drives_per_node(drives: &[&Row], nodes: usize) -> String {
     let mut counts = BTreeMap::<_, usize>::new();
     for kind in drives.iter().filter_map(|it| media_and_size(it)) {
         *counts.entry(kind).or_default() += 1;
@@ -155,12 +155,15 @@ impl<'a> Draft<'a> {
         let (cache, capacity): (Vec<&Row>, Vec<_>) = pooled.iter().partition(|it| is_cache(it, &pooled));
         for (label, mut all) in [(CAPACITY, capacity), (CACHE, cache)] {
             let own: Vec<_> = all.iter().copied().filter(|it| is_same_host(it.text("node"), node)).collect();
-            let read = read_with(own.first().copied(), "node", &|_| Some(share(&own, 1)));
+            let read = read_with(own.first().copied(), "node", &|_| Some(drives_per_node(&own, 1)));
             let (guess, why) = if number.is_some() {
                 all.retain(|it| it.node_number_of_drive() == number);
-                (share(&all, 1), "the drives' numbers are matched to the nodes in order")
+                (drives_per_node(&all, 1), "the drives' numbers are matched to the nodes in order")
             } else {
-                (share(&all, nodes.len()), "the listed drives are spread evenly over the nodes, rounded up")
+                (
+                    drives_per_node(&all, nodes.len()),
+                    "the listed drives are spread evenly over the nodes, rounded up",
+                )
             };
             if parse(&guess).is_some_and(|it| !it.is_empty()) {
                 self.add(label, read, &[], &guess, why);

@@ -243,7 +243,7 @@ impl<'a> Draft<'a> {
         }
         let mut counts = BTreeMap::new();
         let mut named: Vec<Named<'a>> =
-            workloads.into_iter().map(|it| (unique(it.name().trim(), &mut counts), it)).collect();
+            workloads.into_iter().map(|it| (unique_name(it.name().trim(), &mut counts), it)).collect();
         if named.extract_if(.., |(name, _)| !Name::from(name.as_str()).is_usable()).count() > 0 {
             self.leave_out(
                 "The lab leaves out VMs whose names are not one line of up to 64 characters.".into(),
@@ -403,7 +403,7 @@ pub(super) fn root(path: &str) -> &str {
 }
 
 /// The lab tells VMs apart by name.
-fn unique(name: &str, counts: &mut BTreeMap<String, u32>) -> String {
+fn unique_name(name: &str, counts: &mut BTreeMap<String, u32>) -> String {
     let mut name = name.to_owned();
     while let count @ 2.. = *counts.entry(name.to_lowercase()).and_modify(|count| *count += 1).or_insert(1) {
         name = format!("{name} ({count})");

@@ -179,7 +179,7 @@ impl Outcome {
 }
 
 /// A test of whether a node was the subject of a fact of this kind within a minute of a time.
-fn around<'a>(facts: &'a [Fact], kind: FactKind) -> impl Fn(&Option<String>, Time) -> bool + use<'a> {
+fn occurred_near<'a>(facts: &'a [Fact], kind: FactKind) -> impl Fn(&Option<String>, Time) -> bool + use<'a> {
     let known = Vec::from_iter(facts.iter().filter(|fact| fact.says == kind));
     move |node, at| known.iter().any(|it| subject(it) == node && (at.millis - it.at.millis).abs() < MINUTE)
 }
@@ -187,8 +187,8 @@ fn around<'a>(facts: &'a [Fact], kind: FactKind) -> impl Fn(&Option<String>, Tim
 pub(super) fn differences(real: &[Fact], lab: &[Fact], window: Window) -> Vec<String> {
     let coverage = Coverage::of(real);
     // A node that shuts down gracefully loses its connections too, and one without quorum misses all others.
-    let [left_in_files, left_in_lab] = [real, lab].map(|side| around(side, ShutdownInOrder));
-    let lost_quorum = around(lab, QuorumLostHere);
+    let [left_in_files, left_in_lab] = [real, lab].map(|side| occurred_near(side, ShutdownInOrder));
+    let lost_quorum = occurred_near(lab, QuorumLostHere);
     let is_orderly = |fact: &Fact| left_in_files(&fact.about, fact.at);
     let is_implied = |fact: &Fact| {
         DROPPED_OUT.contains(&fact.says)

@@ -58,13 +58,13 @@ struct Failure<'a> {
     report: Option<&'a Fact>,
 }
 
-fn names(fact: &Fact, drive: &Row) -> bool {
+fn mentions_drive(fact: &Fact, drive: &Row) -> bool {
     let is_in_line = |serial: &str| serial.len() >= SHORTEST_SERIAL && fact.source.text.contains(serial);
     fact.is_of_drive() && is_in_line(drive.text("name"))
 }
 
 fn reports<'a>(findings: &'a Findings, drive: &Row) -> impl Iterator<Item = &'a Fact> {
-    findings.events.iter().filter(move |it| names(it, drive))
+    findings.events.iter().filter(move |it| mentions_drive(it, drive))
 }
 
 pub(super) fn is_about_drives(cause: &Cause, facts: &[Fact]) -> bool {
@@ -79,12 +79,12 @@ fn failures<'a>(findings: &'a Findings, cause: &Cause) -> Vec<Failure<'a>> {
     let (drives, signs) = (|| findings.inventory.of(Kind::Drive), || cited(cause, &findings.events));
     let named = drives().filter_map(|drive| {
         let later = || reports(findings, drive).find(|it| is_retired(drive) && cause.from <= it.at);
-        Some(Failure { drive, report: Some(signs().find(|it| names(it, drive)).or_else(later)?) })
+        Some(Failure { drive, report: Some(signs().find(|it| mentions_drive(it, drive)).or_else(later)?) })
     });
     let names_node = || drives().any(|drive| signs().any(|it| it.names_drive_of(drive.text("node"))));
     let unexplained = drives().find(|it| is_retired(it) && reports(findings, it).next().is_none());
-    let assumed =
-        unexplained.filter(|_| !names_node() && !drives().any(|it| signs().any(|sign| names(sign, it))));
+    let assumed = unexplained
+        .filter(|_| !names_node() && !drives().any(|it| signs().any(|sign| mentions_drive(sign, it))));
     assumed.map(|drive| Failure { drive, report: None }).into_iter().chain(named).collect()
 }
 

@@ -41,7 +41,7 @@ pub(super) fn notes(
             notes.push("The lab also refused other steps from the files.".to_owned());
             break;
         }
-        let (deed, at) = (deed(world, &attempt.command, at, theirs), at.spoken());
+        let (deed, at) = (describe_command(world, &attempt.command, at, theirs), at.spoken());
         notes.push(format!("Not replayed, because the lab refused it: {deed} at {at}. {why}"));
     }
     notes
@@ -55,7 +55,7 @@ fn moves_anyway(world: &World, command: &Command, at: Time, own: &[Fact]) -> boo
 }
 
 /// Such as `the resume of N1`.
-fn deed(world: &World, command: &Command, at: Time, theirs: &[Fact]) -> String {
+fn describe_command(world: &World, command: &Command, at: Time, theirs: &[Fact]) -> String {
     let name = lab_view::command::takes_time(world, command).and_then(|it| it.name(world));
     let is_its = |fact: &Fact| {
         name.zip(fact.about.as_ref()).is_some_and(|(name, about)| is_same_host(about, name.as_str()))

@@ -26,7 +26,7 @@ const FOUND: i64 = 10_000;
 
 pub(super) type TimedCommands = Vec<(i64, Command)>;
 
-fn at(millis: i64, commands: &[Command]) -> TimedCommands {
+fn schedule_at(millis: i64, commands: &[Command]) -> TimedCommands {
     commands.iter().map(|command| (millis, command.clone())).collect()
 }
 
@@ -102,7 +102,9 @@ fn moves_to_origins(world: &World, origins: &[(String, String)]) -> Vec<Step> {
     let (volumes, roles): (Vec<_>, Vec<_>) = first.partition(|it| is_volume(world, &it.0));
     let moves = |all: Vec<&(String, String)>, seconds| {
         let commands = all.into_iter().filter_map(|(role, origin)| move_to(world, role, Some(origin)));
-        Vec::from_iter(commands.map(|it| Step::May(fitted(world, it))).chain([Step::wait(seconds)]))
+        Vec::from_iter(
+            commands.map(|it| Step::May(adapt_to_vm_state(world, it))).chain([Step::wait(seconds)]),
+        )
     };
     let held =
         world.vms.iter().filter(|(_, vm)| vm.dvd && seen.contains(&vm.name.to_string().to_lowercase()));
@@ -128,7 +130,7 @@ pub(super) fn move_to(world: &World, role: &str, node: Option<&String>) -> Optio
 }
 
 /// A VM that is off cannot move live.
-fn fitted(world: &World, command: Command) -> Command {
+fn adapt_to_vm_state(world: &World, command: Command) -> Command {
     match command {
         Command::Cluster(Order::Move { group, to, .. })
             if world.vms_of(group).all(|vm| world.running_on(vm).is_empty()) =>
@@ -141,10 +143,10 @@ fn fitted(world: &World, command: Command) -> Command {
 
 /// A VM that is off in the inventory may run by the time of its move.
 pub(super) fn step(world: &World, command: Command) -> Step {
-    if fitted(world, command.clone()) == command {
+    if adapt_to_vm_state(world, command.clone()) == command {
         Step::Try(command)
     } else {
-        Step::then(|world| vec![Step::Try(fitted(world, command))])
+        Step::then(|world| vec![Step::Try(adapt_to_vm_state(world, command))])
     }
 }
 
@@ -239,7 +241,7 @@ pub(super) fn is_target(cause: &Cause, node: &str) -> bool {
 }
 
 /// When a role failed: at first, and again after each restart that worked, as far as the cause cites it.
-fn crashes(cause: &Cause, facts: &[Fact]) -> Vec<i64> {
+fn crash_times(cause: &Cause, facts: &[Fact]) -> Vec<i64> {
     let from = cause.from.millis;
     let span = from..=cited(cause, facts).map(|it| it.at.millis).max().unwrap_or(from);
     let is_own = |name: &str| cause.on.iter().any(|it| it == name || it == vm_name(name));
@@ -317,11 +319,13 @@ fn timed_commands(world: &World, cause: &Cause, story: &Story, facts: &[Fact]) -
             losses
                 .into_iter()
                 .take(MOST_FLAPS)
-                .flat_map(|loss| [at(loss - detection, &inject), at(loss + MINUTE / 3, &clear)].concat())
+                .flat_map(|loss| {
+                    [schedule_at(loss - detection, &inject), schedule_at(loss + MINUTE / 3, &clear)].concat()
+                })
                 .collect()
         }
         RootCause::RoleFailed => {
-            crashes(cause, facts).into_iter().flat_map(|time| at(time, &inject)).collect()
+            crash_times(cause, facts).into_iter().flat_map(|time| schedule_at(time, &inject)).collect()
         }
         _ => {
             let is_late = during().any(|fact| fact.at.millis == from && NOTICED.contains(&fact.says));
@@ -338,7 +342,11 @@ fn timed_commands(world: &World, cause: &Cause, story: &Story, facts: &[Fact]) -
                 (_, Some(Command::PowerOn(_))) => until.map(|it| it - BOOT),
                 _ => until,
             };
-            [at(start, &inject), end.map(|end| at(end.max(start), &clear)).unwrap_or_default()].concat()
+            [
+                schedule_at(start, &inject),
+                end.map(|end| schedule_at(end.max(start), &clear)).unwrap_or_default(),
+            ]
+            .concat()
         }
     }
 }

@@ -85,7 +85,7 @@ fn a_shared_iso_and_a_small_reserve_do_not_block_a_drain() {
 }
 
 #[test]
-fn models_of_one_vendor_stop_a_drain_only_if_the_user_says_so() {
+fn processor_models_of_one_vendor_block_a_drain_only_if_marked_incompatible() {
     for (is_compatible, end) in [(false, "Online on A"), (true, "Online on B")] {
         let setting = format!("Set-VMProcessor shop -CompatibilityForMigrationEnabled ${is_compatible}");
         // This name does not show its generation.
@@ -100,7 +100,7 @@ fn models_of_one_vendor_stop_a_drain_only_if_the_user_says_so() {
 }
 
 #[test]
-fn nothing_that_is_assumed_about_processors_stops_a_drain() {
+fn assumed_processor_values_never_block_a_drain() {
     let vms = format!("{VMS}shop,A,Running,True,8GB,96\n");
     for hosts in ["", "Name,MemoryCapacity,CPUs\nA,64GB,2\nB,64GB,2\n", "SystemName,Name\nB,AMD EPYC 7302\n"]
     {
@@ -111,7 +111,7 @@ fn nothing_that_is_assumed_about_processors_stops_a_drain() {
 }
 
 #[test]
-fn a_reserve_leaves_a_running_vm_its_memory() {
+fn the_host_memory_reserve_leaves_enough_for_a_running_vm() {
     let vms = format!("{VMS}shop,A,Running,True,63GB,1\n");
     let mut plan = plan_of(&[NODES, &vms, "Name,MemoryCapacity\nA,64GB\nB,64GB\n"]);
     assert_eq!(plan.assumptions().iter().filter(|it| it.label == "Memory reserve").count(), 1);
@@ -144,7 +144,7 @@ fn the_reserve_is_derived_only_from_complete_and_consistent_figures() {
 }
 
 #[test]
-fn the_cmdlets_are_read_in_every_form() {
+fn drain_blockers_are_found_in_every_cmdlet_output_format() {
     let mut lab = lab_with(
         "-Processor 'AMD EPYC 7302' -Cores 8",
         r"Set-VMDvdDrive shop -Path C:\a.iso; Set-VMProcessor shop -Count 12",
@@ -228,13 +228,13 @@ fn a_local_checkpoint_or_an_unclustered_pass_through_disk_stops_a_drain() {
 }
 
 #[test]
-fn the_collector_carries_a_checkpoint_into_the_copy() {
+fn a_checkpoint_survives_collection_and_import() {
     let copy = imported(&mut lab_with("", "Checkpoint-VM shop"));
     assert_eq!(Vec::from_iter(copy.world().vms.values().map(|it| it.files.checkpoints.len())), [1]);
 }
 
 #[test]
-fn a_correction_removes_the_problem_that_it_solves_and_shows_one_that_it_causes() {
+fn correcting_the_plan_updates_the_list_of_problems() {
     let hosts = "Name,MemoryCapacity\nA,16GB\nB,64GB\n";
     // Each host uses 4 GB itself.
     let free = "CSName,FreePhysicalMemory\nA,12582912\nB,41943040\n";

@@ -6,7 +6,7 @@ use lab_shell::Shell;
 use crate::support::{assert_has, read, replay_of, text};
 
 #[test]
-fn an_export_of_the_labs_own_messages_names_the_node() {
+fn the_node_name_is_read_from_exported_simulated_events() {
     let events = "TimeCreated,MachineName,ProviderName,Id,Message\n\
         2026-01-05T01:06:24Z,N1,Microsoft-Windows-FailoverClustering,1135,The node N3 was removed from the active membership.\n";
     assert_eq!(read(&[("events.csv", events)]).events[0].about.as_deref(), Some("N3"));
@@ -72,7 +72,7 @@ fn a_node_that_returns_alone_has_no_quorum() {
 }
 
 #[test]
-fn a_replay_resumes_a_node_after_its_failed_drain_and_plays_each_restart() {
+fn a_replay_resumes_a_node_after_its_failed_drain() {
     let log = system_log(
         "09:00:00 B undrained, 09:01:00 B asked, 09:01:10 B stopped, 09:01:40 B running, 09:02:30 B asked, 09:02:40 B stopped, 09:12:00 B running",
     );
@@ -82,6 +82,6 @@ fn a_replay_resumes_a_node_after_its_failed_drain_and_plays_each_restart() {
 }
 
 #[test]
-fn a_start_of_another_node_hours_before_does_not_date_a_crash() {
+fn the_time_of_a_crash_is_not_taken_from_an_earlier_start_of_another_node() {
     assert_has(&replay_of(&system_log("09:00:00 A running, 14:00:00 B crashed")).differences[0], " 13:58:00");
 }

@@ -41,7 +41,7 @@ fn fault_during_work(fault: &str, step: usize) -> String {
 }
 
 #[test]
-fn one_fault_is_one_cause_at_every_step_of_maintenance() {
+fn a_fault_is_diagnosed_as_one_cause_at_every_step_of_maintenance() {
     for (fault, cause) in [
         ("HostPowerLost N2", RootCause::PowerLost),
         ("WitnessLost", RootCause::WitnessLost),

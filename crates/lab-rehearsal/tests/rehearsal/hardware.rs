@@ -70,7 +70,7 @@ fn a_live_migration_takes_as_long_in_the_collected_copy_as_in_the_original() {
 }
 
 #[test]
-fn the_collector_tells_iscsi_from_fibre_channel() {
+fn the_collector_distinguishes_iscsi_from_fibre_channel() {
     for (preset, storage) in [("two-node-csv", Storage::Iscsi), ("cluster", Storage::FibreChannel)] {
         let findings = collected(&mut lab_after(&format!("Use-LabPreset {preset} -Era 2022")));
         let plan = Plan::of(&findings);

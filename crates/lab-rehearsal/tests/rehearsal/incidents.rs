@@ -56,7 +56,7 @@ fn causes_in_noise(findings: &Findings, root_cause: RootCause) -> Vec<Cause> {
 }
 
 #[test]
-fn a_seed_gives_the_same_files() {
+fn the_same_seed_generates_the_same_incident_files() {
     assert_eq!(Incident::new(7).files, Incident::new(7).files);
 }
 
@@ -78,7 +78,7 @@ fn a_node_that_is_down_in_the_inventory_fails_again_in_the_replay() {
 }
 
 #[test]
-fn an_outcome_that_the_causes_do_not_explain_is_a_difference() {
+fn an_unexplained_outcome_is_reported_as_a_replay_difference() {
     let replay = replay(
         "2026-01-20T02:00:05Z,A,Microsoft-Windows-FailoverClustering,1672,Cluster node 'C' has been quarantined.\n",
     );
@@ -90,7 +90,7 @@ fn an_outcome_that_the_causes_do_not_explain_is_a_difference() {
 }
 
 #[test]
-fn a_crash_during_planned_work_leads_the_story_and_hits_the_same_vm_in_the_replay() {
+fn a_crash_during_maintenance_is_reported_as_the_main_cause() {
     let findings = collected(&mut lab_after(
         "Use-LabPreset s2d -Nodes 4 -Era 2022; Move-ClusterVirtualMachineRole SQL1 -Node N3
         Suspend-ClusterNode N1 -Drain -Wait; Stop-LabHost N1; Wait-Lab 30s; Stop-LabHost N3 -TurnOff
@@ -105,7 +105,7 @@ fn a_crash_during_planned_work_leads_the_story_and_hits_the_same_vm_in_the_repla
 }
 
 #[test]
-fn a_move_that_the_lab_does_not_make_is_a_difference() {
+fn a_move_missing_from_the_replay_is_reported_as_a_difference() {
     let replay = replay(
         "2026-01-20T02:00:30Z,A,Microsoft-Windows-FailoverClustering,1641,Clustered role 'shop' is moving from cluster node 'B' to cluster node 'A'.\n",
     );
@@ -113,7 +113,7 @@ fn a_move_that_the_lab_does_not_make_is_a_difference() {
 }
 
 #[test]
-fn the_collector_brings_the_reason_why_a_virtual_disk_is_detached() {
+fn the_collector_records_why_a_virtual_disk_is_detached() {
     let findings = collected(&mut lab_after(
         "Use-LabPreset s2d -Nodes 2; Invoke-LabFault DirtyRegionLogFull -Target CLUSTER1; Wait-Lab 1m",
     ));

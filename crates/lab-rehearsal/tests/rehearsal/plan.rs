@@ -48,7 +48,7 @@ fn the_plan_asks_only_about_the_witness() {
 }
 
 #[test]
-fn a_large_cluster_has_typed_owners_and_its_recorded_script_is_the_exported_one() {
+fn owners_in_a_large_cluster_are_entered_as_text_and_validated() {
     let roles: String = (0..1_600).map(|number| format!("vm{number},H{},Online\n", number % 32)).collect();
     let mut plan = plan(&[&format!("Name,OwnerNode,State\n{roles}")]);
     let owner = entry_index(&plan, "vm0", "Owner");
@@ -71,7 +71,7 @@ fn a_contradiction_is_shown_with_its_line() {
 }
 
 #[test]
-fn a_correction_is_checked_and_reaches_the_lab() {
+fn a_plan_correction_is_validated_and_applied_to_the_lab() {
     let mut plan = plan(&[NODES, GROUPS]);
     let memory = entry_index(&plan, "<b>|SQL", "Memory");
     for bad in ["", "-1", "much", "1,024 MB", "40000000 TB", "ü"] {
@@ -85,7 +85,7 @@ fn a_correction_is_checked_and_reaches_the_lab() {
 }
 
 #[test]
-fn the_report_finds_the_change_that_a_cluster_lacks() {
+fn the_report_recommends_the_change_that_a_cluster_needs() {
     let (old, share) =
         (("CLUSTER1", "Version", "Windows Server 2012 R2"), ("CLUSTER1", "Witness", "File share"));
     let large = [share, ("WEB", "Memory", "40 GB"), ("<b>|SQL", "Memory", "40 GB")];
@@ -102,7 +102,7 @@ fn the_report_finds_the_change_that_a_cluster_lacks() {
 }
 
 #[test]
-fn names_stay_text_in_the_report() {
+fn markup_in_names_is_escaped_in_the_report() {
     let report = report(&[NODES, GROUPS, NETWORKS], &[]);
     assert!(report.html().contains("&lt;b&gt;|SQL") && !report.html().contains("<b>"));
     assert!(report.markdown().contains(r"\<b\>\|SQL"));
@@ -145,7 +145,7 @@ fn the_import_knows_the_build_of_every_version_of_the_lab() {
 }
 
 #[test]
-fn a_role_is_known_by_the_type_of_its_resource() {
+fn a_role_type_is_inferred_from_its_resource_type() {
     let resources = "Name,State,OwnerGroup,ResourceType\nshop,Online,shop,SQL Server Availability Group\n";
     let findings = read(&[("nodes", NODES), ("resources", resources)]);
     let plan = Plan::of(&findings);
@@ -154,7 +154,7 @@ fn a_role_is_known_by_the_type_of_its_resource() {
 }
 
 #[test]
-fn a_virtual_disk_without_its_pool_gives_a_size_and_a_question() {
+fn a_virtual_disk_without_its_pool_still_supplies_the_volume_size() {
     let volumes = "Name,State,OwnerNode\nCluster Virtual Disk (Gold),Online,A\n";
     let disks = "FriendlyName,ResiliencySettingName,PhysicalDiskRedundancy,Size\nGold,Mirror,1,1TB\n";
     let plan = plan(&[NODES, volumes, disks]);
@@ -177,7 +177,7 @@ fn a_node_that_was_drained_and_shut_down_is_still_paused() {
 }
 
 #[test]
-fn a_failed_role_is_named_as_one_that_may_start_only_in_the_lab() {
+fn the_plan_warns_that_a_failed_role_may_start_only_in_the_lab() {
     let plan = plan(&[NODES, &GROUPS.replace("A,Online", "A,Failed")]);
     assert!(plan.left_out.concat().contains("start here and not in reality: WEB."), "{:?}", plan.left_out);
 }

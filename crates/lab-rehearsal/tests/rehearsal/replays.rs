@@ -24,7 +24,7 @@ fn drives_of(replay: &Replay) -> (Vec<String>, usize) {
 }
 
 #[test]
-fn a_replay_starts_with_the_named_drive_working_and_fails_it_the_same_way() {
+fn a_replay_reproduces_the_failure_of_the_logged_drive() {
     let (pair, update) = ("s2d -Nodes 2 -Era 2022", "Invoke-CauRun -Force -AsJob; Wait-Lab 3m");
     for (preset, before, faults, after, count) in [
         (S2D, "sleep 1", &["DriveLost WP0006"][..], "", 12),
@@ -51,14 +51,14 @@ fn a_drive_is_missing_in_a_replay_only_if_it_had_failed_before() {
 }
 
 #[test]
-fn a_drive_that_came_back_once_and_failed_after_the_incident_is_in_its_replay() {
+fn a_drive_that_failed_only_after_the_incident_is_present_in_the_replay() {
     let night = "Invoke-LabFault DriveLost WP0002; Wait-Lab 1m; Clear-LabFault; Wait-Lab 20h
         Invoke-LabFault GuestCrash SQL1; Wait-Lab 20h; Invoke-LabFault DriveFailed WP0002";
     assert_eq!(drives_of(&replay_of(&findings(S2D, night)[0])), (Vec::new(), 12));
 }
 
 #[test]
-fn a_drive_that_no_event_names_is_assumed_and_a_corrected_plan_is_kept() {
+fn a_replay_assumes_a_failed_drive_if_no_event_identifies_one() {
     let [mut files, ..] = findings(S2D, "Invoke-LabFault DriveFailed WP0006");
     files.events.iter_mut().filter(|it| it.is_of_drive()).for_each(|it| it.source.text = "Event 203".into());
     let replay = replay_of(&files);
@@ -100,7 +100,7 @@ fn a_replay_first_plugs_in_a_cable_that_is_still_unplugged() {
 }
 
 #[test]
-fn the_table_begins_with_the_incident() {
+fn the_replay_comparison_omits_events_before_the_incident() {
     let mut lab =
         lab_after("Use-LabPreset s2d; Wait-Lab 10m; Invoke-LabFault DriveFailed WP0005; Wait-Lab 5m");
     let files = read(&files_of(&mut lab, &[COLLECTOR, LOGS]));
@@ -116,7 +116,7 @@ fn a_volume_that_moves_in_a_cluster_log_does_not_become_a_vm() {
 }
 
 #[test]
-fn a_second_cable_and_a_second_crash_are_played_too() {
+fn a_second_cable_fault_or_crash_is_also_replayed() {
     use lab_world::Command::{Inject, SetNicEnabled};
     for (script, faults) in [
         ("Disable-LabNic HV1 Public; Wait-Lab 10m; Disable-LabNic HV1 Management", 2),
@@ -147,7 +147,7 @@ fn losing_an_unknown_network_does_not_cut_another_network() {
 }
 
 #[test]
-fn moves_of_roles_that_the_lab_lacks_are_named() {
+fn a_replay_reports_moves_of_roles_that_the_lab_lacks() {
     let row = |minute, id, text: &str| {
         format!("2026-03-20T02:0{minute}:00Z,A,Microsoft-Windows-FailoverClustering,{id},{text}\n")
     };

@@ -45,7 +45,7 @@ fn assert_remedy(report: &Report, title: &str) {
 }
 
 #[test]
-fn a_sound_cluster_has_no_problem_and_survives_the_loss_of_a_host() {
+fn a_healthy_cluster_has_no_problems_and_survives_a_host_failure() {
     let sound = report_with(&[]);
     assert!(rows(&sound, Topic::WrongNow).is_empty() && sound.figures.survives_host_loss);
     assert_eq!(
@@ -91,14 +91,14 @@ fn a_network_that_is_down_is_down_in_the_lab() {
 }
 
 #[test]
-fn storage_spaces_direct_has_no_array_to_lose() {
+fn the_report_tests_no_array_failure_for_storage_spaces_direct() {
     let report = report_with(&[(r#""S2DEnabled": 0"#, r#""S2DEnabled": 1"#)]);
     assert!(!report.text().contains("Fibre Channel") && loss_of(&report, "the shared storage").is_none());
     assert!(report.text().contains("OAK and one SSD of ELM"), "{}", report.text());
 }
 
 #[test]
-fn a_cluster_that_does_not_run_still_gets_its_problems() {
+fn the_report_lists_problems_even_if_the_cluster_is_down() {
     let report = report_on(&["Name,State,NodeWeight\nOAK,Down,1\nELM,Down,1\n"]).unwrap();
     assert_eq!(rows(&report, Topic::WrongNow).len(), 2);
     assert_eq!(report.answers[0].value, "The cluster does not run");
@@ -132,7 +132,7 @@ fn the_vms_of_an_import_can_be_tried_on_other_hosts() {
 }
 
 #[test]
-fn a_network_that_the_lab_made_up_gives_neither_findings_nor_advice() {
+fn an_assumed_network_produces_no_findings_or_advice() {
     let report = report_on(&["Name,State,NodeWeight\nOAK,Up,1\nELM,Up,1\n"]).unwrap();
     assert_remedy(&report, "Add a file share witness");
     assert_caveat(&report, "the loss of one was not tried");
@@ -148,14 +148,14 @@ fn one_host_outside_a_cluster_gets_no_report() {
 }
 
 #[test]
-fn nodes_that_only_the_state_of_a_volume_names_keep_their_names() {
+fn node_names_are_taken_from_volume_states_if_no_other_file_has_them() {
     let states = "Name,Node,StateInfo\nV,LEFT,Direct\nV,RIGHT,BlockRedirected\nW,,Direct\n";
     let plan = format!("{:?}", Plan::of(&read(&[("states", states)])));
     assert!(plan.contains("\"LEFT\"") && plan.contains("\"RIGHT\"") && !plan.contains("ASSUMED-"), "{plan}");
 }
 
 #[test]
-fn nodes_that_only_their_drives_show_are_all_named_as_assumed() {
+fn nodes_inferred_from_drive_ids_are_all_listed_as_assumed() {
     let drives = "DeviceId,CanPool,MediaType\n1001,False,SSD\n2001,False,SSD\n3001,False,SSD\n";
     let findings = read(&[("drives", drives)]);
     let report = report_of(&findings, &Plan::of(&findings)).unwrap();
@@ -174,7 +174,7 @@ fn a_mistyped_owner_is_refused_instead_of_allowing_every_node() {
 }
 
 #[test]
-fn what_the_lab_does_not_carry_over_is_a_caveat() {
+fn settings_that_are_not_imported_are_listed_as_caveats() {
     let report = report_with(&[
         (r#""S2DEnabled""#, r#""AffinityRuleMembers": 2, "S2DEnabled""#),
         (r#""DiskPaths""#, r#""DynamicMemoryEnabled": true, "DiskPaths""#),
@@ -209,7 +209,7 @@ fn the_proposal_of_more_memory_counts_the_largest_vm_once() {
 }
 
 #[test]
-fn files_that_are_silent_on_affinity_rules_do_not_pass_for_having_none() {
+fn missing_affinity_rule_data_is_listed_as_a_caveat() {
     let report = report_on(&["Name,OwnerNode,State\nshop,OAK,Online\nmail,ELM,Online\n"]).unwrap();
     assert_caveat(&report, "No affinity rules were read");
 }
@@ -223,7 +223,7 @@ fn a_service_does_not_wait_for_an_isolated_node_as_a_vm_does() {
 }
 
 #[test]
-fn the_report_names_the_roles_that_were_not_judged() {
+fn the_report_lists_the_roles_that_were_not_evaluated() {
     let report = report_with(&[(r#""OAK", "State": "Online""#, r#""OAK", "State": "Failed""#)]);
     assert!(sentences(&report, Topic::Limits).contains("were not judged: shop."));
 }
@@ -235,7 +235,7 @@ const MORE_VOLUMES: (&str, &str) = (
 );
 
 #[test]
-fn a_data_disk_that_cannot_be_built_is_named() {
+fn a_data_disk_that_cannot_be_built_is_listed_as_a_caveat() {
     let disks = r#"["C:\\ClusterStorage\\Tin\\a.vhds", "\\\\FS\\VMs\\b.vhdx", "C:\\ClusterStorage\\Zinc\\c.vhds",
         "c:\\clusterstorage\\zinc\\d.vhdx", "C:\\ClusterStorage\\Lead\\e.vhdx"]"#;
     let report = report_with(&[MORE_VOLUMES, ("[]", disks)]);
@@ -262,14 +262,14 @@ fn past_the_limit_only_the_first_data_disk_of_a_volume_is_planned() {
 }
 
 #[test]
-fn a_longer_wait_for_an_isolated_node_is_watched_to_its_end() {
+fn the_report_simulates_a_long_resiliency_period_to_its_end() {
     let report = report_with(&[(r#""S2DEnabled": 0"#, r#""S2DEnabled": 0, "ResiliencyDefaultPeriod": 600"#)]);
     assert_eq!(report.answers[1].tone, Tone::Good);
     assert!(report.figures.longest_failover.unwrap().as_millis() > 600_000);
 }
 
 #[test]
-fn a_vm_above_the_limit_stays_large() {
+fn a_vm_above_the_memory_limit_is_still_too_large_to_fail_over() {
     let report = report_with(&[("64GB", "2TB"), ("32GB", "1TB"), ("8GB", "1536GB")]);
     assert_eq!(loss_of(&report, "OAK"), Some("1 VM stays off: shop."));
 }

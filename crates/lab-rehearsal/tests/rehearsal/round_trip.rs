@@ -117,7 +117,7 @@ fn vms_and_sites_survive_export_and_import() {
 }
 
 #[test]
-fn the_collector_brings_ids_owners_and_what_it_skipped() {
+fn the_collector_records_ids_owners_and_skipped_items() {
     let mut lab = Session::new(Start { preset: Preset::TwoNodeCsv(WindowsVersion::Ws2019), seed: 1 });
     let changes = "Set-ClusterOwnerNode -Resource 'Virtual Machine SQL1' -Owners HV1
         (Get-ClusterGroup SQL1).Name = 'Books'; Stop-LabHost HV2 -TurnOff; Wait-Lab 600s";
@@ -253,7 +253,7 @@ fn simulated_cluster_logs_explain_their_incident() {
 }
 
 #[test]
-fn the_collector_reads_the_events_of_a_long_weekend_and_names_its_window() {
+fn the_collector_reads_events_from_several_days_ago() {
     let mut lab = lab_after(
         "Use-LabPreset two-node-csv -Era 2022; Stop-LabHost HV2 -TurnOff; Wait-Lab 10m; Start-LabHost HV2; Wait-Lab 96h",
     );

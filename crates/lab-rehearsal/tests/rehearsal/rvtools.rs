@@ -110,19 +110,19 @@ fn an_unknown_cluster_is_refused_with_the_list() {
 }
 
 #[test]
-fn the_letter_case_of_a_name_makes_no_other_cluster() {
+fn cluster_names_are_matched_regardless_of_case() {
     let retyped = VHOST.replacen("PROD", "Prod", 1);
     assert_eq!(choices(&read(&[TABS[0], ("vHost", &retyped)])), choices(&read(&TABS)));
 }
 
 #[test]
-fn clusters_of_one_name_in_two_datacenters_are_two_choices() {
+fn clusters_with_the_same_name_in_two_datacenters_are_listed_separately() {
     let tabs = TABS.map(|(name, csv)| (name, csv.replace("North,Test", "South,PROD")));
     assert_eq!(choices(&read(&tabs))[..2], [("North/PROD", 2, 2), ("South/PROD", 2, 1)]);
 }
 
 #[test]
-fn a_value_cites_its_sheet_and_row_below_empty_rows_and_notes_of_several_lines() {
+fn a_value_cites_the_correct_sheet_and_row_despite_empty_rows() {
     let mut workbook = workbook(&[("vHost", VHOST), ("tabvInfo", &VINFO.replace("\nsql", "\n\nsql"))]);
     let sheet = workbook.worksheet_from_index(1).unwrap();
     sheet.write_row(0, 8, ["Annotation", "Creation date"]).unwrap();
@@ -139,7 +139,7 @@ fn a_value_cites_its_sheet_and_row_below_empty_rows_and_notes_of_several_lines()
 }
 
 #[test]
-fn names_stay_text() {
+fn names_in_a_workbook_are_read_as_text() {
     let mut workbook = workbook(&TABS[..1]);
     let sheet = workbook.worksheet_from_index(0).unwrap();
     let names = ["007", "=1+1", "<b>a, \"b\"</b>"];

@@ -96,14 +96,14 @@ fn small_plan(role_type: &str) -> Plan {
 }
 
 #[test]
-fn a_stand_in_vm_fits_a_small_node_whose_limit_applies_to_the_cluster() {
+fn a_placeholder_vm_is_sized_to_fit_a_small_node() {
     let mut lab = small_plan("GenericService").begin().finish().unwrap();
     let look = "\"$((Get-ClusterGroup APP1).State) $((Get-Cluster).MaximumParallelMigrations)\"";
     assert_eq!(said(&mut lab, look), ["Online 4"]);
 }
 
 #[test]
-fn a_vm_that_does_not_fit_is_named() {
+fn building_the_lab_reports_a_vm_that_does_not_fit() {
     let mut building = small_plan("VirtualMachine").begin();
     building.finish().unwrap();
     assert!(building.refused().concat().contains("check memory and rules: APP1."));

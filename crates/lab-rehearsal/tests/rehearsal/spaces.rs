@@ -41,7 +41,7 @@ fn the_plan_says_that_vms_are_idle_and_share_no_disks() {
 }
 
 #[test]
-fn a_pool_without_quorum_gets_no_all_clear() {
+fn a_pool_without_quorum_is_never_reported_as_healthy() {
     let mut lab = lab_after(
         "Use-LabPreset s2d; Suspend-ClusterNode N2 -Drain -Wait; Stop-LabHost N1 -TurnOff; Wait-Lab 10m",
     );

@@ -25,7 +25,7 @@ fn a_lead_does_not_come_from_another_incident() {
 }
 
 #[test]
-fn the_drain_before_a_quarantine_is_no_failover() {
+fn the_drain_before_a_quarantine_is_not_reported_as_a_failover() {
     let mut lab = lab_after(&format!(
         "Use-LabPreset {TRIO}; 1..3 | % {{ Invoke-LabFault ClusterServiceKilled N3; Wait-Lab 8m }}"
     ));
@@ -43,7 +43,7 @@ fn a_node_that_leaves_again_has_two_absences() {
 }
 
 #[test]
-fn hosts_that_lose_power_together_are_both_named_and_log_nothing_more() {
+fn hosts_that_lose_power_together_are_both_reported() {
     let script = "Stop-LabHost N1, N2 -TurnOff; Wait-Lab 5m; Start-LabHost N1, N2";
     let [all, ..] = findings("cluster -Era 2019 -Nodes 5", script);
     assert!(incidents(&all)[0].title.ends_with("The cluster lost N2 at the same time."));
@@ -52,7 +52,7 @@ fn hosts_that_lose_power_together_are_both_named_and_log_nothing_more() {
 }
 
 #[test]
-fn retries_are_no_causes_and_the_last_role_ends_the_incident() {
+fn retries_are_not_reported_as_separate_causes() {
     let script = "Invoke-LabFault DirtyRegionLogFull CLUSTER1; Wait-Lab 5m
         Invoke-Command N1 { Start-ScheduledTask 'Data Integrity Scan for Crash Recovery' }; Wait-Lab 3h";
     let [all, mut logs, _] = findings("s2d -Era 2016", script);

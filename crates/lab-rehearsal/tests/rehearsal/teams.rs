@@ -70,7 +70,7 @@ fn check_copy(lab: &mut Session, look: &str) {
 }
 
 #[test]
-fn a4_validation_sees_neither_the_vlan_of_a_vm_nor_the_physical_switches() {
+fn a4_validation_misses_faults_in_vm_vlans_and_physical_switches() {
     let mut lab = lab(S2D);
     assert_eq!(validation(&mut lab, ""), "");
     let change = "Set-VMNetworkAdapterVlan -VMName SQL1 -Access -VlanId 30 -ComputerName N1
@@ -141,7 +141,7 @@ fn lbfo_teams_are_imported_with_and_without_a_switch() {
 }
 
 #[test]
-fn the_collector_goes_on_where_a_cmdlet_is_missing() {
+fn the_collector_continues_when_a_cmdlet_is_missing() {
     let missing =
         ["Get-NetLbfoTeam", "Get-VMSwitchTeam", "Get-VMNetworkAdapterTeamMapping", "Get-WindowsFeature"];
     let prelude = missing.map(|name| format!("function {name} {{ Get-Missing }}\n")).concat();
@@ -196,7 +196,7 @@ fn the_report_says_that_the_switches_are_assumed_until_they_are_corrected() {
 }
 
 #[test]
-fn t7_a_switch_that_the_version_refuses_is_named_and_the_cluster_still_runs() {
+fn t7_a_switch_that_the_windows_version_rejects_is_reported_and_skipped() {
     let switch = "Name,SwitchType,NetAdapterInterfaceDescription\nS,External,Microsoft Network Adapter Multiplexor Driver";
     let adapter = "Name,IsManagementOs,SwitchName\nHost,True,S";
     let mut plan =

@@ -53,7 +53,7 @@ pub(crate) fn convert(raw: &RawArgument, kind: Kind) -> Result<Value, Conversion
     if matches!(value, Value::Null) && kind != Kind::Bool {
         return Err(ConversionError::Null);
     }
-    let misfit = || ConversionError::Type { shown: shown(raw), kind };
+    let misfit = || ConversionError::Type { shown: display_text(raw), kind };
     let converted = match kind {
         Kind::Switch | Kind::Bool => to_bool(value).map(Value::Bool).ok_or_else(misfit),
         Kind::Text | Kind::Name(_) => text(raw, value).map(Value::from).ok_or_else(misfit),
@@ -77,9 +77,9 @@ pub(crate) fn convert(raw: &RawArgument, kind: Kind) -> Result<Value, Conversion
         // As a number, `2d` is a decimal; here it is two days.
         Kind::Duration => to_time_span(&only_item(&raw.as_written())).map(Value::Duration).ok_or_else(|| {
             // If it can be read with zeros for its digits, only its size is wrong.
-            let zeroed = shown(raw).replace(|c: char| c.is_ascii_digit(), "0");
+            let zeroed = display_text(raw).replace(|c: char| c.is_ascii_digit(), "0");
             to_time_span(&zeroed.into())
-                .map_or_else(misfit, |_| ConversionError::TooLong { shown: shown(raw) })
+                .map_or_else(misfit, |_| ConversionError::TooLong { shown: display_text(raw) })
         }),
         Kind::Block => match value {
             Value::Block(_) => Ok(value.clone()),
@@ -87,7 +87,10 @@ pub(crate) fn convert(raw: &RawArgument, kind: Kind) -> Result<Value, Conversion
         },
         Kind::Choice(allowed) => {
             let given = text(raw, value).ok_or_else(misfit)?;
-            match allowed.iter().find(|word| same_name(word, &given)).or_else(|| abbreviated(allowed, &given))
+            match allowed
+                .iter()
+                .find(|word| same_name(word, &given))
+                .or_else(|| match_abbreviation(allowed, &given))
             {
                 Some(word) => Ok(Value::from(*word)),
                 None => Err(ConversionError::NotInSet { shown: given, allowed }),
@@ -96,9 +99,11 @@ pub(crate) fn convert(raw: &RawArgument, kind: Kind) -> Result<Value, Conversion
         Kind::Any | Kind::Written | Kind::List(_) => Ok(value.clone()),
     }?;
     match (kind, &converted) {
-        (Kind::Size | Kind::Rate, Value::Int(..0)) => Err(ConversionError::Negative { shown: shown(raw) }),
+        (Kind::Size | Kind::Rate, Value::Int(..0)) => {
+            Err(ConversionError::Negative { shown: display_text(raw) })
+        }
         (Kind::Duration, Value::Duration(span)) if span.ticks() < 0 => {
-            Err(ConversionError::Negative { shown: shown(raw) })
+            Err(ConversionError::Negative { shown: display_text(raw) })
         }
         _ => Ok(converted),
     }
@@ -106,7 +111,7 @@ pub(crate) fn convert(raw: &RawArgument, kind: Kind) -> Result<Value, Conversion
 
 /// Reads a number or an abbreviation, as in `-ErrorAction 0` or `Silent`. This is safe only for preferences and
 /// colours, because the lab may not list every value of other enumerations.
-fn abbreviated(words: &'static [&'static str], given: &str) -> Option<&'static &'static str> {
+fn match_abbreviation(words: &'static [&'static str], given: &str) -> Option<&'static &'static str> {
     if words != PREFERENCES && words != COLOURS {
         return None;
     }
@@ -153,7 +158,7 @@ fn text(raw: &RawArgument, value: &Value) -> Option<String> {
     }
 }
 
-fn shown(raw: &RawArgument) -> String {
+fn display_text(raw: &RawArgument) -> String {
     raw.word.as_ref().map_or_else(|| raw.value.to_string(), |word| word.to_string())
 }
 

@@ -95,7 +95,7 @@ impl Bound {
             let is_given =
                 self.values.get(at).is_some_and(Option::is_some) || self.common.get(param.name).is_some();
             if !is_given && crate::ops::like(cmdlet.name, pattern, crate::ops::Case::Ignored, meter)? {
-                set(cmdlet, &mut self, param, &RawArgument::plain(value.clone(), Span::default()))?;
+                bind_argument(cmdlet, &mut self, param, &RawArgument::plain(value.clone(), Span::default()))?;
             }
         }
         Ok(self)
@@ -224,7 +224,7 @@ pub(crate) fn bind(
                         let raw =
                             Argument::value_after(value, param.kind == Kind::Switch, span, &mut arguments);
                         let raw = raw.ok_or_else(|| missing_argument(param).at(span))?;
-                        set(cmdlet, &mut bound, param, &raw).map_err(|error| {
+                        bind_argument(cmdlet, &mut bound, param, &raw).map_err(|error| {
                             let is_real = host.catalog().lacks_choice(param.name, &raw.value.to_string());
                             if is_real { error.into_gap() } else { error }.at(span)
                         })?;
@@ -335,7 +335,12 @@ fn missing_argument(param: &Param) -> ErrorRecord {
     }
 }
 
-fn set(cmdlet: &Cmdlet, bound: &mut Bound, param: &Param, raw: &RawArgument) -> Result<(), ErrorRecord> {
+fn bind_argument(
+    cmdlet: &Cmdlet,
+    bound: &mut Bound,
+    param: &Param,
+    raw: &RawArgument,
+) -> Result<(), ErrorRecord> {
     if matches!((param.kind, &raw.value), (Kind::Bool | Kind::Switch, Value::Str(_))) {
         bound.truth_as_text = Some(param.name);
     }
@@ -352,7 +357,7 @@ fn set(cmdlet: &Cmdlet, bound: &mut Bound, param: &Param, raw: &RawArgument) -> 
         bound.lacks_file_choice |= param.empty == Empty::ChoosesAllFiles;
         return Ok(());
     }
-    let value = checked(cmdlet.name, param, raw)?;
+    let value = validate_argument(cmdlet.name, param, raw)?;
     if let (Value::Block(code), "ChildPath" | "Destination" | "NewName") = (&raw.value, param.name) {
         bound.delayed = Some((param.name, code.clone()));
     }
@@ -378,7 +383,7 @@ fn is_single_in_windows(cmdlet: &Cmdlet, param: &Param) -> bool {
 }
 
 /// The value that a parameter gets from an argument.
-fn checked(cmdlet: &str, param: &Param, raw: &RawArgument) -> Result<Value, ErrorRecord> {
+fn validate_argument(cmdlet: &str, param: &Param, raw: &RawArgument) -> Result<Value, ErrorRecord> {
     let refused = |why| conversion_error(cmdlet, param, &why).at(raw.span);
     match (&raw.value, param.empty) {
         (Value::Null, Empty::Text) => Ok("".into()),
@@ -495,8 +500,8 @@ fn bind_by_position(cmdlet: &Cmdlet, bound: &mut Bound, loose: Vec<RawArgument>)
                 .hint(raw.value.as_str().and_then(size_hint).unwrap_or_else(usual)));
         };
         let param = object_param(cmdlet, &cmdlet.signature[at], &raw.value).unwrap_or(&cmdlet.signature[at]);
-        let raw = if param.rest { gather(raw, loose.by_ref()) } else { raw };
-        set(cmdlet, bound, param, &raw)?;
+        let raw = if param.rest { collect_remaining(raw, loose.by_ref()) } else { raw };
+        bind_argument(cmdlet, bound, param, &raw)?;
     }
     Ok(())
 }
@@ -535,7 +540,7 @@ fn object_param(cmdlet: &Cmdlet, by_name: &Param, given: &Value) -> Option<&'sta
 }
 
 /// All values left over as one list; a single one stays itself.
-fn gather(first: RawArgument, rest: impl Iterator<Item = RawArgument>) -> RawArgument {
+fn collect_remaining(first: RawArgument, rest: impl Iterator<Item = RawArgument>) -> RawArgument {
     let span = first.span;
     let mut parts = vec![first];
     parts.extend(rest);
@@ -571,7 +576,7 @@ pub(crate) fn bind_object(
             continue;
         }
         let Some(value) = piped_value(param, object) else { continue };
-        filled.values[at] = Some(checked(cmdlet.name, param, &RawArgument::plain(value, span))?);
+        filled.values[at] = Some(validate_argument(cmdlet.name, param, &RawArgument::plain(value, span))?);
         used = true;
     }
     if used {

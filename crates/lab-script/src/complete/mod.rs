@@ -136,7 +136,10 @@ impl Completer<'_> {
         };
         (
             replaced,
-            fitting(names, replaced).into_iter().map(|name| candidate(name, "", What::Variable)).collect(),
+            names_with_prefix(names, replaced)
+                .into_iter()
+                .map(|name| candidate(name, "", What::Variable))
+                .collect(),
         )
     }
 
@@ -228,12 +231,12 @@ impl Completer<'_> {
 
     fn offer(&self, values: Vec<String>, begun: &str) -> Vec<Candidate> {
         let written = |value: String| candidate(quoted(value, self.line.current.quote), "", What::Value);
-        fitting(values, begun).into_iter().map(written).collect()
+        names_with_prefix(values, begun).into_iter().map(written).collect()
     }
 }
 
 /// The names that begin this way, each once.
-fn fitting(mut names: Vec<String>, begun: &str) -> Vec<String> {
+fn names_with_prefix(mut names: Vec<String>, begun: &str) -> Vec<String> {
     let mut seen = BTreeSet::new();
     names.retain(|name| !name.is_empty() && has_prefix(name, begun) && seen.insert(name.to_lowercase()));
     names

@@ -41,7 +41,7 @@ pub(super) static ARRAY: Class = Class {
         method("Resize", 2, 2, resize),
         method("Reverse", 1, 3, |c| on_first(c, reverse)),
         method("Sort", 1, 3, |c| on_first(c, sort)),
-        method("new", 1, 1, |c| sized(c, c.owner(), Vec::new())),
+        method("new", 1, 1, |c| array_of_length(c, c.owner(), Vec::new())),
     ],
     ..Class::new("System.Array")
 };
@@ -66,7 +66,7 @@ fn blank_item(of: &Type) -> Value {
 }
 
 /// An array as long as the last argument says, which starts with these items.
-fn sized(call: &mut Call<'_>, of: Type, mut items: Vec<Value>) -> Outcome {
+fn array_of_length(call: &mut Call<'_>, of: Type, mut items: Vec<Value>) -> Outcome {
     if !of.is_array() {
         return Err(no_overload(call));
     }
@@ -82,13 +82,13 @@ fn create(call: &mut Call<'_>) -> Outcome {
     let item = Type::meant_by(&call.arg(0))?;
     // Resolving the type by name limits the nesting of array types.
     let of = if item.is_array() { Type::meant_by(&(item.name() + "[]").into())? } else { item.array() };
-    sized(call, of, Vec::new())
+    array_of_length(call, of, Vec::new())
 }
 
 fn resize(call: &mut Call<'_>) -> Outcome {
     let old = call.arg(0).member("Value");
     let items = operands(&old, call.meter)?;
-    let new = sized(call, Type::of(&old), items)?;
+    let new = array_of_length(call, Type::of(&old), items)?;
     super::set_property(&call.arg(0), "Value", new, call.meter).map(|()| Value::Null)
 }
 
@@ -107,27 +107,27 @@ fn copy(call: &mut Call<'_>, from: Range<usize>, target: &Value, start: i64) -> 
 }
 
 /// The index range given by the start and count arguments, or the whole array.
-fn chosen(call: &mut Call<'_>) -> Outcome<Range<usize>> {
+fn selected_range(call: &mut Call<'_>) -> Outcome<Range<usize>> {
     let places = if call.args.len() == 2 { part(call, call.int(0)?, call.int(1)?)? } else { 0..len(call)? };
     call.meter.charge(places.len() as u64)?;
     Ok(places)
 }
 
 fn clear(call: &mut Call<'_>) -> Outcome {
-    let (places, blank) = (chosen(call)?, blank_item(&call.owner()));
+    let (places, blank) = (selected_range(call)?, blank_item(&call.owner()));
     this(call)?.borrow_mut().items[places].fill(blank);
     Ok(Value::Null)
 }
 
 pub(super) fn reverse(call: &mut Call<'_>) -> Outcome {
-    let places = chosen(call)?;
+    let places = selected_range(call)?;
     this(call)?.borrow_mut().items[places].reverse();
     Ok(Value::Null)
 }
 
 /// A second array is put into the same order as the first.
 pub(super) fn sort(call: &mut Call<'_>) -> Outcome {
-    let (places, with) = (chosen(call)?, call.arg(0));
+    let (places, with) = (selected_range(call)?, call.arg(0));
     let items = operands(call.this, call.meter)?;
     let has_no_order =
         |item: &Value| matches!(item, Value::List(_) | Value::Map(_) | Value::Object(_) | Value::Block(_));

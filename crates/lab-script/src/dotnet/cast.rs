@@ -68,7 +68,7 @@ impl Type {
                 lists::filled(self, operands(value, meter)?, meter)
             }
             Value::List(_) if is_among(FROM_ONE_TEXT, class.name) => Err(impossible(value, class.name)),
-            _ => (class.cast)(value).ok_or_else(|| unreadable(value, &self.full_name())),
+            _ => (class.cast)(value).ok_or_else(|| parse_error(value, &self.full_name())),
         }
     }
 
@@ -103,7 +103,7 @@ pub(super) fn impossible(value: &Value, to: &str) -> ErrorRecord {
     )
 }
 
-fn unreadable(value: &Value, to: &str) -> ErrorRecord {
+fn parse_error(value: &Value, to: &str) -> ErrorRecord {
     let Some(why) = value.as_str().and_then(|given| text::parse_failure(to, given)) else {
         return impossible(value, to);
     };

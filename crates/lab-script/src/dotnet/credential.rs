@@ -18,13 +18,13 @@ static CREDENTIAL: Class = Class {
         Ok(Object::new("System.Net.NetworkCredential")
             .with("UserName", user)
             .with("Domain", domain)
-            .with("Password", revealed(&c.this.member("Password")))
+            .with("Password", plain_text(&c.this.member("Password")))
             .into())
     })],
     statics: &[
         computed("Empty", |_| Ok(Value::Null)),
         method("new", 2, 2, |c| {
-            let password = revealed(&c.arg(1)).ok_or_else(|| c.unfit(1, "System.Security.SecureString"))?;
+            let password = plain_text(&c.arg(1)).ok_or_else(|| c.unfit(1, "System.Security.SecureString"))?;
             Ok(credential(&c.text(0), &password))
         }),
     ],
@@ -42,7 +42,7 @@ static SECURE_STRING: Class = Class {
 static MARSHAL: Class = Class {
     statics: &[
         method("SecureStringToBSTR", 1, 1, |c| {
-            revealed(&c.arg(0)).map(Value::from).ok_or_else(|| c.unfit(0, "System.Security.SecureString"))
+            plain_text(&c.arg(0)).map(Value::from).ok_or_else(|| c.unfit(0, "System.Security.SecureString"))
         }),
         method("PtrToStringAuto", 1, 1, |c| Ok(c.arg(0))),
         method("PtrToStringBSTR", 1, 1, |c| Ok(c.arg(0))),
@@ -66,7 +66,7 @@ fn secret(text: String) -> Object {
 
 fn append_char(call: &mut Call<'_>) -> Result<Value, ErrorRecord> {
     let added = (super::text::CHAR.cast)(&call.arg(0)).ok_or_else(|| call.unfit(0, "System.Char"))?;
-    let text = revealed(call.this).unwrap_or_default() + &added.to_string();
+    let text = plain_text(call.this).unwrap_or_default() + &added.to_string();
     call.meter.text(text.len())?;
     if let Value::Object(object) = call.this {
         *object.borrow_mut() = secret(text);
@@ -74,7 +74,7 @@ fn append_char(call: &mut Call<'_>) -> Result<Value, ErrorRecord> {
     Ok(Value::Null)
 }
 
-fn revealed(secure: &Value) -> Option<String> {
+fn plain_text(secure: &Value) -> Option<String> {
     let Value::Object(object) = secure else { return None };
     object.borrow().handle().map(|Secret(text)| text.clone())
 }

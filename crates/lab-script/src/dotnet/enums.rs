@@ -81,29 +81,32 @@ fn parse(call: &mut Call<'_>) -> Outcome {
 }
 
 pub(super) fn cast(words: &Enumeration, value: &Value) -> Outcome {
-    let number = match value {
-        Value::Word(word) if word.enumeration() == words.name() => word.number(),
-        Value::Null => return Err(undefined("nullToEnumInvalidCast", words, "null")),
-        Value::Str(text) if text.trim().parse::<i64>().is_err() => spelled(words, text)?,
-        Value::List(list) => list
-            .borrow()
-            .items
-            .iter()
-            .try_fold(0, |all, item| spelled(words, &short_text(item)).map(|bits| all | bits))?,
-        _ => {
-            let number = to_int(value).ok_or_else(|| impossible(value, words.name()))?;
-            let stray_bits = words.words().fold(number, |rest, (_, bits)| rest & !bits);
-            if words.word(number).is_none() && !(words.is_flags() && stray_bits == 0) {
-                return Err(undefined("UndefinedIntegerToEnum", words, &format!("value \"{value}\"")));
+    let number =
+        match value {
+            Value::Word(word) if word.enumeration() == words.name() => word.number(),
+            Value::Null => return Err(undefined_value_error("nullToEnumInvalidCast", words, "null")),
+            Value::Str(text) if text.trim().parse::<i64>().is_err() => parse_member_name(words, text)?,
+            Value::List(list) => list.borrow().items.iter().try_fold(0, |all, item| {
+                parse_member_name(words, &short_text(item)).map(|bits| all | bits)
+            })?,
+            _ => {
+                let number = to_int(value).ok_or_else(|| impossible(value, words.name()))?;
+                let stray_bits = words.words().fold(number, |rest, (_, bits)| rest & !bits);
+                if words.word(number).is_none() && !(words.is_flags() && stray_bits == 0) {
+                    return Err(undefined_value_error(
+                        "UndefinedIntegerToEnum",
+                        words,
+                        &format!("value \"{value}\""),
+                    ));
+                }
+                number
             }
-            number
-        }
-    };
+        };
     Ok(words.value(number))
 }
 
 /// A unique prefix of a name is enough.
-fn spelled(words: &Enumeration, text: &str) -> Outcome<i64> {
+fn parse_member_name(words: &Enumeration, text: &str) -> Outcome<i64> {
     let mut begun =
         words.words().filter(|(word, _)| word.get(..text.len()).is_some_and(|start| same_name(start, text)));
     words
@@ -113,23 +116,23 @@ fn spelled(words: &Enumeration, text: &str) -> Outcome<i64> {
             let why = format!(
                 "Unable to match the identifier name {text} to a valid enumerator name. Specify one of the \
              following enumerator names and try again:\n{}",
-                listed(words, ", ")
+                join_names(words, ", ")
             );
             let id = "SubstringDisambiguationEnumParseThrewAnException";
             failed(id, &text.into(), words.name(), failure(super::RUNTIME, why))
         })
 }
 
-fn listed(words: &Enumeration, between: &str) -> String {
+fn join_names(words: &Enumeration, between: &str) -> String {
     words.words().map(|(word, _)| word).collect::<Vec<_>>().join(between)
 }
 
-fn undefined(id: &'static str, words: &Enumeration, what: &str) -> ErrorRecord {
+fn undefined_value_error(id: &'static str, words: &Enumeration, what: &str) -> ErrorRecord {
     let message = format!(
         "Cannot convert {what} to type \"{}\" due to enumeration values that are not valid. Specify one of \
          the following enumeration values and try again. The possible enumeration values are \"{}\".",
         words.name(),
-        listed(words, ",")
+        join_names(words, ",")
     );
     invalid(id, message, None)
 }

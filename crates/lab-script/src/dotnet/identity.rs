@@ -50,7 +50,9 @@ static PRINCIPAL: Class = Class {
 };
 
 static SID: Class = Class {
-    cast: |text| text.as_str().filter(|text| text.starts_with("S-1-")).map(|text| known(&SID, text)),
+    cast: |text| {
+        text.as_str().filter(|text| text.starts_with("S-1-")).map(|text| well_known_identity(&SID, text))
+    },
     properties: &[("Value", |value| Some(value.to_string().into()))],
     methods: &[method("Translate", 1, 1, translate)],
     statics: &[method("new", 1, 1, |c| c.parse_as(&SID))],
@@ -58,10 +60,10 @@ static SID: Class = Class {
 };
 
 static ACCOUNT: Class = Class {
-    cast: |text| Some(known(&ACCOUNT, text.as_str()?)),
+    cast: |text| Some(well_known_identity(&ACCOUNT, text.as_str()?)),
     statics: &[
         method("new", 1, 1, |c| c.parse_as(&ACCOUNT)),
-        method("new", 2, 2, |c| Ok(known(&ACCOUNT, &[c.read(0)?, c.read(1)?].join("\\")))),
+        method("new", 2, 2, |c| Ok(well_known_identity(&ACCOUNT, &[c.read(0)?, c.read(1)?].join("\\")))),
     ],
     name: "System.Security.Principal.NTAccount",
     ..SID
@@ -99,7 +101,7 @@ pub(crate) fn current(domain: &str) -> Value {
         let (text, name) = ([DOMAIN_SID, number].join("-"), [domain, name].join("\\"));
         native(Reference { is_sid: true, text, translated: Some(name) })
     };
-    let mut groups = Vec::from(GROUPS.map(|(sid, _)| known(&SID, sid)));
+    let mut groups = Vec::from(GROUPS.map(|(sid, _)| well_known_identity(&SID, sid)));
     groups.extend([of_domain("513", "Domain Users"), of_domain("512", "Domain Admins")]);
     Object::new(IDENTITY.name)
         .with("AuthenticationType", "Kerberos")
@@ -108,13 +110,13 @@ pub(crate) fn current(domain: &str) -> Value {
         .with("IsSystem", false)
         .with("IsAnonymous", false)
         .with("Name", [domain, "Administrator"].join("\\"))
-        .with("Owner", known(&SID, "S-1-5-32-544"))
+        .with("Owner", well_known_identity(&SID, "S-1-5-32-544"))
         .with("User", of_domain("500", "Administrator"))
         .with("Groups", groups)
         .into()
 }
 
-fn known(class: &Class, text: &str) -> Value {
+fn well_known_identity(class: &Class, text: &str) -> Value {
     let is_sid = class.name == SID.name;
     let group = GROUPS.iter().find(|(sid, name)| *sid == text || is_called(name, text));
     let translated = group.map(|(sid, name)| if is_sid { *name } else { *sid }.to_owned());

@@ -8,7 +8,7 @@ use crate::value::number::to_int;
 use crate::value::{List, Map, Value, same_name};
 
 /// An index, counted from the end when negative.
-fn place(index: &Value, len: usize) -> Outcome<Option<usize>> {
+fn resolve_index(index: &Value, len: usize) -> Outcome<Option<usize>> {
     let at = if let Value::Int(at) = index { *at } else { numbers::int32(index)? };
     Ok(usize::try_from(if at < 0 { at + len as i64 } else { at }).ok().filter(|at| *at < len))
 }
@@ -25,17 +25,19 @@ fn refuse_null(value: &Value, index: &Value) -> Outcome<()> {
 /// `value[index]`.
 pub fn item(value: &Value, index: &Value, meter: &mut Meter) -> Outcome {
     refuse_null(value, index)?;
-    let Value::List(indices) = index else { return one(value, index, meter).map(Option::unwrap_or_default) };
+    let Value::List(indices) = index else {
+        return item_at(value, index, meter).map(Option::unwrap_or_default);
+    };
     let mut items = Vec::new();
     for index in &indices.borrow().items {
         meter.charge(1)?;
-        items.extend(one(value, index, meter)?);
+        items.extend(item_at(value, index, meter)?);
     }
     Ok(Value::list(items))
 }
 
 /// `None` for an index that a slice leaves out.
-fn one(value: &Value, index: &Value, meter: &mut Meter) -> Outcome<Option<Value>> {
+fn item_at(value: &Value, index: &Value, meter: &mut Meter) -> Outcome<Option<Value>> {
     Ok(match (value, index) {
         (Value::List(list), Value::Str(name)) if are_named(&list.borrow()) && to_int(index).is_none() => {
             let items = &list.borrow().items;
@@ -45,7 +47,7 @@ fn one(value: &Value, index: &Value, meter: &mut Meter) -> Outcome<Option<Value>
         }
         (Value::List(list), _) => {
             let items = &list.borrow().items;
-            place(index, items.len())?.map(|at| items[at].clone())
+            resolve_index(index, items.len())?.map(|at| items[at].clone())
         }
         (Value::Map(map), _) => {
             let map = map.borrow();
@@ -54,7 +56,7 @@ fn one(value: &Value, index: &Value, meter: &mut Meter) -> Outcome<Option<Value>
         }
         (Value::Str(text), _) => {
             meter.charge(text.len() as u64 / 1024)?;
-            place(index, text.chars().count())?.and_then(|at| text.chars().nth(at)).map(Value::Char)
+            resolve_index(index, text.chars().count())?.and_then(|at| text.chars().nth(at)).map(Value::Char)
         }
         (Value::Object(object), Value::Str(name)) if !object.borrow().is_custom() && !xml::is_node(value) => {
             object.borrow().get(name).cloned()
@@ -87,7 +89,7 @@ fn are_named(list: &List) -> bool {
 /// In an ordered hashtable a number is an index, not a key.
 fn key_at(map: &Map, index: &Value) -> Outcome<Option<Value>> {
     if maps::is_ordered(map) && matches!(index, Value::Int(_)) {
-        return Ok(place(index, map.entries().len())?.map(|at| map.entries()[at].0.clone()));
+        return Ok(resolve_index(index, map.entries().len())?.map(|at| map.entries()[at].0.clone()));
     }
     Ok(Some(index.clone()))
 }
@@ -96,7 +98,8 @@ pub fn set_item(value: &Value, index: &Value, new: Value, meter: &mut Meter) -> 
     refuse_null(value, index)?;
     match value {
         Value::List(list) => {
-            let at = place(index, list.borrow().items.len())?.ok_or_else(|| outside(value))?;
+            let at =
+                resolve_index(index, list.borrow().items.len())?.ok_or_else(|| out_of_range_error(value))?;
             let new = match &list.borrow().of {
                 Some(of) => of.fit(0, &new, meter)?,
                 None => new,
@@ -105,7 +108,7 @@ pub fn set_item(value: &Value, index: &Value, new: Value, meter: &mut Meter) -> 
             Ok(())
         }
         Value::Map(map) => {
-            let key = key_at(&map.borrow(), index)?.ok_or_else(|| outside(value))?;
+            let key = key_at(&map.borrow(), index)?.ok_or_else(|| out_of_range_error(value))?;
             maps::put(map, &key, &new, meter)
         }
         _ if xml::is_node(value) => Err(xml::unchangeable()),
@@ -119,7 +122,7 @@ pub fn set_item(value: &Value, index: &Value, new: Value, meter: &mut Meter) -> 
 
 pub(super) const OUT_OF_RANGE: &str = "Index was out of range. Must be non-negative and less than the size of the collection. (Parameter 'index')";
 
-fn outside(collection: &Value) -> ErrorRecord {
+fn out_of_range_error(collection: &Value) -> ErrorRecord {
     let error = if super::Type::of(collection).is_array() {
         failure("System.IndexOutOfRangeException", "Index was outside the bounds of the array.")
     } else {

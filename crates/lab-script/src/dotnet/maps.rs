@@ -66,7 +66,7 @@ const METHODS: &[Method] = &[
     method("Item", 1, 1, lists::get),
     method("Remove", 1, 1, |c| key(c, 0).and_then(|key| remove(c, &key))),
     method("RemoveAt", 1, 1, |c| {
-        let key = this(c)?.borrow().entries()[place(c, 0)?].0.clone();
+        let key = this(c)?.borrow().entries()[index_argument(c, 0)?].0.clone();
         remove(c, &key).map(|_| Value::Null)
     }),
     method("TryAdd", 2, 2, |c| {
@@ -226,7 +226,7 @@ fn new_key(call: &mut Call<'_>, at: usize) -> Outcome {
 }
 
 /// The first argument as an index, which must be below the length plus `more`.
-fn place(call: &Call<'_>, more: usize) -> Outcome<usize> {
+fn index_argument(call: &Call<'_>, more: usize) -> Outcome<usize> {
     let len = this(call)?.borrow().entries().len();
     usize::try_from(call.int(0)?)
         .ok()
@@ -244,7 +244,7 @@ fn add(call: &mut Call<'_>) -> Outcome {
 }
 
 fn insert(call: &mut Call<'_>) -> Outcome {
-    let (at, key) = (place(call, 1)?, new_key(call, 1)?);
+    let (at, key) = (index_argument(call, 1)?, new_key(call, 1)?);
     let mut map = this(call)?.borrow_mut();
     if !is_ordered(&map) {
         return Err(no_overload(call).hint("Only an [ordered] hashtable can be indexed by position."));
@@ -284,8 +284,8 @@ fn enumerate(call: &mut Call<'_>) -> Outcome {
 
 static COMPARER: Class = Class {
     methods: &[
-        method("Compare", 2, 2, |c| Ok(compared(c).map(|order| order as i64).into())),
-        method("Equals", 2, 2, |c| Ok(compared(c).map(Ordering::is_eq).into())),
+        method("Compare", 2, 2, |c| Ok(compare_arguments(c).map(|order| order as i64).into())),
+        method("Equals", 2, 2, |c| Ok(compare_arguments(c).map(Ordering::is_eq).into())),
     ],
     statics: &[
         computed("CurrentCulture", comparer),
@@ -332,7 +332,7 @@ fn comparer(call: &mut Call<'_>) -> Outcome {
     Ok(Value::Native(Rc::new(Comparer { case, is_ordinal: name.starts_with("ordinal") })))
 }
 
-fn compared(call: &Call<'_>) -> Option<Ordering> {
+fn compare_arguments(call: &Call<'_>) -> Option<Ordering> {
     Some(call.this.native::<Comparer>()?.compare(&call.text(0), &call.text(1)))
 }
 

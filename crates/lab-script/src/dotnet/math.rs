@@ -11,10 +11,10 @@ use crate::ops::{BinaryOp, Case, UnaryOp, binary, sort_order, unary};
 use crate::value::number::{to_decimal, to_int, to_typed};
 use crate::value::{Value, Width};
 
-pub(super) const CEILING: Method = method("Ceiling", 1, 1, |c| rounded(c, 0, ToPositiveInfinity));
-pub(super) const FLOOR: Method = method("Floor", 1, 1, |c| rounded(c, 0, ToNegativeInfinity));
+pub(super) const CEILING: Method = method("Ceiling", 1, 1, |c| round_with(c, 0, ToPositiveInfinity));
+pub(super) const FLOOR: Method = method("Floor", 1, 1, |c| round_with(c, 0, ToNegativeInfinity));
 pub(super) const ROUND: Method = method("Round", 1, 3, round);
-pub(super) const TRUNCATE: Method = method("Truncate", 1, 1, |c| rounded(c, 0, ToZero));
+pub(super) const TRUNCATE: Method = method("Truncate", 1, 1, |c| round_with(c, 0, ToZero));
 
 pub(super) static MATH: Class = Class {
     statics: &[
@@ -114,10 +114,10 @@ fn round(call: &mut Call<'_>) -> Outcome {
         let why = format!("Rounding digits must be between 0 and {most}, inclusive. (Parameter 'digits')");
         return Err(call.throws("System.ArgumentOutOfRangeException", why));
     }
-    rounded(call, places as u32, strategy)
+    round_with(call, places as u32, strategy)
 }
 
-fn rounded(call: &Call<'_>, places: u32, strategy: RoundingStrategy) -> Outcome {
+fn round_with(call: &Call<'_>, places: u32, strategy: RoundingStrategy) -> Outcome {
     let given = call.arg(0);
     if (matches!(given, Value::Decimal(_)) || call.owner().class().name == "System.Decimal")
         && let Some(exact) = to_decimal(&given)

@@ -11,14 +11,14 @@ use crate::value::{Value, Width};
 
 /// The whole numbers in the order of [`Width`], then the others.
 pub(super) static ALL: [Class; 11] = [
-    whole("System.SByte", &["sbyte"], |v| Width::SByte.value(to_whole(v)?)),
-    whole("System.Byte", &["byte"], |v| Width::Byte.value(to_whole(v)?)),
-    whole("System.Int16", &["short"], |v| Width::Int16.value(to_whole(v)?)),
-    whole("System.UInt16", &["ushort"], |v| Width::UInt16.value(to_whole(v)?)),
-    whole("System.Int32", &["int"], |v| Width::Int32.value(to_whole(v)?)),
-    whole("System.UInt32", &["uint"], |v| Width::UInt32.value(to_whole(v)?)),
-    whole("System.Int64", &["long"], |v| Width::Int64.value(to_whole(v)?)),
-    whole("System.UInt64", &["ulong"], |v| Width::UInt64.value(to_whole(v)?)),
+    integer_class("System.SByte", &["sbyte"], |v| Width::SByte.value(to_whole(v)?)),
+    integer_class("System.Byte", &["byte"], |v| Width::Byte.value(to_whole(v)?)),
+    integer_class("System.Int16", &["short"], |v| Width::Int16.value(to_whole(v)?)),
+    integer_class("System.UInt16", &["ushort"], |v| Width::UInt16.value(to_whole(v)?)),
+    integer_class("System.Int32", &["int"], |v| Width::Int32.value(to_whole(v)?)),
+    integer_class("System.UInt32", &["uint"], |v| Width::UInt32.value(to_whole(v)?)),
+    integer_class("System.Int64", &["long"], |v| Width::Int64.value(to_whole(v)?)),
+    integer_class("System.UInt64", &["ulong"], |v| Width::UInt64.value(to_whole(v)?)),
     Class {
         short: &["float"],
         cast: |v| Some(Value::Single(float(v)? as f32)),
@@ -34,7 +34,7 @@ pub(super) static ALL: [Class; 11] = [
     Class { short: &["decimal"], cast: decimal, statics: OF_DECIMALS, ..Class::new("System.Decimal") },
 ];
 
-const fn whole(
+const fn integer_class(
     name: &'static str,
     short: &'static [&'static str],
     cast: fn(&Value) -> Option<Value>,
@@ -142,7 +142,7 @@ fn refusal(class: &Class, value: &Value) -> ErrorRecord {
     };
     let cause = match (to_typed(value), value) {
         (Some(_), _) => failure("System.OverflowException", too_large(class)),
-        (None, Value::Str(text)) => failure("System.FormatException", malformed(text)),
+        (None, Value::Str(text)) => failure("System.FormatException", bad_format_message(text)),
         (None, _) => return impossible(value, class.name),
     };
     failed(id, value, class.name, cause)
@@ -157,7 +157,7 @@ pub(super) fn too_large(class: &Class) -> String {
     format!("Value was either too large or too small for {article} {name}.")
 }
 
-fn malformed(text: &str) -> String {
+fn bad_format_message(text: &str) -> String {
     format!("The input string '{text}' was not in a correct format.")
 }
 
@@ -177,7 +177,7 @@ pub(super) fn parse(call: &Call<'_>, class: &Class) -> Outcome {
         ungrouped(&text).is_some_and(|text| text.parse::<f64>().is_ok())
     };
     if !is_number {
-        return Err(call.throws("System.FormatException", malformed(&text)));
+        return Err(call.throws("System.FormatException", bad_format_message(&text)));
     }
     (class.cast)(&text.into()).ok_or_else(|| call.throws("System.OverflowException", too_large(class)))
 }

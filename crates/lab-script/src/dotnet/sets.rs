@@ -29,18 +29,26 @@ const STATICS: &[Method] = &[method("new", 0, 2, |c| {
 
 const METHODS: &[Method] = &[
     method("Add", 1, 1, |c| add(this(c)?, c.cast_argument(0, "item", 0)?, c.meter).map(Value::Bool)),
-    method("Contains", 1, 1, |c| Ok(has(this(c)?, &c.cast_argument(0, "item", 0)?, c.meter)?.into())),
+    method("Contains", 1, 1, |c| {
+        Ok(contains_item(this(c)?, &c.cast_argument(0, "item", 0)?, c.meter)?.into())
+    }),
     method("Remove", 1, 1, remove),
     method("ExceptWith", 1, 1, |c| retain(c, &[Side::Ours])),
     method("IntersectWith", 1, 1, |c| retain(c, &[Side::Both])),
     method("SymmetricExceptWith", 1, 1, |c| retain(c, &[Side::Ours, Side::Theirs])),
     method("UnionWith", 1, 1, |c| retain(c, &[Side::Ours, Side::Both, Side::Theirs])),
-    method("IsProperSubsetOf", 1, 1, |c| Ok((!any(c, Side::Ours)? && any(c, Side::Theirs)?).into())),
-    method("IsProperSupersetOf", 1, 1, |c| Ok((any(c, Side::Ours)? && !any(c, Side::Theirs)?).into())),
-    method("IsSubsetOf", 1, 1, |c| Ok((!any(c, Side::Ours)?).into())),
-    method("IsSupersetOf", 1, 1, |c| Ok((!any(c, Side::Theirs)?).into())),
-    method("Overlaps", 1, 1, |c| any(c, Side::Both).map(Value::Bool)),
-    method("SetEquals", 1, 1, |c| Ok((!any(c, Side::Ours)? && !any(c, Side::Theirs)?).into())),
+    method("IsProperSubsetOf", 1, 1, |c| {
+        Ok((!has_item_on_side(c, Side::Ours)? && has_item_on_side(c, Side::Theirs)?).into())
+    }),
+    method("IsProperSupersetOf", 1, 1, |c| {
+        Ok((has_item_on_side(c, Side::Ours)? && !has_item_on_side(c, Side::Theirs)?).into())
+    }),
+    method("IsSubsetOf", 1, 1, |c| Ok((!has_item_on_side(c, Side::Ours)?).into())),
+    method("IsSupersetOf", 1, 1, |c| Ok((!has_item_on_side(c, Side::Theirs)?).into())),
+    method("Overlaps", 1, 1, |c| has_item_on_side(c, Side::Both).map(Value::Bool)),
+    method("SetEquals", 1, 1, |c| {
+        Ok((!has_item_on_side(c, Side::Ours)? && !has_item_on_side(c, Side::Theirs)?).into())
+    }),
 ];
 
 /// Which of two sets have an item.
@@ -70,13 +78,13 @@ pub(super) fn filled(
     Ok(set)
 }
 
-fn has(set: &Shared<List>, item: &Value, meter: &mut Meter) -> Outcome<bool> {
+fn contains_item(set: &Shared<List>, item: &Value, meter: &mut Meter) -> Outcome<bool> {
     maps::charge_key(item, meter)?;
     Ok(set.borrow().keys.as_ref().is_some_and(|keys| keys.get(item).is_some()))
 }
 
 fn add(set: &Shared<List>, item: Value, meter: &mut Meter) -> Outcome<bool> {
-    if has(set, &item, meter)? {
+    if contains_item(set, &item, meter)? {
         return Ok(false);
     }
     let at = match &*set.borrow() {
@@ -110,17 +118,20 @@ fn sides(call: &mut Call<'_>) -> Outcome<Vec<(Side, Value)>> {
     let theirs = filled(&call.owner(), &operands(&call.arg(0), call.meter)?, is_case_sensitive, call.meter)?;
     let mut all = Vec::new();
     for item in &ours.borrow().items {
-        all.push((if has(&theirs, item, call.meter)? { Side::Both } else { Side::Ours }, item.clone()));
+        all.push((
+            if contains_item(&theirs, item, call.meter)? { Side::Both } else { Side::Ours },
+            item.clone(),
+        ));
     }
     for item in &theirs.borrow().items {
-        if !has(ours, item, call.meter)? {
+        if !contains_item(ours, item, call.meter)? {
             all.push((Side::Theirs, item.clone()));
         }
     }
     Ok(all)
 }
 
-fn any(call: &mut Call<'_>, wanted: Side) -> Outcome<bool> {
+fn has_item_on_side(call: &mut Call<'_>, wanted: Side) -> Outcome<bool> {
     Ok(sides(call)?.iter().any(|(side, _)| *side == wanted))
 }
 

@@ -54,11 +54,11 @@ impl Type {
             plain(name).or_else(|| namespaces.iter().find_map(|space| plain(&format!("{space}.{name}"))))
         };
         let is_modest = name.matches('[').count() <= MAX_BRACKETS;
-        is_modest.then(|| composed(name, &within)).flatten().ok_or_else(|| not_found(name))
+        is_modest.then(|| parse_composite_type(name, &within)).flatten().ok_or_else(|| not_found(name))
     }
 
     pub fn known(name: &str) -> Type {
-        composed(name, &built_in).unwrap_or_else(|| Type::of_objects(name))
+        parse_composite_type(name, &built_in).unwrap_or_else(|| Type::of_objects(name))
     }
 
     /// A type given as a value or by its name.
@@ -337,23 +337,23 @@ fn names_of_objects() -> impl Iterator<Item = &'static str> {
     BY_NAME.iter().copied().chain(scripted::class_names()).chain(exceptions::names())
 }
 
-fn composed(name: &str, plain: &dyn Fn(&str) -> Option<Type>) -> Option<Type> {
+fn parse_composite_type(name: &str, plain: &dyn Fn(&str) -> Option<Type>) -> Option<Type> {
     let name = name.trim();
     if let Some(item) = name.strip_suffix("[]") {
-        return composed(item, plain).map(Type::array);
+        return parse_composite_type(item, plain).map(Type::array);
     }
     let Some((outer, inner)) = name.strip_suffix(']').and_then(|name| name.split_once('[')) else {
         return plain(name);
     };
     if outer.is_empty() {
-        return composed(inner, plain);
+        return parse_composite_type(inner, plain);
     }
     let mut depth = 0;
     let names = inner.split(|c| {
         depth += i32::from(c == '[') - i32::from(c == ']');
         c == ',' && depth == 0
     });
-    let arguments: Vec<Type> = names.map(|name| composed(name, plain)).collect::<Option<_>>()?;
+    let arguments: Vec<Type> = names.map(|name| parse_composite_type(name, plain)).collect::<Option<_>>()?;
     // A block serves as any delegate.
     if ["Action", "Comparison", "Func", "Predicate"]
         .iter()

@@ -18,7 +18,7 @@ const MAX_ERROR_COUNT: usize = 256;
 
 /// `$_` in a `catch`.
 pub(crate) fn record(error: &ErrorRecord) -> Value {
-    let Thrown { exception, target } = thrown(error);
+    let Thrown { exception, target } = to_thrown(error);
     let reason = exception.type_name().rsplit('.').next().unwrap_or_default().to_owned();
     let origin = error.origin.clone().unwrap_or_default();
     let command = origin.command.map(|name| {
@@ -72,7 +72,7 @@ pub(super) fn line_around(source: &str, at: usize) -> &str {
         .map_or("", |(before, after)| &source[at - bytes(before.chars().rev())..at + bytes(after.chars())])
 }
 
-fn thrown(error: &ErrorRecord) -> Thrown {
+fn to_thrown(error: &ErrorRecord) -> Thrown {
     let plain =
         || Thrown { exception: dotnet::exception(RUNTIME, &error.message, Value::Null), target: Value::Null };
     error.thrown.as_deref().cloned().unwrap_or_else(plain)
@@ -103,7 +103,7 @@ pub(crate) fn error_from(value: &Value) -> ErrorRecord {
 
 /// An error with the id, category and target that a script gives it.
 pub(crate) fn with_details(error: ErrorRecord, id: String, category: &Value, target: Value) -> ErrorRecord {
-    let thrown = Some(Rc::new(Thrown { target, ..thrown(&error) }));
+    let thrown = Some(Rc::new(Thrown { target, ..to_thrown(&error) }));
     ErrorRecord { id: id.into(), category: Category::named(&category.to_string()), thrown, ..error }
 }
 
@@ -216,7 +216,7 @@ impl Machine {
         if handlers.is_empty() || is_limit(error) {
             return Ok(None);
         }
-        let Thrown { exception, target } = thrown(error);
+        let Thrown { exception, target } = to_thrown(error);
         let inner = if exception.type_name().starts_with("System.Management.") {
             exception.member("InnerException")
         } else {

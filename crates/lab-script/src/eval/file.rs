@@ -61,12 +61,12 @@ fn argument(text: &str) -> Argument {
         (name, value) => Argument::Named {
             name: name.into(),
             span: START,
-            value: value.map(|text| raw(truth(text).map_or_else(|| text.into(), Value::Bool))),
+            value: value.map(|text| raw(parse_bool(text).map_or_else(|| text.into(), Value::Bool))),
         },
     }
 }
 
-fn truth(text: &str) -> Option<bool> {
+fn parse_bool(text: &str) -> Option<bool> {
     let word = text.strip_prefix('$').unwrap_or(text);
     (same_name(word, "true") || same_name(word, "false")).then(|| same_name(word, "true"))
 }
@@ -93,7 +93,7 @@ impl Parameter {
     fn value_of_argument(&self, text: &str) -> Value {
         let is_truth =
             self.is_switch() || self.of.as_ref().is_some_and(|of| of.to_lowercase().contains("bool"));
-        match (truth(text), text) {
+        match (parse_bool(text), text) {
             (Some(truth), _) if is_truth || self.of.is_none() && text.starts_with('$') => truth.into(),
             (_, "0" | "1") if is_truth => (text == "1").into(),
             _ => text.into(),

@@ -52,7 +52,7 @@ impl Machine {
             return Ok(line);
         }
         self.continue_without_answer(prompt, MAX_REPEATS)?;
-        let text = format!("No input is left, so the answer to {} is empty.", quoted(prompt));
+        let text = format!("No input is left, so the answer to {} is empty.", quote_prompt(prompt));
         self.print(Message { stream: Stream::Warning, text, ends_line: true });
         Ok(String::new())
     }
@@ -69,7 +69,7 @@ impl Machine {
     fn continue_without_answer(&mut self, prompt: &str, max_repeats: usize) -> Result<(), ErrorRecord> {
         let repeats = self.unanswered.iter().filter(|asked| *asked == prompt).count();
         if repeats >= max_repeats || self.unanswered.len() >= MAX_UNANSWERED {
-            let message = format!("The script keeps asking {}, but no input is left.", quoted(prompt));
+            let message = format!("The script keeps asking {}, but no input is left.", quote_prompt(prompt));
             return Err(ErrorRecord::mistake(Category::LimitsExceeded, "EndOfInput", message).hint(
                 "Provide one line of input for each question, including the choice that exits a menu.",
             ));
@@ -78,13 +78,13 @@ impl Machine {
         if self.state.has_prompts {
             return Ok(());
         }
-        Err(invalid("CannotPrompt", format!("The console cannot ask {} here.", quoted(prompt)))
+        Err(invalid("CannotPrompt", format!("The console cannot ask {} here.", quote_prompt(prompt)))
             .hint("Put the answer into a variable."))
     }
 }
 
 /// A prompt as a part of a sentence.
-fn quoted(prompt: &str) -> String {
+fn quote_prompt(prompt: &str) -> String {
     match prompt.trim().trim_end_matches(':') {
         "" => "its question".to_owned(),
         words => format!("'{words}'"),

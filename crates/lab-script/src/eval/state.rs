@@ -178,7 +178,7 @@ impl State {
         for (name, value) in [("true", true.into()), ("false", false.into()), ("null", Value::Null)] {
             global.put(Slot { is_constant: true, ..Slot::new(name, value) });
         }
-        VARIABLES.iter().for_each(|(name, value)| _ = global.put(automatic(name, value)));
+        VARIABLES.iter().for_each(|(name, value)| _ = global.put(preference_variable(name, value)));
         global.define("Error", Value::List(self.errors.clone()));
         global.define("WhatIfPreference", false.into());
         global.define("PSDefaultParameterValues", Map::new().into());
@@ -314,7 +314,7 @@ pub(super) fn array_list(items: Vec<Value>) -> Shared<List> {
 }
 
 /// A preference variable has its enumeration as its type, so a misspelt word is refused when it is assigned.
-fn automatic(name: &str, text: &str) -> Slot {
+fn preference_variable(name: &str, text: &str) -> Slot {
     let words = match name {
         "ConfirmPreference" => &CONFIRM_IMPACT,
         _ if name.ends_with("Preference") => &ACTION_PREFERENCE,

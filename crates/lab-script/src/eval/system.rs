@@ -338,7 +338,7 @@ impl Machine {
         let files = self.state.session.files.at(self.state.host.now());
         let text = match (lower, rest.first()) {
             ("readalltext" | "readalllines", _) => {
-                let text = files.read_as(path, encoding).map_err(unreadable)?;
+                let text = files.read_as(path, encoding).map_err(file_not_found_error)?;
                 self.meter.text(text.len())?;
                 self.meter.charge(text.lines().count() as u64)?;
                 return Ok(Some(if lower == "readalltext" {
@@ -361,7 +361,7 @@ impl Machine {
     }
 }
 
-fn unreadable(error: ErrorRecord) -> ErrorRecord {
+fn file_not_found_error(error: ErrorRecord) -> ErrorRecord {
     thrown_by_method(error.exception("System.IO.FileNotFoundException"))
 }
 

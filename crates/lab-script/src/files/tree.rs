@@ -131,7 +131,7 @@ impl Tree<'_> {
             return Ok(self.files.find(&full));
         };
         let mut all =
-            merged(&full, self.folder_of_share(&full), self.files.find(&self.on_drive(&full)), hosted);
+            merge_entries(&full, self.folder_of_share(&full), self.files.find(&self.on_drive(&full)), hosted);
         let root = || Entry {
             path: full.as_str().into(),
             content: Content::Folder,
@@ -154,7 +154,7 @@ impl Tree<'_> {
         };
         let (top, all) = (
             key(&full),
-            merged(
+            merge_entries(
                 &full,
                 self.folder_of_share(&full),
                 self.files.below(&self.on_drive(&full), depth, shows_hidden)?,
@@ -260,7 +260,7 @@ impl Tree<'_> {
 }
 
 /// The entries of both sides by their keys, spelled from the same root as `full`, with the folders between.
-fn merged(
+fn merge_entries(
     full: &str,
     shared: Option<String>,
     own: impl IntoIterator<Item = Entry>,

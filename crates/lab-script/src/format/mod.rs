@@ -29,10 +29,10 @@ const CUT_OFF: &str = "… (the rest is too long to show)";
 
 /// The lines a console prints for these values, without blank lines before the first table and after the last.
 pub fn render(values: &[Value], width: usize) -> Vec<String> {
-    trimmed(printed(values, width).lines())
+    trim_blank_lines(print_values(values, width).lines())
 }
 
-fn trimmed(mut pieces: Vec<Piece>) -> Vec<String> {
+fn trim_blank_lines(mut pieces: Vec<Piece>) -> Vec<String> {
     while matches!(pieces.last(), Some(Piece::Gap)) {
         pieces.pop();
     }
@@ -45,7 +45,7 @@ pub(crate) fn render_spaced(
     width: usize,
     meter: &mut Meter,
 ) -> Result<Vec<String>, ErrorRecord> {
-    let mut printer = printed(values, width);
+    let mut printer = print_values(values, width);
     printer.charge(meter)?;
     let mut lines = printer.lines();
     // The console prints the host's objects without them.
@@ -59,7 +59,7 @@ pub(crate) fn render_spaced(
     Ok(lines.into_iter().map(Piece::into_line).collect())
 }
 
-fn printed(mut values: &[Value], width: usize) -> Printer {
+fn print_values(mut values: &[Value], width: usize) -> Printer {
     let mut printer = Printer::default();
     printer.set_width(width);
     while !values.is_empty() && !printer.is_full() {

@@ -94,14 +94,14 @@ impl Report {
             }
             Layout::List => group.iter().enumerate().all(|(at, entry)| {
                 let follows_object = matches!(group[..at].last(), Some(Entry::Properties(_)));
-                (!follows_object || write(String::new())) && listed(entry, width).all(&mut *write)
+                (!follows_object || write(String::new())) && format_list(entry, width).all(&mut *write)
             }),
-            Layout::Wide(columns) => wide(group, *columns, width).all(write),
+            Layout::Wide(columns) => format_wide(group, *columns, width).all(write),
         }
     }
 }
 
-fn listed(entry: &Entry, width: usize) -> Lines<'_> {
+fn format_list(entry: &Entry, width: usize) -> Lines<'_> {
     match entry {
         Entry::Properties(properties) => Box::new(list_lines(properties, width)),
         other => Box::new(std::iter::once(text_of(other).to_string())),
@@ -116,7 +116,7 @@ fn text_of(entry: &Entry) -> &str {
 }
 
 /// The columns share the width; those on the left get what is left over.
-fn wide(entries: &[Entry], columns: Option<usize>, width: usize) -> impl Iterator<Item = String> {
+fn format_wide(entries: &[Entry], columns: Option<usize>, width: usize) -> impl Iterator<Item = String> {
     let longest = entries.iter().map(|entry| length(text_of(entry))).max().unwrap_or(0);
     let columns = columns.unwrap_or((width + 1) / (longest + 1)).clamp(1, width.div_ceil(2));
     let room = width + 1 - columns;

@@ -8,7 +8,7 @@ use crate::meter::Meter;
 use crate::value::number::to_whole;
 use crate::value::{Value, Width};
 
-fn whole(op: BinaryOp, value: &Value) -> Result<(Width, i128), ErrorRecord> {
+fn integer_operand(op: BinaryOp, value: &Value) -> Result<(Width, i128), ErrorRecord> {
     let number = number(op, value, &Value::Null)?;
     let rounded = || {
         let bits = to_whole(&number)?;
@@ -19,7 +19,7 @@ fn whole(op: BinaryOp, value: &Value) -> Result<(Width, i128), ErrorRecord> {
 }
 
 /// Flags stay flags.
-fn like(operand: &Value, width: Width, bits: i128) -> Value {
+fn result_with_type_of(operand: &Value, width: Width, bits: i128) -> Value {
     match operand {
         Value::Word(word) => word.of.value(bits as i64),
         _ => width.wrapped(bits),
@@ -32,26 +32,26 @@ pub(super) fn combine(
     right: &Value,
     meter: &mut Meter,
 ) -> Result<Value, ErrorRecord> {
-    let a = whole(op, left)?;
+    let a = integer_operand(op, left)?;
     let b = match (left, right) {
-        (Value::Word(_), Value::Str(_)) => whole(op, &Type::of(left).cast(right, meter)?)?,
-        _ => whole(op, right)?,
+        (Value::Word(_), Value::Str(_)) => integer_operand(op, &Type::of(left).cast(right, meter)?)?,
+        _ => integer_operand(op, right)?,
     };
     let bits = match op {
         BinaryOp::BitAnd => a.1 & b.1,
         BinaryOp::BitOr => a.1 | b.1,
         _ => a.1 ^ b.1,
     };
-    Ok(like(left, common_width(a, b), bits))
+    Ok(result_with_type_of(left, common_width(a, b), bits))
 }
 
 pub(super) fn shift(op: BinaryOp, left: &Value, right: &Value) -> Result<Value, ErrorRecord> {
-    let (width, bits) = whole(op, left)?;
+    let (width, bits) = integer_operand(op, left)?;
     let by = numbers::int32(right)? & i64::from(width.bits().max(32) - 1);
     Ok(width.wrapped(if op == BinaryOp::ShiftLeft { bits << by } else { bits >> by }))
 }
 
 pub(super) fn invert(value: &Value) -> Result<Value, ErrorRecord> {
-    let (width, bits) = whole(BinaryOp::Subtract, value)?;
-    Ok(like(value, width.max(Width::Int32), !bits))
+    let (width, bits) = integer_operand(BinaryOp::Subtract, value)?;
+    Ok(result_with_type_of(value, width.max(Width::Int32), !bits))
 }

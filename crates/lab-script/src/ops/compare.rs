@@ -28,13 +28,13 @@ pub(super) fn compare(
             let mut kept = Vec::new();
             for item in &list.borrow().items {
                 meter.charge(1)?;
-                if holds(op, case, item, right, meter)? {
+                if evaluate_comparison(op, case, item, right, meter)? {
                     kept.push(item.clone());
                 }
             }
             return Ok(Value::list(kept));
         }
-        _ => holds(op, case, left, right, meter)?,
+        _ => evaluate_comparison(op, case, left, right, meter)?,
     };
     Ok(truth.into())
 }
@@ -48,7 +48,9 @@ pub(crate) fn comparison_cost(left: &Value, right: &Value) -> u64 {
 }
 
 fn contains(list: &Value, wanted: &Value, case: Case, meter: &mut Meter) -> Result<bool, ErrorRecord> {
-    let Value::List(list) = list else { return holds(Comparison::Eq, case, list, wanted, meter) };
+    let Value::List(list) = list else {
+        return evaluate_comparison(Comparison::Eq, case, list, wanted, meter);
+    };
     for (at, item) in list.borrow().items.iter().enumerate() {
         meter.charge(u64::from(at % 4 == 3) + comparison_cost(item, wanted))?;
         if equal(item, wanted, case) {
@@ -72,7 +74,7 @@ pub(super) fn accepts(op: Comparison, order: Ordering) -> Option<bool> {
     })
 }
 
-fn holds(
+fn evaluate_comparison(
     op: Comparison,
     case: Case,
     left: &Value,
@@ -94,12 +96,12 @@ fn holds(
             Some(order) => accepts(op, order) == Some(true),
             // One of them is NaN.
             None if left.is_number() && right.is_number() => false,
-            None => return Err(incomparable(left, right, meter)),
+            None => return Err(incomparable_error(left, right, meter)),
         },
     })
 }
 
-fn incomparable(left: &Value, right: &Value, meter: &mut Meter) -> ErrorRecord {
+fn incomparable_error(left: &Value, right: &Value, meter: &mut Meter) -> ErrorRecord {
     let has_order = !matches!(left, Value::List(_) | Value::Map(_) | Value::Object(_) | Value::Block(_));
     let message = match Type::of(left).cast(right, meter) {
         Err(why) if left.is_number() && right.as_str().is_some() => return why,

@@ -9,7 +9,7 @@ use crate::value::short_text;
 use crate::{Category, ErrorRecord, Value};
 
 pub(crate) fn format_text(format: &str, values: &[Value], meter: &mut Meter) -> Result<Value, ErrorRecord> {
-    composite(format, values, &EN_US, meter).map(Value::from).map_err(|mut error| {
+    format_composite(format, values, &EN_US, meter).map(Value::from).map_err(|mut error| {
         if error.category == Category::LimitsExceeded {
             return error;
         }
@@ -23,18 +23,18 @@ pub(crate) fn format_arguments(call: &mut Call<'_>) -> Result<String, ErrorRecor
     let culture = Culture::first_in(&call.args[..1]);
     let at = usize::from(culture.is_some());
     let values = call.spread(at + 1)?;
-    composite(&call.text(at), &values, culture.unwrap_or(&EN_US), call.meter)
-        .map_err(|error| thrown(error, call))
+    format_composite(&call.text(at), &values, culture.unwrap_or(&EN_US), call.meter)
+        .map_err(|error| as_method_error(error, call))
 }
 
 /// `ToString`, with a format, a culture, both or neither.
 pub(crate) fn to_string(call: &mut Call<'_>) -> Result<Value, ErrorRecord> {
     let format = if call.arg(0).native::<&Culture>().is_some() { String::new() } else { call.read(0)? };
     let text = formatted_in(call.this, &format, Culture::first_in(call.args).unwrap_or(&EN_US));
-    charged_text(text.map_err(|error| thrown(error, call))?, call)
+    charged_text(text.map_err(|error| as_method_error(error, call))?, call)
 }
 
-fn thrown(error: ErrorRecord, call: &Call<'_>) -> ErrorRecord {
+fn as_method_error(error: ErrorRecord, call: &Call<'_>) -> ErrorRecord {
     match error.category {
         Category::LimitsExceeded => error,
         _ => ErrorRecord { hint: error.hint, ..call.throws(FORMAT_EXCEPTION, error.message) },
@@ -49,16 +49,16 @@ pub(crate) fn formatted(value: &Value, format: &str) -> Result<String, ErrorReco
 const MALFORMED: &str = "Input string was not in a correct format.";
 const PLACES: &str = "Placeholders are written {0}, {1,8} or {0:N2}, and are numbered from 0. For a literal brace, write it twice.";
 
-fn mistake(message: impl Into<String>) -> ErrorRecord {
+fn format_error(message: impl Into<String>) -> ErrorRecord {
     ErrorRecord::mistake(Category::InvalidOperation, "FormatError", message).exception(FORMAT_EXCEPTION)
 }
 
 fn formatted_in(value: &Value, format: &str, culture: &Culture) -> Result<String, ErrorRecord> {
-    let invalid = || mistake("Format specifier was invalid.");
+    let invalid = || format_error("Format specifier was invalid.");
     match value {
-        Value::Date(date) => write::date(*date, format, culture).ok_or_else(|| mistake(MALFORMED)),
+        Value::Date(date) => write::date(*date, format, culture).ok_or_else(|| format_error(MALFORMED)),
         Value::Duration(span) => write::span(*span, format).ok_or_else(|| {
-            mistake(MALFORMED).hint(r"The format of a time span escapes its separators: hh\:mm\:ss.")
+            format_error(MALFORMED).hint(r"The format of a time span escapes its separators: hh\:mm\:ss.")
         }),
         Value::Word(word) => match format {
             "" | "G" | "g" | "F" | "f" => Ok(word.to_string()),
@@ -73,7 +73,7 @@ fn formatted_in(value: &Value, format: &str, culture: &Culture) -> Result<String
     }
 }
 
-fn composite(
+fn format_composite(
     format: &str,
     values: &[Value],
     culture: &Culture,
@@ -82,7 +82,7 @@ fn composite(
     meter.text(format.len())?;
     let malformed = |rest: &str, why: &str| {
         let offset = format.len() - rest.len();
-        mistake(format!("{MALFORMED} Failure to parse near offset {offset}. {why}")).hint(PLACES)
+        format_error(format!("{MALFORMED} Failure to parse near offset {offset}. {why}")).hint(PLACES)
     };
     let (mut out, mut rest) = (String::new(), format);
     while let Some(at) = rest.find(['{', '}']) {
@@ -122,7 +122,7 @@ impl Place<'_> {
 
     fn filled(&self, values: &[Value], culture: &Culture, meter: &mut Meter) -> Result<String, ErrorRecord> {
         const MISSING: &str = "Index (zero based) must be greater than or equal to zero and less than the size of the argument list.";
-        let value = values.get(self.index as usize).ok_or_else(|| mistake(MISSING).hint(PLACES))?;
+        let value = values.get(self.index as usize).ok_or_else(|| format_error(MISSING).hint(PLACES))?;
         let text = formatted_in(value, self.format, culture)?;
         let blanks = (self.width.unsigned_abs() as usize).saturating_sub(text.chars().count());
         meter.charge(1)?;

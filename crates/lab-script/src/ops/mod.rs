@@ -25,7 +25,7 @@ use crate::value::Value;
 /// Any operator with two operands. The evaluator handles short circuits, `$Matches` and blocks as operands.
 pub fn binary(op: BinaryOp, left: &Value, right: &Value, meter: &mut Meter) -> Result<Value, ErrorRecord> {
     if let (Value::Int(a), Value::Int(b)) = (left, right)
-        && let Some(result) = quick(op, *a, *b)
+        && let Some(result) = int32_fast_path(op, *a, *b)
     {
         return Ok(result);
     }
@@ -61,7 +61,7 @@ pub fn binary(op: BinaryOp, left: &Value, right: &Value, meter: &mut Meter) -> R
 
 /// The fast path for loops: Int32 with Int32, where nothing overflows.
 #[inline]
-fn quick(op: BinaryOp, a: i64, b: i64) -> Option<Value> {
+fn int32_fast_path(op: BinaryOp, a: i64, b: i64) -> Option<Value> {
     let (a, b) = (i32::try_from(a).ok()?, i32::try_from(b).ok()?);
     let number = match op {
         BinaryOp::Add => a.checked_add(b)?,

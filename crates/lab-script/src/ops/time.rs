@@ -17,7 +17,7 @@ pub(super) fn arithmetic(op: BinaryOp, left: &Value, right: &Value) -> Result<Va
         (BinaryOp::Add | BinaryOp::Subtract, Value::Date(date), _) => {
             // Beside a date a plain number counts ticks, as in PowerShell; beside a span it counts seconds.
             let span = (time::TIME_SPAN.cast)(right);
-            moved(*date, sign * nanos(span.as_ref().unwrap_or(right))? / 100)
+            add_ticks(*date, sign * nanos(span.as_ref().unwrap_or(right))? / 100)
         }
         (BinaryOp::Add | BinaryOp::Subtract, ..) => span(nanos(left)? + sign * nanos(right)?),
         (BinaryOp::Divide, Value::Duration(a), Value::Duration(b)) => Ok((a.seconds() / b.seconds()).into()),
@@ -30,7 +30,7 @@ pub(super) fn arithmetic(op: BinaryOp, left: &Value, right: &Value) -> Result<Va
     }
 }
 
-fn moved(date: DateTime, ticks: i128) -> Result<Value, ErrorRecord> {
+fn add_ticks(date: DateTime, ticks: i128) -> Result<Value, ErrorRecord> {
     match i64::try_from(ticks).ok().and_then(|ticks| date.plus(ticks)) {
         Some(date) => Ok(Value::Date(date)),
         None => Err(failure(

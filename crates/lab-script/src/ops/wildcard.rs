@@ -19,10 +19,10 @@ pub fn like(text: &str, pattern: &str, case: Case, meter: &mut Meter) -> Result<
         Case::Sensitive => s.to_string(),
     };
     let text: Vec<char> = fold(text).chars().collect();
-    Ok(fits(&text, &globs(&fold(pattern))))
+    Ok(matches_globs(&text, &parse_pattern(&fold(pattern))))
 }
 
-fn globs(pattern: &str) -> Vec<Glob> {
+fn parse_pattern(pattern: &str) -> Vec<Glob> {
     let chars: Vec<char> = pattern.chars().collect();
     let mut globs = Vec::new();
     let mut at = 0;
@@ -30,7 +30,7 @@ fn globs(pattern: &str) -> Vec<Glob> {
         let (glob, used) = match chars[at] {
             '*' => (Glob::Any, 1),
             '?' => (Glob::One, 1),
-            '[' => set(&chars[at..]).unwrap_or((Glob::Exactly('['), 1)),
+            '[' => parse_character_set(&chars[at..]).unwrap_or((Glob::Exactly('['), 1)),
             '`' if at + 1 < chars.len() => (Glob::Exactly(chars[at + 1]), 2),
             c => (Glob::Exactly(c), 1),
         };
@@ -40,7 +40,7 @@ fn globs(pattern: &str) -> Vec<Glob> {
     globs
 }
 
-fn set(chars: &[char]) -> Option<(Glob, usize)> {
+fn parse_character_set(chars: &[char]) -> Option<(Glob, usize)> {
     let end = chars.iter().position(|c| *c == ']').filter(|end| *end > 1)?;
     let mut ranges = Vec::new();
     let mut at = 1;
@@ -57,7 +57,7 @@ fn set(chars: &[char]) -> Option<(Glob, usize)> {
 }
 
 /// On a mismatch only the last `*` takes one more character: earlier ones need not be tried again.
-fn fits(text: &[char], globs: &[Glob]) -> bool {
+fn matches_globs(text: &[char], globs: &[Glob]) -> bool {
     let (mut t, mut g) = (0, 0);
     let mut star: Option<(usize, usize)> = None;
     while t < text.len() {
@@ -66,7 +66,7 @@ fn fits(text: &[char], globs: &[Glob]) -> bool {
                 star = Some((g, t));
                 g += 1;
             }
-            Some(glob) if takes(glob, text[t]) => {
+            Some(glob) if matches_character(glob, text[t]) => {
                 t += 1;
                 g += 1;
             }
@@ -82,7 +82,7 @@ fn fits(text: &[char], globs: &[Glob]) -> bool {
     globs[g..].iter().all(|glob| matches!(glob, Glob::Any))
 }
 
-fn takes(glob: &Glob, c: char) -> bool {
+fn matches_character(glob: &Glob, c: char) -> bool {
     match glob {
         Glob::Any => false,
         Glob::One => true,

@@ -53,7 +53,8 @@ impl Parser<'_> {
             let start = self.scan.mark();
             let Some(op) = self.operator(least)? else { return Ok(left) };
             self.expect_operand(self.scan.text_from(start))?;
-            left = joined(left, op, self.nested(|parser| parser.chain(level_of(op) + 1, takes_commas))?);
+            left =
+                join_operands(left, op, self.nested(|parser| parser.chain(level_of(op) + 1, takes_commas))?);
         }
     }
 
@@ -107,7 +108,7 @@ impl Parser<'_> {
     fn prefixed(&mut self) -> Parsed<Expr> {
         let start = self.scan.mark();
         let kind = if let Some(by) = self.increment() {
-            incremented(self.operand(self.scan.text_from(start))?, by, true)?
+            increment_expression(self.operand(self.scan.text_from(start))?, by, true)?
         } else {
             let op = self.unary_operator().ok_or_else(|| self.unexpected())?;
             ExprKind::Unary(op, self.operand(self.scan.text_from(start))?)
@@ -159,7 +160,7 @@ impl Parser<'_> {
         };
         Ok(Expr {
             span: value.span.to(self.scan.span_from(end)),
-            kind: incremented(Box::new(value), by, false)?,
+            kind: increment_expression(Box::new(value), by, false)?,
         })
     }
 
@@ -288,7 +289,7 @@ impl Parser<'_> {
     }
 }
 
-fn joined(mut left: Expr, op: BinaryOp, right: Expr) -> Expr {
+fn join_operands(mut left: Expr, op: BinaryOp, right: Expr) -> Expr {
     let span = left.span.to(right.span);
     match &mut left.kind {
         ExprKind::Chain(_, rest)
@@ -301,7 +302,7 @@ fn joined(mut left: Expr, op: BinaryOp, right: Expr) -> Expr {
     }
 }
 
-fn incremented(target: Box<Expr>, by: i64, is_prefix: bool) -> Parsed<ExprKind> {
+fn increment_expression(target: Box<Expr>, by: i64, is_prefix: bool) -> Parsed<ExprKind> {
     if is_target(&target) {
         return Ok(ExprKind::Increment { target, by, is_prefix });
     }

@@ -18,7 +18,7 @@ pub fn without_prompts<'t>(
     is_own: &dyn Fn(&str) -> bool,
 ) -> Cow<'t, str> {
     let mut lines = text.split_inclusive(LINE_ENDS).peekable();
-    let has_no_prompt = |line: &&str| prompt(line).is_none();
+    let has_no_prompt = |line: &&str| strip_prompt(line).is_none();
     let head = &text[..std::iter::from_fn(|| lines.next_if(has_no_prompt)).map(str::len).sum()];
     // A prompt inside a comment or a string, as in the help of a function, belongs to the script.
     if lines.peek().is_none()
@@ -30,9 +30,9 @@ pub fn without_prompts<'t>(
     let mut commands = head.to_string();
     while let Some(first) = lines.next() {
         let mut exchange = String::new();
-        append_tail(&mut exchange, first, prompt(first).unwrap_or(first));
+        append_tail(&mut exchange, first, strip_prompt(first).unwrap_or(first));
         while let Some(line) = lines.next_if(has_no_prompt) {
-            append_tail(&mut exchange, line, continued(line));
+            append_tail(&mut exchange, line, strip_continuation_prompt(line));
         }
         let (command, answer) = exchange.split_at(command_length(&exchange));
         commands.push_str(command);
@@ -68,7 +68,7 @@ fn append_tail(text: &mut String, line: &str, tail: &str) {
 }
 
 /// The text after the prompt of a line, if it has one: `PS>`, `PS C:\> `, `[N1]: PS C:\Users> `.
-fn prompt(line: &str) -> Option<&str> {
+fn strip_prompt(line: &str) -> Option<&str> {
     let line = line.trim_start();
     let local = match line.strip_prefix('[').and_then(|rest| rest.split_once("]: ")) {
         Some((_, rest)) => rest,
@@ -92,7 +92,7 @@ fn command_length(text: &str) -> usize {
 }
 
 /// A further line of a command, without the `>>` that a console puts before it.
-fn continued(line: &str) -> &str {
+fn strip_continuation_prompt(line: &str) -> &str {
     line.trim_start().strip_prefix(">>").unwrap_or(line)
 }
 

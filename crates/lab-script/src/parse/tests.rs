@@ -109,7 +109,7 @@ fn parsing_work_is_linear_in_script_length() {
 }
 
 #[test]
-fn nesting_limit_is_generous_and_fits_the_browser_stack() {
+fn nesting_up_to_the_limit_parses_within_the_browser_stack() {
     let check = || {
         for (open, close) in WRAPPERS {
             let nested = |depth| format!("{}1{}", open.repeat(depth), close.repeat(depth));
@@ -150,7 +150,7 @@ fn only_incomplete_script_asks_for_more_input() {
 }
 
 #[test]
-fn changing_commands_are_found_in_any_construct() {
+fn state_changing_commands_are_detected_in_any_language_construct() {
     let changes = |text| first_change(&parse_script(text).unwrap(), &|name| name == "Stop-It").is_some();
     for text in [
         "$a.b = 1",

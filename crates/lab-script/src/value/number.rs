@@ -30,13 +30,13 @@ pub fn parse_number(text: &str) -> Option<Value> {
     let (text, width) = typed.unwrap_or((text, None));
     let exact = |text: &str| parse_decimal(text)?.checked_mul((sign * size).into()).map(Value::Decimal);
     let number = match text.split_at_checked(2) {
-        Some(("0x", digits)) => bits(digits, 16, width)?,
-        Some(("0b", digits)) => bits(digits, 2, width)?,
+        Some(("0x", digits)) => parse_bit_pattern(digits, 16, width)?,
+        Some(("0b", digits)) => parse_bit_pattern(digits, 2, width)?,
         _ if text.ends_with('d') => return exact(&text[..text.len() - 1]),
         _ => decimal(text)?,
     };
     let is_huge = matches!(number, Value::Float(_)) && !text.contains(['.', 'e']);
-    let number = is_huge.then(|| exact(text)).flatten().unwrap_or_else(|| scaled(number, sign, size));
+    let number = is_huge.then(|| exact(text)).flatten().unwrap_or_else(|| apply_scale(number, sign, size));
     match width {
         Some(width) => width.value(to_whole(&number)?),
         None => Some(number),
@@ -44,7 +44,7 @@ pub fn parse_number(text: &str) -> Option<Value> {
 }
 
 /// The top bit of 32 or 64 is the sign: `0x80070005` is negative.
-fn bits(digits: &str, radix: u32, width: Option<Width>) -> Option<Value> {
+fn parse_bit_pattern(digits: &str, radix: u32, width: Option<Width>) -> Option<Value> {
     let bits = u64::from_str_radix(digits, radix).ok().filter(|_| !digits.starts_with('+'))?;
     Some(Value::Int(if width.is_none() && bits >> 32 == 0 { i64::from(bits as i32) } else { bits as i64 }))
 }
@@ -67,7 +67,7 @@ fn decimal(text: &str) -> Option<Value> {
     }
 }
 
-fn scaled(number: Value, sign: i64, size: i64) -> Value {
+fn apply_scale(number: Value, sign: i64, size: i64) -> Value {
     match number {
         Value::Int(whole) => match whole.checked_mul(sign * size) {
             Some(product) => Value::Int(product),
@@ -268,7 +268,7 @@ mod tests {
     }
 
     #[test]
-    fn rates_are_decimal() {
+    fn bit_rate_suffixes_are_powers_of_ten() {
         assert_eq!(to_rate(&"1Gbps".into()), Some(1_000_000_000));
         assert_eq!(to_rate(&"2.5Mbps".into()), Some(2_500_000));
         assert_eq!(to_rate(&Value::Int(64)), Some(64));
@@ -276,7 +276,7 @@ mod tests {
     }
 
     #[test]
-    fn halves_round_to_even() {
+    fn integer_conversion_rounds_halves_to_even() {
         assert_eq!(to_int(&Value::Float(2.5)), Some(2));
         assert_eq!(to_int(&Value::Float(3.5)), Some(4));
     }

@@ -13,7 +13,9 @@ impl fmt::Display for Value {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Value::Str(text) => f.pad(text),
-            Value::List(list) => f.pad(&joined(&mut list.borrow().items.iter().map(flat_text), " ")),
+            Value::List(list) => {
+                f.pad(&join_up_to_limit(&mut list.borrow().items.iter().map(flat_text), " "))
+            }
             Value::Type(of) => f.pad(&of.short_name()),
             other => f.pad(&short_text(other)),
         }
@@ -21,7 +23,7 @@ impl fmt::Display for Value {
 }
 
 /// Stops once the text is so long that it is refused wherever it would be kept.
-fn joined(parts: &mut dyn Iterator<Item = String>, between: &str) -> String {
+fn join_up_to_limit(parts: &mut dyn Iterator<Item = String>, between: &str) -> String {
     let mut text = parts.next().unwrap_or_default();
     while text.len() <= MAX_TEXT_BYTES
         && let Some(part) = parts.next()
@@ -65,7 +67,7 @@ fn object_text(object: &Object) -> String {
         let value = if p.kind == Member::Alias { object.get(&p.name) } else { Some(&p.value) };
         format!("{}={}", p.name, value.map(flat_text).unwrap_or_default())
     });
-    format!("@{{{}}}", joined(&mut pairs, "; "))
+    format!("@{{{}}}", join_up_to_limit(&mut pairs, "; "))
 }
 
 /// An object of the host shows as its name. A script's own object has no label, as in PowerShell.

@@ -40,7 +40,7 @@ fn commands_are_offered_where_a_command_may_start() {
 }
 
 #[test]
-fn parameters_are_offered_once() {
+fn completion_offers_each_parameter_once() {
     check(
         "Stop-Thing -",
         "-",
@@ -67,7 +67,7 @@ fn parameters_are_offered_once() {
 }
 
 #[test]
-fn values_are_offered_for_named_and_positional_parameters() {
+fn completion_offers_values_for_named_and_positional_parameters() {
     check("st h", "h", &["HV1"]);
     check("st ", "", &["HV1", "'Rack 2'"]);
     check("st HV1, r", "r", &["'Rack 2'"]);
@@ -81,7 +81,7 @@ fn values_are_offered_for_named_and_positional_parameters() {
 }
 
 #[test]
-fn variables_are_offered() {
+fn completion_offers_matching_variables() {
     check("1 + $nu", "$nu", &["$null"]);
     check("$votes = 3; \"There are $vo", "$vo", &["$votes"]);
     check("$env:SystemD", "$env:SystemD", &["$env:SystemDrive"]);
@@ -89,7 +89,7 @@ fn variables_are_offered() {
 }
 
 #[test]
-fn types_and_their_members_are_offered() {
+fn completion_offers_types_and_their_members() {
     check("[math", "math", &["System.Math"]);
     check("$x = [pscu", "pscu", &["pscustomobject"]);
     check("[math]::Ro", "Ro", &["Round("]);
@@ -98,6 +98,6 @@ fn types_and_their_members_are_offered() {
 }
 
 #[test]
-fn a_closing_quote_is_not_doubled() {
+fn completion_does_not_duplicate_a_closing_quote() {
     check("st 'ra¦'", "'ra", &["'Rack 2"]);
 }

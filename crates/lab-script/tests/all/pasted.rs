@@ -54,7 +54,7 @@ fn a_command_without_a_prompt_is_kept_with_all_its_lines() {
 }
 
 #[test]
-fn output_that_resembles_a_command_is_left_out() {
+fn pasted_output_that_resembles_a_command_is_dropped() {
     for output in [
         "Name State\r\n---- -----\r\nTest-VM1 Running\r\nGroup-A Online",
         "Get-Date : Cannot bind parameter 'Date'.",

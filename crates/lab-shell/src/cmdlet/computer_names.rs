@@ -26,9 +26,9 @@ pub(crate) fn is_local(given: &str) -> bool {
 
 /// The machine that answers to a name of any kind. `here` is the machine that asks.
 pub(crate) fn computer(world: &World, here: Option<HostId>, given: &str) -> Result<HostId, ErrorRecord> {
-    machine(world, here, given)
+    find_computer(world, here, given)
         .map(Ok)
-        .or_else(|| holder(world, given))
+        .or_else(|| find_name_owner(world, given))
         .unwrap_or_else(|| find::host(world, given))
 }
 
@@ -39,7 +39,7 @@ pub(crate) fn unreachable_name_error(world: &World, given: &str) -> Option<Error
             "'{given}' refers to a host only after you connect to one with Enter-PSSession."
         )));
     }
-    holder(world, given)?.err()
+    find_name_owner(world, given)?.err()
 }
 
 /// Replaces the other names in each parameter that names machines. Returns the machines and what was given for them.
@@ -49,12 +49,12 @@ pub(super) fn replace_other_names(run: &mut Invocation<'_>) -> Vec<(HostId, Stri
         let (mut names, mut is_changed) = (run.items(param.name), false);
         for name in &mut names {
             let (world, given) = (run.world(), name.to_string());
-            let held = || connects(param).then(|| holder(world, &given)?.ok())?;
-            let Some(host) = machine(world, run.entered(), &given).or_else(held) else { continue };
+            let held = || is_connection_param(param).then(|| find_name_owner(world, &given)?.ok())?;
+            let Some(host) = find_computer(world, run.entered(), &given).or_else(held) else { continue };
             if !world.host_name(host).is(&given) {
                 (*name, is_changed) = (world.host_name(host).as_str().into(), true);
             }
-            if connects(param) && run.entered() != Some(host) {
+            if is_connection_param(param) && run.entered() != Some(host) {
                 run.warn_of_second_hop();
             }
             all.push((host, given));
@@ -71,7 +71,8 @@ pub(super) fn replace_other_names(run: &mut Invocation<'_>) -> Vec<(HostId, Stri
 pub(super) fn hyper_v_clusters(run: &Invocation<'_>) -> Vec<ClusterId> {
     let world = run.world();
     let named = |(host, given): &(HostId, String)| {
-        let cluster = world.cluster_of(*host).filter(|_| machine(world, run.entered(), given).is_none())?;
+        let cluster =
+            world.cluster_of(*host).filter(|_| find_computer(world, run.entered(), given).is_none())?;
         let name = &world.clusters[cluster].name;
         let is_meant = name.is(world.short_name(given)) || shared_address(world, given)?.name == *name;
         // Virtual Machine Cluster WMI came in the same version as Storage Spaces Direct.
@@ -97,7 +98,7 @@ pub(super) fn mark_shared_name(run: &Invocation<'_>, names: &[(HostId, String)],
         if !own.is(given)
             && object.borrow().get("CimClass").is_none()
             && let Some((_, difference)) = SHARED_NAMES.iter().find(holds_own)
-            && machine(run.world(), run.entered(), given).is_none()
+            && find_computer(run.world(), run.entered(), given).is_none()
         {
             let marked = object.borrow().clone().differing(difference);
             *object.borrow_mut() = marked;
@@ -115,12 +116,12 @@ fn names_machines(kind: Kind) -> bool {
 
 /// Whether a parameter says where to connect. Only then does a cluster's name stand for a machine: `-Node CLUSTER1`
 /// is a mistake.
-fn connects(param: &Param) -> bool {
+fn is_connection_param(param: &Param) -> bool {
     param.aliases.iter().chain([&param.name]).any(|name| matches!(*name, "ComputerName" | "CimSession"))
 }
 
 /// The machine with this name or address of its own.
-fn machine(world: &World, here: Option<HostId>, given: &str) -> Option<HostId> {
+fn find_computer(world: &World, here: Option<HostId>, given: &str) -> Option<HostId> {
     if is_local(given) {
         return here;
     }
@@ -148,7 +149,7 @@ fn online_on(world: &World, group: GroupId) -> Option<HostId> {
 }
 
 /// The machine that holds the name or address of a cluster or role; `None` if there is no such name.
-fn holder(world: &World, given: &str) -> Option<Result<HostId, ErrorRecord>> {
+fn find_name_owner(world: &World, given: &str) -> Option<Result<HostId, ErrorRecord>> {
     let named = access_points(world).into_iter().find(|(name, ..)| name.is(world.short_name(given)));
     let (name, host) = match named {
         Some((_, cluster, CORE_GROUP)) if let Err(refusal) = world.admit_by_name(cluster) => {
@@ -174,7 +175,7 @@ pub(crate) struct Address {
 
 /// The address that a name or address stands for, preferably on a network of the machine that asks.
 pub(crate) fn look_up(world: &World, here: Option<HostId>, given: &str) -> Option<Address> {
-    let Some(host) = machine(world, here, given) else { return shared_address(world, given) };
+    let Some(host) = find_computer(world, here, given) else { return shared_address(world, given) };
     let own = addressed_adapters(world, host);
     let is_far = |network| here.is_some_and(|here| world.nic_on(here, network).is_none());
     // Only networks for clients are registered in DNS.

@@ -5,7 +5,7 @@ use crate::cmdlet::prelude::*;
 
 const NAME: Param = Param::new("Name", Kind::List(&Kind::Text), "The name.").at(0).required();
 
-const fn ignored(name: &'static str, kind: Kind) -> Param {
+const fn ignored_param(name: &'static str, kind: Kind) -> Param {
     Param::new(name, kind, "Ignored, because nothing is downloaded.")
 }
 
@@ -14,10 +14,10 @@ pub(super) const INSTALL_MODULE: Cmdlet = Cmdlet {
     synopsis: "Accepts only PSWindowsUpdate, which is already installed in the lab.",
     signature: &[
         NAME,
-        ignored("Scope", Kind::Text),
-        ignored("Repository", Kind::Text),
-        ignored("AllowClobber", Kind::Switch),
-        ignored("SkipPublisherCheck", Kind::Switch),
+        ignored_param("Scope", Kind::Text),
+        ignored_param("Repository", Kind::Text),
+        ignored_param("AllowClobber", Kind::Switch),
+        ignored_param("SkipPublisherCheck", Kind::Switch),
         FORCE,
     ],
     changes: true,
@@ -29,7 +29,12 @@ pub(super) const INSTALL_MODULE: Cmdlet = Cmdlet {
 pub(super) const INSTALL_PROVIDER: Cmdlet = Cmdlet {
     name: "Install-PackageProvider",
     synopsis: "Accepts NuGet, which Install-Module needs on Windows.",
-    signature: &[NAME, ignored("Scope", Kind::Text), ignored("MinimumVersion", Kind::Text), FORCE],
+    signature: &[
+        NAME,
+        ignored_param("Scope", Kind::Text),
+        ignored_param("MinimumVersion", Kind::Text),
+        FORCE,
+    ],
     examples: &[Example { script: "Install-PackageProvider NuGet -Force; $?", output: "True" }],
     run: Run::Now(|run| {
         if !run.is_piped_to(|it| it.has(Trait::Discards)) {
@@ -43,7 +48,7 @@ pub(super) const INSTALL_PROVIDER: Cmdlet = Cmdlet {
 pub(super) const SET_REPOSITORY: Cmdlet = Cmdlet {
     name: "Set-PSRepository",
     synopsis: "Accepts a policy for PSGallery. The lab never asks whether to trust it.",
-    signature: &[NAME, ignored("InstallationPolicy", Kind::Choice(&["Trusted", "Untrusted"]))],
+    signature: &[NAME, ignored_param("InstallationPolicy", Kind::Choice(&["Trusted", "Untrusted"]))],
     changes: false,
     examples: &[Example {
         script: "Set-PSRepository PSGallery -InstallationPolicy Trusted; $?",

@@ -129,14 +129,14 @@ async fn import(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
                     run.emit_all(module);
                 }
             }
-            Some(module) if run.flag("PassThru") => run.emit(object(run, module)),
+            Some(module) if run.flag("PassThru") => run.emit(module_object(run, module)),
             Some(_) => (),
-            None if !imported(run, &name)?.is_empty() => (),
-            None if name.contains('*') && !matching(run, &name)?.is_empty() => (),
+            None if !imported_matching(run, &name)?.is_empty() => (),
+            None if name.contains('*') && !matching_modules(run, &name)?.is_empty() => (),
             None => {
                 let message = format!("The console has no cmdlets of the module '{name}'.");
                 let error = ErrorRecord::refusal(Category::ObjectNotFound, "ModuleNotFound", message);
-                run.write_error(error.hint(LISTED).lacking(lacks(&name)));
+                run.write_error(error.hint(LISTED).lacking(missing_module_message(&name)));
             }
         }
     }
@@ -246,15 +246,15 @@ const GET: Cmdlet = Cmdlet {
         .alias(&["Registered"]),
     ],
     examples: &[Example { script: "(Get-Module Failover*).Name", output: "FailoverClusters" }],
-    run: Run::Now(get),
+    run: Run::Now(get_modules),
     ..WINDOWS_CMDLET
 };
 
 /// Scripts test for a module this way, so a missing one is not an error.
-fn get(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn get_modules(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let wanted = run.names("Name")?;
     for pattern in if wanted.is_empty() { vec!["*".to_owned()] } else { wanted } {
-        let found = matching(run, &pattern)?;
+        let found = matching_modules(run, &pattern)?;
         if found.is_empty() && run.flag("ListAvailable") {
             match run.installed_module(&pattern) {
                 Some(folder) => run.emit(
@@ -262,21 +262,21 @@ fn get(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
                         .with("Name", pattern.as_str())
                         .with_hidden("ModuleBase", folder),
                 ),
-                None => run.gap(lacks(&pattern), LISTED),
+                None => run.gap(missing_module_message(&pattern), LISTED),
             }
         }
         for module in found {
-            run.emit(object(run, module));
+            run.emit(module_object(run, module));
         }
         if !run.flag("ListAvailable") {
-            let own = imported(run, &pattern)?;
+            let own = imported_matching(run, &pattern)?;
             run.emit_all(own);
         }
     }
     Ok(())
 }
 
-fn imported(run: &mut Invocation<'_>, pattern: &str) -> Result<Vec<Value>, ErrorRecord> {
+fn imported_matching(run: &mut Invocation<'_>, pattern: &str) -> Result<Vec<Value>, ErrorRecord> {
     let all = run.imported_modules().clone().into_iter();
     all.filter_map(|it| is_like(run, &it.to_string(), pattern).map(|fits| fits.then_some(it)).transpose())
         .collect()
@@ -284,7 +284,7 @@ fn imported(run: &mut Invocation<'_>, pattern: &str) -> Result<Vec<Value>, Error
 
 fn remove(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     for pattern in run.texts("Name") {
-        for name in imported(run, &pattern)?.iter().map(Value::to_string) {
+        for name in imported_matching(run, &pattern)?.iter().map(Value::to_string) {
             if run.should_process(&name) {
                 run.imported_modules().retain(|it| it.to_string() != name);
             }
@@ -295,18 +295,18 @@ fn remove(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 
 const LISTED: &str = "Get-Module lists the available modules.";
 
-fn lacks(module: &str) -> String {
+fn missing_module_message(module: &str) -> String {
     format!("The lab has no module named '{module}'.")
 }
 
-fn matching(run: &mut Invocation<'_>, pattern: &str) -> Result<Vec<&'static str>, ErrorRecord> {
+fn matching_modules(run: &mut Invocation<'_>, pattern: &str) -> Result<Vec<&'static str>, ErrorRecord> {
     names()
         .filter_map(|name| is_like(run, name, pattern).map(|fits| fits.then_some(name)).transpose())
         .collect()
 }
 
 /// Only two versions are known (facts: powershell §2); reading another is a gap.
-fn object(run: &Invocation<'_>, name: &'static str) -> Object {
+fn module_object(run: &Invocation<'_>, name: &'static str) -> Object {
     let object = Object::new("PSModuleInfo").with("Name", name);
     let oldest =
         run.world().hosts.values().map(|host| lab_cluster::tool_rules(host.version).nt_version).min();

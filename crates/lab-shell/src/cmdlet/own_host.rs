@@ -13,7 +13,7 @@ pub(super) fn note_own_shutdown(run: &mut Invocation<'_>, host: HostId) {
 /// Reports the gap at once.
 pub(super) fn note_own_host(run: &mut Invocation<'_>, host: HostId) {
     if is_own_host(run, host) {
-        report(run);
+        report_own_host_gap(run);
     }
 }
 
@@ -21,7 +21,7 @@ pub(super) fn note_own_host(run: &mut Invocation<'_>, host: HostId) {
 pub(super) fn check_own_host(run: &mut Invocation<'_>) {
     if run.lab().script.is_going_down {
         run.outside_mut::<Lab>().script.is_going_down = false;
-        report(run);
+        report_own_host_gap(run);
     }
 }
 
@@ -30,7 +30,7 @@ fn is_own_host(run: &Invocation<'_>, host: HostId) -> bool {
     lab.callers.first().unwrap_or(&lab.entered).as_ref() == Some(&run.world().hosts[host].name)
 }
 
-fn report(run: &mut Invocation<'_>) {
+fn report_own_host_gap(run: &mut Invocation<'_>) {
     run.differs(
         "The lab lets a script continue when its own host goes down.",
         "On Windows, the script would end with the host.",

@@ -73,7 +73,7 @@ pub(super) fn order(world: &World, order: &Order) -> Line {
                 names.join(", ")
             ))
         }
-        Order::SetRule(name, change) => rule(world, name, *change),
+        Order::SetRule(name, change) => affinity_rule_line(world, name, *change),
         Order::CancelMove(group) => on_group("Move-ClusterVirtualMachineRole", *group).switch("Cancel", true),
         Order::SetPriority(group, priority) => Line::whole(format!(
             "(Get-ClusterGroup {}).Priority = {priority}",
@@ -82,8 +82,8 @@ pub(super) fn order(world: &World, order: &Order) -> Line {
         Order::SetPreferred(group, nodes) => Line::new("Set-ClusterOwnerNode")
             .name("Group", world.group_name(*group).as_str())
             .names("Owners", &owners(nodes)),
-        Order::SetPossible(group, nodes) => possible(world, *group, *nodes),
-        Order::SetQuorum { witness, disk_only } => quorum(world, *witness, *disk_only),
+        Order::SetPossible(group, nodes) => possible_owners_line(world, *group, *nodes),
+        Order::SetQuorum { witness, disk_only } => quorum_line(world, *witness, *disk_only),
         Order::SetNodeWeight(id, weight) => Line::whole(format!(
             "(Get-ClusterNode {}).NodeWeight = {weight}",
             word(node(world, *id).as_str())
@@ -148,7 +148,7 @@ pub(super) fn order(world: &World, order: &Order) -> Line {
     }
 }
 
-fn rule(world: &World, name: &Name, change: RuleChange) -> Line {
+fn affinity_rule_line(world: &World, name: &Name, change: RuleChange) -> Line {
     let line = |cmdlet| Line::new(cmdlet).name("Name", name.as_str());
     let with = |cmdlet, group| line(cmdlet).name("Groups", world.group_name(group).as_str());
     match change {
@@ -193,13 +193,13 @@ fn move_line(world: &World, group: GroupId, to: Option<NodeId>, kind: MoveKind) 
 }
 
 /// Possible owners are those of a resource (facts: roles §5).
-fn possible(world: &World, group: GroupId, nodes: NodeSet) -> Line {
+fn possible_owners_line(world: &World, group: GroupId, nodes: NodeSet) -> Line {
     let resource = main_resource(world, group);
     let owners: Vec<Name> = nodes.iter().map(|id| node(world, id)).collect();
     Line::new("Set-ClusterOwnerNode").name("Resource", resource).names("Owners", &owners)
 }
 
-fn quorum(world: &World, witness: Option<Witness>, disk_only: bool) -> Line {
+fn quorum_line(world: &World, witness: Option<Witness>, disk_only: bool) -> Line {
     let line = Line::new("Set-ClusterQuorum");
     let share = world.witness_path().unwrap_or_else(|| "?".into());
     match witness {

@@ -36,14 +36,15 @@ pub(super) fn new_vm(
         .raw("Generation", generation)
         .name("NewVHDPath", disk.as_str())
         .raw("NewVHDSizeBytes", size(spec.vhd.unwrap_or_default()));
-    let line = optional(optional(line, "Path", spec.path.as_ref()), "SwitchName", spec.switch.as_ref());
+    let line =
+        with_optional(with_optional(line, "Path", spec.path.as_ref()), "SwitchName", spec.switch.as_ref());
     version
         .iter()
         .fold(line, |line, version| line.name("Version", format!("{version}.0")))
         .name("ComputerName", world.host_name(spec.host).as_str())
 }
 
-fn optional(line: Line, param: &str, name: Option<&Name>) -> Line {
+fn with_optional(line: Line, param: &str, name: Option<&Name>) -> Line {
     name.iter().fold(line, |line, name| line.name(param, name.as_str()))
 }
 
@@ -54,7 +55,7 @@ fn of_vm(world: &World, id: VmId, edit: &VmEdit) -> Line {
         VmEdit::Store(setting) => stored::of_vm(world, id, setting),
         VmEdit::Rename(name) => line("Rename-VM").name("NewName", name.as_str()),
         VmEdit::AddAdapter(name, switch) => {
-            optional(adapter("Add-VMNetworkAdapter", name), "SwitchName", switch.as_ref())
+            with_optional(adapter("Add-VMNetworkAdapter", name), "SwitchName", switch.as_ref())
         }
         VmEdit::Connect(name, Some(switch)) => {
             adapter("Connect-VMNetworkAdapter", name).name("SwitchName", switch.as_str())
@@ -94,7 +95,7 @@ fn of_file(host: &str, edit: &FileEdit) -> Line {
                 .into_iter()
                 .filter(|(_, size)| *size > 0)
                 .fold(line, |line, (name, size)| line.raw(name, size));
-            optional(line, "ParentPath", format.parent.as_ref()).name("ComputerName", host)
+            with_optional(line, "ParentPath", format.parent.as_ref()).name("ComputerName", host)
         }
         FileEdit::Copy(from, to) => on_host(in_folder(to, item("Copy-Item", from))),
         FileEdit::Move(from, to) if mount_folder(from).is_some() => {
@@ -120,8 +121,9 @@ fn of_host(world: &World, id: HostId, edit: &HostEdit) -> Line {
     let line = |cmdlet| Line::new(cmdlet).name("CimSession", host.as_str());
     let nic = |id: &NicId| world.nic_on_record(*id).map_or("?", |nic| nic.name.as_str());
     let on_host = |cmdlet| Line::new(cmdlet).name("ComputerName", host.as_str());
-    let adapter =
-        |cmdlet, name: Option<&Name>| optional(on_host(cmdlet).switch("ManagementOS", true), "Name", name);
+    let adapter = |cmdlet, name: Option<&Name>| {
+        with_optional(on_host(cmdlet).switch("ManagementOS", true), "Name", name)
+    };
     match edit {
         HostEdit::Store(setting) => stored::of_host(world, id, setting),
         HostEdit::RenameSwitch(name, to) => {
@@ -152,7 +154,7 @@ fn of_host(world: &World, id: HostId, edit: &HostEdit) -> Line {
         }
         HostEdit::Partition { disk, letter, size: bytes } => {
             let line = line("New-Partition").raw("DiskNumber", disk).raw("Size", size(*bytes));
-            optional(line, "DriveLetter", letter.map(|letter| letter.to_string().into()).as_ref())
+            with_optional(line, "DriveLetter", letter.map(|letter| letter.to_string().into()).as_ref())
         }
         HostEdit::ResizePartition(disk, bytes) => {
             line("Resize-Partition").raw("DiskNumber", disk).raw("Size", size(*bytes))

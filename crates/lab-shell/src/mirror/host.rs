@@ -21,7 +21,7 @@ pub(super) fn install(world: &World, host: HostId, feature: Feature) -> Line {
 pub(super) fn portal(world: &World, host: HostId, array: ArrayId) -> Line {
     let array = world.array_name(array);
     let array = array.as_str();
-    at(Line::new("New-IscsiTargetPortal").name("TargetPortalAddress", array), world, host)
+    with_cim_session(Line::new("New-IscsiTargetPortal").name("TargetPortalAddress", array), world, host)
 }
 
 /// A target's qualified name.
@@ -33,7 +33,7 @@ pub(super) fn connect(world: &World, host: HostId, target: TargetId, persistent:
     let line = Line::new("Connect-IscsiTarget")
         .name("NodeAddress", iqn(world, target))
         .raw("IsPersistent", truth(persistent));
-    at(line, world, host)
+    with_cim_session(line, world, host)
 }
 
 pub(super) fn with_secret(line: Line, secret: &Name) -> Line {
@@ -58,20 +58,24 @@ pub(super) fn connect_path(
 }
 
 pub(super) fn disconnect(world: &World, host: HostId, target: TargetId) -> Line {
-    at(Line::new("Disconnect-IscsiTarget").name("NodeAddress", iqn(world, target)), world, host)
+    with_cim_session(Line::new("Disconnect-IscsiTarget").name("NodeAddress", iqn(world, target)), world, host)
 }
 
 pub(super) fn rescan(world: &World, host: HostId) -> Line {
-    at(Line::new("Update-HostStorageCache"), world, host)
+    with_cim_session(Line::new("Update-HostStorageCache"), world, host)
 }
 
 pub(super) fn disk_online(world: &World, host: HostId, disk: u32, online: bool) -> Line {
-    at(Line::new("Set-Disk").raw("Number", disk).raw("IsOffline", truth(!online)), world, host)
+    with_cim_session(Line::new("Set-Disk").raw("Number", disk).raw("IsOffline", truth(!online)), world, host)
 }
 
 pub(super) fn initialize(world: &World, host: HostId, disk: u32, gpt: bool) -> Line {
     let style = if gpt { "GPT" } else { "MBR" };
-    at(Line::new("Initialize-Disk").raw("Number", disk).raw("PartitionStyle", style), world, host)
+    with_cim_session(
+        Line::new("Initialize-Disk").raw("Number", disk).raw("PartitionStyle", style),
+        world,
+        host,
+    )
 }
 
 pub(super) fn partition(world: &World, host: HostId, disk: u32, letter: Option<char>) -> Line {
@@ -80,7 +84,7 @@ pub(super) fn partition(world: &World, host: HostId, disk: u32, letter: Option<c
         Some(letter) => line.name("DriveLetter", letter.to_string()),
         None => line,
     };
-    at(line, world, host)
+    with_cim_session(line, world, host)
 }
 
 pub(super) fn format(
@@ -92,13 +96,13 @@ pub(super) fn format(
     file_system: &str,
 ) -> Line {
     let line = Line::new("Format-Volume");
-    let line = match letter(world, host, disk) {
+    let line = match drive_letter(world, host, disk) {
         Some(letter) => line.name("DriveLetter", letter.to_string()),
         None => line.raw("DiskNumber", disk),
     };
     let line =
         line.raw("FileSystem", file_system).name("NewFileSystemLabel", label.as_str()).switch("Full", full);
-    at(line, world, host)
+    with_cim_session(line, world, host)
 }
 
 pub(super) fn vm_defaults(
@@ -156,7 +160,7 @@ pub(super) fn vm_disk(world: &World, cmdlet: &str, id: VmId, disk: u32) -> Line 
         .name("ComputerName", host_of(world, id))
 }
 
-fn at(line: Line, world: &World, host: HostId) -> Line {
+fn with_cim_session(line: Line, world: &World, host: HostId) -> Line {
     line.name("CimSession", world.host_name(host).as_str())
 }
 
@@ -233,7 +237,7 @@ pub(super) fn host_of(world: &World, id: VmId) -> String {
 }
 
 /// The drive letter of a disk's partition.
-fn letter(world: &World, host: HostId, disk: u32) -> Option<char> {
+fn drive_letter(world: &World, host: HostId, disk: u32) -> Option<char> {
     let disk = world.hosts.get(host)?.disks.get(&disk)?;
     world.luns.get(disk.lun)?.table.as_ref()?.partition.as_ref()?.letter
 }

@@ -23,7 +23,11 @@ pub(super) fn edit(world: &World, edit: &NetworkEdit) -> Line {
         NetworkEdit::ChangeTeam(host, team, change)
             if world.team_with(*team).is_some_and(|it| it.is_embedded()) =>
         {
-            on(world, *host, of_embedded_team(world, team_name(world, *team).as_str(), change))
+            with_computer_name(
+                world,
+                *host,
+                of_embedded_team(world, team_name(world, *team).as_str(), change),
+            )
         }
         NetworkEdit::ChangeTeam(host, team, change) => {
             of_lbfo_team(world, team_name(world, *team).as_str(), change)
@@ -32,10 +36,10 @@ pub(super) fn edit(world: &World, edit: &NetworkEdit) -> Line {
         NetworkEdit::RemoveTeam(host, team) => {
             cim(host, "Remove-NetLbfoTeam").name("Name", team_name(world, *team).as_str())
         }
-        NetworkEdit::AddSwitch(switch) => on(world, switch.host, new_switch(world, switch)),
+        NetworkEdit::AddSwitch(switch) => with_computer_name(world, switch.host, new_switch(world, switch)),
         NetworkEdit::DefaultFlow(host, switch, change) => {
             let (key, value) = change.setting();
-            on(
+            with_computer_name(
                 world,
                 *host,
                 Line::new("Set-VMSwitch")
@@ -45,8 +49,9 @@ pub(super) fn edit(world: &World, edit: &NetworkEdit) -> Line {
         }
         NetworkEdit::ChangeAdapter(host, nic, change) => of_adapter(world, *host, *nic, change),
         NetworkEdit::VmBandwidth(id, adapter, change) => {
-            let line =
-                bandwidth(*change).name("VMName", vm(world, *id).as_str()).name("Name", adapter.as_str());
+            let line = bandwidth_line(*change)
+                .name("VMName", vm(world, *id).as_str())
+                .name("Name", adapter.as_str());
             line.name("ComputerName", super::host::host_of(world, *id))
         }
         NetworkEdit::SmbLimit(host, category, Some(limit)) => cim(host, "Set-SmbBandwidthLimit")
@@ -60,7 +65,7 @@ pub(super) fn edit(world: &World, edit: &NetworkEdit) -> Line {
     }
 }
 
-fn on(world: &World, host: HostId, line: Line) -> Line {
+fn with_computer_name(world: &World, host: HostId, line: Line) -> Line {
     line.name("ComputerName", world.host_name(host).as_str())
 }
 
@@ -114,7 +119,7 @@ fn of_lbfo_team(world: &World, team: &str, change: &TeamChange) -> Line {
     }
 }
 
-fn bandwidth(change: BandwidthChange) -> Line {
+fn bandwidth_line(change: BandwidthChange) -> Line {
     let (key, value) = change.setting();
     Line::new("Set-VMNetworkAdapter").raw(key, value)
 }
@@ -122,7 +127,9 @@ fn bandwidth(change: BandwidthChange) -> Line {
 fn of_adapter(world: &World, host: HostId, nic: NicId, change: &AdapterChange) -> Line {
     let switch = world.nics.get(nic).and_then(|_| world.switch_with(nic));
     let in_hyper_v = switch.map_or("?", |_| host_adapter::name(world, nic));
-    let of_host = |line: Line, key| on(world, host, line.switch("ManagementOS", true).name(key, in_hyper_v));
+    let of_host = |line: Line, key| {
+        with_computer_name(world, host, line.switch("ManagementOS", true).name(key, in_hyper_v))
+    };
     let in_windows = |cmdlet| {
         Line::new(cmdlet).name("Name", name(world, nic)).name("CimSession", world.host_name(host).as_str())
     };
@@ -131,7 +138,7 @@ fn of_adapter(world: &World, host: HostId, nic: NicId, change: &AdapterChange) -
             in_windows("Set-NetAdapter").name("VlanID", if id.is("") { "0" } else { id.as_str() })
         }
         AdapterChange::Vlan(setting) => of_host(vlan(setting.as_str()), "VMNetworkAdapterName"),
-        AdapterChange::Bandwidth(change) => of_host(bandwidth(*change), "Name"),
+        AdapterChange::Bandwidth(change) => of_host(bandwidth_line(*change), "Name"),
         AdapterChange::Mapping(Some(member)) => {
             of_host(Line::new("Set-VMNetworkAdapterTeamMapping"), "VMNetworkAdapterName")
                 .name("PhysicalNetAdapterName", name(world, *member))

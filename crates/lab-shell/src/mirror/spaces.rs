@@ -51,7 +51,7 @@ pub(super) fn line(world: &World, order: &Order) -> Line {
             let line = Line::new("Add-LabDrive").list(&hosts(world, list)).name("Media", spec.media.name());
             let line =
                 line.raw("Size", size(spec.size)).raw("Count", *count).name("Model", spec.model.as_str());
-            optional(
+            with_optional(
                 line,
                 "Contents",
                 (spec.contents != Contents::Empty).then_some(CONTENTS[spec.contents as usize]),
@@ -59,14 +59,18 @@ pub(super) fn line(world: &World, order: &Order) -> Line {
         }
         Order::Wipe(id) => {
             let host = world.drives().find(|it| it.id == *id).map(|it| world.host_name(it.host));
-            let get = optional(Line::whole(drives(&[*id])), "CimSession", host.as_ref().map(Name::as_str));
+            let get =
+                with_optional(Line::whole(drives(&[*id])), "CimSession", host.as_ref().map(Name::as_str));
             piped(get.done(), "Reset-PhysicalDisk")
         }
         Order::Enable(config, pool) => {
-            let line =
-                optional(Line::new("Enable-ClusterS2D"), "PoolFriendlyName", pool.as_ref().map(Name::as_str));
-            let line = optional(line, "CacheState", config.is_cache_off.then_some("Disabled"));
-            optional(line, "CacheDeviceModel", config.cache_model.as_ref().map(Name::as_str))
+            let line = with_optional(
+                Line::new("Enable-ClusterS2D"),
+                "PoolFriendlyName",
+                pool.as_ref().map(Name::as_str),
+            );
+            let line = with_optional(line, "CacheState", config.is_cache_off.then_some("Disabled"));
+            with_optional(line, "CacheDeviceModel", config.cache_model.as_ref().map(Name::as_str))
                 .unless("Autoconfig", pool.is_some())
                 .switch("SkipEligibilityChecks", config.skips_checks)
         }
@@ -74,7 +78,7 @@ pub(super) fn line(world: &World, order: &Order) -> Line {
         Order::AddPool(name, ids) => {
             with_drives(Line::new("New-StoragePool Cluster*").name("FriendlyName", name.as_str()), ids)
         }
-        Order::RemovePool => Line::new("Remove-StoragePool").arg(pool(world)),
+        Order::RemovePool => Line::new("Remove-StoragePool").arg(pool_name(world)),
         Order::Claim(ids) => with_drives(in_pool(world, "Add-PhysicalDisk"), ids),
         Order::Retire(id, is_retired) => {
             let is_cache =
@@ -95,31 +99,31 @@ pub(super) fn line(world: &World, order: &Order) -> Line {
             Line::new("Remove-ClusterNode").arg(world.host_name(*host).as_str()).switch("CleanupDisks", true)
         }
         Order::AddTemplate(it) => {
-            layout(new_tier(world, &it.name), Some(it.resiliency), Some(it.media), it.columns)
+            with_layout(new_tier(world, &it.name), Some(it.resiliency), Some(it.media), it.columns)
         }
         Order::RemoveTemplate(name) => Line::new("Remove-StorageTier").arg(name.as_str()),
         Order::AddVolume(spec) => add_volume(world, spec),
         Order::Resize { volume, tier, size: bytes } => {
-            resize(world, volume, *tier as usize).raw("Size", size(*bytes))
+            resize_line(world, volume, *tier as usize).raw("Size", size(*bytes))
         }
         Order::RemoveVolume(name) => Line::new("Remove-VirtualDisk").arg(name.as_str()),
         Order::Scan => piped(Line::new("Get-ScheduledTask").arg(SCAN_TASK).done(), "Start-ScheduledTask"),
-        Order::UpdatePool => Line::new("Update-StoragePool").arg(pool(world)),
-        Order::Optimize => Line::new("Optimize-StoragePool").arg(pool(world)),
-        Order::Set(setting, value) => set(world, *setting, *value),
+        Order::UpdatePool => Line::new("Update-StoragePool").arg(pool_name(world)),
+        Order::Optimize => Line::new("Optimize-StoragePool").arg(pool_name(world)),
+        Order::Set(setting, value) => setting_line(world, *setting, *value),
     }
 }
 
-fn optional(line: Line, param: &str, value: Option<&str>) -> Line {
+fn with_optional(line: Line, param: &str, value: Option<&str>) -> Line {
     value.into_iter().fold(line, |line, value| line.name(param, value))
 }
 
-fn pool(world: &World) -> &str {
+fn pool_name(world: &World) -> &str {
     world.spaces().and_then(|it| it.pool.as_ref()).map_or("S2D*", |it| it.name.as_str())
 }
 
 fn in_pool(world: &World, cmdlet: &str) -> Line {
-    Line::new(cmdlet).name("StoragePoolFriendlyName", pool(world))
+    Line::new(cmdlet).name("StoragePoolFriendlyName", pool_name(world))
 }
 
 fn drives(ids: &[DriveId]) -> String {
@@ -137,7 +141,7 @@ fn new_tier(world: &World, name: &Name) -> Line {
     in_pool(world, "New-StorageTier").name("FriendlyName", name.as_str())
 }
 
-fn layout(
+fn with_layout(
     mut line: Line,
     resiliency: Option<Resiliency>,
     media: Option<Media>,
@@ -150,14 +154,14 @@ fn layout(
             line = line.raw("NumberOfDataCopies", copies);
         }
     }
-    let line = optional(line, "MediaType", media.map(Media::name));
+    let line = with_optional(line, "MediaType", media.map(Media::name));
     columns.into_iter().fold(line, |line, columns| line.raw("NumberOfColumns", columns))
 }
 
 fn add_volume(world: &World, spec: &VolumeSpec) -> Line {
     let line = in_pool(world, "New-Volume").name("FriendlyName", spec.name.as_str());
     let line = line.name("FileSystem", if spec.is_refs { "CSVFS_ReFS" } else { "CSVFS_NTFS" });
-    let mut line = optional(line, "ProvisioningType", spec.is_thin.then_some("Thin"));
+    let mut line = with_optional(line, "ProvisioningType", spec.is_thin.then_some("Thin"));
     if !spec.hosts.is_empty() {
         line = line.raw(
             "StorageFaultDomainsToUse",
@@ -166,7 +170,7 @@ fn add_volume(world: &World, spec: &VolumeSpec) -> Line {
     }
     match &spec.tiers[..] {
         [it] if it.template.is_none() => {
-            layout(line.raw("Size", size(it.size)), it.resiliency, it.media, it.columns)
+            with_layout(line.raw("Size", size(it.size)), it.resiliency, it.media, it.columns)
         }
         tiers => with_tiers(world, line, tiers),
     }
@@ -179,11 +183,12 @@ fn with_tiers(world: &World, mut line: Line, tiers: &[TierSpec]) -> Line {
     for (at, tier) in tiers.iter().enumerate() {
         let name = tier.template.clone().unwrap_or_else(|| unnamed_tier(at));
         if tier.template.is_none() {
-            before +=
-                &(layout(new_tier(world, &name), tier.resiliency, tier.media, tier.columns).done() + "; ");
+            before += &(with_layout(new_tier(world, &name), tier.resiliency, tier.media, tier.columns)
+                .done()
+                + "; ");
             after += &format!("; Remove-StorageTier {name}");
         } else if at == 0 {
-            line = layout(line, tier.resiliency, tier.media, tier.columns);
+            line = with_layout(line, tier.resiliency, tier.media, tier.columns);
         }
         names.push(name);
         sizes.push(size(tier.size));
@@ -192,14 +197,14 @@ fn with_tiers(world: &World, mut line: Line, tiers: &[TierSpec]) -> Line {
     Line::whole(before + &line.done() + &after)
 }
 
-fn resize(world: &World, name: &Name, tier: usize) -> Line {
+fn resize_line(world: &World, name: &Name, tier: usize) -> Line {
     match world.spaces().and_then(|it| it.volume(name.as_str())).filter(|it| is_tiered(it)) {
         Some(volume) => Line::new("Resize-StorageTier").arg(tier_name(volume, tier).as_str()),
         None => Line::new("Resize-VirtualDisk").arg(name.as_str()),
     }
 }
 
-fn set(world: &World, setting: Setting, value: u32) -> Line {
+fn setting_line(world: &World, setting: Setting, value: u32) -> Line {
     let truth = if value == 0 { "$false" } else { "$true" };
     let health = |name: &str| {
         Line::new("Get-StorageSubSystem Cluster* | Set-StorageHealthSetting")
@@ -212,6 +217,6 @@ fn set(world: &World, setting: Setting, value: u32) -> Line {
         }
         Setting::AutoPool => health(AUTO_POOL),
         Setting::FlushCacheOnNodeDown => health(FLUSH_CACHE),
-        Setting::ReadOnly => Line::new("Set-StoragePool").arg(pool(world)).raw("IsReadOnly", truth),
+        Setting::ReadOnly => Line::new("Set-StoragePool").arg(pool_name(world)).raw("IsReadOnly", truth),
     }
 }

@@ -24,7 +24,7 @@ pub(super) fn of_vm(world: &World, id: VmId, stored: &Stored) -> Line {
         Some(line) => line
             .name("VMName", hardware::vm(world, id).as_str())
             .name("ComputerName", host::host_of(world, id)),
-        None => impossible(stored),
+        None => impossible_value_line(stored),
     }
 }
 
@@ -35,16 +35,16 @@ pub(super) fn of_host(world: &World, id: HostId, stored: &Stored) -> Line {
     } else if stored.key.is(Stored::FEATURE)
         && world.stored(Owner::Host(id), stored.part.as_str(), Stored::FEATURE) == Some(stored.value.as_str())
     {
-        impossible(stored)
+        impossible_value_line(stored)
     } else if let Some(line) = share_or_rule(stored).or_else(|| network_settings::line(world, id, stored)) {
         line.name("CimSession", host.as_str())
     } else {
         host_setting(stored)
-            .map_or_else(|| impossible(stored), |line| line.name("ComputerName", host.as_str()))
+            .map_or_else(|| impossible_value_line(stored), |line| line.name("ComputerName", host.as_str()))
     }
 }
 
-fn impossible(stored: &Stored) -> Line {
+fn impossible_value_line(stored: &Stored) -> Line {
     Line::new("Write-Error")
         .arg(format!("No command sets {} to {} here, so this change is left out.", stored.key, stored.value))
 }

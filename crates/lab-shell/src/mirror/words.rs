@@ -149,7 +149,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn amounts_are_exact_and_short() {
+    fn sizes_and_rates_are_formatted_exactly_with_the_shortest_unit() {
         assert_eq!([size(Bytes::gib(4)), size(Bytes(1_500)), size(Bytes(0))], ["4GB", "1500", "0"]);
         assert_eq!([rate(BitsPerSec::giga(1)), rate(BitsPerSec(1_500))], ["1Gbps", "1500"]);
         let printed = [90_000_000_000, 1_500_000_000, 300_000_000, 100_000, 7, 1_000_000_001].map(duration);

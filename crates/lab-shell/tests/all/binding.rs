@@ -148,7 +148,7 @@ fn the_pipeline_binds_by_value_and_by_property_name() {
 }
 
 #[test]
-fn what_if_describes_the_change_and_makes_none() {
+fn the_whatif_parameter_describes_a_change_without_making_it() {
     check(
         "Get-Group | Move-Group -WhatIf",
         &[
@@ -246,7 +246,7 @@ fn an_invalid_assignment_lists_the_settable_properties() {
 }
 
 #[test]
-fn a_refusal_of_the_lab_is_an_error_with_its_remedy_and_rule() {
+fn a_refused_command_becomes_an_error_with_its_remedy_and_rule() {
     let mut session = empty_lab();
     let refusal = session.submit(Command::EnableCsv).expect_err("there is no cluster");
     let error = lab_shell::error::error_of(&refusal);
@@ -256,7 +256,7 @@ fn a_refusal_of_the_lab_is_an_error_with_its_remedy_and_rule() {
 }
 
 #[test]
-fn first_change_finds_the_position_of_a_change() {
+fn the_first_command_that_changes_the_lab_is_located_in_a_script() {
     let all: Vec<&'static AnyCmdlet> = cmdlet::all().iter().chain(CMDLETS).copied().collect();
     let shell = Shell::with_cmdlets(Vec::leak(all));
     assert_eq!(shell.first_change("(Get-Group VM1).State -eq 'Online'"), Ok(None));

@@ -44,14 +44,14 @@ fn first_candidate_completes_the_line() {
 }
 
 #[test]
-fn only_vms_are_offered_for_migration() {
+fn completion_offers_only_vms_for_a_migration() {
     let ((shell, session), line) = (console(), "Move-ClusterVirtualMachineRole -Name ");
     let offered = shell.complete(line, line.len(), &session).candidates;
     assert_eq!(offered.iter().map(|it| it.text.as_str()).collect::<Vec<_>>(), ["SQL1", "WEB1", "TEST1"]);
 }
 
 #[test]
-fn completion_runs_no_changing_or_slow_cmdlet() {
+fn tab_completion_never_runs_a_slow_or_state_changing_cmdlet() {
     let (mut shell, mut session) = console();
     for line in [
         "(Stop-VM SQL1 -Passthru).",

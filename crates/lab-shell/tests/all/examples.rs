@@ -86,7 +86,7 @@ fn renamed(cmdlet: &'static AnyCmdlet) -> &'static AnyCmdlet {
 }
 
 #[test]
-fn no_cmdlet_depends_on_its_name() {
+fn renaming_a_cmdlet_does_not_change_its_behaviour() {
     let others: &[_] = all().iter().copied().map(renamed).collect::<Vec<_>>().leak();
     // Output is left out, because help and errors print the name.
     let effects = |cmdlets, script| {
@@ -113,7 +113,7 @@ fn no_cmdlet_depends_on_its_name() {
 }
 
 #[test]
-fn examples_are_accepted_by_another_parser() {
+fn cmdlet_examples_parse_with_tree_sitter() {
     let mut parser = tree_sitter::Parser::new();
     parser.set_language(&tree_sitter_powershell::LANGUAGE.into()).expect("the grammar fits the library");
     for example in all().iter().flat_map(|cmdlet| cmdlet.examples) {
@@ -123,7 +123,7 @@ fn examples_are_accepted_by_another_parser() {
 }
 
 #[test]
-fn names_are_unique_sorted_and_verb_noun() {
+fn cmdlet_names_are_unique_sorted_and_in_verb_noun_form() {
     let names: Vec<&str> = all().iter().map(|cmdlet| cmdlet.name).collect();
     let mut sorted = names.clone();
     sorted.sort_unstable();
@@ -140,7 +140,7 @@ fn names_are_unique_sorted_and_verb_noun() {
 }
 
 #[test]
-fn signatures_are_consistent() {
+fn every_cmdlet_has_a_consistent_parameter_signature() {
     for cmdlet in all() {
         check_signature(cmdlet);
     }
@@ -163,7 +163,7 @@ fn check_signature(cmdlet: &AnyCmdlet) {
 }
 
 #[test]
-fn accepted_scripts_are_valid_for_another_parser() {
+fn scripts_that_the_shell_accepts_also_parse_with_tree_sitter() {
     let mut parser = tree_sitter::Parser::new();
     parser.set_language(&tree_sitter_powershell::LANGUAGE.into()).expect("the grammar fits the library");
     let folder = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../lab-script/tests/lang");

@@ -9,7 +9,7 @@ use lab_world::event::VmStop;
 use crate::support::{Console, empty_lab, run, two_nodes};
 
 #[test]
-fn every_preset_is_built_with_2022_by_default() {
+fn every_preset_defaults_to_windows_server_2022() {
     for name in
         ["two-node-csv", "cluster", "datacenter", "guest-cluster", "three-designs", "s2d", "classroom"]
     {
@@ -21,7 +21,7 @@ fn every_preset_is_built_with_2022_by_default() {
 }
 
 #[test]
-fn what_if_submits_no_command_and_advances_no_time() {
+fn the_whatif_parameter_submits_no_command_and_advances_no_time() {
     let mut session = two_nodes();
     let outcome =
         run(&mut session, "Stop-LabHost hv1, HV2 -TurnOff -WhatIf; Wait-Lab 5m -WhatIf; Undo-Lab -WhatIf");
@@ -46,7 +46,7 @@ fn several_hosts_lose_power_with_one_command() {
 }
 
 #[test]
-fn the_faults_of_one_line_are_injected_all_or_none() {
+fn one_command_injects_either_all_of_its_faults_or_none() {
     let mut session = two_nodes();
     let outcome = run(&mut session, "Invoke-LabFault StoragePathLost -Target HV1 -With 'GuestCrash:TEST1'");
     assert_eq!(outcome.lines()[0], "ERROR: The VM TEST1 is not running.");
@@ -59,7 +59,7 @@ fn the_faults_of_one_line_are_injected_all_or_none() {
 }
 
 #[test]
-fn a_wait_stops_at_the_instant_of_its_condition() {
+fn a_conditional_wait_ends_as_soon_as_its_condition_is_true() {
     let mut session = two_nodes();
     let script =
         "Stop-LabHost HV1 -TurnOff; Wait-Lab -Until { (Get-LabRoleTruth WEB1).RunsOn -contains 'HV2' }";
@@ -112,7 +112,7 @@ fn cmdlet_returns_after_submitting_when_waiting_is_off() {
 }
 
 #[test]
-fn the_storage_panel_names_the_file_system_that_a_disk_was_given() {
+fn the_storage_panel_shows_the_file_system_of_a_formatted_disk() {
     let mut session = two_nodes();
     let script = "New-LabLun ARRAY1 -Name Data -Size 100GB; Grant-LabLun Data -To N1; Enter-PSSession N1
         Update-HostStorageCache; $n = (Get-Disk | Where-Object SerialNumber -eq Data).Number

@@ -16,7 +16,7 @@ fn check(start: &str, script: &str, today: &str, converted: &str) {
 }
 
 #[test]
-fn the_system_disk_is_listed_only_if_it_is_named() {
+fn in_old_lessons_the_system_disk_is_listed_only_on_request() {
     check(ON_A_HOST, "(Get-Disk).Number; (Get-Disk 0).Number", "0, 1, 2, 0", "1, 2, 0");
     check(ON_A_HOST, "(Get-Partition).DiskNumber", "0, 0, 0, 1, 2", "1, 2");
     let volumes = "(Invoke-Command HV1 { Get-Volume }).DiskNumber; (Get-Volume C).DiskNumber";
@@ -24,7 +24,7 @@ fn the_system_disk_is_listed_only_if_it_is_named() {
 }
 
 #[test]
-fn a_plain_switch_has_no_virtual_adapter() {
+fn in_old_lessons_a_plain_switch_has_no_virtual_adapter() {
     check(ON_A_HOST, "(Get-NetAdapter).Count", "5", "4");
     let holder = "(Get-NetIPAddress | Where-Object IPAddress -eq 10.0.1.11).InterfaceAlias";
     check(ON_A_HOST, holder, "vEthernet (Public Virtual Network)", "Public");
@@ -33,7 +33,7 @@ fn a_plain_switch_has_no_virtual_adapter() {
 }
 
 #[test]
-fn vms_are_listed_oldest_first() {
+fn in_old_lessons_vms_are_listed_oldest_first() {
     check(
         ON_A_HOST,
         "$null = New-VM APP1; (Get-VM).Name",
@@ -43,7 +43,7 @@ fn vms_are_listed_oldest_first() {
 }
 
 #[test]
-fn a_node_has_one_primordial_pool() {
+fn in_old_lessons_a_node_has_one_primordial_pool() {
     check(
         "Use-LabPreset s2d; Enter-PSSession N1",
         "(Get-StoragePool).IsPrimordial",
@@ -53,14 +53,14 @@ fn a_node_has_one_primordial_pool() {
 }
 
 #[test]
-fn mpio_claims_iscsi_disks_when_it_is_installed() {
+fn in_old_lessons_installing_mpio_claims_iscsi_disks() {
     let script =
         "$null = Install-WindowsFeature Multipath-IO 3>$null; (Get-MSDSMAutomaticClaimSettings).iSCSI";
     check("New-LabHost HV1; Enter-PSSession HV1", script, "False", "True");
 }
 
 #[test]
-fn storage_tests_are_canceled_without_a_lun() {
+fn in_old_lessons_storage_tests_are_canceled_without_a_lun() {
     let script = "(Test-Cluster HV1, HV2 3>$null).Results.Result -contains 'Canceled'";
     check(
         "Use-LabPreset classroom -Servers HV1, HV2; icm HV1, HV2 { Install-WindowsFeature Failover-Clustering }",

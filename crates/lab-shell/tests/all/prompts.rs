@@ -24,7 +24,7 @@ fn dialogue(script: &str, arguments: &[&str], answers: &[&str]) -> String {
 }
 
 #[test]
-fn confirmation_for_a_missing_target_is_a_gap() {
+fn confirming_a_missing_target_is_reported_as_a_gap() {
     let call =
         "Use-LabPreset two-node-csv -Era 2008R2; Remove-NetIPAddress 10.9.9.9 -CimSession HV1 -Confirm";
     let is_told = |end| dialogue(&[call, end].concat(), &[], &["Y"]).contains("before it looks");
@@ -77,7 +77,7 @@ fn a_menu_ends_when_no_input_is_left() {
 }
 
 #[test]
-fn a_file_takes_arguments_as_text() {
+fn a_script_file_receives_its_arguments_as_text() {
     let script = "param([string[]]$Node, [string]$Note, [int]$Wait, [switch]$Force = $true, [bool]$Mail)
         \"$($Node.Count) $Note $($Wait + 1) $Force $Mail $args\"";
     let arguments = ["HV1,HV2", "-Note", "a,b", "-W", "-5", "-Force:$false", "-Mail", "true", "rest"];
@@ -87,14 +87,14 @@ fn a_file_takes_arguments_as_text() {
 }
 
 #[test]
-fn colours_reach_only_the_console() {
+fn write_host_colours_appear_in_the_console_but_not_in_captured_text() {
     let script =
         "Write-Host up -ForegroundColor Green; (Write-Host up -ForegroundColor Green 6>&1).MessageData";
     assert_eq!(dialogue(script, &[], &[]), "\u{1b}[92mup\u{1b}[0m|up");
 }
 
 #[test]
-fn parameters_are_described_for_a_form() {
+fn script_parameters_expose_their_help_and_choices_to_a_form() {
     let script = "<#\n.PARAMETER Mode\nHow to move.\n#>
         param([Parameter(Mandatory)][ValidateSet('Live', 'Quick')][string]$Mode, $Day = (Get-Date).AddDays(1))";
     let [mode, day] = &Shell::new().parameters(script).unwrap()[..] else { panic!("two parameters") };
@@ -104,7 +104,7 @@ fn parameters_are_described_for_a_form() {
 }
 
 #[test]
-fn confirm_asks_for_each_object() {
+fn the_confirm_parameter_prompts_once_for_each_object() {
     let script = "Use-LabPreset two-node-csv -Era 2008R2; $null = 'SQL1', 'WEB1' | Stop-ClusterGroup -Confirm
         function Set-It { [CmdletBinding(SupportsShouldProcess)] param() $PSCmdlet.ShouldProcess('it') }
         Set-It -Confirm; (Get-ClusterGroup SQL1, WEB1).State -join ' '";
@@ -114,7 +114,7 @@ fn confirm_asks_for_each_object() {
 }
 
 #[test]
-fn declaring_a_common_parameter_again_is_a_gap() {
+fn redeclaring_a_common_parameter_is_reported_as_a_gap() {
     for (head, is_gap) in [
         ("[CmdletBinding(SupportsShouldProcess)] param([switch]$WhatIf)", true),
         ("param([Parameter()]$x, [switch]$verbose)", true),
@@ -131,7 +131,7 @@ fn declaring_a_common_parameter_again_is_a_gap() {
 }
 
 #[test]
-fn a_grid_passes_on_the_rows_that_are_picked() {
+fn out_gridview_outputs_only_the_selected_rows() {
     let table: &[(&str, &[&str], &str)] = &[
         ("-PassThru", &["#3, A"], "a1"),
         ("-PassThru", &["1"], "1"),

@@ -158,7 +158,7 @@ fn cancelling_restores_variables_and_the_entered_host() {
 }
 
 #[test]
-fn cancelling_and_a_new_preset_remove_scheduled_tasks() {
+fn scheduled_tasks_are_removed_by_cancelling_or_loading_a_preset() {
     let (mut shell, mut session) = (Shell::new(), empty_lab());
     let list = r"(Get-ScheduledTask -TaskPath \ -ea Ignore).State";
     shell.run("Register-ScheduledTask A -Action (New-ScheduledTaskAction hostname)", &mut session);
@@ -173,7 +173,7 @@ fn cancelling_and_a_new_preset_remove_scheduled_tasks() {
 }
 
 #[test]
-fn first_change_distinguishes_queries_from_changes() {
+fn queries_are_not_detected_as_changes_to_the_lab() {
     let shell = Shell::new();
     for line in [
         "(Get-ClusterGroup SQL1).OwnerNode -eq 'HV2'",

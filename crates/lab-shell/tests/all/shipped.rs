@@ -56,7 +56,7 @@ fn shipped_scripts_start_with_a_description() {
 }
 
 #[test]
-fn shipped_scripts_are_accepted_by_another_parser() {
+fn shipped_scripts_parse_with_tree_sitter() {
     let mut parser = tree_sitter::Parser::new();
     parser.set_language(&tree_sitter_powershell::LANGUAGE.into()).expect("the grammar fits the library");
     for (name, text) in scripts() {

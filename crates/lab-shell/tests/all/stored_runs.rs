@@ -32,7 +32,7 @@ fn an_invalid_stored_value_is_refused() {
 }
 
 #[test]
-fn diverging_export_names_the_first_different_line() {
+fn an_export_that_does_not_replay_exactly_names_the_first_differing_line() {
     let mut session = Console::after(WITH_A_VM).session;
     assert_eq!(scenario::write_checked(&session), scenario::write(&session));
     let host = session.world().hosts.ids().next().expect("the lab has hosts");
@@ -43,7 +43,7 @@ fn diverging_export_names_the_first_different_line() {
 }
 
 #[test]
-fn a_forged_setting_is_exported_as_an_error_and_never_as_another_change() {
+fn a_forged_setting_is_exported_as_an_error_line() {
     let session = Console::after(WITH_A_VM).session;
     let host = session.world().hosts.ids().next().expect("the lab has hosts");
     for (part, key, value) in [
@@ -60,7 +60,7 @@ fn a_forged_setting_is_exported_as_an_error_and_never_as_another_change() {
 }
 
 #[test]
-fn a_link_is_imported_to_the_same_run() {
+fn importing_a_link_reproduces_its_run() {
     let mut session = two_nodes();
     let link = run(&mut session, "Stop-LabHost HV1; Wait-Lab 90s; Get-LabLink").lines().join("");
     let mut other = empty_lab();
@@ -100,7 +100,7 @@ fn import_continues_past_a_refused_line() {
 }
 
 #[test]
-fn an_exported_script_repeats_every_order_of_a_pool() {
+fn an_exported_script_reproduces_every_storage_pool_command() {
     let session = Console::after(include_str!("pool-orders.ps1")).session;
     let script = scenario::write(&session);
     let again = Console::after(&script).session;
@@ -135,7 +135,7 @@ Install-WindowsFeature Multipath-IO -ComputerName HV1
 $LabWaitPreference = $null";
 
 #[test]
-fn old_export_reaches_disconnected_host_with_one_command_per_line() {
+fn an_old_export_can_still_configure_a_disconnected_host() {
     for script in [EARLIER_EXPORT, r".\export.ps1", "Import-LabScenario (Get-Content export.ps1 -Raw)"] {
         let mut console = Console::after("");
         console.shell.put_file("export.ps1", EARLIER_EXPORT).unwrap();

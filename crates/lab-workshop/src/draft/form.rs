@@ -66,7 +66,7 @@ mod tests {
     }
 
     #[test]
-    fn an_error_names_the_field_and_no_line() {
+    fn a_form_error_names_the_field_instead_of_a_line_number() {
         assert!(draft().lesson().is_ok());
         for (wrong, start) in [
             (Draft { title: " ".into(), ..draft() }, "Enter a title."),

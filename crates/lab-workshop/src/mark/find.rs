@@ -65,7 +65,7 @@ pub fn find(file: &str, text: &str) -> Vec<Found> {
 /// Links of plain runs count too: the trainer should learn that somebody sent the wrong kind.
 fn is_link_start(text: &str) -> bool {
     HASHES.iter().any(|hash| {
-        let mut letters = unwrapped(text);
+        let mut letters = bytes_without_line_break(text);
         hash.bytes().all(|letter| letters.next() == Some(letter))
             && matches!(
                 [letters.next(), letters.next(), letters.next()],
@@ -75,7 +75,7 @@ fn is_link_start(text: &str) -> bool {
 }
 
 /// The first bytes of a text without the line break that a mail program may have put among them, or its `=` and `> `.
-fn unwrapped(text: &str) -> impl Iterator<Item = u8> {
+fn bytes_without_line_break(text: &str) -> impl Iterator<Item = u8> {
     let mut is_in_break = false;
     text.bytes().take(32).filter(move |letter| {
         is_in_break = b"=\r\n".contains(letter) || is_in_break && b"> ".contains(letter);

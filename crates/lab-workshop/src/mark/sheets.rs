@@ -80,13 +80,13 @@ impl ClassTable<'_> {
             let attempts = cells.iter().flatten().flat_map(|cell| cell.others.iter().chain([&cell.row]));
             let first = attempts.filter_map(|row| arrival(row)).min();
             for (lesson, cell) in self.lessons.iter().zip(cells) {
-                rows.extend(cell.as_ref().map(|cell| (first, details(name, &lesson.title, cell))));
+                rows.extend(cell.as_ref().map(|cell| (first, detail_cells(name, &lesson.title, cell))));
             }
         }
         for row in &self.unread {
             rows.push((
                 arrival(row),
-                details(
+                detail_cells(
                     &row.learner,
                     "",
                     &Cell { row, tally: None, others: Vec::new(), earlier: 0, attempts: 0 },
@@ -120,7 +120,7 @@ pub(super) fn first_cells(name: &str, row: &Row, points: u32, notes: &[String]) 
     cells.map(printable).collect()
 }
 
-fn details(name: &str, title: &str, cell: &Cell<'_>) -> Vec<String> {
+fn detail_cells(name: &str, title: &str, cell: &Cell<'_>) -> Vec<String> {
     let Cell { row, tally, attempts, .. } = cell;
     // The title of an exam holds its seed, which its column leaves out.
     let exam = row.lesson.as_ref().filter(|_| row.column.as_ref().is_some_and(|it| it.kind == Kind::Exam));

@@ -164,7 +164,7 @@ fn an_unknown_lesson_is_unmarked_and_a_corrected_one_is_matched_by_title() {
 }
 
 #[test]
-fn a_correction_that_would_misread_the_work_gives_no_mark() {
+fn work_is_not_marked_against_an_incompatible_corrected_lesson() {
     let text = lesson(1).source.replace("$Vm = 'SQL1'", "$Vm = 'NEW1'; New-LabRole NEW1 -Node HV1");
     let text = text.replace("Group SQL1", "Group NEW1").replace("```predict", "## Set\n```predict");
     let (mut attempt, mut session) = Attempt::begin(Rc::new(Lesson::read(&text).unwrap()), 1).unwrap();
@@ -217,7 +217,7 @@ fn a_corrected_file_takes_precedence_over_the_text_stored_in_the_browser() {
 }
 
 #[test]
-fn an_unknown_text_of_a_known_lesson_does_not_count_as_missing() {
+fn an_unknown_version_of_a_known_lesson_does_not_count_as_missing() {
     let other = Rc::new(Lesson::read(&lesson(2).source.replace("Look.", "Look again.")).unwrap());
     let line = |name, second| course_line(name, &[lesson(1), second].map(|it| attempt(&it, PERFECT)), 1);
     let text = [line("P1", lesson(2)), line("P2", other)].join("\n");
@@ -245,7 +245,7 @@ fn each_set_has_its_own_solution_cost_and_totals_leave_out_other_lessons() {
 }
 
 #[test]
-fn an_exam_is_drawn_again_from_its_seed_or_else_marked_by_its_own_text_with_a_note() {
+fn an_exam_is_regenerated_from_its_seed_for_marking() {
     let sit = |exam: Lesson| {
         let (mut attempt, mut session) = Attempt::begin(Rc::new(exam), 1).unwrap();
         let question = attempt.look(&session, "").unwrap().question.unwrap();
@@ -279,7 +279,7 @@ fn an_exam_is_drawn_again_from_its_seed_or_else_marked_by_its_own_text_with_a_no
 }
 
 #[test]
-fn a_name_stays_one_cell_with_semicolons() {
+fn a_name_with_a_semicolon_stays_in_one_csv_cell() {
     let table = lab_charts::Table::new(&["a;b", "=c;d", "e"]);
     assert_eq!(csv(&table, Separator::Semicolon), "\"a;b\";\"'=c;d\";e\r\n");
 }
@@ -351,7 +351,7 @@ fn worth_more(lesson: &Lesson) -> Rc<Lesson> {
 }
 
 #[test]
-fn a_corrected_file_takes_the_column_and_the_cost_of_its_lesson_in_a_set() {
+fn a_corrected_lesson_inherits_its_column_and_solution_cost_from_the_set() {
     let line = course_line("P1", &[attempt(&lesson(2), Work { hints: 2, ..PERFECT })], 1);
     let corrected = worth_more(&lesson(2));
     for (before, after) in [(vec![corrected.clone()], None), (Vec::new(), Some(corrected))] {
@@ -372,7 +372,7 @@ fn two_versions_of_a_lesson_count_once_in_the_total() {
 }
 
 #[test]
-fn a_note_asks_for_the_set_whose_cost_of_solutions_is_missing() {
+fn a_note_asks_for_the_set_file_when_the_solution_cost_is_unknown() {
     let helped = attempt(&lesson(2), Work { hints: 2, ..PERFECT });
     let single = HandIn::new(helped.clone(), "P1", "Lesson 2", 2, SITE).unwrap().line;
     let all = course_line("P1", &[helped], 1);
@@ -386,7 +386,7 @@ fn a_note_asks_for_the_set_whose_cost_of_solutions_is_missing() {
 }
 
 #[test]
-fn a_lesson_of_two_sets_has_the_cost_of_the_set_that_the_hand_in_names() {
+fn a_lesson_in_two_sets_uses_the_solution_cost_of_the_submitted_set() {
     let line = course_line("P1", &[attempt(&lesson(2), Work { hints: 2, ..PERFECT })], 1);
     let points = |sets: &[(&str, SolutionCost)]| {
         let mut lessons = Lessons::new(Vec::new(), Vec::new());
@@ -482,7 +482,7 @@ fn a_hand_in_includes_a_better_earlier_attempt() {
 }
 
 #[test]
-fn a_step_that_is_not_passed_names_its_unmet_goals_and_has_a_sign() {
+fn an_unfinished_step_is_flagged_with_its_unmet_goals() {
     for (work, unmet, signs) in [(Work::default(), &["Set"][..], "U"), (PERFECT, &[], "")] {
         let class = class_of(&[lesson(2)], &course_line("P1", &[attempt(&lesson(2), work)], 1));
         assert_eq!(class.rows[0].steps[0].unmet_goals, unmet);
@@ -503,7 +503,7 @@ fn a_second_hand_in_does_not_backdate_a_viewed_solution() {
 }
 
 #[test]
-fn one_learners_wrong_idea_has_the_values_of_the_variant() {
+fn a_wrong_answer_is_quoted_with_the_values_of_the_learners_variant() {
     let lesson = Lesson::read(&lesson(1).source.replace("'SQL1'", "\"SQL$Variant\"")).unwrap();
     let result = lab_lessons::StepResult { answer: Some((1, false)), ..Default::default() };
     assert_eq!(lesson.worded_for(2).wrong_ideas(0, &result), ["Answered “There” to “Where is SQL2?”"]);
@@ -520,7 +520,7 @@ fn after_change(saved: &Saved, old: &str, new: &str) -> Row {
 }
 
 #[test]
-fn a_stored_position_is_used_only_if_its_meaning_is_unchanged() {
+fn a_stored_hint_or_choice_index_is_used_only_if_its_meaning_is_unchanged() {
     let (hint, choices) = ("```hint\nLook.\n```\n", "- [x] Here\n- [ ] There\n  No.");
     let two_hints = hint.repeat(2);
     for (hints, old, new, points, note) in [
@@ -548,7 +548,7 @@ fn a_stored_position_is_used_only_if_its_meaning_is_unchanged() {
 }
 
 #[test]
-fn a_wrong_way_is_matched_by_its_reply_or_left_out() {
+fn a_recorded_mistake_is_matched_by_its_feedback_text_or_omitted() {
     let saved = attempt(&lesson(2), Work { goes_wrong: true, ..PERFECT });
     let moved =
         after_change(&saved, "```wrong", "```wrong\ntry: 1\nwhen: used Stop\nsay: No.\n```\n```wrong");
@@ -590,7 +590,7 @@ fn an_attempt_that_is_handed_in_again_counts_once() {
 }
 
 #[test]
-fn the_same_run_is_found_in_both_kinds_of_hand_in() {
+fn a_copied_run_is_detected_in_both_kinds_of_hand_in() {
     let work = attempt(&lesson(2), PERFECT);
     let single = HandIn::new(work.clone(), "P1", "Lesson 2", 3, SITE).unwrap().line;
     let class = class_of(&[lesson(2)], &format!("{single}\n{}", course_line("P2", &[work], 1)));
@@ -598,7 +598,7 @@ fn the_same_run_is_found_in_both_kinds_of_hand_in() {
 }
 
 #[test]
-fn all_who_have_the_same_run_are_flagged_in_any_order_and_listed_once() {
+fn learners_with_identical_runs_are_all_flagged_in_any_order() {
     let lessons = [lesson(1), lesson(2)];
     let work = lessons.each_ref().map(|it| attempt(it, PERFECT));
     for (names, group, of_first) in [
@@ -627,7 +627,7 @@ fn a_later_attempt_does_not_hide_a_shared_run() {
 }
 
 #[test]
-fn a_forgotten_set_and_an_earlier_solution_are_warnings() {
+fn marking_warns_of_a_missing_set_file_or_a_previously_viewed_solution() {
     let [unaided, helped] = [0, 2].map(|hints| attempt(&lesson(2), Work { hints, ..PERFECT }));
     let first = course_line("P1", &[helped], 1);
     let both = format!("{first}\n{}", course_line("P1", &[unaided], 2));
@@ -647,7 +647,7 @@ fn the_handed_out_link_is_not_counted_as_a_learner() {
 }
 
 #[test]
-fn the_file_of_the_class_table_has_the_notes() {
+fn the_exported_class_table_has_a_notes_column() {
     let lessons = [lesson(1)];
     let peeked = attempt(&lessons[0], Work { hints: 2, ..PERFECT });
     let class = class_of(&lessons, &course_line("Cara", &[peeked, attempt(&lessons[0], PERFECT)], 1));
@@ -657,7 +657,7 @@ fn the_file_of_the_class_table_has_the_notes() {
 }
 
 #[test]
-fn one_name_with_two_variants_may_be_two_learners() {
+fn one_name_with_two_variants_is_flagged_as_possibly_two_learners() {
     let text = lesson(1).source.replacen("---\n```", "variants: 2\n---\n```", 1);
     let lessons = [Rc::new(Lesson::read(&text).unwrap())];
     let line = |name, variant| {

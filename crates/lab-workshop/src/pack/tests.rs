@@ -65,7 +65,7 @@ fn a_worksheet_has_every_step_and_only_its_key_has_the_answers() {
 }
 
 #[test]
-fn short_addresses_lead_to_the_variants_of_the_file() {
+fn short_urls_redirect_to_the_lesson_variants() {
     let lesson = Pack::new(own(EXAMPLE).lesson, SITE);
     for (mut pack, file) in
         [(lesson, "day-1.lesson.md"), (Pack::of_set(&monday(), SITE).unwrap(), "day-1.set.txt")]
@@ -83,7 +83,7 @@ fn short_addresses_lead_to_the_variants_of_the_file() {
 }
 
 #[test]
-fn the_whole_course_is_the_course_page_and_any_choice_from_it_fits_a_qr_code() {
+fn any_selection_from_the_course_has_a_link_that_fits_a_qr_code() {
     let mut set = LessonSet::whole_course();
     let address =
         |set: &LessonSet| Pack::of_set(set, SITE).and_then(|pack| pack.address(1)).expect("it has a link");
@@ -95,14 +95,14 @@ fn the_whole_course_is_the_course_page_and_any_choice_from_it_fits_a_qr_code() {
 }
 
 #[test]
-fn a_handout_for_the_one_file_lab_says_where_the_file_is_and_has_no_link() {
+fn a_handout_for_the_single_file_lab_gives_its_location_instead_of_a_link() {
     assert!(crate::paper::link("#x1.abc").contains("<b>wolfpack.html</b>, which you get from your trainer."));
     let on_a_share = crate::paper::link(&(site::tidy(r"S:\my class") + "#x1.abc"));
     assert!(on_a_share.contains(r"<code>S:\my class</code>") && !on_a_share.contains("x1"), "{on_a_share}");
 }
 
 #[test]
-fn a_handout_for_the_one_file_has_only_the_variants_that_the_file_offers() {
+fn a_handout_for_the_single_file_lab_lists_only_its_variants() {
     let pages = |site| Pack::of_set(&LessonSet::whole_course(), site).expect("it packs").variants_on_paper();
     assert_eq!(pages(""), 1);
     assert!(pages(SITE) > 1);

@@ -68,7 +68,7 @@ impl<'a> References<'a> {
             "Obj" => {
                 self.objects.insert(
                     id,
-                    Tree { properties: tree.properties.iter().map(flat).collect(), ..flat(&tree) },
+                    Tree { properties: tree.properties.iter().map(flatten).collect(), ..flatten(&tree) },
                 );
             }
             "Ref" => {
@@ -85,7 +85,7 @@ impl<'a> References<'a> {
     }
 }
 
-fn flat<'a>(tree: &Tree<'a>) -> Tree<'a> {
+fn flatten<'a>(tree: &Tree<'a>) -> Tree<'a> {
     let text = format!("{:.500}", tree.as_text()).into();
     Tree { name: tree.name.clone(), type_hint: tree.type_hint.clone(), text, at: tree.at, ..Tree::default() }
 }

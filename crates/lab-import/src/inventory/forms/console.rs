@@ -15,7 +15,7 @@ pub(super) struct Line<'a> {
 
 pub(super) fn read(text: &str, parsed: &mut ParsedFile) {
     let mut all = text.lines().map(|line| Line { text: without_colours(line), at: offset(text, line) });
-    let lines = single_spaced(unquoted(&all.by_ref().take(super::CELLS_MAX).collect::<Vec<_>>()));
+    let lines = single_spaced(strip_quote_markers(&all.by_ref().take(super::CELLS_MAX).collect::<Vec<_>>()));
     if let Some(line) = all.next() {
         parsed.leave_out(line.at, "reading stops after a million lines; export fewer properties");
     }
@@ -140,7 +140,7 @@ fn looks_like_row(text: &str, above: &str) -> bool {
 }
 
 /// Scripts quote output with `#` before each line, and mails with `>`. Other comments stay as they are.
-fn unquoted<'a>(lines: &[Line<'a>]) -> Vec<Line<'a>> {
+fn strip_quote_markers<'a>(lines: &[Line<'a>]) -> Vec<Line<'a>> {
     let is_quoted = |line: &Line<'_>| line.text.trim_start().starts_with(['#', '>']);
     let bare = |line: &Line<'_>| Line {
         text: without_margin(&line.text, &['#', '>']).to_owned().into(),
@@ -192,11 +192,11 @@ pub(in crate::inventory) fn command(line: &str) -> Option<String> {
         || prompt.starts_with("PS ")
         || prompt.contains("]: PS ")
         || prompt.get(1..3) == Some(":\\");
-    is_prompt.then(|| key(getter(&typed.to_lowercase())))
+    is_prompt.then(|| key(last_get_cmdlet(&typed.to_lowercase())))
 }
 
 /// The last one of the pipeline or of a loop's body. One in an argument, a filter or a calculated column prints nothing.
-fn getter(typed: &str) -> &str {
+fn last_get_cmdlet(typed: &str) -> &str {
     const MARKS: [char; 8] = [' ', '|', '(', ')', '{', '}', '=', ';'];
     let (mut getter, mut is_loop) = ("", false);
     // For each open bracket, whether the output within it is printed.

@@ -71,7 +71,7 @@ fn read_rows(text: &str, start: usize, separator: u8, mut hint: String, parsed: 
             let cells = columns
                 .iter()
                 .zip(row.iter().chain(std::iter::repeat("")))
-                .map(|(title, text)| title.with(unquoted(text), at));
+                .map(|(title, text)| title.with(strip_quotes(text), at));
             parsed.add("csv", Record { hint: hint.clone(), cells: cells.collect() });
         }
         if parsed.is_full() {
@@ -100,7 +100,7 @@ fn is_sum(cells: &[&str]) -> bool {
 }
 
 /// Quotes remain after a space, and in `="007"`, which stops a spreadsheet from reading a number.
-fn unquoted(text: &str) -> &str {
+fn strip_quotes(text: &str) -> &str {
     text.strip_prefix([' ', '='])
         .and_then(|text| text.trim().strip_prefix('"')?.strip_suffix('"'))
         .unwrap_or(text)

@@ -74,7 +74,7 @@ fn a_validation_report_gives_nodes_networks_and_results_in_any_wrapping() {
 }
 
 #[test]
-fn tests_that_failed_or_warned_are_problems() {
+fn validation_failures_and_warnings_are_reported_as_problems() {
     let mut reader = Reader::default();
     reader.feed(REPORT.as_bytes());
     let problems = reader.finish().wrong_now();
@@ -84,7 +84,7 @@ fn tests_that_failed_or_warned_are_problems() {
 }
 
 #[test]
-fn a_validation_report_only_fills_the_gaps_of_other_files() {
+fn a_validation_report_supplies_only_values_that_other_files_lack() {
     let both =
         answer(&[REPORT, "Name,State,BuildNumber\nN2,Up,20348", "Name,Address,AddressMask\nCSV,10.1.0.0,24"]);
     assert_eq!(both["inventory"]["nodes"], json!([{ "name": "N2", "state": "Up", "build": 20348 }]));
@@ -96,7 +96,7 @@ fn a_validation_report_only_fills_the_gaps_of_other_files() {
 }
 
 #[test]
-fn part_of_a_validation_report_is_not_taken_for_the_whole() {
+fn a_truncated_validation_report_is_reported_as_incomplete() {
     assert!(answer(&[&REPORT[..900]])["unread"].to_string().contains("ends in the middle"));
     let tests = &REPORT[REPORT.find("<h2>Network").unwrap()..REPORT.find("<h2>Memory").unwrap()];
     assert!(answer(&[tests])["inventory"].is_null());
@@ -204,7 +204,7 @@ fn one_paste_may_hold_a_table_and_lines_of_a_log() {
 }
 
 #[test]
-fn json_is_read_past_escapes_events_and_deep_values() {
+fn json_with_escapes_events_and_deep_nesting_is_still_read() {
     let deep = format!("{}1, \"]\"{}", "[".repeat(12), "]".repeat(12));
     let text = r#"{"Events": [{"Utc" : "2026-03-14T10:00:00Z", "Id": 1177}], "Deep": DEEP, "": {}, "Nodes": [
         {"N\u0061me": "ä\"}\\", "Site": null, "Tags": [], "NodeWeight":1}, {"Name": "N2", "NodeWeight": 0.0 }]}"#;
@@ -262,7 +262,7 @@ fn rows(text: &str, field: &str) -> Vec<String> {
 }
 
 #[test]
-fn a_property_that_several_kinds_have_does_not_decide_the_kind() {
+fn a_property_shared_by_several_object_types_does_not_decide_the_type() {
     for (text, expected) in [
         ("Name,OwnerNode,State,StatusInformation\nA,N1,Failed,0", "Group A"),
         ("#TYPE x.ClusterGroup\nName,StatusInformation\nA,0", "Group A"),
@@ -314,7 +314,7 @@ fn a_grouped_table_keeps_its_command_and_gets_the_value_of_its_heading() {
 }
 
 #[test]
-fn rows_without_titles_are_not_dropped_silently() {
+fn rows_without_column_headings_are_reported_as_unread() {
     let paste = "PS> Get-ClusterNode\nA Up\nB Down\n\nPS> Get-ClusterQuorum\nCluster QuorumResource\nC1      Cloud Witness";
     assert_eq!(answer(&[paste]).to_string().matches("the rows have no headings").count(), 1);
 }

@@ -11,14 +11,16 @@ type Derive = fn(&Record) -> Option<Cell>;
 
 const ADAPTER: &[(&str, Derive)] = &[
     ("=addresses", addresses),
-    ("=frame", frame),
+    ("=frame", frame_size),
     ("=memberstate", |it| it.get("operationalmode operationalstatus").filter(|_| it.has("team")).cloned()),
-    ("=vlan", |it| it.get("vlanid").or_else(|| advanced(it, "vlanid")).map(first_word)),
+    ("=vlan", |it| it.get("vlanid").or_else(|| advanced_property(it, "vlanid")).map(first_word)),
     ("=mac", mac),
     ("=speed", vmware_speed),
 ];
-const SWITCH: &[(&str, Derive)] =
-    &[("=embedded", embedded), ("=members", |it| it.get(UPLINKS).filter(|cell| !is_teamed(cell)).cloned())];
+const SWITCH: &[(&str, Derive)] = &[
+    ("=embedded", embedded_teaming),
+    ("=members", |it| it.get(UPLINKS).filter(|cell| !is_teamed(cell)).cloned()),
+];
 const VIRTUAL_ADAPTER: &[(&str, Derive)] =
     &[("=name", adapter_name), ("=vm", vm), ("=vlan", vlan), ("=isolation", isolation), ("=mac", mac)];
 
@@ -55,31 +57,31 @@ pub(super) fn is_vmware_adapter(record: &Record) -> bool {
 /// RVTools counts it in Mbps.
 fn vmware_speed(record: &Record) -> Option<Cell> {
     let cell = record.get("speed").filter(|_| is_vmware_adapter(record))?;
-    (!cell.text.contains(char::is_alphabetic)).then(|| rewritten(cell, &format!("{} Mbps", cell.text)))
+    (!cell.text.contains(char::is_alphabetic)).then(|| cell_with_text(cell, &format!("{} Mbps", cell.text)))
 }
 
-fn rewritten(cell: &Cell, text: &str) -> Cell {
+fn cell_with_text(cell: &Cell, text: &str) -> Cell {
     Cell::default().with(text, cell.at)
 }
 
 /// `9014` of `{9014}`, of `9014 Bytes` and of a spreadsheet's `9014.0`.
 fn first_word(cell: &Cell) -> Cell {
-    rewritten(
+    cell_with_text(
         cell,
         cell.text.trim_matches(['{', '}']).split(' ').next().unwrap_or_default().trim_end_matches(".0"),
     )
 }
 
 /// The value in a row of Get-NetAdapterAdvancedProperty, whose table cuts the last column short.
-fn advanced<'a>(record: &'a Record, keyword: &str) -> Option<&'a Cell> {
+fn advanced_property<'a>(record: &'a Record, keyword: &str) -> Option<&'a Cell> {
     let is_it = key(record.text("registrykeyword displayname")).starts_with(keyword);
     let whole = || record.get("registryvalue").filter(|cell| !cell.text.contains(['.', '…']));
     is_it.then(|| whole().or(record.get("displayvalue")))?
 }
 
-fn frame(record: &Record) -> Option<Cell> {
-    let cell = first_word(record.get("jumbopacket").or_else(|| advanced(record, "jumbo"))?);
-    Some(if cell.text == "Disabled" { rewritten(&cell, "1514") } else { cell })
+fn frame_size(record: &Record) -> Option<Cell> {
+    let cell = first_word(record.get("jumbopacket").or_else(|| advanced_property(record, "jumbo"))?);
+    Some(if cell.text == "Disabled" { cell_with_text(&cell, "1514") } else { cell })
 }
 
 /// The addresses of clustered roles are marked SkipAsSource.
@@ -87,36 +89,36 @@ fn addresses(record: &Record) -> Option<Cell> {
     let cell = record.get("ipaddress").filter(|_| key(record.text("skipassource")) != "true")?;
     let address = cell.text.parse().ok().filter(|it: &Ipv4Addr| !it.is_loopback() && !it.is_link_local())?;
     let bits = record.get("prefixlength").map(|bits| format!("/{}", bits.text)).unwrap_or_default();
-    Some(rewritten(cell, &format!("{address}{bits}")))
+    Some(cell_with_text(cell, &format!("{address}{bits}")))
 }
 
 fn mac(record: &Record) -> Option<Cell> {
     let cell = record.get("macaddress")?;
     let digits = key(&cell.text).to_uppercase();
-    (digits.len() == 12 && digits != "000000000000").then(|| rewritten(cell, &digits))
+    (digits.len() == 12 && digits != "000000000000").then(|| cell_with_text(cell, &digits))
 }
 
 fn is_teamed(uplink: &Cell) -> bool {
     uplink.text == "Teamed-Interface"
 }
 
-fn embedded(record: &Record) -> Option<Cell> {
+fn embedded_teaming(record: &Record) -> Option<Cell> {
     let shows_it = |cell: &&Cell| is_teamed(cell) || record.has("id") && cell.text.starts_with('{');
     let cell = record.get("netadapterinterfacedescription").filter(shows_it);
-    Some(rewritten(cell.or(record.get("teamingmode loadbalancingalgorithm"))?, "True"))
+    Some(cell_with_text(cell.or(record.get("teamingmode loadbalancingalgorithm"))?, "True"))
 }
 
 /// ParentAdapter reads `VMInternalNetworkAdapter, Name = 'SMB1'` or `VMNetworkAdapter (Name = 'LAN', VMName = 'SQL1')`.
 fn of_parent(record: &Record, before: &str) -> Option<Cell> {
     let parent = record.get("parentadapter")?;
-    Some(rewritten(parent, parent.text.split_once(before)?.1.split_once('\'')?.0))
+    Some(cell_with_text(parent, parent.text.split_once(before)?.1.split_once('\'')?.0))
 }
 
 fn adapter_name(record: &Record) -> Option<Cell> {
     let named = record.get("vmnetworkadaptername name parentname").cloned();
     named
         .or_else(|| of_parent(record, "Name = '"))
-        .or_else(|| Some(rewritten(record.get("vmname")?, "Network Adapter")))
+        .or_else(|| Some(cell_with_text(record.get("vmname")?, "Network Adapter")))
 }
 
 fn vm(record: &Record) -> Option<Cell> {
@@ -129,7 +131,7 @@ fn vlan(record: &Record) -> Option<Cell> {
     let access = record.get("accessvlanid vlanlist vlanid");
     let Some(mode) = record.get("operationmode mode") else { return access.map(first_word) };
     match key(&mode.text).as_str() {
-        "untagged" | "0" => Some(rewritten(mode, "0")),
+        "untagged" | "0" => Some(cell_with_text(mode, "0")),
         "access" | "1" => access.map(first_word),
         "trunk" | "2" => {
             let (native, list) = match record.get("nativevlanid") {
@@ -138,7 +140,7 @@ fn vlan(record: &Record) -> Option<Cell> {
                 }
                 None => record.text("vlanlist").split_once(',')?,
             };
-            Some(rewritten(mode, &format!("{native} {}", list.replace(['{', '}', ' '], ""))))
+            Some(cell_with_text(mode, &format!("{native} {}", list.replace(['{', '}', ' '], ""))))
         }
         _ => Some(mode.clone()),
     }

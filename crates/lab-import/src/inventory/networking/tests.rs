@@ -49,13 +49,13 @@ fn a_truncated_member_list_is_not_reported_as_a_one_member_team() {
 }
 
 #[test]
-fn t7_a_switch_on_lbfo_is_known_by_its_driver() {
+fn t7_a_switch_on_an_lbfo_team_is_detected_by_its_driver() {
     let switch = "Name,SwitchType,NetAdapterInterfaceDescription\nS,External,Microsoft Network Adapter Multiplexor Driver";
     assert_eq!(wrong(&[switch]), "The virtual switch S is bound to an LBFO team.");
 }
 
 #[test]
-fn a3_vlans_are_compared_between_the_hosts_that_prompts_and_folders_name() {
+fn a3_vlan_mismatches_between_hosts_are_reported() {
     let other = VLANS.replace("711", "712");
     let paste = format!(
         "[N1]: PS C:\\> Get-VMNetworkAdapterVlan{VLANS}\nPS C:\\> Get-VMNetworkAdapterVlan -ComputerName N2{other}"
@@ -70,7 +70,7 @@ fn a3_vlans_are_compared_between_the_hosts_that_prompts_and_folders_name() {
 }
 
 #[test]
-fn x4_frames_differ_only_by_more_than_their_headers() {
+fn x4_frame_sizes_mismatch_only_if_they_differ_by_more_than_a_header() {
     let frames = |size| {
         format!(
             "Name,RegistryKeyword,RegistryValue\nA,*JumboPacket,{{9014}}\nB,*RSS,1\nB,*JumboPacket,{size}"
@@ -84,7 +84,7 @@ fn x4_frames_differ_only_by_more_than_their_headers() {
 }
 
 #[test]
-fn x5_smb_adapters_on_one_member_are_found_in_lists_and_in_json() {
+fn x5_smb_adapters_mapped_to_one_team_member_are_reported() {
     let list = "NetAdapterName : A\nParentAdapter  : VMInternalNetworkAdapter, Name = 'SMB1'";
     let json = r#"{"NetAdapterName": "A", "ParentAdapter": {"Name": "SMB2", "IsManagementOs": true}}"#;
     assert_eq!(wrong(&[list, json]), "SMB1 and SMB2 are mapped to the same team member, A.");

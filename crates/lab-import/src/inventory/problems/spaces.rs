@@ -74,21 +74,21 @@ fn is_in_maintenance(drive: &Row) -> bool {
 }
 
 /// Leaves out what is degraded only because drives are in maintenance mode.
-fn check(cluster: &Cluster<'_>, kind: Kind, judge: impl Fn(&Row) -> Option<Problem>) -> Vec<Problem> {
-    let mut out = cluster.inventory.of(Kind::Drive).filter(|it| unhealthy(it, "", DRIVE).is_some());
+fn find_problems(cluster: &Cluster<'_>, kind: Kind, judge: impl Fn(&Row) -> Option<Problem>) -> Vec<Problem> {
+    let mut out = cluster.inventory.of(Kind::Drive).filter(|it| health_problem(it, "", DRIVE).is_some());
     let is_work = out.next().is_some_and(is_in_maintenance) && out.all(is_in_maintenance);
     let is_expected = |row: &Row| is_work && has_only(row, &["Degraded", "Incomplete"]);
     cluster.check_each(kind, |row| judge(row).filter(|_| !is_expected(row)))
 }
 
 pub(super) fn pools(cluster: &Cluster<'_>) -> Vec<Problem> {
-    check(cluster, Kind::Pool, |row| unhealthy(row, "pool", POOL))
+    find_problems(cluster, Kind::Pool, |row| health_problem(row, "pool", POOL))
 }
 
 pub(super) fn virtual_disks(cluster: &Cluster<'_>) -> Vec<Problem> {
     let has_failed = cluster.inventory.of(Kind::Drive).any(|it| has_status(it, "Failed"));
     let advice = |row: &Row| if has_failed && lacks_copies(row) { DATA_AT_RISK } else { VIRTUAL_DISK };
-    check(cluster, Kind::VirtualDisk, |row| unhealthy(row, "virtual disk", advice(row)))
+    find_problems(cluster, Kind::VirtualDisk, |row| health_problem(row, "virtual disk", advice(row)))
 }
 
 pub(super) fn maintenance(cluster: &Cluster<'_>) -> Vec<Problem> {
@@ -117,12 +117,12 @@ pub(super) fn drives(cluster: &Cluster<'_>) -> Vec<Problem> {
     let is_stuck = cluster.inventory.of(Kind::VirtualDisk).any(lacks_copies);
     let is_given_up = |row: &Row| has_status(row, "Failed") || row.text("usage") == "Retired";
     cluster.check_each(Kind::Drive, |row| {
-        unhealthy(row, "drive", if is_stuck && is_given_up(row) { KEEP } else { DRIVE })
+        health_problem(row, "drive", if is_stuck && is_given_up(row) { KEEP } else { DRIVE })
             .filter(|_| !is_in_maintenance(row))
     })
 }
 
-fn unhealthy(row: &Row, what: &str, advice: &Advice) -> Option<Problem> {
+fn health_problem(row: &Row, what: &str, advice: &Advice) -> Option<Problem> {
     let health = Some(row.text("health")).filter(|it| matches!(*it, "Warning" | "Unhealthy" | "Unknown"));
     // A slow drive may still be called Healthy.
     let counts = |status: &&str| {

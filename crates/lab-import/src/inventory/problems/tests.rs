@@ -44,7 +44,7 @@ fn a_failed_or_missing_witness_is_reported_but_an_unknown_one_is_not() {
 }
 
 #[test]
-fn nodes_and_roles_are_judged_by_their_states() {
+fn unhealthy_node_and_role_states_are_reported_as_problems() {
     check(
         &["Name,State,NodeWeight\nA,Down,1\nB,Paused,1\nC,Up,0\n"],
         &["A is down", "B is paused", "C has no vote"],
@@ -60,7 +60,7 @@ fn nodes_and_roles_are_judged_by_their_states() {
 }
 
 #[test]
-fn only_a_path_that_other_nodes_cannot_reach_is_local() {
+fn a_vm_path_is_reported_as_local_only_if_other_nodes_cannot_reach_it() {
     let vm = |path| format!("{VMS}shop,A,Running,True,1GB,{path}\n");
     for path in [r"c:\clusterstorage\Gold", r"\\files\vms", r"C:\Cluster...", "[store] shop.vmx"] {
         check(&[ROLE, &vm(path)], &[]);
@@ -86,7 +86,7 @@ fn a_memory_shortage_is_reported_only_if_every_host_is_known() {
 }
 
 #[test]
-fn single_paths_are_found() {
+fn a_cluster_with_only_one_usable_network_is_reported() {
     let networks = |second| format!("Name,State,Metric,Role\nFront,Up,1,3\nBack,{second}\n");
     check(&[&networks("Up,2,None")], &["Front is the only"]);
     check(&[&networks("Down,2,Cluster")], &["Back is Down", "Front is the only"]);
@@ -133,7 +133,7 @@ fn built_in_groups_are_not_workloads_in_any_language() {
 }
 
 #[test]
-fn the_id_joins_a_role_with_its_vm_whatever_their_names() {
+fn a_role_is_matched_to_its_vm_by_id_even_if_their_names_differ() {
     let id = |digit| format!("0000000{digit}-aaaa-0000-0000-000000000000");
     let vms =
         format!("Name,MemoryStartup,VMId\nshop,1GB,{}\nshop,1GB,{}\ntill,1GB,{}\n", id(1), id(2), id(3));
@@ -150,32 +150,32 @@ fn a_custom_attribute_of_rvtools_does_not_make_a_role() {
 }
 
 #[test]
-fn many_problems_of_one_kind_are_counted() {
+fn a_long_list_of_similar_problems_is_truncated_with_a_count() {
     let roles: String = (0..100).map(|number| format!("vm{number},A,Failed\n")).collect();
     let found = read(&[&format!("Name,OwnerNode,State\n{roles}")]).wrong_now();
     assert!(found[25].sentence.contains("75 more"));
 }
 
 #[test]
-fn a_healthy_file_does_not_hide_what_another_shows() {
+fn conflicting_node_states_in_two_files_are_reported() {
     check(&[NODES, &NODES.replace("B,Up", "B,Down")], &["B both as Up and as Down"]);
     check(&[ROLE, &ROLE.replace("Online", "Offline")], &[]);
 }
 
 #[test]
-fn the_owners_of_roles_are_not_taken_for_all_nodes() {
+fn role_owners_are_not_assumed_to_be_the_complete_node_list() {
     let one = "Name,State,OwnerNode\nshop,Online,@{Name=A; NodeWeight=1; State=Up}\n";
     check(&[one], &[]);
     check(&[&format!("{one}till,Online,@{{Name=B; NodeWeight=0; State=Up}}\n")], &["B has no vote"]);
 }
 
 #[test]
-fn the_tables_of_a_log_are_checked_too() {
+fn problems_are_also_found_in_the_tables_of_a_cluster_log() {
     check(&["[=== Nodes ===]\nName,Id,state,\nA,1,Up,\nB,2,Down,\n"], &["B is down"]);
 }
 
 #[test]
-fn a_role_may_be_named_like_the_core_group() {
+fn a_role_named_like_the_core_group_is_still_a_workload() {
     assert_eq!(names(&["Name,OwnerNode,State\nSQL Cluster Group,A,Online\n"]), ["SQL Cluster Group"]);
 }
 
@@ -212,7 +212,7 @@ fn a_paused_survivor_explains_why_roles_did_not_fail_over() {
 }
 
 #[test]
-fn several_clusters_are_the_first_problem() {
+fn files_from_several_clusters_are_reported_before_other_problems() {
     let [farm, barn] =
         ["FARM", "BARN"].map(|it| format!(r#"{{"Cluster": {{"Name": "{it}", "SameSubnetDelay": 1000}}}}"#));
     check(
@@ -242,7 +242,7 @@ fn output_from_different_clusters_is_reported_unless_one_name_is_a_node() {
 }
 
 #[test]
-fn only_a_dvd_that_other_nodes_cannot_reach_is_named() {
+fn a_dvd_is_reported_only_if_other_nodes_cannot_reach_it() {
     for (path, expected) in [
         (r"C:\ISO\setup...", &["in its DVD drive"][..]),
         (r"IDE\CDROM0", &["in its DVD drive"]),
@@ -257,7 +257,7 @@ fn only_a_dvd_that_other_nodes_cannot_reach_is_named() {
 }
 
 #[test]
-fn only_different_vendors_are_certain_to_stop_a_move() {
+fn only_different_processor_vendors_are_certain_to_block_a_migration() {
     for (other, expected) in [
         ("B,CPU0,AMD EPYC 7302", &["vendors differ"][..]),
         ("B,CPU0,Intel(R) Xeon(R) Gold 6248", &["may fail for shop"]),
@@ -280,7 +280,7 @@ fn free_memory_split_across_hosts_can_still_be_a_shortage() {
 }
 
 #[test]
-fn a_replica_in_another_file_is_another_vm_but_a_moved_vm_is_not() {
+fn a_replica_counts_as_a_second_vm_but_a_moved_vm_does_not() {
     let rows = ["x,DR,Off,False,0,\n", "x,A,Running,True,8GB,\n", "x,B,Running,True,8GB,\n"];
     let [replica, running, moved] = rows.map(|row| format!("{VMS}{row}"));
     assert_eq!(names(&[&replica, &running]), ["x"; 2]);
@@ -303,7 +303,7 @@ fn a_default_value_is_recognised_in_any_spreadsheet_format() {
 }
 
 #[test]
-fn a_lost_drive_that_is_retired_may_be_removed() {
+fn the_advice_for_a_lost_retired_drive_is_to_remove_it() {
     let drives = "SerialNumber,MediaType,CanPool,OperationalStatus,HealthStatus,Usage\nWP1,SSD,False,Lost Communication,Warning,Retired\n";
     let found = read(&[drives]).wrong_now();
     assert!(matches!(&found[..], [it] if it.advice.contains("Remove-PhysicalDisk")), "{found:#?}");

@@ -22,10 +22,10 @@ const NAMESAKES_MAX: usize = 3;
 const RECOVERIES: &[FactKind] = &[LinkUp, NetworkBack, CsvNormal, StorageConnectionBack, WitnessWon];
 
 pub(super) fn all<'a>(timeline: &'a Timeline<'a>) -> Vec<Group<'a>> {
-    let chronic = chronic(timeline);
+    let chronic = recurring_errors(timeline);
     let mut is_chronic = vec![false; timeline.all.len()];
     chronic.iter().flatten().for_each(|entry| is_chronic[entry.index] = true);
-    let mut groups = joined(timeline, bursts(timeline, &is_chronic));
+    let mut groups = join_bursts(timeline, bursts(timeline, &is_chronic));
     let is_news = |it: &&Entry<'_>| harm_of(it).is_some() && !it.is(RECOVERIES) && !is_chronic[it.index];
     groups.retain(|group| group.entries.iter().any(is_news));
     // Lines without a date belong to the only incident that has one.
@@ -91,7 +91,7 @@ fn bursts<'a>(timeline: &'a Timeline<'a>, is_chronic: &[bool]) -> Vec<Group<'a>>
 }
 
 /// The errors of each thing that keeps failing.
-fn chronic<'a>(timeline: &'a Timeline<'a>) -> Vec<Vec<&'a Entry<'a>>> {
+fn recurring_errors<'a>(timeline: &'a Timeline<'a>) -> Vec<Vec<&'a Entry<'a>>> {
     let mut kinds: BTreeMap<_, Vec<_>> = BTreeMap::new();
     let is_error =
         |it: &&Entry<'_>| harm_of(it).is_some_and(|harm| (Harm::Warning..Harm::NodeLost).contains(&harm));
@@ -124,7 +124,7 @@ fn latest_occurrence<'a>(
 }
 
 /// Joins each burst to the earlier one that it continues.
-fn joined<'a>(timeline: &'a Timeline<'a>, bursts: Vec<Group<'a>>) -> Vec<Group<'a>> {
+fn join_bursts<'a>(timeline: &'a Timeline<'a>, bursts: Vec<Group<'a>>) -> Vec<Group<'a>> {
     let mut so_far = SoFar::default();
     // Each new group that names a thing of an earlier one, with that one.
     let mut parted = Vec::new();
@@ -200,7 +200,7 @@ impl<'a> SoFar<'a> {
         troubles: &Burst<'a>,
         depth: usize,
     ) -> BTreeSet<usize> {
-        let named = burst.entries.iter().flat_map(|it| things(it)).filter_map(|it| self.named.get(it));
+        let named = burst.entries.iter().flat_map(|it| subjects_of(it)).filter_map(|it| self.named.get(it));
         // New trouble does not continue what is over merely because a role moves between the same nodes.
         let is_open =
             |place| self.away.iter().any(|(node, open)| open == place && !self.evicted.contains(node));
@@ -213,7 +213,7 @@ impl<'a> SoFar<'a> {
     /// The group that lost a node or the witness, if this burst brings it back or lacks its vote.
     fn awaiting(&self, burst: &Group<'a>) -> Option<usize> {
         let returned =
-            burst.entries.iter().take_while(|it| leavers(it).is_empty()).flat_map(|it| returners(it));
+            burst.entries.iter().take_while(|it| departing_nodes(it).is_empty()).flat_map(|it| returners(it));
         let returned = returned.filter(|it| !self.evicted.contains(it));
         let lacks_votes = burst.lacks_votes();
         let awaited = returned.chain(lacks_votes.then_some(WITNESS)).filter_map(|it| self.away.get(it));
@@ -286,9 +286,10 @@ impl<'a> SoFar<'a> {
         self.last_fault =
             troubles.iter().rfind(|it| harm_of(it) >= Some(Harm::Degraded)).map(|it| (place, it.at));
         if !burst.is_first_start() {
-            self.named.extend(burst.entries.iter().flat_map(|it| things(it)).map(|thing| (thing, place)));
+            self.named
+                .extend(burst.entries.iter().flat_map(|it| subjects_of(it)).map(|thing| (thing, place)));
         }
-        for thing in troubles.iter().flat_map(|it| things(it)) {
+        for thing in troubles.iter().flat_map(|it| subjects_of(it)) {
             let places = self.troubled.entry(thing).or_default();
             places.extend((places.last() != Some(&place)).then_some(place));
         }
@@ -303,7 +304,7 @@ impl<'a> SoFar<'a> {
             }
             returners(entry).into_iter().for_each(|node| self.note_return(node));
             self.evicted.extend(entry.about.as_deref().filter(|_| entry.is(NodeEvicted)));
-            self.away.extend(leavers(entry).into_iter().map(|node| (node, place)));
+            self.away.extend(departing_nodes(entry).into_iter().map(|node| (node, place)));
         }
         if has_loss(troubles) {
             self.paused.clear();
@@ -357,16 +358,16 @@ const WITNESS: &str = "the witness";
 
 /// The nodes that were lost, or else all that is in trouble: the loss of any node troubles the same volumes and roles.
 fn victims<'a>(troubles: &[&'a Entry<'a>]) -> Vec<&'a str> {
-    let lost: Vec<_> = troubles.iter().flat_map(|it| leavers(it)).collect();
+    let lost: Vec<_> = troubles.iter().flat_map(|it| departing_nodes(it)).collect();
     if lost.iter().all(|it| *it == WITNESS) {
-        troubles.iter().flat_map(|it| things(it)).collect()
+        troubles.iter().flat_map(|it| subjects_of(it)).collect()
     } else {
         lost
     }
 }
 
 /// What a fact is about.
-fn things<'a>(entry: &'a Entry<'a>) -> Vec<&'a str> {
+fn subjects_of<'a>(entry: &'a Entry<'a>) -> Vec<&'a str> {
     let is_of_host = entry.is(OF_STORAGE_PATH) || entry.is([RestartAsked, ServiceRunning]);
     let named = [&entry.about, &entry.from, &entry.to]
         .into_iter()
@@ -375,12 +376,12 @@ fn things<'a>(entry: &'a Entry<'a>) -> Vec<&'a str> {
     named
         .filter(|_| harm_of(entry).is_some())
         .map(String::as_str)
-        .chain(leavers(entry))
+        .chain(departing_nodes(entry))
         .chain(returners(entry))
         .collect()
 }
 
-fn leavers<'a>(entry: &'a Entry<'a>) -> Vec<&'a str> {
+fn departing_nodes<'a>(entry: &'a Entry<'a>) -> Vec<&'a str> {
     match entry.says {
         QuorumLostHere | ServiceStopped | ServiceCrashed | JoinFailed | FormFailed => {
             entry.gone.iter().chain([&entry.writer]).map(String::as_str).collect()

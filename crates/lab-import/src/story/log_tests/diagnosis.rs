@@ -14,14 +14,14 @@ fn an_error_with_a_known_meaning_is_a_cause_even_during_a_move() {
 }
 
 #[test]
-fn a_graceful_stop_without_a_return_may_be_unintended() {
+fn a_graceful_stop_without_a_restart_is_not_assumed_to_be_planned() {
     let findings = read(&[("OAK", "0 INFO  [CORE] Graceful shutdown reported by node ELM, reason 1")]);
     assert!(incidents(&findings)[0].title.ends_with("or that the stop was planned."));
     assert_tells(&findings, &["Who stopped the cluster service of ELM"]);
 }
 
 #[test]
-fn a_node_that_left_gracefully_may_return_days_later() {
+fn a_rejoin_days_after_a_graceful_stop_belongs_to_the_same_incident() {
     let findings = read(&[(
         "OAK",
         "0 INFO  [CORE] Graceful shutdown reported by node ELM, reason 1
@@ -96,7 +96,7 @@ fn a_role_that_is_offline_when_the_cluster_forms_may_have_stopped_earlier() {
 }
 
 #[test]
-fn a_node_that_lost_its_adapter_is_the_cause_in_its_own_log_alone() {
+fn a_lost_adapter_is_diagnosed_from_the_log_of_its_node_alone() {
     let (own, other) = ("ELM lost its own network adapter", "fell silent");
     for (second, address, cause) in
         [(90, "10.1.0.2", own), (90, "fe80::1:2", own), (90, "10.1.0.50", other), (80, "fe80::1:2", other)]
@@ -139,7 +139,7 @@ fn a_node_that_returns_without_its_storage_path_has_a_fault() {
 }
 
 #[test]
-fn a_drain_may_be_logged_as_failed_before_its_pause() {
+fn a_failed_drain_is_recognised_when_it_is_logged_before_the_pause() {
     let lines = "01:00 [1677] The node N1 could not be drained: some of its roles could not be moved.
         01:00 The node N1 was paused.";
     assert_tells(&of_lab(lines, None), &["and its drain failed"]);
@@ -171,7 +171,7 @@ fn interfaces_that_fail_together_are_all_named() {
 }
 
 #[test]
-fn redirected_access_holds_up_the_move_of_a_disk_but_not_of_a_vm() {
+fn redirected_access_explains_a_delayed_disk_move_but_not_a_vm_move() {
     for (role, causes) in [("Cluster Disk 2", 1), ("VM2", 2)] {
         let lines = format!(
             "01:00 [5121] N1 reaches Volume1 through the coordinator node, block by block: its own path is lost.
@@ -222,7 +222,7 @@ fn a_failed_resource_without_a_name_is_not_taken_for_a_redirected_disk() {
 }
 
 #[test]
-fn a_lost_heartbeat_within_a_role_follows_from_the_loss_of_its_node() {
+fn a_role_heartbeat_failure_is_attributed_to_the_loss_of_its_node() {
     let own = "2 ERR   [RES] SQL Server Availability Group <AG1>: [hadrag] Failure detected, diagnostics heartbeat is lost
         2 INFO  [RCM] HandleMonitorReply: FAILURENOTIFICATION for 'AG1', gen(0) result 1/0.
         2 INFO  [RCM] TransitionToState(AG1) Online-->ProcessingFailure.";
@@ -264,7 +264,7 @@ fn a_redirected_volume_does_not_end_the_loss_of_another() {
 }
 
 #[test]
-fn a_move_retried_under_its_role_name_is_a_handover() {
+fn a_move_retried_under_its_role_name_is_reported_as_planned() {
     let findings = system_log(&[
         "00,HV1,1641,Clustered role 'WEB1' is moving from cluster node 'HV1' to cluster node 'HV2'.",
         "10,HV1,21111,Live migration of 'SCVMM SQL1' failed.",
@@ -302,7 +302,7 @@ fn a_vm_is_not_taken_for_the_witness_because_of_its_name() {
 }
 
 #[test]
-fn a_flood_hides_no_cause_and_the_story_says_what_it_left_out() {
+fn a_flood_of_events_does_not_hide_the_root_cause() {
     let flood = "05,HV1,5120,Cluster Shared Volume 'Volume1' ('Cluster Disk 1') has entered a paused state.";
     let mut rows = vec![flood; timeline::FACTS_MAX + 1000];
     rows.insert(

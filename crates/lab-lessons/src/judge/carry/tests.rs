@@ -91,7 +91,7 @@ fn a_harmless_action_stays_in_the_lab() {
 }
 
 #[test]
-fn going_back_into_an_earlier_step_earns_nothing_and_is_explained() {
+fn rewinding_into_an_earlier_step_earns_no_points() {
     let rewind: fn(&mut Session) = |lab| lab.seek(lab.origin());
     let undo: fn(&mut Session) = |lab| drop(lab.undo());
     let branch: fn(&mut Session) = |lab| {

@@ -28,7 +28,7 @@ pub(super) fn should_transfer(run: &mut Invocation<'_>, entry: &Entry, to: &str)
 pub(super) fn name_removed(run: &mut Invocation<'_>, folder: &Entry) -> Done {
     if run.names_actions() && folder.is_folder() {
         let below = run.machine.tree().below(&folder.path, usize::MAX, true)?;
-        for each in walk(&below, true) {
+        for each in depth_first_order(&below, true) {
             should_remove(run, each);
         }
     }
@@ -41,7 +41,7 @@ pub(super) fn name_copied(run: &mut Invocation<'_>, folder: &Entry, below: &[Ent
         return;
     }
     should_create(run, to, true);
-    for each in walk(below, false) {
+    for each in depth_first_order(below, false) {
         let target = format!("{to}{}", each.path.get(folder.path.len()..).unwrap_or_default());
         if should_transfer(run, each, &target) && each.is_folder() {
             should_create(run, &target, true);
@@ -50,7 +50,7 @@ pub(super) fn name_copied(run: &mut Invocation<'_>, folder: &Entry, below: &[Ent
 }
 
 /// Orders entries so that each folder comes right before its contents.
-fn walk(entries: &[Entry], folders_first: bool) -> Vec<&Entry> {
+fn depth_first_order(entries: &[Entry], folders_first: bool) -> Vec<&Entry> {
     let step = |name: &str, is_folder: bool| (is_folder != folders_first, name.to_uppercase());
     let steps = |entry: &Entry| {
         let above = path::split(&entry.path).0.split('\\').map(|name| step(name, true));

@@ -131,7 +131,7 @@ pub(crate) fn existing(run: &mut Invocation<'_>, path: &str) -> Result<Vec<Entry
         return Err(run.machine.tree().not_found(path));
     }
     match found.iter().find(|it| is_hidden(run, &it.path)) {
-        Some(hidden) => Err(denied(hidden)),
+        Some(hidden) => Err(access_denied_error(hidden)),
         None => Ok(found),
     }
 }
@@ -175,11 +175,11 @@ pub(super) fn children(
     let shows_hidden = run.takes("Force") && run.flag("Force");
     let mut found = run.machine.tree().below(folder, depth, shows_hidden)?;
     run.charge(found.len() * 4)?;
-    crate::ops::sort_by(&mut found, &mut |a, b| place(a).cmp(&place(b)));
+    crate::ops::sort_by(&mut found, &mut |a, b| sort_key(a).cmp(&sort_key(b)));
     Ok(found)
 }
 
-fn place(entry: &Entry) -> (String, bool) {
+fn sort_key(entry: &Entry) -> (String, bool) {
     (path::split(&entry.path).0.to_lowercase(), !entry.is_folder())
 }
 
@@ -328,7 +328,7 @@ fn hidden_at(run: &mut Invocation<'_>, full: &str) -> Result<Option<Entry>, Erro
     Ok(run.machine.tree().find(path::split(full).0)?.as_ref().map(hidden_in))
 }
 
-fn denied(hidden: &Entry) -> ErrorRecord {
+fn access_denied_error(hidden: &Entry) -> ErrorRecord {
     crate::files::denied(&hidden.path).hint("Only Windows itself may open this folder.")
 }
 
@@ -344,9 +344,9 @@ fn add_hidden(run: &mut Invocation<'_>, folder: &Entry, depth: usize, entries: &
     let is_top = |it: &&Entry| it.is_folder() && levels(it) <= depth && is_top_of_volume(run, &it.path);
     for hidden in [folder].into_iter().chain(&*entries).filter(is_top).map(hidden_in).collect::<Vec<_>>() {
         if levels(&hidden) <= depth {
-            run.write_error(denied(&hidden).ending(Ends::Nothing));
+            run.write_error(access_denied_error(&hidden).ending(Ends::Nothing));
         }
-        let key = |it: &Entry| (place(it), it.name().to_lowercase());
+        let key = |it: &Entry| (sort_key(it), it.name().to_lowercase());
         if let Err(at) = entries.binary_search_by_key(&key(&hidden), key) {
             entries.insert(at, hidden);
         }

@@ -30,7 +30,7 @@ pub(super) const NEW_ITEM: Cmdlet<Run> = Cmdlet {
     input: Input::Each,
     changes: true,
     examples: &[Example { script: "(New-Item C:\\Logs -ItemType Directory).FullName", output: "C:\\Logs" }],
-    run: Run::Now(new),
+    run: Run::Now(new_item),
     ..BUILT_IN
 };
 
@@ -42,17 +42,17 @@ pub(super) const MKDIR: Cmdlet<Run> = Cmdlet {
     input: Input::Each,
     changes: true,
     examples: &[Example { script: "(mkdir C:\\Logs).Name", output: "Logs" }],
-    run: Run::Now(|run| each_path(run, &|run, full| make(run, full, true))),
+    run: Run::Now(|run| each_path(run, &|run, full| create_item(run, full, true))),
     ..BUILT_IN
 };
 
-fn new(run: &mut Invocation<'_>) -> Done {
+fn new_item(run: &mut Invocation<'_>) -> Done {
     // Only the file system reads the type.
     let is_untyped = |full: &str| {
         registry::key_path(full).is_some() || crate::files::unmodelled::session_drive(full).is_some()
     };
     if run.texts("Path").iter().any(|path| is_untyped(&run.files().full(path))) {
-        return each_path(run, &|run, full| make(run, full, true));
+        return each_path(run, &|run, full| create_item(run, full, true));
     }
     let kind = run.word("ItemType").to_lowercase();
     let is_folder = !"file".starts_with(&kind);
@@ -61,10 +61,10 @@ fn new(run: &mut Invocation<'_>) -> Done {
             "The type is not a known type for the file system. Only File and Directory can be specified.";
         return Err(ErrorRecord::mistake(Category::InvalidArgument, "Argument", message));
     }
-    each_path(run, &|run, full| make(run, full, is_folder))
+    each_path(run, &|run, full| create_item(run, full, is_folder))
 }
 
-fn make(run: &mut Invocation<'_>, full: &str, is_folder: bool) -> Done {
+fn create_item(run: &mut Invocation<'_>, full: &str, is_folder: bool) -> Done {
     let full = match run.text("Name") {
         Some(name) => path::join(full, name),
         None if run.value("Path").is_none() => return Err(super::missing("Path")),

@@ -147,7 +147,7 @@ fn read_pairs(run: &mut Invocation<'_>) -> Done {
         if map.get(&name).is_some() {
             return Err(invalid(format!("Data item '{name}' in line '{line}' is already defined.")));
         }
-        let value = unescaped(value.trim()).ok_or_else(|| {
+        let value = unescape_text(value.trim()).ok_or_else(|| {
             invalid(format!("Unrecognized escape sequence in line '{line}'."))
                 .hint("Write a backslash twice.")
         })?;
@@ -157,7 +157,7 @@ fn read_pairs(run: &mut Invocation<'_>) -> Done {
     Ok(())
 }
 
-fn unescaped(text: &str) -> Option<String> {
+fn unescape_text(text: &str) -> Option<String> {
     let (mut plain, mut chars) = (String::new(), text.chars());
     while let Some(c) = chars.next() {
         plain.push(if c != '\\' {

@@ -22,7 +22,7 @@ pub(super) fn check(run: &mut Invocation<'_>, entry: &Entry) -> Done {
         );
         return Err(error.hint("To remove it anyway, add -Force."));
     }
-    if let Some(each) = excluded(run, &tree)? {
+    if let Some(each) = find_excluded(run, &tree)? {
         let error = ErrorRecord::gap("ExcludeNotModelled", kept(format!("-Exclude names {}", each.path)));
         return Err(error.hint(
             "Pick the files with Get-ChildItem -Recurse -File -Exclude, and pipe them to Remove-Item.",
@@ -31,7 +31,7 @@ pub(super) fn check(run: &mut Invocation<'_>, entry: &Entry) -> Done {
     Ok(())
 }
 
-fn excluded<'t>(
+fn find_excluded<'t>(
     run: &mut Invocation<'_>,
     tree: &'t [RealEntry],
 ) -> Result<Option<&'t RealEntry>, ErrorRecord> {

@@ -108,12 +108,12 @@ fn is_script_defined(path: &str) -> bool {
 }
 
 /// Where the console keeps a key of the current computer.
-fn slot(run: &Invocation<'_>, path: &str) -> String {
+fn storage_key(run: &Invocation<'_>, path: &str) -> String {
     format!("{}\\{path}", run.machine.state.environment("COMPUTERNAME")).to_lowercase()
 }
 
 /// The values that scripts have written to a key.
-fn written<'r>(run: &'r mut Invocation<'_>, path: &str) -> Result<&'r mut Map, ErrorRecord> {
+fn written_values<'r>(run: &'r mut Invocation<'_>, path: &str) -> Result<&'r mut Map, ErrorRecord> {
     run.meter().text(64 + path.len())?;
     if !is_script_defined(path) {
         run.gap(
@@ -126,7 +126,7 @@ fn written<'r>(run: &'r mut Invocation<'_>, path: &str) -> Result<&'r mut Map, E
 
 /// The values that the console keeps under a path of the current computer.
 pub(super) fn stored<'r>(run: &'r mut Invocation<'_>, path: &str) -> Result<&'r mut Map, ErrorRecord> {
-    let slot = slot(run, path);
+    let slot = storage_key(run, path);
     let keys = &mut run.machine.state.session.registry;
     if keys.len() >= MAX_KEYS && !keys.contains_key(&slot) {
         return Err(io_error("RegistryFull", format!("The lab's registry holds at most {MAX_KEYS} keys.")));
@@ -137,7 +137,7 @@ pub(super) fn stored<'r>(run: &'r mut Invocation<'_>, path: &str) -> Result<&'r 
 /// The values of a key, if it exists. It is a model if Windows has more values, so that reading another is a gap.
 fn look_up(run: &Invocation<'_>, path: &str) -> Result<Option<Object>, ErrorRecord> {
     let (own, is_model) =
-        (run.machine.state.session.registry.get(&slot(run, path)), !is_script_defined(path));
+        (run.machine.state.session.registry.get(&storage_key(run, path)), !is_script_defined(path));
     if own.is_none() && path.contains(['*', '?']) {
         let message = format!("The lab does not search the registry for {path}.");
         return Err(ErrorRecord::gap("NotModelled", message).hint("Name the key without wildcards."));
@@ -171,7 +171,7 @@ fn key(run: &Invocation<'_>, path: &str) -> Result<Object, ErrorRecord> {
 
 /// The paths of the keys that scripts have made below a key.
 fn keys_below(run: &mut Invocation<'_>, path: &str) -> Result<Vec<String>, ErrorRecord> {
-    let top = slot(run, &path::join(path, ""));
+    let top = storage_key(run, &path::join(path, ""));
     run.charge(run.machine.state.session.registry.len())?;
     let below = run.machine.state.session.registry.iter().filter(|(slot, _)| slot.starts_with(&top));
     Ok(below.map(|(_, (path, _))| path.clone()).collect())
@@ -232,13 +232,13 @@ pub(super) fn new_key(run: &mut Invocation<'_>, path: &str) -> Done {
     if !run.should_do("New Item", &target(path)) {
         return Ok(());
     }
-    forget(run, path)?;
+    delete_key(run, path)?;
     for above in path.match_indices('\\').map(|(at, _)| &path[..at]).filter(|above| is_script_defined(above))
     {
-        written(run, above)?;
+        written_values(run, above)?;
     }
     let text = run.takes("Value").then(|| run.value("Value").map(Value::to_string)).flatten();
-    let values = written(run, path)?;
+    let values = written_values(run, path)?;
     text.into_iter().for_each(|text| values.set("(default)".into(), text.into()));
     get_key(run, path)
 }
@@ -254,7 +254,7 @@ pub(super) fn remove_key(run: &mut Invocation<'_>, path: &str) -> Done {
     if !run.flag("Recurse") && !keys_below(run, path)?.is_empty() {
         return Err(super::items::not_empty(path));
     }
-    if run.should_do("Remove Key", &target(path)) { forget(run, path) } else { Ok(()) }
+    if run.should_do("Remove Key", &target(path)) { delete_key(run, path) } else { Ok(()) }
 }
 
 fn long_name(path: &str) -> String {
@@ -266,9 +266,9 @@ fn target(path: &str) -> String {
     format!("Item: {}", long_name(path))
 }
 
-fn forget(run: &mut Invocation<'_>, path: &str) -> Done {
+fn delete_key(run: &mut Invocation<'_>, path: &str) -> Done {
     for each in keys_below(run, path)?.iter().map(String::as_str).chain([path]) {
-        let slot = slot(run, each);
+        let slot = storage_key(run, each);
         run.machine.state.session.registry.remove(&slot);
     }
     Ok(())
@@ -310,7 +310,7 @@ fn set_value(run: &mut Invocation<'_>, full: &str, is_new: bool) -> Done {
     let action = if is_new { "New Property" } else { "Set Property" };
     if run.should_do(action, &format!("{} Property: {name}", target(&path))) {
         run.charge_shown(std::slice::from_ref(&value))?;
-        written(run, &path)?.set(name.as_str().into(), value.clone());
+        written_values(run, &path)?.set(name.as_str().into(), value.clone());
         if is_new || run.flag("PassThru") {
             run.emit(Object::custom().with(name, value));
         }
@@ -322,7 +322,7 @@ fn remove_values(run: &mut Invocation<'_>, full: &str) -> Done {
     let path = changed_key(full)?;
     for (name, _) in values(run, &path)? {
         if run.should_do("Remove Property", &format!("{} Property: {name}", target(&path))) {
-            written(run, &path)?.remove(&name.into());
+            written_values(run, &path)?.remove(&name.into());
         }
     }
     Ok(())

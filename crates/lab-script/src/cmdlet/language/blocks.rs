@@ -43,7 +43,9 @@ async fn for_each(run: &mut Invocation<'_>) -> Result<(), Stop> {
     // Of several blocks without a name, the first is Begin and the last is End.
     blocks.extend(more);
     if let Some(other) = blocks.iter().find(|it| !matches!(it, Value::Block(_) | Value::Null)) {
-        return Err(unfit(format!("ForEach-Object cannot run \"{other}\", which is not a script block.")));
+        return Err(conversion_error(format!(
+            "ForEach-Object cannot run \"{other}\", which is not a script block."
+        )));
     }
     let begin = run.value("Begin").cloned().or_else(|| (blocks.len() > 1).then(|| blocks.remove(0)));
     let end = run.value("End").cloned().or_else(|| if blocks.len() > 1 { blocks.pop() } else { None });
@@ -118,13 +120,13 @@ async fn filter_objects(run: &mut Invocation<'_>) -> Result<(), Stop> {
     let Some(item) = run.take_input().pop() else { return Ok(()) };
     let keeps = match run.value("FilterScript").cloned().unwrap_or_default() {
         Value::Block(_) if run.value("Value").is_some() => {
-            return Err(unfit("Where-Object takes a block or a comparison, not both.".to_owned()));
+            return Err(conversion_error("Where-Object takes a block or a comparison, not both.".to_owned()));
         }
         Value::Block(block) => Value::from_output(run.call(&block, item.clone()).await?).is_true(),
         _ if item.is_null() => false,
         name => {
             let found = run.member(&item, &name.to_string()).await?;
-            compares(run, &found)?
+            passes_comparison(run, &found)?
         }
     };
     match &item {
@@ -138,7 +140,7 @@ async fn filter_objects(run: &mut Invocation<'_>) -> Result<(), Stop> {
 }
 
 /// The simplified form: property, operator, value.
-fn compares(run: &mut Invocation<'_>, found: &Value) -> Result<bool, ErrorRecord> {
+fn passes_comparison(run: &mut Invocation<'_>, found: &Value) -> Result<bool, ErrorRecord> {
     let switches = WHERE.signature.iter().filter(|param| param.kind == Kind::Switch && run.flag(param.name));
     match (&switches.map(|param| param.name).collect::<Vec<_>>()[..], run.value("Value").cloned()) {
         ([], None) => Ok(found.is_true()),
@@ -220,13 +222,15 @@ async fn new_object(run: &mut Invocation<'_>) -> Result<(), Stop> {
     let object = run.machine.static_method(&of, "new", &args).await?;
     let properties = run.value("Property").cloned().unwrap_or_default();
     if !matches!(properties, Value::Map(_) | Value::Null) {
-        return Err(unfit(format!("New-Object -Property takes a hashtable, not \"{properties}\".")));
+        return Err(conversion_error(format!(
+            "New-Object -Property takes a hashtable, not \"{properties}\"."
+        )));
     }
     run.machine.fill(&object, &properties)?;
     run.emit(object);
     Ok(())
 }
 
-fn unfit(message: String) -> Stop {
+fn conversion_error(message: String) -> Stop {
     crate::bind::binding_error("CannotConvertArgument", message).into()
 }

@@ -9,12 +9,12 @@ static COMMAND: View =
     table("CommandInfo", "a command", &[same("CommandType"), same("Name"), same("Synopsis")]);
 static ALIAS: View = table("AliasInfo", "an alias", &[same("CommandType"), same("Name"), same("Definition")]);
 
-fn info(view: &'static View, kind: &str, name: &str) -> Object {
+fn command_info(view: &'static View, kind: &str, name: &str) -> Object {
     Object::new(view.name).viewed(view).shown_as(name).with("CommandType", kind).with("Name", name)
 }
 
 /// Whether a text matches the wildcards of a parameter, if that was given.
-fn fits(run: &mut Invocation<'_>, param: &str, text: &str) -> Result<bool, ErrorRecord> {
+fn matches_filter(run: &mut Invocation<'_>, param: &str, text: &str) -> Result<bool, ErrorRecord> {
     let pattern = run.text(param).unwrap_or("*").to_owned();
     like(text, &pattern, Case::Ignored, run.meter())
 }
@@ -50,11 +50,11 @@ pub(super) const GET: Cmdlet<Run> = Cmdlet {
             output: "Add-One [-To]\nGet-Alias [[-Name] <String>] [-Definition <String>] [<CommonParameters>]",
         },
     ],
-    run: Run::Now(get),
+    run: Run::Now(get_commands),
     ..BUILT_IN
 };
 
-fn get(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn get_commands(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let (functions, cmdlets) = (run.machine.frame.scope.functions(), run.machine.state.cmdlets);
     for wanted in super::patterns(run) {
         run.charge(functions.len() + cmdlets.len())?;
@@ -70,10 +70,10 @@ fn get(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             let is_named = like(name, &wanted, Case::Ignored, run.meter())?
                 || cmdlet.is_some_and(|cmdlet| cmdlet.is_called(&wanted));
             if is_named
-                && fits(run, "Verb", verb)?
-                && fits(run, "Noun", noun)?
-                && fits(run, "Module", module)?
-                && fits(run, "CommandType", kind)?
+                && matches_filter(run, "Verb", verb)?
+                && matches_filter(run, "Noun", noun)?
+                && matches_filter(run, "Module", module)?
+                && matches_filter(run, "CommandType", kind)?
             {
                 let code = run.machine.frame.scope.function(name).filter(|_| cmdlet.is_none());
                 let parameters = parameters(run, name, cmdlet);
@@ -87,7 +87,7 @@ fn get(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
                 let (synopsis, aliases) =
                     cmdlet.map(|cmdlet| (cmdlet.synopsis, cmdlet.aliases)).unwrap_or_default();
                 run.emit(
-                    info(&COMMAND, kind, name)
+                    command_info(&COMMAND, kind, name)
                         .with("Synopsis", synopsis)
                         .with("Aliases", aliases.to_vec())
                         .with("Source", module)
@@ -101,7 +101,7 @@ fn get(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             && run.text("CommandType").is_none()
             && let Some(file) = run.machine.find_script(&wanted)?
         {
-            let script = info(&COMMAND, "ExternalScript", crate::files::path::split(&file).1);
+            let script = command_info(&COMMAND, "ExternalScript", crate::files::path::split(&file).1);
             run.emit(run.machine.with_script_path(script.with("Synopsis", ""), &file));
         } else if !is_found && !wanted.contains(['*', '?', '[']) {
             run.write_error(not_found(run, &wanted));
@@ -145,8 +145,8 @@ fn aliases(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let mut is_found = false;
     for (name, command) in own.chain(built_in).collect::<Vec<_>>() {
         run.charge(1)?;
-        if fits(run, "Name", &name)? && fits(run, "Definition", &command)? {
-            run.emit(info(&ALIAS, "Alias", &name).with("Definition", command));
+        if matches_filter(run, "Name", &name)? && matches_filter(run, "Definition", &command)? {
+            run.emit(command_info(&ALIAS, "Alias", &name).with("Definition", command));
             is_found = true;
         }
     }

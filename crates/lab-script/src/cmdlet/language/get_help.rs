@@ -37,7 +37,7 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     }
     let Some(cmdlet) = crate::cmdlet::find(run.machine.state.cmdlets, &name) else {
         // As on Windows, a partial name lists the matching cmdlets.
-        let like = like(run.machine.state.cmdlets, &name);
+        let like = search_cmdlets(run.machine.state.cmdlets, &name);
         if like.is_empty() {
             return Err(super::commands::not_found(run, &name));
         }
@@ -54,7 +54,7 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 }
 
 /// The name and synopsis of each cmdlet that contains the word in either.
-fn like(cmdlets: &[&'static Cmdlet], word: &str) -> Vec<String> {
+fn search_cmdlets(cmdlets: &[&'static Cmdlet], word: &str) -> Vec<String> {
     let word = word.trim_matches('*').to_lowercase();
     let holds = |text: &str| text.to_lowercase().contains(&word);
     let by_name: Vec<_> = cmdlets.iter().filter(|cmdlet| holds(cmdlet.name)).collect();

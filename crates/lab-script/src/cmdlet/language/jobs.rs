@@ -219,7 +219,7 @@ fn children(job: &Value) -> Vec<Value> {
 }
 
 /// The jobs that are given or piped in. Without any, a cmdlet that `may_take_all` gets all.
-fn selected(run: &mut Invocation<'_>, may_take_all: bool) -> Result<Vec<Value>, ErrorRecord> {
+fn selected_jobs(run: &mut Invocation<'_>, may_take_all: bool) -> Result<Vec<Value>, ErrorRecord> {
     let (all, mut found) = (run.machine.state.session.jobs.clone(), Vec::new());
     let given = [run.take_input(), run.items("Job")].concat();
     let state = run.takes("State").then(|| run.text("State").map(str::to_owned)).flatten();
@@ -234,7 +234,7 @@ fn selected(run: &mut Invocation<'_>, may_take_all: bool) -> Result<Vec<Value>, 
         if wanted.type_name() == JOB {
             found.push(wanted);
         } else if !wanted.is_null() {
-            found.extend(named(run, &all, &wanted.to_string())?);
+            found.extend(jobs_by_name(run, &all, &wanted.to_string())?);
         }
     }
     run.charge(found.len())?;
@@ -243,7 +243,7 @@ fn selected(run: &mut Invocation<'_>, may_take_all: bool) -> Result<Vec<Value>, 
 }
 
 /// A child job is found only by its own id or name.
-fn named(run: &mut Invocation<'_>, all: &[Value], wanted: &str) -> Result<Vec<Value>, ErrorRecord> {
+fn jobs_by_name(run: &mut Invocation<'_>, all: &[Value], wanted: &str) -> Result<Vec<Value>, ErrorRecord> {
     let (is_pattern, mut found) = (wanted.contains(['*', '?']), Vec::new());
     for job in all.iter().cloned().chain(all.iter().filter(|_| !is_pattern).flat_map(children)) {
         run.charge(1)?;
@@ -291,12 +291,12 @@ pub(super) const GET: Cmdlet<Run> = Cmdlet {
         script: "$null = Start-Job { throw 'no' } -Name Check\n(Get-Job Check).State",
         output: "Failed",
     }],
-    run: Run::Now(get),
+    run: Run::Now(get_jobs),
     ..BUILT_IN
 };
 
-fn get(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    let mut jobs = selected(run, true)?;
+fn get_jobs(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    let mut jobs = selected_jobs(run, true)?;
     jobs.retain(|job| run.truth("HasMoreData").is_none_or(|has| job.member("HasMoreData").is_true() == has));
     let older = run.count("Newest").map_or(0, |newest| jobs.len().saturating_sub(newest as usize));
     for job in jobs.drain(older..) {
@@ -325,7 +325,7 @@ pub(super) const WAIT: Cmdlet<Run> = Cmdlet {
 };
 
 fn wait(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    let jobs = selected(run, false)?;
+    let jobs = selected_jobs(run, false)?;
     let seconds = wait_for(run, &jobs);
     if run.int("Timeout").is_some_and(|timeout| timeout >= 0 && seconds > timeout as f64) {
         run.report_sequential_jobs();
@@ -359,7 +359,7 @@ pub(super) const RECEIVE: Cmdlet<Run> = Cmdlet {
 };
 
 async fn receive(run: &mut Invocation<'_>) -> Result<(), Stop> {
-    let (jobs, places) = (selected(run, false)?, run.texts("Location"));
+    let (jobs, places) = (selected_jobs(run, false)?, run.texts("Location"));
     wait_for(run, &jobs);
     let is_wanted = |job: &Value| {
         places.is_empty()
@@ -381,7 +381,7 @@ async fn receive(run: &mut Invocation<'_>) -> Result<(), Stop> {
         set_has_data(parent, children(parent).iter().any(|child| child.member("HasMoreData").is_true()));
     }
     if run.flag("AutoRemoveJob") {
-        forget(run, &jobs);
+        remove_jobs(run, &jobs);
     }
     Ok(())
 }
@@ -400,7 +400,7 @@ fn set_has_data(job: &Value, has_data: bool) {
     }
 }
 
-fn forget(run: &mut Invocation<'_>, jobs: &[Value]) {
+fn remove_jobs(run: &mut Invocation<'_>, jobs: &[Value]) {
     let ids: Vec<String> = jobs.iter().map(|job| job.member("Id").to_string()).collect();
     run.machine.state.session.jobs.retain(|job| !ids.contains(&job.member("Id").to_string()));
 }
@@ -416,7 +416,7 @@ pub(super) const STOP: Cmdlet<Run> = Cmdlet {
     run: Run::Now(|run| {
         run.check_jobs_have_ended();
         let passes = run.flag("PassThru");
-        selected(run, false)?.into_iter().filter(|_| passes).for_each(|job| run.emit(job));
+        selected_jobs(run, false)?.into_iter().filter(|_| passes).for_each(|job| run.emit(job));
         Ok(())
     }),
     ..BUILT_IN
@@ -432,9 +432,9 @@ pub(super) const REMOVE: Cmdlet<Run> = Cmdlet {
     examples: &[Example { script: "Start-Job { 1 } | Remove-Job\n@(Get-Job).Count", output: "0" }],
     run: Run::Now(|run| {
         run.check_jobs_have_ended();
-        let mut jobs = selected(run, false)?;
+        let mut jobs = selected_jobs(run, false)?;
         jobs.retain(|job| run.should_process(&job.member("Name").to_string()));
-        forget(run, &jobs);
+        remove_jobs(run, &jobs);
         Ok(())
     }),
     ..BUILT_IN

@@ -30,7 +30,7 @@ pub(super) const START: Cmdlet<Run> = Cmdlet {
 };
 
 fn start(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    let (now, computer) = (stamp(run), run.machine.state.environment("COMPUTERNAME"));
+    let (now, computer) = (timestamp(run), run.machine.state.environment("COMPUTERNAME"));
     let folder = run.text("OutputDirectory").unwrap_or(r"~\Documents");
     let new_file = || path::join(folder, &format!("PowerShell_transcript.{computer}.{now}.txt"));
     let file = run.machine.state.session.files.full(&run.text("Path").map_or_else(new_file, str::to_owned));
@@ -42,8 +42,9 @@ fn start(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         return Err(exists(&entry));
     }
     run.machine.flush_output();
-    let header =
-        framed(&format!("Windows PowerShell transcript start\nStart time: {now}\nMachine: {computer}"));
+    let header = frame_with_asterisks(&format!(
+        "Windows PowerShell transcript start\nStart time: {now}\nMachine: {computer}"
+    ));
     // As in Windows, the folder is made if it is missing.
     run.make_folder(path::split(&file).0)?;
     run.machine.tree().write(&file, &header, appends)?;
@@ -74,15 +75,16 @@ fn stop(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         return Err(ErrorRecord::mistake(Category::InvalidOperation, "InvalidOperation", message)
             .exception("System.InvalidOperationException"));
     };
-    let footer = framed(&format!("Windows PowerShell transcript end\nEnd time: {}", stamp(run)));
+    let footer =
+        frame_with_asterisks(&format!("Windows PowerShell transcript end\nEnd time: {}", timestamp(run)));
     run.emit(format!("Transcript stopped, output file is {}", file.0));
     run.files().log(&file, &footer)
 }
 
-fn stamp(run: &Invocation<'_>) -> String {
+fn timestamp(run: &Invocation<'_>) -> String {
     formatted(&Value::Date(run.now()), "yyyyMMddHHmmss").unwrap_or_default()
 }
 
-fn framed(text: &str) -> String {
+fn frame_with_asterisks(text: &str) -> String {
     format!("**********************\n{text}\n**********************\n")
 }

@@ -37,7 +37,7 @@ fn scope(run: &Invocation<'_>) -> Result<Scope, ErrorRecord> {
 }
 
 /// The variables that `-Name` matches.
-fn named(run: &mut Invocation<'_>, inherits: bool) -> Result<Vec<Slot>, ErrorRecord> {
+fn matching_variables(run: &mut Invocation<'_>, inherits: bool) -> Result<Vec<Slot>, ErrorRecord> {
     let scope = scope(run)?;
     let (mut all, mut found) = (scope.variables(), Vec::new());
     if !inherits || run.value("Scope").is_some() {
@@ -93,12 +93,12 @@ pub(super) const GET: Cmdlet<Run> = Cmdlet {
     ],
     input: Input::Each,
     examples: &[Example { script: "$votes = 3; Get-Variable votes -ValueOnly", output: "3" }],
-    run: Run::Now(get),
+    run: Run::Now(get_variables),
     ..BUILT_IN
 };
 
-fn get(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    for Slot { name, value, .. } in named(run, true)? {
+fn get_variables(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    for Slot { name, value, .. } in matching_variables(run, true)? {
         match run.flag("ValueOnly") {
             true => run.emit(value),
             false => run
@@ -115,12 +115,12 @@ pub(super) const SET: Cmdlet<Run> = Cmdlet {
     signature: &[NAME, VALUE, OPTION, SCOPE, FORCE],
     input: Input::All,
     examples: &[Example { script: "Set-Variable votes 3; $votes", output: "3" }],
-    run: Run::Now(|run| set(run, run.is_piped())),
+    run: Run::Now(|run| set_variables(run, run.is_piped())),
     ..BUILT_IN
 };
 
 /// Unless it `replaces`, a variable keeps its value if none is given.
-fn set(run: &mut Invocation<'_>, replaces: bool) -> Result<(), ErrorRecord> {
+fn set_variables(run: &mut Invocation<'_>, replaces: bool) -> Result<(), ErrorRecord> {
     let given =
         run.value("Value").cloned().or_else(|| replaces.then(|| Value::from_output(run.take_input())));
     let options = run.texts("Option");
@@ -149,18 +149,18 @@ pub(super) const NEW: Cmdlet<Run> = Cmdlet {
     signature: &[NAME, VALUE, OPTION, SCOPE, FORCE],
     input: Input::All,
     examples: &[Example { script: "New-Variable votes 3 -Option Constant; $votes", output: "3" }],
-    run: Run::Now(new),
+    run: Run::Now(new_variable),
     ..BUILT_IN
 };
 
-fn new(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn new_variable(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let scope = scope(run)?;
     match run.texts("Name").iter().find(|name| scope.local(Key::of(name), |_| ()).is_some()) {
         Some(name) if !run.flag("Force") => {
             Err(invalid("VariableAlreadyExists", format!("A variable with name '{name}' already exists."))
                 .ending(Ends::Nothing))
         }
-        _ => set(run, true),
+        _ => set_variables(run, true),
     }
 }
 
@@ -171,7 +171,9 @@ pub(super) const CLEAR: Cmdlet<Run> = Cmdlet {
     signature: &[NAME, SCOPE, FORCE],
     examples: &[Example { script: "$votes = 3; Clear-Variable votes; $null -eq $votes", output: "True" }],
     run: Run::Now(|run| {
-        named(run, true)?.iter().try_for_each(|slot| store(run, &slot.name, Value::Null).map(drop))
+        matching_variables(run, true)?
+            .iter()
+            .try_for_each(|slot| store(run, &slot.name, Value::Null).map(drop))
     }),
     ..BUILT_IN
 };
@@ -187,7 +189,7 @@ pub(super) const REMOVE: Cmdlet<Run> = Cmdlet {
 };
 
 fn remove(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    for Slot { name, value, .. } in named(run, false)? {
+    for Slot { name, value, .. } in matching_variables(run, false)? {
         match store(run, &name, value.unwrap_or_default()) {
             Ok(scope) => scope.remove(&name),
             Err(error) => run.write_error(error),
@@ -233,11 +235,11 @@ pub(super) const STRICT: Cmdlet<Run> = Cmdlet {
         script: "Set-StrictMode -Version Latest; try { $typo } catch { 'not set' }",
         output: "not set",
     }],
-    run: Run::Now(strict),
+    run: Run::Now(set_strict_mode),
     ..BUILT_IN
 };
 
-fn strict(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn set_strict_mode(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let version = match run.text("Version") {
         Some(given) => strict_level(given).ok_or_else(|| {
             let message = format!("Set-StrictMode -Version does not accept \"{given}\".");

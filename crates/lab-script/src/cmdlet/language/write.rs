@@ -96,12 +96,12 @@ async fn host(run: &mut Invocation<'_>) -> Result<(), Stop> {
             other => words.push(run.machine.with_custom_to_string(other).await?.to_string()),
         }
     }
-    run.write(coloured(run, words.join(&between)), !run.flag("NoNewline"));
+    run.write(apply_colours(run, words.join(&between)), !run.flag("NoNewline"));
     Ok(())
 }
 
 /// Each line sets and resets its colours, so that it can be shown alone.
-fn coloured(run: &Invocation<'_>, text: String) -> String {
+fn apply_colours(run: &Invocation<'_>, text: String) -> String {
     let code = |(name, offset): (&str, u8)| {
         let at = COLOURS.iter().position(|colour| run.text(name) == Some(colour))?;
         Some(format!("\u{1b}[{}m", COLOUR_CODES[at] + offset))

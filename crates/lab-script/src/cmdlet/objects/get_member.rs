@@ -69,7 +69,7 @@ fn get_member(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     items.retain(|item| seen.insert(item.type_name().to_string()));
     for item in items {
         for (kind, name, definition) in members(run, &item)? {
-            let is_asked = kinds.is_empty() || kinds.iter().any(|asked| covers(asked, kind));
+            let is_asked = kinds.is_empty() || kinds.iter().any(|asked| includes_member_type(asked, kind));
             if is_asked && (names.is_empty() || fits_any(run, &name, &names)?) {
                 let member = Object::new(default_view::MEMBER)
                     .shown_as(definition.as_str())
@@ -81,7 +81,7 @@ fn get_member(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     Ok(())
 }
 
-fn covers(asked: &str, kind: &str) -> bool {
+fn includes_member_type(asked: &str, kind: &str) -> bool {
     match asked {
         "All" => true,
         "Properties" => kind.ends_with("Property"),
@@ -105,12 +105,12 @@ fn members(run: &mut Invocation<'_>, item: &Value) -> Result<Vec<Described>, Err
                 .map(|(name, _)| (kind(name), name.to_string(), format!("System.Object {name}();"))),
         );
         for property in object.properties().iter().filter(|it| it.name != default_view::STANDARD_MEMBERS) {
-            let described = described(property, &object);
+            let described = describe_property(property, &object);
             run.meter().text(described.2.len())?;
             all.push(described);
         }
     } else {
-        all.extend(dotnet::properties(item).iter().map(|(name, value)| typed(name, value)));
+        all.extend(dotnet::properties(item).iter().map(|(name, value)| describe_typed_property(name, value)));
     }
     run.charge(all.len())?;
     let key = |(kind, name, _): &Described| (*kind, name.to_lowercase());
@@ -119,18 +119,18 @@ fn members(run: &mut Invocation<'_>, item: &Value) -> Result<Vec<Described>, Err
     Ok(all)
 }
 
-fn described(property @ Property { name, value, kind }: &Property, of: &Object) -> Described {
+fn describe_property(property @ Property { name, value, kind }: &Property, of: &Object) -> Described {
     let definition = match kind {
         Member::Alias => format!("{name} = {value}"),
         Member::Script => format!("System.Object {name} {{get={value};}}"),
-        _ if !of.is_added(name) => return typed(name, value),
+        _ if !of.is_added(name) => return describe_typed_property(name, value),
         _ if value.is_null() => format!("object {name}=null"),
         _ => format!("{} {name}={}", short_type(value), plain_text(value)),
     };
     (of.member_type(property), name.to_string(), definition)
 }
 
-fn typed(name: &str, value: &Value) -> Described {
+fn describe_typed_property(name: &str, value: &Value) -> Described {
     ("Property", name.to_string(), format!("{} {name} {{get;}}", short_type(value)))
 }
 

@@ -28,14 +28,14 @@ pub(crate) fn selectors(run: &mut Invocation<'_>, parameter: &str) -> Result<Vec
     let items = run.items(parameter);
     run.charge_shown(&items)?;
     let read = |item: &Value| match item {
-        Value::Map(map) => calculated(&map.borrow()),
+        Value::Map(map) => calculated_property(&map.borrow()),
         other => Ok(Selector::of(other)),
     };
     items.iter().map(read).collect()
 }
 
 /// Keys may be shortened to their first letters.
-fn calculated(map: &Map) -> Result<Selector, ErrorRecord> {
+fn calculated_property(map: &Map) -> Result<Selector, ErrorRecord> {
     let (mut selector, mut source) = (Selector::default(), None);
     for (key, value) in map.entries() {
         let short = key.to_string().to_lowercase();

@@ -55,7 +55,7 @@ fn get_random(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let (least, limit) = (bound(run, "Minimum", 0)?, bound(run, "Maximum", i32::MAX)?);
     run.charge(count)?;
     for _ in 0..count {
-        let number = between(&least, &limit, next_random(run.random())).ok_or_else(|| {
+        let number = random_between(&least, &limit, next_random(run.random())).ok_or_else(|| {
             let why = "cannot be greater than or equal to";
             let message = format!("The Minimum value ({least}) {why} the Maximum value ({limit}).");
             ErrorRecord::mistake(Category::InvalidArgument, "MinGreaterThanOrEqualMax", message)
@@ -90,7 +90,7 @@ fn bound(run: &Invocation<'_>, name: &str, usual: i32) -> Result<Value, ErrorRec
         .ok_or_else(|| ErrorRecord::wrong_type("InvalidCastFromStringToDoubleOrSingle", message()))
 }
 
-fn between(least: &Value, limit: &Value, bits: u64) -> Option<Value> {
+fn random_between(least: &Value, limit: &Value, bits: u64) -> Option<Value> {
     if let (Value::Int(least), Value::Int(limit)) = (least, limit) {
         return (least < limit).then(|| least.wrapping_add_unsigned(bits % limit.abs_diff(*least)).into());
     }

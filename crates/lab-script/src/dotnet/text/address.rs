@@ -56,7 +56,7 @@ fn octets(address: &IpAddr) -> Vec<u8> {
 fn address(value: &Value) -> Option<IpAddr> {
     match value {
         Value::Native(_) => value.native().copied(),
-        Value::Str(text) => text.parse().ok().or_else(|| shortened(text)),
+        Value::Str(text) => text.parse().ok().or_else(|| parse_short_ipv4(text)),
         Value::List(list) if list.borrow().items.len() <= 16 => {
             let bytes = &to_bytes(value)?[..];
             <[u8; 4]>::try_from(bytes)
@@ -69,7 +69,7 @@ fn address(value: &Value) -> Option<IpAddr> {
 }
 
 /// The last number fills all bytes that are left (`10.1` is 10.0.0.1), and a leading zero means octal.
-fn shortened(text: &str) -> Option<IpAddr> {
+fn parse_short_ipv4(text: &str) -> Option<IpAddr> {
     let number = |part: &str| u32::from_str_radix(part, if part.starts_with('0') { 8 } else { 10 }).ok();
     let mut numbers: Vec<u32> = text.splitn(4, '.').map(number).collect::<Option<_>>()?;
     let mut bytes = numbers.pop()?.to_be_bytes();

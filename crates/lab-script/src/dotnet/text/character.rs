@@ -9,18 +9,18 @@ pub(crate) static CHAR: Class = Class {
     statics: &[
         computed("MinValue", |_| Ok(Value::Char('\0'))),
         computed("MaxValue", |_| Ok(Value::Char('\u{ffff}'))),
-        method("IsDigit", 1, 2, |call| is(call, |c| c.is_ascii_digit())),
-        method("IsNumber", 1, 2, |call| is(call, char::is_numeric)),
-        method("IsLetter", 1, 2, |call| is(call, char::is_alphabetic)),
-        method("IsLetterOrDigit", 1, 2, |call| is(call, char::is_alphanumeric)),
-        method("IsUpper", 1, 2, |call| is(call, char::is_uppercase)),
-        method("IsLower", 1, 2, |call| is(call, char::is_lowercase)),
-        method("IsWhiteSpace", 1, 2, |call| is(call, char::is_whitespace)),
-        method("IsControl", 1, 2, |call| is(call, char::is_control)),
-        method("IsPunctuation", 1, 2, |call| is(call, is_punctuation)),
-        method("IsSymbol", 1, 2, |call| is(call, is_symbol)),
-        method("IsSeparator", 1, 2, |call| is(call, is_separator)),
-        method("IsAscii", 1, 2, |call| is(call, |c| c.is_ascii())),
+        method("IsDigit", 1, 2, |call| test_character(call, |c| c.is_ascii_digit())),
+        method("IsNumber", 1, 2, |call| test_character(call, char::is_numeric)),
+        method("IsLetter", 1, 2, |call| test_character(call, char::is_alphabetic)),
+        method("IsLetterOrDigit", 1, 2, |call| test_character(call, char::is_alphanumeric)),
+        method("IsUpper", 1, 2, |call| test_character(call, char::is_uppercase)),
+        method("IsLower", 1, 2, |call| test_character(call, char::is_lowercase)),
+        method("IsWhiteSpace", 1, 2, |call| test_character(call, char::is_whitespace)),
+        method("IsControl", 1, 2, |call| test_character(call, char::is_control)),
+        method("IsPunctuation", 1, 2, |call| test_character(call, is_punctuation)),
+        method("IsSymbol", 1, 2, |call| test_character(call, is_symbol)),
+        method("IsSeparator", 1, 2, |call| test_character(call, is_separator)),
+        method("IsAscii", 1, 2, |call| test_character(call, |c| c.is_ascii())),
         method("ToUpper", 1, 2, |call| call.letter(0).map(upper).map(Value::Char)),
         method("ToLower", 1, 2, |call| call.letter(0).map(lower).map(Value::Char)),
         method("ToUpperInvariant", 1, 1, |call| call.letter(0).map(upper).map(Value::Char)),
@@ -54,7 +54,7 @@ pub(super) fn to_char(value: &Value) -> Option<char> {
 }
 
 /// Tests a character, or the one at an index in a text.
-fn is(call: &mut Call<'_>, test: fn(char) -> bool) -> MethodResult {
+fn test_character(call: &mut Call<'_>, test: fn(char) -> bool) -> MethodResult {
     if call.args.len() == 1 {
         return Ok(test(call.letter(0)?).into());
     }

@@ -66,7 +66,7 @@ pub(super) static ENCODING: Class = Class {
         computed("Latin1", |_| Ok(native(Latin1))),
         computed("Unicode", |_| Ok(native(Utf16))),
         computed("BigEndianUnicode", |_| Ok(native(Utf16Big))),
-        method("GetEncoding", 1, 1, named),
+        method("GetEncoding", 1, 1, encoding_by_name),
     ],
     ..Class::new("System.Text.Encoding")
 };
@@ -95,17 +95,17 @@ pub(super) static BIT_CONVERTER: Class = Class {
                 call,
             )
         }),
-        method("ToInt16", 1, 2, |call| whole(call, Width::Int16)),
-        method("ToUInt16", 1, 2, |call| whole(call, Width::UInt16)),
-        method("ToInt32", 1, 2, |call| whole(call, Width::Int32)),
-        method("ToUInt32", 1, 2, |call| whole(call, Width::UInt32)),
-        method("ToInt64", 1, 2, |call| whole(call, Width::Int64)),
-        method("ToUInt64", 1, 2, |call| whole(call, Width::UInt64)),
+        method("ToInt16", 1, 2, |call| integer_from_bytes(call, Width::Int16)),
+        method("ToUInt16", 1, 2, |call| integer_from_bytes(call, Width::UInt16)),
+        method("ToInt32", 1, 2, |call| integer_from_bytes(call, Width::Int32)),
+        method("ToUInt32", 1, 2, |call| integer_from_bytes(call, Width::UInt32)),
+        method("ToInt64", 1, 2, |call| integer_from_bytes(call, Width::Int64)),
+        method("ToUInt64", 1, 2, |call| integer_from_bytes(call, Width::UInt64)),
     ],
     ..Class::new("System.BitConverter")
 };
 
-fn named(call: &mut Call<'_>) -> MethodResult {
+fn encoding_by_name(call: &mut Call<'_>) -> MethodResult {
     let name = call.read(0)?;
     let fits =
         |known: &Encoding| same_name(&known.to_string(), &name) || name.parse() == Ok(known.code_page());
@@ -163,7 +163,7 @@ fn little_endian(value: &Value) -> Option<Vec<u8>> {
     }
 }
 
-fn whole(call: &mut Call<'_>, width: Width) -> MethodResult {
+fn integer_from_bytes(call: &mut Call<'_>, width: Width) -> MethodResult {
     let bytes = bytes(call)?;
     let bytes = bytes.get(..width.bits() as usize / 8).ok_or_else(|| too_short(call))?;
     Ok(width.wrapped(bytes.iter().rfold(0, |number, byte| (number << 8) | i128::from(*byte))))

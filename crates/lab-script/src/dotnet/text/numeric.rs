@@ -97,16 +97,16 @@ pub(crate) fn write(value: &Value, format: &str, culture: &Culture) -> Option<St
         return Some(float_text(endless));
     }
     match format.as_bytes() {
-        [] => standard(value, b'G', matches!(value, Value::Float(_)).then_some(15), culture),
+        [] => format_standard(value, b'G', matches!(value, Value::Float(_)).then_some(15), culture),
         [letter, digits @ ..] if letter.is_ascii_alphabetic() && digits.iter().all(u8::is_ascii_digit) => {
             let precision = format[1..].parse().ok().filter(|precision| *precision <= MAX_PRECISION);
-            standard(value, *letter, if digits.is_empty() { None } else { Some(precision?) }, culture)
+            format_standard(value, *letter, if digits.is_empty() { None } else { Some(precision?) }, culture)
         }
-        _ => Some(custom(Digits::of(value), format, culture)),
+        _ => Some(format_custom(Digits::of(value), format, culture)),
     }
 }
 
-fn standard(value: &Value, letter: u8, precision: Option<i32>, culture: &Culture) -> Option<String> {
+fn format_standard(value: &Value, letter: u8, precision: Option<i32>, culture: &Culture) -> Option<String> {
     let mut number = Digits::of(value);
     let (decimals, width) = (precision.unwrap_or(2), precision.unwrap_or(0) as usize);
     let e = if letter.is_ascii_lowercase() { 'e' } else { 'E' };
@@ -162,7 +162,7 @@ enum Piece {
     Semicolon,
 }
 
-fn pieces(format: &str) -> Vec<Piece> {
+fn parse_format(format: &str) -> Vec<Piece> {
     let (mut pieces, mut chars) = (Vec::new(), format.chars());
     while let Some(c) = chars.next() {
         let unsigned = chars.as_str().strip_prefix(['+', '-']).unwrap_or(chars.as_str());
@@ -189,8 +189,8 @@ fn pieces(format: &str) -> Vec<Piece> {
     pieces
 }
 
-fn custom(mut number: Digits, format: &str, culture: &Culture) -> String {
-    let pieces = pieces(format);
+fn format_custom(mut number: Digits, format: &str, culture: &Culture) -> String {
+    let pieces = parse_format(format);
     let section = |at: usize| {
         pieces.split(|piece| *piece == Piece::Semicolon).nth(at).filter(|section| !section.is_empty())
     };

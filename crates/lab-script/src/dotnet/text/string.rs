@@ -63,7 +63,7 @@ pub(crate) static STRING: Class = Class {
         method("ReplaceLineEndings", 0, 1, |call| {
             let text = this(call)?.replace("\r\n", "\n").replace('\r', "\n");
             let end = if call.args.is_empty() { "\n".into() } else { call.read(0)? };
-            replaced(&text, "\n", &end, ORDINAL, call)
+            replace_all(&text, "\n", &end, ORDINAL, call)
         }),
         method("Split", 0, usize::MAX, split),
         method("StartsWith", 1, 3, |call| test(call, |text, part| text.starts_with(part))),
@@ -72,10 +72,10 @@ pub(crate) static STRING: Class = Class {
             charged_text(text[part(call, text, "length")?].into(), call)
         }),
         method("ToCharArray", 0, 2, characters),
-        method("ToLower", 0, 1, |call| mapped(call, lower)),
-        method("ToLowerInvariant", 0, 0, |call| mapped(call, lower)),
-        method("ToUpper", 0, 1, |call| mapped(call, upper)),
-        method("ToUpperInvariant", 0, 0, |call| mapped(call, upper)),
+        method("ToLower", 0, 1, |call| map_characters(call, lower)),
+        method("ToLowerInvariant", 0, 0, |call| map_characters(call, lower)),
+        method("ToUpper", 0, 1, |call| map_characters(call, upper)),
+        method("ToUpperInvariant", 0, 0, |call| map_characters(call, upper)),
         method("Trim", 0, usize::MAX, |call| trim(call, |text, goes| text.trim_matches(goes))),
         method("TrimEnd", 0, usize::MAX, |call| trim(call, |text, goes| text.trim_end_matches(goes))),
         method("TrimStart", 0, usize::MAX, |call| trim(call, |text, goes| text.trim_start_matches(goes))),
@@ -91,7 +91,7 @@ pub(crate) static STRING: Class = Class {
         method("Copy", 1, 1, |call| Ok(call.read(0)?.into())),
         method("Equals", 2, 3, |call| {
             let how = call.choice(2, &COMPARISON)?;
-            Ok((folded(&call.read(0)?, how) == folded(&call.read(1)?, how)).into())
+            Ok((fold_case(&call.read(0)?, how) == fold_case(&call.read(1)?, how)).into())
         }),
         method("Format", 1, usize::MAX, |call| format_arguments(call).map(Value::from)),
         method("IsNullOrEmpty", 1, 1, |call| Ok(call.read(0)?.is_empty().into())),
@@ -113,23 +113,23 @@ fn this<'c>(call: &mut Call<'c>) -> Result<&'c str, ErrorRecord> {
     Ok(text)
 }
 
-fn mapped(call: &mut Call<'_>, change: fn(char) -> char) -> MethodResult {
+fn map_characters(call: &mut Call<'_>, change: fn(char) -> char) -> MethodResult {
     charged_text(this(call)?.chars().map(change).collect(), call)
 }
 
 /// In capitals if the comparison ignores case (the odd ones and `$true` do). Every byte keeps its place.
-fn folded(text: &str, how: i64) -> String {
+fn fold_case(text: &str, how: i64) -> String {
     let capital = |c: char| Some(upper(c)).filter(|capital| capital.len_utf8() == c.len_utf8()).unwrap_or(c);
     if how & 1 == 0 { text.to_string() } else { text.chars().map(capital).collect() }
 }
 
 fn test(call: &mut Call<'_>, holds: fn(&str, &str) -> bool) -> MethodResult {
     let how = call.choice(1, &COMPARISON)?;
-    Ok(holds(&folded(this(call)?, how), &folded(&call.read(0)?, how)).into())
+    Ok(holds(&fold_case(this(call)?, how), &fold_case(&call.read(0)?, how)).into())
 }
 
 fn compare(left: &str, right: &str, how: i64) -> i64 {
-    let (left, right) = (folded(left, how), folded(right, how));
+    let (left, right) = (fold_case(left, how), fold_case(right, how));
     if how < ORDINAL {
         return sort_order(&left.into(), &right.into(), Case::Sensitive) as i64;
     }
@@ -177,7 +177,7 @@ fn index_of(call: &mut Call<'_>, last: bool, any: bool) -> MethodResult {
     let places = call.args[1..].iter().take_while(is_place).count();
     let how = call.choice(1 + places, &COMPARISON)?;
     let (text, wanted) =
-        (folded(this(call)?, how), folded(&search_texts(&call.args[..1], call)?.concat(), how));
+        (fold_case(this(call)?, how), fold_case(&search_texts(&call.args[..1], call)?.concat(), how));
     let Range { start, end } = search_range(call, &text, places, last)?;
     let found = match (last, any) {
         (false, false) => text[start..end].find(&wanted),
@@ -225,15 +225,15 @@ pub(super) fn remove(call: &mut Call<'_>) -> MethodResult {
 }
 
 pub(super) fn replace(call: &mut Call<'_>) -> MethodResult {
-    replaced(this(call)?, &call.read(0)?, &call.read(1)?, call.choice(2, &COMPARISON)?, call)
+    replace_all(this(call)?, &call.read(0)?, &call.read(1)?, call.choice(2, &COMPARISON)?, call)
 }
 
-fn replaced(text: &str, old: &str, new: &str, how: i64, call: &mut Call<'_>) -> MethodResult {
+fn replace_all(text: &str, old: &str, new: &str, how: i64, call: &mut Call<'_>) -> MethodResult {
     if old.is_empty() {
         return Err(call.throws(BAD_ARGUMENT, "The value cannot be an empty string. (Parameter 'oldValue')"));
     }
     let (mut out, mut done) = (String::new(), 0);
-    for (at, _) in folded(text, how).match_indices(&folded(old, how)) {
+    for (at, _) in fold_case(text, how).match_indices(&fold_case(old, how)) {
         out.push_str(&text[done..at]);
         append(&mut out, new, call.meter)?;
         done = at + old.len();
@@ -281,7 +281,7 @@ fn split(call: &mut Call<'_>) -> MethodResult {
     let (mut rest, mut pieces) = (Some(this(call)?), Vec::new());
     let tidy = |piece| if options & TRIM == 0 { piece } else { str::trim(piece) };
     while let Some(text) = rest.filter(|_| pieces.len() < most) {
-        let (piece, after) = cut(text, &separators).unzip();
+        let (piece, after) = split_at_separator(text, &separators).unzip();
         let piece = tidy(piece.unwrap_or(text));
         if !piece.is_empty() || options & REMOVE_EMPTY == 0 {
             let piece = if pieces.len() + 1 == most { tidy(text) } else { piece };
@@ -293,7 +293,7 @@ fn split(call: &mut Call<'_>) -> MethodResult {
     Ok(strings(pieces))
 }
 
-fn cut<'t>(text: &'t str, separators: &[String]) -> Option<(&'t str, &'t str)> {
+fn split_at_separator<'t>(text: &'t str, separators: &[String]) -> Option<(&'t str, &'t str)> {
     if separators.is_empty() {
         return text.split_once(char::is_whitespace);
     }

@@ -65,19 +65,19 @@ pub(crate) static DATE_TIME: Class = Class {
         ("Year", |value| part(value, 0)),
     ],
     methods: &[
-        method("Add", 1, 1, |call| checked(this(call).plus(span_argument(call, 0)?), call)),
+        method("Add", 1, 1, |call| date_or_error(this(call).plus(span_argument(call, 0)?), call)),
         method("AddDays", 1, 1, |call| add(this(call), TimeSpan::DAY, call)),
         method("AddHours", 1, 1, |call| add(this(call), TimeSpan::HOUR, call)),
         method("AddMinutes", 1, 1, |call| add(this(call), TimeSpan::MINUTE, call)),
         method("AddSeconds", 1, 1, |call| add(this(call), TimeSpan::SECOND, call)),
         method("AddMilliseconds", 1, 1, |call| add(this(call), TimeSpan::MILLISECOND, call)),
-        method("AddTicks", 1, 1, |call| checked(this(call).plus(call.int(0)?), call)),
-        method("AddMonths", 1, 1, |call| checked(this(call).plus_months(call.int(0)?), call)),
+        method("AddTicks", 1, 1, |call| date_or_error(this(call).plus(call.int(0)?), call)),
+        method("AddMonths", 1, 1, |call| date_or_error(this(call).plus_months(call.int(0)?), call)),
         method("AddYears", 1, 1, |call| {
-            checked(this(call).plus_months(call.int(0)?.saturating_mul(12)), call)
+            date_or_error(this(call).plus_months(call.int(0)?.saturating_mul(12)), call)
         }),
         method("Subtract", 1, 1, |call| match span_argument(call, 0) {
-            Ok(ticks) => checked(this(call).plus(ticks.saturating_neg()), call),
+            Ok(ticks) => date_or_error(this(call).plus(ticks.saturating_neg()), call),
             Err(_) => Ok(TimeSpan::from_ticks(this(call).0 - argument(call, 0)?.0).into()),
         }),
         method("IsDaylightSavingTime", 0, 0, |_| Ok(false.into())),
@@ -108,8 +108,8 @@ pub(crate) static DATE_TIME: Class = Class {
             _ => Err(call.throws(OUT_OF_RANGE, "Month must be between one and twelve. (Parameter 'month')")),
         }),
         method("IsLeapYear", 1, 1, |call| Ok((days_in_month(year(call)?, 2) == 29).into())),
-        method("FromFileTime", 1, 1, |call| checked(FILE_EPOCH.plus(call.int(0)?), call)),
-        method("FromFileTimeUtc", 1, 1, |call| checked(FILE_EPOCH.plus(call.int(0)?), call)),
+        method("FromFileTime", 1, 1, |call| date_or_error(FILE_EPOCH.plus(call.int(0)?), call)),
+        method("FromFileTimeUtc", 1, 1, |call| date_or_error(FILE_EPOCH.plus(call.int(0)?), call)),
         method("FromOADate", 1, 1, |call| add(OLE_EPOCH, TimeSpan::DAY, call)),
         method("SpecifyKind", 2, 2, |call| call.choice(1, &KIND).and(argument(call, 0)).map(Value::Date)),
         method("Parse", 1, 3, |call| {
@@ -156,19 +156,19 @@ fn argument(call: &Call<'_>, at: usize) -> Result<DateTime, ErrorRecord> {
     to_date(&call.arg(at), call.now).ok_or_else(|| call.unfit(at, DATE_TIME.name))
 }
 
-fn checked(date: Option<DateTime>, call: &Call<'_>) -> MethodResult {
+fn date_or_error(date: Option<DateTime>, call: &Call<'_>) -> MethodResult {
     const WHY: &str =
         "The added or subtracted value results in an un-representable DateTime. (Parameter 'value')";
     date.map(Value::Date).ok_or_else(|| call.throws(OUT_OF_RANGE, WHY))
 }
 
 fn add(date: DateTime, unit: i64, call: &Call<'_>) -> MethodResult {
-    checked(ticks_of(call.float(0)?, unit).and_then(|ticks| date.plus(ticks)), call)
+    date_or_error(ticks_of(call.float(0)?, unit).and_then(|ticks| date.plus(ticks)), call)
 }
 
 fn new(call: &mut Call<'_>) -> MethodResult {
     if call.args.len() < 3 {
-        return checked(DateTime(0).plus(call.int(0)?), call);
+        return date_or_error(DateTime(0).plus(call.int(0)?), call);
     }
     let mut parts = [0; 6];
     for (at, part) in parts.iter_mut().enumerate() {

@@ -26,30 +26,30 @@ pub(crate) static TIME_SPAN: Class = Class {
         ("TotalMilliseconds", |value| total(value, TimeSpan::MILLISECOND)),
     ],
     methods: &[
-        method("Add", 1, 1, |call| checked(this(call).checked_add(span_argument(call, 0)?), call)),
-        method("Subtract", 1, 1, |call| checked(this(call).checked_sub(span_argument(call, 0)?), call)),
-        method("Duration", 0, 0, |call| checked(this(call).checked_abs(), call)),
-        method("Negate", 0, 0, |call| checked(this(call).checked_neg(), call)),
-        method("Multiply", 1, 1, |call| checked(ticks_of(call.float(0)?, this(call)), call)),
+        method("Add", 1, 1, |call| span_or_error(this(call).checked_add(span_argument(call, 0)?), call)),
+        method("Subtract", 1, 1, |call| span_or_error(this(call).checked_sub(span_argument(call, 0)?), call)),
+        method("Duration", 0, 0, |call| span_or_error(this(call).checked_abs(), call)),
+        method("Negate", 0, 0, |call| span_or_error(this(call).checked_neg(), call)),
+        method("Multiply", 1, 1, |call| span_or_error(ticks_of(call.float(0)?, this(call)), call)),
         method("Divide", 1, 1, |call| match call.arg(0) {
             Value::Duration(by) => Ok(total(call.this, by.ticks()).into()),
-            _ => checked(ticks_of(this(call) as f64 / call.float(0)?, 1), call),
+            _ => span_or_error(ticks_of(this(call) as f64 / call.float(0)?, 1), call),
         }),
     ],
     statics: &[
-        computed("Zero", |call| checked(Some(0), call)),
-        computed("MinValue", |call| checked(Some(i64::MIN), call)),
-        computed("MaxValue", |call| checked(Some(i64::MAX), call)),
+        computed("Zero", |call| span_or_error(Some(0), call)),
+        computed("MinValue", |call| span_or_error(Some(i64::MIN), call)),
+        computed("MaxValue", |call| span_or_error(Some(i64::MAX), call)),
         computed("TicksPerDay", |_| Ok(TimeSpan::DAY.into())),
         computed("TicksPerHour", |_| Ok(TimeSpan::HOUR.into())),
         computed("TicksPerMinute", |_| Ok(TimeSpan::MINUTE.into())),
         computed("TicksPerSecond", |_| Ok(TimeSpan::SECOND.into())),
         computed("TicksPerMillisecond", |_| Ok(TimeSpan::MILLISECOND.into())),
-        method("FromDays", 1, 1, |call| from(TimeSpan::DAY, call)),
-        method("FromHours", 1, 1, |call| from(TimeSpan::HOUR, call)),
-        method("FromMinutes", 1, 1, |call| from(TimeSpan::MINUTE, call)),
-        method("FromSeconds", 1, 1, |call| from(TimeSpan::SECOND, call)),
-        method("FromMilliseconds", 1, 1, |call| from(TimeSpan::MILLISECOND, call)),
+        method("FromDays", 1, 1, |call| span_from_unit(TimeSpan::DAY, call)),
+        method("FromHours", 1, 1, |call| span_from_unit(TimeSpan::HOUR, call)),
+        method("FromMinutes", 1, 1, |call| span_from_unit(TimeSpan::MINUTE, call)),
+        method("FromSeconds", 1, 1, |call| span_from_unit(TimeSpan::SECOND, call)),
+        method("FromMilliseconds", 1, 1, |call| span_from_unit(TimeSpan::MILLISECOND, call)),
         method("FromTicks", 1, 1, new),
         method("new", 0, 1, new),
         method("new", 3, 5, new),
@@ -93,24 +93,24 @@ pub(super) fn span_argument(call: &Call<'_>, at: usize) -> Result<i64, ErrorReco
     ticks(&call.arg(at)).ok_or_else(|| call.unfit(at, TIME_SPAN.name))
 }
 
-fn checked(ticks: Option<i64>, call: &Call<'_>) -> MethodResult {
+fn span_or_error(ticks: Option<i64>, call: &Call<'_>) -> MethodResult {
     ticks
         .map(|ticks| TimeSpan::from_ticks(ticks).into())
         .ok_or_else(|| call.throws("System.OverflowException", TOO_LONG))
 }
 
-fn from(unit: i64, call: &Call<'_>) -> MethodResult {
-    checked(ticks_of(call.float(0)?, unit), call)
+fn span_from_unit(unit: i64, call: &Call<'_>) -> MethodResult {
+    span_or_error(ticks_of(call.float(0)?, unit), call)
 }
 
 fn new(call: &mut Call<'_>) -> MethodResult {
     if call.args.len() < 2 {
-        return checked(Some(call.int(0)?), call);
+        return span_or_error(Some(call.int(0)?), call);
     }
     let mut parts = [0; 5];
     // Three arguments begin with the hours, more with the days.
     for (at, part) in parts.iter_mut().skip(usize::from(call.args.len() < 4)).enumerate() {
         *part = call.int(at)?;
     }
-    checked(sum_of_parts(parts), call)
+    span_or_error(sum_of_parts(parts), call)
 }

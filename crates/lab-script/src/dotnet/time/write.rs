@@ -10,7 +10,7 @@ pub(super) enum Piece {
     Quoted(char),
 }
 
-fn pieces(format: &str) -> Option<Vec<Piece>> {
+fn parse_format(format: &str) -> Option<Vec<Piece>> {
     let (mut pieces, mut chars) = (Vec::new(), format.chars());
     while let Some(c) = chars.next() {
         match (c, pieces.last_mut()) {
@@ -49,7 +49,7 @@ pub(super) fn date_pieces(format: &str, culture: &Culture) -> Option<Vec<Piece>>
         _ if format.len() == 1 => return None,
         _ => &[format],
     };
-    pieces(&parts.join(" "))
+    parse_format(&parts.join(" "))
 }
 
 pub(crate) fn date(date: DateTime, format: &str, culture: &Culture) -> Option<String> {
@@ -58,7 +58,7 @@ pub(crate) fn date(date: DateTime, format: &str, culture: &Culture) -> Option<St
         match piece {
             Piece::Quoted(c) => out.push(c),
             Piece::Run(c, count) => {
-                let text = field(date, c, count, culture)?;
+                let text = format_field(date, c, count, culture)?;
                 if c == 'F' && text.is_empty() && out.ends_with('.') {
                     out.pop();
                 }
@@ -69,7 +69,7 @@ pub(crate) fn date(date: DateTime, format: &str, culture: &Culture) -> Option<St
     Some(out)
 }
 
-fn field(date: DateTime, letter: char, count: usize, culture: &Culture) -> Option<String> {
+fn format_field(date: DateTime, letter: char, count: usize, culture: &Culture) -> Option<String> {
     let [year, month, day, hour, minute, second] = date.parts();
     let short = |number: i64| format!("{number:00$}", count.min(2));
     let name = |names: [&str; 2], at: i64| {
@@ -125,7 +125,7 @@ fn custom_span(ticks: i64, format: &str) -> Option<String> {
         Piece::Run(letter @ ('f' | 'F'), count) => fraction(ticks, letter, count),
         Piece::Run(..) => None,
     };
-    pieces(format)?.into_iter().map(written).collect()
+    parse_format(format)?.into_iter().map(written).collect()
 }
 
 /// `Get-Date -UFormat`.

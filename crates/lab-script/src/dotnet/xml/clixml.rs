@@ -20,7 +20,7 @@ fn plain_types() -> impl Iterator<Item = (&'static str, &'static str)> {
     PLAIN.split(',').filter_map(|pair| pair.split_once(' '))
 }
 
-fn lacking(what: &str) -> ErrorRecord {
+fn unsupported_error(what: &str) -> ErrorRecord {
     ErrorRecord::gap("NotModelled", format!("The lab does not read or write {what} in CLIXML."))
         .hint("Filter it out with Select-Object.")
 }
@@ -46,7 +46,7 @@ impl Writer<'_> {
     }
 
     fn value(&mut self, value: &Value, name: &str, depth: i64) -> Outcome<()> {
-        let name = if name.is_empty() { String::new() } else { format!(" N=\"{}\"", escaped(name)) };
+        let name = if name.is_empty() { String::new() } else { format!(" N=\"{}\"", escape_text(name)) };
         let of = value.type_name();
         let plain = plain_types().find(|(_, it)| of.strip_prefix("System.") == Some(it));
         let (tag, text) = match value {
@@ -57,20 +57,20 @@ impl Writer<'_> {
                 ("TS", format!("{}PT{}S", if it.ticks() < 0 { "-" } else { "" }, it.seconds().abs()))
             }
             _ if let Some((tag, _)) = plain => (tag, value.to_string()),
-            _ if of.ends_with(".SecureString") => return Err(lacking("a password")),
+            _ if of.ends_with(".SecureString") => return Err(unsupported_error("a password")),
             Value::List(_) | Value::Map(_) | Value::Word(_) => return self.object(value, &name, depth),
             Value::Object(it) if it.borrow().is_custom() => return self.object(value, &name, depth),
             Value::Object(_) | Value::Native(_) if depth > 0 => return self.object(value, &name, depth),
             _ => ("S", value.to_string()),
         };
-        self.put(&format!("<{tag}{name}>{}</{tag}>\n", escaped(&text)))
+        self.put(&format!("<{tag}{name}>{}</{tag}>\n", escape_text(&text)))
     }
 
     fn object(&mut self, value: &Value, name: &str, depth: i64) -> Outcome<()> {
         if self.nesting == MAX_NESTING {
-            return Err(lacking("a value that is nested this deeply"));
+            return Err(unsupported_error("a value that is nested this deeply"));
         }
-        let (id, of) = (self.objects, escaped(&value.type_name()));
+        let (id, of) = (self.objects, escape_text(&value.type_name()));
         (self.objects, self.nesting) = (id + 1, self.nesting + 1);
         self.put(&format!("<Obj{name} RefId=\"{id}\"><TN RefId=\"{id}\"><T>{of}</T></TN>\n"))?;
         let tag = match value {
@@ -81,7 +81,7 @@ impl Writer<'_> {
             _ => "Props",
         };
         if matches!(tag, "I32" | "Props") {
-            self.put(&format!("<ToString>{}</ToString>", escaped(&value.to_string())))?;
+            self.put(&format!("<ToString>{}</ToString>", escape_text(&value.to_string())))?;
         }
         self.put(&format!("<{tag}>"))?;
         match value {
@@ -100,7 +100,7 @@ impl Writer<'_> {
     }
 }
 
-fn escaped(text: &str) -> String {
+fn escape_text(text: &str) -> String {
     // The reader of XML drops text that is all blank.
     let (mut coded, is_blank) = (String::new(), text.trim().is_empty());
     for c in text.replace("_x", "_x005F_x").chars() {
@@ -113,16 +113,16 @@ fn escaped(text: &str) -> String {
     lab_text::html::escape(&coded)
 }
 
-fn damaged(why: &str) -> ErrorRecord {
+fn invalid_clixml_error(why: &str) -> ErrorRecord {
     ErrorRecord::refusal(Category::InvalidOperation, "NotClixml", format!("The file is not CLIXML. {why}"))
         .hint("Specify a file that Export-Clixml has written.")
 }
 
 pub(crate) fn read(text: &str, meter: &mut Meter) -> Outcome<Vec<Value>> {
     meter.text(text.len())?;
-    let tree = &Tree::parse(text).map_err(|why| damaged(&why))?;
+    let tree = &Tree::parse(text).map_err(|why| invalid_clixml_error(&why))?;
     let mut reader = Reader { tree, known: BTreeMap::new(), meter };
-    reader.values(reader.child(0, "Objs").ok_or_else(|| damaged("Its root is not Objs."))?)
+    reader.values(reader.child(0, "Objs").ok_or_else(|| invalid_clixml_error("Its root is not Objs."))?)
 }
 
 struct Reader<'r> {
@@ -157,8 +157,12 @@ impl Reader<'_> {
             "B" => Ok((text == "true").into()),
             "TS" => TimeSpan::parse(&text.replace(['P', 'T'], ""))
                 .map(Value::Duration)
-                .ok_or_else(|| lacking("this time span")),
-            "Ref" => self.known.get(&id).cloned().ok_or_else(|| lacking("an object that contains itself")),
+                .ok_or_else(|| unsupported_error("this time span")),
+            "Ref" => self
+                .known
+                .get(&id)
+                .cloned()
+                .ok_or_else(|| unsupported_error("an object that contains itself")),
             "Obj" => {
                 let object = self.object(at)?;
                 self.known.insert(id, object.clone());
@@ -168,7 +172,7 @@ impl Reader<'_> {
                 let of = plain_types()
                     .find(|(it, _)| *it == tag)
                     .map(|(_, of)| Type::known(&format!("System.{of}")));
-                of.ok_or_else(|| lacking(&format!("<{tag}>")))?.cast(&text.into(), self.meter)
+                of.ok_or_else(|| unsupported_error(&format!("<{tag}>")))?.cast(&text.into(), self.meter)
             }
         }
     }
@@ -211,7 +215,8 @@ impl Reader<'_> {
         let mut map = Map::new();
         for entry in self.elements(at) {
             let pair = <[Value; 2]>::try_from(self.values(entry)?);
-            let [key, value] = pair.map_err(|_| damaged("An entry needs one key and one value."))?;
+            let [key, value] =
+                pair.map_err(|_| invalid_clixml_error("An entry needs one key and one value."))?;
             map.set(key, value);
         }
         Ok(map.into())

@@ -29,31 +29,31 @@ const fn class(name: &'static str) -> Class {
 }
 
 const MEMBERS: &[Method] = &[
-    computed("Attributes", |c| found(c, "@*").map(Value::list)),
-    computed("ChildNodes", |c| found(c, "node()").map(Value::list)),
-    computed("DocumentElement", |c| first(c, "/*")),
-    computed("FirstChild", |c| first(c, "node()[1]")),
-    computed("HasChildNodes", |c| Ok((!first(c, "node()[1]")?.is_null()).into())),
+    computed("Attributes", |c| select_nodes(c, "@*").map(Value::list)),
+    computed("ChildNodes", |c| select_nodes(c, "node()").map(Value::list)),
+    computed("DocumentElement", |c| select_first(c, "/*")),
+    computed("FirstChild", |c| select_first(c, "node()[1]")),
+    computed("HasChildNodes", |c| Ok((!select_first(c, "node()[1]")?.is_null()).into())),
     computed("InnerText", inner_text),
     computed("LocalName", |c| Ok(this(c)?.node().name.rsplit(':').next().into())),
     computed("Name", |c| Ok(this(c)?.node().name.as_str().into())),
-    computed("ParentNode", |c| first(c, "..")),
+    computed("ParentNode", |c| select_first(c, "..")),
     computed("Value", |c| match this(c)?.node().kind {
         Kind::Attribute | Kind::Text => inner_text(c),
         Kind::Document | Kind::Element => Ok(Value::Null),
     }),
     method("GetAttribute", 1, 1, |c| Ok(attribute(c)?.member("#text").to_string().into())),
-    method("GetElementsByTagName", 1, 1, |c| found(c, &[".//", &c.text(0)].concat()).map(Value::list)),
+    method("GetElementsByTagName", 1, 1, |c| select_nodes(c, &[".//", &c.text(0)].concat()).map(Value::list)),
     method("HasAttribute", 1, 1, |c| Ok((!attribute(c)?.is_null()).into())),
-    method("Item", 1, 1, |c| first(c, &c.text(0))),
+    method("Item", 1, 1, |c| select_first(c, &c.text(0))),
     method("LoadXml", 1, 1, |c| {
         if let (Value::Object(old), Value::Object(new)) = (c.this, document(&c.arg(0), c.meter)?) {
             *old.borrow_mut() = new.borrow().clone();
         }
         Ok(Value::Null)
     }),
-    method("SelectNodes", 1, 1, |c| found(c, &c.text(0)).map(Value::list)),
-    method("SelectSingleNode", 1, 1, |c| first(c, &c.text(0))),
+    method("SelectNodes", 1, 1, |c| select_nodes(c, &c.text(0)).map(Value::list)),
+    method("SelectSingleNode", 1, 1, |c| select_first(c, &c.text(0))),
 ];
 
 /// The handle of a node's object.
@@ -130,14 +130,14 @@ fn inner_text(call: &mut Call<'_>) -> Outcome {
 }
 
 fn attribute(call: &mut Call<'_>) -> Outcome {
-    first(call, &["@", &call.text(0)].concat())
+    select_first(call, &["@", &call.text(0)].concat())
 }
 
-fn first(call: &mut Call<'_>, path: &str) -> Outcome {
-    Ok(found(call, path)?.into_iter().next().into())
+fn select_first(call: &mut Call<'_>, path: &str) -> Outcome {
+    Ok(select_nodes(call, path)?.into_iter().next().into())
 }
 
-fn found(call: &mut Call<'_>, path: &str) -> Outcome<Vec<Value>> {
+fn select_nodes(call: &mut Call<'_>, path: &str) -> Outcome<Vec<Value>> {
     let Place(tree, at) = this(call)?;
     let selected = path::select(&tree, at, path, call.meter)?;
     selected.into_iter().map(|at| Place(tree.clone(), at).object(call.meter)).collect()

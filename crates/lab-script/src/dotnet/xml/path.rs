@@ -13,20 +13,20 @@ pub(super) fn select(tree: &Tree, from: usize, path: &str, meter: &mut Meter) ->
     let path = path.trim();
     meter.charge(1 + path.len() as u64)?;
     if path.is_empty() || path.matches('[').count() > MAX_CONDITIONS {
-        return Err(unknown(path));
+        return Err(unsupported_path_error(path));
     }
     let (mut nodes, steps) = path.strip_prefix('/').map_or((vec![from], path), |steps| (vec![0], steps));
     for step in split(steps, '/') {
         let mut is_selected = std::collections::BTreeSet::new();
         for at in nodes {
-            is_selected.extend(follow(tree, at, step, meter)?);
+            is_selected.extend(apply_step(tree, at, step, meter)?);
         }
         nodes = is_selected.into_iter().collect();
     }
     Ok(nodes)
 }
 
-fn follow(tree: &Tree, from: usize, step: &str, meter: &mut Meter) -> Outcome<Vec<usize>> {
+fn apply_step(tree: &Tree, from: usize, step: &str, meter: &mut Meter) -> Outcome<Vec<usize>> {
     let parts = split(step, '[');
     let (test, node) = (parts[0].trim_start_matches("child::"), &tree.nodes[from]);
     meter.charge((node.end - from + step.len()) as u64)?;
@@ -45,15 +45,16 @@ fn follow(tree: &Tree, from: usize, step: &str, meter: &mut Meter) -> Outcome<Ve
         _ if name == "*" || is_name => {
             children(&|found, called| found == kind && (name == "*" || name == called))
         }
-        _ => return Err(unknown(step)),
+        _ => return Err(unsupported_path_error(step)),
     };
     for condition in &parts[1..] {
-        let (condition, mut kept) = (condition.strip_suffix(']').ok_or_else(|| unknown(step))?, Vec::new());
+        let (condition, mut kept) =
+            (condition.strip_suffix(']').ok_or_else(|| unsupported_path_error(step))?, Vec::new());
         for (position, at) in (1_u32..).zip(nodes) {
-            if condition
-                .parse()
-                .map_or_else(|_| holds(tree, at, condition, meter), |it: u32| Ok(it == position))?
-            {
+            if condition.parse().map_or_else(
+                |_| satisfies_condition(tree, at, condition, meter),
+                |it: u32| Ok(it == position),
+            )? {
                 kept.push(at);
             }
         }
@@ -63,10 +64,10 @@ fn follow(tree: &Tree, from: usize, step: &str, meter: &mut Meter) -> Outcome<Ve
 }
 
 /// A condition is a path that must select something, perhaps with `='text'` after it.
-fn holds(tree: &Tree, at: usize, condition: &str, meter: &mut Meter) -> Outcome<bool> {
+fn satisfies_condition(tree: &Tree, at: usize, condition: &str, meter: &mut Meter) -> Outcome<bool> {
     let parts = split(condition, '=');
     if parts[0].ends_with(['!', '<', '>']) {
-        return Err(unknown(condition));
+        return Err(unsupported_path_error(condition));
     }
     let selected = select(tree, at, parts[0], meter)?;
     let wanted = match parts[1..] {
@@ -74,7 +75,7 @@ fn holds(tree: &Tree, at: usize, condition: &str, meter: &mut Meter) -> Outcome<
         [literal] => literal.trim().split(['\'', '"']).collect(),
         _ => Vec::new(),
     };
-    let ["", wanted, ""] = wanted[..] else { return Err(unknown(condition)) };
+    let ["", wanted, ""] = wanted[..] else { return Err(unsupported_path_error(condition)) };
     for at in selected {
         if tree.text(at, meter)? == wanted {
             return Ok(true);
@@ -98,7 +99,7 @@ fn split(text: &str, sign: char) -> Vec<&str> {
     text.split(is_split).collect()
 }
 
-fn unknown(part: &str) -> ErrorRecord {
+fn unsupported_path_error(part: &str) -> ErrorRecord {
     ErrorRecord::gap("NotModelled", format!("The lab does not support '{part}' in XPath."))
         .hint(
             "It supports names, positions and conditions such as [@Name='x']. Where-Object takes any condition.",

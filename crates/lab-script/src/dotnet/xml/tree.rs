@@ -58,7 +58,7 @@ impl Tree {
                 match std::mem::take(&mut text) {
                     blank if blank.trim().is_empty() => (),
                     _ if is_outside_root => return Err(mistake()),
-                    text => tree.add(Kind::Text, "#text", unescaped(&text)?, &open),
+                    text => tree.add(Kind::Text, "#text", decode_entities(&text)?, &open),
                 }
             }
             match event {
@@ -74,7 +74,7 @@ impl Tree {
                         tree.add(
                             Kind::Attribute,
                             attribute.key.into_inner(),
-                            unescaped(&attribute.value)?,
+                            decode_entities(&attribute.value)?,
                             &open,
                         );
                     }
@@ -124,7 +124,7 @@ fn explain(error: &Error) -> Option<String> {
     }
 }
 
-fn unescaped(text: &str) -> Result<String, String> {
+fn decode_entities(text: &str) -> Result<String, String> {
     unescape(text).map(String::from).map_err(|_| BARE_AMPERSAND.into())
 }
 
@@ -133,7 +133,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_text_with_entities_is_one_node() {
+    fn xml_text_with_entities_is_parsed_as_one_node() {
         let tree = Tree::parse("<a b='&lt;'>\n<c>1 &amp; &#x32;</c><d/></a>").unwrap();
         let nodes = Vec::from_iter(tree.nodes[1..].iter().map(|it| (&*it.name, &*it.value, it.parent)));
         assert_eq!(nodes, [("a", "", 0), ("b", "<", 1), ("c", "", 1), ("#text", "1 & 2", 3), ("d", "", 1)]);

@@ -31,11 +31,12 @@ impl Machine {
         let all = block.attributes.iter().chain(block.params.iter().flat_map(|param| &param.attributes));
         let is_declared =
             |name: &str| self.class(name).or_else(|| self.class(&format!("{name}Attribute"))).is_some();
-        all.filter(|it| self.state.session.classes.is_empty() || !is_declared(&it.name)).try_for_each(check)
+        all.filter(|it| self.state.session.classes.is_empty() || !is_declared(&it.name))
+            .try_for_each(check_attribute)
     }
 }
 
-fn check(attribute: &Attribute) -> Result<(), ErrorRecord> {
+fn check_attribute(attribute: &Attribute) -> Result<(), ErrorRecord> {
     let name = &*attribute.name;
     require_among(NAMES, name, "CustomAttributeTypeNotFound", || {
         format!("Cannot find the type for custom attribute '{name}'.")

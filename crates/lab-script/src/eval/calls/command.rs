@@ -227,11 +227,11 @@ impl Machine {
                 Element::Argument(expression) => arguments.push(Argument::Value(self.raw(expression).await?)),
                 Element::Splat(variable, span) if variable.name.eq_ignore_ascii_case("args") => {
                     let items = self.read(variable)?.unwrap_or_default().into_items();
-                    arguments.extend(forwarded(items, *span));
+                    arguments.extend(forward_arguments(items, *span));
                 }
                 Element::Splat(variable, span) => {
                     self.check_variable(variable, *span);
-                    arguments.extend(splatted(self.read(variable)?.unwrap_or_default(), *span))
+                    arguments.extend(splat_arguments(self.read(variable)?.unwrap_or_default(), *span))
                 }
             }
         }
@@ -263,7 +263,7 @@ pub(super) fn is_file(name: &str) -> bool {
 }
 
 /// `@params`: a hashtable gives named arguments, an array gives values by position.
-fn splatted(value: Value, span: Span) -> Vec<Argument> {
+fn splat_arguments(value: Value, span: Span) -> Vec<Argument> {
     let named = |(key, value): &(Value, Value)| Argument::Named {
         name: key.to_string().into(),
         span,
@@ -280,7 +280,7 @@ fn splatted(value: Value, span: Span) -> Vec<Argument> {
 }
 
 /// `@args` passes the names of parameters on as names. One that ends in a colon takes the next item as its value.
-fn forwarded(items: Vec<Value>, span: Span) -> impl Iterator<Item = Argument> {
+fn forward_arguments(items: Vec<Value>, span: Span) -> impl Iterator<Item = Argument> {
     let is_name =
         |name: &str| name.starts_with(char::is_alphabetic) && name.chars().all(char::is_alphanumeric);
     let mut items = items.into_iter().map(move |item| RawArgument::plain(item, span));

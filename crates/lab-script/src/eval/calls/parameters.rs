@@ -176,7 +176,7 @@ impl Matched {
                     param,
                     &take(param.kind == Kind::Switch).ok_or_else(missing)?,
                 )?;
-            } else if block.is_advanced() && remaining(block).is_none() {
+            } else if block.is_advanced() && remaining_arguments_index(block).is_none() {
                 return Err(binding_error(
                     "NamedParameterNotFound",
                     format!("A parameter cannot be found that matches parameter name '{name}'."),
@@ -236,7 +236,7 @@ impl Matched {
     ) -> Result<(), ErrorRecord> {
         let are_numbered = block.params.iter().any(|param| param.position().is_some())
             || block.binding("PositionalBinding").is_some_and(|on| !on.is_true());
-        let takes_rest = remaining(block).filter(|at| !self.has(*at));
+        let takes_rest = remaining_arguments_index(block).filter(|at| !self.has(*at));
         for (has_position, raw) in loose {
             let open = block.params.iter().enumerate().filter(|(at, param)| {
                 has_position
@@ -307,7 +307,7 @@ fn is_text(value: &Value) -> bool {
     }
 }
 
-fn remaining(block: &ScriptBlock) -> Option<usize> {
+fn remaining_arguments_index(block: &ScriptBlock) -> Option<usize> {
     block.params.iter().position(|param| param.is("ValueFromRemainingArguments"))
 }
 

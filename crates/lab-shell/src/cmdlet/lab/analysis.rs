@@ -40,7 +40,7 @@ fn get_availability(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     }
     for vm in chosen {
         match all.iter().find(|view| view.vm == vm) {
-            Some(view) => run.emit(object(view)),
+            Some(view) => run.emit(availability_object(view)),
             None => {
                 let message = format!("{} never ran.", run.world().vms[vm].name);
                 let error = ErrorRecord::refusal(Category::InvalidOperation, "NeverRan", message);
@@ -53,7 +53,7 @@ fn get_availability(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 
 const AVAILABILITY_VIEW: View = plain("LabAvailability", "the availability of a service");
 
-fn object(view: &AvailabilityView) -> Object {
+fn availability_object(view: &AvailabilityView) -> Object {
     let of = |cause| seconds(view.of(cause));
     Object::of(&AVAILABILITY_VIEW)
         .with("Name", view.name.as_str())

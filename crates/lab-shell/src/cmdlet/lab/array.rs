@@ -83,13 +83,13 @@ pub(super) const GET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nGet-LabArray | Format-Table Name, Pool, Allocated",
         output: "Name            Pool    Allocated\n----            ----    ---------\nARRAY1 4398046511104 537944653824",
     }],
-    run: Run::Now(get),
+    run: Run::Now(get_arrays),
     ..LAB_CMDLET
 };
 
 const ARRAY_STATE_VIEW: View = plain("LabArrayState", "the state of an array");
 
-fn get(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn get_arrays(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let all: Vec<_> =
         lab_view::storage::arrays(run.world()).into_iter().map(|array| (array.name.clone(), array)).collect();
     for array in select_by_name(run, "Name", "array", &all)? {
@@ -152,14 +152,14 @@ pub(super) const SET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nSet-LabArray ARRAY1 -HomeMade -OpenPort 3260, 3261 -Licence Valid",
         output: "",
     }],
-    run: Run::Now(set),
+    run: Run::Now(set_array),
     ..LAB_CMDLET
 };
 
-fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn set_array(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let array = find::array(run.world(), &run.word("Name"))?;
     let portal = run.text("AddPortal").map(|name| find::network(run.world(), name)).transpose()?;
-    let changes = changes(run).into_iter().chain(portal.map(ArrayChange::Portal));
+    let changes = requested_changes(run).into_iter().chain(portal.map(ArrayChange::Portal));
     let edits = [
         run.bytes("Pool").map(|size| HardwareEdit::Capacity(array, size)),
         run.text("NewName").map(|name| HardwareEdit::RenameArray(array, name.into())),
@@ -168,7 +168,7 @@ fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     edit_part(run, commands.chain(edits.into_iter().flatten().map(Command::from)).collect())
 }
 
-fn changes(run: &Invocation<'_>) -> Vec<ArrayChange> {
+fn requested_changes(run: &Invocation<'_>) -> Vec<ArrayChange> {
     let ports = |param, open| {
         let numbers: Vec<i64> = run.items(param).iter().filter_map(crate::value::number::to_int).collect();
         numbers
@@ -229,13 +229,13 @@ pub(super) const CONNECT: Cmdlet = Cmdlet {
         script: "New-LabNetwork LAN -Subnet 10.0.2.0/24 | Out-Null\nNew-LabArray STORE1 -Kind iSCSI -Pool 500GB -Network LAN | Out-Null\nSet-LabArray STORE1 -HomeMade\nConnect-LabArray STORE1 -User root -Password starwind",
         output: "Console   : 127.0.0.1:3261\nLicence   : None\nOpenPorts : {}\nCache     : False\nTargets   : {}",
     }],
-    run: Run::Now(connect),
+    run: Run::Now(connect_array),
     ..LAB_CMDLET
 };
 
 const ARRAY_CONSOLE_VIEW: View = plain("LabArrayConsole", "the console of an array");
 
-fn connect(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn connect_array(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let world = run.world();
     let array = find::array(world, &run.word("Array"))?;
     let address = run.text("Address").unwrap_or(HERE).to_string();

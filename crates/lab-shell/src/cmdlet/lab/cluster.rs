@@ -278,21 +278,22 @@ fn quorum_matrix_row(world: &World, explorer: &Explorer, place: usize) -> Object
         (true, true) => "Lost",
     };
     let cluster = Object::of(if explorer.storage().next().is_some() { &POOL_CELL_VIEW } else { &CELL_VIEW })
-        .with("Up", nodes(world, matrix, left))
-        .with("Down", nodes(world, matrix, lost))
+        .with("Up", lost_node_names(world, matrix, left))
+        .with("Down", lost_node_names(world, matrix, lost))
         .with("Witness", witness)
-        .with("Verdict", cell.fate().map_or("Unknown", word))
+        .with("Verdict", cell.fate().map_or("Unknown", outcome_name))
         .with("Because", because(world, matrix, cell))
         .with("Orders", cell.in_turn.alive.saturating_add(cell.in_turn.dead).max(1));
     explorer.storage().fold(cluster, |row, (layer, matrix)| {
         let (cell, reason) =
             (&matrix.cells[place], if layer == Layer::Pool { "PoolBecause" } else { "VolumesBecause" });
-        row.with(layer.name(), cell.fate().map_or("Unknown", word)).with(reason, because(world, matrix, cell))
+        row.with(layer.name(), cell.fate().map_or("Unknown", outcome_name))
+            .with(reason, because(world, matrix, cell))
     })
 }
 
 /// Names; in a large cluster, where a cell stands for all combinations of as many nodes, their number.
-fn nodes(world: &World, matrix: &Matrix, lost: Lost) -> Value {
+fn lost_node_names(world: &World, matrix: &Matrix, lost: Lost) -> Value {
     if !matrix.exhaustive {
         return i64::from(lost.nodes.len()).into();
     }
@@ -300,7 +301,7 @@ fn nodes(world: &World, matrix: &Matrix, lost: Lost) -> Value {
     names.into()
 }
 
-const fn word(fate: Outcome) -> &'static str {
+const fn outcome_name(fate: Outcome) -> &'static str {
     match fate {
         Outcome::Alive => "Alive",
         Outcome::Dead => "Dead",

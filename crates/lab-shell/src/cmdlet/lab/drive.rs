@@ -90,14 +90,14 @@ pub(super) const GET: Cmdlet = Cmdlet {
     signature: &[Param { required: false, ..HOSTS }.from_pipe(Pipe::Either)],
     input: Input::Each,
     examples: &[Example { script: "Use-LabPreset s2d\n(Get-LabDrive N1)[0].SerialNumber", output: "WP0001" }],
-    run: Run::Now(get),
+    run: Run::Now(get_drives),
     ..LAB_CMDLET
 };
 
 const FAULTS: [(DriveFault, &str); 3] =
     [(DriveFault::Pulled, "DriveLost"), (DriveFault::Failed, "DriveFailed"), (DriveFault::Slow, "DriveSlow")];
 
-fn get(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn get_drives(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let world = run.world();
     let hosts = find::hosts(world, &run.names("Host")?)?;
     let object = |drive: &Drive| {

@@ -56,7 +56,7 @@ fn get_event(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         .filter(|record| fits(&record.event) && !lab_view::events::is_hidden(session.log(), record))
         .filter(|record| cluster.is_none() || lab_view::events::cluster_of(world, &record.event) == cluster)
         .take(newest)
-        .map(|record| object(&view(world, record)))
+        .map(|record| event_object(&view(world, record)))
         .collect();
     shown.reverse();
     if let Some(name) = about.as_ref().filter(|_| shown.is_empty())
@@ -76,7 +76,7 @@ const EVENT_VIEW: View = table(
     &[same("Number"), same("Time"), same("Computer"), same("Id"), same("Level"), same("Message")],
 );
 
-fn object(event: &EventView) -> Object {
+fn event_object(event: &EventView) -> Object {
     Object::of(&EVENT_VIEW)
         .with("Time", time_of(event.time))
         .with("Source", event.source)

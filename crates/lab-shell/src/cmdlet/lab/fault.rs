@@ -36,11 +36,11 @@ pub(super) const INVOKE: Cmdlet = Cmdlet {
             output: "Name        Strikes     Active    Waiting About\n----        -------     ------    ------- -----\nWitnessLost the witness {Witness} {}      The cluster keeps running without this vote, but survives fewer failures.",
         },
     ],
-    run: Run::Now(invoke),
+    run: Run::Now(invoke_fault),
     ..LAB_CMDLET
 };
 
-fn invoke(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn invoke_fault(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let mut faults = find_faults(run, &run.word("Name"), &with_serial_numbers(run, run.texts("Target")))?;
     for other in run.texts("With") {
         let (name, target) = match other.split_once(':') {
@@ -173,11 +173,11 @@ pub(super) const CLEAR: Cmdlet = Cmdlet {
         script: "New-LabHost HV1 | Out-Null\nInvoke-LabFault StoragePathLost -Target HV1\nClear-LabFault StoragePathLost",
         output: "",
     }],
-    run: Run::Now(clear),
+    run: Run::Now(clear_fault),
     ..LAB_CMDLET
 };
 
-fn clear(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn clear_fault(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let targets = with_serial_numbers(run, run.names("Target")?);
     let waiting = run.world().armed.iter().flat_map(|armed| armed.faults.iter().copied());
     let mut active = run.world().faults.clone();
@@ -280,7 +280,7 @@ pub(super) const GET: Cmdlet = Cmdlet {
             output: "Active  : {}\nWaiting : {HV2 at StopAndCopy}",
         },
     ],
-    run: Run::Now(get),
+    run: Run::Now(get_faults),
     ..LAB_CMDLET
 };
 
@@ -290,7 +290,7 @@ const FAULT_VIEW: View = table(
     &[same("Name"), same("Strikes"), same("Active"), same("Waiting"), same("About")],
 );
 
-fn get(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn get_faults(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let known = || fault::ALL.iter().map(|kind| (kind, kind.name.into()));
     let wanted = run.texts("Name");
     let mut chosen = Vec::new();

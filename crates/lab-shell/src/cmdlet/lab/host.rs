@@ -39,7 +39,7 @@ pub(super) const NEW: Cmdlet = Cmdlet {
         script: "New-LabHost HV1 -Era 2008R2 -Processor 'Xeon 5550' -Stepping 5 -Cores 8 -Memory 48GB",
         output: "Name Era    Edition    Processor Cores Memory\n---- ---    -------    --------- ----- ------\nHV1  2008R2 Datacenter Xeon 5550     8 48 GB",
     }],
-    run: Run::Now(new),
+    run: Run::Now(new_host),
     ..LAB_CMDLET
 };
 
@@ -55,7 +55,7 @@ pub(crate) fn edition_word(edition: Edition) -> &'static str {
     }
 }
 
-fn new(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn new_host(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let edition = run.text("Edition").unwrap_or("Datacenter");
     let spec = HostSpec {
         name: run.word("Name").into(),
@@ -74,7 +74,7 @@ fn new(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         if run.flag("Workgroup") {
             run.submit(Command::SetAccess { host, change: HostAccess::Workgroup })?;
         }
-        run.emit(object(&run.world().hosts[host]));
+        run.emit(host_object(&run.world().hosts[host]));
     }
     Ok(())
 }
@@ -95,14 +95,14 @@ pub(super) const GET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nGet-LabHost | Format-Table Name, Memory, MemoryReserve, FreeMemory",
         output: "Name      Memory MemoryReserve  FreeMemory\n----      ------ -------------  ----------\nHV1  51539607552    2147483648 42949672960\nHV2  51539607552    2147483648 49392123904",
     }],
-    run: Run::Now(get),
+    run: Run::Now(get_hosts),
     ..LAB_CMDLET
 };
 
-fn get(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn get_hosts(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let all: Vec<_> = run.world().hosts.iter().map(|(id, host)| (host.name.clone(), id)).collect();
     for host in select_by_name(run, "Name", "host", &all)? {
-        run.emit(object(&run.world().hosts[host]));
+        run.emit(host_object(&run.world().hosts[host]));
     }
     Ok(())
 }
@@ -113,7 +113,7 @@ const HOST_VIEW: View = table(
     &[same("Name"), same("Era"), same("Edition"), same("Processor"), same("Cores"), size("Memory", "Memory")],
 );
 
-fn object(host: &Host) -> Object {
+fn host_object(host: &Host) -> Object {
     Object::of(&HOST_VIEW)
         .with("Name", host.name.as_str())
         .with("Era", host.version.short())
@@ -176,7 +176,7 @@ pub(super) const SET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nSet-LabHost HV2 -MigrationPort Blocked",
         output: "",
     }],
-    run: Run::Now(set),
+    run: Run::Now(set_host),
     ..LAB_CMDLET
 };
 
@@ -200,7 +200,7 @@ pub(crate) const fn policy_word(policy: PathPolicy) -> &'static str {
     }]
 }
 
-fn policy(run: &Invocation<'_>, word: &str) -> Result<PathPolicy, ErrorRecord> {
+fn parse_path_policy(run: &Invocation<'_>, word: &str) -> Result<PathPolicy, ErrorRecord> {
     Ok(match word {
         "FailOverOnly" => PathPolicy::FailOverOnly,
         "RoundRobinWithSubset" => PathPolicy::RoundRobinWithSubset,
@@ -218,13 +218,13 @@ fn policy(run: &Invocation<'_>, word: &str) -> Result<PathPolicy, ErrorRecord> {
     })
 }
 
-fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn set_host(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     if run.value("LeastWeight").is_some() && run.text("PathPolicy") != Some("WeightedPaths") {
         run.warn("-LeastWeight has an effect only with -PathPolicy WeightedPaths.");
     }
     let port = run.text("MigrationPort").map(|word| word == "Open");
     let drive = run.text("SystemDrive").map(parse_letter).transpose()?;
-    let policy = run.text("PathPolicy").map(|word| policy(run, word)).transpose()?;
+    let policy = run.text("PathPolicy").map(|word| parse_path_policy(run, word)).transpose()?;
     let remote = run.text("RemoteAccess").map(|word| word == "Allowed");
     let clock = run.text("Clock").map(parse_offset).transpose()?.map(TrustChange::Clock);
     let trust = [
@@ -314,11 +314,11 @@ pub(super) const START: Cmdlet = Cmdlet {
         script: "New-LabHost HV1 | Out-Null\nStop-LabHost HV1 -TurnOff\nStart-LabHost HV1\nWait-Lab 2m\nGet-LabEvent -About HV1 | Select-Object -Last 2 | Format-Table Time, Message",
         output: "Time     Message\n----     -------\n00:00:00 HV1 was switched on.\n00:01:00 Windows is running on HV1.",
     }],
-    run: Run::Now(start),
+    run: Run::Now(start_hosts),
     ..LAB_CMDLET
 };
 
-fn start(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn start_hosts(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let names = run.texts("Name");
     let hosts = find::hosts(run.world(), &names)?;
     run.carry_out(&names.join(", "), Command::PowerOn(hosts)).map(drop)
@@ -341,11 +341,11 @@ pub(super) const STOP: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 3 -Witness None -Era 2019 -Seed 1\nStop-LabHost N3 -TurnOff\nWait-Lab 30s\nGet-LabClusterTruth",
         output: "Name PowerState ClusterService Quorate Members  DynamicWeight OwnsWitness\n---- ---------- -------------- ------- -------  ------------- -----------\nN1   On         Up             True    {N1, N2}             1 False\nN2   On         Up             True    {N1, N2}             0 False\nN3   Off        Stopped        False   {}                   0 False",
     }],
-    run: Run::Now(stop),
+    run: Run::Now(stop_hosts),
     ..LAB_CMDLET
 };
 
-fn stop(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn stop_hosts(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let names = run.texts("Name");
     let hosts = find::hosts(run.world(), &names)?;
     let command = if run.flag("TurnOff") { Command::CutPower(hosts) } else { Command::ShutDown(hosts) };

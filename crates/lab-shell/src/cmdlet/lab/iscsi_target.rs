@@ -23,13 +23,13 @@ pub(super) const NEW: Cmdlet = Cmdlet {
         script: "New-LabNetwork Storage -Subnet 10.0.2.0/24 | Out-Null\nNew-LabArray ARRAY1 -Kind iSCSI -Pool 4TB -Network Storage | Out-Null\nNew-LabLun ARRAY1 -Name Quorum -Size 1GB | Out-Null\nNew-LabIscsiTarget ARRAY1 -Lun Quorum -AllowMultipleConnections",
         output: "NodeAddress                            Lun      AllowMultipleConnections\n-----------                            ---      ------------------------\niqn.2009-10.lab.wolfpack:array1-quorum {Quorum}                     True",
     }],
-    run: Run::Now(new),
+    run: Run::Now(new_target),
     ..LAB_CMDLET
 };
 
 const ISCSI_TARGET_VIEW: View = plain("LabIscsiTarget", "an iSCSI target");
 
-fn new(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn new_target(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let array = find::array(run.world(), &run.word("Array"))?;
     let names = run.texts("Lun");
     let luns: Result<Vec<_>, ErrorRecord> = names.iter().map(|name| find::lun(run.world(), name)).collect();
@@ -72,11 +72,11 @@ pub(super) const SET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nSet-LabIscsiTarget iqn.2009-10.lab.wolfpack:array1-quorum -ChapSecret 'twelve letters'",
         output: "",
     }],
-    run: Run::Now(set),
+    run: Run::Now(set_target),
     ..LAB_CMDLET
 };
 
-fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn set_target(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let address = run.word("NodeAddress");
     let target = find::target(run.world(), &address)?;
     let secret = run.text("ChapSecret").map(Into::into);

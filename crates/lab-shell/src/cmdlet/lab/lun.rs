@@ -27,7 +27,7 @@ pub(super) const NEW: Cmdlet = Cmdlet {
         script: "New-LabArray ARRAY1 -Kind FibreChannel -Pool 4TB | Out-Null\nNew-LabLun ARRAY1 -Name Volume1 -Size 500GB",
         output: "Name    Array  Size   Thin  PersistentReservation\n----    -----  ----   ----  ---------------------\nVolume1 ARRAY1 500 GB False True",
     }],
-    run: Run::Now(new),
+    run: Run::Now(new_lun),
     ..LAB_CMDLET
 };
 
@@ -37,7 +37,7 @@ const LUN_VIEW: View = table(
     &[same("Name"), same("Array"), size("Size", "Size"), same("Thin"), same("PersistentReservation")],
 );
 
-fn new(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn new_lun(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let array = find::array(run.world(), &run.word("Array"))?;
     let name = run.word("Name");
     let spec = LunSpec {
@@ -75,13 +75,13 @@ pub(super) const GET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nGet-LabLun Volume1 | Format-List Name, Allocated, Purpose, ReachedBy, Damaged",
         output: "Name      : Volume1\nAllocated : 536870912000\nPurpose   : Cluster Shared Volume\nReachedBy : {HV1, HV2}\nDamaged   : False",
     }],
-    run: Run::Now(get),
+    run: Run::Now(get_luns),
     ..LAB_CMDLET
 };
 
 const LUN_STATE_VIEW: View = plain("LabLunState", "the state of a LUN");
 
-fn get(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn get_luns(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let arrays = lab_view::storage::arrays(run.world());
     let all: Vec<_> = arrays
         .into_iter()
@@ -124,11 +124,11 @@ pub(super) const SET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nNew-LabLun ARRAY1 -Name Data -Size 10GB | Out-Null\nSet-LabLun Data -Size 4GB -NewName Logs\n(Get-LabLun Logs).Size",
         output: "4294967296",
     }],
-    run: Run::Now(set),
+    run: Run::Now(set_lun),
     ..LAB_CMDLET
 };
 
-fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn set_lun(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let lun = find::lun(run.world(), &run.word("Name"))?;
     let edits = [
         run.bytes("Size").map(|size| HardwareEdit::LunSize(lun, size)),
@@ -150,11 +150,11 @@ pub(super) const RESIZE: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nResize-LabLun Volume1 5TB\n(Get-LabLun Volume1).Size / 1tb",
         output: "5",
     }],
-    run: Run::Now(resize),
+    run: Run::Now(resize_lun),
     ..LAB_CMDLET
 };
 
-fn resize(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn resize_lun(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let name = run.word("Name");
     submit_upkeep(
         run,
@@ -200,11 +200,11 @@ pub(super) const GRANT: Cmdlet = Cmdlet {
         script: "'HV1', 'HV2' | % { New-LabHost $_ } | Out-Null\nNew-LabArray ARRAY1 -Kind FibreChannel -Pool 4TB | Out-Null\nNew-LabLun ARRAY1 -Name Volume1 -Size 500GB | Grant-LabLun -To 'HV1', 'HV2'",
         output: "",
     }],
-    run: Run::Now(grant),
+    run: Run::Now(grant_access),
     ..LAB_CMDLET
 };
 
-fn grant(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn grant_access(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let hosts = find::hosts(run.world(), &run.texts("To"))?;
     let guests = run.texts("ToVM");
     for name in run.texts("Name") {
@@ -233,11 +233,11 @@ pub(super) const REVOKE: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Era 2019 -Seed 1\nRevoke-LabLun Volume1 -From HV2\n(Get-ClusterSharedVolumeState).StateInfo",
         output: "Direct\nBlockRedirected",
     }],
-    run: Run::Now(revoke),
+    run: Run::Now(revoke_access),
     ..LAB_CMDLET
 };
 
-fn revoke(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn revoke_access(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let hosts = find::hosts(run.world(), &run.texts("From"))?;
     for name in run.texts("Name") {
         let lun = find::lun(run.world(), &name)?;

@@ -46,7 +46,7 @@ fn get_migration(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         .map(|(id, _)| id)
         .collect();
     for id in found {
-        let object = migration(run, id);
+        let object = migration_object(run, id);
         run.emit(object);
     }
     Ok(())
@@ -66,11 +66,11 @@ const MIGRATION_VIEW: View = table(
     ],
 );
 
-fn migration(run: &mut Invocation<'_>, id: MigrationId) -> Object {
+fn migration_object(run: &mut Invocation<'_>, id: MigrationId) -> Object {
     let now = run.session().now();
     let world = run.world();
     let view = lab_view::migration::migration(world, id, now).expect("the migration is in the world");
-    let passes: Vec<Object> = world.migrations[id].passes.iter().map(pass).collect();
+    let passes: Vec<Object> = world.migrations[id].passes.iter().map(pass_object).collect();
     Object::of(&MIGRATION_VIEW)
         .with("VMName", view.name.as_str())
         .with("Kind", "Live")
@@ -92,7 +92,7 @@ const MIGRATION_PASS_VIEW: View = table(
     &[same("Number"), same("Pages"), size("Bytes", "Bytes"), same("Seconds"), same("DirtiedPages")],
 );
 
-fn pass(pass: &Pass) -> Object {
+fn pass_object(pass: &Pass) -> Object {
     Object::of(&MIGRATION_PASS_VIEW)
         .with("Number", pass.number)
         .with("Pages", pass.sent.0)
@@ -265,7 +265,7 @@ fn get_client(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         let session = run.session();
         let view = lab_view::client::client(session.world(), session.log(), vm, since, session.now());
         match view {
-            Some(view) => run.emit(object(&view)),
+            Some(view) => run.emit(client_object(&view)),
             None if names.is_empty() => (),
             None => {
                 let message = format!("No client reaches {}.", run.world().vms[vm].name);
@@ -280,7 +280,7 @@ fn get_client(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 
 const CLIENT_VIEW: View = plain("LabClient", "a client");
 
-fn object(view: &lab_view::client::ClientView) -> Object {
+fn client_object(view: &lab_view::client::ClientView) -> Object {
     let seen = &view.seen;
     let session = match (view.answers, view.outages.last()) {
         (true, _) | (false, None) => "Connected",

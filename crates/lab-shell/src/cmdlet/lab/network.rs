@@ -30,11 +30,11 @@ pub(super) const NEW: Cmdlet = Cmdlet {
         script: "New-LabNetwork Heartbeat -Subnet 10.0.3.0/24 -Bandwidth 1Gbps",
         output: "Name      Subnet      Bandwidth Latency          LossPermille\n----      ------      --------- -------          ------------\nHeartbeat 10.0.3.0/24 1 Gbps    00:00:00.0001000            0",
     }],
-    run: Run::Now(new),
+    run: Run::Now(new_network),
     ..LAB_CMDLET
 };
 
-fn new(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn new_network(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let latency = run.duration("Latency").unwrap_or(LATENCY);
     let bandwidth = rate(run, "Bandwidth").unwrap_or(BitsPerSec::giga(1));
     let spec = NetworkSpec {
@@ -46,7 +46,7 @@ fn new(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     };
     let network = run.world().networks.next_id();
     if run.carry_out(&run.word("Name"), Command::AddNetwork(spec))? {
-        run.emit(object(run.world(), network));
+        run.emit(network_object(run.world(), network));
     }
     Ok(())
 }
@@ -66,15 +66,15 @@ pub(super) const GET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\n(Get-LabNetwork Public).Bandwidth",
         output: "1 Gbps",
     }],
-    run: Run::Now(get),
+    run: Run::Now(get_networks),
     ..LAB_CMDLET
 };
 
-fn get(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn get_networks(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let physical = run.world().networks.iter().filter(|(_, it)| !it.is_virtual);
     let all: Vec<_> = physical.map(|(id, it)| (it.name.clone(), id)).collect();
     for network in select_by_name(run, "Name", "network", &all)? {
-        run.emit(object(run.world(), network));
+        run.emit(network_object(run.world(), network));
     }
     Ok(())
 }
@@ -85,7 +85,7 @@ const NETWORK_VIEW: View = table(
     &[same("Name"), same("Subnet"), same("Bandwidth"), same("Latency"), same("LossPermille")],
 );
 
-fn object(world: &World, id: NetworkId) -> Object {
+fn network_object(world: &World, id: NetworkId) -> Object {
     let network = &world.networks[id];
     Object::of(&NETWORK_VIEW)
         .with("Name", network.name.as_str())
@@ -118,11 +118,11 @@ pub(super) const SET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nSet-LabNetwork Heartbeat -Bandwidth 10Gbps\n(Get-LabNetwork Heartbeat).Bandwidth",
         output: "10 Gbps",
     }],
-    run: Run::Now(set),
+    run: Run::Now(set_network),
     ..LAB_CMDLET
 };
 
-fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn set_network(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let network = find::network(run.world(), &run.word("Name"))?;
     let edits = [
         run.text("Subnet").map(|subnet| HardwareEdit::Subnet(network, subnet.into())),
@@ -185,11 +185,11 @@ pub(super) const DISABLE: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 3 -Witness None -Era 2019 -Seed 1\nforeach ($network in 'Heartbeat', 'Public') { Disable-LabNetwork $network -Between N1 -And 'N2', 'N3' }\nWait-Lab 1m\nGet-LabClusterTruth | Format-Table Name, ClusterService, Quorate, Members",
         output: "Name ClusterService Quorate Members\n---- -------------- ------- -------\nN1   Stopped          False {}\nN2   Up                True {N2, N3}\nN3   Up                True {N2, N3}",
     }],
-    run: Run::Now(disable),
+    run: Run::Now(disable_network),
     ..LAB_CMDLET
 };
 
-fn disable(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn disable_network(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let name = run.word("Name");
     let network = find::network(run.world(), &name)?;
     let between = match (run.names("Between")?, run.names("And")?) {

@@ -159,11 +159,11 @@ pub(super) const SET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nSet-LabNic HV1 Heartbeat -ClientForMicrosoftNetworks $false -FileAndPrinterSharing $false",
         output: "",
     }],
-    run: Run::Now(set),
+    run: Run::Now(set_nic),
     ..LAB_CMDLET
 };
 
-fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn set_nic(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     for host in find::hosts(run.world(), &run.texts("Host"))? {
         for name in run.texts("Name") {
             let nic = find::nic(run.world(), host, &name)?;
@@ -189,11 +189,11 @@ pub(super) const REMOVE: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nRemove-LabNic HV1, HV2 Heartbeat",
         output: "",
     }],
-    run: Run::Now(remove),
+    run: Run::Now(remove_nic),
     ..LAB_CMDLET
 };
 
-fn remove(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn remove_nic(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     for host in find::hosts(run.world(), &run.texts("Host"))? {
         for name in run.texts("Name") {
             let nic = find::nic(run.world(), host, &name)?;

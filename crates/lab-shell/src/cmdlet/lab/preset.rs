@@ -105,11 +105,11 @@ fn requested_lab(run: &Invocation<'_>) -> Result<(Preset, Vec<Command>), ErrorRe
     let version = run.text("Era").map(find::windows_version).transpose()?;
     let version = version.unwrap_or(WindowsVersion::Ws2022);
     let preset = requested_preset(run, name, version)?;
-    Ok((preset, if name == Classroom::NAME { classroom(run, version)? } else { Vec::new() }))
+    Ok((preset, if name == Classroom::NAME { classroom_commands(run, version)? } else { Vec::new() }))
 }
 
 /// The commands are tried in a lab of their own, so that a mistake leaves the present lab as it is.
-fn classroom(run: &Invocation<'_>, version: WindowsVersion) -> Result<Vec<Command>, ErrorRecord> {
+fn classroom_commands(run: &Invocation<'_>, version: WindowsVersion) -> Result<Vec<Command>, ErrorRecord> {
     let (mut names, addresses, drives) =
         (run.names("Servers")?, run.names("Addresses")?, run.names("Drives")?);
     if names.is_empty() {

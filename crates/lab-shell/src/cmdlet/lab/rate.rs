@@ -21,21 +21,21 @@ pub(super) const GET: Cmdlet = Cmdlet {
             output: "Seconds : 60\nSource  : assumed\nMeaning : The time from power-on of a host until Windows is running.",
         },
     ],
-    run: Run::Now(get),
+    run: Run::Now(get_rates),
     ..LAB_CMDLET
 };
 
-fn get(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn get_rates(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let all = Rate::ALL.map(|rate| (Name::from(rate.name()), rate));
     for rate in select_by_name(run, "Name", "rate", &all)? {
-        run.emit(object(rate, run.world().rates.get(rate)));
+        run.emit(rate_object(rate, run.world().rates.get(rate)));
     }
     Ok(())
 }
 
 const RATE_VIEW: View = table("LabRate", "a rate", &[same("Name"), same("Value"), same("Source")]);
 
-fn object(rate: Rate, value: u64) -> Object {
+fn rate_object(rate: Rate, value: u64) -> Object {
     let default = Rates::DEFAULT.get(rate);
     let source = if value == default { rate.source().unwrap_or("assumed") } else { "set in this lab" };
     Object::of(&RATE_VIEW)
@@ -68,11 +68,11 @@ pub(super) const SET: Cmdlet = Cmdlet {
         script: "Set-LabRate -MigrationStream 9Gbps -HostBoot 6m\nGet-LabRate MigrationStream, HostBoot",
         output: "Name            Value  Source\n----            -----  ------\nMigrationStream 9 Gbps set in this lab\nHostBoot        6 min  set in this lab",
     }],
-    run: Run::Now(set),
+    run: Run::Now(set_rates),
     ..LAB_CMDLET
 };
 
-fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn set_rates(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let mut changes = Vec::new();
     for rate in Rate::ALL {
         let value = if rate.is_duration() {

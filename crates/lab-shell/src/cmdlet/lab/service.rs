@@ -96,11 +96,11 @@ pub(super) const GET: Cmdlet = Cmdlet {
         script: "Use-LabPreset three-designs -Seed 1\nGet-LabService",
         output: "Name      Design         State   RunsOn       LostSeconds Causes\n----      ------         -----   ------       ----------- ------\nSINGLE    Host HA        Running {VM1}                  0\nCLUSTERED Guest cluster  Running {G2}                   0\nBALANCED  Load balancing Running {WEB1, WEB2}           0",
     }],
-    run: Run::Now(get),
+    run: Run::Now(get_services),
     ..LAB_CMDLET
 };
 
-fn get(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn get_services(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let all: Vec<_> =
         run.world().services.iter().map(|(id, service)| (service.spec.name.clone(), id)).collect();
     for id in select_by_name(run, "Name", "lab service", &all)? {

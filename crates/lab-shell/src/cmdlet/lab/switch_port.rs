@@ -25,7 +25,7 @@ pub(super) const GET: Cmdlet = Cmdlet {
         script: "Use-LabPreset s2d -Nodes 2\nEnter-PSSession N1\n(Get-LabSwitchPort N1).Switch",
         output: "Switch1\nSwitch2",
     }],
-    run: Run::Now(list),
+    run: Run::Now(list_ports),
     ..LAB_CMDLET
 };
 
@@ -43,7 +43,7 @@ pub(super) const SET: Cmdlet = Cmdlet {
         script: "Use-LabPreset s2d -Nodes 2\nEnter-PSSession N1\nSet-LabSwitchPort N1 NIC1 -Vlan '711-712'\n(Get-LabSwitchPort N1).Vlan",
         output: "711-712\nAll",
     }],
-    run: Run::Now(set),
+    run: Run::Now(set_port),
     ..LAB_CMDLET
 };
 
@@ -64,7 +64,7 @@ pub(super) fn given_vlans(run: &Invocation<'_>) -> Result<Option<Name>, ErrorRec
     }
 }
 
-fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn set_port(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let change = AdapterChange::PortVlans(given_vlans(run)?);
     let mut edits = Vec::new();
     for host in find::hosts(run.world(), &run.texts(HOSTS.name))? {
@@ -76,7 +76,7 @@ fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     edits.into_iter().try_for_each(|(name, edit)| run.carry_out(&name, edit.into()).map(drop))
 }
 
-fn list(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn list_ports(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let (world, traffic) = (run.world(), run.world().traffic());
     let hosts = find::hosts(world, &run.names(HOSTS.name)?)?;
     let load = |nic, direction| gbps(traffic.through(nic, direction).iter().map(|it| it.rate.0).sum());
@@ -85,7 +85,7 @@ fn list(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let mut all = Vec::new();
     for host in world.hosts.ids().filter(|it| hosts.is_empty() || hosts.contains(it)) {
         for nic in world.nics.ids_of(host).filter(has_port) {
-            let port = object(world, nic)
+            let port = port_object(world, nic)
                 .with("OutGbps", load(nic, Direction::Out))
                 .with("InGbps", load(nic, Direction::In));
             all.push((world.nics[nic].name.clone(), port));
@@ -111,7 +111,7 @@ const SWITCH_PORT_VIEW: View = table(
     ],
 );
 
-fn object(world: &World, id: NicId) -> Object {
+fn port_object(world: &World, id: NicId) -> Object {
     let (nic, vlans) = (&world.nics[id], world.adapter_options(id).port_vlans);
     let switch = if world.is_carried(nic.network) { world.lan_of(nic.network) } else { nic.network };
     let is_up = world.shows_link(id) && world.hosts[nic.host].power != lab_world::state::Power::Off;
@@ -121,11 +121,11 @@ fn object(world: &World, id: NicId) -> Object {
         .with("Switch", world.networks[switch].name.as_str())
         .with("Vlan", vlans.as_ref().map_or("All", |it| if it.is(NONE) { "None" } else { it.as_str() }))
         .with("Link", if is_up { "Up" } else { "Down" })
-        .with("Carries", if is_up { users(world, id) } else { Vec::new() })
+        .with("Carries", if is_up { port_users(world, id) } else { Vec::new() })
 }
 
 /// The host's adapters and the VMs that receive on a port, even if it lacks their VLAN.
-fn users(world: &World, port: NicId) -> Vec<&str> {
+fn port_users(world: &World, port: NicId) -> Vec<&str> {
     let (host, is_on_it) = (world.nics[port].host, |end| world.member_under(&end) == Some(port));
     let is_user = |id: NicId| {
         world.nics[id].enabled && (world.nics[id].has_address() || world.nics[id].switch.is_some())

@@ -37,7 +37,7 @@ pub(super) const START: Cmdlet = Cmdlet {
         script: "Use-LabPreset s2d -Nodes 2\nEnter-PSSession N1\nStart-LabTraffic Test -From N1 -To N2 -Rate 5Gbps\n(Get-LabTraffic Test).Gbps",
         output: "5",
     }],
-    run: Run::Now(start),
+    run: Run::Now(start_traffic),
     ..LAB_CMDLET
 };
 
@@ -50,7 +50,7 @@ pub(super) const GET: Cmdlet = Cmdlet {
         script: "Use-LabPreset s2d -Nodes 2\nEnter-PSSession N1\nStart-LabTraffic Test -From N1 -FromAdapter SMB2 -To N2\n(Get-LabTraffic Test).Ports",
         output: "N1/NIC2\nN2/NIC2",
     }],
-    run: Run::Now(list),
+    run: Run::Now(list_traffic),
     ..LAB_CMDLET
 };
 
@@ -64,7 +64,7 @@ pub(super) const STOP: Cmdlet = Cmdlet {
         script: "Use-LabPreset s2d -Nodes 2\nEnter-PSSession N1\nStart-LabTraffic Test -From N1\nStop-LabTraffic Test\n@(Get-LabTraffic 'Test*').Count",
         output: "0",
     }],
-    run: Run::Now(stop),
+    run: Run::Now(stop_traffic),
     ..LAB_CMDLET
 };
 
@@ -94,7 +94,7 @@ fn adapters_of(world: &World, machine: &str) -> Result<Vec<(Endpoint, Name)>, Er
 }
 
 /// What one end may be: at least one adapter, or the clients.
-fn candidates(
+fn candidate_endpoints(
     run: &Invocation<'_>,
     machine: &str,
     adapter: &str,
@@ -125,9 +125,11 @@ fn belong_together(world: &World, from: Option<&Endpoint>, to: Option<&Endpoint>
     }
 }
 
-fn start(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    let (sources, targets) =
-        (candidates(run, FROM.name, FROM_ADAPTER.name)?, candidates(run, TO.name, TO_ADAPTER.name)?);
+fn start_traffic(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    let (sources, targets) = (
+        candidate_endpoints(run, FROM.name, FROM_ADAPTER.name)?,
+        candidate_endpoints(run, TO.name, TO_ADAPTER.name)?,
+    );
     let mut pairs = sources.iter().flat_map(|from| targets.iter().map(move |to| (from, to)));
     let fitting = pairs.find(|(from, to)| belong_together(run.world(), from.as_ref(), to.as_ref()));
     let ((from, to), name) = (fitting.unwrap_or((&sources[0], &targets[0])), run.word(NAME.name));
@@ -141,7 +143,7 @@ fn start(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     run.carry_out(&name, NetworkEdit::StartStream(stream).into()).map(drop)
 }
 
-fn stop(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn stop_traffic(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let all: Vec<_> = run.world().streams().iter().map(|it| (it.name.clone(), it.name.clone())).collect();
     for name in select_by_name(run, NAMES.name, "test traffic", &all)? {
         run.carry_out(name.as_str(), NetworkEdit::StopStream(name.clone()).into())?;
@@ -150,7 +152,7 @@ fn stop(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 }
 
 /// Test traffic and migrations are listed even if nothing gets through.
-fn list(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn list_traffic(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let (world, traffic) = (run.world(), run.world().traffic());
     let streams = (0..world.streams().len() as u32).map(Sender::Stream);
     let migrations = world
@@ -168,7 +170,7 @@ fn list(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             .into_iter()
             .chain(into)
             .map(|id| format!("{}/{}", world.host_name(world.nics[id].host), world.nics[id].name));
-        object(world, sender)
+        traffic_object(world, sender)
             .with("Gbps", gbps(traffic.rate_of(sender).0))
             .with("Ports", Vec::from_iter(ports))
     };
@@ -182,14 +184,19 @@ const TRAFFIC_VIEW: View = table(
     &[same("Name"), same("Kind"), same("From"), same("To"), same("Gbps"), same("Ports")],
 );
 
-fn object(world: &World, sender: Sender) -> Object {
+fn traffic_object(world: &World, sender: Sender) -> Object {
     let of_disk = |vm, kind| {
         (world.vms[vm].name.clone(), kind, world.host_name(world.vm_place(vm)), Name::from("Storage"))
     };
     let (name, kind, from, to) = match sender {
         Sender::Stream(place) => {
             let it = &world.streams()[place as usize];
-            (it.name.clone(), "Test", machine(world, it.from.as_ref()), machine(world, it.to.as_ref()))
+            (
+                it.name.clone(),
+                "Test",
+                endpoint_owner_name(world, it.from.as_ref()),
+                endpoint_owner_name(world, it.to.as_ref()),
+            )
         }
         Sender::Migration(id) => {
             let it = &world.migrations[id];
@@ -206,7 +213,7 @@ fn object(world: &World, sender: Sender) -> Object {
         .with("To", to.as_str())
 }
 
-fn machine(world: &World, end: Option<&Endpoint>) -> Name {
+fn endpoint_owner_name(world: &World, end: Option<&Endpoint>) -> Name {
     match end {
         None => "Clients".into(),
         Some(end) if !world.has_endpoint(end) => "(removed)".into(),

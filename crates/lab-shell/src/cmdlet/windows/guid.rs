@@ -69,7 +69,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn identifiers_are_of_version_4_and_differ_by_seed_kind_and_number() {
+    fn guids_are_version_4_and_differ_by_seed_kind_and_number() {
         let all = [
             guid(1, GuidKind::Vm, 1),
             guid(2, GuidKind::Vm, 1),

@@ -14,16 +14,16 @@ pub(crate) fn check_network(run: &mut Invocation<'_>, host: HostId) -> Result<()
         allow_console_access(run, &fact);
         return Ok(());
     }
-    Err(unreachable(run.world(), host, fact))
+    Err(unreachable_error(run.world(), host, fact))
 }
 
 /// Refuses a path to a share of a host that is cut off.
 pub(super) fn check_share(lab: &Lab, host: HostId) -> Result<(), ErrorRecord> {
     let fact = why_cut_off(lab, host).or_else(|| lost_to_vlan(lab, host));
-    fact.map_or(Ok(()), |fact| Err(unreachable(lab.session.world(), host, fact)))
+    fact.map_or(Ok(()), |fact| Err(unreachable_error(lab.session.world(), host, fact)))
 }
 
-fn unreachable(world: &World, host: HostId, fact: String) -> ErrorRecord {
+fn unreachable_error(world: &World, host: HostId, fact: String) -> ErrorRecord {
     let hint = format!("Enter-PSSession {} connects you to its local console.", world.host_name(host));
     ErrorRecord::refusal(Category::InvalidOperation, "HostUnreachable", fact).hint(hint)
 }

@@ -49,7 +49,7 @@ const NEW: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\n$session = New-PSSession HV2\nInvoke-Command -Session $session { $name = $env:COMPUTERNAME }\nInvoke-Command -Session $session { $name }",
         output: "HV2",
     }],
-    run: Run::Needs(&[Need::PowerShellDirect], &Run::Now(|run| open(run, POWERSHELL))),
+    run: Run::Needs(&[Need::PowerShellDirect], &Run::Now(|run| open_sessions(run, POWERSHELL))),
     ..WINDOWS_CMDLET
 };
 
@@ -62,11 +62,11 @@ const NEW_CIM: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\n(Get-VM -CimSession (New-CimSession HV1)).Count",
         output: "3",
     }],
-    run: Run::Now(|run| open(run, CIM)),
+    run: Run::Now(|run| open_sessions(run, CIM)),
     ..NEW
 };
 
-fn open(run: &mut Invocation<'_>, kind: &'static str) -> Result<(), ErrorRecord> {
+fn open_sessions(run: &mut Invocation<'_>, kind: &'static str) -> Result<(), ErrorRecord> {
     let first = run.lab().sessions.last_id;
     on_each_host(run, "ComputerName", |run, host| {
         check_reachable(run.world(), host).map_err(unreachable)?;
@@ -171,7 +171,7 @@ const SELECTION: &[Param] =
         .from_pipe(Pipe::Value)];
 
 /// The open sessions of a kind that `-Session` means; all if it is left out.
-fn selected(run: &mut Invocation<'_>, kind: &str) -> Result<Vec<Value>, ErrorRecord> {
+fn selected_sessions(run: &mut Invocation<'_>, kind: &str) -> Result<Vec<Value>, ErrorRecord> {
     let (wanted, mut found) = (run.items("Session"), Vec::new());
     for session in run.lab().sessions.open.clone() {
         run.charge(wanted.len())?;
@@ -199,7 +199,7 @@ const GET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\n$null = New-PSSession HV2\nRestart-Computer HV2 -Wait\n(Get-PSSession).State",
         output: "Broken",
     }],
-    run: Run::Now(|run| list(run, POWERSHELL)),
+    run: Run::Now(|run| list_sessions(run, POWERSHELL)),
     ..WINDOWS_CMDLET
 };
 
@@ -210,12 +210,12 @@ const GET_CIM: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\n$null = New-CimSession HV2\n(Get-CimSession).ComputerName",
         output: "HV2",
     }],
-    run: Run::Now(|run| list(run, CIM)),
+    run: Run::Now(|run| list_sessions(run, CIM)),
     ..GET
 };
 
-fn list(run: &mut Invocation<'_>, kind: &str) -> Result<(), ErrorRecord> {
-    let found = selected(run, kind)?;
+fn list_sessions(run: &mut Invocation<'_>, kind: &str) -> Result<(), ErrorRecord> {
+    let found = selected_sessions(run, kind)?;
     for name in run.items("Session").iter().map(Value::to_string) {
         let has_it = |session: &Value| {
             ["Id", "Name", "ComputerName"].iter().any(|it| same_name(&session.member(it).to_string(), &name))
@@ -266,7 +266,7 @@ fn switch(run: &mut Invocation<'_>, state: &str) -> Result<(), ErrorRecord> {
     {
         run.write_error(not_open(closed, "closed"));
     }
-    for session in selected(run, POWERSHELL)? {
+    for session in selected_sessions(run, POWERSHELL)? {
         check_for_break(run, &session);
         if session.member("State").as_str() == Some("Broken") {
             run.write_error(not_open(&session, "broken"));
@@ -289,7 +289,7 @@ const REMOVE: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nNew-PSSession HV2 | Remove-PSSession\n@(Get-PSSession).Count",
         output: "0",
     }],
-    run: Run::Now(|run| close(run, POWERSHELL)),
+    run: Run::Now(|run| close_sessions(run, POWERSHELL)),
     ..WINDOWS_CMDLET
 };
 
@@ -300,13 +300,13 @@ const REMOVE_CIM: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nNew-CimSession HV2 | Remove-CimSession\n@(Get-CimSession).Count",
         output: "0",
     }],
-    run: Run::Now(|run| close(run, CIM)),
+    run: Run::Now(|run| close_sessions(run, CIM)),
     ..REMOVE
 };
 
-fn close(run: &mut Invocation<'_>, kind: &str) -> Result<(), ErrorRecord> {
+fn close_sessions(run: &mut Invocation<'_>, kind: &str) -> Result<(), ErrorRecord> {
     run.value("Session").ok_or_else(|| missing_argument("Specify the sessions, or pipe them in."))?;
-    for session in selected(run, kind)? {
+    for session in selected_sessions(run, kind)? {
         if run.should_process(&session.to_string()) {
             set_state(&session, "Closed");
             run.outside_mut::<Lab>()

@@ -29,7 +29,7 @@ fn check_scenario(session: &mut Session) {
 }
 
 #[test]
-fn a_run_exported_and_imported_is_the_same_run() {
+fn exporting_and_importing_a_run_reproduces_it() {
     for preset in [
         Preset::Empty,
         Preset::TwoNodeCsv(WindowsVersion::Ws2008R2),
@@ -42,7 +42,7 @@ fn a_run_exported_and_imported_is_the_same_run() {
 }
 
 #[test]
-fn a_run_typed_with_cmdlets_that_wait_is_exported_to_the_nanosecond() {
+fn a_run_with_waiting_cmdlets_is_exported_with_exact_times() {
     let script = "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2019 -Seed 5
         New-LabRole VM1 -Node N1 -Memory 1GB
         Move-ClusterVirtualMachineRole VM1 -Node N2
@@ -75,7 +75,7 @@ fn the_name_and_the_settings_of_a_shared_volume_are_exported() {
 }
 
 #[test]
-fn a_hand_built_cluster_is_exported_while_it_still_forms() {
+fn a_manually_built_cluster_can_be_exported_while_it_is_forming() {
     let mut session = Session::new(Start { preset: Preset::Empty, seed: 3 });
     for step in (Preset::TwoNodeCsv(WindowsVersion::Ws2012R2)).steps() {
         match step {

@@ -21,7 +21,7 @@ fn opened(bytes: Vec<u8>) -> Vec<String> {
 }
 
 #[test]
-fn a_link_is_found_behind_link_scanners_wherever_a_mail_wraps_it() {
+fn a_link_is_found_after_an_email_scanner_rewrites_or_wraps_it() {
     let saved = attempt(&lesson(1), PERFECT);
     let link = HandIn::new(saved, "P1", "", 0, SITE).unwrap().link;
     let escaped = |text: &str, kept: &str| -> String {
@@ -63,7 +63,7 @@ fn a_link_is_found_behind_link_scanners_wherever_a_mail_wraps_it() {
 }
 
 #[test]
-fn a_zip_gives_its_hand_ins_and_names_each_file_that_has_none() {
+fn a_zip_yields_its_hand_ins_and_reports_files_without_one() {
     let line = course_line("P1", &[attempt(&lesson(1), PERFECT)], 1);
     let (head, tail) = line.split_at(line.len() - 50);
     let word = format!("<w:p><w:r><w:t>{head}</w:t></w:r><w:r><w:t>{tail}</w:t></w:r></w:p>");
@@ -151,7 +151,7 @@ fn learners(name: &str, bytes: impl Into<Vec<u8>>) -> Vec<String> {
 }
 
 #[test]
-fn each_mail_of_a_mailbox_is_read_or_named() {
+fn each_email_in_a_mailbox_is_read_or_reported_as_unreadable() {
     let mails = [
         format!("From: a@example.org\n\n{}\n", line_of("Ann")),
         encoded("text/plain", line_of("Ben").as_bytes()),
@@ -184,7 +184,7 @@ fn attachments_and_attached_mails_are_read() {
 }
 
 #[test]
-fn a_pdf_and_a_binary_mail_are_named_as_unread() {
+fn pdf_and_outlook_files_are_reported_as_unread() {
     let outlook = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1\0\0";
     let mail = multipart(&[
         encoded("text/plain", line_of("Ann").as_bytes()),

@@ -42,7 +42,7 @@ pub(super) fn read(sections: &[Section]) -> Results {
     let results = sections.iter().flat_map(Section::rows).filter_map(result);
     let tests: Vec<_> = results.filter(|(name, _)| !categories.contains(&*name.words)).collect();
     let (mut counts, mut sentences, mut cells) = (Vec::new(), Vec::new(), Vec::new());
-    let when = started(&sections[0]).map(|time| format!(" run on {time}")).unwrap_or_default();
+    let when = start_time(&sections[0]).map(|time| format!(" run on {time}")).unwrap_or_default();
     for outcome in &OUTCOMES {
         let names: Vec<&Text> = tests.iter().filter(|test| test.1 == outcome).map(|test| test.0).collect();
         counts.extend((!names.is_empty()).then(|| format!("{} {}", names.len(), outcome.verb)));
@@ -76,7 +76,7 @@ fn result(row: &[Text]) -> Option<(&Text, &'static Outcome)> {
 }
 
 /// As the report writes it, since it does not say whether the day or the month comes first.
-fn started(head: &Section) -> Option<&str> {
+fn start_time(head: &Section) -> Option<&str> {
     let mut values = head.rows().filter_map(|row| Some(row.get(1)?.words.as_str()));
     values.find(|value| value.starts_with(char::is_numeric) && value.contains(':'))
 }

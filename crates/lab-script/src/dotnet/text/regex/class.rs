@@ -39,8 +39,8 @@ pub(crate) static REGEX: Class = Class {
     ],
     methods: &[
         method("IsMatch", 1, 2, is_match),
-        method("Match", 1, 2, first),
-        method("Matches", 1, 2, all),
+        method("Match", 1, 2, first_match),
+        method("Matches", 1, 2, all_matches),
         method("Replace", 2, 3, replace),
         method("Split", 1, 2, split),
         method("GetGroupNames", 0, 0, |call| Ok(call.own::<Regex>()?.program.names.clone().into())),
@@ -51,8 +51,8 @@ pub(crate) static REGEX: Class = Class {
     statics: &[
         method("new", 1, 3, |call| regex(call, 0, 1).map(native)),
         method("IsMatch", 2, 4, is_match),
-        method("Match", 2, 4, first),
-        method("Matches", 2, 4, all),
+        method("Match", 2, 4, first_match),
+        method("Matches", 2, 4, all_matches),
         method("Replace", 3, 5, replace),
         method("Split", 2, 4, split),
         method("Count", 2, 4, |call| Ok((search(call, usize::MAX)?.2.len() as u64).into())),
@@ -62,7 +62,7 @@ pub(crate) static REGEX: Class = Class {
 };
 
 pub(crate) static MATCH: Class =
-    Class { methods: &[method("NextMatch", 0, 0, next)], ..Class::new(objects::MATCH) };
+    Class { methods: &[method("NextMatch", 0, 0, next_match)], ..Class::new(objects::MATCH) };
 
 /// Where the search goes on after a match.
 #[derive(Clone)]
@@ -118,12 +118,12 @@ fn is_match(call: &mut Call<'_>) -> MethodResult {
     Ok((!search(call, 1)?.2.is_empty()).into())
 }
 
-fn first(call: &mut Call<'_>) -> MethodResult {
+fn first_match(call: &mut Call<'_>) -> MethodResult {
     let (regex, text, found) = search(call, 1)?;
-    continuable(regex, text.into(), found.first(), call.meter)
+    resumable_match(regex, text.into(), found.first(), call.meter)
 }
 
-fn next(call: &mut Call<'_>) -> MethodResult {
+fn next_match(call: &mut Call<'_>) -> MethodResult {
     let rest = if let Value::Object(object) = call.this { object.borrow().handle().cloned() } else { None };
     let Rest { regex, text, from } = rest.ok_or_else(|| {
         call.throws(
@@ -132,17 +132,17 @@ fn next(call: &mut Call<'_>) -> MethodResult {
         )
     })?;
     let found = regex.program.find(&text, from, 1, call.meter)?;
-    continuable(regex, text, found.first(), call.meter)
+    resumable_match(regex, text, found.first(), call.meter)
 }
 
-fn continuable(regex: Regex, text: Rc<str>, found: Option<&Match>, meter: &mut Meter) -> MethodResult {
+fn resumable_match(regex: Regex, text: Rc<str>, found: Option<&Match>, meter: &mut Meter) -> MethodResult {
     let value = regex.object(&text, found, meter)?;
     let from = found.map_or(usize::MAX, |found| found.whole.end.max(found.whole.start + 1));
     let Value::Object(object) = value else { return Ok(value) };
     Ok(std::mem::take(&mut *object.borrow_mut()).live(Rest { regex, text, from }).into())
 }
 
-fn all(call: &mut Call<'_>) -> MethodResult {
+fn all_matches(call: &mut Call<'_>) -> MethodResult {
     let (regex, text, all) = search(call, usize::MAX)?;
     all.iter()
         .map(|found| regex.object(&text, Some(found), call.meter))

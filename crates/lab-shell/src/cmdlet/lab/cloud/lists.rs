@@ -29,7 +29,7 @@ pub(crate) const HOSTS: Cmdlet = Cmdlet {
         script: "Use-LabPreset cloud -Seed 1\nGet-LabCloudHost",
         output: "Name Id State ClusterName\n---- -- ----- -----------\nHV13  1 Up    CI1\nHV17  2 Up    CI1",
     }],
-    run: Run::Now(hosts),
+    run: Run::Now(list_hosts),
     ..LAB_CMDLET
 };
 
@@ -44,7 +44,7 @@ pub(crate) const INSTANCES: Cmdlet = Cmdlet {
         script: "Use-LabPreset cloud -Seed 1\nGet-LabCloudInstance",
         output: "Name  InternalName Zone      State   HostName Offering\n----  ------------ ----      -----   -------- --------\nVM1   i-4-3-VM     HVCluster Running HV13     Small\nHAVM1 i-4-5-VM     HVCluster Running HV17     HA Offering\nHAVM2 i-4-6-VM     HVCluster Running HV17     HA Offering",
     }],
-    run: Run::Now(instances),
+    run: Run::Now(list_instances),
     ..LAB_CMDLET
 };
 
@@ -59,7 +59,7 @@ pub(crate) const SETTINGS: Cmdlet = Cmdlet {
         script: "Use-LabPreset cloud -Seed 1\nGet-LabCloudSetting ping.interval",
         output: "Name          Value Description\n----          ----- -----------\nping.interval 60    Seconds between a host's reports.",
     }],
-    run: Run::Now(settings),
+    run: Run::Now(list_settings),
     ..LAB_CMDLET
 };
 
@@ -88,22 +88,22 @@ pub(crate) const COMPARE: Cmdlet = Cmdlet {
     ..LAB_CMDLET
 };
 
-fn installed(world: &World) -> Result<&Cloud, ErrorRecord> {
+fn installed_cloud(world: &World) -> Result<&Cloud, ErrorRecord> {
     world.cloud.as_deref().ok_or_else(|| error_of(&Refusal::from(Denial::NoServer)))
 }
 
 /// The API answers only while the service runs.
 fn server(world: &World) -> Result<&Server, ErrorRecord> {
-    let cloud = installed(world)?;
+    let cloud = installed_cloud(world)?;
     cloud.is_running.then_some(&cloud.server).ok_or_else(|| error_of(&Refusal::from(Denial::Stopped)))
 }
 
-fn list(run: &mut Invocation<'_>, what: &str, all: Vec<(Name, Object)>) -> Result<(), ErrorRecord> {
+fn emit_selected(run: &mut Invocation<'_>, what: &str, all: Vec<(Name, Object)>) -> Result<(), ErrorRecord> {
     select_by_name(run, "Name", what, &all)?.into_iter().for_each(|object| run.emit(object));
     Ok(())
 }
 
-fn row(view: &'static View, name: &Name, more: impl FnOnce(Object) -> Object) -> (Name, Object) {
+fn named_row(view: &'static View, name: &Name, more: impl FnOnce(Object) -> Object) -> (Name, Object) {
     (name.clone(), more(Object::of(view).with("Name", name.as_str())))
 }
 
@@ -114,7 +114,7 @@ const CLOUD_VIEW: View = table(
 );
 
 fn cloud(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    let Cloud { server, is_running, .. } = installed(run.world())?;
+    let Cloud { server, is_running, .. } = installed_cloud(run.world())?;
     let names = |names: &mut dyn Iterator<Item = &Name>| names.map(Name::to_string).collect::<Vec<_>>();
     let object = Object::of(&CLOUD_VIEW)
         .with("Version", server.version.name())
@@ -132,16 +132,16 @@ fn cloud(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 const HOST_VIEW: View =
     table("LabCloudHost", "a cloud host", &[same("Name"), same("Id"), same("State"), same("ClusterName")]);
 
-fn hosts(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn list_hosts(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let world = run.world();
     let one = |host: &lab_cloud::Host| {
-        row(&HOST_VIEW, &world.host_name(host.machine), |it| {
+        named_row(&HOST_VIEW, &world.host_name(host.machine), |it| {
             it.with("Id", view::host_id(world, host.machine) as i64)
                 .with("State", format!("{:?}", host.state))
                 .with("ClusterName", host.cluster.as_str())
         })
     };
-    list(run, "host", server(world)?.members().map(one).collect())
+    emit_selected(run, "host", server(world)?.members().map(one).collect())
 }
 
 const INSTANCE_VIEW: View = table(
@@ -150,12 +150,12 @@ const INSTANCE_VIEW: View = table(
     &[same("Name"), same("InternalName"), same("Zone"), same("State"), same("HostName"), same("Offering")],
 );
 
-fn instances(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn list_instances(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let (world, server) = (run.world(), server(run.world())?);
     let one = |(at, instance): (u32, &lab_cloud::Instance)| {
         let is_off = matches!(instance.state, State::Stopped | State::Destroyed);
         let zone = server.host(instance.host).and_then(|host| server.zone_of(&host.cluster).ok());
-        row(&INSTANCE_VIEW, &instance.name, |it| {
+        named_row(&INSTANCE_VIEW, &instance.name, |it| {
             it.with("InternalName", internal_name(at).as_str())
                 .with("Zone", zone.map(Name::as_str))
                 .with("State", format!("{:?}", instance.state))
@@ -165,27 +165,27 @@ fn instances(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
                 .with("Storage", instance.pool.name.as_str())
         })
     };
-    list(run, "instance", (0..).zip(&server.instances).map(one).collect())
+    emit_selected(run, "instance", (0..).zip(&server.instances).map(one).collect())
 }
 
 const SETTING_VIEW: View =
     table("LabCloudSetting", "a global setting", &[same("Name"), same("Value"), same("Description")]);
 
-fn settings(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn list_settings(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let server = server(run.world())?;
     let one = |setting: Setting| {
-        row(&SETTING_VIEW, &setting.name().into(), |it| {
+        named_row(&SETTING_VIEW, &setting.name().into(), |it| {
             it.with("Value", setting.text(server.setting(setting))).with("Description", setting.about())
         })
     };
-    list(run, "simulated setting", Setting::ALL.map(one).to_vec())
+    emit_selected(run, "simulated setting", Setting::ALL.map(one).to_vec())
 }
 
 const CLOUD_LOG_LINE_VIEW: View =
     table("LabCloudLogLine", "a log entry", &[same("Time"), same("Level"), same("Class"), same("Message")]);
 
 fn log(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    installed(run.world())?;
+    installed_cloud(run.world())?;
     let session = &*run.session();
     for line in view::log(session.world(), session.log()).collect::<Vec<_>>() {
         run.emit(
@@ -206,10 +206,10 @@ const BELIEF_VIEW: View = table(
 );
 
 fn compare(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    installed(run.world())?;
+    installed_cloud(run.world())?;
     let now = run.session().now();
     let one = |belief: view::Belief| {
-        row(&BELIEF_VIEW, &belief.name, |it| {
+        named_row(&BELIEF_VIEW, &belief.name, |it| {
             it.with("Believed", belief.believed)
                 .with("Truth", belief.truth)
                 .with("Agree", belief.agrees)
@@ -221,5 +221,5 @@ fn compare(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
                 .with("WrongUntil", belief.gap.and_then(|gap| gap.until).map(clock))
         })
     };
-    list(run, "instance or host", view::beliefs(run.world()).into_iter().map(one).collect())
+    emit_selected(run, "instance or host", view::beliefs(run.world()).into_iter().map(one).collect())
 }

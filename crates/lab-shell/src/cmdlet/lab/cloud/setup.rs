@@ -177,7 +177,7 @@ pub(crate) const PRIMARY: Cmdlet = Cmdlet {
         script: "Use-LabPreset cloud -Seed 1\nAdd-LabCloudPrimaryStorage PS2 -Protocol SMB -Path '\\\\FS1\\Primary' -Zone HVCluster\n(Get-LabCloud).PrimaryStorage",
         output: "PS1\nPS2",
     }],
-    run: Run::Now(primary),
+    run: Run::Now(add_primary_storage),
     ..LAB_CMDLET
 };
 
@@ -216,7 +216,7 @@ pub(crate) const OFFERING: Cmdlet = Cmdlet {
         script: "Use-LabPreset cloud -Seed 1\nNew-LabCloudOffering Large -Memory 8GB -OfferHA\n(Get-LabCloud).Offerings",
         output: "Small\nHA Offering\nLarge",
     }],
-    run: Run::Now(offering),
+    run: Run::Now(add_offering),
     ..LAB_CMDLET
 };
 
@@ -292,7 +292,7 @@ fn add_hosts(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     Ok(())
 }
 
-fn primary(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn add_primary_storage(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let scope = match (run.text("ClusterName"), run.text("Zone")) {
         (Some(cluster), None) => Scope::Cluster(cluster.into()),
         (None, Some(zone)) => Scope::Zone(zone.into()),
@@ -312,7 +312,7 @@ fn primary(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     )
 }
 
-fn offering(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn add_offering(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let memory = run.bytes("Memory").unwrap_or(Bytes::mib(512));
     call(
         run,

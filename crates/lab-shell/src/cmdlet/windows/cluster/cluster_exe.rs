@@ -66,7 +66,7 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let is_for_stopped_node = matches!(call.option.as_str(), "start" | "force" | "forcecleanup");
     run.focus = resolve_for_program(run, call.cluster.as_deref(), is_for_stopped_node)?;
     match (call.option.as_str(), &call.name) {
-        ("status" | "stat", _) => status(run, &call),
+        ("status" | "stat", _) => show_status(run, &call),
         ("prop" | "properties" | "priv" | "privproperties", _) if !call.rest.is_empty() => {
             assign(run, &call).await
         }
@@ -74,7 +74,11 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         ("priv" | "privproperties", _) if call.noun == Noun::Resource => properties(run, &call),
         ("quorum" | "quorumresource", None) if call.value.is_none() => {
             let quorum = quorum_object(run.world(), database(run)?)?;
-            show(run, &[("Quorum Resource Name", "QuorumResource"), ("Type", "QuorumType")], vec![quorum]);
+            emit_table(
+                run,
+                &[("Quorum Resource Name", "QuorumResource"), ("Type", "QuorumType")],
+                vec![quorum],
+            );
             Ok(())
         }
         ("list", None) => {
@@ -175,7 +179,7 @@ fn cell(object: &Object, property: &str) -> String {
     Value::from(object.clone()).member(property).to_string()
 }
 
-fn show(run: &mut Invocation<'_>, columns: &[(&str, &str)], objects: Vec<Object>) {
+fn emit_table(run: &mut Invocation<'_>, columns: &[(&str, &str)], objects: Vec<Object>) {
     let titles: Vec<&str> = columns.iter().map(|(title, _)| *title).collect();
     let row = |object: Object| columns.iter().map(|(_, property)| cell(&object, property)).collect();
     emit_columns(run, &titles, objects.into_iter().map(row).collect());
@@ -194,7 +198,7 @@ fn emit_columns(run: &mut Invocation<'_>, titles: &[&str], mut rows: Vec<Vec<Str
     }
 }
 
-fn status(run: &mut Invocation<'_>, call: &CommandLine) -> Result<(), ErrorRecord> {
+fn show_status(run: &mut Invocation<'_>, call: &CommandLine) -> Result<(), ErrorRecord> {
     let columns: &[_] = match call.noun {
         Noun::Cluster => &[("Cluster Name", "Name")],
         Noun::Node => &[("Node", "Name"), ("Node ID", "ID"), ("Status", "State")],
@@ -208,7 +212,7 @@ fn status(run: &mut Invocation<'_>, call: &CommandLine) -> Result<(), ErrorRecor
     if call.noun == Noun::Group && call.name.is_none() {
         list_groups(run, &objects);
     } else {
-        show(run, columns, objects);
+        emit_table(run, columns, objects);
     }
     Ok(())
 }
@@ -324,7 +328,7 @@ async fn act_on_node(run: &mut Invocation<'_>, call: &CommandLine, name: &str) -
         }
         _ => return Err(unknown_form()),
     };
-    status(run, call)
+    show_status(run, call)
 }
 
 async fn act_on_role(run: &mut Invocation<'_>, call: &CommandLine, name: &str) -> Result<(), ErrorRecord> {
@@ -352,5 +356,5 @@ async fn act_on_role(run: &mut Invocation<'_>, call: &CommandLine, name: &str) -
     }
     wait(run, LIMIT, "The change", |world| world.database().is_some() && world.is_stored_everywhere())
         .await?;
-    status(run, call)
+    show_status(run, call)
 }

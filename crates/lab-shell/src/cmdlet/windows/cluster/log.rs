@@ -51,11 +51,11 @@ pub(super) const GET: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2012R2 -Seed 1\nStop-LabHost N2 -TurnOff\nWait-Lab 1m\n(Get-ClusterLog N1 -TimeSpan 1).Content[0]",
         output: "00:06:10.000  Warning N1 received no heartbeat from N2 on Heartbeat for 10 s.",
     }],
-    run: Run::Needs(&[Need::NoConnection], &Run::Now(get)),
+    run: Run::Needs(&[Need::NoConnection], &Run::Now(get_log)),
     ..WINDOWS_CMDLET
 };
 
-fn get(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn get_log(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let nodes = cluster_info(run.world())?.nodes.values().copied().collect::<Vec<HostId>>();
     let named = find_hosts(run)?;
     let destination = run.text("Destination").map(str::to_string);
@@ -157,11 +157,11 @@ pub(super) const SET: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2016 -Seed 1\n(Set-ClusterLog -Level 5).ClusterLogLevel",
         output: "WARNING: The setting ClusterLogLevel of a cluster is stored only: the simulation ignores it.\n5",
     }],
-    run: Run::Needs(&[Need::StableCluster], &Run::Now(set)),
+    run: Run::Needs(&[Need::StableCluster], &Run::Now(set_log)),
     ..WINDOWS_CMDLET
 };
 
-fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn set_log(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     database(run)?;
     if !run.should_process("the cluster log") {
         return Ok(());

@@ -151,10 +151,10 @@ pub(super) fn metric(world: &World, version: WindowsVersion, id: NetworkId) -> u
     let own = |id| {
         let first = if roles.contains(&(id, NetworkRole::ClusterOnly)) { private } else { public };
         let adapters = subnets.iter().filter(|it| it.switch == id).flat_map(|it| &it.adapters);
-        let discounts = adapters.map(|nic| discount(world.link_speed(*nic).0, has_rdma(world, *nic)));
+        let discounts = adapters.map(|nic| metric_reduction(world.link_speed(*nic).0, has_rdma(world, *nic)));
         // The rules hold the metrics of 10 Gbps. Versions that count in hundreds ignore the adapters.
         let best = discounts.max().filter(|_| step == 1);
-        best.map_or(first, |best| first + discount(10 * GBPS, false) - best)
+        best.map_or(first, |best| first + metric_reduction(10 * GBPS, false) - best)
     };
     let unused = roles.iter().filter(|(_, role)| *role == NetworkRole::None).map(|(id, _)| *id);
     let before = world.cluster_networks().chain(unused).take_while(|it| *it != id);
@@ -165,7 +165,7 @@ pub(super) fn metric(world: &World, version: WindowsVersion, id: NetworkId) -> u
 const GBPS: u64 = 1_000_000_000;
 
 /// What an adapter takes off the metric of its network.
-fn discount(speed: u64, has_rdma: bool) -> u32 {
+fn metric_reduction(speed: u64, has_rdma: bool) -> u32 {
     16 * (speed / GBPS).min(1_000) as u32 + if has_rdma { 19_200 } else { 0 }
 }
 

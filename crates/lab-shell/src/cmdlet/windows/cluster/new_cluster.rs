@@ -65,7 +65,7 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let name = run.word("Name");
     let hosts = run.hosts_or_entered("Node")?;
     check_access_point(run, &hosts)?;
-    let ignored = ignored(run)?;
+    let ignored = ignored_networks(run)?;
     let addresses = static_addresses(run, &hosts)?;
     check_addresses(run.world(), &hosts, &ignored, &addresses)?;
     // A line that is run again should hear that its hosts are nodes already.
@@ -175,7 +175,7 @@ fn is_formed(world: &World, hosts: &[HostId]) -> bool {
         && world.database().is_some_and(ready)
 }
 
-fn ignored(run: &Invocation<'_>) -> Result<Vec<NetworkId>, ErrorRecord> {
+fn ignored_networks(run: &Invocation<'_>) -> Result<Vec<NetworkId>, ErrorRecord> {
     let subnets = || run.world().networks.iter().map(|(id, network)| (id, network.subnet.clone()));
     run.texts("IgnoreNetwork").iter().map(|given| find::pick("subnet", given, subnets(), "")).collect()
 }

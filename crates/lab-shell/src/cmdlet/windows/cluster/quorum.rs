@@ -19,11 +19,11 @@ pub(super) const GET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Era 2008R2 -Seed 1\nGet-ClusterQuorum",
         output: "Cluster  QuorumResource QuorumType\n-------  -------------- ----------\nCLUSTER1 Cluster Disk 1 NodeAndDiskMajority",
     }],
-    run: Run::Now(get),
+    run: Run::Now(get_quorum),
     ..WINDOWS_CMDLET
 };
 
-fn get(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn get_quorum(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let object = quorum_object(run.world(), database(run)?)?;
     run.emit(object);
     Ok(())
@@ -33,11 +33,11 @@ pub(super) fn quorum_object(world: &World, database: &Database) -> Result<Object
     Ok(Object::new("ClusterQuorumSettings")
         .with("Cluster", object_ref::cluster(world))
         .with("QuorumResource", witness_name(world, database).map(|name| object_ref::resource(name.as_str())))
-        .with("QuorumType", model(database)))
+        .with("QuorumType", quorum_model_name(database)))
 }
 
 /// The model's name; from 2016 on the console shows only Majority or DiskOnly (facts: powershell §1).
-fn model(database: &Database) -> &'static str {
+fn quorum_model_name(database: &Database) -> &'static str {
     match database.witness {
         _ if database.disk_only => "DiskOnly",
         _ if lab_cluster::tool_rules(database.version).one_majority_model => "Majority",

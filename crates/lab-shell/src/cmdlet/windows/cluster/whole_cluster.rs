@@ -51,14 +51,14 @@ fn get_cluster(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         let own = run.world().domain_name();
         let names = [own].into_iter().chain(own.split('.').next());
         find::pick("domain", domain, names.map(|name| ((), name.into())), "")?;
-        return list(run);
+        return list_clusters(run);
     }
     let object = cluster_object(run.world(), database(run)?)?;
     run.emit(object);
     Ok(())
 }
 
-fn list(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn list_clusters(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let all: Vec<_> = run.world().clusters.iter().map(|(id, cluster)| (cluster.name.clone(), id)).collect();
     for cluster in select_by_name(run, "Name", "cluster", &all)? {
         run.set_target_cluster(Some(cluster));

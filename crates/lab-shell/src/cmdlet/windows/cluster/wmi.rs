@@ -60,13 +60,13 @@ const CLASSES: &[Class] = &[
     Class {
         name: "MSCluster_AvailableDisk",
         keys: "Id",
-        sources: |session, host| ask(session, host, |world, _| available(world, false)),
+        sources: |session, host| query_node(session, host, |world, _| available(world, false)),
         properties: "Id, Name=Id, ResourceName=Name, Number, Size",
     },
     Class {
         name: "MSCluster_Cluster",
         keys: "Name",
-        sources: |session, host| ask(session, host, cluster),
+        sources: |session, host| query_node(session, host, cluster),
         properties: "* but AdministrativeAccessPoint Domain DynamicQuorum Id,
             DynamicQuorumEnabled=DynamicQuorum, EnableSharedVolumes=EnableSharedVolumes as Disabled:0/Enabled:1,
             AdminAccessPoint=AdministrativeAccessPoint as ActiveDirectoryAndDns:1/Dns:2",
@@ -74,41 +74,41 @@ const CLASSES: &[Class] = &[
     Class {
         name: "MSCluster_ClusterSharedVolume",
         keys: "Name",
-        sources: |session, host| ask(session, host, shared_volumes),
+        sources: |session, host| query_node(session, host, shared_volumes),
         properties: "Name=SharedVolumeInfo.FriendlyVolumeName, VolumeName=SharedVolumeInfo.Partition.Name,
             FaultState=SharedVolumeInfo.FaultState",
     },
     Class {
         name: "MSCluster_Disk",
         keys: "Id",
-        sources: |session, host| ask(session, host, disks),
+        sources: |session, host| query_node(session, host, disks),
         properties: "Id, Name=Id, GptGuid=Guid, Signature, Number, Size, UniqueId",
     },
     Class {
         name: "MSCluster_DiskPartition",
         keys: "Path",
-        sources: |session, host| ask(session, host, partitions),
+        sources: |session, host| query_node(session, host, partitions),
         properties: "Path=PartitionPath, Name=PartitionPath, VolumeLabel=FileSystemLabel, VolumeGuid, FileSystem,
             TotalSize=Size as MB, FreeSpace=SizeRemaining as MB, MountPoints, PartitionNumber",
     },
     Class {
         name: "MSCluster_Network",
         keys: "Name",
-        sources: |session, host| ask(session, host, networks),
+        sources: |session, host| query_node(session, host, networks),
         properties: "Name, ID=Id, Description, State, Role, Address, AddressMask, IPv4Addresses, IPv4PrefixLengths,
             IPv6Addresses, IPv6PrefixLengths, Metric, AutoMetric",
     },
     Class {
         name: "MSCluster_NetworkInterface",
         keys: "Name",
-        sources: |session, host| ask(session, host, |world, database| Ok(interface_objects(world, database, &[], &[]))),
+        sources: |session, host| query_node(session, host, |world, database| Ok(interface_objects(world, database, &[], &[]))),
         properties: "Name, DeviceID=Name, Id, Description, State, Node=Node.Name, SystemName=Node.Name, Network=Network.Name,
             Adapter, AdapterId, Address, DhcpEnabled=DhcpEnabled as flag, IPv4Addresses, IPv6Addresses",
     },
     Class {
         name: "MSCluster_Node",
         keys: "Name",
-        sources: |session, host| ask(session, host, nodes),
+        sources: |session, host| query_node(session, host, nodes),
         properties: "Name, Id='{ID}', NodeInstanceID, Description, State, StatusInformation, NodeDrainStatus=DrainStatus,
             NodeWeight, DynamicWeight, MajorVersion, MinorVersion, BuildNumber, FaultDomain",
     },
@@ -125,7 +125,7 @@ const CLASSES: &[Class] = &[
     Class {
         name: "MSCluster_ResourceGroup",
         keys: "Name",
-        sources: |session, host| ask(session, host, groups),
+        sources: |session, host| query_node(session, host, groups),
         properties: "Name, Id, Description, State, StatusInformation, OwnerNode=OwnerNode.Name, GroupType, IsCore=IsCoreGroup,
             Priority, PersistentState=PersistentState as flag, FailoverThreshold, FailoverPeriod, AutoFailbackType,
             FailbackWindowStart, FailbackWindowEnd, ColdStartSetting, ResiliencyPeriod, PreferredSite,
@@ -134,13 +134,13 @@ const CLASSES: &[Class] = &[
     Class {
         name: "MSCluster_ResourceType",
         keys: "Name",
-        sources: |session, host| ask(session, host, |world, database| Ok(resource_types(world, database))),
+        sources: |session, host| query_node(session, host, |world, database| Ok(resource_types(world, database))),
         properties: "Name, DisplayName",
     },
     Class {
         name: "MSCluster_Service",
         keys: "SystemName",
-        sources: |session, host| ask(session, host, nodes),
+        sources: |session, host| query_node(session, host, nodes),
         properties: "Name='ClusSvc', SystemName=Name, State=State as Up:Running/Paused:Running/Joining:Running/Down:Stopped",
     },
 ];
@@ -170,7 +170,7 @@ const ASSOCIATIONS: &str = "\
     MSCluster_ResourceToPossibleOwner Resource.PossibleOwners Node.Name
     MSCluster_ResourceTypeToResource ResourceType.Name Resource.ResourceType";
 
-fn ask(session: &Session, host: HostId, sources: fn(&World, &Database) -> Sources) -> Sources {
+fn query_node(session: &Session, host: HostId, sources: fn(&World, &Database) -> Sources) -> Sources {
     check_node_answers(session.world(), host)?;
     let world = session.world().as_seen_from(host);
     sources(&world, answering_database(&world)?)
@@ -216,7 +216,7 @@ fn shared_volumes(world: &World, database: &Database) -> Sources {
 
 /// The instances of a node's counters for shared volumes.
 pub(crate) fn volume_counters(session: &Session, host: HostId) -> Sources {
-    ask(session, host, |world, _| {
+    query_node(session, host, |world, _| {
         let folders = world.volumes().map(|(_, csv)| csv.folder.as_str().rsplit('\\').next());
         Ok(folders.chain([Some("_Total")]).map(|name| Object::new("Counter").with("Name", name)).collect())
     })

@@ -42,7 +42,7 @@ pub(super) const TAKE: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nCheckpoint-VM APP -SnapshotName Before -ComputerName N1\n(Get-VM APP -ComputerName N1).ParentSnapshotName",
         output: "Before",
     }],
-    run: Run::Now(take),
+    run: Run::Now(create_checkpoint),
     ..WINDOWS_CMDLET
 };
 
@@ -62,7 +62,7 @@ pub(super) const GET: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nCheckpoint-VM APP -SnapshotName Before -ComputerName N1\nSet-LabVMDiskLoad APP 800Mbps\nWait-Lab 1m\n[math]::Round((Get-VMSnapshot APP -ComputerName N1).FileSize / 1gb, 1)",
         output: "5.6",
     }],
-    run: Run::Now(list),
+    run: Run::Now(list_checkpoints),
     ..WINDOWS_CMDLET
 };
 
@@ -84,11 +84,11 @@ pub(super) const REMOVE: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nCheckpoint-VM APP -SnapshotName Before -ComputerName N1\nRemove-VMSnapshot APP -Name Before -ComputerName N1\n@(Get-VMSnapshot APP -ComputerName N1).Count",
         output: "0",
     }],
-    run: Run::Now(remove),
+    run: Run::Now(remove_checkpoints),
     ..WINDOWS_CMDLET
 };
 
-fn take(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn create_checkpoint(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let now = run.now();
     on_each_vm(run, "Name", &|run, vm| {
         let (target, before) =
@@ -117,7 +117,7 @@ fn default_name(world: &World, vm: VmId, now: lab_script::DateTime) -> Name {
     }
 }
 
-fn list(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn list_checkpoints(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     for vm in selected_vms(run, "VMName")? {
         if run.text("SnapshotType").is_none_or(|kind| kind.eq_ignore_ascii_case("Standard")) {
             let all = objects(run.session(), vm);
@@ -179,7 +179,7 @@ pub(super) fn selected(
     select_by_name(run, "Name", "checkpoint", &all)
 }
 
-fn remove(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn remove_checkpoints(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let given = GivenParts::of(run, "VMSnapshot", "Name");
     on_each_vm(run, "VMName", &|run, vm| {
         let names =

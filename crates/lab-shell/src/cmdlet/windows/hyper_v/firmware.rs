@@ -45,7 +45,7 @@ pub(super) const GET_FIRMWARE: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nEnter-PSSession N1\n(New-VM APP -Generation 2 | Get-VMFirmware).SecureBoot",
         output: "On",
     }],
-    run: Run::Now(|run| each(run, true, |_, _| Ok(()))),
+    run: Run::Now(|run| change_each_vm(run, true, |_, _| Ok(()))),
     ..WINDOWS_CMDLET
 };
 
@@ -59,7 +59,7 @@ pub(super) const SET_FIRMWARE: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nEnter-PSSession N1\n$dvd = New-VM APP -Generation 2 | Add-VMDvdDrive -Passthru\n(Set-VMFirmware APP -FirstBootDevice $dvd -Passthru).BootOrder.BootType",
         output: "WARNING: The setting BootOrder of a VM is stored only: the simulation ignores it.\nDrive\nNetwork",
     }],
-    run: Run::Now(|run| each(run, true, set_firmware)),
+    run: Run::Now(|run| change_each_vm(run, true, set_firmware)),
     ..WINDOWS_CMDLET
 };
 
@@ -72,7 +72,7 @@ pub(super) const GET_BIOS: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nEnter-PSSession N1\n(New-VM APP | Get-VMBios).StartupOrder[0]",
         output: "CD",
     }],
-    run: Run::Now(|run| each(run, false, |_, _| Ok(()))),
+    run: Run::Now(|run| change_each_vm(run, false, |_, _| Ok(()))),
     ..WINDOWS_CMDLET
 };
 
@@ -98,12 +98,12 @@ pub(super) const SET_BIOS: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nEnter-PSSession N1\n(New-VM APP | Set-VMBios -EnableNumLock -Passthru).NumLockEnabled",
         output: "WARNING: The setting EnableNumLock of a VM is stored only: the simulation ignores it.\nTrue",
     }],
-    run: Run::Now(|run| each(run, false, set_bios)),
+    run: Run::Now(|run| change_each_vm(run, false, set_bios)),
     ..WINDOWS_CMDLET
 };
 
 /// Changes each VM, which must be of the right generation, and shows the result if that is wanted.
-fn each(
+fn change_each_vm(
     run: &mut Invocation<'_>,
     of_generation_2: bool,
     change: fn(&mut Invocation<'_>, VmId) -> Result<(), ErrorRecord>,
@@ -118,7 +118,11 @@ fn each(
         }
         change(run, vm)?;
         if !run.cmdlet.changes || run.passes_thru() {
-            run.emit(if of_generation_2 { firmware(run.world(), vm) } else { bios(run.world(), vm) });
+            run.emit(if of_generation_2 {
+                firmware_object(run.world(), vm)
+            } else {
+                bios_object(run.world(), vm)
+            });
         }
         Ok(())
     })
@@ -193,7 +197,7 @@ fn boot_devices(world: &World, vm: VmId) -> Vec<Value> {
     [first, rest].concat()
 }
 
-fn firmware(world: &World, vm: VmId) -> Object {
+fn firmware_object(world: &World, vm: VmId) -> Object {
     let source = |device: Value| {
         let kind = if device.type_name() == "VMNetworkAdapter" { "Network" } else { "Drive" };
         vm_part_object(world, vm, "VMBootSource").with("BootType", kind).with("Device", device).shown_as(kind)
@@ -224,7 +228,7 @@ fn set_bios(run: &mut Invocation<'_>, vm: VmId) -> Result<(), ErrorRecord> {
     }
 }
 
-fn bios(world: &World, vm: VmId) -> Object {
+fn bios_object(world: &World, vm: VmId) -> Object {
     let stored = |key| world.stored(Owner::Vm(vm), "", key);
     let order = stored(table::STARTUP_ORDER.name)
         .map_or_else(|| BIOS_DEVICES.to_vec(), |order| order.split(',').collect());

@@ -76,7 +76,7 @@ fn import(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
         return Ok(());
     }
     let (made, folder) = (run.world().vms.next_id(), file.rsplitn(3, '\\').last().unwrap_or_default());
-    all_or_nothing(run, &|run| build(run, host, folder, &exported))?;
+    all_or_nothing(run, &|run| build_imported_vm(run, host, folder, &exported))?;
     if !run.flag("Copy") {
         // The VM's own files take their place.
         run.as_if_on(Some(host), |run| run.remove_binary_files(&format!(r"{folder}\{CONFIGURATION}")))?;
@@ -116,7 +116,7 @@ fn check_id(run: &Invocation<'_>, host: HostId, exported: &Exported) -> Result<(
     })
 }
 
-fn build(
+fn build_imported_vm(
     run: &mut Invocation<'_>,
     host: HostId,
     folder: &str,
@@ -132,12 +132,12 @@ fn build(
     let generation = if vm.config.is_generation_2 { 2 } else { 1 };
     let version = Some(vm.config.version).filter(|version| *version > 0);
     run.submit(Command::Upkeep(Upkeep::CreateVm(spec, generation, version)))?;
-    connect_adapters(run, made, exported).map_err(incompatible)?;
+    connect_adapters(run, made, exported).map_err(incompatibility_error)?;
     for (file, ide) in &exported.disks {
         let path = bring_disk(run, host, folder, file)?;
         edit(run, made, VmEdit::Attach(path, *ide))?;
     }
-    restore_settings(run, made, exported).map_err(incompatible)
+    restore_settings(run, made, exported).map_err(incompatibility_error)
 }
 
 /// Hyper-V lets VMs share a name, but the lab finds them by it.
@@ -201,7 +201,7 @@ fn bring_disk(
     let from = inside(folder(run, "VhdSourcePath").unwrap_or_else(|| format!(r"{export}\{DISKS}")));
     let in_memory = run
         .as_if_on(Some(host), |run| run.read_binary_file::<DiskFile>(from.as_str()))
-        .map_err(incompatible)?;
+        .map_err(incompatibility_error)?;
     if !run.flag("Copy") {
         return in_memory.map_or(Ok(from), |_| Err(only_in_memory()));
     }
@@ -249,7 +249,7 @@ fn edit(run: &mut Invocation<'_>, vm: VmId, edit: VmEdit) -> Result<(), ErrorRec
 }
 
 /// Windows names the reason only in the report of `Compare-VM`.
-fn incompatible(reason: ErrorRecord) -> ErrorRecord {
+fn incompatibility_error(reason: ErrorRecord) -> ErrorRecord {
     let message = "Unable to import virtual machine due to configuration errors.";
     ErrorRecord::refusal(Category::InvalidOperation, "OperationFailed", message).hint(reason.message)
 }

@@ -23,7 +23,7 @@ pub(super) const GET: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022\nEnter-PSSession N1\nNew-LabRole APP -Node N1 | Out-Null\n(Get-VMIntegrationService APP Heartbeat).PrimaryStatusDescription",
         output: "OK",
     }],
-    run: Run::Now(list),
+    run: Run::Now(list_services),
     ..WINDOWS_CMDLET
 };
 
@@ -55,7 +55,7 @@ pub(super) const DISABLE: Cmdlet = Cmdlet {
     ..WINDOWS_CMDLET
 };
 
-fn list(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn list_services(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     for vm in selected_vms(run, "VMName")? {
         emit_named(run, "Name", "integration service", services(run.world(), vm))?;
     }
@@ -76,7 +76,7 @@ fn set_enabled(run: &mut Invocation<'_>, enabled: &str) -> Result<(), ErrorRecor
         all.retain(|(name, _)| parts.allow(&run.world().vms[vm].name, name));
         for service in select_by_name(run, "Name", "integration service", &all)? {
             edit_vm(run, vm, VmEdit::Store(setting("", service.name, enabled)))?;
-            run.emit_all(run.passes_thru().then(|| object(run.world(), vm, service)));
+            run.emit_all(run.passes_thru().then(|| service_object(run.world(), vm, service)));
         }
         Ok(())
     })
@@ -89,10 +89,10 @@ fn rows() -> impl Iterator<Item = &'static Definition> {
 }
 
 pub(super) fn services(world: &World, vm: VmId) -> Vec<Object> {
-    rows().map(|service| object(world, vm, service)).collect()
+    rows().map(|service| service_object(world, vm, service)).collect()
 }
 
-fn object(world: &World, vm: VmId, service: &Definition) -> Object {
+fn service_object(world: &World, vm: VmId, service: &Definition) -> Object {
     let is_heartbeat = service.name == table::HEARTBEAT_SERVICE.name;
     let heartbeat = if is_heartbeat { Heartbeat::of(world, vm) } else { Heartbeat::of_guest(world, vm) };
     let (word, status) = heartbeat.map(Heartbeat::status).unzip();

@@ -19,14 +19,14 @@ pub(super) const ENABLE: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Era 2022\nEnter-PSSession HV1\nEnable-VMResourceMetering SQL1\nReset-VMResourceMetering SQL1\nDisable-VMResourceMetering WEB1\n(Get-VM SQL1, WEB1).ResourceMeteringEnabled",
         output: "True\nFalse",
     }],
-    run: Run::Now(|run| set(run, true)),
+    run: Run::Now(|run| set_metering(run, true)),
     ..WINDOWS_CMDLET
 };
 
 pub(super) const DISABLE: Cmdlet = Cmdlet {
     name: "Disable-VMResourceMetering",
     synopsis: "Disables resource metering.",
-    run: Run::Now(|run| set(run, false)),
+    run: Run::Now(|run| set_metering(run, false)),
     ..ENABLE
 };
 
@@ -41,7 +41,7 @@ pub(super) fn is_metered(world: &World, vm: VmId) -> bool {
     world.stored(Owner::Vm(vm), "", METERING) == Some("True")
 }
 
-fn set(run: &mut Invocation<'_>, is_on: bool) -> Result<(), ErrorRecord> {
+fn set_metering(run: &mut Invocation<'_>, is_on: bool) -> Result<(), ErrorRecord> {
     on_each_vm(run, "VMName", &|run, vm| {
         edit_vm(run, vm, VmEdit::Store(setting("", METERING, if is_on { "True" } else { "False" })))
     })

@@ -65,7 +65,7 @@ pub(super) const ADD: Cmdlet = Cmdlet {
         script: "New-LabHost HV1 | Out-Null\nInstall-WindowsFeature Hyper-V -ComputerName HV1 -Restart | Out-Null\nEnter-PSSession HV1\nAdd-VMMigrationNetwork '10.0.2.0/24' 5\n(Get-VMMigrationNetwork).Subnet",
         output: "WARNING: The setting MigrationNetwork of a host is stored only: the simulation ignores it.\n10.0.2.0/24",
     }],
-    run: Run::Now(|run| on_each_host(run, "ComputerName", add)),
+    run: Run::Now(|run| on_each_host(run, "ComputerName", add_network)),
     ..WINDOWS_CMDLET
 };
 
@@ -82,7 +82,7 @@ pub(super) const GET: Cmdlet = Cmdlet {
         script: "New-LabHost HV1 | Out-Null\nInstall-WindowsFeature Hyper-V -ComputerName HV1 -Restart | Out-Null\nEnter-PSSession HV1\nAdd-VMMigrationNetwork '10.0.2.0/24' 5\n(Get-VMMigrationNetwork).Priority",
         output: "WARNING: The setting MigrationNetwork of a host is stored only: the simulation ignores it.\n5",
     }],
-    run: Run::Now(|run| on_each_host(run, "ComputerName", list)),
+    run: Run::Now(|run| on_each_host(run, "ComputerName", list_networks)),
     ..WINDOWS_CMDLET
 };
 
@@ -96,7 +96,7 @@ pub(super) const SET: Cmdlet = Cmdlet {
         script: "New-LabHost HV1 | Out-Null\nInstall-WindowsFeature Hyper-V -ComputerName HV1 -Restart | Out-Null\nEnter-PSSession HV1\nAdd-VMMigrationNetwork '10.0.2.0/24' 5\nSet-VMMigrationNetwork '10.0.2.0/24' -NewPriority 1\n(Get-VMMigrationNetwork).Priority",
         output: "WARNING: The setting MigrationNetwork of a host is stored only: the simulation ignores it.\n1",
     }],
-    run: Run::Now(|run| on_each_host(run, "ComputerName", set)),
+    run: Run::Now(|run| on_each_host(run, "ComputerName", set_network)),
     ..WINDOWS_CMDLET
 };
 
@@ -110,7 +110,7 @@ pub(super) const REMOVE: Cmdlet = Cmdlet {
         script: "New-LabHost HV1 | Out-Null\nInstall-WindowsFeature Hyper-V -ComputerName HV1 -Restart | Out-Null\nEnter-PSSession HV1\nAdd-VMMigrationNetwork '10.0.2.0/24' 5\nRemove-VMMigrationNetwork '10.*'\n@(Get-VMMigrationNetwork).Count",
         output: "WARNING: The setting MigrationNetwork of a host is stored only: the simulation ignores it.\n0",
     }],
-    run: Run::Now(|run| on_each_host(run, "ComputerName", remove)),
+    run: Run::Now(|run| on_each_host(run, "ComputerName", remove_network)),
     ..WINDOWS_CMDLET
 };
 
@@ -146,7 +146,12 @@ fn networks(run: &mut Invocation<'_>, host: HostId) -> Result<Vec<Stored>, Error
     select_by_name(run, "Subnet", "migration network", &all)
 }
 
-fn store(run: &mut Invocation<'_>, host: HostId, subnet: &str, priority: &str) -> Result<(), ErrorRecord> {
+fn store_network(
+    run: &mut Invocation<'_>,
+    host: HostId,
+    subnet: &str,
+    priority: &str,
+) -> Result<(), ErrorRecord> {
     let (address, bits) = subnet.split_once('/').unwrap_or((subnet, "32"));
     if address.parse::<std::net::Ipv4Addr>().is_err() || !bits.parse::<u8>().is_ok_and(|bits| bits <= 32) {
         return Err(invalid_argument(
@@ -158,11 +163,11 @@ fn store(run: &mut Invocation<'_>, host: HostId, subnet: &str, priority: &str) -
     edit_host(run, host, HostEdit::Store(setting(subnet, KEY, priority)))
 }
 
-fn add(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
-    store(run, host, &run.word("Subnet"), &run.int("Priority").unwrap_or(0).to_string())
+fn add_network(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
+    store_network(run, host, &run.word("Subnet"), &run.int("Priority").unwrap_or(0).to_string())
 }
 
-fn list(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
+fn list_networks(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     if run.world().cluster_of(host).is_some() {
         run.differs(
             "The lab omits the migration networks that a cluster may add to its nodes.",
@@ -181,20 +186,20 @@ fn list(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     Ok(())
 }
 
-fn set(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
+fn set_network(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     for old in networks(run, host)? {
         let subnet = run.text("NewSubnet").unwrap_or(old.part.as_str()).to_owned();
         let priority = run.int("NewPriority").map_or_else(|| old.value.to_string(), |new| new.to_string());
-        store(run, host, &subnet, &priority)?;
+        store_network(run, host, &subnet, &priority)?;
         if !old.part.is(&subnet) {
-            store(run, host, old.part.as_str(), "")?;
+            store_network(run, host, old.part.as_str(), "")?;
         }
     }
     Ok(())
 }
 
-fn remove(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
-    networks(run, host)?.iter().try_for_each(|old| store(run, host, old.part.as_str(), ""))
+fn remove_network(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
+    networks(run, host)?.iter().try_for_each(|old| store_network(run, host, old.part.as_str(), ""))
 }
 
 fn compare(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

@@ -35,15 +35,15 @@ pub(super) const NEW: Cmdlet = Cmdlet {
         script: "Use-LabPreset empty -Seed 1\nNew-LabNetwork iSCSI -Subnet 10.0.2.0/24 -Bandwidth 1Gbps | Out-Null\nNew-LabHost HV1 | Out-Null\nAdd-LabNic HV1 -Network iSCSI | Out-Null\nNew-LabArray ARRAY1 -Kind iSCSI -Pool 4TB -Network iSCSI | Out-Null\nNew-IscsiTargetPortal ARRAY1 -CimSession HV1",
         output: "TargetPortalAddress    : ARRAY1\nTargetPortalPortNumber : 3260\nPSComputerName         : HV1",
     }],
-    run: Run::Now(new),
+    run: Run::Now(new_portal),
     ..WINDOWS_CMDLET
 };
 
-fn new(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    on_each_host(run, "CimSession", add)
+fn new_portal(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    on_each_host(run, "CimSession", add_portal)
 }
 
-fn add(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
+fn add_portal(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     let given = run.word("TargetPortalAddress");
     let array = at_portal(run.world(), &given)?;
     initiator_network(run, host, array)?;
@@ -141,7 +141,7 @@ pub(super) const GET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Era 2022\n(Get-IscsiTargetPortal -CimSession HV1).TargetPortalPortNumber",
         output: "3260",
     }],
-    run: Run::Now(|run| on_each_host(run, "CimSession", list)),
+    run: Run::Now(|run| on_each_host(run, "CimSession", list_portals)),
     ..WINDOWS_CMDLET
 };
 
@@ -155,7 +155,7 @@ pub(super) const REMOVE: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Era 2022\nRemove-IscsiTargetPortal ARRAY1 -CimSession HV1\n@(Get-IscsiTargetPortal -CimSession HV1).Count",
         output: "0",
     }],
-    run: Run::Now(|run| on_each_host(run, "CimSession", remove)),
+    run: Run::Now(|run| on_each_host(run, "CimSession", remove_portal)),
     ..WINDOWS_CMDLET
 };
 
@@ -211,7 +211,7 @@ fn portals(run: &mut Invocation<'_>, host: HostId) -> Result<Vec<(ArrayId, Name)
     select_by_name(run, "TargetPortalAddress", "target portal", &all)
 }
 
-fn list(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
+fn list_portals(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     for (array, address) in portals(run, host)? {
         report_multiple_portals(run, array);
         run.emit(
@@ -224,7 +224,7 @@ fn list(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     Ok(())
 }
 
-fn remove(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
+fn remove_portal(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     // A piped portal may have gone with an earlier one of its array.
     let (removed, given) = (run.memory::<Vec<(HostId, ArrayId)>>().clone(), run.texts(ADDRESSES.name));
     let has_all = |array| given.iter().all(|it| portal_at(run.world(), array, it).is_some());

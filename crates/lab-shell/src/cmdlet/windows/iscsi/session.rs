@@ -17,16 +17,16 @@ pub(super) const GET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nGet-IscsiSession -CimSession HV1",
         output: "AuthenticationType   : NONE\nInitiatorNodeAddress : iqn.1991-05.com.microsoft:hv1.lab.wolfpack\nIsConnected          : True\nIsPersistent         : True\nNumberOfConnections  : 1\nSessionIdentifier    : host-0-target-0\nTargetNodeAddress    : iqn.2009-10.lab.wolfpack:array1-quorum",
     }],
-    run: Run::Now(get),
+    run: Run::Now(get_sessions),
     ..WINDOWS_CMDLET
 };
 
-fn get(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    on_each_host(run, "CimSession", list)
+fn get_sessions(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    on_each_host(run, "CimSession", list_sessions)
 }
 
-fn list(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
-    selected(run, host)?.into_iter().for_each(|session| show(run, session));
+fn list_sessions(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
+    selected_sessions(run, host)?.into_iter().for_each(|session| show_session(run, session));
     Ok(())
 }
 
@@ -55,7 +55,7 @@ pub(super) const REGISTER: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Era 2022\nEnter-PSSession HV1\n(Get-IscsiSession | Register-IscsiSession -PassThru).IsPersistent",
         output: "True",
     }],
-    run: Run::Now(|run| persist(run, true)),
+    run: Run::Now(|run| set_persistence(run, true)),
     ..WINDOWS_CMDLET
 };
 
@@ -76,7 +76,7 @@ pub(super) const UNREGISTER: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Era 2022\nEnter-PSSession HV1\nGet-IscsiSession | Unregister-IscsiSession\n(Get-IscsiSession).IsPersistent",
         output: "False",
     }],
-    run: Run::Now(|run| persist(run, false)),
+    run: Run::Now(|run| set_persistence(run, false)),
     ..WINDOWS_CMDLET
 };
 
@@ -112,7 +112,7 @@ fn sessions_of(world: &World, host: HostId) -> Vec<(Name, Session)> {
 }
 
 /// The sessions that fit the given identifiers, target and disk.
-fn selected(run: &mut Invocation<'_>, host: HostId) -> Result<Vec<Session>, ErrorRecord> {
+fn selected_sessions(run: &mut Invocation<'_>, host: HostId) -> Result<Vec<Session>, ErrorRecord> {
     let world = run.world();
     check_reachable(world, host)?;
     // Only the system disk has no serial number.
@@ -129,12 +129,12 @@ fn selected(run: &mut Invocation<'_>, host: HostId) -> Result<Vec<Session>, Erro
     select_by_name(run, SESSIONS.name, "iSCSI session", &all)
 }
 
-fn show(run: &mut Invocation<'_>, (host, target, network): Session) {
+fn show_session(run: &mut Invocation<'_>, (host, target, network): Session) {
     let sessions = session_objects(run.world(), host, target).into_iter();
     run.emit_all(sessions.filter(|(over, _)| *over == network).map(|(_, object)| object));
 }
 
-fn persist(run: &mut Invocation<'_>, on: bool) -> Result<(), ErrorRecord> {
+fn set_persistence(run: &mut Invocation<'_>, on: bool) -> Result<(), ErrorRecord> {
     let world = run.world();
     let mut all: Vec<_> = world.hosts.with_guests().ids().flat_map(|host| sessions_of(world, host)).collect();
     if run.value("InputObject").is_some() {
@@ -150,14 +150,14 @@ fn persist(run: &mut Invocation<'_>, on: bool) -> Result<(), ErrorRecord> {
     for (host, target, network) in select_by_name(run, "SessionIdentifier", "iSCSI session", &all)? {
         edit_host(run, host, HostEdit::Persist(target, network, on))?;
         if run.passes_thru() {
-            show(run, (host, target, network));
+            show_session(run, (host, target, network));
         }
     }
     Ok(())
 }
 
 fn list_connections(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
-    for (_, target, network) in selected(run, host)? {
+    for (_, target, network) in selected_sessions(run, host)? {
         let (world, offer) = (run.world(), &run.world().targets[target]);
         if world.path_up(host, target, network) {
             run.emit(

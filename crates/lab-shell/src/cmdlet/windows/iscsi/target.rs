@@ -34,16 +34,16 @@ pub(super) const GET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nGet-IscsiTarget -CimSession HV1",
         output: "IsConnected NodeAddress\n----------- -----------\nTrue        iqn.2009-10.lab.wolfpack:array1-quorum",
     }],
-    run: Run::Now(get),
+    run: Run::Now(get_targets),
     ..WINDOWS_CMDLET
 };
 
-fn get(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn get_targets(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     take_host_from(run, PORTAL.name);
-    on_each_host(run, "CimSession", list)
+    on_each_host(run, "CimSession", list_targets)
 }
 
-fn list(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
+fn list_targets(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     check_reachable(run.world(), host)?;
     let world = run.world();
     let address = run.value(PORTAL.name).map(|it| it.member("TargetPortalAddress").to_string());

@@ -254,7 +254,7 @@ pub(super) fn selected(
     if world.vm_of(host).is_some() {
         add_ethernet(run, param, &mut adapters);
     }
-    if let Some(renamed) = renamed(run, param, &adapters) {
+    if let Some(renamed) = find_renamed_adapter(run, param, &adapters) {
         return Ok(vec![renamed]);
     }
     let by_name = select_by_name(run, param, "network adapter of this host", &adapters)?;
@@ -267,7 +267,7 @@ pub(super) fn selected(
 }
 
 /// An adapter that was read before it was renamed keeps its old name, and still stands for the same device.
-fn renamed(run: &Invocation<'_>, param: &str, adapters: &[(Name, Listed)]) -> Option<Listed> {
+fn find_renamed_adapter(run: &Invocation<'_>, param: &str, adapters: &[(Name, Listed)]) -> Option<Listed> {
     let given = run
         .originals(param)
         .into_iter()

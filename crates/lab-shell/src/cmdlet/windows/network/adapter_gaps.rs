@@ -15,7 +15,7 @@ pub(crate) fn report_internal_switch(
     let internal = run.world().hosts[host].switches.iter().filter(|it| it.kind == SwitchKind::Internal);
     let names: Vec<_> = internal.map(|it| adapter_name(&it.name)).collect();
     for name in names {
-        if selects(run, param, &name)? {
+        if matches_filter(run, param, &name)? {
             run.gap(
                 "In the lab, an internal switch does not add an adapter to its host.",
                 "Only an external switch does.",
@@ -77,15 +77,15 @@ pub(super) fn report_omitted_addresses(
         .with("SkipAsSource", false)
         .with("PSComputerName", run.world().host_name(host).as_str());
     let mut all = vec![
-        automatic(loopback.clone(), "127.0.0.1", 8, "WellKnown"),
-        automatic(loopback, "::1", 128, "WellKnown"),
+        with_automatic_address(loopback.clone(), "127.0.0.1", 8, "WellKnown"),
+        with_automatic_address(loopback, "::1", 128, "WellKnown"),
     ];
-    all.extend(own.into_iter().map(|it| automatic(it, "fe80::", 64, "Link")));
+    all.extend(own.into_iter().map(|it| with_automatic_address(it, "fe80::", 64, "Link")));
     for stand_in in all {
         let mut is_selected = true;
         for param in run.cmdlet.signature {
             if let Some(value) = stand_in.get(param.name) {
-                is_selected &= selects(run, param.name, &value.to_string())?;
+                is_selected &= matches_filter(run, param.name, &value.to_string())?;
             }
         }
         if is_selected {
@@ -99,7 +99,7 @@ pub(super) fn report_omitted_addresses(
     Ok(())
 }
 
-fn automatic(interface: Object, address: &str, bits: u32, suffix_origin: &str) -> Object {
+fn with_automatic_address(interface: Object, address: &str, bits: u32, suffix_origin: &str) -> Object {
     interface
         .with("IPAddress", address)
         .with("AddressFamily", if address.contains(':') { "IPv6" } else { "IPv4" })
@@ -109,7 +109,7 @@ fn automatic(interface: Object, address: &str, bits: u32, suffix_origin: &str) -
 }
 
 /// Whether a parameter is absent or fits this text.
-fn selects(run: &mut Invocation<'_>, param: &str, text: &str) -> Result<bool, ErrorRecord> {
+fn matches_filter(run: &mut Invocation<'_>, param: &str, text: &str) -> Result<bool, ErrorRecord> {
     let patterns = run.items(param);
     for pattern in &patterns {
         if is_like(run, text, &pattern.to_string())? {

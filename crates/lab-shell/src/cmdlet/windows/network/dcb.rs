@@ -160,7 +160,7 @@ fn priorities(run: &Invocation<'_>) -> Vec<u32> {
 }
 
 /// The share and the priorities of a stored class.
-fn claim(text: &str) -> (u32, Vec<u32>) {
+fn parse_class(text: &str) -> (u32, Vec<u32>) {
     let numbers =
         |name| parameter(text, name).unwrap_or_default().split(',').filter_map(|it| it.parse::<u32>().ok());
     (
@@ -170,9 +170,9 @@ fn claim(text: &str) -> (u32, Vec<u32>) {
 }
 
 /// What is left for the default class.
-fn unclaimed(world: &World, host: HostId) -> (u32, Vec<u32>) {
+fn default_class_share(world: &World, host: HostId) -> (u32, Vec<u32>) {
     let (mut left, mut free) = (100_u32, Vec::from_iter(0..8));
-    for (share, taken) in entries(world, host, CLASS).into_iter().map(|it| claim(it.1)) {
+    for (share, taken) in entries(world, host, CLASS).into_iter().map(|it| parse_class(it.1)) {
         left = left.saturating_sub(share);
         free.retain(|it| !taken.contains(it));
     }
@@ -180,7 +180,7 @@ fn unclaimed(world: &World, host: HostId) -> (u32, Vec<u32>) {
 }
 
 fn new_class(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
-    let (left, free) = unclaimed(run.world(), host);
+    let (left, free) = default_class_share(run.world(), host);
     let fact = match priorities(run).into_iter().find(|it| !free.contains(it)) {
         Some(taken) => format!("Priority {taken} already belongs to a traffic class."),
         None if run.count(SHARE.name) > Some(left) => {
@@ -193,16 +193,18 @@ fn new_class(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> 
 
 fn list_classes(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     let stored = entries(run.world(), host, CLASS).into_iter().map(|(name, text)| stored_class(name, text));
-    let all = [class("[Default]", Some("ETS"), unclaimed(run.world(), host))].into_iter().chain(stored);
+    let all = [class_object("[Default]", Some("ETS"), default_class_share(run.world(), host))]
+        .into_iter()
+        .chain(stored);
     let all = all.map(|it| on_host(run.world(), host, it)).collect();
     emit_named(run, NAMES.name, "traffic class", all)
 }
 
 fn stored_class(name: &str, text: &str) -> Object {
-    class(name, parameter(text, ALGORITHM.name), claim(text))
+    class_object(name, parameter(text, ALGORITHM.name), parse_class(text))
 }
 
-fn class(name: &str, algorithm: Option<&str>, (share, priorities): (u32, Vec<u32>)) -> Object {
+fn class_object(name: &str, algorithm: Option<&str>, (share, priorities): (u32, Vec<u32>)) -> Object {
     let ranges = priorities.chunk_by(|one, next| one + 1 == *next).map(|range| match range {
         [first, .., last] => format!("{first}-{last}"),
         _ => range[0].to_string(),

@@ -68,7 +68,7 @@ pub(super) const NEW: Cmdlet = Cmdlet {
         script: "Use-LabPreset classroom\nEnter-PSSession SEA-SVR1\n(New-NetFirewallRule -DisplayName iSCSI -Protocol TCP -LocalPort 3260).Direction",
         output: "Inbound",
     }],
-    run: Run::Now(|run| on_each_host(run, "CimSession", create)),
+    run: Run::Now(|run| on_each_host(run, "CimSession", create_rule)),
     ..WINDOWS_CMDLET
 };
 
@@ -81,7 +81,7 @@ pub(super) const GET: Cmdlet = Cmdlet {
         script: "Use-LabPreset classroom\nEnter-PSSession SEA-SVR1\nNew-NetFirewallRule -DisplayName Web -Protocol TCP -LocalPort 80 | Out-Null\n(Get-NetFirewallRule -DisplayName Web).Enabled",
         output: "True",
     }],
-    run: Run::Now(|run| on_each_host(run, "CimSession", list)),
+    run: Run::Now(|run| on_each_host(run, "CimSession", list_rules)),
     ..WINDOWS_CMDLET
 };
 
@@ -95,7 +95,7 @@ pub(super) const ENABLE: Cmdlet = Cmdlet {
         script: "Use-LabPreset classroom\nEnter-PSSession SEA-SVR1\nEnable-NetFirewallRule -DisplayGroup 'iSCSI Service'\n(Get-NetFirewallRule MsiScsi-In-TCP).Enabled",
         output: "True",
     }],
-    run: Run::Now(|run| change(run, RULE_ENABLED, "True")),
+    run: Run::Now(|run| change_rules(run, RULE_ENABLED, "True")),
     ..WINDOWS_CMDLET
 };
 
@@ -109,7 +109,7 @@ pub(super) const DISABLE: Cmdlet = Cmdlet {
         script: "Use-LabPreset classroom\nEnter-PSSession SEA-SVR1\nNew-NetFirewallRule -DisplayName Web -Protocol TCP -LocalPort 80 | Out-Null\nDisable-NetFirewallRule -DisplayName Web\n(Get-NetFirewallRule -DisplayName Web).Enabled",
         output: "False",
     }],
-    run: Run::Now(|run| change(run, RULE_ENABLED, "False")),
+    run: Run::Now(|run| change_rules(run, RULE_ENABLED, "False")),
     ..WINDOWS_CMDLET
 };
 
@@ -123,7 +123,7 @@ pub(super) const REMOVE: Cmdlet = Cmdlet {
         script: "Use-LabPreset classroom\nEnter-PSSession SEA-SVR1\nNew-NetFirewallRule -DisplayName Web -Protocol TCP -LocalPort 80 | Out-Null\nRemove-NetFirewallRule -DisplayName Web\n@(Get-NetFirewallRule -DisplayName Web -ErrorAction Ignore).Count",
         output: "0",
     }],
-    run: Run::Now(|run| change(run, RULE, "")),
+    run: Run::Now(|run| change_rules(run, RULE, "")),
     ..WINDOWS_CMDLET
 };
 
@@ -162,7 +162,7 @@ fn rules(world: &World, host: HostId) -> Vec<Value> {
 }
 
 /// The rules that match the parameters which name them.
-fn selected(run: &mut Invocation<'_>, host: HostId) -> Result<Vec<Value>, ErrorRecord> {
+fn selected_rules(run: &mut Invocation<'_>, host: HostId) -> Result<Vec<Value>, ErrorRecord> {
     check_reachable(run.world(), host)?;
     let mut found = rules(run.world(), host);
     for param in run.cmdlet.signature.iter().filter(|param| param.kind == NAMES) {
@@ -184,15 +184,15 @@ fn names_rules(run: &Invocation<'_>) -> bool {
     SELECTING.iter().any(|param| param.kind == NAMES && run.value(param.name).is_some())
 }
 
-fn list(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
+fn list_rules(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     if !names_rules(run) {
         run.gap(FEW_RULES, OPEN_PORTS);
     }
-    selected(run, host).map(|rules| run.emit_all(rules))
+    selected_rules(run, host).map(|rules| run.emit_all(rules))
 }
 
 fn list_filters(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
-    for rule in selected(run, host)? {
+    for rule in selected_rules(run, host)? {
         let copy = |filter: Object, name| filter.with(name, rule.member(name));
         run.emit(
             ["Service", "Name", "PSComputerName"]
@@ -203,7 +203,7 @@ fn list_filters(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecor
     Ok(())
 }
 
-fn create(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
+fn create_rule(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     if run.text("Action") == Some("Block") {
         return Err(ErrorRecord::gap(
             "NotModelled",
@@ -242,7 +242,7 @@ fn create(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     Ok(())
 }
 
-fn change(run: &mut Invocation<'_>, key: &str, value: &str) -> Result<(), ErrorRecord> {
+fn change_rules(run: &mut Invocation<'_>, key: &str, value: &str) -> Result<(), ErrorRecord> {
     if !names_rules(run) {
         return Err(invalid_argument(
             "MissingMandatoryParameter",
@@ -251,7 +251,7 @@ fn change(run: &mut Invocation<'_>, key: &str, value: &str) -> Result<(), ErrorR
         ));
     }
     on_each_host(run, "CimSession", |run, host| {
-        for rule in selected(run, host)? {
+        for rule in selected_rules(run, host)? {
             if value != "True" && !rule.member("DisplayGroup").is_null() {
                 run.gap("The lab keeps the built-in firewall rules, and allows their traffic.", OPEN_PORTS);
             }

@@ -29,7 +29,7 @@ pub(super) const GET: Cmdlet = Cmdlet {
         script: "Use-LabPreset classroom\nEnter-PSSession SEA-SVR1\nAdd-LabNic SEA-SVR1 -Network Public -Name Second | Out-Null\nNew-NetLbfoTeam Team1 'Ethernet', 'Second' | Out-Null\n(Get-NetLbfoTeamMember Second).OperationalStatus",
         output: "Active",
     }],
-    run: Run::Now(|run| on_each(run, MEMBERS, show)),
+    run: Run::Now(|run| on_each(run, MEMBERS, show_member)),
     ..WINDOWS_CMDLET
 };
 
@@ -43,7 +43,7 @@ pub(super) const ADD: Cmdlet = Cmdlet {
         script: "Use-LabPreset classroom\nEnter-PSSession SEA-SVR1\nAdd-LabNic SEA-SVR1 -Network Public -Name Second | Out-Null\nNew-NetLbfoTeam Team1 Ethernet | Out-Null\n(Add-NetLbfoTeamMember Second Team1).Team",
         output: "Team1",
     }],
-    run: Run::Now(|run| on_each_host(run, "CimSession", add)),
+    run: Run::Now(|run| on_each_host(run, "CimSession", add_member)),
     ..WINDOWS_CMDLET
 };
 
@@ -57,7 +57,7 @@ pub(super) const SET: Cmdlet = Cmdlet {
         script: "Use-LabPreset classroom\nEnter-PSSession SEA-SVR1\nAdd-LabNic SEA-SVR1 -Network Public -Name Second | Out-Null\nNew-NetLbfoTeam Team1 'Ethernet', 'Second' | Out-Null\n(Set-NetLbfoTeamMember Second -AdministrativeMode Standby -PassThru).OperationalStatus",
         output: "Standby",
     }],
-    run: Run::Now(|run| on_each(run, MEMBERS, set)),
+    run: Run::Now(|run| on_each(run, MEMBERS, set_member)),
     ..WINDOWS_CMDLET
 };
 
@@ -127,7 +127,7 @@ fn is_standby(run: &Invocation<'_>) -> bool {
     run.text(MODE.name) == Some("Standby")
 }
 
-fn add(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
+fn add_member(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     check_reachable(run.world(), host)?;
     for team in selected(run, host, TEAM.name)? {
         for nic in named_adapters(run, host, NAMES.name)? {
@@ -135,15 +135,15 @@ fn add(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
                 change(run, &team, TeamChange::Add(nic))?;
                 if is_standby(run) { change(run, &team, TeamChange::Standby(nic, true)) } else { Ok(()) }
             })?;
-            show(run, &team, nic)?;
+            show_member(run, &team, nic)?;
         }
     }
     Ok(())
 }
 
-fn set(run: &mut Invocation<'_>, team: &Team, nic: NicId) -> Result<(), ErrorRecord> {
+fn set_member(run: &mut Invocation<'_>, team: &Team, nic: NicId) -> Result<(), ErrorRecord> {
     change(run, team, TeamChange::Standby(nic, is_standby(run)))?;
-    if run.flag(PASSTHRU.name) { show(run, team, nic) } else { Ok(()) }
+    if run.flag(PASSTHRU.name) { show_member(run, team, nic) } else { Ok(()) }
 }
 
 fn set_adapter(run: &mut Invocation<'_>, team: &Team, nic: NicId) -> Result<(), ErrorRecord> {
@@ -154,7 +154,7 @@ fn set_adapter(run: &mut Invocation<'_>, team: &Team, nic: NicId) -> Result<(), 
     if run.flag(PASSTHRU.name) { show_adapter(run, team, nic) } else { Ok(()) }
 }
 
-fn object(world: &World, type_name: &'static str, team: &Team, nic: NicId) -> Object {
+fn member_object(world: &World, type_name: &'static str, team: &Team, nic: NicId) -> Object {
     Object::new(type_name)
         .with("Name", world.nics[nic].name.as_str())
         .with("InterfaceDescription", description(world, nic))
@@ -165,7 +165,7 @@ fn object(world: &World, type_name: &'static str, team: &Team, nic: NicId) -> Ob
 }
 
 /// Looks the team up again, because it may just have changed.
-fn show(run: &mut Invocation<'_>, _: &Team, nic: NicId) -> Result<(), ErrorRecord> {
+fn show_member(run: &mut Invocation<'_>, _: &Team, nic: NicId) -> Result<(), ErrorRecord> {
     let Some(team) = run.world().team_with(nic) else { return Ok(()) };
     let (status, reason) = match team.state_of(nic) {
         MemberState::Active => ("Active", "NoFailure"),
@@ -173,7 +173,7 @@ fn show(run: &mut Invocation<'_>, _: &Team, nic: NicId) -> Result<(), ErrorRecor
         MemberState::Waiting => ("Failed", "WaitingForStableConnectivity"),
         MemberState::Failed => ("Failed", "PhysicalMediaDisconnected"),
     };
-    let member = object(run.world(), "NetLbfoTeamMember", team, nic)
+    let member = member_object(run.world(), "NetLbfoTeamMember", team, nic)
         .with("AdministrativeMode", if team.standby == Some(nic) { "Standby" } else { "Active" })
         .with("OperationalStatus", status)
         .with("FailureReason", reason);
@@ -183,7 +183,7 @@ fn show(run: &mut Invocation<'_>, _: &Team, nic: NicId) -> Result<(), ErrorRecor
 
 fn show_adapter(run: &mut Invocation<'_>, team: &Team, nic: NicId) -> Result<(), ErrorRecord> {
     let vlan = Some(vlan_in_driver(run.world(), nic)).filter(|id| *id > 0);
-    let adapter = object(run.world(), "NetLbfoTeamNic", team, nic);
+    let adapter = member_object(run.world(), "NetLbfoTeamNic", team, nic);
     run.emit(adapter.with("VlanID", vlan).with("Primary", true).with("Default", vlan.is_none()));
     Ok(())
 }

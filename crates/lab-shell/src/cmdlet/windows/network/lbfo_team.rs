@@ -47,7 +47,7 @@ pub(super) const NEW: Cmdlet = Cmdlet {
         output: "Up",
     }],
     run: Run::Now(|run| {
-        on_each_host(run, "CimSession", |run, host| all_or_nothing(run, &|run| create(run, host)))
+        on_each_host(run, "CimSession", |run, host| all_or_nothing(run, &|run| create_team(run, host)))
     }),
     ..WINDOWS_CMDLET
 };
@@ -61,7 +61,7 @@ pub(super) const GET: Cmdlet = Cmdlet {
         script: "Use-LabPreset classroom\nEnter-PSSession SEA-SVR1\nAdd-LabNic SEA-SVR1 -Network Public -Name Second | Out-Null\nNew-NetLbfoTeam Team1 'Ethernet', 'Second' | Out-Null\nDisable-LabNic SEA-SVR1 Second\n(Get-NetLbfoTeam).Status",
         output: "Degraded",
     }],
-    run: Run::Now(|run| on_each_team(run, show)),
+    run: Run::Now(|run| on_each_team(run, show_team)),
     ..WINDOWS_CMDLET
 };
 
@@ -75,7 +75,7 @@ pub(super) const SET: Cmdlet = Cmdlet {
         script: "Use-LabPreset classroom\nEnter-PSSession SEA-SVR1\nAdd-LabNic SEA-SVR1 -Network Public -Name Second | Out-Null\nNew-NetLbfoTeam Team1 'Ethernet', 'Second' | Out-Null\n(Set-NetLbfoTeam Team1 -TeamingMode Lacp -PassThru).TeamingMode",
         output: "Lacp",
     }],
-    run: Run::Now(|run| on_each_team(run, set)),
+    run: Run::Now(|run| on_each_team(run, set_team)),
     ..WINDOWS_CMDLET
 };
 
@@ -89,7 +89,7 @@ pub(super) const REMOVE: Cmdlet = Cmdlet {
         script: "Use-LabPreset classroom\nEnter-PSSession SEA-SVR1\nAdd-LabNic SEA-SVR1 -Network Public -Name Second | Out-Null\nNew-NetLbfoTeam Team1 'Ethernet', 'Second' | Out-Null\nRemove-NetLbfoTeam Team1\n@(Get-NetLbfoTeam).Count",
         output: "0",
     }],
-    run: Run::Now(|run| on_each_team(run, remove)),
+    run: Run::Now(|run| on_each_team(run, remove_team)),
     ..WINDOWS_CMDLET
 };
 
@@ -128,7 +128,7 @@ fn report_timer(run: &mut Invocation<'_>) {
     }
 }
 
-fn create(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
+fn create_team(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     check_reachable(run.world(), host)?;
     report_timer(run);
     let (name, adapter) = (run.word(NAME.name), run.world().nics.next_id());
@@ -144,7 +144,7 @@ fn create(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     if let Some(own) = run.text(NIC_NAME.name).map(Name::from).filter(|own| !own.is(&name)) {
         edit_host(run, host, HostEdit::RenameNic(adapter, own))?;
     }
-    show(run, &team)
+    show_team(run, &team)
 }
 
 /// Changes a team of either kind.
@@ -158,19 +158,19 @@ pub(crate) fn set_mode_and_algorithm(run: &mut Invocation<'_>, team: &Team) -> R
     changes.into_iter().flatten().try_for_each(|it| change(run, team, it))
 }
 
-fn set(run: &mut Invocation<'_>, team: &Team) -> Result<(), ErrorRecord> {
+fn set_team(run: &mut Invocation<'_>, team: &Team) -> Result<(), ErrorRecord> {
     report_timer(run);
     all_or_nothing(run, &|run| set_mode_and_algorithm(run, team))?;
     let changed = run.world().team_with(team.adapter).filter(|_| run.flag(PASSTHRU.name)).cloned();
-    changed.map_or(Ok(()), |team| show(run, &team))
+    changed.map_or(Ok(()), |team| show_team(run, &team))
 }
 
-fn remove(run: &mut Invocation<'_>, team: &Team) -> Result<(), ErrorRecord> {
+fn remove_team(run: &mut Invocation<'_>, team: &Team) -> Result<(), ErrorRecord> {
     let (name, host) = (run.world().team_name(team), run.world().nics[team.adapter].host);
     edit_network(run, name.as_str(), NetworkEdit::RemoveTeam(host, team.adapter))
 }
 
-fn show(run: &mut Invocation<'_>, team: &Team) -> Result<(), ErrorRecord> {
+fn show_team(run: &mut Invocation<'_>, team: &Team) -> Result<(), ErrorRecord> {
     let (world, adapter) = (run.world(), &run.world().nics[team.adapter]);
     let status = match team.status() {
         TeamStatus::Up => "Up",

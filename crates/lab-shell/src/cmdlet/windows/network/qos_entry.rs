@@ -29,7 +29,7 @@ pub(super) fn entries<'w>(world: &'w World, host: HostId, key: &str) -> Vec<(&'w
     all.filter_map(|it| Some((it.part.as_str().strip_prefix(PREFIX)?, it.value.as_str()))).collect()
 }
 
-fn given(run: &Invocation<'_>) -> Result<String, ErrorRecord> {
+fn encode_given_parameters(run: &Invocation<'_>) -> Result<String, ErrorRecord> {
     let mut all = Vec::new();
     for param in run.cmdlet.signature.iter().filter(|it| ![NAME.name, CIM.name].contains(&it.name)) {
         let value = run.texts(param.name).join(",");
@@ -63,7 +63,7 @@ pub(super) fn create(
     object: fn(&str, &str) -> Object,
 ) -> Result<(), ErrorRecord> {
     check_reachable(run.world(), host)?;
-    let (name, text) = (run.word(NAME.name), given(run)?);
+    let (name, text) = (run.word(NAME.name), encode_given_parameters(run)?);
     let exists = |world: &World| entries(world, host, key).iter().any(|it| same_name(it.0, &name));
     if exists(run.world()) {
         let fact = format!("The name {name} is already in use on {}.", run.world().host_name(host));

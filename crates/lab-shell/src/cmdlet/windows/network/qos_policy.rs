@@ -54,7 +54,7 @@ pub(super) const NEW: Cmdlet = Cmdlet {
         script: "Use-LabPreset classroom\nEnter-PSSession SEA-SVR1\n$WarningPreference = 'SilentlyContinue'\n(New-NetQosPolicy SMB -NetDirectPortMatchCondition 445 -PriorityValue8021Action 3).PriorityValue",
         output: "3",
     }],
-    run: Run::Now(new),
+    run: Run::Now(new_policy),
     ..WINDOWS_CMDLET
 };
 
@@ -67,7 +67,7 @@ pub(super) const GET: Cmdlet = Cmdlet {
         script: "Use-LabPreset classroom\nEnter-PSSession SEA-SVR1\n$WarningPreference = 'SilentlyContinue'\nNew-NetQosPolicy Heartbeat -Cluster -Priority 7 | Out-Null\n(Get-NetQosPolicy).Template",
         output: "Cluster",
     }],
-    run: Run::Now(|run| on_each_host(run, "CimSession", list)),
+    run: Run::Now(|run| on_each_host(run, "CimSession", list_policies)),
     ..WINDOWS_CMDLET
 };
 
@@ -85,7 +85,7 @@ pub(super) const REMOVE: Cmdlet = Cmdlet {
     ..WINDOWS_CMDLET
 };
 
-fn new(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn new_policy(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     if run.cmdlet.signature.iter().filter(|it| it.kind == Kind::Switch && run.flag(it.name)).count() > 1 {
         let fact = "A policy matches one kind of traffic.";
         return Err(invalid_argument(
@@ -94,19 +94,19 @@ fn new(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             "Create a separate policy for each kind.",
         ));
     }
-    on_each_host(run, "CimSession", |run, host| create(run, host, KEY, object))
+    on_each_host(run, "CimSession", |run, host| create(run, host, KEY, policy_object))
 }
 
-fn list(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
+fn list_policies(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     check_reachable(run.world(), host)?;
     let all = entries(run.world(), host, KEY)
         .into_iter()
-        .map(|(name, text)| on_host(run.world(), host, object(name, text)))
+        .map(|(name, text)| on_host(run.world(), host, policy_object(name, text)))
         .collect();
     emit_named(run, NAMES.name, WHAT, all)
 }
 
-fn object(name: &str, text: &str) -> Object {
+fn policy_object(name: &str, text: &str) -> Object {
     let read = |param| parameter(text, param).map(|it| it.parse().map_or_else(|_| it.into(), Value::Int));
     let policy = Object::new("NetQosPolicy")
         .with("Name", name)

@@ -24,7 +24,7 @@ pub(super) const GET: Cmdlet = Cmdlet {
         script: "Use-LabPreset classroom\nEnter-PSSession SEA-SVR1\nInstall-WindowsFeature FS-SMBBW | Out-Null\nSet-SmbBandwidthLimit -Category LiveMigration -BytesPerSecond 750MB\n(Get-SmbBandwidthLimit).Category",
         output: "LiveMigration",
     }],
-    run: Run::Now(|run| on_each_host(run, "CimSession", list)),
+    run: Run::Now(|run| on_each_host(run, "CimSession", list_limits)),
     ..WINDOWS_CMDLET
 };
 
@@ -38,7 +38,7 @@ pub(super) const SET: Cmdlet = Cmdlet {
         script: "Use-LabPreset classroom\nEnter-PSSession SEA-SVR1\nInstall-WindowsFeature FS-SMBBW | Out-Null\n(Set-SmbBandwidthLimit -Category LiveMigration -BytesPerSecond 750MB -PassThru).BytesPerSecond",
         output: "786432000",
     }],
-    run: Run::Now(|run| on_each_host(run, "CimSession", set)),
+    run: Run::Now(|run| on_each_host(run, "CimSession", set_limit)),
     ..WINDOWS_CMDLET
 };
 
@@ -53,7 +53,7 @@ pub(super) const REMOVE: Cmdlet = Cmdlet {
         script: "Use-LabPreset classroom\nEnter-PSSession SEA-SVR1\nInstall-WindowsFeature FS-SMBBW | Out-Null\nSet-SmbBandwidthLimit Default 1GB\nRemove-SmbBandwidthLimit Default\n@(Get-SmbBandwidthLimit).Count",
         output: "0",
     }],
-    run: Run::Now(|run| on_each_host(run, "CimSession", |run, host| change(run, host, None))),
+    run: Run::Now(|run| on_each_host(run, "CimSession", |run, host| change_limit(run, host, None))),
     ..WINDOWS_CMDLET
 };
 
@@ -65,14 +65,18 @@ fn categories(run: &Invocation<'_>) -> Vec<SmbCategory> {
         .collect()
 }
 
-fn change(run: &mut Invocation<'_>, host: HostId, limit: Option<BitsPerSec>) -> Result<(), ErrorRecord> {
+fn change_limit(
+    run: &mut Invocation<'_>,
+    host: HostId,
+    limit: Option<BitsPerSec>,
+) -> Result<(), ErrorRecord> {
     check_reachable(run.world(), host)?;
     categories(run)
         .into_iter()
         .try_for_each(|it| edit_network(run, it.name(), NetworkEdit::SmbLimit(host, it, limit)))
 }
 
-fn set(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
+fn set_limit(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     let bits = run.bytes(BYTES.name).and_then(|bytes| bytes.0.checked_mul(8));
     let too_large = || {
         invalid_argument(
@@ -81,11 +85,11 @@ fn set(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
             "Specify the limit in bytes per second, as in 750MB.",
         )
     };
-    change(run, host, Some(BitsPerSec(bits.ok_or_else(too_large)?)))?;
-    if run.flag(PASSTHRU.name) { list(run, host) } else { Ok(()) }
+    change_limit(run, host, Some(BitsPerSec(bits.ok_or_else(too_large)?)))?;
+    if run.flag(PASSTHRU.name) { list_limits(run, host) } else { Ok(()) }
 }
 
-fn list(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
+fn list_limits(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     check_reachable(run.world(), host)?;
     for category in categories(run) {
         // Reading needs the version and the feature, as removing does.

@@ -31,11 +31,11 @@ pub(super) const GET: Cmdlet = Cmdlet {
         script: "Use-LabPreset s2d -Nodes 2\nEnter-PSSession N1\n(Get-SmbMultichannelConnection).ServerIpAddress",
         output: "10.71.1.12\n10.71.2.12",
     }],
-    run: Run::Now(|run| on_each_host(run, "CimSession", list)),
+    run: Run::Now(|run| on_each_host(run, "CimSession", list_connections)),
     ..WINDOWS_CMDLET
 };
 
-fn list(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
+fn list_connections(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     let world = run.world();
     check_reachable(world, host)?;
     let has_multichannel = |host: HostId| host_rules(world.hosts[host].version).smb_and_storage_migration;
@@ -55,14 +55,14 @@ fn list(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
         .filter(|it| *it != host && has_multichannel(*it) && world.admit_running(*it).is_ok())
     {
         let used = world.smb_channels(host, server, SmbCategory::Default);
-        let shown = if run.flag(UNUSED.name) { pairs(world, host, server) } else { used.clone() };
-        all.extend(shown.into_iter().map(|pair| object(world, pair, used.contains(&pair))));
+        let shown = if run.flag(UNUSED.name) { adapter_pairs(world, host, server) } else { used.clone() };
+        all.extend(shown.into_iter().map(|pair| connection_object(world, pair, used.contains(&pair))));
     }
     run.emit_all(all);
     Ok(())
 }
 
-fn pairs(world: &World, from: HostId, to: HostId) -> Vec<(NicId, NicId)> {
+fn adapter_pairs(world: &World, from: HostId, to: HostId) -> Vec<(NicId, NicId)> {
     let of =
         |host| world.nics.ids_of(host).filter(|it| world.nics[*it].enabled && world.nics[*it].has_address());
     of(from)
@@ -71,7 +71,7 @@ fn pairs(world: &World, from: HostId, to: HostId) -> Vec<(NicId, NicId)> {
         .collect()
 }
 
-fn object(world: &World, (own, peer): (NicId, NicId), is_selected: bool) -> Object {
+fn connection_object(world: &World, (own, peer): (NicId, NicId), is_selected: bool) -> Object {
     Object::new("SmbMultichannelConnection")
         .with("ServerName", world.host_name(world.nics[peer].host).as_str())
         .with("Selected", is_selected)

@@ -25,7 +25,7 @@ pub(super) const SCOPE: Param = Param::new("ScopeName", Kind::Text, "Only the sh
     .at(1)
     .from_pipe(Pipe::Property);
 
-const fn access(name: &'static str) -> Param {
+const fn access_param(name: &'static str) -> Param {
     Param::new(
         name,
         Kind::List(&Kind::Text),
@@ -49,9 +49,9 @@ pub(super) const NEW: Cmdlet = Cmdlet {
         )
         .at(2)
         .list_in_windows(),
-        access("FullAccess"),
-        access("ChangeAccess"),
-        access("ReadAccess"),
+        access_param("FullAccess"),
+        access_param("ChangeAccess"),
+        access_param("ReadAccess"),
         Param::new(
             "ContinuouslyAvailable",
             Kind::Bool,
@@ -70,7 +70,7 @@ pub(super) const NEW: Cmdlet = Cmdlet {
         script: "Use-LabPreset classroom\nEnter-PSSession SEA-SVR1\nmkdir C:\\FSW | Out-Null\n(New-SmbShare FSW C:\\FSW -FullAccess Everyone).Path",
         output: "C:\\FSW",
     }],
-    run: Run::Now(|run| on_each_host(run, "CimSession", create)),
+    run: Run::Now(|run| on_each_host(run, "CimSession", create_share)),
     ..WINDOWS_CMDLET
 };
 
@@ -83,7 +83,7 @@ pub(super) const GET: Cmdlet = Cmdlet {
         script: "Use-LabPreset classroom\nEnter-PSSession SEA-SVR1\n(Get-SmbShare).Name",
         output: "ADMIN$\nC$\nIPC$",
     }],
-    run: Run::Now(|run| on_each_host(run, "CimSession", list)),
+    run: Run::Now(|run| on_each_host(run, "CimSession", list_shares)),
     ..WINDOWS_CMDLET
 };
 
@@ -98,7 +98,7 @@ pub(super) const REMOVE: Cmdlet = Cmdlet {
         script: "Use-LabPreset classroom\nEnter-PSSession SEA-SVR1\nmkdir C:\\FSW | Out-Null\nNew-SmbShare FSW C:\\FSW | Out-Null\nRemove-SmbShare FSW -Force\n(Get-SmbShare).Count",
         output: "3",
     }],
-    run: Run::Now(|run| on_each_host(run, "CimSession", remove)),
+    run: Run::Now(|run| on_each_host(run, "CimSession", remove_shares)),
     ..WINDOWS_CMDLET
 };
 
@@ -216,7 +216,7 @@ pub(crate) fn folder_on(world: &World, host: HostId, server: &Service, name: &st
         .or(drive.map(|letter| format!("{letter}:")))
 }
 
-fn create(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
+fn create_share(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     let share = new_share(run, host)?;
     let permissions = first_permissions(run, &share)?;
     let lacks_folder = !has_folder(run, host, share.path.as_str());
@@ -236,7 +236,7 @@ fn create(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
             "Omit -ContinuouslyAvailable.",
         );
     }
-    run.emit(object(run.world(), host, &share));
+    run.emit(share_object(run.world(), host, &share));
     Ok(())
 }
 
@@ -372,8 +372,8 @@ pub(super) fn selected(
     select_by_name(run, param, "share", &in_scope)
 }
 
-fn list(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
-    selected(run, host, "Name")?.iter().for_each(|share| run.emit(object(run.world(), host, share)));
+fn list_shares(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
+    selected(run, host, "Name")?.iter().for_each(|share| run.emit(share_object(run.world(), host, share)));
     // A script's report of all shares is short (facts: powershell §4).
     if run.value("Name").is_none() && run.world().cluster_of(host).is_some() {
         run.differs(
@@ -384,7 +384,7 @@ fn list(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     Ok(())
 }
 
-fn remove(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
+fn remove_shares(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     let mut all = selected(run, host, "Name")?;
     let is_own = |share: &Share| share.keeper == Keeper::Host(host);
     if is_exported_for_host(run)
@@ -403,7 +403,7 @@ fn remove(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     Ok(())
 }
 
-fn object(world: &World, host: HostId, share: &Share) -> Object {
+fn share_object(world: &World, host: HostId, share: &Share) -> Object {
     let scope = share.scope(world, host);
     let availability = match share.keeper {
         Keeper::ScaleOut(_) => "ScaleOut",

@@ -108,7 +108,7 @@ pub(crate) fn is_degraded(world: &World, lun: LunId) -> bool {
 
 /// `Clear-Disk`, if all the disks that it names are such drives. Returns whether they are.
 pub(crate) fn clear(run: &mut Invocation<'_>) -> Result<bool, ErrorRecord> {
-    let Some(drives) = named(run).filter(|all| !all.is_empty()) else { return Ok(false) };
+    let Some(drives) = named_drives(run).filter(|all| !all.is_empty()) else { return Ok(false) };
     for mut drive in drives {
         crate::cmdlet::windows::common::check_reachable(run.world(), drive.host)?;
         if drive.spec.contents == Contents::Partitions && !run.flag("RemoveData") {
@@ -126,7 +126,7 @@ pub(crate) fn clear(run: &mut Invocation<'_>) -> Result<bool, ErrorRecord> {
     Ok(true)
 }
 
-fn named(run: &Invocation<'_>) -> Option<Vec<Drive>> {
+fn named_drives(run: &Invocation<'_>) -> Option<Vec<Drive>> {
     let world = run.world();
     let find = |host, disk: &Value| numbered(world, host, crate::value::number::to_int(disk)?).cloned();
     if run.value("InputObject").is_some() {

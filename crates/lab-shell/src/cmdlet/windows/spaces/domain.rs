@@ -80,7 +80,7 @@ pub(super) const BEGIN_MAINTENANCE: Cmdlet = Cmdlet {
         script: "Use-LabPreset s2d\nGet-StorageScaleUnit N2 | Enable-StorageMaintenanceMode\n(Get-VirtualDisk Volume1).HealthStatus",
         output: "Warning",
     }],
-    run: Run::Now(|run| maintain(run, true)),
+    run: Run::Now(|run| set_maintenance_mode(run, true)),
     ..WINDOWS_CMDLET
 };
 
@@ -95,7 +95,7 @@ pub(super) const END_MAINTENANCE: Cmdlet = Cmdlet {
         script: "Use-LabPreset s2d\nGet-StorageScaleUnit N2 | Enable-StorageMaintenanceMode\nGet-StorageScaleUnit N2 | Disable-StorageMaintenanceMode\n(Get-StorageScaleUnit N2).OperationalStatus",
         output: "OK",
     }],
-    run: Run::Now(|run| maintain(run, false)),
+    run: Run::Now(|run| set_maintenance_mode(run, false)),
     ..WINDOWS_CMDLET
 };
 
@@ -105,7 +105,7 @@ fn list_scale_units(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     list(run, &SCALE_UNITS)
 }
 
-fn maintain(run: &mut Invocation<'_>, on: bool) -> Result<(), ErrorRecord> {
+fn set_maintenance_mode(run: &mut Invocation<'_>, on: bool) -> Result<(), ErrorRecord> {
     let (scope, things) = targets(run, &DOMAINS)?;
     scope.check_enabled()?;
     for thing in things {

@@ -63,7 +63,7 @@ pub(super) const GET: Cmdlet = Cmdlet {
         script: "Use-LabPreset s2d\nInvoke-LabFault DriveLost -Target WP0001\n(Get-PhysicalDisk -SerialNumber WP0001).OperationalStatus",
         output: "Lost Communication",
     }],
-    run: Run::Now(get),
+    run: Run::Now(get_drives),
     ..WINDOWS_CMDLET
 };
 
@@ -85,7 +85,7 @@ pub(super) const SET: Cmdlet = Cmdlet {
         script: "Use-LabPreset s2d\nGet-PhysicalDisk -SerialNumber WP0001 | Set-PhysicalDisk -Usage Retired\n(Get-PhysicalDisk -Usage Retired).SerialNumber",
         output: "WP0001",
     }],
-    run: Run::Now(set),
+    run: Run::Now(set_drives),
     ..WINDOWS_CMDLET
 };
 
@@ -99,7 +99,7 @@ pub(super) const ADD: Cmdlet = Cmdlet {
         script: "Use-LabPreset s2d\nAdd-LabDrive N1 -Media SSD -Size 2TB\nAdd-PhysicalDisk S2D* -PhysicalDisks (Get-PhysicalDisk -CanPool $true)\n@(Get-PhysicalDisk -CanPool $true).Count",
         output: "0",
     }],
-    run: Run::Now(add),
+    run: Run::Now(add_drives),
     ..WINDOWS_CMDLET
 };
 
@@ -113,7 +113,7 @@ pub(super) const REMOVE: Cmdlet = Cmdlet {
         script: "Use-LabPreset s2d\n$drive = Get-PhysicalDisk -SerialNumber WP0001\n$drive | Set-PhysicalDisk -Usage Retired\nAdd-LabDrive N1 -Media SSD -Size 2TB\nWait-Lab 4h\nRemove-PhysicalDisk S2D* -PhysicalDisks $drive\n(Get-PhysicalDisk -CanPool $true).SerialNumber",
         output: "WP0001",
     }],
-    run: Run::Now(remove),
+    run: Run::Now(remove_drives),
     ..WINDOWS_CMDLET
 };
 
@@ -132,7 +132,7 @@ pub(super) const RESET: Cmdlet = Cmdlet {
     ..WINDOWS_CMDLET
 };
 
-fn get(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn get_drives(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let world = run.world();
     let has_drives = world.spaces().is_some() || world.luns.ids().any(|lun| world.is_local_drive(lun));
     let is_of_array = |lun| !world.is_local_drive(lun) && world.virtual_disk(lun).is_none();
@@ -149,7 +149,7 @@ fn get(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     list(run, &DRIVES)
 }
 
-fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn set_drives(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let (scope, things) = targets(run, &DRIVES)?;
     let is_plain =
         |it: &Thing| matches!(it, Thing::OtherDisk(at) if scope.is_candidate(&scope.other_disks[*at]));
@@ -184,12 +184,12 @@ fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     Ok(())
 }
 
-fn add(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn add_drives(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let scope = named_pool(run)?;
     order(run, scope.pool()?.name.as_str(), Order::Claim(given_drives(run, &scope)?)).map(drop)
 }
 
-fn remove(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn remove_drives(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let scope = named_pool(run)?;
     for id in given_drives(run, &scope)? {
         order(run, &id.serial_number(), Order::RemoveDrive(id))?;
@@ -283,7 +283,7 @@ pub(super) fn object(scope: &Scope, drive: &Drive) -> Object {
         .with("SlotNumber", drive.slot)
         .with("PhysicalLocation", location(scope, drive))
         .with_hidden("Type", "PhysicalDisk");
-    viewed(scope, object)
+    with_view(scope, object)
 }
 
 pub(super) fn location(scope: &Scope, drive: &Drive) -> String {
@@ -312,10 +312,10 @@ pub(super) fn other(scope: &Scope, at: usize) -> Object {
     let can_pool = plain.as_ref().is_some_and(|it| it.contents == Contents::Empty && it.size >= SMALLEST);
     let reason = (serial.is_none() || plain.is_some() && !can_pool).then_some("Insufficient Capacity");
     let disk = disk.with("SerialNumber", serial).with("CanPool", can_pool).with("CannotPoolReason", reason);
-    if scope.spaces.drives.is_empty() { disk } else { viewed(scope, disk) }
+    if scope.spaces.drives.is_empty() { disk } else { with_view(scope, disk) }
 }
 
-fn viewed(scope: &Scope, disk: Object) -> Object {
+fn with_view(scope: &Scope, disk: Object) -> Object {
     // The first column got its present title together with the repair speeds.
     disk.viewed(match (Rules::of(scope.version()).repair_speed, scope.has_newer_tools()) {
         (true, _) => &views::DRIVE,

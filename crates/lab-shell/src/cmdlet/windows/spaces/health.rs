@@ -56,7 +56,7 @@ fn get(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             run.cmdlet.name,
             "Use Get-StorageSubSystem Cluster* | Debug-StorageSubSystem.",
         )?;
-        if !emit(run, &scope)? {
+        if !emit_faults(run, &scope)? {
             // Facts: s2d C8.
             run.warn("There aren't any faults right now.".to_owned());
         }
@@ -66,11 +66,11 @@ fn get(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 
 fn debug(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let (scope, things) = targets(run, &SUBSYSTEMS)?;
-    if things.contains(&Thing::ClusterSubsystem) { emit(run, &scope).map(drop) } else { Ok(()) }
+    if things.contains(&Thing::ClusterSubsystem) { emit_faults(run, &scope).map(drop) } else { Ok(()) }
 }
 
 /// Returns whether there are faults.
-fn emit(run: &mut Invocation<'_>, scope: &Scope) -> Result<bool, ErrorRecord> {
+fn emit_faults(run: &mut Invocation<'_>, scope: &Scope) -> Result<bool, ErrorRecord> {
     scope.check_enabled()?;
     let mut all = faults(scope);
     // Assumed: these leave the health of the storage subsystem as it is.

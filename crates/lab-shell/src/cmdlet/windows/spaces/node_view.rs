@@ -31,13 +31,16 @@ pub(super) const GET: Cmdlet = Cmdlet {
 
 fn list(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     for scope in Scope::all(run)? {
-        let nodes = chosen(run, &scope, "StorageNode", &NODES)?;
-        for drive in chosen(run, &scope, "PhysicalDisk", &DRIVES)? {
-            let Some(holder) = holder(run, &scope, drive) else { continue };
+        let nodes = given_or_all(run, &scope, "StorageNode", &NODES)?;
+        for drive in given_or_all(run, &scope, "PhysicalDisk", &DRIVES)? {
+            let Some(holder) = connected_node(run, &scope, drive) else { continue };
             for host in scope.hosts() {
                 if nodes.contains(&Thing::Node(host)) && drive.is_related(&scope, Thing::Node(host)) {
                     run.charge(1)?;
-                    run.emit(view(run, &scope, drive, host).with("IsPhysicallyConnected", host == holder));
+                    run.emit(
+                        node_view_object(run, &scope, drive, host)
+                            .with("IsPhysicallyConnected", host == holder),
+                    );
                 }
             }
         }
@@ -45,12 +48,17 @@ fn list(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     Ok(())
 }
 
-fn chosen(run: &Invocation<'_>, scope: &Scope, param: &str, noun: &Noun) -> Result<Vec<Thing>, ErrorRecord> {
+fn given_or_all(
+    run: &Invocation<'_>,
+    scope: &Scope,
+    param: &str,
+    noun: &Noun,
+) -> Result<Vec<Thing>, ErrorRecord> {
     if is_given(run, param) { given_of(run, scope, param, noun) } else { Ok((noun.all)(scope)) }
 }
 
 /// The node that holds a drive. Reports a gap where Windows may list other nodes than the lab does.
-fn holder(run: &mut Invocation<'_>, scope: &Scope, drive: Thing) -> Option<HostId> {
+fn connected_node(run: &mut Invocation<'_>, scope: &Scope, drive: Thing) -> Option<HostId> {
     let (host, is_known) = match drive {
         Thing::Drive(id) => {
             let drive = scope.spaces.drive(id);
@@ -73,7 +81,7 @@ fn holder(run: &mut Invocation<'_>, scope: &Scope, drive: Thing) -> Option<HostI
     Some(host)
 }
 
-fn view(run: &Invocation<'_>, scope: &Scope, drive: Thing, host: HostId) -> Object {
+fn node_view_object(run: &Invocation<'_>, scope: &Scope, drive: Thing, host: HostId) -> Object {
     let (disk, node) = (shown(run, scope, drive), scope.world.host_name(host));
     let provider = scope.cluster_name().unwrap_or(node.as_str());
     let id = format!(

@@ -80,7 +80,7 @@ pub(super) const NEW: Cmdlet = Cmdlet {
         script: "Use-LabPreset s2d -Bare\nAdd-LabDrive 'N1', 'N2', 'N3' -Media SSD -Size 1TB -Count 4\nEnable-ClusterS2D -Autoconfig $false -CacheState Disabled | Out-Null\n(New-StoragePool Cluster* -FriendlyName Pool1 -PhysicalDisks (Get-PhysicalDisk -CanPool $true)).Size / 1tb",
         output: "12",
     }],
-    run: Run::Now(create),
+    run: Run::Now(create_pool),
     ..WINDOWS_CMDLET
 };
 
@@ -104,7 +104,7 @@ pub(super) const SET: Cmdlet = Cmdlet {
         script: "Use-LabPreset s2d\nSet-StoragePool S2D* -IsReadOnly $true\n(Get-StoragePool S2D*).ReadOnlyReason",
         output: "Policy",
     }],
-    run: Run::Now(set),
+    run: Run::Now(set_pool),
     ..WINDOWS_CMDLET
 };
 
@@ -132,7 +132,7 @@ pub(super) const UPDATE: Cmdlet = Cmdlet {
         script: "Use-LabPreset s2d\nUpdate-StoragePool S2D* -Confirm:$false; $?",
         output: "True",
     }],
-    run: Run::Now(update),
+    run: Run::Now(update_pool),
     ..WINDOWS_CMDLET
 };
 
@@ -146,11 +146,11 @@ pub(super) const REMOVE: Cmdlet = Cmdlet {
         script: "Use-LabPreset s2d -Bare\nAdd-LabDrive 'N1', 'N2', 'N3' -Media SSD -Count 4\nEnable-ClusterS2D -CacheState Disabled | Out-Null\nGet-VirtualDisk | Remove-VirtualDisk\nRemove-StoragePool S2D*\n(Get-StoragePool).FriendlyName",
         output: "Primordial\nPrimordial",
     }],
-    run: Run::Now(|run| change(run, Order::RemovePool).map(drop)),
+    run: Run::Now(|run| change_pool(run, Order::RemovePool).map(drop)),
     ..WINDOWS_CMDLET
 };
 
-fn create(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn create_pool(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     Scope::one(run)?.check_enabled().map_err(|_| {
         not_modelled(
             "The lab has pools only with Storage Spaces Direct.",
@@ -171,7 +171,7 @@ fn check_defaults(run: &Invocation<'_>) -> Result<(), ErrorRecord> {
     check_fixed(run, RESILIENCY.name, "Mirror", "Pass -ResiliencySettingName to New-Volume.")
 }
 
-fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn set_pool(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     check_defaults(run)?;
     let own = Scope::one(run)?.fault_domain_type();
     check_fixed(
@@ -181,13 +181,13 @@ fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         "Racks are used only if they are defined before you run Enable-ClusterS2D.",
     )?;
     match run.truth("IsReadOnly") {
-        Some(is_on) => change(run, Order::Set(Setting::ReadOnly, is_on.into())).map(drop),
+        Some(is_on) => change_pool(run, Order::Set(Setting::ReadOnly, is_on.into())).map(drop),
         None => targets(run, &REAL_POOLS).map(drop),
     }
 }
 
 async fn optimize(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    if change(run, Order::Optimize)? && run.waits() {
+    if change_pool(run, Order::Optimize)? && run.waits() {
         // The job begins with a timer, not with the order.
         let soon = run.session().now() + lab_kernel::SimDuration::from_secs(1);
         run.advance_to(soon).await?;
@@ -197,10 +197,10 @@ async fn optimize(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 }
 
 /// Facts: upgrade §5.
-fn update(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn update_pool(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let (scope, found) = targets(run, &REAL_POOLS)?;
     if scope.spaces.is_pool_outdated() {
-        return change(run, Order::UpdatePool).map(drop);
+        return change_pool(run, Order::UpdatePool).map(drop);
     }
     let world = &scope.world;
     let is_newer = |host| world.database().is_some_and(|it| world.hosts[host].version != it.version);
@@ -215,7 +215,7 @@ fn update(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     Ok(())
 }
 
-fn change(run: &mut Invocation<'_>, change: Order) -> Result<bool, ErrorRecord> {
+fn change_pool(run: &mut Invocation<'_>, change: Order) -> Result<bool, ErrorRecord> {
     let (scope, found) = targets(run, &REAL_POOLS)?;
     Ok(!found.is_empty() && order(run, scope.pool()?.name.as_str(), change)?)
 }
@@ -244,7 +244,7 @@ pub(super) fn primordial(scope: &Scope) -> Object {
         return pool;
     }
     let pooled = scope.drives().filter(|it| it.is_pooled()).map(|it| it.spec.size.0).sum();
-    sized(scope, pool, scope.drives().map(|it| it.spec.size.0).sum(), pooled)
+    with_sizes(scope, pool, scope.drives().map(|it| it.spec.size.0).sum(), pooled)
 }
 
 pub(super) fn host_primordial_id(scope: &Scope) -> String {
@@ -272,10 +272,10 @@ pub(super) fn object(scope: &Scope) -> Object {
         .with(RESILIENCY.name, "Mirror");
     // A retired drive counts until it is removed.
     let size = scope.drives().filter(|it| it.usage == Usage::Capacity).map(|it| it.spec.size.0).sum();
-    sized(scope, pool, size, scope.spaces.capacity().allocated.0)
+    with_sizes(scope, pool, size, scope.spaces.capacity().allocated.0)
 }
 
-fn sized(scope: &Scope, pool: Object, size: u64, allocated: u64) -> Object {
+fn with_sizes(scope: &Scope, pool: Object, size: u64, allocated: u64) -> Object {
     let pool = pool.with("Size", size).with("AllocatedSize", allocated);
     if scope.has_newer_tools() { pool.viewed(&views::POOL) } else { pool }
 }

@@ -78,7 +78,7 @@ pub(super) fn list(run: &mut Invocation<'_>, noun: &Noun) -> Result<(), ErrorRec
         }
         let mut things = (noun.all)(&scope);
         if has_owner && !things.is_empty() {
-            let owners = given(run, &scope, "InputObject")?;
+            let owners = given_objects(run, &scope, "InputObject")?;
             if owners.contains(&Thing::HostPrimordial) && noun.what == super::drive::DRIVES.what {
                 run.gap(
                     "The lab does not know which drives Windows lists in each of a node's primordial pools.",
@@ -98,8 +98,8 @@ pub(super) fn list(run: &mut Invocation<'_>, noun: &Noun) -> Result<(), ErrorRec
         }
         // A name is not unknown just because it belongs to another of the piped objects.
         let known = if has_owner && has_key(run) { (noun.all)(&scope) } else { things.clone() };
-        for (thing, object) in named(run, &scope, noun, &known)? {
-            if things.contains(&thing) && FILTERS.iter().all(|param| fits(run, param, &object)) {
+        for (thing, object) in filter_by_name(run, &scope, noun, &known)? {
+            if things.contains(&thing) && FILTERS.iter().all(|param| matches_filter(run, param, &object)) {
                 if thing == Thing::ClusterSubsystem && super::health::overall(&scope) != Health::Healthy {
                     super::health::warn_of_lag(run);
                 }
@@ -122,7 +122,7 @@ pub(super) fn is_listed_by_default(scope: &Scope, thing: Thing) -> bool {
 }
 
 /// `-Usage AutoSelect` finds `Auto-Select`.
-fn fits(run: &Invocation<'_>, param: &str, object: &Value) -> bool {
+fn matches_filter(run: &Invocation<'_>, param: &str, object: &Value) -> bool {
     let actual = || object.member(param).to_string().replace('-', "");
     !is_given(run, param) || run.texts(param).iter().any(|wanted| same_name(wanted, &actual()))
 }
@@ -138,11 +138,11 @@ pub(super) fn targets(run: &mut Invocation<'_>, noun: &Noun) -> Result<(Scope, V
         let fact = format!("No {} was specified.", noun.what);
         return Err(invalid_argument("NothingNamed", &fact, "Specify its name, or pipe it in."));
     };
-    let found = named(run, &scope, noun, &things)?;
+    let found = filter_by_name(run, &scope, noun, &things)?;
     Ok((scope, found.into_iter().map(|it| it.0).collect()))
 }
 
-fn given(run: &Invocation<'_>, scope: &Scope, param: &str) -> Result<Vec<Thing>, ErrorRecord> {
+fn given_objects(run: &Invocation<'_>, scope: &Scope, param: &str) -> Result<Vec<Thing>, ErrorRecord> {
     let thing = |value: &Value| {
         Thing::of(scope, value).ok_or_else(|| {
             let fact =
@@ -160,7 +160,7 @@ pub(super) fn given_of(
     param: &str,
     noun: &Noun,
 ) -> Result<Vec<Thing>, ErrorRecord> {
-    let (things, all) = (given(run, scope, param)?, (noun.all)(scope));
+    let (things, all) = (given_objects(run, scope, param)?, (noun.all)(scope));
     if things.is_empty() || things.iter().any(|it| !all.contains(it)) {
         let found = if things.is_empty() { "nothing" } else { "something else" };
         let fact = format!("-{param} takes a {}, but was given {found}.", noun.what);
@@ -169,7 +169,7 @@ pub(super) fn given_of(
     Ok(things)
 }
 
-fn named(
+fn filter_by_name(
     run: &mut Invocation<'_>,
     scope: &Scope,
     noun: &Noun,

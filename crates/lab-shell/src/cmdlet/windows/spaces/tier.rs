@@ -16,7 +16,7 @@ use crate::cmdlet::windows::edit::invalid_argument;
 use crate::mirror::spaces::{is_tiered, resiliency_words, tier_name};
 
 const TIERS: Noun =
-    Noun { what: "storage tier", all: |scope| named(scope).into_iter().map(|it| it.1).collect() };
+    Noun { what: "storage tier", all: |scope| tiers_by_name(scope).into_iter().map(|it| it.1).collect() };
 pub(super) const TEMPLATES: Noun =
     Noun { what: "tier template", all: |scope| (0..templates(scope).len()).map(Thing::Template).collect() };
 
@@ -178,7 +178,7 @@ pub(super) fn templates_among<'s>(scope: &'s Scope, things: &[Thing]) -> Vec<&'s
         .collect()
 }
 
-fn named(scope: &Scope) -> Vec<(String, Thing)> {
+fn tiers_by_name(scope: &Scope) -> Vec<(String, Thing)> {
     let mut all: Vec<_> =
         templates(scope).iter().zip(0..).map(|(it, at)| (it.name.to_string(), Thing::Template(at))).collect();
     for (at, volume) in scope.spaces.volumes.iter().enumerate().filter(|it| is_tiered(it.1)) {
@@ -188,23 +188,26 @@ fn named(scope: &Scope) -> Vec<(String, Thing)> {
 }
 
 pub(super) fn find(scope: &Scope, name: &str) -> Option<Thing> {
-    named(scope).into_iter().find(|it| it.0 == name).map(|it| it.1)
+    tiers_by_name(scope).into_iter().find(|it| it.0 == name).map(|it| it.1)
 }
 
 pub(super) fn template(scope: &Scope, at: usize) -> Object {
     let Template { name, resiliency, media, columns } = &templates(scope)[at];
-    with_sizes(described(scope, name.as_str(), "Unknown", (*resiliency, *media), columns.map(u64::from)), &[])
+    with_sizes(
+        tier_object(scope, name.as_str(), "Unknown", (*resiliency, *media), columns.map(u64::from)),
+        &[],
+    )
 }
 
 pub(super) fn object(scope: &Scope, volume: &Volume, at: usize) -> Object {
     let (tier, class) =
         (&volume.tiers[at], if at + 1 < volume.tiers.len() { "Performance" } else { "Capacity" });
     let object =
-        described(scope, &tier_name(volume, at), class, (tier.resiliency, tier.media), Some(columns(tier)));
+        tier_object(scope, &tier_name(volume, at), class, (tier.resiliency, tier.media), Some(columns(tier)));
     with_sizes(object, &volume.tiers[at..=at])
 }
 
-fn described(
+fn tier_object(
     scope: &Scope,
     name: &str,
     class: &str,

@@ -106,7 +106,7 @@ pub(super) const REMOVE: Cmdlet = Cmdlet {
     ..WINDOWS_CMDLET
 };
 
-fn chosen(run: &mut Invocation<'_>) -> Result<Vec<Volume>, ErrorRecord> {
+fn selected_volumes(run: &mut Invocation<'_>) -> Result<Vec<Volume>, ErrorRecord> {
     let (scope, things) = targets(run, &VOLUMES)?;
     Ok(scope
         .spaces
@@ -119,7 +119,7 @@ fn chosen(run: &mut Invocation<'_>) -> Result<Vec<Volume>, ErrorRecord> {
 }
 
 async fn repair(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    for Volume { name, .. } in chosen(run)? {
+    for Volume { name, .. } in selected_volumes(run)? {
         if !run.should_process(name.as_str()) {
             continue;
         }
@@ -150,7 +150,7 @@ async fn repair(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 }
 
 fn resize(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    for volume in chosen(run)? {
+    for volume in selected_volumes(run)? {
         if is_tiered(&volume) {
             let fact = format!("{} is made of tiers.", volume.name);
             return Err(invalid_argument("HasTiers", &fact, "Enlarge one of them with Resize-StorageTier."));
@@ -167,7 +167,7 @@ pub(super) fn grow(run: &mut Invocation<'_>, volume: &Volume, tier: usize) -> Re
 }
 
 async fn remove(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    for Volume { name, .. } in chosen(run)? {
+    for Volume { name, .. } in selected_volumes(run)? {
         let lun = run.world().lun_of_virtual_disk(&name);
         let ordered = order(run, name.as_str(), Order::RemoveVolume(name.clone()));
         if ordered.map_err(|error| mark_in_use(error, name.as_str()))? {

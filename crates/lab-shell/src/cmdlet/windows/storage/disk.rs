@@ -49,12 +49,12 @@ fn get_disk(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         return on_each_host(run, "CimSession", |run, host| {
             check_reachable(run.world(), host)?;
             report_omitted_system_disk(run, host, system_disk::object(run.world(), host));
-            list(run, host, &wanted)
+            list_disks(run, host, &wanted)
         });
     }
     for given in run.items("VirtualDisk") {
         if let Some((host, number)) = spaces::of_object(run, &given)? {
-            list(run, host, &[number.into()])?;
+            list_disks(run, host, &[number.into()])?;
         }
     }
     Ok(())
@@ -73,7 +73,7 @@ pub(super) fn report_omitted_system_disk(run: &mut Invocation<'_>, host: HostId,
     }
 }
 
-fn list(run: &mut Invocation<'_>, host: HostId, wanted: &[i64]) -> Result<(), ErrorRecord> {
+fn list_disks(run: &mut Invocation<'_>, host: HostId, wanted: &[i64]) -> Result<(), ErrorRecord> {
     check_reachable(run.world(), host)?;
     if run.world().vm_of(host).is_some_and(|vm| run.world().vm_drives(vm).len() > 1) {
         run.gap(
@@ -238,7 +238,7 @@ pub(super) const SET_DISK: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Witness None -Era 2012R2 -Seed 1\nNew-LabLun ARRAY1 -Name Data -Size 10GB | Out-Null\nGrant-LabLun Data -To N1\nEnter-PSSession N1\nUpdate-HostStorageCache\nSet-Disk 2 -IsOffline $false\n(Get-Disk 2).OperationalStatus",
         output: "Online",
     }],
-    run: Run::Now(|run| on_each_disk(run, "Number", set, set_own)),
+    run: Run::Now(|run| on_each_disk(run, "Number", set_disk, set_own)),
     ..WINDOWS_CMDLET
 };
 
@@ -250,7 +250,7 @@ fn set_own(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     check_disks_exist(run.world(), host, &[])
 }
 
-fn set(run: &mut Invocation<'_>, host: HostId, disk: u32) -> Result<(), ErrorRecord> {
+fn set_disk(run: &mut Invocation<'_>, host: HostId, disk: u32) -> Result<(), ErrorRecord> {
     // The script that clears drives for a pool switches both settings off, and on again. The pool ignores them.
     if crate::cmdlet::windows::spaces::disk::numbered(run.world(), host, disk.into()).is_some() {
         if run.flag("IsOffline") || run.flag("IsReadOnly") {

@@ -73,7 +73,7 @@ fn candidates(run: &mut Invocation<'_>) -> Result<Vec<Object>, ErrorRecord> {
         let is_meant = |it: &Object| disk_number(it).is_none_or(|disk| belongs_to_input(run, host, disk));
         match run.text("FilePath") {
             Some(path) => found.push(volume_under(world, host, path)?),
-            None => found.extend(listed(world, host, volume_or_raw).into_iter().filter(is_meant)),
+            None => found.extend(host_volumes(world, host, volume_or_raw).into_iter().filter(is_meant)),
         }
     }
     Ok(found)
@@ -123,10 +123,14 @@ fn volume_under(world: &World, host: HostId, path: &str) -> Result<Object, Error
 
 /// The volumes of a machine, its system drive first.
 pub(super) fn volumes(world: &World, host: HostId) -> Vec<Object> {
-    listed(world, host, volume_object)
+    host_volumes(world, host, volume_object)
 }
 
-fn listed(world: &World, host: HostId, volume: fn(&World, HostId, u32) -> Option<Object>) -> Vec<Object> {
+fn host_volumes(
+    world: &World,
+    host: HostId,
+    volume: fn(&World, HostId, u32) -> Option<Object>,
+) -> Vec<Object> {
     let shared = world.hosts[host].disks.keys().filter_map(|disk| volume(world, host, *disk));
     [system_volume(world, host)].into_iter().chain(shared).collect()
 }

@@ -95,7 +95,7 @@ pub(super) const NEW: Cmdlet = Cmdlet {
             if new_volume::is_asked(run) {
                 new_volume::create(run).await
             } else {
-                change(run, &["DiskNumber"], create, FULL)
+                change_disks(run, &["DiskNumber"], create_volume, FULL)
             }
         })
     }),
@@ -113,7 +113,7 @@ pub(super) const SET: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022\nEnter-PSSession N1\nNew-LabLun ARRAY1 -Name Data -Size 10GB | Out-Null\nGrant-LabLun Data -To N1\nUpdate-HostStorageCache\nNew-Volume -DiskNumber 3 -FriendlyName Data -DriveLetter R | Out-Null\nSet-Volume -DriveLetter R -NewFileSystemLabel Logs\n(Get-Volume R).FileSystemLabel",
         output: "Logs",
     }],
-    run: Run::Now(|run| change(run, BY_VOLUME, relabel, NOT_MODELLED)),
+    run: Run::Now(|run| change_disks(run, BY_VOLUME, relabel, NOT_MODELLED)),
     ..WINDOWS_CMDLET
 };
 
@@ -141,7 +141,7 @@ pub(super) const REMOVE_PARTITION: Cmdlet = Cmdlet {
         output: "0",
     }],
     run: Run::Now(|run| {
-        change(
+        change_disks(
             run,
             BY_PARTITION,
             |run, host, disk| edit_host(run, host, HostEdit::Wipe(disk, false)),
@@ -161,7 +161,7 @@ pub(super) const RESIZE_PARTITION: Cmdlet = Cmdlet {
         script: "Use-LabPreset classroom\nEnter-PSSession SEA-SVR1\nInitialize-Disk 1\nNew-Partition 1 -Size 5GB -DriveLetter E | Out-Null\nResize-Partition -DriveLetter E -Size 8GB\n(Get-Partition -DriveLetter E).Size",
         output: "8589934592",
     }],
-    run: Run::Now(|run| change(run, BY_PARTITION, resize, NOT_MODELLED)),
+    run: Run::Now(|run| change_disks(run, BY_PARTITION, resize, NOT_MODELLED)),
     ..WINDOWS_CMDLET
 };
 
@@ -174,7 +174,7 @@ pub(super) const PARTITION_SIZES: Cmdlet = Cmdlet {
         script: "Use-LabPreset classroom\nEnter-PSSession SEA-SVR1\nInitialize-Disk 1\nNew-Partition 1 -Size 5GB -DriveLetter E | Out-Null\n(Get-PartitionSupportedSize -DriveLetter E).SizeMax",
         output: "136365211648",
     }],
-    run: Run::Now(|run| change(run, BY_PARTITION, show_sizes, NOT_MODELLED)),
+    run: Run::Now(|run| change_disks(run, BY_PARTITION, show_sizes, NOT_MODELLED)),
     ..WINDOWS_CMDLET
 };
 
@@ -188,9 +188,9 @@ pub(super) const CLEAR_DISK: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022\nEnter-PSSession N1\nNew-LabLun ARRAY1 -Name Data -Size 10GB | Out-Null\nGrant-LabLun Data -To N1\nUpdate-HostStorageCache\nNew-Volume -DiskNumber 3 -FriendlyName Data -DriveLetter R | Out-Null\nClear-Disk 3 -RemoveData\n(Get-Disk 3).PartitionStyle",
         output: "RAW",
     }],
-    run: Run::Now(
-        |run| if disk::clear(run)? { Ok(()) } else { change(run, &["DiskNumber"], clear, CRITICAL) },
-    ),
+    run: Run::Now(|run| {
+        if disk::clear(run)? { Ok(()) } else { change_disks(run, &["DiskNumber"], clear_disk, CRITICAL) }
+    }),
     ..WINDOWS_CMDLET
 };
 
@@ -280,7 +280,7 @@ pub(super) fn explain_dvd_letter_conflict(world: &World, host: HostId, error: Er
 }
 
 /// The disks that match all of the parameters `by` that were given.
-fn selected(run: &mut Invocation<'_>, by: &[&str]) -> Result<Vec<(HostId, u32)>, ErrorRecord> {
+fn selected_disks(run: &mut Invocation<'_>, by: &[&str]) -> Result<Vec<(HostId, u32)>, ErrorRecord> {
     let mut disks = given_disks(run)?;
     if run.value("InputObject").is_none() {
         let is_named =
@@ -293,13 +293,13 @@ fn selected(run: &mut Invocation<'_>, by: &[&str]) -> Result<Vec<(HostId, u32)>,
     }
     for param in by {
         if run.value(param).is_some() {
-            disks = matching(run, param, &disks)?;
+            disks = matching_disks(run, param, &disks)?;
         }
     }
     Ok(disks)
 }
 
-fn matching(
+fn matching_disks(
     run: &mut Invocation<'_>,
     param: &str,
     disks: &[(HostId, u32)],
@@ -384,7 +384,7 @@ fn report_omitted_reserved_partition(run: &mut Invocation<'_>, host: HostId, dis
 }
 
 fn list_partitions(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    let found = selected(run, BY_PARTITION)?;
+    let found = selected_disks(run, BY_PARTITION)?;
     if let Some(host) = found.first().map(|it| it.0).or(run.entered()).filter(|_| !run.is_piped()) {
         let [.., windows] = system_disk::partitions(run.world(), host);
         super::disk::report_omitted_system_disk(run, host, windows);
@@ -418,7 +418,12 @@ fn is_explicitly_requested(run: &Invocation<'_>, partition: &Value) -> bool {
         && (given.is_empty() || given.iter().filter(|it| !it.member("DiskNumber").is_true()).any(holds_it))
 }
 
-fn change(run: &mut Invocation<'_>, by: &[&str], act: DiskAction, own: Answer) -> Result<(), ErrorRecord> {
+fn change_disks(
+    run: &mut Invocation<'_>,
+    by: &[&str],
+    act: DiskAction,
+    own: Answer,
+) -> Result<(), ErrorRecord> {
     let names_one = |param: &&str| *param != "PartitionNumber" && !run.items(param).is_empty();
     if run.value("InputObject").is_none() && !by.iter().any(names_one) {
         return Err(invalid_argument(
@@ -427,10 +432,10 @@ fn change(run: &mut Invocation<'_>, by: &[&str], act: DiskAction, own: Answer) -
             &format!("Give -{}.", by[0]),
         ));
     }
-    selected(run, by)?.into_iter().try_for_each(|disk| on_disk(run, disk, act, own))
+    selected_disks(run, by)?.into_iter().try_for_each(|disk| on_disk(run, disk, act, own))
 }
 
-fn create(run: &mut Invocation<'_>, host: HostId, disk: u32) -> Result<(), ErrorRecord> {
+fn create_volume(run: &mut Invocation<'_>, host: HostId, disk: u32) -> Result<(), ErrorRecord> {
     let letter = run.text("DriveLetter").map(drive_letter).transpose()?;
     report_shared_letter(run, host, letter);
     let format = format_command(run, host, disk, run.word("FriendlyName").into(), false)?;
@@ -476,7 +481,7 @@ fn relabel(run: &mut Invocation<'_>, host: HostId, disk: u32) -> Result<(), Erro
     edit_host(run, host, HostEdit::Label(disk, run.word("NewFileSystemLabel").into()))
 }
 
-fn clear(run: &mut Invocation<'_>, host: HostId, disk: u32) -> Result<(), ErrorRecord> {
+fn clear_disk(run: &mut Invocation<'_>, host: HostId, disk: u32) -> Result<(), ErrorRecord> {
     if lun_of(run.world(), host, disk).partitions() > 0 && !run.flag("RemoveData") {
         return Err(invalid_argument(
             "DiskHasData",

@@ -101,7 +101,7 @@ pub(crate) fn partitions(session: &Session, host: HostId) -> Sources {
 /// The volumes of a machine, each with where it is mounted.
 pub(crate) fn mounted_volumes(session: &Session, host: HostId) -> Sources {
     let world = session.world();
-    Ok(volumes(world, host).into_iter().map(|volume| mounted(world, host, volume)).collect())
+    Ok(volumes(world, host).into_iter().map(|volume| with_mount_point(world, host, volume)).collect())
 }
 
 /// The volumes that have a drive letter.
@@ -114,12 +114,13 @@ pub(crate) fn drives(session: &Session, host: HostId) -> Sources {
 /// A LUN as a machine sees it: the disk, and its volume if that is online there.
 pub(crate) fn disk_and_volume(world: &World, host: HostId, lun: LunId) -> Option<(Object, Option<Object>)> {
     let number = world.disk_number(host, lun)?;
-    let volume = volume_object(world, host, number)
-        .map(|volume| mounted(world, host, volume).with("PartitionNumber", data_partition(&world.luns[lun])));
+    let volume = volume_object(world, host, number).map(|volume| {
+        with_mount_point(world, host, volume).with("PartitionNumber", data_partition(&world.luns[lun]))
+    });
     Some((disk_object(world, host, number, &world.hosts[host].disks[&number]), volume))
 }
 
-fn mounted(world: &World, host: HostId, volume: Object) -> Object {
+fn with_mount_point(world: &World, host: HostId, volume: Object) -> Object {
     let at = mount_point(world, host, &volume);
     let drive = at.strip_suffix('\\').filter(|drive| drive.len() == 2);
     let is_system = drive.is_some_and(|drive| drive.starts_with(world.hosts[host].system_drive));

@@ -55,7 +55,7 @@ impl Condition {
         let whole =
             if text.trim_start().starts_with('(') { text.to_owned() } else { ["(", text, ")"].concat() };
         let mut rest = whole.as_str();
-        ldap(&mut rest, 0).filter(|_| rest.trim().is_empty())
+        parse_ldap_filter(&mut rest, 0).filter(|_| rest.trim().is_empty())
     }
 
     pub(super) fn one_of(field: &str, values: Vec<Value>) -> Condition {
@@ -207,7 +207,7 @@ impl<'a> Reader<'a> {
 }
 
 /// Reads one bracket of an LDAP filter.
-fn ldap(rest: &mut &str, depth: u32) -> Option<Condition> {
+fn parse_ldap_filter(rest: &mut &str, depth: u32) -> Option<Condition> {
     let text = rest.trim_start().strip_prefix('(').filter(|_| depth <= MAX_DEPTH)?;
     let Some(inner) = text.strip_prefix(['&', '|', '!']) else {
         let (item, after) = text.split_once(')')?;
@@ -218,7 +218,7 @@ fn ldap(rest: &mut &str, depth: u32) -> Option<Condition> {
     let mut parts = Vec::new();
     *rest = inner;
     while rest.trim_start().starts_with('(') {
-        parts.push(ldap(rest, depth + 1)?);
+        parts.push(parse_ldap_filter(rest, depth + 1)?);
     }
     *rest = rest.trim_start().strip_prefix(')')?;
     Some(match &text[..1] {

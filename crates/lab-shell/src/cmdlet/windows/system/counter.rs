@@ -66,7 +66,7 @@ impl Counter {
         // Saved scripts may ask any machine for the number of its processors.
         let needs_role = self.set.starts_with("Hyper-V") && self.set != "Hyper-V Hypervisor";
         if needs_role && !world.hosts[host].features.contains(&Feature::HyperV) {
-            return Err(lacks("the counters of Hyper-V on a machine without that role"));
+            return Err(unknown_counter_error("the counters of Hyper-V on a machine without that role"));
         }
         Ok((self.read)(world, host))
     }
@@ -128,7 +128,7 @@ pub(super) const GET: Cmdlet = Cmdlet {
 async fn get(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let paths = run.texts("Counter");
     if paths.is_empty() {
-        return Err(lacks("the default counters"));
+        return Err(unknown_counter_error("the default counters"));
     }
     let interval =
         SimDuration::from_secs(run.int("SampleInterval").unwrap_or(1).min(i32::MAX.into()).cast_unsigned());
@@ -143,7 +143,10 @@ async fn get(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 }
 
 /// The machines that a path means, and the rest of it.
-fn machines<'a>(run: &mut Invocation<'_>, path: &'a str) -> Result<(Vec<HostId>, &'a str), ErrorRecord> {
+fn split_computers<'a>(
+    run: &mut Invocation<'_>,
+    path: &'a str,
+) -> Result<(Vec<HostId>, &'a str), ErrorRecord> {
     Ok(match path.strip_prefix(r"\\").and_then(|rest| rest.split_once('\\')) {
         Some((machine, rest)) => (vec![computer(run.world(), run.entered(), machine)?], rest),
         None => (known_hosts(run, "ComputerName")?, path),
@@ -154,7 +157,8 @@ fn machines<'a>(run: &mut Invocation<'_>, path: &'a str) -> Result<(Vec<HostId>,
 fn emit_set(run: &mut Invocation<'_>, paths: &[String]) -> bool {
     let (now, mut samples) = (date(run.session().now()), Vec::new());
     for path in paths {
-        let (hosts, path) = machines(run, path).map_err(|error| run.write_error(error)).unwrap_or_default();
+        let (hosts, path) =
+            split_computers(run, path).map_err(|error| run.write_error(error)).unwrap_or_default();
         for host in hosts {
             samples
                 .extend(sample(run, host, path).map_err(|error| run.write_error(error)).unwrap_or_default());
@@ -162,7 +166,7 @@ fn emit_set(run: &mut Invocation<'_>, paths: &[String]) -> bool {
     }
     let has_samples = !samples.is_empty();
     if has_samples {
-        let readings: String = samples.iter().map(reading).collect();
+        let readings: String = samples.iter().map(format_sample).collect();
         run.emit(
             Object::new("PerformanceCounterSampleSet")
                 .with("Timestamp", now)
@@ -173,7 +177,7 @@ fn emit_set(run: &mut Invocation<'_>, paths: &[String]) -> bool {
     has_samples
 }
 
-fn reading(sample: &Object) -> String {
+fn format_sample(sample: &Object) -> String {
     let text = |name| sample.get(name).map(Value::to_string).unwrap_or_default();
     format!("{} :\n{}\n\n", text("Path"), text("CookedValue"))
 }
@@ -188,7 +192,8 @@ fn parse(path: &str) -> Option<(&'static Counter, &str, &str)> {
 
 fn sample(run: &mut Invocation<'_>, host: HostId, path: &str) -> Result<Vec<Object>, ErrorRecord> {
     check_connection(run, host)?;
-    let (counter, name, pattern) = parse(path).ok_or_else(|| lacks(&format!("the counter '{path}'")))?;
+    let (counter, name, pattern) =
+        parse(path).ok_or_else(|| unknown_counter_error(&format!("the counter '{path}'")))?;
     let is_load = name.starts_with('%');
     if is_load && let Some((what, hint)) = load::gap(run.world(), host) {
         run.gap(what, hint);
@@ -216,7 +221,7 @@ fn sample(run: &mut Invocation<'_>, host: HostId, path: &str) -> Result<Vec<Obje
     Ok(samples)
 }
 
-fn lacks(what: &str) -> ErrorRecord {
+fn unknown_counter_error(what: &str) -> ErrorRecord {
     let hint = "Get-Help Get-Counter describes the available counters; Get-LabVMDiskLoad and Get-LabMigration show rates.";
     not_modelled(format!("The lab does not model {what}."), hint)
 }

@@ -27,14 +27,14 @@ pub(super) const RESOLVE: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nResolve-DnsName CLUSTER1",
         output: "Name                  Type IPAddress  NameHost\n----                  ---- ---------  --------\nCLUSTER1.lab.wolfpack A    10.0.1.100 N1",
     }],
-    run: Run::Now(|run| answer(run).map(|record| run.emit(record))),
+    run: Run::Now(|run| resolve_name(run).map(|record| run.emit(record))),
     ..WINDOWS_CMDLET
 };
 
-fn answer(run: &mut Invocation<'_>) -> Result<Object, ErrorRecord> {
+fn resolve_name(run: &mut Invocation<'_>) -> Result<Object, ErrorRecord> {
     let (world, given) = (run.world(), run.word("Name"));
     if same_name(&given, "localhost") {
-        return Ok(forward(given, Some(LOOPBACK)));
+        return Ok(a_record(given, Some(LOOPBACK)));
     }
     if crate::cmdlet::computer_names::is_local(&given) {
         return Err(not_modelled(
@@ -61,9 +61,9 @@ fn answer(run: &mut Invocation<'_>) -> Result<Object, ErrorRecord> {
     let machine = world.host_name(computer(world, run.entered(), &given)?);
     let name = format!("{}.{}", world.short_name(&given), world.domain_name());
     // Only the lab says which machine holds the name now.
-    Ok(forward(name, found.as_ref().map(|found| found.address.as_str())).with("NameHost", machine.as_str()))
+    Ok(a_record(name, found.as_ref().map(|found| found.address.as_str())).with("NameHost", machine.as_str()))
 }
 
-fn forward(name: String, address: Option<&str>) -> Object {
+fn a_record(name: String, address: Option<&str>) -> Object {
     Object::new("DnsRecord").with("Name", name).with("Type", "A").with("IPAddress", address)
 }

@@ -46,40 +46,43 @@ struct Line {
     is_forced: bool,
 }
 
-fn lacking(what: &str) -> ErrorRecord {
+fn unsupported_error(what: &str) -> ErrorRecord {
     let hint = "It supports add, query and delete below HKLM and HKCU, with /v, /ve, /t, /d and /f.";
     not_modelled(format!("The lab's reg.exe cannot do this: {what}."), hint)
 }
 
-fn read(mut words: std::vec::IntoIter<String>) -> Result<Line, ErrorRecord> {
-    let key = words.next().ok_or_else(|| lacking("run without a key"))?;
+fn parse_command_line(mut words: std::vec::IntoIter<String>) -> Result<Line, ErrorRecord> {
+    let key = words.next().ok_or_else(|| unsupported_error("run without a key"))?;
     let (hive, rest) = key.split_at(key.find('\\').unwrap_or(key.len()));
     let known = HIVES.iter().find(|(short, long)| same_name(short, hive) || same_name(long, hive));
-    let ((short, long), rest) = (known.ok_or_else(|| lacking(&key))?, rest.trim_end_matches('\\'));
+    let ((short, long), rest) = (known.ok_or_else(|| unsupported_error(&key))?, rest.trim_end_matches('\\'));
     let mut line = Line { key: [format!("{short}:{rest}"), format!("{long}{rest}")], ..Line::default() };
     while let Some(word) = words.next() {
         match word.to_lowercase().as_str() {
             "/v" => {
                 line.name = Some(
-                    words.next().filter(|it| !it.is_empty()).ok_or_else(|| lacking("/v without a name"))?,
+                    words
+                        .next()
+                        .filter(|it| !it.is_empty())
+                        .ok_or_else(|| unsupported_error("/v without a name"))?,
                 )
             }
             "/ve" => line.name = Some(DEFAULT.into()),
-            "/t" => line.kind = Some(words.next().ok_or_else(|| lacking("/t without a type"))?),
+            "/t" => line.kind = Some(words.next().ok_or_else(|| unsupported_error("/t without a type"))?),
             "/d" => line.data = words.next().unwrap_or_default(),
             "/f" => line.is_forced = true,
             "/reg:64" => (),
-            _ => return Err(lacking(&word)),
+            _ => return Err(unsupported_error(&word)),
         }
     }
     Ok(line)
 }
 
 /// What reaches a program of any other quotes depends on the version of PowerShell.
-fn unquoted(word: String) -> Result<String, ErrorRecord> {
+fn strip_quotes(word: String) -> Result<String, ErrorRecord> {
     let inner = word.strip_prefix('"').and_then(|it| it.strip_suffix('"')).unwrap_or(&word);
     if inner.contains('"') {
-        Err(lacking(&format!("read the quotes in {word}")))
+        Err(unsupported_error(&format!("read the quotes in {word}")))
     } else {
         Ok(inner.to_owned())
     }
@@ -87,8 +90,8 @@ fn unquoted(word: String) -> Result<String, ErrorRecord> {
 
 async fn reg(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let mut words =
-        run.texts("Arguments").into_iter().map(unquoted).collect::<Result<Vec<_>, _>>()?.into_iter();
-    let (verb, line) = (words.next().unwrap_or_default().to_lowercase(), read(words)?);
+        run.texts("Arguments").into_iter().map(strip_quotes).collect::<Result<Vec<_>, _>>()?.into_iter();
+    let (verb, line) = (words.next().unwrap_or_default().to_lowercase(), parse_command_line(words)?);
     let mut args = vec![line.key[0].as_str().into(), line.name.clone().into()];
     let script = match verb.as_str() {
         "query" if !line.is_forced && line.kind.is_none() => QUERY,
@@ -99,7 +102,7 @@ async fn reg(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             args.push(line.is_forced.into());
             ADD
         }
-        _ => return Err(lacking(&run.texts("Arguments").join(" "))),
+        _ => return Err(unsupported_error(&run.texts("Arguments").join(" "))),
     };
     if verb != "query" && !run.should_process(&line.key[1]) {
         return Ok(());
@@ -108,7 +111,7 @@ async fn reg(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     match results.split_first().filter(|(first, _)| !first.is_null()) {
         Some((values, keys)) if verb == "query" => return show(run, &line, values, keys),
         Some(_) => run.emit("The operation completed successfully."),
-        None if verb == "add" => return Err(lacking("ask whether to overwrite a value")),
+        None if verb == "add" => return Err(unsupported_error("ask whether to overwrite a value")),
         None => {
             let message = "The system was unable to find the specified registry key or value.";
             return Err(ErrorRecord::refusal(Category::ObjectNotFound, "NativeCommandError", message));
@@ -131,7 +134,7 @@ fn typed_data(line: &Line) -> Result<[Value; 2], ErrorRecord> {
         ("REG_DWORD", Ok(number @ 0..=0xffff_ffff)) | ("REG_QWORD", Ok(number)) => {
             [number.into(), "QWord".into()]
         }
-        _ => return Err(lacking(&format!("{kind} '{data}'"))),
+        _ => return Err(unsupported_error(&format!("{kind} '{data}'"))),
     })
 }
 
@@ -143,8 +146,8 @@ fn show(run: &mut Invocation<'_>, line: &Line, values: &Value, keys: &[Value]) -
     if !values.is_empty() {
         run.emit(line.key[1].as_str());
         for value in &values {
-            let (kind, data) = shown(&value.value)
-                .ok_or_else(|| lacking(&format!("determine the type of {}", value.name)))?;
+            let (kind, data) = type_and_data(&value.value)
+                .ok_or_else(|| unsupported_error(&format!("determine the type of {}", value.name)))?;
             run.emit(format!("    {}    {kind}    {data}", value.name.replace(DEFAULT, "(Default)")));
         }
         run.emit("");
@@ -154,7 +157,7 @@ fn show(run: &mut Invocation<'_>, line: &Line, values: &Value, keys: &[Value]) -
 }
 
 /// The console keeps no kinds, so they are told from the data. A text with `%` may be of either kind.
-fn shown(value: &Value) -> Option<(&'static str, String)> {
+fn type_and_data(value: &Value) -> Option<(&'static str, String)> {
     Some(match value {
         Value::Int(number @ -0x8000_0000..=0xffff_ffff) => {
             ("REG_DWORD", format!("{:#x}", number & 0xffff_ffff))

@@ -121,7 +121,7 @@ async fn update(run: &mut Invocation<'_>, host: HostId, goal: Stage) -> Result<(
         return Ok(());
     }
     if goal == Stage::Found {
-        run.emit(object(run.world(), host, goal));
+        run.emit(update_object(run.world(), host, goal));
     } else if run.should_process(&host_name(run, host)) && is_accepted(run, host).await? {
         match run.entered() == Some(host) {
             true => update_here(run, host, goal).await?,
@@ -179,7 +179,7 @@ async fn update_here(run: &mut Invocation<'_>, host: HostId, goal: Stage) -> Res
     // The module returns one object again after each stage, so a stored list shows the last stage in every row.
     let is_streamed = run.is_printed() || run.is_piped_to(|_| true);
     for stage in [Stage::Accepted, Stage::Downloaded, Stage::Installed].into_iter().filter(|it| *it <= goal) {
-        run.emit(object(run.world(), host, if is_streamed { stage } else { goal }));
+        run.emit(update_object(run.world(), host, if is_streamed { stage } else { goal }));
     }
     match goal {
         Stage::Installed if run.flag("IgnoreReboot") && !run.flag(AUTO_REBOOT.name) => {
@@ -226,7 +226,7 @@ async fn wait_for_installer(run: &mut Invocation<'_>, host: HostId) -> Result<()
 
 /// For another computer, the module only starts a scheduled task there.
 fn update_by_task(run: &mut Invocation<'_>, host: HostId, goal: Stage) -> Result<(), ErrorRecord> {
-    run.emit(object(run.world(), host, Stage::Accepted));
+    run.emit(update_object(run.world(), host, Stage::Accepted));
     if goal < Stage::Installed {
         return Ok(());
     }
@@ -284,7 +284,7 @@ fn title() -> String {
     format!("Cumulative Update for Windows Server ({UPDATE})")
 }
 
-fn object(world: &World, host: HostId, stage: Stage) -> Object {
+fn update_object(world: &World, host: HostId, stage: Stage) -> Object {
     let is_pending = awaits_restart(world, host);
     let status = match stage {
         Stage::Found if is_pending => "-D-----",

@@ -56,7 +56,7 @@ pub(crate) const GET: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-ClusterFaultDomain East -Type Site | Out-Null\nGet-ClusterFaultDomain",
         output: "WARNING: The lab has no storage affinity: a VM stays in its site even if another site owns its shared volume. Windows moves the VM to that site after a minute.\nName Type ParentName ChildrenNames\n---- ---- ---------- -------------\nEast Site            {}\nN1   Node            {}\nN2   Node            {}",
     }],
-    run: Run::Now(list),
+    run: Run::Now(list_fault_domains),
     ..WINDOWS_CMDLET
 };
 
@@ -136,7 +136,7 @@ async fn create(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         set_parent(run).await?;
     }
     set_description(run)?;
-    list(run)
+    list_fault_domains(run)
 }
 
 async fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
@@ -144,7 +144,7 @@ async fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         set_parent(run).await?;
     }
     set_description(run)?;
-    if run.passes_thru() { list(run) } else { Ok(()) }
+    if run.passes_thru() { list_fault_domains(run) } else { Ok(()) }
 }
 
 fn set_description(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
@@ -174,7 +174,7 @@ async fn set_parent(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     Ok(())
 }
 
-fn list(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn list_fault_domains(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let Database { domains, nodes, .. } = database(run)?;
     let larger = domains.all.iter().map(|it| (it.name.clone(), format!("{:?}", it.kind), domains.parent(it)));
     let rows: Vec<_> = larger

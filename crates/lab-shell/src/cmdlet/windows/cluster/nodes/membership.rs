@@ -41,11 +41,11 @@ pub(crate) const GET: Cmdlet = Cmdlet {
             output: "Name NodeWeight DynamicWeight\n---- ---------- -------------\nN1            1             1\nN2            1             0",
         },
     ],
-    run: Run::Needs(&[Need::NodeNames], &Run::Now(get)),
+    run: Run::Needs(&[Need::NodeNames], &Run::Now(get_nodes)),
     ..WINDOWS_CMDLET
 };
 
-fn get(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn get_nodes(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let owner = run.value("InputObject").map(|given| given.member("OwnerNode")).filter(Value::is_true);
     let owner = owner.map(|name| find::node(run.world(), &name.to_string())).transpose()?;
     let ids = database(run)?.nodes.keys().copied().filter(|node| owner.is_none_or(|owner| owner == *node));

@@ -66,7 +66,7 @@ fn get_resource(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     report_incomplete_list(run, given.as_ref())?;
     for resource in select_by_name(run, "Name", "resource", &all)? {
         let object = resource_object(run.world(), &resource);
-        if given.as_ref().is_none_or(|given| belongs(&Value::from(object.clone()), given)) {
+        if given.as_ref().is_none_or(|given| belongs_to(&Value::from(object.clone()), given)) {
             run.emit(object);
         }
     }
@@ -86,7 +86,7 @@ fn report_incomplete_list(run: &mut Invocation<'_>, given: Option<&Value>) -> Re
     for resource in management_resources::left_out(run.world(), database(run)?) {
         let stand_in = resource_object(run.world(), &resource);
         if !is_explicitly_requested(run, &resource)?
-            || given.is_some_and(|it| !belongs(&stand_in.clone().into(), it))
+            || given.is_some_and(|it| !belongs_to(&stand_in.clone().into(), it))
         {
             continue;
         }
@@ -107,7 +107,7 @@ fn is_explicitly_requested(run: &mut Invocation<'_>, resource: &Resource) -> Res
 }
 
 /// Whether a resource belongs to the role, node, type or VM it was asked for.
-fn belongs(resource: &Value, given: &Value) -> bool {
+fn belongs_to(resource: &Value, given: &Value) -> bool {
     if given.type_name() == "VirtualMachine" {
         return resource.member("Name").to_string() == format!("Virtual Machine {}", given.member("Name"));
     }

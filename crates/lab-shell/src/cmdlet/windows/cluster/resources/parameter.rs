@@ -63,7 +63,7 @@ pub(crate) const GET: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2016 -Seed 1\nGet-ClusterResourceType 'Virtual Machine' | Get-ClusterParameter MoveTypeThreshold",
         output: "Object          Name              Value Type\n------          ----              ----- ----\nVirtual Machine MoveTypeThreshold  2000 UInt32",
     }],
-    run: Run::Now(list),
+    run: Run::Now(list_parameters),
     ..WINDOWS_CMDLET
 };
 
@@ -87,7 +87,7 @@ pub(crate) const SET: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2016 -Seed 1\nGet-ClusterResourceType 'Virtual Machine' | Set-ClusterParameter MoveTypeThreshold 3001\n(Get-ClusterResourceType 'Virtual Machine' | Get-ClusterParameter MoveTypeThreshold).Value",
         output: "3001",
     }],
-    run: Run::Needs(&[Need::StableCluster], &Run::Now(set)),
+    run: Run::Needs(&[Need::StableCluster], &Run::Now(set_parameters)),
     ..WINDOWS_CMDLET
 };
 
@@ -105,7 +105,7 @@ pub(crate) fn resource_types(world: &World, database: &Database) -> Vec<Object> 
         .collect()
 }
 
-fn list(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn list_parameters(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let names = run.texts("Name");
     let (owner, all) = match parameters(run) {
         // The gap below says that the list is short, and a report can go on.
@@ -152,11 +152,11 @@ fn shown_value(parameter: &Parameter) -> Value {
     }
 }
 
-fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    let changes = changes(run)?;
+fn set_parameters(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    let changes = requested_changes(run)?;
     // Check all values first, so that one bad value changes nothing.
     for (name, value) in &changes {
-        if let Some(command) = command(run, name, value)?
+        if let Some(command) = command_for_change(run, name, value)?
             && !matches!(run.refusal_of(&command)?, Some(Refusal::AlreadySo))
         {
             run.admit(&command)?;
@@ -167,7 +167,7 @@ fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     }
     let before = run.session().played();
     for (name, value) in &changes {
-        if let Some(command) = command(run, name, value)? {
+        if let Some(command) = command_for_change(run, name, value)? {
             submit_if_changed(run, command)?;
         }
     }
@@ -201,7 +201,7 @@ fn check_value_was_stored(run: &mut Invocation<'_>, name: &str, given: &Value) {
     }
 }
 
-fn changes(run: &Invocation<'_>) -> Result<Vec<(String, Value)>, ErrorRecord> {
+fn requested_changes(run: &Invocation<'_>) -> Result<Vec<(String, Value)>, ErrorRecord> {
     let changes = match (run.value("Name"), run.value("Value"), run.value("Multiple")) {
         (Some(name), Some(value), None) => vec![(name.to_string(), value.clone())],
         (Some(table), None, None) | (None, None, Some(table)) => hashtable_entries(table),
@@ -213,7 +213,11 @@ fn changes(run: &Invocation<'_>) -> Result<Vec<(String, Value)>, ErrorRecord> {
     Ok(changes)
 }
 
-fn command(run: &Invocation<'_>, name: &str, value: &Value) -> Result<Option<Command>, ErrorRecord> {
+fn command_for_change(
+    run: &Invocation<'_>,
+    name: &str,
+    value: &Value,
+) -> Result<Option<Command>, ErrorRecord> {
     let (_, mut all) = parameters(run)?;
     all.extend(of_network_name(run, name));
     check_modelled(name, &all)?;

@@ -34,7 +34,7 @@ pub(crate) const NEW: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 3 -Era 2022 -Seed 1\nNew-LabRole SQL1, SQL2 -Node N1 | Out-Null\nNew-ClusterAffinityRule Apart -RuleType DifferentNode",
         output: "Name  RuleType      Groups Enabled\n----  --------      ------ -------\nApart DifferentNode {}           1",
     }],
-    run: Run::Needs(&[Need::StableCluster], &Run::Now(create)),
+    run: Run::Needs(&[Need::StableCluster], &Run::Now(create_rule)),
     ..WINDOWS_CMDLET
 };
 
@@ -49,7 +49,7 @@ pub(crate) const GET: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 3 -Era 2022 -Seed 1\nNew-LabRole SQL1, SQL2 -Node N1 | Out-Null\nNew-ClusterAffinityRule R1 -RuleType SameNode | Out-Null\nGet-ClusterAffinityRule",
         output: "Name RuleType Groups Enabled\n---- -------- ------ -------\nR1   SameNode {}           1",
     }],
-    run: Run::Now(list),
+    run: Run::Now(list_rules),
     ..WINDOWS_CMDLET
 };
 
@@ -84,7 +84,7 @@ pub(crate) const REMOVE: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 3 -Era 2022 -Seed 1\nNew-LabRole SQL1, SQL2 -Node N1 | Out-Null\nNew-ClusterAffinityRule R1 -RuleType SameNode | Out-Null\nRemove-ClusterAffinityRule R1\n@(Get-ClusterAffinityRule).Count",
         output: "0",
     }],
-    run: Run::Needs(&[Need::StableCluster], &Run::Now(|run| change(run, RuleChange::Delete).map(drop))),
+    run: Run::Needs(&[Need::StableCluster], &Run::Now(|run| change_rule(run, RuleChange::Delete).map(drop))),
     ..WINDOWS_CMDLET
 };
 
@@ -160,7 +160,7 @@ pub(crate) const REMOVE_VOLUME: Cmdlet = Cmdlet {
     ..WINDOWS_CMDLET
 };
 
-fn change(run: &mut Invocation<'_>, change: RuleChange) -> Result<bool, ErrorRecord> {
+fn change_rule(run: &mut Invocation<'_>, change: RuleChange) -> Result<bool, ErrorRecord> {
     let name = run.word("Name");
     run.carry_out(&name, Command::Cluster(Order::SetRule(name.as_str().into(), change)))
 }
@@ -172,26 +172,26 @@ async fn change_members(
 ) -> Result<(), ErrorRecord> {
     let groups: Result<Vec<_>, _> =
         run.texts(param.name).iter().map(|name| find::group(run.world(), name)).collect();
-    groups?.into_iter().try_for_each(|group| change(run, how(group)).map(drop))?;
+    groups?.into_iter().try_for_each(|group| change_rule(run, how(group)).map(drop))?;
     pass_thru(run).await
 }
 
-fn create(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn create_rule(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let kind = rule_type(run);
-    if change(run, RuleChange::Create(kind))? {
+    if change_rule(run, RuleChange::Create(kind))? {
         let rule =
             AffinityRule { name: run.word("Name").into(), kind, groups: Default::default(), enabled: true };
-        run.emit(object(run.world(), &rule));
+        run.emit(rule_object(run.world(), &rule));
     }
     Ok(())
 }
 
-fn list(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    let all = database(run)?.affinity.rules.iter().map(|rule| object(run.world(), rule)).collect();
+fn list_rules(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    let all = database(run)?.affinity.rules.iter().map(|rule| rule_object(run.world(), rule)).collect();
     emit_named(run, "Name", "affinity rule", all)
 }
 
-fn object(world: &World, rule: &AffinityRule) -> Object {
+fn rule_object(world: &World, rule: &AffinityRule) -> Object {
     let groups: Vec<String> = rule.groups.iter().map(|group| world.group_name(*group).to_string()).collect();
     crate::cmdlet::windows::cluster::object_ref::in_cluster(world, "ClusterAffinityRule")
         .with("Name", rule.name.as_str())
@@ -244,5 +244,5 @@ async fn pass_thru(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         return Ok(());
     }
     wait(run, PROPAGATION_LIMIT, "The change", World::is_stored_everywhere).await?;
-    list(run)
+    list_rules(run)
 }

@@ -39,11 +39,11 @@ pub(crate) const GET: Cmdlet = Cmdlet {
             output: "N1",
         },
     ],
-    run: Run::Now(get),
+    run: Run::Now(get_groups),
     ..WINDOWS_CMDLET
 };
 
-fn get(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn get_groups(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let all: Vec<(Name, GroupRow)> =
         group_rows(run.world(), database(run)?).into_iter().map(|row| (row.name.clone(), row)).collect();
     let given = run.value("InputObject").filter(|given| given.type_name() != "Cluster").cloned();

@@ -50,7 +50,7 @@ pub(crate) const GET: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nNew-ClusterGroupSet Apps -Group APP | Out-Null\nGet-ClusterGroupSet",
         output: "Name GroupNames ProviderNames StartupDelayTrigger StartupDelay IsGlobal\n---- ---------- ------------- ------------------- ------------ --------\nApps {APP}      {}            Delay                         20 False",
     }],
-    run: Run::Now(list),
+    run: Run::Now(list_sets),
     ..WINDOWS_CMDLET
 };
 
@@ -236,7 +236,7 @@ async fn remove_dependency(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> 
     pass_thru(run)
 }
 
-fn list(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn list_sets(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let global = run.truth("IsGlobal");
     list_if(run, |set| global.is_none_or(|global| set.startup.is_global == global))
 }

@@ -125,11 +125,11 @@ pub(crate) const GET: Cmdlet = Cmdlet {
             output: "ClusterObject OwnerNodes\n------------- ----------\nSQL1          {HV2}",
         },
     ],
-    run: Run::Now(get),
+    run: Run::Now(get_owners),
     ..WINDOWS_CMDLET
 };
 
-fn get(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn get_owners(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let object = match run.text("ResourceType") {
         Some(name) => type_owners(run, name)?,
         None => owners_object(run, &owner_target(run, find_resource)?)?,

@@ -72,7 +72,7 @@ pub(crate) const GET: Cmdlet = Cmdlet {
         script: "Use-LabPreset s2d\nAdd-ClusterScaleOutFileServerRole SOFS | Out-Null\n(Get-StorageFileServer).HealthStatus",
         output: "Healthy",
     }],
-    run: Run::Now(list),
+    run: Run::Now(list_servers),
     ..WINDOWS_CMDLET
 };
 
@@ -83,13 +83,13 @@ pub(crate) fn servers(world: &World) -> impl Iterator<Item = (GroupId, &Service)
     all.filter_map(move |service| Some((service.group.filter(is_here)?, service)))
 }
 
-fn command(name: &str) -> Command {
+fn add_server_command(name: &str) -> Command {
     Command::AddService(ServiceSpec::clustered(name.into(), ServiceKind::ScaleOut, None))
 }
 
 async fn add(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let name = run.text("Name").map_or(format!("{}SOFS", cluster_info(run.world())?.name), str::to_owned);
-    add_service_role(run, &name, command(&name)).await
+    add_service_role(run, &name, add_server_command(&name)).await
 }
 
 async fn new(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
@@ -99,8 +99,8 @@ async fn new(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     if run.text("FriendlyName").is_some_and(|it| !it.eq_ignore_ascii_case(&name)) {
         run.gap("A file server in the lab has one name.", "The lab uses the value of -HostName.");
     }
-    if create_service_role(run, &name, command(&name)).await? {
-        run.emit_all(run.world().scale_out_server(&name).map(|it| object(run.world(), it)));
+    if create_service_role(run, &name, add_server_command(&name)).await? {
+        run.emit_all(run.world().scale_out_server(&name).map(|it| server_object(run.world(), it)));
     }
     Ok(())
 }
@@ -133,17 +133,17 @@ fn check_subsystem(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     Ok(())
 }
 
-fn list(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn list_servers(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     choose_cluster(run)?;
     let all: Vec<_> =
-        servers(run.world()).map(|(_, it)| (it.spec.name.clone(), object(run.world(), it))).collect();
+        servers(run.world()).map(|(_, it)| (it.spec.name.clone(), server_object(run.world(), it))).collect();
     let chosen = select_by_name(run, "FriendlyName", "file server", &all)?;
     run.emit_all(chosen);
     Ok(())
 }
 
 /// The words for a server that is down are assumed.
-fn object(world: &World, server: &Service) -> Object {
+fn server_object(world: &World, server: &Service) -> Object {
     let (health, status) =
         if world.scale_out_nodes(server).is_empty() { ("Unhealthy", "Offline") } else { ("Healthy", "OK") };
     Object::new("StorageFileServer")

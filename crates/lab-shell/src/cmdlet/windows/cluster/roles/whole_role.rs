@@ -8,7 +8,7 @@ use crate::cmdlet::windows::cluster::common::database;
 use crate::cmdlet::windows::cluster::resources::resource::{Resource, resources};
 
 /// Whether one resource of a role depends on another, directly or not.
-fn needs(resource: &Resource, other: &Resource) -> bool {
+fn depends_on(resource: &Resource, other: &Resource) -> bool {
     match resource.kind {
         "IP Address" | "Physical Disk" | "Distributed Network Name" => false,
         "Network Name" => other.kind == "IP Address",
@@ -28,7 +28,7 @@ fn others_in_role(run: &Invocation<'_>, resource: &Resource) -> Result<Vec<Resou
 
 /// Reports a gap if the lab starts more than Windows.
 pub(crate) fn check_start(run: &mut Invocation<'_>, resource: &Resource) -> Result<(), ErrorRecord> {
-    if others_in_role(run, resource)?.iter().any(|it| it.state != "Online" && !needs(resource, it)) {
+    if others_in_role(run, resource)?.iter().any(|it| it.state != "Online" && !depends_on(resource, it)) {
         run.gap(
             format!("The lab starts all of {} with {}.", resource.owner_group, resource.name),
             "Windows starts only what the resource depends on; Start-ClusterGroup starts the rest.",
@@ -53,7 +53,7 @@ pub(crate) fn check_stop(run: &mut Invocation<'_>, resource: &Resource) -> Resul
     let matters = |other: &Resource| is_service || other.kind == "Virtual Machine";
     if others_in_role(run, resource)?
         .iter()
-        .any(|it| matters(it) && it.state == "Online" && !needs(it, resource))
+        .any(|it| matters(it) && it.state == "Online" && !depends_on(it, resource))
     {
         run.gap(
             format!("The lab stops all of {} with {}.", resource.owner_group, resource.name),

@@ -140,7 +140,7 @@ pub(super) fn schedule(run: &Invocation<'_>, base: Schedule) -> Result<Schedule,
             || invalid_value(START.name, &date.to_string()).hint("Dates are written '2026-03-31 03:00'.");
         calendar::seconds_to(date).ok_or_else(error)
     });
-    let days = run.value(DAYS.name).map(|_| days(&run.texts(DAYS.name).join(",")));
+    let days = run.value(DAYS.name).map(|_| parse_days(&run.texts(DAYS.name).join(",")));
     let weeks = match (run.value(WEEKS.name), number(run, INTERVAL.name)?) {
         (Some(_), Some(_)) => {
             return Err(ambiguous_parameters("A schedule has -WeeksOfMonth or -IntervalWeeks, not both."));
@@ -164,7 +164,7 @@ pub(super) fn number(run: &Invocation<'_>, name: &str) -> Result<Option<u32>, Er
 }
 
 /// Reads a list of days, each a name or a sum of bits.
-fn days(list: &str) -> Result<u32, ErrorRecord> {
+fn parse_days(list: &str) -> Result<u32, ErrorRecord> {
     list.split(',').map(str::trim).try_fold(0, |days, day| {
         let named = DAY_NAMES.iter().position(|name| same_name(name, day)).map(|bit| 1 << bit);
         let error =

@@ -49,7 +49,7 @@ pub(crate) const GET: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nAdd-CauClusterRole -GroupName CAU -Force | Out-Null\n(Get-CauClusterRole | Where-Object Name -eq DaysOfWeek).Value",
         output: "Tuesday",
     }],
-    run: Run::Now(show),
+    run: Run::Now(show_role),
     ..WINDOWS_CMDLET
 };
 
@@ -74,7 +74,7 @@ pub(crate) const SET: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nAdd-CauClusterRole -GroupName CAU -Force | Out-Null\nSet-CauClusterRole -UpdateNow -Force\nWait-Lab 2m\n(Get-CauRun).Status",
         output: "Installing\nWaiting",
     }],
-    run: Run::Now(set),
+    run: Run::Now(set_role),
     ..WINDOWS_CMDLET
 };
 
@@ -147,10 +147,10 @@ async fn add(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let group = role(run)?.group;
     wait_for(run, group, Some(GroupState::Online)).await?;
     set_repair_timeout(run, number(run, REPAIR.name)?)?;
-    show(run)
+    show_role(run)
 }
 
-fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn set_role(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let UpdatingRole { group, settings: mut base, .. } = role(run)?;
     let timeout = number(run, REPAIR.name)?;
     // A node may have been evicted since.
@@ -179,7 +179,7 @@ fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         return Ok(());
     }
     set_repair_timeout(run, timeout.or(kept))?;
-    show(run)
+    show_role(run)
 }
 
 /// The timeout is stored separately from the other settings, and a change of those clears it.
@@ -219,8 +219,8 @@ async fn wait_for(
     wait(run, PROPAGATION_LIMIT, "The change of the self-updating role", is_so).await
 }
 
-fn show(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    for (name, value) in rows(run.world(), &role(run)?) {
+fn show_role(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    for (name, value) in setting_rows(run.world(), &role(run)?) {
         if let Some(value) = value {
             run.emit(Object::new("CauParameter").with("Name", name).with("Value", value));
         }
@@ -229,7 +229,7 @@ fn show(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 }
 
 /// The settings under their names in Windows; those that are not set have no value. Only the lab has NextRun.
-fn rows(world: &World, role: &UpdatingRole) -> [(&'static str, Option<Value>); 14] {
+fn setting_rows(world: &World, role: &UpdatingRole) -> [(&'static str, Option<Value>); 14] {
     let RoleSettings { schedule, options } = &role.settings;
     let state = world.group(role.group).map_or(GroupState::Offline, |group| group.state);
     let order: Vec<Value> =

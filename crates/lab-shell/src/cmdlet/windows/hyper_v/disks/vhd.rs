@@ -63,7 +63,7 @@ pub(crate) const NEW: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Era 2016 -Seed 1\nEnter-PSSession N1\n(New-VHD C:\\ClusterStorage\\Volume1\\Data.vhdx -SizeBytes 10GB).VhdType",
         output: "Dynamic",
     }],
-    run: Run::Now(|run| on_each_host(run, "ComputerName", create)),
+    run: Run::Now(|run| on_each_host(run, "ComputerName", create_vhd)),
     ..WINDOWS_CMDLET
 };
 
@@ -79,7 +79,7 @@ pub(crate) const GET: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Era 2016 -Seed 1\nEnter-PSSession N1\nNew-VHD C:\\ClusterStorage\\Volume1\\Data.vhdx -SizeBytes 10GB | Out-Null\n(Get-VHD C:\\ClusterStorage\\Volume1\\Data.vhdx).Attached",
         output: "False",
     }],
-    run: Run::Now(|run| on_each_host(run, "ComputerName", list)),
+    run: Run::Now(|run| on_each_host(run, "ComputerName", list_vhds)),
     ..WINDOWS_CMDLET
 };
 
@@ -135,7 +135,7 @@ pub(crate) const TEST: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022\nEnter-PSSession N1\nNew-VHD C:\\Data.vhdx 1GB | Test-VHD",
         output: "True",
     }],
-    run: Run::Now(|run| on_each_host(run, "ComputerName", test)),
+    run: Run::Now(|run| on_each_host(run, "ComputerName", test_vhd)),
     ..WINDOWS_CMDLET
 };
 
@@ -145,7 +145,7 @@ fn path(run: &Invocation<'_>, param: &str) -> Name {
 }
 
 /// The virtual disk that a host finds at a path, with the file's own path, length and parent.
-fn find(
+fn find_vhd(
     run: &mut Invocation<'_>,
     host: HostId,
     path: &str,
@@ -215,7 +215,7 @@ pub(crate) fn warn_of(run: &mut Invocation<'_>, old: Option<DiskFile>) {
     }
 }
 
-fn create(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
+fn create_vhd(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     let file = path(run, "Path");
     let old = old_disk(run.world(), host, file.as_str());
     if old.as_ref().is_some_and(|old| !old.is_left) {
@@ -223,7 +223,7 @@ fn create(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     }
     let parent = run.value("ParentPath").map(|_| path(run, "ParentPath"));
     parent.iter().try_for_each(|path| check_no_layer(run.world(), host, path))?;
-    let parent = parent.map(|path| find(run, host, path.as_str())).transpose()?;
+    let parent = parent.map(|path| find_vhd(run, host, path.as_str())).transpose()?;
     let size = run.bytes("SizeBytes").or(parent.as_ref().map(|(disk, ..)| disk.vhd.size));
     let size = size.ok_or_else(|| {
         invalid_argument(
@@ -250,7 +250,7 @@ fn create(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     let is_made = run.carry_out(file.as_str(), create_command(host, file.clone(), size, format))?;
     warn_of(run, old);
     report_if_system_drive_is_full(run, run.world().home_of(host, &file).ok());
-    if is_made { show(run, host, file.as_str()) } else { Ok(()) }
+    if is_made { show_vhd(run, host, file.as_str()) } else { Ok(()) }
 }
 
 pub(crate) fn create_command(host: HostId, file: Name, size: Bytes, format: DiskFormat) -> Command {
@@ -263,7 +263,7 @@ pub(crate) fn create_command(host: HostId, file: Name, size: Bytes, format: Disk
 
 fn convert(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     let (from, to) = (path(run, "Path"), path(run, "DestinationPath"));
-    let (disk, ..) = find(run, host, from.as_str())?;
+    let (disk, ..) = find_vhd(run, host, from.as_str())?;
     if disk.vhd.lun.is_none() && !run.flag("DeleteSource") {
         run.admit(&Command::Guest(GuestCommand::CreateVhd(host, to.clone(), disk.vhd.size)))?;
         let copy = Edit::File(host, FileEdit::Copy(disk.vhd.path, to.clone()));
@@ -283,7 +283,7 @@ fn convert(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
 
 fn resize(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     let given = path(run, "Path");
-    let (disk, file, ..) = find(run, host, given.as_str())?;
+    let (disk, file, ..) = find_vhd(run, host, given.as_str())?;
     let size = run.bytes("SizeBytes").unwrap_or_default();
     match disk.vm {
         Some(vm) => edit_vm(run, vm, VmEdit::Resize(disk.vhd.path, size))?,
@@ -296,11 +296,11 @@ fn resize(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     }
     report_if_in_use(run, host, &run.word("Path"));
     report_if_system_drive_is_full(run, Some(disk.vhd.home));
-    if run.passes_thru() { show(run, host, file.as_str()) } else { Ok(()) }
+    if run.passes_thru() { show_vhd(run, host, file.as_str()) } else { Ok(()) }
 }
 
 /// A piped drive has both a path and a VM, and means the file; a piped VM means all its disks.
-fn list(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
+fn list_vhds(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     let is_drive = run.input().iter().any(|piped| piped.type_name() == "HardDiskDrive");
     let is_by_id = !is_drive && run.value("VMId").is_some();
     let given = run.texts(if is_by_id { "VMId" } else { "Path" });
@@ -335,7 +335,7 @@ fn list(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
             None => report_if_in_use(run, host, &given),
         }
         let paths = vm.map_or_else(|| vec![run.full_path(&given)], |vm| disks_of(run.world(), vm));
-        paths.iter().for_each(|path| _ = show(run, host, path).map_err(|error| run.write_error(error)));
+        paths.iter().for_each(|path| _ = show_vhd(run, host, path).map_err(|error| run.write_error(error)));
     }
     Ok(())
 }
@@ -343,7 +343,7 @@ fn list(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
 /// Only the host that runs a VM can open the files that it writes to (facts: powershell §1).
 fn report_if_in_use(run: &mut Invocation<'_>, host: HostId, given: &str) {
     let path = run.full_path(given);
-    if let Ok((DiskFile { vm: Some(vm), .. }, file, ..)) = find(run, host, &path)
+    if let Ok((DiskFile { vm: Some(vm), .. }, file, ..)) = find_vhd(run, host, &path)
         && run.world().vm_instance(vm).is_some()
         && disks_of(run.world(), vm).iter().any(|written| file.is(written))
     {
@@ -361,15 +361,15 @@ fn disks_of(world: &World, vm: VmId) -> Vec<String> {
     own.chain(world.vhds_of(vm).map(|file| file.path.to_string())).collect()
 }
 
-fn test(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
+fn test_vhd(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     report_if_in_use(run, host, &run.word("Path"));
     let file = path(run, "Path");
-    find(run, host, file.as_str()).map(|_| run.emit(true))
+    find_vhd(run, host, file.as_str()).map(|_| run.emit(true))
 }
 
 /// The usual sizes of blocks and sectors are in facts: space §2.
-fn show(run: &mut Invocation<'_>, host: HostId, path: &str) -> Result<(), ErrorRecord> {
-    let ((disk, path, length, parent), world) = (find(run, host, path)?, run.world());
+fn show_vhd(run: &mut Invocation<'_>, host: HostId, path: &str) -> Result<(), ErrorRecord> {
+    let ((disk, path, length, parent), world) = (find_vhd(run, host, path)?, run.world());
     let is_old = path.as_str().to_lowercase().ends_with("vhd");
     let (kind, block) = match () {
         () if parent.is_some() => ("Differencing", 2 << 20),

@@ -30,7 +30,7 @@ pub(crate) struct FileList(BTreeMap<String, Vec<File>>);
 impl FileList {
     pub(crate) fn of(session: &Session) -> FileList {
         let (world, mut list) = (session.world(), FileList(BTreeMap::new()));
-        let (of_vms, of_disks) = times(session);
+        let (of_vms, of_disks) = file_times(session);
         let new = |path: &str, home, length, vm: Option<VmId>| {
             let written = vm.and_then(|vm| of_vms.get(&vm)).max(of_disks.get(path)).copied();
             File {
@@ -97,7 +97,7 @@ impl FileList {
 }
 
 /// When each VM last wrote to its files, and when each virtual disk was made.
-fn times(session: &Session) -> (BTreeMap<VmId, SimTime>, BTreeMap<&str, SimTime>) {
+fn file_times(session: &Session) -> (BTreeMap<VmId, SimTime>, BTreeMap<&str, SimTime>) {
     let (mut of_vms, mut of_disks) = (BTreeMap::new(), BTreeMap::new());
     for record in session.log().iter() {
         match &record.event {

@@ -51,7 +51,7 @@ pub(super) fn add(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         edit_host(run, host, HostEdit::AddAdapter(name, switch.name))?;
         report_options_of_vms(run);
         if run.passes_thru() && run.world().nics.contains(nic) {
-            run.emit(object(run.world(), nic));
+            run.emit(adapter_object(run.world(), nic));
         }
         Ok(())
     })
@@ -80,7 +80,7 @@ pub(super) fn on_each(run: &mut Invocation<'_>, param: &str, act: &Action<'_>) -
 
 pub(super) fn list(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     on_each(run, "Name", &|run, nic| {
-        run.emit(object(run.world(), nic));
+        run.emit(adapter_object(run.world(), nic));
         Ok(())
     })
 }
@@ -107,7 +107,7 @@ pub(super) fn set(run: &mut Invocation<'_>, nic: NicId) -> Result<(), ErrorRecor
         edit_host(run, run.world().nics[nic].host, HostEdit::Store(stored))?;
     }
     report_options_of_vms(run);
-    run.emit_all(run.passes_thru().then(|| object(run.world(), nic)));
+    run.emit_all(run.passes_thru().then(|| adapter_object(run.world(), nic)));
     Ok(())
 }
 
@@ -136,7 +136,7 @@ pub(super) fn part(world: &World, nic: NicId, type_name: &'static str) -> Object
         .with("IsDeleted", false)
 }
 
-fn object(world: &World, nic: NicId) -> Object {
+fn adapter_object(world: &World, nic: NicId) -> Object {
     let (host, end, mac) = (world.nics[nic].host, Endpoint::Adapter(nic), store_key(world, nic));
     let switch = world.switch_with(nic).map(|it| &it.name);
     let object = part(world, nic, "VMInternalNetworkAdapter")
@@ -156,5 +156,5 @@ fn object(world: &World, nic: NicId) -> Object {
 
 /// The adapter as the `ParentAdapter` of one of its settings, where Windows prints its type too (facts: powershell §4).
 pub(super) fn as_parent(world: &World, nic: NicId) -> Object {
-    object(world, nic).shown_as(format!("VMInternalNetworkAdapter, Name = '{}'", name(world, nic)))
+    adapter_object(world, nic).shown_as(format!("VMInternalNetworkAdapter, Name = '{}'", name(world, nic)))
 }

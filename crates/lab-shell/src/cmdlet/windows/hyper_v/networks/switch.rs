@@ -35,7 +35,7 @@ pub(crate) const GET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nGet-VMSwitch -ComputerName HV1",
         output: "Name                   SwitchType NetAdapterInterfaceDescription\n----                   ---------- ------------------------------\nPublic Virtual Network External   Public",
     }],
-    run: Run::Now(get),
+    run: Run::Now(get_switches),
     ..WINDOWS_CMDLET
 };
 
@@ -47,11 +47,11 @@ pub(super) fn member_descriptions(world: &World, switch: &Switch) -> Vec<String>
         .collect()
 }
 
-fn get(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    on_each_host(run, "ComputerName", list)
+fn get_switches(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    on_each_host(run, "ComputerName", list_switches)
 }
 
-fn list(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
+fn list_switches(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     check_reachable(run.world(), host)?;
     let switches = &run.world().hosts[host].switches;
     let by = if run.value("Id").is_some() { "Id" } else { "Name" };
@@ -152,27 +152,27 @@ pub(crate) const NEW: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nNew-VMSwitch 'Lab Switch' -SwitchType Internal -ComputerName HV1",
         output: "Name       SwitchType NetAdapterInterfaceDescription\n----       ---------- ------------------------------\nLab Switch Internal",
     }],
-    run: Run::Now(new),
+    run: Run::Now(new_switch),
     ..WINDOWS_CMDLET
 };
 
-fn new(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn new_switch(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     if run.text("MinimumBandwidthMode").is_some_and(|mode| mode != "None")
         && run.value("SwitchType").is_some()
     {
         run.gap("The lab reserves bandwidth only on external switches.", "Omit -MinimumBandwidthMode.");
     }
-    on_each_host(run, "ComputerName", create)
+    on_each_host(run, "ComputerName", create_switch)
 }
 
-fn create(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
+fn create_switch(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     let name = Name::from(run.word("Name"));
     let members = named_adapters(run, host, "NetAdapterName")?;
     let plain = |kind| Command::AddSwitch(SwitchSpec { host, name: name.clone(), kind });
     let command = match (members.as_slice(), run.text("SwitchType")) {
         ([], Some("Private")) => plain(SwitchKind::Private),
         ([], Some(_)) => plain(SwitchKind::Internal),
-        ([_, ..], None) => external(run, host, name, members),
+        ([_, ..], None) => external_switch_command(run, host, name, members),
         ([], None) | ([_, ..], Some(_)) => {
             let message = "A virtual switch has either a network adapter or a type.";
             return Err(ErrorRecord::mistake(Category::InvalidArgument, "AmbiguousParameterSet", message)
@@ -181,7 +181,7 @@ fn create(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     };
     if run.carry_out(&host_name(run, host), command)? {
         report_shared_adapter(run, host);
-        let stored = stored(run, run.word("Name").into());
+        let stored = stored_setting_edits(run, run.word("Name").into());
         stored.into_iter().try_for_each(|edit| edit_host(run, host, edit))?;
         let made =
             run.world().hosts[host].switches.last().map(|switch| switch_object(run.world(), host, switch));
@@ -191,7 +191,7 @@ fn create(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
 }
 
 /// On one plain adapter and without a mode, the host keeps its address on that adapter.
-fn external(run: &Invocation<'_>, host: HostId, name: Name, members: Vec<NicId>) -> Command {
+fn external_switch_command(run: &Invocation<'_>, host: HostId, name: Name, members: Vec<NicId>) -> Command {
     let is_team = run.truth("EnableEmbeddedTeaming").unwrap_or(members.len() > 1);
     let is_shared = run.truth("AllowManagementOS").unwrap_or(true);
     let mode = match run.text("MinimumBandwidthMode") {
@@ -263,7 +263,7 @@ pub(crate) const SET: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022\nEnter-PSSession N1\nNew-VMSwitch Inside -SwitchType Private | Out-Null\nSet-VMSwitch Inside -Notes Tests\n(Get-VMSwitch Inside).Notes",
         output: "Tests",
     }],
-    run: Run::Now(|run| change(run, stored)),
+    run: Run::Now(|run| change_switches(run, stored_setting_edits)),
     ..WINDOWS_CMDLET
 };
 
@@ -279,7 +279,7 @@ pub(crate) const RENAME: Cmdlet = Cmdlet {
     }],
     run: Run::Now(|run| {
         crate::cmdlet::windows::edit::rename_given(run, run.originals("Name"), "Switch", |run| {
-            change(run, |run, name| vec![HostEdit::RenameSwitch(name, run.word("NewName").into())])
+            change_switches(run, |run, name| vec![HostEdit::RenameSwitch(name, run.word("NewName").into())])
         })
     }),
     ..WINDOWS_CMDLET
@@ -295,15 +295,15 @@ pub(crate) const REMOVE: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022\nEnter-PSSession N1\nNew-VMSwitch Inside -SwitchType Private | Out-Null\nRemove-VMSwitch Inside -Force\n(Get-VMSwitch).Name",
         output: "Public Virtual Network",
     }],
-    run: Run::Now(|run| change(run, |_, name| vec![HostEdit::RemoveSwitch(name)])),
+    run: Run::Now(|run| change_switches(run, |_, name| vec![HostEdit::RemoveSwitch(name)])),
     ..WINDOWS_CMDLET
 };
 
-fn stored(run: &Invocation<'_>, switch: Name) -> Vec<HostEdit> {
+fn stored_setting_edits(run: &Invocation<'_>, switch: Name) -> Vec<HostEdit> {
     SETTINGS.given(run, switch.as_str()).into_iter().map(HostEdit::Store).collect()
 }
 
-fn change(
+fn change_switches(
     run: &mut Invocation<'_>,
     edits: fn(&Invocation<'_>, Name) -> Vec<HostEdit>,
 ) -> Result<(), ErrorRecord> {

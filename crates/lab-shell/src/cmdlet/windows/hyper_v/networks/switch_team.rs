@@ -41,7 +41,7 @@ pub(crate) const SET: Cmdlet = Cmdlet {
         script: "Use-LabPreset s2d -Nodes 2\nEnter-PSSession N1\n(Get-VMSwitch | Set-VMSwitchTeam -LoadBalancingAlgorithm Dynamic -Passthru).LoadBalancingAlgorithm",
         output: "Dynamic",
     }],
-    run: Run::Now(|run| on_each_team(run, set)),
+    run: Run::Now(|run| on_each_team(run, set_team)),
     ..WINDOWS_CMDLET
 };
 
@@ -102,7 +102,7 @@ fn on_each_team(
                 all_or_nothing(run, &|run| act(run, host, at))?;
             }
             if !run.cmdlet.changes || run.flag(PASSTHRU.name) {
-                run.emit(object(run.world(), host, at));
+                run.emit(team_object(run.world(), host, at));
             }
         }
         Ok(())
@@ -113,7 +113,7 @@ fn team(world: &World, host: HostId, at: usize) -> Team {
     world.team_under(&world.hosts[host].switches[at]).expect("a switch keeps its embedded team").clone()
 }
 
-fn set(run: &mut Invocation<'_>, host: HostId, at: usize) -> Result<(), ErrorRecord> {
+fn set_team(run: &mut Invocation<'_>, host: HostId, at: usize) -> Result<(), ErrorRecord> {
     let (team, members) = (team(run.world(), host, at), named_adapters(run, host, MEMBERS.name)?);
     set_mode_and_algorithm(run, &team)?;
     if run.value(MEMBERS.name).is_some() { change(run, &team, TeamChange::Members(members)) } else { Ok(()) }
@@ -129,7 +129,7 @@ fn change_members(
     members.into_iter().try_for_each(|nic| change(run, &team(run.world(), host, at), how(nic)))
 }
 
-fn object(world: &World, host: HostId, at: usize) -> Object {
+fn team_object(world: &World, host: HostId, at: usize) -> Object {
     let (switch, team) = (&world.hosts[host].switches[at], team(world, host, at));
     Object::new("VMSwitchTeam")
         .with("Name", switch.name.as_str())

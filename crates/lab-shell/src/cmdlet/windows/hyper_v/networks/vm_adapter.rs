@@ -49,7 +49,7 @@ pub(crate) const ADD: Cmdlet = Cmdlet {
         script: "Use-LabPreset guest-cluster -Seed 1\nEnter-PSSession N1\nStop-VM G1\nAdd-VMNetworkAdapter G1 -Name Second -SwitchName GUEST1-Heartbeat\nStart-VM G1\nGet-VMNetworkAdapter G1 | Format-Table Name, VMName, SwitchName, IPAddresses",
         output: "Name            VMName SwitchName             IPAddresses\n----            ------ ----------             -----------\nNetwork Adapter G1     Public Virtual Network {10.0.1.14}\nHeartbeat       G1     GUEST1-Heartbeat       {10.101.1.14}\nSecond          G1     GUEST1-Heartbeat       {10.101.1.16}",
     }],
-    run: Run::Now(|run| if run.flag("ManagementOS") { host_adapter::add(run) } else { add(run) }),
+    run: Run::Now(|run| if run.flag("ManagementOS") { host_adapter::add(run) } else { add_adapter(run) }),
     ..WINDOWS_CMDLET
 };
 
@@ -83,7 +83,7 @@ pub(crate) const GET: Cmdlet = Cmdlet {
         script: "Use-LabPreset guest-cluster -Seed 1\nEnter-PSSession N1\nGet-VMNetworkAdapter G1 | Format-Table Name, VMName, SwitchName, IPAddresses",
         output: "Name            VMName SwitchName             IPAddresses\n----            ------ ----------             -----------\nNetwork Adapter G1     Public Virtual Network {10.0.1.14}\nHeartbeat       G1     GUEST1-Heartbeat       {10.101.1.14}",
     }],
-    run: Run::Now(|run| if run.flag("ManagementOS") { host_adapter::list(run) } else { list(run) }),
+    run: Run::Now(|run| if run.flag("ManagementOS") { host_adapter::list(run) } else { list_adapters(run) }),
     ..WINDOWS_CMDLET
 };
 
@@ -102,7 +102,7 @@ pub(crate) const DISCONNECT: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022\nEnter-PSSession N1\nNew-LabRole APP -Node N1 | Out-Null\nDisconnect-VMNetworkAdapter APP\n(Get-VMNetworkAdapter APP).Connected",
         output: "False",
     }],
-    run: Run::Now(|run| change(run, |_, name| VmEdit::Connect(name, None))),
+    run: Run::Now(|run| change_adapters(run, |_, name| VmEdit::Connect(name, None))),
     ..WINDOWS_CMDLET
 };
 
@@ -130,7 +130,9 @@ pub(crate) const RENAME: Cmdlet = Cmdlet {
                 true => host_adapter::change(run, |run, nic| {
                     HostEdit::RenameAdapter(nic, run.word("NewName").into())
                 }),
-                false => change(run, |run, name| VmEdit::RenameAdapter(name, run.word("NewName").into())),
+                false => {
+                    change_adapters(run, |run, name| VmEdit::RenameAdapter(name, run.word("NewName").into()))
+                }
             }
         })
     }),
@@ -149,12 +151,12 @@ pub(crate) const REMOVE: Cmdlet = Cmdlet {
     }],
     run: Run::Now(|run| match host_adapter::is_meant(run) {
         true => host_adapter::change(run, |_, nic| HostEdit::RemoveAdapter(nic)),
-        false => change(run, |_, name| VmEdit::RemoveAdapter(name)),
+        false => change_adapters(run, |_, name| VmEdit::RemoveAdapter(name)),
     }),
     ..WINDOWS_CMDLET
 };
 
-fn add(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn add_adapter(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     check_mac(run)?;
     on_each_vm(run, "VMName", &|run, vm| {
         let (world, switch) = (run.world(), run.text("SwitchName").map(Name::from));
@@ -212,7 +214,10 @@ pub(super) fn adapters_of(
     select_by_name(run, param, "network adapter of this VM", &all)
 }
 
-fn change(run: &mut Invocation<'_>, edit: fn(&Invocation<'_>, Name) -> VmEdit) -> Result<(), ErrorRecord> {
+fn change_adapters(
+    run: &mut Invocation<'_>,
+    edit: fn(&Invocation<'_>, Name) -> VmEdit,
+) -> Result<(), ErrorRecord> {
     adapters(run, "Name")?.into_iter().try_for_each(|(vm, name)| edit_vm(run, vm, edit(run, name)))
 }
 
@@ -234,7 +239,7 @@ fn connect(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     Ok(())
 }
 
-fn list(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn list_adapters(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     if run.flag("All") && ["VMName", "VM"].iter().all(|name| run.value(name).is_none()) {
         if run.value("Name").is_none() {
             host_adapter::list(run)?;
@@ -245,23 +250,23 @@ fn list(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             );
         }
     }
-    any_adapters(run, "Name")?.iter().for_each(|(vm, name)| show(run, *vm, name));
+    any_adapters(run, "Name")?.iter().for_each(|(vm, name)| show_adapter(run, *vm, name));
     Ok(())
 }
 
 pub(super) fn pass_thru_adapter(run: &mut Invocation<'_>, vm: VmId, name: &Name) {
     if run.passes_thru() {
-        show(run, vm, name);
+        show_adapter(run, vm, name);
     }
 }
 
-fn show(run: &mut Invocation<'_>, vm: VmId, name: &Name) {
+fn show_adapter(run: &mut Invocation<'_>, vm: VmId, name: &Name) {
     run.emit_all(named_object(run.world(), vm, name));
 }
 
 pub(super) fn named_object(world: &World, vm: VmId, name: &Name) -> Option<Object> {
     let found = world.vm_adapters(vm).into_iter().enumerate().find(|(_, it)| it.name == *name);
-    found.map(|(place, adapter)| object(world, vm, place, &adapter))
+    found.map(|(place, adapter)| adapter_object(world, vm, place, &adapter))
 }
 
 pub(crate) fn adapter_objects(world: &World, vm: VmId) -> Vec<Object> {
@@ -269,7 +274,7 @@ pub(crate) fn adapter_objects(world: &World, vm: VmId) -> Vec<Object> {
         .vm_adapters(vm)
         .iter()
         .enumerate()
-        .map(|(place, adapter)| object(world, vm, place, adapter))
+        .map(|(place, adapter)| adapter_object(world, vm, place, adapter))
         .collect()
 }
 
@@ -279,7 +284,7 @@ pub(crate) fn dynamic_mac(vm: VmId, place: usize) -> [u8; 6] {
     [0x00, 0x15, 0x5D, high, low, place as u8]
 }
 
-fn object(world: &World, vm: VmId, place: usize, adapter: &VmAdapter) -> Object {
+fn adapter_object(world: &World, vm: VmId, place: usize, adapter: &VmAdapter) -> Object {
     let (name, end) = (adapter.name.as_str(), Endpoint::Vm(vm, adapter.name.clone()));
     let fixed = world
         .stored(Owner::Vm(vm), name, "StaticMacAddress")

@@ -15,13 +15,14 @@ use crate::error::Ends;
 use crate::host::Lab;
 use crate::types;
 
-static OBJECT: Class = Class { short: &["wmi"], cast: refer, ..Class::new(Dialect::Wmi.type_name()) };
+static OBJECT: Class =
+    Class { short: &["wmi"], cast: reference_object, ..Class::new(Dialect::Wmi.type_name()) };
 static INSTANCE: Class = Class { short: &["ciminstance"], ..Class::new(Dialect::Cim.type_name()) };
 
 /// The path that a script has cast to `[wmi]`. It is followed after the cast; after `-as`, only on use.
 struct Reference(String);
 
-fn refer(path: &Value) -> Option<Value> {
+fn reference_object(path: &Value) -> Option<Value> {
     let path = path.to_string();
     let mut object = Object::new("ManagementObject").shown_as(path.as_str()).live(Reference(path));
     (object.is_brief, object.is_model) = (true, true);
@@ -39,8 +40,8 @@ pub(crate) fn find_type(name: &str) -> Option<Type> {
 /// The object behind `[wmi]$path`.
 pub(crate) fn open(lab: &Lab, brief: &Object) -> Option<Value> {
     let Reference(path) = brief.handle()?;
-    let instance = follow(lab, path, &mut Meter::new(DEFAULT_STEP_LIMIT)).ok()?;
-    Some(described(instance.object(&[]).into()))
+    let instance = resolve_path(lab, path, &mut Meter::new(DEFAULT_STEP_LIMIT)).ok()?;
+    Some(with_description(instance.object(&[]).into()))
 }
 
 /// Fetches what `[wmi]$path` names. Scripts cast an empty path only to convert dates.
@@ -50,10 +51,10 @@ pub(crate) fn finish_cast(
     meter: &mut Meter,
 ) -> Option<Result<Value, ErrorRecord>> {
     let Reference(path) = object.handle().filter(|Reference(path)| !path.is_empty())?;
-    Some(as_result(follow(lab, path, meter).map(|it| it.object(&[]).into())))
+    Some(as_result(resolve_path(lab, path, meter).map(|it| it.object(&[]).into())))
 }
 
-fn follow(lab: &Lab, path: &str, meter: &mut Meter) -> Result<Instance, ErrorRecord> {
+fn resolve_path(lab: &Lab, path: &str, meter: &mut Meter) -> Result<Instance, ErrorRecord> {
     let path = Path::parse(path)?;
     let server = path.server.as_deref().unwrap_or(".");
     let host = computer_names::computer(lab.session.world(), lab.entered_host(), server)?;
@@ -94,7 +95,7 @@ pub(crate) fn call_method(lab: &Lab, call: &mut Call<'_>) -> Option<Result<Value
         _ => return None,
     };
     let instance = match reference {
-        Some(Reference(path)) => follow(lab, path, call.meter),
+        Some(Reference(path)) => resolve_path(lab, path, call.meter),
         None => Ok(instance?.clone()),
     };
     Some(as_result(instance.and_then(|instance| method(lab, &instance, call))))
@@ -102,7 +103,9 @@ pub(crate) fn call_method(lab: &Lab, call: &mut Call<'_>) -> Option<Result<Value
 
 /// An error in an expression ends its statement.
 fn as_result(result: Result<Value, ErrorRecord>) -> Result<Value, ErrorRecord> {
-    result.map(described).map_err(|it| if it.ends == Ends::Nothing { it.ending(Ends::Statement) } else { it })
+    result
+        .map(with_description)
+        .map_err(|it| if it.ends == Ends::Nothing { it.ending(Ends::Statement) } else { it })
 }
 
 /// `None` for a property that the lab lacks or has only a stand-in for, so that the call is a gap.
@@ -147,7 +150,7 @@ fn summaries(lab: &Lab, service: &Instance, call: &mut Call<'_>) -> Result<Value
     Ok(Object::new("__PARAMETERS").with("ReturnValue", 0_u32).with("SummaryInformation", objects).into())
 }
 
-fn described(value: Value) -> Value {
+fn with_description(value: Value) -> Value {
     types::describe(&value, None);
     value
 }

@@ -199,7 +199,7 @@ fn requery(
 }
 
 fn query(run: &mut Invocation<'_>, dialect: Dialect) -> Result<(), ErrorRecord> {
-    let query = parse_query(run).map_err(|error| thrown(error, dialect))?;
+    let query = parse_query(run).map_err(|error| with_exception_type(error, dialect))?;
     if let Query::Select(select) = &query
         && same_name(&select.class, win32::TIME_ZONE.name)
         && run.entered().is_none()
@@ -231,7 +231,7 @@ fn query(run: &mut Invocation<'_>, dialect: Dialect) -> Result<(), ErrorRecord> 
                 } else if same_name(&select.class, "Win32_QuickFixEngineering") {
                     win32::check_updates(
                         run,
-                        found.is_empty() || missed(select, &found, "HotFixID").next().is_some(),
+                        found.is_empty() || unmatched_values(select, &found, "HotFixID").next().is_some(),
                     );
                 }
                 emit(run, host, &found, &select.properties);
@@ -275,13 +275,18 @@ fn queries_unmodelled_service(select: &Select, found: &[Instance]) -> bool {
     const OPTIONAL: [&str; 2] = ["ClusSvc", "vmms"];
     let mentions = |words: [&str; 2]| words.iter().any(|word| select.condition.mentions(word));
     let is_wide = (found.is_empty() || !mentions(["Name", "DisplayName"])) && !mentions(OPTIONAL);
-    let mut names = missed(select, found, "Name").chain(missed(select, found, "DisplayName"));
+    let mut names =
+        unmatched_values(select, found, "Name").chain(unmatched_values(select, found, "DisplayName"));
     same_name(&select.class, "Win32_Service")
         && (is_wide || names.any(|name| !OPTIONAL.iter().any(|it| same_name(it, name))))
 }
 
 /// The values of a property that a query has asked for in vain.
-fn missed<'a>(select: &'a Select, found: &'a [Instance], property: &'a str) -> impl Iterator<Item = &'a str> {
+fn unmatched_values<'a>(
+    select: &'a Select,
+    found: &'a [Instance],
+    property: &'a str,
+) -> impl Iterator<Item = &'a str> {
     let has =
         move |it: &Instance, text| it.get(property).is_some_and(|own| same_name(&own.to_string(), text));
     select.condition.sought(property).filter(move |text| !found.iter().any(|it| has(it, *text)))
@@ -302,11 +307,11 @@ fn ask(
     let connection = Connection::open(run.session(), host, namespace, dialect);
     let answer = connection.and_then(|connection| question(&connection, &mut meter));
     *run.meter() = meter;
-    answer.map_err(|error| thrown(error, dialect))
+    answer.map_err(|error| with_exception_type(error, dialect))
 }
 
 /// Gives an error the type that `catch` expects.
-fn thrown(error: ErrorRecord, dialect: Dialect) -> ErrorRecord {
+fn with_exception_type(error: ErrorRecord, dialect: Dialect) -> ErrorRecord {
     match dialect {
         _ if !error.id.starts_with("Invalid") => error,
         Dialect::Wmi => error.exception("System.Management.ManagementException"),

@@ -83,14 +83,14 @@ impl Class {
                     .properties()
                     .iter()
                     .filter(|it| !rest.split_whitespace().skip(1).any(|name| name == it.name))
-                    .for_each(|it| object.set(it.name.clone(), plain(it.value.clone())));
+                    .for_each(|it| object.set(it.name.clone(), to_wmi_value(it.value.clone())));
                 continue;
             }
             let certain = entry.trim_end_matches('?');
             let (name, formula) = certain.split_once('=').unwrap_or((certain, certain));
             let (formula, form) = formula.split_once(" as ").unwrap_or((formula, ""));
             match evaluate(formula, source) {
-                Some(value) => object.set(name.into(), plain(converted(value, form))),
+                Some(value) => object.set(name.into(), to_wmi_value(convert_value(value, form))),
                 None if source.is_absent(formula) => object = object.with_if(false, name, Value::Null),
                 None => debug_assert!(entry != certain, "the source of {} lacks {formula}", self.name),
             }
@@ -121,7 +121,7 @@ fn evaluate(formula: &str, source: &Object) -> Option<Value> {
     Some(text.into())
 }
 
-fn converted(value: Value, form: &str) -> Value {
+fn convert_value(value: Value, form: &str) -> Value {
     match (form, &value) {
         ("", _) | (_, Value::Null) => value,
         ("MB", Value::Int(bytes)) => Value::Int(bytes >> 20),
@@ -129,7 +129,7 @@ fn converted(value: Value, form: &str) -> Value {
         ("capitals", _) => value.to_string().to_uppercase().into(),
         ("list", _) => Value::list(vec![value]),
         (_, Value::List(_)) => {
-            Value::list(value.into_items().into_iter().map(|it| converted(it, form)).collect())
+            Value::list(value.into_items().into_iter().map(|it| convert_value(it, form)).collect())
         }
         _ => {
             let (word, mut pairs) = (value.to_string(), form.split('/').filter_map(|it| it.split_once(':')));
@@ -140,7 +140,7 @@ fn converted(value: Value, form: &str) -> Value {
 }
 
 /// WMI has no enumerations or GUIDs, and these classes have no fractions.
-fn plain(value: Value) -> Value {
+fn to_wmi_value(value: Value) -> Value {
     match value {
         Value::Word(word) => Value::Int(word.number()),
         Value::Float(number) => Value::Int(number as i64),

@@ -67,14 +67,14 @@ impl Query {
             return Select::parse(text).map(Query::Select);
         }
         let braced = text.split_once('{').and_then(|(_, rest)| rest.rsplit_once('}'));
-        let (path, rest) = braced.ok_or_else(|| invalid("the path of an object in braces"))?;
+        let (path, rest) = braced.ok_or_else(|| invalid_query("the path of an object in braces"))?;
         Ok(Query::Associators(Path::parse(path)?, Related::parse(rest)?))
     }
 }
 
 impl Select {
     fn parse(text: &str) -> Result<Select, ErrorRecord> {
-        let tokens = tokens(text)?;
+        let tokens = tokenize(text)?;
         let mut rest = Tokens(&tokens);
         rest.expect("SELECT")?;
         let mut properties = vec![rest.bare("a property or *")?.to_owned()];
@@ -85,7 +85,7 @@ impl Select {
         let class = rest.bare("a class")?.to_owned();
         if !rest.0.is_empty() {
             rest.expect("WHERE")?;
-            rest.0.first().ok_or_else(|| invalid("a condition"))?;
+            rest.0.first().ok_or_else(|| invalid_query("a condition"))?;
         }
         Ok(Select { class, properties, condition: Condition::of(rest.0.to_vec())? })
     }
@@ -102,13 +102,13 @@ impl Path {
             None => (None, place.as_str()),
         };
         let (class, keys) =
-            object.split_at(object.find(['.', '=']).ok_or_else(|| invalid("a key in the path"))?);
+            object.split_at(object.find(['.', '=']).ok_or_else(|| invalid_query("a key in the path"))?);
         // In a path, a backslash between single quotes stands for itself.
         let keys = &if keys.contains('"') { keys.to_owned() } else { keys.replace('\\', r"\\") };
         let keys = match keys.strip_prefix('.') {
-            Some(named) => tokens(named)?,
+            Some(named) => tokenize(named)?,
             None if keys == "=@" => Vec::new(),
-            None => [vec![Token::Bare(String::new())], tokens(keys)?].concat(),
+            None => [vec![Token::Bare(String::new())], tokenize(keys)?].concat(),
         };
         let joined = keys.into_iter().map(|it| if it.is(",") { Token::Bare("AND".into()) } else { it });
         let condition = Condition::of(joined.collect())?;
@@ -119,7 +119,7 @@ impl Path {
 
 impl Related {
     fn parse(text: &str) -> Result<Related, ErrorRecord> {
-        let (tokens, mut related) = (tokens(text)?, Related::default());
+        let (tokens, mut related) = (tokenize(text)?, Related::default());
         let mut rest = Tokens(&tokens);
         rest.take("WHERE");
         while !rest.0.is_empty() {
@@ -146,7 +146,7 @@ impl Related {
 
 impl Condition {
     pub(super) fn parse(text: &str) -> Result<Condition, ErrorRecord> {
-        Condition::of(tokens(text)?)
+        Condition::of(tokenize(text)?)
     }
 
     /// Tries it on a blank object, so that a mistake shows even if the class has no instances.
@@ -173,7 +173,7 @@ impl Condition {
         meter.charge(self.0.len() as u64 / 4)?;
         let mut test = Test { rest: Tokens(&self.0), get, meter };
         let holds = self.0.is_empty() || test.any(0)?;
-        if test.rest.0.is_empty() { Ok(holds) } else { Err(invalid("AND or OR")) }
+        if test.rest.0.is_empty() { Ok(holds) } else { Err(invalid_query("AND or OR")) }
     }
 }
 
@@ -203,7 +203,7 @@ impl Test<'_> {
 
     fn one(&mut self, depth: u32) -> Result<bool, ErrorRecord> {
         if depth > MAX_DEPTH {
-            return Err(invalid("fewer brackets"));
+            return Err(invalid_query("fewer brackets"));
         }
         if self.rest.take("NOT") {
             return Ok(!self.one(depth + 1)?);
@@ -215,7 +215,7 @@ impl Test<'_> {
         if let Some(constant) = self.rest.constant() {
             let sign = self.rest.bare("a comparison")?;
             let value = (self.get)(self.rest.bare("a property")?)?;
-            return satisfies(order(&value, &constant)?.map(Ordering::reverse), sign);
+            return satisfies(compare_values(&value, &constant)?.map(Ordering::reverse), sign);
         }
         let value = (self.get)(self.rest.bare("a property")?)?;
         self.compare(&value)
@@ -228,21 +228,21 @@ impl Test<'_> {
             return self.rest.expect("NULL").map(|()| value.is_null() != is_negated);
         }
         let sign = self.rest.bare("a comparison")?;
-        let constant = self.rest.constant().ok_or_else(|| invalid("a number, or a quoted string"))?;
+        let constant = self.rest.constant().ok_or_else(|| invalid_query("a number, or a quoted string"))?;
         if !same_name(sign, "LIKE") {
-            return Ok(satisfies(order(value, &constant)?, sign)? != is_negated);
+            return Ok(satisfies(compare_values(value, &constant)?, sign)? != is_negated);
         }
-        let pattern = wildcards(&constant.to_string())?;
+        let pattern = like_to_wildcards(&constant.to_string())?;
         Ok(!value.is_null() && like(&value.to_string(), &pattern, Case::Ignored, self.meter)? != is_negated)
     }
 }
 
 /// `None` if only one side is null.
-fn order(value: &Value, constant: &Value) -> Result<Option<Ordering>, ErrorRecord> {
+fn compare_values(value: &Value, constant: &Value) -> Result<Option<Ordering>, ErrorRecord> {
     let constant = match (value, constant.as_str()) {
         _ if value.is_null() != constant.is_null() => return Ok(None),
         (_, Some(text)) if value.is_number() && to_int(constant).is_none() => {
-            return Err(invalid(&format!("a number in place of '{text}'")));
+            return Err(invalid_query(&format!("a number in place of '{text}'")));
         }
         (Value::Bool(_), Some(text)) => (same_name(text, "True") || text == "1").into(),
         (Value::Date(_), Some(text)) => dates::parse(text).map_or_else(|| constant.clone(), Value::Date),
@@ -259,12 +259,12 @@ fn satisfies(order: Option<Ordering>, sign: &str) -> Result<bool, ErrorRecord> {
         "<=" => order.is_some_and(Ordering::is_le),
         ">" => order.is_some_and(Ordering::is_gt),
         ">=" => order.is_some_and(Ordering::is_ge),
-        _ => return Err(invalid("one of =, <>, <, <=, >, >= and LIKE")),
+        _ => return Err(invalid_query("one of =, <>, <, <=, >, >= and LIKE")),
     })
 }
 
 /// The pattern of LIKE as one of `-like`.
-fn wildcards(pattern: &str) -> Result<String, ErrorRecord> {
+fn like_to_wildcards(pattern: &str) -> Result<String, ErrorRecord> {
     if pattern.contains("[^") {
         return Err(not_modelled("The lab does not model [^…] in LIKE.", "Use NOT, or Where-Object."));
     }
@@ -299,11 +299,11 @@ impl<'a> Tokens<'a> {
     }
 
     fn expect(&mut self, word: &str) -> Result<(), ErrorRecord> {
-        if self.take(word) { Ok(()) } else { Err(invalid(word)) }
+        if self.take(word) { Ok(()) } else { Err(invalid_query(word)) }
     }
 
     fn bare(&mut self, what: &str) -> Result<&'a str, ErrorRecord> {
-        let [Token::Bare(text), rest @ ..] = self.0 else { return Err(invalid(what)) };
+        let [Token::Bare(text), rest @ ..] = self.0 else { return Err(invalid_query(what)) };
         self.0 = rest;
         Ok(text)
     }
@@ -321,13 +321,13 @@ impl<'a> Tokens<'a> {
     }
 }
 
-fn tokens(text: &str) -> Result<Vec<Token>, ErrorRecord> {
+fn tokenize(text: &str) -> Result<Vec<Token>, ErrorRecord> {
     let is_word = |c: &char| c.is_alphanumeric() || matches!(c, '_' | '.' | '-');
     let is_sign = |c: &char| matches!(c, '=' | '<' | '>' | '!');
     let (mut all, mut chars) = (Vec::new(), text.chars().peekable());
     while let Some(first) = chars.next() {
         if matches!(first, '\'' | '"') {
-            all.push(Token::Quoted(quoted(first, &mut chars)?));
+            all.push(Token::Quoted(read_quoted(first, &mut chars)?));
         } else if !first.is_whitespace() {
             let continues = |c: &char| is_word(&first) && is_word(c) || is_sign(&first) && is_sign(c);
             let rest = std::iter::from_fn(|| chars.next_if(continues));
@@ -337,21 +337,21 @@ fn tokens(text: &str) -> Result<Vec<Token>, ErrorRecord> {
     Ok(all)
 }
 
-fn quoted(quote: char, chars: &mut dyn Iterator<Item = char>) -> Result<String, ErrorRecord> {
+fn read_quoted(quote: char, chars: &mut dyn Iterator<Item = char>) -> Result<String, ErrorRecord> {
     let mut text = String::new();
     loop {
-        text.push(match chars.next().ok_or_else(|| invalid("a closing quote"))? {
+        text.push(match chars.next().ok_or_else(|| invalid_query("a closing quote"))? {
             c if c == quote => return Ok(text),
             '\\' => {
                 let escaped = chars.next().filter(|c| matches!(c, '\\' | '\'' | '"'));
-                escaped.ok_or_else(|| invalid("each backslash twice"))?
+                escaped.ok_or_else(|| invalid_query("each backslash twice"))?
             }
             c => c,
         });
     }
 }
 
-fn invalid(expected: &str) -> ErrorRecord {
+fn invalid_query(expected: &str) -> ErrorRecord {
     ErrorRecord::refusal(
         Category::InvalidArgument,
         "InvalidQuery",

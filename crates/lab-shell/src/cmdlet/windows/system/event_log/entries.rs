@@ -102,7 +102,7 @@ pub(super) fn entries(session: &Session, host: HostId) -> Vec<Entry> {
             failed_witness = Some(witness);
         }
         has_crashed |=
-            crashes(&record.event, host) || guest.is_some_and(|it| crashes_before_first_use(&record, it));
+            is_crash_of(&record.event, host) || guest.is_some_and(|it| crashes_before_first_use(&record, it));
         if is_off_after(&record.event, record.time) && record.event != Event::HostOff(host) {
             continue;
         }
@@ -153,7 +153,7 @@ pub(super) fn entries(session: &Session, host: HostId) -> Vec<Entry> {
                     add(id, Level::Information, OPERATIONAL, CLUSTERING);
                 }
             }
-            _ if let Some((id, log, provider)) = place(&record.event)
+            _ if let Some((id, log, provider)) = event_identity(&record.event)
                 && is_writer(world, host, &record.event) =>
             {
                 add(id, record.event.filing().level, log, provider);
@@ -178,7 +178,7 @@ fn records(session: &Session) -> impl Iterator<Item = Cow<'_, Record<Event>>> {
     })
 }
 
-fn crashes(event: &Event, host: HostId) -> bool {
+fn is_crash_of(event: &Event, host: HostId) -> bool {
     matches!(*event, Event::PowerCut(it) | Event::StopError(it) | Event::Guest(it, GuestEvent::Halted) if it == host)
 }
 
@@ -219,7 +219,7 @@ pub(crate) fn power_watch(session: &Session, host: HostId) -> impl FnMut(&Event,
             _ => (),
         }
         is_off &= *event != Event::HostStarted(host);
-        is_off |= *event == Event::HostOff(host) || crashes(event, host);
+        is_off |= *event == Event::HostOff(host) || is_crash_of(event, host);
         // Hosts that lose their power together are recorded one by one, but none sees another go.
         is_off |= matches!(event, Event::PowerCut(_)) && cuts.contains(&time);
         is_off || is_paused
@@ -227,7 +227,7 @@ pub(crate) fn power_watch(session: &Session, host: HostId) -> impl FnMut(&Event,
 }
 
 /// The id, log and provider of an event that the lab numbers.
-fn place(event: &Event) -> Option<(u32, &'static str, &'static str)> {
+fn event_identity(event: &Event) -> Option<(u32, &'static str, &'static str)> {
     let filing = event.filing();
     let id = filing.id?;
     Some(match filing.source {

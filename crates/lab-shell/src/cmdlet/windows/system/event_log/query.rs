@@ -105,15 +105,21 @@ pub(super) fn of_xml(run: &mut Invocation<'_>, xml: &Value) -> Result<Condition,
 
 /// The logs that fit any of the patterns.
 pub(super) fn logs(run: &mut Invocation<'_>, patterns: &[Value]) -> Result<Vec<Value>, ErrorRecord> {
-    matching(run, patterns, "The lab writes nothing to the event log", LOGS, &EMPTY_LOGS)
+    matching_names(run, patterns, "The lab writes nothing to the event log", LOGS, &EMPTY_LOGS)
 }
 
 pub(super) fn providers(run: &mut Invocation<'_>, patterns: &[Value]) -> Result<Vec<Value>, ErrorRecord> {
-    matching(run, patterns, "The lab logs no events from", PROVIDERS, &["Microsoft-Windows-Hyper-V-Worker"])
+    matching_names(
+        run,
+        patterns,
+        "The lab logs no events from",
+        PROVIDERS,
+        &["Microsoft-Windows-Hyper-V-Worker"],
+    )
 }
 
 /// The names that fit any of the patterns. It is a gap if a pattern fits a silent name, or no name at all.
-fn matching(
+fn matching_names(
     run: &mut Invocation<'_>,
     patterns: &[Value],
     lacks: &str,

@@ -53,7 +53,7 @@ pub(super) const UNREGISTER: Cmdlet = Cmdlet {
     signature: &[NAME.required().list_in_windows(), CLUSTER.at(1)],
     run: Run::Now(|run| {
         let place = cluster(run)?;
-        let task = named(run, &place)?;
+        let task = named_task(run, &place)?;
         if run.should_process(&task.uri) {
             forget(run, &place, &task);
         }
@@ -68,7 +68,7 @@ fn cluster(run: &Invocation<'_>) -> Result<Place, ErrorRecord> {
     Ok(Some(cluster.name.clone()))
 }
 
-fn named(run: &Invocation<'_>, place: &Place) -> Result<Task, ErrorRecord> {
+fn named_task(run: &Invocation<'_>, place: &Place) -> Result<Task, ErrorRecord> {
     find(run, place, &uri(run)?).ok_or_else(not_found)
 }
 

@@ -10,7 +10,7 @@ use crate::value::TimeSpan;
 const STORED: &str = "Only stored.";
 const PART: &str = "MSFT_Task";
 
-const fn stored(name: &'static str, kind: Kind) -> Param {
+const fn stored_param(name: &'static str, kind: Kind) -> Param {
     Param::new(name, kind, STORED)
 }
 
@@ -21,12 +21,12 @@ pub(super) const NEW_ACTION: Cmdlet = Cmdlet {
         Param::new("Execute", Kind::Text, "The program.").at(0).required(),
         Param::new("Argument", Kind::Text, "The command line.").at(1),
         Param::new("WorkingDirectory", Kind::Text, "The folder in which the program starts.").at(2),
-        stored("Id", Kind::Text),
+        stored_param("Id", Kind::Text),
     ],
     examples: &[Example { script: "(New-ScheduledTaskAction net 'start clussvc').Execute", output: "net" }],
     run: Run::Now(|run| {
         let action = Object::new("MSFT_TaskExecAction");
-        yields(run, filled(run, action, "Id Arguments=Argument Execute WorkingDirectory"))
+        yields(run, with_parameters(run, action, "Id Arguments=Argument Execute WorkingDirectory"))
     }),
     ..WINDOWS_CMDLET
 };
@@ -41,13 +41,13 @@ pub(super) const NEW_TRIGGER: Cmdlet = Cmdlet {
         Param::new("AtStartup", Kind::Switch, "When the computer starts.").not_with(&["At", "AtLogOn"]),
         Param::new("AtLogOn", Kind::Switch, "When a user signs in.").not_with(&["At"]),
         Param::new("At", Kind::Any, "The first start time."),
-        stored("DaysInterval", Kind::IntIn(1, 365)).only_with("Daily"),
-        stored("WeeksInterval", Kind::IntIn(1, 52)).only_with("Weekly"),
-        stored("DaysOfWeek", Kind::List(&Kind::Choice(DAYS))).only_with("Weekly"),
-        stored("RepetitionInterval", Kind::Duration).only_with("Once"),
-        stored("RepetitionDuration", Kind::Duration).only_with("Once"),
-        stored("RandomDelay", Kind::Duration),
-        stored("User", Kind::Text).only_with("AtLogOn"),
+        stored_param("DaysInterval", Kind::IntIn(1, 365)).only_with("Daily"),
+        stored_param("WeeksInterval", Kind::IntIn(1, 52)).only_with("Weekly"),
+        stored_param("DaysOfWeek", Kind::List(&Kind::Choice(DAYS))).only_with("Weekly"),
+        stored_param("RepetitionInterval", Kind::Duration).only_with("Once"),
+        stored_param("RepetitionDuration", Kind::Duration).only_with("Once"),
+        stored_param("RandomDelay", Kind::Duration),
+        stored_param("User", Kind::Text).only_with("AtLogOn"),
     ],
     examples: &[Example {
         script: "(New-ScheduledTaskTrigger -Daily -At '03:00').StartBoundary",
@@ -74,24 +74,24 @@ pub(super) const NEW_SETTINGS: Cmdlet = Cmdlet {
             Kind::Duration,
             "The time limit. A task that exceeds it is reported as a gap.",
         ),
-        stored("AllowStartIfOnBatteries", Kind::Switch),
-        stored("Compatibility", Kind::Choice(&["At", "V1", "Vista", "Win7", "Win8"])),
-        stored("DeleteExpiredTaskAfter", Kind::Duration),
-        stored("DisallowHardTerminate", Kind::Switch),
-        stored("DontStopIfGoingOnBatteries", Kind::Switch),
-        stored("DontStopOnIdleEnd", Kind::Switch),
-        stored("Hidden", Kind::Switch),
-        stored("IdleDuration", Kind::Duration),
-        stored("IdleWaitTimeout", Kind::Duration),
-        stored("MultipleInstances", Kind::Choice(&["Parallel", "Queue", "IgnoreNew"])),
-        stored("Priority", Kind::IntIn(0, 10)),
-        stored("RestartCount", Kind::Int),
-        stored("RestartInterval", Kind::Duration),
-        stored("RestartOnIdle", Kind::Switch),
-        stored("RunOnlyIfIdle", Kind::Switch),
-        stored("RunOnlyIfNetworkAvailable", Kind::Switch),
-        stored("StartWhenAvailable", Kind::Switch),
-        stored("WakeToRun", Kind::Switch),
+        stored_param("AllowStartIfOnBatteries", Kind::Switch),
+        stored_param("Compatibility", Kind::Choice(&["At", "V1", "Vista", "Win7", "Win8"])),
+        stored_param("DeleteExpiredTaskAfter", Kind::Duration),
+        stored_param("DisallowHardTerminate", Kind::Switch),
+        stored_param("DontStopIfGoingOnBatteries", Kind::Switch),
+        stored_param("DontStopOnIdleEnd", Kind::Switch),
+        stored_param("Hidden", Kind::Switch),
+        stored_param("IdleDuration", Kind::Duration),
+        stored_param("IdleWaitTimeout", Kind::Duration),
+        stored_param("MultipleInstances", Kind::Choice(&["Parallel", "Queue", "IgnoreNew"])),
+        stored_param("Priority", Kind::IntIn(0, 10)),
+        stored_param("RestartCount", Kind::Int),
+        stored_param("RestartInterval", Kind::Duration),
+        stored_param("RestartOnIdle", Kind::Switch),
+        stored_param("RunOnlyIfIdle", Kind::Switch),
+        stored_param("RunOnlyIfNetworkAvailable", Kind::Switch),
+        stored_param("StartWhenAvailable", Kind::Switch),
+        stored_param("WakeToRun", Kind::Switch),
     ],
     examples: &[Example { script: "(New-ScheduledTaskSettingsSet).ExecutionTimeLimit", output: "PT72H" }],
     run: Run::Now(|run| yields(run, settings(run))),
@@ -102,9 +102,9 @@ pub(super) const NEW_PRINCIPAL: Cmdlet = Cmdlet {
     name: "New-ScheduledTaskPrincipal",
     synopsis: "Describes the user of a task. In the lab, every task runs as the administrator.",
     signature: &[
-        stored("UserId", Kind::Text).at(0),
-        stored("GroupId", Kind::Text).not_with(&["UserId", "LogonType"]),
-        stored(
+        stored_param("UserId", Kind::Text).at(0),
+        stored_param("GroupId", Kind::Text).not_with(&["UserId", "LogonType"]),
+        stored_param(
             "LogonType",
             Kind::Choice(&[
                 "None",
@@ -118,7 +118,7 @@ pub(super) const NEW_PRINCIPAL: Cmdlet = Cmdlet {
         )
         .at(1),
         RUN_LEVEL.at(2),
-        stored("Id", Kind::Text),
+        stored_param("Id", Kind::Text),
     ],
     examples: &[Example { script: "(New-ScheduledTaskPrincipal SYSTEM).RunLevel", output: "Limited" }],
     run: Run::Now(|run| {
@@ -139,7 +139,7 @@ pub(super) const NEW_TASK: Cmdlet = Cmdlet {
     examples: &[Example { script: "(New-ScheduledTask -Description Patch).Description", output: "Patch" }],
     run: Run::Now(|run| {
         let task = definition(run, &Value::Null)?;
-        yields(run, filled(run, task, "State TaskName TaskPath"))
+        yields(run, with_parameters(run, task, "State TaskName TaskPath"))
     }),
     ..NEW_ACTION
 };
@@ -159,7 +159,7 @@ pub(super) fn given(run: &Invocation<'_>, name: &str) -> Option<Value> {
 
 /// Adds properties from parameters. Each entry is `Property`, or `Property=Parameter`, and may end in `:default`.
 /// `?` before the parameter marks a switch, and `!` one that means the opposite.
-fn filled(run: &Invocation<'_>, mut object: Object, entries: &'static str) -> Object {
+fn with_parameters(run: &Invocation<'_>, mut object: Object, entries: &'static str) -> Object {
     for entry in entries.split_whitespace() {
         let (entry, default) = entry.split_once(':').map_or((entry, None), |(entry, it)| (entry, Some(it)));
         let (name, source) = entry.split_once('=').unwrap_or((entry, entry));
@@ -167,7 +167,7 @@ fn filled(run: &Invocation<'_>, mut object: Object, entries: &'static str) -> Ob
             (switch, Some(mark @ ('?' | '!'))) => {
                 (switch.is_some_and(|it| it.is_true()) == (mark == '?')).into()
             }
-            (Some(Value::Duration(span)), _) => period(span).into(),
+            (Some(Value::Duration(span)), _) => iso_duration(span).into(),
             (Some(value), _) => value,
             (None, _) => {
                 default.map(|it| it.parse().map_or_else(|_| it.into(), Value::Int)).unwrap_or_default()
@@ -181,7 +181,7 @@ fn filled(run: &Invocation<'_>, mut object: Object, entries: &'static str) -> Ob
 const UNITS: [(char, i64); 4] = [('D', 86_400), ('H', 3_600), ('M', 60), ('S', 1)];
 
 /// A time span as ISO 8601 writes it: `P1DT30M`.
-fn period(span: TimeSpan) -> String {
+fn iso_duration(span: TimeSpan) -> String {
     let (mut text, mut rest) = ("P".to_owned(), span.ticks() / TimeSpan::SECOND);
     for (letter, seconds) in UNITS {
         if rest >= seconds || text == "PT" && letter == 'S' {
@@ -219,10 +219,13 @@ fn trigger(run: &Invocation<'_>) -> Result<Object, ErrorRecord> {
     let (_, class, own) = kind.ok_or_else(missing)?;
     let repetition = run.value("RepetitionInterval").or(run.value("RepetitionDuration")).map(|_| {
         let entries = "Duration=RepetitionDuration Interval=RepetitionInterval";
-        filled(run, Object::new("MSFT_TaskRepetitionPattern"), entries).with("StopAtDurationEnd", true)
+        with_parameters(run, Object::new("MSFT_TaskRepetitionPattern"), entries)
+            .with("StopAtDurationEnd", true)
     });
-    let common = filled(run, Object::new(*class).with("Enabled", true), "EndBoundary ExecutionTimeLimit Id");
-    let mut trigger = filled(run, common.with("Repetition", repetition).with("StartBoundary", at), own);
+    let common =
+        with_parameters(run, Object::new(*class).with("Enabled", true), "EndBoundary ExecutionTimeLimit Id");
+    let mut trigger =
+        with_parameters(run, common.with("Repetition", repetition).with("StartBoundary", at), own);
     let (days, mut bits) = (run.texts("DaysOfWeek"), 0);
     for (bit, day) in DAYS.iter().enumerate() {
         bits |= i64::from(days.iter().any(|it| same_name(it, day))) << bit;
@@ -247,8 +250,8 @@ pub(super) fn settings(run: &Invocation<'_>) -> Object {
         DisallowStartIfOnBatteries=!AllowStartIfOnBatteries Enabled=!Disable ExecutionTimeLimit:PT72H ?Hidden \
         Priority:7 RestartCount:0 RestartInterval ?RunOnlyIfIdle ?RunOnlyIfNetworkAvailable ?StartWhenAvailable \
         StopIfGoingOnBatteries=!DontStopIfGoingOnBatteries ?WakeToRun";
-    filled(run, Object::new("MSFT_TaskSettings3"), entries)
-        .with("IdleSettings", filled(run, Object::new("MSFT_TaskIdleSettings"), idle))
+    with_parameters(run, Object::new("MSFT_TaskSettings3"), entries)
+        .with("IdleSettings", with_parameters(run, Object::new("MSFT_TaskIdleSettings"), idle))
 }
 
 pub(super) fn principal(run: &Invocation<'_>, logon: &str) -> Object {
@@ -256,7 +259,7 @@ pub(super) fn principal(run: &Invocation<'_>, logon: &str) -> Object {
     let object = Object::new("MSFT_TaskPrincipal2")
         .with("RunLevel", tasks::RUN_LEVEL.value(&level))
         .with("LogonType", tasks::LOGON_TYPE.value(logon));
-    filled(run, object, "DisplayName GroupId Id UserId")
+    with_parameters(run, object, "DisplayName GroupId Id UserId")
 }
 
 /// A task with the parts that the cmdlet was given, and otherwise those of `old`.
