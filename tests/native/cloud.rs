@@ -24,7 +24,7 @@ fn wait(engine: &mut Engine<World>, span: SimDuration) -> Result<(), String> {
     Ok(())
 }
 
-fn draw(rng: &mut Rng, world: &World) -> Command {
+fn random_command(rng: &mut Rng, world: &World) -> Command {
     let mut below = |count: usize| rng.below(count as u32) as usize;
     let (host, network, is_on, at) = (HOSTS[below(2)], NETWORKS[below(2)], below(2) == 0, below(3) as u32);
     let call = |call| Command::Cloud(CloudCommand::Call(call));
@@ -72,7 +72,7 @@ fn hide_an_instance(engine: &mut Engine<World>) -> Result<(), String> {
     wait(engine, SimDuration::from_secs(180))
 }
 
-fn campaign(seed: u64, cloud_bug: Option<Bug>) -> Result<(), String> {
+fn run_campaign(seed: u64, cloud_bug: Option<Bug>) -> Result<(), String> {
     let (mut world, mut rng) = (World::new(seed), Rng::stream(seed, "cloud"));
     if let Some(bug) = cloud_bug {
         world.plant(lab_world::world::Defect::Cloud(bug));
@@ -91,7 +91,7 @@ fn campaign(seed: u64, cloud_bug: Option<Bug>) -> Result<(), String> {
     }
     for _ in 0..40 {
         // Many of these commands are refused, as they would be for a user.
-        let _ = engine.submit(draw(&mut rng, engine.model()));
+        let _ = engine.submit(random_command(&mut rng, engine.model()));
         wait(&mut engine, SimDuration::from_secs([0, 1, 5, 30, 300][rng.below(5) as usize]))?;
     }
     // Twice, because a host may still be shutting down.
@@ -115,18 +115,18 @@ fn campaign(seed: u64, cloud_bug: Option<Bug>) -> Result<(), String> {
 }
 
 #[test]
-fn after_any_failures_the_database_corrects_itself() {
+fn cloud_database_becomes_consistent_after_random_failures() {
     let runs = std::env::var("SWARM_RUNS").ok().and_then(|it| it.parse().ok()).unwrap_or(60);
-    let failed: Vec<_> = (0..runs).filter_map(|seed| Some((seed, campaign(seed, None).err()?))).collect();
+    let failed: Vec<_> = (0..runs).filter_map(|seed| Some((seed, run_campaign(seed, None).err()?))).collect();
     assert!(failed.is_empty(), "{failed:#?}");
 }
 
 #[test]
-fn each_seeded_bug_is_found_by_its_invariant() {
+fn each_injected_cloud_bug_is_detected_by_its_invariant() {
     for (bug, name) in
         [(Bug::IgnoresOpenDisk, "CloudStartsOneCopy"), (Bug::SilenceIsNews, "CloudKnowsOnlyReports")]
     {
-        let found = (0..200).find_map(|seed| campaign(seed, Some(bug)).err());
+        let found = (0..200).find_map(|seed| run_campaign(seed, Some(bug)).err());
         assert!(found.as_ref().is_some_and(|it| it.starts_with(name)), "{bug:?}: {found:?}");
     }
 }

@@ -89,16 +89,16 @@ fn lessons() -> impl Iterator<Item = (&'static str, Rc<Lesson>)> {
 }
 
 /// Every permutation of the numbers below `count`.
-fn orders(count: usize) -> Vec<Vec<usize>> {
+fn permutations(count: usize) -> Vec<Vec<usize>> {
     let Some(last) = count.checked_sub(1) else { return vec![Vec::new()] };
     let with_last =
         |order: Vec<usize>| (0..count).map(move |at| [&order[..at], &[last], &order[at..]].concat());
-    orders(last).into_iter().flat_map(with_last).collect()
+    permutations(last).into_iter().flat_map(with_last).collect()
 }
 
 fn is_finished_by_buttons(mut play: Play) -> bool {
     while play.find_task() {
-        let orders = orders(play.look().buttons.len());
+        let orders = permutations(play.look().buttons.len());
         let mut tries = orders.iter().flat_map(|order| [(order, true), (order, false)]);
         if !tries.any(|(order, is_patient)| !order.is_empty() && play.passes_by_buttons(order, is_patient)) {
             return false;
@@ -108,7 +108,7 @@ fn is_finished_by_buttons(mut play: Play) -> bool {
 }
 
 #[test]
-fn clicking_the_offered_buttons_finishes_no_lesson_after_the_third() {
+fn lessons_after_the_third_cannot_be_solved_by_blind_clicking() {
     let is_easy =
         |lesson: &Rc<Lesson>| (1..=lesson.variants).any(|it| is_finished_by_buttons(Play::begin(lesson, it)));
     let control = Lesson::read(include_str!("../browser/teaching/pane.lesson.md")).expect("it is a lesson");
@@ -231,7 +231,7 @@ fn random_commands_pass_a_step_only_with_reviewed_solutions() {
 
 /// A learner's attempt is longer than the solution, so half of SCORM's 4,096 characters must stay free.
 #[test]
-fn each_solved_lesson_of_the_course_takes_at_most_half_of_the_suspend_data() {
+fn solved_lesson_uses_at_most_half_of_the_suspend_data_limit() {
     for lesson in course::lessons().map(|(_, lesson)| Rc::new(lesson)) {
         let (mut attempt, mut lab) = Attempt::begin(lesson.clone(), 1).expect("it starts");
         while attempt.phase() != Phase::Summary {

@@ -21,7 +21,7 @@ struct StoredLink {
 }
 
 /// The properties of a run that never change.
-fn facts(commands: usize, horizon: SimTime) -> String {
+fn describe_run(commands: usize, horizon: SimTime) -> String {
     format!("{commands} commands, {} ns", horizon.as_nanos())
 }
 
@@ -32,7 +32,7 @@ fn every_stored_link_opens_with_all_its_commands_and_its_full_duration() {
         let commands =
             link::decode(&link).unwrap_or_else(|error| panic!("{title}\n{link}\n{error}")).commands;
         let session = link::open(&link).unwrap_or_else(|error| panic!("{title}\n{link}\n{error}")).session;
-        let found = facts(session.journal().len(), session.horizon());
+        let found = describe_run(session.journal().len(), session.horizon());
         if found != kept || session.journal() != commands {
             wrong.push(format!("{link}\n{found}"));
         }
@@ -74,7 +74,7 @@ fn the_script_of_every_stored_link_reproduces_its_run() {
 
 /// This forged link addresses an order to N2, which is in the same partition as the first node.
 #[test]
-fn an_order_for_a_node_of_the_first_partition_is_exported_as_the_same_run() {
+fn exported_script_reproduces_an_order_sent_to_the_first_partition() {
     let forged = "#r1.AB8A4P8BygQAkeqO6wIBAU4CygQAAlRSCwQEAgQGAgICDgAAAQAA__8~r5qP2w";
     let session = link::open(forged).expect("it is a link").session;
     let mut again = Session::new(Start { preset: Preset::Empty, seed: 0 });
@@ -104,7 +104,7 @@ fn a_run_with_refused_commands_can_still_be_described() {
 /// Links refer to objects by number, and a preset numbers objects in order of creation. Another order would change the
 /// meaning of every link. So new objects in a preset come last. A name may change, but a number never does.
 #[test]
-fn the_objects_of_a_preset_keep_their_numbers() {
+fn preset_object_ids_are_stable() {
     use lab_units::WindowsVersion::{Ws2008R2, Ws2012R2, Ws2022};
     let guests = |storage| Preset::GuestCluster {
         hosts: 2,
@@ -126,7 +126,7 @@ fn the_objects_of_a_preset_keep_their_numbers() {
     let text = fs::read_to_string(folder().join("numbers.txt")).expect("the numbers are kept");
     let mut kept = text.split("\n\n");
     for (name, preset) in presets {
-        let now = numbers(Session::new(Start { preset, seed: 1 }).world());
+        let now = list_object_ids(Session::new(Start { preset, seed: 1 }).world());
         let kept = kept.next().unwrap_or_default();
 
         let is_there = |line: &&str| !line.starts_with('#') && !now.iter().any(|one| one == line);
@@ -136,7 +136,7 @@ fn the_objects_of_a_preset_keep_their_numbers() {
 }
 
 /// Every object that a command can name, by its kind, its number and its name.
-fn numbers(world: &World) -> Vec<String> {
+fn list_object_ids(world: &World) -> Vec<String> {
     let mut all = Vec::new();
     all.extend(
         world

@@ -51,7 +51,7 @@ const ALL_HOLD: [Line; 4] = [
 
 const ROLES: [(&str, &str); 3] = [("A", "0xa1"), ("B", "0xb1"), ("C", "0x0")];
 
-fn reserved(kind: ReservationType) -> Bench {
+fn reserved_bench(kind: ReservationType) -> Bench {
     let mut bench = Bench::default();
     for line in [
         "A Register service_key=0xa1".to_owned(),
@@ -63,15 +63,15 @@ fn reserved(kind: ReservationType) -> Bench {
     bench
 }
 
-fn answer(kind: ReservationType, role: usize, command: &str) -> String {
+fn reply_to_command(kind: ReservationType, role: usize, command: &str) -> String {
     let other = ReservationType::ALL.into_iter().find(|other| *other != kind).expect("there are six types");
     let (port, own) = ROLES[role];
     let line = format!("{port} {command}");
     let line = line.replace("OWN", own).replace("SAME", kind.name()).replace("OTHER", other.name());
-    reserved(kind).send_line(&line).expect("the table holds commands")
+    reserved_bench(kind).send_line(&line).expect("the table holds commands")
 }
 
-fn meaning(mark: &str) -> &'static str {
+fn expected_reply(mark: &str) -> &'static str {
     match mark {
         "+" => "GOOD",
         "!" | "-" => "RESERVATION CONFLICT",
@@ -82,13 +82,13 @@ fn meaning(mark: &str) -> &'static str {
 }
 
 #[test]
-fn reading_and_writing_follow_the_table_for_every_type_and_role() {
+fn read_and_write_access_matches_the_table_for_every_type_and_role() {
     for (command, roles) in MEDIUM {
         for (role, marks) in roles.into_iter().enumerate() {
             for (index, kind) in ReservationType::ALL.into_iter().enumerate() {
-                let right = meaning(&marks[index..=index]);
+                let right = expected_reply(&marks[index..=index]);
                 assert_eq!(
-                    answer(kind, role, command),
+                    reply_to_command(kind, role, command),
                     right,
                     "{command} by {} under {kind:?}",
                     ROLES[role].0
@@ -105,8 +105,8 @@ fn every_other_command_follows_the_table_for_every_type_and_role() {
             let different = ALL_HOLD.iter().find(|line| kind.is_all_registrants() && line.0 == command);
             for (role, mark) in different.map_or(marks, |line| line.1).into_iter().enumerate() {
                 assert_eq!(
-                    answer(kind, role, command),
-                    meaning(mark),
+                    reply_to_command(kind, role, command),
+                    expected_reply(mark),
                     "{command} by {} under {kind:?}",
                     ROLES[role].0
                 );

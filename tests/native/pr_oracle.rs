@@ -3,7 +3,7 @@
 use lab_tests::pr::oracle;
 
 #[test]
-fn oracle_prints_answer_conditions_and_full_state_after_every_step() {
+fn oracle_prints_the_reply_and_the_state_after_every_step() {
     let commands = r#"[{"id": "S1", "steps": [
         {"from": "A", "do": "Register", "key": "0x0", "service_key": "0xa1"},
         {"from": "A", "do": "Reserve", "key": "0xa1", "type": "WriteExclusive"},

@@ -52,7 +52,7 @@ fn every_command() -> Vec<Command> {
 }
 
 /// The rules for every state.
-fn invariants(unit: &LogicalUnit) -> Result<(), String> {
+fn check_invariants(unit: &LogicalUnit) -> Result<(), String> {
     let holders = unit.holders();
     match unit.reservation() {
         None if !holders.is_empty() => return Err("someone holds nothing".to_owned()),
@@ -139,7 +139,8 @@ fn every_reachable_state_of_three_ports_and_two_keys_obeys_the_rules() {
             for command in &commands {
                 let mut next = unit.clone();
                 let status = next.execute(port, *command).status;
-                let checked = invariants(&next).and_then(|()| step_rules(&unit, *command, status, &next));
+                let checked =
+                    check_invariants(&next).and_then(|()| step_rules(&unit, *command, status, &next));
                 assert_eq!(checked, Ok(()), "{port:?} sends {command:?} in {:?}", situation(&unit));
                 fetch_conditions(&mut next);
                 steps += 1;
@@ -164,7 +165,7 @@ fn first_violation(sent: &[(Nexus, Command)]) -> Option<(usize, String)> {
     for (index, (port, command)) in sent.iter().enumerate() {
         let before = unit.clone();
         let status = unit.execute(*port, *command).status;
-        let checked = invariants(&unit).and_then(|()| step_rules(&before, *command, status, &unit));
+        let checked = check_invariants(&unit).and_then(|()| step_rules(&before, *command, status, &unit));
         if let Err(wrong) = checked {
             return Some((index, wrong));
         }
@@ -176,7 +177,7 @@ fn first_violation(sent: &[(Nexus, Command)]) -> Option<(usize, String)> {
 }
 
 /// Drops commands as long as the remaining ones still fail.
-fn shrunk(mut sent: Vec<(Nexus, Command)>) -> Vec<(Nexus, Command)> {
+fn shrink_commands(mut sent: Vec<(Nexus, Command)>) -> Vec<(Nexus, Command)> {
     let mut index = 0;
     while index < sent.len() {
         let mut shorter = sent.clone();
@@ -199,7 +200,7 @@ fn random_runs_with_pending_conditions_obey_the_rules() {
         let sent: Vec<(Nexus, Command)> =
             (0..500).map(|_| (PORTS[pick(PORTS.len())], commands[pick(commands.len())])).collect();
         if let Some((index, wrong)) = first_violation(&sent) {
-            panic!("seed {seed}, command {index}: {wrong}; shortest: {:#?}", shrunk(sent));
+            panic!("seed {seed}, command {index}: {wrong}; shortest: {:#?}", shrink_commands(sent));
         }
     }
 }

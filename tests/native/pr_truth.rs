@@ -30,7 +30,7 @@ fn all_pass(outcomes: impl Iterator<Item = Result<(), String>>) {
 }
 
 #[test]
-fn every_row_of_the_truth_table_is_answered_as_measured_or_required() {
+fn replies_match_every_row_of_the_truth_table() {
     let table: Table =
         serde_json::from_str(include_str!("../truth/pr-table.json")).expect("the table is JSON");
     assert_eq!(table.rows.len(), 929);
@@ -49,7 +49,7 @@ fn every_scenario_runs_as_measured() {
 }
 
 #[test]
-fn every_step_of_the_random_sequences_is_answered_as_measured_or_required() {
+fn replies_match_every_step_of_the_recorded_random_sequences() {
     let file: Sequences =
         serde_json::from_str(include_str!("../truth/pr-sequences.json")).expect("the sequences are JSON");
     let steps: usize = file.sequences.iter().map(|sequence| sequence.steps.len()).sum();

@@ -153,13 +153,13 @@ impl Campaign {
 
     fn only_lower_were_preempted(&self) -> Result<(), String> {
         let priority = |group: &GroupId| self.number(*group).map(|at| ROLES[at].1);
-        none(self.cluster_events(0).find(|event| matches!(event, ClusterEvent::Role(victim, Decision::PreemptedBy(by)) if priority(victim) >= priority(by))))
+        require_none(self.cluster_events(0).find(|event| matches!(event, ClusterEvent::Role(victim, Decision::PreemptedBy(by)) if priority(victim) >= priority(by))))
     }
 
     /// Restoring a VM in a quick migration does not count as a start.
     fn started_in_order(&self, from: usize) -> Result<(), String> {
         let (mut states, mut is_overdue) = (Map::new(), false);
-        none(self.cluster_events(from).find(|event| {
+        require_none(self.cluster_events(from).find(|event| {
             is_overdue |= matches!(event, ClusterEvent::Role(_, Decision::ProviderOverdue));
             let ClusterEvent::GroupState { group, state } = event else { return false };
             let was_moving = states.insert(self.number(*group), *state) == Some(GroupState::OfflinePending);
@@ -173,7 +173,7 @@ impl Campaign {
     /// Without commands or failures, no role leaves the same node twice.
     fn balanced_once(&self, from: usize) -> Result<(), String> {
         let mut left = Set::new();
-        none(self.cluster_events(from).find(
+        require_none(self.cluster_events(from).find(
             |event| matches!(event, ClusterEvent::GroupOwner { group, from, .. } if !left.insert((*group, *from))),
         ))
     }
@@ -187,22 +187,24 @@ impl Campaign {
             .map(|host| host.free_memory())
             .max()
             .unwrap_or_default();
-        none(world.database().ok_or("the cluster is down")?.groups.values().find(|group| match group.waits {
-            Some(Wait::Memory | Wait::Preempted) => group.kind.memory() <= most,
-            _ => {
-                group.wanted == Wanted::Online
-                    && group.kind.vms().any(|vm| world.running_on(vm).is_empty() || world.is_hung(vm))
+        require_none(world.database().ok_or("the cluster is down")?.groups.values().find(|group| {
+            match group.waits {
+                Some(Wait::Memory | Wait::Preempted) => group.kind.memory() <= most,
+                _ => {
+                    group.wanted == Wanted::Online
+                        && group.kind.vms().any(|vm| world.running_on(vm).is_empty() || world.is_hung(vm))
+                }
             }
         }))
     }
 }
 
-fn none(found: Option<impl std::fmt::Debug>) -> Result<(), String> {
+fn require_none(found: Option<impl std::fmt::Debug>) -> Result<(), String> {
     found.map_or(Ok(()), |it| Err(format!("{it:?}")))
 }
 
 #[test]
-fn roles_are_preempted_start_in_order_and_settle_after_any_failures() {
+fn preemption_and_start_order_rules_hold_after_random_failures() {
     let runs = std::env::var("SWARM_RUNS").ok().and_then(|it| it.parse().ok()).unwrap_or(20);
     let (mut seen, mut failed) = ([false; 3], Vec::new());
     // With seed 159 a grown VM was balanced back and forth; with 189 lost storage interrupted a save.

@@ -30,7 +30,7 @@ const FORMS: [(&str, u32); 10] = [
     ),
 ];
 
-fn read(files: &[(&str, &[u8])]) -> Findings {
+fn read_files(files: &[(&str, &[u8])]) -> Findings {
     let mut reader = Reader::default();
     for (name, bytes) in files {
         reader.open(name);
@@ -39,22 +39,22 @@ fn read(files: &[(&str, &[u8])]) -> Findings {
     reader.finish()
 }
 
-fn answer(bytes: impl AsRef<[u8]>) -> Value {
-    read(&[("a", bytes.as_ref())]).json()
+fn import_as_json(bytes: impl AsRef<[u8]>) -> Value {
+    read_files(&[("a", bytes.as_ref())]).json()
 }
 
-fn wide(text: &str) -> Vec<u8> {
+fn encode_utf16_le(text: &str) -> Vec<u8> {
     text.encode_utf16().flat_map(u16::to_le_bytes).collect()
 }
 
 #[test]
-fn every_form_in_every_encoding_gives_the_same_role_and_its_line() {
+fn every_export_format_and_encoding_yields_the_same_role() {
     let role = json!({ "groups": [{ "name": "Tür 1", "owner": "N1", "state": "Failed" }] });
     for (text, line) in FORMS {
         let latin_1 = text.chars().map(|letter| letter as u8).collect();
         let big = text.encode_utf16().flat_map(u16::to_be_bytes).collect();
-        for bytes in [text.replace('\n', "\r\n").into_bytes(), wide(text), big, latin_1] {
-            let findings = read(&[("a", &bytes)]);
+        for bytes in [text.replace('\n', "\r\n").into_bytes(), encode_utf16_le(text), big, latin_1] {
+            let findings = read_files(&[("a", &bytes)]);
             assert_eq!(findings.json()["inventory"], role, "{text}");
             assert_eq!(findings.inventory.rows[0].fields[0].source.line, line, "{text}");
         }
@@ -62,11 +62,11 @@ fn every_form_in_every_encoding_gives_the_same_role_and_its_line() {
 }
 
 #[test]
-fn a_file_truncated_anywhere_gives_rows_or_a_reason() {
+fn truncated_file_yields_rows_or_an_error() {
     for bytes in
         FORMS.iter().flat_map(|(text, _)| (0..text.len()).step_by(11).map(|end| &text.as_bytes()[..end]))
     {
-        let findings = read(&[("a", bytes)]);
+        let findings = read_files(&[("a", bytes)]);
         assert_eq!(findings.inventory.rows.is_empty(), findings.files[0].problem.is_some());
     }
 }
@@ -74,7 +74,7 @@ fn a_file_truncated_anywhere_gives_rows_or_a_reason() {
 #[test]
 fn conflicts_between_files_do_not_depend_on_their_order() {
     let files: [(&str, &[u8]); 2] = [("a", b"Name,State\nN1,Up"), ("b", b"Name,State,NodeWeight\nn1,Down,0")];
-    for answer in [read(&files).json(), read(&[files[1], files[0]]).json()] {
+    for answer in [read_files(&files).json(), read_files(&[files[1], files[0]]).json()] {
         assert_eq!(answer["inventory"]["nodes"], json!([{ "name": "N1", "state": "Up", "vote": 0 }]));
         assert_eq!(answer["contradictions"][0]["other"], json!({ "value": "Down", "file": "b", "line": 2 }));
     }
@@ -82,7 +82,7 @@ fn conflicts_between_files_do_not_depend_on_their_order() {
 
 #[test]
 fn truncated_names_stay_distinct_and_resources_name_their_role() {
-    let answer = answer("Name  OwnerGroup\n----  ----------\nDi... G\nDi... G\n");
+    let answer = import_as_json("Name  OwnerGroup\n----  ----------\nDi... G\nDi... G\n");
     assert_eq!(answer["cut"], json!([["resources", 0, "name"], ["resources", 1, "name"]]));
     assert_eq!(answer["inventory"]["groups"], json!([{ "name": "G" }]));
 }
@@ -94,7 +94,7 @@ fn exports_of_other_tools_are_read_with_their_own_units_and_host_columns() {
         "Name,ComputerName,VMHost,Status,Memory\nA,guest,n1.example.org,PowerOff,1024",
         "VM;Powerstate;Template;Memory;Host\nA;poweredOff;False;1.024;n1\nT;poweredOff;True;512;n1",
     ] {
-        assert_eq!(answer(text)["inventory"]["vms"], machine, "{text}");
+        assert_eq!(import_as_json(text)["inventory"]["vms"], machine, "{text}");
     }
 }
 
@@ -106,7 +106,7 @@ fn doubtful_data_is_omitted_and_reported_with_its_line() {
         ("Name;MemoryStartup\nA;16", "no unit"),
         ("Name State\n---- -----\nN1   Up\nSQL\n", "Line 4: 'SQL'"),
     ] {
-        assert!(answer(text)["unread"].to_string().contains(why), "{}", answer(text));
+        assert!(import_as_json(text)["unread"].to_string().contains(why), "{}", import_as_json(text));
     }
 }
 
@@ -121,6 +121,6 @@ fn an_unusable_file_is_reported_with_its_type() {
         ("[{\"Name\":", "ends in the middle"),
         ("Name,State", "no rows"),
     ] {
-        assert!(answer(text)["problems"].to_string().contains(why), "{}", answer(text));
+        assert!(import_as_json(text)["problems"].to_string().contains(why), "{}", import_as_json(text));
     }
 }

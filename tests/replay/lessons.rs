@@ -9,7 +9,7 @@ use lab_workshop::mark::{Marks, Row, find};
 use wasm_bindgen_test::wasm_bindgen_test as test;
 
 #[test]
-fn every_lesson_passes_its_own_test_with_the_stored_values() {
+fn every_lesson_passes_its_self_test_with_the_stored_values() {
     let mut values = String::new();
     for (file, text) in course::FILES {
         let lesson = Rc::new(Lesson::read(text).unwrap_or_else(|error| panic!("{file}: {error}")));

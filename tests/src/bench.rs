@@ -232,13 +232,13 @@ pub fn run_all(stopwatch: Stopwatch, words: &[String], mut print: impl FnMut(&st
     for bench in ALL.iter().filter(wanted) {
         let value = (bench.run)(&stopwatch);
         match bench.goal {
-            None => print(&line(bench.name, bench.unit, value, None)),
-            Some(Goal::Ratio(goal)) => print(&line(bench.name, bench.unit, value, Some(goal))),
+            None => print(&format_result(bench.name, bench.unit, value, None)),
+            Some(Goal::Ratio(goal)) => print(&format_result(bench.name, bench.unit, value, Some(goal))),
             Some(Goal::Queues(goal)) => {
-                print(&line(bench.name, bench.unit, value, None));
+                print(&format_result(bench.name, bench.unit, value, None));
                 if stopwatch.unit != Unit::Instructions {
                     let queues = (bench.run)(&Stopwatch { unit: Unit::Queues, ..stopwatch });
-                    print(&line(bench.name, "queues", queues, Some(goal)));
+                    print(&format_result(bench.name, "queues", queues, Some(goal)));
                 }
             }
         }
@@ -246,7 +246,7 @@ pub fn run_all(stopwatch: Stopwatch, words: &[String], mut print: impl FnMut(&st
 }
 
 /// Names and units contain no quotes or backslashes, so they need no escaping.
-fn line(name: &str, unit: &str, value: f64, goal: Option<f64>) -> String {
+fn format_result(name: &str, unit: &str, value: f64, goal: Option<f64>) -> String {
     let goal = goal.map_or("null".into(), |goal| goal.to_string());
     format!("{{\"name\":\"{name}\",\"unit\":\"{unit}\",\"value\":{value},\"goal\":{goal}}}")
 }

@@ -46,8 +46,10 @@ struct Simulated {
 /// does not model, or what is wrong with the case.
 pub fn predict(case: &Case) -> Result<Answer, String> {
     admit(&case.parameters)?;
-    let runs: Vec<Simulated> =
-        starts(case).into_iter().map(|start| play(case, start)).collect::<Result<_, _>>()?;
+    let runs: Vec<Simulated> = start_conditions(case)
+        .into_iter()
+        .map(|start| simulate_case(case, start))
+        .collect::<Result<_, _>>()?;
     let median = |figure: fn(&Simulated) -> u64| median_of(runs.iter().map(figure).collect());
     let completed = median(|run| u64::from(run.completed)) == 1;
     Ok(Answer {
@@ -69,7 +71,7 @@ struct Start {
     writes_per_second: u64,
 }
 
-fn starts(case: &Case) -> Vec<Start> {
+fn start_conditions(case: &Case) -> Vec<Start> {
     let asked = case.parameters.requested_page_writes_per_s;
     let pointers: Vec<u64> =
         case.runs.iter().filter_map(|run| run.sequential_pointer_at_start_pages).collect();
@@ -89,11 +91,11 @@ fn starts(case: &Case) -> Vec<Start> {
     (0..SEEDS).map(|seed| Start { pointer: 0, seed, writes_per_second }).collect()
 }
 
-fn play(case: &Case, start: Start) -> Result<Simulated, String> {
+fn simulate_case(case: &Case, start: Start) -> Result<Simulated, String> {
     let parameters = &case.parameters;
-    let memory = layout(parameters)?;
-    let mut guest = guest(parameters, &memory, start)?;
-    let policy = policy(parameters)?;
+    let memory = memory_layout(parameters)?;
+    let mut guest = guest_writer(parameters, &memory, start)?;
+    let policy = migration_policy(parameters)?;
     let rate = match parameters.link_bandwidth_bytes_per_s {
         Some(bytes) => BitsPerSec(bytes * 8),
         None => BitsPerSec(u64::MAX),
@@ -144,20 +146,22 @@ fn admit(parameters: &Parameters) -> Result<(), String> {
 }
 
 /// Addresses from below: kernel, working set and filled region in the order of the case, zeros, firmware.
-fn layout(parameters: &Parameters) -> Result<Memory, String> {
-    let own = parameters.nonzero_pages_at_start.saturating_sub(filled_end(parameters) - base(parameters));
+fn memory_layout(parameters: &Parameters) -> Result<Memory, String> {
+    let own = parameters
+        .nonzero_pages_at_start
+        .saturating_sub(filled_end(parameters) - working_set_base(parameters));
     let low = own.min(LOW_DATA_PAGES);
     let firmware_base = parameters.ram_mib * MIB_PAGES;
     let ranges = [
         KERNEL_BASE..KERNEL_BASE + low,
-        base(parameters)..filled_end(parameters),
+        working_set_base(parameters)..filled_end(parameters),
         firmware_base..firmware_base + (own - low),
     ];
     let held = ranges.into_iter().filter(|range| !range.is_empty()).collect();
     Memory::with_layout(Pages(parameters.ram_total_pages), held).map_err(|error| error.to_string())
 }
 
-fn guest(parameters: &Parameters, memory: &Memory, start: Start) -> Result<Writer, String> {
+fn guest_writer(parameters: &Parameters, memory: &Memory, start: Start) -> Result<Writer, String> {
     let pattern = match parameters.write_pattern.as_str() {
         "sequential_cyclic" => Pattern::Sequential,
         "uniform_random" => Pattern::Uniform,
@@ -166,7 +170,7 @@ fn guest(parameters: &Parameters, memory: &Memory, start: Start) -> Result<Write
     };
     let above = if parameters.working_set_below_filled_region { 0 } else { parameters.filled_readonly_pages };
     let writes = Writes {
-        base: base(parameters) + above,
+        base: working_set_base(parameters) + above,
         pages: parameters.working_set_pages,
         per_second: start.writes_per_second,
         pattern,
@@ -184,7 +188,7 @@ fn guest(parameters: &Parameters, memory: &Memory, start: Start) -> Result<Write
     Ok(Writer::new(start.seed, "oracle", workload, began).walked_to(start.pointer))
 }
 
-fn policy(parameters: &Parameters) -> Result<Policy, String> {
+fn migration_policy(parameters: &Parameters) -> Result<Policy, String> {
     let mut host = match parameters.link_bandwidth_bytes_per_s {
         Some(_) => QemuHost::RELAY,
         None => QemuHost::LOOPBACK,
@@ -226,12 +230,12 @@ fn auto_converge_rule(parameters: &Parameters) -> AutoConverge {
     }
 }
 
-fn base(parameters: &Parameters) -> u64 {
+fn working_set_base(parameters: &Parameters) -> u64 {
     parameters.working_set_base_mib * MIB_PAGES
 }
 
 fn filled_end(parameters: &Parameters) -> u64 {
-    base(parameters) + parameters.working_set_pages + parameters.filled_readonly_pages
+    working_set_base(parameters) + parameters.working_set_pages + parameters.filled_readonly_pages
 }
 
 /// The median. For an even count, the lower of the two middle figures.

@@ -100,7 +100,7 @@ pub fn run_tampered(seed: u64, sizes: Sizes, tamper: Option<fn(&mut World)>) -> 
     let mut campaign =
         Campaign { start: draw::start(seed, sizes), tamper, steps: Vec::new(), tail: SimDuration::ZERO };
     let outcome = guarded(|| draw_and_run(&mut campaign, seed, sizes.shape));
-    outcome.map_err(|failure| report(seed, &campaign, &failure))
+    outcome.map_err(|failure| format_report(seed, &campaign, &failure))
 }
 
 /// A lab in the middle of a campaign.
@@ -320,7 +320,7 @@ fn guarded<T>(run: impl FnOnce() -> Result<T, Failure>) -> Result<T, Failure> {
     })
 }
 
-fn report(seed: u64, campaign: &Campaign, failure: &Failure) -> String {
+fn format_report(seed: u64, campaign: &Campaign, failure: &Failure) -> String {
     let shortest = shrink::shrink(campaign, failure, replay);
     let left = shortest.steps.len();
     let all = campaign.steps.len();

@@ -17,7 +17,7 @@ fn require(is_so: bool, denial: Denial) -> Admitted {
 }
 
 /// Looks a pod, cluster or image store up by name, and returns what contains it.
-fn parent<'a>(kind: &'static str, parts: &'a [(Name, Name)], name: &Name) -> Admitted<&'a Name> {
+fn find_parent<'a>(kind: &'static str, parts: &'a [(Name, Name)], name: &Name) -> Admitted<&'a Name> {
     let found = parts.iter().find(|(known, _)| known.is(name.as_str()));
     found.map(|(_, parent)| parent).ok_or_else(|| Denial::Missing(kind, name.clone()))
 }
@@ -28,14 +28,14 @@ impl Server {
         let is_taken = match call {
             Call::CreateZone(name) => self.zone(name).is_ok(),
             Call::CreatePod(name, zone) => {
-                self.zone(zone).map(|()| parent("pod", &self.pods, name).is_ok())?
+                self.zone(zone).map(|()| find_parent("pod", &self.pods, name).is_ok())?
             }
             Call::AddCluster(name, pod) => {
-                parent("pod", &self.pods, pod).map(|_| self.zone_of(name).is_ok())?
+                find_parent("pod", &self.pods, pod).map(|_| self.zone_of(name).is_ok())?
             }
             Call::CreateStoragePool(pool) => self.admit_pool(pool).map(|()| self.pool(&pool.name).is_ok())?,
             Call::AddImageStore(path, zone) => {
-                self.zone(zone).map(|()| parent("", &self.image_stores, path).is_ok())?
+                self.zone(zone).map(|()| find_parent("", &self.image_stores, path).is_ok())?
             }
             Call::CreateServiceOffering(offering) => self.offering(&offering.name).is_ok(),
             Call::Deploy(name, offering, host) => {
@@ -60,7 +60,7 @@ impl Server {
 
     /// The zone of a cluster, or a denial if there is no such cluster.
     pub fn zone_of(&self, cluster: &Name) -> Admitted<&Name> {
-        parent("pod", &self.pods, parent("cluster", &self.clusters, cluster)?)
+        find_parent("pod", &self.pods, find_parent("cluster", &self.clusters, cluster)?)
     }
 
     pub(crate) fn pool(&self, name: &Name) -> Admitted<&Pool> {

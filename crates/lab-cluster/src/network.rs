@@ -390,7 +390,7 @@ mod tests {
     use InterfaceState::{Failed, Unavailable, Unreachable, Up};
 
     #[test]
-    fn an_interface_that_reaches_nobody_has_failed_and_the_network_is_up() {
+    fn isolated_interface_fails_while_the_network_stays_up() {
         assert_eq!(states(3, &[(1, 3), (2, 3)]), (vec![Up, Up, Failed], NetworkState::Up));
     }
 
@@ -400,20 +400,20 @@ mod tests {
     }
 
     #[test]
-    fn working_adapters_that_reach_nobody_are_unreachable() {
+    fn isolated_working_adapters_are_reported_unreachable() {
         assert_eq!(states(2, &[(1, 2), (2, 1)]), (vec![Unreachable; 2], NetworkState::Partitioned));
         assert_eq!(states(3, &[(1, 2), (1, 3), (2, 3)]), (vec![Unreachable; 3], NetworkState::Partitioned));
     }
 
     #[test]
-    fn a_node_alone_in_its_subnet_fails_with_its_last_route() {
+    fn only_interface_in_a_subnet_fails_when_its_last_route_is_lost() {
         let routed = |nodes| (1..=nodes).map(NodeId).collect();
         assert_eq!(routed_states(2, routed(2), &[(2, 2)]), (vec![Failed, Failed], NetworkState::Down));
         assert_eq!(routed_states(3, routed(3), &[(2, 2)]), (vec![Up, Failed, Up], NetworkState::Up));
     }
 
     #[test]
-    fn a_pair_that_does_not_reach_each_other_is_unreachable_and_the_network_partitioned() {
+    fn one_disconnected_pair_of_nodes_partitions_the_network() {
         assert_eq!(states(3, &[(1, 2)]), (vec![Unreachable, Unreachable, Up], NetworkState::Partitioned));
     }
 

@@ -250,7 +250,7 @@ mod tests {
 
     /// The table of membership §1, row by row.
     #[test]
-    fn defaults_are_those_of_the_version_and_lie_within_the_bounds() {
+    fn property_defaults_match_the_version_and_are_in_range() {
         let value = |version, property| Properties::of(version).get(property);
         for version in WindowsVersion::ALL {
             for property in Property::ALL.into_iter().filter(|property| version >= property.since()) {
@@ -320,7 +320,7 @@ mod tests {
 
     /// Facts: membership §1, the range of the thresholds.
     #[test]
-    fn a_threshold_is_at_most_10_before_2012_and_120_later() {
+    fn heartbeat_threshold_limit_rises_from_10_to_120_in_2012() {
         for property in [Property::SameSubnetThreshold, Property::CrossSubnetThreshold] {
             assert_eq!(property.bounds_in(WindowsVersion::Ws2008), (3, 10));
             assert_eq!(property.bounds_in(WindowsVersion::Ws2008R2), (3, 10));

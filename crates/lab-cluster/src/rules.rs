@@ -291,7 +291,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_version_has_its_own_row() {
+    fn rules_lookup_returns_the_requested_version() {
         for version in WindowsVersion::ALL {
             assert_eq!(rules(version).version, version);
         }
@@ -299,7 +299,7 @@ mod tests {
 
     /// Facts: membership §1.
     #[test]
-    fn a_dead_node_is_noticed_after_5_seconds_in_2008_r2_10_in_2012_r2_and_20_from_2019_on() {
+    fn failure_detection_time_depends_on_the_windows_version() {
         let detect =
             |version| rules(version).heartbeat_delay * u64::from(rules(version).missed_beats.same_subnet);
         assert_eq!(detect(WindowsVersion::Ws2008R2), SimDuration::from_secs(5));

@@ -193,7 +193,7 @@ mod tests {
     use crate::{Property, Setting};
 
     #[test]
-    fn no_owner_has_two_settings_of_one_name() {
+    fn setting_names_are_unique_per_object_kind() {
         for row in table::all() {
             let same =
                 table::all().filter(|it| it.owner == row.owner && it.name.eq_ignore_ascii_case(row.name));
@@ -202,13 +202,13 @@ mod tests {
     }
 
     #[test]
-    fn each_variant_maps_to_the_row_of_its_name() {
+    fn each_setting_variant_maps_to_the_definition_of_the_same_name() {
         Property::ALL.iter().for_each(|it| assert_eq!(it.name(), format!("{it:?}")));
         Setting::ALL.iter().for_each(|it| assert_eq!(it.name(), format!("{it:?}")));
     }
 
     #[test]
-    fn every_stored_default_is_valid_for_its_row() {
+    fn every_default_is_a_valid_value_of_its_setting() {
         for (row, version) in
             table::STORED.iter().flat_map(|row| WindowsVersion::ALL.map(|version| (row, version)))
         {

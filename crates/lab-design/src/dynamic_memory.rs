@@ -51,7 +51,7 @@ impl Design {
     pub(crate) fn grow_vms(&self) -> Vec<Step> {
         let grown =
             (0..).map(VmId).zip(&self.vms).filter(|(_, it)| !it.is_off && it.memory > it.startup_memory());
-        grown.map(|(vm, it)| demand(vm, it.memory)).collect()
+        grown.map(|(vm, it)| set_demand_step(vm, it.memory)).collect()
     }
 }
 
@@ -71,7 +71,7 @@ fn start_in_waves(vms: Vec<(VmId, HostId, Bytes)>) -> Step {
             return Vec::new();
         }
         let starts = paced(wave.iter().map(|it| [May(start_command(world, it.0))]));
-        let demands = wave.iter().map(|&(vm, _, memory)| demand(vm, memory));
+        let demands = wave.iter().map(|&(vm, _, memory)| set_demand_step(vm, memory));
         starts
             .chain([Step::wait(START)])
             .chain(demands)
@@ -80,6 +80,6 @@ fn start_in_waves(vms: Vec<(VmId, HostId, Bytes)>) -> Step {
     })
 }
 
-fn demand(vm: VmId, memory: Bytes) -> Step {
+fn set_demand_step(vm: VmId, memory: Bytes) -> Step {
     May(Command::Upkeep(Upkeep::Vm(vm, VmChange::Demand(memory))))
 }

@@ -25,7 +25,7 @@ pub fn disk_name(volume: &str) -> &str {
     volume.strip_suffix(')').and_then(|it| it.split_once('(')).map_or(volume, |it| it.1)
 }
 
-fn must(order: Order) -> Step {
+fn required_step(order: Order) -> Step {
     Must(Command::Spaces(Box::new(order)))
 }
 
@@ -58,7 +58,7 @@ impl Design {
             for (model, batches) in [("Capacity drive", &node.drives), (CACHE_MODEL, &node.cache)] {
                 steps.extend(batches.iter().map(|&(count, size, media)| {
                     let spec = DriveSpec { media, size, model: model.into(), contents: Contents::Empty };
-                    must(Order::AddDrives { hosts: vec![host], spec, count })
+                    required_step(Order::AddDrives { hosts: vec![host], spec, count })
                 }));
             }
         }
@@ -77,7 +77,7 @@ impl Design {
         let place = if self.settings.is_pool_by_racks { steps.len() } else { 0 };
         steps.insert(
             place,
-            must(Order::Enable(config, Some(format!("S2D on {:.50}", self.name.as_str()).into()))),
+            required_step(Order::Enable(config, Some(format!("S2D on {:.50}", self.name.as_str()).into()))),
         );
         if self.settings.is_pool_by_racks && self.nodes.iter().any(|node| node.rack.is_none()) {
             steps
@@ -152,6 +152,6 @@ fn add_volume(world: &World, volume: &Volume, left: u64) -> Vec<Step> {
     let rename = Step::then(move |world| {
         world.lun_of_virtual_disk(&name).map(|lun| rename_disk(lun, resource)).into_iter().collect()
     });
-    steps.extend([must(Order::AddVolume(spec)), Step::wait(15), rename]);
+    steps.extend([required_step(Order::AddVolume(spec)), Step::wait(15), rename]);
     steps
 }

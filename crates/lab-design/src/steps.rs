@@ -65,7 +65,7 @@ pub fn add_nic_command(host: HostId, network: NetworkId, name: &str) -> Command 
     Command::AddNic(NicSpec { host, network, name: name.into(), address: None, client: true, sharing: true })
 }
 
-fn order(order: Order) -> Step {
+fn order_step(order: Order) -> Step {
     May(Command::Cluster(order))
 }
 
@@ -73,7 +73,7 @@ fn node(index: u32) -> NodeId {
     NodeId(index + 1)
 }
 
-fn inject(name: &'static str, target: FaultTarget) -> Step {
+fn inject_step(name: &'static str, target: FaultTarget) -> Step {
     May(Command::Inject(Fault { name, target }))
 }
 
@@ -290,7 +290,7 @@ impl Design {
                     .map(|limit| Order::SetMigrationLimit(id, limit)),
             );
         }
-        let orders = orders.into_iter().flat_map(|it| [order(it), Step::wait(2)]);
+        let orders = orders.into_iter().flat_map(|it| [order_step(it), Step::wait(2)]);
         self.upgrade_nodes().chain(orders).chain(self.choose_migration_networks(world)).collect()
     }
 
@@ -307,11 +307,11 @@ impl Design {
         let newer = (0..).zip(&self.nodes).filter_map(|(index, it)| Some((index, it.version?)));
         newer.filter(|(_, version)| *version != self.version).flat_map(|(index, version)| {
             [
-                order(Order::Pause { node: node(index), drain: false }),
+                order_step(Order::Pause { node: node(index), drain: false }),
                 Step::wait(SETTLE),
                 May(Command::Upkeep(Upkeep::Upgrade(HostId(index), version))),
                 Step::wait(UPGRADE),
-                order(Order::Resume(node(index))),
+                order_step(Order::Resume(node(index))),
                 Step::wait(SETTLE),
             ]
         })
@@ -342,7 +342,7 @@ impl Design {
             steps.extend(self.add_pool());
             // Enabling the pool switches the balancer off.
             if self.settings.properties.contains(&(Property::CsvBalancer, 1)) {
-                steps.extend([order(Order::SetProperty(Property::CsvBalancer, 1)), Step::wait(1)]);
+                steps.extend([order_step(Order::SetProperty(Property::CsvBalancer, 1)), Step::wait(1)]);
             }
         }
         steps
@@ -360,7 +360,10 @@ impl Design {
         changes.extend(
             self.settings.preferred_site.clone().map(|site| DomainChange::Prefer(CORE_GROUP, Some(site))),
         );
-        changes.into_iter().flat_map(|change| [order(Order::ChangeDomain(change)), Step::wait(1)]).collect()
+        changes
+            .into_iter()
+            .flat_map(|change| [order_step(Order::ChangeDomain(change)), Step::wait(1)])
+            .collect()
     }
 
     fn move_to_owners(&self, world: &World) -> Vec<Step> {
@@ -371,7 +374,7 @@ impl Design {
                 != Some(node(*index))
         });
         let core = core.map(|index| {
-            order(Order::Move { group: CORE_GROUP, to: Some(node(index)), kind: MoveKind::Quick })
+            order_step(Order::Move { group: CORE_GROUP, to: Some(node(index)), kind: MoveKind::Quick })
         });
         volumes.map(|(csv, it)| May(Command::MoveCsv { csv, to: HostId(it.owner) })).chain(core).collect()
     }
@@ -482,8 +485,8 @@ impl Design {
             settings.push(Order::SetPossible(csv.group, it.possible.iter().copied().map(node).collect()));
         }
         let roles = world.vms.values().zip(&self.vms).filter_map(|(vm, it)| Some((vm.group?, &it.policy)));
-        let sets = policy::group_sets(roles).into_iter().flat_map(|it| [order(it), Step::wait(1)]);
-        let settings = paced(settings.into_iter().map(|it| [order(it)]));
+        let sets = policy::group_sets(roles).into_iter().flat_map(|it| [order_step(it), Step::wait(1)]);
+        let settings = paced(settings.into_iter().map(|it| [order_step(it)]));
         std::iter::once(self.start_shrunk_vms())
             .chain(paced(starts))
             .chain([Step::wait(START)])
@@ -528,7 +531,7 @@ impl Design {
                 let create =
                     created.insert(name.as_str().to_ascii_lowercase()).then_some(RuleChange::Create(*kind));
                 for change in create.into_iter().chain([RuleChange::Add(group)]) {
-                    steps.extend([order(Order::SetRule(name.clone(), change)), Step::wait(1)]);
+                    steps.extend([order_step(Order::SetRule(name.clone(), change)), Step::wait(1)]);
                 }
             }
         }
@@ -554,17 +557,17 @@ impl Design {
         let networks = self.settings.down_networks.iter().map(|index| self.network_id(world, *index));
         let networks = networks.filter(|id| !is_silent(world, *id)).map(FaultTarget::Network);
         let mut steps: Vec<Step> =
-            networks.flat_map(|it| [inject("NetworkDown", it), Step::wait(SETTLE)]).collect();
+            networks.flat_map(|it| [inject_step("NetworkDown", it), Step::wait(SETTLE)]).collect();
         steps.extend(self.note_misplaced_vms(world));
         steps.extend(self.pull_cables(world));
         let has_witness = self.witness != WitnessKind::None;
         if has_witness && self.settings.is_witness_failed {
             steps.extend([
-                inject("WitnessLost", FaultTarget::Witness(world.cluster_id())),
+                inject_step("WitnessLost", FaultTarget::Witness(world.cluster_id())),
                 Step::wait(WITNESS_NOTICED),
             ]);
         } else if has_witness && self.settings.is_witness_offline {
-            steps.extend([order(Order::StopWitness), Step::wait(SETTLE)]);
+            steps.extend([order_step(Order::StopWitness), Step::wait(SETTLE)]);
         }
         steps.extend(self.pause_and_shut_down());
         steps
@@ -581,7 +584,7 @@ impl Design {
         };
         let pauses = nodes()
             .filter(|(_, it)| it.is_paused)
-            .map(|(index, _)| order(Order::Pause { node: node(index), drain: is_drained(index) }));
+            .map(|(index, _)| order_step(Order::Pause { node: node(index), drain: is_drained(index) }));
         let downs = nodes()
             .filter(|(_, it)| it.is_down)
             .flat_map(|(index, _)| [May(Command::ShutDown(vec![HostId(index)])), Step::wait(180)]);
@@ -597,6 +600,6 @@ impl Design {
             .map(node)
             .zip(&self.nodes)
             .find(|(id, it)| it.has_no_vote_now && !it.is_down && database.votes.nodes.contains(*id));
-        differs.map(|(id, _)| order(Order::SetLowerPriority(Some(id)))).into_iter().collect()
+        differs.map(|(id, _)| order_step(Order::SetLowerPriority(Some(id)))).into_iter().collect()
     }
 }

@@ -66,9 +66,9 @@ pub(crate) fn actions(session: &Session) -> Vec<Action> {
             open.iter_mut().find(|(_, taken)| pause.is_some_and(|it| taken.contains(&it)))
         {
             all[*at].commands.push(index);
-            taken.extend(suspect(command).map(|_| takes(&world, command)).unwrap_or_default());
+            taken.extend(suspect(command).map(|_| things_taken_down(&world, command)).unwrap_or_default());
         } else if let Some(kind) = suspect(command) {
-            open.push((all.len(), takes(&world, command)));
+            open.push((all.len(), things_taken_down(&world, command)));
             all.push(Action { commands: vec![index], kind, start: entry.time, end: None });
         }
         let returned = gives_back(&world, command);
@@ -101,7 +101,7 @@ fn maintained_host(world: &World, command: &Command) -> Option<HostId> {
 }
 
 /// Empty for what passes by itself, such as a restart or a move.
-fn takes(world: &World, command: &Command) -> Vec<Taken> {
+fn things_taken_down(world: &World, command: &Command) -> Vec<Taken> {
     let one = match (command, order_in(command)) {
         (Command::CutPower(hosts) | Command::ShutDown(hosts), _) => {
             return hosts.iter().copied().map(Taken::Power).collect();

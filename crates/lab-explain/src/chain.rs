@@ -56,14 +56,14 @@ pub fn chain(world: &World, log: &Log<Record<Event>>, id: EventId) -> Vec<Step> 
     let mut steps = Vec::new();
     for record in main {
         let cause = main_cause(world, log, record);
-        steps.push(step(world, log, record, Further::Not));
+        steps.push(build_step(world, log, record, Further::Not));
         for other in contributing_causes(
             &Lookback { world: &world.about(cluster_of(world, &record.event)), log, record },
             cause,
         ) {
             for (nth, record) in follow_causes(world, log, other, &mut listed).into_iter().enumerate() {
                 let place = if nth == 0 { Further::First } else { Further::Next };
-                steps.push(step(world, log, record, place));
+                steps.push(build_step(world, log, record, place));
             }
         }
     }
@@ -108,7 +108,7 @@ fn follow_causes<'a>(
     causes
 }
 
-fn step(world: &World, log: &Log<Record<Event>>, record: &Record<Event>, further: Further) -> Step {
+fn build_step(world: &World, log: &Log<Record<Event>>, record: &Record<Event>, further: Further) -> Step {
     let world = &world.about(cluster_of(world, &record.event));
     let past = Lookback { world, log, record };
     let cause = main_cause(world, log, record).and_then(|id| log.get(id.0 as usize));

@@ -25,7 +25,7 @@ impl Summary {
 
 pub(crate) fn summary(session: &Session, since: SimTime) -> Option<Summary> {
     let (world, spaces) = (session.world(), session.world().spaces()?);
-    let Some(volume) = worst(spaces) else { return healed(session, since) };
+    let Some(volume) = worst(spaces) else { return summarize_finished_repair(session, since) };
     let copies = Copies { world, spaces, volume };
     let words = match copies.why_offline() {
         Some(why) => Summary::new(Mark::Bad, why, stalled(world).unwrap_or_default()),
@@ -33,13 +33,13 @@ pub(crate) fn summary(session: &Session, since: SimTime) -> Option<Summary> {
         None if stalled(world).is_some() => return None,
         None => copies.while_online(),
     };
-    let episode = episode(session, &volume.name);
+    let episode = latest_episode(session, &volume.name);
     let is_copying = spaces.job(volume).is_some_and(|job| !job.is_suspended);
     let repair_end = spaces.time_left().filter(|_| is_copying).map(|left| spaces.now + left);
     let wait = copies.absent().iter().filter_map(|it| spaces.wait_for_drive(it.id)).min();
     let wait = wait.filter(|_| spaces.job(volume).is_none() && spaces.volume_state(volume).is_online());
     let deadline = repair_end.or(wait.map(|(_, end)| end)).filter(|end| *end > session.now());
-    let mut bar = bar(&episode);
+    let mut bar = progress_bar(&episode);
     if let Some((from, _)) = wait {
         let last_change = episode.last().map_or(from, |it| it.0.time);
         bar.begin(from.max(last_change), "wait for the drive", Mark::Warn);
@@ -66,21 +66,21 @@ pub(crate) fn why_degraded(world: &World, lun: LunId) -> Option<String> {
     })
 }
 
-fn healed(session: &Session, since: SimTime) -> Option<Summary> {
+fn summarize_finished_repair(session: &Session, since: SimTime) -> Option<Summary> {
     let recent = session.log().iter().rev().take_while(|record| record.time >= since);
     let healed = recent.filter_map(|record| match spaces_event(&record.event)? {
         Change::Volume(name, VolumeState::Ok) => Some((name, record)),
         _ => None,
     });
     let (name, end) = healed.min_by_key(|(name, _)| name.is(Volume::HISTORY))?;
-    let mut episode = episode(session, name);
+    let mut episode = latest_episode(session, name);
     let copied: Bytes = episode
         .iter()
         .filter_map(|it| if let Change::JobEnded(.., bytes) = it.1 { Some(*bytes) } else { None })
         .sum();
     episode.retain(|it| it.0.time < end.time);
     let summary = Summary {
-        segments: bar(&episode).ended(end.time),
+        segments: progress_bar(&episode).ended(end.time),
         event: Some(end.id),
         ..Summary::new(Mark::Ok, format!("{name} is healthy again."), "All its copies are current.")
     };
@@ -90,7 +90,7 @@ fn healed(session: &Session, since: SimTime) -> Option<Summary> {
 type Episode<'a> = Vec<(&'a Record<Event>, &'a Change)>;
 
 /// The volume's changes of health and its repairs, since it last stopped being healthy.
-fn episode<'a>(session: &'a Session, name: &Name) -> Episode<'a> {
+fn latest_episode<'a>(session: &'a Session, name: &Name) -> Episode<'a> {
     let mut episode = Vec::new();
     for record in session.log().iter().rev() {
         let Some(change) = spaces_event(&record.event) else { continue };
@@ -115,7 +115,7 @@ fn episode<'a>(session: &'a Session, name: &Name) -> Episode<'a> {
     episode
 }
 
-fn bar(episode: &Episode<'_>) -> Bar {
+fn progress_bar(episode: &Episode<'_>) -> Bar {
     let (mut bar, mut is_online) = (Bar::default(), true);
     for (record, change) in episode {
         if let Change::Volume(_, state) = change {

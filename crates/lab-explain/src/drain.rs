@@ -28,7 +28,7 @@ const MAX_EXPLAINED: usize = 5;
 
 /// If these steps lead to a failed drain, says what held its roles back.
 pub(super) fn failure_sentence(session: &Session, steps: &[Step]) -> Option<String> {
-    let mut all = obstacles(session, steps);
+    let mut all = describe_obstacles(session, steps);
     if all.len() > MAX_EXPLAINED {
         let others = all.split_off(MAX_EXPLAINED).len();
         all.push(format!("{} could not be moved either.", lab_text::counted(others, "more role")));
@@ -41,7 +41,8 @@ pub(super) fn quick_move_sentence(session: &Session, answer: &Answer) -> Option<
     let mut records = answer.steps.iter().filter_map(|step| session.event(step.event.id));
     let is_shutdown = |it: &Record<Event>| matches!(it.event, Event::HostShuttingDown(_));
     let drain = records.find(|it| {
-        is_shutdown(it) || matches!(note(it), Some(ClusterEvent::NodeDrain { drain: Drain::InProgress, .. }))
+        is_shutdown(it)
+            || matches!(cluster_event(it), Some(ClusterEvent::NodeDrain { drain: Drain::InProgress, .. }))
     })?;
     // The steps may also have the save of a VM that went first.
     let is_other =
@@ -51,7 +52,7 @@ pub(super) fn quick_move_sentence(session: &Session, answer: &Answer) -> Option<
         _ => None,
     })?;
     // The last node saves its VMs because nobody can take them.
-    let mut moves = records.filter(|it| matches!(note(it), Some(ClusterEvent::GroupOwner { .. })));
+    let mut moves = records.filter(|it| matches!(cluster_event(it), Some(ClusterEvent::GroupOwner { .. })));
     if is_shutdown(drain) && moves.next().is_none() {
         return None;
     }
@@ -76,9 +77,9 @@ pub(super) fn quick_move_sentence(session: &Session, answer: &Answer) -> Option<
 }
 
 /// A sentence for each role that could not move.
-fn obstacles(session: &Session, steps: &[Step]) -> Vec<String> {
+fn describe_obstacles(session: &Session, steps: &[Step]) -> Vec<String> {
     let failure = steps.iter().rev().filter_map(|step| session.event(step.event.id)).find_map(|record| {
-        match note(record)? {
+        match cluster_event(record)? {
             ClusterEvent::NodeDrain { node, drain: Drain::Failed }
             | ClusterEvent::DrainMoveFailed { node, .. } => Some((record, *node)),
             _ => None,
@@ -94,14 +95,14 @@ fn obstacles(session: &Session, steps: &[Step]) -> Vec<String> {
         past.advance_to(past.now() + AT_ONCE, u64::MAX);
     }
     let world = &past.model().about(cluster);
-    let stuck = events.iter().rev().filter_map(|record| match note(record)? {
+    let stuck = events.iter().rev().filter_map(|record| match cluster_event(record)? {
         ClusterEvent::DrainMoveFailed { group, node: its } if *its == node => Some(*group),
         _ => None,
     });
     let mut told = BTreeSet::new();
     let obstacle = |group| {
         let attempt = events.iter().find(
-            |it| matches!(note(it), Some(ClusterEvent::MoveFailed { group: its, .. } | ClusterEvent::GroupFailed { group: its, .. }) if *its == group),
+            |it| matches!(cluster_event(it), Some(ClusterEvent::MoveFailed { group: its, .. } | ClusterEvent::GroupFailed { group: its, .. }) if *its == group),
         );
         let Some(attempt) = attempt else { return why_no_node(world, group, node) };
         let in_network = obstacle_sentences(world, &obstacle::behind(session, attempt, []))
@@ -112,7 +113,7 @@ fn obstacles(session: &Session, steps: &[Step]) -> Vec<String> {
     stuck.filter(|group| seen.insert(*group)).filter_map(obstacle).collect()
 }
 
-fn note(record: &Record<Event>) -> Option<&ClusterEvent> {
+fn cluster_event(record: &Record<Event>) -> Option<&ClusterEvent> {
     cluster_event_of(&record.event)
 }
 
@@ -125,7 +126,7 @@ pub(super) fn events_of_drain<'a>(
     let cluster = |record: &Record<Event>| cluster_of(session.world(), &record.event);
     let start = ClusterEvent::NodeDrain { node, drain: Drain::InProgress };
     let earlier = session.log().iter().rev().filter(|it| it.id <= end.id && cluster(it) == cluster(end));
-    earlier.take_while(|it| note(it) != Some(&start)).collect()
+    earlier.take_while(|it| cluster_event(it) != Some(&start)).collect()
 }
 
 /// The lab just after an event. A script may have removed the obstacle in the same instant.
@@ -171,7 +172,8 @@ pub(super) fn no_owner_sentence(session: &Session, answer: &Answer) -> Option<St
     let world = &past.model().about(past.model().cluster_of_vm(vm));
     let group = world.vms.get(vm)?.group?;
     let placement = world.leading()?.placement(group, Occasion::Leave).filter(|it| it.node().is_none())?;
-    let reasons = exclusions(world, &placement, world.node_of(world.vm_place(vm))?, ["was", "were"])?;
+    let reasons =
+        describe_exclusions(world, &placement, world.node_of(world.vm_place(vm))?, ["was", "were"])?;
     let before = session.log().iter().rev().take_while(|it| it.time >= outage.from());
     let mut tried = before.filter(|it| it.id < wait.event);
     let failed = tried.find(|it| matches!(it.event, Event::VmStartFailed { vm: its, .. } if its == vm));
@@ -182,13 +184,18 @@ pub(super) fn no_owner_sentence(session: &Session, answer: &Answer) -> Option<St
 /// For a role that the cluster did not even try to move.
 fn why_no_node(world: &World, group: GroupId, from: NodeId) -> Option<String> {
     let placement = world.leading()?.placement(group, Occasion::Leave)?;
-    let reasons = exclusions(world, &placement, from, ["is", "are"])
+    let reasons = describe_exclusions(world, &placement, from, ["is", "are"])
         .unwrap_or_else(|| "no other node could take it".to_owned());
     Some(format!("{} could not be moved off {}: {reasons}.", world.group_name(group), node_name(world, from)))
 }
 
 /// Why each node but `from` is ruled out. `verbs` are for one node and for several.
-fn exclusions(world: &World, placement: &Placement, from: NodeId, verbs: [&str; 2]) -> Option<String> {
+fn describe_exclusions(
+    world: &World,
+    placement: &Placement,
+    from: NodeId,
+    verbs: [&str; 2],
+) -> Option<String> {
     let is_paused = |node| world.database().and_then(|it| it.nodes.get(&node)).is_some_and(|it| it.paused);
     let excluded = |verdict: &Verdict| {
         let nodes = Vec::from_iter(verdict.asked.minus(verdict.met).iter().filter(|it| *it != from));

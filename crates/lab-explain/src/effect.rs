@@ -111,7 +111,7 @@ impl Effect<'_> {
             outage.phases.first().is_some_and(|it| it.state == State::Vm(Reason::LastCopy));
         let count = |world, log, now| {
             let all = impact_of(world, log, outage.who, now);
-            let is_as_long = |it: &Impact| it.lost() + slack(outage).max(HANDOVER) >= outage.lost();
+            let is_as_long = |it: &Impact| it.lost() + time_tolerance(outage).max(HANDOVER) >= outage.lost();
             let is_alike = |it: &Impact| is_same_kind(it) && it.from() < outage.until() && is_as_long(it);
             all.map_or(0, |all| all.outages().filter(is_alike).count())
         };
@@ -186,7 +186,7 @@ fn equally_long(outage: &Impact, most: SimDuration, run: &Engine<World>) -> Opti
     let down = other.time(from, until, |it| it.percent >= percent);
     // A save that completes is no downtime, so it must not hide the failure that broke it off.
     let lost = other.time(from, until, |it| it.state.is_lost());
-    let slack = slack(outage).min(most);
+    let slack = time_tolerance(outage).min(most);
     let is_as_long = !down.is_zero() && down + slack >= until.since(from) && lost + slack >= outage.lost();
     (has_same_request && is_as_long).then_some(other)
 }
@@ -198,7 +198,7 @@ fn without_quorum(impact: &Impact, outage: &Impact) -> SimDuration {
 }
 
 /// How much shorter an outage may be in a replay, and still be the same one.
-fn slack(outage: &Impact) -> SimDuration {
+fn time_tolerance(outage: &Impact) -> SimDuration {
     SimDuration::from_nanos(outage.until().since(outage.from()).as_nanos() / 2).min(SLACK)
 }
 

@@ -130,7 +130,9 @@ impl LastCommand<'_> {
         let repair = || is_of_pool.then(|| Summary::of_copies(session, self.time)).flatten();
         match self.story.summary(session).filter(|_| self.is_felt()).or_else(repair) {
             Some(summary) => summary.followed_by([done]),
-            None if matches!(command.inner(), Command::Validate(_)) => validation(session.world(), &done),
+            None if matches!(command.inner(), Command::Validate(_)) => {
+                summarize_validation(session.world(), &done)
+            }
             None => Summary::of_text(Mark::Ok, &done),
         }
     }
@@ -141,7 +143,7 @@ impl LastCommand<'_> {
         let world = session.world();
         let moves_storage = matches!(command.inner(), Command::MoveStorage { .. });
         self.of_moves()
-            .or_else(|| Some(self.news()?.followed_by(background(session, command, &self.story))))
+            .or_else(|| Some(self.news()?.followed_by(background_sentences(session, command, &self.story))))
             .or_else(|| self.of_idle_cluster())
             .or_else(|| of_shutdown(session, detail))
             .or_else(|| {
@@ -206,7 +208,7 @@ fn start_of_story(command: &Command, time: SimTime) -> SimTime {
 }
 
 /// What the words about an outage leave out: how far the command has got, and why a cluster does not run.
-fn background(session: &Session, command: &Command, story: &Story) -> Vec<String> {
+fn background_sentences(session: &Session, command: &Command, story: &Story) -> Vec<String> {
     // The outage begins with the words about a power cut.
     let result = result(session, command).filter(|_| !matches!(command.inner(), Command::CutPower(_)));
     let has_service =
@@ -219,7 +221,7 @@ fn background(session: &Session, command: &Command, story: &Story) -> Vec<String
 }
 
 /// Only a validation in which every test ran and passed is good news.
-fn validation(world: &World, done: &str) -> Summary {
+fn summarize_validation(world: &World, done: &str) -> Summary {
     let findings = || world.validation.iter().flat_map(|report| &report.findings);
     let count = |outcome| findings().filter(|finding| finding.outcome == outcome).count();
     let not_run = count(Outcome::Canceled);

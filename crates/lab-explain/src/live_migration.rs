@@ -43,7 +43,7 @@ impl Summary {
             |event: &Event| matches!(event, Event::MigrationStarted { migration, .. } if *migration == id);
         let detail = queue_sentence(world).unwrap_or_default() + &state + &others;
         Some(Self {
-            segments: segments(migration),
+            segments: progress_segments(migration),
             event: session.log().iter().rev().find(|record| is_start(&record.event)).map(|record| record.id),
             ..Self::new(Mark::Moving, headline, detail)
         })
@@ -92,7 +92,7 @@ pub fn missed_faults(session: &Session, first_event: usize) -> Vec<String> {
     missed.flat_map(|armed| armed.faults.iter().map(|fault| words(fault, armed.at))).collect()
 }
 
-fn segments(migration: &Migration) -> Vec<Segment> {
+fn progress_segments(migration: &Migration) -> Vec<Segment> {
     let mut bar = ended_passes(migration);
     let blackout = Segment::coming(reason_label(Reason::LastCopy), Mark::Bad, None);
     let live = migration.copy.as_ref().map(|copy| copy.live());

@@ -144,12 +144,12 @@ fn disabled_service(world: &World, thing: &Thing<'_>) -> Option<String> {
 
 /// The verdict on a VM or a service that has been running all the time.
 fn unharmed(world: &World, name: &str, all: &[Impact]) -> Option<String> {
-    let name = running(world, name).filter(|_| !all.iter().any(|it| it.name.is(name)))?;
+    let name = find_running(world, name).filter(|_| !all.iter().any(|it| it.name.is(name)))?;
     Some(format!("{name} had no downtime."))
 }
 
 /// The service or the VM of this name, if it is running.
-fn running<'a>(world: &'a World, name: &str) -> Option<&'a Name> {
+fn find_running<'a>(world: &'a World, name: &str) -> Option<&'a Name> {
     let services = world.services.values().filter(|it| it.outage.is_none()).map(|it| &it.spec.name);
     let vms = world.vms.iter().filter(|(id, it)| it.name.is(name) && !world.running_on(*id).is_empty());
     services.chain(vms.map(|(_, it)| &it.name)).find(|it| it.is(name))

@@ -60,7 +60,7 @@ pub fn repair(session: &Session, ledger: &Ledger) -> Option<Repair> {
             .find(|it| it.is_admitted(session))
     };
     undo(reverse)
-        .or_else(|| world.clusters.ids().find_map(|it| retry(session, ledger, it)))
+        .or_else(|| world.clusters.ids().find_map(|it| retry_repair(session, ledger, it)))
         .or_else(|| start_unclustered(session, ledger))
         .or_else(|| start_own_service(session))
         .or_else(|| world.clusters.ids().find_map(|it| restart_core(session, it)))
@@ -107,7 +107,7 @@ fn last_reversed_stop(world: &World, played: &[Entry<Command>]) -> Option<usize>
 
 /// A failed volume or role stays failed until its next retry, although its storage is back, and the end of a volume's
 /// maintenance starts no VM. Volumes come first.
-fn retry(session: &Session, ledger: &Ledger, cluster: ClusterId) -> Option<Repair> {
+fn retry_repair(session: &Session, ledger: &Ledger, cluster: ClusterId) -> Option<Repair> {
     let database = session.world().database_of(cluster)?;
     let left_off = down_for(session, ledger, &[Reason::VolumeMaintained, Reason::LeftOffline]);
     let left_off = Set::from_iter(left_off.filter_map(|vm| session.world().vms[vm].group));

@@ -38,7 +38,7 @@ impl Trials<'_> {
     /// The causes of an effect in the order of the journal. `root` is the command that the log leads back to.
     pub(crate) fn causes(&mut self, effect: &Effect<'_>, root: Option<usize>) -> Option<Vec<Cause>> {
         let session = self.session;
-        let suspects = suspects(session, effect);
+        let suspects = suspect_actions(session, effect);
         let mut found = self.try_each(&suspects, effect, root)?;
         let hidden = self.try_together(&found, effect);
         // If the budget ends here, the causes that are proven still hold.
@@ -46,7 +46,7 @@ impl Trials<'_> {
         let named = found
             .causes
             .iter()
-            .map(|(action, part)| Cause { part: *part, ..name(session, action, effect, root) });
+            .map(|(action, part)| Cause { part: *part, ..cause_of_action(session, action, effect, root) });
         let mut causes = Vec::from_iter(named);
         causes.sort_by_key(|it| it.command);
         Some(causes)
@@ -180,7 +180,7 @@ impl Trials<'_> {
             let run = self.without(&left_out, until)?.engine;
             let mut since = run.log().iter().rev().take_while(|it| it.time > from);
             if since.any(|it| it.time + SLACK < until && ends(&it.event)) {
-                needed.insert(0, whole(self.session, action, until));
+                needed.insert(0, cause_up_to_time(self.session, action, until));
             } else {
                 gone = left_out;
             }
@@ -190,7 +190,7 @@ impl Trials<'_> {
 }
 
 /// The actions that may have a part in an effect, the newest first.
-fn suspects(session: &Session, effect: &Effect<'_>) -> Vec<Action> {
+fn suspect_actions(session: &Session, effect: &Effect<'_>) -> Vec<Action> {
     let count = effect.commands_until_end(session);
     // Many orders at once must not push the failures out.
     let mut tried = [0; 2];
@@ -225,7 +225,7 @@ fn may_blame_order(
 }
 
 /// The step of the action that the log leads back to or that ordered the failed move, or else all of it.
-fn name(session: &Session, action: &Action, effect: &Effect<'_>, root: Option<usize>) -> Cause {
+fn cause_of_action(session: &Session, action: &Action, effect: &Effect<'_>, root: Option<usize>) -> Cause {
     let mut given =
         action.commands.iter().copied().filter(|it| session.journal()[*it].time <= effect.start());
     let order = given.next_back().filter(|_| effect.is_failed_move());
@@ -234,12 +234,12 @@ fn name(session: &Session, action: &Action, effect: &Effect<'_>, root: Option<us
     let explains = |at: &usize| is_move || suspect(&session.journal()[*at].command).is_some();
     match root.filter(|it| action.commands.contains(it) && explains(it)).or(order) {
         Some(step) => Cause::of_command(session, step),
-        None => whole(session, action, effect.start().max(action.start) + AT_ONCE),
+        None => cause_up_to_time(session, action, effect.start().max(action.start) + AT_ONCE),
     }
 }
 
 /// An action as far as it had got at some time.
-fn whole(session: &Session, action: &Action, time: SimTime) -> Cause {
+fn cause_up_to_time(session: &Session, action: &Action, time: SimTime) -> Cause {
     let is_stop =
         |at: &usize| session.journal()[*at].time <= time && is_planned_stop(&session.journal()[*at].command);
     Cause {

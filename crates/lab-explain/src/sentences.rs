@@ -95,11 +95,11 @@ pub(super) fn by_group<'a>(world: &World, impacts: &'a [Impact]) -> Vec<Group<'a
     }));
     // "Up to" would hide that some of them were moved live.
     let (live, others): (Vec<_>, Vec<_>) = back.into_iter().partition(|(it, _)| it.is_only(Reason::LastCopy));
-    groups.extend([others, live].iter().filter_map(|back| recovered(world, back)));
+    groups.extend([others, live].iter().filter_map(|back| group_recovered_vms(world, back)));
     groups
 }
 
-fn recovered<'a>(world: &World, back: &[(&'a Impact, VmId)]) -> Option<Group<'a>> {
+fn group_recovered_vms<'a>(world: &World, back: &[(&'a Impact, VmId)]) -> Option<Group<'a>> {
     let (worst, vm) = *back.iter().min_by_key(|(impact, _)| Reverse(impact.lost()))?;
     let (host, shortest) = (world.vm_place(vm), back.iter().map(|(impact, _)| impact.lost()).min()?);
     let subject = Subject::of(back.iter().map(|(impact, _)| *impact));
@@ -113,7 +113,7 @@ fn recovered<'a>(world: &World, back: &[(&'a Impact, VmId)]) -> Option<Group<'a>
         span(worst.lost()),
         in_outages(&back.iter().map(|(impact, _)| outage_count(impact)).collect::<Vec<_>>()),
     );
-    Some(Group { worst, text, is_mixed: back.iter().any(|(it, _)| differs(it, worst)) })
+    Some(Group { worst, text, is_mixed: back.iter().any(|(it, _)| impacts_differ(it, worst)) })
 }
 
 /// As in the bar, a recovery that is too short to report does not end an outage.
@@ -205,7 +205,7 @@ fn impact_words(world: &World, impacts: &[Impact], detail: fn(&Impact, bool) -> 
     let others = others.map(|(names, lost)| format!(" {names} had {lost} of downtime."));
     format!(
         "{unreachable_clause} for {lost}{}.{ordered}{}",
-        detail(worst, alike.iter().any(|it| differs(it, worst))),
+        detail(worst, alike.iter().any(|it| impacts_differ(it, worst))),
         others.unwrap_or_default()
     )
 }
@@ -639,7 +639,7 @@ fn volume_obstacle(world: &World, lun: LunId, group: GroupId) -> String {
 }
 
 /// Whether two lost most of their time in different states.
-fn differs(one: &Impact, other: &Impact) -> bool {
+fn impacts_differ(one: &Impact, other: &Impact) -> bool {
     let longest = |it| time_by_state(it).into_iter().max_by_key(|it| it.1).map(|it| it.0);
     longest(one) != longest(other)
 }
@@ -651,7 +651,7 @@ pub(super) fn own_phases(impact: &Impact) -> String {
 /// As [`phase_times`], for a sentence that has just given the total.
 fn phase_list(impact: &Impact) -> String {
     match time_by_state(impact)[..] {
-        [(only, _)] => format!("all of it {}", spent(only)),
+        [(only, _)] => format!("all of it {}", describe_state(only)),
         _ => phase_times(impact),
     }
 }
@@ -663,7 +663,7 @@ pub(super) fn phase_times(impact: &Impact) -> String {
         State::Vm(Reason::SavedToMove) if is_broken_off => {
             format!("{} for a save or restore that a failure interrupted", span(time))
         }
-        _ => format!("{} {}", span(time), spent(state)),
+        _ => format!("{} {}", span(time), describe_state(state)),
     };
     listed(time_by_state(impact).into_iter().map(part).collect())
 }
@@ -682,7 +682,7 @@ fn time_by_state(impact: &Impact) -> Vec<(State, SimDuration)> {
     sums
 }
 
-const fn spent(state: State) -> &'static str {
+const fn describe_state(state: State) -> &'static str {
     match state {
         State::Vm(reason) => spent_on(reason),
         State::Service(cause) => spent_by_service(cause),

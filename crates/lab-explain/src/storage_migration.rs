@@ -49,13 +49,15 @@ impl Summary {
     /// The newest storage migration that has succeeded since then.
     pub(super) fn of_moved_storage(session: &Session, since: SimTime) -> Option<Self> {
         session.log().iter().rev().take_while(|it| it.time >= since).find_map(|it| match it.event {
-            Event::StorageMoved(vm) => Some(Self { event: Some(it.id), ..arrival(session.world(), vm)? }),
+            Event::StorageMoved(vm) => {
+                Some(Self { event: Some(it.id), ..summarize_arrival(session.world(), vm)? })
+            }
             _ => None,
         })
     }
 }
 
-fn arrival(world: &World, vm: VmId) -> Option<Summary> {
+fn summarize_arrival(world: &World, vm: VmId) -> Option<Summary> {
     let vm = world.vms.get(vm)?;
     let headline = format!("The files of {} are now in {}.", vm.name, vm.path);
     Some(Summary::new(Mark::Ok, headline, "A storage migration needs no downtime."))

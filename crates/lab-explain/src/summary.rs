@@ -100,7 +100,7 @@ impl Story {
             },
             event: event_to_explain(session, impact),
             deadline: wait.map(|wait| wait.until).or(self.deadline),
-            ..Summary::new(mark, headline, triggers(session, impact, &self.impacts))
+            ..Summary::new(mark, headline, describe_triggers(session, impact, &self.impacts))
         };
         let obstacle =
             crate::late::for_teams(session.world()).and_then(|it| (it.why_cut_off)(session, impact));
@@ -171,12 +171,14 @@ fn wait_words(session: &Session, impact: &Impact, state: String, wait: Wait) -> 
 }
 
 /// VMs that are down together may have gone down one host after another. The first failure must not stand for all.
-fn triggers(session: &Session, worst: &Impact, all: &[Impact]) -> String {
-    let Some((first, mut named)) = trigger(session, worst) else { return String::new() };
+fn describe_triggers(session: &Session, worst: &Impact, all: &[Impact]) -> String {
+    let Some((first, mut named)) = describe_trigger(session, worst) else { return String::new() };
     let alike = all.iter().filter(|it| it.state == worst.state && it.from() != worst.from());
     let by_start = Map::from_iter(alike.map(|it| (it.from(), it)));
     let mut sentences = vec![first];
-    for (said, hosts) in by_start.values().take(MAX_FURTHER_TRIGGERS).filter_map(|it| trigger(session, it)) {
+    for (said, hosts) in
+        by_start.values().take(MAX_FURTHER_TRIGGERS).filter_map(|it| describe_trigger(session, it))
+    {
         sentences.extend(Some(said).filter(|it| !sentences.contains(it)));
         named.extend(hosts);
     }
@@ -197,7 +199,7 @@ fn other_offline_nodes_sentence(world: &World, named: &[HostId]) -> Option<Strin
 
 /// The failure that began an ongoing outage, if both fall into one instant, and the hosts that it struck. Any other cause
 /// needs a replay to be certain.
-fn trigger(session: &Session, impact: &Impact) -> Option<(String, Vec<HostId>)> {
+fn describe_trigger(session: &Session, impact: &Impact) -> Option<(String, Vec<HostId>)> {
     let outage = impact.outages().next_back().filter(|outage| outage.state.is_some())?;
     // The failure of a network does not explain a missing disk, and neither explains a lost host.
     let lack = |it: &Phase| {

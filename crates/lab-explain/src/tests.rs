@@ -37,7 +37,7 @@ fn adapter(session: &Session, name: &str) -> NicId {
 }
 
 /// The summary of the whole run, some seconds later.
-fn after(session: &mut Session, seconds: u64) -> Summary {
+fn summary_after(session: &mut Session, seconds: u64) -> Summary {
     session.advance_by(SimDuration::from_secs(seconds));
     let story = Story::since(session, &mut Ledger::default(), session.origin());
     let other = || Summary::of_live_migration(session).or(Summary::of_disk_io(session, session.origin()));
@@ -46,7 +46,7 @@ fn after(session: &mut Session, seconds: u64) -> Summary {
 
 /// The bar after some seconds, with the running phase in brackets and the coming ones in parentheses.
 fn bar_after(session: &mut Session, seconds: u64) -> String {
-    let segments = after(session, seconds).segments;
+    let segments = summary_after(session, seconds).segments;
     let words = |Segment { label, timing, .. }: &Segment| match *timing {
         Timing::Past(took) => format!("{label} {}", span(took)),
         Timing::Running { end: End::At(end), .. } => {
@@ -60,12 +60,12 @@ fn bar_after(session: &mut Session, seconds: u64) -> String {
     segments.iter().map(words).collect::<Vec<_>>().join(" | ") + "\n"
 }
 
-fn bars(session: &mut Session, waits: &[u64]) -> String {
+fn progress_bars(session: &mut Session, waits: &[u64]) -> String {
     waits.iter().map(|seconds| bar_after(session, *seconds)).collect()
 }
 
 #[test]
-fn a_failover_follows_the_phases_that_its_bar_announces() {
+fn failover_follows_the_phases_shown_in_its_progress_bar() {
     let mut session = two_nodes();
     give(&mut session, Command::CutPower(vec![HV1]));
     expect_test::expect![[r#"
@@ -76,18 +76,18 @@ fn a_failover_follows_the_phases_that_its_bar_announces() {
         notice 20 s | count votes 11.2 s | wait for HV1 4 min | start 2 s | [boot, 21.2 s left]
         notice 20 s | count votes 11.2 s | wait for HV1 4 min | start 2 s | boot 30 s
     "#]]
-    .assert_eq(&bars(&mut session, &[5, 20, 75, 172, 10, 60]));
+    .assert_eq(&progress_bars(&mut session, &[5, 20, 75, 172, 10, 60]));
 }
 
 #[test]
-fn a_second_live_migration_is_named_as_queued_until_it_begins() {
+fn second_live_migration_is_shown_as_queued_until_it_begins() {
     let mut session = two_nodes();
     move_sql1(&mut session, MoveKind::Live);
-    assert!(!after(&mut session, 2).detail.contains("queued"));
+    assert!(!summary_after(&mut session, 2).detail.contains("queued"));
     let web1 = session.world().vms.values().find(|it| it.name.is("WEB1")).and_then(|it| it.group);
     let group = web1.expect("WEB1 is clustered");
     give(&mut session, Command::Cluster(Order::Move { group, to: None, kind: MoveKind::Live }));
-    assert!(after(&mut session, 1).detail.starts_with("WEB1 is queued"));
+    assert!(summary_after(&mut session, 1).detail.starts_with("WEB1 is queued"));
     while session.world().migrations.len() < 2 {
         session.advance_by(SimDuration::from_secs(1));
     }
@@ -96,10 +96,10 @@ fn a_second_live_migration_is_named_as_queued_until_it_begins() {
 }
 
 #[test]
-fn the_wait_names_the_cause_the_votes_and_the_node() {
+fn summary_of_an_isolated_node_names_the_cause_and_the_votes() {
     let mut session = two_nodes();
     give(&mut session, Command::CutPower(vec![HV1]));
-    let Summary { headline, detail, deadline, event, .. } = after(&mut session, 60);
+    let Summary { headline, detail, deadline, event, .. } = summary_after(&mut session, 60);
     assert_eq!(headline, "SQL1 and WEB1 are down. The cluster is waiting for HV1.");
     assert_eq!(
         detail,
@@ -123,21 +123,21 @@ fn no_restart_is_announced_without_quorum() {
         [notice, 15 s left] | (count votes)
         notice 20 s | count votes 4.2 s | [no quorum]
     "#]]
-    .assert_eq(&bars(&mut session, &[5, 120]));
+    .assert_eq(&progress_bars(&mut session, &[5, 120]));
 }
 
 #[test]
 fn each_isolated_node_has_its_own_deadline() {
     let mut session = lab(Preset::Datacenter { nodes: 5, luns: 1, vms: 10, version: WindowsVersion::Ws2022 });
     give(&mut session, Command::CutPower(vec![HostId(3)]));
-    let first = after(&mut session, 60).deadline;
+    let first = summary_after(&mut session, 60).deadline;
     give(&mut session, Command::CutPower(vec![HostId(4)]));
     assert!(first.is_some());
-    assert_eq!(after(&mut session, 60).deadline, first);
+    assert_eq!(summary_after(&mut session, 60).deadline, first);
 }
 
 #[test]
-fn a_live_migration_has_passes_and_a_blackout_of_unknown_length() {
+fn live_migration_progress_bar_shows_passes_and_blackout() {
     let mut session = two_nodes();
     move_sql1(&mut session, MoveKind::Live);
     expect_test::expect![[r#"
@@ -145,11 +145,11 @@ fn a_live_migration_has_passes_and_a_blackout_of_unknown_length() {
         pass 1 18.2 s | [pass 2, 0 %] | (blackout)
         pass 1 18.2 s | passes 2 to 3 1.7 s | blackout 324 ms
     "#]]
-    .assert_eq(&bars(&mut session, &[10, 11, 30]));
+    .assert_eq(&progress_bars(&mut session, &[10, 11, 30]));
 }
 
 #[test]
-fn a_quick_migration_saves_and_restores() {
+fn quick_migration_progress_bar_shows_save_and_restore() {
     let mut session = two_nodes();
     move_sql1(&mut session, MoveKind::Quick);
     expect_test::expect![[r#"
@@ -157,7 +157,7 @@ fn a_quick_migration_saves_and_restores() {
         save 36.2 s | [restore, 38 %]
         save 36.2 s | restore 38.2 s
     "#]]
-    .assert_eq(&bars(&mut session, &[10, 40, 60]));
+    .assert_eq(&progress_bars(&mut session, &[10, 40, 60]));
 }
 
 #[test]
@@ -166,7 +166,7 @@ fn simultaneous_live_and_quick_migrations_are_reported_separately() {
     move_sql1(&mut session, MoveKind::Quick);
     let group = session.world().vms[VmId(1)].group.expect("WEB1 is clustered");
     give(&mut session, Command::Cluster(Order::Move { group, to: None, kind: MoveKind::Live }));
-    let summary = after(&mut session, 300);
+    let summary = summary_after(&mut session, 300);
     expect_test::expect![[r#"
         SQL1 is running on HV2 after 74.4 s of downtime.
         A quick migration saves the memory of a VM to disk, and then restores it. WEB1 is running on HV2 after 321 ms of downtime."#]].assert_eq(&format!("{}\n{}", summary.headline, summary.detail));
@@ -177,13 +177,16 @@ fn redirected_io_begins_with_a_pause_and_ends_after_the_repair() {
     let mut session = two_nodes();
     let nic = adapter(&session, "iSCSI");
     give(&mut session, Command::SetNicEnabled { nic, enabled: false });
-    assert_eq!(after(&mut session, 60).headline, "SQL1 and WEB1 run, but their disk I/O goes through HV2.");
+    assert_eq!(
+        summary_after(&mut session, 60).headline,
+        "SQL1 and WEB1 run, but their disk I/O goes through HV2."
+    );
     give(&mut session, Command::SetNicEnabled { nic, enabled: true });
     expect_test::expect![[r#"
         I/O paused 2.7 s | [redirected]
         I/O paused 2.7 s | redirected 59.8 s
     "#]]
-    .assert_eq(&bars(&mut session, &[1, 60]));
+    .assert_eq(&progress_bars(&mut session, &[1, 60]));
 }
 
 #[test]
@@ -216,10 +219,10 @@ fn io_is_not_reported_as_normal_between_pause_and_redirection() {
 }
 
 #[test]
-fn reading_the_log_in_slices_gives_the_same_story() {
+fn reading_the_log_in_slices_gives_the_same_summary() {
     let mut session = two_nodes();
     give(&mut session, Command::CutPower(vec![HV1]));
-    let whole = after(&mut session, 600);
+    let whole = summary_after(&mut session, 600);
     let mut ledger = Ledger::default();
     while !ledger.catch_up_by(session.world(), session.log(), 7) {}
     assert_eq!(Story::since(&session, &mut ledger, session.origin()).summary(&session), Some(whole));
@@ -250,7 +253,7 @@ fn a_step_highlights_the_lost_cable_or_witness() {
 fn every_step_of_a_failover_highlights_a_component() {
     let mut session = two_nodes();
     give(&mut session, Command::CutPower(vec![HV1]));
-    let event = after(&mut session, 600).event.expect("there was an outage");
+    let event = summary_after(&mut session, 600).event.expect("there was an outage");
     for step in why(&session, event).expect("it is in the log").steps {
         let record = session.event(step.event.id).expect("it is in the log");
         assert_ne!(objects_of(session.world(), &record.event), [], "{}", step.event.sentence);
@@ -258,13 +261,13 @@ fn every_step_of_a_failover_highlights_a_component() {
 }
 
 #[test]
-fn a_volume_that_stays_failed_after_the_repair_is_part_of_the_answer() {
+fn remedy_includes_a_volume_that_stays_failed_after_the_repair() {
     let mut session = two_nodes();
     let network = session.world().nics[adapter(&session, "iSCSI")].network;
     give(&mut session, Command::CutNetwork { network, between: None });
     session.advance_by(SimDuration::from_secs(300));
     give(&mut session, Command::MendNetwork(network));
-    let event = after(&mut session, 10).event.expect("the VMs are down");
+    let event = summary_after(&mut session, 10).event.expect("the VMs are down");
     let answer = why(&session, event).expect("it is in the log");
     assert!(
         matches!(&answer.remedy, Some(Remedy { outcome: Outcome::Works { instructions, .. }, .. }) if instructions.len() == 1),
@@ -278,13 +281,13 @@ fn a_volume_that_stays_failed_after_the_repair_is_part_of_the_answer() {
 fn two_outages_are_reported_separately() {
     let mut session = two_nodes();
     move_sql1(&mut session, MoveKind::Live);
-    assert_eq!(after(&mut session, 60).headline, "SQL1 is running on HV2 after 324 ms of downtime.");
+    assert_eq!(summary_after(&mut session, 60).headline, "SQL1 is running on HV2 after 324 ms of downtime.");
     move_sql1(&mut session, MoveKind::Live);
     expect_test::expect!["SQL1 is running on HV1 after 650 ms of downtime in 2 outages."]
-        .assert_eq(&after(&mut session, 60).headline);
+        .assert_eq(&summary_after(&mut session, 60).headline);
     give(&mut session, Command::CutPower(vec![HV1]));
     expect_test::expect!["SQL1 and WEB1 are running on HV2 after 5.1 min of downtime in up to 3 outages."]
-        .assert_eq(&after(&mut session, 600).headline);
+        .assert_eq(&summary_after(&mut session, 600).headline);
 }
 
 #[test]
@@ -294,6 +297,6 @@ fn the_summary_says_that_a_requested_stop_is_no_downtime() {
     give(&mut session, Command::Vm { vm: SQL1, action: lab_world::command::VmAction::ShutDown });
     session.advance_by(SimDuration::from_secs(300));
     give(&mut session, Command::Cluster(Order::Online(group)));
-    let summary = format!("{:?}", after(&mut session, 120));
+    let summary = format!("{:?}", summary_after(&mut session, 120));
     assert!(summary.contains("in which SQL1 was stopped on request."), "{summary}");
 }

@@ -132,7 +132,7 @@ mod tests {
 
     /// Pins the function: a change here would break every stored digest.
     #[test]
-    fn the_digest_of_a_known_state_is_pinned() {
+    fn digest_of_a_known_state_matches_the_recorded_value() {
         let mut digest = Digest::default();
         digest.u32(7);
         digest.text("HV1");
@@ -142,7 +142,7 @@ mod tests {
 
     /// The same numbers in Node (`tests/replay`): lengths and discriminants are 64 bits wide everywhere.
     #[test]
-    fn the_digest_of_plain_data_is_pinned() {
+    fn digest_of_plain_data_matches_the_recorded_value() {
         #[derive(Hash)]
         enum Plain {
             One { number: u32, list: Vec<(u8, i64)>, text: &'static str },

@@ -441,7 +441,7 @@ mod tests {
     }
 
     #[test]
-    fn skipping_quiet_rounds_gives_the_same_run_at_every_stop() {
+    fn skipping_idle_rounds_does_not_change_the_digest_or_the_log() {
         for (alarm, budget) in (595..610).zip([1, 3, u64::MAX].into_iter().cycle()) {
             let mut skipping = Engine::new(Watchmen::default());
             skipping.submit(SimDuration::from_secs(alarm)).expect("any alarm can be set");

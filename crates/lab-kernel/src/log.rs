@@ -126,7 +126,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn entries_keep_their_place_across_segments() {
+    fn log_entries_keep_their_index_across_segments() {
         let mut log = Log::default();
         (0..1_000).for_each(|n| log.push(n));
         let early = log.clone();

@@ -114,7 +114,7 @@ mod tests {
 
     /// Pins the sequence: a change here would replay every stored link differently.
     #[test]
-    fn the_sequence_of_a_stream_is_pinned() {
+    fn random_stream_matches_the_recorded_sequence() {
         let mut rng = Rng::stream(7, "guest/VM1");
         let drawn: Vec<u32> = (0..4).map(|_| rng.below(1_000)).collect();
         assert_eq!(drawn, [56, 355, 461, 921]);
@@ -138,7 +138,7 @@ mod tests {
 
     /// Pins the draws: a change here would lose other heartbeats in every stored link.
     #[test]
-    fn numbered_draws_are_pinned_and_have_the_right_frequency() {
+    fn indexed_random_draws_have_the_requested_probability() {
         let stream = Numbered::stream(7, "net/loss/0/1/2");
         let hit: Vec<u64> = (0..40).filter(|number| stream.chance_permille(*number, 100)).collect();
         assert_eq!(hit, [19, 31, 35, 38]);
@@ -150,7 +150,7 @@ mod tests {
 
     /// A bound of three quarters of the range rejects every fourth draw.
     #[test]
-    fn many_draws_at_once_are_the_same_as_one_by_one() {
+    fn batched_random_draws_equal_single_draws() {
         for bound in [1, 1_000, 3 << 30] {
             let (mut singly, mut at_once) = (Rng::stream(1, "x"), Rng::stream(1, "x"));
             at_once.each_below(bound, 500, |drawn| assert_eq!(drawn, singly.below(bound)));

@@ -165,7 +165,7 @@ mod tests {
     }
 
     #[test]
-    fn a_duration_prints_in_the_largest_unit_that_loses_nothing() {
+    fn duration_prints_in_the_largest_exact_unit() {
         let printed = [90_000_000_000, 1_500_000_000, 100_000, 7]
             .map(|nanos| SimDuration::from_nanos(nanos).to_string());
         assert_eq!(printed, ["90s", "1500ms", "100us", "7ns"]);

@@ -10,7 +10,7 @@ use bench::{Bench, PORTS, nexus};
 const CONFLICT: &str = "RESERVATION CONFLICT";
 
 /// A bench after these lines, all of which must end GOOD.
-fn after(lines: &[&str]) -> Bench {
+fn bench_after(lines: &[&str]) -> Bench {
     let mut bench = Bench::default();
     lines.iter().for_each(|line| expect_reply(&mut bench, line, "GOOD"));
     bench
@@ -22,7 +22,7 @@ fn expect_reply(bench: &mut Bench, line: &str, answer: &str) {
 }
 
 #[track_caller]
-fn check(bench: &mut Bench, keys: &str, reservation: &str, holders: &str) {
+fn assert_reservation_state(bench: &mut Bench, keys: &str, reservation: &str, holders: &str) {
     drain_all(bench);
     assert_eq!(bench.keys(), keys, "keys");
     assert_eq!(bench.reservation().map_or("", |shown| shown.kind.name()), reservation, "type");
@@ -37,7 +37,7 @@ fn drain_all(bench: &mut Bench) {
 const TWO: [&str; 2] = ["A Register service_key=0xa1", "B Register service_key=0xb1"];
 
 fn two_and(kind: &str) -> Bench {
-    let mut bench = after(&TWO);
+    let mut bench = bench_after(&TWO);
     expect_reply(&mut bench, &format!("A Reserve key=0xa1 type={kind}"), "GOOD");
     bench
 }
@@ -46,41 +46,44 @@ fn two_and(kind: &str) -> Bench {
 fn holder_that_changes_its_key_keeps_the_reservation_under_the_new_key() {
     let mut bench = two_and("WriteExclusive");
     expect_reply(&mut bench, "A Register key=0xa1 service_key=0xa2", "GOOD");
-    check(&mut bench, "0xa2 0xb1", "WriteExclusive", "A");
+    assert_reservation_state(&mut bench, "0xa2 0xb1", "WriteExclusive", "A");
     assert_eq!(bench.reservation().map(|shown| shown.key), Some(PrKey(0xa2)));
 }
 
 #[test]
-fn unregistering_an_unregistered_port_succeeds_and_is_not_counted() {
-    let mut bench = after(&TWO);
+fn unregistering_an_unregistered_port_leaves_the_generation_unchanged() {
+    let mut bench = bench_after(&TWO);
     expect_reply(&mut bench, "C Register service_key=0x0", "GOOD");
     expect_reply(&mut bench, "C RegisterAndIgnore key=0xbad service_key=0x0", "GOOD");
     assert_eq!(bench.unit.generation(), 2);
 }
 
 #[test]
-fn unregistered_port_that_gives_a_key_may_not_register() {
+fn register_with_a_key_from_an_unregistered_port_is_a_conflict() {
     let mut bench = Bench::default();
     expect_reply(&mut bench, "A Register key=0x1 service_key=0xa1", CONFLICT);
-    check(&mut bench, "", "", "");
+    assert_reservation_state(&mut bench, "", "", "");
 }
 
 #[test]
-fn two_ports_may_have_the_same_key_and_lose_it_together() {
-    let mut bench =
-        after(&["A Register service_key=0x5", "B Register service_key=0x5", "C Register service_key=0xc1"]);
-    check(&mut bench, "0x5 0x5 0xc1", "", "");
+fn ports_that_share_a_key_are_preempted_together() {
+    let mut bench = bench_after(&[
+        "A Register service_key=0x5",
+        "B Register service_key=0x5",
+        "C Register service_key=0xc1",
+    ]);
+    assert_reservation_state(&mut bench, "0x5 0x5 0xc1", "", "");
     expect_reply(&mut bench, "C Preempt key=0xc1 service_key=0x5 type=WriteExclusive", "GOOD");
-    check(&mut bench, "0xc1", "", "");
+    assert_reservation_state(&mut bench, "0xc1", "", "");
 }
 
 #[test]
 fn undefined_type_or_scope_in_reserve_is_a_check_condition() {
     for line in ["A Reserve key=0xa1 type=2", "A Reserve key=0xa1 type=WriteExclusive scope=1"] {
-        expect_reply(&mut after(&TWO), line, "CHECK CONDITION 5 24/00");
+        expect_reply(&mut bench_after(&TWO), line, "CHECK CONDITION 5 24/00");
         expect_reply(&mut two_and("WriteExclusive"), line, "CHECK CONDITION 5 24/00");
     }
-    expect_reply(&mut after(&TWO), "C Reserve type=2", CONFLICT);
+    expect_reply(&mut bench_after(&TWO), "C Reserve type=2", CONFLICT);
 }
 
 #[test]
@@ -89,7 +92,7 @@ fn registrant_that_joins_later_holds_an_all_registrants_reservation_too() {
     expect_reply(&mut bench, "C Write", CONFLICT);
     expect_reply(&mut bench, "C Register service_key=0xc1", "GOOD");
     expect_reply(&mut bench, "C Write", "GOOD");
-    check(&mut bench, "0xa1 0xb1 0xc1", "ExclusiveAccessAllRegistrants", "ABC");
+    assert_reservation_state(&mut bench, "0xa1 0xb1 0xc1", "ExclusiveAccessAllRegistrants", "ABC");
     assert_eq!(bench.reservation().map(|shown| shown.key), Some(PrKey(0)));
 }
 
@@ -97,9 +100,9 @@ fn registrant_that_joins_later_holds_an_all_registrants_reservation_too() {
 fn all_registrants_reservation_lives_until_its_last_registrant_is_gone() {
     let mut bench = two_and("WriteExclusiveAllRegistrants");
     expect_reply(&mut bench, "A Register key=0xa1 service_key=0x0", "GOOD");
-    check(&mut bench, "0xb1", "WriteExclusiveAllRegistrants", "B");
+    assert_reservation_state(&mut bench, "0xb1", "WriteExclusiveAllRegistrants", "B");
     expect_reply(&mut bench, "B Register key=0xb1 service_key=0x0", "GOOD");
-    check(&mut bench, "", "", "");
+    assert_reservation_state(&mut bench, "", "", "");
 }
 
 #[test]
@@ -110,7 +113,7 @@ fn unregistering_holder_releases_and_notifies_only_for_registrants_only_types() 
         let mut bench = two_and(kind);
         expect_reply(&mut bench, "A Register key=0xa1 service_key=0x0", "GOOD");
         assert_eq!(bench.drain("B"), attentions, "{kind}");
-        check(&mut bench, "0xb1", "", "");
+        assert_reservation_state(&mut bench, "0xb1", "", "");
     }
 }
 
@@ -132,17 +135,17 @@ fn release_by_a_non_holder_with_a_valid_key_has_no_effect() {
     let mut bench = two_and("WriteExclusive");
     expect_reply(&mut bench, "B Release key=0xb1 type=WriteExclusive", "GOOD");
     expect_reply(&mut bench, "B Release key=0xbad type=WriteExclusive", CONFLICT);
-    check(&mut bench, "0xa1 0xb1", "WriteExclusive", "A");
+    assert_reservation_state(&mut bench, "0xa1 0xb1", "WriteExclusive", "A");
 }
 
 #[test]
-fn clear_removes_everything_and_tells_the_other_registrants() {
+fn clear_removes_all_keys_and_notifies_the_other_registrants() {
     let mut bench = two_and("WriteExclusive");
     expect_reply(&mut bench, "B Clear key=0xb1", "GOOD");
     assert_eq!(bench.drain("A"), ["2A/03"]);
     assert!(bench.drain("B").is_empty());
     assert!(bench.drain("C").is_empty());
-    check(&mut bench, "", "", "");
+    assert_reservation_state(&mut bench, "", "", "");
 }
 
 #[test]
@@ -154,7 +157,7 @@ fn preempting_the_holder_takes_its_registration_and_its_reservation() {
         "GOOD",
     );
     assert_eq!(bench.drain("A"), ["2A/05"]);
-    check(&mut bench, "0xb1", "WriteExclusiveRegistrantsOnly", "B");
+    assert_reservation_state(&mut bench, "0xb1", "WriteExclusiveRegistrantsOnly", "B");
     expect_reply(&mut bench, "A Write", CONFLICT);
 }
 
@@ -167,7 +170,7 @@ fn holder_that_preempts_itself_changes_the_type_and_notifies_the_others() {
         "GOOD",
     );
     assert_eq!(bench.drain("B"), ["2A/04"]);
-    check(&mut bench, "0xa1 0xb1", "ExclusiveAccessRegistrantsOnly", "A");
+    assert_reservation_state(&mut bench, "0xa1 0xb1", "ExclusiveAccessRegistrantsOnly", "A");
 }
 
 #[test]
@@ -175,14 +178,14 @@ fn preempting_another_registrant_leaves_the_reservation_and_ignores_the_type() {
     let mut bench = two_and("WriteExclusive");
     expect_reply(&mut bench, "A Preempt key=0xa1 service_key=0xb1 type=99", "GOOD");
     assert_eq!(bench.drain("B"), ["2A/05"]);
-    check(&mut bench, "0xa1", "WriteExclusive", "A");
+    assert_reservation_state(&mut bench, "0xa1", "WriteExclusive", "A");
 }
 
 #[test]
 fn undefined_type_in_a_preempt_that_would_reserve_changes_nothing() {
     let mut bench = two_and("WriteExclusive");
     expect_reply(&mut bench, "B Preempt key=0xb1 service_key=0xa1 type=2", "CHECK CONDITION 5 24/00");
-    check(&mut bench, "0xa1 0xb1", "WriteExclusive", "A");
+    assert_reservation_state(&mut bench, "0xa1 0xb1", "WriteExclusive", "A");
     assert_eq!(bench.unit.generation(), 2);
 }
 
@@ -191,12 +194,12 @@ fn service_key_0_preempts_all_others_of_an_all_registrants_reservation() {
     let mut bench = two_and("WriteExclusiveAllRegistrants");
     expect_reply(&mut bench, "B Preempt key=0xb1 service_key=0x0 type=ExclusiveAccess", "GOOD");
     assert_eq!(bench.drain("A"), ["2A/05"]);
-    check(&mut bench, "0xb1", "ExclusiveAccess", "B");
+    assert_reservation_state(&mut bench, "0xb1", "ExclusiveAccess", "B");
 }
 
 #[test]
 fn service_key_0_is_refused_without_an_all_registrants_reservation() {
-    for mut bench in [after(&TWO), two_and("WriteExclusive")] {
+    for mut bench in [bench_after(&TWO), two_and("WriteExclusive")] {
         expect_reply(
             &mut bench,
             "B Preempt key=0xb1 service_key=0x0 type=WriteExclusive",
@@ -206,11 +209,11 @@ fn service_key_0_is_refused_without_an_all_registrants_reservation() {
 }
 
 #[test]
-fn own_key_under_an_all_registrants_reservation_removes_the_sender_too() {
+fn preempting_own_key_under_all_registrants_unregisters_the_sender() {
     let mut bench = two_and("WriteExclusiveAllRegistrants");
     expect_reply(&mut bench, "A Preempt key=0xa1 service_key=0xa1 type=WriteExclusiveAllRegistrants", "GOOD");
     assert!(bench.drain("A").is_empty(), "who asked for it knows");
-    check(&mut bench, "0xb1", "WriteExclusiveAllRegistrants", "B");
+    assert_reservation_state(&mut bench, "0xb1", "WriteExclusiveAllRegistrants", "B");
 }
 
 #[test]
@@ -233,7 +236,7 @@ fn sender_that_preempts_its_own_key_keeps_its_tasks() {
     let action = PrOut::PreemptAndAbort { service_key: PrKey(0xa1), wanted };
     let reply = bench.send("A", Command::Out { key: PrKey(0xa1), action });
     assert_eq!((reply.status, reply.data), (ScsiStatus::Good, Data::TasksAborted(vec![])));
-    check(&mut bench, "0xb1", "WriteExclusiveAllRegistrants", "B");
+    assert_reservation_state(&mut bench, "0xb1", "WriteExclusiveAllRegistrants", "B");
 }
 
 #[test]
@@ -248,11 +251,11 @@ fn unit_attention_rejects_one_command_except_inquiry() {
     let mut bench = two_and("WriteExclusive");
     expect_reply(&mut bench, "B Preempt key=0xb1 service_key=0xa1 type=ExclusiveAccess", "GOOD");
     expect_reply(&mut bench, "A RegisterAndIgnore service_key=0xa2", "CHECK CONDITION 6 2A/05");
-    check(&mut bench, "0xb1", "ExclusiveAccess", "B");
+    assert_reservation_state(&mut bench, "0xb1", "ExclusiveAccess", "B");
 }
 
 #[test]
-fn different_conditions_wait_in_order_and_equal_ones_are_raised_once() {
+fn unit_attentions_are_queued_in_order_without_duplicates() {
     let mut bench = two_and("WriteExclusiveRegistrantsOnly");
     for line in [
         "A Release key=0xa1 type=WriteExclusiveRegistrantsOnly",
@@ -266,13 +269,13 @@ fn different_conditions_wait_in_order_and_equal_ones_are_raised_once() {
 }
 
 #[test]
-fn reset_keeps_keys_reservation_and_generation_and_tells_everyone() {
+fn reset_preserves_reservation_state_and_notifies_every_port() {
     let mut bench = two_and("ExclusiveAccess");
     expect_reply(&mut bench, "C Reset", "FUNCTION COMPLETE");
     for port in ["A", "B", "C"] {
         assert_eq!(bench.drain(port), ["29/03"], "{port}");
     }
-    check(&mut bench, "0xa1 0xb1", "ExclusiveAccess", "A");
+    assert_reservation_state(&mut bench, "0xa1 0xb1", "ExclusiveAccess", "A");
     assert_eq!(bench.unit.generation(), 2);
 }
 
@@ -292,18 +295,18 @@ fn login_restores_registration_reservation_and_pending_conditions() {
 }
 
 #[test]
-fn power_loss_without_aptpl_forgets_everything() {
+fn power_loss_without_aptpl_clears_keys_and_reservation() {
     let mut bench = two_and("ExclusiveAccess");
     bench.unit.power_cycle();
     expect_reply(&mut bench, "C Write", "CHECK CONDITION 6 29/00");
     expect_reply(&mut bench, "C Write", "GOOD");
-    check(&mut bench, "", "", "");
+    assert_reservation_state(&mut bench, "", "", "");
     assert_eq!(bench.unit.generation(), 0);
 }
 
 #[test]
-fn power_loss_with_aptpl_keeps_keys_and_reservation_and_starts_the_generation_at_0() {
-    let mut bench = after(&[
+fn power_loss_with_aptpl_resets_only_the_generation() {
+    let mut bench = bench_after(&[
         "A Register service_key=0xa1 aptpl=1",
         "B Register service_key=0xb1 aptpl=1",
         "A Reserve key=0xa1 type=ExclusiveAccess",
@@ -311,22 +314,22 @@ fn power_loss_with_aptpl_keeps_keys_and_reservation_and_starts_the_generation_at
     bench.unit.power_cycle();
     expect_reply(&mut bench, "B Read", "CHECK CONDITION 6 29/00");
     expect_reply(&mut bench, "B Read", CONFLICT);
-    check(&mut bench, "0xa1 0xb1", "ExclusiveAccess", "A");
+    assert_reservation_state(&mut bench, "0xa1 0xb1", "ExclusiveAccess", "A");
     assert_eq!(bench.unit.generation(), 0);
 }
 
 #[test]
 fn last_register_command_sets_aptpl_for_all_registrants() {
-    let mut bench = after(&["A Register service_key=0xa1 aptpl=1", "B Register service_key=0xb1"]);
+    let mut bench = bench_after(&["A Register service_key=0xa1 aptpl=1", "B Register service_key=0xb1"]);
     bench.unit.power_cycle();
-    check(&mut bench, "", "", "");
+    assert_reservation_state(&mut bench, "", "", "");
 }
 
 #[test]
 fn array_without_persistence_refuses_aptpl_and_registers_nothing() {
     let mut bench = Bench::new(Abilities { persistence: false, ..Abilities::FULL });
     expect_reply(&mut bench, "A Register service_key=0xa1 aptpl=1", "CHECK CONDITION 5 26/00");
-    check(&mut bench, "", "", "");
+    assert_reservation_state(&mut bench, "", "", "");
     expect_reply(&mut bench, "A Register service_key=0xa1", "GOOD");
 }
 
@@ -354,7 +357,7 @@ fn array_without_reservations_refuses_them_but_serves_io() {
 }
 
 #[test]
-fn full_array_takes_no_further_registration_but_lets_a_registrant_change_its_key() {
+fn array_at_its_registration_limit_refuses_only_new_registrants() {
     let mut bench = Bench::new(Abilities { max_registrations: Some(2), ..Abilities::FULL });
     TWO.iter().for_each(|line| expect_reply(&mut bench, line, "GOOD"));
     expect_reply(&mut bench, "C Register service_key=0xc1", "CHECK CONDITION 5 55/04");
@@ -362,7 +365,7 @@ fn full_array_takes_no_further_registration_but_lets_a_registrant_change_its_key
     expect_reply(&mut bench, "B Register key=0xb1 service_key=0xb2", "GOOD");
     expect_reply(&mut bench, "A Register key=0xa1 service_key=0x0", "GOOD");
     expect_reply(&mut bench, "C Register service_key=0xc1", "GOOD");
-    check(&mut bench, "0xb2 0xc1", "", "");
+    assert_reservation_state(&mut bench, "0xb2 0xc1", "", "");
 }
 
 #[test]
@@ -381,7 +384,7 @@ fn each_path_of_a_host_registers_separately() {
 }
 
 #[test]
-fn every_action_but_register_and_ignore_needs_the_senders_own_key() {
+fn actions_with_a_wrong_reservation_key_are_conflicts() {
     let of_a_registrant = [
         "B Register key=0xbad service_key=0xb2",
         "B Reserve key=0xbad type=WriteExclusive",
@@ -399,14 +402,14 @@ fn every_action_but_register_and_ignore_needs_the_senders_own_key() {
     for line in of_a_registrant.into_iter().chain(of_a_stranger) {
         let mut bench = two_and("WriteExclusive");
         expect_reply(&mut bench, line, CONFLICT);
-        check(&mut bench, "0xa1 0xb1", "WriteExclusive", "A");
+        assert_reservation_state(&mut bench, "0xa1 0xb1", "WriteExclusive", "A");
         assert_eq!(bench.unit.generation(), 2, "{line}");
     }
     expect_reply(&mut two_and("WriteExclusive"), "B RegisterAndIgnore key=0xbad service_key=0xb2", "GOOD");
 }
 
 #[test]
-fn reserving_again_is_good_for_a_holder_with_the_same_type_and_a_conflict_otherwise() {
+fn repeated_reserve_succeeds_only_for_a_holder_with_the_same_type() {
     for kind in ["WriteExclusive", "ExclusiveAccessRegistrantsOnly", "WriteExclusiveAllRegistrants"] {
         let mut bench = two_and(kind);
         expect_reply(&mut bench, &format!("A Reserve key=0xa1 type={kind}"), "GOOD");
@@ -417,7 +420,7 @@ fn reserving_again_is_good_for_a_holder_with_the_same_type_and_a_conflict_otherw
             &format!("B Reserve key=0xb1 type={kind}"),
             if shared { "GOOD" } else { CONFLICT },
         );
-        check(&mut bench, "0xa1 0xb1", kind, if shared { "AB" } else { "A" });
+        assert_reservation_state(&mut bench, "0xa1 0xb1", kind, if shared { "AB" } else { "A" });
     }
 }
 
@@ -425,8 +428,8 @@ fn reserving_again_is_good_for_a_holder_with_the_same_type_and_a_conflict_otherw
 fn release_with_the_wrong_type_is_rejected_and_keeps_the_reservation() {
     let mut bench = two_and("WriteExclusive");
     expect_reply(&mut bench, "A Release key=0xa1 type=ExclusiveAccess", "CHECK CONDITION 5 26/04");
-    check(&mut bench, "0xa1 0xb1", "WriteExclusive", "A");
-    expect_reply(&mut after(&TWO), "A Release key=0xa1 type=ExclusiveAccess", "GOOD");
+    assert_reservation_state(&mut bench, "0xa1 0xb1", "WriteExclusive", "A");
+    expect_reply(&mut bench_after(&TWO), "A Release key=0xa1 type=ExclusiveAccess", "GOOD");
 }
 
 #[test]
@@ -439,7 +442,12 @@ fn preempting_a_key_that_nobody_has_is_a_conflict() {
             &format!("B PreemptAndAbort key=0xb1 service_key=0x77 type={kind}"),
             CONFLICT,
         );
-        check(&mut bench, "0xa1 0xb1", kind, if kind == "WriteExclusive" { "A" } else { "AB" });
+        assert_reservation_state(
+            &mut bench,
+            "0xa1 0xb1",
+            kind,
+            if kind == "WriteExclusive" { "A" } else { "AB" },
+        );
     }
 }
 
@@ -467,12 +475,12 @@ fn generation_counts_only_registration_changes() {
 }
 
 #[test]
-fn preempting_the_holder_with_the_same_type_tells_no_other_registrant() {
+fn preempt_with_the_same_type_does_not_notify_other_registrants() {
     let mut bench = two_and("WriteExclusive");
     expect_reply(&mut bench, "C Register service_key=0xc1", "GOOD");
     expect_reply(&mut bench, "B Preempt key=0xb1 service_key=0xa1 type=WriteExclusive", "GOOD");
     assert!(bench.drain("C").is_empty());
-    check(&mut bench, "0xb1 0xc1", "WriteExclusive", "B");
+    assert_reservation_state(&mut bench, "0xb1 0xc1", "WriteExclusive", "B");
 }
 
 #[test]

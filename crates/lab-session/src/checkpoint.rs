@@ -77,7 +77,9 @@ impl<M: Model> Checkpoints<M> {
     pub(crate) fn work_left(&self, engine: &Engine<M>, past: &[Entry<M::Command>]) -> u64 {
         let played = past.len();
         let since = self.kept[self.last_at(engine.now(), played)].work();
-        (since + spacing(past, engine.now())).saturating_sub(work(engine, played)).clamp(1, WORK_BETWEEN)
+        (since + checkpoint_spacing(past, engine.now()))
+            .saturating_sub(work(engine, played))
+            .clamp(1, WORK_BETWEEN)
     }
 
     /// Saves a copy of the engine if it has done enough work since the previous checkpoint.
@@ -85,7 +87,7 @@ impl<M: Model> Checkpoints<M> {
         let played = past.len();
         let last = self.last_at(engine.now(), played);
         let now = work(engine, played);
-        if now < self.kept[last].work() + spacing(past, engine.now()) {
+        if now < self.kept[last].work() + checkpoint_spacing(past, engine.now()) {
             return;
         }
         self.kept.insert(last + 1, Checkpoint { engine: Arc::new(engine.clone()), played });
@@ -141,7 +143,7 @@ impl<M: Model> Checkpoints<M> {
 }
 
 /// The work between two checkpoints, after these commands.
-fn spacing<C>(past: &[Entry<C>], now: SimTime) -> u64 {
+fn checkpoint_spacing<C>(past: &[Entry<C>], now: SimTime) -> u64 {
     let is_burst = past.iter().nth_back(BURST.0).is_some_and(|entry| now.since(entry.time) < BURST.1);
     if is_burst { WORK_BETWEEN_IN_BURST } else { WORK_BETWEEN }
 }
@@ -157,8 +159,8 @@ mod tests {
     #[test]
     fn checkpoints_are_sparse_only_during_a_burst() {
         let past = vec![Entry::new(SimTime::ZERO, ()); BURST.0 + 1];
-        assert_eq!(spacing(&past, SimTime::ZERO), WORK_BETWEEN_IN_BURST);
-        assert_eq!(spacing(&past[1..], SimTime::ZERO), WORK_BETWEEN);
-        assert_eq!(spacing(&past, SimTime::ZERO + BURST.1), WORK_BETWEEN);
+        assert_eq!(checkpoint_spacing(&past, SimTime::ZERO), WORK_BETWEEN_IN_BURST);
+        assert_eq!(checkpoint_spacing(&past[1..], SimTime::ZERO), WORK_BETWEEN);
+        assert_eq!(checkpoint_spacing(&past, SimTime::ZERO + BURST.1), WORK_BETWEEN);
     }
 }

@@ -20,25 +20,25 @@ static EVERY_HOST_HAS_POWER: &[Invariant] = &[Invariant {
     name: "EveryHostHasPower",
     about: "No host is off.",
     rule: "",
-    check: powered,
-    touched: |world, touched: &Touched| touched.host.map_or(Ok(()), |_| powered(world)),
+    check: check_all_hosts_powered,
+    touched: |world, touched: &Touched| touched.host.map_or(Ok(()), |_| check_all_hosts_powered(world)),
 }];
 
-fn powered(world: &World) -> Result<(), String> {
+fn check_all_hosts_powered(world: &World) -> Result<(), String> {
     let off = world.hosts.values().find(|host| host.power == Power::Off);
     off.map_or(Ok(()), |host| Err(format!("{} is off", host.name)))
 }
 
-fn cut(session: &mut Session) {
+fn cut_first_host_power(session: &mut Session) {
     let host = session.world().hosts.ids().next().expect("there are two");
     session.submit(Command::CutPower(vec![host])).expect("it is on");
 }
 
-fn seen(session: &Session) -> Vec<(&'static str, SimTime)> {
+fn violations_seen(session: &Session) -> Vec<(&'static str, SimTime)> {
     session.findings().map(|finding| (finding.name, finding.time)).collect()
 }
 
-fn guarded() -> Session {
+fn guarded_lab() -> Session {
     let mut session = lab();
     session.guard(Guard::new(EVERY_HOST_HAS_POWER));
     session.advance_by(SimDuration::from_secs(60));
@@ -46,10 +46,10 @@ fn guarded() -> Session {
 }
 
 #[test]
-fn a_finding_names_the_event_after_which_it_was_seen() {
-    let mut session = guarded();
-    assert_eq!(seen(&session), []);
-    cut(&mut session);
+fn violation_records_the_event_that_preceded_it() {
+    let mut session = guarded_lab();
+    assert_eq!(violations_seen(&session), []);
+    cut_first_host_power(&mut session);
     let found = session.findings().next().expect("one host is off");
     assert_eq!((found.by.as_str(), found.time), ("HV1 is off", session.now()));
     let event = session.event(found.event.expect("something happened")).expect("it is in the log");
@@ -60,43 +60,47 @@ fn a_finding_names_the_event_after_which_it_was_seen() {
 
 #[test]
 fn violation_between_two_reads_is_still_detected() {
-    let mut session = guarded();
+    let mut session = guarded_lab();
     let host = session.world().hosts.ids().next().expect("there are two");
-    cut(&mut session);
+    cut_first_host_power(&mut session);
     let broken_at = session.now();
     session.advance_by(SimDuration::from_secs(5));
     session.submit(Command::PowerOn(vec![host])).expect("it is off");
     session.advance_by(SimDuration::from_secs(300));
-    assert_eq!(powered(session.world()), Ok(()));
-    assert_eq!(seen(&session), [("EveryHostHasPower", broken_at)], "it was broken on the way here");
+    assert_eq!(check_all_hosts_powered(session.world()), Ok(()));
+    assert_eq!(
+        violations_seen(&session),
+        [("EveryHostHasPower", broken_at)],
+        "it was broken on the way here"
+    );
 }
 
 #[test]
-fn finding_appears_only_in_histories_that_contain_it() {
-    let mut session = guarded();
+fn violation_disappears_when_the_run_is_rewound() {
+    let mut session = guarded_lab();
     let before = session.now();
     session.advance_by(SimDuration::from_secs(1));
-    cut(&mut session);
-    let there = seen(&session);
+    cut_first_host_power(&mut session);
+    let there = violations_seen(&session);
     session.advance_by(SimDuration::from_secs(60));
     let after = session.now();
     session.seek(before);
-    assert_eq!(seen(&session), [], "wound back");
+    assert_eq!(violations_seen(&session), [], "wound back");
     session.seek(after);
-    assert_eq!(seen(&session), there, "and forward again");
+    assert_eq!(violations_seen(&session), there, "and forward again");
     session.undo();
-    assert_eq!(seen(&session), [], "taken back");
+    assert_eq!(violations_seen(&session), [], "taken back");
     session.redo();
-    assert_eq!(seen(&session), there, "given again");
+    assert_eq!(violations_seen(&session), there, "given again");
     session.seek(before);
     session.branch_off("calm").expect("the name is free");
     session.advance_by(SimDuration::from_secs(120));
-    assert_eq!(seen(&session), [], "another way");
+    assert_eq!(violations_seen(&session), [], "another way");
     session.switch_branch("main").expect("it is there");
-    assert_eq!(seen(&session), there, "back on the first");
+    assert_eq!(violations_seen(&session), there, "back on the first");
     assert_eq!(session.found(), 1);
     session.replace_with(lab());
-    assert_eq!((seen(&session), session.found()), (vec![], 0), "another lab");
+    assert_eq!((violations_seen(&session), session.found()), (vec![], 0), "another lab");
     assert!(session.guarded().is_some(), "is looked after as well");
 }
 
@@ -106,15 +110,15 @@ fn guard_does_not_change_the_run() {
     guarded.guard(Guard::new(ALL));
     for session in [&mut plain, &mut guarded] {
         session.advance_by(SimDuration::from_secs(30));
-        cut(session);
+        cut_first_host_power(session);
         session.advance_by(SimDuration::from_secs(600));
     }
     assert_eq!(plain.digest(), guarded.digest());
-    assert_eq!(seen(&guarded), []);
+    assert_eq!(violations_seen(&guarded), []);
 }
 
 #[test]
-fn every_kind_of_sabotage_is_found_by_the_real_invariants() {
+fn every_injected_defect_is_detected_by_an_invariant() {
     let kinds = [
         ("OneOwnerPerDisk", Defect::MountedEverywhere),
         ("PoolNotExceeded", Defect::TinyPools),
@@ -126,21 +130,25 @@ fn every_kind_of_sabotage_is_found_by_the_real_invariants() {
         world.plant(defect);
         let mut session = lab();
         session.guard(Guard::new(ALL));
-        assert_eq!(seen(&session), []);
+        assert_eq!(violations_seen(&session), []);
         session.timeline = Timeline::new(Engine::new(world));
         session.look_again();
-        assert!(seen(&session).iter().any(|(found, _)| *found == name), "{name}: {:?}", seen(&session));
+        assert!(
+            violations_seen(&session).iter().any(|(found, _)| *found == name),
+            "{name}: {:?}",
+            violations_seen(&session)
+        );
     }
 }
 
 #[test]
 fn only_a_new_command_counts_as_submitted() {
     let mut session = lab();
-    cut(&mut session);
+    cut_first_host_power(&mut session);
     session.undo();
     session.redo();
     session.replace_with(lab());
     assert_eq!(session.submitted(), 1);
-    cut(&mut session);
+    cut_first_host_power(&mut session);
     assert_eq!((session.submitted(), session.journal().len()), (2, 1));
 }

@@ -9,13 +9,13 @@ fn at(secs: u64) -> SimTime {
     SimTime::ZERO + SimDuration::from_secs(secs)
 }
 
-fn fresh() -> Timeline<Dice> {
+fn new_timeline() -> Timeline<Dice> {
     Timeline::new(Engine::new(Dice::new(7)))
 }
 
 /// Twenty commands over 200 seconds, with thousands of rolls between them.
 fn long_run() -> Timeline<Dice> {
-    let mut run = fresh();
+    let mut run = new_timeline();
     for number in 0..20 {
         run.advance_to(at(number * 10), u64::MAX);
         run.submit(Command::Roll(2_000)).expect("rolls are admitted");
@@ -27,7 +27,7 @@ fn long_run() -> Timeline<Dice> {
 
 #[test]
 fn a_refused_command_leaves_no_trace() {
-    let mut run = fresh();
+    let mut run = new_timeline();
     let before = (run.digest(), run.revision());
     assert_eq!(run.submit(Command::Roll(0)), Err("nothing to roll"));
     assert_eq!((run.digest(), run.revision(), run.journal().len()), (before.0, before.1, 0));
@@ -35,7 +35,7 @@ fn a_refused_command_leaves_no_trace() {
 
 #[test]
 fn passing_time_changes_only_the_revision() {
-    let mut run = fresh();
+    let mut run = new_timeline();
     run.submit(Command::Roll(1)).expect("rolls are admitted");
     run.advance_to(at(2), u64::MAX);
     let (revision, changes) = (run.revision(), run.changes());
@@ -48,7 +48,7 @@ fn passing_time_changes_only_the_revision() {
 
 #[test]
 fn immediate_effects_of_a_command_precede_the_next_command() {
-    let mut run = fresh();
+    let mut run = new_timeline();
     run.submit(Command::Roll(1)).expect("rolls are admitted");
     run.advance_to(at(2), u64::MAX);
     let rolled = run.model().sum;
@@ -58,7 +58,7 @@ fn immediate_effects_of_a_command_precede_the_next_command() {
 
 #[test]
 fn seeking_restores_the_exact_earlier_state() {
-    let mut run = fresh();
+    let mut run = new_timeline();
     let mut digests = Vec::new();
     for second in 0..60 {
         run.advance_to(at(second), u64::MAX);
@@ -107,7 +107,7 @@ fn command_after_rewind_forks_and_keeps_the_old_branch() {
 
 #[test]
 fn command_in_a_past_idle_period_also_forks() {
-    let mut run = fresh();
+    let mut run = new_timeline();
     run.submit(Command::Roll(500)).expect("rolls are admitted");
     run.advance_to(at(100), u64::MAX);
     let calm = run.digest();
@@ -120,8 +120,8 @@ fn command_in_a_past_idle_period_also_forks() {
 }
 
 #[test]
-fn undo_shows_the_moment_before_the_last_command_and_redo_where_it_was_undone() {
-    let mut run = fresh();
+fn undo_and_redo_restore_the_simulation_time() {
+    let mut run = new_timeline();
     run.submit(Command::Roll(3_000)).expect("rolls are admitted");
     run.advance_to(at(10), u64::MAX);
     let before = run.digest();
@@ -142,8 +142,8 @@ fn undo_shows_the_moment_before_the_last_command_and_redo_where_it_was_undone() 
 }
 
 #[test]
-fn another_command_after_undo_ends_redo() {
-    let mut run = fresh();
+fn new_command_after_undo_clears_the_redo_history() {
+    let mut run = new_timeline();
     run.submit(Command::Roll(5)).expect("rolls are admitted");
     run.undo();
     run.submit(Command::Roll(6)).expect("rolls are admitted");
@@ -165,14 +165,14 @@ fn undo_after_rewind_removes_last_visible_command_and_branches_the_rest() {
 
 #[test]
 fn undo_without_a_command_does_nothing() {
-    let mut run = fresh();
+    let mut run = new_timeline();
     run.advance_to(at(5), u64::MAX);
     assert!(run.undo().is_none());
     assert_eq!(run.now(), at(5));
 }
 
 #[test]
-fn checkpoints_stay_few_and_seeking_stays_exact() {
+fn seeking_stays_exact_with_a_limited_number_of_checkpoints() {
     let mut run = long_run();
     assert!(run.checkpoints.count() > 5, "a long run has some");
     run.limit_checkpoints(4);
@@ -188,7 +188,7 @@ fn checkpoints_stay_few_and_seeking_stays_exact() {
 
 #[test]
 fn a_branch_name_is_unique_and_can_be_changed() {
-    let mut run = fresh();
+    let mut run = new_timeline();
     run.submit(Command::Roll(5)).expect("rolls are admitted");
     run.branch_off("what if").expect("the name is free");
     assert!(run.branch_off("main").is_err());
@@ -211,8 +211,8 @@ fn every_branch_can_be_looked_at(run: &Timeline<Dice>) {
 }
 
 #[test]
-fn the_next_instant_is_reached_exactly_and_a_deadline_is_not_passed() {
-    let mut run = fresh();
+fn advance_instant_stops_at_the_next_event_or_the_deadline() {
+    let mut run = new_timeline();
     run.submit(Command::Roll(2)).expect("rolls are admitted");
     let next = run.next_event_time().expect("a roll is due");
     assert!(run.advance_instant(at(10)));
@@ -227,7 +227,7 @@ fn the_next_instant_is_reached_exactly_and_a_deadline_is_not_passed() {
 fn any_history_navigation_matches_replay_from_the_start() {
     let mut rng = lab_kernel::Rng::stream(1, "test/walks");
     for walk in 0..60 {
-        let mut run = fresh();
+        let mut run = new_timeline();
         run.limit_checkpoints(6);
         for step in 0..30 {
             match rng.below(8) {
@@ -246,7 +246,7 @@ fn any_history_navigation_matches_replay_from_the_start() {
                     run.switch_branch(name).expect("it was just listed");
                 }
             }
-            let mut again = fresh();
+            let mut again = new_timeline();
             for entry in &run.journal()[..run.played()] {
                 again.advance_to(entry.time, u64::MAX);
                 again.submit((*entry.command).clone()).expect("it was accepted before");

@@ -125,7 +125,7 @@ impl Spaces {
             tier.media != Media::Hdd,
         );
         self.check_domains(&tier, counts.len())?;
-        tier.columns = columns(&tier, self.chosen_columns(spec), drives.len())?;
+        tier.columns = column_count(&tier, self.chosen_columns(spec), drives.len())?;
         if resiliency.is_nested() && !pool.by_racks {
             // The tier stays on these two, even if the cluster grows.
             tier.hosts = distinct(self.candidates(&tier).map(|drive| drive.host));
@@ -250,7 +250,7 @@ fn check_size(size: Bytes) -> Result<(), Refusal> {
 }
 
 /// Windows counts each piece of a parity stripe as a column. Their number follows from the pool (facts: s2d R9).
-fn columns(tier: &Tier, wanted: Option<u32>, drives: usize) -> Result<u64, Refusal> {
+fn column_count(tier: &Tier, wanted: Option<u32>, drives: usize) -> Result<u64, Refusal> {
     let (most, width) =
         (drives as u64 / tier.layout.pieces(), tier.layout.outer.pieces.max(tier.layout.inner.pieces));
     match wanted.map(u64::from) {

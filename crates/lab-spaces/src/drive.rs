@@ -232,7 +232,7 @@ impl Spaces {
 #[cfg(test)]
 mod tests {
     #[test]
-    fn the_highest_id_that_a_link_can_hold_has_a_serial_number() {
+    fn maximum_drive_id_has_a_serial_number() {
         assert_eq!(super::DriveId(u32::MAX).serial_number(), "WP4294967296");
     }
 }

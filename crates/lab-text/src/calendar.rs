@@ -32,7 +32,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_month_begins_where_the_last_one_ended() {
+    fn dates_and_day_numbers_round_trip_at_each_month_start() {
         let mut days = days_from_date((1, 1, 1));
         for (year, month) in (1..=9999).flat_map(|year| (1..=12).map(move |month| (year, month))) {
             assert_eq!((date_from_days(days), days_from_date((year, month, 1))), ((year, month, 1), days));

@@ -36,13 +36,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn text_cannot_break_out_of_a_cell() {
+    fn csv_cells_with_commas_quotes_or_newlines_are_quoted() {
         let cells = ["plain", "a,b", "\"hi\"", "a\rb", "a\nb"].map(String::from);
         assert_eq!(line(&cells), "plain,\"a,b\",\"\"\"hi\"\"\",\"a\rb\",\"a\nb\"\r\n");
     }
 
     #[test]
-    fn text_cannot_become_a_formula() {
+    fn csv_cells_that_look_like_formulas_are_escaped() {
         for text in ["=1+1", "+1", "-5", "-inf", "@A1"] {
             assert_eq!([cell(text), pasted_cell(text)], [format!("\"'{text}\""), format!("'{text}")]);
         }

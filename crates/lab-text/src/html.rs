@@ -22,7 +22,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn text_cannot_open_a_tag_or_end_an_attribute() {
+    fn html_special_characters_are_escaped() {
         assert_eq!(escape("<a b=\"c\" d='e'>&\u{1}\nü"), "&lt;a b=&quot;c&quot; d=&#39;e&#39;&gt;&amp; \nü");
     }
 }

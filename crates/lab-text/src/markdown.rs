@@ -37,7 +37,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn names_stay_text() {
+    fn markdown_syntax_in_names_is_escaped() {
         let table = [
             ("SQL1 on HV-1: 10.0.1.11 (50 %)", "SQL1 on HV-1: 10.0.1.11 (50 %)"),
             ("# SQL_1 WWW.x", "\\# SQL\\_1 WWW\\.x"),

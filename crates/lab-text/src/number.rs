@@ -93,7 +93,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_number_keeps_its_unit() {
+    fn number_and_unit_are_joined_by_a_nonbreaking_space() {
         let sentence = "0.54 s in (34 MB) of 4,096 MB, 3 passes";
         assert_eq!(unbroken(sentence), "0.54\u{a0}s in (34\u{a0}MB) of 4,096\u{a0}MB, 3\u{a0}passes");
     }

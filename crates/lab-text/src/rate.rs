@@ -38,7 +38,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn each_format_rounds_in_its_own_way() {
+    fn each_format_rounds_to_its_own_precision() {
         let table = [
             (0, ["0 bps"; 3]),
             (64_000, ["64 Kbps"; 3]),

@@ -97,7 +97,7 @@ mod tests {
     }
 
     #[test]
-    fn a_column_keeps_one_unit() {
+    fn sizes_in_a_column_share_one_unit() {
         let unit = ByteUnit::for_max(4 * GB);
         assert_eq!(unit.text(4 * GB), "4,096 MB");
         assert_eq!(unit.text(43 * MB), "43 MB");
@@ -107,7 +107,7 @@ mod tests {
     }
 
     #[test]
-    fn each_format_rounds_in_its_own_way() {
+    fn each_format_rounds_to_its_own_precision() {
         let table = [
             (0, ["0 B", "0 B", "0 MB", "0"]),
             (4 * KB, ["4 KB", "4 KB", "0 MB", "4KB"]),

@@ -67,7 +67,7 @@ mod tests {
     }
 
     #[test]
-    fn the_console_counts_milliseconds_below_a_second() {
+    fn console_shows_durations_below_a_second_in_milliseconds() {
         let printed = [0, 300, 9_300, 98_000, 105_000, 7_560_000].map(|ms| duration_whole_millis(ms * MS));
         assert_eq!(printed, ["0 ms", "300 ms", "9.3 s", "98 s", "1.8 min", "2.1 h"]);
         assert_eq!(duration_whole_millis(7), "< 1 ms");

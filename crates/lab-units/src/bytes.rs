@@ -137,7 +137,7 @@ mod tests {
     }
 
     #[test]
-    fn a_dead_link_never_finishes() {
+    fn transfer_at_zero_bandwidth_never_finishes() {
         assert_eq!(BitsPerSec(0).nanos_to_send(Bytes(1)), None);
         assert_eq!(BitsPerSec(0).bytes_in_nanos(u64::MAX), Bytes::ZERO);
     }

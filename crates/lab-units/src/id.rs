@@ -186,7 +186,7 @@ mod tests {
 
     #[test]
     #[should_panic(expected = "node ids run from 1 to 64, not 65")]
-    fn a_node_set_has_no_room_for_node_65() {
+    fn node_set_panics_on_node_65() {
         let _ = NodeSet::of(NodeId(65));
     }
 }

@@ -260,7 +260,7 @@ mod tests {
     }
 
     #[test]
-    fn a_set_keeps_its_items_once_and_in_order() {
+    fn set_is_sorted_and_has_no_duplicates() {
         let mut set = Set::from([3, 1, 2, 1]);
         assert_eq!(format!("{set:?}"), "{1, 2, 3}");
         assert!(!set.insert(2));

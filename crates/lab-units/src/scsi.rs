@@ -145,7 +145,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_type_is_found_by_its_code_and_its_name() {
+    fn reservation_type_is_found_by_code_and_by_name() {
         let codes: Vec<u8> = ReservationType::ALL.iter().map(|kind| kind.code()).collect();
         assert_eq!(codes, [1, 3, 5, 6, 7, 8]);
         for kind in ReservationType::ALL {

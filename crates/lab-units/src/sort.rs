@@ -14,7 +14,7 @@ pub trait OrderBy<T> {
 impl<T> OrderBy<T> for [T] {
     fn order_by<K: Ord>(&mut self, key: impl FnMut(&T) -> K) {
         let keys: Vec<K> = self.iter().map(key).collect();
-        for (at, other) in swaps(keys.len(), &|a, b| keys[a].cmp(&keys[b])).into_iter().enumerate() {
+        for (at, other) in sorting_swaps(keys.len(), &|a, b| keys[a].cmp(&keys[b])).into_iter().enumerate() {
             self.swap(at, other);
         }
     }
@@ -22,7 +22,7 @@ impl<T> OrderBy<T> for [T] {
 
 /// For each place in turn, the place that holds its item by then.
 #[inline(never)]
-fn swaps(count: usize, compare: &dyn Fn(usize, usize) -> Ordering) -> Vec<usize> {
+fn sorting_swaps(count: usize, compare: &dyn Fn(usize, usize) -> Ordering) -> Vec<usize> {
     let mut places: Vec<usize> = (0..count).collect();
     places.sort_unstable_by(|a, b| compare(*a, *b).then(a.cmp(b)));
     for at in 0..count {
@@ -39,7 +39,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_order_is_that_of_the_standard_stable_sort() {
+    fn sort_matches_the_standard_stable_sort() {
         for (count, kinds) in (0..70_u32).flat_map(|count| [1, 2, 7, 101].map(|kinds| (count, kinds))) {
             let key = |item: &u32| (item * item * 31 + item * count) % kinds;
             let (mut ours, mut standard): (Vec<u32>, Vec<u32>) = (0..count).map(|it| (it, it)).unzip();

@@ -74,7 +74,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn quantities_are_read_as_people_type_them() {
+    fn quantities_with_units_are_parsed() {
         assert_eq!(parse_bytes("4GB"), Some(Bytes::gib(4)));
         assert_eq!(parse_bytes("1.5 tb"), Some(Bytes(1 << 39 | 1 << 40)));
         assert_eq!(parse_bytes("0.1 KB"), Some(Bytes(102)));

@@ -38,10 +38,10 @@ pub struct Line {
 /// Every instance, then every host.
 pub fn beliefs(world: &World) -> Vec<Belief> {
     let Some(cloud) = &world.cloud else { return Vec::new() };
-    Subject::all(&cloud.server).filter_map(|subject| belief(world, cloud, subject)).collect()
+    Subject::all(&cloud.server).filter_map(|subject| believed_state(world, cloud, subject)).collect()
 }
 
-fn belief(world: &World, cloud: &Cloud, subject: Subject) -> Option<Belief> {
+fn believed_state(world: &World, cloud: &Cloud, subject: Subject) -> Option<Belief> {
     let running = |host| format!("Running on {}", world.host_name(host));
     let (believed, truth, reported) = match subject {
         Subject::Instance(at) => {

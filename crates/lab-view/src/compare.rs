@@ -53,18 +53,18 @@ pub fn events(here: Side<'_>, there: Side<'_>, until: SimTime) -> EventDiff {
         match (a, b) {
             (None, None) => break,
             (Some(a), b) if b.is_none_or(|b| a.sentence < b.sentence) => {
-                diff.rows.push(differing(a, Found::Here));
+                diff.rows.push(difference_row(a, Found::Here));
                 i += 1;
             }
             (a, Some(b)) if a.is_none_or(|a| b.sentence < a.sentence) => {
-                diff.rows.push(differing(b, Found::There));
+                diff.rows.push(difference_row(b, Found::There));
                 k += 1;
             }
             (Some(a), Some(b)) => {
                 if a.time == b.time {
                     diff.same += 1;
                 } else {
-                    diff.rows.push(differing(a, Found::AnotherTime(b.time)));
+                    diff.rows.push(difference_row(a, Found::AnotherTime(b.time)));
                 }
                 i += 1;
                 k += 1;
@@ -83,7 +83,7 @@ struct TimedSentence {
     time: SimTime,
 }
 
-fn differing(event: &TimedSentence, found: Found) -> Differing {
+fn difference_row(event: &TimedSentence, found: Found) -> Differing {
     Differing { time: event.time, found, sentence: event.sentence.clone() }
 }
 

@@ -121,7 +121,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn braces_in_a_name_stay_text() {
+    fn braces_in_a_name_are_not_treated_as_placeholders() {
         let world = World::new(0);
         let event =
             Description::new(&world, "Test").field("vm", &"{who}").text("{vm} is known to the {who}.");

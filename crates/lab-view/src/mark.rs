@@ -64,7 +64,9 @@ pub fn object_mark(session: &Session, object: ObjectRef) -> Option<(Mark, &'stat
     let world = Some(session.world()).filter(|world| object.is_in(world))?;
     let own = match object {
         ObjectRef::Cluster(id) => match cluster_mark(world, id) {
-            state @ (Mark::Ok, _) => unnoticed(&world.about(Some(id))).map_or(state, |it| (Mark::Warn, it)),
+            state @ (Mark::Ok, _) => {
+                undetected_failure_text(&world.about(Some(id))).map_or(state, |it| (Mark::Warn, it))
+            }
             state => state,
         },
         ObjectRef::Witness(id) => witness_mark(&world.about(Some(id))),
@@ -191,7 +193,7 @@ pub fn cluster_mark(world: &World, cluster: ClusterId) -> (Mark, &'static str) {
 }
 
 /// Trouble of the cluster in focus that its database does not show yet.
-fn unnoticed(world: &World) -> Option<&'static str> {
+fn undetected_failure_text(world: &World) -> Option<&'static str> {
     let is_regrouping = !world.answering_service()?.is_quorate();
     unheard_nodes(world).map(|_| "split").or(is_regrouping.then_some("counting votes"))
 }

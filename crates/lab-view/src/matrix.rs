@@ -86,7 +86,11 @@ fn votes_left(matrix: &Matrix, step: &Step) -> String {
     match step.layer() {
         Layer::Cluster => {
             let witness = if step.misses_witness() { ", and no survivor reaches the witness" } else { "" };
-            format!("{held} of {total} {} left, {} needed{witness}", votes(total), Votes(total).majority())
+            format!(
+                "{held} of {total} {} left, {} needed{witness}",
+                vote_noun(total),
+                Votes(total).majority()
+            )
         }
         Layer::Pool => format!(
             "{held} of {total} drive votes left, {} for the pool",
@@ -96,7 +100,7 @@ fn votes_left(matrix: &Matrix, step: &Step) -> String {
     }
 }
 
-const fn votes(count: u32) -> &'static str {
+const fn vote_noun(count: u32) -> &'static str {
     if count == 1 { "vote" } else { "votes" }
 }
 

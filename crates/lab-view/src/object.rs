@@ -143,7 +143,7 @@ mod tests {
     }
 
     #[test]
-    fn folders_are_not_objects() {
+    fn folder_keys_do_not_parse_as_objects() {
         for key in ["", "folder-roles", "host-", "host-x", "vm", "roof-1"] {
             assert_eq!(ObjectRef::parse(key), None, "{key}");
         }

@@ -48,13 +48,13 @@ const CLEARING: &[(&str, &str, &str)] = &[
     ("WitnessLost", "Bring the witness back", "The witness outage in {it} ended."),
 ];
 
-fn clearing(fault: Fault) -> Option<(&'static str, &'static str, &'static str)> {
+fn repair_labels(fault: Fault) -> Option<(&'static str, &'static str, &'static str)> {
     CLEARING.iter().copied().find(|(kind, ..)| *kind == fault.name)
 }
 
 /// The template of the event that ends a fault.
 pub(crate) fn cleared_sentence(fault: Fault) -> &'static str {
-    clearing(fault).map_or("The failure '{title}' ended for {it}.", |(.., sentence)| sentence)
+    repair_labels(fault).map_or("The failure '{title}' ended for {it}.", |(.., sentence)| sentence)
 }
 
 pub fn clearing_label(world: &World, fault: Fault) -> String {
@@ -65,7 +65,7 @@ pub fn clearing_label(world: &World, fault: Fault) -> String {
         FaultTarget::Nic(nic) if world.nics.contains(nic) => cable_name(world, nic),
         target => target_name(world, target),
     };
-    match clearing(fault) {
+    match repair_labels(fault) {
         Some((_, label, _)) => label.replace("{it}", &name),
         None => format!("Clear the failure {} of {name}", fault.name),
     }

@@ -154,10 +154,10 @@ pub struct LoadRow {
 }
 
 pub fn arrays(world: &World) -> Vec<ArrayRow> {
-    world.arrays.ids().filter(|id| !world.is_hidden_array(*id)).map(|id| array(world, id)).collect()
+    world.arrays.ids().filter(|id| !world.is_hidden_array(*id)).map(|id| array_row(world, id)).collect()
 }
 
-fn array(world: &World, id: ArrayId) -> ArrayRow {
+fn array_row(world: &World, id: ArrayId) -> ArrayRow {
     let array = &world.arrays[id];
     let own = |lun: &LunId| world.luns[*lun].array == id && world.vhd_of(*lun).is_none();
     let name = |lun: &LunId| world.luns[*lun].name.clone();
@@ -308,10 +308,13 @@ pub fn device_path(array: &str, lun: &str) -> String {
 /// Disks and volumes of the cluster.
 pub fn volumes(world: &World) -> Vec<VolumeRow> {
     let disks = world.cluster().into_iter().flat_map(|cluster| cluster.disks.iter());
-    disks.filter(|(lun, _)| world.luns.contains(**lun)).map(|(lun, name)| volume(world, *lun, name)).collect()
+    disks
+        .filter(|(lun, _)| world.luns.contains(**lun))
+        .map(|(lun, name)| volume_row(world, *lun, name))
+        .collect()
 }
 
-fn volume(world: &World, id: LunId, name: &Name) -> VolumeRow {
+fn volume_row(world: &World, id: LunId, name: &Name) -> VolumeRow {
     let view = lun_view(world, id);
     let csv = if let LunPurpose::Csv(csv, _) = view.purpose { Some(csv) } else { None };
     let csv = csv.filter(|_| !matches!(view.state, LunState::Offline | LunState::Failed));
@@ -447,7 +450,7 @@ pub fn facts_of_lun(world: &World, id: LunId) -> Vec<(String, String)> {
     }
     let name = world.clusters.values().find_map(|cluster| cluster.disks.get(&id));
     let Some(name) = name else { return facts };
-    let volume = volume(world, id, name);
+    let volume = volume_row(world, id, name);
     facts.insert(0, ("In the cluster".to_owned(), name.to_string()));
     if let Some(free) = volume.free {
         facts.push(("Free".to_owned(), free.to_string()));
@@ -463,7 +466,7 @@ pub fn facts_of_array(world: &World, id: ArrayId) -> Vec<(String, String)> {
     if !world.arrays.contains(id) {
         return Vec::new();
     }
-    let row = array(world, id);
+    let row = array_row(world, id);
     let portals = row
         .portals
         .iter()

@@ -260,10 +260,10 @@ pub fn portal_address(world: &World, array: ArrayId, network: NetworkId) -> Opti
 /// The host that coordinates a shared volume, holds the witness, or has the disk mounted.
 pub fn lun_owner(world: &World, id: LunId) -> Option<HostId> {
     let csv = world.csvs.values().find(|csv| csv.lun == id);
-    csv.and_then(|csv| csv.coordinator).or_else(|| owner(&world.about(world.cluster_of_disk(id)), id))
+    csv.and_then(|csv| csv.coordinator).or_else(|| disk_owner(&world.about(world.cluster_of_disk(id)), id))
 }
 
-fn owner(world: &World, lun: LunId) -> Option<HostId> {
+fn disk_owner(world: &World, lun: LunId) -> Option<HostId> {
     if world.configured_witness() == Some(Witness::Disk(lun)) {
         return witness_owner(world);
     }

@@ -67,14 +67,14 @@ fn cluster_facts(version: WindowsVersion) -> Vec<Fact> {
         restart_period: _, retry_period: _,
     } = *rules(version);
     vec![
-        fact(NODES, "Maximum nodes in a cluster", number(max_nodes)),
-        fact(NODES, "Time between heartbeats", time(heartbeat_delay)),
-        fact(NODES, "Missed heartbeats until a route is down (same / other subnet)", beats(missed_beats)),
-        fact(NODES, "Missed heartbeats on nodes without Hyper-V", beats(missed_beats_without_hyper_v)),
-        fact(NODES, "Maximum heartbeat threshold", number(most_missed_beats)),
-        fact(NODES, "How long an isolated node keeps its VMs", time(resiliency_period)),
+        fact(NODES, "Maximum nodes in a cluster", format_number(max_nodes)),
+        fact(NODES, "Time between heartbeats", format_time(heartbeat_delay)),
+        fact(NODES, "Missed heartbeats until a route is down (same / other subnet)", format_heartbeats(missed_beats)),
+        fact(NODES, "Missed heartbeats on nodes without Hyper-V", format_heartbeats(missed_beats_without_hyper_v)),
+        fact(NODES, "Maximum heartbeat threshold", format_number(most_missed_beats)),
+        fact(NODES, "How long an isolated node keeps its VMs", format_time(resiliency_period)),
         fact(NODES, "A hung cluster service crashes Windows", yes_no(hang_stops_windows)).assumed_if(version == WindowsVersion::Ws2012R2),
-        fact(NODES, "How long the cluster service may hang", time(hang_limit)).assumed_if(lacks_listing(version)),
+        fact(NODES, "How long the cluster service may hang", format_time(hang_limit)).assumed_if(lacks_listing(version)),
         fact(NODES, "The cluster starts without a domain controller", yes_no(starts_without_directory)),
         fact(NODES, "The cluster has the role User Manager Group", yes_no(user_manager)),
         fact(QUORUM, "Dynamic quorum: nodes that leave lose their vote", yes_no(dynamic_quorum)),
@@ -83,7 +83,7 @@ fn cluster_facts(version: WindowsVersion) -> Vec<Fact> {
         fact(QUORUM, "A partition with forced quorum takes precedence", yes_no(force_resiliency)),
         fact(QUORUM, "A failed file share witness is retried when a node is lost", yes_no(tries_failed_share)),
         fact(QUORUM, "Cloud witness", yes_no(cloud_witness)),
-        fact(QUORUM, "Maximum quorum arbitration time", time(arbitration_max)),
+        fact(QUORUM, "Maximum quorum arbitration time", format_time(arbitration_max)),
         fact(PLACEMENT, "Role priorities and pre-emption", yes_no(priorities)),
         fact(PLACEMENT, "Free memory decides where a VM goes", yes_no(placed_by_memory)),
         fact(PLACEMENT, "At a cluster start, a role waits for its node", yes_no(waits_for_its_node)),
@@ -93,7 +93,7 @@ fn cluster_facts(version: WindowsVersion) -> Vec<Fact> {
         fact(PLACEMENT, "Monitoring of services inside a VM", yes_no(vm_monitoring)),
         fact(PLACEMENT, "A VM leaves a host that has lost its network", yes_no(protected_network)),
         fact(MIGRATION, "Live migration", yes_no(live_migration)),
-        fact(MIGRATION, "Live migrations at once per host (MaximumParallelMigrations overrides it)", number(simultaneous_migrations)),
+        fact(MIGRATION, "Live migrations at once per host (MaximumParallelMigrations overrides it)", format_number(simultaneous_migrations)),
         fact(MIGRATION, "Further live migrations wait in a queue", yes_no(queues_migrations)).assumed_if(queues_migrations),
         fact(MIGRATION, "Draining a node", yes_no(drain)),
         fact(MIGRATION, "A node drains when it shuts down", yes_no(drain_on_shutdown)),
@@ -101,10 +101,10 @@ fn cluster_facts(version: WindowsVersion) -> Vec<Fact> {
         fact(STORAGE, "CSV must be enabled first", yes_no(csv_needs_enabling)),
         fact(STORAGE, "CSV ownership is spread over the nodes", yes_no(csv_spread)),
         fact(STORAGE, "Each node reports how it reaches a CSV", yes_no(csv_state)),
-        fact(STORAGE, "Delay before a failed CSV is retried", if csv { time(csv_retry) } else { NONE.to_owned() })
+        fact(STORAGE, "Delay before a failed CSV is retried", if csv { format_time(csv_retry) } else { NONE.to_owned() })
             .assumed_if((WindowsVersion::Ws2016..=WindowsVersion::Ws2022).contains(&version)),
         fact(UPDATES, "Cluster-Aware Updating", yes_no(aware_updating)),
-        fact(UPDATES, "Cluster functional level", number(level)).assumed_if(version >= WindowsVersion::Ws2019),
+        fact(UPDATES, "Cluster functional level", format_number(level)).assumed_if(version >= WindowsVersion::Ws2019),
     ]
 }
 
@@ -124,8 +124,8 @@ fn host_facts(version: WindowsVersion) -> Vec<Fact> {
     vec![
         fact(HOSTS, "Build number", build.to_string()),
         fact(HOSTS, "Needs a 64-bit processor", yes_no(only_64_bit)),
-        fact(HOSTS, "Maximum logical processors in a host", number(processors)).assumed_if(version == WindowsVersion::Ws2008),
-        fact(HOSTS, "Maximum memory in a host", size(memory)).assumed_if(version == WindowsVersion::Ws2008),
+        fact(HOSTS, "Maximum logical processors in a host", format_number(processors)).assumed_if(version == WindowsVersion::Ws2008),
+        fact(HOSTS, "Maximum memory in a host", format_size(memory)).assumed_if(version == WindowsVersion::Ws2008),
         fact(HOSTS, "Clustering in the Standard edition", yes_no(standard_clusters)),
         fact(HOSTS, "Clustering in the free Hyper-V Server", yes_no(hyper_v_server_clusters)),
         fact(HOSTS, "Clusters without a domain", yes_no(workgroup_clusters)),
@@ -139,7 +139,7 @@ fn host_facts(version: WindowsVersion) -> Vec<Fact> {
         fact(NETWORKS, "SMB bandwidth limits", yes_no(smb_limits)),
         fact(NETWORKS, "The cluster limits live migration over SMB", yes_no(limits_smb_migrations)),
         fact(UPDATES, "Rolling upgrade to the next version", yes_no(takes_next_version)).assumed_if(version == WindowsVersion::Ws2025),
-        fact(UPDATES, "VM configuration versions", range(vm_versions)),
+        fact(UPDATES, "VM configuration versions", format_range(vm_versions)),
         fact(MIGRATION, "Processors must have the same stepping", yes_no(compares_steppings)),
         fact(MIGRATION, "Live migration compresses memory", yes_no(compresses_migrations)),
         fact(MIGRATION, "Live migration without a domain", yes_no(migrates_in_workgroup)),
@@ -150,12 +150,12 @@ fn host_facts(version: WindowsVersion) -> Vec<Fact> {
         fact(STORAGE, "ReFS", yes_no(refs)),
         fact(STORAGE, "ReFS on a CSV or a disk witness", yes_no(refs_in_clusters)),
         fact(STORAGE, "A VM that loses its disks pauses instead of crashing", yes_no(storage_resiliency)),
-        fact(STORAGE, "How long a guest's I/O waits for a blocked CSV", if rules(version).csv { time(csv_timeout) } else { NONE.to_owned() }).assumed_if(rules(version).csv && version != WindowsVersion::Ws2019),
+        fact(STORAGE, "How long a guest's I/O waits for a blocked CSV", if rules(version).csv { format_time(csv_timeout) } else { NONE.to_owned() }).assumed_if(rules(version).csv && version != WindowsVersion::Ws2019),
         fact(STORAGE, "VMs with growing disks are paused below 200 MB of free space", yes_no(checks_free_space)),
-        fact(VMS, "Maximum memory in a VM (generation 1)", size(vm_memory)).assumed_if(version == WindowsVersion::Ws2008),
-        fact(VMS, "Maximum virtual processors in a VM (generation 1: at most 64)", number(vm_processors)).assumed_if(version == WindowsVersion::Ws2008),
+        fact(VMS, "Maximum memory in a VM (generation 1)", format_size(vm_memory)).assumed_if(version == WindowsVersion::Ws2008),
+        fact(VMS, "Maximum virtual processors in a VM (generation 1: at most 64)", format_number(vm_processors)).assumed_if(version == WindowsVersion::Ws2008),
         fact(VMS, "Static memory can be resized while the VM runs", yes_no(resizes_running_memory)),
-        fact(VMS, "Largest virtual disk", size(virtual_disk)),
+        fact(VMS, "Largest virtual disk", format_size(virtual_disk)),
         fact(VMS, "VHDX files", yes_no(vhdx)),
         fact(VMS, "Shared VHDX for guest clusters", yes_no(shared_vhdx)),
         fact(VMS, "VHD Sets for guest clusters", yes_no(vhd_sets)),
@@ -203,11 +203,11 @@ fn yes_no(value: bool) -> String {
     if value { "yes" } else { "no" }.to_owned()
 }
 
-fn number(value: u32) -> String {
+fn format_number(value: u32) -> String {
     if value == 0 { NONE.to_owned() } else { count(value.into()) }
 }
 
-fn time(span: SimDuration) -> String {
+fn format_time(span: SimDuration) -> String {
     match span.as_millis() / 1_000 {
         0 => NONE.to_owned(),
         seconds if seconds > 60 && seconds % 60 == 0 => format!("{} min", seconds / 60),
@@ -215,19 +215,19 @@ fn time(span: SimDuration) -> String {
     }
 }
 
-fn size(bytes: Bytes) -> String {
+fn format_size(bytes: Bytes) -> String {
     match bytes.0 >> 30 {
         gb if gb % 1_024 == 0 => format!("{} TB", count(gb / 1_024)),
         gb => format!("{} GB", count(gb)),
     }
 }
 
-fn beats(MissedBeats { same_subnet, cross_subnet }: MissedBeats) -> String {
+fn format_heartbeats(MissedBeats { same_subnet, cross_subnet }: MissedBeats) -> String {
     format!("{same_subnet} / {cross_subnet}")
 }
 
-fn range((oldest, newest): (u32, u32)) -> String {
-    if oldest == newest { number(newest) } else { format!("{oldest}–{newest}") }
+fn format_range((oldest, newest): (u32, u32)) -> String {
+    if oldest == newest { format_number(newest) } else { format!("{oldest}–{newest}") }
 }
 
 #[cfg(test)]
@@ -262,7 +262,7 @@ mod tests {
     }
 
     #[test]
-    fn a_comparison_lists_only_what_differs() {
+    fn version_comparison_lists_only_differences() {
         assert_eq!(differences(WindowsVersion::Ws2022, WindowsVersion::Ws2022), []);
         let all = differences(WindowsVersion::Ws2022, WindowsVersion::Ws2019);
         let (here, there) = all.iter().find(|(it, _)| it.rule == "Affinity rules").expect("they are new");

@@ -168,7 +168,7 @@ impl Search {
         ledger.catch_up(root.model(), root.log());
         let failures = possible_failures(&root);
         let services = services.unwrap_or_else(|| services_up(root.model()));
-        let before = services.iter().map(|service| lost(&ledger, &root, *service)).collect();
+        let before = services.iter().map(|service| service_downtime(&ledger, &root, *service)).collect();
         let now = (!failures.is_empty()).then_some(Indices { last: 0, first: None });
         Self {
             root,
@@ -341,7 +341,9 @@ impl Search {
             let (down, is_partial) = match service {
                 Service::Cluster(_) => (trial.seen[at], false),
                 Service::Application(id) => self.read_from_log(engine, id),
-                Service::Vm(_) => (lost(&after, engine, service).saturating_sub(self.before[at]), false),
+                Service::Vm(_) => {
+                    (service_downtime(&after, engine, service).saturating_sub(self.before[at]), false)
+                }
             };
             let boots = matches!(service, Service::Vm(vm) if after.is_booting(vm, engine.now()));
             let runs = is_up(engine.model(), service);
@@ -435,7 +437,7 @@ impl Trial {
 }
 
 /// The time that a VM's users have lost so far, from the ledger. Zero for other services.
-fn lost(ledger: &Ledger, engine: &Engine<World>, service: Service) -> SimDuration {
+fn service_downtime(ledger: &Ledger, engine: &Engine<World>, service: Service) -> SimDuration {
     match service {
         Service::Vm(vm) => ledger.lost(vm, engine.now()),
         Service::Cluster(_) | Service::Application(_) => SimDuration::ZERO,
@@ -556,7 +558,7 @@ mod tests {
     /// a service affects only its own VMs. The array holds both VMs. The networks, the paths to the array and the
     /// witness are redundant, so losing one has no effect.
     #[test]
-    fn a_single_failure_takes_down_what_it_carries_alone() {
+    fn search_lists_the_services_lost_to_each_single_failure() {
         let found = searched(&two_nodes(), Plan::USUAL, u64::MAX);
         // N1 also coordinates the volume, for which VM2 has to wait.
         let expected = [
@@ -582,7 +584,7 @@ mod tests {
     /// With 1 of 3 votes left, the cluster stops, and so does the VM on the surviving node. If the nodes lose contact,
     /// the one that holds the witness continues and restarts the other's VM.
     #[test]
-    fn a_pair_is_listed_where_it_does_more_than_its_parts() {
+    fn failure_pair_is_listed_only_if_worse_than_its_single_failures() {
         let found = searched(&two_nodes(), Plan { pairs: true, ..Plan::USUAL }, u64::MAX);
         let of = |pair: &str| {
             let lines = found.iter().filter_map(|line| line.strip_prefix(pair)?.strip_prefix(": "));
@@ -599,7 +601,7 @@ mod tests {
     /// The test also tries every pair that the search rules out. The labs have two to four networks, with and without a
     /// network that is already down, under the versions that differ most.
     #[test]
-    fn no_pair_that_is_ruled_out_does_more_than_its_parts() {
+    fn skipped_failure_pairs_are_no_worse_than_their_single_failures() {
         let room = |version| {
             Session::new(Start { preset: Preset::Datacenter { nodes: 3, luns: 2, vms: 3, version }, seed: 1 })
         };
@@ -624,7 +626,7 @@ mod tests {
     }
 
     #[test]
-    fn slices_change_nothing_and_the_lab_is_left_alone() {
+    fn sliced_search_gives_the_same_result_without_changing_the_lab() {
         let session = two_nodes();
         let before = session.digest();
         let plan =
@@ -635,7 +637,7 @@ mod tests {
 
     /// Eight thousand VMs that can crash give 32 million pairs. The search creates a pair only when it tries it.
     #[test]
-    fn pairs_are_told_apart_and_counted_without_a_list() {
+    fn failure_combinations_are_enumerated_once_each() {
         let walk = |failures, pairs| {
             let first = Indices { last: 0, first: None };
             let all = std::iter::successors(Some(first), |indices| indices.next(failures, pairs));
@@ -649,7 +651,7 @@ mod tests {
 
     /// Detection takes 10 s, the regroup 4.2 s, the cold start a few seconds and the boot 30 s.
     #[test]
-    fn what_is_back_soon_enough_is_tolerated() {
+    fn outage_within_the_tolerated_downtime_is_not_a_weak_point() {
         let names = |tolerated| {
             let plan = Plan { tolerated: SimDuration::from_secs(tolerated), ..Plan::USUAL };
             searched(&two_nodes(), plan, u64::MAX)
@@ -659,7 +661,7 @@ mod tests {
     }
 
     #[test]
-    fn a_vm_that_is_on_its_way_back_is_still_recovering() {
+    fn restarting_vm_is_reported_as_recovering() {
         let session = two_nodes();
         let mut search =
             Search::new(&session, Plan { watch: SimDuration::from_secs(30), ..Plan::USUAL }, None);
@@ -674,7 +676,7 @@ mod tests {
     }
 
     #[test]
-    fn a_failure_that_cannot_happen_is_left_out() {
+    fn search_omits_impossible_failures() {
         let mut session = two_nodes();
         let all = possible_failures(&session.fork());
         session.submit(Command::CutPower(vec![lab_units::HostId(0)])).expect("it is on");
@@ -704,7 +706,7 @@ mod tests {
     }
 
     #[test]
-    fn searches_that_share_the_pairs_find_what_one_finds() {
+    fn merged_partial_searches_match_a_single_search() {
         let (session, watch) = (two_nodes(), SimDuration::from_secs(60));
         let finished = |number, searches| {
             let plan = Plan { pairs: true, watch, ..Plan::USUAL };

@@ -99,8 +99,8 @@ pub fn survival(outage: &Outage, now: SimTime) -> (Survival, u64) {
 pub fn look(outages: &[Outage], since: SimTime, now: SimTime) -> Seen {
     let span = |outage: &Outage| (outage.from.max(since), outage.until.unwrap_or(now).min(now));
     let within: Vec<&Outage> = outages.iter().filter(|outage| span(outage).0 < span(outage).1).collect();
-    let mut seen = Seen { pings: (ticks(since, now, PING_EVERY), 0), ..Seen::default() };
-    seen.heartbeats = (ticks(since, now, HEARTBEAT_EVERY), 0);
+    let mut seen = Seen { pings: (count_intervals(since, now, PING_EVERY), 0), ..Seen::default() };
+    seen.heartbeats = (count_intervals(since, now, HEARTBEAT_EVERY), 0);
     let mut copying_since = since;
     let mut stalled_in_copy = SimDuration::ZERO;
     for outage in within {
@@ -137,12 +137,12 @@ pub fn pings(outages: &[Outage], since: SimTime, now: SimTime) -> Vec<(SimTime, 
     let lost = |at: SimTime| {
         outages.iter().any(|outage| outage.from <= at && outage.until.is_none_or(|until| at < until))
     };
-    let sent = (1..=ticks(since, now, PING_EVERY)).map(|count| since + PING_EVERY * count);
+    let sent = (1..=count_intervals(since, now, PING_EVERY)).map(|count| since + PING_EVERY * count);
     sent.map(|at| (at, !lost(at))).collect()
 }
 
 /// Multiples of `every` after `since`, up to and including `now`.
-fn ticks(since: SimTime, now: SimTime, every: SimDuration) -> u64 {
+fn count_intervals(since: SimTime, now: SimTime, every: SimDuration) -> u64 {
     now.since(since).as_nanos() / every.as_nanos()
 }
 
@@ -169,7 +169,7 @@ mod tests {
     }
 
     #[test]
-    fn facts_migration_1_the_connection_ends_after_about_20_seconds() {
+    fn facts_migration_1_tcp_connection_times_out_after_about_20_seconds() {
         let (leave, give_up) = retries();
         assert_eq!(leave.last(), Some(&SimDuration::from_millis(9_300)));
         assert_eq!(give_up, SimDuration::from_millis(18_900));
@@ -193,7 +193,7 @@ mod tests {
     }
 
     #[test]
-    fn a_ping_that_falls_into_the_blackout_is_lost() {
+    fn ping_sent_during_the_blackout_is_lost() {
         assert_eq!(seen(&[out(9_900, 10_445)]).pings, (60, 1));
         assert_eq!(seen(&[out(10_000, 13_000)]).pings, (60, 3));
     }
@@ -213,7 +213,7 @@ mod tests {
     }
 
     #[test]
-    fn session_waits_during_an_outage() {
+    fn tcp_session_stays_open_during_an_outage_until_it_times_out() {
         let outage = Outage { until: None, ..out(10_000, 0) };
         assert_eq!(survival(&outage, at(15_000)), (Survival::Waits, 4));
         assert_eq!(survival(&outage, at(30_000)), (Survival::Broken { at: at(28_900) }, 5));

@@ -69,7 +69,7 @@ impl Line {
 }
 
 #[test]
-fn the_closed_form_reproduces_the_table() {
+fn closed_form_model_reproduces_the_derived_table() {
     for line in &TABLE {
         let Expected { total, downtime, passes, sent } = line.closed_form();
         let given = (format!("{:.1}", total.as_secs_f64()), format!("{:.2}", downtime.as_secs_f64()));

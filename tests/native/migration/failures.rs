@@ -45,7 +45,7 @@ fn fault(name: &'static str, target: FaultTarget) -> Fault {
 }
 
 /// A busy VM moves from the first to the second of three nodes; at `at` these failures occur at one instant.
-fn begin(at: Moment, faults: Vec<Fault>) -> Lab {
+fn begin_migration(at: Moment, faults: Vec<Fault>) -> Lab {
     let mut lab = Lab::cluster(3, WindowsVersion::Ws2012R2, BitsPerSec::giga(1));
     let (vm, group) = lab.add_vm("VM1", Bytes::gib(1), 100);
     let workload = WorkloadSpec {
@@ -60,13 +60,13 @@ fn begin(at: Moment, faults: Vec<Fault>) -> Lab {
     lab
 }
 
-fn play(at: Moment, faults: Vec<Fault>) -> Lab {
-    let mut lab = begin(at, faults);
+fn run_migration(at: Moment, faults: Vec<Fault>) -> Lab {
+    let mut lab = begin_migration(at, faults);
     lab.watch(SimDuration::from_secs(300));
     lab
 }
 
-fn outcome(lab: &Lab) -> Outcome {
+fn migration_outcome(lab: &Lab) -> Outcome {
     let world = lab.world();
     let began = lab.0.log().iter().position(|record| matches!(record.event, Event::MigrationStarted { .. }));
     let after = || lab.0.log().iter().skip(began.expect("it began"));
@@ -82,10 +82,10 @@ fn outcome(lab: &Lab) -> Outcome {
     }
 }
 
-fn table(faults: &[Fault], outcomes: [Outcome; 6]) {
+fn assert_outcomes_by_phase(faults: &[Fault], outcomes: [Outcome; 6]) {
     for (at, expected) in MOMENTS.into_iter().zip(outcomes) {
-        let lab = play(at, faults.to_vec());
-        assert_eq!(outcome(&lab), expected, "{faults:?} at {at}");
+        let lab = run_migration(at, faults.to_vec());
+        assert_eq!(migration_outcome(&lab), expected, "{faults:?} at {at}");
         assert!(lab.world().armed.is_empty(), "the migration came to {at}");
     }
 }
@@ -95,83 +95,98 @@ const TARGET: FaultTarget = FaultTarget::Host(N2);
 const HEARTBEAT: FaultTarget = FaultTarget::Network(NetworkId(0));
 
 #[test]
-fn the_source_dies() {
+fn source_power_loss_before_handover_fails_the_migration() {
     let lost = SOURCE_LOST;
-    table(&[fault("HostPowerLost", SOURCE)], [lost, lost, lost, lost, lost, Moved]);
+    assert_outcomes_by_phase(&[fault("HostPowerLost", SOURCE)], [lost, lost, lost, lost, lost, Moved]);
 }
 
 #[test]
-fn the_target_dies() {
+fn target_power_loss_before_handover_leaves_the_vm_on_the_source() {
     let stayed = PEER_LOST;
     let cold = Cold(MigrationState::Completed);
-    table(&[fault("HostPowerLost", TARGET)], [stayed, stayed, stayed, stayed, stayed, cold]);
+    assert_outcomes_by_phase(
+        &[fault("HostPowerLost", TARGET)],
+        [stayed, stayed, stayed, stayed, stayed, cold],
+    );
 }
 
 #[test]
-fn source_and_target_die_at_one_instant() {
+fn power_loss_on_both_hosts_has_the_expected_outcome_in_each_phase() {
     let both = [fault("HostPowerLost", SOURCE), fault("HostPowerLost", TARGET)];
     // With three nodes the witness of 2012 R2 has no vote: one of three is no majority (facts: quorum R5).
-    table(&both, [Down; 6]);
+    assert_outcomes_by_phase(&both, [Down; 6]);
 }
 
 #[test]
-fn the_link_goes_down() {
+fn network_failure_before_handover_leaves_the_vm_on_the_source() {
     let stayed = PEER_LOST;
-    table(&[fault("NetworkDown", HEARTBEAT)], [stayed, stayed, stayed, stayed, stayed, Moved]);
+    assert_outcomes_by_phase(
+        &[fault("NetworkDown", HEARTBEAT)],
+        [stayed, stayed, stayed, stayed, stayed, Moved],
+    );
 }
 
 #[test]
-fn the_cluster_service_of_the_source_dies() {
+fn source_service_crash_before_handover_fails_the_migration() {
     let lost = SOURCE_LOST;
-    table(&[fault("ClusterServiceKilled", SOURCE)], [lost, lost, lost, lost, lost, Moved]);
+    assert_outcomes_by_phase(&[fault("ClusterServiceKilled", SOURCE)], [lost, lost, lost, lost, lost, Moved]);
 }
 
 #[test]
-fn the_cluster_service_of_the_target_dies() {
+fn target_service_crash_before_handover_leaves_the_vm_on_the_source() {
     let stayed = PEER_LOST;
     let cold = Cold(MigrationState::Completed);
-    table(&[fault("ClusterServiceKilled", TARGET)], [stayed, stayed, stayed, stayed, stayed, cold]);
+    assert_outcomes_by_phase(
+        &[fault("ClusterServiceKilled", TARGET)],
+        [stayed, stayed, stayed, stayed, stayed, cold],
+    );
 }
 
 /// A node without a path of its own goes on through the CSV's coordinator.
 #[test]
-fn the_target_loses_its_storage() {
-    table(&[fault("StoragePathLost", TARGET)], [Moved; 6]);
+fn migration_completes_if_the_target_loses_its_storage_path() {
+    assert_outcomes_by_phase(&[fault("StoragePathLost", TARGET)], [Moved; 6]);
 }
 
 /// The coordinator is the source: the volume pauses until another node coordinates it.
 #[test]
-fn the_source_loses_its_storage() {
-    table(&[fault("StoragePathLost", SOURCE)], [Moved; 6]);
+fn migration_completes_if_the_source_loses_its_storage_path() {
+    assert_outcomes_by_phase(&[fault("StoragePathLost", SOURCE)], [Moved; 6]);
 }
 
 /// The memory copy needs no storage. The switchover does, and so does the VM wherever it runs.
 #[test]
-fn the_array_dies() {
+fn array_failure_during_migration_leaves_the_vm_without_a_disk() {
     let none = NoDisk(MigrationState::Failed(VmFailure::NoStorage));
     let arrived = NoDisk(MigrationState::Completed);
-    table(&[fault("ArrayDown", FaultTarget::Array(ArrayId(0)))], [none, none, none, none, none, arrived]);
+    assert_outcomes_by_phase(
+        &[fault("ArrayDown", FaultTarget::Array(ArrayId(0)))],
+        [none, none, none, none, none, arrived],
+    );
 }
 
 /// A paused guest cannot crash.
 #[test]
-fn the_guest_crashes() {
+fn guest_crash_during_migration_causes_a_cold_restart() {
     let crashed = Cold(MigrationState::Failed(VmFailure::SourceLost));
     let cold = Cold(MigrationState::Completed);
-    table(&[fault("GuestCrash", FaultTarget::Vm(VM))], [crashed, crashed, crashed, Moved, Moved, cold]);
+    assert_outcomes_by_phase(
+        &[fault("GuestCrash", FaultTarget::Vm(VM))],
+        [crashed, crashed, crashed, Moved, Moved, cold],
+    );
 }
 
 #[test]
 fn a_scheduled_failure_that_is_cleared_does_not_occur() {
     let faults = vec![fault("HostPowerLost", TARGET), fault("NetworkDown", HEARTBEAT)];
-    let mut lab = begin(Moment::Pass(2), faults.clone());
+    let mut lab = begin_migration(Moment::Pass(2), faults.clone());
     for fault in faults {
         lab.submit(Command::Clear(fault));
         assert_eq!(lab.0.submit(Command::Clear(fault)), Err(lab_world::Refusal::FaultNotActive));
     }
     assert!(lab.world().armed.is_empty());
     lab.watch(SimDuration::from_secs(300));
-    assert_eq!(outcome(&lab), Moved);
+    assert_eq!(migration_outcome(&lab), Moved);
     let disarmed = |record: &&lab_kernel::Record<Event>| matches!(record.event, Event::FaultDisarmed(_));
     assert_eq!(lab.0.log().iter().filter(disarmed).count(), 2);
 }
@@ -179,7 +194,7 @@ fn a_scheduled_failure_that_is_cleared_does_not_occur() {
 #[test]
 fn clearing_a_failure_that_is_active_and_scheduled_removes_both() {
     let cut = fault("NetworkDown", FaultTarget::Network(NetworkId(1)));
-    let mut lab = begin(Moment::Pass(2), vec![cut]);
+    let mut lab = begin_migration(Moment::Pass(2), vec![cut]);
     lab.submit(Command::Inject(cut));
     lab.submit(Command::Clear(cut));
     assert!(lab.world().armed.is_empty() && lab.world().faults.is_empty());
@@ -192,9 +207,9 @@ fn end(lab: &Lab) -> (SimDuration, SimDuration) {
 }
 
 #[test]
-fn a_link_cut_in_the_blackout_holds_the_vm_until_the_connection_times_out() {
+fn link_failure_during_blackout_pauses_the_vm_until_timeout() {
     for at in [Moment::StopAndCopy, Moment::Handover] {
-        let (_, blackout) = end(&play(at, vec![fault("NetworkDown", HEARTBEAT)]));
+        let (_, blackout) = end(&run_migration(at, vec![fault("NetworkDown", HEARTBEAT)]));
         let seconds = blackout.as_millis() / 1_000;
         assert!((20..=21).contains(&seconds), "{at}: {blackout}");
     }
@@ -203,14 +218,14 @@ fn a_link_cut_in_the_blackout_holds_the_vm_until_the_connection_times_out() {
 /// The source gets no message. Its cluster service misses ten beats and regroups before TCP gives up.
 #[test]
 fn a_dead_target_is_detected_by_missed_heartbeats() {
-    let (_, blackout) = end(&play(Moment::StopAndCopy, vec![fault("HostPowerLost", TARGET)]));
+    let (_, blackout) = end(&run_migration(Moment::StopAndCopy, vec![fault("HostPowerLost", TARGET)]));
     assert!(blackout >= SimDuration::from_secs(9) && blackout <= SimDuration::from_secs(20), "{blackout}");
 }
 
 #[test]
 fn a_short_network_cut_only_delays_the_migration() {
     for at in [Moment::Pass(2), Moment::StopAndCopy, Moment::Handover] {
-        let mut lab = begin(at, vec![fault("NetworkDown", HEARTBEAT)]);
+        let mut lab = begin_migration(at, vec![fault("NetworkDown", HEARTBEAT)]);
         lab.until(SimDuration::from_secs(60), |world| world.networks[NetworkId(0)].down);
         lab.watch(SimDuration::from_secs(4));
         lab.submit(Command::Clear(fault("NetworkDown", HEARTBEAT)));
@@ -221,7 +236,7 @@ fn a_short_network_cut_only_delays_the_migration() {
 
 /// The old files stay complete until the switch.
 #[test]
-fn files_that_were_being_moved_stay_where_they_were() {
+fn failed_storage_migration_leaves_the_files_at_the_source() {
     for target in [FaultTarget::Array(ArrayId(0)), FaultTarget::Host(N1)] {
         let name = if target == FaultTarget::Host(N1) { "HostPowerLost" } else { "ArrayDown" };
         let mut lab = Lab::cluster(3, WindowsVersion::Ws2012R2, BitsPerSec::giga(1));
@@ -256,7 +271,7 @@ fn a_drain_does_not_wait_for_files_that_are_being_moved() {
 /// A power loss destroys the skeleton on the target, however short it is.
 #[test]
 fn a_brief_power_loss_on_the_target_leaves_the_vm_on_the_source() {
-    let mut lab = begin(Moment::Pass(1), vec![fault("HostPowerLost", TARGET)]);
+    let mut lab = begin_migration(Moment::Pass(1), vec![fault("HostPowerLost", TARGET)]);
     lab.until(SimDuration::from_secs(60), |world| world.armed.is_empty());
     lab.watch(SimDuration::from_millis(100));
     lab.submit(Command::PowerOn(vec![HostId(1)]));

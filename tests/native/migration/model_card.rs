@@ -22,7 +22,7 @@ pub(crate) struct Bar {
 }
 
 #[test]
-fn the_model_card_says_what_the_tests_found() {
+fn model_card_matches_the_test_results() {
     let clusters = table(
         ["Machines and network", "Measured", "Modelled", "Tolerance"],
         calibration::rows().into_iter().map(|row| [row.set_up, row.measured, row.modelled, row.tolerance]),
@@ -37,8 +37,8 @@ fn the_model_card_says_what_the_tests_found() {
          since a page written twice in a pass is sent once.\n"
     );
     check_block("whole clusters", &clusters);
-    check_block("QEMU", &bars(qemu::bars()));
-    check_block("SimGrid", &format!("{}\n{at_random}", bars(simgrid::bars())));
+    check_block("QEMU", &tolerance_table(qemu::bars()));
+    check_block("SimGrid", &format!("{}\n{at_random}", tolerance_table(simgrid::bars())));
     check_block("textbook", &textbook);
 }
 
@@ -64,7 +64,7 @@ fn derived_row(line: &derived::Line) -> [String; 4] {
     ]
 }
 
-fn bars(bars: Vec<Bar>) -> String {
+fn tolerance_table(bars: Vec<Bar>) -> String {
     let cells = |Bar { what, unit, off, most }| {
         // A figure that is far below its bar needs no more digits than the bar has.
         let digits = if most < 0.1 { 4 } else { 2 };

@@ -18,7 +18,7 @@ fn two_nodes(version: WindowsVersion) -> (Lab, VmId, GroupId) {
 }
 
 /// The number of passes copied before the move failed for this reason. The VM keeps running.
-fn fails(lab: &mut Lab, (vm, group): (VmId, GroupId), why: VmFailure) -> usize {
+fn assert_migration_fails(lab: &mut Lab, (vm, group): (VmId, GroupId), why: VmFailure) -> usize {
     lab.move_to(group, 2);
     lab.watch(SimDuration::from_secs(90));
     let is_failure = |event: &Event| matches!(event, Event::Cluster { note: ClusterEvent::MoveFailed { failure, .. }, .. } if *failure == why);
@@ -28,7 +28,7 @@ fn fails(lab: &mut Lab, (vm, group): (VmId, GroupId), why: VmFailure) -> usize {
     lab.world().migrations.values().map(|migration| migration.passes.len()).sum()
 }
 
-fn refused(lab: &mut Lab, command: Command) -> Refusal {
+fn expect_refusal(lab: &mut Lab, command: Command) -> Refusal {
     let before = lab.0.digest();
     let refusal = lab.0.submit(command).expect_err("it is refused");
     assert_eq!(lab.0.digest(), before, "nothing changes");
@@ -36,7 +36,7 @@ fn refused(lab: &mut Lab, command: Command) -> Refusal {
     refusal
 }
 
-fn live(group: GroupId, node: u32) -> Command {
+fn live_move_command(group: GroupId, node: u32) -> Command {
     Command::Cluster(Order::Move { group, to: Some(NodeId(node)), kind: MoveKind::Live })
 }
 
@@ -56,19 +56,19 @@ fn with_different_processors(
 }
 
 #[test]
-fn shared_storage() {
+fn clustered_vm_requires_shared_storage() {
     let (mut lab, ..) = two_nodes(WindowsVersion::Ws2008R2);
     let (host, path) = (N1, Some(r"C:\ProgramData\Microsoft\Windows\Hyper-V".into()));
     let spec = VmSpec { host, name: "LOCAL".into(), memory: Bytes::gib(1), path, vhd: None, switch: None };
     lab.submit(Command::AddVm(spec));
     assert_eq!(
-        refused(&mut lab, Command::AddVmRole(VmId(1))),
+        expect_refusal(&mut lab, Command::AddVmRole(VmId(1))),
         Refusal::VmNotOnClusterStorage("LOCAL".into())
     );
 }
 
 #[test]
-fn editions() {
+fn clustering_is_refused_on_an_unsupported_edition() {
     let mut lab = Lab(lab_world::preset::Preset::Empty.start(1));
     lab.submit(Command::AddHost(HostSpec {
         name: "STD".into(),
@@ -80,23 +80,23 @@ fn editions() {
         memory: Bytes::gib(48),
     }));
     let feature = lab_world::command::Feature::FailoverClustering;
-    let refusal = refused(&mut lab, Command::InstallFeature { host: HostId(0), feature });
+    let refusal = expect_refusal(&mut lab, Command::InstallFeature { host: HostId(0), feature });
     assert!(matches!(refusal, Refusal::EditionLacksFeature { .. }), "{refusal}");
 }
 
 #[test]
 fn s1_09_in_2008_r2_even_the_processor_stepping_must_match() {
     let (mut lab, vm, group) = with_different_processors(WindowsVersion::Ws2008R2, "Xeon E5-2640", 8);
-    assert_eq!(fails(&mut lab, (vm, group), VmFailure::Processor), 0);
+    assert_eq!(assert_migration_fails(&mut lab, (vm, group), VmFailure::Processor), 0);
 }
 
 #[test]
 fn in_2012_an_older_processor_needs_compatibility_mode() {
     let (mut lab, vm, group) = with_different_processors(WindowsVersion::Ws2012R2, "Xeon 5550", 5);
-    assert_eq!(fails(&mut lab, (vm, group), VmFailure::Processor), 0);
+    assert_eq!(assert_migration_fails(&mut lab, (vm, group), VmFailure::Processor), 0);
     // Compatibility is set while the VM is off. Then any processor of the same vendor works.
     let set = Command::SetCompatible { vm, compatible: true };
-    assert_eq!(refused(&mut lab, set.clone()), Refusal::VmNotOff("VM1".into()));
+    assert_eq!(expect_refusal(&mut lab, set.clone()), Refusal::VmNotOff("VM1".into()));
     lab.submit(Command::Vm { vm, action: VmAction::TurnOff });
     lab.watch(SimDuration::from_secs(10));
     lab.submit(set);
@@ -114,7 +114,7 @@ fn compatibility_mode_does_not_work_across_vendors() {
     lab.submit(Command::SetCompatible { vm, compatible: true });
     lab.order(Order::Online(group));
     lab.watch(SimDuration::from_secs(30));
-    assert_eq!(fails(&mut lab, (vm, group), VmFailure::Processor), 0);
+    assert_eq!(assert_migration_fails(&mut lab, (vm, group), VmFailure::Processor), 0);
 }
 
 #[test]
@@ -122,7 +122,7 @@ fn a_migration_needs_the_microsoft_client_and_file_sharing() {
     for (client, sharing) in [(false, true), (true, false)] {
         let (mut lab, vm, group) = two_nodes(WindowsVersion::Ws2008R2);
         lab.submit(Command::SetNicBindings { nic: NicId(2), client, sharing });
-        assert_eq!(fails(&mut lab, (vm, group), VmFailure::NoMicrosoftClient), 0);
+        assert_eq!(assert_migration_fails(&mut lab, (vm, group), VmFailure::NoMicrosoftClient), 0);
     }
 }
 
@@ -133,7 +133,7 @@ fn the_target_needs_the_same_virtual_switch() {
     let name = "Public Virtual Network ";
     lab.submit(Command::AddSwitch(SwitchSpec { host: N1, name: name.into(), kind: SwitchKind::Internal }));
     let (vm, group) = lab.add_vm_on("VM1", Bytes::gib(1), 100, name);
-    assert_eq!(fails(&mut lab, (vm, group), VmFailure::NoSwitch), 0);
+    assert_eq!(assert_migration_fails(&mut lab, (vm, group), VmFailure::NoSwitch), 0);
 }
 
 /// 20413, at 90 to 100 %: all passes are copied in vain.
@@ -141,7 +141,7 @@ fn the_target_needs_the_same_virtual_switch() {
 fn s3_05_the_target_needs_the_same_system_drive() {
     let (mut lab, vm, group) = two_nodes(WindowsVersion::Ws2012R2);
     lab.submit(Command::SetHost { host: N2, drive: Some('D'), port: None });
-    assert!(fails(&mut lab, (vm, group), VmFailure::Registration) >= 2);
+    assert!(assert_migration_fails(&mut lab, (vm, group), VmFailure::Registration) >= 2);
 }
 
 /// 0xC03A0014.
@@ -149,7 +149,7 @@ fn s3_05_the_target_needs_the_same_system_drive() {
 fn an_attached_dvd_prevents_a_migration() {
     let (mut lab, vm, group) = two_nodes(WindowsVersion::Ws2012R2);
     lab.submit(Command::SetDvd { vm, attached: true });
-    assert_eq!(fails(&mut lab, (vm, group), VmFailure::LocalMedia), 0);
+    assert_eq!(assert_migration_fails(&mut lab, (vm, group), VmFailure::LocalMedia), 0);
 }
 
 /// 0x80071398.
@@ -158,7 +158,7 @@ fn the_target_must_be_a_possible_owner() {
     let (mut lab, _, group) = two_nodes(WindowsVersion::Ws2012R2);
     lab.order(Order::SetPossible(group, [NodeId(1)].into_iter().collect()));
     lab.watch(SimDuration::from_secs(1));
-    let refusal = refused(&mut lab, live(group, 2));
+    let refusal = expect_refusal(&mut lab, live_move_command(group, 2));
     assert_eq!(refusal, Refusal::NotPossibleOwner { role: "VM1".into(), node: "N2".into() });
 }
 
@@ -171,7 +171,7 @@ fn the_target_needs_enough_free_memory() {
     };
     let mut lab = Lab::cluster_with(2, WindowsVersion::Ws2012R2, BitsPerSec::giga(1), &change);
     let (vm, group) = lab.add_vm("VM1", Bytes::gib(1), 100);
-    assert_eq!(fails(&mut lab, (vm, group), VmFailure::NoMemory), 0);
+    assert_eq!(assert_migration_fails(&mut lab, (vm, group), VmFailure::NoMemory), 0);
 }
 
 /// TCP 6600; 0x8007274C when nothing comes back.
@@ -179,7 +179,7 @@ fn the_target_needs_enough_free_memory() {
 fn a_blocked_port_prevents_a_migration() {
     let (mut lab, vm, group) = two_nodes(WindowsVersion::Ws2012R2);
     lab.submit(Command::SetHost { host: N2, drive: None, port: Some(false) });
-    assert_eq!(fails(&mut lab, (vm, group), VmFailure::PortBlocked), 0);
+    assert_eq!(assert_migration_fails(&mut lab, (vm, group), VmFailure::PortBlocked), 0);
     assert_eq!(lab.world().migrations.len(), 0, "no page leaves");
 }
 
@@ -189,7 +189,7 @@ fn a_migration_needs_a_working_migration_network() {
     let (mut lab, vm, group) = two_nodes(WindowsVersion::Ws2012R2);
     lab.submit(Command::SetMigrationNetworks(vec![lab_units::NetworkId(0)]));
     lab.submit(Command::SetNicEnabled { nic: NicId(2), enabled: false });
-    assert_eq!(fails(&mut lab, (vm, group), VmFailure::NoNetwork), 0);
+    assert_eq!(assert_migration_fails(&mut lab, (vm, group), VmFailure::NoNetwork), 0);
 }
 
 /// 5023: only a running VM can live-migrate.
@@ -198,16 +198,16 @@ fn a_stopped_vm_cannot_live_migrate() {
     let (mut lab, vm, group) = two_nodes(WindowsVersion::Ws2012R2);
     lab.submit(Command::Vm { vm, action: VmAction::TurnOff });
     lab.watch(SimDuration::from_secs(10));
-    assert_eq!(refused(&mut lab, live(group, 2)), Refusal::RoleNotOnline("VM1".into()));
+    assert_eq!(expect_refusal(&mut lab, live_move_command(group, 2)), Refusal::RoleNotOnline("VM1".into()));
 }
 
 #[test]
 fn a_vm_that_is_already_moving_cannot_start_another_move() {
     let (mut lab, _, group) = two_nodes(WindowsVersion::Ws2012R2);
     lab.move_to(group, 2);
-    assert_eq!(refused(&mut lab, live(group, 2)), Refusal::VmMoving("VM1".into()));
+    assert_eq!(expect_refusal(&mut lab, live_move_command(group, 2)), Refusal::VmMoving("VM1".into()));
     lab.watch(SimDuration::from_secs(5));
-    assert_eq!(refused(&mut lab, live(group, 2)), Refusal::VmMoving("VM1".into()));
+    assert_eq!(expect_refusal(&mut lab, live_move_command(group, 2)), Refusal::VmMoving("VM1".into()));
 }
 
 /// 21501: refused in 2008 R2, queued from 2012 on.
@@ -217,5 +217,5 @@ fn in_2008_r2_only_one_migration_runs_at_a_time() {
     let (_, other) = lab.add_vm("VM2", Bytes::gib(1), 100);
     lab.move_to(group, 2);
     lab.watch(SimDuration::from_secs(3));
-    assert_eq!(refused(&mut lab, live(other, 2)), Refusal::MigrationLimit(1));
+    assert_eq!(expect_refusal(&mut lab, live_move_command(other, 2)), Refusal::MigrationLimit(1));
 }

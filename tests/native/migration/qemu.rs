@@ -34,7 +34,7 @@ fn scores(which: impl Fn(&Case) -> bool) -> Scores {
     Scores(judged.map(score).collect())
 }
 
-fn percent(what: &'static str, off: f64, most: f64) -> Bar {
+fn percent_tolerance(what: &'static str, off: f64, most: f64) -> Bar {
     Bar { what, unit: " %", off, most }
 }
 
@@ -46,22 +46,31 @@ fn assert_within(bars: &[Bar]) {
 
 /// Every tolerance of this file, for the model card.
 pub(crate) fn bars() -> Vec<Bar> {
-    [amounts(), stops(), link_downtime(), loopback_downtime(), auto_converge(), multifd(), xbzrle()].concat()
+    [
+        time_and_byte_errors(),
+        stop_point_errors(),
+        link_downtime(),
+        loopback_downtime(),
+        auto_converge(),
+        multifd_errors(),
+        xbzrle_errors(),
+    ]
+    .concat()
 }
 
-fn amounts() -> Vec<Bar> {
+fn time_and_byte_errors() -> Vec<Bar> {
     let scores = scores(Case::is_plain);
     let time = |score: &Score| score.total_time_percent;
     let bytes = |score: &Score| score.transferred_percent;
     vec![
-        percent("42 plain migrations: total time, half of them", scores.quantile(50, time), 1.0),
-        percent("… 9 of 10", scores.quantile(90, time), 5.0),
-        percent("Bytes, half of them", scores.quantile(50, bytes), 0.5),
-        percent("… 9 of 10", scores.quantile(90, bytes), 3.0),
+        percent_tolerance("42 plain migrations: total time, half of them", scores.quantile(50, time), 1.0),
+        percent_tolerance("… 9 of 10", scores.quantile(90, time), 5.0),
+        percent_tolerance("Bytes, half of them", scores.quantile(50, bytes), 0.5),
+        percent_tolerance("… 9 of 10", scores.quantile(90, bytes), 3.0),
     ]
 }
 
-fn stops() -> Vec<Bar> {
+fn stop_point_errors() -> Vec<Bar> {
     let scores = scores(Case::is_plain);
     // The remainder after the last window is partly random, so allow 3 % or 120 pages, whichever is more.
     let beyond = |score: &Score| if score.final_pages <= 120.0 { 0.0 } else { score.final_pages_percent };
@@ -69,12 +78,12 @@ fn stops() -> Vec<Bar> {
     vec![
         Bar { what: "Passes, half of them (of medians of two runs)", unit: "", off: syncs(50), most: 0.5 },
         Bar { what: "… 9 of 10", unit: "", off: syncs(90), most: 2.0 },
-        percent(
+        percent_tolerance(
             "Pages of the last copy, half of them",
             scores.quantile(50, |score| score.final_pages_percent),
             3.0,
         ),
-        percent("… 3 of 4, where more than 120 pages off", scores.quantile(75, beyond), 3.0),
+        percent_tolerance("… 3 of 4, where more than 120 pages off", scores.quantile(75, beyond), 3.0),
     ]
 }
 
@@ -82,8 +91,8 @@ fn link_downtime() -> Vec<Bar> {
     let scores = scores(|case| case.is_plain() && case.is_link());
     let downtime = |score: &Score| score.downtime_percent;
     vec![
-        percent("Downtime over a link, half of them", scores.quantile(50, downtime), 4.0),
-        percent("… 9 of 10", scores.quantile(90, downtime), 8.0),
+        percent_tolerance("Downtime over a link, half of them", scores.quantile(50, downtime), 4.0),
+        percent_tolerance("… 9 of 10", scores.quantile(90, downtime), 8.0),
     ]
 }
 
@@ -99,42 +108,50 @@ fn is_slowed(case: &Case) -> bool {
 
 fn auto_converge() -> Vec<Bar> {
     let worst = scores(is_slowed).quantile(100, |score| score.total_time_percent);
-    vec![percent("2 migrations with auto-converge: total time, the worse", worst, 15.0)]
+    vec![percent_tolerance("2 migrations with auto-converge: total time, the worse", worst, 15.0)]
 }
 
-fn multifd() -> Vec<Bar> {
+fn multifd_errors() -> Vec<Bar> {
     let scores = scores(|case| case.id == "M01");
     vec![
-        percent("1 migration with multifd: total time", scores.quantile(100, |s| s.total_time_percent), 1.0),
-        percent("… bytes", scores.quantile(100, |s| s.transferred_percent), 1.0),
+        percent_tolerance(
+            "1 migration with multifd: total time",
+            scores.quantile(100, |s| s.total_time_percent),
+            1.0,
+        ),
+        percent_tolerance("… bytes", scores.quantile(100, |s| s.transferred_percent), 1.0),
     ]
 }
 
-fn xbzrle() -> Vec<Bar> {
+fn xbzrle_errors() -> Vec<Bar> {
     let scores = scores(|case| case.id == "X01");
     let syncs = scores.quantile(100, |score| score.syncs);
     vec![
-        percent("1 migration with xbzrle: total time", scores.quantile(100, |s| s.total_time_percent), 1.0),
-        percent("… bytes", scores.quantile(100, |s| s.transferred_percent), 1.0),
+        percent_tolerance(
+            "1 migration with xbzrle: total time",
+            scores.quantile(100, |s| s.total_time_percent),
+            1.0,
+        ),
+        percent_tolerance("… bytes", scores.quantile(100, |s| s.transferred_percent), 1.0),
         Bar { what: "… passes", unit: "", off: syncs, most: 1.0 },
     ]
 }
 
 #[test]
-fn plain_cases_have_the_measured_outcome() {
+fn default_qemu_migrations_have_the_measured_outcome() {
     let scores = scores(Case::is_plain);
     assert_eq!(scores.0.len(), 42);
     assert!(scores.wrong_outcomes().len() <= 1, "{:?}", scores.wrong_outcomes());
 }
 
 #[test]
-fn plain_cases_take_as_long_and_send_as_much_as_measured() {
-    assert_within(&amounts());
+fn default_qemu_migrations_match_measured_time_and_bytes() {
+    assert_within(&time_and_byte_errors());
 }
 
 #[test]
-fn plain_cases_sync_and_stop_where_measured() {
-    assert_within(&stops());
+fn default_qemu_migrations_match_measured_syncs_and_stop_points() {
+    assert_within(&stop_point_errors());
 }
 
 #[test]
@@ -160,7 +177,7 @@ fn multifd_counts_whole_packets() {
     let scores = scores(|case| case.id == "M01");
     assert_eq!(scores.0.len(), 1);
     assert_eq!(scores.wrong_outcomes(), Vec::<&str>::new());
-    assert_within(&multifd());
+    assert_within(&multifd_errors());
 }
 
 #[test]
@@ -168,7 +185,7 @@ fn xbzrle_sends_a_page_once_and_then_its_differences() {
     let scores = scores(|case| case.id == "X01");
     assert_eq!(scores.0.len(), 1);
     assert_eq!(scores.wrong_outcomes(), Vec::<&str>::new());
-    assert_within(&xbzrle());
+    assert_within(&xbzrle_errors());
 }
 
 #[test]

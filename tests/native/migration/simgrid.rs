@@ -49,7 +49,7 @@ fn error_percent(given: f64, recorded: f64, digit: f64) -> f64 {
     if off > 0.0 { 100.0 * off / recorded } else { 0.0 }
 }
 
-fn worst(offs: impl Iterator<Item = f64>) -> f64 {
+fn largest_error(offs: impl Iterator<Item = f64>) -> f64 {
     offs.fold(0.0, f64::max)
 }
 
@@ -108,12 +108,12 @@ pub(crate) fn bars() -> Vec<Bar> {
         .map(|row| error_percent(row.page_by_page(Pattern::Sequential).as_secs_f64(), row.total_s, 0.0));
     let bar = |what, off, most| Bar { what, unit: " %", off, most };
     vec![
-        bar("120 migrations in the comparison mode: total time, the worst", worst(total), 0.01),
-        bar("… downtime", worst(downtime), 0.01),
-        bar("… bytes", worst(sent), 0.01),
+        bar("120 migrations in the comparison mode: total time, the worst", largest_error(total), 0.01),
+        bar("… downtime", largest_error(downtime), 0.01),
+        bar("… bytes", largest_error(sent), 0.01),
         bar(
             "Those of up to 16 GiB page by page, the guest writing one page after the other",
-            worst(walked),
+            largest_error(walked),
             0.1,
         ),
     ]
@@ -128,7 +128,7 @@ pub(crate) fn at_random() -> (f64, f64) {
 }
 
 #[test]
-fn the_closed_form_gives_all_120_answers() {
+fn closed_form_model_matches_all_120_simgrid_results() {
     let rows = rows();
     assert_eq!(rows.len(), 120);
     for (n, row) in rows.iter().enumerate() {

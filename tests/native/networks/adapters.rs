@@ -30,7 +30,7 @@ fn working_networks(lab: &Lab) -> Vec<&str> {
 }
 
 #[test]
-fn a1_the_hosts_adapter_has_the_first_address_and_the_speed_of_the_team() {
+fn a1_management_adapter_inherits_the_address_and_speed_of_the_team() {
     let mut lab = Lab::plain(Ws2022);
     let members = lab.cables([SWITCH1; 2]);
     let address = lab.nics[members[0]].address.clone();
@@ -45,7 +45,7 @@ fn a1_the_hosts_adapter_has_the_first_address_and_the_speed_of_the_team() {
 }
 
 #[test]
-fn a2_a_mapped_adapter_leaves_its_member_and_returns() {
+fn a2_mapped_adapter_fails_over_and_returns_to_its_team_member() {
     let mut lab = Lab::usual(Ws2022);
     let smb1 = lab.nic(N1, "SMB1");
     for (has_link, member) in [(false, 1), (true, 0)] {
@@ -57,7 +57,7 @@ fn a2_a_mapped_adapter_leaves_its_member_and_returns() {
 }
 
 #[test]
-fn a3_two_ends_need_one_vlan_and_ports_that_carry_it() {
+fn a3_connectivity_needs_the_same_vlan_on_adapters_and_ports() {
     let mut lab = Lab::usual(Ws2022);
     lab.change(N1, "SMB2", Vlan("713".into()));
     assert_eq!(working_networks(&lab), ["Management", "SMB1"]);
@@ -122,7 +122,7 @@ fn a6_a_node_survives_a_missing_vlan_but_not_the_loss_of_its_team() {
 }
 
 #[test]
-fn a7_a_member_drops_jumbo_frames_but_passes_heartbeats() {
+fn a7_jumbo_frame_mismatch_blocks_data_but_not_heartbeats() {
     let mut lab = Lab::usual(Ws2022);
     let stream = lab.send(Some(lab.end(N1, "SMB1")), Some(lab.end(N2, "SMB1")), 1);
     for (host, adapter, percent) in [(N1, "SMB1", 100), (N2, "SMB1", 0), (N1, "NIC1", 0), (N2, "NIC1", 100)] {

@@ -18,12 +18,12 @@ fn install_feature(lab: &mut Lab) {
     lab.run(of_host(N1, HostEdit::Store(feature)));
 }
 
-fn limit(megabits: u64) -> NetworkEdit {
+fn set_smb_limit(megabits: u64) -> NetworkEdit {
     NetworkEdit::SmbLimit(N1, SmbCategory::LiveMigration, Some(BitsPerSec::mega(megabits)))
 }
 
 #[test]
-fn b1_a_switch_accepts_only_the_minimums_of_its_mode() {
+fn b1_switch_accepts_only_minimum_bandwidth_settings_of_its_mode() {
     for (reservation, expected) in
         Reservation::ALL.into_iter().zip([[true, false], [false, true], [false, false]])
     {
@@ -65,13 +65,13 @@ fn b4_smb_uses_both_adapters_and_survives_the_loss_of_one() {
 }
 
 #[test]
-fn b5_the_limit_covers_only_migrations_over_smb() {
+fn b5_smb_bandwidth_limit_applies_only_to_migrations_over_smb() {
     for (transport, ports, megabits) in [(Transport::Smb, 2, 800), (Transport::TcpIp, 1, 2_704)] {
         let mut lab = Lab::usual(Ws2019);
-        lab.refuses(limit(800), "not installed");
+        lab.refuses(set_smb_limit(800), "not installed");
         install_feature(&mut lab);
-        lab.refuses(limit(8), "at least 1 MB");
-        lab.run(limit(800));
+        lab.refuses(set_smb_limit(8), "at least 1 MB");
+        lab.run(set_smb_limit(800));
         if transport != Transport::Smb {
             lab.run(Command::SetTransport { host: N1, transport });
         }
@@ -84,14 +84,14 @@ fn b5_the_limit_covers_only_migrations_over_smb() {
 }
 
 #[test]
-fn b6_from_2022_the_cluster_limits_migrations_to_a_quarter() {
+fn b6_since_2022_migrations_get_at_most_a_quarter_of_smb_bandwidth() {
     let [old, mut lab] = [Ws2019, Ws2022].map(|version| {
         let mut lab = Lab::usual(version);
         install_feature(&mut lab);
         lab
     });
     assert_eq!(old.cluster_smb_limit(N1), None);
-    lab.run(limit(6_000));
+    lab.run(set_smb_limit(6_000));
     let migration = lab.migrate();
     assert_eq!(lab.megabits(migration), 5_000);
     lab.run(Command::Admin(Admin::Write(Key::Cluster, "SetSMBBandwidthLimit".into(), "0".into())));
@@ -106,6 +106,6 @@ fn b7_an_unlimited_migration_slows_storage() {
     let both = [lab.migrate(), Sender::Load(SQL1)];
     assert_eq!(both.map(|it| lab.percent(it)), [50, 50]);
     install_feature(&mut lab);
-    lab.run(limit(2_000));
+    lab.run(set_smb_limit(2_000));
     assert_eq!(both.map(|it| lab.megabits(it)), [2_000, 7_000]);
 }

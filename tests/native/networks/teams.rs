@@ -12,7 +12,7 @@ use lab_world::upkeep::edit::HostEdit;
 
 use super::{Lab, N1, N2, SQL1, SWITCH1, SWITCH2, of_host, switch_on};
 
-fn lbfo(members: &[NicId], mode: TeamMode) -> NetworkEdit {
+fn add_lbfo_team(members: &[NicId], mode: TeamMode) -> NetworkEdit {
     NetworkEdit::AddTeam {
         host: N1,
         name: "Team".into(),
@@ -26,7 +26,7 @@ fn lbfo(members: &[NicId], mode: TeamMode) -> NetworkEdit {
 fn with_lbfo(version: WindowsVersion, mode: TeamMode) -> (Lab, NicId, [NicId; 2]) {
     let mut lab = Lab::plain(version);
     let members = lab.cables([SWITCH1; 2]);
-    lab.run(lbfo(&members, mode));
+    lab.run(add_lbfo_team(&members, mode));
     let team = lab.teams()[0].adapter;
     (lab, team, members)
 }
@@ -35,11 +35,11 @@ fn with_lbfo(version: WindowsVersion, mode: TeamMode) -> (Lab, NicId, [NicId; 2]
 fn t1_lbfo_takes_32_members_and_lacp_needs_one_switch() {
     let mut lab = Lab::plain(Ws2012);
     let (many, apart) = (lab.cables([SWITCH1; 33]), lab.cables([SWITCH1, SWITCH2]));
-    lab.refuses(lbfo(&many, Lacp), "1 to 32");
-    lab.refuses(lbfo(&apart, Lacp), "one physical switch");
-    lab.refuses(lbfo(&apart, Static), "one physical switch");
-    lab.run(lbfo(&many[1..], Lacp));
-    Lab::plain(Ws2008R2).refuses(lbfo(&[NicId(0)], SwitchIndependent), "2012");
+    lab.refuses(add_lbfo_team(&many, Lacp), "1 to 32");
+    lab.refuses(add_lbfo_team(&apart, Lacp), "one physical switch");
+    lab.refuses(add_lbfo_team(&apart, Static), "one physical switch");
+    lab.run(add_lbfo_team(&many[1..], Lacp));
+    Lab::plain(Ws2008R2).refuses(add_lbfo_team(&[NicId(0)], SwitchIndependent), "2012");
 }
 
 #[test]
@@ -50,7 +50,7 @@ fn t2_dynamic_load_balancing_needs_2012_r2() {
 }
 
 #[test]
-fn t3_the_standby_works_until_30_seconds_after_the_repair() {
+fn t3_standby_adapter_stays_active_for_30_seconds_after_the_repair() {
     let (mut lab, team, [first, standby]) = with_lbfo(Ws2012R2, SwitchIndependent);
     lab.run(ChangeTeam(N1, team, TeamChange::Standby(standby, true)));
     lab.refuses(ChangeTeam(N1, team, TeamChange::Standby(first, true)), "standby");
@@ -143,7 +143,7 @@ fn t7_a_switch_on_lbfo_needs_an_override_in_2022_and_is_refused_in_2025() {
 }
 
 #[test]
-fn t8_a_member_is_a_free_physical_adapter() {
+fn t8_only_unused_physical_adapters_can_join_a_team() {
     let (mut lab, team, members) = with_lbfo(Ws2019, SwitchIndependent);
     let nine = lab.cables([SWITCH1; 9]);
     lab.refuses(AddSwitch(switch_on(&nine)), "1 to 8");

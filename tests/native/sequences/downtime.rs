@@ -36,7 +36,7 @@ impl Judge for OfDowntime {
         let doubt = |(vm, reason): (VmId, Option<Reason>)| {
             let of_detail = || objection_to_detail(world, vm, reason?).filter(|_| !was_split);
             let (truth, grace) =
-                objection(world, vm, reason, self.stopped.contains(&vm)).or_else(of_detail)?;
+                find_contradiction(world, vm, reason, self.stopped.contains(&vm)).or_else(of_detail)?;
             Some(Doubt {
                 kind: format!("{reason:?}, but {truth}"),
                 about: world.vms[vm].name.to_string(),
@@ -55,7 +55,7 @@ fn has_fault(world: &World, vm: VmId, name: &str) -> bool {
 type Objection = Option<(&'static str, u64)>;
 
 /// Whether the time is correctly classified as uptime or downtime.
-fn objection(world: &World, vm: VmId, reason: Option<Reason>, was_stopped: bool) -> Objection {
+fn find_contradiction(world: &World, vm: VmId, reason: Option<Reason>, was_stopped: bool) -> Objection {
     use Reason::*;
     let runs = !world.running_on(vm).is_empty();
     Some(match reason {

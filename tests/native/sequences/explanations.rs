@@ -42,7 +42,7 @@ enum Verdict {
 }
 
 #[test]
-fn an_outage_goes_away_without_its_cause_and_stays_without_any_other_failure() {
+fn removing_only_the_reported_cause_prevents_the_outage() {
     let number = |name| std::env::var(name).ok().map(|text| text.parse::<u64>().expect("a number"));
     let (only, runs) = (number("WHY_SEED"), number("WHY_RUNS").unwrap_or(RUNS_IN_CI));
     let explained = (only.unwrap_or(1)..).filter_map(|seed| Some((seed, Case::draw(seed)?)));
@@ -128,23 +128,23 @@ impl Case {
     /// `None` if users lost nothing.
     fn draw(seed: u64) -> Option<Self> {
         let mut rng = Rng::stream(seed, "explanations");
-        let mut session = Session::new(Start { preset: preset(&mut rng), seed });
+        let mut session = Session::new(Start { preset: random_preset(&mut rng), seed });
         let (mut failures, mut repairs) = (Vec::new(), Vec::new());
         for _ in 0..2 + rng.below(4) {
-            let (failure, repair) = failure(&session, &mut rng);
+            let (failure, repair) = random_failure(&session, &mut rng);
             // Planned work may be refused.
             if session.submit(failure).is_err() {
                 continue;
             }
             failures.push(session.journal().len() - 1);
             repairs.extend(repair);
-            session.advance_by(pause(&mut rng));
+            session.advance_by(random_pause(&mut rng));
             // A repair is refused if something else has made it needless.
             if !repairs.is_empty()
                 && rng.below(3) == 0
-                && session.submit(take(&mut repairs, &mut rng)).is_ok()
+                && session.submit(take_random(&mut repairs, &mut rng)).is_ok()
             {
-                session.advance_by(pause(&mut rng));
+                session.advance_by(random_pause(&mut rng));
             }
         }
         session.advance_by(SimDuration::from_secs(30 + u64::from(rng.below(600))));
@@ -152,7 +152,7 @@ impl Case {
             impacts(session.world(), session.log(), &mut Ledger::default(), session.origin(), session.now());
         let mut outages: Vec<Impact> = all.iter().flat_map(Impact::outages).collect();
         outages.retain(|outage| outage.from() >= session.origin() && !outage.lost().is_zero());
-        (!outages.is_empty()).then(|| Self { outage: take(&mut outages, &mut rng), session, failures })
+        (!outages.is_empty()).then(|| Self { outage: take_random(&mut outages, &mut rng), session, failures })
     }
 
     /// Checks the answer about the outage, one about a random event, and one about a random node or volume.
@@ -166,7 +166,7 @@ impl Case {
             assert_is_sound(seed, session, answer, &words);
         }
         let names = world.hosts.values().map(|it| &it.name).chain(world.csvs.values().map(|it| &it.folder));
-        let name = take(&mut names.collect(), &mut rng);
+        let name = take_random(&mut names.collect(), &mut rng);
         let named =
             why_named_in(session, ClusterId::FIRST, name.as_str()).expect("its creation is in the log");
         assert!(
@@ -257,9 +257,9 @@ impl Case {
     }
 }
 
-fn preset(rng: &mut Rng) -> Preset {
+fn random_preset(rng: &mut Rng) -> Preset {
     use WindowsVersion::{Ws2008R2, Ws2012, Ws2012R2, Ws2016, Ws2019, Ws2025};
-    let version = take(&mut vec![Ws2008R2, Ws2012, Ws2012R2, Ws2016, Ws2019, Ws2025], rng);
+    let version = take_random(&mut vec![Ws2008R2, Ws2012, Ws2012R2, Ws2016, Ws2019, Ws2025], rng);
     let (nodes, witness) = (2 + rng.below(3), WitnessKind::FileShare);
     match rng.below(8) {
         2 => Preset::Cluster { nodes, witness, version },
@@ -273,13 +273,13 @@ fn preset(rng: &mut Rng) -> Preset {
         },
         5 => Preset::Cloud(None),
         0 => Preset::TwoNodeCsv(version),
-        1 => Preset::ThreeDesigns(take(&mut vec![Ws2012R2, Ws2016, Ws2025], rng)),
+        1 => Preset::ThreeDesigns(take_random(&mut vec![Ws2012R2, Ws2016, Ws2025], rng)),
         _ => Preset::Datacenter { nodes: 2 + rng.below(4), luns: 2, vms: 5, version },
     }
 }
 
 /// A failure and its repair. The kind is drawn first, because most targets are adapters.
-fn failure(session: &Session, rng: &mut Rng) -> (Command, Option<Command>) {
+fn random_failure(session: &Session, rng: &mut Rng) -> (Command, Option<Command>) {
     let mut possible = possible_failures(&session.fork());
     let mut kinds: Vec<&str> = possible.iter().map(|fault| fault.name).collect();
     kinds.dedup();
@@ -287,7 +287,7 @@ fn failure(session: &Session, rng: &mut Rng) -> (Command, Option<Command>) {
         session.world().nics.iter().filter(|(_, nic)| nic.enabled).map(|(id, _)| id).collect();
     let world = session.world();
     if rng.below(5) == 0 && world.cluster().is_some() {
-        let host = take(&mut world.node_hosts().collect(), rng);
+        let host = take_random(&mut world.node_hosts().collect(), rng);
         let node = world.node_of(host).expect("it is a node");
         return match rng.below(3) {
             0 => (
@@ -299,13 +299,13 @@ fn failure(session: &Session, rng: &mut Rng) -> (Command, Option<Command>) {
         };
     }
     if rng.below(4) == 0 {
-        let nic = take(&mut plugged, rng);
+        let nic = take_random(&mut plugged, rng);
         let set = |enabled| Command::SetNicEnabled { nic, enabled };
         return (set(false), Some(set(true)));
     }
-    let kind = take(&mut kinds, rng);
+    let kind = take_random(&mut kinds, rng);
     possible.retain(|fault| fault.name == kind);
-    let fault = take(&mut possible, rng);
+    let fault = take_random(&mut possible, rng);
     let repair = match fault.target {
         lab_world::fault::FaultTarget::Host(host) if kind == "HostPowerLost" => {
             Some(Command::PowerOn(vec![host]))
@@ -315,10 +315,10 @@ fn failure(session: &Session, rng: &mut Rng) -> (Command, Option<Command>) {
     (Command::Inject(fault), repair)
 }
 
-fn pause(rng: &mut Rng) -> SimDuration {
-    SimDuration::from_secs(take(&mut vec![0, 3, 20, 60, 150, 400], rng))
+fn random_pause(rng: &mut Rng) -> SimDuration {
+    SimDuration::from_secs(take_random(&mut vec![0, 3, 20, 60, 150, 400], rng))
 }
 
-fn take<T>(all: &mut Vec<T>, rng: &mut Rng) -> T {
+fn take_random<T>(all: &mut Vec<T>, rng: &mut Rng) -> T {
     all.remove(rng.below(all.len() as u32) as usize)
 }

@@ -31,20 +31,20 @@ const RETURN: &str = "200s";
 fn the_surviving_nodes_follow_the_quorum_rules() {
     let mut wrong = Vec::new();
     for row in rows::ROWS {
-        wrong.extend(play(row).err());
+        wrong.extend(run_row(row).err());
     }
     assert!(wrong.is_empty(), "{} of {} rows:\n{}", wrong.len(), rows::ROWS.len(), wrong.join("\n"));
 }
 
 #[test]
-fn the_table_has_enough_rows_of_every_kind() {
+fn quorum_sequence_table_covers_every_version_and_kind() {
     assert!(rows::ROWS.len() >= 40);
     for version in lab_units::WindowsVersion::ALL {
         assert!(rows::ROWS.iter().any(|row| row.cluster.ends_with(version.short())), "{version}");
     }
 }
 
-fn play(row: &rows::Row) -> Result<(), String> {
+fn run_row(row: &rows::Row) -> Result<(), String> {
     let mut lab = Lab::new(row.cluster);
     for step in row.steps.split(';').map(str::trim) {
         let Some(expected) = step.strip_prefix("= ") else {
@@ -52,7 +52,7 @@ fn play(row: &rows::Row) -> Result<(), String> {
             continue;
         };
         let found = lab.quorate();
-        if !fits(&found, expected) {
+        if !matches_expected(&found, expected) {
             return Err(format!(
                 "{row:?}\n  {expected} expected, {found} found\n{}",
                 lab.output_of("Get-LabClusterTruth")
@@ -63,7 +63,7 @@ fn play(row: &rows::Row) -> Result<(), String> {
 }
 
 /// `1,2` is these nodes; `1,2 or 3` one of them.
-fn fits(found: &str, expected: &str) -> bool {
+fn matches_expected(found: &str, expected: &str) -> bool {
     expected.split(" or ").any(|one| one == found)
 }
 
@@ -94,7 +94,7 @@ impl Lab {
             if matches!(verb, "on" | "mend" | "wback" | "force") {
                 wait = RETURN;
             }
-            lines(verb, rest).iter().try_for_each(|line| self.run(line))?;
+            script_lines(verb, rest).iter().try_for_each(|line| self.run(line))?;
         }
         self.run(&format!("Wait-Lab {wait}"))
     }
@@ -130,17 +130,17 @@ impl Lab {
     }
 }
 
-fn names(list: &str) -> String {
+fn quoted_node_names(list: &str) -> String {
     list.split(',').map(|number| format!("'N{number}'")).collect::<Vec<_>>().join(",")
 }
 
 /// The console lines for an action.
-fn lines(verb: &str, rest: &str) -> Vec<String> {
+fn script_lines(verb: &str, rest: &str) -> Vec<String> {
     match verb {
-        "cut" => vec![format!("Stop-LabHost {} -TurnOff", names(rest))],
-        "off" => vec![format!("Stop-LabHost {}", names(rest))],
-        "on" => vec![format!("Start-LabHost {}", names(rest))],
-        "split" => split(&rest.split('|').collect::<Vec<_>>()),
+        "cut" => vec![format!("Stop-LabHost {} -TurnOff", quoted_node_names(rest))],
+        "off" => vec![format!("Stop-LabHost {}", quoted_node_names(rest))],
+        "on" => vec![format!("Start-LabHost {}", quoted_node_names(rest))],
+        "split" => partition_script(&rest.split('|').collect::<Vec<_>>()),
         "mend" => vec!["Enable-LabNetwork Heartbeat".into(), "Enable-LabNetwork Public".into()],
         "heartbeat" => vec!["Disable-LabNetwork Heartbeat".into()],
         "wlost" => vec!["Invoke-LabFault WitnessLost -Target Witness".into()],
@@ -164,14 +164,18 @@ fn lines(verb: &str, rest: &str) -> Vec<String> {
 }
 
 /// Both networks, between every two of these sides.
-fn split(sides: &[&str]) -> Vec<String> {
+fn partition_script(sides: &[&str]) -> Vec<String> {
     let pairs = sides
         .iter()
         .enumerate()
         .flat_map(|(at, these)| sides[at + 1..].iter().map(move |those| (these, those)));
     let cut = |(these, those): (&&str, &&str)| {
         ["Heartbeat", "Public"].map(|network| {
-            format!("Disable-LabNetwork {network} -Between {} -And {}", names(these), names(those))
+            format!(
+                "Disable-LabNetwork {network} -Between {} -And {}",
+                quoted_node_names(these),
+                quoted_node_names(those)
+            )
         })
     };
     pairs.flat_map(cut).collect()

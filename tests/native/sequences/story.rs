@@ -137,7 +137,7 @@ fn the_story_row_reports_the_result_of_each_command() {
                 shell.run(line, &mut session);
             }
             session.advance_by(SimDuration::from_secs(*seconds));
-            let (mark, words) = row(&session, &mut ledger);
+            let (mark, words) = story_row(&session, &mut ledger);
             let button = repair(&session, &ledger).map(|it| format!(" [{}]", it.label)).unwrap_or_default();
             told += &format!("> {line} (+{seconds} s)\n{mark:?}: {words}{button}\n");
         }
@@ -156,20 +156,20 @@ fn the_repair_button_finds_the_affected_vm_among_many_others() {
     assert_eq!(repair(&session, &ledger).map(|it| it.label).as_deref(), Some("Start VM70"));
 }
 
-fn printed(script: &str) -> String {
+fn script_output(script: &str) -> String {
     let mut session = Session::new(Start { preset: Preset::Empty, seed: 1 });
     Shell::new().run(script, &mut session).lines().join("\n")
 }
 
 #[test]
-fn failures_that_prolong_a_lack_of_copies_are_named() {
+fn explanation_names_failures_that_prolong_reduced_redundancy() {
     let restart = "The cause: an administrator restarted N1";
     for (meanwhile, cause) in [
         ("DriveLost WP0009", format!("{restart}. It lasted longer because the drive WP0009 was pulled.")),
         ("DriveFailed WP0009", format!("{restart}. It lasted longer because the drive WP0009 failed.")),
         ("DnsDenied CLUSTER1", format!("{restart}.")),
     ] {
-        let told = printed(&format!(
+        let told = script_output(&format!(
             "Use-LabPreset s2d -Seed 1; Restart-Computer N1 -Force; Wait-Lab 20s
             Invoke-LabFault {meanwhile}; Wait-Lab 1h; $null = Show-LabWhy Volume1"
         ));
@@ -179,8 +179,8 @@ fn failures_that_prolong_a_lack_of_copies_are_named() {
 }
 
 #[test]
-fn the_first_of_two_losses_of_the_spare_vote_is_named() {
-    let told = printed(
+fn explanation_names_an_earlier_witness_loss_as_a_cause() {
+    let told = script_output(
         "Use-LabPreset cluster -Nodes 4 -Witness FileShare -Era 2022; New-LabRole APP -Node N1; Wait-Lab 1h
         Invoke-LabFault WitnessLost Witness; Wait-Lab 1m; Invoke-CauRun -Force -AsJob; Wait-Lab 330s
         Stop-LabHost N1, N3 -TurnOff; Wait-Lab 20m; Start-LabHost N1, N3; Wait-Lab 30m; $null = Show-LabWhy APP",
@@ -190,8 +190,8 @@ fn the_first_of_two_losses_of_the_spare_vote_is_named() {
 }
 
 #[test]
-fn a_lost_node_that_the_pool_needs_is_a_cause_while_the_outage_lasts() {
-    let told = printed(
+fn lost_pool_node_is_a_joint_cause_of_an_ongoing_outage() {
+    let told = script_output(
         "Use-LabPreset s2d; Stop-LabHost N1 -TurnOff; Wait-Lab 5m; Stop-LabHost N2 -TurnOff; Wait-Lab 60s
         $null = Show-LabWhy SQL1",
     );
@@ -221,7 +221,7 @@ fn a_resume_is_not_blamed_for_a_drive_that_was_slow_before_the_lesson() {
 #[test]
 fn the_console_warns_once_if_a_failure_waits_for_a_pass_that_never_ran() {
     let warnings = |moment| {
-        let told = printed(&format!(
+        let told = script_output(&format!(
             "Use-LabPreset two-node-csv -Era 2008R2 -Seed 1; Invoke-LabFault GuestCrash WEB1 -At {moment}; Wait-Lab 10s
             $null = Move-ClusterVirtualMachineRole SQL1 -Node HV2; Wait-Lab 10s"
         ));
@@ -235,7 +235,7 @@ fn in_random_runs_the_story_row_is_current_and_hides_no_problem() {
     nights::play::<OfRow>();
 }
 
-fn row(session: &Session, ledger: &mut Ledger) -> (Mark, String) {
+fn story_row(session: &Session, ledger: &mut Ledger) -> (Mark, String) {
     let summary = Summary::latest(session, ledger, true, |_, _| "Done.".to_owned());
     (summary.mark, format!("{} {}", summary.headline, summary.detail).trim_end().to_owned())
 }
@@ -245,7 +245,7 @@ struct OfRow(Ledger);
 
 impl Judge for OfRow {
     fn doubts(&mut self, session: &Session, was_split: bool) -> Vec<Doubt> {
-        let (world, (mark, words)) = (session.world(), row(session, &mut self.0));
+        let (world, (mark, words)) = (session.world(), story_row(session, &mut self.0));
         let is_calm = matches!(mark, Mark::Ok | Mark::Off);
         let mut faults = vec![
             ("calm, but a disk does not answer", is_calm && stalled_vms(world).next().is_some()),

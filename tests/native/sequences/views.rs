@@ -11,7 +11,7 @@ use lab_view::weak_point::{Plan, Search, failures_text};
 use lab_world::preset::Preset;
 
 /// The lab, and what the script has printed.
-fn after(script: &str) -> (Session, String) {
+fn run_script(script: &str) -> (Session, String) {
     let mut session = Session::new(Start { preset: Preset::Empty, seed: 1 });
     let outcome = Shell::new().run(&format!("Use-LabPreset {script}; Wait-Lab 2m"), &mut session);
     assert_eq!(outcome.error.map(|it| it.message), None, "{script}");
@@ -30,7 +30,7 @@ fn the_tree_and_the_storage_panel_agree_on_the_state_of_a_disk() {
         ("s2d; Stop-Cluster -Force", "stopped: offline"),
         ("guest-cluster -Era 2012R2; Stop-ClusterGroup APP1 -Cluster GUEST1", "quorate: offline, online"),
     ] {
-        let (session, _) = after(script);
+        let (session, _) = run_script(script);
         let world = &*session.world().about(session.world().clusters.ids().last());
         let in_tree = Vec::from_iter(volumes(world).iter().map(|it| lun_mark_of(world, it.lun).1));
         assert_eq!(
@@ -47,23 +47,24 @@ fn the_tree_and_the_storage_panel_agree_on_the_state_of_a_disk() {
 
 #[test]
 fn a_missing_node_does_not_hide_a_volume_that_is_down() {
-    let (session, _) = after("two-node-csv -Era 2008R2; Stop-LabHost HV2; Wait-Lab 2m");
+    let (session, _) = run_script("two-node-csv -Era 2008R2; Stop-LabHost HV2; Wait-Lab 2m");
     assert_eq!(trouble(session.world()), Some("A node is missing."));
-    let (session, _) =
-        after("s2d -Nodes 4; Stop-LabHost N4; Wait-Lab 2m; 3, 7 | % { Invoke-LabFault DriveLost WP000$_ }");
+    let (session, _) = run_script(
+        "s2d -Nodes 4; Stop-LabHost N4; Wait-Lab 2m; 3, 7 | % { Invoke-LabFault DriveLost WP000$_ }",
+    );
     assert_eq!(trouble(session.world()), Some("A shared volume is not online, and a node is missing."));
 }
 
 #[test]
-fn a_stop_does_not_hide_that_a_volume_is_lost() {
+fn stopped_volume_is_still_marked_as_lost() {
     let (session, _) =
-        after("s2d; 1..9 | % { Invoke-LabFault DriveFailed WP000$_ }; Wait-Lab 2m; Stop-Cluster -Force");
+        run_script("s2d; 1..9 | % { Invoke-LabFault DriveFailed WP000$_ }; Wait-Lab 2m; Stop-Cluster -Force");
     assert_eq!(lun_mark_of(session.world(), volumes(session.world())[0].lun).1, "lost");
 }
 
 #[test]
-fn a_saved_guest_is_down_as_a_node() {
-    let (session, _) = after("guest-cluster -Era 2012R2; Save-VM G2 -ComputerName N2");
+fn saved_guest_node_is_shown_as_down() {
+    let (session, _) = run_script("guest-cluster -Era 2012R2; Save-VM G2 -ComputerName N2");
     let guest = session.world().hosts.with_guests().values().find(|it| it.name.is("G2")).expect("it has one");
     assert_eq!(
         shown_state(session.world(), guest).map(|it| (it.status, it.quorate)),
@@ -73,7 +74,7 @@ fn a_saved_guest_is_down_as_a_node() {
 
 #[test]
 fn a_saved_guest_casts_no_vote() {
-    let (session, _) = after("guest-cluster -Era 2012R2; Stop-Cluster -Force");
+    let (session, _) = run_script("guest-cluster -Era 2012R2; Stop-Cluster -Force");
     let world = &*session.world().about(session.world().clusters.ids().last());
     let view = cluster(world).expect("it has one");
     assert_eq!((view.votes().held().0, view.votes().present.is_empty()), (0, true));
@@ -82,7 +83,7 @@ fn a_saved_guest_casts_no_vote() {
 
 #[test]
 fn two_partial_outages_that_add_up_to_a_total_one_are_a_weak_point() {
-    let (session, _) = after("three-designs -Era 2012R2");
+    let (session, _) = run_script("three-designs -Era 2012R2");
     let mut crashes = possible_failures(&session.fork());
     crashes.retain(|it| it.name == "ServiceCrash");
     let mut search = Search::new(&session, Plan { pairs: true, ..Plan::USUAL }, None).among(crashes);
@@ -96,7 +97,7 @@ fn two_partial_outages_that_add_up_to_a_total_one_are_a_weak_point() {
 }
 
 #[test]
-fn the_search_for_weak_points_tries_guests_and_says_what_it_leaves_out() {
+fn weak_point_search_covers_guests_and_reports_its_omissions() {
     for (script, says) in [
         (
             "guest-cluster -Era 2012R2; Stop-ClusterGroup G1; Wait-Lab 1m; Find-LabWeakPoint APP1 -For 2m",
@@ -112,7 +113,7 @@ fn the_search_for_weak_points_tries_guests_and_says_what_it_leaves_out() {
             "BALANCED is down for only a part of its clients",
         ),
     ] {
-        let (_, printed) = after(script);
+        let (_, printed) = run_script(script);
         assert!(printed.contains(says), "{printed}");
     }
 }

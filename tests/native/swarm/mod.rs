@@ -43,32 +43,32 @@ const REGRESSION_SEEDS: [(&str, u64); 8] = [
 const SECONDS_OF_A_YEAR: f64 = 365.25 * 86_400.0;
 
 #[test]
-fn three_to_eight_nodes() {
-    campaigns("small", "3 to 8 nodes", SMALL, 300);
+fn three_to_eight_nodes_survive_random_faults() {
+    run_campaigns("small", "3 to 8 nodes", SMALL, 300);
 }
 
 #[test]
-fn two_to_sixteen_nodes() {
-    campaigns("any", "2 to 16 nodes", ANY, 60);
+fn two_to_sixteen_nodes_survive_random_faults() {
+    run_campaigns("any", "2 to 16 nodes", ANY, 60);
 }
 
 #[test]
-fn sixty_four_nodes() {
-    campaigns("large", "64 nodes", LARGE, 1);
+fn sixty_four_nodes_survive_random_faults() {
+    run_campaigns("large", "64 nodes", LARGE, 1);
 }
 
 #[test]
-fn guest_clusters() {
-    campaigns("guests", "2 to 5 guests on 3 hosts", GUESTS, 60);
+fn guest_clusters_survive_random_faults() {
+    run_campaigns("guests", "2 to 5 guests on 3 hosts", GUESTS, 60);
 }
 
 #[test]
-fn two_clusters_on_one_array() {
-    campaigns("neighbours", "two clusters on one array", NEIGHBOURS, 30);
+fn two_clusters_on_one_array_survive_random_faults() {
+    run_campaigns("neighbours", "two clusters on one array", NEIGHBOURS, 30);
 }
 
 #[test]
-fn keys_that_collide_between_two_clusters_are_found() {
+fn reservation_key_collision_between_clusters_is_detected() {
     let report = (1..=10_000).find_map(|seed| {
         run_tampered(seed, NEIGHBOURS, Some(|world| world.plant(lab_world::world::Defect::KeysCollide))).err()
     });
@@ -80,7 +80,7 @@ fn keys_that_collide_between_two_clusters_are_found() {
 
 /// `MODEL_DEEPER=1` looks one move deeper.
 #[test]
-fn every_short_sequence_of_failures_against_a_guest_cluster() {
+fn guest_cluster_is_safe_under_every_short_failure_sequence() {
     let depth = 2 + usize::from(std::env::var_os("MODEL_DEEPER").is_some());
     for (storage, witness, version) in [
         (GuestStorage::SharedVhdx, WitnessKind::Disk, WindowsVersion::Ws2012R2),
@@ -95,7 +95,7 @@ fn every_short_sequence_of_failures_against_a_guest_cluster() {
     }
 }
 
-fn campaigns(size: &str, nodes: &str, sizes: Sizes, usual: u64) {
+fn run_campaigns(size: &str, nodes: &str, sizes: Sizes, usual: u64) {
     let number = |name: &str| std::env::var(name).ok().and_then(|value| value.parse::<u64>().ok());
     if std::env::var("SWARM_SIZE").is_ok_and(|wanted| wanted != size) {
         return;

@@ -7,7 +7,7 @@ const PLAYED: &str = "AddTeam RemoveTeam AddSwitch RemoveSwitch Lacp Mode( Algor
     DefaultFlow Vlan( Mapping( Frame( PortVlans( Weight( Absolute( Maximum( VmBandwidth SmbLimit StartStream StopStream";
 
 #[test]
-fn every_run_shares_its_ports_by_the_rules_and_recovers() {
+fn random_network_runs_obey_bandwidth_rules_and_recover() {
     let number = |name, usual: u64| std::env::var(name).map_or(usual, |it| it.parse().unwrap());
     let (first, mut missed, mut failures) =
         (number("NETWORK_FROM", 0), Vec::from_iter(PLAYED.split(' ')), Vec::new());

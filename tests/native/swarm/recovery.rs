@@ -23,7 +23,7 @@ fn every_random_run_recovers() {
             causes.push((seed, stuck));
         }
     }
-    report(&tally, runs, (computed_ms() - begun) / 1_000.0);
+    print_tally(&tally, runs, (computed_ms() - begun) / 1_000.0);
     for (seed, stuck) in &causes {
         print_uncaptured(&format!("RECOVERY_FROM={seed} RECOVERY_RUNS=1:\n{}", stuck.scenario()));
     }
@@ -43,7 +43,7 @@ fn runs_that_once_failed_recover() {
     }
 }
 
-fn report(tally: &Tally, runs: u64, seconds: f64) {
+fn print_tally(tally: &Tally, runs: u64, seconds: f64) {
     if runs > QUICK {
         tally.iter().for_each(|(kind, count)| print_uncaptured(&format!("{count:>8} {kind}")));
     }

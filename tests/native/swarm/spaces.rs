@@ -41,7 +41,7 @@ fn every_run_satisfies_the_invariants_and_recovers() {
 }
 
 #[test]
-fn planted_bugs_are_found() {
+fn injected_storage_bugs_are_detected() {
     let found =
         |plant: fn(&mut World)| (0..300).find_map(|seed| run(seed, Some(plant)).err()).unwrap().failure.what;
     assert_eq!(found(|world| world.plant(Defect::Spaces(Bug::IgnoresDomains))), "CopiesApart");

@@ -16,7 +16,7 @@ const CONSTRUCTS: usize = 35;
 /// The lab in which the listed scripts run.
 const BEFORE: &str = "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2012R2 -Seed 1\nNew-LabRole VM1 -Node N1 | Out-Null\nEnter-PSSession N1";
 
-fn lines(kind: &str) -> impl Iterator<Item = &'static str> {
+fn lines_of_kind(kind: &str) -> impl Iterator<Item = &'static str> {
     LIST.lines().filter_map(move |line| line.strip_prefix(kind)?.strip_prefix(' '))
 }
 
@@ -41,8 +41,8 @@ fn every_promised_cmdlet_and_parameter_exists() {
     let mut wrong = Vec::new();
     let mut cmdlets = 0;
     for line in LIST.lines().filter(|line| line.starts_with(char::is_alphabetic)) {
-        let (name, params) = named(line);
-        let Some(cmdlet) = known(name) else {
+        let (name, params) = split_cmdlet_line(line);
+        let Some(cmdlet) = find_cmdlet(name) else {
             wrong.push(format!("there is no {name}"));
             continue;
         };
@@ -53,12 +53,12 @@ fn every_promised_cmdlet_and_parameter_exists() {
     assert!(wrong.is_empty() && cmdlets > 90, "{cmdlets} cmdlets\n{}", wrong.join("\n"));
 }
 
-fn known(name: &str) -> Option<&'static &'static AnyCmdlet> {
+fn find_cmdlet(name: &str) -> Option<&'static &'static AnyCmdlet> {
     cmdlet::all().iter().find(|cmdlet| cmdlet.name == name || cmdlet.aliases.contains(&name))
 }
 
 /// A cmdlet and some of its parameters.
-fn named(line: &str) -> (&str, Vec<&str>) {
+fn split_cmdlet_line(line: &str) -> (&str, Vec<&str>) {
     let mut words = line.split(' ');
     let name = words.next().expect("a line begins with a name");
     (name, words.map(|word| word.trim_start_matches('-')).collect())
@@ -67,14 +67,14 @@ fn named(line: &str) -> (&str, Vec<&str>) {
 #[test]
 fn the_console_explains_each_missing_windows_feature() {
     let mut wrong = Vec::new();
-    for line in lines("!") {
+    for line in lines_of_kind("!") {
         match line.rsplit_once(" | ") {
             Some((script, names)) => {
                 let unsaid = names.split(", ").filter(|name| !is_explained(script, name));
                 wrong.extend(unsaid.map(|name| format!("{script}: {name}")));
             }
             None => {
-                let (name, params) = named(line);
+                let (name, params) = split_cmdlet_line(line);
                 let unsaid = params.iter().filter(|param| absent::parameter(name, param).is_none());
                 wrong.extend(unsaid.map(|param| format!("{name} -{param}")));
                 if params.is_empty() && absent::command(name).is_none() {
@@ -83,7 +83,7 @@ fn the_console_explains_each_missing_windows_feature() {
             }
         }
     }
-    assert!(wrong.is_empty() && lines("!").count() > 15, "{}", wrong.join("\n"));
+    assert!(wrong.is_empty() && lines_of_kind("!").count() > 15, "{}", wrong.join("\n"));
 }
 
 /// Whether the error for a property that is not modelled gives a reason.
@@ -94,8 +94,8 @@ fn is_explained(script: &str, property: &str) -> bool {
 
 #[test]
 fn output_has_the_same_column_titles_as_windows() {
-    assert!(lines(">").count() >= TITLES);
-    for line in lines(">") {
+    assert!(lines_of_kind(">").count() >= TITLES);
+    for line in lines_of_kind(">") {
         let (script, titles) = line.rsplit_once(" | ").expect("a script and its titles");
         let (_, mut said) = run(script);
         said.retain(|line| !line.starts_with("WARNING: Gap in the lab"));
@@ -112,9 +112,9 @@ fn output_has_the_same_column_titles_as_windows() {
 
 #[test]
 fn objects_have_the_same_properties_as_on_windows() {
-    assert!(lines(".").count() >= OBJECTS);
+    assert!(lines_of_kind(".").count() >= OBJECTS);
     let mut wrong = Vec::new();
-    for line in lines(".") {
+    for line in lines_of_kind(".") {
         let (script, names) = line.rsplit_once(" | ").expect("a script and its properties");
         let (values, said) = run(script);
         let Some(Value::Object(first)) = values.first() else { panic!("{line}\n{}", said.join("\n")) };
@@ -127,8 +127,8 @@ fn objects_have_the_same_properties_as_on_windows() {
 
 #[test]
 fn language_constructs_give_the_listed_results() {
-    assert!(lines("?").count() >= CONSTRUCTS);
-    for script in lines("?") {
+    assert!(lines_of_kind("?").count() >= CONSTRUCTS);
+    for script in lines_of_kind("?") {
         let (values, said) = run(&script.replace("; $true", "\n$true"));
         let last = values.last().map(ToString::to_string);
         let is_clean = !said.iter().any(|line| line.starts_with("ERROR: "));

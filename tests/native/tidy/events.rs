@@ -3,7 +3,7 @@
 const LIST: &str = include_str!("../../events.txt");
 
 #[test]
-fn the_lab_logs_exactly_the_event_ids_listed_as_filed() {
+fn logged_event_ids_match_the_event_list() {
     for line in LIST.lines().filter(|line| !line.is_empty() && !line.starts_with('#')) {
         let (id, standing) = line.split_once(' ').expect("a number and how it stands");
         let filed = lab_world::event::is_logged(id.parse().expect("a line begins with an id"));

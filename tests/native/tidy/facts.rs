@@ -140,7 +140,7 @@ fn pages(files: &[Source]) -> Pages {
 }
 
 #[test]
-fn every_citation_leads_to_a_fact() {
+fn every_citation_resolves_to_a_fact() {
     let files = text_files();
     let pages = pages(&files);
     let (mut count, mut broken) = (0, Vec::new());
@@ -162,7 +162,7 @@ fn sample_citations(path: &str, text: &str) -> Vec<Citation> {
     citations(&Source { path: path.into(), text: text.into() }, &sample_pages())
 }
 
-fn targets(path: &str, text: &str) -> String {
+fn citation_targets(path: &str, text: &str) -> String {
     sample_citations(path, text).iter().map(Citation::target).collect::<Vec<_>>().join(" ")
 }
 
@@ -182,18 +182,18 @@ fn the_parser_reads_every_form_of_citation() {
         ("let log = \"facts: roles §5\\nN1 joined\";", "roles.md#5"),
         ("// The table of quorum §1, row by row.", "quorum.md#1"),
     ] {
-        assert_eq!(targets("a.rs", text), expected, "{text}");
+        assert_eq!(citation_targets("a.rs", text), expected, "{text}");
     }
     assert_eq!(
-        targets("a.txt", "# Why? (roles A2, A3,\n# quorum Q9)"),
+        citation_targets("a.txt", "# Why? (roles A2, A3,\n# quorum Q9)"),
         "roles.md#a2 roles.md#a3 quorum.md#q9"
     );
 }
 
 #[test]
 fn code_prose_and_truncated_output_are_not_citations() {
-    assert_eq!(targets("a.rs", "fn tell(facts: usize) {} // The roles N1 owns have quorum."), "");
-    assert_eq!(targets("a.txt", "N1 joined. facts: quor…"), "");
+    assert_eq!(citation_targets("a.rs", "fn tell(facts: usize) {} // The roles N1 owns have quorum."), "");
+    assert_eq!(citation_targets("a.txt", "N1 joined. facts: quor…"), "");
 }
 
 #[test]

@@ -7,7 +7,7 @@ const SOURCE: &str = "crates/lab-web/src/";
 const FLOORS: [&str; 5] = ["platform", "widget", "state", "features", "app"];
 
 #[test]
-fn imports_in_the_page_point_down() {
+fn web_modules_import_only_from_lower_layers() {
     let is_root = |file: &&Source| matches!(&file.path[SOURCE.len()..], "lib.rs" | "main.rs");
     let files = rust_files(SOURCE);
     let wrong: Vec<String> = files
@@ -19,7 +19,7 @@ fn imports_in_the_page_point_down() {
 }
 
 #[test]
-fn an_import_that_points_up_or_sideways_is_found_however_it_is_written() {
+fn import_from_a_higher_or_sibling_layer_is_detected_in_any_syntax() {
     let cases: [(&str, &str, &[&str]); 11] = [
         ("state/lab.rs", "use crate::{platform::dom, widget::{button::Button, icon}};", &[]),
         ("app/panels.rs", "use crate::features::{cloud, tree};", &[]),

@@ -16,7 +16,7 @@ fn every_item_with_its_own_file_is_registered() {
 }
 
 #[test]
-fn every_failure_has_a_scenario() {
+fn every_fault_kind_has_a_scenario() {
     let shown = |name: &str| {
         let line = format!("Invoke-LabFault {name}");
         lab_tests::scenario::ALL.iter().any(|(_, text)| text.contains(&line))

@@ -210,7 +210,7 @@ const MAY_KNOW: &[(&str, &[&str])] = &[
 ];
 
 #[test]
-fn no_dependency_points_up() {
+fn no_crate_depends_on_a_higher_layer() {
     let may_know: BTreeMap<&str, BTreeSet<&str>> =
         MAY_KNOW.iter().map(|(name, known)| (*name, known.iter().copied().collect())).collect();
     for (name, manifest) in manifests() {

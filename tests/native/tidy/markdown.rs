@@ -11,7 +11,7 @@ const LINKS: [(&str, char); 4] = [("](", ')'), (" href=\"", '"'), (" src=\"", '"
 pub(crate) fn anchors(file: &Source) -> Vec<String> {
     let mut anchors = Vec::new();
     for (_, line) in outside_code_blocks(file) {
-        anchors.extend(between(&without_code(line), " id=\"", '"').map(str::to_owned));
+        anchors.extend(texts_between(&without_code(line), " id=\"", '"').map(str::to_owned));
         if file.path.ends_with(".md") && line.starts_with('#') {
             anchors.push(slug(line.trim_start_matches('#').trim()));
         }
@@ -39,7 +39,7 @@ fn without_code(line: &str) -> String {
     line.split('`').step_by(2).collect()
 }
 
-fn between<'a>(text: &'a str, start: &'a str, end: char) -> impl Iterator<Item = &'a str> {
+fn texts_between<'a>(text: &'a str, start: &'a str, end: char) -> impl Iterator<Item = &'a str> {
     text.split(start).skip(1).filter_map(move |rest| Some(rest.split_once(end)?.0))
 }
 
@@ -48,7 +48,7 @@ fn relative_links(file: &Source) -> Vec<(usize, String)> {
     let mut links = Vec::new();
     for (number, line) in outside_code_blocks(file) {
         let line = without_code(line);
-        let targets = LINKS.iter().flat_map(|(start, end)| between(&line, start, *end));
+        let targets = LINKS.iter().flat_map(|(start, end)| texts_between(&line, start, *end));
         // A title can follow the address.
         let targets = targets.filter_map(|target| target.split_whitespace().next());
         links
@@ -58,16 +58,16 @@ fn relative_links(file: &Source) -> Vec<(usize, String)> {
 }
 
 /// The full path of a file that exists, without `..` in it.
-fn existing(path: impl AsRef<Path>) -> Option<PathBuf> {
+fn existing_path(path: impl AsRef<Path>) -> Option<PathBuf> {
     root().join(path).canonicalize().ok()
 }
 
-fn resolves(from: &str, target: &str, files: &[Source]) -> bool {
+fn link_resolves(from: &str, target: &str, files: &[Source]) -> bool {
     let (path, anchor) = target.split_once('#').unwrap_or((target, ""));
     let path = if path.is_empty() { from.into() } else { Path::new(from).with_file_name(path) };
-    let Some(path) = existing(path) else { return false };
+    let Some(path) = existing_path(path) else { return false };
     let is_target =
-        |file: &&Source| path.ends_with(&file.path) && existing(&file.path).as_ref() == Some(&path);
+        |file: &&Source| path.ends_with(&file.path) && existing_path(&file.path).as_ref() == Some(&path);
     anchor.is_empty()
         || files.iter().find(is_target).is_some_and(|file| anchors(file).contains(&anchor.into()))
 }
@@ -79,7 +79,7 @@ fn every_relative_link_in_the_documents_resolves() {
     for file in files.iter().filter(|file| file.path.ends_with(".md")) {
         let links = relative_links(file);
         count += links.len();
-        let unresolved = links.iter().filter(|(_, target)| !resolves(&file.path, target, &files));
+        let unresolved = links.iter().filter(|(_, target)| !link_resolves(&file.path, target, &files));
         broken.extend(unresolved.map(|(line, target)| format!("{}:{line}: {target}", file.path)));
     }
     assert!(count > 50, "only {count} links were found");
@@ -87,19 +87,20 @@ fn every_relative_link_in_the_documents_resolves() {
 }
 
 #[test]
-fn every_address_of_the_manual_in_the_product_has_its_page_and_anchor() {
+fn every_manual_link_in_the_product_resolves() {
     let files = text_files();
     let is_product = |file: &&Source| !file.path.contains("test") && !file.path.starts_with("crates/xtask/");
     let (mut count, mut broken) = (0, Vec::new());
     for file in files.iter().filter(is_product) {
         // Code completes an address that ends in `#{}`.
-        let addresses = between(&file.text, "\"docs/", '"').map(|address| address.trim_end_matches("#{}"));
+        let addresses =
+            texts_between(&file.text, "\"docs/", '"').map(|address| address.trim_end_matches("#{}"));
         // The build writes that list.
         for address in addresses.filter(|address| *address != "offline.txt") {
             count += 1;
             let source =
                 format!("docs/{}", address.replace(".html", ".md").replace("docs.css", "theme/docs.css"));
-            if !resolves("README.md", &source, &files) {
+            if !link_resolves("README.md", &source, &files) {
                 broken.push(format!("{}: {address}", file.path));
             }
         }
@@ -155,7 +156,7 @@ fn every_source_path_in_the_documents_exists() {
 }
 
 #[test]
-fn paths_are_told_from_other_code() {
+fn source_paths_are_distinguished_from_other_code_spans() {
     let code =
         ["fault/mod.rs", "lib.rs", "fault/<name>.rs", "target/e2e/", "--shard I/N", "World::new", "Vec<u8>"];
     let paths: Vec<_> = code.into_iter().filter_map(source_path).collect();
@@ -181,9 +182,9 @@ fn headings_and_ids_are_anchors() {
 #[test]
 fn a_missing_file_or_anchor_does_not_resolve() {
     let files = [Source { path: "README.md".into(), text: "## First steps".into() }];
-    assert!(resolves("README.md", "#first-steps", &files));
-    assert!(resolves("docs/index.md", "../README.md#first-steps", &files));
-    assert!(resolves("README.md", "docs/", &files));
-    assert!(!resolves("README.md", "#last-steps", &files));
-    assert!(!resolves("docs/index.md", "LICENSE-MIT", &files));
+    assert!(link_resolves("README.md", "#first-steps", &files));
+    assert!(link_resolves("docs/index.md", "../README.md#first-steps", &files));
+    assert!(link_resolves("README.md", "docs/", &files));
+    assert!(!link_resolves("README.md", "#last-steps", &files));
+    assert!(!link_resolves("docs/index.md", "LICENSE-MIT", &files));
 }

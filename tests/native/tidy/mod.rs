@@ -143,7 +143,7 @@ fn a_path_is_distinguished_from_a_url() {
 }
 
 #[test]
-fn tests_and_comments_are_not_code() {
+fn code_scanner_skips_tests_and_comments() {
     let text = "a(); // HashMap\n/// HashMap\nb();\n#[cfg(test)]\nmod tests {\n    HashMap\n}\n";
     let source = Source { path: "x.rs".into(), text: text.into() };
     let code: Vec<_> = source.code_without_tests().map(|(line, code)| (line, code.trim())).collect();

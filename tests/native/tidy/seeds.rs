@@ -82,7 +82,7 @@ fn is_document(word: &str) -> bool {
 }
 
 #[test]
-fn the_list_has_every_row_once_in_order() {
+fn seed_list_has_every_row_once_in_order() {
     let wanted = DOCUMENTS
         .iter()
         .flat_map(|(document, last)| (1..=*last).map(move |row| format!("{document}-{row:02}")));
@@ -132,7 +132,7 @@ fn list_without_open(ids: &[&str]) -> String {
 }
 
 #[test]
-fn an_id_is_found_in_names_and_in_comments() {
+fn row_ids_are_found_in_test_names_and_comments() {
     assert_eq!(ids_in("s3_47_the_network_is_chosen_s3_48", '_'), ["s3_47", "s3_48"]);
     assert_eq!(ids_in("# Rows S1-26, S1-31 and S3-7.", '-'), ["S1-26", "S1-31"]);
     assert_eq!(ids_in("s1_20_to_s1_22_all_three_s3_02", '_'), ["s1_20", "s1_21", "s1_22", "s3_02"]);

@@ -51,14 +51,14 @@ pub(crate) fn root() -> PathBuf {
 /// The Rust files below a folder.
 pub(crate) fn rust_files(folder: &str) -> Vec<Source> {
     let mut files = Vec::new();
-    collect(&root().join(folder), &["rs"], &mut files);
+    collect_sources(&root().join(folder), &["rs"], &mut files);
     files
 }
 
 /// Every text file.
 pub(crate) fn text_files() -> Vec<Source> {
     let mut files = Vec::new();
-    collect(&root(), &TEXT, &mut files);
+    collect_sources(&root(), &TEXT, &mut files);
     files
 }
 
@@ -68,7 +68,7 @@ pub(crate) fn ignored_at_the_top() -> Vec<String> {
     ignored.lines().map(|line| line.trim_matches('/').to_owned()).collect()
 }
 
-fn collect(folder: &Path, endings: &[&str], files: &mut Vec<Source>) {
+fn collect_sources(folder: &Path, endings: &[&str], files: &mut Vec<Source>) {
     let mut entries: Vec<_> =
         fs::read_dir(folder).into_iter().flatten().flatten().map(|e| e.path()).collect();
     entries.sort();
@@ -76,7 +76,7 @@ fn collect(folder: &Path, endings: &[&str], files: &mut Vec<Source>) {
         let name = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
         if path.is_dir() {
             if !name.starts_with('.') && !MADE.contains(&name.as_str()) {
-                collect(&path, endings, files);
+                collect_sources(&path, endings, files);
             }
         } else if path.extension().is_some_and(|ending| endings.iter().any(|one| ending == *one))
             && let Ok(text) = fs::read_to_string(&path)

@@ -12,7 +12,7 @@ const MAY_BE_UNSAFE: [(&str, &str); 1] = [("lab-web", "crates/lab-web/src/app/pa
 const LINT: &str = concat!("unsafe", "_code");
 
 #[test]
-fn every_crate_has_the_lints_of_the_workspace_which_forbid_unsafe() {
+fn every_crate_inherits_the_workspace_lints() {
     let workspace = read("Cargo.toml").replace("[workspace.lints", "[lints");
     let (forbid, deny) = (format!("{LINT} = \"forbid\""), format!("{LINT} = \"deny\""));
     assert!(lints(&workspace).contains(&forbid.as_str()), "Cargo.toml must say {forbid}");

@@ -3,12 +3,12 @@
 use super::source::rust_files;
 
 #[test]
-fn no_part_of_the_world_hands_out_a_mutable_reference() {
+fn world_modules_expose_no_mutable_references() {
     let mut found = Vec::new();
     // The functions in `parts` need a part's key.
     for file in rust_files("crates/lab-world/src").iter().filter(|file| !file.path.contains("/parts/")) {
         let code: String = file.code_without_tests().map(|(_, code)| code).collect();
-        found.extend(leaks(&code).map(|name| format!("{}: {name}", file.path)));
+        found.extend(mutable_accessors(&code).map(|name| format!("{}: {name}", file.path)));
     }
     assert!(found.is_empty(), "make these private to their part, and add a named operation: {found:#?}");
 }
@@ -19,11 +19,11 @@ fn a_mutable_result_is_distinguished_from_a_mutable_parameter() {
                 pub fn part(&mut self) -> StoragePart<'_> {} \
                 pub fn halt(&mut self, why: fn(HostId) -> Event, cx: &mut Cx<'_>) {} \
                 fn own(&mut self) -> &mut Lun {}";
-    assert_eq!(leaks(code).collect::<Vec<_>>(), ["lun", "part"]);
+    assert_eq!(mutable_accessors(code).collect::<Vec<_>>(), ["lun", "part"]);
 }
 
 /// The names of the functions that the whole crate can call, and that return a way to write.
-fn leaks(code: &str) -> impl Iterator<Item = &str> {
+fn mutable_accessors(code: &str) -> impl Iterator<Item = &str> {
     let functions = ["pub(crate) fn ", "pub fn "].into_iter().flat_map(|start| code.split(start).skip(1));
     functions.filter_map(|function| {
         let (name, rest) = function.split('{').next()?.split_once('(')?;

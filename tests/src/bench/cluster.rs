@@ -19,28 +19,28 @@ const FLAPS: SimDuration = SimDuration::from_secs(120);
 /// A lost host's isolation ends after four minutes, and its VMs then start elsewhere.
 const RESTART: SimDuration = SimDuration::from_secs(300);
 
-fn idle(version: WindowsVersion) -> Engine<World> {
+fn idle_cluster(version: WindowsVersion) -> Engine<World> {
     Preset::Cluster { nodes: 64, witness: WitnessKind::Disk, version }.start(7)
 }
 
 /// Both networks flap together, so the cluster keeps splitting and forming again. From 2019 on it would sit each flap out.
-fn flapping() -> Engine<World> {
-    let mut engine = idle(WindowsVersion::Ws2016);
+fn flapping_cluster() -> Engine<World> {
+    let mut engine = idle_cluster(WindowsVersion::Ws2016);
     for network in [NetworkId(0), NetworkId(1)] {
         let fault = Fault { name: "NetworkFlapping", target: FaultTarget::Network(network) };
         engine.submit(Command::Inject(fault)).expect("the network is up");
     }
-    assert!(after(&engine, FLAPS).log().len() > engine.log().len() + 10_000, "the cluster splits");
+    assert!(run_for(&engine, FLAPS).log().len() > engine.log().len() + 10_000, "the cluster splits");
     engine
 }
 
-fn after(begin: &Engine<World>, span: SimDuration) -> Engine<World> {
+fn run_for(begin: &Engine<World>, span: SimDuration) -> Engine<World> {
     let mut run = begin.clone();
     run.advance_to(begin.now() + span, u64::MAX);
     run
 }
 
-fn watched(begin: &Engine<World>) -> Engine<World> {
+fn run_with_invariants(begin: &Engine<World>) -> Engine<World> {
     let (mut run, end) = (begin.clone(), begin.now() + FLAPS);
     let mut watch = Watch::new(&run);
     while run.step_to(end) {
@@ -50,15 +50,15 @@ fn watched(begin: &Engine<World>) -> Engine<World> {
 }
 
 pub(super) fn idle_ms(stopwatch: &Stopwatch) -> f64 {
-    milliseconds(stopwatch, &idle(WindowsVersion::Ws2022), HOUR)
+    milliseconds(stopwatch, &idle_cluster(WindowsVersion::Ws2022), HOUR)
 }
 
 pub(super) fn flapping_ms(stopwatch: &Stopwatch) -> f64 {
-    milliseconds(stopwatch, &flapping(), FLAPS)
+    milliseconds(stopwatch, &flapping_cluster(), FLAPS)
 }
 
 pub(super) fn flapping_events(stopwatch: &Stopwatch) -> f64 {
-    events(stopwatch, &flapping(), FLAPS)
+    measure_event_rate(stopwatch, &flapping_cluster(), FLAPS)
 }
 
 /// Idle LUNs should cost nothing.
@@ -66,7 +66,7 @@ pub(super) fn idle_luns(stopwatch: &Stopwatch) -> f64 {
     let [few, many] = [6, 64].map(|luns| {
         let datacenter =
             Preset::Datacenter { nodes: 16, luns, vms: 200, version: WindowsVersion::Ws2022 }.start(7);
-        move || drop(black_box(after(&datacenter, HOUR * 10)))
+        move || drop(black_box(run_for(&datacenter, HOUR * 10)))
     });
     stopwatch.ratio(many, few)
 }
@@ -76,24 +76,24 @@ pub(super) fn host_loss(stopwatch: &Stopwatch) -> f64 {
 }
 
 fn milliseconds(stopwatch: &Stopwatch, begin: &Engine<World>, span: SimDuration) -> f64 {
-    stopwatch.milliseconds(|| drop(black_box(after(begin, span))))
+    stopwatch.milliseconds(|| drop(black_box(run_for(begin, span))))
 }
 
-fn events(stopwatch: &Stopwatch, begin: &Engine<World>, span: SimDuration) -> f64 {
-    let events = after(begin, span).steps() - begin.steps();
+fn measure_event_rate(stopwatch: &Stopwatch, begin: &Engine<World>, span: SimDuration) -> f64 {
+    let events = run_for(begin, span).steps() - begin.steps();
     let events = u32::try_from(events).expect("an hour has fewer");
-    stopwatch.per_second(events, || drop(black_box(after(begin, span))))
+    stopwatch.per_second(events, || drop(black_box(run_for(begin, span))))
 }
 
 /// The overhead of checking the invariants, in percent. Both runs step event by event.
 pub(super) fn watching(stopwatch: &Stopwatch) -> f64 {
-    let begin = flapping();
+    let begin = flapping_cluster();
     let plain = || {
         let (mut run, end) = (begin.clone(), begin.now() + FLAPS);
         while run.step_to(end) {}
         black_box(run);
     };
-    (stopwatch.ratio(|| drop(black_box(watched(&begin))), plain) - 1.0) * 100.0
+    (stopwatch.ratio(|| drop(black_box(run_with_invariants(&begin))), plain) - 1.0) * 100.0
 }
 
 /// A session like the page's, with 64 hosts and 8,000 VMs, just after a host has failed.

@@ -35,7 +35,7 @@ pub(super) fn thousand(stopwatch: &Stopwatch) -> f64 {
                 run.submit(Command::Cluster(Order::Move { group, to, kind: MoveKind::Live }))
                     .expect("it moves");
             }
-            until(&mut run, |world| world.migrations.len() == 500 * round && have_all_arrived(world));
+            advance_until(&mut run, |world| world.migrations.len() == 500 * round && have_all_arrived(world));
         }
         black_box(run.now());
     })
@@ -74,7 +74,7 @@ pub(super) fn drain(stopwatch: &Stopwatch) -> f64 {
     stopwatch.milliseconds(|| {
         let mut run = begin.clone();
         run.submit(Command::Cluster(Order::Pause { node: NodeId(2), drain: true })).expect("it is up");
-        until(&mut run, |world| world.migrations.len() == 125 && have_all_arrived(world));
+        advance_until(&mut run, |world| world.migrations.len() == 125 && have_all_arrived(world));
         black_box(run.now());
     })
 }
@@ -128,17 +128,17 @@ fn many_in_flight() -> impl FnMut() {
         submit(&mut begin, Command::Cluster(Order::Move { group, to, kind: MoveKind::Live }));
     }
     // No write is made while a migration is set up, so that time must not be measured.
-    while copying(begin.model()) < 2 * NODES as usize {
+    while count_copying(begin.model()) < 2 * NODES as usize {
         wait(&mut begin, SimDuration::from_millis(10));
     }
     move || {
         let mut run = begin.clone();
         wait(&mut run, SimDuration::from_secs(SPAN.into()));
-        assert_eq!(copying(run.model()), 2 * NODES as usize);
+        assert_eq!(count_copying(run.model()), 2 * NODES as usize);
     }
 }
 
-fn copying(world: &World) -> usize {
+fn count_copying(world: &World) -> usize {
     let copies = world.migrations.values().filter_map(|migration| migration.copy.as_ref());
     copies.filter(|copy| copy.phase() == Phase::Copying).count()
 }
@@ -148,9 +148,9 @@ pub(super) fn boot_full(stopwatch: &Stopwatch) -> f64 {
     let begin = empty_cluster();
     stopwatch.milliseconds(|| {
         let mut run = begin.clone();
-        fill(&mut run, 125, Bytes::gib(4));
+        add_vms(&mut run, 125, Bytes::gib(4));
         let runs = |host: &Host| host.instances.values().filter(|instance| instance.state.runs()).count();
-        until(&mut run, |world| world.hosts.values().map(runs).sum::<usize>() == 8_000);
+        advance_until(&mut run, |world| world.hosts.values().map(runs).sum::<usize>() == 8_000);
         black_box(run.now());
     })
 }
@@ -158,13 +158,13 @@ pub(super) fn boot_full(stopwatch: &Stopwatch) -> f64 {
 /// One of 64 hosts loses power, and its 125 of the 8,000 VMs restart elsewhere. 2012 R2 does not wait for the host.
 pub(super) fn host_failure(stopwatch: &Stopwatch) -> f64 {
     let mut begin = cluster_of(WindowsVersion::Ws2012R2);
-    fill(&mut begin, 125, Bytes::gib(4));
+    add_vms(&mut begin, 125, Bytes::gib(4));
     wait(&mut begin, SimDuration::from_secs(120));
     stopwatch.milliseconds(|| {
         let mut run = begin.clone();
         submit(&mut run, Command::CutPower(vec![HostId(1)]));
         let runs = |host: &Host| host.instances.values().filter(|instance| instance.state.runs()).count();
-        until(&mut run, |world| world.hosts.values().map(runs).sum::<usize>() == 8_000);
+        advance_until(&mut run, |world| world.hosts.values().map(runs).sum::<usize>() == 8_000);
         black_box(run.now());
     })
 }
@@ -175,7 +175,7 @@ fn have_all_arrived(world: &World) -> bool {
 }
 
 /// Advances one simulated second at a time, as the page does.
-fn until(run: &mut Engine<World>, condition: impl Fn(&World) -> bool) {
+fn advance_until(run: &mut Engine<World>, condition: impl Fn(&World) -> bool) {
     let begun = run.now();
     while !condition(run.model()) {
         run.advance_to(run.now() + SimDuration::from_secs(1), u64::MAX);
@@ -186,7 +186,7 @@ fn until(run: &mut Engine<World>, condition: impl Fn(&World) -> bool) {
 /// 64 nodes with 1 TB and links of 10 Gbit/s, and `vms_per_node` running VMs on each.
 fn full_cluster(vms_per_node: u32, memory: Bytes) -> Engine<World> {
     let mut run = empty_cluster();
-    fill(&mut run, vms_per_node, memory);
+    add_vms(&mut run, vms_per_node, memory);
     wait(&mut run, SimDuration::from_secs(60));
     run
 }
@@ -225,7 +225,7 @@ fn cluster_of(version: WindowsVersion) -> Engine<World> {
 }
 
 /// Makes VMs, clusters and starts them.
-fn fill(run: &mut Engine<World>, vms_per_node: u32, memory: Bytes) {
+fn add_vms(run: &mut Engine<World>, vms_per_node: u32, memory: Bytes) {
     for number in 0..NODES * vms_per_node {
         submit(
             run,

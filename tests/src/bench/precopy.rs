@@ -10,24 +10,26 @@ use lab_world::precopy::{Policy, Precopy};
 use super::Stopwatch;
 
 pub(super) fn four_gib(stopwatch: &Stopwatch) -> f64 {
-    stopwatch.milliseconds(whole(Bytes::gib(4), BitsPerSec::giga(10), 10))
+    stopwatch.milliseconds(whole_migration(Bytes::gib(4), BitsPerSec::giga(10), 10))
 }
 
 pub(super) fn four_gib_half_dirty(stopwatch: &Stopwatch) -> f64 {
-    stopwatch.milliseconds(whole(Bytes::gib(4), BitsPerSec::giga(10), 50))
+    stopwatch.milliseconds(whole_migration(Bytes::gib(4), BitsPerSec::giga(10), 50))
 }
 
 pub(super) fn sixty_four_gib(stopwatch: &Stopwatch) -> f64 {
-    stopwatch.milliseconds(whole(Bytes::gib(64), BitsPerSec::giga(25), 10))
+    stopwatch.milliseconds(whole_migration(Bytes::gib(64), BitsPerSec::giga(25), 10))
 }
 
 /// The time of the copy divided by the time of the minimum work, done on a [`Bitmap`].
 pub(super) fn four_gib_over_floor(stopwatch: &Stopwatch) -> f64 {
-    stopwatch.ratio(whole(Bytes::gib(4), BitsPerSec::giga(10), 10), floor(Bytes::gib(4), 10))
+    stopwatch
+        .ratio(whole_migration(Bytes::gib(4), BitsPerSec::giga(10), 10), bitmap_baseline(Bytes::gib(4), 10))
 }
 
 pub(super) fn sixty_four_gib_over_floor(stopwatch: &Stopwatch) -> f64 {
-    stopwatch.ratio(whole(Bytes::gib(64), BitsPerSec::giga(25), 10), floor(Bytes::gib(64), 10))
+    stopwatch
+        .ratio(whole_migration(Bytes::gib(64), BitsPerSec::giga(25), 10), bitmap_baseline(Bytes::gib(64), 10))
 }
 
 /// Pages of the guest per second of wall time, over a whole pre-copy.
@@ -47,7 +49,7 @@ pub(super) fn clones(stopwatch: &Stopwatch) -> f64 {
 }
 
 /// A copy up to the resume. The guest writes uniformly to 90 % of its memory, at `percent` of the link's rate.
-fn whole(memory: Bytes, rate: BitsPerSec, percent: u64) -> impl FnMut() {
+fn whole_migration(memory: Bytes, rate: BitsPerSec, percent: u64) -> impl FnMut() {
     let pages = memory.pages();
     let memory = Memory::new(pages, pages).expect("all of it is held");
     let per_second = Bytes(rate.bytes_per_sec() * percent / 100).pages().0;
@@ -67,7 +69,7 @@ fn whole(memory: Bytes, rate: BitsPerSec, percent: u64) -> impl FnMut() {
 }
 
 /// The same passes on a bare bitmap.
-fn floor(memory: Bytes, percent: u64) -> impl FnMut() {
+fn bitmap_baseline(memory: Bytes, percent: u64) -> impl FnMut() {
     let pages = memory.pages().0;
     let mut bitmap = Bitmap::new(memory);
     move || {

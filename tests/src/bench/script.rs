@@ -16,7 +16,7 @@ pub(super) fn million_turns(stopwatch: &Stopwatch) -> f64 {
 }
 
 pub(super) fn loop_over_floor(stopwatch: &Stopwatch) -> f64 {
-    stopwatch.ratio(script(), floor)
+    stopwatch.ratio(script(), native_baseline)
 }
 
 fn script() -> impl FnMut() {
@@ -26,7 +26,7 @@ fn script() -> impl FnMut() {
 }
 
 /// The same loop in Rust, with its variables looked up by name.
-fn floor() {
+fn native_baseline() {
     let mut variables = BTreeMap::from([("i", 0_i64), ("s", 0)]);
     while variables[black_box("i")] < 1_000_000 {
         let i = variables[black_box("i")];

@@ -66,15 +66,15 @@ pub(super) fn live_migration(stopwatch: &Stopwatch) -> f64 {
 }
 
 pub(super) fn idle_three(stopwatch: &Stopwatch) -> f64 {
-    idle(stopwatch, 3)
+    measure_idle(stopwatch, 3)
 }
 
 pub(super) fn idle_sixty_four(stopwatch: &Stopwatch) -> f64 {
-    idle(stopwatch, 64)
+    measure_idle(stopwatch, 64)
 }
 
 /// Simulated seconds per real second, with only heartbeats.
-fn idle(stopwatch: &Stopwatch, nodes: u32) -> f64 {
+fn measure_idle(stopwatch: &Stopwatch, nodes: u32) -> f64 {
     const SPAN: u32 = 600;
     let mut run = start(cluster(nodes));
     stopwatch.per_second(SPAN, || run.advance_by(SimDuration::from_secs(SPAN.into())))
@@ -148,7 +148,7 @@ pub(super) fn pairs(stopwatch: &Stopwatch) -> f64 {
 
 /// Encodes and decodes the largest link that the lab has to make.
 pub(super) fn link(stopwatch: &Stopwatch) -> f64 {
-    let recipe = typed(64, 8_000);
+    let recipe = recipe_from_commands(64, 8_000);
     stopwatch.milliseconds(|| {
         let link = recipe.encode().expect("it is within every limit");
         black_box(link::decode(&link).expect("it was just made"));
@@ -156,7 +156,7 @@ pub(super) fn link(stopwatch: &Stopwatch) -> f64 {
 }
 
 /// A preset as typed commands, followed by commands that create, cluster and start `vms` VMs.
-fn typed(nodes: u32, vms: u32) -> Recipe {
+fn recipe_from_commands(nodes: u32, vms: u32) -> Recipe {
     let mut recipe = Recipe::of(&start(Preset::Empty));
     let mut time = SimTime::ZERO;
     for step in cluster(nodes).steps() {

@@ -46,10 +46,13 @@ fn build(terabytes: u64) -> Engine<World> {
     let mut lab = Preset::Spaces { nodes: HOSTS, witness, version, is_bare: true }.start(7);
     let size = Bytes::gib(1_024 * terabytes);
     let spec = DriveSpec { media: Media::Ssd, size, model: "SSD".into(), contents: Contents::Empty };
-    order(&mut lab, Order::AddDrives { hosts: (0..HOSTS).map(HostId).collect(), spec, count: DRIVES });
-    order(&mut lab, Order::Enable(Config::default(), Some("Pool".into())));
+    submit_order(&mut lab, Order::AddDrives { hosts: (0..HOSTS).map(HostId).collect(), spec, count: DRIVES });
+    submit_order(&mut lab, Order::Enable(Config::default(), Some("Pool".into())));
     for number in 0..HOSTS {
-        order(&mut lab, Order::AddVolume(VolumeSpec::new(format!("V{number}").into(), Bytes(6 * size.0))));
+        submit_order(
+            &mut lab,
+            Order::AddVolume(VolumeSpec::new(format!("V{number}").into(), Bytes(6 * size.0))),
+        );
     }
     wait(&mut lab, 60);
     lab
@@ -59,13 +62,13 @@ fn build(terabytes: u64) -> Engine<World> {
 fn lose_and_repair(mut lab: Engine<World>) {
     lab.submit(Command::CutPower(vec![HostId(0)])).expect("it is on");
     wait(&mut lab, 600);
-    (0..DRIVES).for_each(|drive| order(&mut lab, Order::Retire(DriveId(drive), true)));
+    (0..DRIVES).for_each(|drive| submit_order(&mut lab, Order::Retire(DriveId(drive), true)));
     wait(&mut lab, 6 * 3_600);
     assert!(lab.model().spaces().is_some_and(|it| it.check_drain().is_ok()), "every volume is healthy again");
     black_box(lab);
 }
 
-fn order(lab: &mut Engine<World>, order: Order) {
+fn submit_order(lab: &mut Engine<World>, order: Order) {
     lab.submit(Command::Spaces(Box::new(order))).expect("the order is possible");
 }
 

@@ -36,7 +36,7 @@ impl Site {
     /// Serves until the test program ends.
     pub(crate) fn serve(setup: &Setup) -> Self {
         let (has_worker, has_openings) = (setup.service_worker, setup.openings);
-        let server = Server::bind(0, options(Self::folder())).expect("a free loopback port exists");
+        let server = Server::bind(0, server_options(Self::folder())).expect("a free loopback port exists");
         let url = server.url().expect("a bound socket knows its port");
         let host = Arc::new(Mutex::new(Host { copies: Vec::new(), habit: Arc::new(|_, usual| Some(usual)) }));
         let shared = host.clone();
@@ -85,10 +85,10 @@ impl Site {
 
     /// Publishes the next version in a folder of the site, or over the site for `""`. Returns its program's new stamp.
     pub fn publish_next(&self, folder: &str) -> String {
-        let stamp = stamp(&Self::folder());
+        let stamp = build_stamp(&Self::folder());
         let next: String = stamp.chars().rev().collect();
         copy_renamed(&Self::folder(), &self.scratch, &stamp, &next);
-        let copy = options(self.scratch.clone()).under(&format!("{BASE}{folder}"));
+        let copy = server_options(self.scratch.clone()).under(&format!("{BASE}{folder}"));
         self.host.lock().expect("no test has failed with it").copies.push(copy);
         next
     }
@@ -100,7 +100,7 @@ impl Drop for Site {
     }
 }
 
-fn options(dist: PathBuf) -> Options {
+fn server_options(dist: PathBuf) -> Options {
     let page = fs::read_to_string(dist.join("index.html"))
         .unwrap_or_else(|error| panic!("no site in {} ({error}): run `cargo xtask build`", dist.display()));
     let policy = policy_of(&page).expect("index.html carries its policy in a meta tag");
@@ -115,7 +115,7 @@ fn policy_of(page: &str) -> Option<String> {
 }
 
 /// The stamp that distinguishes the program of one version from another.
-fn stamp(dist: &Path) -> String {
+fn build_stamp(dist: &Path) -> String {
     let folders = files(dist).into_iter().filter(|path| path.is_dir());
     let mut names = folders.filter_map(|path| path.file_name()?.to_str().map(str::to_owned));
     let stamp = names.find_map(|name| name.strip_prefix("lab-").map(str::to_owned));

@@ -256,7 +256,7 @@ impl Bench {
             }
             "drain" => {
                 let conditions = self.drain(port);
-                return compare(
+                return compare_with_measurement(
                     line,
                     &serde_json::json!({ "status": "drained", "unit_attentions": conditions }),
                 );
@@ -268,7 +268,7 @@ impl Bench {
         fields.insert("do".to_owned(), line.verb.clone().into());
         let step: Step = serde_json::from_value(fields.into()).map_err(|error| error.to_string())?;
         let reply = self.send(port, step.command()?);
-        compare(line, &self.as_recorded(reply.status, &reply.data))
+        compare_with_measurement(line, &self.as_recorded(reply.status, &reply.data))
     }
 
     fn as_recorded(&self, status: ScsiStatus, data: &Data) -> serde_json::Value {
@@ -316,7 +316,7 @@ impl Bench {
 }
 
 /// Compares with `lio`, or with `tgt` if only that was measured. Ignores the order of keys and the names of ports.
-fn compare(line: &ScenarioStep, seen: &serde_json::Value) -> Result<(), String> {
+fn compare_with_measurement(line: &ScenarioStep, seen: &serde_json::Value) -> Result<(), String> {
     let measured = line.lio.as_ref().or(line.tgt.as_ref()).ok_or("nothing was measured here")?;
     let mut right = measured.clone();
     if let Some(keys) = right.get_mut("keys").and_then(serde_json::Value::as_array_mut) {

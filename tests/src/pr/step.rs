@@ -61,7 +61,7 @@ impl Step {
     /// # Errors
     /// If a key or type is unreadable, a type is missing, or the verb is not a command of the unit.
     pub fn command(&self) -> Result<Command, String> {
-        let service_key = key(self.service_key.as_deref())?;
+        let service_key = parse_key(self.service_key.as_deref())?;
         let persist = self.aptpl == Some(1);
         let action = match self.action {
             Action::Register => PrOut::Register { service_key, persist },
@@ -81,7 +81,7 @@ impl Step {
             Action::Reset => return Ok(Command::Reset),
             Action::Relogin => return Err("a login is no command to the unit".to_owned()),
         };
-        Ok(Command::Out { key: key(self.key.as_deref())?, action })
+        Ok(Command::Out { key: parse_key(self.key.as_deref())?, action })
     }
 
     /// A command without a type carries code 0, which the standard does not define.
@@ -119,7 +119,7 @@ impl FromStr for Step {
     }
 }
 
-fn key(text: Option<&str>) -> Result<PrKey, String> {
+fn parse_key(text: Option<&str>) -> Result<PrKey, String> {
     let Some(text) = text else { return Ok(PrKey(0)) };
     let digits = text.trim_start_matches("0x");
     u64::from_str_radix(digits, 16).map(PrKey).map_err(|_| format!("{text:?} is no hexadecimal key"))

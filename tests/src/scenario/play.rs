@@ -24,11 +24,11 @@ pub fn play(scenario: &Scenario) -> Played {
     let mut session = Session::new(Start { preset: Preset::Empty, seed: 0 });
     let (mut shell, mut broken) = (Shell::new(), Vec::new());
     let answers =
-        scenario.blocks.iter().map(|block| answer(block, &mut shell, &mut session, &mut broken)).collect();
+        scenario.blocks.iter().map(|block| run_block(block, &mut shell, &mut session, &mut broken)).collect();
     Played { answers, broken, session }
 }
 
-fn answer(
+fn run_block(
     block: &Block,
     shell: &mut Shell,
     session: &mut Session,

@@ -61,7 +61,7 @@ impl Scenario {
         let mut blocks = Vec::new();
         while lines.next_if(|(_, line)| line.is_empty()).is_some() || lines.peek().is_some() {
             let Some(&(first, _)) = lines.peek().filter(|(_, line)| !line.is_empty()) else { continue };
-            blocks.push(block(first, &mut lines)?);
+            blocks.push(parse_block(first, &mut lines)?);
         }
         if blocks.is_empty() { Err(Malformed::NoBlock) } else { Ok(Self { title, blocks }) }
     }
@@ -84,7 +84,10 @@ impl Scenario {
     }
 }
 
-fn block<'a>(first: usize, lines: &mut impl Iterator<Item = (usize, &'a str)>) -> Result<Block, Malformed> {
+fn parse_block<'a>(
+    first: usize,
+    lines: &mut impl Iterator<Item = (usize, &'a str)>,
+) -> Result<Block, Malformed> {
     let mut script = Vec::new();
     loop {
         match lines.next() {
@@ -117,7 +120,7 @@ mod tests {
     }
 
     #[test]
-    fn a_missing_part_is_reported_with_its_line() {
+    fn malformed_scenario_is_reported_with_its_line() {
         assert_eq!(Scenario::parse("1 + 1\n----\n"), Err(Malformed::NoTitle));
         assert_eq!(Scenario::parse("# Nothing?\n\n"), Err(Malformed::NoBlock));
         assert_eq!(Scenario::parse("# Q\n1\n----\n1\n\n2\n"), Err(Malformed::NoMark(6)));

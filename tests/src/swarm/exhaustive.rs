@@ -26,12 +26,16 @@ const GUESTS: ClusterId = ClusterId(1);
 pub fn explore(start: Start, depth: usize) -> Result<u64, String> {
     let mut campaign = Campaign { start, steps: Vec::new(), tamper: None, tail: SimDuration::ZERO };
     let engine = start.preset.start(start.seed);
-    guarded(|| descend(&engine, &mut campaign, depth))
+    guarded(|| explore_sequences(&engine, &mut campaign, depth))
         .map_err(|failure| format!("{}\n{}", failure.by, scenario(&campaign, &failure)))
 }
 
 /// After a failure, the campaign holds the moves that led to it.
-fn descend(engine: &Engine<World>, campaign: &mut Campaign, depth: usize) -> Result<u64, super::Failure> {
+fn explore_sequences(
+    engine: &Engine<World>,
+    campaign: &mut Campaign,
+    depth: usize,
+) -> Result<u64, super::Failure> {
     let mut end = CampaignRun::of(engine.clone());
     end.advance(super::SETTLE)?;
     end.repair()?;
@@ -44,11 +48,11 @@ fn descend(engine: &Engine<World>, campaign: &mut Campaign, depth: usize) -> Res
     for gap in gaps.iter().copied().map(SimDuration::from_secs) {
         let mut later = CampaignRun::of(engine.clone());
         later.advance(gap)?;
-        for command in moves(&later.engine) {
+        for command in possible_commands(&later.engine) {
             campaign.steps.push((gap, command.clone()));
             let mut next = CampaignRun::of(later.engine.clone());
             next.step(SimDuration::ZERO, command)?;
-            sequences += descend(&next.engine, campaign, depth)?;
+            sequences += explore_sequences(&next.engine, campaign, depth)?;
             campaign.steps.pop();
         }
     }
@@ -56,7 +60,7 @@ fn descend(engine: &Engine<World>, campaign: &mut Campaign, depth: usize) -> Res
 }
 
 /// The moves that are possible now.
-fn moves(engine: &Engine<World>) -> Vec<Command> {
+fn possible_commands(engine: &Engine<World>) -> Vec<Command> {
     let world = engine.model();
     let mut moves =
         vec![Command::Inject(Fault { name: "WitnessLost", target: FaultTarget::Witness(GUESTS) })];

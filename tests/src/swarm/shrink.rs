@@ -23,7 +23,7 @@ pub(super) fn shrink(
         let mut from = 0;
         let mut shorter = false;
         while from < best.steps.len() {
-            let candidate = without(&best, from, chunk);
+            let candidate = without_steps(&best, from, chunk);
             if fails(&candidate) {
                 best = candidate;
                 shorter = true;
@@ -39,7 +39,7 @@ pub(super) fn shrink(
 }
 
 /// The campaign without some steps; the others keep their times.
-fn without(campaign: &Campaign, from: usize, count: usize) -> Campaign {
+fn without_steps(campaign: &Campaign, from: usize, count: usize) -> Campaign {
     let to = (from + count).min(campaign.steps.len());
     let mut steps = campaign.steps.clone();
     let gap = steps[from..to].iter().fold(SimDuration::ZERO, |sum, (wait, _)| sum + *wait);
@@ -60,7 +60,7 @@ mod tests {
     use lab_world::preset::Preset;
 
     #[test]
-    fn the_remaining_steps_keep_their_times() {
+    fn shrinking_preserves_the_times_of_the_remaining_steps() {
         let steps = (1..=3).map(|n| (SimDuration::from_secs(n), Command::StopCluster)).collect();
         let campaign = Campaign {
             start: Start { preset: Preset::Empty, seed: 0 },
@@ -68,7 +68,7 @@ mod tests {
             tamper: None,
             tail: SimDuration::ZERO,
         };
-        let left = without(&campaign, 0, 2);
+        let left = without_steps(&campaign, 0, 2);
         assert_eq!(left.steps, [(SimDuration::from_secs(6), Command::StopCluster)]);
     }
 }

@@ -31,7 +31,7 @@ impl Batch {
         after: &Arc<Database>,
         pending: Pending,
     ) -> Self {
-        let with_owners = |all: NodeSet, change| Some(all.or(owners(change, &before, after)?));
+        let with_owners = |all: NodeSet, change| Some(all.or(affected_owners(change, &before, after)?));
         let owners = changes.iter().try_fold(NodeSet::EMPTY, with_owners);
         let batch = Self { changes, before, after: Arc::clone(after), pending, owners };
         debug_assert!(batch.is_consistent());
@@ -57,7 +57,7 @@ impl Batch {
 }
 
 /// The owners of the plain VM that a change adds, starts, stops or moves; `None` for any other change.
-fn owners(change: &Change, before: &Database, after: &Database) -> Option<NodeSet> {
+fn affected_owners(change: &Change, before: &Database, after: &Database) -> Option<NodeSet> {
     let (id, put) = match change {
         Change::PutGroup(id, group) => (id, Some(&**group)),
         Change::Owner { group: id, .. } | Change::State(id, _) | Change::Wanted(id, _) => (id, None),

@@ -42,14 +42,14 @@ impl Ranking<'_> {
 pub(crate) fn best_clique(nodes: NodeSet, sees: impl Fn(NodeId) -> NodeSet, ranking: Ranking<'_>) -> NodeSet {
     let mut search = Search { near: [NodeSet::EMPTY; 64], ranking, best: None, steps: 0 };
     for node in nodes.iter() {
-        search.near[slot(node)] = nodes.without(node);
+        search.near[node_index(node)] = nodes.without(node);
     }
     // Start from the complete graph, because usually few links are broken.
     for node in nodes.iter() {
         let hidden = nodes.without(node).minus(sees(node));
-        search.near[slot(node)] = search.near[slot(node)].minus(hidden);
+        search.near[node_index(node)] = search.near[node_index(node)].minus(hidden);
         for peer in hidden.iter() {
-            search.near[slot(peer)] = search.near[slot(peer)].without(node);
+            search.near[node_index(peer)] = search.near[node_index(peer)].without(node);
         }
     }
     search.extend(NodeSet::EMPTY, nodes, NodeSet::EMPTY);
@@ -70,7 +70,7 @@ impl Search<'_> {
     }
 
     fn is_clique(&self, nodes: NodeSet) -> bool {
-        nodes.iter().all(|node| nodes.without(node).is_subset(self.near[slot(node)]))
+        nodes.iter().all(|node| nodes.without(node).is_subset(self.near[node_index(node)]))
     }
 
     /// Bron-Kerbosch with a pivot; visits every maximal clique once.
@@ -83,14 +83,16 @@ impl Search<'_> {
             self.steps += ahead;
             return self.consider(clique.or(candidates));
         }
-        let pivot =
-            candidates.or(excluded).iter().max_by_key(|node| self.near[slot(*node)].and(candidates).len());
+        let pivot = candidates
+            .or(excluded)
+            .iter()
+            .max_by_key(|node| self.near[node_index(*node)].and(candidates).len());
         let Some(pivot) = pivot else { return };
-        for node in candidates.minus(self.near[slot(pivot)]).iter() {
+        for node in candidates.minus(self.near[node_index(pivot)]).iter() {
             if self.steps > MAX_STEPS && self.best.is_some() {
                 return;
             }
-            let near = self.near[slot(node)];
+            let near = self.near[node_index(node)];
             self.extend(clique.with(node), candidates.and(near), excluded.and(near));
             candidates = candidates.without(node);
             excluded = excluded.with(node);
@@ -98,7 +100,7 @@ impl Search<'_> {
     }
 }
 
-fn slot(node: NodeId) -> usize {
+fn node_index(node: NodeId) -> usize {
     node.0 as usize - 1
 }
 
@@ -128,7 +130,7 @@ mod tests {
     }
 
     #[test]
-    fn nodes_that_all_see_each_other_stay_together() {
+    fn fully_connected_nodes_form_one_clique() {
         assert_eq!(best(64, &[], &[1], 1).len(), 64);
     }
 
@@ -144,7 +146,7 @@ mod tests {
     }
 
     #[test]
-    fn one_way_link_does_not_count() {
+    fn one_way_link_does_not_form_a_clique() {
         let sees = |node: NodeId| if node == NodeId(1) { set(&[1, 2]) } else { set(&[2]) };
         let db = Database::new(WindowsVersion::Ws2012R2, &[NodeId(1), NodeId(2)], None, false);
         let ranking = Ranking { db: &db, members: NodeSet::EMPTY, leader: None };

@@ -273,7 +273,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_version_has_its_own_row() {
+    fn rules_lookup_returns_the_requested_version() {
         for version in WindowsVersion::ALL {
             assert_eq!(host_rules(version).version, version);
         }
@@ -321,7 +321,7 @@ mod tests {
 
     /// Facts: versions, editions that cluster.
     #[test]
-    fn clustering_came_to_hyper_v_server_with_2008_r2_and_to_standard_with_2012() {
+    fn clustering_support_depends_on_edition_and_version() {
         for version in WindowsVersion::ALL {
             assert_eq!(
                 host_rules(version).hyper_v_server_clusters,

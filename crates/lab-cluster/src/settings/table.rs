@@ -26,19 +26,19 @@ pub fn all() -> impl Iterator<Item = &'static Definition> {
 /// In the order of [`Property`], from the property pages of the Failover Cluster API (facts: membership §1, §5; roles §4,
 /// §5; quorum §4; migration §3). The greatest MaximumParallelMigrations is assumed: that of a host.
 pub(crate) static PROPERTIES: [Definition; Property::ALL.len()] = [
-    number(Cluster, "SameSubnetDelay", Ws2008, (250, 2_000), |version, _| delay(version)),
+    number(Cluster, "SameSubnetDelay", Ws2008, (250, 2_000), |version, _| heartbeat_delay_millis(version)),
     number(Cluster, "SameSubnetThreshold", Ws2008, (3, 120), |version, hosts| {
         missed_beats(version, hosts).same_subnet
     })
     .limited(most_missed_beats),
-    number(Cluster, "CrossSubnetDelay", Ws2008, (250, 4_000), |version, _| delay(version)),
+    number(Cluster, "CrossSubnetDelay", Ws2008, (250, 4_000), |version, _| heartbeat_delay_millis(version)),
     number(Cluster, "CrossSubnetThreshold", Ws2008, (3, 120), |version, hosts| {
         missed_beats(version, hosts).cross_subnet
     })
     .limited(most_missed_beats),
     number(Cluster, "ResiliencyLevel", Ws2016, (1, 2), |_, _| 2),
     number(Cluster, "ResiliencyDefaultPeriod", Ws2016, (0, u32::MAX), |version, _| {
-        seconds(rules(version).resiliency_period)
+        whole_seconds(rules(version).resiliency_period)
     }),
     number(Cluster, "QuarantineThreshold", Ws2016, (0, u32::MAX), |_, _| 3),
     number(Cluster, "QuarantineDuration", Ws2016, (0, u32::MAX), |_, _| 7_200),
@@ -70,11 +70,11 @@ pub(crate) static ROLE_SETTINGS: [Definition; Setting::ALL.len()] = [
     number(Resource, "RestartAction", Ws2008, (0, 2), |_, _| 2),
     number(Resource, "RestartThreshold", Ws2008, (0, UNSET), |_, _| 1),
     number(Resource, "RestartPeriod", Ws2008, (0, UNSET), |version, _| {
-        seconds(rules(version).restart_period) * 1_000
+        whole_seconds(rules(version).restart_period) * 1_000
     }),
     number(Resource, "RestartDelay", Ws2008, (0, UNSET), |_, _| 500),
     number(Resource, "RetryPeriodOnFailure", Ws2008, (0, UNSET), |version, _| {
-        seconds(rules(version).retry_period) * 1_000
+        whole_seconds(rules(version).retry_period) * 1_000
     }),
     number(Resource, "PendingTimeout", Ws2008, (10, UNSET), |_, _| 180_000),
     number(Resource, "DeadlockTimeout", Ws2008, (10, UNSET), |_, _| 300_000),
@@ -201,7 +201,7 @@ stored! {
         number(NETWORK_NAME, "HostRecordTTL", Ws2008, (0, u32::MAX), |_, _| 1_200).gap(),
         number(NETWORK_NAME, "RegisterAllProvidersIP", Ws2008, (0, 1), |_, _| 0).gap(),
         number(NETWORK_NAME, "PublishPTRRecords", Ws2008, (0, 1), |_, _| 0).stored_only(),
-        number(IP_ADDRESS, "EnableNetBIOS", Ws2008, (0, 2), netbios).stored_only(),
+        number(IP_ADDRESS, "EnableNetBIOS", Ws2008, (0, 2), netbios_default).stored_only(),
         number(IP_ADDRESS, "ProbePort", Ws2012, (0, 65_535), |_, _| 0).stored_only(),
         number(IP_ADDRESS, "OverrideAddressMatch", Ws2008, (0, 1), |_, _| 0).stored_only(),
         number(PHYSICAL_DISK, "DiskRunChkDsk", Ws2008, (0, 7), |_, _| 0).gap(),
@@ -239,11 +239,11 @@ fn shutdown_minutes(hosts: Hardware) -> u32 {
     u32::try_from(by_memory).unwrap_or(u32::MAX).clamp(20, 1_440)
 }
 
-fn delay(version: WindowsVersion) -> u32 {
+fn heartbeat_delay_millis(version: WindowsVersion) -> u32 {
     u32::try_from(rules(version).heartbeat_delay.as_millis()).expect("a delay is a second or so")
 }
 
-fn seconds(span: SimDuration) -> u32 {
+fn whole_seconds(span: SimDuration) -> u32 {
     u32::try_from(span.as_millis() / 1_000).expect("a period is some minutes")
 }
 
@@ -263,7 +263,7 @@ fn route_history_length(version: WindowsVersion, _: Hardware) -> u32 {
     if version >= Ws2016 { 40 } else { 10 }
 }
 
-fn netbios(version: WindowsVersion, _: Hardware) -> u32 {
+fn netbios_default(version: WindowsVersion, _: Hardware) -> u32 {
     if version >= Ws2016 { 0 } else { 2 }
 }
 

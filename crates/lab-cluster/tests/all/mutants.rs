@@ -9,7 +9,7 @@ use super::bench::sabotage::{Bug, set};
 const SEEDS: u64 = 10_000;
 
 #[test]
-fn every_bug_put_in_on_purpose_is_found() {
+fn every_injected_bug_is_detected() {
     let mut missed = Vec::new();
     for bug in Bug::ALL {
         match first_failure(*bug) {

@@ -55,7 +55,7 @@ fn rejoining_node_gets_no_roles_back_automatically() {
 }
 
 #[test]
-fn in_a_split_the_side_that_owns_the_witness_goes_on_and_the_other_stops() {
+fn only_the_partition_that_owns_the_witness_keeps_quorum() {
     for witness in [DISK, SHARE] {
         let mut rack = Rack::running(WindowsVersion::Ws2012R2, 2, witness, 2);
         rack.cut(&[1], &[2]);
@@ -86,7 +86,7 @@ fn a_survivor_whose_witness_fails_stops() {
 }
 
 #[test]
-fn a_witness_that_fails_first_leaves_its_vote_to_a_tie_break() {
+fn witness_failure_leaves_two_nodes_with_a_single_vote() {
     let mut rack = Rack::running(WindowsVersion::Ws2012R2, 2, DISK, 1);
     rack.disks.get_mut(&WITNESS_LUN).expect("the witness disk").online = false;
     rack.run(secs(10));
@@ -125,7 +125,7 @@ fn cleanly_stopping_node_hands_over_its_vms_and_vote() {
 }
 
 #[test]
-fn the_last_node_saves_its_vms_and_starts_them_when_it_comes_back() {
+fn vms_saved_by_the_last_node_resume_after_its_restart() {
     let mut rack = Rack::running(WindowsVersion::Ws2012R2, 2, DISK, 2);
     rack.stop(2);
     rack.run(secs(30));
@@ -190,7 +190,7 @@ fn destination_failure_during_copy_causes_no_downtime() {
 }
 
 #[test]
-fn a_source_that_dies_during_the_copy_means_a_cold_start() {
+fn source_failure_during_migration_restarts_the_vm_elsewhere() {
     let mut rack = Rack::running(WindowsVersion::Ws2012R2, 3, None, 1);
     rack.order(2, Order::Move { group: vm_group(1), to: Some(node(2)), kind: MoveKind::Live });
     rack.run(secs(3));
@@ -201,7 +201,7 @@ fn a_source_that_dies_during_the_copy_means_a_cold_start() {
 }
 
 #[test]
-fn a_leader_that_dies_during_a_copy_does_not_stop_it() {
+fn live_migration_survives_a_leader_failure() {
     let mut rack = Rack::running(WindowsVersion::Ws2012R2, 3, None, 3);
     rack.order(1, Order::Move { group: vm_group(2), to: Some(node(3)), kind: MoveKind::Live });
     rack.run(secs(2));
@@ -233,7 +233,7 @@ fn a_cancelled_move_leaves_the_vm_where_it_was() {
 }
 
 #[test]
-fn in_2008_a_live_move_becomes_a_quick_one() {
+fn live_migration_falls_back_to_quick_migration_in_2008() {
     let mut rack = Rack::running(WindowsVersion::Ws2008, 2, DISK, 1);
     rack.order(1, Order::Move { group: vm_group(1), to: Some(node(2)), kind: MoveKind::Live });
     rack.run(secs(1));
@@ -243,7 +243,7 @@ fn in_2008_a_live_move_becomes_a_quick_one() {
 }
 
 #[test]
-fn in_2008_r2_moves_between_one_pair_take_turns() {
+fn migrations_between_two_nodes_run_one_at_a_time_in_2008_r2() {
     let mut rack = Rack::running(WindowsVersion::Ws2008R2, 2, DISK, 3);
     for vm in [1, 3] {
         rack.order(1, Order::Move { group: vm_group(vm), to: Some(node(2)), kind: MoveKind::Live });
@@ -333,7 +333,7 @@ fn vm_that_cannot_start_anywhere_stays_failed_and_is_retried_hourly() {
 }
 
 #[test]
-fn a_forced_start_runs_with_too_few_votes_and_wins_over_the_other_side() {
+fn partition_with_forced_quorum_overrides_the_majority() {
     let mut rack = Rack::running(WindowsVersion::Ws2012R2, 5, None, 0);
     rack.safety.lenient = true;
     rack.cut(&[1, 2], &[3, 4, 5]);
@@ -371,7 +371,7 @@ fn a_forced_start_runs_with_too_few_votes_and_wins_over_the_other_side() {
 }
 
 #[test]
-fn a_node_that_missed_the_last_changes_does_not_form_the_cluster_from_a_share() {
+fn outdated_node_cannot_form_the_cluster_with_a_share_witness() {
     let mut rack = Rack::running(WindowsVersion::Ws2012R2, 2, SHARE, 0);
     rack.crash(2);
     rack.run(secs(40));
@@ -387,7 +387,7 @@ fn a_node_that_missed_the_last_changes_does_not_form_the_cluster_from_a_share() 
 }
 
 #[test]
-fn a_node_that_missed_the_last_changes_learns_them_from_a_disk_witness() {
+fn outdated_node_updates_its_database_from_the_disk_witness() {
     let mut rack = Rack::running(WindowsVersion::Ws2012R2, 2, DISK, 1);
     rack.crash(2);
     rack.run(secs(40));
@@ -458,7 +458,7 @@ fn leader_failure_during_a_vote_change_leaves_one_quorate_side() {
 }
 
 #[test]
-fn a_cluster_whose_nodes_all_stop_at_once_saves_its_vms_and_starts_them_again() {
+fn vms_resume_after_all_nodes_shut_down_at_once() {
     let mut rack = Rack::running(WindowsVersion::Ws2012R2, 3, DISK, 3);
     for id in 1..=3 {
         rack.stop(id);
@@ -504,7 +504,7 @@ fn group_without_an_eligible_owner_fails_until_one_is_available() {
 }
 
 #[test]
-fn high_priority_starts_first_and_no_auto_start_not_at_all() {
+fn role_priority_controls_start_order_and_automatic_start() {
     let mut rack = Rack::running(WindowsVersion::Ws2012R2, 2, DISK, 0);
     for (vm, priority) in [(1, 0), (2, 1_000), (3, 3_000)] {
         let mut group = lab_cluster::Group::new(lab_cluster::GroupKind::Vm(VmId(vm), Bytes::gib(1)), node(1));

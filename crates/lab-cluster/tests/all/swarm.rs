@@ -47,7 +47,7 @@ fn no_fault_sequence_separates_a_vm_from_its_pass_through_disk() {
 
 /// Forcing may put two sides online, but once they hear each other one cluster is left.
 #[test]
-fn forced_starts_end_in_one_cluster() {
+fn forced_quorum_starts_converge_to_one_cluster() {
     for_all_seeds(one_forced_run);
 }
 
@@ -78,11 +78,11 @@ fn one_forced_run(seed: u64) {
         if rng.below(3) == 0 && rack.phase(id) == Phase::Stopped {
             rack.start(id, StartMode::ForceQuorum);
         } else {
-            fault(&mut rack, &mut rng, count);
+            inject_random_fault(&mut rack, &mut rng, count);
         }
         rack.run(SimDuration::from_millis(u64::from(rng.below(20_000))));
     }
-    repair(&mut rack, count);
+    repair_all(&mut rack, count);
     rack.run(secs(300));
     expect_whole(&rack, count);
     assert!((1..=count).all(|id| !rack.service(id).is_forced()));
@@ -161,10 +161,10 @@ fn one_run(seed: u64) {
     let mut rng = Rng::stream(seed, "swarm");
     let (mut rack, count) = random_rack(&mut rng);
     for _ in 0..4 + rng.below(10) {
-        fault(&mut rack, &mut rng, count);
+        inject_random_fault(&mut rack, &mut rng, count);
         rack.run(random_pause(&mut rng));
     }
-    repair(&mut rack, count);
+    repair_all(&mut rack, count);
     rack.run(secs(300));
     expect_whole(&rack, count);
 }
@@ -185,11 +185,11 @@ fn one_run_with_disk(seed: u64, group: fn(u32) -> Group, vms: &[VmId]) {
     for _ in 0..4 + rng.below(10) {
         match rng.below(3) {
             0 => fault_on_disk(&mut rack, &mut rng, count),
-            _ => fault(&mut rack, &mut rng, count),
+            _ => inject_random_fault(&mut rack, &mut rng, count),
         }
         rack.run(random_pause(&mut rng));
     }
-    repair(&mut rack, count);
+    repair_all(&mut rack, count);
     rack.order(1, Order::Online(DISK_GROUP));
     rack.run(secs(300));
     expect_whole(&rack, count);
@@ -263,7 +263,7 @@ fn random_rack(rng: &mut Rng) -> (Rack, u32) {
     (rack, count)
 }
 
-fn fault(rack: &mut Rack, rng: &mut Rng, count: u32) {
+fn inject_random_fault(rack: &mut Rack, rng: &mut Rng, count: u32) {
     let id = 1 + rng.below(count);
     let other = 1 + (id + rng.below(count - 1)) % count;
     let group = vm_group(1 + rng.below(3));
@@ -311,7 +311,7 @@ fn fault(rack: &mut Rack, rng: &mut Rng, count: u32) {
     }
 }
 
-fn repair(rack: &mut Rack, count: u32) {
+fn repair_all(rack: &mut Rack, count: u32) {
     rack.mend_all();
     rack.share.online = true;
     for (_, disk) in &mut rack.disks {

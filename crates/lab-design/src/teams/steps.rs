@@ -43,15 +43,17 @@ impl Design {
                 ));
             }
         }
-        steps.extend(cabling.used_ports().map(|it| later(&(it.clone(), names[it.switch].clone()), add_port)));
+        steps.extend(
+            cabling.used_ports().map(|it| deferred_step(&(it.clone(), names[it.switch].clone()), add_port)),
+        );
         steps.extend(cabling.teams.iter().map(|it| match cabling.needs_team(it) {
-            true => later(it, add_team),
+            true => deferred_step(it, add_team),
             false => Note(format!(
                 "The team {} has no known cluster network or virtual switch, so it is left out.",
                 it.name
             )),
         }));
-        steps.extend(cabling.switches.iter().map(|it| later(it, add_switch)));
+        steps.extend(cabling.switches.iter().map(|it| deferred_step(it, add_switch)));
         steps
     }
 
@@ -81,7 +83,7 @@ impl Design {
             let network = adapter.network.map(|index| self.networks[index].clone());
             steps.push(Step::then(move |world| add_adapter(world, adapter, network)));
         }
-        steps.extend(self.networks.iter().map(|it| later(it, connect_the_rest)));
+        steps.extend(self.networks.iter().map(|it| deferred_step(it, connect_the_rest)));
         steps
     }
 
@@ -138,17 +140,17 @@ impl Design {
     }
 }
 
-fn later<T: Clone + 'static>(part: &T, steps: fn(&World, T) -> Vec<Step>) -> Step {
+fn deferred_step<T: Clone + 'static>(part: &T, steps: fn(&World, T) -> Vec<Step>) -> Step {
     let part = part.clone();
     Step::then(move |world| steps(world, part))
 }
 
 /// Does the rest only if the lab takes the first command.
-fn first(command: impl Into<Command>, rest: impl IntoIterator<Item = Step>) -> Vec<Step> {
+fn steps_if_accepted(command: impl Into<Command>, rest: impl IntoIterator<Item = Step>) -> Vec<Step> {
     vec![Step::Provided(command.into(), rest.into_iter().collect())]
 }
 
-fn change(host: HostId, nic: NicId, changes: Vec<AdapterChange>) -> impl Iterator<Item = Step> {
+fn adapter_change_steps(host: HostId, nic: NicId, changes: Vec<AdapterChange>) -> impl Iterator<Item = Step> {
     changes.into_iter().map(move |it| May(NetworkEdit::ChangeAdapter(host, nic, it).into()))
 }
 
@@ -194,7 +196,7 @@ fn add_physical_switch(name: &str, subnet: &str, speeds: Vec<BitsPerSec>) -> Vec
 fn add_port(world: &World, (port, name): (Port, String)) -> Vec<Step> {
     let switch = world.networks.ids().find(|id| world.networks[*id].name.is(&name));
     let add = add_nic_command(port.host, switch.expect("its switch was built"), port.name.as_str());
-    first(add, change(port.host, world.nics.next_id(), port.options))
+    steps_if_accepted(add, adapter_change_steps(port.host, world.nics.next_id(), port.options))
 }
 
 fn add_team(world: &World, Team { host, name, members, mode, algorithm, standby }: Team) -> Vec<Step> {
@@ -203,7 +205,7 @@ fn add_team(world: &World, Team { host, name, members, mode, algorithm, standby 
         |nic| May(NetworkEdit::ChangeTeam(host, world.nics.next_id(), TeamChange::Standby(nic, true)).into());
     let standby = with_nics(world, host, standby.as_slice(), |nics| nics.into_iter().map(set).collect());
     with_nics(world, host, &members, |members| {
-        first(NetworkEdit::AddTeam { host, name, members, mode, algorithm }, standby)
+        steps_if_accepted(NetworkEdit::AddTeam { host, name, members, mode, algorithm }, standby)
     })
 }
 
@@ -219,7 +221,7 @@ fn add_switch(world: &World, it: Switch) -> Vec<Step> {
             team.map(|(team, to)| NetworkEdit::ChangeTeam(it.host, *team, TeamChange::Algorithm(to)));
         let flow =
             it.default_flow.iter().map(|change| NetworkEdit::DefaultFlow(it.host, it.name.clone(), *change));
-        first(NetworkEdit::AddSwitch(switch), flow.chain(algorithm).map(|edit| May(edit.into())))
+        steps_if_accepted(NetworkEdit::AddSwitch(switch), flow.chain(algorithm).map(|edit| May(edit.into())))
     })
 }
 
@@ -247,20 +249,28 @@ fn add_adapter(world: &World, it: Adapter, network: Option<Network>) -> Vec<Step
         let address = place.map(|(address, subnet)| {
             May(edit_host(host, HostEdit::AddressInSubnet(nic, address, subnet.bits)))
         });
-        change(host, nic, it.options.clone()).chain(address)
+        adapter_change_steps(host, nic, it.options.clone()).chain(address)
     };
     match (it.base, network) {
         (Base::Switch(switch), _) => {
             let mapping = with_nics(world, host, it.mapping.as_slice(), |nics| {
-                change(host, new, nics.into_iter().map(Some).map(AdapterChange::Mapping).collect()).collect()
+                adapter_change_steps(
+                    host,
+                    new,
+                    nics.into_iter().map(Some).map(AdapterChange::Mapping).collect(),
+                )
+                .collect()
             });
-            first(edit_host(host, HostEdit::AddAdapter(it.name, switch)), set_up(new).chain(mapping))
+            steps_if_accepted(
+                edit_host(host, HostEdit::AddAdapter(it.name, switch)),
+                set_up(new).chain(mapping),
+            )
         }
         (Base::Team, Some(_)) => with_nics(world, host, &[it.name], |nics| set_up(nics[0]).collect()),
         (Base::Cable(_), Some(network)) => {
             find_networks(world, &network).next().map_or(Vec::new(), |network| {
                 let spec = NicSpec { host, network, name: it.name, address, client: true, sharing: true };
-                first(Command::AddNic(spec), change(host, new, it.options.clone()))
+                steps_if_accepted(Command::AddNic(spec), adapter_change_steps(host, new, it.options.clone()))
             })
         }
         (Base::Team | Base::Cable(_), None) => Vec::new(),

@@ -37,7 +37,7 @@ fn the_transport_and_the_rates_limit_a_live_migration() {
 }
 
 #[test]
-fn a_vm_is_saved_at_the_save_speed_even_above_that_of_a_default_array() {
+fn vm_save_speed_is_not_limited_by_the_default_array() {
     // 8 GB take 57.3 s at 1.2 Gbps, and 4.3 s at 16 Gbps.
     for (save, seconds) in [(Rates::DEFAULT.save, 57), (BitsPerSec::giga(16), 4)] {
         let mut lab = lab_with(Rates { save, ..Rates::DEFAULT });
@@ -49,7 +49,7 @@ fn a_vm_is_saved_at_the_save_speed_even_above_that_of_a_default_array() {
 }
 
 #[test]
-fn a_host_boots_for_the_host_boot_time() {
+fn host_boot_takes_the_configured_time() {
     let mut lab = lab_with(Rates { host_boot: SimDuration::from_secs(600), ..Rates::DEFAULT });
     submit_and_wait(&mut lab, Command::CutPower(vec![HostId(1)]), 60);
     submit_and_wait(&mut lab, Command::PowerOn(vec![HostId(1)]), 599);
@@ -59,7 +59,7 @@ fn a_host_boots_for_the_host_boot_time() {
 }
 
 #[test]
-fn a_rate_outside_its_range_ends_the_build() {
+fn out_of_range_rate_fails_the_build() {
     let rates = Rates { update: SimDuration::ZERO, ..Rates::DEFAULT };
     let start = lab_session::Start { preset: lab_world::preset::Preset::Empty, seed: 1 };
     let error = design(2, 1, Settings { rates, ..Settings::default() }).begin(start).finish().err();

@@ -11,7 +11,7 @@ use lab_world::state::NetworkRole;
 
 use crate::{build, design, last_migration, move_first_vm, submit_and_wait};
 
-fn on(storage: Storage) -> Settings {
+fn settings_with_storage(storage: Storage) -> Settings {
     Settings { storage, ..Settings::default() }
 }
 
@@ -23,7 +23,7 @@ fn running_vms(lab: &Session) -> usize {
 fn vms_migrate_and_fail_over_on_every_kind_of_storage() {
     let kinds = [Some(ArrayKind::FibreChannel), Some(ArrayKind::Iscsi), Some(ArrayKind::Smb), None];
     for (storage, kind) in Storage::ALL.into_iter().zip(kinds) {
-        let mut lab = build(design(3, 6, on(storage)));
+        let mut lab = build(design(3, 6, settings_with_storage(storage)));
         let world = lab.world();
         assert_eq!(world.spaces().is_some(), kind.is_none(), "{storage:?}");
         assert!(kind.is_none_or(|kind| world.arrays.values().map(|it| it.kind).eq([kind])), "{storage:?}");
@@ -36,9 +36,9 @@ fn vms_migrate_and_fail_over_on_every_kind_of_storage() {
 }
 
 #[test]
-fn a_disk_witness_keeps_two_nodes_running_beside_iscsi_and_smb() {
+fn disk_witness_works_with_iscsi_and_smb_storage() {
     for storage in [Storage::Iscsi, Storage::SmbShare] {
-        let mut design = design(2, 2, on(storage));
+        let mut design = design(2, 2, settings_with_storage(storage));
         design.witness = WitnessKind::Disk;
         for lost in [HostId(0), HostId(1)] {
             let mut lab = build(design.clone());
@@ -50,7 +50,7 @@ fn a_disk_witness_keeps_two_nodes_running_beside_iscsi_and_smb() {
 
 #[test]
 fn iscsi_gets_two_paths_as_fast_as_the_other_networks() {
-    let mut lab = build(design(2, 2, on(Storage::Iscsi)));
+    let mut lab = build(design(2, 2, settings_with_storage(Storage::Iscsi)));
     let added = lab.world().networks.values().skip(2).map(|it| (it.name.as_str(), it.bandwidth));
     assert_eq!(Vec::from_iter(added), [("iSCSI A", BitsPerSec::giga(25)), ("iSCSI B", BitsPerSec::giga(25))]);
     for (network, running) in [(NetworkId(2), 2), (NetworkId(3), 0)] {
@@ -61,7 +61,7 @@ fn iscsi_gets_two_paths_as_fast_as_the_other_networks() {
 
 #[test]
 fn iscsi_uses_the_storage_network_of_the_design() {
-    let mut design = design(2, 1, on(Storage::Iscsi));
+    let mut design = design(2, 1, settings_with_storage(Storage::Iscsi));
     for (name, subnet) in [("Backup", "10.0.3.0/24"), ("iSCSI", "10.0.4.0/24")] {
         let role = NetworkRole::None;
         design.networks.push(Network { name: name.into(), subnet: subnet.into(), role, bandwidth: None });

@@ -13,7 +13,7 @@ use super::main_cause::Lookback;
 
 /// The log chains the volumes that fail together, and gives a timer's event the cause that last set any timer.
 pub(crate) fn main_cause(past: &Lookback<'_>) -> Option<EventId> {
-    let newest = |fits: &dyn Fn(&Spaces) -> bool| Some(earlier(past).find(|(_, it)| fits(it))?.0);
+    let newest = |fits: &dyn Fn(&Spaces) -> bool| Some(earlier_pool_states(past).find(|(_, it)| fits(it))?.0);
     match &past.record.event {
         Event::VmCritical { vm, host, critical: true } => {
             let stored = past.log.get(past.record.cause?.0 as usize)?;
@@ -53,7 +53,7 @@ pub(crate) fn main_cause(past: &Lookback<'_>) -> Option<EventId> {
                 newest(&|it| matches!(it, Spaces::JobStarted(its, ..) if its == name))
             }
             Spaces::Volume(name, state) => {
-                let (before, event) = earlier(past).next()?;
+                let (before, event) = earlier_pool_states(past).next()?;
                 if state.is_online()
                     && matches!(event, Spaces::JobEnded(its, ..) if its == name)
                     && before.0 + 1 == past.record.id.0
@@ -101,7 +101,7 @@ pub(crate) fn spaces_event(event: &Event) -> Option<&Spaces> {
 }
 
 /// The newest first.
-fn earlier<'a>(past: &Lookback<'a>) -> impl Iterator<Item = (EventId, &'a Spaces)> {
+fn earlier_pool_states<'a>(past: &Lookback<'a>) -> impl Iterator<Item = (EventId, &'a Spaces)> {
     past.all_before().filter_map(|record| Some((record.id, spaces_event(&record.event)?)))
 }
 
@@ -113,7 +113,7 @@ fn went_offline(past: &Lookback<'_>, lun: LunId) -> Option<EventId> {
         _ => lun,
     };
     let name = &past.world.virtual_disk(lun)?.name;
-    earlier(past).find_map(|(id, event)| match event {
+    earlier_pool_states(past).find_map(|(id, event)| match event {
         Spaces::Volume(its, state) if its == name => Some((!state.is_online()).then_some(id)),
         _ => None,
     })?
@@ -127,7 +127,7 @@ fn volume_lost_by(past: &Lookback<'_>, vm: VmId) -> Option<EventId> {
 /// The losses of the drives that had not come back.
 fn still_absent(past: &Lookback<'_>) -> Vec<EventId> {
     let (mut drives, mut hosts) = (Set::new(), Set::new());
-    let absent = earlier(past).filter(|(_, event)| match event {
+    let absent = earlier_pool_states(past).filter(|(_, event)| match event {
         Spaces::Drives(_, ids, state) => {
             ids.iter().filter(|id| drives.insert(**id)).count() > 0 && !state.works()
         }
@@ -139,7 +139,7 @@ fn still_absent(past: &Lookback<'_>) -> Vec<EventId> {
 
 /// A drive that is back counts until it is repaired (facts: s2d R11).
 fn since_healthy(past: &Lookback<'_>, name: &Name) -> Vec<EventId> {
-    let episode = earlier(past)
+    let episode = earlier_pool_states(past)
         .take_while(|(_, it)| !matches!(it, Spaces::Volume(its, VolumeState::Ok) if its == name));
     let steps = episode.filter(|(_, event)| match event {
         Spaces::Drives(.., state) => !state.works(),

@@ -22,16 +22,16 @@ fn lab(nodes: u32) -> Session {
     Session::new(Start { preset, seed: 1 })
 }
 
-fn give(lab: &mut Session, command: Command, seconds: u64) {
+fn submit_and_wait(lab: &mut Session, command: Command, seconds: u64) {
     lab.submit(command).expect("it is admitted");
     lab.advance_by(SimDuration::from_secs(seconds));
 }
 
 /// Two nodes, of which N2 has just begun to catch up.
-fn resyncing() -> Session {
+fn resyncing_lab() -> Session {
     let mut lab = lab(2);
-    give(&mut lab, Command::Spaces(Box::new(Order::Maintain(HostId(1), true))), 900);
-    give(&mut lab, Command::Spaces(Box::new(Order::Maintain(HostId(1), false))), 5);
+    submit_and_wait(&mut lab, Command::Spaces(Box::new(Order::Maintain(HostId(1), true))), 900);
+    submit_and_wait(&mut lab, Command::Spaces(Box::new(Order::Maintain(HostId(1), false))), 5);
     lab
 }
 
@@ -40,27 +40,31 @@ fn summary(lab: &Session) -> Summary {
     outage.or_else(|| Summary::of_copies(lab, lab.origin())).expect("something has happened")
 }
 
-fn told(lab: &Session) -> String {
+fn summary_text(lab: &Session) -> String {
     let Summary { headline, detail, segments, .. } = summary(lab);
     format!("{headline}\n{detail}\n{:?}\n", segments.iter().map(|it| &it.label).collect::<Vec<_>>())
 }
 
 /// The story, its cause, and the steps that the pool reports.
-fn explained(lab: &Session) -> String {
+fn explanation_text(lab: &Session) -> String {
     let answer = summary(lab).event.and_then(|event| why(lab, event)).expect("it is in the log");
     let steps =
         answer.steps.clone().into_iter().filter(|it| it.event.source == lab_world::spaces::Event::SOURCE);
-    told(lab)
+    summary_text(lab)
         + &answer.words(lab, Place::BelowEvent).cause
         + "\n"
         + &steps.map(|it| it.event.sentence + "\n").collect::<String>()
 }
 
 #[test]
-fn e6_a_pulled_drive_is_missed_and_then_rebuilt() {
+fn e6_summary_reports_a_pulled_drive_and_its_rebuild() {
     let mut lab = lab(4);
     assert_eq!(Summary::of_copies(&lab, lab.origin()), None);
-    give(&mut lab, Command::Inject(Fault { name: "DriveLost", target: FaultTarget::Drive(DriveId(0)) }), 60);
+    submit_and_wait(
+        &mut lab,
+        Command::Inject(Fault { name: "DriveLost", target: FaultTarget::Drive(DriveId(0)) }),
+        60,
+    );
     expect![[r#"
         Volume1 is online, but its copies on the drive WP0001 of N1 are unavailable.
         The pool waits 15 minutes for a missing drive, and then retires it. No node can be drained until the volume is healthy.
@@ -69,38 +73,42 @@ fn e6_a_pulled_drive_is_missed_and_then_rebuilt() {
         The drive WP0001 of N1 stopped answering.
         Volume1 is online, but some of its copies are missing.
     "#]]
-    .assert_eq(&explained(&lab));
+    .assert_eq(&explanation_text(&lab));
     lab.advance_by(SimDuration::from_secs(860));
     expect![[r#"
         Volume1 is online, and is being repaired.
         The pool rebuilds the copies from the drive WP0001 of N1 on other drives. For this volume, it copies 384 GB. No node can be drained until the volume is healthy.
         ["copies missing", "repair"]
-    "#]].assert_eq(&told(&lab));
+    "#]].assert_eq(&summary_text(&lab));
 }
 
 #[test]
 fn the_wait_for_a_pulled_drive_counts_down_to_its_repair() {
     let mut lab = lab(4);
     let pulled = lab.now();
-    give(&mut lab, Command::Inject(Fault { name: "DriveLost", target: FaultTarget::Drive(DriveId(0)) }), 60);
+    submit_and_wait(
+        &mut lab,
+        Command::Inject(Fault { name: "DriveLost", target: FaultTarget::Drive(DriveId(0)) }),
+        60,
+    );
     let end = summary(&lab).deadline.expect("the pool waits");
     assert_eq!(end.since(pulled), SimDuration::from_secs(900));
     lab.advance_to(end, u64::MAX);
-    assert!(told(&lab).contains("is being repaired"), "{}", told(&lab));
+    assert!(summary_text(&lab).contains("is being repaired"), "{}", summary_text(&lab));
 }
 
 #[test]
 fn j3_a_suspended_repair_names_the_node_that_it_waits_for() {
     let fails = Command::Inject(Fault { name: "DriveFailed", target: FaultTarget::Drive(DriveId(8)) });
     let mut lab = lab(3);
-    give(&mut lab, fails.clone(), 0);
-    give(&mut lab, Command::CutPower(vec![HostId(2)]), 900);
+    submit_and_wait(&mut lab, fails.clone(), 0);
+    submit_and_wait(&mut lab, Command::CutPower(vec![HostId(2)]), 900);
     let detail = |lab: &Session| Summary::of_copies(lab, lab.origin()).expect("copies are missing").detail;
     assert!(detail(&lab).contains("The drives of N3 are unavailable"), "{}", detail(&lab));
 
     let mut lab = self::lab(3);
-    give(&mut lab, Command::Spaces(Box::new(Order::Maintain(HostId(2), true))), 5);
-    give(&mut lab, fails, 3_600);
+    submit_and_wait(&mut lab, Command::Spaces(Box::new(Order::Maintain(HostId(2), true))), 5);
+    submit_and_wait(&mut lab, fails, 3_600);
     assert!(detail(&lab).contains("does not retire a drive in maintenance mode"), "{}", detail(&lab));
 }
 
@@ -108,24 +116,28 @@ fn j3_a_suspended_repair_names_the_node_that_it_waits_for() {
 fn a_new_drive_is_reported_as_empty_not_stale() {
     let fault = Fault { name: "DriveFailed", target: FaultTarget::Drive(DriveId(1)) };
     let mut lab = lab(3);
-    give(&mut lab, Command::Inject(fault), 5);
-    give(&mut lab, Command::Clear(fault), 60);
-    assert!(told(&lab).contains("A new drive is empty, so the repair writes"), "{}", told(&lab));
+    submit_and_wait(&mut lab, Command::Inject(fault), 5);
+    submit_and_wait(&mut lab, Command::Clear(fault), 60);
+    assert!(
+        summary_text(&lab).contains("A new drive is empty, so the repair writes"),
+        "{}",
+        summary_text(&lab)
+    );
     lab.advance_by(SimDuration::from_secs(7_200));
-    give(&mut lab, Command::Spaces(Box::new(Order::Maintain(HostId(0), true))), 900);
-    give(&mut lab, Command::Spaces(Box::new(Order::Maintain(HostId(0), false))), 5);
-    assert!(told(&lab).contains("The copies on N1 are out of date"), "{}", told(&lab));
+    submit_and_wait(&mut lab, Command::Spaces(Box::new(Order::Maintain(HostId(0), true))), 900);
+    submit_and_wait(&mut lab, Command::Spaces(Box::new(Order::Maintain(HostId(0), false))), 5);
+    assert!(summary_text(&lab).contains("The copies on N1 are out of date"), "{}", summary_text(&lab));
 }
 
 #[test]
 fn j4_a_resync_ends_at_the_announced_time() {
-    let mut lab = resyncing();
+    let mut lab = resyncing_lab();
     expect![[r#"
         Volume1 is online, and is being repaired.
         The copies on N2 are out of date, so the repair writes 176 GB in all. No node can be drained until the volume is healthy.
         ["copies missing", "repair"]
     "#]]
-    .assert_eq(&told(&lab));
+    .assert_eq(&summary_text(&lab));
     lab.advance_to(summary(&lab).deadline.expect("it copies"), u64::MAX);
     expect![[r#"
         Volume1 is healthy again.
@@ -138,14 +150,14 @@ fn j4_a_resync_ends_at_the_announced_time() {
         The repair of Volume1 finished after copying 176 GB.
         Volume1 is healthy: all its copies are current.
     "#]]
-    .assert_eq(&explained(&lab));
+    .assert_eq(&explanation_text(&lab));
 }
 
 #[test]
-fn e11_a_vm_is_down_because_the_pool_lost_its_quorum() {
+fn e11_why_attributes_an_outage_to_lost_pool_quorum() {
     let mut lab = lab(3);
-    give(&mut lab, Command::CutPower(vec![HostId(1)]), 300);
-    give(&mut lab, Command::CutPower(vec![HostId(2)]), 600);
+    submit_and_wait(&mut lab, Command::CutPower(vec![HostId(1)]), 300);
+    submit_and_wait(&mut lab, Command::CutPower(vec![HostId(2)]), 600);
     expect![[r#"
         SQL1 and WEB1 are down because their storage is not responding.
         Volume1 is offline because the pool has lost quorum (it has 2 of 6 drive votes, and needs 3).
@@ -156,13 +168,13 @@ fn e11_a_vm_is_down_because_the_pool_lost_its_quorum() {
         The pool lost its quorum: it has 2 of 6 drive votes, and needs 3.
         Volume1 went offline with its pool.
     "#]]
-    .assert_eq(&explained(&lab));
+    .assert_eq(&explanation_text(&lab));
 }
 
 #[test]
-fn t2_a_vm_is_down_because_only_stale_copies_are_left() {
-    let mut lab = resyncing();
-    give(&mut lab, Command::CutPower(vec![HostId(0)]), 600);
+fn t2_why_attributes_an_outage_to_stale_copies() {
+    let mut lab = resyncing_lab();
+    submit_and_wait(&mut lab, Command::CutPower(vec![HostId(0)]), 600);
     expect![[r#"
         SQL1 and WEB1 are down because their storage is not responding.
         N1 lost power. Volume1 is offline because the copies on N2 are out of date, and those on N1 are missing.
@@ -174,7 +186,7 @@ fn t2_a_vm_is_down_because_only_stale_copies_are_left() {
         The repair of Volume1 began, with 176 GB to copy.
         4 drives of N1 stopped answering.
         Volume1 went offline: some of its data has only stale copies left.
-    "#]].assert_eq(&explained(&lab));
+    "#]].assert_eq(&explanation_text(&lab));
 }
 
 #[test]
@@ -194,8 +206,8 @@ fn r11_during_a_repair_the_other_host_and_its_drives_are_weak_points() {
         found
     };
     assert_eq!(lasting(&lab(2)), [""; 0]);
-    assert_eq!(lasting(&resyncing()), ["HostPowerLost N1", "DriveLost WP0001"]);
-    let mut explorer = Explorer::new(&resyncing()).expect("it runs");
+    assert_eq!(lasting(&resyncing_lab()), ["HostPowerLost N1", "DriveLost WP0001"]);
+    let mut explorer = Explorer::new(&resyncing_lab()).expect("it runs");
     explorer.advance(u64::MAX);
     let one_node: Vec<_> = explorer.storage().map(|(layer, it)| (layer, it.survivability()[0])).collect();
     assert_eq!(one_node, [(Layer::Pool, Some(Outcome::Alive)), (Layer::Volumes, Some(Outcome::Depends))]);
@@ -219,12 +231,12 @@ fn storage_spaces_direct_shows_no_array_and_offers_no_array_fault() {
 fn a_deleted_volume_keeps_its_name_in_old_events() {
     let mut lab = lab(2);
     let volume = lab_world::spaces::VolumeSpec::new("Scratch".into(), lab_units::Bytes::gib(100));
-    give(&mut lab, Command::Spaces(Box::new(Order::AddVolume(volume))), 60);
+    submit_and_wait(&mut lab, Command::Spaces(Box::new(Order::AddVolume(volume))), 60);
     let sentences = |lab: &Session| -> Vec<String> {
         lab.log().iter().map(|it| lab_view::events::sentence(lab.world(), &it.event)).collect()
     };
     let (before, luns) = (sentences(&lab), lab.world().luns.len());
-    give(&mut lab, Command::Spaces(Box::new(Order::RemoveVolume("Scratch".into()))), 60);
+    submit_and_wait(&mut lab, Command::Spaces(Box::new(Order::RemoveVolume("Scratch".into()))), 60);
     assert_eq!(lab.world().luns.len(), luns - 1);
     assert_eq!(sentences(&lab)[..before.len()], before);
 }

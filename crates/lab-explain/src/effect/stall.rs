@@ -30,14 +30,14 @@ impl Stall {
             _ => return None,
         };
         let from = record.time;
-        let (_, end) = stalls(session.log(), csv).into_iter().rfind(|(start, _)| *start <= from)?;
+        let (_, end) = stall_periods(session.log(), csv).into_iter().rfind(|(start, _)| *start <= from)?;
         let until = end.min(session.now());
         (until > from + LONG).then_some(Self { csv, from, until })
     }
 
     /// True if the volume is not back sooner in another run. Like any event, the stall may begin a little later there.
     pub(super) fn is_as_long_in(&self, log: &Log<Record<Event>>) -> bool {
-        let first = stalls(log, self.csv).into_iter().find(|(_, end)| *end > self.from);
+        let first = stall_periods(log, self.csv).into_iter().find(|(_, end)| *end > self.from);
         let start = first.map(|(start, _)| start.max(self.from));
         start
             .filter(|it| *it < self.until.min(self.from + LATER))
@@ -47,13 +47,13 @@ impl Stall {
     /// For how long the volume is stalled in another run, from the start of this stall up to `end`.
     pub(super) fn time_in(&self, log: &Log<Record<Event>>, end: SimTime) -> SimDuration {
         let inside = |time: SimTime| time.clamp(self.from, end);
-        let stalls = stalls(log, self.csv).into_iter();
+        let stalls = stall_periods(log, self.csv).into_iter();
         stalls.fold(SimDuration::ZERO, |sum, (from, until)| sum + inside(until).since(inside(from)))
     }
 }
 
 /// The start and the end of each stall. An open one ends at [`SimTime::MAX`].
-fn stalls(log: &Log<Record<Event>>, csv: CsvId) -> Vec<(SimTime, SimTime)> {
+fn stall_periods(log: &Log<Record<Event>>, csv: CsvId) -> Vec<(SimTime, SimTime)> {
     let (mut all, mut since) = (Vec::new(), None);
     for record in log.iter() {
         match record.event {

@@ -36,8 +36,8 @@ pub(super) fn with_concerns(summary: Summary, session: &Session) -> Summary {
     concerns.truncate(MAX_CONCERNS);
     Summary { mark, ..summary }
         .followed_by(concerns)
-        .followed_by(quarantine(session))
-        .followed_by(forced(session.world()))
+        .followed_by(quarantine_warning(session))
+        .followed_by(forced_quorum_warnings(session.world()))
         .followed_by(crate::missed_faults(session, 0).into_iter().take(MAX_CONCERNS))
 }
 
@@ -133,7 +133,7 @@ fn of_running_cluster(world: &World) -> Option<String> {
 }
 
 /// Running VMs must not hide that their cluster has no majority.
-fn forced(world: &World) -> impl Iterator<Item = String> {
+fn forced_quorum_warnings(world: &World) -> impl Iterator<Item = String> {
     world.clusters.iter().filter_map(|(id, info)| {
         info.nodes.values().filter_map(|host| world.hosts[*host].service()).find(|it| it.is_forced())?;
         let votes = cluster::votes(&world.about(Some(id)))?;
@@ -143,7 +143,7 @@ fn forced(world: &World) -> impl Iterator<Item = String> {
 }
 
 /// A quarantine since the last command, while it lasts. It is why the VMs leave a node that has just come back.
-fn quarantine(session: &Session) -> Option<String> {
+fn quarantine_warning(session: &Session) -> Option<String> {
     let world = session.world();
     world.clusters.ids().filter_map(|it| world.database_of(it)).find(|it| !it.quarantined().is_empty())?;
     let is_start = |it: &&Record<Event>| {

@@ -116,13 +116,13 @@ pub(super) fn standstill_sentence(session: &Session, world: &World) -> Option<St
         Standstill::Silent => format!("No node of {name} is responding."),
         Standstill::NoQuorum => format!("{name} has no quorum: {}.", view.votes().brief()),
         Standstill::NotFormed => {
-            outdated(session, world).unwrap_or_else(|| format!("{name} has not formed yet."))
+            describe_outdated_node(session, world).unwrap_or_else(|| format!("{name} has not formed yet."))
         }
     })
 }
 
 /// The newest attempt to form the cluster, if it failed for an old configuration.
-fn outdated(session: &Session, world: &World) -> Option<String> {
+fn describe_outdated_node(session: &Session, world: &World) -> Option<String> {
     session.log().iter().rev().find_map(|record| match &record.event {
         Event::Cluster { host, .. } | Event::ServiceStarted(host)
             if world.cluster_of(*host) != Some(world.cluster_id()) =>

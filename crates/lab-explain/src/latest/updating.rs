@@ -12,7 +12,8 @@ use crate::Summary;
 
 /// Adds the updating runs. One takes the headline while users are served, unless a later command has news of its own.
 pub(super) fn with_updating(summary: Summary, session: &Session) -> Summary {
-    let mut runs = Vec::from_iter(session.world().clusters.ids().filter_map(|id| updating(session, id)));
+    let mut runs =
+        Vec::from_iter(session.world().clusters.ids().filter_map(|id| summarize_updating_run(session, id)));
     runs.sort_by_key(|(it, _)| (it.mark == Mark::Ok, it.mark == Mark::Moving));
     let leads = summary.mark == Mark::Ok && runs.iter().any(|(_, is_news)| *is_news);
     let mut runs = runs.into_iter().map(|it| it.0).peekable();
@@ -29,7 +30,7 @@ pub(super) fn with_updating(summary: Summary, session: &Session) -> Summary {
 }
 
 /// A cluster's updating run, unless it was over before the last command, and whether it began or failed after that.
-fn updating(session: &Session, cluster: ClusterId) -> Option<(Summary, bool)> {
+fn summarize_updating_run(session: &Session, cluster: ClusterId) -> Option<(Summary, bool)> {
     let world = session.world();
     let run = world.clusters[cluster].updating.as_ref()?;
     let command = session.journal()[..session.played()].last().map(|it| it.time);

@@ -58,7 +58,7 @@ pub(super) fn is_failure(event: &Event) -> bool {
 /// If an event follows from a repair, the failure that was repaired.
 pub(super) fn failure_behind<'a>(session: &'a Session, record: &Record<Event>) -> Option<&'a Record<Event>> {
     let repair = root_cause(session.world(), session.log(), record.id)?;
-    run(session).find(|it| undoes(repair, it))
+    run(session).find(|it| repairs_failure(repair, it))
 }
 
 pub(super) fn repair_of<'a>(session: &'a Session, failure: &Record<Event>) -> Option<&'a Record<Event>> {
@@ -76,10 +76,10 @@ fn next_change<'a>(session: &'a Session, failure: &Record<Event>) -> Option<&'a 
     session
         .log()
         .iter_from(failure.id.0 as usize + 1)
-        .find(|it| it.event == failure.event || undoes(it, failure))
+        .find(|it| it.event == failure.event || repairs_failure(it, failure))
 }
 
-fn undoes(repair: &Record<Event>, failure: &Record<Event>) -> bool {
+fn repairs_failure(repair: &Record<Event>, failure: &Record<Event>) -> bool {
     let is_pair = match (&repair.event, &failure.event) {
         (Event::FaultCleared(fault), Event::FaultInjected(other)) => fault == other,
         (Event::NetworkMended(network), Event::NetworkCut { network: other, .. }) => network == other,

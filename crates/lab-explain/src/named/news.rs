@@ -35,7 +35,7 @@ impl<'a> News<'a> {
         if let Some(news) = of_degraded_volume(session, thing) {
             return Some(news);
         }
-        let news = newest(session, thing)?;
+        let news = latest_news(session, thing)?;
         // These follow almost any work on a node.
         let is_echo = matches!(news.record.event, Event::Spaces(_) | Event::RouteDown { .. });
         let is_stale =
@@ -89,7 +89,7 @@ fn worse_than_update<'e>(session: &Session, entries: &'e Entries<'_>, told: &Imp
     (told.state.is_none() && longest.lost() > told.lost() + SLACK && is_by_update()).then_some(longest)
 }
 
-fn newest<'a>(session: &'a Session, thing: &Thing<'_>) -> Option<News<'a>> {
+fn latest_news<'a>(session: &'a Session, thing: &Thing<'_>) -> Option<News<'a>> {
     let (name, periods) =
         (thing.name, if thing.cluster.is_some() { Vec::new() } else { periods::of(session, thing) });
     let own = newest_in(session.world(), session.log(), thing.within, name);

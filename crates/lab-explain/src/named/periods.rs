@@ -115,7 +115,7 @@ pub(super) fn of<'a>(session: &'a Session, thing: &Thing<'_>) -> Vec<Period<'a>>
         if let Some((csv, state)) = state_in_pool(session.world(), &record.event) {
             _ = if state.is_online() { detached.remove(&csv) } else { detached.insert(csv) };
         }
-        let mut changes = changes(session.world(), &record.event).unwrap_or_default();
+        let mut changes = condition_changes(session.world(), &record.event).unwrap_or_default();
         // A coordinator in a saved VM gives the volume up only when it wakes.
         if let [(Condition::Failed(csv), true)] = changes[..]
             && detached.contains(&csv)
@@ -152,7 +152,7 @@ pub(super) fn of<'a>(session: &'a Session, thing: &Thing<'_>) -> Vec<Period<'a>>
 }
 
 /// The conditions that an event shows (true) or ends (false).
-fn changes(world: &World, event: &Event) -> Option<Vec<(Condition, bool)>> {
+fn condition_changes(world: &World, event: &Event) -> Option<Vec<(Condition, bool)>> {
     use Condition::{CutOff, Degraded, Failed, InMaintenance, Out, Paused, Stalled};
     let host_of = |node| host_of_or_former(&world.about(cluster_of(world, event)), node);
     Some(match *event {

@@ -34,7 +34,7 @@ fn lab(nodes: u32) -> Session {
     Session::new(Start { preset: Preset::Spaces { nodes, witness, version, is_bare: false }, seed: 1 })
 }
 
-fn give(lab: &mut Session, command: impl Into<Command>, seconds: u64) {
+fn submit_and_wait(lab: &mut Session, command: impl Into<Command>, seconds: u64) {
     lab.submit(command.into()).expect("it is admitted");
     lab.advance_by(SimDuration::from_secs(seconds));
 }
@@ -49,28 +49,28 @@ fn nic(lab: &Session, name: &str) -> NicId {
 
 fn change(lab: &mut Session, name: &str, change: AdapterChange) {
     let nic = nic(lab, name);
-    give(lab, NetworkEdit::ChangeAdapter(lab.world().nics[nic].host, nic, change), 30);
+    submit_and_wait(lab, NetworkEdit::ChangeAdapter(lab.world().nics[nic].host, nic, change), 30);
 }
 
 #[test]
 fn a_disabled_member_is_not_mistaken_for_an_unplugged_one() {
     let mut lab = lab(3);
     let nic = nic(&lab, "N2/NIC2");
-    give(&mut lab, Command::SetNicAdminStatus { nic, enabled: false }, 30);
+    submit_and_wait(&mut lab, Command::SetNicAdminStatus { nic, enabled: false }, 30);
     assert!(
-        told(&lab).starts_with("Warn: NIC2 of N2 is disabled, but its team is still working."),
+        summary_text(&lab).starts_with("Warn: NIC2 of N2 is disabled, but its team is still working."),
         "{}",
-        told(&lab)
+        summary_text(&lab)
     );
 }
 
 fn unplug(lab: &mut Session, name: &str) {
-    give(lab, Command::SetNicEnabled { nic: nic(lab, name), enabled: false }, 30);
+    submit_and_wait(lab, Command::SetNicEnabled { nic: nic(lab, name), enabled: false }, 30);
 }
 
 fn migrate(lab: &mut Session, vm: VmId, seconds: u64) {
     let group = lab.world().vms[vm].group.expect("it is a role");
-    give(lab, Command::Cluster(Order::Move { group, to: None, kind: MoveKind::Live }), seconds);
+    submit_and_wait(lab, Command::Cluster(Order::Move { group, to: None, kind: MoveKind::Live }), seconds);
 }
 
 /// SQL1 is in VLAN 30, which these ports lack.
@@ -80,7 +80,7 @@ fn lacking_vlan(ports: &[&str]) -> Session {
         panic!("it has an adapter")
     };
     let stored = Stored { part, key: VLAN.name.into(), value: "30".into() };
-    give(&mut lab, Command::Upkeep(Upkeep::Edit(Edit::Vm(SQL1, VmEdit::Store(stored)))), 30);
+    submit_and_wait(&mut lab, Command::Upkeep(Upkeep::Edit(Edit::Vm(SQL1, VmEdit::Store(stored)))), 30);
     for port in ports {
         change(&mut lab, port, AdapterChange::PortVlans(Some("711,712".into())));
     }
@@ -88,7 +88,7 @@ fn lacking_vlan(ports: &[&str]) -> Session {
 }
 
 /// The row, the health of the cluster, and the answer to "Why?".
-fn told(lab: &Session) -> String {
+fn summary_text(lab: &Session) -> String {
     let since = lab.journal().last().map_or(lab.origin(), |it| it.time);
     let event =
         lab.log().iter().rev().find(|it| it.event.filing().level > Level::Information).map(|it| it.id);
@@ -124,7 +124,7 @@ fn weak_points(lab: &Session, failure: &str) -> Vec<String> {
 }
 
 #[test]
-fn e6_a_migration_to_a_port_without_the_vlan_is_explained_also_after_the_repair() {
+fn e6_missing_vlan_is_still_explained_after_the_repair() {
     let mut lab = lacking_vlan(&["N2/NIC1", "N2/NIC2"]);
     migrate(&mut lab, SQL1, 60);
     expect![[r#"
@@ -135,7 +135,7 @@ fn e6_a_migration_to_a_port_without_the_vlan_is_explained_also_after_the_repair(
         Two things together caused it: the switch port of NIC2 on N2 was set to carry only some VLANs (711, 712), and an administrator ordered a move of SQL1.
         SQL1 is running, but its users cannot reach it. SQL1 is in VLAN 30, which the switch port of NIC2 on N2 does not carry. Windows reports no problem for SQL1 because its adapter is connected, so nothing fails over.
         Remedy: let the switch port of NIC2 of N2 carry all VLANs. In a test on a copy of the lab, SQL1 was back within 15 s.
-    "#]].assert_eq(&told(&lab));
+    "#]].assert_eq(&summary_text(&lab));
     change(&mut lab, "N2/NIC1", AdapterChange::PortVlans(None));
     change(&mut lab, "N2/NIC2", AdapterChange::PortVlans(None));
     assert_eq!(trouble(lab.world()), None);
@@ -143,7 +143,7 @@ fn e6_a_migration_to_a_port_without_the_vlan_is_explained_also_after_the_repair(
 }
 
 #[test]
-fn e7_a_change_of_the_port_or_a_failover_cuts_a_vm_off() {
+fn e7_summary_explains_a_vm_disconnected_by_a_port_change_or_failover() {
     expect![[r#"
         Bad: SQL1 is running, but its users cannot reach it.
         SQL1 is in VLAN 30, which the switch port of NIC1 on N1 does not carry. The port of NIC2 does, but a team does not choose its member by VLAN. Windows reports no problem for SQL1 because its adapter is connected, so nothing fails over.
@@ -152,7 +152,7 @@ fn e7_a_change_of_the_port_or_a_failover_cuts_a_vm_off() {
         The cause: the switch port of NIC1 on N1 was set to carry only some VLANs (711, 712).
         SQL1 is running, but its users cannot reach it. SQL1 is in VLAN 30, which the switch port of NIC1 on N1 does not carry. The port of NIC2 does, but a team does not choose its member by VLAN. Windows reports no problem for SQL1 because its adapter is connected, so nothing fails over.
         Remedy: let the switch port of NIC1 of N1 carry all VLANs. In a test on a copy of the lab, SQL1 was back within 15 s.
-    "#]].assert_eq(&told(&lacking_vlan(&["N1/NIC1"])));
+    "#]].assert_eq(&summary_text(&lacking_vlan(&["N1/NIC1"])));
     let mut lab = lacking_vlan(&["N1/NIC2"]);
     unplug(&mut lab, "N1/NIC1");
     expect![[r#"
@@ -163,14 +163,14 @@ fn e7_a_change_of_the_port_or_a_failover_cuts_a_vm_off() {
         Two things together caused it: the switch port of NIC2 on N1 was set to carry only some VLANs (711, 712), and the adapter NIC1 of N1 was unplugged.
         SQL1 is running, but its users cannot reach it. SQL1 is in VLAN 30, which the switch port of NIC2 on N1 does not carry. The port of NIC1 does, but it has no link. Windows reports no problem for SQL1 because its adapter is connected, so nothing fails over.
         Remedy: plug in NIC1 of N1. In a test on a copy of the lab, SQL1 was back within 15 s.
-    "#]].assert_eq(&told(&lab));
+    "#]].assert_eq(&summary_text(&lab));
 }
 
 #[test]
-fn e7_a_lost_switch_names_the_vlan_that_the_other_switch_lacks() {
+fn e7_switch_failure_summary_names_the_missing_vlan() {
     let mut lab = lacking_vlan(&["N1/NIC2"]);
     let fault = lab_kernel::EventId(lab.log().len() as u32);
-    give(&mut lab, Command::Inject(SWITCH1_DOWN), 30);
+    submit_and_wait(&mut lab, Command::Inject(SWITCH1_DOWN), 30);
     let now =
         why(&lab, fault).and_then(|it| it.words(&lab, Place::Alone).now).expect("SQL1 is still cut off");
     assert_eq!(
@@ -181,17 +181,17 @@ fn e7_a_lost_switch_names_the_vlan_that_the_other_switch_lacks() {
 }
 
 #[test]
-fn the_hidden_start_of_a_lesson_is_not_revealed() {
+fn summary_does_not_reveal_the_hidden_setup_of_a_lesson() {
     let mut lab = lacking_vlan(&["N2/NIC1", "N2/NIC2"]).frozen();
     migrate(&mut lab, SQL1, 60);
-    let text = told(&lab);
+    let text = summary_text(&lab);
     assert!(text.starts_with("Bad") && !text.contains("VLAN"), "{text}");
 }
 
 #[test]
 fn t6_teams_survive_the_loss_of_a_switch_or_member() {
     let mut lab = lab(3);
-    give(&mut lab, Command::Inject(SWITCH1_DOWN), 60);
+    submit_and_wait(&mut lab, Command::Inject(SWITCH1_DOWN), 60);
     expect![[r#"
         Warn: Switch1 is down, but the teams are still working.
         The team Public Virtual Network of N1 runs on NIC2, at 10 Gbps. No redundancy is left. If NIC2 or Switch2 fails, the team goes down. 2 more teams are affected.
@@ -199,9 +199,9 @@ fn t6_teams_survive_the_loss_of_a_switch_or_member() {
         Users had no downtime.
         The cause of the event: the switch Switch1 went down.
         Switch1 is down, but the team is still working. The team Public Virtual Network of N3 runs on NIC2, at 10 Gbps. No redundancy is left. If NIC2 or Switch2 fails, the team goes down.
-    "#]].assert_eq(&told(&lab));
-    give(&mut lab, Command::Clear(SWITCH1_DOWN), 60);
-    assert!(told(&lab).starts_with("Ok: No VM has stopped.\n\nNone"));
+    "#]].assert_eq(&summary_text(&lab));
+    submit_and_wait(&mut lab, Command::Clear(SWITCH1_DOWN), 60);
+    assert!(summary_text(&lab).starts_with("Ok: No VM has stopped.\n\nNone"));
     unplug(&mut lab, "N2/NIC2");
     expect![[r#"
         Warn: NIC2 of N2 has no link, but its team is still working.
@@ -210,7 +210,7 @@ fn t6_teams_survive_the_loss_of_a_switch_or_member() {
         Users had no downtime.
         The cause of the event: the adapter NIC2 of N2 was unplugged.
         NIC2 of N2 has no link, but its team is still working. The team Public Virtual Network of N2 runs on NIC1, at 10 Gbps. No redundancy is left. If NIC1 or Switch1 fails, the team goes down.
-    "#]].assert_eq(&told(&lab));
+    "#]].assert_eq(&summary_text(&lab));
     let last = newest_in(lab.world(), lab.log(), None, "NIC2").map(|it| entry(lab.world(), &it.event));
     assert_eq!(last.map(|it| (it.who, it.name)), Some(("N2".into(), "TeamMemberLost")));
 }
@@ -219,7 +219,7 @@ fn t6_teams_survive_the_loss_of_a_switch_or_member() {
 fn t6_a_team_keeps_a_broken_member_that_has_a_link() {
     let mut lab = lab(2);
     let fault = Fault { name: "NicSendLost", target: FaultTarget::Nic(nic(&lab, "N1/NIC1")) };
-    give(&mut lab, Command::Inject(fault), 60);
+    submit_and_wait(&mut lab, Command::Inject(fault), 60);
     expect![[r#"
         Bad: SQL1 is running, but its users cannot reach it.
         The adapter NIC1 of N1 stopped sending. NIC1 of N1 does not send, but its link is up, so its team keeps using it.
@@ -228,7 +228,7 @@ fn t6_a_team_keeps_a_broken_member_that_has_a_link() {
         The cause: the adapter NIC1 of N1 stopped sending.
         SQL1 is running, but its users cannot reach it. NIC1 of N1 does not send, but its link is up, so its team keeps using it.
         Remedy: let NIC1 of N1 send again. In a test on a copy of the lab, SQL1 was back within 15 s.
-    "#]].assert_eq(&told(&lab));
+    "#]].assert_eq(&summary_text(&lab));
 }
 
 #[test]
@@ -242,7 +242,7 @@ fn x2_a_storage_adapter_is_cut_off_by_its_port_or_its_own_vlan() {
         Users had no downtime.
         The cause of the event: the switch port of NIC1 on N2 was set to carry only VLAN 712.
         vEthernet (SMB1) of N2 is cut off, although Get-NetAdapter shows it as Up. It is in VLAN 711, which the switch port of NIC1 on N2 does not carry. The port of NIC2 does, but a team does not choose its member by VLAN. The cluster still reaches N2 over SMB2 and Management.
-    "#]].assert_eq(&told(&lab));
+    "#]].assert_eq(&summary_text(&lab));
     change(&mut lab, "N2/NIC1", AdapterChange::PortVlans(None));
     expect!["The cause of the event: the switch port of NIC1 on N2 was set to carry every VLAN."]
         .assert_eq(&cause_about(&lab, "SMB1"));
@@ -254,18 +254,18 @@ fn x2_a_storage_adapter_is_cut_off_by_its_port_or_its_own_vlan() {
         Users had no downtime.
         The cause of the event: N2 put vEthernet (SMB2) in VLAN 721.
         vEthernet (SMB2) of N2 is cut off, although Get-NetAdapter shows it as Up. It is in VLAN 721, but vEthernet (SMB2) of N1 is in VLAN 712. The cluster still reaches N2 over SMB1 and Management.
-    "#]].assert_eq(&told(&lab));
+    "#]].assert_eq(&summary_text(&lab));
 }
 
 #[test]
 fn x3_a_migration_slows_storage_only_on_a_full_port() {
     let moving = |gigabits| {
         let mut lab = lab(2);
-        give(&mut lab, Command::SetDiskLoad { vm: SQL1, rate: BitsPerSec::giga(gigabits) }, 1);
+        submit_and_wait(&mut lab, Command::SetDiskLoad { vm: SQL1, rate: BitsPerSec::giga(gigabits) }, 1);
         migrate(&mut lab, SQL1, 3);
         lab
     };
-    assert!(told(&moving(1)).starts_with("Moving"));
+    assert!(summary_text(&moving(1)).starts_with("Moving"));
     let mut lab = moving(14);
     expect![[r#"
         Warn: A live migration slows the storage of SQL1.
@@ -275,7 +275,7 @@ fn x3_a_migration_slows_storage_only_on_a_full_port() {
         The cause of the event: an administrator ordered a move of SQL1.
         A live migration slows the storage of SQL1. SQL1 needs 14 Gbps but gets 9.5 Gbps. The migration of SQL1 uses 4.7 Gbps of their shared port, NIC1 of N1. The migration has no SMB bandwidth limit.
     "#]]
-    .assert_eq(&told(&lab));
+    .assert_eq(&summary_text(&lab));
     lab.advance_by(SimDuration::from_secs(60));
     assert!(cause_about(&lab, "SQL1").contains("SQL1 needs 14 Gbps but gets"));
 }
@@ -288,9 +288,11 @@ fn x4_a_migration_fails_on_jumbo_frames() {
     for name in ["N1/NIC1", "N1/NIC2"].into_iter().chain(adapters.iter().map(String::as_str)) {
         change(&mut lab, name, AdapterChange::Frame(9_014));
     }
-    assert!(told(&lab).starts_with("Warn: Jumbo frames from vEthernet (SMB2) of N2 are being dropped."));
+    assert!(
+        summary_text(&lab).starts_with("Warn: Jumbo frames from vEthernet (SMB2) of N2 are being dropped.")
+    );
     migrate(&mut lab, WEB1, 5);
-    assert!(told(&lab).starts_with("Warn: The live migration of WEB1 to N1 is stuck."));
+    assert!(summary_text(&lab).starts_with("Warn: The live migration of WEB1 to N1 is stuck."));
     lab.advance_by(SimDuration::from_secs(60));
     expect![[r#"
         Warn: The live migration of WEB1 to N1 failed.
@@ -299,11 +301,11 @@ fn x4_a_migration_fails_on_jumbo_frames() {
         Users had no downtime.
         The cause: vEthernet (SMB1) uses jumbo frames of 9014 bytes, but NIC1 of N2 accepts only 1514. Pings and heartbeats are small enough to pass.
         Remedy: set the frame size of NIC1 of N2 to 9014 and move WEB1 to N1. In a test on a copy of the lab, WEB1 was on N1 within 15 s.
-    "#]].assert_eq(&told(&lab));
+    "#]].assert_eq(&summary_text(&lab));
 }
 
 #[test]
-fn a_virtual_adapter_has_no_cable_and_only_physical_parts_are_tried() {
+fn weak_point_search_fails_only_physical_adapters_and_switches() {
     let mut lab = lab(2);
     let failures = possible_failures(&lab.fork());
     let tried = failures.iter().filter(|it| matches!(it.name, "NetworkDown" | "NicSendLost"));
@@ -322,9 +324,9 @@ fn t6_only_a_team_on_one_switch_is_a_weak_point() {
     assert_eq!(weak_points(&lab, "NetworkDown"), [""; 0]);
     let (host, network) = (HostId(0), NetworkId(0));
     let spec = NicSpec { host, network, name: "NIC3".into(), address: None, client: true, sharing: true };
-    give(&mut lab, Command::AddNic(spec), 0);
+    submit_and_wait(&mut lab, Command::AddNic(spec), 0);
     let members = vec![nic(&lab, "N1/NIC1"), nic(&lab, "N1/NIC3")];
-    give(&mut lab, NetworkEdit::ChangeTeam(host, members[0], TeamChange::Members(members)), 60);
+    submit_and_wait(&mut lab, NetworkEdit::ChangeTeam(host, members[0], TeamChange::Members(members)), 60);
     // WEB1 waits for its disk until the cluster has removed N1.
     assert_eq!(weak_points(&lab, "NetworkDown"), ["NetworkDown Switch1: SQL1", "NetworkDown Switch1: WEB1"]);
 }
@@ -351,7 +353,7 @@ fn weak_point_search_skips_no_pair_in_a_lab_with_teams() {
         mode,
         algorithm: Algorithm::Dynamic,
     };
-    give(&mut lab, team, 30);
+    submit_and_wait(&mut lab, team, 30);
     let plan = Plan { pairs: true, watch: SimDuration::from_secs(1), ..Plan::USUAL };
     let mut search = Search::new(&lab, plan, None);
     while !search.advance(u64::MAX) {}
@@ -385,7 +387,7 @@ fn every_moment_of_a_random_run_has_a_summary() {
             ];
             _ = lab.submit(commands[below(10) as usize].clone());
             lab.advance_by(SimDuration::from_secs(u64::from(below(5)).pow(3)));
-            let (text, world) = (told(&lab), lab.world());
+            let (text, world) = (summary_text(&lab), lab.world());
             let is_cut_off = world.is_cut_off(SQL1) && !world.running_on(SQL1).is_empty();
             assert!(!is_cut_off || !text.starts_with("Ok"), "seed {seed}: {text}");
         }

@@ -17,19 +17,19 @@ use crate::remedy::{Goal, Instruction, Outcome, Remedy};
 use crate::repair::label;
 
 pub(super) fn sentence(world: &World, remedy: &Remedy) -> String {
-    let result = result(world, remedy.goal);
+    let result = describe_result(world, remedy.goal);
     match &remedy.outcome {
         Outcome::Works { instructions, within } if instructions.is_empty() => {
             format!("No action is needed. In a test on a copy of the lab, {result} within {}.", span(*within))
         }
         Outcome::Works { instructions, within } => format!(
             "Remedy: {}. In a test on a copy of the lab, {result} within {}.",
-            listed(instructions.iter().flat_map(|it| steps(world, it)).collect()),
+            listed(instructions.iter().flat_map(|it| describe_instruction(world, it)).collect()),
             span(*within)
         ),
         Outcome::NoneWorks => format!(
             "No remedy was found. The lab tested every repair that it knows on a copy, but none would {}.",
-            aim(world, remedy.goal)
+            describe_goal(world, remedy.goal)
         ),
         Outcome::NotTried => {
             "No remedy is offered, because this lab is too large to test one quickly.".to_owned()
@@ -37,7 +37,7 @@ pub(super) fn sentence(world: &World, remedy: &Remedy) -> String {
     }
 }
 
-fn result(world: &World, goal: Goal) -> String {
+fn describe_result(world: &World, goal: Goal) -> String {
     match goal {
         Goal::Served(who) => format!("{} was back", lab_view::weak_point::service_name(world, who)),
         Goal::Healthy(csv) => format!("{} was healthy", world.csvs[csv].folder),
@@ -53,7 +53,7 @@ fn result(world: &World, goal: Goal) -> String {
 }
 
 /// The goal as an infinitive.
-fn aim(world: &World, goal: Goal) -> String {
+fn describe_goal(world: &World, goal: Goal) -> String {
     let node = |cluster, node| node_name(&world.about(Some(cluster)), node);
     match goal {
         Goal::Served(who) => format!("restore {}", lab_view::weak_point::service_name(world, who)),
@@ -67,9 +67,12 @@ fn aim(world: &World, goal: Goal) -> String {
     }
 }
 
-fn steps(world: &World, Instruction { wait, command }: &Instruction) -> impl Iterator<Item = String> + use<> {
+fn describe_instruction(
+    world: &World,
+    Instruction { wait, command }: &Instruction,
+) -> impl Iterator<Item = String> + use<> {
     let world = world.about(world.cluster_named_by(command));
-    let words = imperative(&world, command.inner()).or_else(|| {
+    let words = command_as_imperative(&world, command.inner()).or_else(|| {
         let mut label = label(&world, command.inner())?;
         label.get_mut(..1)?.make_ascii_lowercase();
         Some(label)
@@ -79,7 +82,7 @@ fn steps(world: &World, Instruction { wait, command }: &Instruction) -> impl Ite
 }
 
 /// The words for the commands that have no repair button.
-fn imperative(world: &World, command: &Command) -> Option<String> {
+fn command_as_imperative(world: &World, command: &Command) -> Option<String> {
     let (host, node) = (|it: &_| world.host_name(*it), |it: &_| node_name(world, *it));
     Some(match command {
         Command::Cluster(Order::Online(group)) if *group != CORE_GROUP => {

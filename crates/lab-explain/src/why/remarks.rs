@@ -45,7 +45,7 @@ pub(super) fn on_outage(session: &Session, outage: &Impact, causes: &[Cause]) ->
         broken_save(session, outage, causes),
         awaited_node(session, outage, causes),
         lost_votes(session, outage, causes),
-        quarantine(session, causes),
+        quarantine_remark(session, causes),
         forced_quorum(session, outage, causes),
     ]
     .into_iter()
@@ -97,7 +97,7 @@ fn lost_votes(session: &Session, outage: &Impact, causes: &[Cause]) -> Option<Re
     (!others.is_empty()).then_some(Remark::LostVotes(others))
 }
 
-fn quarantine(session: &Session, causes: &[Cause]) -> Option<Remark> {
+fn quarantine_remark(session: &Session, causes: &[Cause]) -> Option<Remark> {
     let (world, log, last) = (session.world(), session.log(), causes.last()?.event?);
     let record = log
         .iter_from(last.0 as usize)

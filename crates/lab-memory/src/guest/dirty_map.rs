@@ -407,7 +407,7 @@ mod tests {
     }
 
     #[test]
-    fn a_full_map_ends_at_its_last_page() {
+    fn full_dirty_map_has_no_pages_beyond_the_last() {
         for pages in [1, 63, 64, 65, CHUNK_PAGES - 1, CHUNK_PAGES, CHUNK_PAGES + 1, 2 * CHUNK_PAGES + 130] {
             let map = DirtyMap::full(Pages(pages));
             assert_eq!(map.iter().count() as u64, pages);
@@ -417,7 +417,7 @@ mod tests {
     }
 
     #[test]
-    fn marks_are_counted_once_and_found_in_order() {
+    fn dirty_pages_are_counted_once_and_listed_in_order() {
         let mut map = map_of(270_000, &[269_999, 0, 64, CHUNK_PAGES]);
         assert!(!map.set(64));
         assert_eq!(map.iter().collect::<Vec<_>>(), [0, 64, CHUNK_PAGES, 269_999]);
@@ -431,7 +431,7 @@ mod tests {
     }
 
     #[test]
-    fn clone_keeps_its_marks_when_the_original_changes() {
+    fn cloned_dirty_map_is_unaffected_by_changes_to_the_original() {
         let mut map = map_of(300_000, &[5, 150_000]);
         let kept = map.clone();
         map.set(6);
@@ -452,7 +452,7 @@ mod tests {
     }
 
     #[test]
-    fn taken_pages_lose_their_marks_and_no_others_do() {
+    fn taking_pages_clears_only_their_dirty_bits() {
         let mut map = map_of(200, &[3, 64, 65, 130, 199]);
         assert_eq!(map.take(4..200, 2), Scan { found: 2, next: 66 });
         assert_eq!(map.iter().collect::<Vec<_>>(), [3, 130, 199]);
@@ -460,7 +460,7 @@ mod tests {
     }
 
     #[test]
-    fn merging_counts_only_what_is_new() {
+    fn merging_dirty_maps_counts_only_newly_dirty_pages() {
         let mut map = map_of(140_000, &[1, 2, 135_000]);
         assert_eq!(map.merge(&map_of(140_000, &[2, 3, 139_999])), Pages(2));
         assert_eq!(map.iter().collect::<Vec<_>>(), [1, 2, 3, 135_000, 139_999]);

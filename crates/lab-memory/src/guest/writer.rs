@@ -289,7 +289,7 @@ mod tests {
     }
 
     #[test]
-    fn two_spans_write_the_same_pages_as_one() {
+    fn splitting_an_interval_does_not_change_the_pages_written() {
         for pattern in [Pattern::Uniform, Pattern::Sequential] {
             let (mut whole, mut cut) = (guest(pattern, 1_000, 1_500), guest(pattern, 1_000, 1_500));
             let (mut a, mut b) = (DirtyMap::empty(Pages(4_096)), DirtyMap::empty(Pages(4_096)));
@@ -309,7 +309,7 @@ mod tests {
     }
 
     #[test]
-    fn nine_of_ten_writes_go_to_the_hot_tenth() {
+    fn hot_tenth_of_memory_receives_90_percent_of_writes() {
         let mut guest = guest(Pattern::HotCold, 1_000, 50_000);
         let mut tally = Tally(vec![0; 4_096]);
         assert_eq!(guest.write_until(at(SECOND), &mut tally), 50_000);
@@ -320,7 +320,7 @@ mod tests {
     }
 
     #[test]
-    fn the_dense_fill_marks_as_many_pages_as_single_writes_do() {
+    fn bulk_fill_dirties_about_as_many_pages_as_single_writes() {
         let mut guest = guest(Pattern::Uniform, 4_000, 8_000);
         let mut filled = DirtyMap::empty(Pages(4_096));
         let mut tally = Tally(vec![0; 4_096]);
@@ -363,7 +363,7 @@ mod tests {
     }
 
     #[test]
-    fn a_ticking_guest_writes_only_when_it_wakes() {
+    fn periodic_workload_writes_only_at_its_ticks() {
         let workload = guest(Pattern::Uniform, 1_000, 1_000).workload().clone();
         let ticking = workload.woken_every(SimDuration::from_millis(2));
         let ticking = ticking.with_housekeeping(&memory(), 0..3).expect("the pages are held");
@@ -377,7 +377,7 @@ mod tests {
     }
 
     #[test]
-    fn phases_take_turns_at_exact_moments() {
+    fn workload_phases_alternate_at_exact_times() {
         let burst = Writes { base: 0, pages: 100, per_second: 1_000, pattern: Pattern::Uniform };
         let phases = vec![
             Phase { lasts: SimDuration::from_millis(100), writes: burst },

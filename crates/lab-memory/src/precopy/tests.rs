@@ -37,7 +37,7 @@ fn run(policy: Policy, memory: Memory, writer: &mut Writer, rate: BitsPerSec) ->
     (precopy, facts)
 }
 
-fn textbook() -> Policy {
+fn textbook_policy() -> Policy {
     Policy::hyper_v().without_costs()
 }
 
@@ -67,17 +67,17 @@ fn page_level_copy_matches_the_derived_table() {
     ];
     for (mib, rate, dirty, working_set, rounds, total, downtime, sent) in table {
         let (memory, mut writer) = guest(mib, working_set, dirty, Pattern::Sequential);
-        let (precopy, _) = run(textbook(), memory, &mut writer, tenths_of_mib_per_second(rate));
+        let (precopy, _) = run(textbook_policy(), memory, &mut writer, tenths_of_mib_per_second(rate));
         let row = format!("{mib} MiB at {rate}/10, {dirty} into {working_set}");
         assert_eq!(live_passes(&precopy), rounds, "{row}");
-        near(precopy.total(), total * 100_000, 51_000, &row);
-        near(precopy.blackout(), downtime * 10_000, 5_100, &row);
+        assert_near(precopy.total(), total * 100_000, 51_000, &row);
+        assert_near(precopy.blackout(), downtime * 10_000, 5_100, &row);
         let off = precopy.transferred().0.abs_diff(Bytes::mib(sent).0);
         assert!(off <= Bytes::kib(520).0, "{row}: {} bytes", precopy.transferred().0);
     }
 }
 
-fn near(span: SimDuration, micros: u64, tolerance: u64, row: &str) {
+fn assert_near(span: SimDuration, micros: u64, tolerance: u64, row: &str) {
     let off = (span.as_nanos() / 1_000).abs_diff(micros);
     assert!(off <= tolerance, "{row}: {span} is not {micros} us");
 }
@@ -93,7 +93,7 @@ fn four_gigabytes_over_gigabit_take_the_calibrated_passes() {
         let writes = Writes { base: 0, pages: pages * 9 / 10, per_second, pattern: Pattern::Sequential };
         let workload = Workload::steady(&memory, writes).expect("the working set is held");
         let mut writer = Writer::new(1, "VM1", workload, SimTime::ZERO);
-        let mut policy = textbook();
+        let mut policy = textbook_policy();
         policy.costs.handover = SimDuration::from_millis(50);
         let (precopy, _) = run(policy, memory, &mut writer, BitsPerSec(119_500_000 * 8));
         assert_eq!(live_passes(&precopy), passes, "{megabytes} MB/s");
@@ -129,7 +129,7 @@ fn target_has_the_latest_version_of_every_page_at_switchover() {
 
 /// All its pages leave before QEMU has measured a rate, so the copy ends without a sync but the last one.
 #[test]
-fn a_guest_that_fits_in_one_window_loses_nothing() {
+fn guest_copied_within_one_window_loses_no_writes() {
     for seed in 0..20 {
         follow_every_page(Policy::qemu(), guest(2, 2, 60, Pattern::Uniform), seed);
     }
@@ -249,7 +249,7 @@ fn bytes_sent_are_the_sum_of_the_passes() {
 }
 
 #[test]
-fn one_long_advance_is_the_same_as_many_wakes() {
+fn one_long_advance_matches_many_short_advances() {
     let rate = BitsPerSec::giga(1);
     let (memory, mut writer) = guest(256, 64, 20, Pattern::Uniform);
     let mut at_once = Precopy::new(Policy::hyper_v(), memory.clone(), SimTime::ZERO);
@@ -268,7 +268,7 @@ fn one_long_advance_is_the_same_as_many_wakes() {
 
 /// Facts: qemu P4: a working set above the budget, written far faster than the link (W04).
 #[test]
-fn qemu_converges_where_rounds_do_not() {
+fn qemu_converges_where_round_based_copying_hits_the_pass_limit() {
     let pages = Pages(256 * MIB_PAGES);
     let memory = Memory::new(pages, Pages(22_816)).expect("a third is held");
     let writes = Writes { base: 0, pages: 2_700, per_second: 40_000, pattern: Pattern::Uniform };
@@ -311,7 +311,7 @@ fn qemu_cursor_resumes_from_its_last_position() {
 }
 
 #[test]
-fn qemu_waits_out_a_dead_link() {
+fn qemu_resumes_copying_after_a_link_outage() {
     let (memory, mut writer) = guest(64, 16, 1, Pattern::Uniform);
     let mut precopy = Precopy::new(Policy::qemu(), memory, SimTime::ZERO);
     let minute = SimTime::ZERO + SimDuration::from_secs(60);
@@ -342,7 +342,7 @@ fn zero_pages_cost_almost_nothing() {
 #[test]
 fn dead_link_suspends_the_copy_without_losing_progress() {
     let (memory, mut writer) = guest(64, 16, 1, Pattern::Uniform);
-    let mut precopy = Precopy::new(textbook(), memory, SimTime::ZERO);
+    let mut precopy = Precopy::new(textbook_policy(), memory, SimTime::ZERO);
     let second = SimTime::ZERO + SimDuration::from_secs(1);
     precopy.advance(second, BitsPerSec(0), &mut writer);
     assert_eq!((precopy.phase(), precopy.at(), precopy.transferred()), (Phase::Copying, second, Bytes::ZERO));
@@ -421,10 +421,10 @@ fn the_xen_rule_stops_at_each_of_its_limits() {
 }
 
 #[test]
-fn the_grid_follows_the_cursor_and_the_writes() {
+fn page_grid_shows_copied_and_dirtied_pages() {
     let (memory, mut writer) = guest(64, 32, 1, Pattern::Sequential);
     let rate = tenths_of_mib_per_second(320);
-    let mut precopy = Precopy::new(textbook(), memory, SimTime::ZERO);
+    let mut precopy = Precopy::new(textbook_policy(), memory, SimTime::ZERO);
     assert_eq!(precopy.cells(4), [Cell::Untouched; 4]);
     precopy.advance(SimTime::ZERO + SimDuration::from_secs(1), rate, &mut writer);
     // Half of it is sent; the guest has walked over the first MiB of sixteen in the first cell.
@@ -443,7 +443,7 @@ fn the_grid_follows_the_cursor_and_the_writes() {
 }
 
 #[test]
-fn cloning_many_large_guests_copies_no_bits() {
+fn cloning_large_guests_does_not_copy_their_dirty_maps() {
     let full = DirtyMap::full(Pages(16 * 1_024 * MIB_PAGES));
     let mut fork = full.clone();
     fork.clear(5);

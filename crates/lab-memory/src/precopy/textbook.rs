@@ -55,7 +55,7 @@ impl Textbook {
     }
 
     fn time_for(&self, bytes: Bytes) -> SimDuration {
-        SimDuration::from_nanos(scaled(bytes.0, 1_000_000_000, self.rate))
+        SimDuration::from_nanos(mul_div(bytes.0, 1_000_000_000, self.rate))
     }
 
     /// True if `left` can be sent within the limit, so that the guest may be stopped.
@@ -65,12 +65,12 @@ impl Textbook {
 
     /// The bytes that the guest dirties in this time.
     pub fn dirtied_in(&self, span: SimDuration) -> Bytes {
-        Bytes(scaled(span.as_nanos(), self.dirtied, 1_000_000_000)).min(self.working_set)
+        Bytes(mul_div(span.as_nanos(), self.dirtied, 1_000_000_000)).min(self.working_set)
     }
 }
 
 /// `a · b / c`, to the nearest whole number.
-fn scaled(a: u64, b: u64, c: u64) -> u64 {
+fn mul_div(a: u64, b: u64, c: u64) -> u64 {
     // Dividing 128 bits is slow, above all in Wasm.
     if let Some(rounded) = a.checked_mul(b).and_then(|product| product.checked_add(c / 2)) {
         return rounded / c;
@@ -85,7 +85,7 @@ mod tests {
 
     /// facts: migration §5, last row of the derived table: the guest outruns the link.
     #[test]
-    fn a_guest_faster_than_the_link_uses_up_its_passes() {
+    fn guest_faster_than_the_link_reaches_the_pass_limit() {
         let mib = |n| Bytes::mib(n).0;
         let textbook = Textbook {
             memory: Bytes::mib(512),

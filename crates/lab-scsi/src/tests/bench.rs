@@ -30,7 +30,7 @@ impl Bench {
     /// Sends a line such as `B Preempt key=0xb1 service_key=0xa1 type=ExclusiveAccess`, and returns the status.
     pub(super) fn send_line(&mut self, line: &str) -> String {
         let words: Vec<&str> = line.split(' ').collect();
-        match self.send(words[0], command(words[1], &words[2..])).status {
+        match self.send(words[0], parse_command(words[1], &words[2..])).status {
             status @ ScsiStatus::CheckCondition(sense) => format!("{status} {sense}"),
             status => status.to_string(),
         }
@@ -76,7 +76,7 @@ pub(super) fn nexus(port: &str) -> Nexus {
 }
 
 /// A field that is left out is 0. A type is given by its name or its code.
-fn command(verb: &str, fields: &[&str]) -> Command {
+fn parse_command(verb: &str, fields: &[&str]) -> Command {
     let text = |name| fields.iter().find_map(|field| field.strip_prefix(name)).unwrap_or("0");
     let number = |name| u64::from_str_radix(text(name).trim_start_matches("0x"), 16).expect("a number");
     let kind =

@@ -95,7 +95,7 @@ impl Explorer {
         let database = world.database().ok_or(Refusal::ClusterNotAnswering)?;
         let (nodes, witness) = (staying(world), world.witness_answers());
         let exhaustive = nodes.len() + u32::from(witness) <= EXHAUSTIVE;
-        let orders = if exhaustive { Vec::new() } else { orders(nodes, database.votes.nodes) };
+        let orders = if exhaustive { Vec::new() } else { failure_orders(nodes, database.votes.nodes) };
         let matrix = Matrix::new(nodes, witness, exhaustive, world);
         let root = session.fork();
         let start = State {
@@ -289,7 +289,7 @@ impl Explorer {
 }
 
 /// The two orders that are tried in a large cluster: voters last, and voters first.
-fn orders(nodes: NodeSet, voting: NodeSet) -> Vec<Vec<NodeId>> {
+fn failure_orders(nodes: NodeSet, voting: NodeSet) -> Vec<Vec<NodeId>> {
     let (voters, others) = (nodes.and(voting), nodes.minus(voting));
     let voters_first: Vec<NodeId> = voters.iter().chain(others.iter()).collect();
     vec![voters_first.iter().rev().copied().collect(), voters_first]

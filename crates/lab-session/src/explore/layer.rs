@@ -24,7 +24,7 @@ impl Layer {
 
     /// The storage layers of the cluster in focus.
     pub(super) fn of_storage(world: &World) -> &'static [Self] {
-        match own_spaces(world).map(|spaces| volumes(spaces).count()) {
+        match own_spaces(world).map(|spaces| active_volumes(spaces).count()) {
             None => &[],
             Some(0) => &[Self::Pool],
             Some(_) => &[Self::Pool, Self::Volumes],
@@ -40,8 +40,8 @@ impl Layer {
         if self == Self::Pool || !alive {
             return Step { held: votes.present, total: votes.total, alive, rule: POOL_RULE, ..step };
         }
-        let held = volumes(spaces).filter(|it| spaces.volume_state(it).is_online()).count() as u32;
-        let total = volumes(spaces).count() as u32;
+        let held = active_volumes(spaces).filter(|it| spaces.volume_state(it).is_online()).count() as u32;
+        let total = active_volumes(spaces).count() as u32;
         Step { held, total, alive: held == total, rule: VOLUME_RULE, ..step }
     }
 }
@@ -61,7 +61,7 @@ impl Step {
 pub(super) fn add_storage(world: &World, digest: &mut Digest) {
     let Some(spaces) = own_spaces(world) else { return };
     spaces.voters().for_each(|drive| digest.u32(drive.id.0));
-    for volume in volumes(spaces) {
+    for volume in active_volumes(spaces) {
         digest.bool(volume.needs_scan);
         for (drive, run) in volume.tiers.iter().flat_map(|tier| spaces.holders(tier)) {
             digest.bool(run.stale == 0 && spaces.works(drive));
@@ -75,6 +75,6 @@ fn own_spaces(world: &World) -> Option<&Spaces> {
     world.spaces().filter(|it| it.pool.is_some() && world.spaces_cluster() == Some(world.cluster_id()))
 }
 
-fn volumes(spaces: &Spaces) -> impl Iterator<Item = &Volume> {
+fn active_volumes(spaces: &Spaces) -> impl Iterator<Item = &Volume> {
     spaces.volumes.iter().filter(|it| !it.is_history() && !it.is_stopped)
 }

@@ -101,7 +101,7 @@ pub struct Tried {
 }
 
 /// Combines the outcomes of two sets of orders.
-fn both(one: Option<Outcome>, other: Option<Outcome>) -> Option<Outcome> {
+fn combine_outcomes(one: Option<Outcome>, other: Option<Outcome>) -> Option<Outcome> {
     match (one, other) {
         (Some(one), Some(other)) if one != other => Some(Outcome::Depends),
         _ => one.or(other),
@@ -144,7 +144,7 @@ pub struct Cell {
 impl Cell {
     /// The cluster's outcome over simultaneous and consecutive losses; `None` before the first trial.
     pub fn fate(&self) -> Option<Outcome> {
-        both(self.at_once.fate(), self.in_turn.fate())
+        combine_outcomes(self.at_once.fate(), self.in_turn.fate())
     }
 
     /// A run that ends as the cell says. If the outcome depends on the order, a run in which the cluster survives.
@@ -217,7 +217,7 @@ impl Matrix {
             let is_meant = |cell: &&Cell| cell.lost.nodes.len() == count && !cell.lost.witness;
             let known = self.finished.is_some_and(|finished| finished >= count);
             let fates = self.cells.iter().filter(is_meant).map(|cell| ways(cell).fate());
-            fates.filter(|_| known).fold(None, both)
+            fates.filter(|_| known).fold(None, combine_outcomes)
         };
         [of(1, |cell| &cell.at_once), of(2, |cell| &cell.in_turn), of(2, |cell| &cell.at_once)]
     }

@@ -69,7 +69,7 @@ pub fn possible_failures(engine: &Engine<World>) -> Vec<Fault> {
 pub fn possible_failures_where(engine: &Engine<World>, is_wanted: fn(&'static str) -> bool) -> Vec<Fault> {
     let world = engine.model();
     let all = fault::ALL.iter().filter(|kind| is_wanted(kind.name)).flat_map(|kind| {
-        let targets = targets(world, kind.strikes).into_iter();
+        let targets = fault_targets(world, kind.strikes).into_iter();
         targets.map(|target| Fault { name: kind.name, target })
     });
     all.filter(|fault| {
@@ -115,7 +115,7 @@ fn typical_drives(spaces: &Spaces) -> Vec<FaultTarget> {
     firsts.map(|it| FaultTarget::Drive(it.id)).collect()
 }
 
-fn targets(world: &World, kind: FaultTargetKind) -> Vec<FaultTarget> {
+fn fault_targets(world: &World, kind: FaultTargetKind) -> Vec<FaultTarget> {
     match kind {
         FaultTargetKind::Witness => world.clusters.ids().map(FaultTarget::Witness).collect(),
         FaultTargetKind::Cluster => world.clusters.ids().map(FaultTarget::Cluster).collect(),

@@ -29,24 +29,24 @@ fn session(nodes: u32, witness: WitnessKind, version: WindowsVersion) -> Session
     Session::new(Start { preset: Preset::Cluster { nodes, witness, version }, seed: 1 })
 }
 
-fn explored(session: &Session) -> Matrix {
+fn explore_matrix(session: &Session) -> Matrix {
     let mut explorer = Explorer::new(session).unwrap_or_else(|refusal| panic!("{refusal}"));
     assert!(explorer.advance(u64::MAX));
     explorer.matrix().clone()
 }
 
 fn matrix(nodes: u32, witness: WitnessKind, version: WindowsVersion) -> Matrix {
-    explored(&session(nodes, witness, version))
+    explore_matrix(&session(nodes, witness, version))
 }
 
 /// Nodes by id; 0 is the witness.
-fn lost(voters: &[u32]) -> Lost {
+fn lost_voters(voters: &[u32]) -> Lost {
     let one = |voter: &u32| if *voter == W { Lost::WITNESS } else { Lost::node(NodeId(*voter)) };
     voters.iter().map(one).fold(Lost::default(), Lost::and)
 }
 
 /// The vote count at each step of a run.
-fn votes(run: &Option<Run>) -> Vec<Counted> {
+fn votes_by_step(run: &Option<Run>) -> Vec<Counted> {
     run.iter().flatten().map(|step| (step.held, step.total, step.after)).collect()
 }
 
@@ -70,23 +70,27 @@ fn q01_to_q11_and_q20_static_majorities_do_not_depend_on_the_order() {
         ("Q20", 8, NoWitness, &[1, 2, 3, 4], Dead),
     ];
     for (row, nodes, witness, voters, fate) in rows {
-        assert_eq!(matrix(nodes, witness, STATIC).cell(lost(voters)).fate(), Some(fate), "{row} {voters:?}");
+        assert_eq!(
+            matrix(nodes, witness, STATIC).cell(lost_voters(voters)).fate(),
+            Some(fate),
+            "{row} {voters:?}"
+        );
     }
 }
 
 #[test]
-fn q14_and_q15_a_static_cluster_goes_down_at_the_third_loss_in_turn() {
+fn q14_and_q15_static_cluster_stops_at_the_third_successive_failure() {
     let q14 = matrix(4, FileShare, STATIC);
-    let third = &q14.cell(lost(&[2, 3, 4])).in_turn;
+    let third = &q14.cell(lost_voters(&[2, 3, 4])).in_turn;
     assert_eq!((third.alive, third.dead), (0, 6));
-    assert_eq!(votes(&third.dead_run), [(4, 5, 5), (3, 5, 5), (2, 5, 0)]);
+    assert_eq!(votes_by_step(&third.dead_run), [(4, 5, 5), (3, 5, 5), (2, 5, 0)]);
     let q15 = matrix(5, NoWitness, STATIC);
-    let third = &q15.cell(lost(&[3, 4, 5])).in_turn;
-    assert_eq!(votes(&third.dead_run), [(4, 5, 5), (3, 5, 5), (2, 5, 0)]);
+    let third = &q15.cell(lost_voters(&[3, 4, 5])).in_turn;
+    assert_eq!(votes_by_step(&third.dead_run), [(4, 5, 5), (3, 5, 5), (2, 5, 0)]);
 }
 
 #[test]
-fn q29_to_q52_simultaneous_failures() {
+fn q29_to_q52_simultaneous_failures_match_the_quorum_table() {
     let rows: [AtOnce; 15] = [
         ("Q29 v", 2, NoWitness, &[1], Dead, (0, 1, 0)),
         ("Q30 z", 2, NoWitness, &[2], Alive, (1, 1, 1)),
@@ -107,59 +111,63 @@ fn q29_to_q52_simultaneous_failures() {
     for (row, nodes, witness, voters, fate, counted) in rows {
         for version in DYNAMIC {
             let matrix = matrix(nodes, witness, version);
-            let cell = matrix.cell(lost(voters));
+            let cell = matrix.cell(lost_voters(voters));
             assert_eq!(cell.at_once.fate(), Some(fate), "{row} {version}");
             let run = if fate == Alive { &cell.at_once.alive_run } else { &cell.at_once.dead_run };
-            assert_eq!(votes(run), [counted], "{row} {version}");
+            assert_eq!(votes_by_step(run), [counted], "{row} {version}");
         }
     }
 }
 
 #[test]
-fn q34_to_q53_sequential_failures() {
+fn q34_to_q53_sequential_failures_match_the_quorum_table() {
     for version in DYNAMIC {
         // Q34 to Q36: the outcome depends on which node fails, and on whether the witness fails before or after it.
         let two = matrix(2, Disk, version);
-        assert_eq!(two.cell(lost(&[1, W])).in_turn.fate(), Some(Dead), "Q34, Q35 {version}");
-        let zeroed = &two.cell(lost(&[2, W])).in_turn;
+        assert_eq!(two.cell(lost_voters(&[1, W])).in_turn.fate(), Some(Dead), "Q34, Q35 {version}");
+        let zeroed = &two.cell(lost_voters(&[2, W])).in_turn;
         assert_eq!(zeroed.fate(), Some(Depends), "Q34, Q36 {version}");
-        assert_eq!(votes(&zeroed.dead_run), [(2, 3, 3), (1, 3, 0)], "Q34: the node first");
-        assert_eq!(votes(&zeroed.alive_run), [(2, 3, 1), (1, 1, 1)], "Q36: the witness first");
+        assert_eq!(votes_by_step(&zeroed.dead_run), [(2, 3, 3), (1, 3, 0)], "Q34: the node first");
+        assert_eq!(votes_by_step(&zeroed.alive_run), [(2, 3, 1), (1, 1, 1)], "Q36: the witness first");
         let three = matrix(3, NoWitness, version);
         for pair in [[1, 2], [1, 3], [2, 3]] {
-            let cell = &three.cell(lost(&pair)).in_turn;
+            let cell = &three.cell(lost_voters(&pair)).in_turn;
             assert_eq!(cell.alive + cell.dead, 2, "Q38: two orders of {pair:?}");
         }
         assert_eq!(three.survivability()[1], Some(Depends), "Q38: 50/50 {version}");
         let three = matrix(3, Disk, version);
-        assert_eq!(three.cell(lost(&[2, 3])).in_turn.fate(), Some(Alive), "Q40 {version}");
-        assert_eq!(votes(&three.cell(lost(&[2, 3])).in_turn.alive_run), [(2, 3, 3), (2, 3, 3)], "Q40");
+        assert_eq!(three.cell(lost_voters(&[2, 3])).in_turn.fate(), Some(Alive), "Q40 {version}");
+        assert_eq!(
+            votes_by_step(&three.cell(lost_voters(&[2, 3])).in_turn.alive_run),
+            [(2, 3, 3), (2, 3, 3)],
+            "Q40"
+        );
         let four = matrix(4, Disk, version);
-        let last = &four.cell(lost(&[2, 3, 4])).in_turn;
+        let last = &four.cell(lost_voters(&[2, 3, 4])).in_turn;
         assert_eq!((last.alive, last.dead), (6, 0), "Q46 {version}");
-        assert_eq!(votes(&last.alive_run), [(4, 5, 3), (2, 3, 3), (2, 3, 3)], "Q46: 4/5, 2/3, 2/3");
-        assert!(four.cell(lost(&[2, 3, 4, W])).in_turn.dead > 0, "Q47 {version}");
+        assert_eq!(votes_by_step(&last.alive_run), [(4, 5, 3), (2, 3, 3), (2, 3, 3)], "Q46: 4/5, 2/3, 2/3");
+        assert!(four.cell(lost_voters(&[2, 3, 4, W])).in_turn.dead > 0, "Q47 {version}");
         let five = matrix(5, NoWitness, version);
-        let three_in_turn = &five.cell(lost(&[3, 4, 5])).in_turn;
+        let three_in_turn = &five.cell(lost_voters(&[3, 4, 5])).in_turn;
         assert_eq!(three_in_turn.fate(), Some(Alive), "Q50 {version}");
         assert_eq!(
             three_in_turn.alive_run.iter().flatten().map(|step| step.after).collect::<Vec<_>>(),
             [3, 3, 1]
         );
         let five = matrix(5, Disk, version);
-        assert_eq!(five.cell(lost(&[2, 3, 4, 5])).in_turn.fate(), Some(Alive), "Q53, R8 {version}");
+        assert_eq!(five.cell(lost_voters(&[2, 3, 4, 5])).in_turn.fate(), Some(Alive), "Q53, R8 {version}");
     }
 }
 
 #[test]
 fn r7_in_2012_only_the_higher_of_the_last_two_nodes_votes() {
     let two = matrix(2, NoWitness, WindowsVersion::Ws2012);
-    assert_eq!(two.cell(lost(&[1])).fate(), Some(Alive));
-    assert_eq!(two.cell(lost(&[2])).fate(), Some(Dead));
+    assert_eq!(two.cell(lost_voters(&[1])).fate(), Some(Alive));
+    assert_eq!(two.cell(lost_voters(&[2])).fate(), Some(Dead));
     let three = matrix(3, NoWitness, WindowsVersion::Ws2012);
     assert_eq!(three.survivability(), [Some(Alive), Some(Depends), Some(Dead)]);
     let four = matrix(4, Disk, WindowsVersion::Ws2012);
-    assert_eq!(four.cell(lost(&[3, 4])).at_once.fate(), Some(Alive), "3 of 5 votes");
+    assert_eq!(four.cell(lost_voters(&[3, 4])).at_once.fate(), Some(Alive), "3 of 5 votes");
 }
 
 /// Microsoft's summary (facts: quorum §7). "50/50" means that the outcome depends on the node.
@@ -190,7 +198,7 @@ fn survivability_matches_microsofts_table() {
 }
 
 #[test]
-fn q66_q67_a_backup_site_without_votes() {
+fn q66_q67_only_a_backup_site_without_votes_can_be_lost() {
     let mut session = session(4, Disk, WindowsVersion::Ws2022);
     for node in [3, 4] {
         session
@@ -198,14 +206,14 @@ fn q66_q67_a_backup_site_without_votes() {
             .expect("a node may have no vote");
         session.advance_by(SimDuration::from_secs(50));
     }
-    let matrix = explored(&session);
-    assert_eq!(matrix.cell(lost(&[3, 4])).fate(), Some(Alive), "Q66");
-    assert_eq!(matrix.cell(lost(&[1, 2, W])).at_once.fate(), Some(Dead), "Q67");
-    assert_eq!(votes(&matrix.cell(lost(&[1, 2, W])).at_once.dead_run), [(0, 3, 0)], "Q67");
+    let matrix = explore_matrix(&session);
+    assert_eq!(matrix.cell(lost_voters(&[3, 4])).fate(), Some(Alive), "Q66");
+    assert_eq!(matrix.cell(lost_voters(&[1, 2, W])).at_once.fate(), Some(Dead), "Q67");
+    assert_eq!(votes_by_step(&matrix.cell(lost_voters(&[1, 2, W])).at_once.dead_run), [(0, 3, 0)], "Q67");
 }
 
 #[test]
-fn q56_q60_to_q63_large_clusters_by_count() {
+fn q56_q60_to_q63_large_cluster_survival_depends_on_the_failure_count() {
     let count = |matrix: &Matrix, nodes: usize| matrix.cells[nodes].at_once.fate();
     let eight = matrix(8, Disk, WindowsVersion::Ws2022);
     assert!(!eight.exhaustive, "nine voters");
@@ -225,7 +233,9 @@ fn q56_q60_to_q63_large_clusters_by_count() {
 fn count_orders(matrix: &mut Matrix, engine: &Engine<World>, so_far: Lost, settle: SimDuration) {
     let voters: Vec<u32> =
         matrix.nodes.iter().map(|node| node.0).chain(matrix.witness.then_some(W)).collect();
-    for voter in voters.into_iter().map(|voter| lost(&[voter])).filter(|voter| !so_far.contains(*voter)) {
+    for voter in
+        voters.into_iter().map(|voter| lost_voters(&[voter])).filter(|voter| !so_far.contains(*voter))
+    {
         let mut trial = Trial::begin(engine.clone(), ClusterId::FIRST, voter, settle);
         let step = trial.advance(&mut u64::MAX.clone()).expect("the budget is enough");
         let now = so_far.and(voter);
@@ -246,7 +256,7 @@ fn merged_failure_orders_are_counted_individually() {
         (3, Disk, STATIC),
     ] {
         let session = session(nodes, witness, version);
-        let merged = explored(&session);
+        let merged = explore_matrix(&session);
         let mut each = merged.clone();
         each.cells.iter_mut().for_each(|cell| cell.in_turn = Tried::default());
         each.cells[0].in_turn = merged.cells[0].in_turn.clone();
@@ -286,7 +296,7 @@ fn every_verdict_agrees_with_the_votes_that_explain_it() {
 fn further_failures_never_revive_a_stopped_cluster() {
     for (nodes, witness) in [(2, Disk), (3, NoWitness), (4, Disk)] {
         let session = session(nodes, witness, WindowsVersion::Ws2022);
-        for cell in explored(&session).cells.iter().filter(|cell| cell.at_once.dead > 0) {
+        for cell in explore_matrix(&session).cells.iter().filter(|cell| cell.at_once.dead > 0) {
             let mut engine = session.fork();
             for command in commands(engine.model(), cell.lost) {
                 engine.submit(command).unwrap_or_else(|refusal| panic!("{refusal}"));
@@ -305,12 +315,12 @@ fn trial_waits_for_a_slow_heartbeat() {
     session.submit(Command::Cluster(slow)).expect("it is within its bounds");
     session.advance_by(SimDuration::from_secs(10));
     assert_eq!(settle_time(session.world()), SimDuration::from_secs(160));
-    let slow = explored(&session);
+    let slow = explore_matrix(&session);
     assert_eq!(slow.survivability(), matrix(3, NoWitness, WindowsVersion::Ws2022).survivability());
 }
 
 #[test]
-fn slices_change_nothing_and_the_lab_is_left_alone() {
+fn sliced_search_gives_the_same_result_without_changing_the_lab() {
     let session = session(4, Disk, WindowsVersion::Ws2022);
     let before = session.digest();
     let mut explorer = Explorer::new(&session).unwrap_or_else(|refusal| panic!("{refusal}"));
@@ -320,14 +330,14 @@ fn slices_change_nothing_and_the_lab_is_left_alone() {
         last = explorer.progress_permille();
     }
     assert_eq!(explorer.progress_permille(), 1_000);
-    assert_eq!(*explorer.matrix(), explored(&session));
+    assert_eq!(*explorer.matrix(), explore_matrix(&session));
     assert_eq!(session.digest(), before);
 }
 
 #[test]
 fn replayed_trial_ends_as_the_matrix_predicts() {
     let start = session(3, Disk, WindowsVersion::Ws2022);
-    let matrix = explored(&start);
+    let matrix = explore_matrix(&start);
     for cell in &matrix.cells {
         for run in
             [&cell.at_once.dead_run, &cell.in_turn.alive_run, &cell.in_turn.dead_run].into_iter().flatten()
@@ -345,11 +355,11 @@ fn replayed_trial_ends_as_the_matrix_predicts() {
 }
 
 #[test]
-fn node_that_is_down_is_excluded() {
+fn node_that_is_down_is_excluded_from_the_matrix() {
     let mut session = session(3, Disk, WindowsVersion::Ws2022);
     session.submit(Command::CutPower(vec![HostId(2)])).expect("it has power");
     session.advance_by(SimDuration::from_secs(60));
-    let matrix = explored(&session);
+    let matrix = explore_matrix(&session);
     assert_eq!((matrix.nodes.len(), matrix.cells.len()), (2, 8));
     assert_ne!(matrix.standing, standing(start_of(&session).world()), "the cluster has changed");
 }
@@ -359,10 +369,10 @@ fn hung_node_does_not_keep_the_cluster_running() {
     let mut session = session(3, NoWitness, WindowsVersion::Ws2022);
     let hang = Fault { name: NODE_HUNG, target: FaultTarget::Host(HostId(1)) };
     session.submit(Command::Inject(hang)).expect("its service runs");
-    let matrix = explored(&session);
-    let cell = matrix.cell(lost(&[1]));
+    let matrix = explore_matrix(&session);
+    let cell = matrix.cell(lost_voters(&[1]));
     assert_eq!((matrix.nodes.len(), cell.fate()), (2, Some(Dead)));
-    assert_eq!(votes(&cell.at_once.dead_run), [(1, 3, 0)]);
+    assert_eq!(votes_by_step(&cell.at_once.dead_run), [(1, 3, 0)]);
 }
 
 #[test]
@@ -370,16 +380,16 @@ fn a_regroup_at_the_end_of_a_trial_is_no_loss_of_quorum() {
     let mut session = session(16, Disk, WindowsVersion::Ws2022);
     let hang = Fault { name: NODE_HUNG, target: FaultTarget::Host(HostId(1)) };
     session.submit(Command::Inject(hang)).expect("its service runs");
-    assert_eq!(explored(&session).cell(lost(&[W, 15, 16])).fate(), Some(Alive));
+    assert_eq!(explore_matrix(&session).cell(lost_voters(&[W, 15, 16])).fate(), Some(Alive));
 }
 
 #[test]
-fn the_loss_of_the_witness_ends_a_cluster_whose_other_node_hangs() {
+fn witness_loss_stops_a_cluster_whose_other_node_is_hung() {
     for (witness, host) in [(Disk, 0), (Disk, 1), (FileShare, 0), (FileShare, 1)] {
         let mut session = session(2, witness, WindowsVersion::Ws2022);
         let hang = Fault { name: NODE_HUNG, target: FaultTarget::Host(HostId(host)) };
         session.submit(Command::Inject(hang)).expect("its service runs");
-        assert_eq!(explored(&session).cell(Lost::WITNESS).fate(), Some(Dead), "{witness:?} {host}");
+        assert_eq!(explore_matrix(&session).cell(Lost::WITNESS).fate(), Some(Dead), "{witness:?} {host}");
     }
 }
 
@@ -394,7 +404,7 @@ fn a_trial_lasts_until_a_hung_or_slow_node_has_had_its_effect() {
             let mut start = session(nodes, witness, version);
             let fault = Fault { name, target: FaultTarget::Host(HostId(host)) };
             start.submit(Command::Inject(fault)).expect("its service runs");
-            for cell in explored(&start).cells.iter().filter(|cell| cell.at_once.alive > 0) {
+            for cell in explore_matrix(&start).cells.iter().filter(|cell| cell.at_once.alive > 0) {
                 let mut engine = start.fork();
                 for command in commands(engine.model(), cell.lost) {
                     engine.submit(command).unwrap_or_else(|refusal| panic!("{refusal}"));

@@ -43,7 +43,7 @@ pub(super) fn each(nodes: NodeSet, witness: bool) -> Vec<Lost> {
 }
 
 /// Nodes whose cluster service runs, and does not hang.
-fn running(world: &World) -> NodeSet {
+fn running_nodes(world: &World) -> NodeSet {
     let nodes = world.cluster().into_iter().flat_map(|cluster| cluster.nodes.iter());
     nodes.filter(|(_, host)| working_service(world, **host).is_some()).map(|(node, _)| *node).collect()
 }
@@ -56,14 +56,14 @@ fn working_service(world: &World, host: HostId) -> Option<&ClusterService> {
 /// The running nodes that are not about to go by themselves.
 pub(super) fn staying(world: &World) -> NodeSet {
     let is_on = |node: &NodeId| world.host_of(*node).is_some_and(|host| world.hosts[host].power == Power::On);
-    running(world).iter().filter(is_on).collect()
+    running_nodes(world).iter().filter(is_on).collect()
 }
 
 /// The step in which nothing is lost. Members may have failed without the others having noticed yet.
 pub(super) fn without_loss(world: &World) -> Step {
     let step = count_votes(world, Lost::default(), true);
     let is_safe =
-        members(world).is_subset(running(world)) || world.cluster_services().any(|it| it.is_forced());
+        members(world).is_subset(running_nodes(world)) || world.cluster_services().any(|it| it.is_forced());
     let has_quorum = is_safe || step.held >= Votes(step.total).majority().0;
     Step { alive: has_quorum && !staying(world).is_empty(), ..step }
 }
@@ -168,7 +168,7 @@ impl Trial {
                 return Some(Step { took, ..dead });
             }
             if is_due && (is_settled(world) || self.next_look >= self.copy.deadline()) {
-                let survived = Step { after: world.database().map_or(0, total), ..alive };
+                let survived = Step { after: world.database().map_or(0, total_votes), ..alive };
                 return Some(Step {
                     took,
                     ..self.outage.unwrap_or_else(|| self.layer.judge(world, survived))
@@ -213,11 +213,11 @@ pub(super) fn count_votes(world: &World, lost: Lost, alive: bool) -> Step {
         if database.votes.disk_only { 0 } else { database.votes.nodes.and(survivors(world, lost)).len() };
     let held = nodes + witness_vote(world, lost);
     let rule = deciding_rule(database, lost.nodes.len(), lost.witness, alive);
-    Step { lost, held, total: total(database), after: 0, alive, rule, took }
+    Step { lost, held, total: total_votes(database), after: 0, alive, rule, took }
 }
 
 fn survivors(world: &World, lost: Lost) -> NodeSet {
-    members(world).and(running(world)).minus(lost.nodes)
+    members(world).and(running_nodes(world)).minus(lost.nodes)
 }
 
 /// The vote that the witness gives to the survivors of a loss, if they reach it.
@@ -240,7 +240,7 @@ fn members(world: &World) -> NodeSet {
     world.answering_service().map(|it| it.members()).unwrap_or_default()
 }
 
-fn total(database: &Database) -> u32 {
+fn total_votes(database: &Database) -> u32 {
     let votes = database.votes;
     if votes.disk_only { 1 } else { votes.nodes.len() + votes.witness.0 }
 }

@@ -66,7 +66,7 @@ impl Writer {
     /// Writes a name as a stem and a trailing number, so that `VM7` and `VM8` differ by one.
     pub(super) fn text(&mut self, text: &str) {
         self.name_bytes += text.len();
-        let (stem, number) = split(text);
+        let (stem, number) = split_trailing_number(text);
         let index = self.numbers_of_stems.get(stem).copied().unwrap_or_else(|| {
             let next = self.stems.len() as u64;
             self.stems.push(stem.to_owned());
@@ -164,7 +164,7 @@ impl Rows {
 }
 
 /// Splits `VM12` into `VM` and 12. A name stays whole if joining the parts would change it.
-fn split(text: &str) -> (&str, Option<u64>) {
+fn split_trailing_number(text: &str) -> (&str, Option<u64>) {
     let stem = text.trim_end_matches(|letter: char| letter.is_ascii_digit());
     let digits = &text[stem.len()..];
     let same = digits == "0" || !digits.starts_with('0');

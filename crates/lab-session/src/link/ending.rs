@@ -28,25 +28,25 @@ pub(super) fn check(world: &World) -> u32 {
 
 /// The check that the lab would have with other names.
 pub(super) fn check_renamed(world: &World, rename: &mut dyn FnMut(&str) -> String) -> u32 {
-    let facts = crc32fast::hash(facts(world, rename).as_bytes()) >> 16;
-    facts << 16 | mark(facts)
+    let facts = crc32fast::hash(describe_final_state(world, rename).as_bytes()) >> 16;
+    facts << 16 | short_checksum(facts)
 }
 
 /// Compares the check of a link with the lab at the end of its run.
 pub(super) fn compare(kept: u32, world: &World) -> Ending {
     match kept {
         _ if kept == check(world) => Ending::Same,
-        _ if kept & 0xffff == mark(kept >> 16) => Ending::Other,
+        _ if kept & 0xffff == short_checksum(kept >> 16) => Ending::Other,
         _ => Ending::Unknown,
     }
 }
 
-fn mark(facts: u32) -> u32 {
+fn short_checksum(facts: u32) -> u32 {
     crc32fast::hash(&facts.to_be_bytes()) & 0xffff
 }
 
 /// One line for each host and each VM. These words are part of every link: they never change.
-fn facts(world: &World, rename: &mut dyn FnMut(&str) -> String) -> String {
+fn describe_final_state(world: &World, rename: &mut dyn FnMut(&str) -> String) -> String {
     let mut facts = String::new();
     for host in world.hosts.values() {
         let power = if host.power == Power::On { "on" } else { "off" };
@@ -70,11 +70,11 @@ mod tests {
     use crate::session::{Session, Start};
 
     #[test]
-    fn the_words_and_the_check_of_a_known_lab_are_pinned() {
+    fn final_state_text_and_checksum_match_the_recorded_values() {
         let mut session = Session::new(Start { preset: Preset::TwoNodeCsv(WindowsVersion::Ws2019), seed: 7 });
         let before = check(session.world());
         session.submit(lab_world::Command::CutPower(vec![HostId(1)])).expect("it has power");
-        let facts = facts(session.world(), &mut str::to_owned);
+        let facts = describe_final_state(session.world(), &mut str::to_owned);
         assert_eq!(facts, "host HV1 on\nhost HV2 off\nvm SQL1 HV1\nvm WEB1 HV1\nvm TEST1 nowhere\n");
         assert_eq!(check(session.world()), 2_564_266_105);
         assert_eq!(compare(before, session.world()), Ending::Other);

@@ -19,7 +19,7 @@ pub(super) struct Frame {
 /// Puts a link together.
 pub(super) fn frame(kind: char, version: u32, payload: &str) -> String {
     let checked = format!("{kind}{version}.{payload}");
-    let check = check(&checked);
+    let check = checksum_text(&checked);
     format!("#{checked}~{check}")
 }
 
@@ -29,8 +29,8 @@ pub(super) fn unframe(text: &str) -> Result<Frame, LinkError> {
     let letters = mangled::letters(text);
     let mut found = Err(LinkError::NotALink);
     for (dot, _) in letters.match_indices('.') {
-        let Some(begin) = head(&letters[..dot]) else { continue };
-        match read(&letters[begin..], dot - begin) {
+        let Some(begin) = find_header_start(&letters[..dot]) else { continue };
+        match read_frame(&letters[begin..], dot - begin) {
             Ok(frame) => return Ok(frame),
             // A host name has dots too. Report damage only if the head follows a `#`, or starts the text and has a
             // known kind.
@@ -41,7 +41,7 @@ pub(super) fn unframe(text: &str) -> Result<Frame, LinkError> {
         }
     }
     let end = letters.rsplit('#').next().unwrap_or_default();
-    if found == Err(LinkError::NotALink) && head(end) == Some(0) {
+    if found == Err(LinkError::NotALink) && find_header_start(end) == Some(0) {
         return Err(LinkError::Cut);
     }
     found
@@ -57,12 +57,12 @@ pub(super) fn is_link(text: &str) -> bool {
     }
     let fragment = text.trim_start_matches('#');
     let (first, _) = fragment.split_once('.').unwrap_or((fragment, ""));
-    let begins_as_one = fragment.starts_with(KINDS) && head(first) == Some(0);
+    let begins_as_one = fragment.starts_with(KINDS) && find_header_start(first) == Some(0);
     begins_as_one && (!text.contains(char::is_whitespace) || unframe(text).is_ok())
 }
 
 /// If a text ends with the head of a link, a lower-case letter and a number, the position of that head.
-fn head(text: &str) -> Option<usize> {
+fn find_header_start(text: &str) -> Option<usize> {
     let letter = text.trim_end_matches(|digit: char| digit.is_ascii_digit());
     let digits = text.len() - letter.len();
     let is_head = letter.ends_with(|kind: char| kind.is_ascii_lowercase());
@@ -70,12 +70,12 @@ fn head(text: &str) -> Option<usize> {
 }
 
 /// Splits a text that begins with a head whose dot is at `dot`. Ignores anything after the check.
-fn read(link: &str, dot: usize) -> Result<Frame, LinkError> {
+fn read_frame(link: &str, dot: usize) -> Result<Frame, LinkError> {
     // A payload holds no dot. Looking further would make a text with many heads cost the square of its length.
     let end = link[dot + 1..].find(['~', '.']).map(|length| dot + 1 + length);
     let end = end.filter(|end| link[*end..].starts_with('~')).ok_or(LinkError::Cut)?;
     let found = link[end + 1..].get(..CHECK_CHARS).ok_or(LinkError::Cut)?;
-    if check(&link[..end]) != found {
+    if checksum_text(&link[..end]) != found {
         return Err(LinkError::Damaged(Part::Check));
     }
     let (kind, version) = link[..dot].split_at(1);
@@ -85,7 +85,7 @@ fn read(link: &str, dot: usize) -> Result<Frame, LinkError> {
 }
 
 /// CRC-32 finds every change of up to 32 neighbouring bits, and all others but one in 2^32.
-fn check(checked: &str) -> String {
+fn checksum_text(checked: &str) -> String {
     let mut text = super::pack::to_letters(&crc32fast::hash(checked.as_bytes()).to_be_bytes());
     text.truncate(CHECK_CHARS);
     text
@@ -100,7 +100,7 @@ mod tests {
     }
 
     #[test]
-    fn a_link_is_found_in_an_address_and_between_blanks() {
+    fn link_is_recognized_in_a_url_or_with_surrounding_whitespace() {
         let link = frame('r', 1, "a--b_c");
         for text in [
             link.clone(),

@@ -13,7 +13,7 @@ pub(super) fn letters(text: &str) -> String {
         if !text.contains('%') {
             break;
         }
-        text = decoded(&text);
+        text = percent_decode(&text);
     }
     let mut letters = String::with_capacity(text.len());
     for letter in text.chars() {
@@ -28,7 +28,7 @@ pub(super) fn letters(text: &str) -> String {
 }
 
 /// Takes one layer of percent-encoding away.
-fn decoded(text: &str) -> String {
+fn percent_decode(text: &str) -> String {
     let mut bytes = Vec::with_capacity(text.len());
     let mut parts = text.split('%');
     bytes.extend_from_slice(parts.next().unwrap_or_default().as_bytes());

@@ -42,20 +42,20 @@ pub(super) const GUEST_CRASH: Fault = Fault { name: "GuestCrash", target: FaultT
 /// Every kind of command at least once.
 pub fn commands() -> Vec<Command> {
     let mut all = Command::samples();
-    all.extend(hardware());
-    all.extend(failures());
-    all.extend(windows());
-    all.extend(guests());
-    all.extend(cloud());
-    all.extend(upkeep());
-    all.extend(updating());
-    all.extend(networks());
+    all.extend(hardware_commands());
+    all.extend(failure_commands());
+    all.extend(windows_commands());
+    all.extend(guest_commands());
+    all.extend(cloud_commands());
+    all.extend(upkeep_commands());
+    all.extend(updating_commands());
+    all.extend(network_commands());
     all.extend(hardware_edits());
-    all.extend(Order::samples().into_iter().chain(orders()).map(Command::Cluster));
+    all.extend(Order::samples().into_iter().chain(cluster_orders()).map(Command::Cluster));
     all
 }
 
-fn networks() -> impl Iterator<Item = Command> {
+fn network_commands() -> impl Iterator<Item = Command> {
     let (name, nic, other, rate) = (|| Name::from("Team1"), NicId(5), NicId(6), BitsPerSec::giga(2));
     let of_team = [
         TeamChange::Mode(TeamMode::Static),
@@ -116,7 +116,7 @@ fn hardware_edits() -> [Command; 13] {
 }
 
 /// Every scenario is also played from its link, which covers the other kinds.
-fn upkeep() -> [Command; 6] {
+fn upkeep_commands() -> [Command; 6] {
     [
         Upkeep::RemoveCluster(true),
         Upkeep::Vm(VmId(1), lab_world::upkeep::VmChange::Boot(lab_kernel::SimDuration::from_secs(90))),
@@ -128,7 +128,7 @@ fn upkeep() -> [Command; 6] {
     .map(Command::Upkeep)
 }
 
-fn updating() -> [Command; 4] {
+fn updating_commands() -> [Command; 4] {
     let options = RunOptions { max_failed: Some(2), order: vec![HostId(1)], ..RunOptions::default() };
     let settings =
         |weeks| RoleSettings { schedule: Schedule { start: -60, days: 5, weeks }, options: options.clone() };
@@ -141,7 +141,7 @@ fn updating() -> [Command; 4] {
     .map(Command::Upkeep)
 }
 
-fn cloud() -> Vec<Command> {
+fn cloud_commands() -> Vec<Command> {
     use lab_cloud::{Call, Pool, Protocol, Scope, Verb, Version};
     use lab_world::cloud::CloudCommand;
     use lab_world::preset::{Preset, Step};
@@ -168,7 +168,7 @@ fn cloud() -> Vec<Command> {
     built.chain(own).map(Command::Cloud).collect()
 }
 
-fn guests() -> Vec<Command> {
+fn guest_commands() -> Vec<Command> {
     let (vm, host, nic, path) =
         (VmId(3), HostId(1), NicId(9), || Name::from(r"C:\ClusterStorage\Volume1\Data.vhdx"));
     let of_guests = [
@@ -241,7 +241,7 @@ pub(super) fn workload(pattern: Pattern) -> WorkloadSpec {
     WorkloadSpec { resident: Pages(1 << 40), working_set: Pages(12), per_second: 7_680, pattern }
 }
 
-fn hardware() -> Vec<Command> {
+fn hardware_commands() -> Vec<Command> {
     let wwpn = Some("21:00:00:24:ff:00:00:07".into());
     let members = ZoneMembers { ports: vec![NicId(1), NicId(4)], guests: vec![VM], arrays: vec![ARRAY] };
     let mut all = vec![
@@ -269,7 +269,7 @@ fn hardware() -> Vec<Command> {
     all
 }
 
-fn failures() -> Vec<Command> {
+fn failure_commands() -> Vec<Command> {
     let sides = (vec![HostId(1)], vec![HostId(2), HostId(3)]);
     let mut all = vec![Command::CutNetwork { network: NETWORK, between: Some(sides) }];
     let targets = [
@@ -288,11 +288,11 @@ fn failures() -> Vec<Command> {
     let moments =
         [Moment::Setup, Moment::Pass(3), Moment::StopAndCopy, Moment::Handover, Moment::Announcement];
     all.extend(moments.map(|at| Command::InjectAt { at, faults: vec![GUEST_CRASH] }));
-    all.extend(scsi());
+    all.extend(scsi_commands());
     all
 }
 
-fn scsi() -> Vec<Command> {
+fn scsi_commands() -> Vec<Command> {
     use ReservationType as Type;
     use ScsiAction as Action;
     let actions = [
@@ -314,7 +314,7 @@ fn scsi() -> Vec<Command> {
     actions.map(|(action, kind)| Command::Scsi(ScsiSpec { action, kind, ..scsi_spec() })).to_vec()
 }
 
-fn windows() -> Vec<Command> {
+fn windows_commands() -> Vec<Command> {
     let host = HOST;
     let mut all = vec![
         Command::CreatePartition { host, disk: 2, letter: None },
@@ -359,7 +359,7 @@ fn windows() -> Vec<Command> {
     all
 }
 
-fn orders() -> Vec<Order> {
+fn cluster_orders() -> Vec<Order> {
     let (group, node) = (GroupId(7), NodeId(64));
     let mut all = vec![
         Order::SetPossible(group, [NodeId(1), NodeId(33), node].into_iter().collect()),

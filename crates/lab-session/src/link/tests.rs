@@ -136,7 +136,7 @@ fn commands_after_a_refused_one_keep_their_targets() {
 }
 
 #[test]
-fn different_ending_is_reported_unless_the_digest_is_old() {
+fn different_final_state_is_reported_unless_the_digest_is_old() {
     let ending = |change: u32| {
         let mut recipe = Recipe::of(&two_nodes());
         recipe.check ^= change;
@@ -243,7 +243,7 @@ fn saved_run_keeps_its_branches_and_undone_commands() {
 
 /// A branch is replayed only when it is shown, and today's rules may then refuse one of its commands.
 #[test]
-fn a_refused_command_of_another_branch_keeps_its_place_too() {
+fn refused_command_in_another_branch_stays_in_the_journal() {
     let mut run = two_nodes();
     run.submit(Command::CutPower(vec![HostId(0)])).expect("it has power");
     run.branch_off("other").expect("the name is free");
@@ -302,7 +302,7 @@ fn unknown_kind_and_later_version_are_distinguished_from_damage() {
 }
 
 #[test]
-fn unbuildable_start_is_reported() {
+fn link_with_an_invalid_starting_lab_is_rejected() {
     let mut recipe = Recipe::of(&two_nodes());
     recipe.start.preset =
         Preset::Cluster { nodes: 17, witness: WitnessKind::None, version: WindowsVersion::Ws2008R2 };
@@ -317,7 +317,7 @@ fn overlong_text_is_rejected_without_parsing() {
 
 /// Changes each letter, cuts at each position, and tries many random errors. None may pass.
 #[test]
-fn no_changed_link_is_accepted() {
+fn truncated_or_mutated_links_are_rejected() {
     let recipe = all_commands();
     let link = recipe.encode().expect("it is small");
     let letters = link.as_bytes();
@@ -339,7 +339,7 @@ fn no_changed_link_is_accepted() {
 }
 
 /// The commands of a preset as if typed, followed by `vms` VMs that are each created, clustered and started.
-fn typed(nodes: u32, vms: u32) -> Recipe {
+fn recipe_from_commands(nodes: u32, vms: u32) -> Recipe {
     let preset = Preset::Cluster { nodes, witness: WitnessKind::Disk, version: WindowsVersion::Ws2012R2 };
     let (mut time, mut commands) = (SimTime::ZERO, Vec::new());
     for step in preset.steps() {
@@ -373,7 +373,7 @@ fn typed(nodes: u32, vms: u32) -> Recipe {
 }
 
 /// Adds commands like a learner's, at irregular times and on various targets.
-fn act(recipe: &mut Recipe, actions: u32) {
+fn add_random_actions(recipe: &mut Recipe, actions: u32) {
     let mut rng = Rng::stream(3, "test/actions");
     for _ in 0..actions {
         recipe.present += SimDuration::from_millis(rng.below(40_000).into());
@@ -392,13 +392,13 @@ fn act(recipe: &mut Recipe, actions: u32) {
 
 /// The size goals for links: a projected QR code holds 1,000 characters, and a chat field 2,000.
 #[test]
-fn links_are_as_short_as_promised() {
+fn typical_links_stay_within_their_length_limits() {
     let length = |recipe: &Recipe| recipe.encode().expect("within every limit").len();
-    let mut lesson = typed(3, 24);
+    let mut lesson = recipe_from_commands(3, 24);
     let scenario = length(&lesson);
-    act(&mut lesson, 40);
+    add_random_actions(&mut lesson, 40);
     let with_actions = length(&lesson);
-    let large = length(&typed(64, 8_000));
+    let large = length(&recipe_from_commands(64, 8_000));
     assert!(scenario <= 600, "three hosts typed in full: {scenario}");
     assert!(with_actions <= 1_000, "with forty actions: {with_actions}");
     assert!(large <= 2_000, "64 hosts and 8,000 VMs typed in full: {large}");

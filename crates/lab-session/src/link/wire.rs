@@ -75,7 +75,7 @@ pub(super) fn read(bytes: &[u8]) -> Result<Recipe, LinkError> {
     let preset = input.row(START, Cell::take).map_err(|_| LinkError::Damaged(Part::Start))?;
     let start = Start { preset, seed: columns.seed };
     start.preset.check().map_err(LinkError::Start)?;
-    let commands = commands(&columns, &mut input)?;
+    let commands = decode_commands(&columns, &mut input)?;
     input.end()?;
     let present = time(SimTime::ZERO, columns.present)?;
     if commands.last().is_some_and(|last| last.time > present) {
@@ -85,7 +85,7 @@ pub(super) fn read(bytes: &[u8]) -> Result<Recipe, LinkError> {
     Ok(Recipe { start, commands, present, shown: SimTime::ZERO + shown, check: columns.check, aside: None })
 }
 
-fn commands(columns: &Columns, input: &mut Reader<'_>) -> Result<Vec<Entry<Command>>, LinkError> {
+fn decode_commands(columns: &Columns, input: &mut Reader<'_>) -> Result<Vec<Entry<Command>>, LinkError> {
     let mut last = SimTime::ZERO;
     let rows = columns.kinds.iter().zip(&columns.waits).enumerate();
     let entries = rows.map(|(index, (kind, wait))| {
@@ -130,7 +130,7 @@ mod tests {
     }
 
     #[test]
-    fn a_time_that_does_not_fit_is_refused_in_both_directions() {
+    fn out_of_range_time_is_neither_encoded_nor_decoded() {
         for span in [SimDuration::from_nanos((1 << 60) + 1), LONGEST + SimDuration::from_secs(1)] {
             assert_eq!(encode_span(span), Err(LinkError::TooLarge(Limit::Time)));
         }

@@ -12,12 +12,12 @@ use crate::lab::{Lab, drives, node, tier, volume};
 const MINUTE: u64 = 60;
 const HOUR: u64 = 3_600;
 
-fn mirrored(nodes: u32) -> Lab {
+fn mirrored_lab(nodes: u32) -> Lab {
     Lab::new(nodes).with(ThreeWayMirror, 100)
 }
 
 /// The drives 0 and 1 are the cache of node 0.
-fn cached(nodes: u32) -> Lab {
+fn lab_with_cache(nodes: u32) -> Lab {
     Lab::of(nodes, &[drives(0..nodes, 2, Nvme, 100), drives(0..nodes, 6, Hdd, 1024)])
 }
 
@@ -27,8 +27,8 @@ fn permille(lab: &Lab) -> u64 {
 }
 
 #[test]
-fn d7_the_drives_of_a_lost_cache_drive_bind_to_the_other() {
-    let mut lab = cached(3).with(ThreeWayMirror, 100);
+fn d7_capacity_drives_rebind_when_their_cache_drive_fails() {
+    let mut lab = lab_with_cache(3).with(ThreeWayMirror, 100);
     lab.fault(0, Failed, true);
     assert_eq!(lab.0.drives.iter().filter(|it| lab.0.drive_state(it) == DriveState::WithoutCache).count(), 3);
     lab.wait(HOUR);
@@ -49,7 +49,7 @@ fn v1_the_performance_history_is_repaired_without_a_new_drive() {
 }
 
 #[test]
-fn v3_tenfold_capacity_needs_no_more_wake_ups() {
+fn v3_tenfold_capacity_does_not_increase_simulation_steps() {
     let [small, large] = [1, 10].map(|times| {
         let mut lab =
             Lab::of(16, &[drives(0..16, 24, Ssd, 1024 * times)]).with(ThreeWayMirror, 65_536 * times);
@@ -144,7 +144,7 @@ fn r11_a_stale_copy_counts_as_lost() {
 #[test]
 fn r12_the_last_node_survives_a_lost_cache_drive_only_once_it_is_flushed() {
     for (setting, minutes, survives) in [(0, 60, false), (1, 29, false), (1, 30, true)] {
-        let mut lab = cached(2).with(NestedMirror, 100);
+        let mut lab = lab_with_cache(2).with(NestedMirror, 100);
         lab.obey(Order::Set(Setting::FlushCacheOnNodeDown, setting));
         lab.power(1, false);
         lab.wait(minutes * MINUTE);
@@ -154,13 +154,13 @@ fn r12_the_last_node_survives_a_lost_cache_drive_only_once_it_is_flushed() {
 }
 
 #[test]
-fn p2_the_voters_follow_from_the_number_of_fault_domains() {
+fn p2_voting_drives_depend_on_the_number_of_fault_domains() {
     let voters = |nodes| Lab::new(nodes).0.voters().map(|it| it.host.0.to_string()).collect::<String>();
     assert_eq!([2, 3, 4, 5, 6].map(voters), ["000111", "001122", "00112233", "01234", "02345"]);
 }
 
 #[test]
-fn p3_half_of_the_votes_are_enough() {
+fn p3_pool_keeps_quorum_with_half_of_the_votes() {
     for (nodes, state) in [(3, PoolState::NoQuorum), (4, PoolState::Degraded), (5, PoolState::Degraded)] {
         let mut lab = Lab::new(nodes);
         (0..2).for_each(|node| lab.power(node, false));
@@ -183,7 +183,7 @@ fn p3_four_nodes_need_a_witness_to_survive_the_loss_of_two() {
 
 #[test]
 fn p3_three_nodes_without_a_witness_survive_a_node_and_a_drive() {
-    let mut lab = mirrored(3);
+    let mut lab = mirrored_lab(3);
     lab.0.has_witness = false;
     lab.power(2, false);
     lab.fault(0, Pulled, true);
@@ -235,7 +235,7 @@ fn p6_three_single_node_racks_behave_like_three_nodes() {
 }
 
 #[test]
-fn p4_lost_votes_move_and_do_not_return_to_a_new_node() {
+fn p4_reassigned_votes_do_not_move_to_a_new_node() {
     let mut lab = Lab::new(8);
     for node in 5..8 {
         lab.power(node, false);
@@ -259,8 +259,8 @@ fn s6_new_pool_does_not_inherit_read_only_state() {
 }
 
 #[test]
-fn j1_a_drive_is_retired_after_15_minutes_and_may_return_three_times_in_six_hours() {
-    let mut lab = mirrored(3);
+fn j1_missing_drive_is_retired_after_15_minutes_or_repeated_losses() {
+    let mut lab = mirrored_lab(3);
     for stays_retired in [0, 0, 0, 1] {
         lab.fault(0, Pulled, true);
         lab.wait(15 * MINUTE - 1);
@@ -277,7 +277,7 @@ fn j1_a_drive_is_retired_after_15_minutes_and_may_return_three_times_in_six_hour
 #[test]
 fn j2_drive_is_not_retired_if_its_node_or_two_other_drives_are_missing() {
     for (pulled, retired) in [(0, 0), (2, 2), (3, 0)] {
-        let mut lab = mirrored(4);
+        let mut lab = mirrored_lab(4);
         lab.power(3, false);
         (0..pulled).for_each(|drive| lab.fault(drive, Pulled, true));
         lab.wait(24 * HOUR);
@@ -297,7 +297,7 @@ fn j3_a_repair_without_a_target_waits_for_a_new_drive() {
 
 #[test]
 fn j3_a_node_without_a_target_does_not_hold_up_the_repair_in_another() {
-    let mut lab = mirrored(3);
+    let mut lab = mirrored_lab(3);
     lab.fault(0, Failed, true);
     lab.power(0, false);
     lab.fault(4, Failed, true);
@@ -307,7 +307,7 @@ fn j3_a_node_without_a_target_does_not_hold_up_the_repair_in_another() {
 
 #[test]
 fn m3_a_drain_is_possible_at_the_instant_when_the_resync_ends() {
-    let mut lab = mirrored(3);
+    let mut lab = mirrored_lab(3);
     lab.power(0, false);
     lab.write();
     lab.power(0, true);
@@ -318,8 +318,8 @@ fn m3_a_drain_is_possible_at_the_instant_when_the_resync_ends() {
 }
 
 #[test]
-fn m5_an_emptied_node_that_is_added_again_is_pooled_again() {
-    let mut lab = mirrored(4);
+fn m5_drives_of_a_readded_node_rejoin_the_pool() {
+    let mut lab = mirrored_lab(4);
     lab.obey(Order::EmptyNode(HostId(3)));
     lab.wait(HOUR);
     assert_eq!(lab.0.domain_count(), 3);
@@ -331,7 +331,7 @@ fn m5_an_emptied_node_that_is_added_again_is_pooled_again() {
 
 #[test]
 fn m6_the_drives_of_a_drained_and_evicted_node_are_lost_until_it_rejoins() {
-    let mut lab = mirrored(4);
+    let mut lab = mirrored_lab(4);
     lab.change_nodes(|nodes| nodes[3].is_drained = true);
     lab.change_nodes(|nodes| nodes.truncate(3));
     assert_eq!(lab.0.drive_state(&lab.0.drives[15]), DriveState::Lost);
@@ -356,7 +356,7 @@ fn t7_a_slow_drive_stalls_only_if_it_holds_data() {
 }
 
 /// The slabs of the last volume, by drive.
-fn slabs(lab: &Lab) -> Vec<u64> {
+fn slab_counts(lab: &Lab) -> Vec<u64> {
     lab.0.volumes.last().expect("there is a volume").tiers[0].runs.iter().map(|run| run.slabs).collect()
 }
 
@@ -385,35 +385,35 @@ fn r1_to_r7_each_resiliency_has_its_efficiency() {
 fn v3_a_new_volume_gets_no_slabs_on_a_node_that_is_down() {
     let mut lab = Lab::new(4);
     lab.power(0, false);
-    assert_eq!(slabs(&lab.with(ThreeWayMirror, 100)), [[0; 4], [100; 4], [100; 4], [100; 4]].concat());
+    assert_eq!(slab_counts(&lab.with(ThreeWayMirror, 100)), [[0; 4], [100; 4], [100; 4], [100; 4]].concat());
 }
 
 #[test]
 fn v7_large_nodes_get_one_copy_each_and_the_small_ones_share_the_rest() {
     let sizes = [(0..1, 16_384), (1..2, 8_192), (2..3, 1_024), (3..4, 512)];
     let lab = Lab::of(4, &sizes.map(|(hosts, gib)| drives(hosts, 4, Ssd, gib))).with(ThreeWayMirror, 300);
-    let by_node: Vec<u64> = slabs(&lab).chunks(4).map(|node| node.iter().sum()).collect();
+    let by_node: Vec<u64> = slab_counts(&lab).chunks(4).map(|node| node.iter().sum()).collect();
     assert_eq!(by_node, [1_200, 1_200, 801, 399], "rounding favours the larger node");
 }
 
 #[test]
-fn v11_a_volume_stays_on_the_nodes_named_and_off_their_retired_drives() {
+fn v11_scoped_volume_uses_only_active_drives_of_its_nodes() {
     let mut lab = Lab::new(6);
     lab.obey(Order::Retire(DriveId(4), true));
     let hosts = [1, 2, 3].map(HostId).to_vec();
     lab.obey(Order::AddVolume(VolumeSpec { hosts, ..volume(&[tier(ThreeWayMirror, 100)]) }));
     let used: Vec<_> =
-        (0..).zip(slabs(&lab)).filter(|(_, slabs)| *slabs > 0).map(|(drive, _)| drive).collect();
+        (0..).zip(slab_counts(&lab)).filter(|(_, slabs)| *slabs > 0).map(|(drive, _)| drive).collect();
     assert_eq!(used, Vec::from_iter(5..16));
 }
 
 #[test]
-fn j3_a_repair_takes_its_space_when_it_begins() {
-    let mut lab = mirrored(3);
+fn j3_repair_allocates_its_space_when_it_begins() {
+    let mut lab = mirrored_lab(3);
     let free = |lab: &Lab| lab.0.free_slabs().iter().sum::<u64>();
-    let (before, moving) = (free(&lab), slabs(&lab)[0]);
+    let (before, moving) = (free(&lab), slab_counts(&lab)[0]);
     lab.obey(Order::Retire(DriveId(0), true));
-    while free(&lab) == before && slabs(&lab)[0] > 0 {
+    while free(&lab) == before && slab_counts(&lab)[0] > 0 {
         lab.wait(1);
     }
     assert_eq!(free(&lab), before - moving);

@@ -214,7 +214,7 @@ fn act(lab: &mut Lab, action: Action) {
 }
 
 /// Failures, most of which end again.
-fn actions(seed: u64, nodes: usize) -> Vec<Action> {
+fn random_actions(seed: u64, nodes: usize) -> Vec<Action> {
     let (mut rng, mut ends) = (Rng::stream(seed, "actions"), Vec::new());
     let draw = |_| {
         let drive = rng.below((nodes * EACH) as u32) as usize;
@@ -233,7 +233,7 @@ fn actions(seed: u64, nodes: usize) -> Vec<Action> {
 }
 
 /// The real and the naive state after each action.
-fn states(design: Design, gib: usize, actions: &[Action]) -> Vec<(VolumeState, VolumeState)> {
+fn states_in_both_models(design: Design, gib: usize, actions: &[Action]) -> Vec<(VolumeState, VolumeState)> {
     let mut lab = Lab::new(design.nodes as u32).with(design.resiliency, gib as u64);
     let mut naive = Naive::new(design, 4 * gib / design.needed);
     let step = |action: &Action| {
@@ -248,7 +248,8 @@ fn states(design: Design, gib: usize, actions: &[Action]) -> Vec<(VolumeState, V
 fn large_volumes_have_the_same_states_in_both_models() {
     for design in DESIGNS {
         for seed in 0..50 {
-            for (step, (real, naive)) in states(design, 600, &actions(seed, design.nodes)).iter().enumerate()
+            for (step, (real, naive)) in
+                states_in_both_models(design, 600, &random_actions(seed, design.nodes)).iter().enumerate()
             {
                 assert_eq!(real, naive, "{design:?}, seed {seed}, step {step}");
             }
@@ -257,19 +258,20 @@ fn large_volumes_have_the_same_states_in_both_models() {
 }
 
 /// A drive of each node of a two-way mirror.
-fn pairs() -> impl Iterator<Item = [usize; 2]> {
+fn drive_pairs() -> impl Iterator<Item = [usize; 2]> {
     (0..EACH * EACH).map(|pair| [pair / EACH, EACH + pair % EACH])
 }
 
 #[test]
 fn r11_a_tiny_volume_goes_offline_only_if_the_lost_drives_share_a_stripe() {
-    let is_offline =
-        |pair: &[usize; 2]| !states(DESIGNS[0], 1, &pair.map(|it| Action::Pull(it, true)))[1].0.is_online();
-    assert_eq!(Vec::from_iter(pairs().filter(is_offline)), [[0, 4], [1, 5], [2, 6], [3, 7]]);
+    let is_offline = |pair: &[usize; 2]| {
+        !states_in_both_models(DESIGNS[0], 1, &pair.map(|it| Action::Pull(it, true)))[1].0.is_online()
+    };
+    assert_eq!(Vec::from_iter(drive_pairs().filter(is_offline)), [[0, 4], [1, 5], [2, 6], [3, 7]]);
 }
 
 #[test]
 fn r11_a_tiny_volume_is_repaired_after_two_failures_that_share_no_stripe() {
     let actions = [Action::Fail(0, true), Action::Fail(5, true), Action::Write, Action::Wait];
-    assert_eq!(states(DESIGNS[0], 1, &actions)[3].0, VolumeState::Ok);
+    assert_eq!(states_in_both_models(DESIGNS[0], 1, &actions)[3].0, VolumeState::Ok);
 }

@@ -26,7 +26,7 @@ fn the_invariants_hold_in_random_runs() {
 }
 
 #[test]
-fn each_invariant_finds_its_planted_bug() {
+fn each_invariant_detects_its_injected_bug() {
     let bugs = [
         (Bug::IgnoresDomains, APART),
         (Bug::TrustsStaleCopies, CURRENT),
@@ -44,7 +44,7 @@ fn each_invariant_finds_its_planted_bug() {
     }
 }
 
-fn demand(holds: bool, invariant: &'static str) -> Verdict {
+fn require_invariant(holds: bool, invariant: &'static str) -> Verdict {
     if holds { Ok(()) } else { Err(invariant) }
 }
 
@@ -170,10 +170,10 @@ impl Run {
         let before = self.lab.0.clone();
         let stop_drives = Order::Maintain(before.nodes[node].host, true);
         if self.lab.0.check_drain().and_then(|()| self.lab.0.obey(&stop_drives)).is_err() {
-            return demand(self.lab.0 == before, REFUSED);
+            return require_invariant(self.lab.0 == before, REFUSED);
         }
         self.lab.change_nodes(|nodes| nodes[node].is_drained = true);
-        demand(
+        require_invariant(
             self.lab.0.volumes.iter().all(|it| self.lab.0.volume_state(it).is_online()),
             "a drain stops no volume",
         )
@@ -200,7 +200,7 @@ impl Run {
             let unreadable: Vec<_> =
                 spaces.volumes.iter().filter(|it| spaces.check_current_copy(it).is_err()).cloned().collect();
             spaces.advance(spaces.next_wake().map_or(end, |wake| wake.min(end)));
-            demand(unreadable.iter().all(|before| spaces.volumes.contains(before)), SOURCE)?;
+            require_invariant(unreadable.iter().all(|before| spaces.volumes.contains(before)), SOURCE)?;
         }
         Err("time passes")
     }
@@ -213,15 +213,15 @@ impl Run {
         self.wait(3 * 24 * 3_600)?;
         let spaces = &self.lab.0;
         let healthy = spaces.volumes.iter().map(|it| spaces.volume_state(it) == VolumeState::Ok);
-        demand(healthy.zip(lost).all(|(is_healthy, is_lost)| is_healthy != is_lost), HEALS)?;
-        demand(spaces.next_wake().is_none(), "the pool comes to rest")
+        require_invariant(healthy.zip(lost).all(|(is_healthy, is_lost)| is_healthy != is_lost), HEALS)?;
+        require_invariant(spaces.next_wake().is_none(), "the pool comes to rest")
     }
 }
 
 fn check_state(spaces: &Spaces) -> Verdict {
     for volume in &spaces.volumes {
-        demand(spaces.check_copies_apart(volume).is_ok(), APART)?;
-        demand(
+        require_invariant(spaces.check_copies_apart(volume).is_ok(), APART)?;
+        require_invariant(
             !spaces.volume_state(volume).is_online() || spaces.check_current_copy(volume).is_ok(),
             CURRENT,
         )?;
@@ -231,5 +231,5 @@ fn check_state(spaces: &Spaces) -> Verdict {
         let room = if drive.usage == Usage::Capacity { drive.slabs() } else { 0 };
         runs.map(|run| run.slabs + run.arriving).sum::<u64>() <= room
     };
-    demand(spaces.drives.iter().all(fits), "every slab has room on a capacity drive")
+    require_invariant(spaces.drives.iter().all(fits), "every slab has room on a capacity drive")
 }

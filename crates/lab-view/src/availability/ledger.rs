@@ -62,12 +62,12 @@ impl Ledger {
 
     /// The ledgers as they stand at `now`.
     pub fn views(&self, world: &World, now: SimTime) -> Vec<AvailabilityView> {
-        self.vms.iter().filter_map(|(vm, account)| view(world, *vm, account, now)).collect()
+        self.vms.iter().filter_map(|(vm, account)| availability_view(world, *vm, account, now)).collect()
     }
 
     /// The ledger of one VM at `now`; `None` if it never ran.
     pub fn view_of(&self, world: &World, vm: VmId, now: SimTime) -> Option<AvailabilityView> {
-        view(world, vm, self.vms.get(&vm)?, now)
+        availability_view(world, vm, self.vms.get(&vm)?, now)
     }
 
     /// Each VM that ever ran, and why it is down at `now`. Unlike [`Self::views`], it reads no history.
@@ -121,7 +121,7 @@ impl Ledger {
     }
 }
 
-fn view(world: &World, vm: VmId, account: &Account, now: SimTime) -> Option<AvailabilityView> {
+fn availability_view(world: &World, vm: VmId, account: &Account, now: SimTime) -> Option<AvailabilityView> {
     let spans = account.spans_at(now);
     let not_up = total(spans.iter().filter(|span| span.cause != Cause::Brownout));
     Some(AvailabilityView {

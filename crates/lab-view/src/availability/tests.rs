@@ -22,7 +22,7 @@ fn order(engine: &mut Engine<World>, order: impl Fn(GroupId) -> Order) {
     engine.submit(Command::Cluster(order(group))).expect("the order is admitted");
 }
 
-fn web1(engine: &Engine<World>) -> AvailabilityView {
+fn web1_availability(engine: &Engine<World>) -> AvailabilityView {
     let all = availability(engine.model(), engine.log(), engine.now());
     let web1 = all.into_iter().find(|view| view.vm == WEB1).expect("WEB1 ran");
     let away = web1.of(Cause::Ordered).as_nanos() + web1.lost.as_nanos() + web1.up.as_nanos();
@@ -42,16 +42,16 @@ fn move_to(engine: &mut Engine<World>, kind: MoveKind) {
 fn uninterrupted_vm_has_no_downtime() {
     let mut engine = two_nodes();
     wait(&mut engine, 60);
-    let web1 = web1(&engine);
+    let web1 = web1_availability(&engine);
     assert_eq!((web1.spans.len(), web1.percent().as_str()), (0, "100.000 %"));
 }
 
 #[test]
-fn a_live_migration_is_a_brownout_and_a_short_blackout() {
+fn live_migration_is_recorded_as_brownout_then_blackout() {
     let mut engine = two_nodes();
     move_to(&mut engine, MoveKind::Live);
     wait(&mut engine, 60);
-    let web1 = web1(&engine);
+    let web1 = web1_availability(&engine);
     assert_eq!(causes(&web1), [Cause::Brownout, Cause::Blackout]);
     assert_eq!(web1.lost, web1.of(Cause::Blackout));
     assert!(web1.lost < SimDuration::from_secs(1), "{:?}", web1.lost);
@@ -59,22 +59,22 @@ fn a_live_migration_is_a_brownout_and_a_short_blackout() {
 }
 
 #[test]
-fn a_quick_migration_is_one_long_planned_stop() {
+fn quick_migration_counts_as_planned_downtime() {
     let mut engine = two_nodes();
     move_to(&mut engine, MoveKind::Quick);
     wait(&mut engine, 120);
-    let web1 = web1(&engine);
+    let web1 = web1_availability(&engine);
     assert_eq!(causes(&web1), [Cause::Planned]);
     assert!(web1.lost > SimDuration::from_secs(30));
 }
 
 #[test]
-fn s1_25_a_host_without_power_costs_detection_and_a_cold_restart() {
+fn s1_25_power_loss_downtime_consists_of_detection_restart_and_boot() {
     let mut engine = two_nodes();
     let (host, _) = engine.model().vm_instance(WEB1).expect("WEB1 runs");
     engine.submit(Command::CutPower(vec![host])).expect("power can be cut");
     wait(&mut engine, 120);
-    let web1 = web1(&engine);
+    let web1 = web1_availability(&engine);
     assert_eq!(causes(&web1), [Cause::Detection, Cause::Restart, Cause::Boot]);
     assert!(web1.of(Cause::Detection) > web1.of(Cause::Restart));
 }
@@ -82,12 +82,12 @@ fn s1_25_a_host_without_power_costs_detection_and_a_cold_restart() {
 /// Detection ends when the other nodes remove the lost one. The time after that has other causes (facts: membership
 /// §5).
 #[test]
-fn from_2016_on_a_lost_node_costs_detection_the_resiliency_period_and_a_restart() {
+fn node_loss_downtime_includes_the_resiliency_period_since_2016() {
     let mut engine = Preset::TwoNodeCsv(WindowsVersion::Ws2019).start(1);
     let (host, _) = engine.model().vm_instance(WEB1).expect("WEB1 runs");
     engine.submit(Command::CutPower(vec![host])).expect("power can be cut");
     wait(&mut engine, 360);
-    let web1 = web1(&engine);
+    let web1 = web1_availability(&engine);
     assert_eq!(causes(&web1), [Cause::Detection, Cause::Waiting, Cause::Restart, Cause::Boot]);
     assert_eq!(web1.of(Cause::Waiting), SimDuration::from_secs(240));
     // 20 missed heartbeats, the regroup, and the challenge for the witness disk.
@@ -102,7 +102,7 @@ fn frozen_disk_does_not_count_as_uptime() {
     let fault = Fault { name: "ArrayDown", target: lab_world::fault::FaultTarget::Array(array) };
     engine.submit(Command::Inject(fault)).expect("it is up");
     wait(&mut engine, 90);
-    let web1 = web1(&engine);
+    let web1 = web1_availability(&engine);
     assert_eq!(web1.of(Cause::Stalled), SimDuration::from_secs(30));
     assert_eq!(web1.of(Cause::Storage), SimDuration::from_secs(60));
 }
@@ -133,7 +133,7 @@ fn requested_save_counts_as_neither_uptime_nor_downtime() {
     wait(&mut engine, 120);
     order(&mut engine, Order::Online);
     wait(&mut engine, 120);
-    let web1 = web1(&engine);
+    let web1 = web1_availability(&engine);
     assert_eq!((causes(&web1), web1.lost), (vec![Cause::Ordered], SimDuration::ZERO));
 }
 
@@ -144,7 +144,7 @@ fn crashed_guest_is_detected_at_once_and_restarted() {
     let target = lab_world::fault::FaultTarget::Vm(WEB1);
     engine.submit(Command::Inject(Fault { name, target })).expect("it runs");
     wait(&mut engine, 60);
-    assert_eq!(causes(&web1(&engine)), [Cause::Waiting, Cause::Restart, Cause::Boot]);
+    assert_eq!(causes(&web1_availability(&engine)), [Cause::Waiting, Cause::Restart, Cause::Boot]);
 }
 
 #[test]

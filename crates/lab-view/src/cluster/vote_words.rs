@@ -101,7 +101,7 @@ impl ClusterView {
     /// `2 of 3 votes are present, 2 are needed. Voting: HV1, the witness. Missing: HV2.`, and what the cluster makes of it.
     pub fn vote_sentence(&self) -> String {
         let count = self.votes();
-        let mut sentences = vec![numbers(count)];
+        let mut sentences = vec![describe_vote_count(count)];
         if count.table.disk_only {
             sentences
                 .push("Only the witness disk has a vote: the node that holds it runs the cluster.".into());
@@ -116,7 +116,7 @@ impl ClusterView {
             let gone = self.names(count.unnoticed);
             sentences.push(format!("The cluster has not noticed yet that it has lost {gone}."));
         }
-        sentences.extend(remark(count).map(str::to_owned));
+        sentences.extend(describe_standing(count).map(str::to_owned));
         sentences.join(" ")
     }
 
@@ -159,7 +159,7 @@ fn witness_name(witness: &WitnessRow) -> String {
     }
 }
 
-fn numbers(count: &VoteCount) -> String {
+fn describe_vote_count(count: &VoteCount) -> String {
     match (count.held().0, count.total().0) {
         (_, 0) => "There are no votes.".to_owned(),
         (0, 1) => "The only vote is missing.".to_owned(),
@@ -170,7 +170,7 @@ fn numbers(count: &VoteCount) -> String {
 }
 
 /// Explains a cluster that runs without a majority, or does not run with one.
-fn remark(count: &VoteCount) -> Option<&'static str> {
+fn describe_standing(count: &VoteCount) -> Option<&'static str> {
     Some(match count.standing {
         Standing::Forced if count.has_majority() => "The cluster was started with forced quorum.",
         Standing::Forced => "The cluster runs with forced quorum until enough votes are back.",

@@ -182,7 +182,7 @@ pub fn sides(world: &World) -> Vec<VoteCount> {
     let groups = connected_node_groups(world);
     let powered = groups.iter().fold(NodeSet::EMPTY, |all, side| all.or(*side));
     if groups.len() < 2 {
-        return vec![count(world, database, powered, powered)];
+        return vec![count_votes(world, database, powered, powered)];
     }
     let count_side = |side: NodeSet| {
         // A side counts by its own copy, unless it is down and that copy has voters that are no longer the cluster's.
@@ -190,8 +190,8 @@ pub fn sides(world: &World) -> Vec<VoteCount> {
             own.witness == database.witness && own.all_nodes().is_subset(database.all_nodes())
         };
         let own = world.newest_stored_database(hosts(world, side));
-        let own = own.filter(|own| speaker(world, side).is_some() || has_same_voters(own));
-        count(world, own.unwrap_or(database), side, powered)
+        let own = own.filter(|own| representative_service(world, side).is_some() || has_same_voters(own));
+        count_votes(world, own.unwrap_or(database), side, powered)
     };
     let mut all: Vec<VoteCount> = groups.into_iter().map(count_side).collect();
     all.order_by(|side| {
@@ -225,8 +225,8 @@ fn connected_node_groups(world: &World) -> Vec<NodeSet> {
     sides.iter().map(|side| side.iter().map(|one| powered[*one].0).collect()).collect()
 }
 
-fn count(world: &World, database: &Database, side: NodeSet, powered: NodeSet) -> VoteCount {
-    let service = speaker(world, side);
+fn count_votes(world: &World, database: &Database, side: NodeSet, powered: NodeSet) -> VoteCount {
+    let service = representative_service(world, side);
     let running = running_nodes(world).and(side);
     // Without quorum, services stop and start in turn while they wait for more votes. So every node that is on counts.
     let is_on = |host| world.hosts[host].power == Power::On && !is_saved(world, host);
@@ -274,7 +274,7 @@ fn deciding_table(database: &Database, group: NodeSet) -> VoteConfig {
 }
 
 /// The service that answers for this side.
-fn speaker(world: &World, side: NodeSet) -> Option<&ClusterService> {
+fn representative_service(world: &World, side: NodeSet) -> Option<&ClusterService> {
     let answering = world.answering_service()?;
     if side.contains(answering.me()) {
         return Some(answering);

@@ -31,7 +31,7 @@ pub struct Candidate {
 #[must_use]
 pub fn behind(world: &World, event: &Event) -> Option<(GroupId, Choice)> {
     let (group, placement) = placement_in(event)?;
-    Some((group, table(&world.about(crate::events::cluster_of(world, event)), placement?)))
+    Some((group, placement_table(&world.about(crate::events::cluster_of(world, event)), placement?)))
 }
 
 fn placement_in(event: &Event) -> Option<(GroupId, Option<&Placement>)> {
@@ -59,7 +59,7 @@ pub fn last(world: &World, log: &Log<Record<Event>>, group: GroupId) -> Option<C
 pub fn next(world: &World, group: GroupId) -> Option<Choice> {
     let world = &world.about(world.cluster_of_group(group));
     let placement = world.leading()?.placement(group, Occasion::Leave)?;
-    let mut choice = table(world, &placement);
+    let mut choice = placement_table(world, &placement);
     // The choice does not look at networks (facts: maintenance D5).
     let lacks_network = |host| {
         world
@@ -72,7 +72,7 @@ pub fn next(world: &World, group: GroupId) -> Option<Choice> {
     Some(choice)
 }
 
-fn table(world: &World, placement: &Placement) -> Choice {
+fn placement_table(world: &World, placement: &Placement) -> Choice {
     let all = placement.verdicts.first().map_or(placement.node().into_iter().collect(), |first| first.asked);
     let candidate = |node| Candidate {
         name: node_name(world, node),
@@ -85,10 +85,14 @@ fn table(world: &World, placement: &Placement) -> Choice {
         is_chosen: placement.node() == Some(node),
     };
     let rules = placement.verdicts.iter().map(|verdict| criterion_texts(verdict.criterion).0).collect();
-    Choice { rules, nodes: all.iter().map(candidate).collect(), sentence: sentence(world, placement) }
+    Choice {
+        rules,
+        nodes: all.iter().map(candidate).collect(),
+        sentence: describe_placement(world, placement),
+    }
 }
 
-fn sentence(world: &World, placement: &Placement) -> String {
+fn describe_placement(world: &World, placement: &Placement) -> String {
     let Some(node) = placement.node() else { return "No node can take the role.".to_owned() };
     let (unmet, met): (Vec<&Verdict>, Vec<_>) =
         placement.verdicts.iter().partition(|verdict| verdict.met.is_empty());

@@ -170,14 +170,14 @@ fn host_view(world: &World, id: HostId, host: &Host, nics: Vec<NicView>, vms: Ve
         memory: host.memory,
         free: host.free_memory(),
         node: shown_state(world, host),
-        drain: drain(world, host).unwrap_or_default(),
+        drain: drain_state(world, host).unwrap_or_default(),
         nics,
         vms,
         storage_cut: world.storage_cut.contains(&id),
     }
 }
 
-fn drain(world: &World, host: &Host) -> Option<Drain> {
+fn drain_state(world: &World, host: &Host) -> Option<Drain> {
     let member = host.membership.as_ref()?;
     Some(crate::cluster::known(&world.about(Some(member.cluster)))?.nodes.get(&member.node)?.drain)
 }

@@ -106,11 +106,11 @@ pub struct PassRow {
 
 /// All migrations, newest first.
 pub fn migrations(world: &World, now: SimTime) -> Vec<MigrationView> {
-    world.migrations.iter().rev().map(|(id, migration)| view(world, id, migration, now)).collect()
+    world.migrations.iter().rev().map(|(id, migration)| build_view(world, id, migration, now)).collect()
 }
 
 pub fn migration(world: &World, id: MigrationId, now: SimTime) -> Option<MigrationView> {
-    world.migrations.get(id).map(|migration| view(world, id, migration, now))
+    world.migrations.get(id).map(|migration| build_view(world, id, migration, now))
 }
 
 /// The newest migration of one VM, or of any.
@@ -160,16 +160,16 @@ impl Progress {
     pub fn of(migration: &Migration) -> Self {
         let live = migration.copy.as_ref().map(|copy| copy.live());
         Self {
-            stage: stage(migration, live.as_ref()),
+            stage: current_stage(migration, live.as_ref()),
             pass: live.as_ref().map_or(1, |live| live.pass.max(1)),
             remaining: live.map_or(Bytes::ZERO, |live| live.remaining),
         }
     }
 }
 
-fn view(world: &World, id: MigrationId, migration: &Migration, now: SimTime) -> MigrationView {
+fn build_view(world: &World, id: MigrationId, migration: &Migration, now: SimTime) -> MigrationView {
     let live = migration.copy.as_ref().map(|copy| copy.live());
-    let stage = stage(migration, live.as_ref());
+    let stage = current_stage(migration, live.as_ref());
     let end = migration.ended.unwrap_or(now);
     let remaining = live.as_ref().map_or(Bytes::ZERO, |live| live.remaining);
     MigrationView {
@@ -190,12 +190,12 @@ fn view(world: &World, id: MigrationId, migration: &Migration, now: SimTime) -> 
         blackout: migration.paused.map(|paused| end.since(paused)),
         paused: migration.paused,
         reason: migration.reason,
-        sentence: sentence(world, migration, stage, live.as_ref()),
-        rule: rule(migration, stage),
+        sentence: describe_stage(world, migration, stage, live.as_ref()),
+        rule: rule_citation(migration, stage),
     }
 }
 
-fn stage(migration: &Migration, live: Option<&Live>) -> Stage {
+fn current_stage(migration: &Migration, live: Option<&Live>) -> Stage {
     match migration.state {
         MigrationState::Completed => Stage::Completed,
         MigrationState::Failed(failure) => Stage::Failed(failure),
@@ -240,7 +240,7 @@ pub(crate) fn pass_rows(migration: &Migration, live: Option<&Live>, now: SimTime
     rows
 }
 
-fn sentence(world: &World, migration: &Migration, stage: Stage, live: Option<&Live>) -> String {
+fn describe_stage(world: &World, migration: &Migration, stage: Stage, live: Option<&Live>) -> String {
     let vm = world.vms.get(migration.vm).map_or_else(|| "The VM".into(), |vm| vm.name.clone());
     let (from, to) = (world.host_name(migration.from), world.host_name(migration.to));
     match stage {
@@ -498,7 +498,7 @@ pub const fn failure_sentence(failure: VmFailure) -> &'static str {
     }
 }
 
-fn rule(migration: &Migration, stage: Stage) -> &'static str {
+fn rule_citation(migration: &Migration, stage: Stage) -> &'static str {
     match stage {
         Stage::Setup => "facts: migration §1, stage 1",
         Stage::Copying => "facts: migration §1, stages 2 and 3; S1-21, S1-22",
@@ -588,7 +588,7 @@ mod tests {
     }
 
     #[test]
-    fn the_pass_limit_gives_an_estimate_and_does_not_blame_the_vm() {
+    fn pass_limit_explanation_estimates_downtime_without_blaming_the_vm() {
         let reason =
             Reason::PassLimit { passes: 1, left: Bytes::mib(335), downtime: SimDuration::from_secs(3) };
         let expected = "Copying stops after pass 1. The pause for the remaining 335 MB was estimated at 3 s.";

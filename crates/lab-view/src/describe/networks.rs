@@ -19,7 +19,7 @@ pub(crate) fn team_event<'a>(world: &'a World, event: &TeamEvent) -> Description
             .by(&event.host)
             .field("host", &event.host)
             .field("team", &event.team)
-            .field("member", &adapter(world, event.member))
+            .field("member", &adapter_name(world, event.member))
     };
     match event.state {
         MemberState::Failed => new("TeamMemberLost")
@@ -113,7 +113,7 @@ fn port_vlans(list: Option<&Name>) -> String {
     }
 }
 
-fn adapter(world: &World, nic: NicId) -> Name {
+fn adapter_name(world: &World, nic: NicId) -> Name {
     world.nic_on_record(nic).map_or_else(|| "an adapter".into(), |it| it.name.clone())
 }
 
@@ -125,10 +125,10 @@ pub(crate) fn predicate(world: &World, edit: &NetworkEdit) -> String {
         NetworkEdit::RemoveTeam(..) => "removed a team".to_owned(),
         NetworkEdit::AddSwitch(switch) => format!("assigned adapters to the virtual switch {}", switch.name),
         NetworkEdit::DefaultFlow(_, switch, change) => {
-            format!("gave the default flow of {switch} {}", bandwidth(*change))
+            format!("gave the default flow of {switch} {}", describe_bandwidth(*change))
         }
-        NetworkEdit::ChangeAdapter(_, nic, change) => of_adapter(world, &adapter(world, *nic), change),
-        NetworkEdit::VmBandwidth(_, name, change) => format!("gave {name} {}", bandwidth(*change)),
+        NetworkEdit::ChangeAdapter(_, nic, change) => of_adapter(world, &adapter_name(world, *nic), change),
+        NetworkEdit::VmBandwidth(_, name, change) => format!("gave {name} {}", describe_bandwidth(*change)),
         NetworkEdit::SmbLimit(_, category, Some(limit)) => {
             format!("limited SMB for {} to {}", category.name(), lab_text::rate(limit.0))
         }
@@ -144,13 +144,13 @@ fn of_team(world: &World, change: &TeamChange) -> String {
         TeamChange::Algorithm(algorithm) => {
             format!("set the load balancing of a team to {}", algorithm.name())
         }
-        TeamChange::Add(nic) => format!("added {} to a team", adapter(world, *nic)),
-        TeamChange::Remove(nic) => format!("removed {} from its team", adapter(world, *nic)),
+        TeamChange::Add(nic) => format!("added {} to a team", adapter_name(world, *nic)),
+        TeamChange::Remove(nic) => format!("removed {} from its team", adapter_name(world, *nic)),
         TeamChange::Members(_) => "replaced the members of a team".to_owned(),
         TeamChange::Standby(nic, true) => {
-            format!("made {} the standby member of its team", adapter(world, *nic))
+            format!("made {} the standby member of its team", adapter_name(world, *nic))
         }
-        TeamChange::Standby(nic, false) => format!("made {} an active member", adapter(world, *nic)),
+        TeamChange::Standby(nic, false) => format!("made {} an active member", adapter_name(world, *nic)),
     }
 }
 
@@ -159,15 +159,15 @@ fn of_adapter(world: &World, name: &Name, change: &AdapterChange) -> String {
         AdapterChange::Vlan(vlan) if vlan.is("") => format!("set {name} to untagged"),
         AdapterChange::Vlan(vlan) if vlan.as_str().contains(' ') => format!("made {name} a trunk"),
         AdapterChange::Vlan(vlan) => format!("put {name} in VLAN {vlan}"),
-        AdapterChange::Bandwidth(change) => format!("gave {name} {}", bandwidth(*change)),
-        AdapterChange::Mapping(Some(member)) => format!("mapped {name} to {}", adapter(world, *member)),
+        AdapterChange::Bandwidth(change) => format!("gave {name} {}", describe_bandwidth(*change)),
+        AdapterChange::Mapping(Some(member)) => format!("mapped {name} to {}", adapter_name(world, *member)),
         AdapterChange::Mapping(None) => format!("removed the team mapping of {name}"),
         AdapterChange::Frame(bytes) => format!("set the frame size of {name} to {bytes} bytes"),
         AdapterChange::PortVlans(list) => format!("now receives {} on {name}", port_vlans(list.as_ref())),
     }
 }
 
-fn bandwidth(change: BandwidthChange) -> String {
+fn describe_bandwidth(change: BandwidthChange) -> String {
     match (change, change.setting().1) {
         (BandwidthChange::Maximum(_), 0) => "no maximum".to_owned(),
         (_, 0) => "no minimum".to_owned(),

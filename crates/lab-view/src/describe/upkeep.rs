@@ -97,7 +97,7 @@ pub(super) fn describe<'a>(world: &'a World, event: &UpkeepEvent) -> Description
         UpkeepEvent::DiskTest(lun, false) => {
             of_lun("DiskTestEnded", lun).text("The storage tests on {lun} have finished.")
         }
-        UpkeepEvent::Backup(host, state) => backup(world, *state).field("host", host),
+        UpkeepEvent::Backup(host, state) => describe_backup(world, *state).field("host", host),
         UpkeepEvent::DiskMaintained(lun, true) => of_lun("DiskMaintenanceBegan", lun)
             .text("{lun} is in maintenance.")
             .rule("facts: storage §5", "An ordinary disk in maintenance stays online, and so do its roles."),
@@ -150,7 +150,7 @@ const fn health_rule(failure: VmFailure) -> (&'static str, &'static str) {
 }
 
 /// The caller adds the field `host`.
-fn backup(world: &World, state: BackupState) -> Description<'_> {
+fn describe_backup(world: &World, state: BackupState) -> Description<'_> {
     let new = |name| Description::new(world, name);
     match state {
         BackupState::Running => new("BackupBegan").text("{host} began a backup and took a snapshot.").rule(

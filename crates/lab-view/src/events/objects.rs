@@ -39,7 +39,7 @@ pub fn objects_of(world: &World, event: &Event) -> Vec<ObjectRef> {
         | Event::OnlyClosedNetwork { peer, network, .. } => vec![Host(peer), Network(network)],
         Event::PathChanged { host, network, .. }
         | Event::PathConnected { host, network, .. }
-        | Event::FabricPath { host, fabric: network, .. } => cables(world, host, |its| its == network),
+        | Event::FabricPath { host, fabric: network, .. } => cable_objects(world, host, |its| its == network),
         Event::Upkeep(UpkeepEvent::Team(ref event)) => vec![Cable(event.member), Host(event.host)],
         Event::VmReachable { vm, network, .. } => vec![Vm(vm), Network(network)],
         Event::MigrationStarted { vm, to, network, .. } => vec![Vm(vm), Host(to), Network(network)],
@@ -177,15 +177,15 @@ fn of_cluster_event(world: &World, reporter: HostId, event: &ClusterEvent) -> Ve
         | ClusterEvent::WitnessWon
         | ClusterEvent::WitnessLost(_)
         | ClusterEvent::WitnessFailed(_)
-        | ClusterEvent::WitnessNeeded => vec![witness(world), Host(reporter)],
-        ClusterEvent::WitnessOffline | ClusterEvent::WitnessStopped => vec![witness(world)],
+        | ClusterEvent::WitnessNeeded => vec![witness_object(world), Host(reporter)],
+        ClusterEvent::WitnessOffline | ClusterEvent::WitnessStopped => vec![witness_object(world)],
         ClusterEvent::Unheard | ClusterEvent::NoNetwork { .. } | ClusterEvent::ForcedElsewhere => {
             vec![Host(reporter)]
         }
         ClusterEvent::ReservationLost(lun) => vec![Lun(lun), Host(reporter)],
         ClusterEvent::Network { network, .. } => vec![Network(network)],
         ClusterEvent::Interface { network, node, .. } => host_of_or_former(world, node)
-            .map(|host| cables(world, host, |its| its == network))
+            .map(|host| cable_objects(world, host, |its| its == network))
             .unwrap_or_default(),
         ClusterEvent::GroupOwner { to: node, .. }
         | ClusterEvent::MoveFailed { to: node, .. }
@@ -203,7 +203,7 @@ fn of_group(world: &World, group: GroupId) -> Vec<ObjectRef> {
 }
 
 /// The witness of the cluster in focus, or the cluster if it has none.
-fn witness(world: &World) -> ObjectRef {
+fn witness_object(world: &World) -> ObjectRef {
     match world.configured_witness() {
         Some(Witness::Disk(lun)) => Lun(lun),
         Some(Witness::FileShare | Witness::Cloud) => ObjectRef::Witness(world.cluster_id()),
@@ -219,10 +219,13 @@ fn of_fault(world: &World, fault: Fault) -> Vec<ObjectRef> {
         FaultTarget::Host(host) if fault.name == "StoragePathLost" => {
             let leads_to_array =
                 |network| world.arrays.values().any(|it| it.portals().any(|its| its == network));
-            return cables(world, host, leads_to_array).into_iter().chain([StorageCable(host)]).collect();
+            return cable_objects(world, host, leads_to_array)
+                .into_iter()
+                .chain([StorageCable(host)])
+                .collect();
         }
         FaultTarget::Host(host) => Host(host),
-        FaultTarget::Witness(cluster) => witness(&world.about(Some(cluster))),
+        FaultTarget::Witness(cluster) => witness_object(&world.about(Some(cluster))),
         FaultTarget::Array(array) => Array(array),
         FaultTarget::Vm(vm) => Vm(vm),
         FaultTarget::Network(network) => Network(network),
@@ -231,7 +234,7 @@ fn of_fault(world: &World, fault: Fault) -> Vec<ObjectRef> {
     }]
 }
 
-fn cables(world: &World, host: HostId, fits: impl Fn(NetworkId) -> bool) -> Vec<ObjectRef> {
+fn cable_objects(world: &World, host: HostId, fits: impl Fn(NetworkId) -> bool) -> Vec<ObjectRef> {
     let nics = world.nics.iter().filter(|(_, nic)| nic.host == host && fits(nic.network));
     nics.map(|(id, _)| Cable(id)).collect()
 }

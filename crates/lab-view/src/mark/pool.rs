@@ -21,7 +21,7 @@ fn with_cluster_started<'a>(world: &World, spaces: &'a Spaces) -> Cow<'a, Spaces
 /// Whether the LUN is a virtual disk that lacks nothing but its cluster, which was stopped.
 pub(crate) fn is_only_stopped(world: &World, lun: LunId) -> bool {
     let Some((spaces, volume)) = world.spaces().zip(world.virtual_disk(lun)) else { return false };
-    is_pool_stopped(world) && loss(&with_cluster_started(world, spaces), volume).is_none()
+    is_pool_stopped(world) && describe_loss(&with_cluster_started(world, spaces), volume).is_none()
 }
 
 pub fn pool_mark(world: &World, spaces: &Spaces) -> (Mark, &'static str) {
@@ -44,7 +44,7 @@ pub(crate) fn disk_mark(world: &World, lun: LunId) -> (Mark, &'static str) {
 
 /// A loss comes first, then what the cluster does with the volume, then the state of its copies.
 pub fn volume_mark(world: &World, spaces: &Spaces, volume: &Volume) -> (Mark, &'static str) {
-    if let Some(words) = loss(&with_cluster_started(world, spaces), volume) {
+    if let Some(words) = describe_loss(&with_cluster_started(world, spaces), volume) {
         return (Mark::Bad, words);
     }
     let access = world.lun_of_virtual_disk(&volume.name).map(|lun| lun_state(world, lun));
@@ -61,7 +61,7 @@ pub fn volume_mark(world: &World, spaces: &Spaces, volume: &Volume) -> (Mark, &'
 }
 
 /// Why a volume cannot be online, even if an administrator wants it to be.
-fn loss(spaces: &Spaces, volume: &Volume) -> Option<&'static str> {
+fn describe_loss(spaces: &Spaces, volume: &Volume) -> Option<&'static str> {
     Some(match spaces.volume_state(volume) {
         VolumeState::Ok | VolumeState::Reduced { .. } => return None,
         VolumeState::Detached(Detached::MajorityDisksUnhealthy) => "offline, the pool has no quorum",

@@ -15,7 +15,7 @@ fn cluster(witness: WitnessKind) -> Session {
     })
 }
 
-fn give(lab: &mut Session, command: Command) {
+fn submit_and_wait(lab: &mut Session, command: Command) {
     lab.submit(command).expect("the lab accepts it");
     lab.advance_by(SimDuration::from_secs(60));
 }
@@ -24,19 +24,22 @@ fn give(lab: &mut Session, command: Command) {
 fn start_vm(lab: &mut Session, path: &str, switch: Option<&str>) -> VmId {
     let (memory, path, switch) = (Bytes::gib(1), Some(path.into()), switch.map(Into::into));
     let name = format!("VM{}", lab.world().vms.len() + 1).into();
-    give(lab, Command::AddVm(VmSpec { host: HostId(0), name, memory, path, vhd: Some(memory), switch }));
+    submit_and_wait(
+        lab,
+        Command::AddVm(VmSpec { host: HostId(0), name, memory, path, vhd: Some(memory), switch }),
+    );
     let vm = lab.world().vms.ids().last().expect("it was just created");
-    give(lab, Command::Vm { vm, action: VmAction::Start });
+    submit_and_wait(lab, Command::Vm { vm, action: VmAction::Start });
     vm
 }
 
-fn verdict(lab: &Session, proof: Proof) -> Verdict {
+fn run_proof(lab: &Session, proof: Proof) -> Verdict {
     Proving::new(lab, proof).finish()
 }
 
-fn sentences(lab: &Session) -> String {
+fn verdict_sentences(lab: &Session) -> String {
     let line = |proof| {
-        let Verdict { has_passed, sentence, failure } = verdict(lab, proof);
+        let Verdict { has_passed, sentence, failure } = run_proof(lab, proof);
         let watched = failure.map(|it| format!(" [{}]", it.part.key())).unwrap_or_default();
         format!("{} {sentence}{watched}\n", if has_passed { "passed:" } else { "failed:" })
     };
@@ -52,7 +55,7 @@ fn healthy_cluster_passes_each_trial_and_stays_unchanged() {
         passed: Every VM survives the loss of any host (2 hosts tried).
         passed: Every VM survives the loss of any cable (8 cables tried).
     "#]]
-    .assert_eq(&sentences(&lab));
+    .assert_eq(&verdict_sentences(&lab));
     let mut proving = Proving::new(&lab, Proof::HostLoss);
     assert_eq!((proving.progress(), proving.step(), proving.progress()), ((0, 2), None, (1, 2)));
     assert!(proving.step().is_some_and(|it| it.has_passed));
@@ -60,17 +63,17 @@ fn healthy_cluster_passes_each_trial_and_stays_unchanged() {
 }
 
 #[test]
-fn nothing_is_proved_without_a_running_vm() {
+fn every_proof_fails_without_a_running_vm() {
     let lab = cluster(WitnessKind::Disk);
-    assert_eq!(sentences(&lab), "failed: No VM is running. Start one, and try again.\n".repeat(3));
+    assert_eq!(verdict_sentences(&lab), "failed: No VM is running. Start one, and try again.\n".repeat(3));
 }
 
 #[test]
-fn unclustered_vm_or_vm_on_local_disk_fails() {
+fn proof_fails_for_an_unclustered_vm_or_a_vm_on_a_local_disk() {
     let with_vm_in = |path| {
         let mut lab = cluster(WitnessKind::Disk);
         start_vm(&mut lab, path, None);
-        sentences(&lab)
+        verdict_sentences(&lab)
     };
     expect_test::expect![[r#"
         failed: The cluster cannot move VM1. It is not highly available, so no other host takes it over.
@@ -88,48 +91,52 @@ fn unclustered_vm_or_vm_on_local_disk_fails() {
 fn commands_of_a_failed_trial_reproduce_it_in_the_lab() {
     let mut lab = cluster(WitnessKind::None);
     let vm = start_vm(&mut lab, SHARED, None);
-    give(&mut lab, Command::AddVmRole(vm));
-    let Verdict { sentence, failure, .. } = verdict(&lab, Proof::HostLoss);
+    submit_and_wait(&mut lab, Command::AddVmRole(vm));
+    let Verdict { sentence, failure, .. } = run_proof(&lab, Proof::HostLoss);
     expect_test::expect![
         "When N1 loses power, VM1 stays down. Too few votes are left, so the cluster stops."
     ]
     .assert_eq(&sentence);
-    failure.expect("it can be watched").commands.into_iter().for_each(|command| give(&mut lab, command));
+    failure
+        .expect("it can be watched")
+        .commands
+        .into_iter()
+        .for_each(|command| submit_and_wait(&mut lab, command));
     lab.advance_by(SimDuration::from_secs(600));
     assert!(!runs(lab.world(), vm));
 }
 
 #[test]
-fn a_switch_on_one_host_only_or_a_dvd_stops_the_move() {
+fn migration_proof_fails_on_a_missing_switch_or_an_attached_dvd() {
     let mut lab = cluster(WitnessKind::Disk);
     let nic = lab.world().nic_on(HostId(0), NetworkId(0)).expect("N1 is on every network");
     let spec = SwitchSpec { host: HostId(0), name: "Office".into(), kind: SwitchKind::External(nic) };
-    give(&mut lab, Command::AddSwitch(spec));
+    submit_and_wait(&mut lab, Command::AddSwitch(spec));
     let vm = start_vm(&mut lab, SHARED, Some("Office"));
-    give(&mut lab, Command::AddVmRole(vm));
+    submit_and_wait(&mut lab, Command::AddVmRole(vm));
     expect_test::expect![[r#"
         failed: VM1 could not be moved to N2: its virtual switch does not exist on that host (21159). Create a switch of the same name on that host. [vm-0]
         failed: When N1 loses power, VM1 stays down. No remaining node can start it. [host-0]
         failed: When the cable Heartbeat of N1 is pulled, VM1 is running, but its users cannot reach it. [cable-0]
-    "#]].assert_eq(&sentences(&lab));
+    "#]].assert_eq(&verdict_sentences(&lab));
 
     let mut lab = cluster(WitnessKind::Disk);
     let vm = start_vm(&mut lab, SHARED, None);
-    give(&mut lab, Command::AddVmRole(vm));
-    give(&mut lab, Command::SetDvd { vm, attached: true });
+    submit_and_wait(&mut lab, Command::AddVmRole(vm));
+    submit_and_wait(&mut lab, Command::SetDvd { vm, attached: true });
     expect_test::expect![
         "VM1 could not be moved to N2: a DVD or ISO local to one host is attached (0xC03A0014). Remove it first."
     ]
-    .assert_eq(&verdict(&lab, Proof::LiveMove).sentence);
+    .assert_eq(&run_proof(&lab, Proof::LiveMove).sentence);
 }
 
 #[test]
-fn before_protected_networks_a_pulled_cable_cuts_users_off() {
+fn pulled_cable_disconnects_clients_without_protected_networks() {
     let lab = Session::new(Start { preset: Preset::TwoNodeCsv(WindowsVersion::Ws2008R2), seed: 1 });
     expect_test::expect![[r#"
         passed: Every VM moves to another node while it runs.
         passed: Every VM survives the loss of any host (2 hosts tried).
         failed: When the cable Public of HV1 is pulled, SQL1 is running, but its users cannot reach it. [cable-0]
     "#]]
-    .assert_eq(&sentences(&lab));
+    .assert_eq(&verdict_sentences(&lab));
 }

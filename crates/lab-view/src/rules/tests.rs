@@ -8,11 +8,11 @@ fn root() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../..")
 }
 
-fn sources(folder: &Path, found: &mut Vec<PathBuf>) {
+fn collect_sources(folder: &Path, found: &mut Vec<PathBuf>) {
     for entry in fs::read_dir(folder).expect("it is a folder").flatten() {
         let path = entry.path();
         if path.is_dir() {
-            sources(&path, found);
+            collect_sources(&path, found);
         } else if path.extension().is_some_and(|ending| ending == "rs") {
             found.push(path);
         }
@@ -23,7 +23,7 @@ fn sources(folder: &Path, found: &mut Vec<PathBuf>) {
 fn citations() -> Vec<String> {
     let mut files = Vec::new();
     for room in ["lab-world/src", "lab-view/src", "lab-shell/src", "lab-cluster/src", "lab-spaces/src"] {
-        sources(&root().join("crates").join(room), &mut files);
+        collect_sources(&root().join("crates").join(room), &mut files);
     }
     let is_row = |text: &str| {
         let (course, number) = text.split_at_checked(3).unwrap_or_default();
@@ -45,7 +45,7 @@ fn citations() -> Vec<String> {
 }
 
 /// Counts the sections, numbered rules and course rows in a citation.
-fn marks(citation: &str) -> usize {
+fn count_rule_references(citation: &str) -> usize {
     let numbered =
         |word: &str, sign: char| word.strip_prefix(sign).is_some_and(|rest| rest.parse::<u32>().is_ok());
     let number = |word: &str| word.strip_prefix('R')?.parse::<usize>().ok();
@@ -65,7 +65,9 @@ fn every_cited_rule_has_its_sentence_and_its_source() {
     assert!(all.len() > 100, "the sources cite rules: {}", all.len());
     let without = |citation: &String| {
         let found = cited(citation);
-        found.is_empty() || found.len() != marks(citation) || anchor(citation) != anchor(found[0].cite)
+        found.is_empty()
+            || found.len() != count_rule_references(citation)
+            || anchor(citation) != anchor(found[0].cite)
     };
     let wrong: Vec<&String> = all.iter().filter(|citation| without(citation)).collect();
     assert!(wrong.is_empty(), "{wrong:#?}");

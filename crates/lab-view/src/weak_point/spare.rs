@@ -37,7 +37,7 @@ impl Footprint {
         let spare = network.filter(|network| is_quiet && carries_only_cluster_traffic(world, *network));
         Self {
             network,
-            alternatives: spare.map_or_else(Vec::new, |network| alternatives(world, network)),
+            alternatives: spare.map_or_else(Vec::new, |network| alternative_networks(world, network)),
             copies,
         }
     }
@@ -115,7 +115,7 @@ fn are_wired_alike(world: &World) -> bool {
 }
 
 /// The other networks of the cluster that connect all nodes and may carry the same traffic.
-fn alternatives(world: &World, network: NetworkId) -> Vec<NetworkId> {
+fn alternative_networks(world: &World, network: NetworkId) -> Vec<NetworkId> {
     let role = |network| world.cluster().and_then(|cluster| cluster.networks.get(&network)).copied();
     let is_alike = |other: NetworkId| {
         world.networks[other].loss_permille == 0

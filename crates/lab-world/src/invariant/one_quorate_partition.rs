@@ -16,7 +16,7 @@ pub(super) const INVARIANT: Invariant = Invariant {
 
 /// Only responsive leaders count. A member may not have noticed yet that its leader died, and a hung or slow
 /// leader may be out of date.
-fn leads(world: &World, host: HostId, service: &ClusterService) -> bool {
+fn is_quorate_leader(world: &World, host: HostId, service: &ClusterService) -> bool {
     service.is_quorate()
         && !super::runs_by_force(world, host, service)
         && service.leader() == Some(service.me())
@@ -25,23 +25,25 @@ fn leads(world: &World, host: HostId, service: &ClusterService) -> bool {
 
 fn leaders(world: &World) -> impl Iterator<Item = (HostId, &ClusterService)> {
     let services = world.hosts.with_guests().iter().filter_map(|(id, host)| Some((id, host.service()?)));
-    services.filter(|(host, service)| leads(world, *host, service))
+    services.filter(|(host, service)| is_quorate_leader(world, *host, service))
 }
 
 fn check(world: &World) -> Result<(), String> {
-    leaders(world).try_for_each(|(host, service)| beside(world, host, service))
+    leaders(world).try_for_each(|(host, service)| check_no_rival_leader(world, host, service))
 }
 
 fn touched(world: &World, touched: &Touched) -> Result<(), String> {
     let Some(host) = touched.view else { return Ok(()) };
     match world.hosts.get(host).and_then(|machine| machine.service()) {
-        Some(service) if leads(world, host, service) => beside(world, host, service),
+        Some(service) if is_quorate_leader(world, host, service) => {
+            check_no_rival_leader(world, host, service)
+        }
         Some(_) | None => Ok(()),
     }
 }
 
 /// Compares one leader with all the others.
-fn beside(world: &World, host: HostId, service: &ClusterService) -> Result<(), String> {
+fn check_no_rival_leader(world: &World, host: HostId, service: &ClusterService) -> Result<(), String> {
     for (other_host, other) in
         leaders(world).filter(|(other, _)| world.cluster_of(*other) == world.cluster_of(host))
     {

@@ -23,7 +23,7 @@ fn touched(world: &World, touched: &Touched) -> Result<(), String> {
 }
 
 fn check_one(world: &World, cluster: ClusterId) -> Result<(), String> {
-    let mut holders = world.clusters[cluster].nodes.values().filter(|host| holds(world, **host));
+    let mut holders = world.clusters[cluster].nodes.values().filter(|host| holds_witness(world, **host));
     match (holders.next(), holders.next()) {
         (Some(a), Some(b)) if !super::is_forced(world) => {
             Err(format!("{} and {} hold the witness", world.host_name(*a), world.host_name(*b)))
@@ -32,7 +32,7 @@ fn check_one(world: &World, cluster: ClusterId) -> Result<(), String> {
     }
 }
 
-fn holds(world: &World, host: HostId) -> bool {
+fn holds_witness(world: &World, host: HostId) -> bool {
     // A guest that stands still writes nothing, whatever its service last believed.
     if world.is_paused(host) {
         return false;

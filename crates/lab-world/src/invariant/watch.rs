@@ -27,7 +27,7 @@ impl Watch {
     }
 
     pub(super) fn over(invariants: &'static [Invariant], engine: &Engine<World>) -> Self {
-        let (events, second) = (engine.log().len(), second(engine));
+        let (events, second) = (engine.log().len(), current_second(engine));
         Self { invariants, looked: events, swept: events, second }
     }
 
@@ -63,8 +63,8 @@ impl Watch {
             }
             self.looked = events;
         }
-        if events > self.swept && second(engine) != self.second {
-            (self.swept, self.second) = (events, second(engine));
+        if events > self.swept && current_second(engine) != self.second {
+            (self.swept, self.second) = (events, current_second(engine));
             self.sweep(engine, report);
         }
     }
@@ -80,6 +80,6 @@ impl Watch {
     }
 }
 
-fn second(engine: &Engine<World>) -> u64 {
+fn current_second(engine: &Engine<World>) -> u64 {
     engine.now().as_nanos() / NANOS_OF_A_SECOND
 }

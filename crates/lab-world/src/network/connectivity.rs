@@ -159,7 +159,7 @@ impl World {
                 self.admit_hosts(these)?;
                 self.admit_hosts(those)?;
                 self.admit_hosts(&[these.as_slice(), those].concat())?;
-                let cut = pairs(these, those).all(|pair| net.cuts.contains(&pair));
+                let cut = host_pairs(these, those).all(|pair| net.cuts.contains(&pair));
                 if net.down || cut { Err(Refusal::AlreadySo) } else { Ok(()) }
             }
         }
@@ -176,7 +176,7 @@ impl World {
         match between {
             None => net.down = true,
             Some((these, those)) => {
-                for pair in pairs(&these, &those) {
+                for pair in host_pairs(&these, &those) {
                     count += u32::from(net.cuts.insert(pair));
                 }
             }
@@ -552,7 +552,7 @@ fn is_across(a: Option<u32>, b: Option<u32>) -> bool {
 }
 
 /// Both directions of every pair; nobody is on both sides.
-fn pairs<'a>(these: &'a [HostId], those: &'a [HostId]) -> impl Iterator<Item = (HostId, HostId)> + 'a {
+fn host_pairs<'a>(these: &'a [HostId], those: &'a [HostId]) -> impl Iterator<Item = (HostId, HostId)> + 'a {
     these.iter().flat_map(move |a| those.iter().flat_map(move |b| [(*a, *b), (*b, *a)]))
 }
 

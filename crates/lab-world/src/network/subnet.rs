@@ -159,7 +159,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_subnet_holds_its_addresses_and_no_others() {
+    fn subnet_contains_only_addresses_with_its_prefix() {
         let holds = |subnet, address: &str| {
             Subnet::parse(subnet).map(|it| it.holds(address.parse().expect("an address")))
         };

@@ -21,11 +21,11 @@ impl World {
             SetChange::Create => return admit_name(name, sets.0.iter().map(|set| &set.name)),
             SetChange::Add(group) => self.admit_member(database, *group)?,
             SetChange::Provider(Some(provider)) => {
-                admit_provider(named(sets, name)?, named(sets, provider)?)?
+                admit_provider(find_group_set(sets, name)?, find_group_set(sets, provider)?)?
             }
             SetChange::Delete | SetChange::Remove(_) | SetChange::Provider(None) | SetChange::Startup(_) => {}
         }
-        named(sets, name)?;
+        find_group_set(sets, name)?;
         let mut after = sets.clone();
         after.change(name, change);
         if after.has_cycle() { Err(ArrangementRefusal::SetCircle(name.clone()).into()) } else { Ok(()) }
@@ -74,7 +74,7 @@ impl World {
     }
 }
 
-fn named<'a>(sets: &'a Sets, name: &Name) -> Result<&'a GroupSet, Refusal> {
+fn find_group_set<'a>(sets: &'a Sets, name: &Name) -> Result<&'a GroupSet, Refusal> {
     sets.named(name).ok_or_else(|| ArrangementRefusal::NoSuchSet(name.clone()).into())
 }
 

@@ -38,14 +38,14 @@ pub(super) fn steps(version: Option<Version>) -> Vec<Step> {
     if let Some(version) = version {
         give(Command::Cloud(CloudCommand::Install(version, MANAGEMENT)));
         HOSTS.into_iter().for_each(|host| give(Command::Cloud(CloudCommand::InstallAgent(host))));
-        calls(version, &mut |call| give(Command::Cloud(CloudCommand::Call(call))));
+        emit_setup_calls(version, &mut |call| give(Command::Cloud(CloudCommand::Call(call))));
     }
     // The hosts have just reported.
     steps.push(wait(62));
     steps
 }
 
-fn calls(version: Version, call: &mut dyn FnMut(Call)) {
+fn emit_setup_calls(version: Version, call: &mut dyn FnMut(Call)) {
     call(Call::CreateZone(ZONE.into()));
     call(Call::CreatePod("P1".into(), ZONE.into()));
     call(Call::AddCluster(SITE.cluster.into(), "P1".into()));

@@ -21,7 +21,7 @@ pub(super) fn steps(nodes: u32, witness: WitnessKind, version: WindowsVersion) -
     let hosts: Vec<HostId> = (0..nodes).map(HostId).collect();
     let mut commands: Vec<Command> = networks(&NETWORKS, BitsPerSec::giga(1)).collect();
     commands.extend(hosts.iter().flat_map(|host| machine(*host, version, &NETWORKS)));
-    commands.extend(storage(witness, &hosts));
+    commands.extend(storage_commands(witness, &hosts));
     commands.extend(hosts.iter().flat_map(|host| software(*host)));
     let mut steps: Vec<Step> = commands.into_iter().map(Step::Do).collect();
     // Hyper-V needs its restart.
@@ -61,7 +61,7 @@ pub(super) fn machine(host: HostId, version: WindowsVersion, networks: &[(&str, 
     std::iter::once(Command::AddHost(spec)).chain(nics(host, networks)).collect()
 }
 
-fn storage(witness: WitnessKind, hosts: &[HostId]) -> Vec<Command> {
+fn storage_commands(witness: WitnessKind, hosts: &[HostId]) -> Vec<Command> {
     let lun = |name: &str, size| LunSpec {
         array: ARRAY,
         name: name.into(),

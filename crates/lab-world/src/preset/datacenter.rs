@@ -27,8 +27,8 @@ const ROLES_AT_ONCE: u32 = 64;
 pub(super) fn steps(nodes: u32, luns: u32, vms: u32, version: WindowsVersion) -> Vec<Step> {
     let hosts: Vec<HostId> = (0..nodes).map(HostId).collect();
     let mut commands: Vec<Command> = networks(&NETWORKS, BitsPerSec::giga(10)).collect();
-    commands.extend(hosts.iter().flat_map(|host| machine(*host, version)));
-    commands.extend(storage(luns, &hosts));
+    commands.extend(hosts.iter().flat_map(|host| host_commands(*host, version)));
+    commands.extend(storage_commands(luns, &hosts));
     commands.extend(hosts.iter().flat_map(|host| software(*host)));
     let mut steps: Vec<Step> = commands.into_iter().map(Step::Do).collect();
     steps.extend(hosts.iter().map(|host| Step::Do(Command::Restart(*host))));
@@ -52,13 +52,17 @@ pub(super) fn steps(nodes: u32, luns: u32, vms: u32, version: WindowsVersion) ->
         let some = first..vms.min(first + ROLES_AT_ONCE);
         if !host_rules(version).clusters_running_vms {
             // This version cannot make a running VM a role (S1-54).
-            steps.extend(some.clone().flat_map(|number| [vm(number, nodes, luns), role(number)]));
+            steps.extend(
+                some.clone().flat_map(|number| [create_vm_step(number, nodes, luns), add_role_step(number)]),
+            );
             steps.push(breath());
             // Group 0 is the core group; the volumes' follow, then the roles.
             let online = |number| Step::Do(Command::Cluster(Order::Online(GroupId(1 + luns + number))));
             steps.extend(some.map(online));
         } else {
-            steps.extend(some.flat_map(|number| [vm(number, nodes, luns), start(number), role(number)]));
+            steps.extend(some.flat_map(|number| {
+                [create_vm_step(number, nodes, luns), start_vm_step(number), add_role_step(number)]
+            }));
         }
         steps.push(breath());
     }
@@ -66,7 +70,7 @@ pub(super) fn steps(nodes: u32, luns: u32, vms: u32, version: WindowsVersion) ->
     steps
 }
 
-fn machine(host: HostId, version: WindowsVersion) -> Vec<Command> {
+fn host_commands(host: HostId, version: WindowsVersion) -> Vec<Command> {
     let spec = HostSpec {
         name: Name::from(format!("N{}", host.0 + 1)),
         version,
@@ -79,7 +83,7 @@ fn machine(host: HostId, version: WindowsVersion) -> Vec<Command> {
     std::iter::once(Command::AddHost(spec)).chain(nics(host, &NETWORKS)).collect()
 }
 
-fn storage(luns: u32, hosts: &[HostId]) -> Vec<Command> {
+fn storage_commands(luns: u32, hosts: &[HostId]) -> Vec<Command> {
     let array = |number: u32| {
         Command::AddArray(ArraySpec {
             name: format!("ARRAY{}", number + 1).into(),
@@ -107,7 +111,7 @@ fn lun_name(number: u32) -> Name {
     if LunId(number) == WITNESS { "Witness".into() } else { format!("Volume{number}").into() }
 }
 
-fn vm(number: u32, nodes: u32, luns: u32) -> Step {
+fn create_vm_step(number: u32, nodes: u32, luns: u32) -> Step {
     let spec = VmSpec {
         host: HostId(number % nodes),
         name: format!("VM{}", number + 1).into(),
@@ -119,10 +123,10 @@ fn vm(number: u32, nodes: u32, luns: u32) -> Step {
     Step::Do(Command::AddVm(spec))
 }
 
-fn start(number: u32) -> Step {
+fn start_vm_step(number: u32) -> Step {
     Step::Do(Command::Vm { vm: VmId(number), action: VmAction::Start })
 }
 
-fn role(number: u32) -> Step {
+fn add_role_step(number: u32) -> Step {
     Step::Do(Command::AddVmRole(VmId(number)))
 }

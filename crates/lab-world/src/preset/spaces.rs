@@ -48,7 +48,7 @@ pub(crate) fn steps(nodes: u32, witness: WitnessKind, version: WindowsVersion, i
     commands.extend(hosts.iter().map(|host| Command::Restart(*host)));
     let mut steps: Vec<Step> = commands.into_iter().map(Step::Do).chain([Step::Wait(SETTLE * 2)]).collect();
     let wire = |host: &HostId| {
-        if is_bare { vec![switch(*host, NETWORKS.len(), PUBLIC)] } else { team(*host, nodes) }
+        if is_bare { vec![switch(*host, NETWORKS.len(), PUBLIC)] } else { team_commands(*host, nodes) }
     };
     steps.extend(hosts.iter().flat_map(wire).map(Step::Do));
     steps.push(Step::Do(Command::CreateCluster {
@@ -60,12 +60,12 @@ pub(crate) fn steps(nodes: u32, witness: WitnessKind, version: WindowsVersion, i
     steps.extend(quorum(witness).into_iter().chain([Step::Wait(SETTLE)]));
     if !is_bare {
         steps.push(Step::Do(Command::SetMigrationNetworks(SMB_NETWORKS.into())));
-        steps.extend(storage(hosts).map(|order| Step::Do(Command::Spaces(Box::new(order)))));
+        steps.extend(storage_orders(hosts).map(|order| Step::Do(Command::Spaces(Box::new(order)))));
         steps.push(Step::Wait(SETTLE));
         steps.extend(
             [(0, 0), (1, nodes - 1)]
                 .into_iter()
-                .flat_map(|(vm, host)| guest(VmId(vm), HostId(host)))
+                .flat_map(|(vm, host)| vm_commands(VmId(vm), HostId(host)))
                 .map(Step::Do),
         );
         steps.push(Step::Wait(SETTLE));
@@ -73,7 +73,7 @@ pub(crate) fn steps(nodes: u32, witness: WitnessKind, version: WindowsVersion, i
     steps
 }
 
-fn team(host: HostId, nodes: u32) -> Vec<Command> {
+fn team_commands(host: HostId, nodes: u32) -> Vec<Command> {
     let layout = Layout::usual(SWITCH.into());
     let next = NicId(2 * nodes + host.0 * layout.adapters.len() as u32);
     let mut commands = layout.commands(host, &[NicId(2 * host.0), NicId(2 * host.0 + 1)], 11 + host.0, next);
@@ -81,7 +81,7 @@ fn team(host: HostId, nodes: u32) -> Vec<Command> {
     commands
 }
 
-fn storage(hosts: Vec<HostId>) -> [Order; 3] {
+fn storage_orders(hosts: Vec<HostId>) -> [Order; 3] {
     let spec = DriveSpec {
         media: Media::Ssd,
         size: Bytes::gib(1_024),
@@ -98,7 +98,7 @@ fn storage(hosts: Vec<HostId>) -> [Order; 3] {
     ]
 }
 
-fn guest(vm: VmId, host: HostId) -> [Command; 4] {
+fn vm_commands(vm: VmId, host: HostId) -> [Command; 4] {
     let (name, memory, writes) = VMS[vm.0 as usize];
     let (path, switch) = (Some(r"C:\ClusterStorage\Volume1".into()), Some(SWITCH.into()));
     [

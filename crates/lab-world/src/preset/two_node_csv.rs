@@ -56,10 +56,10 @@ pub(super) fn steps(version: WindowsVersion) -> Vec<Step> {
 
 /// Everything but the VMs.
 pub(super) fn cluster(site: &Site, version: WindowsVersion) -> Vec<Step> {
-    let mut steps = hardware(site, version);
-    steps.extend(HOSTS.iter().flat_map(|host| software(*host)));
+    let mut steps = hardware_steps(site, version);
+    steps.extend(HOSTS.iter().flat_map(|host| feature_steps(*host)));
     steps.push(wait(90));
-    steps.extend(HOSTS.iter().flat_map(|host| connect(*host)));
+    steps.extend(HOSTS.iter().flat_map(|host| connection_steps(*host)));
     steps.extend(format_disk(1, Some('F'), "Quorum".into()));
     steps.extend(format_disk(2, Some('G'), "Volume1".into()));
     let (name, hosts) = (Name::from(site.cluster), HOSTS.to_vec());
@@ -89,7 +89,7 @@ pub(super) fn lun(array: ArrayId, name: &str, size: Bytes) -> Command {
     })
 }
 
-fn hardware(site: &Site, version: WindowsVersion) -> Vec<Step> {
+fn hardware_steps(site: &Site, version: WindowsVersion) -> Vec<Step> {
     let host = |name: &str| {
         Command::AddHost(HostSpec {
             name: name.into(),
@@ -127,7 +127,7 @@ fn hardware(site: &Site, version: WindowsVersion) -> Vec<Step> {
     commands.into_iter().map(Step::Do).collect()
 }
 
-fn software(host: HostId) -> [Step; 3] {
+fn feature_steps(host: HostId) -> [Step; 3] {
     [
         Command::InstallFeature { host, feature: Feature::HyperV },
         Command::InstallFeature { host, feature: Feature::FailoverClustering },
@@ -136,7 +136,7 @@ fn software(host: HostId) -> [Step; 3] {
     .map(Step::Do)
 }
 
-fn connect(host: HostId) -> [Step; 3] {
+fn connection_steps(host: HostId) -> [Step; 3] {
     [
         switch(host, NETWORKS.len(), PUBLIC),
         Command::AddPortal { host, array: ArrayId(0) },

@@ -46,7 +46,9 @@ pub(crate) fn weighted(flows: &[Flow], capacities: &[BitsPerSec], classes: &[Cla
 fn settle_caps(flows: &[Flow], capacities: &[BitsPerSec], classes: &[&Class]) -> Vec<BitsPerSec> {
     let mut links = capacities.to_vec();
     classes.iter().for_each(|class| links[class.link as usize] = BitsPerSec(u64::MAX));
-    let caps_for = |uses: &[u64]| (0..classes.len()).map(|own| cap(classes, uses, own, capacities)).collect();
+    let caps_for = |uses: &[u64]| {
+        (0..classes.len()).map(|own| class_rate_limit(classes, uses, own, capacities)).collect()
+    };
     let mut caps: Vec<BitsPerSec> = caps_for(&vec![u64::MAX; classes.len()]);
     for round in 0..MAX_ROUNDS {
         let rates = max_min(flows, &[links.as_slice(), &caps].concat());
@@ -65,7 +67,7 @@ fn settle_caps(flows: &[Flow], capacities: &[BitsPerSec], classes: &[&Class]) ->
 }
 
 /// What one class gets if it takes all that it can, and the others want no more than `uses`.
-fn cap(classes: &[&Class], uses: &[u64], own: usize, capacities: &[BitsPerSec]) -> BitsPerSec {
+fn class_rate_limit(classes: &[&Class], uses: &[u64], own: usize, capacities: &[BitsPerSec]) -> BitsPerSec {
     let link = classes[own].link;
     let mut rivals: Vec<usize> = (0..classes.len()).filter(|it| classes[*it].link == link).collect();
     let mut left = capacities[link as usize].0;
@@ -175,7 +177,7 @@ mod tests {
     }
 
     #[test]
-    fn b2_every_class_gets_its_share_and_nothing_is_idle() {
+    fn b2_every_traffic_class_gets_its_share_without_wasting_bandwidth() {
         for case in cases() {
             assert_eq!(
                 case.check(&weighted(&case.flows, &case.capacities, &case.classes)),
@@ -186,7 +188,7 @@ mod tests {
     }
 
     #[test]
-    fn the_check_finds_wrong_rates() {
+    fn bandwidth_checker_rejects_wrong_rates() {
         let found = |share: fn(&Case) -> Vec<BitsPerSec>| cases().find_map(|it| it.check(&share(&it)).err());
         assert_eq!(
             found(|it| it.flows.iter().map(|flow| flow.wants).collect()),

@@ -156,7 +156,7 @@ impl World {
     fn inputs_of(&self, volume: &Volume) -> (bool, Option<Bytes>) {
         let Some(lun) = self.lun_of_virtual_disk(&volume.name) else { return (false, None) };
         let is_stopped = self.is_detached(lun).unwrap_or(volume.is_stopped);
-        (is_stopped, Some(self.luns[lun].allocated).filter(|data| *data > allocated(volume)))
+        (is_stopped, Some(self.luns[lun].allocated).filter(|data| *data > allocated_bytes(volume)))
     }
 
     /// A virtual disk is attached by its cluster resource, or by a host that has it online (facts: s2d S5). `None`
@@ -240,7 +240,7 @@ impl World {
                 self.wiring_mut().to_revive.push(lun);
             }
             self.set_lun_up(lun, is_up);
-            is_changed |= self.update_virtual_disk(lun, volume.size(), allocated(volume), &hosts, cx);
+            is_changed |= self.update_virtual_disk(lun, volume.size(), allocated_bytes(volume), &hosts, cx);
         }
         let room = model.thin_room().unwrap_or_default();
         self.set_pool_room(array, room);
@@ -316,6 +316,6 @@ impl World {
     }
 }
 
-fn allocated(volume: &Volume) -> Bytes {
+fn allocated_bytes(volume: &Volume) -> Bytes {
     volume.tiers.iter().map(lab_spaces::Tier::allocated).sum()
 }

@@ -24,11 +24,16 @@ pub(crate) fn refine(world: &World, hosts: &[HostId], findings: &mut Vec<Finding
     if adapters().any(is_converged)
         && let Some(finding) = findings.iter_mut().find(|it| it.test == network::COMMUNICATION)
     {
-        Verdict { outcome: finding.outcome, lines: finding.lines } = communication(world, hosts);
+        Verdict { outcome: finding.outcome, lines: finding.lines } = validate_communication(world, hosts);
     }
     if adapters().filter_map(|nic| world.team_with(nic)).any(|team| team.is_embedded()) {
         findings.extend(world.finding(
-            &Test { category: TEAMING.0, name: TEAMING.1, topic: Topic::Switches, run: Run::Hosts(teaming) },
+            &Test {
+                category: TEAMING.0,
+                name: TEAMING.1,
+                topic: Topic::Switches,
+                run: Run::Hosts(validate_teaming),
+            },
             hosts,
             &[],
         ));
@@ -45,14 +50,14 @@ fn interfaces(world: &World, hosts: &[HostId], host: HostId) -> Vec<NicId> {
 }
 
 /// Assumed: the test fails only if two nodes have no path at all.
-fn communication(world: &World, hosts: &[HostId]) -> Verdict {
+fn validate_communication(world: &World, hosts: &[HostId]) -> Verdict {
     let nodes: Vec<_> = hosts.iter().map(|it| (*it, interfaces(world, hosts, *it))).collect();
     let (mut outcome, mut lines) = (Outcome::Warning, Vec::new());
     for (index, (one, own)) in nodes.iter().enumerate() {
         for (other, theirs) in &nodes[index + 1..] {
             let pairs = own.iter().flat_map(|from| theirs.iter().map(move |to| (*from, *to)));
             let (working, silent): (Vec<_>, Vec<_>) = pairs.partition(|(from, to)| world.talk(*from, *to));
-            lines.extend(silent.into_iter().filter_map(|(from, to)| unreachable(world, from, to)));
+            lines.extend(silent.into_iter().filter_map(|(from, to)| unreachable_line(world, from, to)));
             match working.len() {
                 0 => {
                     outcome = Outcome::Failed;
@@ -75,7 +80,7 @@ fn communication(world: &World, hosts: &[HostId]) -> Verdict {
 }
 
 /// `None` if they are in different subnets, and so need not reach each other.
-fn unreachable(world: &World, from: NicId, to: NicId) -> Option<Line> {
+fn unreachable_line(world: &World, from: NicId, to: NicId) -> Option<Line> {
     (world.subnet_of_adapter(from)? == world.subnet_of_adapter(to)?).then(|| {
         let about = [Subject::Nic(from), Subject::Nic(to)];
         let (from, to) = (&world.nics[from], &world.nics[to]);
@@ -90,11 +95,12 @@ fn unreachable(world: &World, from: NicId, to: NicId) -> Option<Line> {
 }
 
 /// Assumed: what is compared, and that a difference is a warning.
-fn teaming(world: &World, hosts: &[HostId]) -> Verdict {
+fn validate_teaming(world: &World, hosts: &[HostId]) -> Verdict {
     let switches = || hosts.iter().flat_map(|host| world.hosts[*host].switches.iter().map(|it| (*host, it)));
     let difference = |(host, switch): (HostId, &Switch)| {
         let (first, namesake) = switches().find(|(_, it)| it.name == switch.name)?;
-        let mut settings = settings(world, first, namesake).into_iter().zip(settings(world, host, switch));
+        let mut settings =
+            team_settings(world, first, namesake).into_iter().zip(team_settings(world, host, switch));
         let ((what, one), (_, other)) = settings.find(|(one, other)| one != other)?;
         let (name, first, own) = (&switch.name, world.host_name(first), world.host_name(host));
         Some(Line::of_host(
@@ -106,7 +112,7 @@ fn teaming(world: &World, hosts: &[HostId]) -> Verdict {
     Verdict::unless(differences, Outcome::Warning, "Teamed switches of the same name have the same settings.")
 }
 
-fn settings(world: &World, host: HostId, switch: &Switch) -> Vec<(&'static str, String)> {
+fn team_settings(world: &World, host: HostId, switch: &Switch) -> Vec<(&'static str, String)> {
     let Some(team) = world.team_under(switch).filter(|team| team.is_embedded()) else {
         return vec![("embedded teaming", "off".into())];
     };

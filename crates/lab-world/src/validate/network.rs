@@ -11,14 +11,14 @@ use crate::world::World;
 pub(super) const COMMUNICATION: &str = "Validate Network Communication";
 
 /// Networks on which every one of `hosts` has an enabled NIC, storage networks left out.
-fn common(world: &World, hosts: &[HostId]) -> Vec<NetworkId> {
+fn common_networks(world: &World, hosts: &[HostId]) -> Vec<NetworkId> {
     let everyone = |id| hosts.iter().all(|host| world.nic_on(*host, id).is_some());
     world.networks.ids().filter(|id| everyone(*id) && !world.is_kept_for_storage(hosts, *id)).collect()
 }
 
 /// A single network is a single point of failure: a warning (facts: validation §5).
 pub(super) fn configuration(world: &World, hosts: &[HostId]) -> Verdict {
-    match common(world, hosts).as_slice() {
+    match common_networks(world, hosts).as_slice() {
         [] => Verdict {
             outcome: Outcome::Failed,
             lines: vec![Line::plain("No network connects all nodes, not counting storage.")],
@@ -39,7 +39,7 @@ pub(super) fn configuration(world: &World, hosts: &[HostId]) -> Verdict {
 
 /// Facts: validation §5.
 pub(super) fn addresses(world: &World, hosts: &[HostId]) -> Verdict {
-    let mut lines = duplicates(world);
+    let mut lines = duplicate_address_lines(world);
     let outcome = if lines.is_empty() { Outcome::Warning } else { Outcome::Failed };
     for host in hosts {
         let mut earlier = Vec::new();
@@ -62,7 +62,7 @@ pub(super) fn addresses(world: &World, hosts: &[HostId]) -> Verdict {
     Verdict::unless(lines, outcome, "No address is in use twice.")
 }
 
-fn duplicates(world: &World) -> Vec<Line> {
+fn duplicate_address_lines(world: &World) -> Vec<Line> {
     let mut owners: Map<&str, Vec<NicId>> = Map::new();
     for (id, nic) in world.nics.iter().filter(|(_, nic)| nic.has_address()) {
         owners.entry(nic.address.as_str()).or_default().push(id);
@@ -101,7 +101,7 @@ pub(super) fn apart(world: &World, one: HostId, other: HostId) -> Line {
 
 /// Two nodes that only one network connects have a single point of failure, too (facts: validation §5).
 pub(super) fn communication(world: &World, hosts: &[HostId]) -> Verdict {
-    let networks = common(world, hosts);
+    let networks = common_networks(world, hosts);
     let mut deaf = Vec::new();
     let mut lone: Set<NetworkId> = Set::new();
     for (index, a) in hosts.iter().enumerate() {

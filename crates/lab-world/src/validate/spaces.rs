@@ -19,7 +19,7 @@ const TESTS: &[Test] = &[
         category: CATEGORY,
         name: "Validate Storage Spaces Direct Support",
         topic: Topic::System,
-        run: Run::Hosts(support),
+        run: Run::Hosts(validate_support),
     },
     Test {
         category: CATEGORY,
@@ -54,7 +54,7 @@ impl Problems {
 }
 
 /// Facts: s2d D1.
-fn support(world: &World, hosts: &[HostId]) -> Verdict {
+fn validate_support(world: &World, hosts: &[HostId]) -> Verdict {
     let mut found = Problems::default();
     found
         .failures

@@ -8,7 +8,7 @@ use crate::state::Outcome;
 use crate::world::World;
 
 /// Disks that at least one of `hosts` sees, with whether all do.
-fn disks(world: &World, hosts: &[HostId]) -> Vec<(LunId, bool)> {
+fn visible_disks(world: &World, hosts: &[HostId]) -> Vec<(LunId, bool)> {
     let sees = |host: &HostId, lun| world.disk_number(*host, lun).is_some();
     world
         .luns
@@ -19,14 +19,14 @@ fn disks(world: &World, hosts: &[HostId]) -> Vec<(LunId, bool)> {
         .collect()
 }
 
-fn shared(world: &World, hosts: &[HostId]) -> Vec<LunId> {
-    disks(world, hosts).into_iter().filter(|(_, all)| *all).map(|(lun, _)| lun).collect()
+fn shared_disks(world: &World, hosts: &[HostId]) -> Vec<LunId> {
+    visible_disks(world, hosts).into_iter().filter(|(_, all)| *all).map(|(lun, _)| lun).collect()
 }
 
 impl World {
     /// The shared disks that the storage tests skip unless they are named (facts: validation §3).
     pub fn disks_in_use(&self, hosts: &[HostId]) -> Vec<LunId> {
-        shared(self, hosts).into_iter().filter(|lun| is_in_use(self, *lun)).collect()
+        shared_disks(self, hosts).into_iter().filter(|lun| is_in_use(self, *lun)).collect()
     }
 }
 
@@ -43,22 +43,22 @@ fn is_in_use(world: &World, lun: LunId) -> bool {
 pub(super) type DiskTest = fn(&World, &[HostId], Vec<LunId>) -> Verdict;
 
 pub(super) fn run(test: DiskTest, world: &World, hosts: &[HostId], skipped: &[LunId]) -> Option<Verdict> {
-    let mut disks = shared(world, hosts);
+    let mut disks = shared_disks(world, hosts);
     if disks.is_empty() {
-        return Some(canceled());
+        return Some(canceled_verdict());
     }
     disks.retain(|lun| !skipped.contains(lun));
     (!disks.is_empty()).then(|| test(world, hosts, disks))
 }
 
 /// The tests that depend on a disk every node sees do not run without one (facts: validation §1).
-fn canceled() -> Verdict {
+fn canceled_verdict() -> Verdict {
     Verdict { outcome: Outcome::Canceled, lines: vec![Line::plain("No disk is visible to every node.")] }
 }
 
 /// From 2012 on a disk that only some nodes see can be clustered, too (facts: validation §5).
 pub(super) fn potential_disks(world: &World, hosts: &[HostId], skipped: &[LunId]) -> Verdict {
-    let disks = disks(world, hosts);
+    let disks = visible_disks(world, hosts);
     let partly = hosts.iter().all(|host| host_rules(world.hosts[*host].version).takes_partly_shared_disks);
     let lines: Vec<Line> = disks
         .iter()

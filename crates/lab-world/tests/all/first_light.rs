@@ -71,7 +71,7 @@ fn move_a_gigabyte_over(rate: BitsPerSec, writes_per_second: u64) -> Engine<Worl
 }
 
 #[test]
-fn s1_20_to_s1_24_a_vm_moves_live_pass_by_pass_and_runs_on_one_host_at_every_instant() {
+fn s1_20_to_s1_24_live_migrating_vm_always_runs_on_exactly_one_host() {
     let mut lab = lab();
     submit(&mut lab, move_live(2));
     run(&mut lab, 120);
@@ -165,7 +165,7 @@ fn s2_44_a_gigabyte_over_gigabit_takes_at_least_8_6_seconds() {
 }
 
 #[test]
-fn a_guest_that_outruns_the_link_never_converges_until_the_stop_rule_ends_it() {
+fn migration_that_cannot_converge_ends_at_the_pass_limit() {
     let mut lab = move_a_gigabyte_over(BitsPerSec::mega(100), 50_000);
     run(&mut lab, 600);
     let migration = last_migration(&lab);
@@ -214,7 +214,7 @@ fn digest_is_determined_by_the_seed() {
 }
 
 #[test]
-fn the_slowest_link_still_carries_something() {
+fn slowest_link_has_a_nonzero_rate() {
     let mut lab = Preset::Empty.start(7);
     for (name, bandwidth) in [("Slow", BitsPerSec(1_000)), ("Fast", BitsPerSec::giga(1_000))] {
         let (name, subnet) = (name.into(), "10.0.1.0/24".into());

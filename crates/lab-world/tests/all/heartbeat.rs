@@ -85,7 +85,7 @@ fn window_at(changes: &[Change], now: u64, after: bool) -> u64 {
 const END: u64 = 120_000 * MILLI;
 
 /// The shortcut, woken only when it asks to be.
-fn shortcut(latency: u64, loss: Loss, changes: &[Change]) -> Flips {
+fn flips_by_shortcut(latency: u64, loss: Loss, changes: &[Change]) -> Flips {
     let span = SimDuration::from_nanos;
     let mut route = Route::new(span(latency), span(changes[0].window));
     let (mut flips, mut up) = (Flips::new(), false);
@@ -120,7 +120,7 @@ fn shortcut(latency: u64, loss: Loss, changes: &[Change]) -> Flips {
 
 /// Cuts, repairs, changed delays and thresholds at any moment, often on the very instant of a beat or of its
 /// arrival.
-fn schedule(rng: &mut Rng) -> (u64, Vec<Change>) {
+fn random_schedule(rng: &mut Rng) -> (u64, Vec<Change>) {
     let latency = [0, 100_000, 3 * MILLI, 250 * MILLI, 999 * MILLI, 5_000 * MILLI][rng.below(6) as usize];
     let delays = [250, 251, 400, 1_000, 1_000, 2_000, 4_000];
     let mut at = 0;
@@ -151,14 +151,14 @@ fn schedule(rng: &mut Rng) -> (u64, Vec<Change>) {
 }
 
 /// Compares 20,000 schedules; gives the number of changes.
-fn compare(purpose: &str, loss: impl Fn(u64, &mut Rng) -> Loss) -> usize {
+fn compare_with_full_simulation(purpose: &str, loss: impl Fn(u64, &mut Rng) -> Loss) -> usize {
     let (mut flips, mut busiest) = (0, 0);
     for seed in 0..20_000 {
         let mut rng = Rng::stream(seed, purpose);
-        let (latency, changes) = schedule(&mut rng);
+        let (latency, changes) = random_schedule(&mut rng);
         let loss = loss(seed, &mut rng);
         let wanted = beat_by_beat(latency, loss, &changes, END);
-        let found = shortcut(latency, loss, &changes);
+        let found = flips_by_shortcut(latency, loss, &changes);
         assert_eq!(found, wanted, "seed {seed}, latency {latency}, {loss:?}, {changes:#?}");
         flips += wanted.len();
         busiest = busiest.max(wanted.len());
@@ -169,14 +169,14 @@ fn compare(purpose: &str, loss: impl Fn(u64, &mut Rng) -> Loss) -> usize {
 
 #[test]
 fn heartbeat_shortcut_matches_full_simulation_on_random_schedules() {
-    let flips = compare("heartbeat/schedule", |_, _| Loss::NONE);
+    let flips = compare_with_full_simulation("heartbeat/schedule", |_, _| Loss::NONE);
     assert!(flips > 20_000, "the schedules do something");
 }
 
 /// Covers loss rates from barely noticeable to total.
 #[test]
 fn heartbeat_shortcut_matches_full_simulation_with_packet_loss() {
-    let flips = compare("heartbeat/lossy", |seed, rng| {
+    let flips = compare_with_full_simulation("heartbeat/lossy", |seed, rng| {
         let permille = [1, 10, 100, 300, 500, 700, 900, 990, 999, 1_000][rng.below(10) as usize];
         Loss::new(seed, HEARTBEAT, HostId(1), HostId(2), permille)
     });
@@ -219,7 +219,7 @@ const HEARTBEAT: NetworkId = NetworkId(0);
 
 /// A cluster whose heartbeat network loses beats; the other one, over which nodes talk as well, loses
 /// nothing.
-fn start(seed: u64, loss_permille: u32) -> Engine<World> {
+fn start_cluster(seed: u64, loss_permille: u32) -> Engine<World> {
     let preset = Preset::Cluster { nodes: 3, witness: WitnessKind::Disk, version: WindowsVersion::Ws2016 };
     let mut engine = Engine::new(World::new(seed));
     let mut networks = 0..;
@@ -244,7 +244,7 @@ fn start(seed: u64, loss_permille: u32) -> Engine<World> {
 
 impl Watched {
     fn new(seed: u64, loss_permille: u32) -> Self {
-        let engine = start(seed, loss_permille);
+        let engine = start_cluster(seed, loss_permille);
         let hosts: Vec<HostId> = engine.model().hosts.ids().collect();
         let pairs = hosts.iter().flat_map(|a| hosts.iter().map(|b| (*a, *b))).filter(|(a, b)| a != b);
         let routes = pairs.map(|pair| (pair, Vec::new())).collect();
@@ -293,8 +293,8 @@ impl Watched {
             }
             3 | 4 => Command::MendNetwork(HEARTBEAT),
             5 => Command::SetNicEnabled { nic: NicId(2 * rng.below(3)), enabled: rng.below(2) == 1 },
-            6 => property(Property::SameSubnetDelay, 250 + 250 * rng.below(8)),
-            _ => property(Property::SameSubnetThreshold, 3 + rng.below(12)),
+            6 => set_property_command(Property::SameSubnetDelay, 250 + 250 * rng.below(8)),
+            _ => set_property_command(Property::SameSubnetThreshold, 3 + rng.below(12)),
         };
         // A command that would change nothing is refused, which is fine here.
         let _ = self.engine.submit(command);
@@ -336,12 +336,12 @@ impl Watched {
     }
 }
 
-fn property(property: Property, value: u32) -> Command {
+fn set_property_command(property: Property, value: u32) -> Command {
     Command::Cluster(Order::SetProperty(property, value))
 }
 
 /// Plays clusters through disturbances; gives the number of changes.
-fn play(clusters: u64, loss_permille: u32) -> usize {
+fn run_random_clusters(clusters: u64, loss_permille: u32) -> usize {
     let mut flips = 0;
     for seed in 0..clusters {
         let mut rng = Rng::stream(seed, "heartbeat/cluster");
@@ -361,10 +361,10 @@ fn play(clusters: u64, loss_permille: u32) -> usize {
 /// changed.
 #[test]
 fn cluster_matches_full_heartbeat_simulation() {
-    assert!(play(150, 0) > 2_000, "the disturbances do something");
+    assert!(run_random_clusters(150, 0) > 2_000, "the disturbances do something");
 }
 
 #[test]
 fn cluster_on_lossy_network_matches_full_heartbeat_simulation() {
-    assert!(play(50, 300) > 1_000, "the losses do something");
+    assert!(run_random_clusters(50, 300) > 1_000, "the losses do something");
 }

@@ -194,193 +194,193 @@ fn static_votes_in_2012(nodes: u32, witness: WitnessKind) -> Lab {
 // Static: 2008 R2, or DynamicQuorum = 0. All R1.
 
 #[test]
-fn q01_two_nodes_one_fails_down() {
+fn q01_two_nodes_stop_after_losing_one() {
     Lab::new(2, NoWitness, STATIC).fail([2]).down();
 }
 
 #[test]
-fn q02_two_nodes_and_disk_one_fails_up() {
+fn q02_two_nodes_with_disk_survive_losing_one() {
     Lab::new(2, Disk, STATIC).fail([2]).up().total_is(3);
     Lab::new(2, Disk, STATIC).fail([1]).up().total_is(3);
 }
 
 #[test]
-fn q03_two_nodes_and_disk_disk_fails_up() {
+fn q03_two_nodes_with_disk_survive_losing_disk() {
     Lab::new(2, Disk, STATIC).lose_witness().up().total_is(3);
 }
 
 #[test]
-fn q04_two_nodes_and_disk_one_node_then_disk_down() {
+fn q04_two_nodes_with_disk_stop_after_losing_one_node_then_disk() {
     Lab::new(2, Disk, STATIC).fail([2]).up().lose_witness().down();
 }
 
 #[test]
-fn q05_two_nodes_and_disk_heartbeat_split_the_owner_of_the_disk_stays_up() {
+fn q05_after_a_two_node_split_the_witness_disk_owner_keeps_quorum() {
     let mut lab = Lab::new(2, Disk, STATIC);
     let owner = lab.witness_owner();
     lab.split(1).quorate_are([owner]);
 }
 
 #[test]
-fn q06_two_nodes_disk_only_one_fails_up() {
+fn q06_two_nodes_with_disk_only_quorum_survive_losing_one() {
     Lab::new(2, DiskOnly, STATIC).fail([2]).up();
     Lab::new(2, DiskOnly, STATIC).fail([1]).up();
 }
 
 #[test]
-fn q07_two_nodes_disk_only_disk_fails_down() {
+fn q07_two_nodes_with_disk_only_quorum_stop_after_losing_disk() {
     Lab::new(2, DiskOnly, STATIC).lose_witness().down();
 }
 
 #[test]
-fn q08_three_nodes_one_fails_up() {
+fn q08_three_nodes_survive_losing_one() {
     Lab::new(3, NoWitness, STATIC).fail([1]).up();
 }
 
 #[test]
-fn q09_three_nodes_one_then_one_down() {
+fn q09_three_nodes_stop_after_losing_one_then_one() {
     Lab::new(3, NoWitness, STATIC).fail([3]).up().fail([2]).down();
 }
 
 #[test]
-fn q10_three_nodes_and_disk_two_fail_down() {
+fn q10_three_nodes_with_disk_stop_after_losing_two() {
     Lab::new(3, Disk, STATIC).fail([2, 3]).down();
 }
 
 #[test]
-fn q11_four_nodes_two_fail_down() {
+fn q11_four_nodes_stop_after_losing_two() {
     Lab::new(4, NoWitness, STATIC).fail([3, 4]).down();
 }
 
 #[test]
-fn q12_four_nodes_split_two_two_both_down() {
+fn q12_even_split_of_four_nodes_stops_both_sides() {
     Lab::new(4, NoWitness, STATIC).split(2).down();
 }
 
 #[test]
-fn q13_four_nodes_and_share_two_fail_up() {
+fn q13_four_nodes_with_share_survive_losing_two() {
     Lab::new(4, FileShare, STATIC).fail([3, 4]).up();
 }
 
 #[test]
-fn q14_four_nodes_and_share_three_in_turn_down_at_the_third() {
+fn q14_four_nodes_with_share_stop_at_the_third_failure() {
     Lab::new(4, FileShare, STATIC).fail([4]).up().fail([3]).up().fail([2]).down();
 }
 
 #[test]
-fn q15_five_nodes_three_in_turn_the_last_two_stop() {
+fn q15_five_nodes_stop_at_the_third_failure() {
     Lab::new(5, NoWitness, STATIC).fail([5]).up().fail([4]).up().fail([3]).down();
 }
 
 #[test]
-fn q16_five_nodes_split_three_two_the_three_stay_up() {
+fn q16_after_a_five_node_split_the_side_with_three_keeps_quorum() {
     Lab::new(5, NoWitness, STATIC).split(3).quorate_are([1, 2, 3]);
     Lab::new(5, NoWitness, STATIC).split(2).quorate_are([3, 4, 5]);
 }
 
 #[test]
-fn q17_six_nodes_and_disk_three_fail_up() {
+fn q17_six_nodes_with_disk_survive_losing_three() {
     Lab::new(6, Disk, STATIC).fail([1, 2, 3]).up();
 }
 
 #[test]
-fn q18_six_nodes_disk_failed_two_then_one_down() {
+fn q18_six_nodes_with_failed_disk_stop_at_the_third_failure() {
     Lab::new(6, Disk, STATIC).lose_witness().up().fail([5, 6]).up().fail([4]).down();
 }
 
 #[test]
-fn q19_seven_nodes_three_then_one_down() {
+fn q19_seven_nodes_stop_after_losing_three_then_one() {
     Lab::new(7, NoWitness, STATIC).fail([5, 6, 7]).up().fail([4]).down();
 }
 
 #[test]
-fn q20_eight_nodes_four_fail_down() {
+fn q20_eight_nodes_stop_after_losing_four() {
     Lab::new(8, NoWitness, STATIC).fail(5..=8).down();
 }
 
 #[test]
-fn q21_eight_nodes_and_disk_four_then_one() {
+fn q21_eight_nodes_with_disk_survive_four_failures_but_not_five() {
     Lab::new(8, Disk, STATIC).fail(5..=8).up().fail([4]).down();
 }
 
 #[test]
-fn q22_sixteen_nodes_seven_then_one() {
+fn q22_sixteen_nodes_survive_seven_failures_but_not_eight() {
     Lab::new(16, NoWitness, STATIC).fail(10..=16).up().fail([9]).down();
 }
 
 #[test]
-fn q23_sixteen_nodes_and_disk_eight_fail_up() {
+fn q23_sixteen_nodes_with_disk_survive_losing_eight() {
     Lab::new(16, Disk, STATIC).fail(1..=8).up();
 }
 
 #[test]
-fn q24_sixteen_nodes_and_disk_nine_fail_down() {
+fn q24_sixteen_nodes_with_disk_stop_after_losing_nine() {
     Lab::new(16, Disk, STATIC).fail(8..=16).down();
 }
 
 #[test]
-fn q25_sixteen_nodes_the_disk_then_eight_down() {
+fn q25_sixteen_nodes_stop_after_losing_the_disk_then_eight() {
     Lab::new(16, Disk, STATIC).lose_witness().up().fail(9..=16).down();
 }
 
 #[test]
-fn q26_sixteen_nodes_disk_only_fifteen_fail_up() {
+fn q26_sixteen_nodes_with_disk_only_quorum_survive_losing_fifteen() {
     Lab::new(16, DiskOnly, STATIC).fail(2..=16).up();
 }
 
 #[test]
-fn q27_sixty_four_nodes_static_31_then_one() {
+fn q27_sixty_four_static_nodes_survive_31_failures_but_not_32() {
     static_votes_in_2012(64, NoWitness).fail(34..=64).up().fail([33]).down();
 }
 
 #[test]
-fn q28_sixty_four_nodes_and_share_static_32_then_one() {
+fn q28_sixty_four_static_nodes_with_share_survive_32_failures_but_not_33() {
     static_votes_in_2012(64, FileShare).fail(33..=64).up().fail([32]).down();
 }
 
 // Dynamic: 2012 R2 and later.
 
 #[test]
-fn q29_two_nodes_the_voter_fails_down() {
+fn q29_two_nodes_stop_after_losing_the_voter() {
     let mut lab = Lab::new(2, NoWitness, DYNAMIC);
     let voters = lab.voters(1);
     lab.total_is(1).fail(voters).down();
 }
 
 #[test]
-fn q30_two_nodes_the_nonvoter_fails_up() {
+fn q30_two_nodes_survive_losing_the_nonvoter() {
     let mut lab = Lab::new(2, NoWitness, DYNAMIC);
     let zeroed = lab.zeroed();
     lab.fail([zeroed]).up().total_is(1);
 }
 
 #[test]
-fn q31_two_nodes_the_voter_leaves_cleanly_the_vote_moves_up() {
+fn q31_two_nodes_survive_a_clean_shutdown_of_the_voter() {
     let mut lab = Lab::new(2, NoWitness, DYNAMIC);
     let voter = lab.voters(1)[0];
     lab.leave(voter).up().total_is(1);
 }
 
 #[test]
-fn q32_two_nodes_communication_lost_the_voter_stays_up() {
+fn q32_after_a_two_node_split_the_voter_keeps_quorum() {
     let mut lab = Lab::new(2, NoWitness, DYNAMIC);
     let voter = lab.voters(1)[0];
     lab.split(1).quorate_are([voter]);
 }
 
 #[test]
-fn q33_two_nodes_and_witness_one_fails_up() {
+fn q33_two_nodes_with_witness_survive_losing_one() {
     Lab::new(2, Disk, DYNAMIC).fail([1]).up().total_is(3);
     Lab::new(2, FileShare, DYNAMIC).fail([2]).up().total_is(3);
 }
 
 #[test]
-fn q34_two_nodes_and_witness_one_node_then_witness_down() {
+fn q34_two_nodes_with_witness_stop_after_losing_one_node_then_witness() {
     Lab::new(2, Disk, DYNAMIC).fail([2]).up().lose_witness().down();
 }
 
 #[test]
-fn q35_two_nodes_and_witness_the_witness_then_the_voter_down() {
+fn q35_two_nodes_with_witness_stop_after_losing_the_witness_then_the_voter() {
     let mut lab = Lab::new(2, Disk, DYNAMIC);
     lab.lose_witness().up().total_is(1);
     let voters = lab.voters(1);
@@ -388,7 +388,7 @@ fn q35_two_nodes_and_witness_the_witness_then_the_voter_down() {
 }
 
 #[test]
-fn q36_two_nodes_and_witness_the_witness_then_the_nonvoter_up() {
+fn q36_two_nodes_with_witness_survive_losing_the_witness_then_the_nonvoter() {
     let mut lab = Lab::new(2, Disk, DYNAMIC);
     lab.lose_witness().up().total_is(1);
     let zeroed = lab.zeroed();
@@ -396,12 +396,12 @@ fn q36_two_nodes_and_witness_the_witness_then_the_nonvoter_up() {
 }
 
 #[test]
-fn q37_two_nodes_and_witness_both_nodes_down() {
+fn q37_two_nodes_with_witness_stop_after_losing_both_nodes() {
     Lab::new(2, Disk, DYNAMIC).fail([1, 2]).down();
 }
 
 #[test]
-fn q38_three_nodes_one_then_the_voter_down() {
+fn q38_three_nodes_stop_after_losing_one_then_the_voter() {
     let mut lab = Lab::new(3, NoWitness, DYNAMIC);
     lab.fail([3]).up();
     let voters = lab.voters(1);
@@ -409,7 +409,7 @@ fn q38_three_nodes_one_then_the_voter_down() {
 }
 
 #[test]
-fn q38_three_nodes_one_then_the_nonvoter_up() {
+fn q38_three_nodes_survive_losing_one_then_the_nonvoter() {
     let mut lab = Lab::new(3, NoWitness, DYNAMIC);
     lab.fail([1]).up();
     let zeroed = lab.zeroed();
@@ -417,70 +417,70 @@ fn q38_three_nodes_one_then_the_nonvoter_up() {
 }
 
 #[test]
-fn q39_three_nodes_two_at_once_down() {
+fn q39_three_nodes_stop_after_losing_two_at_once() {
     Lab::new(3, NoWitness, DYNAMIC).fail([2, 3]).down();
 }
 
 #[test]
-fn q40_three_nodes_and_witness_one_then_one_up() {
+fn q40_three_nodes_with_witness_survive_losing_one_then_one() {
     Lab::new(3, Disk, DYNAMIC).fail([3]).up().total_is(3).fail([2]).up().total_is(3);
 }
 
 #[test]
-fn q41_three_nodes_and_witness_two_at_once_down() {
+fn q41_three_nodes_with_witness_stop_after_losing_two_at_once() {
     Lab::new(3, Disk, DYNAMIC).total_is(3).fail([2, 3]).down();
 }
 
 #[test]
-fn q42_four_nodes_two_voters_at_once_down() {
+fn q42_four_nodes_stop_after_losing_two_voters_at_once() {
     let mut lab = Lab::new(4, NoWitness, DYNAMIC);
     let voters = lab.voters(2);
     lab.total_is(3).fail(voters).down();
 }
 
 #[test]
-fn q43_four_nodes_two_at_once_one_of_them_a_nonvoter_up() {
+fn q43_four_nodes_survive_losing_two_at_once_including_the_nonvoter() {
     let mut lab = Lab::new(4, NoWitness, DYNAMIC);
     let two = lab.with_zeroed(2);
     lab.fail(two).up();
 }
 
 #[test]
-fn q44_four_nodes_split_two_two_the_side_without_the_nonvoter_stays_up() {
+fn q44_after_an_even_split_the_side_with_two_voters_keeps_quorum() {
     let mut lab = Lab::new(4, NoWitness, DYNAMIC);
     let zeroed_in_first = lab.zeroed() <= 2;
     lab.split(2).quorate_are(if zeroed_in_first { [3, 4] } else { [1, 2] });
 }
 
 #[test]
-fn q45_four_nodes_and_witness_two_at_once_up_then_three_votes() {
+fn q45_four_nodes_with_witness_survive_losing_two_at_once() {
     Lab::new(4, Disk, DYNAMIC).total_is(5).fail([3, 4]).up().total_is(3);
 }
 
 #[test]
-fn q46_four_nodes_and_witness_three_in_turn_the_last_node_stays_up() {
+fn q46_four_nodes_with_witness_survive_three_successive_failures() {
     Lab::new(4, Disk, DYNAMIC).fail([4]).up().fail([3]).up().fail([2]).up().total_is(3);
 }
 
 #[test]
-fn q47_as_q46_then_the_witness_down() {
+fn q47_last_of_four_nodes_stops_after_losing_the_witness() {
     Lab::new(4, Disk, DYNAMIC).fail([4]).fail([3]).fail([2]).up().lose_witness().down();
 }
 
 #[test]
-fn q48_four_nodes_and_witness_three_at_once_down() {
+fn q48_four_nodes_with_witness_stop_after_losing_three_at_once() {
     Lab::new(4, Disk, DYNAMIC).fail([2, 3, 4]).down();
 }
 
 #[test]
-fn q49_four_nodes_and_witness_split_two_two_the_owner_of_the_witness_stays_up() {
+fn q49_after_an_even_split_the_side_with_the_witness_keeps_quorum() {
     let mut lab = Lab::new(4, Disk, DYNAMIC);
     let owner_in_first = lab.witness_owner() <= 2;
     lab.split(2).quorate_are(if owner_in_first { [1, 2] } else { [3, 4] });
 }
 
 #[test]
-fn q50_five_nodes_three_in_turn_down_to_two_nodes_with_one_vote() {
+fn q50_five_nodes_survive_three_successive_failures_with_one_vote_left() {
     Lab::new(5, NoWitness, DYNAMIC)
         .fail([5])
         .up()
@@ -494,36 +494,36 @@ fn q50_five_nodes_three_in_turn_down_to_two_nodes_with_one_vote() {
 }
 
 #[test]
-fn q51_five_nodes_two_at_once_up() {
+fn q51_five_nodes_survive_losing_two_at_once() {
     Lab::new(5, NoWitness, DYNAMIC).fail([4, 5]).up();
 }
 
 #[test]
-fn q52_five_nodes_three_at_once_down() {
+fn q52_five_nodes_stop_after_losing_three_at_once() {
     Lab::new(5, NoWitness, DYNAMIC).fail([3, 4, 5]).down();
 }
 
 #[test]
-fn q53_five_nodes_and_witness_two_at_once_then_one_then_one_up_on_the_last() {
+fn q53_five_nodes_with_witness_survive_shrinking_to_one_node() {
     Lab::new(5, Disk, DYNAMIC).fail([4, 5]).up().total_is(3).fail([3]).up().total_is(3).fail([2]).up();
 }
 
 #[test]
-fn q54_eight_nodes_four_voters_at_once_down() {
+fn q54_eight_nodes_stop_after_losing_four_voters_at_once() {
     let mut lab = Lab::new(8, NoWitness, DYNAMIC);
     let voters = lab.voters(4);
     lab.total_is(7).fail(voters).down();
 }
 
 #[test]
-fn q54_eight_nodes_four_at_once_with_the_nonvoter_up() {
+fn q54_eight_nodes_survive_losing_four_at_once_including_the_nonvoter() {
     let mut lab = Lab::new(8, NoWitness, DYNAMIC);
     let four = lab.with_zeroed(4);
     lab.fail(four).up();
 }
 
 #[test]
-fn q55_eight_nodes_and_witness_four_then_two_then_one_up() {
+fn q55_eight_nodes_with_witness_survive_losing_four_then_two_then_one() {
     Lab::new(8, Disk, DYNAMIC)
         .fail(5..=8)
         .up()
@@ -537,12 +537,12 @@ fn q55_eight_nodes_and_witness_four_then_two_then_one_up() {
 }
 
 #[test]
-fn q56_eight_nodes_and_witness_five_at_once_down() {
+fn q56_eight_nodes_with_witness_stop_after_losing_five_at_once() {
     Lab::new(8, Disk, DYNAMIC).fail(4..=8).down();
 }
 
 #[test]
-fn q57_sixteen_nodes_and_witness_halved_again_and_again_up_throughout() {
+fn q57_sixteen_nodes_with_witness_survive_repeated_halving() {
     Lab::new(16, Disk, DYNAMIC)
         .fail(9..=16)
         .up()
@@ -558,7 +558,7 @@ fn q57_sixteen_nodes_and_witness_halved_again_and_again_up_throughout() {
 }
 
 #[test]
-fn q58_sixteen_nodes_the_witness_then_eight_voters_down() {
+fn q58_sixteen_nodes_stop_after_losing_the_witness_then_eight_voters() {
     let mut lab = Lab::new(16, Disk, DYNAMIC);
     lab.lose_witness().up().total_is(15);
     let voters = lab.voters(8);
@@ -566,7 +566,7 @@ fn q58_sixteen_nodes_the_witness_then_eight_voters_down() {
 }
 
 #[test]
-fn q58_sixteen_nodes_the_witness_then_eight_with_the_nonvoter_up() {
+fn q58_sixteen_nodes_survive_losing_the_witness_then_eight_including_the_nonvoter() {
     let mut lab = Lab::new(16, Disk, DYNAMIC);
     lab.lose_witness().up();
     let eight = lab.with_zeroed(8);
@@ -574,7 +574,7 @@ fn q58_sixteen_nodes_the_witness_then_eight_with_the_nonvoter_up() {
 }
 
 #[test]
-fn q59_sixty_four_nodes_and_witness_63_in_turn_up_on_the_last() {
+fn q59_sixty_four_nodes_with_witness_survive_63_successive_failures() {
     let mut lab = Lab::new(64, Disk, DYNAMIC);
     for node in (2..=64).rev() {
         lab.fail([node]).up();
@@ -583,31 +583,31 @@ fn q59_sixty_four_nodes_and_witness_63_in_turn_up_on_the_last() {
 }
 
 #[test]
-fn q60_sixty_four_nodes_and_witness_32_at_once_up() {
+fn q60_sixty_four_nodes_with_witness_survive_losing_32_at_once() {
     Lab::new(64, Disk, DYNAMIC).total_is(65).fail(33..=64).up().total_is(33);
 }
 
 #[test]
-fn q61_sixty_four_nodes_and_witness_33_at_once_down() {
+fn q61_sixty_four_nodes_with_witness_stop_after_losing_33_at_once() {
     Lab::new(64, Disk, DYNAMIC).fail(32..=64).down();
 }
 
 #[test]
-fn q62_sixty_four_nodes_31_voters_at_once_up() {
+fn q62_sixty_four_nodes_survive_losing_31_voters_at_once() {
     let mut lab = Lab::new(64, NoWitness, DYNAMIC);
     let voters = lab.voters(31);
     lab.total_is(63).fail(voters).up();
 }
 
 #[test]
-fn q63_sixty_four_nodes_32_voters_at_once_down() {
+fn q63_sixty_four_nodes_stop_after_losing_32_voters_at_once() {
     let mut lab = Lab::new(64, NoWitness, DYNAMIC);
     let voters = lab.voters(32);
     lab.fail(voters).down();
 }
 
 #[test]
-fn q63_sixty_four_nodes_32_at_once_with_the_nonvoter_up() {
+fn q63_sixty_four_nodes_survive_losing_32_at_once_including_the_nonvoter() {
     let mut lab = Lab::new(64, NoWitness, DYNAMIC);
     let nodes = lab.with_zeroed(32);
     lab.fail(nodes).up();
@@ -675,12 +675,12 @@ fn without_votes_in_the_backup_site() -> Lab {
 }
 
 #[test]
-fn q66_the_backup_site_without_votes_is_lost_up() {
+fn q66_cluster_survives_losing_a_backup_site_without_votes() {
     without_votes_in_the_backup_site().total_is(3).fail([3, 4]).up();
 }
 
 #[test]
-fn q67_the_primary_site_is_lost_with_the_witness_down() {
+fn q67_cluster_stops_after_losing_the_primary_site_and_the_witness() {
     let mut lab = without_votes_in_the_backup_site();
     lab.submit(Command::Inject(Fault {
         name: "WitnessLost",

@@ -91,7 +91,7 @@ fn failed_migration_still_records_missing_vlans_after_repair() {
 }
 
 #[test]
-fn a_lost_route_names_the_port_that_lacks_its_vlan() {
+fn route_failure_records_the_port_with_the_missing_vlan() {
     let mut lab = Lab(TEAMS.start(1));
     let port = lab.nic(N2, "NIC1");
     lab.run(NetworkEdit::ChangeAdapter(N2, port, AdapterChange::PortVlans(Some("712".into()))), 60);
@@ -118,7 +118,7 @@ fn unreachable_vm_records_the_pulled_cable_or_failed_switch() {
 }
 
 #[test]
-fn a_paused_vm_names_the_array_that_is_down() {
+fn vm_pause_records_the_failed_array() {
     let mut lab = Lab(DATACENTER.start(1));
     let array = lab.world().arrays.ids().next().expect("there is one");
     lab.run(fault("ArrayDown", FaultTarget::Array(array)), 120);
@@ -224,7 +224,7 @@ fn one_stream_fills_or_shares_one_member_of_a_slow_team() {
 }
 
 #[test]
-fn the_leader_states_why_it_moves_or_restarts_a_role() {
+fn leader_records_its_reason_for_moving_or_restarting_a_role() {
     let start = DATACENTER.start(1);
     let node = NodeId(1);
     let group = start.model().vms[VM].group.expect("it is a role");

@@ -12,7 +12,7 @@ const HV1: HostId = HostId(0);
 const HV2: HostId = HostId(1);
 
 /// Returns the refusal, after checking that nothing changed.
-fn refused(lab: &mut Engine<World>, command: Command) -> Refusal {
+fn expect_refusal(lab: &mut Engine<World>, command: Command) -> Refusal {
     let before = (lab.digest(), lab.log().len());
     let Err(refusal) = lab.submit(command.clone()) else { panic!("{command:?} was carried out") };
     assert_eq!((lab.digest(), lab.log().len()), before, "{command:?}");
@@ -44,12 +44,12 @@ fn duplicate_in_a_list_is_refused_and_named() {
         (Command::Cluster(Order::SetPreferred(GroupId(2), vec![NodeId(2), NodeId(1), NodeId(2)])), "HV2"),
     ];
     for (command, name) in rows {
-        assert_eq!(refused(&mut lab, command), Refusal::NamedTwice(name.into()));
+        assert_eq!(expect_refusal(&mut lab, command), Refusal::NamedTwice(name.into()));
     }
 }
 
 #[test]
-fn one_host_does_not_become_two_nodes() {
+fn listing_a_host_twice_as_a_node_is_refused() {
     let mut lab = Preset::Empty.start(7);
     let preset = Preset::Cluster { nodes: 2, witness: WitnessKind::None, version: WindowsVersion::Ws2012R2 };
     let commands = preset.steps().into_iter().filter_map(|step| match step {
@@ -60,18 +60,18 @@ fn one_host_does_not_become_two_nodes() {
         lab.submit(command).expect("nothing stands in its way");
     }
     let twice = Command::CreateCluster { name: "CLUSTER1".into(), hosts: vec![HV1, HV1], no_storage: true };
-    assert_eq!(refused(&mut lab, twice), Refusal::NamedTwice("N1".into()));
+    assert_eq!(expect_refusal(&mut lab, twice), Refusal::NamedTwice("N1".into()));
 }
 
 #[test]
-fn owners_are_nodes_of_the_cluster() {
+fn owner_outside_the_cluster_is_refused() {
     let mut lab = Preset::TwoNodeCsv(WindowsVersion::Ws2008R2).start(7);
     let strangers = [
         Order::SetPreferred(GroupId(2), vec![NodeId(1), NodeId(3)]),
         Order::SetPossible(GroupId(2), [NodeId(2), NodeId(64)].into_iter().collect()),
     ];
     for order in strangers {
-        assert_eq!(refused(&mut lab, Command::Cluster(order)), Refusal::Gone);
+        assert_eq!(expect_refusal(&mut lab, Command::Cluster(order)), Refusal::Gone);
     }
 }
 
@@ -79,7 +79,7 @@ fn owners_are_nodes_of_the_cluster() {
 fn command_without_settings_is_refused() {
     let mut lab = Preset::TwoNodeCsv(WindowsVersion::Ws2008R2).start(7);
     let nothing = Command::SetVmDefaults { host: HV1, vm_path: None, vhd_path: None };
-    assert_eq!(refused(&mut lab, nothing), Refusal::NothingToSet);
+    assert_eq!(expect_refusal(&mut lab, nothing), Refusal::NothingToSet);
 }
 
 #[test]
@@ -100,7 +100,10 @@ fn the_seventeenth_node_of_2008_r2_is_refused() {
     let host = HostId(16);
     let feature = Feature::FailoverClustering;
     lab.submit(Command::InstallFeature { host, feature }).expect("the edition has it");
-    assert_eq!(refused(&mut lab, Command::AddNode(host)), Refusal::TooManyNodes { version, limit: 16 });
+    assert_eq!(
+        expect_refusal(&mut lab, Command::AddNode(host)),
+        Refusal::TooManyNodes { version, limit: 16 }
+    );
 }
 
 /// A forged link can name any failure with any target.
@@ -134,7 +137,7 @@ fn fault_needs_an_existing_target_of_the_right_kind() {
         };
         for target in there.into_iter().filter(|target| !is_of_kind(target)).chain(gone) {
             let inject = Command::Inject(Fault { name: kind.name, target });
-            assert_eq!(refused(&mut lab, inject), Refusal::Gone, "{} at {target:?}", kind.name);
+            assert_eq!(expect_refusal(&mut lab, inject), Refusal::Gone, "{} at {target:?}", kind.name);
         }
     }
 }

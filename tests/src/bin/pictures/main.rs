@@ -14,12 +14,12 @@ use crate::animation::Frame;
 type Scene = fn(&Tab);
 
 const PICTURES: [(&str, Scene); 6] = [
-    ("migration", migration),
-    ("isolated", isolated),
-    ("build", build),
-    ("editor", editor),
-    ("incident", incident),
-    ("storage", storage),
+    ("migration", show_migration),
+    ("isolated", show_isolated_node),
+    ("build", show_build_panel),
+    ("editor", show_editor),
+    ("incident", show_incident),
+    ("storage", show_storage_panel),
 ];
 const PICTURE_QUALITY: u8 = 80;
 
@@ -61,26 +61,26 @@ fn save(name: &str, picture: &[u8]) {
     fs::write(path, picture).expect("the folder can be written");
 }
 
-fn migration(tab: &Tab) {
+fn show_migration(tab: &Tab) {
     let line = "Move-ClusterVirtualMachineRole SQL1 -Node HV2 -MigrationType Live -Wait 0; Wait-Lab 13s";
     show_lab(tab, line, "Datacenter", "00:03:21.000");
 }
 
-fn isolated(tab: &Tab) {
+fn show_isolated_node(tab: &Tab) {
     let line =
         "Move-ClusterVirtualMachineRole SQL1 -Node HV2 | Out-Null; Stop-LabHost HV2 -TurnOff; Wait-Lab 1m";
     show_lab(tab, line, "Datacenter", "00:04:30.966");
 }
 
-fn build(tab: &Tab) {
+fn show_build_panel(tab: &Tab) {
     show_lab(tab, HALF_BUILT, "Build", "Volume1");
 }
 
-fn storage(tab: &Tab) {
+fn show_storage_panel(tab: &Tab) {
     show_lab(tab, "Set-LabVMDiskLoad SQL1 400Mbps; Wait-Lab 5s", "Storage", "00:03:13.000");
 }
 
-fn editor(tab: &Tab) {
+fn show_editor(tab: &Tab) {
     open_lab(tab);
     drop_files(
         tab,
@@ -94,7 +94,7 @@ fn editor(tab: &Tab) {
     tab.wait_for_text("HV1 is drained");
 }
 
-fn incident(tab: &Tab) {
+fn show_incident(tab: &Tab) {
     tab.css("#import").click();
     let files = [
         ("cluster.txt", include_str!("../../../../docs/samples/cluster.txt")),

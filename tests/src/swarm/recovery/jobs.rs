@@ -20,11 +20,11 @@ use super::dice::Dice;
 /// The preset of a run, and its first job. The seeds take the presets in turn; in the empty one, the job builds another.
 pub(super) fn start(rng: &mut Rng, seed: u64) -> (Preset, Vec<Step>) {
     let dice = &mut Dice { rng, world: &World::new(seed) };
-    let preset = named(dice, Preset::NAMES[seed as usize % Preset::NAMES.len()]);
+    let preset = random_preset_named(dice, Preset::NAMES[seed as usize % Preset::NAMES.len()]);
     let mut job = Job::default();
     if preset == Preset::Empty {
         let name = dice.one_of(["two-node-csv", "cluster", "cloud"]);
-        for step in named(dice, name).steps() {
+        for step in random_preset_named(dice, name).steps() {
             match step {
                 preset::Step::Do(command) => job.push(command),
                 preset::Step::Wait(span) => job.pause += span,
@@ -34,7 +34,7 @@ pub(super) fn start(rng: &mut Rng, seed: u64) -> (Preset, Vec<Step>) {
     (preset, job.steps)
 }
 
-fn named(dice: &mut Dice<'_>, name: &str) -> Preset {
+fn random_preset_named(dice: &mut Dice<'_>, name: &str) -> Preset {
     loop {
         let (version, witness) = (dice.version(), dice.one_of(WitnessKind::ALL));
         let preset = match name {

@@ -28,9 +28,12 @@ const VM_ADAPTER: &str = "Network Adapter";
 /// If an invariant or a rule of traffic breaks, or the lab does not recover.
 pub fn run(seed: u64) -> Result<Vec<Command>, Box<Stuck>> {
     let mut rng = Rng::stream(seed, "recovery/networks");
-    let mut run =
-        Run::new(Start { preset: preset(&mut Dice { rng: &mut rng, world: &World::new(seed) }), seed });
-    let played = guarded(|| build(&mut run, &mut rng).and_then(|()| play(&mut run, &mut rng)));
+    let mut run = Run::new(Start {
+        preset: random_preset(&mut Dice { rng: &mut rng, world: &World::new(seed) }),
+        seed,
+    });
+    let played =
+        guarded(|| build_networks(&mut run, &mut rng).and_then(|()| run_random_commands(&mut run, &mut rng)));
     let campaign = run.campaign.clone();
     match played.and_then(|()| guarded(|| run.recover())) {
         Ok(()) => Ok(campaign.steps.into_iter().map(|step| step.1).collect()),
@@ -38,7 +41,7 @@ pub fn run(seed: u64) -> Result<Vec<Command>, Box<Stuck>> {
     }
 }
 
-fn preset(dice: &mut Dice<'_>) -> Preset {
+fn random_preset(dice: &mut Dice<'_>) -> Preset {
     use WindowsVersion::{Ws2012, Ws2012R2, Ws2016, Ws2019, Ws2022, Ws2025};
     loop {
         let (version, nodes) =
@@ -74,7 +77,7 @@ fn submit_drawn(
     draw(&mut Dice { rng, world: run.world() }).into_iter().try_for_each(|it| run.submit_if_admitted(it))
 }
 
-fn build(run: &mut Run, rng: &mut Rng) -> Result<(), Failure> {
+fn build_networks(run: &mut Run, rng: &mut Rng) -> Result<(), Failure> {
     let hosts: Vec<HostId> = run.world().hosts.ids().collect();
     for &host in &hosts {
         let feature = Stored { part: SMB_LIMIT_FEATURE.into(), key: "Feature".into(), value: "True".into() };
@@ -97,8 +100,8 @@ fn build(run: &mut Run, rng: &mut Rng) -> Result<(), Failure> {
         loss_permille: 0,
     }))?;
     for host in hosts {
-        submit_drawn(run, rng, |dice| cables(dice, host, switches))?;
-        submit_drawn(run, rng, |dice| team(dice, host, switches))?;
+        submit_drawn(run, rng, |dice| cable_commands(dice, host, switches))?;
+        submit_drawn(run, rng, |dice| team_commands(dice, host, switches))?;
         for number in 1..=2 {
             let (nic, address) = (run.world().nics.next_id(), format!("10.71.{number}.{}", 11 + host.0));
             run.submit_if_admitted(of_host(
@@ -114,7 +117,7 @@ fn build(run: &mut Run, rng: &mut Rng) -> Result<(), Failure> {
     submit_drawn(run, rng, |dice| dice.world.vms.ids().map(connect).collect())
 }
 
-fn cables(dice: &mut Dice<'_>, host: HostId, switches: [NetworkId; 2]) -> Vec<Command> {
+fn cable_commands(dice: &mut Dice<'_>, host: HostId, switches: [NetworkId; 2]) -> Vec<Command> {
     let cable = |(number, network)| {
         Command::AddNic(NicSpec {
             host,
@@ -129,7 +132,7 @@ fn cables(dice: &mut Dice<'_>, host: HostId, switches: [NetworkId; 2]) -> Vec<Co
 }
 
 /// An LBFO team or an embedded one. The lab refuses the commands that do not fit the version, or that come too late.
-fn team(dice: &mut Dice<'_>, host: HostId, switches: [NetworkId; 2]) -> Vec<Command> {
+fn team_commands(dice: &mut Dice<'_>, host: HostId, switches: [NetworkId; 2]) -> Vec<Command> {
     let world = dice.world;
     let is_free =
         |nic: &NicId| switches.contains(&world.nics[*nic].network) && world.switch_with(*nic).is_none();
@@ -160,7 +163,7 @@ fn team(dice: &mut Dice<'_>, host: HostId, switches: [NetworkId; 2]) -> Vec<Comm
     edits.into_iter().skip(dice.one_of([0, 0, 1])).map(Command::from).collect()
 }
 
-fn play(run: &mut Run, rng: &mut Rng) -> Result<(), Failure> {
+fn run_random_commands(run: &mut Run, rng: &mut Rng) -> Result<(), Failure> {
     for _ in 0..20 + rng.below(50) {
         let command = match rng.below(6) {
             0 => random_command(rng, run.world(), run.life.engine.now()),
@@ -176,21 +179,21 @@ fn play(run: &mut Run, rng: &mut Rng) -> Result<(), Failure> {
 fn command(dice: &mut Dice<'_>) -> Option<Command> {
     Some(match dice.below(40) {
         0..6 => Command::Cluster(Order::Move { group: dice.group()?, to: None, kind: MoveKind::Live }),
-        6 | 7 => Command::SetDiskLoad { vm: dice.vm()?, rate: rate(dice) },
+        6 | 7 => Command::SetDiskLoad { vm: dice.vm()?, rate: random_rate(dice) },
         8 | 9 => Command::SetNicEnabled { nic: dice.nic()?, enabled: dice.flag() },
         10 => Command::CutNetwork { network: dice.network()?, between: None },
         11..14 => Command::MendNetwork(dice.pick(dice.world.networks.iter().filter(|it| it.1.down))?.0),
         14 => {
-            let stored = Stored { part: VM_ADAPTER.into(), key: "Vlan".into(), value: vlan(dice) };
+            let stored = Stored { part: VM_ADAPTER.into(), key: "Vlan".into(), value: random_vlan(dice) };
             Command::Upkeep(Upkeep::Edit(Edit::Vm(dice.vm()?, VmEdit::Store(stored))))
         }
         15 => of_host(dice.host()?, HostEdit::RemoveSwitch(dice.switch()?)),
-        _ => edit(dice)?.into(),
+        _ => random_edit(dice)?.into(),
     })
 }
 
 /// Occasionally the command names an object that does not exist, as a damaged link would.
-fn edit(dice: &mut Dice<'_>) -> Option<NetworkEdit> {
+fn random_edit(dice: &mut Dice<'_>) -> Option<NetworkEdit> {
     let (world, host) = (dice.world, if dice.below(30) == 0 { HostId(u32::MAX) } else { dice.host()? });
     let mut adapter = || dice.pick(world.nics.ids_of(host).chain([NicId(0), NicId(u32::MAX)]));
     let (nic, other) = (adapter()?, adapter()?);
@@ -214,20 +217,20 @@ fn edit(dice: &mut Dice<'_>) -> Option<NetworkEdit> {
             dice.flag(),
         )),
         3..9 => NetworkEdit::ChangeTeam(host, team, team_change(dice, nic, other)),
-        9 => NetworkEdit::DefaultFlow(host, dice.switch()?, bandwidth(dice)),
-        10..14 => NetworkEdit::ChangeAdapter(host, nic, AdapterChange::Bandwidth(bandwidth(dice))),
+        9 => NetworkEdit::DefaultFlow(host, dice.switch()?, random_bandwidth(dice)),
+        10..14 => NetworkEdit::ChangeAdapter(host, nic, AdapterChange::Bandwidth(random_bandwidth(dice))),
         14..19 => NetworkEdit::ChangeAdapter(host, nic, adapter_change(dice, other)),
-        19 | 20 => NetworkEdit::VmBandwidth(dice.vm()?, VM_ADAPTER.into(), bandwidth(dice)),
+        19 | 20 => NetworkEdit::VmBandwidth(dice.vm()?, VM_ADAPTER.into(), random_bandwidth(dice)),
         21 | 22 => {
-            NetworkEdit::SmbLimit(host, dice.one_of(SmbCategory::ALL), dice.maybe(|it| Some(rate(it))))
+            NetworkEdit::SmbLimit(host, dice.one_of(SmbCategory::ALL), dice.maybe(|it| Some(random_rate(it))))
         }
         23 => NetworkEdit::StopStream(dice.pick(world.streams())?.name.clone()),
         _ => NetworkEdit::StartStream(Stream {
             name: dice.new_name(),
-            from: endpoint(dice),
-            to: dice.maybe(endpoint),
+            from: random_endpoint(dice),
+            to: dice.maybe(random_endpoint),
             connections: 1 + dice.below(6),
-            rate: (dice.below(3) == 0).then(|| rate(dice)),
+            rate: (dice.below(3) == 0).then(|| random_rate(dice)),
         }),
     })
 }
@@ -245,14 +248,14 @@ fn team_change(dice: &mut Dice<'_>, nic: NicId, other: NicId) -> TeamChange {
 
 fn adapter_change(dice: &mut Dice<'_>, member: NicId) -> AdapterChange {
     match dice.below(4) {
-        0 => AdapterChange::Vlan(vlan(dice)),
+        0 => AdapterChange::Vlan(random_vlan(dice)),
         1 => AdapterChange::Mapping(dice.flag().then_some(member)),
         2 => AdapterChange::Frame(dice.one_of([0, 1_514, 9_014])),
         _ => AdapterChange::PortVlans(dice.maybe(|it| it.pick(["0", "30", "711-712", "-"])).map(Name::from)),
     }
 }
 
-fn endpoint(dice: &mut Dice<'_>) -> Option<Endpoint> {
+fn random_endpoint(dice: &mut Dice<'_>) -> Option<Endpoint> {
     Some(match dice.below(12) {
         0 => return None,
         1 => dice.one_of([
@@ -264,11 +267,11 @@ fn endpoint(dice: &mut Dice<'_>) -> Option<Endpoint> {
     })
 }
 
-fn vlan(dice: &mut Dice<'_>) -> Name {
+fn random_vlan(dice: &mut Dice<'_>) -> Name {
     dice.one_of(["", "30", "711", "0 20-40", "5000"]).into()
 }
 
-fn rate(dice: &mut Dice<'_>) -> BitsPerSec {
+fn random_rate(dice: &mut Dice<'_>) -> BitsPerSec {
     dice.one_of([
         BitsPerSec::mega(200),
         BitsPerSec::mega(800),
@@ -278,10 +281,10 @@ fn rate(dice: &mut Dice<'_>) -> BitsPerSec {
     ])
 }
 
-fn bandwidth(dice: &mut Dice<'_>) -> BandwidthChange {
+fn random_bandwidth(dice: &mut Dice<'_>) -> BandwidthChange {
     match dice.below(4) {
-        0 => BandwidthChange::Absolute(rate(dice)),
-        1 => BandwidthChange::Maximum(rate(dice)),
+        0 => BandwidthChange::Absolute(random_rate(dice)),
+        1 => BandwidthChange::Maximum(random_rate(dice)),
         _ => BandwidthChange::Weight(dice.below(105)),
     }
 }

@@ -19,13 +19,15 @@ use crate::swarm::{CampaignRun, Failure, draw, guarded};
 /// If an invariant breaks, or the lab does not recover.
 pub fn run(seed: u64, tamper: Option<fn(&mut World)>) -> Result<Vec<Command>, Box<Stuck>> {
     let mut rng = Rng::stream(seed, "recovery/spaces");
-    let mut run =
-        Run::new(Start { preset: preset(&mut Dice { rng: &mut rng, world: &World::new(seed) }), seed });
+    let mut run = Run::new(Start {
+        preset: random_preset(&mut Dice { rng: &mut rng, world: &World::new(seed) }),
+        seed,
+    });
     if tamper.is_some() {
         run.campaign.tamper = tamper;
         run.life = CampaignRun::begin(&run.campaign);
     }
-    let played = guarded(|| play(&mut run, &mut rng));
+    let played = guarded(|| run_random_commands(&mut run, &mut rng));
     let campaign = run.campaign.clone();
     match played.and_then(|()| guarded(|| run.recover())) {
         Ok(()) => Ok(campaign.steps.into_iter().map(|step| step.1).collect()),
@@ -33,7 +35,7 @@ pub fn run(seed: u64, tamper: Option<fn(&mut World)>) -> Result<Vec<Command>, Bo
     }
 }
 
-fn preset(dice: &mut Dice<'_>) -> Preset {
+fn random_preset(dice: &mut Dice<'_>) -> Preset {
     loop {
         let (nodes, witness) = (2 + dice.below(4), dice.one_of(WitnessKind::ALL));
         let preset = Preset::Spaces { nodes, witness, version: dice.version(), is_bare: dice.flag() };
@@ -43,7 +45,7 @@ fn preset(dice: &mut Dice<'_>) -> Preset {
     }
 }
 
-fn play(run: &mut Run, rng: &mut Rng) -> Result<(), Failure> {
+fn run_random_commands(run: &mut Run, rng: &mut Rng) -> Result<(), Failure> {
     if run.world().spaces_cluster().is_none() {
         for command in with_dice(rng, run.world(), small_pool).unwrap_or_default() {
             run.submit_if_admitted(command)?;
@@ -75,7 +77,7 @@ pub(super) fn of(order: Order) -> Command {
     Command::Spaces(Box::new(order))
 }
 
-fn drives(hosts: Vec<HostId>, media: Media, count: u32) -> Order {
+fn add_drives_order(hosts: Vec<HostId>, media: Media, count: u32) -> Order {
     let spec = DriveSpec { media, size: Bytes::gib(32), model: "M".into(), contents: Contents::Empty };
     Order::AddDrives { hosts, spec, count }
 }
@@ -90,8 +92,8 @@ fn small_pool(dice: &mut Dice<'_>) -> Option<Vec<Command>> {
             [DomainChange::Create(rack.clone(), DomainKind::Rack), DomainChange::Assign(*node, Some(rack))];
         all.extend(changes.map(|change| Command::Cluster(ClusterOrder::ChangeDomain(change))));
     }
-    all.push(of(drives(world.node_hosts().collect(), Media::Ssd, 4)));
-    all.extend(dice.flag().then(|| of(drives(world.node_hosts().collect(), Media::Nvme, 2))));
+    all.push(of(add_drives_order(world.node_hosts().collect(), Media::Ssd, 4)));
+    all.extend(dice.flag().then(|| of(add_drives_order(world.node_hosts().collect(), Media::Nvme, 2))));
     let volume = |gib, is_thin| {
         of(Order::AddVolume(VolumeSpec { is_thin, ..VolumeSpec::new("Volume1".into(), Bytes::gib(gib)) }))
     };
@@ -129,13 +131,13 @@ fn command(dice: &mut Dice<'_>) -> Option<Command> {
         15 | 16 => Command::Cluster(ClusterOrder::Pause { node: dice.node()?, drain: true }),
         17 => Command::Cluster(ClusterOrder::Resume(dice.node()?)),
         18 => Command::AddNode(dice.host()?),
-        _ => of(order(dice)?),
+        _ => of(random_order(dice)?),
     })
 }
 
-fn order(dice: &mut Dice<'_>) -> Option<Order> {
+fn random_order(dice: &mut Dice<'_>) -> Option<Order> {
     Some(match dice.below(13) {
-        0 => drives(dice.hosts()?, Media::Ssd, dice.one_of([1, 4])),
+        0 => add_drives_order(dice.hosts()?, Media::Ssd, dice.one_of([1, 4])),
         1 => Order::Retire(dice.drive()?, dice.flag()),
         2 => Order::RemoveDrive(dice.drive()?),
         3 => Order::Maintain(dice.host()?, dice.flag()),

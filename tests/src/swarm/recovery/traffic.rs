@@ -11,11 +11,11 @@ use lab_world::{Command, World};
 
 use crate::swarm::Failure;
 
-fn demand(holds: bool, what: &str, by: impl std::fmt::Debug) -> Result<(), Failure> {
+fn require(holds: bool, what: &str, by: impl std::fmt::Debug) -> Result<(), Failure> {
     if holds { Ok(()) } else { Err(Failure { what: what.into(), by: format!("{by:?}") }) }
 }
 
-fn sum<'a>(shares: impl IntoIterator<Item = &'a PortShare>) -> u64 {
+fn total_rate<'a>(shares: impl IntoIterator<Item = &'a PortShare>) -> u64 {
     shares.into_iter().map(|it| it.rate.0).sum()
 }
 
@@ -36,7 +36,7 @@ fn check_rates(world: &World, traffic: &Traffic<'_>) -> Result<(), Failure> {
     let running = world.migrations.iter().filter(|(_, it)| it.ended.is_none());
     let loads = world.disk_loads().into_iter().map(|(vm, _)| (Sender::Load(vm), world.vms[vm].disk_rate));
     running.map(|(id, it)| (Sender::Migration(id), it.rate)).chain(loads).try_for_each(|(sender, rate)| {
-        demand(
+        require(
             rate == traffic.rate_of(sender),
             "rates are up to date",
             (sender, rate, traffic.rate_of(sender)),
@@ -49,7 +49,7 @@ fn check_port(world: &World, traffic: &Traffic<'_>, nic: NicId) -> Result<(), Fa
     let most = if works { world.payload_rate(world.nics[nic].network).0 } else { 0 };
     [Direction::Out, Direction::In].into_iter().try_for_each(|direction| {
         let shares = traffic.through(nic, direction);
-        demand(sum(&shares) <= most, "no port carries more than its rate", (nic, most, &shares))
+        require(total_rate(&shares) <= most, "no port carries more than its rate", (nic, most, &shares))
     })
 }
 
@@ -58,14 +58,14 @@ fn check_limits(world: &World, traffic: &Traffic<'_>, host: HostId) -> Result<()
     for end in sent.iter().filter_map(|it| it.adapter.as_ref()) {
         let (most, own) = (
             world.bandwidth_of(end).maximum.0,
-            sum(sent.iter().filter(|it| it.adapter.as_ref() == Some(end))),
+            total_rate(sent.iter().filter(|it| it.adapter.as_ref() == Some(end))),
         );
-        demand(most == 0 || own <= most, "maximums hold", (end, own))?;
+        require(most == 0 || own <= most, "maximums hold", (end, own))?;
     }
     let is_by_smb = |it: &&PortShare| matches!(it.sender, Sender::Migration(id) if world.migrations[id].transport == Transport::Smb);
     let (limit, migrated) =
-        (world.smb_limit(host, SmbCategory::LiveMigration), sum(sent.iter().filter(is_by_smb)));
-    demand(limit.is_none_or(|it| migrated <= it.0), "the limits of SMB hold", (host, migrated))
+        (world.smb_limit(host, SmbCategory::LiveMigration), total_rate(sent.iter().filter(is_by_smb)));
+    require(limit.is_none_or(|it| migrated <= it.0), "the limits of SMB hold", (host, migrated))
 }
 
 /// Nothing but its own port can hold back unlimited test traffic to clients.
@@ -75,7 +75,7 @@ fn check_minimums(world: &World, traffic: &Traffic<'_>) -> Result<(), Failure> {
         let ports = traffic.ports_of(Sender::Stream(index), Direction::Out);
         for nic in ports.into_iter().filter(|_| world.bandwidth_of(from).maximum.0 == 0) {
             let (shares, capacity) = (traffic.through(nic, Direction::Out), traffic.capacity(nic).0);
-            demand(sum(&shares) + 1_000 >= capacity, "no capacity is idle", (nic, &shares))?;
+            require(total_rate(&shares) + 1_000 >= capacity, "no capacity is idle", (nic, &shares))?;
             let own = class_of(world, from);
             let mut classes = BTreeMap::from([(own.clone(), 0)]);
             for share in &shares {
@@ -83,7 +83,7 @@ fn check_minimums(world: &World, traffic: &Traffic<'_>) -> Result<(), Failure> {
                 *classes.entry(class_of(world, adapter)).or_default() += share.rate.0;
             }
             let part = own.1 as f64 / classes.keys().map(|it| it.1).sum::<u64>().max(1) as f64;
-            demand(
+            require(
                 classes[&own] as f64 >= (part - 0.001) * capacity as f64,
                 "minimum shares hold",
                 (from, &classes),
@@ -129,7 +129,7 @@ pub(super) fn lose_each_member(lab: &Engine<World>) -> Result<(), Failure> {
     members.into_iter().try_for_each(|nic| {
         let [at_once, afterwards] = play(Some(nic));
         let lost: Vec<_> = now.difference(&at_once).chain(lasting.difference(&afterwards)).collect();
-        demand(lost.is_empty(), "one lost member costs nothing", (nic, &lost))
+        require(lost.is_empty(), "one lost member costs nothing", (nic, &lost))
     })
 }
 

@@ -11,7 +11,7 @@ use super::Failure;
 
 type Verdict = Result<(), Failure>;
 
-fn demand(holds: bool, what: &str, by: impl FnOnce() -> String) -> Verdict {
+fn require(holds: bool, what: &str, by: impl FnOnce() -> String) -> Verdict {
     if holds { Ok(()) } else { Err(Failure { what: what.into(), by: by() }) }
 }
 
@@ -30,7 +30,7 @@ pub(super) fn at_rest(world: &World, history: &History) -> Verdict {
     machines_at_rest(world, history)?;
     pool_at_rest(&world.about(world.spaces_cluster()))?;
     let mut instances = world.cloud.iter().flat_map(|cloud| &cloud.server.instances);
-    instances.try_for_each(|it| demand(!it.is_busy(), "every job of the cloud ends", || it.name.to_string()))
+    instances.try_for_each(|it| require(!it.is_busy(), "every job of the cloud ends", || it.name.to_string()))
 }
 
 /// A pool is not judged if the run has taken a host with its drives out of the cluster.
@@ -47,13 +47,13 @@ fn pool_at_rest(world: &World) -> Verdict {
         let shared = world.csvs.values().find(|csv| Some(csv.lun) == world.lun_of_virtual_disk(&volume.name));
         let has_failed =
             shared.and_then(|csv| world.group(csv.group)).is_some_and(|it| it.state == GroupState::Failed);
-        demand(
+        require(
             state != VolumeState::Ok || !has_failed || !can_start,
             "every healthy volume comes online",
             || volume.name.to_string(),
         )?;
         let answers = world.lun_of_virtual_disk(&volume.name).is_none_or(|lun| world.luns[lun].up);
-        demand(state == VolumeState::Ok && answers, "every volume becomes healthy", || {
+        require(state == VolumeState::Ok && answers, "every volume becomes healthy", || {
             format!("{} is {state:?}", volume.name)
         })
     })
@@ -62,18 +62,20 @@ fn pool_at_rest(world: &World) -> Verdict {
 fn machines_at_rest(world: &World, history: &History) -> Verdict {
     for migration in world.migrations.values() {
         let has_ended = migration.state != MigrationState::Running;
-        demand(has_ended, "every migration ends", || world.vms[migration.vm].name.to_string())?;
+        require(has_ended, "every migration ends", || world.vms[migration.vm].name.to_string())?;
     }
     for vm in world.vms.values() {
-        demand(vm.moving.is_none(), "every move of files ends", || vm.name.to_string())?;
+        require(vm.moving.is_none(), "every move of files ends", || vm.name.to_string())?;
     }
     for (id, host) in world.hosts.with_guests().iter() {
         let is_settled = matches!(host.power, Power::On | Power::Off) || world.is_paused(id);
-        demand(is_settled, "every start and shutdown ends", || format!("{} is {:?}", host.name, host.power))?;
+        require(is_settled, "every start and shutdown ends", || {
+            format!("{} is {:?}", host.name, host.power)
+        })?;
         for (vm, instance) in host.instances.iter() {
             let is_retried = instance.state == InstanceState::Starting
                 && world.vms[*vm].group.is_some_and(|it| history.failing.contains(&it));
-            demand(is_up(instance.state) || is_retried, "every VM runs or is off", || {
+            require(is_up(instance.state) || is_retried, "every VM runs or is off", || {
                 format!("{} is {:?} on {}", world.vms[*vm].name, instance.state, host.name)
             })?;
         }
@@ -91,13 +93,13 @@ fn cluster_at_rest(world: &World, cluster: &ClusterInfo, history: &History) -> V
     // A cluster that updates itself can end its run only on one of its nodes.
     let has_no_coordinator =
         cluster.updating_role.is_some() && world.node_hosts().all(|it| world.hosts[it].power == Power::Off);
-    demand(!is_updating || has_no_coordinator, "every updating run ends", || cluster.name.to_string())?;
+    require(!is_updating || has_no_coordinator, "every updating run ends", || cluster.name.to_string())?;
     let Some(database) = world.database() else {
-        return demand(!can_form(world), "the cluster forms", || cluster.name.to_string());
+        return require(!can_form(world), "the cluster forms", || cluster.name.to_string());
     };
     nodes_at_rest(world, cluster, database)?;
     let is_done = world.is_stored_everywhere() && database.tasks.is_empty();
-    demand(is_done, "every order and change of votes ends", || {
+    require(is_done, "every order and change of votes ends", || {
         format!("{}: {:?}, votes before: {:?}", cluster.name, database.tasks, database.prior_votes)
     })?;
     records_agree(world, cluster, database)?;
@@ -110,17 +112,17 @@ fn cluster_at_rest(world: &World, cluster: &ClusterInfo, history: &History) -> V
 fn records_agree(world: &World, cluster: &ClusterInfo, database: &Database) -> Verdict {
     for (id, name) in cluster.labels.iter() {
         let is_role = world.has_vms(*id) || world.service_of(*id).is_some();
-        demand(!is_role || database.groups.contains_key(id), "every role is in the database", || {
+        require(!is_role || database.groups.contains_key(id), "every role is in the database", || {
             name.to_string()
         })?;
     }
     for (lun, name) in cluster.disks.iter() {
         let is_there = world.group_of_disk(*lun).is_some() || database.witness == Some(Witness::Disk(*lun));
-        demand(is_there, "every cluster disk is in the database", || name.to_string())?;
+        require(is_there, "every cluster disk is in the database", || name.to_string())?;
     }
     for (id, group) in database.groups.iter() {
         let is_known = !matches!(group.kind, GroupKind::Csv(csv, _) if !world.csvs.contains(csv));
-        demand(is_known, "every volume in the database exists", || world.group_name(*id).to_string())?;
+        require(is_known, "every volume in the database exists", || world.group_name(*id).to_string())?;
     }
     Ok(())
 }
@@ -133,7 +135,7 @@ fn nodes_at_rest(world: &World, cluster: &ClusterInfo, database: &Database) -> V
             .iter()
             .filter(|(node, host)| database.nodes.contains_key(*node) || !is_cut_off(world, **host))
     };
-    demand(
+    require(
         database.nodes.keys().eq(nodes().map(|(node, _)| node)),
         "the database lists the nodes that exist",
         || format!("{} lists {:?}", cluster.name, database.all_nodes()),
@@ -143,8 +145,8 @@ fn nodes_at_rest(world: &World, cluster: &ClusterInfo, database: &Database) -> V
         let name = || world.host_name(*host).to_string();
         let service = world.hosts[*host].service();
         let is_member = service.is_some_and(|service| service.is_quorate() && service.view_epoch() == view);
-        demand(is_member || !can_join(world, *host), "every node joins", name)?;
-        demand(database.nodes[node].drain != Drain::InProgress, "every drain ends", name)?;
+        require(is_member || !can_join(world, *host), "every node joins", name)?;
+        require(database.nodes[node].drain != Drain::InProgress, "every drain ends", name)?;
     }
     Ok(())
 }
@@ -194,23 +196,23 @@ fn group_at_rest(
     history: &History,
 ) -> Verdict {
     let by = || format!("{} is {:?} on {}", world.group_name(id), group.state, group.owner);
-    demand(database.nodes.contains_key(&group.owner), "every owner is a node", by)?;
+    require(database.nodes.contains_key(&group.owner), "every owner is a node", by)?;
     match group.state {
         GroupState::OnlinePending | GroupState::OfflinePending | GroupState::Moving => {
-            demand(false, "no role is pending", by)
+            require(false, "no role is pending", by)
         }
         GroupState::Online => {
             let runs = world.host_of(group.owner).is_some_and(|owner| runs_on(world, id, group, owner));
-            demand(runs, "every Online role runs on its owner", by)
+            require(runs, "every Online role runs on its owner", by)
         }
         GroupState::Offline => {
             let is_off = group.kind.vms().all(|vm| world.vm_instance(vm).is_none());
-            demand(is_off, "no Offline role runs", by)?;
+            require(is_off, "no Offline role runs", by)?;
             let has_reason = group.wanted == Wanted::Offline
                 || group.waits.is_some()
                 || group.priority == 0
                 || history.left_off.contains(&id);
-            demand(has_reason, "every Offline role has a reason", by)
+            require(has_reason, "every Offline role has a reason", by)
         }
         GroupState::Failed => Ok(()),
     }

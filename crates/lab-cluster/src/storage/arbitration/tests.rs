@@ -105,7 +105,7 @@ impl Node {
     }
 }
 
-fn holder(disk: &mut Disk, id: u32) -> Node {
+fn reserving_node(disk: &mut Disk, id: u32) -> Node {
     let mut node = Node::new(id);
     node.start(disk, &[], true);
     assert_eq!(node.take_steps(), [ArbitrationStep::Won]);
@@ -113,16 +113,16 @@ fn holder(disk: &mut Disk, id: u32) -> Node {
 }
 
 #[test]
-fn a_disk_nobody_holds_is_taken_at_once() {
+fn unreserved_disk_is_reserved_without_waiting() {
     let mut disk = Disk::default();
-    assert!(holder(&mut disk, 1).reservation.is_held());
+    assert!(reserving_node(&mut disk, 1).reservation.is_held());
     assert_eq!(disk.holder, Some(NodeId(1)));
 }
 
 #[test]
-fn a_dead_holder_loses_the_disk_after_the_wait() {
+fn dead_holder_loses_the_disk_after_the_challenge_period() {
     let mut disk = Disk::default();
-    holder(&mut disk, 1);
+    reserving_node(&mut disk, 1);
     let mut two = Node::new(2);
     two.start(&mut disk, &[], true);
     assert_eq!(two.take_steps(), [ArbitrationStep::Wait(timing::CHALLENGE)]);
@@ -132,9 +132,9 @@ fn a_dead_holder_loses_the_disk_after_the_wait() {
 }
 
 #[test]
-fn a_living_holder_removes_the_challenger() {
+fn live_holder_defends_its_reservation_against_a_challenger() {
     let mut disk = Disk::default();
-    let mut one = holder(&mut disk, 1);
+    let mut one = reserving_node(&mut disk, 1);
     let mut two = Node::new(2);
     two.start(&mut disk, &[], true);
     one.defend(&mut disk);
@@ -146,7 +146,7 @@ fn a_living_holder_removes_the_challenger() {
 #[test]
 fn of_two_challengers_only_one_wins() {
     let mut disk = Disk::default();
-    holder(&mut disk, 1);
+    reserving_node(&mut disk, 1);
     let (mut two, mut three) = (Node::new(2), Node::new(3));
     two.start(&mut disk, &[], true);
     three.start(&mut disk, &[], true);
@@ -157,9 +157,9 @@ fn of_two_challengers_only_one_wins() {
 }
 
 #[test]
-fn a_challenger_whose_holder_has_changed_waits_again() {
+fn challenger_waits_again_if_the_holder_changes() {
     let mut disk = Disk::default();
-    holder(&mut disk, 1);
+    reserving_node(&mut disk, 1);
     let mut three = Node::new(3);
     three.start(&mut disk, &[], true);
     disk.keys.remove(&NodeId(1));
@@ -175,18 +175,18 @@ fn a_challenger_whose_holder_has_changed_waits_again() {
 }
 
 #[test]
-fn friendly_holder_yields_the_disk_at_once() {
+fn cooperating_holder_yields_the_disk_without_a_challenge() {
     let mut disk = Disk::default();
-    holder(&mut disk, 1);
+    reserving_node(&mut disk, 1);
     let mut two = Node::new(2);
     two.start(&mut disk, &[1, 2], true);
     assert_eq!((two.take_steps(), disk.holder), (vec![ArbitrationStep::Won], Some(NodeId(2))));
 }
 
 #[test]
-fn a_holder_whose_key_was_preempted_notices() {
+fn holder_detects_that_its_key_was_preempted() {
     let mut disk = Disk::default();
-    let mut one = holder(&mut disk, 1);
+    let mut one = reserving_node(&mut disk, 1);
     let mut two = Node::new(2);
     two.start(&mut disk, &[], false);
     one.defend(&mut disk);
@@ -196,7 +196,7 @@ fn a_holder_whose_key_was_preempted_notices() {
 #[test]
 fn permitted_keys_stay_registered_and_others_are_removed() {
     let mut disk = Disk::default();
-    let mut one = holder(&mut disk, 1);
+    let mut one = reserving_node(&mut disk, 1);
     one.reservation.set_allowed(NodeSet::of(NodeId(2)));
     for id in [2, 3] {
         disk.keys.insert(NodeId(id), key_of(NodeId(id)));
@@ -209,7 +209,7 @@ fn permitted_keys_stay_registered_and_others_are_removed() {
 #[test]
 fn command_is_retried_after_unit_attention_and_fails_without_a_path() {
     let mut disk = Disk { attention: true, ..Disk::default() };
-    holder(&mut disk, 1);
+    reserving_node(&mut disk, 1);
     disk.gone = true;
     let mut two = Node::new(2);
     two.start(&mut disk, &[], true);
@@ -217,7 +217,7 @@ fn command_is_retried_after_unit_attention_and_fails_without_a_path() {
 }
 
 #[test]
-fn every_node_has_its_own_key_and_is_known_by_it() {
+fn reservation_keys_map_one_to_one_to_nodes() {
     let keys: lab_units::map::Set<PrKey> = (1..=64).map(|id| key_of(NodeId(id))).collect();
     assert_eq!(keys.len(), 64);
     assert!((1..=64).all(|id| node_of(key_of(NodeId(id))) == Some(NodeId(id))));
@@ -227,7 +227,7 @@ fn every_node_has_its_own_key_and_is_known_by_it() {
 const READ: ArbitrationStep = ArbitrationStep::Send(DiskCommand::ReadReservation);
 
 /// A reply to PERSISTENT RESERVE IN with the keys of these nodes.
-fn reading(keys: &[u32], holder: u32) -> DiskReply {
+fn reservation_reply(keys: &[u32], holder: u32) -> DiskReply {
     let key = |id: &u32| key_of(NodeId(*id));
     DiskReply::Reservation {
         keys: keys.iter().map(key).collect(),
@@ -249,8 +249,8 @@ fn answer(reservation: &mut Reservation, replies: &[DiskReply]) -> Vec<Arbitrati
 
 #[test]
 fn quorum_5_a_challenger_handles_every_race() {
-    let (free, own) = (|| reading(&[1], 0), || reading(&[1], 1));
-    let held_by = |id| reading(&[1, id], id);
+    let (free, own) = (|| reservation_reply(&[1], 0), || reservation_reply(&[1], 1));
+    let held_by = |id| reservation_reply(&[1, id], id);
     let illegal =
         DiskReply::Status(ScsiStatus::CheckCondition(Sense { key: 5, ..Sense::REGISTRATIONS_PREEMPTED }));
     let rows: [(&str, &[DiskReply], ArbitrationStep); 10] = [
@@ -264,7 +264,7 @@ fn quorum_5_a_challenger_handles_every_race() {
             &[GOOD, free(), CONFLICT, held_by(2)],
             ArbitrationStep::Wait(timing::CHALLENGE),
         ),
-        ("key removed by the holder", &[GOOD, held_by(2), reading(&[2], 2)], ArbitrationStep::Lost),
+        ("key removed by the holder", &[GOOD, held_by(2), reservation_reply(&[2], 2)], ArbitrationStep::Lost),
         ("another preempted first", &[GOOD, held_by(2), held_by(2), CONFLICT], ArbitrationStep::Lost),
         ("taken away at once", &[GOOD, free(), GOOD, held_by(2)], ArbitrationStep::Lost),
         ("the holder changes twice", &[GOOD, held_by(2), held_by(3), held_by(4)], ArbitrationStep::Lost),
@@ -278,28 +278,28 @@ fn quorum_5_a_challenger_handles_every_race() {
 
 #[test]
 fn storage_3_a_key_without_the_reservation_is_a_lost_disk() {
-    let mut reservation = holder(&mut Disk::default(), 1).reservation;
+    let mut reservation = reserving_node(&mut Disk::default(), 1).reservation;
     reservation.defend(&mut Vec::new());
-    assert_eq!(answer(&mut reservation, &[reading(&[1, 2], 2)]), [ArbitrationStep::Gone]);
+    assert_eq!(answer(&mut reservation, &[reservation_reply(&[1, 2], 2)]), [ArbitrationStep::Gone]);
 }
 
 #[test]
 fn storage_6_a_defence_requested_during_another_runs_after_it() {
-    let mut reservation = holder(&mut Disk::default(), 1).reservation;
+    let mut reservation = reserving_node(&mut Disk::default(), 1).reservation;
     let mut steps = Vec::new();
     reservation.defend(&mut steps);
     reservation.defend(&mut steps);
     assert_eq!(steps, [READ]);
     assert!(!reservation.is_settled(NodeSet::EMPTY));
-    assert_eq!(answer(&mut reservation, &[reading(&[1], 1)]), [READ]);
-    assert_eq!(answer(&mut reservation, &[reading(&[1], 1)]), [ArbitrationStep::Safe]);
+    assert_eq!(answer(&mut reservation, &[reservation_reply(&[1], 1)]), [READ]);
+    assert_eq!(answer(&mut reservation, &[reservation_reply(&[1], 1)]), [ArbitrationStep::Safe]);
     assert!(reservation.is_settled(NodeSet::EMPTY));
     assert!(!reservation.is_settled(NodeSet::of(NodeId(2))), "the allowed nodes have changed");
 }
 
 #[test]
 fn quorum_5_an_aborted_attempt_ignores_its_reply_and_keeps_the_disk() {
-    let mut reservation = holder(&mut Disk::default(), 1).reservation;
+    let mut reservation = reserving_node(&mut Disk::default(), 1).reservation;
     reservation.start(NodeSet::EMPTY, true, &mut Vec::new());
     reservation.reset();
     assert!(!reservation.on_reply(&DiskCommand::Register(key_of(NodeId(1))), &GOOD, &mut Vec::new()));
@@ -309,7 +309,7 @@ fn quorum_5_an_aborted_attempt_ignores_its_reply_and_keeps_the_disk() {
 }
 
 #[test]
-fn a_node_whose_key_is_gone_does_not_try_to_reserve_for_ever() {
+fn unregistered_node_stops_retrying_the_reservation() {
     let (mut reservation, mut steps) = (Reservation::new(NodeId(1)), Vec::new());
     reservation.start(NodeSet::EMPTY, false, &mut steps);
     reservation.on_reply(&DiskCommand::Register(key_of(NodeId(1))), &GOOD, &mut steps);

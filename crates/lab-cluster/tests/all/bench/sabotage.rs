@@ -110,13 +110,13 @@ pub fn alter_input(me: NodeId, input: Input) -> Option<Input> {
             Some(Input::Message { from: NodeId(1), message })
         }
         (bug, Input::Message { from, message }) => {
-            falsified(bug, me, message).map(|message| Input::Message { from, message })
+            corrupt_message(bug, me, message).map(|message| Input::Message { from, message })
         }
         (_, input) => Some(input),
     }
 }
 
-fn falsified(bug: Bug, me: NodeId, message: Message) -> Option<Message> {
+fn corrupt_message(bug: Bug, me: NodeId, message: Message) -> Option<Message> {
     let second = me == NodeId(2);
     match (bug, message) {
         (Bug::UpdatesLost, Message::Update { .. } | Message::Snapshot(_)) if second => None,

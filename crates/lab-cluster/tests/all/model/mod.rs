@@ -37,7 +37,7 @@ const SHARE: Option<Witness> = Some(Witness::FileShare);
 /// The depth of the search, and how many of its moves are interrupted.
 type Reach = (u32, u32);
 
-fn check(
+fn check_model(
     version: WindowsVersion,
     nodes: u32,
     witness: Option<Witness>,
@@ -69,78 +69,102 @@ fn check(
 
 /// Two nodes have a majority only together (facts: quorum Q1, Q2), unless one of them has lost its vote.
 #[test]
-fn two_nodes() {
+fn two_nodes_are_safe_in_all_explored_states() {
     let far = (8, 1);
-    check(WindowsVersion::Ws2008R2, 2, None, far, &[TieLost, AllDown, Whole]);
+    check_model(WindowsVersion::Ws2008R2, 2, None, far, &[TieLost, AllDown, Whole]);
     for version in [WindowsVersion::Ws2012R2, WindowsVersion::Ws2022] {
-        check(version, 2, None, far, &[Split, TieDecided, LastManStanding, AllDown, Whole]);
+        check_model(version, 2, None, far, &[Split, TieDecided, LastManStanding, AllDown, Whole]);
     }
 }
 
 #[test]
-fn two_nodes_with_a_disk() {
+fn two_nodes_with_disk_witness_are_safe_in_all_explored_states() {
     let far = (6, 1);
-    check(WindowsVersion::Ws2008R2, 2, DISK, far, &[Split, TieDecided, TieLost, Challenge, AllDown, Whole]);
+    check_model(
+        WindowsVersion::Ws2008R2,
+        2,
+        DISK,
+        far,
+        &[Split, TieDecided, TieLost, Challenge, AllDown, Whole],
+    );
     for version in [WindowsVersion::Ws2012R2, WindowsVersion::Ws2022] {
-        check(version, 2, DISK, far, &[Split, TieDecided, LastManStanding, Challenge, AllDown, Whole]);
+        check_model(version, 2, DISK, far, &[Split, TieDecided, LastManStanding, Challenge, AllDown, Whole]);
     }
 }
 
 #[test]
-fn two_nodes_with_a_share() {
+fn two_nodes_with_share_witness_are_safe_in_all_explored_states() {
     let far = (6, 1);
-    check(WindowsVersion::Ws2008R2, 2, SHARE, far, &[Split, TieDecided, TieLost, AllDown, Outdated, Whole]);
+    check_model(
+        WindowsVersion::Ws2008R2,
+        2,
+        SHARE,
+        far,
+        &[Split, TieDecided, TieLost, AllDown, Outdated, Whole],
+    );
     for version in [WindowsVersion::Ws2012R2, WindowsVersion::Ws2022] {
-        check(version, 2, SHARE, far, &[Split, TieDecided, LastManStanding, AllDown, Outdated, Whole]);
+        check_model(version, 2, SHARE, far, &[Split, TieDecided, LastManStanding, AllDown, Outdated, Whole]);
     }
 }
 
 #[test]
-fn three_nodes() {
-    check(WindowsVersion::Ws2008R2, 3, None, (3, 0), &[Split, AllDown, Whole]);
-    check(WindowsVersion::Ws2022, 3, None, (3, 0), &[Split, LastManStanding, AllDown, Whole]);
+fn three_nodes_are_safe_in_all_explored_states() {
+    check_model(WindowsVersion::Ws2008R2, 3, None, (3, 0), &[Split, AllDown, Whole]);
+    check_model(WindowsVersion::Ws2022, 3, None, (3, 0), &[Split, LastManStanding, AllDown, Whole]);
 }
 
 #[test]
-fn three_nodes_in_bursts() {
-    check(WindowsVersion::Ws2012R2, 3, None, (3, 1), &[Split, LastManStanding, AllDown, Whole]);
+fn three_nodes_are_safe_under_bursts_of_faults() {
+    check_model(WindowsVersion::Ws2012R2, 3, None, (3, 1), &[Split, LastManStanding, AllDown, Whole]);
 }
 
 #[test]
-fn three_nodes_with_a_disk() {
-    check(WindowsVersion::Ws2008R2, 3, DISK, (3, 0), &[Split, Challenge, AllDown, Whole]);
-    check(WindowsVersion::Ws2022, 3, DISK, (3, 0), &[Split, LastManStanding, Challenge, AllDown, Whole]);
+fn three_nodes_with_disk_witness_are_safe_in_all_explored_states() {
+    check_model(WindowsVersion::Ws2008R2, 3, DISK, (3, 0), &[Split, Challenge, AllDown, Whole]);
+    check_model(
+        WindowsVersion::Ws2022,
+        3,
+        DISK,
+        (3, 0),
+        &[Split, LastManStanding, Challenge, AllDown, Whole],
+    );
 }
 
 #[test]
-fn three_nodes_with_a_disk_in_bursts() {
-    check(WindowsVersion::Ws2012R2, 3, DISK, (2, 1), &[Split, TieDecided, Challenge, AllDown, Whole]);
+fn three_nodes_with_disk_witness_are_safe_under_bursts_of_faults() {
+    check_model(WindowsVersion::Ws2012R2, 3, DISK, (2, 1), &[Split, TieDecided, Challenge, AllDown, Whole]);
 }
 
 #[test]
-fn three_nodes_with_a_share() {
-    check(WindowsVersion::Ws2008R2, 3, SHARE, (3, 0), &[Split, AllDown, Whole]);
-    check(WindowsVersion::Ws2012R2, 3, SHARE, (3, 0), &[Split, LastManStanding, AllDown, Outdated, Whole]);
-    check(WindowsVersion::Ws2022, 3, SHARE, (2, 1), &[Split, TieDecided, AllDown, Whole]);
+fn three_nodes_with_share_witness_are_safe_in_all_explored_states() {
+    check_model(WindowsVersion::Ws2008R2, 3, SHARE, (3, 0), &[Split, AllDown, Whole]);
+    check_model(
+        WindowsVersion::Ws2012R2,
+        3,
+        SHARE,
+        (3, 0),
+        &[Split, LastManStanding, AllDown, Outdated, Whole],
+    );
+    check_model(WindowsVersion::Ws2022, 3, SHARE, (2, 1), &[Split, TieDecided, AllDown, Whole]);
 }
 
 #[test]
-fn four_nodes() {
-    check(WindowsVersion::Ws2008R2, 4, None, (2, 0), &[Split, TieLost, AllDown, Whole]);
-    check(WindowsVersion::Ws2012R2, 4, None, (3, 0), &[Split, TieDecided, AllDown, Whole]);
-    check(WindowsVersion::Ws2022, 4, None, (2, 0), &[Split, TieDecided, Whole]);
+fn four_nodes_are_safe_in_all_explored_states() {
+    check_model(WindowsVersion::Ws2008R2, 4, None, (2, 0), &[Split, TieLost, AllDown, Whole]);
+    check_model(WindowsVersion::Ws2012R2, 4, None, (3, 0), &[Split, TieDecided, AllDown, Whole]);
+    check_model(WindowsVersion::Ws2022, 4, None, (2, 0), &[Split, TieDecided, Whole]);
 }
 
 #[test]
-fn four_nodes_with_a_disk() {
-    check(WindowsVersion::Ws2008R2, 4, DISK, (2, 0), &[Split, TieDecided, TieLost, Challenge, Whole]);
-    check(WindowsVersion::Ws2012R2, 4, DISK, (3, 0), &[Split, TieDecided, Challenge, AllDown, Whole]);
-    check(WindowsVersion::Ws2022, 4, DISK, (2, 0), &[Split, TieDecided, Challenge, Whole]);
+fn four_nodes_with_disk_witness_are_safe_in_all_explored_states() {
+    check_model(WindowsVersion::Ws2008R2, 4, DISK, (2, 0), &[Split, TieDecided, TieLost, Challenge, Whole]);
+    check_model(WindowsVersion::Ws2012R2, 4, DISK, (3, 0), &[Split, TieDecided, Challenge, AllDown, Whole]);
+    check_model(WindowsVersion::Ws2022, 4, DISK, (2, 0), &[Split, TieDecided, Challenge, Whole]);
 }
 
 #[test]
-fn four_nodes_with_a_share() {
-    check(WindowsVersion::Ws2008R2, 4, SHARE, (2, 0), &[Split, TieDecided, TieLost, Whole]);
-    check(WindowsVersion::Ws2012R2, 4, SHARE, (2, 0), &[Split, TieDecided, Whole]);
-    check(WindowsVersion::Ws2022, 4, SHARE, (2, 0), &[Split, TieDecided, Whole]);
+fn four_nodes_with_share_witness_are_safe_in_all_explored_states() {
+    check_model(WindowsVersion::Ws2008R2, 4, SHARE, (2, 0), &[Split, TieDecided, TieLost, Whole]);
+    check_model(WindowsVersion::Ws2012R2, 4, SHARE, (2, 0), &[Split, TieDecided, Whole]);
+    check_model(WindowsVersion::Ws2022, 4, SHARE, (2, 0), &[Split, TieDecided, Whole]);
 }

@@ -70,7 +70,7 @@ pub fn possible(rack: &Rack, count: u32, witness: bool) -> Vec<Move> {
     }
     for one in partitions(count) {
         let (a, b): (Vec<u32>, Vec<u32>) = (1..=count).partition(|id| one.contains(id));
-        let whole = a.iter().any(|a| b.iter().any(|b| !rack.cut.contains(&pair(*a, *b))));
+        let whole = a.iter().any(|a| b.iter().any(|b| !rack.cut.contains(&ordered_pair(*a, *b))));
         if whole {
             moves.push(Move::Cut(a, b));
         }
@@ -98,6 +98,6 @@ fn partitions(count: u32) -> Vec<Vec<u32>> {
         .collect()
 }
 
-fn pair(a: u32, b: u32) -> (lab_units::NodeId, lab_units::NodeId) {
+fn ordered_pair(a: u32, b: u32) -> (lab_units::NodeId, lab_units::NodeId) {
     (node(a.min(b)), node(a.max(b)))
 }

@@ -119,7 +119,7 @@ impl Search {
                 trail.push((first.clone(), schedule));
                 rack.agenda.set_schedule(schedule);
                 let interrupts = depth < model.bursts && index < if model.nodes < 3 { 2 } else { 1 };
-                explained(
+                print_path_on_panic(
                     || format!("{model:?}\n{trail:?}"),
                     || self.play(&mut rack, &before, &first, interrupts),
                 );
@@ -149,7 +149,7 @@ impl Search {
                 let majorities = majorities
                     .entry(second.clone())
                     .or_insert_with(|| before.majorities(rack, &[first, &second]));
-                explained(
+                print_path_on_panic(
                     || format!("{second:?} at {} interrupts:", moment.now),
                     || self.burst(moment.clone(), before, &second, majorities),
                 );
@@ -197,7 +197,7 @@ impl Search {
 }
 
 /// Prints how a failure was reached.
-fn explained(path: impl FnOnce() -> String, run: impl FnOnce()) {
+fn print_path_on_panic(path: impl FnOnce() -> String, run: impl FnOnce()) {
     if let Err(cause) = catch_unwind(AssertUnwindSafe(run)) {
         eprintln!("{}", path());
         resume_unwind(cause);

@@ -30,22 +30,22 @@ fn is_claim(out: &Output) -> bool {
     matches!(out, Output::Disk { command: DiskCommand::Register(_), .. } | Output::Share(ShareCommand::Claim))
 }
 
-fn logged(rack: &Rack, event: &ClusterEvent) -> usize {
+fn count_logged(rack: &Rack, event: &ClusterEvent) -> usize {
     rack.count_events(|other| other == event)
 }
 
-fn failures(rack: &Rack) -> usize {
+fn count_witness_failures(rack: &Rack) -> usize {
     rack.count_events(|event| matches!(event, ClusterEvent::WitnessFailed(_)))
 }
 
 /// Answers a command ahead of the disk.
-fn reply(rack: &mut Rack, id: u32, to: Output, status: ScsiStatus) {
+fn send_disk_reply(rack: &mut Rack, id: u32, to: Output, status: ScsiStatus) {
     let Output::Disk { lun, command } = to else { panic!("{to:?} is not a disk command") };
     rack.input(node(id), Input::Disk { lun, command, reply: DiskReply::Status(status) });
 }
 
 /// Node 2 has lost the leader and is about to arbitrate.
-fn survivor(witness: Option<Witness>) -> Rack {
+fn rack_after_crash(witness: Option<Witness>) -> Rack {
     let mut rack = Rack::recording(Ws2008R2, 2, witness);
     rack.crash(1);
     rack
@@ -64,7 +64,7 @@ fn quorum_5_a_challenger_waits_7_seconds_and_loses_to_a_live_holder() {
         assert_eq!(rack.now.since(begun).as_millis() / 1_000, 7);
         rack.run(secs(60));
         assert_eq!(
-            logged(&rack, &ClusterEvent::WitnessChallenged),
+            count_logged(&rack, &ClusterEvent::WitnessChallenged),
             2,
             "once more after the restart, then never"
         );
@@ -79,7 +79,7 @@ fn quorum_5_a_majority_of_nodes_takes_the_disk_without_a_challenge() {
     rack.crash(1);
     rack.run(secs(20));
     assert!(rack.service(2).owns_witness());
-    assert_eq!((logged(&rack, &ClusterEvent::WitnessChallenged), rack.count_outputs(is_read)), (0, 0));
+    assert_eq!((count_logged(&rack, &ClusterEvent::WitnessChallenged), rack.count_outputs(is_read)), (0, 0));
 }
 
 #[test]
@@ -101,7 +101,7 @@ fn quorum_5_the_holder_checks_the_witness_every_3_seconds() {
 #[test]
 fn quorum_4_the_witness_stores_a_view_before_it_is_installed() {
     for witness in [DISK, SHARE] {
-        let mut rack = survivor(witness);
+        let mut rack = rack_after_crash(witness);
         rack.run_until(|out| matches!(out, Output::Note(ClusterEvent::ViewInstalled { .. })));
         let stored = rack.disks[&WITNESS_LUN].copy.as_ref().map_or(rack.share.tag, |copy| copy.tag);
         assert_eq!(Some(stored.epoch), rack.service(2).view_epoch());
@@ -117,7 +117,7 @@ fn quorum_4_the_holder_of_a_share_keeps_its_lock_through_a_regroup() {
 }
 
 #[test]
-fn quorum_4_a_disk_gets_every_change_one_write_at_a_time_and_a_share_gets_none() {
+fn quorum_4_database_changes_are_written_only_to_a_disk_witness() {
     for (witness, writes) in [(DISK, 2), (SHARE, 0)] {
         let mut rack = Rack::recording(Ws2008R2, 2, witness);
         assert!(witness == DISK || Some(rack.share.tag.epoch) == rack.service(1).view_epoch());
@@ -135,10 +135,14 @@ fn storage_3_a_unit_attention_repeats_the_command_and_other_errors_fail_the_witn
             (ScsiStatus::CheckCondition(MEDIUM_ERROR), 1, 1),
             (ScsiStatus::ReservationConflict, 1, 1),
         ] {
-            let mut rack = survivor(DISK);
+            let mut rack = rack_after_crash(DISK);
             let out = rack.run_until(command);
-            reply(&mut rack, 2, out, status);
-            assert_eq!((rack.count_outputs(command), failures(&rack)), (sent, failed), "{status:?}");
+            send_disk_reply(&mut rack, 2, out, status);
+            assert_eq!(
+                (rack.count_outputs(command), count_witness_failures(&rack)),
+                (sent, failed),
+                "{status:?}"
+            );
         }
     }
 }
@@ -146,21 +150,24 @@ fn storage_3_a_unit_attention_repeats_the_command_and_other_errors_fail_the_witn
 #[test]
 fn quorum_5_late_reply_does_not_lose_the_witness() {
     for command in [is_read, is_write] {
-        let mut rack = survivor(DISK);
+        let mut rack = rack_after_crash(DISK);
         let out = rack.run_until(command);
         rack.run(secs(1));
-        reply(&mut rack, 2, out, ScsiStatus::CheckCondition(MEDIUM_ERROR));
+        send_disk_reply(&mut rack, 2, out, ScsiStatus::CheckCondition(MEDIUM_ERROR));
         assert!(rack.service(2).owns_witness());
     }
 }
 
 #[test]
-fn quorum_5_a_holder_whose_write_meets_a_conflict_finds_its_reservation_lost() {
+fn quorum_5_write_conflict_reports_a_lost_reservation() {
     let mut rack = Rack::recording(Ws2008R2, 2, DISK);
     rack.disks.get_mut(&WITNESS_LUN).expect("the witness disk").intruder = true;
     rack.order(1, Order::SetPriority(CORE_GROUP, 1));
     rack.run(MOMENT);
-    assert_eq!((logged(&rack, &ClusterEvent::ReservationLost(WITNESS_LUN)), failures(&rack)), (1, 0));
+    assert_eq!(
+        (count_logged(&rack, &ClusterEvent::ReservationLost(WITNESS_LUN)), count_witness_failures(&rack)),
+        (1, 0)
+    );
     assert!(rack.has_stopped(1));
 }
 
@@ -211,7 +218,7 @@ fn quorum_4_a_failed_share_is_restarted_once_and_then_left_for_15_minutes() {
         let retry = rack.run_until(|out| matches!(out, Output::After(_, Timer::WitnessRetry(_))));
         assert!(matches!(retry, Output::After(span, _) if span.as_millis() == millis), "{retry:?}");
     }
-    assert_eq!((failures(&rack), logged(&rack, &ClusterEvent::WitnessNeeded)), (1, 0));
+    assert_eq!((count_witness_failures(&rack), count_logged(&rack, &ClusterEvent::WitnessNeeded)), (1, 0));
     rack.set_witness(true);
     rack.input(node(1), Input::Timer(Timer::WitnessRetry(0))); // stale
     rack.run(secs(5));
@@ -221,7 +228,7 @@ fn quorum_4_a_failed_share_is_restarted_once_and_then_left_for_15_minutes() {
     assert_eq!(rack.service(1).witness_health(), Some(WitnessHealth::Online));
     rack.set_witness(false);
     rack.run(secs(5));
-    assert_eq!(failures(&rack), 2, "a new outage is logged again");
+    assert_eq!(count_witness_failures(&rack), 2, "a new outage is logged again");
 }
 
 #[test]
@@ -229,10 +236,14 @@ fn quorum_4_an_outage_is_logged_once_in_each_view() {
     let mut rack = Rack::recording(Ws2012R2, 3, DISK);
     rack.set_witness(false);
     rack.run(secs(70));
-    assert_eq!(failures(&rack), 3);
+    assert_eq!(count_witness_failures(&rack), 3);
     rack.stop(1);
     rack.run(secs(5));
-    assert_eq!(failures(&rack), 4, "one new view, because the core group has used up its failovers");
+    assert_eq!(
+        count_witness_failures(&rack),
+        4,
+        "one new view, because the core group has used up its failovers"
+    );
 }
 
 #[test]
@@ -248,12 +259,12 @@ fn quorum_4_leader_keeps_its_role_after_a_first_witness_failure() {
 
 #[test]
 fn quorum_4_event_1573_is_logged_only_by_a_node_that_forms_the_cluster() {
-    let mut rack = survivor(DISK);
+    let mut rack = rack_after_crash(DISK);
     rack.set_witness(false);
     rack.run_until(|out| matches!(out, Output::Stopped(_)));
-    assert_eq!(logged(&rack, &ClusterEvent::WitnessNeeded), 0);
+    assert_eq!(count_logged(&rack, &ClusterEvent::WitnessNeeded), 0);
     rack.run(secs(60));
-    assert_eq!(logged(&rack, &ClusterEvent::WitnessNeeded), 1);
+    assert_eq!(count_logged(&rack, &ClusterEvent::WitnessNeeded), 1);
 }
 
 #[test]
@@ -267,13 +278,13 @@ fn quorum_6_a_forced_view_becomes_normal_only_if_the_witness_gives_it_a_majority
         assert_eq!((rack.is_up(2), rack.service(2).is_forced()), (true, stays_forced));
         let views = rack.count_events(|event| matches!(event, ClusterEvent::ViewInstalled { .. }));
         assert_eq!(views, if stays_forced { 1 } else { 2 });
-        assert_eq!(logged(&rack, &ClusterEvent::WitnessChallenged), usize::from(online));
+        assert_eq!(count_logged(&rack, &ClusterEvent::WitnessChallenged), usize::from(online));
     }
 }
 
 #[test]
-fn quorum_4_a_node_that_missed_views_continues_after_the_epoch_on_the_disk() {
-    let mut rack = survivor(DISK);
+fn quorum_4_outdated_node_continues_from_the_epoch_on_the_witness_disk() {
+    let mut rack = rack_after_crash(DISK);
     rack.run(secs(30));
     let missed = rack.service(2).view_epoch();
     rack.crash(2);
@@ -299,7 +310,7 @@ fn quorum_4_a_share_refuses_a_survivor_only_if_it_holds_a_later_version() {
 }
 
 #[test]
-fn quorum_4_a_holder_that_has_not_written_to_the_share_reads_its_version_before_forming() {
+fn quorum_4_share_holder_reads_an_unknown_version_before_forming() {
     let mut rack = Rack::recording(Ws2008R2, 2, SHARE);
     (1..=2).for_each(|id| rack.crash(id));
     rack.start(2, StartMode::ForceQuorum);

@@ -9,7 +9,7 @@ use crate::bench::{Rack, node, secs, set, vm_group};
 /// The node is in no list of owners any more, and no longer the one that loses its vote first; a role that only it
 /// could own runs elsewhere.
 #[test]
-fn an_evicted_node_is_in_no_list_of_owners() {
+fn evicted_node_is_removed_from_all_owner_lists() {
     let mut rack = Rack::running(WindowsVersion::Ws2012R2, 4, DISK, 3);
     let role = vm_group(3);
     let (owner, _) = rack.group(1, role);

@@ -12,12 +12,12 @@ fn rack(version: WindowsVersion, nodes: u32) -> Rack {
     rack.run(secs(15));
     rack.order(1, Order::AddGroup(DISK_GROUP, Box::new(disk_with_vms(1))));
     rack.run(secs(10));
-    assert_eq!(whole(&rack), Some(set(&[1])));
+    assert_eq!(node_running_whole_group(&rack), Some(set(&[1])));
     rack
 }
 
 /// The owner of the disk, if both VMs run there too.
-fn whole(rack: &Rack) -> Option<NodeSet> {
+fn node_running_whole_group(rack: &Rack) -> Option<NodeSet> {
     let (owner, state) = rack.group(2, DISK_GROUP);
     let at = NodeSet::of(owner);
     let there = COLOCATED.iter().all(|vm| rack.runs_on(vm.0) == at) && state == GroupState::Online;
@@ -26,7 +26,7 @@ fn whole(rack: &Rack) -> Option<NodeSet> {
 }
 
 #[test]
-fn s1_11_moving_one_vm_takes_every_vm_on_its_disk() {
+fn s1_11_moving_one_vm_moves_every_vm_on_its_disk() {
     for version in [WindowsVersion::Ws2008, WindowsVersion::Ws2008R2, WindowsVersion::Ws2019] {
         let mut rack = rack(version, 2);
         rack.order(1, Order::Move { group: DISK_GROUP, to: Some(node(2)), kind: MoveKind::Live });
@@ -38,7 +38,7 @@ fn s1_11_moving_one_vm_takes_every_vm_on_its_disk() {
             "{version}: the disk goes offline first"
         );
         rack.run(secs(10));
-        assert_eq!(whole(&rack), Some(set(&[2])), "{version}");
+        assert_eq!(node_running_whole_group(&rack), Some(set(&[2])), "{version}");
     }
 }
 
@@ -49,17 +49,17 @@ fn s1_11_disk_and_vms_of_a_crashed_owner_move_to_one_node() {
     rack.run(secs(60));
     let (owner, state) = rack.group(2, DISK_GROUP);
     assert_eq!(state, GroupState::Online);
-    assert_eq!(whole(&rack), Some(NodeSet::of(owner)));
+    assert_eq!(node_running_whole_group(&rack), Some(NodeSet::of(owner)));
 }
 
 #[test]
-fn a_vm_that_crashes_is_started_again_beside_the_others() {
+fn crashed_vm_restarts_on_the_node_that_owns_its_disk() {
     let mut rack = rack(WindowsVersion::Ws2008, 2);
     hypervisor::fail(&mut rack, node(1), COLOCATED[0], VmReport::Crashed(VmFailure::GuestCrashed));
     rack.run(SHORT);
     assert_eq!(rack.runs_on(COLOCATED[1].0), set(&[1]), "the other runs on");
     rack.run(secs(10));
-    assert_eq!(whole(&rack), Some(set(&[1])));
+    assert_eq!(node_running_whole_group(&rack), Some(set(&[1])));
 }
 
 /// The second failure within a quarter of an hour: the group fails over, and what still ran of it is saved first.
@@ -72,7 +72,7 @@ fn repeatedly_crashing_vm_fails_over_with_the_others_on_its_disk() {
     }
     rack.run(secs(10));
     assert_eq!(rack.count_events(|event| matches!(event, ClusterEvent::GroupFailed { .. })), 2);
-    assert_eq!(whole(&rack), Some(set(&[2])));
+    assert_eq!(node_running_whole_group(&rack), Some(set(&[2])));
 }
 
 #[test]
@@ -86,7 +86,7 @@ fn a_vm_that_shuts_down_stays_off_until_the_group_is_brought_online() {
     assert_eq!([COLOCATED[0], COLOCATED[1]].map(|vm| rack.runs_on(vm.0)), [NodeSet::EMPTY, set(&[2])]);
     rack.order(1, Order::Online(DISK_GROUP));
     rack.run(secs(10));
-    assert_eq!(whole(&rack), Some(set(&[2])));
+    assert_eq!(node_running_whole_group(&rack), Some(set(&[2])));
 }
 
 #[test]
@@ -113,7 +113,7 @@ fn drain_saves_the_vms_and_moves_their_disk() {
     let mut rack = rack(WindowsVersion::Ws2012R2, 2);
     rack.order(1, Order::Pause { node: node(1), drain: true });
     rack.run(secs(30));
-    assert_eq!(whole(&rack), Some(set(&[2])));
+    assert_eq!(node_running_whole_group(&rack), Some(set(&[2])));
 }
 
 #[test]
@@ -121,7 +121,7 @@ fn lost_disk_stops_its_vms_and_recovers() {
     let mut rack = rack(WindowsVersion::Ws2008, 2);
     rack.disks.get_mut(&DISK_LUN).expect("the disk").no_path.insert(node(1));
     rack.run(secs(40));
-    assert_eq!(whole(&rack), Some(set(&[2])));
+    assert_eq!(node_running_whole_group(&rack), Some(set(&[2])));
 }
 
 /// The leader receives a late failure report while the owner is taking the disk again. The group stays failed, so the
@@ -132,7 +132,7 @@ fn late_failure_report_leaves_no_disk_partly_acquired() {
     rack.order(1, Order::Move { group: DISK_GROUP, to: Some(node(2)), kind: MoveKind::Quick });
     rack.order(1, Order::SetGroup(DISK_GROUP, Setting::FailoverThreshold, 0));
     rack.run(secs(20));
-    assert_eq!(whole(&rack), Some(set(&[2])));
+    assert_eq!(node_running_whole_group(&rack), Some(set(&[2])));
     for (path, state) in [(false, GroupState::Failed), (true, GroupState::OnlinePending)] {
         let no_path = &mut rack.disks.get_mut(&DISK_LUN).expect("the disk").no_path;
         if path {

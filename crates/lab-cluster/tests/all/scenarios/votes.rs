@@ -14,7 +14,7 @@ fn database(rack: &Rack) -> &Database {
 }
 
 #[test]
-fn r10_a_change_of_votes_waits_for_a_majority_of_both_tables() {
+fn r10_vote_change_needs_a_majority_of_old_and_new_votes() {
     let mut rack = Rack::recording(Ws2012R2, 3, None);
     // Node 1 alone is a majority of the new table in the first change, and of the old table in the second.
     for (weight, voters) in [(0, set(&[1])), (1, set(&[1, 2, 3]))] {
@@ -131,7 +131,7 @@ fn two_nodes_and_a_disk(disk_only: bool) -> Rack {
 }
 
 #[test]
-fn quorum_6_under_force_only_a_removed_witness_loses_its_vote() {
+fn quorum_6_under_forced_quorum_only_a_removed_witness_loses_its_vote() {
     for (disk_only, witness, vote) in [(false, None, 0), (true, None, 0), (false, SHARE, 1)] {
         let mut rack = two_nodes_and_a_disk(disk_only);
         (1..=2).for_each(|id| rack.crash(id));

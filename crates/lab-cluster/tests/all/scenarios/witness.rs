@@ -75,7 +75,7 @@ fn coordinator_without_a_path_yields_to_a_node_with_one() {
 fn each_node_tries_a_failed_witness_only_once() {
     for (witness, nodes) in [(DISK, 3), (SHARE, 4)] {
         let mut rack = Rack::running(WindowsVersion::Ws2012R2, nodes, witness, 1);
-        lose(&mut rack, witness);
+        fail_witness(&mut rack, witness);
         rack.run(secs(200));
         let leader = rack.service(1).leader();
         let moves = rack.count_events(
@@ -95,7 +95,7 @@ fn each_node_tries_a_failed_witness_only_once() {
     }
 }
 
-fn lose(rack: &mut Rack, witness: Option<Witness>) {
+fn fail_witness(rack: &mut Rack, witness: Option<Witness>) {
     match witness {
         Some(Witness::Disk(lun)) => rack.disks.get_mut(&lun).expect("the witness disk").online = false,
         Some(Witness::FileShare | Witness::Cloud) | None => rack.share.online = false,
@@ -109,7 +109,7 @@ fn nodes_that_wait_for_a_dead_witness_do_not_fill_the_log() {
     rack.crash(1);
     rack.crash(2);
     rack.run(secs(30));
-    lose(&mut rack, DISK);
+    fail_witness(&mut rack, DISK);
     rack.start(1, lab_cluster::StartMode::Normal);
     rack.run(secs(3_600));
     assert!(!rack.is_up(1));

@@ -84,7 +84,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_second_bad_period_slows_the_guest_further() {
+    fn throttle_increases_after_every_two_nonconverging_periods() {
         let mut throttle = Throttle::new(SimTime::ZERO);
         let mut sent = 0;
         let mut speeds = Vec::new();
@@ -99,7 +99,7 @@ mod tests {
     }
 
     #[test]
-    fn syncs_within_a_second_add_up() {
+    fn throttle_accumulates_syncs_within_one_second() {
         let mut throttle = Throttle::new(SimTime::ZERO);
         let early = SimTime::from_nanos(900_000_000);
         assert_eq!(throttle.on_sync(&AutoConverge::DEFAULT, early, Bytes(90), Bytes(100)), None);

@@ -19,8 +19,8 @@ pub(super) struct Addresses {
 impl Addresses {
     /// Learns the block of a text that is an address or a subnet.
     pub(super) fn note(&mut self, text: &str) {
-        let subnet = Subnet::parse(text).or_else(|| Some(block(text.parse().ok()?, MOST_BITS)));
-        let block = subnet.map(|subnet| block(subnet.address, subnet.bits.min(MOST_BITS)));
+        let subnet = Subnet::parse(text).or_else(|| Some(containing_subnet(text.parse().ok()?, MOST_BITS)));
+        let block = subnet.map(|subnet| containing_subnet(subnet.address, subnet.bits.min(MOST_BITS)));
         self.real.extend(block.filter(|block| !self.real.contains(block)));
     }
 
@@ -45,15 +45,15 @@ impl Addresses {
     /// Only a block that covers nearly all addresses finds no free place. Its first address then reveals nothing.
     fn free_block(&self, bits: u32) -> Subnet {
         let starts = (u64::from(FIRST.to_bits())..1 << 32).step_by(1 << (32 - bits).min(31));
-        let mut blocks = starts.map(|start| block(Ipv4Addr::from_bits(start as u32), bits));
+        let mut blocks = starts.map(|start| containing_subnet(Ipv4Addr::from_bits(start as u32), bits));
         let is_free = |block: &Subnet| {
             let mut used = self.real.iter().chain(self.moved.iter().map(|(_, to)| to));
             !used.any(|other| other.holds(block.address) || block.holds(other.address))
         };
-        blocks.find(is_free).unwrap_or(block(FIRST, bits))
+        blocks.find(is_free).unwrap_or(containing_subnet(FIRST, bits))
     }
 }
 
-fn block(address: Ipv4Addr, bits: u32) -> Subnet {
+fn containing_subnet(address: Ipv4Addr, bits: u32) -> Subnet {
     Subnet { address: address & Subnet { address, bits }.mask(), bits }
 }

@@ -52,11 +52,13 @@ impl NeutralNames {
         let others = aside.others.iter().flat_map(|branch| &branch.journal);
         let undone = aside.undone.iter().map(|undone| &undone.entry);
         let entries = session.journal().iter().chain(others).chain(undone);
-        let commands: Vec<&Command> = entries.map(|entry| innermost(&entry.command)).collect();
+        let commands: Vec<&Command> = entries.map(|entry| inner_command(&entry.command)).collect();
         let mut texts: Vec<String> = commands.iter().flat_map(|command| texts_of(command)).collect();
         texts.extend(further.iter().map(|text| (*text).to_owned()));
-        let spellings: Set<String> =
-            texts.iter().flat_map(|text| words(text).into_iter().map(|word| text[word].to_owned())).collect();
+        let spellings: Set<String> = texts
+            .iter()
+            .flat_map(|text| word_ranges(text).into_iter().map(|word| text[word].to_owned()))
+            .collect();
         let mut it = Self {
             vocabulary: Vocabulary::new(),
             addresses: Addresses::default(),
@@ -112,7 +114,7 @@ impl NeutralNames {
     /// Gives a name the stem with its next free number. A word of the vocabulary stays, because paths and settings
     /// use it too.
     pub fn add(&mut self, name: &str, stem: &str) {
-        let key = trimmed(name).to_lowercase();
+        let key = trim_punctuation(name).to_lowercase();
         if !self.vocabulary.has_exactly(&key) && !self.names.contains_key(&key) {
             let neutral = self.next_free(stem);
             self.names.insert(key, neutral);
@@ -121,13 +123,13 @@ impl NeutralNames {
 
     fn add_unless_generic(&mut self, name: &Name, stem: &str) {
         let name = name.as_str();
-        if !words(name).into_iter().all(|word| self.vocabulary.has(&name[word])) {
+        if !word_ranges(name).into_iter().all(|word| self.vocabulary.has(&name[word])) {
             self.add(name, stem);
         }
     }
 
     fn name_by_its_words(&mut self, text: &str) {
-        let (real, neutral) = (trimmed(text), self.in_name(trimmed(text)));
+        let (real, neutral) = (trim_punctuation(text), self.in_name(trim_punctuation(text)));
         if neutral != real {
             self.names.insert(real.to_lowercase(), neutral);
         }
@@ -152,7 +154,7 @@ impl NeutralNames {
     }
 
     fn rewrite(&mut self, text: &str, is_sentence: bool) -> String {
-        let (words, mut result, mut done) = (words(text), String::new(), 0);
+        let (words, mut result, mut done) = (word_ranges(text), String::new(), 0);
         for (index, word) in words.iter().enumerate() {
             if word.start < done {
                 continue;
@@ -208,7 +210,7 @@ impl NeutralNames {
     }
 }
 
-fn innermost(command: &Command) -> &Command {
+fn inner_command(command: &Command) -> &Command {
     if let Command::In { command, .. } = command { command } else { command }
 }
 
@@ -233,12 +235,12 @@ fn with_texts(command: &Command, replace: &mut dyn FnMut(&str) -> String) -> Com
     input.row(kind, |row| Command::take_row(kind, row)).expect("a command that was admitted can be read back")
 }
 
-fn trimmed(text: &str) -> &str {
+fn trim_punctuation(text: &str) -> &str {
     text.trim_matches(|letter: char| !letter.is_alphanumeric())
 }
 
 /// The places of the runs of letters and digits.
-fn words(text: &str) -> Vec<Range<usize>> {
+fn word_ranges(text: &str) -> Vec<Range<usize>> {
     let mut words: Vec<Range<usize>> = Vec::new();
     for (at, letter) in text.char_indices().filter(|(_, letter)| letter.is_alphanumeric()) {
         match words.last_mut() {

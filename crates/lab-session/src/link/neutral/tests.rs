@@ -4,7 +4,7 @@ use lab_world::command::{HostSpec, NetworkSpec};
 use super::*;
 use crate::link::{self, Sharing, samples};
 
-fn imported() -> Session {
+fn imported_lab() -> Session {
     let mut session = Session::new(Start { preset: Preset::Imported, seed: 1 });
     let network = |name: &str, subnet: &str| {
         Command::AddNetwork(NetworkSpec {
@@ -27,8 +27,8 @@ fn imported() -> Session {
 }
 
 #[test]
-fn names_are_replaced_whole_in_any_case_and_never_by_a_real_one() {
-    let mut names = NeutralNames::of(&imported(), &["FILES"]);
+fn anonymizing_replaces_whole_names_regardless_of_case() {
+    let mut names = NeutralNames::of(&imported_lab(), &["FILES"]);
     assert_eq!(
         names.in_sentence(
             "bank-hv-2 and BANK-HV lost Payroll net and the files of FILES, but not Storage or HOST1."
@@ -42,8 +42,8 @@ fn names_are_replaced_whole_in_any_case_and_never_by_a_real_one() {
 }
 
 #[test]
-fn addresses_keep_their_subnets_and_avoid_the_real_ones() {
-    let mut names = NeutralNames::of(&imported(), &["FILES"]);
+fn anonymized_addresses_keep_their_subnet_structure() {
+    let mut names = NeutralNames::of(&imported_lab(), &["FILES"]);
     assert_eq!(
         names.in_sentence("192.0.2.64/26 has 192.0.2.70. 10.201.3.9 is in 10.201.0.0, mask 255.255.252.0."),
         "10.201.4.64/26 has 10.201.4.70. 10.201.11.9 is in 10.201.8.0, mask 255.255.252.0."
@@ -52,7 +52,7 @@ fn addresses_keep_their_subnets_and_avoid_the_real_ones() {
 
 #[test]
 fn a_shared_link_has_no_real_name_in_any_branch_or_undone_command() {
-    let mut session = imported();
+    let mut session = imported_lab();
     session.submit(Command::CutPower(vec![HostId(0)])).expect("it has power");
     let secret = HostSpec { name: "BANK-SPARE".into(), ..samples::host_spec() };
     session.submit(Command::AddHost(secret)).expect("it can be added");

@@ -59,7 +59,7 @@ pub fn of(world: &World, id: MigrationId, now: SimTime) -> Move {
         name: crate::describe::value::Value::text(&migration.vm, world).into(),
         from: world.host_name(migration.from),
         to: world.host_name(migration.to),
-        steps: steps(migration, now),
+        steps: migration_steps(migration, now),
         outcome: match migration.state {
             MigrationState::Running => Outcome::UnderWay,
             MigrationState::Completed => Outcome::Arrived,
@@ -69,7 +69,7 @@ pub fn of(world: &World, id: MigrationId, now: SimTime) -> Move {
     }
 }
 
-fn steps(migration: &Migration, now: SimTime) -> Vec<Step> {
+fn migration_steps(migration: &Migration, now: SimTime) -> Vec<Step> {
     let end = migration.ended.unwrap_or(now);
     let setup_ends = end.min(migration.started + migration.policy.costs.setup);
     let mut steps = vec![Step::new(StepKind::Setup, migration.started, setup_ends)];

@@ -98,8 +98,8 @@ impl PortsView {
                 lanes.len() - 1
             });
             lanes[at].senders.push(row(world, share.sender, share.rate, this));
-            add_once(&mut self.starved, starved(world, traffic, share.sender));
-            add_once(&mut self.limits, share.adapter.and_then(|end| maximum(world, &end)));
+            add_once(&mut self.starved, starved_disk_load(world, traffic, share.sender));
+            add_once(&mut self.limits, share.adapter.and_then(|end| describe_maximum(world, &end)));
         }
         if lanes.is_empty() {
             lanes.push(Lane::default());
@@ -187,13 +187,17 @@ impl<'a> Minimums<'a> {
 }
 
 /// Less than one per cent is only rounding.
-fn starved(world: &World, traffic: &Traffic<'_>, sender: Sender) -> Option<(Name, BitsPerSec, BitsPerSec)> {
+fn starved_disk_load(
+    world: &World,
+    traffic: &Traffic<'_>,
+    sender: Sender,
+) -> Option<(Name, BitsPerSec, BitsPerSec)> {
     let Sender::Load(vm) = sender else { return None };
     let (gets, vm) = (traffic.rate_of(sender), &world.vms[vm]);
     (gets.0 < vm.disk_load.0 / 100 * 99).then(|| (vm.name.clone(), gets, vm.disk_load))
 }
 
-fn maximum(world: &World, end: &Endpoint) -> Option<String> {
+fn describe_maximum(world: &World, end: &Endpoint) -> Option<String> {
     let most = world.bandwidth_of(end).maximum.0;
     (most > 0).then(|| format!("{} may send at most {}.", endpoint_name(world, end), rate(most)))
 }

@@ -19,13 +19,13 @@ pub(crate) const KIND: Kind = Kind {
         let FaultTarget::Witness(cluster) = target else { return };
         let witness = world.about(Some(cluster)).configured_witness();
         world.fault_part().lost_witnesses.extend(witness.map(|witness| (cluster, witness)));
-        set(world, cluster, witness, false, cx);
+        set_witness_up(world, cluster, witness, false, cx);
     },
     // Restore the witness that was lost, even if the cluster has a different one by now.
     clear: |world, target, cx| {
         let FaultTarget::Witness(cluster) = target else { return };
         let lost = world.fault_part().lost_witnesses.remove(&cluster);
-        set(world, cluster, lost, true, cx);
+        set_witness_up(world, cluster, lost, true, cx);
     },
 };
 
@@ -43,7 +43,13 @@ fn admit(world: &World, target: FaultTarget) -> Result<(), Refusal> {
     }
 }
 
-fn set(world: &mut World, cluster: ClusterId, witness: Option<Witness>, up: bool, cx: &mut Cx<'_>) {
+fn set_witness_up(
+    world: &mut World,
+    cluster: ClusterId,
+    witness: Option<Witness>,
+    up: bool,
+    cx: &mut Cx<'_>,
+) {
     match witness {
         Some(Witness::Disk(lun)) => world.set_lun_up(lun, up),
         Some(Witness::FileShare | Witness::Cloud) => world.set_share_up(cluster, up),

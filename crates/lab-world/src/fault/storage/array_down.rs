@@ -11,11 +11,11 @@ pub(crate) const KIND: Kind = Kind {
     strikes: FaultTargetKind::Array,
     momentary: false,
     admit: nothing_to_ask,
-    inject: |world, target, cx| set(world, target, false, cx),
-    clear: |world, target, cx| set(world, target, true, cx),
+    inject: |world, target, cx| set_target_up(world, target, false, cx),
+    clear: |world, target, cx| set_target_up(world, target, true, cx),
 };
 
-fn set(world: &mut World, target: FaultTarget, up: bool, cx: &mut Cx<'_>) {
+fn set_target_up(world: &mut World, target: FaultTarget, up: bool, cx: &mut Cx<'_>) {
     if let FaultTarget::Array(array) = target {
         world.set_array_up(array, up);
         world.on_storage_changed(cx);

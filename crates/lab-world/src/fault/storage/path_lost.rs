@@ -11,11 +11,11 @@ pub(crate) const KIND: Kind = Kind {
     strikes: FaultTargetKind::Host,
     momentary: false,
     admit: nothing_to_ask,
-    inject: |world, target, cx| set(world, target, true, cx),
-    clear: |world, target, cx| set(world, target, false, cx),
+    inject: |world, target, cx| set_path_lost(world, target, true, cx),
+    clear: |world, target, cx| set_path_lost(world, target, false, cx),
 };
 
-fn set(world: &mut World, target: FaultTarget, lost: bool, cx: &mut Cx<'_>) {
+fn set_path_lost(world: &mut World, target: FaultTarget, lost: bool, cx: &mut Cx<'_>) {
     if let FaultTarget::Host(host) = target {
         if lost {
             world.fault_part().storage_cut.insert(host);

@@ -11,11 +11,11 @@ pub(crate) const KIND: Kind = Kind {
     strikes: FaultTargetKind::Array,
     momentary: false,
     admit: nothing_to_ask,
-    inject: |world, target, cx| set(world, target, true, cx),
-    clear: |world, target, cx| set(world, target, false, cx),
+    inject: |world, target, cx| set_target_full(world, target, true, cx),
+    clear: |world, target, cx| set_target_full(world, target, false, cx),
 };
 
-fn set(world: &mut World, target: FaultTarget, full: bool, cx: &mut Cx<'_>) {
+fn set_target_full(world: &mut World, target: FaultTarget, full: bool, cx: &mut Cx<'_>) {
     if let FaultTarget::Array(array) = target {
         world.set_pool_full(array, full);
         world.on_storage_changed(cx);

@@ -22,7 +22,7 @@ pub(crate) const KIND: Kind = Kind {
 };
 
 /// The services that run in the VM, each with its guest.
-fn running(world: &World, vm: VmId) -> Vec<(ServiceId, HostId)> {
+fn running_services(world: &World, vm: VmId) -> Vec<(ServiceId, HostId)> {
     let Some(guest) = world.vms[vm].guest.filter(|guest| !world.is_paused(*guest)) else { return Vec::new() };
     let here = world
         .services
@@ -33,7 +33,7 @@ fn running(world: &World, vm: VmId) -> Vec<(ServiceId, HostId)> {
 
 fn admit(world: &World, target: FaultTarget) -> Result<(), Refusal> {
     let FaultTarget::Vm(vm) = target else { return Err(Refusal::Gone) };
-    if running(world, vm).is_empty() && !is_monitored(world, vm) {
+    if running_services(world, vm).is_empty() && !is_monitored(world, vm) {
         Err(GuestRefusal::NoService(world.vms[vm].name.clone()).into())
     } else {
         Ok(())
@@ -45,7 +45,7 @@ fn inject(world: &mut World, target: FaultTarget, cx: &mut Cx<'_>) {
     if is_monitored(world, vm) {
         world.plan_check(vm, Check::Application, cx);
     }
-    for (service, guest) in running(world, vm) {
+    for (service, guest) in running_services(world, vm) {
         world.report_process(service, guest, ServiceReport::Failed(VmFailure::ServiceCrashed), cx);
     }
 }

@@ -16,7 +16,7 @@ use crate::world::World;
 const LAST: u32 = 4_094;
 pub(super) const UNTAGGED: u32 = 0;
 
-fn ranges(list: &str) -> impl Iterator<Item = Option<RangeInclusive<u32>>> {
+fn parse_vlan_ranges(list: &str) -> impl Iterator<Item = Option<RangeInclusive<u32>>> {
     list.split(',').map(|text| {
         let (first, last) = text.split_once('-').unwrap_or((text, text));
         Some(first.parse().ok()?..=last.parse().ok()?).filter(|ids| !ids.is_empty() && *ids.end() <= LAST)
@@ -25,12 +25,12 @@ fn ranges(list: &str) -> impl Iterator<Item = Option<RangeInclusive<u32>>> {
 
 /// The VLANs of a list such as `10,20-29`; `None` if it is no such list.
 pub fn vlan_ids(list: &str) -> Option<Vec<u32>> {
-    let ranges: Vec<_> = ranges(list).collect::<Option<_>>()?;
+    let ranges: Vec<_> = parse_vlan_ranges(list).collect::<Option<_>>()?;
     Some((0..=LAST).filter(|id| ranges.iter().any(|range| range.contains(id))).collect())
 }
 
 pub(super) fn admit_list(list: &str) -> Result<(), Refusal> {
-    if ranges(list).all(|it| it.is_some()) {
+    if parse_vlan_ranges(list).all(|it| it.is_some()) {
         Ok(())
     } else {
         Err(NetworkRefusal::VlanUnfit(list.into()).into())
@@ -76,7 +76,7 @@ impl World {
     pub fn port_carries(&self, member: NicId, end: &Endpoint) -> bool {
         self.switching.options.get(&member).and_then(|it| it.port_vlans.as_ref()).is_none_or(|list| {
             let vlan = self.vlan_of(end);
-            vlan == UNTAGGED || ranges(list.as_str()).flatten().any(|range| range.contains(&vlan))
+            vlan == UNTAGGED || parse_vlan_ranges(list.as_str()).flatten().any(|range| range.contains(&vlan))
         })
     }
 

@@ -26,7 +26,7 @@ pub(super) const ALL: [(Condition, Stage); 14] = [
     (AT_ONCE, vms),
     (AT_ONCE, wires),
     (AT_ONCE, host_adapters),
-    (AT_ONCE, switches),
+    (AT_ONCE, create_switches),
     (AT_ONCE, disks),
     (AT_ONCE, guests),
     (AT_ONCE, guest_hardware),
@@ -38,7 +38,7 @@ pub(super) const ALL: [(Condition, Stage); 14] = [
                 .all(|vm| progress.role(*vm).and_then(|role| progress.world.group(role)).is_some()))
             .then_some("the VMs are clustered roles")
         },
-        start,
+        start_vms,
     ),
     (
         |progress| {
@@ -48,9 +48,9 @@ pub(super) const ALL: [(Condition, Stage); 14] = [
                 .any(|guest| progress.world.admit_running(*guest).is_err())
                 .then_some("Windows runs in every VM")
         },
-        cluster,
+        form_guest_cluster,
     ),
-    (|progress| progress.is_unsettled().then_some("the guest cluster is formed"), quorum),
+    (|progress| progress.is_unsettled().then_some("the guest cluster is formed"), configure_quorum),
     (|progress| progress.is_unsettled().then_some("the guest cluster has its disks"), service),
     (|progress| progress.is_down().then_some("the service is online"), first_move),
     (
@@ -233,7 +233,7 @@ fn host_adapters(progress: &Progress<'_>, out: &mut Vec<Command>) -> Option<()> 
 
 /// Creates the switches, keeps the host cluster off the guests' networks, and unbinds the 2012 filter that
 /// drops their heartbeats.
-fn switches(progress: &Progress<'_>, out: &mut Vec<Command>) -> Option<()> {
+fn create_switches(progress: &Progress<'_>, out: &mut Vec<Command>) -> Option<()> {
     let world = progress.world;
     progress.storage()?;
     for host in world.node_hosts() {
@@ -330,7 +330,7 @@ fn guest_hardware(progress: &Progress<'_>, out: &mut Vec<Command>) -> Option<()>
     Some(())
 }
 
-fn start(progress: &Progress<'_>, out: &mut Vec<Command>) -> Option<()> {
+fn start_vms(progress: &Progress<'_>, out: &mut Vec<Command>) -> Option<()> {
     for vm in &progress.vms {
         let role = progress.role(*vm)?;
         if progress.tier.apart {
@@ -341,7 +341,7 @@ fn start(progress: &Progress<'_>, out: &mut Vec<Command>) -> Option<()> {
     Some(())
 }
 
-fn cluster(progress: &Progress<'_>, out: &mut Vec<Command>) -> Option<()> {
+fn form_guest_cluster(progress: &Progress<'_>, out: &mut Vec<Command>) -> Option<()> {
     let (clustering, array) = (progress.tier.clustering.as_ref()?, progress.array());
     let target =
         progress.world.targets.ids().find(|target| Some(progress.world.targets[*target].array) == array);
@@ -366,7 +366,7 @@ fn cluster(progress: &Progress<'_>, out: &mut Vec<Command>) -> Option<()> {
     Some(())
 }
 
-fn quorum(progress: &Progress<'_>, out: &mut Vec<Command>) -> Option<()> {
+fn configure_quorum(progress: &Progress<'_>, out: &mut Vec<Command>) -> Option<()> {
     let (clustering, inside, luns) =
         (progress.tier.clustering.as_ref()?, progress.inside()?, progress.luns());
     let mut give = |command| out.push(inside.address(command));

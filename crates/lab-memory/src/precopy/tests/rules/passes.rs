@@ -11,7 +11,7 @@ const HYPER_V: Policy = Policy { costs: COSTS, ..Policy::hyper_v() };
 const XEN: Policy = Policy { costs: COSTS, ..Policy::xen() };
 
 /// Setup ends at 2 s. Passes of 1,000 and 500 pages follow, then 250 pages with the guest stopped, and the handover.
-fn halving(policy: Policy) -> Migration {
+fn halving_migration(policy: Policy) -> Migration {
     let costs = Costs { setup: ms(2_000), handover: ms(300), ..COSTS };
     Migration::new(Policy { costs, ..policy }, full(1_000)).writing(0..1_000, 500)
 }
@@ -34,7 +34,7 @@ fn migration_5_each_pass_sends_what_the_guest_wrote_during_the_one_before() {
         memory: Pages(1_000),
         ..Pass::default()
     };
-    let mut migration = halving(HYPER_V);
+    let mut migration = halving_migration(HYPER_V);
     let facts = migration.finish();
     let passes =
         [pass(1, 2_000, 1_000, 500, 1_000), pass(2, 3_000, 500, 250, 1_500), pass(3, 3_500, 250, 0, 1_750)];
@@ -42,13 +42,13 @@ fn migration_5_each_pass_sends_what_the_guest_wrote_during_the_one_before() {
     assert!(matches!(migration.copy.reason(), Some(Reason::WithinLimit { .. })));
     let (blackout, total, transferred) = (ms(550), ms(4_050), Bytes(1_750 * PAGE));
     assert_eq!(facts.last(), Some(&Fact::Resumed { at: at(4_050), blackout, total, transferred }));
-    assert_eq!(halving(HYPER_V).until(60_000), facts, "one long advance does the same");
+    assert_eq!(halving_migration(HYPER_V).until(60_000), facts, "one long advance does the same");
 }
 
 #[test]
 fn migration_1_each_phase_has_its_demand_and_its_next_wake_up() {
     let (none, all) = (BitsPerSec(0), BitsPerSec(u64::MAX));
-    let mut migration = halving(Policy { max_bandwidth: Some(LINK), ..HYPER_V });
+    let mut migration = halving_migration(Policy { max_bandwidth: Some(LINK), ..HYPER_V });
     for (now, phase, demand, wake) in [
         (1_500, Phase::Setup, none, Some(500)),
         (2_030, Phase::Copying, LINK, Some(70)),
@@ -65,7 +65,7 @@ fn migration_1_each_phase_has_its_demand_and_its_next_wake_up() {
 
 #[test]
 fn the_times_of_a_copy_count_from_its_start() {
-    let mut migration = halving(HYPER_V);
+    let mut migration = halving_migration(HYPER_V);
     migration.copy = Precopy::new(*migration.copy.policy(), full(1_000), at(7_000));
     assert_eq!(migration.finish()[0], Fact::CopyBegan { at: at(9_000) });
     assert_eq!((migration.copy.started(), migration.copy.total()), (at(7_000), ms(4_050)));
@@ -74,7 +74,7 @@ fn the_times_of_a_copy_count_from_its_start() {
 #[test]
 fn link_outage_prolongs_the_handover_only_if_they_overlap() {
     for (now, blackout) in [(3_600, 550), (3_800, 590)] {
-        let mut migration = halving(HYPER_V);
+        let mut migration = halving_migration(HYPER_V);
         migration.until(now);
         migration.copy.extend_handover(ms(40));
         migration.finish();
@@ -84,7 +84,7 @@ fn link_outage_prolongs_the_handover_only_if_they_overlap() {
 
 #[test]
 fn the_time_limit_applies_only_while_the_guest_runs() {
-    let limited = |millis| halving(Policy { give_up_after: Some(ms(millis)), ..HYPER_V });
+    let limited = |millis| halving_migration(Policy { give_up_after: Some(ms(millis)), ..HYPER_V });
     // By then 750 pages are unsent, and the guest has written 125 of the pages that were sent.
     let reason = Reason::TimeLimit { after: ms(2_250), left: Pages(875).bytes() };
     let mut migration = limited(2_250);
@@ -98,7 +98,7 @@ fn the_time_limit_applies_only_while_the_guest_runs() {
 }
 
 #[test]
-fn a_slowed_guest_runs_at_full_speed_again_at_the_end() {
+fn throttling_ends_when_the_migration_ends() {
     let policy = Policy { costs: COSTS, ..Policy::vmware() };
     let mut migration = Migration::new(policy, full(1_000)).writing(0..1_000, 2_000);
     for (now, permille) in [(999, 1_000), (1_000, 500), (2_000, 250), (3_500, 1_000)] {
@@ -108,9 +108,9 @@ fn a_slowed_guest_runs_at_full_speed_again_at_the_end() {
 }
 
 #[test]
-fn a_cap_slows_every_pass_but_the_last() {
+fn bandwidth_cap_slows_every_pass_except_the_last() {
     let mut migration =
-        halving(Policy { max_bandwidth: Some(LINK), ..HYPER_V }).over(BitsPerSec(LINK.0 * 10));
+        halving_migration(Policy { max_bandwidth: Some(LINK), ..HYPER_V }).over(BitsPerSec(LINK.0 * 10));
     for (now, pass_ends_in) in [(2_950, 50), (3_510, 15)] {
         migration.until(now);
         assert_eq!(migration.next_wake(), Some(ms(pass_ends_in)));
@@ -121,7 +121,7 @@ fn a_cap_slows_every_pass_but_the_last() {
 }
 
 #[test]
-fn zero_pages_have_their_own_cost() {
+fn zero_pages_are_sent_at_a_different_cost_than_data_pages() {
     // 64 zero pages take a millisecond.
     let memory = Memory::with_layout(Pages(342), vec![128..148, 212..214]).expect("the ranges rise");
     let mut migration = Migration::new(HYPER_V, memory);
@@ -141,7 +141,7 @@ fn zero_pages_have_their_own_cost() {
 }
 
 #[test]
-fn time_that_does_not_fill_a_page_is_carried_over() {
+fn time_spent_on_a_partial_page_is_carried_over() {
     let mut migration = Migration::new(HYPER_V, full(5)).over(BitsPerSec(LINK.0 / 4));
     for now in 1..20 {
         migration.until(now);
@@ -153,7 +153,7 @@ fn time_that_does_not_fill_a_page_is_carried_over() {
 }
 
 #[test]
-fn the_rate_is_measured_over_100_ms_and_a_dead_link_is_checked_that_often() {
+fn bandwidth_is_measured_every_100_ms() {
     let mut migration = Migration::new(HYPER_V, full(1_000));
     migration.until(99);
     assert_eq!(migration.copy.live().bandwidth, BitsPerSec(0));

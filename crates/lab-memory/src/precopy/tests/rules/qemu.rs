@@ -16,7 +16,7 @@ const FAST_LINK: BitsPerSec = BitsPerSec(LINK.0 * 100);
 const QEMU: Policy = Policy { costs: COSTS, ..Policy::qemu() };
 const MULTIFD: QemuHost = QemuHost { wire: Wire::Multifd { channels: 3 }, ..QemuHost::NONE };
 
-fn on(host: QemuHost, limit: u64) -> Policy {
+fn policy_on_host(host: QemuHost, limit: u64) -> Policy {
     Policy { stop: StopRule::Qemu { downtime_limit: ms(limit), auto_converge: None, host }, ..QEMU }
 }
 
@@ -25,7 +25,7 @@ fn with_quota(policy: Policy, bytes: u64) -> Policy {
     Policy { max_bandwidth: Some(BitsPerSec(bytes * 8 * 10)), ..policy }
 }
 
-fn zeros(pages: u64) -> Memory {
+fn zero_memory(pages: u64) -> Memory {
     Memory::new(Pages(pages), Pages(0)).expect("no page holds data")
 }
 
@@ -36,7 +36,7 @@ fn sent_by(migration: &mut Migration, millis: u64) -> u64 {
 
 /// An iterate call sends 65 pages, and a window holds two calls. After 11 calls fewer than 300 pages are left.
 #[test]
-fn point_4_a_sync_comes_once_less_than_the_threshold_is_pending() {
+fn point_4_sync_occurs_when_pending_data_is_below_the_threshold() {
     let mut migration = Migration::new(QEMU, full(1_000)).writing(0..10, 1_000);
     migration.finish();
     let bytes = Bytes(715 * PAGE + 11 * END_MARKER);
@@ -74,7 +74,7 @@ fn point_4_a_sync_comes_once_less_than_the_threshold_is_pending() {
 }
 
 #[test]
-fn point_4_no_sync_comes_while_exactly_the_threshold_is_pending() {
+fn point_4_no_sync_occurs_at_exactly_the_threshold() {
     // With this page size, each window carries exactly two pages of memory.
     let costs = Costs { page_bytes: (2 * PAGE - CALL) as u32, ..COSTS };
     let mut migration = Migration::new(with_quota(Policy { costs, ..QEMU }, 100), full(10));
@@ -83,7 +83,7 @@ fn point_4_no_sync_comes_while_exactly_the_threshold_is_pending() {
 }
 
 #[test]
-fn point_3_a_sync_that_finds_too_much_starts_another_pass_at_the_cursor() {
+fn point_3_sync_above_the_threshold_starts_another_pass_at_the_cursor() {
     let mut migration = Migration::new(QEMU, full(1_000)).writing(0..100, 1_000);
     migration.until(720);
     let live = migration.copy.live();
@@ -92,7 +92,7 @@ fn point_3_a_sync_that_finds_too_much_starts_another_pass_at_the_cursor() {
 }
 
 #[test]
-fn point_1_the_log_follows_the_guest_between_syncs() {
+fn point_1_dirty_log_records_writes_between_syncs() {
     let mut migration = Migration::new(QEMU, full(1_000)).writing(90..130, 1_000);
     migration.until(99);
     let live = migration.copy.live();
@@ -108,11 +108,11 @@ fn point_10_the_last_sync_catches_the_writes_of_a_copy_shorter_than_a_window() {
 }
 
 #[test]
-fn point_7_a_call_ends_at_the_first_check_after_more_than_50_ms() {
+fn point_7_send_iteration_ends_at_the_first_check_after_50_ms() {
     // The clock is checked after page 1, 65 and 129. Each call ends with a marker.
     for (page_micros, calls) in [(51_000, 130), (50_000, 2), (500, 2), (100, 1)] {
         let host = QemuHost { page: SimDuration::from_micros(page_micros), ..QemuHost::NONE };
-        let mut migration = Migration::new(on(host, 0), full(130)).over(FAST_LINK);
+        let mut migration = Migration::new(policy_on_host(host, 0), full(130)).over(FAST_LINK);
         migration.until(10_000);
         assert_eq!(migration.copy.transferred(), Bytes(130 * PAGE + calls * END_MARKER), "{page_micros} us");
     }
@@ -120,12 +120,12 @@ fn point_7_a_call_ends_at_the_first_check_after_more_than_50_ms() {
 
 #[test]
 fn point_6_a_window_ends_with_the_page_that_exceeds_its_quota() {
-    let multifd = on(MULTIFD, 0);
+    let multifd = policy_on_host(MULTIFD, 0);
     for (policy, memory, quota, pages) in [
         (QEMU, full(1_000), 10 * PAGE, 11),
         (QEMU, full(1_000), PAGE, 2),
-        (QEMU, zeros(1_000), 10 * ZERO_PAGE, 11),
-        (multifd, zeros(1_000), 10 * ZERO_PAGE, 11),
+        (QEMU, zero_memory(1_000), 10 * ZERO_PAGE, 11),
+        (multifd, zero_memory(1_000), 10 * ZERO_PAGE, 11),
         (multifd, full(1_000), PACKET - 1, 128),
         (multifd, full(1_000), 2 * PACKET, 384),
     ] {
@@ -137,9 +137,9 @@ fn point_6_a_window_ends_with_the_page_that_exceeds_its_quota() {
 }
 
 #[test]
-fn point_2_the_loop_sleeps_to_the_end_of_the_window_and_its_timer_is_late() {
+fn point_2_send_loop_sleeps_slightly_past_the_end_of_the_window() {
     let host = QemuHost { timer_late: ms(2), ..QemuHost::NONE };
-    let mut migration = Migration::new(with_quota(on(host, 300), 10 * PAGE), full(1_000));
+    let mut migration = Migration::new(with_quota(policy_on_host(host, 300), 10 * PAGE), full(1_000));
     assert_eq!((sent_by(&mut migration, 50), migration.next_wake()), (11, Some(ms(52))));
     assert_eq!(migration.copy.live().bandwidth, BitsPerSec(0), "the first window has not ended");
     assert_eq!([101, 102, 203, 204].map(|now| sent_by(&mut migration, now)), [11, 12, 22, 23]);
@@ -147,18 +147,18 @@ fn point_2_the_loop_sleeps_to_the_end_of_the_window_and_its_timer_is_late() {
 }
 
 #[test]
-fn the_loop_is_at_most_one_page_ahead_of_its_caller() {
+fn send_loop_is_at_most_one_page_ahead_of_simulated_time() {
     let mut migration = Migration::new(QEMU, full(1_000)).over(BitsPerSec(LINK.0 / 4));
     assert_eq!([10, 11, 12].map(|now| sent_by(&mut migration, now)), [3, 3, 4]);
 }
 
 #[test]
-fn the_caller_is_woken_when_the_call_the_quota_or_the_pages_can_end() {
+fn next_wake_is_the_earliest_end_of_iteration_quota_or_pages() {
     for (policy, pages, rate, now, wake) in [
         (QEMU, 1_000, LINK, 10, 55),
         (QEMU, 100_000, FAST_LINK, 10, 41),
         (with_quota(QEMU, 10 * PAGE), 1_000, LINK, 4, 7),
-        (with_quota(on(MULTIFD, 0), 2 * PACKET), 1_000, BitsPerSec(LINK.0 * 16), 4, 20),
+        (with_quota(policy_on_host(MULTIFD, 0), 2 * PACKET), 1_000, BitsPerSec(LINK.0 * 16), 4, 20),
         (QEMU, 20, LINK, 4, 16),
         (QEMU, 1_000, LINK, 950, 50),
         (QEMU, 1_000, BitsPerSec(0), 4, 100),
@@ -170,9 +170,9 @@ fn the_caller_is_woken_when_the_call_the_quota_or_the_pages_can_end() {
 }
 
 #[test]
-fn point_9_zero_pages_have_their_own_cost_on_every_wire() {
+fn point_9_zero_page_cost_applies_to_every_wire_format() {
     for (host, framing) in [(QemuHost::NONE, 0), (MULTIFD, 3 * PACKET_HEADER)] {
-        let mut migration = Migration::new(on(host, 300), zeros(640));
+        let mut migration = Migration::new(policy_on_host(host, 300), zero_memory(640));
         migration.finish();
         let first = migration.copy.passes()[0];
         let bytes = Bytes(640 * ZERO_PAGE + END_MARKER + framing);
@@ -183,7 +183,7 @@ fn point_9_zero_pages_have_their_own_cost_on_every_wire() {
 #[test]
 fn point_15_multifd_sends_packets_of_128_pages_and_a_sync_on_each_channel() {
     for (pages, packets) in [(256, 2), (300, 3)] {
-        let mut migration = Migration::new(on(MULTIFD, 300), full(pages)).over(FAST_LINK);
+        let mut migration = Migration::new(policy_on_host(MULTIFD, 300), full(pages)).over(FAST_LINK);
         migration.finish();
         let bytes: Vec<u64> = migration.copy.passes().iter().map(|pass| pass.bytes.0).collect();
         assert_eq!(bytes, [pages * PAGE + (packets + 3) * PACKET_HEADER + END_MARKER, 3 * PACKET_HEADER]);
@@ -194,7 +194,7 @@ fn point_15_multifd_sends_packets_of_128_pages_and_a_sync_on_each_channel() {
 #[test]
 fn point_14_xbzrle_caches_pages_on_the_second_walk_and_then_sends_differences() {
     let passes = |wire| {
-        let policy = on(QemuHost { wire, ..QemuHost::NONE }, 1);
+        let policy = policy_on_host(QemuHost { wire, ..QemuHost::NONE }, 1);
         let memory = Memory::with_layout(Pages(200), vec![0..180, 180..200]).expect("the ranges rise");
         let mut migration = Migration::new(policy, memory).writing(180..200, 2_000);
         migration.until(300);
@@ -208,21 +208,21 @@ fn point_14_xbzrle_caches_pages_on_the_second_walk_and_then_sends_differences() 
 }
 
 #[test]
-fn the_slowest_of_source_link_and_target_sets_the_pace_beyond_the_buffer() {
+fn copy_rate_is_limited_by_the_slowest_of_source_link_and_target() {
     let none = QemuHost::NONE;
     for (host, took) in [
         (QemuHost { page: ms(2), ..none }, 40),
         (QemuHost { new_page: ms(2), known_page: ms(9), ..none }, 40),
         (QemuHost { new_page: ms(2), buffer_bytes: 5 * PAGE, ..none }, 30),
     ] {
-        let mut migration = Migration::new(on(host, 300), full(20));
+        let mut migration = Migration::new(policy_on_host(host, 300), full(20));
         migration.until(1_000);
         assert_eq!(migration.copy.passes()[0].took, ms(took), "{host:?}");
     }
 }
 
 #[test]
-fn point_13_auto_converge_slows_the_guest_after_two_bad_seconds() {
+fn point_13_auto_converge_throttles_after_two_nonconverging_seconds() {
     let auto_converge = Some(AutoConverge::DEFAULT);
     let stop = StopRule::Qemu { downtime_limit: ms(10), auto_converge, host: QemuHost::NONE };
     let mut migration = Migration::new(Policy { stop, ..QEMU }, full(200)).writing(0..200, 2_000);

@@ -21,12 +21,12 @@ fn pass(number: u32, left: u64) -> Pass {
     }
 }
 
-fn within(left: u64, limit: u64) -> Next {
+fn stop_within_limit(left: u64, limit: u64) -> Next {
     let (downtime, limit) = (ms(left), ms(limit));
     Next::StopAndCopy(Reason::WithinLimit { left: Pages(left).bytes(), bandwidth: LINK, downtime, limit })
 }
 
-fn over(left: u64, limit: u64) -> Next {
+fn continue_over_limit(left: u64, limit: u64) -> Next {
     let (downtime, limit) = (ms(left), ms(limit));
     Next::AnotherPass(Reason::OverLimit { left: Pages(left).bytes(), bandwidth: LINK, downtime, limit })
 }
@@ -38,15 +38,18 @@ fn out_of_passes(passes: u32, left: u64) -> Next {
 #[test]
 fn migration_1_hyper_v_stops_at_300_ms_or_after_10_passes() {
     let next = |number, left| after_pass(&pass(number, left), &Policy::hyper_v());
-    assert_eq!([next(1, 300), next(10, 300)], [within(300, 300); 2]);
-    assert_eq!(next(9, 301), over(301, 300));
+    assert_eq!([next(1, 300), next(10, 300)], [stop_within_limit(300, 300); 2]);
+    assert_eq!(next(9, 301), continue_over_limit(301, 300));
     assert_eq!(next(10, 301), out_of_passes(10, 301));
 }
 
 #[test]
 fn migration_5_qemu_stops_only_below_its_limit_and_counts_no_passes() {
     let next = |left| after_pass(&pass(u32::MAX, left), &Policy::qemu());
-    assert_eq!([299, 300, 301].map(next), [within(299, 300), over(300, 300), over(301, 300)]);
+    assert_eq!(
+        [299, 300, 301].map(next),
+        [stop_within_limit(299, 300), continue_over_limit(300, 300), continue_over_limit(301, 300)]
+    );
 }
 
 #[test]
@@ -60,7 +63,7 @@ fn without_a_measured_rate_the_guest_stops_only_if_nothing_is_left() {
 }
 
 #[test]
-fn migration_5_xen_stops_after_29_passes_below_50_pages_or_above_three_times_the_memory() {
+fn migration_5_xen_stops_at_its_pass_page_or_traffic_limit() {
     let next = |number, skipped, in_all| {
         let (sent, skipped, sent_in_all) = (Pages(30), Pages(skipped), Pages(in_all));
         after_pass(&Pass { sent, skipped, sent_in_all, ..pass(number, 7) }, &Policy::xen())
@@ -74,7 +77,7 @@ fn migration_5_xen_stops_after_29_passes_below_50_pages_or_above_three_times_the
 }
 
 #[test]
-fn vmware_slows_a_guest_that_leaves_over_80_percent_and_gives_up_after_its_passes() {
+fn vmware_throttles_a_nonconverging_guest_before_giving_up() {
     let next = |number, left, slow_guest| {
         let stop =
             StopRule::Vmware { downtime_limit: ms(500), shrink_percent: 80, slow_guest, max_passes: 5 };
@@ -82,9 +85,9 @@ fn vmware_slows_a_guest_that_leaves_over_80_percent_and_gives_up_after_its_passe
     };
     let outrun =
         |passes| Reason::NotShrinking { sent: Pages(1_000).bytes(), left: Pages(801).bytes(), passes };
-    assert_eq!(next(5, 500, true), within(500, 500));
-    assert_eq!(next(4, 800, true), over(800, 500));
+    assert_eq!(next(5, 500, true), stop_within_limit(500, 500));
+    assert_eq!(next(4, 800, true), continue_over_limit(800, 500));
     assert_eq!(next(4, 801, true), Next::AnotherPassSlower { permille: 500, reason: outrun(4) });
-    assert_eq!(next(4, 801, false), over(801, 500));
+    assert_eq!(next(4, 801, false), continue_over_limit(801, 500));
     assert_eq!(next(5, 801, true), Next::GiveUp(outrun(5)));
 }
