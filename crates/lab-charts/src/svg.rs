@@ -205,12 +205,12 @@ mod tests {
     #[test]
     fn an_exported_chart_has_a_colour_for_every_style() {
         for style in crate::style::ALL.iter().filter(|style| **style != Style::Note) {
-            assert!(STANDALONE.contains(style.class()), "{style:?}");
+            assert!(STYLE_SHEET.contains(style.class()), "{style:?}");
         }
     }
 
     #[test]
-    fn names_cannot_become_markup() {
+    fn markup_in_a_chart_title_is_escaped() {
         let svg = document("", Size { width: 1, height: 1 }, "<script>alert('x')</script>");
         assert!(svg.contains("&lt;script&gt;alert(&#39;x&#39;)"), "{svg}");
         assert!(!svg.contains("<script"), "{svg}");
