@@ -59,7 +59,7 @@ fn settle(tab: &Tab, what: &str) {
 }
 
 /// Drops most entries of the guide's long lists. One template makes them all, and axe needs a minute for a thousand.
-fn shorten(tab: &Tab) {
+fn shorten_long_lists(tab: &Tab) {
     let repeats = "main :is(details, tr, li, dt, dd, section):nth-of-type(n + 9)";
     let script = "if (document.querySelectorAll('*').length > 500) \
         document.querySelectorAll(arguments[0]).forEach((it) => it.remove())";
@@ -82,8 +82,8 @@ fn each_screen(tab: &Tab, size: (u32, u32), look: &mut dyn FnMut(&str)) {
     tab.wait_until("a VM moves", |tab| tab.text().contains("Pass 1"));
     press(tab, ".run");
     crate::helpers::wait_for_parts(tab);
-    panels(tab, look);
-    details(tab, size, look);
+    visit_panels(tab, look);
+    visit_details(tab, size, look);
     let tools = TOOLS.map(|name| (name, None));
     for (name, script) in tools.into_iter().chain(DIALOGS.map(|(name, script)| (name, Some(script)))) {
         match (name, script) {
@@ -101,7 +101,7 @@ fn each_screen(tab: &Tab, size: (u32, u32), look: &mut dyn FnMut(&str)) {
         look(&format!("dialog: {name}"));
         close_dialog(tab);
     }
-    wizards(tab, look);
+    visit_wizards(tab, look);
     crate::helpers::press_in_more(tab, "Redo");
     tab.wait_until("a notice is there", |tab| tab.text().contains("There is nothing to redo"));
     look("notice");
@@ -125,7 +125,7 @@ fn each_page(tab: &Tab, look: &mut dyn FnMut(&str)) {
     }
 }
 
-fn panels(tab: &Tab, look: &mut dyn FnMut(&str)) {
+fn visit_panels(tab: &Tab, look: &mut dyn FnMut(&str)) {
     show_panel(tab, "services");
     show_panel(tab, "cloud");
     show_panel(tab, "editor");
@@ -140,7 +140,7 @@ fn panels(tab: &Tab, look: &mut dyn FnMut(&str)) {
 }
 
 /// The details of one of each kind of thing.
-fn details(tab: &Tab, size: (u32, u32), look: &mut dyn FnMut(&str)) {
+fn visit_details(tab: &Tab, size: (u32, u32), look: &mut dyn FnMut(&str)) {
     // The page creates only the visible rows.
     let roomy = (1280, 1200);
     tab.resize(roomy.0, roomy.1);
@@ -163,7 +163,7 @@ fn details(tab: &Tab, size: (u32, u32), look: &mut dyn FnMut(&str)) {
 }
 
 /// The first page and the summary of every wizard.
-fn wizards(tab: &Tab, look: &mut dyn FnMut(&str)) {
+fn visit_wizards(tab: &Tab, look: &mut dyn FnMut(&str)) {
     press(tab, "#tab-datacenter");
     tab.script("document.getElementById('builder-list').showPopover()", &[]);
     look("the bar, unfolded");
@@ -238,7 +238,7 @@ fn every_manual_page_is_accessible_and_fits_any_width() {
                 tab.resize(width, height);
                 tab.losses().iter().map(|it| format!("at {width} pixels: {it}")).collect::<Vec<_>>()
             });
-            shorten(tab);
+            shorten_long_lists(tab);
             let barriers = barriers_in_light_and_dark(tab);
             tab.prefer_contrast();
             [losses.concat(), barriers, tab.barriers_of_colour()].concat()

@@ -5,7 +5,7 @@ use lab_tests::browser::{Key, Tab, in_browser};
 use super::helpers::{fill, slide};
 
 /// Watches the migration to its end, and leaves the simulation paused.
-fn moved(tab: &Tab) {
+fn finish_migration(tab: &Tab) {
     tab.wait_for_lab();
     tab.evaluate("location.hash = 'watch'");
     tab.wait_until("the panel is there", |tab| tab.has("heading", "Live migration of SQL1 from HV1 to HV2"));
@@ -18,7 +18,7 @@ fn moved(tab: &Tab) {
 
 /// Repeats the move on a new branch with a longer downtime limit, and plays it to its end.
 fn repeat_on_new_branch(tab: &Tab) {
-    moved(tab);
+    finish_migration(tab);
     slide(tab, "Downtime limit", 4);
     tab.wait_for_text("With these settings: SQL1 moved to HV2");
     tab.find("button", "Run on a new branch").click();
@@ -79,7 +79,7 @@ fn branches_are_compared_event_by_event_and_renamed() {
 #[test]
 fn availability_panel_shows_downtime_by_vm_and_cause() {
     in_browser(|tab| {
-        moved(tab);
+        finish_migration(tab);
         tab.find("textbox", "PS> command").click();
         tab.paste("Stop-LabHost HV2 -TurnOff; Wait-Lab 60s");
         tab.press(&[Key::Enter]);

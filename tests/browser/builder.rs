@@ -86,7 +86,7 @@ fn s1_26_a_two_node_cluster_is_validated_and_created_by_mouse() {
 }
 
 #[test]
-fn a_new_cluster_waits_for_its_witness_and_shows_the_votes_of_each() {
+fn cluster_wizard_requires_a_witness_and_shows_the_votes_for_each_option() {
     in_browser(|tab| {
         ready_hosts(tab, "2022");
         open_wizard(tab, "Create a cluster…");
@@ -244,7 +244,7 @@ fn wizard_works_by_keyboard_reports_errors_and_cancels_cleanly() {
 }
 
 #[test]
-fn storage_is_shown_from_the_array_to_the_host_in_both_themes_at_three_sizes() {
+fn storage_panel_is_accessible_in_both_themes_at_three_sizes() {
     in_browser(|tab| {
         tab.wait_for_lab();
         tab.css("#free").click();

@@ -62,7 +62,7 @@ fn without_webassembly_the_page_names_the_policy() {
 }
 
 #[test]
-fn everything_works_offline_under_both_names_of_the_page() {
+fn lab_works_offline_with_and_without_index_html_in_the_address() {
     in_browser_with(Setup::offline(), |tab| {
         wait_until_cached(tab);
         tab.site.go_offline();
@@ -76,7 +76,7 @@ fn everything_works_offline_under_both_names_of_the_page() {
 }
 
 #[test]
-fn update_does_not_disturb_the_running_lab_and_arrives_complete_through_a_cache() {
+fn a_site_update_installs_completely_without_disturbing_the_running_lab() {
     in_browser_with(Setup::unvisited(), |tab| {
         tab.site.behave(|_, usual| Some(usual.with("Cache-Control", "max-age=3600")));
         tab.goto("");
@@ -145,7 +145,7 @@ fn each_frame_of_a_course_page_continues_its_own_run_after_a_reload() {
 }
 
 #[test]
-fn in_a_strict_sandbox_the_lab_works_and_offers_the_text_of_a_file() {
+fn in_a_strict_sandbox_downloads_are_offered_as_text() {
     in_browser_with(Setup::unvisited(), |tab| {
         course(tab, "sandbox=allow-scripts", &[""]);
         tab.wait_for_lab();

@@ -16,7 +16,7 @@ const HANDS: &str = "
     };
 ";
 
-fn burst(tab: &Tab, script: &str) -> String {
+fn send_input_burst(tab: &Tab, script: &str) -> String {
     tab.script(&format!("{HANDS}{script}"), &[]).as_str().unwrap_or_default().to_owned()
 }
 
@@ -32,24 +32,24 @@ fn open_palette(tab: &Tab) {
 
 fn open_wizard(tab: &Tab, words: &str) {
     open_palette(tab);
-    burst(tab, &format!("const f = one('[role=combobox]'); type(f, '{words}'); key(f, 'Enter')"));
+    send_input_burst(tab, &format!("const f = one('[role=combobox]'); type(f, '{words}'); key(f, 'Enter')"));
     tab.css("form.wizard");
 }
 
 #[test]
-fn the_palette_runs_what_was_typed_and_picked_and_only_once() {
+fn palette_runs_the_selected_command_exactly_once_under_fast_input() {
     in_browser(|tab| {
         free_lab(tab);
         tab.css("#tree-host-0").click();
         open_palette(tab);
-        burst(
+        send_input_burst(
             tab,
             "const f = one('[role=combobox]'); type(f, 'show lists'); key(f, 'Enter'); key(f, 'Enter')",
         );
         tab.css("#tab-lists[aria-selected=true]");
         assert!(!tab.text().contains("PS> Stop-"), "{}", tab.text());
         open_palette(tab);
-        burst(
+        send_input_burst(
             tab,
             "const f = one('[role=combobox]'); type(f, 'theme:');
             for (const name of ['ArrowDown', 'ArrowDown', 'ArrowDown', 'ArrowUp', 'Enter']) key(f, name)",
@@ -65,7 +65,7 @@ fn keys_typed_right_after_the_shortcut_go_into_the_palette() {
         open_palette(tab);
         tab.press(&[Key::Escape]);
         tab.wait_for_script("document.querySelector('.dialog-body').childElementCount === 1");
-        burst(
+        send_input_burst(
             tab,
             "key(document.activeElement, 'k', { ctrlKey: true });
             for (const letter of 'show quorum') { key(document.activeElement, letter); type(document.activeElement, letter); }
@@ -76,12 +76,12 @@ fn keys_typed_right_after_the_shortcut_go_into_the_palette() {
 }
 
 #[test]
-fn the_console_runs_line_after_line_with_history_and_completion() {
+fn console_runs_rapidly_entered_lines_in_order() {
     in_browser(|tab| {
         free_lab(tab);
         type_line(tab, "$n = 0; 'ready' + $n");
         tab.wait_for_text("ready0");
-        let left = burst(
+        let left = send_input_burst(
             tab,
             "const f = one('#console-input');
             for (const line of ['New-LabHost Z1', 'New-LabHost Z2', '$n++']) { type(f, line); key(f, 'Enter'); }
@@ -92,68 +92,72 @@ fn the_console_runs_line_after_line_with_history_and_completion() {
         tab.wait_for_text("n is 2");
         tab.css("#tree-host-3, #diagram-host-3");
         let completed = "const f = one('#console-input'); type(f, 'Get-ClusterQuo'); key(f, 'Tab'); type(f, ' |'); return f.value";
-        assert_eq!(burst(tab, completed), "Get-ClusterQuorum |");
-        assert_eq!(burst(tab, "return one('.line-error')?.textContent"), "");
+        assert_eq!(send_input_burst(tab, completed), "Get-ClusterQuorum |");
+        assert_eq!(send_input_burst(tab, "return one('.line-error')?.textContent"), "");
     });
 }
 
 #[test]
-fn a_wizard_checks_and_runs_the_last_answers_once() {
+fn a_wizard_submits_its_latest_values_exactly_once() {
     in_browser(|tab| {
         free_lab(tab);
         open_wizard(tab, "new virtual machine wizard");
-        burst(tab, "const f = one('#w-name'); set(f, 'SQL1'); f.form.requestSubmit()");
+        send_input_burst(tab, "const f = one('#w-name'); set(f, 'SQL1'); f.form.requestSubmit()");
         tab.css("#w-name[aria-invalid=true]");
-        burst(
+        send_input_burst(
             tab,
             "const f = one('#w-name'), form = f.form; set(f, 'Backup7'); for (let i = 0; i < 6; i += 1) form.requestSubmit()",
         );
         tab.wait_for_text("Done: New virtual machine: Backup7");
-        let log = burst(tab, "return one('.console-log').textContent");
+        let log = send_input_burst(tab, "return one('.console-log').textContent");
         assert_eq!(log.matches("New-VM ").count(), 1, "{log}");
 
         open_wizard(tab, "choose networks");
         let boxes = "[...document.querySelectorAll('.wizard-many input')]";
-        let flipped = burst(tab, &format!("return {boxes}.map((it) => (it.click(), it.checked)).join()"));
+        let flipped =
+            send_input_burst(tab, &format!("return {boxes}.map((it) => (it.click(), it.checked)).join()"));
         tab.wait_for_frames(5);
-        assert_eq!(burst(tab, &format!("return {boxes}.map((it) => it.checked).join()")), flipped);
+        assert_eq!(send_input_burst(tab, &format!("return {boxes}.map((it) => it.checked).join()")), flipped);
     });
 }
 
 #[test]
-fn a_wizard_that_is_closed_while_it_runs_says_how_far_it_got() {
+fn closing_a_running_wizard_reports_its_progress() {
     in_browser(|tab| {
         free_lab(tab);
         open_wizard(tab, "create a guest cluster");
         tab.find("button", "Summary").click();
         tab.css(".wizard-lines");
-        burst(tab, "one('form.wizard').requestSubmit(); one('dialog[open] [aria-label=Close]').click()");
+        send_input_burst(
+            tab,
+            "one('form.wizard').requestSubmit(); one('dialog[open] [aria-label=Close]').click()",
+        );
         tab.wait_for_text("You closed “Create a guest cluster” after");
     });
 }
 
 #[test]
-fn a_branch_gets_the_name_that_was_typed_also_while_time_runs() {
+fn a_branch_can_be_renamed_while_the_simulation_runs() {
     in_browser(|tab| {
         free_lab(tab);
         crate::helpers::type_line(tab, "New-LabBranch mine");
         tab.css("#tab-timeline").click();
         tab.find("button", "Rename mine").click();
         tab.css(".rename input");
-        burst(tab, "set(one('.rename input'), 'yours'); button('Run')?.click()");
+        send_input_burst(tab, "set(one('.rename input'), 'yours'); button('Run')?.click()");
         let clock = tab.css(".clock").text();
         tab.wait_until("time has passed", |tab| tab.css(".clock").text() != clock);
-        burst(tab, "key(one('.rename input'), 'Enter')");
+        send_input_burst(tab, "key(one('.rename input'), 'Enter')");
         tab.find("button", "Rename yours");
     });
 }
 
 #[test]
-fn arrows_and_enter_in_the_tree_follow_a_folder_that_has_just_closed() {
+fn tree_keyboard_navigation_skips_a_folder_that_was_just_collapsed() {
     in_browser(|tab| {
         free_lab(tab);
         let (focused, next) = ("document.activeElement", "one('#tree-host-0').previousElementSibling");
-        let reached = burst(
+        let reached = send_input_burst(
             tab,
             &format!(
                 "{next}.focus(); key({focused}, 'ArrowLeft'); key({focused}, 'ArrowDown'); return {focused}.id"
@@ -169,18 +173,18 @@ fn search_fields_and_a_corrected_value_keep_what_was_typed() {
         free_lab(tab);
         tab.css("#tab-lists").click();
         tab.css(".lists input");
-        burst(tab, "const f = one('.lists input'); type(f, 'we'); type(f, 'b1'); key(f, 'Enter')");
+        send_input_burst(tab, "const f = one('.lists input'); type(f, 'we'); type(f, 'b1'); key(f, 'Enter')");
         tab.wait_for_text("1 row");
 
         tab.goto("#import");
         press(tab, "Paste text");
         tab.css("#own-paste");
-        burst(
+        send_input_burst(
             tab,
             r"type(one('#own-paste'), 'Name,Id,State,NodeWeight\nA1,1,Up,1\nA2,2,Up,1'); button('Read this text').click()",
         );
         tab.css(".own-plan input");
-        let kept = burst(
+        let kept = send_input_burst(
             tab,
             "const f = one('.own-plan input'); set(f, 'half typed'); set(one('#own [type=search]'), ' '); key(f, 'x'); return f.value",
         );
@@ -199,7 +203,7 @@ fn lesson_accepts_one_answer_and_hands_in_the_fully_typed_name() {
     in_browser(|tab| {
         tab.goto("#lesson-moving-a-vm");
         tab.css(".lesson-choices");
-        burst(
+        send_input_burst(
             tab,
             "const all = [...one('.lesson-choices').children]; window.first = all[0].textContent; all.forEach((it) => it.click())",
         );
@@ -208,16 +212,16 @@ fn lesson_accepts_one_answer_and_hands_in_the_fully_typed_name() {
         );
         press(tab, "Hand in");
         tab.css("#learner");
-        burst(tab, &format!("{SPY} type(one('#learner'), 'Ada')"));
+        send_input_burst(tab, &format!("{SPY} type(one('#learner'), 'Ada')"));
         tab.find("button", "Copy");
-        burst(tab, "type(one('#learner'), ' Byron'); button('Copy').click()");
+        send_input_burst(tab, "type(one('#learner'), ' Byron'); button('Copy').click()");
         tab.wait_for_script("window.copied");
-        assert!(burst(tab, "return copied").starts_with("Ada Byron\t"));
+        assert!(send_input_burst(tab, "return copied").starts_with("Ada Byron\t"));
     });
 }
 
 #[test]
-fn the_authors_page_saves_every_field_as_it_is_now() {
+fn authoring_page_saves_the_latest_value_of_every_field() {
     in_browser(|tab| {
         free_lab(tab);
         type_line(tab, "(Get-ClusterGroup SQL1).Priority = 3000; 'n' + 1");
@@ -225,7 +229,7 @@ fn the_authors_page_saves_every_field_as_it_is_now() {
         press(tab, "Share");
         press(tab, "Make an exercise");
         tab.find("textbox", "Task");
-        burst(
+        send_input_burst(
             tab,
             "set(one('#sheet .wizard-field input'), 'Night shift'); set(one('#sheet .wizard-field textarea'), 'Find it.')",
         );
@@ -235,19 +239,19 @@ fn the_authors_page_saves_every_field_as_it_is_now() {
         let file = "one('[aria-label=\"Lesson file\"]')";
         tab.script(&format!("{HANDS}{SPY} set({file}, arguments[0])"), &[EXERCISE.into()]);
         tab.find("button", "Lesson file");
-        burst(
+        send_input_burst(
             tab,
             &format!(
                 "set({file}, {file}.value.replace('does not come back', 'is late')); button('Lesson file').click()"
             ),
         );
         tab.wait_for_script("window.saved");
-        assert!(burst(tab, "return saved").contains("SQL1 is late"));
+        assert!(send_input_burst(tab, "return saved").contains("SQL1 is late"));
     });
 }
 
 #[test]
-fn test_click_follows_a_button_that_moves_under_the_pointer() {
+fn click_helper_hits_a_button_that_moves_under_the_pointer() {
     in_browser_with(Setup::unvisited(), |tab| {
         let page = html(
             "<button onpointerdown=\"style.marginTop = '99px'\" onclick=\"textContent += ' hit'\">Aim</button>",

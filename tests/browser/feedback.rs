@@ -5,7 +5,7 @@ use lab_tests::browser::in_browser;
 use super::helpers::{cut_power, escape, open_lab_to_break, press, type_line, wait_for_parts};
 
 #[test]
-fn the_question_of_a_suggestion_is_answered_below_the_picture() {
+fn result_of_a_suggested_failure_is_shown_below_the_picture() {
     in_browser(|tab| {
         open_lab_to_break(tab);
         tab.find("button", "Try: cut power to HV1").click();

@@ -24,7 +24,7 @@ fn press_key(tab: &Tab, key: &str) {
 }
 
 #[test]
-fn the_front_page_opens_the_memory_copy_which_plays_and_opens_in_the_lab() {
+fn memory_copy_figure_opens_from_the_front_page_and_continues_in_the_lab() {
     in_browser_with(Setup::complete(), |tab| {
         tab.wait_for_lab();
         tab.find("link", "Watch a VM move").click();
@@ -37,7 +37,7 @@ fn the_front_page_opens_the_memory_copy_which_plays_and_opens_in_the_lab() {
 }
 
 #[test]
-fn a_slider_and_the_map_change_the_result_and_the_address_keeps_both_settings() {
+fn figure_address_stores_the_current_and_the_pinned_settings() {
     in_browser(|tab| {
         open(tab, "#figure-memory-copy");
         tab.find("button", "Pin to compare").click();
@@ -56,7 +56,7 @@ fn a_slider_and_the_map_change_the_result_and_the_address_keeps_both_settings() 
 }
 
 #[test]
-fn a_damaged_address_opens_the_default_and_says_so() {
+fn an_invalid_figure_address_opens_the_defaults_with_a_notice() {
     in_browser(|tab| {
         open(tab, "#figure-quorum&nodes=99");
         tab.wait_for_text("This address is damaged");
@@ -78,7 +78,7 @@ fn nodes_are_turned_off_by_mouse_and_by_keyboard() {
 }
 
 #[test]
-fn a_clicker_leads_through_the_chapters_and_on_to_the_next_scene() {
+fn page_down_advances_through_chapters_to_the_next_scene() {
     in_browser(|tab| {
         open(tab, "#lecture-5");
         wait_for_sentence(tab, "The disk is safe while only HV1 uses it");
@@ -90,7 +90,7 @@ fn a_clicker_leads_through_the_chapters_and_on_to_the_next_scene() {
 }
 
 #[test]
-fn a_figure_gives_its_code_to_embed_and_saves_an_image() {
+fn a_figure_offers_embed_code_and_image_export() {
     in_browser(|tab| {
         open(tab, "#figure-quorum&cut=2");
         tab.find("button", "Share").click();
@@ -131,7 +131,7 @@ fn every_figure_fits_its_frame_and_is_accessible() {
 }
 
 #[test]
-fn a_run_of_the_lab_is_repeated_without_its_witness() {
+fn a_lab_failure_is_compared_with_a_design_without_a_witness() {
     in_browser(|tab| {
         tab.goto("#free");
         type_line(tab, "Stop-LabHost HV1 -TurnOff; Wait-Lab 5s");

@@ -10,7 +10,7 @@ const MOVING: &str = "Live migration of SQL1 from HV1 to HV2";
 const FUTURE: &str = "#r9.AAAA~AVYOkQ";
 
 /// The lab, with a migration under way.
-fn watch(tab: &Tab) {
+fn open_running_migration(tab: &Tab) {
     tab.wait_for_lab();
     tab.evaluate("location.hash = 'watch'");
     tab.wait_until("the panel shows the memory on its way", |tab| tab.has("heading", MOVING));
@@ -22,7 +22,7 @@ fn watch(tab: &Tab) {
 #[test]
 fn watch_address_opens_a_running_migration() {
     in_browser_with(Setup::complete(), |tab| {
-        watch(tab);
+        open_running_migration(tab);
         tab.wait_until("pages have left", |tab| tab.text().contains("Pass 1"));
         tab.screenshot("migration-light");
         tab.prefer(true, true);
@@ -33,7 +33,7 @@ fn watch_address_opens_a_running_migration() {
 #[test]
 fn one_click_cuts_power_to_a_host_and_one_undoes_it() {
     in_browser(|tab| {
-        watch(tab);
+        open_running_migration(tab);
         tab.find("button", "Cut power to HV1").click();
         tab.wait_until("the console shows the line of the click", |tab| {
             let text = tab.text();
@@ -49,7 +49,7 @@ fn one_click_cuts_power_to_a_host_and_one_undoes_it() {
 #[test]
 fn migration_is_accessible_in_light_and_dark() {
     in_browser(|tab| {
-        watch(tab);
+        open_running_migration(tab);
         for dark in [false, true] {
             tab.prefer(dark, true);
             tab.assert_accessible();
@@ -60,7 +60,7 @@ fn migration_is_accessible_in_light_and_dark() {
 #[test]
 fn the_page_can_be_read_at_three_sizes() {
     in_browser(|tab| {
-        watch(tab);
+        open_running_migration(tab);
         tab.wait_until("pages have left", |tab| tab.text().contains("Pass 1"));
         for (width, height) in [(1280, 800), (1920, 1080), (390, 844)] {
             tab.resize(width, height);
@@ -84,21 +84,21 @@ fn damaged_or_newer_link_shows_an_error_on_the_front_page() {
 }
 
 #[test]
-fn console_responds_although_it_is_loaded_on_first_use() {
+fn console_is_loaded_on_first_use_and_runs_the_command() {
     in_browser(|tab| {
-        watch(tab);
-        assert_eq!(fetched(tab, "split_console"), 0, "nobody needs it to watch a VM move");
+        open_running_migration(tab);
+        assert_eq!(fetch_count(tab, "split_console"), 0, "nobody needs it to watch a VM move");
         tab.find("textbox", "PS> command").click();
         tab.type_text("(Get-ClusterNode HV2).State");
         tab.press(&[Key::Enter]);
         tab.wait_until("the console answers", |tab| tab.text().contains("\nUp\n"));
-        assert_eq!(fetched(tab, "split_console"), 1);
+        assert_eq!(fetch_count(tab, "split_console"), 1);
         tab.screenshot("console");
     });
 }
 
 /// How many files with this in their name the page has fetched.
-fn fetched(tab: &Tab, part: &str) -> u64 {
+fn fetch_count(tab: &Tab, part: &str) -> u64 {
     let count =
         "return performance.getEntriesByType('resource').filter(e => e.name.includes(arguments[0])).length";
     tab.script(count, &[part.into()]).as_u64().expect("a length is a number")
@@ -108,7 +108,7 @@ fn fetched(tab: &Tab, part: &str) -> u64 {
 fn shared_run_opens_in_another_browser_at_the_same_moment_with_the_same_link() {
     let mut shared = String::new();
     in_browser(|tab| {
-        watch(tab);
+        open_running_migration(tab);
         tab.find("button", "Cut power to HV1").click();
         tab.find("button", "Pause").click();
         shared = link_of(tab);

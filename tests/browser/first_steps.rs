@@ -7,7 +7,7 @@ use super::builder::open_wizard;
 use super::helpers::open_lab_to_break;
 
 /// The position of an element: left, top, width, height.
-fn place(tab: &Tab, selector: &str) -> String {
+fn bounding_box(tab: &Tab, selector: &str) -> String {
     let script = "const r = document.querySelector(arguments[0]).getBoundingClientRect();
         return [r.left, r.top, r.width, r.height].map(Math.round).join(' ')";
     tab.script(script, &[selector.into()]).as_str().unwrap_or_default().to_owned()
@@ -30,7 +30,7 @@ fn command_issued_while_paused_is_shown_as_pending_until_run_is_pressed() {
 }
 
 #[test]
-fn a_double_click_does_one_thing() {
+fn a_double_click_triggers_an_action_only_once() {
     in_browser(|tab| {
         open_lab_to_break(tab);
         tab.css("#tree-host-0").click();
@@ -61,24 +61,24 @@ fn four_failures_are_suggested_until_the_tips_are_hidden() {
 }
 
 #[test]
-fn the_buttons_of_a_wizard_keep_their_places_and_it_says_what_it_has_done() {
+fn wizard_buttons_stay_in_position_between_steps() {
     in_browser(|tab| {
         tab.wait_for_lab();
         tab.css("#free").click();
         open_wizard(tab, "New virtual machine…");
         tab.find("textbox", "Name");
-        let first = place(tab, "#wizard-go");
+        let first = bounding_box(tab, "#wizard-go");
         let mut steps = 0;
         while !tab.has("button", "Create VM") {
             tab.find("button", "Next").click();
             steps += 1;
             assert!(steps < 5, "it does not end");
             if !tab.has("button", "Create VM") {
-                assert_eq!(place(tab, "#wizard-go"), first, "after {steps} steps");
+                assert_eq!(bounding_box(tab, "#wizard-go"), first, "after {steps} steps");
             }
         }
         let foot = |text: String| text.split(' ').nth(1).map(str::to_owned);
-        assert_eq!(foot(place(tab, "#wizard-go")), foot(first), "as high as before");
+        assert_eq!(foot(bounding_box(tab, "#wizard-go")), foot(first), "as high as before");
         tab.find("button", "Create VM").click();
         tab.wait_for_text("Done: New virtual machine: VM1.");
         tab.find("button", "Undo").click();
@@ -128,7 +128,7 @@ fn on_a_phone_tapping_an_object_shows_its_details_and_all_tools_are_reachable() 
 }
 
 #[test]
-fn on_a_phone_a_count_of_vms_brings_the_next_one_into_the_picture() {
+fn on_a_phone_tapping_the_overflow_count_shows_the_next_vm() {
     in_browser(|tab| {
         tab.resize(390, 720);
         tab.goto("#lesson-refuses-to-move");

@@ -41,7 +41,7 @@ fn dock_opens_only_for_typed_commands_and_edges_resize_by_mouse_and_touch() {
 }
 
 #[test]
-fn tabs_appear_when_relevant_and_lessons_have_their_own_layers_and_few_controls() {
+fn tabs_appear_only_when_they_are_relevant() {
     in_browser(|tab| {
         tab.resize(1366, 768);
         tab.goto("#free");
@@ -79,7 +79,7 @@ fn wait_for_whole_picture(tab: &Tab) {
 }
 
 #[test]
-fn the_time_slider_is_always_in_view_and_its_labels_lead_to_their_moments() {
+fn time_slider_stays_visible_and_its_labels_seek_to_their_events() {
     in_browser(|tab| {
         tab.resize(1366, 650);
         tab.goto("#free");
@@ -108,7 +108,7 @@ fn the_time_slider_is_always_in_view_and_its_labels_lead_to_their_moments() {
 }
 
 #[test]
-fn presenting_enlarges_the_whole_picture_and_a_click_on_a_host_offers_its_actions() {
+fn presentation_mode_enlarges_the_picture_and_offers_host_actions() {
     in_browser(|tab| {
         tab.goto("#free");
         wait_for_parts(tab);

@@ -3,7 +3,7 @@
 use lab_tests::browser::{Key, Setup, in_browser, in_browser_with};
 
 #[test]
-fn the_lab_starts_under_the_policy_from_a_deep_path() {
+fn lab_starts_from_a_subdirectory_under_its_content_security_policy() {
     in_browser_with(Setup::complete(), |tab| {
         tab.wait_for_lab();
         assert!(tab.address().ends_with("/some/deep/path/"), "{}", tab.address());
@@ -46,7 +46,7 @@ fn first_tab_key_focuses_a_named_element() {
 }
 
 #[test]
-fn a_link_to_a_part_of_the_page_goes_there_by_click_and_by_key() {
+fn an_in_page_link_works_by_mouse_and_by_keyboard() {
     in_browser(|tab| {
         tab.wait_for_lab();
         let links = tab.all("link");

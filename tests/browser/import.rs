@@ -19,7 +19,7 @@ pub(crate) fn drop_files(tab: &Tab, files: &[(&str, &str)]) {
 }
 
 #[test]
-fn three_files_and_one_answer_give_a_plan_and_a_lab_within_four_clicks() {
+fn imported_files_become_a_plan_and_a_lab_within_four_clicks() {
     in_browser(|tab| {
         tab.prefer(false, true);
         tab.goto("#");
@@ -46,7 +46,7 @@ fn three_files_and_one_answer_give_a_plan_and_a_lab_within_four_clicks() {
 }
 
 #[test]
-fn links_exercises_and_plans_of_an_imported_cluster_have_neutral_names_unless_asked() {
+fn an_imported_cluster_is_shared_with_neutral_names_by_default() {
     in_browser(|tab| {
         tab.goto("#import");
         drop_files(tab, &[VMS, NODES, GROUPS]);
@@ -96,7 +96,7 @@ fn links_exercises_and_plans_of_an_imported_cluster_have_neutral_names_unless_as
 }
 
 #[test]
-fn a_bad_file_says_why_and_is_removed_while_the_answer_stays() {
+fn an_unreadable_import_file_shows_an_error_and_can_be_removed() {
     in_browser(|tab| {
         tab.prefer(true, true);
         tab.goto("#import");

@@ -4,7 +4,7 @@ use lab_tests::browser::{Key, Tab, in_browser};
 
 use super::helpers::{type_line, wait_for_parts};
 
-fn room(tab: &Tab) {
+fn open_large_lab(tab: &Tab) {
     tab.wait_for_lab();
     tab.goto("#hosts-16");
     tab.wait_until("the room is there", |tab| tab.text().contains("16 of 16 hosts up; VMs: 200 running."));
@@ -14,7 +14,7 @@ fn room(tab: &Tab) {
 #[test]
 fn large_lab_is_accessible_at_three_sizes_in_light_and_dark() {
     in_browser(|tab| {
-        room(tab);
+        open_large_lab(tab);
         tab.css("#diagram-host-2").click();
         tab.css("[id^=link-vm-]");
         for (width, height) in [(1280, 800), (1920, 1080), (390, 844)] {
@@ -33,7 +33,7 @@ fn large_lab_is_accessible_at_three_sizes_in_light_and_dark() {
 #[test]
 fn large_lab_is_navigated_by_keyboard_and_its_tree_scrolls_to_the_selection() {
     in_browser(|tab| {
-        room(tab);
+        open_large_lab(tab);
         tab.css("#diagram-host-0").click();
         tab.press(&[Key::Down]);
         assert!(tab.focused().name().starts_with("N2, host, up"), "{}", tab.focused().name());
@@ -57,7 +57,7 @@ fn large_lab_is_navigated_by_keyboard_and_its_tree_scrolls_to_the_selection() {
 #[test]
 fn failed_host_in_a_large_lab_is_marked_and_its_vms_restart_elsewhere() {
     in_browser(|tab| {
-        room(tab);
+        open_large_lab(tab);
         tab.css("#diagram-host-2").click();
         tab.find("button", "Cut power to N3").click();
         tab.wait_until("it is lost", |tab| tab.text().contains("15 of 16 hosts up"));
@@ -125,7 +125,7 @@ fn building_the_largest_lab_shows_progress_and_can_be_cancelled_and_restarted() 
 #[test]
 fn long_command_shows_progress_and_cancelling_it_changes_nothing() {
     in_browser(|tab| {
-        room(tab);
+        open_large_lab(tab);
         let clock = |tab: &Tab| tab.script("return document.querySelector('.clock').textContent", &[]);
         let before = clock(tab);
         tab.script(HOLD_WORK, &[]);

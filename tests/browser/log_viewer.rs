@@ -7,17 +7,17 @@ use crate::import::drop_files;
 
 const ROUTINE_LINES: usize = 300;
 
-fn line(day: u32, second: usize, text: &str) -> String {
+fn log_line(day: u32, second: usize, text: &str) -> String {
     format!("00000a10.00000c24::2026/03/{day:02}-04:{:02}:{:02}.000 {text}\n", second / 60, second % 60)
 }
 
 /// Opens the logs of two nodes. A role fails on March 2, and ELM is lost on March 20.
 pub(crate) fn open_two_incidents(tab: &Tab) {
-    let mut oak = line(2, 0, "ERR   [RCM] rcm::RcmResource::HandleFailure: (Virtual Machine SHOP)");
-    oak.extend((0..ROUTINE_LINES).map(|at| line(10, at, &format!("INFO  [API] routine call {at}"))));
-    oak += &line(20, 8, "WARN  [NETWORK] Missed 40% of the heart beats with node 'ELM' (2)");
-    oak += &line(20, 20, "WARN  [NETWORK] Lost connection to node ELM");
-    oak += &line(
+    let mut oak = log_line(2, 0, "ERR   [RCM] rcm::RcmResource::HandleFailure: (Virtual Machine SHOP)");
+    oak.extend((0..ROUTINE_LINES).map(|at| log_line(10, at, &format!("INFO  [API] routine call {at}"))));
+    oak += &log_line(20, 8, "WARN  [NETWORK] Missed 40% of the heart beats with node 'ELM' (2)");
+    oak += &log_line(20, 20, "WARN  [NETWORK] Lost connection to node ELM");
+    oak += &log_line(
         20,
         21,
         "ERR   [System] Cluster node 'ELM' was removed from the active failover cluster membership.",
@@ -29,7 +29,7 @@ pub(crate) fn open_two_incidents(tab: &Tab) {
 }
 
 fn unrecognised_errors() -> String {
-    (1..=3).map(|at| line(20, at, &format!("ERR   [FAN] <b>rotor</b> {at} wobbles"))).collect()
+    (1..=3).map(|at| log_line(20, at, &format!("ERR   [FAN] <b>rotor</b> {at} wobbles"))).collect()
 }
 
 pub(crate) fn wait_for_selected(tab: &Tab, words: &str) {
@@ -39,7 +39,7 @@ pub(crate) fn wait_for_selected(tab: &Tab, words: &str) {
 }
 
 #[test]
-fn explanation_and_lines_follow_the_chosen_incident_and_evidence_links_bypass_the_filter() {
+fn log_viewer_shows_the_explanation_and_lines_of_the_selected_incident() {
     in_browser(|tab| {
         tab.prefer(true, true);
         open_two_incidents(tab);
@@ -65,7 +65,7 @@ fn unrecognised_lines_are_grouped_shown_in_their_file_and_saved() {
         tab.goto("#import");
         drop_files(
             tab,
-            &[("cluster.log", &(line(20, 0, "INFO  [API] routine call") + &unrecognised_errors()))],
+            &[("cluster.log", &(log_line(20, 0, "INFO  [API] routine call") + &unrecognised_errors()))],
         );
         tab.wait_for_text("No incident was recognised");
         tab.wait_for_text("3 lines in 1 group");

@@ -40,7 +40,7 @@ fn old_addresses_lead_to_the_new_pages() {
 }
 
 #[test]
-fn the_one_file_lab_has_the_search_and_the_old_addresses() {
+fn single_file_lab_supports_manual_search_and_old_addresses() {
     let file = Site::folder().join("wolfpack.html");
     in_browser_with(Setup { visits: false, ..Setup::default() }, |tab| {
         tab.visit(&format!("file://{}?page=docs/hosting.html#kept", file.display()));

@@ -118,7 +118,7 @@ fn the_bundle_of_small_chunks_is_fetched_again_after_a_failure() {
 }
 
 #[test]
-fn offline_use_is_promised_only_where_it_works() {
+fn offline_notice_is_shown_only_when_offline_use_works() {
     in_browser_with(Setup::unvisited(), |tab| {
         tab.visit(&tab.site.insecure());
         assert_all_parts_work(tab);

@@ -50,7 +50,7 @@ fn context_menu_opens_by_right_click_and_by_keyboard() {
 }
 
 #[test]
-fn a_cable_is_pulled_from_a_menu_that_stays_in_the_window_and_its_cluster_offers_the_repair() {
+fn a_cable_is_unplugged_from_a_context_menu_that_fits_the_window() {
     in_browser(|tab| {
         open_lab_to_break(tab);
         tab.css("#tree-host-0").click();
@@ -148,7 +148,7 @@ fn panels_can_be_moved_and_hidden_and_the_layout_is_remembered() {
 }
 
 #[test]
-fn files_of_a_run_say_that_it_is_simulated() {
+fn exported_files_are_marked_as_simulated() {
     in_browser(|tab| {
         open_lab_to_break(tab);
         tab.script(
@@ -193,7 +193,7 @@ fn high_contrast_theme_is_offered_and_accessible() {
 }
 
 /// Scans the QR code on the page as a camera would, with eight dots per module.
-fn scanned(tab: &Tab) -> String {
+fn scan_qr_code(tab: &Tab) -> String {
     const DOTS: usize = 8;
     let look = "const svg = document.querySelector('.qr svg'); return [svg.viewBox.baseVal.width, svg.querySelector('path').getAttribute('d')]";
     let shown = tab.script(look, &[]);
@@ -229,7 +229,7 @@ fn qr_code_decodes_to_the_link() {
             let field = tab.find("textbox", "Link to this run");
             let link = tab.script("return arguments[0].value", &[field.as_argument()]);
             tab.wait_until("the code is there", |tab| tab.has("image", "QR code of the link"));
-            assert_eq!(link, scanned(tab));
+            assert_eq!(link, scan_qr_code(tab));
             tab.assert_accessible();
             tab.screenshot(if more { "share-long" } else { "share" });
             escape(tab);
@@ -254,7 +254,7 @@ fn dropdown_stays_in_sync_with_the_page_after_a_user_selection() {
 }
 
 #[test]
-fn a_dialog_of_the_editor_does_not_block_the_next_page() {
+fn an_open_editor_dialog_does_not_block_the_page_after_navigation() {
     in_browser(|tab| {
         open_lab_to_break(tab);
         show_panel(tab, "editor");

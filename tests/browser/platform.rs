@@ -22,7 +22,7 @@ fn outdated_browser_and_restrictive_frame_are_reported() {
 }
 
 #[test]
-fn both_themes_have_their_colours_without_the_css_function_light_dark() {
+fn themes_work_in_browsers_without_css_light_dark() {
     in_browser_with(Setup::unvisited(), |tab| {
         tab.site.behave(|name, usual| {
             let sheet = fs::read_to_string(Site::folder().join(name)).ok().filter(|_| name.ends_with(".css"));
@@ -48,7 +48,7 @@ fn file_extensions(folder: &Path) -> Vec<String> {
 }
 
 #[test]
-fn web_config_has_every_type_of_the_site_and_the_lab_works_under_the_policy_of_the_hosting_page() {
+fn web_config_lists_every_mime_type_and_the_documented_policy_works() {
     let read = |name| fs::read_to_string(Site::folder().join(name)).expect("it is part of the site");
     let (config, page) = (read("web.config"), read("docs/how-to/host.html"));
     // `.nojekyll` has no ending, and is never requested.

@@ -5,7 +5,7 @@ use lab_tests::browser::in_browser;
 use crate::helpers::{type_line, wait_for_parts};
 
 #[test]
-fn a_remedy_is_applied_by_one_press_and_taken_back_by_one_undo() {
+fn a_remedy_is_applied_by_one_click_and_reverted_by_one_undo() {
     in_browser(|tab| {
         tab.goto("#free");
         wait_for_parts(tab);

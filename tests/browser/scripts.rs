@@ -56,7 +56,7 @@ fn a_written_file_is_saved_and_previewed_in_a_sandbox() {
 }
 
 #[test]
-fn a_grid_is_sorted_filtered_and_saved_and_its_text_stays_text() {
+fn grid_view_sorts_filters_and_exports_with_markup_escaped() {
     in_browser(|tab| {
         open_lab(tab);
         tab.script(WATCH_SAVING, &[]);
@@ -95,7 +95,7 @@ fn files_tables_and_blank_lines_can_be_read_at_two_sizes_in_light_and_dark() {
 }
 
 #[test]
-fn dropped_and_chosen_files_go_to_the_drive_and_a_script_is_proposed() {
+fn uploaded_files_are_stored_and_a_script_is_suggested_at_the_prompt() {
     let drop = r#"const dataTransfer = new DataTransfer();
         const utf16 = Uint16Array.from('\ufeff"Grüße " + (Import-Csv vms.csv).Name', (it) => it.charCodeAt(0));
         for (const [name, bytes] of [["Jo's list.ps1", utf16], ['vms.csv', 'Name\nSQL9'], ['a.exe', 'MZ\x01\x02']])
@@ -199,7 +199,7 @@ fn a_dropped_script_asks_for_its_parameters_and_the_editor_marks_its_errors_and_
 }
 
 #[test]
-fn a_sample_opens_into_the_prompt_offline() {
+fn a_sample_script_loads_into_the_prompt_while_offline() {
     in_browser_with(Setup::complete(), |tab| {
         wait_until_cached(tab);
         open_lab(tab);
@@ -252,7 +252,7 @@ mod every_browser {
     use super::{answer, in_browser, open_lab};
 
     #[test]
-    fn endless_recursion_ends_in_an_error_and_a_hundred_calls_work() {
+    fn infinite_recursion_fails_but_a_depth_of_100_works() {
         let nested = |count, inside| format!("iex '{}{inside}{}'", "(".repeat(count), ")".repeat(count));
         let bodies = [
             "f",

@@ -14,7 +14,7 @@ const PICTURE_IS_FREE: &str =
         ['.stage-box', '.why-panel'].map((it) => document.querySelector(it).getBoundingClientRect()))";
 
 #[test]
-fn the_row_keeps_its_height_and_why_steps_through_the_past_beside_the_picture() {
+fn result_row_keeps_its_height_and_opens_the_why_panel() {
     in_browser(|tab| {
         open_lab_to_break(tab);
         let height = row_height(tab);

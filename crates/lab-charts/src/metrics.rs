@@ -20,7 +20,7 @@ const CAP_HEIGHT: u32 = 700;
 
 /// Width of one line of text in pixels, rounded up.
 pub fn width(text: &str, font_px: u32) -> u32 {
-    let milli: u32 = text.chars().map(|c| u32::from(advance(c))).sum();
+    let milli: u32 = text.chars().map(|c| u32::from(glyph_width(c))).sum();
     (milli * font_px).div_ceil(1000)
 }
 
@@ -44,7 +44,7 @@ pub(crate) fn cap_height(font_px: u32) -> u32 {
     (CAP_HEIGHT * font_px).div_ceil(1000)
 }
 
-fn advance(c: char) -> u16 {
+fn glyph_width(c: char) -> u16 {
     let index = (c as usize).wrapping_sub(' ' as usize);
     ADVANCE.get(index).copied().unwrap_or(OTHER_ADVANCE)
 }
@@ -54,7 +54,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn figures_are_tabular() {
+    fn all_digits_have_the_same_width() {
         assert_eq!(width("111", 100), width("888", 100));
     }
 

@@ -53,14 +53,14 @@ mod tests {
     }
 
     #[test]
-    fn one_sample_peak_survives() {
+    fn thinning_keeps_a_peak_of_one_sample() {
         let mut points = ramp(100_000);
         points[54_321].1 = 9_999_999;
         assert!(thin(&points, 0, 99_999, 300).contains(&(54_321, 9_999_999)));
     }
 
     #[test]
-    fn order_in_time_is_kept() {
+    fn thinned_points_stay_in_time_order() {
         let saw: Vec<Point> = (0..50_000).map(|i| (i, 1_000 - i % 1_000)).collect();
         let thinned = thin(&saw, 0, 49_999, 200);
         assert!(thinned.is_sorted_by_key(|p| p.0));

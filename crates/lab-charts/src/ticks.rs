@@ -121,7 +121,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn four_gigabytes_are_marked_every_gigabyte() {
+    fn a_4_gb_axis_has_a_tick_at_every_gigabyte() {
         let axis = bytes(4 << 30, 4);
         assert_eq!(axis.end, 4 << 30);
         assert_eq!(axis.marks.len(), 5);
@@ -157,7 +157,7 @@ mod tests {
     }
 
     #[test]
-    fn a_short_stretch_of_a_long_run_repeats_no_label() {
+    fn tick_labels_stay_distinct_when_zoomed_into_a_long_run() {
         let texts = |from, to| {
             clock_marks(from * SECOND, to * SECOND, 3).into_iter().map(|it| it.1).collect::<Vec<_>>()
         };

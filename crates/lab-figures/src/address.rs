@@ -23,8 +23,10 @@ pub fn read(fragment: &str) -> Address {
     let words: Vec<&str> = words.collect();
     let known = crate::all().into_iter().find(|figure| Some(figure.about().name) == name);
     let read = known.as_deref().and_then(|figure| match words.iter().position(|word| *word == PINNED) {
-        Some(at) => Some((settings(figure, &words[..at])?, Some(settings(figure, &words[at + 1..])?))),
-        None => Some((settings(figure, &words)?, None)),
+        Some(at) => {
+            Some((parse_settings(figure, &words[..at])?, Some(parse_settings(figure, &words[at + 1..])?)))
+        }
+        None => Some((parse_settings(figure, &words)?, None)),
     });
     let figure = known.unwrap_or_else(|| Box::<crate::memory::MemoryCopy>::default());
     let is_damaged = read.is_none();
@@ -33,7 +35,7 @@ pub fn read(fragment: &str) -> Address {
 }
 
 /// `None` unless every word gives another control one of its possible values.
-fn settings(figure: &dyn Figure, words: &[&str]) -> Option<Settings> {
+fn parse_settings(figure: &dyn Figure, words: &[&str]) -> Option<Settings> {
     let (mut settings, mut used) = (Settings::default_of(figure), 0);
     for index in 0..figure.about().defaults.len() {
         let control = figure.controls(&settings).swap_remove(index);
@@ -50,12 +52,13 @@ fn settings(figure: &dyn Figure, words: &[&str]) -> Option<Settings> {
 
 /// The fragment, without `#`.
 pub fn write(figure: &dyn Figure, settings: &Settings, pinned: Option<&Settings>) -> String {
-    let pinned = pinned.map(|pinned| format!("&{PINNED}{}", words(figure, pinned))).unwrap_or_default();
-    format!("{PREFIX}{}{}{pinned}", figure.about().name, words(figure, settings))
+    let pinned =
+        pinned.map(|pinned| format!("&{PINNED}{}", encode_settings(figure, pinned))).unwrap_or_default();
+    format!("{PREFIX}{}{}{pinned}", figure.about().name, encode_settings(figure, settings))
 }
 
-/// A control is left out if [`settings`] would come to its value anyway.
-fn words(figure: &dyn Figure, settings: &Settings) -> String {
+/// A control is left out if [`parse_settings`] would come to its value anyway.
+fn encode_settings(figure: &dyn Figure, settings: &Settings) -> String {
     let (mut implied, mut words) = (Settings::default_of(figure), String::new());
     for control in figure.controls(settings) {
         let value = settings.get(control.key);

@@ -53,10 +53,10 @@ fn has_pool(settings: &Settings) -> bool {
 }
 
 pub fn build(settings: &Settings) -> Building {
-    design(settings).begin(Start { preset: Preset::Empty, seed: 1 })
+    chosen_design(settings).begin(Start { preset: Preset::Empty, seed: 1 })
 }
 
-fn design(settings: &Settings) -> Design {
+fn chosen_design(settings: &Settings) -> Design {
     let (nodes, witness) = (settings.get("nodes"), WitnessKind::ALL[settings.get("witness") as usize]);
     let mut design = designs::cluster("HV", nodes, witness, designs::version(settings.get("version")));
     for network in &mut design.networks {

@@ -42,10 +42,10 @@ pub fn pack(contents: &Contents, unix_time: i64) -> io::Result<Vec<u8>> {
 /// The files that [`pack`] has put at the end of these bytes, or `None` if no ZIP is there.
 pub fn unpack(bytes: &[u8]) -> Option<Result<Contents, Damaged>> {
     let zip = ZipArchive::with_max_search_space(TRAILING_BYTES_MAX).locate_in_slice(bytes).ok()?;
-    Some(contents(&zip).ok_or(Damaged))
+    Some(read_entries(&zip).ok_or(Damaged))
 }
 
-fn contents(zip: &ZipSliceArchive<&[u8]>) -> Option<Contents> {
+fn read_entries(zip: &ZipSliceArchive<&[u8]>) -> Option<Contents> {
     let (mut contents, mut headers) = (Contents::new(), zip.entries());
     while let Some(header) = headers.next_entry().ok()? {
         let packed = zip.get_entry(header.wayfinder()).ok()?.data();
@@ -66,7 +66,7 @@ mod tests {
     }
 
     #[test]
-    fn a_zip_is_found_at_the_end_of_a_program_also_after_signing() {
+    fn an_appended_zip_is_found_even_after_the_program_is_signed() {
         let (program, zip) = (b"program PK\x05\x06 code".repeat(20), pack(&site(), 1_800_000_000).unwrap());
         assert_eq!(unpack(&[&program[..], &zip].concat()), Some(Ok(site())));
         assert_eq!(unpack(&[&program[..], &zip, &[7; 20_000]].concat()), Some(Ok(site())));

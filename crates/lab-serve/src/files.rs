@@ -17,14 +17,16 @@ impl Files {
     pub(crate) fn read(&self, name: &str) -> Option<Vec<u8>> {
         match self {
             // Reading a device or a pipe might never end.
-            Self::Folder(folder) => fs::read(inside(folder, name).filter(|path| path.is_file())?).ok(),
+            Self::Folder(folder) => {
+                fs::read(resolve_inside(folder, name).filter(|path| path.is_file())?).ok()
+            }
             Self::Memory(contents) => contents.get(name).cloned(),
         }
     }
 
     pub(crate) fn is_folder(&self, name: &str) -> bool {
         match self {
-            Self::Folder(folder) => inside(folder, name).is_some_and(|path| path.is_dir()),
+            Self::Folder(folder) => resolve_inside(folder, name).is_some_and(|path| path.is_dir()),
             Self::Memory(contents) => {
                 contents.keys().any(|file| file.strip_prefix(name).is_some_and(|rest| rest.starts_with('/')))
             }
@@ -39,7 +41,7 @@ pub(crate) fn is_plain(name: &str) -> bool {
 }
 
 /// The path of a name, unless a link or one of Windows' short names leads out of the folder or to a hidden file.
-fn inside(folder: &Path, name: &str) -> Option<PathBuf> {
+fn resolve_inside(folder: &Path, name: &str) -> Option<PathBuf> {
     let path = folder.join(name).canonicalize().ok()?;
     let mut parts = path.strip_prefix(folder.canonicalize().ok()?).ok()?.iter();
     let is_hidden = parts.any(|part| part.as_encoded_bytes().starts_with(b"."));
@@ -51,7 +53,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_link_is_followed_only_to_a_file_of_the_site() {
+    fn symlinks_that_leave_the_site_are_not_followed() {
         let top = std::env::temp_dir().join(format!("lab-serve links {}", std::process::id()));
         let site = top.join("site");
         fs::create_dir_all(&site).unwrap();

@@ -50,14 +50,14 @@ pub(crate) fn read_request(from: &mut impl Read) -> io::Result<Request> {
         let mut headers = [EMPTY_HEADER; HEADERS_MAX];
         let mut parsed = httparse::Request::new(&mut headers);
         match parsed.parse(&head) {
-            Ok(Status::Complete(_)) => return Ok(classify(&parsed)),
+            Ok(Status::Complete(_)) => return Ok(classify_request(&parsed)),
             Ok(Status::Partial) => (),
             Err(_) => return Ok(Request::Malformed),
         }
     }
 }
 
-fn classify(parsed: &httparse::Request<'_, '_>) -> Request {
+fn classify_request(parsed: &httparse::Request<'_, '_>) -> Request {
     let Some(target) = parsed.path.filter(|target| target.starts_with('/')) else {
         return Request::Malformed;
     };
@@ -70,13 +70,15 @@ fn classify(parsed: &httparse::Request<'_, '_>) -> Request {
         path: path.to_owned(),
         query: query.to_owned(),
         head_only: parsed.method == Some("HEAD"),
-        encodings: items(parsed, "Accept-Encoding").filter_map(accepted).collect(),
-        tags: items(parsed, "If-None-Match").map(|tag| tag.trim_start_matches("W/").to_owned()).collect(),
+        encodings: header_items(parsed, "Accept-Encoding").filter_map(accepted_encoding).collect(),
+        tags: header_items(parsed, "If-None-Match")
+            .map(|tag| tag.trim_start_matches("W/").to_owned())
+            .collect(),
     })
 }
 
 /// The items of a header whose value is a list.
-fn items<'a>(parsed: &'a httparse::Request<'_, '_>, name: &'a str) -> impl Iterator<Item = &'a str> {
+fn header_items<'a>(parsed: &'a httparse::Request<'_, '_>, name: &'a str) -> impl Iterator<Item = &'a str> {
     let headers = parsed.headers.iter().filter(move |header| header.name.eq_ignore_ascii_case(name));
     headers
         .filter_map(|header| str::from_utf8(header.value).ok())
@@ -85,7 +87,7 @@ fn items<'a>(parsed: &'a httparse::Request<'_, '_>, name: &'a str) -> impl Itera
 }
 
 /// The name in `gzip;q=0.5`. A weight of 0 refuses it.
-fn accepted(item: &str) -> Option<String> {
+fn accepted_encoding(item: &str) -> Option<String> {
     let (name, weight) = item.split_once(';').unwrap_or((item, ""));
     let is_refused = weight.trim().strip_prefix("q=").is_some_and(|weight| weight.parse() == Ok(0.0_f32));
     (!is_refused).then(|| name.trim().to_ascii_lowercase())
@@ -108,7 +110,7 @@ mod tests {
     }
 
     #[test]
-    fn head_asks_for_no_body() {
+    fn head_request_is_parsed_as_headers_only() {
         check(
             "HEAD / HTTP/1.1\r\n\r\n",
             Request::File(FileRequest { head_only: true, ..FileRequest::of("/") }),
@@ -132,7 +134,7 @@ mod tests {
     }
 
     #[test]
-    fn an_endless_request_header_is_cut_off() {
+    fn an_oversized_request_header_is_rejected_as_malformed() {
         check(&"a".repeat(HEAD_BYTES_MAX + 1), Request::Malformed);
     }
 }

@@ -83,7 +83,7 @@ pub(crate) fn respond(request: &Request, options: &Options) -> Response {
         Request::Malformed => Response::text("400 Bad Request"),
         Request::OtherMethod => Response::text("405 Method Not Allowed").with("Allow", "GET, HEAD"),
         Request::File(request) => {
-            let mut response = file(request, options).unwrap_or_else(|| Response::text(NOT_FOUND));
+            let mut response = serve_file(request, options).unwrap_or_else(|| Response::text(NOT_FOUND));
             response.head_only |= request.head_only;
             response
         }
@@ -94,7 +94,7 @@ pub(crate) fn respond(request: &Request, options: &Options) -> Response {
     response
 }
 
-fn file(request: &FileRequest, options: &Options) -> Option<Response> {
+fn serve_file(request: &FileRequest, options: &Options) -> Option<Response> {
     let with_slash = format!("{}/", request.path);
     if with_slash == options.base {
         return Some(redirect(&(with_slash + &request.query)));
@@ -114,14 +114,14 @@ fn file(request: &FileRequest, options: &Options) -> Option<Response> {
     if !options.saves_traffic {
         return Some(plain);
     }
-    Some(cacheable(compressed(plain, &name, request, &options.files), &name, request))
+    Some(add_cache_headers(use_compressed_copy(plain, &name, request, &options.files), &name, request))
 }
 
 fn redirect(to: &str) -> Response {
     Response::text("308 Permanent Redirect").with("Location", to)
 }
 
-fn compressed(plain: Response, name: &str, request: &FileRequest, files: &Files) -> Response {
+fn use_compressed_copy(plain: Response, name: &str, request: &FileRequest, files: &Files) -> Response {
     let copy = ENCODINGS
         .into_iter()
         .filter(|(encoding, _)| request.encodings.iter().any(|accepted| accepted == encoding))
@@ -133,7 +133,7 @@ fn compressed(plain: Response, name: &str, request: &FileRequest, files: &Files)
     }
 }
 
-fn cacheable(mut response: Response, name: &str, request: &FileRequest) -> Response {
+fn add_cache_headers(mut response: Response, name: &str, request: &FileRequest) -> Response {
     let mut hasher = DefaultHasher::new();
     hasher.write(&response.body);
     let tag = format!("\"{:x}\"", hasher.finish());
@@ -186,7 +186,7 @@ mod tests {
     }
 
     #[test]
-    fn a_file_comes_with_its_type() {
+    fn a_file_is_served_with_its_content_type() {
         let found = get("/a/b/tools/package%2Ejson");
         assert_eq!(found.status, "200 OK");
         assert_eq!(header(&found, "Content-Type"), Some("application/json"));
@@ -239,7 +239,7 @@ mod tests {
     }
 
     #[test]
-    fn a_browser_gets_the_smallest_copy_that_it_accepts() {
+    fn response_uses_the_best_compression_that_the_browser_accepts() {
         let get = |path, encodings: &[&str]| {
             let encodings = encodings.iter().map(|name| (*name).to_owned()).collect();
             get_published(FileRequest { encodings, ..FileRequest::of(path) })
@@ -258,7 +258,7 @@ mod tests {
     }
 
     #[test]
-    fn only_unhashed_files_are_revalidated_and_unchanged_files_are_not_resent() {
+    fn only_files_without_a_hash_in_their_name_are_revalidated() {
         let [page, program] = ["/", "/lab-0123456789abcdef/a.wasm"].map(FileRequest::of).map(get_published);
         assert_eq!(header(&page, "Cache-Control"), Some("no-cache"));
         assert_eq!(header(&program, "Cache-Control"), Some("max-age=31536000, immutable"));

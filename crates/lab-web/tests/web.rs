@@ -172,7 +172,7 @@ async fn panel_renders_only_when_its_projection_changes() {
 }
 
 #[wasm_bindgen_test]
-async fn many_writes_in_one_task_are_one_notification() {
+async fn many_store_writes_in_one_task_send_one_notification() {
     let store = Store::new(0_u32);
     let heard = Heard::default();
     let unsubscribe = store.subscribe(listener::<()>(&heard));
@@ -190,7 +190,7 @@ async fn many_writes_in_one_task_are_one_notification() {
 }
 
 #[wasm_bindgen_test]
-async fn pump_stops_when_idle() {
+async fn animation_loop_stops_when_idle() {
     let frames = Rc::new(RefCell::new(0));
     let pump = Pump::new({
         let frames = frames.clone();
@@ -211,7 +211,7 @@ async fn pump_stops_when_idle() {
 }
 
 #[wasm_bindgen_test]
-async fn refused_button_says_why_and_does_nothing_else() {
+async fn a_disabled_button_shows_its_reason_instead_of_acting() {
     let heard = Heard::default();
     let refused = Some(Reason { fact: "SQL1 moves already.".into(), remedy: "Wait.".into() });
     let root = mount::<Drawn>(DrawnProps {
@@ -232,7 +232,7 @@ async fn refused_button_says_why_and_does_nothing_else() {
 }
 
 #[wasm_bindgen_test]
-async fn tree_walks_by_arrow_keys_and_has_one_tab_stop() {
+async fn tree_is_navigated_by_arrow_keys_and_has_one_tab_stop() {
     let heard = Heard::default();
     let row = |key: &'static str, depth, open| TreeRow {
         key: key.into(),
@@ -271,7 +271,7 @@ async fn tree_walks_by_arrow_keys_and_has_one_tab_stop() {
 }
 
 #[wasm_bindgen_test]
-async fn ten_thousand_events_keep_the_page_small() {
+async fn ten_thousand_events_render_fewer_than_a_thousand_elements() {
     let row = |serial: usize| EventRow {
         serial: serial as u64,
         time: "00:00:01.000".into(),
@@ -297,7 +297,7 @@ async fn ten_thousand_events_keep_the_page_small() {
 }
 
 #[wasm_bindgen_test]
-async fn console_completes_with_tab_and_enters_with_return() {
+async fn tab_key_completes_and_enter_key_submits_in_the_console() {
     let heard = Heard::default();
     let complete = Callback::from(|(text, caret): (String, usize)| {
         assert_eq!((text.as_str(), caret), ("Get-ClusterN", 12));
@@ -325,7 +325,7 @@ async fn console_completes_with_tab_and_enters_with_return() {
 }
 
 #[wasm_bindgen_test]
-async fn chart_draws_at_its_real_width_and_shows_its_numbers() {
+async fn chart_uses_its_container_width_and_offers_a_data_table() {
     let spec = Share { port: "out of HV1".into(), capacity: 1_000_000_000, senders: Vec::new(), other: None };
     let rows = spec.table().rows.len() as u32;
     let root = mount::<Chart>(yew::props!(lab_web::widget::chart::ChartProps {
@@ -409,7 +409,7 @@ fn named(root: &Element, label: &str) -> HtmlElement {
 }
 
 #[wasm_bindgen_test]
-async fn matrix_has_one_tab_stop_walks_by_arrow_keys_and_says_why() {
+async fn quorum_matrix_is_navigated_by_arrow_keys_and_has_one_tab_stop() {
     let (root, _) = quorum_panel(3).await;
     assert_eq!((all(&root, ".vote-cell"), all(&root, ".vote-cell[tabindex='0']")), (8, 1));
     let first = named(&root, "Nothing lost: survives");

@@ -105,12 +105,12 @@ impl Picture {
         let mut cards = hosts::cards(world, &ids);
         let clusters = world.clusters.ids().filter(|id| !world.is_guest_cluster(*id)).map(Some);
         let group = |id: Option<ClusterId>| Group {
-            cluster: id.map(|id| boundary(&world.about(Some(id)), id)),
+            cluster: id.map(|id| cluster_boundary(&world.about(Some(id)), id)),
             hosts: cards.extract_if(.., |(cluster, _)| *cluster == id).map(|(_, card)| card).collect(),
         };
         Self {
             groups: clusters.chain([None]).map(group).collect(),
-            networks: ids.iter().map(|id| bus(world, *id)).collect(),
+            networks: ids.iter().map(|id| network_bus(world, *id)).collect(),
             arrays: defaults::arrays(world)
                 .map(|id| storage::array(world, id, &ids))
                 .chain(storage::pool(world))
@@ -142,7 +142,7 @@ impl Picture {
     }
 }
 
-fn boundary(world: &World, id: ClusterId) -> Boundary {
+fn cluster_boundary(world: &World, id: ClusterId) -> Boundary {
     let view = lab_view::cluster::cluster(world);
     let votes = view.as_ref().map(|it| it.votes().brief()).unwrap_or_default();
     let (note, mark) = match view.and_then(|it| it.witness) {
@@ -155,7 +155,7 @@ fn boundary(world: &World, id: ClusterId) -> Boundary {
     }
 }
 
-fn bus(world: &World, id: NetworkId) -> Bus {
+fn network_bus(world: &World, id: NetworkId) -> Bus {
     let (network, rate) = (&world.networks[id], lab_text::rate(world.networks[id].bandwidth.0));
     let (note, purpose) = match network.fabric {
         Some(_) => (format!("fabric, {rate}"), Purpose::Storage),

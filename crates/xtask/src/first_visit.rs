@@ -14,15 +14,23 @@ pub const FIGURE_BUNDLE: &str = "figure_chunks.wasm";
 
 /// The paths of the files inside the site, sorted. `page` is its `index.html`.
 pub fn lesson_files(page: &str) -> Vec<String> {
-    files(page, &["lab-sheet", "later-sheet", "/split_opening.wasm", OPENING_BUNDLE], Some(FIRST_LESSON))
+    required_files(
+        page,
+        &["lab-sheet", "later-sheet", "/split_opening.wasm", OPENING_BUNDLE],
+        Some(FIRST_LESSON),
+    )
 }
 
 pub fn figure_files(page: &str) -> Vec<String> {
-    files(page, &["lab-sheet", "later-sheet", "figures-sheet", "/split_figures.wasm", FIGURE_BUNDLE], None)
+    required_files(
+        page,
+        &["lab-sheet", "later-sheet", "figures-sheet", "/split_figures.wasm", FIGURE_BUNDLE],
+        None,
+    )
 }
 
 /// The first load, the later files whose tags contain one of the words, and the opening of the lesson.
-fn files(page: &str, words: &[&str], lesson: Option<&str>) -> Vec<String> {
+fn required_files(page: &str, words: &[&str], lesson: Option<&str>) -> Vec<String> {
     let is_tag = |line: &&str| ["<link", "<script", "<meta"].iter().any(|it| line.starts_with(it));
     let is_needed = |tag: &&str| !tag.contains("data-later") || words.iter().any(|word| tag.contains(word));
     let mut files = vec!["index.html".to_owned()];

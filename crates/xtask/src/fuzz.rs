@@ -261,7 +261,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_figures_of_a_run_are_read_from_its_log_even_if_it_crashed() {
+    fn fuzzing_statistics_are_parsed_even_after_a_crash() {
         let begun = "INFO: Seed: 1\n#9\tINITED cov: 5 ft: 6\n#70\tNEW    cov: 12 ft: 20 corp: 3/9b\n";
         let stats = "stat::number_of_executed_units: 81\nstat::peak_rss_mb:              40\n";
         let times = "0m0.00s 0m0.00s\n1m2.50s 0m0.25s\n";

@@ -88,16 +88,16 @@ const SUITES: [Suite; 8] = [
 /// Tests the mutants of the named areas, or of all. The words from the first option on go to cargo-mutants.
 pub(crate) fn mutants(workspace: &Workspace, words: &[String]) -> Result {
     let (areas, options) = words.split_at(words.iter().take_while(|word| !word.starts_with('-')).count());
-    let suites = chosen(areas)?;
+    let suites = select_suites(areas)?;
     ensure_tool(workspace)?;
     let counts: Vec<Counts> =
         suites.iter().map(|suite| suite.run(workspace, options)).collect::<Result<_>>()?;
     println!("\narea          mutants  caught  timeouts  unviable  explained  unexplained  not run  files");
     suites.iter().zip(&counts).for_each(|(suite, counts)| println!("{}", counts.row(suite)));
-    verdict(&counts)
+    fail_on_missed_mutants(&counts)
 }
 
-fn chosen(areas: &[String]) -> Result<Vec<&'static Suite>> {
+fn select_suites(areas: &[String]) -> Result<Vec<&'static Suite>> {
     let mut known = SUITES.map(|suite| suite.area).to_vec();
     known.dedup();
     if let Some(unknown) = areas.iter().find(|area| !known.contains(&area.as_str())) {
@@ -122,7 +122,7 @@ fn ensure_tool(workspace: &Workspace) -> Result {
     workspace.run_quietly(TOOL, cargo.env("CARGO_PROFILE_DEV_DEBUG", "0"))
 }
 
-fn verdict(counts: &[Counts]) -> Result {
+fn fail_on_missed_mutants(counts: &[Counts]) -> Result {
     let missed: usize = counts.iter().map(|counts| counts.missed).sum();
     if missed == 0 {
         return Ok(());
@@ -144,7 +144,7 @@ impl Suite {
         tool.env("RUST_BACKTRACE", "0").env("CARGO_INCREMENTAL", "1");
         let code = tool.status().ok().and_then(|status| status.code());
         if !code.is_some_and(|code| COMPLETE.contains(&code)) {
-            return Err(unfinished());
+            return Err(unfinished_error());
         }
         let lines = |name| lines_in(&folder.join("mutants.out").join(name));
         Ok(Counts {
@@ -160,7 +160,7 @@ impl Suite {
     /// The number of mutants that the tool lists with these options.
     fn count(&self, workspace: &Workspace, options: &[&str]) -> Result<usize> {
         let output = self.tool(workspace).arg("--list").args(options).stderr(Stdio::inherit()).output();
-        let output = output.ok().filter(|output| output.status.success()).ok_or_else(unfinished)?;
+        let output = output.ok().filter(|output| output.status.success()).ok_or_else(unfinished_error)?;
         Ok(String::from_utf8_lossy(&output.stdout).lines().count())
     }
 
@@ -181,7 +181,7 @@ impl Suite {
     }
 }
 
-fn unfinished() -> Error {
+fn unfinished_error() -> Error {
     Error::new(TOOL, "it did not finish", "Its reason is printed above")
 }
 
@@ -217,15 +217,15 @@ mod tests {
 
     /// cargo-mutants accepts a file that does not exist, and then finds no survivor in it.
     #[test]
-    fn every_file_exists() {
+    fn every_file_listed_for_mutation_testing_exists() {
         let root = Workspace::new(false).root;
         SUITES.iter().flat_map(Suite::paths).for_each(|path| assert!(root.join(&path).is_file(), "{path}"));
     }
 
     #[test]
-    fn areas_choose_their_suites_and_an_unknown_area_is_refused() {
+    fn area_names_select_suites_and_an_unknown_area_is_refused() {
         let count =
-            |areas: &[String]| chosen(areas).map(|suites| suites.len()).map_err(|why| why.to_string());
+            |areas: &[String]| select_suites(areas).map(|suites| suites.len()).map_err(|why| why.to_string());
         assert_eq!(count(&[]), Ok(SUITES.len()));
         assert_eq!(count(&["quorum".into(), "reservations".into()]), Ok(3));
         let refusal = "mutants: there is no area `qorum`. Choose from quorum, reservations, spaces, arbitration, precopy";
@@ -233,9 +233,9 @@ mod tests {
     }
 
     #[test]
-    fn only_an_unexplained_survivor_fails_the_run() {
+    fn only_an_unexplained_surviving_mutant_fails_the_run() {
         let clean = Counts { timeouts: 1, explained: 1, ..Counts::default() };
-        assert_eq!(verdict(&[clean]), Ok(()));
-        assert!(verdict(&[clean, Counts { missed: 1, ..clean }]).is_err());
+        assert_eq!(fail_on_missed_mutants(&[clean]), Ok(()));
+        assert!(fail_on_missed_mutants(&[clean, Counts { missed: 1, ..clean }]).is_err());
     }
 }

@@ -72,7 +72,7 @@ pub(crate) fn parse(arguments: &[String]) -> Result<(Subcommand, bool)> {
         Some((name, rest)) => {
             let mut subcommand = with_defaults(name)?;
             read_options(&mut subcommand, Parser::from_args(rest))
-                .map_err(|error| refused(format!("`{name}`: {error}")))?;
+                .map_err(|error| usage_error(format!("`{name}`: {error}")))?;
             subcommand
         }
     };
@@ -94,7 +94,7 @@ fn with_defaults(name: &str) -> Result<Subcommand> {
         "frames" => Subcommand::Frames { store: true },
         "release" => Subcommand::Release,
         "pictures" => Subcommand::Pictures,
-        _ => return Err(refused(format!("there is no subcommand `{name}`"))),
+        _ => return Err(usage_error(format!("there is no subcommand `{name}`"))),
     })
 }
 
@@ -128,7 +128,7 @@ fn read_options(subcommand: &mut Subcommand, mut parser: Parser) -> Result<(), l
     Ok(())
 }
 
-fn refused(why: String) -> Error {
+fn usage_error(why: String) -> Error {
     Error::new("command line", why, "`cargo xtask help` lists all")
 }
 
@@ -141,7 +141,7 @@ mod tests {
     }
 
     #[test]
-    fn serve_takes_its_options_in_any_order() {
+    fn serve_subcommand_accepts_options_in_any_order() {
         let serve = |profile| {
             Ok((Subcommand::Serve(serve::Options { port: 9000, base: "/a/b/".into(), profile }), false))
         };
@@ -151,21 +151,21 @@ mod tests {
     }
 
     #[test]
-    fn test_takes_steps_and_flags() {
+    fn test_subcommand_accepts_step_names_mixed_with_flags() {
         let options =
             test::Options { names: vec!["e2e".into(), "size".into()], keep_going: true, is_dev: false };
         assert_eq!(parsed("test e2e --keep-going size --ci"), Ok((Subcommand::Test(options), true)));
     }
 
     #[test]
-    fn fuzz_tells_its_targets_from_the_value_of_an_option() {
+    fn fuzz_subcommand_distinguishes_targets_from_option_values() {
         let subcommand =
             Subcommand::Fuzz { targets: vec!["links".into(), "kept".into()], task: Task::Run(5) };
         assert_eq!(parsed("fuzz links --seconds 5 kept"), Ok((subcommand, false)));
     }
 
     #[test]
-    fn what_is_not_known_is_refused_by_name() {
+    fn an_invalid_argument_is_named_in_the_error() {
         for (line, named) in [
             ("fly", "`fly`"),
             ("build --fast", "'--fast'"),
@@ -178,7 +178,7 @@ mod tests {
     }
 
     #[test]
-    fn no_words_and_help_both_help() {
+    fn no_arguments_or_the_help_flag_shows_help() {
         assert_eq!(parsed(""), Ok((Subcommand::Help, false)));
         assert_eq!(parsed("build --help"), Ok((Subcommand::Help, false)));
     }

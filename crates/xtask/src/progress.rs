@@ -109,7 +109,7 @@ mod tests {
     }
 
     #[test]
-    fn progress_is_told_apart_from_what_a_person_should_read() {
+    fn cargo_progress_lines_are_distinguished_from_diagnostics() {
         check("   Compiling yew v0.23.0", CargoLine::Compiling);
         check("\x1b[1m\x1b[92m   Compiling\x1b[0m yew v0.23.0", CargoLine::Compiling);
         check("    Building [====>   ] 45/99: yew", CargoLine::Progress("45 of 99 crates; now yew".into()));
@@ -118,7 +118,7 @@ mod tests {
     }
 
     #[test]
-    fn lines_end_with_either_mark() {
+    fn output_is_split_at_carriage_returns_and_line_feeds() {
         let lines: Vec<String> = lines("a\rb\nc".as_bytes()).iter().collect();
         assert_eq!(lines, ["a", "b", "c"]);
     }

@@ -119,16 +119,16 @@ fn zip(contents: &Contents) -> Result<Vec<u8>> {
 
 fn read_folder(folder: &Path) -> Result<Contents> {
     let mut contents = Contents::new();
-    collect(folder, "", &mut contents).map_err(|error| Error::unreadable(folder, &error))?;
+    collect_files(folder, "", &mut contents).map_err(|error| Error::unreadable(folder, &error))?;
     Ok(contents)
 }
 
-fn collect(folder: &Path, prefix: &str, contents: &mut Contents) -> io::Result<()> {
+fn collect_files(folder: &Path, prefix: &str, contents: &mut Contents) -> io::Result<()> {
     for entry in fs::read_dir(folder)? {
         let entry = entry?;
         let (path, name) = (entry.path(), format!("{prefix}{}", entry.file_name().display()));
         if path.is_dir() {
-            collect(&path, &format!("{name}/"), contents)?;
+            collect_files(&path, &format!("{name}/"), contents)?;
         } else {
             contents.insert(name, fs::read(path)?);
         }

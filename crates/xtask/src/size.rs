@@ -26,27 +26,27 @@ const GROWTH_PERCENT_MAX: u64 = 5;
 
 /// Measures `dist/`, prints the table and checks the limits.
 pub(crate) fn check(workspace: &Workspace) -> Result {
-    let (now, downloads) = measured(workspace)?;
+    let (now, downloads) = measure_sizes(workspace)?;
     let last = Baseline::read(&baseline::path(workspace))?;
     check_limits(&now, &last, &downloads)?;
     manual::check(workspace, &downloads)
 }
 
 fn check_limits(now: &Baseline, last: &Baseline, downloads: &Downloads) -> Result {
-    within(
+    check_size_limits(
         "whole first load, brotli",
         now.first_load_brotli,
         last.first_load_brotli,
         BUDGET.first_load_brotli,
     )?;
-    within("Wasm, raw", now.wasm_raw, last.wasm_raw, BUDGET.wasm_raw)?;
-    within("a figure, brotli", downloads.figure.brotli, u64::MAX, FIGURE_BUDGET)?;
-    within("lesson 1, brotli", downloads.first_lesson.brotli, u64::MAX, LESSON_BUDGET)
+    check_size_limits("Wasm, raw", now.wasm_raw, last.wasm_raw, BUDGET.wasm_raw)?;
+    check_size_limits("a figure, brotli", downloads.figure.brotli, u64::MAX, FIGURE_BUDGET)?;
+    check_size_limits("lesson 1, brotli", downloads.first_lesson.brotli, u64::MAX, LESSON_BUDGET)
 }
 
 /// Stores the current sizes as the new baseline and in the manual, if they are within the budget.
 pub(crate) fn accept(workspace: &Workspace) -> Result {
-    let (now, downloads) = measured(workspace)?;
+    let (now, downloads) = measure_sizes(workspace)?;
     check_limits(&now, &now, &downloads)?;
     manual::write(workspace, &downloads)?;
     now.write(&baseline::path(workspace))?;
@@ -57,7 +57,7 @@ pub(crate) fn accept(workspace: &Workspace) -> Result {
     Ok(())
 }
 
-fn measured(workspace: &Workspace) -> Result<(Baseline, Downloads)> {
+fn measure_sizes(workspace: &Workspace) -> Result<(Baseline, Downloads)> {
     let dist = Profile::Release.folder(workspace);
     let page = fs::read_to_string(dist.join("index.html")).map_err(|_| {
         Error::new("size", "dist/ holds no site", "Run `cargo xtask build`, or `cargo xtask test build size`")
@@ -133,7 +133,7 @@ fn row(name: &str, bytes: &Bytes) -> String {
     format!("{name:<48} {:>10} {:>10} {:>10}", bytes.raw, bytes.gzip, bytes.brotli)
 }
 
-fn within(what: &str, now: u64, last: u64, budget: u64) -> Result {
+fn check_size_limits(what: &str, now: u64, last: u64, budget: u64) -> Result {
     if now > budget {
         return Err(Error::new(
             "size",
@@ -156,21 +156,21 @@ mod tests {
     use super::*;
 
     #[test]
-    fn growth_up_to_five_percent_passes_and_above_fails() {
-        assert_eq!(within("x", 105, 100, 1_000), Ok(()));
-        assert!(within("x", 106, 100, 1_000).is_err());
-        assert_eq!(within("x", 50, 100, 1_000), Ok(()));
+    fn size_growth_above_five_percent_fails_the_check() {
+        assert_eq!(check_size_limits("x", 105, 100, 1_000), Ok(()));
+        assert!(check_size_limits("x", 106, 100, 1_000).is_err());
+        assert_eq!(check_size_limits("x", 50, 100, 1_000), Ok(()));
     }
 
     #[test]
-    fn the_page_for_trainers_names_the_budget_of_lesson_1() {
+    fn teaching_guide_states_the_download_budget_of_lesson_1() {
         let figure = format!("at most {} kB", LESSON_BUDGET / 1_000);
         assert!(include_str!("../../../docs/how-to/teach.md").contains(&figure), "{figure}");
     }
 
     #[test]
-    fn the_budget_holds_even_when_growth_was_accepted() {
-        assert!(within("x", 1_001, u64::MAX, 1_000).unwrap_err().to_string().contains("budget"));
-        assert_eq!(within("x", 1_000, u64::MAX, 1_000), Ok(()));
+    fn exceeding_the_size_budget_fails_regardless_of_the_baseline() {
+        assert!(check_size_limits("x", 1_001, u64::MAX, 1_000).unwrap_err().to_string().contains("budget"));
+        assert_eq!(check_size_limits("x", 1_000, u64::MAX, 1_000), Ok(()));
     }
 }

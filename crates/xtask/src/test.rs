@@ -125,12 +125,12 @@ pub(crate) fn test(workspace: &Workspace, options: &Options) -> Result {
 
 /// Runs the named steps, or all; fails at the first failure unless told to go on.
 fn run_steps(workspace: &Workspace, names: &[String], keep_going: bool) -> Result {
-    let chosen = choose(names)?;
+    let chosen = select_steps(names)?;
     // Building the tests replaces this program's file, and the system then no longer names it.
     let xtask = env::current_exe().map_err(|error| {
         Error::new("test", format!("cannot find itself ({error})"), "Run `cargo xtask test`")
     })?;
-    prepare(workspace, &chosen)?;
+    install_tools(workspace, &chosen)?;
     let mut background: Vec<BackgroundStep> = Vec::new();
     let mut rows = Vec::new();
     let mut failed = false;
@@ -158,7 +158,7 @@ fn run_steps(workspace: &Workspace, names: &[String], keep_going: bool) -> Resul
     summarise(&rows)
 }
 
-fn choose(names: &[String]) -> Result<Vec<&'static Step>> {
+fn select_steps(names: &[String]) -> Result<Vec<&'static Step>> {
     if names.is_empty() {
         return Ok(STEPS.iter().collect());
     }
@@ -173,7 +173,7 @@ fn choose(names: &[String]) -> Result<Vec<&'static Step>> {
 }
 
 /// Installs what the steps need. A missing browser affects only the steps that need it.
-fn prepare(workspace: &Workspace, steps: &[&Step]) -> Result {
+fn install_tools(workspace: &Workspace, steps: &[&Step]) -> Result {
     let needed = |tool: &Tool| steps.iter().any(|step| step.needs.contains(tool));
     for tool in tools::ALL.iter().filter(|tool| needed(tool)) {
         match tools::ensure(workspace, &[*tool]) {
@@ -233,21 +233,22 @@ mod tests {
     use super::*;
 
     #[test]
-    fn steps_run_in_their_own_order_whatever_order_they_are_named_in() {
+    fn steps_run_in_a_fixed_order_regardless_of_argument_order() {
         let names = ["size".to_owned(), "fmt".to_owned()];
-        let chosen: Vec<_> = choose(&names).unwrap().iter().map(|step| step.name).collect();
+        let chosen: Vec<_> = select_steps(&names).unwrap().iter().map(|step| step.name).collect();
         assert_eq!(chosen, ["fmt", "size"]);
     }
 
     #[test]
     fn an_extra_step_runs_only_when_it_is_named() {
-        let has_windows = |names: &[String]| choose(names).unwrap().iter().any(|step| step.name == "windows");
+        let has_windows =
+            |names: &[String]| select_steps(names).unwrap().iter().any(|step| step.name == "windows");
         assert!(!has_windows(&[]) && has_windows(&["windows".into()]));
     }
 
     #[test]
-    fn unknown_step_is_refused_with_the_names_that_exist() {
-        let refusal = choose(&["lint".to_owned()]).err().unwrap().to_string();
+    fn error_for_an_unknown_step_lists_the_valid_steps() {
+        let refusal = select_steps(&["lint".to_owned()]).err().unwrap().to_string();
         assert!(refusal.contains("`lint`") && refusal.contains("clippy"), "{refusal}");
     }
 }

@@ -111,7 +111,7 @@ fn ensure_one(workspace: &Workspace, tool: Tool) -> Result<ToolStatus> {
         Tool::Wine => windows::ensure_wine(workspace),
     }?;
     if let ToolStatus::Installed(what) = &status {
-        println!("  {tool:<12} {what}: done in {}", seconds(begun.elapsed()));
+        println!("  {tool:<12} {what}: done in {}", format_seconds(begun.elapsed()));
     }
     Ok(status)
 }
@@ -121,7 +121,7 @@ fn begin(tool: Tool, what: &str, why: &str, takes: &str) {
     println!("  {tool:<12} {what}: {why} (takes {takes})");
 }
 
-fn seconds(took: Duration) -> String {
+fn format_seconds(took: Duration) -> String {
     format!("{:.1} s", took.as_secs_f32())
 }
 

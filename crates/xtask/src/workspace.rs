@@ -236,7 +236,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_program_is_found_with_or_without_the_ending_of_its_system() {
+    fn a_program_is_found_with_or_without_its_file_extension() {
         let (workspace, own_file) = (Workspace::new(false), env::current_exe().unwrap());
         for name in [own_file.clone(), own_file.with_extension("")] {
             assert_eq!(workspace.find_program(name.to_str().unwrap()), Some(own_file.clone()));

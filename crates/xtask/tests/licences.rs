@@ -12,7 +12,7 @@ fn manifest(name: &str, rest: &str) -> String {
 }
 
 /// The list if the dependency has this licence and this file, or else what the script says.
-fn listed(test: &str, licence: &str, (file, text): (&str, &str)) -> Result<String, String> {
+fn generate_licence_list(test: &str, licence: &str, (file, text): (&str, &str)) -> Result<String, String> {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("licences-{test}"));
     fs::remove_dir_all(&folder).ok();
     let native = "[target.'cfg(not(target_arch = \"wasm32\"))'.dependencies]\nguest.path = '../../guest'";
@@ -53,7 +53,7 @@ fn listed(test: &str, licence: &str, (file, text): (&str, &str)) -> Result<Strin
 #[test]
 fn a_native_dependency_is_listed_if_the_policy_allows_its_licence() {
     let licence = "(Zlib / MIT) AND Apache-2.0 OR MPL-2.0";
-    let list = listed("allowed", licence, WITH_FILE).unwrap();
+    let list = generate_licence_list("allowed", licence, WITH_FILE).unwrap();
     assert!(list.contains(&format!("\nguest 1.0.0: {licence}\n")), "{list}");
     for user in ["guest:\n\nThe text of the guest", "the fonts:\n\nThe text of the fonts"] {
         assert!(list.contains(&format!("For {user}\n")), "{list}");
@@ -63,17 +63,18 @@ fn a_native_dependency_is_listed_if_the_policy_allows_its_licence() {
 #[test]
 fn a_licence_that_the_policy_does_not_allow_fails_the_build() {
     for licence in ["Zlib", "(MIT OR Apache-2.0) AND MPL-2.0"] {
-        let said = listed("refused", licence, WITH_FILE).unwrap_err();
+        let said = generate_licence_list("refused", licence, WITH_FILE).unwrap_err();
         assert!(said.contains(&format!("does not allow its licence ({licence})")), "{said}");
     }
 }
 
 #[test]
-fn a_crate_without_a_licence_file_gets_its_text_from_elsewhere_or_fails_the_build() {
-    let apache = listed("text", "MIT OR Apache-2.0", WITHOUT_FILE).unwrap();
+fn missing_licence_text_is_taken_from_a_fallback_or_fails_the_build() {
+    let apache = generate_licence_list("text", "MIT OR Apache-2.0", WITHOUT_FILE).unwrap();
     assert!(apache.contains(", guest:\n\nThe Apache text\n"), "{apache}");
-    let header = listed("text", "MIT", ("src/lib.rs", "/*\n * Copyright the guest\n */\n")).unwrap();
+    let header =
+        generate_licence_list("text", "MIT", ("src/lib.rs", "/*\n * Copyright the guest\n */\n")).unwrap();
     assert!(header.contains("For guest:\n\nCopyright the guest\n"), "{header}");
-    let said = listed("text", "MIT", WITHOUT_FILE).unwrap_err();
+    let said = generate_licence_list("text", "MIT", WITHOUT_FILE).unwrap_err();
     assert!(said.contains("guest is shipped, but it has no licence text"), "{said}");
 }

@@ -5,7 +5,7 @@ use lab_tests::browser::in_browser;
 use crate::helpers::{escape, press, type_line, wait_for_parts};
 
 #[test]
-fn cloud_with_stale_records_takes_two_clicks_and_explains_each_difference() {
+fn cloud_panel_explains_each_stale_record_after_a_host_failure() {
     in_browser(|tab| {
         tab.wait_for_lab();
         tab.css("#cloud").click();
@@ -25,7 +25,7 @@ fn cloud_with_stale_records_takes_two_clicks_and_explains_each_difference() {
 }
 
 #[test]
-fn s4_09_s4_10_s4_11_s4_13_s4_14_the_cluster_under_the_cloud_shows_its_tree_its_disk_and_its_feature() {
+fn s4_09_s4_10_s4_11_s4_13_s4_14_cloud_lab_shows_the_details_of_its_failover_cluster() {
     in_browser(|tab| {
         tab.goto("#cloud");
         wait_for_parts(tab);

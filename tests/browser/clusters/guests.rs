@@ -35,7 +35,7 @@ fn the_wizard_builds_a_guest_cluster_whose_service_is_back_within_15_seconds() {
 }
 
 #[test]
-fn one_click_opens_a_guest_cluster_to_break() {
+fn one_click_opens_the_guest_cluster_lab() {
     in_browser(|tab| {
         tab.wait_for_lab();
         tab.css("#guests").click();

@@ -11,7 +11,7 @@ const N3: &str = "N3 lost: survives";
 const N3_AND_WITNESS: &str = "N3 and the witness lost: survives";
 
 /// The quorum view of a cluster from the preset.
-fn matrix(tab: &Tab, preset: &str, ready: &str) {
+fn open_quorum_matrix(tab: &Tab, preset: &str, ready: &str) {
     tab.wait_for_lab();
     tab.css("#free").click();
     tab.wait_until("the console is there", |tab| tab.has("tab", "Quorum"));
@@ -26,7 +26,7 @@ fn matrix(tab: &Tab, preset: &str, ready: &str) {
 #[test]
 fn quorum_matrix_cell_is_inspected_simulated_and_undone() {
     in_browser(|tab| {
-        matrix(tab, "Use-LabPreset cluster -Nodes 3 -Witness Disk -Era 2022", ONE_NODE_OF_THREE);
+        open_quorum_matrix(tab, "Use-LabPreset cluster -Nodes 3 -Witness Disk -Era 2022", ONE_NODE_OF_THREE);
         tab.find("button", "Nothing lost: survives").click();
         tab.press(&[Key::Right]);
         assert_eq!(tab.focused().name(), ONE_NODE_OF_THREE);
@@ -78,7 +78,7 @@ fn the_matrix_can_be_read_at_three_sizes_in_light_and_dark() {
     ];
     for (name, preset, ready) in presets {
         in_browser(|tab| {
-            matrix(tab, preset, ready);
+            open_quorum_matrix(tab, preset, ready);
             for (width, height) in sizes {
                 tab.resize(width, height);
                 for dark in [false, true] {

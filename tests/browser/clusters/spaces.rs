@@ -13,7 +13,7 @@ fn assert_no_san(tab: &Tab) {
 }
 
 #[test]
-fn a_drive_fails_by_mouse_and_its_repair_is_watched_after_a_reload() {
+fn a_failed_drive_is_repaired_across_a_page_reload() {
     in_browser(|tab| {
         tab.wait_for_lab();
         tab.css("#s2d").click();
@@ -46,7 +46,7 @@ fn a_drive_fails_by_mouse_and_its_repair_is_watched_after_a_reload() {
 }
 
 #[test]
-fn the_wizards_show_what_a_design_costs_and_survives() {
+fn s2d_wizards_show_the_capacity_and_fault_tolerance_of_each_design() {
     in_browser(|tab| {
         open_empty_datacenter(tab);
         type_line(tab, "Use-LabPreset s2d -Nodes 3 -Bare");

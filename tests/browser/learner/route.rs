@@ -62,7 +62,7 @@ impl fmt::Display for Act {
 }
 
 #[test]
-fn a_hint_is_read_as_clicks_drags_fields_lines_and_waits() {
+fn a_hint_is_parsed_into_user_actions() {
     let hint = "Open the **Quorum** tab. Set **Name** to `A`, not `B`. Wait, then type `x` and `y`. Choose **Go** and wait. \
         Drag **LUN** from the shelf onto **HV1**.";
     let spans = lab_lessons::markup::spans(hint).into_iter();

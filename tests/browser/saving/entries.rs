@@ -39,7 +39,7 @@ fn wait_for_value(tab: &Tab, name: &str, value: &str) {
     tab.wait_until(&format!("{name} is {value}"), |tab| value_of(tab, name) == value);
 }
 
-fn clear(tab: &Tab, name: &str) {
+fn clear_field(tab: &Tab, name: &str) {
     fill(tab, name, "x");
     tab.press(&[Key::Backspace]);
 }
@@ -61,7 +61,7 @@ fn hand_in(tab: &Tab, button: &str) -> String {
 }
 
 /// The points of the attempt that counts, and the notes.
-fn mark(text: &str, line: &str) -> (u32, String) {
+fn mark_hand_in(text: &str, line: &str) -> (u32, String) {
     let mut class = Class::new(Lessons::new(vec![lesson(text).into()], Vec::new()), Replays::default());
     find("chat", line).iter().for_each(|found| class.add(found));
     let table = class.table(Rules::default());
@@ -70,7 +70,7 @@ fn mark(text: &str, line: &str) -> (u32, String) {
 }
 
 #[test]
-fn set_file_replaces_the_open_set_without_losing_either() {
+fn opening_a_set_file_keeps_the_previous_set_available() {
     let mut monday = set_of("Monday", &["a-host-dies"]);
     monday.solution_cost = Some(SolutionCost::All);
     let tuesday = set_of("Tuesday", &["moving-a-vm"]);
@@ -87,7 +87,7 @@ fn set_file_replaces_the_open_set_without_losing_either() {
             tab.find("button", "Remove Tuesday");
             press(tab, "Tuesday");
             wait_for_set(tab, &tuesday);
-            clear(tab, "Title");
+            clear_field(tab, "Title");
             tab.reload();
             tab.wait_for_text("The set needs a title");
             fill(tab, "Title", "Friday");
@@ -130,7 +130,7 @@ fn exercise_form_and_addresses_survive_a_new_title_and_a_reload() {
         tab.press_with(Key::Control, 'a');
         tab.paste("https://lab.example/");
         fill(tab, NAME, "monday");
-        clear(tab, "Title");
+        clear_field(tab, "Title");
         tab.wait_for_text("Enter a title.");
         fill(tab, "Title", "Monday");
         wait_for_value(tab, "Link to variant 1", "https://lab.example/#file-monday");
@@ -149,7 +149,7 @@ fn exercise_form_and_addresses_survive_a_new_title_and_a_reload() {
 }
 
 #[test]
-fn marking_keeps_its_choices_reads_a_numbered_set_file_and_removes_single_files() {
+fn marking_page_keeps_its_settings_while_files_are_added_and_removed() {
     let set = set_of("Monday", &["moving-a-vm"]);
     let mut saved = Saved::fresh(&set.members()[0].lesson, 1);
     saved.learner = "P1".into();
@@ -185,7 +185,7 @@ fn marking_keeps_its_choices_reads_a_numbered_set_file_and_removes_single_files(
 }
 
 #[test]
-fn the_one_file_lab_saves_what_its_download_links_name() {
+fn download_links_work_in_the_single_file_lab() {
     let file = format!("file://{}", Site::folder().join("wolfpack.html").display());
     in_browser_with(Setup { visits: false, ..Setup::default() }, |tab| {
         for (page, link) in
@@ -218,7 +218,7 @@ fn wait_for_script_text(tab: &Tab, text: &str) {
 }
 
 #[test]
-fn a_script_that_a_second_tab_replaces_is_kept_for_the_first() {
+fn a_script_overwritten_by_another_tab_is_not_lost() {
     in_browser(|tab| {
         open_editor(tab);
         tab.paste("'script A'");
@@ -309,7 +309,7 @@ fn an_exam_in_two_tabs_stays_one_attempt() {
         tab.script(answer_again, &[]);
         tab.wait_for_text("You have already finished this exam");
         tab.wait_for_text("Your result: 1 of 2");
-        assert_eq!(mark(&exam, &hand_in(tab, "Hand in")), (1, String::new()));
+        assert_eq!(mark_hand_in(&exam, &hand_in(tab, "Hand in")), (1, String::new()));
         tab.in_another_tab(|| {
             tab.goto(&link_to(&exam));
             tab.wait_for_text("Your result: 1 of 2");
@@ -320,7 +320,7 @@ fn an_exam_in_two_tabs_stays_one_attempt() {
 }
 
 #[test]
-fn with_a_full_storage_the_hand_in_has_the_work_of_this_tab_after_a_reload() {
+fn hand_in_includes_this_tabs_work_even_when_storage_is_full() {
     let fill_storage = "for (let size = 1 << 22, key = 0; size > 0; key += 1) {
         try { localStorage.setItem(`other ${key}`, 'x'.repeat(size)) } catch { size >>= 1 } }";
     in_browser(|tab| {
@@ -337,7 +337,7 @@ fn with_a_full_storage_the_hand_in_has_the_work_of_this_tab_after_a_reload() {
         tab.wait_for_text("storage is full, so hand in");
         tab.goto("#learn");
         tab.wait_for_text("storage is full, so hand in");
-        assert_eq!(mark(QUIZ, &hand_in(tab, "Hand in the whole course")).0, 2);
+        assert_eq!(mark_hand_in(QUIZ, &hand_in(tab, "Hand in the whole course")).0, 2);
 
         tab.script("localStorage.removeItem('other 0')", &[]);
         tab.reload();
@@ -347,7 +347,7 @@ fn with_a_full_storage_the_hand_in_has_the_work_of_this_tab_after_a_reload() {
 }
 
 #[test]
-fn a_viewed_solution_reaches_the_hand_in_after_its_attempt_was_removed() {
+fn hand_in_records_a_solution_viewed_in_a_deleted_attempt() {
     let text = EXERCISE.replace("minutes: 20", "solution-cost: all");
     in_browser(|tab| {
         tab.goto(&link_to(&text));
@@ -364,7 +364,7 @@ fn a_viewed_solution_reaches_the_hand_in_after_its_attempt_was_removed() {
             let of_lesson = hand_in(tab, "Hand in");
             tab.goto("#learn");
             for line in [of_lesson, hand_in(tab, "Hand in the whole course")] {
-                let (_, notes) = mark(&text, &line);
+                let (_, notes) = mark_hand_in(&text, &line);
                 assert!(notes.contains("A solution was shown in an earlier attempt."), "{notes}");
             }
         });

@@ -8,7 +8,7 @@ use crate::helpers::{
     type_line, wait_for_no_power, wait_for_parts,
 };
 
-fn back(tab: &Tab) {
+fn go_back(tab: &Tab) {
     tab.script("history.back()", &[]);
 }
 
@@ -17,7 +17,7 @@ fn wait_for_lesson(tab: &Tab, words: &str) {
 }
 
 /// Opens a lesson of the course and answers its first question.
-fn begin(tab: &Tab, (name, lesson): &(&str, Lesson)) {
+fn begin_lesson(tab: &Tab, (name, lesson): &(&str, Lesson)) {
     tab.goto(&format!("#lesson-{name}"));
     wait_for_lesson(tab, &lesson.title);
     tab.css(".lesson-choices button").click();
@@ -48,10 +48,10 @@ fn started_lesson_resumes_after_any_number_of_others_and_in_a_new_tab() {
         let others: Vec<_> =
             course::lessons().skip(1).filter(|(_, it)| it.challenge().is_none()).take(11).collect();
         let latest = course::lessons().take_while(|it| *it != others[10]).count() + 1;
-        begin(tab, &others[0]);
-        back(tab);
+        begin_lesson(tab, &others[0]);
+        go_back(tab);
         wait_for_lesson(tab, "Step 2 of");
-        others[1..].iter().for_each(|lesson| begin(tab, lesson));
+        others[1..].iter().for_each(|lesson| begin_lesson(tab, lesson));
         tab.goto("#learn");
         tab.wait_for_text("In progress: step 2 of");
         tab.find("link", &format!("Continue lesson {latest}"));
@@ -70,7 +70,7 @@ fn started_lesson_resumes_after_any_number_of_others_and_in_a_new_tab() {
 }
 
 #[test]
-fn start_over_keeps_the_old_attempt_and_a_finished_lesson_starts_anew() {
+fn restarting_a_lesson_keeps_the_previous_attempt() {
     in_browser(|tab| {
         reach_step_two(tab);
         press(tab, "Start over");
@@ -107,13 +107,13 @@ fn exercise_resumes_at_its_link_unless_the_platform_stores_it() {
 }
 
 #[test]
-fn each_address_continues_its_run_and_a_new_tab_is_offered_it() {
+fn each_lab_address_resumes_its_own_run() {
     in_browser(|tab| {
         tab.goto("#free");
         cut_power(tab, 0);
         tab.goto("#guests");
         tab.wait_for_text("Guest cluster · ");
-        back(tab);
+        go_back(tab);
         tab.wait_for_text("Two nodes, one CSV · ");
         wait_for_no_power(tab, 0);
         tab.in_another_tab(|| {
@@ -195,7 +195,7 @@ fn wait_for_file(tab: &Tab, words: &str) {
 }
 
 #[test]
-fn every_exercise_stays_with_its_tab_and_marks_its_hand_ins() {
+fn every_created_exercise_is_kept_and_can_mark_its_hand_ins() {
     let old = EXERCISE.replace("SQL1 does not come back", "From last year");
     let mut saved = Saved::fresh(&Lesson::read(&old).expect("it is a lesson"), 1);
     saved.learner = "P1".into();
@@ -288,7 +288,7 @@ fn attempt_saved_by_an_earlier_release_resumes_without_a_duplicate() {
 }
 
 #[test]
-fn preset_or_click_starts_a_new_run_and_only_watching_saves_none() {
+fn a_preset_starts_a_new_run_and_an_unmodified_run_is_not_saved() {
     in_browser(|tab| {
         tab.goto("#watch");
         wait_for_parts(tab);
@@ -305,7 +305,7 @@ fn preset_or_click_starts_a_new_run_and_only_watching_saves_none() {
 }
 
 #[test]
-fn start_over_can_be_undone_in_an_attempt_opened_by_its_link() {
+fn restarting_a_lesson_opened_by_link_can_be_undone() {
     in_browser(|tab| {
         reach_step_two(tab);
         saved_runs_text(tab);

@@ -227,7 +227,7 @@ fn crash_page_shows_this_tabs_run_up_to_its_last_command() {
 }
 
 #[test]
-fn a_reload_keeps_a_preset_every_branch_and_what_was_undone() {
+fn a_reload_keeps_the_preset_the_branches_and_the_redo_history() {
     in_browser(|tab| {
         tab.goto("#free");
         type_line(tab, "Use-LabPreset two-node-csv -Era 2019");

@@ -22,7 +22,7 @@ const HEADERS_OF_EACH: &str = "return Promise.all(arguments[0].map(async (file) 
 }))";
 
 /// The page's code block in this language.
-fn documented(language: &str) -> &'static str {
+fn documented_config(language: &str) -> &'static str {
     let block = PAGE.split_once(&format!("```{language}\n")).and_then(|(_, rest)| rest.split_once("```"));
     block.expect("the page has lines for this server").0
 }
@@ -93,20 +93,20 @@ fn assert_all_is_well(tab: &Tab, server: &Server) {
 #[test]
 #[ignore = "needs nginx: cargo xtask test servers"]
 fn documented_nginx_configuration_works() {
-    visit(Server::nginx(documented("nginx")), assert_all_is_well);
+    visit(Server::nginx(documented_config("nginx")), assert_all_is_well);
 }
 
 #[test]
 #[ignore = "needs Apache: cargo xtask test servers"]
 fn documented_apache_configuration_works_in_both_locations() {
-    visit(Server::apache(documented("apache"), ""), assert_all_is_well);
-    visit(Server::apache("", documented("apache")), assert_all_is_well);
+    visit(Server::apache(documented_config("apache"), ""), assert_all_is_well);
+    visit(Server::apache("", documented_config("apache")), assert_all_is_well);
 }
 
 #[test]
 #[ignore = "needs Apache: cargo xtask test servers"]
 fn check_page_detects_a_server_without_caching() {
-    visit(Server::apache("", &documented("apache").replace("FileETag None", "")), |tab, server| {
+    visit(Server::apache("", &documented_config("apache").replace("FileETag None", "")), |tab, server| {
         open_lab(tab, server);
         assert!(bytes_of_next_visit(tab, server) > 10 * SECOND_VISIT_BYTES);
         assert_eq!(failed_checks(tab, server), ["Second visit", OFFLINE]);
@@ -130,7 +130,7 @@ fn check_page_detects_uncompressed_wasm_and_a_missing_slash_redirect() {
 /// Jekyll itself ignores `.nojekyll`, so this is what happens to a lab inside a larger site on GitHub Pages.
 #[test]
 #[ignore = "needs Jekyll: cargo xtask test servers"]
-fn after_jekyll_the_site_is_unchanged() {
+fn a_jekyll_build_leaves_the_site_unchanged() {
     let folder = Folder::with_site();
     let mut jekyll = program("jekyll");
     jekyll.current_dir(&folder.0).args([

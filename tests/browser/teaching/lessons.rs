@@ -9,7 +9,7 @@ use crate::stage::wait_for_picture;
 use crate::workbench::Builder;
 
 #[test]
-fn a_command_starts_the_clock_even_if_it_comes_before_the_effects_of_its_step() {
+fn a_command_starts_the_clock_even_before_the_step_has_finished_rendering() {
     in_browser(|tab| {
         tab.delay_effects();
         tab.goto("#lesson-a-host-dies");
@@ -32,14 +32,14 @@ fn step_paused_halfway_says_how_to_continue() {
 }
 
 #[test]
-fn a_stray_action_gives_the_next_step_a_new_lab_and_undo_stops_at_the_start_of_a_step() {
+fn an_unexpected_action_resets_the_lab_for_the_next_lesson_step() {
     let text = "---\ntitle: T\n---\n```start\nUse-LabPreset two-node-csv -Era 2008R2\n```
 ## One\n```button Stop one\nStop-VM SQL1 -TurnOff -ComputerName HV1\n```
 ```button Stop both\nStop-VM WEB1, SQL1 -TurnOff -ComputerName HV1\n```\n```check Off\nSQL1 offline\n```
 ## Two\n```button Start it\nStart-ClusterGroup SQL1\n```\n```check On\nSQL1 online; WEB1 online\n```
 ## Three\n```button Stop it\nStop-ClusterGroup WEB1\n```\n```check Off again\nWEB1 offline\n```\n";
     in_browser(|tab| {
-        begin(tab, text, "Stop both");
+        begin_lesson(tab, text, "Stop both");
         let click = |label| tab.find("button", label).click();
         click("Next step");
         tab.wait_for_text("so it begins in a new lab");
@@ -67,7 +67,7 @@ fn by_keys(tab: &Tab, label: &str) {
 }
 
 #[test]
-fn step_works_by_keyboard_explains_a_wrong_prediction_and_fits_a_phone_and_double_zoom() {
+fn a_lesson_step_is_usable_by_keyboard_on_a_phone_and_at_double_zoom() {
     in_browser(|tab| {
         tab.wait_for_lab();
         for label in ["Start lesson 1", "About 20 seconds", "Move SQL1 to HV2"] {
@@ -96,7 +96,7 @@ const NO_QUORUM: &str =
     include_str!("../../../crates/lab-lessons/earlier/4ae3de58/220-everything-is-down.lesson.md");
 
 /// Opens a lesson by its link, and makes the first choice.
-fn begin(tab: &Tab, text: &str, choice: &str) {
+fn begin_lesson(tab: &Tab, text: &str, choice: &str) {
     tab.wait_for_lab();
     tab.resize(1366, 768);
     tab.goto(&Lesson::read(text).and_then(|lesson| lesson.link(1)).expect("it is a small lesson"));
@@ -118,7 +118,7 @@ fn screenshot_each_layout(tab: &Tab, name: &str) {
 #[test]
 fn a_new_disk_becomes_the_witness_by_mouse() {
     in_browser(|tab| {
-        begin(tab, WITNESS, "Yes");
+        begin_lesson(tab, WITNESS, "Yes");
         // This released lesson does not show the Build tab.
         open_wizard(tab, "Add hosts, networks and storage");
         let builder = Builder::new(tab, Some(Pointer::Mouse));
@@ -141,9 +141,9 @@ fn a_new_disk_becomes_the_witness_by_mouse() {
 }
 
 #[test]
-fn a_cluster_without_quorum_shows_its_votes_and_gets_its_witness_back_by_mouse() {
+fn witness_of_a_cluster_without_quorum_is_restored_by_mouse() {
     in_browser(|tab| {
-        begin(tab, NO_QUORUM, "They have too few votes");
+        begin_lesson(tab, NO_QUORUM, "They have too few votes");
         tab.css("#diagram-host-1").click();
         wait_for_picture(tab, "2 of 5 votes, 3 needed, no quorum");
         tab.css("#diagram-cluster").click();
@@ -157,9 +157,9 @@ fn a_cluster_without_quorum_shows_its_votes_and_gets_its_witness_back_by_mouse()
 }
 
 #[test]
-fn embedded_lesson_undoes_a_mistake_and_charges_for_the_solution() {
+fn embedded_lesson_undoes_a_mistake_and_deducts_points_for_the_solution() {
     in_browser(|tab| {
-        begin(tab, include_str!("pane.lesson.md"), "Nothing");
+        begin_lesson(tab, include_str!("pane.lesson.md"), "Nothing");
         tab.resize(714, 666);
         let click = |label| tab.find("button", label).click();
         tab.wait_for_text("Your first choice earned 0 points out of 2.");
@@ -198,7 +198,7 @@ fn a_link_to_a_wizard_opens_it_on_the_selection() {
         ```check High\n(Get-ClusterGroup WEB1).Priority -eq 3000\n```\n\
         ```solution\n(Get-ClusterGroup WEB1).Priority = 3000\n```\n```answer\nWEB1 starts first.\n```\n";
     in_browser(|tab| {
-        begin(tab, lesson, "The second");
+        begin_lesson(tab, lesson, "The second");
         tab.css("#diagram-vm-1").click();
         tab.css(".lesson-card").find("button", "Change role settings…").click();
         choose(tab, "Priority", "High");

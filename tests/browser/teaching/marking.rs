@@ -7,7 +7,7 @@ use lab_tests::browser::{Key, Tab, in_browser};
 
 use crate::helpers::{EXERCISE, assert_accessible_everywhere, escape, fill, finish_lesson, press, type_line};
 
-fn change(tab: &Tab, selector: &str, value: &str, event: &str) {
+fn set_field_value(tab: &Tab, selector: &str, value: &str, event: &str) {
     let script = "arguments[0].value = arguments[1]; arguments[0].dispatchEvent(new Event(arguments[2], { bubbles: true }))";
     tab.script(script, &[tab.css(selector).as_argument(), value.into(), event.into()]);
 }
@@ -44,7 +44,7 @@ fn hand_in_with_two_lessons_leaves_the_unknown_one_unmarked() {
         tab.goto(&line[line.find('#').expect("it has a link")..]);
         tab.wait_for_text("1 of 1: Made a mistake, and was told “Priority decides");
         tab.find("button", "2 of 2, a solution was used");
-        change(
+        set_field_value(
             tab,
             ".marking label:nth-of-type(2) select",
             "Half the points of its goals, rounded up",

@@ -32,7 +32,7 @@ fn wait_for_stored_attempt(tab: &Tab) {
 }
 
 #[test]
-fn lesson_1_opens_and_accepts_an_answer_with_only_the_first_load() {
+fn lesson_1_is_interactive_after_only_the_initial_download() {
     let Some(counted) = counted_files(lesson_files) else { return };
     in_browser_with(first_visit(), |tab| {
         let (gate, served) = (Arc::new(RwLock::new(())), Arc::new(Mutex::new(Vec::new())));
@@ -70,7 +70,7 @@ fn lesson_1_opens_and_accepts_an_answer_with_only_the_first_load() {
 }
 
 #[test]
-fn figure_plays_with_only_the_first_load() {
+fn a_figure_plays_after_only_the_initial_download() {
     let Some(counted) = counted_files(figure_files) else { return };
     in_browser_with(first_visit(), |tab| {
         tab.site.behave(move |path, usual| {
@@ -88,7 +88,7 @@ fn figure_plays_with_only_the_first_load() {
 }
 
 #[test]
-fn early_work_in_a_packed_link_survives_a_failed_download_and_is_checked() {
+fn work_done_before_the_lab_loads_survives_a_failed_download() {
     if counted_files(lesson_files).is_none() {
         return;
     }

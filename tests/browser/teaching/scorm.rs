@@ -91,7 +91,7 @@ fn finish_quiz(tab: &Tab) {
 }
 
 #[test]
-fn one_lesson_of_three_earns_a_third_and_a_later_visit_adds_to_it() {
+fn scorm_score_accumulates_across_lessons_and_visits() {
     in_browser_with(without_visit(), |tab| {
         let platform = Platform::with(tab, &quizzes(&["A", "B", "C"]));
         let record = platform.visit(&json!({}), || {
@@ -122,7 +122,7 @@ fn one_lesson_of_three_earns_a_third_and_a_later_visit_adds_to_it() {
 }
 
 #[test]
-fn a_better_attempt_counts_in_review_mode_and_nothing_counts_in_a_preview() {
+fn scorm_score_improves_in_review_mode_but_not_in_preview_mode() {
     in_browser_with(without_visit(), |tab| {
         let platform = Platform::with(tab, &quizzes(&["A"]));
         let mut record = platform.visit(&json!({}), || {
@@ -172,7 +172,7 @@ fn the_record_of_release_dc8ac331_keeps_its_score_when_its_variant_is_gone() {
 }
 
 #[test]
-fn when_the_suspend_data_is_full_all_points_stay_and_unsaved_work_is_named() {
+fn points_are_kept_when_scorm_suspend_data_is_full() {
     in_browser_with(without_visit(), |tab| {
         let platform = Platform::with(tab, &quizzes(&["A", "B"]));
         let record = platform.visit(&json!({}), || {
@@ -193,7 +193,7 @@ fn when_the_suspend_data_is_full_all_points_stay_and_unsaved_work_is_named() {
 
 #[test]
 #[ignore = "takes minutes; it prints the length of the suspend data after each lesson"]
-fn the_whole_course_is_left_and_resumed_as_one_package() {
+fn the_whole_course_can_be_suspended_and_resumed_as_one_scorm_package() {
     in_browser_with(without_visit(), |tab| {
         let mut course = LessonSet::whole_course();
         // The test completes the course by using its solutions.

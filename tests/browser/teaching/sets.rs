@@ -23,7 +23,7 @@ pub(crate) fn without_visit() -> Setup {
 }
 
 #[test]
-fn set_is_created_opened_by_a_short_address_and_next_stays_inside_it() {
+fn a_lesson_set_opens_by_short_address_and_limits_navigation_to_its_lessons() {
     in_browser_with(Setup { logs_errors: true, ..Setup::default() }, |tab| {
         let course: Vec<Member> = Member::of_course().collect();
         let (first, last) = (&course[0], &course[course.len() - 1]);
@@ -75,7 +75,7 @@ fn set_is_created_opened_by_a_short_address_and_next_stays_inside_it() {
 }
 
 #[test]
-fn without_storage_a_packed_set_keeps_its_cost_and_the_attempts_of_this_visit() {
+fn without_storage_a_packaged_set_keeps_its_settings_and_current_attempts() {
     in_browser_with(without_visit(), |tab| {
         let mut set = set_of(&[EXERCISE]);
         set.solution_cost = Some(SolutionCost::All);
@@ -99,7 +99,7 @@ fn without_storage_a_packed_set_keeps_its_cost_and_the_attempts_of_this_visit() 
 }
 
 #[test]
-fn without_storage_next_asks_for_the_variant_that_a_reload_has_lost() {
+fn without_storage_the_next_lesson_asks_for_the_variant_after_a_reload() {
     in_browser_with(without_visit(), |tab| {
         let mut set = set_of(&[EXERCISE, &EXERCISE.replace("title: ", "title: More ")]);
         serve_without_storage(tab, &set);

@@ -16,7 +16,7 @@ use crate::helpers::{
 
 const OWNERS: &str = "Set-ClusterOwnerNode -Resource 'Virtual Machine SQL1' -Owners HV1";
 
-fn set(tab: &Tab, selector: &str, value: &str) {
+fn set_field_value(tab: &Tab, selector: &str, value: &str) {
     let script = "arguments[0].value = arguments[1]; arguments[0].dispatchEvent(new InputEvent('input', { bubbles: true }))";
     tab.script(script, &[tab.css(selector).as_argument(), value.into()]);
 }
@@ -31,12 +31,12 @@ fn hand_in(tab: &Tab, name: &str) -> String {
     line
 }
 
-fn link() -> String {
+fn exercise_link() -> String {
     Saved::fresh(&Lesson::read(EXERCISE).expect("it is a lesson"), 1).link().expect("it is small")
 }
 
 #[test]
-fn a_hand_in_straight_after_starting_over_holds_the_partly_solved_attempt() {
+fn a_hand_in_right_after_a_restart_contains_the_partly_solved_attempt() {
     let text = "---\nwolfpack: lesson 1\ntitle: Thresholds\n---\n```start\nUse-LabPreset two-node-csv -Era 2008R2\n```\nSet both to 7.
 ```check 1 point: Same\n(Get-Cluster).SameSubnetThreshold -eq 7\n```
 ```check 1 point: Cross\n(Get-Cluster).CrossSubnetThreshold -eq 7\n```";
@@ -54,7 +54,7 @@ fn a_hand_in_straight_after_starting_over_holds_the_partly_solved_attempt() {
 }
 
 #[test]
-fn a_run_becomes_an_exercise_that_is_handed_in_and_marked_and_then_the_browser_is_cleared() {
+fn a_run_becomes_an_exercise_that_can_be_handed_in_and_marked() {
     in_browser_with(Setup::complete(), |tab| {
         tab.goto("#free");
         type_line(tab, &format!("{OWNERS}; {OWNERS},HV2; 'n' + 1"));
@@ -62,7 +62,7 @@ fn a_run_becomes_an_exercise_that_is_handed_in_and_marked_and_then_the_browser_i
         press(tab, "Share");
         press(tab, "Make an exercise");
         fill(tab, "Task", "<b>Why?</b>");
-        set(tab, ".wizard-field select", "1");
+        set_field_value(tab, ".wizard-field select", "1");
         press(tab, "Test every variant");
         tab.wait_for_text("doing nothing fails and the solution passes");
         assert_accessible_everywhere(tab);
@@ -75,7 +75,7 @@ fn a_run_becomes_an_exercise_that_is_handed_in_and_marked_and_then_the_browser_i
         let lines = format!("{forged}\n{}", hand_in(tab, "P2"));
 
         tab.goto("mark.html");
-        set(tab, "#sheet textarea", &lines);
+        set_field_value(tab, "#sheet textarea", &lines);
         tab.wait_for_text("The line claims 1 point, but the run earns 0.");
         assert_accessible_everywhere(tab);
         tab.css("#mark-1-0").click();
@@ -170,7 +170,7 @@ fn a_course_page_chooses_panels_and_exchanges_messages_with_the_lab() {
         tab.wait_for_script("window.ready");
         for (message, answer) in [
             (json!({ "type": "run" }), "window.changed?.running"),
-            (json!({ "type": "open", "link": link() }), "ready.of === 2"),
+            (json!({ "type": "open", "link": exercise_link() }), "ready.of === 2"),
             (json!({ "type": "check" }), "window.checked?.points === 0"),
         ] {
             tab.script("frames[0].postMessage(arguments[0], '*')", &[message]);
@@ -187,7 +187,7 @@ fn a_course_page_chooses_panels_and_exchanges_messages_with_the_lab() {
 }
 
 #[test]
-fn the_task_is_shown_before_the_program_and_the_check_page_names_what_is_missing() {
+fn task_text_is_shown_before_the_wasm_has_loaded() {
     in_browser_with(Setup::unvisited(), |tab| {
         tab.site.behave(|name, usual| {
             Some(if name.ends_with(".wasm") { Response::text("404 Not Found") } else { usual })
@@ -201,7 +201,7 @@ fn the_task_is_shown_before_the_program_and_the_check_page_names_what_is_missing
         tab.wait_for_text("Let the server answer 304 Not Modified");
         assert_accessible_everywhere(tab);
         tab.before_scripts("WebAssembly.instantiateStreaming = () => new Promise(() => {})");
-        tab.goto(&link());
+        tab.goto(&exercise_link());
         tab.wait_for_text("Last night … lost power, and SQL1 stayed down.");
         assert_eq!(tab.css("#task h1").text(), "SQL1 does not come back");
         assert!(!tab.text().contains("Owner"));

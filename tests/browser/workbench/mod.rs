@@ -77,7 +77,7 @@ fn a_cluster_is_built_by_keyboard() {
 }
 
 #[test]
-fn a_refused_drop_names_its_remedy_and_a_gesture_is_one_undo() {
+fn a_refused_drop_suggests_a_remedy_that_can_be_undone_in_one_step() {
     in_browser(|tab| {
         tab.goto("#build");
         let builder = Builder::new(tab, Some(Pointer::Mouse));
@@ -104,7 +104,7 @@ fn a_refused_drop_names_its_remedy_and_a_gesture_is_one_undo() {
 }
 
 #[test]
-fn show_me_builds_a_cluster_whose_failed_proof_can_be_watched() {
+fn the_show_me_button_builds_a_cluster_whose_failure_tests_can_be_replayed() {
     in_browser(|tab| {
         tab.goto("#build");
         let builder = Builder::new(tab, Some(Pointer::Mouse));
@@ -123,7 +123,7 @@ fn show_me_builds_a_cluster_whose_failed_proof_can_be_watched() {
 }
 
 #[test]
-fn a_link_to_a_replaced_wizard_points_at_its_part() {
+fn a_link_to_a_retired_wizard_highlights_the_matching_workbench_part() {
     let lesson = "---\ntitle: One more LUN\n---\n```start\nUse-LabPreset two-node-csv\n```\nUse **New LUN…**\n\
         ```check 1 point: There is a new LUN\n@(Get-LabLun).Count -eq 3\n```\n```answer\nThat was the shelf.\n```\n";
     in_browser(|tab| {

@@ -32,20 +32,22 @@ pub struct Headroom {
     pub bars: Vec<Bar>,
 }
 
-fn gigabytes(bytes: u64) -> String {
+fn format_gigabytes(bytes: u64) -> String {
     grouped((bytes + (1 << 29)) >> 30)
 }
 
 impl Headroom {
     pub fn table(&self) -> Table {
-        let rows =
-            self.bars.iter().map(|it| vec![it.label.clone(), gigabytes(it.bytes), gigabytes(self.needed)]);
+        let rows = self
+            .bars
+            .iter()
+            .map(|it| vec![it.label.clone(), format_gigabytes(it.bytes), format_gigabytes(self.needed)]);
         Table { rows: rows.collect(), ..Table::new(&["Hosts", "Available (GB)", "Needed (GB)"]) }
     }
 
     pub fn summary(&self) -> String {
-        let bars = self.bars.iter().map(|it| format!(" {}: {} GB.", it.label, gigabytes(it.bytes)));
-        format!("The VMs need {} GB.{}", gigabytes(self.needed), bars.collect::<String>())
+        let bars = self.bars.iter().map(|it| format!(" {}: {} GB.", it.label, format_gigabytes(it.bytes)));
+        format!("The VMs need {} GB.{}", format_gigabytes(self.needed), bars.collect::<String>())
     }
 
     pub fn height(&self, _width: u32) -> Option<u32> {
@@ -68,14 +70,14 @@ impl Headroom {
                 if it.bytes >= self.needed { Style::Good } else { Style::Lost },
             )?;
             area.draw_text(
-                &format!("{} GB", gigabytes(it.bytes)),
+                &format!("{} GB", format_gigabytes(it.bytes)),
                 &text_style(Style::Note, HPos::Right),
                 (width, y),
             )?;
         }
         let (line, bottom) = (x(self.needed), self.bars.len() as i32 * ROW + 4);
         area.draw(&PathElement::new(vec![(line, 0), (line, bottom)], Style::Limit.stroke(1)))?;
-        let label = format!("{} GB needed", gigabytes(self.needed));
+        let label = format!("{} GB needed", format_gigabytes(self.needed));
         area.draw_text(&label, &text_style(Style::Limit, HPos::Center), (line, bottom + 10))
     }
 }

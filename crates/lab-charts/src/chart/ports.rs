@@ -53,7 +53,9 @@ impl Ports {
         };
         for port in &self.ports {
             for lane in &port.lanes {
-                lane.senders.iter().for_each(|it| add(&port.name, &lane.adapter, who(it), it.rate));
+                lane.senders
+                    .iter()
+                    .for_each(|it| add(&port.name, &lane.adapter, describe_sender(it), it.rate));
                 lane.guaranteed
                     .into_iter()
                     .for_each(|it| add(&port.name, &lane.adapter, "guaranteed".into(), it));
@@ -126,9 +128,9 @@ impl Lane {
         let adapter =
             (!self.adapter.is_empty()).then(|| (format!("{}{guaranteed}", self.adapter), Style::Note, None));
         let (named, rest) = self.senders.split_at(self.senders.len().min(MAX_NAMED));
-        let named = named
-            .iter()
-            .map(|it| (format!("{} {}", who(it), rate(it.rate)), Style::Note, Some((it.kind.style(), HALF))));
+        let named = named.iter().map(|it| {
+            (format!("{} {}", describe_sender(it), rate(it.rate)), Style::Note, Some((it.kind.style(), HALF)))
+        });
         let rest = (!rest.is_empty()).then(|| (counted(rest.len(), "more sender"), Style::Note, None));
         adapter.into_iter().chain(named).chain(rest).collect()
     }
@@ -176,7 +178,7 @@ impl Sheet {
     }
 }
 
-fn who(sender: &Sender) -> String {
+fn describe_sender(sender: &Sender) -> String {
     let what = match sender.kind {
         Kind::This | Kind::Migration => "migration",
         Kind::Storage => "storage",

@@ -46,7 +46,7 @@ fn host_lost() -> Availability {
 }
 
 /// In the other branch, which ends later, quorum was lost too, and WEB1 was never started.
-fn compared() -> Availability {
+fn compared_branches() -> Availability {
     let mut spec = host_lost();
     spec.name = "main".into();
     spec.other = Some(("branch-2".into(), 180 * SECOND));
@@ -56,7 +56,7 @@ fn compared() -> Availability {
     spec
 }
 
-fn check(name: &str, spec: Availability) {
+fn assert_chart(name: &str, spec: Availability) {
     let spec = Spec::Availability(spec);
     let drawn = spec.svg(Size { width: WIDTH, height: spec.height(WIDTH).expect("it consists of rows") });
     crate::assert_golden(name, &drawn);
@@ -64,17 +64,17 @@ fn check(name: &str, spec: Availability) {
 
 #[test]
 fn vm_with_most_downtime_is_listed_first_below_the_cluster() {
-    check("availability-host-lost.svg", host_lost());
+    assert_chart("availability-host-lost.svg", host_lost());
 }
 
 #[test]
 fn compared_branch_is_drawn_as_a_thinner_strip() {
-    check("availability-compared.svg", compared());
+    assert_chart("availability-compared.svg", compared_branches());
 }
 
 #[test]
 fn chart_is_empty_before_any_vm_has_run() {
-    check("availability-empty.svg", Availability::default());
+    assert_chart("availability-empty.svg", Availability::default());
 }
 
 #[test]
@@ -82,9 +82,9 @@ fn summary_reports_the_downtime_and_its_causes() {
     let summary = |spec: Availability| Spec::Availability(spec).summary();
     let lost = "SQL1 lost 41.2 s (detection 14.5 s, restart 26.7 s), the most of the 2 VMs with downtime";
     assert_eq!(summary(host_lost()), format!("{lost}."));
-    assert_eq!(summary(compared()), format!("{lost}; in branch-2 90 s (quorum lost)."));
+    assert_eq!(summary(compared_branches()), format!("{lost}; in branch-2 90 s (quorum lost)."));
     assert_eq!(summary(Availability::default()), "No VM had downtime.");
-    let mut quiet = compared();
+    let mut quiet = compared_branches();
     quiet.rows.iter_mut().for_each(|row| row.own = Some(strip(&[])));
     assert_eq!(summary(quiet), "No VM had downtime; in branch-2 SQL1 lost 90 s (quorum lost).");
     let mut down = host_lost();
@@ -97,7 +97,7 @@ fn table_has_every_vm_with_every_cause_and_both_branches() {
     let table = Spec::Availability(host_lost()).table();
     assert_eq!(table.header.len(), 1 + CAUSES.len() + 1);
     assert_eq!(table.rows[3], ["SQL1", "0", "14.5", "26.7", "0", "41.2"]);
-    let table = Spec::Availability(compared()).table();
+    let table = Spec::Availability(compared_branches()).table();
     let lines: Vec<String> = table.rows.iter().map(|row| row.join(" ")).collect();
     assert_eq!(
         lines,
@@ -129,17 +129,17 @@ fn only_the_worst_vms_are_drawn_but_the_table_lists_all() {
 #[test]
 fn every_text_stays_inside_the_drawing() {
     for width in [160, 320, 900] {
-        let spec = Spec::Availability(compared());
+        let spec = Spec::Availability(compared_branches());
         let height = spec.height(width).expect("it consists of rows");
         let svg = spec.svg(Size { width, height });
         for label in svg.lines().filter(|line| line.starts_with("<text")) {
-            let (x, y) = (number(label, " x=\""), number(label, " y=\""));
+            let (x, y) = (attribute_number(label, " x=\""), attribute_number(label, " y=\""));
             assert!(x <= width && (8..=height).contains(&y), "{label} in {width} x {height}");
         }
     }
 }
 
-fn number(element: &str, after: &str) -> u32 {
+fn attribute_number(element: &str, after: &str) -> u32 {
     let rest = element.split_once(after).expect("attribute is there").1;
     rest.split('"').next().expect("attribute ends").parse().expect("attribute is a number")
 }

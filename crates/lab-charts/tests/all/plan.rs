@@ -7,7 +7,7 @@ use lab_charts::{Size, Spec};
 const MINUTE: u64 = 60_000_000_000;
 
 #[test]
-fn a_place_on_the_patch_chart_maps_back_to_its_time() {
+fn a_position_on_the_patch_chart_converts_to_its_time() {
     let span = |phase, from, until| Span { phase, from_ns: from * MINUTE, until_ns: until * MINUTE };
     let lanes = vec![
         Lane { host: "HV1".into(), spans: vec![span(Phase::Drain, 0, 10), span(Phase::Install, 10, 15)] },

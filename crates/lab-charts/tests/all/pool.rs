@@ -9,7 +9,7 @@ const MINUTE: u64 = 60_000_000_000;
 const TB: u64 = 1 << 40;
 
 #[test]
-fn overheads_are_subtracted_from_the_raw_capacity() {
+fn capacity_chart_subtracts_overheads_from_raw_capacity() {
     let spec = Capacity {
         resiliency: "three-way mirror".into(),
         cache: 2 * TB,
@@ -23,7 +23,7 @@ fn overheads_are_subtracted_from_the_raw_capacity() {
 }
 
 #[test]
-fn a_running_repair_has_a_forecast() {
+fn chart_of_a_running_repair_shows_a_forecast() {
     let points = vec![(MINUTE, 0), (MINUTE, TB), (11 * MINUTE, TB / 2)];
     crate::assert_golden(
         "repair.svg",

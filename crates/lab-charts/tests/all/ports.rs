@@ -7,7 +7,7 @@ use lab_charts::{Size, Spec};
 const GIGA: u64 = 1_000_000_000;
 
 #[test]
-fn e10_summary_names_the_vm_whose_storage_a_full_port_slows() {
+fn e10_summary_names_the_vm_slowed_by_a_saturated_port() {
     let senders = [("WEB1", Kind::This), ("SQL1", Kind::Storage)].map(|(name, kind)| Sender {
         name: name.into(),
         kind,

@@ -14,7 +14,7 @@ fn rate(wanted: u64, carried: u64) -> Rate {
 }
 
 /// A path is lost: I/O to Data1 is redirected over the network, and Data2 is unaffected.
-fn redirected() -> Loads {
+fn redirected_loads() -> Loads {
     Loads {
         rows: vec![
             Row { name: "Data1".into(), own: rate(1_200, 440), other: Rate::default() },
@@ -26,7 +26,7 @@ fn redirected() -> Loads {
 
 /// In the other branch nothing is redirected, and Data2 is not used.
 fn loads_compared() -> Loads {
-    let mut spec = redirected();
+    let mut spec = redirected_loads();
     spec.name = "main".into();
     spec.other = Some(("two paths".into(), 95 * SECOND));
     spec.rows[0].other = rate(1_200, 1_200);
@@ -74,29 +74,29 @@ fn shared_link() -> Share {
     }
 }
 
-fn drawn(spec: &Spec) -> String {
+fn render_svg(spec: &Spec) -> String {
     spec.svg(Size { width: WIDTH, height: spec.height(WIDTH).expect("it consists of rows") })
 }
 
-fn check(name: &str, spec: Spec) {
-    let drawn = drawn(&spec);
+fn assert_chart(name: &str, spec: Spec) {
+    let drawn = render_svg(&spec);
     crate::assert_golden(name, &drawn);
 }
 
 #[test]
 fn requested_rate_is_drawn_behind_the_delivered_rate() {
-    check("loads-redirected.svg", Spec::Loads(redirected()));
+    assert_chart("loads-redirected.svg", Spec::Loads(redirected_loads()));
 }
 
 #[test]
 fn loads_of_two_branches_are_drawn_together() {
-    check("loads-compared.svg", Spec::Loads(loads_compared()));
+    assert_chart("loads-compared.svg", Spec::Loads(loads_compared()));
 }
 
 #[test]
-fn summary_of_loads_names_the_lun_that_gets_too_little() {
+fn load_summary_names_the_lun_that_gets_less_than_requested() {
     let summary = |spec: Loads| Spec::Loads(spec).summary();
-    assert_eq!(summary(redirected()), "Data1 carries 440 Mbps of 1.2 Gbps.");
+    assert_eq!(summary(redirected_loads()), "Data1 carries 440 Mbps of 1.2 Gbps.");
     assert_eq!(
         summary(loads_compared()),
         "Data1 carries 440 Mbps of 1.2 Gbps; in two paths at 00:01:35.000 1.2 Gbps."
@@ -107,7 +107,7 @@ fn summary_of_loads_names_the_lun_that_gets_too_little() {
         summary(swapped),
         "Every VM gets the throughput it requests: 1.2 Gbps; in two paths at 00:01:35.000 740 Mbps of 1.5 Gbps."
     );
-    let mut nearly = redirected();
+    let mut nearly = redirected_loads();
     nearly.rows.truncate(1);
     nearly.rows[0].own.carried = 1_100_000_000;
     assert_eq!(summary(nearly), "The VMs get nearly the throughput they request: 1.1 Gbps of 1.2 Gbps.");
@@ -130,7 +130,7 @@ fn summary_of_loads_prefers_overloaded_disks() {
 
 #[test]
 fn table_of_loads_has_both_branches_in_one_unit() {
-    assert_eq!(Spec::Loads(redirected()).table().rows[0], ["Data1", "1,200", "440"]);
+    assert_eq!(Spec::Loads(redirected_loads()).table().rows[0], ["Data1", "1,200", "440"]);
     let table = Spec::Loads(loads_compared()).table();
     assert_eq!(table.header, ["Disk", "Wanted (Mbps)", "Carried (Mbps)", "Branch"]);
     assert_eq!(table.rows[2], ["Data1", "1,200", "1,200", "two paths"]);
@@ -139,13 +139,13 @@ fn table_of_loads_has_both_branches_in_one_unit() {
 
 #[test]
 fn link_shared_by_two_migrations_and_redirected_io_is_drawn() {
-    check("share-three.svg", Spec::Share(shared_link()));
+    assert_chart("share-three.svg", Spec::Share(shared_link()));
 }
 
 #[test]
 fn link_share_is_drawn_beside_that_of_another_branch() {
     let other = Some(("alone".into(), 903 * MEGA));
-    check("share-compared.svg", Spec::Share(Share { other, ..shared_link() }));
+    assert_chart("share-compared.svg", Spec::Share(Share { other, ..shared_link() }));
 }
 
 #[test]
@@ -176,12 +176,12 @@ fn table_of_a_link_names_every_sender_and_what_is_free() {
 
 #[test]
 fn rates_over_time_are_drawn_as_steps() {
-    check("io-over-time.svg", Spec::Io(over_time()));
+    assert_chart("io-over-time.svg", Spec::Io(over_time()));
 }
 
 #[test]
 fn rates_over_time_are_drawn_for_two_branches() {
-    check("io-compared.svg", Spec::Io(over_time_compared()));
+    assert_chart("io-compared.svg", Spec::Io(over_time_compared()));
 }
 
 #[test]

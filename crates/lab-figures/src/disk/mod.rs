@@ -81,7 +81,7 @@ fn holder(world: &World) -> Option<HostId> {
     Some(HostId(world.luns[LUN].unit.reservation()?.holder()?.initiator))
 }
 
-fn sentence(world: &World) -> (Mark, String) {
+fn describe_disk_state(world: &World) -> (Mark, String) {
     let [one, two] = HOSTS.map(|host| access(world, host));
     let (first, second) = if one == Access::Writes { ("HV1", "HV2") } else { ("HV2", "HV1") };
     let (mark, sentence) = match if one == Access::Writes { (one, two) } else { (two, one) } {
@@ -139,7 +139,7 @@ impl Figure for SharedDisk {
             time += SimDuration::from_secs(REACTION * (1 + commands.len() as u64));
             let from = time.saturating_sub(SimDuration::from_secs(4));
             session.seek(runs[0].began + from);
-            let (mark, sentence) = sentence(session.world());
+            let (mark, sentence) = describe_disk_state(session.world());
             Chapter { label: label.to_owned(), sentence, mark, from, until: time }
         };
         Box::new(Shared {

@@ -158,7 +158,7 @@ fn vm_waits(run: &Run) -> Vec<Vec<Wait>> {
             from: since_began(run, span.from),
             until: since_began(run, span.until),
             word: span.cause.word(),
-            clause: clause(vm.name.as_str(), span.reason),
+            clause: describe_reason(vm.name.as_str(), span.reason),
             is_grace_period: matches!(span.reason, Reason::NodeLost | Reason::Isolated),
             percent: 100,
         };
@@ -167,7 +167,7 @@ fn vm_waits(run: &Run) -> Vec<Vec<Wait>> {
     availability(session.world(), session.log(), session.now()).into_iter().map(of_vm).collect()
 }
 
-fn clause(vm: &str, reason: Reason) -> String {
+fn describe_reason(vm: &str, reason: Reason) -> String {
     match (reason, reason.cause()) {
         (Reason::NodeLost | Reason::Isolated, _) => {
             "the cluster is waiting for the host to come back".to_owned()

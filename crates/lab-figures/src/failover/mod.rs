@@ -81,7 +81,7 @@ impl Figure for Failover {
     fn experiments(&self, settings: &Settings) -> Vec<Experiment> {
         let (failure, host) = (FAILURES[settings.get("failure") as usize].0, HostId(settings.get("host")));
         let experiment = |(_, design)| {
-            let strike = Step::then(move |world| strike(world, failure, host));
+            let strike = Step::then(move |world| failure_steps(world, failure, host));
             Experiment::on(design, vec![Step::Wait(LEAD), strike, Step::Wait(WATCHED)])
         };
         compared_designs(settings).into_iter().map(experiment).collect()
@@ -152,7 +152,7 @@ fn with_service(
     design
 }
 
-fn strike(world: &World, failure: &str, host: HostId) -> Vec<Step> {
+fn failure_steps(world: &World, failure: &str, host: HostId) -> Vec<Step> {
     let command = match failure {
         "power" => Command::CutPower(vec![host]),
         "network" => {

@@ -29,7 +29,7 @@ pub(super) fn draw(sheet: &mut Sheet, [source, destination]: [Rect; 2], picture:
         Rect::new(card.x + PAD, card.y + 28, card.width - 2 * PAD + 2, card.height - 36 - keys_height)
     };
     let (across, down) = ((grid(source).width / PITCH).max(1), (grid(source).height / PITCH).max(1));
-    let squares = squares(picture, (across * down) as u32);
+    let squares = memory_squares(picture, (across * down) as u32);
     let paint = |sheet: &mut Sheet, card: Rect, class, share: fn(&Square) -> u16| {
         let grid = grid(card);
         let left = grid.x + (grid.width - across * PITCH) / 2;
@@ -90,7 +90,7 @@ fn headings(picture: &Picture<'_>) -> [(String, String); 2] {
     [(from, old.to_owned()), (to, new.to_owned())]
 }
 
-fn squares(picture: &Picture<'_>, count: u32) -> Vec<Square> {
+fn memory_squares(picture: &Picture<'_>, count: u32) -> Vec<Square> {
     let migrations = &picture.session.world().migrations;
     if let Some(copy) = picture.shown.copy.and_then(|it| migrations.get(it.id)?.copy.as_ref()) {
         return copy.cells(count).into_iter().zip(copy.written_cells(count)).map(square).collect();

@@ -47,14 +47,14 @@ pub(super) fn draw(sheet: &mut Sheet, area: Rect, picture: &Picture<'_>, is_choo
         if is_shown && picture.step().is_some() {
             sheet.rect(Rect::new(x(picture.now()) - 1, y, 2, 18), 0, "f-now");
         }
-        let figures = figures(moved);
+        let figures = describe_timing(moved);
         let at = if is_narrow { (area.x + LABELS, y + 29) } else { (x(moved.until()) + 8, y + 13) };
         sheet.text(at, &figures, Font::Note, "");
         sheet.say(&format!("{name} migration: {figures}."));
     }
 }
 
-fn figures(moved: &Move) -> String {
+fn describe_timing(moved: &Move) -> String {
     let (took, downtime) = (span(moved.took()), moved.downtime());
     match moved.outcome {
         Outcome::UnderWay => format!("{took} so far"),

@@ -21,7 +21,7 @@ pub(super) fn draw(sheet: &mut Sheet, area: Rect, picture: &Picture<'_>) {
     let steps: Vec<&Step> = picture.shown.steps.iter().filter(|step| step.kind != StepKind::Setup).collect();
     let pinned = picture.pinned.map_or(&[][..], |pinned| &pinned.steps);
     let largest = steps.iter().copied().chain(pinned).map(|step| step.size.0).max().unwrap_or(0);
-    let rows = rows(&steps, (area.height / ROW.0).max(3) as usize, picture);
+    let rows = visible_steps(&steps, (area.height / ROW.0).max(3) as usize, picture);
     let pitch = (area.height / rows.len().max(1) as i32).min(ROW.1);
     let labels =
         steps.iter().map(|step| Font::Strong.width(&words::label(step.kind))).max().unwrap_or(0) + GAP;
@@ -58,7 +58,7 @@ pub(super) fn draw(sheet: &mut Sheet, area: Rect, picture: &Picture<'_>) {
 }
 
 /// At most this many rows. Steps in the middle give way to a `None`, but the one under way stays in view.
-fn rows<'a>(steps: &[&'a Step], most: usize, picture: &Picture<'_>) -> Vec<Option<&'a Step>> {
+fn visible_steps<'a>(steps: &[&'a Step], most: usize, picture: &Picture<'_>) -> Vec<Option<&'a Step>> {
     let mut rows: Vec<Option<&Step>> = steps.iter().copied().map(Some).collect();
     if rows.len() > most {
         let current = steps.iter().position(|step| picture.step() == Some(step)).unwrap_or(0);

@@ -159,13 +159,13 @@ impl Figure for Quorum {
         };
         let actions =
             [Step::Wait(LEAD)].into_iter().chain(disruptions_in_order(settings).into_iter().flat_map(strike));
-        vec![Experiment::on(design(settings), actions.collect())]
+        vec![Experiment::on(chosen_design(settings), actions.collect())]
     }
 
     fn read(&self, settings: &Settings, runs: &[Run]) -> Box<dyn Reading> {
         let (began, mut session) = (runs[0].began, runs[0].session.clone());
         session.seek(began);
-        let (at_first, trials) = (sides(session.world()), self.trials_for(design(settings), &session));
+        let (at_first, trials) = (sides(session.world()), self.trials_for(chosen_design(settings), &session));
         let round = |(turn, blow): (u64, Disruption)| {
             let from = began + LEAD + SETTLE * turn;
             session.seek(from);
@@ -190,7 +190,7 @@ impl Quorum {
     }
 }
 
-fn design(settings: &Settings) -> Design {
+fn chosen_design(settings: &Settings) -> Design {
     let (witness, version) =
         (WitnessKind::ALL[settings.get("witness") as usize], designs::version(settings.get("version")));
     Design { volumes: Vec::new(), ..designs::cluster("N", settings.get("nodes"), witness, version) }

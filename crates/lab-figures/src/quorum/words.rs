@@ -10,7 +10,7 @@ pub(super) fn names(nodes: NodeSet) -> Vec<String> {
     nodes.iter().map(|node| format!("N{}", node.0)).collect()
 }
 
-fn votes(count: Votes) -> String {
+fn format_votes(count: Votes) -> String {
     counted(count.0 as usize, "vote")
 }
 
@@ -39,21 +39,28 @@ pub(super) fn opening_sentence(all: &VoteCount, nodes: u32) -> String {
         (_, true) if all.total().0 % 2 == 1 => " The witness votes too, so that a split cannot end in a tie.",
         _ => "",
     };
-    format!("The cluster runs while it has a majority: {} of its {}.{why}", all.needed(), votes(all.total()))
+    format!(
+        "The cluster runs while it has a majority: {} of its {}.{why}",
+        all.needed(),
+        format_votes(all.total())
+    )
 }
 
 pub(super) fn outcome(round: &Round) -> String {
     let (at_failure, settled) = (&round.at_failure[0], &round.settled[0]);
     match (round.settled.len(), is_running(&round.settled)) {
-        (2.., true) => split(round),
+        (2.., true) => describe_split(round),
         (2.., false) => {
-            format!("Both sides stop, because neither has more than half of the {}.", votes(settled.total()))
+            format!(
+                "Both sides stop, because neither has more than half of the {}.",
+                format_votes(settled.total())
+            )
         }
         _ if settled.nodes.is_empty() => "The cluster stops, because no node is left.".to_owned(),
         (_, false) => format!(
             "The cluster stops, because it has only {} of its {}, which is not a majority.",
             settled.held(),
-            votes(settled.total())
+            format_votes(settled.total())
         ),
         (_, true) if at_failure.held() == at_failure.total() => {
             "The cluster keeps running, because it has not lost a vote.".to_owned()
@@ -67,13 +74,13 @@ pub(super) fn outcome(round: &Round) -> String {
             format!(
                 "The cluster keeps running, because it still had {} of its {}.{recount}",
                 at_failure.held(),
-                votes(at_failure.total())
+                format_votes(at_failure.total())
             )
         }
     }
 }
 
-fn split(round: &Round) -> String {
+fn describe_split(round: &Round) -> String {
     let winners = round.settled[0].nodes;
     let side = round.at_failure.iter().find(|side| side.nodes == winners).unwrap_or(&round.at_failure[0]);
     let own = Votes(winners.iter().filter(|node| side.vote_of(*node) == Vote::Present).count() as u32);
@@ -88,6 +95,6 @@ fn split(round: &Round) -> String {
     }
     format!(
         "{who} {keep} running, because {have} {own} of the {}. The other side stops.",
-        votes(side.total())
+        format_votes(side.total())
     )
 }

@@ -17,7 +17,7 @@ fn address_restores_the_current_and_the_pinned_settings() {
 }
 
 #[test]
-fn a_damaged_or_impossible_address_gives_the_default() {
+fn an_invalid_address_opens_the_default_settings() {
     for fragment in [
         "figure-memory-cop",
         "figure-memory-copy&link=10",

@@ -6,7 +6,7 @@ use lab_session::link;
 use lab_view::mark::{self, Mark};
 
 #[test]
-fn every_choice_starts_a_healthy_cluster_that_a_link_can_hold() {
+fn every_chooser_setting_builds_a_healthy_shareable_cluster() {
     let mut rng = Rng::stream(1, "chooser");
     for _ in 0..30 {
         let mut settings = chooser::defaults();

@@ -43,7 +43,7 @@ fn figures_agree_with_the_lab_for_200_random_settings() {
 }
 
 #[test]
-fn each_setting_says_what_happens_and_why() {
+fn figure_caption_explains_the_outcome_of_each_setting() {
     for (address, words) in [
         ("figure-memory-copy&writes=200", "so long that their connections broke"),
         ("figure-memory-copy&kind=storage", "users never waited"),
@@ -73,7 +73,7 @@ fn each_setting_says_what_happens_and_why() {
 }
 
 #[test]
-fn the_default_move_has_five_passes_of_a_second_or_more() {
+fn default_migration_has_at_least_five_passes_of_a_second_or_more() {
     let player = open("figure-memory-copy");
     let passes = player.track().unwrap().chapters.iter().filter(|it| it.label.starts_with("Pass"));
     assert!(passes.filter(|it| (it.until - it.from).as_millis() >= 1_000).count() >= 5);
@@ -94,7 +94,7 @@ fn the_memory_copy_names_what_limits_its_rate() {
 }
 
 #[test]
-fn a_run_of_the_lab_is_repeated_in_each_other_design() {
+fn a_failure_in_the_lab_can_be_replayed_in_each_alternative_design() {
     let mut lab = Session::new(Start { preset: Preset::TwoNodeCsv(WindowsVersion::Ws2022), seed: 1 });
     assert!(OtherDesign::of(&lab).is_err_and(|why| why.starts_with("Nothing has failed")));
     lab.submit(Command::CutPower(vec![HostId(0)])).unwrap();

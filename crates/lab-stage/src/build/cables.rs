@@ -40,7 +40,7 @@ pub(super) fn connect(lab: &Lab<'_>, scene: &mut Scene) {
 /// The network of users who are not known to be on another.
 pub(super) fn client_network(world: &World) -> Option<NetworkId> {
     let mut wired = world.networks.iter().filter(|(_, network)| !network.is_virtual);
-    wired.find(|(id, _)| purpose(world, *id) == Purpose::Client).map(|(id, _)| id)
+    wired.find(|(id, _)| network_purpose(world, *id) == Purpose::Client).map(|(id, _)| id)
 }
 
 /// A host has one cable to all arrays that are on no network. The first of them stands for these cables.
@@ -104,10 +104,10 @@ pub(super) fn network(world: &World, scene: &Scene, id: NetworkId) -> Network {
     let spoken = [kind, if note.is_empty() { "up" } else { &note }, &network.bandwidth.to_string()];
     let label = label(ObjectRef::Network(id), network.name.as_str(), mark, &note, &spoken);
     let has_copies = scene.spaces.as_ref().is_some_and(|spaces| spaces.networks.contains(&label.object));
-    Network { label, purpose: if has_copies { Purpose::Storage } else { purpose(world, id) } }
+    Network { label, purpose: if has_copies { Purpose::Storage } else { network_purpose(world, id) } }
 }
 
-fn purpose(world: &World, id: NetworkId) -> Purpose {
+fn network_purpose(world: &World, id: NetworkId) -> Purpose {
     if world.networks[id].fabric.is_some() { Purpose::Storage } else { hosts::purpose(world, id) }
 }
 
@@ -127,7 +127,7 @@ pub(super) fn cables(lab: &Lab<'_>, host: HostId, network: &Network) -> Vec<Cabl
         }
         _ => {
             let fault = world.storage_cut.contains(&host).then_some(CableFault::Unplugged);
-            vec![cable(world, ObjectRef::StorageCable(host), host, network, fault)]
+            vec![build_cable(world, ObjectRef::StorageCable(host), host, network, fault)]
         }
     }
 }
@@ -135,17 +135,17 @@ pub(super) fn cables(lab: &Lab<'_>, host: HostId, network: &Network) -> Vec<Cabl
 pub(super) fn of_adapter(world: &World, id: NicId, network: &Network, is_beating: bool) -> Cable {
     let nic = &world.nics[id];
     let fault = CableFault::of(world, id);
-    let mut cable = cable(world, ObjectRef::Cable(id), nic.host, network, fault);
+    let mut cable = build_cable(world, ObjectRef::Cable(id), nic.host, network, fault);
     cable.has_beats =
         fault.is_none_or(CableFault::still_sends) && !world.networks[nic.network].down && is_beating;
     if cable.has_beats {
         cable.label.spoken.push_str(", carries heartbeats");
     }
-    cable.switch = switch(world, id);
+    cable.switch = switch_label(world, id);
     cable
 }
 
-fn cable(
+fn build_cable(
     world: &World,
     object: ObjectRef,
     host: HostId,
@@ -178,7 +178,7 @@ fn cable(
     }
 }
 
-fn switch(world: &World, nic: NicId) -> Option<Label> {
+fn switch_label(world: &World, nic: NicId) -> Option<Label> {
     let host = &world.hosts[world.nics[nic].host];
     let switch = host.switches.iter().find(|switch| switch.kind == SwitchKind::External(nic))?;
     let (mark, note) = match (host.power, world.has_link(nic)) {

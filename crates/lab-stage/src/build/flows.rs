@@ -20,10 +20,10 @@ pub(super) fn flows(lab: &Lab<'_>) -> Vec<Flow> {
     let mut all = moves::flows(lab);
     all.extend(lab.quorums.iter().filter_map(|quorum| votes::witness_flow(lab, quorum)));
     if lab.shows(Layer::Paths) {
-        all.extend(users::selected(lab).into_iter().flat_map(|used| requests(lab, used)));
+        all.extend(users::selected(lab).into_iter().flat_map(|used| request_flows(lab, used)));
     }
     if lab.shows(Layer::Paths) && lab.shows(Layer::Storage) {
-        for flow in selected_disks(lab).into_iter().chain(redirected(lab)).chain(passed_through(lab)) {
+        for flow in selected_disks(lab).into_iter().chain(redirected_flows(lab)).chain(passed_through(lab)) {
             if all.iter().all(|known| (known.kind, &known.stops) != (flow.kind, &flow.stops)) {
                 all.push(flow);
             }
@@ -91,19 +91,20 @@ pub(super) fn flow(world: &World, kind: FlowKind, stops: Vec<Stop>, mark: Mark, 
     Flow { kind, stops, mark, caption, spoken }
 }
 
-fn requests(lab: &Lab<'_>, used: ObjectRef) -> Vec<Flow> {
+fn request_flows(lab: &Lab<'_>, used: ObjectRef) -> Vec<Flow> {
     let Some(network) = users::network(lab, used) else { return Vec::new() };
     let ends: Vec<(Stop, Mark)> = match used {
         ObjectRef::Vm(vm) => lab
             .vms
             .get(vm)
             .iter()
-            .map(|vm| (vm_stop(vm.id, vm.host), pace(vm.down.is_none(), Some(vm))))
+            .map(|vm| (vm_stop(vm.id, vm.host), flow_mark(vm.down.is_none(), Some(vm))))
             .collect(),
         ObjectRef::Service(id) => {
             let serving = lab.world.serving(&lab.world.services[id]);
-            let end =
-                |machine| (machine_stop(lab, machine), pace(serving.contains(&machine), vm_of(lab, machine)));
+            let end = |machine| {
+                (machine_stop(lab, machine), flow_mark(serving.contains(&machine), vm_of(lab, machine)))
+            };
             active_machines(lab, id).into_iter().map(end).collect()
         }
         _ => Vec::new(),
@@ -115,7 +116,7 @@ fn requests(lab: &Lab<'_>, used: ObjectRef) -> Vec<Flow> {
     ends.into_iter().map(to).collect()
 }
 
-fn pace(is_served: bool, vm: Option<&VmStatus>) -> Mark {
+fn flow_mark(is_served: bool, vm: Option<&VmStatus>) -> Mark {
     match (is_served, vm.is_some_and(VmStatus::is_slow)) {
         (false, _) => Mark::Bad,
         (true, true) => Mark::Warn,
@@ -183,11 +184,11 @@ fn of_service(lab: &Lab<'_>, id: ServiceId, machine: HostId) -> Vec<Flow> {
 
 fn of_vm(lab: &Lab<'_>, vm: &VmStatus, is_wanted: impl Fn(&DiskPath) -> bool) -> Vec<Flow> {
     let paths = paths::of_vm(lab.world, vm.id, vm.host).into_iter().filter(is_wanted);
-    paths.map(|path| along(lab, vm, &path, lab.world.vms[vm.id].name.as_str())).collect()
+    paths.map(|path| disk_flow_along(lab, vm, &path, lab.world.vms[vm.id].name.as_str())).collect()
 }
 
 /// `whose` names all the VMs for which this one stands.
-fn along(lab: &Lab<'_>, status: &VmStatus, path: &DiskPath, whose: &str) -> Flow {
+fn disk_flow_along(lab: &Lab<'_>, status: &VmStatus, path: &DiskPath, whose: &str) -> Flow {
     let (world, vm) = (lab.world, &lab.world.vms[status.id]);
     let is_starved = status.disk == DiskAccess::Starved && world.lun_of(vm) == Some(path.lun);
     let mark = match path_mark(path) {
@@ -219,7 +220,7 @@ fn path_mark(path: &DiskPath) -> Mark {
 }
 
 /// One flow stands for all VMs that take the same detour, unless one of them is selected.
-fn redirected(lab: &Lab<'_>) -> Vec<Flow> {
+fn redirected_flows(lab: &Lab<'_>) -> Vec<Flow> {
     let mut detours: Map<(HostId, VmHome), Vec<&VmStatus>> = Map::new();
     for vm in lab.vms.iter().filter(|vm| vm.disk == DiskAccess::Redirected) {
         detours.entry((vm.host, lab.world.vms[vm.id].home)).or_default().push(vm);
@@ -235,7 +236,7 @@ fn redirected(lab: &Lab<'_>) -> Vec<Flow> {
         flows.extend(
             paths::paths_to_storage(lab.world, *host, *home)
                 .iter()
-                .map(|path| along(lab, vms[0], path, &whose)),
+                .map(|path| disk_flow_along(lab, vms[0], path, &whose)),
         );
     }
     flows

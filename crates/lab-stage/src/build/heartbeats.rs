@@ -50,7 +50,7 @@ pub(super) fn missed_beats(lab: &Lab<'_>, host: HostId) -> Option<(u32, u32)> {
         Some(counted) => counted,
         None => {
             let is_out = world.hosts[host].power == Power::Off || !quorum.strongest().nodes.contains(node);
-            let threshold = setting(world, listener, node, None)?.threshold;
+            let threshold = heartbeat_setting(world, listener, node, None)?.threshold;
             (if is_out { threshold } else { 0 }, threshold)
         }
     };
@@ -76,13 +76,13 @@ fn heartbeat_silence(
         Some((route.heard?, route.window()))
     };
     let (heard, window) = world.cluster_networks().filter_map(last_beat).max()?;
-    let Heartbeat { delay, threshold } = setting(world, listener, node, Some(window))?;
+    let Heartbeat { delay, threshold } = heartbeat_setting(world, listener, node, Some(window))?;
     let missed = lab.now.since(heard).as_nanos() / delay.as_nanos();
     Some((missed.min(threshold.into()) as u32, threshold))
 }
 
 /// The listener's setting for a node. A route knows only its window, which tells the settings for subnets apart.
-fn setting(
+fn heartbeat_setting(
     world: &World,
     listener: HostId,
     node: NodeId,

@@ -33,7 +33,7 @@ pub(super) fn groups(lab: &Lab<'_>, mut vms: Map<HostId, HostedVms>) -> Vec<Host
             let own = site(lab, *id);
             sites.iter().position(|first| *first == own)
         });
-        let hosts = ids.into_iter().map(|id| host(lab, id, vms.remove(&id).unwrap_or_default()));
+        let hosts = ids.into_iter().map(|id| build_host(lab, id, vms.remove(&id).unwrap_or_default()));
         HostGroup { boundary, hosts: hosts.collect() }
     };
     groups.map(group).collect()
@@ -64,7 +64,7 @@ fn site<'a>(lab: &'a Lab<'_>, host: HostId) -> Option<&'a Name> {
     Some(&lab_view::cluster::known(world)?.domains.site(world.node_of(host)?)?.name)
 }
 
-fn host(lab: &Lab<'_>, id: HostId, HostedVms { named, counts }: HostedVms) -> Host {
+fn build_host(lab: &Lab<'_>, id: HostId, HostedVms { named, counts }: HostedVms) -> Host {
     let machine = &lab.world.hosts[id];
     let (mark, state) = machine_mark(lab.world, machine);
     let has_power = machine.power != Power::Off;
@@ -78,18 +78,18 @@ fn host(lab: &Lab<'_>, id: HostId, HostedVms { named, counts }: HostedVms) -> Ho
             .chain(cloud::remarks(lab.world, id))
             .collect(),
         missed_beats: heartbeats::missed_beats(lab, id),
-        memory: (has_power && lab.shows(Layer::Memory)).then(|| gauge(machine)),
+        memory: (has_power && lab.shows(Layer::Memory)).then(|| memory_gauge(machine)),
         vms: named,
         counts,
         cables: Vec::new(),
     };
-    for words in details(&host) {
+    for words in host_details(&host) {
         host.label.spoken.extend([", ", &words]);
     }
     host
 }
 
-fn gauge(machine: &state::Host) -> Gauge {
+fn memory_gauge(machine: &state::Host) -> Gauge {
     let free = machine.free_memory();
     let used = machine.memory.saturating_sub(free);
     Gauge {
@@ -98,7 +98,7 @@ fn gauge(machine: &state::Host) -> Gauge {
     }
 }
 
-fn details(host: &Host) -> Vec<String> {
+fn host_details(host: &Host) -> Vec<String> {
     let mut all: Vec<String> = host.site.iter().map(|site| format!("in site {site}")).collect();
     all.extend(host.vote.map(|vote| vote_words(Some(vote)).to_owned()));
     all.extend(

@@ -91,7 +91,7 @@ pub(super) fn paths_to_storage(world: &World, host: HostId, home: VmHome) -> Vec
         VmHome::Lun(lun) => to_lun(world, host, lun, is_open),
         VmHome::Csv(csv) => {
             let Some(volume) = world.csvs.get(csv) else { return Vec::new() };
-            let detour = detour(world, host, csv);
+            let detour = redirected_route(world, host, csv);
             let paths =
                 to_lun(world, detour.map_or(host, |(_, coordinator)| coordinator), volume.lun, is_open);
             paths.into_iter().map(|path| DiskPath { detour, ..path }).collect()
@@ -99,7 +99,7 @@ pub(super) fn paths_to_storage(world: &World, host: HostId, home: VmHome) -> Vec
     }
 }
 
-fn detour(world: &World, host: HostId, csv: CsvId) -> Option<(NetworkId, HostId)> {
+fn redirected_route(world: &World, host: HostId, csv: CsvId) -> Option<(NetworkId, HostId)> {
     let coordinator = world.csvs[csv].coordinator.filter(|_| {
         world.csv_mode(host, csv).is_some_and(|mode| is_abnormal_redirection(world, csv, mode))
     })?;

@@ -11,17 +11,17 @@ use crate::scene::Remark;
 
 /// The most important first. A cluster without quorum believes nothing.
 pub(super) fn of_cluster(lab: &Lab<'_>, host: HostId) -> Vec<Remark> {
-    let beliefs = beliefs(lab, host).into_iter().flatten().flatten();
+    let beliefs = reported_states(lab, host).into_iter().flatten().flatten();
     let beliefs = beliefs.map(|(mark, what)| Remark { mark, who: "Cluster sees", what });
     fault::of_service(lab.session, host)
         .map(|(mark, what)| Remark { mark, who: "Cluster service", what: what.to_owned() })
         .into_iter()
         .chain(beliefs)
-        .chain(updating(lab, host).or_else(|| maintenance(lab, host)))
+        .chain(updating_remark(lab, host).or_else(|| maintenance_remark(lab, host)))
         .collect()
 }
 
-fn beliefs(lab: &Lab<'_>, host: HostId) -> Option<[Option<(Mark, String)>; 3]> {
+fn reported_states(lab: &Lab<'_>, host: HostId) -> Option<[Option<(Mark, String)>; 3]> {
     let quorum = lab.quorum_of(host)?;
     let (database, node) = (quorum.database()?, quorum.world.node_of(host)?);
     let end_of =
@@ -47,7 +47,7 @@ fn beliefs(lab: &Lab<'_>, host: HostId) -> Option<[Option<(Mark, String)>; 3]> {
 }
 
 /// For the node whose turn it is in an updating run.
-fn updating(lab: &Lab<'_>, host: HostId) -> Option<Remark> {
+fn updating_remark(lab: &Lab<'_>, host: HostId) -> Option<Remark> {
     let run = lab.quorum_of(host)?.world.cluster()?.updating.as_ref()?;
     let word = match run.current().filter(|turn| turn.0 == host)?.1 {
         Stage::Waiting => "waiting",
@@ -62,7 +62,7 @@ fn updating(lab: &Lab<'_>, host: HostId) -> Option<Remark> {
     Some(Remark { mark: Mark::Moving, who: "Updating run", what })
 }
 
-fn maintenance(lab: &Lab<'_>, host: HostId) -> Option<Remark> {
+fn maintenance_remark(lab: &Lab<'_>, host: HostId) -> Option<Remark> {
     let quorum = lab.quorum_of(host)?;
     let node = quorum.world.node_of(host)?;
     let entry = quorum.database()?.nodes.get(&node)?;

@@ -86,7 +86,7 @@ fn add_storage(lab: &Lab<'_>, spaces: &Spaces, scene: &mut Scene) {
         repairs: world
             .networks
             .ids()
-            .filter_map(|network| repair(world, spaces, &backlog, network))
+            .filter_map(|network| build_repair(world, spaces, &backlog, network))
             .collect(),
     });
 }
@@ -132,7 +132,7 @@ fn repair_write_rate(spaces: &Spaces, backlog: &[u64], host: HostId) -> u64 {
         .sum()
 }
 
-fn repair(world: &World, spaces: &Spaces, backlog: &[u64], network: NetworkId) -> Option<Repair> {
+fn build_repair(world: &World, spaces: &Spaces, backlog: &[u64], network: NetworkId) -> Option<Repair> {
     let receives = |host: &HostId| {
         repair_write_rate(spaces, backlog, *host) > 0 && network_to_peers(world, *host) == Some(network)
     };

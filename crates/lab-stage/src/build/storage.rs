@@ -20,10 +20,10 @@ use crate::scene::{Array, Disk, Flow, Layer, MAX_NAMED, Stop};
 pub(super) fn arrays(lab: &Lab<'_>, flows: &[Flow]) -> Vec<Array> {
     let shown =
         lab.world.arrays.ids().filter(|id| lab.shows(Layer::Storage) && !lab.world.is_hidden_array(*id));
-    shown.map(|id| array(lab, id, flows)).collect()
+    shown.map(|id| build_array(lab, id, flows)).collect()
 }
 
-fn array(lab: &Lab<'_>, id: ArrayId, flows: &[Flow]) -> Array {
+fn build_array(lab: &Lab<'_>, id: ArrayId, flows: &[Flow]) -> Array {
     let (world, array) = (lab.world, &lab.world.arrays[id]);
     let mut disks: Vec<Disk> =
         world.luns.iter().filter(|(_, lun)| lun.array == id).map(|(lun, _)| disk(lab, lun)).collect();
@@ -57,7 +57,7 @@ fn disk(lab: &Lab<'_>, id: LunId) -> Disk {
     let (mark, word) = lun_mark_now(lab.session, id);
     let witness_of =
         lab.quorums.iter().find(|quorum| quorum.world.configured_witness() == Some(Witness::Disk(id)));
-    let (size, usage) = (lab_text::bytes(lun.size.0), usage(world, id, witness_of));
+    let (size, usage) = (lab_text::bytes(lun.size.0), describe_disk_use(world, id, witness_of));
     let file = file_words(world, id);
     let note = match state {
         _ if (mark, word) == HANDED_OVER || lab_view::storage::is_in_maintenance(world, id) => word,
@@ -111,7 +111,7 @@ fn file_words(world: &World, id: LunId) -> Option<String> {
 }
 
 /// Who has the disk, and as what.
-fn usage(world: &World, id: LunId, witness_of: Option<&Quorum<'_>>) -> Option<String> {
+fn describe_disk_use(world: &World, id: LunId, witness_of: Option<&Quorum<'_>>) -> Option<String> {
     if let Some(quorum) = witness_of {
         let kind = if world.vhd_of(id).is_some() { "witness file" } else { "witness" };
         return Some(format!("{kind}, {}", quorum.witness_state().1));

@@ -17,10 +17,10 @@ pub(super) fn summary(lab: &Lab<'_>) -> String {
         0 => "up".to_owned(),
         outside => format!("on, {outside} of them not joined"),
     };
-    format!("{} of {} hosts {hosts}; {}.", on().count(), world.hosts.len(), vms(lab))
+    format!("{} of {} hosts {hosts}; {}.", on().count(), world.hosts.len(), summarise_vms(lab))
 }
 
-fn vms(lab: &Lab<'_>) -> String {
+fn summarise_vms(lab: &Lab<'_>) -> String {
     let mut counts = [("running", 0), ("on the way", 0), ("in trouble", 0), ("down", 0), ("off", 0)];
     for vm in lab.vms.iter() {
         let at = match vm.mark {

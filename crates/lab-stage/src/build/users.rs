@@ -57,7 +57,8 @@ pub(super) fn users(lab: &Lab<'_>) -> (Vec<Users>, Vec<Users>) {
     let services = lab.world.services.iter().filter_map(|(id, service)| of_service(lab, id, service));
     let vms = lab.vms.iter().filter(|vm| has_own_users(lab, vm));
     let all: Vec<UserGroup> = services.chain(vms.map(of_vm)).collect();
-    let each = all.iter().filter(|_| all.len() <= MAX_USERS).filter_map(|one| card(lab, &[*one])).collect();
+    let each =
+        all.iter().filter(|_| all.len() <= MAX_USERS).filter_map(|one| user_card(lab, &[*one])).collect();
 
     let selected = selected(lab);
     let (chosen, others): (Vec<UserGroup>, Vec<UserGroup>) =
@@ -65,7 +66,7 @@ pub(super) fn users(lab: &Lab<'_>) -> (Vec<Users>, Vec<Users>) {
     let alike =
         |mark: Mark| -> Vec<UserGroup> { others.iter().filter(|one| one.mark() == mark).copied().collect() };
     let groups = chosen.into_iter().map(|one| vec![one]).chain([Mark::Bad, Mark::Warn, Mark::Ok].map(alike));
-    (each, groups.filter_map(|group| card(lab, &group)).collect())
+    (each, groups.filter_map(|group| user_card(lab, &group)).collect())
 }
 
 /// The objects of the users who use what is selected.
@@ -109,11 +110,11 @@ fn has_own_users(lab: &Lab<'_>, vm: &VmStatus) -> bool {
 fn of_vm(vm: &VmStatus) -> UserGroup {
     UserGroup {
         object: ObjectRef::Vm(vm.id),
-        quality: if vm.down.is_some() { Quality::CutOff } else { pace(vm) },
+        quality: if vm.down.is_some() { Quality::CutOff } else { service_quality(vm) },
     }
 }
 
-fn pace(vm: &VmStatus) -> Quality {
+fn service_quality(vm: &VmStatus) -> Quality {
     match vm.disk {
         DiskAccess::WaitingSince(since) => Quality::Stalled(since),
         _ if vm.is_slow() => Quality::Slowed,
@@ -127,7 +128,7 @@ fn of_service(lab: &Lab<'_>, id: ServiceId, service: &Service) -> Option<UserGro
         Some(_) if downtime(lab, id).up.is_none() => return None,
         Some(outage) if outage.percent < 100 => Quality::PartlyCutOff(outage.percent),
         Some(_) => Quality::CutOff,
-        None => serving_vms(lab, service).map(pace).min().unwrap_or(Quality::Served),
+        None => serving_vms(lab, service).map(service_quality).min().unwrap_or(Quality::Served),
     };
     Some(UserGroup { object: ObjectRef::Service(id), quality })
 }
@@ -148,10 +149,13 @@ impl UserGroup {
 }
 
 /// The card of users who have the same mark. Each of its pings is the worst of theirs.
-fn card(lab: &Lab<'_>, group: &[UserGroup]) -> Option<Users> {
+fn user_card(lab: &Lab<'_>, group: &[UserGroup]) -> Option<Users> {
     let first = group.first()?;
-    let pasts: Vec<RecentHistory> =
-        group.iter().filter(|_| group.len() <= MAX_MERGED).filter_map(|one| past(lab, one.object)).collect();
+    let pasts: Vec<RecentHistory> = group
+        .iter()
+        .filter(|_| group.len() <= MAX_MERGED)
+        .filter_map(|one| recent_history(lab, one.object))
+        .collect();
     let durations = || pasts.iter().map(|past| elapsed(past.cut_off_for));
     let is_alike = group.iter().all(|one| one.quality == first.quality);
     let note = match first.quality {
@@ -172,11 +176,12 @@ fn card(lab: &Lab<'_>, group: &[UserGroup]) -> Option<Users> {
     };
     let spoken = [&format!("users {note}"), &count(Ping::Lost, "lost"), &count(Ping::Slow, "slow")];
     let network = group.iter().find_map(|one| network(lab, one.object)).map(ObjectRef::Network);
-    let label = label(first.object, &name(lab, group)?, first.mark(), &note, &spoken.map(String::as_str));
+    let label =
+        label(first.object, &group_name(lab, group)?, first.mark(), &note, &spoken.map(String::as_str));
     Some(Users { label, network, pings })
 }
 
-fn name(lab: &Lab<'_>, group: &[UserGroup]) -> Option<String> {
+fn group_name(lab: &Lab<'_>, group: &[UserGroup]) -> Option<String> {
     let services = group.iter().filter(|one| matches!(one.object, ObjectRef::Service(_))).count();
     Some(match (group, group.len() - services) {
         ([one], _) => one.object.name(lab.world)?.to_string(),
@@ -199,7 +204,7 @@ fn ping_times(now: SimTime) -> impl Iterator<Item = SimTime> {
     (whole_seconds(first_ping(now))..=whole_seconds(now)).map(|second| SimTime::ZERO + SECOND * second)
 }
 
-fn past(lab: &Lab<'_>, used: ObjectRef) -> Option<RecentHistory> {
+fn recent_history(lab: &Lab<'_>, used: ObjectRef) -> Option<RecentHistory> {
     match used {
         ObjectRef::Vm(vm) => past_of_vm(lab, lab.vms.get(vm)?),
         ObjectRef::Service(id) => Some(past_of_service(lab, id)),
@@ -210,7 +215,10 @@ fn past(lab: &Lab<'_>, used: ObjectRef) -> Option<RecentHistory> {
 fn past_of_vm(lab: &Lab<'_>, vm: &VmStatus) -> Option<RecentHistory> {
     let view = lab.ledger.view_of(lab.world, vm.id, lab.now)?;
     let recent = &view.spans[view.spans.partition_point(|span| span.until < first_ping(lab.now))..];
-    let ping = |time: SimTime| match recent.iter().find(|span| covers(span.from, span.until, time, lab.now)) {
+    let ping = |time: SimTime| match recent
+        .iter()
+        .find(|span| period_contains(span.from, span.until, time, lab.now))
+    {
         Some(span) if matches!(span.reason, Reason::Copying | Reason::Stalled) => Ping::Slow,
         Some(_) => Ping::Lost,
         None if was_disk_slow(lab, vm, time) => Ping::Slow,
@@ -231,7 +239,7 @@ fn past_of_service(lab: &Lab<'_>, id: ServiceId) -> RecentHistory {
     let vms: Vec<RecentHistory> =
         serving_vms(lab, &lab.world.services[id]).filter_map(|vm| past_of_vm(lab, vm)).collect();
     let ping = |(at, time): (usize, SimTime)| {
-        let gap = downtime.gaps.iter().find(|gap| covers(gap.from, gap.until, time, lab.now));
+        let gap = downtime.gaps.iter().find(|gap| period_contains(gap.from, gap.until, time, lab.now));
         // Load balancing sends the pings to its members in turn.
         let (share, turn) = (gap.map_or(0, |gap| u64::from(gap.outage.percent)), whole_seconds(time));
         match () {
@@ -300,7 +308,7 @@ fn was_disk_slow(lab: &Lab<'_>, vm: &VmStatus, time: SimTime) -> bool {
 }
 
 /// A period that reaches up to `now` is still open.
-fn covers(from: SimTime, until: SimTime, time: SimTime, now: SimTime) -> bool {
+fn period_contains(from: SimTime, until: SimTime, time: SimTime, now: SimTime) -> bool {
     from <= time && (time < until || until == now)
 }
 

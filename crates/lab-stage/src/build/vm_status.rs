@@ -47,7 +47,7 @@ impl VmStatuses {
                 *account = Some(down);
             }
         }
-        let detours = detours(world);
+        let detours = redirected_volumes(world);
         let mut all = vec![None; count];
         for (id, host, state) in Placement::of(world).iter() {
             let account = accounts[id.0 as usize];
@@ -100,7 +100,7 @@ pub(super) fn is_in_pool(world: &World, csv: CsvId) -> bool {
     world.csvs.get(csv).is_some_and(|volume| world.is_virtual_disk(volume.lun))
 }
 
-fn detours(world: &World) -> Set<(HostId, CsvId)> {
+fn redirected_volumes(world: &World) -> Set<(HostId, CsvId)> {
     let of_volume = |(csv, volume): (CsvId, &lab_world::state::Csv)| {
         let modes = lab_view::storage::redirected(world, volume.lun).into_iter();
         modes

@@ -75,9 +75,9 @@ pub(super) fn by_host(lab: &Lab<'_>, guests: &Guests, flows: &[Flow]) -> Map<Hos
         let named = first.map(|status| {
             let group = guests.group_of(status.id);
             if status.host == host {
-                present(lab, status, group)
+                resident_vm(lab, status, group)
             } else {
-                Vm { guest_group: group.map(|(index, _)| index), ..expected(lab, status, host) }
+                Vm { guest_group: group.map(|(index, _)| index), ..incoming_vm(lab, status, host) }
             }
         });
         (host, HostedVms { named: named.collect(), counts })
@@ -85,13 +85,13 @@ pub(super) fn by_host(lab: &Lab<'_>, guests: &Guests, flows: &[Flow]) -> Map<Hos
     (0..).map(HostId).zip(hosts).map(hosted).collect()
 }
 
-fn present(lab: &Lab<'_>, status: &VmStatus, guest_group: Option<(usize, &str)>) -> Vm {
+fn resident_vm(lab: &Lab<'_>, status: &VmStatus, guest_group: Option<(usize, &str)>) -> Vm {
     let (world, vm) = (lab.world, &lab.world.vms[status.id]);
     let runs_well = status.state == VmState::Running && status.mark == Mark::Ok;
     let (mark, state) =
         guest_trouble(world, status.id).filter(|_| runs_well).unwrap_or((status.mark, status.word));
     // A slow disk matters less than a guest that is of no use.
-    let news = news(lab, status).filter(|(its, _)| *its != Mark::Ok || mark == Mark::Ok);
+    let news = activity_note(lab, status).filter(|(its, _)| *its != Mark::Ok || mark == Mark::Ok);
     let (mark, news) = news.map_or((mark, None), |(mark, news)| (mark, Some(news)));
     let duty = guests::service_role_text(world, status.id)
         .or_else(|| lab.instance_names.get(&status.id).map(|it| it.to_string()));
@@ -124,7 +124,7 @@ fn present(lab: &Lab<'_>, status: &VmStatus, guest_group: Option<(usize, &str)>)
     }
 }
 
-fn expected(lab: &Lab<'_>, status: &VmStatus, host: HostId) -> Vm {
+fn incoming_vm(lab: &Lab<'_>, status: &VmStatus, host: HostId) -> Vm {
     let name = lab.world.vms[status.id].name.as_str();
     let spoken =
         format!("VM expected on {}, from {}", lab.world.hosts[host].name, lab.world.hosts[status.host].name);
@@ -139,7 +139,7 @@ fn expected(lab: &Lab<'_>, status: &VmStatus, host: HostId) -> Vm {
 }
 
 /// What a VM that is not down is busy with, or held up by.
-fn news(lab: &Lab<'_>, status: &VmStatus) -> Option<(Mark, String)> {
+fn activity_note(lab: &Lab<'_>, status: &VmStatus) -> Option<(Mark, String)> {
     let transfer = lab.world.transfers.get(&status.id).map(|transfer| transfer.purpose);
     let fault = fault::of_vm(lab.session, status.id).filter(|_| !status.is_idle());
     let fault = fault.map(|(mark, words)| (mark, words.to_owned()));

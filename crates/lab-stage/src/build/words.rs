@@ -36,15 +36,15 @@ pub(super) fn whole_seconds(time: SimTime) -> u64 {
 
 /// `1:38`, `2:00:00`; rounded down.
 pub(super) fn elapsed(span: SimDuration) -> String {
-    stopwatch(span.as_nanos() / SECOND.as_nanos())
+    format_stopwatch(span.as_nanos() / SECOND.as_nanos())
 }
 
 /// Rounded up, so that it reaches `0:00` when the time is over.
 pub(super) fn countdown(span: SimDuration) -> String {
-    stopwatch(span.as_nanos().div_ceil(SECOND.as_nanos()))
+    format_stopwatch(span.as_nanos().div_ceil(SECOND.as_nanos()))
 }
 
-fn stopwatch(seconds: u64) -> String {
+fn format_stopwatch(seconds: u64) -> String {
     match (seconds / 3_600, seconds / 60 % 60, seconds % 60) {
         (0, minutes, seconds) => format!("{minutes}:{seconds:02}"),
         (hours, minutes, seconds) => format!("{hours}:{minutes:02}:{seconds:02}"),

@@ -34,7 +34,7 @@ pub(super) fn draw(canvas: &mut Canvas, plan: &Plan<'_>) {
         let depth = if plan.is_wired { Depth::Network } else { Depth::Front };
         canvas.add(
             depth,
-            pill(boundary, needs_name, Rect { y: rect.y - PILL / 2, height: PILL, ..rect }, &cables),
+            draw_pill(boundary, needs_name, Rect { y: rect.y - PILL / 2, height: PILL, ..rect }, &cables),
         );
     }
     if plan.is_wired {
@@ -87,7 +87,8 @@ fn draw_bands(canvas: &mut Canvas, plan: &Plan<'_>) {
             outline.text((row.x + second.rect.x - first.rect.x + 2, row.y - 3), title, Font::Note, "");
         }
         canvas.add(Depth::Band, outline);
-        let mut pill = pill(&group.boundary, true, Rect { y: row.y - PILL - 3, height: PILL, ..row }, &[]);
+        let mut pill =
+            draw_pill(&group.boundary, true, Rect { y: row.y - PILL - 3, height: PILL, ..row }, &[]);
         pill.origin.0 = row.x;
         canvas.add(Depth::Front, pill);
     }
@@ -107,7 +108,7 @@ fn draw_guest_pills(canvas: &mut Canvas, plan: &Plan<'_>) {
     groups.order_by(|group| group.label.mark == Mark::Ok);
     groups.truncate((plan.rows.guests.width / (2 * NARROWEST_PILL)).max(1) as usize);
     for (group, room) in groups.iter().zip(spread(plan.rows.guests, groups.len(), i32::MAX)) {
-        canvas.add(Depth::Front, pill(group, true, room, &[]));
+        canvas.add(Depth::Front, draw_pill(group, true, room, &[]));
     }
 }
 
@@ -147,7 +148,7 @@ impl<'a> Wording<'a> {
 }
 
 /// From the fullest to the shortest. The count and the verdict stay longest.
-fn wordings(boundary: &Boundary, needs_name: bool) -> [Wording<'_>; 8] {
+fn label_variants(boundary: &Boundary, needs_name: bool) -> [Wording<'_>; 8] {
     let Boundary { label, short_note, verdict, votes } = boundary;
     let votes = if votes.len() <= 9 { votes.len() } else { 0 };
     let full = Wording { name: &label.name, votes, note: &label.note, verdict };
@@ -189,8 +190,8 @@ fn line_up(pieces: &[(Part, &str, i32)], left: i32, cables: &[Rect], place: &mut
 }
 
 /// The fullest pill that fits, as short as the cables allow and near the middle of the room.
-fn pill(boundary: &Boundary, needs_name: bool, room: Rect, cables: &[Rect]) -> Item {
-    let all = wordings(boundary, needs_name);
+fn draw_pill(boundary: &Boundary, needs_name: bool, room: Rect, cables: &[Rect]) -> Item {
+    let all = label_variants(boundary, needs_name);
     let fitting = all.into_iter().find_map(|wording| {
         let pieces = wording.pieces();
         let tries = (room.x..room.right()).map(|left| (left, line_up(&pieces, left, cables, &mut |_| ())));

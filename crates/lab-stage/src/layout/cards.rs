@@ -106,7 +106,7 @@ pub(super) fn way_out(plan: &Plan<'_>, object: ObjectRef, card: Rect, rail: Rail
 }
 
 /// An empty card, and the x at which its words begin.
-fn card(label: &Label, place: Rect, icon: &'static str) -> (Item, i32) {
+fn draw_empty_card(label: &Label, place: Rect, icon: &'static str) -> (Item, i32) {
     let mut item = Item::boxed(label, "d-card", place, 10);
     if place.width < NARROWEST_WITH_ICON {
         return (item, 8);
@@ -116,7 +116,7 @@ fn card(label: &Label, place: Rect, icon: &'static str) -> (Item, i32) {
 }
 
 fn users_card(users: &Users, place: Rect) -> Item {
-    let (mut item, left) = card(&users.label, place, glyph::USER);
+    let (mut item, left) = draw_empty_card(&users.label, place, glyph::USER);
     let (label, right) = (&users.label, place.width - 8);
     let title = format!("Users of {}", label.name);
     let title = if Font::Name.width(&title) <= right - left { &title } else { &label.name };
@@ -148,7 +148,7 @@ fn remote_card(remote: &Remote, place: Rect) -> Item {
         RemoteKind::Cloud => glyph::CLOUD,
         RemoteKind::Server => glyph::SERVER,
     };
-    let (mut item, left) = card(&remote.label, place, icon);
+    let (mut item, left) = draw_empty_card(&remote.label, place, icon);
     let room = place.width - 8 - left;
     item.name((left, 16), &remote.label.name, room - remote.vote.map_or(0, |_| glyph::VOTE));
     item.note((left, 32), &remote.label, room);

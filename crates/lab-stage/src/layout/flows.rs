@@ -24,7 +24,7 @@ pub(super) fn draw(canvas: &mut Canvas, plan: &Plan<'_>) {
     let flows: Vec<(&Flow, Vec<Leg>)> =
         plan.scene.flows.iter().enumerate().map(|(at, flow)| (flow, legs_of(at, flow))).collect();
     for (flow, legs) in &flows {
-        canvas.add(Depth::Flow, line(canvas, flow, legs));
+        canvas.add(Depth::Flow, draw_flow(canvas, flow, legs));
         for pair in legs.iter().flat_map(|leg| leg.points.windows(2)).filter(|pair| pair[0].0 == pair[1].0) {
             canvas.add_wire(pair[0], pair[1], 14);
         }
@@ -185,7 +185,7 @@ fn route_through_host(canvas: &Canvas, place: &HostPlace<'_>, side: Side, x: i32
     vec![((first + last) / 2, y), (x, y), (x, rect.bottom())]
 }
 
-fn line(canvas: &Canvas, flow: &Flow, legs: &[Leg]) -> Item {
+fn draw_flow(canvas: &Canvas, flow: &Flow, legs: &[Leg]) -> Item {
     let class = match flow.kind {
         FlowKind::Requests => "flow-requests",
         FlowKind::Disk => "flow-disk",
@@ -207,13 +207,13 @@ fn line(canvas: &Canvas, flow: &Flow, legs: &[Leg]) -> Item {
 }
 
 pub(super) fn trace(item: &mut Item, legs: &[Leg]) {
-    let data: String = legs.iter().map(|leg| rounded(&leg.points)).collect();
+    let data: String = legs.iter().map(|leg| rounded_path(&leg.points)).collect();
     item.path((0, 0), data.clone(), "d-glow");
     item.path((0, 0), data, "d-packets");
 }
 
 /// A path of level and upright stretches, with round corners.
-fn rounded(points: &[Point]) -> String {
+fn rounded_path(points: &[Point]) -> String {
     let (Some(first), Some(last)) = (points.first(), points.last()) else { return String::new() };
     let mut data = format!("M{} {}", first.0, first.1);
     for corner in points.windows(3) {

@@ -25,7 +25,7 @@ enum Line {
 
 /// The height of the whole panel in a room of this width.
 pub(super) fn height(host: &Host, width: i32) -> i32 {
-    height_of(lines(host, width - 2 * PAD, true).len())
+    height_of(remark_lines(host, width - 2 * PAD, true).len())
 }
 
 fn height_of(lines: usize) -> i32 {
@@ -35,7 +35,7 @@ fn height_of(lines: usize) -> i32 {
 /// Draws the remarks along the bottom of the area, and returns the height used.
 pub(super) fn draw(item: &mut Item, host: &Host, room: Rect, most: i32) -> i32 {
     let (left, width) = (room.x + PAD, room.width - 2 * PAD);
-    let mut lines = lines(host, width, height(host, room.width) <= most);
+    let mut lines = remark_lines(host, width, height(host, room.width) <= most);
     lines.truncate(((most - AROUND) / LINE).max(0) as usize);
     let height = height_of(lines.len());
     let top = room.bottom() - height + 3;
@@ -67,7 +67,7 @@ pub(super) fn short_remark(remark: &Remark) -> String {
 }
 
 /// Without `is_full`, every remark has one line.
-fn lines(host: &Host, width: i32, is_full: bool) -> Vec<Line> {
+fn remark_lines(host: &Host, width: i32, is_full: bool) -> Vec<Line> {
     let mut lines = Vec::new();
     for remark in &host.remarks {
         let whole = format!("{}: {}", remark.who, remark.what);

@@ -32,7 +32,7 @@ pub(super) fn least_width(scene: &Scene) -> i32 {
 pub(super) fn wanted_rows(scene: &Scene, width: i32) -> i32 {
     let share = (width - 2 * EDGE) / (scene.arrays.len() as i32).max(1);
     let rows = |array: &Array| {
-        let columns = ((share - heading(array, share)) / (NARROWEST_DISK + GAP)).max(1);
+        let columns = ((share - heading_width(array, share)) / (NARROWEST_DISK + GAP)).max(1);
         (array.disk_count as i32 + columns - 1) / columns
     };
     // More rows are worth their height only if they show every disk.
@@ -46,7 +46,7 @@ pub(super) fn wanted_rows(scene: &Scene, width: i32) -> i32 {
 }
 
 /// The width of the name, left of the disks.
-fn heading(array: &Array, width: i32) -> i32 {
+fn heading_width(array: &Array, width: i32) -> i32 {
     let words = Font::Name.width(&array.label.name).max(Font::Strong.width(&array.label.note));
     (words + 22).min((width / 4).max(72)).min(width)
 }
@@ -54,7 +54,7 @@ fn heading(array: &Array, width: i32) -> i32 {
 pub(super) fn draw(canvas: &mut Canvas, plan: &Plan<'_>) {
     let arrays = &plan.scene.arrays;
     for (array, share) in arrays.iter().zip(spread(plan.rows.arrays, arrays.len(), i32::MAX)) {
-        let left = heading(array, share.width);
+        let left = heading_width(array, share.width);
         let width = share.width.min(left + array.disk_count.max(1) as i32 * (WIDEST_DISK + GAP) + 1);
         let rect = Rect { x: share.centre().0 - width / 2, width, ..share };
         let room = Rect::new(rect.x + left, rect.y + PAD, width - left - PAD, rect.height - 2 * PAD);
@@ -77,17 +77,17 @@ fn draw_array(canvas: &mut Canvas, array: &Array, rect: Rect, room: Rect) {
     let words = room.x - rect.x - 14;
     item.name((10, 23), &array.label.name, words);
     item.note((10, 38), &array.label, words);
-    let mut places = slots(room, count);
+    let mut places = disk_slots(room, count);
     canvas.add(Depth::Machine, item);
     if places.len().min(array.disks.len()) < count {
-        places = slots(Rect { width: room.width - REST, ..room }, array.disks.len());
+        places = disk_slots(Rect { width: room.width - REST, ..room }, array.disks.len());
         canvas.add(Depth::Front, count_of_rest(array, places.len(), room));
     }
     let mut disks: Vec<&Disk> = array.disks.iter().take(places.len()).collect();
     disks.order_by(|disk| disk.label.object);
     for (disk, slot) in disks.into_iter().zip(places) {
         canvas.slots.insert((array.label.object, disk.label.object), slot);
-        canvas.add(Depth::Front, chip(disk, slot));
+        canvas.add(Depth::Front, draw_disk(disk, slot));
     }
 }
 
@@ -117,12 +117,12 @@ fn draw_narrow_array(canvas: &mut Canvas, array: &Array, rect: Rect) {
     if let Some(disk) = array.disks.first() {
         let slot = Rect::new(rect.x + PAD, rect.y + 22, rect.width - 2 * PAD, LOW_ROW);
         canvas.slots.insert((array.label.object, disk.label.object), slot);
-        canvas.add(Depth::Front, chip(disk, slot));
+        canvas.add(Depth::Front, draw_disk(disk, slot));
     }
 }
 
 /// At most `count` slots, as wide as the room allows.
-fn slots(room: Rect, count: usize) -> Vec<Rect> {
+fn disk_slots(room: Rect, count: usize) -> Vec<Rect> {
     let rows = (room.height + GAP) / (TALL_ROW + GAP);
     let columns = ((room.width + GAP) / (NARROWEST_DISK + GAP)).min((count as i32 + rows - 1) / rows).max(0);
     let pitch = ((room.width + GAP) / columns.max(1)).min(WIDEST_DISK + GAP);
@@ -137,7 +137,7 @@ fn slots(room: Rect, count: usize) -> Vec<Rect> {
     (0..rows * columns).take(count).map(slot).collect()
 }
 
-fn chip(disk: &Disk, slot: Rect) -> Item {
+fn draw_disk(disk: &Disk, slot: Rect) -> Item {
     let mut item =
         Item::selectable(&disk.label, "d-chip", (slot.x, slot.y)).with_class("is-file", disk.is_file);
     item.solid(Rect { x: 0, y: 0, ..slot }, 6, if disk.is_file { "d-hit" } else { "d-body" });

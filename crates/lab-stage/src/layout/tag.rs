@@ -13,7 +13,7 @@ pub(super) fn draw(canvas: &mut Canvas, texts: &[&str], mark: Mark, points: &[Po
     let mut tries = texts.iter().map(|text| (*text, false)).chain(texts.last().map(|text| (*text, true)));
     let found = tries.find_map(|(text, may_hide)| {
         let is_free = |place: &Rect| canvas.is_clear(*place) && (may_hide || !canvas.has_wire(*place));
-        Some((text, places(Font::Strong.width(text) + 14, points, reach).find(is_free)?))
+        Some((text, candidate_positions(Font::Strong.width(text) + 14, points, reach).find(is_free)?))
     });
     if let Some((text, place)) = found {
         let mut item = Item::decoration("d-tag").with_class(mark.class(), true);
@@ -24,7 +24,7 @@ pub(super) fn draw(canvas: &mut Canvas, texts: &[&str], mark: Mark, points: &[Po
 }
 
 /// The nearest first.
-fn places(width: i32, points: &[Point], reach: i32) -> impl Iterator<Item = Rect> {
+fn candidate_positions(width: i32, points: &[Point], reach: i32) -> impl Iterator<Item = Rect> {
     let shifts = (0..=reach / STEP).flat_map(|steps| [steps * STEP, -steps * STEP]);
     shifts
         .flat_map(move |by| points.iter().map(move |(x, y)| Rect::new(x + by - width / 2, y - 8, width, 16)))

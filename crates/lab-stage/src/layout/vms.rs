@@ -61,13 +61,13 @@ pub(super) fn draw(canvas: &mut Canvas, plan: &Plan<'_>, place: &HostPlace<'_>, 
         let members: Vec<&Vm> = host.vms.iter().filter(|vm| vm.guest_group == Some(at)).collect();
         let row = band(plan, place.rect, at);
         let columns = (members.len() as i32).min((row.width + GAP) / (NARROWEST + GAP));
-        shown.extend(fill(members, &slots(row, row.height, columns)));
+        shown.extend(assign_slots(members, &vm_slots(row, row.height, columns)));
     }
     let rest = Rect { y: room.y + bands_height(plan), height: room.height - bands_height(plan), ..room };
     let others: Vec<&Vm> = host.vms.iter().filter(|vm| !plan.has_bands || vm.guest_group.is_none()).collect();
     let unnamed = host.counts.all as usize - resident_count(host.vms.iter()).min(host.counts.all as usize);
     let left_out = host.vms.len() - others.len() - shown.len() + unnamed;
-    let (mut slots, mut tally) = arrange(rest, others.len(), left_out > 0);
+    let (mut slots, mut tally) = arrange_slots(rest, others.len(), left_out > 0);
     // The icon of a DVD would leave no room for the name.
     if slots.len() == 1
         && slots[0].width < NARROWEST + glyph::VOTE
@@ -83,13 +83,13 @@ pub(super) fn draw(canvas: &mut Canvas, plan: &Plan<'_>, place: &HostPlace<'_>, 
         slots.push(Rect { width: only.width - SHORT_COUNT, ..only });
         tally = Some(Rect { x: only.right() - SHORT_COUNT, width: SHORT_COUNT, ..only });
     }
-    shown.extend(fill(others, &slots));
+    shown.extend(assign_slots(others, &slots));
     for (vm, slot) in &shown {
         canvas.slots.insert((host.label.object, vm.label.object), *slot);
-        canvas.add(Depth::Vm, chip(vm, *slot));
+        canvas.add(Depth::Vm, draw_vm(vm, *slot));
     }
     if let Some(slot) = tally {
-        canvas.add(Depth::Front, count(host, &shown, slot));
+        canvas.add(Depth::Front, draw_overflow_count(host, &shown, slot));
     }
 }
 
@@ -105,14 +105,14 @@ fn resident_count<'a>(vms: impl Iterator<Item = &'a Vm>) -> usize {
 }
 
 /// The most important VMs get the slots, in a fixed order, so that selecting one does not move it.
-fn fill<'a>(mut vms: Vec<&'a Vm>, slots: &[Rect]) -> Vec<(&'a Vm, Rect)> {
+fn assign_slots<'a>(mut vms: Vec<&'a Vm>, slots: &[Rect]) -> Vec<(&'a Vm, Rect)> {
     vms.truncate(slots.len());
     vms.order_by(|vm| (vm.presence == Presence::Expected, vm.label.object));
     vms.into_iter().zip(slots.iter().copied()).collect()
 }
 
 /// Rows of this height. A wide room has more columns than were asked for.
-fn slots(room: Rect, height: i32, columns: i32) -> Vec<Rect> {
+fn vm_slots(room: Rect, height: i32, columns: i32) -> Vec<Rect> {
     let columns = columns.max((room.width + GAP) / (AMPLE + GAP)).max(1);
     let (width, rows) = ((room.width + GAP) / columns - GAP, ((room.height + GAP) / (height + GAP)).max(0));
     let slot = |at: i32| {
@@ -127,20 +127,21 @@ fn slots(room: Rect, height: i32, columns: i32) -> Vec<Rect> {
 }
 
 /// The roomiest slots that hold all, and a slot for the count of the rest if there is a rest.
-fn arrange(room: Rect, count: usize, has_more: bool) -> (Vec<Rect>, Option<Rect>) {
+fn arrange_slots(room: Rect, count: usize, has_more: bool) -> (Vec<Rect>, Option<Rect>) {
     let columns = |narrowest: i32| ((room.width + GAP) / (narrowest + GAP)).max(1);
     let shapes = [(TALL_ROW, NARROWEST_WITH_NOTE), (LOW_ROW, NARROWEST)];
-    let mut tries =
-        shapes.into_iter().flat_map(|(height, it)| (1..=columns(it)).map(move |at| slots(room, height, at)));
+    let mut tries = shapes
+        .into_iter()
+        .flat_map(|(height, it)| (1..=columns(it)).map(move |at| vm_slots(room, height, at)));
     let needed = count + usize::from(has_more);
     let mut slots =
-        tries.find(|it| it.len() >= needed).unwrap_or_else(|| slots(room, LOW_ROW, columns(NARROWEST)));
+        tries.find(|it| it.len() >= needed).unwrap_or_else(|| vm_slots(room, LOW_ROW, columns(NARROWEST)));
     slots.truncate(needed);
     let tally = if has_more || slots.len() < count { slots.pop() } else { None };
     (slots, tally)
 }
 
-fn chip(vm: &Vm, slot: Rect) -> Item {
+fn draw_vm(vm: &Vm, slot: Rect) -> Item {
     let mut item =
         Item::boxed(&vm.label, "d-chip", slot, 6).with_class("glides", vm.presence == Presence::Glides);
     let mut badge = (slot.width - 13, slot.height.min(26) / 2);
@@ -185,7 +186,7 @@ pub(super) fn write_label(item: &mut Item, label: &Label, slot: Rect, right: i32
 }
 
 /// Stands for the VMs without a slot.
-fn count(host: &Host, shown: &[(&Vm, Rect)], slot: Rect) -> Item {
+fn draw_overflow_count(host: &Host, shown: &[(&Vm, Rect)], slot: Rect) -> Item {
     let drawn = |mark| resident_count(shown.iter().map(|it| it.0).filter(|vm| vm.label.mark == mark)) as u32;
     let rest = host.counts.all.saturating_sub(resident_count(shown.iter().map(|it| it.0)) as u32);
     let (down, moving) = (

@@ -30,7 +30,7 @@ const TAKE_APART: &str = "
     Remove-LabLun Spare";
 
 #[test]
-fn random_scenes_agree_with_their_labs() {
+fn scenes_match_the_state_of_random_labs() {
     for seed in 0..LABS {
         let (mut session, mut ledger) = (crate::random::lab(seed), Ledger::default());
         for (turn, layer) in Layer::ALL.into_iter().enumerate() {
@@ -56,7 +56,7 @@ fn random_scenes_agree_with_their_labs() {
 
 /// An object stays selected when it is removed, and the ledger is kept when a command is undone.
 #[test]
-fn a_lab_is_drawn_while_it_is_built_taken_apart_and_undone() {
+fn scene_stays_consistent_while_objects_are_added_and_removed() {
     let (mut ledger, mut seen) = (Ledger::default(), BTreeSet::new());
     let mut check = |session: &Session, place: &str| {
         seen.extend(objects(session.world()));

@@ -58,13 +58,13 @@ fn build_scene(session: &Session, selected: Option<ObjectRef>) -> Scene {
     scene(session, &mut Default::default(), &Focus { selected, hidden: &[] })
 }
 
-fn opened(session: &Session) -> Scene {
+fn scene_with_open_team(session: &Session) -> Scene {
     build_scene(session, build_scene(session, None).converged.map(|all| all.bundles[0].label.object))
 }
 
 /// `NIC1 active: Management SMB1` for each member of the first team.
 fn members(session: &Session) -> Vec<String> {
-    let all = opened(session).converged.expect("the lab has teams");
+    let all = scene_with_open_team(session).converged.expect("the lab has teams");
     all.bundles[0]
         .members
         .iter()
@@ -113,11 +113,11 @@ fn situations() -> Vec<(String, Session)> {
 }
 
 #[test]
-fn closed_and_open_teams_fit_and_every_member_can_be_pulled() {
+fn collapsed_and_expanded_nic_teams_fit_the_frame() {
     let mut all = Vec::new();
     for (name, session) in situations() {
         all.extend(faults(&name, &session));
-        let open = opened(&session);
+        let open = scene_with_open_team(&session);
         let bundle = open.converged.as_ref().unwrap().open_bundle().unwrap();
         for frame in FRAMES.into_iter().chain([(0, 0), (300, 200), (3_000, 150)]) {
             all.extend(
@@ -181,7 +181,7 @@ fn a5_subnets_are_not_drawn_as_switches_and_virtual_adapters_have_no_cables() {
 }
 
 #[test]
-fn t6_traffic_and_heartbeats_leave_an_unplugged_team_member() {
+fn t6_traffic_and_heartbeats_move_off_an_unplugged_team_member() {
     let mut session = preset(3, "");
     assert_eq!(members(&session), ["NIC1 active: Management SMB1 SQL1", "NIC2 active: SMB2"]);
     run(&mut session, "Disable-LabNic N1 NIC1");
@@ -193,13 +193,13 @@ fn t6_traffic_and_heartbeats_leave_an_unplugged_team_member() {
 }
 
 #[test]
-fn no_member_carries_a_disabled_adapter() {
+fn a_disabled_virtual_adapter_is_assigned_to_no_team_member() {
     let session = preset(2, "Disable-LabNic N1 'vEthernet (SMB2)'");
     assert_eq!(members(&session)[1], "NIC2 active: ");
 }
 
 #[test]
-fn t3_standby_member_carries_traffic_while_the_other_waits() {
+fn t3_standby_member_stays_active_until_failback() {
     let mut session = play(LBFO_BESIDE_SAN);
     assert_eq!(members(&session), ["Heartbeat active: Team1", "Spare standby: "]);
     run(&mut session, "Disable-LabNic HV1 Heartbeat; Wait-Lab 5s; Enable-LabNic HV1 Heartbeat; Wait-Lab 5s");
@@ -241,7 +241,7 @@ fn t5_one_connection_of_test_traffic_uses_one_member() {
 
 /// An adapter stays selected when it is removed.
 #[test]
-fn teams_are_drawn_while_they_are_built_and_taken_apart() {
+fn nic_teams_are_drawn_without_overlap_during_creation_and_removal() {
     let of_lbfo = "Disconnect-VMNetworkAdapter -VMName SQL1 -ComputerName HV1
         Remove-VMSwitch Teamed -ComputerName HV1 -Force; Remove-NetLbfoTeam Front -CimSession HV1 -Confirm:$false
         Disable-LabNic HV2 Team1; Invoke-LabFault StoragePathLost -Target HV1; Stop-LabHost HV2 -TurnOff";

@@ -26,7 +26,7 @@ fn scene_after(session: &mut Session, script: &str) -> Scene {
     default_scene(session)
 }
 
-fn selecting(session: &Session, name: &str) -> Scene {
+fn scene_with_selection(session: &Session, name: &str) -> Scene {
     let world = session.world();
     let mut all = (world.vms.ids().map(ObjectRef::Vm))
         .chain(world.luns.ids().map(ObjectRef::Lun))
@@ -68,7 +68,7 @@ fn flows(scene: &Scene) -> Vec<&str> {
 }
 
 #[test]
-fn a_lost_host_has_no_power_while_the_cluster_waits_for_it() {
+fn a_failed_host_is_shown_as_powered_off_while_it_is_isolated() {
     let mut session = situation("host-lost");
     let scene = default_scene(&session);
     assert_eq!(users(&scene), ["SQL1: cut off 1:38", "WEB1: served"]);
@@ -90,7 +90,7 @@ fn a_lost_host_has_no_power_while_the_cluster_waits_for_it() {
 }
 
 #[test]
-fn missed_heartbeats_reach_the_threshold_when_the_cluster_notices() {
+fn missed_heartbeat_count_reaches_the_threshold_at_failure_detection() {
     let mut session = play(TWO_NODES);
     run(&mut session, "Stop-LabHost HV2 -TurnOff");
     let mut counts = Vec::new();
@@ -123,7 +123,7 @@ fn each_side_of_a_split_has_its_own_vote_count() {
 }
 
 #[test]
-fn a_split_is_shown_before_the_cluster_notices() {
+fn a_partition_is_shown_before_the_cluster_detects_it() {
     let mut session = play("Use-LabPreset cluster -Nodes 4 -Witness FileShare -Era 2022 -Seed 1");
     let scene = scene_after(
         &mut session,
@@ -140,7 +140,7 @@ fn a_split_is_shown_before_the_cluster_notices() {
 }
 
 #[test]
-fn lone_host_is_a_partition_and_the_stronger_side_represents_the_cluster() {
+fn a_single_disconnected_host_is_drawn_as_its_own_partition() {
     let scene = default_scene(&play(
         "Use-LabPreset cluster -Nodes 3 -Witness None -Era 2022 -Seed 1
         'Heartbeat', 'Public' | % { Disable-LabNetwork $_ -Between N1 -And N2, N3 }
@@ -155,7 +155,7 @@ fn lone_host_is_a_partition_and_the_stronger_side_represents_the_cluster() {
 }
 
 #[test]
-fn the_smallest_partitions_share_a_group_and_dead_hosts_stay_with_the_strongest() {
+fn the_smallest_partitions_are_merged_into_one_group() {
     let scene = default_scene(&play(
         "Use-LabPreset cluster -Nodes 8 -Witness Disk -Era 2022 -Seed 1
         Stop-LabHost N8 -TurnOff; Wait-Lab 1m
@@ -257,7 +257,7 @@ fn redirected_io_goes_through_the_coordinator_and_slows_its_users() {
 #[test]
 fn losing_the_public_network_cuts_off_users_while_vms_keep_running() {
     let session = situation("public-cut");
-    let scene = selecting(&session, "SQL1");
+    let scene = scene_with_selection(&session, "SQL1");
     assert_eq!(users(&scene), ["SQL1: cut off 0:22", "WEB1: cut off 0:22"]);
     assert_eq!(vms(host(&scene, "HV1"))[0], "SQL1: no network");
     assert_eq!(
@@ -270,7 +270,7 @@ fn losing_the_public_network_cuts_off_users_while_vms_keep_running() {
 }
 
 #[test]
-fn a_live_migration_shows_its_memory_and_then_the_vm_glides_over() {
+fn a_live_migration_shows_the_memory_copy_then_the_vm_on_its_destination() {
     let mut session = situation("live-migration");
     let scene = default_scene(&session);
     assert_eq!(scene.flows[0].caption, "Live migration of SQL1: pass 1 at 949 Mbps");
@@ -286,7 +286,7 @@ fn a_live_migration_shows_its_memory_and_then_the_vm_glides_over() {
 }
 
 #[test]
-fn a_quick_migration_goes_through_the_disk() {
+fn a_quick_migration_shows_memory_flowing_through_the_disk() {
     let mut session = situation("quick-migration");
     let scene = default_scene(&session);
     assert_eq!(
@@ -303,7 +303,7 @@ fn a_quick_migration_goes_through_the_disk() {
 }
 
 #[test]
-fn failed_drain_names_its_obstacle() {
+fn a_failed_drain_shows_why_the_vm_did_not_move() {
     let scene = default_scene(&situation("failed-drain"));
     assert_eq!(remarks(host(&scene, "HV1")), ["Maintenance: drain failed"]);
     assert_eq!(vms(host(&scene, "HV1")), ["SQL1: not moved: DVD"]);
@@ -326,7 +326,7 @@ fn failed_drain_names_its_obstacle() {
 }
 
 #[test]
-fn a_pass_through_disk_is_tied_to_its_vm() {
+fn a_pass_through_disk_is_labelled_with_its_vm() {
     let scene = default_scene(&situation("pass-through"));
     assert_eq!(
         disks(&scene),
@@ -347,7 +347,7 @@ fn volume_in_maintenance_is_labelled() {
 fn phone_shows_a_pass_through_caption_only_when_its_disk_is_drawn() {
     let session = situation("pass-through");
     for (selected, is_drawn) in [("SQL1", true), ("Volume1", false)] {
-        let drawing = lab_stage::layout::draw(&selecting(&session, selected), (372, 320));
+        let drawing = lab_stage::layout::draw(&scene_with_selection(&session, selected), (372, 320));
         let has = |words: &str| {
             drawing
                 .items
@@ -360,15 +360,15 @@ fn phone_shows_a_pass_through_caption_only_when_its_disk_is_drawn() {
 }
 
 #[test]
-fn a_fresh_guest_cluster_has_lost_no_ping() {
+fn a_new_guest_cluster_shows_no_lost_pings() {
     let pings = &default_scene(&play("Use-LabPreset guest-cluster -Era 2012R2")).users[0].pings;
     assert!(!pings.is_empty() && !pings.contains(&Ping::Lost));
 }
 
 #[test]
-fn service_shows_the_users_of_its_guests() {
+fn users_of_a_guest_cluster_are_shown_under_its_service() {
     let session = situation("guest-failover");
-    let scene = selecting(&session, "APP1");
+    let scene = scene_with_selection(&session, "APP1");
     assert_eq!(users(&scene), ["APP1: served"]);
     assert!(scene.users[0].pings.contains(&Ping::Lost));
     assert_eq!(scene.guest_groups[0].boundary.label.note, "2 of 3 votes, 2 needed");
@@ -395,7 +395,7 @@ fn load_balanced_service_cuts_off_only_some_users() {
 }
 
 #[test]
-fn a_quarantine_counts_down_through_a_restart_of_the_cluster() {
+fn quarantine_countdown_continues_across_a_cluster_restart() {
     let mut session = situation("quarantine");
     let scene = default_scene(&session);
     assert_eq!(host(&scene, "N4").label.note, "quarantined");
@@ -437,7 +437,7 @@ fn cloud_shows_the_last_reported_state() {
 }
 
 #[test]
-fn hosts_of_one_site_are_neighbours() {
+fn hosts_of_one_site_are_drawn_side_by_side() {
     let scene = default_scene(&situation("two-sites"));
     let sites: Vec<_> = scene.groups[0].hosts.iter().filter_map(|host| host.site.as_deref()).collect();
     assert_eq!(sites, ["East", "East", "West", "West"]);
@@ -456,16 +456,16 @@ fn a_selected_disk_shows_each_path_that_carries_io() {
     let mut session = situation("fibre-channel");
     let through =
         |fabric| format!("Disk traffic from SQL1 on N1 through {fabric} to Data on ARRAY1, flowing");
-    assert_eq!(flows(&selecting(&session, "Data")), ["FabricA", "FabricB"].map(through));
+    assert_eq!(flows(&scene_with_selection(&session, "Data")), ["FabricA", "FabricB"].map(through));
     run(&mut session, "Invoke-LabFault NetworkDown -Target FabricA");
-    assert_eq!(flows(&selecting(&session, "Data")), [through("FabricB")]);
+    assert_eq!(flows(&scene_with_selection(&session, "Data")), [through("FabricB")]);
 }
 
 #[test]
-fn a_vm_on_a_share_waits_for_its_file_server() {
+fn a_vm_is_shown_as_stalled_while_its_file_server_is_down() {
     let mut session = situation("smb-share");
     run(&mut session, "Invoke-LabFault ArrayDown -Target FS1; Wait-Lab 5s");
-    let scene = selecting(&session, "FILE1");
+    let scene = scene_with_selection(&session, "FILE1");
     assert_eq!(vms(host(&scene, "N3")), ["FILE1: waiting for its disk"]);
     assert_eq!(users(&scene), ["FILE1: stalled 0:05"]);
     assert_eq!(flows(&scene)[1], "Disk traffic from FILE1 on N3 through Files to VMs on FS1, blocked");
@@ -475,7 +475,7 @@ fn a_vm_on_a_share_waits_for_its_file_server() {
 fn a_large_lab_groups_its_users() {
     let session = situation("16-hosts-split");
     assert_eq!(
-        users(&selecting(&session, "VM1")),
+        users(&scene_with_selection(&session, "VM1")),
         ["VM1: served", "72 VMs: cut off 0:25", "127 VMs: served"]
     );
     assert_eq!(
@@ -485,7 +485,7 @@ fn a_large_lab_groups_its_users() {
 }
 
 #[test]
-fn a_move_keeps_its_network_when_every_layer_is_hidden() {
+fn a_migration_network_is_drawn_even_when_all_layers_are_hidden() {
     let focus = Focus { selected: None, hidden: &Layer::ALL };
     let scene = scene(&situation("live-migration"), &mut Ledger::default(), &focus);
     let networks: Vec<_> = scene.networks.iter().map(|network| network.label.name.as_str()).collect();
@@ -522,7 +522,7 @@ fn a_quarantined_node_is_not_also_called_isolated() {
 }
 
 #[test]
-fn a_forced_cluster_counts_the_same_votes_in_the_picture_and_in_words() {
+fn picture_and_text_show_the_same_votes_under_forced_quorum() {
     let session = play(
         "Use-LabPreset cluster -Nodes 4 -Witness FileShare -Era 2012R2 -Seed 1
         Invoke-LabFault WitnessLost; Stop-LabHost N3, N4 -TurnOff; Wait-Lab 5m
@@ -565,7 +565,7 @@ fn isolated_guest_shows_the_vote_that_its_cluster_counts() {
 }
 
 #[test]
-fn a_migration_keeps_the_memory_and_workload_of_its_start() {
+fn migration_view_uses_the_memory_and_workload_from_when_it_started() {
     let mut session = play(&format!("{TWO_NODES}; Stop-VM SQL1 -ComputerName HV1
         Set-VMMemory SQL1 -ComputerName HV1 -DynamicMemoryEnabled $true -StartupBytes 1GB -MinimumBytes 512MB -MaximumBytes 16GB
         Start-VM SQL1 -ComputerName HV1; Set-LabVM SQL1 -MemoryDemand 8GB; Wait-Lab 200s"));
@@ -598,7 +598,7 @@ fn refused_migration_is_shown_until_the_next_one_begins() {
 }
 
 #[test]
-fn a_cluster_disk_has_the_state_and_owner_that_the_console_prints() {
+fn cluster_disk_state_and_owner_match_the_console_output() {
     for (script, states, modes) in [
         ("", ["online", "online"], 2),
         ("Disable-LabNetwork iSCSI; Wait-Lab 200s", ["failed", "failed"], 0),
@@ -632,7 +632,7 @@ fn redirected_io_in_a_healthy_pool_is_shown_as_normal() {
 }
 
 #[test]
-fn load_on_a_local_disk_is_summed() {
+fn load_table_includes_a_hosts_local_disk() {
     let session = play(&format!(
         r"{TWO_NODES}
         New-VM L1 -ComputerName HV1 -MemoryStartupBytes 1GB -Path C:\VMs -NewVHDPath C:\VMs\l.vhdx -NewVHDSizeBytes 10GB
@@ -643,7 +643,7 @@ fn load_on_a_local_disk_is_summed() {
 }
 
 #[test]
-fn pulled_storage_cable_and_redirection_are_shown_in_the_hosts_cluster() {
+fn storage_path_events_belong_to_the_host_cluster_not_the_guest_cluster() {
     use lab_world::Event;
     let session = play(
         "Use-LabPreset guest-cluster -Era 2012R2 -Seed 1; Invoke-LabFault StoragePathLost N2; Wait-Lab 90s",
@@ -708,7 +708,7 @@ fn a_node_that_was_shut_down_does_not_look_like_one_that_has_failed() {
 }
 
 #[test]
-fn a_drained_guest_is_not_on_standby() {
+fn a_drained_guest_node_is_labelled_paused_not_standby() {
     let scene = default_scene(&play(
         "Use-LabPreset guest-cluster -Era 2012R2; Suspend-ClusterNode G1 -Cluster GUEST1 -Drain -Wait",
     ));

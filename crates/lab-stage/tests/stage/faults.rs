@@ -148,7 +148,7 @@ fn a_volume_that_is_moved_does_not_look_failed() {
 }
 
 #[test]
-fn surviving_node_without_storage_has_no_witness_and_keeps_its_slow_pings() {
+fn a_last_node_without_storage_is_shown_without_the_witness_vote() {
     let lab =
         play(&format!("{TWO_NODES}; Disable-LabNic HV1 iSCSI; Wait-Lab 30s; Stop-LabHost HV2 -TurnOff"));
     let scene = scene_after(&lab, "Wait-Lab 18s");

@@ -16,7 +16,7 @@ const SIZE: (i32, i32) = (480, 430);
 /// The picture lies between these.
 const MARKS: (&str, &str) = ("</title>\n<g ", "</svg>\n<figcaption>");
 
-fn svg(item: &Item) -> String {
+fn render_svg(item: &Item) -> String {
     let shape = |shape: &Shape| match shape {
         Shape::Box { class: "d-hit", .. }
         | Shape::Area { class: "d-hit", .. }
@@ -42,7 +42,7 @@ fn svg(item: &Item) -> String {
 }
 
 #[test]
-fn the_front_page_shows_what_the_stage_draws() {
+fn front_page_picture_matches_the_stage_drawing() {
     let scene = scene(&situation("live-migration"), &mut Default::default(), &Focus::default());
     let drawing = draw(&scene, SIZE);
     assert_eq!(drawing.size, SIZE);
@@ -50,6 +50,6 @@ fn the_front_page_shows_what_the_stage_draws() {
     let page = fs::read_to_string(&path).expect("the front page can be read");
     let (before, rest) = page.split_once(MARKS.0).expect("the picture begins after its title");
     let (_, after) = rest.split_once(MARKS.1).expect("a caption follows the picture");
-    let picture: String = drawing.items.iter().map(svg).collect();
+    let picture: String = drawing.items.iter().map(render_svg).collect();
     expect_file![path].assert_eq(&format!("{before}</title>\n{picture}{}{after}", MARKS.1));
 }

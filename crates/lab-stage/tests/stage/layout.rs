@@ -122,7 +122,7 @@ fn nothing_overlaps_or_leaves_the_frame_in_a_known_situation() {
 }
 
 #[test]
-fn a_frame_that_is_too_small_scrolls_and_loses_nothing() {
+fn a_frame_that_is_too_small_scrolls_without_omitting_objects() {
     for name in ["split", "guest-failover", "cloud-belief", "live-migration"] {
         let [_, scene] = scenes(&situation(name));
         for frame in [(0, 0), (120, 900), (300, 200), (3_000, 150)] {
@@ -133,7 +133,7 @@ fn a_frame_that_is_too_small_scrolls_and_loses_nothing() {
 }
 
 #[test]
-fn odd_labs_and_hidden_layers_are_drawn_without_overlap() {
+fn unusual_labs_and_hidden_layers_are_drawn_without_overlap() {
     let networks = "1..20 | % { New-LabNetwork \"Network-$_\" -Subnet \"10.1.$_.0/24\" }";
     let arrays = "1..12 | % { New-LabArray \"A$_\" -Kind FibreChannel -Pool 1TB; New-LabLun \"A$_\" -Name \"L$_\" -Size 1GB }";
     let start = "Use-LabPreset two-node-csv -Era 2008R2";
@@ -208,7 +208,7 @@ fn short_wide_host_shows_its_vms_beside_a_remark() {
 }
 
 #[test]
-fn clicking_a_count_reveals_every_vm_and_disk_in_turn() {
+fn clicking_the_overflow_count_reveals_each_vm_and_disk_in_turn() {
     let session = play(
         r"Use-LabPreset two-node-csv -Era 2022
         1..9 | % { New-VM V$_ -ComputerName HV1; New-LabLun ARRAY1 L$_ 1GB }",

@@ -9,7 +9,7 @@ use lab_world::preset::Preset;
 pub(crate) fn lab(seed: u64) -> Session {
     let mut dice = Dice(Rng::stream(seed, "stage"));
     let mut session = Session::new(Start { preset: Preset::Empty, seed });
-    crate::situations::run(&mut session, &format!("{} -Seed {seed}", preset(&mut dice)));
+    crate::situations::run(&mut session, &format!("{} -Seed {seed}", random_preset(&mut dice)));
     // A random command is often refused, which does no harm.
     let mut shell = Shell::new();
     shell.run("$LabWaitPreference = 'None'", &mut session);
@@ -24,7 +24,7 @@ pub(crate) fn lab(seed: u64) -> Session {
         }
     }
     for _ in 0..dice.0.below(4) {
-        disturb(&mut dice, &mut shell, &mut session);
+        apply_random_fault(&mut dice, &mut shell, &mut session);
         session
             .advance_by(SimDuration::from_millis(dice.pick(&[500, 3_000, 8_000, 22_000, 40_000, 100_000])));
     }
@@ -39,7 +39,7 @@ impl Dice {
     }
 }
 
-fn preset(dice: &mut Dice) -> String {
+fn random_preset(dice: &mut Dice) -> String {
     let (nodes, version) = (1 + dice.0.below(8), dice.pick(&["2012R2", "2016", "2022"]));
     let witness = dice.pick(&[
         "None",
@@ -64,7 +64,7 @@ fn host_names(session: &Session) -> Vec<String> {
     session.world().hosts.values().map(|host| host.name.to_string()).collect()
 }
 
-fn disturb(dice: &mut Dice, shell: &mut Shell, session: &mut Session) {
+fn apply_random_fault(dice: &mut Dice, shell: &mut Shell, session: &mut Session) {
     let hosts = host_names(session);
     let networks: Vec<String> =
         session.world().networks.values().map(|it| format!("'{}'", it.name)).collect();

@@ -24,7 +24,7 @@ fn with_class<'a>(drawing: &'a Drawing, class: &'static str) -> impl Iterator<It
     drawing.items.iter().filter(move |item| item.classes.contains(&class))
 }
 
-fn words(item: &Item) -> String {
+fn item_text(item: &Item) -> String {
     let texts = item.shapes.iter().filter_map(|shape| match shape {
         Shape::Text { text, .. } => Some(text.trim()),
         _ => None,
@@ -33,11 +33,11 @@ fn words(item: &Item) -> String {
 }
 
 fn all_words(drawing: &Drawing, class: &'static str) -> Vec<String> {
-    with_class(drawing, class).map(words).collect()
+    with_class(drawing, class).map(item_text).collect()
 }
 
 #[test]
-fn after_a_split_the_witness_connects_to_the_winner_and_the_losers_have_no_votes() {
+fn after_a_partition_the_witness_is_drawn_with_the_winning_side() {
     for lab in ["cluster -Witness Disk", "cluster -Witness FileShare", "cluster -Witness Cloud", "s2d"] {
         let mut session = play(&format!("Use-LabPreset {lab} -Nodes 4 -Era 2022 -Seed 1"));
         assert!(build_scene(&session).flows.is_empty(), "{lab}");
@@ -116,7 +116,11 @@ fn cables_cross_a_cluster_label_only_between_its_words() {
                 let cable = Rect::new(target.centre().0 - 3, 0, 6, drawing.size.1);
                 let middle = pill.place().unwrap().centre().0;
                 assert!((middle - target.centre().0).abs() > 8, "{script}: a click selects the cable");
-                assert!(pill.claims().skip(1).all(|text| !text.overlaps(cable)), "{script}: {}", words(pill));
+                assert!(
+                    pill.claims().skip(1).all(|text| !text.overlaps(cable)),
+                    "{script}: {}",
+                    item_text(pill)
+                );
             }
         }
     }
@@ -135,7 +139,7 @@ fn cluster_label_keeps_its_name_among_many_cables() {
 }
 
 #[test]
-fn pool_without_quorum_shows_no_current_copy_and_marks_its_cluster() {
+fn pool_without_quorum_shows_all_copies_as_offline() {
     let mut session = play("Use-LabPreset s2d; 'N2', 'N3' | % { Stop-LabHost $_ -TurnOff; Wait-Lab 5m }");
     let held = |scene: &Scene, space| -> u64 {
         scene.spaces.iter().flat_map(|it| &it.bays[0].drives).map(|it| it.bytes_of(space)).sum()

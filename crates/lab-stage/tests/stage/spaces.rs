@@ -18,14 +18,14 @@ use crate::situations::{play, run};
 const PAUSE: &str = "Suspend-ClusterNode N2 -Drain -Wait; Wait-Lab 10m";
 const RESUME: &str = "Resume-ClusterNode N2; Wait-Lab 40s";
 
-fn order(session: &mut Session, order: Order) {
+fn submit_order(session: &mut Session, order: Order) {
     session.submit(Command::Spaces(Box::new(order))).expect("the order is accepted");
 }
 
 fn add_drives(session: &mut Session, hosts: u32, media: Media, count: u32) {
     let spec =
         DriveSpec { media, size: Bytes::gib(1_024), model: media.name().into(), contents: Contents::Empty };
-    order(session, Order::AddDrives { hosts: (0..hosts).map(HostId).collect(), spec, count });
+    submit_order(session, Order::AddDrives { hosts: (0..hosts).map(HostId).collect(), spec, count });
 }
 
 /// Two of each host's drives are its cache, and the volumes fill up to half of the others.
@@ -33,10 +33,10 @@ fn cluster(hosts: u32, drives: u32, volumes: u32, script: &str) -> Session {
     let mut session = play(&format!("Use-LabPreset s2d -Nodes {hosts} -Bare"));
     add_drives(&mut session, hosts, Media::Nvme, 2);
     add_drives(&mut session, hosts, Media::Hdd, drives - 2);
-    order(&mut session, Order::Enable(Config::default(), Some("Pool1".into())));
+    submit_order(&mut session, Order::Enable(Config::default(), Some("Pool1".into())));
     let size = Bytes::gib((hosts * (drives - 2) * 170 / volumes).into());
     for number in 1..=volumes {
-        order(&mut session, Order::AddVolume(VolumeSpec::new(format!("Volume{number}").into(), size)));
+        submit_order(&mut session, Order::AddVolume(VolumeSpec::new(format!("Volume{number}").into(), size)));
         run(&mut session, "Wait-Lab 5s");
     }
     run(&mut session, &format!("New-LabRole SQL1 -Node N1; Wait-Lab 1m; {script}"));
@@ -55,7 +55,7 @@ fn racks(hosts: u32) -> String {
 
 fn odd_drives() -> Session {
     let mut session = cluster(4, 8, 3, &racks(4));
-    order(&mut session, Order::Retire(DriveId(10), true));
+    submit_order(&mut session, Order::Retire(DriveId(10), true));
     run(
         &mut session,
         "Invoke-LabFault DriveFailed -Target WP0016; Invoke-LabFault DriveLost -Target WP0017
@@ -116,7 +116,7 @@ fn every_pool_layout_fits_and_shows_all_drives_and_no_array() {
 }
 
 #[test]
-fn the_pool_of_a_stopped_cluster_is_offline_and_has_lost_nothing() {
+fn the_pool_of_a_stopped_cluster_is_shown_offline_without_data_loss() {
     let storage = build_scene(&preset(3, "Stop-Cluster -Force; Wait-Lab 5m")).spaces.unwrap();
     let pool = storage.pool.unwrap().label;
     assert_eq!((pool.mark, pool.note.as_str()), (Mark::Off, "offline"));
@@ -212,7 +212,7 @@ fn one_failed_drive_among_hundreds_is_named_in_a_label() {
 fn removed_volume_is_not_drawn_even_if_it_was_selected() {
     let mut session = cluster(3, 6, 2, "");
     let selected = Some(build_scene(&session).spaces.unwrap().volumes[1].label.object);
-    order(&mut session, Order::RemoveVolume("Volume2".into()));
+    submit_order(&mut session, Order::RemoveVolume("Volume2".into()));
     for _ in 0..2 {
         let scene = scene(&session, &mut Default::default(), &Focus { selected, hidden: &[] });
         assert!(draw(&scene, FRAMES[0]).items.iter().all(|item| !item.spoken.contains("Volume2")));
@@ -276,7 +276,7 @@ fn short_picture_still_names_the_only_vm_of_a_host() {
 }
 
 #[test]
-fn a_phone_says_which_of_two_volumes_is_offline() {
+fn phone_layout_names_the_offline_volume() {
     let scene = build_scene(&preset(
         4,
         "New-Volume -FriendlyName Two -Size 1TB -PhysicalDiskRedundancy 1
@@ -299,7 +299,7 @@ fn a_drive_that_replaces_a_failed_one_holds_no_old_data() {
 }
 
 #[test]
-fn a_repair_keeps_what_it_has_rebuilt_when_the_failed_drive_is_replaced() {
+fn repair_progress_is_kept_when_the_failed_drive_is_replaced() {
     let mut session = preset(3, "Invoke-LabFault DriveFailed WP0006; Wait-Lab 800s");
     let before = build_scene(&session).spaces.unwrap();
     run(&mut session, "Clear-LabFault; Wait-Lab 1s");
@@ -312,7 +312,7 @@ fn a_repair_keeps_what_it_has_rebuilt_when_the_failed_drive_is_replaced() {
 }
 
 #[test]
-fn slow_pings_stay_after_the_disk_has_recovered() {
+fn ping_history_still_shows_slow_pings_after_the_disk_recovers() {
     let load = "Set-LabVMDiskLoad SQL1 12Gbps; New-LabRole APP1 -Node N1 -Memory 32GB; Wait-Lab 1m";
     let scene = build_scene(&preset(
         2,

@@ -15,7 +15,7 @@ use crate::widget::button::Reason;
 thread_local! { static SHOWN: Cell<Option<(AppHandle<FigurePage>, EventListener)>> = const { Cell::new(None) }; }
 
 pub(super) fn show(fragment: String) {
-    close();
+    close_figure();
     dom::show_screen("figure");
     let Some(root) = dom::by_id("figure") else { return };
     let props = PageProps { fragment, open: open_in_lab() };
@@ -23,13 +23,13 @@ pub(super) fn show(fragment: String) {
     // Another figure replaces this one. Behind any other page, it must not go on playing.
     let leave = EventListener::new(&gloo::utils::window(), "hashchange", |_| {
         if !matches!(route::current(), Route::Figure(_)) {
-            yew::platform::spawn_local(async { close() });
+            yew::platform::spawn_local(async { close_figure() });
         }
     });
     SHOWN.set(Some((page, leave)));
 }
 
-fn close() {
+fn close_figure() {
     if let Some((page, _)) = SHOWN.take() {
         page.destroy();
     }

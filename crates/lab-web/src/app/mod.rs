@@ -211,7 +211,7 @@ fn use_keys(page: &Page) {
             let is_covered =
                 page.ui.read(|ui| ui.dialog.as_ref().is_some_and(|it| it.explained_event().is_none()));
             let applies = |it: &Shortcut| is_lab_shown() && (!is_covered || *it == Shortcut::Palette);
-            if let Some(action) = press(event).action(letters).filter(applies) {
+            if let Some(action) = read_key_press(event).action(letters).filter(applies) {
                 event.prevent_default();
                 // Ignore key repeats until the previous step has finished.
                 if !(event.repeat() && seek::is_stepping()) {
@@ -250,7 +250,7 @@ fn use_menus(page: &Page) {
     });
 }
 
-fn press(event: &web_sys::KeyboardEvent) -> Press {
+fn read_key_press(event: &web_sys::KeyboardEvent) -> Press {
     let target = event.target().and_then(|t| t.dyn_into::<web_sys::Element>().ok());
     let within = |selector: &str| target.as_ref().is_some_and(|e| e.matches(selector).unwrap_or(false));
     Press {

@@ -95,7 +95,7 @@ pub(super) fn draw_picture(piece: Piece) -> Html {
         }
         Piece::Tree => html! { <ClusterTree /> },
         Piece::Details => {
-            html! { <DetailsPanel more_actions={slot(Piece::MoreActions)} traffic={slot(Piece::Traffic)} /> }
+            html! { <DetailsPanel more_actions={piece_slot(Piece::MoreActions)} traffic={piece_slot(Piece::Traffic)} /> }
         }
         _ => {
             let toolbar = html! { <Fetched key="bar" piece={Piece::Toolbar} /> };
@@ -118,7 +118,7 @@ fn load_shell() -> Load<Box<dyn ConsoleShell>> {
 }
 
 pub(super) fn draw_migration(_: Piece) -> Html {
-    html! { <MigrationPanel curves={slot(Piece::Curves)} /> }
+    html! { <MigrationPanel curves={piece_slot(Piece::Curves)} /> }
 }
 
 pub(super) fn draw_other_design(_: Piece) -> Html {
@@ -167,7 +167,7 @@ fn other_panel(name: &str) -> Option<Html> {
 }
 
 /// Lets a feature show a piece without knowing who draws it.
-fn slot<T: 'static>(piece: fn(T) -> Piece) -> Callback<T, Html> {
+fn piece_slot<T: 'static>(piece: fn(T) -> Piece) -> Callback<T, Html> {
     Callback::from(move |subject| html! { <Fetched piece={piece(subject)} /> })
 }
 

@@ -111,7 +111,7 @@ pub fn start(mut job: Box<dyn Job>) {
             }
             let Some(mut job) = JOB.take() else { return };
             match job.advance(&Slice::new()) {
-                Some(share) if wall_ms() - began > SILENT_MS => show(share),
+                Some(share) if wall_ms() - began > SILENT_MS => show_progress(share),
                 Some(_) => (),
                 None => {
                     cancel();
@@ -141,7 +141,7 @@ pub fn is_shown() -> bool {
     LISTENERS.with_borrow(Option::is_some)
 }
 
-fn show((what, permille): Progress) {
+fn show_progress((what, permille): Progress) {
     let Some(place) = dom::by_id("work") else { return };
     if !is_shown() {
         let options = EventListenerOptions { passive: false, ..EventListenerOptions::run_in_capture_phase() };

@@ -164,13 +164,13 @@ mod tests {
     }
 
     #[test]
-    fn time_does_not_jump_after_the_tab_slept() {
+    fn simulated_time_does_not_jump_after_the_tab_was_suspended() {
         assert_eq!(simulated_ns(3_600_000.0, 1_000), simulated_ns(200.0, 1_000));
         assert_eq!(simulated_ns(-5.0, 1_000), 0);
     }
 
     #[test]
-    fn speeds_step_along_the_list_and_stop_at_its_ends() {
+    fn speed_changes_one_step_at_a_time_within_its_limits() {
         assert_eq!(next_speed(1_000, true), 10_000);
         assert_eq!(next_speed(1_000, false), 100);
         assert_eq!(next_speed(100, false), 100);

@@ -25,28 +25,28 @@ pub struct NotSaved;
 
 /// False if the user or a policy blocks site data.
 pub(crate) fn is_allowed() -> bool {
-    site().is_some()
+    local_storage().is_some()
 }
 
 /// The value saved under `name`, if there is one and it may be read.
 pub fn load(name: &str) -> Option<String> {
-    read(&site()?, name)
+    read(&local_storage()?, name)
 }
 
 /// Saves `value` under `name`.
 pub fn save(name: &str, value: &str) -> Result<(), NotSaved> {
-    write(site(), name, value)
+    write(local_storage(), name, value)
 }
 
 /// The value that this tab stores under `name`. It outlives a reload and a restored session; a duplicated tab gets a
 /// copy (MDN, sessionStorage).
 pub(crate) fn load_in_tab(name: &str) -> Option<String> {
-    read(&tab()?, name)
+    read(&session_storage()?, name)
 }
 
 /// Saves `value` under `name` for this tab.
 pub(crate) fn save_in_tab(name: &str, value: &str) -> Result<(), NotSaved> {
-    write(tab(), name, value)
+    write(session_storage(), name, value)
 }
 
 /// The value that this tab saved with [`save_in_both`], or else the one that any tab saved last.
@@ -71,25 +71,25 @@ pub(crate) fn has_room() -> bool {
 
 /// The names that start with `prefix`.
 pub(crate) fn names(prefix: &str) -> Vec<String> {
-    names_in(site(), prefix)
+    names_in(local_storage(), prefix)
 }
 
 /// The same for this tab.
 pub(crate) fn names_in_tab(prefix: &str) -> Vec<String> {
-    names_in(tab(), prefix)
+    names_in(session_storage(), prefix)
 }
 
 pub(crate) fn remove(name: &str) {
-    site().inspect(|storage| drop(storage.remove_item(&key(name))));
+    local_storage().inspect(|storage| drop(storage.remove_item(&key(name))));
 }
 
 pub(crate) fn remove_in_tab(name: &str) {
-    tab().inspect(|storage| drop(storage.remove_item(&key(name))));
+    session_storage().inspect(|storage| drop(storage.remove_item(&key(name))));
 }
 
 /// Deletes all work. No page that is open now can save again, so each must reload.
 pub(crate) fn clear() {
-    [site(), tab()].iter().flatten().for_each(remove_all);
+    [local_storage(), session_storage()].iter().flatten().for_each(remove_all);
     // There is room again, and without storage no other tab has anything to write back.
     // A whole number, because printing a float would add 20 kB of code to the first load.
     let _ = save(CLEARED, &(js_sys::Date::now() as u64).to_string());
@@ -103,7 +103,7 @@ pub(crate) fn init() -> bool {
         return false;
     };
     let had_work = !names_in_tab("").is_empty();
-    tab().inspect(remove_all);
+    session_storage().inspect(remove_all);
     // A tab that cannot store this has nothing to delete next time.
     let _ = save_in_tab(CLEARED, &cleared);
     had_work
@@ -152,10 +152,10 @@ fn key(name: &str) -> String {
     dom::root().get_attribute("data-keys").unwrap_or_default() + name
 }
 
-fn site() -> Option<Storage> {
+fn local_storage() -> Option<Storage> {
     web_sys::window()?.local_storage().ok()?
 }
 
-fn tab() -> Option<Storage> {
+fn session_storage() -> Option<Storage> {
     web_sys::window()?.session_storage().ok()?
 }

@@ -22,13 +22,13 @@ pub(crate) fn panels() -> Option<Vec<&'static str>> {
 }
 
 /// The page around the lab, if it has asked for messages. The host limits who may frame it with `frame-ancestors`.
-fn parent() -> Option<Window> {
+fn embedding_window() -> Option<Window> {
     gloo::utils::window().parent().ok()?.filter(|_| browser::is_framed() && is_set("ui", "embed"))
 }
 
 /// Sends the state of the run.
 pub(crate) fn post(kind: &str, lab: &Lab, link: &str) {
-    let Some(parent) = parent() else { return };
+    let Some(parent) = embedding_window() else { return };
     let mut fields: Vec<(&str, JsValue)> = vec![
         ("wolfpack", 1.into()),
         ("type", kind.into()),
@@ -43,19 +43,21 @@ pub(crate) fn post(kind: &str, lab: &Lab, link: &str) {
             ("lost", score.lost.into()),
             ("done", score.is_done.into()),
             ("work", score.work.into()),
-            ("answers", score.answers.iter().map(answer).collect::<Array>().into()),
+            ("answers", score.answers.iter().map(answer_message).collect::<Array>().into()),
         ]);
     }
     // This call cannot fail for a plain object.
-    let _ = parent.post_message(&object(&fields), "*");
+    let _ = parent.post_message(&js_object(&fields), "*");
 }
 
 /// Messages count from 1.
-fn answer(&FirstAnswer { step, choice, right }: &FirstAnswer) -> Object {
-    object(&[("step", step), ("choice", choice), ("right", right)].map(|(name, at)| (name, (at + 1).into())))
+fn answer_message(&FirstAnswer { step, choice, right }: &FirstAnswer) -> Object {
+    js_object(
+        &[("step", step), ("choice", choice), ("right", right)].map(|(name, at)| (name, (at + 1).into())),
+    )
 }
 
-fn object(fields: &[(&str, JsValue)]) -> Object {
+fn js_object(fields: &[(&str, JsValue)]) -> Object {
     let object = Object::new();
     fields.iter().for_each(|(name, value)| drop(Reflect::set(&object, &(*name).into(), value)));
     object
@@ -63,7 +65,7 @@ fn object(fields: &[(&str, JsValue)]) -> Object {
 
 /// Starts handling messages from the parent page.
 pub(crate) fn listen(page: Page) {
-    let Some(parent) = parent() else { return };
+    let Some(parent) = embedding_window() else { return };
     let listener = EventListener::new(&gloo::utils::window(), "message", move |event| {
         let event: &MessageEvent = event.unchecked_ref();
         if event.source().is_some_and(|source| Object::is(&source, &parent)) {

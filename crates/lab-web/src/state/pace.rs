@@ -30,13 +30,13 @@ pub(super) fn advance(store: &Store<Lab>, wall_ms: f64) -> bool {
 
 /// Returns whether the lab is still running, and whether the page should show this frame.
 fn run_frame(lab: &mut Lab, wall_ms: f64) -> (bool, bool) {
-    let before = progress(lab);
+    let before = progress_counters(lab);
     let is_running = lab.frame(wall_ms);
-    (is_running, !is_running || is_migrating(lab) || progress(lab) != before)
+    (is_running, !is_running || is_migrating(lab) || progress_counters(lab) != before)
 }
 
 /// The numbers of ticks, events and commands so far. Routine timers change none of them.
-fn progress(lab: &Lab) -> (u64, usize, usize) {
+fn progress_counters(lab: &Lab) -> (u64, usize, usize) {
     (ticks(lab), lab.session.log().len(), lab.session.played())
 }
 
@@ -69,22 +69,22 @@ mod tests {
     use crate::state::route::Route;
 
     #[test]
-    fn a_healthy_lab_makes_progress_four_times_a_second_at_real_time_and_below() {
+    fn a_healthy_lab_redraws_four_times_a_second_at_normal_speed_or_slower() {
         for (speed_permille, frame) in [(1_000, 20), (100, 2)] {
             let mut lab = Lab::open(&Route::Break).expect("it is a lab");
             lab.session.advance_by(SimDuration::from_secs(60));
             lab.speed_permille = speed_permille;
             let mut has_news = |_: &u32| {
-                let before = progress(&lab);
+                let before = progress_counters(&lab);
                 lab.session.advance_by(SimDuration::from_millis(frame));
-                is_migrating(&lab) || progress(&lab) != before
+                is_migrating(&lab) || progress_counters(&lab) != before
             };
             assert_eq!((0..500).filter(&mut has_news).count(), 40, "ten seconds at 50 frames a second");
         }
     }
 
     #[test]
-    fn every_frame_of_a_migration_is_shown() {
+    fn a_running_migration_is_detected_for_frame_pacing() {
         assert!(is_migrating(&Lab::open(&Route::Watch).expect("it is a lab")));
     }
 

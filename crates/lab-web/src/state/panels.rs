@@ -82,7 +82,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn names_are_unique_and_every_place_has_panels() {
+    fn panel_names_are_unique_and_both_areas_have_panels() {
         for Tab { name, .. } in TABS {
             assert_eq!(TABS.iter().filter(|other| other.name == name).count(), 1, "{name}");
         }

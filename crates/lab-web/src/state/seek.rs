@@ -354,7 +354,7 @@ mod tests {
     }
 
     #[test]
-    fn a_step_that_finds_no_event_says_how_far_it_went() {
+    fn next_event_reports_the_elapsed_time_when_no_event_occurs() {
         let mut lab = lab();
         let before = lab.session.now();
         lab.to_next_event().at_once(&mut lab);

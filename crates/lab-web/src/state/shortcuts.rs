@@ -93,13 +93,13 @@ mod tests {
     }
 
     #[test]
-    fn space_runs_unless_it_presses_a_button() {
+    fn space_toggles_the_simulation_unless_a_button_has_focus() {
         assert_eq!(press(" ").action(true), Some(Shortcut::RunPause));
         assert_eq!(Press { on_button: true, ..press(" ") }.action(true), None);
     }
 
     #[test]
-    fn typing_into_a_field_does_nothing_else() {
+    fn typing_in_a_field_triggers_no_shortcut_except_the_palette() {
         assert_eq!(Press { in_field: true, ..press("n") }.action(true), None);
         assert_eq!(Press { in_field: true, control: true, ..press("z") }.action(true), None);
         let palette = Press { in_field: true, control: true, ..press("k") };
@@ -107,7 +107,7 @@ mod tests {
     }
 
     #[test]
-    fn single_letters_can_be_switched_off_and_undo_stays() {
+    fn ctrl_z_still_works_when_single_key_shortcuts_are_disabled() {
         assert_eq!(press("n").action(false), None);
         assert_eq!(Press { control: true, ..press("z") }.action(false), Some(Shortcut::Undo));
     }
@@ -119,7 +119,7 @@ mod tests {
     }
 
     #[test]
-    fn shift_turns_undo_into_redo_and_leaves_the_rest_to_the_browser() {
+    fn ctrl_shift_z_is_redo_and_ctrl_shift_k_is_left_to_the_browser() {
         let with_shift = |key| Press { control: true, shift: true, ..press(key) }.action(true);
         assert_eq!(with_shift("Z"), Some(Shortcut::Redo));
         assert_eq!(with_shift("K"), None);
@@ -136,7 +136,7 @@ mod tests {
     }
 
     #[test]
-    fn list_shows_keys_as_they_are_labelled() {
+    fn shortcut_list_uses_the_labels_on_the_keyboard() {
         assert_eq!(
             ALL.iter().map(|(k, _, _)| key_label(k)).collect::<Vec<_>>(),
             ["Space", ".", ",", "[", "]", "N", "P", "Ctrl+Z", "Ctrl+Y", "Ctrl+K", "?"]

@@ -712,7 +712,7 @@ mod tests {
     }
 
     #[test]
-    fn empty_panel_gets_a_tab_on_request_until_another_lab_opens() {
+    fn an_empty_panel_that_was_opened_keeps_its_tab_until_the_lab_changes() {
         let mut ui = UiState::default();
         let names = |ui: &UiState| {
             ui.tabs(Place::Centre, &["datacenter", "storage"])
@@ -730,7 +730,7 @@ mod tests {
     }
 
     #[test]
-    fn a_lesson_opens_the_dock_for_events_but_not_for_the_console_and_never_closes_it() {
+    fn a_lesson_opens_the_dock_only_for_the_events_panel() {
         let mut ui = UiState::default();
         ui.show_only(&["datacenter", "console", "events"]);
         assert!(ui.is_console_closed());
@@ -741,7 +741,7 @@ mod tests {
     }
 
     #[test]
-    fn a_wizard_that_was_replaced_opens_the_build_tab_even_in_a_lesson_without_it() {
+    fn a_retired_wizard_opens_the_build_tab_even_if_the_lesson_hides_it() {
         let mut ui = UiState::default();
         ui.show_only(&["datacenter"]);
         ui.open_wizard(crate::state::wizards::request("lun", None).expect("lessons name it"));
@@ -774,7 +774,7 @@ mod tests {
     }
 
     #[test]
-    fn notices_do_not_pile_up() {
+    fn only_the_four_newest_notices_are_kept() {
         let mut ui = UiState::default();
         for i in 0..9 {
             ui.toast(Mark::Ok, format!("notice {}", i % 6), "");

@@ -76,7 +76,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_lab_starts_with_every_version_that_it_offers() {
+    fn every_lab_opens_in_each_windows_version_that_it_offers() {
         for route in
             [Route::Free, Route::Build, Route::Guests, Route::Designs, Route::Spaces, Route::Room(16)]
         {

@@ -62,7 +62,7 @@ impl Button {
 
     /// Draws the button. A refused one stays reachable by keyboard, says why, and does nothing else.
     pub fn html(self) -> Html {
-        let hint = hint(&self);
+        let hint = tooltip_text(&self);
         let Button { label, refused, onpress, onrefused, .. } = self;
         let spoken = refused.as_ref().map(|r| format!(". {} {}", r.fact, r.remedy));
         let is_refused = refused.is_some();
@@ -92,7 +92,7 @@ impl Button {
     }
 }
 
-fn hint(props: &Button) -> Option<String> {
+fn tooltip_text(props: &Button) -> Option<String> {
     if let Some(reason) = &props.refused {
         return Some(format!("{} {}", reason.fact, reason.remedy));
     }

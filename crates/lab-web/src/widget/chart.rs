@@ -41,27 +41,27 @@ pub fn Chart(props: &ChartProps) -> Html {
         <figure class="chart">
             <div class={classes!("chart-frame", matches!(props.spec, Spec::Ports(_)).then_some("is-whole"))} ref={frame}>
                 { for (*drawing).as_ref().map(|svg| Html::from_html_unchecked(svg.clone().into())) }
-                if *as_table { { table(&props.spec) } }
+                if *as_table { { render_table(&props.spec) } }
             </div>
             <figcaption>
                 <p>{ unbroken(&props.spec.summary()) }</p>
                 <span class="chart-tools" role="group" aria-label="This chart">
-                    { Button { pressed: Some(*as_table), ..tool("Numbers", toggle) }.html() }
-                    { tool("SVG", on(save_svg)).html() }
-                    { tool("PNG", on(save_png)).html() }
-                    { tool("CSV", on(save_csv)).html() }
+                    { Button { pressed: Some(*as_table), ..tool_button("Numbers", toggle) }.html() }
+                    { tool_button("SVG", on(save_svg)).html() }
+                    { tool_button("PNG", on(save_png)).html() }
+                    { tool_button("CSV", on(save_csv)).html() }
                 </span>
             </figcaption>
         </figure>
     }
 }
 
-fn tool(label: &'static str, onpress: Callback<()>) -> Button {
+fn tool_button(label: &'static str, onpress: Callback<()>) -> Button {
     Button { weight: Weight::Plain, class: "small", ..Button::text(label, onpress) }
 }
 
 /// Exports are drawn at the size of a page column, not of this window.
-fn exported(spec: &Spec) -> (String, Size) {
+fn export_svg(spec: &Spec) -> (String, Size) {
     let width = 720;
     spec.file(Size { width, height: spec.height(width).unwrap_or(400) })
 }
@@ -71,7 +71,7 @@ fn file_name(spec: &Spec, extension: &str) -> String {
 }
 
 fn save_svg(spec: &Spec, report: &Callback<Download>) {
-    let (svg, _) = exported(spec);
+    let (svg, _) = export_svg(spec);
     report.emit(files::download_text(&file_name(spec, "svg"), "image/svg+xml", &svg));
 }
 
@@ -80,7 +80,7 @@ fn save_csv(spec: &Spec, report: &Callback<Download>) {
 }
 
 fn save_png(spec: &Spec, report: &Callback<Download>) {
-    let (name, (svg, size)) = (file_name(spec, "png"), exported(spec));
+    let (name, (svg, size)) = (file_name(spec, "png"), export_svg(spec));
     let (file, report) = (name.clone(), report.clone());
     let report = move |is_saved| report.emit(Download { name: file.clone(), is_saved, text: None });
     crate::platform::image::save_png(name, svg, (size.width, size.height), report);
@@ -89,12 +89,12 @@ fn save_png(spec: &Spec, report: &Callback<Download>) {
 /// The most table rows on the page. The exported file has all.
 const MAX_ROWS: usize = 200;
 
-fn table(spec: &Spec) -> Html {
+fn render_table(spec: &Spec) -> Html {
     let table = spec.table();
     let left_out = table.rows.len().saturating_sub(MAX_ROWS);
     let first = table.rows.first();
     let header = table.header.iter().enumerate().map(|(column, title)| {
-        let class = first.and_then(|row| row.get(column)).and_then(|cell| number(cell));
+        let class = first.and_then(|row| row.get(column)).and_then(|cell| alignment_class(cell));
         html! { <th scope="col" {class}>{ title }</th> }
     });
     html! {
@@ -104,7 +104,7 @@ fn table(spec: &Spec) -> Html {
             <thead><tr>{ for header }</tr></thead>
             <tbody>
                 { for table.rows.iter().take(MAX_ROWS).map(|row| html! {
-                    <tr>{ for row.iter().map(|cell| html! { <td class={number(cell)}>{ cell }</td> }) }</tr>
+                    <tr>{ for row.iter().map(|cell| html! { <td class={alignment_class(cell)}>{ cell }</td> }) }</tr>
                 }) }
             </tbody>
         </table>
@@ -114,6 +114,6 @@ fn table(spec: &Spec) -> Html {
 }
 
 /// Numbers are right-aligned, text left-aligned.
-fn number(cell: &str) -> Option<&'static str> {
+fn alignment_class(cell: &str) -> Option<&'static str> {
     cell.starts_with(|c: char| c.is_ascii_digit()).then_some("number")
 }

@@ -13,7 +13,7 @@ pub(crate) fn choice(choice: &Choice) -> Html {
     columns.extend(&choice.rules);
     columns.extend(has_memory.then_some("Free memory"));
     let (chosen, others): (Vec<_>, Vec<_>) = choice.nodes.iter().partition(|node| node.is_chosen);
-    let rows = chosen.into_iter().chain(others).map(|node| row(node, has_memory));
+    let rows = chosen.into_iter().chain(others).map(|node| render_candidate(node, has_memory));
     html! {
         <div class="choice">
             <p>{ &choice.sentence }</p>
@@ -22,7 +22,7 @@ pub(crate) fn choice(choice: &Choice) -> Html {
     }
 }
 
-fn row(node: &Candidate, has_memory: bool) -> Html {
+fn render_candidate(node: &Candidate, has_memory: bool) -> Html {
     let verdict = |met: &Option<bool>| match met {
         Some(true) => status(Mark::Ok, "yes"),
         Some(false) => status(Mark::Bad, "no"),

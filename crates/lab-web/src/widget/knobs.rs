@@ -7,10 +7,10 @@ use super::form::{self, option};
 
 /// A control that has only one possible value is shown, but cannot be changed.
 pub(crate) fn knobs(controls: Vec<Control>, settings: &Settings, onset: &Callback<Change>) -> Html {
-    controls.into_iter().map(|control| knob(settings.get(control.key), control, onset)).collect()
+    controls.into_iter().map(|control| render_control(settings.get(control.key), control, onset)).collect()
 }
 
-fn knob(value: u32, control: Control, onset: &Callback<Change>) -> Html {
+fn render_control(value: u32, control: Control, onset: &Callback<Change>) -> Html {
     let Control { key, label, ref values, .. } = control;
     let (index, text) = (values.iter().position(|it| *it == value).unwrap_or(0), control.text(value));
     // The field holds an index into the values.

@@ -67,14 +67,14 @@ pub(crate) fn ReviewCard(ReviewCardProps { due, onright }: &ReviewCardProps) -> 
             <p class="quiet small">{ "You missed a question like this in " }<a href={address.clone()}>{ lesson }</a></p>
             <p class="review-asks" tabindex="-1" ref={asks}>{ words(&question.asks) }</p>
             <div class="review-choices" role="group" aria-label={question.asks.replace(['`', '*'], "")}>{ choices }</div>
-            <div role="status">{ for picked.map(|picked| verdict(question, picked)) }</div>
+            <div role="status">{ for picked.map(|picked| render_verdict(question, picked)) }</div>
             if picked.is_some() && at + 1 < due.len() { <p>{ Button::text("Next question", onnext).html() }</p> }
         </section>
     }
 }
 
 /// The verdict does not name the right choice, because the question is asked again.
-fn verdict(question: &Question, picked: usize) -> Html {
+fn render_verdict(question: &Question, picked: usize) -> Html {
     let (mark, word, ending) = if picked == question.right {
         (Mark::Ok, "Right. ", " This question is off your review list.")
     } else {

@@ -51,13 +51,13 @@ pub(crate) fn SheetView(SheetProps { draw, onaction }: &SheetProps) -> Html {
     html! {
         <div class="diagram figure-sheet" ref={frame} {onpointerdown} {onpointermove} {onlostpointercapture}>
             <div>{ for sheet.iter().map(|sheet| Html::from_html_unchecked(sheet.svg().into())) }</div>
-            { for sheet.iter().map(|sheet| hotspots(sheet, onaction)) }
+            { for sheet.iter().map(|sheet| render_hotspots(sheet, onaction)) }
         </div>
     }
 }
 
 /// Hotspots have their own layer, so that a button keeps the focus while the drawing is replaced.
-fn hotspots(sheet: &Sheet, onaction: &Callback<Action>) -> Html {
+fn render_hotspots(sheet: &Sheet, onaction: &Callback<Action>) -> Html {
     let outline = |Hotspot { rect, .. }: &Hotspot| {
         format!("M{} {}h{}v{}h-{2}z", rect.x, rect.y, rect.width, rect.height)
     };

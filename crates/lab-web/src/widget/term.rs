@@ -17,7 +17,7 @@ pub(crate) fn term(place: &str, shown: &str, definition: &'static str) -> Html {
     let id = format!("term-{}", place.replace(' ', "-"));
     let show = |event: &Event| {
         // This call fails harmlessly if the popover is already shown.
-        let _ = sentence(event).map(|(_, definition)| definition.show_popover());
+        let _ = term_and_popover(event).map(|(_, definition)| definition.show_popover());
     };
     let onfocusin = Callback::from(move |event: FocusEvent| show(&event));
     let onclick = Callback::from(move |event: MouseEvent| show(&event));
@@ -27,17 +27,17 @@ pub(crate) fn term(place: &str, shown: &str, definition: &'static str) -> Html {
             show(&event);
         }
     });
-    let onfocusout = Callback::from(|event: FocusEvent| hide(&event));
+    let onfocusout = Callback::from(|event: FocusEvent| hide_definition(&event));
     let onmouseout = Callback::from(|event: MouseEvent| {
-        let Some((whole, _)) = sentence(&event) else { return };
+        let Some((whole, _)) = term_and_popover(&event) else { return };
         let to = event.related_target().and_then(|to| to.dyn_into::<Node>().ok());
         if !whole.contains(to.as_ref()) && !whole.matches(":focus-within").unwrap_or(false) {
-            hide(&event);
+            hide_definition(&event);
         }
     });
     let onkeydown = Callback::from(|event: KeyboardEvent| {
         if event.key() == "Escape" {
-            hide(&event);
+            hide_definition(&event);
         }
     });
     html! {
@@ -48,13 +48,13 @@ pub(crate) fn term(place: &str, shown: &str, definition: &'static str) -> Html {
     }
 }
 
-fn hide(event: &Event) {
+fn hide_definition(event: &Event) {
     // This call fails harmlessly if the popover is already hidden.
-    let _ = sentence(event).map(|(_, definition)| definition.hide_popover());
+    let _ = term_and_popover(event).map(|(_, definition)| definition.hide_popover());
 }
 
 /// The term element that an event belongs to, and its popover.
-fn sentence(event: &Event) -> Option<(Element, HtmlElement)> {
+fn term_and_popover(event: &Event) -> Option<(Element, HtmlElement)> {
     let whole = event.target()?.dyn_into::<Element>().ok()?.closest(".term").ok()??;
     let definition = whole.last_element_child()?.dyn_into().ok()?;
     Some((whole, definition))

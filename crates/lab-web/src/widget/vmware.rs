@@ -73,7 +73,7 @@ impl Equivalent {
     }
 }
 
-fn normalised(typed: &str) -> String {
+fn normalise_query(typed: &str) -> String {
     typed.to_lowercase().replace('-', " ").split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
@@ -82,7 +82,7 @@ pub(crate) fn named_in(typed: &str) -> Option<(&'static Equivalent, Vec<String>)
     let words: Vec<String> = typed.split_whitespace().map(str::to_lowercase).collect();
     let mut phrases = (1..=MOST_WORDS).rev().flat_map(|count| words.windows(count).enumerate());
     phrases.find_map(|(at, phrase)| {
-        let found = find_by_spelling(&normalised(&phrase.join(" ")))?;
+        let found = find_by_spelling(&normalise_query(&phrase.join(" ")))?;
         Some((found, [&words[..at], &words[at + phrase.len()..]].concat()))
     })
 }
@@ -95,7 +95,7 @@ fn find_by_spelling(phrase: &str) -> Option<&'static Equivalent> {
 
 /// The terms that begin with the typed text, which needs three letters. The maker's name finds them all.
 pub(crate) fn find(typed: &str) -> impl Iterator<Item = &'static Term> {
-    let typed = normalised(typed);
+    let typed = normalise_query(typed);
     let is_maker = ["vmware", "vsphere"].contains(&&*typed);
     let fits = move |it: &&Equivalent| {
         is_maker || typed.len() >= 3 && it.spellings().any(|words| words.starts_with(&typed))

@@ -107,14 +107,14 @@ pub(crate) fn Windowed(props: &WindowedProps) -> Html {
             </div>
             <div class="event-rail" ref={rail} role="rowgroup">
                 <div ref={inner} role="presentation">
-                    { for (first..last).map(|index| row(props, index)) }
+                    { for (first..last).map(|index| render_row(props, index)) }
                 </div>
             </div>
         </div>
     }
 }
 
-fn row(props: &WindowedProps, index: usize) -> Html {
+fn render_row(props: &WindowedProps, index: usize) -> Html {
     let selected = (props.selected == Some(index)).then_some("is-selected");
     html! {
         <div class={classes!("event-row", selected)} id={props.row_id.as_ref().map(|id| id.emit(index))} role="row" aria-rowindex={(index + 2).to_string()}>
@@ -140,7 +140,7 @@ mod tests {
     }
 
     #[test]
-    fn stale_scroll_position_beyond_the_end_is_harmless() {
+    fn visible_range_stays_valid_when_scrolled_past_the_end() {
         let (first, last) = visible_range(1_000_000, 280, ROW_PX, 20);
         assert!(first <= last && last <= 20);
     }

@@ -13,7 +13,7 @@ use super::wait::{says, settle, until, wait_for, wait_for_element, words};
 use super::{all, one, show};
 
 /// A paused lab in which SQL1 has migrated.
-fn moved() -> Lab {
+fn lab_after_migration() -> Lab {
     let mut lab = Lab::open(&Route::Watch).expect("it opens at once");
     lab.is_running = false;
     lab.session.advance_by(SimDuration::from_secs(90));
@@ -21,8 +21,8 @@ fn moved() -> Lab {
 }
 
 /// The same with a second branch, on which WEB1 was stopped, compared with the first.
-fn branched() -> Lab {
-    let mut lab = moved();
+fn lab_with_two_branches() -> Lab {
+    let mut lab = lab_after_migration();
     Shell::new().run("Set-LabTime 200s\nNew-LabBranch trial\nStop-ClusterGroup WEB1", &mut lab.session);
     lab.session.advance_by(SimDuration::from_secs(60));
     lab
@@ -44,14 +44,14 @@ async fn press(root: &Element, name: &str) {
 
 #[wasm_bindgen_test]
 async fn run_without_branches_explains_how_to_create_one() {
-    let root = show("timeline", &Store::new(moved())).await;
+    let root = show("timeline", &Store::new(lab_after_migration())).await;
     assert_eq!(all(&root, ".branches tbody tr"), 1);
     assert!(words(&root).contains("Go back in time and try something else"));
 }
 
 #[wasm_bindgen_test]
 async fn comparing_branches_lists_differing_events_and_keeps_the_open_branch() {
-    let lab = Store::new(branched());
+    let lab = Store::new(lab_with_two_branches());
     let root = show("timeline", &lab).await;
     let before = lab.read(|lab| lab.session.digest());
     press(&root, "Compare with main").await;
@@ -66,7 +66,7 @@ async fn comparing_branches_lists_differing_events_and_keeps_the_open_branch() {
 
 #[wasm_bindgen_test]
 async fn branch_can_be_renamed_and_a_duplicate_name_is_refused() {
-    let lab = Store::new(branched());
+    let lab = Store::new(lab_with_two_branches());
     let root = show("timeline", &lab).await;
     press(&root, "Rename trial").await;
     let field: HtmlInputElement = one(&root, "form.rename input").unchecked_into();
@@ -84,7 +84,7 @@ async fn branch_can_be_renamed_and_a_duplicate_name_is_refused() {
 
 #[wasm_bindgen_test]
 async fn a_hundred_branches_and_thousands_of_differing_events_are_shown_at_once() {
-    let mut lab = branched();
+    let mut lab = lab_with_two_branches();
     let mut shell = Shell::new();
     for number in 0..100 {
         shell.run(&format!("New-LabBranch b{number}"), &mut lab.session);
@@ -107,8 +107,8 @@ async fn a_hundred_branches_and_thousands_of_differing_events_are_shown_at_once(
 }
 
 #[wasm_bindgen_test]
-async fn the_migration_panel_shows_the_newest_move_of_any_kind() {
-    let lab = Store::new(moved());
+async fn migration_panel_shows_the_latest_migration_of_any_type() {
+    let lab = Store::new(lab_after_migration());
     let root = show("migration", &lab).await;
     says(&root, "SQL1 moved to HV2").await;
     lab.write(|lab| {
@@ -120,8 +120,8 @@ async fn the_migration_panel_shows_the_newest_move_of_any_kind() {
 }
 
 #[wasm_bindgen_test]
-async fn client_sees_the_blackout_in_the_migration_panel() {
-    let root = show("migration", &Store::new(moved())).await;
+async fn migration_panel_shows_the_blackout_as_a_client_sees_it() {
+    let root = show("migration", &Store::new(lab_after_migration())).await;
     says(&root, "What a client notices").await;
     says(&root, "(the timeout is 18.9 s).").await;
 }
@@ -135,7 +135,7 @@ async fn availability_panel_of_an_empty_rack_says_when_measuring_begins() {
 
 #[wasm_bindgen_test]
 async fn availability_panel_has_a_strip_per_vm_and_updates() {
-    let lab = Store::new(moved());
+    let lab = Store::new(lab_after_migration());
     let root = show("availability", &lab).await;
     until("there is one chart", || all(&root, ".ledger svg.ch") == 1).await;
     assert!(all(&root, ".ch rect.cause-blackout") >= 1);
@@ -150,8 +150,8 @@ async fn availability_panel_has_a_strip_per_vm_and_updates() {
 }
 
 #[wasm_bindgen_test]
-async fn availability_of_two_branches_is_on_one_chart() {
-    let mut lab = branched();
+async fn availability_of_two_branches_is_drawn_on_one_chart() {
+    let mut lab = lab_with_two_branches();
     lab.compare_with("main").expect("it is there").at_once(&mut lab);
     let root = show("availability", &Store::new(lab)).await;
     until("both branches are on the chart", || {

@@ -171,7 +171,7 @@ async fn the_empty_rack_and_the_list_of_wizards_lead_to_the_build_tab() {
 }
 
 #[wasm_bindgen_test]
-async fn an_open_wizard_follows_the_lab() {
+async fn an_open_wizard_updates_when_the_lab_changes() {
     let shown = mount_page(typical()).await;
     let (root, page) = (shown.root.clone(), shown.page.clone());
     until("the bar is there", || all(&root, WIZARDS) > 0).await;
@@ -213,7 +213,7 @@ fn light(root: &Element) -> String {
 }
 
 #[wasm_bindgen_test]
-async fn broken_invariant_stops_time_is_reported_and_clears_on_rewind() {
+async fn a_broken_invariant_pauses_the_simulation_until_it_is_rewound() {
     let shown = mount_page(typical()).await;
     let (root, page) = (shown.root.clone(), shown.page.clone());
     let all_hold = Some((lab_world::invariant::ALL.len(), 0));

@@ -192,27 +192,27 @@ fn lose_hv2(lab: &mut Lab) {
 }
 
 /// Shows a panel and waits for this text.
-async fn shown(panel: &'static str, lab: &Store<Lab>, wanted: &str) -> Element {
+async fn show_and_wait_for(panel: &'static str, lab: &Store<Lab>, wanted: &str) -> Element {
     let root = show(panel, lab).await;
     says(&root, wanted).await;
     root
 }
 
 async fn check_panel(row: &Row) {
-    shown(row.panel, &Store::new(empty()), row.empty).await;
+    show_and_wait_for(row.panel, &Store::new(empty()), row.empty).await;
     let lab = Store::new(typical());
-    let root = shown(row.panel, &lab, row.typical).await;
+    let root = show_and_wait_for(row.panel, &lab, row.typical).await;
     let before = format!("{} {}", words(&root), root.inner_html());
     assert!(!before.contains(row.changed), "{} says {:?} before the change", row.panel, row.changed);
     lab.write(row.change);
     says(&root, row.changed).await;
-    let root = shown(row.panel, &Store::new(large()), row.large).await;
+    let root = show_and_wait_for(row.panel, &Store::new(large()), row.large).await;
     let count = all(&root, "*");
     assert!(count <= ELEMENTS_MAX, "{} makes {count} elements", row.panel);
 }
 
 #[wasm_bindgen_test]
-async fn every_panel_shows_an_empty_a_typical_and_a_large_lab_and_follows_a_change() {
+async fn every_panel_renders_and_updates_in_labs_of_every_size() {
     for tab in panels::TABS {
         let began = wall_ms();
         let row = ROWS.iter().find(|row| row.panel == tab.name);

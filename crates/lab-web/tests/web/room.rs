@@ -16,7 +16,7 @@ fn room() -> Store<Lab> {
     Store::new(Lab::open(&Route::Room(16)).expect("it opens"))
 }
 
-async fn tell(element: &web_sys::Element, name: &str) {
+async fn dispatch_input_event(element: &web_sys::Element, name: &str) {
     let init = EventInit::new();
     init.set_bubbles(true);
     let event = Event::new_with_event_init_dict(name, &init).expect("event is made");
@@ -38,7 +38,7 @@ async fn large_lab_has_a_tile_for_every_host_and_marks_the_failed_one() {
 }
 
 /// Waits until the list has this many rows, including its header.
-async fn rows(root: &web_sys::Element, count: u32) {
+async fn wait_for_row_count(root: &web_sys::Element, count: u32) {
     until(&format!("{count} rows"), || {
         one(root, ".events").get_attribute("aria-rowcount") == Some(count.to_string())
     })
@@ -46,22 +46,22 @@ async fn rows(root: &web_sys::Element, count: u32) {
 }
 
 #[wasm_bindgen_test]
-async fn a_list_shows_some_of_many_rows_is_filtered_and_follows_a_change() {
+async fn a_long_list_renders_only_visible_rows_and_can_be_filtered() {
     let lab = room();
     let root = show("lists", &lab).await;
     one(&root, ".events").style().set_property("height", "280px").expect("height is a property");
-    rows(&root, 201).await;
+    wait_for_row_count(&root, 201).await;
     until("only those in sight are made", || (2..42).contains(&all(&root, ".event-row"))).await;
     let words: HtmlInputElement = one(&root, "input[type=search]").unchecked_into();
     words.set_value("n16");
-    tell(&words, "input").await;
-    rows(&root, 13).await;
+    dispatch_input_event(&words, "input").await;
+    wait_for_row_count(&root, 13).await;
     words.set_value("");
-    tell(&words, "input").await;
+    dispatch_input_event(&words, "input").await;
     let list: HtmlSelectElement = one(&root, "select").unchecked_into();
     list.set_value("nodes");
-    tell(&list, "change").await;
-    rows(&root, 17).await;
+    dispatch_input_event(&list, "change").await;
+    wait_for_row_count(&root, 17).await;
     let host = lab.read(|lab| lab.session.world().hosts.ids().next()).expect("there are 16");
     lab.write(|lab| {
         lab.submit(Command::CutPower(vec![host])).expect("it is on");
@@ -74,7 +74,7 @@ async fn a_list_shows_some_of_many_rows_is_filtered_and_follows_a_change() {
 }
 
 #[wasm_bindgen_test]
-async fn an_empty_rack_says_what_to_do_in_the_list_and_in_the_picture() {
+async fn list_and_picture_of_an_empty_lab_show_instructions() {
     let lab = Store::new(Lab::open(&Route::Build).expect("it opens"));
     let root = show("lists", &lab).await;
     says(&root, "there is no cluster yet").await;

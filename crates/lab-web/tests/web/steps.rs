@@ -30,7 +30,7 @@ fn now(store: &Store<Lab>) -> SimTime {
 }
 
 #[wasm_bindgen_test]
-async fn step_requested_during_another_starts_where_that_one_ends() {
+async fn a_queued_seek_starts_where_the_previous_one_ends() {
     let store = lab();
     let (before, cut) = (command_count(&store), now(&store));
     assert!(seek::take_step(&store, Step::Redo) && seek::take_step(&store, Step::Back));

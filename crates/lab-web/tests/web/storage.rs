@@ -19,14 +19,14 @@ async fn fetched(route: &Route, name: &'static str) -> (Element, Store<Lab>) {
 }
 
 #[wasm_bindgen_test]
-async fn without_an_array_the_panel_says_what_to_do() {
+async fn storage_panel_offers_to_create_an_array_when_there_is_none() {
     let (root, _) = fetched(&Route::Build, "storage").await;
     says(&root, "There is no shared storage yet").await;
     assert_eq!(one(&root, ".row-tools button").inner_text(), "New storage array…");
 }
 
 #[wasm_bindgen_test]
-async fn a_cluster_shows_volumes_luns_disks_and_paths_and_follows_a_cut() {
+async fn storage_panel_shows_disk_paths_and_updates_when_one_fails() {
     let (root, lab) = fetched(&Route::Free, "storage").await;
     assert_eq!(all(&root, "#st-volumes ~ .wide-table tbody tr"), 2);
     assert!(words(&root).contains("HV1: direct") && words(&root).contains("HV2: direct"));
@@ -40,7 +40,7 @@ async fn a_cluster_shows_volumes_luns_disks_and_paths_and_follows_a_cut() {
 }
 
 #[wasm_bindgen_test]
-async fn loads_are_drawn_and_those_of_another_branch_below_them() {
+async fn storage_load_chart_includes_the_compared_branch() {
     let (root, lab) = fetched(&Route::Free, "storage").await;
     assert_eq!(all(&root, "#st-loads ~ .chart"), 0, "nothing is read or written yet");
     lab.write(|lab| {
@@ -67,7 +67,7 @@ async fn throughput_chart_replays_the_run_for_each_lun() {
 }
 
 #[wasm_bindgen_test]
-async fn a_name_selects_its_disk_and_the_row_shows_it() {
+async fn clicking_a_disk_name_selects_it_and_highlights_its_rows() {
     let lab = Store::new(Lab::open(&Route::Free).expect("it opens at once"));
     let ui = Store::new(UiState::default());
     let page = PanelPageProps { name: "storage", lab, ui: ui.clone() };

@@ -18,7 +18,7 @@ pub(crate) fn add_local(world: &World, host: HostId) -> Gesture {
     let (name, on) = (free_vm_name(world), world.host_name(host));
     let path = (Part::Shelf(Stock::Vm), Part::Host(host));
     Gesture::drag(path, format!("Create {name} on the local disk of {on}"), move |lab| {
-        create(lab, host, &name, r"C:\VMs".into())?;
+        create_vm(lab, host, &name, r"C:\VMs".into())?;
         Ok(format!("{name} is stored on the local disk of {on}, where no other host can reach it."))
     })
 }
@@ -28,14 +28,14 @@ pub(crate) fn add_on(world: &World, lun: LunId, host: Option<HostId>) -> Gesture
     let (name, on) = (free_vm_name(world), world.luns[lun].name.clone());
     let path = (Part::Shelf(Stock::Vm), Part::Lun(lun));
     Gesture::drag(path, format!("Create {name} on {on}"), move |lab| {
-        let folder = folder(lab.world(), lun)?;
+        let folder = vm_folder(lab.world(), lun)?;
         let host = host.or(host_for(lab.world(), &folder)).ok_or_else(|| {
             Problem::new(
                 format!("No host can write to {on}."),
                 "Complete the steps in its row from left to right.",
             )
         })?;
-        let vm = create(lab, host, &name, folder)?;
+        let vm = create_vm(lab, host, &name, folder)?;
         let world = lab.world();
         if world.cluster_of(host).is_none() || !(world.clustered(lun) || world.is_share(lun)) {
             return Ok(format!("{name} is stored on {on}. No cluster protects it."));
@@ -50,7 +50,7 @@ fn free_vm_name(world: &World) -> Name {
     free_name("VM", world.vms.values().map(|vm| &vm.name))
 }
 
-fn folder(world: &World, lun: LunId) -> Result<Name, Problem> {
+fn vm_folder(world: &World, lun: LunId) -> Result<Name, Problem> {
     defaults::folder_on(world, lun).ok_or_else(|| {
         let fact = format!("{} has no file system with a folder for VMs.", world.luns[lun].name);
         Problem::new(fact, "Format it, and make it a Cluster Shared Volume.")
@@ -65,7 +65,7 @@ fn host_for(world: &World, folder: &Name) -> Option<HostId> {
     })
 }
 
-fn create(lab: &mut Rehearsal, host: HostId, name: &Name, folder: Name) -> Result<VmId, Problem> {
+fn create_vm(lab: &mut Rehearsal, host: HostId, name: &Name, folder: Name) -> Result<VmId, Problem> {
     let (vm, machine) = (lab.world().vms.next_id(), &lab.world().hosts[host]);
     let spec = VmSpec {
         host,
@@ -173,7 +173,7 @@ pub(crate) fn move_files(world: &World, vm: VmId, to: Option<LunId>) -> Gesture 
             let fact = "Before Windows Server 2012, the files of a VM cannot be moved.";
             return Err(Problem::new(fact, format!("Remove {name}, and create it again on {place}.")));
         }
-        let path = to.map_or_else(|| Ok(r"C:\VMs".into()), |lun| folder(lab.world(), lun))?;
+        let path = to.map_or_else(|| Ok(r"C:\VMs".into()), |lun| vm_folder(lab.world(), lun))?;
         lab.give(Command::MoveStorage { vm, to: None, path })?;
         // A long copy goes on in the simulation.
         if !lab.try_to_wait(&|world| world.vms[vm].moving.is_none()) {

@@ -54,11 +54,11 @@ pub(super) fn cards(world: &World, networks: &[NetworkId]) -> Vec<(Option<Cluste
     Placement::of(world).iter().for_each(|(vm, host, state)| vms[host.0 as usize].push((vm, state)));
     super::newest(world.hosts.ids())
         .into_iter()
-        .map(|id| (world.cluster_of(id), card(world, id, &vms[id.0 as usize], networks)))
+        .map(|id| (world.cluster_of(id), host_card(world, id, &vms[id.0 as usize], networks)))
         .collect()
 }
 
-fn card(world: &World, id: HostId, vms: &[(VmId, VmState)], networks: &[NetworkId]) -> HostCard {
+fn host_card(world: &World, id: HostId, vms: &[(VmId, VmState)], networks: &[NetworkId]) -> HostCard {
     let host = &world.hosts[id];
     let (mark, state) = machine_mark(world, host);
     let memory = lab_text::bytes(host.memory.0);
@@ -78,8 +78,9 @@ fn card(world: &World, id: HostId, vms: &[(VmId, VmState)], networks: &[NetworkI
     let shared = disks
         .into_iter()
         .take(MOST_TILES)
-        .map(|(number, it)| disk(world, id, *number, it).placed("on", &host.name));
-    let mut ports: Vec<Port> = world.nics.ids_of(id).filter_map(|nic| port(world, nic, networks)).collect();
+        .map(|(number, it)| disk_tile(world, id, *number, it).placed("on", &host.name));
+    let mut ports: Vec<Port> =
+        world.nics.ids_of(id).filter_map(|nic| adapter_port(world, nic, networks)).collect();
     ports.sort_by_key(|port| port.bus);
     HostCard {
         tile: Tile::new(
@@ -88,13 +89,13 @@ fn card(world: &World, id: HostId, vms: &[(VmId, VmState)], networks: &[NetworkI
             if mark == Mark::Ok { memory } else { format!("{memory}, {state}") },
             mark,
         ),
-        roles: roles(world, id),
-        vms: vms.iter().take(MOST_TILES).map(|(id, state)| vm(world, *id, *state)).collect(),
+        roles: role_chips(world, id),
+        vms: vms.iter().take(MOST_TILES).map(|(id, state)| vm_tile(world, *id, *state)).collect(),
         switches: host
             .switches
             .iter()
             .enumerate()
-            .map(|(place, it)| switch(world, Part::Switch(id, place), it).placed("on", &host.name))
+            .map(|(place, it)| switch_tile(world, Part::Switch(id, place), it).placed("on", &host.name))
             .collect(),
         local_disk: Tile::new(Part::LocalDisk(id), "Local disk", "C:", Mark::Ok).placed("of", &host.name),
         disks: shared.collect(),
@@ -106,7 +107,7 @@ fn card(world: &World, id: HostId, vms: &[(VmId, VmState)], networks: &[NetworkI
 }
 
 /// MPIO appears once there is a second path to use it for.
-fn roles(world: &World, id: HostId) -> Vec<Chip> {
+fn role_chips(world: &World, id: HostId) -> Vec<Chip> {
     let host = &world.hosts[id];
     let has_two_paths = world.arrays.values().any(|array| !array.more_portals.is_empty());
     let role = |(feature, name): (Feature, &str)| match (
@@ -128,7 +129,7 @@ fn roles(world: &World, id: HostId) -> Vec<Chip> {
     all.into_iter().filter_map(role).collect()
 }
 
-fn vm(world: &World, id: VmId, state: VmState) -> Tile {
+fn vm_tile(world: &World, id: VmId, state: VmState) -> Tile {
     let (vm, (mark, state)) = (&world.vms[id], vm_mark_of(world, id, state));
     let place = world.lun_of(vm).map_or("local disk", |lun| world.luns[lun].name.as_str());
     let facts = [
@@ -143,7 +144,7 @@ fn vm(world: &World, id: VmId, state: VmState) -> Tile {
     Tile::new(Part::Vm(id), &vm.name, facts.into_iter().flatten().collect::<Vec<_>>().join(", "), mark)
 }
 
-fn switch(world: &World, part: Part, switch: &Switch) -> Tile {
+fn switch_tile(world: &World, part: Part, switch: &Switch) -> Tile {
     let note = match switch.kind {
         SwitchKind::External(nic) => format!("switch on {}", world.networks[world.nics[nic].network].name),
         SwitchKind::Internal => "internal switch".to_owned(),
@@ -153,7 +154,7 @@ fn switch(world: &World, part: Part, switch: &Switch) -> Tile {
 }
 
 /// As Disk Management shows it on this host.
-fn disk(world: &World, host: HostId, number: u32, disk: &Disk) -> Tile {
+fn disk_tile(world: &World, host: HostId, number: u32, disk: &Disk) -> Tile {
     let (id, lun) = (disk.lun, &world.luns[disk.lun]);
     let file_system = super::storage::file_system(lun);
     let is_damaged = lun.volume().is_some_and(|volume| volume.damaged);
@@ -175,7 +176,7 @@ fn disk(world: &World, host: HostId, number: u32, disk: &Disk) -> Tile {
     Tile::new(Part::Disk(host, id), format!("Disk {number} · {}", lun.name), note, mark)
 }
 
-fn port(world: &World, id: NicId, networks: &[NetworkId]) -> Option<Port> {
+fn adapter_port(world: &World, id: NicId, networks: &[NetworkId]) -> Option<Port> {
     let nic = &world.nics[id];
     let bus = networks.iter().position(|network| *network == nic.network)?;
     let lacks_smb =

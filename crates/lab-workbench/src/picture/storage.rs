@@ -72,7 +72,7 @@ fn way_of(world: &World, lun: LunId) -> Way {
             let for_all = |hosts: &[HostId]| storage::log_in(world, lun, hosts);
             vec![
                 masking("Masking allows"),
-                by_host(world, "Initiator logged in", |it| login(world, it, lun), Some(&for_all)),
+                by_host(world, "Initiator logged in", |it| login_state(world, it, lun), Some(&for_all)),
             ]
         }
         ArrayKind::FibreChannel => {
@@ -84,7 +84,7 @@ fn way_of(world: &World, lun: LunId) -> Way {
         ArrayKind::Smb => vec![masking("Permission"), access("Reachable")],
     };
     if !world.is_share(lun) {
-        stages.extend([online(world, lun), formatted(world, lun)]);
+        stages.extend([online_stage(world, lun), format_stage(world, lun)]);
     }
     stages.push(in_cluster(world, lun));
     Way { tile: Some(lun_tile(world, lun)), stages }
@@ -130,7 +130,7 @@ fn mark_for_done(is_done: bool) -> Mark {
     if is_done { Mark::Ok } else { Mark::Off }
 }
 
-fn login(world: &World, host: HostId, lun: LunId) -> HostState {
+fn login_state(world: &World, host: HostId, lun: LunId) -> HostState {
     let gesture = table::of_login(world, host, lun);
     match way::closed_gate(world, host, lun) {
         Some(Gate::Rescan | Gate::Path) => access(world, host, lun),
@@ -151,7 +151,7 @@ fn access(world: &World, host: HostId, lun: LunId) -> HostState {
     (mark, word, gate.opener(world, host, lun))
 }
 
-fn online(world: &World, lun: LunId) -> Stage {
+fn online_stage(world: &World, lun: LunId) -> Stage {
     const TITLE: &str = "Online on";
     if world.clustered(lun) {
         let (mounted, gesture) = (&world.luns[lun].mounted, table::of_resource(world, lun));
@@ -182,7 +182,7 @@ pub(super) fn file_system(lun: &Lun) -> &'static str {
     }
 }
 
-fn formatted(world: &World, id: LunId) -> Stage {
+fn format_stage(world: &World, id: LunId) -> Stage {
     let lun = &world.luns[id];
     let chip = match (world.user_of(id), lun.volume()) {
         (Some(_), _) => Chip::new("the guest's", Mark::Ok, None),
@@ -255,7 +255,7 @@ pub(super) fn pool(world: &World) -> Option<ArrayCard> {
             .map(|tier| Chip::new(tier.resiliency.name(), Mark::Ok, None));
         let stages = vec![
             Stage { title: "Resiliency", chips: tiers.collect() },
-            formatted(world, lun),
+            format_stage(world, lun),
             in_cluster(world, lun),
         ];
         Some(Way { tile: Some(lun_tile(world, lun)), stages })

@@ -20,7 +20,7 @@ fn the_first_live_migration_takes_at_most_40_gestures() {
 }
 
 #[test]
-fn show_me_builds_a_working_cluster_in_every_version() {
+fn the_show_me_button_builds_a_working_cluster_in_every_version() {
     for version in WindowsVersion::ALL {
         let mut bench = Bench::new(Preset::Empty, version);
         let steps = bench.finish().unwrap_or_else(|it| panic!("{version}: {}", it.sentence()));
@@ -36,7 +36,7 @@ fn show_me_builds_a_working_cluster_in_every_version() {
 }
 
 #[test]
-fn a_host_shows_its_own_view_of_a_disk_at_each_stage() {
+fn a_host_shows_the_disk_state_at_each_stage_of_setup() {
     let mut bench = Bench::with_hosts();
     bench.add("LUN");
     let mut views = Vec::new();
@@ -73,7 +73,7 @@ fn create_cluster(bench: &Bench) -> lab_world::Command {
 }
 
 #[test]
-fn fibre_channel_needs_a_zone_masking_and_a_rescan() {
+fn fibre_channel_setup_needs_zoning_then_masking_then_a_rescan() {
     let mut bench = Bench::with_hosts();
     bench.add("Fibre Channel array");
     bench.add("LUN");
@@ -89,7 +89,7 @@ fn fibre_channel_needs_a_zone_masking_and_a_rescan() {
 }
 
 #[test]
-fn vms_can_live_on_a_file_share() {
+fn a_working_cluster_can_be_built_on_a_file_share() {
     let mut bench = Bench::with_hosts();
     bench.add("File share");
     bench.drag("Share1", "HV1");
@@ -99,7 +99,7 @@ fn vms_can_live_on_a_file_share() {
 }
 
 #[test]
-fn local_drives_become_a_pool() {
+fn a_working_cluster_can_be_built_on_local_drives_with_s2d() {
     let mut bench = Bench::with_hosts();
     bench.drag("Drives", "HV1");
     let steps = bench.finish().expect("nothing is wrong");
@@ -161,7 +161,7 @@ fn a_large_lab_shows_its_newest_hosts_and_counts_the_rest() {
 }
 
 #[test]
-fn parts_can_be_removed_again() {
+fn removing_every_part_leaves_an_empty_workbench() {
     let mut bench = Bench::with_disks();
     bench.drag("Virtual machine", "HV1");
     for name in ["VM1", "Quorum", "Volume1", "ARRAY1", "iSCSI", "HV2", "HV1", "Public", "Heartbeat"] {

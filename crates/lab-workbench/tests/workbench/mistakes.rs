@@ -5,7 +5,7 @@ use lab_units::WindowsVersion;
 use crate::bench::Bench;
 
 /// `pinned` is the part that carries the finding.
-fn check(mut bench: Bench, mistake: impl Fn(&mut Bench), pinned: &str, text: &str) {
+fn assert_mistake_reported(mut bench: Bench, mistake: impl Fn(&mut Bench), pinned: &str, text: &str) {
     let (right, known) = (bench.picture(), bench.findings());
     mistake(&mut bench);
     assert_ne!(bench.picture(), right);
@@ -20,25 +20,30 @@ fn check(mut bench: Bench, mistake: impl Fn(&mut Bench), pinned: &str, text: &st
 #[test]
 fn checklist_reports_a_lun_granted_to_only_one_host() {
     let hide = |bench: &mut Bench| bench.click("Hide Volume1 from HV2");
-    check(Bench::with_disks(), hide, "Volume1", "HV2 is not allowed to see Volume1.");
+    assert_mistake_reported(Bench::with_disks(), hide, "Volume1", "HV2 is not allowed to see Volume1.");
 }
 
 #[test]
 fn checklist_reports_a_disk_online_on_both_hosts() {
     let online = |bench: &mut Bench| bench.click("Bring Volume1 online on HV2");
-    check(Bench::with_disks(), online, "Disk 2 · Volume1 on HV2", "Volume1 is online on HV1 and HV2.");
+    assert_mistake_reported(
+        Bench::with_disks(),
+        online,
+        "Disk 2 · Volume1 on HV2",
+        "Volume1 is online on HV1 and HV2.",
+    );
 }
 
 #[test]
 fn checklist_reports_different_switch_names() {
     let rename = |bench: &mut Bench| bench.set("Users on HV2", "Name", "LAN");
-    check(Bench::with_disks(), rename, "HV2", "'Users' does not exist on HV2");
+    assert_mistake_reported(Bench::with_disks(), rename, "HV2", "'Users' does not exist on HV2");
 }
 
 #[test]
 fn checklist_reports_equal_switch_names_on_different_networks() {
     let rewire = |bench: &mut Bench| bench.drag("Users on HV2", "Heartbeat");
-    check(
+    assert_mistake_reported(
         Bench::with_disks(),
         rewire,
         "Users on HV2",
@@ -49,20 +54,20 @@ fn checklist_reports_equal_switch_names_on_different_networks() {
 #[test]
 fn checklist_reports_a_single_network() {
     let remove = |bench: &mut Bench| bench.choose("Heartbeat", "Remove Heartbeat");
-    check(Bench::with_disks(), remove, "Public", "single point of failure");
+    assert_mistake_reported(Bench::with_disks(), remove, "Public", "single point of failure");
 }
 
 /// From 2016 on, a cluster uses both adapters.
 #[test]
 fn checklist_reports_two_adapters_on_one_network() {
     let bench = Bench::with_hosts_of(WindowsVersion::Ws2012R2);
-    check(bench, |bench| bench.drag("Public", "HV1"), "Public 1 of HV1", "subnet");
+    assert_mistake_reported(bench, |bench| bench.drag("Public", "HV1"), "Public 1 of HV1", "subnet");
 }
 
 #[test]
 fn checklist_reports_two_networks_with_one_subnet() {
     let renumber = |bench: &mut Bench| bench.set("Heartbeat", "Subnet", "10.0.1.0/24");
-    check(Bench::with_disks(), renumber, "Heartbeat of HV1", "subnet");
+    assert_mistake_reported(Bench::with_disks(), renumber, "Heartbeat of HV1", "subnet");
 }
 
 #[test]
@@ -73,7 +78,7 @@ fn checklist_reports_a_vm_on_a_local_disk() {
             bench.try_to(&bench.drop("VM2", "CLUSTER1")).expect_err("no other node reaches its files");
         assert_eq!(refused.remedy, "Drag VM2 onto a Cluster Shared Volume first.");
     };
-    check(Bench::finished(), create, "VM2", "on a disk that only HV1 can use");
+    assert_mistake_reported(Bench::finished(), create, "VM2", "on a disk that only HV1 can use");
 }
 
 #[test]
@@ -84,5 +89,5 @@ fn checklist_reports_a_dvd_left_in_a_vm() {
         let reason = "VM1 cannot move to HV2: a DVD or ISO local to one host is attached (0xC03A0014). Remove it first.";
         assert_eq!(refused.sentence(), reason);
     };
-    check(Bench::finished(), insert, "VM1", "has a DVD");
+    assert_mistake_reported(Bench::finished(), insert, "VM1", "has a DVD");
 }

@@ -39,7 +39,7 @@ fn random_gesture(bench: &Bench, rng: &mut Rng) -> Option<Gesture> {
     pick(rng, &gestures)
 }
 
-fn play(seed: u64) -> Bench {
+fn apply_random_gestures(seed: u64) -> Bench {
     let mut rng = Rng::stream(seed, "workbench");
     let version = pick(&mut rng, &WindowsVersion::ALL).expect("there are versions");
     let mut bench = Bench::new(Preset::Empty, version);
@@ -108,9 +108,9 @@ fn assert_script_repeats(bench: &Bench) {
 }
 
 /// Returns whether Show me has reached a working cluster.
-fn check(seed: u64) -> bool {
+fn check_random_build(seed: u64) -> bool {
     println!("seed {seed}");
-    let mut bench = play(seed);
+    let mut bench = apply_random_gestures(seed);
     bench.pass(300);
     let result = bench.finish();
     assert_script_repeats(&bench);
@@ -133,8 +133,9 @@ fn check(seed: u64) -> bool {
 fn picture_checklist_and_script_stay_correct_after_random_gestures() {
     let number = |name| std::env::var(name).ok().map(|it| it.parse::<u64>().expect("it is a number"));
     let (first, runs) = (number("WORKBENCH_SEED").unwrap_or(0), number("WORKBENCH_RUNS").unwrap_or(RUNS));
-    let results: Vec<_> =
-        (first..first + runs).map(|seed| (seed, std::panic::catch_unwind(|| check(seed)))).collect();
+    let results: Vec<_> = (first..first + runs)
+        .map(|seed| (seed, std::panic::catch_unwind(|| check_random_build(seed))))
+        .collect();
     let failed: Vec<u64> = results.iter().filter(|(_, it)| it.is_err()).map(|(seed, _)| *seed).collect();
     let finished = results.iter().filter(|(_, it)| matches!(it, Ok(true))).count();
     println!("Show me finished {finished} of {runs} labs");

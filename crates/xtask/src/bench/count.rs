@@ -64,7 +64,7 @@ pub(super) fn instructions(workspace: &Workspace, program: &Path, words: &str) -
     valgrind.arg("--callgrind-out-file=piece").arg(program).args(["--once", words]).current_dir(&folder);
     workspace.run_quietly("callgrind", &mut valgrind)?;
     let dumps = (1..).map_while(|number| fs::read_to_string(folder.join(format!("piece.{number}"))).ok());
-    let counts: Vec<u64> = dumps.filter_map(|dump| total(&dump)).collect();
+    let counts: Vec<u64> = dumps.filter_map(|dump| parse_total(&dump)).collect();
     if counts.is_empty() {
         let why = format!("nothing was counted for `{words}`");
         return Err(Error::new(
@@ -80,7 +80,7 @@ pub(super) fn is_possible(workspace: &Workspace) -> bool {
     workspace.find_program("valgrind").is_some()
 }
 
-fn total(dump: &str) -> Option<u64> {
+fn parse_total(dump: &str) -> Option<u64> {
     dump.lines().find_map(|line| line.strip_prefix("totals:"))?.trim().parse().ok()
 }
 
@@ -90,7 +90,7 @@ mod tests {
 
     #[test]
     fn the_total_is_read_from_the_end_of_a_dump() {
-        assert_eq!(total("events: Ir\nsummary: 9\n\nfn=(1) main\n0 7\n\ntotals: 1234\n"), Some(1_234));
-        assert_eq!(total("events: Ir\n"), None);
+        assert_eq!(parse_total("events: Ir\nsummary: 9\n\nfn=(1) main\n0 7\n\ntotals: 1234\n"), Some(1_234));
+        assert_eq!(parse_total("events: Ir\n"), None);
     }
 }

@@ -17,7 +17,7 @@ const SCRUBBING: &str = "64 hosts, 8,000 VMs: the longest task while scrubbing";
 
 /// Measures the site in `dist/`, prints the table, appends it to the ledger.
 pub(crate) fn frames(workspace: &Workspace, store: bool) -> Result {
-    let mut program = program(workspace, "frames")?;
+    let mut program = browser_program(workspace, "frames")?;
     super::build_wasm(workspace)?;
     let before = queue_ms(workspace)?;
     let output = program.stderr(Stdio::inherit()).output().map_err(|error| {
@@ -56,11 +56,11 @@ fn in_queues(readings: &[Reading], queue_ms: f64) -> Vec<Reading> {
 
 /// Takes the pictures of the README again.
 pub(crate) fn pictures(workspace: &Workspace) -> Result {
-    workspace.run("pictures", &mut program(workspace, "pictures")?)
+    workspace.run("pictures", &mut browser_program(workspace, "pictures")?)
 }
 
 /// A program in `tests/` that drives the site in `dist/` in a browser.
-fn program(workspace: &Workspace, name: &'static str) -> Result<Command> {
+fn browser_program(workspace: &Workspace, name: &'static str) -> Result<Command> {
     tools::ensure(workspace, &NEEDS)?;
     let dist = Profile::Release.folder(workspace);
     if !dist.join("index.html").is_file() {
@@ -122,7 +122,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn scrubbing_is_judged_by_the_longest_task_of_the_largest_room() {
+    fn scrubbing_is_measured_by_the_longest_task_in_the_largest_lab() {
         let row = |name: &str, value| Reading { name: name.into(), unit: "ms".into(), value, goal: None };
         let readings = [
             row("2 hosts: scrubbing, the longest task", 90.0),
@@ -135,7 +135,7 @@ mod tests {
     }
 
     #[test]
-    fn the_narrowest_words_decide_the_goal_and_the_largest_world_has_its_own() {
+    fn the_most_specific_matching_goal_applies_to_a_benchmark() {
         assert_eq!(goal("2 hosts, 3 VMs: running at 1x, script"), Some(10.0));
         assert_eq!(goal("2 hosts, 3 VMs: the tree scrolls, script"), Some(10.0));
         assert_eq!(goal("2 hosts, 3 VMs: the events scroll, script"), Some(16.7));

@@ -73,7 +73,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn native_and_wasm_are_judged_each_for_itself() {
+    fn native_and_wasm_results_are_checked_against_the_goal_separately() {
         let row =
             Entry { name: "seek".into(), unit: "queues".into(), native: 1.0, wasm: 3.0, goal: Some(2.0) };
         assert_eq!(goal_row(&row).unwrap(), "| seek | queues | ≤ 2.00 | 1.00 | 3.00 (missed) |");

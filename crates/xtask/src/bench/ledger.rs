@@ -77,15 +77,16 @@ pub(super) fn append_frames(
     let header = "date,commit,machine,frames,unit,measured,goal";
     let lines = rows.iter().map(|row| {
         let at_most = goal(&row.name).map(|goal| goal.to_string()).unwrap_or_default();
-        (&row.name, &row.unit, format!("{},{at_most}", kept(row.value)))
+        (&row.name, &row.unit, format!("{},{at_most}", format_five_digits(row.value)))
     });
     append_lines(workspace, path, header, lines)
 }
 
 pub(super) fn append(workspace: &Workspace, rows: &[Entry]) -> Result<PathBuf> {
     let path = workspace.root.join("crates/xtask/bench-ledger.csv");
-    let lines =
-        rows.iter().map(|row| (&row.name, &row.unit, format!("{},{}", kept(row.native), kept(row.wasm))));
+    let lines = rows.iter().map(|row| {
+        (&row.name, &row.unit, format!("{},{}", format_five_digits(row.native), format_five_digits(row.wasm)))
+    });
     append_lines(workspace, path, HEADER, lines)
 }
 
@@ -114,7 +115,7 @@ fn append_lines<'a>(
 }
 
 /// Keeps five digits, because more would only add noise to a diff.
-fn kept(value: f64) -> String {
+fn format_five_digits(value: f64) -> String {
     format!("{value:.4e}")
 }
 
@@ -141,7 +142,7 @@ mod tests {
     }
 
     #[test]
-    fn slowdown_knows_which_way_a_unit_points() {
+    fn slowdown_is_computed_for_both_durations_and_rates() {
         let wasm = [reading("a", "ms", 3.0), reading("b", "events/s", 50.0)];
         let native = vec![reading("a", "ms", 2.0), reading("b", "events/s", 100.0)];
         let slower: Vec<_> = pair(native, &wasm).unwrap().iter().map(Entry::slowdown).collect();
@@ -149,7 +150,7 @@ mod tests {
     }
 
     #[test]
-    fn a_benchmark_measured_only_once_is_refused_by_name() {
+    fn a_benchmark_missing_its_native_or_wasm_result_is_an_error() {
         let both = vec![reading("a", "ms", 1.0)];
         assert!(pair(both.clone(), &[]).unwrap_err().to_string().contains("`a`"));
         assert!(pair(Vec::new(), &both).unwrap_err().to_string().contains("`a`"));

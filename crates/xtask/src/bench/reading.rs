@@ -17,7 +17,7 @@ pub(super) struct Reading {
 pub(super) fn parse_all(printed: &str) -> Result<Vec<Reading>> {
     let lines = printed.lines().filter(|line| line.starts_with('{'));
     let readings: Result<Vec<Reading>> =
-        lines.map(|line| parse(line).ok_or_else(|| malformed(line))).collect();
+        lines.map(|line| parse_reading(line).ok_or_else(|| malformed_line_error(line))).collect();
     let readings = readings?;
     if readings.is_empty() {
         return Err(Error::new("bench", "the benchmark printed no measurement", "See tests/src/bench.rs"));
@@ -25,7 +25,7 @@ pub(super) fn parse_all(printed: &str) -> Result<Vec<Reading>> {
     Ok(readings)
 }
 
-fn parse(line: &str) -> Option<Reading> {
+fn parse_reading(line: &str) -> Option<Reading> {
     let value: Value = serde_json::from_str(line).ok()?;
     Some(Reading {
         name: value.get("name")?.as_str()?.to_owned(),
@@ -35,7 +35,7 @@ fn parse(line: &str) -> Option<Reading> {
     })
 }
 
-fn malformed(line: &str) -> Error {
+fn malformed_line_error(line: &str) -> Error {
     Error::new("bench", format!("`{line}` has no name, unit and value"), "See crates/xtask/src/bench.rs")
 }
 
@@ -54,14 +54,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn measurements_are_read_and_talk_is_passed_over() {
+    fn measurements_are_parsed_and_other_output_is_ignored() {
         let printed = "warming up\n{\"name\":\"seek\",\"unit\":\"ms\",\"value\":12}\n";
         let seek = Reading { name: "seek".into(), unit: "ms".into(), value: 12.0, goal: None };
         assert_eq!(parse_all(printed), Ok(vec![seek]));
     }
 
     #[test]
-    fn a_broken_or_an_absent_measurement_is_refused() {
+    fn a_malformed_or_missing_measurement_is_an_error() {
         assert!(parse_all("{\"name\":\"seek\"}\n").unwrap_err().to_string().contains("unit"));
         assert!(parse_all("nothing\n").is_err());
     }

@@ -70,18 +70,18 @@ pub(super) fn pack(folder: &Path, names: &[String]) -> Result {
 fn parts_of<'a>(loader: &'a str, name: &str) -> Result<Vec<&'a str>> {
     let definition = format!(" */\nconst __{} =", name.trim_end_matches(".wasm"));
     let comment = loader.split_once(&definition).and_then(|(before, _)| before.rsplit_once("/* "));
-    Ok(comment.ok_or_else(|| unexpected(name))?.1.split(", ").collect())
+    Ok(comment.ok_or_else(|| unexpected_loader_error(name))?.1.split(", ").collect())
 }
 
 /// The loader, with the splitter's fetcher of this chunk replaced.
 fn with_fetcher(loader: &str, name: &str, replace: impl Fn(&str) -> String) -> Result<String> {
     let start = format!("() => {{\n    const src = fetch(new URL(\"./{name}\"");
-    let (before, rest) = loader.split_once(&start).ok_or_else(|| unexpected(name))?;
-    let (body, after) = rest.split_once("\n}").ok_or_else(|| unexpected(name))?;
+    let (before, rest) = loader.split_once(&start).ok_or_else(|| unexpected_loader_error(name))?;
+    let (body, after) = rest.split_once("\n}").ok_or_else(|| unexpected_loader_error(name))?;
     Ok(format!("{before}{}{after}", replace(&format!("{start}{body}\n}}"))))
 }
 
-fn unexpected(name: &str) -> Error {
+fn unexpected_loader_error(name: &str) -> Error {
     Error::new(
         LOADER,
         format!("{name} is not fetched in the expected way"),
@@ -90,12 +90,12 @@ fn unexpected(name: &str) -> Error {
 }
 
 fn custom_section(name: &str, content: &[u8]) -> Vec<u8> {
-    let body = [sized(name.as_bytes()), content.to_vec()].concat();
-    [vec![CUSTOM_SECTION], sized(&body)].concat()
+    let body = [with_length_prefix(name.as_bytes()), content.to_vec()].concat();
+    [vec![CUSTOM_SECTION], with_length_prefix(&body)].concat()
 }
 
 /// The bytes after their length in LEB128.
-fn sized(bytes: &[u8]) -> Vec<u8> {
+fn with_length_prefix(bytes: &[u8]) -> Vec<u8> {
     let (mut written, mut length) = (Vec::new(), bytes.len());
     while length >= 0x80 {
         written.push(length as u8 | 0x80);
@@ -111,7 +111,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_section_has_its_length_its_name_and_its_content() {
+    fn a_custom_wasm_section_encodes_length_name_and_content() {
         assert_eq!(custom_section("a", b"xy"), b"\0\x04\x01axy");
         assert_eq!(custom_section("a", &[7; 298])[..6], [0, 0xAC, 0x02, 1, b'a', 7]);
     }

@@ -50,7 +50,7 @@ impl Program {
     /// The scripts that `script` imports, and the parts that are fetched when they are first used.
     pub(super) fn others(&self) -> Result<Vec<String>> {
         let first = [self.script(), self.first()];
-        Ok(names(&self.folder)?.into_iter().filter(|name| !first.contains(name)).collect())
+        Ok(sorted_file_names(&self.folder)?.into_iter().filter(|name| !first.contains(name)).collect())
     }
 }
 
@@ -58,7 +58,7 @@ impl Program {
 pub(super) fn make(workspace: &Workspace, profile: Profile) -> Result<Program> {
     tools::ensure(workspace, &[Tool::WasmTarget, Tool::PageTools])?;
     let wasm = compile(workspace, profile)?;
-    let cache = workspace.target().join("program").join(name(profile));
+    let cache = workspace.target().join("program").join(cargo_profile_name(profile));
     let (folder, note) = (cache.join("files"), cache.join("made-from"));
     let made_from = made_from(workspace, &wasm)?;
     if !fs::read_to_string(&note).is_ok_and(|text| text == made_from) {
@@ -68,7 +68,8 @@ pub(super) fn make(workspace: &Workspace, profile: Profile) -> Result<Program> {
         fs::write(&note, &made_from).map_err(|error| Error::unwritable(&note, &error))?;
     }
     // Hashing the 30 MB of the quick build would take a second.
-    let stamp = if profile == Profile::Release { stamp(&folder)? } else { digest(&[made_from.into()]) };
+    let stamp =
+        if profile == Profile::Release { content_hash(&folder)? } else { digest(&[made_from.into()]) };
     Ok(Program { folder, stamp })
 }
 
@@ -78,15 +79,15 @@ fn write_files(workspace: &Workspace, profile: Profile, wasm: &Path, folder: &Pa
     let form = if profile == Profile::Release { "web-parts" } else { "web" };
     workspace.run("page-tools", workspace.command(tools::PAGE_TOOLS).arg(form).arg(wasm).arg(folder))?;
     if profile == Profile::Release {
-        shrink(workspace, folder)?;
+        optimise_wasm(workspace, folder)?;
         workspace.run("page-tools", workspace.command(tools::PAGE_TOOLS).arg("compact").arg(folder))?;
-        bundle::pack(folder, &names(folder)?)?;
+        bundle::pack(folder, &sorted_file_names(folder)?)?;
         minify_scripts(workspace, folder)?;
     }
     Ok(())
 }
 
-fn name(profile: Profile) -> &'static str {
+fn cargo_profile_name(profile: Profile) -> &'static str {
     match profile {
         Profile::Release => "page",
         Profile::Dev => "dev",
@@ -96,14 +97,23 @@ fn name(profile: Profile) -> &'static str {
 /// The Wasm as rustc links it.
 fn compile(workspace: &Workspace, profile: Profile) -> Result<PathBuf> {
     let mut cargo = workspace.cargo();
-    cargo.args(["build", "--locked", "-p", PAGE, "--target", WASM_TARGET, "--profile", name(profile)]);
+    cargo.args([
+        "build",
+        "--locked",
+        "-p",
+        PAGE,
+        "--target",
+        WASM_TARGET,
+        "--profile",
+        cargo_profile_name(profile),
+    ]);
     if profile == Profile::Release {
         let flags = [remapped_paths(workspace), vec![LINK_ARGUMENT.into(), LLVM_ARGUMENTS.into()]].concat();
         // `RUSTFLAGS` would be split at a space in a path.
         cargo.args(["--features", PARTS]).env("CARGO_ENCODED_RUSTFLAGS", flags.join("\x1f"));
     }
     workspace.compile("the lab's program", "some minutes the first time", &mut cargo)?;
-    let folder = if profile == Profile::Dev { "debug" } else { name(profile) };
+    let folder = if profile == Profile::Dev { "debug" } else { cargo_profile_name(profile) };
     Ok(workspace.target().join(WASM_TARGET).join(folder).join(PAGE).with_extension("wasm"))
 }
 
@@ -129,22 +139,22 @@ fn made_from(workspace: &Workspace, wasm: &Path) -> Result<String> {
 }
 
 fn minify_scripts(workspace: &Workspace, folder: &Path) -> Result {
-    let names = names(folder)?;
+    let names = sorted_file_names(folder)?;
     let scripts: Vec<&str> = names.iter().map(String::as_str).filter(|name| name.ends_with(".js")).collect();
     minify(workspace, folder, &scripts)
 }
 
 /// Optimises every part.
-fn shrink(workspace: &Workspace, folder: &Path) -> Result {
+fn optimise_wasm(workspace: &Workspace, folder: &Path) -> Result {
     tools::ensure(workspace, &[Tool::Npm])?;
     println!("  making it small (about a minute)");
-    let mut parts = names(folder)?;
+    let mut parts = sorted_file_names(folder)?;
     parts.retain(|name| name.ends_with(".wasm"));
     let work = |(number, names): (usize, Vec<String>)| {
         let which = format!("shrink {}", number + 1);
         workspace.run_quietly(&which, workspace.script("shrink").current_dir(folder).args(names))
     };
-    let shares = share_out(parts.into_iter().map(|name| (size(&folder.join(&name)), name)).collect());
+    let shares = share_out(parts.into_iter().map(|name| (file_size(&folder.join(&name)), name)).collect());
     thread::scope(|scope| {
         let workers: Vec<_> =
             shares.into_iter().enumerate().map(|it| scope.spawn(move || work(it))).collect();
@@ -164,13 +174,13 @@ fn share_out(mut files: Vec<(u64, String)>) -> [Vec<String>; AT_ONCE] {
     shares.map(|(_, names)| names)
 }
 
-fn size(path: &Path) -> u64 {
+fn file_size(path: &Path) -> u64 {
     fs::metadata(path).map_or(0, |about| about.len())
 }
 
-fn stamp(folder: &Path) -> Result<String> {
+fn content_hash(folder: &Path) -> Result<String> {
     let mut contents = Vec::new();
-    for name in names(folder)? {
+    for name in sorted_file_names(folder)? {
         contents.push(read(&folder.join(&name))?);
         contents.push(name.into_bytes());
     }
@@ -185,7 +195,7 @@ pub(super) fn digest(contents: &[Vec<u8>]) -> String {
 }
 
 /// Sorted, so that the same files always give the same page.
-fn names(folder: &Path) -> Result<Vec<String>> {
+fn sorted_file_names(folder: &Path) -> Result<Vec<String>> {
     let entries = fs::read_dir(folder).map_err(|error| Error::unreadable(folder, &error))?;
     let mut names: Vec<String> =
         entries.flatten().map(|entry| entry.file_name().to_string_lossy().into_owned()).collect();

@@ -36,11 +36,11 @@ pub(super) fn write(workspace: &Workspace, program: &Program, profile: Profile) 
         match line.contains(MARK).then(|| attribute(line, "rel")).flatten() {
             None => page.push_str(line),
             Some("copy-dir") => {
-                copy(&workspace.root.join(linked(line)?), &new).map_err(unwritable)?;
+                copy(&workspace.root.join(required_href(line)?), &new).map_err(unwritable)?;
                 continue;
             }
             Some("rust") => page.push_str(&program_tags(program, &program_folder, &settings)?),
-            Some(other) => return Err(unknown(&format!("rel=\"{other}\""))),
+            Some(other) => return Err(unsupported_tag_error(&format!("rel=\"{other}\""))),
         }
         page.push('\n');
     }
@@ -56,7 +56,7 @@ pub(super) fn write(workspace: &Workspace, program: &Program, profile: Profile) 
     let version = format!("Wolfpack {}, build {}\n", env!("CARGO_PKG_VERSION"), program.stamp);
     fs::write(new.join("version.txt"), version).map_err(unwritable)?;
     if profile == Profile::Release {
-        finish(workspace, &new, folder)?;
+        finish_release(workspace, &new, folder)?;
     }
     fs::remove_dir_all(folder).ok();
     fs::rename(&new, folder).map_err(|error| Error::unwritable(folder, &error))
@@ -88,7 +88,7 @@ fn with_openings(workspace: &Workspace, page: &str, site: &Path, program: &str) 
 }
 
 /// Adds what only the published site needs.
-fn finish(workspace: &Workspace, site: &Path, before: &Path) -> Result {
+fn finish_release(workspace: &Workspace, site: &Path, before: &Path) -> Result {
     for tool in ["licences", "one-file", "compress"] {
         workspace.run_quietly(tool, workspace.script(tool).args([site, before]))?;
     }
@@ -131,12 +131,12 @@ fn program_tags(program: &Program, folder: &str, settings: &str) -> Result<Strin
 fn boot_tag(settings: &str, script: &str, wasm: &str) -> Result<String> {
     let pattern =
         settings.lines().find_map(|line| line.strip_prefix("pattern_script = '")?.strip_suffix('\''));
-    let pattern = pattern.ok_or_else(|| unknown("no pattern_script in Trunk.toml"))?;
+    let pattern = pattern.ok_or_else(|| unsupported_tag_error("no pattern_script in Trunk.toml"))?;
     Ok(pattern.replace("{base}", "./").replace("{js}", script).replace("{wasm}", wasm))
 }
 
-fn linked(tag: &str) -> Result<&str> {
-    attribute(tag, "href").ok_or_else(|| unknown("a tag without href"))
+fn required_href(tag: &str) -> Result<&str> {
+    attribute(tag, "href").ok_or_else(|| unsupported_tag_error("a tag without href"))
 }
 
 fn attribute<'a>(tag: &'a str, name: &str) -> Option<&'a str> {
@@ -144,7 +144,7 @@ fn attribute<'a>(tag: &'a str, name: &str) -> Option<&'a str> {
     Some(rest.split_once('"')?.0)
 }
 
-fn unknown(what: &str) -> Error {
+fn unsupported_tag_error(what: &str) -> Error {
     Error::new(
         "index.html",
         format!("{what} cannot be bundled"),
@@ -183,7 +183,7 @@ mod tests {
     }
 
     #[test]
-    fn boot_tag_is_the_one_that_trunk_is_told_to_write() {
+    fn boot_script_tag_is_generated_from_trunk_toml() {
         let settings = include_str!("../../../../Trunk.toml");
         let tag = boot_tag(settings, "lab-1/a.js", "lab-1/a_bg.wasm").unwrap();
         assert!(tag.contains("src=\"./boot.js\""), "{tag}");

@@ -83,7 +83,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_pages_get_the_script() {
+    fn reload_script_is_injected_only_into_html() {
         let reloader = Reloader::default();
         let response = |kind| Response::new("200 OK", kind, b"text".into());
         assert_eq!(reloader.respond("/a.css", response("text/css")), response("text/css"));
@@ -91,7 +91,7 @@ mod tests {
     }
 
     #[test]
-    fn a_page_waits_for_the_first_build_that_succeeds() {
+    fn a_missing_page_gets_a_placeholder_after_a_failed_build() {
         let reloader = Reloader::default();
         let is_missing = || reloader.respond("/", Response::text("404 Not Found")).is_not_found();
         assert!(is_missing());

@@ -56,12 +56,12 @@ impl Watcher {
 
 fn snapshot(root: &Path) -> Snapshot {
     let mut files = Snapshot::new();
-    SOURCES.iter().for_each(|source| collect(root.join(source), &mut files));
+    SOURCES.iter().for_each(|source| collect_files(root.join(source), &mut files));
     files
 }
 
 /// A file that vanishes meanwhile counts as deleted.
-fn collect(path: PathBuf, files: &mut Snapshot) {
+fn collect_files(path: PathBuf, files: &mut Snapshot) {
     let name = path.file_name().unwrap_or_default().to_string_lossy();
     // Editors keep their swap files and backups beside the source.
     if name.starts_with(['.', '#']) || name.ends_with('~') || SKIPPED.contains(&&*name) {
@@ -69,7 +69,11 @@ fn collect(path: PathBuf, files: &mut Snapshot) {
     }
     let Ok(metadata) = fs::metadata(&path) else { return };
     if metadata.is_dir() {
-        fs::read_dir(path).into_iter().flatten().flatten().for_each(|entry| collect(entry.path(), files));
+        fs::read_dir(path)
+            .into_iter()
+            .flatten()
+            .flatten()
+            .for_each(|entry| collect_files(entry.path(), files));
     } else if let Ok(modified) = metadata.modified() {
         files.insert(path, (modified, metadata.len()));
     }
@@ -80,7 +84,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn styles_count_apart_from_other_edits_and_an_editors_own_files_are_ignored() {
+    fn watcher_separates_css_from_code_changes_and_ignores_swap_files() {
         let root = std::env::temp_dir().join(format!("xtask watch {}", std::process::id()));
         fs::create_dir_all(root.join("crates/tests")).unwrap();
         let mut watcher = Watcher::start(&root);

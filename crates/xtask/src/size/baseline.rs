@@ -54,7 +54,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn both_numbers_are_needed() {
+    fn a_size_baseline_must_contain_both_numbers() {
         let both = "# x\nfirst-load-brotli = 12\nwasm-raw=34\n";
         assert_eq!(Baseline::parse(both), Some(Baseline { first_load_brotli: 12, wasm_raw: 34 }));
         assert_eq!(Baseline::parse("first-load-brotli = 12\n"), None);

@@ -38,7 +38,7 @@ pub(super) fn check(workspace: &Workspace, downloads: &Downloads) -> Result {
         |(label, sizes)| {
             Err(Error::new(
                 "size",
-                format!("{PAGE} should say {}", row(label, sizes)),
+                format!("{PAGE} should say {}", format_row(label, sizes)),
                 "Run `cargo xtask size --accept`",
             ))
         },
@@ -48,7 +48,7 @@ pub(super) fn check(workspace: &Workspace, downloads: &Downloads) -> Result {
 pub(super) fn write(workspace: &Workspace, downloads: &Downloads) -> Result {
     let updated = |line: &str| {
         let found = downloads.rows().into_iter().find(|(label, _)| line.starts_with(label));
-        found.map_or_else(|| line.to_owned(), |(label, sizes)| row(label, sizes)) + "\n"
+        found.map_or_else(|| line.to_owned(), |(label, sizes)| format_row(label, sizes)) + "\n"
     };
     let (path, text) = (workspace.root.join(PAGE), read(workspace)?.lines().map(updated).collect::<String>());
     fs::write(&path, text).map_err(|error| Error::unwritable(&path, &error))
@@ -60,7 +60,7 @@ fn read(workspace: &Workspace) -> Result<String> {
 }
 
 /// Sizes are rounded up to 10 kB.
-fn row(label: &str, sizes: [u64; 3]) -> String {
+fn format_row(label: &str, sizes: [u64; 3]) -> String {
     let cell = |bytes: u64| format!(" {} kB |", lab_text::grouped(bytes.div_ceil(10_000) * 10));
     format!("{label}{}", sizes.map(cell).concat())
 }
@@ -77,8 +77,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_written_row_holds_until_a_size_has_changed_by_more_than_the_tolerance() {
-        let text = row("| A |", [401_000, 1_500_000, 5_000_000]);
+    fn a_documented_size_stays_valid_within_the_tolerance() {
+        let text = format_row("| A |", [401_000, 1_500_000, 5_000_000]);
         assert_eq!(text, "| A | 410 kB | 1,500 kB | 5,000 kB |");
         assert!(is_stated(&text, "| A |", [401_000, 1_530_000, 5_000_000]));
         assert!(!is_stated(&text, "| A |", [401_000, 1_600_000, 5_000_000]));

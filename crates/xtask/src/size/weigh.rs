@@ -45,7 +45,7 @@ impl Bytes {
 /// The build puts a compressed copy next to each file that compression makes smaller.
 pub(super) fn weigh(dist: &Path, page: &str) -> Vec<Weighed> {
     let mut files = Vec::new();
-    collect(dist, &mut files);
+    collect_files(dist, &mut files);
     files.retain(|file| file.extension().is_none_or(|ending| ending != "br" && ending != "gz"));
     files.sort();
     let weighed = files.iter().filter_map(|file| {
@@ -53,21 +53,21 @@ pub(super) fn weigh(dist: &Path, page: &str) -> Vec<Weighed> {
         let raw = file.metadata().ok()?.len();
         let [gzip, brotli] = ["gz", "br"]
             .map(|ending| file.with_added_extension(ending).metadata().map_or(raw, |it| it.len()));
-        Some(Weighed { group: group(&name, page), name, bytes: Bytes { raw, gzip, brotli } })
+        Some(Weighed { group: download_group(&name, page), name, bytes: Bytes { raw, gzip, brotli } })
     });
     weighed.collect()
 }
 
-fn collect(folder: &Path, into: &mut Vec<PathBuf>) {
+fn collect_files(folder: &Path, into: &mut Vec<PathBuf>) {
     for entry in fs::read_dir(folder).into_iter().flatten().flatten() {
         let path = entry.path();
-        if path.is_dir() { collect(&path, into) } else { into.push(path) }
+        if path.is_dir() { collect_files(&path, into) } else { into.push(path) }
     }
 }
 
 /// The first load is the code and styles that the page names, plus the snippets that its glue code imports. Files
 /// that the page marks for later do not count.
-fn group(name: &str, page: &str) -> Group {
+fn download_group(name: &str, page: &str) -> Group {
     if page.contains(&format!("data-later=\"./{name}\"")) {
         return Group::Later;
     }
@@ -104,7 +104,7 @@ mod tests {
         let page = r#"<link href="./style-1.css"><script src="boot.js" data-wasm="./lab_bg.wasm"
                       data-later="./lab-console-1.wasm"></script>
                       <a href="docs/guide.html"></a><link rel="icon" href="icon.svg">"#;
-        let check = |name: &str, expected: Group| assert_eq!(group(name, page), expected, "{name}");
+        let check = |name: &str, expected: Group| assert_eq!(download_group(name, page), expected, "{name}");
         check("index.html", Group::FirstLoad);
         check("style-1.css", Group::FirstLoad);
         check("boot.js", Group::FirstLoad);

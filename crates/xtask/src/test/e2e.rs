@@ -39,20 +39,20 @@ pub(super) fn on_quick_build(workspace: &Workspace, filters: &[String]) -> Resul
 pub(super) fn chromium_tests(workspace: &Workspace, profile: Profile) -> Result<Command> {
     let browser = browser::find(workspace)?;
     // A test often waits for a frame or for simulated time, and the others then keep the cores busy.
-    let mut cargo = tests(workspace, profile, 2)?;
+    let mut cargo = test_command(workspace, profile, 2)?;
     cargo.env("CHROME", browser.lightest(workspace)).env("CHROMEDRIVER", browser.driver);
     Ok(cargo)
 }
 
 pub(super) fn in_firefox(workspace: &Workspace) -> Result {
     // Starting Firefox costs more than one of its few tests.
-    let mut cargo = tests(workspace, Profile::Release, 0)?;
+    let mut cargo = test_command(workspace, Profile::Release, 0)?;
     cargo.env("FIREFOX", firefox::browser(workspace)?).env("GECKODRIVER", firefox::driver(workspace)?);
     workspace.run("Firefox tests", cargo.env("LAB_BROWSER", "firefox").arg(IN_BOTH))
 }
 
 /// Runs one browser for each core, and the spare ones.
-fn tests(workspace: &Workspace, profile: Profile, spare_browsers: usize) -> Result<Command> {
+fn test_command(workspace: &Workspace, profile: Profile, spare_browsers: usize) -> Result<Command> {
     let dist = profile.folder(workspace);
     if !dist.join("index.html").is_file() {
         return Err(Error::new("e2e", "dist/ holds no site", "Run `cargo xtask test build e2e`"));

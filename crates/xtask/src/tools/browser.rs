@@ -37,7 +37,7 @@ impl Browser {
     pub(crate) fn lightest(&self, workspace: &Workspace) -> String {
         let found = find_program(workspace, "CHROME", &SHELL_NAMES, &[]);
         found
-            .filter(|(_, version)| major(version) == major(&self.version))
+            .filter(|(_, version)| major_version(version) == major_version(&self.version))
             .map_or(self.chrome.clone(), |(file, _)| file)
     }
 }
@@ -48,7 +48,7 @@ pub(crate) fn find(workspace: &Workspace) -> Result<Browser> {
         .ok_or_else(|| Error::new("browser", "neither CHROME nor PATH leads to one", REMEDY))?;
     let driver = find_program(workspace, "CHROMEDRIVER", &["chromedriver"], &[])
         .ok_or_else(|| Error::new("chromedriver", "neither CHROMEDRIVER nor PATH leads to it", REMEDY))?;
-    if major(&chrome.1) != major(&driver.1) {
+    if major_version(&chrome.1) != major_version(&driver.1) {
         let why = format!("the browser is {} but the driver is {}", chrome.1, driver.1);
         return Err(Error::new("browser", why, REMEDY));
     }
@@ -89,7 +89,7 @@ fn version_of(workspace: &Workspace, file: &Path) -> Option<String> {
     // It answers `--version` with a window. A folder or a manifest beside it is named after the version.
     let names = fs::read_dir(file.parent()?).ok()?.flatten().map(|entry| entry.file_name());
     let versions = names.filter_map(|name| version_in(name.to_str()?.trim_end_matches(".manifest")));
-    versions.max_by_key(|version| major(version).parse::<u32>().ok())
+    versions.max_by_key(|version| major_version(version).parse::<u32>().ok())
 }
 
 /// The first word that starts with a digit: `ChromeDriver 156.0.8078.79 (…)`.
@@ -97,7 +97,7 @@ fn version_in(line: &str) -> Option<String> {
     line.split(' ').find(|word| word.starts_with(|first: char| first.is_ascii_digit())).map(str::to_owned)
 }
 
-fn major(version: &str) -> &str {
+fn major_version(version: &str) -> &str {
     version.split('.').next().unwrap_or(version)
 }
 
@@ -122,17 +122,17 @@ mod tests {
     use super::*;
 
     #[test]
-    fn version_is_found_in_each_programs_own_words() {
+    fn version_is_parsed_from_chrome_and_chromedriver_output() {
         let check = |line: &str, version: &str| assert_eq!(version_in(line).as_deref(), Some(version));
         check("Chromium 156.0.8078.79 built on Debian GNU/Linux 12", "156.0.8078.79");
         check("ChromeDriver 156.0.8078.79 (abc)", "156.0.8078.79");
         check("Google Chrome 150.0.1.2", "150.0.1.2");
         assert_eq!(version_in("no such thing"), None);
-        assert_eq!(major("156.0.8078.79"), "156");
+        assert_eq!(major_version("156.0.8078.79"), "156");
     }
 
     #[test]
-    fn chrome_for_windows_is_not_started_to_ask_for_its_version() {
+    fn chrome_version_on_windows_is_read_from_its_folder_name() {
         let folder = env::temp_dir().join(format!("xtask chrome {}", std::process::id()));
         for name in ["99.0.1.2", "156.0.8078.79", "SetupMetrics"] {
             fs::create_dir_all(folder.join(name)).unwrap();

@@ -104,13 +104,13 @@ fn check_node(workspace: &Workspace) -> Result {
     let Some(version) = workspace.first_line("node", &["--version"]) else {
         return Err(Error::new("Node.js", "`node` is not on PATH; wasm-opt runs in it", remedy));
     };
-    if major(&version).is_none_or(|major| major < pins::NODE_MAJOR_MIN) {
+    if major_version(&version).is_none_or(|major| major < pins::NODE_MAJOR_MIN) {
         return Err(Error::new("Node.js", format!("{version} is too old for wasm-opt"), remedy));
     }
     Ok(())
 }
 
-fn major(version: &str) -> Option<u32> {
+fn major_version(version: &str) -> Option<u32> {
     version.trim_start_matches('v').split('.').next()?.parse().ok()
 }
 
@@ -119,9 +119,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn major_version_is_read_from_nodes_own_words() {
-        assert_eq!(major("v20.20.2"), Some(20));
-        assert_eq!(major("nonsense"), None);
+    fn major_version_is_parsed_from_node_output() {
+        assert_eq!(major_version("v20.20.2"), Some(20));
+        assert_eq!(major_version("nonsense"), None);
     }
 
     /// With `resolved`, `npm ci` would ask the mirror of whoever wrote the file.

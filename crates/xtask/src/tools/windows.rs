@@ -38,7 +38,7 @@ pub(super) fn ensure_wine(workspace: &Workspace) -> Result<ToolStatus> {
         let lacking = Error::new("wine", "it is not on PATH", "Install Wine 8 or newer, for 64-bit programs");
         apt::install(workspace, Tool::Wine, "runs programs for Windows", &["wine", "wine64"], lacking)?;
     }
-    let (library, what) = (prefix(workspace).join(RANDOM_LIBRARY), "a drive C: in .tools/wine");
+    let (library, what) = (wine_prefix(workspace).join(RANDOM_LIBRARY), "a drive C: in .tools/wine");
     if library.is_file() {
         return Ok(ToolStatus::Present(what.into()));
     }
@@ -46,7 +46,7 @@ pub(super) fn ensure_wine(workspace: &Workspace) -> Result<ToolStatus> {
     workspace
         .run_quietly("wine", use_wine(workspace, workspace.command("wine").args(["wineboot", "--init"])))?;
     if !library.is_file() {
-        let source = prefix(workspace).join("random.c");
+        let source = wine_prefix(workspace).join("random.c");
         fs::write(&source, RANDOM_SOURCE).map_err(|error| Error::unwritable(&source, &error))?;
         let mut compiler = workspace.command(COMPILER);
         workspace.run_quietly("mingw", compiler.arg("-shared").arg(source).arg("-o").arg(library))?;
@@ -56,13 +56,13 @@ pub(super) fn ensure_wine(workspace: &Workspace) -> Result<ToolStatus> {
 
 /// Sets up any Wine that the command starts.
 pub(crate) fn use_wine<'a>(workspace: &Workspace, command: &'a mut Command) -> &'a mut Command {
-    command.env("WINEPREFIX", prefix(workspace)).env("WINEDEBUG", "-all");
+    command.env("WINEPREFIX", wine_prefix(workspace)).env("WINEDEBUG", "-all");
     // Otherwise Wine offers to download .NET and a browser, and adds entries to the desktop's menu.
     command.env("WINEDLLOVERRIDES", "mscoree,mshtml,winemenubuilder.exe=");
     // Wine reads the names of files in the encoding of the locale.
     command.env("LC_ALL", "C.UTF-8")
 }
 
-fn prefix(workspace: &Workspace) -> PathBuf {
+fn wine_prefix(workspace: &Workspace) -> PathBuf {
     workspace.tools().join("wine")
 }

@@ -26,17 +26,21 @@ pub(super) fn team_bundles(lab: &Lab<'_>, host: HostId, cables: &mut Vec<Cable>)
         };
         // The switches of a hidden layer have no cables.
         let Some(own) = team.members.iter().map(take).collect::<Option<Vec<Cable>>>() else { continue };
-        bundles.push(bundle(lab, host, team, &own));
+        bundles.push(build_bundle(lab, host, team, &own));
         cables.extend(own);
     }
     bundles
 }
 
-fn bundle(lab: &Lab<'_>, host: HostId, team: &Team, cables: &[Cable]) -> Bundle {
+fn build_bundle(lab: &Lab<'_>, host: HostId, team: &Team, cables: &[Cable]) -> Bundle {
     let (world, is_open) = (lab.world, is_open(lab, team));
-    let members: Vec<Member> =
-        team.members.iter().zip(cables).map(|(nic, cable)| member(lab, team, *nic, cable, is_open)).collect();
-    let ((mark, note), speed) = (health(world, team, &members), speed(world, team));
+    let members: Vec<Member> = team
+        .members
+        .iter()
+        .zip(cables)
+        .map(|(nic, cable)| build_member(lab, team, *nic, cable, is_open))
+        .collect();
+    let ((mark, note), speed) = (team_health(world, team, &members), format_team_speed(world, team));
     let about = match team.is_embedded() {
         true => joined("Switch Embedded Teaming", &[team.algorithm.name()]),
         false => joined("LBFO team", &[team.mode.name(), team.algorithm.name()]),
@@ -71,7 +75,7 @@ fn has_power(world: &World, team: &Team) -> bool {
 }
 
 /// A missing VLAN does not count: a team goes by links alone (facts: networks A4).
-fn health(world: &World, team: &Team, members: &[Member]) -> (Mark, String) {
+fn team_health(world: &World, team: &Team, members: &[Member]) -> (Mark, String) {
     let count = |state| team.members.iter().filter(|nic| team.state_of(**nic) == state).count();
     let faulty = members.iter().filter(|member| member.label.mark == Mark::Bad).count();
     match (team.status(), count(MemberState::Failed)) {
@@ -85,7 +89,7 @@ fn health(world: &World, team: &Team, members: &[Member]) -> (Mark, String) {
     }
 }
 
-fn speed(world: &World, team: &Team) -> String {
+fn format_team_speed(world: &World, team: &Team) -> String {
     let speeds: Vec<u64> = team.members.iter().map(|nic| world.link_speed(*nic).0).collect();
     if speeds.iter().all(|speed| *speed == speeds[0]) {
         format!("{} × {}", speeds.len(), rate_exact(speeds[0]))
@@ -94,7 +98,7 @@ fn speed(world: &World, team: &Team) -> String {
     }
 }
 
-fn member(lab: &Lab<'_>, team: &Team, nic: NicId, cable: &Cable, is_open: bool) -> Member {
+fn build_member(lab: &Lab<'_>, team: &Team, nic: NicId, cable: &Cable, is_open: bool) -> Member {
     let (world, object) = (lab.world, cable.label.object);
     let (mark, state) = match team.state_of(nic) {
         _ if !has_power(world, team) => (Mark::Off, "no link"),

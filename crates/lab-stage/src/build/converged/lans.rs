@@ -86,7 +86,7 @@ pub(super) fn lans(lab: &Lab<'_>, shown: &[Network]) -> Vec<Lan> {
             && world.networks_beside(first).count() == 1
             && adapters_in(world, first).all(|end| world.vlan_of(&end) == 0);
         let beside = || world.networks_beside(first);
-        let named = beside().filter(|_| !is_plain).filter_map(|id| subnet(world, id));
+        let named = beside().filter(|_| !is_plain).filter_map(|id| build_subnet(world, id));
         let mut subnets: Vec<Subnet> = named.chain(vm_subnet(first, &of_vms)).collect();
         // Linked switches may have the same untagged subnet.
         subnets.dedup_by(|one, other| one.wordings == other.wordings);
@@ -131,7 +131,7 @@ fn vlans_of_vms(lab: &Lab<'_>) -> Vec<(NetworkId, u32)> {
 }
 
 /// `None` if nobody has an address in it.
-fn subnet(world: &World, id: NetworkId) -> Option<Subnet> {
+fn build_subnet(world: &World, id: NetworkId) -> Option<Subnet> {
     let vlans: Set<u32> = adapters_in(world, id).map(|end| world.vlan_of(&end)).collect();
     let is_tagged = *vlans.last()? > 0;
     let (network, [long, short]) = (&world.networks[id], vlan_words(&vlans));

@@ -31,7 +31,7 @@ pub(super) fn on(lab: &Lab<'_>, member: NicId) -> Vec<Endpoint> {
 }
 
 pub(super) fn names(world: &World, riders: &[Endpoint]) -> Vec<String> {
-    let mut names: Vec<String> = riders.iter().map(|end| name(world, end)).collect();
+    let mut names: Vec<String> = riders.iter().map(|end| endpoint_label(world, end)).collect();
     let mut vms = names.split_off(riders.partition_point(|end| matches!(end, Endpoint::Adapter(_))));
     vms.dedup();
     if vms.len() > MAX_NAMED_VMS {
@@ -41,7 +41,7 @@ pub(super) fn names(world: &World, riders: &[Endpoint]) -> Vec<String> {
     [names, vms].concat()
 }
 
-fn name(world: &World, end: &Endpoint) -> String {
+fn endpoint_label(world: &World, end: &Endpoint) -> String {
     match end {
         Endpoint::Adapter(nic) => world.host_adapter_name(*nic).unwrap_or(&world.nics[*nic].name).to_string(),
         Endpoint::Vm(vm, _) => world.vms[*vm].name.to_string(),
@@ -88,7 +88,7 @@ fn faulty_adapter(world: &World, nic: NicId) -> Option<Block> {
     };
     let (end, host) = (Endpoint::Adapter(nic), world.nics[nic].host);
     let member = world.team_with(nic).map(|team| team.members[0]).or_else(|| world.member_under(&end))?;
-    let note = format!("{} {words}", name(world, &end));
+    let note = format!("{} {words}", endpoint_label(world, &end));
     let spoken = format!("{} of {}: {words}", world.nics[nic].name, world.host_name(host));
     let label = Label { object: ObjectRef::Cable(member), name: note.clone(), mark: Mark::Bad, note, spoken };
     Some(Block { label, host: ObjectRef::Host(host), switch: None, vlans: Vec::new() })

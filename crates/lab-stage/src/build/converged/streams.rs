@@ -32,11 +32,11 @@ pub(super) fn tests(tracer: &Tracer<'_>) -> Vec<Stream> {
     let world = tracer.lab.world;
     let all = (0..).map(Sender::Stream).zip(world.streams()).filter(|_| tracer.lab.shows(Layer::Paths));
     let whole = all.filter(|(_, stream)| stream.ends().all(|end| world.has_endpoint(end)));
-    whole.filter_map(|(sender, stream)| test(tracer, sender, stream)).take(MAX_ALIKE).collect()
+    whole.filter_map(|(sender, stream)| test_traffic_stream(tracer, sender, stream)).take(MAX_ALIKE).collect()
 }
 
 /// `None` if it never leaves its host.
-fn test(tracer: &Tracer<'_>, sender: Sender, stream: &converged::Stream) -> Option<Stream> {
+fn test_traffic_stream(tracer: &Tracer<'_>, sender: Sender, stream: &converged::Stream) -> Option<Stream> {
     let (world, rate) = (tracer.lab.world, tracer.traffic().rate_of(sender).0);
     let side = |end: &Option<Endpoint>, direction| -> Vec<End> {
         let Some(end) = end else { return Vec::new() };

@@ -30,7 +30,7 @@ pub(super) fn pool(lab: &Lab<'_>, spaces: &Spaces) -> Option<Card> {
 /// The shared volumes, the most important first.
 pub(super) fn volumes(lab: &Lab<'_>, spaces: &Spaces, backlog: &[u64], flows: &[Flow]) -> Vec<Card> {
     let mut cards: Vec<Card> =
-        spaces.volumes.iter().filter_map(|it| volume(lab, spaces, it, backlog)).collect();
+        spaces.volumes.iter().filter_map(|it| volume_card(lab, spaces, it, backlog)).collect();
     cards.order_by(|Card { label, .. }| {
         let is_it = |stop: &Stop| matches!(stop, Stop::Disk { disk, .. } if *disk == label.object);
         let is_wanted = lab.is_selected(label.object) || flows.iter().flat_map(|flow| &flow.stops).any(is_it);
@@ -39,7 +39,7 @@ pub(super) fn volumes(lab: &Lab<'_>, spaces: &Spaces, backlog: &[u64], flows: &[
     cards
 }
 
-fn volume(lab: &Lab<'_>, spaces: &Spaces, volume: &Volume, backlog: &[u64]) -> Option<Card> {
+fn volume_card(lab: &Lab<'_>, spaces: &Spaces, volume: &Volume, backlog: &[u64]) -> Option<Card> {
     let lun = lab.world.lun_of_virtual_disk(&volume.name)?;
     let (mark, words) = lun_mark_now(lab.session, lun);
     let done_percent = (spaces.job(volume).filter(|_| mark == Mark::Moving && words != HANDED_OVER.1))
@@ -54,7 +54,7 @@ fn volume(lab: &Lab<'_>, spaces: &Spaces, volume: &Volume, backlog: &[u64]) -> O
     }
     let about = format!(
         "{}, {}{}",
-        resiliency(volume),
+        resiliency_label(volume),
         bytes(volume.size().0),
         if volume.is_thin { ", thin" } else { "" }
     );
@@ -62,7 +62,7 @@ fn volume(lab: &Lab<'_>, spaces: &Spaces, volume: &Volume, backlog: &[u64]) -> O
     Some(Card { label, about, done_percent })
 }
 
-fn resiliency(volume: &Volume) -> String {
+fn resiliency_label(volume: &Volume) -> String {
     match &volume.tiers[..] {
         [fast, large] if !fast.resiliency.is_parity() && large.resiliency.is_parity() => {
             format!("{}mirror-accelerated parity", if large.resiliency.is_nested() { "nested " } else { "" })

@@ -18,8 +18,8 @@ pub(super) fn bay(lab: &Lab<'_>, spaces: &Spaces, host: HostId, online: &[bool])
     spaces.drives_of(host).next()?;
     let is_stopped = is_pool_stopped(lab.world);
     let drives: Vec<Drive> =
-        spaces.drives_of(host).map(|it| drive(lab, spaces, it, is_stopped, online)).collect();
-    let (news, stock) = (news(&drives), stock(spaces, host));
+        spaces.drives_of(host).map(|it| build_drive(lab, spaces, it, is_stopped, online)).collect();
+    let (news, stock) = (drive_alerts(&drives), describe_drive_counts(spaces, host));
     let (mark, short_note) = news
         .first()
         .map_or((Mark::Ok, counted(drives.len(), "drive")), |(mark, _, short)| (*mark, short.clone()));
@@ -41,7 +41,7 @@ pub(super) fn bay(lab: &Lab<'_>, spaces: &Spaces, host: HostId, online: &[bool])
 }
 
 /// `2 × NVMe + 4 × HDD`.
-fn stock(spaces: &Spaces, host: HostId) -> String {
+fn describe_drive_counts(spaces: &Spaces, host: HostId) -> String {
     let of_media = |media: Media| {
         let count = spaces.drives_of(host).filter(|drive| drive.spec.media == media).count();
         (count > 0).then(|| format!("{count} × {}", media.name()))
@@ -50,7 +50,7 @@ fn stock(spaces: &Spaces, host: HostId) -> String {
 }
 
 /// The most important first, each in a longer and a shorter form.
-fn news(drives: &[Drive]) -> Vec<(Mark, String, String)> {
+fn drive_alerts(drives: &[Drive]) -> Vec<(Mark, String, String)> {
     let with = |badge: Badge| {
         let all: Vec<&Drive> = drives.iter().filter(|drive| drive.badge == Some(badge)).collect();
         let first = &all.first()?.label;
@@ -87,8 +87,14 @@ fn news(drives: &[Drive]) -> Vec<(Mark, String, String)> {
 }
 
 /// A drive of a stopped pool does not answer either, but nothing on it is lost unless it is broken.
-fn drive(lab: &Lab<'_>, spaces: &Spaces, drive: &model::Drive, is_stopped: bool, online: &[bool]) -> Drive {
-    let held = contents(spaces, drive, is_stopped && !drive.is_broken() || spaces.works(drive), online);
+fn build_drive(
+    lab: &Lab<'_>,
+    spaces: &Spaces,
+    drive: &model::Drive,
+    is_stopped: bool,
+    online: &[bool],
+) -> Drive {
+    let held = bytes_by_kind(spaces, drive, is_stopped && !drive.is_broken() || spaces.works(drive), online);
     let badges = || Badge::ALL.into_iter().filter(|badge| has_badge(drive, *badge));
     let (mark, state) = drive_health(spaces, drive, is_stopped);
     let is_voter =
@@ -131,7 +137,7 @@ fn has_badge(drive: &model::Drive, badge: Badge) -> bool {
 }
 
 /// In the order of [`Space::ALL`].
-fn contents(spaces: &Spaces, drive: &model::Drive, is_intact: bool, online: &[bool]) -> [u64; 6] {
+fn bytes_by_kind(spaces: &Spaces, drive: &model::Drive, is_intact: bool, online: &[bool]) -> [u64; 6] {
     let (mut used, mut stale, mut missing, mut awaited, mut offline) = (0, 0, 0, 0, 0);
     for (volume, is_online) in spaces.volumes.iter().zip(online) {
         for run in volume.tiers.iter().map(|tier| tier.run(drive.id)) {

@@ -145,7 +145,7 @@ fn describe_trunk(canvas: &mut Canvas, plan: &Plan<'_>, trunk: &Trunk<'_>) {
 /// All signs before any words, so that the words hide none. Tiles with the same trouble share a tag.
 fn draw_blocks(canvas: &mut Canvas, plan: &Plan<'_>, trunks: &[Trunk<'_>], blocks: &[Block]) {
     let placed: Vec<(&Block, Point)> =
-        blocks.iter().filter_map(|it| Some((it, joint(plan, trunks, it)?))).collect();
+        blocks.iter().filter_map(|it| Some((it, switch_joint(plan, trunks, it)?))).collect();
     for (block, joint) in &placed {
         draw_sign(canvas, block, *joint);
         draw_faulty_cable(canvas, plan, block, *joint);
@@ -173,7 +173,7 @@ fn draw_blocks(canvas: &mut Canvas, plan: &Plan<'_>, trunks: &[Trunk<'_>], block
 }
 
 /// Where the cable of a block meets its switch.
-fn joint(plan: &Plan<'_>, trunks: &[Trunk<'_>], block: &Block) -> Option<Point> {
+fn switch_joint(plan: &Plan<'_>, trunks: &[Trunk<'_>], block: &Block) -> Option<Point> {
     let (place, object) = (plan.host(block.host)?, block.label.object);
     let rail = plan.rail(place.host.cables.iter().find(|cable| cable.label.object == object)?.network)?;
     let port = place.ports.iter().find(|port| port.cable.label.object == object).map(|port| port.x);

@@ -34,7 +34,7 @@ impl Grid {
         let rows = count.div_ceil((room / (NARROWEST_CARD + PAD)).max(1) as usize);
         let columns = count.div_ceil(rows);
         let card_width = (room / columns as i32 - PAD).clamp(2 * INDENT, WIDEST_CARD);
-        let height = |member: &Member| 23 + LINE * lines(all, member, card_width).len() as i32;
+        let height = |member: &Member| 23 + LINE * member_lines(all, member, card_width).len() as i32;
         let heights =
             bundle.members.chunks(columns).map(|row| row.iter().map(height).max().unwrap_or(0)).collect();
         let selected_row = bundle.members.iter().position(|member| member.is_selected).map(|at| at / columns);
@@ -65,18 +65,22 @@ pub(super) fn draw(
     let width = grid.columns as i32 * (grid.card_width + PAD) + PAD;
     let rect =
         Rect { x: (place.rect.centre().0 - width / 2).min(row.right() - width).max(row.x), width, ..row };
-    canvas.add(Depth::Machine, frame(bundle, rect, place.rect));
+    canvas.add(Depth::Machine, draw_team_frame(bundle, rect, place.rect));
     for (at, member) in bundle.members.iter().enumerate() {
         let (row, column) = (at / grid.columns, (at % grid.columns) as i32);
         let x = rect.x + PAD + column * (grid.card_width + PAD);
         canvas.add(
             Depth::Front,
-            card(all, member, Rect::new(x, rect.y + grid.top(row), grid.card_width, grid.heights[row])),
+            draw_member_card(
+                all,
+                member,
+                Rect::new(x, rect.y + grid.top(row), grid.card_width, grid.heights[row]),
+            ),
         );
     }
 }
 
-fn frame(bundle: &Bundle, rect: Rect, host: Rect) -> Item {
+fn draw_team_frame(bundle: &Bundle, rect: Rect, host: Rect) -> Item {
     let mut item =
         Item::boxed(&bundle.label, "d-switch", rect, 10).prefixed("members").with_class("net-client", true);
     let about = format!("{}, {}", bundle.speed, bundle.about);
@@ -90,21 +94,21 @@ fn frame(bundle: &Bundle, rect: Rect, host: Rect) -> Item {
     item
 }
 
-fn card(all: &Converged, member: &Member, rect: Rect) -> Item {
+fn draw_member_card(all: &Converged, member: &Member, rect: Rect) -> Item {
     let (label, right) = (&member.label, rect.width - INDENT);
     let (mut item, font) = (Item::boxed(label, "d-chip", rect, 6), note_font(label.mark));
     item.mark((INDENT - 1, 6), label.mark);
     let state = font.width(label.note.split(", ").next().unwrap_or_default());
     let left = 30 + item.name((23, 16), &label.name, right - 30 - state);
     item.text((left, 16), fitting_clauses(font, &label.note, right - left), font, ink(label.mark));
-    for (row, (text, font, class)) in (1..).zip(lines(all, member, rect.width)) {
+    for (row, (text, font, class)) in (1..).zip(member_lines(all, member, rect.width)) {
         item.text((INDENT, 17 + row * LINE), text, font, class);
     }
     item
 }
 
 /// Under a member's name: its port, who rides on it, and who of them gets nowhere.
-fn lines(all: &Converged, member: &Member, width: i32) -> Vec<(String, Font, &'static str)> {
+fn member_lines(all: &Converged, member: &Member, width: i32) -> Vec<(String, Font, &'static str)> {
     let riders = (!member.riders.is_empty()).then(|| format!("Carries {}", member.riders.join(", ")));
     let blocks = all.blocks.iter().filter(|block| block.label.object == member.label.object);
     let texts = [(&member.port, Font::Note, "")]

@@ -25,14 +25,14 @@ impl Branch {
 pub(super) fn legs(canvas: &Canvas, plan: &Plan<'_>, all: &Converged, index: usize) -> Vec<Leg> {
     let flow = &plan.scene.flows[index];
     let of = |(at, stops)| match all.crossings.iter().find(|(place, _)| *place == (index, at)) {
-        Some((_, crossing)) => cross(canvas, plan, all, flow.kind, crossing),
+        Some((_, crossing)) => crossing_legs(canvas, plan, all, flow.kind, crossing),
         None => Vec::from_iter(flows::leg(canvas, plan, flow.kind, stops)),
     };
     flow.stops.windows(3).enumerate().flat_map(of).collect()
 }
 
 pub(super) fn draw_stream(canvas: &mut Canvas, plan: &Plan<'_>, all: &Converged, stream: &Stream) {
-    let (label, legs) = (&stream.label, cross(canvas, plan, all, FlowKind::Disk, &stream.crossing));
+    let (label, legs) = (&stream.label, crossing_legs(canvas, plan, all, FlowKind::Disk, &stream.crossing));
     let (prefix, hue) =
         if stream.is_repair { ("repair", "net-migration") } else { ("test", "net-management") };
     let mut item = Item::decoration("d-flow")
@@ -48,7 +48,13 @@ pub(super) fn draw_stream(canvas: &mut Canvas, plan: &Plan<'_>, all: &Converged,
     tag::draw(canvas, &[note, shorter.unwrap_or(note), &label.name], label.mark, &middles, 300);
 }
 
-fn cross(canvas: &Canvas, plan: &Plan<'_>, all: &Converged, kind: FlowKind, crossing: &Crossing) -> Vec<Leg> {
+fn crossing_legs(
+    canvas: &Canvas,
+    plan: &Plan<'_>,
+    all: &Converged,
+    kind: FlowKind,
+    crossing: &Crossing,
+) -> Vec<Leg> {
     let mut from = branches(canvas, plan, all, kind, &crossing.from);
     let arrives = |end: &End| !end.is_dropped;
     if !crossing.from.is_empty() && !crossing.from.iter().any(arrives) {

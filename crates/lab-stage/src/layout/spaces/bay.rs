@@ -67,8 +67,8 @@ pub(super) fn draw(canvas: &mut Canvas, plan: &Plan<'_>, storage: &Storage, plac
             .drives
             .iter()
             .zip(slots)
-            .for_each(|(drive, slot)| canvas.add(Depth::Front, boxed(drive, slot, has_labels))),
-        None => canvas.add(Depth::Front, overview(bay, room)),
+            .for_each(|(drive, slot)| canvas.add(Depth::Front, draw_drive(drive, slot, has_labels))),
+        None => canvas.add(Depth::Front, draw_drive_overview(bay, room)),
     }
 }
 
@@ -98,12 +98,12 @@ fn slots(room: Rect, count: i32, least: (i32, i32), gap: i32) -> Option<Vec<Rect
     Some((0..count).map(slot).collect())
 }
 
-fn boxed(drive: &Drive, slot: Rect, has_label: bool) -> Item {
+fn draw_drive(drive: &Drive, slot: Rect, has_label: bool) -> Item {
     let place = Rect { height: slot.height - if has_label { LINE } else { 0 }, ..slot };
     let (body, name) = (Rect { x: 0, y: 0, ..place }, drive.label.name.as_str());
     let mut item = Item::boxed(&drive.label, "d-chip", place, 5).with_class(HUE, true);
     item.id = format!("drive-{name}");
-    let cells = cells(drive, body.grown(-3, -3));
+    let cells = drive_cells(drive, body.grown(-3, -3));
     draw_cells(&mut item, &cells);
     if let Some(badge) = drive.badge {
         if !cells.is_empty() {
@@ -128,7 +128,7 @@ fn boxed(drive: &Drive, slot: Rect, has_label: bool) -> Item {
 }
 
 /// A drive fills from below.
-fn cells(drive: &Drive, room: Rect) -> Vec<(Rect, Space)> {
+fn drive_cells(drive: &Drive, room: Rect) -> Vec<(Rect, Space)> {
     let pitch = ((room.width.min(room.height) + 1) / 4).clamp(7, 13);
     let gap = if pitch > 9 { 2 } else { 1 };
     let (columns, rows) = ((room.width + gap) / pitch, (room.height + gap) / pitch);
@@ -173,7 +173,7 @@ fn shares([online, offline, stale, missing, awaited, free]: [u64; 6], cells: u64
 }
 
 /// All drives as one item, each with its worst news, or else with how full it is.
-fn overview(bay: &Bay, room: Rect) -> Item {
+fn draw_drive_overview(bay: &Bay, room: Rect) -> Item {
     let mut item = Item::selectable(&bay.label, "d-chip", (0, 0)).prefixed("drives").with_class(HUE, true);
     item.solid(room, 2, "d-hit");
     let (count, mut cells) = (bay.drives.len() as i32, Vec::new());

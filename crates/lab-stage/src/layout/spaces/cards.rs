@@ -22,27 +22,27 @@ const NARROWEST_LOW: i32 = 220;
 const FRAME_FOR_TWO_ROWS: i32 = 540;
 
 /// Cards get narrow only if that shows them all in one row.
-fn columns(storage: &Storage, width: i32) -> i32 {
+fn column_count(storage: &Storage, width: i32) -> i32 {
     let all = storage.volumes.len() as i32 + 1;
     if all * NARROWEST <= width { all } else { (width / NARROWEST_LOW).max(2) }
 }
 
-fn pitch(storage: &Storage, width: i32) -> i32 {
-    let in_a_row = columns(storage, width).min(storage.volumes.len() as i32 + 1);
+fn row_pitch(storage: &Storage, width: i32) -> i32 {
+    let in_a_row = column_count(storage, width).min(storage.volumes.len() as i32 + 1);
     HEIGHT + GAP + if width < in_a_row * NARROWEST_LOW { LINE } else { 0 }
 }
 
 pub(super) fn height(storage: &Storage, (width, frame): (i32, i32)) -> i32 {
     let has_room = frame >= FRAME_FOR_TWO_ROWS && (width >= 2 * NARROWEST_LOW || storage.bays.len() <= 8);
-    let rows = if has_room && storage.volumes.len() as i32 >= columns(storage, width) { 2 } else { 1 };
-    if storage.pool.is_some() { rows * pitch(storage, width) } else { 0 }
+    let rows = if has_room && storage.volumes.len() as i32 >= column_count(storage, width) { 2 } else { 1 };
+    if storage.pool.is_some() { rows * row_pitch(storage, width) } else { 0 }
 }
 
 pub(super) fn draw(canvas: &mut Canvas, storage: &Storage, room: Rect) {
     let Some(pool) = &storage.pool else { return };
-    let (pitch, count) = (pitch(storage, room.width), storage.volumes.len());
+    let (pitch, count) = (row_pitch(storage, room.width), storage.volumes.len());
     let rows = (room.height / pitch).max(1) as usize;
-    let columns = (count + 1).div_ceil(rows).min(columns(storage, room.width) as usize);
+    let columns = (count + 1).div_ceil(rows).min(column_count(storage, room.width) as usize);
     let row = |at: usize| Rect { y: room.y + at as i32 * pitch, height: pitch - GAP, ..room };
     let mut places = (0..rows).flat_map(|at| spread(row(at), columns, i32::MAX));
     let (shown, rest) =
@@ -52,19 +52,19 @@ pub(super) fn draw(canvas: &mut Canvas, storage: &Storage, room: Rect) {
     shown.order_by(|volume| volume.label.object);
     for (volume, place) in shown.iter().zip(&mut places) {
         canvas.slots.insert((pool.label.object, volume.label.object), place);
-        canvas.add(Depth::Front, card(volume, place));
+        canvas.add(Depth::Front, draw_card(volume, place));
     }
     if !rest.is_empty()
         && let Some(place) = places.next()
     {
         let noun = if shown.is_empty() { "volume" } else { "more volume" };
-        canvas.add(Depth::Front, card(&summary(rest, noun, pool), place).prefixed("volumes"));
+        canvas.add(Depth::Front, draw_card(&overflow_card(rest, noun, pool), place).prefixed("volumes"));
     }
-    places.take(1).for_each(|place| canvas.add(Depth::Front, card(pool, place)));
+    places.take(1).for_each(|place| canvas.add(Depth::Front, draw_card(pool, place)));
 }
 
 /// Stands for the volumes without a card, and selects their pool.
-fn summary(volumes: &[Card], noun: &str, pool: &Card) -> Card {
+fn overflow_card(volumes: &[Card], noun: &str, pool: &Card) -> Card {
     let states = [
         (Mark::Bad, "offline"),
         (Mark::Warn, "degraded"),
@@ -92,7 +92,7 @@ fn summary(volumes: &[Card], noun: &str, pool: &Card) -> Card {
     }
 }
 
-fn card(Card { label, about, done_percent }: &Card, place: Rect) -> Item {
+fn draw_card(Card { label, about, done_percent }: &Card, place: Rect) -> Item {
     let mut item = Item::boxed(label, "d-card", place, 10);
     let (room, font) = (place.width - 2 * PAD, note_font(label.mark));
     let top = if done_percent.is_some() { 17 } else { 19 };

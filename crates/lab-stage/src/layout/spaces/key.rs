@@ -27,12 +27,12 @@ impl Symbol {
 }
 
 pub(super) fn height(storage: &Storage, width: i32) -> i32 {
-    entries(storage, width).last().map_or(0, |(_, (_, y))| y + LINE + 4)
+    legend_entries(storage, width).last().map_or(0, |(_, (_, y))| y + LINE + 4)
 }
 
 pub(super) fn draw(canvas: &mut Canvas, storage: &Storage, room: Rect) {
     let mut item = Item { origin: (room.x, room.y), ..Item::decoration("d-key").with_class(HUE, true) };
-    for (symbol, (x, y)) in entries(storage, room.width) {
+    for (symbol, (x, y)) in legend_entries(storage, room.width) {
         let middle = (x + BADGE / 2, y + 7);
         match symbol {
             Symbol::Cell(space) => draw_cells(&mut item, &[(Rect::around(middle, 5), space)]),
@@ -50,7 +50,7 @@ pub(super) fn draw(canvas: &mut Canvas, storage: &Storage, room: Rect) {
 }
 
 /// Each symbol with its place, in lines of this width.
-fn entries(storage: &Storage, width: i32) -> Vec<(Symbol, Point)> {
+fn legend_entries(storage: &Storage, width: i32) -> Vec<(Symbol, Point)> {
     let drives = || storage.bays.iter().flat_map(|bay| &bay.drives);
     let is_shown = |symbol: &Symbol| {
         drives().any(|drive| match *symbol {

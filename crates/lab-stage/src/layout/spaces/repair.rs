@@ -12,7 +12,7 @@ use crate::scene::spaces::Repair;
 pub(super) fn draw(canvas: &mut Canvas, plan: &Plan<'_>, Repair { label, from, to }: &Repair) {
     let Some(rail) = plan.rail(label.object).map(|rail| rail.y) else { return };
     let ends = |hosts: &[ObjectRef]| -> Vec<Point> {
-        hosts.iter().filter_map(|host| end(plan, *host, label.object)).collect()
+        hosts.iter().filter_map(|host| repair_endpoint(plan, *host, label.object)).collect()
     };
     let (sources, mut targets) = (ends(from), ends(to));
     targets.order_by(|(x, y)| (*x, -(y - rail).abs()));
@@ -41,7 +41,7 @@ pub(super) fn draw(canvas: &mut Canvas, plan: &Plan<'_>, Repair { label, from, t
 }
 
 /// A host's port, or the gap beside a tile, which leads past all the others.
-fn end(plan: &Plan<'_>, host: ObjectRef, network: ObjectRef) -> Option<Point> {
+fn repair_endpoint(plan: &Plan<'_>, host: ObjectRef, network: ObjectRef) -> Option<Point> {
     let place = plan.host(host)?;
     if !plan.is_wired {
         return Some((place.rect.right() + 3, place.rect.bottom() - plan.bay / 2));

@@ -27,8 +27,8 @@ pub(super) fn Edge(&EdgeProps { part }: &EdgeProps) -> Html {
         // Only an automatic size is measured: the page may not have drawn the last key's change yet.
         let size = chosen_size(ui, part).map_or_else(|| measured_size(part, &edge_of(&event)), f64::from);
         match event.key() {
-            key if key == more => resize(ui, part, (size + STEP_PX).max(SIZE_LIMITS.0.into())),
-            key if key == less => resize(ui, part, size - STEP_PX),
+            key if key == more => resize_part(ui, part, (size + STEP_PX).max(SIZE_LIMITS.0.into())),
+            key if key == less => resize_part(ui, part, size - STEP_PX),
             _ => return,
         }
         event.prevent_default();
@@ -47,7 +47,7 @@ pub(super) fn Edge(&EdgeProps { part }: &EdgeProps) -> Html {
             let edge = edge_of(&event);
             if edge.has_pointer_capture(event.pointer_id()) {
                 let size = size_at(part, &edge, event.client_x().into(), event.client_y().into());
-                ui.write(|ui| resize(ui, part, size));
+                ui.write(|ui| resize_part(ui, part, size));
             }
         })
     };
@@ -88,7 +88,7 @@ fn size_at(part: Part, edge: &Element, x: f64, y: f64) -> f64 {
 }
 
 /// A dock that is made smaller than its least size closes, and gets its automatic size back.
-fn resize(ui: &mut UiState, part: Part, px: f64) {
+fn resize_part(ui: &mut UiState, part: Part, px: f64) {
     let px = px.round() as u32;
     if part == Part::Dock && px < SIZE_LIMITS.0 {
         ui.close_dock();

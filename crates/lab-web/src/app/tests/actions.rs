@@ -181,7 +181,7 @@ fn the_fix_for_a_running_vm_shuts_it_down_and_does_not_save_it() {
 }
 
 #[test]
-fn the_repair_of_a_slow_drive_is_to_retire_it() {
+fn the_repair_offered_for_a_slow_drive_is_to_retire_it() {
     let mut session =
         crate::state::lab::Lab::open(&crate::state::route::Route::Spaces).expect("it is a lab").session;
     lab_shell::Shell::new().run("Invoke-LabFault DriveSlow WP0002", &mut session);

@@ -198,7 +198,7 @@ fn every_click_prints_the_equivalent_command() {
 }
 
 #[test]
-fn compared_branch_runs_until_its_vms_serve_users_again() {
+fn compared_branch_is_simulated_until_its_outage_ends() {
     let mut lab = Lab::open(&Route::Free).expect("is a lab");
     let script = "Stop-LabHost HV1 -TurnOff; Wait-Lab 17s; New-LabBranch other";
     lab_shell::Shell::new().run(script, &mut lab.session);
@@ -209,7 +209,7 @@ fn compared_branch_runs_until_its_vms_serve_users_again() {
 }
 
 #[test]
-fn a_client_pings_on_whole_seconds_and_a_failed_blackout_ends() {
+fn client_chart_shows_the_end_of_a_failed_migrations_blackout() {
     let mut lab = Lab::open(&Route::Free).expect("is a lab");
     let script =
         "Use-LabPreset two-node-csv -Era 2022 -Seed 1; Invoke-LabFault HostPowerLost HV2 -At StopAndCopy
@@ -243,7 +243,7 @@ fn event_rows_link_to_their_causes() {
 }
 
 #[test]
-fn shared_run_opens_as_it_was() {
+fn a_shared_link_restores_the_same_run() {
     let mut lab = Lab::open(&Route::Watch).expect("is a lab");
     lab.session.advance_by(lab_kernel::SimDuration::from_secs(30));
     let fragment = link::fragment(&lab, Default::default()).expect("fits");
@@ -304,7 +304,7 @@ fn matrix_cells_match_their_row_and_column_headers() {
 }
 
 #[test]
-fn a_large_cluster_is_shown_by_count() {
+fn quorum_matrix_of_a_large_cluster_is_grouped_by_failed_node_count() {
     let (session, matrix) = matrix_of(12, WitnessKind::Disk);
     let view = quorum::model::grid(session.world(), &matrix, Timing::AtOnce, 4);
     let labels: Vec<_> = view.rows.iter().map(|row| row.label.clone().expect("words").to_string()).collect();
@@ -352,7 +352,7 @@ fn a_large_lab_counts_every_vm_once() {
 }
 
 #[test]
-fn tree_rows_know_their_position_in_the_hierarchy() {
+fn tree_rows_have_the_correct_parent_and_depth() {
     let session = full_room();
     let lines = tree::model::lines(session.world(), &Set::new());
     let rows = tree::model::rows(&session, &lines);
@@ -384,7 +384,7 @@ fn a_guest_cluster_lists_the_networks_that_it_shares_with_its_hosts() {
 }
 
 #[test]
-fn a_sample_runs_under_its_own_name() {
+fn a_sample_script_runs_under_its_file_name() {
     let mut console = Lab::open(&Route::Build).expect("a lab opens").console;
     console.propose_sample("Count.ps1", "1\n2\n");
     let text = console.proposal.take().expect("it is proposed");

@@ -19,7 +19,7 @@ fn labels(typed: &str, selected: Option<ObjectRef>) -> Vec<(String, bool)> {
 }
 
 #[test]
-fn words_match_in_any_order_and_refused_commands_show_why() {
+fn palette_matches_words_in_any_order() {
     let vm = ObjectRef::parse("vm-0");
     let found = labels("live move sql1", vm);
     assert_eq!(found, [("Move SQL1 to HV2, live".to_owned(), false)]);
@@ -112,7 +112,7 @@ fn definitions_are_listed_before_refused_commands() {
 }
 
 #[test]
-fn settings_and_branches_are_found() {
+fn palette_finds_settings_and_branches() {
     for (typed, label) in [
         ("speed 10×", "Speed: 10×"),
         ("hide tree", "Show or hide: tree"),
@@ -130,7 +130,7 @@ fn settings_and_branches_are_found() {
 }
 
 #[test]
-fn a_command_is_found_by_the_name_of_its_object_whatever_is_selected() {
+fn palette_finds_a_command_by_object_name_regardless_of_selection() {
     let lab = Lab::open(&Route::Break).expect("is a lab");
     for selected in ["", "vm-0", "host-0"] {
         let first =

@@ -24,7 +24,7 @@ fn offer(lab: &Lab) -> Option<Repair> {
 }
 
 /// The words after running each command for some seconds.
-fn after(commands: &[Command], seconds: u64) -> String {
+fn result_after(commands: &[Command], seconds: u64) -> String {
     let mut lab = Lab::open(&Route::Break).expect("it is a lab");
     for command in commands {
         lab.session.submit(command.clone()).expect("it can be done");
@@ -34,7 +34,7 @@ fn after(commands: &[Command], seconds: u64) -> String {
 }
 
 #[test]
-fn each_suggestion_gets_its_own_reason() {
+fn result_gives_a_distinct_cause_for_each_suggested_failure() {
     let tries =
         crate::features::wizard::toolbar::tips::suggestions(&Lab::open(&Route::Break).expect("it is a lab"));
     let [power, heartbeat, storage, witness] = [0, 1, 2, 3].map(|at| tries[at].2.command.clone());
@@ -47,12 +47,12 @@ fn each_suggestion_gets_its_own_reason() {
         (vec![off], "You stopped SQL1."),
     ];
     for (commands, reason) in table {
-        let words = after(&commands, 120);
+        let words = result_after(&commands, 120);
         assert!(words.contains(reason), "{words}");
     }
     assert_eq!(
-        after(&[power.clone(), heartbeat], 12),
-        after(&[power], 24),
+        result_after(&[power.clone(), heartbeat], 12),
+        result_after(&[power], 24),
         "an outage counts from its start"
     );
 }
@@ -71,16 +71,16 @@ fn a_vm_that_was_stopped_earlier_does_not_hide_redirected_io() {
         Command::Cluster(lab_cluster::Order::Offline(group)),
         Command::SetNicEnabled { nic, enabled: false },
     ];
-    let words = after(&commands, 120);
+    let words = result_after(&commands, 120);
     assert!(words.starts_with("WEB1 runs, but its disk I/O goes through HV2."), "{words}");
 }
 
 #[test]
-fn a_vm_that_was_stopped_and_started_is_named() {
+fn result_names_a_vm_that_was_stopped_and_restarted() {
     let lab = Lab::open(&Route::Break).expect("it is a lab");
     let group = lab.session.world().vms[lab_units::VmId(0)].group.expect("SQL1 is clustered");
     let orders = [lab_cluster::Order::Offline(group), lab_cluster::Order::Online(group)];
-    let words = after(&orders.map(Command::Cluster), 120);
+    let words = result_after(&orders.map(Command::Cluster), 120);
     assert!(words.starts_with("SQL1 is running now."), "{words}");
 }
 
@@ -98,10 +98,10 @@ fn result_ignores_the_failure_of_the_previous_command() {
 }
 
 #[test]
-fn users_without_a_network_are_not_served() {
+fn result_reports_running_vms_that_users_cannot_reach() {
     let lab = Lab::open(&Route::Break).expect("it is a lab");
     let public = lab.session.world().network_of_users(lab_units::VmId(0)).expect("it has a switch");
-    let words = after(&[Command::CutNetwork { network: public, between: None }], 120);
+    let words = result_after(&[Command::CutNetwork { network: public, between: None }], 120);
     assert_eq!(
         words,
         "SQL1 and WEB1 are running, but their users on Public cannot reach them. The network Public went down."
@@ -128,7 +128,7 @@ fn result_explains_what_restarts_the_vms() {
 }
 
 #[test]
-fn each_suggestion_has_a_repair_until_it_is_repaired() {
+fn each_suggested_failure_offers_a_repair_until_it_is_fixed() {
     let open = || Lab::open(&Route::Break).expect("it is a lab");
     let labels = ["Switch HV1 on", "Mend Heartbeat", "Plug in iSCSI of HV1", "Bring the witness back"];
     for (tried, label) in crate::features::wizard::toolbar::tips::suggestions(&open()).into_iter().zip(labels)
@@ -146,7 +146,7 @@ fn each_suggestion_has_a_repair_until_it_is_repaired() {
 #[test]
 fn updating_run_reports_progress_and_completion() {
     let start = [Command::Upkeep(lab_world::upkeep::Upkeep::Update(true))];
-    let (during, afterwards) = (after(&start, 120), after(&start, 7_200));
+    let (during, afterwards) = (result_after(&start, 120), result_after(&start, 7_200));
     assert!(during.contains(", node 1 of 2."), "{during}");
     assert!(afterwards.starts_with("The updating run has finished."), "{afterwards}");
 }
@@ -182,7 +182,7 @@ fn later_success_does_not_hide_a_failed_drain_or_updating_run() {
 }
 
 #[test]
-fn each_power_cut_behind_an_outage_is_named() {
+fn result_names_every_power_failure_that_caused_an_outage() {
     let words = result_text(&after_script(
         "datacenter -Era 2019 -Nodes 4 -VMs 8; (Get-Cluster).ResiliencyDefaultPeriod = 900; 'N1', 'N2' | % { Stop-LabHost $_ -TurnOff; Wait-Lab 1m }",
     ));
@@ -196,7 +196,7 @@ fn result_reports_the_repair_after_a_pool_change() {
 }
 
 #[test]
-fn a_drive_receives_no_copies_of_data_that_is_lost() {
+fn a_replacement_drive_is_not_shown_as_receiving_lost_data() {
     let lab = after_script(
         "s2d; 'WP0003', 'WP0007', 'WP0011' | % { Invoke-LabFault DriveFailed $_ }; Wait-Lab 1m; Clear-LabFault; Wait-Lab 1h",
     );
@@ -261,7 +261,7 @@ fn quarantine_is_reported() {
 }
 
 #[test]
-fn why_explains_what_held_an_updating_run_back() {
+fn why_panel_explains_what_delayed_an_updating_run() {
     let pinned = "Get-ClusterResource 'Virtual Machine SQL1' | Set-ClusterOwnerNode -Owners HV1";
     let lab = after_script(&format!("two-node-csv -Era 2022; {pinned}; Invoke-CauRun -Force"));
     let event = summary(&lab, &mut Ledger::default()).event.and_then(|id| lab.session.event(id));
@@ -311,7 +311,7 @@ fn result_never_reports_zero_running_nodes_while_a_node_joins() {
 }
 
 #[test]
-fn lab_that_starts_with_a_problem_names_it() {
+fn result_names_a_problem_that_exists_when_the_lab_starts() {
     for (script, detail, has_why) in [
         ("Stop-LabHost N2 -TurnOff", "A node is missing.", false),
         ("Stop-LabHost N2, N3 -TurnOff", "Several nodes are missing.", false),
@@ -337,7 +337,7 @@ fn drain_without_a_destination_is_reported_as_failed() {
 }
 
 #[test]
-fn a_change_on_several_hosts_names_them_all() {
+fn result_names_every_host_that_a_command_changed() {
     let mut lab = Lab::open(&Route::Break).expect("it is a lab");
     lab_shell::Shell::new()
         .run("New-VMSwitch Test -SwitchType Private -ComputerName HV1, HV2", &mut lab.session);
@@ -345,7 +345,7 @@ fn a_change_on_several_hosts_names_them_all() {
 }
 
 #[test]
-fn after_a_planned_restart_why_is_not_about_missed_heartbeats() {
+fn why_panel_does_not_blame_heartbeats_for_a_planned_restart() {
     let mut lab = Lab::open(&Route::Break).expect("it is a lab");
     lab.session.submit(Command::Restart(HostId(1))).expect("it can be done");
     lab.session.advance_by(SimDuration::from_secs(300));
@@ -375,7 +375,7 @@ fn successful_migration_does_not_hide_an_unresponsive_disk() {
 }
 
 #[test]
-fn wizard_starts_a_storage_migration_that_is_reported_until_it_ends() {
+fn storage_migration_from_the_wizard_is_reported_until_it_ends() {
     let mut lab = after_script("two-node-csv -Era 2022");
     play(&mut lab.session, "move-storage", None, &[]);
     for (seconds, says) in [
@@ -388,7 +388,7 @@ fn wizard_starts_a_storage_migration_that_is_reported_until_it_ends() {
 }
 
 #[test]
-fn wizard_forces_quorum_which_is_reported_until_a_majority_returns() {
+fn forced_quorum_is_reported_until_a_majority_returns() {
     let mut lab = after_script("datacenter -Era 2019 -Nodes 3 -VMs 3; Stop-LabHost N1, N2 -TurnOff");
     play(&mut lab.session, "forced-start", None, &[]);
     lab.session.advance_by(SimDuration::from_secs(600));
@@ -418,7 +418,7 @@ fn stalled_work_is_not_reported_as_progress() {
 }
 
 #[test]
-fn the_offered_repairs_lead_to_running_vms() {
+fn applying_the_offered_repairs_brings_the_vms_back_online() {
     let mut lab = after_script("two-node-csv -Era 2012; Disable-LabNetwork iSCSI");
     let mut labels = Vec::new();
     while let Some(next) = offer(&lab).filter(|_| labels.len() < 9) {
@@ -471,7 +471,7 @@ fn details_show_why_a_host_cannot_use_a_disk_or_a_vm() {
 }
 
 #[test]
-fn a_lost_leader_does_not_make_a_volume_unreachable() {
+fn losing_the_leader_node_is_not_reported_as_an_unreachable_volume() {
     let mut lab = after_script(
         "two-node-csv -Era 2022; Invoke-LabFault ArrayDown ARRAY1; Wait-Lab 42m; Clear-LabFault ArrayDown ARRAY1",
     );
@@ -488,13 +488,13 @@ fn cancelling_a_planned_failure_is_not_reported_as_a_repair() {
 }
 
 #[test]
-fn a_lost_quorum_names_every_node_that_is_off() {
+fn quorum_loss_report_names_every_powered_off_node() {
     let said = result_text(&after_script("s2d; Stop-LabHost N1 -TurnOff; Stop-LabHost N2 -TurnOff"));
     assert!(said.contains("N1 lost power. N2 is off too. The cluster has lost quorum"), "{said}");
 }
 
 #[test]
-fn the_details_are_not_green_where_the_tree_is_amber() {
+fn details_show_the_same_warning_state_as_the_tree() {
     let lab = after_script("two-node-csv -Era 2008R2; Invoke-LabFault BackupRunning SQL1");
     let details = |object| crate::features::details::model::details(&lab.session, object).expect("it exists");
     assert_eq!(details(ObjectRef::Vm(lab_units::VmId(0))).state, "Held by backup");
@@ -521,7 +521,7 @@ fn in_a_split_brain_neither_side_is_said_to_be_out_of_the_cluster() {
 }
 
 #[test]
-fn the_row_explains_the_last_failure_and_not_an_earlier_one() {
+fn result_row_explains_the_most_recent_failure() {
     let mut lab = Lab::open(&Route::Break).expect("it is a lab");
     let tries = crate::features::wizard::toolbar::tips::suggestions(&lab);
     for command in [tries[3].2.command.clone(), Command::CutPower(vec![HostId(1)])] {

@@ -14,25 +14,25 @@ pub(super) fn after(script: &str) -> Session {
     session
 }
 
-fn line(session: &Session, label: &str) -> (Option<Mark>, String) {
+fn tree_status(session: &Session, label: &str) -> (Option<Mark>, String) {
     let row = rows(session, &Set::new()).into_iter().find(|row| row.label == label);
     row.map(|row| (row.mark, row.note.to_string())).expect("the tree has it")
 }
 
-fn count(session: &Session) -> String {
+fn vote_summary(session: &Session) -> String {
     lab_view::cluster::votes(session.world()).expect("there is a cluster").brief()
 }
 
 #[test]
-fn without_quorum_votes_are_still_counted_and_powered_hosts_do_not_look_failed() {
+fn without_quorum_the_tree_still_shows_votes_and_host_states() {
     let start =
         "Use-LabPreset two-node-csv -Era 2008R2; Set-ClusterQuorum -NoWitness; Stop-LabHost HV2 -TurnOff";
     // Before the loss is noticed, after the service has stopped, and after it has started again.
     for seconds in [1, 30, 100, 600] {
         let session = after(&format!("{start}; Wait-Lab {seconds}s"));
-        assert_eq!(count(&session), "1 of 2 votes, 2 needed", "{seconds}");
-        assert_eq!(line(&session, "HV2"), (Some(Mark::Bad), "vote missing".into()), "{seconds}");
-        assert_eq!(line(&session, "HV1").1, "1 vote", "{seconds}");
+        assert_eq!(vote_summary(&session), "1 of 2 votes, 2 needed", "{seconds}");
+        assert_eq!(tree_status(&session, "HV2"), (Some(Mark::Bad), "vote missing".into()), "{seconds}");
+        assert_eq!(tree_status(&session, "HV1").1, "1 vote", "{seconds}");
         assert_ne!(hosts(&session)[0].label.mark, Mark::Bad, "{seconds}");
     }
 }
@@ -56,7 +56,7 @@ fn vote_count_includes_only_nodes_that_could_form_a_cluster() {
         ),
     ] {
         let session = after(&format!("{start}; {script}; Wait-Lab 5m"));
-        assert_eq!(count(&session), votes, "{script}");
+        assert_eq!(vote_summary(&session), votes, "{script}");
         assert_eq!(scene(&session).summary, format!("{hosts}; no VMs."));
     }
 }
@@ -74,7 +74,7 @@ fn degraded_cluster_is_amber() {
         ] {
             let session =
                 after(&format!("Use-LabPreset two-node-csv -Era {version}; {script}; Wait-Lab 90s"));
-            assert_eq!(line(&session, "CLUSTER1").0, Some(mark), "{version}: {script}");
+            assert_eq!(tree_status(&session, "CLUSTER1").0, Some(mark), "{version}: {script}");
         }
     }
 }
@@ -87,12 +87,12 @@ fn failed_vm_is_red_until_it_runs_again() {
         ("Stop-LabHost HV1 -TurnOff; Wait-Lab 10m; Stop-VM SQL1 -ComputerName HV2", Mark::Off, "off"),
     ] {
         let session = after(&format!("Use-LabPreset two-node-csv -Era 2022; {script}"));
-        assert_eq!(line(&session, "SQL1"), (Some(mark), note.into()), "{script}");
+        assert_eq!(tree_status(&session, "SQL1"), (Some(mark), note.into()), "{script}");
     }
 }
 
 #[test]
-fn no_lesson_starts_with_stale_redirected_io() {
+fn only_the_slow_disks_lesson_starts_with_redirected_io() {
     for (name, lesson) in lab_lessons::course::lessons() {
         let (_, session) = lab_lessons::Attempt::begin(lesson.into(), 1).expect("it starts");
         let shown = scene(&session);

@@ -30,11 +30,11 @@ fn view(session: &Session) -> ClusterView {
 }
 
 /// The first line of the Quorum panel.
-fn panel(view: &ClusterView) -> String {
+fn quorum_panel_text(view: &ClusterView) -> String {
     format!("{}: {}", verdict(view.votes()).1, view.vote_sentence())
 }
 
-fn row(session: &Session) -> String {
+fn result_row_text(session: &Session) -> String {
     let row = Summary::latest(session, &mut Ledger::default(), true, |_, _| String::new());
     format!("{} {}", row.headline, row.detail)
 }
@@ -49,14 +49,18 @@ fn why_quorum_was_lost(session: &Session, from: usize) -> Option<String> {
 }
 
 #[test]
-fn a_witness_without_nodes_gives_no_vote_and_every_vote_keeps_a_reason() {
+fn witness_vote_is_shown_as_missing_when_all_nodes_are_off() {
     let session = after(&format!("{FOUR_NODES}; 1..4 | % {{ Stop-LabHost N$_ -TurnOff; Wait-Lab 2m }}"));
     let view = view(&session);
     let witness = view.witness.as_ref().expect("there is a witness");
     assert_eq!((witness.state.1, witness.vote.cell()), ("not held", "missing"));
-    assert!(panel(&view).starts_with("No quorum: 0 of 3 votes are present"), "{}", panel(&view));
+    assert!(
+        quorum_panel_text(&view).starts_with("No quorum: 0 of 3 votes are present"),
+        "{}",
+        quorum_panel_text(&view)
+    );
     assert!(view.nodes.iter().map(|it| it.reason).chain([witness.reason]).all(|it| it == VoteReason::Frozen));
-    check(&session, "all off");
+    assert_votes_agree(&session, "all off");
 }
 
 #[test]
@@ -67,51 +71,55 @@ fn a_witness_that_cannot_give_a_majority_is_not_counted() {
         assert_eq!(view.votes().brief(), "1 of 5 votes, 3 needed", "{seconds}");
         assert_eq!(view.witness.map(|it| (it.state.1, it.vote)), Some(("not held", Vote::Missing)));
         if seconds > 1 {
-            assert_eq!(counts_in(&row(&session)), [(1, 5)], "{seconds}");
+            assert_eq!(counts_in(&result_row_text(&session)), [(1, 5)], "{seconds}");
             assert_eq!(why_quorum_was_lost(&session, 0).map(|it| counts_in(&it)), Some(vec![(1, 5)]));
         }
-        check(&session, "three of four off");
+        assert_votes_agree(&session, "three of four off");
     }
 }
 
 #[test]
-fn a_witness_whose_holder_has_failed_counts_for_the_nodes_that_will_take_it() {
+fn witness_vote_is_counted_for_the_survivors_after_its_owner_fails() {
     let session = after(&format!("{FOUR_NODES}; Stop-LabHost N1, N2 -TurnOff; Wait-Lab 1s"));
     assert_eq!(
-        panel(&view(&session)),
+        quorum_panel_text(&view(&session)),
         "Quorate: 3 of 5 votes are present, and 3 are needed. Voting: N3, N4, the witness (available to any node). Missing: N1, N2. \
          The cluster has not noticed yet that it has lost N1 and N2."
     );
 }
 
 #[test]
-fn a_cluster_that_has_not_noticed_the_loss_of_its_majority_is_not_called_quorate() {
+fn an_undetected_loss_of_majority_is_not_reported_as_quorate() {
     let script = "Use-LabPreset cluster -Nodes 5 -Witness Disk -Era 2022 -Seed 1
         Stop-LabHost N5 -TurnOff; Wait-Lab 2m; Stop-LabHost N1, N3, N4 -TurnOff";
     let session = after(script);
-    let words = panel(&view(&session));
+    let words = quorum_panel_text(&view(&session));
     assert!(words.starts_with("Not noticed yet: 1 of 5 votes is present, and 3 are needed."), "{words}");
     assert!(words.ends_with("has not noticed yet that it has lost N1, N3 and N4."), "{words}");
-    check(&session, "unnoticed");
+    assert_votes_agree(&session, "unnoticed");
 
     let session = after(&format!("{script}; Wait-Lab 2m; Start-ClusterNode N2 -ForceQuorum; Wait-Lab 1m"));
     let view = view(&session);
-    assert!(panel(&view).starts_with("Forced: ") && view.votes().total() == Votes(5), "{}", panel(&view));
+    assert!(
+        quorum_panel_text(&view).starts_with("Forced: ") && view.votes().total() == Votes(5),
+        "{}",
+        quorum_panel_text(&view)
+    );
     assert!(view.nodes.iter().all(|it| it.reason == VoteReason::Frozen));
-    check(&session, "forced");
+    assert_votes_agree(&session, "forced");
 }
 
 #[test]
-fn every_place_shows_the_same_votes_in_random_runs() {
+fn all_panels_show_the_same_votes_in_random_runs() {
     let number =
         |name, default| std::env::var(name).map_or(default, |it| it.parse().expect("it is a number"));
     for seed in (number("VOTE_FROM", 0)..).take(number("VOTE_RUNS", RUNS) as usize) {
         let mut dice = Rng::stream(seed, "votes");
-        let mut script = format!("{} -Seed {seed}", preset(seed, &mut dice));
+        let mut script = format!("{} -Seed {seed}", random_preset(seed, &mut dice));
         let (mut session, mut shell) = (after(&script), Shell::new());
         shell.run("$LabWaitPreference = 'None'", &mut session);
         for turn in 0..4 {
-            let (command, events) = (disturbance(&session, &mut dice), session.log().len());
+            let (command, events) = (random_fault(&session, &mut dice), session.log().len());
             // A random command is often refused, which does no harm.
             shell.run(&command, &mut session);
             script += &format!("; {command}");
@@ -120,7 +128,7 @@ fn every_place_shows_the_same_votes_in_random_runs() {
             {
                 session.advance_by(SimDuration::from_millis(millis));
                 script += &format!("; Wait-Lab {millis}ms");
-                check(&session, &script);
+                assert_votes_agree(&session, &script);
             }
             // A service that was killed starts again by itself.
             if turn == 0 && !command.contains("ClusterServiceKilled") {
@@ -135,7 +143,7 @@ fn pick<T: Clone>(dice: &mut Rng, from: &[T]) -> T {
 }
 
 /// The presets that have a cluster take turns.
-fn preset(seed: u64, dice: &mut Rng) -> String {
+fn random_preset(seed: u64, dice: &mut Rng) -> String {
     let (nodes, version) = (1 + dice.below(6), pick(dice, &["2008R2", "2012", "2012R2", "2016", "2022"]));
     let witness = pick(dice, &["None", "Disk", "FileShare", "DiskOnly"]);
     let recent = pick(dice, &["2012R2", "2022"]);
@@ -153,7 +161,7 @@ fn preset(seed: u64, dice: &mut Rng) -> String {
     format!("Use-LabPreset {preset}")
 }
 
-fn disturbance(session: &Session, dice: &mut Rng) -> String {
+fn random_fault(session: &Session, dice: &mut Rng) -> String {
     let world = session.world();
     let hosts = Vec::from_iter(world.hosts.values().map(|it| it.name.to_string()));
     let networks = Vec::from_iter(world.networks.values().map(|it| format!("'{}'", it.name))).join(",");
@@ -192,7 +200,7 @@ fn true_counts(session: &Session) -> Vec<(u32, u32)> {
     sides.map(|side| (side.held().0, side.total().0)).collect()
 }
 
-fn check(session: &Session, script: &str) {
+fn assert_votes_agree(session: &Session, script: &str) {
     let (world, scene) = (session.world(), scene(session));
     for id in world.clusters.ids() {
         let view = cluster(&world.about(Some(id))).expect("it exists");
@@ -201,7 +209,7 @@ fn check(session: &Session, script: &str) {
         check_tree_and_details(session, id, &view, script);
     }
     // The row may quote an event, which has the count of its own time.
-    let row = row(session);
+    let row = result_row_text(session);
     for count in counts_in(&row).into_iter().filter(|it| !true_counts(session).contains(it)) {
         let mut quoted =
             session.log().iter().map(|it| sentence(world, &it.event)).filter(|it| row.contains(it));
@@ -210,7 +218,7 @@ fn check(session: &Session, script: &str) {
 }
 
 fn check_panel(view: &ClusterView, script: &str) {
-    let (votes, words) = (view.votes(), panel(view));
+    let (votes, words) = (view.votes(), quorum_panel_text(view));
     let case = format!("{script}\n{words}");
     let voters = view.nodes.iter().map(|it| (it.vote, it.reason));
     let voters = Vec::from_iter(voters.chain(view.witness.iter().map(|it| (it.vote, it.reason))));
@@ -257,7 +265,7 @@ fn check_picture(scene: &Scene, id: ClusterId, view: &ClusterView, script: &str)
         own.any(|it| (it.label.note == votes.brief() || it.label.note.ends_with(&now))
             && (it.label.mark == Mark::Bad) == is_down),
         "{script}\n{}",
-        panel(view)
+        quorum_panel_text(view)
     );
     // A node on another side is drawn with the vote that it has there.
     let is_elsewhere = |node| view.sides[1..].iter().any(|side| side.nodes.contains(node));

@@ -102,7 +102,7 @@ pub(crate) fn Availability(props: &AvailabilityProps) -> Html {
     };
     let cells = {
         let shown = shown.clone();
-        Callback::from(move |index: usize| cells(&shown[index], with_strips.then_some(first)))
+        Callback::from(move |index: usize| render_cells(&shown[index], with_strips.then_some(first)))
     };
     let (class, row_px) =
         if with_strips { ("of-ledger with-strips", STRIP_ROW_PX) } else { ("of-ledger", ROW_PX) };
@@ -116,7 +116,7 @@ pub(crate) fn Availability(props: &AvailabilityProps) -> Html {
             if pressed { { props.other_design.clone() } }
             { heading(&spec, &format!("From {} to {}{other_end}.", clock(first), clock(snapshot.now))) }
             <Chart {spec} ondownload={downloads::reporter()} />
-            { causes(&snapshot) }
+            { render_causes(&snapshot) }
             <p class="sub">{ "Redirected I/O is slower, but does not count as downtime." }</p>
             { props.services.emit(cluster) }
             <div class="ledger-tools">
@@ -151,7 +151,7 @@ fn causes_text(view: &AvailabilityView) -> String {
 }
 
 /// The causes that occurred, each with its explanation.
-fn causes(snapshot: &Snapshot) -> Html {
+fn render_causes(snapshot: &Snapshot) -> Html {
     let took = |cause: &&Cause| snapshot.vms.iter().any(|view| !view.of(**cause).is_zero());
     let mut taken = Cause::OF_VMS.iter().filter(took).peekable();
     if taken.peek().is_none() {
@@ -162,12 +162,12 @@ fn causes(snapshot: &Snapshot) -> Html {
 }
 
 /// A row. It has a strip if `strips_from` gives the time at which strips start.
-fn cells(view: &AvailabilityView, strips_from: Option<SimTime>) -> Html {
+fn render_cells(view: &AvailabilityView, strips_from: Option<SimTime>) -> Html {
     html! {
         <>
             <span role="cell" class="ledger-name">{ view.name.as_str() }</span>
             <span role="cell" class="ledger-time">
-                { for strips_from.map(|first| strip(view, first)) }
+                { for strips_from.map(|first| render_strip(view, first)) }
                 <span class="small quiet">{ causes_text(view) }</span>
             </span>
             <span role="cell" class="number">{ view.percent() }</span>
@@ -177,7 +177,7 @@ fn cells(view: &AvailabilityView, strips_from: Option<SimTime>) -> Html {
 }
 
 /// The strip: a thin line while it is up, blocks for everything else; a brownout is half as high.
-fn strip(view: &AvailabilityView, first: SimTime) -> Html {
+fn render_strip(view: &AvailabilityView, first: SimTime) -> Html {
     let whole = view.now.since(first).as_nanos().max(1);
     let x = |time: SimTime| {
         let share = u128::from(time.since(first).as_nanos()) * u128::from(WIDTH) / u128::from(whole);

@@ -60,17 +60,17 @@ pub(super) fn chart((name, own): Branch<'_>, other: Option<Branch<'_>>) -> Spec 
     let there = other.map(|(_, snapshot)| snapshot);
     let row = |view: &AvailabilityView| {
         let beside = there.and_then(|snapshot| snapshot.matching_vm(view));
-        Row { name: view.name.to_string(), own: Some(vm(view)), other: beside.map(vm) }
+        Row { name: view.name.to_string(), own: Some(vm_strip(view)), other: beside.map(vm_strip) }
     };
     let only_there =
         there.iter().flat_map(|snapshot| &snapshot.vms).filter(|view| own.matching_vm(view).is_none());
     let missing =
-        |view: &AvailabilityView| Row { name: view.name.to_string(), own: None, other: Some(vm(view)) };
+        |view: &AvailabilityView| Row { name: view.name.to_string(), own: None, other: Some(vm_strip(view)) };
     let clusters = (own.cluster.as_ref(), there.and_then(|snapshot| snapshot.cluster.as_ref()));
     Spec::Availability(Availability {
         start_ns: own.began().as_nanos(),
         end_ns: own.now.as_nanos(),
-        causes: Cause::OF_VMS.map(cause).to_vec(),
+        causes: Cause::OF_VMS.map(chart_cause).to_vec(),
         cluster: clusters.0.or(clusters.1).map(|named| Row {
             name: named.name.to_string(),
             own: clusters.0.map(cluster),
@@ -82,7 +82,7 @@ pub(super) fn chart((name, own): Branch<'_>, other: Option<Branch<'_>>) -> Spec 
     })
 }
 
-fn cause(cause: Cause) -> chart::Cause {
+fn chart_cause(cause: Cause) -> chart::Cause {
     chart::Cause { word: cause.word(), ink: ink(cause), is_lost: cause.is_lost() }
 }
 
@@ -104,7 +104,7 @@ pub(super) fn ink(cause: Cause) -> Style {
     }
 }
 
-fn vm(view: &AvailabilityView) -> Strip {
+fn vm_strip(view: &AvailabilityView) -> Strip {
     strip(view.began, &view.spans)
 }
 

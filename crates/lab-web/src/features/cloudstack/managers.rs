@@ -16,7 +16,7 @@ use crate::widget::button::Button;
 const MAX_LINES: usize = 10;
 const MAX_ROLES: usize = 200;
 
-fn row(cells: &[&dyn ToString]) -> Html {
+fn render_row(cells: &[&dyn ToString]) -> Html {
     html! { <tr>{ for cells.iter().map(|cell| html! { <td>{ cell.to_string() }</td> }) }</tr> }
 }
 
@@ -28,7 +28,7 @@ impl CardContext<'_> {
         let hosts = server
             .members()
             .map(|it| {
-                row(&[
+                render_row(&[
                     &world.host_name(it.machine),
                     &lab_view::cloud::host_id(world, it.machine),
                     &it.cluster,
@@ -39,9 +39,10 @@ impl CardContext<'_> {
         let offerings = server
             .offerings
             .iter()
-            .map(|it| row(&[&it.name, &it.memory, &if it.offers_ha { "Yes" } else { "No" }]))
+            .map(|it| render_row(&[&it.name, &it.memory, &if it.offers_ha { "Yes" } else { "No" }]))
             .collect();
-        let pools = server.pools.iter().map(|it| row(&[&it.name, &it.protocol.name(), &it.path])).collect();
+        let pools =
+            server.pools.iter().map(|it| render_row(&[&it.name, &it.protocol.name(), &it.path])).collect();
         let log = lab_view::cloud::log(world, session.log()).rev().take(MAX_LINES);
         html! {
             <section class="card">
@@ -86,14 +87,14 @@ impl CardContext<'_> {
         let roles = roles(world)
             .iter()
             .take(MAX_ROLES)
-            .map(|it| row(&[&it.name, &it.status, &owner(it.owner), &priority_word(it.priority)]))
+            .map(|it| render_row(&[&it.name, &it.status, &owner(it.owner), &priority_word(it.priority)]))
             .collect();
         let voters = lab_view::cluster::known(world).map(|it| it.votes.nodes).unwrap_or_default();
         let current = |node| u32::from(voters.contains(node));
         let nodes = cluster
             .nodes
             .iter()
-            .map(|it| row(&[&it.name, &format!("{:?}", it.status), &it.assigned, &current(it.node)]))
+            .map(|it| render_row(&[&it.name, &format!("{:?}", it.status), &it.assigned, &current(it.node)]))
             .collect();
         let recent = log.iter_from(self.lab.session.events_at_origin()).rev();
         let events =

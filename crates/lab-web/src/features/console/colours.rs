@@ -14,7 +14,7 @@ struct Colours {
 
 /// The text without its codes, and its view.
 pub(super) fn coloured(text: &str) -> (String, Html) {
-    let pieces = pieces(text);
+    let pieces = split_by_colour(text);
     let span = |&(Colours { ink, ground }, text): &(Colours, &str)| {
         let class = classes!(ink.map(|hue| format!("ink-{hue}")), ground.map(|hue| format!("ground-{hue}")));
         html! { <span {class}>{ text }</span> }
@@ -22,7 +22,7 @@ pub(super) fn coloured(text: &str) -> (String, Html) {
     (pieces.iter().map(|(_, text)| *text).collect(), pieces.iter().map(span).collect())
 }
 
-fn pieces(text: &str) -> Vec<(Colours, &str)> {
+fn split_by_colour(text: &str) -> Vec<(Colours, &str)> {
     let mut parts = text.split(ESCAPE);
     let mut colours = Colours::default();
     let mut pieces = vec![(colours, parts.next().unwrap_or_default())];
@@ -61,7 +61,7 @@ mod tests {
 
     #[test]
     fn known_ansi_codes_set_colours_and_others_are_dropped() {
-        let found = pieces("a\x1b[92m\x1b[41mb\x1b[0m\x1b[2J\x1b[38;5;31mc\x1bü");
+        let found = split_by_colour("a\x1b[92m\x1b[41mb\x1b[0m\x1b[2J\x1b[38;5;31mc\x1bü");
         let (plain, set) = (Colours::default(), Colours { ink: Some(2), ground: Some(1) });
         assert_eq!(found, [(plain, "a"), (set, "b"), (plain, "c"), (plain, "ü")]);
     }

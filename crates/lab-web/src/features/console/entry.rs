@@ -168,9 +168,9 @@ pub(super) fn Entry(props: &ConsoleViewProps) -> Html {
             <p class="unseen" role="status" aria-live="polite">{ spoken }</p>
             <div class={classes!("console-entry", (draft.text.contains('\n') && props.question.is_none()).then_some("is-script"))}>
                 if let Some(question) = &props.question {
-                    { answer(question) }
+                    { render_answer_input(question) }
                 } else {
-                    { command(&input, &draft, numbers) }
+                    { render_command_input(&input, &draft, numbers) }
                     <div class="console-tools">
                         if let Some(remark) = remark { <p class="quiet" aria-hidden="true">{ remark }</p> }
                         { props.tools.clone() }
@@ -181,7 +181,7 @@ pub(super) fn Entry(props: &ConsoleViewProps) -> Html {
     }
 }
 
-fn command(input: &Input, draft: &Draft, numbers: NodeRef) -> Html {
+fn render_command_input(input: &Input, draft: &Draft, numbers: NodeRef) -> Html {
     let onkeydown = {
         let input = input.clone();
         Callback::from(move |event: KeyboardEvent| input.on_key(&event))
@@ -212,7 +212,7 @@ fn command(input: &Input, draft: &Draft, numbers: NodeRef) -> Html {
 }
 
 /// An answer has a field of its own, so that it reaches neither the history nor the text that a reload restores.
-fn answer(question: &Question) -> Html {
+fn render_answer_input(question: &Question) -> Html {
     let reply = question.reply.clone();
     let onkeydown = Callback::from(move |event: KeyboardEvent| {
         let field: HtmlInputElement = event.target_unchecked_into();

@@ -59,7 +59,7 @@ impl Field {
         let (wanted, caret) = ([before, &text, after].concat(), range.start + text.len());
         self.select(range);
         if self.element.focus().is_ok() {
-            insert(&text);
+            insert_text(&text);
         }
         if self.element.value() != wanted {
             self.element.set_value(&wanted);
@@ -82,7 +82,7 @@ impl Field {
 
 /// Types over the selection in the field that has the focus. The command is deprecated, but nothing else keeps the
 /// browser's undo list.
-fn insert(text: &str) {
+fn insert_text(text: &str) {
     let document: HtmlDocument = gloo::utils::document().unchecked_into();
     let run = |command, value: &str| {
         document.exec_command_with_show_ui_and_value(command, false, value) == Ok(true)
@@ -109,7 +109,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_caret_counts_utf16_units() {
+    fn utf16_caret_positions_convert_to_byte_offsets() {
         assert_eq!([0, 2, 4, 9].map(|units| byte_offset("aé😀b", units)), [0, 3, 7, 8]);
     }
 }

@@ -47,14 +47,14 @@ pub(super) fn WrittenFile(file: &FileProps) -> Html {
             <button type="button" class="button" aria-label={format!("Preview {}", file.name())} onclick={show.reform(|_| true)}>{ "Preview" }</button>
             <button type="button" class="button" aria-label={format!("Save {}", file.name())} onclick={save}>{ "Save" }</button>
             if let Some(open) = *is_open {
-                <Modal title={file.name().to_owned()} class="made-preview" {open} onclose={show.reform(|()| false)}>{ preview(file) }</Modal>
+                <Modal title={file.name().to_owned()} class="made-preview" {open} onclose={show.reform(|()| false)}>{ render_preview(file) }</Modal>
             }
         </div>
     }
 }
 
 /// An empty `sandbox` allows nothing, and the frame inherits the page's policy, so it reaches no other site.
-fn preview(file: &FileProps) -> Html {
+fn render_preview(file: &FileProps) -> Html {
     html! {
         if file.media_type() == "text/html" {
             <p class="quiet">{ PLAIN_PREVIEW }</p>

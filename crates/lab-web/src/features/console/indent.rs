@@ -26,7 +26,7 @@ pub(super) fn shift(text: &str, selection: &Range<usize>, is_right: bool) -> Edi
     let shifted = |line: &str| match line {
         "" => String::new(),
         _ if is_right => [INDENT, line].concat(),
-        _ => outdented(line).to_owned(),
+        _ => remove_one_indent(line).to_owned(),
     };
     Edit { text: text[range.clone()].split('\n').map(shifted).collect::<Vec<_>>().join("\n"), range }
 }
@@ -39,10 +39,10 @@ pub(super) fn close(text: &str, caret: usize, bracket: &str) -> Option<Edit> {
     let is_due = !blanks.is_empty() && blanks.trim().is_empty() && is_as_deep;
     let is_deeper_above = above.strip_prefix(blanks).is_some_and(|rest| rest.starts_with([' ', '\t']));
     (is_due && !is_deeper_above)
-        .then(|| Edit { range: start..caret, text: [outdented(blanks), bracket].concat() })
+        .then(|| Edit { range: start..caret, text: [remove_one_indent(blanks), bracket].concat() })
 }
 
-fn outdented(line: &str) -> &str {
+fn remove_one_indent(line: &str) -> &str {
     let blanks = line.bytes().take(INDENT.len()).take_while(|byte| *byte == b' ').count();
     line.strip_prefix('\t').unwrap_or(&line[blanks..])
 }
@@ -52,12 +52,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_new_line_keeps_the_indent_and_a_bracket_deepens_it() {
+    fn a_new_line_keeps_the_indent_and_adds_a_level_after_a_bracket() {
         assert_eq!(["a", "a\n\tb", "  if (1) { "].map(line_break), ["\n", "\n\t", "\n      "]);
     }
 
     #[test]
-    fn whole_lines_are_shifted() {
+    fn indent_and_outdent_apply_to_whole_lines() {
         assert_eq!(shift("a\n\nb\nc", &(1..5), true), Edit { range: 0..4, text: "    a\n\n    b".into() });
         assert_eq!(shift("      a\n\tb\n c", &(3..12), false).text, "  a\nb\nc");
     }

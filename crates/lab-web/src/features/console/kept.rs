@@ -33,20 +33,20 @@ pub(super) struct Kept {
 impl Kept {
     /// A run that is continued gets its functions and files back. A new one starts without any.
     pub(super) fn restore(&mut self, shell: &mut Shell, lab: &Lab) -> Option<OutputBlock> {
-        self.key = key(&lab.route);
+        self.key = storage_key(&lab.route);
         if lab.opened_from.is_empty() || switches::is_set("resume", "off") {
             storage::remove_in_tab(&self.key);
         }
         self.stored = storage::load_in_tab(&self.key)?;
-        read(&self.stored, shell);
+        restore_shell(&self.stored, shell);
         Some(OutputBlock::text(LineKind::Note, RESTORED.into()))
     }
 
     /// Returns a note the first time that something is left out.
     pub(super) fn save(&mut self, shell: &Shell, route: &Route) -> Option<OutputBlock> {
         // The address changes when a link becomes the user's own run.
-        if self.key != key(route) {
-            (self.key, self.stored) = (key(route), String::new());
+        if self.key != storage_key(route) {
+            (self.key, self.stored) = (storage_key(route), String::new());
         }
         self.save_quietly(shell);
         let is_news = self.is_incomplete && !std::mem::replace(&mut self.has_warned, true);
@@ -54,7 +54,7 @@ impl Kept {
     }
 
     pub(super) fn save_quietly(&mut self, shell: &Shell) {
-        let (text, is_whole) = write(shell);
+        let (text, is_whole) = serialize_shell(shell);
         self.is_incomplete = !is_whole;
         if text == self.stored {
             return;
@@ -68,12 +68,12 @@ impl Kept {
     }
 }
 
-fn key(route: &Route) -> String {
+fn storage_key(route: &Route) -> String {
     KEY.to_owned() + &route.fragment()
 }
 
 /// What fits, and whether that is all.
-fn write(shell: &Shell) -> (String, bool) {
+fn serialize_shell(shell: &Shell) -> (String, bool) {
     let (functions, files) = (shell.function_definitions(), shell.files());
     let mut all: Vec<[&str; 3]> = functions.iter().map(|text| [FUNCTION, "", text]).collect();
     all.extend(
@@ -88,7 +88,7 @@ fn write(shell: &Shell) -> (String, bool) {
 }
 
 /// What is damaged is left out.
-fn read(stored: &str, shell: &mut Shell) {
+fn restore_shell(stored: &str, shell: &mut Shell) {
     let mut no_lab = Session::new(Start { preset: Preset::Empty, seed: 0 });
     for thing in record::read(stored).chunks(3) {
         match *thing {
@@ -113,8 +113,8 @@ mod tests {
         let (mut first, mut second) = (Shell::new(), Shell::new());
         let mut session = Session::new(Start { preset: Preset::Empty, seed: 0 });
         first.run("function f($a) { $a }; mkdir x, y; 'ü' > x\\b.txt; 'a' * 600000 > x\\a.txt", &mut session);
-        let (stored, is_whole) = write(&first);
-        read(&(stored + "8:function0:4:exit"), &mut second);
+        let (stored, is_whole) = serialize_shell(&first);
+        restore_shell(&(stored + "8:function0:4:exit"), &mut second);
         let answer = second.run("f (Get-Content x\\b.txt); Test-Path y, x\\a.txt", &mut session);
         assert_eq!((answer.lines().join(" "), is_whole), ("ü True False".into(), false));
     }

@@ -62,7 +62,7 @@ impl Places {
         };
         // The last line of an error names its place.
         let (words, last) = block.text.split_at(block.text.rfind("\n  ").map_or(0, |at| at + 3));
-        OutputBlock { view: Some(link(&place, words, last)), ..block }
+        OutputBlock { view: Some(render_source_link(&place, words, last)), ..block }
     }
 
     /// The list that closes a run. A gap that is all the output is only marked.
@@ -74,7 +74,7 @@ impl Places {
             html! {
                 <li>
                     if let Some(place) = place {
-                        { link(&place, "", &format!("{}, line {}", place.script, place.line)) }{ ": " }
+                        { render_source_link(&place, "", &format!("{}, line {}", place.script, place.line)) }{ ": " }
                     }
                     { gap.what() }{ " " }<span class="quiet">{ gap.hint().unwrap_or_default() }</span>
                 </li>
@@ -124,7 +124,7 @@ impl Places {
 }
 
 /// A click on any of it goes to the place. The button is for the keyboard.
-fn link(place: &Place, before: &str, label: &str) -> Html {
+fn render_source_link(place: &Place, before: &str, label: &str) -> Html {
     let place = place.clone();
     let onclick = Callback::from(move |event: MouseEvent| {
         if event.detail() == 0 || !is_selecting() {

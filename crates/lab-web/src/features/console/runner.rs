@@ -174,14 +174,14 @@ fn cancel_if_outdated(waiting: Rc<Cell<Option<Box<Line>>>>) -> Callback<()> {
         Some(line) if line.paused.is_outdated() => {
             let lab = line.runner.lab.clone();
             waiting.set(Some(line));
-            stop(&lab);
+            cancel_line(&lab);
         }
         line => waiting.set(line),
     })
 }
 
 /// Cancels the line, whether it runs or waits for an answer.
-fn stop(lab: &Store<Lab>) {
+fn cancel_line(lab: &Store<Lab>) {
     match lab.read(|lab| lab.console.question.clone()) {
         Some(question) => question.reply.emit(None),
         None => job::cancel(),
@@ -198,7 +198,7 @@ fn on_ctrl_c(lab: Store<Lab>) -> EventListener {
             event.stop_propagation();
             // Not from within this listener, which ends with the line.
             let lab = lab.clone();
-            yew::platform::spawn_local(async move { stop(&lab) });
+            yew::platform::spawn_local(async move { cancel_line(&lab) });
         }
     })
 }

@@ -29,7 +29,7 @@ pub(crate) fn whole() -> Html {
     let others: Vec<StoredAttempt> = attempts::all().into_iter().filter(|it| it.name.is_none()).collect();
     let hand_in = hand_in("Hand in the whole course", lab_workshop::HandIn::WHOLE_COURSE, &stops, &others);
     let exams: Vec<StoredAttempt> = others.into_iter().filter(|it| it.lesson.is_exam).collect();
-    html! { <>{ path(&stops, hand_in, true) }{ exam::offer(&stops, &exams) }</> }
+    html! { <>{ render_chapters(&stops, hand_in, true) }{ exam::offer(&stops, &exams) }</> }
 }
 
 pub(crate) fn of_set(set: &LessonSet) -> Html {
@@ -47,7 +47,7 @@ pub(crate) fn of_set(set: &LessonSet) -> Html {
         html! { <p class="quiet">{ words }</p> }
     };
     let hand_in = hand_in("Hand in all lessons", &set.title, &stops, &outdated);
-    path(&stops, html! { <>{ other_variants }{ for changed.map(notice) }{ hand_in }</> }, false)
+    render_chapters(&stops, html! { <>{ other_variants }{ for changed.map(notice) }{ hand_in }</> }, false)
 }
 
 /// A learner may come back by the link of another variant, which does not continue the begun attempt. Returns a way to it.
@@ -69,7 +69,7 @@ fn other_variant_notice(stop: &mut Stop, set: &LessonSet) -> Option<Html> {
     })
 }
 
-fn path(stops: &[Stop], hand_in: Html, is_course: bool) -> Html {
+fn render_chapters(stops: &[Stop], hand_in: Html, is_course: bool) -> Html {
     let next = stop::next(stops);
     let chapters = stops.chunk_by(|a, b| a.lesson.chapter == b.lesson.chapter);
     html! {
@@ -78,7 +78,7 @@ fn path(stops: &[Stop], hand_in: Html, is_course: bool) -> Html {
             <div class="course-top">
                 <section class="course-next" aria-label="Your progress">
                     { next.map_or_else(|| all_done(is_course), invitation) }
-                    { progress(stops) }
+                    { render_progress(stops) }
                     { hand_in }
                 </section>
                 <Review key={wall_ms().to_bits()} />
@@ -126,7 +126,7 @@ fn all_done(has_exam: bool) -> Html {
     }
 }
 
-fn progress(stops: &[Stop]) -> Html {
+fn render_progress(stops: &[Stop]) -> Html {
     let done = stops.iter().filter(|stop| stop.is_done()).count();
     let results = stops.iter().filter_map(Stop::result).map(|best| best.points);
     let earned = results.reduce(|sum, one| (sum.0 + one.0, sum.1 + one.1));

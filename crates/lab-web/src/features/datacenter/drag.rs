@@ -123,12 +123,12 @@ fn on_pointer_move(dragged: &mut Option<Dragged>, event: &web_sys::Event) {
     if same && label.has_child_nodes() {
         return;
     }
-    unmark(one.over.take());
+    clear_drop_target(one.over.take());
     let (text, class) = match &over {
-        None => (format!("Drop {} on a host to move it there", name(&page, one.vm)), ""),
+        None => (format!("Drop {} on a host to move it there", vm_name(&page, one.vm)), ""),
         Some((host, _)) => match move_refusal(&page, one.vm, *host) {
             None => {
-                (format!("Move {} to {}, live", name(&page, one.vm), host_name(&page, *host)), "takes-it")
+                (format!("Move {} to {}, live", vm_name(&page, one.vm), host_name(&page, *host)), "takes-it")
             }
             Some(reason) => (format!("{} {}", reason.fact, reason.remedy), "refuses-it"),
         },
@@ -163,14 +163,14 @@ fn on_pointer_up(dragged: &mut Option<Dragged>, event: &web_sys::Event) {
 
 fn end_drag(dragged: &mut Option<Dragged>) {
     if let Some(one) = dragged.take() {
-        unmark(one.over);
+        clear_drop_target(one.over);
         if let Some(label) = one.label {
             label.remove();
         }
     }
 }
 
-fn unmark(over: Option<(HostId, Element)>) {
+fn clear_drop_target(over: Option<(HostId, Element)>) {
     if let Some((_, element)) = over {
         // Class names of our own are always valid.
         let _ = element.class_list().remove_2("takes-it", "refuses-it");
@@ -205,12 +205,12 @@ fn move_refusal(page: &Page, vm: VmId, host: HostId) -> Option<Reason> {
 
 fn no_role(page: &Page, vm: VmId) -> Reason {
     Reason {
-        fact: format!("{} and the host are not both in the cluster.", name(page, vm)).into(),
+        fact: format!("{} and the host are not both in the cluster.", vm_name(page, vm)).into(),
         remedy: "Make the VM highly available and the host a node first.".into(),
     }
 }
 
-fn name(page: &Page, vm: VmId) -> String {
+fn vm_name(page: &Page, vm: VmId) -> String {
     page.lab.read(|lab| lab.session.world().vms.get(vm).map(|vm| vm.name.to_string()).unwrap_or_default())
 }
 

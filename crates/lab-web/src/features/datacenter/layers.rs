@@ -10,7 +10,7 @@ use crate::state::ui::UiState;
 use crate::widget::dropdown::Dropdown;
 
 /// A layer's label, and what it draws.
-fn words(layer: Layer) -> (&'static str, &'static str) {
+fn describe_layer(layer: Layer) -> (&'static str, &'static str) {
     match layer {
         Layer::Users => ("Users", "Served, slowed or cut off"),
         Layer::Votes => ("Votes", "Who votes, and how many votes are needed"),
@@ -28,7 +28,7 @@ pub(crate) fn LayerSwitches() -> Html {
     let switch = |layer: Layer| {
         let ui = ui.clone();
         let onchange = Callback::from(move |_: Event| ui.write_and_save(|ui| ui.toggle_layer(layer)));
-        let (label, about) = words(layer);
+        let (label, about) = describe_layer(layer);
         html! {
             <label>
                 <input type="checkbox" checked={!hidden.contains(&layer)} {onchange} />
@@ -42,11 +42,11 @@ pub(crate) fn LayerSwitches() -> Html {
         0 => "Show".to_owned(),
         count => format!("Show {} of {}", Layer::ALL.len() - count, Layer::ALL.len()),
     };
-    let content = html! { <><div>{ for Layer::ALL.into_iter().map(switch) }</div>{ key() }</> };
+    let content = html! { <><div>{ for Layer::ALL.into_iter().map(switch) }</div>{ render_legend() }</> };
     Dropdown { name: "layers", label: label.into(), about: "Layers of the picture", content }.html()
 }
 
-fn key() -> Html {
+fn render_legend() -> Html {
     let row = |(symbol, meaning): (Item, &'static str)| {
         html! { <li><svg viewBox="-12 -12 24 24" aria-hidden="true">{ for symbol.shapes.iter().map(shape) }</svg>{ meaning }</li> }
     };

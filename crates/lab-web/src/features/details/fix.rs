@@ -21,12 +21,12 @@ pub(crate) enum Fix {
 /// The fix for a refused command; `None` if no action or wizard helps.
 pub(crate) fn fix(world: &World, refusal: &Refusal, command: &Command, object: ObjectRef) -> Option<Fix> {
     let addressed = |action: Action| Fix::Do(Action { command: world.address(action.command), ..action });
-    action(world, refusal, command.inner(), object)
+    fix_action(world, refusal, command.inner(), object)
         .map(addressed)
-        .or_else(|| request(wizard(refusal)?, Some(object)).map(Fix::Wizard))
+        .or_else(|| request(fix_wizard(refusal)?, Some(object)).map(Fix::Wizard))
 }
 
-fn action(world: &World, refusal: &Refusal, command: &Command, object: ObjectRef) -> Option<Action> {
+fn fix_action(world: &World, refusal: &Refusal, command: &Command, object: ObjectRef) -> Option<Action> {
     let lun = if let ObjectRef::Lun(lun) = object { Some(lun) } else { lun_of(command) };
     let vm = if let ObjectRef::Vm(vm) = object { Some(vm) } else { None };
     if let Refusal::DiskNotAvailable(name) = refusal {
@@ -76,7 +76,7 @@ fn host_named(world: &World, name: &str) -> Option<HostId> {
 }
 
 /// The wizard that removes the cause of a refusal.
-fn wizard(refusal: &Refusal) -> Option<&'static str> {
+fn fix_wizard(refusal: &Refusal) -> Option<&'static str> {
     let candidates = [
         ("csv", matches!(refusal, Refusal::CsvNotEnabled)),
         (

@@ -78,14 +78,14 @@ pub(super) fn LinkList(Links { heading, rows }: &Links) -> Html {
         <>
             <h3>{ *heading }</h3>
             <div class="actions-list" role="group" aria-label={*heading}>
-                <>{ for shown.iter().map(|link| row(link, &ui)) }</>
+                <>{ for shown.iter().map(|link| render_link(link, &ui)) }</>
                 { more.unwrap_or_default() }
             </div>
         </>
     }
 }
 
-fn row(link: &Link, ui: &Store<UiState>) -> Html {
+fn render_link(link: &Link, ui: &Store<UiState>) -> Html {
     let id = row_id(link.object);
     html! {
         <button key={id.clone()} {id} type="button" class="button link-row" onclick={follow(link.object, ui)}>

@@ -74,10 +74,10 @@ pub(crate) fn DetailsPanel(props: &DetailsPanelProps) -> Html {
     let below = if view.cluster.is_some() { [lists, set_up] } else { [set_up, lists] };
     html! {
         <>
-            { head(&view, waiting.contains(&object), &ui) }
+            { render_header(&view, waiting.contains(&object), &ui) }
             { draw(|group| group == Group::Repair) }
             <dl class="properties">
-                { for view.properties.iter().map(|(name, value)| html! { <><dt>{ property(name) }</dt><dd>{ wrappable_path(value) }</dd></> }) }
+                { for view.properties.iter().map(|(name, value)| html! { <><dt>{ render_property_name(name) }</dt><dd>{ wrappable_path(value) }</dd></> }) }
             </dl>
             { draw(|group| !matches!(group, Group::Repair | Group::Break | Group::Trouble)) }
             if let Some(failed) = failed { <p class="status-line failed-here">{ dot(Mark::Warn) }{ failed }</p> }
@@ -97,7 +97,7 @@ fn scroll_to_title() {
     }
 }
 
-fn head(view: &Details, is_waiting: bool, ui: &Store<UiState>) -> Html {
+fn render_header(view: &Details, is_waiting: bool, ui: &Store<UiState>) -> Html {
     html! {
         <>
             <p class="kind">
@@ -116,7 +116,7 @@ fn head(view: &Details, is_waiting: bool, ui: &Store<UiState>) -> Html {
 }
 
 /// A property's name, with its glossary entry if it has one.
-fn property(name: &'static str) -> Html {
+fn render_property_name(name: &'static str) -> Html {
     match glossary::of_property(name) {
         Some(says) => term(name, name, says),
         None => html! { name },

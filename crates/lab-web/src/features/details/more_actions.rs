@@ -24,7 +24,7 @@ pub(crate) struct MoreActionsProps {
 }
 
 /// Every refused action, also those from above, because there is room here for the reason and the fix.
-fn refused(lab: &Lab, object: &ObjectRef) -> Vec<(ActionState, Option<Fix>)> {
+fn refused_actions(lab: &Lab, object: &ObjectRef) -> Vec<(ActionState, Option<Fix>)> {
     let world = &*object.in_focus(lab.session.world());
     let repairs = actions::actions(world, *object).into_iter().filter(|action| action.group == Group::Repair);
     let below = repairs.chain(more_actions(world, *object)).map(|action| ActionState::of(lab, action));
@@ -88,7 +88,7 @@ pub(crate) fn MoreActions(props: &MoreActionsProps) -> Html {
     let is_lesson = use_lab((), |lab, ()| lab.lesson.is_some());
     let facts = use_lab_cached(object, facts);
     let set_up = use_lab_cached(object, |lab, object| set_up(lab, *object));
-    let refused = use_lab_cached(object, refused);
+    let refused = use_lab_cached(object, refused_actions);
     let has_placement = !is_lesson && lab.read(|lab| object.role(lab.session.world()).is_some());
     let wizards = use_lab_cached(object, |lab, object| wizards(lab.session.world(), *object));
     let leading = (has_placement || !wizards.is_empty()).then(|| {

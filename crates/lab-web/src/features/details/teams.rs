@@ -94,9 +94,9 @@ pub(super) fn add_to_network(world: &World, id: NetworkId, details: &mut Details
     details.lists.push(adapters(world, "Virtual adapters", own()));
     if world.is_carried(id) {
         let vlans: lab_units::map::Set<String> =
-            own().map(|it| vlan(world, &Endpoint::Adapter(it))).collect();
+            own().map(|it| describe_vlan(world, &Endpoint::Adapter(it))).collect();
         details.properties.retain(|(name, _)| *name == "Subnet");
-        details.properties.extend(uses(world, id).map(|it| ("Used for", it)));
+        details.properties.extend(describe_network_use(world, id).map(|it| ("Used for", it)));
         details.properties.push(("VLAN", listed(&Vec::from_iter(vlans.iter().cloned()), "none")));
         details.lists.push(beside("Carried by", false));
     } else if members_on(world, id).next().is_some() {
@@ -109,7 +109,7 @@ pub(super) fn add_to_network(world: &World, id: NetworkId, details: &mut Details
 }
 
 /// A subnet on a team usually has several purposes. `None` if no cluster knows it.
-fn uses(world: &World, id: NetworkId) -> Option<String> {
+fn describe_network_use(world: &World, id: NetworkId) -> Option<String> {
     let (cluster, role) =
         world.clusters.iter().find_map(|(cluster, it)| Some((cluster, *it.networks.get(&id)?)))?;
     let is_for_storage = world.arrays.values().any(|it| it.portals().any(|portal| portal == id));
@@ -136,7 +136,7 @@ fn of_team(world: &World, team: &Team) -> Properties {
 }
 
 fn of_endpoint(world: &World, end: &Endpoint) -> Properties {
-    let mut all = vec![("VLAN", vlan(world, end))];
+    let mut all = vec![("VLAN", describe_vlan(world, end))];
     if let Some(member) = world.member_under(end) {
         let heading = if world.team_with(member).is_some() { "Member" } else { "Uplink" };
         let lacks = if world.port_carries(member, end) { "" } else { ", whose port lacks this VLAN" };
@@ -149,7 +149,7 @@ fn of_endpoint(world: &World, end: &Endpoint) -> Properties {
     all
 }
 
-fn vlan(world: &World, end: &Endpoint) -> String {
+fn describe_vlan(world: &World, end: &Endpoint) -> String {
     match (world.vlan_setting(end).split_once(' '), world.vlan_of(end)) {
         (Some((native, list)), _) => format!("trunk of {list}, native {native}"),
         (None, 0) => "untagged".to_owned(),

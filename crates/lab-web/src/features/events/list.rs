@@ -47,7 +47,9 @@ pub fn EventList(props: &EventListProps) -> Html {
     let cells = {
         let onwhy = props.onwhy.clone();
         let row = props.row.clone();
-        Callback::from(move |index: usize| row.emit(index).map(|row| cells(&row, &onwhy)).unwrap_or_default())
+        Callback::from(move |index: usize| {
+            row.emit(index).map(|row| render_cells(&row, &onwhy)).unwrap_or_default()
+        })
     };
     // An event's serial number is its index.
     let selected = props.selected.and_then(|serial| usize::try_from(serial).ok());
@@ -56,7 +58,7 @@ pub fn EventList(props: &EventListProps) -> Html {
     }
 }
 
-fn cells(row: &EventRow, onwhy: &Callback<u64>) -> Html {
+fn render_cells(row: &EventRow, onwhy: &Callback<u64>) -> Html {
     let onclick = {
         let (why, serial) = (onwhy.clone(), row.serial);
         Callback::from(move |_: MouseEvent| why.emit(serial))

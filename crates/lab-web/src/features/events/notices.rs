@@ -42,7 +42,7 @@ pub(crate) fn FailureNotices() -> Html {
         if is_lesson && !(ui.read(|ui| ui.phone == Part::Side) && dom::is_phone()) {
             return;
         }
-        if let Some(event) = lab.read(|lab| failure(&lab.session, from)) {
+        if let Some(event) = lab.read(|lab| last_failure(&lab.session, from)) {
             let serial = u64::from(event.id.0);
             told.borrow_mut().extend(lab.read(|lab| lab.session.event(event.id).cloned()));
             // Finding the remedy is the learner's task.
@@ -87,7 +87,7 @@ fn unanswered_command(session: &Session) -> Option<(usize, String)> {
 }
 
 /// The last failure in the log from this index on.
-fn failure(session: &Session, from: usize) -> Option<EventView> {
+fn last_failure(session: &Session, from: usize) -> Option<EventView> {
     let log = session.log();
     let new = (from..log.len()).rev().filter_map(|at| log.get(at));
     // A long wait in the console may include the attempt that succeeded.
@@ -113,7 +113,7 @@ mod tests {
     use crate::state::route::Route;
 
     #[test]
-    fn vm_on_a_failed_host_cannot_live_migrate_and_other_commands_report_waiting() {
+    fn commands_for_a_vm_on_a_failed_host_are_refused_or_reported_as_waiting() {
         let preset = lab_world::preset::Preset::TwoNodeCsv(lab_units::WindowsVersion::Ws2022);
         let mut session = Session::new(lab_session::Start { preset, seed: 1 });
         let group = session.world().vms[VmId(0)].group.expect("it is a role");
@@ -138,11 +138,11 @@ mod tests {
         lab.submit(Command::Cluster(Order::Move { group, to: node, kind: MoveKind::Live }))
             .unwrap_or_else(|reason| panic!("{reason:?}"));
         lab.session.advance_by(SimDuration::from_secs(1));
-        assert_eq!(failure(&lab.session, 0), None);
+        assert_eq!(last_failure(&lab.session, 0), None);
         lab.submit(Command::CutPower(vec![to])).unwrap_or_else(|reason| panic!("{reason:?}"));
         lab.session.advance_by(SimDuration::from_secs(120));
-        let event_view = failure(&lab.session, 0).expect("its destination is gone");
+        let event_view = last_failure(&lab.session, 0).expect("its destination is gone");
         assert_eq!(event_view.name, "MoveFailed", "{}", event_view.sentence);
-        assert_eq!(failure(&lab.session, lab.session.log().len()), None, "once");
+        assert_eq!(last_failure(&lab.session, lab.session.log().len()), None, "once");
     }
 }

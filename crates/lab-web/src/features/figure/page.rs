@@ -70,7 +70,7 @@ pub(crate) fn FigurePage(PageProps { fragment, open }: &PageProps) -> Html {
             <header class={classes!("figure-head", scene.map(|_| "is-lecture"))}>
                 <a class="figure-home" href="#" aria-label="Wolfpack, front page">{ icon::mark() }</a>
                 <h1>{ scene.map_or(about.title, |index| SCENES[index].question) }</h1>
-                { scene.map_or_else(|| menu(about.name), scene_links) }
+                { scene.map_or_else(|| render_menu(about.name), scene_links) }
                 <div class="figure-tools">
                     { pin.html() }
                     { open_in_lab(store, open, &onfailure) }
@@ -94,7 +94,7 @@ pub(crate) fn FigurePage(PageProps { fragment, open }: &PageProps) -> Html {
     html! { <main class="figure-page"><FigureView player={store.clone()} {header} {onleave} /></main> }
 }
 
-fn menu(current: &str) -> Html {
+fn render_menu(current: &str) -> Html {
     let links = lab_figures::all().map(|figure| {
         let about = figure.about();
         html! { <a href={format!("#figure-{}", about.name)} aria-current={(about.name == current).then_some("page")}>{ about.subject }</a> }

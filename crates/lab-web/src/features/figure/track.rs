@@ -38,7 +38,7 @@ pub(super) fn PlayerBar(BarProps { player, track, place, is_playing }: &BarProps
             { Button { weight: Weight::Primary, key_hint: Some("Space"), ..Button::icon(label, icon, toggle) }.html() }
             <div class="figure-track" ref={frame}>
                 <svg width="100%" height="100%" aria-hidden="true">
-                    { for track.iter().map(|track| chapters(track, *place, width.saturating_sub(2 * THUMB))) }
+                    { for track.iter().map(|track| render_chapters(track, *place, width.saturating_sub(2 * THUMB))) }
                 </svg>
                 <input type="range" class="figure-scrubber" min="0" max={track.as_ref().map_or(0, Track::end).to_string()}
                     value={place.to_string()} aria-label="Time" aria-valuetext={spoken} {oninput} />
@@ -48,7 +48,7 @@ pub(super) fn PlayerBar(BarProps { player, track, place, is_playing }: &BarProps
     }
 }
 
-fn chapters(track: &Track, place: u32, width: u32) -> Html {
+fn render_chapters(track: &Track, place: u32, width: u32) -> Html {
     let x = |place: u32| THUMB + (u64::from(place) * u64::from(width) / u64::from(track.end())) as u32;
     let chapter = |(index, chapter): (usize, &lab_figures::chapters::Chapter)| {
         let (first, last) = track.places(index);

@@ -125,12 +125,12 @@ fn use_engine(store: &Store<Player>) {
             pump.start();
         }
         if store.read(Player::has_work) && !is_working.replace(true) {
-            slices.set(Some(work(store, is_working.clone())));
+            slices.set(Some(start_computation(store, is_working.clone())));
         }
     });
 }
 
-fn work(store: Store<Player>, is_working: Rc<Cell<bool>>) -> Slices {
+fn start_computation(store: Store<Player>, is_working: Rc<Cell<bool>>) -> Slices {
     let mut slices = 0;
     Slices::new(move |slice| {
         let is_news = store.write_silently(|player| {

@@ -81,10 +81,11 @@ fn reload_front() {
 
 /// One run: its link, its age, and a button that removes it.
 fn list_run(list: &Element, run: &SavedRun) -> Result<(), JsValue> {
-    let row = append(list, "li", "")?;
-    append(&row, "a", &run.title)?.set_attribute("href", &format!("#{}", run.link))?;
-    append(&row, "span", &autosave::age(run, js_sys::Date::now() as u64))?.set_class_name("quiet small");
-    let remove = append(&row, "button", "Remove")?;
+    let row = append_element(list, "li", "")?;
+    append_element(&row, "a", &run.title)?.set_attribute("href", &format!("#{}", run.link))?;
+    append_element(&row, "span", &autosave::age(run, js_sys::Date::now() as u64))?
+        .set_class_name("quiet small");
+    let remove = append_element(&row, "button", "Remove")?;
     remove.set_class_name("button plain");
     remove.set_attribute("aria-label", &format!("Remove {}", run.title))?;
     let link = run.link.clone();
@@ -97,7 +98,7 @@ fn list_run(list: &Element, run: &SavedRun) -> Result<(), JsValue> {
     Ok(())
 }
 
-fn append(parent: &Element, tag: &str, text: &str) -> Result<Element, JsValue> {
+fn append_element(parent: &Element, tag: &str, text: &str) -> Result<Element, JsValue> {
     let child = gloo::utils::document().create_element(tag)?;
     child.set_text_content(Some(text));
     parent.append_child(&child)?;

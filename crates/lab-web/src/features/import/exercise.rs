@@ -68,17 +68,17 @@ pub(super) fn view(state: &State) -> Html {
     html! {
         <>
             <p class="lead">{ &autopsy.incident.complaint }</p>
-            { evidence(state, autopsy) }
+            { render_evidence(state, autopsy) }
             if let Some((findings, story)) = &autopsy.work.explained {
-                { solution(autopsy) }{ incident::explanation(state, findings, story, incident::quote) }
+                { render_solution(autopsy) }{ incident::explanation(state, findings, story, incident::quote) }
             } else {
-                { form(autopsy) }
+                { render_form(autopsy) }
             }
         </>
     }
 }
 
-fn evidence(state: &State, Autopsy { incident, work, .. }: &Autopsy) -> Html {
+fn render_evidence(state: &State, Autopsy { incident, work, .. }: &Autopsy) -> Html {
     let Some((name, text)) = incident.files.get(work.file) else { return Html::default() };
     let query = work.query.trim().to_lowercase();
     let tab = |(at, (name, text)): (usize, &(String, String))| {
@@ -121,7 +121,7 @@ fn matching_lines<'a>(text: &'a str, query: &str) -> Vec<(u32, &'a str)> {
     (1..).zip(text.lines()).filter(|(_, line)| line.to_lowercase().contains(query)).collect()
 }
 
-fn form(Autopsy { incident, work, .. }: &Autopsy) -> Html {
+fn render_form(Autopsy { incident, work, .. }: &Autopsy) -> Html {
     let radio = |name: &'static str, words: &str, checked: bool, onchange: Callback<Event>| {
         html! { <label class="check"><input type="radio" {name} {checked} {onchange} />{ words }</label> }
     };
@@ -153,7 +153,7 @@ fn form(Autopsy { incident, work, .. }: &Autopsy) -> Html {
     }
 }
 
-fn solution(Autopsy { seed, incident, work }: &Autopsy) -> Html {
+fn render_solution(Autopsy { seed, incident, work }: &Autopsy) -> Html {
     let suspect = work.suspect.and_then(|at| incident.suspects.get(at)).map_or("", String::as_str);
     let (is_what, is_where) = (work.what == Some(incident.root_cause), suspect == incident.on);
     let verdict = match (is_what, is_where) {

@@ -27,7 +27,7 @@ pub(super) fn listen() {
     {
         let on_event = move |event: &Event| {
             if route::current() == Route::Subpage(Subpage::ImportPage(ImportPage::Import))
-                && carrier.is_none_or(|carrier| receive(event, carrier).is_some())
+                && carrier.is_none_or(|carrier| receive_transfer(event, carrier).is_some())
             {
                 event.prevent_default();
             }
@@ -38,7 +38,7 @@ pub(super) fn listen() {
 }
 
 /// Takes the files or the text of an event, unless it is text for a field.
-fn receive(event: &Event, carrier: &str) -> Option<()> {
+fn receive_transfer(event: &Event, carrier: &str) -> Option<()> {
     let data: DataTransfer = js_sys::Reflect::get(event, &carrier.into()).ok()?.dyn_into().ok()?;
     match data.files().filter(|list| list.length() > 0) {
         Some(list) => add_files(&list),
@@ -107,7 +107,7 @@ pub(super) fn view(import: &Import) -> Html {
                 </div>
                 { for import.pasted.as_deref().map(paste_field) }
             </section>
-            { collector() }
+            { render_collector_help() }
         </div>
     }
 }
@@ -155,7 +155,7 @@ fn file(report: &FileReport, input: Option<&InputFile>) -> Html {
     }
 }
 
-fn collector() -> Html {
+fn render_collector_help() -> Html {
     html! {
         <section class="card stack">
             <h2>{ "Everything in one file" }</h2>

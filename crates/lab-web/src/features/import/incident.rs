@@ -30,8 +30,8 @@ pub(super) fn view(state: &State) -> Html {
             { log::view(state) }
             if !import.findings.events.is_empty() {
                 <section class="card stack own-timeline">
-                    if import.can_replay() { <h2>{ "Your incident compared with the simulation" }</h2>{ comparison(import) } } else { <h2>{ "Recognised events" }</h2> }
-                    { timeline(state) }
+                    if import.can_replay() { <h2>{ "Your incident compared with the simulation" }</h2>{ render_comparison(import) } } else { <h2>{ "Recognised events" }</h2> }
+                    { render_timeline(state) }
                 </section>
             }
         </>
@@ -43,7 +43,7 @@ fn errors_to_read_first(import: &Import) -> Html {
         html! {
             <li class="own-claim">
                 <span class="own-sure is-likely">{ "Lead" }</span>
-                <div><p>{ &it.sentence }</p><div class="origin">{ link(&import.findings, &it.source) }</div></div>
+                <div><p>{ &it.sentence }</p><div class="origin">{ render_source_link(&import.findings, &it.source) }</div></div>
             </li>
         }
     };
@@ -55,7 +55,7 @@ fn errors_to_read_first(import: &Import) -> Html {
     }
 }
 
-fn comparison(import: &Import) -> Html {
+fn render_comparison(import: &Import) -> Html {
     match &import.replay {
         Some(Ok(replay)) => {
             html! {
@@ -79,7 +79,7 @@ fn open_run() {
 pub(super) fn explanation(state: &State, findings: &Findings, story: &Story, quote: Quote) -> Html {
     let list = |title: &'static str, claims: Vec<(&Claim, Option<Time>)>| {
         let (shown, pager) = state.pages.of(title, &claims, CLAIMS_PER_PAGE);
-        html! { if !shown.is_empty() { <div><h3>{ title }</h3><ol>{ for shown.iter().map(|&(it, at)| claim(findings, it, at, quote)) }</ol>{ pager }</div> } }
+        html! { if !shown.is_empty() { <div><h3>{ title }</h3><ol>{ for shown.iter().map(|&(it, at)| render_claim(findings, it, at, quote)) }</ol>{ pager }</div> } }
     };
     let (causes, work) = story.causes_and_work();
     let [causes, work] = [causes, work].map(|list| list.into_iter().map(|it| (&it.claim, Some(it.from))));
@@ -106,15 +106,15 @@ pub(super) fn quote(findings: &Findings, source: &Source) -> Html {
 }
 
 fn quote_with_link(findings: &Findings, source: &Source) -> Html {
-    html! { <p>{ link(findings, source) }<code>{ &source.text }</code></p> }
+    html! { <p>{ render_source_link(findings, source) }<code>{ &source.text }</code></p> }
 }
 
-fn link(findings: &Findings, source: &Source) -> Html {
+fn render_source_link(findings: &Findings, source: &Source) -> Html {
     let (label, source) = (source_text(findings, source), source.clone());
     html! { <button type="button" class="as-link" title="Show in the log" onclick={move |_| log::jump_to(&source)}>{ label }</button> }
 }
 
-fn claim(findings: &Findings, claim: &Claim, at: Option<Time>, quote: Quote) -> Html {
+fn render_claim(findings: &Findings, claim: &Claim, at: Option<Time>, quote: Quote) -> Html {
     let (class, word) = match claim.confidence {
         Confidence::Shown => ("own-sure", "Shown"),
         Confidence::Likely => ("own-sure is-likely", "Likely"),
@@ -139,7 +139,7 @@ fn claim(findings: &Findings, claim: &Claim, at: Option<Time>, quote: Quote) -> 
 }
 
 /// Without a run of the lab it shows the facts alone.
-fn timeline(state: &State) -> Html {
+fn render_timeline(state: &State) -> Html {
     let findings = &state.import.findings;
     let facts =
         state.import.incident().map_or_else(|| (0..findings.events.len()).collect(), |it| it.facts.clone());
@@ -161,7 +161,7 @@ fn timeline(state: &State) -> Html {
         html! {
             <tr>
                 <th scope="row">{ clock.replace('Z', " UTC") }<p class="origin">{ day }</p></th>
-                <td>if let Some(fact) = fact.and_then(|at| findings.events.get(at)) { { fact.sentence() }<div class="origin">{ link(findings, &fact.source) }</div> }</td>
+                <td>if let Some(fact) = fact.and_then(|at| findings.events.get(at)) { { fact.sentence() }<div class="origin">{ render_source_link(findings, &fact.source) }</div> }</td>
                 if has_run { <td>{ for lab }</td> }
             </tr>
         }

@@ -24,7 +24,7 @@ pub(super) fn list(state: &State) -> Html {
     };
     let incident = |&(at, it): &(usize, &Incident)| {
         let detail = format!("{}\n{}", it.harm.words(), it.from.period(it.until));
-        html! { <li>{ choice(Some(at), mark(it.harm), &it.title, detail) }</li> }
+        html! { <li>{ choice(Some(at), harm_mark(it.harm), &it.title, detail) }</li> }
     };
     html! {
         <section class="card stack own-incidents">
@@ -64,7 +64,7 @@ pub(super) fn summary(import: &Import) -> Html {
     }
 }
 
-fn mark(harm: Harm) -> Mark {
+fn harm_mark(harm: Harm) -> Mark {
     if harm >= Harm::NodeLost {
         Mark::Bad
     } else if harm >= Harm::Warning {

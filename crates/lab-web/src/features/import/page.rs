@@ -236,7 +236,7 @@ pub(super) fn show_error(why: String) {
     });
 }
 
-fn choose(view: View) {
+fn switch_view(view: View) {
     write_state(|state| (state.import.view, state.saved) = (view, None));
     start_pending_work();
     if let Some(place) = crate::platform::dom::by_id("own-result") {
@@ -246,7 +246,7 @@ fn choose(view: View) {
 
 pub(super) fn view(state: &State) -> Html {
     let import = &state.import;
-    let tab = |label, view| switch(button(label, move || choose(view)), import.view == view);
+    let tab = |label, view| switch(button(label, move || switch_view(view)), import.view == view);
     html! {
         <>
             <p class="lead">{ "See your own cluster in the lab, find its weak points, and find out what caused an outage. Nothing leaves this browser." }</p>

@@ -26,7 +26,7 @@ impl Pages {
         let page = self.0.iter().find(|(name, _)| *name == list).map_or(0, |(_, page)| *page).min(count - 1);
         let (from, to) = (page * size, items.len().min((page + 1) * size));
         let words = format!("{} to {to} of {}", from + 1, items.len());
-        (&items[from..to], buttons(list, words, [(page + count - 1) % count, (page + 1) % count]))
+        (&items[from..to], render_page_buttons(list, words, [(page + count - 1) % count, (page + 1) % count]))
     }
 
     fn turn_to(&mut self, list: &'static str, page: usize) {
@@ -35,7 +35,7 @@ impl Pages {
     }
 }
 
-fn buttons(list: &'static str, words: String, [previous, next]: [usize; 2]) -> Html {
+fn render_page_buttons(list: &'static str, words: String, [previous, next]: [usize; 2]) -> Html {
     let turn =
         |label, page| button(label, move || write_state(|state| state.pages.turn_to(list, page))).html();
     html! {

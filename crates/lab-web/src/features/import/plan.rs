@@ -12,10 +12,10 @@ const OBJECTS_PER_PAGE: usize = 10;
 
 pub(super) fn questions(import: &Import) -> Html {
     let asked = import.plan.entries.iter().filter_map(|entry| Some((entry, entry.question.as_ref()?)));
-    asked.map(|(entry, words)| question(import, entry, words)).collect()
+    asked.map(|(entry, words)| render_question(import, entry, words)).collect()
 }
 
-fn question(import: &Import, entry: &Entry, words: &str) -> Html {
+fn render_question(import: &Import, entry: &Entry, words: &str) -> Html {
     let is_answered = entry.origin == Origin::Corrected;
     let answer = |choice: &String| {
         let (of, value) = (entry.clone(), choice.clone());
@@ -25,10 +25,10 @@ fn question(import: &Import, entry: &Entry, words: &str) -> Html {
         <section class={classes!("card", "stack", "own-question", is_answered.then_some("is-answered"))}>
             <h2>{ words }</h2>
             <div class="own-tools" role="group" aria-label={words.to_owned()}>
-                if entry.choices.is_empty() { { field(import, entry) } } else { { for entry.choices.iter().map(answer) } }
+                if entry.choices.is_empty() { { render_field(import, entry) } } else { { for entry.choices.iter().map(answer) } }
                 if let Origin::Assumed(why) = &entry.origin { <p class="quiet">{ why }</p> }
             </div>
-            { for refusal(import, entry) }
+            { for render_refusal(import, entry) }
         </section>
     }
 }
@@ -54,7 +54,7 @@ pub(super) fn tables(state: &State) -> Html {
                 <p class="quiet own-end">{ format!("Values: {read} read, {assumed} assumed, {contradicted} contradicted") }</p>
             </div>
             if objects.is_empty() { <p class="card" role="status">{ "Nothing matches." }</p> }
-            <>{ for objects.chunk_by(|a, b| a[0].section == b[0].section).map(|objects| section(state, objects)) }</>
+            <>{ for objects.chunk_by(|a, b| a[0].section == b[0].section).map(|objects| render_section(state, objects)) }</>
             { notes(state, "What could not be read", &import.findings.inventory.unread) }
             { notes(state, "What follows from the files", &import.findings.inventory.follows) }
         </>
@@ -94,11 +94,12 @@ fn is_wanted(import: &Import, entry: &Entry) -> bool {
     !import.only_doubts || !entry.others.is_empty() || !matches!(entry.origin, Origin::Read(_))
 }
 
-fn section(state: &State, objects: &[&[Entry]]) -> Html {
+fn render_section(state: &State, objects: &[&[Entry]]) -> Html {
     let (import, title) = (&state.import, objects[0][0].section);
     let (shown, pager) = state.pages.of(title, objects, OBJECTS_PER_PAGE);
     let row = |entries: &&[Entry]| {
-        let cells = entries.iter().filter(|entry| is_wanted(import, entry)).map(|entry| cell(import, entry));
+        let cells =
+            entries.iter().filter(|entry| is_wanted(import, entry)).map(|entry| render_cell(import, entry));
         html! { <tr><th scope="row">{ &entries[0].thing }</th><td><div class="own-values">{ for cells }</div></td></tr> }
     };
     html! {
@@ -109,7 +110,7 @@ fn section(state: &State, objects: &[&[Entry]]) -> Html {
     }
 }
 
-fn cell(import: &Import, entry: &Entry) -> Html {
+fn render_cell(import: &Import, entry: &Entry) -> Html {
     let origin = match &entry.origin {
         Origin::Read(source) => cite(&import.findings, source),
         Origin::Assumed(why) => {
@@ -122,13 +123,13 @@ fn cell(import: &Import, entry: &Entry) -> Html {
     });
     html! {
         <div>
-            <label><span class="small">{ entry.label }</span>{ field(import, entry) }</label>
-            { origin }{ for others }<>{ for refusal(import, entry) }</>
+            <label><span class="small">{ entry.label }</span>{ render_field(import, entry) }</label>
+            { origin }{ for others }<>{ for render_refusal(import, entry) }</>
         </div>
     }
 }
 
-fn field(import: &Import, entry: &Entry) -> Html {
+fn render_field(import: &Import, entry: &Entry) -> Html {
     let refused = import.correction(entry).filter(|it| it.refused.is_some());
     let (label, of) = (format!("{} of {}", entry.label, entry.thing), entry.clone());
     let onchange = move |event: Event| correct(&of, value(&event));
@@ -153,7 +154,7 @@ fn field(import: &Import, entry: &Entry) -> Html {
     }
 }
 
-fn refusal(import: &Import, entry: &Entry) -> Option<Html> {
+fn render_refusal(import: &Import, entry: &Entry) -> Option<Html> {
     let why = import.correction(entry)?.refused.as_ref()?;
     Some(html! { <p class="own-problem small" role="alert">{ why }</p> })
 }

@@ -51,7 +51,7 @@ pub(crate) fn Invariants() -> Html {
                 <p class="light-name"><strong>{ light.name }</strong>{ status(mark, &words) }</p>
                 <p>{ light.about }</p>
                 if let Some((_, by, event)) = &light.broken {
-                    <p class="light-by">{ format!("{by}.") }{ for event.map(|serial| why(&ui, light.name, serial)) }</p>
+                    <p class="light-by">{ format!("{by}.") }{ for event.map(|serial| render_why_button(&ui, light.name, serial)) }</p>
                 }
                 { rule(light.rule) }
             </li>
@@ -66,7 +66,7 @@ pub(crate) fn Invariants() -> Html {
     }
 }
 
-fn why(ui: &Store<UiState>, name: &str, serial: u64) -> Html {
+fn render_why_button(ui: &Store<UiState>, name: &str, serial: u64) -> Html {
     let onpress = ui.callback(move |ui, ()| ui.dialog = Some(Dialog::Why(serial)));
     Button::text(format!("Why? The event before {name} broke"), onpress).html()
 }

@@ -38,7 +38,7 @@ pub(crate) fn Arrange() -> Html {
             <table class="table">
                 <caption class="unseen">{ "Panels" }</caption>
                 <thead><tr><th scope="col">{ "Panel" }</th><th scope="col">{ "Where" }</th><th scope="col">{ "Order" }</th></tr></thead>
-                <tbody>{ for panel_places.iter().enumerate().map(|(at, placed)| row(&ui, &panel_places, at, placed)) }</tbody>
+                <tbody>{ for panel_places.iter().enumerate().map(|(at, placed)| render_panel_row(&ui, &panel_places, at, placed)) }</tbody>
             </table>
             <div>{ Button::text("Reset the layout", reset).html() }</div>
             <p class="quiet">{ "A panel's tab appears when it has something to show. To resize a part of the page, drag its edge or use the arrow keys; double-click the edge to reset it. The layout is saved in this browser, but not in links." }</p>
@@ -107,7 +107,12 @@ fn Appearance() -> Html {
     }
 }
 
-fn row(ui: &Store<UiState>, panel_places: &[PanelPlace], at: usize, (name, place): &PanelPlace) -> Html {
+fn render_panel_row(
+    ui: &Store<UiState>,
+    panel_places: &[PanelPlace],
+    at: usize,
+    (name, place): &PanelPlace,
+) -> Html {
     let Some(tab) = panels::tab(name) else { return Html::default() };
     let onchange = {
         let ui = ui.clone();

@@ -19,7 +19,9 @@ pub(super) fn OnRealCluster(AtWorkProps { at_work: AtWork { commands, place } }:
         let (commands, lines, is_copied) = (commands.clone(), lines.clone(), is_copied.setter());
         Callback::from(move |()| {
             let (commands, lines, is_copied) = (commands.clone(), lines.clone(), is_copied.clone());
-            yew::platform::spawn_local(async move { is_copied.set(Some(copy(&commands, &lines).await)) });
+            yew::platform::spawn_local(async move {
+                is_copied.set(Some(copy_or_select(&commands, &lines).await))
+            });
         })
     };
     html! {
@@ -51,7 +53,7 @@ fn place_html(place: &str) -> Html {
 }
 
 /// Selects the text where the browser does not allow copying, as in many frames.
-async fn copy(text: &str, shown: &NodeRef) -> bool {
+async fn copy_or_select(text: &str, shown: &NodeRef) -> bool {
     let is_copied = browser::copy(text).await;
     if let (false, Ok(Some(selection)), Some(node)) =
         (is_copied, gloo::utils::window().get_selection(), shown.get())

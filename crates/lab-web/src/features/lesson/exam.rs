@@ -22,8 +22,8 @@ pub(super) fn sheet(page: &Page, state: &Rc<LessonState>, card: &Card) -> Option
     let lesson = Some(state.lesson()).filter(|lesson| lesson.is_exam)?;
     let (step, steps) = card.step;
     let (done, body) = match (card.phase, &card.question) {
-        (Phase::Asking, Some(asked)) => (step, question(page, state, card, asked)),
-        (Phase::Summary, _) => (steps, report(page, state, card)),
+        (Phase::Asking, Some(asked)) => (step, render_question(page, state, card, asked)),
+        (Phase::Summary, _) => (steps, render_report(page, state, card)),
         _ => return None,
     };
     let list = lesson_set::place_of(&lesson).map_or_else(|| "#learn".to_owned(), |place| place.list());
@@ -66,7 +66,7 @@ fn apply_in_step(page: &Page, state: &LessonState, step: usize, requests: &[Requ
 }
 
 /// Choosing and confirming are two acts, because there is only one try.
-fn question(page: &Page, state: &Rc<LessonState>, card: &Card, asked: &Question) -> Html {
+fn render_question(page: &Page, state: &Rc<LessonState>, card: &Card, asked: &Question) -> Html {
     let hand_in = Button { weight: Weight::Plain, ..hand_in_button(page) };
     let (page, state, (step, steps)) = (page.clone(), state.clone(), card.step);
     let onpress = Callback::from(move |()| match ticked_choice() {
@@ -104,7 +104,7 @@ fn ticked_choice() -> Option<usize> {
     ticked.get_attribute("value")?.parse().ok()
 }
 
-fn report(page: &Page, state: &LessonState, card: &Card) -> Html {
+fn render_report(page: &Page, state: &LessonState, card: &Card) -> Html {
     let attempt = state.attempt.borrow();
     let titles: Vec<(&str, String)> = course::lessons().map(|(name, lesson)| (name, lesson.title)).collect();
     let skills = attempt.results_by_skill();
@@ -116,7 +116,7 @@ fn report(page: &Page, state: &LessonState, card: &Card) -> Html {
         <>
             <h2 id="lesson-title" tabindex="-1">{ format!("Your result: {}", points((card.points, attempt.lesson.points()))) }</h2>
             { Prose::default().text(&card.text) }
-            <ul class="exam-skills" aria-label="Result by skill">{ for skills.iter().map(|it| skill(it, &titles)) }</ul>
+            <ul class="exam-skills" aria-label="Result by skill">{ for skills.iter().map(|it| render_skill(it, &titles)) }</ul>
             { super::resume::warning_of_loss() }
             <p class="exam-tools">
                 { hand_in_button(page).html() }
@@ -140,7 +140,7 @@ fn report(page: &Page, state: &LessonState, card: &Card) -> Html {
 }
 
 /// `titles` are those of the course's lessons, by name.
-fn skill(result: &SkillResult, titles: &[(&str, String)]) -> Html {
+fn render_skill(result: &SkillResult, titles: &[(&str, String)]) -> Html {
     let SkillResult { skill, points: (earned, possible), misses } = result;
     let link = |(name, title): &(&str, String)| {
         let miss = misses.iter().find(|miss| miss.lesson.split('/').next() == Some(name))?;

@@ -67,7 +67,7 @@ pub(super) fn Pane(PaneProps { source }: &PaneProps) -> Html {
     html! {
         <section id="lesson" class={classes!("lesson", source.is_preview().then_some("is-preview"))} aria-label="Lesson">
             <header>
-                <p class="quiet small"><span>{ numbered(source.number(), &source.title()) }</span>if steps > 1 { <span>{ format!("Step {} of {steps}", step + 1) }</span> }</p>
+                <p class="quiet small"><span>{ numbered_title(source.number(), &source.title()) }</span>if steps > 1 { <span>{ format!("Step {} of {steps}", step + 1) }</span> }</p>
                 if steps > 1 { <progress max={steps.to_string()} value={done.to_string()} aria-label="Steps done"></progress> }
             </header>
             <div class="lesson-card" key={format!("{step} {phase:?}")}>
@@ -198,7 +198,7 @@ impl Draw<'_> {
         let is_first_card =
             card.phase == Phase::Asking || card.phase == Phase::Doing && card.question.is_none();
         let about_lab = self.source.about_lab().filter(|_| is_first_card);
-        html! { <><h2 id="lesson-title" tabindex="-1">{ title }</h2>{ aside(about_lab) }{ body }</> }
+        html! { <><h2 id="lesson-title" tabindex="-1">{ title }</h2>{ render_note(about_lab) }{ body }</> }
     }
 
     /// A check may fail only in a state that its author did not foresee, so the learner gets a way back.
@@ -222,7 +222,7 @@ impl Draw<'_> {
                 </div>
                 <div role="status">
                     { for card.picked.map(|picked| self.verdict(question, picked)) }
-                    { aside(self.source.question_points_note()) }
+                    { render_note(self.source.question_points_note()) }
                 </div>
             </>
         }
@@ -273,7 +273,7 @@ impl Draw<'_> {
                         </div>
                     }
                 </div>
-                { goals(&card.goals) }
+                { render_goals(&card.goals) }
                 { self.help_html(card) }
                 <div id="lesson-help" class="lesson-tools">
                     { for card.next_rung.map(|label| (label, Request::Hint)).or(card.solution.as_ref().map(|_| ("Do it for me", Request::Solve))).map(|(label, what)| self.action(label, Weight::Normal, what)) }
@@ -290,7 +290,7 @@ impl Draw<'_> {
             <div role="status">
                 { for card.hints.iter().map(|hint| html! { <div class="lesson-note lesson-hint">{ self.prose.text(hint) }</div> }) }
                 if let Some(solution) = &card.solution { <pre class="lesson-solution">{ command_text(&solution.replace(" | Out-Null", "")) }</pre> }
-                { aside(self.source.goal_points_note(card)) }
+                { render_note(self.source.goal_points_note(card)) }
             </div>
         }
     }
@@ -317,16 +317,16 @@ impl Draw<'_> {
         let attempt = lesson_state.attempt.borrow();
         html! {
             <>
-                { goals(&card.goals) }
-                { aside(attempt.has_goal_on_copy().then(|| "This result was simulated on a copy of the lab, so your own lab may not show all of it.".into())) }
-                { aside(score::of_goals(&attempt, card)) }
+                { render_goals(&card.goals) }
+                { render_note(attempt.has_goal_on_copy().then(|| "This result was simulated on a copy of the lab, so your own lab may not show all of it.".into())) }
+                { render_note(score::of_goals(&attempt, card)) }
                 if let Some((question, picked)) = card.question.as_ref().zip(card.picked) {
                     <p class="quiet">{ self.prose.line(&question.asks) }</p>
                     { self.verdict(question, picked) }
                     if picked != question.right {
                         <p><strong>{ "Right answer: " }</strong>{ &question.choices[question.right].0 }</p>
                     }
-                    { aside(score::of_question(&attempt)) }
+                    { render_note(score::of_question(&attempt)) }
                 }
                 { self.prose.text(&card.text) }
                 if let Some(at_work) = card.at_work.clone() { <OnRealCluster {at_work} /> }
@@ -378,7 +378,7 @@ fn figure_links(lesson: &str) -> Html {
 
 /// The address and the label of what follows. In a trainer's set, the set decides.
 fn next_link(lesson: &lab_lessons::Lesson) -> Option<(String, String)> {
-    let link = |(href, title): (String, String)| (href, prefixed("Next", &title));
+    let link = |(href, title): (String, String)| (href, prefixed_title("Next", &title));
     if let Some(place) = lesson_set::place_of(lesson) {
         return place.next().map(link).or_else(|| {
             (place.number > 1).then(|| (place.list(), "Back to the list, to hand in all lessons".into()))
@@ -390,20 +390,20 @@ fn next_link(lesson: &lab_lessons::Lesson) -> Option<(String, String)> {
     }
 }
 
-fn numbered(number: Option<usize>, title: &str) -> String {
-    number.map_or_else(|| title.to_owned(), |number| prefixed(&format!("Lesson {number}"), title))
+fn numbered_title(number: Option<usize>, title: &str) -> String {
+    number.map_or_else(|| title.to_owned(), |number| prefixed_title(&format!("Lesson {number}"), title))
 }
 
 /// The title of a challenge has a colon of its own.
-fn prefixed(prefix: &str, title: &str) -> String {
+fn prefixed_title(prefix: &str, title: &str) -> String {
     if title.contains(": ") { format!("{prefix} · {title}") } else { format!("{prefix}: {title}") }
 }
 
-fn aside(words: Option<String>) -> Html {
+fn render_note(words: Option<String>) -> Html {
     html! { if let Some(words) = words { <p class="quiet small">{ words }</p> } }
 }
 
-fn goals(goals: &[Goal]) -> Html {
+fn render_goals(goals: &[Goal]) -> Html {
     let goal = |goal: &Goal| {
         html! {
             <li>

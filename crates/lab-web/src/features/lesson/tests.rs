@@ -79,7 +79,7 @@ impl Learner {
 }
 
 /// Every button of every object. A label that several objects share is taken once, unless `LAB_WHOLE_COURSE` is set.
-fn offered(lab: &Session) -> Vec<Action> {
+fn offered_actions(lab: &Session) -> Vec<Action> {
     let mut all: Vec<Action> = Vec::new();
     let (world, is_whole) = (lab.world(), std::env::var_os("LAB_WHOLE_COURSE").is_some());
     let of_objects = objects(world).flat_map(|it| [actions(world, it), more_actions(world, it)].concat());
@@ -120,7 +120,7 @@ fn no_action_in_one_step_makes_a_later_step_impossible() {
             if !next.find_task() || next.attempt.has_new_lab() {
                 continue;
             }
-            for action in offered(&start.lab) {
+            for action in offered_actions(&start.lab) {
                 let mut stray = start.clone();
                 tried += 1;
                 if stray.passes_despite_action(&action, &solution) && !stray.solves_the_rest() {

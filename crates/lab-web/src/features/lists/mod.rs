@@ -46,7 +46,7 @@ fn wait_status(wait: Wait) -> (Mark, &'static str) {
     }
 }
 
-fn role(world: &World, database: &Database, view: &RoleView) -> Row {
+fn role_row(world: &World, database: &Database, view: &RoleView) -> Row {
     let owner = view.owner.map(|host| world.host_name(host).to_string()).unwrap_or_default();
     let inside = world.vms[view.vm].guest.and_then(|guest| world.cluster_of(guest));
     let inside = inside.map(|id| format!(" (in {})", world.clusters[id].name)).unwrap_or_default();
@@ -64,7 +64,7 @@ fn role(world: &World, database: &Database, view: &RoleView) -> Row {
 }
 
 /// The row of a service, if it is a role of the cluster in focus.
-fn service(world: &World, id: ServiceId) -> Option<Row> {
+fn service_row(world: &World, id: ServiceId) -> Option<Row> {
     let service = &world.services[id];
     let role = cluster::known(world)?.groups.get(&service.group?)?;
     Some(Row {
@@ -87,8 +87,12 @@ fn with_host(world: &World, machine: HostId) -> String {
 fn rows(world: &World, nodes: bool) -> Vec<Row> {
     if !nodes {
         let Some(database) = cluster::known(world) else { return Vec::new() };
-        let services = world.services.ids().filter_map(|id| service(world, id));
-        return roles::roles(world).iter().map(|view| role(world, database, view)).chain(services).collect();
+        let services = world.services.ids().filter_map(|id| service_row(world, id));
+        return roles::roles(world)
+            .iter()
+            .map(|view| role_row(world, database, view))
+            .chain(services)
+            .collect();
     }
     let all = cluster::cluster(world).map(|cluster| cluster.nodes).unwrap_or_default();
     let row = |node: &cluster::NodeRow| Row {
@@ -173,7 +177,7 @@ pub(crate) fn Lists() -> Html {
     };
     let cells = {
         let shown = shown.clone();
-        Callback::from(move |index: usize| cells(&shown[index], &ui))
+        Callback::from(move |index: usize| render_cells(&shown[index], &ui))
     };
     // No node answers, so the list shows the last known state.
     let is_known_last = use_lab_cached(cluster, |lab, id| {
@@ -209,7 +213,7 @@ fn count_text(rows: usize, is_known_last: bool) -> String {
     format!("{}{last}", lab_text::counted(rows, "row"))
 }
 
-fn cells(row: &Row, ui: &Store<UiState>) -> Html {
+fn render_cells(row: &Row, ui: &Store<UiState>) -> Html {
     let onclick = {
         let (ui, object) = (ui.clone(), row.object);
         Callback::from(move |_: MouseEvent| ui.write(|ui| ui.select(object.key().into())))

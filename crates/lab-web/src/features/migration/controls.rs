@@ -144,7 +144,7 @@ mod tests {
     }
 
     #[test]
-    fn the_preview_equals_the_run_on_the_new_branch() {
+    fn migration_preview_matches_the_run_on_the_new_branch() {
         let mut lab = moved();
         let move_in =
             |session: &lab_session::Session| moves::of_migration(session.world(), MOVE, session.now());
@@ -162,7 +162,7 @@ mod tests {
     }
 
     #[test]
-    fn commands_given_during_the_migration_are_repeated_and_later_ones_are_not() {
+    fn retrying_a_migration_repeats_only_the_commands_issued_during_it() {
         let mut lab = Lab::open(&Route::Watch).expect("it opens at once");
         let (vm, work) = (lab_units::VmId(0), lab.session.world().migrations[MOVE].work);
         lab.session.advance_by(SimDuration::from_secs(3));
@@ -177,7 +177,7 @@ mod tests {
     }
 
     #[test]
-    fn a_branch_name_that_is_taken_leaves_the_lab_unchanged() {
+    fn a_duplicate_branch_name_leaves_the_lab_unchanged() {
         let mut lab = moved();
         let before = (lab.session.now(), lab.session.digest());
         assert!(lab.retry_migration(MOVE, "main", changes(&lab, "passes", 1)).is_err());

@@ -20,7 +20,7 @@ pub(crate) struct CurvesProps {
 /// All the charts, one below the other.
 #[component]
 pub(crate) fn Curves(props: &CurvesProps) -> Html {
-    use_charts(props.id).into_iter().map(card).collect()
+    use_charts(props.id).into_iter().map(render_chart_card).collect()
 }
 
 /// The link and client charts, updated ten times a second while the simulation runs.
@@ -46,7 +46,7 @@ fn use_charts(id: MigrationId) -> Vec<Spec> {
     (*specs).clone()
 }
 
-fn card(spec: Spec) -> Html {
+fn render_chart_card(spec: Spec) -> Html {
     let kind = spec.kind();
     html! {
         <section class="card" key={kind.name}>

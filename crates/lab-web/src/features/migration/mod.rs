@@ -43,7 +43,9 @@ pub(crate) fn MigrationPanel(props: &MigrationProps) -> Html {
     let all = store.read(|lab| moves_of(lab, &mut ledger.borrow_mut(), selected));
     let live = all.last().and_then(|newest| newest.copy).map(|copy| copy.id);
     let preview = use_preview(live);
-    let Some(actual) = all.last().cloned() else { return store.read(|lab| empty(lab, selected, refused)) };
+    let Some(actual) = all.last().cloned() else {
+        return store.read(|lab| render_empty_state(lab, selected, refused));
+    };
 
     // The move in front, and the one that it is compared with.
     let other_branch = live.and_then(|id| store.read(|lab| on_compared_branch(lab, id)));
@@ -86,7 +88,7 @@ pub(crate) fn MigrationPanel(props: &MigrationProps) -> Html {
             <section class="moves" aria-labelledby="move-title">
                 <header>
                     <div>
-                        <h2 id="move-title" class="unseen">{ title(&actual) }</h2>
+                        <h2 id="move-title" class="unseen">{ migration_title(&actual) }</h2>
                         <p class="figure-sentence">if preview.tried.is_some() { { "With these settings: " } }{ lab_text::unbroken(&now) }</p>
                         { for compared }
                     </div>
@@ -117,7 +119,7 @@ fn on_compared_branch(lab: &Lab, id: MigrationId) -> Option<(String, Move)> {
     Some((beside.there, moves::of_migration(end.model(), beside.view.id, end.now())))
 }
 
-fn title(Move { kind, name, from, to, .. }: &Move) -> String {
+fn migration_title(Move { kind, name, from, to, .. }: &Move) -> String {
     match kind {
         Kind::Live => format!("Live migration of {name} from {from} to {to}"),
         Kind::Quick => format!("Quick migration of {name} from {from} to {to}"),
@@ -134,7 +136,7 @@ fn branch_buttons(store: &Store<Lab>, branch: String) -> Html {
     html! { <>{ Button::text(label, show).html() }{ Button::text("Stop comparing", stop).html() }</> }
 }
 
-fn empty(lab: &Lab, selected: Option<VmId>, refused: Option<String>) -> Html {
+fn render_empty_state(lab: &Lab, selected: Option<VmId>, refused: Option<String>) -> Html {
     let name = selected.and_then(|vm| lab.session.world().vms.get(vm)).map(|vm| &vm.name);
     html! {
         <div class="card empty">

@@ -88,21 +88,30 @@ pub(crate) fn Menu(props: &MenuProps) -> Html {
     };
     let block = |(at, block): (usize, &Block)| {
         let key = format!("{} {}", block.key.0.heading(), block.key.1);
-        if block.is_fold { fold(key, block, at == 0, &open) } else { group(key, block, at == 0) }
+        if block.is_fold {
+            render_submenu(key, block, at == 0, &open)
+        } else {
+            render_group(key, block, at == 0)
+        }
     };
     html! { <div ref={menu} role="menu" aria-label="Available actions" {onkeydown}>{ for blocks.iter().enumerate().map(block) }</div> }
 }
 
-fn group(key: String, block: &Block, is_first: bool) -> Html {
+fn render_group(key: String, block: &Block, is_first: bool) -> Html {
     html! {
         <div {key} role="group" class="menu-group" aria-label={block.label.clone()}>
             <div class="menu-heading" aria-hidden="true">{ &block.label }</div>
-            { for block.items.iter().enumerate().map(|(at, it)| item(it, is_first && at == 0)) }
+            { for block.items.iter().enumerate().map(|(at, it)| render_item(it, is_first && at == 0)) }
         </div>
     }
 }
 
-fn fold(key: String, block: &Block, is_first: bool, open: &UseStateHandle<Option<(Group, bool)>>) -> Html {
+fn render_submenu(
+    key: String,
+    block: &Block,
+    is_first: bool,
+    open: &UseStateHandle<Option<(Group, bool)>>,
+) -> Html {
     let (open, is_open, this) = (open.clone(), **open == Some(block.key), block.key);
     let onclick = Callback::from(move |_: MouseEvent| open.set((*open != Some(this)).then_some(this)));
     let begins_group = (this == (Group::SetUp, false)).then_some("menu-group");
@@ -110,7 +119,7 @@ fn fold(key: String, block: &Block, is_first: bool, open: &UseStateHandle<Option
         <div {key} role="none" class={classes!("menu-fold", begins_group)}>
             <button type="button" role="menuitem" class="offer" aria-expanded={is_open.to_string()} {onclick}
                 tabindex={tab_index(is_first)} autofocus={is_first}>{ icon(Icon::Chevron) }{ &block.label }</button>
-            if is_open { <div role="group" aria-label={block.label.clone()}>{ for block.items.iter().map(|it| item(it, false)) }</div> }
+            if is_open { <div role="group" aria-label={block.label.clone()}>{ for block.items.iter().map(|it| render_item(it, false)) }</div> }
         </div>
     }
 }
@@ -120,7 +129,7 @@ fn tab_index(is_first: bool) -> &'static str {
     if is_first { "0" } else { "-1" }
 }
 
-fn item(item: &MenuItem, is_first: bool) -> Html {
+fn render_item(item: &MenuItem, is_first: bool) -> Html {
     let onclick = {
         let item = item.clone();
         // The first click of a double-click may have opened a fold, and moved this item under the pointer.

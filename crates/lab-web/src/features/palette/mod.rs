@@ -109,7 +109,7 @@ pub(crate) fn find(
     (selected, typed, check): &(Option<ObjectRef>, String, ObstacleCheck),
 ) -> Matches {
     let wanted: Vec<String> = typed.split_whitespace().map(str::to_lowercase).collect();
-    let objects = if wanted.is_empty() { Vec::new() } else { objects(lab, &wanted) };
+    let objects = if wanted.is_empty() { Vec::new() } else { matching_objects(lab, &wanted) };
     let moment = seek_item(lab, typed);
     // Glossary terms come before destructive commands, so that Enter after a look-up breaks nothing.
     let (breaking, mut harmless): (Vec<MenuItem>, Vec<MenuItem>) =
@@ -152,7 +152,7 @@ fn matching_commands(lab: &Lab, selected: Option<ObjectRef>, wanted: &[String]) 
     let mut found: Vec<MenuItem> =
         commands(lab, selected).filter(|item| contains_all(item, wanted)).collect();
     for name in wanted.iter().filter(|_| wanted.len() > 1) {
-        let Some(object) = named(lab, name) else { continue };
+        let Some(object) = find_object_by_name(lab, name) else { continue };
         for mut item in of_object(lab, object) {
             // A label such as "Turn off" does not say whom it strikes.
             if !contains_all(&item, std::slice::from_ref(name)) {
@@ -169,8 +169,8 @@ fn matching_commands(lab: &Lab, selected: Option<ObjectRef>, wanted: &[String]) 
     found
 }
 
-fn named(lab: &Lab, name: &str) -> Option<ObjectRef> {
-    let first = objects(lab, &[name.to_owned()]).into_iter().next()?;
+fn find_object_by_name(lab: &Lab, name: &str) -> Option<ObjectRef> {
+    let first = matching_objects(lab, &[name.to_owned()]).into_iter().next()?;
     let Effect::Select(object) = first.effect else { return None };
     first.label.to_lowercase().ends_with(&format!(" {name}")).then_some(object)
 }
@@ -196,7 +196,7 @@ fn of_wizards(lab: &Lab, selected: Option<ObjectRef>) -> impl Iterator<Item = Me
 }
 
 /// Objects whose names match.
-fn objects(lab: &Lab, wanted: &[String]) -> Vec<MenuItem> {
+fn matching_objects(lab: &Lab, wanted: &[String]) -> Vec<MenuItem> {
     let world = lab.session.world();
     let fits = |name: &str, kind: &str| {
         let text = format!("go to {name} {kind}").to_lowercase();

@@ -70,16 +70,16 @@ pub(super) fn page_items(lab: &Lab) -> Vec<MenuItem> {
         MenuItem::new(format!("Open this lab with {version}"), "version", Effect::Version(version))
     });
     keys.chain(panels)
-        .chain(branches(lab))
+        .chain(branch_items(lab))
         .chain(rest)
         .chain(themes)
-        .chain(settings())
+        .chain(setting_items())
         .chain(worlds)
         .chain(versions)
         .collect()
 }
 
-fn branches(lab: &Lab) -> Vec<MenuItem> {
+fn branch_items(lab: &Lab) -> Vec<MenuItem> {
     let of_branch = |branch: lab_session::BranchInfo| {
         let refused = branch.current.then(|| refusal("This branch is already open."));
         let item = |label: String, compare| {
@@ -94,7 +94,7 @@ fn branches(lab: &Lab) -> Vec<MenuItem> {
     lab.session.branches().into_iter().flat_map(of_branch).collect()
 }
 
-fn settings() -> Vec<MenuItem> {
+fn setting_items() -> Vec<MenuItem> {
     let speeds =
         SPEEDS.iter().map(|it| MenuItem::new(format!("Speed: {}", speed_text(*it)), "", Effect::Speed(*it)));
     let folds = SIZES.iter().map(|(part, _)| {

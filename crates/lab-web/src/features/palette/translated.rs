@@ -1,7 +1,7 @@
 //! What the palette offers for a word of VMware's, as in `maintenance mode hv1`.
 
 use super::items::{Effect, MenuItem};
-use super::{commands, contains_all, named};
+use super::{commands, contains_all, find_object_by_name};
 use crate::state::lab::Lab;
 use crate::state::object::ObjectRef;
 use crate::widget::glossary::Term;
@@ -33,7 +33,8 @@ fn our_commands(
     rest: &[String],
 ) -> Vec<MenuItem> {
     let without = |name: &String| rest.iter().filter(|word| *word != name).cloned().collect();
-    let of_named = rest.iter().filter_map(|word| Some((Some(named(lab, word)?), without(word))));
+    let of_named =
+        rest.iter().filter_map(|word| Some((Some(find_object_by_name(lab, word)?), without(word))));
     let mut found = Vec::new();
     for (object, words) in of_named.chain([(selected, rest.to_vec())]) {
         let all: Vec<MenuItem> = commands(lab, object).filter(|item| contains_all(item, &words)).collect();

@@ -41,7 +41,7 @@ pub(crate) fn Placement() -> Html {
     });
     store.read(|lab| {
         let world = &*lab.about(cluster);
-        let Some(database) = lab_view::cluster::known(world) else { return empty() };
+        let Some(database) = lab_view::cluster::known(world) else { return render_empty_state() };
         let draw = CardContext { lab, world, database, store, ui };
         html! {
             <div class="placement">
@@ -53,7 +53,7 @@ pub(crate) fn Placement() -> Html {
     })
 }
 
-fn empty() -> Html {
+fn render_empty_state() -> Html {
     html! {
         <div class="card empty">
             <h2>{ "There is no cluster" }</h2>

@@ -72,28 +72,28 @@ pub(crate) fn WhatIf() -> Html {
         Some(Rc::new(context.lab.read(|lab| model::grid(&lab.about(cluster), matrix, *timing, *bits))))
     });
     let (Some(matrix), Some(view)) = (&shown, view.as_ref()) else {
-        return html! { <section class="card what-if" ref={frame}>{ title() }<p class="sub">{ NOT_YET }</p></section> };
+        return html! { <section class="card what-if" ref={frame}>{ render_title() }<p class="sub">{ NOT_YET }</p></section> };
     };
     let place = (*selected).min(view.cells.len() - 1);
     let detail = context.lab.read(|lab| model::detail(&lab.about(cluster), matrix, place, *timing));
     let onselect = Callback::from(move |place| selected.set(place));
     html! {
         <section class="card what-if" ref={frame}>
-            { title() }
-            { notice(&context, &now, is_answering) }
+            { render_title() }
+            { render_status(&context, &now, is_answering) }
             <details class="what-if-all">
                 <summary>{ "Every combination of failures" }</summary>
                 <header>
                     <p class="sub">{ if matrix.exhaustive { HOW_TO_READ } else { HOW_TO_READ_COUNTS } }</p>
                     { layer_switch(&now, layer, &wanted) }
-                    { switch(&timing) }
+                    { render_timing_switch(&timing) }
                 </header>
                 <div class={classes!("what-if-body", (now.is_stale && now.played.is_none()).then_some("is-stale"))}>
                     <div class="vote-grid-frame">
                         { VoteGrid { view: view.clone(), selected: place, onselect }.html() }
-                        { legend(model::counts(view)) }
+                        { render_legend(model::counts(view)) }
                     </div>
-                    { for detail.map(|detail| cell_details(&context, &detail, fates(&now, place, *timing))) }
+                    { for detail.map(|detail| cell_details(&context, &detail, render_outcomes(&now, place, *timing))) }
                 </div>
             </details>
         </section>
@@ -105,11 +105,11 @@ const NOT_YET: &str =
 const HOW_TO_READ: &str = "Each cell shows what happens if these components fail. Select a cell to see why, and to simulate the failure in this lab.";
 const HOW_TO_READ_COUNTS: &str = "Each cell shows what happens if this many nodes fail, whichever they are. Select a cell to see why, and to simulate an example in this lab.";
 
-fn title() -> Html {
+fn render_title() -> Html {
     html! { <h2>{ "Which failures the cluster survives" }</h2> }
 }
 
-fn switch(timing: &UseStateHandle<Timing>) -> Html {
+fn render_timing_switch(timing: &UseStateHandle<Timing>) -> Html {
     html! {
         <fieldset class="segments">
             <legend class="unseen">{ "Timing of the failures" }</legend>
@@ -142,21 +142,22 @@ fn layer_switch(now: &MatrixNow, shown: Option<Layer>, wanted: &UseStateHandle<L
 }
 
 /// The verdict names its layer if there are several.
-fn verdict(now: &MatrixNow, layer: Layer, (mark, word): (Mark, &str)) -> Html {
+fn render_verdict(now: &MatrixNow, layer: Layer, (mark, word): (Mark, &str)) -> Html {
     let text = if now.storage.is_empty() { word.to_owned() } else { format!("{}: {word}", layer.name()) };
     status(mark, &text)
 }
 
-fn fates(now: &MatrixNow, place: usize, timing: Timing) -> Html {
-    let fates =
-        now.layers().map(|(layer, it)| verdict(now, layer, model::fate(&it, &it.cells[place], timing)));
+fn render_outcomes(now: &MatrixNow, place: usize, timing: Timing) -> Html {
+    let fates = now
+        .layers()
+        .map(|(layer, it)| render_verdict(now, layer, model::fate(&it, &it.cells[place], timing)));
     let is_old = now.is_stale && now.played.is_none();
     let warning = is_old.then(|| html! { { "Before the cluster changed:" } });
     warning.into_iter().chain(fates).map(|it| html! { <p>{ it }</p> }).collect()
 }
 
 /// The matrix's status: computing, played or stale.
-fn notice(context: &Context, now: &MatrixNow, is_answering: bool) -> Html {
+fn render_status(context: &Context, now: &MatrixNow, is_answering: bool) -> Html {
     if let Some(permille) = now.permille {
         let percent = (permille / 10).to_string();
         let stop = Button::text(
@@ -199,7 +200,7 @@ fn notice(context: &Context, now: &MatrixNow, is_answering: bool) -> Html {
         (false, false) => html! {
             <div class="what-if-notice"><p>{ dot(Mark::Off) }{ "Testing stopped before it covered every combination." }</p>{ recompute_button(context).html() }</div>
         },
-        (false, true) => summary(now),
+        (false, true) => render_summary(now),
     }
 }
 
@@ -208,12 +209,12 @@ fn recompute_button(context: &Context) -> Button {
     Button::text("Recalculate", context.handler(move |lab| lab.begin_matrix(cluster)))
 }
 
-fn summary(now: &MatrixNow) -> Html {
+fn render_summary(now: &MatrixNow) -> Html {
     let rows = now.matrix.iter().flat_map(|matrix| lab_view::matrix::verdicts(matrix));
     let answers = |row: usize| {
         now.layers().filter_map(move |(layer, matrix)| {
             let (_, mark, answer) = *lab_view::matrix::verdicts(&matrix).get(row)?;
-            Some(html! { <dd>{ verdict(now, layer, (mark, answer)) }</dd> })
+            Some(html! { <dd>{ render_verdict(now, layer, (mark, answer)) }</dd> })
         })
     };
     html! {
@@ -223,7 +224,7 @@ fn summary(now: &MatrixNow) -> Html {
     }
 }
 
-fn legend([alive, depends, dead]: [usize; 3]) -> Html {
+fn render_legend([alive, depends, dead]: [usize; 3]) -> Html {
     let entries =
         [(Mark::Ok, "survives", alive), (Mark::Moving, "depends", depends), (Mark::Bad, "stops", dead)];
     html! {

@@ -47,7 +47,7 @@ pub(crate) fn Quorum() -> Html {
             <section class="card">
                 <h2>{ "Who votes, and why" }</h2>
                 <p class="sub">{ "The assigned vote is the one that the administrator configured. The current vote is the one that counts now, and the last column explains why." }</p>
-                { table(&view) }
+                { render_vote_table(&view) }
             </section>
             <p class="to-report"><a class="button" href="#plan-lab">{ "Plan this cluster" }</a></p>
         </div>
@@ -66,7 +66,7 @@ pub(crate) fn verdict(votes: &VoteCount) -> (Mark, String, &'static str) {
     }
 }
 
-fn table(view: &ClusterView) -> Html {
+fn render_vote_table(view: &ClusterView) -> Html {
     let row = |name: Html,
                (mark, state): (Mark, &'static str),
                assigned: String,

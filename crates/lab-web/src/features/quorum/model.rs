@@ -55,7 +55,7 @@ pub(crate) fn outcome_mark(fate: Option<Outcome>) -> (Mark, &'static str) {
 }
 
 /// The voters' names, lowest bit first.
-fn voters(world: &World, shown: &Matrix) -> Vec<AttrValue> {
+fn voter_names(world: &World, shown: &Matrix) -> Vec<AttrValue> {
     let nodes =
         shown.nodes.iter().map(|node: NodeId| AttrValue::from(lab_view::record::node_name(world, node)));
     nodes.chain(shown.witness.then(|| AttrValue::from("Witness"))).collect()
@@ -77,17 +77,17 @@ pub(crate) fn fate(shown: &Matrix, cell: &Cell, timing: Timing) -> (Mark, &'stat
 
 fn cell_view(world: &World, shown: &Matrix, cell: &Cell, timing: Timing) -> GridCell {
     let (mark, word) = fate(shown, cell, timing);
-    GridCell { mark, word, label: format!("{}: {word}", title(world, shown, cell)).into() }
+    GridCell { mark, word, label: format!("{}: {word}", cell_title(world, shown, cell)).into() }
 }
 
 /// What is lost, as a heading.
-fn title(world: &World, shown: &Matrix, cell: &Cell) -> String {
+fn cell_title(world: &World, shown: &Matrix, cell: &Cell) -> String {
     capitalize(&matrix::title(world, shown, cell))
 }
 
 /// Headers with one row or column per voter.
 fn by_voter(world: &World, shown: &Matrix, most_bits: usize) -> (Vec<HeadRow>, Vec<GridRow>) {
-    let voters = voters(world, shown);
+    let voters = voter_names(world, shown);
     let across = voters.len().div_ceil(2).min(most_bits);
     let down = voters.len() - across;
     let edge = |bit: usize, place: usize, span: usize| Edge {
@@ -179,7 +179,7 @@ pub(crate) fn detail(world: &World, shown: &Matrix, place: usize, timing: Timing
         }
     }
     Some(Detail {
-        title: title(world, shown, cell),
+        title: cell_title(world, shown, cell),
         because: if is_known { matrix::because(world, shown, cell) } else { "Not tested yet.".to_owned() },
         runs: if is_known { runs } else { Vec::new() },
     })

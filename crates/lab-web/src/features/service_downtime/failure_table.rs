@@ -58,8 +58,8 @@ pub(super) fn Table() -> Html {
     let row = |(title, trial): &(String, Trial)| {
         html! {
             <tr>
-                <th scope="row">{ play(title, trial, &lab, &ui) }</th>
-                { for view.columns.iter().map(|(id, ..)| html! { <td>{ cell(trial, *id, full) }</td> }) }
+                <th scope="row">{ render_simulate_button(title, trial, &lab, &ui) }</th>
+                { for view.columns.iter().map(|(id, ..)| html! { <td>{ render_cell(trial, *id, full) }</td> }) }
             </tr>
         }
     };
@@ -82,12 +82,12 @@ pub(super) fn Table() -> Html {
                 }
                 <p class="quiet small">{ lab_view::service::contrast::LEFT_OUT }</p>
             }
-            { notice(&view, lab.clone()) }
+            { render_notice(&view, lab.clone()) }
         </section>
     }
 }
 
-fn notice(view: &View, lab: Store<Lab>) -> Html {
+fn render_notice(view: &View, lab: Store<Lab>) -> Html {
     let words = if view.rows.is_empty() {
         "No service was running in a VM at"
     } else {
@@ -105,7 +105,7 @@ fn notice(view: &View, lab: Store<Lab>) -> Html {
     }
 }
 
-fn play(title: &str, trial: &Trial, lab: &Store<Lab>, ui: &Store<UiState>) -> Html {
+fn render_simulate_button(title: &str, trial: &Trial, lab: &Store<Lab>, ui: &Store<UiState>) -> Html {
     let refused = trial.refused.as_ref().map(crate::state::lab::reason);
     let (lab, ui, trial) = (lab.clone(), ui.clone(), trial.clone());
     let onpress = Callback::from(move |()| match lab.write(|lab| lab.play_trial(&trial)) {
@@ -115,7 +115,7 @@ fn play(title: &str, trial: &Trial, lab: &Store<Lab>, ui: &Store<UiState>) -> Ht
     Button { icon: Some(Icon::Run), refused, once: true, ..Button::text(title.to_owned(), onpress) }.html()
 }
 
-fn cell(trial: &Trial, service: ServiceId, full: SimDuration) -> Html {
+fn render_cell(trial: &Trial, service: ServiceId, full: SimDuration) -> Html {
     let verdict = |cost: &Downtime| {
         if cost.is_open { format!("Stays down{}", affected_text(cost)) } else { duration_text(cost) }
     };

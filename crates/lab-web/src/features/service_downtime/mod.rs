@@ -44,7 +44,7 @@ pub(crate) fn Services() -> Html {
 }
 
 /// Matching causes have the same colours as in the availability chart.
-const fn class(cause: OutageCause) -> &'static str {
+const fn cause_class(cause: OutageCause) -> &'static str {
     match cause {
         OutageCause::Paused => "cause-brownout",
         OutageCause::Detection | OutageCause::Hung | OutageCause::AwaitsNode => "cause-detection",
@@ -81,7 +81,7 @@ fn bar(downtime: &Downtime, full: SimDuration) -> Html {
     let block = |(cause, time): (OutageCause, SimDuration)| {
         let width = (time.as_millis() * 1_000 / full.as_millis().max(1)).clamp(10, 1_000);
         x += width;
-        html! { <rect class={class(cause)} x={(x - width).to_string()} width={width.to_string()} height={height.to_string()} /> }
+        html! { <rect class={cause_class(cause)} x={(x - width).to_string()} width={width.to_string()} height={height.to_string()} /> }
     };
     html! {
         <svg class="strip" viewBox="0 0 1000 100" preserveAspectRatio="none" aria-hidden="true">
@@ -95,7 +95,7 @@ fn causes(downtime: &Downtime) -> Html {
     let one = |(cause, time): (OutageCause, SimDuration)| {
         html! {
             <li>
-                <svg viewBox="0 0 1 1" aria-hidden="true"><rect class={class(cause)} width="1" height="1" /></svg>
+                <svg viewBox="0 0 1 1" aria-hidden="true"><rect class={cause_class(cause)} width="1" height="1" /></svg>
                 { format!("{} {}", lab_view::service::cause_word(cause), duration(time.as_nanos()).replace(' ', "\u{a0}")) }
             </li>
         }

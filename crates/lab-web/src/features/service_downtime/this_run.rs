@@ -32,7 +32,7 @@ struct Row {
     traps: Vec<String>,
 }
 
-fn row(lab: &Lab, id: ServiceId) -> Row {
+fn service_row(lab: &Lab, id: ServiceId) -> Row {
     let (session, world) = (&lab.session, lab.session.world());
     let service = &world.services[id];
     let (mark, word) = service_mark(service);
@@ -60,7 +60,7 @@ fn rows(lab: &Lab, cluster: Option<ClusterId>) -> Vec<Row> {
         .services
         .ids()
         .filter(|id| cluster.is_none() || ObjectRef::Service(*id).cluster(world) == cluster);
-    shown.map(|id| row(lab, id)).collect()
+    shown.map(|id| service_row(lab, id)).collect()
 }
 
 #[component]
@@ -99,8 +99,8 @@ pub(crate) fn ThisRun(props: &ThisRunProps) -> Html {
                     <tbody>{ for rows.iter().map(|row| html! {
                         <tr>
                             <th scope="row"><p><strong>{ &row.name }</strong></p>{ status(row.state.0, &row.state.1) }</th>
-                            <td>{ for why(row, &ui) }{ cell(&row.here, full) }</td>
-                            if other_branch.is_some() { <td>{ for row.there.iter().map(|there| cell(there, full)) }</td> }
+                            <td>{ for render_why_button(row, &ui) }{ render_cell(&row.here, full) }</td>
+                            if other_branch.is_some() { <td>{ for row.there.iter().map(|there| render_cell(there, full)) }</td> }
                         </tr>
                     }) }</tbody>
                 </table>
@@ -111,12 +111,12 @@ pub(crate) fn ThisRun(props: &ThisRunProps) -> Html {
     }
 }
 
-fn cell(downtime: &Downtime, full: SimDuration) -> Html {
+fn render_cell(downtime: &Downtime, full: SimDuration) -> Html {
     html! { <><strong>{ duration_text(downtime) }</strong>{ bar(downtime, full) }{ causes(downtime) }</> }
 }
 
 /// Opens the causes of the last outage.
-fn why(Row { name, here, .. }: &Row, ui: &Store<UiState>) -> Option<Html> {
+fn render_why_button(Row { name, here, .. }: &Row, ui: &Store<UiState>) -> Option<Html> {
     let last = here.gaps.last()?.event;
     let (ui, event) = (ui.clone(), here.up.filter(|_| !here.is_open).map_or(last, |(event, _)| event));
     let onclick =

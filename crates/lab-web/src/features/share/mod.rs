@@ -120,7 +120,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn link_length_comes_with_advice() {
+    fn link_length_note_advises_how_to_share_the_link() {
         assert_eq!(length_note(512), "512 characters: short enough for a projected QR code.");
         assert!(length_note(5_000).starts_with("5,000 characters: some chats"));
         assert!(length_note(8_001).contains("send it as a file"));

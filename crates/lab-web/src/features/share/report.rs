@@ -98,7 +98,7 @@ pub(super) fn events(lab: &Lab) -> Series {
     }
 }
 
-fn ledger(lab: &Lab) -> Vec<AvailabilityView> {
+fn vm_availability(lab: &Lab) -> Vec<AvailabilityView> {
     lab_view::availability::availability(lab.session.world(), lab.session.log(), lab.session.now())
 }
 
@@ -116,7 +116,7 @@ pub(super) fn availability(lab: &Lab) -> Series {
             .chain(later.iter().map(of))
             .collect()
     };
-    let rows = ledger(lab).iter().map(row).collect();
+    let rows = vm_availability(lab).iter().map(row).collect();
     const HEADER: &[&str] = &[
         "vm",
         "observed_ns",
@@ -176,7 +176,7 @@ pub(super) fn markdown(lab: &Lab) -> String {
     }
     out += "\n## What was done\n\n";
     let done = &session.journal()[..session.played()];
-    out += &table(
+    out += &markdown_table(
         &["Time", "Command"],
         done.len(),
         done.iter().enumerate().map(|(place, entry)| {
@@ -187,7 +187,7 @@ pub(super) fn markdown(lab: &Lab) -> String {
     let log = session.log();
     let notable = (session.events_at_origin()..log.len()).filter_map(|at| log.get(at));
     let notable: Vec<_> = notable.map(|record| events::view(session.world(), record)).collect();
-    out += &table(
+    out += &markdown_table(
         &["Time", "Level", "Who", "What"],
         notable.len(),
         notable.iter().map(|event| {
@@ -197,7 +197,7 @@ pub(super) fn markdown(lab: &Lab) -> String {
     );
     out += "\n## Live migrations\n\n";
     let moves = migration::migrations(session.world(), session.now());
-    out += &table(
+    out += &markdown_table(
         &["VM", "From", "To", "State", "Took", "Blackout"],
         moves.len(),
         moves.iter().rev().map(|view| {
@@ -218,8 +218,8 @@ pub(super) fn markdown(lab: &Lab) -> String {
     if !story.is_empty() {
         out += &format!("{}\n\n", escape(&story));
     }
-    let lost: Vec<_> = ledger(lab).into_iter().filter(|view| !view.lost.is_zero()).collect();
-    out += &table(
+    let lost: Vec<_> = vm_availability(lab).into_iter().filter(|view| !view.lost.is_zero()).collect();
+    out += &markdown_table(
         &["VM", "Available", "Lost"],
         lost.len(),
         lost.iter()
@@ -230,7 +230,7 @@ pub(super) fn markdown(lab: &Lab) -> String {
 }
 
 /// A table of cells that are Markdown already.
-fn table(header: &[&str], count: usize, rows: impl Iterator<Item = Vec<String>>) -> String {
+fn markdown_table(header: &[&str], count: usize, rows: impl Iterator<Item = Vec<String>>) -> String {
     if count == 0 {
         return "Nothing.\n".to_owned();
     }
@@ -284,7 +284,7 @@ mod tests {
     }
 
     #[test]
-    fn names_in_a_report_stay_text() {
+    fn markup_in_names_is_escaped_in_the_report() {
         let mut lab = lab_after_migration();
         let network = lab_world::command::NetworkSpec {
             name: "<img src=x onerror=alert(1)>".into(),
@@ -304,7 +304,7 @@ mod tests {
     }
 
     #[test]
-    fn series_have_as_many_cells_as_their_header_and_say_that_they_are_simulated() {
+    fn exported_rows_match_their_header_and_are_marked_as_simulated() {
         let lab = lab_after_migration();
         for series in [events(&lab), availability(&lab), migrations(&lab)] {
             assert!(!series.rows.is_empty(), "{}", series.name);
@@ -315,7 +315,7 @@ mod tests {
     }
 
     #[test]
-    fn names_cannot_break_out_of_a_cell_or_become_a_formula() {
+    fn csv_and_json_exports_escape_quotes_and_formulas() {
         let series =
             Series { name: "", header: &["a", "b"], rows: vec![vec![text("a,\"b\""), text("=1+1")]] };
         assert_eq!(series.csv(), "a,b,simulated\r\n\"a,\"\"b\"\"\",\"'=1+1\",true\r\n");

@@ -11,7 +11,7 @@ use crate::widget::glossary::{KEY, LUN, RESERVATION, TARGET, Term};
 use crate::widget::status::{Mark, status};
 use crate::widget::term::term;
 
-fn list(names: &[Name]) -> String {
+fn join_names(names: &[Name]) -> String {
     let names: Vec<&str> = names.iter().map(Name::as_str).collect();
     if names.is_empty() { "nobody".to_owned() } else { names.join(", ") }
 }
@@ -40,7 +40,7 @@ pub(super) fn section(array: &ArrayRow, selection: &Selection) -> Html {
                             <th scope="col">{ head("LUN", LUN) }</th><th scope="col" class="number">{ "Size" }</th><th scope="col" class="number">{ "Allocated" }</th>
                             <th scope="col">{ "Kind" }</th><th scope="col">{ "Granted to" }</th><th scope="col">{ head("Reservation", RESERVATION) }</th><th scope="col">{ head("Keys", KEY) }</th>
                         </tr></thead>
-                        <tbody>{ for array.luns.iter().map(|lun| row(lun, selection)) }</tbody>
+                        <tbody>{ for array.luns.iter().map(|lun| render_lun_row(lun, selection)) }</tbody>
                     </table>
                 </div>
             }
@@ -52,7 +52,7 @@ pub(super) fn section(array: &ArrayRow, selection: &Selection) -> Html {
     }
 }
 
-fn row(lun: &LunRow, selection: &Selection) -> Html {
+fn render_lun_row(lun: &LunRow, selection: &Selection) -> Html {
     let object = ObjectRef::Lun(lun.id);
     let mut kind = vec![if lun.thin { "thin" } else { "thick" }];
     kind.extend((!lun.reservable).then_some("no reservations"));
@@ -60,19 +60,19 @@ fn row(lun: &LunRow, selection: &Selection) -> Html {
     let held = lun
         .held
         .as_ref()
-        .map_or_else(|| "none".to_owned(), |(kind, by)| format!("{}: {}", spaced(kind), list(by)));
+        .map_or_else(|| "none".to_owned(), |(kind, by)| format!("{}: {}", spaced(kind), join_names(by)));
     html! {
         <tr key={lun.id.0} class={selection.row_class(object)}>
             <th scope="row">{ selection.name(object, lun.name.as_str()) }</th>
             <td class="number">{ size(lun.size) }</td><td class="number">{ size(lun.taken) }</td>
-            <td>{ kind.join(", ") }</td><td>{ list(&lun.granted) }</td><td class="wraps">{ held }</td>
-            <td>{ keys(lun) }</td>
+            <td>{ kind.join(", ") }</td><td>{ join_names(&lun.granted) }</td><td class="wraps">{ held }</td>
+            <td>{ render_keys(lun) }</td>
         </tr>
     }
 }
 
 /// The registered keys, or only their count if there are many.
-fn keys(lun: &LunRow) -> Html {
+fn render_keys(lun: &LunRow) -> Html {
     if lun.keys.len() > MAX_HOSTS {
         return html! { { format!("{} keys", lun.keys.len()) } };
     }
@@ -81,7 +81,7 @@ fn keys(lun: &LunRow) -> Html {
 }
 
 fn target(target: &TargetRow) -> Html {
-    let mut notes = vec![list(&target.luns)];
+    let mut notes = vec![join_names(&target.luns)];
     notes.push(if target.multiple { "several connections" } else { "one connection at a time" }.to_owned());
     notes.extend(target.chap.then(|| "asks for a CHAP secret".to_owned()));
     html! { <li><code>{ target.iqn.to_string() }</code><span class="quiet">{ format!(" {}", notes.join("; ")) }</span></li> }

@@ -35,8 +35,8 @@ impl Backlog {
                 _ => _ = self.copy.advance_to(goal, ENTRIES),
             }
             if let Some((before, after)) = before.zip(self.copy.world().spaces()).filter(|(a, b)| a != *b) {
-                add(&mut self.points, &before, point(&before.at(after.now)));
-                add(&mut self.points, after, point(after));
+                add_point(&mut self.points, &before, backlog_point(&before.at(after.now)));
+                add_point(&mut self.points, after, backlog_point(after));
             }
         }
         None
@@ -45,24 +45,24 @@ impl Backlog {
     fn until_now(&self) -> Vec<Point> {
         let mut points = self.points.clone();
         if let Some(spaces) = self.copy.world().spaces() {
-            add(&mut points, spaces, point(&spaces.at(self.copy.now())));
+            add_point(&mut points, spaces, backlog_point(&spaces.at(self.copy.now())));
         }
         points
     }
 }
 
 /// A new period begins at the last change of the pool.
-fn add(points: &mut Vec<Point>, since: &Spaces, new: Point) {
+fn add_point(points: &mut Vec<Point>, since: &Spaces, new: Point) {
     match points.last() {
         Some(last) if *last == new => (),
         Some((_, 1..)) => points.push(new),
-        _ if new.1 > 0 => *points = vec![(since.now.as_nanos(), 0), point(since), new],
+        _ if new.1 > 0 => *points = vec![(since.now.as_nanos(), 0), backlog_point(since), new],
         _ => (),
     }
 }
 
 /// The bytes of all jobs, and the writes that absent drives have missed.
-fn point(spaces: &Spaces) -> Point {
+fn backlog_point(spaces: &Spaces) -> Point {
     let jobs = spaces.volumes.iter().filter_map(|volume| spaces.job(volume)).map(|job| job.left.0);
     let runs = spaces.volumes.iter().flat_map(|it| &it.tiers).flat_map(|tier| spaces.holders(tier));
     let missed =
@@ -82,7 +82,7 @@ mod tests {
     use crate::state::route::Route;
 
     #[test]
-    fn backlog_chart_is_the_same_watched_or_replayed_and_follows_undo() {
+    fn backlog_chart_is_the_same_whether_recorded_live_or_replayed() {
         let mut session = Lab::open(&Route::Spaces).expect("it is a lab").session;
         let mut watched = Backlog::new(&session);
         session

@@ -24,7 +24,7 @@ pub(super) fn rows(world: &World) -> Vec<HostRow> {
 /// A section for each host, or only for the selected one if there are many.
 pub(super) fn sections(hosts: &[HostRow], selection: &Selection) -> Html {
     if hosts.len() <= MAX_HOSTS {
-        return html! { { for hosts.iter().map(|host| section(host, selection)) } };
+        return html! { { for hosts.iter().map(|host| render_host(host, selection)) } };
     }
     let open = hosts.iter().find(|host| selection.is(ObjectRef::Host(host.id))).or(hosts.first());
     html! {
@@ -33,12 +33,12 @@ pub(super) fn sections(hosts: &[HostRow], selection: &Selection) -> Html {
                 <h2 id="st-hosts">{ "Disks and paths of a host" }</h2>
                 <p class="row-tools">{ for hosts.iter().map(|host| selection.name(ObjectRef::Host(host.id), host.name.as_str())) }</p>
             </section>
-            { for open.map(|host| section(host, selection)) }
+            { for open.map(|host| render_host(host, selection)) }
         </>
     }
 }
 
-fn section(host: &HostRow, selection: &Selection) -> Html {
+fn render_host(host: &HostRow, selection: &Selection) -> Html {
     let heading = format!("st-host-{}", host.id.0);
     let policy = host.policy.map_or_else(
         || "Multipath I/O is off, so Windows shows every path as a separate disk.".to_owned(),
@@ -57,7 +57,7 @@ fn section(host: &HostRow, selection: &Selection) -> Html {
                             <th scope="col" class="number">{ "Disk" }</th><th scope="col">{ "LUN" }</th><th scope="col">{ "State" }</th>
                             <th scope="col">{ "Contents" }</th><th scope="col">{ "asks for a CHAP secret" }</th>
                         </tr></thead>
-                        <tbody>{ for host.disks.iter().map(|disk| row(disk, selection)) }</tbody>
+                        <tbody>{ for host.disks.iter().map(|disk| render_disk_row(disk, selection)) }</tbody>
                     </table>
                 </div>
             }
@@ -66,7 +66,7 @@ fn section(host: &HostRow, selection: &Selection) -> Html {
                 <ul class="plain-list">
                     { for host.sessions.iter().map(session) }
                     { for host.paths.iter().map(|(lun, network, state)| html! {
-                        <li>{ format!("{lun} over {network} ") }{ path(*state) }</li>
+                        <li>{ format!("{lun} over {network} ") }{ render_path_state(*state) }</li>
                     }) }
                 </ul>
             }
@@ -80,7 +80,7 @@ fn session((target, persistent, portals): &(Name, bool, Vec<Name>)) -> Html {
     html! { <li><code>{ target.to_string() }</code><span class="quiet">{ format!(" over {}; {note}", over.join(", ")) }</span></li> }
 }
 
-fn path(state: PathState) -> Html {
+fn render_path_state(state: PathState) -> Html {
     let mark = match state {
         PathState::Active => Mark::Ok,
         PathState::Standby => Mark::Off,
@@ -90,7 +90,7 @@ fn path(state: PathState) -> Html {
     status(mark, path_words(state))
 }
 
-fn row(disk: &DiskRow, selection: &Selection) -> Html {
+fn render_disk_row(disk: &DiskRow, selection: &Selection) -> Html {
     let object = ObjectRef::Lun(disk.lun);
     let mark = match disk.state {
         DiskState::Lost => Mark::Bad,

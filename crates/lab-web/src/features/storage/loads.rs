@@ -16,7 +16,7 @@ use crate::widget::chart::Chart;
 use crate::widget::status::{Mark, status};
 
 /// How a node reaches a volume, in one word. The cause is in the tooltip and the accessible text.
-fn mode(host: &str, mode: CsvMode, usual: CsvMode) -> Html {
+fn render_csv_mode(host: &str, mode: CsvMode, usual: CsvMode) -> Html {
     let (mark, word) = match mode {
         CsvMode::Direct => (Mark::Ok, "direct"),
         CsvMode::FileSystem(_) => (Mark::Warn, "redirected, file by file"),
@@ -36,8 +36,8 @@ pub(super) fn modes(all: &[(Name, CsvMode)], usual: CsvMode) -> Html {
     let named = all.iter().filter(|(_, mode)| !is_counted(*mode));
     html! {
         <>
-            if counted > 0 { { mode(&lab_text::counted(counted, "host"), usual, usual) } }
-            { for named.map(|(host, one)| mode(host.as_str(), *one, usual)) }
+            if counted > 0 { { render_csv_mode(&lab_text::counted(counted, "host"), usual, usual) } }
+            { for named.map(|(host, one)| render_csv_mode(host.as_str(), *one, usual)) }
         </>
     }
 }
@@ -60,19 +60,19 @@ pub(super) fn section(loads: &[LoadRow], beside: Option<&Comparison>) -> Html {
     if loads.is_empty() && beside.is_none_or(|beside| beside.loads.is_empty()) {
         return Html::default();
     }
-    let spec = Spec::Loads(chart(loads, beside));
+    let spec = Spec::Loads(load_chart(loads, beside));
     let kind = spec.kind();
     html! {
         <section class="card" aria-labelledby="st-loads">
             <h2 id="st-loads">{ kind.title }</h2>
-            <p class="sub">{ kind.about }{ " " }{ sentence(loads) }</p>
+            <p class="sub">{ kind.about }{ " " }{ summarise_loads(loads) }</p>
             <Chart {spec} ondownload={downloads::reporter()} />
-            if !loads.is_empty() { { machines(loads) } }
+            if !loads.is_empty() { { render_vm_table(loads) } }
         </section>
     }
 }
 
-fn chart(loads: &[LoadRow], beside: Option<&Comparison>) -> Loads {
+fn load_chart(loads: &[LoadRow], beside: Option<&Comparison>) -> Loads {
     let (here, there) = (by_lun(loads), beside.map(|beside| by_lun(&beside.loads)).unwrap_or_default());
     let of = |all: &[(Name, BitsPerSec, BitsPerSec)], lun: &Name| {
         let found = all.iter().find(|(name, ..)| name == lun);
@@ -89,7 +89,7 @@ fn chart(loads: &[LoadRow], beside: Option<&Comparison>) -> Loads {
     }
 }
 
-fn machines(loads: &[LoadRow]) -> Html {
+fn render_vm_table(loads: &[LoadRow]) -> Html {
     html! {
         <table class="table">
             <thead><tr>
@@ -107,7 +107,7 @@ fn machines(loads: &[LoadRow]) -> Html {
 }
 
 /// Says how many loads get less than they request, and how many are redirected.
-fn sentence(loads: &[LoadRow]) -> String {
+fn summarise_loads(loads: &[LoadRow]) -> String {
     let short = loads.iter().filter(|load| load.carried.0 * 10 < load.wanted.0 * 9).count();
     let redirected = loads.iter().filter(|load| load.way.starts_with("through")).count();
     let mut words = match short {

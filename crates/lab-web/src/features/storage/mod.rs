@@ -44,7 +44,7 @@ struct Volume {
     usual: CsvMode,
 }
 
-fn view(lab: &Lab, cluster: ClusterId) -> View {
+fn storage_view(lab: &Lab, cluster: ClusterId) -> View {
     let world = &*lab.about(cluster);
     let volume = |row: VolumeRow| Volume {
         state: san::volume_mark(world, &row),
@@ -96,7 +96,7 @@ pub(crate) fn Storage() -> Html {
     let other_branch =
         use_lab((), |lab, ()| lab.compared_branch().map(|other_branch| other_branch.branch.clone()));
     let (cluster, picker) = crate::state::controls::use_cluster_picker();
-    let view = use_lab_cached((other_branch, cluster), |lab, (_, cluster)| view(lab, *cluster));
+    let view = use_lab_cached((other_branch, cluster), |lab, (_, cluster)| storage_view(lab, *cluster));
     let selected = use_store((), |ui: &UiState, ()| ui.selected.clone());
     let selection = Selection { ui: ui.clone(), selected };
     let about = Some(ObjectRef::Cluster(cluster));

@@ -31,26 +31,28 @@ pub(super) fn Pool() -> Html {
     // The marks also depend on the cluster.
     let (spaces, ..) = use_lab_cached((), |lab, ()| {
         let world = lab.session.world();
-        let marks = |all: &Spaces| Vec::from_iter(all.volumes.iter().map(|it| state(&lab.session, all, it)));
+        let marks =
+            |all: &Spaces| Vec::from_iter(all.volumes.iter().map(|it| volume_status(&lab.session, all, it)));
         (world.spaces().cloned(), world.spaces().map(marks), is_pool_stopped(world))
     });
-    spaces.map(|spaces| lab.read(|lab| cards(&lab.session, &spaces, &selection))).unwrap_or_default()
+    spaces.map(|spaces| lab.read(|lab| render_cards(&lab.session, &spaces, &selection))).unwrap_or_default()
 }
 
-fn state(session: &Session, spaces: &Spaces, volume: &Volume) -> (Mark, &'static str) {
+fn volume_status(session: &Session, spaces: &Spaces, volume: &Volume) -> (Mark, &'static str) {
     match session.world().lun_of_virtual_disk(&volume.name) {
         Some(lun) => lun_mark_now(session, lun),
         None => volume_mark(session.world(), spaces, volume),
     }
 }
 
-fn cards(session: &Session, spaces: &Spaces, selection: &Selection) -> Html {
+fn render_cards(session: &Session, spaces: &Spaces, selection: &Selection) -> Html {
     let world = session.world();
     let wizard =
         |name| wizard_buttons(&selection.ui, &[name], world.spaces_cluster().map(ObjectRef::Cluster));
     let (mark, state) = pool_mark(world, spaces);
-    let volumes = spaces.volumes.iter().rev().map(|it| volume(session, spaces, it, selection)).collect();
-    let drives = world.drives().map(|it| drive(world, spaces, it, selection)).collect();
+    let volumes =
+        spaces.volumes.iter().rev().map(|it| render_volume(session, spaces, it, selection)).collect();
+    let drives = world.drives().map(|it| render_drive(world, spaces, it, selection)).collect();
     html! {
         <>
             if let Some(pool) = &spaces.pool {
@@ -77,10 +79,10 @@ fn cards(session: &Session, spaces: &Spaces, selection: &Selection) -> Html {
     }
 }
 
-fn volume(session: &Session, spaces: &Spaces, volume: &Volume, selection: &Selection) -> Html {
+fn render_volume(session: &Session, spaces: &Spaces, volume: &Volume, selection: &Selection) -> Html {
     let (world, name) = (session.world(), volume.name.as_str());
     let link = world.lun_of_virtual_disk(&volume.name).map(|lun| selection.name(ObjectRef::Lun(lun), name));
-    let (mark, words) = state(session, spaces, volume);
+    let (mark, words) = volume_status(session, spaces, volume);
     // Windows says "Detached" both of a volume that is stopped and of one that is lost.
     let why = if mark == Mark::Ok { String::new() } else { format!(" ({words})") };
     let state = spaces.volume_state(volume).operational_status().join(", ") + &why;
@@ -93,7 +95,7 @@ fn volume(session: &Session, spaces: &Spaces, volume: &Volume, selection: &Selec
     }
 }
 
-fn drive(world: &World, spaces: &Spaces, drive: &Drive, selection: &Selection) -> Html {
+fn render_drive(world: &World, spaces: &Spaces, drive: &Drive, selection: &Selection) -> Html {
     let (mark, state) = drive_mark(world, spaces, drive);
     let slabs: u64 =
         spaces.volumes.iter().flat_map(|it| &it.tiers).map(|tier| tier.run(drive.id).slabs).sum();

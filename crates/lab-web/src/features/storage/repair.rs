@@ -63,12 +63,12 @@ pub(super) fn Repairs() -> Html {
         <section class="card" aria-labelledby="st-repair">
             <h2 id="st-repair">{ repair::TITLE }</h2>
             { body }
-            <div>{ for spaces.volumes.iter().rev().filter_map(|volume| Some(job(volume, spaces.job(volume)?))) }</div>
+            <div>{ for spaces.volumes.iter().rev().filter_map(|volume| Some(render_job(volume, spaces.job(volume)?))) }</div>
         </section>
     }
 }
 
-fn job(volume: &Volume, job: Job) -> Html {
+fn render_job(volume: &Volume, job: Job) -> Html {
     let kind = if job.kind == JobKind::Repair { "Repair" } else { "Rebalance" };
     let state = if job.is_suspended {
         " The job is suspended, because it has no current copy to read or no drive to write to."

@@ -30,7 +30,7 @@ fn segment(segment: &Segment) -> Html {
         length.map_or_else(|| segment.label.clone(), |length| format!("{}: {}", segment.label, span(length)));
     let is_brief = length.is_some_and(|length| length < SimDuration::from_secs(1));
     html! {
-        <li class={classes!(class, segment.mark.class(), is_brief.then_some("is-brief"))} data-width={width(length.unwrap_or_default())} title={words.clone()}>
+        <li class={classes!(class, segment.mark.class(), is_brief.then_some("is-brief"))} data-width={width_class(length.unwrap_or_default())} title={words.clone()}>
             <svg aria-hidden="true" />
             <span><span class="unseen">{ tense }</span>{ words }</span>
         </li>
@@ -53,27 +53,27 @@ fn Running(props: &RunningProps) -> Html {
     let (time, percent, length) = match *end {
         End::At(end) => {
             let total = end.since(*from).as_millis().div_ceil(1_000).max(1);
-            let left = format!("{} left", minutes(total.saturating_sub(seconds)));
+            let left = format!("{} left", format_duration(total.saturating_sub(seconds)));
             (left, Some(seconds.min(total) * 100 / total), total)
         }
         End::Percent(percent) => (format!("{percent} %"), Some(percent.into()), seconds),
-        End::Unknown => (format!("{} so far", minutes(seconds)), None, seconds),
+        End::Unknown => (format!("{} so far", format_duration(seconds)), None, seconds),
     };
     html! {
         <li class={classes!("is-running", *class, percent.is_none().then_some("is-open"))} aria-current="step"
-            data-width={width(SimDuration::from_secs(length))}>
+            data-width={width_class(SimDuration::from_secs(length))}>
             <svg aria-hidden="true"><rect width={format!("{}%", percent.unwrap_or(0))} height="100%" /></svg>
             <span><span class="unseen">{ "Now: " }</span>{ label }{ ": " }<span role="timer">{ time }</span></span>
         </li>
     }
 }
 
-fn width(length: SimDuration) -> String {
+fn width_class(length: SimDuration) -> String {
     WIDER_FROM.iter().filter(|seconds| length > SimDuration::from_secs(**seconds)).count().to_string()
 }
 
 /// `2:43`, or `1:02:43`.
-fn minutes(seconds: u64) -> String {
+fn format_duration(seconds: u64) -> String {
     match seconds / 3_600 {
         0 => format!("{}:{:02}", seconds / 60, seconds % 60),
         hours => format!("{hours}:{:02}:{:02}", seconds / 60 % 60, seconds % 60),

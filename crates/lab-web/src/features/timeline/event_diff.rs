@@ -33,7 +33,7 @@ struct Compared {
     rows: Rc<Vec<Differing>>,
 }
 
-fn compared(lab: &Lab) -> Compared {
+fn compare_events(lab: &Lab) -> Compared {
     let Some(other_branch) = lab.compared_branch() else { return Compared::default() };
     let there = Side { world: other_branch.end.model(), log: other_branch.end.log() };
     let here = Side { world: lab.session.world(), log: lab.session.log() };
@@ -51,13 +51,13 @@ fn compared(lab: &Lab) -> Compared {
     let outcome = format!(
         "Compared up to {}. Here, {}. In {}, {}.",
         clock(until),
-        downtime(
+        describe_downtime(
             &availability(lab.session.world(), lab.session.log(), lab.session.now()),
             lab.session.origin(),
             until
         ),
         other_branch.branch,
-        downtime(
+        describe_downtime(
             &availability(other_branch.end.model(), other_branch.end.log(), other_branch.end.now()),
             lab.session.origin(),
             until
@@ -67,7 +67,7 @@ fn compared(lab: &Lab) -> Compared {
 }
 
 /// The VM downtime in a branch between two times.
-fn downtime(vms: &[AvailabilityView], from: SimTime, until: SimTime) -> String {
+fn describe_downtime(vms: &[AvailabilityView], from: SimTime, until: SimTime) -> String {
     let (mut hit, mut down, mut longest) = (0, 0, 0);
     for vm in vms {
         let mut lost = vm.spans.iter().filter(|it| it.cause.is_lost() && it.until > from && it.from < until);
@@ -88,11 +88,12 @@ fn downtime(vms: &[AvailabilityView], from: SimTime, until: SimTime) -> String {
 pub(super) fn EventDiff() -> Html {
     let store = use_context::<Store<Lab>>().expect("the page provides the lab");
     let redraw_key = use_lab((), redraw_key);
-    let Compared { outcome, sentence, there, rows } = &*use_memo(redraw_key, move |_| store.read(compared));
+    let Compared { outcome, sentence, there, rows } =
+        &*use_memo(redraw_key, move |_| store.read(compare_events));
     use_effect_with(there.clone(), |_| crate::platform::dom::scroll_into_row("outcome"));
     let cells = {
         let (rows, there) = (rows.clone(), there.clone());
-        Callback::from(move |index: usize| cells(&rows[index], &there))
+        Callback::from(move |index: usize| render_cells(&rows[index], &there))
     };
     html! {
         <section class="event-diff" aria-label="Events that differ">
@@ -105,7 +106,7 @@ pub(super) fn EventDiff() -> Html {
     }
 }
 
-fn cells(row: &Differing, there: &str) -> Html {
+fn render_cells(row: &Differing, there: &str) -> Html {
     let (sign, place, other) = match row.found {
         Found::Here => (Icon::Right, "only here".to_owned(), String::new()),
         Found::There => (Icon::Left, format!("only in {there}"), clock(row.time)),

@@ -84,7 +84,7 @@ mod tests {
     }
 
     #[test]
-    fn the_more_important_mark_gets_the_label() {
+    fn the_more_important_of_two_overlapping_marks_is_labelled() {
         let marks = [
             mark(0, Kind::Command, "Stop-LabHost HV1 -TurnOff"),
             mark(0, Kind::Action, "HV1 loses power"),

@@ -205,7 +205,7 @@ mod tests {
     }
 
     #[test]
-    fn a_failover_is_marked_from_its_cause_to_its_end() {
+    fn timeline_marks_each_stage_of_a_failover() {
         let labels: Vec<_> = read(&mut Marks::default(), &failed_over()).iter().map(Mark::label).collect();
         for label in ["HV1 loses power", "HV1 is isolated", "SQL1 starts (+1)"] {
             assert!(labels.iter().any(|it| it == label), "{label} in {labels:?}");

@@ -69,7 +69,7 @@ pub(crate) fn TimeSlider() -> Html {
                     min="0" max={ms(end).max(1).to_string()} step="1" value={ms(now).to_string()} {oninput} />
                 <div class="time-marks" ref={strip} aria-hidden="true">
                     <svg>
-                        { for ticks.iter().map(|it| tick(it, now, x_at(now), &store)) }
+                        { for ticks.iter().map(|it| render_tick(it, now, x_at(now), &store)) }
                         if marks.is_empty() { <text y="11">{ "Timeline: drag to go back in time" }</text> }
                     </svg>
                 </div>
@@ -93,7 +93,7 @@ fn next_mark(lab: &Lab, marks: &[Mark]) -> SimTime {
     mark.map_or(lab.session.horizon(), |mark| mark.time)
 }
 
-fn tick(tick: &Tick<'_>, now: SimTime, thumb_x: i32, store: &Store<Lab>) -> Html {
+fn render_tick(tick: &Tick<'_>, now: SimTime, thumb_x: i32, store: &Store<Lab>) -> Html {
     let (store, time, x) = (store.clone(), tick.main.time, tick.x);
     let onclick = Callback::from(move |_: MouseEvent| go_to(&store, |_| time));
     let kind = match tick.main.kind {

@@ -245,12 +245,12 @@ pub(crate) fn rows(session: &Session, lines: &[Line]) -> Vec<TreeRow> {
     for lines in lines.chunk_by(|a, b| a.cluster == b.cluster) {
         let world = session.world().about(lines[0].cluster);
         let cluster = lines.iter().any(needs_it).then(|| cluster::cluster(&world)).flatten();
-        rows.extend(lines.iter().filter_map(|line| row(session, &world, cluster.as_ref(), line)));
+        rows.extend(lines.iter().filter_map(|line| tree_row(session, &world, cluster.as_ref(), line)));
     }
     rows
 }
 
-fn row(session: &Session, world: &World, cluster: Option<&ClusterView>, line: &Line) -> Option<TreeRow> {
+fn tree_row(session: &Session, world: &World, cluster: Option<&ClusterView>, line: &Line) -> Option<TreeRow> {
     let (label, note, state) = match line.subject {
         Subject::Folder(folder, count) => {
             let (label, note) = folder_words(world, folder, count, cluster);
@@ -258,7 +258,7 @@ fn row(session: &Session, world: &World, cluster: Option<&ClusterView>, line: &L
         }
         Subject::Object(object) => {
             let own = object_mark(session, object)?;
-            let (label, note, state) = words(world, cluster, line.cluster.is_some(), object, own)?;
+            let (label, note, state) = describe_object(world, cluster, line.cluster.is_some(), object, own)?;
             // Nothing else in the tree would explain such a mark.
             let note = if fault::of(session, object) == Some(state) { state.1.to_owned() } else { note };
             (label, note, Some(state))
@@ -306,7 +306,7 @@ fn folder_words(
 type Words = (String, String, (Mark, &'static str));
 
 /// `state` is the object's own. Of a node, the cluster may have more to say.
-fn words(
+fn describe_object(
     world: &World,
     cluster: Option<&ClusterView>,
     in_cluster: bool,

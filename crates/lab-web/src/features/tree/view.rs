@@ -63,13 +63,13 @@ impl Tree {
         let stop = self.rows.iter().position(|row| Some(row.selection_key()) == self.selected).unwrap_or(0);
         html! {
             <ul ref={self.list.clone()} role="tree" class="tree" aria-label={&self.label}>
-                { for self.rows.iter().enumerate().map(|(i, row)| item(self, row, i, i == stop)) }
+                { for self.rows.iter().enumerate().map(|(i, row)| render_item(self, row, i, i == stop)) }
             </ul>
         }
     }
 }
 
-fn item(props: &Tree, row: &TreeRow, index: usize, is_stop: bool) -> Html {
+fn render_item(props: &Tree, row: &TreeRow, index: usize, is_stop: bool) -> Html {
     let is_selected = Some(row.selection_key()) == props.selected;
     let onclick = {
         let (select, key) = (props.onselect.clone(), row.selection_key());

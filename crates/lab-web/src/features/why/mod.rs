@@ -40,7 +40,8 @@ struct Answer {
 pub(crate) fn WhyView(props: &Props) -> Html {
     let lab = use_context::<Store<Lab>>().expect("the page provides the lab");
     let ui = use_context::<Store<UiState>>().expect("the page provides the UI state");
-    let answer = use_memo(props.serial, |serial| lab.read(|lab| answer(&lab.session, *serial)).map(Rc::new));
+    let answer =
+        use_memo(props.serial, |serial| lab.read(|lab| explain_event(&lab.session, *serial)).map(Rc::new));
     use_closing_on_change(props.serial);
     use_effect_with((), |()| spotlight::hide);
     let Some(answer) = &*answer else {
@@ -112,7 +113,7 @@ fn use_closing_on_change(serial: u64) {
     });
 }
 
-fn answer(session: &Session, serial: u64) -> Option<Answer> {
+fn explain_event(session: &Session, serial: u64) -> Option<Answer> {
     let asked = session.event(EventId(serial.try_into().ok()?))?;
     let why = why(session, asked.id)?;
     let of_step = |step: &Step| Some(behind(session.world(), &session.event(step.event.id)?.event)?.1);

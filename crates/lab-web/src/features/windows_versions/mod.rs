@@ -19,7 +19,7 @@ pub(crate) fn choice() -> Html {
             format!("Start with {}", year(version)),
             Callback::from(move |()| start_with(&page, version)),
         );
-        html! { <li>{ comparison(present, version) } if version != present && offered.contains(&version) { { start.html() } }</li> }
+        html! { <li>{ render_comparison(present, version) } if version != present && offered.contains(&version) { { start.html() } }</li> }
     };
     html! {
         <div class="stack">
@@ -33,7 +33,7 @@ pub(crate) fn choice() -> Html {
     }
 }
 
-fn comparison(present: WindowsVersion, other: WindowsVersion) -> Html {
+fn render_comparison(present: WindowsVersion, other: WindowsVersion) -> Html {
     let name = html! { <strong>{ year(other) }</strong> };
     if other == present {
         return html! { <p>{ name }{ " is the version of this lab" }</p> };

@@ -12,8 +12,12 @@ use crate::state::cluster_address;
 const FIELD: &str = "address";
 
 pub(super) fn field(world: &World, hosts: &[HostId]) -> Field {
-    Field::text(FIELD, "IP address", proposal(world, hosts).map(|it| it.to_string()).unwrap_or_default())
-        .help("A free address on the network from which the cluster is managed.")
+    Field::text(
+        FIELD,
+        "IP address",
+        proposed_address(world, hosts).map(|it| it.to_string()).unwrap_or_default(),
+    )
+    .help("A free address on the network from which the cluster is managed.")
 }
 
 /// Names the networks that an address can be on.
@@ -66,7 +70,7 @@ fn common_networks<'a>(world: &'a World, hosts: &'a [HostId]) -> impl Iterator<I
 }
 
 /// On the first network that leads to no array.
-fn proposal(world: &World, hosts: &[HostId]) -> Option<Ipv4Addr> {
+fn proposed_address(world: &World, hosts: &[HostId]) -> Option<Ipv4Addr> {
     let has_array =
         |it: &ClusterNetwork| world.arrays.values().any(|array| array.portals().any(|id| id == it.switch));
     let subnet = common_networks(world, hosts).min_by_key(has_array)?.subnet;

@@ -179,7 +179,7 @@ fn call_once(field: &'static str, done: &[Command], call: Call) -> Next {
     Ok(if done.is_empty() { Todo::Do(field, Command::Cloud(CloudCommand::Call(call))) } else { Todo::Done })
 }
 
-fn shares(world: &World) -> Vec<String> {
+fn share_paths(world: &World) -> Vec<String> {
     world
         .luns
         .iter()
@@ -196,7 +196,7 @@ fn set_up_steps(world: &World, _: &Entries) -> Vec<Step> {
         "Only the Clustering version uses failover clusters. That version was proposed but never released.",
     );
     let cluster = world.cluster().map_or("CI1", |it| it.name.as_str());
-    let secondary = choice_field("store", "Secondary storage", shares(world).into_iter().rev())
+    let secondary = choice_field("store", "Secondary storage", share_paths(world).into_iter().rev())
         .help("An SMB share for templates.");
     vec![
         Step::new(
@@ -268,7 +268,11 @@ fn storage_steps(world: &World, entries: &Entries) -> Vec<Step> {
         Field::text("name", "Name", free_name("PS", server.pools.iter().map(|it| &it.name))),
         choice_field("protocol", "Protocol", [Protocol::PreSetup.name(), SMB])
             .help("For Hyper-V: SMB/CIFS, or PreSetup for a Cluster Shared Volume."),
-        choice_field("path", "Path", if entries.text("protocol") == SMB { shares(world) } else { volumes() }),
+        choice_field(
+            "path",
+            "Path",
+            if entries.text("protocol") == SMB { share_paths(world) } else { volumes() },
+        ),
     ];
     vec![
         Step::new("Scope", "Primary storage holds the disks of instances.", place),

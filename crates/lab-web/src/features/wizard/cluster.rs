@@ -265,11 +265,11 @@ pub(super) static RENAME: Wizard = Wizard {
             ],
         )]
     },
-    next: |world, entries, done| rename(world, entries, done),
+    next: |world, entries, done| rename_disk(world, entries, done),
     reports: false,
 };
 
-fn rename(world: &World, entries: &Entries, done: &[Command]) -> Next {
+fn rename_disk(world: &World, entries: &Entries, done: &[Command]) -> Next {
     if !done.is_empty() {
         return Ok(Todo::Done);
     }

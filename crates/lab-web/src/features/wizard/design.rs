@@ -137,12 +137,12 @@ fn row(world: &World, spaces: &Spaces, kind: Kind) -> Option<Row> {
         .obey(&Order::AddVolume(VolumeSpec { tiers, ..VolumeSpec::new("Trial".into(), Bytes::ZERO) }))
         .ok()?;
     let (data, footprint) = (trial.volumes[0].size().0, trial.volumes[0].footprint().0);
-    let outcomes = LOSSES.map(|(_, nodes, drives)| worst(world, &trial, nodes, drives));
+    let outcomes = LOSSES.map(|(_, nodes, drives)| worst_outcome(world, &trial, nodes, drives));
     Some(Row { name: kind.0, efficiency_percent: (data * 100 + footprint / 2) / footprint, outcomes })
 }
 
 /// Tries each node together with its neighbour, which also pairs nodes of different racks.
-fn worst(world: &World, trial: &Spaces, nodes: usize, drives: usize) -> &'static str {
+fn worst_outcome(world: &World, trial: &Spaces, nodes: usize, drives: usize) -> &'static str {
     let hosts: Vec<HostId> = trial.nodes.iter().map(|node| node.host).collect();
     let drive_in = |host: &HostId| {
         trial.holders(&trial.volumes[0].tiers[0]).find(|it| it.0.host == *host).map(|it| it.0.id)

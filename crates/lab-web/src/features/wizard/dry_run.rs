@@ -56,7 +56,7 @@ pub(crate) fn run_dry(session: &Session, wizard: &Wizard, entries: &Entries, to_
                 if !to_end {
                     break;
                 }
-                if !wait(&mut copy, wizard, entries, &done) {
+                if !advance_while_waiting(&mut copy, wizard, entries, &done) {
                     out.problem = Some(("", foreseen_problem(&copy, session.log().len(), what)));
                     break;
                 }
@@ -76,7 +76,12 @@ fn after_wait(waited: SimDuration, line: String) -> String {
 }
 
 /// Advances time until the wizard stops waiting.
-fn wait(copy: &mut Engine<World>, wizard: &Wizard, entries: &Entries, done: &[Command]) -> bool {
+fn advance_while_waiting(
+    copy: &mut Engine<World>,
+    wizard: &Wizard,
+    entries: &Entries,
+    done: &[Command],
+) -> bool {
     let limit = (copy.now() + LONGEST_WAIT, copy.steps() + MAX_STEPS);
     while matches!(wizard.todo(copy.model(), entries, done), Todo::Wait(_)) {
         let Some(next) = copy.next_due().filter(|next| *next <= limit.0) else { return false };

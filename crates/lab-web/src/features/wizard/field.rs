@@ -47,7 +47,7 @@ pub(super) fn field_html(
             }
         }
         FieldKind::Choice(choices) if !field.votes.is_empty() => {
-            cards(field, choices, answer, &note, onanswer, is_first)
+            render_choice_cards(field, choices, answer, &note, onanswer, is_first)
         }
         FieldKind::Choice(choices) => {
             let onchange = answer_callback(field, onanswer, |event: Event| {
@@ -94,7 +94,7 @@ pub(super) fn field_html(
 }
 
 /// Radio buttons, each with the votes that it gives.
-fn cards(
+fn render_choice_cards(
     field: &Field,
     choices: &[Choice],
     answer: &str,

@@ -17,10 +17,10 @@ pub(super) static CLUSTER: Wizard = Wizard {
     steps: |world, entries| {
         let world = hosts_in_focus(world, entries);
         vec![
-            vms(&world, "G", "Between 2 and 64 VMs become the nodes of their own cluster."),
-            cluster(&world),
-            storage(&world, entries),
-            service(&world, "The service runs on one node. If that node fails, another one starts it."),
+            vms_step(&world, "G", "Between 2 and 64 VMs become the nodes of their own cluster."),
+            cluster_step(&world),
+            storage_step(&world, entries),
+            service_step(&world, "The service runs on one node. If that node fails, another one starts it."),
         ]
     },
     next: |world, entries, done| {
@@ -42,12 +42,12 @@ pub(super) static BALANCED: Wizard = Wizard {
     steps: |world, entries| {
         let world = hosts_in_focus(world, entries);
         vec![
-            vms(
+            vms_step(
                 &world,
                 "WEB",
                 "Up to 32 VMs share the clients. With a single VM, only the host cluster protects the service.",
             ),
-            service(&world, "Every VM runs its own copy, so no shared storage is needed."),
+            service_step(&world, "Every VM runs its own copy, so no shared storage is needed."),
         ]
     },
     next: |world, entries, done| next_planned(&hosts_in_focus(world, entries), entries, None, done),
@@ -87,7 +87,7 @@ fn name_choice(name: String) -> Choice {
     (name.clone(), name)
 }
 
-fn vms(world: &World, stem: &str, words: &str) -> Step {
+fn vms_step(world: &World, stem: &str, words: &str) -> Step {
     let is_free = |prefix: &String| world.vms.values().all(|vm| !vm.name.is(&format!("{prefix}1")));
     let prefix = std::iter::once(stem.to_owned())
         .chain(('B'..='Z').map(|letter| format!("{stem}{letter}")))
@@ -123,7 +123,7 @@ fn vms(world: &World, stem: &str, words: &str) -> Step {
     )
 }
 
-fn cluster(world: &World) -> Step {
+fn cluster_step(world: &World) -> Step {
     Step::new(
         "Cluster",
         "The guest cluster gets its own heartbeat network on an external switch. A private switch would not connect VMs on different hosts.",
@@ -138,7 +138,7 @@ fn cluster(world: &World) -> Step {
     )
 }
 
-fn storage(world: &World, entries: &Entries) -> Step {
+fn storage_step(world: &World, entries: &Entries) -> Step {
     let (hosts, guests) = (version_of_hosts(world), chosen_item(entries, "era", &WindowsVersion::ALL));
     let kind = |storage: GuestStorage| {
         let (words, version) = match storage {
@@ -169,7 +169,7 @@ fn storage(world: &World, entries: &Entries) -> Step {
                 GuestStorage::usual(hosts.min(guests)),
                 kind,
             )
-            .help(advice(chosen, guests)),
+            .help(storage_advice(chosen, guests)),
             one_of("witness", "Witness", &WitnessKind::ALL, chosen.usual_witness(), |kind| {
                 witness(kind).map(str::to_owned)
             })
@@ -179,7 +179,7 @@ fn storage(world: &World, entries: &Entries) -> Step {
 }
 
 /// What an administrator should know before choosing (facts: guest-clusters §3).
-fn advice(storage: GuestStorage, guests: WindowsVersion) -> &'static str {
+fn storage_advice(storage: GuestStorage, guests: WindowsVersion) -> &'static str {
     match storage {
         GuestStorage::Iscsi | GuestStorage::FibreChannel => {
             "The guests reach the physical SAN, which many hosting providers forbid. Check the SAN vendor's support statement."
@@ -194,7 +194,7 @@ fn advice(storage: GuestStorage, guests: WindowsVersion) -> &'static str {
     }
 }
 
-fn service(world: &World, words: &str) -> Step {
+fn service_step(world: &World, words: &str) -> Step {
     let kind = |kind: ServiceKind| {
         let words = match kind {
             ServiceKind::Generic => "Generic service",
@@ -219,7 +219,7 @@ fn service(world: &World, words: &str) -> Step {
 
 /// The next command of the plan.
 fn next_planned(world: &World, entries: &Entries, clustering: Option<Clustering>, done: &[Command]) -> Next {
-    Ok(match plan(world, entries, clustering)?.next(world, done.len()) {
+    Ok(match plan_tier(world, entries, clustering)?.next(world, done.len()) {
         preset::Next::Do(commands) => {
             commands.into_iter().next().map_or(Todo::Done, |next| Todo::Do(field_of(&next), next))
         }
@@ -228,7 +228,7 @@ fn next_planned(world: &World, entries: &Entries, clustering: Option<Clustering>
     })
 }
 
-fn plan(world: &World, entries: &Entries, clustering: Option<Clustering>) -> Result<Tier, Todo> {
+fn plan_tier(world: &World, entries: &Entries, clustering: Option<Clustering>) -> Result<Tier, Todo> {
     world.cluster().ok_or_else(|| Todo::Wrong("folder", (&Refusal::NoCluster).into()))?;
     for (field, lacks) in
         [("folder", "The cluster has no shared volume."), ("switch", "The hosts have no virtual switch.")]

@@ -18,7 +18,7 @@ pub(super) static QUORUM: Wizard = Wizard {
     verb: "Set quorum",
     steps: |world, entries| {
         let models = models(world);
-        let votes = outlooks(world, &models);
+        let votes = vote_forecasts(world, &models);
         let field = Field { votes, ..Field::choice("model", "Who votes", models, model_now(world)) };
         let place = place_field(world, entries.text("model"), true);
         vec![Step::new("Quorum", WORDS, [field].into_iter().chain(place).collect())]
@@ -34,7 +34,7 @@ pub(super) static QUORUM: Wizard = Wizard {
 };
 
 /// The option in use shows the votes as they are now. Empty for a cluster that does not run.
-fn outlooks(world: &World, models: &[Choice]) -> Vec<Outlook> {
+fn vote_forecasts(world: &World, models: &[Choice]) -> Vec<Outlook> {
     let Some((database, leader)) = world.database().zip(world.leading()) else { return Vec::new() };
     let name = |node| node_name(world, node);
     let now = lab_view::cluster::votes(world);

@@ -17,7 +17,7 @@ pub(super) fn count(findings: &[Finding], outcome: Outcome) -> usize {
     findings.iter().filter(|finding| finding.outcome == outcome).count()
 }
 
-fn verdict(findings: &[Finding]) -> String {
+fn summarise_findings(findings: &[Finding]) -> String {
     let not_run = count(findings, Outcome::Canceled);
     match (count(findings, Outcome::Failed), count(findings, Outcome::Warning)) {
         (0, _) if not_run > 0 => format!("No test failed, but {} could not run.", counted(not_run, "test")),
@@ -45,7 +45,7 @@ pub(super) fn report_html(findings: &[Finding]) -> Html {
     });
     html! {
         <>
-            <p role="status"><strong>{ verdict(findings) }</strong></p>
+            <p role="status"><strong>{ summarise_findings(findings) }</strong></p>
             <div class="wizard-report" tabindex="0" role="group" aria-label="Report">
                 <table class="table">
                     <caption class="unseen">{ "Validation report" }</caption>

@@ -14,7 +14,7 @@ use super::{Entries, Field, Next, Problem, Step, Todo, Wizard};
 pub(super) static SETTINGS: Wizard =
     Wizard { name: "role-settings", verb: "Apply", steps, next, reports: false };
 
-fn role<'a>(world: &'a World, entries: &Entries) -> Option<(GroupId, &'a Group, WindowsVersion)> {
+fn chosen_role<'a>(world: &'a World, entries: &Entries) -> Option<(GroupId, &'a Group, WindowsVersion)> {
     let (id, database) = (GroupId(entries.number("role")?), world.database()?);
     Some((id, database.groups.get(&id)?, database.version))
 }
@@ -28,7 +28,7 @@ fn steps(world: &World, entries: &Entries) -> Vec<Step> {
     let roles = roles.map(|(id, _)| numeric_choice(*id, world.group_name(*id).as_str())).collect();
     let fields = vec![Field::choice("role", "Role", roles, String::new())];
     let mut first = Step::new("Placement", "Choose when the role starts and which nodes it prefers.", fields);
-    let Some((_, group, version)) = role(world, entries) else { return vec![first] };
+    let Some((_, group, version)) = chosen_role(world, entries) else { return vec![first] };
     if rules(version).priorities {
         let all = [3_000, 2_000, 1_000, 0].map(|value| (value, priority_word(value)));
         first.fields.push(Field::numbered("priority", "Priority", &all, group.priority));
@@ -38,26 +38,26 @@ fn steps(world: &World, entries: &Entries) -> Vec<Step> {
         Field::text("owners", "Preferred owners", owners.join(", "))
             .help("Enter node names in order, separated by commas. Leave this empty for no preference."),
     );
-    vec![first, failback(group), failures(group, version)]
+    vec![first, failback_step(group), failures_step(group, version)]
 }
 
-fn failback(group: &Group) -> Step {
+fn failback_step(group: &Group) -> Step {
     let fields = vec![
         one_of(group, Setting::AutoFailbackType, "Failback", &[(0, "Prevent"), (1, "Allow")]),
-        number(group, Setting::FailbackWindowStart, "From hour")
+        number_field(group, Setting::FailbackWindowStart, "From hour")
             .help("0 to 23. Leave both hours empty to fail back at once."),
-        number(group, Setting::FailbackWindowEnd, "Until hour"),
+        number_field(group, Setting::FailbackWindowEnd, "Until hour"),
     ];
     Step::new("Failback", "The role can return to a preferred owner when that node comes back.", fields)
 }
 
-fn failures(group: &Group, version: WindowsVersion) -> Step {
+fn failures_step(group: &Group, version: WindowsVersion) -> Step {
     let actions = [(2, "Restart, then fail over"), (1, "Restart on the same node"), (0, "Do not restart")];
     let mut fields = vec![
         one_of(group, Setting::RestartAction, "After a failure", &actions),
-        number(group, Setting::RestartThreshold, "Restarts allowed per period"),
-        number(group, Setting::RestartPeriod, "Restart period in milliseconds"),
-        number(group, Setting::FailoverThreshold, "Failovers allowed")
+        number_field(group, Setting::RestartThreshold, "Restarts allowed per period"),
+        number_field(group, Setting::RestartPeriod, "Restart period in milliseconds"),
+        number_field(group, Setting::FailoverThreshold, "Failovers allowed")
             .help("If this is empty, the limit is one less than the number of nodes."),
     ];
     if group.kind.has_vms() && version >= Setting::CheckHeartbeat.since() {
@@ -75,7 +75,7 @@ fn one_of(group: &Group, setting: Setting, label: &'static str, all: &[(u32, &st
     Field::numbered(setting.name(), label, all, group.policy.get(setting))
 }
 
-fn number(group: &Group, setting: Setting, label: &'static str) -> Field {
+fn number_field(group: &Group, setting: Setting, label: &'static str) -> Field {
     Field::text(
         setting.name(),
         label,
@@ -85,10 +85,10 @@ fn number(group: &Group, setting: Setting, label: &'static str) -> Field {
 
 fn next(world: &World, entries: &Entries, done: &[Command]) -> Next {
     let missing = || Todo::Wrong("role", Problem::new("There is no running cluster with a role.", ""));
-    let (id, group, _) = role(world, entries).ok_or_else(missing)?;
+    let (id, group, _) = chosen_role(world, entries).ok_or_else(missing)?;
     let priority = entries.number("priority").filter(|it| *it != group.priority);
     let mut changes = Vec::from_iter(priority.map(|it| ("priority", Order::SetPriority(id, it))));
-    let owners = owners(world, entries)?;
+    let owners = chosen_owners(world, entries)?;
     if owners != group.preferred {
         changes.push(("owners", Order::SetPreferred(id, owners)));
     }
@@ -108,7 +108,7 @@ fn next(world: &World, entries: &Entries, done: &[Command]) -> Next {
     Ok(super::upkeep::apply(changes, done))
 }
 
-fn owners(world: &World, entries: &Entries) -> Result<Vec<NodeId>, Todo> {
+fn chosen_owners(world: &World, entries: &Entries) -> Result<Vec<NodeId>, Todo> {
     let node = |name: &str| {
         let host = world.node_hosts().find(|host| world.host_name(*host).is(name));
         let unknown =

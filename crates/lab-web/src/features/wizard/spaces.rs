@@ -88,7 +88,7 @@ pub(super) static VOLUME: Wizard = Wizard {
         fields.extend(
             has_thin.then(|| Field::numbered("thin", "Provisioning", &[(0, "Fixed"), (1, "Thin")], 0)),
         );
-        let designs = designs_after(world, volume(world, entries).map(|it| vec![it]), |spaces| {
+        let designs = designs_after(world, volume_order(world, entries).map(|it| vec![it]), |spaces| {
             let new = spaces.volumes.last().expect("it was just made");
             let rest =
                 TierSpec { resiliency: new.tiers.last().map(|it| it.resiliency), ..TierSpec::default() };
@@ -107,7 +107,7 @@ pub(super) static VOLUME: Wizard = Wizard {
     },
     next: |world, entries, done| {
         if done.is_empty() {
-            return Ok(Todo::Do("", Command::Spaces(Box::new(volume(world, entries)?))));
+            return Ok(Todo::Do("", Command::Spaces(Box::new(volume_order(world, entries)?))));
         }
         let lun = world.lun_of_virtual_disk(&entries.name("name"));
         let is_pending = world.csvs.values().any(|csv| Some(csv.lun) == lun && csv.coordinator.is_none());
@@ -199,7 +199,7 @@ fn kind(entries: &Entries) -> Option<design::Kind> {
     KINDS.into_iter().find(|kind| kind.0 == entries.text("kind"))
 }
 
-fn volume(world: &World, entries: &Entries) -> Result<Order, Todo> {
+fn volume_order(world: &World, entries: &Entries) -> Result<Order, Todo> {
     let (spaces, kind) = world.spaces().zip(kind(entries)).ok_or_else(|| {
         let remedy = "Enable Storage Spaces Direct, and start all its nodes.";
         Todo::Wrong("kind", Problem::new("There is no storage pool available for a new volume.", remedy))

@@ -98,7 +98,7 @@ fn racked_with(version: WindowsVersion, hosts: u32) -> Session {
     session
 }
 
-fn racked() -> Session {
+fn two_ready_hosts() -> Session {
     racked_with(WindowsVersion::Ws2008R2, 2)
 }
 
@@ -124,8 +124,8 @@ fn a_new_cluster_gets_only_the_initialized_disks_that_all_nodes_see() {
 }
 
 #[test]
-fn s1_26_the_wizards_lead_from_ready_hosts_to_a_vm_that_moves() {
-    let mut session = racked();
+fn s1_26_the_wizards_build_a_cluster_whose_vm_can_migrate() {
+    let mut session = two_ready_hosts();
     play(&mut session, "validate", None, &[]);
     play(&mut session, "cluster", None, &[DISK_WITNESS]);
     for command in [Command::EnableCsv, Command::AddCsv(LunId(1))] {
@@ -153,7 +153,7 @@ fn s1_26_the_wizards_lead_from_ready_hosts_to_a_vm_that_moves() {
 
 #[test]
 fn wizards_change_the_witness_and_rename_a_disk() {
-    let mut session = racked();
+    let mut session = two_ready_hosts();
     play(&mut session, "cluster", None, &[("validate", "false"), DISK_WITNESS]);
     play(&mut session, "quorum", None, &[("model", "share")]);
     assert_eq!(session.world().configured_witness(), Some(lab_cluster::Witness::FileShare));
@@ -178,8 +178,8 @@ fn witnesses(session: &Session) -> Vec<String> {
 }
 
 #[test]
-fn a_new_cluster_waits_for_the_choice_of_its_witness() {
-    let session = racked();
+fn cluster_wizard_requires_a_witness_choice() {
+    let session = two_ready_hosts();
     assert!(witness_field(&session).is_open);
     assert_eq!(problem_text(&session, "cluster", &[]).map(|(field, _)| field), Some("witness"));
     assert_eq!(witnesses(&session), ["Disk Quorum", "Disk Volume1", "File share", "No witness"]);
@@ -188,7 +188,7 @@ fn a_new_cluster_waits_for_the_choice_of_its_witness() {
 }
 
 #[test]
-fn the_votes_of_a_witness_follow_the_version() {
+fn witness_vote_forecast_depends_on_the_windows_version() {
     for (version, hosts, value, count, verdict) in [
         (WindowsVersion::Ws2008R2, 2, "none", "2 votes, 2 needed", "Stops if any host fails"),
         (WindowsVersion::Ws2022, 2, "none", "1 vote, 1 needed", "Stops if HV1 fails"),
@@ -238,7 +238,7 @@ fn every_witness_is_set_as_chosen_and_matches_its_forecast() {
 }
 
 #[test]
-fn the_witness_of_a_second_cluster_leaves_the_first_alone() {
+fn setting_a_second_clusters_witness_does_not_change_the_first() {
     let mut session = racked_with(WindowsVersion::Ws2022, 4);
     for (hosts, witness) in [("0\n1", "cloud"), ("2\n3", "share")] {
         play(&mut session, "cluster", None, &[("hosts", hosts), ("storage", "false"), ("witness", witness)]);
@@ -248,8 +248,8 @@ fn the_witness_of_a_second_cluster_leaves_the_first_alone() {
 }
 
 #[test]
-fn the_quorum_wizard_opens_with_what_is_set_and_changes_nothing_by_itself() {
-    let mut session = racked();
+fn quorum_wizard_defaults_to_the_current_witness() {
+    let mut session = two_ready_hosts();
     play(&mut session, "cluster", None, &[("validate", "false"), DISK_WITNESS]);
     play(&mut session, "quorum", None, &[("model", "share")]);
     let wizard = named("quorum").expect("it is in the list");
@@ -262,7 +262,7 @@ fn the_quorum_wizard_opens_with_what_is_set_and_changes_nothing_by_itself() {
 
 #[test]
 fn invalid_answers_show_the_consoles_error_beside_their_field() {
-    let session = racked();
+    let session = two_ready_hosts();
     type Answers = &'static [(&'static str, &'static str)];
     let cases: [(&str, Answers, &str, &str); 9] = [
         ("cluster", &[("name", "hv1")], "name", "The name 'hv1' is taken."),
@@ -284,8 +284,8 @@ fn invalid_answers_show_the_consoles_error_beside_their_field() {
 }
 
 #[test]
-fn a_rehearsal_changes_nothing() {
-    let session = racked();
+fn a_wizard_dry_run_does_not_change_the_lab() {
+    let session = two_ready_hosts();
     let before = (session.digest(), session.now(), session.journal().len());
     for wizard in ALL {
         let (_, entries) = apply_defaults(wizard, session.world(), &Entries::default());
@@ -324,7 +324,7 @@ fn every_wizard_opens_in_every_world() {
 
 #[test]
 fn only_a_choice_that_no_longer_exists_is_reset() {
-    let session = racked();
+    let session = two_ready_hosts();
     let wizard = named("vm").expect("it is in the list");
     let entered = Entries::default().with("host", "77".into()).with("name", "Mine".into());
     let (_, entries) = apply_defaults(wizard, session.world(), &entered);
@@ -332,7 +332,7 @@ fn only_a_choice_that_no_longer_exists_is_reset() {
 }
 
 #[test]
-fn names_are_unique_and_each_has_a_title() {
+fn wizard_names_are_unique_and_match_the_wizard_list() {
     assert!(
         crate::state::wizards::all(None)
             .filter(|it| !it.is_replaced())
@@ -344,13 +344,13 @@ fn names_are_unique_and_each_has_a_title() {
     }
 }
 
-fn hosts(version: WindowsVersion) -> Session {
+fn three_node_cluster(version: WindowsVersion) -> Session {
     Session::new(Start { preset: Preset::Cluster { nodes: 3, witness: WitnessKind::Disk, version }, seed: 1 })
 }
 
 #[test]
 fn s0_36_a_guest_cluster_on_shared_vhdx_is_deployed_without_touching_the_san() {
-    let mut session = hosts(WindowsVersion::Ws2012R2);
+    let mut session = three_node_cluster(WindowsVersion::Ws2012R2);
     for _ in 0..2 {
         let done = play(&mut session, "guest-cluster", None, &[("second", "true")]);
         assert!(!done.iter().any(|it| matches!(it, Command::AddLun(_) | Command::GrantLun { .. })));
@@ -365,7 +365,7 @@ fn s0_36_a_guest_cluster_on_shared_vhdx_is_deployed_without_touching_the_san() {
 #[test]
 fn s0_21_s0_22_s0_27_each_storage_choice_shows_its_warning() {
     let (session, wizard) =
-        (hosts(WindowsVersion::Ws2012), named("guest-cluster").expect("it is in the list"));
+        (three_node_cluster(WindowsVersion::Ws2012), named("guest-cluster").expect("it is in the list"));
     let help = |kind: &str| {
         apply_defaults(wizard, session.world(), &Entries::default().with("storage", kind.into())).0[2].fields
             [0]
@@ -377,7 +377,7 @@ fn s0_21_s0_22_s0_27_each_storage_choice_shows_its_warning() {
 
 #[test]
 fn a_wizard_changes_the_cluster_that_it_was_opened_on() {
-    let mut session = hosts(WindowsVersion::Ws2022);
+    let mut session = three_node_cluster(WindowsVersion::Ws2022);
     play(&mut session, "guest-cluster", None, &[]);
     play(&mut session, "quorum", Some(ObjectRef::Cluster(ClusterId(1))), &[("model", "share")]);
     let witness = |id| session.world().about(Some(ClusterId(id))).configured_witness();
@@ -388,8 +388,8 @@ fn a_wizard_changes_the_cluster_that_it_was_opened_on() {
 }
 
 #[test]
-fn the_guest_cluster_wizard_says_what_is_wrong_beside_its_field() {
-    let mut session = hosts(WindowsVersion::Ws2012R2);
+fn guest_cluster_wizard_reports_invalid_input_beside_its_field() {
+    let mut session = three_node_cluster(WindowsVersion::Ws2012R2);
     assert_eq!(
         problem_text(&session, "guest-cluster", &[("count", "65")]),
         Some(("count", "'65' is not a number from 2 to 64.".into()))
@@ -405,7 +405,7 @@ fn the_guest_cluster_wizard_says_what_is_wrong_beside_its_field() {
 
 #[test]
 fn quorum_wizard_can_change_from_any_witness_to_any_other() {
-    let mut session = hosts(WindowsVersion::Ws2022);
+    let mut session = three_node_cluster(WindowsVersion::Ws2022);
     let places: [(&str, &str, &str); 5] = [
         ("share", "path", r"\\FS1\Votes"),
         ("cloud", "account", "first"),
@@ -422,7 +422,7 @@ fn quorum_wizard_can_change_from_any_witness_to_any_other() {
         let (field, sentence) = problem_text(&session, "quorum", &[("path", path)]).expect("it is refused");
         assert!(field == "path" && sentence.contains(words), "{sentence}");
     }
-    assert!(!offered(&hosts(WindowsVersion::Ws2012R2), "quorum").contains("cloud witness"));
+    assert!(!wizard_text(&three_node_cluster(WindowsVersion::Ws2012R2), "quorum").contains("cloud witness"));
 }
 
 fn fields(wizard: &Wizard, session: &Session, entered: &Entries) -> Vec<Field> {
@@ -430,16 +430,19 @@ fn fields(wizard: &Wizard, session: &Session, entered: &Entries) -> Vec<Field> {
 }
 
 /// The labels and options of a wizard, as one text.
-fn offered(session: &Session, name: &str) -> String {
+fn wizard_text(session: &Session, name: &str) -> String {
     format!("{:?}", fields(named(name).expect("it is in the list"), session, &Entries::default()))
 }
 
 #[test]
-fn no_wizard_offers_what_the_version_lacks() {
+fn wizards_offer_only_features_of_the_labs_windows_version() {
     let [old, new] = [WindowsVersion::Ws2008R2, WindowsVersion::Ws2022]
         .map(|version| Session::new(Start { preset: Preset::TwoNodeCsv(version), seed: 1 }));
     for (name, words) in [("quorum", "cloud witness"), ("cluster", "Cloud"), ("vm", "UEFI")] {
-        assert!(!offered(&old, name).contains(words) && offered(&new, name).contains(words), "{words}");
+        assert!(
+            !wizard_text(&old, name).contains(words) && wizard_text(&new, name).contains(words),
+            "{words}"
+        );
     }
     for name in ["balancer", "upgrade"] {
         assert!(super::obstacle(name, &old).is_some() && super::obstacle(name, &new).is_none(), "{name}");
@@ -447,8 +450,8 @@ fn no_wizard_offers_what_the_version_lacks() {
 }
 
 #[test]
-fn s1_43_a_cluster_gets_a_name_and_an_address() {
-    let mut session = racked();
+fn s1_43_cluster_wizard_validates_and_sets_the_ip_address() {
+    let mut session = two_ready_hosts();
     let cases = [
         ("10.0.1", "is not an address"),
         ("10.9.9.9", "is not on a network"),
@@ -469,8 +472,8 @@ fn s1_43_a_cluster_gets_a_name_and_an_address() {
 }
 
 #[test]
-fn a_field_that_a_lesson_asks_for_is_open_until_it_is_answered() {
-    let (session, wizard) = (racked(), named("cluster").expect("it is in the list"));
+fn a_field_required_by_a_lesson_counts_as_missing_until_filled_in() {
+    let (session, wizard) = (two_ready_hosts(), named("cluster").expect("it is in the list"));
     let labels =
         ["Nodes", "Name of the cluster", "Add the disks that all nodes see", "Witness"].map(String::from);
     let open = |answers: &[(&'static str, &str)]| {
@@ -496,7 +499,7 @@ fn a_field_that_a_lesson_asks_for_is_open_until_it_is_answered() {
 #[test]
 fn lesson_field_list_contains_every_wizard_field_label() {
     let mut labels = BTreeSet::new();
-    let mut old = racked();
+    let mut old = two_ready_hosts();
     play(&mut old, "cluster", None, &[DISK_WITNESS]);
     for session in &[
         old,
@@ -528,7 +531,7 @@ pub(super) fn with_spaces(nodes: u32, witness: WitnessKind, is_bare: bool) -> Se
 }
 
 #[test]
-fn the_s2d_wizards_say_what_each_design_survives_and_build_it() {
+fn s2d_wizards_forecast_the_fault_tolerance_of_each_design() {
     let (ok, few, both) = ("online", "too few copies", "both quorums lost");
     let table = [
         (2, WitnessKind::Cloud, "Two-way mirror", [few, ok, few, both]),
@@ -550,7 +553,7 @@ fn the_s2d_wizards_say_what_each_design_survives_and_build_it() {
 }
 
 #[test]
-fn a_wizard_names_what_the_rack_lacks() {
+fn an_unavailable_wizard_names_the_missing_prerequisite() {
     let obstacle = |wizard: &Wizard| wizard.obstacle(&empty()).map(|it| it.sentence());
     assert!(ALL.into_iter().filter_map(obstacle).all(|words| !words.contains("''")));
     assert_eq!(named("vm").and_then(obstacle).as_deref(), Some("There is no host to choose. Add one first."));
@@ -567,8 +570,8 @@ fn the_networks_for_live_migration_are_listed_in_their_order_of_preference() {
 }
 
 #[test]
-fn the_summary_of_a_guest_cluster_runs_in_the_console() {
-    let (mut session, wizard) = (hosts(WindowsVersion::Ws2012R2), &super::guests::CLUSTER);
+fn guest_cluster_wizard_script_runs_in_the_console() {
+    let (mut session, wizard) = (three_node_cluster(WindowsVersion::Ws2012R2), &super::guests::CLUSTER);
     let (_, entries) = apply_defaults(wizard, session.world(), &Entries::default());
     let script = run_dry(&session, wizard, &entries, true).lines.join("\n");
     let outcome =
@@ -576,14 +579,14 @@ fn the_summary_of_a_guest_cluster_runs_in_the_console() {
     assert_eq!(session.world().services.len(), 1, "{script}\n{:#?}", outcome.lines());
 }
 
-fn after(script: &str) -> Session {
+fn session_after(script: &str) -> Session {
     let mut session = Session::new(Start { preset: Preset::TwoNodeCsv(WindowsVersion::Ws2019), seed: 1 });
     lab_shell::Shell::new().run(script, &mut session);
     session
 }
 
 /// The problem that the summary shows.
-fn foreseen(session: &Session, name: &str, entered: &Entries) -> String {
+fn predicted_problem(session: &Session, name: &str, entered: &Entries) -> String {
     let wizard = named(name).expect("it is in the list");
     let (_, entries) = apply_defaults(wizard, session.world(), entered);
     run_dry(session, wizard, &entries, true).problem.map(|(_, it)| it.sentence()).unwrap_or_default()
@@ -591,26 +594,32 @@ fn foreseen(session: &Session, name: &str, entered: &Entries) -> String {
 
 #[test]
 fn proposed_live_migration_networks_are_the_current_ones() {
-    let mut session = after("");
+    let mut session = session_after("");
     let before = session.world().migration_networks();
     assert_eq!(play(&mut session, "migration", None, &[]), [Command::SetMigrationNetworks(before)]);
 }
 
 #[test]
-fn a_summary_says_what_would_fail() {
+fn wizard_summary_warns_of_steps_that_would_fail() {
     let none = Entries::default();
-    assert!(foreseen(&after("Suspend-ClusterNode HV1"), "upgrade", &none).contains("not drained"));
-    assert!(foreseen(&after("Suspend-ClusterNode HV2"), "upgrade", &none).contains("no other node is up"));
-    let held = after("Invoke-LabFault BackupRunning SQL1");
-    assert!(foreseen(&held, "upgrade", &none).starts_with("Not every role"));
-    let said = foreseen(&after(""), "vm", &none.with("memory", "100GB".into()));
+    assert!(
+        predicted_problem(&session_after("Suspend-ClusterNode HV1"), "upgrade", &none)
+            .contains("not drained")
+    );
+    assert!(
+        predicted_problem(&session_after("Suspend-ClusterNode HV2"), "upgrade", &none)
+            .contains("no other node is up")
+    );
+    let held = session_after("Invoke-LabFault BackupRunning SQL1");
+    assert!(predicted_problem(&held, "upgrade", &none).starts_with("Not every role"));
+    let said = predicted_problem(&session_after(""), "vm", &none.with("memory", "100GB".into()));
     assert!(said.starts_with("The wizard would time out") && said.contains("memory"), "{said}");
 }
 
 #[test]
-fn the_wizard_for_migration_networks_names_the_present_choice() {
+fn migration_network_wizard_shows_the_current_setting() {
     let wizard = named("migration").expect("it is in the list");
     let (steps, _) =
-        apply_defaults(wizard, after("Set-LabMigrationNetwork Public").world(), &Entries::default());
+        apply_defaults(wizard, session_after("Set-LabMigrationNetwork Public").world(), &Entries::default());
     assert!(steps[0].words.ends_with("Chosen so far: Public."), "{}", steps[0].words);
 }

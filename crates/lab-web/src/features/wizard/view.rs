@@ -149,7 +149,7 @@ pub(crate) fn WizardView(props: &WizardProps) -> Html {
             };
             stopped_html(*count, problem.as_ref(), &again, &close)
         }
-        Phase::Report => findings(&report, &close),
+        Phase::Report => render_findings(&report, &close),
     }
 }
 
@@ -280,7 +280,7 @@ fn form_html(
                     // The forecast would reveal the defaults of unanswered fields.
                     { for step.forecast.as_ref().map(|it| it.html(step.fields.iter().all(|field| !field.is_open))) }
                 } else {
-                    { summary(page, place) }
+                    { render_summary(page, place) }
                 }
             </div>
             <footer class="wizard-foot">
@@ -297,7 +297,7 @@ fn form_html(
 }
 
 /// The lines that will run, or the problem and a button that goes to its step.
-fn summary(page: &Rc<Page>, place: &UseStateHandle<Place>) -> Html {
+fn render_summary(page: &Rc<Page>, place: &UseStateHandle<Place>) -> Html {
     let lines = &page.dry_run.lines;
     let problem = page.problems().into_iter().next();
     let go_to_problem = problem.as_ref().and_then(|(field, _)| page.step_with(field)).map(|at| {
@@ -378,7 +378,7 @@ fn submitted_text(count: usize) -> String {
     }
 }
 
-fn findings(report: &[Finding], close: &Callback<()>) -> Html {
+fn render_findings(report: &[Finding], close: &Callback<()>) -> Html {
     html! {
         <div class="wizard">
             <div class="wizard-step">{ report_html(report) }</div>

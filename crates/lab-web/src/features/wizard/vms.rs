@@ -68,7 +68,7 @@ pub(super) static VM: Wizard = Wizard {
                     Field::text("name", "Name", free_name("VM", world.vms.values().map(|vm| &vm.name))),
                     Field::text("memory", "Memory", "1GB"),
                     Field::choice("switch", "Network", switches.chain([none]).collect(), first),
-                    generation(world, entries),
+                    generation_field(world, entries),
                 ],
             ),
             Step::new(
@@ -115,13 +115,13 @@ pub(super) static VM: Wizard = Wizard {
         if entries.is("role") && vm.group.is_none() {
             return Ok(Todo::Do("role", Command::AddVmRole(id)));
         }
-        start(world, entries, done, id, vm)
+        start_vm(world, entries, done, id, vm)
     },
     reports: false,
 };
 
 /// The generations that the chosen host has, and the one that its own wizard proposes.
-fn generation(world: &World, entries: &Entries) -> Field {
+fn generation_field(world: &World, entries: &Entries) -> Field {
     let host = entries.number("host").map(HostId).filter(|id| world.hosts.contains(*id));
     let rules = host.map(|id| host_rules(world.level_of(id)));
     let all = [(1, "1: BIOS, boots from IDE"), (2, "2: UEFI, boots from SCSI")];
@@ -131,7 +131,7 @@ fn generation(world: &World, entries: &Entries) -> Field {
 }
 
 /// Starts a VM, through the cluster if it is a role, and waits until it runs.
-fn start(world: &World, entries: &Entries, done: &[Command], id: VmId, vm: &Vm) -> Next {
+fn start_vm(world: &World, entries: &Entries, done: &[Command], id: VmId, vm: &Vm) -> Next {
     let runs = world.vm_instance(id).is_some_and(|(_, state)| state == InstanceState::Running);
     if !entries.is("start") || runs {
         return Ok(Todo::Done);

@@ -20,7 +20,7 @@ const FLIGHT: Duration = Duration::from_millis(900);
 
 /// A press during a demonstration finishes that one at once.
 pub(super) fn show_next_step(bench: &Bench) {
-    finish(bench);
+    finish_gesture(bench);
     match bench.lab.read(|lab| needs::next_step(&lab.session, lab.version())) {
         Ok(Some(gesture)) => yew::platform::spawn_local(animate_gesture(bench.clone(), gesture)),
         Ok(None) => bench.say(ReportKind::Hint, FINISHED.to_owned(), Vec::new()),
@@ -51,11 +51,11 @@ async fn animate_gesture(bench: Bench, gesture: Gesture) {
         browser::yield_for(FLIGHT).await;
     }
     if is_current() {
-        finish(&bench);
+        finish_gesture(&bench);
     }
 }
 
-fn finish(bench: &Bench) {
+fn finish_gesture(bench: &Bench) {
     if let Some((gesture, mark)) = bench.state.write(|state| state.demonstrated.take()) {
         overlay::hide_ghost();
         bench.perform(&gesture, mark);
@@ -66,7 +66,7 @@ fn finish(bench: &Bench) {
 pub(super) fn use_wizard_hint(bench: &Bench) {
     let wizard = use_store((), |ui: &UiState, ()| ui.build_hint);
     use_effect_with((bench.clone(), wizard), |(bench, wizard)| {
-        let Some((sentence, is_meant)) = wizard.map(hint) else { return };
+        let Some((sentence, is_meant)) = wizard.map(manual_steps_hint) else { return };
         let picture = bench.lab.read(|lab| Picture::of(lab.session.world()));
         let shelf = Stock::COMMON.into_iter().chain(Stock::MORE).map(Part::Shelf);
         let parts: Vec<Part> =
@@ -78,7 +78,7 @@ pub(super) fn use_wizard_hint(bench: &Bench) {
 }
 
 /// How to do by hand what a wizard did, and with which parts.
-fn hint(wizard: &str) -> (&'static str, fn(Part) -> bool) {
+fn manual_steps_hint(wizard: &str) -> (&'static str, fn(Part) -> bool) {
     let is_lun: fn(Part) -> bool = |it| matches!(it, Part::Lun(_));
     match wizard {
         "host" => ("Click Host on the shelf.", |it| it == Part::Shelf(Stock::Host)),

@@ -57,11 +57,11 @@ pub(super) fn use_drag(bench: &Bench) {
             on("pointerdown", press),
             on("pointermove", follow),
             on("pointerup", release),
-            on("pointercancel", |bench, shared, _| end(bench, shared)),
+            on("pointercancel", |bench, shared, _| end_drag(bench, shared)),
             on("keydown", |bench, shared, event| {
                 shared.borrow_mut().has_dragged = false;
                 if event.dyn_ref::<KeyboardEvent>().is_some_and(|key| key.key() == "Escape") {
-                    end(bench, shared);
+                    end_drag(bench, shared);
                 }
             }),
             on("click", |_, shared, event| {
@@ -84,7 +84,7 @@ fn closest(element: Option<Element>, selector: &str) -> Option<Element> {
 
 fn press(bench: &Bench, shared: &Shared, event: &Event) {
     // A second finger cancels the drag.
-    end(bench, shared);
+    end_drag(bench, shared);
     let pointer = event.dyn_ref::<PointerEvent>().filter(|it| it.button() == 0 && it.is_primary());
     let source = closest(event.target().and_then(|it| it.dyn_into().ok()), "[data-drag]");
     let held = pointer.map(place_of).zip(source);
@@ -107,11 +107,11 @@ fn follow(bench: &Bench, shared: &Shared, event: &Event) {
                 shared.upgrade().as_ref().map(|it| it.borrow_mut()).as_mut().and_then(|it| it.held.as_mut())
                 && scroll_at_edges(held.at)
             {
-                show(&bench, held);
+                show_drag(&bench, held);
             }
         }));
     }
-    show(bench, held);
+    show_drag(bench, held);
     pointer.has_dragged = true;
 }
 
@@ -146,11 +146,11 @@ fn target_at(carried: &DraggedPart, (x, y): Point) -> Option<(Element, &Target)>
     })
 }
 
-fn show(bench: &Bench, held: &mut DragState) {
+fn show_drag(bench: &Bench, held: &mut DragState) {
     let Some(carried) = bench.state.read(|state| state.carried.clone()) else { return };
     let (place, target) = target_at(&carried, held.at).unzip();
     if held.over.as_ref() != Some(&place) {
-        unmark(held);
+        clear_drop_target(held);
         place.iter().for_each(|it| _ = it.set_attribute("data-over", ""));
         held.over = Some(place);
         let (verdict, class) = match target {
@@ -164,7 +164,7 @@ fn show(bench: &Bench, held: &mut DragState) {
     overlay::move_ghost(overlay::centre(&held.source), held.at);
 }
 
-fn unmark(held: &mut DragState) {
+fn clear_drop_target(held: &mut DragState) {
     held.over.take().flatten().iter().for_each(|it| _ = it.remove_attribute("data-over"));
 }
 
@@ -195,7 +195,7 @@ fn release(bench: &Bench, shared: &Shared, event: &Event) {
         .as_deref()
         .zip(event.dyn_ref().map(place_of))
         .and_then(|(it, at)| Some((it.mark, target_at(it, at)?.1)));
-    end(bench, shared);
+    end_drag(bench, shared);
     match (target, &carried) {
         (Some((mark, target)), _) => bench.perform(&target.gesture, mark),
         (None, Some(carried)) => {
@@ -212,10 +212,10 @@ fn release(bench: &Bench, shared: &Shared, event: &Event) {
     }
 }
 
-fn end(bench: &Bench, shared: &Shared) {
+fn end_drag(bench: &Bench, shared: &Shared) {
     let held = shared.borrow_mut().held.take();
     if let Some(mut held) = held.filter(|held| held.scrolling.is_some()) {
-        unmark(&mut held);
+        clear_drop_target(&mut held);
         overlay::hide_ghost();
         bench.state.write(|state| state.carried = None);
     }

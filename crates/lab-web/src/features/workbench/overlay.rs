@@ -47,7 +47,7 @@ pub(super) fn reveal_element(element: &Element) {
 }
 
 /// The point within the workbench, which a projector's layout zooms, and the size of the workbench.
-fn local((x, y): Point) -> Option<(Point, Point)> {
+fn to_workbench_point((x, y): Point) -> Option<(Point, Point)> {
     let bench = dom::by_id(BENCH)?;
     let (place, size) = (bench.get_bounding_client_rect(), size_of(&bench));
     let zoom = place.width() / size.0;
@@ -72,7 +72,8 @@ pub(super) fn show_ghost(name: &str, verdict: &str, class: &str) {
 
 /// The dragged image stays above the pointer, where no finger covers it.
 pub(super) fn move_ghost(from: Point, to: Point) -> Option<()> {
-    let (ghost, (from, _), (to, room)) = (dom::by_id(GHOST)?, local(from)?, local(to)?);
+    let (ghost, (from, _), (to, room)) =
+        (dom::by_id(GHOST)?, to_workbench_point(from)?, to_workbench_point(to)?);
     let (width, height) = size_of(&ghost);
     let above = to.1 - height - 3.0 * GAP;
     let y = if above < 0.0 { to.1 + 3.0 * GAP } else { above };
@@ -89,8 +90,10 @@ pub(super) fn hide_ghost() {
 /// Puts a menu below its part, or else beside it.
 pub(super) fn place_menu(menu: &HtmlElement, part: Part) -> Option<()> {
     let anchor = dom::by_id(&id_of(part))?.get_bounding_client_rect();
-    let (((left, top), room), ((right, bottom), _)) =
-        (local((anchor.left(), anchor.top()))?, local((anchor.right(), anchor.bottom()))?);
+    let (((left, top), room), ((right, bottom), _)) = (
+        to_workbench_point((anchor.left(), anchor.top()))?,
+        to_workbench_point((anchor.right(), anchor.bottom()))?,
+    );
     let (width, height) = size_of(menu);
     let (x, y) = if bottom + height + 2.0 * GAP <= room.1 {
         (left, bottom + GAP)

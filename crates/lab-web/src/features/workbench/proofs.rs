@@ -50,7 +50,7 @@ fn ProofRow(ProofRowProps { bench, mark, proof }: &ProofRowProps) -> Html {
     let verdict = last.as_ref().filter(|(then, _)| then == mark).map(|(_, verdict)| verdict);
     let state = verdict.map_or(Mark::Off, |it| if it.has_passed { Mark::Ok } else { Mark::Bad });
     let watch = verdict.and_then(|it| it.failure.clone()).map(|failure| {
-        Button::text("Watch it fail", bench.callback(move |bench, ()| watch(bench, &failure))).html()
+        Button::text("Watch it fail", bench.callback(move |bench, ()| replay_failure(bench, &failure))).html()
     });
     html! {
         <li class={state.class()}>
@@ -62,7 +62,7 @@ fn ProofRow(ProofRowProps { bench, mark, proof }: &ProofRowProps) -> Html {
 }
 
 /// One Undo takes the failure back.
-fn watch(bench: &Bench, failure: &Failure) {
+fn replay_failure(bench: &Bench, failure: &Failure) {
     let result = bench.lab.write(|lab| {
         let first = lab.session.played();
         let result = failure.commands.iter().try_for_each(|command| lab.submit(command.clone()));

@@ -126,7 +126,7 @@ impl Painter<'_> {
         };
         let part = bus.tile.part;
         html! {
-            <div key={part.key()} class={classes!("rack-row", "bus", colour(bus), bus.tile.mark.class(), self.light(part))} data-drop={part.key()}>
+            <div key={part.key()} class={classes!("rack-row", "bus", network_class(bus), bus.tile.mark.class(), self.light(part))} data-drop={part.key()}>
                 { self.uplinks(course) }
                 { for self.view.picture.hosts().map(cell) }
                 <div class="rack-end">{ self.heading(&bus.tile, "bus-name") }</div>
@@ -143,11 +143,11 @@ impl Painter<'_> {
     }
 
     fn cable_class(&self, bus: usize, mark: Mark) -> Classes {
-        classes!(colour(&self.view.picture.networks[bus]), (mark == Mark::Bad).then_some("is-cut"))
+        classes!(network_class(&self.view.picture.networks[bus]), (mark == Mark::Bad).then_some("is-cut"))
     }
 }
 
-fn colour(bus: &Bus) -> &'static str {
+fn network_class(bus: &Bus) -> &'static str {
     match bus.purpose {
         Purpose::Client => "net-client",
         Purpose::Heartbeat => "net-heartbeat",

@@ -53,18 +53,18 @@ impl Exercise {
     }
 
     fn edited(&self, text: String, draft: Option<Draft>) -> Exercise {
-        let error = error(EXERCISES.save(Some(&self.text), &text));
+        let error = save_error_text(EXERCISES.save(Some(&self.text), &text));
         Exercise { text, draft, before: self.before.clone(), error }
     }
 
     fn replaced(&self, text: String, draft: Option<Draft>) -> Exercise {
         let added = if self.text == EXAMPLE { Ok(()) } else { EXERCISES.add(&self.text) };
-        let error = error(added.and(EXERCISES.save(None, &text)));
+        let error = save_error_text(added.and(EXERCISES.save(None, &text)));
         Exercise { text, draft, before: self.text.clone(), error }
     }
 }
 
-fn error(saved: Result<(), NotSaved>) -> String {
+fn save_error_text(saved: Result<(), NotSaved>) -> String {
     saved.map_or(crate::state::ui::NOT_SAVED, |()| "").to_owned()
 }
 
@@ -136,7 +136,7 @@ pub(crate) fn Author(props: &AuthorProps) -> Html {
                         </details>
                         <div class="lesson-tools">{ upload::button("Open a file…", false, onread) }{ other_texts(&exercise.before, &edit) }</div>
                         { outcome(&Err(exercise.error.clone())) }
-                        { list(&exercise.text, &edit) }
+                        { render_saved_exercises(&exercise.text, &edit) }
                     </section>
                     { match exercise.lesson() {
                         Ok(_) if starts_solved => outcome(&Err(STARTS_SOLVED.into())),
@@ -150,7 +150,7 @@ pub(crate) fn Author(props: &AuthorProps) -> Html {
 }
 
 /// The saved exercises other than the open one.
-fn list(open: &str, edit: &Callback<Edit>) -> Html {
+fn render_saved_exercises(open: &str, edit: &Callback<Edit>) -> Html {
     let title_of = |text: &str| Some(Lesson::read(text).ok()?.title);
     let (onopen, onremove) = (edit.reform(|text| Edit::Replace(Ok(text))), edit.reform(Edit::Remove));
     let others = EXERCISES.rows(open, title_of, &onopen, &onremove);

@@ -147,7 +147,7 @@ pub(super) fn Files(FilesProps { subject }: &FilesProps) -> Html {
                 <input class="field" spellcheck="false" autocapitalize="off" value={short_name.to_string()} oninput={onname} />
             </label>
             { match &*offer {
-                Ok((address, file)) => offers(&order, address, file, &saved.setter(), saved.as_deref() == Ok(PREPARING)),
+                Ok((address, file)) => render_outputs(&order, address, file, &saved.setter(), saved.as_deref() == Ok(PREPARING)),
                 Err(why) => html! { <p class="quiet" role="status">{ why }</p> },
             } }
             { outcome(&saved) }
@@ -155,7 +155,7 @@ pub(super) fn Files(FilesProps { subject }: &FilesProps) -> Html {
     }
 }
 
-fn offers(
+fn render_outputs(
     order: &Order,
     address: &str,
     file: &(String, String),
@@ -182,7 +182,9 @@ fn offers(
     };
     let onfile = |output| {
         let (order, set_status) = (order.clone(), set_status.clone());
-        Callback::from(move |()| yew::platform::spawn_local(write(output, order.clone(), set_status.clone())))
+        Callback::from(move |()| {
+            yew::platform::spawn_local(write_output(output, order.clone(), set_status.clone()))
+        })
     };
     let ((name, text), set_status) = (file.clone(), set_status.clone());
     let onsource = Callback::from(move |()| match save(&name, text.as_bytes()) {
@@ -207,7 +209,7 @@ fn offers(
     }
 }
 
-async fn write(output: Output, order: Order, set_status: SetStatus) {
+async fn write_output(output: Output, order: Order, set_status: SetStatus) {
     set_status.set(Ok(PREPARING.into()));
     let lab = match output.holds_lab() {
         true => {

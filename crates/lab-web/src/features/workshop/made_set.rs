@@ -59,8 +59,8 @@ impl MadeSet {
     fn apply(&mut self, edit: Edit) -> Result<(), String> {
         let set = Rc::make_mut(&mut self.set);
         match edit {
-            Edit::Add(members) => members.into_iter().try_for_each(|it| add(set, it))?,
-            Edit::AddExam => exam_on(set).and_then(|exam| add(set, exam))?,
+            Edit::Add(members) => members.into_iter().try_for_each(|it| add_lesson(set, it))?,
+            Edit::AddExam => exam_on(set).and_then(|exam| add_lesson(set, exam))?,
             Edit::Remove(members) => set.retain(|member| !members.contains(member)),
             Edit::Move { from, to } => {
                 set.reorder(from, to);
@@ -91,7 +91,7 @@ impl MadeSet {
             });
             errors.extend(opened.err());
         }
-        errors.extend(lessons.into_iter().filter_map(|it| add(Rc::make_mut(&mut self.set), it).err()));
+        errors.extend(lessons.into_iter().filter_map(|it| add_lesson(Rc::make_mut(&mut self.set), it).err()));
         if errors.is_empty() { Ok(()) } else { Err(errors.join(" ")) }
     }
 
@@ -134,7 +134,7 @@ fn keep_for_marking(member: &Member) -> Result<(), String> {
 }
 
 /// A lesson of the course takes its place in the course's order, and a lesson replaces one with the same title.
-fn add(set: &mut LessonSet, member: Member) -> Result<(), String> {
+fn add_lesson(set: &mut LessonSet, member: Member) -> Result<(), String> {
     let namesake = set.members().iter().position(|other| other.lesson.title == member.lesson.title);
     let place = namesake.or_else(|| place_in_course_order(set, &member));
     keep_for_marking(&member)?;

@@ -63,7 +63,7 @@ pub(crate) fn MakeSet() -> Html {
                         }) }
                     </section>
                     <div class="stack">
-                        { arrangement(set, &edit) }
+                        { render_lesson_order(set, &edit) }
                         <Files subject={Subject::Set(set.clone())} />
                         { other_sets(&made.stored, &edit) }
                     </div>
@@ -125,7 +125,7 @@ fn tick_box(
     html! { <label class={classes!("check", class)}><input type="checkbox" {checked} {onchange} />{ label }</label> }
 }
 
-fn arrangement(set: &LessonSet, edit: &Callback<Edit>) -> Html {
+fn render_lesson_order(set: &LessonSet, edit: &Callback<Edit>) -> Html {
     let (count, minutes) =
         (set.members().len(), set.members().iter().map(|it| it.lesson.minutes).sum::<u32>());
     let oninput = edit.reform(|event: InputEvent| Edit::Title(value(&event)));
@@ -143,7 +143,7 @@ fn arrangement(set: &LessonSet, edit: &Callback<Edit>) -> Html {
                 0 => "No lesson is chosen yet.".to_owned(),
                 _ => format!("{}, about {minutes} minutes.", counted(count, "lesson")),
             } }</p>
-            if count > 0 { <ol class="chosen">{ for set.members().iter().enumerate().map(|(at, it)| row(at, count, it, edit)) }</ol> }
+            if count > 0 { <ol class="chosen">{ for set.members().iter().enumerate().map(|(at, it)| render_row(at, count, it, edit)) }</ol> }
             { test_of_own_lessons(set) }
         </section>
     }
@@ -162,7 +162,7 @@ fn test_of_own_lessons(set: &LessonSet) -> Html {
     }
 }
 
-fn row(from: usize, count: usize, member: &Member, edit: &Callback<Edit>) -> Html {
+fn render_row(from: usize, count: usize, member: &Member, edit: &Callback<Edit>) -> Html {
     let title = &member.lesson.title;
     let onchange =
         edit.reform(move |event: Event| Edit::Move { from, to: value(&event).parse().unwrap_or(from) });

@@ -27,7 +27,7 @@ pub(super) fn SelfTest(SelfTestProps { label, lessons, has_form, children }: &Se
     use_effect_with((lessons.clone(), tested.setter()), |(_, tested)| tested.set(Ok(String::new())));
     let ontest =
         use_callback((lessons.clone(), *has_form, tested.setter()), |(), (lessons, has_form, set_status)| {
-            test(lessons, *has_form, set_status.clone())
+            run_self_test(lessons, *has_form, set_status.clone())
         });
     html! {
         <>
@@ -37,7 +37,7 @@ pub(super) fn SelfTest(SelfTestProps { label, lessons, has_form, children }: &Se
     }
 }
 
-fn test(lessons: &[Rc<Lesson>], has_form: bool, set_status: UseStateSetter<Result<String, String>>) {
+fn run_self_test(lessons: &[Rc<Lesson>], has_form: bool, set_status: UseStateSetter<Result<String, String>>) {
     let all: Vec<_> =
         lessons.iter().flat_map(|it| (1..=it.variants).map(|variant| (it.clone(), variant))).collect();
     let (count, are_several) = (all.len() as u32, lessons.len() > 1);

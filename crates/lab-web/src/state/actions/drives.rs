@@ -9,7 +9,7 @@ use super::failures::breaks;
 use super::{Action, Group, repairs, safe_action};
 use crate::state::object::ObjectRef;
 
-fn order(world: &World, label: &str, order: Order) -> Action {
+fn spaces_action(world: &World, label: &str, order: Order) -> Action {
     let command = world.about(world.spaces_cluster()).address(Command::Spaces(Box::new(order)));
     safe_action(label, command).under(Group::SetUp)
 }
@@ -34,7 +34,7 @@ pub(crate) fn of_drive(world: &World, drive: &Drive) -> Vec<Action> {
         }
         (false, _) => vec![("Erase the drive", Order::Wipe(id))],
     };
-    failures.chain(orders.into_iter().map(|(label, it)| order(world, label, it))).collect()
+    failures.chain(orders.into_iter().map(|(label, it)| spaces_action(world, label, it))).collect()
 }
 
 /// For all drives of a host.
@@ -44,17 +44,20 @@ pub(crate) fn of_host(world: &World, host: HostId) -> Vec<Action> {
     let is_on = pooled().any(|it| it.is_in_maintenance);
     let label = if is_on { "End storage maintenance" } else { "Begin storage maintenance" };
     let add = Order::AddDrives { hosts: vec![host], spec: model.spec.clone(), count: 1 };
-    vec![order(world, label, Order::Maintain(host, !is_on)), order(world, "Add a drive", add)]
+    vec![spaces_action(world, label, Order::Maintain(host, !is_on)), spaces_action(world, "Add a drive", add)]
 }
 
 pub(super) fn of_pool_or_volume(world: &World, object: ObjectRef) -> Vec<Action> {
     let ObjectRef::Lun(lun) = object else {
         let is_outdated = world.spaces().is_some_and(|it| it.is_pool_outdated());
-        let update = is_outdated.then(|| order(world, "Upgrade the pool", Order::UpdatePool));
-        return [order(world, "Rebalance the pool", Order::Optimize)].into_iter().chain(update).collect();
+        let update = is_outdated.then(|| spaces_action(world, "Upgrade the pool", Order::UpdatePool));
+        return [spaces_action(world, "Rebalance the pool", Order::Optimize)]
+            .into_iter()
+            .chain(update)
+            .collect();
     };
     let Some(volume) = world.virtual_disk(lun) else { return Vec::new() };
-    let scan = volume.needs_scan.then(|| order(world, "Start the data integrity scan", Order::Scan));
-    let delete = order(world, "Delete the volume", Order::RemoveVolume(volume.name.clone()));
+    let scan = volume.needs_scan.then(|| spaces_action(world, "Start the data integrity scan", Order::Scan));
+    let delete = spaces_action(world, "Delete the volume", Order::RemoveVolume(volume.name.clone()));
     scan.into_iter().chain([delete.folded_if(true)]).collect()
 }

@@ -30,9 +30,11 @@ pub(super) fn failures(world: &World, object: ObjectRef) -> Vec<Action> {
         ObjectRef::Host(host) => of_host(world, host),
         ObjectRef::Vm(vm) => of_vm(world, vm),
         ObjectRef::Service(service) => of_service(world, &world.services[service]),
-        ObjectRef::Cable(nic) => vec![unplug(world, nic)],
+        ObjectRef::Cable(nic) => vec![unplug_action(world, nic)],
         ObjectRef::Switch(nic) if switch_on(world, nic).is_none() && !has_no_cable(world, nic) => Vec::new(),
-        ObjectRef::Switch(nic) => cables_under(world, nic).into_iter().map(|it| unplug(world, it)).collect(),
+        ObjectRef::Switch(nic) => {
+            cables_under(world, nic).into_iter().map(|it| unplug_action(world, it)).collect()
+        }
         ObjectRef::StorageCable(host) => {
             let fault = Fault { name: STORAGE_CABLE_FAULT, target: FaultTarget::Host(host) };
             vec![breaks(
@@ -51,7 +53,7 @@ pub(super) fn failures(world: &World, object: ObjectRef) -> Vec<Action> {
         ObjectRef::Lun(lun) => Vec::from_iter(pull_disk(world, lun)),
         ObjectRef::Cluster(_) | ObjectRef::Witness(_) | ObjectRef::Array(_) => Vec::new(),
     };
-    actions.extend(catalogue(world, object));
+    actions.extend(catalogue_actions(world, object));
     if let ObjectRef::Vm(vm) = object {
         // These actions come last, because a migration adds one.
         actions.extend(source_and_destination(world, vm).into_iter().map(|host| cut_power(world, host)));
@@ -63,7 +65,7 @@ fn cut_power(world: &World, host: HostId) -> Action {
     breaks(format!("Cut power to {}", world.host_name(host)), Command::CutPower(vec![host]))
 }
 
-fn unplug(world: &World, nic: NicId) -> Action {
+fn unplug_action(world: &World, nic: NicId) -> Action {
     let verb = if has_no_cable(world, nic) { "Disable" } else { "Unplug" };
     breaks(format!("{verb} {}", cable_name(world, nic)), Command::SetNicEnabled { nic, enabled: false })
 }
@@ -74,7 +76,7 @@ fn of_host(world: &World, host: HostId) -> Vec<Action> {
     let cables = world
         .nics
         .ids_of(host)
-        .map(|nic| unplug(world, nic).folded_if(is_outside || has_no_cable(world, nic)));
+        .map(|nic| unplug_action(world, nic).folded_if(is_outside || has_no_cable(world, nic)));
     [cut_power(world, host)].into_iter().chain(cables).collect()
 }
 
@@ -137,11 +139,11 @@ fn is_witness(world: &World, lun: LunId) -> bool {
 }
 
 /// The faults of [`fault::ALL`] that strike this object.
-fn catalogue(world: &World, object: ObjectRef) -> impl Iterator<Item = Action> {
+fn catalogue_actions(world: &World, object: ObjectRef) -> impl Iterator<Item = Action> {
     let has_service = matches!(object, ObjectRef::Vm(vm) if world.vms[vm].guest.is_some() || !world.vms[vm].config.monitored.is_empty());
     let kinds = fault::ALL
         .iter()
-        .filter(move |kind| kind.name != POWER_LOSS_FAULT && applies(world, object, kind.name));
+        .filter(move |kind| kind.name != POWER_LOSS_FAULT && fault_applies(world, object, kind.name));
     kinds.filter(move |kind| has_service || kind.name != "ServiceCrash").filter_map(move |kind| {
         let fault = Fault { name: kind.name, target: fault_target(world, object, kind.strikes)? };
         let group = if fault::TROUBLE.contains(&kind.name) { Group::Trouble } else { Group::Break };
@@ -150,7 +152,7 @@ fn catalogue(world: &World, object: ObjectRef) -> impl Iterator<Item = Action> {
 }
 
 /// Some faults make sense only with Storage Spaces Direct, and others only without it.
-fn applies(world: &World, object: ObjectRef, fault: &str) -> bool {
+fn fault_applies(world: &World, object: ObjectRef, fault: &str) -> bool {
     let has_spaces = || world.spaces_cluster().is_some_and(|it| object.cluster(world) == Some(it));
     match (fault, object) {
         (_, ObjectRef::Array(array)) => !world.is_pool(array),

@@ -30,7 +30,7 @@ pub(super) fn operations(world: &World, object: ObjectRef) -> Vec<Action> {
     }
 }
 
-fn order(label: impl Into<String>, order: Order) -> Action {
+fn cluster_action(label: impl Into<String>, order: Order) -> Action {
     safe_action(label, Command::Cluster(order))
 }
 
@@ -41,23 +41,23 @@ fn of_host(world: &World, host: HostId) -> Vec<Action> {
     let entry = lab_view::cluster::known(world).and_then(|database| database.nodes.get(&node));
     if entry.is_some_and(|entry| entry.paused && matches!(entry.drain, Drain::NotInitiated | Drain::Failed)) {
         actions.push(
-            order(format!("Drain the roles of {name}"), Order::Pause { node, drain: true })
+            cluster_action(format!("Drain the roles of {name}"), Order::Pause { node, drain: true })
                 .under(Group::Pause),
         );
     }
     actions.extend(if entry.is_some_and(|entry| entry.paused) {
         [
-            order(
+            cluster_action(
                 format!("Resume {name}, fail roles back"),
                 Order::ResumeAnd { node, failback: Failback::Immediate },
             ),
-            order(format!("Resume {name}, do not fail roles back"), Order::Resume(node)),
+            cluster_action(format!("Resume {name}, do not fail roles back"), Order::Resume(node)),
         ]
         .map(|action| action.under(Group::Resume))
     } else {
         [
-            order(format!("Pause {name}, drain roles"), Order::Pause { node, drain: true }),
-            order(format!("Pause {name}, do not drain roles"), Order::Pause { node, drain: false }),
+            cluster_action(format!("Pause {name}, drain roles"), Order::Pause { node, drain: true }),
+            cluster_action(format!("Pause {name}, do not drain roles"), Order::Pause { node, drain: false }),
         ]
         .map(|action| action.under(Group::Pause))
     });
@@ -83,7 +83,10 @@ fn of_vm(world: &World, id: VmId) -> Vec<Action> {
                 Some(MoveKind::ShutDown) => format!("Shut down {name}"),
                 _ => format!("Save {name}"),
             };
-            (order(format!("Start {name}"), Order::Online(group)), order(stop, Order::Offline(group)))
+            (
+                cluster_action(format!("Start {name}"), Order::Online(group)),
+                cluster_action(stop, Order::Offline(group)),
+            )
         }
         None => (
             safe_action(format!("Start {name}"), Command::Vm { vm: id, action: VmAction::Start }),
@@ -107,8 +110,8 @@ fn of_service(world: &World, service: &Service) -> Vec<Action> {
     let name = &service.spec.name;
     let label = |to: &str| format!("Move {name} to {to}");
     let mut actions = role_moves(world, group, world.owner_of(group), MoveKind::Quick, &label);
-    actions.push(order(format!("Start {name}"), Order::Online(group)));
-    actions.push(order(format!("Stop {name}"), Order::Offline(group)).sharing_button());
+    actions.push(cluster_action(format!("Start {name}"), Order::Online(group)));
+    actions.push(cluster_action(format!("Stop {name}"), Order::Offline(group)).sharing_button());
     actions
 }
 
@@ -119,7 +122,7 @@ fn of_disk(world: &World, lun: LunId) -> Vec<Action> {
     let is_of_role = matches!(lun_purpose(world, lun), LunPurpose::Vm | LunPurpose::Service);
     let with_role = is_of_role.then(|| format!("it and {}", world.group_name(group)));
     let (it, moved) = with_role.as_deref().map_or(("it", "its ownership"), |words| (words, words));
-    let mut actions = moves(world, world.owner_of(group), &|host, node| {
+    let mut actions = move_actions(world, world.owner_of(group), &|host, node| {
         let order = Command::Cluster(Order::Move { group, to: Some(node), kind: MoveKind::Quick });
         let command = csv.map_or(order, |csv| Command::MoveCsv { csv, to: host });
         safe_action(format!("Move {moved} to {}", world.host_name(host)), command)
@@ -131,9 +134,9 @@ fn of_disk(world: &World, lun: LunId) -> Vec<Action> {
         actions.push(safe_action("End maintenance mode", Command::MaintainCsv { csv, on: false }));
     }
     actions.push(if world.group(group).is_some_and(|entry| entry.state == GroupState::Online) {
-        order(format!("Take {it} offline"), Order::Offline(group))
+        cluster_action(format!("Take {it} offline"), Order::Offline(group))
     } else {
-        order(format!("Bring {it} online"), Order::Online(group))
+        cluster_action(format!("Bring {it} online"), Order::Online(group))
     });
     actions
 }
@@ -145,8 +148,8 @@ fn role_moves(
     kind: MoveKind,
     label: &dyn Fn(&str) -> String,
 ) -> Vec<Action> {
-    let to = |name: &str, to| order(label(name), Order::Move { group, to, kind }).under(Group::Move);
-    let mut actions = moves(world, here, &|host, node| to(world.host_name(host).as_str(), Some(node)));
+    let to = |name: &str, to| cluster_action(label(name), Order::Move { group, to, kind }).under(Group::Move);
+    let mut actions = move_actions(world, here, &|host, node| to(world.host_name(host).as_str(), Some(node)));
     if actions.len() > MAX_DESTINATIONS {
         actions.insert(0, to("the best node", None));
     }
@@ -154,7 +157,7 @@ fn role_moves(
 }
 
 /// A move to every other node.
-fn moves(world: &World, here: Option<HostId>, to: &dyn Fn(HostId, NodeId) -> Action) -> Vec<Action> {
+fn move_actions(world: &World, here: Option<HostId>, to: &dyn Fn(HostId, NodeId) -> Action) -> Vec<Action> {
     let others = world.node_hosts().filter(|host| Some(*host) != here);
     let actions: Vec<Action> = others.filter_map(|host| Some(to(host, world.node_of(host)?))).collect();
     let is_long = actions.len() > MAX_DESTINATIONS;

@@ -51,7 +51,7 @@ pub(super) fn repairs(world: &World, object: ObjectRef) -> Vec<Repair> {
         .with_guests()
         .ids()
         .filter(|host| offers_repairs_of(world, object, ObjectRef::Host(*host)));
-    all.extend(luns().filter_map(|lun| unmask(world, lun)));
+    all.extend(luns().filter_map(|lun| unmask_repair(world, lun)));
     let (guests, hosts): (Vec<_>, Vec<_>) = hosts.partition(|host| world.vm_of(*host).is_some());
     all.extend(hosts.into_iter().filter_map(|host| start_host(world, host)));
     all.extend(luns().filter_map(|lun| bring_online(world, lun, object)));
@@ -234,7 +234,7 @@ pub(crate) fn masked_from(world: &World, lun: LunId) -> Vec<HostId> {
     masked.filter(|_| lab_view::san::is_on_array(world, lun)).collect()
 }
 
-fn unmask(world: &World, lun: LunId) -> Option<Repair> {
+fn unmask_repair(world: &World, lun: LunId) -> Option<Repair> {
     let hosts = Some(masked_from(world, lun)).filter(|it| !it.is_empty())?;
     shared_repair(world, ObjectRef::Lun(lun), Command::GrantLun { lun, hosts })
 }

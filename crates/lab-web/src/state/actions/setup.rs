@@ -168,11 +168,11 @@ fn of_adapter(world: &World, id: NicId) -> Vec<Action> {
             actions.push(safe_action(label, edit.into()));
         }
     }
-    actions.extend(world.nics[id].has_address().then(|| bindings(world, id)));
+    actions.extend(world.nics[id].has_address().then(|| bindings_action(world, id)));
     actions
 }
 
-fn bindings(world: &World, id: NicId) -> Action {
+fn bindings_action(world: &World, id: NicId) -> Action {
     let nic = &world.nics[id];
     let on = nic.client && nic.sharing;
     let verb = if on { "Untick" } else { "Tick" };
@@ -225,7 +225,7 @@ fn of_host(world: &World, id: HostId) -> Vec<Action> {
             .nics
             .ids_of(id)
             .filter(|nic| world.nics[*nic].has_address())
-            .map(|nic| bindings(world, nic).folded_if(true)),
+            .map(|nic| bindings_action(world, nic).folded_if(true)),
     );
     actions.extend(host.sessions.keys().map(|target| {
         let iqn = &world.targets[*target].iqn;

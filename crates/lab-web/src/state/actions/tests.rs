@@ -11,7 +11,7 @@ fn labels(lab: &Lab, object: ObjectRef, are_repairs: bool) -> Vec<String> {
     all.filter(|action| (action.group == Group::Repair) == are_repairs).map(|action| action.label).collect()
 }
 
-fn after(script: &str) -> Lab {
+fn lab_after(script: &str) -> Lab {
     let mut lab = Lab::open(&Route::Build).expect("a lab opens");
     assert_eq!(lab_shell::Shell::new().run(script, &mut lab.session).error.map(|it| it.message), None);
     lab
@@ -83,7 +83,7 @@ fn pending_volume_command_is_shown_on_its_disk() {
 
 #[test]
 fn disk_buttons_name_the_role_that_they_also_affect() {
-    let lab = after(
+    let lab = lab_after(
         "Use-LabPreset two-node-csv -Era 2008R2
         New-LabLun ARRAY1 -Name Boot -Size 50GB -Thin; Grant-LabLun Boot -To HV1, HV2
         $target = 'iqn.2009-10.lab.wolfpack:array1-boot'; New-LabIscsiTarget ARRAY1 -Lun Boot -AllowMultipleConnections
@@ -100,15 +100,15 @@ fn disk_buttons_name_the_role_that_they_also_affect() {
 }
 
 #[test]
-fn a_pulled_storage_cable_is_plugged_in_where_the_picture_shows_it() {
-    let lab = after("Use-LabPreset two-node-csv -Era 2022; Invoke-LabFault StoragePathLost -Target HV1");
+fn storage_cable_repair_is_offered_only_on_the_storage_adapter() {
+    let lab = lab_after("Use-LabPreset two-node-csv -Era 2022; Invoke-LabFault StoragePathLost -Target HV1");
     let (public, iscsi) = (ObjectRef::Cable(NicId(0)), ObjectRef::Cable(NicId(1)));
     assert_eq!(labels(&lab, iscsi, true), ["Plug in the storage cable of HV1"]);
     assert!(labels(&lab, public, true).is_empty());
 }
 
 #[test]
-fn every_pulled_component_can_be_restored_by_its_own_button_and_from_its_cluster() {
+fn every_disconnected_component_can_be_restored_from_itself_or_its_cluster() {
     let disk = "Use-LabPreset two-node-csv -Era 2022";
     let share = "Use-LabPreset cluster -Nodes 2 -Witness FileShare -Era 2022";
     for (script, object, pull, put_back) in [
@@ -126,7 +126,7 @@ fn every_pulled_component_can_be_restored_by_its_own_button_and_from_its_cluster
         (disk, ObjectRef::Lun(LunId(1)), "Pull Volume1 from its hosts", "Give Volume1 back to its hosts"),
         (share, ObjectRef::Witness(ClusterId::FIRST), "Lose the witness", "Bring the witness back"),
     ] {
-        let mut lab = after(script);
+        let mut lab = lab_after(script);
         for (label, repairs) in [(pull, vec![put_back]), (put_back, vec![]), (pull, vec![put_back])] {
             let action = toggle(lab.session.world(), object).expect("it can be pulled");
             assert_eq!((action.label.as_str(), action.breaks), (label, label == pull));
@@ -139,7 +139,7 @@ fn every_pulled_component_can_be_restored_by_its_own_button_and_from_its_cluster
 
 #[test]
 fn a_vm_without_its_network_offers_the_repair_of_that_network_only() {
-    let lab = after(
+    let lab = lab_after(
         "Use-LabPreset two-node-csv -Era 2008R2; 'Public', 'Heartbeat' | % { Invoke-LabFault NetworkDown $_ }",
     );
     assert_eq!(labels(&lab, ObjectRef::Vm(lab_units::VmId(0)), true), ["Bring Public back"]);
@@ -157,7 +157,7 @@ fn a_host_offers_the_repairs_of_its_own_cables_only() {
 
 #[test]
 fn guest_cluster_releases_its_quarantined_host_through_the_host_cluster() {
-    let lab = after(
+    let lab = lab_after(
         "Use-LabPreset guest-cluster -Era 2016 -Seed 1; (Get-Cluster).QuarantineThreshold = 1; \
          Invoke-LabFault ClusterServiceKilled N2; Wait-Lab 25s",
     );
@@ -169,7 +169,7 @@ fn guest_cluster_releases_its_quarantined_host_through_the_host_cluster() {
 }
 
 #[test]
-fn the_repairs_of_a_pulled_volume_bring_its_vms_back() {
+fn repairing_a_disconnected_volume_restarts_its_vms() {
     let mut lab = Lab::open(&Route::Free).expect("a lab opens");
     let volume = ObjectRef::Lun(LunId(1));
     for label in ["Pull Volume1 from its hosts", "Give Volume1 back to its hosts", "Bring Volume1 online"] {
@@ -193,8 +193,8 @@ fn a_healthy_lab_has_nothing_to_repair() {
 }
 
 #[test]
-fn a_team_and_a_free_adapter_both_offer_to_join_them() {
-    let mut lab = after(
+fn adding_an_adapter_to_a_team_is_offered_on_both_objects() {
+    let mut lab = lab_after(
         "Use-LabPreset s2d -Nodes 2; Get-VMSwitch -ComputerName N1 | Remove-VMSwitchTeamMember -NetAdapterName NIC2",
     );
     let offer = |lab: &Lab, object| {
@@ -227,14 +227,14 @@ fn objects_that_depend_on_a_disk_offer_its_repair() {
             "Bring Volume1 online",
         ),
     ] {
-        let offered = labels(&after(&format!("Use-LabPreset {script}; Wait-Lab 1m")), object, true);
+        let offered = labels(&lab_after(&format!("Use-LabPreset {script}; Wait-Lab 1m")), object, true);
         assert_eq!(offered.first().map(String::as_str), Some(first), "{script}");
     }
 }
 
 #[test]
-fn in_a_lesson_a_vm_hides_the_repair_of_its_disk() {
-    let lab = after("Use-LabPreset two-node-csv -Era 2008R2; Revoke-LabLun Volume1 -From HV2");
+fn in_a_lesson_the_disk_repair_offered_on_a_vm_is_collapsed() {
+    let lab = lab_after("Use-LabPreset two-node-csv -Era 2008R2; Revoke-LabLun Volume1 -From HV2");
     for is_lesson in [false, true] {
         let first = list_actions(lab.session.world(), ObjectRef::Vm(VmId(0)), is_lesson).remove(0);
         assert_eq!((first.label.as_str(), first.is_folded), ("Give Volume1 back to HV2", is_lesson));
@@ -243,7 +243,8 @@ fn in_a_lesson_a_vm_hides_the_repair_of_its_disk() {
 
 #[test]
 fn a_checkpoint_on_lost_storage_is_refused_with_the_reason() {
-    let lab = after("Use-LabPreset two-node-csv -Era 2022; Invoke-LabFault ArrayDown ARRAY1; Wait-Lab 5m");
+    let lab =
+        lab_after("Use-LabPreset two-node-csv -Era 2022; Invoke-LabFault ArrayDown ARRAY1; Wait-Lab 5m");
     let offer = setup::more_actions(lab.session.world(), ObjectRef::Vm(VmId(0)))
         .into_iter()
         .find(|it| it.label == "Take a checkpoint");

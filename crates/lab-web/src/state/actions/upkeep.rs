@@ -16,7 +16,7 @@ pub(super) fn actions(world: &World, object: ObjectRef) -> Vec<Action> {
         ObjectRef::Cluster(_) => of_cluster(world),
         ObjectRef::Vm(vm) => of_vm(world, vm),
         ObjectRef::Host(host) if world.hosts[host].leftover.is_some() => {
-            vec![upkeep("Clear its old cluster configuration", Upkeep::ClearNode(host))]
+            vec![upkeep_action("Clear its old cluster configuration", Upkeep::ClearNode(host))]
         }
         ObjectRef::Lun(lun) if world.clustered(lun) => {
             vec![rare_action("Remove the disk from the cluster", Command::Upkeep(Upkeep::RemoveDisk(lun)))]
@@ -53,7 +53,7 @@ pub(crate) fn move_to_best(world: &World, group: GroupId) -> Action {
 /// Starts a run of Cluster-Aware Updating, or stops the one in progress.
 pub(crate) fn updating(world: &World) -> Action {
     let is_running = world.cluster().and_then(|it| it.updating.as_ref()).is_some_and(|run| run.is_running());
-    upkeep(
+    upkeep_action(
         if is_running { "Stop the updating run" } else { "Start an updating run" },
         Upkeep::Update(!is_running),
     )
@@ -81,7 +81,7 @@ fn of_cluster(world: &World) -> Vec<Action> {
 
 fn of_vm(world: &World, id: VmId) -> Vec<Action> {
     let vm = &world.vms[id];
-    let change = |label: &str, change| upkeep(label, Upkeep::Vm(id, change));
+    let change = |label: &str, change| upkeep_action(label, Upkeep::Vm(id, change));
     let taken = || vm.files.checkpoints.iter().map(|(name, _)| name);
     let name = lab_workbench::free_name("Checkpoint", taken());
     let mut actions = vec![change("Take a checkpoint", VmChange::Checkpoint(name))];
@@ -105,6 +105,6 @@ pub(super) fn check_storage(world: &World, command: &Command) -> Result<(), Refu
     }
 }
 
-fn upkeep(label: &str, command: Upkeep) -> Action {
+fn upkeep_action(label: &str, command: Upkeep) -> Action {
     safe_action(label, Command::Upkeep(command))
 }

@@ -112,7 +112,7 @@ fn stored_under(prefix: &str) -> impl Iterator<Item = Kept> {
     storage::names(prefix).into_iter().filter_map(|name| Kept::read(&storage::load(&name)?))
 }
 
-fn key(prefix: &str, run: &Kept) -> String {
+fn storage_key(prefix: &str, run: &Kept) -> String {
     format!("{prefix}{}", run.number)
 }
 
@@ -127,7 +127,7 @@ pub(crate) fn store_refused_attempts() {
         // Another tab may have continued the version that was stored before.
         let is_taken = stored_under(ATTEMPT).any(|it| it.number == run.number && it.saved_ms > run.saved_ms);
         let moved = Kept { number: if is_taken { run.saved_ms } else { run.number }, ..run.clone() };
-        if storage::save(&key(ATTEMPT, &moved), &moved.text()).is_ok() {
+        if storage::save(&storage_key(ATTEMPT, &moved), &moved.text()).is_ok() {
             forget_refused(&run);
         }
     }
@@ -135,7 +135,7 @@ pub(crate) fn store_refused_attempts() {
 
 fn forget_refused(run: &Kept) {
     REFUSED.with_borrow_mut(|refused| refused.retain(|old| old.number != run.number));
-    storage::remove_in_tab(&key(ATTEMPT, run));
+    storage::remove_in_tab(&storage_key(ATTEMPT, run));
 }
 
 /// All runs and attempts, the latest first.
@@ -195,7 +195,7 @@ pub(super) fn store_run(title: String, link: &str, before: &str) -> SaveResult {
         store_refused_attempts();
     } else if is_lesson(&run) {
         // If this fails too, the attempt lasts until the page is loaded again.
-        let _ = storage::save_in_tab(&key(ATTEMPT, &run), &run.text());
+        let _ = storage::save_in_tab(&storage_key(ATTEMPT, &run), &run.text());
         REFUSED.with_borrow_mut(|refused| refused.push(run));
     }
     let left = stored_runs();
@@ -220,7 +220,7 @@ fn make_room(
 
 fn save(stored: &[Kept], new: &Kept) -> Result<(), NotSaved> {
     write_runs(stored)?;
-    if is_lesson(new) { storage::save(&key(ATTEMPT, new), &new.text()) } else { Ok(()) }
+    if is_lesson(new) { storage::save(&storage_key(ATTEMPT, new), &new.text()) } else { Ok(()) }
 }
 
 /// Writes only the keys that change, and the one that shrinks first.
@@ -243,9 +243,9 @@ pub(crate) fn remove(link: &str) {
     // If storage is unavailable, there is nothing to remove.
     let _ = write_runs(&rest);
     for run in removed.iter().filter(|run| is_lesson(run)) {
-        storage::remove(&key(ATTEMPT, run));
+        storage::remove(&storage_key(ATTEMPT, run));
         forget_refused(run);
-        let _ = storage::save(&key(REMOVED, run), &run.text());
+        let _ = storage::save(&storage_key(REMOVED, run), &run.text());
     }
 }
 
@@ -256,7 +256,7 @@ pub(crate) fn retain_removed_attempts<T>(read: impl Fn(&str) -> Option<T>) -> Ve
     let sift = |run: &Kept| {
         let value = read(&run.link);
         if value.is_none() {
-            storage::remove(&key(REMOVED, run));
+            storage::remove(&storage_key(REMOVED, run));
         }
         value
     };
@@ -308,7 +308,7 @@ mod tests {
     }
 
     #[test]
-    fn a_run_that_two_tabs_wrote_is_listed_once() {
+    fn a_run_saved_by_two_tabs_is_listed_once() {
         assert_eq!(without_duplicates([2, 1, 2].map(run).into_iter()), [run(2), run(1)]);
     }
 

@@ -42,7 +42,7 @@ impl State {
         State {
             run: (lab.stamp().0, lab.lesson.is_none().then(|| lab.session.first_revision())),
             commands: lab.session.journal().len(),
-            progress: progress(lab),
+            progress: lesson_revision(lab),
             pace: (lab.speed_permille, lab.is_running),
             revision: lab.session.revision(),
         }
@@ -133,7 +133,7 @@ impl Saver {
 
     fn save(&mut self, lab: &Lab, is_new: bool) {
         let Some(link) = self.link(lab) else { return };
-        crash::note_run(&link, &commands(lab));
+        crash::note_run(&link, &journal_text(lab));
         // A page around the lab gets no real names. It can ask for a neutral link with `check`.
         let public =
             if lab.session.is_imported() { String::new() } else { crate::state::route::of_fragment(&link) };
@@ -148,7 +148,7 @@ impl Saver {
             return;
         }
         browser::ask_to_persist();
-        let result = saved_runs::store_run(title(lab), &run.link, &self.saved_link);
+        let result = saved_runs::store_run(run_title(lab), &run.link, &self.saved_link);
         // An attempt that the storage has refused is kept in memory.
         if result.number.is_ok() || lab.lesson.is_some() {
             tab::update_other_addresses(&lab.route, &self.saved_link, &run);
@@ -206,7 +206,7 @@ fn report_dropped(ui: &mut UiState, result: &SaveResult) {
 fn is_untouched(lab: &Lab) -> bool {
     let session = &lab.session;
     let is_empty = session.journal().is_empty() && session.to_redo().is_none();
-    is_empty && session.branches().len() == 1 && progress(lab) == 0
+    is_empty && session.branches().len() == 1 && lesson_revision(lab) == 0
 }
 
 /// Looking at links or at the demonstration must not push the user's own runs out.
@@ -220,12 +220,12 @@ fn is_only_watched(lab: &Lab) -> bool {
         && lab.session.first_revision() == 0
 }
 
-fn progress(lab: &Lab) -> u32 {
+fn lesson_revision(lab: &Lab) -> u32 {
     lab.lesson.as_ref().map_or(0, |lesson| lesson.revision())
 }
 
 /// The run's name and progress. The last command tells runs of the same lab apart.
-fn title(lab: &Lab) -> String {
+fn run_title(lab: &Lab) -> String {
     if let Some(lesson) = &lab.lesson {
         return lesson.title_with_step();
     }
@@ -241,7 +241,7 @@ fn title(lab: &Lab) -> String {
 }
 
 /// The seed and the commands, as text.
-fn commands(lab: &Lab) -> String {
+fn journal_text(lab: &Lab) -> String {
     let (session, journal) = (&lab.session, lab.session.journal());
     if session.is_imported() {
         return "The commands name a real cluster. For a link with neutral names, press Continue, then Share.".into();
@@ -274,7 +274,11 @@ mod tests {
         assert!(is_untouched(&lab));
         lab.submit(Command::CutPower(vec![HostId(0)])).expect("it has power");
         assert!(is_due(&lab, Trigger::Change, 0));
-        assert!(title(&lab).ends_with("1 command, last: Stop-LabHost HV1 -TurnOff"), "{}", title(&lab));
+        assert!(
+            run_title(&lab).ends_with("1 command, last: Stop-LabHost HV1 -TurnOff"),
+            "{}",
+            run_title(&lab)
+        );
         lab.session.undo().expect("something was done");
         assert!(!is_untouched(&lab), "it can be redone");
     }

@@ -44,10 +44,10 @@ impl TabRun {
 pub(crate) fn load(route: &Route) -> Option<TabRun> {
     let read = |stored: Option<String>| TabRun::read(route, &stored?);
     match switches::switch("resume").as_deref() {
-        Some("on") => read(storage::load(&name(route))),
+        Some("on") => read(storage::load(&storage_key(route))),
         Some("off") => None,
-        _ if browser::is_framed() => read(storage::load_in_tab(&name(route))),
-        _ => read(storage::load_in_tab(LAST)).or_else(|| read(storage::load_in_tab(&name(route)))),
+        _ if browser::is_framed() => read(storage::load_in_tab(&storage_key(route))),
+        _ => read(storage::load_in_tab(LAST)).or_else(|| read(storage::load_in_tab(&storage_key(route)))),
     }
 }
 
@@ -61,10 +61,10 @@ pub(crate) fn last() -> Option<(Route, TabRun)> {
 pub(super) fn save(route: &Route, run: &TabRun) -> Result<(), NotSaved> {
     let text = run.text(route);
     let saved = if switches::is_set("resume", "on") {
-        storage::save(&name(route), &text)
+        storage::save(&storage_key(route), &text)
     } else if browser::is_framed() {
         // The frames of one tab share its storage, and a course may show several labs.
-        storage::save_in_tab(&name(route), &text)
+        storage::save_in_tab(&storage_key(route), &text)
     } else {
         save_as_last(route, &text)
     };
@@ -72,7 +72,7 @@ pub(super) fn save(route: &Route, run: &TabRun) -> Result<(), NotSaved> {
 }
 
 fn save_as_last(route: &Route, text: &str) -> Result<(), NotSaved> {
-    storage::remove_in_tab(&name(route));
+    storage::remove_in_tab(&storage_key(route));
     let other = storage::load_in_tab(LAST).filter(|other| !other.is_empty() && route_of(other) != *route);
     // If storage is full, delete the runs of other addresses. They are on the front page too.
     let saved = storage::save_in_tab(LAST, text).or_else(|NotSaved| {
@@ -80,7 +80,7 @@ fn save_as_last(route: &Route, text: &str) -> Result<(), NotSaved> {
         storage::save_in_tab(LAST, text)
     });
     if let Some(other) = other {
-        let _ = storage::save_in_tab(&name(&route_of(&other)), &other);
+        let _ = storage::save_in_tab(&storage_key(&route_of(&other)), &other);
     }
     saved
 }
@@ -100,16 +100,16 @@ pub(super) fn update_other_addresses(route: &Route, before: &str, run: &TabRun) 
 /// The lab at this address starts from its beginning next time.
 pub(crate) fn remove(route: &Route) {
     if switches::is_set("resume", "on") {
-        return storage::remove(&name(route));
+        return storage::remove(&storage_key(route));
     }
-    storage::remove_in_tab(&name(route));
+    storage::remove_in_tab(&storage_key(route));
     if load(route).is_some() {
         // An empty value fits, and hides the key of the first release too.
         let _ = storage::save_in_tab(LAST, "");
     }
 }
 
-fn name(route: &Route) -> String {
+fn storage_key(route: &Route) -> String {
     format!("{AT}{}", route.fragment())
 }
 
@@ -134,7 +134,7 @@ mod tests {
     }
 
     #[test]
-    fn a_run_without_a_known_speed_is_paused_at_real_time() {
+    fn a_saved_run_without_a_valid_speed_is_restored_paused() {
         for stored in ["free\nr1.A~1", "free\nr1.A~1\n7\nperhaps"] {
             assert_eq!(TabRun::read(&Route::Free, stored), Some(TabRun::paused("r1.A~1")));
         }

@@ -20,14 +20,15 @@ pub(super) fn text(lab: &Lab) -> String {
 
 /// If saving fails, an older text must not come back in its place.
 pub(super) fn save(route: &Route, text: &str) {
-    if text.is_empty() || storage::save_in_tab(&name(route), text).is_err() {
-        storage::remove_in_tab(&name(route));
+    if text.is_empty() || storage::save_in_tab(&storage_key(route), text).is_err() {
+        storage::remove_in_tab(&storage_key(route));
     }
 }
 
 /// Puts the text back into the input of a lab that has just opened.
 pub(crate) fn restore(lab: &mut Lab) {
-    let stored = storage::load_in_tab(&name(&lab.route)).filter(|_| !switches::is_set("resume", "off"));
+    let stored =
+        storage::load_in_tab(&storage_key(&lab.route)).filter(|_| !switches::is_set("resume", "off"));
     let Some((state, text)) = stored.as_ref().and_then(|stored| stored.split_once('\n')) else { return };
     if state == RUNNING {
         lab.console.note(INTERRUPTED);
@@ -35,6 +36,6 @@ pub(crate) fn restore(lab: &mut Lab) {
     (lab.console.unsent, lab.console.proposal) = (text.to_owned(), Some(text.to_owned()));
 }
 
-fn name(route: &Route) -> String {
+fn storage_key(route: &Route) -> String {
     format!("unsent#{}", route.fragment())
 }

@@ -28,7 +28,7 @@ pub(crate) fn all() -> Vec<StoredAttempt> {
     saved_lessons()
         .into_iter()
         .enumerate()
-        .filter_map(|(age, stored)| read(&names, age, stored.link))
+        .filter_map(|(age, stored)| read_attempt(&names, age, stored.link))
         .collect()
 }
 
@@ -37,12 +37,12 @@ pub(crate) fn all() -> Vec<StoredAttempt> {
 pub(crate) fn removed_with_answers() -> Vec<StoredAttempt> {
     let names = course::names_by_fingerprint();
     retain_removed_attempts(|link| {
-        read(&names, usize::MAX, link.to_owned())
+        read_attempt(&names, usize::MAX, link.to_owned())
             .filter(|it| it.standing.has_used_solution || it.lesson.is_exam && it.standing.is_finished)
     })
 }
 
-fn read(names: &[(u32, &'static str)], age: usize, link: String) -> Option<StoredAttempt> {
+fn read_attempt(names: &[(u32, &'static str)], age: usize, link: String) -> Option<StoredAttempt> {
     let saved = Saved::read(&link).ok()?;
     let of_course = || Some(course::with_fingerprint(saved.fingerprint)?.1);
     let mut lesson = Lesson::read(&saved.source).ok().or_else(of_course)?;
@@ -96,7 +96,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_edited_copy_is_not_the_lesson_of_the_course() {
+    fn an_edited_copy_of_a_lesson_does_not_count_as_the_course_lesson() {
         let text = course::FILES[0].1;
         let [lesson, copy] = [text, &text.replace("SQL1", "WEB1")].map(|it| Lesson::read(it).unwrap());
         let route = Route::parse("#lesson-moving-a-vm");

@@ -16,7 +16,7 @@ const ENTERED: &str = "set";
 const LEFT: &str = "left-set";
 
 thread_local! {
-    static LAST: RefCell<Option<Rc<Entered>>> = RefCell::new(stored());
+    static LAST: RefCell<Option<Rc<Entered>>> = RefCell::new(stored_set());
     static HAS_LEFT: Cell<bool> = Cell::new(storage::load_in_tab(LEFT).is_some());
 }
 
@@ -90,7 +90,7 @@ pub(crate) fn follow_address() -> Result<Option<Rc<LessonSet>>, String> {
 }
 
 /// A frame belongs to a course page, which has not asked for what the learner opened elsewhere.
-fn stored() -> Option<Rc<Entered>> {
+fn stored_set() -> Option<Rc<Entered>> {
     let is_own_page = |_: &String| !browser::is_framed();
     let kept = storage::load_in_tab(ENTERED).or_else(|| storage::load(ENTERED).filter(is_own_page));
     let is_variant_known = kept.is_some() || dom::root().query_selector("#packed a + a").ok()?.is_none();

@@ -25,19 +25,19 @@ pub(crate) struct ReviewProps {
 pub(crate) fn Review(ReviewProps { after }: &ReviewProps) -> Html {
     let due: Rc<Vec<Due>> = use_memo(after.clone(), |after| {
         let seed = js_sys::Date::now() as u64;
-        let mut due = due(seed);
+        let mut due = due_questions(seed);
         let Some(title) = after else { return due };
         due.retain(|it| it.lesson != **title);
         // Any one, or a question that the learner skips would end every lesson.
         let chosen = lab_kernel::Rng::stream(seed, title).below(due.len().max(1) as u32);
         due.into_iter().skip(chosen as usize).take(1).collect()
     });
-    let onright = use_callback((), |key, ()| settle(key));
+    let onright = use_callback((), |key, ()| mark_settled(key));
     html! { if !due.is_empty() { <ReviewCard {due} {onright} /> } }
 }
 
 /// The oldest mistake comes first. A question of the trainer's exam waits until that is finished.
-fn due(seed: u64) -> Vec<Due> {
+fn due_questions(seed: u64) -> Vec<Due> {
     let settled = storage::load(SETTLED).unwrap_or_default();
     let mut known: Vec<u32> = settled.lines().filter_map(|line| u32::from_str_radix(line, 16).ok()).collect();
     let (all, set, mut due) = (attempts::all(), lesson_set::last(), Vec::new());
@@ -47,14 +47,18 @@ fn due(seed: u64) -> Vec<Due> {
             let waits = set.as_ref().is_some_and(|set| set.will_ask(&mistake.question, &finished));
             if !waits && !known.contains(&mistake.key) {
                 known.push(mistake.key);
-                due.push(Due { mistake, lesson: attempt.lesson.title.clone(), address: address(attempt) });
+                due.push(Due {
+                    mistake,
+                    lesson: attempt.lesson.title.clone(),
+                    address: attempt_address(attempt),
+                });
             }
         }
     }
     due
 }
 
-fn address(StoredAttempt { name, lesson, saved, link, .. }: &StoredAttempt) -> String {
+fn attempt_address(StoredAttempt { name, lesson, saved, link, .. }: &StoredAttempt) -> String {
     match name {
         Some(name) => format!("#lesson-{name}"),
         None => lesson.link(saved.variant).unwrap_or_else(|_| format!("#{link}")),
@@ -69,7 +73,7 @@ pub(crate) fn reopen(attempt: &Attempt) {
     let _ = storage::save(SETTLED, &others.flat_map(|line| [line, "\n"]).collect::<String>());
 }
 
-fn settle(key: u32) {
+fn mark_settled(key: u32) {
     // Without storage there are no attempts either. If it is full, the question comes once more.
     let _ = storage::save(SETTLED, &format!("{}{key:x}\n", storage::load(SETTLED).unwrap_or_default()));
 }

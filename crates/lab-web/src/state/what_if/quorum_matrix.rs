@@ -258,7 +258,7 @@ mod tests {
     }
 
     #[test]
-    fn equally_many_other_commands_are_not_mistaken_for_the_simulated_failure() {
+    fn a_user_command_is_not_mistaken_for_an_undone_simulated_failure() {
         let mut lab = lab();
         let run = run_of(&lab, 1);
         lab.play(&run).unwrap_or_else(|reason| panic!("{reason:?}"));
@@ -268,7 +268,7 @@ mod tests {
     }
 
     #[test]
-    fn later_commands_are_never_undone_and_make_the_matrix_stale() {
+    fn a_later_command_marks_the_matrix_stale_and_is_not_undone() {
         let mut lab = lab();
         let run = run_of(&lab, 1);
         lab.submit(lab_world::Command::CutPower(vec![lab_units::HostId(1)])).expect("it has power");

@@ -173,7 +173,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_heading_keeps_its_own_anchor_beside_that_of_github() {
+    fn a_heading_keeps_both_its_explicit_and_its_generated_anchor() {
         let page = Page::render("# A & B\n## <a id=\"kept\"></a>What is `kept`?", "../");
         assert_eq!(page.title, "A &amp; B");
         assert_eq!(page.contents, "<li><a href=\"#what-is-kept\">What is <code>kept</code>?</a></li>\n");
@@ -191,7 +191,7 @@ mod tests {
     }
 
     #[test]
-    fn links_lead_to_the_files_of_the_site() {
+    fn markdown_links_are_rewritten_to_site_paths() {
         let markdown = "[a](a.md#x) [b](../scripts/b.lesson.md) <a data-site=\"#learn\">c</a>";
         let links = r#"<a href="a.html#x">a</a> <a href="../scripts/b.lesson.md" download>b</a> <a href="../../#learn">c</a>"#;
         assert_eq!(Page::render(markdown, "../../").text, format!("<p>{links}</p>\n"));

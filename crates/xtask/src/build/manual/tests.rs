@@ -38,7 +38,7 @@ fn menu() -> Menu {
 }
 
 /// Every file of the built manual by its path in the site. Pictures have no text.
-fn built(test: &str) -> BTreeMap<String, String> {
+fn build_manual(test: &str) -> BTreeMap<String, String> {
     let site = std::env::temp_dir().join(format!("wolfpack-{test}-{}", std::process::id()));
     write(&root(), &site).unwrap();
     let (mut files, mut waiting) = (BTreeMap::new(), vec![String::from("docs")]);
@@ -89,7 +89,7 @@ fn the_menu_has_every_page_of_the_manual() {
 
 #[test]
 fn every_link_picture_and_search_result_of_the_built_manual_exists() {
-    let files = built("links");
+    let files = build_manual("links");
     let mut links = Vec::new();
     for (page, html) in files.iter().filter(|(name, _)| name.ends_with(".html")) {
         let targets =
@@ -107,7 +107,7 @@ fn every_link_picture_and_search_result_of_the_built_manual_exists() {
 /// The search library refuses an index in which an address occurs twice.
 #[test]
 fn no_two_sections_of_a_page_have_the_same_anchor() {
-    let files = built("anchors");
+    let files = build_manual("anchors");
     let mut seen = BTreeSet::new();
     for address in files["docs/search.txt"].lines().filter_map(|line| line.split('\t').next()) {
         assert!(seen.insert(address), "rename one of the sections at {address}");
@@ -129,14 +129,14 @@ fn a_missing_file_or_anchor_is_a_dead_link() {
 fn every_page_of_the_menu_and_of_earlier_releases_works_offline() {
     let released = "index cmdlets command-line console converged-networks hosting import lessons model-card rules \
         storage-spaces-direct sweeps upgrading versions workshop";
-    let (files, menu) = (built("offline"), menu());
+    let (files, menu) = (build_manual("offline"), menu());
     for name in menu.names().filter(|name| !name.starts_with(FACTS)).chain(released.split(' ')) {
         assert!(files["docs/offline.txt"].lines().any(|file| file == format!("{name}.html")), "{name}");
     }
 }
 
 #[test]
-fn the_written_pages_and_the_readme_stay_short() {
+fn manual_and_readme_stay_within_their_word_limits() {
     let menu = menu();
     let written = menu.names().filter(|name| !GENERATED.contains(name) && !name.starts_with(FACTS));
     let words: usize = written.map(|name| document(&format!("{name}.md")).split_whitespace().count()).sum();
@@ -146,7 +146,7 @@ fn the_written_pages_and_the_readme_stay_short() {
 }
 
 #[test]
-fn the_half_day_class_links_to_the_set_in_its_file() {
+fn teaching_guide_links_to_the_current_half_day_lesson_set() {
     let link = format!("{}{}\">", page::SITE_LINK, document("scripts/half-day.set.txt").trim());
     assert!(document("how-to/teach.md").contains(&link), "{link}");
 }

@@ -90,7 +90,7 @@ pub(super) fn call_script(runner: &Runner, line: String) {
 /// Runs the selection, or else the line with the caret, as if it were typed at the prompt.
 pub(super) fn run_selection(runner: &Runner, node: &NodeRef) {
     let Some(field) = Field::read(node) else { return };
-    let text = excerpt(&field.text, field.selection);
+    let text = isolate_selection(&field.text, field.selection);
     if !text.trim().is_empty() {
         let part_of = scripts::store().read(|scripts| Some(scripts.shown().name.clone()));
         run(runner, Request { text, part_of });
@@ -151,7 +151,7 @@ fn plain_call(name: &str, text: &str) -> String {
 }
 
 /// The selection, with blanks for the rest, so that lines and columns stay true.
-fn excerpt(text: &str, selection: Range<usize>) -> String {
+fn isolate_selection(text: &str, selection: Range<usize>) -> String {
     let start = line_start(text, selection.start);
     let line = start..text[start..].find('\n').map_or(text.len(), |end| start + end);
     let Range { start: from, end: to } = if selection.is_empty() { line } else { selection };
@@ -165,8 +165,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_selection_keeps_its_lines_and_columns() {
-        assert_eq!(excerpt("a\nü; b\nc\nd", 6..9), "\n   b\nc\n");
-        assert_eq!(excerpt("a\nb; c\nd", 3..3), "\nb; c\n");
+    fn running_a_selection_preserves_line_and_column_numbers() {
+        assert_eq!(isolate_selection("a\nü; b\nc\nd", 6..9), "\n   b\nc\n");
+        assert_eq!(isolate_selection("a\nb; c\nd", 3..3), "\nb; c\n");
     }
 }

@@ -44,7 +44,7 @@ pub(super) fn line(script: &str, parameters: &[ScriptParameter], values: &[Strin
     let path = path(script);
     let call = if path.starts_with('.') { path } else { format!("& {path}") };
     given.fold(call, |line, (parameter, value)| {
-        format!("{line} -{}{}", parameter.name, argument(parameter, value.trim()))
+        format!("{line} -{}{}", parameter.name, format_argument(parameter, value.trim()))
     })
 }
 
@@ -59,16 +59,16 @@ pub(super) fn path(script: &str) -> String {
 }
 
 /// What follows the name of the parameter.
-fn argument(parameter: &ScriptParameter, value: &str) -> String {
+fn format_argument(parameter: &ScriptParameter, value: &str) -> String {
     let of = type_of(parameter);
     let item = |text: &str| match split_quoted(text) {
         Some((inside, "")) => quoted(&inside),
         _ if !of.starts_with("string") && is_literal(text) => text.to_owned(),
         _ => quoted(text),
     };
-    let list = || items(value).into_iter().map(item).collect::<Vec<_>>().join(", ");
+    let list = || split_list(value).into_iter().map(item).collect::<Vec<_>>().join(", ");
     let is_list =
-        !value.contains([' ', '=']) || items(value).into_iter().all(|it| split_quoted(it).is_some());
+        !value.contains([' ', '=']) || split_list(value).into_iter().all(|it| split_quoted(it).is_some());
     let name = quoted(&parameter.name);
     let word = match Control::of(parameter) {
         Control::Switch if value == "$true" => return String::new(),
@@ -86,7 +86,7 @@ fn argument(parameter: &ScriptParameter, value: &str) -> String {
 }
 
 /// Divides a list at the commas that are not inside a quoted item.
-fn items(mut list: &str) -> Vec<&str> {
+fn split_list(mut list: &str) -> Vec<&str> {
     let mut items = Vec::new();
     loop {
         list = list.trim_start();
@@ -151,7 +151,7 @@ mod tests {
     }
 
     #[test]
-    fn a_value_is_written_as_its_type_needs_and_text_stays_text() {
+    fn parameter_values_are_quoted_according_to_their_type() {
         check("[string]$A", "it's $(1); 2", " -A 'it''s $(1); 2'");
         check("[string]$A", "007", " -A '007'");
         check("[string]$A", " ", "");

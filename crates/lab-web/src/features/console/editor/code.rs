@@ -95,7 +95,9 @@ impl Typing {
             _ if offers.on_key(&key, field) => (),
             "Escape" => self.is_leaving.set(true),
             "Tab" if is_leaving => return false,
-            "Tab" if event.shift_key() || !field.selection.is_empty() => shift(field, !event.shift_key()),
+            "Tab" if event.shift_key() || !field.selection.is_empty() => {
+                shift_indent(field, !event.shift_key())
+            }
             "Tab" if is_after_word => offers.open(field, &self.complete),
             "Tab" => field.edit(Edit { range: field.selection.clone(), text: INDENT.into() }),
             "Enter" => field.break_line(),
@@ -121,7 +123,7 @@ fn undo(offers: &mut Offers, field: &mut Field, is_back: bool) {
 }
 
 /// The lines stay selected, and a caret stays at its letter.
-fn shift(field: &mut Field, is_right: bool) {
+fn shift_indent(field: &mut Field, is_right: bool) {
     let edit = indent::shift(&field.text, &field.selection, is_right);
     let (start, end) = (edit.range.start, edit.range.start + edit.text.len());
     let caret = (field.caret() + edit.text.len()).saturating_sub(edit.range.len()).max(start);
@@ -167,7 +169,8 @@ pub(super) fn Code(CodeProps { script, marks, node, wants_focus, complete }: &Co
     });
     let in_sight = scroll.lines..scroll.lines + (height / LEAST_LINE_HEIGHT) as usize + 2;
     let (numbers, rows) = paint::rows(&script.text, &tokens, marks, in_sight, line);
-    let onscroll = Callback::from(move |event: Event| scroll.set(measure(&event.target_unchecked_into())));
+    let onscroll =
+        Callback::from(move |event: Event| scroll.set(measure_scroll(&event.target_unchecked_into())));
     let onkeydown = typing.on(|typing, offers, field, event: &KeyboardEvent| {
         if claim_key(event) && typing.on_key(offers, field, event) {
             event.prevent_default();
@@ -215,7 +218,7 @@ fn line_height(textarea: &Element) -> f64 {
     f64::from(textarea.scroll_height().max(1)) / lines as f64
 }
 
-fn measure(textarea: &Element) -> Scroll {
+fn measure_scroll(textarea: &Element) -> Scroll {
     let (top, height) = (f64::from(textarea.scroll_top()), line_height(textarea));
     let lines = (top / height) as usize;
     Scroll { lines, top: top - lines as f64 * height, left: textarea.scroll_left() }

@@ -89,13 +89,13 @@ fn field(at: usize, parameter: &ScriptParameter, value: &str, onvalue: Callback<
                 <strong>{ &parameter.name }</strong>{ " " }
                 <span class="quiet small">{ facts.into_iter().flatten().collect::<Vec<_>>().join(", ") }</span>
             </label>
-            { input(&id, parameter, value, onvalue) }
+            { render_input(&id, parameter, value, onvalue) }
             <p id={format!("{id}-help")} class="quiet small">{ [parameter.help.as_deref().unwrap_or_default(), &how].join(" ").trim().to_owned() }</p>
         </div>
     }
 }
 
-fn input(id: &str, parameter: &ScriptParameter, given: &str, onvalue: Callback<String>) -> Html {
+fn render_input(id: &str, parameter: &ScriptParameter, given: &str, onvalue: Callback<String>) -> Html {
     let (id, help) = (id.to_owned(), format!("{id}-help"));
     let default = parameter.default.clone().filter(|_| !parameter.is_mandatory).unwrap_or_default();
     let control = Control::of(parameter);

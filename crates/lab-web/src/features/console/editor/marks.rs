@@ -104,7 +104,7 @@ mod tests {
     }
 
     #[test]
-    fn positions_count_characters_and_stay_inside_the_text() {
+    fn line_and_column_count_characters_and_are_clamped_to_the_text() {
         assert_eq!(line_and_column("a\nüb"), (2, 3));
         assert_eq!([(2, 2), (1, 9), (9, 9)].map(|(line, column)| offset("a\nüb", line, column)), [4, 1, 5]);
     }

@@ -85,7 +85,7 @@ pub(crate) fn Editor(props: &EditorProps) -> Html {
                 <Code key={script.id} script={script.clone()} marks={marks.clone()} node={node.clone()} wants_focus={scripts.wants_focus} complete={completer(runner.lab.clone())} />
             </div>
             if script.text.is_empty() { { empty_state() } }
-            { status(&scripts, &marks) }
+            { render_status(&scripts, &marks) }
             // The page's shortcuts know only its own dialogs.
             <div onkeydown={|event: KeyboardEvent| _ = claim_key(&event)}>{ dialog(&runner, &scripts) }</div>
         </>
@@ -165,7 +165,7 @@ fn empty_state() -> Html {
 }
 
 /// The mark at the caret, or else the next one, as a button that goes on to the mark after the caret.
-fn status(scripts: &Scripts, marks: &[Mark]) -> Html {
+fn render_status(scripts: &Scripts, marks: &[Mark]) -> Html {
     let script = scripts.shown();
     let (line, column) = marks::line_and_column(script.text.get(..script.caret).unwrap_or_default());
     let from = |line: usize| marks.iter().position(|mark| mark.place.line >= line).unwrap_or(0);
@@ -203,13 +203,13 @@ fn dialog(runner: &Runner, scripts: &Scripts) -> Html {
                 html! { <Form script={script.name.clone()} {parameters} {run_on} {onrun} /> },
             )
         }
-        Some(ScriptDialog::Closing) => (format!("Close {}?", script.name), closing()),
+        Some(ScriptDialog::Closing) => (format!("Close {}?", script.name), render_close_prompt()),
     };
     let onclose = scripts::store().callback(|scripts, ()| scripts.asking = None);
     html! { <Modal {title} class="editor-dialog" open={scripts.asking.is_some()} stays=true {onclose}>{ content }</Modal> }
 }
 
-fn closing() -> Html {
+fn render_close_prompt() -> Html {
     let close = Callback::from(|()| scripts::change(Scripts::close));
     html! {
         <div class="stack">

@@ -31,7 +31,7 @@ pub(super) fn rows(
             numbers.push(html! { <div key={at} class={class.clone()}>{ at + 1 }</div> });
             rows.push(html! {
                 <div key={at} {class}>
-                    { pieces(text, start..start + line.len(), tokens) }
+                    { highlight_line(text, start..start + line.len(), tokens) }
                     if let Some(mark) = mark { <span class="remark">{ remark(mark) }</span> }
                 </div>
             });
@@ -57,7 +57,7 @@ pub(super) fn remark(mark: &Mark) -> String {
     format!("{kind}: {}", mark.message.replace('\n', " "))
 }
 
-fn pieces(text: &str, line: Range<usize>, tokens: &Tokens) -> Html {
+fn highlight_line(text: &str, line: Range<usize>, tokens: &Tokens) -> Html {
     let first = tokens.partition_point(|(range, _)| range.end <= line.start);
     let inside = tokens[first..].iter().take_while(|(range, _)| range.start < line.end);
     let (mut pieces, mut done) = (Vec::new(), line.start);
@@ -65,7 +65,7 @@ fn pieces(text: &str, line: Range<usize>, tokens: &Tokens) -> Html {
         let (start, end) = (range.start.max(line.start), range.end.min(line.end));
         pieces.extend([
             html! { &text[done..start] },
-            html! { <span class={colour(*token)}>{ &text[start..end] }</span> },
+            html! { <span class={token_class(*token)}>{ &text[start..end] }</span> },
         ]);
         done = end;
     }
@@ -73,7 +73,7 @@ fn pieces(text: &str, line: Range<usize>, tokens: &Tokens) -> Html {
 }
 
 /// The hues are those of `Write-Host`.
-fn colour(token: Token) -> &'static str {
+fn token_class(token: Token) -> &'static str {
     match token {
         Token::Comment => "ink-2",
         Token::String | Token::Number => "ink-3",

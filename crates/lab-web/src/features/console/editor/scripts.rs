@@ -234,7 +234,7 @@ mod tests {
     }
 
     #[test]
-    fn opening_a_file_again_loses_no_change() {
+    fn reopening_a_file_keeps_its_unsaved_edits() {
         let mut scripts = Scripts::read("rubbish");
         scripts.open_file("a.ps1", "1");
         scripts.open_file("A.ps1", "2\r\n");

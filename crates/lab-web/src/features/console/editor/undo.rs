@@ -53,7 +53,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_typed_word_is_one_step_and_undone_steps_can_be_redone() {
+    fn undo_and_redo_treat_a_typed_word_as_one_step() {
         let (mut undo, mut text) = (Undo::default(), Rc::from(""));
         for typed in ["ü", "üb", "üb ", "üb c", "pasted"] {
             undo.record(&text, typed);

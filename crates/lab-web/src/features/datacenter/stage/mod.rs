@@ -114,7 +114,7 @@ pub(super) fn Stage(StageProps { plug }: &StageProps) -> Html {
     });
     html! {
         <div class={classes!("stage", past.is_some().then_some("is-past"))}>
-            <p class="stage-moment" role="status">{ past.as_ref().map(moment) }</p>
+            <p class="stage-moment" role="status">{ past.as_ref().map(past_time_caption) }</p>
             <div class="diagram" ref={frame}>{ picture }{ onbuild.map(empty_rack) }</div>
             <p class={if view.is_large { "stage-summary" } else { "unseen" }}>{ &view.scene.summary }</p>
             <p class="unseen">{ drawing.as_deref().map(unselectable_words) }</p>
@@ -128,7 +128,7 @@ fn unselectable_words(drawing: &Drawing) -> String {
     items.map(|item| item.spoken.trim_end_matches('.').to_owned() + ". ").collect()
 }
 
-fn moment(past: &Spotlight) -> String {
+fn past_time_caption(past: &Spotlight) -> String {
     format!("As it was at {}", lab_view::text::clock(past.session.now()))
 }
 

@@ -60,7 +60,7 @@ pub fn Picture(props: &PictureProps) -> Html {
     };
     let onclick =
         use_callback((drawing.clone(), props.onselect.clone()), |event: MouseEvent, (drawing, select)| {
-            choose(item_at(drawing, &event), select);
+            select_item(item_at(drawing, &event), select);
         });
     let onkeydown = use_callback((drawing.clone(), props.onselect.clone()), |event, (drawing, select)| {
         on_key(&event, drawing, select)
@@ -131,7 +131,7 @@ fn item_at<'a>(drawing: &'a Drawing, event: &Event) -> Option<&'a Item> {
 }
 
 /// A drive is no object of its own: it selects its host, whose details open its row.
-fn choose(item: Option<&Item>, select: &Callback<Option<ObjectRef>>) {
+fn select_item(item: Option<&Item>, select: &Callback<Option<ObjectRef>>) {
     // A count only brings the next object into the picture, so a phone must not turn to the details.
     if let Some(next) = item.filter(|it| it.classes.contains(&"d-rest")).and_then(Item::selects)
         && let Some(page) = crate::state::page::current_page()
@@ -163,7 +163,7 @@ fn on_key(event: &KeyboardEvent, drawing: &Drawing, select: &Callback<Option<Obj
         "Home" => order.first(),
         "End" => order.last(),
         "Enter" | " " => {
-            choose(Some(item), select);
+            select_item(Some(item), select);
             None
         }
         _ => return,

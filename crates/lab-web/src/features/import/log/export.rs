@@ -19,7 +19,9 @@ pub(super) fn save() {
     let (parts, mut part, mut done) = (js_sys::Array::new(), String::new(), 0);
     let step = move || {
         for index in hits[done..].iter().take(LINES_PER_STEP) {
-            part += &read_state(|state| row(&state.import, &state.import.viewer.log.line(*index as usize)));
+            part += &read_state(|state| {
+                export_line(&state.import, &state.import.viewer.log.line(*index as usize))
+            });
         }
         done += LINES_PER_STEP;
         let is_last = done >= hits.len();
@@ -41,7 +43,7 @@ pub(super) fn save() {
     });
 }
 
-fn row(import: &Import, line: &Line) -> String {
+fn export_line(import: &Import, line: &Line) -> String {
     let mark = &line.mark;
     let time = if mark.at.is_known() { mark.at.to_string() } else { String::new() };
     let place = place_text(&import.findings, line.file, line.number);

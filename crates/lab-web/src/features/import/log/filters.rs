@@ -20,14 +20,14 @@ const LEVELS: [(Level, &str); 4] = [
 
 pub(super) fn view(viewer: &Viewer) -> Html {
     let filter = &viewer.filter;
-    let oninput = |event: InputEvent| change(|filter| filter.words = value(&event));
+    let oninput = |event: InputEvent| edit_filter(|filter| filter.words = value(&event));
     let onkeydown = |event: KeyboardEvent| {
         if event.key() == "Enter" && !event.is_composing() {
             dom::focus_id("log-lines");
         }
     };
     let level = |(level, words): (Level, &'static str)| {
-        let onchange = move |_| change(|filter| filter.least = level);
+        let onchange = move |_| edit_filter(|filter| filter.least = level);
         html! { <label><input type="radio" name="log-level" checked={filter.least == level} {onchange} /><span>{ words }</span></label> }
     };
     html! {
@@ -35,15 +35,15 @@ pub(super) fn view(viewer: &Viewer) -> Html {
             <input class="field" type="search" spellcheck="false" aria-label="Search the lines"
                 placeholder="Search: words, \"a phrase\", -without" value={filter.words.clone()} {oninput} {onkeydown} />
             <div class="segments" role="radiogroup" aria-label="Levels">{ for LEVELS.map(level) }</div>
-            { switch(button("Recognised only", || change(|filter| filter.only_understood ^= true)), filter.only_understood) }
+            { switch(button("Recognised only", || edit_filter(|filter| filter.only_understood ^= true)), filter.only_understood) }
             if filter.group.is_some() { { switch(Button { icon: Some(Icon::Close), ..button("Only one group", leave_group) }, true) } }
             if viewer.is_filtered() { { button("Clear filters", clear).html() } }
-            <p id="log-count" class="own-end quiet" role="status">{ count(viewer) }</p>
+            <p id="log-count" class="own-end quiet" role="status">{ describe_line_count(viewer) }</p>
         </div>
     }
 }
 
-fn count(viewer: &Viewer) -> String {
+fn describe_line_count(viewer: &Viewer) -> String {
     let all = counted(viewer.range().len(), "line");
     if viewer.is_busy() {
         "Searching…".into()
@@ -54,12 +54,12 @@ fn count(viewer: &Viewer) -> String {
     }
 }
 
-fn change(how: impl FnOnce(&mut Filter)) {
+fn edit_filter(how: impl FnOnce(&mut Filter)) {
     update(|viewer| viewer.change_filter(how));
 }
 
 fn leave_group() {
-    change(|filter| filter.group = None);
+    edit_filter(|filter| filter.group = None);
     dom::focus_id("log-lines");
 }
 

@@ -32,11 +32,11 @@ pub(super) fn legend() -> Html {
 
 pub(super) fn view(viewer: &Viewer) -> Html {
     let tick = |(place, label): (f64, String)| {
-        html! { <g><rect x={percent(place)} width="1" height="5" /><text x={percent(place)} y="17">{ label }</text></g> }
+        html! { <g><rect x={format_percent(place)} width="1" height="5" /><text x={format_percent(place)} y="17">{ label }</text></g> }
     };
     html! {
         <div class="log-lanes" role="group" aria-label="Nodes over time">
-            { for viewer.log.lanes().iter().enumerate().map(|(at, name)| lane(viewer, at, name)) }
+            { for viewer.log.lanes().iter().enumerate().map(|(at, name)| render_lane(viewer, at, name)) }
             { for nodes_without_lines(viewer).into_iter().map(|name| empty_lane(viewer, name)) }
             <svg class="log-axis" aria-hidden="true">
                 <rect id="log-in-sight" height="3" />
@@ -51,13 +51,13 @@ pub(super) fn show_rows_in_sight(viewer: &Viewer, rows: Range<usize>) {
     let hits = viewer.hits.get(rows).unwrap_or_default();
     let ends = hits.first().zip(hits.last());
     let place = |index: &u32| place(viewer, *index as usize);
-    let (x, width) = ends.map_or((0.0, 0.0), |(first, last)| span(place(first), place(last)));
-    dom::set_attribute("log-in-sight", "x", &percent(x));
-    dom::set_attribute("log-in-sight", "width", &percent(width));
+    let (x, width) = ends.map_or((0.0, 0.0), |(first, last)| visible_span(place(first), place(last)));
+    dom::set_attribute("log-in-sight", "x", &format_percent(x));
+    dom::set_attribute("log-in-sight", "width", &format_percent(width));
 }
 
-fn lane(viewer: &Viewer, lane: usize, name: &str) -> Html {
-    let onchange = move |_| update(|viewer| toggle(viewer, lane));
+fn render_lane(viewer: &Viewer, lane: usize, name: &str) -> Html {
+    let onchange = move |_| update(|viewer| toggle_lane(viewer, lane));
     let is_shown = !viewer.filter.hidden_lanes.contains(&lane);
     let bin = viewer.selected.map_or(0, |index| viewer.density.bin_of(index, &viewer.log.mark(index)));
     let value =
@@ -73,7 +73,7 @@ fn lane(viewer: &Viewer, lane: usize, name: &str) -> Html {
             <div class="log-lane" role="slider" tabindex="0" aria-label={format!("Lane of {name}")}
                 aria-valuemin="0" aria-valuemax={(BINS - 1).to_string()} aria-valuenow={bin.to_string()} aria-valuetext={value}
                 onclick={move |event| on_click(&event, lane)} onkeydown={move |event| on_key(&event, lane)}>
-                <svg aria-hidden="true">{ absences(viewer, name) }{ cursor(viewer) }{ bars(&viewer.density, lane) }</svg>
+                <svg aria-hidden="true">{ render_absences(viewer, name) }{ render_cursor(viewer) }{ render_bars(&viewer.density, lane) }</svg>
             </div>
             <span class="log-sum">{ if is_shown { counts.as_str() } else { "Hidden" } }</span>
         </>
@@ -84,7 +84,7 @@ fn empty_lane(viewer: &Viewer, name: &str) -> Html {
     html! {
         <>
             <p class="check quiet" title={name.to_owned()}><span>{ name }</span></p>
-            <div class="log-lane"><svg aria-hidden="true">{ absences(viewer, name) }{ cursor(viewer) }</svg></div>
+            <div class="log-lane"><svg aria-hidden="true">{ render_absences(viewer, name) }{ render_cursor(viewer) }</svg></div>
             <span class="log-sum">{ "No log for this node" }</span>
         </>
     }
@@ -100,7 +100,7 @@ fn nodes_without_lines(viewer: &Viewer) -> Vec<&str> {
     names.split_off(viewer.log.lanes().len())
 }
 
-fn bars(density: &Density, lane: usize) -> Html {
+fn render_bars(density: &Density, lane: usize) -> Html {
     let [mut routine, mut warnings, mut errors, mut understood] = [const { String::new() }; 4];
     for (x, bin) in density.bins(lane) {
         let bar = |height: u32| format!("M{x}.1 {HEIGHT}v-{height}h.8v{height}z");
@@ -123,16 +123,16 @@ fn bars(density: &Density, lane: usize) -> Html {
     }
 }
 
-fn absences(viewer: &Viewer, node: &str) -> Html {
+fn render_absences(viewer: &Viewer, node: &str) -> Html {
     let axis = &viewer.density.axis;
     let band = |(absence, end): &(Absence, Time)| {
         let (x, width) =
-            span(axis.place_of_time(absence.at)?, axis.place_of_time(absence.back.unwrap_or(*end))?);
+            visible_span(axis.place_of_time(absence.at)?, axis.place_of_time(absence.back.unwrap_or(*end))?);
         let back = absence
             .back
             .map_or("The files do not show it rejoining.".into(), |at| format!("Back at {}.", at.spoken()));
         Some(html! {
-            <rect class={classes!("is-out", absence.back.is_none().then_some("is-open"))} x={percent(x)} width={percent(width)} height="100%">
+            <rect class={classes!("is-out", absence.back.is_none().then_some("is-open"))} x={format_percent(x)} width={format_percent(width)} height="100%">
                 <title>{ format!("{node} left at {}. {back}", absence.at.spoken()) }</title>
             </rect>
         })
@@ -140,11 +140,11 @@ fn absences(viewer: &Viewer, node: &str) -> Html {
     viewer.absences.iter().filter(|(it, _)| it.node.eq_ignore_ascii_case(node)).filter_map(band).collect()
 }
 
-fn cursor(viewer: &Viewer) -> Html {
-    html! { if let Some(index) = viewer.selected { <rect class="log-cursor" x={percent(place(viewer, index))} width="1" height="100%" /> } }
+fn render_cursor(viewer: &Viewer) -> Html {
+    html! { if let Some(index) = viewer.selected { <rect class="log-cursor" x={format_percent(place(viewer, index))} width="1" height="100%" /> } }
 }
 
-fn toggle(viewer: &mut Viewer, lane: usize) {
+fn toggle_lane(viewer: &mut Viewer, lane: usize) {
     viewer.change_filter(|filter| {
         if filter.hidden_lanes.contains(&lane) {
             filter.hidden_lanes.retain(|it| *it != lane);
@@ -184,11 +184,11 @@ fn place(viewer: &Viewer, index: usize) -> f64 {
 }
 
 /// Start and width.
-fn span(from: f64, until: f64) -> (f64, f64) {
+fn visible_span(from: f64, until: f64) -> (f64, f64) {
     (from.min(1.0 - SPAN_MIN), (until - from).max(SPAN_MIN))
 }
 
-fn percent(place: f64) -> String {
+fn format_percent(place: f64) -> String {
     let hundredths = (place * 1e4) as u32;
     format!("{}.{:02}%", hundredths / 100, hundredths % 100)
 }

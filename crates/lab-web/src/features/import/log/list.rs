@@ -63,7 +63,7 @@ pub(super) fn List() -> Html {
     });
     use_effect({
         let (scroller, nodes) = (scroller.clone(), [frame.clone(), rail.clone(), sheet.clone()]);
-        move || position(&mut scroller.borrow_mut(), &nodes, rows.start)
+        move || position_rows(&mut scroller.borrow_mut(), &nodes, rows.start)
     });
     let first_key = use_mut_ref(Keys::default).borrow_mut().first_for(&rows);
     let in_sight = scroller.borrow().rows(0);
@@ -87,7 +87,7 @@ pub(super) fn List() -> Html {
     })
 }
 
-fn position(scroller: &mut Scroller, [frame, rail, sheet]: &[NodeRef; 3], first_row: usize) {
+fn position_rows(scroller: &mut Scroller, [frame, rail, sheet]: &[NodeRef; 3], first_row: usize) {
     dom::set_style(rail, "height", &format!("{}px", scroller.rail()));
     dom::set_style(sheet, "top", &format!("{}px", scroller.place_on_rail(first_row)));
     if let Some((scroll, frame)) = scroller.take_request().zip(frame.cast::<Element>()) {
@@ -131,7 +131,7 @@ fn row_id(index: usize) -> String {
 }
 
 fn on_key(event: &KeyboardEvent, in_sight: &Range<usize>) {
-    let (page, step) = (in_sight.len() as isize - 1, |rows| step(rows, in_sight.start));
+    let (page, step) = (in_sight.len() as isize - 1, |rows| move_selection(rows, in_sight.start));
     match event.key().as_str() {
         "ArrowDown" => step(1),
         "ArrowUp" => step(-1),
@@ -150,7 +150,7 @@ fn on_key(event: &KeyboardEvent, in_sight: &Range<usize>) {
 }
 
 /// Without a selection, the first step selects the top row.
-fn step(rows: isize, top: usize) {
+fn move_selection(rows: isize, top: usize) {
     update(|viewer| {
         let (from, rows) = viewer.selected_row().map_or((top, rows - rows.signum()), |row| (row, rows));
         if let Some(&index) = viewer.hits.get(from.saturating_add_signed(rows)).or(viewer.hits.last()) {

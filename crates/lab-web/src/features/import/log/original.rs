@@ -18,11 +18,11 @@ const REACH: usize = 20;
 pub(super) fn Original() -> Html {
     use_watch(STATE.with(Store::clone), Box::new(|_| true));
     let opened = read_state(|state| state.import.viewer.opened());
-    use_effect_with(opened, |_| centre());
-    opened.map(|index| read_state(|state| view(&state.import, index))).unwrap_or_default()
+    use_effect_with(opened, |_| centre_selected_line());
+    opened.map(|index| read_state(|state| render_original(&state.import, index))).unwrap_or_default()
 }
 
-fn view(Import { viewer, findings, .. }: &Import, index: usize) -> Html {
+fn render_original(Import { viewer, findings, .. }: &Import, index: usize) -> Html {
     let own = viewer.line(index);
     let lines = viewer.log.original(index, REACH);
     // Several events may share a line of their file.
@@ -41,7 +41,7 @@ fn view(Import { viewer, findings, .. }: &Import, index: usize) -> Html {
     });
     let onkeydown = |event: KeyboardEvent| {
         if event.key() == "Escape" {
-            close();
+            close_original();
         }
     };
     html! {
@@ -51,7 +51,7 @@ fn view(Import { viewer, findings, .. }: &Import, index: usize) -> Html {
                     <strong>{ place_text(findings, own.file, own.number) }</strong>
                     if let Some(fact) = fact { <span class="quiet">{ format!(" · Recognised as: {}", fact.sentence()) }</span> }
                 </p>
-                { Button { key_hint: Some("Esc"), ..Button::icon("Close the original", Icon::Close, Callback::from(|()| close())) }.html() }
+                { Button { key_hint: Some("Esc"), ..Button::icon("Close the original", Icon::Close, Callback::from(|()| close_original())) }.html() }
             </header>
             <div id="log-file" tabindex="0" role="group" aria-label="Lines of the file">{ for lines.iter().enumerate().map(line) }</div>
         </section>
@@ -59,13 +59,13 @@ fn view(Import { viewer, findings, .. }: &Import, index: usize) -> Html {
 }
 
 /// `scrollIntoView` would move the page as well.
-fn centre() {
+fn centre_selected_line() {
     if let Some((frame, line)) = dom::by_id("log-file").zip(dom::by_id("log-own-line")) {
         frame.set_scroll_top(line.offset_top() - (frame.client_height() - line.offset_height()).max(0) / 2);
     }
 }
 
-fn close() {
+fn close_original() {
     update(|viewer| viewer.shows_original = false);
     dom::focus_id("log-lines");
 }

@@ -124,7 +124,7 @@ mod tests {
     }
 
     #[test]
-    fn a_wheel_passes_every_line_in_both_directions() {
+    fn wheel_scrolling_skips_no_line_in_either_direction() {
         for (from, notch, to) in [(0, 120, ROWS - 1), (ROWS - 1, -120, 0)] {
             let mut scroller = at_row(from);
             while !scroller.rows(0).contains(&to) {

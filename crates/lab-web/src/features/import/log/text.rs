@@ -41,7 +41,7 @@ pub(super) fn shortened(text: &str) -> String {
 
 /// Leaves out the start of a text if its first hit would otherwise lie beyond so many letters.
 pub(super) fn excerpt(text: &str, terms: &[String], letters: usize) -> String {
-    match hits(text, terms).first().filter(|hit| hit.end > letters && hit.start > letters / 2) {
+    match match_ranges(text, terms).first().filter(|hit| hit.end > letters && hit.start > letters / 2) {
         Some(hit) => format!("…{}", shortened(&text[text.floor_char_boundary(hit.start - letters / 2)..])),
         None => shortened(text),
     }
@@ -49,7 +49,7 @@ pub(super) fn excerpt(text: &str, terms: &[String], letters: usize) -> String {
 
 pub(super) fn marked(text: &str, terms: &[String]) -> Html {
     let (mut parts, mut done) = (Vec::new(), 0);
-    for Range { start, end } in hits(text, terms) {
+    for Range { start, end } in match_ranges(text, terms) {
         parts.extend([Html::from(&text[done..start]), html! { <mark>{ &text[start..end] }</mark> }]);
         done = end;
     }
@@ -57,7 +57,7 @@ pub(super) fn marked(text: &str, terms: &[String]) -> Html {
 }
 
 /// Where the lower-case terms occur, in order. Hits that overlap are joined.
-fn hits(text: &str, terms: &[String]) -> Vec<Range<usize>> {
+fn match_ranges(text: &str, terms: &[String]) -> Vec<Range<usize>> {
     if terms.is_empty() {
         return Vec::new();
     }
@@ -81,7 +81,7 @@ mod tests {
 
     #[test]
     fn overlapping_matches_are_merged_ignoring_case() {
-        assert_eq!(hits("Ü Quorum rum", &["rum".into(), "quoru".into()]), [3..9, 10..13]);
+        assert_eq!(match_ranges("Ü Quorum rum", &["rum".into(), "quoru".into()]), [3..9, 10..13]);
     }
 
     #[test]

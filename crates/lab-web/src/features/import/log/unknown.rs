@@ -23,13 +23,13 @@ pub(super) fn view(state: &State) -> Html {
     html! {
         <section class="card stack log-unknown">
             <div><h2>{ "Unrecognised errors and warnings" }</h2><p class="sub">{ summary }</p></div>
-            if !shown.is_empty() { <ul>{ for shown.iter().map(|it| group(viewer, it)) }</ul> }
+            if !shown.is_empty() { <ul>{ for shown.iter().map(|it| render_group(viewer, it)) }</ul> }
             { pager }
         </section>
     }
 }
 
-fn group(viewer: &Viewer, group: &Group) -> Html {
+fn render_group(viewer: &Viewer, group: &Group) -> Html {
     let (id, first, line) = (group.id, group.first, viewer.line(group.first));
     let onclick = move |_| {
         update(|viewer| {

@@ -25,10 +25,10 @@ pub(crate) static ADAPTER: Wizard = Wizard {
             Endpoint::Adapter(nic) => entries.about.is_some_and(|it| belongs_to(world, *nic, it)),
             Endpoint::Vm(vm, _) => entries.about == Some(ObjectRef::Vm(*vm)),
         };
-        let near = endpoints(world).find(is_near).map(|it| key(&it)).unwrap_or_default();
-        let choices = endpoints(world).map(|it| (key(&it), label(world, &it))).collect();
+        let near = endpoints(world).find(is_near).map(|it| endpoint_key(&it)).unwrap_or_default();
+        let choices = endpoints(world).map(|it| (endpoint_key(&it), endpoint_label(world, &it))).collect();
         let mut all = vec![Field::choice("adapter", "Adapter", choices, near)];
-        all.extend(chosen(world, entries).into_iter().flat_map(|end| fields(world, &end)));
+        all.extend(chosen_endpoint(world, entries).into_iter().flat_map(|end| fields(world, &end)));
         vec![Step::new(
             "The adapter",
             "Two adapters can communicate only if they are in the same VLAN and their switch ports carry it.",
@@ -36,7 +36,7 @@ pub(crate) static ADAPTER: Wizard = Wizard {
         )]
     },
     next: |world, entries, done| {
-        let end = chosen(world, entries).ok_or_else(|| {
+        let end = chosen_endpoint(world, entries).ok_or_else(|| {
             invalid_field(
                 "adapter",
                 "There is no virtual adapter.",
@@ -91,7 +91,7 @@ fn vlan_change(world: &World, entries: &Entries, end: &Endpoint) -> Result<Optio
     let value: Name =
         Some(vlan(entries, "vlan")?).filter(|id| *id > 0).map(|id| id.to_string()).unwrap_or_default().into();
     let command = (!value.is(present)).then(|| match end {
-        Endpoint::Adapter(nic) => change(world, *nic, AdapterChange::Vlan(value)),
+        Endpoint::Adapter(nic) => change_adapter(world, *nic, AdapterChange::Vlan(value)),
         Endpoint::Vm(vm, name) => {
             let stored = Stored { part: name.clone(), key: VLAN.name.into(), value };
             Command::Upkeep(Upkeep::Edit(Edit::Vm(*vm, VmEdit::Store(stored))))
@@ -110,7 +110,7 @@ fn bandwidth_change(world: &World, entries: &Entries, end: &Endpoint) -> Result<
     ];
     let first = all.into_iter().find(|(field, differs, _)| *differs && entries.has(field));
     Ok(first.map(|(field, _, new)| match end {
-        Endpoint::Adapter(nic) => Todo::Do(field, change(world, *nic, AdapterChange::Bandwidth(new))),
+        Endpoint::Adapter(nic) => Todo::Do(field, change_adapter(world, *nic, AdapterChange::Bandwidth(new))),
         Endpoint::Vm(vm, name) => Todo::Do(field, NetworkEdit::VmBandwidth(*vm, name.clone(), new).into()),
     }))
 }
@@ -118,10 +118,10 @@ fn bandwidth_change(world: &World, entries: &Entries, end: &Endpoint) -> Result<
 fn member_change(world: &World, entries: &Entries, end: &Endpoint) -> Option<Todo> {
     let (Endpoint::Adapter(nic), member) = (end, entries.number("member").map(NicId)) else { return None };
     (world.adapter_options(*nic).mapping != member)
-        .then(|| Todo::Do("member", change(world, *nic, AdapterChange::Mapping(member))))
+        .then(|| Todo::Do("member", change_adapter(world, *nic, AdapterChange::Mapping(member))))
 }
 
-fn change(world: &World, nic: NicId, change: AdapterChange) -> Command {
+fn change_adapter(world: &World, nic: NicId, change: AdapterChange) -> Command {
     NetworkEdit::ChangeAdapter(world.nics[nic].host, nic, change).into()
 }
 
@@ -130,18 +130,18 @@ fn endpoints(world: &World) -> impl Iterator<Item = Endpoint> {
     of_hosts.map(Endpoint::Adapter).chain(world.vms.ids().flat_map(|vm| world.endpoints_of(vm)))
 }
 
-fn chosen(world: &World, entries: &Entries) -> Option<Endpoint> {
-    endpoints(world).find(|it| key(it) == entries.text("adapter"))
+fn chosen_endpoint(world: &World, entries: &Entries) -> Option<Endpoint> {
+    endpoints(world).find(|it| endpoint_key(it) == entries.text("adapter"))
 }
 
-fn key(end: &Endpoint) -> String {
+fn endpoint_key(end: &Endpoint) -> String {
     match end {
         Endpoint::Adapter(nic) => nic.0.to_string(),
         Endpoint::Vm(vm, name) => format!("{} {name}", vm.0),
     }
 }
 
-fn label(world: &World, end: &Endpoint) -> String {
+fn endpoint_label(world: &World, end: &Endpoint) -> String {
     match end {
         Endpoint::Adapter(_) => {
             format!("{} of {}", endpoint_name(world, end), world.host_name(world.host_at(end)))

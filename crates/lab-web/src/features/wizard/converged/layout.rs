@@ -68,7 +68,7 @@ pub(super) fn weight_fields(layout: &Layout) -> Vec<Field> {
 pub(super) fn entered(world: &World, entries: &Entries) -> Result<Layout, Todo> {
     let (mut layout, switches) = (Layout::usual(entries.name("name")), members::switches(world, entries));
     for (at, (field, _)) in SUBNETS.into_iter().enumerate() {
-        let prefix = prefix(entries, field)?;
+        let prefix = parse_subnet_prefix(entries, field)?;
         let earlier = layout.adapters[..at].iter().find(|it| it.prefix.is(&prefix)).map(|it| &it.name);
         if let Some(other) = earlier.or_else(|| used_elsewhere(world, &switches, &prefix)) {
             return Err(invalid_field(
@@ -133,7 +133,7 @@ fn used_elsewhere<'a>(world: &'a World, switches: &[NetworkId], prefix: &str) ->
     Some(&world.networks[other].name)
 }
 
-fn prefix(entries: &Entries, field: &'static str) -> Result<String, Todo> {
+fn parse_subnet_prefix(entries: &Entries, field: &'static str) -> Result<String, Todo> {
     let address = entries.text(field).trim().strip_suffix("/24").and_then(|it| it.parse::<Ipv4Addr>().ok());
     match address.map(|it| it.octets()) {
         Some([a, b, c, 0]) => Ok(format!("{a}.{b}.{c}")),

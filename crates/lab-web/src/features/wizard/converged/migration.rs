@@ -39,18 +39,18 @@ pub(super) fn step(world: &World, entries: &Entries, mut fields: Vec<Field>) -> 
         .help("Enter bytes per second, or none."),
     ]);
     let words = "Live migration and storage share the same virtual adapters, so weights cannot separate them. A bandwidth limit can.";
-    let forecast = Forecast { note: effect(world, entries), rows: Vec::new() };
+    let forecast = Forecast { note: describe_effect(world, entries), rows: Vec::new() };
     Step { forecast: Some(forecast), ..Step::new("Live migration", words, fields) }
 }
 
-fn effect(world: &World, entries: &Entries) -> String {
+fn describe_effect(world: &World, entries: &Entries) -> String {
     let hosts = entries.hosts();
     let of_cluster = hosts.iter().filter_map(|it| world.cluster_smb_limit(*it)).min();
     // The cluster's limit begins only with the feature, which this wizard may install.
     let may_follow = hosts.iter().any(|it| {
         host_rules(world.hosts[*it].version).limits_smb_migrations && !world.has_smb_limit_feature(*it)
     });
-    match (limit(entries), of_cluster) {
+    match (parse_limit(entries), of_cluster) {
         (Err(_), _) => String::new(),
         _ if !entries.is("smb") => "Without SMB, a migration uses one port and ignores the limit.".into(),
         (Ok(own), Some(lower)) if own.is_none_or(|it| lower < it) => {
@@ -71,7 +71,7 @@ fn effect(world: &World, entries: &Entries) -> String {
 
 /// The next setting that a chosen host lacks.
 pub(super) fn next(world: &World, entries: &Entries) -> Result<Option<Todo>, Todo> {
-    let (hosts, limit, is_smb) = (entries.some_hosts()?, limit(entries)?, entries.is("smb"));
+    let (hosts, limit, is_smb) = (entries.some_hosts()?, parse_limit(entries)?, entries.is("smb"));
     Ok(hosts.into_iter().find_map(|host| {
         if (world.hosts.get(host)?.transport == Transport::Smb) != is_smb {
             let transport = if is_smb { Transport::Smb } else { Transport::Compression };
@@ -100,7 +100,7 @@ pub(super) fn use_smb_networks(world: &World, host: HostId, layout: &Layout) -> 
         .then(|| Todo::Do("smb", world.address(Command::SetMigrationNetworks(networks))))
 }
 
-fn limit(entries: &Entries) -> Result<Option<BitsPerSec>, Todo> {
+fn parse_limit(entries: &Entries) -> Result<Option<BitsPerSec>, Todo> {
     if is_none(entries, "limit") {
         return Ok(None);
     }

@@ -18,7 +18,7 @@ pub(crate) static PORT_VLANS: Wizard = Wizard {
         let choices =
             ports().map(|it| numeric_choice(it, format!("{} on {}", cable_name(world, it), switch(it).name)));
         let near = ports().find(|it| entries.about.is_some_and(|about| belongs_to(world, *it, about)));
-        let present = chosen(world, entries).map(|it| port_vlans(world, it));
+        let present = chosen_port(world, entries).map(|it| port_vlans(world, it));
         let fields = vec![
             Field::choice(
                 "port",
@@ -36,7 +36,7 @@ pub(crate) static PORT_VLANS: Wizard = Wizard {
         )]
     },
     next: |world, entries, done| {
-        let nic = chosen(world, entries)
+        let nic = chosen_port(world, entries)
             .ok_or_else(|| invalid_field("port", "No host has an adapter.", "Add one first."))?;
         let list = entries.text("vlans").split(',').map(str::trim).collect::<Vec<_>>().join(",");
         let list = match list.to_ascii_lowercase().as_str() {
@@ -51,7 +51,7 @@ pub(crate) static PORT_VLANS: Wizard = Wizard {
     reports: false,
 };
 
-fn chosen(world: &World, entries: &Entries) -> Option<NicId> {
+fn chosen_port(world: &World, entries: &Entries) -> Option<NicId> {
     entries.number("port").map(NicId).filter(|it| world.nics.contains(*it))
 }
 

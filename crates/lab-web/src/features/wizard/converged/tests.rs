@@ -24,7 +24,7 @@ fn smb1(session: &Session) -> NicId {
     layout::adapter(session.world(), HostId(0), &"SMB1".into()).expect("the layout has it")
 }
 
-fn channels(session: &Session, to: u32) -> usize {
+fn smb_channel_count(session: &Session, to: u32) -> usize {
     session.world().smb_channels(HostId(0), HostId(to), SmbCategory::LiveMigration).len()
 }
 
@@ -52,7 +52,7 @@ fn b2_t6_bandwidth_forecast_is_accurate_before_and_after_a_switch_fails() {
         let row = &steps[0].forecast.as_ref().expect("each step has one").rows[1];
         assert_eq!(row[1..], ["4.7 Gbps (50 %)", after]);
         play(&mut session, "converged", None, &[("members", members)]);
-        assert_eq!(channels(&session, 1), 2);
+        assert_eq!(smb_channel_count(&session, 1), 2);
         assert!(row[1].starts_with(&guaranteed_in_chart(&session)));
         let failure = toggle(session.world(), ObjectRef::Network(NetworkId(2))).expect("a switch can fail");
         assert_eq!(failure.label, "Cut power to Switch1");
@@ -62,7 +62,7 @@ fn b2_t6_bandwidth_forecast_is_accurate_before_and_after_a_switch_fails() {
 }
 
 #[test]
-fn a_host_joins_the_preset_with_the_same_converged_network() {
+fn a_new_host_gets_the_same_converged_network_as_the_preset() {
     let mut session = lab(false);
     let script = "New-LabHost N3 -Era 2025
         1, 2 | % { Add-LabNic N3 -Network Switch$_ -Name NIC$_ }
@@ -71,7 +71,7 @@ fn a_host_joins_the_preset_with_the_same_converged_network() {
     play(&mut session, "converged", None, &[]);
     session.submit(Command::AddNode(HostId(2))).expect("it is like the others");
     wait(&mut session, 30);
-    assert_eq!((channels(&session, 2), session.world().networks.len()), (2, 5));
+    assert_eq!((smb_channel_count(&session, 2), session.world().networks.len()), (2, 5));
 }
 
 #[test]
@@ -126,7 +126,7 @@ fn x3_the_chart_shows_starved_storage_until_the_migration_is_limited() {
 }
 
 #[test]
-fn a_bad_answer_is_named_beside_its_field() {
+fn invalid_input_is_reported_beside_its_field() {
     let (bare, built) = (lab(true), lab(false));
     let table = [
         (&bare, "converged", "bandwidth", "fast", "not a rate"),

@@ -19,11 +19,11 @@ pub(super) fn details(
         let body = html! { <p>{ "This lesson was not handed in." }</p> };
         return Some((format!("{}: {}", learner.name, lesson.title), body));
     };
-    let other = |row: &&Row| html! { <li>{ attempt(row, rules, "Open this run") }</li> };
+    let other = |row: &&Row| html! { <li>{ render_attempt(row, rules, "Open this run") }</li> };
     let body = html! {
         <div class="stack">
-            <div>{ attempt(cell.row, rules, "Open the run") }</div>
-            { for cell.row.lesson.as_ref().map(|lesson| steps(cell.row, lesson, rules)) }
+            <div>{ render_attempt(cell.row, rules, "Open the run") }</div>
+            { for cell.row.lesson.as_ref().map(|lesson| render_steps(cell.row, lesson, rules)) }
             if !cell.others.is_empty() {
                 <h3>{ "Hand-ins that do not count" }</h3>
                 <ul class="stack">{ for cell.others.iter().map(other) }</ul>
@@ -34,7 +34,7 @@ pub(super) fn details(
     Some((format!("{}: {title}", learner.name), body))
 }
 
-fn attempt(row: &Row, rules: Rules, label: &'static str) -> Html {
+fn render_attempt(row: &Row, rules: Rules, label: &'static str) -> Html {
     let figures = |Tally { points, out_of, answers, right_answers, hints, solutions }| {
         let right =
             (answers > 0).then(|| format!(" · {right_answers} of {} right", counted(answers, "answer")));
@@ -68,7 +68,7 @@ fn address_of_run(row: &Row, rules: Rules) -> Option<String> {
     Some(format!("?solution-cost={name}{}", row.saved.as_ref()?.link().ok()?))
 }
 
-fn steps(row: &Row, lesson: &Lesson, rules: Rules) -> Html {
+fn render_steps(row: &Row, lesson: &Lesson, rules: Rules) -> Html {
     let lesson = lesson.worded_for(row.saved.as_ref().map_or(1, |it| it.variant));
     let cost = rules.solution_cost.unwrap_or(lesson.solution_cost);
     let line = |(at, most): (usize, u32)| {

@@ -22,7 +22,7 @@ pub(super) fn grid(
     let last = (table.learners.len() - 1, table.lessons.len() - 1);
     let current = (current.0.min(last.0), current.1.min(last.1));
     let onkeydown = Callback::from(move |event: KeyboardEvent| {
-        if let Some(to) = position_of(&event).and_then(|from| moved(from, &event.key(), last)) {
+        if let Some(to) = position_of(&event).and_then(|from| position_after_key(from, &event.key(), last)) {
             event.prevent_default();
             dom::focus_id(&id_of(to));
         }
@@ -33,8 +33,8 @@ pub(super) fn grid(
         html! {
             <tr>
                 <th scope="row" title={learner.name.clone()}>{ &learner.name }</th>
-                { for cells.map(|(column, it)| cell(it.as_ref(), &table.lessons[column], (row, column), current)) }
-                { for totals(learner.total).map(|words| html! { <td class="class-total">{ words }</td> }) }
+                { for cells.map(|(column, it)| render_cell(it.as_ref(), &table.lessons[column], (row, column), current)) }
+                { for format_totals(learner.total).map(|words| html! { <td class="class-total">{ words }</td> }) }
             </tr>
         }
     };
@@ -67,7 +67,7 @@ fn heading(LessonSummary { title, out_of, .. }: &LessonSummary) -> Html {
     }
 }
 
-fn cell(cell: Option<&Cell<'_>>, lesson: &LessonSummary, at: Position, current: Position) -> Html {
+fn render_cell(cell: Option<&Cell<'_>>, lesson: &LessonSummary, at: Position, current: Position) -> Html {
     let (shown, shade, mut spoken) = match cell.and_then(|it| it.tally) {
         None if cell.is_none() => ("–".to_owned(), None, "not handed in".to_owned()),
         None => (String::new(), None, "no mark".to_owned()),
@@ -96,7 +96,7 @@ fn cell(cell: Option<&Cell<'_>>, lesson: &LessonSummary, at: Position, current: 
     }
 }
 
-fn totals(total: Option<Tally>) -> [String; 4] {
+fn format_totals(total: Option<Tally>) -> [String; 4] {
     let Some(Tally { points, out_of, answers, right_answers, hints, solutions }) = total else {
         return Default::default();
     };
@@ -124,7 +124,7 @@ fn position_of(event: &Event) -> Option<Position> {
     row.parse().ok().zip(column.parse().ok())
 }
 
-fn moved((row, column): Position, key: &str, last: Position) -> Option<Position> {
+fn position_after_key((row, column): Position, key: &str, last: Position) -> Option<Position> {
     Some(match key {
         "ArrowUp" => (row.saturating_sub(1), column),
         "ArrowDown" => (last.0.min(row + 1), column),

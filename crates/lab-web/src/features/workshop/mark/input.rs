@@ -86,8 +86,8 @@ impl Reducible for Input {
         }
         let lessons: Vec<&str> = input.lesson_files.iter().map(|file| file.text.as_str()).collect();
         // Without storage the trainer still has the chat.
-        let _ = keep(LINES, &input.lines);
-        if keep(LESSONS, &lessons.join(BETWEEN)).is_err() && !lessons.is_empty() {
+        let _ = store_or_remove(LINES, &input.lines);
+        if store_or_remove(LESSONS, &lessons.join(BETWEEN)).is_err() && !lessons.is_empty() {
             input.troubles.push(NOT_KEPT.to_owned());
         }
         Rc::new(input)
@@ -194,11 +194,11 @@ fn is_own_name(name: &str) -> bool {
 
 /// Stores the name and the text of each file that has hand-ins.
 pub(super) fn keep_files(files: &[[String; 2]]) -> Result<(), NotSaved> {
-    keep(FILES, &files.concat().join(BETWEEN))
+    store_or_remove(FILES, &files.concat().join(BETWEEN))
 }
 
 /// An earlier value must not come back in place of one that does not fit.
-fn keep(key: &str, value: &str) -> Result<(), NotSaved> {
+fn store_or_remove(key: &str, value: &str) -> Result<(), NotSaved> {
     storage::save_in_tab(key, value).inspect_err(|NotSaved| storage::remove_in_tab(key))
 }
 

@@ -52,7 +52,7 @@ pub(crate) fn Marking(_: &MarkingProps) -> Html {
                     { Button::text("Clear", change.reform(|()| Change::Clear)).html() }
                     if matches!(*status, Status::Cancelled) { { Button::text("Continue marking", change.reform(|()| Change::Continue)).html() } }
                     if !input.lesson_files.iter().any(|file| file.is_set()) { { for offer_of_own_set(&change) } }
-                    { for input.offered.iter().map(|file| offer(file.kind(), &file.title, file.text.clone(), &change)) }
+                    { for input.offered.iter().map(|file| render_offer(file.kind(), &file.title, file.text.clone(), &change)) }
                 </div>
                 { opened_files(&input, &change) }
                 { outcome(&Err(problems_text(&status, troubles.cloned().collect()))) }
@@ -65,10 +65,10 @@ pub(crate) fn Marking(_: &MarkingProps) -> Html {
 /// The set is only suggested, because the hand-ins may be from another class.
 fn offer_of_own_set(change: &Callback<Change>) -> Option<Html> {
     let set = made_set::load().or_else(|| LessonSet::read(&lesson_set::packed_link()?).ok())?;
-    Some(offer("set", &set.title, set.link().ok()?, change))
+    Some(render_offer("set", &set.title, set.link().ok()?, change))
 }
 
-fn offer(kind: &str, title: &str, text: String, change: &Callback<Change>) -> Html {
+fn render_offer(kind: &str, title: &str, text: String, change: &Callback<Change>) -> Html {
     let onpress = change.reform(move |()| Change::Own(text.clone()));
     Button { class: "own-set", once: true, ..Button::text(format!("Use my {kind} “{title}”"), onpress) }
         .html()

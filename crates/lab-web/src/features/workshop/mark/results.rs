@@ -73,7 +73,7 @@ pub(super) fn Results(ResultsProps { marked }: &ResultsProps) -> Html {
     let rules = Rules { counts: *counts, solution_cost: *cost };
     let table = marked.class.table(rules);
     if table.learners.is_empty() {
-        return notes(&table);
+        return render_notes(&table);
     }
     let save_button = |(label, file, sheet): (&'static str, &'static str, Sheet)| {
         let (marked, separator, saved) = (marked.clone(), *separator, saved.setter());
@@ -82,7 +82,7 @@ pub(super) fn Results(ResultsProps { marked }: &ResultsProps) -> Html {
     };
     let open = opened.and_then(|at| details(&table, at, rules));
     let (is_open, (title, body)) = (open.is_some(), open.unwrap_or_default());
-    let (onopen, oncurrent) = (setting(&opened), setting(&current));
+    let (onopen, oncurrent) = (setter_callback(&opened), setter_callback(&current));
     let only_lesson = table.lessons.first().filter(|_| table.lessons.len() == 1).map(|it| it.title.as_str());
     let size =
         format!("{}, {}", counted(table.learners.len(), "learner"), counted(table.lessons.len(), "lesson"));
@@ -101,14 +101,14 @@ pub(super) fn Results(ResultsProps { marked }: &ResultsProps) -> Html {
                 <div class="form-row">{ for SHEETS.map(save_button) }{ SEPARATORS.html(&separator) }</div>
                 { outcome(&saved) }
             </section>
-            { notes(&table) }
+            { render_notes(&table) }
             { wrong_ideas(&table) }
             <Modal {title} class="class-details" open={is_open} onclose={onopen.reform(|()| None)}>{ body }</Modal>
         </>
     }
 }
 
-fn setting<T: 'static>(state: &UseStateHandle<T>) -> Callback<T> {
+fn setter_callback<T: 'static>(state: &UseStateHandle<T>) -> Callback<T> {
     let state = state.setter();
     Callback::from(move |value| state.set(value))
 }
@@ -140,7 +140,7 @@ impl<T: Copy + PartialEq> Choice<T> {
     }
 }
 
-fn notes(table: &ClassTable<'_>) -> Html {
+fn render_notes(table: &ClassTable<'_>) -> Html {
     let notes = table.notes();
     html! {
         if !notes.is_empty() {
