@@ -126,7 +126,7 @@ fn previous_run_stays_on_the_front_page_until_it_is_removed() {
         tab.css("#tree-host-1").click();
         tab.find("button", "Cut power to HV2").click();
         tab.wait_until("it is kept, too", |tab| {
-            !stored_run_link(tab).is_empty() && saved_runs_text(tab) != first
+            !stored_run_link(tab).is_empty() && stored_run_link(tab) != first
         });
         let second = stored_run_link(tab);
         tab.goto("");
