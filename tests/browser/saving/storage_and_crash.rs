@@ -126,7 +126,7 @@ fn previous_run_stays_on_the_front_page_until_it_is_removed() {
         tab.css("#tree-host-1").click();
         tab.find("button", "Cut power to HV2").click();
         tab.wait_until("it is kept, too", |tab| {
-            !stored_run_link(tab).is_empty() && saved_runs_text(tab) != first
+            !stored_run_link(tab).is_empty() && stored_run_link(tab) != first
         });
         let second = stored_run_link(tab);
         tab.goto("");
@@ -227,7 +227,7 @@ fn crash_page_shows_this_tabs_run_up_to_its_last_command() {
 }
 
 #[test]
-fn a_reload_keeps_a_preset_every_branch_and_what_was_undone() {
+fn a_reload_keeps_the_preset_the_branches_and_the_redo_history() {
     in_browser(|tab| {
         tab.goto("#free");
         type_line(tab, "Use-LabPreset two-node-csv -Era 2019");
