@@ -1,6 +1,5 @@
 //! `wolfpack plan`: plans a described cluster, an imported one, or the lab that a script builds.
 
-#[expect(clippy::disallowed_types, reason = "it only decides when progress is shown")]
 use std::time::{Duration, Instant};
 
 use lab_import::Findings;
