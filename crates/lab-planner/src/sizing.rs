@@ -95,8 +95,8 @@ impl Sizing {
             self.labs.insert(hosts, lab);
         }
         let lab = self.labs[&hosts].as_ref().ok_or(None)?;
-        for (faults, ..) in host_losses(lab, lost as usize, Breadth::OneOfEachKind) {
-            if let Some(outcome) = lab.try_failures(&faults).await.filter(|it| it.cause.is_some()) {
+        for loss in host_losses(lab, lost as usize, Breadth::OneOfEachKind) {
+            if let Some(outcome) = lab.try_failures(&loss.faults).await.filter(|it| it.cause.is_some()) {
                 return Err(Some(outcome));
             }
         }

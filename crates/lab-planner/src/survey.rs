@@ -59,18 +59,30 @@ pub(crate) fn paired_kinds(lab: &Lab) -> usize {
     if lab.vms.len() <= 1_000 { 8 } else { 4 }
 }
 
-/// The losses of some hosts at once: the hosts, their kinds, and the number of such losses.
-pub(crate) fn host_losses(
-    lab: &Lab,
-    count: usize,
-    breadth: Breadth,
-) -> Vec<(Vec<Fault>, Vec<Vec<HostId>>, u64)> {
+/// The loss of one host, or of two at once.
+pub(crate) struct HostLoss {
+    pub(crate) faults: Vec<Fault>,
+    kinds: Vec<Vec<HostId>>,
+    weight: u64,
+}
+
+impl HostLoss {
+    async fn try_in(self, lab: &Lab) -> Option<Case> {
+        let Self { faults, kinds, weight } = self;
+        Some(Case { outcome: lab.try_failures(&faults).await?, faults, patched: None, kinds, weight })
+    }
+}
+
+/// `count` is 1 or 2.
+pub(crate) fn host_losses(lab: &Lab, count: usize, breadth: Breadth) -> Vec<HostLoss> {
     let mut kinds = host_kinds(lab.world(), breadth);
     if count == 1 {
-        return kinds
-            .into_iter()
-            .map(|kind| (vec![host_loss(kind[0])], vec![kind.clone()], kind.len() as u64))
-            .collect();
+        let alone = |kind: Vec<HostId>| HostLoss {
+            faults: vec![host_loss(kind[0])],
+            weight: kind.len() as u64,
+            kinds: vec![kind],
+        };
+        return kinds.into_iter().map(alone).collect();
     }
     kinds.truncate(paired_kinds(lab));
     let mut pairs = Vec::new();
@@ -78,11 +90,9 @@ pub(crate) fn host_losses(
         for other in &kinds[index..] {
             let Some(second) = other.iter().find(|host| **host != one[0]) else { continue };
             let weight = if one == other { one.len() * (one.len() - 1) / 2 } else { one.len() * other.len() };
-            pairs.push((
-                vec![host_loss(one[0]), host_loss(*second)],
-                vec![one.clone(), other.clone()],
-                weight as u64,
-            ));
+            let (faults, kinds) =
+                (vec![host_loss(one[0]), host_loss(*second)], vec![one.clone(), other.clone()]);
+            pairs.push(HostLoss { faults, kinds, weight: weight as u64 });
         }
     }
     pairs
@@ -90,9 +100,8 @@ pub(crate) fn host_losses(
 
 pub(crate) async fn lose_hosts(lab: &Lab, count: usize, breadth: Breadth) -> Vec<Case> {
     let mut cases = Vec::new();
-    for (faults, kinds, weight) in host_losses(lab, count, breadth) {
-        let outcome = lab.try_failures(&faults).await;
-        cases.extend(outcome.map(|outcome| Case { faults, patched: None, kinds, weight, outcome }));
+    for loss in host_losses(lab, count, breadth) {
+        cases.extend(loss.try_in(lab).await);
     }
     cases
 }
@@ -104,15 +113,15 @@ pub(crate) async fn lose_host_while_patching(lab: &Lab, breadth: Breadth) -> Vec
         let mut building = Building::new((*lab.session).clone(), take_out_of_service(lab.world(), kind[0]));
         let Ok(session) = finish_build(&mut building).await else { continue };
         let drained = lab.continued_as(session);
-        let losses = host_losses(&drained, 1, breadth).into_iter().filter(|it| it.0 != [host_loss(kind[0])]);
-        for (faults, kinds, weight) in losses.take(paired_kinds(lab)) {
-            let (outcome, weight) = (drained.try_failures(&faults).await, weight * kind.len() as u64);
-            cases.extend(outcome.map(|outcome| Case {
-                faults,
+        let mut losses = host_losses(&drained, 1, breadth);
+        // A host that could not be shut down is still among them.
+        losses.retain(|loss| loss.kinds[0] != [kind[0]]);
+        for loss in losses.into_iter().take(paired_kinds(lab)) {
+            let case = loss.try_in(&drained).await;
+            cases.extend(case.map(|it| Case {
                 patched: Some(kind[0]),
-                kinds,
-                weight,
-                outcome,
+                weight: it.weight * kind.len() as u64,
+                ..it
             }));
         }
     }
