@@ -143,7 +143,7 @@ mod tests {
     }
 
     #[test]
-    fn marks_of_long_runs_read_as_minutes_or_hours() {
+    fn long_runs_label_their_ticks_in_minutes_or_hours() {
         assert_eq!(time_text(90 * SECOND, 300 * SECOND), "1:30 min");
         assert_eq!(time_text(5_400 * SECOND, 10_800 * SECOND), "1:30 h");
         assert_eq!(time_text(10 * SECOND, 60 * SECOND), "10 s");

@@ -161,9 +161,10 @@ impl Search<'_> {
     }
 }
 
-/// A migration or the repair of a volume may take any time.
+/// A migration, the save or restore of a VM, and the repair of a volume may take any time.
 fn is_copying(world: &World) -> bool {
     world.migrations.values().any(|it| it.state == MigrationState::Running)
+        || world.transfers.values().any(|it| !it.cut)
         || world.spaces().is_some_and(|spaces| {
             spaces.volumes.iter().any(|it| spaces.job(it).is_some_and(|job| !job.is_suspended))
         })

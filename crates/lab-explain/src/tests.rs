@@ -291,7 +291,7 @@ fn two_outages_are_reported_separately() {
 }
 
 #[test]
-fn the_summary_says_that_a_requested_stop_is_no_downtime() {
+fn the_summary_does_not_count_a_requested_stop_as_downtime() {
     let mut session = two_nodes();
     let group = session.world().vms[SQL1].group.expect("SQL1 is clustered");
     give(&mut session, Command::Vm { vm: SQL1, action: lab_world::command::VmAction::ShutDown });

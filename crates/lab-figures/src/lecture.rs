@@ -38,7 +38,7 @@ pub const SCENES: [Scene; 14] = [
         "redirected-io",
     ),
     scene(
-        "Five nodes fail one after another. How long does the cluster last?",
+        "Five nodes fail one after another. How long does the cluster keep running?",
         "figure-quorum&nodes=5&witness=none&n5=1&n4=2&n3=3",
         "dynamic-quorum",
     ),

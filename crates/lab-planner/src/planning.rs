@@ -135,7 +135,7 @@ async fn plan(
     }
     meter.begin("Counting the hosts needed", 600..750);
     for lost in [1, 2] {
-        let enough = study.hosts_that_survive(lost);
+        let enough = study.present_hosts_if_enough(lost);
         study.sizes.push(sizing.find(study.hosts_to_fit, lost, enough).await);
         meter.record(lost as usize, 2);
     }
@@ -203,7 +203,7 @@ impl Study {
     }
 
     /// The present number of hosts, if they are equal and have survived this loss.
-    fn hosts_that_survive(&self, lost: u32) -> Option<u32> {
+    fn present_hosts_if_enough(&self, lost: u32) -> Option<u32> {
         let (nodes, Losses { hosts, pairs, .. }) = (&self.design.nodes, &self.losses);
         let cases = if lost == 1 { hosts } else { pairs };
         let are_equal = nodes.iter().all(|node| node.memory == nodes[0].memory);

@@ -187,7 +187,7 @@ pub const ALL: &[Rule] = &[
     ),
     rule(
         "migration §7",
-        "If a migration fails, the VM stays where it was. The events are 21501, 21502 and those of the hypervisor.",
+        "If a migration fails, the VM stays where it was. Windows logs events 21501 and 21502, and the hypervisor logs its own.",
         TROUBLESHOOTING,
     ),
     rule(

@@ -269,7 +269,7 @@ impl Search {
         let partial = Some(count(&self.partial)).filter(|it| *it > 0)?;
         let (name, rows) =
             (service_name(self.root.model(), service), lab_text::counted(count(&self.found), "row"));
-        Some(format!("In {partial} of its {rows}, {name} is down for only a part of its clients."))
+        Some(format!("In {partial} of its {rows}, {name} is down for only some of its clients."))
     }
 
     /// Handles about `budget` due entries. Returns true when the search is complete.

@@ -201,7 +201,7 @@ fn an_unmodelled_parameter_is_named_in_the_error() {
 
 /// Numbers so large that sums of them wrap around would otherwise pass for small ones.
 #[test]
-fn an_impossible_guest_is_rejected() {
+fn an_invalid_guest_configuration_is_rejected() {
     let (case, _) = PLAYED.iter().find(|(case, _)| case.is_plain()).expect("the recording has one");
     let changes: [fn(&mut Case); 5] = [
         |case| case.parameters.working_set_pages = u64::MAX,

@@ -93,7 +93,7 @@ fn two_partial_outages_that_add_up_to_a_total_one_are_a_weak_point() {
         Vec::from_iter(pairs.map(|it| failures_text(session.world(), &it.failures))),
         ["ServiceCrash WEB1 and ServiceCrash WEB2"]
     );
-    assert_eq!(search.remarks(), ["In 2 of its 3 rows, BALANCED is down for only a part of its clients."]);
+    assert_eq!(search.remarks(), ["In 2 of its 3 rows, BALANCED is down for only some of its clients."]);
 }
 
 #[test]

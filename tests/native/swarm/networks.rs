@@ -29,7 +29,7 @@ fn random_network_runs_obey_bandwidth_rules_and_recover() {
 }
 
 #[test]
-fn runs_that_once_failed_recover() {
+fn previously_failing_seeds_now_recover() {
     for (seed, what) in [
         (283, "test traffic between two virtual switches of one host"),
         (272, "a busy VM that is turned off"),

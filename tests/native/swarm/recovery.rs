@@ -33,7 +33,7 @@ fn every_random_run_recovers() {
 }
 
 #[test]
-fn runs_that_once_failed_recover() {
+fn previously_failing_seeds_now_recover() {
     for (seed, what) in [
         (101_630, "a disk that the database of a forced start lacks"),
         (110_021, "the same, with an eviction"),

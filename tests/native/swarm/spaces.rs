@@ -50,7 +50,7 @@ fn injected_storage_bugs_are_detected() {
 }
 
 #[test]
-fn runs_that_once_failed_recover() {
+fn previously_failing_seeds_now_recover() {
     for (seed, what) in [
         (778, "a removed volume as the witness"),
         (1_154, "a forced start that knows a removed volume"),

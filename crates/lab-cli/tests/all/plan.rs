@@ -51,7 +51,7 @@ fn vms_that_do_not_fit_are_an_answer_and_no_error() {
 }
 
 #[test]
-fn options_change_the_lab_of_a_script() {
+fn plan_options_change_the_lab_that_a_script_builds() {
     let file = script("plan-lab.ps1", "Use-LabPreset datacenter -Nodes 3 -VMs 6");
     assert_eq!(plan_json(&[&file])["Drains"][2]["Host"], "N3");
     assert_eq!(plan_json(&[&file, "--hosts", "2", "--memory", "16GB"])["SurvivesHostLoss"], false);
@@ -67,7 +67,7 @@ fn an_export_with_several_clusters_needs_a_choice() {
 }
 
 #[test]
-fn plan_and_import_write_the_same_page_in_which_names_stay_text() {
+fn plan_and_import_write_the_same_page_with_escaped_names() {
     let [hosts, vms] = export("plan-page");
     let page = |command: &[&str]| {
         let out = script("plan-page.html", "");

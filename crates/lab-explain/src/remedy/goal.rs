@@ -127,9 +127,7 @@ impl Goal {
         let failed_volumes = world.csvs.values().filter(|it| is_stuck(it.cluster, it.group));
         let mut commands = Vec::from_iter(failed_volumes.flat_map(|it| start_role(world, it.group)));
         match self {
-            Self::Served(Service::Vm(vm)) => {
-                commands.extend(move_to_free_memory(world, vm).into_iter().chain(start_vm(world, vm)))
-            }
+            Self::Served(Service::Vm(vm)) => commands.extend(start_vm(world, vm)),
             Self::Served(Service::Application(id)) => {
                 let service = &world.services[id];
                 let vms = world.members_of(service).into_iter().filter_map(|it| world.vm_of(it));
@@ -169,18 +167,6 @@ pub(super) fn start_vm(world: &World, vm: VmId) -> Vec<Command> {
         Some(group) => start_role(world, group),
         None => vec![Command::Vm { vm, action: VmAction::Start }],
     }
-}
-
-/// A role that waits for memory stays on its node, even if another node has room by now.
-fn move_to_free_memory(world: &World, vm: VmId) -> Option<Command> {
-    let world = world.about(world.cluster_of_vm(vm));
-    let (group, needed) = (world.vms.get(vm)?.group?, world.vms[vm].assigned);
-    let has_room = |host: &HostId| world.hosts[*host].free_memory() >= needed;
-    if world.vm_instance(vm).is_some() || has_room(&world.vm_place(vm)) {
-        return None;
-    }
-    let to = world.node_hosts().filter(has_room).find_map(|host| world.node_of(host))?;
-    Some(world.address(Command::Cluster(Order::Move { group, to: Some(to), kind: MoveKind::Quick })))
 }
 
 fn start_role(world: &World, group: GroupId) -> Vec<Command> {

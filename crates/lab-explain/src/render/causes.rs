@@ -115,7 +115,7 @@ pub(super) fn remark_sentence(session: &Session, answer: &Answer, remark: &Remar
             format!("The save or restore did not finish, because {}.", cause.clause(session))
         }
         Remark::AwaitedNode(cause, wait) => format!(
-            "Meanwhile {}. The cluster came back without that node, and {} started only {} later.",
+            "Meanwhile {}. The cluster came back without that node, and {} did not start until {} later.",
             cause.clause(session),
             answer.impact.outage.as_ref()?.name,
             span(*wait)

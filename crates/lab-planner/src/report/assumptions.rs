@@ -34,7 +34,7 @@ fn megabytes_per_second(bits: u64) -> String {
 
 pub(super) fn limits(study: &Study) -> Section {
     let mut sentences = Vec::from_iter(study.is_rebuilt.then(|| {
-        "The cluster was built anew for these options. Teams, services and other details of the original may be missing."
+        "The cluster was rebuilt for these options. Teams, services and other details of the original may be missing."
             .to_owned()
     }));
     sentences.extend(study.refused.iter().cloned());

@@ -27,7 +27,7 @@ fn summarize(cases: &[Case]) -> (Option<usize>, bool, u64, u64) {
 }
 
 #[test]
-fn one_host_of_each_kind_stands_for_all_of_its_kind() {
+fn trying_one_host_per_kind_gives_the_results_of_trying_every_host() {
     let (mut shortened, mut full) = (0, 0);
     for description in [
         "hosts=4&vms=4x128GB:high,16x16GB,40x8GB:low",

@@ -123,7 +123,7 @@ fn a_lab_is_planned_as_it_is_and_its_vms_can_move_to_other_hosts() {
 }
 
 #[test]
-fn the_answers_come_before_the_rest_and_progress_never_falls() {
+fn the_three_answers_arrive_before_the_other_results() {
     let mut planning = Planning::new(&Source::described(), &Options::example());
     let (mut reports, mut permille) = (Vec::new(), 0);
     while !reports.last().is_some_and(|it: &Report| it.is_complete) {

@@ -175,7 +175,7 @@ fn drain_blockers_are_found_in_every_cmdlet_output_format() {
 }
 
 #[test]
-fn a_cluster_without_vms_drains_between_any_processors() {
+fn a_processor_mismatch_does_not_block_a_drain_without_vms() {
     let role = "Name,OwnerNode,State,GroupType\nshop,A,Online,FileServer\n";
     let plan = plan_of(&[NODES, role, "SystemName,Name\nA,Xeon Gold 6226\nB,AMD EPYC 7302\n"]);
     assert!(drain(&built(&plan)).ends_with("Online on B"));

@@ -104,7 +104,7 @@ fn a_workbook_and_its_csv_tabs_give_the_chosen_cluster() {
 }
 
 #[test]
-fn an_unknown_cluster_is_refused_with_the_list() {
+fn the_error_for_an_unknown_cluster_lists_the_known_clusters() {
     let error = read(&TABS).choose_cluster("DMZ").unwrap_err();
     assert_eq!(error, "The files have no cluster named 'DMZ'; choose from PROD, Test and (no cluster).");
 }

@@ -21,7 +21,7 @@ terms! {
     ARRAY = "Array", "A box of disks that several hosts can use.";
     SWITCH = "Virtual switch", "Connects the VMs of a host to each other and, if it is external, to a real network.";
     GUEST_CLUSTER = "Guest cluster", "A cluster whose nodes are VMs. It protects a service inside them.";
-    BALANCING = "Load balancing", "Several VMs run the same service at once and share its clients.";
+    BALANCING = "Load balancing", "Several VMs run the same service at once, and each serves some of the clients.";
     ANTI_AFFINITY = "Anti-affinity", "A rule that keeps certain VMs on different hosts.";
     PREFERRED = "Preferred owner", "A node that the cluster tries first for a role.";
     HOST = "Host", "A physical server that runs VMs.";
@@ -48,7 +48,7 @@ terms! {
     PARTITION = "Partition", "The network splits the nodes into groups that cannot reach each other. Only a group with enough votes keeps running.";
     SPLIT_BRAIN = "Split brain", "Two groups of nodes run the same role at once and damage its data. Quorum prevents this.";
     ISOLATED = "Isolated", "The node has lost contact with the cluster. Its VMs stay on it for a while, in case it comes back.";
-    QUARANTINED = "Quarantined", "The node left the cluster too often in a short time, and may not rejoin for a while.";
+    QUARANTINED = "Quarantined", "The node left the cluster too often in a short time, and is not allowed to rejoin for a while.";
     DRAIN = "Drain", "Moving all roles off a node as it is paused, so that it can be serviced.";
     FAILOVER = "Failover", "When a role's owner fails, another node restarts the role.";
     FAILBACK = "Failback", "A role moves back to its preferred owner when that node returns.";

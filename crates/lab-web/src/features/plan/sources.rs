@@ -17,7 +17,7 @@ use crate::state::route::{self, PlanSource, Route, Subpage};
 use crate::widget::upload::files_of;
 
 const NO_LAB: &str = "No lab is open.";
-const IN_LESSON: &str = "There is no plan during a lesson, because it could give the answer away.";
+const IN_LESSON: &str = "The plan is hidden during a lesson, because it could give the answer away.";
 const NO_FILES: &str = "The page does not store your files. Choose them again to see their plan.";
 
 /// Prepares the plan that the address asks for. Returns whether it is the one that was shown before.

@@ -106,7 +106,7 @@ fn foreseen_problem(copy: &Engine<World>, first_event: usize, what: &str) -> Pro
 /// The message for a wait that timed out.
 pub(super) fn timeout_problem(what: &str) -> Problem {
     Problem::new(
-        format!("The wizard timed out after ten minutes of waiting until {what}."),
+        format!("The wizard waited until {what}, but gave up after ten minutes."),
         "Open Events to see why.",
     )
 }

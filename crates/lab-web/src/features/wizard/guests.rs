@@ -45,7 +45,7 @@ pub(super) static BALANCED: Wizard = Wizard {
             vms_step(
                 &world,
                 "WEB",
-                "Up to 32 VMs share the clients. With a single VM, only the host cluster protects the service.",
+                "Clients are spread across up to 32 VMs. With a single VM, only the host cluster protects the service.",
             ),
             service_step(&world, "Every VM runs its own copy, so no shared storage is needed."),
         ]

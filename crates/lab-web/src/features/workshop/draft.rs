@@ -19,7 +19,7 @@ pub(super) fn form(draft: &Draft, onchange: &Callback<(Setter, String)>) -> Html
         <div class="stack wizard-field">
             <label>{ "Title" }<input class="field" value={draft.title.clone()} oninput={on(|it, text| it.title = text)} /></label>
             <label>{ "Task" }<textarea class="field" rows="3" value={draft.task.clone()} oninput={on(|it, text| it.task = text)} /></label>
-            <label>{ "The setup ends after this command. Later commands are the solution." }
+            <label>{ "The setup ends after this command. The commands after this point become the solution." }
                 <select class="field" oninput={on(|it, at| it.start_ends = at.parse().unwrap_or_default())}>
                     { for draft.commands.iter().enumerate().map(|(at, command)| option(&at.to_string(), command.lines().next().unwrap_or_default(), at == draft.start_ends)) }
                 </select>

@@ -138,7 +138,7 @@ fn every_disconnected_component_can_be_restored_from_itself_or_its_cluster() {
 }
 
 #[test]
-fn a_vm_without_its_network_offers_the_repair_of_that_network_only() {
+fn a_disconnected_vm_offers_to_repair_only_its_own_network() {
     let lab = lab_after(
         "Use-LabPreset two-node-csv -Era 2008R2; 'Public', 'Heartbeat' | % { Invoke-LabFault NetworkDown $_ }",
     );

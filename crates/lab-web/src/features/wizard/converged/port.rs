@@ -27,7 +27,7 @@ pub(crate) static PORT_VLANS: Wizard = Wizard {
                 near.map(|it| it.0.to_string()).unwrap_or_default(),
             ),
             Field::text("vlans", "VLANs", present.unwrap_or_default())
-                .help("A list such as 10,20-29, or all, or none."),
+                .help("Enter all, none, or a list such as 10,20-29."),
         ];
         vec![Step::new(
             "The port",

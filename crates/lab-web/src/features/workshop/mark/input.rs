@@ -223,7 +223,7 @@ mod tests {
     }
 
     #[test]
-    fn numbered_copy_of_a_set_file_is_used_and_other_names_are_only_suggested() {
+    fn numbered_copy_of_a_lesson_set_file_is_accepted() {
         let link = LessonSet::whole_course().link().expect("it is small");
         for (name, expected) in [
             ("Monday.set (1).txt", (1, 0)),
