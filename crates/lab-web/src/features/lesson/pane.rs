@@ -353,6 +353,7 @@ impl Draw<'_> {
                 </p>
                 { self.prose.text(&card.text) }
                 { progress::name_of(&attempt.lesson).map(figure_links) }
+                { progress::name_of(&attempt.lesson).map(plan_link) }
                 { warning }
                 <div class="lesson-tools">
                     if next.is_none() || would_be_lost { { self.hand_in_button(Weight::Primary) } }
@@ -374,6 +375,13 @@ fn figure_links(lesson: &str) -> Html {
     });
     let links: Vec<Html> = links.collect();
     html! { if !links.is_empty() { <p>{ "Try it in a figure:" }</p><ul class="points">{ links }</ul> } }
+}
+
+/// The lesson whose summary leads to Plan. The text of a lesson cannot contain links.
+pub(super) const SIZING_LESSON: &str = "how-many-hosts";
+
+fn plan_link(lesson: &str) -> Html {
+    html! { if lesson == SIZING_LESSON { <p><a href="#plan" target="_blank">{ "Plan your own cluster" }</a></p> } }
 }
 
 /// The address and the label of what follows. In a trainer's set, the set decides.

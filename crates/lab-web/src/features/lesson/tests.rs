@@ -138,3 +138,8 @@ fn every_scene_of_the_lecture_belongs_to_a_lesson_of_the_course() {
         assert!(lab_lessons::course::lessons().any(|(name, _)| name == scene.lesson), "{}", scene.lesson);
     }
 }
+
+#[test]
+fn the_lesson_that_links_to_plan_belongs_to_the_course() {
+    assert!(course::lessons().any(|(name, _)| name == super::pane::SIZING_LESSON));
+}
