@@ -83,7 +83,7 @@ fn bar(state: &State) -> Html {
                 <div class="plan-progress">{ for state.plan().map(progress) }</div>
                 <div class="plan-tools">
                     <>{ for state.plan().map(tools) }</>
-                    <a class="button plain square" href="docs/plan.html" target="_blank" aria-label="Help" title="Help">
+                    <a class="button plain square" href="docs/how-to/plan.html" target="_blank" aria-label="Help" title="Help">
                         { icon::icon(Icon::Help) }
                     </a>
                 </div>
