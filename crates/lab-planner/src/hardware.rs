@@ -80,7 +80,7 @@ pub(crate) fn change(mut design: Design, options: &Options) -> Result<Design, St
     check(&design, options).map(|()| design)
 }
 
-fn offers_disks(storage: Storage) -> bool {
+pub(crate) fn offers_disks(storage: Storage) -> bool {
     matches!(storage, Storage::FibreChannel | Storage::Iscsi)
 }
 

@@ -14,6 +14,7 @@ use lab_world::rates::{Rate, Rates};
 use lab_world::transport::Transport;
 
 use crate::adjust::Repair;
+use crate::hardware::offers_disks;
 use crate::vm_kind::{VmKind, parse_kinds};
 
 pub const MAX_HOSTS: u32 = lab_world::MAX_HOSTS as u32;
@@ -159,7 +160,12 @@ impl Options {
                 self.link = parse_bits_per_sec(text).filter(|speed| speeds.contains(speed));
             }
             "transport" => self.transport = field.choose(text, &Transport::ALL),
-            "storage" => self.storage = field.choose(text, &STORAGES),
+            "storage" => {
+                self.storage = field.choose(text, &STORAGES);
+                // Storage without disks cannot hold the disk witness, so a share takes its place.
+                let has_disks = self.storage.is_none_or(offers_disks);
+                self.witness.take_if(|witness| *witness == WitnessKind::Disk && !has_disks);
+            }
             "witness" => self.witness = field.choose(text, &WitnessKind::ALL),
             "era" => self.version = WindowsVersion::from_short(text).filter(|it| lab_cluster::rules(*it).csv),
             "vms" => self.vms = None,

@@ -75,3 +75,11 @@ fn parts_that_do_not_go_together_are_refused() {
         assert!(error.contains(words), "{description}: {error}");
     }
 }
+
+#[test]
+fn choosing_storage_without_disks_replaces_the_disk_witness() {
+    let mut options: Options = "hosts=2&witness=disk&vms=2x4GB".parse().unwrap();
+    options.set("storage", "s2d").unwrap();
+    let report = try_plan(&Source::described(), &options.to_string()).unwrap();
+    assert_eq!(report.cluster.get("witness").as_deref(), Some("share"));
+}
