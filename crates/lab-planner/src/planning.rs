@@ -10,7 +10,7 @@ use lab_units::Bytes;
 
 use crate::calibration::calibrate;
 use crate::host_kinds::Breadth;
-use crate::options::Options;
+use crate::options::{Measured, Options};
 use crate::packing::pack;
 use crate::patching::{Patching, patch};
 use crate::read_lab::describe;
@@ -89,6 +89,8 @@ impl Planning {
 pub(crate) struct Study {
     pub(crate) source: Source,
     pub(crate) options: Options,
+    /// The measurement from which the migration rates of `options` come.
+    pub(crate) calibrated_by: Option<Measured>,
     /// The value of every field.
     pub(crate) cluster: Options,
     pub(crate) design: Design,
@@ -122,6 +124,7 @@ async fn plan(
     if let Some(measured) = study.options.measured {
         meter.begin("Calibrating the migration rate", 30..50);
         study = Study::build(&source, calibrate(measured, &study.cluster, &study.options).await?).await?;
+        study.calibrated_by = Some(measured);
     }
     let mut sizing = Sizing::new(&source, &study.design, &study.options);
     study.hosts_to_fit = sizing.hosts_to_fit().await;
@@ -160,6 +163,7 @@ impl Study {
             source: source.clone(),
             cluster: describe(&blueprint.design, lab.as_ref().map(Lab::world), &options),
             options,
+            calibrated_by: None,
             design: blueprint.design,
             is_rebuilt: blueprint.is_rebuilt,
             refused,

@@ -29,7 +29,7 @@ impl Priority {
     }
 
     /// The priority of the role; `None` for the default.
-    const fn number(self) -> Option<u32> {
+    pub(crate) const fn number(self) -> Option<u32> {
         [Some(3_000), None, Some(1_000)][self as usize]
     }
 }

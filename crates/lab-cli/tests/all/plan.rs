@@ -141,7 +141,7 @@ fn a_script_starts_in_a_described_cluster() {
 #[test]
 fn a_script_starts_in_an_imported_cluster_that_options_can_change() {
     let [hosts, vms] = export("run");
-    let words = ["-c", COUNTS, "--import", &hosts, "--import", &vms, "--cluster", "Red"];
+    let words = ["-c", COUNTS, "--import", &hosts, "--import", &vms, "--cluster", "Rhine"];
     assert_eq!(printed(&words), "2 64");
     assert_eq!(printed(&[&words[..], &["--hosts", "3", "--memory", "128GB"]].concat()), "3 128");
 }

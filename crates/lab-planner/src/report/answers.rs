@@ -2,6 +2,7 @@
 
 use lab_kernel::SimDuration;
 use lab_text::{abridged_list, counted};
+use lab_units::VmId;
 
 use super::words::{cause_clause, memory, rounded_time, vms_off};
 use super::{Answer, Tone};
@@ -10,6 +11,7 @@ use crate::patching::Patching;
 use crate::planning::Study;
 use crate::survey::{Case, worst};
 use crate::trial::Lab;
+use crate::vm_kind::Priority;
 
 /// Users hardly notice a shorter pause.
 const UNNOTICED: SimDuration = SimDuration::from_secs(2);
@@ -102,7 +104,15 @@ fn host_loss(study: &Study, lab: &Lab) -> Answer {
             };
             let count = case.outcome.vms_off.len();
             let consequence = if count > 0 { format!(" {}.", vms_off(count)) } else { String::new() };
-            (Tone::Bad, "No", format!("If {} fails, {reason}.{consequence}", lost_host(lab, case)))
+            (
+                Tone::Bad,
+                "No",
+                format!(
+                    "If {} fails, {reason}.{consequence}{}",
+                    lost_host(lab, case),
+                    high_priority(lab, case)
+                ),
+            )
         }
     };
     Answer { moment: Some(case.outcome.moment.clone()), ..answer(QUESTION, tone, value, detail) }
@@ -119,14 +129,29 @@ fn loss_while_patching(study: &Study, lab: &Lab) -> Answer {
         Some(cause) => {
             let patched = lab.world().host_name(case.patched.expect("a host is being patched"));
             let detail = format!(
-                "If {} fails while {patched} is patched, {}.",
+                "If {} fails while {patched} is patched, {}.{}",
                 lost_host(lab, case),
-                cause_clause(cause)
+                cause_clause(cause),
+                high_priority(lab, case)
             );
             (Tone::Bad, if count > 0 { vms_off(count) } else { "The cluster stops".into() }, detail)
         }
     };
     Answer { moment: Some(case.outcome.moment.clone()), ..answer(QUESTION, tone, value, detail) }
+}
+
+/// A further sentence about the VMs that matter most. Empty if the lab has none, or if no VM stays off.
+fn high_priority(lab: &Lab, case: &Case) -> String {
+    let world = lab.world();
+    let is_high = |vm: &&VmId| {
+        let role = world.vms[**vm].group.and_then(|group| world.group(group));
+        role.map(|role| role.priority) >= Priority::High.number()
+    };
+    match case.outcome.vms_off.iter().filter(is_high).count() {
+        _ if case.outcome.vms_off.is_empty() || !lab.vms.iter().any(|vm| is_high(&vm)) => String::new(),
+        0 => " No high-priority VM stays off.".into(),
+        count => format!(" This includes {}.", counted(count, "high-priority VM")),
+    }
 }
 
 fn lost_host(lab: &Lab, case: &Case) -> String {

@@ -1,9 +1,10 @@
 //! What the times rest on, and what the plan leaves out.
 
 use lab_text::{abridged_list, grouped};
+use lab_view::text::span;
 use lab_world::rates::{Rate, Rates};
 
-use super::words::rounded_time;
+use super::words::{memory, rounded_time};
 use super::{Section, Topic};
 use crate::host_kinds::{Breadth, host_kinds};
 use crate::options::MEGABYTE_PER_SECOND;
@@ -25,7 +26,15 @@ pub(super) fn rates(study: &Study) -> Section {
     };
     let sentence = "The times are simulated from these values, and rounded. Set your own, or enter one measured migration.";
     let rows = Rate::ALL.into_iter().filter_map(row);
-    Section::new(Topic::Assumptions, vec![sentence.into()]).with_table(&["Setting", "Value", "Origin"], rows)
+    let calibration = study.calibrated_by.map(|measured| {
+        format!(
+            "The migration rates make {} migrate in {} with this link and transport. To compare another link or transport, set these rates instead of the measurement.",
+            memory(measured.memory),
+            span(measured.time)
+        )
+    });
+    Section::new(Topic::Assumptions, vec![calibration.unwrap_or_else(|| sentence.into())])
+        .with_table(&["Setting", "Value", "Origin"], rows)
 }
 
 fn megabytes_per_second(bits: u64) -> String {

@@ -22,10 +22,13 @@ pub(super) fn memory(study: &Study) -> Section {
         label: ["All hosts", "One missing", "Two missing"][missing].into(),
         bytes: rooms[missing..].iter().map(|room| room.0).sum(),
     }));
-    let mut sentences = vec![format!("The running VMs need {}.", size_text(needed))];
+    let all = size_text(rooms.iter().copied().sum());
+    let mut sentences = vec![format!("The running VMs need {} of the {all} available.", size_text(needed))];
     sentences.extend(bars.get(1).map(|bar| {
         let percent = (needed.0 * 100).div_ceil(bar.bytes.max(1));
-        format!("That is {percent} % of the memory that remains for VMs without the largest host.")
+        let rest = size_text(Bytes(bar.bytes.abs_diff(needed.0)));
+        let state = if needed.0 <= bar.bytes { "free" } else { "missing" };
+        format!("Without the largest host, the load is {percent} %, with {rest} {state}.")
     }));
     Section {
         chart: Some(Spec::Headroom(Headroom { needed: needed.0, bars })),

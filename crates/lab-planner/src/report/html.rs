@@ -24,7 +24,7 @@ impl Report {
             title = element("title", &self.title),
             chart_styles = lab_charts::STYLE_SHEET,
             heading = element("h1", &self.title),
-            subtitle = element("p", &format!("{}: {}", self.subtitle, self.hardware())),
+            subtitle = element("p", &format!("{}: {}", self.subtitle, self.hardware)),
         )
     }
 }

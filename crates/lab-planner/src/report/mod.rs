@@ -30,6 +30,8 @@ use crate::survey::{Case, are_survived, worst};
 pub struct Report {
     pub title: String,
     pub subtitle: String,
+    /// `384 GB per host, 10 Gbps, …`
+    pub hardware: String,
     /// Three, or one if the cluster cannot work.
     pub answers: Vec<Answer>,
     /// In the order of their topics.
@@ -173,6 +175,7 @@ pub(crate) fn write_report(study: &Study) -> Report {
         Vec::from_iter(study.source.notes.sections.iter().cloned().chain(own.into_iter().flatten()));
     sections.sort_by_key(|section| section.topic);
     let (hosts, vms) = (study.design.nodes.len(), running_vms(&study.design).count());
+    let sizes = || study.design.nodes.iter().map(|node| node.memory);
     let vms_off = |cases: &[Case]| worst(cases).map(|case| case.outcome.vms_off.len());
     Report {
         title: format!(
@@ -180,6 +183,10 @@ pub(crate) fn write_report(study: &Study) -> Report {
             study.source.notes.stand_in_name.as_deref().unwrap_or(study.design.name.as_str())
         ),
         subtitle: format!("{}, {}", counted(hosts, "host"), counted(vms, "VM")),
+        hardware: words::hardware(
+            &study.cluster,
+            [sizes().min(), sizes().max()].map(Option::unwrap_or_default),
+        ),
         answers: answers::answers(study),
         sections,
         is_complete: study.remedies.is_some(),
@@ -224,10 +231,5 @@ impl Report {
         }
         texts.into_iter().for_each(|text| *text = names.in_sentence(text));
         report
-    }
-
-    /// `384 GB per host · 10 Gbps · …`
-    pub fn hardware(&self) -> String {
-        words::hardware(&self.cluster)
     }
 }

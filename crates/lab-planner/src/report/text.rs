@@ -9,7 +9,7 @@ const WIDTH: usize = 100;
 
 impl Report {
     pub fn text(&self) -> String {
-        let mut lines = vec![format!("{}: {}", self.title, self.subtitle), self.hardware()];
+        let mut lines = vec![format!("{}: {}", self.title, self.subtitle), self.hardware.clone()];
         for answer in &self.answers {
             lines.extend([
                 String::new(),
@@ -29,7 +29,7 @@ impl Report {
 
     pub fn markdown(&self) -> String {
         let mut text =
-            format!("# {}\n\n{}: {}.\n\n", escape(&self.title), self.subtitle, escape(&self.hardware()));
+            format!("# {}\n\n{}: {}.\n\n", escape(&self.title), self.subtitle, escape(&self.hardware));
         for answer in &self.answers {
             text += &format!("* **{}: {}.** {}\n", answer.question, answer.value, escape(&answer.detail));
         }

@@ -74,7 +74,12 @@ pub(crate) const fn cause_clause(cause: Cause) -> &'static str {
     }
 }
 
-pub(crate) fn hardware(cluster: &Options) -> String {
+/// `host_memory` is that of the smallest host and of the largest.
+pub(crate) fn hardware(cluster: &Options, host_memory: [Bytes; 2]) -> String {
+    let host_memory = match host_memory.map(memory) {
+        [least, most] if least == most => format!("{most} per host"),
+        [least, most] => format!("{least} to {most} per host"),
+    };
     let witness = |kind| match kind {
         WitnessKind::None => "no witness",
         WitnessKind::Disk => "disk witness",
@@ -88,7 +93,7 @@ pub(crate) fn hardware(cluster: &Options) -> String {
         Transport::Smb => "migration over SMB",
     };
     let parts = [
-        cluster.memory.map(|size| format!("{} per host", memory(size))),
+        Some(host_memory),
         cluster.link.map(|link| rate_exact(link.0)),
         cluster.transport.map(|it| transport(it).into()),
         cluster.storage.map(|it| it.title().into()),

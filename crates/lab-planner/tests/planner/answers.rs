@@ -140,3 +140,10 @@ fn the_three_answers_arrive_before_the_other_results() {
         [Tone::Good, Tone::Good, Tone::Bad]
     );
 }
+
+#[test]
+fn an_answer_says_whether_high_priority_vms_stay_off() {
+    let detail = |vms| plan(&format!("hosts=2&memory=64GB&vms={vms}")).answers[1].detail.clone();
+    assert!(detail("2x40GB:high").ends_with("This includes 1 high-priority VM."));
+    assert!(detail("2x4GB:high,2x40GB").ends_with("No high-priority VM stays off."));
+}

@@ -65,7 +65,7 @@ const OUTCOMES: [Outcome; 7] = [
         says: &[DrainMoveFailed, MigrationFailed],
         phrase: "could not be moved",
         only_real: "The lab does not reproduce the cause. If the files give none, compare virtual switches, processors and free memory.",
-        only_lab: "Open the lab's run and ask “Why?” for its reason, such as too little memory in the plan.",
+        only_lab: "Open the simulation and ask “Why?” for its reason, such as too little memory in the plan.",
     },
 ];
 
@@ -190,13 +190,14 @@ pub(super) fn differences(real: &[Fact], lab: &[Fact], window: Window) -> Vec<St
     let [left_in_files, left_in_lab] = [real, lab].map(|side| occurred_near(side, ShutdownInOrder));
     let lost_quorum = occurred_near(lab, QuorumLostHere);
     let is_orderly = |fact: &Fact| left_in_files(&fact.about, fact.at);
+    let ends_quorum = |fact: &Fact| DROPPED_OUT.contains(&fact.says) && lost_quorum(&fact.on, fact.at);
     let is_implied = |fact: &Fact| {
-        DROPPED_OUT.contains(&fact.says)
-            && (left_in_lab(&fact.about, fact.at) || lost_quorum(&fact.on, fact.at))
+        ends_quorum(fact) || DROPPED_OUT.contains(&fact.says) && left_in_lab(&fact.about, fact.at)
     };
     let mut sentences = Vec::new();
     for outcome in &OUTCOMES {
-        let played = real.iter().filter(|fact| window.contains(fact.at.millis) && !is_orderly(fact));
+        let played = real.iter().filter(|fact| window.contains(fact.at.millis));
+        let played = played.filter(|fact| !is_orderly(fact) && !ends_quorum(fact));
         sentences.extend(
             outcome
                 .describe_one_sided(played, lab)
