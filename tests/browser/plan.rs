@@ -51,12 +51,12 @@ fn the_answers_and_the_address_follow_the_controls_and_undo_restores_them() {
     in_browser(|tab| {
         open_small_plan(tab);
         expect_answers(tab, SMALL);
-        assert!(!tab.text().contains("No VM stays off"));
+        assert!(!tab.css("#plan-answers").text().contains("No VM stays off"));
         assert_accessible_everywhere(tab);
 
         slide(tab, "Hosts", 1);
         expect_answers(tab, &format!("{SMALL}&hosts=4"));
-        tab.wait_for_text("No VM stays off");
+        assert!(tab.css("#plan-answers").text().contains("No VM stays off"));
         tab.wait_for_script("location.hash.includes('hosts=4')");
 
         enter(tab, "Memory of a host", "plenty");

@@ -25,7 +25,7 @@ fn the_wizard_builds_a_guest_cluster_whose_service_is_back_within_15_seconds() {
         let first = tab.css(".first-cause").text();
         assert!(first.starts_with("Users could not reach APP1 for 1"), "{first}");
         // The wizard acts as soon as a wait is over, so its move comes before APP1 first answers, and is no outage.
-        assert!(first.ends_with("The cause: the power of HV2 was cut."), "{first}");
+        assert!(first.ends_with("The cause: HV2 lost power."), "{first}");
         escape(tab);
         tab.find("tab", "Quorum").click();
         tab.wait_for_text("2 of 3 votes are present, and 2 are needed. Voting: G1");
