@@ -110,7 +110,7 @@ fn weak_point_search_covers_guests_and_reports_its_omissions() {
         ("two-node-csv -Era 2012R2; Find-LabWeakPoint SQL1 -For 1m", "it failed just before the test ended"),
         (
             "three-designs -Era 2012R2; Wait-Lab 2m; Find-LabWeakPoint BALANCED -For 2m",
-            "BALANCED is down for only a part of its clients",
+            "BALANCED is down for only some of its clients",
         ),
     ] {
         let (_, printed) = run_script(script);
