@@ -19,6 +19,8 @@ use crate::widget::icon::{self, Icon};
 pub(super) fn PlanPage() -> Html {
     use_watch(STATE.with(Store::clone), Box::new(|_| true));
     use_effect_with((), |()| {
+        // The address is also the id of a link on the front page, to which the browser has scrolled.
+        gloo::utils::window().scroll_to_with_x_and_y(0.0, 0.0);
         dom::focus_id("plan-title");
         let options = EventListenerOptions::enable_prevent_default();
         let keys = EventListener::new_with_options(&gloo::utils::window(), "keydown", options, on_key);
