@@ -15,6 +15,7 @@ mod network;
 pub mod object;
 pub mod proof;
 pub mod record;
+pub mod recovery;
 pub mod repair_label;
 pub mod rules;
 pub mod san;
@@ -27,3 +28,10 @@ pub mod weak_point;
 
 pub use compute::{choice, hosts, migration, moves, placement, roles, vm};
 pub use network::{cable, client, converged, link};
+
+/// Registers the features that a page loads late. With the feature `late`, call it before a lab with any is shown.
+pub fn install() {
+    spaces::install();
+    converged::install();
+    describe::sites::install();
+}

@@ -45,7 +45,10 @@ fn quorum_matrix_cell_is_inspected_simulated_and_undone() {
         tab.script(over, &[]);
         tab.find("heading", "N3 lost");
         let text = tab.text();
-        assert!(!text.contains("Stop-LabHost") && !text.contains("Simulated:"), "to look is not to do: {text}");
+        assert!(
+            !text.contains("Stop-LabHost") && !text.contains("Simulated:"),
+            "to look is not to do: {text}"
+        );
         tab.press(&[Key::Tab]);
         assert_eq!(tab.focused().name(), "Simulate losing N3 (survives)");
         tab.press(&[Key::Enter]);

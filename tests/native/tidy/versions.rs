@@ -8,6 +8,7 @@ const TABLES: [&str; 7] = [
     "crates/lab-cluster/src/rules/",
     "crates/lab-cluster/src/settings/table.rs",
     "crates/lab-spaces/src/rules.rs",
+    "crates/lab-replica/src/rules.rs",
     "crates/lab-view/src/versions.rs",
     "crates/lab-units/src/version.rs",
     "crates/lab-session/src/link/commands.rs",

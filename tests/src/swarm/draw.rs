@@ -211,7 +211,9 @@ impl Draw<'_> {
                 self.world.arrays.ids().nth(self.world.cluster_id().0 as usize).unwrap_or(ArrayId(0)),
             ),
             FaultTargetKind::Host => FaultTarget::Host(self.host()),
-            FaultTargetKind::Drive => unreachable!("no common fault strikes a drive"),
+            FaultTargetKind::Drive | FaultTargetKind::Site | FaultTargetKind::SiteLink => {
+                unreachable!("no common fault strikes a drive or a site")
+            }
             FaultTargetKind::Vm => FaultTarget::Vm(self.vm()),
             FaultTargetKind::Network => FaultTarget::Network(self.network()),
             FaultTargetKind::Nic => FaultTarget::Nic(NicId(self.rng.below(self.world.nics.len() as u32))),
