@@ -318,3 +318,9 @@ pub(super) fn repairs(world: &World) -> Vec<Command> {
 pub(super) fn common_faults() -> &'static [fault::Kind] {
     &fault::ALL[..fault::ALL.iter().take_while(|kind| kind.strikes != FaultTargetKind::Drive).count()]
 }
+
+/// The faults between the common ones and those of sites.
+pub(super) fn faults_of_spaces() -> &'static [fault::Kind] {
+    let end = fault::ALL.iter().take_while(|kind| kind.strikes != FaultTargetKind::Site).count();
+    &fault::ALL[common_faults().len()..end]
+}

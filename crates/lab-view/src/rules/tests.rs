@@ -22,7 +22,14 @@ fn sources(folder: &Path, found: &mut Vec<PathBuf>) {
 /// The citations in the sources: string literals that begin with one.
 fn citations() -> Vec<String> {
     let mut files = Vec::new();
-    for room in ["lab-world/src", "lab-view/src", "lab-shell/src", "lab-cluster/src", "lab-spaces/src", "lab-replica/src"] {
+    for room in [
+        "lab-world/src",
+        "lab-view/src",
+        "lab-shell/src",
+        "lab-cluster/src",
+        "lab-spaces/src",
+        "lab-replica/src",
+    ] {
         sources(&root().join("crates").join(room), &mut files);
     }
     let is_row = |text: &str| {

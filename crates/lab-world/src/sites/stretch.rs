@@ -116,8 +116,8 @@ impl World {
         }
     }
 
-    /// `None` if a disk is where it belongs. Otherwise the order that brings it closer, unless the cluster is still busy.
-    fn next_step_for(&self, lun: LunId, wanted: Option<HostId>) -> Option<Option<ClusterOrder>> {
+    /// `None` if a disk is where it belongs. Otherwise the orders that bring it there, unless the cluster is still busy.
+    fn next_step_for(&self, lun: LunId, wanted: Option<HostId>) -> Option<Vec<ClusterOrder>> {
         let (&id, group) = self.database()?.groups.iter().find(|(_, it)| it.kind.holds(lun))?;
         let members = self.current_view(self.answering()?).unwrap_or_default();
         let seeing: NodeSet = self
@@ -128,17 +128,21 @@ impl World {
         let serves = |host: &HostId| members.contains(host) && self.reaches_lun(*host, lun);
         let to = wanted.into_iter().chain(members.iter().copied()).find(serves)?;
         let is_placed = self.host_of(group.owner).is_some_and(|it| serves(&it));
+        let go = ClusterOrder::Move { group: id, to: self.node_of(to), kind: MoveKind::Quick };
         Some(match group.state {
             _ if !group.possible.is_empty() && !group.possible.contains(self.node_of(to)?) => {
-                Some(ClusterOrder::SetPossible(id, seeing))
+                // An online disk must leave before its owner notices that it has lost it.
+                let leave = (group.state == GroupState::Online).then_some(go);
+                [ClusterOrder::SetPossible(id, seeing)].into_iter().chain(leave).collect()
             }
             GroupState::Online | GroupState::Offline if is_placed => return None,
-            GroupState::Failed if is_placed => Some(ClusterOrder::Online(id)),
-            GroupState::Online | GroupState::Offline | GroupState::Failed => {
-                let order = ClusterOrder::Move { group: id, to: self.node_of(to), kind: MoveKind::Quick };
-                self.admit_order(&order).is_ok().then_some(order)
+            GroupState::Failed if is_placed => vec![ClusterOrder::Online(id)],
+            GroupState::Online | GroupState::Offline | GroupState::Failed
+                if self.admit_order(&go).is_ok() =>
+            {
+                vec![go]
             }
-            _ => None,
+            _ => Vec::new(),
         })
     }
 

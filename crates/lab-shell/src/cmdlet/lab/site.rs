@@ -235,12 +235,13 @@ fn get_recovery(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 
 fn recovery_object(world: &World, row: &Recovery) -> Object {
     let lost = row.loss.map(|it| it.lost).unwrap_or_default();
+    let seconds = |span: SimDuration| (span.as_secs_f64() * 1e6).round() / 1e6;
     Object::of(&RECOVERY_VIEW)
         .with("Name", row.name.as_str())
         .with("Replication", row.protection.name())
-        .with("AtRiskSeconds", row.at_risk.span.as_secs_f64())
+        .with("AtRiskSeconds", seconds(row.at_risk.span))
         .with("AtRiskBytes", row.at_risk.bytes.0)
-        .with("LostDataSeconds", lost.span.as_secs_f64())
+        .with("LostDataSeconds", seconds(lost.span))
         .with("LostDataBytes", lost.bytes.0)
         .with("Site", row.site.map(|it| world.sites()[it.0 as usize].name.as_str()))
         .with("WriteBytesPerSecond", row.write_rate.bytes_per_sec())

@@ -165,7 +165,7 @@ fn with_words(object: Object, state: &str, health: &str, mode: &str) -> Object {
 
 fn with_state_of(object: Object, pair: &Pair, side: Side, now: SimTime) -> Object {
     let mode = match (side, pair.upstream) {
-        (Side::Primary, None) => "Primary",
+        (Side::Primary, None) if !pair.failover.is_some_and(|it| it.is_primary_released) => "Primary",
         (Side::Replica, Some(_)) => "ExtendedReplica",
         _ => "Replica",
     };
