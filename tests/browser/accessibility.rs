@@ -47,7 +47,7 @@ fn press(tab: &Tab, selector: &str) {
 }
 
 /// Runs a script that returns a list of strings.
-fn asked(tab: &Tab, script: &str) -> Vec<String> {
+fn script_results(tab: &Tab, script: &str) -> Vec<String> {
     let answer = tab.script(script, &[]);
     answer.as_array().into_iter().flatten().filter_map(|one| one.as_str().map(str::to_owned)).collect()
 }
@@ -113,11 +113,12 @@ fn each_screen(tab: &Tab, size: (u32, u32), look: &mut dyn FnMut(&str)) {
 
 /// Visits every page of the manual, and passes its name to `look`.
 fn each_page(tab: &Tab, look: &mut dyn FnMut(&str)) {
-    let folder = Site::folder().join("docs");
-    let files = fs::read_dir(folder).expect("there are pages").flatten();
-    let mut names: Vec<String> = files.filter_map(|file| file.file_name().into_string().ok()).collect();
-    names.sort();
-    for name in names.iter().filter(|name| name.ends_with(".html")) {
+    // The search index has every page that is not a redirect.
+    let index = fs::read_to_string(Site::folder().join("docs/search.txt")).expect("the manual has a search");
+    let addresses = index.lines().filter_map(|line| line.split('\t').next());
+    // The pages of the cmdlets all have the same form.
+    let is_distinct = |name: &&str| !name.starts_with("cmdlets/") || *name == "cmdlets/mpio.html";
+    for name in addresses.filter(|address| !address.contains('#')).filter(is_distinct) {
         tab.goto(&format!("docs/{name}"));
         tab.wait_until("it is read", |tab| tab.script("return document.readyState", &[]) == "complete");
         look(&format!("docs/{name}"));
@@ -128,7 +129,7 @@ fn panels(tab: &Tab, look: &mut dyn FnMut(&str)) {
     show_panel(tab, "services");
     show_panel(tab, "cloud");
     show_panel(tab, "editor");
-    let ids = asked(tab, "return [...document.querySelectorAll('[role=tab]')].map((tab) => tab.id)");
+    let ids = script_results(tab, "return [...document.querySelectorAll('[role=tab]')].map((tab) => tab.id)");
     assert!(ids.len() >= 9, "the page has panels: {ids:?}");
     for id in ids {
         press(tab, &format!("#{id}"));
@@ -146,7 +147,8 @@ fn details(tab: &Tab, size: (u32, u32), look: &mut dyn FnMut(&str)) {
     let kinds = "const kinds = new Map(); for (const row of document.querySelectorAll('[role=treeitem]')) { \
         const [, kind] = /^tree-(cluster|[a-z]+-\\d+)$/.exec(row.id) ?? []; \
         const name = kind?.split('-')[0]; if (name && !kinds.has(name)) kinds.set(name, row.id); } return [...kinds.values()]";
-    let ids = tab.wait_for("the tree has grown", |tab| Some(asked(tab, kinds)).filter(|ids| ids.len() > 5));
+    let ids = tab
+        .wait_for("the tree has grown", |tab| Some(script_results(tab, kinds)).filter(|ids| ids.len() > 5));
     assert_eq!(ids.len(), 6, "the tree has things of every kind: {ids:?}");
     for id in ids {
         tab.resize(roomy.0, roomy.1);
@@ -165,7 +167,7 @@ fn wizards(tab: &Tab, look: &mut dyn FnMut(&str)) {
     press(tab, "#tab-datacenter");
     tab.script("document.getElementById('builder-list').showPopover()", &[]);
     look("the bar, unfolded");
-    let titles = asked(
+    let titles = script_results(
         tab,
         "return [...document.querySelectorAll('.builder-groups > :not(:first-child) button')].map((b) => b.textContent)",
     );

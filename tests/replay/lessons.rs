@@ -1,4 +1,4 @@
-//! Plays every variant of every lesson unsolved, by its wrong ways, and solved. The live values must match the stored
+//! Plays every variant of every lesson unsolved, with its wrong approaches, and solved. The live values must match the stored
 //! ones.
 
 use std::rc::Rc;
@@ -9,7 +9,7 @@ use lab_workshop::mark::{Marks, Row, find};
 use wasm_bindgen_test::wasm_bindgen_test as test;
 
 #[test]
-fn every_lesson_goes_as_it_says_with_the_kept_values() {
+fn every_lesson_passes_its_own_test_with_the_stored_values() {
     let mut values = String::new();
     for (file, text) in course::FILES {
         let lesson = Rc::new(Lesson::read(text).unwrap_or_else(|error| panic!("{file}: {error}")));
@@ -65,7 +65,7 @@ fn released_hand_ins_keep_their_points_and_forged_ones_gain_none() {
         let Row { points: earned, notes, .. } = &marks.rows[0];
         let has_note = |words: &str| notes.iter().any(|note| note.contains(words));
         assert!(
-            !has_note("another text"),
+            !has_note("a different version of the lesson"),
             "{name} has changed: keep its released text in lab-lessons/earlier/"
         );
         assert_eq!(

@@ -18,6 +18,7 @@ mod merge;
 mod out_file;
 mod output;
 mod pack;
+mod plan;
 mod prompt;
 mod run;
 mod script;
@@ -49,7 +50,7 @@ fn main() -> ExitCode {
 }
 
 fn run_and_report() -> ExitCode {
-    let outcome = if serve::is_double_click() { serve::after_double_click() } else { follow_arguments() };
+    let outcome = if serve::is_double_click() { serve::after_double_click() } else { run_command_line() };
     match outcome {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {
@@ -59,7 +60,7 @@ fn run_and_report() -> ExitCode {
     }
 }
 
-fn follow_arguments() -> Result<(), Error> {
+fn run_command_line() -> Result<(), Error> {
     let words = std::env::args_os().skip(1).collect();
     let Call { command, out } =
         args::parse(if cfg!(windows) { windows::restore_words(words) } else { words })?;
@@ -81,7 +82,7 @@ fn execute(command: Command) -> Result<(), Error> {
         ) if io::stdin().is_terminal() && OutFile::current().is_none() => prompt::prompt(&setup, seed),
         Command::Script(order, task) => {
             let mut script = Script::read(order)?;
-            interrupt::end_in_order();
+            interrupt::exit_cleanly_on_interrupt();
             let result = perform(&mut script, task);
             script.close(result)
         }
@@ -91,6 +92,7 @@ fn execute(command: Command) -> Result<(), Error> {
         Command::Pack(order) => pack::pack(order),
         Command::Mark(request) => mark::mark(&request),
         Command::Import { files, format, incident } => import::import(&files, &format, incident),
+        Command::Plan(order) => plan::plan(order),
         Command::Open(source) => link::open(&source),
     }
 }

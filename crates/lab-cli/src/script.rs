@@ -22,6 +22,14 @@ pub(crate) struct Order {
     pub(crate) is_seed_given: bool,
 }
 
+impl Order {
+    /// The files that it reads.
+    pub(crate) fn inputs(&self) -> Vec<Input> {
+        let script = if let Source::File(file) = &self.source { Some(file) } else { None };
+        script.into_iter().chain(self.setup.cluster.iter().flat_map(|it| &it.files.inputs)).cloned().collect()
+    }
+}
+
 /// What a gap does to the exit status of a script that has reached its end.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum OnGap {
@@ -179,8 +187,8 @@ impl Script {
                 "the lab ran with its own seed {seed}, not with yours; remove -Seed from Use-LabPreset"
             ));
         }
-        self.order.setup.name_unsaved(&self.unsaved);
-        name_gaps(&self.gaps);
+        self.order.setup.warn_unsaved_files(&self.unsaved);
+        print_gaps(&self.gaps);
         output::stderr(&colour::warning(&self.dropped.concat()));
         result
     }
@@ -226,7 +234,7 @@ impl Script {
     }
 }
 
-fn name_gaps(gaps: &[Gap]) {
+fn print_gaps(gaps: &[Gap]) {
     output::stderr(&colour::warning(
         &Gap::list(gaps, gaps.len()).into_iter().map(|line| line + "\n").collect::<String>(),
     ));

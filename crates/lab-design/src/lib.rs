@@ -6,7 +6,9 @@ mod dynamic_memory;
 mod experiment;
 mod policy;
 mod pool;
+mod revive;
 mod steps;
+mod storage;
 pub mod teams;
 
 pub use building::{Attempt, Building, Step};
@@ -15,4 +17,6 @@ pub use dynamic_memory::DynamicMemory;
 pub use experiment::{BuiltLabs, Experiment, Origin, Playing, Run};
 pub use policy::{GroupSet, Policy};
 pub use pool::{Batch, SPACES_STAND_IN, disk_name};
+pub use revive::revive;
 pub use steps::{SWITCH, add_network_command, add_nic_command};
+pub use storage::Storage;

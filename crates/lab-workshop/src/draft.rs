@@ -18,7 +18,7 @@ pub use self::form::in_form;
 use crate::one_line;
 
 /// Goals are offered for this many VMs and services, and as many volumes of Storage Spaces Direct.
-/// Others can be written into the file. The form and `docs/workshop.md` repeat the number.
+/// Others can be written into the file. The form repeats the number.
 const MOST_OFFERED: usize = 8;
 
 const FENCE: &str = "```";
@@ -28,7 +28,7 @@ const MOST_TRIED: (usize, usize) = (6, 12);
 
 /// What to do about an exercise that needs no work.
 pub const STARTS_SOLVED: &str = "The goals are met at once, or by waiting alone. Under “The start ends after this command”, \
-                                 choose the last command before your repair, or tick a goal that the fault breaks for good.";
+                                 choose the last command before your repair, or tick a goal that stays unmet until the fault is repaired.";
 
 /// A goal that the author can choose.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

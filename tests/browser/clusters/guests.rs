@@ -28,7 +28,7 @@ fn the_wizard_builds_a_guest_cluster_whose_service_is_back_within_15_seconds() {
         assert!(first.ends_with("The cause: the power of HV2 was cut."), "{first}");
         escape(tab);
         tab.find("tab", "Quorum").click();
-        tab.wait_for_text("2 of 3 votes are present, 2 are needed. Voting: G1");
+        tab.wait_for_text("2 of 3 votes are present, and 2 are needed. Voting: G1");
         tab.find("tab", "Lists").click();
         tab.wait_for_text("G1 on HV1");
     });
@@ -43,7 +43,7 @@ fn one_click_opens_a_guest_cluster_to_break() {
         tab.find("option", "GUEST1, guest cluster, 3 of 3 votes, 2 needed");
         tab.find("button", "More to try").click();
         tab.find("button", "Try: patch and restart G2").click();
-        tab.wait_for_text("APP1 answers again on G1 after 3 s");
+        tab.wait_for_text("APP1 is available again on G1 after 3 s");
         tab.find("button", "Pause").click();
         tab.find("tab", "Events").click();
         tab.find("checkbox", "Only its events").click();

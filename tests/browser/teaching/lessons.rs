@@ -3,7 +3,7 @@
 use lab_lessons::Lesson;
 use lab_tests::browser::{Key, Pointer, Tab, in_browser};
 
-use crate::builder::{choose, open_wizard, through};
+use crate::builder::{accept_wizard_defaults, choose, open_wizard};
 use crate::helpers::{finish_lesson, press};
 use crate::stage::wait_for_picture;
 use crate::workbench::Builder;
@@ -25,7 +25,7 @@ fn step_paused_halfway_says_how_to_continue() {
         tab.css(".lesson-choices button").click();
         tab.css(".lesson-buttons button");
         assert!(!tab.text().contains("Press Run to continue."));
-        press(tab, "Cut the power of HV1");
+        press(tab, "Cut power to HV1");
         press(tab, "Pause");
         tab.wait_for_text("Press Run to continue.");
     });
@@ -42,13 +42,13 @@ fn a_stray_action_gives_the_next_step_a_new_lab_and_undo_stops_at_the_start_of_a
         begin(tab, text, "Stop both");
         let click = |label| tab.find("button", label).click();
         click("Next step");
-        tab.wait_for_text("this step begins in a new lab");
+        tab.wait_for_text("so it begins in a new lab");
         tab.screenshot("lesson-model-lab");
         ["Start it", "Next step"].into_iter().for_each(click);
         tab.find("button", "Stop it");
         tab.css(".bar-time [aria-disabled=true]").click();
         tab.wait_for_script(
-            "document.querySelector('.toast')?.textContent.includes('steps that you have passed')",
+            "document.querySelector('.toast')?.textContent.includes('belong to completed steps')",
         );
         click("Stop it");
         click("Finish");
@@ -103,7 +103,7 @@ fn begin(tab: &Tab, text: &str, choice: &str) {
     tab.find("button", choice).click();
 }
 
-fn look_everywhere(tab: &Tab, name: &str) {
+fn screenshot_each_layout(tab: &Tab, name: &str) {
     for (width, height, is_dark) in
         [(390, 844, true), (390, 844, false), (1366, 768, true), (1366, 768, false)]
     {
@@ -133,9 +133,9 @@ fn a_new_disk_becomes_the_witness_by_mouse() {
         tab.find("textbox", "Path of the share");
         tab.find("radio", "Nodes and a cloud witness").click();
         tab.find("textbox", "Storage account");
-        look_everywhere(tab, "wizard-quorum");
+        screenshot_each_layout(tab, "wizard-quorum");
         tab.find("radio", "Nodes and the disk Volume2, 500 GB").click();
-        through(tab, "Set quorum");
+        accept_wizard_defaults(tab, "Set quorum");
         tab.wait_for_text("The share was in a VM on N1");
     });
 }
@@ -148,11 +148,11 @@ fn a_cluster_without_quorum_shows_its_votes_and_gets_its_witness_back_by_mouse()
         wait_for_picture(tab, "2 of 5 votes, 3 needed, no quorum");
         tab.css("#diagram-cluster").click();
         tab.wait_for_text("2 of 4 hosts on, 2 of them not joined");
-        look_everywhere(tab, "no-quorum");
+        screenshot_each_layout(tab, "no-quorum");
         tab.find("button", "Bring the witness back").click();
         wait_for_picture(tab, "CLUSTER1, cluster, degraded");
         tab.find("button", "All panels").click();
-        look_everywhere(tab, "degraded");
+        screenshot_each_layout(tab, "degraded");
     });
 }
 
@@ -202,7 +202,7 @@ fn a_link_to_a_wizard_opens_it_on_the_selection() {
         tab.css("#diagram-vm-1").click();
         tab.css(".lesson-card").find("button", "Change role settings…").click();
         choose(tab, "Priority", "High");
-        through(tab, "Apply");
+        accept_wizard_defaults(tab, "Apply");
         tab.wait_for_text("WEB1 starts first.");
     });
 }

@@ -13,7 +13,7 @@ use lab_world::state::InstanceState;
 use super::nights::{self, Doubt, Judge, TICK};
 
 const HOSTS: &str = "two-node-csv -Era 2022";
-/// In place of a command, it presses the row's button.
+/// A placeholder command that presses the row's button.
 const PRESS: &str = "press";
 
 /// A preset, and commands with the seconds after which the row is read.
@@ -122,7 +122,7 @@ const CASES: &[(&str, &[(&str, u64)])] = &[
 ];
 
 #[test]
-fn the_row_tells_what_each_command_has_led_to() {
+fn the_story_row_reports_the_result_of_each_command() {
     let mut told = String::new();
     for (preset, steps) in CASES {
         let (mut session, mut shell) = (Session::new(Start { preset: Preset::Empty, seed: 1 }), Shell::new());
@@ -146,7 +146,7 @@ fn the_row_tells_what_each_command_has_led_to() {
 }
 
 #[test]
-fn the_button_finds_a_vm_behind_many_that_need_no_help() {
+fn the_repair_button_finds_the_affected_vm_among_many_others() {
     let (mut session, mut ledger) =
         (Session::new(Start { preset: Preset::Empty, seed: 1 }), Ledger::default());
     let script = r#"Use-LabPreset datacenter -Era 2019 -Nodes 4 -VMs 70; Remove-ClusterGroup VM70 -RemoveResources -Force
@@ -162,31 +162,31 @@ fn printed(script: &str) -> String {
 }
 
 #[test]
-fn a_lack_of_copies_names_the_failures_that_made_it_longer() {
+fn failures_that_prolong_a_lack_of_copies_are_named() {
     let restart = "The cause: an administrator restarted N1";
     for (meanwhile, cause) in [
-        ("DriveLost WP0009", format!("{restart}; it lasted longer because the drive WP0009 was pulled.")),
-        ("DriveFailed WP0009", format!("{restart}; it lasted longer because the drive WP0009 failed.")),
+        ("DriveLost WP0009", format!("{restart}. It lasted longer because the drive WP0009 was pulled.")),
+        ("DriveFailed WP0009", format!("{restart}. It lasted longer because the drive WP0009 failed.")),
         ("DnsDenied CLUSTER1", format!("{restart}.")),
     ] {
         let told = printed(&format!(
             "Use-LabPreset s2d -Seed 1; Restart-Computer N1 -Force; Wait-Lab 20s
             Invoke-LabFault {meanwhile}; Wait-Lab 1h; $null = Show-LabWhy Volume1"
         ));
-        let lack = told.lines().find(|it| it.contains("began to lack copies"));
+        let lack = told.lines().find(|it| it.contains("lost some of its copies"));
         assert!(lack.is_some_and(|it| it.contains(&cause)), "{told}");
     }
 }
 
 #[test]
-fn of_two_things_that_each_took_the_spare_vote_the_first_is_named() {
+fn the_first_of_two_losses_of_the_spare_vote_is_named() {
     let told = printed(
         "Use-LabPreset cluster -Nodes 4 -Witness FileShare -Era 2022; New-LabRole APP -Node N1; Wait-Lab 1h
         Invoke-LabFault WitnessLost Witness; Wait-Lab 1m; Invoke-CauRun -Force -AsJob; Wait-Lab 330s
         Stop-LabHost N1, N3 -TurnOff; Wait-Lab 20m; Start-LabHost N1, N3; Wait-Lab 30m; $null = Show-LabWhy APP",
     );
     let cause = told.lines().find(|it| it.contains("without quorum"));
-    assert!(cause.is_some_and(|it| it.contains("witness") && it.contains("N1 and N3 was cut")), "{told}");
+    assert!(cause.is_some_and(|it| it.contains("witness") && it.contains("N1 and N3 lost power")), "{told}");
 }
 
 #[test]
@@ -206,29 +206,32 @@ fn a_resume_is_not_blamed_for_a_drive_that_was_slow_before_the_lesson() {
     Shell::new().run(start, &mut session);
     let mut lesson = session.frozen();
     Shell::new().run("Resume-ClusterNode N2; Wait-Lab 11m", &mut lesson);
-    let is_lack = |event| lab_view::events::sentence(lesson.world(), event).contains("lacks some copies");
+    let is_lack = |event| {
+        lab_view::events::sentence(lesson.world(), event)
+            .contains("is online, but some of its copies are missing")
+    };
     let lack = lesson.log().iter().rfind(|it| is_lack(&it.event)).expect("the drive has missed writes");
     let cause = lab_explain::why(&lesson, lack.id)
         .expect("it is in the log")
         .words(&lesson, lab_explain::Place::Alone)
         .cause;
-    assert!(cause.contains("WP0002 of N1 answered too late") && !cause.contains("resumed"), "{cause}");
+    assert!(cause.contains("WP0002 of N1 responded too slowly") && !cause.contains("resumed"), "{cause}");
 }
 
 #[test]
-fn the_console_warns_once_of_a_failure_whose_pass_never_came() {
+fn the_console_warns_once_if_a_failure_waits_for_a_pass_that_never_ran() {
     let warnings = |moment| {
         let told = printed(&format!(
             "Use-LabPreset two-node-csv -Era 2008R2 -Seed 1; Invoke-LabFault GuestCrash WEB1 -At {moment}; Wait-Lab 10s
             $null = Move-ClusterVirtualMachineRole SQL1 -Node HV2; Wait-Lab 10s"
         ));
-        told.matches("has not struck WEB1, and still waits for pass").count()
+        told.matches("of WEB1 has not happened yet. It is scheduled for pass").count()
     };
     assert_eq!(["Pass9", "Pass2"].map(warnings), [1, 0]);
 }
 
 #[test]
-fn in_random_nights_the_row_hides_no_trouble_and_tells_no_past_state() {
+fn in_random_runs_the_story_row_is_current_and_hides_no_problem() {
     nights::play::<OfRow>();
 }
 
@@ -249,7 +252,11 @@ impl Judge for OfRow {
             ("calm, but no cluster runs", is_calm && world.answering().is_none()),
             ("calm, but a failure is in force", is_calm && !world.faults.is_empty()),
             ("calm, but a service is down", is_calm && world.services.values().any(|it| it.outage.is_some())),
-            ("a service runs", words.contains("No node runs") && world.cluster_services().next().is_some()),
+            (
+                "a service runs",
+                words.contains("The cluster service is not running on any node, so")
+                    && world.cluster_services().next().is_some(),
+            ),
         ];
         // The VMs under a service are left out of its story.
         for (vm, reason) in self.0.reasons(session.now()).filter(|_| world.services.is_empty() && !was_split)

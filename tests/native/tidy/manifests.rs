@@ -71,6 +71,19 @@ const MAY_KNOW: &[(&str, &[&str])] = &[
             "lab-stage",
         ],
     ),
+    (
+        "lab-planner",
+        &[
+            "lab-kernel",
+            "lab-units",
+            "lab-cluster",
+            "lab-world",
+            "lab-session",
+            "lab-design",
+            "lab-view",
+            "lab-charts",
+        ],
+    ),
     ("lab-script", &[]),
     (
         "lab-shell",
@@ -116,6 +129,7 @@ const MAY_KNOW: &[(&str, &[&str])] = &[
             "lab-workshop",
             "lab-import",
             "lab-rehearsal",
+            "lab-planner",
             "lab-serve",
         ],
     ),
@@ -140,6 +154,7 @@ const MAY_KNOW: &[(&str, &[&str])] = &[
             "lab-workshop",
             "lab-import",
             "lab-rehearsal",
+            "lab-planner",
         ],
     ),
     ("lab-workshop", &["lab-session", "lab-view", "lab-explain", "lab-charts", "lab-shell", "lab-lessons"]),
@@ -156,6 +171,7 @@ const MAY_KNOW: &[(&str, &[&str])] = &[
             "lab-view",
             "lab-explain",
             "lab-import",
+            "lab-planner",
             "lab-shell",
         ],
     ),
@@ -173,6 +189,7 @@ const MAY_KNOW: &[(&str, &[&str])] = &[
             "lab-workshop",
             "lab-import",
             "lab-rehearsal",
+            "lab-planner",
         ],
     ),
     ("lab-serve", &[]),
@@ -196,6 +213,7 @@ const MAY_KNOW: &[(&str, &[&str])] = &[
             "lab-workshop",
             "lab-import",
             "lab-rehearsal",
+            "lab-planner",
             "xtask",
         ],
     ),
@@ -208,7 +226,7 @@ fn no_dependency_points_up() {
     for (name, manifest) in manifests() {
         let allowed =
             may_know.get(name.as_str()).unwrap_or_else(|| panic!("{name} has no place in the direction"));
-        let too_much: Vec<_> = ours(&manifest)
+        let too_much: Vec<_> = workspace_dependencies(&manifest)
             .into_iter()
             .filter(|known| known != "lab-text" && !allowed.contains(known.as_str()))
             .collect();
@@ -218,7 +236,7 @@ fn no_dependency_points_up() {
 
 /// Core state is written out only through the link's own tables.
 #[test]
-fn only_the_session_can_write_state_out() {
+fn only_the_session_can_serialise_state() {
     for (name, manifest) in manifests() {
         let below = [
             "lab-kernel",
@@ -249,7 +267,7 @@ pub(crate) fn manifests() -> Vec<(String, String)> {
 }
 
 /// The workspace crates that a manifest depends on, including its dev-dependencies.
-fn ours(manifest: &str) -> Vec<String> {
+fn workspace_dependencies(manifest: &str) -> Vec<String> {
     let entries = manifest.lines().filter_map(|line| line.split(['.', ' ', '=']).next());
     let ours = entries.filter(|name| name.starts_with("lab-") || *name == "xtask");
     ours.map(str::to_owned).collect()

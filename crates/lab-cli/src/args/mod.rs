@@ -1,5 +1,6 @@
 //! Parses the command line: `grammar` says what there is, and this module makes a command of it.
 
+mod cluster_options;
 mod grammar;
 mod mistake;
 mod script_words;
@@ -8,7 +9,6 @@ mod tests;
 
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
-use std::slice;
 
 use clap::ArgMatches;
 use lab_lessons::SolutionCost;
@@ -18,12 +18,13 @@ use lab_workshop::mark::{Rules, Separator};
 use serde::{Deserialize, Serialize};
 
 use crate::console::Setup;
-use crate::import::{Format, LEVELS, Wanted};
+use crate::import::{Files, Format, LEVELS, Wanted};
 use crate::input::Input;
 use crate::out_file::{Encoding, OutFile};
 use crate::output::Error;
+use crate::plan::OwnCluster;
 use crate::script::{self, OnGap, Source};
-use crate::{colour, mark, pack, serve, wildcard, windows};
+use crate::{colour, mark, pack, plan, serve, wildcard, windows};
 
 /// The default seed, the same as for Use-LabPreset.
 const SEED: u64 = 1;
@@ -47,10 +48,11 @@ pub(crate) enum Command {
     Script(script::Order, Task),
     Open(LinkSource),
     Import {
-        files: Vec<Input>,
+        files: Files,
         format: Format,
         incident: Option<usize>,
     },
+    Plan(plan::Order),
     TestLessons(Vec<Input>),
     ListLessons,
     Pack(pack::Order),
@@ -72,22 +74,21 @@ pub(crate) enum Task {
 }
 
 impl Command {
-    /// What `--out` must not write over. `mark` and `lesson pack` see to that themselves.
-    fn inputs(&self) -> &[Input] {
+    /// What `--out` must not write over. `mark` and `lesson pack` check that themselves.
+    fn inputs(&self) -> Vec<Input> {
         match self {
-            Self::Script(script::Order { source: Source::File(file), .. }, _)
-            | Self::Open(LinkSource::File(file)) => slice::from_ref(file),
-            Self::Import { files, .. } | Self::TestLessons(files) | Self::Merge { shards: files, .. } => {
-                files
-            }
+            Self::Script(order, _) => order.inputs(),
+            Self::Open(LinkSource::File(file)) => vec![file.clone()],
+            Self::Import { files, .. } => files.inputs.clone(),
+            Self::Plan(order) => order.cluster.inputs(),
+            Self::TestLessons(files) | Self::Merge { shards: files, .. } => files.clone(),
             Self::Print(_)
             | Self::Serve(_)
             | Self::Console { .. }
-            | Self::Script(script::Order { source: Source::Commands(_), .. }, _)
             | Self::Open(LinkSource::Link(_))
             | Self::ListLessons
             | Self::Pack(_)
-            | Self::Mark(_) => &[],
+            | Self::Mark(_) => Vec::new(),
         }
     }
 }
@@ -132,7 +133,7 @@ pub(crate) fn parse(words: Vec<OsString>) -> Result<Call, Error> {
     let given = Given::innermost("", &matches);
     let command = given.command()?;
     let path = given.out_file()?.filter(|_| given.name != "pack");
-    let out = path.map(|path| OutFile::new(path, given.encoding()?, command.inputs())).transpose()?;
+    let out = path.map(|path| OutFile::new(path, given.encoding()?, &command.inputs())).transpose()?;
     Ok(Call { command, out })
 }
 
@@ -193,6 +194,7 @@ impl<'a> Given<'a> {
             "merge" => Ok(Command::Merge { shards: self.inputs("shards")?, json }),
             "open" => self.open(),
             "import" => self.import(),
+            "plan" => self.plan(),
             "test" => Ok(Command::TestLessons(self.inputs("lessons")?)),
             "list" => Ok(Command::ListLessons),
             "pack" => self.pack(),
@@ -200,7 +202,7 @@ impl<'a> Given<'a> {
             "completions" => {
                 Ok(Command::Print(self.one("shell").map(grammar::completions).unwrap_or_default()))
             }
-            _ => Err(usage("say what to do; `wolfpack --help` lists the commands")),
+            _ => Err(usage("no command was given; `wolfpack --help` lists the commands")),
         }
     }
 
@@ -220,15 +222,15 @@ impl<'a> Given<'a> {
                 Err(usage("--out writes CSV or text; end the name in .csv, which Excel opens"))
             }
             (Some("docx" | "doc" | "odt" | "ods" | "pptx" | "pdf" | "zip"), _) => {
-                Err(usage("--out writes plain text; give it another ending, such as .txt"))
+                Err(usage("--out writes plain text; use another extension, such as .txt"))
             }
             (Some("json"), "run") => Ok(Encoding::Ascii),
             (Some("csv"), "mark" | "run") if !self.has("json") => Ok(Encoding::Text),
             (Some("csv" | "xlsx" | "xls"), _) => {
-                Err(usage("this result is no CSV or Excel file; give --out another ending"))
+                Err(usage("this result is not a CSV or Excel file; use another extension with --out"))
             }
             (Some("json"), _) if !is_ascii => Err(usage(
-                "this result is text; give --out another ending, or add --json where the command has it",
+                "this result is text; use another extension with --out, or add --json if the command supports it",
             )),
             _ => Ok(if is_ascii { Encoding::Ascii } else { Encoding::Text }),
         }
@@ -239,8 +241,9 @@ impl<'a> Given<'a> {
         if dir.as_ref().is_some_and(|dir| dir.as_os_str().is_empty()) {
             return Err(usage("--dir takes the name of a folder; for the current one, write --dir ."));
         }
-        let setup = Setup { preset: self.one("preset"), version: self.one("era"), host: self.one("on"), dir };
-        if setup.preset.is_none() && (setup.version.is_some() || setup.host.is_some()) {
+        let (preset, version, host) = (self.one("preset"), self.one("era"), self.one("on"));
+        let setup = Setup { preset, version, host, dir, cluster: self.own_cluster()? };
+        if !setup.has_lab() && (setup.version.is_some() || setup.host.is_some()) {
             let option = if setup.host.is_some() { "--on" } else { "--era" };
             return Err(usage(format!(
                 "{option} needs a lab with hosts; add one, such as --preset two-node-csv"
@@ -249,8 +252,18 @@ impl<'a> Given<'a> {
         Ok(setup)
     }
 
+    /// `None` if no option imports or describes a cluster.
+    fn own_cluster(&self) -> Result<Option<Box<OwnCluster>>, Error> {
+        let files = Files { inputs: self.inputs("import")?, cluster: self.one("cluster") };
+        let is_given = |arg: clap::Arg| self.one::<String>(arg.get_id().as_str()).is_some();
+        if files.inputs.is_empty() && !cluster_options::hardware_args().any(is_given) {
+            return Ok(None);
+        }
+        Ok(Some(Box::new(OwnCluster { files, options: cluster_options::parse(self.matches)? })))
+    }
+
     fn script(&self, task: Task) -> Result<Command, Error> {
-        let mut arguments: Vec<String> = self.all("arguments");
+        let (mut arguments, setup) = (self.all::<String>("arguments"), self.setup()?);
         let source = match (self.one("command"), self.path("script")?) {
             (Some(commands), _) => Source::Commands(commands),
             (None, Some(file)) => Source::File(wildcard::expand_one(file)?),
@@ -258,6 +271,7 @@ impl<'a> Given<'a> {
             (None, None) if !arguments.is_empty() => {
                 Source::File(wildcard::expand_one(arguments.remove(0).into())?)
             }
+            (None, None) if self.name == "explore" && setup.has_lab() => Source::Commands(String::new()),
             (None, None) => {
                 return Err(usage(format!(
                     "name a script, as in `wolfpack {} FILE.ps1`, or give commands with -c",
@@ -272,7 +286,7 @@ impl<'a> Given<'a> {
             (true, false) => OnGap::Fail,
             (true, true) => return Err(usage("choose one of --strict and --allow-gaps")),
         };
-        let order = script::Order { source, arguments, setup: self.setup()?, on_gap, is_seed_given };
+        let order = script::Order { source, arguments, setup, on_gap, is_seed_given };
         Ok(Command::Script(order, task))
     }
 
@@ -280,7 +294,9 @@ impl<'a> Given<'a> {
         match (self.seeds()?, self.has("for-merge"), self.has("json")) {
             (seeds, false, json) => Ok(Task::Sweep { seeds, json }),
             (seeds, true, false) => Ok(Task::Shard { seeds }),
-            (_, true, true) => Err(usage("--for-merge has only one form; give --json to `wolfpack merge`")),
+            (_, true, true) => {
+                Err(usage("--for-merge has only one output format; give --json to `wolfpack merge`"))
+            }
         }
     }
 
@@ -292,7 +308,7 @@ impl<'a> Given<'a> {
         let part = self.one::<String>("shard").map_or(Some((1, 1)), |shard| parse_pair(&shard, "/"));
         let part = part.filter(|(part, parts)| (1..=*parts).contains(part));
         let (shard, shards) =
-            part.ok_or_else(|| usage("--shard takes which part of how many, counted from 1: 1/4 to 4/4"))?;
+            part.ok_or_else(|| usage("--shard takes the part and the number of parts, such as 1/4 to 4/4"))?;
         Ok(Seeds { first, last, shard, shards })
     }
 
@@ -318,14 +334,64 @@ impl<'a> Given<'a> {
                 return Err(usage("lines are printed as text; leave out --json, --script and --report"));
             }
             (false, ..) if incident.is_some() => {
-                return Err(usage("a script or report covers no incident; leave out --incident"));
+                return Err(usage("a script or report is not about an incident; leave out --incident"));
             }
             (true, false, false) => Format::Json,
             (false, true, false) => Format::Script,
-            (false, false, true) => Format::Report { has_neutral_names: self.has("neutral-names") },
+            (false, false, true) => Format::Report(self.layout(plan::Format::Markdown)?),
             _ => return Err(usage("choose one of --json, --script and --report")),
         };
-        Ok(Command::Import { files: self.inputs("exports")?, format, incident })
+        Ok(Command::Import { files: self.files()?, format, incident })
+    }
+
+    fn files(&self) -> Result<Files, Error> {
+        Ok(Files { inputs: self.inputs("exports")?, cluster: self.one("cluster") })
+    }
+
+    fn plan(&self) -> Result<Command, Error> {
+        let (options, mut files) = (cluster_options::parse(self.matches)?, self.files()?);
+        let preset: Option<String> = self.one("preset");
+        let is_script = |input: &Input| input.to_string().to_lowercase().ends_with(".ps1");
+        let script = match (self.one("command"), &files.inputs[..]) {
+            (Some(commands), _) => Some(Source::Commands(commands)),
+            (None, [file]) if is_script(file) => files.inputs.pop().map(Source::File),
+            (None, []) => preset.is_some().then(|| Source::Commands(String::new())),
+            (None, _) if preset.is_some() => {
+                return Err(usage("plan either the files of an import or a preset"));
+            }
+            (None, _) => None,
+        };
+        let cluster = match script {
+            Some(source) => {
+                let version = self.one("era").filter(|_| preset.is_some());
+                let setup = Setup { preset, version, host: None, dir: None, cluster: None };
+                let (arguments, on_gap) = (Vec::new(), OnGap::Report);
+                plan::Cluster::Script(
+                    script::Order { source, arguments, setup, on_gap, is_seed_given: false },
+                    SEED,
+                )
+            }
+            None if !files.inputs.is_empty() => plan::Cluster::Imported(files),
+            None if options.vms.is_some() => plan::Cluster::Described,
+            None => {
+                return Err(usage(
+                    "describe a cluster, as in `wolfpack plan --hosts 4 --memory 384GB --vms 40x8GB`, or name its files",
+                ));
+            }
+        };
+        Ok(Command::Plan(plan::Order { cluster, options, layout: self.layout(plan::Format::Text)? }))
+    }
+
+    /// The ending of `--out` chooses the format of a plan.
+    fn layout(&self, usual: plan::Format) -> Result<plan::Layout, Error> {
+        let format = match (self.out_ending().as_deref(), self.has("json")) {
+            (Some("html" | "htm"), true) => return Err(usage("choose one of --json and an HTML file")),
+            (_, true) => plan::Format::Json,
+            (Some("html" | "htm"), false) => plan::Format::Html,
+            (Some("md"), false) => plan::Format::Markdown,
+            (_, false) => usual,
+        };
+        Ok(plan::Layout { format, has_neutral_names: self.has("neutral-names") })
     }
 
     fn separator(&self) -> Option<Separator> {
@@ -394,9 +460,7 @@ impl<'a> Given<'a> {
 fn parse_files(list: &str) -> Result<Vec<Output>, Error> {
     let words: Vec<&str> = list.split([',', ' ']).filter(|word| !word.is_empty()).collect();
     if words.is_empty() || !words.iter().all(|word| pack::FILES.iter().any(|(name, _)| name == word)) {
-        return Err(usage(format!(
-            "--files takes some of links,handout,worksheet,lab,scorm, and not '{list}'"
-        )));
+        return Err(usage(format!("--files takes any of links,handout,worksheet,lab,scorm, not '{list}'")));
     }
     Ok(pack::FILES.into_iter().filter(|(name, _)| words.contains(name)).map(|(_, file)| file).collect())
 }

@@ -2,6 +2,10 @@
 
 mod folder;
 mod logs;
+// The manual shows the output on Linux.
+#[cfg(unix)]
+mod manual;
+mod plan;
 mod program;
 mod real_files;
 mod scripts;

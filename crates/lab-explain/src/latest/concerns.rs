@@ -138,7 +138,7 @@ fn forced(world: &World) -> impl Iterator<Item = String> {
         info.nodes.values().filter_map(|host| world.hosts[*host].service()).find(|it| it.is_forced())?;
         let votes = cluster::votes(&world.about(Some(id)))?;
         (votes.standing == cluster::Standing::Forced && !votes.has_majority())
-            .then(|| format!("{} runs without a majority, because its start was forced.", info.name))
+            .then(|| format!("{} is running without a majority, because quorum was forced.", info.name))
     })
 }
 

@@ -23,9 +23,9 @@ use lab_world::upkeep::edit::{Edit, HostEdit, Stored, VmEdit};
 
 use crate::{Place, Story, Summary, why};
 
-/// It runs on N1.
+/// The VM runs on N1.
 const SQL1: VmId = VmId(0);
-/// It runs on the last node.
+/// The VM runs on the last node.
 const WEB1: VmId = VmId(1);
 const SWITCH1_DOWN: Fault = Fault { name: "NetworkDown", target: FaultTarget::Network(NetworkId(0)) };
 
@@ -58,7 +58,7 @@ fn a_disabled_member_is_not_mistaken_for_an_unplugged_one() {
     let nic = nic(&lab, "N2/NIC2");
     give(&mut lab, Command::SetNicAdminStatus { nic, enabled: false }, 30);
     assert!(
-        told(&lab).starts_with("Warn: NIC2 of N2 is disabled, but its team carries on."),
+        told(&lab).starts_with("Warn: NIC2 of N2 is disabled, but its team is still working."),
         "{}",
         told(&lab)
     );
@@ -129,40 +129,40 @@ fn e6_a_migration_to_a_port_without_the_vlan_is_explained_also_after_the_repair(
     migrate(&mut lab, SQL1, 60);
     expect![[r#"
         Bad: SQL1 is running, but its users cannot reach it.
-        SQL1 is in VLAN 30, which the switch port of NIC2 on N2 does not carry. Windows shows everything green for SQL1: its adapter is connected, so nothing fails over.
+        SQL1 is in VLAN 30, which the switch port of NIC2 on N2 does not carry. Windows reports no problem for SQL1 because its adapter is connected, so nothing fails over.
         Some("Users cannot reach a VM.")
         Users have not been able to reach SQL1 for 55.2 s.
-        Two things together caused it: the switch port of NIC2 on N2 was set to carry only some VLANs (711, 712) and an administrator ordered a move of SQL1.
-        SQL1 is running, but its users cannot reach it. SQL1 is in VLAN 30, which the switch port of NIC2 on N2 does not carry. Windows shows everything green for SQL1: its adapter is connected, so nothing fails over.
-        Remedy: let the switch port of NIC2 of N2 carry all VLANs. In a copy of the lab, SQL1 was back within 15 s of that.
+        Two things together caused it: the switch port of NIC2 on N2 was set to carry only some VLANs (711, 712), and an administrator ordered a move of SQL1.
+        SQL1 is running, but its users cannot reach it. SQL1 is in VLAN 30, which the switch port of NIC2 on N2 does not carry. Windows reports no problem for SQL1 because its adapter is connected, so nothing fails over.
+        Remedy: let the switch port of NIC2 of N2 carry all VLANs. In a test on a copy of the lab, SQL1 was back within 15 s.
     "#]].assert_eq(&told(&lab));
     change(&mut lab, "N2/NIC1", AdapterChange::PortVlans(None));
     change(&mut lab, "N2/NIC2", AdapterChange::PortVlans(None));
     assert_eq!(trouble(lab.world()), None);
-    expect!["Two things together caused it: the switch port of NIC2 on N2 was set to carry only some VLANs (711, 712) and an administrator ordered a move of SQL1. The state at that time: SQL1 is in VLAN 30, which the switch port of NIC2 on N2 does not carry. Windows shows everything green for SQL1: its adapter is connected, so nothing fails over."].assert_eq(&cause_about(&lab, "SQL1"));
+    expect!["Two things together caused it: the switch port of NIC2 on N2 was set to carry only some VLANs (711, 712), and an administrator ordered a move of SQL1. The state at that time: SQL1 is in VLAN 30, which the switch port of NIC2 on N2 does not carry. Windows reports no problem for SQL1 because its adapter is connected, so nothing fails over."].assert_eq(&cause_about(&lab, "SQL1"));
 }
 
 #[test]
 fn e7_a_change_of_the_port_or_a_failover_cuts_a_vm_off() {
     expect![[r#"
         Bad: SQL1 is running, but its users cannot reach it.
-        SQL1 is in VLAN 30, which the switch port of NIC1 on N1 does not carry. The port of NIC2 does, but a team does not choose its member by VLAN. Windows shows everything green for SQL1: its adapter is connected, so nothing fails over.
+        SQL1 is in VLAN 30, which the switch port of NIC1 on N1 does not carry. The port of NIC2 does, but a team does not choose its member by VLAN. Windows reports no problem for SQL1 because its adapter is connected, so nothing fails over.
         Some("Users cannot reach a VM.")
         Users have not been able to reach SQL1 for 30 s.
         The cause: the switch port of NIC1 on N1 was set to carry only some VLANs (711, 712).
-        SQL1 is running, but its users cannot reach it. SQL1 is in VLAN 30, which the switch port of NIC1 on N1 does not carry. The port of NIC2 does, but a team does not choose its member by VLAN. Windows shows everything green for SQL1: its adapter is connected, so nothing fails over.
-        Remedy: let the switch port of NIC1 of N1 carry all VLANs. In a copy of the lab, SQL1 was back within 15 s of that.
+        SQL1 is running, but its users cannot reach it. SQL1 is in VLAN 30, which the switch port of NIC1 on N1 does not carry. The port of NIC2 does, but a team does not choose its member by VLAN. Windows reports no problem for SQL1 because its adapter is connected, so nothing fails over.
+        Remedy: let the switch port of NIC1 of N1 carry all VLANs. In a test on a copy of the lab, SQL1 was back within 15 s.
     "#]].assert_eq(&told(&lacking_vlan(&["N1/NIC1"])));
     let mut lab = lacking_vlan(&["N1/NIC2"]);
     unplug(&mut lab, "N1/NIC1");
     expect![[r#"
         Bad: SQL1 is running, but its users cannot reach it.
-        The adapter NIC1 of N1 was unplugged. SQL1 is in VLAN 30, which the switch port of NIC2 on N1 does not carry. The port of NIC1 does, but it has no link. Windows shows everything green for SQL1: its adapter is connected, so nothing fails over.
+        The adapter NIC1 of N1 was unplugged. SQL1 is in VLAN 30, which the switch port of NIC2 on N1 does not carry. The port of NIC1 does, but it has no link. Windows reports no problem for SQL1 because its adapter is connected, so nothing fails over.
         Some("Users cannot reach a VM.")
         Users have not been able to reach SQL1 for 30 s.
-        Two things together caused it: the switch port of NIC2 on N1 was set to carry only some VLANs (711, 712) and the adapter NIC1 of N1 was unplugged.
-        SQL1 is running, but its users cannot reach it. SQL1 is in VLAN 30, which the switch port of NIC2 on N1 does not carry. The port of NIC1 does, but it has no link. Windows shows everything green for SQL1: its adapter is connected, so nothing fails over.
-        Remedy: plug in NIC1 of N1. In a copy of the lab, SQL1 was back within 15 s of that.
+        Two things together caused it: the switch port of NIC2 on N1 was set to carry only some VLANs (711, 712), and the adapter NIC1 of N1 was unplugged.
+        SQL1 is running, but its users cannot reach it. SQL1 is in VLAN 30, which the switch port of NIC2 on N1 does not carry. The port of NIC1 does, but it has no link. Windows reports no problem for SQL1 because its adapter is connected, so nothing fails over.
+        Remedy: plug in NIC1 of N1. In a test on a copy of the lab, SQL1 was back within 15 s.
     "#]].assert_eq(&told(&lab));
 }
 
@@ -181,7 +181,7 @@ fn e7_a_lost_switch_names_the_vlan_that_the_other_switch_lacks() {
 }
 
 #[test]
-fn the_hidden_start_of_a_lesson_is_not_given_away() {
+fn the_hidden_start_of_a_lesson_is_not_revealed() {
     let mut lab = lacking_vlan(&["N2/NIC1", "N2/NIC2"]).frozen();
     migrate(&mut lab, SQL1, 60);
     let text = told(&lab);
@@ -189,27 +189,27 @@ fn the_hidden_start_of_a_lesson_is_not_given_away() {
 }
 
 #[test]
-fn t6_the_teams_carry_on_without_a_switch_or_a_member() {
+fn t6_teams_survive_the_loss_of_a_switch_or_member() {
     let mut lab = lab(3);
     give(&mut lab, Command::Inject(SWITCH1_DOWN), 60);
     expect![[r#"
-        Warn: Switch1 is down, but the teams carry on.
-        The team Public Virtual Network of N1 runs on NIC2, at 10 Gbps. No redundancy is left: if NIC2 or Switch2 fails, the team is down. 2 more teams are affected.
+        Warn: Switch1 is down, but the teams are still working.
+        The team Public Virtual Network of N1 runs on NIC2, at 10 Gbps. No redundancy is left. If NIC2 or Switch2 fails, the team goes down. 2 more teams are affected.
         Some("A team has lost a member.")
         Users had no downtime.
         The cause of the event: the switch Switch1 went down.
-        Switch1 is down, but the team carries on. The team Public Virtual Network of N3 runs on NIC2, at 10 Gbps. No redundancy is left: if NIC2 or Switch2 fails, the team is down.
+        Switch1 is down, but the team is still working. The team Public Virtual Network of N3 runs on NIC2, at 10 Gbps. No redundancy is left. If NIC2 or Switch2 fails, the team goes down.
     "#]].assert_eq(&told(&lab));
     give(&mut lab, Command::Clear(SWITCH1_DOWN), 60);
     assert!(told(&lab).starts_with("Ok: No VM has stopped.\n\nNone"));
     unplug(&mut lab, "N2/NIC2");
     expect![[r#"
-        Warn: NIC2 of N2 has no link, but its team carries on.
-        The team Public Virtual Network of N2 runs on NIC1, at 10 Gbps. No redundancy is left: if NIC1 or Switch1 fails, the team is down.
+        Warn: NIC2 of N2 has no link, but its team is still working.
+        The team Public Virtual Network of N2 runs on NIC1, at 10 Gbps. No redundancy is left. If NIC1 or Switch1 fails, the team goes down.
         Some("A team has lost a member.")
         Users had no downtime.
         The cause of the event: the adapter NIC2 of N2 was unplugged.
-        NIC2 of N2 has no link, but its team carries on. The team Public Virtual Network of N2 runs on NIC1, at 10 Gbps. No redundancy is left: if NIC1 or Switch1 fails, the team is down.
+        NIC2 of N2 has no link, but its team is still working. The team Public Virtual Network of N2 runs on NIC1, at 10 Gbps. No redundancy is left. If NIC1 or Switch1 fails, the team goes down.
     "#]].assert_eq(&told(&lab));
     let last = newest_in(lab.world(), lab.log(), None, "NIC2").map(|it| entry(lab.world(), &it.event));
     assert_eq!(last.map(|it| (it.who, it.name)), Some(("N2".into(), "TeamMemberLost")));
@@ -227,7 +227,7 @@ fn t6_a_team_keeps_a_broken_member_that_has_a_link() {
         Users have not been able to reach SQL1 for 60 s.
         The cause: the adapter NIC1 of N1 stopped sending.
         SQL1 is running, but its users cannot reach it. NIC1 of N1 does not send, but its link is up, so its team keeps using it.
-        Remedy: let NIC1 of N1 send again. In a copy of the lab, SQL1 was back within 15 s of that.
+        Remedy: let NIC1 of N1 send again. In a test on a copy of the lab, SQL1 was back within 15 s.
     "#]].assert_eq(&told(&lab));
 }
 
@@ -269,15 +269,15 @@ fn x3_a_migration_slows_storage_only_on_a_full_port() {
     let mut lab = moving(14);
     expect![[r#"
         Warn: A live migration slows the storage of SQL1.
-        SQL1 wants 14 Gbps and gets 9.5 Gbps in all. The migration of SQL1 takes 4.7 Gbps of a port that they share, NIC1 of N1. It has no SMB bandwidth limit.
+        SQL1 needs 14 Gbps but gets 9.5 Gbps. The migration of SQL1 uses 4.7 Gbps of their shared port, NIC1 of N1. The migration has no SMB bandwidth limit.
         None
         No VM went down, but disk I/O was slowed.
         The cause of the event: an administrator ordered a move of SQL1.
-        A live migration slows the storage of SQL1. SQL1 wants 14 Gbps and gets 9.5 Gbps in all. The migration of SQL1 takes 4.7 Gbps of a port that they share, NIC1 of N1. It has no SMB bandwidth limit.
+        A live migration slows the storage of SQL1. SQL1 needs 14 Gbps but gets 9.5 Gbps. The migration of SQL1 uses 4.7 Gbps of their shared port, NIC1 of N1. The migration has no SMB bandwidth limit.
     "#]]
     .assert_eq(&told(&lab));
     lab.advance_by(SimDuration::from_secs(60));
-    assert!(cause_about(&lab, "SQL1").contains("SQL1 wants 14 Gbps and gets"));
+    assert!(cause_about(&lab, "SQL1").contains("SQL1 needs 14 Gbps but gets"));
 }
 
 #[test]
@@ -288,17 +288,17 @@ fn x4_a_migration_fails_on_jumbo_frames() {
     for name in ["N1/NIC1", "N1/NIC2"].into_iter().chain(adapters.iter().map(String::as_str)) {
         change(&mut lab, name, AdapterChange::Frame(9_014));
     }
-    assert!(told(&lab).starts_with("Warn: vEthernet (SMB2) of N2 loses its large frames."));
+    assert!(told(&lab).starts_with("Warn: Jumbo frames from vEthernet (SMB2) of N2 are being dropped."));
     migrate(&mut lab, WEB1, 5);
     assert!(told(&lab).starts_with("Warn: The live migration of WEB1 to N1 is stuck."));
     lab.advance_by(SimDuration::from_secs(60));
     expect![[r#"
         Warn: The live migration of WEB1 to N1 failed.
-        vEthernet (SMB1) uses jumbo frames of 9014 bytes, but NIC1 of N2 takes only 1514. Pings and heartbeats are small enough to pass.
+        vEthernet (SMB1) uses jumbo frames of 9014 bytes, but NIC1 of N2 accepts only 1514. Pings and heartbeats are small enough to pass.
         None
         Users had no downtime.
-        The cause: vEthernet (SMB1) uses jumbo frames of 9014 bytes, but NIC1 of N2 takes only 1514. Pings and heartbeats are small enough to pass.
-        Remedy: set the frame size of NIC1 of N2 to 9014 and move WEB1 to N1. In a copy of the lab, WEB1 was on N1 within 15 s of that.
+        The cause: vEthernet (SMB1) uses jumbo frames of 9014 bytes, but NIC1 of N2 accepts only 1514. Pings and heartbeats are small enough to pass.
+        Remedy: set the frame size of NIC1 of N2 to 9014 and move WEB1 to N1. In a test on a copy of the lab, WEB1 was on N1 within 15 s.
     "#]].assert_eq(&told(&lab));
 }
 
@@ -340,7 +340,7 @@ fn a4_a_failover_to_a_port_without_the_vlan_is_a_weak_point() {
 }
 
 #[test]
-fn no_pair_is_ruled_out_once_there_is_a_team() {
+fn weak_point_search_skips_no_pair_in_a_lab_with_teams() {
     let preset = Preset::Cluster { nodes: 2, witness: WitnessKind::Disk, version: WindowsVersion::Ws2012R2 };
     let mut lab = Session::new(Start { preset, seed: 1 });
     let (members, mode) = (vec![nic(&lab, "N1/Heartbeat")], TeamMode::SwitchIndependent);
@@ -359,7 +359,7 @@ fn no_pair_is_ruled_out_once_there_is_a_team() {
 }
 
 #[test]
-fn every_moment_of_a_random_run_can_be_told() {
+fn every_moment_of_a_random_run_has_a_summary() {
     for seed in 0..8_u64 {
         let (mut lab, mut state) = (lacking_vlan(&[]), seed);
         let mut below = |count: u64| {
@@ -393,7 +393,7 @@ fn every_moment_of_a_random_run_can_be_told() {
 }
 
 #[test]
-fn a_client_is_on_no_physical_switch_in_particular() {
+fn clients_are_not_tied_to_one_physical_switch() {
     let lab = lab(2);
     let view = lab_view::client::client(lab.world(), lab.log(), SQL1, None, lab.now());
     assert_eq!(view.map(|it| it.network), Some("Public Virtual Network".into()));

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use lab_cluster::{Property, rules};
+use lab_design::Storage;
 use lab_import::events::{FactKind, Kinds};
 use lab_import::inventory::{Datum, Field, Inventory, Kind, Row, Wiring};
 use lab_import::{Findings, Source};
@@ -10,10 +11,9 @@ use lab_units::{Bytes, Name, WindowsVersion};
 use lab_world::state::NetworkRole;
 use lab_world::{MAX_LUNS, MAX_NETWORKS};
 
+use super::storage::STORAGE;
 use super::values::{self, VERSIONS, short_name, size_text, version_of_build};
-use super::{
-    ASSUMED_CLUSTER, CLUSTER, Entry, NETWORKS, NO_CLUSTER, Origin, Plan, SPACES_DIRECT, VOLUMES, differences,
-};
+use super::{ASSUMED_CLUSTER, CLUSTER, Entry, NETWORKS, NO_CLUSTER, Origin, Plan, VOLUMES, differences};
 
 /// The lab's limit for LUNs, less one for a witness.
 const MOST_VOLUMES: usize = MAX_LUNS - 1;
@@ -162,7 +162,7 @@ impl<'a> Draft<'a> {
                 continue;
             }
             if kept.len() == most {
-                self.leave_out(format!("The lab takes {most} {what}; the others are left out."));
+                self.leave_out(format!("The lab supports up to {most} {what}; the others are left out."));
                 break;
             }
             match name.is_usable() {
@@ -214,7 +214,7 @@ impl<'a> Draft<'a> {
                 Some(Err(_)) => {
                     let gap = format!("The lab cannot use {}", entry.others[0].0);
                     match values::exceeded_limit(&entry, &entry.others[0].0) {
-                        Some(most) => (most, Origin::Assumed(gap + "; this is its limit.")),
+                        Some(most) => (most, Origin::Assumed(gap + "; this value is the lab's limit.")),
                         None => assumed(&gap),
                     }
                 }
@@ -232,7 +232,7 @@ impl<'a> Draft<'a> {
     /// Adds a value only if the files give one.
     pub(super) fn add_if_known(&mut self, label: &'static str, readings: Readings, choices: &[&str]) {
         if !readings.is_empty() {
-            self.add(label, readings, choices, "", "it is left unset");
+            self.add(label, readings, choices, "", "the lab leaves it unset");
         }
     }
 
@@ -240,7 +240,7 @@ impl<'a> Draft<'a> {
         let row = self.rows(Kind::Cluster).first().copied();
         let name = read_text(row, "name");
         self.current = (CLUSTER, name.first().map_or("CLUSTER1", |(name, _)| name).into());
-        self.add("Name", name, &[], "CLUSTER1", "the name changes nothing");
+        self.add("Name", name, &[], "CLUSTER1", "the name has no effect");
         let versions = VERSIONS.map(|version| version.to_string());
         let choices = versions.each_ref().map(String::as_str);
         self.add(
@@ -264,7 +264,7 @@ impl<'a> Draft<'a> {
         for property in Property::ALL {
             if property == Property::ResiliencyDefaultPeriod && isolates && self.has_only_stand_ins() {
                 // Only VMs wait for an isolated node (facts: membership), and the lab has no period for each role.
-                let why = "No role is a VM, so the VMs that stand in must not wait for an isolated node.";
+                let why = "No role is a VM, so the VMs that represent the roles must not wait for an isolated node.";
                 self.add_typed(property.name(), Vec::new(), &[], "0", "").origin =
                     Origin::Assumed(why.into());
             } else {
@@ -274,9 +274,8 @@ impl<'a> Draft<'a> {
         self.add_cluster_limits(row);
         self.add_moves_between_models(nodes);
         self.add_if_known("Migration networks", read_text(row, "migrationNetworks"), &[]);
-        let spaces =
-            read_field(self.findings.inventory.storage_spaces_direct(), &|_| Some(SPACES_DIRECT.into()));
-        self.add_if_known("Storage", spaces, &[SPACES_DIRECT, "Array"]);
+        let storage = self.read_storage().map(|(kind, field)| (kind.title().into(), field.source.clone()));
+        self.add_if_known(STORAGE, Vec::from_iter(storage), &Storage::ALL.map(Storage::title));
         if self.has_spaces() {
             self.add_pool();
         }
@@ -327,10 +326,13 @@ impl<'a> Draft<'a> {
             .iter()
             .all(|name| self.row(Kind::Network, name).is_some_and(|row| text(row, "role") == "None"))
         {
-            self.leave_out("The files name no network for the cluster, so one is made up; add the output of Get-ClusterNetwork.".into());
+            self.leave_out("The files name no network for the cluster, so the lab assumes one; add the output of Get-ClusterNetwork.".into());
             names.push(super::ASSUMED_NETWORK.into());
         }
-        if !self.has_teams() {
+        let reads_speeds = !self.has_teams() && self.has_link_speeds();
+        if reads_speeds {
+            self.leave_out("The lab connects all VMs to the first network that serves clients.".into());
+        } else if !self.has_teams() {
             self.leave_out("The lab runs every network at 10 Gbps, and connects all VMs to the first one that serves clients.".into());
         }
         if self
@@ -372,8 +374,11 @@ impl<'a> Draft<'a> {
                 first_of([read_text(row, "subnet"), of_adapter.unwrap_or_default()]),
                 &[],
                 &format!("198.18.{index}.0/24"),
-                "it gets a subnet that is reserved for tests",
+                "the lab uses a subnet that is reserved for tests",
             );
+            if reads_speeds {
+                self.add_network_speed(name);
+            }
             match row.map_or("", |row| row.text("state")) {
                 "Up" | "" => (),
                 "Down" if has_client_network => {
@@ -392,6 +397,10 @@ impl<'a> Draft<'a> {
         if names.is_empty() && has_spaces {
             names = self.usable_names(self.volumes_of_virtual_disks(), MOST_VOLUMES, "volumes");
         }
+        if names.is_empty() && !has_spaces {
+            let shares = self.shares().into_iter().map(|(path, _)| path.to_owned()).collect();
+            names = self.usable_names(shares, MOST_VOLUMES, "shares");
+        }
         if names.is_empty() {
             names.push("Assumed volume".into());
         }
@@ -404,7 +413,7 @@ impl<'a> Draft<'a> {
                 first_of([disk, row].map(|it| read_size(it, "sizeBytes"))),
                 &[],
                 "4096 GB",
-                "it gets plenty of room",
+                "the lab assumes plenty of space",
             );
             self.add_if_known("Used space", read_used_space(row), &[]);
             self.add("Owner", read_host(row, "owner"), nodes, node, "volumes are spread over the nodes");
@@ -431,11 +440,13 @@ impl<'a> Draft<'a> {
         if !has_spaces && self.rows(Kind::Pool).is_empty() && has_virtual_disks {
             self.leave_out(differences::UNKNOWN_POOL.into());
         }
-        if !has_spaces {
-            self.leave_out(
-                "The lab puts all volumes on one Fibre Channel array, without their contents.".into(),
-            );
-        }
+        let place = match self.read_storage().map(|it| it.0).unwrap_or_default() {
+            Storage::FibreChannel => "Fibre Channel array",
+            Storage::Iscsi => "iSCSI array",
+            Storage::SmbShare => "file server",
+            Storage::SpacesDirect => return names,
+        };
+        self.leave_out(format!("The lab puts all volumes on one {place}, without their contents."));
         names
     }
 }

@@ -1,4 +1,8 @@
 //! The plan of a lab, with the origin of each value.
+//!
+//! `lab-import` reports only what the files contain. Every default is added here, where the user can see and correct it.
+//! The plan becomes a `Design`, which `lab-design` turns into ordinary commands. An imported lab can therefore be shared
+//! and exported like any other.
 
 mod assumptions;
 mod corrections;
@@ -12,12 +16,14 @@ mod policy;
 mod processors;
 mod resiliency;
 mod roles;
+mod speeds;
+mod storage;
 mod switches;
 pub(crate) mod teams;
 mod values;
 mod witness;
 
-use lab_design::Building;
+use lab_design::{Building, Design};
 use lab_import::{Findings, Source};
 use lab_session::Start;
 use lab_text::abridged_list;
@@ -26,13 +32,13 @@ use lab_world::preset::Preset;
 pub use assumptions::Assumption;
 pub(crate) use drives::{has_failed_media, is_retired, media_and_size};
 pub(crate) use nodes::evicted_before;
-pub(crate) use values::{is_same_host, size_text};
+pub(crate) use values::is_same_host;
 
 /// The name that is used if the files name no network.
 pub(crate) const ASSUMED_NETWORK: &str = "Assumed network";
 /// With a number, the name of a node that the lab needs and the files do not name.
 pub(crate) const ASSUMED_NODE: &str = "ASSUMED-";
-pub(crate) const ASSUMED_CLUSTER: &str = "The files describe no failover cluster. The lab assumes one, to show how these hosts and VMs would fare in it.";
+pub(crate) const ASSUMED_CLUSTER: &str = "The files describe no failover cluster. The lab assumes one, to show how these hosts and VMs would behave in it.";
 pub(crate) const NO_CLUSTER: &str = "The files describe no cluster; add the output of Get-ClusterNode or the file of Get-ClusterInventory.ps1.";
 pub(crate) const CLUSTER: &str = "Cluster";
 pub(crate) const NODES: &str = "Nodes";
@@ -49,7 +55,6 @@ const CHECKPOINT: &str = "Checkpoint";
 const PASS_THROUGH: &str = "Pass-through disks";
 /// The choices for them.
 const PASS_THROUGH_KINDS: [&str; 2] = ["Cluster disks", "Not in the cluster"];
-const SPACES_DIRECT: &str = "Storage Spaces Direct";
 
 /// Where a value comes from.
 #[derive(Clone, Debug, PartialEq)]
@@ -115,12 +120,17 @@ impl Plan {
         Ok(())
     }
 
+    /// The cluster as data, or `None` if the files describe none.
+    pub fn design(&self) -> Option<Design> {
+        (!self.entries.is_empty()).then(|| design::read_design(self))
+    }
+
     /// Starts to build the lab.
     pub fn begin(&self) -> Building {
-        if self.entries.is_empty() {
-            return Building::refusing(NO_CLUSTER);
+        match self.design() {
+            Some(design) => design.begin(Start { preset: Preset::Imported, seed: 1 }),
+            None => Building::refusing(NO_CLUSTER),
         }
-        design::read_design(self).begin(Start { preset: Preset::Imported, seed: 1 })
     }
 
     /// The names of the objects in a section.

@@ -11,7 +11,7 @@ use crate::support::{lab_after, number_from, read, replay_of};
 
 #[test]
 #[expect(clippy::print_stdout, reason = "the score is of interest with --nocapture")]
-fn the_first_cause_is_found_in_90_of_100_and_never_wrong_with_certainty() {
+fn the_first_cause_is_found_in_90_of_100_incidents_and_never_confidently_wrong() {
     let first = number_from("WOLFPACK_FIRST_INCIDENT", 0);
     let mut missed = [0, 0];
     for seed in first..first + 100 {
@@ -83,7 +83,7 @@ fn an_outcome_that_the_causes_do_not_explain_is_a_difference() {
         "2026-01-20T02:00:05Z,A,Microsoft-Windows-FailoverClustering,1672,Cluster node 'C' has been quarantined.\n",
     );
     assert!(
-        replay.differences[0].starts_with("In the files C went into quarantine"),
+        replay.differences[0].starts_with("In the files, C went into quarantine"),
         "{:?}",
         replay.differences
     );

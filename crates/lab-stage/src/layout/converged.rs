@@ -40,7 +40,7 @@ lab_units::late! { pub(super) hooks {
     key: fn() -> Vec<(Item, &'static str)> = symbols::key;
 } }
 
-pub(super) fn hooked(scene: &Scene) -> Option<(&Converged, &'static Hooks)> {
+pub(super) fn scene_with_hooks(scene: &Scene) -> Option<(&Converged, &'static Hooks)> {
     Some((scene.converged.as_deref()?, installed()?))
 }
 

@@ -1,4 +1,7 @@
 //! The widgets that panels use. They take props and callbacks, and have no access to the session.
+//!
+//! Controls are native HTML elements with thin wrappers. patternfly-yew is not an option: it sets inline styles, which
+//! `style-src 'self'` blocks, and it would add 150 kB to the first load.
 
 pub mod button;
 pub mod chart;
@@ -9,6 +12,8 @@ pub(crate) mod dialog;
 pub(crate) mod dropdown;
 pub(crate) mod form;
 pub(crate) mod glossary;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod glossary_page;
 pub(crate) mod hand_in;
 pub(crate) mod icon;
 pub(crate) mod knobs;

@@ -10,7 +10,7 @@ use super::document::{self, Document};
 use super::mail::{self, Mail, is_mail};
 use super::{Found, find};
 
-/// The limits of one ZIP, with the ZIPs inside it. The texts of their messages and `docs/workshop.md` repeat them.
+/// The limits of one ZIP, with the ZIPs inside it. The texts of their messages and `docs/reference/limits.md` repeat them.
 const MOST_UNPACKED: usize = 100_000_000;
 const MOST_IN_ONE_FILE: usize = 10_000_000;
 const MOST_FILES: usize = 10_000;
@@ -58,7 +58,7 @@ impl Inbox {
                 Err("it is inside too many other mails; save it as a file of its own".into())
             }
             [0x89, b'P', b'N', b'G', ..] | [0xff, 0xd8, 0xff, ..] => {
-                Err("it is a picture; ask the learner for the line of the hand-in, or for its file".into())
+                Err("it is a picture; ask the learner for the hand-in as text or as a file".into())
             }
             [b'%', b'P', b'D', b'F', ..] => Err("it is a PDF; open it, and copy its text".into()),
             [0xd0, 0xcf, 0x11, 0xe0, ..] => {
@@ -188,7 +188,7 @@ impl Submission {
     }
 }
 
-/// Their indices; none if the ZIP is no document.
+/// The indices of a document's parts; empty if the ZIP is not a document.
 fn document_parts(zip: &Zip) -> Vec<usize> {
     let paths = document::PARTS
         .iter()

@@ -145,8 +145,12 @@ fn named_services(run: &Invocation<'_>) -> Result<Option<Vec<Service>>, ErrorRec
 const WEAK_POINT_VIEW: View = table(
     "LabWeakPoint",
     "a weak point",
-    &[same("Failure"), same("Service"), same("DownSeconds"), same("Back")],
+    &[same("Failure"), same("Service"), same("DownSeconds"), same("Back").shown(back_or_recovering)],
 );
+
+fn back_or_recovering(point: &Value, back: Value) -> Value {
+    if point.member("StillRecovering").is_true() { "Still recovering".into() } else { back }
+}
 
 pub fn row(world: &World, point: &WeakPoint) -> Object {
     Object::of(&WEAK_POINT_VIEW)
@@ -154,6 +158,7 @@ pub fn row(world: &World, point: &WeakPoint) -> Object {
         .with("Service", service_name(world, point.service).as_str())
         .with("DownSeconds", seconds(point.down))
         .with("Back", point.is_back)
+        .with("StillRecovering", point.is_recovering)
 }
 
 pub(super) const TEST_INVARIANT: Cmdlet = Cmdlet {
@@ -161,7 +166,7 @@ pub(super) const TEST_INVARIANT: Cmdlet = Cmdlet {
     synopsis: "Checks each of the simulator's invariants, and reports whether it holds.",
     examples: &[Example {
         script: "Test-LabInvariant",
-        output: "Name                    State About\n----                    ----- -----\nCloudKnowsOnlyReports   Held  Nothing that the management server believes is newer than the last answer of the host tha…\nCloudStartsOneCopy      Held  The management server never orders the start of an instance while a copy of it has the di…\nCopiesApart             Held  No two copies share a fault domain, unless their volume is nested.\nCopyAddsUp              Held  A completed migration sent exactly what its passes sent.\nMemoryFits              Held  The virtual machines on a host, arriving ones included, have no more memory than the host.\nOneHostPerVm            Held  A virtual machine runs on at most one host whose writes to its files still arrive, unless…\nOneNodePerKey           Held  No two nodes register the same reservation key, even if they are in different clusters.\nOneNodePerService       Held  A clustered service is online on at most one node that can write to its disk, or without …\nOneOwnerPerDisk         Held  A clustered disk is mounted for writing by at most one host whose writes still arrive, un…\nOneQuoratePartition     Held  No two nodes of a cluster lead quorate partitions that do not know of each other, unless …\nOneViewPerRegroup       Held  Nodes whose views come from the same regroup have the same members and the same leader, a…\nOneWitnessHolder        Held  In each cluster at most one quorate node holds the witness and can write to it, unless qu…\nOnlineVolumeIsCurrent   Held  An online volume of a pool has a current copy of all its data.\nPoolNotExceeded         Held  The blocks allocated on an array never exceed its pool.\nRolesNeedAService       Held  A clustered virtual machine runs only where a cluster service runs; on an isolated host i…\nSameVersionSameDatabase Held  Members that have stored the same version of the cluster database have the same database.\nVmDiskOnOneHost         Held  A pass-through disk of a running virtual machine is open on one host, for one virtual mac…\nVmWithItsDisk           Held  A virtual machine on a disk that one node owns at a time runs where that disk is mounted,…\nVotesFit                Held  Only nodes of the cluster vote, and the witness has one vote at most.",
+        output: "Name                    State About\n----                    ----- -----\nCloudKnowsOnlyReports   Held  The management server's records are never newer than the last report from each host.\nCloudStartsOneCopy      Held  The management server never starts an instance whose disk is in use, unless an administra…\nCopiesApart             Held  No two copies share a fault domain, unless their volume is nested.\nCopyAddsUp              Held  The total sent by a completed migration equals the sum of its passes.\nMemoryFits              Held  The VMs on a host, including incoming ones, use no more memory than the host has.\nOneHostPerVm            Held  A VM runs on at most one host that can write to its files, unless quorum was forced.\nOneNodePerKey           Held  No two nodes register the same reservation key, even if they are in different clusters.\nOneNodePerService       Held  A clustered service is online on at most one node that can write to its disk (or, without…\nOneOwnerPerDisk         Held  A clustered disk is mounted by at most one host that can write to it, unless quorum was f…\nOneQuoratePartition     Held  A cluster never has two separate partitions with quorum, unless quorum was forced or a le…\nOneViewPerRegroup       Held  After a regroup, the nodes agree on the members and the leader, and are members themselve…\nOneWitnessHolder        Held  At most one node with quorum holds a cluster's witness and can write to it, unless quorum…\nOnlineVolumeIsCurrent   Held  An online volume of a pool has a current copy of all its data.\nPoolNotExceeded         Held  The blocks allocated on an array never exceed its pool.\nRolesNeedAService       Held  A clustered VM runs only on a host with a running cluster service. On an isolated host it…\nSameVersionSameDatabase Held  Members with the same database version have the same cluster database.\nVmDiskOnOneHost         Held  A running VM's pass-through disk is open on one host, for one VM, and is not mounted.\nVmWithItsDisk           Held  A VM on a single-owner disk runs where that disk is mounted, or waits for it.\nVotesFit                Held  Only nodes of the cluster vote, and the witness has one vote at most.",
     }],
     run: Run::Now(test_invariant),
     ..LAB_CMDLET

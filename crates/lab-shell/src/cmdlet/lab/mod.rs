@@ -18,6 +18,7 @@ pub(crate) mod migration;
 mod network;
 mod nic;
 mod preset;
+mod rate;
 mod scenario;
 mod service;
 mod site;
@@ -98,6 +99,7 @@ pub(super) const ALL: &[&Cmdlet] = &[
     &disk_access::GET_PATH,
     &cluster::GET_PLACEMENT,
     &cluster::GET_QUORUM_MATRIX,
+    &rate::GET,
     &cluster::GET_ROLE_TRUTH,
     &service::GET,
     &vm::GET_VM_DISK_LOAD,
@@ -139,6 +141,7 @@ pub(super) const ALL: &[&Cmdlet] = &[
     &migration::SET_MIGRATION_POLICY,
     &network::SET,
     &nic::SET,
+    &rate::SET,
     &time::SET_TIME,
     &vm::SET_VM,
     &vm::SET_VM_DISK_LOAD,

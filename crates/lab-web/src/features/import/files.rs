@@ -4,7 +4,7 @@ use gloo::events::{EventListener, EventListenerOptions};
 use lab_import::FileReport;
 use lab_rehearsal::exercise::Incident;
 use wasm_bindgen::JsCast;
-use web_sys::{DataTransfer, Element, FileList, HtmlInputElement};
+use web_sys::{DataTransfer, Element, File, FileList, HtmlInputElement};
 use yew::prelude::*;
 
 use super::page::Import;
@@ -15,6 +15,7 @@ use crate::widget::button::Button;
 use crate::widget::form::value;
 use crate::widget::icon::Icon;
 use crate::widget::status::{Mark, dot};
+use crate::widget::upload;
 
 /// The exercises count from 1, so the example gives none of them away.
 const EXAMPLE_SEED: u64 = 0;
@@ -48,11 +49,12 @@ fn receive(event: &Event, carrier: &str) -> Option<()> {
 }
 
 fn add_files(list: &FileList) {
-    let chosen = (0..list.length()).filter_map(|at| list.get(at));
-    read(|files| {
-        files.retain(|file| !file.is_example);
-        files.extend(chosen.map(|file| InputFile::new(file.name(), file.into())));
-    });
+    read(|files| append(files, upload::files_of(list)));
+}
+
+pub(super) fn append(files: &mut Vec<InputFile>, chosen: Vec<File>) {
+    files.retain(|file| !file.is_example);
+    files.extend(chosen.into_iter().map(|file| InputFile::new(file.name(), file.into())));
 }
 
 fn add_text(text: &str) {
@@ -160,7 +162,7 @@ fn collector() -> Html {
             <p>{ "Run the collector on one node. It reads the cluster’s settings, quorum, nodes, networks, volumes, roles, VMs and recent events, and writes one JSON file. It changes nothing and sends nothing." }</p>
             <div class="own-tools">
                 <a class="button" href="docs/scripts/Get-ClusterInventory.ps1" download="Get-ClusterInventory.ps1">{ "Save the collector" }</a>
-                <a href="docs/import.html#collect" target="_blank">{ "How to run it" }</a>
+                <a href="docs/how-to/import.html#collect-the-data" target="_blank">{ "How to run it" }</a>
             </div>
         </section>
     }

@@ -49,7 +49,7 @@ pub(crate) fn Quorum() -> Html {
                 <p class="sub">{ "The assigned vote is the one that the administrator configured. The current vote is the one that counts now, and the last column explains why." }</p>
                 { table(&view) }
             </section>
-            <p class="to-report"><a class="button" href="#weak-points">{ "Report the weak points" }</a></p>
+            <p class="to-report"><a class="button" href="#plan-lab">{ "Plan this cluster" }</a></p>
         </div>
     }
 }

@@ -7,6 +7,9 @@
 //!                                        └> refusal: shown beside its field
 //! ```
 //! The same `next` drives the real lab once the last button is pressed, so the summary shows what will run.
+//!
+//! A wizard has no rules of its own. Undo reverts a whole wizard as one step (`Lab::as_one_step`). Only the open page knows
+//! these steps; links and `Undo-Lab` deal in single commands.
 
 mod address;
 mod asked;
@@ -77,7 +80,7 @@ pub(crate) struct Step {
 
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Field {
-    /// Names its entry.
+    /// The name of the field's entry.
     pub(crate) name: &'static str,
     pub(crate) label: &'static str,
     pub(crate) kind: FieldKind,
@@ -273,7 +276,7 @@ impl Field {
         Field::choice(name, label, choices, present.to_string())
     }
 
-    /// All of them are ticked unless `default` says which.
+    /// All choices are ticked unless `default` lists some.
     fn many(name: &'static str, label: &'static str, choices: Vec<Choice>, default: Option<String>) -> Field {
         let all = || choices.iter().map(|(value, _)| value.as_str()).collect::<Vec<_>>().join("\n");
         let default = default.unwrap_or_else(all);

@@ -27,7 +27,7 @@ const EARLIER_RUN: &str = "You have an earlier run of this lab.";
 /// Compared with the last saved state to detect changes.
 #[derive(Clone, Copy, Debug, PartialEq)]
 struct State {
-    /// Which lab it is, and which of its runs.
+    /// Identifies the lab and its run.
     run: (u64, Option<u64>),
     commands: usize,
     /// Grows with each answer and step of a lesson.
@@ -186,7 +186,7 @@ impl Saver {
 
 /// A link opens what it holds, a lesson continues by itself, and a demonstration is watched from its start.
 fn is_offered_again(route: &Route) -> bool {
-    !matches!(route, Route::Link(_) | Route::Lesson(_) | Route::Imported | Route::Watch)
+    !matches!(route, Route::Link(_) | Route::Lesson(_) | Route::Imported | Route::PlanRun | Route::Watch)
 }
 
 /// The notice holds the last link to a dropped run, so it stays until it is closed.
