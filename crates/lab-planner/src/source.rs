@@ -11,7 +11,7 @@ use lab_world::transport::Transport;
 
 use crate::adjust::adjust;
 use crate::hardware::{
-    change, default_design, excess_processors, is_overfull, place_vms, typical_host, lift_restrictions,
+    change, default_design, excess_processors, is_overfull, lift_restrictions, place_vms, typical_host,
 };
 use crate::options::Options;
 use crate::read_lab::{migration_link, read_design};

@@ -128,7 +128,7 @@ fn take_out_of_service(world: &World, host: HostId) -> Vec<Step> {
     };
     let shut_down = move |world: &World| {
         let is_paused = world.database().is_some_and(|database| database.paused_nodes().contains(node));
-let has_failed = is_paused && !world.hosts[host].instances.is_empty();
+        let has_failed = is_paused && !world.hosts[host].instances.is_empty();
         let may_stop = !has_failed && world.admit_stop_services(&[host]).is_ok();
         may_stop.then_some(Step::May(Command::ShutDown(vec![host]))).into_iter().collect()
     };
@@ -137,8 +137,11 @@ let has_failed = is_paused && !world.hosts[host].instances.is_empty();
         Step::wait(5),
         Step::Await(is_done, LONGEST_DRAIN),
         Step::then(shut_down),
-        Step::Await(|world| world.hosts.values().all(|host| host.power != Power::ShuttingDown), LONGEST_DRAIN),
-Step::wait(SETTLE),
+        Step::Await(
+            |world| world.hosts.values().all(|host| host.power != Power::ShuttingDown),
+            LONGEST_DRAIN,
+        ),
+        Step::wait(SETTLE),
     ]
 }
 

@@ -169,7 +169,8 @@ impl Cause {
             Reason::QuorumLost | Reason::NoService => Self::Quorum,
             Reason::NoDisk | Reason::VolumeFull | Reason::Stalled => Self::Storage,
             Reason::Unreachable => Self::Network,
-            Reason::NoRole => Self::NotClustered, Reason::LeftOffline => Self::NoAutoStart,
+            Reason::NoRole => Self::NotClustered,
+            Reason::LeftOffline => Self::NoAutoStart,
             _ if lacks_storage() => Self::Storage,
             _ => Self::NoOwner,
         }

@@ -58,9 +58,9 @@ fn patching_answer(patching: &Result<Patching, String>) -> Answer {
     let patching = match patching {
         Ok(patching) => patching,
         Err(refusal) => {
-let detail = format!("Cluster-Aware Updating cannot run. {refusal}");
-return answer(QUESTION, Tone::Warning, "Not simulated", detail);
-}
+            let detail = format!("Cluster-Aware Updating cannot run. {refusal}");
+            return answer(QUESTION, Tone::Warning, "Not simulated", detail);
+        }
     };
     let (outcome, time) = (&patching.outcome, format!("About {}", rounded_time(patching.duration())));
     let skipped =

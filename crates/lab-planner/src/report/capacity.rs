@@ -37,12 +37,13 @@ pub(super) fn sizing(study: &Study) -> Option<Section> {
     let [one, two] = &study.sizes[..] else { return None };
     let size = size_text(typical_host(&study.design).memory);
     let mut sentences = vec![
-"N+1 survives the loss of one host, and N+2 the loss of two at once.".to_owned(),
-format!("Each count was simulated with hosts of {size} and evenly spread VMs.")];
+        "N+1 survives the loss of one host, and N+2 the loss of two at once.".to_owned(),
+        format!("Each count was simulated with hosts of {size} and evenly spread VMs."),
+    ];
     let tied = running_vms(&study.design).filter(|vm| is_restricted(vm)).count();
-    sentences.extend(
-        (tied > 0).then(|| format!("The counts assume that all VMs can fail over, although {} cannot yet.", counted(tied, "VM"))),
-    );
+    sentences.extend((tied > 0).then(|| {
+        format!("The counts assume that all VMs can fail over, although {} cannot yet.", counted(tied, "VM"))
+    }));
     let rows = [size_row("N+1", 1, one), size_row("N+2", 2, two)];
     Some(Section::new(Topic::Sizing, sentences).with_table(&["Goal", "Hosts", "Why not fewer"], rows))
 }
@@ -61,7 +62,7 @@ fn size_row(goal: &str, lost: u32, size: &Size) -> Row {
             "No smaller cluster of such hosts runs all VMs.".into()
         }
         (None, Some(hosts)) if hosts == lost + 1 => "No host would remain.".into(),
-(None, Some(_)) => "The remaining hosts would have too little memory.".into(),
+        (None, Some(_)) => "The remaining hosts would have too little memory.".into(),
     };
     let hosts = size.hosts.map_or_else(|| "Not possible".into(), |hosts| hosts.to_string());
     Row { cells: vec![goal.into(), hosts, why], action: size.shortfall.clone().map(|it| Action::Open(it.2)) }

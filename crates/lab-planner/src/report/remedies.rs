@@ -20,7 +20,8 @@ pub(super) fn section(study: &Study) -> Option<Section> {
     }];
     let useless = Vec::from_iter(useless.iter().map(|(remedy, _)| format!("“{}”", remedy.title)));
     sentences.extend(
-        (!useless.is_empty()).then(|| format!("Tried with little or no gain: {}.", lab_text::listed(&useless, ""))),
+        (!useless.is_empty())
+            .then(|| format!("Tried with little or no gain: {}.", lab_text::listed(&useless, ""))),
     );
     let rows = helpful.into_iter().map(|(remedy, effects)| Row {
         cells: vec![remedy.title.clone(), effects.join(" ")],

@@ -17,8 +17,8 @@ pub(super) fn section(study: &Study) -> Option<Section> {
     let lab = study.lab.as_ref().filter(|_| study.is_running() && !study.sizes.is_empty())?;
     let Losses { hosts, while_patching, pairs, parts } = &study.losses;
     // Nobody expects two hosts to survive the loss of both.
-let pairs = if study.design.nodes.len() > 2 { pairs } else { &Vec::new() };
-// Each list, and its name if all its cases have the same cause.
+    let pairs = if study.design.nodes.len() > 2 { pairs } else { &Vec::new() };
+    // Each list, and its name if all its cases have the same cause.
     let singles = [(hosts, Some("any host")), (parts, None)];
     let doubles = [
         (while_patching, Some("any host during patching")),
@@ -116,7 +116,9 @@ fn effect(world: &World, case: &Case) -> String {
     let cluster = outcome.stops_cluster.then(|| "The cluster stops.".to_owned());
     let vms = match count {
         0 => None,
-_ if outcome.cause == Some(Cause::Network) => Some(format!("Users cannot reach {}.", counted(count, "VM"))),
+        _ if outcome.cause == Some(Cause::Network) => {
+            Some(format!("Users cannot reach {}.", counted(count, "VM")))
+        }
         2.. if count == world.vms.len() => Some("All VMs stay off.".to_owned()),
         _ => Some(format!(
             "{}: {}.",

@@ -55,7 +55,8 @@ pub(crate) const fn cause_title(cause: Cause) -> &'static str {
         Cause::Storage => "Storage unavailable",
         Cause::Network => "Users cut off",
         Cause::NotClustered => "VMs not clustered",
-        Cause::NoAutoStart => "No automatic start", Cause::NoOwner => "VMs cannot move",
+        Cause::NoAutoStart => "No automatic start",
+        Cause::NoOwner => "VMs cannot move",
     }
 }
 
@@ -68,7 +69,8 @@ pub(crate) const fn cause_clause(cause: Cause) -> &'static str {
         Cause::Storage => "the VMs lose their storage",
         Cause::Network => "users cannot reach the VMs",
         Cause::NotClustered => "its VMs that are not clustered cannot fail over",
-        Cause::NoAutoStart => "some VMs are set not to start automatically", Cause::NoOwner => "some VMs cannot start on any other host",
+        Cause::NoAutoStart => "some VMs are set not to start automatically",
+        Cause::NoOwner => "some VMs cannot start on any other host",
     }
 }
 

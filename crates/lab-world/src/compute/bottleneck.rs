@@ -34,7 +34,7 @@ impl Bottleneck {
     /// The value of `LimitedBy` in the console.
     pub const fn word(self) -> &'static str {
         match self {
-            Self::Port(_) | Self::OneTeamMember(_) => "Link",
+            Self::Port(_) | Self::OneTeamMember(_) | Self::SiteLink => "Link",
             Self::SharedPort(_) => "OtherTraffic",
             Self::OneStream => "OneStream",
             Self::Compression => "Compression",

@@ -5,6 +5,7 @@ use lab_units::{ArrayId, BitsPerSec, HostId, NicId};
 
 use super::traffic::{Direction, Flows, Sender, port};
 use crate::network::connectivity::payload_of;
+use crate::rates::Rates;
 use crate::share::{Flow, max_min};
 use crate::timing;
 use crate::world::World;
@@ -65,7 +66,7 @@ pub(crate) fn rates_by_sender(all: &Flows, rates: &[BitsPerSec]) -> Vec<(Sender,
 /// A log is one TCP stream, and a block copy is as fast as its LUN (facts: replication A10).
 fn demand_of(transfer: &Transfer) -> BitsPerSec {
     transfer.demand.unwrap_or(match transfer.subject {
-        Subject::Vm(_) => timing::ONE_STREAM,
+        Subject::Vm(_) => Rates::DEFAULT.stream,
         Subject::Volume(_) => timing::LUN_RATE,
     })
 }
