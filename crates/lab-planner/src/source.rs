@@ -20,8 +20,8 @@ use crate::report::Section;
 /// What the files of an import add to a plan.
 #[derive(Clone, Debug, Default)]
 pub struct ImportNotes {
-    /// What the title calls a cluster whose name the files do not give.
-    pub stand_in_name: Option<&'static str>,
+    /// What the title calls a cluster whose lab has a made-up name.
+    pub stand_in_name: Option<String>,
     /// The name of a network that the lab made up. Its loss is not tried.
     pub assumed_network: Option<&'static str>,
     /// What is wrong now, and what the import assumed.

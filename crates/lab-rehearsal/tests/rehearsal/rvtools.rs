@@ -41,7 +41,7 @@ const TABS: [(&str, &str); 3] = [("vInfo", VINFO), ("vHost", VHOST), ("vNIC", VN
 fn workbook(tabs: &[(&str, &str)]) -> Workbook {
     let mut workbook = Workbook::new();
     for (name, csv) in tabs {
-        let sheet = workbook.add_worksheet().set_name(*name).unwrap();
+        let sheet = workbook.add_worksheet().set_name(*name).expect("it is a valid name for a sheet");
         for (row, line) in (0..).zip(csv.lines()) {
             for (column, text) in (0..).zip(line.split(',')) {
                 match (text.parse::<u32>(), text) {
@@ -49,7 +49,7 @@ fn workbook(tabs: &[(&str, &str)]) -> Workbook {
                     (_, "True" | "False") => sheet.write(row, column, text == "True"),
                     _ => sheet.write(row, column, text),
                 }
-                .unwrap();
+                .expect("the cell is within the sheet");
             }
         }
     }
@@ -64,13 +64,13 @@ fn read_bytes(bytes: &[u8]) -> Findings {
 }
 
 fn read_workbook(mut workbook: Workbook) -> Findings {
-    read_bytes(&workbook.save_to_buffer().unwrap())
+    read_bytes(&workbook.save_to_buffer().expect("the workbook can be saved"))
 }
 
 fn design_of(findings: &mut Findings, cluster: &str) -> Design {
-    findings.choose_cluster(cluster).unwrap();
+    findings.choose_cluster(cluster).expect("the export has this cluster");
     assert!(findings.inventory.mixed_clusters().is_none());
-    Plan::of(findings).design().unwrap()
+    Plan::of(findings).design().expect("the cluster has hosts")
 }
 
 fn choices(findings: &Findings) -> Vec<(&str, usize, usize)> {
@@ -81,7 +81,7 @@ fn choices(findings: &Findings) -> Vec<(&str, usize, usize)> {
 #[track_caller]
 fn refusal(findings: Findings) -> String {
     assert_eq!((findings.files.len(), findings.inventory.rows.len()), (1, 0));
-    findings.files[0].problem.clone().unwrap()
+    findings.files[0].problem.clone().expect("the file is refused")
 }
 
 #[test]
@@ -110,19 +110,19 @@ fn an_unknown_cluster_is_refused_with_the_list() {
 }
 
 #[test]
-fn the_letter_case_of_a_name_makes_no_other_cluster() {
+fn cluster_names_are_matched_regardless_of_case() {
     let retyped = VHOST.replacen("PROD", "Prod", 1);
     assert_eq!(choices(&read(&[TABS[0], ("vHost", &retyped)])), choices(&read(&TABS)));
 }
 
 #[test]
-fn clusters_of_one_name_in_two_datacenters_are_two_choices() {
+fn clusters_with_the_same_name_in_two_datacenters_are_listed_separately() {
     let tabs = TABS.map(|(name, csv)| (name, csv.replace("North,Test", "South,PROD")));
     assert_eq!(choices(&read(&tabs))[..2], [("North/PROD", 2, 2), ("South/PROD", 2, 1)]);
 }
 
 #[test]
-fn a_value_cites_its_sheet_and_row_below_empty_rows_and_notes_of_several_lines() {
+fn a_value_cites_the_correct_sheet_and_row_despite_empty_rows() {
     let mut workbook = workbook(&[("vHost", VHOST), ("tabvInfo", &VINFO.replace("\nsql", "\n\nsql"))]);
     let sheet = workbook.worksheet_from_index(1).unwrap();
     sheet.write_row(0, 8, ["Annotation", "Creation date"]).unwrap();
@@ -139,7 +139,7 @@ fn a_value_cites_its_sheet_and_row_below_empty_rows_and_notes_of_several_lines()
 }
 
 #[test]
-fn names_stay_text() {
+fn names_in_a_workbook_are_read_as_text() {
     let mut workbook = workbook(&TABS[..1]);
     let sheet = workbook.worksheet_from_index(0).unwrap();
     let names = ["007", "=1+1", "<b>a, \"b\"</b>"];

@@ -96,11 +96,11 @@ pub(super) const GET: Cmdlet = Cmdlet {
         script: "Use-LabPreset three-designs -Seed 1\nGet-LabService",
         output: "Name      Design         State   RunsOn       LostSeconds Causes\n----      ------         -----   ------       ----------- ------\nSINGLE    Host HA        Running {VM1}                  0\nCLUSTERED Guest cluster  Running {G2}                   0\nBALANCED  Load balancing Running {WEB1, WEB2}           0",
     }],
-    run: Run::Now(get),
+    run: Run::Now(get_services),
     ..LAB_CMDLET
 };
 
-fn get(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+fn get_services(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let all: Vec<_> =
         run.world().services.iter().map(|(id, service)| (service.spec.name.clone(), id)).collect();
     for id in select_by_name(run, "Name", "lab service", &all)? {
@@ -147,7 +147,7 @@ pub(super) const COMPARE: Cmdlet = Cmdlet {
     synopsis: "Tests five failures against every service that runs in a guest, each in a copy of the lab, and shows the downtime by cause.",
     examples: &[Example {
         script: "Use-LabPreset three-designs -Era 2012R2 -Seed 1\nCompare-LabService | Where-Object Failure -eq 'Guest crash'",
-        output: "WARNING: In the lab a crashed service outside a guest cluster stays down. In Windows its recovery actions can restart it, and VM monitoring (Add-ClusterVMMonitoredItem) restarts its VM.\nFailure     Service   Seconds Clients Back Causes\n-------     -------   ------- ------- ---- ------\nGuest crash SINGLE       34.5 100 %   True VM or host down 2.5 s, Windows restart 30 s, service start 2 s\nGuest crash CLUSTERED   11.21 100 %   True detection 9.2 s, service start 2 s\nGuest crash BALANCED       10 50 %    True detection 10 s",
+        output: "WARNING: In the lab a crashed service outside a guest cluster stays down. In Windows, recovery actions can restart the service, and VM monitoring (Add-ClusterVMMonitoredItem) restarts the VM.\nFailure     Service   Seconds Clients Back Causes\n-------     -------   ------- ------- ---- ------\nGuest crash SINGLE       34.5 100 %   True VM or host down 2.5 s, Windows restart 30 s, service start 2 s\nGuest crash CLUSTERED   11.21 100 %   True detection 9.2 s, service start 2 s\nGuest crash BALANCED       10 50 %    True detection 10 s",
     }],
     run: Run::Waits(|run| Box::pin(compare(run))),
     ..LAB_CMDLET

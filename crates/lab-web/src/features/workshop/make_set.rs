@@ -63,7 +63,7 @@ pub(crate) fn MakeSet() -> Html {
                         }) }
                     </section>
                     <div class="stack">
-                        { arrangement(set, &edit) }
+                        { render_lesson_order(set, &edit) }
                         <Files subject={Subject::Set(set.clone())} />
                         { other_sets(&made.stored, &edit) }
                     </div>
@@ -125,7 +125,7 @@ fn tick_box(
     html! { <label class={classes!("check", class)}><input type="checkbox" {checked} {onchange} />{ label }</label> }
 }
 
-fn arrangement(set: &LessonSet, edit: &Callback<Edit>) -> Html {
+fn render_lesson_order(set: &LessonSet, edit: &Callback<Edit>) -> Html {
     let (count, minutes) =
         (set.members().len(), set.members().iter().map(|it| it.lesson.minutes).sum::<u32>());
     let oninput = edit.reform(|event: InputEvent| Edit::Title(value(&event)));
@@ -138,12 +138,12 @@ fn arrangement(set: &LessonSet, edit: &Callback<Edit>) -> Html {
             <h2>{ "2. Name and order them" }</h2>
             <label>{ "Title" }<input class="field" maxlength={LessonSet::MOST_LETTERS.to_string()} value={set.title.clone()} {oninput} /></label>
             <fieldset><legend>{ "Asking for a solution costs" }</legend>{ for COSTS.map(cost) }</fieldset>
-            <p class="quiet">{ "Hints cost nothing, and the last one often gives the answer. The class table counts them." }</p>
+            <p class="quiet">{ "Hints cost nothing, and the last one often gives the answer. They are counted in the class table." }</p>
             <p class="quiet" role="status">{ match count {
                 0 => "No lesson is chosen yet.".to_owned(),
                 _ => format!("{}, about {minutes} minutes.", counted(count, "lesson")),
             } }</p>
-            if count > 0 { <ol class="chosen">{ for set.members().iter().enumerate().map(|(at, it)| row(at, count, it, edit)) }</ol> }
+            if count > 0 { <ol class="chosen">{ for set.members().iter().enumerate().map(|(at, it)| render_row(at, count, it, edit)) }</ol> }
             { test_of_own_lessons(set) }
         </section>
     }
@@ -162,7 +162,7 @@ fn test_of_own_lessons(set: &LessonSet) -> Html {
     }
 }
 
-fn row(from: usize, count: usize, member: &Member, edit: &Callback<Edit>) -> Html {
+fn render_row(from: usize, count: usize, member: &Member, edit: &Callback<Edit>) -> Html {
     let title = &member.lesson.title;
     let onchange =
         edit.reform(move |event: Event| Edit::Move { from, to: value(&event).parse().unwrap_or(from) });
