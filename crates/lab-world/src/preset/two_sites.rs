@@ -105,7 +105,7 @@ pub(crate) fn steps(protection: Protection, link: Link, version: WindowsVersion)
     if protection == Protection::HyperV {
         stages.extend(hyper_v_replica());
     }
-    stages.push(vec![Order::SetLink(link).into(), Command::SetDiskLoad { vm: SQL1, rate: WRITES }]);
+    stages.push(vec![Order::SetLink(link).into()]);
     stages.into_iter().flat_map(|stage| stage.into_iter().map(Step::Do).chain([Step::Wait(SETTLE)])).collect()
 }
 
@@ -232,7 +232,12 @@ fn vm() -> Vec<Command> {
         vhd,
         switch: Some(SWITCH.into()),
     };
-    vec![Command::AddVm(spec), Command::Vm { vm: SQL1, action: VmAction::Start }, Command::AddVmRole(SQL1)]
+    vec![
+        Command::AddVm(spec),
+        Command::Vm { vm: SQL1, action: VmAction::Start },
+        Command::AddVmRole(SQL1),
+        Command::SetDiskLoad { vm: SQL1, rate: WRITES },
+    ]
 }
 
 /// Both clusters receive, so that replication can be reversed. The replica is connected, as after a test failover.

@@ -11,7 +11,7 @@ use lab_world::sites::{Action, Health, Link, Order, Side, SiteId, State, Status,
 use lab_world::{Command, World};
 
 use super::dice::Dice;
-use super::{Run, Stuck, TRIES, pause, with_dice};
+use super::{Run, Stuck, TRIES, pause, random_command, with_dice};
 use crate::swarm::{CampaignRun, Failure, guarded};
 
 const FAST_LINK: Link = Link { bandwidth: BitsPerSec::giga(1), round_trip: SimDuration::from_millis(2) };
@@ -40,9 +40,11 @@ pub fn run(seed: u64, tamper: Option<fn(&mut World)>) -> Result<Vec<Command>, Bo
         run.campaign.tamper = tamper;
         run.life = CampaignRun::begin(&run.campaign);
     }
-    let played = guarded(|| play(&mut run, &mut rng));
+    // Commands of every kind can take replication apart for good, so those runs only keep the invariants.
+    let is_mixed = seed % 3 == 2;
+    let played = guarded(|| play(&mut run, &mut rng, is_mixed));
     let campaign = run.campaign.clone();
-    match played.and_then(|()| guarded(|| run.recover())) {
+    match played.and_then(|()| if is_mixed { Ok(()) } else { guarded(|| run.recover()) }) {
         Ok(()) => Ok(campaign.steps.into_iter().map(|step| step.1).collect()),
         Err(failure) => Err(Box::new(Stuck { failure, campaign })),
     }
@@ -55,12 +57,13 @@ fn link(dice: &mut Dice<'_>) -> Link {
     }
 }
 
-fn play(run: &mut Run, rng: &mut Rng) -> Result<(), Failure> {
+fn play(run: &mut Run, rng: &mut Rng, is_mixed: bool) -> Result<(), Failure> {
     for _ in 0..10 + rng.below(30) {
         run.wait(pause(rng))?;
         match rng.below(10) {
             0 | 1 => submit_all(run, super::repair::commands(run.world()))?,
             2 => planned_failover(run)?,
+            3..7 if is_mixed => submit_all(run, random_command(rng, run.world(), run.life.engine.now()))?,
             _ => {
                 let drawn =
                     (0..TRIES).find_map(|_| with_dice(rng, run.world(), command).filter(|it| run.admits(it)));

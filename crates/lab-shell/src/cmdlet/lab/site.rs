@@ -208,7 +208,7 @@ pub(super) const GET_RECOVERY: Cmdlet = Cmdlet {
     input: Input::Each,
     examples: &[Example {
         script: "Use-LabPreset two-sites\nInvoke-LabFault SiteLost -Target Main\nStart-VMFailover SQL1 -ComputerName DR1 -Confirm:$false\n(Get-LabRecovery SQL1).LostDataBytes",
-        output: "120000000",
+        output: "360000000",
     }],
     run: Run::Now(get_recovery),
     ..LAB_CMDLET

@@ -64,7 +64,7 @@ pub(super) const GET: Cmdlet = Cmdlet {
     input: Input::Each,
     examples: &[Example {
         script: "Use-LabPreset two-sites\nGet-VMReplicationServer DR1",
-        output: "RepEnabled AuthType KerbAuthPort CertAuthPort AllowAnyServer\n---------- -------- ------------ ------------ --------------\n      True Kerb               80          443           True",
+        output: "RepEnabled AuthType KerbAuthPort CertAuthPort AllowAnyServer\n---------- -------- ------------ ------------ --------------\nTrue       Kerb               80          443 True",
     }],
     run: Run::Now(|run| {
         on_each_host(run, "ComputerName", |run, host| {
