@@ -32,6 +32,7 @@ pub(super) fn program() -> Command {
   wolfpack import logs.zip --node HV1 --level warning --search quorum
   wolfpack plan --hosts 4 --memory 384GB --vms 4x128GB:high,40x8GB
   wolfpack plan exports --out plan.html
+  wolfpack import exports --report
   wolfpack import exports --script
   wolfpack lesson test my.lesson.md
   wolfpack lesson pack course --site https://lab.example/ --out class
@@ -410,10 +411,9 @@ fn setup_options() -> [Arg; 4] {
 /// The options that start a script or the console in a described or imported cluster, or change a preset's hardware.
 fn own_cluster() -> impl Iterator<Item = Arg> {
     let import = path_option("import", "FILE", "Start in the cluster of this export; may be repeated")
-        .action(ArgAction::Append)
-        .conflicts_with("preset");
+        .action(ArgAction::Append);
     let files = [import, cluster().requires("import")].map(|arg| arg.help_heading(cluster_options::HEADING));
-    files.into_iter().chain(cluster_options::hardware_args()).map(|arg| arg.conflicts_with("seed"))
+    files.into_iter().chain(cluster_options::hardware_args())
 }
 
 fn preset() -> Arg {

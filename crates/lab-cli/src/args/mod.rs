@@ -259,6 +259,12 @@ impl<'a> Given<'a> {
         if files.inputs.is_empty() && !cluster_options::hardware_args().any(is_given) {
             return Ok(None);
         }
+        if self.one::<u64>("seed").is_some() {
+            return Err(usage("a described or imported cluster always has seed 1; leave out --seed"));
+        }
+        if !files.inputs.is_empty() && self.one::<String>("preset").is_some() {
+            return Err(usage("choose one of --import and --preset"));
+        }
         Ok(Some(Box::new(OwnCluster { files, options: cluster_options::parse(self.matches)? })))
     }
 

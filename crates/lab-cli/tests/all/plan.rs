@@ -165,3 +165,14 @@ fn out_never_overwrites_an_imported_file() {
     assert_ne!(wolfpack(&["-c", "1", "--import", &hosts, "--out", &hosts]).status.code(), Some(0));
     assert_eq!(fs::read(&hosts).unwrap(), before);
 }
+
+#[test]
+fn the_error_names_an_option_that_conflicts_with_a_described_or_imported_cluster() {
+    for (words, named) in
+        [(["--hosts", "2", "--seed", "4"], "--seed"), (["--import", "x", "--preset", "s2d"], "--preset")]
+    {
+        let output = wolfpack(&[&["-c", "1"], &words[..]].concat());
+        assert_eq!(output.status.code(), Some(2));
+        assert!(text(&output.stderr).contains(named), "{}", text(&output.stderr));
+    }
+}
