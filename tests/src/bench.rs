@@ -11,6 +11,7 @@ mod plan;
 mod precopy;
 mod script;
 mod session;
+mod sites;
 mod spaces;
 
 pub struct Bench {
@@ -98,6 +99,7 @@ pub const ALL: &[Bench] = &[
         .natively(FIRST_QUEUE_MS),
     row("the same drives with ten times the capacity", "times", spaces::tenfold).at_most(1.2),
     row("why a VM was down, after 50 crashes of its hosts", "ms", spaces::why_after_crashes).natively(300.0),
+    row("a day with 200 replicated VMs", "ms", sites::day).natively(10.0 * FIRST_QUEUE_MS),
     row("3 nodes idle", "simulated s/s", session::idle_three),
     row("64 nodes idle", "simulated s/s", session::idle_sixty_four),
     row("64 nodes idle for an hour", "ms", cluster::idle_ms),

@@ -67,7 +67,6 @@ pub use cause::{Cause, Part};
 pub use chain::{Further, Step, chain};
 pub use impact::{Impact, Phase, State, impact_of, impacts};
 pub use lab_view::weak_point::Service;
-pub use late::install;
 pub use live_migration::missed_faults;
 pub use named::{Line, NamedAnswer, Timeline, why_named_in, why_numbered};
 pub use obstacle::Obstacle;
@@ -129,3 +128,8 @@ pub fn stalled(world: &World) -> Option<String> {
 
 #[cfg(test)]
 mod tests;
+
+/// Registers the features that a page loads late. With the feature `late`, call it before a lab with any is explained.
+pub fn install() {
+    late::install();
+}

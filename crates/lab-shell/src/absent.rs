@@ -86,8 +86,7 @@ const COMMANDS: &[Absent] = &[
     // Storage Replica.
     (
         &[
-            "*-SRGroup",
-            "*-SRPartnership",
+            "New-SRGroup",
             "*-SRAccess",
             "*-SRDelegation",
             "*-SRNetworkConstraint",
@@ -96,7 +95,7 @@ const COMMANDS: &[Absent] = &[
             "*-SRDestination",
             "Test-SRTopology",
         ],
-        "The lab has no Storage Replica. Grant-LabLun gives several hosts the same disk.",
+        "The lab does not model this part of Storage Replica. New-SRPartnership checks the volumes and creates both groups.",
     ),
     // Network Load Balancing.
     (

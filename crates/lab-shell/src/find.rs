@@ -8,6 +8,7 @@ use lab_units::{
 };
 use lab_world::fault::{FaultTarget, FaultTargetKind};
 use lab_world::refusal::GuestRefusal;
+use lab_world::sites::SiteId;
 use lab_world::{Refusal, World};
 
 use crate::cmdlet::computer_names::unreachable_name_error;
@@ -68,8 +69,29 @@ pub(crate) fn vms_of_role(world: &World, given: &str) -> Vec<VmId> {
 }
 
 /// Searches from the end, because a script that creates thousands of VMs goes on to use the one it has just made.
+///
+/// A VM and its replica share a name, which means the one that serves the users. `HOST/NAME` means the one on that host.
 pub(crate) fn newest_vm(world: &World, given: &str) -> Option<VmId> {
-    world.vms.iter().rfind(|(_, vm)| vm.name.is(given)).map(|(id, _)| id)
+    let newest = world.vms.iter().rfind(|(_, vm)| vm.name.is(given)).map(|(id, _)| id);
+    let Some(model) = world.replication() else { return newest };
+    let active = newest
+        .map(|vm| model.active_copy(vm))
+        .filter(|it| world.vms.get(*it).is_some_and(|it| it.name.is(given)));
+    active.or(newest).or_else(|| {
+        let (on, name) = given.split_once('/')?;
+        vm_on(world, name, &[world.hosts.iter().find(|it| it.1.name.is(on))?.0])
+    })
+}
+
+/// The VM of this name on one of these hosts.
+pub(crate) fn vm_on(world: &World, given: &str, hosts: &[HostId]) -> Option<VmId> {
+    let is_there = |id| lab_view::vm::vm(world, id).is_some_and(|view| hosts.contains(&view.host));
+    world.vms.iter().rfind(|(id, vm)| vm.name.is(given) && is_there(*id)).map(|(id, _)| id)
+}
+
+pub(crate) fn site(world: &World, given: &str) -> Result<SiteId, ErrorRecord> {
+    let all = (0..).map(SiteId).zip(world.sites().iter().map(|site| site.name.clone()));
+    pick("site", given, all, "New-LabSite creates one.")
 }
 
 pub(crate) fn group(world: &World, given: &str) -> Result<GroupId, ErrorRecord> {
@@ -168,6 +190,11 @@ pub(crate) fn fault_target(
             world.clusters.iter().map(|(id, it)| (FaultTarget::Cluster(id), it.name.clone())),
             "New-Cluster creates one.",
         ),
+        FaultTargetKind::Site => site(world, given).map(FaultTarget::Site),
+        FaultTargetKind::SiteLink => {
+            let name = lab_view::record::target_name(world, FaultTarget::SiteLink).into();
+            pick("link between sites", given, [(FaultTarget::SiteLink, name)].into_iter(), "")
+        }
         FaultTargetKind::Array => array(world, given).map(FaultTarget::Array),
         FaultTargetKind::Host => host(world, given).map(FaultTarget::Host),
         FaultTargetKind::Vm => vm(world, given).map(FaultTarget::Vm),
@@ -191,6 +218,7 @@ pub(crate) fn fault_target_names(world: &World) -> Vec<Name> {
         .chain(vms)
         .chain(networks)
         .chain(world.clusters.values().map(|cluster| &cluster.name))
+        .chain(world.sites().iter().map(|site| &site.name))
         .cloned()
         .chain(adapters)
         .chain(world.drives().map(|it| it.id.serial_number().into()))

@@ -64,8 +64,8 @@ pub fn scene(session: &Session, ledger: &mut Ledger, focus: &Focus<'_>) -> Scene
         is_odd_beat: heartbeats::is_odd_beat(&lab),
     };
     spaces::add(&lab, &mut scene);
-    match crate::converged_hooks().filter(|_| lab.world.is_converged()) {
-        Some(hooks) => (hooks.build.connect)(&lab, &mut scene),
+    match converged::installed().filter(|_| lab.world.is_converged()) {
+        Some(hooks) => (hooks.connect)(&lab, &mut scene),
         None => cables::connect(&lab, &mut scene),
     }
     scene

@@ -15,46 +15,10 @@ pub mod drawing;
 pub mod layout;
 pub mod scene;
 
-use std::sync::OnceLock;
-
-/// All ways into the code for Storage Spaces Direct, which the first lesson does not download.
-struct SpacesHooks {
-    build: build::spaces::Hooks,
-    layout: layout::spaces::Hooks,
-}
-
-static SPACES_HOOKS: OnceLock<SpacesHooks> = OnceLock::new();
-
-/// With the feature `late`, drives, pool and volumes are drawn only after this call.
-pub fn install_spaces() {
-    SPACES_HOOKS
-        .get_or_init(|| SpacesHooks { build: build::spaces::hooks(), layout: layout::spaces::hooks() });
-}
-
-fn spaces_hooks() -> Option<&'static SpacesHooks> {
-    #[cfg(not(feature = "late"))]
-    install_spaces();
-    SPACES_HOOKS.get()
-}
-
-/// All ways into the code for teams and VLANs, which the first lesson does not download either.
-struct ConvergedHooks {
-    build: build::converged::Hooks,
-    layout: layout::converged::Hooks,
-}
-
-static CONVERGED_HOOKS: OnceLock<ConvergedHooks> = OnceLock::new();
-
-/// With the feature `late`, this must be called before a lab with teams, virtual adapters or VLANs is drawn.
-pub fn install_converged() {
-    CONVERGED_HOOKS.get_or_init(|| ConvergedHooks {
-        build: build::converged::hooks(),
-        layout: layout::converged::hooks(),
-    });
-}
-
-fn converged_hooks() -> Option<&'static ConvergedHooks> {
-    #[cfg(not(feature = "late"))]
-    install_converged();
-    CONVERGED_HOOKS.get()
+/// Registers the features that a page loads late. With the feature `late`, they are drawn only after this call.
+pub fn install() {
+    build::spaces::install();
+    build::converged::install();
+    layout::spaces::install();
+    layout::converged::install();
 }

@@ -6,6 +6,7 @@ pub mod arena;
 pub mod bytes;
 pub mod event_log;
 pub mod id;
+mod late;
 pub mod map;
 pub mod name;
 mod reserve;

@@ -11,6 +11,7 @@ mod events;
 mod guest;
 pub(crate) mod hardware;
 pub(crate) mod networks;
+pub(crate) mod sites;
 pub mod spaces;
 mod upkeep;
 pub(crate) mod value;

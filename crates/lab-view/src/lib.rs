@@ -18,6 +18,7 @@ mod network;
 pub mod object;
 pub mod proof;
 pub mod record;
+pub mod recovery;
 pub mod repair_label;
 pub mod rules;
 pub mod san;
@@ -30,3 +31,10 @@ pub mod weak_point;
 
 pub use compute::{choice, hosts, migration, moves, placement, roles, vm};
 pub use network::{cable, client, converged, link};
+
+/// Registers the features that a page loads late. With the feature `late`, call it before a lab with any is shown.
+pub fn install() {
+    spaces::install();
+    converged::install();
+    describe::sites::install();
+}

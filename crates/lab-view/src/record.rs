@@ -48,6 +48,10 @@ pub(crate) fn described<T>(world: &World, event: &Event, read: impl FnOnce(Descr
 pub fn target_name(world: &World, target: FaultTarget) -> String {
     match target {
         FaultTarget::Drive(id) => id.serial_number(),
+        FaultTarget::Site(id) => {
+            world.sites().get(id.0 as usize).map_or("?", |it| it.name.as_str()).to_owned()
+        }
+        FaultTarget::SiteLink => "SiteLink".to_owned(),
         FaultTarget::Witness(ClusterId::FIRST) => "Witness".to_owned(),
         FaultTarget::Witness(id) => {
             format!("{}/Witness", world.clusters.get(id).map_or("?", |cluster| cluster.name.as_str()))

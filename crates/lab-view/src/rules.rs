@@ -2,6 +2,7 @@
 //! generated from this table, and the page links each citation to its row there. `docs/facts` has the full facts.
 
 mod citation;
+mod replication;
 
 pub use citation::{anchor, cited};
 
@@ -55,7 +56,15 @@ const S2: &str = "Course “A home-made cluster”";
 const S3: &str = "Course “Pass-through disks and Cluster Shared Volumes”";
 const S0: &str = "Course “Guest clusters”";
 
-pub const ALL: &[Rule] = &[
+pub const ALL: &[Rule] = &{
+    let mut all = [COMMON[0]; COMMON.len() + replication::RULES.len()];
+    let (first, second) = all.split_at_mut(COMMON.len());
+    first.copy_from_slice(COMMON);
+    second.copy_from_slice(replication::RULES);
+    all
+};
+
+const COMMON: &[Rule] = &[
     rule(
         "quorum §1",
         "The quorum model determines who votes: the nodes, the nodes and a witness, or a disk alone. A partition keeps running only if it has more than half of the votes.",

@@ -471,5 +471,10 @@ commands! { |world, now, cx|
         SetNicAdminStatus { nic: NicId, enabled: bool } =>
             admit world.admit_nic_admin_status(*nic, *enabled),
             run world.set_nic_admin_status(nic, enabled, cx);
+        /// Sites and replication, which check this and every other command in `admit_beside_sites`.
+        Sites(order: Box<lab_replica::Order>) =>
+            admit Ok(()),
+            run (crate::sites::hooks().obey)(world, &order, cx),
+            skip (crate::sites::hooks().skip_ids)(world, order);
     }
 }

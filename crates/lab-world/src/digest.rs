@@ -41,6 +41,7 @@ impl World {
         digest.plain(&(&self.domain, &self.switching, &self.target_servers, self.local_drives));
         self.cloud.iter().for_each(|cloud| digest.plain(cloud));
         self.wiring.iter().for_each(|wiring| digest.plain(wiring));
+        self.site_hooks().into_iter().for_each(|hooks| (hooks.digest)(self, digest));
         self.digest_migrations(digest);
         digest.plain(&self.transfers);
         self.low_volumes.iter().for_each(|lun| digest.plain(lun));

@@ -120,6 +120,8 @@ pub enum Due {
     Spaces,
     /// Windows tries a read of a reservation again, which it has held since then.
     HeldRead { host: HostId, run: u32, lun: LunId, since: SimTime },
+    /// A transfer or a timer of replication may have ended.
+    Sites,
 }
 
 impl Due {
@@ -155,6 +157,7 @@ impl Due {
             | Self::Upkeep(_)
             | Self::Converge
             | Self::Spaces
+            | Self::Sites
             | Self::Cloud(_)
             | Self::Transfer { .. } => None,
         }

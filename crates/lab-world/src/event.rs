@@ -188,6 +188,7 @@ pub enum Event {
     Spaces(Box<lab_spaces::Event>),
     /// An adapter with a cable was disabled or enabled in Windows.
     NicAdminStatus { nic: NicId, enabled: bool },
+    Sites(Box<lab_replica::Event>),
 }
 
 /// Why a VM stopped.
@@ -290,6 +291,7 @@ filings! { pub Event {
     Self::Cloud(event) => event;
     Self::Upkeep(event) => event;
     Self::Spaces(event) => event;
+    Self::Sites(event) => event;
 } }
 
 /// Whether the lab ever logs an event with this id.
@@ -302,6 +304,7 @@ pub fn is_logged(id: u32) -> bool {
         CloudEvent::IDS,
         UpkeepEvent::IDS,
         lab_spaces::Event::IDS,
+        lab_replica::Event::IDS,
     ]
     .iter()
     .any(|ids| ids.contains(&id))
@@ -331,6 +334,7 @@ impl Touched {
             Event::Cluster { host, .. }
             | Event::Guest(host, _)
             | Event::Service(_, ServiceEvent::Started(host)) => Self { view: Some(*host), ..nothing },
+            Event::Sites(_) => Self { replication: true, ..nothing },
             Event::Cloud(_) => Self { cloud: true, ..nothing },
             Event::ServiceStarted(host) | Event::ServiceStopped { host, .. } => {
                 Self { view: Some(*host), host: Some(*host), ..nothing }

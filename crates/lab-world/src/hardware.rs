@@ -10,7 +10,7 @@ use crate::upkeep::edit::Edit;
 use crate::upkeep::{Upkeep, UpkeepEvent, log};
 use crate::world::{Cx, World};
 
-/// A change of one part. It needs the code that [`converged::install`](crate::converged::install) brings.
+/// A change of one part. It needs the code that [`install`](crate::install) brings.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum HardwareEdit {
     /// The host's own drives and its iSCSI Target Server follow.

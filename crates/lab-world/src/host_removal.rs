@@ -36,6 +36,8 @@ impl World {
             FaultTarget::Nic(nic) => nics.contains(&nic),
             FaultTarget::Vm(vm) => vms.contains(&vm),
             FaultTarget::Cluster(_)
+            | FaultTarget::Site(_)
+            | FaultTarget::SiteLink
             | FaultTarget::Witness(_)
             | FaultTarget::Array(_)
             | FaultTarget::Network(_) => false,

@@ -18,6 +18,7 @@ pub mod refusal;
 pub mod route;
 pub mod service;
 pub mod share;
+pub mod sites;
 pub mod spaces;
 pub mod state;
 pub mod timing;
@@ -62,3 +63,11 @@ pub use storage::backup::{Backup, BackupState};
 pub use storage::server::{HOST_DVD_DRIVE, TARGET_FEATURE};
 pub use storage::{multipath, target_software};
 pub use world::World;
+
+/// Registers the features that a page loads late: drives, teams and sites. With the feature `late`, call it before their
+/// first command or preset.
+pub fn install() {
+    spaces::install();
+    converged::install();
+    sites::install();
+}

@@ -65,13 +65,15 @@ impl Model for World {
         let checked = command
             .admit(&world, now)
             .map_err(|refusal| world.in_terms_of_spaces(command.inner(), refusal))
-            .and_then(|()| world.admit_beside_spaces(command.inner()));
+            .and_then(|()| world.admit_beside_spaces(command.inner()))
+            .and_then(|()| world.admit_beside_sites(now, command.inner()));
         checked.map_err(|refusal| if is_for_cluster { world.attribute_to_level(refusal) } else { refusal })
     }
 
     fn on_command(&mut self, command: Command, cx: &mut Cx<'_>) {
         self.execute(self.as_in_console(command), cx);
         self.watch_spaces(cx);
+        self.watch_sites(cx);
         self.watch_services(cx);
         self.watch_cloud(cx);
     }
@@ -113,6 +115,7 @@ impl World {
         self.with_focus(cluster, |world| world.dispatch_due(due, cx));
         if cx.events() > events {
             self.watch_spaces(cx);
+            self.watch_sites(cx);
         }
         self.watch_services(cx);
         if cx.events() > events {
@@ -160,6 +163,7 @@ impl World {
             Due::Cloud(timer) => self.feed_server(lab_cloud::Input::Timer(timer), cx),
             Due::Upkeep(due) => self.on_upkeep_due(due, cx),
             Due::Spaces => self.watch_spaces(cx),
+            Due::Sites => (crate::sites::hooks().wake)(self, cx),
             Due::Shares => self.update_rates(cx),
             Due::Transfer { vm } => self.on_transfer_due(vm, cx),
         }

@@ -6,6 +6,7 @@
 
 mod networks;
 mod recovery;
+mod sites;
 mod spaces;
 
 use std::io::Write as _;

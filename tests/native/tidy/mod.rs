@@ -17,7 +17,7 @@ mod walls;
 use source::{Source, root, rust_files, text_files};
 
 /// Crates whose answers must be the same on every machine.
-const CORE: [&str; 13] = [
+const CORE: [&str; 14] = [
     "lab-text",
     "lab-kernel",
     "lab-units",
@@ -25,6 +25,7 @@ const CORE: [&str; 13] = [
     "lab-cloud",
     "lab-scsi",
     "lab-spaces",
+    "lab-replica",
     "lab-memory",
     "lab-world",
     "lab-session",

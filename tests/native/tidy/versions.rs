@@ -3,11 +3,12 @@
 use super::source::rust_files;
 
 /// The tables of rules and of settings, and the files that list or spell every version.
-const TABLES: [&str; 7] = [
+const TABLES: [&str; 8] = [
     "crates/lab-cluster/src/rules.rs",
     "crates/lab-cluster/src/rules/",
     "crates/lab-cluster/src/settings/table.rs",
     "crates/lab-spaces/src/rules.rs",
+    "crates/lab-replica/src/rules.rs",
     "crates/lab-view/src/versions.rs",
     "crates/lab-units/src/version.rs",
     "crates/lab-session/src/link/commands.rs",

@@ -211,7 +211,9 @@ impl Draw<'_> {
                 self.world.arrays.ids().nth(self.world.cluster_id().0 as usize).unwrap_or(ArrayId(0)),
             ),
             FaultTargetKind::Host => FaultTarget::Host(self.host()),
-            FaultTargetKind::Drive => unreachable!("no common fault strikes a drive"),
+            FaultTargetKind::Drive | FaultTargetKind::Site | FaultTargetKind::SiteLink => {
+                unreachable!("no common fault strikes a drive or a site")
+            }
             FaultTargetKind::Vm => FaultTarget::Vm(self.vm()),
             FaultTargetKind::Network => FaultTarget::Network(self.network()),
             FaultTargetKind::Nic => FaultTarget::Nic(NicId(self.rng.below(self.world.nics.len() as u32))),
@@ -315,4 +317,10 @@ pub(super) fn repairs(world: &World) -> Vec<Command> {
 /// The faults before those of Storage Spaces Direct, which has its own runs.
 pub(super) fn common_faults() -> &'static [fault::Kind] {
     &fault::ALL[..fault::ALL.iter().take_while(|kind| kind.strikes != FaultTargetKind::Drive).count()]
+}
+
+/// The faults between the common ones and those of sites.
+pub(super) fn faults_of_spaces() -> &'static [fault::Kind] {
+    let end = fault::ALL.iter().take_while(|kind| kind.strikes != FaultTargetKind::Site).count();
+    &fault::ALL[common_faults().len()..end]
 }

@@ -8,6 +8,7 @@ mod jobs;
 mod kinds;
 pub mod networks;
 mod repair;
+pub mod sites;
 pub mod spaces;
 mod traffic;
 mod verdict;
@@ -193,6 +194,7 @@ impl Run {
 
     fn recover(&mut self) -> Result<(), Failure> {
         traffic::lose_each_member(&self.life.engine)?;
+        sites::recover(self)?;
         let mut outcome = Ok(());
         for (round, minutes) in ROUNDS.into_iter().enumerate() {
             repair::commands(self.world())

@@ -35,7 +35,11 @@ impl<'a> Lookback<'a> {
             FaultTarget::Network(network) => portal(network),
             FaultTarget::Nic(nic) => self.world.nic_on_record(nic).is_some_and(|nic| nic.host == host),
             FaultTarget::Witness(cluster) => may_be_witness && cluster == self.world.cluster_id(),
-            FaultTarget::Cluster(_) | FaultTarget::Vm(_) | FaultTarget::Drive(_) => false,
+            FaultTarget::Cluster(_)
+            | FaultTarget::Vm(_)
+            | FaultTarget::Drive(_)
+            | FaultTarget::Site(_)
+            | FaultTarget::SiteLink => false,
         };
         let last = self.newest(&|event| match event {
             Event::FaultInjected(fault) | Event::FaultCleared(fault) => at(fault),

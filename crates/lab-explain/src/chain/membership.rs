@@ -99,6 +99,8 @@ impl<'a> Lookback<'a> {
                 FaultTarget::Witness(_)
                 | FaultTarget::Array(_)
                 | FaultTarget::Drive(_)
+                | FaultTarget::Site(_)
+                | FaultTarget::SiteLink
                 | FaultTarget::Cluster(_)
                 | FaultTarget::Vm(_) => false,
             },

@@ -175,6 +175,7 @@ fn bottleneck_clause(world: &World, bottleneck: Bottleneck) -> Option<String> {
             format!("one stream uses only one member of a team, here {}", nic(id)?)
         }
         Bottleneck::AdapterMaximum(id) => format!("that is the maximum bandwidth of {}", nic(id)?),
+        Bottleneck::SiteLink => "it filled the link between the sites".to_owned(),
         Bottleneck::SmbLimit(host) => {
             format!("{} limits the SMB traffic of live migrations", world.host_name(host))
         }

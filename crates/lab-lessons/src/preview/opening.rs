@@ -158,11 +158,11 @@ impl Opening {
         [&self.start[..]].into_iter().chain(buttons)
     }
 
-    /// Whether its start or a button needs the code of Storage Spaces Direct, of teams or of edits to hardware, which a
+    /// Whether its start or a button needs the code of Storage Spaces Direct, of teams, of sites or of edits to hardware, which a
     /// page fetches later.
     pub fn needs_late_code(&self) -> bool {
         self.runs().filter_map(|run| link::read(run).ok()).any(|run| {
-            matches!(run.start.preset, Preset::Spaces { .. })
+            matches!(run.start.preset, Preset::Spaces { .. } | Preset::TwoSites { .. })
                 || run.commands.iter().any(|entry| is_late(&entry.command))
         })
     }
@@ -173,12 +173,12 @@ impl Opening {
     }
 }
 
-/// The failure of a drive needs no test: it is refused in a lab without drives.
+/// The failure of a drive or a site needs no test: it is refused in a lab that has none.
 fn is_late(command: &Command) -> bool {
     match command {
         Command::In { command, .. } => is_late(command),
         Command::Upkeep(lab_world::upkeep::Upkeep::Edit(edit)) => edit.is_late(),
-        other => matches!(other, Command::Spaces(_)),
+        other => matches!(other, Command::Spaces(_) | Command::Sites(_)),
     }
 }
 

@@ -76,7 +76,7 @@ fn time(span: SimDuration) -> String {
 
 const fn limit(bottleneck: Bottleneck) -> &'static str {
     match bottleneck {
-        Bottleneck::Port(_) | Bottleneck::OneTeamMember(_) => "the speed of the link",
+        Bottleneck::Port(_) | Bottleneck::OneTeamMember(_) | Bottleneck::SiteLink => "the speed of the link",
         Bottleneck::SharedPort(_) => "the link, which they share with each other or with other traffic",
         Bottleneck::Compression => "the rate of compression, so a faster link would not help",
         Bottleneck::OneStream => "the rate of their streams, so a faster link would not help",

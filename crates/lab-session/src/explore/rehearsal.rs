@@ -124,6 +124,10 @@ fn fault_targets(world: &World, kind: FaultTargetKind) -> Vec<FaultTarget> {
         FaultTargetKind::Vm => world.vms.ids().map(FaultTarget::Vm).collect(),
         FaultTargetKind::Network => world.networks.ids().map(FaultTarget::Network).collect(),
         FaultTargetKind::Nic => world.nics.ids().map(FaultTarget::Nic).collect(),
+        FaultTargetKind::Site => {
+            (0..world.sites().len() as u32).map(lab_world::sites::SiteId).map(FaultTarget::Site).collect()
+        }
+        FaultTargetKind::SiteLink => world.sites().iter().skip(1).map(|_| FaultTarget::SiteLink).collect(),
         FaultTargetKind::Drive => world.spaces().map(typical_drives).unwrap_or_default(),
     }
 }

@@ -141,6 +141,7 @@ rows! { Command {
     90 => Spaces(order = Box::new(super::spaces::sample()));
     91 => SetNicAdminStatus { nic = NicId(6), enabled = false };
     92 => SetMigrationList { list = MigrationList::Excluded, networks = vec![NETWORK] };
+    93 => Sites(order = Box::new(lab_world::sites::Order::AddSite("Main".into())));
 } }
 
 coded! { MigrationList {
@@ -397,6 +398,7 @@ coded! { Preset {
     6 => Cloud(version);
     7 => Spaces { nodes, witness, version, is_bare };
     8 => Imported;
+    9 => TwoSites { protection, link, version };
 } }
 
 record! { HostSpec { name, version, edition, processor, stepping, cores, memory } }
@@ -594,6 +596,8 @@ impl Cell for FaultTarget {
             Self::Nic(nic) => (5, nic.0),
             Self::Cluster(cluster) => (7, cluster.0),
             Self::Drive(drive) => (8, drive.0),
+            Self::Site(site) => (9, site.0),
+            Self::SiteLink => return out.number(10),
             Self::Witness(cluster) => (6, cluster.0),
         };
         cells.put(out);
@@ -610,6 +614,8 @@ impl Cell for FaultTarget {
             6 => Cell::take(input).map(Self::Witness),
             7 => Cell::take(input).map(Self::Cluster),
             8 => Cell::take(input).map(Self::Drive),
+            9 => Cell::take(input).map(Self::Site),
+            10 => Ok(Self::SiteLink),
             _ => Err(Unreadable),
         }
     }

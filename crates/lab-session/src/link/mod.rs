@@ -21,6 +21,7 @@ mod pack;
 mod playing;
 #[doc(hidden)]
 pub mod samples;
+mod sites;
 mod spaces;
 mod table;
 #[cfg(test)]

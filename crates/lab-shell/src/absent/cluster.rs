@@ -38,11 +38,7 @@ const COMMANDS: &[Absent] = &[
         "The lab has no XML format for fault domains. Use Get-ClusterFaultDomain and Set-ClusterFaultDomain instead.",
     ),
     (
-        &[
-            "Set-ClusterResourceDependency",
-            "Add-ClusterResourceDependency",
-            "Remove-ClusterResourceDependency",
-        ],
+        &["Set-ClusterResourceDependency", "Remove-ClusterResourceDependency"],
         "In the lab, the disks and files of a role determine its dependencies. Add-ClusterGroupSetDependency orders whole roles.",
     ),
     (
@@ -50,8 +46,8 @@ const COMMANDS: &[Absent] = &[
         "The lab cannot generate this report. Get-ClusterResourceDependency shows the same as text.",
     ),
     (
-        &["Add-ClusterGroup", "Add-ClusterResource", "Move-ClusterResource", "Add-ClusterServerRole"],
-        "The lab creates a role together with its resources: use Add-ClusterVirtualMachineRole, Add-ClusterFileServerRole or Add-ClusterGenericServiceRole.",
+        &["Add-ClusterGroup", "Move-ClusterResource"],
+        "The lab creates a role together with its resources: use Add-ClusterVirtualMachineRole, Add-ClusterFileServerRole, Add-ClusterGenericServiceRole or Add-ClusterServerRole.",
     ),
     (
         &["Add-ClusterResourceType", "Remove-ClusterResourceType"],

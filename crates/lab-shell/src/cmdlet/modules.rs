@@ -16,7 +16,7 @@ const MODULES: &[(&str, &[&[&Cmdlet]])] = &[
     ("Dism", &[server::DISM]),
     ("DnsClient", &[network::DNS_CLIENT, system::DNS_CLIENT]),
     ("FailoverClusters", &[cluster::FAILOVER_CLUSTERS, spaces::FAILOVER_CLUSTERS]),
-    ("Hyper-V", &[hyper_v::HYPER_V]),
+    ("Hyper-V", &[hyper_v::HYPER_V, hyper_v::replication::HYPER_V]),
     ("IscsiTarget", &[iscsi::ISCSI_TARGET]),
     ("iSCSI", &[iscsi::ISCSI]),
     ("MPIO", &[storage::MPIO]),
@@ -34,6 +34,7 @@ const MODULES: &[(&str, &[&[&Cmdlet]])] = &[
     ("SmbShare", &[smb::SMB_SHARE]),
     ("SmbWitness", &[smb::SMB_WITNESS]),
     ("Storage", &[storage::STORAGE, spaces::STORAGE]),
+    ("StorageReplica", &[super::windows::storage_replica::STORAGE_REPLICA]),
     ("WindowsServerBackup", &[system::WINDOWS_SERVER_BACKUP]),
     ("Wolfpack", &[lab::ALL]),
     (

@@ -73,7 +73,7 @@ pub(super) fn cut(world: &World, id: NetworkId, between: Option<&(Vec<HostId>, V
 
 pub(super) fn workload(world: &World, id: VmId, workload: &WorkloadSpec) -> Line {
     Line::new("Set-LabVMWorkload")
-        .arg(vm(world, id).as_str())
+        .arg(unique_vm(world, id).as_str())
         .number("ResidentPages", workload.resident.0)
         .number("WorkingSetPages", workload.working_set.0)
         .number("PageWritesPerSecond", workload.per_second)
@@ -197,11 +197,14 @@ fn target(world: &World, fault: Fault) -> Name {
     match fault.target {
         FaultTarget::Array(id) => array(world, id),
         FaultTarget::Host(host) => world.host_name(host),
-        FaultTarget::Vm(id) => vm(world, id),
+        FaultTarget::Vm(id) => unique_vm(world, id),
         FaultTarget::Network(id) => network(world, id),
-        FaultTarget::Witness(_) | FaultTarget::Cluster(_) | FaultTarget::Nic(_) | FaultTarget::Drive(_) => {
-            lab_view::record::target_name(world, fault.target).into()
-        }
+        FaultTarget::Witness(_)
+        | FaultTarget::Cluster(_)
+        | FaultTarget::Nic(_)
+        | FaultTarget::Drive(_)
+        | FaultTarget::Site(_)
+        | FaultTarget::SiteLink => lab_view::record::target_name(world, fault.target).into(),
     }
 }
 
@@ -256,6 +259,15 @@ pub(super) fn array(world: &World, id: lab_units::ArrayId) -> Name {
 
 pub(super) fn lun(world: &World, id: LunId) -> Name {
     world.lun_name(id)
+}
+
+/// The name for a cmdlet that takes no host. Of a VM and its replica, the one that does not serve is `HOST/NAME`.
+pub(super) fn unique_vm(world: &World, id: VmId) -> Name {
+    let name = vm(world, id);
+    let is_hidden = world.replication().is_some()
+        && world.vms.contains(id)
+        && crate::find::newest_vm(world, name.as_str()) != Some(id);
+    if is_hidden { format!("{}/{name}", super::host::host_of(world, id)).into() } else { name }
 }
 
 pub(super) fn vm(world: &World, id: VmId) -> Name {

@@ -12,6 +12,7 @@ mod host;
 mod network_settings;
 mod networks;
 mod share;
+pub(crate) mod sites;
 pub(crate) mod spaces;
 mod stored;
 mod updating;
@@ -61,6 +62,7 @@ fn line_in_focus(world: &World, command: &Command) -> Line {
         Command::In { command, .. } => line_in_focus(world, command),
         Command::Upkeep(command) => upkeep::upkeep(world, command),
         Command::Spaces(order) => spaces::line(world, order),
+        Command::Sites(order) => sites::line(world, order),
         Command::Cloud(command) => cloud::cloud(world, command),
         Command::Guest(command) => guest::guest(world, command),
         Command::AddService(spec) => guest::service(world, spec),
@@ -112,7 +114,7 @@ fn line_in_focus(world: &World, command: &Command) -> Line {
         Command::SetWorkload { vm, workload } => hardware::workload(world, *vm, workload),
         Command::MoveStorage { vm, to, path } => host::move_storage(world, *vm, *to, path),
         Command::SetProfile { vm, profile } => Line::new("Set-LabVMWorkload")
-            .arg(hardware::vm(world, *vm).as_str())
+            .arg(hardware::unique_vm(world, *vm).as_str())
             .raw("Profile", profile.name()),
         Command::SetCompatible { vm, compatible } => host::compatible(world, *vm, *compatible),
         Command::SetHost { host, drive, port } => hardware::set_host(world, *host, *drive, *port),
@@ -125,12 +127,11 @@ fn line_in_focus(world: &World, command: &Command) -> Line {
             host::vm_disk(world, "Add-VMHardDiskDrive", *vm, *disk).raw("ControllerType", controller)
         }
         Command::RemovePassThrough { vm, disk } => host::vm_disk(world, "Remove-VMHardDiskDrive", *vm, *disk),
-        Command::InstallGuest { vm, full } => {
-            Line::new("Install-LabGuest").arg(hardware::vm(world, *vm).as_str()).switch("FullFormat", *full)
-        }
-        Command::RefreshVm(vm) => {
-            Line::new("Update-ClusterVirtualMachineConfiguration").arg(hardware::vm(world, *vm).as_str())
-        }
+        Command::InstallGuest { vm, full } => Line::new("Install-LabGuest")
+            .arg(hardware::unique_vm(world, *vm).as_str())
+            .switch("FullFormat", *full),
+        Command::RefreshVm(vm) => Line::new("Update-ClusterVirtualMachineConfiguration")
+            .arg(hardware::unique_vm(world, *vm).as_str()),
         Command::RefreshDisk(lun) => {
             Line::new("Update-LabClusterDisk").arg(find::disk_name(world, *lun).as_str())
         }
@@ -161,7 +162,7 @@ fn line_in_focus(world: &World, command: &Command) -> Line {
         }
         Command::RedirectCsv { csv, on: false } => cluster::on_csv(world, "Resume-ClusterResource", *csv),
         Command::SetDiskLoad { vm, rate } => Line::new("Set-LabVMDiskLoad")
-            .arg(hardware::vm(world, *vm).as_str())
+            .arg(hardware::unique_vm(world, *vm).as_str())
             .raw("Rate", words::rate(*rate)),
         Command::SetMigrationPolicy(change) => hardware::policy(change),
         Command::SetMigrationOptions { slow, differences } => hardware::options(*slow, *differences),
@@ -181,9 +182,8 @@ fn line_in_focus(world: &World, command: &Command) -> Line {
             Line::new("Add-ClusterSharedVolume").name("Name", find::disk_name(world, *lun).as_str())
         }
         Command::MoveCsv { csv, to } => cluster::move_csv(world, *csv, *to),
-        Command::AddVmRole(vm) => {
-            Line::new("Add-ClusterVirtualMachineRole").name("VMName", hardware::vm(world, *vm).as_str())
-        }
+        Command::AddVmRole(vm) => Line::new("Add-ClusterVirtualMachineRole")
+            .name("VMName", hardware::unique_vm(world, *vm).as_str()),
         Command::StartService { host, mode } => cluster::start_service(world, *host, *mode),
         Command::StopService(host) => of_host("Stop-ClusterNode", *host),
         Command::StopCluster => Line::new("Stop-Cluster").switch("Force", true),
@@ -240,6 +240,12 @@ pub fn start(start: &Start) -> String {
             .raw("Witness", witness.name())
             .raw("Era", version.short())
             .switch("Bare", is_bare),
+        Preset::TwoSites { protection, link, version } => line
+            .arg(Preset::TWO_SITES)
+            .raw("Replication", protection.name())
+            .raw("Link", words::rate(link.bandwidth))
+            .raw("Latency", words::duration(link.round_trip.as_nanos()))
+            .raw("Era", version.short()),
         Preset::ThreeDesigns(version) => line.arg("three-designs").raw("Era", version.short()),
         Preset::GuestCluster { hosts, nodes, storage, witness, version } => line
             .arg("guest-cluster")

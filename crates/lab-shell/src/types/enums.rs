@@ -209,6 +209,14 @@ pub(crate) static REPLICATION_STATE: Words = Words {
         ("InitialReplicationInProgress", 2),
         ("WaitingForInitialReplication", 3),
         ("Replicating", 4),
+        ("PreparedForFailover", 5),
+        ("FailedOverWaitingCompletion", 6),
+        ("FailedOver", 7),
+        ("Suspended", 8),
+        ("Error", 9),
+        ("WaitingForStartResynchronize", 10),
+        ("Resynchronizing", 11),
+        ("ResynchronizeSuspended", 12),
     ],
 };
 

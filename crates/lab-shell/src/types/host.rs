@@ -86,7 +86,6 @@ pub(super) const ALL: &[View] = &[
     table("VMBios", "the BIOS of a VM", &[same("VMName"), same("StartupOrder"), same("NumLockEnabled")])
         .differences(&[SHORT_TEXT]),
     plain("VMSecurity", "the security settings of a VM").differences(&[SHORT_TEXT]),
-    plain("VMReplicationServer", "the replication settings of a host").differences(&[SHORT_TEXT]),
     table(
         "VMProcessor",
         "the processors of a VM",

@@ -17,13 +17,9 @@ use super::{Lab, cables, heartbeats};
 use crate::scene::converged::Converged;
 use crate::scene::{Cable, Network, Scene};
 
-pub(crate) struct Hooks {
-    pub(super) connect: fn(&Lab<'_>, &mut Scene),
-}
-
-pub(crate) fn hooks() -> Hooks {
-    Hooks { connect }
-}
+lab_units::late! { pub(super) hooks {
+    connect: fn(&Lab<'_>, &mut Scene) = connect;
+} }
 
 /// Takes the place of [`cables::connect`].
 fn connect(lab: &Lab<'_>, scene: &mut Scene) {

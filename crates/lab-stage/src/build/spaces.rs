@@ -18,24 +18,20 @@ use super::words::label;
 use crate::scene::spaces::{Bay, Repair, Space, Storage};
 use crate::scene::{Boundary, Host, Layer, Scene};
 
-pub(crate) struct Hooks {
-    add: fn(&Lab<'_>, &Spaces, &mut Scene),
-    network_of: fn(&World, HostId) -> Option<NetworkId>,
-}
-
-pub(crate) fn hooks() -> Hooks {
-    Hooks { add: add_storage, network_of: network_to_peers }
-}
+lab_units::late! { hooks {
+    add: fn(&Lab<'_>, &Spaces, &mut Scene) = add_storage;
+    network_of: fn(&World, HostId) -> Option<NetworkId> = network_to_peers;
+} }
 
 pub(super) fn add(lab: &Lab<'_>, scene: &mut Scene) {
-    if let Some((spaces, hooks)) = lab.world.spaces().zip(crate::spaces_hooks()) {
-        (hooks.build.add)(lab, spaces, scene);
+    if let Some((spaces, hooks)) = lab.world.spaces().zip(installed()) {
+        (hooks.add)(lab, spaces, scene);
     }
 }
 
 /// The network over which a node reaches the drives of the others.
 pub(super) fn network_of(world: &World, host: HostId) -> Option<NetworkId> {
-    (crate::spaces_hooks()?.build.network_of)(world, host)
+    (installed()?.network_of)(world, host)
 }
 
 fn network_to_peers(world: &World, host: HostId) -> Option<NetworkId> {

@@ -25,36 +25,23 @@ const SECOND_LINE: i32 = 12;
 /// Under hosts from which no cable leads down.
 const UNDER_BARE_HOSTS: i32 = 4;
 
-pub(crate) struct Hooks {
-    pub(super) room: fn(&Scene, &Converged, i32) -> Room,
+lab_units::late! { pub(super) hooks {
+    room: fn(&Scene, &Converged, i32) -> Room = room;
     /// Moves the ports of each closed bundle together, and those of loose cables apart.
-    pub(super) tie: fn(&mut Plan<'_>, &Converged),
+    tie: fn(&mut Plan<'_>, &Converged) = bundle::tie;
     /// The name of the member whose cable this is.
-    pub(super) member_name: fn(&Converged, ObjectRef) -> Option<&str>,
-    pub(super) draw_bundles: fn(&mut Canvas, &Plan<'_>, &Converged, &HostPlace<'_>),
-    pub(super) draw_shared: fn(&mut Canvas, &Plan<'_>, &Converged),
+    member_name: fn(&Converged, ObjectRef) -> Option<&str> = member_name;
+    draw_bundles: fn(&mut Canvas, &Plan<'_>, &Converged, &HostPlace<'_>) = draw_bundles;
+    draw_shared: fn(&mut Canvas, &Plan<'_>, &Converged) = draw_shared;
     /// Where the cable of a card leaves it.
-    pub(super) card_tap: fn(&Plan<'_>, &Converged, Rect) -> Option<i32>,
+    card_tap: fn(&Plan<'_>, &Converged, Rect) -> Option<i32> = lans::card_tap;
     /// Of the flow with this index.
-    pub(super) legs: fn(&Canvas, &Plan<'_>, &Converged, usize) -> Vec<Leg>,
-    pub(super) key: fn() -> Vec<(Item, &'static str)>,
-}
-
-pub(crate) fn hooks() -> Hooks {
-    Hooks {
-        room,
-        tie: bundle::tie,
-        member_name,
-        draw_bundles,
-        draw_shared,
-        card_tap: lans::card_tap,
-        legs: traffic::legs,
-        key: symbols::key,
-    }
-}
+    legs: fn(&Canvas, &Plan<'_>, &Converged, usize) -> Vec<Leg> = traffic::legs;
+    key: fn() -> Vec<(Item, &'static str)> = symbols::key;
+} }
 
 pub(super) fn scene_with_hooks(scene: &Scene) -> Option<(&Converged, &'static Hooks)> {
-    Some((scene.converged.as_deref()?, &crate::converged_hooks()?.layout))
+    Some((scene.converged.as_deref()?, installed()?))
 }
 
 fn room(scene: &Scene, all: &Converged, width: i32) -> Room {

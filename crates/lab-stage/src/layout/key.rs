@@ -34,6 +34,6 @@ pub fn key() -> Vec<(Item, &'static str)> {
         (icon(glyph::DVD, "d-icon"), "A DVD that ties a VM to its host"),
         (symbol(&pages), "Memory: to send, arrived, written again"),
     ];
-    key.extend(crate::converged_hooks().map(|hooks| (hooks.layout.key)()).unwrap_or_default());
+    key.extend(super::converged::installed().map(|hooks| (hooks.key)()).unwrap_or_default());
     key
 }

@@ -20,26 +20,16 @@ use crate::scene::spaces::{Bay, Storage};
 /// In a longer and a shorter form.
 type News = (Mark, [String; 2]);
 
-pub(crate) struct Hooks {
-    pool_height: fn(&Storage, (i32, i32)) -> i32,
-    bay_height: fn(&Scene, &Storage, Rect) -> i32,
-    tile_line: fn(&Plan<'_>, &Storage, &HostPlace<'_>) -> Option<News>,
-    draw_bay: fn(&mut Canvas, &Plan<'_>, &Storage, &HostPlace<'_>),
-    draw: fn(&mut Canvas, &Plan<'_>, &Storage),
-}
-
-pub(crate) fn hooks() -> Hooks {
-    Hooks {
-        pool_height: row_height,
-        bay_height: bay::height,
-        tile_line: bay::tile_line,
-        draw_bay: bay::draw,
-        draw: draw_shared,
-    }
-}
+lab_units::late! { hooks {
+    pool_height: fn(&Storage, (i32, i32)) -> i32 = row_height;
+    bay_height: fn(&Scene, &Storage, Rect) -> i32 = bay::height;
+    tile_line: fn(&Plan<'_>, &Storage, &HostPlace<'_>) -> Option<News> = bay::tile_line;
+    draw_bay: fn(&mut Canvas, &Plan<'_>, &Storage, &HostPlace<'_>) = bay::draw;
+    draw: fn(&mut Canvas, &Plan<'_>, &Storage) = draw_shared;
+} }
 
 fn scene_with_hooks(scene: &Scene) -> Option<(&Storage, &'static Hooks)> {
-    Some((scene.spaces.as_ref()?, &crate::spaces_hooks()?.layout))
+    Some((scene.spaces.as_ref()?, installed()?))
 }
 
 /// The height of the cards and the key, in a frame of this size.

@@ -36,6 +36,7 @@ pub(super) fn describe<'a>(world: &'a World, event: &Event) -> Description<'a> {
         Event::Guest(machine, event) => guest::of_guest(world, event).by(machine),
         Event::Service(service, event) => guest::of_service(world, *service, *event),
         Event::Upkeep(event) => upkeep::describe(world, event),
+        Event::Sites(event) => (super::sites::hooks().describe)(world, event),
         Event::Spaces(event) => (crate::spaces::hooks().describe)(world, event),
         Event::Cloud(event) => cloud::describe(world, event),
 

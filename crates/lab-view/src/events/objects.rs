@@ -64,6 +64,7 @@ pub fn objects_of(world: &World, event: &Event) -> Vec<ObjectRef> {
         | Event::LunRevoked { lun, host }
         | Event::ScsiAnswered { lun, host, .. }
         | Event::VolumeDamaged { lun, by: host } => vec![Lun(lun), Host(host)],
+        Event::Sites(ref event) => (crate::describe::sites::hooks().objects)(world, event),
         Event::Spaces(ref event) => of_spaces(world, event).into_iter().collect(),
         Event::PoolExhausted { lun, .. } if world.is_virtual_disk(lun) => vec![Lun(lun)],
         Event::PoolExhausted { array, lun } => vec![Array(array), Lun(lun)],
@@ -224,6 +225,8 @@ fn of_fault(world: &World, fault: Fault) -> Vec<ObjectRef> {
                 .chain([StorageCable(host)])
                 .collect();
         }
+        FaultTarget::Site(site) => return (crate::describe::sites::hooks().members)(world, site),
+        FaultTarget::SiteLink => return Vec::new(),
         FaultTarget::Host(host) => Host(host),
         FaultTarget::Witness(cluster) => witness_object(&world.about(Some(cluster))),
         FaultTarget::Array(array) => Array(array),

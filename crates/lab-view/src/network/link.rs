@@ -36,6 +36,8 @@ pub enum What {
     Files,
     /// Copies that Storage Spaces Direct repairs or rebalances.
     Repair,
+    /// What Hyper-V Replica or Storage Replica sends.
+    Replication,
     /// Test traffic.
     Test,
 }
@@ -62,6 +64,12 @@ fn row(world: &World, sender: Sender, rate: BitsPerSec, this: Option<MigrationId
         }
         Sender::Transfer(vm) | Sender::Load(vm) => (world.vms[vm].name.clone(), What::Files),
         Sender::Stream(index) => (world.streams()[index as usize].name.clone(), What::Test),
+        Sender::Replication(lab_world::sites::Subject::Vm(vm)) => {
+            (world.vms[vm].name.clone(), What::Replication)
+        }
+        Sender::Replication(lab_world::sites::Subject::Volume(lun)) => {
+            (world.lun_name(lun), What::Replication)
+        }
         Sender::Repair(host) => (world.host_name(host), What::Repair),
     };
     SenderRow { vm, what, rate }

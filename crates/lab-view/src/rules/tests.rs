@@ -22,7 +22,14 @@ fn collect_sources(folder: &Path, found: &mut Vec<PathBuf>) {
 /// The citations in the sources: string literals that begin with one.
 fn citations() -> Vec<String> {
     let mut files = Vec::new();
-    for room in ["lab-world/src", "lab-view/src", "lab-shell/src", "lab-cluster/src", "lab-spaces/src"] {
+    for room in [
+        "lab-world/src",
+        "lab-view/src",
+        "lab-shell/src",
+        "lab-cluster/src",
+        "lab-spaces/src",
+        "lab-replica/src",
+    ] {
         collect_sources(&root().join("crates").join(room), &mut files);
     }
     let is_row = |text: &str| {
@@ -50,8 +57,8 @@ fn count_rule_references(citation: &str) -> usize {
         |word: &str, sign: char| word.strip_prefix(sign).is_some_and(|rest| rest.parse::<u32>().is_ok());
     let number = |word: &str| word.strip_prefix('R')?.parse::<usize>().ok();
     let row = |word: &str| word.len() == 5 && word.starts_with('S') && word.as_bytes()[2] == b'-';
-    let has_letters = citation.contains("s2d") || citation.contains("networks");
-    let is_lettered = |word: &str| has_letters && "ABCDJMPSTV".chars().any(|sign| numbered(word, sign));
+    let has_letters = ["s2d", "networks", "replication"].iter().any(|topic| citation.contains(topic));
+    let is_lettered = |word: &str| has_letters && "ABCDFHJKMPSTVX".chars().any(|sign| numbered(word, sign));
     let marks = words(citation).map(|word| match word.split_once('–') {
         Some((first, last)) => number(last).zip(number(first)).map_or(0, |(last, first)| last - first + 1),
         None => usize::from(numbered(word, '§') || numbered(word, 'R') || is_lettered(word) || row(word)),
@@ -95,13 +102,14 @@ fn a_citation_names_its_rules_in_order() {
 }
 
 /// The headings of the page of rules, each with the beginnings of the citations below it.
-const SECTIONS: [(&str, &[&str]); 11] = [
+const SECTIONS: [(&str, &[&str]); 12] = [
     ("Quorum", &["quorum"]),
     ("Membership and events", &["membership", "events"]),
     ("Migration", &["migration"]),
     ("Storage", &["storage", "space", "letters"]),
     ("Storage Spaces Direct", &["s2d"]),
     ("Converged networks", &["networks"]),
+    ("Replication", &["replication"]),
     ("Roles", &["roles", "sites"]),
     ("Virtual machines", &["memory", "hyper-v", "guest-clusters"]),
     ("Operation", &["validation", "directory", "updating", "upgrade", "powershell"]),

@@ -55,6 +55,8 @@ fn network_of(world: &World, target: FaultTarget) -> Option<NetworkId> {
         FaultTarget::Witness(_)
         | FaultTarget::Array(_)
         | FaultTarget::Drive(_)
+        | FaultTarget::Site(_)
+        | FaultTarget::SiteLink
         | FaultTarget::Host(_)
         | FaultTarget::Vm(_)
         | FaultTarget::Cluster(_) => None,

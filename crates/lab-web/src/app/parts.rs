@@ -136,16 +136,13 @@ type TakeOver = fn(&Page, &lesson::PreviewState) -> Result<(), Reason>;
 type ShowPage = fn(Subpage, EnterLab);
 type Replay = fn(Route, &str, EnterRun) -> Result<(), Reason>;
 
-/// Storage Spaces Direct and teams are in neither the first load nor the part `opening`. Every entry that can make or
+/// Storage Spaces Direct, teams and sites are in neither the first load nor the part `opening`. Every entry that can make or
 /// decode a command about them must bring them along.
 fn with_late<T>(entry: T) -> T {
-    lab_world::spaces::install();
-    lab_world::converged::install();
-    lab_view::spaces::install();
-    lab_view::converged::install();
+    lab_world::install();
+    lab_view::install();
     lab_explain::install();
-    lab_stage::install_spaces();
-    lab_stage::install_converged();
+    lab_stage::install();
     entry
 }
 

@@ -344,6 +344,7 @@ impl Lab {
         match self.session.start().preset {
             Preset::Empty | Preset::Imported => describe_rack(self.session.world()),
             Preset::GuestCluster { version, .. } => format!("Guest cluster · {version}"),
+            Preset::TwoSites { version, .. } => format!("Two sites · {version}"),
             Preset::Spaces { version, .. } => format!("Storage Spaces Direct · {version}"),
             Preset::Cloud(_) => "CloudStack on Hyper-V".to_owned(),
             Preset::ThreeDesigns(version) => format!("Three designs · {version}"),

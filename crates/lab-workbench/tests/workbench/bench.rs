@@ -19,10 +19,8 @@ pub(crate) struct Bench {
 
 impl Bench {
     pub(crate) fn new(preset: Preset, version: WindowsVersion) -> Self {
-        lab_world::spaces::install();
-        lab_world::converged::install();
-        lab_view::spaces::install();
-        lab_view::converged::install();
+        lab_world::install();
+        lab_view::install();
         Self { session: Session::new(Start { preset, seed: 1 }), version, gestures: 0 }
     }
 

@@ -87,6 +87,7 @@ impl World {
             if cx.events() > events {
                 self.watch_services(cx);
                 self.watch_spaces(cx);
+                self.watch_sites(cx);
                 self.watch_cloud(cx);
                 outlet = self.outlet(sender);
             }

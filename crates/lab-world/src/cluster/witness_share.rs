@@ -85,6 +85,13 @@ impl World {
         self.vm_serving(share.name.as_str())
     }
 
+    /// The host that serves the witness's share, by itself or with a VM.
+    pub fn witness_host(&self) -> Option<HostId> {
+        let server = WitnessShare::server(self.witness_share()?.name.as_str())?;
+        let own = self.hosts.iter().find(|(_, host)| host.name.is(server)).map(|(id, _)| id);
+        own.or_else(|| Some(self.vm_place(self.witness_vm()?)))
+    }
+
     /// The virtual machine on which a share is stored.
     fn vm_serving(&self, path: &str) -> Option<VmId> {
         let server = WitnessShare::server(path)?;
@@ -110,7 +117,8 @@ impl World {
     ///
     /// A host reaches it over any IP network that works.
     pub(crate) fn share_reply(&mut self, host: HostId, command: ShareCommand) -> ShareReply {
-        let (is_up, is_reached) = (self.is_share_up(), self.on_client_network(host));
+        let is_hidden = self.site_hooks().is_some_and(|hooks| (hooks.hides_witness)(self, host));
+        let (is_up, is_reached) = (self.is_share_up(), self.on_client_network(host) && !is_hidden);
         // The server breaks the lock of a client that does not answer; assumed.
         let is_stale =
             self.witness_share().and_then(|share| share.lock).is_some_and(|holder| self.is_paused(holder));

@@ -26,13 +26,15 @@ pub enum Bottleneck {
     AdapterMaximum(NicId),
     /// The host's SMB limit for live migration.
     SmbLimit(HostId),
+    /// The link between the sites.
+    SiteLink,
 }
 
 impl Bottleneck {
     /// The value of `LimitedBy` in the console.
     pub const fn word(self) -> &'static str {
         match self {
-            Self::Port(_) | Self::OneTeamMember(_) => "Link",
+            Self::Port(_) | Self::OneTeamMember(_) | Self::SiteLink => "Link",
             Self::SharedPort(_) => "OtherTraffic",
             Self::OneStream => "OneStream",
             Self::Compression => "Compression",
@@ -77,6 +79,9 @@ impl World {
         let ports = |nic| [Direction::Out, Direction::In].map(|way| port(nic, way));
         let is_unused = |member| ports(member).iter().all(|link| load(*link, own.clone()) == 0);
         let of_link = |link: u32| {
+            if all.site_links.contains(&link) {
+                return Some(Bottleneck::SiteLink);
+            }
             let Some(nic) = self.nics.ids().find(|nic| ports(*nic).contains(&link)) else {
                 return (self.converged()?.bottleneck)(self, link, [migration.from, migration.to]);
             };

@@ -74,7 +74,10 @@ impl World {
     #[must_use]
     pub fn used_space(&self, lun: LunId) -> Bytes {
         let (written, room) = (self.written_space(lun), self.free_space(lun).saturating_sub(NEARLY_FULL));
-        Bytes(written.0 + self.length_of_files(lun).saturating_sub(written).0.min(room.0 / 4 * 3))
+        let logs = self.site_hooks().map_or(Bytes::ZERO, |hooks| (hooks.logs_on)(self, lun));
+        let files =
+            self.length_of_files(lun).saturating_sub(written).0.min(room.saturating_sub(logs).0 / 4 * 3);
+        written + logs + Bytes(files)
     }
 
     /// The space that is used by the rules.

@@ -34,6 +34,8 @@ pub enum Sender {
     Repair(HostId),
     /// Test traffic, by its place in [`World::streams`].
     Stream(u32),
+    /// What Hyper-V Replica or Storage Replica sends.
+    Replication(lab_replica::Subject),
 }
 
 /// All current traffic: each sender with its number of paths, one flow per path in the same order, and the
@@ -42,11 +44,13 @@ pub(crate) struct Flows {
     pub(super) senders: Vec<(Sender, usize)>,
     pub(super) flows: Vec<Flow>,
     pub(super) capacities: Vec<BitsPerSec>,
+    /// The two directions of the link between the sites.
+    pub(super) site_links: std::ops::Range<u32>,
 }
 
 impl Flows {
     /// Each path wants as much.
-    fn add(&mut self, sender: Sender, paths: Paths, wants: BitsPerSec) {
+    pub(super) fn add(&mut self, sender: Sender, paths: Paths, wants: BitsPerSec) {
         self.senders.push((sender, paths.len()));
         self.flows.extend(paths.into_iter().map(|crosses| Flow { crosses, wants }));
     }
@@ -94,19 +98,22 @@ impl World {
         if self.has_jumbo_frames() {
             self.recheck_vm_disks(&|_| true, None, cx);
         }
+        let sites = self.site_hooks();
+        sites.into_iter().for_each(|hooks| (hooks.follow)(self, cx));
         *self.compute_part().shares_due = false;
         let copies =
             self.migrations.values().rev().any(|migration| migration.state == MigrationState::Running);
-        if !copies && self.transfers.is_empty() && self.vms.busy().next().is_none() && self.wiring.is_none() {
+        let is_idle = !copies && self.transfers.is_empty() && self.vms.busy().next().is_none();
+        if is_idle && self.wiring.is_none() && sites.is_none() {
             return;
         }
         let all = self.flows();
         let rates = self.rates(&all);
         self.record_bottlenecks(&all, &rates);
-        let (mut rates, mut repairs) = (rates.into_iter(), Vec::new());
-        for (sender, paths) in all.senders {
+        let (mut remaining, mut repairs) = (rates.iter(), Vec::new());
+        for &(sender, paths) in &all.senders {
             let cut = paths == 0;
-            let rate = BitsPerSec(rates.by_ref().take(paths).map(|rate| rate.0).sum());
+            let rate = BitsPerSec(remaining.by_ref().take(paths).map(|rate| rate.0).sum());
             match sender {
                 Sender::Migration(id) => self.set_rate(id, rate, cut, cx),
                 Sender::Transfer(vm) => self.set_transfer_rate(vm, rate, cut, cx),
@@ -124,12 +131,13 @@ impl World {
                     self.watch_growth(vm, cx);
                 }
                 Sender::Repair(host) => repairs.push((host, rate)),
-                Sender::Stream(_) => (),
+                Sender::Stream(_) | Sender::Replication(_) => (),
             }
         }
         if self.wiring.is_some() {
             (hooks().set_rates)(self, &repairs, cx);
         }
+        sites.into_iter().for_each(|hooks| (hooks.set_rates)(self, &all, &rates, cx));
     }
 
     pub(super) fn rates(&self, all: &Flows) -> Vec<BitsPerSec> {
@@ -138,7 +146,8 @@ impl World {
     }
 
     pub(super) fn flows(&self) -> Flows {
-        let mut all = Flows { senders: Vec::new(), flows: Vec::new(), capacities: self.capacities() };
+        let mut all =
+            Flows { senders: Vec::new(), flows: Vec::new(), capacities: self.capacities(), site_links: 0..0 };
         if let Some(hooks) = self.converged() {
             (hooks.complete)(self, &mut all);
         }
@@ -146,6 +155,7 @@ impl World {
             self.add_migration(id, &mut all);
         }
         self.add_storage(&mut all);
+        self.site_hooks().into_iter().for_each(|hooks| (hooks.add_flows)(self, &mut all));
         all
     }
 
@@ -232,7 +242,7 @@ impl World {
     }
 
     /// The disks of an array.
-    fn array_link(&self, array: ArrayId) -> u32 {
+    pub(super) fn array_link(&self, array: ArrayId) -> u32 {
         self.lun_link(self.luns.next_id()) + array.0
     }
 
@@ -248,7 +258,7 @@ impl World {
         }
     }
 
-    fn storage_link(&self, host: HostId) -> u32 {
+    pub(super) fn storage_link(&self, host: HostId) -> u32 {
         port(self.nics.next_id(), Direction::Out) + host.0
     }
 

@@ -33,6 +33,15 @@ impl World {
         self.compute_part().users.retain(|_, users| users.network != network);
     }
 
+    /// The users of a VM turn to its replica. They find it on another network only if it gets an address there.
+    pub(crate) fn redirect_users(&mut self, from: VmId, to: VmId, has_new_address: bool) {
+        if let Some(Users { switch, network, .. }) = self.users.get(&from).cloned() {
+            let switch = if has_new_address { "".into() } else { switch };
+            let are_cut_off = self.is_cut_off(to);
+            self.compute_part().users.insert(to, Users { switch, network, are_cut_off });
+        }
+    }
+
     /// Checks the VMs on these hosts, and the VMs in which these guests run.
     pub(crate) fn watch_users_on(&mut self, machines: &[HostId], cx: &mut Cx<'_>) {
         let on =

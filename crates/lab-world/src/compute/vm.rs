@@ -458,7 +458,7 @@ impl World {
                 && machine.instances.get(&vm).is_some_and(|instance| instance.state.holds_files())
                 && self.reaches_home(other, home)
         });
-        if locked {
+        if locked || self.site_hooks().is_some_and(|hooks| (hooks.bars_start)(self, vm)) {
             return Err(VmFailure::NoStorage);
         }
         // The path of a shared volume begins with the system drive (facts: migration §2).

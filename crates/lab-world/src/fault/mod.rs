@@ -24,6 +24,10 @@ mod network {
     pub(super) mod nic_deaf;
     pub(super) mod nic_mute;
 }
+mod site {
+    pub(super) mod site_link_lost;
+    pub(super) mod site_lost;
+}
 mod storage {
     pub(super) mod array_down;
     pub(super) mod dirty_log_full;
@@ -64,6 +68,9 @@ pub enum FaultTarget {
     Nic(NicId),
     Cluster(ClusterId),
     Drive(DriveId),
+    Site(lab_replica::SiteId),
+    /// The link between the two sites.
+    SiteLink,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -78,6 +85,8 @@ pub enum FaultTargetKind {
     Cluster,
     /// A local drive, named by its serial number.
     Drive,
+    Site,
+    SiteLink,
 }
 
 /// One failure and what it strikes.
@@ -136,12 +145,18 @@ pub const ALL: &[Kind] = &[
     storage::drive_slow::KIND,
     host::rack_power_lost::KIND,
     storage::dirty_log_full::KIND,
+    site::site_lost::KIND,
+    site::site_link_lost::KIND,
 ];
 
 /// A cluster service that hangs.
 pub const NODE_HUNG: &str = host::node_hung::KIND.name;
 /// A full dirty region log. It ends with a scan of the volume.
 pub const DIRTY_LOG_FULL: &str = storage::dirty_log_full::KIND.name;
+/// Everything in a site is gone.
+pub const SITE_LOST: &str = site::site_lost::KIND.name;
+/// The link between the sites is cut.
+pub const SITE_LINK_LOST: &str = site::site_link_lost::KIND.name;
 /// A cluster service that reacts late.
 pub const NODE_SLOW: &str = host::node_slow::KIND.name;
 /// No domain controller answers the nodes (facts: directory §1).
@@ -199,6 +214,8 @@ pub(crate) fn admit(world: &World, fault: Fault) -> Result<(), Refusal> {
         FaultTarget::Vm(vm) => (FaultTargetKind::Vm, world.vms.contains(vm)),
         FaultTarget::Network(network) => (FaultTargetKind::Network, world.networks.contains(network)),
         FaultTarget::Drive(drive) => (FaultTargetKind::Drive, world.drives().any(|it| it.id == drive)),
+        FaultTarget::Site(site) => (FaultTargetKind::Site, (site.0 as usize) < world.sites().len()),
+        FaultTarget::SiteLink => (FaultTargetKind::SiteLink, true),
         FaultTarget::Nic(nic) => (FaultTargetKind::Nic, world.nics.contains(nic)),
     };
     if strikes == kind.strikes && is_there { (kind.admit)(world, fault.target) } else { Err(Refusal::Gone) }

@@ -4,6 +4,8 @@ mod cloud_knows_only_reports;
 mod cloud_starts_one_copy;
 mod copies_apart;
 mod copy_adds_up;
+mod copy_never_ahead;
+mod failover_loses_nothing;
 mod guard;
 mod memory_fits;
 mod one_host_per_vm;
@@ -50,6 +52,8 @@ pub const ALL: &[Invariant] = &[
     cloud_starts_one_copy::INVARIANT,
     copies_apart::INVARIANT,
     copy_adds_up::INVARIANT,
+    copy_never_ahead::INVARIANT,
+    failover_loses_nothing::INVARIANT,
     memory_fits::INVARIANT,
     one_host_per_vm::INVARIANT,
     one_node_per_key::INVARIANT,

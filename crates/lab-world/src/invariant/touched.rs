@@ -17,4 +17,6 @@ pub struct Touched {
     pub migration: Option<MigrationId>,
     /// The management server has done or learned something.
     pub cloud: bool,
+    /// A replication has changed its state.
+    pub replication: bool,
 }

@@ -187,6 +187,31 @@ impl World {
         self.on_storage_changed(cx);
     }
 
+    /// Cuts every network between two groups of hosts, or repairs these cuts.
+    pub(crate) fn set_cuts_between(
+        &mut self,
+        these: &[HostId],
+        those: &[HostId],
+        is_cut: bool,
+        cx: &mut Cx<'_>,
+    ) {
+        let mut has_changed = false;
+        for network in self.networks.ids().collect::<Vec<_>>() {
+            let is_on_it = |host| self.adapters(host, network).next().is_some();
+            let differs = |pair: &(HostId, HostId)| {
+                self.networks[network].cuts.contains(pair) != (is_cut && is_on_it(pair.0) && is_on_it(pair.1))
+            };
+            for pair in host_pairs(these, those).filter(differs).collect::<Vec<_>>() {
+                let cuts = &mut self.network_part().networks[network].cuts;
+                has_changed |= if is_cut { cuts.insert(pair) } else { cuts.remove(&pair) };
+            }
+        }
+        if has_changed {
+            self.on_paths_changed(cx);
+            self.on_storage_changed(cx);
+        }
+    }
+
     fn update_carried(&mut self, changed: NetworkId) {
         if let Some(hooks) = self.converged() {
             (hooks.copy_cuts)(self, changed);

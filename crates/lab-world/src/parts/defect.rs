@@ -23,6 +23,8 @@ pub enum Defect {
     VmsEverywhere,
     /// Storage Spaces Direct has this bug.
     Spaces(lab_spaces::Bug),
+    /// Replication has this bug.
+    Replication(lab_replica::Bug),
 }
 
 impl World {
@@ -37,6 +39,7 @@ impl World {
                 state.luns.iter_mut().for_each(|(_, lun)| lun.mounted = hosts.clone())
             }
             Defect::Spaces(bug) => state.wiring.get_or_insert_default().plant(bug),
+            Defect::Replication(bug) => self.plant_in_replication(bug),
             Defect::TinyPools => state.arrays.iter_mut().for_each(|(_, array)| array.pool = Bytes(1)),
             Defect::TinyHosts => hosts.iter().for_each(|host| state.hosts[*host].memory = Bytes(1)),
             Defect::VmsEverywhere => {

@@ -261,6 +261,12 @@ state! {
         pub(crate) wiring: Option<Shared<crate::spaces::Wiring>>,
     }
 
+    /// Sites and replication.
+    sites: SitesPart {
+        /// A `sites::Wiring`. Its type is erased, so that the page's first load holds no code to copy or drop one.
+        pub(crate) sites: Option<std::sync::Arc<dyn std::any::Any + Send + Sync>>,
+    }
+
     /// Edited devices, stored settings and periodic work.
     upkeep: UpkeepPart {
         /// Further adapters and disks of VMs, and the initiators of targets.
@@ -308,6 +314,7 @@ impl World {
             controllers: Vec::new(),
             scheduled: Vec::new(),
             wiring: None,
+            sites: None,
             cloud: None,
             cloud_bug: None,
             services: Arena::default(),

@@ -11,6 +11,7 @@ mod guests;
 pub(crate) mod spaces;
 mod tier;
 mod two_node_csv;
+pub(crate) mod two_sites;
 
 use lab_kernel::{Engine, SimDuration};
 use lab_units::WindowsVersion;
@@ -22,6 +23,7 @@ pub use blocks::format_commands;
 pub use building::Building;
 pub use classroom::{Classroom, ClassroomServer};
 pub use tier::{Clustering, GuestStorage, Next, Tier};
+pub use two_sites::Protection;
 
 /// A named world with its parameters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -69,6 +71,12 @@ pub enum Preset {
         witness: WitnessKind,
         version: WindowsVersion,
         is_bare: bool,
+    },
+    /// Two sites with two hosts each, and one VM that is copied from the first to the second.
+    TwoSites {
+        protection: Protection,
+        link: lab_replica::Link,
+        version: WindowsVersion,
     },
 }
 
@@ -141,6 +149,8 @@ pub enum PresetError {
     OneGuest,
     /// Storage Spaces Direct needs something else.
     Spaces(&'static str),
+    /// The link between two sites is beyond its limits.
+    Link,
 }
 
 impl std::fmt::Display for PresetError {
@@ -164,6 +174,7 @@ impl std::fmt::Display for PresetError {
                 "An SMB share cannot provide a witness disk. Choose a file share or cloud witness.",
             ),
             Self::Spaces(needs) => write!(f, "Storage Spaces Direct needs {needs}."),
+            Self::Link => write!(f, "The link between the sites needs {}.", lab_replica::Link::LIMITS),
             Self::OneGuest => f.write_str("A guest cluster needs at least two VMs."),
             Self::NoCsv { version } => {
                 write!(
@@ -190,6 +201,9 @@ impl Preset {
     /// The name of [`Preset::Spaces`].
     pub const SPACES: &'static str = "s2d";
 
+    /// The name of [`Preset::TwoSites`].
+    pub const TWO_SITES: &'static str = "two-sites";
+
     /// Checks that the preset can be built.
     ///
     /// # Errors
@@ -199,6 +213,10 @@ impl Preset {
             Self::Empty | Self::Imported | Self::Cloud(_) => Ok(()),
             Self::Spaces { nodes, witness, version, .. } => {
                 spaces::check(nodes, witness, version).map_err(PresetError::Spaces)
+            }
+            Self::TwoSites { link, .. } if !link.is_possible() => Err(PresetError::Link),
+            Self::TwoSites { version, .. } => {
+                Self::Cluster { nodes: 4, witness: WitnessKind::Cloud, version }.check()
             }
             Self::TwoNodeCsv(version) | Self::ThreeDesigns(version) => check_csv(version),
             Self::GuestCluster { hosts, nodes, storage, witness, version } => {
@@ -238,6 +256,7 @@ impl Preset {
             | Self::Cluster { version, .. }
             | Self::Datacenter { version, .. }
             | Self::GuestCluster { version, .. }
+            | Self::TwoSites { version, .. }
             | Self::Spaces { version, .. } => *version = wanted,
         }
         Some(self)
@@ -254,6 +273,7 @@ impl Preset {
             | Self::Empty
             | Self::Imported
             | Self::Spaces { .. }
+            | Self::TwoSites { .. }
             | Self::TwoNodeCsv(_)
             | Self::Cluster { .. }
             | Self::Datacenter { .. } => Vec::new(),
@@ -265,6 +285,9 @@ impl Preset {
             Self::Empty | Self::Imported => Vec::new(),
             Self::Spaces { nodes, witness, version, is_bare } => {
                 (crate::spaces::hooks().preset)(nodes, witness, version, is_bare)
+            }
+            Self::TwoSites { protection, link, version } => {
+                (crate::sites::hooks().preset)(protection, link, version)
             }
             Self::Cloud(version) => cloud::steps(version),
             Self::GuestCluster { hosts, version, .. } => cluster::steps(hosts, WitnessKind::Disk, version),
@@ -301,7 +324,7 @@ impl Preset {
 
 /// All names that `Use-LabPreset` takes.
 pub fn names() -> impl Iterator<Item = &'static str> {
-    Preset::NAMES.into_iter().chain([Classroom::NAME, Preset::SPACES])
+    Preset::NAMES.into_iter().chain([Classroom::NAME, Preset::SPACES, Preset::TWO_SITES])
 }
 
 /// Builds [`Preset::TwoNodeCsv`] without linking the code of the other presets.

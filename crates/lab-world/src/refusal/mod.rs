@@ -304,6 +304,8 @@ refusals! {
             remedy "Define racks with New-ClusterFaultDomain and Set-ClusterFaultDomain.", rule "facts: s2d V4";
         NoVirtualDisk => "The cluster has no volume on Storage Spaces Direct.",
             remedy "Run Enable-ClusterS2D and New-Volume.", rule "facts: s2d V2";
+        NoSecondSite as "NoSuchSite" => "The lab has no second site.",
+            remedy "Create it with New-LabSite.", rule "the lab";
         FaultNotActive => "This failure is not active.",
             remedy "List active failures with Get-LabFault.", rule "the lab";
 
@@ -316,6 +318,7 @@ refusals! {
         Cloud(it: lab_cloud::Denial) as it.words().0 => "{it}",
             remedy it.words().1, rule "facts: cloudstack §8";
         Spaces(it: lab_spaces::Refusal) as it.code() => "{it}", remedy it.remedy(), rule it.rule();
+        Sites(it: lab_replica::Refusal) as it.code() => "{it}", remedy it.remedy(), rule it.rule();
         Network(it: NetworkRefusal) as it.code() => "{it}", remedy it.remedy(), rule it.rule();
         Hardware(it: HardwareRefusal) as it.code() => "{it}", remedy it.remedy(), rule it.rule();
         Guest(it: GuestRefusal) as it.code() => "{it}", remedy it.remedy(), rule it.rule();

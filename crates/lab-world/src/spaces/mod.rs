@@ -9,8 +9,6 @@ mod admit;
 pub(crate) mod local;
 mod watch;
 
-use std::sync::OnceLock;
-
 use lab_kernel::SimTime;
 pub use lab_spaces::*;
 use lab_units::{ArrayId, BitsPerSec, ClusterId, HostId, LunId, Name, WindowsVersion};
@@ -47,49 +45,23 @@ pub(crate) type Paths = Vec<Vec<u32>>;
 type Rates = [(HostId, BitsPerSec)];
 type Change<'a> = &'a dyn Fn(&mut Spaces);
 
-/// All ways from the rest of the World into this code. A page leaves it out of its first load, and calls [`install`].
-pub(crate) struct Hooks {
-    pub(crate) preset: fn(u32, WitnessKind, WindowsVersion, bool) -> Vec<Step>,
-    pub(crate) admit: fn(&World, &Command) -> Result<(), crate::Refusal>,
-    pub(crate) reword: fn(&World, &Command, crate::Refusal) -> crate::Refusal,
-    pub(crate) obey: fn(&mut World, &Order, &mut Cx<'_>),
-    pub(crate) watch: fn(&mut World, &mut Cx<'_>),
-    pub(crate) set_fault: fn(&mut World, DriveId, DriveFault, bool, &mut Cx<'_>),
-    pub(crate) set_log_full: fn(&mut World, bool, &mut Cx<'_>),
-    pub(crate) paths: fn(&World, HostId, LunId, Direction) -> Paths,
-    pub(crate) repairs: fn(&World) -> Vec<(HostId, Paths, BitsPerSec)>,
-    pub(crate) check_copies_apart: fn(&Spaces, &Volume) -> Result<(), String>,
-    pub(crate) check_current_copy: fn(&Spaces, &Volume) -> Result<(), String>,
-    pub(crate) set_rates: fn(&mut World, &Rates, &mut Cx<'_>),
-}
-
-static HOOKS: OnceLock<Hooks> = OnceLock::new();
-
-/// With the feature `late`, this must be called before the first command about drives.
-pub fn install() {
-    HOOKS.get_or_init(|| Hooks {
-        preset: crate::preset::spaces::steps,
-        admit: World::admit_with_spaces,
-        reword: World::reword_for_pool,
-        obey: World::run_spaces_order,
-        watch: World::follow_cluster,
-        set_fault: |world, drive, fault, on, cx| {
-            world.change_spaces(&|it| it.set_fault(drive, fault, on), cx)
-        },
-        set_log_full: World::set_log_full,
-        paths: World::paths_to_copies,
-        repairs: World::repair_streams,
-        check_copies_apart: Spaces::check_copies_apart,
-        check_current_copy: Spaces::check_current_copy,
-        set_rates: World::set_spaces_rates,
-    });
-}
-
-pub(crate) fn hooks() -> &'static Hooks {
-    #[cfg(not(feature = "late"))]
-    install();
-    HOOKS.get().expect("whatever can make a command about drives calls `install`")
-}
+// All ways from the rest of the World into this code. A page leaves it out of its first load, and calls `install`.
+lab_units::late! { pub(crate) hooks {
+    preset: fn(u32, WitnessKind, WindowsVersion, bool) -> Vec<Step> = crate::preset::spaces::steps;
+    admit: fn(&World, &Command) -> Result<(), crate::Refusal> = World::admit_with_spaces;
+    reword: fn(&World, &Command, crate::Refusal) -> crate::Refusal = World::reword_for_pool;
+    obey: fn(&mut World, &Order, &mut Cx<'_>) = World::run_spaces_order;
+    watch: fn(&mut World, &mut Cx<'_>) = World::follow_cluster;
+    set_fault: fn(&mut World, DriveId, DriveFault, bool, &mut Cx<'_>) = |world, drive, fault, on, cx| {
+        world.change_spaces(&|it| it.set_fault(drive, fault, on), cx)
+    };
+    set_log_full: fn(&mut World, bool, &mut Cx<'_>) = World::set_log_full;
+    paths: fn(&World, HostId, LunId, Direction) -> Paths = World::paths_to_copies;
+    repairs: fn(&World) -> Vec<(HostId, Paths, BitsPerSec)> = World::repair_streams;
+    check_copies_apart: fn(&Spaces, &Volume) -> Result<(), String> = Spaces::check_copies_apart;
+    check_current_copy: fn(&Spaces, &Volume) -> Result<(), String> = Spaces::check_current_copy;
+    set_rates: fn(&mut World, &Rates, &mut Cx<'_>) = World::set_spaces_rates;
+} }
 
 impl World {
     /// The drives and the pool as of their last change; [`Spaces::at`] adds the progress since. `None` without drives.

@@ -22,6 +22,7 @@ mod path;
 mod pool;
 mod replies;
 pub(crate) mod server;
+mod swap;
 pub mod target_software;
 pub(crate) mod vhd;
 mod virtual_disk;

@@ -23,6 +23,7 @@ impl World {
             && machine.power != Power::Off
             && !self.storage_cut.contains(&host)
             && !self.storage_cut.contains(&self.host_under(host))
+            && self.site_hooks().is_none_or(|hooks| !(hooks.hides_array)(self, host, array))
     }
 
     /// True if a command of `host` arrives at `lun` now.
@@ -71,7 +72,9 @@ impl World {
 
     /// True if a write of `host` to `lun` would be carried out.
     pub fn may_write(&self, host: HostId, lun: LunId) -> bool {
-        self.reaches_lun(host, lun) && self.luns[lun].unit.may(self.nexus(host, lun), Access::Write)
+        self.reaches_lun(host, lun)
+            && self.luns[lun].unit.may(self.nexus(host, lun), Access::Write)
+            && self.site_hooks().is_none_or(|hooks| !(hooks.is_dismounted)(self, lun))
     }
 
     /// True if a VM stored on `home` can do I/O from `host`: direct, or through the CSV's coordinator.
@@ -88,7 +91,9 @@ impl World {
             }
             VmHome::Csv(csv) => self.reaches_csv(host, csv),
         };
-        has_access && self.converged().is_none_or(|hooks| !(hooks.drops_writes)(self, host, home))
+        has_access
+            && self.converged().is_none_or(|hooks| !(hooks.drops_writes)(self, host, home))
+            && self.site_hooks().is_none_or(|hooks| !(hooks.holds_writes)(self, home))
     }
 
     pub(super) fn any_host_reaches(&self, lun: LunId) -> bool {

@@ -117,6 +117,8 @@ fn fault_needs_an_existing_target_of_the_right_kind() {
         FaultTarget::Network(NetworkId(99)),
         FaultTarget::Nic(NicId(99)),
         FaultTarget::Drive(lab_world::spaces::DriveId(99)),
+        FaultTarget::Site(lab_world::sites::SiteId(0)),
+        FaultTarget::SiteLink,
     ];
     let there = [
         FaultTarget::Array(ArrayId(0)),
@@ -130,6 +132,8 @@ fn fault_needs_an_existing_target_of_the_right_kind() {
             FaultTarget::Array(_) => kind.strikes == FaultTargetKind::Array,
             FaultTarget::Host(_) => kind.strikes == FaultTargetKind::Host,
             FaultTarget::Drive(_) => kind.strikes == FaultTargetKind::Drive,
+            FaultTarget::Site(_) => kind.strikes == FaultTargetKind::Site,
+            FaultTarget::SiteLink => kind.strikes == FaultTargetKind::SiteLink,
             FaultTarget::Vm(_) => kind.strikes == FaultTargetKind::Vm,
             FaultTarget::Network(_) => kind.strikes == FaultTargetKind::Network,
             FaultTarget::Nic(_) => kind.strikes == FaultTargetKind::Nic,

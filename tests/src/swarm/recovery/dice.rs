@@ -201,6 +201,7 @@ impl Dice<'_> {
             FaultTargetKind::Array => FaultTarget::Array(self.array()?),
             FaultTargetKind::Host => FaultTarget::Host(self.host()?),
             FaultTargetKind::Drive => FaultTarget::Drive(self.drive()?),
+            FaultTargetKind::Site | FaultTargetKind::SiteLink => return None,
             FaultTargetKind::Vm => FaultTarget::Vm(self.vm()?),
             FaultTargetKind::Network => FaultTarget::Network(self.network()?),
             FaultTargetKind::Nic => FaultTarget::Nic(self.nic()?),

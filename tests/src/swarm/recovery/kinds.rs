@@ -65,8 +65,8 @@ macro_rules! kinds {
 
         const _EVERY_COMMAND_HAS_A_ROW: fn(&Command) = |command| match command {
             $($pattern => (),)*
-            // Storage Spaces Direct and converged networks have their own runs.
-            Spaces(_) | Upkeep(Upk::Edit(Edit::Network(_))) => (),
+            // Storage Spaces Direct, sites and converged networks have their own runs.
+            Spaces(_) | Sites(_) | Upkeep(Upk::Edit(Edit::Network(_))) => (),
         };
     };
 }

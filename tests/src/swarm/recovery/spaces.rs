@@ -7,7 +7,7 @@ use lab_units::{BitsPerSec, Bytes, HostId, Name};
 use lab_world::command::VmSpec;
 use lab_world::preset::{Preset, WitnessKind};
 use lab_world::spaces::{Config, Contents, DriveSpec, Media, Order, Resiliency, VolumeSpec};
-use lab_world::{Command, World, fault};
+use lab_world::{Command, World};
 
 use super::dice::Dice;
 use super::{Run, Stuck, TRIES, jobs, pause, random_command, with_dice};
@@ -123,7 +123,7 @@ fn take_down(world: &World) -> Vec<Command> {
 
 fn command(dice: &mut Dice<'_>) -> Option<Command> {
     Some(match dice.below(32) {
-        0..7 => Command::Inject(dice.fault_among(&fault::ALL[draw::common_faults().len()..])?),
+        0..7 => Command::Inject(dice.fault_among(draw::faults_of_spaces())?),
         7..10 => Command::Clear(dice.pick(dice.world.faults.iter().copied())?),
         10 => Command::CutPower(dice.hosts()?),
         11..14 => Command::PowerOn(dice.hosts()?),

@@ -4,13 +4,8 @@ use crate::absent::Absent;
 
 pub(super) const COMMANDS: &[Absent] = &[
     (
-        &[
-            "*-VMReplication*",
-            "*-VMFailover",
-            "*-VMInitialReplication",
-            "*-VMNetworkAdapterFailoverConfiguration",
-        ],
-        "The lab has no Hyper-V Replica. Add-ClusterVirtualMachineRole protects a VM.",
+        &["Import-VMInitialReplication"],
+        "The lab sends an initial copy only over the network. Use Start-VMInitialReplication.",
     ),
     (
         &["*-VHDSnapshot"],

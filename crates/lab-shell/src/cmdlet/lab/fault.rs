@@ -122,7 +122,9 @@ fn find_faults(run: &mut Invocation<'_>, name: &str, targets: &[String]) -> Resu
             FaultTargetKind::Witness => {
                 Ok(vec![Fault { name: kind.name, target: implied_witness(run, kind) }])
             }
+            FaultTargetKind::SiteLink => Ok(vec![Fault { name: kind.name, target: FaultTarget::SiteLink }]),
             FaultTargetKind::Array
+            | FaultTargetKind::Site
             | FaultTargetKind::Host
             | FaultTargetKind::Vm
             | FaultTargetKind::Cluster
@@ -150,6 +152,8 @@ const fn target_word(kind: FaultTargetKind) -> &'static str {
         FaultTargetKind::Array => "an array",
         FaultTargetKind::Host => "a host",
         FaultTargetKind::Drive => "a drive",
+        FaultTargetKind::Site => "a site",
+        FaultTargetKind::SiteLink => "the site link",
         FaultTargetKind::Vm => "a VM",
         FaultTargetKind::Network => "a network",
         FaultTargetKind::Nic => "a network adapter",

@@ -21,6 +21,7 @@ mod preset;
 mod rate;
 mod scenario;
 mod service;
+mod site;
 mod switch_port;
 mod time;
 mod traffic;
@@ -40,6 +41,13 @@ pub(super) const ALL: &[&Cmdlet] = &[
     &nic::ADD_HBA,
     &nic::ADD_NIC,
     &fault::CLEAR,
+    &site::ADD_MEMBER,
+    &site::GET,
+    &site::GET_LINK,
+    &site::GET_RECOVERY,
+    &site::NEW,
+    &site::REMOVE_MEMBER,
+    &site::SET_LINK,
     &cloud::instance::MOVE,
     &cloud::instance::NEW,
     &cloud::instance::REMOVE,

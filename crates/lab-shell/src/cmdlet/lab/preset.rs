@@ -2,19 +2,19 @@
 
 use lab_session::Start;
 use lab_units::WindowsVersion;
-use lab_world::preset::{self, Classroom, ClassroomServer, GuestStorage, Preset, WitnessKind};
+use lab_world::preset::{self, Classroom, ClassroomServer, GuestStorage, Preset, Protection, WitnessKind};
 
 use crate::cmdlet::prelude::*;
 use crate::error::Ends;
 
 pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "Use-LabPreset",
-    synopsis: "Starts a new lab from a preset: an empty rack, two-node-csv, a cluster of any size, a datacenter full of VMs, a guest cluster, three designs for one service, a cloud, Storage Spaces Direct, or the bare servers of a classroom.",
+    synopsis: "Starts a new lab from a preset: an empty rack, two-node-csv, a cluster of any size, a datacenter full of VMs, a guest cluster, three designs for one service, a cloud, Storage Spaces Direct, two sites, or the bare servers of a classroom.",
     signature: &[
         Param::new(
             "Name",
             Names::Preset.kind(),
-            "empty, two-node-csv, cluster, datacenter, guest-cluster, three-designs, cloud, s2d or classroom.",
+            "empty, two-node-csv, cluster, datacenter, guest-cluster, three-designs, cloud, s2d, two-sites or classroom.",
         )
         .at(0)
         .required(),
@@ -62,6 +62,13 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
             Kind::List(&Kind::IntIn(0, 16)),
             "For classroom: the number of blank drives, as one number for all servers or one for each. The default is 1.",
         ),
+        Param::new(
+            "Replication",
+            Kind::Choice(&["HyperV", "Synchronous", "Asynchronous", "None"]),
+            "For two-sites: HyperV, the default, uses Hyper-V Replica between two clusters. Synchronous and Asynchronous use Storage Replica in a stretch cluster.",
+        ),
+        Param::new("Link", Kind::Rate, "For two-sites: the bandwidth between the sites. The default is 100Mbps."),
+        Param::new("Latency", Kind::Duration, "For two-sites: the round-trip time between the sites. The default is 5ms."),
         Param::new("Bare", Kind::Switch, "For s2d: creates only the cluster, without drives or VMs."),
         Param::new(
             "Imported",
@@ -146,6 +153,7 @@ fn requested_preset(
         "guest-cluster" => &["Hosts", "Nodes", "Storage", "Witness", "Era"],
         "two-node-csv" | "three-designs" => &["Era"],
         Preset::SPACES => &["Nodes", "Witness", "Era", "Bare"],
+        Preset::TWO_SITES => &["Replication", "Link", "Latency", "Era"],
         "cloud" => &["CloudStack"],
         "empty" => &["Imported"],
         Classroom::NAME => &["Servers", "Domain", "Subnet", "Addresses", "Drives", "Era"],
@@ -165,6 +173,12 @@ fn requested_preset(
             version,
             is_bare: run.flag("Bare"),
         }),
+        Preset::TWO_SITES => {
+            let protection =
+                Protection::ALL.into_iter().find(|known| run.text("Replication") == Some(known.name()));
+            let link = super::site::requested_link(run, "Link", lab_world::sites::Link::default());
+            Ok(Preset::TwoSites { protection: protection.unwrap_or(Protection::HyperV), link, version })
+        }
         "guest-cluster" => {
             let storage =
                 GuestStorage::ALL.into_iter().find(|known| run.text("Storage") == Some(known.name()));

@@ -1,6 +1,7 @@
 //! Test traffic, and the list of all that is being sent.
 
 use lab_world::converged::{Endpoint, NetworkEdit, Stream};
+use lab_world::sites::Subject;
 use lab_world::state::MigrationState;
 use lab_world::traffic::{Direction, Sender};
 
@@ -161,7 +162,15 @@ fn list_traffic(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         .filter(|it| it.1.state == MigrationState::Running)
         .map(|it| Sender::Migration(it.0));
     let of_vms = world.vms.ids().flat_map(|vm| [Sender::Transfer(vm), Sender::Load(vm)]);
-    let storage = of_vms.chain(world.hosts.ids().map(Sender::Repair)).filter(|it| traffic.rate_of(*it).0 > 0);
+    let copies = world
+        .replication()
+        .into_iter()
+        .flat_map(|it| it.transfers())
+        .map(|it| Sender::Replication(it.subject));
+    let storage = of_vms
+        .chain(world.hosts.ids().map(Sender::Repair))
+        .chain(copies)
+        .filter(|it| traffic.rate_of(*it).0 > 0);
     let measured = |sender| {
         let (out, mut into) =
             (traffic.ports_of(sender, Direction::Out), traffic.ports_of(sender, Direction::In));
@@ -204,6 +213,20 @@ fn traffic_object(world: &World, sender: Sender) -> Object {
         }
         Sender::Transfer(vm) => of_disk(vm, "Transfer"),
         Sender::Load(vm) => of_disk(vm, "Disk"),
+        Sender::Replication(subject) => {
+            let name = match subject {
+                Subject::Vm(vm) => world.vms[vm].name.clone(),
+                Subject::Volume(lun) => world.lun_name(lun),
+            };
+            let transfer = world
+                .replication()
+                .into_iter()
+                .flat_map(|it| it.transfers())
+                .find(|it| it.subject == subject);
+            let [from, to] = [transfer.map(|it| it.from), transfer.map(|it| it.to)]
+                .map(|it| it.map_or("?".into(), |it| world.host_name(it)));
+            (name, "Replication", from, to)
+        }
         Sender::Repair(host) => (world.host_name(host), "Repair", "Storage".into(), world.host_name(host)),
     };
     Object::of(&TRAFFIC_VIEW)

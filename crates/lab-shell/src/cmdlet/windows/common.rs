@@ -230,7 +230,7 @@ async fn wait_for(
     Ok(())
 }
 
-pub(super) fn time_span(span: SimDuration) -> TimeSpan {
+pub(in crate::cmdlet) fn time_span(span: SimDuration) -> TimeSpan {
     TimeSpan::from_nanos(i64::try_from(span.as_nanos()).unwrap_or(i64::MAX))
 }
 

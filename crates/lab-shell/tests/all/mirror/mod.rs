@@ -547,8 +547,8 @@ fn faults(lab: &mut RoundTrip) {
         fault::ALL.iter().filter(|kind| kind.name != "ServiceCrash" && !fault::TROUBLE.contains(&kind.name))
     {
         let target = match kind.strikes {
-            // This lab has no local drives and no racks.
-            FaultTargetKind::Drive => continue,
+            // This lab has no local drives, racks or sites.
+            FaultTargetKind::Drive | FaultTargetKind::Site | FaultTargetKind::SiteLink => continue,
             _ if ["RackPowerLost", fault::DIRTY_LOG_FULL].contains(&kind.name) => continue,
             FaultTargetKind::Cluster => FaultTarget::Cluster(ClusterId::FIRST),
             FaultTargetKind::Witness => FaultTarget::Witness(ClusterId::FIRST),

@@ -151,7 +151,13 @@ fn every_failure_of_the_catalogue_is_offered_somewhere() {
             all.extend(crate::state::actions::setup::more_actions(session.world(), object));
         }
     }
-    let listed = |kind: &&lab_world::fault::Kind| kind.name != crate::state::actions::POWER_LOSS_FAULT;
+    // These labs have no sites.
+    let unlisted = [
+        crate::state::actions::POWER_LOSS_FAULT,
+        lab_world::fault::SITE_LOST,
+        lab_world::fault::SITE_LINK_LOST,
+    ];
+    let listed = |kind: &&lab_world::fault::Kind| !unlisted.contains(&kind.name);
     assert!(all.iter().any(|action| action.label.starts_with("Cut power to")));
     for kind in lab_world::fault::ALL.iter().filter(listed) {
         assert!(

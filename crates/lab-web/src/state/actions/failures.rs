@@ -190,6 +190,8 @@ fn fault_target(world: &World, object: ObjectRef, kind: FaultTargetKind) -> Opti
             | FaultTargetKind::Cluster
             | FaultTargetKind::Network
             | FaultTargetKind::Drive
+            | FaultTargetKind::Site
+            | FaultTargetKind::SiteLink
             | FaultTargetKind::Nic,
             _,
         ) => return None,

@@ -31,7 +31,7 @@ pub(crate) fn sender(row: SenderRow) -> Sender {
     let kind = match row.what {
         What::This => Kind::This,
         What::OtherMemory => Kind::Migration,
-        What::Files => Kind::Storage,
+        What::Files | What::Replication => Kind::Storage,
         What::Repair => Kind::Repair,
         What::Test => Kind::Test,
     };

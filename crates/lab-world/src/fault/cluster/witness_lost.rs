@@ -39,6 +39,8 @@ fn admit(world: &World, target: FaultTarget) -> Result<(), Refusal> {
         | FaultTarget::Vm(_)
         | FaultTarget::Network(_)
         | FaultTarget::Nic(_)
+        | FaultTarget::Site(_)
+        | FaultTarget::SiteLink
         | FaultTarget::Drive(_) => Err(Refusal::Gone),
     }
 }

@@ -96,7 +96,7 @@ impl From<NetworkEdit> for Command {
 }
 
 impl Edit {
-    /// True if it needs the code that [`install`](super::install) brings.
+    /// True if it needs the code that [`install`](crate::install) brings.
     pub fn is_late(&self) -> bool {
         self.is_converged() || matches!(self, Self::Hardware(_))
     }

@@ -23,8 +23,6 @@ mod switches;
 mod teams;
 mod vlans;
 
-use std::sync::OnceLock;
-
 pub use adapters::{AdapterChange, AdapterOptions, STANDARD_FRAME};
 pub use bandwidth::{Bandwidth, BandwidthChange, Reservation, SMB_LIMIT_FEATURE, SmbCategory};
 pub use edit::{ExternalSwitch, NetworkEdit};
@@ -82,82 +80,40 @@ impl Switching {
     }
 }
 
-/// All ways from the rest of the World into this code, and into that of [`HardwareEdit`]. A page leaves both out of its
-/// first load, and calls [`install`].
-pub(crate) struct Hooks {
-    pub(crate) admit: fn(&World, &Edit) -> Result<(), Refusal>,
-    pub(crate) admit_plain_switch: fn(&World, NicId) -> Result<(), Refusal>,
-    pub(crate) admit_free_adapter: fn(&World, NicId) -> Result<(), Refusal>,
-    pub(crate) admit_upgrade: fn(&World, HostId, WindowsVersion) -> Result<(), Refusal>,
-    pub(crate) validate: fn(&World, &[HostId], &mut Vec<crate::state::Finding>),
-    pub(crate) edit: fn(&mut World, Edit, &mut Cx<'_>),
-    pub(crate) admit_hardware: fn(&World, &HardwareEdit) -> Result<(), Refusal>,
-    pub(crate) edit_hardware: fn(&mut World, HardwareEdit, &mut Cx<'_>),
-    pub(crate) watch_teams: fn(&mut World, &mut Cx<'_>),
-    pub(crate) watch_vm: fn(&mut World, VmId, &mut Cx<'_>),
-    pub(crate) forget_removed: fn(&mut World),
-    pub(crate) copy_cuts: fn(&mut World, NetworkId),
-    pub(crate) member: fn(&World, NicId) -> Option<NicId>,
-    pub(crate) first_member: fn(&World, NicId) -> NicId,
-    pub(crate) vlan: fn(&World, NicId) -> Option<u32>,
-    pub(crate) passes_vlan: fn(&World, NicId) -> bool,
-    pub(crate) reaches_users: fn(&World, VmId, NetworkId) -> bool,
-    pub(crate) users_obstacle: fn(&World, VmId, NetworkId) -> Option<Obstacle>,
-    pub(crate) bottleneck: fn(&World, u32, [HostId; 2]) -> Option<Bottleneck>,
-    pub(crate) reaches_portal: fn(&World, VmId, HostId, &Name, NetworkId) -> bool,
-    pub(crate) first_with_subnet: fn(&World, NetworkId) -> NetworkId,
-    pub(crate) network_of_guests: fn(&World, NetworkId) -> NetworkId,
-    pub(crate) is_for_management: fn(&World, NetworkId) -> bool,
-    pub(crate) speed: fn(&World, NicId) -> BitsPerSec,
-    pub(crate) connect: fn(&World, NicId, NicId, u32, Option<SmbCategory>) -> Paths,
-    pub(crate) to_array: fn(&World, NicId, Direction, bool) -> Option<Vec<u32>>,
-    pub(crate) drops_writes: fn(&World, HostId, VmHome) -> bool,
-    pub(crate) complete: fn(&World, &mut Flows),
-    pub(crate) share: fn(&World, &Flows) -> Vec<BitsPerSec>,
-}
-
-static HOOKS: OnceLock<Hooks> = OnceLock::new();
-
-/// With the feature `late`, this must be called before the first edit that [`Edit::is_late`].
-pub fn install() {
-    HOOKS.get_or_init(|| Hooks {
-        admit: World::admit_converged,
-        admit_plain_switch: World::admit_plain_switch,
-        admit_free_adapter: World::admit_free_adapter,
-        admit_upgrade: World::admit_switches_in,
-        validate: crate::validate::converged::refine,
-        edit: World::edit_converged,
-        admit_hardware: World::admit_hardware_edit,
-        edit_hardware: World::edit_hardware,
-        watch_teams: World::watch_teams,
-        watch_vm: World::watch_vm_on_team,
-        forget_removed: World::forget_removed_adapters,
-        copy_cuts: World::copy_cuts,
-        member: World::member_of,
-        first_member: |world, adapter| world.member_in_turn(adapter, 0),
-        vlan: World::vlan_on_wire,
-        passes_vlan: |world, nic| world.missing_vlan(&Endpoint::Adapter(nic)).is_none(),
-        reaches_users: World::reaches_users,
-        users_obstacle: World::obstacle_to_users,
-        bottleneck: World::limit_behind,
-        reaches_portal: World::reaches_portal,
-        first_with_subnet: World::first_with_subnet,
-        network_of_guests: World::network_of_guests,
-        is_for_management: World::is_for_management,
-        speed: World::link_speed,
-        connect: World::paths_between,
-        to_array: World::links_to_array,
-        drops_writes: World::drops_writes,
-        complete: World::complete_flows,
-        share: World::share_by_weight,
-    });
-}
-
-pub(crate) fn hooks() -> &'static Hooks {
-    #[cfg(not(feature = "late"))]
-    install();
-    HOOKS.get().expect("whatever can make a command about teams calls `install`")
-}
+// All ways from the rest of the World into this code, and into that of `HardwareEdit`. A page leaves both out of its
+// first load, and calls `install`.
+lab_units::late! { pub(crate) hooks {
+    admit: fn(&World, &Edit) -> Result<(), Refusal> = World::admit_converged;
+    admit_plain_switch: fn(&World, NicId) -> Result<(), Refusal> = World::admit_plain_switch;
+    admit_free_adapter: fn(&World, NicId) -> Result<(), Refusal> = World::admit_free_adapter;
+    admit_upgrade: fn(&World, HostId, WindowsVersion) -> Result<(), Refusal> = World::admit_switches_in;
+    validate: fn(&World, &[HostId], &mut Vec<crate::state::Finding>) = crate::validate::converged::refine;
+    edit: fn(&mut World, Edit, &mut Cx<'_>) = World::edit_converged;
+    admit_hardware: fn(&World, &HardwareEdit) -> Result<(), Refusal> = World::admit_hardware_edit;
+    edit_hardware: fn(&mut World, HardwareEdit, &mut Cx<'_>) = World::edit_hardware;
+    watch_teams: fn(&mut World, &mut Cx<'_>) = World::watch_teams;
+    watch_vm: fn(&mut World, VmId, &mut Cx<'_>) = World::watch_vm_on_team;
+    forget_removed: fn(&mut World) = World::forget_removed_adapters;
+    copy_cuts: fn(&mut World, NetworkId) = World::copy_cuts;
+    member: fn(&World, NicId) -> Option<NicId> = World::member_of;
+    first_member: fn(&World, NicId) -> NicId = |world, adapter| world.member_in_turn(adapter, 0);
+    vlan: fn(&World, NicId) -> Option<u32> = World::vlan_on_wire;
+    passes_vlan: fn(&World, NicId) -> bool =
+        |world, nic| world.missing_vlan(&Endpoint::Adapter(nic)).is_none();
+    reaches_users: fn(&World, VmId, NetworkId) -> bool = World::reaches_users;
+    users_obstacle: fn(&World, VmId, NetworkId) -> Option<Obstacle> = World::obstacle_to_users;
+    bottleneck: fn(&World, u32, [HostId; 2]) -> Option<Bottleneck> = World::limit_behind;
+    reaches_portal: fn(&World, VmId, HostId, &Name, NetworkId) -> bool = World::reaches_portal;
+    first_with_subnet: fn(&World, NetworkId) -> NetworkId = World::first_with_subnet;
+    network_of_guests: fn(&World, NetworkId) -> NetworkId = World::network_of_guests;
+    is_for_management: fn(&World, NetworkId) -> bool = World::is_for_management;
+    speed: fn(&World, NicId) -> BitsPerSec = World::link_speed;
+    connect: fn(&World, NicId, NicId, u32, Option<SmbCategory>) -> Paths = World::paths_between;
+    to_array: fn(&World, NicId, Direction, bool) -> Option<Vec<u32>> = World::links_to_array;
+    drops_writes: fn(&World, HostId, VmHome) -> bool = World::drops_writes;
+    complete: fn(&World, &mut Flows) = World::complete_flows;
+    share: fn(&World, &Flows) -> Vec<BitsPerSec> = World::share_by_weight;
+} }
 
 impl World {
     /// True once the lab has had a team, a virtual adapter of a host, a VLAN or a limit.

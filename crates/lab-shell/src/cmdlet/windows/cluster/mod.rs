@@ -57,6 +57,9 @@ pub(in crate::cmdlet) const CLUSTER_AWARE_UPDATING: &[&Cmdlet] = &[
 
 pub(in crate::cmdlet) const FAILOVER_CLUSTERS: &[&Cmdlet] = &[
     &disks::cluster_disk::ADD_DISK,
+    &roles::broker::ADD_DEPENDENCY,
+    &roles::broker::ADD_RESOURCE,
+    &roles::broker::ADD_SERVER_ROLE,
     &roles::service_role::ADD_FILE_SERVER_ROLE,
     &roles::scale_out_server::ADD,
     &roles::service_role::ADD_GENERIC_SERVICE_ROLE,

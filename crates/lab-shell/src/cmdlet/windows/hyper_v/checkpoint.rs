@@ -53,7 +53,11 @@ pub(super) const GET: Cmdlet = Cmdlet {
     signature: &[
         OF_VM,
         NAMES.single_in_windows(),
-        Param::new("SnapshotType", Kind::Text, "Only this type. All checkpoints in the lab are Standard."),
+        Param::new(
+            "SnapshotType",
+            Kind::Text,
+            "Only this type: Standard, or for the recovery points of a replica, Replica or AppConsistentReplica.",
+        ),
         VM_OBJECT,
         VM_HOST,
     ],
@@ -119,8 +123,12 @@ fn default_name(world: &World, vm: VmId, now: lab_script::DateTime) -> Name {
 
 fn list_checkpoints(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     for vm in selected_vms(run, "VMName")? {
-        if run.text("SnapshotType").is_none_or(|kind| kind.eq_ignore_ascii_case("Standard")) {
-            let all = objects(run.session(), vm);
+        let mut all = objects(run.session(), vm);
+        all.extend(super::replication::recovery_points(run.world(), vm));
+        let is_of =
+            |it: &Object, kind| it.get("SnapshotType").is_some_and(|its| same_name(&its.to_string(), kind));
+        all.retain(|it| run.text("SnapshotType").is_none_or(|kind| is_of(it, kind)));
+        if !all.is_empty() || run.text("SnapshotType").is_none_or(|kind| same_name(kind, "Standard")) {
             emit_named(run, "Name", "checkpoint", all)?;
         }
     }

@@ -16,7 +16,7 @@ pub(crate) mod networks;
 mod new_vm;
 mod power;
 pub(crate) mod processor;
-mod replication;
+pub(crate) mod replication;
 mod security;
 pub(super) mod set_vm;
 pub(crate) mod vm;
@@ -78,9 +78,6 @@ pub(crate) const HYPER_V: &[&Cmdlet] = &[
     &metering::DISABLE,
     &metering::ENABLE,
     &metering::RESET,
-    &replication::GET,
-    &replication::MEASURE,
-    &replication::SERVER,
     &security::GET,
     &vm_settings::GET_MEMORY,
     &vm_settings::REMOVE,

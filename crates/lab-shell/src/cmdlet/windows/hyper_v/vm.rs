@@ -121,8 +121,8 @@ pub(super) fn selected_or_all_vms(run: &mut Invocation<'_>, param: &str) -> Resu
     let others = vms_through_cluster(run, param, &hosts)?;
     // One exact name needs no list of all VMs, which a script would otherwise build for each of thousands.
     if let [name] = &run.names(param)?[..]
-        && let Some(vm) = find::newest_vm(run.world(), name)
-        && lab_view::vm::vm(run.world(), vm).is_some_and(|view| hosts.contains(&view.host))
+        && (hosts.len() == 1 || run.world().replication().is_none())
+        && let Some(vm) = find::vm_on(run.world(), name, &hosts)
     {
         return Ok(vec![vm]);
     }
@@ -229,7 +229,9 @@ pub(super) fn vms_of_role(run: &Invocation<'_>, given: &Value) -> Result<Vec<VmI
 
 /// Refuses a VM that is on another host: Hyper-V of these hosts does not know it.
 fn check_host(world: &World, name: &str, hosts: &[HostId], others: &[VmId]) -> Result<(), ErrorRecord> {
-    let found = find::newest_vm(world, name).and_then(|vm| lab_view::vm::vm(world, vm));
+    let reached =
+        find::vm_on(world, name, hosts).or(others.iter().copied().find(|it| world.vms[*it].name.is(name)));
+    let found = reached.or_else(|| find::newest_vm(world, name)).and_then(|vm| lab_view::vm::vm(world, vm));
     let Some(vm) = found.filter(|vm| !hosts.contains(&vm.host) && !others.contains(&vm.id)) else {
         return Ok(());
     };
@@ -338,10 +340,8 @@ fn object(session: &Session, view: &VmView, times: Times, path: &str) -> Object 
         .with("Id", vm_guid(world, vm))
         .with("CreationTime", date(times.created))
         .with("IsDeleted", false)
-        .with("ReplicationState", enums::REPLICATION_STATE.numbered(0))
-        .with("ReplicationHealth", enums::REPLICATION_HEALTH.numbered(0))
-        .with("ReplicationMode", enums::REPLICATION_MODE.numbered(0))
         .with(super::metering::METERING, super::metering::is_metered(world, vm));
+    let object = super::replication::with_state(session, vm, object);
     with_parts(world, vm, path, with_integration(world, view, runs, object)).live(OfVm(vm))
 }
 

@@ -1,16 +1,13 @@
 //! The rules of Windows Firewall. The lab lets traffic pass, so it stores the rules that allow it, and reports a rule that
-//! would block it as a gap.
+//! would block it as a gap. Only a receiver of Hyper-V Replica needs a rule.
 
+use lab_world::sites::LISTENER_RULE;
+pub(crate) use lab_world::sites::{FIREWALL_RULE as RULE, FIREWALL_RULE_ENABLED as RULE_ENABLED};
 use lab_world::upkeep::edit::Owner;
 
 use crate::cmdlet::prelude::*;
 use crate::cmdlet::windows::edit::{edit_host, invalid_argument, setting};
 use crate::cmdlet::windows::guid::{GuidKind, named_guid};
-
-/// Under its display name, a rule is stored as its direction, protocol, ports and name, separated by spaces.
-pub(crate) const RULE: &str = "FirewallRule";
-/// `True` or `False`, once a rule was enabled or disabled.
-pub(crate) const RULE_ENABLED: &str = "FirewallRuleEnabled";
 
 const SHARING: &str = "File and Printer Sharing";
 /// The rules of Windows that guides switch on: name, display name, group and service. Those for sharing are on already.
@@ -24,7 +21,7 @@ const BUILT_IN: [[&str; 4]; 6] = [
 ];
 /// The rules that come with Hyper-V, initially disabled (facts: networks C10).
 const REPLICA: [[&str; 4]; 2] = [
-    ["VIRT-HVRHTTPL-In-TCP-NoScope", "Hyper-V Replica HTTP Listener (TCP-In)", "Hyper-V Replica HTTP", "Any"],
+    ["VIRT-HVRHTTPL-In-TCP-NoScope", LISTENER_RULE, "Hyper-V Replica HTTP", "Any"],
     [
         "VIRT-HVRHTTPSL-In-TCP-NoScope",
         "Hyper-V Replica HTTPS Listener (TCP-In)",
@@ -46,7 +43,7 @@ const SELECTING: &[Param] = &[
 
 pub(super) const NEW: Cmdlet = Cmdlet {
     name: "New-NetFirewallRule",
-    synopsis: "Stores a firewall rule that allows traffic. The lab allows that traffic anyway.",
+    synopsis: "Stores a firewall rule that allows traffic. In the lab, only Hyper-V Replica needs one.",
     signature: &[
         Param::new("DisplayName", Kind::Text, "The display name.").required(),
         Param::new("Name", Kind::Text, "The name. The default is a GUID."),
@@ -101,7 +98,7 @@ pub(super) const ENABLE: Cmdlet = Cmdlet {
 
 pub(super) const DISABLE: Cmdlet = Cmdlet {
     name: "Disable-NetFirewallRule",
-    synopsis: "Disables firewall rules. This does not block any traffic in the lab.",
+    synopsis: "Disables firewall rules. In the lab, this blocks only Hyper-V Replica.",
     signature: SELECTING,
     input: Input::Each,
     changes: true,
@@ -252,7 +249,8 @@ fn change_rules(run: &mut Invocation<'_>, key: &str, value: &str) -> Result<(), 
     }
     on_each_host(run, "CimSession", |run, host| {
         for rule in selected_rules(run, host)? {
-            if value != "True" && !rule.member("DisplayGroup").is_null() {
+            let is_modelled = key == RULE_ENABLED && rule.member("DisplayName").to_string() == LISTENER_RULE;
+            if value != "True" && !is_modelled && !rule.member("DisplayGroup").is_null() {
                 run.gap("The lab keeps the built-in firewall rules, and allows their traffic.", OPEN_PORTS);
             }
             edit_host(

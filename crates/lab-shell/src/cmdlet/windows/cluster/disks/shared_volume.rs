@@ -248,7 +248,12 @@ async fn move_shared_volume(run: &mut Invocation<'_>) -> Result<(), ErrorRecord>
     let command = match node {
         // A move to the present owner succeeds and does nothing (MS-CMRP 3.1.4.2.53).
         Some(node) if is_on(run.world(), id, node) => None,
-        Some(node) => Some(Command::MoveCsv { csv, to: host_of(run.world(), node)? }),
+        Some(node) => {
+            let (world, to) = (run.world(), host_of(run.world(), node)?);
+            let reversal =
+                world.reversal_for_move(world.csvs[csv].lun, to).transpose().map_err(|it| error_of(&it))?;
+            Some(reversal.unwrap_or(Command::MoveCsv { csv, to }))
+        }
         None => {
             check_destination(run, &name, id)?;
             Some(Command::Cluster(Order::Move { group: id, to: None, kind: MoveKind::Quick }))

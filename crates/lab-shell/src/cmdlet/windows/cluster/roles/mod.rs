@@ -2,6 +2,7 @@
 
 pub(super) mod affinity_rule;
 pub(super) mod availability_set;
+pub(crate) mod broker;
 pub(super) mod built_in;
 pub(super) mod group;
 pub(super) mod group_set;

@@ -15,7 +15,7 @@ use crate::cmdlet::windows::cluster::nodes::drain::PROPAGATION_LIMIT;
 use crate::cmdlet::windows::cluster::stored_settings::write_text;
 use crate::cmdlet::windows::common::{wait, wait_limit};
 
-const ADDRESS: Param = Param::new(
+pub(super) const ADDRESS: Param = Param::new(
     "StaticAddress",
     Kind::List(&Kind::Text),
     "The IP address at which clients reach the role. A role that spans several subnets needs one in each.",
