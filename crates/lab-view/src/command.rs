@@ -103,7 +103,8 @@ fn of_group(world: &World, group: GroupId) -> Option<ObjectRef> {
 pub fn of_fault_target(world: &World, target: FaultTarget) -> ObjectRef {
     match target {
         FaultTarget::Cluster(id) | FaultTarget::Witness(id) => ObjectRef::Cluster(id),
-        FaultTarget::Site(_) | FaultTarget::SiteLink => ObjectRef::FIRST_CLUSTER,
+        FaultTarget::Site(id) => ObjectRef::Site(id),
+        FaultTarget::SiteLink => ObjectRef::SiteLink,
         FaultTarget::Array(id) => ObjectRef::Array(id),
         FaultTarget::Host(id) => ObjectRef::Host(id),
         FaultTarget::Drive(id) => world

@@ -10,6 +10,7 @@ use lab_units::{ArrayId, ClusterId, LunId, NetworkId, VmId};
 use lab_world::World;
 use lab_world::event::VmStop;
 use lab_world::service::{Outage, OutageCause, Service};
+use lab_world::sites::SiteId;
 use lab_world::state::Power;
 
 use crate::cluster::{NodeRow, Standstill, Vote, known, standstill, unheard_nodes, votes, witness_holder};
@@ -77,6 +78,8 @@ pub fn object_mark(session: &Session, object: ObjectRef) -> Option<(Mark, &'stat
         ObjectRef::Array(id) if world.is_pool(id) => pool::pool_mark(world, world.spaces()?),
         ObjectRef::Array(id) => array_mark(world, id),
         ObjectRef::Lun(id) => lun_mark_now(session, id),
+        ObjectRef::Site(id) => site_mark(world, id),
+        ObjectRef::SiteLink => site_link_mark(world),
         ObjectRef::Cable(_) | ObjectRef::StorageCable(_) | ObjectRef::Switch(_) => return None,
     };
     let is_down = matches!(own.0, Mark::Bad | Mark::Off);
@@ -221,6 +224,14 @@ pub fn network_mark(world: &World, id: NetworkId) -> (Mark, &'static str) {
         _ if network.loss_permille > 0 => LOSSY,
         _ => (Mark::Ok, "up"),
     }
+}
+
+pub fn site_mark(world: &World, id: SiteId) -> (Mark, &'static str) {
+    if world.is_site_lost(id) { (Mark::Bad, "lost") } else { (Mark::Ok, "up") }
+}
+
+pub fn site_link_mark(world: &World) -> (Mark, &'static str) {
+    if world.is_site_link_lost() { (Mark::Bad, "cut") } else { (Mark::Ok, "up") }
 }
 
 /// The picture adds how many.

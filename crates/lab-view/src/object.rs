@@ -2,6 +2,7 @@
 
 use lab_units::{ArrayId, ClusterId, HostId, LunId, Name, NetworkId, NicId, ServiceId, VmId};
 use lab_world::World;
+use lab_world::sites::{Member, SiteId};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum ObjectRef {
@@ -22,6 +23,19 @@ pub enum ObjectRef {
     Switch(NicId),
     /// A cluster's file share or cloud witness. A disk witness is a [`ObjectRef::Lun`].
     Witness(ClusterId),
+    Site(SiteId),
+    /// The link between the two sites.
+    SiteLink,
+}
+
+impl From<Member> for ObjectRef {
+    fn from(member: Member) -> Self {
+        match member {
+            Member::Host(host) => ObjectRef::Host(host),
+            Member::Array(array) => ObjectRef::Array(array),
+            Member::Network(network) => ObjectRef::Network(network),
+        }
+    }
 }
 
 impl ObjectRef {
@@ -43,14 +57,18 @@ impl ObjectRef {
             ObjectRef::StorageCable(id) => ("fibre", id.0),
             ObjectRef::Switch(id) => ("switch", id.0),
             ObjectRef::Witness(id) => ("witness", id.0),
+            ObjectRef::Site(id) => ("site", id.0),
+            ObjectRef::SiteLink => return "site-link".into(),
         };
         format!("{kind}-{number}")
     }
 
     /// Parses a key; `None` for folders and invalid keys.
     pub fn parse(key: &str) -> Option<ObjectRef> {
-        if key == "cluster" {
-            return Some(ObjectRef::FIRST_CLUSTER);
+        match key {
+            "cluster" => return Some(ObjectRef::FIRST_CLUSTER),
+            "site-link" => return Some(ObjectRef::SiteLink),
+            _ => (),
         }
         let (kind, number) = key.split_once('-')?;
         let number = number.parse().ok()?;
@@ -66,11 +84,13 @@ impl ObjectRef {
             "fibre" => Some(ObjectRef::StorageCable(HostId(number))),
             "switch" => Some(ObjectRef::Switch(NicId(number))),
             "witness" => Some(ObjectRef::Witness(ClusterId(number))),
+            "site" => Some(ObjectRef::Site(SiteId(number))),
             _ => None,
         }
     }
 
-    /// A cable or a switch has the name of its adapter or host, and a witness that of its cluster.
+    /// A cable or a switch has the name of its adapter or host, a witness that of its cluster, and the site link that
+    /// of the second site.
     pub fn name(self, world: &World) -> Option<&Name> {
         Some(match self {
             ObjectRef::Cluster(id) | ObjectRef::Witness(id) => &world.clusters.get(id)?.name,
@@ -81,7 +101,20 @@ impl ObjectRef {
             ObjectRef::Network(id) => &world.networks.get(id)?.name,
             ObjectRef::Array(id) => &world.arrays.get(id)?.name,
             ObjectRef::Lun(id) => &world.luns.get(id)?.name,
+            ObjectRef::Site(id) => &world.sites().get(id.0 as usize)?.name,
+            ObjectRef::SiteLink => &world.sites().get(1)?.name,
         })
+    }
+
+    /// The name in lists and headings, where a replica must differ from its primary. Empty if the object is gone.
+    pub fn title(self, world: &World) -> String {
+        let is_replica = |vm| world.replication().is_some_and(|it| it.receiving(vm).is_some());
+        match (self, self.name(world)) {
+            (_, None) => String::new(),
+            (ObjectRef::SiteLink, _) => "Site link".to_owned(),
+            (ObjectRef::Vm(vm), Some(name)) if is_replica(vm) => format!("{name} (replica)"),
+            (_, Some(name)) => name.to_string(),
+        }
     }
 
     /// Whether the object exists. Undo can remove an object that is still selected.
@@ -98,8 +131,20 @@ impl ObjectRef {
             ObjectRef::Vm(id) => world.cluster_of_vm(id),
             ObjectRef::Lun(id) => world.cluster_of_disk(id),
             ObjectRef::Service(id) => world.cluster_of_group(world.services.get(id)?.group?),
-            ObjectRef::Network(_) | ObjectRef::Array(_) => None,
+            ObjectRef::Network(_) | ObjectRef::Array(_) | ObjectRef::Site(_) | ObjectRef::SiteLink => None,
         }
+    }
+
+    /// The site in which it stands. A VM is in the site of its host, and a disk in that of its array.
+    pub fn site(self, world: &World) -> Option<SiteId> {
+        world.site_of(match self {
+            ObjectRef::Host(id) => Member::Host(id),
+            ObjectRef::Vm(id) if self.is_in(world) => Member::Host(world.vm_place(id)),
+            ObjectRef::Array(id) => Member::Array(id),
+            ObjectRef::Lun(id) => Member::Array(world.luns.get(id)?.array),
+            ObjectRef::Network(id) => Member::Network(id),
+            _ => return None,
+        })
     }
 
     /// The object's role, if it is a clustered VM or service.
@@ -136,6 +181,8 @@ mod tests {
             ObjectRef::StorageCable(HostId(2)),
             ObjectRef::Switch(NicId(2)),
             ObjectRef::Witness(ClusterId::FIRST),
+            ObjectRef::Site(SiteId(1)),
+            ObjectRef::SiteLink,
         ];
         for object in objects {
             assert_eq!(ObjectRef::parse(&object.key()), Some(object));

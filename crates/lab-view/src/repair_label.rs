@@ -38,6 +38,8 @@ const CLEARING: &[(&str, &str, &str)] = &[
     ("NodeSlow", "Bring {it} back to speed", "The cluster service on {it} is no longer slow."),
     ("PoolFull", "Free space in the pool of {it}", "Space was freed in the pool of {it}."),
     ("ResourceDeadlock", "End the deadlock of {it}", "The cluster resource of {it} is no longer deadlocked."),
+    ("SiteLinkLost", "Restore the link between the sites", "The link between the sites was restored."),
+    ("SiteLost", "Restore the site {it}", "The site {it} was restored."),
     (
         "StoragePathLost",
         "Plug in the storage cable of {it}",

@@ -133,7 +133,7 @@ impl Part {
             ObjectRef::Array(id) => Self::Array(id),
             ObjectRef::Lun(id) => Self::Lun(id),
             ObjectRef::Cable(id) | ObjectRef::Switch(id) => Self::Port(id),
-            ObjectRef::Service(_) => return None,
+            ObjectRef::Service(_) | ObjectRef::Site(_) | ObjectRef::SiteLink => return None,
         })
     }
 }

@@ -2,7 +2,7 @@
 
 use lab_units::{LunId, VmId};
 use lab_world::World;
-use lab_world::sites::{Event, FailoverKind, Loss, Member, ResyncCause, SiteId, VmEvent, VolumeEvent};
+use lab_world::sites::{Event, FailoverKind, Loss, ResyncCause, SiteId, VmEvent, VolumeEvent};
 
 use super::Description;
 use crate::object::ObjectRef;
@@ -11,21 +11,13 @@ use crate::text::span;
 lab_units::late! { pub(crate) hooks {
     describe: for<'a> fn(&'a World, &Event) -> Description<'a> = describe;
     objects: fn(&World, &Event) -> Vec<ObjectRef> = objects;
-    members: fn(&World, SiteId) -> Vec<ObjectRef> = |world, site| world.site_members(site).map(object_of).collect();
+    members: fn(&World, SiteId) -> Vec<ObjectRef> = |world, site| world.site_members(site).map(ObjectRef::from).collect();
 } }
-
-const fn object_of(member: Member) -> ObjectRef {
-    match member {
-        Member::Host(host) => ObjectRef::Host(host),
-        Member::Array(array) => ObjectRef::Array(array),
-        Member::Network(network) => ObjectRef::Network(network),
-    }
-}
 
 fn objects(_: &World, event: &Event) -> Vec<ObjectRef> {
     Vec::from_iter(match *event {
         Event::SiteAdded(_) | Event::LinkSet(_) => None,
-        Event::Placed(member, _) => Some(object_of(member)),
+        Event::Placed(member, _) => Some(member.into()),
         Event::ReceiverSet(host) => Some(ObjectRef::Host(host)),
         Event::BrokerAdded(role) => Some(ObjectRef::Service(role)),
         Event::Vm(vm, _) => Some(ObjectRef::Vm(vm)),

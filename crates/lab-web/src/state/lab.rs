@@ -122,6 +122,11 @@ impl Lab {
                 version: chosen_version().max(WindowsVersion::Ws2016),
                 is_bare: false,
             },
+            Route::SecondSite => Preset::TwoSites {
+                protection: lab_world::preset::Protection::HyperV,
+                link: lab_world::sites::Link::default(),
+                version: chosen_version().max(WindowsVersion::Ws2016),
+            },
             Route::Designs => Preset::ThreeDesigns(for_guests),
             Route::Room(nodes) => {
                 let vms = if *nodes > 16 { 8_000 } else { 200 };
@@ -142,7 +147,8 @@ impl Lab {
         if *route == Route::Watch {
             lab.start_first_migration();
         }
-        lab.is_running = matches!(route, Route::Watch | Route::Break | Route::Guests | Route::Spaces);
+        lab.is_running =
+            matches!(route, Route::Watch | Route::Break | Route::Guests | Route::Spaces | Route::SecondSite);
         Some(lab)
     }
 
@@ -178,6 +184,7 @@ impl Lab {
             | Route::Guests
             | Route::Designs
             | Route::Spaces
+            | Route::SecondSite
             | Route::Cloud
             | Route::Room(_) => (),
         }

@@ -21,6 +21,8 @@ pub enum Route {
     Cloud,
     /// Storage Spaces Direct on three nodes.
     Spaces,
+    /// Two clusters in two sites, with Hyper-V Replica.
+    SecondSite,
     /// The lab that was built from files, or the run of an incident.
     Imported,
     /// One of the runs behind a plan.
@@ -89,6 +91,7 @@ impl Route {
             "guests" => Route::Guests,
             "cloud" => Route::Cloud,
             "s2d" => Route::Spaces,
+            "second-site" => Route::SecondSite,
             "designs" => Route::Designs,
             "hosts-16" => Route::Room(16),
             "hosts-64" => Route::Room(64),
@@ -145,6 +148,7 @@ impl Route {
             Route::Guests => "guests".into(),
             Route::Cloud => "cloud".into(),
             Route::Spaces => "s2d".into(),
+            Route::SecondSite => "second-site".into(),
             Route::Designs => "designs".into(),
             Route::Room(nodes) => format!("hosts-{nodes}"),
             Route::Link(link) | Route::Set(link) | Route::ShortAddress(link) | Route::Figure(link) => {

@@ -144,20 +144,15 @@ fn every_failure_of_the_catalogue_is_offered_somewhere() {
     lab_shell::Shell::default().run(racks, &mut spaces);
     let drive = spaces.world().drives().next().expect("it has drives");
     let mut all = crate::state::actions::drives::of_drive(spaces.world(), drive);
-    for session in [two_nodes(), guests, spaces] {
+    let sites = Lab::open(&Route::SecondSite).expect("it is a lab").session;
+    for session in [two_nodes(), guests, spaces, sites] {
         let objects = rows(&session, &Set::new()).into_iter().filter_map(|row| ObjectRef::parse(&row.key));
         for object in objects.chain(session.world().nics.ids().map(ObjectRef::Cable)) {
             all.extend(actions(session.world(), object));
             all.extend(crate::state::actions::setup::more_actions(session.world(), object));
         }
     }
-    // These labs have no sites.
-    let unlisted = [
-        crate::state::actions::POWER_LOSS_FAULT,
-        lab_world::fault::SITE_LOST,
-        lab_world::fault::SITE_LINK_LOST,
-    ];
-    let listed = |kind: &&lab_world::fault::Kind| !unlisted.contains(&kind.name);
+    let listed = |kind: &&lab_world::fault::Kind| kind.name != crate::state::actions::POWER_LOSS_FAULT;
     assert!(all.iter().any(|action| action.label.starts_with("Cut power to")));
     for kind in lab_world::fault::ALL.iter().filter(listed) {
         assert!(

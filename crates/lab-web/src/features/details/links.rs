@@ -31,7 +31,7 @@ impl Link {
     }
 
     pub(super) fn to(world: &World, object: ObjectRef) -> Link {
-        Link::new(object, object.name(world).map_or("", |it| it.as_str()))
+        Link::new(object, object.title(world))
     }
 }
 

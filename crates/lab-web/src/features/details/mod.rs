@@ -9,6 +9,7 @@ mod marks;
 pub(crate) mod model;
 pub(crate) mod more_actions;
 mod pool;
+mod sites;
 mod teams;
 pub(crate) mod traffic;
 mod wiring;

@@ -12,7 +12,7 @@ use lab_world::service::Service;
 
 use super::links::{Link, Links};
 use super::marks::state_of;
-use super::{teams, wiring};
+use super::{sites, teams, wiring};
 use crate::state::actions::repairs::masked_from;
 use crate::state::cluster_address;
 use crate::state::hardware::{has_no_cable, is_member};
@@ -64,6 +64,8 @@ pub(crate) fn details(session: &Session, object: ObjectRef) -> Option<Details> {
     if world.is_converged() {
         add_converged(world, object, &mut details);
     }
+    let site = object.site(world).map(|site| Link::to(world, ObjectRef::Site(site)));
+    details.lists.push(Links::new("Site", site));
     details.lists.retain(|list| !list.rows.is_empty());
     details.lists.iter_mut().for_each(|list| list.read_states(session));
     if let Some(wait) = object.role(world).and_then(|group| world.group(group)?.waits) {
@@ -106,6 +108,8 @@ fn of_object(world: &World, object: ObjectRef) -> Option<Details> {
         }
         ObjectRef::Host(id) => hosts::host(world, id).map(|view| of_host(world, view)),
         ObjectRef::Vm(id) => vm::vm(world, id).map(|view| of_vm(world, view)),
+        ObjectRef::Site(id) => Some(sites::of_site(world, id)),
+        ObjectRef::SiteLink => sites::of_link(world),
         ObjectRef::Network(id) => Some(wiring::of_network(world, id)),
         ObjectRef::Array(id) if world.is_pool(id) => super::pool::of_pool(world),
         ObjectRef::Lun(id) if world.is_virtual_disk(id) => super::pool::of_volume(world, id),
@@ -237,7 +241,7 @@ fn of_vm(world: &World, view: vm::VmView) -> Details {
     let mut lists = vec![Links::new("Host", [host_link(world, view.host)])];
     let node = world.vms[view.id].guest.filter(|_| inside.is_some());
     lists.extend(node.map(|node| Links::new("As a node", [host_link(world, node)])));
-    Details { properties, lists, ..Details::new("Virtual machine", view.name) }
+    Details { properties, lists, ..Details::new("Virtual machine", ObjectRef::Vm(view.id).title(world)) }
 }
 
 fn of_array(world: &World, id: ArrayId) -> Details {

@@ -55,6 +55,8 @@ fn facts(lab: &Lab, object: &ObjectRef) -> Vec<(String, String)> {
         | ObjectRef::Cable(_)
         | ObjectRef::StorageCable(_)
         | ObjectRef::Switch(_)
+        | ObjectRef::Site(_)
+        | ObjectRef::SiteLink
         | ObjectRef::Witness(_) => Vec::new(),
     }
 }

@@ -57,7 +57,7 @@ fn role_row(world: &World, database: &Database, view: &RoleView) -> Row {
     };
     Row {
         object: ObjectRef::Vm(view.vm),
-        name: format!("{}{inside}", view.name),
+        name: format!("{}{inside}", ObjectRef::Vm(view.vm).title(world)),
         state: database.groups[&view.group].waits.map_or(state, wait_status),
         more: [owner, roles::priority_word(view.priority).to_owned()],
     }

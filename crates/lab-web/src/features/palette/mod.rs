@@ -5,6 +5,7 @@ pub(crate) mod menu;
 mod page_items;
 mod translated;
 
+use lab_world::sites::SiteId;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -203,34 +204,27 @@ fn matching_objects(lab: &Lab, wanted: &[String]) -> Vec<MenuItem> {
         wanted.iter().all(|word| text.contains(word.as_str()))
     };
     let mut found = Vec::new();
-    let mut add = |name: &lab_units::Name, kind: &'static str, object: ObjectRef| {
-        if fits(name.as_str(), kind) {
+    let mut add = |kind: &'static str, object: ObjectRef| {
+        let name = object.title(world);
+        if !name.is_empty() && fits(&name, kind) {
             found.push(MenuItem::new(format!("Go to {name}"), kind, Effect::Select(object)));
         }
     };
-    for (id, host) in world.hosts.iter() {
-        add(&host.name, "host", ObjectRef::Host(id));
-    }
-    for (id, vm) in world.vms.iter() {
-        add(&vm.name, "VM", ObjectRef::Vm(id));
-    }
-    for (id, cluster) in world.clusters.iter() {
-        add(&cluster.name, "cluster", ObjectRef::Cluster(id));
-    }
-    for (id, service) in world.services.iter() {
-        add(&service.spec.name, "service", ObjectRef::Service(id));
-    }
-    for (id, network) in world.networks.iter() {
+    world.hosts.ids().for_each(|id| add("host", ObjectRef::Host(id)));
+    world.vms.ids().for_each(|id| add("VM", ObjectRef::Vm(id)));
+    world.clusters.ids().for_each(|id| add("cluster", ObjectRef::Cluster(id)));
+    world.services.ids().for_each(|id| add("service", ObjectRef::Service(id)));
+    for id in world.networks.ids() {
         let kind =
             if crate::state::hardware::is_only_switch(world, id) { "physical switch" } else { "network" };
-        add(&network.name, kind, ObjectRef::Network(id));
+        add(kind, ObjectRef::Network(id));
     }
-    for (id, array) in world.arrays.iter().filter(|(id, _)| !world.is_hidden_array(*id)) {
-        add(&array.name, "storage array", ObjectRef::Array(id));
+    for id in world.arrays.ids().filter(|id| !world.is_hidden_array(*id)) {
+        add("storage array", ObjectRef::Array(id));
     }
-    for (id, lun) in world.luns.iter() {
-        add(&lun.name, "disk", ObjectRef::Lun(id));
-    }
+    world.luns.ids().for_each(|id| add("disk", ObjectRef::Lun(id)));
+    (0..2).for_each(|id| add("site", ObjectRef::Site(SiteId(id))));
+    add("link", ObjectRef::SiteLink);
     // Exact matches come first.
     let whole =
         |item: &MenuItem| wanted.iter().any(|word| item.label.to_lowercase().ends_with(&format!(" {word}")));

@@ -8,6 +8,7 @@ use lab_view::cluster::{self, ClusterView};
 use lab_view::hosts::has_left_gracefully;
 use lab_view::mark::{fault, object_mark};
 use lab_world::World;
+use lab_world::sites::SiteId;
 use yew::AttrValue;
 
 use super::view::{REPEAT, TreeRow};
@@ -38,6 +39,8 @@ pub(crate) enum Folder {
     Outside,
     /// Services that no cluster runs.
     Services,
+    /// The sites, and the link between them.
+    Sites,
 }
 
 impl Folder {
@@ -54,6 +57,7 @@ impl Folder {
             Self::Switches => "folder-switches",
             Self::Outside => "folder-outside",
             Self::Services => "folder-services",
+            Self::Sites => "folder-sites",
         }
     }
 }
@@ -104,6 +108,8 @@ impl Line {
 /// The lines that are not folded away.
 pub(crate) fn lines(world: &World, closed: &Set<String>) -> Vec<Line> {
     let mut out = Lines { world, lines: Vec::new(), closed };
+    let sites = [ObjectRef::Site(SiteId(0)), ObjectRef::Site(SiteId(1)), ObjectRef::SiteLink];
+    out.folder_unless_empty(Folder::Sites, None, sites.into_iter().filter(|it| it.is_in(world)).collect());
     out.clusters_on(None, None);
     let alone = world.services.iter().filter(|(_, service)| service.group.is_none());
     out.folder_unless_empty(Folder::Services, None, alone.map(|(id, _)| ObjectRef::Service(id)).collect());
@@ -298,6 +304,7 @@ fn folder_words(
         Folder::Networks => ("Networks", count.to_string()),
         Folder::Switches => ("Physical switches", count.to_string()),
         Folder::Services => ("Services", count.to_string()),
+        Folder::Sites => ("Sites", String::new()),
         Folder::Outside if world.cluster().is_some() => ("Outside the cluster", String::new()),
         Folder::Outside => ("Rack", String::new()),
     }
@@ -320,6 +327,9 @@ fn describe_object(
         }
         ObjectRef::Cluster(id) if world.is_guest_cluster(id) => "guest cluster".to_owned(),
         ObjectRef::Cluster(_) => String::new(),
+        ObjectRef::Site(_) | ObjectRef::SiteLink if mark != Mark::Ok => word.to_owned(),
+        ObjectRef::Site(id) => lab_text::counted(world.site_hosts(id).len(), "host"),
+        ObjectRef::SiteLink => world.replication()?.link.bandwidth.to_string(),
         ObjectRef::Service(id) => match &lab_view::service::runs_on(world, &world.services[id])[..] {
             _ if mark != Mark::Ok => word.to_owned(),
             [one] => one.clone(),
@@ -360,5 +370,5 @@ fn describe_object(
             in_cluster.map_or_else(|| size(lun.size), ToString::to_string)
         }
     };
-    Some((object.name(world)?.to_string(), note, state))
+    Some((object.title(world), note, state))
 }

@@ -18,7 +18,7 @@ pub(super) const STORAGE_CABLE_FAULT: &str = "StoragePathLost";
 const SWITCH_FAULT: &str = "NetworkDown";
 
 /// The faults that are in sight. All others are folded.
-const COMMON: [&str; 3] = ["ArrayDown", "GuestCrash", "WitnessLost"];
+const COMMON: [&str; 5] = ["ArrayDown", "GuestCrash", "WitnessLost", fault::SITE_LOST, fault::SITE_LINK_LOST];
 
 pub(super) fn breaks(label: impl Into<String>, command: Command) -> Action {
     Action { breaks: true, ..safe_action(label, command).under(Group::Break) }
@@ -51,7 +51,11 @@ pub(super) fn failures(world: &World, object: ObjectRef) -> Vec<Action> {
             vec![breaks(format!("Cut {}", world.networks[network].name), cut)]
         }
         ObjectRef::Lun(lun) => Vec::from_iter(pull_disk(world, lun)),
-        ObjectRef::Cluster(_) | ObjectRef::Witness(_) | ObjectRef::Array(_) => Vec::new(),
+        ObjectRef::Cluster(_)
+        | ObjectRef::Witness(_)
+        | ObjectRef::Array(_)
+        | ObjectRef::Site(_)
+        | ObjectRef::SiteLink => Vec::new(),
     };
     actions.extend(catalogue_actions(world, object));
     if let ObjectRef::Vm(vm) = object {
@@ -174,6 +178,8 @@ fn fault_target(world: &World, object: ObjectRef, kind: FaultTargetKind) -> Opti
         (FaultTargetKind::Vm, ObjectRef::Vm(id)) => FaultTarget::Vm(id),
         (FaultTargetKind::Array, ObjectRef::Array(id)) => FaultTarget::Array(id),
         (FaultTargetKind::Network, ObjectRef::Network(id)) => FaultTarget::Network(id),
+        (FaultTargetKind::Site, ObjectRef::Site(id)) => FaultTarget::Site(id),
+        (FaultTargetKind::SiteLink, ObjectRef::SiteLink) => FaultTarget::SiteLink,
         (FaultTargetKind::Nic, ObjectRef::Cable(id)) => FaultTarget::Nic(id),
         (FaultTargetKind::Cluster, ObjectRef::Cluster(id)) => FaultTarget::Cluster(id),
         (FaultTargetKind::Witness, ObjectRef::Cluster(id) | ObjectRef::Witness(id)) => {

@@ -26,6 +26,8 @@ pub(super) fn operations(world: &World, object: ObjectRef) -> Vec<Action> {
         | ObjectRef::Cable(_)
         | ObjectRef::StorageCable(_)
         | ObjectRef::Switch(_)
+        | ObjectRef::Site(_)
+        | ObjectRef::SiteLink
         | ObjectRef::Witness(_) => Vec::new(),
     }
 }

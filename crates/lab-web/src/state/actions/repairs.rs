@@ -75,6 +75,8 @@ fn offers_repairs_of(world: &World, object: ObjectRef, broken: ObjectRef) -> boo
         || matches!(object, ObjectRef::Vm(vm) if disconnects_vm(world, broken, vm))
         || match (object, broken) {
             (ObjectRef::Cluster(cluster), _) => is_used_by(world, cluster, broken),
+            (ObjectRef::Site(_) | ObjectRef::Network(_), ObjectRef::SiteLink) => true,
+            (_, ObjectRef::Site(site)) => object.site(world) == Some(site),
             (ObjectRef::Host(host), ObjectRef::Cable(nic)) => world.nics[nic].host == host,
             (ObjectRef::Host(host), ObjectRef::StorageCable(of)) => of == host,
             (ObjectRef::Cable(nic) | ObjectRef::Switch(nic), ObjectRef::Network(network))
@@ -170,6 +172,8 @@ fn is_used_by(world: &World, cluster: ClusterId, part: ObjectRef) -> bool {
             nodes.any(|host| luns().any(|(lun, _)| world.is_granted(host, lun)))
         }
         ObjectRef::Host(host) => nodes.any(|node| node == host || world.host_under(node) == host),
+        ObjectRef::Site(site) => nodes.any(|node| ObjectRef::Host(node).site(world) == Some(site)),
+        ObjectRef::SiteLink => nodes.any(|node| ObjectRef::Host(node).site(world).is_some()),
         _ => part.cluster(world) == Some(cluster),
     }
 }

@@ -34,7 +34,7 @@ pub(crate) fn wizards(world: &World, object: ObjectRef) -> Vec<&'static str> {
         ObjectRef::Cable(nic) if world.host_adapter_name(nic).is_some() => &["adapter"],
         ObjectRef::Cable(nic) if is_member(world, nic) => &["port-vlans"],
         ObjectRef::Switch(_) => &["adapter", "port-vlans"],
-        ObjectRef::Cable(_) | ObjectRef::StorageCable(_) => &[],
+        ObjectRef::Cable(_) | ObjectRef::StorageCable(_) | ObjectRef::Site(_) | ObjectRef::SiteLink => &[],
         _ if is_stand_in(world, object) => &["volume"],
         ObjectRef::Witness(_) => &["quorum"],
         ObjectRef::Cluster(id) if world.is_guest_cluster(id) => {
@@ -139,6 +139,8 @@ pub(crate) fn more_actions(world: &World, object: ObjectRef) -> Vec<Action> {
         ObjectRef::Network(_)
         | ObjectRef::Service(_)
         | ObjectRef::StorageCable(_)
+        | ObjectRef::Site(_)
+        | ObjectRef::SiteLink
         | ObjectRef::Witness(_) => Vec::new(),
         ObjectRef::Array(array) => of_array(world, array),
         ObjectRef::Lun(lun) => of_lun(world, lun),

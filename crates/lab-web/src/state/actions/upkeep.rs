@@ -29,6 +29,8 @@ pub(super) fn actions(world: &World, object: ObjectRef) -> Vec<Action> {
         | ObjectRef::StorageCable(_)
         | ObjectRef::Switch(_)
         | ObjectRef::Witness(_)
+        | ObjectRef::Site(_)
+        | ObjectRef::SiteLink
         | ObjectRef::Array(_) => Vec::new(),
     };
     if let Some(group) = object.role(world) {
