@@ -3,14 +3,20 @@
 //! A VM counts as up from its first start, so its first boot costs nothing. During a brownout it is slow, but up. A VM that
 //! the user switched off counts as neither up nor down. It is down while it is stopped or paused, while its guest boots,
 //! and while its users cannot reach it. Its users also lose the time in which it runs but waits for its disk.
+//!
+//! A VM and its replicas have one ledger, that of their users (`copies.rs`).
 
 mod account;
+mod copies;
 mod ledger;
 
 use lab_kernel::{EventId, Log, Record, SimDuration, SimTime};
 use lab_units::{Name, VmId};
+use lab_world::sites::Unsaved;
 use lab_world::{Event, World};
 
+pub use copies::Failover;
+pub(crate) use copies::install;
 pub use lab_world::downtime::{Cause, Reason};
 pub use ledger::Ledger;
 
@@ -31,7 +37,10 @@ pub struct Span {
 /// The ledger of one VM.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AvailabilityView {
+    /// The copy that serves the users.
     pub vm: VmId,
+    /// The copy that ran first. Unlike `vm`, it stays the same in a failover.
+    pub original: VmId,
     pub name: Name,
     /// When the VM first ran.
     pub began: SimTime,
@@ -41,6 +50,8 @@ pub struct AvailabilityView {
     pub up: SimDuration,
     /// The time in which it should have answered and did not.
     pub lost: SimDuration,
+    /// The writes that its failovers have lost, added up.
+    pub lost_data: Unsaved,
     /// When the ledger ends.
     pub now: SimTime,
 }
@@ -79,7 +90,7 @@ pub fn availability(world: &World, log: &Log<Record<Event>>, now: SimTime) -> Ve
     ledger.views(world, now)
 }
 
-/// A ledger with only the account of this VM.
+/// A ledger that may lack the accounts of all other VMs.
 pub fn of_vm(world: &World, log: &Log<Record<Event>>, vm: VmId) -> Ledger {
     let mut ledger = Ledger::only(vm);
     ledger.catch_up(world, log);

@@ -9,6 +9,7 @@ use lab_world::admin::Admin;
 use lab_world::cloud::CloudCommand;
 use lab_world::converged::{AdapterChange, NetworkEdit};
 use lab_world::fault::FaultTarget;
+use lab_world::sites::{Order as SitesOrder, VolumeAction};
 use lab_world::upkeep::edit::Edit;
 use lab_world::upkeep::{Upkeep, VmChange};
 use lab_world::{Command, Event, World};
@@ -50,6 +51,9 @@ pub fn takes_time(world: &World, command: &Command) -> Option<ObjectRef> {
         }
         Command::Admin(Admin::RunService(service, ..)) => Some(ObjectRef::Service(*service)),
         Command::In { cluster, command } => takes_time(&world.about(Some(*cluster)), command),
+        Command::Sites(order) if let SitesOrder::Volume(lun, VolumeAction::Reverse(_)) = **order => {
+            of_lun(lun)
+        }
         Command::AddVmRole(vm) => Some(ObjectRef::Vm(*vm)),
         Command::Cloud(CloudCommand::Call(Call::Instance(name, _) | Call::Deploy(name, ..))) => {
             world.cloud_vm(world.cloud.as_ref()?.server.find(name.as_str())?).map(ObjectRef::Vm)

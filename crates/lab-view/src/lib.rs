@@ -34,6 +34,7 @@ pub use network::{cable, client, converged, link};
 
 /// Registers the features that a page loads late. With the feature `late`, call it before a lab with any is shown.
 pub fn install() {
+    availability::install();
     spaces::install();
     converged::install();
     describe::sites::install();

@@ -1,12 +1,16 @@
 //! What the loss of a site would cost each VM, and what the last failover has cost it (facts: replication §2).
 
-use lab_kernel::{SimDuration, SimTime};
+use lab_cluster::{Order as ClusterOrder, StartMode};
+use lab_kernel::{Model, SimDuration, SimTime};
 use lab_units::{BitsPerSec, Bytes, HostId, LunId, Name, VmId};
-use lab_world::World;
+use lab_world::command::VmAction;
+use lab_world::downtime::Reason;
 use lab_world::preset::Protection;
 use lab_world::sites::{
-    Arrival, Health, Loss, Member, Mode, Pair, Partnership, Replication, Side, SiteId, State, Status, Unsaved,
+    Action, Arrival, Health, Loss, Member, Mode, Order, Pair, Partnership, Replication, Side, SiteId, State,
+    Status, Unsaved, VolumeAction,
 };
+use lab_world::{Command, World};
 
 /// One VM together with its copies.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -79,6 +83,68 @@ pub fn recovery(world: &World, now: SimTime, vm: VmId) -> Option<Recovery> {
     let model = world.replication()?.at(now);
     let active = Some(model.active_copy(vm)).filter(|it| world.vms.contains(*it))?;
     Some(row(world, &model, active))
+}
+
+/// The unplanned failover of a VM, given as any of its copies. Submit the commands in order, at one instant.
+///
+/// The list is empty if no copy is usable, if the second copy can see that the first one still runs, and if a stretch
+/// cluster fails over by itself.
+pub fn failover_commands(world: &World, now: SimTime, vm: VmId) -> Vec<Command> {
+    let Some(model) = world.replication() else { return Vec::new() };
+    let (active, is_admitted) = (model.active_copy(vm), |it: &Command| world.admit(now, it).is_ok());
+    // In extended replication, the nearest replica has the newest data.
+    let mut chain = std::iter::successors(model.sending(active), |it| model.sending(it.replica));
+    let to_replica = chain.find_map(|pair| {
+        let failover = Some(Order::on_vm(pair.replica, Action::FailOver(None)).into()).filter(is_admitted)?;
+        Some(vec![failover, start_command(world, pair.replica)])
+    });
+    let to_volume = || {
+        let partnership = model.partnership_under(active).filter(|it| !it.contact.is_open)?;
+        let reverse = |host| Command::from(Order::Volume(partnership.volume, VolumeAction::Reverse(host)));
+        let servers = world.servers_of(&partnership.destination, partnership.copy);
+        let host = servers.into_iter().find(|host| is_admitted(&reverse(*host)))?;
+        // A cluster reverses a copy that is in sync, and starts its roles once it has quorum (facts: replication X2, X3).
+        let is_automatic = partnership.is_in_sync && world.cluster_of_disk(partnership.volume).is_some();
+        let manual = (!is_automatic).then(|| reverse(host));
+        let starts = || start_vms_on(world, partnership);
+        Some(manual.into_iter().chain(force_quorum(world, host).unwrap_or_else(starts)).collect())
+    };
+    to_replica.or_else(to_volume).unwrap_or_default()
+}
+
+/// `None` unless the host is a node of a cluster that does not run.
+fn force_quorum(world: &World, host: HostId) -> Option<Vec<Command>> {
+    world.cluster_of(host).filter(|cluster| world.database_of(*cluster).is_none())?;
+    let stop = world.hosts[host].service().map(|_| Command::StopService(host));
+    Some(stop.into_iter().chain([Command::StartService { host, mode: StartMode::ForceQuorum }]).collect())
+}
+
+/// A cluster starts its roles by itself once their volume is online. A VM that an administrator has stopped stays off.
+fn start_vms_on(world: &World, partnership: &Partnership) -> Vec<Command> {
+    let is_wanted = |vm: &VmId| match world.downtime_reason(*vm) {
+        Some(reason) => reason != Reason::Ordered,
+        None => world.vm_instance(*vm).is_some(),
+    };
+    let unclustered = partnership.vms.iter().copied().filter(|vm| world.vms[*vm].group.is_none());
+    unclustered.filter(is_wanted).map(|vm| start_command(world, vm)).collect()
+}
+
+/// A clustered VM is started through its role.
+pub fn start_command(world: &World, vm: VmId) -> Command {
+    match world.vms.get(vm).and_then(|it| it.group) {
+        Some(role) => {
+            world.about(world.cluster_of_group(role)).address(Command::Cluster(ClusterOrder::Online(role)))
+        }
+        None => Command::Vm { vm, action: VmAction::Start },
+    }
+}
+
+/// `4 min of writes (229 MB)`, or `none`.
+pub fn describe_writes(writes: Unsaved) -> String {
+    match writes.bytes.0 {
+        0 => "none".to_owned(),
+        _ => format!("{} of writes ({})", crate::text::span(writes.span), writes.bytes),
+    }
 }
 
 pub fn member_name(world: &World, member: Member) -> Name {

@@ -1,4 +1,5 @@
 use lab_kernel::{EventId, SimDuration, SimTime};
+use lab_units::VmId;
 use lab_world::downtime::VmChange;
 
 use super::{Reason, Span};
@@ -66,25 +67,33 @@ impl Timeline {
 
 #[derive(Clone, Debug)]
 pub(super) struct Account {
+    pub(super) original: VmId,
     pub(super) began: SimTime,
+    /// Since when the users have used their present copy.
+    pub(super) moved: SimTime,
     /// What Hyper-V and the cluster do with the VM.
     state: Timeline,
     /// Boots, network cuts and stalls count only while the VM runs.
     boots: Timeline,
     cuts: Timeline,
     stalls: Timeline,
+    /// The VM has failed over to this copy, which has not started since.
+    pub(super) awaits_takeover: bool,
 }
 
 impl Account {
-    pub(super) fn new(began: SimTime) -> Self {
+    pub(super) fn new(original: VmId, began: SimTime) -> Self {
         let [state, boots, cuts, stalls] = Default::default();
-        Self { began, state, boots, cuts, stalls }
+        Self { original, began, moved: began, state, boots, cuts, stalls, awaits_takeover: false }
     }
 
     pub(super) fn add(&mut self, change: VmChange, at: Moment) {
         match change {
             VmChange::FirstStart => (),
-            VmChange::Reason(reason) => self.state.set(reason, at),
+            VmChange::Reason(reason) => {
+                self.awaits_takeover &= reason.is_some();
+                self.state.set(reason, at);
+            }
             VmChange::Corrected(reason) => self.state.correct(reason),
             VmChange::Boots { until } => self.boots.add(Reason::Boot, at, until),
             VmChange::BootEnds => self.boots.end(at.time),
@@ -93,6 +102,35 @@ impl Account {
                 self.stalls.set(is_stalled.then_some(Reason::Stalled), Moment { time: since, ..at })
             }
         }
+    }
+
+    pub(super) fn await_takeover(&mut self, reason: Reason, at: Moment) {
+        self.awaits_takeover = true;
+        self.state.set(Some(reason), at);
+    }
+
+    /// Takes on the present state of another copy.
+    pub(super) fn continue_as(&mut self, copy: &Self, at: Moment) {
+        (self.awaits_takeover, self.moved) = (copy.awaits_takeover, at.time);
+        self.state.set(copy.state.reason(), at);
+        self.cuts.set(copy.cuts.reason(), at);
+        self.stalls.set(copy.stalls.reason(), at);
+        self.boots.end(at.time);
+        if let Some(boot) = copy.boots.0.last().filter(|it| at.time < it.until) {
+            self.boots.add(Reason::Boot, Moment { event: boot.event, ..at }, boot.until);
+        }
+    }
+
+    /// The last stop on request has turned out to be the first step of a planned failover.
+    pub(super) fn count_stop_as_planned(&mut self) {
+        if let Some(span) = self.state.0.iter_mut().rfind(|it| it.reason == Reason::Ordered) {
+            (span.cause, span.reason) = (Reason::StoppedToMove.cause(), Reason::StoppedToMove);
+        }
+    }
+
+    /// True even while its guest boots, or its users cannot reach it.
+    pub(super) fn is_running(&self) -> bool {
+        self.state.reason().is_none_or(|reason| reason == Reason::Copying)
     }
 
     pub(super) fn has_span_after(&self, time: SimTime) -> bool {

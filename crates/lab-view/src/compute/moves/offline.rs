@@ -14,16 +14,12 @@ fn is_start(span: &Span) -> bool {
 }
 
 pub(super) fn begins_at(ledger: &Ledger, vm: VmId, time: SimTime) -> bool {
-    ledger
-        .spans_of(vm, SimTime::MAX)
-        .unwrap_or_default()
-        .iter()
-        .any(|span| is_start(span) && span.from == time)
+    ledger.spans_of_copy(vm).iter().any(|span| is_start(span) && span.from == time)
 }
 
 pub(super) fn newest(session: &Session, ledger: &Ledger, vm: VmId) -> Option<Move> {
     let (world, now) = (session.world(), session.now());
-    let (machine, spans) = (world.vms.get(vm)?, ledger.spans_of(vm, SimTime::MAX)?);
+    let (machine, spans) = (world.vms.get(vm)?, ledger.spans_of_copy(vm));
     let outage =
         spans[spans.iter().rposition(is_start)?..].chunk_by(|span, next| span.until == next.from).next()?;
     let (first, end) = (outage[0], outage[outage.len() - 1].until);
