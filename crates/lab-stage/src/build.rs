@@ -11,6 +11,7 @@ mod hosts;
 mod moves;
 mod paths;
 mod remarks;
+pub(crate) mod sites;
 pub(crate) mod spaces;
 mod storage;
 mod summary;
@@ -58,6 +59,7 @@ pub fn scene(session: &Session, ledger: &mut Ledger, focus: &Focus<'_>) -> Scene
         arrays: storage::arrays(&lab, &flows),
         spaces: None,
         converged: None,
+        sites: None,
         flows,
         copy: moves::memory_copy(&lab),
         summary: summary::summary(&lab),
@@ -67,6 +69,9 @@ pub fn scene(session: &Session, ledger: &mut Ledger, focus: &Focus<'_>) -> Scene
     match converged::installed().filter(|_| lab.world.is_converged()) {
         Some(hooks) => (hooks.connect)(&lab, &mut scene),
         None => cables::connect(&lab, &mut scene),
+    }
+    if let Some(hooks) = sites::installed() {
+        (hooks.add)(&lab, &mut scene);
     }
     scene
 }

@@ -15,6 +15,7 @@ mod memory;
 mod plan;
 mod remarks;
 mod rest;
+pub(crate) mod sites;
 pub(crate) mod spaces;
 mod storage;
 mod tag;
@@ -35,6 +36,9 @@ const MAX_ZOOM_PERCENT: i32 = 150;
 
 /// Draws a scene into a frame of this width and height in CSS pixels.
 pub fn draw(scene: &Scene, (width, height): (i32, i32)) -> Drawing {
+    if let Some(hooks) = sites::installed().filter(|_| scene.sites.is_some()) {
+        return (hooks.draw)(scene, (width, height));
+    }
     let hosts = scene.groups.iter().map(|group| group.hosts.len() as i32).sum::<i32>();
     let wanted = COMFORTABLE_FRAME.0.max(hosts.min(7) * COMFORTABLE_HOST);
     let mut zoom_percent =
@@ -44,30 +48,34 @@ pub fn draw(scene: &Scene, (width, height): (i32, i32)) -> Drawing {
     if plan.size != frame && zoom_percent > 100 {
         (plan, zoom_percent) = (Plan::new(scene, (width, height)), 100);
     }
-    let teams = converged::scene_with_hooks(scene);
+    draw_plan(&mut plan).finish(zoom_percent)
+}
+
+fn draw_plan(plan: &mut Plan<'_>) -> Canvas {
+    let teams = converged::scene_with_hooks(plan.scene);
     if let Some((all, hooks)) = teams {
-        (hooks.tie)(&mut plan, all);
+        (hooks.tie)(plan, all);
     }
-    let mut canvas = Canvas::new(plan.size);
-    cards::draw(&mut canvas, &plan);
-    cables::draw_networks(&mut canvas, &plan);
-    boundary::draw(&mut canvas, &plan);
+    let (mut canvas, plan) = (Canvas::new(plan.size), &*plan);
+    cards::draw(&mut canvas, plan);
+    cables::draw_networks(&mut canvas, plan);
+    boundary::draw(&mut canvas, plan);
     for place in &plan.hosts {
-        host::draw(&mut canvas, &plan, place);
-        spaces::draw_bay(&mut canvas, &plan, place);
-        cables::draw_cables(&mut canvas, &plan, place);
+        host::draw(&mut canvas, plan, place);
+        spaces::draw_bay(&mut canvas, plan, place);
+        cables::draw_cables(&mut canvas, plan, place);
         if let Some((all, hooks)) = teams {
-            (hooks.draw_bundles)(&mut canvas, &plan, all, place);
+            (hooks.draw_bundles)(&mut canvas, plan, all, place);
         }
     }
-    host::draw_empty_row(&mut canvas, &plan);
-    storage::draw(&mut canvas, &plan);
-    spaces::draw(&mut canvas, &plan);
+    host::draw_empty_row(&mut canvas, plan);
+    storage::draw(&mut canvas, plan);
+    spaces::draw(&mut canvas, plan);
     // Teams use the remaining space.
     if let Some((all, hooks)) = teams {
-        (hooks.draw_shared)(&mut canvas, &plan, all);
+        (hooks.draw_shared)(&mut canvas, plan, all);
     }
-    cables::draw_notes(&mut canvas, &plan);
-    flows::draw(&mut canvas, &plan);
-    canvas.finish(zoom_percent)
+    cables::draw_notes(&mut canvas, plan);
+    flows::draw(&mut canvas, plan);
+    canvas
 }

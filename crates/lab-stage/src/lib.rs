@@ -19,6 +19,8 @@ pub mod scene;
 pub fn install() {
     build::spaces::install();
     build::converged::install();
+    build::sites::install();
     layout::spaces::install();
     layout::converged::install();
+    layout::sites::install();
 }

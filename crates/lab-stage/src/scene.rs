@@ -1,6 +1,8 @@
 //! What the stage shows, as plain data. It holds all the words, and no coordinates.
 
 pub mod converged;
+mod late;
+pub mod sites;
 pub mod spaces;
 
 pub use lab_view::cluster::Vote;
@@ -8,6 +10,8 @@ use lab_view::hosts::Purpose;
 use lab_view::mark::Mark;
 use lab_view::object::ObjectRef;
 use lab_world::precopy::Cell;
+
+pub use self::late::Late;
 
 /// A lab at one moment, in the order in which a request travels.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -27,7 +31,9 @@ pub struct Scene {
     /// `None` in a lab without local drives.
     pub spaces: Option<spaces::Storage>,
     /// `None` in a lab without teams, virtual adapters of hosts and VLANs.
-    pub converged: Option<converged::Late>,
+    pub converged: Option<Late<converged::Converged>>,
+    /// `None` in a lab without sites.
+    pub sites: Option<Late<sites::Sites>>,
     /// The most important first.
     pub flows: Vec<Flow>,
     /// The memory of one live migration: the selected VM's, or else the oldest under way.

@@ -14,7 +14,7 @@ use lab_world::state::VmHome;
 use super::history::first_ping;
 use super::vm_status::{DiskAccess, VmStatus, is_abnormal_redirection, is_in_pool};
 use super::words::{SECOND, elapsed, label, whole_seconds};
-use super::{Lab, cables, guests};
+use super::{Lab, cables, guests, sites};
 use crate::scene::{Layer, MAX_USERS, Ping, Users};
 
 /// The past of a larger group is not read, so it has neither pings nor a duration.
@@ -124,6 +124,7 @@ fn service_quality(vm: &VmStatus) -> Quality {
 
 fn of_service(lab: &Lab<'_>, id: ServiceId, service: &Service) -> Option<UserGroup> {
     let quality = match service.outage {
+        _ if sites::installed().is_some_and(|hooks| (hooks.is_broker)(lab.world, id)) => return None,
         Some(outage) if outage.cause == OutageCause::Offline => return None,
         Some(_) if downtime(lab, id).up.is_none() => return None,
         Some(outage) if outage.percent < 100 => Quality::PartlyCutOff(outage.percent),

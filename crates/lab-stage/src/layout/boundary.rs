@@ -15,32 +15,52 @@ const GAP: i32 = 8;
 const NARROWEST_PILL: i32 = 84;
 
 pub(super) fn draw(canvas: &mut Canvas, plan: &Plan<'_>) {
-    let ports = plan.hosts.iter().flat_map(|place| &place.ports).filter(|port| port.side == Side::Above);
-    // The cables of a team have a sleeve.
-    let clearance = if plan.scene.converged.is_some() { 9 } else { 6 };
-    let cables: Vec<Rect> = ports.map(|port| Rect::around((port.x, 0), clearance)).collect();
-    // The sides of a split have one name, and are told apart by their counts.
-    let needs_name = plan.groups.len() == 1 || !plan.scene.guest_groups.is_empty();
-    for (group, hosts) in plan.scene.groups.iter().zip(&plan.groups) {
-        let Some(boundary) = &group.boundary else { continue };
-        let mut rect = Rect { x: hosts.x, width: hosts.width, ..plan.rows.boundaries }.grown(GROUP_PAD, 0);
-        if plan.groups.len() == 1 {
-            rect = Rect { x: EDGE, width: plan.size.0 - 2 * EDGE, ..rect };
+    let cables = cables_above(plan);
+    for (at, group) in plan.scene.groups.iter().enumerate() {
+        if let Some(boundary) = group.boundary.as_ref().filter(|_| plan.stretched != Some(at)) {
+            draw_cluster(canvas, plan, boundary, outline(plan, at), &cables);
         }
-        let mut outline = Item::decoration("d-boundary").with_class(boundary.label.mark.class(), true);
-        outline.area(rect, 14, "d-body");
-        canvas.add(Depth::Boundary, outline);
-        // The cables of the hosts pass over the pill. Tiles have none of their own.
-        let depth = if plan.is_wired { Depth::Network } else { Depth::Front };
-        canvas.add(
-            depth,
-            draw_pill(boundary, needs_name, Rect { y: rect.y - PILL / 2, height: PILL, ..rect }, &cables),
-        );
     }
     if plan.is_wired {
         plan.hosts.chunk_by(|a, b| is_beside_in_site(plan, a, b)).for_each(|hosts| draw_site(canvas, hosts));
     }
     if plan.has_bands { draw_bands(canvas, plan) } else { draw_guest_pills(canvas, plan) }
+}
+
+/// The room that the pill of a cluster leaves to the cables of its hosts.
+pub(super) fn cables_above(plan: &Plan<'_>) -> Vec<Rect> {
+    let ports = plan.hosts.iter().flat_map(|place| &place.ports).filter(|port| port.side == Side::Above);
+    // The cables of a team have a sleeve.
+    let clearance = if plan.scene.converged.is_some() { 9 } else { 6 };
+    ports.map(|port| Rect::around((port.x, 0), clearance)).collect()
+}
+
+/// The boundary of the group with this index.
+pub(super) fn outline(plan: &Plan<'_>, group: usize) -> Rect {
+    let (Rect { x, width, .. }, row) = (plan.groups[group], plan.rows.boundaries);
+    if plan.groups.len() == 1 {
+        Rect { x: EDGE, width: plan.size.0 - 2 * EDGE, ..row }
+    } else {
+        Rect { x, width, ..row }.grown(GROUP_PAD, 0)
+    }
+}
+
+pub(super) fn draw_cluster(
+    canvas: &mut Canvas,
+    plan: &Plan<'_>,
+    boundary: &Boundary,
+    rect: Rect,
+    cables: &[Rect],
+) {
+    let mut outline = Item::decoration("d-boundary").with_class(boundary.label.mark.class(), true);
+    outline.area(rect, 14, "d-body");
+    canvas.add(Depth::Boundary, outline);
+    // The sides of a split have one name, and are told apart by their counts.
+    let needs_name = plan.groups.len() == 1 || !plan.scene.guest_groups.is_empty();
+    // The cables of the hosts pass over the pill. Tiles have none of their own.
+    let depth = if plan.is_wired { Depth::Network } else { Depth::Front };
+    let room = Rect { y: rect.y - PILL / 2, height: PILL, ..rect };
+    canvas.add(depth, draw_pill(boundary, needs_name, room, cables));
 }
 
 pub(super) fn is_beside_in_site(plan: &Plan<'_>, a: &HostPlace<'_>, b: &HostPlace<'_>) -> bool {

@@ -29,7 +29,7 @@ pub(super) fn hue(rail: Rail<'_>) -> &'static str {
     }
 }
 
-fn is_down(rail: Rail<'_>) -> bool {
+pub(super) fn is_down(rail: Rail<'_>) -> bool {
     rail.network.label.mark == Mark::Bad
 }
 

@@ -11,9 +11,13 @@ use lab_view::object::ObjectRef;
 use crate::drawing::{Drawing, Font, Item, Point, Rect, Shape};
 use crate::scene::Label;
 
+/// Between an id that is already taken and its number.
+const PART: &str = "-part-";
+
 /// From back to front.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Depth {
+    Room,
     Boundary,
     Network,
     Cable,
@@ -57,10 +61,20 @@ impl Canvas {
         let uses = self.ids.entry(item.id.clone()).or_insert(0);
         *uses += 1;
         if *uses > 1 {
-            item.id = format!("{}-part-{uses}", item.id);
+            item.id = format!("{}{PART}{uses}", item.id);
         }
         self.claims.extend(item.claims());
         self.items.push((depth, item));
+    }
+
+    /// Adds the items of another canvas, whose corner comes to lie at this point.
+    pub(super) fn insert(&mut self, other: Canvas, (x, y): Point) {
+        self.wires.extend(other.wires.iter().map(|wire| wire.moved((x, y))));
+        for (depth, mut item) in other.items {
+            item.id.truncate(item.id.find(PART).unwrap_or(item.id.len()));
+            item.origin = (item.origin.0 + x, item.origin.1 + y);
+            self.add(depth, item);
+        }
     }
 
     pub(super) fn add_wire(&mut self, from: Point, to: Point, margin: i32) {

@@ -9,12 +9,12 @@ use super::glyph;
 use super::plan::{EDGE, Plan, Rail, Side, spread};
 use super::{cables, converged};
 use crate::drawing::{Font, Item, Point, Rect};
-use crate::scene::{Host, Label, Ping, Presence, Remote, RemoteKind, Users};
+use crate::scene::{Host, Label, Ping, Presence, Remote, RemoteKind, Scene, Users};
 
 pub(super) const HEIGHT: i32 = 40;
 const NARROWEST: i32 = 100;
 /// With less, each VM's card would lose its pings, so the users are grouped.
-const NARROWEST_OF_EACH: i32 = 150;
+pub(super) const NARROWEST_OF_EACH: i32 = 150;
 const NARROWEST_WITH_ICON: i32 = 140;
 const WIDEST: i32 = 250;
 /// The least distance between two cables that do not belong together.
@@ -22,13 +22,9 @@ const APART: i32 = 28;
 const PING_PITCH: i32 = 5;
 
 pub(super) fn draw(canvas: &mut Canvas, plan: &Plan<'_>) {
-    let cards = chosen(plan);
+    let cards = chosen(plan.scene, plan.rows.cards);
     for (card, place) in cards.iter().zip(spread(plan.rows.cards, cards.len(), WIDEST)) {
-        let item = match card {
-            Card::Users(users) => users_card(users, place),
-            Card::Remote(remote) => remote_card(remote, place),
-        };
-        canvas.add(Depth::Front, item);
+        canvas.add(Depth::Front, card.draw(place));
         let object = card.label().object;
         canvas.slots.insert((object, object), place);
         if let Some(rail) = card.network().and_then(|network| plan.rail(network)) {
@@ -44,6 +40,13 @@ pub(super) enum Card<'a> {
 }
 
 impl Card<'_> {
+    pub(super) fn draw(&self, place: Rect) -> Item {
+        match self {
+            Card::Users(users) => users_card(users, place),
+            Card::Remote(remote) => remote_card(remote, place),
+        }
+    }
+
     pub(super) fn network(&self) -> Option<ObjectRef> {
         match self {
             Card::Users(users) => users.network,
@@ -64,13 +67,12 @@ impl Card<'_> {
 }
 
 /// The cards that fit. Those without news give way, the last of each kind first.
-pub(super) fn chosen<'a>(plan: &Plan<'a>) -> Vec<Card<'a>> {
-    let (scene, fitting) =
-        (plan.scene, |width: i32| ((plan.rows.cards.width + 8) / (width + 8)).max(1) as usize);
+pub(super) fn chosen(scene: &Scene, row: Rect) -> Vec<Card<'_>> {
+    let fitting = |width: i32| ((row.width + 8) / (width + 8)).max(1) as usize;
     let shows_each =
         !scene.users.is_empty() && scene.users.len() + scene.remotes.len() <= fitting(NARROWEST_OF_EACH);
     let users = if shows_each { &scene.users } else { &scene.user_groups };
-    let mut cards: Vec<(usize, Card<'a>)> = users
+    let mut cards: Vec<(usize, Card<'_>)> = users
         .iter()
         .map(Card::Users)
         .enumerate()

@@ -23,7 +23,11 @@ pub(super) fn draw(canvas: &mut Canvas, plan: &Plan<'_>) {
     };
     let flows: Vec<(&Flow, Vec<Leg>)> =
         plan.scene.flows.iter().enumerate().map(|(at, flow)| (flow, legs_of(at, flow))).collect();
-    for (flow, legs) in &flows {
+    draw_along(canvas, &flows);
+}
+
+pub(super) fn draw_along(canvas: &mut Canvas, flows: &[(&Flow, Vec<Leg>)]) {
+    for (flow, legs) in flows {
         canvas.add(Depth::Flow, draw_flow(canvas, flow, legs));
         for pair in legs.iter().flat_map(|leg| leg.points.windows(2)).filter(|pair| pair[0].0 == pair[1].0) {
             canvas.add_wire(pair[0], pair[1], 14);
@@ -213,7 +217,7 @@ pub(super) fn trace(item: &mut Item, legs: &[Leg]) {
 }
 
 /// A path of level and upright stretches, with round corners.
-fn rounded_path(points: &[Point]) -> String {
+pub(super) fn rounded_path(points: &[Point]) -> String {
     let (Some(first), Some(last)) = (points.first(), points.last()) else { return String::new() };
     let mut data = format!("M{} {}", first.0, first.1);
     for corner in points.windows(3) {

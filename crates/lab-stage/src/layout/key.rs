@@ -35,5 +35,6 @@ pub fn key() -> Vec<(Item, &'static str)> {
         (symbol(&pages), "Memory: to send, arrived, written again"),
     ];
     key.extend(super::converged::installed().map(|hooks| (hooks.key)()).unwrap_or_default());
+    key.extend(super::sites::installed().map(|hooks| (hooks.key)()).unwrap_or_default());
     key
 }

@@ -105,6 +105,8 @@ pub(super) struct Plan<'a> {
     pub names_end: i32,
     /// The height that drives take at the bottom of every host.
     pub bay: i32,
+    /// The group whose boundary continues in another site, and is drawn across both.
+    pub stretched: Option<usize>,
 }
 
 impl<'a> Plan<'a> {
@@ -145,6 +147,7 @@ impl<'a> Plan<'a> {
             has_bands,
             has_tall_headings,
             names_end,
+            stretched: None,
         }
     }
 

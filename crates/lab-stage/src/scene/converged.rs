@@ -1,22 +1,8 @@
 //! What the stage shows of teams, VLANs and the subnets that share physical switches.
 
-use std::fmt::Debug;
-use std::ops::Deref;
-use std::panic::RefUnwindSafe;
-use std::sync::Arc;
-
 use lab_view::object::ObjectRef;
 
 use super::{Label, Stop};
-
-/// A [`Converged`] behind a trait object, so that the code that compares and drops it is fetched late too.
-#[derive(Clone)]
-pub struct Late(Arc<dyn Held>);
-
-trait Held: Send + Sync + RefUnwindSafe {
-    fn get(&self) -> &Converged;
-    fn is(&self, other: &Converged) -> bool;
-}
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Converged {
@@ -114,44 +100,6 @@ pub struct Stream {
     pub label: Label,
     pub is_repair: bool,
     pub crossing: Crossing,
-}
-
-impl Held for Converged {
-    fn get(&self) -> &Converged {
-        self
-    }
-
-    fn is(&self, other: &Converged) -> bool {
-        self == other
-    }
-}
-
-impl From<Converged> for Late {
-    fn from(all: Converged) -> Late {
-        Late(Arc::new(all))
-    }
-}
-
-impl Deref for Late {
-    type Target = Converged;
-
-    fn deref(&self) -> &Converged {
-        self.0.get()
-    }
-}
-
-impl PartialEq for Late {
-    fn eq(&self, other: &Late) -> bool {
-        self.0.is(other)
-    }
-}
-
-impl Eq for Late {}
-
-impl Debug for Late {
-    fn fmt(&self, out: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        self.0.get().fmt(out)
-    }
 }
 
 impl Converged {

@@ -42,14 +42,14 @@ pub(crate) fn collision(drawing: &Drawing) -> Option<String> {
     })
 }
 
-fn overflow(drawing: &Drawing, (width, height): (i32, i32)) -> Option<String> {
+pub(crate) fn overflow(drawing: &Drawing, (width, height): (i32, i32)) -> Option<String> {
     let zoomed = |length: i32| length * drawing.zoom_percent / 100;
     (zoomed(drawing.size.0) > width || zoomed(drawing.size.1) > height)
         .then(|| format!("it needs {:?}", drawing.size))
 }
 
 /// A host, a count of votes or a VM's users that the scene has and the drawing lacks.
-fn find_omission(scene: &Scene, drawing: &Drawing) -> Option<String> {
+pub(crate) fn find_omission(scene: &Scene, drawing: &Drawing) -> Option<String> {
     let hosts = scene.groups.iter().flat_map(|group| &group.hosts).map(|host| &host.label);
     let boundaries = scene.groups.iter().filter_map(|group| Some(&group.boundary.as_ref()?.label));
     let mut labels = hosts.chain(boundaries).chain(scene.arrays.iter().map(|array| &array.label));
@@ -62,7 +62,7 @@ fn find_omission(scene: &Scene, drawing: &Drawing) -> Option<String> {
 }
 
 /// Bad news that the scene has, and of which the drawing shows no sign.
-fn find_unmarked_problem(scene: &Scene, drawing: &Drawing) -> Option<String> {
+pub(crate) fn find_unmarked_problem(scene: &Scene, drawing: &Drawing) -> Option<String> {
     let shapes_of = |label: &Label| drawing.item(&label.object.key()).map_or(&[][..], |item| &item.shapes);
     let is_red_or_amber = |shape: &Shape| matches!(shape, Shape::Text { class: "ink-warn" | "ink-bad", .. });
     let is_cross = |shape: &Shape| matches!(shape, Shape::Area { class: "d-break", .. });

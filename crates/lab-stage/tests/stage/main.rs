@@ -8,5 +8,6 @@ mod front_page;
 mod layout;
 mod random;
 mod silent;
+mod sites;
 mod situations;
 mod spaces;

@@ -51,7 +51,7 @@ pub(super) fn card_tap(plan: &Plan<'_>, all: &Converged, card: Rect) -> Option<i
 
 /// Users and witnesses reach all linked switches, so that they outlast any one of them.
 fn extend_cards(canvas: &mut Canvas, plan: &Plan<'_>, lan: &Lan, rails: &[Rail<'_>]) {
-    for card in cards::chosen(plan) {
+    for card in cards::chosen(plan.scene, plan.rows.cards) {
         let object = card.label().object;
         let own = card.network().filter(|network| lan.switches.contains(network));
         let Some((own, place)) = own.zip(canvas.slots.get(&(object, object)).copied()) else { continue };
