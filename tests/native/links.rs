@@ -12,7 +12,7 @@ use lab_session::{Session, Start, link};
 use lab_shell::{Shell, scenario};
 use lab_tests::scenario::digest_of_events;
 use lab_world::World;
-use lab_world::preset::{GuestStorage, Preset, WitnessKind};
+use lab_world::preset::{GuestStorage, Preset, Protection, WitnessKind};
 
 struct StoredLink {
     title: String,
@@ -113,6 +113,7 @@ fn preset_object_ids_are_stable() {
         witness: WitnessKind::Disk,
         version: Ws2012R2,
     };
+    let sites = |protection| Preset::TwoSites { protection, link: Default::default(), version: Ws2022 };
     let presets = [
         ("two-node-csv", Preset::TwoNodeCsv(Ws2008R2)),
         ("cluster", Preset::Cluster { nodes: 3, witness: WitnessKind::Disk, version: Ws2012R2 }),
@@ -122,6 +123,8 @@ fn preset_object_ids_are_stable() {
         ("guest-cluster", guests(GuestStorage::FibreChannel)),
         ("three-designs", Preset::ThreeDesigns(Ws2022)),
         ("cloud", Preset::Cloud(Some(lab_cloud::Version::Clustering))),
+        (Preset::TWO_SITES, sites(Protection::HyperV)),
+        (Preset::TWO_SITES, sites(Protection::Synchronous)),
     ];
     let text = fs::read_to_string(folder().join("numbers.txt")).expect("the numbers are kept");
     let mut kept = text.split("\n\n");

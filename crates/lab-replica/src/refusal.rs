@@ -30,6 +30,7 @@ kinds! {
     SITE_LOST = "SiteLost", "Restore it first with Clear-LabFault.", "the lab";
     VERSION = "NotInVersion", "Use a later version of Windows Server.", "facts: replication §3";
 
+    FREQUENCY = "OutOfRange", "Choose one of these values.", "facts: replication H8";
     NO_CONNECTION = "NoReplicaConnection", "Check the network and the port, enable the receiver with Set-VMReplicationServer, and enable its firewall rule 'Hyper-V Replica HTTP Listener (TCP-In)'.", "facts: replication T1";
     KERBEROS = "ReplicaAuthentication", "Join both hosts to the domain, and check their clocks and the domain controllers.", "facts: replication H2";
     NOT_AUTHORIZED = "ReplicaNotAuthorized", "Add the primary server with New-VMReplicationAuthorizationEntry, or allow any server.", "facts: replication H3";
@@ -48,11 +49,12 @@ kinds! {
     NEEDS_RESYNC = "InvalidReplicationState", "Run Resume-VMReplication -Resynchronize, and wait until the state is Replicating.", "facts: replication H15";
     NEEDS_RESUME = "InvalidReplicationState", "Run Resume-VMReplication first.", "facts: replication H12";
     NEEDS_PAUSE = "InvalidReplicationState", "To force a resynchronization, run Suspend-VMReplication first.", "facts: replication H14";
-    NEEDS_FAILOVER = "InvalidReplicationState", "Run Start-VMFailover at the replica first, or test it with Start-VMFailover -AsTest.", "facts: replication H5";
+    NEEDS_FAILOVER = "InvalidReplicationState", "Run Start-VMFailover at the replica first.", "facts: replication F3";
+    REPLICA_START = "InvalidReplicationState", "Run Start-VMFailover at the replica first, or test it with Start-VMFailover -AsTest.", "facts: replication H5";
     IN_FAILOVER = "InvalidReplicationState", "Reverse the replication with Set-VMReplication -Reverse, or cancel with Stop-VMFailover.", "facts: replication F5";
     TESTING = "InvalidReplicationState", "End the test failover with Stop-VMFailover.", "facts: replication F1";
     NEEDS_REPLICA = "InvalidReplicationState", "Turn off the former primary VM, and run Set-VMReplication -AsReplica on its host.", "facts: replication F6";
-    PRIMARY_RUNS = "PrimaryNotOff", "Shut down the primary VM. For a planned failover, then run Start-VMFailover -Prepare on its host.", "facts: replication F2";
+    PRIMARY_RUNS = "PrimaryNotOff", "Shut down the primary VM first. A test with Start-VMFailover -AsTest lets it keep running.", "facts: replication F2";
     NO_POINT = "NoSuchRecoveryPoint", "List the recovery points with Get-VMSnapshot -SnapshotType Replica.", "facts: replication H11";
 
     NO_FEATURE = "NeedsStorageReplica", "Run Install-WindowsFeature Storage-Replica -Restart on each server.", "facts: replication S1";

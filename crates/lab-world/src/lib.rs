@@ -55,7 +55,7 @@ pub use group_names::Labels;
 pub use host::transport;
 pub use lab_memory::{guest, precopy};
 pub use lab_scsi as scsi;
-pub use limits::{MAX_HOSTS, MAX_LUNS, MAX_NETWORKS};
+pub use limits::{MAX_HOSTS, MAX_LUNS, MAX_NETWORKS, MAX_VMS};
 pub use network::{ClusterNetwork, Nics, Subnet, converged, is_named_for_storage};
 pub use parts::Machines;
 pub use refusal::Refusal;

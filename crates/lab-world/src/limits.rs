@@ -11,6 +11,8 @@ use crate::world::World;
 pub const MAX_HOSTS: usize = 64;
 pub const MAX_NETWORKS: usize = 64;
 pub const MAX_LUNS: usize = 256;
+/// More than a cluster of any version may run (facts: membership §7: 8,000).
+pub const MAX_VMS: usize = 8_192;
 
 /// The most that a lab, or one of its VMs, holds of one kind.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -27,8 +29,7 @@ impl Limit {
     pub(crate) const LUNS: Self =
         Self::of_lab(MAX_LUNS, "LUNs, counting local drives and the volumes of a pool");
     pub(crate) const VHDS: Self = Self::of_lab(256, "virtual hard disks");
-    /// More than a cluster of any version may run (facts: membership §7: 8,000).
-    pub(crate) const VMS: Self = Self::of_lab(8_192, "VMs");
+    pub(crate) const VMS: Self = Self::of_lab(MAX_VMS, "VMs");
     /// Four guest clusters of the largest size.
     pub(crate) const GUESTS: Self = Self::of_lab(256, "VMs that run a simulated Windows");
     pub(crate) const STREAMS: Self = Self::of_lab(64, "test streams");

@@ -5,8 +5,8 @@ use lab_units::{Bytes, Name, VmId};
 
 use super::{Contact, DAY, Pair, PairId, Phase, Settings, State, Statistics};
 use crate::refusal::{
-    AT_PRIMARY, AT_REPLICA, ENABLED, IN_FAILOVER, Kind, LIMIT, NEEDS_PAUSE, NEEDS_RESUME, NEEDS_RESYNC,
-    NO_COPY, NOT_ENABLED, Refusal, STATE, VERSION,
+    AT_PRIMARY, AT_REPLICA, ENABLED, FREQUENCY, IN_FAILOVER, Kind, LIMIT, NEEDS_PAUSE, NEEDS_RESUME,
+    NEEDS_RESYNC, NO_COPY, NOT_ENABLED, Refusal, STATE, VERSION,
 };
 use crate::writes::Writes;
 use crate::{Action, Moment, Replication, Rules, Side, VmEvent};
@@ -23,9 +23,14 @@ pub(super) struct Target<'a> {
 impl Target<'_> {
     pub(super) fn refuse<T>(self, kind: &'static Kind) -> Result<T, Refusal> {
         let side = if self.side == Side::Primary { "primary" } else { "replica" };
-        let (name, state) = (self.name, self.state);
+        self.refuse_because(kind, &format!("the {side} is {:?}", self.state))
+    }
+
+    /// Begins with Windows' own words (facts: replication L2).
+    pub(super) fn refuse_because<T>(self, kind: &'static Kind, obstacle: &str) -> Result<T, Refusal> {
         kind.with(format!(
-            "{name} is not in a valid replication state for this operation: the {side} is {state:?}."
+            "{} is not in a valid replication state for this operation: {obstacle}.",
+            self.name
         ))
     }
 
@@ -50,7 +55,7 @@ impl Settings {
     pub fn check(&self, rules: Rules) -> Result<(), Refusal> {
         let fact = match () {
             () if ![30, 300, 900].map(SimDuration::from_secs).contains(&self.interval) => {
-                "The replication frequency is 30, 300 or 900 seconds.".into()
+                return FREQUENCY.with("The replication frequency must be 30, 300 or 900 seconds.".into());
             }
             () if !rules.has_other_intervals && self.interval != Self::default().interval => {
                 return VERSION
@@ -173,8 +178,8 @@ impl Replication {
         };
         let target = Target { id: pair.id, side, state: pair.state(side), name };
         match side_for(action).filter(|needed| *needed != side) {
-            Some(Side::Primary) => return target.refuse(&AT_PRIMARY),
-            Some(Side::Replica) => return target.refuse(&AT_REPLICA),
+            Some(Side::Primary) => return target.refuse_because(&AT_PRIMARY, "this copy is the replica"),
+            Some(Side::Replica) => return target.refuse_because(&AT_REPLICA, "this copy is the primary"),
             None => (),
         }
         let event = match action {

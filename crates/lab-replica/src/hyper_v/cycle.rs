@@ -5,8 +5,8 @@
 use std::collections::VecDeque;
 
 use lab_kernel::{SimDuration, SimTime};
-use lab_units::map::Set;
-use lab_units::{BitsPerSec, Bytes, VmId};
+use lab_units::map::{Map, Set};
+use lab_units::{BitsPerSec, Bytes, HostId, VmId};
 
 use super::{
     Arrival, Contact, DAY, Failure, HOUR, Pair, PairId, Parcel, Phase, Preparation, Reach, RecoveryPoint,
@@ -138,11 +138,16 @@ impl Replication {
     fn start_transfers(&mut self) {
         let Schedule { waiting, sending, .. } = &mut self.schedule;
         let host_of = |id: &PairId| self.pairs[id].contact.from;
+        let mut busy: Map<HostId, usize> = Map::new();
+        sending.iter().for_each(|(id, _)| *busy.entry(host_of(id)).or_default() += 1);
         waiting.retain(|id| {
-            let host = host_of(id);
-            let is_busy = sending.iter().filter(|it| host_of(&it.0) == host).count() >= TRANSFERS_PER_HOST;
-            sending.extend((!is_busy).then_some((*id, BitsPerSec(0))));
-            is_busy
+            let transfers = busy.entry(host_of(id)).or_default();
+            let must_wait = *transfers >= TRANSFERS_PER_HOST;
+            if !must_wait {
+                *transfers += 1;
+                sending.push((*id, BitsPerSec(0)));
+            }
+            must_wait
         });
     }
 

@@ -6,16 +6,18 @@ use super::actions::Target;
 use super::{Contact, Failover, Pair, Phase, Preparation, Reach, State};
 use crate::refusal::{
     AT_PRIMARY, ENABLED, IN_FAILOVER, NEEDS_FAILOVER, NEEDS_REPLICA, NO_POINT, NOT_ENABLED, PRIMARY_RUNS,
-    Refusal, STATE, TESTING,
+    REPLICA_START, Refusal, STATE, TESTING,
 };
 use crate::writes::Writes;
 use crate::{Bug, FailoverKind, Loss, Moment, Replication, ResyncCause, Side, VmEvent};
+
+const NO_FAILOVER: &str = "it has not failed over";
 
 impl Replication {
     /// Refuses a replica that has not failed over, and a primary that has handed over (facts: replication H5, F2).
     pub fn check_start(&self, vm: VmId, name: &Name) -> Result<(), Refusal> {
         if self.receiving(vm).is_some_and(|it| it.failover.is_none()) {
-            return NEEDS_FAILOVER.with(format!("{name} is a replica, and cannot start before a failover."));
+            return REPLICA_START.with(format!("{name} is a replica, and cannot start before a failover."));
         }
         let has_handed_over =
             |it: &Pair| it.preparation.is_some() || it.failover.is_some_and(|it| it.is_primary_released);
@@ -47,7 +49,7 @@ impl Replication {
         let pair = &self.pairs[&target.id];
         let (Some(latest), None) = (pair.latest, pair.failover) else { return target.refuse_state() };
         if pair.test.is_some() {
-            return target.refuse(&TESTING);
+            return target.refuse_because(&TESTING, "a test failover is in progress");
         }
         match point.map(|index| pair.recovery_points().get(index as usize).copied()) {
             None => Ok(latest),
@@ -138,7 +140,7 @@ impl Replication {
     pub(super) fn complete_failover(&mut self, target: Target<'_>) -> Result<VmEvent, Refusal> {
         let pair = self.pair_mut(target.id);
         match &mut pair.failover {
-            None => return target.refuse(&NEEDS_FAILOVER),
+            None => return target.refuse_because(&NEEDS_FAILOVER, NO_FAILOVER),
             Some(Failover { is_complete: true, .. }) => return target.refuse(&STATE),
             Some(failover) => failover.is_complete = true,
         }
@@ -148,7 +150,9 @@ impl Replication {
 
     pub(super) fn release_primary(&mut self, target: Target<'_>) -> Result<VmEvent, Refusal> {
         let pair = self.pair_mut(target.id);
-        let Some(failover) = pair.failover else { return target.refuse(&NEEDS_FAILOVER) };
+        let Some(failover) = pair.failover else {
+            return target.refuse_because(&NEEDS_FAILOVER, NO_FAILOVER);
+        };
         check_primary_off(pair, target)?;
         pair.failover = Some(Failover { is_primary_released: true, ..failover });
         Ok(VmEvent::BecameReplica)
@@ -157,7 +161,7 @@ impl Replication {
     /// After a planned failover both copies are equal. Otherwise the former primary needs a new initial copy.
     pub(super) fn reverse(&mut self, target: Target<'_>) -> Result<VmEvent, Refusal> {
         let (name, old) = (target.name, &self.pairs[&target.id]);
-        let Some(failover) = old.failover else { return target.refuse(&NEEDS_FAILOVER) };
+        let Some(failover) = old.failover else { return target.refuse_because(&NEEDS_FAILOVER, NO_FAILOVER) };
         if old.removed_at.is_some() {
             return NOT_ENABLED.with(format!("Replication of {name} was removed at the former primary."));
         }
@@ -167,7 +171,7 @@ impl Replication {
             ));
         }
         if !failover.is_planned && !failover.is_primary_released {
-            return target.refuse(&NEEDS_REPLICA);
+            return target.refuse_because(&NEEDS_REPLICA, "the former primary has not become a replica");
         }
         let contact = Contact { from: old.contact.to, to: old.contact.from, ..old.contact };
         let mut new = Pair::new(old.id, [old.replica, old.primary], old.size, contact, self.now);

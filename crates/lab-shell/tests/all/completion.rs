@@ -94,7 +94,8 @@ fn lab_object_names_are_offered_for_matching_parameters() {
             "three-designs",
             "cloud",
             "classroom",
-            "s2d"
+            "s2d",
+            "two-sites"
         ]
     );
     assert_eq!(offered("Switch-LabBranch "), ["main"]);

@@ -111,25 +111,30 @@ impl World {
     }
 
     pub(crate) fn grow_disks(&mut self, cx: &mut Cx<'_>) {
+        // Adding up a volume's files for each of its VMs would take quadratic time.
+        let mut written = vec![None; self.luns.next_id().0 as usize];
         for (vm, host) in self.disk_loads() {
             cx.set_cause(None);
             if self.reaches_disks(host, vm) {
-                self.grow(vm, host, cx);
+                self.grow(vm, host, &mut written, cx);
             }
         }
         self.watch_spaces(cx);
     }
 
-    fn grow(&mut self, id: VmId, host: HostId, cx: &mut Cx<'_>) {
+    /// `written` holds the [`Self::written_space`] of each LUN, once it is known.
+    fn grow(&mut self, id: VmId, host: HostId, written: &mut [Option<Bytes>], cx: &mut Cx<'_>) {
         let vm = &self.vms[id];
         let grows = |_: &_| !self.writes_to_fixed_disk(id);
         let Some((lun, size)) = self.lun_of(vm).zip(vm.vhd).filter(grows) else { return };
         let wanted =
             vm.disk_rate.bytes_in_nanos(timing::GROWTH.as_nanos()).min(size.saturating_sub(vm.files.open));
-        let room = self.free_space(lun);
+        let written = written[lun.0 as usize].get_or_insert_with(|| self.written_space(lun));
+        let room = self.luns[lun].volume_size().saturating_sub(*written);
         self.compute_part().vms[id].files.open.0 += wanted.min(room).0;
-        self.watch_free_space(id, lun, cx);
-        if !self.write_blocks(lun, self.data_on(lun), cx) {
+        written.0 += wanted.min(room).0;
+        self.watch_free_space(id, lun, room.saturating_sub(wanted), cx);
+        if !self.write_blocks(lun, written.saturating_sub(self.space_of_fixed_disks(lun)), cx) {
             self.on_storage_changed(cx);
         } else if wanted > room {
             self.pause_for_space(id, host, lun, cx);
@@ -146,8 +151,8 @@ impl World {
     }
 
     /// Schedules Hyper-V's next check of a volume, if it would find something.
-    fn watch_free_space(&mut self, vm: VmId, lun: LunId, cx: &mut Cx<'_>) {
-        if self.free_space(lun) >= LOW {
+    fn watch_free_space(&mut self, vm: VmId, lun: LunId, free: Bytes, cx: &mut Cx<'_>) {
+        if free >= LOW {
             self.compute_part().low_volumes.retain(|low| *low != lun);
         } else if self.checks_free_space(&self.vms[vm]) {
             self.schedule_periodic(timing::SPACE_CHECK, UpkeepDue::FreeSpace(lun), cx);
@@ -157,7 +162,7 @@ impl World {
     /// A VM that starts on a volume that was low is checked too, even if it writes nothing.
     pub(super) fn watch_low_volume(&mut self, vm: VmId, cx: &mut Cx<'_>) {
         if let Some(lun) = self.lun_of(&self.vms[vm]).filter(|lun| self.low_volumes.contains(lun)) {
-            self.watch_free_space(vm, lun, cx);
+            self.watch_free_space(vm, lun, self.free_space(lun), cx);
         }
     }
 

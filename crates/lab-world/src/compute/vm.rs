@@ -107,9 +107,12 @@ impl World {
 
     /// Where the VM is: the host that has its memory, else the owner of its role, else the host that lists it.
     pub fn vm_place(&self, vm: VmId) -> HostId {
+        self.vm_instance(vm).map_or_else(|| self.place_while_off(vm), |(host, _)| host)
+    }
+
+    pub(crate) fn place_while_off(&self, vm: VmId) -> HostId {
         let guest = &self.vms[vm];
-        let owner = || self.owner_of(guest.group?);
-        self.vm_instance(vm).map(|(host, _)| host).or_else(owner).unwrap_or(guest.registered)
+        guest.group.and_then(|role| self.owner_of(role)).unwrap_or(guest.registered)
     }
 
     pub(crate) fn admit_vm(&self, spec: &VmSpec) -> Result<(), Refusal> {

@@ -364,10 +364,16 @@ impl World {
     }
 
     /// Many pairs share their hosts and volumes, so each of those is examined once.
-    pub(super) fn contacts_of_pairs(&self, model: &Replication) -> Vec<(PairId, Contact)> {
+    pub(super) fn contacts_of_pairs(
+        &self,
+        model: &Replication,
+        host_running: &dyn Fn(VmId) -> Option<HostId>,
+    ) -> Vec<(PairId, Contact)> {
         let (mut reaches, mut opens, mut rooms) = (Map::new(), Map::new(), Map::new());
         let mut contact_of = |pair: &Pair| {
-            let place = |vm| Some((self.vms.get(vm)?.home, self.vm_place(vm)));
+            let place = |vm| {
+                Some((self.vms.get(vm)?.home, host_running(vm).unwrap_or_else(|| self.place_while_off(vm))))
+            };
             let (primary, replica) = (place(pair.primary), place(pair.replica));
             let (from, to) =
                 (primary.map_or(pair.contact.from, |it| it.1), replica.map_or(pair.contact.to, |it| it.1));
@@ -398,7 +404,7 @@ impl World {
                 is_primary_off: self
                     .vms
                     .get(pair.primary)
-                    .is_none_or(|it| it.saved.is_none() && self.vm_instance(pair.primary).is_none()),
+                    .is_none_or(|it| it.saved.is_none() && host_running(pair.primary).is_none()),
                 reach: if has_replica_files { reach } else { Reach::Unreachable },
                 room: volume
                     .map_or(UNLIMITED, |lun| *rooms.entry(lun).or_insert_with(|| self.free_space(lun))),

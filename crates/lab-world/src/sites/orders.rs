@@ -17,7 +17,7 @@ impl World {
     pub(super) fn admit_with_sites(&self, now: SimTime, command: &Command) -> Result<(), Refusal> {
         let lun_of = |host: &HostId, disk| self.hosts[*host].disks.get(disk).map(|it| it.lun);
         match command {
-            Command::Sites(order) => self.apply_order(&mut self.observe_sites(now).0.model, order),
+            Command::Sites(order) => self.apply_order(&mut self.current_sites(now).0.model, order),
             Command::Vm { vm, action: VmAction::Start } => self.admit_start_of_copy(*vm),
             Command::Cluster(ClusterOrder::Online(role) | ClusterOrder::OnlineAlone(role))
             | Command::ClusterAt {
@@ -103,7 +103,7 @@ impl World {
     }
 
     pub(super) fn run_sites_order(&mut self, order: &Order, cx: &mut Cx<'_>) {
-        let (mut wiring, events) = self.observe_sites(cx.now());
+        let (mut wiring, events) = self.current_sites(cx.now());
         let before = wiring.model.clone();
         admitted(self.apply_order(&mut wiring.model, order));
         self.set_site_wiring(wiring);

@@ -107,12 +107,28 @@ impl World {
         let disks = [it.volume, it.copy, it.source.log, it.destination.log];
         let orders: Vec<_> =
             disks.into_iter().filter_map(|lun| self.next_step_for(lun, placement.owner)).collect();
-        let is_settled = orders.is_empty() && self.database().is_some();
+        // During a regroup no disk has a next step, although none is in place yet.
+        let is_settled = orders.is_empty() && self.answering().and_then(|it| self.current_view(it)).is_some();
         orders.into_iter().flatten().for_each(|order| self.send_order(order, cx));
-        if is_settled {
-            placement.owner.map(|_| Placement { due: cx.now() + STORAGE_AFFINITY, polls: 0, ..placement })
-        } else {
-            Some(Placement { due: cx.now() + PLACEMENT_POLL, polls: placement.polls - 1, ..placement })
+        if !is_settled {
+            return Some(Placement {
+                due: cx.now() + PLACEMENT_POLL,
+                polls: placement.polls - 1,
+                ..placement
+            });
+        }
+        placement.owner?;
+        self.start_failed_vms(&it, cx);
+        Some(Placement { due: cx.now() + STORAGE_AFFINITY, polls: 0, ..placement })
+    }
+
+    /// The roles that failed for lack of their volume start as soon as it is back. Assumed.
+    fn start_failed_vms(&mut self, partnership: &Partnership, cx: &mut Cx<'_>) {
+        for vm in &partnership.vms {
+            let has_failed = |role: &_| self.group(*role).is_some_and(|it| it.state == GroupState::Failed);
+            if let Some(role) = self.vms[*vm].group.filter(has_failed) {
+                self.send_order(ClusterOrder::Online(role), cx);
+            }
         }
     }
 

@@ -1,7 +1,7 @@
 //! Reports to the model what hosts, VMs and networks do, and applies its results.
 
 use lab_kernel::SimTime;
-use lab_units::{BitsPerSec, Bytes, LunId};
+use lab_units::{BitsPerSec, Bytes, LunId, VmId};
 
 use super::{Event as SitesEvent, Partnership, VolumeEvent, Wiring};
 use crate::Event;
@@ -13,8 +13,16 @@ use crate::traffic::{Flows, Sender};
 use crate::world::{Cx, World};
 
 impl World {
+    /// Like [`Self::observe_sites`], but repeats no report that was made at this instant and still holds.
+    pub(super) fn current_sites(&self, now: SimTime) -> (Wiring, Vec<SitesEvent>) {
+        match self.site_wiring().filter(|it| it.model.now() == now && !self.shares_due) {
+            Some(wiring) => (wiring.clone(), Vec::new()),
+            None => self.observe_sites(now),
+        }
+    }
+
     /// The model as it is at this instant, and its events since the last report. The World is left unchanged.
-    pub(super) fn observe_sites(&self, now: SimTime) -> (Wiring, Vec<SitesEvent>) {
+    fn observe_sites(&self, now: SimTime) -> (Wiring, Vec<SitesEvent>) {
         let mut wiring = self.site_wiring().cloned().unwrap_or_default();
         let model = &mut wiring.model;
         model.advance(now);
@@ -22,7 +30,9 @@ impl World {
         model.forget_groups(&|group, volume| {
             self.hosts.contains(group.host) && self.luns.contains(volume) && self.luns.contains(group.log)
         });
-        let is_running = |vm: &_| self.vm_instance(*vm).is_some();
+        let instances = self.vm_instances();
+        let host_running = |vm: VmId| Some(instances[vm.0 as usize]?.0);
+        let is_running = |vm: &_| host_running(*vm).is_some();
         for vm in wiring.running.iter().filter(|vm| !is_running(vm)) {
             if matches!(
                 self.vms.get(*vm).and_then(|it| it.last_stop),
@@ -32,7 +42,7 @@ impl World {
             }
         }
         wiring.running = model.pairs().map(|it| it.primary).filter(is_running).collect();
-        for (id, contact) in self.contacts_of_pairs(model) {
+        for (id, contact) in self.contacts_of_pairs(model, &host_running) {
             model.report_contact(id, contact);
         }
         for it in model.partnerships.clone() {

@@ -136,7 +136,9 @@ fn action(dice: &mut Dice<'_>) -> Action {
     dice.one_of([
         Action::StartInitialCopy(SimDuration::ZERO),
         Action::Suspend,
+        Action::Suspend,
         Action::Resume,
+        Action::Resynchronize,
         Action::Resynchronize,
         Action::StopResynchronizing,
         Action::Prepare,

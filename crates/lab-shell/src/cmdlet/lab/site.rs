@@ -173,9 +173,9 @@ pub(super) const GET_LINK: Cmdlet = Cmdlet {
         let link = model.ok_or_else(|| error_of(&Refusal::NoSecondSite))?.link;
         let object =
             Object::of(&LINK_VIEW).with("State", if run.world().is_site_link_lost() { "Cut" } else { "Up" });
-        run.emit(
-            object.with("Bandwidth", link.bandwidth.to_string()).with("Latency", time_span(link.round_trip)),
-        );
+        let object =
+            object.with("Bandwidth", link.bandwidth.to_string()).with("Latency", time_span(link.round_trip));
+        run.emit(object.with("BitsPerSecond", link.bandwidth.0));
         Ok(())
     }),
     ..LAB_CMDLET

@@ -68,7 +68,10 @@ pub(in crate::cmdlet::windows) fn database<'r>(run: &'r Invocation<'_>) -> Resul
 pub(super) fn answering_database(world: &World) -> Result<&Database, ErrorRecord> {
     let nodes = &cluster_info(world)?.nodes;
     world.database().ok_or_else(|| {
-        let error = error_of(&Refusal::ClusterNotAnswering);
+        let mut error = error_of(&Refusal::ClusterNotAnswering);
+        if world.clusters.len() > 1 {
+            error.message = format!("{}: {}", world.clusters[world.cluster_id()].name, error.message);
+        }
         if nodes.values().any(|host| world.awaits_directory(*host)) {
             error.hint(NO_DIRECTORY)
         } else {

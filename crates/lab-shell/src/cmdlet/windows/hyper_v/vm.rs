@@ -237,8 +237,18 @@ fn check_host(world: &World, name: &str, hosts: &[HostId], others: &[VmId]) -> R
     };
     let asked: Vec<Name> = hosts.iter().map(|host| world.host_name(*host)).collect();
     let message = format!("Hyper-V on {} has no virtual machine named '{name}'.", find::join_names(&asked));
-    let hint = format!("{} is on {}.", vm.name, world.host_name(vm.host));
+    let hint = whereabouts(world, vm.id);
     Err(ErrorRecord::refusal(Category::ObjectNotFound, "VirtualMachineNotFound", message).hint(hint))
+}
+
+/// Says which host has a VM, and which has its replica.
+fn whereabouts(world: &World, vm: VmId) -> String {
+    let (name, host_of) = (&world.vms[vm].name, |vm| world.host_name(world.vm_place(vm)));
+    let replica = world.replication().and_then(|it| it.sending(vm)).map(|it| it.replica);
+    match replica.filter(|it| world.vms.contains(*it)) {
+        Some(replica) => format!("{name} is on {}, and its replica is on {}.", host_of(vm), host_of(replica)),
+        None => format!("{name} is on {}.", host_of(vm)),
+    }
 }
 
 /// Reports a gap where a host answers for the VM of another. Refusing would break saved scripts.

@@ -170,8 +170,8 @@ pub(super) const SET: Cmdlet = Cmdlet {
     signature: &[NAME, OF_SERVER, MODE, RPO, LOG_SIZE, FORCE],
     confirms: Confirms::Never,
     examples: &[Example {
-        script: "Use-LabPreset two-sites -Replication Synchronous\nSet-SRGroup RG1 -LogSizeInBytes 12GB\n(Get-SRGroup RG1 -ComputerName HV1).LogSizeInBytes / 1GB",
-        output: "12",
+        script: "Use-LabPreset two-sites -Replication Synchronous\nSet-SRGroup RG1 -ReplicationMode Asynchronous\n(Get-SRGroup RG1 -ComputerName HV1).ReplicationMode",
+        output: "Asynchronous",
     }],
     run: Run::Now(|run| act(run, |run, it, _| Some(VolumeAction::Set(requested_settings(run, it.settings))))),
     ..SUSPEND
