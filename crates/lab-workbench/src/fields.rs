@@ -2,10 +2,12 @@
 
 use std::rc::Rc;
 
-use lab_units::text::{parse_bits_per_sec, parse_bytes};
+use lab_kernel::SimDuration;
+use lab_units::text::{parse_bits_per_sec, parse_bytes, parse_nanos};
 use lab_units::{BitsPerSec, Bytes, Name};
 use lab_world::admin::Admin;
 use lab_world::hardware::HardwareEdit;
+use lab_world::sites::{Link, Order};
 use lab_world::upkeep::edit::{Edit, HostEdit, VmEdit};
 use lab_world::upkeep::{Upkeep, VmChange};
 use lab_world::{Command, World};
@@ -39,10 +41,10 @@ impl Field {
         Self { label, value: lab_text::bytes_exact(value.0), change: Rc::new(change) }
     }
 
-    fn rate(
+    fn rate<C: Into<Command>>(
         label: &'static str,
         value: BitsPerSec,
-        to: impl Fn(BitsPerSec) -> HardwareEdit + 'static,
+        to: impl Fn(BitsPerSec) -> C + 'static,
     ) -> Self {
         let change = move |text: &str| Ok(to(rate(text)?).into());
         Self { label, value: lab_text::rate_exact(value.0), change: Rc::new(change) }
@@ -102,7 +104,23 @@ pub fn of(world: &World, part: Part) -> Vec<Field> {
             let (vm, dynamic) = (&world.vms[id], world.vms[id].config.dynamic);
             let rename = move |to| Command::Upkeep(Upkeep::Edit(Edit::Vm(id, VmEdit::Rename(to))));
             let resize = move |to| Command::Upkeep(Upkeep::Vm(id, VmChange::Memory(to, dynamic)));
-            vec![Field::text("Name", &vm.name, rename), Field::size("Memory", vm.memory, resize)]
+            let writes =
+                Field::rate("Disk writes", vm.disk_load, move |rate| Command::SetDiskLoad { vm: id, rate });
+            let mut fields =
+                vec![Field::text("Name", &vm.name, rename), Field::size("Memory", vm.memory, resize)];
+            fields.extend(world.replication().map(|_| writes));
+            fields
+        }
+        Part::SiteLink => {
+            let link = world.replication().map(|it| it.link).unwrap_or_default();
+            let change =
+                move |text: &str| Ok(Order::SetLink(Link { round_trip: duration(text)?, ..link }).into());
+            vec![
+                Field::rate("Bandwidth", link.bandwidth, move |bandwidth| {
+                    Order::SetLink(Link { bandwidth, ..link })
+                }),
+                Field { label: "Round trip", value: link.round_trip.to_string(), change: Rc::new(change) },
+            ]
         }
         Part::Cluster(id) if world.clusters.contains(id) => {
             let lab = world.about(Some(id)).into_owned();
@@ -123,6 +141,11 @@ pub fn rate(text: &str) -> Result<BitsPerSec, Problem> {
     parse_bits_per_sec(text)
         .filter(|_| !lacks_unit(text))
         .ok_or_else(|| invalid(text, "a rate such as 1Gbps"))
+}
+
+pub fn duration(text: &str) -> Result<SimDuration, Problem> {
+    let nanos = parse_nanos(&text.replace(' ', "")).filter(|_| !lacks_unit(text));
+    nanos.map(SimDuration::from_nanos).ok_or_else(|| invalid(text, "a time such as 5ms"))
 }
 
 /// Nobody means 400 bytes, or 1,000 bits per second.

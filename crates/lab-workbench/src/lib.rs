@@ -15,6 +15,7 @@ pub mod needs;
 mod part;
 pub mod picture;
 mod rehearsal;
+pub mod replication;
 pub mod table;
 mod way;
 

@@ -3,6 +3,7 @@
 use lab_units::{ArrayId, ClusterId, HostId, LunId, NetworkId, NicId, VmId};
 use lab_view::object::ObjectRef;
 use lab_world::World;
+use lab_world::sites::SiteId;
 
 /// A kind of part on the shelf.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -19,14 +20,15 @@ pub enum Stock {
     FibreChannelArray,
     Drives,
     Dvd,
+    Site,
 }
 
 impl Stock {
     /// What a first cluster is made of.
     pub const COMMON: [Self; 7] =
         [Self::Host, Self::Network, Self::Array, Self::Lun, Self::Switch, Self::Vm, Self::Share];
-    pub const MORE: [Self; 5] =
-        [Self::ThinLun, Self::Fabric, Self::FibreChannelArray, Self::Drives, Self::Dvd];
+    pub const MORE: [Self; 6] =
+        [Self::ThinLun, Self::Fabric, Self::FibreChannelArray, Self::Drives, Self::Dvd, Self::Site];
 
     pub const fn title(self) -> &'static str {
         match self {
@@ -42,6 +44,7 @@ impl Stock {
             Self::FibreChannelArray => "Fibre Channel array",
             Self::Drives => "Drives",
             Self::Dvd => "DVD",
+            Self::Site => "Site",
         }
     }
 }
@@ -72,6 +75,8 @@ pub enum Part {
     Cluster(ClusterId),
     /// The place for a cluster's witness.
     Witness(ClusterId),
+    Site(SiteId),
+    SiteLink,
 }
 
 impl Part {
@@ -93,6 +98,8 @@ impl Part {
             Self::Vm(id) => format!("machine-{}", id.0),
             Self::Cluster(id) => format!("cluster-{}", id.0),
             Self::Witness(id) => format!("witness-{}", id.0),
+            Self::Site(id) => format!("site-{}", id.0),
+            Self::SiteLink => "site-link".to_owned(),
         }
     }
 
@@ -118,6 +125,8 @@ impl Part {
             Self::Pool => ObjectRef::Array(world.arrays.ids().find(|id| world.is_pool(*id))?),
             Self::Vm(id) => ObjectRef::Vm(id),
             Self::Cluster(id) | Self::Witness(id) => ObjectRef::Cluster(id),
+            Self::Site(id) => ObjectRef::Site(id),
+            Self::SiteLink => ObjectRef::SiteLink,
         };
         object.is_in(world).then_some(object)
     }
@@ -133,7 +142,9 @@ impl Part {
             ObjectRef::Array(id) => Self::Array(id),
             ObjectRef::Lun(id) => Self::Lun(id),
             ObjectRef::Cable(id) | ObjectRef::Switch(id) => Self::Port(id),
-            ObjectRef::Service(_) | ObjectRef::Site(_) | ObjectRef::SiteLink => return None,
+            ObjectRef::Site(id) => Self::Site(id),
+            ObjectRef::SiteLink => Self::SiteLink,
+            ObjectRef::Service(_) => return None,
         })
     }
 }

@@ -5,15 +5,19 @@ mod storage;
 
 use lab_units::{ClusterId, Name, NetworkId};
 pub use lab_view::hosts::Purpose;
-use lab_view::mark::{Mark, cluster_mark, network_mark};
+use lab_view::mark::{Mark, cluster_mark, network_mark, site_link_mark, site_mark};
+use lab_view::object::ObjectRef;
 use lab_world::World;
 
 pub use self::hosts::{HostCard, Port};
 pub use self::storage::{ArrayCard, Stage, Way};
+use crate::gestures::sites;
 use crate::{Gesture, Part, defaults, way};
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Picture {
+    /// The sites, with their link between them.
+    pub sites: Vec<Tile>,
     /// The clusters, and then the hosts that are in none.
     pub groups: Vec<Group>,
     pub networks: Vec<Bus>,
@@ -109,6 +113,7 @@ impl Picture {
             hosts: cards.extract_if(.., |(cluster, _)| *cluster == id).map(|(_, card)| card).collect(),
         };
         Self {
+            sites: site_tiles(world),
             groups: clusters.chain([None]).map(group).collect(),
             networks: ids.iter().map(|id| network_bus(world, *id)).collect(),
             arrays: defaults::arrays(world)
@@ -134,12 +139,30 @@ impl Picture {
             .chain(self.hosts().flat_map(HostCard::tiles))
             .chain(self.networks.iter().map(|it| &it.tile))
             .chain(arrays)
+            .chain(&self.sites)
     }
 
     pub fn chips(&self) -> impl Iterator<Item = &Chip> {
         let stages = self.arrays.iter().flat_map(|array| &array.ways).flat_map(|way| &way.stages);
         self.hosts().flat_map(|host| &host.roles).chain(stages.flat_map(|stage| &stage.chips))
     }
+}
+
+fn site_tiles(world: &World) -> Vec<Tile> {
+    let site = |id| {
+        let members = Vec::from_iter(world.site_members(id).map(|it| ObjectRef::from(it).title(world)));
+        let note = lab_text::listed(&members, "Drop hosts and arrays here.");
+        Tile::new(Part::Site(id), ObjectRef::Site(id).title(world), note, site_mark(world, id).0)
+    };
+    let mut tiles = Vec::from_iter(sites::ids(world).map(site));
+    if let Some(link) = world.replication().map(|it| it.link).filter(|_| tiles.len() == 2) {
+        let note = format!("{}, {}", lab_text::rate(link.bandwidth.0), lab_view::text::span(link.round_trip));
+        tiles.insert(
+            1,
+            Tile::new(Part::SiteLink, ObjectRef::SiteLink.title(world), note, site_link_mark(world).0),
+        );
+    }
+    tiles
 }
 
 fn cluster_boundary(world: &World, id: ClusterId) -> Boundary {

@@ -43,6 +43,10 @@ impl Rehearsal {
         self.engine.model()
     }
 
+    pub(crate) fn now(&self) -> SimTime {
+        self.engine.now()
+    }
+
     pub(crate) fn give(&mut self, command: impl Into<Command>) -> Result<(), Problem> {
         let (command, now) = (command.into(), self.engine.now());
         self.engine.submit(command.clone()).map_err(Problem::with_gesture_remedy)?;

@@ -2,13 +2,14 @@
 
 use lab_cluster::Witness;
 use lab_units::{ArrayId, ClusterId, HostId, LunId, NetworkId, VmId, WindowsVersion};
+use lab_view::object::ObjectRef;
 use lab_world::World;
 use lab_world::command::{ArrayKind, Feature, SwitchKind};
 use lab_world::state::Power;
 
-use crate::gestures::{cluster, hardware, removal, storage, vms, windows};
+use crate::gestures::{cluster, hardware, removal, sites, storage, vms, windows};
 use crate::way::{self, Gate};
-use crate::{Gesture, Part, Stock, defaults};
+use crate::{Gesture, Part, Stock, defaults, replication};
 
 /// What dropping one part on another does. `None` if that has no meaning; a gesture may still be refused.
 ///
@@ -41,6 +42,8 @@ pub fn drop(world: &World, version: WindowsVersion, what: Part, onto: Part) -> O
             cluster::set_witness(world, id, Some(lun))
         }
         (Lun(lun) | Disk(_, lun), Vm(vm)) if !world.is_share(lun) => vms::pass_through(world, lun, vm),
+        (_, Part::Site(site)) => sites::place(world, what, site)?,
+        (Vm(vm), Host(host)) if let Some(gesture) = to_other_site(world, vm, host) => gesture,
         (Vm(vm), Host(host)) if world.vm_place(vm) != host => vms::migrate(world, vm, host),
         (Vm(vm), Lun(lun) | Disk(_, lun)) if world.lun_of(&world.vms[vm]) != Some(lun) => {
             vms::move_files(world, vm, Some(lun))
@@ -85,8 +88,29 @@ fn new_part(world: &World, version: WindowsVersion, stock: Stock, onto: Part) ->
         (Stock::Vm, Disk(host, lun)) => vms::add_on(world, lun, Some(host)),
         (Stock::Drives, Host(host)) => hardware::add_drives(world, host),
         (Stock::Dvd, Vm(vm)) if !world.vms[vm].dvd => vms::set_dvd(world, vm, true),
+        (Stock::Site, Rack) => sites::add(world),
+        (Stock::Host | Stock::Array | Stock::FibreChannelArray, Part::Site(site)) => {
+            sites::add_part(world, new_part(world, version, stock, Rack)?, site)
+        }
         _ => return None,
     })
+}
+
+/// A VM that is dropped beyond its site and its cluster gets a replica there, or fails over to the one that it has.
+fn to_other_site(world: &World, vm: VmId, host: HostId) -> Option<Gesture> {
+    let is_there =
+        |vm| world.vms.contains(vm) && world.receiver_id(world.vm_place(vm)) == world.receiver_id(host);
+    if is_there(vm) || !is_in_other_site(world, vm, host) {
+        return None;
+    }
+    Some(match world.replication()?.sending(vm).filter(|it| is_there(it.replica) && it.failover.is_none()) {
+        Some(pair) => replication::planned_failover(world, pair, vm).gesture,
+        None => replication::enable(world, vm, host),
+    })
+}
+
+pub(crate) fn is_in_other_site(world: &World, vm: VmId, host: HostId) -> bool {
+    ObjectRef::Vm(vm).site(world).zip(ObjectRef::Host(host).site(world)).is_some_and(|(own, its)| own != its)
 }
 
 /// Dropping a LUN on a host again takes it through the next gate.
@@ -181,9 +205,25 @@ pub fn menu(world: &World, version: WindowsVersion, part: Part) -> Vec<Gesture> 
             let has_witness = world.about(Some(id)).configured_witness().is_some();
             gestures.extend((has_witness && part == Part::Witness(id)).then(|| cluster::remove_witness(id)));
         }
-        Part::Rack => (),
+        Part::Site(_) => {
+            let stock = [Stock::Host, Stock::Array].map(Part::Shelf);
+            let things =
+                hosts().chain(defaults::arrays(world).map(Part::Array)).chain(networks().map(Part::Network));
+            gestures
+                .extend(stock.into_iter().chain(things).filter_map(|what| drop(world, version, what, part)));
+        }
+        Part::Rack | Part::SiteLink => (),
     }
-    gestures
+    gestures.extend(onto(sites::ids(world).map(Part::Site).collect()).chain(sites::take_out(world, part)));
+    let offers = part.object(world).map(|object| replication::offers(world, object)).unwrap_or_default();
+    let mut all: Vec<Gesture> = offers.into_iter().filter(|it| !it.is_rare).map(|it| it.gesture).collect();
+    // A drop on any node of the other site's cluster has the same meaning.
+    for gesture in gestures {
+        if all.iter().all(|it| it.label != gesture.label) {
+            all.push(gesture);
+        }
+    }
+    all
 }
 
 /// A menu does not list thousands of VMs.

@@ -1,6 +1,7 @@
 //! The Build tab, from the empty rack to a live migration.
 
 mod builder;
+mod sites;
 
 use lab_tests::browser::{Key, Motion, Pointer, Setup, Tab, in_browser, in_browser_with};
 

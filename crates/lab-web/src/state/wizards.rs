@@ -18,7 +18,7 @@ pub struct WizardRequest {
 }
 
 /// In the order in which a cluster is built.
-const TITLES: [(&str, &str); 27] = [
+const TITLES: [(&str, &str); 30] = [
     ("converged", "Build a converged network"),
     ("adapter", "Change a virtual adapter"),
     ("port-vlans", "Set the VLANs of a switch port"),
@@ -38,6 +38,9 @@ const TITLES: [(&str, &str); 27] = [
     ("upgrade", "Upgrade a node"),
     ("move-storage", "Move the storage of a VM"),
     ("forced-start", "Force the cluster to start"),
+    ("replication", "Enable replication"),
+    ("volume-replication", "Replicate a volume"),
+    ("site-link", "Change the site link"),
     ("guest-cluster", "Create a guest cluster"),
     ("balanced", "Create a load-balanced service"),
     ("cloud", "Set up a cloud"),
@@ -91,6 +94,8 @@ pub(crate) fn version_without(name: &str, world: &World) -> Option<WindowsVersio
         "converged" => host_rules(version).embedded_teaming,
         "smb-limit" => host_rules(version).smb_limits,
         "move-storage" => host_rules(version).smb_and_storage_migration,
+        "replication" => lab_world::sites::Rules::of(version).has_hyper_v_replica,
+        "volume-replication" => lab_world::sites::Rules::of(version).has_storage_replica,
         "csv" => rules(version).csv,
         "migration" => rules(version).live_migration,
         "balancer" => version >= Property::AutoBalancerMode.since(),

@@ -118,6 +118,9 @@ pub(crate) fn of_property(name: &str) -> Option<&'static str> {
         "Used for" => "The traffic that this network carries.",
         "Folder" => "The folder of the shared volume. It is the same on every node.",
         "Owner" => "The node that owns the disk. For a shared volume, this is the coordinator.",
+        "Data at risk" => "The writes that no second copy has yet. They are lost if this site fails now.",
+        "Lost data" => "The writes that had not reached the second copy at the last failover.",
+        "Round trip" => "The time for a message to reach the other site, and for the answer to return.",
         "Reached by" => "Hosts that have a working path to the disk.",
         _ => return None,
     })

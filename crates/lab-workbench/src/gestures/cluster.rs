@@ -98,6 +98,7 @@ pub(crate) fn make_csv(world: &World, cluster: ClusterId, lun: LunId) -> Gesture
 fn wait_for_coordinator(lab: &mut Rehearsal, lun: LunId) -> Result<(), Problem> {
     lab.wait("a node coordinates the volume", &|world| {
         world.csvs.values().any(|csv| csv.lun == lun && csv.coordinator.is_some())
+            && !world.about(world.cluster_of_disk(lun)).orders_are_open()
     })
 }
 

@@ -3,6 +3,7 @@
 pub(crate) mod cluster;
 pub(crate) mod hardware;
 pub(crate) mod removal;
+pub(crate) mod sites;
 pub(crate) mod storage;
 pub(crate) mod vms;
 pub(crate) mod windows;

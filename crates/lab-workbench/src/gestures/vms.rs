@@ -125,7 +125,7 @@ pub(crate) fn shut_down(world: &World, vm: VmId) -> Gesture {
     })
 }
 
-pub(super) fn wait_until_off(lab: &mut Rehearsal, vm: VmId) -> Result<(), Problem> {
+pub(crate) fn wait_until_off(lab: &mut Rehearsal, vm: VmId) -> Result<(), Problem> {
     lab.wait("the VM is off", &|world| {
         let role = world.vms[vm].group.and_then(|it| world.group(it));
         world.vm_instance(vm).is_none() && role.is_none_or(|it| it.is_down())

@@ -2,6 +2,7 @@
 
 use lab_units::{ClusterId, HostId, NetworkId, NicId, VmId};
 use lab_view::mark::{Mark, machine_mark, vm_mark_of};
+use lab_view::object::ObjectRef;
 use lab_view::placement::Placement;
 use lab_view::vm::VmState;
 use lab_world::World;
@@ -9,8 +10,8 @@ use lab_world::command::{Feature, SwitchKind};
 use lab_world::state::{Disk, Switch};
 
 use super::{Chip, Tile};
-use crate::gestures::windows;
-use crate::{Part, table, way};
+use crate::gestures::{sites, windows};
+use crate::{Part, replication, table, way};
 
 /// A host shows this many VMs and this many disks, and counts the rest.
 const MOST_TILES: usize = 6;
@@ -61,7 +62,8 @@ pub(super) fn cards(world: &World, networks: &[NetworkId]) -> Vec<(Option<Cluste
 fn host_card(world: &World, id: HostId, vms: &[(VmId, VmState)], networks: &[NetworkId]) -> HostCard {
     let host = &world.hosts[id];
     let (mark, state) = machine_mark(world, host);
-    let memory = lab_text::bytes(host.memory.0);
+    let site = ObjectRef::Host(id).site(world).map(|it| format!("in {}", ObjectRef::Site(it).title(world)));
+    let facts = [Some(lab_text::bytes(host.memory.0)), site, (mark != Mark::Ok).then(|| state.to_owned())];
     let disks: Vec<_> = host.disks.iter().filter(|(_, it)| !world.is_virtual_disk(it.lun)).collect();
     let drives = world.drives().filter(|drive| drive.host == id).count();
     let more = |count: usize, what| (count > MOST_TILES).then(|| lab_text::counted(count - MOST_TILES, what));
@@ -86,7 +88,7 @@ fn host_card(world: &World, id: HostId, vms: &[(VmId, VmState)], networks: &[Net
         tile: Tile::new(
             Part::Host(id),
             &host.name,
-            if mark == Mark::Ok { memory } else { format!("{memory}, {state}") },
+            facts.into_iter().flatten().collect::<Vec<_>>().join(", "),
             mark,
         ),
         roles: role_chips(world, id),
@@ -106,7 +108,7 @@ fn host_card(world: &World, id: HostId, vms: &[(VmId, VmState)], networks: &[Net
     }
 }
 
-/// MPIO appears once there is a second path to use it for.
+/// MPIO appears once there is a second path to use it for, and Storage Replica once there is a second site.
 fn role_chips(world: &World, id: HostId) -> Vec<Chip> {
     let host = &world.hosts[id];
     let has_two_paths = world.arrays.values().any(|array| !array.more_portals.is_empty());
@@ -126,7 +128,11 @@ fn role_chips(world: &World, id: HostId) -> Vec<Chip> {
         (Feature::FailoverClustering, "Clustering"),
         (Feature::MultipathIo, "MPIO"),
     ];
-    all.into_iter().filter_map(role).collect()
+    let storage_replica = (world.sites().len() == 2).then(|| {
+        let install = sites::install_storage_replica(world, id);
+        Chip::new("Storage Replica", if install.is_some() { Mark::Off } else { Mark::Ok }, install)
+    });
+    all.into_iter().filter_map(role).chain(storage_replica).collect()
 }
 
 fn vm_tile(world: &World, id: VmId, state: VmState) -> Tile {
@@ -140,8 +146,16 @@ fn vm_tile(world: &World, id: VmId, state: VmState) -> Tile {
         Some(world.switches_of(id).next().map_or_else(|| "no network".to_owned(), |it| format!("via {it}"))),
         table::needs_refresh(world, id).then(|| "needs a refresh".to_owned()),
         vm.dvd.then(|| "DVD".to_owned()),
+        (vm.disk_load.0 > 0).then(|| format!("writes {}", lab_text::rate(vm.disk_load.0))),
+        replication::pair_of(world, id)
+            .map(|(pair, side)| replication::state_words(pair.state(side)).to_owned()),
     ];
-    Tile::new(Part::Vm(id), &vm.name, facts.into_iter().flatten().collect::<Vec<_>>().join(", "), mark)
+    Tile::new(
+        Part::Vm(id),
+        ObjectRef::Vm(id).title(world),
+        facts.into_iter().flatten().collect::<Vec<_>>().join(", "),
+        mark,
+    )
 }
 
 fn switch_tile(world: &World, part: Part, switch: &Switch) -> Tile {

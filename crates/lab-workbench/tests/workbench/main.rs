@@ -2,3 +2,4 @@ mod bench;
 mod builds;
 mod mistakes;
 mod random;
+mod sites;

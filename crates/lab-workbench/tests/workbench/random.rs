@@ -103,7 +103,7 @@ fn assert_script_repeats(bench: &Bench) {
     let (script, mut again) = (lab_shell::scenario::write(&bench.session), Bench::empty().session);
     let outcome = Shell::new().run(&script, &mut again);
     let errors = outcome.items.iter().filter(|it| matches!(it, Item::Error(_))).flat_map(Item::lines);
-    assert_eq!(errors.collect::<Vec<_>>(), [""; 0]);
+    assert_eq!(errors.collect::<Vec<_>>(), [""; 0], "{script}");
     assert_eq!(again.digest(), bench.session.digest(), "{script}");
 }
 

@@ -3,6 +3,7 @@
 mod actions;
 mod palette;
 mod result;
+mod sites;
 mod trouble;
 mod votes;
 

@@ -3,8 +3,8 @@
 use yew::prelude::*;
 
 use crate::platform::dom;
-use crate::state::actions::ActionState;
 use crate::state::actions::group::{Group, Section};
+use crate::state::actions::{ActionState, gestures};
 use crate::state::lab::{Lab, reason};
 use crate::state::store::Store;
 use crate::state::ui::UiState;
@@ -44,11 +44,15 @@ pub(super) fn button(
     ui: &Store<UiState>,
 ) -> Html {
     let onpress = {
-        let (lab, ui, command) = (lab.clone(), ui.clone(), action.command.clone());
-        Callback::from(move |()| match lab.write(|lab| lab.submit(command.clone())) {
+        let (lab, ui, action) = (lab.clone(), ui.clone(), action.clone());
+        Callback::from(move |()| {
+            if let Some(gesture) = &action.gesture {
+                gestures::perform(&lab, &ui, gesture);
+            } else if let Err(reason) = lab.write(|lab| lab.submit(action.command.clone())) {
+                return ui.write(|ui| ui.refuse(&reason));
+            }
             // The button may disappear, so keep the keyboard focus in this panel.
-            Ok(()) => dom::focus_id("selected"),
-            Err(reason) => ui.write(|ui| ui.refuse(&reason)),
+            dom::focus_id("selected");
         })
     };
     let onrefused = ui.callback(move |ui, reason: Reason| ui.refuse(&reason));

@@ -9,7 +9,7 @@ mod marks;
 pub(crate) mod model;
 pub(crate) mod more_actions;
 mod pool;
-mod sites;
+pub(crate) mod sites;
 mod teams;
 pub(crate) mod traffic;
 mod wiring;
@@ -78,7 +78,8 @@ pub(crate) fn DetailsPanel(props: &DetailsPanelProps) -> Html {
             { render_header(&view, waiting.contains(&object), &ui) }
             { draw(|group| group == Group::Repair) }
             <dl class="properties">
-                { for view.properties.iter().map(|(name, value)| html! { <><dt>{ render_property_name(name) }</dt><dd>{ wrappable_path(value) }</dd></> }) }
+                { render_properties(&view.properties) }
+                <sites::ReplicationProperties {object} />
             </dl>
             { draw(|group| !matches!(group, Group::Repair | Group::Break | Group::Trouble)) }
             if let Some(failed) = failed { <p class="status-line failed-here">{ dot(Mark::Warn) }{ failed }</p> }
@@ -114,6 +115,11 @@ fn render_header(view: &Details, is_waiting: bool, ui: &Store<UiState>) -> Html 
             </p>
         </>
     }
+}
+
+fn render_properties(properties: &[(&'static str, String)]) -> Html {
+    let row = |(name, value): &(&'static str, String)| html! { <><dt>{ render_property_name(name) }</dt><dd>{ wrappable_path(value) }</dd></> };
+    properties.iter().map(row).collect()
 }
 
 /// A property's name, with its glossary entry if it has one.

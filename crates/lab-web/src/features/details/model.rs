@@ -65,7 +65,7 @@ pub(crate) fn details(session: &Session, object: ObjectRef) -> Option<Details> {
         add_converged(world, object, &mut details);
     }
     let site = object.site(world).map(|site| Link::to(world, ObjectRef::Site(site)));
-    details.lists.push(Links::new("Site", site));
+    details.lists.extend([sites::other_copies(world, object), Links::new("Site", site)]);
     details.lists.retain(|list| !list.rows.is_empty());
     details.lists.iter_mut().for_each(|list| list.read_states(session));
     if let Some(wait) = object.role(world).and_then(|group| world.group(group)?.waits) {

@@ -5,7 +5,7 @@ use lab_world::Command;
 use yew::prelude::*;
 
 use crate::state::actions::setup::more_actions;
-use crate::state::actions::{ActionState, actions};
+use crate::state::actions::{ActionState, actions, gestures};
 use crate::state::lab::{Lab, reason};
 use crate::state::object::ObjectRef;
 use crate::state::ui::{Part, PauseOn, Theme, UiState};
@@ -20,6 +20,7 @@ use crate::widget::status::Mark;
 pub(crate) enum Effect {
     /// Submits a command.
     Do(Command),
+    Perform(Box<lab_workbench::Gesture>),
     /// Runs a keyboard shortcut.
     Key(shortcuts::Shortcut),
     /// Shows a panel.
@@ -74,7 +75,11 @@ impl MenuItem {
     }
 
     pub(super) fn of(ActionState { action, refused }: ActionState) -> MenuItem {
-        let item = MenuItem::new(action.label, "", Effect::Do(action.command));
+        let item = MenuItem::new(
+            action.label,
+            "",
+            action.gesture.map_or(Effect::Do(action.command), Effect::Perform),
+        );
         MenuItem { refused: refused.as_ref().map(reason), breaks: action.breaks, ..item }
     }
 }
@@ -105,6 +110,7 @@ pub(super) fn run_item(item: &MenuItem) {
                 page.ui.write(|ui| ui.refuse(&reason));
             }
         }
+        Effect::Perform(gesture) => gestures::perform(&page.lab, &page.ui, gesture),
         Effect::Key(action) => page.run_shortcut(*action),
         Effect::Open(name) => saved(&|ui| ui.open(name)),
         Effect::Select(object) => page.ui.write(|ui| ui.select(object.key().into())),

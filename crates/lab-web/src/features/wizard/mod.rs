@@ -28,6 +28,7 @@ mod quorum;
 mod report;
 mod role;
 mod run;
+mod sites;
 mod spaces;
 #[cfg(test)]
 pub(crate) mod tests;
@@ -124,7 +125,7 @@ pub(crate) enum Todo {
 pub(crate) type Next = Result<Todo, Todo>;
 
 /// Every wizard, in the order in which a cluster is built.
-pub(crate) static ALL: [&Wizard; 27] = [
+pub(crate) static ALL: [&Wizard; 30] = [
     &converged::BUILD,
     &converged::ADAPTER,
     &converged::PORT_VLANS,
@@ -144,6 +145,9 @@ pub(crate) static ALL: [&Wizard; 27] = [
     &upkeep::UPGRADE,
     &move_storage::MOVE_STORAGE,
     &forced_start::FORCED_START,
+    &sites::VM,
+    &sites::VOLUME,
+    &sites::LINK,
     &guests::CLUSTER,
     &guests::BALANCED,
     &cloud::SET_UP,

@@ -6,6 +6,7 @@ use lab_workbench::{Gesture, Part, Plan, Problem, table};
 use yew::prelude::*;
 
 use crate::platform::dom;
+use crate::state::actions::gestures::carry_out;
 use crate::state::lab::{CommandMark, Lab};
 use crate::state::store::Store;
 use crate::state::ui::UiState;
@@ -98,18 +99,7 @@ impl Bench {
 
     pub(super) fn try_to_perform(&self, gesture: &Gesture) -> Result<(), Problem> {
         let plan = self.rehearse(gesture)?;
-        let mut lines = Vec::new();
-        self.lab.write(|lab| {
-            let first = lab.session.played();
-            plan.carry_out(&mut lab.session, |world, command| {
-                let line = lab_shell::mirror::line(world, command);
-                crate::platform::crash::note_command(&line);
-                lab.console.mirror(&line);
-                lines.push(line);
-            });
-            lab.as_one_step(first);
-            lab.is_running |= plan.is_worth_watching;
-        });
+        let lines = self.lab.write(|lab| carry_out(lab, &plan));
         let kind = if plan.is_worth_watching { ReportKind::Started } else { ReportKind::Done };
         let parts = vec![plan.made.unwrap_or(gesture.at)];
         let report = Report { mark: self.mark(), kind, sentence: plan.sentence, lines, parts };

@@ -35,6 +35,9 @@ impl Painter<'_> {
                             <button type="button" class="button" onclick={onadd}>{ "Add a host" }</button>
                         </div>
                     } else {
+                        if !picture.sites.is_empty() {
+                            <div class="rack-sites">{ for picture.sites.iter().map(|it| self.tile(it, if it.part == Part::SiteLink { "site-link" } else { "site" })) }</div>
+                        }
                         <div class="rack-row">
                             { self.uplinks(|_, _| "") }
                             { for picture.groups.iter().map(|group| self.group(group)) }

@@ -31,6 +31,7 @@ impl Painter<'_> {
             Stock::Array | Stock::FibreChannelArray => (Icon::Table, "net-storage"),
             Stock::Lun | Stock::ThinLun | Stock::Drives | Stock::Dvd => (Icon::Disk, "net-storage"),
             Stock::Vm => (Icon::Vm, "net-client"),
+            Stock::Site => (Icon::Bricks, ""),
             Stock::Share => (Icon::Share, "net-migration"),
         };
         html! {

@@ -127,6 +127,7 @@ fn icon_of(part: Part) -> Option<Icon> {
         Part::Switch(..) => Some(Icon::Network),
         Part::Array(_) | Part::Pool => Some(Icon::Table),
         Part::Lun(_) => Some(Icon::Disk),
+        Part::Site(_) => Some(Icon::Bricks),
         Part::Cluster(_) => Some(Icon::Cluster),
         _ => None,
     }

@@ -6,6 +6,7 @@ use super::ActionState;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Group {
     Repair,
+    Replication,
     LiveMigration,
     QuickMigration,
     Move,
@@ -20,8 +21,9 @@ pub(crate) enum Group {
 
 impl Group {
     /// From top to bottom.
-    const ALL: [Group; 10] = [
+    const ALL: [Group; 11] = [
         Group::Repair,
+        Group::Replication,
         Group::LiveMigration,
         Group::QuickMigration,
         Group::Move,
@@ -36,6 +38,7 @@ impl Group {
     pub(crate) fn heading(self) -> &'static str {
         match self {
             Group::Repair => "Repair",
+            Group::Replication => "Replication",
             Group::LiveMigration => "Move: Live Migration",
             Group::QuickMigration => "Move: Quick Migration",
             Group::Move => "Move",
@@ -65,7 +68,9 @@ impl Section {
             Group::Repair | Group::Trouble => self.group.heading(),
             Group::LiveMigration | Group::QuickMigration | Group::Move => "Select Node",
             Group::Break => "More failures",
-            Group::Pause | Group::Resume | Group::Actions | Group::SetUp => "More Actions",
+            Group::Replication | Group::Pause | Group::Resume | Group::Actions | Group::SetUp => {
+                "More Actions"
+            }
         };
         format!("{words} ({})", self.folded.len())
     }

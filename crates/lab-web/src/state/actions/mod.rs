@@ -3,6 +3,7 @@
 
 pub(crate) mod drives;
 mod failures;
+pub(crate) mod gestures;
 pub(crate) mod group;
 mod operations;
 pub(crate) mod repairs;
@@ -11,6 +12,7 @@ pub(crate) mod setup;
 mod tests;
 pub(crate) mod upkeep;
 
+use lab_workbench::Gesture;
 use lab_world::{Command, Refusal, World};
 
 #[cfg(test)]
@@ -30,6 +32,10 @@ pub(crate) struct Action {
     /// The label: a verb and its object.
     pub label: String,
     pub command: Command,
+    /// Runs in place of the command, which then only decides whether the action is available.
+    pub gesture: Option<Box<Gesture>>,
+    /// Why the World has no command for this action.
+    pub refusal: Option<Box<Refusal>>,
     pub group: Group,
     /// The action is rare, so it is hidden until its group is expanded.
     pub is_folded: bool,
@@ -57,6 +63,8 @@ pub(crate) fn safe_action(label: impl Into<String>, command: Command) -> Action 
     Action {
         label: label.into(),
         command,
+        gesture: None,
+        refusal: None,
         group: Group::Actions,
         is_folded: false,
         breaks: false,
@@ -77,7 +85,13 @@ impl ActionState {
         let lost = || {
             upkeep::check_storage(lab.session.world(), &action.command).err().filter(|_| lab.lesson.is_none())
         };
-        ActionState { refused: lab.session.admit(&action.command).err().or_else(lost), action }
+        let refused = action
+            .refusal
+            .as_deref()
+            .cloned()
+            .or_else(|| lab.session.admit(&action.command).err())
+            .or_else(lost);
+        ActionState { refused, action }
     }
 }
 
@@ -121,6 +135,7 @@ fn list_actions(world: &World, object: ObjectRef, is_lesson: bool) -> Vec<Action
     let fold =
         |it: repairs::Repair| it.action.folded_if(is_lesson && reveals_answer(world, object, it.broken));
     let mut actions: Vec<Action> = repairs(world, object).into_iter().map(fold).collect();
+    actions.extend(gestures::replication_actions(world, object));
     actions.extend(for_cluster_in_focus(world, operations::operations(world, object)));
     actions.extend(for_cluster_in_focus(world, failures::failures(world, object)));
     actions

@@ -127,7 +127,11 @@ fn of_disk(world: &World, lun: LunId) -> Vec<Action> {
     let mut actions = move_actions(world, world.owner_of(group), &|host, node| {
         let order = Command::Cluster(Order::Move { group, to: Some(node), kind: MoveKind::Quick });
         let command = csv.map_or(order, |csv| Command::MoveCsv { csv, to: host });
-        safe_action(format!("Move {moved} to {}", world.host_name(host)), command)
+        let action = safe_action(format!("Move {moved} to {}", world.host_name(host)), command);
+        match world.reversal_for_move(lun, host) {
+            Some(Ok(command)) => Action { command, ..action },
+            reversal => Action { refusal: reversal.and_then(Result::err).map(Box::new), ..action },
+        }
     });
     if let Some(csv) = csv.filter(|it| world.csvs[*it].redirected) {
         actions.push(safe_action("Turn off redirected access", Command::RedirectCsv { csv, on: false }));

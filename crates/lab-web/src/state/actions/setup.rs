@@ -3,6 +3,7 @@
 use lab_cluster::Order;
 use lab_units::{ArrayId, HostId, LunId, NicId, VmId};
 use lab_view::san::policy_words;
+use lab_workbench::replication;
 use lab_world::command::{ArrayChange, ArrayKind, Feature, HostAccess, Licence, PathPolicy};
 use lab_world::converged::{NetworkEdit, TeamChange};
 use lab_world::multipath::Bus;
@@ -34,7 +35,8 @@ pub(crate) fn wizards(world: &World, object: ObjectRef) -> Vec<&'static str> {
         ObjectRef::Cable(nic) if world.host_adapter_name(nic).is_some() => &["adapter"],
         ObjectRef::Cable(nic) if is_member(world, nic) => &["port-vlans"],
         ObjectRef::Switch(_) => &["adapter", "port-vlans"],
-        ObjectRef::Cable(_) | ObjectRef::StorageCable(_) | ObjectRef::Site(_) | ObjectRef::SiteLink => &[],
+        ObjectRef::Cable(_) | ObjectRef::StorageCable(_) | ObjectRef::Site(_) => &[],
+        ObjectRef::SiteLink => &["site-link"],
         _ if is_stand_in(world, object) => &["volume"],
         ObjectRef::Witness(_) => &["quorum"],
         ObjectRef::Cluster(id) if world.is_guest_cluster(id) => {
@@ -78,13 +80,15 @@ pub(crate) fn wizards(world: &World, object: ObjectRef) -> Vec<&'static str> {
             "cluster",
             "upgrade",
         ],
-        ObjectRef::Vm(_) => &["role", "role-settings", "move-storage", "attach", "adapter"],
+        ObjectRef::Vm(_) => &["replication", "role", "role-settings", "move-storage", "attach", "adapter"],
         ObjectRef::Network(id) if world.is_carried(id) => &["adapter"],
         ObjectRef::Network(id) if members_on(world, id).next().is_some() => &["port-vlans", "nic"],
         ObjectRef::Network(_) => &["nic", "zone"],
         ObjectRef::Array(_) => &["lun", "connect"],
         ObjectRef::Lun(id) if world.vhd_of(id).is_some() => &["disk", "csv", "rename"],
-        ObjectRef::Lun(_) => &["grant", "connect", "disk", "csv", "rename", "enlarge", "lun"],
+        ObjectRef::Lun(_) => {
+            &["grant", "connect", "disk", "csv", "rename", "enlarge", "lun", "volume-replication"]
+        }
     };
     let is_role =
         matches!(object, ObjectRef::Vm(id) if world.vms.get(id).is_some_and(|vm| vm.group.is_some()));
@@ -103,6 +107,10 @@ pub(crate) fn wizards(world: &World, object: ObjectRef) -> Vec<&'static str> {
         "volume" => pool_of(world).is_some(),
         "csv" | "connect" | "disk" if has_only_pool(world) => false,
         "role" => !is_role,
+        "replication" => matches!(object, ObjectRef::Vm(vm) if can_replicate(world, vm)),
+        "volume-replication" => {
+            world.sites().len() == 2 && replication::partnership_of(world, object).is_none()
+        }
         "role-settings" => object.role(world).is_some(),
         "upgrade" => object.cluster(world).is_some(),
         "cluster" => object.cluster(world).is_none(),
@@ -111,6 +119,13 @@ pub(crate) fn wizards(world: &World, object: ObjectRef) -> Vec<&'static str> {
         _ => true,
     };
     all.iter().filter(fits).copied().filter(|name| version_without(name, &in_focus).is_none()).collect()
+}
+
+/// True for a VM that has no replica, and somewhere to put one.
+fn can_replicate(world: &World, vm: VmId) -> bool {
+    world.vms.contains(vm)
+        && replication::pair_of(world, vm).is_none()
+        && !replication::receivers(world, vm).is_empty()
 }
 
 /// The actions of [`more_actions`] that are available now.

@@ -12,11 +12,12 @@ use crate::widget::button::Button;
 use crate::widget::dropdown::Dropdown;
 
 /// Headings with the names of their wizards. The panel Cloud offers those that need a cloud.
-const GROUPS: [(&str, &[&str]); 5] = [
+const GROUPS: [(&str, &[&str]); 6] = [
     ("Hosts", &["folders", "upgrade"]),
     ("Networks", &["converged", "adapter", "port-vlans", "migration", "smb-limit"]),
     ("Cluster", &["validate", "cluster", "quorum", "rename", "balancer", "s2d", "volume", "forced-start"]),
     ("Virtual machines", &["vm", "role-settings", "move-storage"]),
+    ("Second site", &["replication", "volume-replication", "site-link"]),
     ("Services and cloud", &["file-server", "guest-cluster", "balanced", "cloud"]),
 ];
 

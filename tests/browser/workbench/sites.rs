@@ -1,0 +1,46 @@
+//! A second site, from the empty rack to a failover.
+
+use lab_tests::browser::{Pointer, in_browser};
+
+use super::Builder;
+use crate::helpers::{look_at, press};
+
+#[test]
+fn a_vm_is_replicated_by_hand_and_fails_over_when_its_site_is_lost() {
+    in_browser(|tab| {
+        tab.goto("#build");
+        let builder = Builder::new(tab, Some(Pointer::Mouse));
+        builder.press(".bench-shelf summary");
+        for stock in ["Host", "Network", "Site", "Site"] {
+            builder.add(stock);
+        }
+        builder.drop("Host", "Second", "Add the host HV2 to the site Second");
+        for host in ["HV1", "HV2"] {
+            builder.drop(&format!("Free port of {host}"), "Public", &format!("Connect {host} to Public"));
+            builder.chip(&format!("Install Hyper-V on {host}"));
+            builder.chip(&format!("Restart {host}"));
+            builder.drop("Virtual switch", host, &format!("Add a virtual switch to {host}"));
+        }
+        builder.drop("Virtual machine", "HV1", "Create VM1 on the local disk of HV1");
+        builder.choose("VM1", "Start VM1");
+        builder.set("VM1", 3, "16Mbps");
+        builder.set("Site link", 1, "1Gbps");
+        builder.drop("VM1", "HV2", "Replicate VM1 to HV2");
+        tab.css(".host-card[aria-label=HV2] [data-name='VM1 (replica)']");
+        look_at(tab, "workbench-sites");
+        tab.assert_accessible();
+
+        tab.find("tab", "Datacenter").click();
+        tab.css("#tree-site-0").click();
+        press(tab, "Lose the site");
+        tab.css("#tree-vm-1").click();
+        tab.wait_for_text("Data at risk");
+        press(tab, "Failover");
+        tab.wait_for_text("Replica, failed over");
+        tab.wait_for_script(
+            "/Lost data[^]*of writes/.test(document.querySelector('.properties').textContent)",
+        );
+        tab.wait_for_script("/booting|running/.test(document.getElementById('tree-vm-1').textContent)");
+        tab.assert_accessible();
+    });
+}
