@@ -71,6 +71,14 @@ fn the_answers_and_the_address_follow_the_controls_and_undo_restores_them() {
         press(tab, "Undo");
         expect_answers(tab, SMALL);
         assert_eq!(value_of(tab, "Memory of a host"), "64 GB");
+
+        press(tab, "Add a second site");
+        expect_answers(tab, &format!("{SMALL}&replication=hyperv"));
+        enter(tab, "Hosts in the second site", "1");
+        expect_answers(tab, &format!("{SMALL}&replication=hyperv&site-hosts=1"));
+        tab.wait_for_script("location.hash.includes('replication=hyperv&site-hosts=1')");
+        wait_for_plan(tab);
+        tab.assert_accessible();
     });
 }
 

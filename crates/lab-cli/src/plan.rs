@@ -3,7 +3,9 @@
 use std::time::{Duration, Instant};
 
 use lab_import::Findings;
-use lab_planner::{Figures, Options, Planning, Progress, Report, Row, Source, Topic, Turn};
+use lab_planner::{
+    Figures, InitialCopy, Options, Planning, Progress, Report, Row, SiteLoss, Source, Topic, Turn,
+};
 use lab_rehearsal::plan::Plan;
 use lab_session::Session;
 use serde_json::{Value, json};
@@ -138,7 +140,6 @@ fn finish_with_progress(mut planning: Planning) -> Result<Report, Error> {
 /// Times are whole seconds. A value that no run gives is null.
 fn json(report: &Report) -> Value {
     let Figures { patching, sizes, .. } = &report.figures;
-    let seconds = |millis: u64| (millis + 500) / 1_000;
     let drain = |turn: &Turn| json!({ "Host": turn.host, "Seconds": seconds(turn.drain_time().as_millis()), "Completed": turn.is_drained() });
     let table = |topic, keys: &[&str]| {
         let object =
@@ -158,10 +159,35 @@ fn json(report: &Report) -> Value {
         "PatchCompleted": patching.as_ref().is_some_and(|it| it.is_complete()),
         "Drains": Value::from_iter(patching.iter().flat_map(|it| &it.turns).map(drain)),
         "VMsDownIfHostLostWhilePatching": report.figures.vms_off_while_patching,
+        "SiteLoss": report.figures.site_loss.as_ref().map(site_loss_json),
         "Answers": Value::from_iter(
             report.answers.iter().map(|it| json!({ "Question": it.question, "Answer": it.value, "Detail": it.detail }))
         ),
         "WeakPoints": table(Topic::WeakPoints, &["Cause", "LossOf", "WorstCase"]),
         "WhatWouldHelp": table(Topic::Remedies, &["Change", "Effect"]),
     })
+}
+
+/// A short loss of data and the delay of a write need fractions.
+fn site_loss_json(loss: &SiteLoss) -> Value {
+    let initial_copy = match loss.initial_copy {
+        InitialCopy::Takes(time) => Some(seconds(time.as_millis())),
+        InitialCopy::NotSimulated | InitialCopy::TooLong => None,
+    };
+    let exact_seconds = |nanos: u64| Duration::from_micros((nanos + 500) / 1_000).as_secs_f64();
+    json!({
+        "LostDataSeconds": loss.lost.map(|lost| exact_seconds(lost.span.as_nanos())),
+        "LostDataBytes": loss.lost.map(|lost| lost.bytes.0),
+        "DowntimeSeconds": loss.downtime.map(|time| seconds(time.as_millis())),
+        "AutomaticFailover": loss.decided_after.is_none() && loss.downtime.is_some(),
+        "VMsDown": Value::from_iter(loss.vms_off.iter().map(|(name, _)| name.as_str())),
+        "LinkKeepsUp": loss.keeps_up,
+        "BitsPerSecondNeeded": loss.bandwidth_needed.as_ref().map(|(bandwidth, _)| bandwidth.0),
+        "InitialCopySeconds": initial_copy,
+        "WriteLatencySeconds": loss.write_latency.map(|time| exact_seconds(time.as_nanos())),
+    })
+}
+
+fn seconds(millis: u64) -> u64 {
+    (millis + 500) / 1_000
 }

@@ -24,14 +24,16 @@ use lab_world::upkeep::{Upkeep, VmChange};
 use lab_world::{Command, World};
 
 use crate::Step::{self, May, Must};
-use crate::design::{Design, Vm};
+use crate::design::{Design, Network, Node, Vm};
 use crate::dynamic_memory::START;
 use crate::{Building, policy};
 
 /// The virtual switch of a node that names none.
 pub const SWITCH: &str = "VM switch";
 /// Seconds in which a change is stored and the votes settle.
-const SETTLE: u64 = 30;
+pub(crate) const SETTLE: u64 = 30;
+/// Seconds in which a host restarts.
+pub(crate) const RESTART: u64 = 90;
 /// Seconds in which the cluster notices that its witness has failed, and takes its vote.
 const WITNESS_NOTICED: u64 = 300;
 /// Seconds in which an upgraded node restarts and joins again.
@@ -130,7 +132,12 @@ fn add_service(tier: Tier, given: usize, waits: u32) -> Step {
 
 impl Design {
     /// Starts to build the lab. The preset of `start` must be an empty rack.
-    pub fn begin(mut self, start: Start) -> Building {
+    pub fn begin(self, start: Start) -> Building {
+        Building::new(Session::new(start), self.into_steps())
+    }
+
+    /// The first step adds the networks and the hosts.
+    pub(crate) fn into_steps(mut self) -> Vec<Step> {
         self.add_storage_networks();
         if self.builds_pool() {
             self.complete_pool();
@@ -170,43 +177,55 @@ impl Design {
             let design = design.clone();
             [Step::then(move |world| stage(&design, world)), Step::wait(SETTLE)]
         });
-        Building::new(Session::new(start), steps.chain(services).chain(rates).collect())
+        steps.chain(services).chain(rates).collect()
     }
 
     pub(crate) fn hosts(&self) -> Vec<HostId> {
         (0..self.nodes.len() as u32).map(HostId).collect()
     }
 
+    /// The networks on which each host has an adapter of its own.
+    fn plain_networks(&self) -> &[Network] {
+        if self.settings.cabling.is_empty() { &self.networks } else { &[] }
+    }
+
     fn add_hosts(&self, _: &World) -> Vec<Step> {
-        let networks = if self.settings.cabling.is_empty() { &self.networks[..] } else { &[] };
-        let mut commands: Vec<Command> = networks
+        let mut commands: Vec<Command> = self
+            .plain_networks()
             .iter()
             .map(|it| network_command(&it.name, &it.subnet, it.bandwidth.unwrap_or(BANDWIDTH)))
             .collect();
-        // A count that the files do not give must keep no VM from a node.
-        let ample = self.vms.iter().filter_map(|it| it.processors).fold(32, u32::max);
         for (host, node) in (0..).map(HostId).zip(&self.nodes) {
-            commands.push(Command::AddHost(HostSpec {
-                name: node.name.as_str().into(),
-                version: self.version,
-                edition: Edition::Datacenter,
-                processor: node.processor.clone().unwrap_or_else(|| "Xeon Gold 6226".into()),
-                stepping: 7,
-                cores: node.cores.unwrap_or(ample.min(host_rules(self.version).processors)),
-                memory: node.memory,
-            }));
-            commands
-                .extend((0..).zip(networks).map(|(id, it)| add_nic_command(host, NetworkId(id), &it.name)));
-            commands.extend(
-                [Feature::HyperV, Feature::FailoverClustering]
-                    .map(|feature| Command::InstallFeature { host, feature }),
-            );
-            commands.extend(
-                self.needs_mpio().then_some(Command::InstallFeature { host, feature: Feature::MultipathIo }),
-            );
+            commands.extend(self.host_commands(host, node));
             commands.push(Command::Restart(host));
         }
-        commands.into_iter().map(Must).chain([Step::wait(90)]).collect()
+        commands.into_iter().map(Must).chain([Step::wait(RESTART)]).collect()
+    }
+
+    /// The host needs a restart afterwards.
+    pub(crate) fn host_commands(&self, host: HostId, node: &Node) -> Vec<Command> {
+        // A count that the files do not give must keep no VM from a node.
+        let ample = self.vms.iter().filter_map(|it| it.processors).fold(32, u32::max);
+        let mut commands = vec![Command::AddHost(HostSpec {
+            name: node.name.as_str().into(),
+            version: self.version,
+            edition: Edition::Datacenter,
+            processor: node.processor.clone().unwrap_or_else(|| "Xeon Gold 6226".into()),
+            stepping: 7,
+            cores: node.cores.unwrap_or(ample.min(host_rules(self.version).processors)),
+            memory: node.memory,
+        })];
+        commands.extend(
+            (0..).zip(self.plain_networks()).map(|(id, it)| add_nic_command(host, NetworkId(id), &it.name)),
+        );
+        commands.extend(
+            [Feature::HyperV, Feature::FailoverClustering]
+                .map(|feature| Command::InstallFeature { host, feature }),
+        );
+        commands.extend(
+            self.needs_mpio().then_some(Command::InstallFeature { host, feature: Feature::MultipathIo }),
+        );
+        commands
     }
 
     fn create_cluster(&self, world: &World) -> Vec<Step> {

@@ -1,4 +1,5 @@
-//! Plans a cluster: how long patching takes, which losses it survives, how many hosts it needs, and what would help.
+//! Plans a cluster: how long patching takes, which losses it survives, how many hosts it needs, what the loss of its
+//! site costs, and what would help.
 //!
 //! ```text
 //! Source + Options -> a lab -> runs on copies of it -> Report -> HTML, Markdown or text
@@ -19,6 +20,9 @@ mod planning;
 mod read_lab;
 mod remedy;
 mod report;
+mod site_link;
+mod site_loss;
+mod site_options;
 mod sizing;
 mod source;
 mod survey;
@@ -33,6 +37,8 @@ pub use options::{FIELDS, Field, MAX_HOSTS, Measured, Options, field};
 pub use patching::{Patching, Turn};
 pub use planning::{Planning, Progress};
 pub use report::{Action, Answer, Figures, Report, Row, Section, Tone, Topic, rounded_time};
+pub use site_loss::{InitialCopy, Obstacle, SiteLoss};
+pub use site_options::SiteOptions;
 pub use sizing::Size;
 pub use source::{ImportNotes, Source};
 pub use trial::Cause;

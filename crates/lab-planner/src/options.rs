@@ -11,16 +11,19 @@ use lab_units::text::{parse_bits_per_sec, parse_bytes, parse_nanos};
 use lab_units::{BitsPerSec, Bytes, WindowsVersion};
 use lab_world::preset::WitnessKind;
 use lab_world::rates::{Rate, Rates};
+use lab_world::sites::Link;
 use lab_world::transport::Transport;
 
 use crate::adjust::Repair;
 use crate::hardware::offers_disks;
+use crate::site_options::{PROTECTIONS, SiteOptions};
 use crate::vm_kind::{VmKind, parse_kinds};
 
 pub const MAX_HOSTS: u32 = lab_world::MAX_HOSTS as u32;
 
 const SECOND: u64 = 1_000_000_000;
-/// One MB/s, in bits per second.
+/// In bits per second, as is the next.
+const KILOBYTE_PER_SECOND: u64 = 8_000;
 pub(crate) const MEGABYTE_PER_SECOND: u64 = 8_000_000;
 pub(crate) const SPEEDS: RangeInclusive<u64> = BitsPerSec::mega(1).0..=BitsPerSec::giga(1_000).0;
 const TIMES: RangeInclusive<u64> = SECOND..=12 * 3_600 * SECOND;
@@ -38,6 +41,7 @@ pub struct Options {
     pub witness: Option<WitnessKind>,
     pub version: Option<WindowsVersion>,
     pub vms: Option<Vec<VmKind>>,
+    pub site: SiteOptions,
     /// In the order of [`Rate::ALL`], in bits per second or nanoseconds.
     pub rates: [Option<u64>; Rate::ALL.len()],
     pub measured: Option<Measured>,
@@ -61,10 +65,20 @@ pub struct Field {
     /// The word and the label of each value, if there are only a few.
     pub choices: &'static [(&'static str, &'static str)],
     pub rate: Option<Rate>,
+    pub is_for_second_site: bool,
 }
 
 const fn typed(key: &'static str, label: &'static str, takes: &'static str, example: &'static str) -> Field {
-    Field { key, label, takes, example, choices: &[], rate: None }
+    Field { key, label, takes, example, choices: &[], rate: None, is_for_second_site: false }
+}
+
+const fn of_site(
+    key: &'static str,
+    label: &'static str,
+    takes: &'static str,
+    example: &'static str,
+) -> Field {
+    Field { is_for_second_site: true, ..typed(key, label, takes, example) }
 }
 
 const fn assumed(rate: Rate, key: &'static str, example: &'static str) -> Field {
@@ -75,8 +89,8 @@ const fn assumed(rate: Rate, key: &'static str, example: &'static str) -> Field 
 const STORAGES: [Storage; 4] =
     [Storage::Iscsi, Storage::FibreChannel, Storage::SmbShare, Storage::SpacesDirect];
 
-/// The choices are in the order of [`Transport::ALL`], [`STORAGES`] and [`WitnessKind::ALL`].
-pub const FIELDS: [Field; 17] = [
+/// The choices are in the order of [`Transport::ALL`], [`STORAGES`], [`WitnessKind::ALL`] and [`PROTECTIONS`].
+pub const FIELDS: [Field; 24] = [
     typed("hosts", "Hosts", "a number from 1 to 64", "4"),
     typed("memory", "Memory of a host", "a size from 1GB to 48TB", "384GB"),
     typed("cores", "Cores of a host", "a number from 1 to 2048", "32"),
@@ -95,6 +109,24 @@ pub const FIELDS: [Field; 17] = [
     },
     typed("era", "Windows Server", "a version from 2008R2 to 2025", "2022"),
     typed("vms", "VMs", "kinds of VM", "4x128GB:high:16cpu,40x8GB"),
+    Field {
+        choices: &[
+            ("none", "No second site"),
+            ("hyperv", "Hyper-V Replica"),
+            ("synchronous", "Storage Replica, synchronous"),
+            ("asynchronous", "Storage Replica, asynchronous"),
+        ],
+        ..of_site("replication", "Replication", "none, hyperv, synchronous or asynchronous", "hyperv")
+    },
+    of_site("site-hosts", "Hosts in the second site", "a number from 1 to 63", "2"),
+    of_site("site-link", "Bandwidth of the site link", "a speed from 100Kbps to 1000Gbps", "100Mbps"),
+    of_site("site-latency", "Round trip of the site link", "a time from 0ms to 1000ms", "5ms"),
+    Field {
+        choices: &[("30s", "30 s"), ("5m", "5 min"), ("15m", "15 min")],
+        ..of_site("interval", "Interval", "30s, 5m or 15m", "5m")
+    },
+    of_site("write-rate", "Write rate of a VM", "a speed from 0KB/s to 1000MB/s", "500KB/s"),
+    of_site("disk-size", "Disk size of a VM", "a size from 1GB to 2040GB", "100GB"),
     assumed(Rate::MigrationStream, "stream-rate", "900MB/s"),
     assumed(Rate::Compression, "compression-rate", "800MB/s"),
     assumed(Rate::VmSave, "save-rate", "500MB/s"),
@@ -169,6 +201,27 @@ impl Options {
             "witness" => self.witness = field.choose(text, &WitnessKind::ALL),
             "era" => self.version = WindowsVersion::from_short(text).filter(|it| lab_cluster::rules(*it).csv),
             "vms" => self.vms = None,
+            "replication" => self.site.protection = field.choose(text, &PROTECTIONS),
+            "site-hosts" => self.site.hosts = number(MAX_HOSTS - 1),
+            "site-link" => {
+                let is_possible = |&bandwidth: &_| Link { bandwidth, ..Link::default() }.is_possible();
+                self.site.bandwidth = parse_bits_per_sec(text).filter(is_possible);
+            }
+            "site-latency" => {
+                let is_possible = |&round_trip: &_| Link { round_trip, ..Link::default() }.is_possible();
+                let micros = parse_nanos(text).map(|nanos| SimDuration::from_micros(nanos / 1_000));
+                self.site.round_trip = micros.filter(is_possible);
+            }
+            "interval" => {
+                let is_offered = |nanos: &u64| field.choices.iter().any(|it| it.0 == time_text(*nanos));
+                self.site.interval = parse_time(text).filter(is_offered).map(SimDuration::from_nanos);
+            }
+            "write-rate" => {
+                let rates = KILOBYTE_PER_SECOND..=1_000 * MEGABYTE_PER_SECOND;
+                let bits = parse_rate(text).filter(|bits| *bits == 0 || rates.contains(bits));
+                self.site.write_rate = bits.map(whole_kilobytes_per_second);
+            }
+            "disk-size" => self.site.disk = parse_size(text, Bytes::gib(2_040)),
             "measured" => self.measured = parse_measured(text),
             _ => self.repairs = text.split(',').map(Repair::parse).collect::<Option<_>>().unwrap_or_default(),
         }
@@ -191,6 +244,16 @@ impl Options {
             "witness" => field.word_for(self.witness?, &WitnessKind::ALL),
             "era" => Some(self.version?.short().into()),
             "vms" => list(self.vms.iter().flatten().map(VmKind::to_string).collect()),
+            "replication" => field.word_for(self.site.protection?, &PROTECTIONS),
+            "site-hosts" => Some(self.site.hosts?.to_string()),
+            "site-link" => Some(rate_exact(self.site.bandwidth?.0).replace(' ', "")),
+            "site-latency" => Some(thousandths(self.site.round_trip?.as_nanos() / 1_000) + "ms"),
+            "interval" => Some(time_text(self.site.interval?.as_nanos())),
+            "write-rate" => Some(match self.site.write_rate?.0 / KILOBYTE_PER_SECOND {
+                kilobytes @ ..1_000 => format!("{kilobytes}KB/s"),
+                kilobytes => thousandths(kilobytes) + "MB/s",
+            }),
+            "disk-size" => Some(bytes_exact(self.site.disk?.0)),
             "measured" => self
                 .measured
                 .map(|it| format!("{}:{}", bytes_exact(it.memory.0), time_text(it.time.as_nanos()))),
@@ -254,12 +317,25 @@ fn time_text(nanos: u64) -> String {
 }
 
 /// Reads `500MB/s` or `4Gbps`. Both are decimal.
+fn parse_rate(text: &str) -> Option<u64> {
+    match text.to_ascii_lowercase().strip_suffix("b/s") {
+        Some(bytes) => parse_bits_per_sec(&format!("{bytes}bps"))?.0.checked_mul(8),
+        None => Some(parse_bits_per_sec(text)?.0),
+    }
+}
+
 fn parse_speed(text: &str) -> Option<u64> {
-    let bits = match text.to_ascii_lowercase().strip_suffix("b/s") {
-        Some(bytes) => parse_bits_per_sec(&format!("{bytes}bps"))?.0.checked_mul(8)?,
-        None => parse_bits_per_sec(text)?.0,
-    };
-    SPEEDS.contains(&bits).then_some(bits)
+    parse_rate(text).filter(|bits| SPEEDS.contains(bits))
+}
+
+pub(crate) fn whole_kilobytes_per_second(bits: u64) -> BitsPerSec {
+    BitsPerSec(bits.next_multiple_of(KILOBYTE_PER_SECOND))
+}
+
+/// 2500 as `2.5`.
+fn thousandths(count: u64) -> String {
+    let text = format!("{}.{:03}", count / 1_000, count % 1_000);
+    text.trim_end_matches('0').trim_end_matches('.').to_owned()
 }
 
 fn speed_text(bits: u64) -> String {

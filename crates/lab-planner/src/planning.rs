@@ -1,4 +1,4 @@
-//! The order of the work: the three answers first, and then everything else.
+//! The order of the work: the answers about hosts, then the loss of the site, and then everything else.
 
 use std::cell::RefCell;
 use std::pin::Pin;
@@ -16,6 +16,7 @@ use crate::patching::{Patching, patch};
 use crate::read_lab::describe;
 use crate::remedy::{Remedy, try_remedies};
 use crate::report::{Report, write_report};
+use crate::site_loss::{SiteLoss, lose_site};
 use crate::sizing::{Size, Sizing};
 use crate::source::Source;
 use crate::survey::{
@@ -70,7 +71,7 @@ impl Planning {
         Ok(self.report().expect("the work ends with a report"))
     }
 
-    /// What is known so far; `None` before the three answers are.
+    /// What is known so far; `None` before the first three answers are.
     pub fn report(&self) -> Option<Report> {
         self.report.clone()
     }
@@ -106,6 +107,8 @@ pub(crate) struct Study {
     pub(crate) placement_does_worse: bool,
     /// A host together with the witness or a drive.
     pub(crate) mixed_losses: Vec<Case>,
+    /// `None` without replication, and until it is known. The error says why it cannot be simulated.
+    pub(crate) site_loss: Option<Result<SiteLoss, String>>,
     pub(crate) hosts_to_fit: Option<u32>,
     /// N+1 and N+2, once they are known.
     pub(crate) sizes: Vec<Size>,
@@ -134,6 +137,10 @@ async fn plan(
     }
     publish(&study);
     if let Some(lab) = &running_lab {
+        if study.cluster.site.is_replicated() {
+            study.site_loss = Some(lose_site(&study, lab, &meter).await);
+            publish(&study);
+        }
         study.find_weak_points(lab, &meter).await;
     }
     meter.begin("Counting the hosts needed", 600..750);
@@ -159,9 +166,14 @@ impl Study {
             lab = Some(Lab::new(finish_build(&mut building).await?).await);
             refused = building.refused().to_vec();
         }
+        let site = options.site.complete(source.site(), &blueprint.design);
         Ok(Self {
             source: source.clone(),
-            cluster: describe(&blueprint.design, lab.as_ref().map(Lab::world), &options),
+            cluster: describe(
+                &blueprint.design,
+                lab.as_ref().map(Lab::world),
+                &Options { site, ..options.clone() },
+            ),
             options,
             calibrated_by: None,
             design: blueprint.design,
@@ -172,6 +184,7 @@ impl Study {
             losses: Losses::default(),
             placement_does_worse: false,
             mixed_losses: Vec::new(),
+            site_loss: None,
             hosts_to_fit: None,
             sizes: Vec::new(),
             remedies: None,
@@ -188,18 +201,18 @@ impl Study {
     }
 
     async fn find_answers(&mut self, lab: &Lab, meter: &Meter) {
-        meter.begin("Patching the hosts", 50..400);
+        meter.begin("Patching the hosts", 50..300);
         self.patching = Some(patch(lab, usize::MAX, meter).await);
-        meter.begin("Trying the loss of each host", 400..440);
+        meter.begin("Trying the loss of each host", 300..330);
         self.losses.hosts = lose_hosts(lab, 1, BREADTH).await;
         self.placement_does_worse = worst(&self.losses.hosts).is_some_and(|case| could_be_packed(lab, case));
         pause().await;
-        meter.begin("Trying the loss of a host during patching", 440..500);
+        meter.begin("Trying the loss of a host during patching", 330..380);
         self.losses.while_patching = lose_host_while_patching(lab, BREADTH).await;
     }
 
     async fn find_weak_points(&mut self, lab: &Lab, meter: &Meter) {
-        meter.begin("Finding weak points", 500..600);
+        meter.begin("Finding weak points", 530..600);
         self.losses.pairs = lose_hosts(lab, 2, BREADTH).await;
         meter.record(1, 2);
         self.losses.parts = lose_parts(lab, &part_losses(lab, self.source.notes.assumed_network)).await;

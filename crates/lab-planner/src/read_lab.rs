@@ -18,7 +18,7 @@ const MEDIUM_PRIORITY: u32 = 2_000;
 /// Its networks and volumes are those of a described cluster.
 pub(crate) fn read_design(world: &World, database: &Database) -> Design {
     let hosts = Vec::from_iter(world.node_hosts());
-    let mut vms = Vec::from_iter(world.vms.ids().filter_map(|vm| read_vm(world, database, &hosts, vm)));
+    let mut vms = Vec::from_iter(vms_in_use(world).filter_map(|vm| read_vm(world, database, &hosts, vm)));
     let volumes = make_volumes(vms.iter().map(|vm| vm.memory).sum());
     vms.iter_mut().zip((0..volumes.len() as u32).cycle()).for_each(|(vm, volume)| vm.volume = volume);
     let mut design = Design {
@@ -36,6 +36,11 @@ pub(crate) fn read_design(world: &World, database: &Database) -> Design {
         design.set_link_speed(link);
     }
     design
+}
+
+/// All VMs but the replicas that wait for a failover, and the primaries that have been replaced.
+pub(crate) fn vms_in_use(world: &World) -> impl Iterator<Item = VmId> {
+    world.vms.ids().filter(|vm| world.replication().is_none_or(|model| model.active_copy(*vm) == *vm))
 }
 
 fn read_node(world: &World, database: &Database, id: HostId) -> Node {
@@ -113,6 +118,7 @@ pub(crate) fn describe(design: &Design, world: Option<&World>, options: &Options
         witness: options.witness.or(Some(design.witness)),
         version: Some(design.version),
         vms: options.vms.clone().or_else(|| kinds_of(&design.vms)),
+        site: options.site,
         rates: Rate::ALL.map(|rate| Some(rates.get(rate))),
         measured: None,
         repairs: options.repairs.clone(),

@@ -16,6 +16,7 @@ use crate::hardware::{
 use crate::options::Options;
 use crate::read_lab::{migration_link, read_design};
 use crate::report::Section;
+use crate::site_options::SiteOptions;
 
 /// What the files of an import add to a plan.
 #[derive(Clone, Debug, Default)]
@@ -115,10 +116,18 @@ impl Source {
         }
         let has_choice = lab_cluster::host_rules(design.version).compresses_migrations;
         design.settings.transport = options.transport.or(transport).filter(|_| has_choice);
-        let start =
-            Start { preset: if self.is_imported() { Preset::Imported } else { Preset::Empty }, seed: 1 };
-        let building = fits.then(|| design.clone().begin(start).followed_by(adjust(options)));
+        let building = fits.then(|| design.clone().begin(self.start()).followed_by(adjust(options)));
         Ok(Blueprint { design, building, is_rebuilt: self.lab.is_some() })
+    }
+
+    /// The empty rack in which a new lab is built.
+    pub(crate) fn start(&self) -> Start {
+        Start { preset: if self.is_imported() { Preset::Imported } else { Preset::Empty }, seed: 1 }
+    }
+
+    /// The second site that the source's own lab has.
+    pub(crate) fn site(&self) -> SiteOptions {
+        self.lab.as_ref().map(|lab| SiteOptions::of_lab(lab)).unwrap_or_default()
     }
 
     /// Commands can add memory to a lab's hosts, but make no other change of the design.

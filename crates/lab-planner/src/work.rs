@@ -6,7 +6,7 @@ use std::ops::Range;
 use std::task::Poll;
 
 use lab_design::Building;
-use lab_kernel::{Advance, Engine, SimDuration};
+use lab_kernel::{Advance, Engine, SimDuration, SimTime};
 use lab_session::Session;
 use lab_world::World;
 
@@ -25,6 +25,15 @@ pub(crate) async fn pause() {
 pub(crate) async fn advance_by(engine: &mut Engine<World>, span: SimDuration) {
     let end = engine.now() + span;
     while engine.advance_to(end, BUDGET) != Advance::Reached {
+        pause().await;
+    }
+    pause().await;
+}
+
+/// For a lab with replication, in which one event may concern every VM. Its slices have fewer events.
+pub(crate) async fn advance_session(session: &mut Session, end: SimTime) {
+    let budget = (BUDGET * 10 / session.world().vms.len().max(10) as u64).max(1);
+    while session.advance_to(end, budget) != Advance::Reached {
         pause().await;
     }
     pause().await;

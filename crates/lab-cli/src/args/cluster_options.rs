@@ -18,12 +18,14 @@ pub(super) fn args() -> impl Iterator<Item = Arg> {
 
 /// The options with which a script or the console starts in such a cluster. They have an `--era` of their own.
 pub(super) fn hardware_args() -> impl Iterator<Item = Arg> {
-    FIELDS.iter().filter(|field| !NOT_HARDWARE.contains(&field.key) && field.rate.is_none()).map(arg)
+    let fields = FIELDS.iter().filter(|field| field.rate.is_none() && !field.is_for_second_site);
+    fields.filter(|field| !NOT_HARDWARE.contains(&field.key)).map(arg)
 }
 
 fn arg(field: &'static Field) -> Arg {
-    let Field { key, label, takes, example, choices, rate } = field;
+    let Field { key, label, takes, example, choices, rate, is_for_second_site } = field;
     let (value, help) = match *key {
+        "interval" => ("TIME", format!("{label} of Hyper-V Replica: {takes}")),
         _ if !choices.is_empty() => ("KIND", format!("{label}: {takes}")),
         "vms" => ("KINDS", "Kinds of VM, each as COUNTxMEMORY; :high, :low and :4cpu may follow".into()),
         "measured" => {
@@ -31,7 +33,13 @@ fn arg(field: &'static Field) -> Arg {
         }
         _ => ("VALUE", format!("{label}, such as {example}")),
     };
-    let heading = if rate.is_some() || *key == "measured" { "Assumed rates and times" } else { HEADING };
+    let heading = if *is_for_second_site {
+        "A second site"
+    } else if rate.is_some() || *key == "measured" {
+        "Assumed rates and times"
+    } else {
+        HEADING
+    };
     Arg::new(key).long(key).value_name(value).help(help).help_heading(heading).action(ArgAction::Set)
 }
 

@@ -44,6 +44,16 @@ fn a_described_cluster_gets_its_answers_as_json() {
 }
 
 #[test]
+fn a_second_site_adds_its_loss_to_the_json() {
+    let cluster = ["--hosts", "2", "--vms", "2x8GB"];
+    assert_eq!(plan_json(&cluster)["SiteLoss"], Value::Null);
+    let plan =
+        plan_json(&[&cluster[..], &["--replication", "synchronous", "--site-latency", "2ms"]].concat());
+    let keys = ["LostDataBytes", "WriteLatencySeconds", "AutomaticFailover", "VMsDown"];
+    assert_eq!(keys.map(|key| &plan["SiteLoss"][key]), [&json!(0), &json!(0.0022), &json!(true), &json!([])]);
+}
+
+#[test]
 fn vms_that_do_not_fit_are_an_answer_and_no_error() {
     let plan = plan_json(&["--hosts", "2", "--memory", "64GB", "--vms", "20x8GB"]);
     let keys = ["VMsFit", "SurvivesHostLoss", "HostsNeeded", "PatchSeconds"];

@@ -1,11 +1,11 @@
-//! The three answers at the top of the plan.
+//! The answers at the top of the plan.
 
 use lab_kernel::SimDuration;
 use lab_text::{abridged_list, counted};
 use lab_units::VmId;
 
 use super::words::{cause_clause, memory, rounded_time, vms_off};
-use super::{Answer, Tone};
+use super::{Answer, Tone, site_loss};
 use crate::hardware::{excess_processors, room, running_vms, typical_host};
 use crate::patching::Patching;
 use crate::planning::Study;
@@ -21,13 +21,23 @@ pub(super) fn answers(study: &Study) -> Vec<Answer> {
         (None, _) => vec![does_not_fit(study)],
         (Some(lab), None) => vec![does_not_run(lab)],
         (Some(lab), Some(patching)) => {
-            vec![patching_answer(patching), host_loss(study, lab), loss_while_patching(study, lab)]
+            vec![
+                patching_answer(patching),
+                host_loss(study, lab),
+                loss_while_patching(study, lab),
+                site_loss::answer(study),
+            ]
         }
     }
 }
 
-fn answer(question: &'static str, tone: Tone, value: impl Into<String>, detail: impl Into<String>) -> Answer {
-    Answer { question, value: value.into(), detail: detail.into(), tone, moment: None }
+pub(super) fn answer(
+    question: &'static str,
+    tone: Tone,
+    value: impl Into<String>,
+    detail: impl Into<String>,
+) -> Answer {
+    Answer { question, value: value.into(), detail: detail.into(), tone, moment: None, suggestion: None }
 }
 
 fn does_not_fit(study: &Study) -> Answer {

@@ -9,6 +9,7 @@ use super::{Section, Topic};
 use crate::host_kinds::{Breadth, host_kinds};
 use crate::options::MEGABYTE_PER_SECOND;
 use crate::planning::Study;
+use crate::read_lab::vms_in_use;
 use crate::remedy::DOUBLE_FAILURE_DIVISOR;
 use crate::survey::paired_kinds;
 use crate::trial::{Lab, REPAIR_TIME};
@@ -56,9 +57,8 @@ pub(super) fn limits(study: &Study) -> Section {
 }
 
 fn not_judged(lab: &Lab) -> Option<String> {
-    let down = Vec::from_iter(
-        lab.world().vms.iter().filter(|(id, _)| !lab.vms.contains(id)).map(|(_, vm)| &vm.name),
-    );
+    let down = vms_in_use(lab.world()).filter(|vm| !lab.vms.contains(vm));
+    let down = Vec::from_iter(down.map(|vm| &lab.world().vms[vm].name));
     (!down.is_empty())
         .then(|| format!("VMs that are already off or unreachable were not judged: {}.", abridged_list(down)))
 }

@@ -38,6 +38,7 @@ fn answer(answer: &Answer) -> String {
         Tone::Good => "good",
         Tone::Warning => "warning",
         Tone::Bad => "bad",
+        Tone::Pending => "pending",
     };
     let parts =
         [element("h2", answer.question), element("strong", &answer.value), element("p", &answer.detail)];

@@ -6,6 +6,7 @@ mod capacity;
 mod html;
 mod patching;
 mod remedies;
+mod site_loss;
 mod text;
 mod weak_points;
 mod words;
@@ -21,6 +22,7 @@ use crate::moment::Moment;
 use crate::options::Options;
 use crate::patching::Patching;
 use crate::planning::Study;
+use crate::site_loss::SiteLoss;
 use crate::sizing::Size;
 use crate::source::Source;
 use crate::survey::{Case, are_survived, worst};
@@ -32,7 +34,7 @@ pub struct Report {
     pub subtitle: String,
     /// `384 GB per host, 10 Gbps, …`
     pub hardware: String,
-    /// Three, or one if the cluster cannot work.
+    /// Four, or one if the cluster cannot work.
     pub answers: Vec<Answer>,
     /// In the order of their topics.
     pub sections: Vec<Section>,
@@ -62,6 +64,8 @@ pub struct Figures {
     pub placement_does_worse: bool,
     /// N+1 and N+2, once they are known.
     pub sizes: Vec<Size>,
+    /// `None` without replication to a second site.
+    pub site_loss: Option<SiteLoss>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -71,6 +75,8 @@ pub struct Answer {
     pub detail: String,
     pub tone: Tone,
     pub moment: Option<Moment>,
+    /// The label of a button, and the options that it tries.
+    pub suggestion: Option<(String, Box<Options>)>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -78,6 +84,8 @@ pub enum Tone {
     Good,
     Warning,
     Bad,
+    /// The answer has yet to be simulated.
+    Pending,
 }
 
 /// In reading order.
@@ -85,6 +93,7 @@ pub enum Tone {
 pub enum Topic {
     WrongNow,
     Patching,
+    SiteLoss,
     Memory,
     Remedies,
     Sizing,
@@ -101,6 +110,7 @@ impl Topic {
         match self {
             Self::WrongNow => "What is wrong now",
             Self::Patching => "The patch window",
+            Self::SiteLoss => "The loss of the main site",
             Self::Memory => "Memory with hosts missing",
             Self::Remedies => "What would help",
             Self::Sizing => "Hosts needed",
@@ -163,6 +173,7 @@ pub enum Action {
 pub(crate) fn write_report(study: &Study) -> Report {
     let own = [
         patching::section(study),
+        site_loss::section(study),
         Some(capacity::memory(study)),
         remedies::section(study),
         capacity::sizing(study),
@@ -202,6 +213,7 @@ pub(crate) fn write_report(study: &Study) -> Report {
             longest_failover: study.losses.hosts.iter().map(|case| case.outcome.longest_outage).max(),
             placement_does_worse: study.placement_does_worse,
             sizes: study.sizes.clone(),
+            site_loss: study.site_loss.clone().and_then(Result::ok),
         },
     }
 }
@@ -221,6 +233,8 @@ impl Report {
         texts.extend(
             report.figures.patching.iter_mut().flat_map(|it| &mut it.turns).map(|turn| &mut turn.host),
         );
+        texts
+            .extend(report.figures.site_loss.iter_mut().flat_map(|it| &mut it.vms_off).map(|(name, _)| name));
         for section in &mut report.sections {
             texts.extend(
                 section.sentences.iter_mut().chain(section.rows.iter_mut().flat_map(|row| &mut row.cells)),

@@ -18,7 +18,8 @@ pub fn rounded_time(span: SimDuration) -> String {
         90..1_800 => 60,
         1_800..14_400 => 300,
         14_400..43_200 => 900,
-        43_200.. => 3_600,
+        43_200..345_600 => 3_600,
+        345_600.. => return counted(((seconds + 43_200) / 86_400) as usize, "day"),
     };
     match (seconds + step / 2) / step * step {
         _ if span.as_millis() < 1_000 => "under 1 s".into(),
@@ -109,11 +110,23 @@ mod tests {
 
     #[test]
     fn longer_times_are_rounded_more_coarsely() {
-        let texts = [300, 4_400, 43_000, 89_000, 636_000, 3_590_000, 8_790_000, 20_000_000, 200_000_000]
-            .map(|millis| rounded_time(SimDuration::from_millis(millis)));
+        let texts =
+            [300, 4_400, 43_000, 89_000, 636_000, 3_590_000, 8_790_000, 20_000_000, 200_000_000, 900_000_000]
+                .map(|millis| rounded_time(SimDuration::from_millis(millis)));
         assert_eq!(
             texts,
-            ["under 1 s", "4 s", "45 s", "90 s", "11 min", "1 h", "2 h 25 min", "5 h 30 min", "56 h"]
+            [
+                "under 1 s",
+                "4 s",
+                "45 s",
+                "90 s",
+                "11 min",
+                "1 h",
+                "2 h 25 min",
+                "5 h 30 min",
+                "56 h",
+                "10 days"
+            ]
         );
     }
 }

@@ -19,7 +19,7 @@ fn hosts_needed(report: &Report) -> Vec<Option<u32>> {
 #[test]
 fn a_cluster_with_one_spare_host_loses_vms_only_during_patching() {
     let report = plan("hosts=4&memory=64GB&cores=16&vms=20x8GB:4cpu");
-    assert_eq!(values(&report)[1..], ["Yes", "6 VMs stay off"]);
+    assert_eq!(values(&report)[1..3], ["Yes", "6 VMs stay off"]);
     assert_eq!(hosts_needed(&report), [Some(4), Some(5)]);
     let processors = report.section(Topic::Processors).unwrap().sentences.join(" ");
     assert!(
@@ -101,7 +101,7 @@ fn vms_that_do_not_fit_get_one_answer_and_what_would_fit() {
 
 #[test]
 fn a_single_host_and_a_version_without_updating_get_answers() {
-    assert_eq!(values(&plan("hosts=1&vms=2x4GB")), ["Fails on 1 host", "No", "No second host"]);
+    assert_eq!(values(&plan("hosts=1&vms=2x4GB"))[..3], ["Fails on 1 host", "No", "No second host"]);
     assert_eq!(values(&plan("hosts=3&era=2008R2&vms=2x4GB"))[..2], ["Not simulated", "Yes"]);
 }
 
@@ -123,7 +123,7 @@ fn a_lab_is_planned_as_it_is_and_its_vms_can_move_to_other_hosts() {
 }
 
 #[test]
-fn the_three_answers_arrive_before_the_other_results() {
+fn the_answers_arrive_before_the_other_results() {
     let mut planning = Planning::new(&Source::described(), &Options::example());
     let (mut reports, mut permille) = (Vec::new(), 0);
     while !reports.last().is_some_and(|it: &Report| it.is_complete) {
@@ -137,7 +137,7 @@ fn the_three_answers_arrive_before_the_other_results() {
     assert!(first.section(Topic::Remedies).is_none() && first.answers == last.answers && permille == 1_000);
     assert_eq!(
         last.answers.iter().map(|it| it.tone).collect::<Vec<_>>(),
-        [Tone::Good, Tone::Good, Tone::Bad]
+        [Tone::Good, Tone::Good, Tone::Bad, Tone::Warning]
     );
 }
 

@@ -3,6 +3,7 @@
 mod answers;
 mod exhaustive;
 mod options;
+mod site_loss;
 mod times;
 
 use lab_planner::{Planning, Report, Source, Topic};

@@ -23,6 +23,11 @@ fn values_are_read_as_people_type_them() {
         ("save-rate", "4 Gbps", "500MB/s"),
         ("stream-rate", "1.2GB/s", "1200MB/s"),
         ("storage", "iSCSI", "iscsi"),
+        ("replication", "HyperV", "hyperv"),
+        ("interval", "300", "5m"),
+        ("site-latency", "500 us", "0.5ms"),
+        ("site-latency", "0 ms", "0ms"),
+        ("write-rate", "12 Mbps", "1.5MB/s"),
         ("vms", "4X128gb:8CPU:High 40×8GB:medium", "4x128GB:high:8cpu,40x8GB"),
     ] {
         let mut options = Options::default();
@@ -52,6 +57,11 @@ fn a_wrong_value_is_refused_and_changes_nothing() {
         ("boot-time", "13h"),
         ("save-rate", "500"),
         ("measured", "64GB"),
+        ("interval", "60s"),
+        ("site-hosts", "64"),
+        ("site-link", "100"),
+        ("site-latency", "5"),
+        ("write-rate", "500"),
         ("repairs", "hosts,everything"),
         ("colour", "red"),
     ] {

@@ -122,6 +122,17 @@ pub(super) fn segments(plan: &Plan, key: &'static str) -> Html {
     }
 }
 
+/// All choices in a list, for labels that are too long to stand side by side.
+pub(super) fn long_choices(plan: &Plan, key: &'static str) -> Html {
+    let chosen = plan.value(key);
+    let choices = field(key).into_iter().flat_map(|field| field.choices);
+    html! {
+        <select class="field" aria-label={label_of(key)} onchange={on_choice(key)}>
+            { for choices.map(|(word, label)| option(word, label, *word == chosen)) }
+        </select>
+    }
+}
+
 /// A list of the words that the planner accepts for this option.
 pub(super) fn list(plan: &Plan, key: &'static str, words: &[&str]) -> Html {
     let chosen = plan.value(key);

@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use super::field::{list, segments, slider, typed_option};
 use super::model::Plan;
-use super::{apply_options, rates, results, sources, vm_kinds};
+use super::{apply_options, rates, results, second_site, sources, vm_kinds};
 use crate::widget::button::Button;
 use crate::widget::icon::Icon;
 
@@ -63,6 +63,7 @@ pub(super) fn view(plan: &Plan) -> Html {
                 { list(plan, "era", &WindowsVersion::ALL.map(WindowsVersion::short)) }
             </div>
             { vm_kinds::view(plan) }
+            { second_site::view(plan) }
             { repairs(plan) }
             { rates::view(plan) }
         </section>

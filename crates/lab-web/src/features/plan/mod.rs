@@ -13,6 +13,7 @@ mod page;
 mod rates;
 mod results;
 mod runs;
+mod second_site;
 mod sources;
 mod vm_kinds;
 

@@ -1,4 +1,4 @@
-//! The report: three answers, and the sections below them.
+//! The report: its answers, and the sections below them.
 
 use std::rc::Rc;
 
@@ -50,6 +50,7 @@ fn mark_of(answer: &Answer) -> Mark {
         Tone::Good => Mark::Ok,
         Tone::Warning => Mark::Warn,
         Tone::Bad => Mark::Bad,
+        Tone::Pending => Mark::Off,
     }
 }
 
@@ -71,8 +72,13 @@ pub(super) fn strip(plan: &Plan) -> Html {
 
 fn answer_card(plan: &Plan, answer: &Answer) -> Html {
     let mark = mark_of(answer);
+    let earlier = plan.earlier_answers.iter().find(|it| it.question == answer.question);
     let earlier =
-        plan.earlier_answers.iter().find(|it| it.question == answer.question && it.value != answer.value);
+        earlier.filter(|it| it.value != answer.value && ![it.tone, answer.tone].contains(&Tone::Pending));
+    let suggestion = answer.suggestion.clone().map(|(label, options)| {
+        let onclick = move |_| apply_options((*options).clone());
+        html! { <button type="button" class="as-link" {onclick}>{ label }</button> }
+    });
     let open = answer.moment.clone().map(|moment| action_button(&Action::Open(moment), answer.question));
     html! {
         <div class={classes!("card", "plan-answer", mark.class())} inert={plan.is_outdated}>
@@ -82,6 +88,7 @@ fn answer_card(plan: &Plan, answer: &Answer) -> Html {
             <div class="plan-answer-foot">
                 <span class="quiet">{ for earlier.map(|earlier| format!("Before: {}", earlier.value)) }</span>
                 { for open }
+                { for suggestion }
             </div>
         </div>
     }

@@ -1,0 +1,187 @@
+//! The answer about the loss of the main site, and its details.
+
+use lab_text::{abridged_list, bytes, counted, duration, rate, rate_exact};
+use lab_units::BitsPerSec;
+use lab_world::preset::Protection;
+
+use super::answers::answer as plain_answer;
+use super::words::{rounded_time, vms_off};
+use super::{Action, Answer, Row, Section, Tone, Topic};
+use crate::moment::Moment;
+use crate::options::Options;
+use crate::planning::Study;
+use crate::site_loss::{InitialCopy, LONGEST_COPY, Obstacle, SiteLoss};
+use crate::site_options::SiteOptions;
+
+const QUESTION: &str = "What if the room burns?";
+
+pub(super) fn answer(study: &Study) -> Answer {
+    match &study.site_loss {
+        Some(Ok(loss)) => simulated_answer(study, loss),
+        Some(Err(why)) => plain_answer(QUESTION, Tone::Warning, "Not simulated", why),
+        None if study.cluster.site.is_replicated() => {
+            plain_answer(QUESTION, Tone::Pending, "Not known yet", "The second site is simulated next.")
+        }
+        None => {
+            let detail = "The VMs stay off until they are restored from a backup, which the lab does not model. \
+                Add replication to a second site to see what a failover would lose.";
+            let site = SiteOptions { protection: Some(Protection::HyperV), ..study.options.site };
+            Answer {
+                suggestion: Some(("Add a second site".into(), with_site(study, site))),
+                ..plain_answer(QUESTION, Tone::Warning, "Everything is down", detail)
+            }
+        }
+    }
+}
+
+fn with_site(study: &Study, site: SiteOptions) -> Box<Options> {
+    Box::new(Options { site, ..study.options.clone() })
+}
+
+fn simulated_answer(study: &Study, loss: &SiteLoss) -> Answer {
+    let lost = loss.lost.filter(|lost| lost.bytes.0 > 0);
+    let (tone, value, first) = if !loss.keeps_up {
+        let value = match (&loss.bandwidth_needed, loss.write_latency) {
+            (Some(_), _) => "The link is too slow",
+            (None, Some(_)) => "The VMs are slowed",
+            (None, None) => "The copy falls behind",
+        };
+        (Tone::Bad, value.into(), link_verdict(loss))
+    } else if let Some((_, obstacle)) = loss.vms_off.first() {
+        (
+            Tone::Bad,
+            vms_off(loss.vms_off.len()),
+            format!("{} {}", obstacle_sentence(*obstacle), lost_data(loss)),
+        )
+    } else if let Some(lost) = lost {
+        let value = format!("{} of data lost", duration(lost.span.as_nanos()));
+        (Tone::Good, value, format!("At the worst moment, the VMs lose {} of writes.", bytes(lost.bytes.0)))
+    } else {
+        (
+            Tone::Good,
+            "No data is lost".into(),
+            write_cost(loss).unwrap_or_else(|| "No VM writes to its disk.".into()),
+        )
+    };
+    let suggestion = loss.bandwidth_needed.as_ref().map(|(bandwidth, _)| {
+        let site = SiteOptions { bandwidth: Some(*bandwidth), ..study.options.site };
+        (format!("Try {}", rate_exact(bandwidth.0)), with_site(study, site))
+    });
+    let second = match loss.vms_off.len() {
+        count @ 1.. if !loss.keeps_up => format!("{}.", vms_off(count)),
+        _ => downtime(loss),
+    };
+    let answer = plain_answer(QUESTION, tone, value, format!("{first} {second}"));
+    Answer { moment: Some(loss.after.clone()), suggestion, ..answer }
+}
+
+pub(super) fn section(study: &Study) -> Option<Section> {
+    let loss = study.site_loss.as_ref()?.as_ref().ok()?;
+    let row = |subject: &str, text: String, run: Option<&Moment>| Row {
+        cells: vec![subject.to_owned(), text],
+        action: run.cloned().map(Action::Open),
+    };
+    let mut rows = vec![
+        row("Lost data", lost_data(loss), Some(&loss.before)),
+        row("Downtime", downtime(loss), Some(&loss.after)),
+    ];
+    for obstacle in [Obstacle::NoCopy, Obstacle::Memory, Obstacle::Network, Obstacle::Other] {
+        let names = Vec::from_iter(loss.vms_off.iter().filter(|it| it.1 == obstacle).map(|it| &it.0));
+        let text =
+            format!("{} {}: {}.", obstacle_sentence(obstacle), vms_off(names.len()), abridged_list(&names));
+        rows.extend((!names.is_empty()).then(|| row("VMs that stay off", text, None)));
+    }
+    let [written, wanted] = loss.writes.map(|BitsPerSec(bits)| rate(bits));
+    let shortfall = if written == wanted { String::new() } else { format!(" instead of {wanted}") };
+    let link = format!("The VMs write {written}{shortfall} in total. {}", link_verdict(loss));
+    rows.push(row("Site link", link, loss.bandwidth_needed.as_ref().map(|it| &it.1)));
+    rows.extend(write_cost(loss).map(|text| row("Cost of a write", text, None)));
+    rows.extend(initial_copy(loss.initial_copy).map(|text| row("Initial copy", text, None)));
+    Some(Section::new(Topic::SiteLoss, setting(study, loss)).with_table(&["Subject", "Result"], rows))
+}
+
+/// What was simulated.
+fn setting(study: &Study, loss: &SiteLoss) -> Vec<String> {
+    let site = study.cluster.site;
+    let kind = match site.interval {
+        Some(interval) => format!("Hyper-V Replica copies the VMs every {}", rounded_time(interval)),
+        None if site.protection == Some(Protection::Synchronous) => {
+            "Storage Replica copies each write synchronously".into()
+        }
+        None => "Storage Replica copies each write asynchronously".into(),
+    };
+    let mut sentences = vec![format!(
+        "{kind} to a second site with {}. The link has {} and a round trip of {}.",
+        counted(site.hosts.unwrap_or(0) as usize, "host"),
+        rate_exact(site.link().bandwidth.0),
+        duration(site.link().round_trip.as_nanos())
+    )];
+    let decision = loss.decided_after.map_or_else(String::new, |time| {
+        let quorum = if loss.forces_quorum { ", and must force quorum" } else { "" };
+        format!(" An administrator decides to fail over {} later{quorum}.", rounded_time(time))
+    });
+    sentences.push(format!("The main site is lost at the worst moment.{decision}"));
+    sentences.extend((loss.initial_copy != InitialCopy::NotSimulated).then(|| {
+        "In this run, each site has one array, and the witness is in a third place. The other answers do not include this second site."
+            .to_owned()
+    }));
+    sentences
+}
+
+fn lost_data(loss: &SiteLoss) -> String {
+    let Some(lost) = loss.lost else { return "All data of the VMs is lost.".into() };
+    if lost.bytes.0 == 0 {
+        return "No confirmed write is lost.".into();
+    }
+    let growth = if loss.keeps_up { "" } else { " The loss grows the longer the VMs run." };
+    format!(
+        "A VM loses up to {} of writes. All VMs together lose {}.{growth}",
+        duration(lost.span.as_nanos()),
+        bytes(lost.bytes.0)
+    )
+}
+
+fn downtime(loss: &SiteLoss) -> String {
+    let Some(time) = loss.downtime.map(rounded_time) else { return "No VM comes back.".into() };
+    let vms = if loss.vms_off.is_empty() { "The VMs" } else { "The other VMs" };
+    match loss.decided_after {
+        Some(_) => format!("{vms} are back about {time} after the decision to fail over."),
+        None => format!("{vms} fail over automatically, and are back in about {time}."),
+    }
+}
+
+fn link_verdict(loss: &SiteLoss) -> String {
+    let trouble = match loss.write_latency {
+        _ if loss.keeps_up => return "The link keeps up.".into(),
+        Some(_) => "The VMs cannot write as fast as they need to.",
+        None => "The copy falls further and further behind.",
+    };
+    match &loss.bandwidth_needed {
+        Some((bandwidth, _)) => format!("{trouble} A link of {} keeps up.", rate_exact(bandwidth.0)),
+        None => format!("{trouble} A faster link does not help."),
+    }
+}
+
+fn write_cost(loss: &SiteLoss) -> Option<String> {
+    loss.write_latency
+        .map(|time| format!("Each write waits {} for the second site.", duration(time.as_nanos())))
+}
+
+fn initial_copy(copy: InitialCopy) -> Option<String> {
+    match copy {
+        InitialCopy::NotSimulated => None,
+        InitialCopy::Takes(time) => {
+            Some(format!("About {}, while the VMs write nothing.", rounded_time(time)))
+        }
+        InitialCopy::TooLong => Some(format!("More than {}.", rounded_time(LONGEST_COPY))),
+    }
+}
+
+const fn obstacle_sentence(obstacle: Obstacle) -> &'static str {
+    match obstacle {
+        Obstacle::NoCopy => "The second site has no usable copy of some VMs.",
+        Obstacle::Memory => "The second site has too little memory.",
+        Obstacle::Network => "Users cannot reach some VMs in the second site.",
+        Obstacle::Other => "Some VMs do not start in the second site.",
+    }
+}
