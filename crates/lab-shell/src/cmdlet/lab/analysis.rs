@@ -1,6 +1,6 @@
 //! Downtime, weak points and invariants.
 
-use lab_view::availability::{AvailabilityView, Cause, availability};
+use lab_view::availability::{AvailabilityView, Cause, Ledger};
 use lab_view::weak_point::{
     Plan, Search, Service, WeakPoint, failures_text, not_judged, service_name, services_up,
 };
@@ -13,6 +13,9 @@ use crate::cmdlet::prelude::*;
 pub(super) const GET_AVAILABILITY: Cmdlet = Cmdlet {
     name: "Get-LabAvailability",
     synopsis: "Shows the availability of VMs since their first start, and their downtime by cause, in seconds. StalledSeconds is the time that a running VM spent waiting for its disk.",
+    notes: &[
+        "A VM and its replicas share one row. In a lab with a second site, LostDataSeconds and LostDataBytes add up the writes that its failovers lost.",
+    ],
     signature: &[Param::new(
         "Name",
         Kind::List(&Names::Vm.kind()),
@@ -34,12 +37,19 @@ fn get_availability(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let names = run.names("Name")?;
     let mut chosen = vms_and_services(run, &names);
     let session = run.session();
-    let all = availability(session.world(), session.log(), session.now());
+    let (mut ledger, has_sites) = (Ledger::default(), session.world().replication().is_some());
+    ledger.catch_up(session.world(), session.log());
+    let all = ledger.views(session.world(), session.now());
     if names.is_empty() {
         chosen = all.iter().map(|view| view.vm).collect();
     }
     for vm in chosen {
-        match all.iter().find(|view| view.vm == vm) {
+        match all.iter().find(|view| view.vm == ledger.serving_copy(vm)) {
+            Some(view) if has_sites => run.emit(
+                availability_object(view)
+                    .with("LostDataSeconds", seconds(view.lost_data.span))
+                    .with("LostDataBytes", view.lost_data.bytes.0),
+            ),
             Some(view) => run.emit(availability_object(view)),
             None => {
                 let message = format!("{} never ran.", run.world().vms[vm].name);

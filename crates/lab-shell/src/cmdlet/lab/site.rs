@@ -1,5 +1,6 @@
 //! Sites, the link between them, and what their loss would cost.
 
+use lab_view::availability::Ledger;
 use lab_view::recovery::{Recovery, member_name, recoveries, recovery};
 use lab_world::sites::{Link, Member, Order, SiteId};
 
@@ -191,12 +192,13 @@ const RECOVERY_VIEW: View = table(
         same("AtRiskBytes"),
         same("LostDataSeconds"),
         same("LostDataBytes"),
+        same("DowntimeSeconds"),
     ],
 );
 
 pub(super) const GET_RECOVERY: Cmdlet = Cmdlet {
     name: "Get-LabRecovery",
-    synopsis: "Shows the writes of each VM that are not yet safe in a second copy, and those that its last failover lost.",
+    synopsis: "Shows the writes of each VM that are not yet safe in a second copy, those that its last failover lost, and its total downtime.",
     notes: &[
         "The seconds run from the moment that the second copy shows to the last write. A VM without a usable copy has all its writes at risk.",
         "Set-LabVMDiskLoad sets how much a VM writes. A VM and its replica share one row. Other Lab cmdlets take the name for the VM that serves the users, and HOST/NAME for the other.",
@@ -228,12 +230,15 @@ fn get_recovery(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             Err(error) => run.write_error(error),
         }
     }
-    let objects: Vec<_> = rows.iter().map(|row| recovery_object(run.world(), row)).collect();
+    let mut ledger = Ledger::default();
+    ledger.catch_up(run.world(), run.session().log());
+    let objects: Vec<_> =
+        rows.iter().map(|row| recovery_object(run.world(), row, ledger.lost(row.vm, now))).collect();
     run.emit_all(objects);
     Ok(())
 }
 
-fn recovery_object(world: &World, row: &Recovery) -> Object {
+fn recovery_object(world: &World, row: &Recovery, downtime: SimDuration) -> Object {
     let lost = row.loss.map(|it| it.lost).unwrap_or_default();
     let seconds = |span: SimDuration| (span.as_secs_f64() * 1e6).round() / 1e6;
     Object::of(&RECOVERY_VIEW)
@@ -243,6 +248,7 @@ fn recovery_object(world: &World, row: &Recovery) -> Object {
         .with("AtRiskBytes", row.at_risk.bytes.0)
         .with("LostDataSeconds", seconds(lost.span))
         .with("LostDataBytes", lost.bytes.0)
+        .with("DowntimeSeconds", seconds(downtime))
         .with("Site", row.site.map(|it| world.sites()[it.0 as usize].name.as_str()))
         .with("WriteBytesPerSecond", row.write_rate.bytes_per_sec())
         .with("CopyTime", row.copy.as_ref().and_then(|it| it.shows).map(crate::calendar::date))

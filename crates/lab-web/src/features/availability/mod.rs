@@ -10,6 +10,7 @@ use lab_kernel::SimTime;
 use lab_text::duration;
 use lab_units::ClusterId;
 use lab_view::availability::{AvailabilityView, Cause, Ledger, Span};
+use lab_view::recovery::describe_writes;
 use lab_view::text::clock;
 use yew::prelude::*;
 
@@ -24,6 +25,7 @@ use crate::widget::term::term;
 use crate::widget::windowed::{ROW_PX, Windowed};
 
 const COLUMNS: &[&str] = &["VM", "Causes", "Available", "Lost"];
+const COLUMNS_WITH_DATA: &[&str] = &["VM", "Causes", "Available", "Lost time", "Lost data"];
 /// Width of a strip in its own units; it is stretched to the column.
 const WIDTH: u64 = 1_000;
 /// The minimum width, which keeps short outages visible.
@@ -100,23 +102,28 @@ pub(crate) fn Availability(props: &AvailabilityProps) -> Html {
         let only_lost = only_lost.clone();
         Callback::from(move |_: Event| only_lost.set(!*only_lost))
     };
+    let has_lost_data = all.iter().any(|view| view.lost_data.bytes.0 > 0);
     let cells = {
         let shown = shown.clone();
-        Callback::from(move |index: usize| render_cells(&shown[index], with_strips.then_some(first)))
+        Callback::from(move |index: usize| {
+            render_cells(&shown[index], with_strips.then_some(first), has_lost_data)
+        })
     };
     let (class, row_px) =
         if with_strips { ("of-ledger with-strips", STRIP_ROW_PX) } else { ("of-ledger", ROW_PX) };
+    let columns = if has_lost_data { COLUMNS_WITH_DATA } else { COLUMNS };
     let pressed = *is_comparing;
     let compare =
         Button::text("Same failure, other design", Callback::from(move |()| is_comparing.set(!pressed)));
     html! {
-        <section class="card ledger">
+        <section class={classes!("card", "ledger", has_lost_data.then_some("with-lost-data"))}>
             { for picker }
             <p class="card-tools">{ Button { pressed: Some(pressed), ..compare }.html() }</p>
             if pressed { { props.other_design.clone() } }
             { heading(&spec, &format!("From {} to {}{other_end}.", clock(first), clock(snapshot.now))) }
             <Chart {spec} ondownload={downloads::reporter()} />
             { render_causes(&snapshot) }
+            { for render_lost_data(all) }
             <p class="sub">{ "Redirected I/O is slower, but does not count as downtime." }</p>
             { props.services.emit(cluster) }
             <div class="ledger-tools">
@@ -126,7 +133,7 @@ pub(crate) fn Availability(props: &AvailabilityProps) -> Html {
             if shown.is_empty() {
                 <p class="empty">{ "No VM had downtime." }</p>
             } else {
-                <Windowed label="Availability by VM" {class} columns={COLUMNS} count={shown.len()} {row_px} {cells} />
+                <Windowed label="Availability by VM" {class} {columns} count={shown.len()} {row_px} {cells} />
             }
         </section>
     }
@@ -161,8 +168,17 @@ fn render_causes(snapshot: &Snapshot) -> Html {
     html! { <ul class="terms small" aria-label="Causes of the downtime">{ for taken.map(one) }</ul> }
 }
 
+/// The VM that has lost the most data, which the chart cannot show.
+fn render_lost_data(all: &[AvailabilityView]) -> Option<Html> {
+    let hit = all.iter().filter(|view| view.lost_data.bytes.0 > 0);
+    let worst = hit.clone().max_by_key(|view| view.lost_data.bytes)?;
+    let among = if hit.count() > 1 { ", the most of any VM" } else { "" };
+    let text = format!(" {} lost {}{among}.", worst.name, describe_writes(worst.lost_data));
+    Some(html! { <p><strong>{ "Lost data:" }</strong>{ text }</p> })
+}
+
 /// A row. It has a strip if `strips_from` gives the time at which strips start.
-fn render_cells(view: &AvailabilityView, strips_from: Option<SimTime>) -> Html {
+fn render_cells(view: &AvailabilityView, strips_from: Option<SimTime>, has_lost_data: bool) -> Html {
     html! {
         <>
             <span role="cell" class="ledger-name">{ view.name.as_str() }</span>
@@ -172,6 +188,7 @@ fn render_cells(view: &AvailabilityView, strips_from: Option<SimTime>) -> Html {
             </span>
             <span role="cell" class="number">{ view.percent() }</span>
             <span role="cell" class="number">{ duration(view.lost.as_nanos()) }</span>
+            if has_lost_data { <span role="cell" class="number">{ describe_writes(view.lost_data) }</span> }
         </>
     }
 }

@@ -5,13 +5,14 @@ use lab_charts::chart::availability::{Availability, Row, Strip};
 use lab_charts::{Spec, Style};
 use lab_kernel::{Log, Record, SimTime};
 use lab_units::ClusterId;
+use lab_units::map::Set;
 use lab_view::availability::{AvailabilityView, Cause, ClusterView, Ledger, Span};
 use lab_world::{Event, World};
 
 /// A snapshot of a ledger.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Snapshot {
-    /// Every VM that has ever run, in id order.
+    /// Every VM that has ever run, in the order of [`AvailabilityView::original`].
     pub vms: Vec<AvailabilityView>,
     /// The cluster's own availability.
     pub cluster: Option<ClusterView>,
@@ -28,15 +29,19 @@ impl Snapshot {
     ) -> Snapshot {
         ledger.catch_up(world, log);
         let mut vms = ledger.views(world, now);
-        // A guest cluster's VMs are its nodes. VMs outside every cluster are listed with the first.
+        // A guest cluster's VMs are its nodes. VMs outside every cluster are listed with the first. A replicated VM is listed
+        // with the cluster of each copy.
         let inside = |vm| world.cluster_of(world.vms.get(vm)?.guest?);
         let cluster = world.cluster_id();
         if world.clusters.len() > 1 {
-            vms.retain(|it| {
-                inside(it.vm) == Some(cluster)
-                    || world.cluster_of_vm(it.vm).unwrap_or(ClusterId::FIRST) == cluster
+            let copies = world.vms.ids().filter(|vm| {
+                inside(*vm) == Some(cluster)
+                    || world.cluster_of_vm(*vm).unwrap_or(ClusterId::FIRST) == cluster
             });
+            let listed = Set::from_iter(copies.map(|vm| ledger.serving_copy(vm)));
+            vms.retain(|it| listed.contains(&it.vm));
         }
+        vms.sort_by_key(|it| it.original);
         Snapshot { vms, cluster: ledger.cluster(world, now), now }
     }
 
@@ -47,7 +52,7 @@ impl Snapshot {
 
     /// The VM with the same id and name in this branch.
     fn matching_vm(&self, view: &AvailabilityView) -> Option<&AvailabilityView> {
-        let found = self.vms.binary_search_by_key(&view.vm, |other| other.vm).ok()?;
+        let found = self.vms.binary_search_by_key(&view.original, |other| other.original).ok()?;
         self.vms.get(found).filter(|other| other.name == view.name)
     }
 }

@@ -6,6 +6,7 @@ use lab_text::markdown::{code_cell, escape};
 use lab_view::availability::{AvailabilityView, Cause, Ledger};
 use lab_view::events;
 use lab_view::migration::{self, MigrationView};
+use lab_view::recovery::describe_writes;
 use lab_view::text::clock;
 
 use crate::state::lab::Lab;
@@ -102,8 +103,9 @@ fn vm_availability(lab: &Lab) -> Vec<AvailabilityView> {
     lab_view::availability::availability(lab.session.world(), lab.session.log(), lab.session.now())
 }
 
-/// Each VM's downtime by cause.
+/// Each VM's downtime by cause. In a lab with a second site, its lost data follows.
 pub(super) fn availability(lab: &Lab) -> Series {
+    let omitted = if lab.session.world().replication().is_some() { 0 } else { 2 };
     let row = |view: &AvailabilityView| {
         let of = |cause: &Cause| Value::Number(view.of(*cause).as_nanos());
         // Readers of the file count its columns, so newer causes stand behind the total.
@@ -114,6 +116,8 @@ pub(super) fn availability(lab: &Lab) -> Series {
             .chain(early.iter().map(of))
             .chain([Value::Number(view.lost.as_nanos())])
             .chain(later.iter().map(of))
+            .chain([view.lost_data.span.as_nanos(), view.lost_data.bytes.0].map(Value::Number))
+            .take(HEADER.len() - omitted)
             .collect()
     };
     let rows = vm_availability(lab).iter().map(row).collect();
@@ -134,8 +138,10 @@ pub(super) fn availability(lab: &Lab) -> Series {
         "boot_ns",
         "unreachable_ns",
         "stalled_ns",
+        "lost_data_ns",
+        "lost_data_bytes",
     ];
-    Series { name: "availability", header: HEADER, rows }
+    Series { name: "availability", header: &HEADER[..HEADER.len() - omitted], rows }
 }
 
 /// Every migration.
@@ -218,12 +224,20 @@ pub(super) fn markdown(lab: &Lab) -> String {
     if !story.is_empty() {
         out += &format!("{}\n\n", escape(&story));
     }
-    let lost: Vec<_> = vm_availability(lab).into_iter().filter(|view| !view.lost.is_zero()).collect();
+    let mut lost = vm_availability(lab);
+    lost.retain(|view| !view.lost.is_zero() || view.lost_data.bytes.0 > 0);
+    let has_lost_data = lost.iter().any(|view| view.lost_data.bytes.0 > 0);
     out += &markdown_table(
-        &["VM", "Available", "Lost"],
+        if has_lost_data {
+            &["VM", "Available", "Lost time", "Lost data"]
+        } else {
+            &["VM", "Available", "Lost"]
+        },
         lost.len(),
-        lost.iter()
-            .map(|view| vec![escape(view.name.as_str()), view.percent(), lab_view::text::span(view.lost)]),
+        lost.iter().map(|view| {
+            let cells = [escape(view.name.as_str()), view.percent(), lab_view::text::span(view.lost)];
+            cells.into_iter().chain(has_lost_data.then(|| describe_writes(view.lost_data))).collect()
+        }),
     );
     out += &format!("\nWritten at the simulated time {}.\n", clock(session.now()));
     out
