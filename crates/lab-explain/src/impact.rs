@@ -167,8 +167,9 @@ pub fn impacts(
 pub fn impact_of(world: &World, log: &Log<Record<Event>>, who: Service, now: SimTime) -> Option<Impact> {
     match who {
         Service::Vm(vm) => {
-            let (spans, down) = of_vm(world, log, vm).outages_of(vm, now)?;
-            of_spans(world, vm, down, &spans, now)
+            let ledger = of_vm(world, log, vm);
+            let (spans, down) = ledger.outages_of(vm, now)?;
+            of_spans(world, ledger.serving_copy(vm), down, &spans, now)
         }
         Service::Application(id) => of_service(world, log, id, now),
         Service::Cluster(_) => None,
@@ -213,14 +214,16 @@ fn of_service(world: &World, log: &Log<Record<Event>>, id: ServiceId, now: SimTi
 }
 
 /// Drops the VMs that only carry a service that was hit, because its clients do not care which of them runs. A stop
-/// on request is no hit.
+/// on request is no hit. A Replica Broker is dropped too, because it has no users.
 pub(super) fn drop_members(world: &World, impacts: &mut Vec<Impact>) {
     let is_hit = |id: ServiceId| {
         impacts
             .iter()
             .any(|it| it.who == Service::Application(id) && it.phases.iter().any(|it| it.state.is_lost()))
     };
-    let carriers = carriers(world, is_hit);
+    let mut carriers = carriers(world, is_hit);
+    carriers
+        .extend(world.replication().iter().flat_map(|it| &it.brokers).map(|it| Service::Application(*it)));
     impacts.retain(|impact| !carriers.contains(&impact.who));
 }
 

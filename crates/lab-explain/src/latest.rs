@@ -36,6 +36,13 @@ impl Summary {
         let summary = with_broken_move(of_last_command(session, ledger, is_running, done), session)
             .with_networks(session);
         let summary = with_handovers(unless_stalled(summary, session), session);
+        let summary = match crate::sites::of(session.world()) {
+            Some(sites) => {
+                ledger.catch_up(session.world(), session.log());
+                (sites.row)(session, ledger, summary)
+            }
+            None => summary,
+        };
         remove_repeated_sentences(with_concerns(with_updating(summary, session), session))
     }
 }

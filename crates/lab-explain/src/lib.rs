@@ -18,6 +18,7 @@
 //! | obstacles | the World's records (`obstacle.rs`) |
 //! | causes | replays that each omit one action (`search.rs`) |
 //! | steps | the log (`chain/`), without the steps that also occur in a replay without the causes |
+//! | findings | the second copy of each VM, and its failovers (`sites.rs`) |
 //! | remedy | repairs tried on a copy, reduced to those that the goal needs (`remedy.rs`) |
 //!
 //! `action.rs` groups the journal into actions, so that a drain and its restart count as one. `effect.rs` decides whether a
@@ -51,6 +52,7 @@ mod replay;
 mod search;
 mod segment;
 mod sentences;
+mod sites;
 mod storage_migration;
 mod summary;
 mod why;
@@ -74,6 +76,7 @@ pub use remedy::{Goal, Instruction, Outcome, Remedy};
 pub use render::{Place, Words};
 pub use repair::{Repair, last_repaired_failure, repair};
 pub use segment::{End, Segment, Timing};
+pub use sites::{Fact, Finding, Lag};
 pub use summary::Summary;
 pub(crate) use why::subject;
 pub use why::{Answer, Evidence, Felt, Remark, why};
@@ -132,4 +135,5 @@ mod tests;
 /// Registers the features that a page loads late. With the feature `late`, call it before a lab with any is explained.
 pub fn install() {
     late::install();
+    sites::install();
 }

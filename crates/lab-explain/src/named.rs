@@ -44,8 +44,10 @@ pub fn why_numbered(session: &Session, event: EventId) -> Option<NamedAnswer> {
 /// Explains what happened to a thing. `None` if the log has nothing about it. Several clusters can have a group of the
 /// same name, such as Cluster Group; the answer is then about the group in `cluster`.
 pub fn why_named_in(session: &Session, cluster: ClusterId, name: &str) -> Option<NamedAnswer> {
-    let (world, thing) = (session.world(), Thing::named(session.world(), cluster, name));
-    let all = impacts(world, session.log(), &mut Ledger::default(), session.origin(), session.now());
+    let (world, mut ledger) = (session.world(), Ledger::default());
+    let all = impacts(world, session.log(), &mut ledger, session.origin(), session.now());
+    let named = Thing::named(world, cluster, name);
+    let thing = Thing { vm: named.vm.map(|vm| ledger.serving_copy(vm)), ..named };
     let mut entries = timeline::Entries::of(session, &thing, &all);
     let news = News::of(session, &thing, &entries)?;
     let has_timeline = !news.is_set_up(session) && entries.adds_detail_to(&news);

@@ -1,19 +1,21 @@
 //! What brings things back. A remedy is offered only if it has worked on a copy of the lab.
 //!
-//! The copy first gets time to recover by itself. Then it gets every repair that applies, in rounds, because one repair can
-//! make the next possible. At last each command and each wait is taken out again if the remedy works without it.
+//! The copy first gets time to recover by itself. A VM of a lost site then gets a failover. Otherwise the copy gets every
+//! repair that applies, in rounds, because one repair can make the next possible. At last each command and each wait is
+//! taken out again if the remedy works without it.
 
 mod goal;
 mod repairs;
 
+use lab_cluster::StartMode;
 use lab_kernel::{Engine, SimDuration};
 use lab_session::Session;
 use lab_world::state::MigrationState;
 use lab_world::{Command, World};
 
 pub use self::goal::Goal;
-use crate::Obstacle;
 use crate::replay::Trials;
+use crate::{Obstacle, Service};
 
 /// Enough to switch a host on, to add it to the cluster, to start a volume, and then to start a role.
 const ROUNDS: usize = 5;
@@ -52,6 +54,20 @@ impl Remedy {
     pub fn instructions(&self) -> &[Instruction] {
         if let Outcome::Works { instructions, .. } = &self.outcome { instructions } else { &[] }
     }
+
+    /// The words on its button.
+    pub fn label(&self) -> &'static str {
+        failover_label(self.instructions().iter().map(|it| &it.command)).unwrap_or("Apply the remedy")
+    }
+}
+
+/// `None` unless the commands move a VM to the other site.
+pub(crate) fn failover_label<'a>(commands: impl IntoIterator<Item = &'a Command>) -> Option<&'static str> {
+    commands.into_iter().find_map(|command| match command.inner() {
+        Command::Sites(_) => Some("Failover"),
+        Command::StartService { mode: StartMode::ForceQuorum, .. } => Some("Force quorum"),
+        _ => None,
+    })
 }
 
 /// The remedy for the first goal that is not met.
@@ -81,12 +97,22 @@ impl Search<'_> {
             }
             self.to_beat = Some(within);
         }
+        if let Some(outcome @ Outcome::Works { .. }) = self.try_failover() {
+            return Some(outcome);
+        }
         let repaired = self.repair_everything().and_then(|all| self.try_out(all));
         match repaired {
             Some(outcome @ Outcome::Works { .. }) => Some(self.shorten(outcome)),
             _ if self.to_beat.is_some() => Some(waiting),
             _ => repaired,
         }
+    }
+
+    fn try_failover(&mut self) -> Option<Outcome> {
+        let Goal::Served(Service::Vm(vm)) = self.goal else { return None };
+        let commands = (crate::sites::of(self.present.model())?.remedy)(&self.present, vm);
+        let at_once = commands.into_iter().map(|command| Instruction { wait: SimDuration::ZERO, command });
+        self.try_out(Some(Vec::from_iter(at_once)).filter(|it| !it.is_empty())?)
     }
 
     fn repair_everything(&mut self) -> Option<Vec<Instruction>> {

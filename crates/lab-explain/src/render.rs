@@ -31,6 +31,8 @@ pub struct Words {
     pub felt: String,
     /// The causes, and then the obstacles and remarks.
     pub cause: String,
+    /// The second copy, and lost data.
+    pub copies: Option<String>,
     /// What is still wrong.
     pub now: Option<String>,
     pub remedy: Option<String>,
@@ -113,6 +115,8 @@ impl Answer {
         Words {
             felt: felt.unwrap_or_default(),
             cause: joined(cause.into_iter().chain(further.into_iter().flatten())),
+            copies: (!self.findings.is_empty())
+                .then(|| (crate::sites::hooks().sentences)(world, &self.findings)),
             now: Some(joined(ongoing.into_iter().chain(networks.present))).filter(|it| !it.is_empty()),
             remedy: self.remedy.as_ref().map(|it| remedy::sentence(world, it)),
         }

@@ -1,4 +1,5 @@
-//! The obvious repair: reverse the newest failure that is still in force, else start what stays down, else end a pause.
+//! The obvious repair: fail over from a lost site, else reverse the newest failure that is still in force, else start what
+//! stays down, else end a pause.
 
 use lab_cluster::{CORE_GROUP, Drain, GroupState, Order, StartMode};
 use lab_kernel::{Advance, Engine, Model, SimDuration};
@@ -24,11 +25,11 @@ use super::sentences::{exact_reason, is_left_off};
 /// A failure that lies further back than this many commands is not the obvious one.
 const RECENT_COMMANDS: usize = 64;
 /// One press gives no more orders than this, because a large cluster may have thousands of failed VMs.
-const MAX_RETRIES: usize = 64;
+pub(crate) const MAX_RETRIES: usize = 64;
 /// The row offers to start a role only if the role is online on a copy of the lab after this time.
 const TRIAL: SimDuration = SimDuration::from_secs(120);
 /// The due entries that this trial may take. It runs while the page draws a frame.
-const TRIAL_BUDGET: u64 = 20_000;
+pub(crate) const TRIAL_BUDGET: u64 = 20_000;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Repair {
@@ -59,7 +60,9 @@ pub fn repair(session: &Session, ledger: &Ledger) -> Option<Repair> {
             .filter_map(|it| how(&world.about(world.cluster_named_by(&it.command)), it.command.inner()))
             .find(|it| it.is_admitted(session))
     };
-    undo(reverse)
+    crate::sites::of(world)
+        .and_then(|it| (it.repair)(session, ledger))
+        .or_else(|| undo(reverse))
         .or_else(|| world.clusters.ids().find_map(|it| retry_repair(session, ledger, it)))
         .or_else(|| start_unclustered(session, ledger))
         .or_else(|| start_own_service(session))

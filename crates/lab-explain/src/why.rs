@@ -13,6 +13,7 @@ use lab_view::events::{group_in, vm_in};
 use lab_world::event::Level;
 use lab_world::fault::FaultTarget;
 use lab_world::service::OutageCause;
+use lab_world::sites::Event as Sites;
 use lab_world::spaces::Event as Spaces;
 use lab_world::upkeep::UpkeepEvent;
 use lab_world::{Event, World};
@@ -29,7 +30,7 @@ use crate::effect::{Effect, Stall};
 use crate::obstacle::{self, Obstacle};
 use crate::remedy::{self, Goal, Remedy};
 use crate::replay::Trials;
-use crate::{AT_ONCE, Cause, Impact, Part, Service, State, impact_of};
+use crate::{AT_ONCE, Cause, Finding, Impact, Part, Service, State, impact_of};
 
 /// Why an event happened, and what to do about it.
 #[derive(Clone, Debug, PartialEq)]
@@ -44,6 +45,8 @@ pub struct Answer {
     pub evidence: Evidence,
     /// What else happened during the outage.
     pub remarks: Vec<Remark>,
+    /// What the second copies of the VMs could do, and the data that their failovers lost.
+    pub findings: Vec<Finding>,
     /// In time order.
     pub steps: Vec<Step>,
     /// `None` if nothing is left to repair, and in a lesson, where that is the learner's task.
@@ -93,6 +96,10 @@ pub(super) fn answer(session: &Session, question: Question<'_>) -> Answer {
         let replay = (evidence == Evidence::Replay).then(|| trials.without(&commands_of(&causes), end));
         (Felt::only(outage), replay.flatten().map(|it| it.engine))
     };
+    let of_sites =
+        crate::sites::of(session.world()).map(|it| (it.findings)(session, record, &impact.outages));
+    let findings = of_sites.unwrap_or_default();
+    anchors.extend(findings.iter().filter_map(Finding::event));
     anchors.extend(causes.iter().chain(&impact.other_causes).flat_map(|cause| cause.events(session)));
     anchors.extend(remarks.iter().flat_map(Remark::events).chain([record.id]).chain(sequels.iter().copied()));
     let steps =
@@ -103,7 +110,7 @@ pub(super) fn answer(session: &Session, question: Question<'_>) -> Answer {
     }
     goals.extend(Goal::after(session, record, &impact));
     let remedy = remedy::find(session, &goals, &obstacles);
-    Answer { event: record.id, impact, obstacles, causes, evidence, remarks, steps, remedy }
+    Answer { event: record.id, impact, obstacles, causes, evidence, remarks, findings, steps, remedy }
 }
 
 fn commands_of(causes: &[Cause]) -> Vec<usize> {
@@ -254,6 +261,7 @@ pub(crate) fn subject(world: &World, event: &Event) -> Option<Service> {
         Event::Upkeep(UpkeepEvent::Unhealthy(vm, ..) | UpkeepEvent::VolumeFull(_, vm)) => {
             Some(Service::Vm(*vm))
         }
+        Event::Sites(event) if let Sites::Vm(vm, _) = **event => Some(Service::Vm(vm)),
         _ => vm_in(world, event).map(Service::Vm),
     }
 }

@@ -6,6 +6,7 @@ use lab_units::{GroupId, HostId, LunId};
 use lab_world::Event;
 use lab_world::event::VmStop;
 use lab_world::fault::{Fault, FaultTarget, NODE_HUNG, NODE_SLOW};
+use lab_world::sites::Member;
 
 use super::main_cause::{Lookback, MaybeRecord};
 
@@ -35,11 +36,11 @@ impl<'a> Lookback<'a> {
             FaultTarget::Network(network) => portal(network),
             FaultTarget::Nic(nic) => self.world.nic_on_record(nic).is_some_and(|nic| nic.host == host),
             FaultTarget::Witness(cluster) => may_be_witness && cluster == self.world.cluster_id(),
-            FaultTarget::Cluster(_)
-            | FaultTarget::Vm(_)
-            | FaultTarget::Drive(_)
-            | FaultTarget::Site(_)
-            | FaultTarget::SiteLink => false,
+            FaultTarget::Site(_) | FaultTarget::SiteLink => {
+                let other = array.map(Member::Array).or_else(|| self.world.witness_host().map(Member::Host));
+                other.is_some_and(|it| (crate::sites::hooks().separates)(self.world, fault.target, host, it))
+            }
+            FaultTarget::Cluster(_) | FaultTarget::Vm(_) | FaultTarget::Drive(_) => false,
         };
         let last = self.newest(&|event| match event {
             Event::FaultInjected(fault) | Event::FaultCleared(fault) => at(fault),

@@ -39,7 +39,9 @@ pub(super) fn main_cause(world: &World, log: &Log<Record<Event>>, record: &Recor
         Kind::RouteUp(..) if world.is_converged() && past.follows_repair() => None,
         Kind::RouteUp(host, peer, network) => past.of_route_up(host, peer, network),
         Kind::VmStarts(vm) => past.of_start(vm),
-        Kind::MigrationStarts(vm, ..) => past.of_motive_for_vm(vm),
+        Kind::MigrationStarts(vm, ..) => {
+            past.of_motive_for_vm(vm).or_else(|| (crate::sites::of(world)?.reversal_before)(world, log, record))
+        }
         Kind::Vm(vm) if matches!(record.event, Event::VmSaving(_)) => past.of_motive_for_vm(vm),
         Kind::Service(id, ServiceEvent::Starting(_)) => {
             // A new service takes over the group of its disk, which was assigned long before.

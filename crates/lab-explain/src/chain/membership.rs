@@ -5,6 +5,7 @@ use lab_units::{HostId, NetworkId, NodeId, NodeSet};
 use lab_view::events::cluster_event_of;
 use lab_world::Event;
 use lab_world::fault::FaultTarget;
+use lab_world::sites::Member;
 
 use super::main_cause::{Lookback, MaybeRecord};
 
@@ -96,11 +97,12 @@ impl<'a> Lookback<'a> {
                 FaultTarget::Nic(nic) => self.world.nic_on_record(nic).is_some_and(|nic| ends(nic.host)),
                 FaultTarget::Network(id) => id == network,
                 FaultTarget::Host(id) => ends(id),
+                FaultTarget::Site(_) | FaultTarget::SiteLink => {
+                    (crate::sites::hooks().separates)(self.world, fault.target, host, Member::Host(peer))
+                }
                 FaultTarget::Witness(_)
                 | FaultTarget::Array(_)
                 | FaultTarget::Drive(_)
-                | FaultTarget::Site(_)
-                | FaultTarget::SiteLink
                 | FaultTarget::Cluster(_)
                 | FaultTarget::Vm(_) => false,
             },

@@ -103,10 +103,11 @@ fn of_storage(world: &World) -> Vec<String> {
             why_volume_is_offline(&world.about(world.cluster_of_group(it.group)), VmHome::Csv(id))
         })
     };
-    crate::stalled(world)
-        .into_iter()
-        .chain(array.map(|(_, it)| format!("{} is down.", it.name)).or_else(volume))
-        .collect()
+    let array = array.map(|(id, it)| {
+        let lost_site = crate::sites::of(world).and_then(|sites| (sites.lost_site)(world, id));
+        lost_site.unwrap_or_else(|| format!("{} is down.", it.name))
+    });
+    crate::stalled(world).into_iter().chain(array.or_else(volume)).collect()
 }
 
 fn of_running_cluster(world: &World) -> Option<String> {

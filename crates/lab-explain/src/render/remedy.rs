@@ -1,6 +1,6 @@
 //! The words for a remedy.
 
-use lab_cluster::{CORE_GROUP, Order};
+use lab_cluster::{CORE_GROUP, Order, StartMode};
 use lab_view::record::{node_name, target_name};
 use lab_view::text::{listed, span};
 use lab_world::admin::Admin;
@@ -96,6 +96,11 @@ fn command_as_imperative(world: &World, command: &Command) -> Option<String> {
         Command::Cluster(Order::ClearQuarantine(id)) => format!("release {} from quarantine", node(id)),
         Command::Cluster(Order::SetPossible(group, _)) => {
             format!("make every node a possible owner of {}", world.group_name(*group))
+        }
+        Command::Sites(_) => return (crate::sites::hooks().imperative)(world, command),
+        Command::StopService(id) => format!("stop the cluster service on {}", host(id)),
+        Command::StartService { host: id, mode: StartMode::ForceQuorum } => {
+            format!("force quorum on {}", host(id))
         }
         Command::AddNode(id) => format!("add {} to the cluster", host(id)),
         Command::Upkeep(Upkeep::ClearNode(id)) => {

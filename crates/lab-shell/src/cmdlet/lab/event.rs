@@ -129,7 +129,7 @@ fn show_why(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             .collect(),
     };
     let commands = answer.remedy.as_ref().and_then(|it| command_line(run.world(), it));
-    lines.into_iter().chain(words.remedy).chain(commands).for_each(|line| run.host(line));
+    lines.into_iter().chain(words.copies).chain(words.remedy).chain(commands).for_each(|line| run.host(line));
     for step in answer.steps {
         let is_cause = answer.causes.iter().any(|cause| cause.event == Some(step.event.id));
         let object = Object::of(&CAUSE_VIEW)

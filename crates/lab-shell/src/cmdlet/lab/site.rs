@@ -230,8 +230,8 @@ fn get_recovery(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             Err(error) => run.write_error(error),
         }
     }
-    let mut ledger = Ledger::default();
-    ledger.catch_up(run.world(), run.session().log());
+    let (session, mut ledger) = (run.session(), Ledger::default());
+    ledger.catch_up(session.world(), session.log());
     let objects: Vec<_> =
         rows.iter().map(|row| recovery_object(run.world(), row, ledger.lost(row.vm, now))).collect();
     run.emit_all(objects);

@@ -130,14 +130,14 @@ fn synchronous_stretch_cluster_needs_no_commands() {
 
 #[test]
 fn failover_reverses_an_asynchronous_volume() {
-    let downtime = [60, 600].map(|wait| {
+    let downtime = [1, 60, 600].map(|wait| {
         let mut lab = Lab::new(Protection::Asynchronous);
         lab.run([Command::Inject(MAIN_LOST)], wait);
         lab.run(lab.failover(), 1_200);
         assert_eq!(lab.result().2, 5_000);
         lab.result().1
     });
-    assert_eq!(downtime, [297, 899]);
+    assert_eq!(downtime, [297, 297, 633]);
 }
 
 #[test]

@@ -47,26 +47,26 @@ pub(crate) fn WhyView(props: &Props) -> Html {
     let Some(answer) = &*answer else {
         return html! { <p class="why-answer">{ "This event belongs to a branch that is not open." }</p> };
     };
-    let Words { felt, cause, remedy, .. } = &answer.words;
+    let Words { felt, cause, copies, remedy, .. } = &answer.words;
     let felt = lab_text::unbroken(felt);
     let first = match &answer.effect {
         Some(effect) => html! { <>{ effect }{ " " }<strong>{ cause }</strong>{ " " }{ felt }</> },
         None => html! { <>{ felt }{ " " }<strong>{ cause }</strong></> },
     };
-    let instructions =
-        answer.why.remedy.as_ref().map(|it| it.instructions().to_vec()).filter(|it| !it.is_empty());
-    let button = instructions.map(|instructions| {
+    let button = answer.why.remedy.as_ref().filter(|it| !it.instructions().is_empty()).map(|remedy| {
+        let instructions = remedy.instructions().to_vec();
         let onpress = Callback::from(move |()| {
             ui.write(|ui| ui.dialog = None);
             if let Err(reason) = lab.write(|lab| apply(lab, &instructions)) {
                 ui.write(|ui| ui.refuse(&reason));
             }
         });
-        Button { once: true, ..Button::text("Apply the remedy", onpress) }.html()
+        Button { once: true, ..Button::text(remedy.label(), onpress) }.html()
     });
     html! {
         <Steps answer={answer.clone()}>
             <p class="first-cause">{ first }</p>
+            if let Some(copies) = copies { <p class="why-copies">{ copies }</p> }
             if let Some(remedy) = remedy {
                 <p class="why-remedy">{ remedy }{ " " }{ for button }</p>
             }
