@@ -177,7 +177,8 @@ pub(crate) fn unquoted(name: &str) -> String {
 fn parse_name(words: &[&str]) -> Option<String> {
     // As in “SQL1 is online”.
     let words = words.strip_suffix(&["is"]).unwrap_or(words);
-    let is_code = words.iter().any(|word| word.starts_with(['-', '$', '|']));
+    // A dash on its own is part of a name such as “SQL1 - Test”.
+    let is_code = words.iter().any(|word| *word != "-" && word.starts_with(['-', '$', '|']));
     (!words.is_empty() && !is_code).then(|| unquoted(&words.join(" ")))
 }
 

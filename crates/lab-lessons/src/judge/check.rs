@@ -389,12 +389,19 @@ fn not_found(name: &str) -> String {
     format!("The lab has no {name}.{}", advice.unwrap_or_default())
 }
 
+/// A VM and its replica share a name, which means the one that serves the users.
+fn vm_named(world: &World, name: &str) -> Option<VmId> {
+    let vm = world.vms.ids().find(|vm| world.vms[*vm].name.is(name))?;
+    let active = world.replication().map(|it| it.active_copy(vm));
+    Some(active.filter(|it| world.vms.contains(*it)).unwrap_or(vm))
+}
+
 /// The machines on which a VM or a service really runs.
 fn running_hosts(world: &World, name: &str) -> Result<Vec<HostId>, String> {
     if let Some(service) = world.services.values().find(|service| service.spec.name.is(name)) {
         return Ok(world.serving(service));
     }
-    let vm: VmId = world.vms.ids().find(|vm| world.vms[*vm].name.is(name)).ok_or_else(|| not_found(name))?;
+    let vm = vm_named(world, name).ok_or_else(|| not_found(name))?;
     Ok(if proof::runs(world, vm) { vec![world.vm_place(vm)] } else { Vec::new() })
 }
 

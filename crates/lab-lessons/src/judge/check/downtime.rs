@@ -12,7 +12,7 @@ use lab_world::event::VmStop;
 use lab_world::timing::DISK_TIMEOUT;
 use lab_world::{Command, Event, World};
 
-use super::{Checker, Verdict};
+use super::{Checker, Verdict, vm_named};
 use crate::judge::allowance;
 
 impl Checker<'_> {
@@ -114,7 +114,7 @@ impl Checker<'_> {
     pub(super) fn after_stall(&self, lab: &Session, name: Option<&str>) -> Option<Session> {
         let world = lab.world();
         // A service may depend on any VM.
-        let named = name.and_then(|name| world.vms.ids().find(|vm| world.vms[*vm].name.is(name)));
+        let named = name.and_then(|name| vm_named(world, name));
         if !lab_explain::stalled_vms(world).any(|vm| named.is_none_or(|it| it == vm)) {
             return None;
         }
