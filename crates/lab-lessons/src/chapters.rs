@@ -18,7 +18,7 @@ pub(crate) const BROKEN_CLUSTERS: Chapter = Chapter {
 };
 
 /// In the order of the course. The address of an exam counts them from 1.
-pub const ALL: [Chapter; 9] = [
+pub const ALL: [Chapter; 10] = [
     Chapter {
         title: "First steps",
         outcome: "move a running VM, and explain what happens when a host, a cable or the witness fails",
@@ -51,6 +51,10 @@ pub const ALL: [Chapter; 9] = [
     Chapter {
         title: "Converged networks",
         outcome: "put all traffic on one team, and separate it with VLANs and limits",
+    },
+    Chapter {
+        title: "A second site",
+        outcome: "replicate VMs to another site, fail over, and meet goals for lost data and downtime",
     },
 ];
 

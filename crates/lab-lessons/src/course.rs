@@ -10,7 +10,7 @@ pub const FILES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/course.rs
 const EARLIER: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/earlier.rs"));
 
 /// What the course teaches. An exam spreads its questions over these, and reports by them.
-pub(crate) const SKILLS: [&str; 9] = [
+pub(crate) const SKILLS: [&str; 10] = [
     "Move VMs",
     "Choose quorum and witness",
     "Plan cluster networks",
@@ -20,6 +20,7 @@ pub(crate) const SKILLS: [&str; 9] = [
     "Place VMs",
     "Run guest clusters",
     "Run a cloud above a cluster",
+    "Recover from the loss of a site",
 ];
 
 /// `moving-a-vm` for `010-moving-a-vm.lesson.md`. Addresses and saved progress use it, so files can be renumbered.

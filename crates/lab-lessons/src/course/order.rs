@@ -88,7 +88,9 @@ fn validating_first_as_the_hint_advises_is_not_counted_as_a_mistake() {
 
 #[test]
 fn the_solution_of_a_design_challenge_uses_the_target_number_of_parts() {
-    for name in ["challenge-fewest-parts", "challenge-two-arrays", "challenge-least-memory"] {
+    for name in
+        ["challenge-fewest-parts", "challenge-two-arrays", "challenge-least-memory", "challenge-second-site"]
+    {
         for variant in 1..=3 {
             let (mut attempt, mut lab) = at_step(name, variant, 1);
             attempt.solve(&mut lab).unwrap();
@@ -97,6 +99,29 @@ fn the_solution_of_a_design_challenge_uses_the_target_number_of_parts() {
             let numbers: Vec<u32> = words.filter_map(|it| it.parse().ok()).collect();
             assert!(matches!(numbers[..], [most, count, par] if count == par && par < most), "{budget:?}");
         }
+    }
+}
+
+#[test]
+fn each_design_for_a_second_site_fails_the_goal_that_it_neglects() {
+    let mode = |mode| format!("Set-SRPartnership -SourceRGName RG1 -ReplicationMode {mode}");
+    let often = "Set-VMReplication SQL1 -ReplicationFrequencySec 30 -ComputerName HV1";
+    let cloud = "Set-ClusterQuorum -CloudWitness -AccountName labwitness -AccessKey any";
+    // The goals are the write rate, the RPO, the RTO and the budget.
+    for (variant, change, link, met) in [
+        (1, often, 50, [true, true, true, true]),
+        (1, often, 40, [true, false, true, true]),
+        (1, often, 60, [true, true, true, false]),
+        (1, &often.replace("30", "300"), 50, [true, false, true, true]),
+        (2, &mode("Synchronous"), 70, [true, true, false, true]),
+        (2, cloud, 70, [true, false, false, true]),
+        (3, &mode("Synchronous"), 100, [false, true, true, true]),
+        (3, &mode("Asynchronous"), 80, [true, false, true, true]),
+    ] {
+        let (mut attempt, mut lab) = at_step("challenge-second-site", variant, 1);
+        let script = format!("{change}; Set-LabSiteLink -Bandwidth {link}Mbps");
+        let goals = type_and_wait(&mut attempt, &mut lab, &script).goals;
+        assert_eq!(Vec::from_iter(goals.iter().map(|it| it.is_met)), met, "{variant}: {script}");
     }
 }
 

@@ -39,8 +39,9 @@ impl Exam {
             }
         }
         let count = MOST_QUESTIONS.min(QUESTIONS_PER_CHAPTER * self.chapters.len());
-        let chosen =
-            pick_varied(shuffled(all, &mut rng), count, |it| [it.skill, it.lesson.chapter.as_str(), it.name]);
+        let mut pool = shuffled(all, &mut rng);
+        let mut chosen = pick_varied(&mut pool, count, |it| [it.skill, it.lesson.chapter.as_str(), it.name]);
+        cover_chapters(&mut chosen, pool);
         shuffled(chosen, &mut rng)
     }
 
@@ -52,8 +53,8 @@ impl Exam {
             all.extend(Task::of(name, lesson, 1 + rng.below(lesson.variants)));
         }
         let count = MOST_TASKS.min(self.chapters.len());
-        let mut chosen =
-            pick_varied(shuffled(all, &mut rng), count, |it| [it.lesson.chapter.as_str(), it.skill, it.name]);
+        let mut pool = shuffled(all, &mut rng);
+        let mut chosen = pick_varied(&mut pool, count, |it| [it.lesson.chapter.as_str(), it.skill, it.name]);
         chosen.sort_by_key(|task| course.iter().position(|(name, _)| *name == task.name));
         chosen
     }
@@ -79,7 +80,7 @@ impl<'a> Task<'a> {
 
 /// Takes `count` items, each time the first whose traits are the rarest among those taken. An earlier trait counts more.
 fn pick_varied<'a, T>(
-    mut pool: Vec<Drawn<'a, T>>,
+    pool: &mut Vec<Drawn<'a, T>>,
     count: usize,
     traits: fn(&Drawn<'a, T>) -> [&'a str; 3],
 ) -> Vec<Drawn<'a, T>> {
@@ -91,4 +92,17 @@ fn pick_varied<'a, T>(
         taken.push(pool.remove(rarest));
     }
     taken
+}
+
+/// Skills count more than chapters, so a chapter can be left out. It then takes over a question on the same skill from a
+/// chapter that has several.
+fn cover_chapters<'a>(chosen: &mut [Drawn<'a, Question>], pool: Vec<Drawn<'a, Question>>) {
+    for spare in pool {
+        let count = |lesson: &Lesson| chosen.iter().filter(|it| it.lesson.chapter == lesson.chapter).count();
+        if count(spare.lesson) == 0
+            && let Some(at) = chosen.iter().position(|it| it.skill == spare.skill && count(it.lesson) > 1)
+        {
+            chosen[at] = spare;
+        }
+    }
 }

@@ -119,7 +119,7 @@ fn every_seed_covers_skills_and_answer_positions_evenly() {
     let (mut places, mut texts) = ([0; 3], Vec::new());
     for seed in 0..200 {
         let lesson = Exam::whole(seed).drawn_from(&course).expect("it can be read");
-        assert_eq!((lesson.questions_and_tasks(), &lesson.doubts[..]), ((18, 3), &[][..]), "{seed}");
+        assert_eq!((lesson.questions_and_tasks(), &lesson.doubts[..]), ((20, 3), &[][..]), "{seed}");
         let questions = || lesson.steps.iter().filter_map(|step| Some((step, step.question.as_ref()?)));
         for skill in course::SKILLS {
             let count = questions().filter(|(step, _)| step.topic.skill == skill).count();
@@ -128,7 +128,7 @@ fn every_seed_covers_skills_and_answer_positions_evenly() {
         questions().for_each(|(_, question)| places[question.right] += 1);
         texts.push(questions().map(|(_, question)| question.asks.clone()).collect::<String>());
     }
-    assert!(places.iter().all(|count| (1_100..1_300).contains(count)), "{places:?}");
+    assert!(places.iter().all(|count| (1_233..1_433).contains(count)), "{places:?}");
     texts.sort();
     texts.dedup();
     assert_eq!(texts.len(), 200);
@@ -166,7 +166,7 @@ fn every_possible_exam_task_is_solvable_in_the_lab_of_its_lesson() {
 #[test]
 fn the_final_exam_asks_about_every_chapter() {
     let course: Vec<_> = course::lessons().collect();
-    for seed in (0..20).chain([8_183]) {
+    for seed in (0..200).chain([8_183]) {
         let questions = Exam::whole(seed).questions(&course);
         for chapter in chapters::ALL {
             assert!(
