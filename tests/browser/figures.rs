@@ -4,7 +4,8 @@ use lab_tests::browser::{Key, Setup, Tab, in_browser, in_browser_with};
 
 use super::helpers::{slide, type_line};
 
-const FIGURES: [&str; 4] = ["memory-copy", "quorum&cut=2", "failover", "shared-disk&sharing=csv&cable=hv2"];
+const FIGURES: [&str; 5] =
+    ["memory-copy", "quorum&cut=2", "failover", "shared-disk&sharing=csv&cable=hv2", "two-sites"];
 
 fn open(tab: &Tab, address: &str) {
     tab.goto(address);
@@ -74,6 +75,24 @@ fn nodes_are_turned_off_by_mouse_and_by_keyboard() {
         assert_eq!(tab.focused().name(), "Turn off N2");
         tab.press(&[Key::Enter]);
         wait_for_sentence(tab, "The cluster stops");
+    });
+}
+
+#[test]
+fn a_site_is_burnt_by_keyboard_and_its_run_continues_in_the_lab() {
+    in_browser(|tab| {
+        tab.prefer(false, true);
+        open(tab, "#two-sites&fire=0");
+        wait_for_sentence(tab, "A fire at the worst moment would have cost 6 min 46 s");
+        let button = tab.find("button", "Burn the site now, or undo the fire");
+        tab.script("arguments[0].focus()", &[button.as_argument()]);
+        tab.press(&[Key::Enter]);
+        wait_for_sentence(tab, "The fire cost the last 5 min of writes");
+        slide(tab, "Time of the fire", -2);
+        wait_for_sentence(tab, "The fire cost the last 4 min 50 s of writes");
+        tab.wait_until("the address follows", |tab| tab.address().ends_with("#figure-two-sites&fire=1190"));
+        tab.find("button", "Open in the lab").click();
+        tab.wait_for_text("DR1");
     });
 }
 

@@ -3,6 +3,8 @@
 use lab_kernel::SimDuration;
 use lab_view::mark::Mark;
 
+use crate::sheet::scaled;
+
 /// Milliseconds on screen: a chapter that is shorter or longer in simulated time is slowed down or sped up.
 const ON_SCREEN: (u64, u64) = (1_800, 5_000);
 /// Milliseconds to read one word of a new sentence.
@@ -65,6 +67,14 @@ impl Track {
         let length = u128::from(chapter.until.saturating_sub(chapter.from).as_nanos().saturating_sub(1));
         let part = length * u128::from(place.min(last) - first) / u128::from(last - first);
         chapter.from + SimDuration::from_nanos(part as u64)
+    }
+
+    /// The place of a simulated time. After the last chapter has begun, it is the end.
+    pub(crate) fn place_at(&self, time: SimDuration) -> u32 {
+        let Some(index) = self.chapters.iter().position(|it| time < it.until) else { return self.end() };
+        let (chapter, (first, last)) = (&self.chapters[index], self.places(index));
+        let (part, whole) = (time.saturating_sub(chapter.from), chapter.until.saturating_sub(chapter.from));
+        first + scaled((last - first) as i32, part.as_nanos(), whole.as_nanos()) as u32
     }
 
     /// `12× faster`, `5× slower`; `None` if a chapter is shown at about its true speed, or is a still picture.

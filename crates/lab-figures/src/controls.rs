@@ -32,6 +32,8 @@ pub enum Style {
     List,
     /// The control is operated inside the drawing.
     Drawn,
+    /// The control has no effect with the other settings, but keeps its value.
+    Hidden,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -97,6 +99,11 @@ impl Control {
     pub fn only(mut self, is_possible: impl Fn(u32) -> bool) -> Self {
         self.values.retain(|value| is_possible(*value));
         self
+    }
+
+    #[must_use]
+    pub(crate) fn shown_if(self, has_effect: bool) -> Self {
+        Self { style: if has_effect { self.style } else { Style::Hidden }, ..self }
     }
 
     pub fn nearest(&self, wanted: u32) -> u32 {

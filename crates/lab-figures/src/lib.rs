@@ -20,6 +20,7 @@ pub mod memory;
 pub mod player;
 mod quorum;
 pub mod sheet;
+mod two_sites;
 
 use std::any::Any;
 
@@ -30,14 +31,25 @@ use crate::chapters::Chapter;
 use crate::controls::{Change, Control, Settings};
 use crate::sheet::Sheet;
 
-/// Every figure that has an address, in the order of the menu.
-pub fn all() -> [Box<dyn Figure>; 4] {
-    [
+/// Every figure that has an address.
+pub const MENU: [&About; 5] =
+    [&memory::ABOUT, &quorum::ABOUT, &failover::ABOUT, &disk::ABOUT, &two_sites::ABOUT];
+
+/// Registers the figure that a page loads late. With the feature `late`, [`all`] lacks it until then.
+pub fn install() {
+    two_sites::install();
+}
+
+/// The figures of the [`MENU`].
+pub fn all() -> Vec<Box<dyn Figure>> {
+    let mut figures: Vec<Box<dyn Figure>> = vec![
         Box::<memory::MemoryCopy>::default(),
         Box::<quorum::Quorum>::default(),
         Box::new(failover::Failover),
         Box::new(disk::SharedDisk),
-    ]
+    ];
+    figures.extend(two_sites::installed().map(|hooks| (hooks.figure)()));
+    figures
 }
 
 pub trait Figure {
@@ -71,7 +83,10 @@ pub struct About {
 /// Where the player goes when a control has changed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum AfterChange {
+    /// To the same share of the track.
     Stay,
+    /// To the same simulated time, or to the end if it was there.
+    KeepTime,
     ShowEnd,
     PlayAgain,
 }

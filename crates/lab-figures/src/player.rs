@@ -198,11 +198,14 @@ impl Player {
             (Some(old), AfterChange::Stay) => {
                 (u64::from(self.place) * u64::from(end) / u64::from(old.track.end())) as u32
             }
+            (Some(old), AfterChange::KeepTime) if self.place < old.track.end() => {
+                take.track.place_at(old.track.time_at(self.place))
+            }
             (Some(_), AfterChange::PlayAgain) if !self.is_still => {
                 self.stop = Some(u32::MAX);
                 0
             }
-            (Some(_), AfterChange::ShowEnd | AfterChange::PlayAgain) => end,
+            (Some(_), AfterChange::KeepTime | AfterChange::ShowEnd | AfterChange::PlayAgain) => end,
         };
         self.shown = Some(take);
         self.move_to(place);

@@ -28,7 +28,7 @@ const CABLES: [(&str, &str); 4] = [("none", "None"), ("hv1", "HV1"), ("hv2", "HV
 /// Seconds after a change, in which the cluster reacts to it.
 const REACTION: u64 = 30;
 
-const ABOUT: About = About {
+pub(crate) const ABOUT: About = About {
     name: "shared-disk",
     manual: "docs/concepts/storage.html",
     subject: "Shared disk",

@@ -33,7 +33,7 @@ const LEAD: SimDuration = SimDuration::from_secs(3);
 /// The time after it. Every failover ends within it.
 const WATCHED: SimDuration = SimDuration::from_secs(900);
 
-const ABOUT: About = About {
+pub(crate) const ABOUT: About = About {
     name: "failover",
     manual: "docs/concepts/failover.html",
     subject: "Failover",

@@ -57,7 +57,7 @@ const VM: VmId = VmId(0);
 /// The slowest setting takes five hours.
 const LONGEST_MOVE: SimDuration = SimDuration::from_secs(24 * 3_600);
 
-const ABOUT: About = About {
+pub(crate) const ABOUT: About = About {
     name: "memory-copy",
     manual: "docs/concepts/live-migration.html",
     subject: "Memory copy",
@@ -101,7 +101,7 @@ pub fn megabytes_per_second(value: u32) -> String {
     format!("{} MB/s", lab_text::grouped(value.into()))
 }
 
-fn link_text(mbit: u32) -> String {
+pub(crate) fn link_text(mbit: u32) -> String {
     lab_text::rate_exact(BitsPerSec::mega(mbit.into()).0)
 }
 

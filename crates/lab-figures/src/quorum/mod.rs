@@ -45,7 +45,7 @@ const LEAD: SimDuration = SimDuration::from_secs(2);
 /// The time after each blow. Even the loss of a witness is noticed within it.
 const SETTLE: SimDuration = SimDuration::from_secs(300);
 
-const ABOUT: About = About {
+pub(crate) const ABOUT: About = About {
     name: "quorum",
     manual: "docs/concepts/quorum.html",
     subject: "Quorum",

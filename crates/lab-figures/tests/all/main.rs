@@ -3,6 +3,7 @@ mod chooser;
 mod player;
 mod results;
 mod sheets;
+mod two_sites;
 
 use lab_figures::controls::Settings;
 use lab_figures::player::Player;

@@ -13,7 +13,7 @@ use lab_world::preset::Preset;
 use crate::{open, random_addresses, replay, sentence};
 
 #[test]
-fn figures_agree_with_the_lab_for_200_random_settings() {
+fn figures_agree_with_the_lab_for_250_random_settings() {
     for address in random_addresses(50) {
         let player = open(&address);
         for run in player.runs() {
@@ -23,9 +23,9 @@ fn figures_agree_with_the_lab_for_200_random_settings() {
             assert_eq!(lab.digest(), run.session.digest(), "{address}");
             // The lab's own panels: Availability and Quorum.
             let lost = availability(lab.world(), lab.log(), lab.now()).first().map(|vm| vm.lost);
-            if let Some(lost) =
-                lost.filter(|_| lab.world().services.is_empty() && !said.contains("still waiting"))
-            {
+            // The figure of two sites writes times as a clock does, and has its own tests.
+            let is_about_one_vm = lab.world().services.is_empty() && lab.world().sites().is_empty();
+            if let Some(lost) = lost.filter(|_| is_about_one_vm && !said.contains("still waiting")) {
                 let words =
                     if lost.is_zero() { "never waited".to_owned() } else { format!("waited {}", span(lost)) };
                 assert!(said.contains(&words), "{address}: {said} / {words}");

@@ -102,6 +102,7 @@ entries! {
     moves: migration_panel -> DrawPiece = panels::draw_migration;
     figures: figure -> fn(String) = crate::app::figures::show;
     figures: other_design -> DrawPiece = panels::draw_other_design;
+    two_sites: two_sites_figure -> fn() = with_late(lab_figures::install);
     panels: other_panels -> DrawPiece = with_late(panels::draw_others);
     workbench: workbench -> DrawPiece = with_late(panels::draw_workbench);
     console: shell -> Box<dyn ConsoleShell> = with_late(Box::new(ShellAdapter::default()));
@@ -182,8 +183,12 @@ async fn with_figure_styles<T>(part: impl Future<Output = Result<T, LoadFailed>>
     if dom::load_styles("figures").await { Ok(part) } else { Err(LoadFailed) }
 }
 
-/// The code that shows the page of a figure.
-pub(super) async fn figure() -> Result<fn(String), LoadFailed> {
+/// The code that shows the page of a figure. Only the figure of two sites waits for the code about sites.
+pub(super) async fn figure(has_sites: bool) -> Result<fn(String), LoadFailed> {
+    if has_sites {
+        let install = with_figure_styles(entry::two_sites_figure()).await?;
+        install();
+    }
     with_figure_styles(entry::figure()).await
 }
 

@@ -206,7 +206,8 @@ fn show_subpage(subpage: Subpage) {
 }
 
 fn show_figure(fragment: String) {
-    open_with("figure", "Loading the figure…", parts::figure(), move |show| {
+    let has_sites = fragment.starts_with("figure-two-sites");
+    open_with("figure", "Loading the figure…", parts::figure(has_sites), move |show| {
         front::show_message("");
         show(fragment);
         Ok(())

@@ -110,6 +110,7 @@ impl Route {
                 let seed = name.strip_prefix("autopsy-").and_then(|seed| seed.parse().ok());
                 Route::Subpage(Subpage::ImportPage(ImportPage::Autopsy(seed.unwrap_or(1))))
             }
+            name if name.starts_with("two-sites") => Route::Figure(["figure-", name].concat()),
             name if name.starts_with("figure-") || name.starts_with("lecture") => {
                 Route::Figure(name.to_owned())
             }
@@ -241,6 +242,7 @@ mod tests {
             ("#plan-files", Route::Subpage(Subpage::Plan(PlanSource::Files))),
             ("#weak-points", Route::Subpage(Subpage::Plan(PlanSource::OpenLab))),
             ("#figure-quorum&cut=2", Route::Figure("figure-quorum&cut=2".into())),
+            ("#two-sites&fire=0", Route::Figure("figure-two-sites&fire=0".into())),
             ("#hosts-65", Route::Front),
             ("#model-card", Route::Front),
             ("#s1.AbC-_~9f", Route::Link("s1.AbC-_~9f".into())),

@@ -23,7 +23,7 @@ fn render_control(value: u32, control: Control, onset: &Callback<Change>) -> Htm
     };
     let disabled = values.len() == 1;
     match control.style {
-        Style::Drawn => Html::default(),
+        Style::Drawn | Style::Hidden => Html::default(),
         Style::Slider => html! {
             <label class="knob">
                 <span>{ label }</span><b aria-hidden="true">{ &text }</b>

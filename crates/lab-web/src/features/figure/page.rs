@@ -95,8 +95,7 @@ pub(crate) fn FigurePage(PageProps { fragment, open }: &PageProps) -> Html {
 }
 
 fn render_menu(current: &str) -> Html {
-    let links = lab_figures::all().map(|figure| {
-        let about = figure.about();
+    let links = lab_figures::MENU.map(|about| {
         html! { <a href={format!("#figure-{}", about.name)} aria-current={(about.name == current).then_some("page")}>{ about.subject }</a> }
     });
     html! { <nav aria-label="Figures">{ for links }</nav> }

@@ -13,11 +13,12 @@ use crate::state::{panels, shortcuts};
 use crate::widget::button::Reason;
 
 /// The presets: label and URL fragment.
-const WORLDS: [(&str, &str); 21] = [
+const WORLDS: [(&str, &str); 22] = [
     ("Figure: the memory copy of a live migration", "figure-memory-copy"),
     ("Figure: quorum", "figure-quorum"),
     ("Figure: same failure, other design", "figure-failover"),
     ("Figure: one disk, two hosts", "figure-shared-disk"),
+    ("Figure: a fire at one of two sites", "figure-two-sites"),
     ("Open: watch a VM move", "watch"),
     ("Open: an empty rack to build in", "build"),
     ("Open: a healthy cluster to break", "break"),
