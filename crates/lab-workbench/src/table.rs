@@ -103,10 +103,11 @@ fn to_other_site(world: &World, vm: VmId, host: HostId) -> Option<Gesture> {
     if is_there(vm) || !is_in_other_site(world, vm, host) {
         return None;
     }
-    Some(match world.replication()?.sending(vm).filter(|it| is_there(it.replica) && it.failover.is_none()) {
-        Some(pair) => replication::planned_failover(world, pair, vm).gesture,
-        None => replication::enable(world, vm, host),
-    })
+    let Some((pair, _)) = replication::pair_of(world, vm) else {
+        return Some(replication::enable(world, vm, host));
+    };
+    (is_there(pair.replica) && pair.failover.is_none())
+        .then(|| replication::planned_failover(world, pair, vm).gesture)
 }
 
 pub(crate) fn is_in_other_site(world: &World, vm: VmId, host: HostId) -> bool {

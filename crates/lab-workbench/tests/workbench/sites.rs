@@ -154,3 +154,13 @@ fn an_asynchronous_volume_fails_over_from_the_menu_of_its_vm() {
     bench.pass(600);
     bench.assert_serves_in(SECOND);
 }
+
+#[test]
+fn storage_replica_is_installed_and_ready_after_one_click() {
+    let mut bench = cluster_and_spare_host();
+    bench.click("Install Storage Replica on HV3 and restart it");
+    assert!(!bench.session.world().needs_restart(lab_units::HostId(2)));
+    let picture = bench.picture();
+    let chips = picture.chips().filter(|it| it.text == "Storage Replica");
+    assert_eq!(Vec::from_iter(chips.map(|it| it.gesture.is_none())), [false, false, true]);
+}

@@ -76,11 +76,11 @@ fn a_failover_loses_the_data_that_the_details_showed_at_risk() {
     let mut lab = lab_with("HyperV");
     assert_eq!(button(&lab, REPLICA, "Failover").refused.map(|it| it.code()), Some("PrimaryNotOff"));
     let at_risk = property(&lab, PRIMARY, "Data at risk");
-    assert!(at_risk.contains("MB"), "{at_risk}");
+    let (size, span) = at_risk.split_once(" in ").expect("SQL1 has been writing");
     press(&mut lab, ObjectRef::Site(SiteId(0)), "Lose the site", 60);
     press(&mut lab, PRIMARY, "Failover", 60);
     assert_eq!(property(&lab, REPLICA, "Replication"), "Replica, failed over");
-    assert_eq!(property(&lab, REPLICA, "Lost data"), at_risk);
+    assert_eq!(property(&lab, REPLICA, "Lost data"), format!("{span} of writes ({size})"));
     press(&mut lab, REPLICA, "Cancel failover", 60);
     assert_eq!(lab.session.world().vm_instance(VmId(1)), None);
 }
@@ -135,4 +135,23 @@ fn moving_a_replicated_volume_to_the_other_site_reverses_it() {
         button(&lab, VOLUME, "Move its ownership to DR1").refused.map(|it| it.code()),
         Some("AsynchronousMove")
     );
+}
+
+#[test]
+fn the_volume_wizard_replicates_between_two_standalone_servers() {
+    let mut lab = Lab::open(&Route::Build).expect("a lab opens");
+    let script = "New-LabNetwork Public -Subnet 10.0.1.0/24
+        1, 2 | % {
+            New-LabHost HV$_ -Era 2022 -Edition Datacenter; Add-LabNic HV$_ -Network Public
+            New-LabArray ARRAY$_ -Kind FibreChannel -Pool 1TB
+            New-LabLun ARRAY$_ Data$_ 20GB; New-LabLun ARRAY$_ Log$_ 16GB; Grant-LabLun Data$_, Log$_ -To HV$_
+            Install-WindowsFeature Storage-Replica -ComputerName HV$_ -Restart; Wait-Lab 5m
+            Invoke-Command HV$_ {
+                1, 2 | % { Set-Disk $_ -IsOffline $false; Initialize-Disk $_; New-Partition $_ -UseMaximumSize -AssignDriveLetter | Format-Volume }
+            }
+        }";
+    run(&mut lab.session, script);
+    play(&mut lab.session, "volume-replication", None, &[]);
+    lab.session.advance_by(SimDuration::from_secs(3_600));
+    assert_eq!(property(&lab, VOLUME, "Replication"), "Synchronous, in sync");
 }

@@ -76,12 +76,12 @@ pub(crate) fn DetailsPanel(props: &DetailsPanelProps) -> Html {
     html! {
         <>
             { render_header(&view, waiting.contains(&object), &ui) }
-            { draw(|group| group == Group::Repair) }
+            { draw(|group| matches!(group, Group::Repair | Group::Replication)) }
             <dl class="properties">
-                { render_properties(&view.properties) }
                 <sites::ReplicationProperties {object} />
+                { render_properties(&view.properties) }
             </dl>
-            { draw(|group| !matches!(group, Group::Repair | Group::Break | Group::Trouble)) }
+            { draw(|group| !matches!(group, Group::Repair | Group::Replication | Group::Break | Group::Trouble)) }
             if let Some(failed) = failed { <p class="status-line failed-here">{ dot(Mark::Warn) }{ failed }</p> }
             if let ObjectRef::Host(host) = object { <drives::Drives {host} /> }
             { draw(|group| matches!(group, Group::Break | Group::Trouble)) }

@@ -72,7 +72,12 @@ pub(crate) fn replication_properties(lab: &Lab, object: &ObjectRef) -> Vec<(&'st
         (None, None) => Vec::new(),
     };
     if let Some(row) = vm.and_then(|vm| recovery(world, now, vm)) {
-        properties.push(("Data at risk", describe_writes(row.at_risk)));
+        // A text that wraps only at times would move the buttons below it.
+        let at_risk = match row.at_risk.bytes.0 {
+            0 => "none".to_owned(),
+            _ => format!("{} in {}", row.at_risk.bytes, span(row.at_risk.span)),
+        };
+        properties.push(("Data at risk", at_risk));
         properties.extend(row.loss.map(|it| ("Lost data", describe_writes(it.lost))));
     }
     properties

@@ -152,6 +152,10 @@ pub(crate) fn network_choices(world: &World, is_fabric: bool) -> Vec<Choice> {
     choices(fit.map(|(id, network)| (id, &network.name)))
 }
 
+pub(super) fn vm_choices(world: &World) -> Vec<Choice> {
+    world.vms.ids().map(|id| numeric_choice(id, ObjectRef::Vm(id).title(world))).collect()
+}
+
 pub(crate) fn host_choices(world: &World) -> Vec<Choice> {
     world.hosts.iter().map(|(id, host)| (id.0.to_string(), host.name.to_string())).collect()
 }

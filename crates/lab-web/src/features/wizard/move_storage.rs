@@ -3,7 +3,7 @@
 use lab_units::VmId;
 use lab_world::{Command, World};
 
-use super::entries::{choices, none_to_choose};
+use super::entries::{none_to_choose, vm_choices};
 use super::vms::{folders, is_shared};
 use super::{Choice, Entries, Field, Next, Step, Todo, Wizard};
 
@@ -11,10 +11,9 @@ pub(super) static MOVE_STORAGE: Wizard =
     Wizard { name: "move-storage", verb: "Move", steps, next, reports: false };
 
 fn steps(world: &World, entries: &Entries) -> Vec<Step> {
-    let vms = choices(world.vms.iter().map(|(id, vm)| (id, &vm.name)));
     let vm = entries.number("vm").map(VmId).filter(|id| world.vms.contains(*id));
     let fields = vec![
-        Field::choice("vm", "Virtual machine", vms, entries.subject_id("vm")),
+        Field::choice("vm", "Virtual machine", vm_choices(world), entries.subject_id("vm")),
         Field::choice(
             "path",
             "Folder for its files",

@@ -7,9 +7,8 @@ use lab_workbench::{fields, free_name};
 use lab_world::sites::{Group, Link, Mode, Order, PartnershipSpec, Settings, VolumeSettings};
 use lab_world::{Command, Refusal, World};
 
-use super::entries::{choices, none_to_choose, numeric_choice};
+use super::entries::{choices, none_to_choose, vm_choices};
 use super::{Entries, Field, Next, Problem, Step, Todo, Wizard};
-use crate::state::object::ObjectRef;
 
 pub(super) static LINK: Wizard =
     Wizard { name: "site-link", verb: "Apply", steps: link_steps, next: set_link, reports: false };
@@ -48,10 +47,9 @@ fn chosen_vm(world: &World, entries: &Entries) -> Option<VmId> {
 }
 
 fn vm_steps(world: &World, entries: &Entries) -> Vec<Step> {
-    let vms = world.vms.ids().map(|id| numeric_choice(id, ObjectRef::Vm(id).title(world))).collect();
     let servers = chosen_vm(world, entries).map(|vm| receivers(world, vm)).unwrap_or_default();
     let fields = vec![
-        Field::choice("vm", "Virtual machine", vms, entries.subject_id("vm")),
+        Field::choice("vm", "Virtual machine", vm_choices(world), entries.subject_id("vm")),
         Field::choice(
             "server",
             "Replica server",
