@@ -29,7 +29,7 @@ const NARROWEST_OUTSIDE: i32 = 170;
 /// The hosts and arrays of a room get this height before a second disk is shown.
 const COMFORTABLE_PLAN: i32 = 320;
 /// What stacked rooms get beyond their least height, so that their hosts show VMs.
-const FOR_VMS: i32 = 32;
+const FOR_VMS: i32 = 16;
 
 lab_units::late! { pub(super) hooks {
     draw: fn(&Scene, (i32, i32)) -> Drawing = draw;

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use lab_kernel::Rng;
 use lab_session::Session;
 use lab_stage::build::{Focus, scene};
 use lab_stage::drawing::{Drawing, Rect, Shape};
@@ -9,6 +10,7 @@ use lab_stage::layout::draw;
 use lab_stage::scene::sites::{DiskCopy, STRIP, Writes};
 use lab_stage::scene::{Layer, Scene};
 use lab_view::object::ObjectRef;
+use lab_world::sites::{Member, Order, SiteId};
 
 use crate::consistency::{check_marks, check_references};
 use crate::layout::{FRAMES, collision, find_omission, find_unmarked_problem, overflow, scenes};
@@ -23,6 +25,7 @@ const TEST: &str = "Start-VMFailover SQL1 -AsTest -ComputerName DR1 -Confirm:$fa
     Start-VM 'SQL1 - Test' -ComputerName DR1; Wait-Lab 1m";
 const WITNESS_HOST: &str = r"New-LabHost FS1; Add-LabNic FS1 -Network Public
     Set-ClusterQuorum -FileShareWitness \\FS1\Witness; Wait-Lab 1m";
+const RANDOM_LABS: u64 = 40;
 const WIDE: (i32, i32) = FRAMES[0];
 const PHONE: (i32, i32) = FRAMES[2];
 
@@ -123,31 +126,57 @@ fn share(copy: &DiskCopy, writes: Writes) -> usize {
     (0..100).filter(|percent| at(percent * STRIP / 100 + STRIP / 200) == Some(writes)).count()
 }
 
-#[test]
-fn nothing_overlaps_or_is_omitted_in_a_lab_with_sites() {
+/// Only the frames in `fitting` must hold the whole drawing. In the others, it may scroll down.
+fn faults(name: &str, session: &Session, fitting: &[(i32, i32)]) -> Vec<String> {
     let mut faults = Vec::new();
-    for (name, script) in labs() {
-        let session = play(&script);
-        let bare = scene(&session, &mut Default::default(), &Focus { selected: None, hidden: &Layer::ALL });
-        for scene in scenes(&session).into_iter().chain([bare]) {
-            check_references(&scene, name);
-            check_marks(&scene, &session, name);
-            for frame in FRAMES.into_iter().chain([(0, 0), (3_000, 150)]) {
-                let drawing = draw(&scene, frame);
-                let ids: BTreeSet<&String> = drawing.items.iter().map(|item| &item.id).collect();
-                let found = [
-                    collision(&drawing),
-                    find_omission(&scene, &drawing),
-                    find_unmarked_problem(&scene, &drawing),
-                    (ids.len() < drawing.items.len()).then(|| "two items have one id".to_owned()),
-                    // Stacked rooms scroll down, but never sideways.
-                    overflow(&drawing, (frame.0, i32::MAX)).filter(|_| frame.0 > 0),
-                    overflow(&drawing, frame).filter(|_| FRAMES[..2].contains(&frame)),
-                ];
-                faults.extend(found.into_iter().flatten().map(|it| format!("{name} in {frame:?}: {it}")));
-            }
+    let bare = scene(session, &mut Default::default(), &Focus { selected: None, hidden: &Layer::ALL });
+    for scene in scenes(session).into_iter().chain([bare]) {
+        check_references(&scene, name);
+        check_marks(&scene, session, name);
+        for frame in FRAMES.into_iter().chain([(0, 0), (3_000, 150)]) {
+            let drawing = draw(&scene, frame);
+            let ids: BTreeSet<&String> = drawing.items.iter().map(|item| &item.id).collect();
+            let found = [
+                collision(&drawing),
+                find_omission(&scene, &drawing),
+                find_unmarked_problem(&scene, &drawing),
+                (ids.len() < drawing.items.len()).then(|| "two items have one id".to_owned()),
+                overflow(&drawing, (frame.0, i32::MAX)).filter(|_| frame.0 > 0),
+                overflow(&drawing, frame).filter(|_| fitting.contains(&frame)),
+            ];
+            faults.extend(found.into_iter().flatten().map(|it| format!("{name} in {frame:?}: {it}")));
         }
     }
+    faults
+}
+
+#[test]
+fn nothing_overlaps_or_is_omitted_in_a_lab_with_sites() {
+    let faults: Vec<_> = labs().iter().flat_map(|(name, it)| faults(name, &play(it), &FRAMES[..2])).collect();
+    assert!(faults.is_empty(), "{}", faults.join("\n"));
+}
+
+#[test]
+fn nothing_overlaps_or_is_omitted_when_a_random_lab_is_divided_into_sites() {
+    let divided = |seed: u64| {
+        let (mut session, mut dice) = (crate::random::lab(seed), Rng::stream(seed, "sites"));
+        let (world, count) = (session.world(), 1 + dice.below(4).min(1));
+        let members: Vec<Member> = (world.hosts.ids().map(Member::Host))
+            .chain(world.arrays.ids().filter(|it| !world.is_hidden_array(*it)).map(Member::Array))
+            .collect();
+        let sites = (0..count).map(|at| Order::AddSite(format!("S{at}").into()));
+        let placed = members.into_iter().map(|member| (member, dice.below(5) / 2)).filter(|it| it.1 < count);
+        for order in sites.chain(placed.map(|(member, site)| Order::Place(member, Some(SiteId(site))))) {
+            session.submit(order.into()).expect("anything can be placed in a site");
+        }
+        match seed % 3 {
+            0 => run(&mut session, "Invoke-LabFault SiteLost S0; Wait-Lab 30s"),
+            1 if count == 2 => run(&mut session, "Invoke-LabFault SiteLinkLost; Wait-Lab 30s"),
+            _ => (),
+        }
+        faults(&format!("lab {seed}"), &session, &FRAMES[1..2])
+    };
+    let faults: Vec<_> = (0..RANDOM_LABS).flat_map(divided).collect();
     assert!(faults.is_empty(), "{}", faults.join("\n"));
 }
 

@@ -88,7 +88,7 @@ fn of_vm(lab: &Lab<'_>, row: &Recovery, is_sending: bool) -> Option<Disk> {
         traffic: Traffic::None,
         status: (Mark::Off, String::new()),
     };
-    let Some(copy) = &row.copy else { return Some(alone).filter(|_| row.at_risk.bytes.0 > 0) };
+    let Some(copy) = &row.copy else { return (row.at_risk.bytes.0 > 0).then_some(alone) };
     let CopyKind::Replica { vm, state, interval, next_cycle, in_transit, .. } = copy.kind else {
         return None;
     };

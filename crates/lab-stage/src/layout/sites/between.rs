@@ -21,13 +21,14 @@ pub(super) const LINK_HEIGHT: i32 = 68;
 const LINK_WIDTH: i32 = 130;
 const THICKNESS: i32 = 14;
 
-/// Marks a cluster whose hosts adjoin across the first two rooms.
+/// Marks a cluster whose hosts adjoin across the first two rooms, at the same height.
 pub(super) fn find_stretch_cluster(panes: &mut [Pane<'_>]) {
     if let [left, right, ..] = panes
         && let ([.., last], [first, ..]) = (&left.plan.scene.groups[..], &right.plan.scene.groups[..])
         && last.boundary.is_some()
         && last.boundary == first.boundary
         && !left.is_stacked
+        && left.plan.rows.boundaries.y == right.plan.rows.boundaries.y
     {
         (left.plan.stretched, right.plan.stretched) = (Some(left.plan.groups.len() - 1), Some(0));
     }
@@ -39,7 +40,7 @@ pub(super) fn draw_stretch_cluster(canvas: &mut Canvas, panes: &[Pane<'_>]) {
         && let (Some(a), Some(b)) = (half(left), half(right))
         && let Some(cluster) = &right.plan.scene.groups[0].boundary
     {
-        let rect = Rect::between((a.x, a.y.min(b.y)), (b.right(), a.bottom().max(b.bottom())));
+        let rect = Rect::between((a.x, a.y), (b.right(), a.bottom().max(b.bottom())));
         let cables = [left, right].map(|pane| {
             boundary::cables_above(&pane.plan).into_iter().map(|it| it.moved((pane.origin.0, 0)))
         });

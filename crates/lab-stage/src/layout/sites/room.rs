@@ -8,7 +8,7 @@ use crate::drawing::{Font, Item, Point, Rect};
 use crate::layout::canvas::{Canvas, Depth, note_font};
 use crate::layout::plan::{EDGE, PILL, Plan};
 use crate::scene::sites::{Room, Sites};
-use crate::scene::{Label, Scene, Stop};
+use crate::scene::{CableState, Label, Scene, Stop};
 
 /// From the outline down to the contents, past the lower half of the name plate.
 pub(super) const HEADING: i32 = PILL / 2;
@@ -73,8 +73,12 @@ pub(super) fn scene_of(scene: &Scene, sites: &Sites, at: usize) -> Scene {
         object @ ObjectRef::Network(_) => {
             attached(scene, object).any(is_here) || !attached(scene, object).any(is_elsewhere)
         }
-        // Direct cables lead nowhere in a room without their array.
-        direct => part.arrays.iter().any(|array| array.networks.contains(&direct)),
+        // In a room without their array, direct cables are drawn only to show a broken one.
+        direct => {
+            let mut cables = part.groups.iter().flat_map(|it| &it.hosts).flat_map(|host| &host.cables);
+            part.arrays.iter().any(|array| array.networks.contains(&direct))
+                || cables.any(|cable| cable.network == direct && cable.state == CableState::Broken)
+        }
     });
     for host in part.groups.iter_mut().flat_map(|group| &mut group.hosts) {
         host.cables.retain(|cable| part.networks.iter().any(|it| it.label.object == cable.network));
