@@ -3,6 +3,7 @@ use lab_kernel::SimDuration;
 use lab_session::Session;
 use lab_units::{ArrayId, Bytes, CsvId, HostId, LunId, Name, NetworkId};
 use lab_world::command::ArrayKind;
+use lab_world::sites::Member;
 use lab_world::state::{CsvMode, RedirectCause};
 use lab_world::{Event, World};
 
@@ -165,12 +166,24 @@ pub fn lun_state(world: &World, id: LunId) -> LunState {
             )
             | None => LunState::Paused,
         },
-        ((true, false), None) if !redirected(world, id).is_empty() => LunState::Redirected,
+        ((true, false), None)
+            if redirected(world, id).iter().any(|it| !is_at_destination(world, it.0, id)) =>
+        {
+            LunState::Redirected
+        }
         ((true, false), None) if world.hosts.with_guests().ids().any(|host| world.reaches_lun(host, id)) => {
             LunState::Online
         }
         ((true, false), None) => LunState::Unreached,
     }
+}
+
+/// In a stretch cluster, the nodes of the other site never have a path to a replicated volume (facts: replication X1).
+fn is_at_destination(world: &World, host: HostId, id: LunId) -> bool {
+    world.replication().is_some_and(|it| {
+        it.partnership_of(id).is_some()
+            && it.site_of(Member::Host(host)) != it.site_of(Member::Array(world.luns[id].array))
+    })
 }
 
 /// The event that explains why a volume has no coordinator, if it is just being moved to another node.
