@@ -8,19 +8,29 @@
 //! With more than [`EXHAUSTIVE`] voters, a cell stands for a count of nodes, and only two orders are tried: nodes
 //! without a vote first and then by falling id, or voters first by rising id. If the witness is lost, it goes first or
 //! last. The same nodes are also lost simultaneously.
+//!
+//! Before the first round, a copy without any loss may show that the cluster is stable. Its losses are then counted.
 
 use lab_kernel::Engine;
 use lab_units::{ClusterId, NodeId, NodeSet};
 use lab_world::{Refusal, World};
 
+use super::count::{VoteCount, has_stayed_stable};
 use super::layer::Layer;
 use super::matrix::{Lost, Matrix, Run, Step};
-use super::rehearsal::COPY;
-use super::trial::{Trial, count_votes, each, standing, staying, without_loss};
+use super::rehearsal::{COPY, Rehearsal};
+use super::trial::{Trial, count_votes, each, standing_of_voters, staying, without_loss};
 use crate::session::Session;
 
 /// Up to this many voters, every combination and every order is tried.
 const EXHAUSTIVE: u32 = 8;
+
+/// A running cluster, to which further losses can happen.
+#[derive(Clone)]
+enum Cluster {
+    Simulated(Box<Engine<World>>),
+    Counted(Box<VoteCount>),
+}
 
 /// The state after some consecutive losses.
 struct State {
@@ -31,8 +41,8 @@ struct State {
     run: Run,
     /// Which of [`Explorer::orders`] it follows; `None` if any order can follow.
     order: Option<usize>,
-    /// The copy as it is now, and its standing; `None` once the cluster is down.
-    engine: Option<(Engine<World>, u64)>,
+    /// The cluster as it is now, and its standing; `None` once it is down.
+    cluster: Option<(Cluster, u64)>,
 }
 
 /// One trial of a round.
@@ -52,7 +62,9 @@ enum Job {
 
 /// Fills a [`Matrix`].
 pub struct Explorer {
-    root: Engine<World>,
+    root: Cluster,
+    /// The copy without a loss while it runs, and the count that replaces the trials if that copy stays stable.
+    undisturbed: Option<(Rehearsal, VoteCount)>,
     /// In a large cluster: the orders of its nodes that are tried.
     orders: Vec<Vec<NodeId>>,
     matrix: Matrix,
@@ -97,13 +109,19 @@ impl Explorer {
         let exhaustive = nodes.len() + u32::from(witness) <= EXHAUSTIVE;
         let orders = if exhaustive { Vec::new() } else { failure_orders(nodes, database.votes.nodes) };
         let matrix = Matrix::new(nodes, witness, exhaustive, world);
-        let root = session.fork();
+        let root = Cluster::Simulated(Box::new(session.fork()));
+        let undisturbed = VoteCount::of(world).filter(|_| layer == Layer::Cluster).map(|count| {
+            let longest_run = matrix.settle * u64::from(nodes.len() + 1);
+            let copy = Rehearsal::begin(session.fork(), Vec::new(), longest_run);
+            (copy.expect("it has no command that could be refused"), count)
+        });
+        let is_alive = layer.judge(world, without_loss(world, matrix.settle)).alive;
         let start = State {
             lost: Lost::default(),
             ways: 1,
             run: Run::new(),
             order: None,
-            engine: Some((root.clone(), matrix.standing)),
+            cluster: Some((root.clone(), matrix.standing)),
         };
         let mut explorer = Self {
             matrix,
@@ -115,13 +133,24 @@ impl Explorer {
             done: 0,
             trial: None,
             root,
+            undisturbed,
             layer,
             storage: Vec::new(),
         };
-        let is_alive = layer.judge(world, without_loss(world)).alive;
         explorer.matrix.cells[0].at_once.count(is_alive, 1, &Run::new());
         explorer.end_round();
         Ok(explorer)
+    }
+
+    /// Simulates every loss, even in a stable cluster.
+    #[cfg(test)]
+    pub(super) fn without_counting(self) -> Self {
+        Self { undisturbed: None, ..self }
+    }
+
+    #[cfg(test)]
+    pub(super) fn is_counting(&self) -> bool {
+        matches!(self.root, Cluster::Counted(_))
     }
 
     pub fn matrix(&self) -> &Matrix {
@@ -149,6 +178,9 @@ impl Explorer {
 
     /// Continues for about `budget` due entries; true when nothing is left to try.
     pub fn advance(&mut self, mut budget: u64) -> bool {
+        if !self.check_stability(&mut budget) {
+            return false;
+        }
         while !self.matrix.is_finished() {
             let Some(job) = self.jobs.get(self.done).copied() else {
                 self.end_round();
@@ -162,37 +194,64 @@ impl Explorer {
         self.storage.iter_mut().all(|it| it.advance(budget))
     }
 
+    /// True once it is known whether the losses can be counted.
+    fn check_stability(&mut self, budget: &mut u64) -> bool {
+        if self.undisturbed.as_mut().is_some_and(|(copy, _)| !copy.advance(copy.deadline(), budget)) {
+            return false;
+        }
+        if let (Some((copy, count)), Cluster::Simulated(root)) = (self.undisturbed.take(), &self.root)
+            && has_stayed_stable(
+                &root.model().about(Some(self.matrix.cluster)),
+                root.log().len(),
+                copy.engine(),
+            )
+        {
+            self.root = Cluster::Counted(Box::new(count));
+            self.states[0].cluster = Some((self.root.clone(), self.matrix.standing));
+        }
+        true
+    }
+
     /// True once the job is done.
     fn advance_job(&mut self, job: Job, budget: &mut u64) -> bool {
         let (from, lost, all) = match job {
             Job::AtOnce(lost) => (Some(&self.root), lost, lost),
             Job::Further { state, lost, .. } => {
                 let state = &self.states[state];
-                (state.engine.as_ref().map(|(engine, _)| engine), lost, state.lost.and(lost))
+                (state.cluster.as_ref().map(|(cluster, _)| cluster), lost, state.lost.and(lost))
             }
         };
-        let Some(from) = from else {
-            self.record_outcome(job, None, None);
-            return true;
+        let settle = self.matrix.settle;
+        let from = match from {
+            Some(Cluster::Simulated(engine)) => &**engine,
+            Some(Cluster::Counted(count)) => {
+                *budget = budget.saturating_sub(COPY);
+                let (step, count) = count.lose(lost, settle);
+                self.record_outcome(job, Some(step), count.map(|it| Cluster::Counted(Box::new(it))));
+                return true;
+            }
+            None => {
+                self.record_outcome(job, None, None);
+                return true;
+            }
         };
         if all.nodes == self.matrix.nodes {
-            let nobody = count_votes(&from.model().about(Some(self.matrix.cluster)), lost, false);
+            let nobody = count_votes(&from.model().about(Some(self.matrix.cluster)), lost, false, settle);
             self.record_outcome(job, Some(nobody), None);
             return true;
         }
-        let settle = self.matrix.settle;
         let trial = self.trial.get_or_insert_with(|| {
             *budget = budget.saturating_sub(COPY);
             Trial::begin(from.clone(), self.matrix.cluster, lost, settle).of_layer(self.layer)
         });
         let Some(step) = trial.advance(budget) else { return false };
         let engine = self.trial.take().filter(|_| step.alive).map(Trial::into_engine);
-        self.record_outcome(job, Some(step), engine);
+        self.record_outcome(job, Some(step), engine.map(|it| Cluster::Simulated(Box::new(it))));
         true
     }
 
     /// Records the outcome of a job. `step` is `None` if the cluster was already down.
-    fn record_outcome(&mut self, job: Job, step: Option<Step>, engine: Option<Engine<World>>) {
+    fn record_outcome(&mut self, job: Job, step: Option<Step>, cluster: Option<Cluster>) {
         match job {
             Job::AtOnce(lost) => {
                 let step = step.expect("the cluster was up at the start");
@@ -205,16 +264,21 @@ impl Explorer {
                 let before = &self.states[state];
                 let mut run = before.run.clone();
                 run.extend(step);
-                let engine = engine.map(|engine| {
-                    let standing = standing(&engine.model().about(Some(self.matrix.cluster)));
-                    (engine, standing)
+                let cluster = cluster.map(|cluster| {
+                    let standing = match &cluster {
+                        Cluster::Simulated(it) => {
+                            standing_of_voters(&it.model().about(Some(self.matrix.cluster)))
+                        }
+                        Cluster::Counted(count) => count.standing(),
+                    };
+                    (cluster, standing)
                 });
                 let lost = before.lost.and(lost);
-                let state = State { lost, ways: before.ways, run, order, engine };
+                let state = State { lost, ways: before.ways, run, order, cluster };
                 let place = self.matrix.place(lost);
                 let cell = &mut self.matrix.cells[place];
                 cell.lost = lost;
-                cell.in_turn.count(state.engine.is_some(), state.ways, &state.run);
+                cell.in_turn.count(state.cluster.is_some(), state.ways, &state.run);
                 if goes_on {
                     self.merge_state(state);
                 }
@@ -224,7 +288,7 @@ impl Explorer {
 
     /// Keeps a state for the next round, merging it with an equivalent one.
     fn merge_state(&mut self, state: State) {
-        let standing = |state: &State| state.engine.as_ref().map(|(_, standing)| *standing);
+        let standing = |state: &State| state.cluster.as_ref().map(|(_, standing)| *standing);
         let like = |other: &&mut State| {
             (other.lost, other.order, standing(other)) == (state.lost, state.order, standing(&state))
         };

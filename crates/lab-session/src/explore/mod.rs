@@ -1,9 +1,10 @@
 //! What-if trials: the same engine runs copies of the current lab in which nodes and the witness are lost. The lab
 //! itself does not change.
 //!
-//! This module does not count votes to decide who survives. It lets a copy settle and looks at the result. The vote
-//! count beside a verdict is the one that the nodes used, and only explains it.
+//! A trial lets a copy settle and looks at the result. The vote count beside its verdict is the one that the nodes used.
+//! In a stable cluster that count alone decides the result, and `count.rs` replaces the trials.
 
+mod count;
 mod explorer;
 mod layer;
 mod matrix;

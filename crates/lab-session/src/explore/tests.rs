@@ -8,6 +8,8 @@ use lab_world::fault::{Fault, FaultTarget, NODE_HUNG, NODE_SLOW};
 use lab_world::preset::{Preset, WitnessKind};
 use lab_world::{Command, World};
 
+mod counting;
+
 use super::trial::{Trial, settle_time};
 use super::*;
 use crate::session::{Session, Start};
@@ -29,10 +31,23 @@ fn session(nodes: u32, witness: WitnessKind, version: WindowsVersion) -> Session
     Session::new(Start { preset: Preset::Cluster { nodes, witness, version }, seed: 1 })
 }
 
-fn explore_matrix(session: &Session) -> Matrix {
-    let mut explorer = Explorer::new(session).unwrap_or_else(|refusal| panic!("{refusal}"));
+/// The matrix, and whether it was counted. A counted one must equal the simulated one in every step of every run.
+fn compare_with_simulation(session: &Session, label: &str) -> (Matrix, bool) {
+    let begin = || Explorer::new(session).unwrap_or_else(|refusal| panic!("{refusal}"));
+    let mut explorer = begin();
     assert!(explorer.advance(u64::MAX));
-    explorer.matrix().clone()
+    if explorer.is_counting() {
+        let mut simulated = begin().without_counting();
+        assert!(simulated.advance(u64::MAX));
+        for (counted, simulated) in explorer.matrix().cells.iter().zip(&simulated.matrix().cells) {
+            assert_eq!(counted, simulated, "{label} {:?}", session.start().preset);
+        }
+    }
+    (explorer.matrix().clone(), explorer.is_counting())
+}
+
+fn explore_matrix(session: &Session) -> Matrix {
+    compare_with_simulation(session, "").0
 }
 
 fn matrix(nodes: u32, witness: WitnessKind, version: WindowsVersion) -> Matrix {

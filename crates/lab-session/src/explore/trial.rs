@@ -60,8 +60,8 @@ pub(super) fn staying(world: &World) -> NodeSet {
 }
 
 /// The step in which nothing is lost. Members may have failed without the others having noticed yet.
-pub(super) fn without_loss(world: &World) -> Step {
-    let step = count_votes(world, Lost::default(), true);
+pub(super) fn without_loss(world: &World, settle: SimDuration) -> Step {
+    let step = count_votes(world, Lost::default(), true, settle);
     let is_safe =
         members(world).is_subset(running_nodes(world)) || world.cluster_services().any(|it| it.is_forced());
     let has_quorum = is_safe || step.held >= Votes(step.total).majority().0;
@@ -71,6 +71,14 @@ pub(super) fn without_loss(world: &World) -> Step {
 /// A digest of the state that decides future votes. Two copies with the same digest react alike to the same losses. It
 /// leaves out time, roles and the log.
 pub fn standing(world: &World) -> u64 {
+    let mut digest = Digest::default();
+    digest.u64(standing_of_voters(world));
+    digest.u64(world.detection_time().as_nanos());
+    digest.finish()
+}
+
+/// The same among copies of one lab. It leaves out the heartbeat settings, which take long to read in a large cluster.
+pub(super) fn standing_of_voters(world: &World) -> u64 {
     let mut digest = Digest::default();
     digest.bool(world.witness_answers());
     digest.plain(&world.witness_vm().and_then(|vm| world.vm_instance(vm)).map(|(host, _)| host));
@@ -88,7 +96,6 @@ pub fn standing(world: &World) -> u64 {
     if let Some(database) = world.database() {
         add_votes(database, &mut digest);
     }
-    digest.u64(world.detection_time().as_nanos());
     super::layer::add_storage(world, &mut digest);
     digest.finish()
 }
@@ -124,9 +131,10 @@ pub(super) struct Trial {
 impl Trial {
     pub(super) fn begin(engine: Engine<World>, cluster: ClusterId, lost: Lost, settle: SimDuration) -> Self {
         let world = engine.model().about(Some(cluster));
-        let outcomes = [true, false].map(|alive| count_votes(&world, lost, alive));
+        let outcomes = [true, false].map(|alive| count_votes(&world, lost, alive, settle));
         let survivors = survivors(&world, lost);
-        let witness_vote = witness_vote(&world, lost);
+        let database = world.database().filter(|_| is_witness_usable(&world));
+        let witness_vote = database.map_or(0, |database| witness_vote(database, survivors, lost));
         // A host or the witness may have gone by itself since the matrix was begun.
         let is_there =
             |it: &Lost| commands(&world, *it).iter().all(|it| engine.model().admit(engine.now(), it).is_ok());
@@ -204,14 +212,25 @@ fn is_settled(world: &World) -> bool {
 }
 
 /// The survivors' votes after a loss, by the table in force before it.
-pub(super) fn count_votes(world: &World, lost: Lost, alive: bool) -> Step {
-    let took = settle_time(world);
+pub(super) fn count_votes(world: &World, lost: Lost, alive: bool, took: SimDuration) -> Step {
     let Some(database) = world.database() else {
         return Step { lost, held: 0, total: 0, after: 0, alive, rule: "R1", took };
     };
-    let nodes =
-        if database.votes.disk_only { 0 } else { database.votes.nodes.and(survivors(world, lost)).len() };
-    let held = nodes + witness_vote(world, lost);
+    count_votes_of(database, survivors(world, Lost::default()), is_witness_usable(world), lost, alive, took)
+}
+
+/// The same for a cluster with these running members, and with or without a usable witness.
+pub(super) fn count_votes_of(
+    database: &Database,
+    members: NodeSet,
+    has_witness: bool,
+    lost: Lost,
+    alive: bool,
+    took: SimDuration,
+) -> Step {
+    let survivors = members.minus(lost.nodes);
+    let nodes = if database.votes.disk_only { 0 } else { database.votes.nodes.and(survivors).len() };
+    let held = nodes + if has_witness { witness_vote(database, survivors, lost) } else { 0 };
     let rule = deciding_rule(database, lost.nodes.len(), lost.witness, alive);
     Step { lost, held, total: total_votes(database), after: 0, alive, rule, took }
 }
@@ -220,13 +239,13 @@ fn survivors(world: &World, lost: Lost) -> NodeSet {
     members(world).and(running_nodes(world)).minus(lost.nodes)
 }
 
-/// The vote that the witness gives to the survivors of a loss, if they reach it.
-fn witness_vote(world: &World, lost: Lost) -> u32 {
-    let counts = !lost.witness
-        && !survivors(world, lost).is_empty()
-        && world.witness_answers()
-        && !world.is_witness_stopped();
-    let votes = world.database().filter(|_| counts).map(|database| database.votes);
+fn is_witness_usable(world: &World) -> bool {
+    world.witness_answers() && !world.is_witness_stopped()
+}
+
+/// The vote that a usable witness gives to the survivors of a loss, if they reach it.
+fn witness_vote(database: &Database, survivors: NodeSet, lost: Lost) -> u32 {
+    let votes = Some(database.votes).filter(|_| !lost.witness && !survivors.is_empty());
     votes.map_or(0, |votes| if votes.disk_only { 1 } else { votes.witness.0 })
 }
 
@@ -240,7 +259,7 @@ fn members(world: &World) -> NodeSet {
     world.answering_service().map(|it| it.members()).unwrap_or_default()
 }
 
-fn total_votes(database: &Database) -> u32 {
+pub(super) fn total_votes(database: &Database) -> u32 {
     let votes = database.votes;
     if votes.disk_only { 1 } else { votes.nodes.len() + votes.witness.0 }
 }

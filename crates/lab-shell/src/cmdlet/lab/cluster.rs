@@ -216,7 +216,7 @@ fn get_placement(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 
 pub(super) const GET_QUORUM_MATRIX: Cmdlet = Cmdlet {
     name: "Get-LabQuorumMatrix",
-    synopsis: "Tries every combination of node and witness failures in copies of the lab, and shows whether the cluster survives.",
+    synopsis: "Shows whether the cluster survives each combination of node and witness failures, without changing the lab.",
     signature: &[CLUSTER],
     examples: &[
         Example {
