@@ -1,35 +1,7 @@
-//! Groups the hosts that are alike, so that one trial stands for all of a kind.
+//! Chooses the hosts that a plan tries.
 
-use std::cmp::Reverse;
-use std::collections::BTreeMap;
-
-use lab_cluster::{CORE_GROUP, Database};
-use lab_units::{Bytes, HostId, Name, VmId, WindowsVersion};
+use lab_units::HostId;
 use lab_world::World;
-use lab_world::state::VmHome;
-
-/// Everything about a host that can change what its loss does.
-#[derive(PartialEq, Eq, PartialOrd, Ord)]
-struct Profile<'a> {
-    /// First, so that the hosts whose loss takes the most memory sort first.
-    memory: Reverse<(Bytes, Bytes)>,
-    hardware: (Bytes, u32, &'a Name, WindowsVersion),
-    drives: Vec<Bytes>,
-    site_and_rack: (Option<&'a Name>, Option<&'a Name>),
-    is_paused: bool,
-    has_vote: bool,
-    is_leader: bool,
-    coordinates_volume: bool,
-    vms: Vec<VmProfile>,
-}
-
-#[derive(PartialEq, Eq, PartialOrd, Ord)]
-enum VmProfile {
-    /// Its memory now and at a start, its priority and its processors.
-    Plain(Bytes, Bytes, u32, u32),
-    /// It has owners, rules or files of its own, so it is like no other.
-    Special(VmId),
-}
 
 /// Which hosts a search tries.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -39,42 +11,12 @@ pub(crate) enum Breadth {
     EveryHost,
 }
 
-/// The hosts that run, by kind. The largest and fullest come first.
+/// The hosts that run, in groups for which one trial stands. The largest and fullest come first.
 pub(crate) fn host_kinds(world: &World, breadth: Breadth) -> Vec<Vec<HostId>> {
-    let Some(database) = world.database() else { return Vec::new() };
-    let mut kinds = BTreeMap::<_, Vec<HostId>>::new();
-    for host in world.node_hosts().filter(|host| world.admit_running(*host).is_ok()) {
-        let own_kind = (breadth != Breadth::OneOfEachKind).then_some(host);
-        kinds.entry((profile(world, database, host), own_kind)).or_default().push(host);
+    let kinds = lab_view::host_kinds::host_kinds(world);
+    match breadth {
+        Breadth::OneOfEachKind => kinds,
+        #[cfg(test)]
+        Breadth::EveryHost => kinds.into_iter().flatten().map(|host| vec![host]).collect(),
     }
-    kinds.into_values().collect()
-}
-
-fn profile<'a>(world: &'a World, database: &'a Database, id: HostId) -> Profile<'a> {
-    let (host, node) = (&world.hosts[id], world.node_of(id).expect("it is a node"));
-    let vms = host.instances.iter().map(|(vm, instance)| vm_profile(world, database, *vm, instance.memory));
-    Profile {
-        memory: Reverse((host.memory, host.instances.values().map(|instance| instance.memory).sum())),
-        hardware: (host.memory_reserve(), host.cores, &host.processor, host.version),
-        drives: world.drives().filter(|drive| drive.host == id).map(|drive| drive.spec.size).collect(),
-        site_and_rack: (database.domains.site(node).map(|site| &site.name), world.rack_of(id)),
-        is_paused: database.paused_nodes().contains(node),
-        has_vote: database.votes.nodes.contains(node),
-        is_leader: database.groups.get(&CORE_GROUP).is_some_and(|core| core.owner == node),
-        coordinates_volume: world.csvs.values().any(|csv| csv.coordinator == Some(id)),
-        vms: vms.collect(),
-    }
-}
-
-fn vm_profile(world: &World, database: &Database, id: VmId, memory: Bytes) -> VmProfile {
-    let vm = &world.vms[id];
-    let is_portable = !vm.dvd && vm.pass_through.is_empty() && !matches!(vm.home, VmHome::Local(_));
-    let role = vm.group.and_then(|id| Some((id, database.groups.get(&id)?))).filter(|(id, group)| {
-        let has_rule = database.affinity.classes(*id).next().is_some()
-            || database.affinity.rules.iter().any(|rule| rule.groups.contains(id));
-        is_portable && group.possible.is_empty() && group.preferred.is_empty() && !has_rule
-    });
-    role.map_or(VmProfile::Special(id), |(_, it)| {
-        VmProfile::Plain(memory, vm.memory, it.priority, world.vm_processors(id))
-    })
 }

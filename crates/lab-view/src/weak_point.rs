@@ -9,14 +9,20 @@
 //! A first copy runs without a failure. Downtime that it has too, such as that of an updating run, is no weak point.
 //!
 //! The search is incremental: it tries the single failures first, and then only the pairs that their results leave open.
+//! It skips the trials that an earlier one stands for, and judges only the VMs that a trial has affected.
 
+mod likeness;
+mod precedent;
 mod spare;
+
+use std::collections::{BTreeMap, BTreeSet};
 
 use lab_cluster::Wait;
 use lab_kernel::{Engine, Model, SimDuration, SimTime};
 use lab_session::Session;
 use lab_session::explore::{COPY, Rehearsal, possible_failures};
 use lab_units::{ClusterId, Name, ServiceId, VmId};
+use lab_world::downtime::Change;
 use lab_world::fault::{Fault, FaultTarget};
 use lab_world::state::InstanceState;
 use lab_world::{Command, World};
@@ -25,6 +31,8 @@ use crate::availability::{Ledger, Reason};
 use crate::record::target_name;
 use crate::service::{Downtime, MIN_REPORTED};
 use crate::text::{listed, span};
+use likeness::digest_of;
+use precedent::Precedents;
 use spare::Footprint;
 
 /// How often the search checks the clusters.
@@ -95,6 +103,12 @@ pub struct Search {
     trial: Option<Trial>,
     /// What becomes of each service without a failure; `None` until that is known.
     undisturbed: Option<Vec<Outcome>>,
+    /// The VMs that are affected without a failure.
+    affected_anyway: BTreeSet<VmId>,
+    /// Every failure gets a trial, and every service is judged in each.
+    is_exhaustive: bool,
+    /// `None` unless nothing happens in the lab without a failure.
+    precedents: Option<Precedents>,
     /// The effect of each failure alone, in the order of `failures`.
     alone: Vec<SingleResult>,
     /// How many pairs needed no trial.
@@ -107,6 +121,7 @@ pub struct Search {
 }
 
 /// What has become of a service in a trial.
+#[derive(Clone)]
 struct Outcome {
     point: WeakPoint,
     /// It was down at the first check.
@@ -121,7 +136,7 @@ struct Outcome {
 
 /// The effect of a single failure.
 struct SingleResult {
-    takes_down: Vec<Outcome>,
+    takes_down: BTreeMap<Service, Outcome>,
     footprint: Footprint,
 }
 
@@ -154,10 +169,10 @@ struct Trial {
     copy: Rehearsal,
     /// The time of the next check of the services.
     next: SimTime,
-    /// How long each service was seen down, if it is a cluster. The log has the exact times of the others.
-    seen: Vec<SimDuration>,
-    /// Whether each service was down at the first check; empty until then.
-    fell_at_once: Vec<bool>,
+    /// How long each cluster was seen down. The log has the exact times of the other services.
+    seen: BTreeMap<ClusterId, SimDuration>,
+    /// The services that were down at the first check; `None` until then.
+    fell_at_once: Option<BTreeSet<Service>>,
 }
 
 impl Search {
@@ -171,6 +186,8 @@ impl Search {
         let before = services.iter().map(|service| service_downtime(&ledger, &root, *service)).collect();
         let now = (!failures.is_empty()).then_some(Indices { last: 0, first: None });
         Self {
+            // The record of one copy of a replicated VM can change the downtime of another.
+            is_exhaustive: root.model().replication().is_some(),
             root,
             plan,
             services,
@@ -181,6 +198,8 @@ impl Search {
             done: 0,
             trial: None,
             undisturbed: None,
+            affected_anyway: BTreeSet::new(),
+            precedents: None,
             alone: Vec::new(),
             ruled_out: 0,
             share: (0, 1),
@@ -281,12 +300,12 @@ impl Search {
             if !self.can_differ(indices) {
                 budget -= 1;
                 self.ruled_out += 1;
-            } else if indices.first.is_some() && self.done % self.share.1 != self.share.0 {
+            } else if self.is_left_to_others(indices) || self.follow_precedent(indices) {
                 budget -= 1;
             } else if let Some(mut trial) =
                 self.trial.take().or_else(|| self.start_trial(indices.iter(), &mut budget))
             {
-                if !trial.advance(&self.services, &mut budget) {
+                if !self.advance_trial(&mut trial, &mut budget) {
                     self.trial = Some(trial);
                     return false;
                 }
@@ -304,8 +323,14 @@ impl Search {
         if self.undisturbed.is_none() {
             let trial = self.trial.take().or_else(|| self.start_trial(std::iter::empty(), budget));
             let mut trial = trial.expect("it has no command that could be refused");
-            if trial.advance(&self.services, budget) {
-                self.undisturbed = Some(self.outcomes(&[], &trial));
+            if self.advance_trial(&mut trial, budget) {
+                let copy = trial.copy.engine();
+                let outcomes = self.outcomes(&[], &trial, 0..self.services.len());
+                let is_at_rest = copy.log().len() == self.root.log().len();
+                self.precedents = (is_at_rest && !self.is_exhaustive)
+                    .then(|| Precedents::new(&self.root, &self.failures, &watched_vms(&outcomes)));
+                self.affected_anyway = affected_vms(self.root.model(), copy.model());
+                self.undisturbed = Some(outcomes);
             } else {
                 self.trial = Some(trial);
             }
@@ -320,27 +345,90 @@ impl Search {
         !one.adds_nothing_to(other) && !other.adds_nothing_to(one)
     }
 
+    fn is_left_to_others(&self, indices: Indices) -> bool {
+        indices.first.is_some() && self.done % self.share.1 != self.share.0
+    }
+
+    /// Takes the result from an earlier trial that stands for this one. False if there is none.
+    fn follow_precedent(&mut self, indices: Indices) -> bool {
+        let Some(precedents) = &self.precedents else { return false };
+        if let Some(first) = indices.first {
+            return precedents.is_harmless([first, indices.last]);
+        }
+        let Some(tried) = precedents.for_single(indices.last).map(|it| &self.alone[it]) else { return false };
+        let (fault, footprint) = (self.failures[indices.last], tried.footprint.clone());
+        let mut taken = Vec::from_iter(tried.takes_down.values().cloned());
+        if let (FaultTarget::Vm(vm), [outcome]) = (fault.target, taken.as_mut_slice()) {
+            (outcome.point.failures, outcome.point.service) = (vec![fault], Service::Vm(vm));
+        }
+        self.record_single(taken, footprint);
+        true
+    }
+
     /// `None` when the second failure cannot happen after the first.
     fn start_trial(&self, indices: impl Iterator<Item = usize>, budget: &mut u64) -> Option<Trial> {
         *budget = budget.saturating_sub(COPY);
         let commands = indices.map(|index| Command::Inject(self.failures[index])).collect();
         let copy = Rehearsal::begin(self.root.clone(), commands, self.plan.watch).ok()?;
         let next = copy.engine().now() + CHECK_INTERVAL;
-        Some(Trial {
-            copy,
-            next,
-            seen: vec![SimDuration::ZERO; self.services.len()],
-            fell_at_once: Vec::new(),
-        })
+        let seen = self.root.model().clusters.ids().map(|cluster| (cluster, SimDuration::ZERO)).collect();
+        Some(Trial { copy, next, seen, fell_at_once: None })
     }
 
-    fn outcomes(&self, failures: &[Fault], trial: &Trial) -> Vec<Outcome> {
+    /// True once the watch is over.
+    fn advance_trial(&self, trial: &mut Trial, budget: &mut u64) -> bool {
+        while trial.next <= trial.copy.deadline() {
+            if !trial.copy.advance(trial.next, budget) {
+                return false;
+            }
+            if trial.fell_at_once.is_none() {
+                let world = trial.copy.engine().model();
+                let services = self.services_to_judge(world).into_iter().map(|at| self.services[at]);
+                trial.fell_at_once = Some(services.filter(|it| !is_up(world, *it)).collect());
+            }
+            // Nothing changes during the skipped time, so one check covers all of it.
+            let span = CHECK_INTERVAL + trial.copy.skip_quiet_time();
+            trial.next += span;
+            for (cluster, seen) in &mut trial.seen {
+                if !is_up(trial.copy.engine().model(), Service::Cluster(*cluster)) {
+                    *seen += span;
+                }
+            }
+        }
+        trial.copy.advance(trial.copy.deadline(), budget)
+    }
+
+    /// The indices of the services that may fare differently in this copy than without a failure.
+    fn services_to_judge(&self, copy: &World) -> Vec<usize> {
+        let is_each_judged = self.is_exhaustive || self.undisturbed.is_none();
+        let mut is_affected = vec![is_each_judged; self.root.model().vms.next_id().0 as usize];
+        for vm in affected_vms(self.root.model(), copy).iter().chain(&self.affected_anyway) {
+            // A VM that was created during the watch is not among the services.
+            if let Some(flag) = is_affected.get_mut(vm.0 as usize) {
+                *flag = true;
+            }
+        }
+        let may_differ = |at: &usize| match self.services[*at] {
+            Service::Vm(vm) => is_affected[vm.0 as usize],
+            Service::Cluster(_) | Service::Application(_) => true,
+        };
+        (0..self.services.len()).filter(may_differ).collect()
+    }
+
+    /// The outcomes of the services with these indices.
+    fn outcomes(
+        &self,
+        failures: &[Fault],
+        trial: &Trial,
+        services: impl Iterator<Item = usize>,
+    ) -> Vec<Outcome> {
         let engine = trial.copy.engine();
         let mut after = self.ledger.clone();
         after.catch_up(engine.model(), engine.log());
-        let outcome = |(at, &service): (usize, &Service)| {
+        let outcome = |at: usize| {
+            let service = self.services[at];
             let (down, is_partial) = match service {
-                Service::Cluster(_) => (trial.seen[at], false),
+                Service::Cluster(id) => (trial.seen[&id], false),
                 Service::Application(id) => self.read_from_log(engine, id),
                 Service::Vm(_) => {
                     (service_downtime(&after, engine, service).saturating_sub(self.before[at]), false)
@@ -355,10 +443,10 @@ impl Search {
             let is_new = |outage: &crate::availability::Span| outage.until > self.root.now();
             let has_only_stalled = matches!(service, Service::Vm(vm)
                 if !down.is_zero() && after.outages_of(vm, engine.now()).is_some_and(|it| !it.0.iter().any(is_new)));
-            let fell_at_once = trial.fell_at_once.get(at) == Some(&true);
+            let fell_at_once = trial.fell_at_once.as_ref().is_some_and(|it| it.contains(&service));
             Outcome { point, fell_at_once, runs, is_partial, has_only_stalled }
         };
-        self.services.iter().enumerate().map(outcome).collect()
+        services.map(outcome).collect()
     }
 
     /// How long a service was down during the watch, and whether only some of its clients were hit.
@@ -384,57 +472,96 @@ impl Search {
     }
 
     fn evaluate(&mut self, indices: Indices, trial: &Trial) {
-        let engine = trial.copy.engine();
+        let copy = trial.copy.engine();
         let failures: Vec<Fault> = indices.iter().map(|index| self.failures[index]).collect();
-        let both = self.outcomes(&failures, trial).into_iter().zip(self.undisturbed.iter().flatten());
-        let mut taken = Vec::from_iter(
-            both.filter_map(|(it, undisturbed)| self.is_worse(&it, undisturbed).then_some(it)),
-        );
-        if indices.first.is_some() {
-            let alone = || indices.iter().flat_map(|index| &self.alone[index].takes_down);
-            taken.retain(|pair| !alone().any(|single| single.is_as_bad_as(pair)));
+        let (judged, undisturbed) =
+            (self.services_to_judge(copy.model()), self.undisturbed.as_deref().unwrap_or_default());
+        let mut taken = Vec::new();
+        for (outcome, at) in self.outcomes(&failures, trial, judged.iter().copied()).into_iter().zip(&judged)
+        {
+            if self.is_worse(&outcome, &undisturbed[*at]) {
+                taken.push(outcome);
+            }
         }
+        if let Some(first) = indices.first {
+            return self.evaluate_pair([first, indices.last], taken, copy);
+        }
+        let fault = self.failures[indices.last];
+        let is_only_target = match taken.as_slice() {
+            [] => true,
+            [only] => matches!(only.point.service, Service::Vm(vm) if fault.target == FaultTarget::Vm(vm)),
+            _ => false,
+        };
+        if let Some(precedents) = self.precedents.as_mut().filter(|_| is_only_target) {
+            precedents.add_single(indices.last, fault, &self.root, copy);
+        }
+        let events = copy.log().iter_from(self.root.log().len()).map(|record| &record.event);
+        self.record_single(taken, Footprint::of(self.root.model(), fault, events));
+    }
+
+    fn evaluate_pair(&mut self, pair: [usize; 2], mut taken: Vec<Outcome>, copy: &Engine<World>) {
+        let alone = || pair.into_iter().map(|index| &self.alone[index].takes_down);
+        // A limit of time can fall between the downtimes of two VMs that are alike.
+        let depends_on_times = !self.plan.tolerated.is_zero()
+            || taken.iter().any(|it| it.point.is_recovering)
+            || alone().flat_map(BTreeMap::values).any(|it| it.point.is_recovering);
+        taken.retain(|both| {
+            !alone().filter_map(|it| it.get(&both.point.service)).any(|single| single.is_as_bad_as(both))
+        });
+        if let Some(precedents) = self.precedents.as_mut().filter(|_| taken.is_empty() && !depends_on_times) {
+            let keeps_all_down = alone().any(|single| {
+                let mut all = self.services.iter().filter(|it| !matches!(it, Service::Cluster(_)));
+                all.all(|service| single.get(service).is_some_and(Outcome::is_worst))
+            });
+            precedents.add_harmless(pair, keeps_all_down, &self.root, copy);
+        }
+        self.record(&taken);
+    }
+
+    fn record_single(&mut self, taken: Vec<Outcome>, footprint: Footprint) {
+        self.record(&taken);
+        let takes_down = taken.into_iter().map(|it| (it.point.service, it)).collect();
+        self.alone.push(SingleResult { takes_down, footprint });
+    }
+
+    fn record(&mut self, taken: &[Outcome]) {
         self.found.extend(taken.iter().map(|it| it.point.clone()));
         self.partial.extend(taken.iter().filter(|it| it.is_partial).map(|it| it.point.clone()));
-        if indices.first.is_none() {
-            let events = engine.log().iter_from(self.root.log().len()).map(|record| &record.event);
-            let footprint = Footprint::of(self.root.model(), self.failures[indices.last], events);
-            self.alone.push(SingleResult { takes_down: taken, footprint });
-        }
     }
 }
 
 impl Outcome {
+    fn is_worst(&self) -> bool {
+        !self.point.is_back && !self.is_partial && !self.has_only_stalled
+    }
+
     fn is_as_bad_as(&self, other: &Self) -> bool {
-        self.point.service == other.point.service
-            && (other.point.is_back || !self.point.is_back)
+        (other.point.is_back || !self.point.is_back)
             && (other.is_partial || !self.is_partial)
             && (other.has_only_stalled || !self.has_only_stalled)
     }
 }
 
-impl Trial {
-    /// True once the watch is over.
-    fn advance(&mut self, services: &[Service], budget: &mut u64) -> bool {
-        while self.next <= self.copy.deadline() {
-            if !self.copy.advance(self.next, budget) {
-                return false;
-            }
-            if self.fell_at_once.is_empty() {
-                self.fell_at_once =
-                    services.iter().map(|it| !is_up(self.copy.engine().model(), *it)).collect();
-            }
-            // Nothing changes during the skipped time, so one check covers all of it.
-            let span = CHECK_INTERVAL + self.copy.skip_quiet_time();
-            self.next += span;
-            for (service, seen) in services.iter().zip(&mut self.seen) {
-                if matches!(service, Service::Cluster(_)) && !is_up(self.copy.engine().model(), *service) {
-                    *seen += span;
-                }
-            }
+/// The VMs that have a new record of downtime in a copy of the lab, or that wait for a disk there.
+fn affected_vms(root: &World, copy: &World) -> BTreeSet<VmId> {
+    let records = copy.downtime_log().iter_from(root.downtime_log().len());
+    let recorded = records.filter_map(|entry| match entry.change {
+        Change::Vm(vm, _) => Some(vm),
+        Change::Cluster(..) => None,
+    });
+    let instances = copy.hosts.values().flat_map(|host| host.instances.iter());
+    recorded.chain(instances.filter(|(_, it)| it.waiting.is_some()).map(|(vm, _)| *vm)).collect()
+}
+
+/// For each VM among these outcomes, a digest of how often it is watched and of how it fares.
+fn watched_vms(outcomes: &[Outcome]) -> BTreeMap<VmId, u64> {
+    let mut watched = BTreeMap::new();
+    for Outcome { point, .. } in outcomes {
+        if let Service::Vm(vm) = point.service {
+            watched.insert(vm, digest_of((watched.get(&vm), point.down.as_nanos(), point.is_back)));
         }
-        self.copy.advance(self.copy.deadline(), budget)
     }
+    watched
 }
 
 /// The time that a VM's users have lost so far, from the ledger. Zero for other services.
@@ -484,8 +611,16 @@ fn all_services(world: &World) -> impl Iterator<Item = Service> {
     let cluster = world.clusters.ids().map(Service::Cluster);
     let servers =
         world.services.iter().filter(|it| !world.has_lost_role(it.1)).map(|it| Service::Application(it.0));
-    let vms = world.vms.ids().map(Service::Vm);
+    let vms = world.vms.ids().filter(|vm| has_users(world, *vm)).map(Service::Vm);
     cluster.chain(servers).chain(vms)
+}
+
+/// False for a test VM, and for a copy of a replicated VM that is off while another copy is the active one.
+fn has_users(world: &World, vm: VmId) -> bool {
+    world.replication().is_none_or(|it| {
+        let is_test = it.pairs().any(|pair| pair.test == Some(vm));
+        !is_test && (it.active_copy(vm) == vm || world.vm_instance(vm).is_some())
+    })
 }
 
 fn is_up(world: &World, service: Service) -> bool {
@@ -511,213 +646,4 @@ pub fn failures_text(world: &World, failures: &[Fault]) -> String {
 }
 
 #[cfg(test)]
-mod tests {
-    use lab_session::Start;
-    use lab_units::{Bytes, NetworkId, WindowsVersion};
-    use lab_world::command::{SwitchKind, SwitchSpec, VmAction, VmSpec};
-    use lab_world::preset::{Preset, WitnessKind};
-
-    use super::*;
-
-    /// Nodes N1 and N2 with a witness disk and two networks; VM1 runs on N1, VM2 on N2, both on one array.
-    fn two_nodes() -> Session {
-        let preset =
-            Preset::Cluster { nodes: 2, witness: WitnessKind::Disk, version: WindowsVersion::Ws2012R2 };
-        let mut session = Session::new(Start { preset, seed: 1 });
-        let hosts: Vec<_> = session.world().hosts.ids().collect();
-        for (host, name) in hosts.into_iter().zip(["VM1", "VM2"]) {
-            let path = Some(r"C:\ClusterStorage\Volume1".into());
-            let memory = Bytes::gib(1);
-            let spec =
-                VmSpec { host, name: name.into(), memory, path, vhd: Some(Bytes::gib(1)), switch: None };
-            session.submit(Command::AddVm(spec)).expect("it fits");
-            let vm = session.world().vms.ids().last().expect("it was just made");
-            session.submit(Command::Vm { vm, action: VmAction::Start }).expect("it is off");
-            session.advance_by(SimDuration::from_secs(60));
-            session.submit(Command::AddVmRole(vm)).expect("it lies on a shared volume");
-            session.advance_by(SimDuration::from_secs(60));
-        }
-        session
-    }
-
-    fn searched(session: &Session, plan: Plan, budget: u64) -> Vec<String> {
-        let mut search = Search::new(session, plan, None);
-        while !search.advance(budget) {}
-        let (done, all) = search.progress();
-        assert_eq!(done, all);
-        let world = session.world();
-        let describe = |point: &WeakPoint| {
-            let back = if point.is_back { "back" } else { "gone" };
-            let (failures, service) =
-                (failures_text(world, &point.failures), service_name(world, point.service));
-            format!("{failures}: {service} {back}")
-        };
-        search.found().iter().map(describe).collect()
-    }
-
-    /// If one node fails, the other and the witness have 2 of 3 votes and restart its VM. The failure of a guest or
-    /// a service affects only its own VMs. The array holds both VMs. The networks, the paths to the array and the
-    /// witness are redundant, so losing one has no effect.
-    #[test]
-    fn search_lists_the_services_lost_to_each_single_failure() {
-        let found = searched(&two_nodes(), Plan::USUAL, u64::MAX);
-        // N1 also coordinates the volume, for which VM2 has to wait.
-        let expected = [
-            "ArrayDown ARRAY1: VM1 gone",
-            "ArrayDown ARRAY1: VM2 gone",
-            "GuestCrash VM1: VM1 back",
-            "GuestCrash VM2: VM2 back",
-            "HostPowerLost N1: VM1 back",
-            "HostPowerLost N1: VM2 back",
-            "HostPowerLost N2: VM2 back",
-            "NodeHung N1: VM1 back",
-            "NodeHung N1: VM2 back",
-            "NodeHung N2: VM2 back",
-            "StoragePathLost N1: VM1 back",
-            "StoragePathLost N1: VM2 back",
-            "ClusterServiceKilled N1: VM1 back",
-            "ClusterServiceKilled N1: VM2 back",
-            "ClusterServiceKilled N2: VM2 back",
-        ];
-        assert_eq!(found, expected);
-    }
-
-    /// With 1 of 3 votes left, the cluster stops, and so does the VM on the surviving node. If the nodes lose contact,
-    /// the one that holds the witness continues and restarts the other's VM.
-    #[test]
-    fn failure_pair_is_listed_only_if_worse_than_its_single_failures() {
-        let found = searched(&two_nodes(), Plan { pairs: true, ..Plan::USUAL }, u64::MAX);
-        let of = |pair: &str| {
-            let lines = found.iter().filter_map(|line| line.strip_prefix(pair)?.strip_prefix(": "));
-            lines.map(str::to_owned).collect::<Vec<_>>()
-        };
-        let all = ["CLUSTER1 gone", "VM1 gone", "VM2 gone"];
-        assert_eq!(of("HostPowerLost N1 and WitnessLost Witness"), all);
-        assert_eq!(of("HostPowerLost N1 and HostPowerLost N2"), all);
-        assert_eq!(of("NetworkDown Heartbeat and NetworkDown Public"), ["VM2 back"]);
-        assert_eq!(of("HostPowerLost N1 and GuestCrash VM2"), [""; 0]);
-        assert_eq!(of("GuestCrash VM1 and GuestCrash VM2"), [""; 0]);
-    }
-
-    /// The test also tries every pair that the search rules out. The labs have two to four networks, with and without a
-    /// network that is already down, under the versions that differ most.
-    #[test]
-    fn skipped_failure_pairs_are_no_worse_than_their_single_failures() {
-        let room = |version| {
-            Session::new(Start { preset: Preset::Datacenter { nodes: 3, luns: 2, vms: 3, version }, seed: 1 })
-        };
-        let mut damaged = room(WindowsVersion::Ws2012R2);
-        damaged.submit(Command::CutNetwork { network: NetworkId(0), between: None }).expect("it is whole");
-        damaged.advance_by(SimDuration::from_secs(60));
-        for session in [two_nodes(), room(WindowsVersion::Ws2008R2), room(WindowsVersion::Ws2022), damaged] {
-            let mut search = Search::new(&session, Plan { pairs: true, ..Plan::USUAL }, None);
-            while !search.advance(u64::MAX) {}
-            let (found, failures) = (search.found().len(), search.failures.len());
-            assert!(found > 0 && search.ruled_out() > 0);
-            let all =
-                std::iter::successors(Some(Indices { last: 0, first: None }), |at| at.next(failures, true));
-            for indices in all.filter(|indices| !search.can_differ(*indices)).collect::<Vec<_>>() {
-                let mut budget = u64::MAX;
-                let Some(mut trial) = search.start_trial(indices.iter(), &mut budget) else { continue };
-                assert!(trial.advance(&search.services, &mut budget));
-                search.evaluate(indices, &trial);
-            }
-            assert_eq!(search.found()[found..], []);
-        }
-    }
-
-    #[test]
-    fn sliced_search_gives_the_same_result_without_changing_the_lab() {
-        let session = two_nodes();
-        let before = session.digest();
-        let plan =
-            Plan { pairs: true, watch: SimDuration::from_secs(60), tolerated: SimDuration::from_secs(20) };
-        assert_eq!(searched(&session, plan.clone(), 50), searched(&session, plan, u64::MAX));
-        assert_eq!(session.digest(), before);
-    }
-
-    /// Eight thousand VMs that can crash give 32 million pairs. The search creates a pair only when it tries it.
-    #[test]
-    fn failure_combinations_are_enumerated_once_each() {
-        let walk = |failures, pairs| {
-            let first = Indices { last: 0, first: None };
-            let all = std::iter::successors(Some(first), |indices| indices.next(failures, pairs));
-            all.map(|indices| indices.iter().collect::<Vec<_>>()).collect::<Vec<_>>()
-        };
-        assert_eq!(walk(3, false), [[0], [1], [2]]);
-        let all: [&[usize]; 6] = [&[0], &[1], &[2], &[0, 1], &[0, 2], &[1, 2]];
-        assert_eq!(walk(3, true), all);
-        assert_eq!(walk(1, true), [[0]]);
-    }
-
-    /// Detection takes 10 s, the regroup 4.2 s, the cold start a few seconds and the boot 30 s.
-    #[test]
-    fn outage_within_the_tolerated_downtime_is_not_a_weak_point() {
-        let names = |tolerated| {
-            let plan = Plan { tolerated: SimDuration::from_secs(tolerated), ..Plan::USUAL };
-            searched(&two_nodes(), plan, u64::MAX)
-        };
-        let dead = "HostPowerLost N1: VM1 back".to_owned();
-        assert!(names(40).contains(&dead) && !names(60).contains(&dead));
-    }
-
-    #[test]
-    fn restarting_vm_is_reported_as_recovering() {
-        let session = two_nodes();
-        let mut search =
-            Search::new(&session, Plan { watch: SimDuration::from_secs(30), ..Plan::USUAL }, None);
-        while !search.advance(u64::MAX) {}
-        let state = |failure: &str| {
-            let point =
-                search.found().iter().find(|it| failures_text(session.world(), &it.failures) == failure);
-            point.map(|it| (it.is_back, it.is_recovering))
-        };
-        assert_eq!(state("HostPowerLost N2"), Some((false, true)));
-        assert_eq!(state("ArrayDown ARRAY1"), Some((false, false)));
-    }
-
-    #[test]
-    fn search_omits_impossible_failures() {
-        let mut session = two_nodes();
-        let all = possible_failures(&session.fork());
-        session.submit(Command::CutPower(vec![lab_units::HostId(0)])).expect("it is on");
-        let losses = all.into_iter().filter(|fault| fault.name == "HostPowerLost").collect();
-        let mut search = Search::new(&session, Plan { pairs: true, ..Plan::USUAL }, None).among(losses);
-        while !search.advance(u64::MAX) {}
-        assert_eq!(search.progress(), (1, 1));
-    }
-
-    /// A VM that loses its network moves to a host whose switch of that name leads elsewhere.
-    #[test]
-    fn no_pair_is_ruled_out_if_switches_of_one_name_lead_to_different_networks() {
-        let ruled_out = |networks: [u32; 2]| {
-            let mut session = two_nodes();
-            for (host, network) in (0..).map(lab_units::HostId).zip(networks.map(NetworkId)) {
-                let nic = session.world().nic_on(host, network).expect("both hosts are on both networks");
-                let spec = SwitchSpec { host, name: "Spare".into(), kind: SwitchKind::External(nic) };
-                session.submit(Command::AddSwitch(spec)).expect("the adapter has no switch");
-            }
-            let plan = Plan { pairs: true, watch: SimDuration::from_secs(30), ..Plan::USUAL };
-            let mut search = Search::new(&session, plan, None);
-            while !search.advance(u64::MAX) {}
-            search.ruled_out()
-        };
-        assert!(ruled_out([0, 0]) > 0);
-        assert_eq!(ruled_out([0, 1]), 0);
-    }
-
-    #[test]
-    fn merged_partial_searches_match_a_single_search() {
-        let (session, watch) = (two_nodes(), SimDuration::from_secs(60));
-        let finished = |number, searches| {
-            let plan = Plan { pairs: true, watch, ..Plan::USUAL };
-            let mut search = Search::new(&session, plan, None).shared(number, searches);
-            while !search.advance(u64::MAX) {}
-            search
-        };
-        let (whole, mut merged) = (finished(0, 1), finished(0, 3));
-        assert!(merged.found().len() < whole.found().len());
-        (1..3).for_each(|number| merged.merge(finished(number, 3)));
-        assert_eq!((merged.found(), merged.ruled_out()), (whole.found(), whole.ruled_out()));
-    }
-}
+mod tests;

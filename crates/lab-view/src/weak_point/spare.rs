@@ -16,6 +16,7 @@ use lab_world::state::NetworkRole;
 use lab_world::{Event, World};
 
 /// What the trial of a single failure has shown about its use of networks.
+#[derive(Clone)]
 pub(super) struct Footprint {
     /// The network that it strikes.
     network: Option<NetworkId>,
@@ -75,7 +76,7 @@ fn is_network_health(event: &Event) -> bool {
     )
 }
 
-fn is_copy(event: &Event) -> bool {
+pub(super) fn is_copy(event: &Event) -> bool {
     matches!(
         event,
         Event::MigrationStarted { .. }
@@ -85,23 +86,26 @@ fn is_copy(event: &Event) -> bool {
     )
 }
 
-/// True if no storage, guest, service, management server or user of a VM depends on the network.
-fn carries_only_cluster_traffic(world: &World, network: NetworkId) -> bool {
+/// True for one cluster of hosts without guests, teams, services, a pool or a management server.
+pub(super) fn is_one_plain_cluster(world: &World) -> bool {
     let has_only_hosts = world.hosts.with_guests().len() == world.hosts.len();
     // With teams or VLANs, a switch or a member carries several networks, and the spare path may lack a VLAN.
     let has_only_cables = !world.is_converged();
-    let is_plain =
-        has_only_hosts && has_only_cables && world.clusters.len() == 1 && world.services.is_empty();
     // The copies of Storage Spaces Direct may take any network between the nodes.
-    let has_storage = world.spaces_cluster().is_some()
-        || world.arrays.values().any(|array| array.portals().any(|portal| portal == network));
+    let has_only_vms = world.spaces_cluster().is_none() && world.services.is_empty();
+    has_only_hosts && has_only_cables && has_only_vms && world.clusters.len() == 1 && world.cloud.is_none()
+}
+
+/// True if no storage, guest, service, management server or user of a VM depends on the network.
+fn carries_only_cluster_traffic(world: &World, network: NetworkId) -> bool {
+    let has_storage = world.arrays.values().any(|array| array.portals().any(|portal| portal == network));
     let has_users = world.vms.ids().any(|vm| world.network_of_users(vm) == Some(network));
     // Redirected I/O cannot take a network without SMB.
     let has_smb = world
         .nics
         .values()
         .all(|nic| nic.client && nic.sharing || world.cluster_networks().all(|it| it != nic.network));
-    is_plain && has_smb && world.cloud.is_none() && !has_storage && !has_users && are_wired_alike(world)
+    is_one_plain_cluster(world) && has_smb && !has_storage && !has_users && are_wired_alike(world)
 }
 
 /// True if all virtual switches of one name lead to the same network.
