@@ -47,6 +47,10 @@ impl Bench {
         Self { goal: Some(Goal::Ratio(ratio)), ..self }
     }
 
+    const fn in_queues(self, queues: f64) -> Self {
+        Self { goal: Some(Goal::Queues(queues)), ..self }
+    }
+
     /// Restates a goal that was set in native milliseconds.
     const fn natively(self, milliseconds: f64) -> Self {
         Self { goal: Some(Goal::Queues(milliseconds / FIRST_QUEUE_MS)), ..self }
@@ -115,6 +119,9 @@ pub const ALL: &[Bench] = &[
         .in_the_page(50.0),
     row("link of 64 nodes and 8,000 VMs, there and back", "ms", session::link).in_the_page(16.0),
     row("weak points of 16 hosts and 20 VMs, with pairs", "ms", session::pairs).natively(5_000.0),
+    row("weak points of 16 hosts and 200 VMs, with pairs", "ms", session::pairs_of_many_vms).in_queues(86.0),
+    row("weak points of 64 hosts and 8,000 VMs", "ms", session::weak_points_of_largest).in_queues(290.0),
+    row("the quorum matrix of 64 hosts and 8,000 VMs", "ms", session::quorum_matrix).in_queues(29.0),
     row("a whole plan for 4 hosts and 60 VMs", "ms", plan::small).in_the_page(300.0),
     row("a whole plan for 16 hosts and 800 VMs", "ms", plan::medium).in_the_page(3_000.0),
     row("a whole plan for 64 hosts and 8,000 VMs", "ms", plan::largest).natively(20_000.0),

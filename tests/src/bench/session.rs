@@ -4,6 +4,7 @@ use std::hint::black_box;
 
 use lab_cluster::{MoveKind, Order};
 use lab_kernel::{Rng, SimDuration, SimTime};
+use lab_session::explore::Explorer;
 use lab_session::link::{self, Recipe};
 use lab_session::{Entry, Session, Start};
 use lab_units::{Bytes, GroupId, HostId, NetworkId, NodeId, VmId, WindowsVersion};
@@ -135,14 +136,41 @@ fn longest_seek(stopwatch: &Stopwatch, mut run: Session) -> f64 {
     stopwatch.in_its_unit(longest)
 }
 
-/// The work of `wolfpack explore --pairs`.
 pub(super) fn pairs(stopwatch: &Stopwatch) -> f64 {
-    let datacenter =
-        start(Preset::Datacenter { nodes: 16, luns: 2, vms: 20, version: WindowsVersion::Ws2022 });
+    search_pairs(stopwatch, 20)
+}
+
+pub(super) fn pairs_of_many_vms(stopwatch: &Stopwatch) -> f64 {
+    search_pairs(stopwatch, 200)
+}
+
+/// The work of `wolfpack explore --pairs`, on one core.
+fn search_pairs(stopwatch: &Stopwatch, vms: u32) -> f64 {
+    let datacenter = start(Preset::Datacenter { nodes: 16, luns: 2, vms, version: WindowsVersion::Ws2022 });
     stopwatch.milliseconds(|| {
         let mut search = Search::new(&datacenter, Plan { pairs: true, ..Plan::USUAL }, None);
         while !search.advance(u64::MAX) {}
         assert!(search.found().iter().any(|point| point.failures.len() == 2), "some pairs do harm");
+    })
+}
+
+/// The work of `wolfpack explore`.
+pub(super) fn weak_points_of_largest(stopwatch: &Stopwatch) -> f64 {
+    let datacenter = start(LARGEST);
+    stopwatch.milliseconds(|| {
+        let mut search = Search::new(&datacenter, Plan::USUAL, None);
+        while !search.advance(u64::MAX) {}
+        assert!(search.found().len() > datacenter.world().vms.len(), "every VM has weak points");
+    })
+}
+
+/// The work of the Quorum panel.
+pub(super) fn quorum_matrix(stopwatch: &Stopwatch) -> f64 {
+    let datacenter = start(LARGEST);
+    stopwatch.milliseconds(|| {
+        let mut explorer = Explorer::new(&datacenter).expect("the cluster answers");
+        while !explorer.advance(u64::MAX) {}
+        black_box(explorer.matrix());
     })
 }
 
