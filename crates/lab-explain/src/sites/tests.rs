@@ -72,11 +72,11 @@ fn lost_site_costs_the_writes_since_the_last_cycle() {
     run(&mut lab, [Command::Inject(MAIN_LOST)], 60);
     expect![[r#"
         Bad: SQL1 is down.
-        The site Main was lost. The replica does not start by itself, because the other site cannot tell a lost site from a cut link. A failover of SQL1 now loses the last 4 min of writes (458 MB).
+        The site Main was lost. A failover of SQL1 now loses the last 4 min of writes (458 MB). The replica does not start by itself, because the other site cannot tell a lost site from a cut link.
         [Failover]
         Users have not been able to reach SQL1 for 60 s.
         The cause: the site Main was lost.
-        The replica does not start by itself, because the other site cannot tell a lost site from a cut link. A failover of SQL1 now loses the last 4 min of writes (458 MB).
+        A failover of SQL1 now loses the last 4 min of writes (458 MB). The replica does not start by itself, because the other site cannot tell a lost site from a cut link.
         Remedy: fail over to the replica on DR1 and start SQL1. In a test on a copy of the lab, SQL1 was back within 60 s.
     "#]].assert_eq(&text(&lab));
     press_button(&mut lab, 60);
@@ -224,11 +224,11 @@ fn asynchronous_stretch_cluster_waits_for_a_failover() {
     run(&mut lab, [Command::Inject(MAIN_LOST)], 60);
     expect![[r#"
         Bad: SQL1 is down. The cluster is waiting for HV1.
-        The site Main was lost. The cluster has 3 of 3 votes, and gives HV1 up to 4 min to come back. The cluster does not switch to the second copy by itself, because that copy is not in sync. A failover of SQL1 now loses the last 2 ms of writes (4.9 KB).
+        The site Main was lost. The cluster has 3 of 3 votes, and gives HV1 up to 4 min to come back. A failover of SQL1 now loses the last 2 ms of writes (4.9 KB). The cluster does not switch to the second copy by itself, because that copy is not in sync.
         [Failover]
         Users have not been able to reach SQL1 for 60 s.
         The cause: the site Main was lost.
-        The cluster does not switch to the second copy by itself, because that copy is not in sync. A failover of SQL1 now loses the last 2 ms of writes (4.9 KB).
+        A failover of SQL1 now loses the last 2 ms of writes (4.9 KB). The cluster does not switch to the second copy by itself, because that copy is not in sync.
         Remedy: make the copy on DR1 the source. In a test on a copy of the lab, SQL1 was back within 5 min.
     "#]].assert_eq(&text(&lab));
     press_button(&mut lab, 300);

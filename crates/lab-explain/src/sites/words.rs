@@ -35,9 +35,10 @@ fn sentence(world: &World, finding: &Finding) -> String {
             } else {
                 "The replica does not start by itself, because the other site cannot tell a lost site from a cut link."
             };
+            // The cost comes first, because the row shows only one line beside the button.
             match at_risk.bytes.0 {
-                0 => format!("{why} A failover of {name} now loses no data."),
-                _ => format!("{why} A failover of {name} now loses the last {}.", describe_writes(at_risk)),
+                0 => format!("A failover of {name} now loses no data. {why}"),
+                _ => format!("A failover of {name} now loses the last {}. {why}", describe_writes(at_risk)),
             }
         }
         Fact::AwaitsQuorum => {
