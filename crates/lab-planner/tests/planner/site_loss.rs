@@ -4,7 +4,7 @@ use lab_kernel::SimDuration;
 use lab_planner::{
     InitialCopy, Obstacle, Options, Planning, Progress, Report, SiteLoss, Source, Tone, Topic,
 };
-use lab_session::{Session, Start};
+use lab_session::{Session, Start, link};
 use lab_units::{BitsPerSec, VmId, WindowsVersion};
 use lab_view::recovery::recovery;
 use lab_world::preset::{Preset, Protection};
@@ -72,6 +72,16 @@ fn a_described_cluster_gets_its_lost_data_downtime_and_initial_copy() {
     assert_eq!(loss.downtime.map(|time| time.as_millis() / 1_000), Some(32));
     assert!(matches!(loss.initial_copy, InitialCopy::Takes(time) if time.as_millis() / 1_000 == 1_073));
     assert!(loss.keeps_up && loss.vms_off.is_empty() && loss.decided_after.is_some());
+}
+
+#[test]
+fn a_link_replays_the_run_of_each_kind_of_replication() {
+    for kind in ["hyperv", "synchronous", "asynchronous"] {
+        let report = plan(&format!("{SMALL}&replication={kind}"));
+        let run = report.answers[3].moment.as_ref().unwrap().open().finish().unwrap();
+        let opened = link::open(&link::encode(&run).unwrap()).unwrap().session;
+        assert_eq!(opened.digest(), run.digest(), "{kind}");
+    }
 }
 
 /// The VMs write 48 Mbps, which compress to 36. A link carries 95 % of its bandwidth.
