@@ -125,7 +125,15 @@ fn volume_steps(world: &World, entries: &Entries) -> Vec<Step> {
 fn add_partnership(world: &World, entries: &Entries, done: &[Command]) -> Next {
     let lun = |name: &'static str| {
         let id = entries.number(name).map(LunId).filter(|id| world.luns.contains(*id));
-        id.ok_or_else(|| none_to_choose(name, "formatted disk"))
+        id.ok_or_else(|| {
+            Todo::Wrong(
+                name,
+                Problem::new(
+                    "Storage Replica needs four formatted disks.",
+                    "Give each side a data volume and a log volume.",
+                ),
+            )
+        })
     };
     let model = world.replication().cloned().unwrap_or_default();
     let paired = model.partnerships.iter().flat_map(|it| [&it.source, &it.destination]);
