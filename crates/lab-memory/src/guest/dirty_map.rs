@@ -1,4 +1,7 @@
 //! One bit per page of guest memory, in copy-on-write chunks: a clone copies pointers, not bits.
+//!
+//! A chunk whose marked pages are one run stores only that run, as in a Roaring bitmap. So empty and full maps, and
+//! sequential writes, need no bits at all.
 
 use std::cell::Cell;
 use std::ops::Range;
@@ -19,15 +22,78 @@ const LINE_WORDS: usize = 8;
 const WORD_PAGES: u64 = 64;
 const CHUNK_PAGES: u64 = CHUNK_WORDS as u64 * WORD_PAGES;
 
-type Chunk = [u64; CHUNK_WORDS];
+type Words = [u64; CHUNK_WORDS];
+
+#[derive(Clone, Debug)]
+enum Chunk {
+    /// Exactly these pages are marked. They are numbered as in the map.
+    Run(Range<u64>),
+    Bits(Arc<Words>),
+}
+
+impl Chunk {
+    const EMPTY: Self = Self::Run(0..0);
+
+    /// The word that has the number `n` in the map.
+    #[inline]
+    fn word(&self, n: usize) -> u64 {
+        match self {
+            Self::Run(run) => mask(n as u64 * WORD_PAGES, run.clone()),
+            Self::Bits(words) => words[n % CHUNK_WORDS],
+        }
+    }
+
+    /// Converts a run to bits, and copies bits that a clone shares.
+    fn words_mut(&mut self) -> &mut Words {
+        if let Self::Run(run) = self {
+            let marked = words_of(run);
+            let mut words = Arc::new([0; CHUNK_WORDS]);
+            let own = Arc::make_mut(&mut words);
+            marked.for_each(|n| own[n % CHUNK_WORDS] = self.word(n));
+            *self = Self::Bits(words);
+        }
+        let Self::Bits(words) = self else { unreachable!("a run was just converted") };
+        Arc::make_mut(words)
+    }
+
+    /// Marks some of this chunk's pages. Returns how many were not marked before.
+    fn set_range(&mut self, range: Range<u64>) -> u64 {
+        if let Self::Run(run) = self {
+            if run.is_empty() {
+                *run = range.start..range.start;
+            }
+            if range.start <= run.end && run.start <= range.end {
+                let before = run.end - run.start;
+                *run = run.start.min(range.start)..run.end.max(range.end);
+                return run.end - run.start - before;
+            }
+        }
+        let (words, mut new) = (self.words_mut(), 0);
+        for n in words_of(&range) {
+            let (word, set) = (&mut words[n % CHUNK_WORDS], mask(n as u64 * WORD_PAGES, range.clone()));
+            new += u64::from((set & !*word).count_ones());
+            *word |= set;
+        }
+        new
+    }
+}
 
 /// A set of page numbers below a fixed length.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug)]
 pub struct DirtyMap {
     pages: u64,
     marked: u64,
-    chunks: Vec<Arc<Chunk>>,
+    chunks: Vec<Chunk>,
 }
+
+/// Maps with the same pages are equal, however these are stored.
+impl PartialEq for DirtyMap {
+    fn eq(&self, other: &Self) -> bool {
+        self.pages == other.pages && words_of(&(0..self.pages)).all(|n| self.word(n) == other.word(n))
+    }
+}
+
+impl Eq for DirtyMap {}
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Scan {
@@ -39,23 +105,13 @@ pub struct Scan {
 
 impl DirtyMap {
     pub fn empty(pages: Pages) -> Self {
-        let none = Arc::new([0; CHUNK_WORDS]);
-        let chunks = vec![none; chunks_for(pages.0)];
-        Self { pages: pages.0, marked: 0, chunks }
+        Self { pages: pages.0, marked: 0, chunks: vec![Chunk::EMPTY; chunks_for(pages.0)] }
     }
 
     pub fn full(pages: Pages) -> Self {
-        let all = Arc::new([u64::MAX; CHUNK_WORDS]);
-        let mut chunks = vec![all; chunks_for(pages.0)];
-        let tail = pages.0 % CHUNK_PAGES;
-        if tail > 0
-            && let Some(last) = chunks.last_mut()
-        {
-            let mut words = [0; CHUNK_WORDS];
-            words.iter_mut().enumerate().for_each(|(n, word)| *word = mask(n as u64 * WORD_PAGES, 0..tail));
-            *last = Arc::new(words);
-        }
-        Self { pages: pages.0, marked: pages.0, chunks }
+        let mut map = Self::empty(pages);
+        map.set_range(0..pages.0);
+        map
     }
 
     pub const fn pages(&self) -> Pages {
@@ -105,16 +161,18 @@ impl DirtyMap {
         old
     }
 
-    /// Unmarks all pages. Chunks shared with a clone are replaced, not copied.
+    /// Unmarks all pages. Bits that no clone shares keep their memory for the next marks.
     pub(crate) fn clear_all(&mut self) {
         if self.marked == 0 {
             return;
         }
-        let mut none = None;
         for chunk in &mut self.chunks {
-            match Arc::get_mut(chunk) {
-                Some(words) => words.fill(0),
-                None => *chunk = Arc::clone(none.get_or_insert_with(|| Arc::new([0; CHUNK_WORDS]))),
+            if let Chunk::Bits(words) = chunk
+                && let Some(words) = Arc::get_mut(words)
+            {
+                words.fill(0);
+            } else {
+                *chunk = Chunk::EMPTY;
             }
         }
         self.marked = 0;
@@ -126,19 +184,14 @@ impl DirtyMap {
     /// If the range ends beyond the map.
     pub fn set_range(&mut self, range: Range<u64>) {
         assert!(range.end <= self.pages, "page {} of {}", range.end, self.pages);
-        let mut new = 0;
-        for n in words_of(&range) {
-            let word = self.word_mut(n);
-            let set = mask(n as u64 * WORD_PAGES, range.clone());
-            new += u64::from((set & !*word).count_ones());
-            *word |= set;
+        for (chunk, part) in split_by_chunk(range) {
+            self.marked += self.chunks[chunk].set_range(part);
         }
-        self.marked += new;
     }
 
     /// Marked pages in a range; what lies beyond the map counts as unmarked.
     pub(crate) fn count_in(&self, range: Range<u64>) -> u64 {
-        self.scan_where(self, range, u64::MAX, |mine, _| mine).found
+        self.scan(range, u64::MAX).found
     }
 
     /// Pages of a range marked both here and in `other`.
@@ -152,12 +205,21 @@ impl DirtyMap {
 
     /// Passes up to `limit` marked pages of a range in address order.
     pub fn scan(&self, range: Range<u64>, limit: u64) -> Scan {
-        if self.marked == self.pages {
-            let end = range.end.min(self.pages);
-            let found = limit.min(end.saturating_sub(range.start));
-            return Scan { found, next: range.start + found };
+        let mut scan = Scan { found: 0, next: range.start };
+        for (chunk, part) in split_by_chunk(range.start..range.end.min(self.pages)) {
+            let left = limit - scan.found;
+            let here = match &self.chunks[chunk] {
+                _ if left == 0 => break,
+                Chunk::Run(run) => {
+                    let first = run.start.max(part.start);
+                    let found = run.end.min(part.end).saturating_sub(first).min(left);
+                    Scan { found, next: if found == left { first + found } else { part.end } }
+                }
+                Chunk::Bits(_) => self.scan_where(self, part, left, |mine, _| mine),
+            };
+            scan = Scan { found: scan.found + here.found, ..here };
         }
-        self.scan_where(self, range, limit, |mine, _| mine)
+        scan
     }
 
     /// Like [`DirtyMap::scan`], but passes over pages that are marked in `except` as if they were unmarked here.
@@ -191,12 +253,16 @@ impl DirtyMap {
         assert_eq!(self.pages, other.pages, "maps of the same guest");
         let mut new = 0;
         for (mine, theirs) in self.chunks.iter_mut().zip(&other.chunks) {
-            if theirs.iter().all(|word| *word == 0) {
-                continue;
-            }
-            for (word, add) in Arc::make_mut(mine).iter_mut().zip(theirs.iter()) {
-                new += u64::from((add & !*word).count_ones());
-                *word |= add;
+            match theirs {
+                Chunk::Run(run) if run.is_empty() => (),
+                Chunk::Run(run) => new += mine.set_range(run.clone()),
+                Chunk::Bits(theirs) if theirs.iter().all(|word| *word == 0) => (),
+                Chunk::Bits(theirs) => {
+                    for (word, add) in mine.words_mut().iter_mut().zip(theirs.iter()) {
+                        new += u64::from((add & !*word).count_ones());
+                        *word |= add;
+                    }
+                }
             }
         }
         self.marked += new;
@@ -205,8 +271,7 @@ impl DirtyMap {
 
     /// The marked pages in address order.
     pub fn iter(&self) -> impl Iterator<Item = u64> + '_ {
-        let words = self.chunks.iter().flat_map(|chunk| chunk.iter().copied());
-        words.enumerate().filter(|(_, word)| *word != 0).flat_map(|(n, word)| bits_of(n, word))
+        words_of(&(0..self.pages)).flat_map(|n| bits_of(n, self.word(n)))
     }
 
     /// Visits the marked pages in address order and unmarks them.
@@ -220,7 +285,7 @@ impl DirtyMap {
         assert!(range.end <= self.pages, "page {} of {}", range.end, self.pages);
         let first = (range.start / CHUNK_PAGES) as usize;
         let last = (range.end.div_ceil(CHUNK_PAGES) as usize).max(first);
-        let chunks = self.chunks[first..last].iter_mut().map(Arc::make_mut).collect();
+        let chunks = self.chunks[first..last].iter_mut().map(Chunk::words_mut).collect();
         Batch { first_page: first as u64 * CHUNK_PAGES, chunks, new: 0, marked: &mut self.marked }
     }
 
@@ -262,20 +327,24 @@ impl DirtyMap {
 
     fn count_block(&self, other: &Self, n: usize, op: impl Fn(u64, u64) -> u64) -> u64 {
         let (mine, theirs) = (self.block(n), other.block(n));
-        mine.iter().zip(theirs).map(|(a, b)| u64::from(op(*a, *b).count_ones())).sum()
+        mine.into_iter().zip(theirs).map(|(a, b)| u64::from(op(a, b).count_ones())).sum()
     }
 
     /// The words from `n`, a multiple of the block's length; a block never crosses chunks.
-    fn block(&self, n: usize) -> &[u64] {
-        &self.chunks[n / CHUNK_WORDS][n % CHUNK_WORDS..][..BLOCK_WORDS]
+    #[inline]
+    fn block(&self, n: usize) -> [u64; BLOCK_WORDS] {
+        match &self.chunks[n / CHUNK_WORDS] {
+            Chunk::Bits(words) => words.as_chunks().0[n % CHUNK_WORDS / BLOCK_WORDS],
+            run @ Chunk::Run(_) => std::array::from_fn(|offset| run.word(n + offset)),
+        }
     }
 
     fn word(&self, n: usize) -> u64 {
-        self.chunks[n / CHUNK_WORDS][n % CHUNK_WORDS]
+        self.chunks[n / CHUNK_WORDS].word(n)
     }
 
     fn word_mut(&mut self, n: usize) -> &mut u64 {
-        &mut Arc::make_mut(&mut self.chunks[n / CHUNK_WORDS])[n % CHUNK_WORDS]
+        &mut self.chunks[n / CHUNK_WORDS].words_mut()[n % CHUNK_WORDS]
     }
 
     fn check(&self, page: u64) {
@@ -286,7 +355,7 @@ impl DirtyMap {
 /// Many marks in one range of a map.
 pub(super) struct Batch<'a> {
     first_page: u64,
-    chunks: Vec<&'a mut Chunk>,
+    chunks: Vec<&'a mut Words>,
     /// Pages marked by this batch. It is separate from `marked` so that it stays in a register.
     new: u64,
     marked: &'a mut u64,
@@ -323,7 +392,7 @@ impl Batch<'_> {
     /// lines in order several times as fast as at random. Inlined, it makes a whole copy 1.7 times as slow.
     #[inline(never)]
     fn load_into_cache(&self) {
-        let touch = |seen, chunk: &&mut Chunk| {
+        let touch = |seen, chunk: &&mut Words| {
             chunk.as_chunks::<LINE_WORDS>().0.iter().fold(seen, |seen, line| seen | line[0])
         };
         std::hint::black_box(self.chunks.iter().fold(0, touch));
@@ -349,10 +418,12 @@ impl Digestible for DirtyMap {
     fn write(&self, digest: &mut Digest) {
         digest.u64(self.pages);
         digest.u64(self.marked);
-        let stretches = self.chunks.iter().flat_map(|chunk| chunk.as_chunks::<DIGEST_WORDS>().0);
-        for (n, words) in stretches.enumerate().filter(|(_, words)| words.iter().any(|word| *word != 0)) {
-            digest.len(n);
-            words.iter().for_each(|word| digest.u64(*word));
+        for stretch in 0..self.chunks.len() * (CHUNK_WORDS / DIGEST_WORDS) {
+            let words = (stretch * DIGEST_WORDS..).take(DIGEST_WORDS).map(|n| self.word(n));
+            if words.clone().any(|word| word != 0) {
+                digest.len(stretch);
+                words.for_each(|word| digest.u64(word));
+            }
         }
     }
 }
@@ -360,6 +431,16 @@ impl Digestible for DirtyMap {
 fn chunks_for(pages: u64) -> usize {
     usize::try_from(pages.div_ceil(CHUNK_PAGES))
         .expect("a map that does not fit in memory is refused by Memory")
+}
+
+/// The parts of a range, each with the number of its chunk.
+fn split_by_chunk(mut range: Range<u64>) -> impl Iterator<Item = (usize, Range<u64>)> {
+    std::iter::from_fn(move || {
+        let chunk = range.start / CHUNK_PAGES;
+        let part = range.start..range.end.min((chunk + 1) * CHUNK_PAGES);
+        range.start = part.end;
+        (!part.is_empty()).then_some((chunk as usize, part))
+    })
 }
 
 const fn word_of(page: u64) -> usize {
@@ -465,6 +546,35 @@ mod tests {
         assert_eq!(map.merge(&map_of(140_000, &[2, 3, 139_999])), Pages(2));
         assert_eq!(map.iter().collect::<Vec<_>>(), [1, 2, 3, 135_000, 139_999]);
         assert_eq!(map.count_common(&map_of(140_000, &[2, 4, 135_000]), 0..140_000), 2);
+    }
+
+    #[test]
+    fn runs_behave_like_the_same_pages_marked_one_by_one() {
+        const PAGES: u64 = 2 * CHUNK_PAGES + 130;
+        let digest_of = |map: &DirtyMap| {
+            let mut digest = Digest::default();
+            digest.add(map);
+            digest.finish()
+        };
+        let mut rng = Rng::stream(1, "runs");
+        let borders = [0, 1, 64, 700, CHUNK_PAGES - 1, CHUNK_PAGES, CHUNK_PAGES + 9, 2 * CHUNK_PAGES, PAGES];
+        let mut draw = || borders[rng.below(borders.len() as u32) as usize];
+        for _ in 0..40 {
+            let (mut runs, mut bits) = (DirtyMap::empty(Pages(PAGES)), DirtyMap::empty(Pages(PAGES)));
+            for _ in 0..3 {
+                let marked = draw()..draw();
+                runs.set_range(marked.clone());
+                marked.for_each(|page| _ = bits.set(page));
+                assert!(runs == bits && runs.count() == bits.count());
+                assert_eq!(digest_of(&runs), digest_of(&bits));
+                let (range, limit) = (draw()..draw() + 1, draw());
+                let by_words = bits.scan_where(&bits, range.clone(), limit, |mine, _| mine);
+                assert_eq!(runs.scan(range.clone(), limit), by_words);
+                assert_eq!(runs.count_common(&bits, range.clone()), bits.count_in(range));
+                let mut merged = DirtyMap::empty(Pages(PAGES));
+                assert!(merged.merge(&runs) == bits.count() && merged == bits);
+            }
+        }
     }
 
     #[test]
