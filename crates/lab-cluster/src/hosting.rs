@@ -119,13 +119,13 @@ impl Running {
             self.hosting.queued.remove(&id);
             return self.on_owner_changed(id, owner, out);
         }
+        let mut local = self.hosting.state(id);
         // No node took the group, so it stays here.
-        if matches!(self.hosting.local.get(&id), Some(LocalState::HandingOver(_)))
-            && state != GroupState::OfflinePending
-        {
+        if matches!(local, Some(LocalState::HandingOver(_))) && state != GroupState::OfflinePending {
             self.hosting.local.remove(&id);
+            local = None;
         }
-        match (state, self.hosting.local.get(&id)) {
+        match (state, local) {
             // A disk that is online has just been given a service, which has further disks.
             (GroupState::OnlinePending | GroupState::Online, Some(LocalState::Running))
                 if self.is_service(id) && self.missing_disk(id).is_some() =>
@@ -170,14 +170,8 @@ impl Running {
     pub(crate) fn drive_after_install(&mut self, out: &mut Vec<Output>) {
         self.end_offers(out);
         self.resume_surviving_vms(out);
-        let runs = |id: &GroupId| self.hosting.local.get(id).is_some_and(|local| local.runs());
-        let kept: Vec<GroupId> = self
-            .hosting
-            .local
-            .keys()
-            .copied()
-            .filter(|id| runs(id) && self.owner_of(*id) != Some(self.me))
-            .collect();
+        let running = self.hosting.local.iter().filter(|(_, local)| local.runs()).map(|(id, _)| *id);
+        let kept: Vec<GroupId> = running.filter(|id| self.owner_of(*id) != Some(self.me)).collect();
         let held: Vec<(GroupId, LocalState)> = kept
             .into_iter()
             .filter_map(|id| self.hosting.local.remove(&id).map(|local| (id, local)))
@@ -189,7 +183,7 @@ impl Running {
     }
 
     pub(crate) fn drive_all(&mut self, out: &mut Vec<Output>) {
-        let mut ids: Set<GroupId> = self.db.owned().iter().copied().collect();
+        let mut ids = self.db.owned().to_set();
         ids.extend(self.hosting.local.keys().chain(self.hosting.incoming.keys()).copied());
         ids.into_iter().for_each(|id| self.drive(id, out));
         self.register_all(out);

@@ -257,8 +257,12 @@ impl Running {
 
     /// Leader: lets nodes leave once their groups and votes are gone.
     pub(crate) fn release_leaving(&mut self, out: &mut Vec<Output>) {
-        let Some(leader) = self.leader.as_ref().filter(|_| self.are_votes_settled()) else { return };
-        for node in leader.departures.emptied.minus(leader.departures.released).iter() {
+        let Some(leader) = &self.leader else { return };
+        let ready = leader.departures.emptied.minus(leader.departures.released);
+        if ready.is_empty() || !self.are_votes_settled() {
+            return;
+        }
+        for node in ready.iter() {
             if let Some(leader) = &mut self.leader {
                 leader.departures.released = leader.departures.released.with(node);
             }

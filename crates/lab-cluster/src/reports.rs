@@ -24,6 +24,12 @@ impl Reports {
         self.senders = self.senders.without(from);
     }
 
+    /// The senders give the position of a report, so no search is needed where a node is missing.
+    pub(crate) fn get(&self, node: &NodeId) -> Option<&Report> {
+        let position = || (self.senders.bits() & (NodeSet::of(*node).bits() - 1)).count_ones() as usize;
+        Some(self.by_node.get_indexed(self.senders.contains(*node).then(position)?)?.1)
+    }
+
     pub(crate) fn senders(&self) -> NodeSet {
         self.senders
     }

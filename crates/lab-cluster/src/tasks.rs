@@ -43,12 +43,11 @@ impl Running {
     /// Leader: brings the list in the database up to date.
     pub(crate) fn record_tasks(&mut self, out: &mut Vec<Output>) {
         let Some(leader) = self.leader.as_ref().filter(|leader| leader.is_reconciled()) else { return };
+        let mut tasks: Vec<Task> = leader.moves.tasks().collect();
         let evictions = leader.departures.evicting().iter().map(Task::Evict);
-        let tasks: Vec<Task> = (leader.moves.tasks().chain(leader.failbacks.tasks()))
-            .chain(evictions)
-            .chain(leader.votes.task())
-            .chain(self.drain_tasks())
-            .collect();
+        tasks.extend(
+            leader.failbacks.tasks().chain(evictions).chain(leader.votes.task()).chain(self.drain_tasks()),
+        );
         if tasks != self.db.tasks {
             self.change(Change::Tasks(tasks), out);
         }

@@ -91,11 +91,14 @@ impl World {
     pub(crate) fn check_processor(&self, vm: VmId, seen: &Processor, host: HostId) -> Result<(), VmFailure> {
         let machine = &self.hosts[host];
         let chip = machine.chip();
+        if *seen == chip {
+            return Ok(());
+        }
         let (old, new) = (seen.model.as_str(), chip.model.as_str());
         let has_features = match generation(old).zip(generation(new)) {
             Some((old, new)) if old != new => old < new,
             // S1-09 asks even for the same stepping.
-            _ if host_rules(machine.version).compares_steppings => *seen == chip,
+            _ if host_rules(machine.version).compares_steppings => false,
             generations => generations.is_some() || seen.model == chip.model,
         };
         let fits = vendor(old) == vendor(new) && (has_features || self.vms[vm].compatible);

@@ -12,8 +12,8 @@ use lab_units::{GroupId, LunId, NodeId};
 
 use crate::database::{Group, GroupKind, GroupState};
 
-/// Groups per chunk, about 6 kB. Smaller chunks would enlarge the chunk table, which is also copied on each change.
-const PER_CHUNK: u32 = 64;
+/// Groups per chunk, about 3 kB. Smaller chunks would enlarge the chunk table, which is also copied on each change.
+const PER_CHUNK: u32 = 32;
 
 type Chunk = Map<GroupId, Group>;
 

@@ -83,6 +83,10 @@ impl Owned {
         self.luns.0.iter().filter(move |(_, its)| *its == lun).map(|(id, _)| *id)
     }
 
+    pub(crate) fn to_set(&self) -> Set<GroupId> {
+        self.mine.clone()
+    }
+
     pub(crate) fn iter(&self) -> impl Iterator<Item = &GroupId> {
         self.mine.iter()
     }

@@ -1,7 +1,7 @@
 //! The leader's side of a move: it queues moves, starts them within the limits and records their results.
 
 use lab_units::map::{Map, Set};
-use lab_units::{GroupId, NodeId};
+use lab_units::{GroupId, NodeId, NodeSet};
 
 use crate::database::{CORE_GROUP, Change, Database, GroupKind, GroupState, Wanted};
 use crate::deadline::Deadline;
@@ -63,14 +63,14 @@ impl Moves {
         self.failed.clear();
     }
 
-    /// Live migrations under way at each node, as source or destination.
-    fn live_by_node(&self) -> Map<NodeId, u32> {
-        let mut busy = Map::new();
+    /// Live migrations under way at each node, as source or destination, indexed by node id.
+    fn live_by_node(&self) -> [u32; NodeSet::MAX_ID as usize + 1] {
+        let mut busy = [0; _];
         for planned in
             self.planned.values().filter(|planned| planned.started && planned.kind == MoveKind::Live)
         {
             for node in [planned.from, planned.to] {
-                *busy.entry(node).or_insert(0) += 1;
+                busy[node.0 as usize] += 1;
             }
         }
         busy
@@ -82,7 +82,10 @@ impl Moves {
             return None;
         }
         let busy = self.live_by_node();
-        let has_room = |node: NodeId| busy.get(&node).is_none_or(|count| *count < db.migration_limit(node));
+        let has_room = |node: NodeId| {
+            let count = busy[node.0 as usize];
+            count == 0 || count < db.migration_limit(node)
+        };
         let free = |m: &Move| m.kind != MoveKind::Live || (has_room(m.from) && has_room(m.to));
         let (id, next) = self.planned.iter_mut().find(|(_, m)| !m.started && free(m))?;
         next.started = true;

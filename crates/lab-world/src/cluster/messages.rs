@@ -13,13 +13,13 @@ use crate::world::{Cx, World};
 impl World {
     pub(super) fn send(&self, sender: HostId, to: NodeSet, message: Message, cx: &mut Cx<'_>) {
         let Some(from) = self.node_of(sender) else { return };
-        let outlet = self.outlet(sender);
+        let Some((outlet, cluster)) = self.outlet(sender).zip(self.cluster()) else { return };
         let arrival = |node: NodeId| {
-            let receiver = self.host_of(node)?;
+            let receiver = *cluster.nodes.get(&node)?;
             // A virtual switch hands packets to its guests one after the other. This also keeps the instants of a
             // regroup short.
             let queued = self.vm_of(receiver).map_or(0, |_| 100 * u64::from(node.0));
-            let network = self.network_from(outlet.as_ref()?, receiver)?;
+            let network = self.network_from(&outlet, receiver)?;
             Some((receiver, self.networks[network].latency + SimDuration::from_nanos(queued)))
         };
         let mut arrivals = to.iter().filter_map(arrival).peekable();

@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use lab_units::{BitsPerSec, HostId, MigrationId, NicId};
 
-use super::traffic::{Direction, Flows, Sender, port};
+use super::traffic::{Direction, Flows, Sender, nic_of_port, port};
 use crate::host::transport::Transport;
 use crate::world::World;
 
@@ -46,6 +46,13 @@ impl Bottleneck {
 impl World {
     /// Keeps the bottleneck of each migration whose rate is lower than ever before. `rates` are those of the flows.
     pub(super) fn record_bottlenecks(&mut self, all: &Flows, rates: &[BitsPerSec]) {
+        let mut loads = vec![0; all.capacities.len()];
+        for (flow, rate) in all.flows.iter().zip(rates) {
+            // A write that is copied to two nodes crosses its port twice.
+            for link in flow.crosses.iter().map(|link| *link as usize) {
+                loads[link] = rate.0.saturating_add(loads[link]);
+            }
+        }
         let mut first = 0;
         for &(sender, paths) in &all.senders {
             let own = first..first + paths;
@@ -53,42 +60,40 @@ impl World {
             let Sender::Migration(id) = sender else { continue };
             let rate = BitsPerSec(rates[own.clone()].iter().map(|rate| rate.0).sum());
             if rate.0 > 0 && self.migrations[id].bottleneck.is_none_or(|(lowest, _)| rate < lowest) {
-                let bottleneck = self.find_bottleneck(id, all, rates, own);
+                let bottleneck = self.find_bottleneck(id, all, rates, &loads, own);
                 self.compute_part().migrations[id].bottleneck = Some((rate, bottleneck));
             }
         }
     }
 
-    /// `own` are the migration's flows.
+    /// `own` are the migration's flows, and `loads` has the total rate on each link.
     fn find_bottleneck(
         &self,
         id: MigrationId,
         all: &Flows,
         rates: &[BitsPerSec],
+        loads: &[u64],
         own: Range<usize>,
     ) -> Bottleneck {
         let migration = &self.migrations[id];
-        // A write that is copied to two nodes crosses its port twice.
-        let load = |link: u32, flows: Range<usize>| -> u64 {
-            flows
-                .map(|it| rates[it].0 * all.flows[it].crosses.iter().filter(|it| **it == link).count() as u64)
-                .sum()
+        let own_load = |link: u32| -> u64 {
+            let crossings = |flow: usize| all.flows[flow].crosses.iter().filter(|it| **it == link).count();
+            own.clone().map(|flow| rates[flow].0 * crossings(flow) as u64).sum()
         };
         // Sharing a link loses a few bits to rounding.
-        let is_full = |link: &u32| load(*link, 0..rates.len()) >= all.capacities[*link as usize].0 / 100 * 99;
+        let is_full = |link: &u32| loads[*link as usize] >= all.capacities[*link as usize].0 / 100 * 99;
         let ports = |nic| [Direction::Out, Direction::In].map(|way| port(nic, way));
-        let is_unused = |member| ports(member).iter().all(|link| load(*link, own.clone()) == 0);
+        let is_unused = |member| ports(member).iter().all(|link| own_load(*link) == 0);
         let of_link = |link: u32| {
             if all.site_links.contains(&link) {
                 return Some(Bottleneck::SiteLink);
             }
-            let Some(nic) = self.nics.ids().find(|nic| ports(*nic).contains(&link)) else {
+            let nic = nic_of_port(link);
+            if !self.nics.contains(nic) {
                 return (self.converged()?.bottleneck)(self, link, [migration.from, migration.to]);
-            };
+            }
             Some(match self.team_with(nic) {
-                _ if load(link, own.clone()) <= all.capacities[link as usize].0 / 3 * 2 => {
-                    Bottleneck::SharedPort(nic)
-                }
+                _ if own_load(link) <= all.capacities[link as usize].0 / 3 * 2 => Bottleneck::SharedPort(nic),
                 Some(team) if team.active().any(is_unused) => Bottleneck::OneTeamMember(nic),
                 Some(_) | None => Bottleneck::Port(nic),
             })

@@ -20,9 +20,7 @@ use crate::world::{Cx, World};
 impl World {
     /// The migration of a VM that is under way.
     pub fn migration_of(&self, vm: VmId) -> Option<MigrationId> {
-        let running =
-            |migration: &Migration| migration.vm == vm && migration.state == MigrationState::Running;
-        self.migrations.iter().rev().find(|(_, migration)| running(migration)).map(|(id, _)| id)
+        self.running_migrations.iter().rev().find(|(_, moved)| *moved == vm).map(|(id, _)| *id)
     }
 
     pub(crate) fn set_migration_policy(&mut self, change: &PolicyChange, cx: &mut Cx<'_>) {
@@ -162,6 +160,7 @@ impl World {
             cut: None,
             generation: 0,
         });
+        self.compute_part().running_migrations.push((migration, vm));
         cx.emit_as_cause(Event::MigrationStarted { migration, vm, from, to, network });
         self.record_running(vm, from, cx);
         self.report_vm(vm, from, VmReport::MigrationStarted, cx);
@@ -331,11 +330,8 @@ impl World {
         if self.hosts[from].system_drive != self.hosts[to].system_drive {
             return self.fail_migration(id, VmFailure::Registration, cx);
         }
-        let migration = &mut self.compute_part().migrations[id];
-        let blackout = migration.copy.take().map_or(SimDuration::ZERO, |copy| copy.blackout());
-        migration.state = MigrationState::Completed;
-        migration.ended = Some(at);
-        let (vm, from, to) = (migration.vm, migration.from, migration.to);
+        let blackout = self.migrations[id].copy.as_ref().map_or(SimDuration::ZERO, |copy| copy.blackout());
+        self.end_migration(id, MigrationState::Completed, at);
         self.compute_part().vms[vm].registered = to;
         self.compute_part().vms[vm].uses_set_b ^= true;
         if self.storage_move_towards(vm, to).is_some() {
@@ -361,14 +357,11 @@ impl World {
     /// The source keeps a complete VM until the destination runs it, so the VM continues on the source.
     pub(crate) fn fail_migration(&mut self, id: MigrationId, failure: VmFailure, cx: &mut Cx<'_>) {
         self.advance_writes(self.migrations[id].vm, cx);
-        let migration = &mut self.compute_part().migrations[id];
-        if migration.state != MigrationState::Running {
+        let Migration { vm, from, to, network, state, .. } = self.migrations[id];
+        if state != MigrationState::Running {
             return;
         }
-        migration.state = MigrationState::Failed(failure);
-        migration.ended = Some(cx.now());
-        migration.copy = None;
-        let Migration { vm, from, to, network, .. } = *migration;
+        self.end_migration(id, MigrationState::Failed(failure), cx.now());
         let outer = cx.cause();
         let event = cx.emit_as_cause(Event::MigrationFailed { migration: id, failure });
         let obstacles = match failure {
@@ -397,6 +390,13 @@ impl World {
         }
         self.schedule_rate_update(cx);
         cx.set_cause(outer);
+    }
+
+    fn end_migration(&mut self, id: MigrationId, state: MigrationState, at: SimTime) {
+        let part = self.compute_part();
+        let migration = &mut part.migrations[id];
+        (migration.state, migration.ended, migration.copy) = (state, Some(at), None);
+        part.running_migrations.retain(|(other, _)| *other != id);
     }
 
     /// One end of a migration lost its instance of the VM: the source's crash ends it for good, the destination's

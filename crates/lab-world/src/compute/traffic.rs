@@ -15,7 +15,7 @@ use crate::host::transport::Transport;
 use crate::rates::Rate;
 use crate::share::{Flow, max_min};
 use crate::spaces::{Paths, hooks};
-use crate::state::{CsvMode, Migration, MigrationState, Purpose, Transfer, VmHome};
+use crate::state::{CsvMode, Migration, Purpose, Transfer, VmHome};
 use crate::timing;
 use crate::world::{Cx, World};
 
@@ -101,9 +101,9 @@ impl World {
         let sites = self.site_hooks();
         sites.into_iter().for_each(|hooks| (hooks.follow)(self, cx));
         *self.compute_part().shares_due = false;
-        let copies =
-            self.migrations.values().rev().any(|migration| migration.state == MigrationState::Running);
-        let is_idle = !copies && self.transfers.is_empty() && self.vms.busy().next().is_none();
+        let is_idle = self.running_migrations.is_empty()
+            && self.transfers.is_empty()
+            && self.vms.busy().next().is_none();
         if is_idle && self.wiring.is_none() && sites.is_none() {
             return;
         }
@@ -151,7 +151,7 @@ impl World {
         if let Some(hooks) = self.converged() {
             (hooks.complete)(self, &mut all);
         }
-        for (id, _) in self.migrations.iter().filter(|(_, it)| it.state == MigrationState::Running) {
+        for &(id, _) in &self.running_migrations {
             self.add_migration(id, &mut all);
         }
         self.add_storage(&mut all);
@@ -433,4 +433,9 @@ fn split_adaptive_demand(
 /// An adapter's port in the list of links, one way.
 pub(super) fn port(nic: NicId, direction: Direction) -> u32 {
     nic.0 * 2 + u32::from(direction == Direction::In)
+}
+
+/// The inverse of [`port`]. For a link that is not a port, no adapter has this id.
+pub(super) const fn nic_of_port(link: u32) -> NicId {
+    NicId(link / 2)
 }

@@ -692,14 +692,15 @@ impl World {
         if busy && why != VmStop::MovedAway {
             self.end_transfer(vm, cx);
         }
-        if why != VmStop::Saved && self.vm_instance(vm).is_none() {
+        let is_gone = self.host_running(vm).is_none() && self.vm_instance(vm).is_none();
+        if is_gone && why != VmStop::Saved {
             self.forget_hangs(vm);
             // A restore that is cut short leaves the saved state as it was.
             if self.vms[vm].saved.is_none() {
                 self.reset_memory(vm, cx);
             }
         }
-        if self.vm_instance(vm).is_none() {
+        if is_gone {
             self.compute_part().vms[vm].last_stop = Some(why);
         }
         let outer = cx.cause();

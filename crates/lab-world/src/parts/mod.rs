@@ -17,8 +17,8 @@ use lab_units::map::{Map, Set};
 use lab_cluster::Witness;
 use lab_kernel::SimTime;
 use lab_units::{
-    Arena, ArrayId, ClusterId, CsvId, GroupId, HostId, LunId, Name, NetworkId, NicId, ServiceId, Shared,
-    TargetId, VmId,
+    Arena, ArrayId, ClusterId, CsvId, GroupId, HostId, LunId, MigrationId, Name, NetworkId, NicId, ServiceId,
+    Shared, TargetId, VmId,
 };
 
 use crate::fault::{Armed, Fault};
@@ -186,6 +186,8 @@ state! {
         pub(crate) users: Shared<Map<VmId, crate::compute::users::Users>>,
         /// Live migrations, running and ended.
         pub migrations: Migrations,
+        /// The migrations that are running, in the order of their ids, each with its VM.
+        pub(crate) running_migrations: Vec<(MigrationId, VmId)>,
         pub policy: Policy,
         pub rates: crate::rates::Rates,
         /// VMs that are being saved or restored.
@@ -333,6 +335,7 @@ impl World {
             former_csvs: Vec::new(),
             unshared_disks: Vec::new(),
             migrations: Arena::default(),
+            running_migrations: Vec::new(),
             transfers: Map::new(),
             low_volumes: Vec::new(),
             shares_due: false,
