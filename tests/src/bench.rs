@@ -87,8 +87,10 @@ pub const ALL: &[Bench] = &[
     row("import 64 nodes and 8,000 VMs against their preset", "times", import::over_preset).at_most(2.0),
     row("3 nodes, a host lost and back, 720 s", "ms", session::story).in_the_page(7.4),
     row("a live migration of 4 GiB on two nodes", "ms", session::live_migration),
-    row("1,000 migrations of 1 GB, 640 VMs on 64 hosts", "ms", moves::thousand),
-    row("the same 1,000 in the comparison mode", "ms", moves::thousand_fluid),
+    // `cargo xtask bench` compares the next two with SimGrid, and finds them by their names.
+    row("1,000 migrations among 640 busy VMs", "ms", moves::thousand),
+    row("1,000 migrations among 8,000 busy VMs", "ms", moves::thousand_in_full_cluster),
+    row("1,000 migrations among 640 VMs that write at random", "ms", moves::thousand_with_random_writes),
     row("drain a node, 8,000 VMs of 4 GB on 64 hosts", "ms", moves::drain),
     row("the longest second of that drain", "ms", moves::drain_slice).in_the_page(50.0),
     row("8,000 VMs on 64 hosts idle for an hour", "ms", moves::idle_full).in_the_page(120.0),

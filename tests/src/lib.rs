@@ -4,7 +4,6 @@ pub mod bench;
 #[cfg(feature = "browser")]
 pub mod browser;
 pub mod clock;
-pub mod fluid;
 pub mod pr;
 pub mod qemu;
 pub mod scenario;

@@ -1,7 +1,6 @@
-//! Compares the comparison mode and the page-level engine with SimGrid's 120 answers.
+//! Compares the closed-form model and the page-level engine with SimGrid's 120 answers.
 
 use lab_kernel::{SimDuration, SimTime};
-use lab_tests::fluid;
 use lab_units::{BitsPerSec, Bytes};
 use lab_world::guest::{Memory, Pattern, Workload, Writer, Writes};
 use lab_world::precopy::{Policy, Precopy, StopRule, Textbook};
@@ -95,7 +94,7 @@ pub(crate) fn page_by_page(textbook: &Textbook, stop: StopRule, pattern: Pattern
     precopy
 }
 
-/// How far the comparison mode is from the 120 answers, and the page-level engine from the smaller of them.
+/// How far the closed-form model is from the 120 answers, and the page-level engine from the smaller of them.
 pub(crate) fn bars() -> Vec<Bar> {
     let rows = rows();
     let played: Vec<_> = rows.iter().map(|row| (row, row.textbook().play())).collect();
@@ -108,7 +107,7 @@ pub(crate) fn bars() -> Vec<Bar> {
         .map(|row| error_percent(row.page_by_page(Pattern::Sequential).as_secs_f64(), row.total_s, 0.0));
     let bar = |what, off, most| Bar { what, unit: " %", off, most };
     vec![
-        bar("120 migrations in the comparison mode: total time, the worst", largest_error(total), 0.01),
+        bar("120 migrations by the formula: total time, the worst", largest_error(total), 0.01),
         bar("… downtime", largest_error(downtime), 0.01),
         bar("… bytes", largest_error(sent), 0.01),
         bar(
@@ -136,40 +135,9 @@ fn closed_form_model_matches_all_120_simgrid_results() {
     }
 }
 
-/// Concurrent migrations are simulated pass by pass. A single one has its link to itself.
-#[test]
-fn a_migration_with_its_own_link_matches_the_closed_form() {
-    for (n, row) in rows().iter().enumerate() {
-        let plan = fluid::Move { textbook: row.textbook(), crosses: vec![0] };
-        let done = fluid::play(&[BitsPerSec(row.rate * 8)], &[vec![plan]])[0];
-        let expected = row.textbook().play();
-        // A fast link carries dozens of bytes per nanosecond, so each pass has a small rounding error.
-        let near = |a: u64, b: u64| a.abs_diff(b) <= b / 1_000_000 + 1;
-        assert!(near(done.total.as_nanos(), expected.total.as_nanos()), "row {n}: {done:?}, {expected:?}");
-        assert!(
-            near(done.downtime.as_nanos(), expected.downtime.as_nanos()),
-            "row {n}: {done:?}, {expected:?}"
-        );
-        assert!(near(done.sent.0, expected.sent.0), "row {n}: {done:?}, {expected:?}");
-    }
-}
-
-/// Two simultaneous migrations get half of the link each. The third waits for its turn.
-#[test]
-fn sharing_a_link_doubles_the_time_and_affects_no_other_migration() {
-    let textbook = Textbook { dirtied: 0, ..rows()[0].textbook() };
-    let plan = |link| fluid::Move { textbook, crosses: vec![link] };
-    let rate = BitsPerSec(textbook.rate * 8);
-    let done = fluid::play(&[rate, rate], &[vec![plan(0)], vec![plan(0)], vec![plan(1), plan(1)]]);
-    let alone = textbook.play().total.as_secs_f64();
-    let totals: Vec<f64> =
-        done.iter().map(|done| (done.total.as_secs_f64() / alone * 100.0).round()).collect();
-    assert_eq!(totals, [100.0, 200.0, 200.0, 100.0]);
-}
-
 /// A sequential walk is what a model without page identity assumes.
 #[test]
-fn the_comparison_mode_and_the_page_level_copy_match_simgrid() {
+fn the_closed_form_and_the_page_level_copy_match_simgrid() {
     assert!(rows().iter().filter(|row| row.is_small()).count() >= 40);
     for Bar { what, unit, off, most } in bars() {
         assert!(off <= most, "{what}: off by {off:.4}{unit}, the bar is {most}{unit}");

@@ -4,17 +4,19 @@ use std::hint::black_box;
 
 use lab_cluster::{MoveKind, Order, Property};
 use lab_kernel::{Engine, SimDuration};
-use lab_units::{BitsPerSec, Bytes, HostId, NodeId, Pages, WindowsVersion};
-use lab_world::command::{HostSpec, NetworkSpec, VmSpec, WorkloadSpec};
+use lab_units::{BitsPerSec, Bytes, HostId, NodeId, Pages, VmId, WindowsVersion};
+use lab_world::command::{HostSpec, NetworkSpec, PolicyChange, VmSpec, WorkloadSpec};
 use lab_world::guest::Pattern;
-use lab_world::precopy::{Phase, Textbook};
+use lab_world::hardware::HardwareEdit;
+use lab_world::precopy::Phase;
 use lab_world::preset::{Preset, Step, WitnessKind};
+use lab_world::rates::Rate;
 use lab_world::state::{Host, MigrationState};
+use lab_world::transport::Transport;
 use lab_world::{Command, World};
 
 use super::Stopwatch;
 use super::precopy::Bitmap;
-use crate::fluid;
 
 const NODES: u32 = 64;
 /// Simulated seconds a run may take before it counts as stuck.
@@ -22,50 +24,62 @@ const LIMIT_S: u64 = 50_000;
 /// In seconds. The first pass of 4 GiB lasts longer than this.
 const SPAN: u32 = 2;
 
-/// 640 VMs on 64 hosts, 1,000 migrations, two at a time on each host.
+/// The migrations of tests/simgrid/thousand.cpp, among 640 VMs.
 pub(super) fn thousand(stopwatch: &Stopwatch) -> f64 {
-    let begin = full_cluster(10, Bytes::gib(1));
+    migrate_thousand(stopwatch, 10, Pattern::Sequential)
+}
+
+/// The same migrations among 8,000 VMs.
+pub(super) fn thousand_in_full_cluster(stopwatch: &Stopwatch) -> f64 {
+    migrate_thousand(stopwatch, 125, Pattern::Sequential)
+}
+
+/// The guests write to random pages, which SimGrid cannot simulate.
+pub(super) fn thousand_with_random_writes(stopwatch: &Stopwatch) -> f64 {
+    migrate_thousand(stopwatch, 10, Pattern::Uniform)
+}
+
+/// The first 640 VMs take turns to move to the next host, in waves of two from each host, until 1,000 have moved.
+fn migrate_thousand(stopwatch: &Stopwatch, vms_per_node: u32, pattern: Pattern) -> f64 {
+    let mut begin = full_cluster(vms_per_node, Bytes::gib(1));
+    make_guests_busy(&mut begin, Bytes::gib(1), pattern);
+    // Two leave and two arrive.
+    allow_migrations(&mut begin, 4);
+    // In SimGrid one uncompressed stream can fill a link, and a guest stops when the rest can be sent in 30 ms
+    // (facts: simgrid §1).
+    submit(&mut begin, HardwareEdit::Rate(Rate::MigrationStream, BitsPerSec::giga(10).0).into());
+    for host in (0..NODES).map(HostId) {
+        submit(&mut begin, Command::SetTransport { host, transport: Transport::TcpIp });
+    }
+    let downtime_limit_nanos = Some(SimDuration::from_millis(30).as_nanos());
+    let policy = PolicyChange { downtime_limit_nanos, ..PolicyChange::default() };
+    submit(&mut begin, Command::SetMigrationPolicy(policy));
+    let vms: Vec<_> = begin.model().vms.ids().take(640).collect();
+    let turns: Vec<_> = vms.into_iter().cycle().take(1_000).collect();
     stopwatch.milliseconds(|| {
         let mut run = begin.clone();
-        for round in 1..=2 {
-            let groups: Vec<_> = run.model().vms.values().filter_map(|vm| vm.group).take(500).collect();
-            for group in groups {
-                let owner = run.model().database().expect("it answers").groups[&group].owner;
-                let to = Some(NodeId(owner.0 % NODES + 1));
-                run.submit(Command::Cluster(Order::Move { group, to, kind: MoveKind::Live }))
-                    .expect("it moves");
-            }
-            advance_until(&mut run, |world| world.migrations.len() == 500 * round && have_all_arrived(world));
+        for wave in turns.chunks(2 * NODES as usize) {
+            let started = run.model().migrations.len() + wave.len();
+            wave.iter().for_each(|vm| move_to_next_node(&mut run, *vm));
+            advance_until(&mut run, |world| world.migrations.len() == started && have_all_arrived(world));
         }
         black_box(run.now());
     })
 }
 
-/// As many in the comparison mode: busy guests, bytes without identity, and no cluster (tests/simgrid/thousand.cpp plays it
-/// in SimGrid).
-pub(super) fn thousand_fluid(stopwatch: &Stopwatch) -> f64 {
-    let capacities = vec![BitsPerSec::giga(10); 2 * NODES as usize];
-    let textbook = Textbook {
-        memory: Bytes::gib(1),
-        rate: BitsPerSec::giga(10).bytes_per_sec(),
-        dirtied: BitsPerSec::giga(1).bytes_per_sec(),
-        working_set: Bytes(Bytes::gib(1).0 / 10 * 9),
-        downtime_limit: SimDuration::from_millis(30),
-        max_passes: u32::MAX,
-    };
-    let step = |vm: u32, round: u32| {
-        let from = (vm + round) % NODES;
-        fluid::Move { textbook, crosses: vec![from * 2, (from + 1) % NODES * 2 + 1] }
-    };
-    let mut queues = vec![Vec::new(); 2 * NODES as usize];
-    for number in 0..1_000 {
-        let (vm, round) = (number % 640, number / 640);
-        queues[(vm % NODES * 2 + vm / NODES % 2) as usize].push(step(vm, round));
-    }
-    stopwatch.milliseconds(|| {
-        let done = fluid::play(&capacities, &queues);
-        assert_eq!(black_box(done).len(), 1_000);
-    })
+/// Every guest writes to 90 % of its memory, at a tenth of its link's speed.
+fn make_guests_busy(run: &mut Engine<World>, memory: Bytes, pattern: Pattern) {
+    let (resident, per_second) = (memory.pages(), Bytes(BitsPerSec::giga(1).bytes_per_sec()).pages().0);
+    let workload = WorkloadSpec { resident, working_set: Pages(resident.0 * 9 / 10), per_second, pattern };
+    let vms: Vec<_> = run.model().vms.ids().collect();
+    vms.into_iter().for_each(|vm| submit(run, Command::SetWorkload { vm, workload }));
+}
+
+fn move_to_next_node(run: &mut Engine<World>, vm: VmId) {
+    let group = run.model().vms[vm].group.expect("it is a role");
+    let owner = run.model().database().expect("it answers").groups[&group].owner;
+    let to = Some(NodeId(owner.0 % NODES + 1));
+    submit(run, Command::Cluster(Order::Move { group, to, kind: MoveKind::Live }));
 }
 
 /// One of 64 nodes that run 8,000 VMs of 4 GB is drained: 125 moves, two at a time.
@@ -116,17 +130,9 @@ fn many_in_flight() -> impl FnMut() {
     let mut begin = full_cluster(2, Bytes::gib(4));
     // Two leave and two arrive.
     allow_migrations(&mut begin, 4);
-    let vms: Vec<_> = begin.model().vms.iter().filter_map(|(id, vm)| Some((id, vm.group?))).collect();
-    for (vm, group) in vms {
-        let pages = Bytes::gib(4).pages();
-        let per_second = Bytes(BitsPerSec::giga(1).bytes_per_sec()).pages().0;
-        let working_set = Pages(pages.0 * 9 / 10);
-        let workload = WorkloadSpec { resident: pages, working_set, per_second, pattern: Pattern::Uniform };
-        submit(&mut begin, Command::SetWorkload { vm, workload });
-        let owner = begin.model().database().expect("it answers").groups[&group].owner;
-        let to = Some(NodeId(owner.0 % NODES + 1));
-        submit(&mut begin, Command::Cluster(Order::Move { group, to, kind: MoveKind::Live }));
-    }
+    make_guests_busy(&mut begin, Bytes::gib(4), Pattern::Uniform);
+    let vms: Vec<_> = begin.model().vms.ids().collect();
+    vms.into_iter().for_each(|vm| move_to_next_node(&mut begin, vm));
     // No write is made while a migration is set up, so that time must not be measured.
     while count_copying(begin.model()) < 2 * NODES as usize {
         wait(&mut begin, SimDuration::from_millis(10));

@@ -59,12 +59,12 @@ impl Textbook {
     }
 
     /// True if `left` can be sent within the limit, so that the guest may be stopped.
-    pub fn is_last(&self, left: Bytes) -> bool {
+    fn is_last(&self, left: Bytes) -> bool {
         self.time_for(left) <= self.downtime_limit
     }
 
     /// The bytes that the guest dirties in this time.
-    pub fn dirtied_in(&self, span: SimDuration) -> Bytes {
+    fn dirtied_in(&self, span: SimDuration) -> Bytes {
         Bytes(mul_div(span.as_nanos(), self.dirtied, 1_000_000_000)).min(self.working_set)
     }
 }

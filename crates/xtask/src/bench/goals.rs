@@ -14,8 +14,8 @@ const PAGE: &str = "docs/contributing/performance.md";
 /// Everything below this heading is replaced.
 const HEADING: &str = "## Figures\n";
 
-/// How much faster than SimGrid, by the number of VMs: natively and in Wasm.
-const PEER_GOALS: [(u32, f64, f64); 2] = [(640, 500.0, 400.0), (8_000, 2_500.0, 2_000.0)];
+/// How many times as fast as SimGrid the native engine should be. SimGrid does not run in Wasm.
+const PEER_GOAL: f64 = 2.0;
 /// Wasm may slow a whole run by this many times as much as it slows the bare queue.
 const WASM_GOAL: f64 = 1.3;
 
@@ -27,7 +27,7 @@ pub(super) fn write(workspace: &Workspace, rows: &[Entry], peer: &[Ratio], count
     let mut lines = vec![format!("`cargo xtask bench` wrote these on {date} at {commit}, on {machine}.\n")];
     lines.push("| what | unit | goal | native | Wasm |\n|---|---|---|---|---|".into());
     lines.extend(rows.iter().filter_map(goal_row));
-    lines.extend(peer.iter().filter_map(peer_row));
+    lines.extend(peer.iter().map(peer_row));
     lines.extend(counts.iter().map(count_row));
     let queue = rows.iter().find(|row| row.name == QUEUE).expect("a whole run has the queue");
     let goal = WASM_GOAL * queue.slowdown();
@@ -45,14 +45,11 @@ fn goal_row(row: &Entry) -> Option<String> {
     Some(format!("| {} | {} | {} | {native} | {wasm} |", row.name, row.unit, row.goal_text()?))
 }
 
-fn peer_row(Ratio { vms, milliseconds, times: (native, wasm) }: &Ratio) -> Option<String> {
-    let (_, native_goal, wasm_goal) = PEER_GOALS.iter().find(|(of, ..)| of == vms)?;
-    Some(format!(
-        "| 1,000 migrations among {vms} VMs in the comparison mode | times as fast as SimGrid ({milliseconds:.0} ms) \
-         | ≥ {native_goal}; in Wasm {wasm_goal} | {} | {} |",
-        format_against_goal(*native, native >= native_goal),
-        format_against_goal(*wasm, wasm >= wasm_goal),
-    ))
+fn peer_row(Ratio { name, milliseconds, times: (native, wasm) }: &Ratio) -> String {
+    let (native, wasm) = (format_against_goal(*native, *native >= PEER_GOAL), short(*wasm));
+    format!(
+        "| {name} | times as fast as SimGrid ({milliseconds:.0} ms) | ≥ {PEER_GOAL} natively | {native} | {wasm} |"
+    )
 }
 
 fn count_row(Count { name, unit, value, goal }: &Count) -> String {

@@ -8,23 +8,23 @@ use crate::error::{Error, Result};
 use crate::workspace::Workspace;
 
 const HEADER: &str = "/usr/include/simgrid/s4u.hpp";
-const OURS: &str = "the same 1,000 in the comparison mode";
-/// The best of this many rounds counts.
-const ROUNDS: u32 = 5;
+/// Our benchmarks that SimGrid repeats, each with its number of VMs.
+const CASES: [(&str, u32); 2] =
+    [("1,000 migrations among 640 busy VMs", 640), ("1,000 migrations among 8,000 busy VMs", 8_000)];
+/// The best of this many rounds counts, as in our own benchmarks.
+const ROUNDS: u32 = 15;
 
 /// A SimGrid run compared with ours.
 pub(super) struct Ratio {
-    pub(super) vms: u32,
+    pub(super) name: &'static str,
     /// SimGrid's time.
     pub(super) milliseconds: f64,
     /// SimGrid's time divided by ours, natively and in Wasm.
     pub(super) times: (f64, f64),
 }
 
-/// Prints how many times as long SimGrid takes for the same migrations among 640 VMs and among 8,000. In our
-/// comparison mode an idle VM costs nothing.
+/// Prints how many times as long SimGrid takes for the same migrations.
 pub(super) fn compare(workspace: &Workspace, rows: &[Entry]) -> Result<Vec<Ratio>> {
-    let Some(ours) = rows.iter().find(|row| row.name == OURS) else { return Ok(Vec::new()) };
     if !Path::new(HEADER).is_file() {
         println!("\nSimGrid is not installed (Debian: libsimgrid-dev): no ratio.");
         return Ok(Vec::new());
@@ -34,17 +34,18 @@ pub(super) fn compare(workspace: &Workspace, rows: &[Entry]) -> Result<Vec<Ratio
     compiler.args(["-O2", "-std=c++17"]).arg(workspace.root.join("tests/simgrid/thousand.cpp"));
     workspace.run("SimGrid's driver", compiler.args(["-lsimgrid", "-o"]).arg(&program))?;
     let mut ratios = Vec::new();
-    for vms in [640, 8_000] {
+    for (name, vms) in CASES {
+        let missing = || Error::new("bench", format!("`{name}` was not measured"), "See tests/src/bench.rs");
+        let ours = rows.iter().find(|row| row.name == name).ok_or_else(missing)?;
         let mut best = f64::INFINITY;
         for _ in 0..ROUNDS {
             best = best.min(run(&program, vms)?);
         }
         let times @ (native, wasm) = (best / ours.native, best / ours.wasm);
         println!(
-            "SimGrid takes {best:.0} ms for it with {vms} VMs: {native:.0} times as long, {wasm:.0} times as long as \
-             in Wasm."
+            "{name}: SimGrid takes {best:.0} ms, {native:.2} times our native time and {wasm:.2} times Wasm's."
         );
-        ratios.push(Ratio { vms, milliseconds: best, times });
+        ratios.push(Ratio { name, milliseconds: best, times });
     }
     Ok(ratios)
 }
