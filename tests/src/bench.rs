@@ -91,6 +91,7 @@ pub const ALL: &[Bench] = &[
     row("1,000 migrations among 640 busy VMs", "ms", moves::thousand),
     row("1,000 migrations among 8,000 busy VMs", "ms", moves::thousand_in_full_cluster),
     row("1,000 migrations among 640 VMs that write at random", "ms", moves::thousand_with_random_writes),
+    row("1,000 migrations of 1 GB, 640 VMs on 64 hosts", "ms", moves::thousand_queued),
     row("drain a node, 8,000 VMs of 4 GB on 64 hosts", "ms", moves::drain),
     row("the longest second of that drain", "ms", moves::drain_slice).in_the_page(50.0),
     row("8,000 VMs on 64 hosts idle for an hour", "ms", moves::idle_full).in_the_page(120.0),

@@ -56,6 +56,8 @@ pub enum VmEvent {
     TestStarted,
     TestEnded,
     FailedOver(Loss),
+    /// The former primary is given up, with the writes that it made after the failover. This is the whole loss.
+    WritesDiscarded(Loss),
     FailoverCancelled,
     FailoverCompleted,
     BecameReplica,
@@ -91,6 +93,7 @@ filings! { pub Event {
     Self::Vm(_, VmEvent::ResyncCompared(_)) => Information, VMMS, 29244;
     Self::Vm(_, VmEvent::ResyncRequired(_)) => Error, VMMS;
     Self::Vm(_, VmEvent::FailedOver(Loss { kind: FailoverKind::Unplanned, .. })) => Warning, VMMS;
+    Self::Vm(_, VmEvent::WritesDiscarded(_)) => Warning, LAB;
     Self::Vm(..) => Information, VMMS;
     Self::Volume(_, VolumeEvent::LogCopyStarted(_)) => Information, STORAGE_REPLICA, 1204;
     Self::Volume(_, VolumeEvent::BlockCopyStarted(_)) => Information, STORAGE_REPLICA, 1205;

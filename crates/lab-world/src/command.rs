@@ -445,8 +445,8 @@ commands! { |world, now, cx|
             for_cluster spec.machines.is_empty();
         /// A command to the cloud.
         Cloud(command: CloudCommand) =>
-            admit world.admit_cloud_command(command),
-            run world.on_cloud_command(command, cx),
+            admit (crate::cloud::hooks().admit)(world, command),
+            run (crate::cloud::hooks().obey)(world, command, cx),
             skip if matches!(command, CloudCommand::Call(Call::Deploy(..))) { world.skip_vm_id() };
         /// Renames, stored-only settings and services that are started by hand.
         Admin(command: Admin) =>

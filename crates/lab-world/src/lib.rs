@@ -64,10 +64,11 @@ pub use storage::server::{HOST_DVD_DRIVE, TARGET_FEATURE};
 pub use storage::{multipath, target_software};
 pub use world::World;
 
-/// Registers the features that a page loads late: drives, teams and sites. With the feature `late`, call it before their
+/// Registers the features that a page loads late: drives, teams, sites and the cloud. With the feature `late`, call it before their
 /// first command or preset.
 pub fn install() {
     spaces::install();
     converged::install();
     sites::install();
+    cloud::install();
 }

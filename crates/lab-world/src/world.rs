@@ -160,7 +160,7 @@ impl World {
             Due::Service { service, host, step } => self.on_service_step(service, host, step, cx),
             // Services are watched after every entry.
             Due::Converge => (),
-            Due::Cloud(timer) => self.feed_server(lab_cloud::Input::Timer(timer), cx),
+            Due::Cloud(timer) => (crate::cloud::hooks().wake)(self, timer, cx),
             Due::Upkeep(due) => self.on_upkeep_due(due, cx),
             Due::Spaces => self.watch_spaces(cx),
             Due::Sites => (crate::sites::hooks().wake)(self, cx),

@@ -39,6 +39,25 @@ pub(super) fn thousand_with_random_writes(stopwatch: &Stopwatch) -> f64 {
     migrate_thousand(stopwatch, 10, Pattern::Uniform)
 }
 
+/// 500 idle VMs are ordered to move at once, twice over, so that most of the moves wait in the leader's queue.
+pub(super) fn thousand_queued(stopwatch: &Stopwatch) -> f64 {
+    let begin = full_cluster(10, Bytes::gib(1));
+    stopwatch.milliseconds(|| {
+        let mut run = begin.clone();
+        for round in 1..=2 {
+            let groups: Vec<_> = run.model().vms.values().filter_map(|vm| vm.group).take(500).collect();
+            for group in groups {
+                let owner = run.model().database().expect("it answers").groups[&group].owner;
+                let to = Some(NodeId(owner.0 % NODES + 1));
+                run.submit(Command::Cluster(Order::Move { group, to, kind: MoveKind::Live }))
+                    .expect("it moves");
+            }
+            advance_until(&mut run, |world| world.migrations.len() == 500 * round && have_all_arrived(world));
+        }
+        black_box(run.now());
+    })
+}
+
 /// The first 640 VMs take turns to move to the next host, in waves of two from each host, until 1,000 have moved.
 fn migrate_thousand(stopwatch: &Stopwatch, vms_per_node: u32, pattern: Pattern) -> f64 {
     let mut begin = full_cluster(vms_per_node, Bytes::gib(1));

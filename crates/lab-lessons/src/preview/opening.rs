@@ -158,11 +158,11 @@ impl Opening {
         [&self.start[..]].into_iter().chain(buttons)
     }
 
-    /// Whether its start or a button needs the code of Storage Spaces Direct, of teams, of sites or of edits to hardware, which a
+    /// Whether its start or a button needs the code of Storage Spaces Direct, of teams, of sites, of the cloud or of edits to hardware, which a
     /// page fetches later.
     pub fn needs_late_code(&self) -> bool {
         self.runs().filter_map(|run| link::read(run).ok()).any(|run| {
-            matches!(run.start.preset, Preset::Spaces { .. } | Preset::TwoSites { .. })
+            matches!(run.start.preset, Preset::Spaces { .. } | Preset::TwoSites { .. } | Preset::Cloud(_))
                 || run.commands.iter().any(|entry| is_late(&entry.command))
         })
     }
@@ -178,7 +178,7 @@ fn is_late(command: &Command) -> bool {
     match command {
         Command::In { command, .. } => is_late(command),
         Command::Upkeep(lab_world::upkeep::Upkeep::Edit(edit)) => edit.is_late(),
-        other => matches!(other, Command::Spaces(_) | Command::Sites(_)),
+        other => matches!(other, Command::Spaces(_) | Command::Sites(_) | Command::Cloud(_)),
     }
 }
 

@@ -9,7 +9,7 @@ use crate::refusal::{
     REPLICA_START, Refusal, STATE, TESTING,
 };
 use crate::writes::Writes;
-use crate::{Bug, FailoverKind, Loss, Moment, Replication, ResyncCause, Side, VmEvent};
+use crate::{Bug, Event, FailoverKind, Loss, Moment, Replication, ResyncCause, Side, VmEvent};
 
 const NO_FAILOVER: &str = "it has not failed over";
 
@@ -87,7 +87,7 @@ impl Replication {
             lost: self.writes.get(&writer).map(|it| it.after(moment, self.now)).unwrap_or_default(),
         };
         let (now, pair) = (self.now, self.pair_mut(target.id));
-        pair.failover = Some(Failover { is_planned, is_complete: false, is_primary_released: false });
+        pair.failover = Some(Failover { point: moment, is_planned, is_complete: false, is_primary_released: false });
         pair.drop_log(now);
         if pair.is_resynchronizing() {
             (pair.phase, pair.parcel, pair.failure) = (Phase::NeedsResync, None, None);
@@ -155,7 +155,18 @@ impl Replication {
         };
         check_primary_off(pair, target)?;
         pair.failover = Some(Failover { is_primary_released: true, ..failover });
+        let (primary, replica) = (pair.primary, pair.replica);
+        self.discard_later_writes(primary, replica, failover.point);
         Ok(VmEvent::BecameReplica)
+    }
+
+    /// A former primary that went on running has confirmed more writes, which are lost too (facts: replication F6, K2).
+    fn discard_later_writes(&mut self, primary: VmId, replica: VmId, point: Moment) {
+        let lost = self.writes.get(&primary).map(|it| it.after(point, self.now)).unwrap_or_default();
+        if let Some(loss) = self.losses.get_mut(&replica).filter(|it| it.lost.bytes < lost.bytes) {
+            *loss = Loss { kind: FailoverKind::Unplanned, lost, ..*loss };
+            self.events.push(Event::Vm(replica, VmEvent::WritesDiscarded(*loss)));
+        }
     }
 
     /// After a planned failover both copies are equal. Otherwise the former primary needs a new initial copy.

@@ -95,6 +95,8 @@ pub struct Arrival {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Failover {
+    /// The recovery point that the replica has started from.
+    pub(crate) point: Moment,
     pub is_planned: bool,
     pub is_complete: bool,
     /// The former primary may be overwritten.

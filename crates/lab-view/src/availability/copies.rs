@@ -135,6 +135,11 @@ impl Ledger {
                 self.copies.tests.extend((purpose == VmEvent::TestStarted).then_some(copy));
             }
             SitesEvent::Vm(replica, VmEvent::FailedOver(loss)) => self.fail_over(world, replica, loss, at),
+            SitesEvent::Vm(replica, VmEvent::WritesDiscarded(loss)) => {
+                if let Some(takeover) = self.copies.takeovers.iter_mut().rfind(|it| it.replica == replica) {
+                    takeover.failover.loss = loss;
+                }
+            }
             SitesEvent::Vm(vm, VmEvent::FailoverCompleted | VmEvent::Reversed) => {
                 self.copies
                     .takeovers

@@ -75,6 +75,7 @@ fn of_vm(world: &World, vm: VmId, event: VmEvent) -> Description<'_> {
         VmEvent::TestEnded => new("TestFailoverEnded", "The test failover of {vm} ended."),
         VmEvent::FailedOver(loss) => with_loss(new("FailedOver", ""), loss)
             .text_either(loss.lost.bytes.0 > 0, "{vm} failed over to its replica. The last {span} of writes ({size}) were lost.", "{vm} failed over to its replica. No data was lost."),
+        VmEvent::WritesDiscarded(loss) => with_loss(new("WritesDiscarded", "The former primary of {vm} kept running after the failover. In all, {span} of its writes ({size}) are lost."), loss),
         VmEvent::FailoverCancelled => new("FailoverCancelled", "The failover of {vm} was cancelled."),
         VmEvent::FailoverCompleted => new("FailoverCompleted", "The failover of {vm} was completed, and its other recovery points were deleted."),
         VmEvent::BecameReplica => new("PrimaryBecameReplica", "The former primary of {vm} is ready to become the replica."),

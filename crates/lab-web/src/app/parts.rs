@@ -137,7 +137,7 @@ type TakeOver = fn(&Page, &lesson::PreviewState) -> Result<(), Reason>;
 type ShowPage = fn(Subpage, EnterLab);
 type Replay = fn(Route, &str, EnterRun) -> Result<(), Reason>;
 
-/// Storage Spaces Direct, teams and sites are in neither the first load nor the part `opening`. Every entry that can make or
+/// Storage Spaces Direct, teams, sites and the cloud are in neither the first load nor the part `opening`. Every entry that can make or
 /// decode a command about them must bring them along.
 fn with_late<T>(entry: T) -> T {
     lab_world::install();

@@ -19,7 +19,7 @@ impl From<Denial> for Refusal {
 }
 
 impl World {
-    pub(crate) fn admit_cloud_command(&self, command: &CloudCommand) -> Result<(), Refusal> {
+    pub(super) fn admit_cloud_command(&self, command: &CloudCommand) -> Result<(), Refusal> {
         let changes = |is_new: bool| if is_new { Ok(()) } else { Err(Refusal::AlreadySo) };
         match (command, &self.cloud) {
             (CloudCommand::Install(_, network), None) => {

@@ -61,8 +61,7 @@ impl World {
         }
     }
 
-    /// Called after every step that logged an event.
-    pub(crate) fn watch_cloud(&mut self, cx: &mut Cx<'_>) {
+    pub(super) fn compare_with_cloud(&mut self, cx: &mut Cx<'_>) {
         let Some(cloud) = self.cloud.clone() else { return };
         for agent in &cloud.agents {
             let is_up = self.runs_windows(agent.host);

@@ -11,7 +11,7 @@ mod gap;
 
 pub use gap::{Gap, Subject};
 
-use lab_cloud::{Agent, Call, HostState, Input, Output, Server, ServerEvent, Version};
+use lab_cloud::{Agent, Call, HostState, Input, Output, Server, ServerEvent, Timer, Version};
 use lab_kernel::SimTime;
 use lab_units::event_log::LAB;
 use lab_units::{HostId, NetworkId, VmId, filings};
@@ -22,6 +22,14 @@ use crate::refusal::Refusal;
 use crate::world::{Cx, World};
 
 crate::parts::part!(cloud_part -> CloudPart);
+
+lab_units::late! { pub(crate) hooks {
+    admit: fn(&World, &CloudCommand) -> Result<(), Refusal> = World::admit_cloud_command;
+    obey: fn(&mut World, CloudCommand, &mut Cx<'_>) = World::on_cloud_command;
+    wake: fn(&mut World, Timer, &mut Cx<'_>) = |world, timer, cx| world.feed_server(Input::Timer(timer), cx);
+    watch: fn(&mut World, &mut Cx<'_>) = World::compare_with_cloud;
+    stop_agent: fn(&mut World, HostId, &mut Cx<'_>) = World::say_goodbye;
+} }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum CloudCommand {
@@ -118,7 +126,7 @@ impl World {
             .map(|(_, vm)| *vm)
     }
 
-    pub(crate) fn on_cloud_command(&mut self, command: CloudCommand, cx: &mut Cx<'_>) {
+    fn on_cloud_command(&mut self, command: CloudCommand, cx: &mut Cx<'_>) {
         match command {
             CloudCommand::Install(version, network) => {
                 let server = Server::new(version, self.cloud_bug);
@@ -163,7 +171,7 @@ impl World {
     }
 
     /// A stopped server drops its inputs.
-    pub(crate) fn feed_server(&mut self, input: Input, cx: &mut Cx<'_>) {
+    fn feed_server(&mut self, input: Input, cx: &mut Cx<'_>) {
         let Some(cloud) = self.cloud_part().cloud.as_mut().filter(|cloud| cloud.is_running) else { return };
         for out in cloud.server.on(cx.now(), input) {
             match out {
@@ -179,8 +187,22 @@ impl World {
         }
     }
 
+    /// Called after every step that logged an event.
+    #[inline]
+    pub(crate) fn watch_cloud(&mut self, cx: &mut Cx<'_>) {
+        if self.cloud.is_some() {
+            (hooks().watch)(self, cx);
+        }
+    }
+
     /// Windows stops the agent last.
     pub(crate) fn stop_agent(&mut self, host: HostId, cx: &mut Cx<'_>) {
+        if self.cloud.is_some() {
+            (hooks().stop_agent)(self, host, cx);
+        }
+    }
+
+    fn say_goodbye(&mut self, host: HostId, cx: &mut Cx<'_>) {
         if self.reach_agent(host).is_ok() {
             self.feed_server(Input::Goodbye(host), cx);
         }

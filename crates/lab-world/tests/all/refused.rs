@@ -118,9 +118,9 @@ fn fault_needs_an_existing_target_of_the_right_kind() {
         FaultTarget::Nic(NicId(99)),
         FaultTarget::Drive(lab_world::spaces::DriveId(99)),
         FaultTarget::Site(lab_world::sites::SiteId(0)),
-        FaultTarget::SiteLink,
     ];
     let there = [
+        FaultTarget::SiteLink,
         FaultTarget::Array(ArrayId(0)),
         FaultTarget::Host(HV1),
         FaultTarget::Network(NetworkId(0)),
