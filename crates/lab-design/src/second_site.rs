@@ -12,8 +12,8 @@ use lab_world::command::{ArrayKind, ArraySpec, LunSpec, SwitchKind, SwitchSpec};
 use lab_world::preset::{Protection, format_commands};
 use lab_world::service::{ServiceKind, ServiceSpec};
 use lab_world::sites::{
-    Action, FIREWALL_RULE_ENABLED, Group, LISTENER_RULE, Link, Listener, Member, Mode, Order,
-    PartnershipSpec, Server, Settings, SiteId, VolumeSettings,
+    Action, Group, Link, Listener, Member, Mode, Order, PartnershipSpec, STORAGE_REPLICA, Server, Settings,
+    SiteId, VolumeSettings, enable_listener_rule,
 };
 use lab_world::upkeep::Upkeep;
 use lab_world::upkeep::edit::{Edit, HostEdit, Stored, VmEdit};
@@ -107,7 +107,7 @@ impl Sites {
             commands.extend(self.design.host_commands(host, &node));
         }
         for host in world.hosts.ids().chain(self.hosts(SECOND)) {
-            let feature = HostEdit::Store(Stored::feature("Storage-Replica"));
+            let feature = HostEdit::Store(Stored::feature(STORAGE_REPLICA));
             commands.extend(self.mode().map(|_| edit_host(host, feature)));
             commands.push(Command::Restart(host));
         }
@@ -194,9 +194,7 @@ impl Sites {
                 [Order::AddBroker(ServiceId(site)), Order::SetListener(self.hosts(site)[0], listener)];
             steps.extend(orders.map(|order| Must(order.into())));
         }
-        let rule =
-            Stored { part: LISTENER_RULE.into(), key: FIREWALL_RULE_ENABLED.into(), value: "True".into() };
-        steps.extend(world.hosts.ids().map(|host| Must(edit_host(host, HostEdit::Store(rule.clone())))));
+        steps.extend(world.hosts.ids().map(enable_listener_rule).map(Must));
         steps
     }
 

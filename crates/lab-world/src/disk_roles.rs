@@ -84,8 +84,11 @@ impl World {
     /// Updates the VMs on a disk that was mounted or dismounted.
     pub(crate) fn on_mount_changed(&mut self, lun: LunId, cx: &mut Cx<'_>) {
         let home = VmHome::Lun(lun);
-        let moves_there = |vm| self.vms[vm].moving.as_ref().is_some_and(|it| it.home == home);
-        if self.vms.ids().any(|vm| self.has_files_on(vm, home) || moves_there(vm)) {
+        let moves_there = |vm: &VmId| self.vms[*vm].moving.as_ref().is_some_and(|it| it.home == home);
+        let is_used = self.vms.stored_on(|it| it == home).next().is_some()
+            || self.vms.scattered.iter().any(|vm| self.has_files_on(*vm, home))
+            || self.vms.moved.iter().any(moves_there);
+        if is_used {
             self.on_storage_changed(cx);
         }
     }

@@ -87,7 +87,8 @@ impl Replication {
             lost: self.writes.get(&writer).map(|it| it.after(moment, self.now)).unwrap_or_default(),
         };
         let (now, pair) = (self.now, self.pair_mut(target.id));
-        pair.failover = Some(Failover { point: moment, is_planned, is_complete: false, is_primary_released: false });
+        pair.failover =
+            Some(Failover { point: moment, is_planned, is_complete: false, is_primary_released: false });
         pair.drop_log(now);
         if pair.is_resynchronizing() {
             (pair.phase, pair.parcel, pair.failure) = (Phase::NeedsResync, None, None);

@@ -3,13 +3,11 @@
 use lab_units::HostId;
 use lab_view::object::ObjectRef;
 use lab_world::World;
-use lab_world::sites::{Member, Order, SiteId};
+use lab_world::sites::{Member, Order, STORAGE_REPLICA, SiteId};
 use lab_world::upkeep::edit::{HostEdit, Owner, Stored};
 
 use super::{on_host, windows};
 use crate::{Gesture, Part, Stock, defaults};
-
-const STORAGE_REPLICA: &str = "Storage-Replica";
 
 pub(crate) fn ids(world: &World) -> impl Iterator<Item = SiteId> {
     (0..).map(SiteId).take(world.sites().len())

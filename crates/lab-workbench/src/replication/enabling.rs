@@ -2,14 +2,14 @@
 
 use lab_kernel::SimDuration;
 use lab_units::{ClusterId, HostId, Name, VmId};
-use lab_view::object::ObjectRef;
 use lab_world::service::{ProcessState, ServiceKind, ServiceSpec};
-use lab_world::sites::{Action, FIREWALL_RULE_ENABLED, LISTENER_RULE, Listener, Order, Server, Settings};
+use lab_world::sites::{
+    Action, FIREWALL_RULE_ENABLED, LISTENER_RULE, Listener, Order, Server, Settings, enable_listener_rule,
+};
 use lab_world::upkeep::Upkeep;
-use lab_world::upkeep::edit::{Edit, HostEdit, Owner, Stored, VmEdit};
+use lab_world::upkeep::edit::{Edit, Owner, VmEdit};
 use lab_world::{Command, World};
 
-use crate::gestures::on_host;
 use crate::{Gesture, Part, defaults, free_name, table};
 
 const BROKER: &str = "BROKER";
@@ -59,7 +59,7 @@ impl Enabling {
                     [self.receiver, world.vm_place(self.vm)].into_iter().filter(|_| self.prepares_receivers);
                 Some(
                     sides
-                        .find_map(|host| prepare_receiver(world, host))
+                        .find_map(|host| prepare_receiver(world, host, done))
                         .unwrap_or_else(|| self.enable(world)),
                 )
             }
@@ -84,9 +84,9 @@ fn listener_of(world: &World, host: HostId) -> Listener {
 }
 
 /// The next thing that a host or its cluster lacks: a broker, a listener or a firewall rule (facts: replication H2 to H4).
-fn prepare_receiver(world: &World, host: HostId) -> Option<Step> {
+fn prepare_receiver(world: &World, host: HostId, done: &[Command]) -> Option<Step> {
     let cluster = world.cluster_of(host);
-    if let Some(step) = cluster.and_then(|it| prepare_broker(world, it)) {
+    if let Some(step) = cluster.and_then(|it| prepare_broker(world, it, done)) {
         return Some(step);
     }
     let listener = listener_of(world, host);
@@ -99,20 +99,17 @@ fn prepare_receiver(world: &World, host: HostId) -> Option<Step> {
         world.receiver_id(*it) == world.receiver_id(host)
             && world.stored(Owner::Host(*it), LISTENER_RULE, FIREWALL_RULE_ENABLED) != Some("True")
     };
-    let rule = Stored { part: LISTENER_RULE.into(), key: FIREWALL_RULE_ENABLED.into(), value: "True".into() };
-    world.hosts.ids().find(is_closed).map(|it| Step::Do(on_host(it, HostEdit::Store(rule))))
+    world.hosts.ids().find(is_closed).map(enable_listener_rule).map(Step::Do)
 }
 
-fn prepare_broker(world: &World, cluster: ClusterId) -> Option<Step> {
+fn prepare_broker(world: &World, cluster: ClusterId, done: &[Command]) -> Option<Step> {
     if let Some(broker) = world.broker_of(cluster) {
         let is_online = world.services[broker].processes.values().any(|it| *it == ProcessState::Running);
         return (!is_online).then_some(Step::Wait("the Replica Broker is online"));
     }
-    let role = world.services.iter().find(|(id, it)| {
-        it.spec.name.as_str().starts_with(BROKER) && ObjectRef::Service(*id).cluster(world) == Some(cluster)
-    });
-    Some(Step::Do(match role {
-        Some((role, _)) => Order::AddBroker(role).into(),
+    let has_just_added_role = matches!(done.last().map(Command::inner), Some(Command::AddService(_)));
+    Some(Step::Do(match world.services.ids().last().filter(|_| has_just_added_role) {
+        Some(role) => Order::AddBroker(role).into(),
         None => {
             let name = free_name(BROKER, world.services.values().map(|it| &it.spec.name));
             let spec = ServiceSpec::clustered(name, ServiceKind::Generic, None);

@@ -58,8 +58,9 @@ pub(super) fn offers(world: &World, partnership: &Partnership, object: ObjectRef
         offer("Reverse replication", vec![reverse.clone()], "is reversed"),
         match partnership.suspended_at {
             Some(_) => offer("Resume replication", vec![command(VolumeAction::Resume)], "continues"),
+            // A pause at the source would dismount the volume under its VMs (facts: replication S10).
             None => {
-                offer("Pause replication", vec![command(VolumeAction::Suspend(Side::Primary))], "is paused")
+                offer("Pause replication", vec![command(VolumeAction::Suspend(Side::Replica))], "is paused")
             }
         },
         offer(&format!("Replicate {adverb}"), vec![change_mode], &format!("now runs {adverb}")).rare(),

@@ -117,6 +117,7 @@ impl World {
         let home = admitted(self.home_of(to.unwrap_or(from), &path));
         let stays = self.shared_home(home) && (home, &path) == (self.vms[vm].home, &self.vms[vm].path);
         self.compute_part().vms[vm].moving = Some(StorageMove { home, path, to });
+        self.compute_part().vms.moved.insert(vm);
         cx.emit_as_cause(Event::StorageMoveStarted { vm, from, to });
         // No copy is needed if the other host can open the files in place.
         if stays { self.on_mirrored(vm, cx) } else { self.begin_transfer(vm, from, Purpose::CopyFiles, cx) }

@@ -18,6 +18,8 @@ pub struct Vms {
     roles: Shared<Vec<(GroupId, VmId)>>,
     /// The VMs that have, or once had, a pass-through disk, or a virtual disk on another volume than their folder.
     pub(super) scattered: Set<VmId>,
+    /// The VMs whose files are being moved, or once were.
+    pub(super) moved: Set<VmId>,
     /// The VMs with a disk load.
     busy: Set<VmId>,
 }
@@ -42,6 +44,7 @@ impl Vms {
         self.homes.entry(vm.home).or_default().remove(&id);
         self.busy.remove(&id);
         self.scattered.remove(&id);
+        self.moved.remove(&id);
         self.forget_role(id, vm.group);
         Some(vm)
     }

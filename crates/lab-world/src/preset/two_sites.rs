@@ -17,7 +17,7 @@ use super::blocks::{SWITCH, format_commands, networks, switch};
 use super::cluster::{SETTLE, machine, software};
 use crate::command::{ArrayKind, ArraySpec, Command, LunSpec, VmAction, VmSpec};
 use crate::service::{ServiceKind, ServiceSpec};
-use crate::sites::{FIREWALL_RULE_ENABLED, LISTENER_RULE};
+use crate::sites::{STORAGE_REPLICA, enable_listener_rule};
 use crate::upkeep::Upkeep;
 use crate::upkeep::edit::{Edit, HostEdit, Stored, VmEdit};
 
@@ -135,8 +135,7 @@ fn hardware(protection: Protection, version: WindowsVersion) -> Vec<Command> {
     }
     for host in ROOMS.into_iter().flat_map(Room::hosts) {
         commands.extend(software(host));
-        commands
-            .extend(protection.mode().map(|_| store(host, Stored::feature(crate::sites::storage::FEATURE))));
+        commands.extend(protection.mode().map(|_| store(host, Stored::feature(STORAGE_REPLICA))));
     }
     // The first copy is made over a fast link.
     commands.push(Order::SetLink(Link { bandwidth: BitsPerSec::giga(10), ..Link::default() }).into());
@@ -247,8 +246,6 @@ fn hyper_v_replica() -> Vec<Vec<Command>> {
         room.address(Command::AddService(ServiceSpec::clustered(name, ServiceKind::Generic, None)))
     };
     let receive = |room: Room| {
-        let rule =
-            Stored { part: LISTENER_RULE.into(), key: FIREWALL_RULE_ENABLED.into(), value: "True".into() };
         let listener = Listener {
             is_enabled: true,
             accepts_any_server: true,
@@ -256,7 +253,7 @@ fn hyper_v_replica() -> Vec<Vec<Command>> {
             ..Listener::default()
         };
         let orders = [Order::AddBroker(ServiceId(room.0)), Order::SetListener(room.hosts()[0], listener)];
-        orders.map(Command::from).into_iter().chain(room.hosts().map(|host| store(host, rule.clone())))
+        orders.map(Command::from).into_iter().chain(room.hosts().map(enable_listener_rule))
     };
     let server = Server::Broker(ServiceId(1));
     let enable = [

@@ -8,15 +8,16 @@ use super::refusal::{
     BROKER, KERBEROS, NO_CONNECTION, NO_DISK, NO_FOLDER, NOT_AUTHORIZED, SAME_SERVER, VERSION,
 };
 use super::{Action, Contact, Pair, PairId, Reach, ReceiverId, Replication, Rules, Server, Settings};
-use crate::Refusal;
 use crate::command::Feature;
 use crate::event::VmStop;
 use crate::limits::{Limit, admit_count};
 use crate::refusal::UpkeepRefusal;
 use crate::service::ProcessState;
 use crate::state::Power;
-use crate::upkeep::edit::Owner;
+use crate::upkeep::Upkeep;
+use crate::upkeep::edit::{Edit, HostEdit, Owner, Stored};
 use crate::world::{Cx, World};
+use crate::{Command, Refusal};
 
 /// The firewall rule that lets primaries reach a receiver. It opens whichever port the receiver has.
 pub const LISTENER_RULE: &str = "Hyper-V Replica HTTP Listener (TCP-In)";
@@ -27,6 +28,12 @@ pub const FIREWALL_RULE_ENABLED: &str = "FirewallRuleEnabled";
 
 /// The space for logs on a host's own disk, whose size the lab does not model.
 const UNLIMITED: Bytes = Bytes::gib(1 << 20);
+
+/// The command that lets primaries through a host's firewall.
+pub fn enable_listener_rule(host: HostId) -> Command {
+    let rule = Stored { part: LISTENER_RULE.into(), key: FIREWALL_RULE_ENABLED.into(), value: "True".into() };
+    Command::Upkeep(Upkeep::Edit(Edit::Host(host, HostEdit::Store(rule))))
+}
 
 impl World {
     pub fn receiver_id(&self, host: HostId) -> ReceiverId {

@@ -10,16 +10,17 @@
 mod hyper_v;
 mod loss;
 mod orders;
-pub(crate) mod storage;
+mod storage;
 mod stretch;
 mod watch;
 
 use std::sync::Arc;
 
-pub use hyper_v::{FIREWALL_RULE, FIREWALL_RULE_ENABLED, LISTENER_RULE};
+pub use hyper_v::{FIREWALL_RULE, FIREWALL_RULE_ENABLED, LISTENER_RULE, enable_listener_rule};
 use lab_kernel::{Digest, SimTime};
 pub use lab_replica::*;
 use lab_units::{ArrayId, BitsPerSec, Bytes, HostId, LunId, VmId, WindowsVersion};
+pub use storage::STORAGE_REPLICA;
 
 use crate::compute::site_traffic::Routes;
 use crate::fault::FaultTarget;

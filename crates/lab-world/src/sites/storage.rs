@@ -11,7 +11,8 @@ use crate::state::VmHome;
 use crate::upkeep::edit::{Owner, Stored};
 use crate::world::{Cx, World};
 
-pub(crate) const FEATURE: &str = "Storage-Replica";
+/// The name of the Windows feature.
+pub const STORAGE_REPLICA: &str = "Storage-Replica";
 /// Facts: replication S1.
 const LIMIT_OF_STANDARD: Bytes = Bytes::gib(2 * 1_024);
 
@@ -130,8 +131,8 @@ impl World {
         if !rules.has_storage_replica {
             VERSION.with("Storage Replica needs Windows Server 2016 or later.".into())?;
         }
-        if self.stored(Owner::Host(id), FEATURE, Stored::FEATURE).is_none()
-            || self.is_install_pending(id, FEATURE)
+        if self.stored(Owner::Host(id), STORAGE_REPLICA, Stored::FEATURE).is_none()
+            || self.is_install_pending(id, STORAGE_REPLICA)
         {
             NO_FEATURE.with(format!("Storage Replica is not installed on {}.", host.name))?;
         }
