@@ -113,7 +113,9 @@ fn complete_row(session: &Session, ledger: &Ledger, summary: Summary) -> Summary
         _ => false,
     };
     let is_exposed = summary.mark == Mark::Ok
-        && has(|it| matches!(it, Fact::Unprotected(_) | Fact::NotReversed | Fact::CopyIncomplete));
+        && has(|it| {
+            matches!(it, Fact::Unprotected(_) | Fact::Behind(_) | Fact::NotReversed | Fact::CopyIncomplete)
+        });
     let mark = if is_exposed { Mark::Warn } else { summary.mark };
     let detail = if replaces_detail { String::new() } else { summary.detail };
     Summary { mark, detail, event: summary.event.or(event), ..summary }.followed_by([text])

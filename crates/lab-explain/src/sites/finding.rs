@@ -45,6 +45,8 @@ pub enum Fact {
     WitnessLost(SiteId),
     /// The VM runs, but these writes cannot reach its second copy.
     Unprotected(Unsaved),
+    /// The VM runs and sends its writes, but its second copy is further behind than its settings intend.
+    Behind(Unsaved),
     /// `lag` is `None` if nothing was lost.
     FailedOver {
         failover: Failover,
@@ -87,7 +89,9 @@ impl Finding {
 impl Fact {
     fn bytes_at_stake(self) -> u64 {
         match self {
-            Self::AwaitsFailover { at_risk, .. } | Self::Unprotected(at_risk) => at_risk.bytes.0,
+            Self::AwaitsFailover { at_risk, .. } | Self::Unprotected(at_risk) | Self::Behind(at_risk) => {
+                at_risk.bytes.0
+            }
             Self::FailedOver { failover, .. } => failover.loss.lost.bytes.0,
             _ => 0,
         }
@@ -187,13 +191,20 @@ impl Case<'_> {
     }
 
     fn unprotected(&self, vm: VmId) -> Option<Fact> {
-        let is_cut_off = match (self.model.sending(vm), self.model.partnership_under(vm)) {
-            (Some(pair), _) => pair.latest.is_some() && pair.contact.reach != Reach::Open,
+        let at_risk = self.model.at_risk(vm);
+        let (is_cut_off, usual_lag) = match (self.model.sending(vm), self.model.partnership_under(vm)) {
+            (Some(pair), _) if pair.latest.is_none() => return None,
+            // One interval, and a transfer that ends before the next is due (facts: replication K3).
+            (Some(pair), _) => (pair.contact.reach != Reach::Open, pair.settings.interval * 2),
             (None, Some(volume)) if volume.shows().is_none() => return Some(Fact::CopyIncomplete),
-            (None, Some(volume)) => !volume.contact.is_open,
+            (None, Some(volume)) => (!volume.contact.is_open, volume.settings.rpo),
             (None, None) => return self.model.receiving(vm).map(|_| Fact::NotReversed),
         };
-        is_cut_off.then(|| self.model.at_risk(vm)).filter(|it| it.bytes.0 > 0).map(Fact::Unprotected)
+        if is_cut_off {
+            (at_risk.bytes.0 > 0).then_some(Fact::Unprotected(at_risk))
+        } else {
+            (at_risk.span > usual_lag).then_some(Fact::Behind(at_risk))
+        }
     }
 
     /// Only a stretch cluster could have survived with the vote of its witness (facts: replication X2).

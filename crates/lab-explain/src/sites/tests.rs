@@ -95,6 +95,20 @@ fn lost_site_costs_the_writes_since_the_last_cycle() {
     assert_eq!(findings[0].fact, Fact::RunsTwice { former: HostId(0), active: HostId(2) });
 }
 
+/// Facts: replication E4.
+#[test]
+fn row_warns_when_the_link_cannot_keep_up() {
+    let after_an_hour = |megabits| {
+        let mut lab = lab(Protection::HyperV, 1);
+        let link = Link { bandwidth: BitsPerSec::mega(megabits), ..Link::default() };
+        run(&mut lab, [Order::SetLink(link).into()], 3_600);
+        row(&lab).0
+    };
+    let (slow, fast) = (after_an_hour(8), after_an_hour(20));
+    assert_eq!((slow.mark, fast.mark), (Mark::Warn, Mark::Ok));
+    assert!(slow.detail.contains("The second copy of SQL1 has fallen behind."), "{}", slow.detail);
+}
+
 #[test]
 fn row_offers_to_start_a_replica_that_has_failed_over() {
     let mut lab = lab(Protection::HyperV, 1);

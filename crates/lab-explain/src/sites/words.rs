@@ -52,6 +52,10 @@ fn sentence(world: &World, finding: &Finding) -> String {
             "The writes of {name} do not reach its second copy. The data at risk is the last {}.",
             describe_writes(at_risk)
         ),
+        Fact::Behind(at_risk) => format!(
+            "The second copy of {name} has fallen behind. The data at risk is the last {}.",
+            describe_writes(at_risk)
+        ),
         Fact::FailedOver { failover, lag: Some(lag), .. } => {
             format!(
                 "The failover of {name} lost the last {}. {}",
@@ -83,7 +87,10 @@ fn others(finding: &Finding) -> String {
     match finding.fact {
         _ if finding.others == 0 => String::new(),
         Fact::SiteLost(_) | Fact::WitnessLost(_) => String::new(),
-        Fact::AwaitsFailover { .. } | Fact::Unprotected(_) | Fact::FailedOver { lag: Some(_), .. } => {
+        Fact::AwaitsFailover { .. }
+        | Fact::Unprotected(_)
+        | Fact::Behind(_)
+        | Fact::FailedOver { lag: Some(_), .. } => {
             format!("For {count}, the amount is the same or less.")
         }
         _ => format!("The same applies to {count}."),

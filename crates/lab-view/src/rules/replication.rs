@@ -44,6 +44,7 @@ pub(super) const RULES: &[Rule] = &[
     ),
     rule("replication H6", "Replication begins with a full copy of the disks.", SETUP),
     rule("replication H7", "Every virtual disk is replicated unless it is excluded.", BLOG),
+    rule("replication H8", "A primary sends its log every 30, 300 or 900 seconds.", OVERVIEWS),
     rule(
         "replication H11",
         "A replica keeps the latest state, and optionally hourly recovery points.",
@@ -72,6 +73,7 @@ pub(super) const RULES: &[Rule] = &[
         "A planned failover starts with the primary shut down, and loses nothing.",
         FAILOVER,
     ),
+    rule("replication F3", "An unplanned failover is started by hand, at the replica.", FAILOVER),
     rule("replication F5", "A failover can be cancelled until it is completed.", FAILOVER),
     rule(
         "replication F6",

@@ -126,7 +126,11 @@ pub(super) const SET_LINK: Cmdlet = Cmdlet {
     name: "Set-LabSiteLink",
     synopsis: "Changes the link that carries all traffic between the two sites.",
     signature: &[
-        Param::new("Bandwidth", Kind::Rate, "The bandwidth in each direction. A new link has 100Mbps."),
+        Param::new(
+            "Bandwidth",
+            Kind::Rate,
+            "The bandwidth in each direction, of which protocols take about 5%. A new link has 100Mbps.",
+        ),
         Param::new(
             "Latency",
             Kind::Duration,
