@@ -32,12 +32,20 @@ lab_units::late! { pub(crate) hooks {
     lost_site: fn(&World, ArrayId) -> Option<String> = words::lost_site_of;
     reversal_before: for<'a> fn(&World, &'a Log<Record<Event>>, &Record<Event>) -> Option<&'a Record<Event>> =
         reversal_before;
+    is_spare_copy: fn(&World, VmId) -> bool = is_spare_copy;
     separates: fn(&World, FaultTarget, HostId, Member) -> bool = separates;
 } }
 
 /// `None` for a lab without sites or replication.
 pub(crate) fn of(world: &World) -> Option<&'static Hooks> {
     world.replication().map(|_| hooks())
+}
+
+/// True for an idle replica, a test VM and a former primary.
+fn is_spare_copy(world: &World, vm: VmId) -> bool {
+    world
+        .replication()
+        .is_some_and(|model| model.active_copy(vm) != vm || model.pairs().any(|it| it.test == Some(vm)))
 }
 
 /// Whether the loss of a site or of the link keeps a host from something else.

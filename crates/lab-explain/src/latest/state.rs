@@ -5,7 +5,7 @@ use std::mem::discriminant;
 use lab_cluster::{ClusterEvent, Drain, Order};
 use lab_kernel::{EventId, Record};
 use lab_session::Session;
-use lab_units::HostId;
+use lab_units::{HostId, VmId};
 use lab_view::cluster::{self, Standstill};
 use lab_view::events::sentence;
 use lab_view::hosts::{NodeStatus, shown_state};
@@ -20,9 +20,10 @@ use crate::sentences::Subject;
 
 pub(super) fn present_state(session: &Session) -> Summary {
     let world = session.world();
-    let instances = world.hosts.values().flat_map(|host| host.instances.values());
-    let running = instances.filter(|instance| instance.state.runs()).count();
-    let headline = match (world.vms.values().next(), world.vms.len()) {
+    let counts = |vm: VmId| crate::sites::of(world).is_none_or(|sites| !(sites.is_spare_copy)(world, vm));
+    let instances = world.hosts.values().flat_map(|host| host.instances.iter());
+    let running = instances.filter(|(vm, instance)| instance.state.runs() && counts(**vm)).count();
+    let headline = match (world.vms.values().next(), world.vms.ids().filter(|vm| counts(*vm)).count()) {
         (None, _) => {
             return Summary::new(
                 Mark::Off,

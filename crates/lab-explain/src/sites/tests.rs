@@ -64,6 +64,12 @@ fn lag(lab: &Session) -> Option<Lag> {
     findings.iter().find_map(|it| if let Fact::FailedOver { lag, .. } = it.fact { lag } else { None })
 }
 
+#[test]
+fn row_does_not_count_an_idle_replica() {
+    let summary = row(&lab(Protection::HyperV, 1)).0;
+    assert_eq!((summary.mark, summary.headline.as_str()), (Mark::Ok, "SQL1 is running."));
+}
+
 /// Facts: replication E2.
 #[test]
 fn lost_site_costs_the_writes_since_the_last_cycle() {
