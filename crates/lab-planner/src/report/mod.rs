@@ -79,6 +79,14 @@ pub struct Answer {
     pub suggestion: Option<(String, Box<Options>)>,
 }
 
+impl Answer {
+    /// The question and the value, as one line.
+    pub fn headline(&self) -> String {
+        let colon = if self.question.ends_with('?') { "" } else { ":" };
+        format!("{}{colon} {}", self.question, self.value)
+    }
+}
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Tone {
     Good,

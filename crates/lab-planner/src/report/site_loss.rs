@@ -93,7 +93,8 @@ pub(super) fn section(study: &Study) -> Option<Section> {
     }
     let [written, wanted] = loss.writes.map(|BitsPerSec(bits)| rate(bits));
     let shortfall = if written == wanted { String::new() } else { format!(" instead of {wanted}") };
-    let link = format!("The VMs write {written}{shortfall} in total. {}", link_verdict(loss));
+    let compression = if study.cluster.site.interval.is_some() { ", before any compression" } else { "" };
+    let link = format!("The VMs write {written}{shortfall} in total{compression}. {}", link_verdict(loss));
     rows.push(row("Site link", link, loss.bandwidth_needed.as_ref().map(|it| &it.1)));
     rows.extend(write_cost(loss).map(|text| row("Cost of a write", text, None)));
     rows.extend(initial_copy(loss.initial_copy).map(|text| row("Initial copy", text, None)));

@@ -11,11 +11,7 @@ impl Report {
     pub fn text(&self) -> String {
         let mut lines = vec![format!("{}: {}", self.title, self.subtitle), self.hardware.clone()];
         for answer in &self.answers {
-            lines.extend([
-                String::new(),
-                format!("{}: {}", answer.question, answer.value),
-                format!("  {}", answer.detail),
-            ]);
+            lines.extend([String::new(), answer.headline(), format!("  {}", answer.detail)]);
         }
         for section in &self.sections {
             lines.extend([String::new(), section.title.to_owned()]);
@@ -31,7 +27,7 @@ impl Report {
         let mut text =
             format!("# {}\n\n{}: {}.\n\n", escape(&self.title), self.subtitle, escape(&self.hardware));
         for answer in &self.answers {
-            text += &format!("* **{}: {}.** {}\n", answer.question, answer.value, escape(&answer.detail));
+            text += &format!("* **{}.** {}\n", answer.headline(), escape(&answer.detail));
         }
         for section in &self.sections {
             text += &format!("\n## {}\n", section.title);

@@ -14,7 +14,7 @@ use crate::widget::table::table;
 
 pub(super) fn answers(plan: &Plan) -> Html {
     let answers = plan.report.as_ref().map_or(&[][..], |report| &report.answers);
-    let spoken = answers.iter().map(|answer| format!("{}: {}. ", answer.question, answer.value));
+    let spoken = answers.iter().map(|answer| format!("{}. ", answer.headline()));
     let body = match &plan.status {
         Status::Failed(why) => failure(plan, why),
         Status::Cancelled if answers.is_empty() => {
