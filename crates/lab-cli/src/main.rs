@@ -92,7 +92,7 @@ fn execute(command: Command) -> Result<(), Error> {
         Command::Pack(order) => pack::pack(order),
         Command::Mark(request) => mark::mark(&request),
         Command::Import { files, format, incident } => import::import(&files, &format, incident),
-        Command::Plan(order) => plan::plan(order),
+        Command::Plan(order) => plan::plan(*order),
         Command::Open(source) => link::open(&source),
     }
 }

@@ -189,11 +189,11 @@ async fn finish_initial_copy(lab: &mut Session) -> Result<InitialCopy, String> {
                 | sites::Event::Volume(_, VolumeEvent::BlockCopyEnded)
         )
     };
-    let ends = lab
+    let mut ends = lab
         .log()
         .iter_from(first_event)
         .filter(|it| matches!(&it.event, Event::Sites(event) if is_end(event)));
-    Ok(InitialCopy::Takes(ends.last().map_or(SimDuration::ZERO, |record| record.time.since(began))))
+    Ok(InitialCopy::Takes(ends.next_back().map_or(SimDuration::ZERO, |record| record.time.since(began))))
 }
 
 /// Returns false if a copy is still unusable after [`LONGEST_COPY`].

@@ -27,7 +27,9 @@ impl World {
 
     /// Whether that disk can carry a role: it is in Available Storage, or carries one already.
     pub(crate) fn admit_role_on_disk(&self, vm: VmId) -> Result<(), Refusal> {
-        let group = self.disk_under(vm).and_then(|lun| self.group_of_disk(lun));
+        // The database learns only a moment later that a disk has become a shared volume.
+        let own_disk = self.disk_under(vm).filter(|lun| self.csvs.values().all(|csv| csv.lun != *lun));
+        let group = own_disk.and_then(|lun| self.group_of_disk(lun));
         let Some(group) = group.and_then(|group| self.database()?.groups.get(&group)) else {
             return Err(Refusal::VmNotOnClusterStorage(self.vms[vm].name.clone()));
         };
@@ -83,12 +85,7 @@ impl World {
 
     /// Updates the VMs on a disk that was mounted or dismounted.
     pub(crate) fn on_mount_changed(&mut self, lun: LunId, cx: &mut Cx<'_>) {
-        let home = VmHome::Lun(lun);
-        let moves_there = |vm: &VmId| self.vms[*vm].moving.as_ref().is_some_and(|it| it.home == home);
-        let is_used = self.vms.stored_on(|it| it == home).next().is_some()
-            || self.vms.scattered.iter().any(|vm| self.has_files_on(*vm, home))
-            || self.vms.moved.iter().any(moves_there);
-        if is_used {
+        if self.is_used_by_vm(VmHome::Lun(lun)) {
             self.on_storage_changed(cx);
         }
     }

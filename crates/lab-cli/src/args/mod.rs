@@ -52,7 +52,7 @@ pub(crate) enum Command {
         format: Format,
         incident: Option<usize>,
     },
-    Plan(plan::Order),
+    Plan(Box<plan::Order>),
     TestLessons(Vec<Input>),
     ListLessons,
     Pack(pack::Order),
@@ -385,7 +385,11 @@ impl<'a> Given<'a> {
                 ));
             }
         };
-        Ok(Command::Plan(plan::Order { cluster, options, layout: self.layout(plan::Format::Text)? }))
+        Ok(Command::Plan(Box::new(plan::Order {
+            cluster,
+            options,
+            layout: self.layout(plan::Format::Text)?,
+        })))
     }
 
     /// The ending of `--out` chooses the format of a plan.

@@ -20,9 +20,10 @@ pub(crate) fn layout_faults(address: &str) -> Vec<String> {
     {
         player.tab = tab;
         player.scrub(end / 5 * fifth);
-        let sheet = player.draw(frame).unwrap();
+        let sheet = player.draw(frame).expect("the runs have finished");
         if let Ok(folder) = &folder {
-            std::fs::write(format!("{folder}/{address}-{}-{tab}-{fifth}.svg", frame.0), sheet.svg()).unwrap();
+            std::fs::write(format!("{folder}/{address}-{}-{tab}-{fifth}.svg", frame.0), sheet.svg())
+                .expect("the folder exists");
         }
         for (index, (room, text)) in sheet.labels.iter().enumerate() {
             let covered =

@@ -18,22 +18,24 @@ fn open_with(settings: &str) -> Player {
 /// As the lab sees SQL1 at the moment shown.
 fn in_lab(player: &Player) -> Recovery {
     let session = &player.runs()[0].session;
-    recovery(session.world(), session.now(), VmId(0)).unwrap()
+    recovery(session.world(), session.now(), VmId(0)).expect("the lab has sites")
 }
 
 fn spoken(player: &Player) -> String {
-    player.draw((1_088, 610)).unwrap().spoken
+    player.draw((1_088, 610)).expect("the runs have finished").spoken
 }
 
 fn labels(player: &Player) -> Vec<&str> {
-    player.track().unwrap().chapters.iter().map(|it| it.label.as_str()).collect()
+    player.track().expect("the runs have finished").chapters.iter().map(|it| it.label.as_str()).collect()
 }
 
 fn press_fire_button(player: &mut Player) {
-    let hotspots = player.draw((1_088, 610)).unwrap().hotspots;
+    let hotspots = player.draw((1_088, 610)).expect("the runs have finished").hotspots;
     let button =
         hotspots.into_iter().find(|it| it.button.as_ref().is_some_and(|it| it.0.starts_with("Burn")));
-    let Action::Set(changes) = button.unwrap().action else { panic!("the button changes a setting") };
+    let Action::Set(changes) = button.expect("the fire has a button").action else {
+        panic!("the button changes a setting")
+    };
     player.set(&changes);
     replay(player);
 }

@@ -35,12 +35,14 @@ impl Lab {
         let mut lab = Self { is_running: [true, false], load: 4, ..Self::default() };
         bug.into_iter().for_each(|bug| lab.model.plant(bug));
         let contact = lab.contact(VMS[0]);
-        lab.model.enable(&"SQL1".into(), VMS, (Bytes::gib(4), Vec::new()), settings, contact).unwrap();
+        lab.model
+            .enable(&"SQL1".into(), VMS, (Bytes::gib(4), Vec::new()), settings, contact)
+            .expect("the VM has no replica yet");
         lab
     }
 
     fn pair(&self) -> &Pair {
-        self.model.pairs().next().unwrap()
+        self.model.pairs().next().expect("the lab has one pair")
     }
 
     fn contact(&self, primary: VmId) -> Contact {
@@ -74,8 +76,11 @@ impl Lab {
         for event in events {
             if let Event::Vm(_, VmEvent::FailedOver(loss)) = event {
                 let writes = &self.writes[self.pair().primary.0 as usize];
-                let shown =
-                    if loss.shown < self.pair().latest.unwrap().time { loss.shown } else { self.safe };
+                let shown = if loss.shown < self.pair().latest.expect("a failover needs a copy").time {
+                    loss.shown
+                } else {
+                    self.safe
+                };
                 writes.compare(writes.count_until(shown), shown, loss.lost)?;
                 self.failovers.push(loss.kind);
             }
@@ -153,7 +158,7 @@ impl Lab {
             let _ = self.act(Side::Primary, &Action::Resynchronize);
         }
         self.is_running[self.pair().primary.0 as usize] = true;
-        self.act(Side::Primary, &Action::ResetStatistics).unwrap();
+        self.act(Side::Primary, &Action::ResetStatistics).expect("it is always allowed");
         self.wait(3_600)?;
         let found = (self.pair().state(Side::Primary), self.pair().health(Side::Primary, self.model.now()).0);
         (found == (State::Replicating, Health::Normal))

@@ -63,7 +63,7 @@ impl Lab {
             return Ok(None);
         }
         for (vm, writes) in VMS.into_iter().zip(&self.writes) {
-            let loss = self.model.loss(vm).unwrap();
+            let loss = self.model.loss(vm).expect("the volume has just failed over");
             writes.compare(writes.count_until(loss.shown), loss.shown, loss.lost)?;
         }
         self.is_cut |= std::mem::take(&mut self.is_source_down);
@@ -94,7 +94,9 @@ fn random_run(seed: u64, bug: Option<Bug>) -> Result<Vec<FailoverKind>, String> 
         settings: settings(&mut rng),
         is_seeded,
     };
-    lab.model.add_partnership(&spec, (Bytes::gib(2), Bytes::gib(1)), lab.contact()).unwrap();
+    lab.model
+        .add_partnership(&spec, (Bytes::gib(2), Bytes::gib(1)), lab.contact())
+        .expect("the volumes are free");
     let mut failovers = Vec::new();
     for _ in 0..60 {
         lab.wait(1 + rng.below(40))?;

@@ -245,7 +245,7 @@ fn is_witness_usable(world: &World) -> bool {
 
 /// The vote that a usable witness gives to the survivors of a loss, if they reach it.
 fn witness_vote(database: &Database, survivors: NodeSet, lost: Lost) -> u32 {
-    let votes = Some(database.votes).filter(|_| !lost.witness && !survivors.is_empty());
+    let votes = (!lost.witness && !survivors.is_empty()).then_some(database.votes);
     votes.map_or(0, |votes| if votes.disk_only { 1 } else { votes.witness.0 })
 }
 

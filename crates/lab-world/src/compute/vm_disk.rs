@@ -25,6 +25,14 @@ impl World {
         self.vms.get(vm).map(|it| it.home).into_iter().chain(self.other_homes(vm))
     }
 
+    /// True if any VM has files there, or is moving them there.
+    pub(crate) fn is_used_by_vm(&self, home: VmHome) -> bool {
+        let moves_there = |vm: &VmId| self.vms[*vm].moving.as_ref().is_some_and(|it| it.home == home);
+        self.vms.stored_on(|it| it == home).next().is_some()
+            || self.vms.scattered.iter().any(|vm| self.has_files_on(*vm, home))
+            || self.vms.moved.iter().any(moves_there)
+    }
+
     pub fn has_files_on(&self, vm: VmId, home: VmHome) -> bool {
         self.vm_homes(vm).any(|it| it == home)
     }

@@ -32,9 +32,8 @@ impl World {
             | Command::RemoveLun(lun)
             | Command::Upkeep(Upkeep::ExtendLun(lun, _) | Upkeep::RemoveDisk(lun)) => {
                 let is_source = self.model().partnerships.iter().any(|it| it.volume == *lun);
-                self.admit_not_in_group(
-                    Some(*lun).filter(|_| !is_source || !matches!(command, Command::AddCsv(_))),
-                )
+                let shares_source = is_source && matches!(command, Command::AddCsv(_));
+                self.admit_not_in_group((!shares_source).then_some(*lun))
             }
             Command::FormatVolume { host, disk, .. }
             | Command::Upkeep(
