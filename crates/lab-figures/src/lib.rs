@@ -85,7 +85,7 @@ pub struct About {
 pub enum AfterChange {
     /// To the same share of the track.
     Stay,
-    /// To the same simulated time, or to the end if it was there.
+    /// To the same simulated time, or to the end if the last chapter had begun.
     KeepTime,
     ShowEnd,
     PlayAgain,

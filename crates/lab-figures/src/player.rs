@@ -198,7 +198,9 @@ impl Player {
             (Some(old), AfterChange::Stay) => {
                 (u64::from(self.place) * u64::from(end) / u64::from(old.track.end())) as u32
             }
-            (Some(old), AfterChange::KeepTime) if self.place < old.track.end() => {
+            (Some(old), AfterChange::KeepTime)
+                if old.track.index_at(self.place) + 1 < old.track.chapters.len() =>
+            {
                 take.track.place_at(old.track.time_at(self.place))
             }
             (Some(_), AfterChange::PlayAgain) if !self.is_still => {

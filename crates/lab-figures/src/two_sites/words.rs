@@ -160,7 +160,7 @@ fn describe_fire(history: &History, fire: &Fire) -> Vec<Chapter> {
     let consequence = match fire.last.in_transit {
         _ if is_lossless => ", but the second site has every confirmed write.",
         Some(_) if kind == Protection::HyperV => {
-            ". The log in transit is incomplete, so its writes are lost too."
+            ". The unsent writes are lost, and so is the incomplete log in transit."
         }
         _ => ", and with it every write that has not reached the second site.",
     };

@@ -142,6 +142,15 @@ fn button_burns_the_site_at_the_time_shown_and_then_undoes_the_fire() {
 }
 
 #[test]
+fn result_stays_on_screen_while_the_fire_is_dragged() {
+    let mut player = open_with("&fire=320");
+    player.scrub(player.place() - 500);
+    player.set(&[("fire", 1_000)]);
+    replay(&mut player);
+    assert!(sentence(&player).starts_with("The fire cost the last 6 min 40 s"), "{}", sentence(&player));
+}
+
+#[test]
 fn every_extreme_setting_draws_within_its_sheet() {
     let kinds = [
         "&interval=30",
