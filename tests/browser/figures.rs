@@ -5,7 +5,7 @@ use lab_tests::browser::{Key, Setup, Tab, in_browser, in_browser_with};
 use super::helpers::{slide, type_line};
 
 const FIGURES: [&str; 5] =
-    ["memory-copy", "quorum&cut=2", "failover", "shared-disk&sharing=csv&cable=hv2", "two-sites"];
+    ["migration", "quorum&cut=2", "failover", "shared-disk&sharing=csv&cable=hv2", "two-sites"];
 
 fn open(tab: &Tab, address: &str) {
     tab.goto(address);
@@ -40,12 +40,12 @@ fn memory_copy_figure_opens_from_the_front_page_and_continues_in_the_lab() {
 #[test]
 fn figure_address_stores_the_current_and_the_pinned_settings() {
     in_browser(|tab| {
-        open(tab, "#figure-memory-copy");
+        open(tab, "#figure-migration");
         tab.find("button", "Pin to compare").click();
         slide(tab, "Write rate", 8);
         wait_for_sentence(tab, "so long that their connections broke");
         tab.wait_until("the address follows", |tab| {
-            tab.address().ends_with("#figure-memory-copy&writes=200&pinned")
+            tab.address().ends_with("#figure-migration&writes=200&pinned")
         });
         tab.reload();
         tab.wait_for_text("Pinned (Write rate: 50 MB/s)");
@@ -82,7 +82,7 @@ fn nodes_are_turned_off_by_mouse_and_by_keyboard() {
 fn a_site_is_burnt_by_keyboard_and_its_run_continues_in_the_lab() {
     in_browser(|tab| {
         tab.prefer(false, true);
-        open(tab, "#two-sites&fire=0");
+        open(tab, "#figure-two-sites&fire=0");
         wait_for_sentence(tab, "A fire at the worst moment would have cost 6 min 46 s");
         let button = tab.find("button", "Burn the site now, or undo the fire");
         tab.script("arguments[0].focus()", &[button.as_argument()]);

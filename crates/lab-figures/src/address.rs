@@ -1,4 +1,4 @@
-//! A figure's address: `figure-memory-copy&link=100&pinned&link=1000`. It names only the settings that differ from the
+//! A figure's address: `figure-migration&link=100&pinned&link=1000`. It names only the settings that differ from the
 //! defaults. Those after `pinned` belong to the second setting.
 
 use crate::Figure;

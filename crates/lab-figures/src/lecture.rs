@@ -14,18 +14,18 @@ const fn scene(question: &'static str, address: &'static str, lesson: &'static s
 }
 
 pub const SCENES: [Scene; 14] = [
-    scene("How can a VM move while it keeps changing its memory?", "figure-memory-copy", "moving-a-vm"),
+    scene("How can a VM move while it keeps changing its memory?", "figure-migration", "moving-a-vm"),
     scene(
         "What if the VM changes memory faster than the network sends it?",
-        "figure-memory-copy&writes=200&pinned",
+        "figure-migration&writes=200&pinned",
         "busy-vm",
     ),
     scene(
         "Is a network that is 100 times faster 100 times better?",
-        "figure-memory-copy&link=100000&pinned",
+        "figure-migration&link=100000&pinned",
         "slow-network",
     ),
-    scene("What do users notice in a quick migration?", "figure-memory-copy&kind=quick", "moving-a-vm"),
+    scene("What do users notice in a quick migration?", "figure-migration&kind=quick", "moving-a-vm"),
     scene("What happens when two hosts write to one disk?", "figure-shared-disk", "first-cluster"),
     scene(
         "How does a cluster keep the second host out?",

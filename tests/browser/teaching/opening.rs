@@ -82,7 +82,7 @@ fn a_figure_plays_after_only_the_initial_download() {
                 usual
             })
         });
-        tab.goto("#figure-memory-copy");
+        tab.goto("#figure-migration");
         tab.css(".figure-sheet [role=img]");
     });
 }

@@ -58,7 +58,7 @@ const VM: VmId = VmId(0);
 const LONGEST_MOVE: SimDuration = SimDuration::from_secs(24 * 3_600);
 
 pub(crate) const ABOUT: About = About {
-    name: "memory-copy",
+    name: "migration",
     manual: "docs/concepts/live-migration.html",
     subject: "Memory copy",
     title: "How a live migration copies memory",

@@ -20,9 +20,9 @@ fn address_restores_the_current_and_the_pinned_settings() {
 fn an_invalid_address_opens_the_default_settings() {
     for fragment in [
         "figure-memory-cop",
-        "figure-memory-copy&link=10",
-        "figure-memory-copy&link=100&link=200",
-        "figure-memory-copy&version=2008r2&transport=smb",
+        "figure-migration&link=10",
+        "figure-migration&link=100&link=200",
+        "figure-migration&version=2008r2&transport=smb",
         "figure-quorum&nodes=4000000000",
         "figure-quorum&nodes=2&n5=1",
         "figure-quorum&witness=none&witness-lost=1",

@@ -9,7 +9,7 @@ fn label(player: &Player) -> &str {
 
 #[test]
 fn every_chapter_stays_on_screen_long_enough_however_short_it_is() {
-    let player = open("figure-memory-copy");
+    let player = open("figure-migration");
     let track = player.track().unwrap();
     for index in 0..track.chapters.len() {
         let (first, last) = track.places(index);
@@ -21,7 +21,7 @@ fn every_chapter_stays_on_screen_long_enough_however_short_it_is() {
 
 #[test]
 fn first_key_press_plays_a_chapter_and_second_skips_to_its_end() {
-    let read = address::read("figure-memory-copy");
+    let read = address::read("figure-migration");
     let mut player = Player::new(read.figure, read.settings, None, false);
     replay(&mut player);
     player.scrub(0);

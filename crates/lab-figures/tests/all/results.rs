@@ -45,8 +45,8 @@ fn figures_agree_with_the_lab_for_250_random_settings() {
 #[test]
 fn figure_caption_explains_the_outcome_of_each_setting() {
     for (address, words) in [
-        ("figure-memory-copy&writes=200", "so long that their connections broke"),
-        ("figure-memory-copy&kind=storage", "users never waited"),
+        ("figure-migration&writes=200", "so long that their connections broke"),
+        ("figure-migration&kind=storage", "users never waited"),
         ("figure-quorum&cut=2", "keep running, because they have the witness"),
         ("figure-quorum&witness=none&cut=2", "keep running, because they have 2 of the 3 votes"),
         ("figure-quorum&witness=none&version=2008r2&cut=2", "Both sides stop"),
@@ -74,7 +74,7 @@ fn figure_caption_explains_the_outcome_of_each_setting() {
 
 #[test]
 fn default_migration_has_at_least_five_passes_of_a_second_or_more() {
-    let player = open("figure-memory-copy");
+    let player = open("figure-migration");
     let passes = player.track().unwrap().chapters.iter().filter(|it| it.label.starts_with("Pass"));
     assert!(passes.filter(|it| (it.until - it.from).as_millis() >= 1_000).count() >= 5);
 }
@@ -88,7 +88,7 @@ fn the_memory_copy_names_what_limits_its_rate() {
         ("&link=25000&transport=compression", "the speed of compression"),
         ("&link=25000&transport=smb", "its SMB connections"),
     ] {
-        let spoken = open(&format!("figure-memory-copy{settings}")).draw((1_000, 600)).unwrap().spoken;
+        let spoken = open(&format!("figure-migration{settings}")).draw((1_000, 600)).unwrap().spoken;
         assert!(spoken.contains(&format!("Limited by {limit}.")), "{settings}: {spoken}");
     }
 }

@@ -83,7 +83,7 @@ fn on_navigation() {
         | Route::Guests
         | Route::Designs
         | Route::Spaces
-        | Route::SecondSite
+        | Route::TwoSites
         | Route::Cloud => open_preset(route),
     }
 }

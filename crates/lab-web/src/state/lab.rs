@@ -122,7 +122,7 @@ impl Lab {
                 version: chosen_version().max(WindowsVersion::Ws2016),
                 is_bare: false,
             },
-            Route::SecondSite => Preset::TwoSites {
+            Route::TwoSites => Preset::TwoSites {
                 protection: lab_world::preset::Protection::HyperV,
                 link: lab_world::sites::Link::default(),
                 version: chosen_version().max(WindowsVersion::Ws2016),
@@ -148,7 +148,7 @@ impl Lab {
             lab.start_first_migration();
         }
         lab.is_running =
-            matches!(route, Route::Watch | Route::Break | Route::Guests | Route::Spaces | Route::SecondSite);
+            matches!(route, Route::Watch | Route::Break | Route::Guests | Route::Spaces | Route::TwoSites);
         Some(lab)
     }
 
@@ -184,7 +184,7 @@ impl Lab {
             | Route::Guests
             | Route::Designs
             | Route::Spaces
-            | Route::SecondSite
+            | Route::TwoSites
             | Route::Cloud
             | Route::Room(_) => (),
         }

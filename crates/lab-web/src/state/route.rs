@@ -22,7 +22,7 @@ pub enum Route {
     /// Storage Spaces Direct on three nodes.
     Spaces,
     /// Two clusters in two sites, with Hyper-V Replica.
-    SecondSite,
+    TwoSites,
     /// The lab that was built from files, or the run of an incident.
     Imported,
     /// One of the runs behind a plan.
@@ -91,7 +91,7 @@ impl Route {
             "guests" => Route::Guests,
             "cloud" => Route::Cloud,
             "s2d" => Route::Spaces,
-            "second-site" => Route::SecondSite,
+            "two-sites" => Route::TwoSites,
             "designs" => Route::Designs,
             "hosts-16" => Route::Room(16),
             "hosts-64" => Route::Room(64),
@@ -110,7 +110,6 @@ impl Route {
                 let seed = name.strip_prefix("autopsy-").and_then(|seed| seed.parse().ok());
                 Route::Subpage(Subpage::ImportPage(ImportPage::Autopsy(seed.unwrap_or(1))))
             }
-            name if name.starts_with("two-sites") => Route::Figure(["figure-", name].concat()),
             name if name.starts_with("figure-") || name.starts_with("lecture") => {
                 Route::Figure(name.to_owned())
             }
@@ -149,7 +148,7 @@ impl Route {
             Route::Guests => "guests".into(),
             Route::Cloud => "cloud".into(),
             Route::Spaces => "s2d".into(),
-            Route::SecondSite => "second-site".into(),
+            Route::TwoSites => "two-sites".into(),
             Route::Designs => "designs".into(),
             Route::Room(nodes) => format!("hosts-{nodes}"),
             Route::Link(link) | Route::Set(link) | Route::ShortAddress(link) | Route::Figure(link) => {
@@ -242,7 +241,7 @@ mod tests {
             ("#plan-files", Route::Subpage(Subpage::Plan(PlanSource::Files))),
             ("#weak-points", Route::Subpage(Subpage::Plan(PlanSource::OpenLab))),
             ("#figure-quorum&cut=2", Route::Figure("figure-quorum&cut=2".into())),
-            ("#two-sites&fire=0", Route::Figure("figure-two-sites&fire=0".into())),
+            ("#two-sites", Route::TwoSites),
             ("#hosts-65", Route::Front),
             ("#model-card", Route::Front),
             ("#s1.AbC-_~9f", Route::Link("s1.AbC-_~9f".into())),

@@ -36,7 +36,7 @@ pub(crate) fn oldest_version(lab: &Lab) -> (Option<WindowsVersion>, &'static str
             (Some(WindowsVersion::Ws2008R2), "This lab has a shared volume, which needs 2008 R2 or later.")
         }
         Route::Spaces => (Some(WindowsVersion::Ws2016), "Storage Spaces Direct needs 2016 or later."),
-        Route::SecondSite => (Some(WindowsVersion::Ws2016), "The lab with two sites needs 2016 or later."),
+        Route::TwoSites => (Some(WindowsVersion::Ws2016), "The lab with two sites needs 2016 or later."),
         Route::Room(_) => (
             Some(WindowsVersion::Ws2012),
             "The large labs start at 2012, which raised the limit to 64 nodes.",
@@ -84,7 +84,7 @@ mod tests {
             Route::Guests,
             Route::Designs,
             Route::Spaces,
-            Route::SecondSite,
+            Route::TwoSites,
             Route::Room(16),
         ] {
             let open = || Lab::open(&route).expect("it is a lab");

@@ -62,7 +62,7 @@ fn measure_healthy_lab(tab: &Tab) {
 
 fn measure_figure(tab: &Tab) {
     tab.resize(1366, 768);
-    tab.goto("#figure-memory-copy");
+    tab.goto("#figure-migration");
     tab.css(".figure-sheet [role=img]");
     tab.script(TOOLS, &[]);
     let world = World { tab, name: "the memory copy" };

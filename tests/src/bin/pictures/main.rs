@@ -142,7 +142,7 @@ fn record_memory_copy(tab: &Tab) -> Vec<u8> {
         scrubber.value = Math.round(scrubber.max * frame / last);
         scrubber.dispatchEvent(new Event('input', { bubbles: true }))";
     tab.resize(ANIMATION_SIZE.0, ANIMATION_SIZE.1);
-    tab.goto("?ui=embed#figure-memory-copy");
+    tab.goto("?ui=embed#figure-migration");
     tab.wait_for_script("document.querySelector('.figure:not([aria-busy]) .figure-scrubber')?.max > 0");
     let capture = |frame| {
         tab.script(SEEK, &[tab.css(".figure-scrubber").as_argument(), json!(frame), json!(FRAME_COUNT - 1)]);

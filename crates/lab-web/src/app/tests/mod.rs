@@ -145,7 +145,7 @@ fn every_failure_of_the_catalogue_is_offered_somewhere() {
     lab_shell::Shell::default().run(racks, &mut spaces);
     let drive = spaces.world().drives().next().expect("it has drives");
     let mut all = crate::state::actions::drives::of_drive(spaces.world(), drive);
-    let sites = Lab::open(&Route::SecondSite).expect("it is a lab").session;
+    let sites = Lab::open(&Route::TwoSites).expect("it is a lab").session;
     for session in [two_nodes(), guests, spaces, sites] {
         let objects = rows(&session, &Set::new()).into_iter().filter_map(|row| ObjectRef::parse(&row.key));
         for object in objects.chain(session.world().nics.ids().map(ObjectRef::Cable)) {

@@ -48,7 +48,7 @@ fn property(lab: &Lab, object: ObjectRef, name: &str) -> String {
 
 #[test]
 fn the_tree_lists_the_sites_and_names_a_replica_apart_from_its_primary() {
-    let rows = super::rows(&Lab::open(&Route::SecondSite).expect("it is a lab").session, &Set::new());
+    let rows = super::rows(&Lab::open(&Route::TwoSites).expect("it is a lab").session, &Set::new());
     let labels = Vec::from_iter(rows.iter().map(|row| row.label.as_str()));
     assert_eq!(labels[..4], ["Sites", "Main", "Second", "Site link"]);
     assert_eq!(

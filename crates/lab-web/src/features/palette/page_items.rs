@@ -14,7 +14,7 @@ use crate::widget::button::Reason;
 
 /// The presets: label and URL fragment.
 const WORLDS: [(&str, &str); 22] = [
-    ("Figure: the memory copy of a live migration", "figure-memory-copy"),
+    ("Figure: the memory copy of a live migration", "figure-migration"),
     ("Figure: quorum", "figure-quorum"),
     ("Figure: same failure, other design", "figure-failover"),
     ("Figure: one disk, two hosts", "figure-shared-disk"),
@@ -28,7 +28,7 @@ const WORLDS: [(&str, &str); 22] = [
     ("Open: a guest cluster to break", "guests"),
     ("Open: host HA, guest cluster and load balancing compared", "designs"),
     ("Open: Storage Spaces Direct (S2D) on three nodes", "s2d"),
-    ("Open: a second site with Hyper-V Replica", "second-site"),
+    ("Open: a second site with Hyper-V Replica", "two-sites"),
     ("Open: CloudStack on Hyper-V", "cloud"),
     ("Open: 16 hosts, 64 LUNs, 200 VMs", "hosts-16"),
     ("Open: 64 hosts, 64 LUNs, 8,000 VMs", "hosts-64"),
