@@ -321,8 +321,11 @@ fn an_exam_in_two_tabs_stays_one_attempt() {
 
 #[test]
 fn hand_in_includes_this_tabs_work_even_when_storage_is_full() {
-    let fill_storage = "for (let size = 1 << 22, key = 0; size > 0; key += 1) {
-        try { localStorage.setItem(`other ${key}`, 'x'.repeat(size)) } catch { size >>= 1 } }";
+    // The last few bytes have no room for another key, but a slightly longer attempt could use them.
+    let fill_storage = "localStorage.padding ??= '';
+        for (let size = 1 << 22, key = 0; size > 0; key += 1) {
+            try { localStorage.setItem(`other ${key}`, 'x'.repeat(size)) } catch { size >>= 1 } }
+        try { for (;;) localStorage.padding += 'x' } catch {}";
     in_browser(|tab| {
         tab.goto(&link_to(QUIZ));
         press(tab, "Yes");

@@ -40,7 +40,9 @@ fn a_vm_is_replicated_by_hand_and_fails_over_when_its_site_is_lost() {
         tab.wait_for_script(
             "/Lost data[^]*of writes/.test(document.querySelector('.properties').textContent)",
         );
-        tab.wait_for_script("/booting|running/.test(document.getElementById('tree-vm-1').textContent)");
+        tab.wait_for_script(
+            "/starting|booting|running/i.test(document.querySelector('#selected + p').textContent)",
+        );
         tab.assert_accessible();
     });
 }
