@@ -89,6 +89,9 @@ pub(crate) async fn lose_site(study: &Study, lab: &Lab, meter: &Meter) -> Result
         let initial_copy = finish_initial_copy(&mut lab).await?;
         (lab, initial_copy, site)
     };
+    if vms_in_main_site(&lab).is_empty() {
+        return Err("The cluster has no running VM to replicate.".into());
+    }
     meter.begin("Watching the replication", 440..470);
     let steps = apply_changes(&lab, site.link(), changes).into_iter().map(Step::Must).collect();
     let lab = finish_build(&mut Building::new(lab, steps)).await?;

@@ -154,4 +154,5 @@ fn a_second_site_that_the_lab_cannot_build_gets_one_sentence() {
         let answer = &plan(&format!("{SMALL}&{options}")).answers[3];
         assert!(answer.value == "Not simulated" && answer.detail.contains(words), "{answer:?}");
     }
+    assert_eq!(plan("replication=hyperv").answers[3].detail, "The cluster has no running VM to replicate.");
 }
