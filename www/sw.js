@@ -96,7 +96,8 @@ async function keepSite() {
   const page = await downloadPage(PAGE).catch(() => downloadPage(absolute("index.html")));
   const [html, before] = [await page.clone().text(), await keptPage()];
   const extras = allFiles(html).filter((url) => !CODE.test(url)).concat(EXTRAS.map(absolute));
-  await Promise.all(codeOf(html).map(keepFile));
+  // One at a time, so that most of a slow connection remains for what the visitor is waiting for.
+  for (const url of codeOf(html)) await keepFile(url);
   const refresh = async (url) => (html === before && (await kept(keyOf(url)))) || keepFile(url);
   await Promise.allSettled(extras.map(refresh));
   await Promise.allSettled((await manualFiles()).map(refresh));

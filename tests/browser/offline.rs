@@ -71,7 +71,7 @@ fn sign_in_page_is_never_cached_as_part_of_the_lab() {
     in_browser_with(Setup::unvisited(), |tab| {
         tab.site.behave(|name, usual| {
             Some(match name.rsplit('/').next() {
-                Some("split_panels.wasm") => Response::text("302 Found").with("Location", "/sign-in"),
+                Some("split_controls.wasm") => Response::text("302 Found").with("Location", "/sign-in"),
                 Some("sign-in" | "split_console.wasm") => html("Sign in"),
                 _ => usual,
             })

@@ -1,9 +1,10 @@
 //! The commands that build the racks, drives, pool and volumes of Storage Spaces Direct.
 
 use lab_cluster::{DomainChange, DomainKind, Order as ClusterOrder};
+use lab_kernel::{Model, SimTime};
 use lab_units::{Bytes, HostId, Name, NodeId};
 use lab_world::spaces::{Config, Contents, DriveSpec, Media, Order, Rules, TierSpec, VolumeSpec};
-use lab_world::{Command, World};
+use lab_world::{Command, Refusal, World};
 
 use crate::Step::{self, May, Must};
 use crate::Storage;
@@ -120,7 +121,6 @@ impl Design {
 /// If the pool refuses it, it gets a plainer layout and a share of the room, and a note says so. `left` includes it.
 fn add_volume(world: &World, volume: &Volume, left: u64) -> Vec<Step> {
     let spaces = world.spaces().expect("the pool was just made");
-    let refusal = |spec: &VolumeSpec| spaces.clone().obey(&Order::AddVolume(spec.clone())).err();
     let name = Name::from(disk_name(&volume.name).replace(|it| r#"\/:*?"<>|"#.contains(it), "_"));
     let mut spec = VolumeSpec {
         tiers: volume.tiers.clone(),
@@ -128,7 +128,8 @@ fn add_volume(world: &World, volume: &Volume, left: u64) -> Vec<Step> {
         ..VolumeSpec::new(name.clone(), volume.size)
     };
     let mut steps = Vec::new();
-    if let Some(why) = refusal(&spec) {
+    let add = Command::Spaces(Box::new(Order::AddVolume(spec.clone())));
+    if let Err(Refusal::Spaces(why)) = world.admit(SimTime::ZERO, &add) {
         let mut tiers = [spec.tiers[0].resiliency, None]
             .into_iter()
             .map(|resiliency| TierSpec { resiliency, ..TierSpec::default() });

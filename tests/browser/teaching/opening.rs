@@ -97,7 +97,7 @@ fn work_done_before_the_lab_loads_survives_a_failed_download() {
     in_browser_with(Setup { logs_errors: true, ..first_visit() }, |tab| {
         tab.site.behave(|path, usual| {
             let is_later =
-                ["lessons", "picture", "panels"].iter().any(|it| path.contains(&format!("split_{it}")));
+                ["lessons", "picture", "controls"].iter().any(|it| path.contains(&format!("split_{it}")));
             Some(if !is_later { usual } else { Response::text("503 Service Unavailable") })
         });
         tab.goto(&link);

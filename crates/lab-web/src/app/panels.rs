@@ -21,6 +21,7 @@ use crate::features::details::more_actions::MoreActions;
 use crate::features::details::traffic::Traffic;
 use crate::features::events::Events;
 use crate::features::events::notices::FailureNotices;
+use crate::features::figure::chooser::Chooser;
 use crate::features::figure::other_design::OtherDesignView;
 use crate::features::lists::Lists;
 use crate::features::migration::MigrationPanel;
@@ -34,6 +35,7 @@ use crate::features::story::{self, StoryRow};
 use crate::features::timeline::Timeline;
 use crate::features::timeline::slider::TimeSlider;
 use crate::features::tree::ClusterTree;
+use crate::features::why::WhyView;
 use crate::features::wizard::toolbar::Toolbar;
 use crate::features::wizard::toolbar::menu::WizardMenu;
 use crate::features::workbench::Workbench;
@@ -52,6 +54,10 @@ pub(crate) enum Piece {
     Migration,
     /// The run repeated with another witness or version.
     OtherDesign,
+    /// The dialog that builds another cluster.
+    Chooser,
+    /// The explanation of the event with this serial.
+    Why(u64),
     /// Any other panel, by the name of its tab.
     Panel(&'static str),
     Toolbar,
@@ -121,29 +127,36 @@ pub(super) fn draw_migration(_: Piece) -> Html {
     html! { <MigrationPanel curves={piece_slot(Piece::Curves)} /> }
 }
 
-pub(super) fn draw_other_design(_: Piece) -> Html {
-    html! { <OtherDesignView open={super::figures::open_in_lab()} /> }
+pub(super) fn draw_designs(piece: Piece) -> Html {
+    let open = super::figures::open_in_lab();
+    if piece == Piece::Chooser {
+        html! { <Chooser {open} /> }
+    } else {
+        html! { <OtherDesignView {open} /> }
+    }
 }
 
-pub(super) fn draw_others(piece: Piece) -> Html {
+/// The controls around the picture. They include the dialogs, so that the palette loses no key that is typed at once.
+pub(super) fn draw_controls(piece: Piece) -> Html {
     match piece {
-        Piece::Panel(name) => other_panel(name).unwrap_or_default(),
         Piece::Toolbar => html! { <Toolbar /> },
         Piece::TimeSlider => html! { <TimeSlider /> },
         Piece::PictureTools => html! { <><WizardMenu /><LayerSwitches /></> },
         Piece::MoreActions(object) => html! { <MoreActions {object} /> },
-        Piece::Traffic(nic) => html! { <Traffic {nic} /> },
-        Piece::Curves(id) => html! { <Curves {id} /> },
         Piece::Dialog => html! { <DialogContent /> },
         Piece::Listeners => html! { <><Drag /><MenuOnClick /><FailureNotices /></> },
-        Piece::Datacenter
-        | Piece::Workbench
-        | Piece::Tree
-        | Piece::Details
-        | Piece::Console
-        | Piece::Editor
-        | Piece::Migration
-        | Piece::OtherDesign => Html::default(),
+        _ => Html::default(),
+    }
+}
+
+/// What appears only on request.
+pub(super) fn draw_others(piece: Piece) -> Html {
+    match piece {
+        Piece::Panel(name) => other_panel(name).unwrap_or_default(),
+        Piece::Why(serial) => html! { <WhyView key={serial} {serial} /> },
+        Piece::Traffic(nic) => html! { <Traffic {nic} /> },
+        Piece::Curves(id) => html! { <Curves {id} /> },
+        _ => Html::default(),
     }
 }
 

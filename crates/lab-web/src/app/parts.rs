@@ -101,8 +101,9 @@ entries! {
     picture: presets -> fn(Route, EnterLab) = with_late(opening::build);
     moves: migration_panel -> DrawPiece = panels::draw_migration;
     figures: figure -> fn(String) = crate::app::figures::show;
-    figures: other_design -> DrawPiece = panels::draw_other_design;
     two_sites: two_sites_figure -> fn() = with_late(lab_figures::install);
+    controls: controls -> DrawPiece = with_late(panels::draw_controls);
+    designs: designs -> DrawPiece = with_late(panels::draw_designs);
     panels: other_panels -> DrawPiece = with_late(panels::draw_others);
     workbench: workbench -> DrawPiece = with_late(panels::draw_workbench);
     console: shell -> Box<dyn ConsoleShell> = with_late(Box::new(ShellAdapter::default()));
@@ -210,12 +211,13 @@ pub(super) async fn shell() -> Result<Box<dyn ConsoleShell>, LoadFailed> {
     entry::shell().await
 }
 
-/// The parts that draw pieces. A lab opens with one of the first two, so they are kept small.
+/// The parts that draw pieces. A lab opens with the first three, so they are kept small.
 #[derive(Clone, Copy)]
 enum Part {
     Picture,
+    Controls,
     Moves,
-    Figures,
+    Designs,
     Panels,
     Editor,
     Workbench,
@@ -223,7 +225,7 @@ enum Part {
 
 thread_local! {
     /// By [`Part`]. A panel that was fetched once reopens without a "Loading…".
-    static FETCHED: [Cell<Option<DrawPiece>>; 6] = Default::default();
+    static FETCHED: [Cell<Option<DrawPiece>>; 7] = Default::default();
     static STAGE: Cell<Option<DrawPiece>> = const { Cell::new(None) };
 }
 
@@ -231,10 +233,16 @@ fn part_of(piece: Piece) -> Part {
     match piece {
         Piece::Datacenter | Piece::Tree | Piece::Details | Piece::Console => Part::Picture,
         Piece::Migration => Part::Moves,
-        Piece::OtherDesign => Part::Figures,
+        Piece::Toolbar
+        | Piece::TimeSlider
+        | Piece::PictureTools
+        | Piece::MoreActions(_)
+        | Piece::Dialog
+        | Piece::Listeners => Part::Controls,
+        Piece::OtherDesign | Piece::Chooser => Part::Designs,
         Piece::Editor => Part::Editor,
         Piece::Workbench => Part::Workbench,
-        _ => Part::Panels,
+        Piece::Panel(_) | Piece::Why(_) | Piece::Traffic(_) | Piece::Curves(_) => Part::Panels,
     }
 }
 
@@ -243,7 +251,11 @@ pub(super) async fn fetch(piece: Piece) -> Result<DrawPiece, LoadFailed> {
     let draw = match part_of(piece) {
         Part::Picture => entry::picture().await?,
         Part::Moves => with_figure_styles(entry::migration_panel()).await?,
-        Part::Figures => with_figure_styles(entry::other_design()).await?,
+        Part::Controls => {
+            load_later_styles().await;
+            entry::controls().await?
+        }
+        Part::Designs => with_figure_styles(entry::designs()).await?,
         Part::Panels => {
             load_later_styles().await;
             with_figure_styles(entry::other_panels()).await?

@@ -1,6 +1,7 @@
 //! Shows what the address asks for: the front page, a page without a lab, or a lab.
 
 use std::cell::Cell;
+use std::pin::Pin;
 
 use gloo::events::EventListener;
 
@@ -217,11 +218,23 @@ fn show_figure(fragment: String) {
 /// Waits for a part on the front page, and passes it to `open` unless the address has changed by then.
 ///
 /// After a failure the link leaves the address, so that it can be clicked again and Back skips it.
-fn open_with<T>(
+fn open_with<T: 'static>(
     what: &'static str,
     message: &str,
     part: impl Future<Output = Result<T, LoadFailed>> + 'static,
     open: impl FnOnce(T) -> Result<(), Reason> + 'static,
+) {
+    let opening = async move { part.await.map(|part| Box::new(move || open(part)) as Open) };
+    wait_and_open(what, message, Box::pin(opening));
+}
+
+type Open = Box<dyn FnOnce() -> Result<(), Reason>>;
+
+/// Not generic, because the first load would hold a copy for each part.
+fn wait_and_open(
+    what: &'static str,
+    message: &str,
+    part: Pin<Box<dyn Future<Output = Result<Open, LoadFailed>>>>,
 ) {
     show_front();
     front::show_busy(message);
@@ -232,7 +245,7 @@ fn open_with<T>(
         let is_loaded = part.is_ok();
         if SERIAL.get() == serial
             && route::current() == asked
-            && let Err(reason) = part.map_err(Reason::from).and_then(open)
+            && let Err(reason) = part.map_err(Reason::from).and_then(|open| open())
         {
             // A failure of the network says nothing about the run.
             if is_loaded {

@@ -54,12 +54,23 @@ pub(crate) fn files_of(list: &FileList) -> Vec<File> {
     (0..list.length()).filter_map(|at| list.get(at)).collect()
 }
 
+/// Decodes files that were taken as bytes. A caller can thus leave the code pages to a part that is fetched later.
+pub(crate) fn decode<T: Content>(files: Files<Vec<u8>>) -> Files<T> {
+    let decode =
+        |(name, bytes): (String, _)| Ok((name.clone(), T::of(bytes).map_err(|why| unreadable(&name, &why))?));
+    files.into_iter().map(|file| file.and_then(decode)).collect()
+}
+
+fn unreadable(name: &str, why: &str) -> String {
+    format!("{name} cannot be read: {why}.")
+}
+
 fn read_all<T: Content>(list: Option<FileList>, onread: Callback<Files<T>>) {
     let files = list.as_ref().map(files_of).unwrap_or_default();
     yew::platform::spawn_local(async move {
         let mut all = Vec::new();
         for file in files {
-            let content = read(&file).await.map_err(|why| format!("{} cannot be read: {why}.", file.name()));
+            let content = read(&file).await.map_err(|why| unreadable(&file.name(), &why));
             all.push(content.map(|content| (file.name(), content)));
         }
         onread.emit(all);

@@ -2,15 +2,15 @@
 
 use yew::prelude::*;
 
-use crate::app::{figures, parts};
-use crate::features::figure::chooser::Chooser;
+use crate::app::fetched::Fetched;
+use crate::app::panels::Piece;
+use crate::app::parts;
 use crate::features::help::help;
 use crate::features::invariants::Invariants;
 use crate::features::layout::Arrange;
 use crate::features::palette::Palette;
 use crate::features::palette::menu::Menu;
 use crate::features::share::{export, share};
-use crate::features::why::WhyView;
 use crate::features::wizard::{self, WizardView};
 use crate::state::course::lesson::STILL_LOADING;
 use crate::state::lab::use_lab;
@@ -33,7 +33,7 @@ pub(crate) fn DialogContent() -> Html {
         }
         Some(Dialog::Help) => help(&ui, letters),
         Some(Dialog::Share(link, sharing)) => share(link, *sharing, save_script),
-        Some(Dialog::Why(serial)) => html! { <WhyView key={*serial} serial={*serial} /> },
+        Some(Dialog::Why(serial)) => html! { <Fetched key="why" piece={Piece::Why(*serial)} /> },
         Some(Dialog::Wizard(request)) => html! { <WizardView request={*request} /> },
         Some(Dialog::Palette) => {
             html! { <Palette check={ObstacleCheck(wizard::obstacle)} /> }
@@ -42,7 +42,7 @@ pub(crate) fn DialogContent() -> Html {
         Some(Dialog::Export) => export::export(save_script),
         Some(Dialog::File(name, text)) => export::copyable_text(name, text),
         Some(Dialog::Version) => crate::features::windows_versions::choice(),
-        Some(Dialog::Chooser) => html! { <Chooser open={figures::open_in_lab()} /> },
+        Some(Dialog::Chooser) => html! { <Fetched key="chooser" piece={Piece::Chooser} /> },
         Some(Dialog::Arrange) => html! { <Arrange /> },
         Some(Dialog::HandIn) => crate::state::page::current_page()
             .and_then(|page| page.lab.read(|lab| lab.lesson.clone()))

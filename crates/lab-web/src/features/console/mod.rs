@@ -41,7 +41,7 @@ const NOT_OPENED: &str =
     "The console could not be loaded, so nothing was opened. Check the connection and try again.";
 
 /// Takes files that were dropped on the console or chosen there.
-pub(crate) type OpenFiles = fn(&Runner, Files);
+pub(crate) type OpenFiles = fn(&Runner, Files<Vec<u8>>);
 
 #[derive(Properties, Clone, PartialEq)]
 pub(crate) struct ConsoleProps {
@@ -101,8 +101,8 @@ fn completer(lab: Store<Lab>) -> Complete {
     })
 }
 
-fn open_files(runner: Runner, load: Load<OpenFiles>) -> Callback<Files> {
-    Callback::from(move |files: Files| {
+fn open_files(runner: Runner, load: Load<OpenFiles>) -> Callback<Files<Vec<u8>>> {
+    Callback::from(move |files| {
         let (runner, loading) = (runner.clone(), load.emit(()));
         runner.open_dock();
         yew::platform::spawn_local(async move {

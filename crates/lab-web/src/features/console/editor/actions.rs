@@ -15,7 +15,7 @@ use super::scripts::{self, Script, ScriptDialog};
 use crate::state::console::{DriveFile, LineKind, Request};
 use crate::state::downloads;
 use crate::state::page::current_page;
-use crate::widget::upload::Files;
+use crate::widget::upload::{self, Files};
 
 pub(crate) fn is_script(name: &str) -> bool {
     name.to_ascii_lowercase().ends_with(".ps1")
@@ -29,8 +29,8 @@ pub(super) fn outline(text: &str) -> Result<(Vec<ScriptParameter>, Option<Vec<St
 }
 
 /// Like [`open_files`], and the prompt gets the line that runs a script without parameters.
-pub(crate) fn open_files_at_prompt(runner: &Runner, files: Files) {
-    let Some(name) = open_files(runner, files) else { return };
+pub(crate) fn open_files_at_prompt(runner: &Runner, files: Files<Vec<u8>>) {
+    let Some(name) = open_files(runner, upload::decode(files)) else { return };
     let (text, is_asking) = scripts::store().read(|it| (it.shown().text.clone(), it.asking.is_some()));
     if !is_asking {
         runner.lab.write(|lab| lab.console.proposal = Some(plain_call(&name, &text)));
