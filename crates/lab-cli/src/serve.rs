@@ -13,7 +13,7 @@ use crate::site;
 
 /// A browser keeps its work by address and port, so the port never changes by itself. On a phone's keys it spells WOLF.
 const PORT: u16 = 9653;
-const NO_SITE: &str = "this build does not include the site; unpack wolfpack-site.zip from a release, or run `cargo xtask build` in the source, and name the resulting folder: wolfpack serve FOLDER";
+const NO_SITE: &str = "this build does not include the site; install it with `--features site`, or name the folder that holds the unpacked wolfpack-site.zip or the output of `cargo xtask build`: wolfpack serve FOLDER";
 
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) struct Order {

@@ -1,4 +1,5 @@
-//! The site that a released program carries. `cargo xtask release` appends it to the program as a ZIP.
+//! The site that the program carries as a ZIP. `cargo xtask release` appends it to the program's file, and the feature
+//! `site` compiles it in (see `build.rs`).
 
 use std::{env, fs};
 
@@ -7,12 +8,20 @@ use lab_workshop::Output;
 
 use crate::output::Error;
 
-/// `None` for a program that cargo alone has built.
+/// Empty without the feature `site`.
+static COMPILED_IN: &[u8] = include_bytes!(concat!(env!("OUT_DIR"), "/site.zip"));
+
+/// `None` for a program that was built without a site.
 pub(crate) fn carried() -> Result<Option<Contents>, Error> {
+    if !COMPILED_IN.is_empty() {
+        return unpack(COMPILED_IN);
+    }
     let program = env::current_exe().and_then(fs::read);
-    let program =
-        program.map_err(|error| Error::File("this program's own file".into(), error.to_string()))?;
-    archive::unpack(&program).transpose().map_err(|Damaged| {
+    unpack(&program.map_err(|error| Error::File("this program's own file".into(), error.to_string()))?)
+}
+
+fn unpack(bytes: &[u8]) -> Result<Option<Contents>, Error> {
+    archive::unpack(bytes).transpose().map_err(|Damaged| {
         Error::Other("the site inside this program is damaged; download the program again".into())
     })
 }

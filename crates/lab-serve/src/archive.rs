@@ -1,7 +1,10 @@
 //! The site as a ZIP. A ZIP is read from its end, so it may be appended to a program, which still runs.
 
 use std::collections::BTreeMap;
+use std::fs;
 use std::io::{self, Write};
+use std::path::Path;
+use std::time::SystemTime;
 
 use miniz_oxide::deflate::compress_to_vec;
 use miniz_oxide::inflate::decompress_to_vec_with_limit;
@@ -19,6 +22,29 @@ const TRAILING_BYTES_MAX: u64 = 64 * 1024;
 /// The ZIP is there, but its files are not what was packed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Damaged;
+
+/// Packs everything below a folder, with the current time as its date.
+///
+/// # Errors
+/// When a file cannot be read, or its path is too long for a ZIP.
+pub fn pack_folder(folder: &Path) -> io::Result<Vec<u8>> {
+    let mut contents = Contents::new();
+    collect_files(folder, "", &mut contents)?;
+    pack(&contents, SystemTime::UNIX_EPOCH.elapsed().map_or(0, |since| since.as_secs().cast_signed()))
+}
+
+fn collect_files(folder: &Path, prefix: &str, contents: &mut Contents) -> io::Result<()> {
+    for entry in fs::read_dir(folder)? {
+        let entry = entry?;
+        let (path, name) = (entry.path(), format!("{prefix}{}", entry.file_name().display()));
+        if path.is_dir() {
+            collect_files(&path, &format!("{name}/"), contents)?;
+        } else {
+            contents.insert(name, fs::read(path)?);
+        }
+    }
+    Ok(())
+}
 
 /// `unix_time` becomes the date of every file. Web servers tell a new version from the old one by it.
 ///

@@ -4,11 +4,9 @@ mod program;
 
 use std::env::consts::{ARCH, OS};
 use std::fs;
-use std::io;
 use std::path::{Path, PathBuf};
-use std::time::SystemTime;
 
-use lab_serve::archive::{self, Contents};
+use lab_serve::archive;
 
 use crate::build::{Profile, build, copy_folder};
 use crate::error::{Error, Result};
@@ -24,8 +22,7 @@ pub(crate) fn release(workspace: &Workspace) -> Result {
     let work = empty_folder(workspace.target().join("release-work"))?;
     let mut files = Files { folder: empty_folder(work.join("files"))?, list: String::new() };
 
-    let site = read_folder(&dist)?;
-    let site_zip = zip(&site)?;
+    let site_zip = zip(&dist)?;
     files.add(
         ONE_FILE,
         &read(&dist.join(ONE_FILE))?,
@@ -111,29 +108,8 @@ fn tar(workspace: &Workspace, parent: &Path, name: &str) -> Result<PathBuf> {
     Ok(parent.join(archive))
 }
 
-fn zip(contents: &Contents) -> Result<Vec<u8>> {
-    let now = SystemTime::UNIX_EPOCH.elapsed().map_or(0, |since| since.as_secs().cast_signed());
-    archive::pack(contents, now)
-        .map_err(|error| Error::new("release", format!("a ZIP cannot be made ({error})"), "Build again"))
-}
-
-fn read_folder(folder: &Path) -> Result<Contents> {
-    let mut contents = Contents::new();
-    collect_files(folder, "", &mut contents).map_err(|error| Error::unreadable(folder, &error))?;
-    Ok(contents)
-}
-
-fn collect_files(folder: &Path, prefix: &str, contents: &mut Contents) -> io::Result<()> {
-    for entry in fs::read_dir(folder)? {
-        let entry = entry?;
-        let (path, name) = (entry.path(), format!("{prefix}{}", entry.file_name().display()));
-        if path.is_dir() {
-            collect_files(&path, &format!("{name}/"), contents)?;
-        } else {
-            contents.insert(name, fs::read(path)?);
-        }
-    }
-    Ok(())
+fn zip(folder: &Path) -> Result<Vec<u8>> {
+    archive::pack_folder(folder).map_err(|error| Error::unreadable(folder, &error))
 }
 
 fn empty_folder(folder: PathBuf) -> Result<PathBuf> {

@@ -8,7 +8,7 @@ use std::fs::{self, File};
 use std::io::Write;
 use std::path::{Path, PathBuf};
 
-use super::{LICENCES, empty_folder, read, read_folder, tar, zip};
+use super::{LICENCES, empty_folder, read, tar, zip};
 use crate::build::remapped_paths;
 use crate::error::{Error, Result};
 use crate::pins::WINDOWS_TARGET;
@@ -74,7 +74,7 @@ impl System {
             println!("{MINGW_LICENCES} is missing. Pass the licences of MinGW-w64 on with {name}.zip.");
         }
         let (archive_name, archive) = if self.os == "windows" {
-            (format!("{name}.zip"), zip(&read_folder(&folder)?)?)
+            (format!("{name}.zip"), zip(&folder)?)
         } else {
             // Unlike a ZIP, it keeps the program executable whatever unpacks it.
             (format!("{name}.tar.gz"), read(&tar(workspace, work, &name)?)?)
