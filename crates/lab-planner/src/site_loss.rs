@@ -13,7 +13,7 @@ use lab_units::{BitsPerSec, VmId};
 use lab_view::availability::{Ledger, Reason};
 use lab_view::recovery::{CopyKind, Recovery, SecondCopy, failover_commands};
 use lab_view::weak_point::{Plan, is_recovering};
-use lab_world::fault::{Fault, FaultTarget};
+use lab_world::fault::{self, Fault, FaultTarget};
 use lab_world::preset::{Protection, WitnessKind};
 use lab_world::sites::{self, Action, Link, Order, Rules, Settings, Unsaved, VmEvent, VolumeEvent};
 use lab_world::{Command, Event, MAX_HOSTS, MAX_VMS, World};
@@ -239,7 +239,7 @@ async fn play_loss(before: Session, keeps_up: bool, initial_copy: InitialCopy) -
     let (world, mut vms) = (before.world(), vms_in_main_site(&before));
     vms.sort_by_key(|it| Reverse(world.vms[it.vm].group.and_then(|role| Some(world.group(role)?.priority))));
     let ids = Vec::from_iter(vms.iter().map(|it| it.vm));
-    let fault = Fault { name: "SiteLost", target: FaultTarget::Site(main_site(world)) };
+    let fault = Fault { name: fault::SITE_LOST, target: FaultTarget::Site(main_site(world)) };
     lab.submit(Command::Inject(fault)).map_err(|refusal| refusal.to_string())?;
     wait_for_vms(&mut lab, &mut ledger, &ids).await;
     let decided_at = lab.now();

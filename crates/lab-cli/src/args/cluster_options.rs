@@ -1,8 +1,9 @@
 //! The options that describe a cluster, or change an imported one. The planner's table of fields defines them.
 
-use clap::{Arg, ArgAction, ArgMatches};
+use clap::{Arg, ArgMatches};
 use lab_planner::{FIELDS, Field, Options};
 
+use super::grammar::option;
 use crate::output::Error;
 
 /// Only the plan's own suggestions set it.
@@ -40,7 +41,7 @@ fn arg(field: &'static Field) -> Arg {
     } else {
         HEADING
     };
-    Arg::new(key).long(key).value_name(value).help(help).help_heading(heading).action(ArgAction::Set)
+    option(key, value, "").help(help).help_heading(heading)
 }
 
 /// With a preset, `--era` belongs to that preset and is left out.
@@ -52,5 +53,20 @@ pub(super) fn parse(matches: &ArgMatches) -> Result<Options, Error> {
             options.set(key, text).map_err(|why| Error::Usage(format!("--{key}: {why}")))?;
         }
     }
+    refuse_unused(&options)?;
     Ok(options)
+}
+
+/// The form hides the fields that do not apply to a kind of replication, but here the user would expect an effect.
+fn refuse_unused(options: &Options) -> Result<(), Error> {
+    let Some(kind) = options.get("replication") else { return Ok(()) };
+    let is_unused = |field: &&Field| match field.key {
+        "replication" => false,
+        "interval" => kind != "hyperv",
+        _ => field.is_for_second_site && kind == "none",
+    };
+    match FIELDS.iter().filter(is_unused).find(|field| options.get(field.key).is_some()) {
+        Some(field) => Err(Error::Usage(format!("--{} has no effect with --replication {kind}", field.key))),
+        None => Ok(()),
+    }
 }

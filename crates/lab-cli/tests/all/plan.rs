@@ -102,6 +102,20 @@ fn a_wrong_description_gets_one_line_and_status_2() {
     }
 }
 
+#[test]
+fn a_wrong_value_for_a_second_site_is_refused_by_name() {
+    for (options, message) in [
+        ("--replication none --site-link 1Gbps", "--site-link has no effect with --replication none"),
+        ("--replication synchronous --interval 30s", "--interval has no effect"),
+        ("--write-rate -1MB/s", "and not '-1MB/s'"),
+    ] {
+        let words: Vec<&str> = "plan --vms 1x1GB".split(' ').chain(options.split(' ')).collect();
+        let output = wolfpack(&words);
+        assert_eq!(output.status.code(), Some(2), "{options}");
+        assert!(text(&output.stderr).contains(message), "{}", text(&output.stderr));
+    }
+}
+
 #[cfg(unix)]
 #[test]
 fn a_long_plan_shows_progress_and_ends_on_ctrl_c_without_touching_the_file() {
