@@ -5,6 +5,11 @@ pub fn computed_ms() -> f64 {
     account::computed_ms().unwrap_or_else(account::passed_ms)
 }
 
+/// The milliseconds on the clock since some fixed moment.
+pub fn wall_ms() -> f64 {
+    account::passed_ms()
+}
+
 #[cfg(not(target_arch = "wasm32"))]
 #[allow(clippy::disallowed_types, reason = "it measures")]
 mod account {

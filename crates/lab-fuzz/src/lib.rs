@@ -29,10 +29,11 @@ pub struct Target {
     pub show: fn(&[u8]) -> String,
 }
 
-pub static TARGETS: [Target; 5] = [
+pub static TARGETS: [Target; 6] = [
     target::links::TARGET,
     target::stored::TARGET,
     target::scripts::TARGET,
     target::lessons::TARGET,
     target::imports::TARGET,
+    target::addresses::TARGET,
 ];

@@ -8,7 +8,7 @@ use lab_session::link;
 
 use crate::mutate::pick;
 use crate::seal::seal;
-use crate::target::{imports, lessons, links, scripts, stored};
+use crate::target::{addresses, imports, lessons, links, scripts, stored};
 use crate::{Target, corpus};
 
 /// A quarter of the page's stack, for a margin.
@@ -64,6 +64,11 @@ fn lesson_inputs_pass_all_checks() {
 #[test]
 fn import_inputs_pass_all_checks() {
     assert_no_panic(&imports::TARGET, 250);
+}
+
+#[test]
+fn address_inputs_pass_all_checks() {
+    assert_no_panic(&addresses::TARGET, 20);
 }
 
 /// If the seal or a structure in `forge` were wrong, the targets would test nothing but the first refusal.

@@ -19,7 +19,7 @@ use crate::error::{Error, Result};
 use crate::pins::WASM_TARGET;
 use crate::tools::{self, Tool};
 use crate::workspace::Workspace;
-pub(crate) use frames::{frames, pictures};
+pub(crate) use frames::{frames, pictures, waits};
 use ledger::Entry;
 use reading::Reading;
 

@@ -53,6 +53,7 @@ fn run((subcommand, ci): (Subcommand, bool)) -> Result {
         Subcommand::Bench { store, count: None } => bench::bench(&workspace, store),
         Subcommand::Bench { count: Some(words), .. } => bench::count(&workspace, &words),
         Subcommand::Frames { store } => bench::frames(&workspace, store),
+        Subcommand::Waits(words) => bench::waits(&workspace, &words),
         Subcommand::Fuzz { targets, task } => fuzz::fuzz(&workspace, &targets, &task),
         Subcommand::Mutants(words) => mutants::mutants(&workspace, &words),
         Subcommand::Release => release::release(&workspace),

@@ -26,6 +26,7 @@ pub(crate) enum Subcommand {
     Size { accept: bool },
     Bench { store: bool, count: Option<String> },
     Frames { store: bool },
+    Waits(Vec<String>),
     Fuzz { targets: Vec<String>, task: Task },
     Mutants(Vec<String>),
     Pictures,
@@ -49,6 +50,7 @@ pub(crate) fn help() -> String {
          bench [--no-store]                       times the lab natively and in Wasm; appends to the ledger\n\
          bench --count WORDS                      counts the instructions of the benchmarks whose names contain WORDS\n\
          frames [--no-store]                      times the frames of dist/ in a browser; appends to their ledger\n\
+         waits [GROUP …]                          times every panel, figure, subcommand and Lab cmdlet in a small and a large lab\n\
          fuzz  [TARGET …] [--seconds N]           fuzzes each target ({FUZZ_SECONDS} s); or --minimise, or --replay FILE\n\
          mutants [AREA …] [OPTION …]              checks that the tests catch small faults; options go to cargo-mutants\n\
          pictures                                 takes the pictures of the README from dist/ in a browser\n\
@@ -92,6 +94,7 @@ fn with_defaults(name: &str) -> Result<Subcommand> {
         "size" => Subcommand::Size { accept: false },
         "bench" => Subcommand::Bench { store: true, count: None },
         "frames" => Subcommand::Frames { store: true },
+        "waits" => Subcommand::Waits(Vec::new()),
         "release" => Subcommand::Release,
         "pictures" => Subcommand::Pictures,
         _ => return Err(usage_error(format!("there is no subcommand `{name}`"))),
@@ -112,6 +115,7 @@ fn read_options(subcommand: &mut Subcommand, mut parser: Parser) -> Result<(), l
             (Test(options), Long("keep-going")) => options.keep_going = true,
             (Test(options), Long("dev")) => options.is_dev = true,
             (Test(options), Value(name)) => options.names.push(name.string()?),
+            (Waits(groups), Value(group)) => groups.push(group.string()?),
             (Fuzz { task, .. }, Long("minimise")) => *task = Task::Minimise,
             (Fuzz { task, .. }, Long("replay")) => *task = Task::Replay(parser.value()?.into()),
             // To libFuzzer, 0 means no end.

@@ -37,6 +37,15 @@ fn has_parameter(cmdlet: &AnyCmdlet, name: &str) -> bool {
 }
 
 #[test]
+fn every_lab_cmdlet_is_timed() {
+    let lines = include_str!("../../src/bin/waits/labs.txt").lines();
+    let timed: Vec<&str> = lines.filter_map(|line| line.split(' ').next()).collect();
+    let own = cmdlet::all().iter().map(|it| it.name).filter(|name| cmdlet::module_of(name) == "Wolfpack");
+    let missing: Vec<&str> = own.filter(|name| !timed.contains(name)).collect();
+    assert!(missing.is_empty(), "add these to tests/src/bin/waits/labs.txt: {missing:?}");
+}
+
+#[test]
 fn every_promised_cmdlet_and_parameter_exists() {
     let mut wrong = Vec::new();
     let mut cmdlets = 0;

@@ -9,7 +9,7 @@ use super::{QUEUE, ledger};
 use crate::build::Profile;
 use crate::error::{Error, Result};
 use crate::tools::{self, Tool, browser};
-use crate::workspace::Workspace;
+use crate::workspace::{Workspace, with_ending};
 
 const NEEDS: [Tool; 2] = [Tool::Npm, Tool::Browser];
 const LARGEST: &str = "64 hosts";
@@ -52,6 +52,16 @@ fn in_queues(readings: &[Reading], queue_ms: f64) -> Vec<Reading> {
         |name: &str, unit: &str, value| Reading { name: name.into(), unit: unit.into(), value, goal: None };
     let ratio = longest.map(|ms| row(SCRUBBING, "queues", ms / queue_ms));
     [row(QUEUE, "ms in Wasm", queue_ms)].into_iter().chain(ratio).collect()
+}
+
+/// Times everything that a user waits for, in the site in `dist/` and in the released form of the command line.
+pub(crate) fn waits(workspace: &Workspace, groups: &[String]) -> Result {
+    let mut waits = browser_program(workspace, "waits")?;
+    let mut cargo = workspace.cargo();
+    cargo.args(["build", "--locked", "--release", "--package", "lab-cli"]);
+    workspace.compile("the command line", "some minutes", &mut cargo)?;
+    let program = workspace.target().join("release").join(with_ending("wolfpack"));
+    workspace.run("waits", waits.arg("--").arg(program).args(groups))
 }
 
 /// Takes the pictures of the README again.
