@@ -103,7 +103,8 @@ pub fn sort_order(left: &Value, right: &Value, case: Case) -> Ordering {
 
 /// A stable sort. Each use of the standard library's adds 5 kB of Wasm; these share their code.
 pub fn sort_by_key<T, K: Ord>(items: &mut [T], key: impl Fn(&T) -> K) {
-    let swaps = sorting_swaps(items.len(), &|a, b| key(&items[a]).cmp(&key(&items[b])));
+    let keys: Vec<K> = items.iter().map(key).collect();
+    let swaps = sorting_swaps(items.len(), &|a, b| keys[a].cmp(&keys[b]));
     for (at, other) in swaps.into_iter().enumerate() {
         items.swap(at, other);
     }

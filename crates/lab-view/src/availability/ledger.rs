@@ -26,7 +26,8 @@ pub struct Ledger {
 }
 
 impl Ledger {
-    pub(super) fn only(vm: VmId) -> Self {
+    /// An empty ledger that will hold only the account of this VM.
+    pub fn only(vm: VmId) -> Self {
         Self { only: Some(vm), ..Self::default() }
     }
 

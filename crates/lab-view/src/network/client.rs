@@ -5,7 +5,7 @@ use lab_units::{Name, VmId};
 use lab_world::client::{Outage, Seen, look};
 use lab_world::{Event, World};
 
-use crate::availability::{Reason, Span, of_vm};
+use crate::availability::{Ledger, Reason, Span, of_vm};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ClientView {
@@ -28,9 +28,19 @@ pub fn client(
     since: Option<SimTime>,
     now: SimTime,
 ) -> Option<ClientView> {
-    let network = network_name(world, vm)?;
     // The whole log is read, because `now` may lie in the past.
-    let ledger = of_vm(world, log, vm);
+    client_in(world, &of_vm(world, log, vm), vm, since, now)
+}
+
+/// As [`client`], from a ledger that has read the whole log. One ledger can serve many VMs.
+pub fn client_in(
+    world: &World,
+    ledger: &Ledger,
+    vm: VmId,
+    since: Option<SimTime>,
+    now: SimTime,
+) -> Option<ClientView> {
+    let network = network_name(world, vm)?;
     let view = ledger.view_of(world, vm, SimTime::MAX)?;
     // A guest that waits for its disk still answers pings, and keeps its connections.
     let (spans, _) = ledger.outages_of(vm, SimTime::MAX)?;

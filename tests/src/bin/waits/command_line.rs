@@ -57,19 +57,19 @@ pub(crate) fn subcommands(program: &Path, scale: u32) -> Timings {
 }
 
 fn write_inputs(folder: &Path, scale: u32) {
+    let outage = "Stop-LabHost N1 -TurnOff; Wait-Lab 10m; Start-LabHost N1; Wait-Lab 10m";
     let lab = |hosts: u32, vms: u32| {
-        format!("Use-LabPreset datacenter -Nodes {hosts} -Luns 3 -VMs {vms} -Era 2019\n")
+        format!("Use-LabPreset datacenter -Nodes {hosts} -Luns 3 -VMs {vms} -Era 2019")
     };
-    let outage = lab(5 * scale, 150 * scale)
-        + "Stop-LabHost N1 -TurnOff; Wait-Lab 10m; Start-LabHost N1; Wait-Lab 10m\n";
-    let collect =
-        format!("{outage}Invoke-Command N2 {{ .\\collector.ps1 }}; Get-ClusterLog -Destination logs");
     let hand_in =
         HAND_INS.lines().find_map(|line| line.strip_prefix("a-host-dies solved 2 ")).expect("it is stored");
     for (name, text) in [
-        ("outage.ps1", outage),
+        ("outage.ps1", format!("{}; {outage}", lab(5 * scale, 150 * scale))),
         ("five-hosts.ps1", lab(5, 15 * scale)),
-        ("collect.ps1", collect),
+        (
+            "collect.ps1",
+            format!("{}; .\\collector.ps1; Get-ClusterLog -Destination logs", outage.replace("N1", "HV1")),
+        ),
         ("collector.ps1", COLLECTOR.into()),
         ("hand-ins.txt", (0..30 * scale).map(|learner| format!("P{learner}: {hand_in}\n")).collect()),
     ] {
@@ -93,7 +93,14 @@ fn calls(scale: u32) -> Vec<(&'static str, String)> {
         ("merge", "merge shard.txt".into()),
         ("plan", format!("plan {design}")),
         ("plan with a second site", format!("plan {design} --replication hyperv")),
-        ("run the collector and Get-ClusterLog", "run collect.ps1 --dir .".into()),
+        (
+            "run the collector and Get-ClusterLog",
+            format!(
+                "run collect.ps1 --dir . --allow-gaps --on HV2 --hosts {} --vms {}x4GB",
+                2 * scale,
+                40 * scale
+            ),
+        ),
         ("import", "import ClusterInventory.json logs".into()),
         ("import --script", "import ClusterInventory.json --script".into()),
         ("import --report", "import ClusterInventory.json --report".into()),

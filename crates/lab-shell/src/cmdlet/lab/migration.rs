@@ -2,6 +2,7 @@
 
 use lab_kernel::SimTime;
 use lab_units::MigrationId;
+use lab_view::availability::Ledger;
 use lab_world::command::{PolicyChange, StopRuleName};
 use lab_world::precopy::Pass;
 
@@ -261,10 +262,13 @@ fn get_client(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     if names.is_empty() {
         chosen = run.world().vms.ids().collect();
     }
+    // In a pipeline this runs once for each VM, and a ledger of one VM is much cheaper.
+    let mut ledger = if let [vm] = chosen[..] { Ledger::only(vm) } else { Ledger::default() };
+    let session = run.session();
+    ledger.catch_up(session.world(), session.log());
+    let now = session.now();
     for vm in chosen {
-        let session = run.session();
-        let view = lab_view::client::client(session.world(), session.log(), vm, since, session.now());
-        match view {
+        match lab_view::client::client_in(run.world(), &ledger, vm, since, now) {
             Some(view) => run.emit(client_object(&view)),
             None if names.is_empty() => (),
             None => {

@@ -95,75 +95,8 @@ fn vm_states(world: &World, group: &Group, vm: VmId) -> [&'static str; 2] {
 
 /// All resources, by name. Disks of Cluster Shared Volumes are not among them, as in Windows.
 pub(crate) fn resources(world: &World, database: &Database) -> Vec<Resource> {
-    let mut all: Vec<Resource> = database
-        .groups
-        .iter()
-        .flat_map(|(id, group)| {
-            let made = |name: String, kind, owner_group: Name| Resource {
-                name: name.into(),
-                state: state_word(group.state),
-                owner_group,
-                owner: group.owner,
-                kind,
-                group: *id,
-                in_maintenance: false,
-                index: 0,
-            };
-            let own = world.group_name(*id);
-            let addresses = |state| {
-                let usable = usable_addresses(world, *id);
-                let address = |(index, address)| Resource {
-                    state: if usable.contains(&address) { state } else { "Offline" },
-                    index,
-                    ..made(address_name(*id, index, address), "IP Address", own.clone())
-                };
-                addresses_of(world, *id).into_iter().enumerate().map(address).collect::<Vec<_>>()
-            };
-            match group.kind {
-                GroupKind::Core => {
-                    let name = made(CLUSTER_NAME.into(), "Network Name", own.clone());
-                    let state =
-                        if has_failed_address(world, *id) { "Failed" } else { state_word(group.state) };
-                    [addresses(state), vec![Resource { state: name_state(world), ..name }]].concat()
-                }
-                GroupKind::Service(_) => {
-                    let state = |part| part_state(world, *id, group, part);
-                    let part =
-                        |part, name, kind| Resource { state: state(part), ..made(name, kind, own.clone()) };
-                    let mut all = addresses(state(ServicePart::Address));
-                    all.push(part(ServicePart::Name, name_resource(world, *id), name_type(world, *id)));
-                    all.push(part(
-                        ServicePart::Service,
-                        own.to_string(),
-                        crate::cmdlet::windows::cluster::common::service_types(world, *id).1,
-                    ));
-                    all.extend(
-                        group
-                            .kind
-                            .luns()
-                            .map(|lun| part(ServicePart::Disk, disk_name(world, lun), "Physical Disk")),
-                    );
-                    all
-                }
-                GroupKind::Disk(lun) => {
-                    vec![made(disk_name(world, lun), "Physical Disk", AVAILABLE_STORAGE.into())]
-                }
-                GroupKind::Csv(..) => Vec::new(),
-                GroupKind::Vm(..) | GroupKind::WithDisks { .. } => {
-                    let disk = |lun| made(disk_name(world, lun), "Physical Disk", own.clone());
-                    let vms = group.kind.vms().filter_map(|id| Some((id, world.vms.get(id)?)));
-                    let vms = vms.flat_map(|(id, vm)| {
-                        let states = VM_KINDS.into_iter().zip(vm_states(world, group, id));
-                        states.map(|(kind, state)| Resource {
-                            state,
-                            ..made(format!("{kind} {}", vm.name), kind, own.clone())
-                        })
-                    });
-                    group.kind.luns().map(disk).chain(vms).collect()
-                }
-            }
-        })
-        .collect();
+    let mut all: Vec<Resource> =
+        database.groups.iter().flat_map(|(id, group)| of_group(world, *id, group)).collect();
     all.extend(witness(world, database));
     all.extend(pool_resource::resource(world, database));
     all.extend(crate::cmdlet::windows::cluster::roles::built_in::user_manager_resource(database));
@@ -173,6 +106,68 @@ pub(crate) fn resources(world: &World, database: &Database) -> Vec<Resource> {
     }
     lab_script::ops::sort_by_key(&mut all, |resource| resource.name.as_str().to_lowercase());
     all
+}
+
+/// The resources that follow from the kind of a group.
+fn of_group(world: &World, id: GroupId, group: &Group) -> Vec<Resource> {
+    let made = |name: String, kind, owner_group: Name| Resource {
+        name: name.into(),
+        state: state_word(group.state),
+        owner_group,
+        owner: group.owner,
+        kind,
+        group: id,
+        in_maintenance: false,
+        index: 0,
+    };
+    let own = world.group_name(id);
+    let addresses = |state| {
+        let usable = usable_addresses(world, id);
+        let address = |(index, address)| Resource {
+            state: if usable.contains(&address) { state } else { "Offline" },
+            index,
+            ..made(address_name(id, index, address), "IP Address", own.clone())
+        };
+        addresses_of(world, id).into_iter().enumerate().map(address).collect::<Vec<_>>()
+    };
+    match group.kind {
+        GroupKind::Core => {
+            let name = made(CLUSTER_NAME.into(), "Network Name", own.clone());
+            let state = if has_failed_address(world, id) { "Failed" } else { state_word(group.state) };
+            [addresses(state), vec![Resource { state: name_state(world), ..name }]].concat()
+        }
+        GroupKind::Service(_) => {
+            let state = |part| part_state(world, id, group, part);
+            let part = |part, name, kind| Resource { state: state(part), ..made(name, kind, own.clone()) };
+            let mut all = addresses(state(ServicePart::Address));
+            all.push(part(ServicePart::Name, name_resource(world, id), name_type(world, id)));
+            all.push(part(
+                ServicePart::Service,
+                own.to_string(),
+                crate::cmdlet::windows::cluster::common::service_types(world, id).1,
+            ));
+            all.extend(
+                group.kind.luns().map(|lun| part(ServicePart::Disk, disk_name(world, lun), "Physical Disk")),
+            );
+            all
+        }
+        GroupKind::Disk(lun) => {
+            vec![made(disk_name(world, lun), "Physical Disk", AVAILABLE_STORAGE.into())]
+        }
+        GroupKind::Csv(..) => Vec::new(),
+        GroupKind::Vm(..) | GroupKind::WithDisks { .. } => {
+            let disk = |lun| made(disk_name(world, lun), "Physical Disk", own.clone());
+            let vms = group.kind.vms().filter_map(|id| Some((id, world.vms.get(id)?)));
+            let vms = vms.flat_map(|(id, vm)| {
+                let states = VM_KINDS.into_iter().zip(vm_states(world, group, id));
+                states.map(|(kind, state)| Resource {
+                    state,
+                    ..made(format!("{kind} {}", vm.name), kind, own.clone())
+                })
+            });
+            group.kind.luns().map(disk).chain(vms).collect()
+        }
+    }
 }
 
 /// The resource of the configured witness, in Cluster Group.
@@ -231,10 +226,23 @@ pub(crate) fn find_resource(
     database: &Database,
     given: &str,
 ) -> Result<Resource, ErrorRecord> {
+    if let Some(resource) = find_vm_resource(world, database, given) {
+        return Ok(resource);
+    }
     let mut all = with_volumes(world, database);
     let names = all.iter().enumerate().map(|(at, resource)| (at, resource.name.clone()));
     let at = find::pick("resource", given, names, "")?;
     Ok(all.swap_remove(at))
+}
+
+/// Looks only in the group of the VM that the name mentions, so that a loop over all resources is not quadratic.
+fn find_vm_resource(world: &World, database: &Database, given: &str) -> Option<Resource> {
+    VM_KINDS.iter().find_map(|kind| {
+        let vm = find::newest_vm(world, given.get(kind.len() + 1..)?)?;
+        let id = world.vms[vm].group?;
+        let resources = of_group(world, id, database.groups.get(&id)?);
+        resources.into_iter().find(|it| it.kind == *kind && it.name.is(given))
+    })
 }
 
 /// The resources, and the shared volumes, which Windows lists apart.
