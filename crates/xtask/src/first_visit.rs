@@ -1,8 +1,10 @@
 //! The files that a first visit fetches until lesson 1 takes an answer, or until a figure plays.
 //!
-//! `cargo xtask size` weighs them, and `tests/browser/teaching/opening.rs` proves that no other is needed. Fonts and the icon
-//! are not among them: nothing waits for those.
+//! `cargo xtask size` weighs them, and `tests/browser/teaching/opening.rs` proves that no other is needed.
 
+/// Nothing waits for these files, but the browser fetches them at once, so they are weighed too.
+pub const ALSO_FETCHED: [&str; 3] =
+    ["fonts/red-hat-text-400.woff2", "fonts/red-hat-text-600.woff2", "icon.svg"];
 /// The name of lesson 1.
 pub const FIRST_LESSON: &str = "moving-a-vm";
 /// In the program's folder: the folder of the course's openings.

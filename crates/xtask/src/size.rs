@@ -17,10 +17,10 @@ use weigh::{Bytes, Group, Weighed};
 
 /// The first load may be at most 450 kB brotli.
 const BUDGET: Baseline = Baseline { first_load_brotli: 450_000, wasm_raw: 1_700_000 };
-/// Until lesson 1 shows its picture and takes an answer, in bytes with brotli.
-const LESSON_BUDGET: u64 = 650_000;
+/// Until lesson 1 shows its picture and takes an answer, in bytes with brotli, fonts included.
+const LESSON_BUDGET: u64 = 670_000;
 /// The same until a figure plays.
-const FIGURE_BUDGET: u64 = 720_000;
+const FIGURE_BUDGET: u64 = 700_000;
 /// A change that adds more than this needs a reason.
 const GROWTH_PERCENT_MAX: u64 = 5;
 
@@ -87,11 +87,16 @@ fn measure_sizes(workspace: &Workspace) -> Result<(Baseline, Downloads)> {
 
 /// Also prints its rows of the table.
 fn weigh_visit(title: &str, names: &[String], budget: u64, files: &[Weighed]) -> Result<Bytes> {
-    let find = |name: &String| {
+    let find = |name: &str| {
         let missing = || Error::new("size", format!("dist/ lacks {name}"), "Run `cargo xtask build`");
-        files.iter().find(|file| file.name == *name).ok_or_else(missing)
+        files.iter().find(|file| file.name == name).ok_or_else(missing)
     };
-    let needed = names.iter().map(find).collect::<Result<Vec<_>>>()?;
+    let needed = names
+        .iter()
+        .map(String::as_str)
+        .chain(first_visit::ALSO_FETCHED)
+        .map(find)
+        .collect::<Result<Vec<_>>>()?;
     let sum = total(needed.iter().copied());
     println!("{}", row(title, &sum));
     println!("  the first load, and:");
