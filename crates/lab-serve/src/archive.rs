@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::io::{self, Write};
 use std::path::Path;
-use std::time::SystemTime;
 
 use miniz_oxide::deflate::compress_to_vec;
 use miniz_oxide::inflate::decompress_to_vec_with_limit;
@@ -27,10 +26,12 @@ pub struct Damaged;
 ///
 /// # Errors
 /// When a file cannot be read, or its path is too long for a ZIP.
+#[allow(clippy::disallowed_types, reason = "the date is that of the build")]
 pub fn pack_folder(folder: &Path) -> io::Result<Vec<u8>> {
     let mut contents = Contents::new();
     collect_files(folder, "", &mut contents)?;
-    pack(&contents, SystemTime::UNIX_EPOCH.elapsed().map_or(0, |since| since.as_secs().cast_signed()))
+    let now = std::time::SystemTime::UNIX_EPOCH.elapsed();
+    pack(&contents, now.map_or(0, |since| since.as_secs().cast_signed()))
 }
 
 fn collect_files(folder: &Path, prefix: &str, contents: &mut Contents) -> io::Result<()> {
