@@ -53,6 +53,7 @@ impl Target<'_> {
 impl Settings {
     /// Checks the limits of a version (facts: replication H8, H11).
     pub fn check(&self, rules: Rules) -> Result<(), Refusal> {
+        let is_time_of_day = |time: SimDuration| time < DAY && time.as_nanos().is_multiple_of(1_000_000_000);
         let fact = match () {
             () if ![30, 300, 900].map(SimDuration::from_secs).contains(&self.interval) => {
                 return FREQUENCY.with("The replication frequency must be 30, 300 or 900 seconds.".into());
@@ -67,8 +68,8 @@ impl Settings {
             () if self.snapshot_hours > 12 || self.snapshot_hours > 0 && self.history == 0 => {
                 "Application-consistent points are 1 to 12 hours apart, and need a recovery history.".into()
             }
-            () if self.resync_window.0.max(self.resync_window.1) >= DAY => {
-                "The times for resynchronization are from 00:00:00 to 23:59:59.".into()
+            () if !is_time_of_day(self.resync_window.0) || !is_time_of_day(self.resync_window.1) => {
+                "The times for resynchronization are whole seconds from 00:00:00 to 23:59:59.".into()
             }
             () if !(1..=65_535).contains(&self.port) => "A port is a number from 1 to 65,535.".into(),
             () => return Ok(()),

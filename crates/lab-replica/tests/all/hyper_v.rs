@@ -2,10 +2,10 @@
 
 use lab_kernel::{Rng, SimDuration, SimTime};
 use lab_replica::{
-    Action, Bug, Contact, Event, FailoverKind, Health, Pair, Reach, Refusal, Replication, Settings, Side,
-    State, VmEvent,
+    Action, Bug, Contact, Event, FailoverKind, Health, Pair, Reach, Refusal, Replication, Rules, Settings,
+    Side, State, VmEvent,
 };
-use lab_units::{BitsPerSec, Bytes, HostId, VmId};
+use lab_units::{BitsPerSec, Bytes, HostId, VmId, WindowsVersion};
 
 use crate::naive::{SECOND, SEEDS, WriteList, assert_found, check_invariants, rate_of, set_writers, settle};
 
@@ -242,4 +242,14 @@ fn host_sends_three_logs_at_a_time() {
     }
     settle(&mut lab.model, rate_of(4));
     assert_eq!(lab.model.transfers().len(), 3);
+}
+
+/// An exported script has no way to write a fraction of a second.
+#[test]
+fn the_window_for_resynchronization_takes_whole_seconds() {
+    let check = |milliseconds| {
+        let resync_window = (SimDuration::from_millis(milliseconds), SimDuration::ZERO);
+        Settings { resync_window, ..Settings::default() }.check(Rules::of(WindowsVersion::Ws2022))
+    };
+    assert!(check(2_000).is_ok() && check(2_500).is_err());
 }
