@@ -332,7 +332,10 @@ fn hand_in_includes_this_tabs_work_even_when_storage_is_full() {
         wait_until_stored(tab, "Quiz · step 1");
         // An attempt that is no longer than the stored one would fit in its place.
         tab.script(fill_storage, &[]);
-        type_line(tab, "New-LabNetwork Zq7Xk2Wv9Jp4Hd8Ty3Bn6Fc1Lm5Gs -Subnet 10.9.8.0/24 | Out-Null; 'n' + 6 * 7");
+        type_line(
+            tab,
+            "New-LabNetwork Zq7Xk2Wv9Jp4Hd8Ty3Bn6Fc1Lm5Gs -Subnet 10.9.8.0/24 | Out-Null; 'n' + 6 * 7",
+        );
         tab.wait_for_text("n42");
         // A failed save may free a few bytes.
         for label in ["Next step", "Right", "Finish"] {
