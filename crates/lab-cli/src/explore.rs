@@ -44,9 +44,9 @@ pub(crate) fn explore(script: &mut Script, seed: u64, pairs: bool, json: bool) -
     finished.result()
 }
 
-/// Shares the pairs among the processor's cores.
+/// Shares the trials among the processor's cores.
 fn search(session: &Session, pairs: bool) -> Search {
-    let cores = if pairs { thread::available_parallelism().map_or(1, usize::from) } else { 1 };
+    let cores = thread::available_parallelism().map_or(1, usize::from);
     let plan = Plan { pairs, ..Plan::usual_for(session.world()) };
     let share = |number| Search::new(session, plan.clone(), None).shared(number, cores);
     let finish = |mut search: Search| {

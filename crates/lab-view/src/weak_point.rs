@@ -109,11 +109,11 @@ pub struct Search {
     is_exhaustive: bool,
     /// `None` unless nothing happens in the lab without a failure.
     precedents: Option<Precedents>,
-    /// The effect of each failure alone, in the order of `failures`.
-    alone: Vec<SingleResult>,
+    /// The effect of each failure alone, by its index in `failures`.
+    alone: BTreeMap<usize, SingleResult>,
     /// How many pairs needed no trial.
     ruled_out: usize,
-    /// The number of this search, and the count of searches that share the pairs.
+    /// The number of this search, and the count of searches that share the work.
     share: (usize, usize),
     found: Vec<WeakPoint>,
     /// Those of `found` in which some clients are served throughout.
@@ -200,7 +200,7 @@ impl Search {
             undisturbed: None,
             affected_anyway: BTreeSet::new(),
             precedents: None,
-            alone: Vec::new(),
+            alone: BTreeMap::new(),
             ruled_out: 0,
             share: (0, 1),
             found: Vec::new(),
@@ -214,17 +214,20 @@ impl Search {
         Self { now: self.now.filter(|_| !failures.is_empty()), failures, ..self }
     }
 
-    /// Leaves most pairs to other searches of the same lab. This one is `number`, counted from 0, of `searches`.
+    /// Leaves most trials to other searches of the same lab. This one is `number`, counted from 0, of `searches`.
+    ///
+    /// A pair is judged against its single failures, so a search for pairs tries all of those itself.
     pub fn shared(self, number: usize, searches: usize) -> Self {
         Self { share: (number, searches), ..self }
     }
 
-    /// Adds the pairs that another share has found, in the order of a single search.
+    /// Adds what another share has found, in the order of a single search.
     pub fn merge(&mut self, other: Self) {
-        let is_pair = |point: &WeakPoint| point.failures.len() > 1;
-        self.found.extend(other.found.into_iter().filter(is_pair));
-        self.partial.extend(other.partial.into_iter().filter(is_pair));
-        let index = |fault: &Fault| self.failures.iter().position(|other| other == fault);
+        let is_new = |point: &WeakPoint| point.failures.len() > 1 || !self.plan.pairs;
+        self.found.extend(other.found.into_iter().filter(is_new));
+        self.partial.extend(other.partial.into_iter().filter(is_new));
+        let index_of: BTreeMap<&Fault, usize> = self.failures.iter().zip(0..).collect();
+        let index = |fault: &Fault| index_of[fault];
         let indices = |faults: &[Fault]| (faults.len(), faults.iter().rev().map(index).collect::<Vec<_>>());
         self.found.sort_by_cached_key(|point| indices(&point.failures));
     }
@@ -341,12 +344,12 @@ impl Search {
     /// False for a pair that cannot do more harm than its two failures alone.
     fn can_differ(&self, indices: Indices) -> bool {
         let Some(first) = indices.first else { return true };
-        let (one, other) = (&self.alone[first].footprint, &self.alone[indices.last].footprint);
+        let (one, other) = (&self.alone[&first].footprint, &self.alone[&indices.last].footprint);
         !one.adds_nothing_to(other) && !other.adds_nothing_to(one)
     }
 
     fn is_left_to_others(&self, indices: Indices) -> bool {
-        indices.first.is_some() && self.done % self.share.1 != self.share.0
+        (indices.first.is_some() || !self.plan.pairs) && self.done % self.share.1 != self.share.0
     }
 
     /// Takes the result from an earlier trial that stands for this one. False if there is none.
@@ -355,13 +358,15 @@ impl Search {
         if let Some(first) = indices.first {
             return precedents.is_harmless([first, indices.last]);
         }
-        let Some(tried) = precedents.for_single(indices.last).map(|it| &self.alone[it]) else { return false };
+        let Some(tried) = precedents.for_single(indices.last).map(|it| &self.alone[&it]) else {
+            return false;
+        };
         let (fault, footprint) = (self.failures[indices.last], tried.footprint.clone());
         let mut taken = Vec::from_iter(tried.takes_down.values().cloned());
         if let (FaultTarget::Vm(vm), [outcome]) = (fault.target, taken.as_mut_slice()) {
             (outcome.point.failures, outcome.point.service) = (vec![fault], Service::Vm(vm));
         }
-        self.record_single(taken, footprint);
+        self.record_single(indices.last, taken, footprint);
         true
     }
 
@@ -496,11 +501,11 @@ impl Search {
             precedents.add_single(indices.last, fault, &self.root, copy);
         }
         let events = copy.log().iter_from(self.root.log().len()).map(|record| &record.event);
-        self.record_single(taken, Footprint::of(self.root.model(), fault, events));
+        self.record_single(indices.last, taken, Footprint::of(self.root.model(), fault, events));
     }
 
     fn evaluate_pair(&mut self, pair: [usize; 2], mut taken: Vec<Outcome>, copy: &Engine<World>) {
-        let alone = || pair.into_iter().map(|index| &self.alone[index].takes_down);
+        let alone = || pair.into_iter().map(|index| &self.alone[&index].takes_down);
         // A limit of time can fall between the downtimes of two VMs that are alike.
         let depends_on_times = !self.plan.tolerated.is_zero()
             || taken.iter().any(|it| it.point.is_recovering)
@@ -518,10 +523,10 @@ impl Search {
         self.record(&taken);
     }
 
-    fn record_single(&mut self, taken: Vec<Outcome>, footprint: Footprint) {
+    fn record_single(&mut self, index: usize, taken: Vec<Outcome>, footprint: Footprint) {
         self.record(&taken);
         let takes_down = taken.into_iter().map(|it| (it.point.service, it)).collect();
-        self.alone.push(SingleResult { takes_down, footprint });
+        self.alone.insert(index, SingleResult { takes_down, footprint });
     }
 
     fn record(&mut self, taken: &[Outcome]) {

@@ -202,14 +202,16 @@ fn replica_that_is_off_is_no_outage() {
 #[test]
 fn merged_partial_searches_match_a_single_search() {
     let (session, watch) = (two_nodes(), SimDuration::from_secs(60));
-    let finished = |number, searches| {
-        let plan = Plan { pairs: true, watch, ..Plan::USUAL };
+    let finished = |pairs, number, searches| {
+        let plan = Plan { pairs, watch, ..Plan::USUAL };
         let mut search = Search::new(&session, plan, None).shared(number, searches);
         while !search.advance(u64::MAX) {}
         search
     };
-    let (whole, mut merged) = (finished(0, 1), finished(0, 3));
-    assert!(merged.found().len() < whole.found().len());
-    (1..3).for_each(|number| merged.merge(finished(number, 3)));
-    assert_eq!((merged.found(), merged.ruled_out()), (whole.found(), whole.ruled_out()));
+    for pairs in [false, true] {
+        let (whole, mut merged) = (finished(pairs, 0, 1), finished(pairs, 0, 3));
+        assert!(merged.found().len() < whole.found().len());
+        (1..3).for_each(|number| merged.merge(finished(pairs, number, 3)));
+        assert_eq!((merged.found(), merged.ruled_out()), (whole.found(), whole.ruled_out()));
+    }
 }
