@@ -23,6 +23,8 @@ pub(crate) struct Membership {
     evicted: NodeSet,
     /// While joining: nodes that were added after this node's copy of the database was made.
     newcomers: NodeSet,
+    /// While joining: the highest generation among the databases that peers have reported.
+    reported_generation: u64,
     view: Option<View>,
     regroup: Option<Regroup>,
     /// The timer of the quiet period, during which the other side may not have noticed the loss yet.
@@ -126,6 +128,22 @@ impl Running {
         {
             self.membership.newcomers = self.known_nodes().or(report.sees).minus(self.db.node_set());
         }
+    }
+
+    /// A joining node takes the epochs of its peers, but not their database, so it notes which forced start they follow.
+    pub(crate) fn learn_of_forced_start(&mut self, report: &Report) {
+        if self.membership.view.is_none() {
+            let known = &mut self.membership.reported_generation;
+            *known = report.tag.generation().max(*known);
+        }
+    }
+
+    /// Such a node can join, but must not form the cluster. Its old database would get a later version than the forced
+    /// one, which has to win (facts: quorum §6).
+    fn has_missed_forced_start(&self) -> bool {
+        self.rules().force_resiliency
+            && self.membership.view.is_none()
+            && self.membership.reported_generation > self.db.tag.generation()
     }
 
     pub(crate) fn phase(&self) -> Phase {

@@ -170,6 +170,7 @@ impl Running {
         }
         if let Message::Report(report) = &message {
             self.learn_of_newcomers(report);
+            self.learn_of_forced_start(report);
         }
         if !self.known_nodes().contains(from) {
             return self.on_outsider(from, &message, out);

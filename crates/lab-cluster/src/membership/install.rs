@@ -71,6 +71,9 @@ impl Running {
         let found = tally(&self.db, members);
         let forced = self.is_forced(members);
         match found.verdict {
+            Verdict::Nodes | Verdict::WithWitness if !forced && self.has_missed_forced_start() => {
+                self.announce_no_quorum(members, (found.nodes, found.total, true), out)
+            }
             Verdict::Nodes => self.install(members, found, out),
             Verdict::WithWitness if !forced || self.witness.is_held() => {
                 let at_most = self.rules().arbitration_max + timing::REGROUP_STAGE;
