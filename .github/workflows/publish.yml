@@ -1,4 +1,4 @@
-# Publishes the default branch on GitHub Pages, and attaches the files of a release to a tag such as v0.1.0.
+# Publishes the default branch on GitHub Pages, and attaches the files of a release to a tag such as v0.2.0.
 # docs/contributing/releasing.md names the two settings that a fork needs.
 name: Publish
 
@@ -21,6 +21,9 @@ jobs:
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
       - run: rustup toolchain install --no-self-update
       - run: cargo xtask build
       - uses: actions/upload-pages-artifact@v5
