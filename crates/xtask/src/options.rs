@@ -53,7 +53,7 @@ pub(crate) fn help() -> String {
          waits [GROUP …]                          times every panel, figure, subcommand and Lab cmdlet in a small and a large lab\n\
          fuzz  [TARGET …] [--seconds N]           fuzzes each target ({FUZZ_SECONDS} s); or --minimise, or --replay FILE\n\
          mutants [AREA …] [OPTION …]              checks that the tests catch small faults; options go to cargo-mutants\n\
-         pictures                                 takes the pictures of the README from dist/ in a browser\n\
+         pictures                                 takes the pictures of the manual from dist/ in a browser\n\
          audit [--offline]                        checks the dependencies: advisories, bans, licences and sources\n\
          release                                  writes the files of a release to target/release-files/\n\
          tools                                    installs the tools of serve, build and test now\n\n\

@@ -381,7 +381,7 @@ impl<'a> Given<'a> {
             None if options.vms.is_some() => plan::Cluster::Described,
             None => {
                 return Err(usage(
-                    "describe a cluster, as in `wolfpack plan --hosts 4 --memory 384GB --vms 40x8GB`, or name its files",
+                    "a plan needs --vms, as in `wolfpack plan --hosts 4 --memory 384GB --vms 40x8GB`, or the files of a cluster",
                 ));
             }
         };

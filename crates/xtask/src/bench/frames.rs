@@ -64,7 +64,7 @@ pub(crate) fn waits(workspace: &Workspace, groups: &[String]) -> Result {
     workspace.run("waits", waits.arg("--").arg(program).args(groups))
 }
 
-/// Takes the pictures of the README again.
+/// Takes the pictures of the manual again.
 pub(crate) fn pictures(workspace: &Workspace) -> Result {
     workspace.run("pictures", &mut browser_program(workspace, "pictures")?)
 }
