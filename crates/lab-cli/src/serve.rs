@@ -13,7 +13,7 @@ use crate::site;
 
 /// A browser keeps its work by address and port, so the port never changes by itself. On a phone's keys it spells WOLF.
 const PORT: u16 = 9653;
-const NO_SITE: &str = "this build does not include the site; install it with `--features site`, or name the folder that holds the unpacked wolfpack-site.zip or the output of `cargo xtask build`: wolfpack serve FOLDER";
+const NO_SITE: &str = "this build does not include the site; install it with `--features site`, or unpack wolfpack-site.zip from a release and name its folder: wolfpack serve FOLDER";
 
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) struct Order {
