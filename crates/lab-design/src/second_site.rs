@@ -82,6 +82,19 @@ impl Sites {
         numbers.map(HostId).collect()
     }
 
+    /// The stem and the number. The stem is lengthened if the design has such names already.
+    fn unused_name(&self, stem: &str, number: u32) -> String {
+        let hosts = self.design.nodes.iter().map(|node| node.name.as_str());
+        let vms = self.design.vms.iter().map(|vm| vm.name.as_str());
+        let mut taken = hosts.chain(vms).chain([self.design.name.as_str()]);
+        let name = format!("{stem}{number}");
+        if taken.any(|it| it.eq_ignore_ascii_case(&name)) {
+            self.unused_name(&format!("{stem}B"), number)
+        } else {
+            name
+        }
+    }
+
     /// `None` without Storage Replica.
     fn mode(&self) -> Option<Mode> {
         match self.second.protection {
@@ -103,7 +116,7 @@ impl Sites {
     fn add_hosts(&self, world: &World) -> Vec<Step> {
         let mut commands = Vec::new();
         for (number, host) in (1..).zip(self.hosts(SECOND)) {
-            let node = Node { name: format!("DR{number}"), ..self.second.host.clone() };
+            let node = Node { name: self.unused_name("DR", number), ..self.second.host.clone() };
             commands.extend(self.design.host_commands(host, &node));
         }
         for host in world.hosts.ids().chain(self.hosts(SECOND)) {
@@ -168,7 +181,7 @@ impl Sites {
         let [copy, ..] = self.luns_of(0);
         vec![
             Must(Command::CreateCluster {
-                name: "CLUSTER2".into(),
+                name: self.unused_name("CLUSTER", 2).into(),
                 hosts: self.hosts(SECOND),
                 no_storage: true,
             }),

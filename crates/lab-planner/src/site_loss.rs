@@ -10,7 +10,7 @@ use lab_kernel::{SimDuration, SimTime};
 use lab_session::Session;
 use lab_text::grouped;
 use lab_units::{BitsPerSec, VmId};
-use lab_view::availability::{Ledger, Reason};
+use lab_view::availability::{Cause, Ledger, Reason};
 use lab_view::recovery::{CopyKind, Recovery, SecondCopy, failover_commands};
 use lab_view::weak_point::{Plan, is_recovering};
 use lab_world::fault::{self, Fault, FaultTarget};
@@ -108,11 +108,11 @@ pub(crate) async fn lose_site(study: &Study, lab: &Lab, meter: &Meter) -> Result
     Ok(loss)
 }
 
-/// The running VMs on plain hosts with one array. A witness in a third place lets a stretch cluster outlive its main site.
+/// The running VMs on plain hosts with one array. Hosts and cluster keep their names, so that the user's scripts work.
 fn build_sites(study: &Study, world: &World) -> Result<Building, String> {
     let site = study.cluster.site;
-    let plain_node = |(number, node): (u32, &Node)| Node {
-        name: format!("HV{number}"),
+    let plain_node = |node: &Node| Node {
+        name: node.name.clone(),
         memory: node.memory,
         reserve: node.reserve,
         cores: node.cores,
@@ -121,7 +121,7 @@ fn build_sites(study: &Study, world: &World) -> Result<Building, String> {
     let second = SecondSite {
         protection: site.protection.unwrap_or(Protection::None),
         hosts: site.hosts.unwrap_or(1),
-        host: plain_node((1, &typical_host(&study.design))),
+        host: plain_node(&typical_host(&study.design)),
         link: site.link(),
         interval: site.interval.unwrap_or_default(),
     };
@@ -146,14 +146,20 @@ fn build_sites(study: &Study, world: &World) -> Result<Building, String> {
         vm.volume = volume as u32;
         volumes[volume].used += vm.disk.unwrap_or_default();
     }
-    let nodes = (1..).zip(&study.design.nodes).map(plain_node).collect();
-    let (version, witness) = (study.design.version, WitnessKind::FileShare);
-    let mut design = Design { version, witness, nodes, volumes, vms, ..default_design() };
+    let nodes = study.design.nodes.iter().map(plain_node).collect();
+    let (name, version) = (study.design.name.clone(), study.design.version);
+    let witness = if has_witness(study) { WitnessKind::FileShare } else { WitnessKind::None };
+    let mut design = Design { name, version, witness, nodes, volumes, vms, ..default_design() };
     design.settings.rates = world.rates;
     if let Some(speed) = study.cluster.link {
         design.set_link_speed(speed);
     }
     Ok(second.begin(design, study.source.start()))
+}
+
+/// Any witness becomes one in a third place, because only that lets a stretch cluster outlive its main site.
+pub(crate) fn has_witness(study: &Study) -> bool {
+    study.design.witness != WitnessKind::None
 }
 
 fn check_limits(design: &Design, vms: usize, second: &SecondSite) -> Result<(), String> {
@@ -323,7 +329,10 @@ fn read_takeover(lab: &Session, ledger: &Ledger, vms: &[VmId], lost_at: SimTime)
         }
         let obstacle = match reason {
             None => {
-                takeover.back_at = takeover.back_at.max(outages.last().map(|span| span.until));
+                // The cluster may later move a VM to balance the load, which is no part of the recovery.
+                let is_move = |cause| matches!(cause, Cause::Brownout | Cause::Blackout | Cause::Planned);
+                let last = outages.iter().rfind(|span| !is_move(span.cause));
+                takeover.back_at = takeover.back_at.max(last.map(|span| span.until));
                 continue;
             }
             Some(_) if loss.is_none() => Obstacle::NoCopy,

@@ -49,7 +49,11 @@ fn effects(study: &Study, remedy: &Remedy) -> Vec<String> {
         };
         sentences.extend((!remedy.time_saved.is_zero()).then(|| {
             let [before, after] = [before, after].map(|run| rounded_time(run.duration()));
-            format!("Patching{hosts} takes about {after} instead of {before}.")
+            if after == before {
+                format!("Patching{hosts} takes about {} less.", rounded_time(remedy.time_saved))
+            } else {
+                format!("Patching{hosts} takes about {after} instead of {before}.")
+            }
         }));
         let is_live = before.outcome.saved_vms > 0 && after.outcome.saved_vms == 0;
         sentences.extend(is_live.then(|| "Patching interrupts no VM.".to_owned()));

@@ -1,5 +1,6 @@
 //! The answer about the loss of the main site, and its details.
 
+use lab_kernel::SimDuration;
 use lab_text::{abridged_list, bytes, counted, duration, rate, rate_exact};
 use lab_units::BitsPerSec;
 use lab_world::preset::Protection;
@@ -10,9 +11,11 @@ use super::{Action, Answer, Row, Section, Tone, Topic};
 use crate::moment::Moment;
 use crate::options::Options;
 use crate::planning::Study;
-use crate::site_loss::{InitialCopy, LONGEST_COPY, Obstacle, SiteLoss};
+use crate::site_loss::{InitialCopy, LONGEST_COPY, Obstacle, SiteLoss, has_witness};
 use crate::site_options::SiteOptions;
 
+/// Microsoft recommends no more for synchronous replication (facts: replication S5).
+const LONGEST_SYNCHRONOUS_TRIP: SimDuration = SimDuration::from_millis(5);
 const QUESTION: &str = "What if the room burns?";
 
 pub(super) fn answer(study: &Study) -> Answer {
@@ -57,10 +60,11 @@ fn simulated_answer(study: &Study, loss: &SiteLoss) -> Answer {
         let value = format!("{} of data lost", duration(lost.span.as_nanos()));
         (Tone::Good, value, format!("At the worst moment, the VMs lose {} of writes.", bytes(lost.bytes.0)))
     } else {
+        let tone = if is_too_far(study, loss) { Tone::Warning } else { Tone::Good };
         (
-            Tone::Good,
+            tone,
             "No data is lost".into(),
-            write_cost(loss).unwrap_or_else(|| "No VM writes to its disk.".into()),
+            write_cost(study, loss).unwrap_or_else(|| "No VM writes to its disk.".into()),
         )
     };
     let suggestion = loss.bandwidth_needed.as_ref().map(|(bandwidth, _)| {
@@ -69,7 +73,7 @@ fn simulated_answer(study: &Study, loss: &SiteLoss) -> Answer {
     });
     let second = match loss.vms_off.len() {
         count @ 1.. if !loss.keeps_up => format!("{}.", vms_off(count)),
-        _ => downtime(loss),
+        _ => downtime(study, loss),
     };
     let answer = plain_answer(QUESTION, tone, value, format!("{first} {second}"));
     Answer { moment: Some(loss.after.clone()), suggestion, ..answer }
@@ -83,7 +87,7 @@ pub(super) fn section(study: &Study) -> Option<Section> {
     };
     let mut rows = vec![
         row("Lost data", lost_data(loss), Some(&loss.before)),
-        row("Downtime", downtime(loss), Some(&loss.after)),
+        row("Downtime", downtime(study, loss), Some(&loss.after)),
     ];
     for obstacle in [Obstacle::NoCopy, Obstacle::Memory, Obstacle::Network, Obstacle::Other] {
         let names = Vec::from_iter(loss.vms_off.iter().filter(|it| it.1 == obstacle).map(|it| &it.0));
@@ -93,10 +97,14 @@ pub(super) fn section(study: &Study) -> Option<Section> {
     }
     let [written, wanted] = loss.writes.map(|BitsPerSec(bits)| rate(bits));
     let shortfall = if written == wanted { String::new() } else { format!(" instead of {wanted}") };
-    let compression = if study.cluster.site.interval.is_some() { ", before any compression" } else { "" };
-    let link = format!("The VMs write {written}{shortfall} in total{compression}. {}", link_verdict(loss));
+    let compression = if study.cluster.site.interval.is_some() {
+        " With compression, the link carries less than that."
+    } else {
+        ""
+    };
+    let link = format!("The VMs write {written}{shortfall} in total.{compression} {}", link_verdict(loss));
     rows.push(row("Site link", link, loss.bandwidth_needed.as_ref().map(|it| &it.1)));
-    rows.extend(write_cost(loss).map(|text| row("Cost of a write", text, None)));
+    rows.extend(write_cost(study, loss).map(|text| row("Cost of a write", text, None)));
     rows.extend(initial_copy(loss.initial_copy).map(|text| row("Initial copy", text, None)));
     Some(Section::new(Topic::SiteLoss, setting(study, loss)).with_table(&["Subject", "Result"], rows))
 }
@@ -123,8 +131,8 @@ fn setting(study: &Study, loss: &SiteLoss) -> Vec<String> {
     });
     sentences.push(format!("The main site is lost at the worst moment.{decision}"));
     sentences.extend((loss.initial_copy != InitialCopy::NotSimulated).then(|| {
-        "In this run, each site has one array, and the witness is in a third place. The other answers do not include this second site."
-            .to_owned()
+        let witness = if has_witness(study) { "the witness is in a third place" } else { "there is no witness" };
+        format!("In this run, each site has one array, and {witness}. The other answers do not include this second site.")
     }));
     sentences
 }
@@ -142,11 +150,17 @@ fn lost_data(loss: &SiteLoss) -> String {
     )
 }
 
-fn downtime(loss: &SiteLoss) -> String {
+fn downtime(study: &Study, loss: &SiteLoss) -> String {
     let Some(time) = loss.downtime.map(rounded_time) else { return "No VM comes back.".into() };
     let vms = if loss.vms_off.is_empty() { "The VMs" } else { "The other VMs" };
     match loss.decided_after {
         Some(_) => format!("{vms} are back about {time} after the decision to fail over."),
+        // The plan has built the sites, and has chosen the place of the witness.
+        None if loss.initial_copy != InitialCopy::NotSimulated && has_witness(study) => {
+            format!(
+                "{vms} fail over automatically in about {time}, provided that the witness is in a third place."
+            )
+        }
         None => format!("{vms} fail over automatically, and are back in about {time}."),
     }
 }
@@ -163,9 +177,18 @@ fn link_verdict(loss: &SiteLoss) -> String {
     }
 }
 
-fn write_cost(loss: &SiteLoss) -> Option<String> {
-    loss.write_latency
-        .map(|time| format!("Each write waits {} for the second site.", duration(time.as_nanos())))
+fn write_cost(study: &Study, loss: &SiteLoss) -> Option<String> {
+    let mut cost =
+        format!("Each write waits {} for the second site.", duration(loss.write_latency?.as_nanos()));
+    if is_too_far(study, loss) {
+        let most = duration(LONGEST_SYNCHRONOUS_TRIP.as_nanos());
+        cost += &format!(" Microsoft recommends a round trip of at most {most}.");
+    }
+    Some(cost)
+}
+
+fn is_too_far(study: &Study, loss: &SiteLoss) -> bool {
+    loss.write_latency.is_some() && study.cluster.site.link().round_trip > LONGEST_SYNCHRONOUS_TRIP
 }
 
 fn initial_copy(copy: InitialCopy) -> Option<String> {

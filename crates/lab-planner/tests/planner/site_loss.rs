@@ -98,6 +98,30 @@ fn a_slow_link_gets_the_bandwidth_that_keeps_up() {
 
 /// One host holds three of the six VMs.
 #[test]
+fn a_stretch_cluster_without_a_witness_needs_an_administrator() {
+    let report = plan(&format!("{SMALL}&replication=synchronous&witness=none"));
+    assert!(
+        loss_in(&report).decided_after.is_some() && report.text().contains("there is no witness"),
+        "{}",
+        report.text()
+    );
+}
+
+#[test]
+fn a_synchronous_copy_over_a_long_distance_gets_a_warning() {
+    let tone =
+        |latency| plan(&format!("{SMALL}&replication=synchronous&site-latency={latency}")).answers[3].tone;
+    assert_eq!([tone("5ms"), tone("20ms")], [Tone::Good, Tone::Warning]);
+}
+
+/// A VM starts in 2 s and boots in 30 s. The second cluster then moves some VMs to balance its hosts.
+#[test]
+fn moves_after_the_failover_do_not_count_as_its_downtime() {
+    let report = plan("hosts=4&memory=320GB&vms=4x96GB:high,44x8GB&disk-size=1GB&replication=hyperv");
+    assert!(loss_in(&report).downtime < Some(SimDuration::from_secs(40)), "{}", report.text());
+}
+
+#[test]
 fn a_small_second_site_starts_the_high_priority_vms_and_names_the_others() {
     for kind in ["hyperv", "synchronous", "asynchronous"] {
         let report = plan(&format!("{SMALL}&replication={kind}&site-hosts=1"));
