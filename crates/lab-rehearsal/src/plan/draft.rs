@@ -402,6 +402,9 @@ impl<'a> Draft<'a> {
             names = self.usable_names(shares, MOST_VOLUMES, "shares");
         }
         if names.is_empty() {
+            names = self.usable_names(self.volumes_in_paths(), MOST_VOLUMES, "volumes");
+        }
+        if names.is_empty() {
             names.push("Assumed volume".into());
         }
         for (name, node) in names.iter().zip(nodes.iter().cycle()) {

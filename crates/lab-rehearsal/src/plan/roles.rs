@@ -337,12 +337,13 @@ impl<'a> Draft<'a> {
 
     /// The volumes by their folders, in lower case.
     fn volume_folders<'b>(&self, volumes: &'b [String]) -> BTreeMap<String, &'b str> {
-        // A share is named by its path.
+        // A share is named by its path. Any other volume that the files do not list is named by its folder.
         let folder = |name: &str| match self.row(Kind::Volume, name) {
-            Some(row) => Some(root(row.text("path")).to_lowercase()),
-            None => name.starts_with(r"\\").then(|| name.to_lowercase()),
+            Some(row) => root(row.text("path")).to_lowercase(),
+            None if name.starts_with(r"\\") => name.to_lowercase(),
+            None => format!(r"{}\{name}", super::storage::CLUSTER_STORAGE).to_lowercase(),
         };
-        volumes.iter().filter_map(|name| Some((folder(name)?, name.as_str()))).collect()
+        volumes.iter().map(|name| (folder(name), name.as_str())).collect()
     }
 }
 

@@ -7,6 +7,7 @@ use super::draft::Draft;
 use super::roles::root;
 
 pub(super) const STORAGE: &str = "Storage";
+pub(super) const CLUSTER_STORAGE: &str = r"C:\ClusterStorage";
 
 impl<'a> Draft<'a> {
     /// The kind with the value that shows it. The strongest evidence comes first.
@@ -30,6 +31,16 @@ impl<'a> Draft<'a> {
             .or_else(|| bus(Kind::Host, "storageBus"))
             .or_else(|| bus(Kind::Drive, "bus"))
             .or_else(network)
+    }
+
+    /// The folder below `C:\ClusterStorage` of each VM that has its files there.
+    pub(super) fn volumes_in_paths(&self) -> Vec<String> {
+        let paths = self.findings.inventory.workloads().into_iter().filter_map(|it| it.paths().next());
+        let folders = paths.filter_map(|(path, _)| root(path).rsplit_once('\\'));
+        folders
+            .filter(|(parent, _)| parent.eq_ignore_ascii_case(CLUSTER_STORAGE))
+            .map(|it| it.1.to_owned())
+            .collect()
     }
 
     /// The share of each VM that has its files on one, unless the cluster has shared volumes.

@@ -80,6 +80,18 @@ fn the_collector_distinguishes_iscsi_from_fibre_channel() {
 }
 
 #[test]
+fn without_a_list_of_volumes_the_paths_of_the_vms_name_them() {
+    let vms = r"Name,ComputerName,State,IsClustered,MemoryAssigned,Path
+shop,A,Running,True,8GB,C:\ClusterStorage\Volume1\shop
+mail,A,Running,True,8GB,C:\ClusterStorage\Volume2\mail
+wiki,B,Running,True,8GB,c:\clusterstorage\volume1\wiki
+";
+    let lab = plan_of(&[vms]).begin().finish().unwrap();
+    let homes = Vec::from_iter(lab.world().vms.values().map(|it| it.home));
+    assert!(homes[0] == homes[2] && homes[0] != homes[1], "{homes:?}");
+}
+
+#[test]
 fn vms_on_file_shares_stay_on_their_shares() {
     let vms = r"Name,ComputerName,State,IsClustered,MemoryAssigned,Path
 shop,A,Running,True,8GB,\\NAS\Gold\shop
