@@ -37,7 +37,7 @@ impl Picture<'_> {
         let panels: [(&str, &str, i32, DrawMap<'_>); 3] = [
             ("Steps", steps::title(self.shown.kind), 11, &|sheet, area| steps::draw(sheet, area, self)),
             ("What is left", "What is left to send", 9, &|sheet, area| left::draw(sheet, area, self)),
-            ("Map", "Users' wait, by write rate and network", 11, &|sheet, area| {
+            ("Map", "Users' wait in a live migration", 11, &|sheet, area| {
                 map.into_iter().for_each(|map| map(sheet, area))
             }),
         ];

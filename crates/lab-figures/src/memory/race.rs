@@ -42,7 +42,7 @@ pub(super) fn draw(sheet: &mut Sheet, area: Rect, picture: &Picture<'_>) {
         (None, _) => {
             sheet.paragraph(
                 rates,
-                "No memory crosses the network, so network speed and write rate do not matter.",
+                "The memory goes through shared storage. Network speed and write rate do not matter.",
                 Font::Note,
                 "",
             );

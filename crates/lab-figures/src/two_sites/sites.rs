@@ -114,7 +114,7 @@ fn draw_card(
     let end = sheet.text((inside.x, card.y + 20), name, Font::Name, "");
     sheet.status((inside.x, card.y + 38), mark, &Font::Strong.fit(&status, inside.width - 10));
     sheet.say(&format!("{name}: {status}. {age}{}", if age.is_empty() { "" } else { "." }));
-    let top = if end + PAD + Font::Strong.width("Disk as of 20:00") <= inside.right() {
+    let top = if end + PAD + Font::Strong.width("Disk as of 0:20:00") <= inside.right() {
         sheet.text_before((inside.right(), card.y + 20), age, Font::Strong, "ink-full");
         card.y + 47
     } else {

@@ -17,10 +17,10 @@ fn whole_seconds(span: SimDuration) -> u64 {
     (span.as_millis() + 500) / 1_000
 }
 
-/// A moment, as `14:20`.
+/// A moment, as `0:14:20`. Without the hours, it would read as a time of day.
 pub(super) fn clock(time: SimDuration) -> String {
     let seconds = whole_seconds(time);
-    format!("{}:{:02}", seconds / 60, seconds % 60)
+    format!("{}:{:02}:{:02}", seconds / 3_600, seconds / 60 % 60, seconds % 60)
 }
 
 /// From a minute on, as `4 min 20 s`, so that it can be checked against the clock.

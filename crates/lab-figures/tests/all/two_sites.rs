@@ -49,7 +49,7 @@ fn e2_fire_between_cycles_loses_the_open_log() {
         sentence(&player),
         "The fire cost the last 4 min of writes (240 MB). Users waited 5 min 32 s."
     );
-    assert!(spoken(&player).contains("Second site: SQL1 runs here. Disk as of 0:00."));
+    assert!(spoken(&player).contains("Second site: SQL1 runs here. Disk as of 0:00:00."));
 
     let session = &player.runs()[0].session;
     let lab = availability(session.world(), session.log(), session.now()).pop().unwrap();
