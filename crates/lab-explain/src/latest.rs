@@ -374,9 +374,10 @@ fn no_impact(session: &Session, command: &Command, story: &Story, done: Done) ->
         [] if world.vms.is_empty() => String::new(),
         [] => events_since_command(session)
             .find(|it| matches!(it.event, Event::VmStarting { .. } | Event::VmStarted { .. }))
+            .or_else(|| events_since_command(session).find(|it| matches!(it.event, Event::VmStopped { .. })))
             .map_or_else(
                 || "No VM has stopped since your last command.".to_owned(),
-                |first_start| sentence(world, &first_start.event),
+                |change| sentence(world, &change.event),
             ),
         [only] => format!("{} is running now.", only.name),
         _ => present_state(session).headline,

@@ -614,8 +614,10 @@ pub fn not_judged(world: &World) -> Option<String> {
 
 fn all_services(world: &World) -> impl Iterator<Item = Service> {
     let cluster = world.clusters.ids().map(Service::Cluster);
-    let servers =
-        world.services.iter().filter(|it| !world.has_lost_role(it.1)).map(|it| Service::Application(it.0));
+    // A Replica Broker has no users.
+    let is_broker = move |id| world.replication().is_some_and(|it| it.brokers.contains(&id));
+    let servers = world.services.iter().filter(move |it| !world.has_lost_role(it.1) && !is_broker(it.0));
+    let servers = servers.map(|it| Service::Application(it.0));
     let vms = world.vms.ids().filter(|vm| has_users(world, *vm)).map(Service::Vm);
     cluster.chain(servers).chain(vms)
 }

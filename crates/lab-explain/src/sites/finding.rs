@@ -28,6 +28,7 @@ pub enum Fact {
     RunsTwice {
         former: HostId,
         active: HostId,
+        failover: Option<EventId>,
     },
     /// The VM is down, and its disks are in this lost site.
     SiteLost(SiteId),
@@ -82,7 +83,11 @@ pub enum Lag {
 impl Finding {
     /// The event that shows it.
     pub(crate) fn event(&self) -> Option<EventId> {
-        if let Fact::FailedOver { failover, .. } = self.fact { Some(failover.event) } else { None }
+        match self.fact {
+            Fact::FailedOver { failover, .. } => Some(failover.event),
+            Fact::RunsTwice { failover, .. } => failover,
+            _ => None,
+        }
     }
 }
 
@@ -168,7 +173,8 @@ impl Case<'_> {
         let pair =
             self.model.receiving(self.model.active_copy(self.vm)).filter(|it| it.failover.is_some())?;
         let host_of = |vm| self.world.vms.get(vm).and_then(|_| self.world.running_on(vm).first().copied());
-        Some(Fact::RunsTwice { former: host_of(pair.primary)?, active: host_of(pair.replica)? })
+        let failover = self.ledger.failovers(self.world, self.vm).last().map(|it| it.event);
+        Some(Fact::RunsTwice { former: host_of(pair.primary)?, active: host_of(pair.replica)?, failover })
     }
 
     /// What the second copy can do for a VM whose site is lost.

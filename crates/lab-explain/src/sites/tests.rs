@@ -98,7 +98,7 @@ fn lost_site_costs_the_writes_since_the_last_cycle() {
     assert_eq!(named.answer.impact.outage.map(|it| it.who), Some(Service::Vm(REPLICA)));
     run(&mut lab, [Command::Clear(MAIN_LOST)], 600);
     let findings = why_named_in(&lab, ClusterId::FIRST, "SQL1").expect("it has events").answer.findings;
-    assert_eq!(findings[0].fact, Fact::RunsTwice { former: HostId(0), active: HostId(2) });
+    assert!(matches!(findings[0].fact, Fact::RunsTwice { former: HostId(0), active: HostId(2), .. }));
 }
 
 /// Facts: replication E4.
@@ -172,6 +172,18 @@ fn failover_over_a_cut_link_runs_the_vm_twice() {
         SQL1 failed over to its replica. The last 13 min of writes (1.5 GB) were lost. The cause of the event: the link between the sites was cut.
         SQL1 is running twice, on HV1 and on DR1. The two copies accept different writes, which cannot be merged. Turn off the former primary on HV1. The failover of SQL1 lost the last 13 min of writes (1.5 GB). The second copy had fallen behind, because the link between the sites was cut.
     "#]].assert_eq(&text(&lab));
+}
+
+#[test]
+fn a_vm_that_runs_twice_after_its_site_returns_is_explained_by_the_failover() {
+    let mut lab = lab(Protection::HyperV, 1);
+    run(&mut lab, [Command::Inject(MAIN_LOST)], 120);
+    press_button(&mut lab, 120);
+    press_button(&mut lab, 600);
+    let shown = text(&lab);
+    assert!(shown.starts_with("Warn: SQL1 is running twice") && !shown.contains("BROKER"), "{shown}");
+    run(&mut lab, [Command::Vm { vm: PRIMARY, action: VmAction::TurnOff }], 10);
+    assert!(!row(&lab).0.says("No VM has stopped"), "{:?}", row(&lab).0);
 }
 
 /// Facts: replication E13.

@@ -16,7 +16,7 @@ pub(super) fn sentences(world: &World, findings: &[Finding]) -> String {
 fn sentence(world: &World, finding: &Finding) -> String {
     let (name, site) = (&world.vms[finding.vm].name, |id: SiteId| &world.sites()[id.0 as usize].name);
     match finding.fact {
-        Fact::RunsTwice { former, active } => {
+        Fact::RunsTwice { former, active, .. } => {
             let [former, active] = [former, active].map(|it| world.host_name(it));
             format!(
                 "{name} is running twice, on {former} and on {active}. The two copies accept different writes, which cannot be merged. Turn off the former primary on {former}."
