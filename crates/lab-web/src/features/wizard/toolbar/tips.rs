@@ -3,7 +3,8 @@
 use lab_units::{ClusterId, HostId};
 use lab_view::hosts::{self, Purpose};
 use lab_view::service::contrast::Failure;
-use lab_world::fault::{Fault, FaultTarget};
+use lab_world::fault::{self, Fault, FaultTarget};
+use lab_world::sites::SiteId;
 use lab_world::{Command, World};
 use yew::prelude::*;
 
@@ -29,17 +30,44 @@ pub(super) type Suggestion = (&'static str, ObjectRef, Action, Option<Reason>);
 
 /// The failures to suggest first.
 pub(crate) fn suggestions(lab: &Lab) -> Vec<Suggestion> {
-    if lab.route == Route::Guests {
-        return guest_failure_suggestions(lab);
-    }
-    if lab.route != Route::Break {
-        return Vec::new();
-    }
     let world = lab.session.world();
+    let ideas = match lab.route {
+        Route::Guests => return guest_failure_suggestions(lab),
+        Route::Break => cluster_failures(world),
+        Route::TwoSites => site_failures(),
+        _ => Vec::new(),
+    };
+    let of = |(why, what): Idea| {
+        let (object, command) = what?;
+        let action = actions(world, object).into_iter().find(|action| action.command == command)?;
+        Some((why, object, action, lab.session.admit(&command).err().map(|refusal| reason(&refusal))))
+    };
+    ideas.into_iter().filter_map(of).collect()
+}
+
+/// What a failure teaches, and its target and command if the lab has them.
+type Idea = (&'static str, Option<(ObjectRef, Command)>);
+
+fn site_failures() -> Vec<Idea> {
+    let inject = |name, target| Command::Inject(Fault { name, target });
+    let main = SiteId(0);
+    vec![
+        (
+            "How much data does a failover to the second site lose?",
+            Some((ObjectRef::Site(main), inject(fault::SITE_LOST, FaultTarget::Site(main)))),
+        ),
+        (
+            "How far does the replica fall behind?",
+            Some((ObjectRef::SiteLink, inject(fault::SITE_LINK_LOST, FaultTarget::SiteLink))),
+        ),
+    ]
+}
+
+fn cluster_failures(world: &World) -> Vec<Idea> {
     let host = ObjectRef::Host(HostId(0));
     let network =
         |wanted| hosts::networks(world).into_iter().find(|one| one.purpose == wanted).map(|one| one.id);
-    let all = [
+    vec![
         ("What restarts a failed host's VMs, and when?", Some((host, Command::CutPower(vec![HostId(0)])))),
         (
             "Does the cluster stay up without this network?",
@@ -62,13 +90,7 @@ pub(crate) fn suggestions(lab: &Lab) -> Vec<Suggestion> {
                 }),
             )),
         ),
-    ];
-    let of = |(why, what): (&'static str, Option<(ObjectRef, Command)>)| {
-        let (object, command) = what?;
-        let action = actions(world, object).into_iter().find(|action| action.command == command)?;
-        Some((why, object, action, lab.session.admit(&command).err().map(|refusal| reason(&refusal))))
-    };
-    all.into_iter().filter_map(of).collect()
+    ]
 }
 
 /// The failures that a guest cluster is built for.
@@ -140,6 +162,13 @@ fn hide_button(ui: &Store<UiState>) -> Html {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn the_lab_with_two_sites_suggests_losing_a_site_or_their_link() {
+        let tries = suggestions(&Lab::open(&Route::TwoSites).expect("a lab opens"));
+        let targets = Vec::from_iter(tries.iter().filter(|it| it.3.is_none()).map(|it| it.1));
+        assert_eq!(targets, [ObjectRef::Site(SiteId(0)), ObjectRef::SiteLink]);
+    }
 
     #[test]
     fn four_failures_are_suggested_only_in_labs_meant_for_breaking() {
