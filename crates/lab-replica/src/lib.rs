@@ -23,7 +23,7 @@ pub use hyper_v::{
     Arrival, Authorization, COMMAND_TIME, Contact, Failover, Health, Listener, Pair, PairId, Reach, Receiver,
     ReceiverId, RecoveryPoint, Settings, State, Statistics,
 };
-use lab_kernel::SimTime;
+use lab_kernel::{SimDuration, SimTime};
 use lab_units::map::Map;
 use lab_units::{BitsPerSec, HostId, LunId, ServiceId, VmId};
 pub use order::{Action, Order, Server, VolumeAction};
@@ -163,4 +163,9 @@ impl Replication {
     pub fn loss(&self, vm: VmId) -> Option<Loss> {
         self.losses.get(&vm).copied()
     }
+}
+
+/// The cmdlets take a setting in seconds, so an exported script could not hold a fraction.
+const fn is_whole_seconds(span: SimDuration) -> bool {
+    span.as_nanos().is_multiple_of(1_000_000_000)
 }

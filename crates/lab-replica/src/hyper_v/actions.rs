@@ -9,7 +9,7 @@ use crate::refusal::{
     NEEDS_RESYNC, NO_COPY, NOT_ENABLED, Refusal, STATE, VERSION,
 };
 use crate::writes::Writes;
-use crate::{Action, Moment, Replication, Rules, Side, VmEvent};
+use crate::{Action, Moment, Replication, Rules, Side, VmEvent, is_whole_seconds};
 
 /// The VM that an action is for.
 #[derive(Clone, Copy)]
@@ -53,7 +53,7 @@ impl Target<'_> {
 impl Settings {
     /// Checks the limits of a version (facts: replication H8, H11).
     pub fn check(&self, rules: Rules) -> Result<(), Refusal> {
-        let is_time_of_day = |time: SimDuration| time < DAY && time.as_nanos().is_multiple_of(1_000_000_000);
+        let is_time_of_day = |time: SimDuration| time < DAY && is_whole_seconds(time);
         let fact = match () {
             () if ![30, 300, 900].map(SimDuration::from_secs).contains(&self.interval) => {
                 return FREQUENCY.with("The replication frequency must be 30, 300 or 900 seconds.".into());

@@ -8,13 +8,16 @@ use crate::refusal::{
     ALREADY, LIMIT, LOG_SIZE, NAME, NO_PARTNERSHIP, NOT_IN_SYNC, REPLICATED, Refusal, VOLUME,
 };
 use crate::writes::{Writes, amount_of};
-use crate::{Event, FailoverKind, Loss, Replication, Side, VolumeAction, VolumeEvent};
+use crate::{Event, FailoverKind, Loss, Replication, Side, VolumeAction, VolumeEvent, is_whole_seconds};
 
 impl VolumeSettings {
     /// `room` is the size of the smaller log volume (facts: replication S2, S8).
     pub fn check(&self, room: Bytes) -> Result<(), Refusal> {
         if self.rpo < SimDuration::from_secs(30) {
             return LIMIT.with("The RPO of asynchronous replication is at least 30 seconds.".into());
+        }
+        if !is_whole_seconds(self.rpo) {
+            return LIMIT.with("The RPO is a whole number of seconds.".into());
         }
         if !(Bytes::mib(512)..=room).contains(&self.log_size) {
             let size = self.log_size;

@@ -244,7 +244,6 @@ fn host_sends_three_logs_at_a_time() {
     assert_eq!(lab.model.transfers().len(), 3);
 }
 
-/// An exported script has no way to write a fraction of a second.
 #[test]
 fn the_window_for_resynchronization_takes_whole_seconds() {
     let check = |milliseconds| {

@@ -137,3 +137,12 @@ fn random_runs_match_the_naive_list_and_recover() {
 fn random_runs_find_a_source_that_confirms_early() {
     assert_found("lossless", |seed| random_run(seed, Some(Bug::ConfirmsEarly)).map(drop));
 }
+
+#[test]
+fn the_rpo_takes_whole_seconds() {
+    let check = |milliseconds| {
+        VolumeSettings { rpo: SimDuration::from_millis(milliseconds), ..VolumeSettings::default() }
+            .check(Bytes::gib(16))
+    };
+    assert!(check(31_000).is_ok() && check(30_500).is_err());
+}
