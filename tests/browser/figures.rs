@@ -28,9 +28,16 @@ fn press_key(tab: &Tab, key: &str) {
 fn memory_copy_figure_opens_from_the_front_page_and_continues_in_the_lab() {
     in_browser_with(Setup::complete(), |tab| {
         tab.wait_for_lab();
+        // The first pass lasts only seconds, and a busy driver could miss it. So the page pauses itself.
+        let pause_in_first_pass = "new MutationObserver((_, observer) => {
+                if (!document.querySelector('.figure-sentence')?.textContent.includes('all its memory')) return;
+                observer.disconnect();
+                document.querySelector('.figure button[aria-label=Pause]').click();
+            }).observe(document.body, { subtree: true, childList: true, characterData: true })";
+        tab.script(pause_in_first_pass, &[]);
         tab.find("link", "Watch a VM move").click();
         wait_for_sentence(tab, "SQL1 keeps running while all its memory is copied");
-        tab.find("button", "Pause").click();
+        tab.find("button", "Play");
         tab.find("button", "Open in the lab").click();
         tab.find("tab", "Migration").click();
         tab.find("heading", "Live migration of SQL1 from HV1 to HV2");
