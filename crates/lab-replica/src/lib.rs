@@ -165,7 +165,7 @@ impl Replication {
     }
 }
 
-/// The cmdlets take a setting in seconds, so an exported script could not hold a fraction.
+/// The cmdlets take times in seconds, so an exported script could not hold a fraction.
 const fn is_whole_seconds(span: SimDuration) -> bool {
     span.as_nanos().is_multiple_of(1_000_000_000)
 }

@@ -230,6 +230,9 @@ impl Replication {
             (Action::StartInitialCopy(delay), _) if *delay > DAY * 7 => {
                 return LIMIT.with("The initial replication must start within 7 days.".into());
             }
+            (Action::StartInitialCopy(delay), _) if !is_whole_seconds(*delay) => {
+                return LIMIT.with("The initial replication is delayed by a whole number of seconds.".into());
+            }
             (Action::StartInitialCopy(delay), Phase::Ready(_)) => {
                 pair.phase = Phase::Ready(Some(now + *delay));
                 return Ok((!delay.is_zero()).then_some(VmEvent::Changed));
