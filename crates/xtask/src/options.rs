@@ -50,7 +50,7 @@ pub(crate) fn help() -> String {
          bench [--no-store]                       times the lab natively and in Wasm; appends to the ledger\n\
          bench --count WORDS                      counts the instructions of the benchmarks whose names contain WORDS\n\
          frames [--no-store]                      times the frames of dist/ in a browser; appends to their ledger\n\
-         waits [GROUP …]                          times every panel, figure, subcommand and Lab cmdlet in a small and a large lab\n\
+         waits [GROUP …]                          times the panels, figures, subcommands and Lab cmdlets in a small and a large lab\n\
          fuzz  [TARGET …] [--seconds N]           fuzzes each target ({FUZZ_SECONDS} s); or --minimise, or --replay FILE\n\
          mutants [AREA …] [OPTION …]              checks that the tests catch small faults; options go to cargo-mutants\n\
          pictures                                 takes the pictures of the manual from dist/ in a browser\n\

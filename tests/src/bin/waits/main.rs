@@ -11,7 +11,10 @@ mod page;
 
 use std::env;
 use std::path::PathBuf;
+use std::process::ExitCode;
 
+const SUBCOMMANDS: &str = "subcommands";
+const FIGURES: &str = "figures";
 /// An input ten times as large may take this many times as long before its row is marked.
 const MAX_GROWTH: f64 = 15.0;
 /// Nobody notices a shorter wait, and its growth is mostly noise.
@@ -26,10 +29,15 @@ struct Row {
     large: f64,
 }
 
-fn main() {
+fn main() -> ExitCode {
     let mut arguments = env::args().skip(1);
     let program = PathBuf::from(arguments.next().expect("the first argument is the command line's program"));
     let groups: Vec<String> = arguments.collect();
+    let known: Vec<&str> = labs::all().map(|lab| lab.name).chain([SUBCOMMANDS, FIGURES]).collect();
+    if let Some(group) = groups.iter().find(|it| !known.contains(&it.as_str())) {
+        eprintln!("There is no group `{group}`. Groups: {}", known.join(", "));
+        return ExitCode::FAILURE;
+    }
     let mut rows = Vec::new();
     let mut compare = |group: &str, place: &str, [small, large]: [u32; 2], time: &dyn Fn(u32) -> Timings| {
         if groups.is_empty() || groups.iter().any(|it| it == group) {
@@ -45,9 +53,10 @@ fn main() {
         compare(lab.name, "command line", lab.sizes, &|size| command_line::console(&program, &lab, size));
         compare(lab.name, "page", lab.sizes, &|size| page::lab(&lab, size));
     }
-    compare("subcommands", "command line", [1, 10], &|scale| command_line::subcommands(&program, scale));
-    compare("figures", "page", [1, 10], &page::figures);
+    compare(SUBCOMMANDS, "command line", [1, 10], &|scale| command_line::subcommands(&program, scale));
+    compare(FIGURES, "page", [1, 10], &page::figures);
     print_table(rows);
+    ExitCode::SUCCESS
 }
 
 /// The slowest rows come last, where the terminal still shows them.
