@@ -1,4 +1,4 @@
-//! Sets the stack size, and lists the console's sample scripts and, for the tests, the style sheets.
+//! Sets the linker's options, and lists the console's sample scripts and, for the tests, the style sheets.
 
 use std::path::Path;
 use std::{env, fs, io};
@@ -6,10 +6,16 @@ use std::{env, fs, io};
 const SCRIPTS: &str = "../../docs/scripts";
 /// Room for the deepest script that `lab-script` allows.
 const STACK_BYTES: usize = 4 << 20;
+/// If this variable is set, the quick build keeps the names of its functions, for stack traces and profiles.
+const FUNCTION_NAMES: &str = "LAB_FUNCTION_NAMES";
 
 fn main() -> io::Result<()> {
     if env::var("CARGO_CFG_TARGET_ARCH").is_ok_and(|arch| arch == "wasm32") {
         println!("cargo::rustc-link-arg=-zstack-size={STACK_BYTES}");
+        println!("cargo::rerun-if-env-changed={FUNCTION_NAMES}");
+        if env::var_os(FUNCTION_NAMES).is_some() {
+            println!("cargo::rustc-link-arg=--keep-section=name");
+        }
     }
     list_samples()?;
     list_styles()

@@ -1,6 +1,7 @@
 //! Checks every screen of the page: with axe in three themes, and for layout at three sizes. The lists of panels,
 //! wizards, kinds of things and pages come from the page itself.
 
+use std::cell::Cell;
 use std::fs;
 
 use lab_tests::browser::{Site, Tab, in_browser, in_troubled_browser};
@@ -16,7 +17,6 @@ const ZOOMED: (u32, u32) = (640, 400);
 
 /// A tour that sees fewer has lost its way.
 const SCREENS: usize = 50;
-const PAGES: usize = 15;
 
 /// Clicks an element, even if it is hidden at this width.
 const PRESS: &str = "document.querySelector(arguments[0]).click()";
@@ -118,7 +118,8 @@ fn each_page(tab: &Tab, look: &mut dyn FnMut(&str)) {
     let addresses = index.lines().filter_map(|line| line.split('\t').next());
     // The pages of the cmdlets all have the same form.
     let is_distinct = |name: &&str| !name.starts_with("cmdlets/") || *name == "cmdlets/mpio.html";
-    for name in addresses.filter(|address| !address.contains('#')).filter(is_distinct) {
+    for name in lab_effort::sample(addresses.filter(|address| !address.contains('#')).filter(is_distinct), 8)
+    {
         tab.goto(&format!("docs/{name}"));
         tab.wait_until("it is read", |tab| tab.script("return document.readyState", &[]) == "complete");
         look(&format!("docs/{name}"));
@@ -223,8 +224,15 @@ fn barriers_in_strong_contrast(tab: &Tab) -> Vec<String> {
 #[test]
 fn every_screen_is_accessible_in_every_theme_and_fits_a_small_laptop() {
     in_troubled_browser(|tab| {
-        let judge =
-            || [tab.losses(), barriers_in_light_and_dark(tab), barriers_in_strong_contrast(tab)].concat();
+        // The quick tests check the colours of the other themes on a sample of the screens.
+        let (seen, every) = (Cell::new(0_usize), lab_effort::quick_or_long(10, 1));
+        let judge = || {
+            if seen.replace(seen.get() + 1).is_multiple_of(every) {
+                [tab.losses(), barriers_in_light_and_dark(tab), barriers_in_strong_contrast(tab)].concat()
+            } else {
+                [tab.losses(), tab.barriers()].concat()
+            }
+        };
         assert_no_findings(SCREENS, |look| each_screen(tab, USUAL, look), judge);
     });
 }
@@ -243,20 +251,15 @@ fn every_manual_page_is_accessible_and_fits_any_width() {
             tab.prefer_contrast();
             [losses.concat(), barriers, tab.barriers_of_colour()].concat()
         };
-        assert_no_findings(PAGES, |look| each_page(tab, look), judge);
+        assert_no_findings(lab_effort::quick_or_long(3, 15), |look| each_page(tab, look), judge);
     });
 }
 
 #[test]
-fn no_content_is_cut_off_at_a_width_of_320_pixels() {
-    in_troubled_browser(|tab| {
-        assert_no_findings(SCREENS, |look| each_screen(tab, NARROWEST, look), || tab.losses())
-    });
-}
-
-#[test]
-fn no_content_is_cut_off_at_a_zoom_of_200_percent() {
-    in_troubled_browser(|tab| {
-        assert_no_findings(SCREENS, |look| each_screen(tab, ZOOMED, look), || tab.losses())
-    });
+fn no_content_is_cut_off_in_a_small_window() {
+    for size in lab_effort::sample([NARROWEST, ZOOMED], 2) {
+        in_troubled_browser(|tab| {
+            assert_no_findings(SCREENS, |look| each_screen(tab, size, look), || tab.losses())
+        });
+    }
 }

@@ -293,7 +293,7 @@ fn a_wizard_waits_for_the_answers_that_a_lesson_asks_for() {
     in_browser(|tab| {
         tab.wait_for_lab();
         tab.goto(&Lesson::read(ASKING).and_then(|lesson| lesson.link(1)).expect("it is a small lesson"));
-        tab.find("button", "New virtual machine…").click();
+        crate::helpers::press(tab, "New virtual machine…");
         tab.wait_for_text("This choice is yours.");
         tab.find("button", "Summary").click();
         tab.wait_for_text("“Memory” still needs your answer.");

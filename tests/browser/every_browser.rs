@@ -78,28 +78,6 @@ fn lab_works_offline_with_and_without_index_html_in_the_address() {
 }
 
 #[test]
-fn a_site_update_installs_completely_without_disturbing_the_running_lab() {
-    in_browser_with(Setup::unvisited(), |tab| {
-        tab.site.behave(|_, usual| Some(usual.with("Cache-Control", "max-age=3600")));
-        tab.goto("");
-        wait_until_cached(tab);
-        let next = tab.site.publish_next("");
-        tab.in_another_tab(|| {
-            tab.goto("");
-            tab.wait_for_script(&format!("(await (await caches.match('./')).text()).includes('{next}')"));
-        });
-        assert_all_parts_work(tab);
-        let unhashed = "return performance.getEntriesByType('resource').map((it) => it.name)
-            .filter((name) => /\\.(js|css|wasm)$/.test(name) && !/-[0-9a-f]{16}/.test(name)).join()";
-        assert_eq!(tab.script(unhashed, &[]), "", "a cache could give these to another version");
-        tab.site.go_offline();
-        tab.goto("");
-        tab.css(&format!("#boot[data-js*='{next}']"));
-        assert_all_parts_work(tab);
-    });
-}
-
-#[test]
 fn with_full_storage_the_lab_starts_and_warns_that_work_is_not_saved() {
     in_browser_with(Setup { has_room: false, ..Setup::complete() }, |tab| {
         tab.wait_for_script("navigator.serviceWorker.controller");

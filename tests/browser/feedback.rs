@@ -16,6 +16,8 @@ fn result_of_a_suggested_failure_is_shown_below_the_picture() {
         type_line(tab, "Wait-Lab 1m");
         tab.css(".result [role=timer]");
         tab.find("button", "Skip the wait").click();
+        tab.wait_for_text("booting");
+        type_line(tab, "Wait-Lab 1m");
         tab.wait_until("the VMs run elsewhere", |tab| tab.text().contains("running on HV2 after"));
         tab.screenshot("answered");
         tab.assert_accessible();

@@ -1,6 +1,6 @@
 //! The first minute: one click to a running migration, one to a host failure, one back.
 
-use lab_tests::browser::{Key, Setup, Tab, in_browser, in_browser_with};
+use lab_tests::browser::{Setup, Tab, in_browser, in_browser_with};
 
 use super::helpers::{link_of, wait_for_parts};
 
@@ -10,7 +10,7 @@ const MOVING: &str = "Live migration of SQL1 from HV1 to HV2";
 const FUTURE: &str = "#r9.AAAA~AVYOkQ";
 
 /// The lab, with a migration under way.
-fn open_running_migration(tab: &Tab) {
+pub(crate) fn open_running_migration(tab: &Tab) {
     tab.wait_for_lab();
     tab.evaluate("location.hash = 'watch'");
     tab.wait_until("the panel shows the memory on its way", |tab| tab.has("heading", MOVING));
@@ -20,13 +20,19 @@ fn open_running_migration(tab: &Tab) {
 }
 
 #[test]
-fn watch_address_opens_a_running_migration() {
+fn watch_address_opens_a_running_migration_that_fits_three_sizes() {
     in_browser_with(Setup::complete(), |tab| {
         open_running_migration(tab);
         tab.wait_until("pages have left", |tab| tab.text().contains("Pass 1"));
         tab.screenshot("migration-light");
         tab.prefer(true, true);
         tab.screenshot("migration-dark");
+        for (width, height) in [(1280, 800), (1920, 1080), (390, 844)] {
+            tab.resize(width, height);
+            tab.screenshot(&format!("migration-{width}"));
+            let wider = tab.script("return document.documentElement.scrollWidth > innerWidth", &[]);
+            assert_eq!(wider, false, "nothing is cut off at {width}");
+        }
     });
 }
 
@@ -58,20 +64,6 @@ fn migration_is_accessible_in_light_and_dark() {
 }
 
 #[test]
-fn the_page_can_be_read_at_three_sizes() {
-    in_browser(|tab| {
-        open_running_migration(tab);
-        tab.wait_until("pages have left", |tab| tab.text().contains("Pass 1"));
-        for (width, height) in [(1280, 800), (1920, 1080), (390, 844)] {
-            tab.resize(width, height);
-            tab.screenshot(&format!("migration-{width}"));
-            let wider = tab.script("return document.documentElement.scrollWidth > innerWidth", &[]);
-            assert_eq!(wider, false, "nothing is cut off at {width}");
-        }
-    });
-}
-
-#[test]
 fn damaged_or_newer_link_shows_an_error_on_the_front_page() {
     in_browser(|tab| {
         tab.wait_for_lab();
@@ -81,27 +73,6 @@ fn damaged_or_newer_link_shows_an_error_on_the_front_page() {
             assert!(tab.has("link", "Watch a VM move"), "the way in is still there: {}", tab.text());
         }
     });
-}
-
-#[test]
-fn console_is_loaded_on_first_use_and_runs_the_command() {
-    in_browser(|tab| {
-        open_running_migration(tab);
-        assert_eq!(fetch_count(tab, "split_console"), 0, "nobody needs it to watch a VM move");
-        tab.find("textbox", "PS> command").click();
-        tab.type_text("(Get-ClusterNode HV2).State");
-        tab.press(&[Key::Enter]);
-        tab.wait_until("the console answers", |tab| tab.text().contains("\nUp\n"));
-        assert_eq!(fetch_count(tab, "split_console"), 1);
-        tab.screenshot("console");
-    });
-}
-
-/// How many files with this in their name the page has fetched.
-fn fetch_count(tab: &Tab, part: &str) -> u64 {
-    let count =
-        "return performance.getEntriesByType('resource').filter(e => e.name.includes(arguments[0])).length";
-    tab.script(count, &[part.into()]).as_u64().expect("a length is a number")
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! The built site in a real browser: `cargo xtask test build e2e`.
+//! The built site in a real browser: `cargo xtask test browser`.
 //!
 //! A new test file is one file here or in the folder of its subject, and one `mod` line. A test is an ordinary `#[test]`
 //! that hands [`lab_tests::browser::in_browser`] what to do; it fails by panicking. Every test also fails when the page
@@ -32,6 +32,7 @@ mod remedy;
 mod saving;
 mod scripts;
 mod servers;
+mod shipped;
 mod stage;
 mod story;
 mod teaching;

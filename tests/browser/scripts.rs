@@ -9,7 +9,7 @@ const REPORT: &str = "'<h1>Report</h1>' | Out-File report.html";
 const GRID: &str =
     "10, 9, 100 | % { [pscustomobject]@{ Name = \"<b>VM$_\"; GB = $_ } } | Out-GridView -Title Sizes";
 
-fn open_lab(tab: &Tab) {
+pub(crate) fn open_lab(tab: &Tab) {
     tab.wait_for_lab();
     tab.goto("#free");
     wait_for_parts(tab);
@@ -25,7 +25,7 @@ fn enter(tab: &Tab, script: &str) {
 }
 
 /// Runs a script in a cleared console, and returns all its output.
-fn answer(tab: &Tab, script: &str) -> String {
+pub(crate) fn answer(tab: &Tab, script: &str) -> String {
     for line in ["cls", script, "'The' + 'End'"] {
         enter(tab, line);
     }
@@ -252,7 +252,7 @@ mod every_browser {
     use super::{answer, in_browser, open_lab};
 
     #[test]
-    fn infinite_recursion_fails_but_a_depth_of_100_works() {
+    fn infinite_recursion_is_stopped() {
         let nested = |count, inside| format!("iex '{}{inside}{}'", "(".repeat(count), ")".repeat(count));
         let bodies = [
             "f",
@@ -272,8 +272,6 @@ mod every_browser {
             }
             let said = answer(tab, &format!("function f {{ {} }}; f", nested(101, "f")));
             assert!(said.contains("are nested more deeply than this console supports"), "{said}");
-            let sum = "function sum($n) { if ($n -eq 0) { 0 } else { $n + (sum ($n - 1)) } }; sum 100";
-            assert_eq!(answer(tab, sum), "5050");
         });
     }
 }

@@ -116,7 +116,7 @@ fn run_campaign(seed: u64, cloud_bug: Option<Bug>) -> Result<(), String> {
 
 #[test]
 fn cloud_database_becomes_consistent_after_random_failures() {
-    let runs = std::env::var("SWARM_RUNS").ok().and_then(|it| it.parse().ok()).unwrap_or(60);
+    let runs = lab_effort::number_in("SWARM_RUNS").unwrap_or(60);
     let failed: Vec<_> = (0..runs).filter_map(|seed| Some((seed, run_campaign(seed, None).err()?))).collect();
     assert!(failed.is_empty(), "{failed:#?}");
 }

@@ -5,7 +5,6 @@
 //! `LESSON_RUNS=200` makes more runs for each step, and shows their lines as a difference from that file.
 
 use std::collections::BTreeSet;
-use std::env;
 use std::rc::Rc;
 
 use lab_kernel::{Rng, SimDuration};
@@ -202,9 +201,9 @@ impl Task {
 
 #[test]
 fn random_commands_pass_a_step_only_with_reviewed_solutions() {
-    let runs = env::var("LESSON_RUNS").map_or(RUNS, |it| it.parse().expect("LESSON_RUNS is a number"));
+    let runs = lab_effort::number_in("LESSON_RUNS").map_or(RUNS, |runs| runs as u32);
     let (mut lucky, mut errors) = (BTreeSet::new(), BTreeSet::new());
-    for (name, lesson) in lessons() {
+    for (name, lesson) in lab_effort::sample(lessons(), 10) {
         for variant in 1..=lesson.variants {
             let mut play = Play::begin(&lesson, variant);
             while play.find_task() {
@@ -225,7 +224,12 @@ fn random_commands_pass_a_step_only_with_reviewed_solutions() {
             }
         }
     }
-    expect_test::expect_file!["../lesson-luck.txt"].assert_eq(&lucky.into_iter().collect::<String>());
+    if lab_effort::is_long() {
+        expect_test::expect_file!["../lesson-luck.txt"].assert_eq(&lucky.into_iter().collect::<String>());
+    } else {
+        lucky.retain(|line| !include_str!("../lesson-luck.txt").contains(line));
+        assert!(lucky.is_empty(), "To review these, run with LAB_LONG=1 UPDATE_EXPECT=1: {lucky:#?}");
+    }
     assert!(errors.is_empty(), "{errors:#?}");
 }
 

@@ -205,7 +205,7 @@ fn require_none(found: Option<impl std::fmt::Debug>) -> Result<(), String> {
 
 #[test]
 fn preemption_and_start_order_rules_hold_after_random_failures() {
-    let runs = std::env::var("SWARM_RUNS").ok().and_then(|it| it.parse().ok()).unwrap_or(20);
+    let runs = lab_effort::number_in("SWARM_RUNS").unwrap_or(20);
     let (mut seen, mut failed) = ([false; 3], Vec::new());
     // With seed 159 a grown VM was balanced back and forth; with 189 lost storage interrupted a save.
     for seed in (0..runs).chain([159, 189]) {

@@ -8,10 +8,15 @@ use lab_workshop::mark::{Marks, Row, find};
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 
+/// Every case natively. Unoptimised Wasm is slow, so its quick tests take one case in `every`.
+fn cases<T>(all: impl IntoIterator<Item = T>, every: usize) -> impl Iterator<Item = T> {
+    lab_effort::sample(all, if cfg!(target_arch = "wasm32") { every } else { 1 })
+}
+
 #[test]
 fn every_lesson_passes_its_self_test_with_the_stored_values() {
     let mut values = String::new();
-    for (file, text) in course::FILES {
+    for (file, text) in cases(course::FILES, 25) {
         let lesson = Rc::new(Lesson::read(text).unwrap_or_else(|error| panic!("{file}: {error}")));
         for variant in 1..=lesson.variants {
             let report = selftest::test(&lesson, variant)
@@ -21,18 +26,23 @@ fn every_lesson_passes_its_self_test_with_the_stored_values() {
             values.extend(live.map(|line| format!("{}/{variant}: {line}\n", course::name_of(file))));
         }
     }
-    assert!(values.lines().count() > 20, "{values}");
-    #[cfg(not(target_arch = "wasm32"))]
-    expect_test::expect_file!["../lesson-values.txt"].assert_eq(&values);
-    // Wasm cannot read files.
-    #[cfg(target_arch = "wasm32")]
-    assert_eq!(values, include_str!("../lesson-values.txt"));
+    assert!(!values.is_empty());
+    cfg_select! {
+        // Wasm cannot rewrite files.
+        target_arch = "wasm32" => {
+            let stored = Vec::from_iter(include_str!("../lesson-values.txt").lines());
+            values.lines().for_each(|line| assert!(stored.contains(&line), "{line}"));
+        }
+        _ => {
+            expect_test::expect_file!["../lesson-values.txt"].assert_eq(&values);
+        }
+    }
 }
 
 /// Lines are added to this file, never changed.
 #[test]
 fn released_lesson_links_open_with_their_points() {
-    for line in include_str!("../links/lessons-v1.txt").lines() {
+    for line in cases(include_str!("../links/lessons-v1.txt").lines(), 5) {
         let (points, link) = line.split_once(' ').expect("points, then the link");
         let saved = Saved::read(link).expect("it can be read");
         let lesson = Rc::new(Lesson::read(&saved.source).expect("so can its lesson"));
@@ -57,7 +67,7 @@ fn released_sets_open_with_their_lessons() {
 /// that they did not pass. Each line has the lesson, the kind, the points that release gave, and the link.
 #[test]
 fn released_hand_ins_keep_their_points_and_forged_ones_gain_none() {
-    for line in include_str!("../links/hand-ins-v1.txt").lines() {
+    for line in cases(include_str!("../links/hand-ins-v1.txt").lines(), 30) {
         let [name, kind, points, link] = line.split(' ').collect::<Vec<_>>()[..] else { panic!("{line}") };
         let (_, lesson) = course::lessons().find(|(known, _)| *known == name).expect("it is in the course");
         let mut marks = Marks::new(Rc::new(lesson));

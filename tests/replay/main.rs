@@ -1,7 +1,9 @@
-//! The same commands and seed give the same digest, natively and in Wasm. Every test here runs both ways (`cargo test`,
-//! and `wasm-pack test --node` in `cargo xtask test wasm`) and compares with one stored number.
+//! The same commands and seed give the same digest, natively and in Wasm. The tests here run both ways (the steps
+//! `native` and `wasm` of `cargo xtask test`), and compare with one stored number.
 
 mod inventories;
 mod kernel;
 mod lessons;
+// Natively, `tests/native/scenarios.rs` checks the same digests.
+#[cfg(target_arch = "wasm32")]
 mod scenarios;

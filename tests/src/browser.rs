@@ -75,7 +75,7 @@ fn workspace_root() -> &'static Path {
     Path::new(env!("CARGO_MANIFEST_DIR")).parent().expect("this package lies inside the workspace")
 }
 
-/// The path that `cargo xtask test e2e` puts in this variable, or else the usual one.
+/// The path that `cargo xtask test browser` puts in this variable, or else the usual one.
 fn given_path(variable: &str, usual: &str) -> PathBuf {
     env::var_os(variable).map_or_else(|| workspace_root().join(usual), PathBuf::from)
 }

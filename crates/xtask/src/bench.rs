@@ -17,13 +17,14 @@ use std::process::Command;
 
 use crate::error::{Error, Result};
 use crate::pins::WASM_TARGET;
+use crate::tools::page_tools::BINDGEN;
 use crate::tools::{self, Tool};
 use crate::workspace::Workspace;
 pub(crate) use frames::{frames, pictures, waits};
 use ledger::Entry;
 use reading::Reading;
 
-const NEEDS: [Tool; 3] = [Tool::WasmTarget, Tool::Npm, Tool::PageTools];
+const NEEDS: [Tool; 3] = [Tool::WasmTarget, Tool::Npm, Tool::Bindgen];
 
 /// Node would otherwise compile while the first rows run, and its threads would count as their processor time.
 const COMPILE_FIRST: [&str; 2] = ["--no-liftoff", "--no-wasm-lazy-compilation"];
@@ -63,7 +64,7 @@ pub(crate) fn count(workspace: &Workspace, words: &str) -> Result {
 
 fn build_native(workspace: &Workspace) -> Result<PathBuf> {
     let mut cargo = workspace.cargo();
-    cargo.args(["build", "--locked", "--release", "-p", "lab-tests", "--bin", "bench"]);
+    cargo.args(["build", "--locked", "--release", "-p", "lab-tests", "--features=programs", "--bin=bench"]);
     workspace.compile("the benchmark", "some minutes", &mut cargo)?;
     Ok(workspace.target().join("release/bench").with_extension(env::consts::EXE_EXTENSION))
 }
@@ -77,10 +78,12 @@ fn build_wasm(workspace: &Workspace) -> Result {
     tools::ensure(workspace, &NEEDS)?;
     let mut cargo = workspace.cargo();
     cargo.args(["build", "--quiet", "--locked", "--release", "--target", WASM_TARGET]);
-    workspace.run("Wasm benchmark", cargo.args(["-p", "lab-tests", "--bin", "bench"]))?;
+    // The flags in `.cargo/config.toml` are meant for the quick build.
+    cargo.env("CARGO_ENCODED_RUSTFLAGS", "");
+    workspace.run("Wasm benchmark", cargo.args(["-p", "lab-tests", "--features=programs", "--bin=bench"]))?;
     let built = workspace.target().join(WASM_TARGET).join("release/bench.wasm");
     let out = wasm_folder(workspace);
-    workspace.run("page-tools", workspace.command(tools::PAGE_TOOLS).arg("node").arg(built).arg(&out))?;
+    workspace.run(BINDGEN, workspace.command(BINDGEN).arg("node").arg(built).arg(&out))?;
     let wasm = out.join("bench_bg.wasm");
     workspace
         .run("wasm-opt", tools::npm::WASM_OPT.command(workspace).arg("-O3").arg(&wasm).arg("-o").arg(&wasm))

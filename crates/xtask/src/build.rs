@@ -5,13 +5,15 @@ mod manual;
 mod program;
 mod site;
 
+use std::fs::{self, File};
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-pub(crate) use program::remapped_paths;
+pub(crate) use program::{QUICK_BUILD, remapped_paths};
 pub(crate) use site::copy as copy_folder;
 
 use crate::error::{Error, Result};
+use crate::progress::print_line;
 use crate::tools::{self, Tool, npm};
 use crate::workspace::Workspace;
 
@@ -35,11 +37,42 @@ impl Profile {
 
 /// Installs what is missing and writes the site; returns its folder.
 pub(crate) fn build(workspace: &Workspace, profile: Profile) -> Result<PathBuf> {
+    let _lock = lock_site(workspace, profile)?;
+    write_site(workspace, profile)
+}
+
+/// Builds the quick site, and returns the folder of a copy that `serve` does not replace while the tests run. Only the
+/// copy gets `wolfpack.html`, because that takes another second.
+pub(crate) fn build_copy_for_tests(workspace: &Workspace) -> Result<PathBuf> {
+    let _lock = lock_site(workspace, Profile::Dev)?;
+    let (site, copy) = (write_site(workspace, Profile::Dev)?, workspace.target().join("dist-test"));
+    fs::remove_dir_all(&copy).ok();
+    copy_folder(&site, &copy).map_err(|error| Error::unwritable(&copy, &error))?;
+    workspace.run_quietly("one-file", workspace.script("one-file").arg(&copy).arg("--fast"))?;
+    Ok(copy)
+}
+
+fn write_site(workspace: &Workspace, profile: Profile) -> Result<PathBuf> {
     let program = program::make(workspace, profile)?;
     let folder = profile.folder(workspace);
     site::write(workspace, &program, profile)?;
-    println!("The site is in {}.", workspace.relative_path(&folder));
+    print_line(&format!("The site is in {}.", workspace.relative_path(&folder)));
     Ok(folder)
+}
+
+/// Keeps `serve` and `test` from writing the same site at once, until the file is dropped.
+fn lock_site(workspace: &Workspace, profile: Profile) -> Result<File> {
+    let path = workspace.target().join(format!("site-{profile:?}.lock"));
+    let lock = || {
+        fs::create_dir_all(workspace.target())?;
+        let file = File::create(&path)?;
+        if file.try_lock().is_err() {
+            print_line("  waiting for another build of the site");
+            file.lock()?;
+        }
+        Ok(file)
+    };
+    lock().map_err(|error| Error::unwritable(&path, &error))
 }
 
 /// Updates only the style sheets of the quick build.

@@ -1,6 +1,6 @@
 //! The files that a first visit fetches until lesson 1 takes an answer, or until a figure plays.
 //!
-//! `cargo xtask size` weighs them, and `tests/browser/teaching/opening.rs` proves that no other is needed.
+//! `cargo xtask size` weighs them, and `tests/browser/shipped/opening.rs` proves that no other is needed.
 
 /// Nothing waits for these files, but the browser fetches them at once, so they are weighed too.
 pub const ALSO_FETCHED: [&str; 3] =

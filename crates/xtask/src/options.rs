@@ -9,7 +9,7 @@ use crate::build::Profile;
 use crate::error::{Error, Result};
 use crate::fuzz::Task;
 use crate::serve;
-use crate::test::{self, EXTRA_STEPS, STEPS, Step};
+use crate::test::{self, STEPS};
 
 const PORT: u16 = 8080;
 const FUZZ_SECONDS: u32 = 10;
@@ -34,16 +34,15 @@ pub(crate) enum Subcommand {
 }
 
 pub(crate) fn help() -> String {
-    let list = |steps: &[Step]| -> String {
-        steps.iter().map(|step| format!("  {:<8} {}\n", step.name, step.what)).collect()
-    };
-    let (steps, extra_steps) = (list(&STEPS), list(&EXTRA_STEPS));
+    let steps =
+        STEPS.map(|step| format!("  {:<6} {:<8} {}\n", step.group.unwrap_or(""), step.name, step.what));
+    let steps = steps.concat();
     format!(
         "cargo xtask <subcommand>; each installs into .tools/ what it lacks\n\n\
          serve [--port N] [--base /a/b/]          serves a quick build on 127.0.0.1 (port {PORT}), and rebuilds after each edit\n\
          serve --release                          serves the site as it is shipped\n\
-         test  [STEP …] [--keep-going]            runs every test, or the named steps\n\
-         test  e2e --dev [NAME …]                 runs the browser tests with NAME in their names on the quick build\n\
+         test  [STEP …] [--keep-going]            runs the quick tests, or the named groups and steps\n\
+         test  [STEP …] -- NAME …                 runs only the tests with NAME in their names\n\
          build [--dev]                            writes the static site to dist/, or the quick build to target/dist-dev/\n\
          assets                                   adds the style sheets and the manual to Trunk's site; Trunk calls it\n\
          size  [--accept]                         weighs dist/ against the budget; --accept takes its size as the new measure\n\
@@ -58,8 +57,7 @@ pub(crate) fn help() -> String {
          release                                  writes the files of a release to target/release-files/\n\
          tools                                    installs the tools of serve, build and test now\n\n\
          --ci (or CI=true in the environment): a test that cannot run has failed\n\n\
-         Steps of test, in order:\n{steps}\n\
-         Steps that run only when they are named:\n{extra_steps}"
+         The groups and steps of test, in order:\n{steps}"
     )
 }
 
@@ -103,7 +101,14 @@ fn with_defaults(name: &str) -> Result<Subcommand> {
 
 fn read_options(subcommand: &mut Subcommand, mut parser: Parser) -> Result<(), lexopt::Error> {
     use Subcommand::*;
-    while let Some(argument) = parser.next()? {
+    loop {
+        if let Test(options) = subcommand
+            && let Some(mut rest) = parser.try_raw_args()
+            && rest.next_if(|word| word == "--").is_some()
+        {
+            options.test_arguments = rest.map(|word| word.string()).collect::<Result<_, _>>()?;
+        }
+        let Some(argument) = parser.next()? else { return Ok(()) };
         match (&mut *subcommand, argument) {
             (Audit { offline }, Long("offline")) => *offline = true,
             (Build(profile) | Serve(serve::Options { profile, .. }), Long("dev")) => *profile = Profile::Dev,
@@ -113,7 +118,6 @@ fn read_options(subcommand: &mut Subcommand, mut parser: Parser) -> Result<(), l
             (Serve(options), Long("port")) => options.port = parser.value()?.parse()?,
             (Serve(options), Long("base")) => options.base = parser.value()?.string()?,
             (Test(options), Long("keep-going")) => options.keep_going = true,
-            (Test(options), Long("dev")) => options.is_dev = true,
             (Test(options), Value(name)) => options.names.push(name.string()?),
             (Waits(groups), Value(group)) => groups.push(group.string()?),
             (Fuzz { task, .. }, Long("minimise")) => *task = Task::Minimise,
@@ -129,7 +133,6 @@ fn read_options(subcommand: &mut Subcommand, mut parser: Parser) -> Result<(), l
             (_, argument) => return Err(argument.unexpected()),
         }
     }
-    Ok(())
 }
 
 fn usage_error(why: String) -> Error {
@@ -156,9 +159,14 @@ mod tests {
 
     #[test]
     fn test_subcommand_accepts_step_names_mixed_with_flags() {
-        let options =
-            test::Options { names: vec!["e2e".into(), "size".into()], keep_going: true, is_dev: false };
-        assert_eq!(parsed("test e2e --keep-going size --ci"), Ok((Subcommand::Test(options), true)));
+        let words = |line: &str| line.split(' ').map(str::to_owned).collect();
+        let options = test::Options {
+            names: words("wasm size"),
+            test_arguments: words("a:: --ignored"),
+            keep_going: true,
+        };
+        let line = "test wasm --keep-going size --ci -- a:: --ignored";
+        assert_eq!(parsed(line), Ok((Subcommand::Test(options), true)));
     }
 
     #[test]

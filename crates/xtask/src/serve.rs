@@ -34,10 +34,11 @@ pub(crate) fn serve(workspace: &Workspace, options: &Options) -> Result {
     // It starts first, so that an edit during the first build is not missed.
     let watcher = Watcher::start(&workspace.root);
     let reloader = Arc::new(Reloader::default());
-    let failed = rebuild(workspace, Change::Other, &reloader);
     let (server, shared) = (listen(options.port, site)?, reloader.clone());
-    println!("The page follows your edits. `cargo xtask serve --release` serves the site as it is shipped.");
+    println!("Open it now: the page shows the progress of the build, and then follows your edits.");
+    println!("`cargo xtask serve --release` serves the site as it is shipped.\n");
     thread::spawn(move || server.run_with(move |path, usual| Some(shared.respond(path, usual))));
+    let failed = rebuild(workspace, Change::Other, &reloader);
     rebuild_after_edits(workspace, watcher, &reloader, failed)
 }
 

@@ -59,9 +59,8 @@ pub(crate) fn accept(workspace: &Workspace) -> Result {
 
 fn measure_sizes(workspace: &Workspace) -> Result<(Baseline, Downloads)> {
     let dist = Profile::Release.folder(workspace);
-    let page = fs::read_to_string(dist.join("index.html")).map_err(|_| {
-        Error::new("size", "dist/ holds no site", "Run `cargo xtask build`, or `cargo xtask test build size`")
-    })?;
+    let page = fs::read_to_string(dist.join("index.html"))
+        .map_err(|_| Error::new("size", "dist/ holds no site", "Run `cargo xtask build`"))?;
     let files = weigh::weigh(&dist, &page);
     print_table(&files);
     let first_load = total(files.iter().filter(|file| file.group == Group::FirstLoad));

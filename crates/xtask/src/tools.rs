@@ -4,17 +4,18 @@ mod apt;
 pub(crate) mod browser;
 pub(crate) mod firefox;
 pub(crate) mod npm;
-mod page_tools;
+pub(crate) mod page_tools;
 mod target;
 pub(crate) mod windows;
 
 use std::fmt;
+use std::thread;
 use std::time::{Duration, Instant};
 
 use crate::error::{Error, Result};
 use crate::pins::{WASM_TARGET, WINDOWS_TARGET};
+use crate::progress::print_line;
 use crate::workspace::Workspace;
-pub(crate) use page_tools::PAGE_TOOLS;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Tool {
@@ -30,8 +31,10 @@ pub(crate) enum Tool {
     Browser,
     /// Firefox with its driver.
     Firefox,
-    /// The programs that turn Wasm into the files of the page.
-    PageTools,
+    /// Writes the JavaScript between Wasm and the browser.
+    Bindgen,
+    /// Splits the shipped page into parts.
+    Splitter,
     /// The runner of the Wasm tests.
     TestTools,
     WasmPack,
@@ -44,21 +47,18 @@ pub(crate) enum Tool {
 }
 
 /// The tools of everyday work. The quick ones come first, so that a missing tool is reported before the long builds.
-/// The test tools precede the page tools, which reuse most of their compiled crates.
-pub(crate) const ALL: [Tool; 9] = [
+const ALL: [Tool; 10] = [
     Tool::WasmTarget,
     Tool::Npm,
     Tool::Scorm,
     Tool::Browser,
     Tool::Crates,
     Tool::Firefox,
-    Tool::WasmPack,
+    Tool::Bindgen,
+    Tool::Splitter,
     Tool::TestTools,
-    Tool::PageTools,
+    Tool::WasmPack,
 ];
-
-/// The tools that `build` needs.
-pub(crate) const FOR_BUILD: [Tool; 3] = [Tool::WasmTarget, Tool::Npm, Tool::PageTools];
 
 /// Whether a tool was found or had to be installed.
 pub(crate) enum ToolStatus {
@@ -72,6 +72,21 @@ pub(crate) fn ensure(workspace: &Workspace, tools: &[Tool]) -> Result {
         ensure_one(workspace, *tool)?;
     }
     Ok(())
+}
+
+/// Installs the missing tools while `work`, which does not need them yet, runs.
+pub(crate) fn ensure_beside<T>(
+    workspace: &Workspace,
+    tools: &[Tool],
+    work: impl FnOnce() -> Result<T>,
+) -> Result<T> {
+    thread::scope(|scope| {
+        // The user should not wait for the work to learn that a tool cannot be installed.
+        let report = |error: &Error| print_line(&format!("  {error}"));
+        let installer = scope.spawn(move || ensure(workspace, tools).inspect_err(report));
+        let outcome = work();
+        installer.join().expect("the installer does not panic").and(outcome)
+    })
 }
 
 /// Installs all tools, and also lists those already present. A failure does not stop the others.
@@ -103,22 +118,23 @@ fn ensure_one(workspace: &Workspace, tool: Tool) -> Result<ToolStatus> {
         Tool::Scorm => npm::SCORM.ensure(workspace),
         Tool::Browser => browser::ensure(workspace),
         Tool::Firefox => firefox::ensure(workspace),
-        Tool::PageTools => page_tools::PAGE.ensure(workspace),
-        Tool::TestTools => page_tools::TEST_RUNNER.ensure(workspace),
-        Tool::WasmPack => page_tools::WASM_PACK.ensure(workspace),
+        Tool::Bindgen => page_tools::BINDGEN_PROGRAM.ensure(workspace),
+        Tool::Splitter => page_tools::SPLITTER_PROGRAM.ensure(workspace),
+        Tool::TestTools => page_tools::TEST_RUNNER_PROGRAM.ensure(workspace),
+        Tool::WasmPack => page_tools::WASM_PACK_PROGRAM.ensure(workspace),
         Tool::WindowsTarget => target::ensure_target(workspace, tool, WINDOWS_TARGET),
         Tool::MinGw => windows::ensure_mingw(workspace),
         Tool::Wine => windows::ensure_wine(workspace),
     }?;
     if let ToolStatus::Installed(what) = &status {
-        println!("  {tool:<12} {what}: done in {}", format_seconds(begun.elapsed()));
+        print_line(&format!("  {tool:<12} {what}: done in {}", format_seconds(begun.elapsed())));
     }
     Ok(status)
 }
 
 /// Announces work that takes a while.
 fn begin(tool: Tool, what: &str, why: &str, takes: &str) {
-    println!("  {tool:<12} {what}: {why} (takes {takes})");
+    print_line(&format!("  {tool:<12} {what}: {why} (takes {takes})"));
 }
 
 fn format_seconds(took: Duration) -> String {
@@ -134,7 +150,8 @@ impl fmt::Display for Tool {
             Tool::Scorm => "SCORM",
             Tool::Browser => "browser",
             Tool::Firefox => "firefox",
-            Tool::PageTools => "page tools",
+            Tool::Bindgen => "bindgen",
+            Tool::Splitter => "splitter",
             Tool::TestTools => "test tools",
             Tool::WasmPack => "wasm-pack",
             Tool::WindowsTarget => "windows",

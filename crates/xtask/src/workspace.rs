@@ -11,7 +11,7 @@ use std::thread;
 use std::time::Duration;
 
 use crate::error::{Error, Result};
-use crate::progress::{self, CargoLine, Progress};
+use crate::progress::{self, CargoLine, Progress, State, print_line};
 
 /// The interval at which a quiet program is polled.
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
@@ -66,8 +66,6 @@ impl Workspace {
         let installed = Some(self.installed(program)).filter(|file| file.is_file());
         let mut command = installed.map_or_else(|| Command::new(program), Command::new);
         command.current_dir(&self.root).env("PATH", path_after(self.bin())).stdin(Stdio::null());
-        // CI builds only once, so incremental data would be wasted.
-        command.envs(self.ci.then_some(("CARGO_INCREMENTAL", "0")));
         command
     }
 
@@ -91,12 +89,17 @@ impl Workspace {
 
     /// cargo itself, the one that started this program.
     pub(crate) fn cargo(&self) -> Command {
-        let mut cargo = self.command(&env::var("CARGO").unwrap_or_else(|_| "cargo".into()));
-        // With huge pages, rustc needs about a twentieth less time. Its allocator complains where the kernel has none.
-        if Path::new("/sys/kernel/mm/transparent_hugepage").exists() && env::var_os("MALLOC_CONF").is_none() {
-            cargo.env("MALLOC_CONF", "thp:always,metadata_thp:always");
+        with_huge_pages(self.command(&cargo_program()))
+    }
+
+    /// cargo, which on Unix takes only the processor time that other work leaves unused.
+    pub(crate) fn cargo_in_background(&self) -> Command {
+        if !cfg!(unix) {
+            return self.cargo();
         }
-        cargo
+        let mut nice = self.command("nice");
+        nice.args(["-n", "19", &cargo_program()]);
+        with_huge_pages(nice)
     }
 
     /// The first line a program prints, or `None` when it cannot be run or fails.
@@ -122,6 +125,15 @@ impl Workspace {
 
     /// Runs a program whose output only matters when it fails: kept in `.tools/log/<which>.log`.
     pub(crate) fn run_quietly(&self, which: &str, command: &mut Command) -> Result {
+        let (status, output) = self.run_logged(which, command)?;
+        if !status.success() {
+            print_line(&last_lines(&output, 25));
+        }
+        self.check_logged(which, status)
+    }
+
+    /// Runs a program with its output in `.tools/log/<which>.log`, and shows the last line as its progress.
+    pub(crate) fn run_logged(&self, which: &str, command: &mut Command) -> Result<(ExitStatus, String)> {
         let log = self.log_path(which);
         let file = log_file(&log).map_err(|error| {
             Error::new(which, format!("its log cannot be written ({error})"), "Make .tools/ writable")
@@ -131,20 +143,22 @@ impl Workspace {
             command.spawn()
         });
         let mut child = both.map_err(|error| cannot_start(which, command, &error))?;
-        let mut progress = Progress::begin();
-        let status = loop {
+        let progress = Progress::begin(which);
+        let output = || String::from_utf8_lossy(&fs::read(&log).unwrap_or_default()).into_owned();
+        loop {
             match child.try_wait() {
-                Ok(Some(status)) => break status,
+                Ok(Some(status)) => return Ok((status, output())),
                 Ok(None) => thread::sleep(POLL_INTERVAL),
                 Err(error) => return Err(cannot_start(which, command, &error)),
             }
-            progress.report(|| last_lines(&log, 1).trim().to_owned());
-        };
-        progress.end();
-        if !status.success() {
-            println!("{}", last_lines(&log, 25));
+            progress.report(State { detail: last_lines(&output(), 1).trim().to_owned(), count: None });
         }
-        check_status(which, status, &format!("The whole output is in {}", self.relative_path(&log)))
+    }
+
+    /// Fails, and names the log, if a program of [`Self::run_logged`] has failed.
+    pub(crate) fn check_logged(&self, which: &str, status: ExitStatus) -> Result {
+        let log = self.relative_path(&self.log_path(which));
+        check_status(which, status, &format!("The whole output is in {log}"))
     }
 
     /// Runs a cargo build that may take minutes, shows its progress, and passes on the compiler's messages. Returns
@@ -153,38 +167,32 @@ impl Workspace {
         // By default cargo reports progress only to a terminal.
         cargo.env("CARGO_TERM_PROGRESS_WHEN", "always").env("CARGO_TERM_PROGRESS_WIDTH", "100");
         cargo.env("CARGO_FUTURE_INCOMPAT_REPORT_FREQUENCY", "never");
-        if io::stderr().is_terminal() {
+        if io::stdout().is_terminal() {
             cargo.env("CARGO_TERM_COLOR", "always");
         }
         let mut child =
             cargo.stderr(Stdio::piped()).spawn().map_err(|error| cannot_start(what, cargo, &error))?;
         let lines = progress::lines(child.stderr.take().expect("it was asked for"));
-        let (mut progress, mut bar, mut has_compiled) = (Progress::begin(), String::new(), false);
+        let (progress, mut state, mut has_compiled) = (Progress::begin(what), State::default(), false);
         loop {
             match lines.recv_timeout(POLL_INTERVAL).map(|line| CargoLine::from(line.as_str())) {
                 Ok(CargoLine::Compiling) if !has_compiled => {
-                    println!("  {what} ({takes})");
+                    print_line(&format!("  compiling {what} ({takes})"));
                     has_compiled = true;
                 }
-                Ok(CargoLine::Progress(now)) => bar = now,
+                Ok(CargoLine::Progress(now)) => state = now,
                 Ok(CargoLine::Compiling | CargoLine::Status) | Err(RecvTimeoutError::Timeout) => (),
-                Ok(CargoLine::Message(line)) => {
-                    progress.end();
-                    eprintln!("{line}");
-                }
+                Ok(CargoLine::Message(line)) => print_line(&line),
                 Err(RecvTimeoutError::Disconnected) => break,
             }
-            if has_compiled {
-                progress.report(|| bar.clone());
-            }
+            progress.report(state.clone());
         }
-        progress.end();
         let status = child.wait().map_err(|error| cannot_start(what, cargo, &error))?;
         check_status(what, status, "The compiler's messages are above").map(|()| has_compiled)
     }
 
     pub(crate) fn log_path(&self, which: &str) -> PathBuf {
-        self.tools().join("log").join(format!("{which}.log"))
+        self.tools().join("log").join(format!("{}.log", which.replace(' ', "-")))
     }
 
     /// A path for messages, relative to the root of the checkout.
@@ -197,6 +205,18 @@ impl Workspace {
 pub(crate) fn with_ending(program: &str) -> String {
     let has_ending = program.to_ascii_lowercase().ends_with(EXE_SUFFIX);
     format!("{program}{}", if has_ending { "" } else { EXE_SUFFIX })
+}
+
+fn cargo_program() -> String {
+    env::var("CARGO").unwrap_or_else(|_| "cargo".into())
+}
+
+/// With huge pages, rustc needs about a twentieth less time. Its allocator complains where the kernel has none.
+fn with_huge_pages(mut cargo: Command) -> Command {
+    if Path::new("/sys/kernel/mm/transparent_hugepage").exists() && env::var_os("MALLOC_CONF").is_none() {
+        cargo.env("MALLOC_CONF", "thp:always,metadata_thp:always");
+    }
+    cargo
 }
 
 /// This folder, then those of this program's own PATH.
@@ -225,8 +245,7 @@ fn check_status(which: &str, status: ExitStatus, remedy: &str) -> Result {
     Err(Error::new(which, how, remedy))
 }
 
-fn last_lines(log: &Path, count: usize) -> String {
-    let text = fs::read(log).map(|bytes| String::from_utf8_lossy(&bytes).into_owned()).unwrap_or_default();
+fn last_lines(text: &str, count: usize) -> String {
     let lines: Vec<&str> = text.lines().filter(|line| !line.trim().is_empty()).collect();
     lines[lines.len().saturating_sub(count)..].join("\n")
 }

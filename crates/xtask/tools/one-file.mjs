@@ -7,6 +7,8 @@ import { esbuild } from "./esbuild.mjs";
 import { filesOf } from "./site-files.mjs";
 
 const site = process.argv[2];
+// The quick build is large, and only the tests pack it.
+const level = process.argv.includes("--fast") ? 1 : 9;
 const read = (name, encoding = "utf8") => readFileSync(`${site}/${name}`, encoding);
 const page = read("index.html");
 const [, program, wasm] = /data-js="\.\/(.*?)" data-wasm="(.*?)"/.exec(page);
@@ -32,7 +34,7 @@ const data = filesOf(site)
   .filter((name) => /\.wasm$|^docs\/(?!pictures\/)|^[^/]+\.txt$/.test(name))
   // The first holds only copies, and the second is inline.
   .filter((name) => !name.endsWith("figure_chunks.wasm") && name !== "docs/manual.js")
-  .map((name) => `<script type="text/plain" data-file="${name}">${gzipSync(packed(name), { level: 9 }).toString("base64")}</script>`);
+  .map((name) => `<script type="text/plain" data-file="${name}">${gzipSync(packed(name), { level }).toString("base64")}</script>`);
 
 const hash = createHash("sha256").update(script).digest("base64");
 const policy = `default-src 'none'; script-src 'sha256-${hash}' 'wasm-unsafe-eval'; style-src 'unsafe-inline'; font-src data:; img-src blob: data:; base-uri 'none'; form-action 'none'`;

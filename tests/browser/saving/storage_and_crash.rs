@@ -272,7 +272,7 @@ fn run_is_restored_after_a_crash_at_any_moment() {
     const THINGS: [&str; 4] = ["tree-host-0", "tree-host-1", "tree-vm-0", "tree-vm-1"];
     in_troubled_browser(|tab| {
         lab_with_a_command(tab);
-        let moments = std::env::var("LAB_MOMENTS").ok().and_then(|it| it.parse().ok()).unwrap_or(20);
+        let moments = lab_effort::runs("LAB_MOMENTS", 3, 20);
         // Any generator will do; this one is the same in every run.
         let mut state = 0x2545_F491_4F6C_DD1D_u64;
         let mut draw = |below: usize| {

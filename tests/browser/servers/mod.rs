@@ -1,4 +1,4 @@
-//! The settings that `docs/how-to/host.md` prints, on real servers: `cargo xtask test build servers`.
+//! The settings that `docs/how-to/host.md` prints, on real servers: `cargo xtask test servers`.
 
 mod server;
 

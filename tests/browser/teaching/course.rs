@@ -1,4 +1,5 @@
-//! Every lesson of the course, taken by mouse along its own hints, with only the panels that it shows.
+//! Lessons of the course, taken by mouse along their own hints, with only the panels that they show. The quick tests take
+//! a sample of the course, and the long checks every lesson.
 //!
 //! `LAB_LESSON_FILES` names files to take instead, separated as in `PATH`. With `LAB_WHOLE_COURSE`, every variant is
 //! taken, and then once more by typing its solutions.
@@ -63,7 +64,8 @@ fn take_share(share: usize) {
 
 fn lessons_of(share: usize) -> Vec<Entry> {
     let Some(files) = env::var_os("LAB_LESSON_FILES") else {
-        return course::lessons().skip(share).step_by(SHARES).map(|(name, it)| (Some(name), it)).collect();
+        let lessons = lab_effort::sample(course::lessons(), 14);
+        return lessons.skip(share).step_by(SHARES).map(|(name, it)| (Some(name), it)).collect();
     };
     let read = |file: std::path::PathBuf| {
         let text = fs::read_to_string(&file).map_err(|error| error.to_string());

@@ -4,7 +4,6 @@ mod course;
 mod exam;
 mod lessons;
 mod marking;
-mod opening;
 mod scorm;
 mod sets;
 mod workshop;

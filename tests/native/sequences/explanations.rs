@@ -20,7 +20,6 @@ use lab_world::Command;
 use lab_world::preset::{GuestStorage, Preset, WitnessKind};
 use lab_world::service::OutageCause;
 
-const RUNS_IN_CI: u64 = 100;
 /// In these runs a failure costs the cluster its quorum, but does not lengthen the outage.
 const QUORUM_ONLY: [u64; 3] = [906, 929, 1_138];
 /// An outage has gone away if this much of it is missing, or half of a shorter one.
@@ -43,8 +42,7 @@ enum Verdict {
 
 #[test]
 fn removing_only_the_reported_cause_prevents_the_outage() {
-    let number = |name| std::env::var(name).ok().map(|text| text.parse::<u64>().expect("a number"));
-    let (only, runs) = (number("WHY_SEED"), number("WHY_RUNS").unwrap_or(RUNS_IN_CI));
+    let (only, runs) = (lab_effort::number_in("WHY_SEED"), lab_effort::runs("WHY_RUNS", 20, 100));
     let explained = (only.unwrap_or(1)..).filter_map(|seed| Some((seed, Case::draw(seed)?)));
     let mut seeds: BTreeMap<Verdict, Vec<u64>> = BTreeMap::new();
     for (seed, run) in explained.take(if only.is_some() { 1 } else { runs as usize }) {

@@ -10,7 +10,6 @@ use lab_shell::Shell;
 use lab_world::World;
 use lab_world::preset::Preset;
 
-const RUNS_IN_CI: u64 = 150;
 pub(super) const TICK: u64 = 5;
 
 /// A step, and the one that ends it. `#` is a node, `%` another one, and `@` a VM.
@@ -85,7 +84,7 @@ pub(super) struct Doubt {
 }
 
 pub(super) fn play<J: Judge>() {
-    let runs = std::env::var("NIGHT_RUNS").map_or(RUNS_IN_CI, |it| it.parse().expect("a number"));
+    let runs = lab_effort::runs("NIGHT_RUNS", 30, 150);
     let mut kinds: BTreeMap<String, Vec<Night>> = BTreeMap::new();
     for night in (0..runs).map(Night::draw) {
         if let Some((kind, _)) = night.contradiction::<J>() {

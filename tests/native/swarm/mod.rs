@@ -1,7 +1,7 @@
 //! Random campaigns through the whole lab.
 //!
 //! `SWARM_SEED=7 cargo test -p lab-tests swarm::` runs one campaign alone, `SWARM_RUNS=100000` many, from
-//! `SWARM_FROM` on; `SWARM_SIZE` (`small`, `any`, `large`, `guests`, `neighbours`) chooses the clusters. Each run says how many years its
+//! `SWARM_FROM` on; `SWARM_SIZE` (`small`, `any`, `medium`, `large`, `guests`, `neighbours`) chooses the clusters. Each run says how many years its
 //! clusters lived per hour of one core.
 
 mod networks;
@@ -11,6 +11,7 @@ mod spaces;
 
 use std::io::Write as _;
 
+use lab_effort::number_in;
 use lab_kernel::SimDuration;
 use lab_session::Start;
 use lab_tests::clock::computed_ms;
@@ -22,6 +23,7 @@ const SMALL: Sizes = Sizes { least: 3, most: 8, shape: Shape::Hosts };
 const ANY: Sizes = Sizes { least: 2, most: 16, shape: Shape::Hosts };
 const GUESTS: Sizes = Sizes { least: 2, most: 5, shape: Shape::Guests };
 const NEIGHBOURS: Sizes = Sizes { least: 4, most: 6, shape: Shape::Neighbours };
+const MEDIUM: Sizes = Sizes { least: 24, most: 24, shape: Shape::Hosts };
 const LARGE: Sizes = Sizes { least: 64, most: 64, shape: Shape::Hosts };
 /// Campaigns that are known to fail, by size, seed and broken condition, each with its `// WRONG: reason`; printed each time.
 const KNOWN: [(&str, u64, &str); 0] = [];
@@ -45,27 +47,28 @@ const SECONDS_OF_A_YEAR: f64 = 365.25 * 86_400.0;
 
 #[test]
 fn three_to_eight_nodes_survive_random_faults() {
-    run_campaigns("small", "3 to 8 nodes", SMALL, 300);
+    run_campaigns("small", "3 to 8 nodes", SMALL, [30, 300]);
 }
 
 #[test]
 fn two_to_sixteen_nodes_survive_random_faults() {
-    run_campaigns("any", "2 to 16 nodes", ANY, 60);
+    run_campaigns("any", "2 to 16 nodes", ANY, [10, 60]);
 }
 
 #[test]
-fn sixty_four_nodes_survive_random_faults() {
-    run_campaigns("large", "64 nodes", LARGE, 1);
+fn large_clusters_survive_random_faults() {
+    run_campaigns("medium", "24 nodes", MEDIUM, [1, 1]);
+    run_campaigns("large", "64 nodes", LARGE, [0, 1]);
 }
 
 #[test]
 fn guest_clusters_survive_random_faults() {
-    run_campaigns("guests", "2 to 5 guests on 3 hosts", GUESTS, 60);
+    run_campaigns("guests", "2 to 5 guests on 3 hosts", GUESTS, [15, 60]);
 }
 
 #[test]
 fn two_clusters_on_one_array_survive_random_faults() {
-    run_campaigns("neighbours", "two clusters on one array", NEIGHBOURS, 30);
+    run_campaigns("neighbours", "two clusters on one array", NEIGHBOURS, [10, 30]);
 }
 
 #[test]
@@ -82,7 +85,7 @@ fn reservation_key_collision_between_clusters_is_detected() {
 /// `MODEL_DEEPER=1` looks one move deeper.
 #[test]
 fn guest_cluster_is_safe_under_every_short_failure_sequence() {
-    let depth = 2 + usize::from(std::env::var_os("MODEL_DEEPER").is_some());
+    let depth = 2 + number_in("MODEL_DEEPER").unwrap_or(0) as usize;
     for (storage, witness, version) in [
         (GuestStorage::SharedVhdx, WitnessKind::Disk, WindowsVersion::Ws2012R2),
         (GuestStorage::Smb, WitnessKind::FileShare, WindowsVersion::Ws2022),
@@ -96,20 +99,22 @@ fn guest_cluster_is_safe_under_every_short_failure_sequence() {
     }
 }
 
-fn run_campaigns(size: &str, nodes: &str, sizes: Sizes, usual: u64) {
-    let number = |name: &str| std::env::var(name).ok().and_then(|value| value.parse::<u64>().ok());
+fn run_campaigns(size: &str, nodes: &str, sizes: Sizes, [quick, long]: [u64; 2]) {
+    let runs = lab_effort::runs("SWARM_RUNS", quick, long);
     if std::env::var("SWARM_SIZE").is_ok_and(|wanted| wanted != size) {
         return;
     }
-    let seeds: Vec<u64> = match (number("SWARM_SEED"), number("SWARM_FROM")) {
+    let seeds: Vec<u64> = match (number_in("SWARM_SEED"), number_in("SWARM_FROM")) {
         (Some(seed), _) => vec![seed],
-        (None, Some(from)) => (from..from + number("SWARM_RUNS").unwrap_or(usual)).collect(),
+        (None, Some(from)) => (from..from + runs).collect(),
         (None, None) => {
-            let runs = number("SWARM_RUNS").unwrap_or(usual);
             let mended = REGRESSION_SEEDS.into_iter().filter(|(of, seed)| *of == size && *seed > runs);
             (1..=runs).chain(mended.map(|(_, seed)| seed)).collect()
         }
     };
+    if seeds.is_empty() {
+        return;
+    }
     let (mut time, mut events, mut commands) = (SimDuration::ZERO, 0, 0);
     let (begun, mut runs) = (computed_ms(), 0);
     for seed in seeds {

@@ -8,10 +8,9 @@ const PLAYED: &str = "AddTeam RemoveTeam AddSwitch RemoveSwitch Lacp Mode( Algor
 
 #[test]
 fn random_network_runs_obey_bandwidth_rules_and_recover() {
-    let number = |name, usual: u64| std::env::var(name).map_or(usual, |it| it.parse().unwrap());
     let (first, mut missed, mut failures) =
-        (number("NETWORK_FROM", 0), Vec::from_iter(PLAYED.split(' ')), Vec::new());
-    for seed in first..first + number("NETWORK_RUNS", 100) {
+        (lab_effort::number_in("NETWORK_FROM").unwrap_or(0), Vec::from_iter(PLAYED.split(' ')), Vec::new());
+    for seed in first..first + lab_effort::runs("NETWORK_RUNS", 25, 100) {
         match run(seed).map(|commands| format!("{commands:?}")) {
             Ok(commands) => missed.retain(|word| !commands.contains(word)),
             Err(stuck) => failures.push((seed, stuck)),
@@ -25,7 +24,7 @@ fn random_network_runs_obey_bandwidth_rules_and_recover() {
         "Play one seed alone to get its scenario.".into()
     };
     assert!(failures.is_empty(), "{}\n{scenario}", lines.join("\n"));
-    assert!(first > 0 || missed.is_empty(), "no run played {missed:?}");
+    assert!(first > 0 || !lab_effort::is_long() || missed.is_empty(), "no run played {missed:?}");
 }
 
 #[test]

@@ -7,13 +7,13 @@ use std::io::Write as _;
 use lab_tests::clock::computed_ms;
 use lab_tests::swarm::recovery::{Stuck, Tally, run};
 
-/// The runs that every test run plays.
-const QUICK: u64 = 400;
+/// In this many runs, the lab accepts a command of every kind.
+const RUNS_FOR_EVERY_KIND: u64 = 400;
 
 #[test]
 fn every_random_run_recovers() {
-    let number = |name| std::env::var(name).ok().map(|value| value.parse::<u64>().expect("a whole number"));
-    let (from, runs) = (number("RECOVERY_FROM").unwrap_or(1), number("RECOVERY_RUNS").unwrap_or(QUICK));
+    let from = lab_effort::number_in("RECOVERY_FROM").unwrap_or(1);
+    let runs = lab_effort::runs("RECOVERY_RUNS", 80, RUNS_FOR_EVERY_KIND);
     let (mut tally, begun) = (Tally::default(), computed_ms());
     let mut causes: Vec<(u64, Box<Stuck>)> = Vec::new();
     for seed in from..from + runs {
@@ -29,7 +29,10 @@ fn every_random_run_recovers() {
     }
     assert!(causes.is_empty(), "some runs did not recover; the first of each kind is shrunk above");
     let missed: Vec<&str> = tally.iter().filter(|(_, count)| *count == 0).map(|(kind, _)| kind).collect();
-    assert!(runs < QUICK || missed.is_empty(), "the lab accepted no command of these kinds: {missed:#?}");
+    assert!(
+        runs < RUNS_FOR_EVERY_KIND || missed.is_empty(),
+        "the lab accepted no command of these kinds: {missed:#?}"
+    );
 }
 
 #[test]
@@ -44,7 +47,7 @@ fn previously_failing_seeds_now_recover() {
 }
 
 fn print_tally(tally: &Tally, runs: u64, seconds: f64) {
-    if runs > QUICK {
+    if runs > RUNS_FOR_EVERY_KIND {
         tally.iter().for_each(|(kind, count)| print_uncaptured(&format!("{count:>8} {kind}")));
     }
     let counts = || tally.iter().map(|(_, count)| count);

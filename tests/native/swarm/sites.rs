@@ -23,7 +23,7 @@ const PLAYED: [&str; 9] = [
 #[test]
 fn every_run_keeps_the_invariants_and_recovers() {
     let (mut missed, mut failures) = (PLAYED.to_vec(), BTreeMap::new());
-    for seed in 0..std::env::var("SITES_RUNS").map_or(100, |runs| runs.parse().unwrap()) {
+    for seed in 0..lab_effort::number_in("SITES_RUNS").unwrap_or(100) {
         match run(seed, None).map(|commands| format!("{commands:?}")) {
             Ok(commands) => missed.retain(|word| !commands.contains(word)),
             Err(stuck) => {

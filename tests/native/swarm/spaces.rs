@@ -26,7 +26,7 @@ const PLAYED: [&str; 14] = [
 #[test]
 fn every_run_satisfies_the_invariants_and_recovers() {
     let (mut missed, mut failures) = (PLAYED.to_vec(), std::collections::BTreeMap::new());
-    for seed in 0..std::env::var("SPACES_RUNS").map_or(150, |runs| runs.parse().unwrap()) {
+    for seed in 0..lab_effort::runs("SPACES_RUNS", 30, 150) {
         match run(seed, None).map(|commands| format!("{commands:?}")) {
             Ok(commands) => missed.retain(|word| !commands.contains(word)),
             Err(stuck) => {
@@ -37,7 +37,7 @@ fn every_run_satisfies_the_invariants_and_recovers() {
         }
     }
     assert!(failures.is_empty(), "{}", failures.into_values().collect::<String>());
-    assert!(missed.is_empty(), "no run played {missed:?}");
+    assert!(!lab_effort::is_long() || missed.is_empty(), "no run played {missed:?}");
 }
 
 #[test]

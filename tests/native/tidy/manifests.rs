@@ -2,11 +2,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::source::root;
+use super::source::{root, rust_files};
 
-/// The crates that each crate may depend on directly, besides lab-text, which any crate may use.
+const FOR_ALL: [&str; 2] = ["lab-text", "lab-effort"];
+
+/// The crates that each crate may depend on directly, besides those that any crate may use.
 const MAY_KNOW: &[(&str, &[&str])] = &[
     ("lab-text", &[]),
+    ("lab-effort", &[]),
     ("lab-encoding", &[]),
     ("lab-kernel", &[]),
     ("lab-units", &[]),
@@ -195,7 +198,9 @@ const MAY_KNOW: &[(&str, &[&str])] = &[
     ),
     ("lab-serve", &[]),
     ("xtask", &["lab-serve"]),
-    ("page-tools", &[]),
+    ("page-bindgen", &[]),
+    ("page-splitter", &[]),
+    ("wasm-test-tools", &[]),
     (
         "lab-tests",
         &[
@@ -230,7 +235,7 @@ fn no_crate_depends_on_a_higher_layer() {
             may_know.get(name.as_str()).unwrap_or_else(|| panic!("{name} has no place in the direction"));
         let too_much: Vec<_> = workspace_dependencies(&manifest)
             .into_iter()
-            .filter(|known| known != "lab-text" && !allowed.contains(known.as_str()))
+            .filter(|known| !FOR_ALL.contains(&known.as_str()) && !allowed.contains(known.as_str()))
             .collect();
         assert!(too_much.is_empty(), "{name} must not know {too_much:?}");
     }
@@ -253,6 +258,29 @@ fn only_the_session_can_serialise_state() {
         ]
         .contains(&name.as_str());
         assert!(!below || !manifest.contains("\nserde"), "{name} must not know serde");
+    }
+}
+
+/// Cargo would skip the tests of a library with `test = false` without a word, and builds an empty program for one without it.
+#[test]
+fn a_library_builds_a_test_program_exactly_if_it_has_tests() {
+    for (name, manifest) in manifests() {
+        // The tests of xtask belong to its program, and not to its small library.
+        let Some((_, rest)) = manifest.split_once("\n[lib]\n").filter(|_| name != "xtask") else { continue };
+        let settings = rest.split("\n\n").next().unwrap_or_default();
+        let is_off = |key: &str| settings.lines().any(|line| line == format!("{key} = false"));
+        let files =
+            rust_files(&if name == "lab-tests" { "tests/src".into() } else { format!("crates/{name}/src") });
+        let lines = || files.iter().flat_map(|file| file.text.lines()).map(str::trim);
+        assert_eq!(is_off("test"), lines().all(|line| line != "#[test]"), "`test` in the manifest of {name}");
+        // The fences of a block come in pairs, and the first one names its language.
+        let mut openings =
+            lines().filter_map(|line| line.strip_prefix("//")?.get(2..)?.strip_prefix("```")).step_by(2);
+        assert_eq!(
+            is_off("doctest"),
+            openings.all(|language| language == "text"),
+            "`doctest` in the manifest of {name}"
+        );
     }
 }
 

@@ -128,6 +128,8 @@ impl Setup {
         arguments.push(format!("--user-data-dir={}", profile.display()));
         arguments.push(format!("--window-size={},{}", self.size.0, self.size.1));
         arguments.push(format!("--host-resolver-rules=MAP {INTRANET} 127.0.0.1"));
+        // The tabs then share the machine code of the program; see `process.rs`.
+        arguments.push("--process-per-site".into());
         // Lets a script read an element's role and name from the accessibility tree.
         arguments.push("--enable-blink-features=ComputedAccessibilityInfo".into());
         // Chromium does not start as root with its sandbox.

@@ -150,7 +150,8 @@ fn output_redirected_by_windows_powershell_can_be_read_back() {
     folder.write("exports/nodes.csv", redirected(NODES));
     assert!(folder.prints("import exports/*.csv").contains("Köln2"));
 
-    let hand_ins = include_str!("../../../../tests/links/hand-ins-v1.txt");
+    let all = include_str!("../../../../tests/links/hand-ins-v1.txt");
+    let hand_ins = &lab_effort::sample(all.split_inclusive('\n'), 20).collect::<String>();
     folder.write("hand-ins.txt", hand_ins);
     let marks = folder.prints("mark course hand-ins.txt --csv");
     folder.write("hand-ins.txt", redirected(hand_ins));

@@ -89,12 +89,9 @@ fn one_forced_run(seed: u64) {
 }
 
 fn for_all_seeds(run: fn(u64)) {
-    let seeds = match std::env::var("SWARM_SEED") {
-        Ok(seed) => {
-            let seed = seed.parse().expect("SWARM_SEED is a number");
-            seed..=seed
-        }
-        Err(_) => 1..=std::env::var("SWARM_RUNS").ok().and_then(|runs| runs.parse().ok()).unwrap_or(RUNS),
+    let seeds = match lab_effort::number_in("SWARM_SEED") {
+        Some(seed) => seed..=seed,
+        None => 1..=lab_effort::runs("SWARM_RUNS", RUNS / 5, RUNS),
     };
     for seed in seeds {
         if let Err(cause) = catch_unwind(AssertUnwindSafe(|| run(seed))) {

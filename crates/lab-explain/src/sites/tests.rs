@@ -327,8 +327,8 @@ fn random_commands(lab: &Session, rng: &mut Rng) -> Vec<Command> {
 
 #[test]
 fn every_outage_on_two_sites_has_a_cause_and_any_remedy_works() {
-    let mut explained = 0;
-    for seed in 0..300 {
+    let (runs, mut explained) = (lab_effort::quick_or_long(60, 300), 0);
+    for seed in 0..runs {
         let (mut lab, mut rng) =
             (lab(Protection::ALL[seed as usize % 5 % 4], seed), Rng::stream(seed, "two sites"));
         for _ in 0..3 + rng.below(6) {
@@ -363,5 +363,5 @@ fn every_outage_on_two_sites_has_a_cause_and_any_remedy_works() {
             explained += 1;
         }
     }
-    assert!(explained >= 150, "only {explained} outages");
+    assert!(explained >= runs / 2, "only {explained} outages");
 }

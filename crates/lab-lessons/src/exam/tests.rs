@@ -149,7 +149,9 @@ fn exams_on_the_whole_course_and_on_each_chapter_are_solved_with_full_points() {
 fn every_possible_exam_task_is_solvable_in_the_lab_of_its_lesson() {
     for (name, lesson) in course::lessons() {
         let own = Rc::new(lesson.clone());
-        for task in (1..=lesson.variants).filter_map(|variant| Task::of(name, &lesson, variant)) {
+        for task in
+            lab_effort::sample(1..=lesson.variants, 4).filter_map(|variant| Task::of(name, &lesson, variant))
+        {
             let variant = task.item.variant;
             let text = write::exam("One task", &[], &[task]);
             let exam = Rc::new(Lesson::read(&text).expect(name));

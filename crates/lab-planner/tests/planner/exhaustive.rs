@@ -77,7 +77,7 @@ fn plan_until_sized(description: &str) -> Report {
 #[test]
 fn survival_and_hosts_needed_agree_with_an_exhaustive_packing_or_show_the_run() {
     let (mut unfit, mut survived, mut worse_survival, mut worse_size) = (0, 0, 0, 0);
-    for design in (1..=500).map(SmallDesign::draw) {
+    for design in (1..=lab_effort::quick_or_long(50, 500)).map(SmallDesign::draw) {
         let (fewest, description) = (design.fewest_hosts(), &design.description);
         let report = plan_until_sized(description);
         let figures = &report.figures;
@@ -106,5 +106,6 @@ fn survival_and_hosts_needed_agree_with_an_exhaustive_packing_or_show_the_run() 
         worse_size += u32::from(size.shortfall.is_some());
     }
     let counts = [unfit, survived, worse_survival, worse_size];
-    assert!(counts.iter().all(|count| (5..400).contains(count)), "every outcome occurs: {counts:?}");
+    let expected = lab_effort::quick_or_long(1..50, 5..400);
+    assert!(counts.iter().all(|count| expected.contains(count)), "every outcome occurs: {counts:?}");
 }

@@ -1,5 +1,6 @@
 //! The lab's own incidents, explained and played again. `WOLFPACK_FIRST_INCIDENT=1000` tries another hundred.
 
+use lab_effort::{number_in, quick_or_long};
 use lab_import::Findings;
 use lab_import::story::{Cause, Confidence, RootCause, explain, incidents};
 use lab_rehearsal::exercise::Incident;
@@ -7,14 +8,15 @@ use lab_rehearsal::replay::Replay;
 
 use crate::noise::weathered;
 use crate::round_trip::collected;
-use crate::support::{lab_after, number_from, read, replay_of};
+use crate::support::{lab_after, read, replay_of};
 
 #[test]
 #[expect(clippy::print_stdout, reason = "the score is of interest with --nocapture")]
 fn the_first_cause_is_found_in_90_of_100_incidents_and_never_confidently_wrong() {
-    let first = number_from("WOLFPACK_FIRST_INCIDENT", 0);
+    let first = number_in("WOLFPACK_FIRST_INCIDENT").unwrap_or(0);
+    let incidents = quick_or_long(20, 100);
     let mut missed = [0, 0];
-    for seed in first..first + 100 {
+    for seed in first..first + incidents {
         let Incident { files, root_cause, on, suspects, truth, .. } = Incident::new(seed);
         assert!(suspects.contains(&on));
         let is_nameless = matches!(root_cause, RootCause::WitnessLost | RootCause::StorageDown);
@@ -36,8 +38,8 @@ fn the_first_cause_is_found_in_90_of_100_incidents_and_never_confidently_wrong()
             }
         }
     }
-    println!("{} of 100 in clean files, {} in noise", 100 - missed[0], 100 - missed[1]);
-    assert!(missed.iter().all(|count| *count <= 10));
+    println!("{} of {incidents} in clean files, {} in noise", incidents - missed[0], incidents - missed[1]);
+    assert!(missed.iter().all(|count| *count <= incidents / 10));
 }
 
 /// The exercise asks what happened first, but a story tells harmless planned work after the failure.

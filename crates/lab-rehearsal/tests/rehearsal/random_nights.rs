@@ -15,7 +15,7 @@ use lab_view::availability::Ledger;
 use lab_world::fault::{Fault, FaultTarget};
 use lab_world::{Command, World};
 
-use crate::support::{COLLECTOR, files_of, lab_after, number_from, read, text};
+use crate::support::{COLLECTOR, files_of, lab_after, read, text};
 
 const PRESETS: &[&str] = &[
     "datacenter -Nodes 2 -VMs 2",
@@ -82,9 +82,9 @@ enum Mistake {
 #[test]
 #[expect(clippy::print_stdout, reason = "the wrong stories are what a reader of this test's output wants")]
 fn the_story_of_a_random_incident_agrees_with_the_simulator() {
-    let first = number_from("WOLFPACK_FIRST_NIGHT", 0);
+    let first = lab_effort::number_in("WOLFPACK_FIRST_NIGHT").unwrap_or(0);
     let mut found = Vec::new();
-    for seed in (first..first + number_from("WOLFPACK_NIGHTS", 20)).chain(MENDED.iter().copied()) {
+    for seed in (first..first + lab_effort::runs("WOLFPACK_NIGHTS", 5, 20)).chain(MENDED.iter().copied()) {
         let mut night = Night::draw(seed);
         let findings = night.findings();
         let mistakes = night.mistakes(&findings);

@@ -12,7 +12,7 @@ use lab_units::{HostId, NodeId, WindowsVersion};
 use lab_world::Command;
 use lab_world::preset::{Preset, WitnessKind};
 
-use crate::support::{COLLECTOR, lab_after, number_from, read};
+use crate::support::{COLLECTOR, lab_after, read};
 
 /// From a preset, so that a mistake in building from a plan cannot be on both sides.
 fn random_cluster(seed: u64) -> Session {
@@ -83,7 +83,7 @@ fn matrix(lab: &Session) -> Option<impl PartialEq> {
 
 #[test]
 fn collected_clusters_have_the_same_quorum_matrix() {
-    let differing = (0..number_from("WOLFPACK_ROUND_TRIPS", 12)).filter_map(|seed| {
+    let differing = (0..lab_effort::number_in("WOLFPACK_ROUND_TRIPS").unwrap_or(12)).filter_map(|seed| {
         let mut lab = random_cluster(seed);
         let copy = imported(&mut lab);
         (matrix(&lab) != matrix(&copy)).then(|| format!("{:?} {:?}\n", lab.start(), lab.journal()))

@@ -67,10 +67,6 @@ pub(crate) fn run_to_end<T>(advance: impl FnMut() -> Option<T>) -> T {
     std::iter::repeat_with(advance).take(1_000_000).flatten().next().expect("the work ends")
 }
 
-pub(crate) fn number_from(variable: &str, default: u64) -> u64 {
-    std::env::var(variable).map_or(default, |text| text.parse().expect("a number"))
-}
-
 #[track_caller]
 pub(crate) fn assert_has(text: &str, words: &str) {
     assert!(text.contains(words), "{text}");

@@ -325,7 +325,7 @@ fn truncated_or_mutated_links_are_rejected() {
         assert!(decode(&link[..end]).is_err(), "cut at {end}");
     }
     let mut rng = Rng::stream(1, "test/mutations");
-    for number in 0..100_000 {
+    for number in 0..lab_effort::quick_or_long(3_000, 100_000) {
         let mut changed = letters.to_vec();
         for _ in 0..=rng.below(3) {
             mutate(&mut changed, &mut rng);

@@ -64,7 +64,7 @@ fn every_prefix_of_every_script_parses_without_panic() {
             let cuts = script.char_indices().map(|(at, _)| at).filter(|at| !is_inside_word(*at));
             prefixes.extend(cuts.map(|at| &script[..at]));
         }
-        prefixes.into_iter().for_each(|prefix| try_out(prefix, prefix.len()));
+        lab_effort::sample(prefixes, 25).for_each(|prefix| try_out(prefix, prefix.len()));
     });
 }
 

@@ -247,7 +247,7 @@ fn states_in_both_models(design: Design, gib: usize, actions: &[Action]) -> Vec<
 #[test]
 fn large_volumes_have_the_same_states_in_both_models() {
     for design in DESIGNS {
-        for seed in 0..50 {
+        for seed in 0..lab_effort::quick_or_long(5, 50) {
             for (step, (real, naive)) in
                 states_in_both_models(design, 600, &random_actions(seed, design.nodes)).iter().enumerate()
             {

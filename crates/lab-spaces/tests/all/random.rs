@@ -20,7 +20,7 @@ type Verdict = Result<(), &'static str>;
 
 #[test]
 fn the_invariants_hold_in_random_runs() {
-    for seed in 0..std::env::var("SPACES_RUNS").map_or(1_000, |runs| runs.parse().unwrap()) {
+    for seed in 0..lab_effort::runs("SPACES_RUNS", 100, 1_000) {
         assert_eq!(Run::new(seed).play(), Ok(()), "seed {seed}");
     }
 }

@@ -12,7 +12,6 @@ use lab_world::state::Outcome;
 
 use crate::bench::Bench;
 
-const RUNS: u64 = 100;
 const TEXTS: [&str; 9] =
     ["HV1", "LAN", "O'Neil $x", "2GB", "64GB", "600GB", "10Gbps", "10.0.1.0/24", "10.9.0.0/30"];
 
@@ -131,8 +130,8 @@ fn check_random_build(seed: u64) -> bool {
 
 #[test]
 fn picture_checklist_and_script_stay_correct_after_random_gestures() {
-    let number = |name| std::env::var(name).ok().map(|it| it.parse::<u64>().expect("it is a number"));
-    let (first, runs) = (number("WORKBENCH_SEED").unwrap_or(0), number("WORKBENCH_RUNS").unwrap_or(RUNS));
+    let first = lab_effort::number_in("WORKBENCH_SEED").unwrap_or(0);
+    let runs = lab_effort::number_in("WORKBENCH_RUNS").unwrap_or(100);
     let results: Vec<_> = (first..first + runs)
         .map(|seed| (seed, std::panic::catch_unwind(|| check_random_build(seed))))
         .collect();

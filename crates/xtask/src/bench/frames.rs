@@ -78,7 +78,16 @@ fn browser_program(workspace: &Workspace, name: &'static str) -> Result<Command>
     }
     let browser = browser::find(workspace)?;
     let mut cargo = workspace.cargo();
-    cargo.args(["run", "--quiet", "--locked", "-p", "lab-tests", "--features", "browser", "--bin", name]);
+    cargo.args([
+        "run",
+        "--quiet",
+        "--locked",
+        "-p",
+        "lab-tests",
+        "--features=programs,browser",
+        "--bin",
+        name,
+    ]);
     cargo.env("LAB_DIST", dist).env("CHROME", browser.chrome).env("CHROMEDRIVER", browser.driver);
     Ok(cargo)
 }

@@ -1,7 +1,6 @@
 //! Builds the lab's program for the browser: compiles it, splits it, generates its JavaScript, and shrinks it.
 //!
-//! `crates/page-tools` does the splitting and the JavaScript. It is built from the libraries of wasm-bindgen and
-//! wasm-split.
+//! `crates/page-splitter` does the splitting, and `crates/page-bindgen` writes the JavaScript.
 
 use std::fs;
 use std::hash::{DefaultHasher, Hash, Hasher};
@@ -11,11 +10,16 @@ use std::thread;
 use super::{Profile, bundle, minify};
 use crate::error::{Error, Result};
 use crate::pins::WASM_TARGET;
+use crate::progress::print_line;
+use crate::tools::page_tools::{BINDGEN, SPLITTER};
 use crate::tools::{self, Tool};
 use crate::workspace::Workspace;
 
 /// The page's crate, as its files are named.
 const PAGE: &str = "lab-web";
+/// The quick build and the Wasm tests select the same packages, so that they share every compiled crate.
+pub(crate) const QUICK_BUILD: [&str; 5] =
+    ["--profile=dev", "--target", WASM_TARGET, "--package=lab-web", "--package=lab-tests"];
 /// Keeps the relocations in the linked Wasm, which the splitter needs.
 const LINK_ARGUMENT: &str = "-Clink-args=--emit-relocs";
 /// Turns off the passes of LLVM that keep values in registers. Wasm has none: they only add locals, which compress badly.
@@ -56,18 +60,22 @@ impl Program {
 
 /// Compiles the changed crates. If nothing has changed, skips the later steps.
 pub(super) fn make(workspace: &Workspace, profile: Profile) -> Result<Program> {
-    tools::ensure(workspace, &[Tool::WasmTarget, Tool::PageTools])?;
-    let wasm = compile(workspace, profile)?;
+    tools::ensure(workspace, &[Tool::WasmTarget, Tool::Npm, Tool::Crates])?;
+    let needed: &[Tool] = match profile {
+        Profile::Release => &[Tool::Bindgen, Tool::Splitter],
+        Profile::Dev => &[Tool::Bindgen],
+    };
+    let wasm = tools::ensure_beside(workspace, needed, || compile(workspace, profile))?;
     let cache = workspace.target().join("program").join(cargo_profile_name(profile));
     let (folder, note) = (cache.join("files"), cache.join("made-from"));
-    let made_from = made_from(workspace, &wasm)?;
+    let made_from = made_from(workspace, profile, &wasm)?;
     if !fs::read_to_string(&note).is_ok_and(|text| text == made_from) {
         // The note is written last, so that an interrupted run is not mistaken for a finished one.
         fs::remove_file(&note).ok();
         write_files(workspace, profile, &wasm, &folder)?;
         fs::write(&note, &made_from).map_err(|error| Error::unwritable(&note, &error))?;
     }
-    // Hashing the 30 MB of the quick build would take a second.
+    // Hashing the 40 MB of the quick build would take a second.
     let stamp =
         if profile == Profile::Release { content_hash(&folder)? } else { digest(&[made_from.into()]) };
     Ok(Program { folder, stamp })
@@ -76,15 +84,21 @@ pub(super) fn make(workspace: &Workspace, profile: Profile) -> Result<Program> {
 fn write_files(workspace: &Workspace, profile: Profile, wasm: &Path, folder: &Path) -> Result {
     fs::remove_dir_all(folder).ok();
     fs::create_dir_all(folder).map_err(|error| Error::unwritable(folder, &error))?;
-    let form = if profile == Profile::Release { "web-parts" } else { "web" };
-    workspace.run("page-tools", workspace.command(tools::PAGE_TOOLS).arg(form).arg(wasm).arg(folder))?;
-    if profile == Profile::Release {
-        optimise_wasm(workspace, folder)?;
-        workspace.run("page-tools", workspace.command(tools::PAGE_TOOLS).arg("compact").arg(folder))?;
-        bundle::pack(folder, &sorted_file_names(folder)?)?;
-        minify_scripts(workspace, folder)?;
+    if profile == Profile::Dev {
+        return bind(workspace, wasm, folder);
     }
-    Ok(())
+    workspace.run_quietly(SPLITTER, workspace.command(SPLITTER).arg("split").args([wasm, folder]))?;
+    let unbound = folder.join(PAGE).with_extension("wasm");
+    bind(workspace, &unbound, folder)?;
+    fs::remove_file(&unbound).map_err(|error| Error::unwritable(&unbound, &error))?;
+    optimise_wasm(workspace, folder)?;
+    workspace.run_quietly(SPLITTER, workspace.command(SPLITTER).arg("compact").arg(folder))?;
+    bundle::pack(folder, &sorted_file_names(folder)?)?;
+    minify_scripts(workspace, folder)
+}
+
+fn bind(workspace: &Workspace, wasm: &Path, folder: &Path) -> Result {
+    workspace.run_quietly(BINDGEN, workspace.command(BINDGEN).arg("web").args([wasm, folder]))
 }
 
 fn cargo_profile_name(profile: Profile) -> &'static str {
@@ -97,22 +111,17 @@ fn cargo_profile_name(profile: Profile) -> &'static str {
 /// The Wasm as rustc links it.
 fn compile(workspace: &Workspace, profile: Profile) -> Result<PathBuf> {
     let mut cargo = workspace.cargo();
-    cargo.args([
-        "build",
-        "--locked",
-        "-p",
-        PAGE,
-        "--target",
-        WASM_TARGET,
-        "--profile",
-        cargo_profile_name(profile),
-    ]);
-    if profile == Profile::Release {
+    cargo.args(["build", "--locked"]);
+    if profile == Profile::Dev {
+        // There are no examples. Asking for them gives the dependencies the features that the tests will need.
+        cargo.args(QUICK_BUILD).args(["--bin", PAGE, "--examples"]);
+    } else {
+        cargo.args(["--package", PAGE, "--target", WASM_TARGET, "--profile", cargo_profile_name(profile)]);
         let flags = [remapped_paths(workspace), vec![LINK_ARGUMENT.into(), LLVM_ARGUMENTS.into()]].concat();
         // `RUSTFLAGS` would be split at a space in a path.
         cargo.args(["--features", PARTS]).env("CARGO_ENCODED_RUSTFLAGS", flags.join("\x1f"));
     }
-    workspace.compile("the lab's program", "some minutes the first time", &mut cargo)?;
+    workspace.compile("the lab", "some minutes the first time", &mut cargo)?;
     let folder = if profile == Profile::Dev { "debug" } else { cargo_profile_name(profile) };
     Ok(workspace.target().join(WASM_TARGET).join(folder).join(PAGE).with_extension("wasm"))
 }
@@ -128,13 +137,14 @@ pub(crate) fn remapped_paths(workspace: &Workspace) -> Vec<String> {
 }
 
 /// Identifies the inputs of the finished files: the linked Wasm and the tools.
-fn made_from(workspace: &Workspace, wasm: &Path) -> Result<String> {
-    let tools = workspace.installed(tools::PAGE_TOOLS);
-    let modified = |path: &Path| {
+fn made_from(workspace: &Workspace, profile: Profile, wasm: &Path) -> Result<String> {
+    let mut files = vec![wasm.to_owned(), workspace.installed(BINDGEN)];
+    files.extend((profile == Profile::Release).then(|| workspace.installed(SPLITTER)));
+    let modified = |path: &PathBuf| {
         fs::metadata(path).and_then(|it| it.modified()).map_err(|error| Error::unreadable(path, &error))
     };
-    let (times, npm) =
-        ([modified(wasm)?, modified(&tools)?], digest(&[tools::npm::LOCK.into(), SHRINK.into()]));
+    let times = files.iter().map(modified).collect::<Result<Vec<_>>>()?;
+    let npm = digest(&[tools::npm::LOCK.into(), SHRINK.into()]);
     Ok(format!("{times:?} {npm} {} {}", bundle::SMALL_CHUNK, bundle::FROM_BUNDLE))
 }
 
@@ -146,8 +156,7 @@ fn minify_scripts(workspace: &Workspace, folder: &Path) -> Result {
 
 /// Optimises every part.
 fn optimise_wasm(workspace: &Workspace, folder: &Path) -> Result {
-    tools::ensure(workspace, &[Tool::Npm])?;
-    println!("  making it small (about a minute)");
+    print_line("  making it small (about a minute)");
     let mut parts = sorted_file_names(folder)?;
     parts.retain(|name| name.ends_with(".wasm"));
     let work = |(number, names): (usize, Vec<String>)| {

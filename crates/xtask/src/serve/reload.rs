@@ -4,8 +4,10 @@ use std::sync::Mutex;
 use std::time::SystemTime;
 
 use lab_serve::Response;
+use serde_json::{Value, json};
 
 use super::watch::Change;
+use crate::progress::{self, Task};
 
 const SCRIPT: &str = include_str!("../../tools/reload.js");
 const SCRIPT_PATH: &str = "/xtask-reload.js";
@@ -13,7 +15,7 @@ const STATUS_PATH: &str = "/xtask-status";
 /// Replaces the service worker, which would answer with the files of an earlier build.
 const NO_WORKER: &str = "self.skipWaiting();";
 /// Stands in for the lab until a build has succeeded. The script shows the status on it.
-const EMPTY_PAGE: &str = "<!doctype html><title>Wolfpack</title><body>";
+const WAITING_PAGE: &str = include_str!("../../tools/waiting.html");
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Status {
@@ -35,7 +37,7 @@ struct Builds {
 
 impl Default for Reloader {
     fn default() -> Self {
-        Self(Mutex::new(Builds { status: Status::Built(Change::Other), site: now_ms(), styles: 0 }))
+        Self(Mutex::new(Builds { status: Status::Building, site: now_ms(), styles: 0 }))
     }
 }
 
@@ -58,20 +60,27 @@ impl Reloader {
             SCRIPT_PATH => script(SCRIPT),
             STATUS_PATH => {
                 let message = match status {
-                    Status::Building => "Building…",
+                    Status::Building => "Building the lab…",
                     Status::Built(_) => "",
                     Status::Failed => "The build failed. The terminal says why.",
                 };
-                let json = serde_json::json!({ "message": message, "site": site, "styles": styles });
+                let tasks: Vec<Value> = progress::tasks().iter().map(task_as_json).collect();
+                let json = json!({ "message": message, "tasks": tasks, "site": site, "styles": styles });
                 Response::new("200 OK", "application/json", json.to_string().into())
             }
             _ if path.ends_with("/sw.js") => script(NO_WORKER),
             _ if path.ends_with('/') && usual.is_not_found() && !matches!(status, Status::Built(_)) => {
-                Response::new("503 Service Unavailable", "text/html", EMPTY_PAGE.into()).with_html(&follower)
+                Response::new("503 Service Unavailable", "text/html", WAITING_PAGE.into())
+                    .with_html(&follower)
             }
             _ => usual.with_html(&follower),
         }
     }
+}
+
+fn task_as_json(task: &Task) -> Value {
+    let (seconds, state) = (task.begun.elapsed().as_secs(), &task.state);
+    json!({ "what": task.what, "seconds": seconds, "detail": state.detail, "count": state.count })
 }
 
 fn now_ms() -> u64 {
@@ -91,11 +100,13 @@ mod tests {
     }
 
     #[test]
-    fn a_missing_page_gets_a_placeholder_after_a_failed_build() {
+    fn a_missing_page_gets_a_placeholder_until_a_build_has_succeeded() {
         let reloader = Reloader::default();
         let is_missing = || reloader.respond("/", Response::text("404 Not Found")).is_not_found();
-        assert!(is_missing());
+        assert!(!is_missing());
         reloader.announce(Status::Failed);
         assert!(!is_missing());
+        reloader.announce(Status::Built(Change::Other));
+        assert!(is_missing());
     }
 }

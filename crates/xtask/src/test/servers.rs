@@ -1,5 +1,6 @@
 //! The settings of `docs/how-to/host.md` on real nginx and Apache, and the site after Jekyll: `tests/browser/servers`.
 
+use super::{Queue, browser};
 use crate::build::Profile;
 use crate::error::{Error, Result};
 use crate::workspace::Workspace;
@@ -7,8 +8,8 @@ use crate::workspace::Workspace;
 /// Each is also the name of its Debian package. The step does not install them, because Debian would start the servers.
 const PROGRAMS: [&str; 3] = ["nginx", "apache2", "jekyll"];
 
-pub(super) fn tests(workspace: &Workspace) -> Result {
-    let mut cargo = super::e2e::chromium_tests(workspace, Profile::Release)?;
+pub(super) fn tests(workspace: &Workspace, queue: &Queue<'_>) -> Result {
+    let mut programs = Vec::new();
     for name in PROGRAMS {
         // Only root has that folder on the PATH.
         let found =
@@ -17,7 +18,10 @@ pub(super) fn tests(workspace: &Workspace) -> Result {
             format!("This step needs Debian or Ubuntu: run `apt-get install {}`", PROGRAMS.join(" "));
         let program =
             found.ok_or_else(|| Error::new("servers", format!("{name} is not installed"), remedy))?;
-        cargo.env(format!("LAB_{}", name.to_uppercase()), program);
+        programs.push((format!("LAB_{}", name.to_uppercase()), program));
     }
-    workspace.run("server tests", cargo.args(["--", "--ignored", "--show-output", "servers::"]))
+    let mut command = browser::in_chromium(workspace, queue, Profile::Release)?;
+    command.envs(programs).args(["--ignored", "--show-output"]).args(queue.test_arguments_or(&["servers::"]));
+    queue.add("the servers", command);
+    Ok(())
 }

@@ -1,33 +1,48 @@
-//! Tests compiled to Wasm: the replays in Node, and those of the page in headless Chrome.
+//! Tests compiled to Wasm: the replays in Node.js, and those of the page in headless Chrome.
 
-use std::process::Command;
-
+use super::Queue;
+use super::programs::build_each;
+use crate::build::QUICK_BUILD;
 use crate::error::Result;
-use crate::pins::WASM_TARGET;
-use crate::tools::{PAGE_TOOLS, Tool, browser};
+use crate::tools::page_tools::TEST_RUNNER;
+use crate::tools::{self, Tool, browser};
 use crate::workspace::Workspace;
 
-pub(super) const NEEDS: [Tool; 3] = [Tool::WasmTarget, Tool::TestTools, Tool::Browser];
+pub(super) const NEEDS: [Tool; 2] = [Tool::WasmTarget, Tool::Browser];
 
-/// The other tests read files or start programs, which Wasm cannot. One call builds the shared crates once.
-const PROGRAMS: [&str; 4] = ["--package=lab-web", "--test=web", "--package=lab-tests", "--test=replay"];
-
-pub(super) fn tests(workspace: &Workspace) -> Result {
-    workspace.run("tests of page-tools", &mut cargo_test_of_tools(workspace))?;
-    let mut cargo = cargo_test(workspace);
-    cargo.arg("--no-fail-fast").env("CHROMEDRIVER", browser::find(workspace)?.driver);
-    workspace.run("Wasm tests", &mut cargo)
+pub(super) fn quick(workspace: &Workspace, queue: &Queue<'_>) -> Result {
+    // The other tests read files or start programs, which Wasm cannot.
+    add_programs(workspace, queue, &["--test=web", "--test=replay"], Some(&browser::find(workspace)?.driver))
 }
 
-pub(super) fn cargo_test_of_tools(workspace: &Workspace) -> Command {
-    let mut cargo = super::clippy::cargo_test(workspace);
-    // With this feature, its dependencies are those that were built for the runner of the Wasm tests.
-    cargo.args(["--package", PAGE_TOOLS, "--features=tests"]);
-    cargo
+pub(super) fn long(workspace: &Workspace, queue: &Queue<'_>) -> Result {
+    add_programs(workspace, queue, &["--test=replay", "--features=lab-effort/long"], None)
 }
 
-pub(super) fn cargo_test(workspace: &Workspace) -> Command {
-    let mut cargo = super::clippy::cargo_test(workspace);
-    cargo.args(["--target", WASM_TARGET]).args(PROGRAMS);
-    cargo
+fn add_programs(
+    workspace: &Workspace,
+    queue: &Queue<'_>,
+    selection: &[&str],
+    driver: Option<&str>,
+) -> Result {
+    let (mut cargo, mut programs) = (workspace.cargo(), Vec::new());
+    cargo.args(["test", "--locked"]).args(QUICK_BUILD).args(selection);
+    let build = || build_each(workspace, "the Wasm tests", cargo, |program| programs.push(program));
+    tools::ensure_beside(workspace, &[Tool::TestTools], build)?;
+    for program in programs {
+        for (run, arguments) in (1..).zip(one_name_each(queue.test_arguments())) {
+            let mut command = program.command(workspace, Some(TEST_RUNNER));
+            command.args(arguments).envs(driver.map(|driver| ("CHROMEDRIVER", driver)));
+            // Each run needs a log of its own.
+            let number = if run == 1 { String::new() } else { format!(" {run}") };
+            queue.add(&format!("{} as Wasm{number}", program.name), command);
+        }
+    }
+    Ok(())
+}
+
+/// The runner takes only one name, so several names need several runs.
+fn one_name_each(arguments: &[String]) -> Vec<&[String]> {
+    let are_names = !arguments.is_empty() && arguments.iter().all(|argument| !argument.starts_with('-'));
+    if are_names { arguments.chunks(1).collect() } else { vec![arguments] }
 }

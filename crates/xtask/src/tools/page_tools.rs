@@ -3,60 +3,79 @@
 use std::fs;
 use std::io;
 use std::path::Path;
+use std::process::Command;
 
 use super::ToolStatus;
 use crate::error::{Error, Result};
 use crate::workspace::{Workspace, with_ending};
 
-/// The package, and the one of its programs that makes the page.
-pub(crate) const PAGE_TOOLS: &str = "page-tools";
+pub(crate) const BINDGEN: &str = "page-bindgen";
+pub(crate) const SPLITTER: &str = "page-splitter";
+const TEST_TOOLS: &str = "wasm-test-tools";
+pub(crate) const PACKAGES: [&str; 3] = [BINDGEN, SPLITTER, TEST_TOOLS];
+pub(crate) const TEST_RUNNER: &str = "wasm-bindgen-test-runner";
 
-/// A program of the package.
+/// The program of one of the packages.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Program {
-    binary: &'static str,
-    feature: &'static str,
+    package: &'static str,
+    features: &'static str,
     /// The names under which it is looked for.
     names: &'static [&'static str],
     what: &'static str,
     takes: &'static str,
 }
 
-pub(super) const PAGE: Program = Program {
-    binary: PAGE_TOOLS,
-    feature: "",
-    names: &[PAGE_TOOLS],
-    what: "the tools that make the page",
-    takes: "about a minute, once",
+pub(super) const BINDGEN_PROGRAM: Program = Program {
+    package: BINDGEN,
+    features: "",
+    names: &[BINDGEN],
+    what: "wasm-bindgen",
+    takes: "once, beside the page",
 };
 
-pub(super) const TEST_RUNNER: Program = Program {
-    binary: "page-tools-tests",
-    feature: "tests",
-    names: &["wasm-bindgen-test-runner"],
+pub(super) const SPLITTER_PROGRAM: Program = Program {
+    package: SPLITTER,
+    features: "",
+    names: &[SPLITTER],
+    what: "the splitter",
+    takes: "once, beside the page",
+};
+
+pub(super) const TEST_RUNNER_PROGRAM: Program = Program {
+    package: TEST_TOOLS,
+    features: "",
+    names: &[TEST_RUNNER],
     what: "the runner of the Wasm tests",
-    takes: "about a minute, once",
+    takes: "once, beside the tests",
 };
 
-pub(super) const WASM_PACK: Program = Program {
-    binary: "page-tools-tests",
-    feature: "wasm-pack",
+pub(super) const WASM_PACK_PROGRAM: Program = Program {
+    package: TEST_TOOLS,
+    features: "wasm-test-tools/wasm-pack",
     names: &["wasm-bindgen", "wasm-pack"],
     what: "wasm-pack",
-    takes: "about 2 minutes, once",
+    takes: "about 3 minutes, once",
 };
+
+/// Selects all the packages, even to build one. Their shared crates then have the same features, and are compiled once.
+pub(crate) fn select_packages(cargo: &mut Command) -> &mut Command {
+    cargo.arg("--profile=tools").args(PACKAGES.map(|name| format!("--package={name}")))
+}
 
 impl Program {
     pub(super) fn ensure(&self, workspace: &Workspace) -> Result<ToolStatus> {
-        // A feature changes how the shared crates are compiled. With the widest one in use they are compiled only once.
-        let widest = [WASM_PACK, TEST_RUNNER]
-            .into_iter()
-            .find(|it| it.feature == self.feature || it.is_installed(workspace));
-        let mut cargo = workspace.cargo();
-        cargo.args(["build", "--locked", "-p", PAGE_TOOLS, "--bin", self.binary]);
-        cargo.args(["--features", widest.map_or("", |program| program.feature)]);
+        let mut cargo = workspace.cargo_in_background();
+        select_packages(cargo.args([
+            "build",
+            "--locked",
+            "--bin",
+            self.package,
+            "--features",
+            self.features,
+        ]));
         let has_compiled = workspace.compile(self.what, self.takes, &mut cargo)?;
-        let built = workspace.target().join("debug").join(with_ending(self.binary));
+        let built = workspace.target().join("tools").join(with_ending(self.package));
         for name in self.names {
             // `.cargo/config.toml` and wasm-pack look for them there, wherever cargo builds.
             let installed = workspace.installed(name);
@@ -64,10 +83,6 @@ impl Program {
         }
         let names = self.names.join(", ");
         Ok(if has_compiled { ToolStatus::Installed(names) } else { ToolStatus::Present(names) })
-    }
-
-    fn is_installed(&self, workspace: &Workspace) -> bool {
-        self.names.iter().all(|name| workspace.installed(name).is_file())
     }
 }
 

@@ -25,6 +25,7 @@ use std::io::Write as _;
 
 use crate::bench::WITNESS_LUN;
 use lab_cluster::Witness;
+use lab_effort::quick_or_long;
 use lab_units::WindowsVersion;
 use proof::Situation::{
     self, AllDown, Challenge, LastManStanding, Outdated, Split, TieDecided, TieLost, Whole,
@@ -44,7 +45,7 @@ fn check_model(
     (depth, bursts): Reach,
     expected: &[Situation],
 ) {
-    let deeper = std::env::var("MODEL_DEEPER").ok().and_then(|more| more.parse().ok()).unwrap_or(0);
+    let deeper = lab_effort::number_in("MODEL_DEEPER").unwrap_or(0) as u32;
     let (depth, bursts) = (depth + deeper, bursts.max(deeper));
 
     let found = Model { version, nodes, witness, depth, bursts }.explore();
@@ -70,7 +71,7 @@ fn check_model(
 /// Two nodes have a majority only together (facts: quorum Q1, Q2), unless one of them has lost its vote.
 #[test]
 fn two_nodes_are_safe_in_all_explored_states() {
-    let far = (8, 1);
+    let far = quick_or_long((4, 1), (8, 1));
     check_model(WindowsVersion::Ws2008R2, 2, None, far, &[TieLost, AllDown, Whole]);
     for version in [WindowsVersion::Ws2012R2, WindowsVersion::Ws2022] {
         check_model(version, 2, None, far, &[Split, TieDecided, LastManStanding, AllDown, Whole]);
@@ -79,7 +80,7 @@ fn two_nodes_are_safe_in_all_explored_states() {
 
 #[test]
 fn two_nodes_with_disk_witness_are_safe_in_all_explored_states() {
-    let far = (6, 1);
+    let far = quick_or_long((4, 1), (6, 1));
     check_model(
         WindowsVersion::Ws2008R2,
         2,
@@ -94,7 +95,7 @@ fn two_nodes_with_disk_witness_are_safe_in_all_explored_states() {
 
 #[test]
 fn two_nodes_with_share_witness_are_safe_in_all_explored_states() {
-    let far = (6, 1);
+    let far = quick_or_long((4, 1), (6, 1));
     check_model(
         WindowsVersion::Ws2008R2,
         2,

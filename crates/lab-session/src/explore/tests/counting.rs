@@ -36,14 +36,17 @@ fn healthy_presets_are_counted_unless_their_nodes_depend_on_more_than_votes() {
 
 #[test]
 fn counting_agrees_with_simulation_in_random_clusters() {
-    let mut counted = 0;
-    for seed in 0..300 {
+    let (clusters, mut counted) = (lab_effort::quick_or_long(30, 300), 0);
+    for seed in 0..clusters {
         let session = random_cluster(&mut Rng::stream(seed, "explore/counting"));
         if session.world().database().is_some() {
-            counted += u32::from(compare_with_simulation(&session, &format!("seed {seed}")).1);
+            counted += u64::from(compare_with_simulation(&session, &format!("seed {seed}")).1);
         }
     }
-    assert!((100..280).contains(&counted), "both methods occur: {counted} were counted");
+    assert!(
+        (clusters / 3..clusters * 14 / 15).contains(&counted),
+        "both methods occur: {counted} were counted"
+    );
 }
 
 fn random_cluster(rng: &mut Rng) -> Session {

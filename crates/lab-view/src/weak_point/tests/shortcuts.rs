@@ -1,6 +1,7 @@
 //! The search with its shortcuts finds exactly what a trial of every failure and a look at every service finds.
 
 use lab_cluster::{MoveKind, Order, RuleChange, RuleType, Setting};
+use lab_effort::quick_or_long;
 use lab_kernel::Rng;
 use lab_units::{CsvId, HostId, NodeId};
 use lab_world::preset::{GuestStorage, Protection};
@@ -78,13 +79,14 @@ fn shortcuts_save_trials_in_a_uniform_cluster() {
 
 #[test]
 fn shortcuts_change_no_weak_point_of_random_labs() {
-    let saved = (0..60).filter(|seed| compare_random_lab(*seed, false) > 0).count();
-    assert!(saved > 40, "only {saved} labs have used a shortcut");
+    let labs = quick_or_long(12, 60);
+    let saved = (0..labs).filter(|seed| compare_random_lab(*seed, false) > 0).count() as u64;
+    assert!(saved > labs * 2 / 3, "only {saved} labs have used a shortcut");
 }
 
 #[test]
 fn shortcuts_change_no_pair_of_random_labs() {
-    let saved: usize = (100..103).map(|seed| compare_random_lab(seed, true)).sum();
+    let saved: usize = (100..quick_or_long(101, 103)).map(|seed| compare_random_lab(seed, true)).sum();
     assert!(saved > 0, "no lab has used a shortcut");
 }
 
@@ -99,9 +101,12 @@ fn shortcuts_change_no_pair_of_random_labs_whose_hosts_are_alike() {
             world.hosts.ids().map(|it| kinds.likeness(world, loss(it)).in_cluster).collect();
         distinct.len() < world.hosts.len()
     };
-    let saved: usize =
-        (200..300).filter(has_hosts_alike).take(3).map(|seed| compare_random_lab(seed, true)).sum();
-    assert!(saved > 100, "only {saved} trials were saved");
+    let saved: usize = (200..300)
+        .filter(has_hosts_alike)
+        .take(quick_or_long(1, 3))
+        .map(|seed| compare_random_lab(seed, true))
+        .sum();
+    assert!(saved > quick_or_long(30, 100), "only {saved} trials were saved");
 }
 
 fn random_stream(seed: u64) -> Rng {

@@ -111,9 +111,8 @@ fn an_undetected_loss_of_majority_is_not_reported_as_quorate() {
 
 #[test]
 fn all_panels_show_the_same_votes_in_random_runs() {
-    let number =
-        |name, default| std::env::var(name).map_or(default, |it| it.parse().expect("it is a number"));
-    for seed in (number("VOTE_FROM", 0)..).take(number("VOTE_RUNS", RUNS) as usize) {
+    let first = lab_effort::number_in("VOTE_FROM").unwrap_or(0);
+    for seed in first..first + lab_effort::number_in("VOTE_RUNS").unwrap_or(RUNS) {
         let mut dice = Rng::stream(seed, "votes");
         let mut script = format!("{} -Seed {seed}", random_preset(seed, &mut dice));
         let (mut session, mut shell) = (after(&script), Shell::new());

@@ -120,7 +120,7 @@ fn no_action_in_one_step_makes_a_later_step_impossible() {
             if !next.find_task() || next.attempt.has_new_lab() {
                 continue;
             }
-            for action in offered_actions(&start.lab) {
+            for action in lab_effort::sample(offered_actions(&start.lab), 15) {
                 let mut stray = start.clone();
                 tried += 1;
                 if stray.passes_despite_action(&action, &solution) && !stray.solves_the_rest() {
@@ -129,7 +129,7 @@ fn no_action_in_one_step_makes_a_later_step_impossible() {
             }
         }
     }
-    assert!(dead_ends.is_empty() && tried > 1_000, "{tried}: {dead_ends:#?}");
+    assert!(dead_ends.is_empty() && tried > lab_effort::quick_or_long(60, 1_000), "{tried}: {dead_ends:#?}");
 }
 
 #[test]

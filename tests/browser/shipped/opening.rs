@@ -1,11 +1,10 @@
-//! A lesson shows and takes input before its interpreter has arrived. Only the published site comes in parts.
+//! A lesson shows and takes input before its interpreter has arrived.
 
-use std::fs;
 use std::rc::Rc;
 use std::sync::{Arc, Mutex, RwLock};
 
 use lab_lessons::{Lesson, Opening};
-use lab_tests::browser::{Response, Setup, Site, Tab, in_browser_with};
+use lab_tests::browser::{Response, Setup, Tab, in_browser_with};
 use xtask::first_visit::{FIRST_LESSON, figure_files, lesson_files};
 
 const EXERCISE: &str = "---\ntitle: Move\npanels: datacenter\n---\n```start\nUse-LabPreset two-node-csv -Era 2008R2\n```\n\
@@ -13,10 +12,9 @@ const EXERCISE: &str = "---\ntitle: Move\npanels: datacenter\n---\n```start\nUse
     - [x] Hardly\n```\n```button Move it\nMove-ClusterVirtualMachineRole SQL1 -Node HV2\n```\n\
     ```check Moved\nSQL1 online on HV2\n```\n";
 
-/// The files that `cargo xtask size` counts; `None` for the quick build.
-fn counted_files(files: fn(&str) -> Vec<String>) -> Option<Vec<String>> {
-    let page = fs::read_to_string(Site::folder().join("index.html")).expect("the site is built");
-    page.contains("data-openings").then(|| files(&page))
+/// The files that `cargo xtask size` counts.
+fn counted_files(files: fn(&str) -> Vec<String>) -> Vec<String> {
+    files(&super::front_page())
 }
 
 fn first_visit() -> Setup {
@@ -33,7 +31,7 @@ fn wait_for_stored_attempt(tab: &Tab) {
 
 #[test]
 fn lesson_1_is_interactive_after_only_the_initial_download() {
-    let Some(counted) = counted_files(lesson_files) else { return };
+    let counted = counted_files(lesson_files);
     in_browser_with(first_visit(), |tab| {
         let (gate, served) = (Arc::new(RwLock::new(())), Arc::new(Mutex::new(Vec::new())));
         let closed = gate.write().expect("it is new");
@@ -71,7 +69,7 @@ fn lesson_1_is_interactive_after_only_the_initial_download() {
 
 #[test]
 fn a_figure_plays_after_only_the_initial_download() {
-    let Some(counted) = counted_files(figure_files) else { return };
+    let counted = counted_files(figure_files);
     in_browser_with(first_visit(), |tab| {
         tab.site.behave(move |path, usual| {
             let is_code = [".wasm", ".css", ".js"].iter().any(|ending| path.ends_with(ending));
@@ -89,9 +87,6 @@ fn a_figure_plays_after_only_the_initial_download() {
 
 #[test]
 fn work_done_before_the_lab_loads_survives_a_failed_download() {
-    if counted_files(lesson_files).is_none() {
-        return;
-    }
     let lesson = Rc::new(Lesson::read(EXERCISE).expect("it is a lesson"));
     let link = Opening::link(&lesson, 1, "").expect("it starts");
     in_browser_with(Setup { logs_errors: true, ..first_visit() }, |tab| {

@@ -1,5 +1,5 @@
-//! `page-tools-tests`: wasm-pack, wasm-bindgen and its test runner in one program. The name by which it is
-//! called selects the tool, so that wasm-pack and cargo find each one where they expect it.
+//! wasm-pack, wasm-bindgen and its test runner in one program. The name by which it is called selects the tool,
+//! so that wasm-pack and cargo find each one where they expect it.
 
 use std::env;
 use std::error::Error;
