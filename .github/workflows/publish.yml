@@ -1,22 +1,35 @@
-# Publishes the default branch on GitHub Pages, and attaches the files of a release to a tag such as v0.2.0.
-# docs/contributing/releasing.md names the two settings that a fork needs.
-name: Publish
+# Tests every push and pull request. If the tests pass, it publishes the default branch on GitHub Pages, and attaches the
+# files of a release to a tag such as v0.2.0. docs/contributing/releasing.md names the two settings that a fork needs.
+name: Test and publish
 
 on:
   push:
     branches: ["**"]
     tags: ["v*"]
+  pull_request:
   workflow_dispatch:
 
 permissions:
   contents: read
 
-concurrency: publish-${{ github.ref }}
+concurrency:
+  group: publish-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
-  build-site:
-    if: github.ref == format('refs/heads/{0}', github.event.repository.default_branch)
+  test:
+    name: test ${{ matrix.steps }}
+    strategy:
+      fail-fast: false
+      matrix:
+        # A tag also gets the long checks.
+        steps: ${{ fromJSON(github.ref_type == 'tag' && '["native", "wasm browser", "lints", "site", "seeds", "replays", "shipped"]' || '["native", "wasm browser", "lints", "site"]') }}
     runs-on: ubuntu-latest
+    timeout-minutes: 90
+    # The tests install Debian's browsers. Ubuntu offers its own only as snaps.
+    container:
+      image: rust:1-bookworm
+      options: --shm-size=2g
     steps:
       - uses: actions/checkout@v6
         with:
@@ -25,13 +38,28 @@ jobs:
         with:
           node-version: 26
       - run: rustup toolchain install --no-self-update
-      - run: cargo xtask build
-      - uses: actions/upload-pages-artifact@v5
+      - run: cargo xtask test --ci ${{ matrix.steps }}
+        env:
+          # Firefox does not start as root in a home folder that belongs to another user, as the job's does.
+          HOME: /root
+      - name: Keep the logs, and the screenshots of failed browser tests
+        if: failure()
+        uses: actions/upload-artifact@v6
+        with:
+          name: failure of ${{ matrix.steps }}
+          include-hidden-files: true
+          path: |
+            .tools/log
+            target/e2e/*.png
+      - name: Keep the tested site for publishing
+        if: matrix.steps == 'site'
+        uses: actions/upload-pages-artifact@v5
         with:
           path: dist
 
   publish-site:
-    needs: build-site
+    if: github.ref == format('refs/heads/{0}', github.event.repository.default_branch)
+    needs: test
     runs-on: ubuntu-latest
     permissions:
       pages: write
@@ -64,7 +92,7 @@ jobs:
 
   # A job of its own, so that nothing that the build runs may write to the repository.
   publish-release:
-    needs: build-release
+    needs: [test, build-release]
     runs-on: ubuntu-latest
     permissions:
       contents: write
