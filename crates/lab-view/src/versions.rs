@@ -119,7 +119,7 @@ fn host_facts(version: WindowsVersion) -> Vec<Fact> {
         refs_in_clusters, storage_resiliency, virtual_disk, vhdx, shared_vhdx, vhd_sets,
         filter_swallows_heartbeats, clusters_running_vms, generation_2, proposes_generation_2,
         dynamic_memory, vm_memory, vm_processors, resizes_running_memory, checks_free_space, csv_timeout,
-        credential_guard,
+        credential_guard, generation_2_memory,
     } = *host_rules(version);
     vec![
         fact(HOSTS, "Build number", build.to_string()),
@@ -153,6 +153,7 @@ fn host_facts(version: WindowsVersion) -> Vec<Fact> {
         fact(STORAGE, "How long a guest's I/O waits for a blocked CSV", if rules(version).csv { format_time(csv_timeout) } else { NONE.to_owned() }).assumed_if(rules(version).csv && version != WindowsVersion::Ws2019),
         fact(STORAGE, "VMs with growing disks are paused below 200 MB of free space", yes_no(checks_free_space)),
         fact(VMS, "Maximum memory in a VM (generation 1)", format_size(vm_memory)).assumed_if(version == WindowsVersion::Ws2008),
+        fact(VMS, "Maximum memory in a VM (generation 2; the lab allows at most 12 TB)", if generation_2 { format_size(generation_2_memory) } else { yes_no(false) }),
         fact(VMS, "Maximum virtual processors in a VM (generation 1: at most 64)", format_number(vm_processors)).assumed_if(version == WindowsVersion::Ws2008),
         fact(VMS, "Static memory can be resized while the VM runs", yes_no(resizes_running_memory)),
         fact(VMS, "Largest virtual disk", format_size(virtual_disk)),

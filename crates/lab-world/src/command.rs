@@ -166,7 +166,7 @@ commands! { |world, now, cx|
             run world.set_vm_defaults(host, vm_path, vhd_path, cx);
         /// Creates a VM, which is off.
         AddVm(spec: VmSpec) =>
-            admit world.admit_vm(spec),
+            admit world.admit_vm(spec, 1),
             run world.create_vm(spec, 1, None, cx),
             skip world.skip_vm_id();
         /// Starts, stops or saves a VM with its host's hypervisor.

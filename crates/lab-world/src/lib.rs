@@ -48,6 +48,7 @@ mod version_checks;
 
 pub use cluster::{MigrationList, MigrationNetworks, admin};
 pub use command::Command;
+pub use compute::vm::MAX_VM_MEMORY;
 pub use compute::{Bottleneck, Vms, traffic};
 pub use event::Event;
 pub use focus::Focus;

@@ -80,8 +80,10 @@ pub struct HostRules {
     pub refs: bool,
     /// The nodes of a workgroup cluster live-migrate VMs, trusting each other by certificates (facts: versions).
     pub migrates_in_workgroup: bool,
-    /// The most memory of a VM. The lab keeps the limit of generation 1 for generation 2 as well (facts: versions).
+    /// The most memory of a generation 1 VM (facts: versions).
     pub vm_memory: Bytes,
+    /// The same for generation 2. The lab keeps the limit of 2016 for later versions (facts: versions).
+    pub generation_2_memory: Bytes,
     /// The most virtual processors of a VM; generation 1 never has more than 64 (facts: versions).
     pub vm_processors: u32,
     /// The static memory of a running VM can be resized (facts: memory §2).
@@ -100,6 +102,12 @@ const DISK_TIMEOUT: SimDuration = SimDuration::from_secs(60);
 
 /// The limits of Hyper-V in 2008 are taken to be those of 2008 R2 (“Requirements and Limits for Virtual Machines and
 /// Hyper-V in Windows Server 2008 R2”).
+impl HostRules {
+    pub const fn most_vm_memory(&self, generation: u32) -> Bytes {
+        if generation == 2 { self.generation_2_memory } else { self.vm_memory }
+    }
+}
+
 const WS2008: HostRules = HostRules {
     version: WindowsVersion::Ws2008,
     build: 6_002,
@@ -111,6 +119,7 @@ const WS2008: HostRules = HostRules {
     refs: false,
     migrates_in_workgroup: false,
     vm_memory: Bytes::gib(64),
+    generation_2_memory: Bytes::gib(64),
     vm_processors: 4,
     resizes_running_memory: false,
     checks_free_space: true,
@@ -165,6 +174,7 @@ const WS2012: HostRules = HostRules {
     manages_bandwidth: true,
     refs: true,
     vm_memory: Bytes::gib(TB),
+    generation_2_memory: Bytes::gib(TB),
     vm_processors: 64,
     processors: 320,
     memory: Bytes::gib(4 * TB),
@@ -201,6 +211,7 @@ const WS2016: HostRules = HostRules {
     build: 14_393,
     vm_versions: (5, 8),
     vm_processors: 240,
+    generation_2_memory: Bytes::gib(12 * TB),
     resizes_running_memory: true,
     checks_free_space: false,
     processors: 512,

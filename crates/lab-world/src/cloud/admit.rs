@@ -1,12 +1,11 @@
 //! The cloud's requirements for hosts and storage (facts: cloudstack §8).
 
 use lab_cloud::{Answer, Call, Denial, Hello, Protocol};
-use lab_units::{Bytes, HostId, Name};
+use lab_units::{HostId, Name};
 
 use super::{Cloud, CloudCommand};
 use crate::command::{Feature, SwitchKind};
-use crate::limits::admit_range;
-use crate::refusal::{Quantity, Refusal};
+use crate::refusal::Refusal;
 use crate::state::VmHome;
 use crate::world::World;
 
@@ -67,9 +66,7 @@ impl World {
                 self.admit_path(cloud, &|host| server.serves(pool, host), &pool.path, pool.protocol)?
             }
             Call::AddImageStore(path, _) => return self.admit_path(cloud, &|_| true, path, Protocol::Smb),
-            Call::CreateServiceOffering(it) => {
-                admit_range(it.memory, Bytes::mib(32), crate::compute::vm::MAX_MEMORY, Quantity::VmMemory)?
-            }
+            Call::CreateServiceOffering(it) => crate::compute::memory::admit_size(it.memory)?,
             _ => (),
         }
         call.adds().map_or(Ok(()), |(_, name)| crate::limits::admit_name(name, std::iter::empty()))

@@ -73,7 +73,7 @@ impl World {
         generation: u32,
         version: Option<u32>,
     ) -> Result<(), Refusal> {
-        self.admit_vm(spec)?;
+        self.admit_vm(spec, generation)?;
         match generation {
             1 => (),
             2 => admit_on_host(self.level_of(spec.host), |rules| rules.generation_2)?,

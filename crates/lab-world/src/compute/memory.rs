@@ -18,12 +18,12 @@ use crate::world::{Cx, World};
 const FIRST_RESIZABLE_VERSION: u32 = 6;
 
 pub(crate) fn admit_size(memory: Bytes) -> Result<(), Refusal> {
-    admit_range(memory, Bytes::mib(32), crate::compute::vm::MAX_MEMORY, Quantity::VmMemory)
+    admit_range(memory, Bytes::mib(32), crate::MAX_VM_MEMORY, Quantity::VmMemory)
 }
 
-pub(crate) fn admit_size_in(version: WindowsVersion, memory: Bytes) -> Result<(), Refusal> {
-    let most = host_rules(version).vm_memory;
-    if memory > most && most < crate::compute::vm::MAX_MEMORY {
+pub(crate) fn admit_size_in(version: WindowsVersion, generation: u32, memory: Bytes) -> Result<(), Refusal> {
+    let most = host_rules(version).most_vm_memory(generation);
+    if memory > most && most < crate::MAX_VM_MEMORY {
         return Err(Refusal::QuantityOutOfRange(Quantity::VmMemoryIn(version)));
     }
     admit_size(memory)
@@ -39,7 +39,8 @@ impl World {
         self.admit_not_moving(id)?;
         let (vm, version) = (&self.vms[id], self.hosts[self.vm_place(id)].version);
         let (least, most) = dynamic.unwrap_or((startup, startup));
-        admit_size_in(version, least).and(admit_size_in(version, most))?;
+        let generation = if vm.config.is_generation_2 { 2 } else { 1 };
+        [least, most].into_iter().try_for_each(|size| admit_size_in(version, generation, size))?;
         if !(least..=most).contains(&startup) {
             return Err(UpkeepRefusal::MemoryOrder.into());
         }

@@ -7,7 +7,7 @@ mod copies;
 mod disk_load;
 mod guest_san;
 mod integration;
-mod memory;
+pub(crate) mod memory;
 mod migration;
 mod multichannel;
 mod pass_through;

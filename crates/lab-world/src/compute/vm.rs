@@ -17,8 +17,8 @@ use crate::timing;
 use crate::upkeep::{Check, Files, VmConfig};
 use crate::world::{Cx, World};
 
-/// The limit for a generation 1 VM from 2012 on (facts: versions).
-pub(crate) const MAX_MEMORY: Bytes = Bytes::gib(1_024);
+/// The limit for a generation 2 VM in 2016 (facts: versions).
+pub const MAX_VM_MEMORY: Bytes = Bytes::gib(12 * 1_024);
 
 /// The workload of a newly installed, idle server: it has touched all its memory, and writes a little. Assumed;
 /// `Set-LabVMWorkload` changes it.
@@ -115,11 +115,11 @@ impl World {
         guest.group.and_then(|role| self.owner_of(role)).unwrap_or(guest.registered)
     }
 
-    pub(crate) fn admit_vm(&self, spec: &VmSpec) -> Result<(), Refusal> {
+    pub(crate) fn admit_vm(&self, spec: &VmSpec, generation: u32) -> Result<(), Refusal> {
         let host = self.admit_has_feature(spec.host, Feature::HyperV)?;
         admit_name(&spec.name, self.vms.name_like(&spec.name).into_iter())?;
         admit_count(self.vms.len(), Limit::VMS)?;
-        super::memory::admit_size_in(host.version, spec.memory)?;
+        super::memory::admit_size_in(host.version, generation, spec.memory)?;
         if let Some(size) = spec.vhd {
             admit_range(size, Bytes::mib(1), Bytes::gib(64 * 1_024), Quantity::Disk)?;
             admit_range(size, Bytes::mib(1), host_rules(host.version).virtual_disk, Quantity::Vhd)?;

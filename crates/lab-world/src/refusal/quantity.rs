@@ -49,12 +49,13 @@ impl Quantity {
                 )
                 .into();
             }
-            Self::VmMemory => "A VM in the lab can have 32 MB to 1 TB of memory.",
+            Self::VmMemory => "A VM in the lab can have 32 MB to 12 TB of memory.",
             Self::VmMemoryIn(version) => {
-                return format!(
-                    "A VM on {version} can have at most {} of memory.",
-                    host_rules(version).vm_memory
-                )
+                let [first, second] = [1, 2].map(|generation| host_rules(version).most_vm_memory(generation));
+                return match first == second {
+                    true => format!("A VM on {version} can have at most {first} of memory."),
+                    false => format!("A generation 1 VM can have at most {first} of memory."),
+                }
                 .into();
             }
             Self::VmProcessors(version) => {

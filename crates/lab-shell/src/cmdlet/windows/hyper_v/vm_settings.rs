@@ -138,7 +138,10 @@ fn remove(run: &mut Invocation<'_>, vm: VmId) -> Result<(), ErrorRecord> {
 
 /// The minimum and maximum of dynamic memory, with defaults while it is disabled.
 pub(super) fn limits(world: &World, vm: &Vm) -> (Bytes, Bytes) {
-    let most = world.hosts.get(vm.registered).map_or(vm.memory, |host| host_rules(host.version).vm_memory);
+    let most = world
+        .hosts
+        .get(vm.registered)
+        .map_or(vm.memory, |host| host_rules(host.version).vm_memory.max(vm.memory));
     vm.config.dynamic.unwrap_or((Bytes::mib(512).min(vm.memory), most))
 }
 
