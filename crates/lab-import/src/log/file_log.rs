@@ -40,9 +40,18 @@ pub(super) struct Entry {
     lane: u16,
     is_utc: bool,
     is_understood: bool,
+    /// How many quarters of an hour later the time in the file is.
+    shift: i8,
 }
 
+const QUARTER_HOUR: i64 = 900_000;
+
 impl Entry {
+    /// The time as the file has it, before it was converted to another zone.
+    pub(super) fn written_time(&self) -> Time {
+        Time { millis: self.millis + i64::from(self.shift) * QUARTER_HOUR, is_utc: false }
+    }
+
     pub(super) fn mark(&self) -> Mark {
         let at = Time { millis: self.millis, is_utc: self.is_utc };
         Mark { at, lane: self.lane.into(), level: self.level, is_understood: self.is_understood }
@@ -85,7 +94,17 @@ impl FileLog {
         let group = (is_alarm && !is_understood)
             .then(|| id_of((level, message_signature(text, words)), &mut self.shapes));
         let (lane, Time { millis, is_utc }) = (self.lane_of(writer), at);
-        self.entries.push(Entry { millis, number, index: 0, group, level, lane, is_utc, is_understood });
+        self.entries.push(Entry {
+            millis,
+            number,
+            index: 0,
+            group,
+            level,
+            lane,
+            is_utc,
+            is_understood,
+            shift: 0,
+        });
         self.unpacked.extend([text, "\n"]);
         if self.unpacked.len() >= BLOCK_BYTES {
             self.pack();
@@ -108,7 +127,10 @@ impl FileLog {
     /// `change` gets the number and the time of each line.
     pub(crate) fn change_times(&mut self, mut change: impl FnMut(u32, Time) -> Time) {
         for entry in &mut self.entries {
+            let written = entry.written_time();
             Time { millis: entry.millis, is_utc: entry.is_utc } = change(entry.number, entry.mark().at);
+            // A larger change corrects the date, and is no change of zone.
+            entry.shift = i8::try_from((written.millis - entry.millis) / QUARTER_HOUR).unwrap_or(0);
         }
     }
 

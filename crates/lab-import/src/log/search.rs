@@ -71,7 +71,10 @@ struct Term {
 
 impl Term {
     fn admits(&self, entry: &Entry, line: &[u8]) -> bool {
-        let is_at_time = self.time.as_ref().is_some_and(|time| time.contains(entry.mark().at));
+        let is_at_time = self
+            .time
+            .as_ref()
+            .is_some_and(|time| time.contains(entry.mark().at) || time.contains(entry.written_time()));
         (is_at_time || self.finder.find(line).is_some()) == self.is_wanted
     }
 }

@@ -100,3 +100,11 @@ fn a_line_that_two_files_of_one_node_have_is_listed_once() {
     assert_eq!((findings.events.len(), log.len()), (1, 8));
     assert_eq!(search(&log, &Filter { words: "call".into(), ..Filter::default() }), Vec::from_iter(0..7));
 }
+
+#[test]
+fn a_line_is_found_by_the_time_in_its_file_as_well_as_in_utc() {
+    let (_, log) = read();
+    for words in ["2026-01-20 10:55", "2026-01-20 11:55"] {
+        assert_eq!(search(&log, &Filter { words: words.into(), ..Filter::default() }), [3000], "{words}");
+    }
+}

@@ -1,4 +1,4 @@
-//! A date or a time in a search, written as the viewer shows it. Files have other formats, and often another clock.
+//! A date or a time in a search, in the viewer's format. It finds a line by the time shown, or by the time in its file.
 
 use std::ops::Range;
 

@@ -112,7 +112,8 @@ fn row(viewer: &Viewer, row: usize, key: isize, letters: usize) -> Html {
     let index = viewer.hits[row] as usize;
     let line = viewer.line(index);
     let (date, clock) = text::date_and_clock(line.mark.at);
-    let time = if clock.is_empty() { "No time".into() } else { format!("{date} {clock}") };
+    let zone = if line.mark.at.is_utc { " UTC" } else { "" };
+    let time = if clock.is_empty() { "No time".into() } else { format!("{date} {clock}{zone}") };
     let onclick = move |_| update(|viewer| (viewer.selected, viewer.shows_original) = (Some(index), true));
     html! {
         <div {key} id={row_id(index)} class={classes!("log-row", line.mark.is_understood.then_some("is-understood"))} role="option" {onclick}
