@@ -1,6 +1,7 @@
 # Describes a failover cluster in one JSON file, which Wolfpack turns into a lab.
 #
 # It reads:  the cluster's settings, quorum, nodes, sites, networks, roles, group sets, affinity rules, resources and volumes;
+#            which VMs and volumes are replicated;
 #            with Storage Spaces Direct, its pool, drives, virtual disks, tiers and racks;
 #            from each node that answers, its memory, processors, storage paths, VMs with their ISO files, and the events of the last week,
 #            and its network adapters, teams, virtual switches, VLANs and bandwidth limits.
@@ -274,6 +275,22 @@ $found['Volumes'] = @(Read-Part 'the shared volumes' {
 })
 
 if ($found['Volumes'].Count -gt 0) {
+    Read-Part 'the replication of the shared volumes' {
+        $modes = @{}
+        $node = $found['Nodes'] | Where-Object { $_['State'] -eq 'Up' } | Select-Object -First 1
+        # Storage Replica exists from Windows Server 2016 on.
+        if ($node['BuildNumber'] -ge 14393 -and (Get-WindowsFeature Storage-Replica -ComputerName $node['Name'] -ErrorAction Stop).Installed) {
+            foreach ($group in (Get-SRGroup -ComputerName $node['Name'] -ErrorAction Stop | Where-Object IsPrimary)) {
+                foreach ($replica in $group.Replicas) { $modes[$replica.DataVolume.TrimEnd('\')] = [string]$group.ReplicationMode }
+            }
+        }
+        # A replica that is named by its GUID may belong to any volume.
+        $isComplete = @($modes.Keys | Where-Object { $_ -like '*{*' }).Count -eq 0
+        foreach ($row in $found['Volumes']) {
+            $mode = $modes[[string]$row['FriendlyVolumeName']]
+            if ($mode) { $row['StorageReplica'] = $mode } elseif ($isComplete) { $row['StorageReplica'] = 'None' }
+        }
+    }
     $found['VolumeStates'] = @(Read-Part 'the access to the shared volumes' {
         foreach ($access in (Get-ClusterSharedVolumeState -ErrorAction Stop)) {
             Copy-Property $access @('Name', 'Node', 'StateInfo', 'FileSystemRedirectedIOReason', 'BlockRedirectedIOReason')
@@ -473,7 +490,12 @@ foreach ($node in $found['Nodes']) {
             'DynamicMemoryEnabled', 'Generation'
         )
         foreach ($vm in (Get-VM -ComputerName $computer -ErrorAction Stop)) {
-            $row = Copy-Property $vm @('Name', 'VMId', 'ComputerName', 'State', 'Version', 'Path', 'ParentSnapshotName') $hardware
+            $row = Copy-Property $vm @('Name', 'VMId', 'ComputerName', 'State', 'Version', 'Path', 'ParentSnapshotName', 'ReplicationMode') $hardware
+            if ($row['ReplicationMode'] -eq 'Primary') {
+                try {
+                    $row['ReplicationFrequencySec'] = @(Get-VMReplication -VM $vm -ErrorAction Stop)[0].FrequencySec
+                } catch { Skip-Part "the replication of $($vm.Name)" $_.Exception.Message }
+            }
             if ($row['ParentSnapshotName']) { $row['SnapshotFileLocation'] = [string]$vm.PSObject.Properties['SnapshotFileLocation'].Value }
             $row['DiskPaths'] = @(foreach ($drive in $vm.HardDrives) {
                 if ($null -ne $drive.DiskNumber) { "Disk $($drive.DiskNumber)" } else { [string]$drive.Path }

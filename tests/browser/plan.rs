@@ -139,7 +139,18 @@ fn the_saved_page_is_that_of_the_planner_even_if_it_is_requested_early() {
         tab.find("button", "Save as HTML").click();
         let saved = tab
             .wait_for("the file", |tab| tab.script("return window.saved", &[]).as_str().map(str::to_owned));
-        assert_eq!(saved, plan_natively(&format!("{SMALL}&hosts=5")).html());
+        let today = tab.script(
+            "const now = new Date(); return [now.getFullYear(), now.getMonth() + 1, now.getDate()]",
+            &[],
+        );
+        let today = serde_json::from_value(today).expect("it is a date");
+        assert_eq!(saved, plan_natively(&format!("{SMALL}&hosts=5")).html(today));
+
+        enter(tab, "Hosts", "4");
+        tab.wait_for_script("!document.querySelector('.plan-notice .is-ok')");
+        enter(tab, "Cores of a host", "many");
+        press(tab, "Save as HTML");
+        assert!(tab.css(".plan-notice .is-bad").text().contains("Correct or empty it first"));
     });
 }
 
@@ -208,6 +219,38 @@ fn a_workbook_offers_its_clusters_and_its_names_stay_out_of_the_address() {
         assert!(tab.address().ends_with("#plan-run"));
         tab.script("history.back()", &[]);
         assert_eq!(value_of(tab, "Hosts"), "2");
+    });
+}
+
+#[test]
+fn a_missing_size_is_asked_for_in_place_and_outlasts_a_visit_to_the_import() {
+    in_browser(|tab| {
+        open_small_plan(tab);
+        drop_file(tab, "RVTools_tabvInfo.csv", VINFO.replace("South", "<b>North").as_bytes());
+        tab.wait_for_text("The files do not give the memory of every host.");
+        wait_for_plan(tab);
+        assert_eq!(tab.css(".plan-answer strong").text(), "Not known");
+        assert_accessible_everywhere(tab);
+
+        tab.css("#plan-missing-memory").click();
+        tab.type_text("512");
+        tab.press(&[Key::Enter]);
+        tab.wait_for_text("Witness: Share");
+
+        tab.css(".plan-source > a").click();
+        tab.wait_for_text("Plan this cluster");
+        tab.script(
+            "const select = [...document.querySelectorAll('#own select')].find((it) => it.value === 'File share');
+            select.value = 'None';
+            select.dispatchEvent(new Event('change', { bubbles: true }))",
+            &[],
+        );
+        tab.script("history.back()", &[]);
+        tab.wait_for_script("document.querySelector('.plan-page [name=witness][value=none]')?.checked");
+        assert_eq!(value_of(tab, "Memory of a host"), "512 GB");
+
+        tab.script("dispatchEvent(new Event('beforeprint'))", &[]);
+        tab.wait_for_script("!document.querySelector('.plan-section details:not([open])')");
     });
 }
 

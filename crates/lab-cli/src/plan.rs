@@ -4,7 +4,8 @@ use std::time::{Duration, Instant};
 
 use lab_import::Findings;
 use lab_planner::{
-    Figures, InitialCopy, Options, Planning, Progress, Report, Row, SiteLoss, Source, Topic, Turn,
+    Assumption, Figures, InitialCopy, Omission, Options, Planning, Progress, Report, Row, SiteLoss, Source,
+    Topic, Turn,
 };
 use lab_rehearsal::plan::Plan;
 use lab_session::Session;
@@ -71,6 +72,13 @@ impl OwnCluster {
             None if self.files.inputs.is_empty() => Source::described(),
             None => imported_source(&import::read_findings(&self.files)?)?,
         };
+        source.omitted().iter().for_each(|omission| import::warn(&omission.sentence()));
+        for field in source.unknown_memory(&self.options).filter_map(lab_planner::field) {
+            output::note(&format!(
+                "the files do not give every size, so the lab makes some up; add an option such as --{} {}",
+                field.key, field.example
+            ));
+        }
         let mut building = source.build(&self.options).map_err(Error::Other)?;
         let lab = building.finish().map_err(Error::Other)?;
         building.refused().iter().for_each(|sentence| output::note(sentence));
@@ -114,12 +122,22 @@ pub(crate) fn write(source: &Source, options: &Options, layout: Layout) -> Resul
     if layout.has_neutral_names {
         report = report.with_neutral_names(source);
     }
+    // Only the text names the options itself.
+    if layout.format != Format::Text {
+        report.missing.iter().for_each(|missing| output::note(&missing.with_option()));
+    }
     Ok(match layout.format {
         Format::Text => report.text(),
         Format::Markdown => report.markdown(),
-        Format::Html => report.html(),
+        Format::Html => report.html(today()),
         Format::Json => format!("{:#}\n", json(&report)),
     })
+}
+
+#[expect(clippy::disallowed_types, reason = "a saved plan bears the date on which it was made")]
+fn today() -> lab_text::calendar::Date {
+    let since_1970 = std::time::SystemTime::UNIX_EPOCH.elapsed().unwrap_or_default();
+    lab_text::calendar::date_from_days((since_1970.as_secs() / 86_400).cast_signed())
 }
 
 #[expect(clippy::disallowed_types, reason = "it only decides when progress is shown")]
@@ -139,32 +157,58 @@ fn finish_with_progress(mut planning: Planning) -> Result<Report, Error> {
 
 /// Times are whole seconds. A value that no run gives is null.
 fn json(report: &Report) -> Value {
-    let Figures { patching, sizes, .. } = &report.figures;
+    let Figures { patching, sizes, totals, .. } = &report.figures;
     let drain = |turn: &Turn| json!({ "Host": turn.host, "Seconds": seconds(turn.drain_time().as_millis()), "Completed": turn.is_drained() });
     let table = |topic, keys: &[&str]| {
         let object =
             |row: &Row| Value::from_iter(keys.iter().copied().zip(row.cells.iter().map(String::as_str)));
         Value::from_iter(report.section(topic).iter().flat_map(|section| &section.rows).map(object))
     };
+    let knows_memory = !sizes.is_empty();
+    let answer = |it: &lab_planner::Answer| {
+        let assumed = Value::from_iter(it.assumed.iter().map(assumption_json));
+        json!({ "Question": it.question, "Answer": it.value, "Detail": it.detail, "Assumed": assumed })
+    };
+    let missing = |it: &lab_planner::Missing| json!({ "What": it.field.label, "Option": format!("--{}", it.field.key) });
     json!({
+        "Hosts": totals.hosts,
+        "HostMemoryBytes": totals.host_memory.map(|it| it.0),
+        "VMs": totals.vms,
+        "VMMemoryBytes": totals.vm_memory.map(|it| it.0),
+        "DiskBytes": totals.disks.map(|it| it.0),
+        "LeftOut": Value::from_iter(report.omitted.iter().map(omission_json)),
+        "Missing": Value::from_iter(report.missing.iter().map(missing)),
+        "Assumed": Value::from_iter(report.assumed().into_iter().map(assumption_json)),
         "VMsFit": report.figures.fits,
-        "HostsNeeded": sizes[0].hosts,
-        "HostsNeededForTwoLosses": sizes[1].hosts,
-        "HostsNeededByMemory": sizes[0].by_memory,
+        "HostsNeeded": sizes.first().and_then(|it| it.hosts),
+        "HostsNeededForTwoLosses": sizes.get(1).and_then(|it| it.hosts),
+        "HostsNeededByMemory": sizes.first().and_then(|it| it.by_memory),
         "SurvivesHostLoss": report.figures.survives_host_loss,
         "VMsDownIfHostLost": report.figures.vms_off_after_host_loss,
         "FailoverSeconds": report.figures.longest_failover.map(|it| seconds(it.as_millis())),
-        "PlacementDoesWorse": report.figures.placement_does_worse,
+        "PlacementDoesWorse": knows_memory.then_some(report.figures.placement_does_worse),
         "PatchSeconds": patching.as_ref().map(|it| seconds(it.duration().as_millis())),
-        "PatchCompleted": patching.as_ref().is_some_and(|it| it.is_complete()),
+        "PatchCompleted": knows_memory.then(|| patching.as_ref().is_some_and(|it| it.is_complete())),
         "Drains": Value::from_iter(patching.iter().flat_map(|it| &it.turns).map(drain)),
         "VMsDownIfHostLostWhilePatching": report.figures.vms_off_while_patching,
         "SiteLoss": report.figures.site_loss.as_ref().map(site_loss_json),
-        "Answers": Value::from_iter(
-            report.answers.iter().map(|it| json!({ "Question": it.question, "Answer": it.value, "Detail": it.detail }))
-        ),
+        "Answers": Value::from_iter(report.answers.iter().map(answer)),
         "WeakPoints": table(Topic::WeakPoints, &["Cause", "LossOf", "WorstCase"]),
         "WhatWouldHelp": table(Topic::Remedies, &["Change", "Effect"]),
+    })
+}
+
+fn assumption_json(it: &Assumption) -> Value {
+    json!({ "What": it.field.label, "Value": it.value, "Option": format!("--{}", it.field.key) })
+}
+
+fn omission_json(it: &Omission) -> Value {
+    json!({
+        "What": it.what.noun(),
+        "Why": it.what.reason(),
+        "Names": it.names,
+        "MemoryBytes": it.memory.0,
+        "DiskBytes": it.disks.0,
     })
 }
 
@@ -172,7 +216,7 @@ fn json(report: &Report) -> Value {
 fn site_loss_json(loss: &SiteLoss) -> Value {
     let initial_copy = match loss.initial_copy {
         InitialCopy::Takes(time) => Some(seconds(time.as_millis())),
-        InitialCopy::NotSimulated | InitialCopy::TooLong => None,
+        InitialCopy::NotSimulated | InitialCopy::Unknown | InitialCopy::TooLong => None,
     };
     let exact_seconds = |nanos: u64| Duration::from_micros((nanos + 500) / 1_000).as_secs_f64();
     json!({

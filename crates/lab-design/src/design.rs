@@ -85,6 +85,8 @@ pub struct Node {
     pub is_reserve_typed: bool,
     pub processor: Option<Name>,
     pub cores: Option<u32>,
+    /// Each core is two logical processors.
+    pub has_hyper_threading: bool,
     pub migrations: Option<u32>,
     pub site: Option<Name>,
     pub rack: Option<Name>,
@@ -95,6 +97,12 @@ pub struct Node {
     pub is_paused: bool,
     pub has_drives_in_maintenance: bool,
     pub is_down: bool,
+}
+
+impl Node {
+    pub fn logical_processors(&self) -> Option<u32> {
+        self.cores.map(|cores| if self.has_hyper_threading { 2 * cores } else { cores })
+    }
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -149,6 +157,10 @@ pub struct Vm {
     pub has_local_dvd: bool,
     pub is_off: bool,
     pub is_unclustered: bool,
+    /// It represents a role that is no VM.
+    pub is_stand_in: bool,
+    /// The replication to a second site leaves it out.
+    pub is_unreplicated: bool,
     pub policy: Policy,
     pub network: VmNetwork,
 }

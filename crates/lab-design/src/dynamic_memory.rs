@@ -3,8 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use lab_cluster::host_rules;
-use lab_units::{Bytes, HostId, VmId, WindowsVersion};
+use lab_units::{Bytes, HostId, VmId};
 use lab_world::upkeep::{Upkeep, VmChange};
 use lab_world::{Command, World};
 
@@ -23,8 +22,8 @@ pub struct DynamicMemory {
 }
 
 impl DynamicMemory {
-    pub(crate) fn enable(self, vm: VmId, version: WindowsVersion) -> Step {
-        let range = (self.minimum, self.maximum.min(host_rules(version).vm_memory));
+    pub(crate) fn enable(self, vm: VmId, most: Bytes) -> Step {
+        let range = (self.minimum, self.maximum.min(most));
         May(Command::Upkeep(Upkeep::Vm(vm, VmChange::Memory(self.startup, Some(range)))))
     }
 }

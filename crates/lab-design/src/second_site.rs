@@ -196,8 +196,11 @@ impl Sites {
     fn add_brokers(&self, world: &World) -> Vec<Step> {
         let mut steps = Vec::new();
         for (site, _) in SITES {
-            let role =
-                ServiceSpec::clustered(format!("BROKER{}", site + 1).into(), ServiceKind::Generic, None);
+            let role = ServiceSpec::clustered(
+                self.unused_name("BROKER", site + 1).into(),
+                ServiceKind::Generic,
+                None,
+            );
             steps.extend([Must(in_cluster(site, Command::AddService(role))), Step::wait(SETTLE)]);
             let volume = world.csvs.values().find(|csv| csv.cluster == ClusterId(site));
             let folder = volume.map(|csv| format!(r"C:\ClusterStorage\{}", csv.folder).into());

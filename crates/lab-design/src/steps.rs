@@ -212,7 +212,7 @@ impl Design {
             edition: Edition::Datacenter,
             processor: node.processor.clone().unwrap_or_else(|| "Xeon Gold 6226".into()),
             stepping: 7,
-            cores: node.cores.unwrap_or(ample.min(host_rules(self.version).processors)),
+            cores: node.logical_processors().unwrap_or(ample).min(host_rules(self.version).processors),
             memory: node.memory,
         })];
         commands.extend(
@@ -406,14 +406,14 @@ impl Design {
     }
 
     fn add_vms(&self, world: &World) -> Vec<Step> {
-        let starts_first = self.starts_vms_first();
+        let (starts_first, largest_disk) = (self.starts_vms_first(), host_rules(self.version).virtual_disk);
         let add = |(vm, it): (VmId, &Vm)| {
             let spec = VmSpec {
                 host: HostId(it.owner),
                 name: it.name.as_str().into(),
                 memory: it.startup_memory(),
                 path: (!it.is_local).then(|| self.volume_path(world, it.volume).into()),
-                vhd: it.disk,
+                vhd: it.disk.map(|size| size.clamp(Bytes::mib(1), largest_disk)),
                 switch: it.network.switch_on(world, HostId(it.owner)),
             };
             let network = it.network.steps(vm, spec.switch.is_some());
@@ -438,14 +438,22 @@ impl Design {
                 .chain(role)
                 .chain(dvd)
         };
-        paced((0..).map(VmId).zip(&self.vms).map(add)).collect()
+        let cut =
+            Vec::from_iter(self.vms.iter().filter(|it| it.disk > Some(largest_disk)).map(|it| &it.name));
+        let note = (!cut.is_empty()).then(|| {
+            Step::Note(format!("These VMs get a disk of only {largest_disk}: {}.", abridged_list(cut)))
+        });
+        paced((0..).map(VmId).zip(&self.vms).map(add)).chain(note).collect()
     }
 
     fn create_vm(&self, vm: VmId, spec: VmSpec) -> impl Iterator<Item = Step> {
         let it = &self.vms[vm.0 as usize];
-        let create = match it.processors.unwrap_or(1).min(host_rules(self.version).vm_processors) {
-            ..=MOST_IN_GENERATION_1 => Command::AddVm(spec),
-            _ => Command::Upkeep(Upkeep::CreateVm(spec, 2, None)),
+        let rules = host_rules(self.version);
+        let needs_generation_2 = it.processors.unwrap_or(1).min(rules.vm_processors) > MOST_IN_GENERATION_1
+            || it.memory.max(spec.memory).min(rules.generation_2_memory) > rules.vm_memory;
+        let (create, generation) = match needs_generation_2 {
+            true => (Command::Upkeep(Upkeep::CreateVm(spec, 2, None)), 2),
+            false => (Command::AddVm(spec), 1),
         };
         let count = it.processors.map(|count| {
             let stored =
@@ -453,7 +461,7 @@ impl Design {
             May(Command::Upkeep(Upkeep::Edit(Edit::Vm(vm, VmEdit::Store(stored)))))
         });
         let compatible = it.is_compatible.then_some(May(Command::SetCompatible { vm, compatible: true }));
-        let dynamic = it.dynamic_memory.map(|memory| memory.enable(vm, self.version));
+        let dynamic = it.dynamic_memory.map(|memory| memory.enable(vm, rules.most_vm_memory(generation)));
         [Must(create)].into_iter().chain(count).chain(compatible).chain(dynamic)
     }
 

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use crate::clocks::FileClock;
 use crate::decode::Decoder;
 use crate::events::{self, ClusterLog, Evidence, Fact, SlashDates};
-use crate::inventory::Reading;
+use crate::inventory::{Reading, rvtools};
 use crate::log::FileLog;
 use crate::{FileReport, archive};
 
@@ -103,6 +103,10 @@ impl OpenFile {
     }
 
     pub(crate) fn finish(mut self) -> ClosedFile {
+        if rvtools::is_unused_tab(&self.name) {
+            let reads = vec![(events::LEFT_OUT, "a tab of RVTools that the lab does not need".to_owned())];
+            return ClosedFile::empty(FileReport { name: self.name, reads, problem: None });
+        }
         self.consume(&[], true);
         self.content.recognise(self.index, &self.name);
         let refused = |why: &str| Evidence { problem: Some(why.to_owned()), ..Evidence::default() };

@@ -43,6 +43,13 @@ impl Workbook {
         }
     }
 
+    /// The size that its parts declare, as far as they will be read.
+    pub(crate) fn unpacked_bytes(&self) -> usize {
+        let archive = self.bytes.as_deref().and_then(|bytes| ZipArchive::new(Cursor::new(bytes)).ok());
+        let declared = archive.and_then(|archive| archive.decompressed_size()).unwrap_or(0);
+        declared.min(UNPACKED_BYTES_MAX.into()) as usize
+    }
+
     /// The workbook itself, then its sheets. If one sheet is unusable, none is read.
     pub(crate) fn finish(self) -> Vec<ClosedFile> {
         let (sheets, reads, problem) = match self.read_sheets() {

@@ -1,11 +1,13 @@
 //! The options that commands can apply to a finished lab, so that it keeps everything else.
 
 use lab_cluster::{CORE_GROUP, Order, Property, Witness};
-use lab_design::{Step, add_network_command, add_nic_command, revive};
+use lab_design::{Design, Step, add_network_command, add_nic_command, revive};
 use lab_kernel::{Model, SimTime};
+use lab_units::Bytes;
 use lab_world::fault::{Fault, FaultTarget};
 use lab_world::hardware::HardwareEdit;
 use lab_world::preset::WitnessKind;
+use lab_world::rates::Rates;
 use lab_world::state::NetworkRole;
 use lab_world::upkeep::Upkeep;
 use lab_world::upkeep::edit::{Edit, HostEdit};
@@ -16,8 +18,8 @@ use crate::read_lab::witness_kind;
 
 /// Seconds in which a change is stored and the votes settle.
 const SETTLE: u64 = 60;
-/// Seconds in which a host starts, joins and gets its vote.
-const REJOIN: u64 = 360;
+/// Seconds in which a host that has started joins and gets its vote.
+const REJOIN: u64 = 300;
 /// More seconds than the cluster waits before it tries a failed witness again.
 const WITNESS_RETRY: u64 = 3_700;
 const LOW_PRIORITY: u32 = 1_000;
@@ -57,7 +59,7 @@ impl Repair {
     /// Empty if the lab does not need this repair.
     pub(crate) fn steps(self, world: &World) -> Vec<Step> {
         let (mut steps, wait) = match self {
-            Self::Hosts => (restore_hosts(world), REJOIN),
+            Self::Hosts => (restore_hosts(world), world.rates.host_boot.as_millis() / 1_000 + REJOIN),
             Self::Witness => (restore_witness(world), WITNESS_RETRY),
             Self::Networks => (restore_networks(world), SETTLE),
             Self::SecondNetwork => (add_network(world), SETTLE),
@@ -68,12 +70,15 @@ impl Repair {
     }
 }
 
-pub(crate) fn adjust(options: &Options) -> Vec<Step> {
+/// The hosts get the memory and the reserves of the design.
+pub(crate) fn adjust(design: &Design, options: &Options) -> Vec<Step> {
     let repairs = Repair::ALL.into_iter().filter(|repair| options.repairs.contains(repair));
     let repairs = Vec::from_iter(repairs.map(|repair| Step::then(move |world| repair.steps(world))));
-    let options = options.clone();
+    let sizes = Vec::from_iter(design.nodes.iter().map(|node| (node.memory, node.reserve)));
+    let (rates, options) = (options.apply_to_rates(design.settings.rates), options.clone());
     let settings = Step::then(move |world| {
-        let mut steps = Vec::from_iter(set_hardware(world, &options).into_iter().map(Step::Must));
+        let mut steps = set_memory(world, &sizes);
+        steps.extend(set_hardware(world, rates, &options).into_iter().map(Step::Must));
         steps.extend(options.witness.into_iter().flat_map(|witness| set_witness(world, witness)));
         steps.extend((!steps.is_empty()).then(|| Step::wait(SETTLE)));
         steps
@@ -81,11 +86,24 @@ pub(crate) fn adjust(options: &Options) -> Vec<Step> {
     repairs.into_iter().chain([settings]).collect()
 }
 
-fn set_hardware(world: &World, options: &Options) -> Vec<Command> {
-    let mut commands = options.apply_to_rates(world.rates).commands_from(&world.rates);
+/// `sizes` holds the memory and the reserve of each host. A reserve takes only what the running VMs leave.
+fn set_memory(world: &World, sizes: &[(Bytes, Bytes)]) -> Vec<Step> {
+    let mut steps = Vec::new();
+    for (id, &(memory, reserve)) in world.node_hosts().zip(sizes) {
+        let host = &world.hosts[id];
+        let edit = |edit| Step::Must(Command::Upkeep(Upkeep::Edit(Edit::Host(id, edit))));
+        let unused = host.memory_reserve() + host.free_memory() + memory.saturating_sub(host.memory);
+        let reserve = reserve.min(unused);
+        steps.extend((memory != host.memory).then(|| edit(HostEdit::Memory(memory))));
+        let must_change = reserve != host.memory_reserve() && world.admit_running(id).is_ok();
+        steps.extend(must_change.then(|| edit(HostEdit::MemoryReserve(reserve))));
+    }
+    steps
+}
+
+fn set_hardware(world: &World, rates: Rates, options: &Options) -> Vec<Command> {
+    let mut commands = rates.commands_from(&world.rates);
     for (id, host) in world.node_hosts().map(|id| (id, &world.hosts[id])) {
-        let memory = options.memory.filter(|memory| *memory != host.memory);
-        commands.extend(memory.map(|it| Command::Upkeep(Upkeep::Edit(Edit::Host(id, HostEdit::Memory(it))))));
         let transport =
             options.transport.filter(|it| *it != host.transport && world.admit_running(id).is_ok());
         commands.extend(transport.map(|transport| Command::SetTransport { host: id, transport }));

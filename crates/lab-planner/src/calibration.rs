@@ -26,6 +26,7 @@ pub(crate) async fn calibrate(
     let two_hosts = Options {
         hosts: Some(2),
         memory: Some(measured.memory + Bytes::gib(4)),
+        reserve: Some(lab_units::HOST_RESERVE),
         vms: Some(vec![vm]),
         link: cluster.link,
         transport: cluster.transport,

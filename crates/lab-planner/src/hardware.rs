@@ -6,6 +6,7 @@ use lab_units::{Bytes, HOST_RESERVE, WindowsVersion};
 use lab_world::preset::WitnessKind;
 use lab_world::state::NetworkRole;
 
+use crate::defaults::usual_reserve;
 use crate::options::Options;
 use crate::packing::pack;
 use crate::vm_kind::{VmKind, kinds_of, make_vms};
@@ -78,6 +79,30 @@ pub(crate) fn change(mut design: Design, options: &Options) -> Result<Design, St
         design.witness = WitnessKind::FileShare;
     }
     check(&design, options).map(|()| design)
+}
+
+/// Gives each host the reserve of the options. Without one, `is_assumed` raises it to the usual size.
+pub(crate) fn set_reserves(design: &mut Design, options: &Options, is_assumed: bool) -> Result<(), String> {
+    for node in &mut design.nodes {
+        if let Some(reserve) = options.reserve {
+            if reserve >= node.memory {
+                return Err("The memory reserve must be smaller than the memory of a host.".into());
+            }
+            node.reserve = reserve;
+        } else if is_assumed && !node.is_reserve_typed {
+            node.reserve = node.reserve.max(usual_reserve(node, design.settings.storage));
+        }
+    }
+    Ok(())
+}
+
+/// So much that no trial fails for lack of memory.
+pub(crate) fn give_ample_memory(design: &mut Design) {
+    let most = lab_cluster::host_rules(design.version).memory;
+    let needed: Bytes = design.vms.iter().map(|vm| vm.memory).sum();
+    for node in &mut design.nodes {
+        node.memory = node.memory.max((needed + node.reserve + Bytes::gib(16)).min(most));
+    }
 }
 
 pub(crate) fn offers_disks(storage: Storage) -> bool {
@@ -210,8 +235,12 @@ pub(crate) fn place_vms(design: &mut Design) -> bool {
     !is_overfull(design)
 }
 
-/// The largest count of virtual processors, if no host has that many cores.
+/// The largest count of virtual processors, if no host has that many logical ones.
 pub(crate) fn excess_processors(design: &Design) -> Option<u32> {
     let most = running_vms(design).filter_map(|vm| vm.processors).max()?;
-    design.nodes.iter().all(|node| node.cores.is_some_and(|cores| cores < most)).then_some(most)
+    design
+        .nodes
+        .iter()
+        .all(|node| node.logical_processors().is_some_and(|count| count < most))
+        .then_some(most)
 }

@@ -10,16 +10,21 @@
 
 mod adjust;
 mod calibration;
+mod defaults;
 mod hardware;
 mod host_kinds;
+mod inputs;
 mod moment;
+mod omission;
 mod options;
 mod packing;
 mod patching;
 mod planning;
+mod quantity;
 mod read_lab;
 mod remedy;
 mod report;
+mod site_lab;
 mod site_link;
 mod site_loss;
 mod site_options;
@@ -31,12 +36,17 @@ mod vm_kind;
 mod work;
 
 pub use adjust::Repair;
+pub use inputs::{Assumption, Missing, Origin, assumed_line};
 pub use lab_design::Storage;
 pub use moment::Moment;
+pub use omission::{Omission, Omitted};
 pub use options::{FIELDS, Field, MAX_HOSTS, Measured, Options, field};
 pub use patching::{Patching, Turn};
 pub use planning::{Planning, Progress};
-pub use report::{Action, Answer, Figures, Report, Row, Section, Tone, Topic, rounded_time};
+pub use quantity::{parse_size, size_for_field};
+pub use report::{
+    Action, Answer, Figures, Report, Row, Section, Tone, Topic, Totals, date_text, rounded_time,
+};
 pub use site_loss::{InitialCopy, Obstacle, SiteLoss};
 pub use site_options::SiteOptions;
 pub use sizing::Size;

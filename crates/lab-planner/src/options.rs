@@ -7,7 +7,6 @@ use std::str::FromStr;
 use lab_design::Storage;
 use lab_kernel::SimDuration;
 use lab_text::{bytes_exact, rate_exact};
-use lab_units::text::{parse_bits_per_sec, parse_bytes, parse_nanos};
 use lab_units::{BitsPerSec, Bytes, WindowsVersion};
 use lab_world::preset::WitnessKind;
 use lab_world::rates::{Rate, Rates};
@@ -16,8 +15,9 @@ use lab_world::transport::Transport;
 
 use crate::adjust::Repair;
 use crate::hardware::offers_disks;
+use crate::quantity::{self, parse_speed, size_for_field};
 use crate::site_options::{PROTECTIONS, SiteOptions};
-use crate::vm_kind::{VmKind, parse_kinds};
+use crate::vm_kind::{VM_SIZES, VmKind, parse_kinds};
 
 pub const MAX_HOSTS: u32 = lab_world::MAX_HOSTS as u32;
 
@@ -32,8 +32,9 @@ const TIMES: RangeInclusive<u64> = SECOND..=12 * 3_600 * SECOND;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Options {
     pub hosts: Option<u32>,
-    /// Of each host, as are the cores.
+    /// Of each host, as are the reserve and the cores.
     pub memory: Option<Bytes>,
+    pub reserve: Option<Bytes>,
     pub cores: Option<u32>,
     pub link: Option<BitsPerSec>,
     pub transport: Option<Transport>,
@@ -41,6 +42,8 @@ pub struct Options {
     pub witness: Option<WitnessKind>,
     pub version: Option<WindowsVersion>,
     pub vms: Option<Vec<VmKind>>,
+    /// Of each VM whose memory the files do not give.
+    pub vm_memory: Option<Bytes>,
     pub site: SiteOptions,
     /// In the order of [`Rate::ALL`], in bits per second or nanoseconds.
     pub rates: [Option<u64>; Rate::ALL.len()],
@@ -55,6 +58,7 @@ pub struct Measured {
     pub time: SimDuration,
 }
 
+#[derive(Debug, PartialEq, Eq)]
 pub struct Field {
     /// Its name in an address, and on the command line after `--`.
     pub key: &'static str,
@@ -90,9 +94,10 @@ const STORAGES: [Storage; 4] =
     [Storage::Iscsi, Storage::FibreChannel, Storage::SmbShare, Storage::SpacesDirect];
 
 /// The choices are in the order of [`Transport::ALL`], [`STORAGES`], [`WitnessKind::ALL`] and [`PROTECTIONS`].
-pub const FIELDS: [Field; 24] = [
+pub const FIELDS: [Field; 26] = [
     typed("hosts", "Hosts", "a number from 1 to 64", "4"),
     typed("memory", "Memory of a host", "a size from 1GB to 48TB", "384GB"),
+    typed("reserve", "Memory reserve of a host", "a size from 0GB to 1TB", "16GB"),
     typed("cores", "Cores of a host", "a number from 1 to 2048", "32"),
     typed("link", "Network speed", "a speed from 100Mbps to 1000Gbps", "10Gbps"),
     Field {
@@ -109,6 +114,7 @@ pub const FIELDS: [Field; 24] = [
     },
     typed("era", "Windows Server", "a version from 2008R2 to 2025", "2022"),
     typed("vms", "VMs", "kinds of VM", "4x128GB:high:16cpu,40x8GB"),
+    typed("vm-memory", "Memory of a VM of unknown size", "a size from 32MB to 12TB", "8GB"),
     Field {
         choices: &[
             ("none", "No second site"),
@@ -126,7 +132,7 @@ pub const FIELDS: [Field; 24] = [
         ..of_site("interval", "Interval", "30s, 5m or 15m", "5m")
     },
     of_site("write-rate", "Write rate of a VM", "a speed from 0KB/s to 1000MB/s", "500KB/s"),
-    of_site("disk-size", "Disk size of a VM", "a size from 1GB to 2040GB", "100GB"),
+    of_site("disk-size", "Disk size of a VM", "a size from 1GB to 64TB", "100GB"),
     assumed(Rate::MigrationStream, "stream-rate", "900MB/s"),
     assumed(Rate::Compression, "compression-rate", "800MB/s"),
     assumed(Rate::VmSave, "save-rate", "500MB/s"),
@@ -134,7 +140,12 @@ pub const FIELDS: [Field; 24] = [
     assumed(Rate::HostBoot, "restart-time", "8m"),
     assumed(Rate::UpdateInstall, "patch-time", "20m"),
     typed("measured", "Measured migration", "a VM's memory and the time of its live migration", "64GB:95s"),
-    typed("repairs", "Repairs", "names of repairs", "hosts,witness"),
+    typed(
+        "repairs",
+        "Repairs",
+        "any of hosts, witness, networks, second-network and live-migration",
+        "hosts,witness",
+    ),
 ];
 
 pub fn field(key: &str) -> Option<&'static Field> {
@@ -180,16 +191,17 @@ impl Options {
     fn set_or_unset(&mut self, field: &Field, text: &str) {
         let number = |most| text.parse().ok().filter(|number| (1..=most).contains(number));
         if let Some(rate) = field.rate {
-            return self
-                .set_rate(rate, if rate.is_duration() { parse_time(text) } else { parse_speed(text) });
+            return self.set_rate(rate, if rate.is_duration() { parse_time(text) } else { parse_rate(text) });
         }
         match field.key {
             "hosts" => self.hosts = number(MAX_HOSTS),
             "memory" => self.memory = parse_size(text, Bytes::gib(48 * 1_024)),
+            "reserve" => self.reserve = quantity::parse_size(text).filter(|size| *size <= Bytes::gib(1_024)),
+            "vm-memory" => self.vm_memory = quantity::parse_size(text).filter(|size| VM_SIZES.contains(size)),
             "cores" => self.cores = number(2_048),
             "link" => {
                 let speeds = BitsPerSec::mega(100)..=BitsPerSec::giga(1_000);
-                self.link = parse_bits_per_sec(text).filter(|speed| speeds.contains(speed));
+                self.link = parse_speed(text).filter(|speed| speeds.contains(speed));
             }
             "transport" => self.transport = field.choose(text, &Transport::ALL),
             "storage" => {
@@ -205,11 +217,11 @@ impl Options {
             "site-hosts" => self.site.hosts = number(MAX_HOSTS - 1),
             "site-link" => {
                 let is_possible = |&bandwidth: &_| Link { bandwidth, ..Link::default() }.is_possible();
-                self.site.bandwidth = parse_bits_per_sec(text).filter(is_possible);
+                self.site.bandwidth = parse_speed(text).filter(is_possible);
             }
             "site-latency" => {
                 let is_possible = |&round_trip: &_| Link { round_trip, ..Link::default() }.is_possible();
-                let micros = parse_nanos(text).map(|nanos| SimDuration::from_micros(nanos / 1_000));
+                let micros = quantity::parse_time(text).map(|nanos| SimDuration::from_micros(nanos / 1_000));
                 self.site.round_trip = micros.filter(is_possible);
             }
             "interval" => {
@@ -218,12 +230,15 @@ impl Options {
             }
             "write-rate" => {
                 let rates = KILOBYTE_PER_SECOND..=1_000 * MEGABYTE_PER_SECOND;
-                let bits = parse_rate(text).filter(|bits| *bits == 0 || rates.contains(bits));
+                let bits = parse_speed(text).map(|it| it.0).filter(|bits| *bits == 0 || rates.contains(bits));
                 self.site.write_rate = bits.map(whole_kilobytes_per_second);
             }
-            "disk-size" => self.site.disk = parse_size(text, Bytes::gib(2_040)),
+            "disk-size" => self.site.disk = parse_size(text, Bytes::gib(64 * 1_024)),
             "measured" => self.measured = parse_measured(text),
-            _ => self.repairs = text.split(',').map(Repair::parse).collect::<Option<_>>().unwrap_or_default(),
+            _ => {
+                self.repairs =
+                    text.split([',', ' ']).map(Repair::parse).collect::<Option<_>>().unwrap_or_default()
+            }
         }
     }
 
@@ -236,7 +251,7 @@ impl Options {
         let list = |items: Vec<String>| (!items.is_empty()).then(|| items.join(","));
         match key {
             "hosts" => Some(self.hosts?.to_string()),
-            "memory" => Some(bytes_exact(self.memory?.0)),
+            "memory" | "reserve" | "vm-memory" | "disk-size" => self.size(key).map(size_text),
             "cores" => Some(self.cores?.to_string()),
             "link" => Some(rate_exact(self.link?.0).replace(' ', "")),
             "transport" => field.word_for(self.transport?, &Transport::ALL),
@@ -253,11 +268,33 @@ impl Options {
                 kilobytes @ ..1_000 => format!("{kilobytes}KB/s"),
                 kilobytes => thousandths(kilobytes) + "MB/s",
             }),
-            "disk-size" => Some(bytes_exact(self.site.disk?.0)),
-            "measured" => self
-                .measured
-                .map(|it| format!("{}:{}", bytes_exact(it.memory.0), time_text(it.time.as_nanos()))),
+            "measured" => {
+                self.measured.map(|it| format!("{}:{}", size_text(it.memory), time_text(it.time.as_nanos())))
+            }
             _ => list(self.repairs.iter().map(|repair| repair.word().into()).collect()),
+        }
+    }
+
+    /// The value of a field as people read it. [`Self::set`] takes every such size, speed and time.
+    pub fn show(&self, key: &str) -> Option<String> {
+        let text = self.get(key)?;
+        let choice = field(key)?.choices.iter().find(|(word, _)| *word == text).map(|it| it.1.to_owned());
+        let with_space = || match text.find(char::is_alphabetic).map(|unit| text.split_at(unit)) {
+            Some((number, "m")) => format!("{number} min"),
+            Some((number, unit)) => format!("{number} {unit}"),
+            None => text.clone(),
+        };
+        Some(choice.or(self.size(key).map(size_for_field)).unwrap_or_else(with_space))
+    }
+
+    /// `None` for a field that is unset or no size.
+    fn size(&self, key: &str) -> Option<Bytes> {
+        match key {
+            "memory" => self.memory,
+            "reserve" => self.reserve,
+            "vm-memory" => self.vm_memory,
+            "disk-size" => self.site.disk,
+            _ => None,
         }
     }
 
@@ -300,13 +337,17 @@ impl FromStr for Options {
 }
 
 fn parse_size(text: &str, most: Bytes) -> Option<Bytes> {
-    parse_bytes(text).filter(|size| (Bytes::gib(1)..=most).contains(size))
+    quantity::parse_size(text).filter(|size| (Bytes::gib(1)..=most).contains(size))
 }
 
-/// Reads `45s`, `20m` or `20 min`, in whole seconds.
+/// Always with a unit, so a fraction of a megabyte is dropped.
+pub(crate) fn size_text(size: Bytes) -> String {
+    if size < Bytes::mib(1) { "0GB".into() } else { bytes_exact(size.0 >> 20 << 20) }
+}
+
+/// In whole seconds.
 fn parse_time(text: &str) -> Option<u64> {
-    let nanos = parse_nanos(text.strip_suffix("in").unwrap_or(text)).filter(|it| TIMES.contains(it))?;
-    Some(nanos / SECOND * SECOND)
+    quantity::parse_time(text).filter(|it| TIMES.contains(it)).map(|nanos| nanos / SECOND * SECOND)
 }
 
 fn time_text(nanos: u64) -> String {
@@ -316,16 +357,8 @@ fn time_text(nanos: u64) -> String {
     }
 }
 
-/// Reads `500MB/s` or `4Gbps`. Both are decimal.
 fn parse_rate(text: &str) -> Option<u64> {
-    match text.to_ascii_lowercase().strip_suffix("b/s") {
-        Some(bytes) => parse_bits_per_sec(&format!("{bytes}bps"))?.0.checked_mul(8),
-        None => Some(parse_bits_per_sec(text)?.0),
-    }
-}
-
-fn parse_speed(text: &str) -> Option<u64> {
-    parse_rate(text).filter(|bits| SPEEDS.contains(bits))
+    parse_speed(text).map(|it| it.0).filter(|bits| SPEEDS.contains(bits))
 }
 
 pub(crate) fn whole_kilobytes_per_second(bits: u64) -> BitsPerSec {

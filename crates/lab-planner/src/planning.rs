@@ -10,6 +10,7 @@ use lab_units::Bytes;
 
 use crate::calibration::calibrate;
 use crate::host_kinds::Breadth;
+use crate::inputs::Origin;
 use crate::options::{Measured, Options};
 use crate::packing::pack;
 use crate::patching::{Patching, patch};
@@ -49,7 +50,7 @@ pub struct Planning {
 impl Planning {
     pub fn new(source: &Source, options: &Options) -> Self {
         let (meter, news) = (Rc::<Meter>::default(), Rc::<RefCell<_>>::default());
-        let work = Box::pin(plan(source.clone(), options.clone(), meter.clone(), news.clone()));
+        let work = Box::pin(plan(source.for_trials(), options.clone(), meter.clone(), news.clone()));
         Self { work, result: None, meter, news, report: None }
     }
 
@@ -109,8 +110,9 @@ pub(crate) struct Study {
     pub(crate) mixed_losses: Vec<Case>,
     /// `None` without replication, and until it is known. The error says why it cannot be simulated.
     pub(crate) site_loss: Option<Result<SiteLoss, String>>,
+    pub(crate) has_weak_points: bool,
     pub(crate) hosts_to_fit: Option<u32>,
-    /// N+1 and N+2, once they are known.
+    /// N+1 and N+2, once they are known. They never are without the sizes of memory.
     pub(crate) sizes: Vec<Size>,
     pub(crate) remedies: Option<Vec<Remedy>>,
 }
@@ -137,14 +139,15 @@ async fn plan(
     }
     publish(&study);
     if let Some(lab) = &running_lab {
-        if study.cluster.site.is_replicated() {
+        if study.cluster.site.is_replicated() && study.knows_memory() {
             study.site_loss = Some(lose_site(&study, lab, &meter).await);
             publish(&study);
         }
         study.find_weak_points(lab, &meter).await;
     }
     meter.begin("Counting the hosts needed", 600..750);
-    for lost in [1, 2] {
+    let losses: &[u32] = if study.knows_memory() { &[1, 2] } else { &[] };
+    for &lost in losses {
         let enough = study.present_hosts_if_enough(lost);
         study.sizes.push(sizing.find(study.hosts_to_fit, lost, enough).await);
         meter.record(lost as usize, 2);
@@ -166,14 +169,18 @@ impl Study {
             lab = Some(Lab::new(finish_build(&mut building).await?).await);
             refused = building.refused().to_vec();
         }
-        let site = options.site.complete(source.site(), &blueprint.design);
+        let site = options.site.complete(source.notes.site, &blueprint.design);
+        let mut cluster =
+            describe(&blueprint.design, lab.as_ref().map(Lab::world), &Options { site, ..options.clone() });
+        let is_unknown = |key| source.origin(key, &options) == Origin::Unknown;
+        if is_unknown("memory") {
+            (cluster.memory, cluster.reserve) = (None, options.reserve);
+        }
+        cluster.vms.take_if(|_| is_unknown("vm-memory"));
+        cluster.site.disk.take_if(|_| is_unknown("disk-size"));
         Ok(Self {
             source: source.clone(),
-            cluster: describe(
-                &blueprint.design,
-                lab.as_ref().map(Lab::world),
-                &Options { site, ..options.clone() },
-            ),
+            cluster,
             options,
             calibrated_by: None,
             design: blueprint.design,
@@ -185,6 +192,7 @@ impl Study {
             placement_does_worse: false,
             mixed_losses: Vec::new(),
             site_loss: None,
+            has_weak_points: false,
             hosts_to_fit: None,
             sizes: Vec::new(),
             remedies: None,
@@ -217,6 +225,7 @@ impl Study {
         meter.record(1, 2);
         self.losses.parts = lose_parts(lab, &part_losses(lab, self.source.notes.assumed_network)).await;
         self.mixed_losses = lose_host_and_part(lab, &self.losses.hosts, &self.losses.parts).await;
+        self.has_weak_points = true;
     }
 
     /// The present number of hosts, if they are equal and have survived this loss.

@@ -111,6 +111,7 @@ pub(crate) fn describe(design: &Design, world: Option<&World>, options: &Options
     Options {
         hosts: Some(design.nodes.len() as u32),
         memory: Some(host.memory),
+        reserve: Some(host.reserve),
         cores: host.cores.or(first_host.map(|host| host.cores)),
         link: options.link.or(world.and_then(migration_link)),
         transport: options.transport.or(first_host.map(|host| host.transport)),
@@ -118,6 +119,7 @@ pub(crate) fn describe(design: &Design, world: Option<&World>, options: &Options
         witness: options.witness.or(Some(design.witness)),
         version: Some(design.version),
         vms: options.vms.clone().or_else(|| kinds_of(&design.vms)),
+        vm_memory: options.vm_memory,
         site: options.site,
         rates: Rate::ALL.map(|rate| Some(rates.get(rate))),
         measured: None,

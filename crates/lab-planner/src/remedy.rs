@@ -59,7 +59,10 @@ type Candidate = (String, Options, Scope);
 
 /// The best first. A cluster that cannot be patched has no more urgent problem.
 pub(crate) async fn try_remedies(study: &Study, meter: &Meter) -> Vec<Remedy> {
-    let mut candidates = [repairs(study), hardware(study), faster_migration(study)].concat();
+    let mut candidates = repairs(study);
+    if study.knows_memory() {
+        candidates.extend(hardware(study).into_iter().chain(faster_migration(study)));
+    }
     candidates.retain(|(.., scope)| {
         *scope != Scope::Patching || study.patching().is_some_and(Patching::is_complete)
     });
@@ -208,7 +211,9 @@ fn propose_memory(study: &Study) -> Option<Bytes> {
     // However the other VMs are placed, some host holds at most an even share of them, and has room for the last one.
     let largest = sizes().max()?;
     let needed = largest + (sizes().sum::<u64>() - largest) / (left as u64).max(1);
-    let reserve = nodes.iter().map(|node| node.reserve.0).max()?;
+    // The usual reserve grows by a hundredth of the added memory.
+    let reserve =
+        nodes.iter().map(|node| node.reserve.0 + needed.saturating_sub(node.memory.0) / 50).max()?;
     let proposed = Bytes::gib((needed + reserve).div_ceil(1 << 30).next_multiple_of(16));
     let memory = nodes.iter().map(|node| node.memory).fold(proposed, Bytes::max);
     nodes.iter().any(|node| node.memory < proposed).then_some(memory)

@@ -23,8 +23,10 @@ pub(crate) struct Watch {
     /// The lab at the end of the watch.
     pub(crate) lab: Session,
     pub(crate) keeps_up: bool,
-    /// The last instant before the arrival that ends the longest wait of any copy.
+    /// The instant at which all copies together lack the most bytes.
     pub(crate) worst_moment: SimTime,
+    /// The furthest that any one copy is behind.
+    pub(crate) longest_lag: SimDuration,
 }
 
 pub(crate) async fn watch(mut lab: Session) -> Watch {
@@ -36,7 +38,9 @@ pub(crate) async fn watch(mut lab: Session) -> Watch {
         interval.is_none_or(|interval| is_link_ever_idle(&vms, began + interval * (CYCLES - 1), end));
     Watch {
         keeps_up: empties && vms.iter().all(|vm| is_current(lab.world(), vm)),
-        worst_moment: worst_moment(&vms, end),
+        worst_moment: interval
+            .map_or(end, |interval| worst_moment(&vms, began + interval * (CYCLES - 1), end)),
+        longest_lag: longest_lag(&vms, end),
         lab,
     }
 }
@@ -92,17 +96,44 @@ fn is_link_ever_idle(vms: &[Recovery], from: SimTime, until: SimTime) -> bool {
     busy_until.is_none_or(|time| time < until)
 }
 
-fn worst_moment(vms: &[Recovery], end: SimTime) -> SimTime {
+/// The loss grows steadily and falls with each arrival, so it is greatest just before one, or at the end.
+fn worst_moment(vms: &[Recovery], from: SimTime, end: SimTime) -> SimTime {
+    let written = |rate: BitsPerSec, span: SimDuration| i128::from(rate.0) * i128::from(span.as_nanos());
+    let (mut arrivals, mut total_rate) = (Vec::new(), BitsPerSec(0));
+    for (vm, copy) in vms.iter().filter_map(|vm| Some((vm, vm.copy.as_ref()?))) {
+        let CopyKind::Replica { arrivals: own, .. } = &copy.kind else { continue };
+        total_rate.0 += vm.write_rate.0;
+        let recent = own.windows(2).filter(|pair| pair[1].time > from);
+        arrivals.extend(
+            recent.map(|pair| (pair[1].time, written(vm.write_rate, pair[1].shown.since(pair[0].shown)))),
+        );
+    }
+    arrivals.sort_unstable();
+    // Each loss is relative to that at `from`.
+    let (mut saved, mut losses) = (0, Vec::new());
+    for (time, amount) in arrivals {
+        losses.push((written(total_rate, time.since(from)) - saved, just_before(time)));
+        saved += amount;
+    }
+    losses.push((written(total_rate, end.since(from)) - saved, end));
+    losses.into_iter().max().map_or(end, |(_, moment)| moment)
+}
+
+fn longest_lag(vms: &[Recovery], end: SimTime) -> SimDuration {
     let mut lags = Vec::new();
     for (vm, copy) in vms.iter().filter_map(|vm| Some((vm, vm.copy.as_ref()?))) {
-        lags.push((vm.at_risk.span, end));
+        lags.push(vm.at_risk.span);
         if let CopyKind::Replica { arrivals, interval, .. } = &copy.kind
             && let [.., earlier, last] = arrivals[..]
             && end.since(last.time) <= *interval
+            && last.bytes.0 > 0
         {
-            let moment = SimTime::from_nanos(last.time.as_nanos() - 1);
-            lags.push((moment.since(earlier.shown), moment));
+            lags.push(just_before(last.time).since(earlier.shown));
         }
     }
-    lags.into_iter().max().map_or(end, |(_, moment)| moment)
+    lags.into_iter().max().unwrap_or_default()
+}
+
+fn just_before(time: SimTime) -> SimTime {
+    SimTime::from_nanos(time.as_nanos() - 1)
 }

@@ -5,39 +5,36 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use lab_cluster::Wait;
-use lab_design::{Building, Design, Node, SecondSite, Step, Vm, Volume};
+use lab_design::{Building, Step};
 use lab_kernel::{SimDuration, SimTime};
 use lab_session::Session;
-use lab_text::grouped;
 use lab_units::{BitsPerSec, VmId};
 use lab_view::availability::{Cause, Ledger, Reason};
 use lab_view::recovery::{CopyKind, Recovery, SecondCopy, failover_commands};
 use lab_view::weak_point::{Plan, is_recovering};
 use lab_world::fault::{self, Fault, FaultTarget};
-use lab_world::preset::{Protection, WitnessKind};
-use lab_world::sites::{self, Action, Link, Order, Rules, Settings, Unsaved, VmEvent, VolumeEvent};
-use lab_world::{Command, Event, MAX_HOSTS, MAX_VMS, World};
+use lab_world::preset::Protection;
+use lab_world::sites::{Action, Link, Order, Settings, Unsaved};
+use lab_world::{Command, World};
 
-use crate::hardware::{default_design, make_volumes, running_vms, typical_host};
+use crate::hardware::running_vms;
+use crate::inputs::Origin;
 use crate::moment::Moment;
 use crate::planning::Study;
+use crate::site_lab::{align_cycles, build_sites, finish_initial_copy, has_no_copy};
 use crate::site_link::{find_bandwidth, watch};
-use crate::site_options::{SiteOptions, USUAL_DISK, main_site, vms_in_main_site};
+use crate::site_options::{SiteOptions, main_site, vms_in_main_site};
 use crate::trial::Lab;
 use crate::work::{Meter, advance_session, finish_build, pause};
 
-/// The VMs are spread over enough volumes that no volume slows their writes before the array does.
-const WRITES_PER_VOLUME: BitsPerSec = BitsPerSec::giga(1);
-const MOST_VOLUMES_FOR_WRITES: u64 = 8;
-const CHECK_INTERVAL: SimDuration = SimDuration::from_secs(60);
+pub(crate) const CHECK_INTERVAL: SimDuration = SimDuration::from_secs(60);
 /// The planner stops waiting for VMs that are still recovering after this time.
 const LONGEST_RECOVERY: SimDuration = SimDuration::from_secs(12 * 3_600);
-/// The rest of a longer initial copy is sent over a fast link, so that the other results can still be found.
-pub(crate) const LONGEST_COPY: SimDuration = SimDuration::from_secs(30 * 24 * 3_600);
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct SiteLoss {
-    /// The longest span that any VM loses, and the bytes of all. `None` if no VM fails over.
+    /// The longest span that a VM can lose, and the most bytes that all can lose together. Each has its own worst
+    /// moment, and the run shows that of the bytes. `None` if no VM fails over.
     pub lost: Option<Unsaved>,
     /// The time from the loss of the site to the administrator's decision; `None` if the cluster needs none.
     pub decided_after: Option<SimDuration>,
@@ -71,6 +68,8 @@ pub enum Obstacle {
 pub enum InitialCopy {
     /// The lab had its second site already.
     NotSimulated,
+    /// The size of some disks is not known.
+    Unknown,
     Takes(SimDuration),
     TooLong,
 }
@@ -87,140 +86,30 @@ pub(crate) async fn lose_site(study: &Study, lab: &Lab, meter: &Meter) -> Result
         let mut lab = finish_build(&mut build_sites(study, lab.world())?).await?;
         meter.begin("Making the initial copy", 410..440);
         let initial_copy = finish_initial_copy(&mut lab).await?;
-        (lab, initial_copy, site)
+        let is_known = study.origin("disk-size") != Origin::Unknown;
+        (lab, if is_known { initial_copy } else { InitialCopy::Unknown }, site)
     };
     if vms_in_main_site(&lab).is_empty() {
         return Err("The cluster has no running VM to replicate.".into());
     }
     meter.begin("Watching the replication", 440..470);
-    let steps = apply_changes(&lab, site.link(), changes).into_iter().map(Step::Must).collect();
+    let mut steps = if keeps_lab { Vec::new() } else { align_cycles(&lab) };
+    steps.extend(apply_changes(&lab, site.link(), changes).into_iter().map(Step::Must));
     let lab = finish_build(&mut Building::new(lab, steps)).await?;
     let watched = watch(lab.clone()).await;
     let mut before = if watched.worst_moment == watched.lab.now() { watched.lab } else { lab.clone() };
     advance_session(&mut before, watched.worst_moment).await;
     meter.begin("Trying the loss of the site", 470..500);
     let mut loss = play_loss(before, watched.keeps_up, initial_copy).await?;
+    loss.lost.iter_mut().for_each(|lost| lost.span = lost.span.max(watched.longest_lag));
+    let unprotected = running_vms(&study.design).filter(|vm| has_no_copy(study, vm));
+    loss.vms_off.extend(unprotected.map(|vm| (vm.name.clone(), Obstacle::NoCopy)));
     if !loss.keeps_up {
         meter.begin("Trying faster links", 500..530);
         let proof = find_bandwidth(&lab, site.link()).await;
         loss.bandwidth_needed = proof.map(|(bandwidth, run)| (bandwidth, end_of(run)));
     }
     Ok(loss)
-}
-
-/// The running VMs on plain hosts with one array. Hosts and cluster keep their names, so that the user's scripts work.
-fn build_sites(study: &Study, world: &World) -> Result<Building, String> {
-    let site = study.cluster.site;
-    let plain_node = |node: &Node| Node {
-        name: node.name.clone(),
-        memory: node.memory,
-        reserve: node.reserve,
-        cores: node.cores,
-        ..Node::default()
-    };
-    let second = SecondSite {
-        protection: site.protection.unwrap_or(Protection::None),
-        hosts: site.hosts.unwrap_or(1),
-        host: plain_node(&typical_host(&study.design)),
-        link: site.link(),
-        interval: site.interval.unwrap_or_default(),
-    };
-    let plain_vm = |vm: &Vm| Vm {
-        name: vm.name.clone(),
-        memory: vm.memory,
-        disk: study.options.site.disk.or(vm.disk).or(site.disk).or(Some(USUAL_DISK)),
-        owner: vm.owner,
-        priority: vm.priority,
-        processors: vm.processors,
-        ..Vm::default()
-    };
-    let mut vms = Vec::from_iter(running_vms(&study.design).map(plain_vm));
-    check_limits(&study.design, vms.len(), &second)?;
-    let mut volumes = make_volumes(vms.iter().map(|vm| vm.memory + vm.disk.unwrap_or_default()).sum());
-    let writes = site.write_rate.unwrap_or_default().0 * vms.len() as u64;
-    for number in volumes.len() as u64 + 1..=writes.div_ceil(WRITES_PER_VOLUME.0).min(MOST_VOLUMES_FOR_WRITES)
-    {
-        volumes.push(Volume { name: format!("Volume{number}"), ..volumes[0].clone() });
-    }
-    for (vm, volume) in vms.iter_mut().zip((0..volumes.len()).cycle()) {
-        vm.volume = volume as u32;
-        volumes[volume].used += vm.disk.unwrap_or_default();
-    }
-    let nodes = study.design.nodes.iter().map(plain_node).collect();
-    let (name, version) = (study.design.name.clone(), study.design.version);
-    let witness = if has_witness(study) { WitnessKind::FileShare } else { WitnessKind::None };
-    let mut design = Design { name, version, witness, nodes, volumes, vms, ..default_design() };
-    design.settings.rates = world.rates;
-    if let Some(speed) = study.cluster.link {
-        design.set_link_speed(speed);
-    }
-    Ok(second.begin(design, study.source.start()))
-}
-
-/// Any witness becomes one in a third place, because only that lets a stretch cluster outlive its main site.
-pub(crate) fn has_witness(study: &Study) -> bool {
-    study.design.witness != WitnessKind::None
-}
-
-fn check_limits(design: &Design, vms: usize, second: &SecondSite) -> Result<(), String> {
-    let (rules, all_hosts) = (Rules::of(design.version), design.nodes.len() + second.hosts as usize);
-    let uses_hyper_v = second.protection == Protection::HyperV;
-    if uses_hyper_v && !rules.has_hyper_v_replica {
-        return Err("Hyper-V Replica needs Windows Server 2012 or later.".into());
-    }
-    if !uses_hyper_v && !rules.has_storage_replica {
-        return Err("Storage Replica needs Windows Server 2016 or later.".into());
-    }
-    if all_hosts > MAX_HOSTS {
-        return Err(format!("A lab holds at most {MAX_HOSTS} hosts, and the two sites have {all_hosts}."));
-    }
-    if uses_hyper_v && 2 * vms > MAX_VMS {
-        let [most, all] = [MAX_VMS, 2 * vms].map(|count| grouped(count as u64));
-        return Err(format!("A lab holds at most {most} VMs, and these VMs and their replicas are {all}."));
-    }
-    Ok(())
-}
-
-/// The VMs write nothing meanwhile, which keeps a copy of several days cheap to simulate.
-async fn finish_initial_copy(lab: &mut Session) -> Result<InitialCopy, String> {
-    let (began, first_event) = (lab.now(), lab.log().len());
-    if !wait_for_copies(lab).await {
-        let fast = Link { bandwidth: BitsPerSec::giga(1_000), ..Link::default() };
-        let is_done = lab.submit(Order::SetLink(fast).into()).is_ok() && wait_for_copies(lab).await;
-        return is_done.then_some(InitialCopy::TooLong).ok_or_else(|| {
-            "The initial copy takes more than a month over any link, because the disks are too large.".into()
-        });
-    }
-    let is_end = |event: &sites::Event| {
-        matches!(
-            event,
-            sites::Event::Vm(_, VmEvent::InitialCopyEnded)
-                | sites::Event::Volume(_, VolumeEvent::BlockCopyEnded)
-        )
-    };
-    let mut ends = lab
-        .log()
-        .iter_from(first_event)
-        .filter(|it| matches!(&it.event, Event::Sites(event) if is_end(event)));
-    Ok(InitialCopy::Takes(ends.next_back().map_or(SimDuration::ZERO, |record| record.time.since(began))))
-}
-
-/// Returns false if a copy is still unusable after [`LONGEST_COPY`].
-async fn wait_for_copies(lab: &mut Session) -> bool {
-    let deadline = lab.now() + LONGEST_COPY;
-    // The transfers have their rates only after the first step.
-    advance_session(lab, lab.now() + CHECK_INTERVAL).await;
-    while let Some(model) = lab.world().replication()
-        && (model.pairs().any(|it| it.latest.is_none())
-            || model.partnerships.iter().any(|it| it.shows().is_none()))
-    {
-        if lab.now() >= deadline {
-            return false;
-        }
-        let next = model.next_wake().unwrap_or(deadline).min(deadline) + CHECK_INTERVAL;
-        advance_session(lab, next).await;
-    }
-    true
 }
 
 /// Sets the link, and those values of the VMs that `changes` has.

@@ -60,7 +60,7 @@ impl SiteOptions {
             return Self { protection: Some(protection), ..Self::default() };
         }
         let interval = self.interval.or(of_lab.interval).unwrap_or(Settings::default().interval);
-        let has_disks = design.vms.iter().any(|vm| vm.disk.is_some());
+        let has_disks = crate::hardware::running_vms(design).all(|vm| vm.disk.is_some());
         Self {
             protection: Some(protection),
             hosts: self.hosts.or(of_lab.hosts).or(Some(design.nodes.len() as u32)),

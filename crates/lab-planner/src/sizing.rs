@@ -42,7 +42,13 @@ impl Sizing {
     pub(crate) fn new(source: &Source, design: &Design, options: &Options) -> Self {
         Self {
             source: source.on_equal_hosts(design.clone()),
-            options: Options { memory: None, vms: None, repairs: Vec::new(), ..options.clone() },
+            options: Options {
+                memory: None,
+                vms: None,
+                vm_memory: None,
+                repairs: Vec::new(),
+                ..options.clone()
+            },
             vms: running_vms(design).map(|vm| vm.memory).collect(),
             room: room(&typical_host(design)),
             most_hosts: if excess_processors(design).is_some() { 0 } else { most_hosts(design) },

@@ -1,19 +1,25 @@
 //! Where a planned cluster comes from: a description, an import or any lab.
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use lab_design::{Building, Design, Node};
 use lab_session::link::NeutralNames;
 use lab_session::{Session, Start};
-use lab_units::BitsPerSec;
+use lab_units::{BitsPerSec, default_reserve};
 use lab_world::preset::{Preset, WitnessKind};
+use lab_world::rates::Rates;
 use lab_world::transport::Transport;
 
 use crate::adjust::adjust;
+use crate::defaults::with_realistic_times;
 use crate::hardware::{
-    change, default_design, excess_processors, is_overfull, lift_restrictions, place_vms, typical_host,
+    change, default_design, excess_processors, give_ample_memory, is_overfull, lift_restrictions, place_vms,
+    set_reserves, typical_host,
 };
-use crate::options::Options;
+use crate::inputs::{MEMORY_INPUTS, Origin};
+use crate::omission::Omission;
+use crate::options::{FIELDS, Options};
 use crate::read_lab::{migration_link, read_design};
 use crate::report::Section;
 use crate::site_options::SiteOptions;
@@ -30,6 +36,18 @@ pub struct ImportNotes {
     /// Real names that the notes may quote although the lab does not have them.
     pub further_names: Vec<String>,
     pub file_names: Vec<String>,
+    /// The origin of each input by its key in [`FIELDS`]. Any other is assumed.
+    pub origins: BTreeMap<&'static str, Origin>,
+    /// The VMs whose memory the files do not give, by their places in the design.
+    pub unsized_vms: BTreeSet<usize>,
+    /// The hosts and VMs of the files that the design lacks.
+    pub omitted: Vec<Omission>,
+    /// How many lines and values of the files could not be read.
+    pub unread: usize,
+    /// The replication that the files show. The lab itself has only one site.
+    pub site: SiteOptions,
+    /// The files describe hosts and VMs, but no failover cluster. So nothing proves that the VMs fit where they are.
+    pub is_new_cluster: bool,
 }
 
 /// A cluster before the options change it. A clone is cheap.
@@ -43,6 +61,10 @@ pub struct Source {
     is_imported: bool,
     /// What a rebuilt lab takes over, because the design may have it only in its teams and per-host settings.
     migration: (Option<BitsPerSec>, Option<Transport>),
+    /// The lab is built for the trials of a plan, and not for a user to work in.
+    is_for_trials: bool,
+    /// Even assumed reserves stay as the design has them. So the plan of a lab agrees with what that lab does.
+    keeps_reserves: bool,
 }
 
 /// How to get the lab for some options.
@@ -63,6 +85,8 @@ impl Source {
             notes: Rc::default(),
             is_imported: false,
             migration: (None, None),
+            is_for_trials: false,
+            keeps_reserves: false,
         }
     }
 
@@ -70,7 +94,16 @@ impl Source {
     pub fn of_lab(lab: &Session) -> Result<Self, String> {
         let database =
             lab.world().database().ok_or("No cluster is running in this lab; create or start one first.")?;
-        Ok(Self::imported(lab, read_design(lab.world(), database), ImportNotes::default()))
+        let (design, site) = (read_design(lab.world(), database), SiteOptions::of_lab(lab));
+        let own = Options { site, ..Options::default() };
+        let is_read = |field: &&crate::Field| match (field.key, field.rate) {
+            (_, Some(rate)) => design.settings.rates.get(rate) != Rates::DEFAULT.get(rate),
+            ("reserve", _) => design.nodes.iter().any(|node| node.reserve != default_reserve(node.memory)),
+            (key, _) => !field.is_for_second_site || key == "replication" || own.get(key).is_some(),
+        };
+        let origins = FIELDS.iter().filter(is_read).map(|field| (field.key, Origin::Read)).collect();
+        let notes = ImportNotes { origins, site, ..ImportNotes::default() };
+        Ok(Self { keeps_reserves: true, ..Self::imported(lab, design, notes) })
     }
 
     /// `lab` was built from `design`.
@@ -83,6 +116,8 @@ impl Source {
             notes: Rc::new(notes),
             is_imported: lab.is_imported(),
             migration: (migration_link(world), transport),
+            is_for_trials: false,
+            keeps_reserves: false,
         }
     }
 
@@ -91,21 +126,85 @@ impl Source {
         self.is_imported
     }
 
+    /// The hosts and VMs of the files that the lab lacks.
+    pub fn omitted(&self) -> &[Omission] {
+        &self.notes.omitted
+    }
+
+    /// The sizes that the lab had to make up, unless the options give them. Each is the key of its field.
+    pub fn unknown_memory(&self, options: &Options) -> impl Iterator<Item = &'static str> {
+        MEMORY_INPUTS.into_iter().filter(|key| self.origin(key, options) == Origin::Unknown)
+    }
+
     /// Starts to build the lab. It ignores a measured migration, which only a [`Planning`](crate::Planning) applies.
     pub fn build(&self, options: &Options) -> Result<Building, String> {
         self.blueprint(options)?.building.ok_or_else(|| "The VMs do not fit on these hosts.".into())
     }
 
+    /// The same cluster with the times that a plan assumes.
+    pub(crate) fn for_trials(&self) -> Self {
+        let mut design = (*self.design).clone();
+        design.settings.rates = with_realistic_times(design.settings.rates);
+        Self { design: Rc::new(design), is_for_trials: true, ..self.clone() }
+    }
+
+    pub(crate) fn origin(&self, key: &str, options: &Options) -> Origin {
+        let own = self.notes.origins.get(key).copied().unwrap_or_default();
+        match key {
+            _ if options.get(key).is_some() => Origin::Given,
+            "vm-memory" if self.replaces_vms(options) => Origin::Given,
+            "disk-size" if own == Origin::Read && self.replaces_vms(options) && self.is_imported => {
+                Origin::Unknown
+            }
+            _ => own,
+        }
+    }
+
+    pub(crate) fn knows_memory(&self, options: &Options) -> bool {
+        self.unknown_memory(options).next().is_none()
+    }
+
+    pub(crate) fn replaces_vms(&self, options: &Options) -> bool {
+        options.vms.is_some() && options.vms != crate::vm_kind::kinds_of(&self.design.vms)
+    }
+
+    /// The design with the options applied, before its VMs are placed.
+    fn changed_design(&self, options: &Options) -> Result<Design, String> {
+        let mut design = (*self.design).clone();
+        if let Some(memory) = options.vm_memory {
+            self.notes.unsized_vms.iter().for_each(|vm| design.vms[*vm].memory = memory);
+        }
+        let mut design = change(design, options)?;
+        let is_assumed = self.origin("reserve", options) == Origin::Assumed && !self.keeps_reserves;
+        set_reserves(&mut design, options, is_assumed)?;
+        Ok(design)
+    }
+
     pub(crate) fn blueprint(&self, options: &Options) -> Result<Blueprint, String> {
-        let mut design = change((*self.design).clone(), options)?;
-        if let Some(lab) = self.lab.as_ref().filter(|_| self.is_adjustable_to(&design, options)) {
-            let building = Building::new((**lab).clone(), adjust(options));
-            return Ok(Blueprint { design, building: Some(building), is_rebuilt: false });
+        let mut design = self.changed_design(options)?;
+        let sizes = Vec::from_iter(design.nodes.iter().map(|node| node.memory));
+        if self.is_for_trials && !self.knows_memory(options) {
+            give_ample_memory(&mut design);
+        }
+        let mut blueprint = self.blueprint_of(design, options);
+        blueprint.design.nodes.iter_mut().zip(sizes).for_each(|(node, memory)| node.memory = memory);
+        Ok(blueprint)
+    }
+
+    fn blueprint_of(&self, mut design: Design, options: &Options) -> Blueprint {
+        let must_fit = self.notes.is_new_cluster || options.memory.is_some() || options.reserve.is_some();
+        let lacks_room = must_fit && is_overfull(&design);
+        if let Some(lab) =
+            self.lab.as_ref().filter(|_| !lacks_room && self.is_adjustable_to(&design, options))
+        {
+            let building = Building::new((**lab).clone(), adjust(&design, options));
+            return Blueprint { design, building: Some(building), is_rebuilt: false };
         }
         let must_place = self.lab.is_none()
             || design.nodes.len() != self.design.nodes.len()
-            || design.vms != self.design.vms
-            || options.memory.is_some() && is_overfull(&design);
+            || self.replaces_vms(options)
+            || lacks_room
+            || design.vms != self.design.vms && is_overfull(&design);
         let fits = (!must_place || place_vms(&mut design)) && excess_processors(&design).is_none();
         design.witness = options.witness.unwrap_or(design.witness);
         let (link, transport) = self.migration;
@@ -116,8 +215,8 @@ impl Source {
         }
         let has_choice = lab_cluster::host_rules(design.version).compresses_migrations;
         design.settings.transport = options.transport.or(transport).filter(|_| has_choice);
-        let building = fits.then(|| design.clone().begin(self.start()).followed_by(adjust(options)));
-        Ok(Blueprint { design, building, is_rebuilt: self.lab.is_some() })
+        let building = fits.then(|| design.clone().begin(self.start()).followed_by(adjust(&design, options)));
+        Blueprint { design, building, is_rebuilt: self.lab.is_some() }
     }
 
     /// The empty rack in which a new lab is built.
@@ -125,18 +224,12 @@ impl Source {
         Start { preset: if self.is_imported() { Preset::Imported } else { Preset::Empty }, seed: 1 }
     }
 
-    /// The second site that the source's own lab has.
-    pub(crate) fn site(&self) -> SiteOptions {
-        self.lab.as_ref().map(|lab| SiteOptions::of_lab(lab)).unwrap_or_default()
-    }
-
-    /// Commands can add memory to a lab's hosts, but make no other change of the design.
+    /// Commands can add memory to a lab's hosts and set their reserves, but make no other change of the design.
     fn is_adjustable_to(&self, design: &Design, options: &Options) -> bool {
         let mut enlarged = (*self.design).clone();
-        enlarged
-            .nodes
-            .iter_mut()
-            .for_each(|node| node.memory = node.memory.max(options.memory.unwrap_or_default()));
+        for (node, wanted) in enlarged.nodes.iter_mut().zip(&design.nodes) {
+            (node.memory, node.reserve) = (node.memory.max(wanted.memory), wanted.reserve);
+        }
         enlarged == *design
             && (options.witness != Some(WitnessKind::Disk) || design.witness == WitnessKind::Disk)
     }
@@ -150,7 +243,7 @@ impl Source {
         (settings.is_witness_failed, settings.is_witness_offline) = (false, false);
         (settings.preferred_site, settings.is_pool_by_racks) = (None, false);
         settings.down_networks.clear();
-        Self { design: Rc::new(design), lab: None, ..self.clone() }
+        Self { design: Rc::new(design), lab: None, keeps_reserves: true, ..self.clone() }
     }
 
     pub(crate) fn neutral_names(&self) -> Option<NeutralNames> {

@@ -26,6 +26,8 @@ pub(crate) struct Case {
     pub(crate) faults: Vec<Fault>,
     /// The host that is down for patching meanwhile.
     pub(crate) patched: Option<HostId>,
+    /// That host could not hand over all its VMs or its vote, and was switched off all the same.
+    pub(crate) is_forced: bool,
     /// For each lost host, all hosts of its kind.
     pub(crate) kinds: Vec<Vec<HostId>>,
     /// The number of cases that it stands for.
@@ -69,7 +71,14 @@ pub(crate) struct HostLoss {
 impl HostLoss {
     async fn try_in(self, lab: &Lab) -> Option<Case> {
         let Self { faults, kinds, weight } = self;
-        Some(Case { outcome: lab.try_failures(&faults).await?, faults, patched: None, kinds, weight })
+        Some(Case {
+            outcome: lab.try_failures(&faults).await?,
+            faults,
+            patched: None,
+            is_forced: false,
+            kinds,
+            weight,
+        })
     }
 }
 
@@ -112,14 +121,14 @@ pub(crate) async fn lose_host_while_patching(lab: &Lab, breadth: Breadth) -> Vec
     for kind in host_kinds(lab.world(), breadth).into_iter().take(paired_kinds(lab)) {
         let mut building = Building::new((*lab.session).clone(), take_out_of_service(lab.world(), kind[0]));
         let Ok(session) = finish_build(&mut building).await else { continue };
+        let is_forced =
+            session.journal().last().is_some_and(|it| *it.command == Command::Inject(host_loss(kind[0])));
         let drained = lab.continued_as(session);
-        let mut losses = host_losses(&drained, 1, breadth);
-        // A host that could not be shut down is still among them.
-        losses.retain(|loss| loss.kinds[0] != [kind[0]]);
-        for loss in losses.into_iter().take(paired_kinds(lab)) {
+        for loss in host_losses(&drained, 1, breadth).into_iter().take(paired_kinds(lab)) {
             let case = loss.try_in(&drained).await;
             cases.extend(case.map(|it| Case {
                 patched: Some(kind[0]),
+                is_forced,
                 weight: it.weight * kind.len() as u64,
                 ..it
             }));
@@ -128,8 +137,8 @@ pub(crate) async fn lose_host_while_patching(lab: &Lab, breadth: Breadth) -> Vec
     cases
 }
 
-/// As in an updating run, a host is not shut down if its drain fails or the cluster needs its vote. In a version
-/// without drains, the shutdown moves the VMs.
+/// A host whose drain fails, or whose vote the cluster needs, is switched off. If it stayed up, a cluster that cannot be
+/// patched would look safer than one that can. In a version without drains, the shutdown moves the VMs.
 fn take_out_of_service(world: &World, host: HostId) -> Vec<Step> {
     let node = world.node_of(host).expect("it is a node");
     let is_done = |world: &World| {
@@ -139,7 +148,11 @@ fn take_out_of_service(world: &World, host: HostId) -> Vec<Step> {
         let is_paused = world.database().is_some_and(|database| database.paused_nodes().contains(node));
         let has_failed = is_paused && !world.hosts[host].instances.is_empty();
         let may_stop = !has_failed && world.admit_stop_services(&[host]).is_ok();
-        may_stop.then_some(Step::May(Command::ShutDown(vec![host]))).into_iter().collect()
+        vec![Step::May(if may_stop {
+            Command::ShutDown(vec![host])
+        } else {
+            Command::Inject(host_loss(host))
+        })]
     };
     vec![
         Step::May(Command::Cluster(Order::Pause { node, drain: true })),
@@ -172,8 +185,14 @@ pub(crate) async fn lose_parts(lab: &Lab, faults: &[Fault]) -> Vec<Case> {
     let mut cases = Vec::new();
     for fault in faults {
         let outcome = lab.try_failures(slice::from_ref(fault)).await;
-        let case =
-            |outcome| Case { faults: vec![*fault], patched: None, kinds: Vec::new(), weight: 1, outcome };
+        let case = |outcome| Case {
+            faults: vec![*fault],
+            patched: None,
+            is_forced: false,
+            kinds: Vec::new(),
+            weight: 1,
+            outcome,
+        };
         cases.extend(outcome.map(case));
     }
     cases

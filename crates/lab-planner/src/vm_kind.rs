@@ -3,15 +3,19 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::fmt;
+use std::ops::RangeInclusive;
 
 use lab_design::Vm;
-use lab_text::{bytes_exact, grouped};
+use lab_text::grouped;
 use lab_units::Bytes;
-use lab_units::text::parse_bytes;
+
+use crate::options::size_text;
+use crate::quantity::parse_size;
 
 /// The most that a cluster runs (facts: membership §7).
 pub const MAX_VMS: u32 = 8_000;
 pub const MAX_VM_KINDS: usize = 20;
+pub(crate) const VM_SIZES: RangeInclusive<Bytes> = Bytes::mib(32)..=lab_world::MAX_VM_MEMORY;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Priority {
@@ -48,25 +52,27 @@ impl VmKind {
     fn parse(text: &str) -> Option<Self> {
         let mut parts = text.split(':');
         let (count, memory) = parts.next()?.split_once(['x', '×'])?;
-        let memory =
-            parse_bytes(memory).filter(|it| (Bytes::mib(32)..=Bytes::gib(12 * 1_024)).contains(it))?;
+        let memory = parse_size(memory).filter(|it| VM_SIZES.contains(it))?;
         let count = count.parse().ok().filter(|count| *count > 0)?;
-        let mut kind = Self { count, memory, priority: Priority::Medium, processors: None };
+        let (mut priority, mut processors) = (None, None);
         for part in parts {
-            match part.strip_suffix("cpu") {
+            let is_repeated = match part.strip_suffix("cpu") {
                 Some(count) => {
-                    kind.processors = Some(count.parse().ok().filter(|it| (1..=2_048).contains(it))?)
+                    processors.replace(count.parse().ok().filter(|it| (1..=2_048).contains(it))?).is_some()
                 }
-                None => kind.priority = Priority::ALL.into_iter().find(|it| it.word() == part)?,
+                None => priority.replace(Priority::ALL.into_iter().find(|it| it.word() == part)?).is_some(),
+            };
+            if is_repeated {
+                return None;
             }
         }
-        Some(kind)
+        Some(Self { count, memory, priority: priority.unwrap_or_default(), processors })
     }
 }
 
 impl fmt::Display for VmKind {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(out, "{}x{}", self.count, bytes_exact(self.memory.0))?;
+        write!(out, "{}x{}", self.count, size_text(self.memory))?;
         if self.priority != Priority::Medium {
             write!(out, ":{}", self.priority.word())?;
         }

@@ -2,6 +2,8 @@
 
 use std::collections::BTreeSet;
 
+mod inputs;
+
 use lab_design::SPACES_STAND_IN;
 use lab_import::inventory::{Datum, Kind, Problem, Row};
 use lab_import::{Findings, Source};
@@ -11,7 +13,9 @@ use lab_text::abridged_list;
 use lab_units::NodeId;
 use lab_world::World;
 
-use crate::plan::{ASSUMED_CLUSTER, ASSUMED_NETWORK, ASSUMED_NODE, Entry, NO_CLUSTER, NODES, Origin, Plan};
+use crate::plan::{
+    ASSUMED_CLUSTER, ASSUMED_NETWORK, ASSUMED_NODE, Entry, NO_CLUSTER, NODES, Origin, Plan, root,
+};
 
 const MOST_UNREAD: usize = 10;
 const ASSUMED_SWITCHES: &str = "No file shows the physical switches or the VLANs of their ports. The lab assumes that \
@@ -39,32 +43,62 @@ pub fn planner_source(
     plan: &Plan,
     refused: &[String],
 ) -> Result<lab_planner::Source, String> {
-    let (world, assumed) = (lab.world(), assumed_nodes(plan).len());
+    let world = lab.world();
+    let assumed = if findings.inventory.has_vmware_vms { 0 } else { assumed_nodes(plan).len() };
     // More than two were counted by their drives.
     if assumed == plan.things(NODES).len() && assumed <= 2 {
         return Err(
             "The files name no node, so there is no report; add the output of Get-ClusterNode.".into()
         );
     }
-    let design = plan.design().filter(|_| findings.describes_cluster() || assumed == 0).ok_or(NO_CLUSTER)?;
+    let mut design =
+        plan.design().filter(|_| findings.describes_cluster() || assumed == 0).ok_or(NO_CLUSTER)?;
     let is_nameless =
         plan.entries.iter().any(|it| it.label == "Name" && matches!(it.origin, Origin::Assumed(_)));
     let mut caveats = caveats(world, findings, plan);
     caveats.extend(plan.differences().chain(missing_rules(world, findings)).map(String::from));
+    caveats.extend(unread(findings));
     let caveats = (!caveats.is_empty()).then(|| Section::new(Topic::Caveats, caveats));
     let stand_in = if findings.describes_cluster() { "your cluster" } else { "an assumed cluster" };
-    let identifiers = findings.inventory.rows.iter().flat_map(Row::identifiers);
+    // The plan answers for a new cluster what the checks would say about the old hosts.
+    let wrong_now = findings.describes_cluster().then(|| wrong_now(findings, plan));
+    let site = inputs::second_site(plan, &design);
+    inputs::add_margins(plan, &mut design);
     let notes = ImportNotes {
         stand_in_name: is_nameless.then(|| findings.chosen_cluster().unwrap_or(stand_in).to_owned()),
         assumed_network: has_assumed_network(world).then_some(ASSUMED_NETWORK),
-        sections: [Some(wrong_now(findings, plan)), caveats, Some(assumptions(plan, refused))]
-            .into_iter()
-            .flatten()
-            .collect(),
-        further_names: identifiers.chain(findings.chosen_cluster()).map(String::from).collect(),
+        sections: [wrong_now, caveats, Some(assumptions(plan, refused))].into_iter().flatten().collect(),
+        further_names: real_names(findings),
         file_names: findings.files.iter().map(|file| file.name.clone()).collect(),
+        origins: inputs::origins(findings, plan, &design, site),
+        unsized_vms: inputs::unsized_vms(plan),
+        omitted: plan.omitted.clone(),
+        unread: unread(findings).len(),
+        site,
+        is_new_cluster: !findings.describes_cluster(),
     };
     Ok(lab_planner::Source::imported(lab, design, notes))
+}
+
+/// Every text of the files that a note may quote and that may identify the cluster.
+fn real_names(findings: &Findings) -> Vec<String> {
+    let inventory = &findings.inventory;
+    let whole = Vec::from_iter(inventory.rows.iter().flat_map(Row::identifiers));
+    let places = whole.iter().map(|text| root(text).trim_matches(['[', ']'])).filter(|it| it.len() > 2);
+    let others = inventory.templates.iter().chain(&inventory.quoted).map(String::as_str);
+    let names = whole.iter().copied().chain(places).chain(others).chain(findings.chosen_cluster());
+    let mut seen = BTreeSet::new();
+    names.filter(|name| seen.insert(*name)).map(String::from).collect()
+}
+
+/// The files, lines and values that could not be read.
+fn unread(findings: &Findings) -> Vec<String> {
+    let unusable =
+        findings.files.iter().filter_map(|file| Some(format!("{}: {}", file.name, file.problem.as_ref()?)));
+    let mut unread = findings.inventory.unread.iter().cloned().chain(unusable);
+    let mut sentences = Vec::from_iter(unread.by_ref().take(MOST_UNREAD));
+    sentences.extend(unread.next().map(|_| "Further parts of the files could not be read.".into()));
+    sentences
 }
 
 fn has_assumed_network(world: &World) -> bool {
@@ -81,11 +115,6 @@ fn wrong_now(findings: &Findings, plan: &Plan) -> Section {
     let is_corrected = plan.entries.iter().any(|it| it.origin == Origin::Corrected);
     sentences.extend(is_corrected.then(|| "Your corrections replace the values in the files.".into()));
     sentences.extend(findings.not_checked());
-    let unusable =
-        findings.files.iter().filter_map(|file| Some(format!("{}: {}", file.name, file.problem.as_ref()?)));
-    let mut unread = findings.inventory.unread.iter().cloned().chain(unusable);
-    sentences.extend(unread.by_ref().take(MOST_UNREAD));
-    sentences.extend(unread.next().map(|_| "Further parts of the files could not be read.".into()));
     Section::new(Topic::WrongNow, sentences).with_table(&["Problem", "What to do", "Source"], rows)
 }
 
@@ -106,6 +135,7 @@ fn caveats(world: &World, findings: &Findings, plan: &Plan) -> Vec<String> {
     sentences.extend(findings.inventory.mixed_clusters().map(|it| format!("{} {}", it.sentence, it.advice)));
     sentences.extend(match &assumed_nodes(plan)[..] {
         [] => None,
+        _ if findings.inventory.has_vmware_vms => Some("The files name no host that the lab can use.".into()),
         [node] if plan.things(NODES).len() == 2 => {
             Some(format!("The files name only one host, so the lab assumes a second, {node}."))
         }
@@ -165,13 +195,16 @@ fn differing_votes<'a>(world: &World, plan: &'a Plan) -> Vec<&'a str> {
 }
 
 fn assumptions(plan: &Plan, refused: &[String]) -> Section {
-    let is_caveat = |note: &String| plan.differences().any(|caveat| caveat == note);
+    let in_head = Vec::from_iter(plan.omitted.iter().map(lab_planner::Omission::sentence));
+    let is_caveat = |note: &String| in_head.contains(note) || plan.differences().any(|caveat| caveat == note);
     let mut sentences = Vec::from_iter(plan.left_out.iter().filter(|note| !is_caveat(note)).cloned());
     sentences
         .push("Timeouts and other settings that the files do not give have the defaults of Windows.".into());
     sentences.extend(refused.iter().map(|why| format!("Not built as planned: {why}")));
+    // No answer rests on a made-up size, and the plan has its own reserve.
     let assumed =
-        plan.assumptions().into_iter().map(|it| vec![it.label.into(), it.things, it.values, it.why]);
+        plan.assumptions().into_iter().filter(|it| !it.is_unknown && it.label != crate::plan::RESERVE);
+    let assumed = assumed.map(|it| vec![it.label.into(), it.things, it.values, it.why]);
     let corrected = plan.entries.iter().filter(|entry| entry.origin == Origin::Corrected);
     let corrected =
         corrected.map(|it| vec![it.label.into(), it.thing.clone(), it.value.clone(), "You set it.".into()]);

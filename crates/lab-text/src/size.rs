@@ -24,15 +24,14 @@ pub fn bytes_ungrouped(bytes: u64) -> String {
     }
 }
 
-/// For a table that people edit, where 1.25 GB must not become 1.3 GB. Always in MB or GB.
+/// For a table that people edit, where no megabyte may be rounded away. Always in MB or GB.
 pub fn bytes_editable(bytes: u64) -> String {
     let megabytes = bytes / MB;
-    if bytes < GB {
+    if bytes < GB || !megabytes.is_multiple_of(256) {
         return format!("{megabytes} MB");
     }
-    let hundredths = (megabytes * 100 + 512) / 1_024;
-    let number = format!("{}.{:02}", hundredths / 100, hundredths % 100);
-    format!("{} GB", number.trim_end_matches('0').trim_end_matches('.'))
+    let quarters = ["", ".25", ".5", ".75"];
+    format!("{}{} GB", megabytes / 1_024, quarters[(megabytes / 256 % 4) as usize])
 }
 
 /// As it is typed, without rounding: `4GB`, `1536MB`, or a plain number if no unit divides it.

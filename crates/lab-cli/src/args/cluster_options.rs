@@ -6,15 +6,12 @@ use lab_planner::{FIELDS, Field, Options};
 use super::grammar::option;
 use crate::output::Error;
 
-/// Only the plan's own suggestions set it.
-const REPAIRS: &str = "repairs";
-
-const NOT_HARDWARE: [&str; 3] = [REPAIRS, "measured", "era"];
+const NOT_HARDWARE: [&str; 3] = ["repairs", "measured", "era"];
 pub(super) const HEADING: &str = "The cluster";
 
 /// One option for each field.
 pub(super) fn args() -> impl Iterator<Item = Arg> {
-    FIELDS.iter().filter(|field| field.key != REPAIRS).map(arg)
+    FIELDS.iter().map(arg)
 }
 
 /// The options with which a script or the console starts in such a cluster. They have an `--era` of their own.
@@ -29,6 +26,7 @@ fn arg(field: &'static Field) -> Arg {
         "interval" => ("TIME", format!("{label} of Hyper-V Replica: {takes}")),
         _ if !choices.is_empty() => ("KIND", format!("{label}: {takes}")),
         "vms" => ("KINDS", "Kinds of VM, each as COUNTxMEMORY; :high, :low and :4cpu may follow".into()),
+        "repairs" => ("NAMES", format!("Changes that the plan suggests: {takes}")),
         "measured" => {
             ("SIZE:TIME", format!("Calibrate the rates by one timed live migration, such as {example}"))
         }

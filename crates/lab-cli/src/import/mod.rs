@@ -16,7 +16,8 @@ use log::Excerpt;
 pub(crate) use log::{LEVELS, Wanted};
 use night::Night;
 use serde_json::json;
-use text::{warn, without_controls};
+pub(crate) use text::warn;
+use text::without_controls;
 
 use crate::input::{self, Input};
 use crate::output::{self, Error};

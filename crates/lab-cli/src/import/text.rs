@@ -76,7 +76,7 @@ pub(super) fn shortened(mut lines: Vec<String>, most: usize, hint: &str) -> Vec<
     lines
 }
 
-pub(super) fn warn(sentence: &str) {
+pub(crate) fn warn(sentence: &str) {
     output::note(&without_controls(sentence));
 }
 

@@ -7,6 +7,7 @@ use super::names::{file_name, is_about_adapters};
 use crate::FileReport;
 use crate::events::LEFT_OUT;
 use crate::file::{ClosedFile, OpenFile};
+use crate::workbook::Workbook;
 
 /// Up to this many unusable files each say why, as they would in a folder.
 const REFUSALS_MAX: usize = 3;
@@ -63,6 +64,20 @@ impl Contents {
         OpenFile::new(self.index + self.file_count(), &format!("{}/{path}", self.name))
     }
 
+    pub(super) fn open_workbook(&self, path: &str) -> Workbook {
+        Workbook::new(self.index + self.file_count(), &format!("{}/{path}", self.name))
+    }
+
+    pub(super) fn add_workbook(&mut self, path: &str, workbook: Workbook) {
+        self.cost.add_unpacked(workbook.unpacked_bytes());
+        let mut files = workbook.finish();
+        if files[0].report.problem.is_some() {
+            return self.refuse(path, files.remove(0).report);
+        }
+        self.cost.values += files.iter().map(ClosedFile::value_count).sum::<usize>();
+        self.files.extend(files);
+    }
+
     pub(super) fn add(&mut self, path: &str, crc: u32, file: OpenFile) {
         let identity = (if is_about_adapters(path) { path } else { file_name(path) }.to_owned(), crc);
         if file.is_too_large() {
@@ -82,9 +97,13 @@ impl Contents {
             self.known.insert(identity);
             return self.files.push(file);
         }
+        self.refuse(path, file.report);
+    }
+
+    fn refuse(&mut self, path: &str, report: FileReport) {
         self.skip(path);
         if self.refusals.len() <= REFUSALS_MAX {
-            self.refusals.push(file.report);
+            self.refusals.push(report);
         }
     }
 

@@ -1,7 +1,7 @@
 //! The files of a diagnostic package that are not worth unpacking. Any other file is judged by its content.
 
 const EXTENSIONS: &str =
-    "blg cab css dll dmp docx etl exe gif hiv hive jpg js mta nfo png ps1 psd1 psm1 reg wer xlsx xsl";
+    "blg cab css dll dmp docx etl exe gif hiv hive jpg js mta nfo png ps1 psd1 psm1 reg wer xsl";
 
 pub(super) fn file_name(path: &str) -> &str {
     path.rsplit('/').next().unwrap_or(path)

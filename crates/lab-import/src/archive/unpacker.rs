@@ -8,6 +8,7 @@ use super::entries::{Header, Part, Place};
 use super::limits::DEPTH_MAX;
 use super::names;
 use crate::file::OpenFile;
+use crate::workbook::Workbook;
 
 const STORED: u16 = 0;
 const DEFLATED: u16 = 8;
@@ -36,6 +37,7 @@ struct Member {
 
 enum Target {
     File(Box<OpenFile>),
+    Workbook(Workbook),
     Archive(Unpacker),
 }
 
@@ -94,6 +96,8 @@ impl Unpacker {
                         depth: self.depth + 1,
                         ..Self::default()
                     })
+                } else if path.to_ascii_lowercase().ends_with(".xlsx") {
+                    Target::Workbook(contents.open_workbook(&path))
                 } else {
                     Target::File(Box::new(contents.open(&path)))
                 };
@@ -115,7 +119,7 @@ impl Member {
                 Target::File(file) if file.is_refused() => {
                     contents.add(&self.path, self.crc.finalize(), *file)
                 }
-                Target::File(_) | Target::Archive(_) => return Some(self),
+                Target::File(_) | Target::Workbook(_) | Target::Archive(_) => return Some(self),
             },
         }
         None
@@ -149,6 +153,7 @@ impl Member {
         match self.target {
             _ if self.crc.finalize() != crc => contents.add_trouble(Trouble::Damaged, &self.path),
             Target::File(file) => contents.add(&self.path, crc, *file),
+            Target::Workbook(workbook) => contents.add_workbook(&self.path, workbook),
             Target::Archive(archive) => archive.finish(contents),
         }
     }
@@ -158,6 +163,7 @@ impl Target {
     fn feed(&mut self, bytes: &[u8], contents: &mut Contents) {
         match self {
             Self::File(file) => file.feed(bytes),
+            Self::Workbook(workbook) => workbook.feed(bytes),
             Self::Archive(archive) => archive.feed(bytes, contents),
         }
     }

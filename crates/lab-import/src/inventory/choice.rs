@@ -5,7 +5,9 @@ use std::ops::Range;
 
 use lab_text::abridged_list;
 
+use super::fields::TEMPLATE;
 use super::record::Record;
+use super::rvtools::HOST_DOMAIN;
 use super::{Inventory, Kind, Reading};
 use crate::Findings;
 
@@ -54,14 +56,17 @@ impl Clusters {
     pub(crate) fn of(readings: &mut [(String, Reading)]) -> Self {
         unify_spellings(readings);
         qualify_namesakes(readings);
-        let mut members = BTreeMap::<&str, (BTreeSet<String>, BTreeSet<(&str, &str)>)>::new();
+        let mut members = BTreeMap::<&str, (BTreeSet<_>, BTreeSet<_>)>::new();
         for (_, reading) in &*readings {
             for membership in &reading.memberships {
-                let (hosts, vms) = members.entry(&membership.cluster).or_default();
-                for row in &reading.rows[membership.rows.clone()] {
+                for row in
+                    reading.rows[membership.rows.clone()].iter().filter(|it| it.field(TEMPLATE).is_none())
+                {
+                    let (hosts, vms) = members.entry(&membership.cluster).or_default();
                     let host = row.text(if row.kind == Kind::Host { "name" } else { "host" });
-                    hosts.extend((!host.is_empty()).then(|| host.to_lowercase()));
-                    vms.extend((row.kind == Kind::Vm).then(|| (row.text("name"), host)));
+                    let place = (host.to_lowercase(), row.text(HOST_DOMAIN));
+                    hosts.extend((!host.is_empty()).then(|| place.clone()));
+                    vms.extend((row.kind == Kind::Vm).then(|| (row.text("name"), row.text("vmId"), place)));
                 }
             }
         }

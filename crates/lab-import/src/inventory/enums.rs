@@ -86,6 +86,9 @@ pub(super) const VM: Enumeration = &[
     ("Paused", "9 angehalten"),
     ("Starting", "10"),
 ];
+pub(super) const REPLICATION_MODE: Enumeration =
+    &[("None", "0"), ("Primary", "1"), ("Replica", "2"), ("TestReplica", "3"), ("ExtendedReplica", "4")];
+pub(super) const STORAGE_REPLICA: Enumeration = &[("None", ""), ("Synchronous", "1"), ("Asynchronous", "2")];
 pub(super) const QUORUM: Enumeration = &[("Majority", "1"), ("DiskOnly", "2")];
 pub(super) const RESILIENCY: Enumeration = &[("IsolateOnSpecialHeartbeat", "1"), ("AlwaysIsolate", "2")];
 pub(super) const PRIORITY: Enumeration =

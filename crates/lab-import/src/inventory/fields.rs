@@ -2,7 +2,7 @@
 
 use super::enums::{self, Enumeration};
 use super::record::{Cell, Record, is_cut, is_one_of};
-use super::{Datum, Kind, dates, kinds, networking, numbers, spaces};
+use super::{Datum, Kind, dates, kinds, networking, numbers, rvtools, spaces};
 
 /// The properties that decide how a cluster reacts to a failure.
 pub(super) const CLUSTER_PROPERTIES: &str = "AutoBalancerMode AutoBalancerLevel ClusterEnforcedAntiAffinity \
@@ -47,6 +47,10 @@ pub(super) enum FieldType {
     RedirectReasons,
     /// Says no if the column QuorumResource is there but empty.
     HasWitness,
+    /// The DNS domain of the record's host, in lower case; empty if it has none.
+    HostDomain,
+    RestartPriority,
+    VmwareRules,
 }
 
 /// A field, the titles that give it with the best first, and its type.
@@ -77,6 +81,19 @@ pub(super) fn rules(kind: Kind) -> impl Iterator<Item = Rule> {
     rules.iter().copied().chain(properties.split_whitespace().map(|name| (name, name, FieldType::Property)))
 }
 
+/// The rules for one record.
+pub(super) fn rules_for(kind: Kind, record: &Record) -> Vec<Rule> {
+    match rvtools::rules(record) {
+        Some(own) => own.to_vec(),
+        None => {
+            let domain = networking::cells::is_vmware_adapter(record).then_some(rvtools::DOMAIN_RULE);
+            rules(kind).chain(domain).collect()
+        }
+    }
+}
+
+/// Marks a row that is a template, until merging has set it aside.
+pub(super) const TEMPLATE: &str = "template";
 /// What the collector could not read. Merging moves it to the notes.
 pub(super) const SKIPPED: &str = "skipped";
 /// How far back the collector read events. Reading moves it to the report of the file.
@@ -198,6 +215,7 @@ const VOLUME: &[Rule] = &[
     ("directOn", "stateinfo", FieldType::Access("Direct")),
     ("redirectedOn", "stateinfo", FieldType::Access("Redirected")),
     ("unavailableOn", "stateinfo", FieldType::Access("Unavailable")),
+    ("storageReplica", "storagereplica", FieldType::Enum(enums::STORAGE_REPLICA)),
     ("redirectReasons", REDIRECT_REASONS, FieldType::RedirectReasons),
 ];
 const NETWORK: &[Rule] = &[
@@ -233,6 +251,8 @@ const VM: &[Rule] = &[
     ("path", "path configurationlocation", FieldType::Text),
     ("vmId", "vmid id", FieldType::Guid),
     ("disks", "diskpaths vhdpath path", FieldType::Disks),
+    ("replicationMode", "replicationmode", FieldType::Enum(enums::REPLICATION_MODE)),
+    ("replicationSeconds", "replicationfrequencysec", FieldType::Number),
     ("dvds", "dvdpaths path vmname name", FieldType::Dvds),
 ];
 pub(super) const CREATED: &str = "creationtime created creationdate";
@@ -280,6 +300,12 @@ pub(super) fn value(
             return Ok((is_left_out || record.cells.iter().any(is_empty)).then_some(Datum::Truth(false)));
         }
         FieldType::Host => Datum::Text(short_name(text)),
+        FieldType::HostDomain => {
+            let host = record.text("host");
+            Datum::Text(host[short_name(host).len()..].trim_matches('.').to_lowercase())
+        }
+        FieldType::RestartPriority => return Ok(rvtools::restart_priority(text)),
+        FieldType::VmwareRules => rvtools::affinity_rules(text, record)?,
         FieldType::Names => Datum::List(names(cell)),
         FieldType::Hosts => Datum::List(
             names(cell).iter().flat_map(|names| names.split_whitespace()).map(short_name).collect(),
@@ -385,7 +411,7 @@ fn known_unit(cell: &Cell, record: &Record) -> Option<i64> {
     }
     let is_theirs = record.has("vmhost ishighlyavailable template")
         || record.has("vmname") && record.has("host")
-        || kinds::is_vmware_host(record)
+        || rvtools::kind(record).is_some()
         || record.hint.contains("scvirtualmachine");
     let is_likely = numbers::parse_integer(&cell.text).is_ok_and(|number| (32..1 << 25).contains(&number));
     (&*cell.title == "memory" && is_theirs && is_likely).then_some(1 << 20)

@@ -24,7 +24,8 @@ pub(super) fn of_layout(record: &Record) -> Option<Kind> {
 
 /// [`of_layout`] must know every column whose value is read here.
 fn by_columns(record: &Record) -> Option<Kind> {
-    of_part(record)
+    super::rvtools::kind(record)
+        .or_else(|| of_part(record))
         .or_else(|| super::spaces::kind(record))
         .or_else(|| super::networking::kind(record))
         .or_else(|| by_titles(record).filter(|_| !is_foreign(record)))
@@ -85,11 +86,6 @@ pub(super) fn is_vm_id(record: &Record) -> bool {
         && record.text("name").eq_ignore_ascii_case("vmid")
 }
 
-/// A row of RVTools' tab vHost.
-pub(super) fn is_vmware_host(record: &Record) -> bool {
-    record.has("cores corespercpu esxversion") && record.has("host") && !record.has("vmname name")
-}
-
 pub(super) fn is_disk_name(name: &str) -> bool {
     let disks = "clusterdisk clustervirtualdisk clusterdatentr disqueducluster discodeclúster クラスターディスク 群集磁盘 叢集磁碟";
     let name = key(name);
@@ -113,14 +109,12 @@ fn by_titles(record: &Record) -> Option<Kind> {
         Kind::Node
     } else if has("logicalprocessorcount memorycapacity maximumvirtualmachinemigrations")
         || has("virtualmachinemigrationperformanceoption")
-        || is_vmware_host(record)
         || has("host hostname computername node")
             && has("memory")
             && !has("name vmname group state ownernode")
     {
         Kind::Host
     } else if has("vmname") && has("template") && has("state") {
-        // RVTools adds a column for each custom attribute, which may be called Owner or Priority.
         Kind::Vm
     } else if has("sharedvolumeinfo friendlyvolumename") || has("size freespace") && has("ownernode node") {
         Kind::Volume

@@ -30,7 +30,8 @@ impl Layouts {
         let known = self.0.iter().rposition(|it| it.hint == record.hint && titles().eq(&it.titles));
         let place = known.unwrap_or_else(|| {
             let kind = kinds::of_layout(record);
-            let rules = kind.into_iter().flat_map(fields::rules).filter(|rule| record.has(rule.1)).collect();
+            let mut rules = kind.map(|kind| fields::rules_for(kind, record)).unwrap_or_default();
+            rules.retain(|rule| record.has(rule.1));
             self.0.push(Layout {
                 hint: record.hint.clone(),
                 titles: titles().cloned().collect(),

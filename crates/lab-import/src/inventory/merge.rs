@@ -2,8 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use super::fields::{CUMULATIVE, OWNER_LIST, SKIPPED};
+use super::fields::{CUMULATIVE, OWNER_LIST, SKIPPED, TEMPLATE};
 use super::record::is_one_of;
+use super::rvtools::{HOST_DOMAIN, tell_hosts_apart};
 use super::{Datum, Field, Inventory, Kind, Reading, Row, conclusions, networking, owner_lists, roles};
 
 /// The limit on conflicting values per field. More would tell the user nothing new.
@@ -15,14 +16,20 @@ impl Inventory {
     /// If files disagree, the first by name wins, so the order in which the user added them does not matter.
     pub(crate) fn merged(mut readings: Vec<(String, Reading)>) -> Self {
         readings.sort_by(|one, other| one.0.cmp(&other.0));
+        tell_hosts_apart(&mut readings);
         let (mut inventory, mut rows, mut named) = (Self::default(), Rows::default(), Vec::new());
         let mut lists = Vec::new();
         for (name, mut reading) in readings {
             lists.extend(reading.rows.extract_if(.., |row| row.field(OWNER_LIST).is_some()));
+            let templates = reading.rows.extract_if(.., |row| row.field(TEMPLATE).is_some());
+            inventory.templates.extend(templates.map(|row| row.text("name").to_owned()));
             reading.unread.extend(reading.rows.iter_mut().flat_map(take_skipped));
+            inventory.has_vmware_vms |=
+                reading.rows.iter().any(|it| it.kind == Kind::Vm && it.field(HOST_DOMAIN).is_some());
             rows.add_file(reading.rows);
             named.extend(reading.named);
             inventory.follows.extend(reading.follows);
+            inventory.quoted.extend(reading.unread.iter().filter_map(|note| quoted_text(note)));
             inventory.unread.extend(reading.unread.iter().map(|why| format!("{name}: {why}")));
         }
         named.retain(|role| {
@@ -52,7 +59,7 @@ struct Rows {
 impl Rows {
     fn add_file(&mut self, rows: Vec<Row>) {
         let (mut repeats, mut hosts) = (BTreeMap::new(), BTreeMap::new());
-        for row in rows {
+        for mut row in rows {
             let identity = match (lower_case(&row, "name"), lower_case(&row, "host")) {
                 _ if matches!(row.kind, Kind::Cluster | Kind::Quorum) => String::new(),
                 (Some(name), _) if row.kind.is_networking() => format!("{name}\n{}", networking::owner(&row)),
@@ -74,7 +81,13 @@ impl Rows {
                     format!("{all}\n{count}")
                 }
             };
-            let identity = self.disambiguated_identity(&row, identity);
+            let mut identity = self.disambiguated_identity(&row, identity);
+            let is_of_rvtools = row.fields.extract_if(.., |field| field.name == HOST_DOMAIN).count() > 0;
+            // RVTools lists each VM once, so a repeated name without an id belongs to another VM.
+            if is_of_rvtools && row.kind == Kind::Vm && row.field("vmId").is_none() {
+                let count = repeats.entry(identity.clone()).and_modify(|count| *count += 1).or_insert(1);
+                identity.extend((*count > 1).then(|| format!("\n{count}")));
+            }
             let index = *self.indices.entry((row.kind, identity)).or_insert(self.rows.len());
             match self.rows.get_mut(index) {
                 Some(known) => row.fields.into_iter().for_each(|field| merge_field(known, field)),
@@ -105,6 +118,11 @@ impl Rows {
             !id.is_empty() && self.indices.get(&(row.kind, identity.clone())).is_some_and(has_other_id);
         if is_namesake { id.to_owned() } else { identity }
     }
+}
+
+/// A note that quotes a value begins with it, after the line.
+fn quoted_text(note: &str) -> Option<String> {
+    Some(note.split_once(": '")?.1.rsplit_once("' ")?.0.to_owned())
 }
 
 fn take_skipped(row: &mut Row) -> Vec<String> {

@@ -24,6 +24,7 @@ mod problems;
 mod reading;
 mod record;
 pub(crate) mod roles;
+pub(crate) mod rvtools;
 mod spaces;
 
 use std::borrow::Cow;
@@ -49,7 +50,7 @@ pub enum Kind {
     Node,
     /// `name`, `memoryBytes`, `processors`, `migrations`, `maintenance`, `multipath`, `storagePaths`, `storageBus`,
     /// `migrationOption`, `smbLimitFeature`, `freeBytes`, `processorModel`, `logicalProcessors` (`processors` may count
-    /// cores or sockets).
+    /// cores or sockets), `cores`, `hyperThreading`.
     Host,
     /// `name`, `owner`, `state`, `type`, `priority`, `memoryBytes`, `antiAffinity`, `preferredOwners`, `failback`, `failbackFrom`, `failbackTo`, `core`,
     /// `affinityRules`, `failoverThreshold`, `failoverPeriod`.
@@ -58,14 +59,15 @@ pub enum Kind {
     Resource,
     /// `name`, `owner`, `state`, `path`, `sizeBytes`, `freeBytes`, `possibleOwners`, `owners` (preferred or possible),
     /// `directOn`, `redirectedOn`,
-    /// `unavailableOn`, `redirectReasons`.
+    /// `unavailableOn`, `redirectReasons`, `storageReplica`.
     Volume,
     /// `name`, `state`, `role`, `metric`, `subnet`.
     Network,
     /// `name`, `node`, `network`, `address`, `state`.
     Interface,
     /// `name`, `host`, `state`, `processors`, `startupBytes`, `assignedBytes`, `uptimeSeconds`, `clustered`, `created`, `path`,
-    /// `vmId`, `disks`, `dynamicMemory`, `compatibility` (of its processor), `dvds` (empty if it is known to hold none).
+    /// `vmId`, `disks`, `dynamicMemory`, `compatibility` (of its processor), `dvds` (empty if it is known to hold none),
+    /// `diskBytes`, `priority`, `affinityRules`, `replicationMode`, `replicationSeconds`.
     Vm,
     /// `name`, `number`, `model`, `node`, `media`, `bus`, `usage`, `canPool`, `sizeBytes`, `health`, `status`.
     Drive,
@@ -95,7 +97,8 @@ impl Kind {
     pub fn is_detail(self, field: &str) -> bool {
         let details = "preferredOwners possibleOwners anyOwner core vmId disks directOn redirectedOn unavailableOn redirectReasons failedTests warnedTests \
             ruleMembers affinityRules failoverThreshold failoverPeriod dynamicMemory migrationNetworks preferredSite groupSet provider \
-            compatibility dvds owners minimumBytes maximumBytes checkpoint checkpointPath";
+            compatibility dvds owners minimumBytes maximumBytes checkpoint checkpointPath \
+            storageReplica replicationMode replicationSeconds";
         // The settings of a role have their names in Windows.
         let is_setting =
             matches!(self, Self::Group | Self::Resource) && field.starts_with(char::is_uppercase);
@@ -209,6 +212,12 @@ pub struct Inventory {
     pub not_said: Vec<String>,
     /// Values and rows that were left out, each with file, line and reason.
     pub unread: Vec<String>,
+    /// The texts of the files that `unread` quotes.
+    pub quoted: Vec<String>,
+    /// RVTools lists some of its VMs.
+    pub has_vmware_vms: bool,
+    /// The names of VMware's templates, which never run.
+    pub templates: Vec<String>,
 }
 
 impl Inventory {

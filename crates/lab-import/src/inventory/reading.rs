@@ -6,7 +6,7 @@ use super::forms::{self, ParsedFile};
 use super::layout::Layouts;
 use super::networking::{cells, nodes};
 use super::record::{Cell, Record, is_cut};
-use super::{Datum, Field, Kind, Row, dates, enums, kinds, numbers};
+use super::{Datum, Field, Kind, Row, dates, enums, kinds, numbers, rvtools};
 use crate::Source;
 
 const EXCERPT_BYTES: usize = 160;
@@ -139,7 +139,10 @@ struct RowBuilder<'a> {
 }
 
 impl RowBuilder<'_> {
-    fn add_records(&mut self, path: &str, records: Vec<Record>) {
+    fn add_records(&mut self, path: &str, mut records: Vec<Record>) {
+        if let Some(hint) = rvtools::hint_of(path) {
+            records.iter_mut().for_each(|record| record.hint.clone_from(&hint));
+        }
         let stem = path.rsplit(['/', '\\']).next().and_then(|name| name.split('.').next()).unwrap_or(path);
         let mut layouts = Layouts::default();
         let networking = records.iter().filter(|it| layouts.of(it).kind.is_none_or(Kind::is_networking));
@@ -169,7 +172,7 @@ impl RowBuilder<'_> {
 
     /// Without `rules`, all those of its kind are tried.
     fn add_record(&mut self, record: &Record, kind: Option<Kind>, rules: Option<&[Rule]>) {
-        if record.text("name") == "SharePath" {
+        if record.text("name") == "SharePath" && record.has("value") {
             return self.add_row(Kind::Quorum, [("sharePath", "value", FieldType::Text)], record);
         }
         let Some(kind) = kind else {
@@ -179,14 +182,18 @@ impl RowBuilder<'_> {
             }
             return;
         };
-        if record.get("template").and_then(|cell| enums::canonical(enums::TRUTH, &cell.text)) == Some("True")
-            || super::spaces::is_placeholder(kind, record)
-        {
+        if super::spaces::is_placeholder(kind, record) {
             return;
+        }
+        if record.get("template").and_then(|cell| enums::canonical(enums::TRUTH, &cell.text)) == Some("True")
+        {
+            let rules =
+                [("name", "vmname name", FieldType::Text), (fields::TEMPLATE, "template", FieldType::Truth)];
+            return self.add_row(kind, rules, record);
         }
         match rules {
             Some(rules) => self.add_row(kind, rules.iter().copied(), record),
-            None => self.add_row(kind, fields::rules(kind), record),
+            None => self.add_row(kind, fields::rules_for(kind, record), record),
         }
         self.add_row(Kind::Cluster, [("name", "cluster", FieldType::Host)], record);
         if kind == Kind::Node && record.has("memorycapacity memory logicalprocessorcount") {
@@ -202,7 +209,7 @@ impl RowBuilder<'_> {
     fn add_networking(&mut self, record: &Record, kind: Kind, hosts: &nodes::Context) {
         if let Some(mut completed) = cells::completed(kind, record) {
             completed.cells.extend(hosts.node_of(record));
-            self.add_row(kind, fields::rules(kind), &completed);
+            self.add_row(kind, fields::rules_for(kind, record), &completed);
         }
     }
 

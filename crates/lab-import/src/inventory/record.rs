@@ -34,7 +34,7 @@ pub(super) struct Cell {
 impl Cell {
     /// A cell without a value yet.
     pub(super) fn titled(title: &str) -> Self {
-        let title = title.trim();
+        let title = super::rvtools::usual_heading(title.trim());
         let plain = key(&title[..title.floor_char_boundary(80)].replace("(M)", "MB").replace('%', "percent"));
         let with_unit = |(name, unit): &(&str, i64)| Some((plain.strip_suffix(name)?, Some(*unit)));
         let (title, unit) = super::numbers::UNITS.iter().find_map(with_unit).unwrap_or((&plain, None));

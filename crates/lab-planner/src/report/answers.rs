@@ -3,6 +3,7 @@
 use lab_kernel::SimDuration;
 use lab_text::{abridged_list, counted};
 use lab_units::VmId;
+use lab_world::Bottleneck;
 
 use super::words::{cause_clause, memory, rounded_time, vms_off};
 use super::{Answer, Tone, site_loss};
@@ -16,19 +17,53 @@ use crate::vm_kind::Priority;
 /// Users hardly notice a shorter pause.
 const UNNOTICED: SimDuration = SimDuration::from_secs(2);
 
+/// The inputs that decide whether the VMs find room.
+pub(super) const CAPACITY: [&str; 3] = ["hosts", "memory", "reserve"];
+
 pub(super) fn answers(study: &Study) -> Vec<Answer> {
+    let resting_on =
+        |answer, keys: &[&[&str]]| Answer { assumed: study.assumed_among(&keys.concat()), ..answer };
     match (&study.lab, &study.patching) {
-        (None, _) => vec![does_not_fit(study)],
-        (Some(lab), None) => vec![does_not_run(lab)],
+        (None, _) => vec![resting_on(does_not_fit(study), &[&CAPACITY])],
+        (Some(lab), None) => vec![resting_on(does_not_run(lab), &[&["witness"]])],
         (Some(lab), Some(patching)) => {
-            vec![
-                patching_answer(patching),
-                host_loss(study, lab),
-                loss_while_patching(study, lab),
-                site_loss::answer(study),
-            ]
+            let about_hosts = [
+                resting_on(patching_answer(patching), &[&patching_inputs(patching)]),
+                resting_on(host_loss(study, lab), &[&CAPACITY, &["witness", "era", "boot-time"]]),
+                resting_on(loss_while_patching(study, lab), &[&CAPACITY, &["witness"]]),
+            ];
+            // The trials had ample memory, so a failure is real, and a success proves nothing.
+            let withhold = |answer: Answer| match study.knows_memory() || answer.tone == Tone::Bad {
+                true => answer,
+                false => needs_memory(answer.question),
+            };
+            about_hosts.into_iter().map(withhold).chain([site_loss::answer(study)]).collect()
         }
     }
+}
+
+pub(super) fn needs_memory(question: &'static str) -> Answer {
+    answer(
+        question,
+        Tone::Pending,
+        "Not known",
+        "This depends on sizes of memory that the files do not give.",
+    )
+}
+
+fn patching_inputs(patching: &Result<Patching, String>) -> Vec<&'static str> {
+    let Ok(patching) = patching else { return vec!["era"] };
+    if !patching.is_complete() {
+        return CAPACITY.into_iter().chain(["witness"]).collect();
+    }
+    let limit = patching.bottleneck.map(|bottleneck| match bottleneck {
+        Bottleneck::Compression => "compression-rate",
+        Bottleneck::OneStream => "stream-rate",
+        _ => "link",
+    });
+    let migration = limit.into_iter().flat_map(|limit| ["transport", limit]);
+    let saving = (patching.outcome.saved_vms > 0).then_some("save-rate");
+    ["hosts", "patch-time", "restart-time"].into_iter().chain(migration).chain(saving).collect()
 }
 
 pub(super) fn answer(
@@ -37,7 +72,8 @@ pub(super) fn answer(
     value: impl Into<String>,
     detail: impl Into<String>,
 ) -> Answer {
-    Answer { question, value: value.into(), detail: detail.into(), tone, moment: None, suggestion: None }
+    let (value, detail) = (value.into(), detail.into());
+    Answer { question, value, detail, assumed: Vec::new(), tone, moment: None, suggestion: None }
 }
 
 fn does_not_fit(study: &Study) -> Answer {
@@ -45,7 +81,7 @@ fn does_not_fit(study: &Study) -> Answer {
     let (largest, host) = (sizes().max().unwrap_or_default(), room(&typical_host(&study.design)));
     let (needed, available) = (sizes().sum(), study.design.nodes.iter().map(room).sum());
     let mut detail = if let Some(processors) = excess_processors(&study.design) {
-        format!("A VM has {processors} virtual processors, and no host has that many cores.")
+        format!("A VM has {processors} virtual processors, and no host has that many logical processors.")
     } else if study.design.nodes.iter().all(|node| room(node) < largest) {
         format!("The largest VM needs {}, and a host has {} for VMs.", memory(largest), memory(host))
     } else if needed > available {
@@ -138,8 +174,12 @@ fn loss_while_patching(study: &Study, lab: &Lab) -> Answer {
         None => (Tone::Good, vms_off(0), recovery(lab, case)),
         Some(cause) => {
             let patched = lab.world().host_name(case.patched.expect("a host is being patched"));
+            let forced = match case.is_forced {
+                true => format!("{patched} cannot be drained safely, and is switched off all the same. "),
+                false => String::new(),
+            };
             let detail = format!(
-                "If {} fails while {patched} is patched, {}.{}",
+                "{forced}If {} fails while {patched} is patched, {}.{}",
                 lost_host(lab, case),
                 cause_clause(cause),
                 high_priority(lab, case)

@@ -2,12 +2,12 @@
 
 use lab_text::{abridged_list, grouped};
 use lab_view::text::span;
-use lab_world::rates::{Rate, Rates};
 
 use super::words::{memory, rounded_time};
 use super::{Section, Topic};
 use crate::host_kinds::{Breadth, host_kinds};
-use crate::options::MEGABYTE_PER_SECOND;
+use crate::inputs::Origin;
+use crate::options::{FIELDS, Field, MEGABYTE_PER_SECOND};
 use crate::planning::Study;
 use crate::read_lab::vms_in_use;
 use crate::remedy::DOUBLE_FAILURE_DIVISOR;
@@ -15,18 +15,18 @@ use crate::survey::paired_kinds;
 use crate::trial::{Lab, REPAIR_TIME};
 
 pub(super) fn rates(study: &Study) -> Section {
-    let row = |rate: Rate| {
-        let value = study.cluster.rate(rate)?;
-        let origin = match rate.source() {
-            _ if value != Rates::DEFAULT.get(rate) => "Set for this cluster",
-            Some(_) => "A published measurement",
-            None => "Assumed",
+    let row = |field: &Field| {
+        let (rate, value) = field.rate.and_then(|rate| Some((rate, study.cluster.rate(rate)?)))?;
+        let origin = match (study.origin(field.key), rate.source()) {
+            (Origin::Given | Origin::Read, _) => "Set for this cluster",
+            (_, Some(_)) => "A published measurement",
+            (_, None) => "Assumed",
         };
         let text = if rate.is_duration() { rate.format(value) } else { megabytes_per_second(value) };
         Some(vec![rate.title().to_owned(), text, origin.into()])
     };
     let sentence = "The times are simulated from these values, and rounded. Set your own, or enter one measured migration.";
-    let rows = Rate::ALL.into_iter().filter_map(row);
+    let rows = FIELDS.iter().filter_map(row);
     let calibration = study.calibrated_by.map(|measured| {
         format!(
             "The migration rates make {} migrate in {} with this link and transport. To compare another link or transport, set these rates instead of the measurement.",

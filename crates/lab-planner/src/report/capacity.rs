@@ -23,7 +23,10 @@ pub(super) fn memory(study: &Study) -> Section {
         bytes: rooms[missing..].iter().map(|room| room.0).sum(),
     }));
     let all = size_text(rooms.iter().copied().sum());
-    let mut sentences = vec![format!("The running VMs need {} of the {all} available.", size_text(needed))];
+    let mut sentences = vec![
+        format!("The running VMs need {} of the {all} available.", size_text(needed)),
+        format!("A host keeps {} for itself.", size_text(typical_host(&study.design).reserve)),
+    ];
     sentences.extend(bars.get(1).map(|bar| {
         let percent = (needed.0 * 100).div_ceil(bar.bytes.max(1));
         let rest = size_text(Bytes(bar.bytes.abs_diff(needed.0)));
@@ -47,6 +50,7 @@ pub(super) fn sizing(study: &Study) -> Option<Section> {
     sentences.extend((tied > 0).then(|| {
         format!("The counts assume that all VMs can fail over, although {} cannot yet.", counted(tied, "VM"))
     }));
+    sentences.extend(crate::assumed_line(&study.assumed_among(&["memory", "reserve", "witness"])));
     let rows = [size_row("N+1", 1, one), size_row("N+2", 2, two)];
     Some(Section::new(Topic::Sizing, sentences).with_table(&["Goal", "Hosts", "Why not fewer"], rows))
 }

@@ -1,10 +1,12 @@
 //! The plan as one HTML file to print or attach. It has no script and loads nothing, and all text is escaped.
 
 use lab_charts::Size;
+use lab_text::calendar::Date;
 use lab_text::html::escape;
 use lab_text::unbroken;
 
-use super::{Answer, Report, Section, Tone, Topic};
+use super::{Answer, Report, Section, Tone, Topic, date_text};
+use crate::inputs::assumed_line;
 
 const STYLE_SHEET: &str = include_str!("page.css");
 /// The widths of a chart across the page and in one of its two columns, in CSS pixels.
@@ -12,16 +14,19 @@ const WIDE: u32 = 860;
 const NARROW: u32 = 400;
 
 impl Report {
-    pub fn html(&self) -> String {
+    pub fn html(&self, today: Date) -> String {
+        let notes = self.head_notes().into_iter().chain(self.missing.iter().map(|it| it.sentence.clone()));
+        let notes: String = notes.map(|note| element("p", &note)).collect();
         let answers: String = self.answers.iter().map(answer).collect();
         let sections: String = self.sections.iter().map(section).collect();
         format!(
             "<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n\
              <meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n{title}\n\
-             <style>\n{STYLE_SHEET}{chart_styles}\n</style>\n</head>\n<body>\n<header>{heading}{subtitle}</header>\n\
+             <style>\n{STYLE_SHEET}{chart_styles}\n</style>\n</head>\n<body>\n<header>{heading}{subtitle}{notes}</header>\n\
              <div class=\"answers\">\n{answers}</div>\n<main>\n{sections}</main>\n\
-             <footer>Simulated with Wolfpack.</footer>\n</body>\n</html>\n",
+             <footer>Simulated with Wolfpack on {date}.</footer>\n</body>\n</html>\n",
             title = element("title", &self.title),
+            date = date_text(today),
             chart_styles = lab_charts::STYLE_SHEET,
             heading = element("h1", &self.title),
             subtitle = element("p", &format!("{}: {}", self.subtitle, self.hardware)),
@@ -42,7 +47,8 @@ fn answer(answer: &Answer) -> String {
     };
     let parts =
         [element("h2", answer.question), element("strong", &answer.value), element("p", &answer.detail)];
-    format!("<section class=\"{tone}\">{}</section>\n", parts.concat())
+    let assumed = assumed_line(&answer.assumed).map(|line| element("small", &line));
+    format!("<section class=\"{tone}\">{}{}</section>\n", parts.concat(), assumed.unwrap_or_default())
 }
 
 fn section(section: &Section) -> String {

@@ -4,6 +4,7 @@ mod answers;
 mod assumptions;
 mod capacity;
 mod html;
+mod inventory;
 mod patching;
 mod remedies;
 mod site_loss;
@@ -13,12 +14,16 @@ mod words;
 
 use lab_charts::Spec;
 use lab_kernel::SimDuration;
+use lab_text::calendar::Date;
 use lab_text::counted;
 
+pub use inventory::Totals;
+pub(crate) use words::memory as memory_text;
 pub use words::rounded_time;
 
-use crate::hardware::running_vms;
+use crate::inputs::{Assumption, Missing, Origin};
 use crate::moment::Moment;
+use crate::omission::Omission;
 use crate::options::Options;
 use crate::patching::Patching;
 use crate::planning::Study;
@@ -34,10 +39,18 @@ pub struct Report {
     pub subtitle: String,
     /// `384 GB per host, 10 Gbps, …`
     pub hardware: String,
+    /// The hosts and VMs of the files that no answer counts.
+    pub omitted: Vec<Omission>,
+    /// How many lines and values of the files could not be read.
+    pub unread: usize,
+    /// The sizes that some answers wait for.
+    pub missing: Vec<Missing>,
     /// Four, or one if the cluster cannot work.
     pub answers: Vec<Answer>,
-    /// In the order of their topics.
+    /// In reading order.
     pub sections: Vec<Section>,
+    /// The number of hosts is the main question, as for a cluster that has yet to be built.
+    pub leads_with_sizing: bool,
     pub is_complete: bool,
     /// The value of every field, as the cluster was built.
     pub cluster: Options,
@@ -48,13 +61,14 @@ pub struct Report {
     pub figures: Figures,
 }
 
-/// The numbers behind the sentences.
+/// The numbers behind the sentences. One that depends on an unknown size is `None`.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Figures {
+    pub totals: Totals,
     /// The VMs fit on the hosts.
-    pub fits: bool,
+    pub fits: Option<bool>,
     pub patching: Option<Patching>,
-    pub survives_host_loss: bool,
+    pub survives_host_loss: Option<bool>,
     /// In the worst case, as is the next.
     pub vms_off_after_host_loss: Option<usize>,
     pub vms_off_while_patching: Option<usize>,
@@ -73,6 +87,8 @@ pub struct Answer {
     pub question: &'static str,
     pub value: String,
     pub detail: String,
+    /// The defaults that decide it.
+    pub assumed: Vec<Assumption>,
     pub tone: Tone,
     pub moment: Option<Moment>,
     /// The label of a button, and the options that it tries.
@@ -92,7 +108,7 @@ pub enum Tone {
     Good,
     Warning,
     Bad,
-    /// The answer has yet to be simulated.
+    /// The answer has yet to be simulated, or lacks an input.
     Pending,
 }
 
@@ -107,6 +123,7 @@ pub enum Topic {
     Sizing,
     Processors,
     WeakPoints,
+    Vms,
     Caveats,
     Assumptions,
     ImportAssumptions,
@@ -124,6 +141,7 @@ impl Topic {
             Self::Sizing => "Hosts needed",
             Self::Processors => "Processors",
             Self::WeakPoints => "Weak points",
+            Self::Vms => "The running VMs",
             Self::Caveats => "Where the real cluster may differ",
             Self::Assumptions => "Assumed rates and times",
             Self::ImportAssumptions => "What the import assumed",
@@ -182,30 +200,34 @@ pub(crate) fn write_report(study: &Study) -> Report {
     let own = [
         patching::section(study),
         site_loss::section(study),
-        Some(capacity::memory(study)),
+        study.knows_memory().then(|| capacity::memory(study)),
         remedies::section(study),
         capacity::sizing(study),
         capacity::processors(study),
         weak_points::section(study),
+        inventory::section(study),
         study.is_running().then(|| assumptions::rates(study)),
         Some(assumptions::limits(study)),
     ];
-    let mut sections =
+    let sections =
         Vec::from_iter(study.source.notes.sections.iter().cloned().chain(own.into_iter().flatten()));
-    sections.sort_by_key(|section| section.topic);
-    let (hosts, vms) = (study.design.nodes.len(), running_vms(&study.design).count());
+    let (totals, knows_memory) = (inventory::totals(study), study.knows_memory());
     let sizes = || study.design.nodes.iter().map(|node| node.memory);
-    let vms_off = |cases: &[Case]| worst(cases).map(|case| case.outcome.vms_off.len());
-    Report {
+    let host_memory = sizes().min().zip(sizes().max()).filter(|_| study.origin("memory") != Origin::Unknown);
+    let vms_off =
+        |cases: &[Case]| worst(cases).filter(|_| knows_memory).map(|case| case.outcome.vms_off.len());
+    let survives = study.is_running() && are_survived(&study.losses.hosts);
+    let mut report = Report {
         title: format!(
             "Plan for {}",
             study.source.notes.stand_in_name.as_deref().unwrap_or(study.design.name.as_str())
         ),
-        subtitle: format!("{}, {}", counted(hosts, "host"), counted(vms, "VM")),
-        hardware: words::hardware(
-            &study.cluster,
-            [sizes().min(), sizes().max()].map(Option::unwrap_or_default),
-        ),
+        subtitle: format!("{}, {}", counted(totals.hosts, "host"), counted(totals.vms, "VM")),
+        hardware: words::hardware(&study.cluster, host_memory),
+        omitted: inventory::omitted(study),
+        unread: study.source.notes.unread,
+        missing: study.missing(),
+        leads_with_sizing: study.source.notes.is_new_cluster,
         answers: answers::answers(study),
         sections,
         is_complete: study.remedies.is_some(),
@@ -213,20 +235,62 @@ pub(crate) fn write_report(study: &Study) -> Report {
         options: study.options.clone(),
         lab: study.lab.as_ref().map(|lab| lab.moment(Vec::new(), SimDuration::ZERO)),
         figures: Figures {
-            fits: study.lab.is_some(),
-            patching: study.patching().cloned(),
-            survives_host_loss: study.is_running() && are_survived(&study.losses.hosts),
+            totals,
+            fits: Some(study.lab.is_some()).filter(|fits| knows_memory || !fits),
+            patching: study.patching().filter(|_| knows_memory).cloned(),
+            survives_host_loss: Some(survives).filter(|survives| knows_memory || !survives),
             vms_off_after_host_loss: vms_off(&study.losses.hosts),
             vms_off_while_patching: vms_off(&study.losses.while_patching),
-            longest_failover: study.losses.hosts.iter().map(|case| case.outcome.longest_outage).max(),
+            longest_failover: study
+                .losses
+                .hosts
+                .iter()
+                .map(|case| case.outcome.longest_outage)
+                .max()
+                .filter(|_| knows_memory),
             placement_does_worse: study.placement_does_worse,
             sizes: study.sizes.clone(),
             site_loss: study.site_loss.clone().and_then(Result::ok),
         },
-    }
+    };
+    let mut sections = std::mem::take(&mut report.sections);
+    sections.sort_by_key(|section| report.place_of(section.topic));
+    Report { sections, ..report }
+}
+
+/// `9 January 2027`
+pub fn date_text((year, month, day): Date) -> String {
+    const MONTHS: &str =
+        "January February March April May June July August September October November December";
+    format!("{day} {} {year}", MONTHS.split(' ').nth(month as usize - 1).unwrap_or_default())
 }
 
 impl Report {
+    /// The key by which sections are put in reading order.
+    pub fn place_of(&self, topic: Topic) -> (bool, Topic) {
+        (!(self.leads_with_sizing && matches!(topic, Topic::Sizing | Topic::Remedies)), topic)
+    }
+
+    /// The sentences under the title, which name what the plan does not count.
+    pub fn head_notes(&self) -> Vec<String> {
+        let unread = (self.unread > 0).then(|| {
+            format!(
+                "Parts of the files could not be read. They are listed under “{}”.",
+                Topic::Caveats.title()
+            )
+        });
+        self.omitted.iter().map(Omission::sentence).chain(unread).collect()
+    }
+
+    /// The defaults that any answer rests on, each once.
+    pub fn assumed(&self) -> Vec<&Assumption> {
+        let mut all = Vec::new();
+        for assumption in self.answers.iter().flat_map(|answer| &answer.assumed) {
+            all.extend((!all.contains(&assumption)).then_some(assumption));
+        }
+        all
+    }
+
     pub fn section(&self, topic: Topic) -> Option<&Section> {
         self.sections.iter().find(|section| section.topic == topic)
     }
@@ -237,6 +301,7 @@ impl Report {
         let mut report = self.clone();
         let Some(mut names) = source.neutral_names() else { return report };
         let mut texts = vec![&mut report.title];
+        texts.extend(report.omitted.iter_mut().flat_map(|it| &mut it.names));
         texts.extend(report.answers.iter_mut().map(|answer| &mut answer.detail));
         texts.extend(
             report.figures.patching.iter_mut().flat_map(|it| &mut it.turns).map(|turn| &mut turn.host),

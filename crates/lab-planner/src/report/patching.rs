@@ -17,6 +17,10 @@ use crate::planning::Study;
 
 pub(super) fn section(study: &Study) -> Option<Section> {
     let patching = study.patching()?;
+    if !study.knows_memory() {
+        let sentences = obstacles(study.lab.as_ref()?.world(), patching);
+        return (!sentences.is_empty()).then(|| Section::new(Topic::Patching, sentences));
+    }
     let mut sentences = vec![format!(
         "Cluster-Aware Updating drains, patches and restarts one host at a time. The longest drain takes {}.",
         time(patching.turns.iter().map(Turn::drain_time).max()?)
@@ -27,19 +31,22 @@ pub(super) fn section(study: &Study) -> Option<Section> {
         let vms = counted(patching.outcome.saved_vms, "VM");
         format!("The drains move {vms} by quick migration, which interrupts them. That is the default for low priority.")
     }));
-    let mut obstacles = Vec::from_iter(patching.turns.iter().filter_map(|turn| turn.obstacle).map(reason));
-    obstacles.sort_unstable();
-    obstacles.dedup();
-    sentences.extend(obstacles.into_iter().map(|why| {
-        let hosts = patching.turns.iter().filter(|turn| turn.obstacle.map(reason) == Some(why));
-        format!("The run skips {}, because {why}.", abridged_list(hosts.map(|turn| &turn.host)))
-    }));
-    sentences.extend(stuck_roles(study.lab.as_ref()?.world(), patching));
+    sentences.extend(obstacles(study.lab.as_ref()?.world(), patching));
     let lanes = patching.turns.iter().map(|turn| Lane { host: turn.host.clone(), spans: turn.spans.clone() });
     let chart = Some(Spec::Patching(chart::Patching { lanes: lanes.collect() }));
     let columns = ["Host", "Drain", "Updates and restart", "Failback", "Done after"];
     let rows = patching.turns.iter().map(|turn| row(patching, turn));
     Some(Section { chart, ..Section::new(Topic::Patching, sentences) }.with_table(&columns, rows))
+}
+
+/// Why hosts are skipped.
+fn obstacles(world: &World, patching: &Patching) -> Vec<String> {
+    let reasons = BTreeSet::from_iter(patching.turns.iter().filter_map(|turn| turn.obstacle).map(reason));
+    let skipped = reasons.into_iter().map(|why| {
+        let hosts = patching.turns.iter().filter(|turn| turn.obstacle.map(reason) == Some(why));
+        format!("The run skips {}, because {why}.", abridged_list(hosts.map(|turn| &turn.host)))
+    });
+    skipped.chain(stuck_roles(world, patching)).collect()
 }
 
 /// One sentence for each reason why roles cannot move.

@@ -2,7 +2,7 @@
 
 use lab_text::counted;
 
-use super::words::rounded_time;
+use super::words::{AMPLE_MEMORY, rounded_time};
 use super::{Action, Row, Section, Topic};
 use crate::planning::Study;
 use crate::remedy::{NOISE_DIVISOR, Remedy};
@@ -18,6 +18,7 @@ pub(super) fn section(study: &Study) -> Option<Section> {
         true => "The plan has no change to suggest.".to_owned(),
         false => "Each change was tried on a copy. They are ranked by the downtime that they remove.".into(),
     }];
+    sentences.extend((!study.knows_memory()).then(|| AMPLE_MEMORY.into()));
     let useless = Vec::from_iter(useless.iter().map(|(remedy, _)| format!("“{}”", remedy.title)));
     sentences.extend(
         (!useless.is_empty())

@@ -5,13 +5,15 @@ use lab_text::{abridged_list, bytes, counted, duration, rate, rate_exact};
 use lab_units::BitsPerSec;
 use lab_world::preset::Protection;
 
-use super::answers::answer as plain_answer;
+use super::answers::{answer as plain_answer, needs_memory};
 use super::words::{rounded_time, vms_off};
 use super::{Action, Answer, Row, Section, Tone, Topic};
+use crate::inputs::Origin;
 use crate::moment::Moment;
 use crate::options::Options;
 use crate::planning::Study;
-use crate::site_loss::{InitialCopy, LONGEST_COPY, Obstacle, SiteLoss, has_witness};
+use crate::site_lab::{LONGEST_COPY, has_witness};
+use crate::site_loss::{InitialCopy, Obstacle, SiteLoss};
 use crate::site_options::SiteOptions;
 
 /// Microsoft recommends no more for synchronous replication (facts: replication S5).
@@ -22,19 +24,28 @@ pub(super) fn answer(study: &Study) -> Answer {
     match &study.site_loss {
         Some(Ok(loss)) => simulated_answer(study, loss),
         Some(Err(why)) => plain_answer(QUESTION, Tone::Warning, "Not simulated", why),
+        None if study.cluster.site.is_replicated() && !study.knows_memory() => needs_memory(QUESTION),
         None if study.cluster.site.is_replicated() => {
             plain_answer(QUESTION, Tone::Pending, "Not known yet", "The second site is simulated next.")
         }
         None => {
-            let detail = "The VMs stay off until they are restored from a backup, which the lab does not model. \
-                Add replication to a second site to see what a failover would lose.";
             let site = SiteOptions { protection: Some(Protection::HyperV), ..study.options.site };
-            Answer {
-                suggestion: Some(("Add a second site".into(), with_site(study, site))),
-                ..plain_answer(QUESTION, Tone::Warning, "Everything is down", detail)
-            }
+            let suggestion = Some(("Add a second site".into(), with_site(study, site)));
+            Answer { suggestion, ..without_replication(study) }
         }
     }
+}
+
+fn without_replication(study: &Study) -> Answer {
+    if study.origin("replication") == Origin::Unknown {
+        let detail = "The files do not show whether the VMs are replicated. \
+            The current Get-ClusterInventory.ps1 collects that.";
+        return plain_answer(QUESTION, Tone::Pending, "Not known", detail);
+    }
+    let detail = "The VMs stay off until they are restored from a backup, which the lab does not model. \
+        Add replication to a second site to see what a failover would lose.";
+    let assumed = study.assumed_among(&["replication"]);
+    Answer { assumed, ..plain_answer(QUESTION, Tone::Warning, "Everything is down", detail) }
 }
 
 fn with_site(study: &Study, site: SiteOptions) -> Box<Options> {
@@ -76,7 +87,19 @@ fn simulated_answer(study: &Study, loss: &SiteLoss) -> Answer {
         _ => downtime(study, loss),
     };
     let answer = plain_answer(QUESTION, tone, value, format!("{first} {second}"));
-    Answer { moment: Some(loss.after.clone()), suggestion, ..answer }
+    let latency = loss.write_latency.map(|_| "site-latency");
+    let inputs = [
+        "replication",
+        "interval",
+        "write-rate",
+        "site-link",
+        "site-hosts",
+        "memory",
+        "reserve",
+        "disk-size",
+    ];
+    let assumed = study.assumed_among(&Vec::from_iter(inputs.into_iter().chain(latency)));
+    Answer { moment: Some(loss.after.clone()), suggestion, assumed, ..answer }
 }
 
 pub(super) fn section(study: &Study) -> Option<Section> {
@@ -105,7 +128,7 @@ pub(super) fn section(study: &Study) -> Option<Section> {
     let link = format!("The VMs write {written}{shortfall} in total.{compression} {}", link_verdict(loss));
     rows.push(row("Site link", link, loss.bandwidth_needed.as_ref().map(|it| &it.1)));
     rows.extend(write_cost(study, loss).map(|text| row("Cost of a write", text, None)));
-    rows.extend(initial_copy(loss.initial_copy).map(|text| row("Initial copy", text, None)));
+    rows.extend(initial_copy(study, loss.initial_copy).map(|text| row("Initial copy", text, None)));
     Some(Section::new(Topic::SiteLoss, setting(study, loss)).with_table(&["Subject", "Result"], rows))
 }
 
@@ -144,7 +167,7 @@ fn lost_data(loss: &SiteLoss) -> String {
     }
     let growth = if loss.keeps_up { "" } else { " The loss grows the longer the VMs run." };
     format!(
-        "A VM loses up to {} of writes. All VMs together lose {}.{growth}",
+        "A VM loses up to {} of writes. All VMs together lose up to {}.{growth}",
         duration(lost.span.as_nanos()),
         bytes(lost.bytes.0)
     )
@@ -191,14 +214,15 @@ fn is_too_far(study: &Study, loss: &SiteLoss) -> bool {
     loss.write_latency.is_some() && study.cluster.site.link().round_trip > LONGEST_SYNCHRONOUS_TRIP
 }
 
-fn initial_copy(copy: InitialCopy) -> Option<String> {
-    match copy {
-        InitialCopy::NotSimulated => None,
-        InitialCopy::Takes(time) => {
-            Some(format!("About {}, while the VMs write nothing.", rounded_time(time)))
-        }
-        InitialCopy::TooLong => Some(format!("More than {}.", rounded_time(LONGEST_COPY))),
-    }
+fn initial_copy(study: &Study, copy: InitialCopy) -> Option<String> {
+    let time = match copy {
+        InitialCopy::NotSimulated => return None,
+        InitialCopy::Unknown => return Some("Not known without the sizes of the disks.".into()),
+        InitialCopy::Takes(time) => format!("About {}, while the VMs write nothing.", rounded_time(time)),
+        InitialCopy::TooLong => format!("More than {}.", rounded_time(LONGEST_COPY)),
+    };
+    let assumed = crate::assumed_line(&study.assumed_among(&["disk-size"]));
+    Some(assumed.map_or_else(|| time.clone(), |line| format!("{time} {line}")))
 }
 
 const fn obstacle_sentence(obstacle: Obstacle) -> &'static str {

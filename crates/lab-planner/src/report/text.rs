@@ -3,6 +3,7 @@
 use lab_text::markdown::escape;
 
 use super::{Report, Section};
+use crate::inputs::{Missing, assumed_line};
 
 /// A table whose rows are wider is printed as a list.
 const WIDTH: usize = 100;
@@ -10,8 +11,10 @@ const WIDTH: usize = 100;
 impl Report {
     pub fn text(&self) -> String {
         let mut lines = vec![format!("{}: {}", self.title, self.subtitle), self.hardware.clone()];
+        lines.extend(self.head_notes().into_iter().chain(self.missing.iter().map(Missing::with_option)));
         for answer in &self.answers {
             lines.extend([String::new(), answer.headline(), format!("  {}", answer.detail)]);
+            lines.extend(assumed_line(&answer.assumed).map(|line| format!("  {line}")));
         }
         for section in &self.sections {
             lines.extend([String::new(), section.title.to_owned()]);
@@ -26,8 +29,16 @@ impl Report {
     pub fn markdown(&self) -> String {
         let mut text =
             format!("# {}\n\n{}: {}.\n\n", escape(&self.title), self.subtitle, escape(&self.hardware));
+        let notes = self.head_notes().into_iter().chain(self.missing.iter().map(|it| it.sentence.clone()));
+        text.extend(notes.map(|note| format!("{}\n\n", escape(&note))));
         for answer in &self.answers {
-            text += &format!("* **{}.** {}\n", answer.headline(), escape(&answer.detail));
+            let assumed = assumed_line(&answer.assumed).map(|line| format!(" {}", escape(&line)));
+            text += &format!(
+                "* **{}.** {}{}\n",
+                answer.headline(),
+                escape(&answer.detail),
+                assumed.unwrap_or_default()
+            );
         }
         for section in &self.sections {
             text += &format!("\n## {}\n", section.title);

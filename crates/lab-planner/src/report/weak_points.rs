@@ -7,14 +7,14 @@ use lab_view::record::target_name;
 use lab_world::World;
 use lab_world::fault::{Fault, FaultTarget};
 
-use super::words::{cause_title, vms_off};
+use super::words::{AMPLE_MEMORY, cause_title, vms_off};
 use super::{Action, Row, Section, Topic};
 use crate::planning::Study;
 use crate::survey::{Case, Losses, are_survived, worst};
 use crate::trial::Cause;
 
 pub(super) fn section(study: &Study) -> Option<Section> {
-    let lab = study.lab.as_ref().filter(|_| study.is_running() && !study.sizes.is_empty())?;
+    let lab = study.lab.as_ref().filter(|_| study.has_weak_points)?;
     let Losses { hosts, while_patching, pairs, parts } = &study.losses;
     // Nobody expects two hosts to survive the loss of both.
     let pairs = if study.design.nodes.len() > 2 { pairs } else { &Vec::new() };
@@ -33,8 +33,9 @@ pub(super) fn section(study: &Study) -> Option<Section> {
             "These failures cause an outage that lasts until somebody repairs them. Single failures come first."
         }
     };
+    let sentences = [sentence].into_iter().chain((!study.knows_memory()).then_some(AMPLE_MEMORY));
     Some(
-        Section::new(Topic::WeakPoints, vec![sentence.into()])
+        Section::new(Topic::WeakPoints, sentences.map(String::from).collect())
             .with_table(&["Cause", "Loss of", "Worst case"], rows),
     )
 }

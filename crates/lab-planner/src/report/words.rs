@@ -39,6 +39,10 @@ pub(crate) fn memory(size: Bytes) -> String {
     }
 }
 
+/// For the results that a plan can give without the sizes of memory.
+pub(crate) const AMPLE_MEMORY: &str =
+    "Lack of memory was not tried, because the files do not give all sizes.";
+
 /// `1 VM stays off`, `20 VMs stay off`.
 pub(crate) fn vms_off(count: usize) -> String {
     match count {
@@ -75,12 +79,12 @@ pub(crate) const fn cause_clause(cause: Cause) -> &'static str {
     }
 }
 
-/// `host_memory` is that of the smallest host and of the largest.
-pub(crate) fn hardware(cluster: &Options, host_memory: [Bytes; 2]) -> String {
-    let host_memory = match host_memory.map(memory) {
+/// `host_memory` is that of the smallest host and of the largest, if it is known.
+pub(crate) fn hardware(cluster: &Options, host_memory: Option<(Bytes, Bytes)>) -> String {
+    let host_memory = host_memory.map(|(least, most)| match [least, most].map(memory) {
         [least, most] if least == most => format!("{most} per host"),
         [least, most] => format!("{least} to {most} per host"),
-    };
+    });
     let witness = |kind| match kind {
         WitnessKind::None => "no witness",
         WitnessKind::Disk => "disk witness",
@@ -94,7 +98,7 @@ pub(crate) fn hardware(cluster: &Options, host_memory: [Bytes; 2]) -> String {
         Transport::Smb => "migration over SMB",
     };
     let parts = [
-        Some(host_memory),
+        host_memory,
         cluster.link.map(|link| rate_exact(link.0)),
         cluster.transport.map(|it| transport(it).into()),
         cluster.storage.map(|it| it.title().into()),

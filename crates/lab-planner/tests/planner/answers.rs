@@ -110,7 +110,7 @@ fn a_lab_is_planned_as_it_is_and_its_vms_can_move_to_other_hosts() {
     let preset = Preset::Datacenter { nodes: 3, luns: 2, vms: 12, version: WindowsVersion::Ws2022 };
     let lab = Session::new(Start { preset, seed: 1 });
     let source = Source::of_lab(&lab).unwrap();
-    let unchanged = try_plan(&source, "").unwrap();
+    let unchanged = try_plan(&source, "patch-time=5m&restart-time=1m").unwrap();
     assert_eq!(unchanged.lab.unwrap().open().finish().unwrap().digest(), lab.digest());
     assert_eq!(unchanged.cluster.get("vms").as_deref(), Some("12x4GB"));
 

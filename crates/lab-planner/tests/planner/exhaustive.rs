@@ -2,7 +2,7 @@
 
 use lab_planner::{Cause, Moment, Planning, Report, Source};
 
-/// Windows keeps this many GB of each host.
+/// The GB that each host keeps for itself.
 const RESERVE: u64 = 2;
 
 struct SmallDesign {
@@ -34,7 +34,10 @@ impl SmallDesign {
             hosts,
             memory,
             vms,
-            description: format!("hosts={hosts}&memory={memory}GB&vms={}", kinds.join(",")),
+            description: format!(
+                "hosts={hosts}&memory={memory}GB&reserve={RESERVE}GB&vms={}",
+                kinds.join(",")
+            ),
         }
     }
 
@@ -81,14 +84,17 @@ fn survival_and_hosts_needed_agree_with_an_exhaustive_packing_or_show_the_run() 
         let (fewest, description) = (design.fewest_hosts(), &design.description);
         let report = plan_until_sized(description);
         let figures = &report.figures;
-        assert_eq!(figures.fits, fewest <= design.hosts, "{description}");
+        assert_eq!(figures.fits.expect("all sizes are given"), fewest <= design.hosts, "{description}");
         assert_eq!(
-            figures.survives_host_loss || figures.placement_does_worse,
+            figures.survives_host_loss.expect("all sizes are given") || figures.placement_does_worse,
             fewest < design.hosts,
             "{description}"
         );
         if figures.placement_does_worse {
-            assert!(!figures.survives_host_loss && report.answers[1].detail.contains("own placement"));
+            assert!(
+                !figures.survives_host_loss.expect("all sizes are given")
+                    && report.answers[1].detail.contains("own placement")
+            );
             assert_run_fails(report.answers[1].moment.as_ref().unwrap(), design.hosts, description);
         }
         let (size, needed) = (&figures.sizes[0], u64::from(figures.sizes[0].hosts.unwrap()));
@@ -99,9 +105,12 @@ fn survival_and_hosts_needed_agree_with_an_exhaustive_packing_or_show_the_run() 
             assert!(report.text().contains("the cluster's own placement leaves VMs off"));
             assert_run_fails(moment, needed - 1, description);
         }
-        assert!(!figures.survives_host_loss || needed <= design.hosts, "{description}");
-        unfit += u32::from(!figures.fits);
-        survived += u32::from(figures.survives_host_loss);
+        assert!(
+            !figures.survives_host_loss.expect("all sizes are given") || needed <= design.hosts,
+            "{description}"
+        );
+        unfit += u32::from(!figures.fits.expect("all sizes are given"));
+        survived += u32::from(figures.survives_host_loss.expect("all sizes are given"));
         worse_survival += u32::from(figures.placement_does_worse);
         worse_size += u32::from(size.shortfall.is_some());
     }

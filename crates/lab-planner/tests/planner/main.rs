@@ -1,7 +1,9 @@
 //! Plans of described clusters and of labs. Those of imported clusters are tested in `lab-rehearsal`.
 
 mod answers;
+mod defaults;
 mod exhaustive;
+mod monotony;
 mod options;
 mod site_loss;
 mod times;

@@ -24,7 +24,7 @@ fn values_are_read_as_people_type_them() {
         ("stream-rate", "1.2GB/s", "1200MB/s"),
         ("storage", "iSCSI", "iscsi"),
         ("replication", "HyperV", "hyperv"),
-        ("interval", "300", "5m"),
+        ("interval", "300s", "5m"),
         ("site-latency", "500 us", "0.5ms"),
         ("site-latency", "0 ms", "0ms"),
         ("write-rate", "12 Mbps", "1.5MB/s"),

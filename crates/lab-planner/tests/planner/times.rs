@@ -71,7 +71,10 @@ fn no_drain_beats_its_link() {
 fn the_set_times_lengthen_the_run() {
     let duration =
         |more| patching(&plan(&format!("hosts=2&vms=2x4GB&{more}"))).duration().as_millis() / 60_000;
-    assert_eq!(duration("patch-time=35m&restart-time=21m"), duration("") + 2 * (30 + 20));
+    assert_eq!(
+        duration("patch-time=35m&restart-time=21m"),
+        duration("patch-time=5m&restart-time=1m") + 2 * (30 + 20)
+    );
 }
 
 #[test]

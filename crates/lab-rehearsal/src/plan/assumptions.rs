@@ -16,6 +16,8 @@ pub struct Assumption {
     /// The values that they got, abridged.
     pub values: String,
     pub why: String,
+    /// It is a made-up size.
+    pub(crate) is_unknown: bool,
 }
 
 impl Plan {
@@ -35,6 +37,7 @@ impl Plan {
             things: abridged_list(entries.iter().map(|entry| &entry.thing)),
             values: abridged_list(entries.iter().map(|entry| &entry.value).collect::<BTreeSet<_>>()),
             why: why.into(),
+            is_unknown: entries.iter().any(|entry| entry.is_unknown()),
         };
         groups.into_iter().map(assumption).collect()
     }

@@ -16,8 +16,8 @@ use super::storage::STORAGE;
 use super::teams::{cluster_limits, host_limits, parse_rate, read_cabling, read_vm_network};
 use super::values::{PRIORITIES, WITNESSES, is_same_host, parse_rule, parse_size, parse_version, split_list};
 use super::{
-    CHECKPOINT, CLUSTER, Entry, LOCAL_DISK, LOCAL_DVD, NETWORKS, NODES, OTHER_VOLUMES, Origin, PASS_THROUGH,
-    PASS_THROUGH_KINDS, Plan, RESERVE, VMS, VOLUMES, drives, processors,
+    CHECKPOINT, CLUSTER, DISK, Entry, LOCAL_DISK, LOCAL_DVD, NETWORKS, NODES, OTHER_VOLUMES, Origin,
+    PASS_THROUGH, PASS_THROUGH_KINDS, Plan, RESERVE, VMS, VOLUMES, drives, processors, replication,
 };
 
 /// The entries of one node, network, volume or VM.
@@ -119,6 +119,7 @@ fn node(entries: Entries<'_>) -> Node {
         is_reserve_typed: entries.0.iter().any(|it| it.label == RESERVE && it.origin == Origin::Corrected),
         processor: entries.named(processors::MODEL),
         cores: entries.get("Processors").parse().ok(),
+        has_hyper_threading: entries.get(processors::HYPER_THREADING) == "Yes",
         migrations: entries.get("Live migrations").parse().ok(),
         site: entries.named("Site"),
         rack: entries.named("Rack"),
@@ -182,7 +183,7 @@ fn vm(entries: Entries<'_>, nodes: &[Node], volumes: &[Volume]) -> Vm {
         name: entries.name(),
         memory: entries.size("Memory"),
         dynamic_memory: read_dynamic_memory(entries),
-        disk: None,
+        disk: Some(entries.get(DISK)).filter(|it| !it.is_empty()).and_then(parse_size),
         has_checkpoint: entries.get(CHECKPOINT) == "Yes",
         owner,
         volume: volumes.iter().position(|it| it.name == volume).unwrap_or(0) as u32,
@@ -199,6 +200,8 @@ fn vm(entries: Entries<'_>, nodes: &[Node], volumes: &[Volume]) -> Vm {
         processors: entries.get("Processors").parse().ok().filter(|count| *count > 1),
         is_compatible: entries.get(processors::COMPATIBILITY) == "Yes",
         has_local_dvd: entries.get(LOCAL_DVD) == "Yes",
+        is_stand_in: entries.0.iter().any(|it| it.label == "Memory" && !it.is_size_needed),
+        is_unreplicated: entries.get(replication::REPLICATED) == "No",
         is_off: entries.get("State") == "Off",
         is_unclustered: entries.get("Clustered") == "No" || volume == LOCAL_DISK,
     }

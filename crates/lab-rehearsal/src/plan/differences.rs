@@ -11,7 +11,7 @@ pub(super) const NOT_IMPORTED: [&str; 8] = [
     "Not imported for nodes: quarantine, isolation, and the roles that would fail back after a drain. A node \
     that is down is switched off, even if its host runs.",
     "Not imported for the cluster: Cluster-Aware Updating, the state of its name in Active Directory and DNS, \
-    chassis, racks without a pool, soft affinity rules, and volumes in rules.",
+    chassis, racks without a pool, soft affinity rules, and volumes in rules. Replication counts only in a plan.",
     "Not imported for roles: earlier failures, ResiliencyPeriod, further preferred sites and providers of a \
     set, the settings of the core group, and the restart policy of resources other than VMs. VMs that share \
     a role get one each.",
@@ -19,7 +19,7 @@ pub(super) const NOT_IMPORTED: [&str; 8] = [
     version, saved or paused states, boot times, AutomaticStartAction, AutomaticStartDelay, \
     AutomaticStopAction, AutomaticCriticalErrorAction, AutomaticCriticalErrorActionTimeout, monitored \
     services, the integration services Heartbeat and Shutdown, and what the guests run, such as a domain controller or a guest cluster.",
-    "Not imported for the devices of VMs: the number and sizes of virtual disks and checkpoints, \
+    "Not imported for the devices of VMs: the number of virtual disks and checkpoints, their sizes except from RVTools, \
     shared disks, virtual HBAs, further adapters and unprotected networks.",
     "Not imported for networks: latency, packet loss, metrics, firewalls, SMB bindings, RDMA, DCB, internal \
     and private switches, spaces around the name of a switch, and live migration over a network that the \

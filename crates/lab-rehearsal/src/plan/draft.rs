@@ -7,6 +7,7 @@ use lab_design::Storage;
 use lab_import::events::{FactKind, Kinds};
 use lab_import::inventory::{Datum, Field, Inventory, Kind, Row, Wiring};
 use lab_import::{Findings, Source};
+use lab_planner::{Omission, Omitted};
 use lab_units::{Bytes, Name, WindowsVersion};
 use lab_world::state::NetworkRole;
 use lab_world::{MAX_LUNS, MAX_NETWORKS};
@@ -48,6 +49,11 @@ pub(super) fn read_field(field: Option<&Field>, word: &dyn Fn(&str) -> Option<St
 
 pub(super) fn read_text(row: Option<&Row>, name: &str) -> Readings {
     read_with(row, name, &|text| (!text.is_empty()).then(|| text.into()))
+}
+
+/// `None` if the size is missing or zero.
+pub(super) fn size_of(row: &Row, name: &str) -> Option<Bytes> {
+    text(row, name).parse().ok().filter(|bytes| *bytes > 0).map(Bytes)
 }
 
 pub(super) fn read_size(row: Option<&Row>, name: &str) -> Readings {
@@ -107,9 +113,12 @@ pub(super) fn plan<'a>(findings: &'a Findings, restored: Vec<&'a Row>, evicted: 
     }
     let names = draft.node_names(evicted);
     if names.is_empty() {
-        return Plan { entries: Vec::new(), left_out: vec![NO_CLUSTER.into()] };
+        let mut omitted = draft.plan.omitted;
+        omitted.retain(|it| it.what == Omitted::UnnamableHosts);
+        return Plan { entries: Vec::new(), left_out: vec![NO_CLUSTER.into()], omitted };
     }
     let nodes: Vec<&str> = names.iter().map(String::as_str).collect();
+    draft.omit(Omitted::Templates, findings.inventory.templates.iter().map(|name| (name.as_str(), None)));
     draft.add_cluster(&nodes);
     let after_cluster = draft.plan.entries.len();
     draft.add_networks();
@@ -151,6 +160,19 @@ impl<'a> Draft<'a> {
     pub(super) fn leave_out(&mut self, sentence: String) {
         if !self.plan.left_out.contains(&sentence) {
             self.plan.left_out.push(sentence);
+        }
+    }
+
+    /// Records hosts or VMs that get no entries. Each comes with its name, and with the row that has its sizes.
+    pub(super) fn omit<'b>(&mut self, what: Omitted, all: impl Iterator<Item = (&'b str, Option<&'b Row>)>) {
+        let mut omission = Omission::new(what);
+        for (name, row) in all {
+            let size = |fields: &[&str]| fields.iter().find_map(|field| size_of(row?, field));
+            omission.add(name, size(&["memoryBytes", "assignedBytes", "startupBytes"]), size(&["diskBytes"]));
+        }
+        if !omission.names.is_empty() {
+            self.leave_out(omission.sentence());
+            self.plan.omitted.push(omission);
         }
     }
 
@@ -206,6 +228,7 @@ impl<'a> Draft<'a> {
             origin: Origin::Corrected,
             others: readings,
             question: None,
+            is_size_needed: false,
         };
         let assumed = |gap: &str| (default.into(), Origin::Assumed([gap, "; ", why, "."].concat()));
         (entry.value, entry.origin) =
@@ -273,6 +296,7 @@ impl<'a> Draft<'a> {
         }
         self.add_cluster_limits(row);
         self.add_moves_between_models(nodes);
+        self.add_replication();
         self.add_if_known("Migration networks", read_text(row, "migrationNetworks"), &[]);
         let storage = self.read_storage().map(|(kind, field)| (kind.title().into(), field.source.clone()));
         self.add_if_known(STORAGE, Vec::from_iter(storage), &Storage::ALL.map(Storage::title));
@@ -407,6 +431,9 @@ impl<'a> Draft<'a> {
         if names.is_empty() {
             names.push("Assumed volume".into());
         }
+        // Each VM keeps room for the file in which its memory is saved.
+        let memory: Bytes = self.rows(Kind::Vm).iter().filter_map(|vm| size_of(vm, "startupBytes")).sum();
+        let ample = size_text(Bytes::gib((memory.0 >> 29).next_power_of_two().clamp(4_096, 64 * 1_024)));
         for (name, node) in names.iter().zip(nodes.iter().cycle()) {
             let row = self.row(Kind::Volume, name);
             self.current = (VOLUMES, name.clone());
@@ -415,13 +442,15 @@ impl<'a> Draft<'a> {
                 "Size",
                 first_of([disk, row].map(|it| read_size(it, "sizeBytes"))),
                 &[],
-                "4096 GB",
+                &ample,
                 "the lab assumes plenty of space",
             );
             self.add_if_known("Used space", read_used_space(row), &[]);
             self.add("Owner", read_host(row, "owner"), nodes, node, "volumes are spread over the nodes");
             let some = |list: &str| (values::split_list(list).count() < nodes.len()).then(|| list.into());
-            self.add_if_known("Possible owners", read_with(row, "possibleOwners", &some), &[]);
+            // A volume with a synchronous copy comes online in the other site by itself.
+            let confined = row.filter(|row| row.text("storageReplica") != "Synchronous");
+            self.add_if_known("Possible owners", read_with(confined, "possibleOwners", &some), &[]);
             if let Some((owners, _)) = read_with(row, "owners", &some).first() {
                 self.leave_out(format!(
                     "The files do not say whether the owners of {name} ({owners}) are preferred or possible ones, so the lab lets every node own it."

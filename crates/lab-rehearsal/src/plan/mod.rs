@@ -14,6 +14,7 @@ mod dynamic_memory;
 mod nodes;
 mod policy;
 mod processors;
+pub(crate) mod replication;
 mod resiliency;
 mod roles;
 mod speeds;
@@ -25,6 +26,7 @@ mod witness;
 
 use lab_design::{Building, Design};
 use lab_import::{Findings, Source};
+use lab_planner::Omission;
 use lab_session::Start;
 use lab_text::abridged_list;
 use lab_world::preset::Preset;
@@ -32,6 +34,7 @@ use lab_world::preset::Preset;
 pub use assumptions::Assumption;
 pub(crate) use drives::{has_failed_media, is_retired, media_and_size};
 pub(crate) use nodes::evicted_before;
+pub(crate) use roles::root;
 pub(crate) use values::is_same_host;
 
 /// The name that is used if the files name no network.
@@ -40,6 +43,7 @@ pub(crate) const ASSUMED_NETWORK: &str = "Assumed network";
 pub(crate) const ASSUMED_NODE: &str = "ASSUMED-";
 pub(crate) const ASSUMED_CLUSTER: &str = "The files describe no failover cluster. The lab assumes one, to show how these hosts and VMs would behave in it.";
 pub(crate) const NO_CLUSTER: &str = "The files describe no cluster; add the output of Get-ClusterNode or the file of Get-ClusterInventory.ps1.";
+const NO_USABLE_HOST: &str = "No host in the files has a name of up to 64 characters; shorten their names.";
 pub(crate) const CLUSTER: &str = "Cluster";
 pub(crate) const NODES: &str = "Nodes";
 pub(crate) const NETWORKS: &str = "Networks";
@@ -49,6 +53,7 @@ pub(crate) const VMS: &str = "VMs";
 const LOCAL_DISK: &str = "Local disk";
 /// The label of the volumes on which a VM has disks, but not its folder.
 const OTHER_VOLUMES: &str = "Other volumes";
+const DISK: &str = "Disk size";
 pub(crate) const RESERVE: &str = "Memory reserve";
 const LOCAL_DVD: &str = "Local DVD or ISO";
 const CHECKPOINT: &str = "Checkpoint";
@@ -85,6 +90,18 @@ pub struct Entry {
     pub others: Vec<(String, Source)>,
     /// For the few gaps that change the outcome, such as the witness.
     pub question: Option<String>,
+    /// An assumed value is a made-up size. It lets the lab be built, but no answer of a plan may rest on it.
+    pub(crate) is_size_needed: bool,
+}
+
+impl Entry {
+    pub(crate) fn is_assumed(&self) -> bool {
+        matches!(self.origin, Origin::Assumed(_))
+    }
+
+    pub(crate) fn is_unknown(&self) -> bool {
+        self.is_size_needed && self.is_assumed()
+    }
 }
 
 /// A cluster to be built.
@@ -94,6 +111,8 @@ pub struct Plan {
     pub entries: Vec<Entry>,
     /// What the lab cannot build, in sentences.
     pub left_out: Vec<String>,
+    /// The hosts and VMs of the files that have no entries. `left_out` names them too.
+    pub omitted: Vec<Omission>,
 }
 
 impl Plan {
@@ -129,7 +148,8 @@ impl Plan {
     pub fn begin(&self) -> Building {
         match self.design() {
             Some(design) => design.begin(Start { preset: Preset::Imported, seed: 1 }),
-            None => Building::refusing(NO_CLUSTER),
+            None if self.omitted.is_empty() => Building::refusing(NO_CLUSTER),
+            None => Building::refusing(NO_USABLE_HOST),
         }
     }
 

@@ -1,12 +1,13 @@
 //! The entries for nodes.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use lab_import::Findings;
 use lab_import::events::ABOUT_NODE;
 use lab_import::events::FactKind::*;
 use lab_import::inventory::{Kind, Row, Workload, own_memory};
-use lab_units::Bytes;
+use lab_planner::Omitted;
+use lab_units::{Bytes, Name};
 use lab_world::MAX_HOSTS;
 
 use super::draft::{self, Draft, first_of, read_size, read_text, read_with, text};
@@ -77,8 +78,14 @@ impl Draft<'_> {
                 "{node} was evicted and is not in the list of nodes, so the lab leaves it out."
             ));
         }
-        let mut names =
-            self.usable_names(names.iter().map(|name| short_name(name).into()).collect(), MAX_HOSTS, "nodes");
+        let mut names = self.buildable_nodes(&names);
+        // A list of VMware's VMs is worth planning on any hosts.
+        if self.findings.inventory.has_vmware_vms && !self.findings.describes_cluster() {
+            if names.is_empty() {
+                names.extend([1, 2].map(|number| format!("{ASSUMED_NODE}{number}")));
+            }
+            return names;
+        }
         let has_hosts_with_vms = !names.is_empty() && self.findings.inventory.of(Kind::Vm).next().is_some();
         if !has_hosts_with_vms && !self.findings.describes_cluster() {
             return Vec::new();
@@ -98,6 +105,21 @@ impl Draft<'_> {
             self.keep_ids(&mut names);
         }
         names
+    }
+
+    /// Each node once, without those that the lab cannot build.
+    fn buildable_nodes(&mut self, names: &[String]) -> Vec<String> {
+        let mut seen = BTreeSet::new();
+        let names = names.iter().map(|name| short_name(name));
+        let (mut kept, unnamable): (Vec<_>, Vec<_>) = names
+            .filter(|name| !name.is_empty() && seen.insert(name.to_lowercase()))
+            .partition(|name| Name::from(*name).is_usable());
+        let excess = kept.split_off(kept.len().min(MAX_HOSTS));
+        for (what, names) in [(Omitted::UnnamableHosts, unnamable), (Omitted::ExcessHosts, excess)] {
+            let hosts = Vec::from_iter(names.into_iter().map(|name| (name, self.row(Kind::Host, name))));
+            self.omit(what, hosts.into_iter());
+        }
+        kept.into_iter().map(String::from).collect()
     }
 
     /// A cluster.log gives the id of its own node only; the others fill the places around it.
@@ -152,7 +174,10 @@ impl Draft<'_> {
             }
             self.add("Vote", read_text(node, "vote"), &["1", "0"], "1", "a node has a vote by default");
             self.add_if_known("Current vote", read_text(node, "currentVote"), &["1", "0"]);
-            self.add("Memory", read_size(host, "memoryBytes"), &[], &memory, why);
+            // The memory of a node that is down decides nothing.
+            let is_up = node.is_none_or(|row| row.text("state") != "Down");
+            self.add_typed("Memory", read_size(host, "memoryBytes"), &[], &memory, why).is_size_needed =
+                is_up;
             self.add_reserve(host, &workloads);
             self.add_host_processors(host, &models, processors);
             self.add_if_known("Live migrations", read_text(host, "migrations"), &[]);

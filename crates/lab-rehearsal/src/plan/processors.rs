@@ -14,6 +14,7 @@ use super::{Origin, VMS};
 
 pub(super) const MODEL: &str = "Processor model";
 pub(super) const COMPATIBILITY: &str = "Processor compatibility";
+pub(super) const HYPER_THREADING: &str = "Hyper-threading";
 pub(super) const MOVES: &str = "Moves between models";
 pub(super) const MOVES_WORK: &str = "Work";
 
@@ -65,8 +66,20 @@ impl<'a> Draft<'a> {
 
     pub(super) fn add_host_processors(&mut self, host: Option<&Row>, models: &[&str], needed: u32) {
         let (logical, count) = (read_text(host, "logicalProcessors"), read_text(host, "processors"));
-        if logical.is_empty() && count.first().is_some_and(|it| it.0.parse().is_ok_and(|it: u32| it < needed))
-        {
+        let is_short = count.first().is_some_and(|it| it.0.parse().is_ok_and(|it: u32| it < needed));
+        if host.is_some_and(|row| row.field("cores").is_some()) {
+            self.add_if_known("Processors", count, &[]);
+            let read = read_with(host, "hyperThreading", &yes_or_no);
+            if is_short || !read.is_empty() {
+                self.add(
+                    HYPER_THREADING,
+                    read,
+                    &["Yes", "No"],
+                    "Yes",
+                    "a VM has more processors than the host has cores",
+                );
+            }
+        } else if logical.is_empty() && is_short {
             let why = "The files may count cores or sockets, so the node gets enough logical processors for every VM.";
             self.add_typed("Processors", Vec::new(), &[], &needed.to_string(), "").origin =
                 Origin::Assumed(why.into());
@@ -88,8 +101,7 @@ impl<'a> Draft<'a> {
     pub(super) fn add_vm_processors(&mut self, workload: &Workload<'_>, matters: bool) {
         let vm = workload.vm;
         self.add_if_known("Processors", read_text(vm, "processors"), &[]);
-        let read =
-            read_with(vm, "compatibility", &|truth| Some(if truth == "1" { "Yes" } else { "No" }.into()));
+        let read = read_with(vm, "compatibility", &yes_or_no);
         if matters || read.iter().any(|it| it.0 == "Yes") {
             let (default, why) = match workload.may_be_vm() {
                 true => ("No", "it is off by default"),
@@ -101,6 +113,10 @@ impl<'a> Draft<'a> {
             self.add(COMPATIBILITY, read, &["Yes", "No"], default, why);
         }
     }
+}
+
+fn yes_or_no(truth: &str) -> Option<String> {
+    Some(if truth == "1" { "Yes" } else { "No" }.into())
 }
 
 /// Gives each node the first model of its vendor.

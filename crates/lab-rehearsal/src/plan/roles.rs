@@ -4,13 +4,15 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use lab_import::events::FactKind::*;
 use lab_import::inventory::{Inventory, Kind, Row, Workload};
+use lab_planner::Omitted;
 use lab_text::abridged_list;
-use lab_units::Name;
+use lab_world::MAX_VM_MEMORY;
 
-use super::draft::{Draft, Readings, first_of, read_host, read_size, read_text, read_with, text};
-use super::values::{PRIORITIES, is_same_host, short_name};
+use super::draft::{Draft, Readings, first_of, read_host, read_size, read_text, read_with, size_of, text};
+use super::values::{PRIORITIES, is_same_host, short_name, size_text};
 use super::{
-    CHECKPOINT, LOCAL_DISK, LOCAL_DVD, OTHER_VOLUMES, PASS_THROUGH, PASS_THROUGH_KINDS, VMS, differences,
+    CHECKPOINT, DISK, LOCAL_DISK, LOCAL_DVD, OTHER_VOLUMES, PASS_THROUGH, PASS_THROUGH_KINDS, VMS,
+    differences,
 };
 
 const MOST_VMS: usize = 8_000;
@@ -64,7 +66,7 @@ const DOUBTS: [Doubt; 9] = [
     ),
     (
         |(name, it)| it.vm.is_some() && name != it.name().trim(),
-        "These VMs have a number added to their names, because another VM has the same name",
+        "These VMs were renamed, because a name must be unique and one line of up to 64 characters",
     ),
     (
         |(_, it)| it.role.is_some() && is_all_local(it),
@@ -90,6 +92,12 @@ fn is_outside(workload: &Workload<'_>, nodes: &[&str]) -> bool {
         let host = vm.text("host");
         text(vm, "clustered") == "0" && !host.is_empty() && !nodes.iter().any(|node| is_same_host(node, host))
     })
+}
+
+fn is_oversized(workload: &Workload<'_>) -> bool {
+    let sizes =
+        ["assignedBytes", "startupBytes"].into_iter().filter_map(|field| size_of(workload.vm?, field));
+    sizes.max() > Some(MAX_VM_MEMORY)
 }
 
 fn state(word: &str) -> Option<String> {
@@ -118,7 +126,7 @@ impl<'a> Draft<'a> {
             |name: &&str| self.row(Kind::Node, name).is_none_or(|row| matches!(row.text("state"), "Up" | ""));
         let up: Vec<&str> = nodes.iter().copied().filter(is_up).collect();
         let mut first_owners = self.first_owners();
-        let adapters = self.vm_adapters();
+        let (adapters, replication) = (self.vm_adapters(), self.replication());
         let is_planned = !self.findings.describes_cluster();
         let is_typed = workloads.len() * (nodes.len() + homes.len()) > MOST_CHOICES;
         let models_differ = self.has_sibling_models(nodes);
@@ -151,6 +159,7 @@ impl<'a> Draft<'a> {
             let checkpoint = workload.checkpoint().map(|field| ("Yes".into(), field.source.clone()));
             self.add_if_known(CHECKPOINT, Vec::from_iter(checkpoint), &["Yes", "No"]);
             self.add_pass_through(workload);
+            self.add_vm_replication(workload, &replication);
             self.add_other_volumes(workload, &folders, &shared, &mut disks);
             if let Some(adapters) = &adapters {
                 self.add_vm_network(workload, adapters);
@@ -237,23 +246,15 @@ impl<'a> Draft<'a> {
                 .collect();
         }
         let outside = Vec::from_iter(workloads.extract_if(.., |it| is_outside(it, nodes)));
-        if !outside.is_empty() {
-            let names = abridged_list(outside.iter().map(Workload::name));
-            self.leave_out(format!("These VMs are left out, because they run outside the cluster: {names}."));
+        let oversized = Vec::from_iter(workloads.extract_if(.., |it| is_oversized(it)));
+        let excess = workloads.split_off(workloads.len().min(MOST_VMS));
+        for (what, all) in
+            [(Omitted::OutsideVms, outside), (Omitted::OversizedVms, oversized), (Omitted::ExcessVms, excess)]
+        {
+            self.omit(what, all.iter().map(|it| (it.name(), it.vm)));
         }
         let mut counts = BTreeMap::new();
-        let mut named: Vec<Named<'a>> =
-            workloads.into_iter().map(|it| (unique_name(it.name().trim(), &mut counts), it)).collect();
-        if named.extract_if(.., |(name, _)| !Name::from(name.as_str()).is_usable()).count() > 0 {
-            self.leave_out(
-                "The lab leaves out VMs whose names are not one line of up to 64 characters.".into(),
-            );
-        }
-        if named.len() > MOST_VMS {
-            self.leave_out(format!("The lab supports up to {MOST_VMS} VMs; the others are left out."));
-            named.truncate(MOST_VMS);
-        }
-        named
+        workloads.into_iter().map(|it| (unique_name(it.name(), &mut counts), it)).collect()
     }
 
     fn note_doubts(&mut self, workloads: &[Named<'_>], shared: &SharedDisks<'_>) {
@@ -309,17 +310,24 @@ impl<'a> Draft<'a> {
             true => ("32 MB", "the role is not a VM, so the VM that represents it must fit on any node"),
             false => ("4 GB", "4 GB is a common size"),
         };
-        self.add("Memory", memory, &[], size, why);
+        self.add_typed("Memory", memory, &[], size, why).is_size_needed = !is_stand_in(workload);
+        let disk =
+            read_with(vm, "diskBytes", &|bytes| bytes.parse().ok().map(lab_units::Bytes).map(size_text));
+        self.add_if_known(DISK, disk, &[]);
         self.add_dynamic_memory(vm);
         self.add(
             "Priority",
-            read_with(group, "priority", &priority),
+            first_of([group, vm].map(|row| read_with(row, "priority", &priority))),
             &PRIORITIES.map(|(word, _)| word),
             "Medium",
             "Medium is the default",
         );
         self.add_if_known("Anti-affinity", read_text(group, "antiAffinity"), &[]);
-        self.add_if_known("Affinity rules", read_text(group, "affinityRules"), &[]);
+        self.add_if_known(
+            "Affinity rules",
+            first_of([group, vm].map(|row| read_text(row, "affinityRules"))),
+            &[],
+        );
         self.add_if_known("Preferred owners", read_text(group, "preferredOwners"), &[]);
         self.add_policy(workload);
     }
@@ -385,7 +393,8 @@ fn is_all_local(workload: &Workload<'_>) -> bool {
 fn volume_of(workload: &Workload<'_>, folders: &BTreeMap<String, &str>, is_planned: bool) -> Readings {
     let mut files =
         workload.paths().filter(|(path, _)| workload.pass_through_disks().all(|it| it.0 != *path));
-    let shared = files.find(|(path, _)| is_planned || !workload.is_local(path));
+    // VMware's datastores, whose names are in brackets, are not built.
+    let shared = files.find(|(path, _)| !path.starts_with('[') && (is_planned || !workload.is_local(path)));
     let shared =
         shared.map(|(path, field)| (*folders.get(&root(path).to_lowercase()).unwrap_or(&root(path)), field));
     let place = shared.or_else(|| Some((LOCAL_DISK, workload.local_path()?.1)));
@@ -393,7 +402,7 @@ fn volume_of(workload: &Workload<'_>, folders: &BTreeMap<String, &str>, is_plann
 }
 
 /// The shared volume, file share, drive or VMware datastore that a path begins with.
-pub(super) fn root(path: &str) -> &str {
+pub(crate) fn root(path: &str) -> &str {
     let parts = match path {
         _ if path.starts_with('[') => return path.split_inclusive(']').next().unwrap_or(path),
         _ if path.starts_with(r"\\") => 4,
@@ -403,11 +412,15 @@ pub(super) fn root(path: &str) -> &str {
     path.match_indices('\\').nth(parts - 1).map_or(path, |(end, _)| &path[..end])
 }
 
-/// The lab tells VMs apart by name.
+/// The lab tells VMs apart by name. A name is one line of limited length.
 fn unique_name(name: &str, counts: &mut BTreeMap<String, u32>) -> String {
-    let mut name = name.to_owned();
+    let with_suffix = |name: &str, suffix: &str| {
+        let kept: String = name.chars().take(lab_units::Name::MAX_CHARS - suffix.len()).collect();
+        kept.trim().to_owned() + suffix
+    };
+    let mut name = with_suffix(name.replace(char::is_control, " ").trim(), "");
     while let count @ 2.. = *counts.entry(name.to_lowercase()).and_modify(|count| *count += 1).or_insert(1) {
-        name = format!("{name} ({count})");
+        name = with_suffix(&name, &format!(" ({count})"));
     }
     name
 }

@@ -6,7 +6,7 @@ use lab_cluster::{Property, RuleType, Setting, host_rules};
 use lab_units::{Bytes, Name, WindowsVersion};
 
 use super::dynamic_memory::{MAXIMUM, MINIMUM, STARTUP};
-use super::{Entry, OTHER_VOLUMES, RESERVE, VMS, processors};
+use super::{DISK, Entry, OTHER_VOLUMES, RESERVE, VMS, processors};
 
 /// Without 2008, which has no shared volumes.
 pub(super) const VERSIONS: [WindowsVersion; 7] = {
@@ -43,8 +43,8 @@ pub(super) fn parse_size(text: &str) -> Option<Bytes> {
         _ => return None,
     };
     let (whole, part) = number.trim().split_once(['.', ',']).unwrap_or((number.trim(), ""));
-    let hundredths: u32 = format!("{whole}{part:0<2}").parse().ok().filter(|_| part.len() <= 2)?;
-    (u64::from(hundredths) * megabytes / 100).checked_mul(1 << 20).map(Bytes)
+    let hundredths: u64 = format!("{whole}{part:0<2}").parse().ok().filter(|_| part.len() <= 2)?;
+    (hundredths.checked_mul(megabytes)? / 100).checked_mul(1 << 20).map(Bytes)
 }
 
 pub(super) fn split_list(text: &str) -> impl Iterator<Item = &str> {
@@ -67,7 +67,8 @@ pub(super) fn parse_rule(text: &str) -> Option<(Name, RuleType)> {
 fn size_range(entry: &Entry) -> Option<(Bytes, Bytes)> {
     let most = Bytes::gib(64 * 1_024);
     Some(match entry.label {
-        "Memory" if entry.section == VMS => (Bytes::mib(32), Bytes::gib(1_024)),
+        "Memory" if entry.section == VMS => (Bytes::mib(32), lab_world::MAX_VM_MEMORY),
+        DISK => (Bytes::ZERO, Bytes::gib(4_096 * 1_024)),
         STARTUP | MINIMUM | MAXIMUM => (Bytes::mib(32), most),
         "Memory" | "Size" => (Bytes::gib(1), most),
         "Used space" | RESERVE => (Bytes::ZERO, most),

@@ -2,12 +2,15 @@
 
 use lab_import::inventory::Kind;
 
-use super::Origin;
 use super::draft::{Draft, Readings, first_of, read_field, read_text, read_with, text};
 use super::values::WITNESSES;
 
 impl Draft<'_> {
     pub(super) fn add_witness(&mut self) {
+        if !self.findings.describes_cluster() {
+            let why = "a new cluster should always have a witness";
+            return self.add("Witness", Vec::new(), &WITNESSES, "File share", why);
+        }
         self.add(
             "Witness",
             self.read_witness(),
@@ -15,9 +18,7 @@ impl Draft<'_> {
             "None",
             "the lab assumes no witness until you name one",
         );
-        if let Some(entry) =
-            self.plan.entries.last_mut().filter(|entry| matches!(entry.origin, Origin::Assumed(_)))
-        {
+        if let Some(entry) = self.plan.entries.last_mut().filter(|entry| entry.is_assumed()) {
             entry.question = Some("Which witness does the cluster have?".into());
         }
         self.add_if_known(

@@ -1,5 +1,6 @@
 //! From files to a lab, its report and its incidents. One program, because each takes seconds to link.
 
+mod accounts;
 mod drains;
 mod event_logs;
 mod fault_matrix;
@@ -10,6 +11,7 @@ mod noise;
 mod plan;
 mod random_nights;
 mod replays;
+mod replication;
 mod report;
 mod round_trip;
 mod rvtools;

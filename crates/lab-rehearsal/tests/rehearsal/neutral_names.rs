@@ -34,8 +34,8 @@ fn the_link_and_the_neutral_report_hold_no_real_name() {
         let plan = Plan::of(&findings);
         let mut lab = plan.begin().finish().expect("it is built");
         let (report, source) = report_with_source(&lab, &findings, &plan).expect("it has nodes");
-        assert_ne!(real_names_in(&report.html()), [""; 0]);
-        let neutral = report.with_neutral_names(&source).html();
+        assert_ne!(real_names_in(&report.html((2027, 1, 9))), [""; 0]);
+        let neutral = report.with_neutral_names(&source).html((2027, 1, 9));
         assert_eq!(real_names_in(&neutral), [""; 0], "{neutral}");
 
         let night = "Get-ClusterNode | Select-Object -First 1 | ForEach-Object { Stop-LabHost $_.Name -TurnOff }; Wait-Lab 10m";

@@ -88,7 +88,13 @@ fn a_plan_correction_is_validated_and_applied_to_the_lab() {
 fn the_report_recommends_the_change_that_a_cluster_needs() {
     let (old, share) =
         (("CLUSTER1", "Version", "Windows Server 2012 R2"), ("CLUSTER1", "Witness", "File share"));
-    let large = [share, ("WEB", "Memory", "40 GB"), ("<b>|SQL", "Memory", "40 GB")];
+    let large = [
+        share,
+        ("A", "Memory", "64 GB"),
+        ("B", "Memory", "64 GB"),
+        ("WEB", "Memory", "40 GB"),
+        ("<b>|SQL", "Memory", "40 GB"),
+    ];
     for (report, advice) in [
         (report(&[NODES, GROUPS, NETWORKS], &[old]), "Add a file share witness"),
         (
@@ -104,7 +110,9 @@ fn the_report_recommends_the_change_that_a_cluster_needs() {
 #[test]
 fn markup_in_names_is_escaped_in_the_report() {
     let report = report(&[NODES, GROUPS, NETWORKS], &[]);
-    assert!(report.html().contains("&lt;b&gt;|SQL") && !report.html().contains("<b>"));
+    assert!(
+        report.html((2027, 1, 9)).contains("&lt;b&gt;|SQL") && !report.html((2027, 1, 9)).contains("<b>")
+    );
     assert!(report.markdown().contains(r"\<b\>\|SQL"));
 }
 

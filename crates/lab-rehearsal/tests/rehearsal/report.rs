@@ -47,7 +47,7 @@ fn assert_remedy(report: &Report, title: &str) {
 #[test]
 fn a_healthy_cluster_has_no_problems_and_survives_a_host_failure() {
     let sound = report_with(&[]);
-    assert!(rows(&sound, Topic::WrongNow).is_empty() && sound.figures.survives_host_loss);
+    assert!(rows(&sound, Topic::WrongNow).is_empty() && sound.figures.survives_host_loss != Some(false));
     assert_eq!(
         (loss_of(&sound, "OAK"), loss_of(&sound, "the shared storage")),
         (None, Some("1 VM stays off: shop."))
@@ -114,7 +114,7 @@ const VMWARE: [&str; 2] = [
 fn hosts_of_vmware_keep_their_addresses_and_their_cluster_is_assumed() {
     let report = report_on(&VMWARE).unwrap();
     assert_eq!(report.title, "Plan for an assumed cluster");
-    assert!(rows(&report, Topic::WrongNow)[0][0].contains("too little memory"));
+    assert_eq!(report.figures.survives_host_loss, Some(false));
     assert!(loss_of(&report, "192.0.2.1").unwrap().contains("shop"));
 }
 
@@ -128,7 +128,7 @@ fn the_vms_of_an_import_can_be_tried_on_other_hosts() {
     assert_eq!((larger.subtitle.as_str(), larger.answers[1].value.as_str()), ("3 hosts, 1 VM", "Yes"));
     assert_eq!(larger.figures.sizes[0].hosts, Some(2));
     assert!(larger.lab.unwrap().open().finish().unwrap().is_imported());
-    assert!(!on("memory=32GB").figures.fits);
+    assert_eq!(on("memory=32GB").figures.fits, Some(false));
 }
 
 #[test]
@@ -205,7 +205,8 @@ fn the_proposal_of_more_memory_counts_the_largest_vm_once() {
         &format!("Name,LogicalProcessorCount,MemoryCapacity\n{hosts}"),
         &format!("Name,ComputerName,State,MemoryAssigned,IsClustered\n{vms}"),
     ]);
-    assert_remedy(&report.unwrap(), "Install 304 GB of memory in every host");
+    // One host must hold 200 GB and 100 GB, besides a reserve of 8 GB.
+    assert_remedy(&report.unwrap(), "Install 320 GB of memory in every host");
 }
 
 #[test]
@@ -279,7 +280,7 @@ fn a_vm_outside_the_cluster_is_left_out() {
     let other =
         r#""VMs": [{"Name": "far", "ComputerName": "ASH", "IsClustered": false, "State": "Running"}, "#;
     let report = report_with(&[(r#""VMs": ["#, other)]);
-    assert!(report.markdown().contains("outside the cluster: far."));
+    assert!(report.markdown().contains(r"outside the cluster are not counted. Left out: 1 VM (far)."));
     assert!(!rows(&report, Topic::WeakPoints).concat().concat().contains("far"));
 }
 

@@ -38,7 +38,7 @@ esx1.test.example,North,Test,vmnic1,nmlx5_core,0,False
 const TABS: [(&str, &str); 3] = [("vInfo", VINFO), ("vHost", VHOST), ("vNIC", VNIC)];
 
 /// Numbers and truth values get cells of their own types, as in RVTools.
-fn workbook(tabs: &[(&str, &str)]) -> Workbook {
+pub(crate) fn workbook(tabs: &[(&str, &str)]) -> Workbook {
     let mut workbook = Workbook::new();
     for (name, csv) in tabs {
         let sheet = workbook.add_worksheet().set_name(*name).expect("it is a valid name for a sheet");
@@ -63,7 +63,7 @@ fn read_bytes(bytes: &[u8]) -> Findings {
     reader.finish()
 }
 
-fn read_workbook(mut workbook: Workbook) -> Findings {
+pub(crate) fn read_workbook(mut workbook: Workbook) -> Findings {
     read_bytes(&workbook.save_to_buffer().expect("the workbook can be saved"))
 }
 

@@ -10,11 +10,16 @@ use yew::prelude::*;
 
 use crate::widget::form::{option, value};
 
-thread_local! { static OFFERED: Cell<Option<ImportedCluster>> = const { Cell::new(None) }; }
+thread_local! {
+    static OFFERED: Cell<Option<ImportedCluster>> = const { Cell::new(None) };
+    /// The import page has been shown since the last offer.
+    static IS_STALE: Cell<bool> = const { Cell::new(false) };
+}
 
 pub(crate) enum Request {
     AddFiles(Vec<File>),
     ChooseCluster(String),
+    Rebuild,
 }
 
 /// Gets the cluster, or a sentence that says why there is none.
@@ -34,9 +39,25 @@ pub(crate) struct FileSummary {
     pub open_questions: usize,
 }
 
+impl FileSummary {
+    pub(crate) fn describes_same_cluster(&self, other: &Self) -> bool {
+        self.clusters.chosen() == other.clusters.chosen()
+            && self.names.iter().any(|it| other.names.contains(it))
+    }
+}
+
 /// Leaves a cluster for the next visit to the plan of the files.
 pub(crate) fn offer(cluster: ImportedCluster) {
     OFFERED.set(Some(cluster));
+    IS_STALE.set(false);
+}
+
+pub(crate) fn mark_stale() {
+    IS_STALE.set(true);
+}
+
+pub(crate) fn take_staleness() -> bool {
+    IS_STALE.take()
 }
 
 pub(crate) fn take_offer() -> Option<ImportedCluster> {

@@ -50,7 +50,7 @@ pub(in crate::inventory) fn completed(kind: Kind, record: &Record) -> Option<Rec
 }
 
 /// A row of RVTools' tab vNIC.
-pub(super) fn is_vmware_adapter(record: &Record) -> bool {
+pub(in crate::inventory) fn is_vmware_adapter(record: &Record) -> bool {
     record.has("networkdevice") && record.has("speed") && record.has("host")
 }
 

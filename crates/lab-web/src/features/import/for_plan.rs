@@ -19,6 +19,7 @@ pub(crate) fn answer_plan(request: Request, reply: Reply) {
             choose_cluster(&name);
             build(reply);
         }
+        Request::Rebuild => build(reply),
     }
 }
 

@@ -56,7 +56,10 @@ pub(crate) fn show(subpage: Subpage, enter: EnterLab) {
         state.shown.replace(own)
     });
     match own {
-        ImportPage::Import => page::start_pending_work(),
+        ImportPage::Import => {
+            crate::state::imported::mark_stale();
+            page::start_pending_work();
+        }
         ImportPage::Autopsy(seed) => exercise::begin(seed),
     }
     crate::platform::dom::show_screen("own");

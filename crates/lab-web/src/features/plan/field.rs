@@ -37,7 +37,7 @@ pub(super) fn text_field(
     html! {
         <input id={format!("plan-{name}")} class="field" aria-label={label.to_owned()} spellcheck="false" autocomplete="off"
             aria-invalid={is_refused.then_some("true")} aria-describedby={is_refused.then(|| format!("plan-{name}-error"))}
-            value={draft.map_or_else(|| with_space(text), |draft| draft.text.clone())} {oninput} {onchange} {onblur} />
+            value={draft.map_or(text, |draft| &draft.text).to_owned()} {oninput} {onchange} {onblur} />
     }
 }
 
@@ -47,29 +47,36 @@ pub(super) fn error(plan: &Plan, name: &str) -> Html {
     html! { if let Some(why) = why { <p id={format!("plan-{name}-error")} class="plan-error" role="alert">{ why }</p> } }
 }
 
-/// `384GB` as `384 GB`, and `5m` as `5 min`.
-fn with_space(text: &str) -> String {
-    match text.find(char::is_alphabetic).map(|unit| text.split_at(unit)) {
-        Some((number, "m")) => format!("{number} min"),
-        Some((number, unit)) => format!("{number} {unit}"),
-        None => text.to_owned(),
-    }
+/// A bare number gets the unit of the value that it replaces, or else the usual one.
+pub(super) fn with_unit(text: &str, shown: &str, usual: &str) -> String {
+    let unit = shown.find(char::is_alphabetic).map_or(usual, |start| &shown[start..]);
+    let is_bare = !text.is_empty() && !text.contains(char::is_alphabetic);
+    if is_bare { format!("{text}{unit}") } else { text.to_owned() }
 }
 
-/// A bare number gets the unit that its field usually shows.
-pub(super) fn with_unit(text: &str, unit: &str) -> String {
-    if text.ends_with(|last: char| last.is_ascii_digit()) { format!("{text}{unit}") } else { text.to_owned() }
-}
-
-/// A label and a text field for one option, above an optional slider.
+/// A label and a text field for one option, above an optional slider. Without a `unit`, nothing is added to a number.
 pub(super) fn typed_option(plan: &Plan, key: &'static str, unit: &'static str, slider: Html) -> Html {
-    let apply = move |plan: &mut Plan, text: &str| plan.set_value(key, &with_unit(text, unit));
+    typed_option_as(plan, key, key, unit, slider)
+}
+
+/// The same under another name, for an option that the page asks for in a second place.
+pub(super) fn typed_option_as(
+    plan: &Plan,
+    name: &str,
+    key: &'static str,
+    unit: &'static str,
+    slider: Html,
+) -> Html {
+    let apply = move |plan: &mut Plan, text: &str| match unit {
+        "" => plan.set_value(key, text),
+        _ => plan.set_value(key, &with_unit(text, &plan.shown(key), unit)),
+    };
     html! {
         <div class="plan-field">
-            <label for={format!("plan-{key}")}>{ label_of(key) }</label>
-            { text_field(plan, key, label_of(key), &plan.value(key), apply) }
+            <label for={format!("plan-{name}")}>{ label_of(key) }</label>
+            { text_field(plan, name, label_of(key), &plan.shown(key), apply) }
             { slider }
-            { error(plan, key) }
+            { error(plan, name) }
         </div>
     }
 }
@@ -91,7 +98,7 @@ pub(super) fn slider(
     // A drag that ends where it began sends no `change`.
     html! {
         <input type="range" min="0" max={(stops.len() - 1).to_string()} value={nearest.to_string()} aria-label={label_of(key)}
-            aria-valuetext={with_space(&plan.value(key))} {oninput} onchange={|_| edit_plan(Plan::end_drag)}
+            aria-valuetext={plan.shown(key)} {oninput} onchange={|_| edit_plan(Plan::end_drag)}
             onblur={|_| edit_plan(Plan::end_drag)} />
     }
 }
@@ -136,8 +143,11 @@ pub(super) fn long_choices(plan: &Plan, key: &'static str) -> Html {
 /// A list of the words that the planner accepts for this option.
 pub(super) fn list(plan: &Plan, key: &'static str, words: &[&str]) -> Html {
     let chosen = plan.value(key);
-    let accepted = words.iter().filter(|word| Options::default().set(key, word).is_ok());
-    let choices = accepted.map(|word| option(word, &with_space(word), *word == chosen));
+    let choices = words.iter().filter_map(|word| {
+        let mut options = Options::default();
+        options.set(key, word).ok()?;
+        Some(option(word, &options.show(key)?, *word == chosen))
+    });
     html! {
         <label class="plan-field">
             <span>{ label_of(key) }</span>

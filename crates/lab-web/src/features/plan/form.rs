@@ -57,6 +57,8 @@ pub(super) fn view(plan: &Plan) -> Html {
             { results::strip(plan) }
             <div class="plan-group plan-scales">{ for SCALES.iter().map(scale) }</div>
             <div class="plan-group">
+                { typed_option(plan, "reserve", "GB", Html::default()) }
+                if plan.options.vm_memory.is_some() { { typed_option(plan, "vm-memory", "GB", Html::default()) } }
                 { segments(plan, "transport") }
                 { segments(plan, "storage") }
                 { segments(plan, "witness") }

@@ -81,6 +81,7 @@ pub(crate) fn show(source: PlanSource, enter: EnterLab, ask_import: AskImport) {
     show_source(source);
     if is_first_visit {
         sources::listen_for_drops();
+        output::unfold_for_printing();
         yew::Renderer::<page::PlanPage>::with_root(root.into()).render();
     }
 }
@@ -93,6 +94,7 @@ fn show_source(source: PlanSource) {
         let opener = state.opener.take().filter(|_| is_resumed && is_same_source);
         state.focus.set(opener.or_else(|| dom::by_id("plan-title")));
     });
+    sources::refresh_if_stale(source);
     resume_work();
 }
 
@@ -110,7 +112,14 @@ fn write_state<R>(change: impl FnOnce(&mut State) -> R) -> R {
 
 /// Changes the shown plan, and starts the work that the change needs.
 fn edit_plan(edit: impl FnOnce(&mut Plan)) {
-    write_state(|state| state.plan_mut().map(edit));
+    write_state(|state| {
+        let before = state.plan().map(|plan| plan.options.clone());
+        state.plan_mut().map(edit);
+        // The notice was about the earlier plan.
+        if state.plan().map(|plan| &plan.options) != before.as_ref() {
+            state.notice = None;
+        }
+    });
     resume_work();
 }
 

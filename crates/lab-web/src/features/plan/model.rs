@@ -84,6 +84,18 @@ impl Plan {
         self.options_with(key).get(key).unwrap_or_default()
     }
 
+    /// The value as a text field shows it.
+    pub(super) fn shown(&self, key: &str) -> String {
+        self.options_with(key).show(key).unwrap_or_default()
+    }
+
+    /// Plans the same options for a cluster that the import has built anew.
+    pub(super) fn replace_source(&mut self, source: Source, origin: Origin) {
+        (self.source, self.origin) = (source, origin);
+        self.remember_answers();
+        self.restart();
+    }
+
     pub(super) fn set_value(&mut self, key: &str, text: &str) -> Result<(), String> {
         let mut options = self.options.clone();
         options.set(key, text)?;
@@ -137,6 +149,10 @@ impl Plan {
 
     pub(super) fn draft(&self, field: &str) -> Option<&Draft> {
         self.drafts.iter().find(|draft| draft.field == field)
+    }
+
+    pub(super) fn has_refused_value(&self) -> bool {
+        self.drafts.iter().any(|draft| draft.error.is_some())
     }
 
     pub(super) fn set_draft(&mut self, field: &str, text: &str, error: Option<String>) {
@@ -227,7 +243,7 @@ impl Plan {
         self.sections.retain(|(section, _)| is_awaited(section));
         self.sections
             .extend(report.sections.iter().map(|section| (Rc::new(section.clone()), !self.is_outdated)));
-        self.sections.order_by(|(section, _)| section.topic);
+        self.sections.order_by(|(section, _)| report.place_of(section.topic));
         self.report = Some(report);
     }
 }

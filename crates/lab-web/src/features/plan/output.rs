@@ -1,5 +1,6 @@
 //! Passing a plan on: on paper, as a file, or as a link.
 
+use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
 use lab_planner::{FIELDS, Options};
 use yew::prelude::*;
@@ -20,6 +21,10 @@ pub(super) enum Output {
 
 /// A partial report is never passed on, so the output waits until the planning is complete.
 pub(super) fn request(output: Output) {
+    if read_state(|state| state.plan().is_some_and(Plan::has_refused_value)) {
+        let why = "A field holds a value that the plan does not use. Correct or empty it first.";
+        return write_state(|state| (state.notice, state.is_sharing) = (Some(Err(why.into())), false));
+    }
     write_state(|state| (state.output, state.notice, state.is_sharing) = (Some(output), None, false));
     edit_plan(|plan| {
         if matches!(plan.status, Status::Cancelled) {
@@ -40,11 +45,34 @@ pub(super) fn deliver() {
     let (name, text) = match output {
         // Printing blocks, and fires events that must not arrive inside a render.
         Output::Print => return drop(Timeout::new(0, || drop(gloo::utils::window().print())).forget()),
-        Output::Html => ("wolfpack-plan-simulated.html", report.html()),
+        Output::Html => ("wolfpack-plan-simulated.html", report.html(today())),
         Output::Markdown => ("wolfpack-plan-simulated.md", report.markdown()),
     };
     let saved = form::save(name, text.as_bytes());
     write_state(|state| state.notice = Some(saved));
+}
+
+pub(super) fn today() -> lab_text::calendar::Date {
+    let now = js_sys::Date::new_0();
+    (now.get_full_year().into(), i64::from(now.get_month()) + 1, now.get_date().into())
+}
+
+/// Older browsers cannot print a folded section by a style sheet alone.
+pub(super) fn unfold_for_printing() {
+    const MARK: &str = "data-printed";
+    let on = |event, selector: &'static str, is_open: bool| {
+        let toggle = move |_: &Event| {
+            while let Ok(Some(details)) = gloo::utils::document().query_selector(selector) {
+                // Both are valid names, so this cannot fail.
+                ["open", MARK]
+                    .into_iter()
+                    .for_each(|name| _ = details.toggle_attribute_with_force(name, is_open));
+            }
+        };
+        EventListener::new(&gloo::utils::window(), event, toggle).forget();
+    };
+    on("beforeprint", ".plan-section details:not([open])", true);
+    on("afterprint", ".plan-section [data-printed]", false);
 }
 
 pub(super) fn share_dialog(plan: &Plan, open: bool) -> Html {
@@ -66,11 +94,14 @@ pub(super) fn share_dialog(plan: &Plan, open: bool) -> Html {
 
 fn share_fields(plan: &Plan) -> Html {
     let built = plan.report.as_ref().filter(|_| !plan.is_outdated).map(|report| &report.cluster);
-    let (options, sentence) = match (&plan.origin, built.filter(|cluster| cluster.vms.is_some())) {
+    let (options, sentence) = match (
+        &plan.origin,
+        built.filter(|cluster| cluster.vms.is_some() && cluster.memory.is_some()),
+    ) {
         (Origin::Form, _) => (&plan.options, "The link opens this plan with all its values."),
         (_, Some(cluster)) => (
             cluster,
-            "The link holds only the values in the form and no names, so its answers may differ. To share this exact plan, save it as a file.",
+            "The link holds only the values in the form and no names, so its answers may differ. To share this exact plan, save it as a file. A file has the real names, unless you choose neutral ones.",
         ),
         (_, None) => {
             return html! { <p>{ "A link cannot describe this cluster. Save the plan as a file instead." }</p> };

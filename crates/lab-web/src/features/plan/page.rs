@@ -80,7 +80,7 @@ fn bar(state: &State) -> Html {
                 <div class="plan-name">
                     <h1 id="plan-title" tabindex="-1">{ report.map_or("Plan", |report| &report.title) }</h1>
                     <p class="quiet">{ report.map_or("", |report| &report.subtitle) }</p>
-                    <p class="plan-printed">{ for report.map(|report| format!("{}. Simulated with Wolfpack.", report.hardware)) }</p>
+                    <p class="plan-printed">{ for report.map(|report| format!("{}. Simulated with Wolfpack on {}.", report.hardware, lab_planner::date_text(output::today()))) }</p>
                 </div>
                 <div class="plan-progress">{ for state.plan().map(progress) }</div>
                 <div class="plan-tools">

@@ -16,12 +16,7 @@ const MEASURED: &str = "measured";
 pub(super) fn view(plan: &Plan) -> Html {
     let rate = |field: &Field| {
         let rate = field.rate?;
-        let shown = plan.value(field.key);
-        let unit = match rate.is_duration() {
-            true if shown.ends_with('m') => "m",
-            true => "s",
-            false => "MB/s",
-        };
+        let unit = if rate.is_duration() { "" } else { "MB/s" };
         Some(
             html! { <div title={rate.meaning()}>{ typed_option(plan, field.key, unit, Html::default()) }</div> },
         )
@@ -58,7 +53,7 @@ fn calibration(plan: &Plan) -> Html {
         event.prevent_default();
         let text = format!(
             "{}:{}",
-            with_unit(&read_field("plan-measured-memory"), "GB"),
+            with_unit(&read_field("plan-measured-memory"), "", "GB"),
             read_field("plan-measured-time")
         );
         edit_plan(|plan| plan.commit(MEASURED, &text, |plan| plan.set_value(MEASURED, &text)));

@@ -2,11 +2,12 @@
 
 use std::rc::Rc;
 
-use lab_planner::{Action, Answer, Row, Section, Tone, Topic};
+use lab_planner::{Action, Answer, Row, Section, Tone, Topic, assumed_line};
 use lab_text::unbroken;
 use yew::prelude::*;
 
 use super::chart::PlanChart;
+use super::field::typed_option_as;
 use super::model::{Plan, Status};
 use super::{apply_options, button, edit_plan, focus_answers, rates, runs};
 use crate::widget::status::{Mark, dot};
@@ -25,9 +26,33 @@ pub(super) fn answers(plan: &Plan) -> Html {
     };
     html! {
         <section id="plan-answers" class="plan-answers" aria-label="Answers" tabindex="-1">
+            { head(plan) }
             <div>{ body }</div>
             <p class="unseen" role="status">{ spoken.collect::<String>() }</p>
         </section>
+    }
+}
+
+/// What the plan leaves out, and a field for each size that it lacks.
+fn head(plan: &Plan) -> Html {
+    let Some(report) = &plan.report else { return Html::default() };
+    let notes = report.head_notes();
+    let question = |missing: &lab_planner::Missing| {
+        let key = missing.field.key;
+        html! {
+            <div key={key} class="plan-missing">
+                <p>{ &missing.sentence }</p>
+                { typed_option_as(plan, &format!("missing-{key}"), key, "GB", Html::default()) }
+            </div>
+        }
+    };
+    html! {
+        if !notes.is_empty() || !report.missing.is_empty() {
+            <aside class="card plan-notes" aria-label="What the plan lacks">
+                <>{ for notes.iter().map(|note| html! { <p>{ unbroken(note) }</p> }) }</>
+                <>{ for report.missing.iter().map(question) }</>
+            </aside>
+        }
     }
 }
 
@@ -85,6 +110,7 @@ fn answer_card(plan: &Plan, answer: &Answer) -> Html {
             <h2>{ answer.question }</h2>
             <p class="plan-value">{ dot(mark) }<strong>{ &answer.value }</strong></p>
             <p>{ unbroken(&answer.detail) }</p>
+            if let Some(line) = assumed_line(&answer.assumed) { <p class="plan-assumed">{ unbroken(&line) }</p> }
             <div class="plan-answer-foot">
                 <span class="quiet">{ for earlier.map(|earlier| format!("Before: {}", earlier.value)) }</span>
                 { for open }
@@ -140,7 +166,9 @@ fn SectionCard(SectionProps { section, is_current }: &SectionProps) -> Html {
         Topic::Patching => {
             html! { <>{ title }{ text }{ chart }<details><summary>{ "Times of each host" }</summary>{ rows }</details></> }
         }
-        Topic::ImportAssumptions => html! { <details><summary>{ title }</summary>{ text }{ rows }</details> },
+        Topic::Vms | Topic::ImportAssumptions => {
+            html! { <details><summary>{ title }</summary>{ text }{ rows }</details> }
+        }
         Topic::Assumptions => html! {
             <><div class="card-head">{ title }{ button("Change…", rates::reveal).html() }</div>{ text }{ rows }</>
         },

@@ -37,17 +37,37 @@ pub(super) fn load(state: &mut State, source: PlanSource) -> bool {
         }
         PlanSource::OpenLab if kept.is_some_and(is_in_history_entry) => return true,
         PlanSource::OpenLab => plan_open_lab(),
-        PlanSource::Files => match imported::take_offer() {
-            Some(ImportedCluster { source, files }) => {
-                Ok(Plan::new(source, Origin::Files(files), Options::default()))
+        PlanSource::Files => match (imported::take_offer(), state.plans[source as usize].take()) {
+            (Some(cluster), kept) => Ok(plan_files(cluster, kept)),
+            (None, None) => Err(NO_FILES.to_owned()),
+            (None, kept) => {
+                state.plans[source as usize] = kept;
+                return true;
             }
-            None if kept.is_some() => return true,
-            None => Err(NO_FILES.to_owned()),
         },
     };
     state.missing = plan.as_ref().err().cloned().unwrap_or_default();
     state.plans[source as usize] = plan.ok();
     false
+}
+
+/// The user's changes stay while the files describe the same cluster. For another one, Undo brings them back.
+fn plan_files(ImportedCluster { source, files }: ImportedCluster, kept: Option<Plan>) -> Plan {
+    let Some(mut plan) = kept else { return Plan::new(source, Origin::Files(files), Options::default()) };
+    let is_same = matches!(&plan.origin, Origin::Files(old) if old.describes_same_cluster(&files));
+    plan.replace_source(source, Origin::Files(files));
+    if !is_same {
+        plan.set_options(Options::default());
+    }
+    plan
+}
+
+/// The user may have corrected the import since its cluster was planned.
+pub(super) fn refresh_if_stale(source: PlanSource) {
+    if source == PlanSource::Files && read_state(|state| state.plan().is_some()) && imported::take_staleness()
+    {
+        ask_import(Request::Rebuild);
+    }
 }
 
 /// A run that was opened from the plan has replaced the planned lab. Only the history tells Back from a new request.
@@ -100,26 +120,12 @@ fn ask_import(request: Request) {
 
 fn receive_cluster(cluster: Result<ImportedCluster, String>) {
     let files = Route::Subpage(Subpage::Plan(PlanSource::Files));
-    let changes = cluster.as_ref().ok().and_then(|cluster| changes_to_keep(&cluster.files));
     match cluster.map(imported::offer) {
-        Ok(()) if route::current() == files => {
-            show_source(PlanSource::Files);
-            edit_plan(|plan| plan.set_options(changes.unwrap_or_default()));
-        }
+        Ok(()) if route::current() == files => show_source(PlanSource::Files),
         Ok(()) if is_shown() => route::navigate(&files),
         Ok(()) => (),
         Err(why) => write_state(|state| state.notice = Some(Err(why))),
     }
-}
-
-/// The user's changes stay when files are added, but not when another cluster is chosen.
-fn changes_to_keep(new: &FileSummary) -> Option<Options> {
-    read_state(|state| {
-        let plan = state.plan()?;
-        let is_same =
-            matches!(&plan.origin, Origin::Files(old) if old.clusters.chosen() == new.clusters.chosen());
-        is_same.then(|| plan.options.clone())
-    })
 }
 
 fn file_button(label: &'static str) -> Html {

@@ -2,10 +2,8 @@
 
 use std::num::NonZeroU32;
 
-use lab_planner::{MAX_VM_KINDS, Priority, VmKind};
-use lab_text::bytes_exact;
+use lab_planner::{MAX_VM_KINDS, Priority, VmKind, parse_size, size_for_field};
 use lab_units::Bytes;
-use lab_units::text::parse_bytes;
 use yew::prelude::*;
 
 use super::field::{error, text_field, with_unit};
@@ -41,8 +39,10 @@ const COLUMNS: [Column; 3] = [
     Column {
         name: "memory",
         title: "Memory",
-        show: |kind| bytes_exact(kind.memory.0),
-        read: |kind, text| Some(VmKind { memory: parse_bytes(&with_unit(text, "GB"))?, ..kind }),
+        show: |kind| size_for_field(kind.memory),
+        read: |kind, text| {
+            Some(VmKind { memory: parse_size(&with_unit(text, &size_for_field(kind.memory), "GB"))?, ..kind })
+        },
         hint: "Enter the memory of one VM as a size, such as 8 GB.",
     },
     Column {
@@ -88,7 +88,7 @@ pub(super) fn view(plan: &Plan) -> Html {
             if plan.report.is_some() {
                 <div class="plan-group">
                     <h3>{ "VMs" }</h3>
-                    <p class="quiet small">{ format!("The plan uses the VMs as they are. The form lists only clusters with 1 to {MAX_VM_KINDS} kinds of VM.") }</p>
+                    <p class="quiet small">{ format!("The plan uses the VMs as they are. The form can list up to {MAX_VM_KINDS} kinds of VM, if their sizes are known.") }</p>
                 </div>
             }
         };
