@@ -272,7 +272,7 @@ fn invalid_answers_show_the_consoles_error_beside_their_field() {
         ("vm", &[("memory", "2,000")], "memory", "'2,000' is not a size such as 500GB."),
         ("vm", &[("memory", "much")], "memory", "'much' is not a size such as 500GB."),
         ("vm", &[("memory", " ")], "memory", "Enter a size such as 500GB."),
-        ("vm", &[("memory", "1MB")], "memory", "A VM in the lab can have 32 MB to 1 TB of memory"),
+        ("vm", &[("memory", "1MB")], "memory", "A VM in the lab can have 32 MB to 12 TB of memory"),
         ("cluster", &[("hosts", "")], "hosts", "No host was specified."),
     ];
     for (wizard, answers, field, words) in cases {
