@@ -227,7 +227,7 @@ fn a_missing_size_is_asked_for_in_place_and_outlasts_a_visit_to_the_import() {
     in_browser(|tab| {
         open_small_plan(tab);
         drop_file(tab, "RVTools_tabvInfo.csv", VINFO.replace("South", "<b>North").as_bytes());
-        tab.wait_for_text("The files do not give the memory of every host.");
+        tab.wait_for_text("so the plan needs one size for all hosts.");
         wait_for_plan(tab);
         assert_eq!(tab.css(".plan-answer strong").text(), "Not known");
         assert_accessible_everywhere(tab);
@@ -235,7 +235,7 @@ fn a_missing_size_is_asked_for_in_place_and_outlasts_a_visit_to_the_import() {
         tab.css("#plan-missing-memory").click();
         tab.type_text("512");
         tab.press(&[Key::Enter]);
-        tab.wait_for_text("Witness: Share");
+        tab.wait_for_text("a file share witness");
 
         tab.css(".plan-source > a").click();
         tab.wait_for_text("Plan this cluster");

@@ -177,6 +177,7 @@ fn json(report: &Report) -> Value {
         "VMMemoryBytes": totals.vm_memory.map(|it| it.0),
         "DiskBytes": totals.disks.map(|it| it.0),
         "LeftOut": Value::from_iter(report.omitted.iter().map(omission_json)),
+        "Unread": report.section(Topic::Unread).map_or(&[][..], |it| &it.sentences),
         "Missing": Value::from_iter(report.missing.iter().map(missing)),
         "Assumed": Value::from_iter(report.assumed().into_iter().map(assumption_json)),
         "VMsFit": report.figures.fits,

@@ -103,12 +103,13 @@ impl OpenFile {
     }
 
     pub(crate) fn finish(mut self) -> ClosedFile {
-        if rvtools::is_unused_tab(&self.name) {
+        self.consume(&[], true);
+        self.content.recognise(self.index, &self.name);
+        if rvtools::is_unused_tab(&self.name, if let Content::Text(text) = &self.content { text } else { "" })
+        {
             let reads = vec![(events::LEFT_OUT, "a tab of RVTools that the lab does not need".to_owned())];
             return ClosedFile::empty(FileReport { name: self.name, reads, problem: None });
         }
-        self.consume(&[], true);
-        self.content.recognise(self.index, &self.name);
         let refused = |why: &str| Evidence { problem: Some(why.to_owned()), ..Evidence::default() };
         let mut reading = Reading::default();
         let is_doubtful_log = matches!(&self.content, Content::Log(log, ..) if log.is_doubtful());

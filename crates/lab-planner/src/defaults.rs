@@ -21,13 +21,13 @@ pub(crate) fn with_realistic_times(mut rates: Rates) -> Rates {
     rates
 }
 
-/// The memory that a host keeps for itself, in whole GB: 4 GB and 1 % of its memory. Storage Spaces Direct adds 4 GB for
+/// The memory that a host keeps for itself: 4 GB and 1 % of its memory. Storage Spaces Direct adds 4 GB for
 /// each TB of cache, and at least for one (facts: hyper-v §6).
 pub(crate) fn usual_reserve(node: &Node, storage: Storage) -> Bytes {
     let cache_terabytes =
         node.cache.iter().map(|(count, size, _)| u64::from(*count) * size.0).sum::<u64>().div_ceil(1 << 40);
     let for_pool = if storage == Storage::SpacesDirect { 4 * cache_terabytes.max(1) } else { 0 };
-    let reserve = Bytes::gib(4 + node.memory.0.div_ceil(100 << 30) + for_pool);
+    let reserve = Bytes::gib(4 + for_pool) + Bytes::mib((node.memory.0 >> 20) / 100);
     reserve.min(Bytes(node.memory.0 / 2))
 }
 
@@ -39,7 +39,10 @@ mod tests {
     fn the_reserve_grows_with_the_host_and_with_a_pool() {
         let reserve =
             |memory, storage| usual_reserve(&Node { memory: Bytes::gib(memory), ..Node::default() }, storage);
-        assert_eq!([8, 256, 384, 1_024].map(|it| reserve(it, Storage::Iscsi)), [4, 7, 8, 15].map(Bytes::gib));
-        assert_eq!(reserve(1_024, Storage::SpacesDirect), Bytes::gib(19));
+        assert_eq!(
+            [8, 256, 384, 1_024].map(|it| reserve(it, Storage::Iscsi)),
+            [4_096, 6_717, 8_028, 14_581].map(Bytes::mib)
+        );
+        assert_eq!(reserve(1_024, Storage::SpacesDirect), Bytes::mib(18_677));
     }
 }

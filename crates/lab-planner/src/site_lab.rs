@@ -67,7 +67,7 @@ pub(crate) fn build_sites(study: &Study, world: &World) -> Result<Building, Stri
     let plain_vm = |vm: &Vm| Vm {
         name: vm.name.clone(),
         memory: vm.memory,
-        disk: Some(study.options.site.disk.or(vm.disk).unwrap_or(USUAL_DISK).max(SMALLEST_DISK)),
+        disk: Some(study.source.disk_of(vm, &study.options).unwrap_or(USUAL_DISK).max(SMALLEST_DISK)),
         owner: study.design.nodes[..vm.owner as usize].iter().filter(is_in_main).count() as u32,
         priority: vm.priority,
         processors: vm.processors,

@@ -38,12 +38,12 @@ pub struct ImportNotes {
     pub file_names: Vec<String>,
     /// The origin of each input by its key in [`FIELDS`]. Any other is assumed.
     pub origins: BTreeMap<&'static str, Origin>,
+    /// The names of the hosts whose memory the files do not give.
+    pub unsized_hosts: Vec<String>,
     /// The VMs whose memory the files do not give, by their places in the design.
     pub unsized_vms: BTreeSet<usize>,
     /// The hosts and VMs of the files that the design lacks.
     pub omitted: Vec<Omission>,
-    /// How many lines and values of the files could not be read.
-    pub unread: usize,
     /// The replication that the files show. The lab itself has only one site.
     pub site: SiteOptions,
     /// The files describe hosts and VMs, but no failover cluster. So nothing proves that the VMs fit where they are.
@@ -63,7 +63,7 @@ pub struct Source {
     migration: (Option<BitsPerSec>, Option<Transport>),
     /// The lab is built for the trials of a plan, and not for a user to work in.
     is_for_trials: bool,
-    /// Even assumed reserves stay as the design has them. So the plan of a lab agrees with what that lab does.
+    /// Even assumed reserves stay until the memory is replaced. So the plan of a lab agrees with what that lab does.
     keeps_reserves: bool,
 }
 
@@ -160,6 +160,14 @@ impl Source {
         }
     }
 
+    /// The option fills the gaps in the files. Where there are none, it replaces their sizes.
+    pub(crate) fn disk_of(&self, vm: &lab_design::Vm, options: &Options) -> Option<lab_units::Bytes> {
+        match self.notes.origins.get("disk-size") {
+            Some(Origin::Unknown) => vm.disk.or(options.site.disk),
+            _ => options.site.disk.or(vm.disk),
+        }
+    }
+
     pub(crate) fn knows_memory(&self, options: &Options) -> bool {
         self.unknown_memory(options).next().is_none()
     }
@@ -175,7 +183,8 @@ impl Source {
             self.notes.unsized_vms.iter().for_each(|vm| design.vms[*vm].memory = memory);
         }
         let mut design = change(design, options)?;
-        let is_assumed = self.origin("reserve", options) == Origin::Assumed && !self.keeps_reserves;
+        let is_assumed = self.origin("reserve", options) == Origin::Assumed
+            && (!self.keeps_reserves || options.memory.is_some());
         set_reserves(&mut design, options, is_assumed)?;
         Ok(design)
     }
@@ -193,7 +202,7 @@ impl Source {
 
     fn blueprint_of(&self, mut design: Design, options: &Options) -> Blueprint {
         let must_fit = self.notes.is_new_cluster || options.memory.is_some() || options.reserve.is_some();
-        let lacks_room = must_fit && is_overfull(&design);
+        let lacks_room = must_fit && (is_overfull(&design) || excess_processors(&design).is_some());
         if let Some(lab) =
             self.lab.as_ref().filter(|_| !lacks_room && self.is_adjustable_to(&design, options))
         {

@@ -57,23 +57,27 @@ pub fn planner_source(
         plan.entries.iter().any(|it| it.label == "Name" && matches!(it.origin, Origin::Assumed(_)));
     let mut caveats = caveats(world, findings, plan);
     caveats.extend(plan.differences().chain(missing_rules(world, findings)).map(String::from));
-    caveats.extend(unread(findings));
+    caveats.extend(vmware_rules(findings, &design));
     let caveats = (!caveats.is_empty()).then(|| Section::new(Topic::Caveats, caveats));
     let stand_in = if findings.describes_cluster() { "your cluster" } else { "an assumed cluster" };
     // The plan answers for a new cluster what the checks would say about the old hosts.
     let wrong_now = findings.describes_cluster().then(|| wrong_now(findings, plan));
+    let unread = unread(findings);
     let site = inputs::second_site(plan, &design);
     inputs::add_margins(plan, &mut design);
     let notes = ImportNotes {
         stand_in_name: is_nameless.then(|| findings.chosen_cluster().unwrap_or(stand_in).to_owned()),
         assumed_network: has_assumed_network(world).then_some(ASSUMED_NETWORK),
-        sections: [wrong_now, caveats, Some(assumptions(plan, refused))].into_iter().flatten().collect(),
+        sections: [wrong_now, unread, caveats, Some(assumptions(plan, refused))]
+            .into_iter()
+            .flatten()
+            .collect(),
         further_names: real_names(findings),
         file_names: findings.files.iter().map(|file| file.name.clone()).collect(),
         origins: inputs::origins(findings, plan, &design, site),
         unsized_vms: inputs::unsized_vms(plan),
         omitted: plan.omitted.clone(),
-        unread: unread(findings).len(),
+        unsized_hosts: inputs::unsized_hosts(plan),
         site,
         is_new_cluster: !findings.describes_cluster(),
     };
@@ -85,20 +89,29 @@ fn real_names(findings: &Findings) -> Vec<String> {
     let inventory = &findings.inventory;
     let whole = Vec::from_iter(inventory.rows.iter().flat_map(Row::identifiers));
     let places = whole.iter().map(|text| root(text).trim_matches(['[', ']'])).filter(|it| it.len() > 2);
-    let others = inventory.templates.iter().chain(&inventory.quoted).map(String::as_str);
-    let names = whole.iter().copied().chain(places).chain(others).chain(findings.chosen_cluster());
+    let names = whole.iter().copied().chain(places).chain(findings.chosen_cluster());
     let mut seen = BTreeSet::new();
     names.filter(|name| seen.insert(*name)).map(String::from).collect()
 }
 
 /// The files, lines and values that could not be read.
-fn unread(findings: &Findings) -> Vec<String> {
+fn unread(findings: &Findings) -> Option<Section> {
     let unusable =
         findings.files.iter().filter_map(|file| Some(format!("{}: {}", file.name, file.problem.as_ref()?)));
     let mut unread = findings.inventory.unread.iter().cloned().chain(unusable);
     let mut sentences = Vec::from_iter(unread.by_ref().take(MOST_UNREAD));
     sentences.extend(unread.next().map(|_| "Further parts of the files could not be read.".into()));
-    sentences
+    (!sentences.is_empty()).then(|| Section::new(Topic::Unread, sentences))
+}
+
+fn vmware_rules(findings: &Findings, design: &lab_design::Design) -> Option<String> {
+    let names = BTreeSet::from_iter(design.vms.iter().flat_map(|vm| &vm.rules).map(|rule| rule.0.as_str()));
+    (findings.inventory.has_vmware_vms && !names.is_empty()).then(|| {
+        format!(
+            "The new cluster enforces these affinity rules of VMware, even if a VM then stays off: {}.",
+            abridged_list(names)
+        )
+    })
 }
 
 fn has_assumed_network(world: &World) -> bool {

@@ -29,7 +29,6 @@ impl Inventory {
             rows.add_file(reading.rows);
             named.extend(reading.named);
             inventory.follows.extend(reading.follows);
-            inventory.quoted.extend(reading.unread.iter().filter_map(|note| quoted_text(note)));
             inventory.unread.extend(reading.unread.iter().map(|why| format!("{name}: {why}")));
         }
         named.retain(|role| {
@@ -118,11 +117,6 @@ impl Rows {
             !id.is_empty() && self.indices.get(&(row.kind, identity.clone())).is_some_and(has_other_id);
         if is_namesake { id.to_owned() } else { identity }
     }
-}
-
-/// A note that quotes a value begins with it, after the line.
-fn quoted_text(note: &str) -> Option<String> {
-    Some(note.split_once(": '")?.1.rsplit_once("' ")?.0.to_owned())
 }
 
 fn take_skipped(row: &mut Row) -> Vec<String> {

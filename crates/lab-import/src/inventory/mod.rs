@@ -212,8 +212,6 @@ pub struct Inventory {
     pub not_said: Vec<String>,
     /// Values and rows that were left out, each with file, line and reason.
     pub unread: Vec<String>,
-    /// The texts of the files that `unread` quotes.
-    pub quoted: Vec<String>,
     /// RVTools lists some of its VMs.
     pub has_vmware_vms: bool,
     /// The names of VMware's templates, which never run.

@@ -101,8 +101,12 @@ pub(super) fn hint_of(path: &str) -> Option<String> {
     Some(tab_of(path)).filter(|tab| [VM_TAB, HOST_TAB].contains(&tab.as_str()))
 }
 
-pub(crate) fn is_unused_tab(path: &str) -> bool {
+/// Other exports may have the name of a tab too, so the headings must be those of RVTools.
+pub(crate) fn is_unused_tab(path: &str, text: &str) -> bool {
+    let has_heading = |word| text.lines().next().is_some_and(|line| line.contains(word));
     is_one_of(&tab_of(path), OTHER_TABS)
+        && (path.to_lowercase().contains("rvtools_tab")
+            || ["VI SDK", "Powerstate"].into_iter().any(has_heading))
 }
 
 pub(super) fn kind(record: &Record) -> Option<Kind> {
@@ -132,11 +136,13 @@ pub(super) fn affinity_rules(types: &str, record: &Record) -> Result<Datum, &'st
     const UNKNOWN: &str = "is not an affinity or anti-affinity rule with a name, so the lab leaves it out";
     let split = |list| str::split(list, [',', ';']).map(str::trim).filter(|it| !it.is_empty());
     let types = split(types).map(|word| enums::canonical(RULE_TYPES, word)).collect::<Option<Vec<_>>>();
-    let (types, names) = (types.ok_or(UNKNOWN)?, Vec::from_iter(split(record.text("clusterrulenames"))));
-    if names.is_empty() || types.len() != 1 && types.len() != names.len() {
+    let (types, names) = (types.ok_or(UNKNOWN)?, record.text("clusterrulenames"));
+    // The name of a single rule may hold commas.
+    let names = if types.len() == 1 { vec![names] } else { split(names).collect() };
+    if names.len() != types.len() || names.contains(&"") {
         return Err(UNKNOWN);
     }
-    let rules = names.iter().zip(types.iter().cycle()).map(|(name, kind)| format!("{name} ({kind})"));
+    let rules = names.iter().zip(types).map(|(name, kind)| format!("{} ({kind})", name.replace(',', "")));
     Ok(Datum::List(rules.collect()))
 }
 

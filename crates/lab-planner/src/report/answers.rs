@@ -11,7 +11,7 @@ use crate::hardware::{excess_processors, room, running_vms, typical_host};
 use crate::patching::Patching;
 use crate::planning::Study;
 use crate::survey::{Case, worst};
-use crate::trial::Lab;
+use crate::trial::{Cause, Lab};
 use crate::vm_kind::Priority;
 
 /// Users hardly notice a shorter pause.
@@ -43,12 +43,7 @@ pub(super) fn answers(study: &Study) -> Vec<Answer> {
 }
 
 pub(super) fn needs_memory(question: &'static str) -> Answer {
-    answer(
-        question,
-        Tone::Pending,
-        "Not known",
-        "This depends on sizes of memory that the files do not give.",
-    )
+    answer(question, Tone::Pending, "Not known", "This depends on memory sizes that the files do not give.")
 }
 
 fn patching_inputs(patching: &Result<Patching, String>) -> Vec<&'static str> {
@@ -149,7 +144,15 @@ fn host_loss(study: &Study, lab: &Lab) -> Answer {
                 false => cause_clause(cause),
             };
             let count = case.outcome.vms_off.len();
-            let consequence = if count > 0 { format!(" {}.", vms_off(count)) } else { String::new() };
+            let names = || abridged_list(case.outcome.vms_off.iter().map(|vm| &lab.world().vms[*vm].name));
+            let consequence = match cause {
+                _ if count == 0 => String::new(),
+                // The cause lies in these very VMs.
+                Cause::NotClustered | Cause::NoAutoStart | Cause::NoOwner => {
+                    format!(" {}: {}.", vms_off(count), names())
+                }
+                _ => format!(" {}.", vms_off(count)),
+            };
             (
                 Tone::Bad,
                 "No",
@@ -175,7 +178,9 @@ fn loss_while_patching(study: &Study, lab: &Lab) -> Answer {
         Some(cause) => {
             let patched = lab.world().host_name(case.patched.expect("a host is being patched"));
             let forced = match case.is_forced {
-                true => format!("{patched} cannot be drained safely, and is switched off all the same. "),
+                true => format!(
+                    "{patched} cannot be drained safely, and the plan assumes that it is switched off anyway. "
+                ),
                 false => String::new(),
             };
             let detail = format!(

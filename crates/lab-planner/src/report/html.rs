@@ -54,8 +54,10 @@ fn answer(answer: &Answer) -> String {
 fn section(section: &Section) -> String {
     let is_narrow =
         matches!(section.topic, Topic::Memory | Topic::Remedies | Topic::Sizing | Topic::Processors);
-    let is_list =
-        matches!(section.topic, Topic::WrongNow | Topic::Caveats | Topic::ImportAssumptions | Topic::Limits);
+    let is_list = matches!(
+        section.topic,
+        Topic::WrongNow | Topic::Unread | Topic::Caveats | Topic::ImportAssumptions | Topic::Limits
+    );
     let mut html = element("h2", section.title);
     match is_list {
         true => html.extend(section.sentences.iter().map(|sentence| element("p", sentence))),

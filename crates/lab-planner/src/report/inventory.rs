@@ -27,15 +27,26 @@ pub struct Totals {
     pub disks: Option<Bytes>,
 }
 
+fn real_vms(study: &Study) -> impl Iterator<Item = &lab_design::Vm> {
+    running_vms(&study.design).filter(|vm| !vm.is_stand_in)
+}
+
+/// The hosts that are down or paused, unless the options bring them back.
+pub(super) fn idle_hosts(study: &Study) -> Vec<String> {
+    let is_repaired = study.options.repairs.contains(&crate::Repair::Hosts);
+    let idle = study.design.nodes.iter().filter(|node| (node.is_down || node.is_paused) && !is_repaired);
+    idle.map(|node| node.name.clone()).collect()
+}
+
 pub(super) fn totals(study: &Study) -> Totals {
-    let (nodes, vms) = (&study.design.nodes, || running_vms(&study.design));
+    let (nodes, vms) = (&study.design.nodes, || real_vms(study));
     let is_known = |key| study.origin(key) != Origin::Unknown;
     Totals {
         hosts: nodes.len(),
         host_memory: is_known("memory").then(|| nodes.iter().map(|node| node.memory).sum()),
         vms: vms().count(),
         vm_memory: is_known("vm-memory").then(|| vms().map(|vm| vm.memory).sum()),
-        disks: vms().map(|vm| study.options.site.disk.or(vm.disk)).sum(),
+        disks: vms().map(|vm| study.source.disk_of(vm, &study.options)).sum(),
     }
 }
 
@@ -53,7 +64,7 @@ pub(super) fn section(study: &Study) -> Option<Section> {
     let mut sentences = vec![format!("They have {} of memory in total.", memory(totals.vm_memory?))];
     sentences.extend(totals.disks.map(|disks| format!("Their disks hold {}.", memory(disks))));
     let mut counts = BTreeMap::<_, u64>::new();
-    running_vms(&study.design).for_each(|vm| *counts.entry(Reverse(vm.memory)).or_default() += 1);
+    real_vms(study).for_each(|vm| *counts.entry(Reverse(vm.memory)).or_default() += 1);
     let mut sizes = Vec::from_iter(counts.into_iter().map(|(Reverse(size), count)| (size, count)));
     let rest = sizes.split_off(sizes.len().min(MOST_ROWS));
     let row = |each: String, sizes: &[(Bytes, u64)]| {

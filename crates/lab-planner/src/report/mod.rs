@@ -15,15 +15,15 @@ mod words;
 use lab_charts::Spec;
 use lab_kernel::SimDuration;
 use lab_text::calendar::Date;
-use lab_text::counted;
+use lab_text::{abridged_list, counted};
 
 pub use inventory::Totals;
-pub(crate) use words::memory as memory_text;
 pub use words::rounded_time;
+pub(crate) use words::{assumed_phrase, memory as memory_text};
 
 use crate::inputs::{Assumption, Missing, Origin};
 use crate::moment::Moment;
-use crate::omission::Omission;
+use crate::omission::{Omission, Omitted};
 use crate::options::Options;
 use crate::patching::Patching;
 use crate::planning::Study;
@@ -41,8 +41,8 @@ pub struct Report {
     pub hardware: String,
     /// The hosts and VMs of the files that no answer counts.
     pub omitted: Vec<Omission>,
-    /// How many lines and values of the files could not be read.
-    pub unread: usize,
+    /// The hosts that are down, paused or in maintenance mode.
+    pub idle_hosts: Vec<String>,
     /// The sizes that some answers wait for.
     pub missing: Vec<Missing>,
     /// Four, or one if the cluster cannot work.
@@ -124,6 +124,7 @@ pub enum Topic {
     Processors,
     WeakPoints,
     Vms,
+    Unread,
     Caveats,
     Assumptions,
     ImportAssumptions,
@@ -142,6 +143,7 @@ impl Topic {
             Self::Processors => "Processors",
             Self::WeakPoints => "Weak points",
             Self::Vms => "The running VMs",
+            Self::Unread => "What could not be read",
             Self::Caveats => "Where the real cluster may differ",
             Self::Assumptions => "Assumed rates and times",
             Self::ImportAssumptions => "What the import assumed",
@@ -217,15 +219,18 @@ pub(crate) fn write_report(study: &Study) -> Report {
     let vms_off =
         |cases: &[Case]| worst(cases).filter(|_| knows_memory).map(|case| case.outcome.vms_off.len());
     let survives = study.is_running() && are_survived(&study.losses.hosts);
+    let other_roles = crate::hardware::running_vms(&study.design).count() - totals.vms;
+    let mut counts = vec![counted(totals.hosts, "host"), counted(totals.vms, "VM")];
+    counts.extend((other_roles > 0).then(|| counted(other_roles, "other role")));
     let mut report = Report {
         title: format!(
             "Plan for {}",
             study.source.notes.stand_in_name.as_deref().unwrap_or(study.design.name.as_str())
         ),
-        subtitle: format!("{}, {}", counted(totals.hosts, "host"), counted(totals.vms, "VM")),
+        subtitle: counts.join(", "),
         hardware: words::hardware(&study.cluster, host_memory),
         omitted: inventory::omitted(study),
-        unread: study.source.notes.unread,
+        idle_hosts: inventory::idle_hosts(study),
         missing: study.missing(),
         leads_with_sizing: study.source.notes.is_new_cluster,
         answers: answers::answers(study),
@@ -273,13 +278,19 @@ impl Report {
 
     /// The sentences under the title, which name what the plan does not count.
     pub fn head_notes(&self) -> Vec<String> {
-        let unread = (self.unread > 0).then(|| {
+        let unread = self.section(Topic::Unread).map(|it| {
             format!(
-                "Parts of the files could not be read. They are listed under “{}”.",
-                Topic::Caveats.title()
+                "Parts of the files could not be read, so hosts or VMs may be missing. See “{}”.",
+                it.title
             )
         });
-        self.omitted.iter().map(Omission::sentence).chain(unread).collect()
+        let idle = (!self.idle_hosts.is_empty()).then(|| {
+            format!(
+                "These hosts are down or in maintenance, and take no VMs: {}.",
+                abridged_list(&self.idle_hosts)
+            )
+        });
+        self.omitted.iter().map(Omission::sentence).chain(unread).chain(idle).collect()
     }
 
     /// The defaults that any answer rests on, each once.
@@ -300,8 +311,16 @@ impl Report {
     pub fn with_neutral_names(&self, source: &Source) -> Self {
         let mut report = self.clone();
         let Some(mut names) = source.neutral_names() else { return report };
+        // Any word may be the name of a template or the text of a cell, so these are not looked for in the sentences.
+        for omission in report.omitted.iter_mut().filter(|it| it.what == Omitted::Templates) {
+            omission.names = (1..=omission.names.len()).map(|number| format!("Template{number}")).collect();
+        }
+        for section in report.sections.iter_mut().filter(|it| it.topic == Topic::Unread) {
+            section.sentences = vec!["The details are hidden, because they quote the files.".into()];
+        }
         let mut texts = vec![&mut report.title];
-        texts.extend(report.omitted.iter_mut().flat_map(|it| &mut it.names));
+        texts.extend(report.omitted.iter_mut().flat_map(|it| &mut it.names).chain(&mut report.idle_hosts));
+        texts.extend(report.missing.iter_mut().map(|it| &mut it.sentence));
         texts.extend(report.answers.iter_mut().map(|answer| &mut answer.detail));
         texts.extend(
             report.figures.patching.iter_mut().flat_map(|it| &mut it.turns).map(|turn| &mut turn.host),

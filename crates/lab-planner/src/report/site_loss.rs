@@ -154,8 +154,14 @@ fn setting(study: &Study, loss: &SiteLoss) -> Vec<String> {
     });
     sentences.push(format!("The main site is lost at the worst moment.{decision}"));
     sentences.extend((loss.initial_copy != InitialCopy::NotSimulated).then(|| {
-        let witness = if has_witness(study) { "the witness is in a third place" } else { "there is no witness" };
-        format!("In this run, each site has one array, and {witness}. The other answers do not include this second site.")
+        let witness =
+            if has_witness(study) { "the witness is in a third place" } else { "there is no witness" };
+        let others = if study.origin("replication") == Origin::Read {
+            ""
+        } else {
+            " The other answers do not include this second site."
+        };
+        format!("In this run, each site has one array, and {witness}.{others}")
     }));
     sentences
 }

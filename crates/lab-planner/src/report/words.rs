@@ -6,7 +6,7 @@ use lab_units::Bytes;
 use lab_world::preset::WitnessKind;
 use lab_world::transport::Transport;
 
-use crate::options::Options;
+use crate::options::{Field, Options};
 use crate::trial::Cause;
 
 /// A simulated time, no more precisely than the assumed rates allow: `40 s`, `11 min`, `2 h 25 min`.
@@ -41,7 +41,7 @@ pub(crate) fn memory(size: Bytes) -> String {
 
 /// For the results that a plan can give without the sizes of memory.
 pub(crate) const AMPLE_MEMORY: &str =
-    "Lack of memory was not tried, because the files do not give all sizes.";
+    "Memory shortages were not simulated, because the files do not give all sizes.";
 
 /// `1 VM stays off`, `20 VMs stay off`.
 pub(crate) fn vms_off(count: usize) -> String {
@@ -85,18 +85,6 @@ pub(crate) fn hardware(cluster: &Options, host_memory: Option<(Bytes, Bytes)>) -
         [least, most] if least == most => format!("{most} per host"),
         [least, most] => format!("{least} to {most} per host"),
     });
-    let witness = |kind| match kind {
-        WitnessKind::None => "no witness",
-        WitnessKind::Disk => "disk witness",
-        WitnessKind::FileShare => "file share witness",
-        WitnessKind::Cloud => "cloud witness",
-        WitnessKind::DiskOnly => "disk-only quorum",
-    };
-    let transport = |transport| match transport {
-        Transport::TcpIp => "migration over TCP/IP",
-        Transport::Compression => "migration with compression",
-        Transport::Smb => "migration over SMB",
-    };
     let parts = [
         host_memory,
         cluster.link.map(|link| rate_exact(link.0)),
@@ -106,6 +94,55 @@ pub(crate) fn hardware(cluster: &Options, host_memory: Option<(Bytes, Bytes)>) -
         cluster.version.map(|it| format!("Windows Server {}", it.short())),
     ];
     parts.into_iter().flatten().collect::<Vec<String>>().join(", ")
+}
+
+const fn witness(kind: WitnessKind) -> &'static str {
+    match kind {
+        WitnessKind::None => "no witness",
+        WitnessKind::Disk => "disk witness",
+        WitnessKind::FileShare => "file share witness",
+        WitnessKind::Cloud => "cloud witness",
+        WitnessKind::DiskOnly => "disk-only quorum",
+    }
+}
+
+const fn transport(transport: Transport) -> &'static str {
+    match transport {
+        Transport::TcpIp => "migration over TCP/IP",
+        Transport::Compression => "migration with compression",
+        Transport::Smb => "migration over SMB",
+    }
+}
+
+/// A default as an item of a list. `value` is that of the field in `cluster`.
+pub(crate) fn assumed_phrase(field: &Field, value: &str, cluster: &Options) -> String {
+    match field.key {
+        "hosts" => format!("{value} hosts"),
+        "memory" => format!("{value} per host"),
+        "reserve" => format!("a reserve of {value} per host"),
+        "link" => format!("networks of {value}"),
+        "transport" => cluster.transport.map_or("", transport).into(),
+        "witness" if cluster.witness == Some(WitnessKind::None) => "no witness".into(),
+        "witness" => format!("a {}", cluster.witness.map_or("", witness)),
+        "era" => format!("Windows Server {value}"),
+        "replication" if !cluster.site.is_replicated() => "no second site".into(),
+        "replication" => value.into(),
+        "site-hosts" => {
+            format!("{} in the second site", counted(cluster.site.hosts.unwrap_or(0) as usize, "host"))
+        }
+        "site-link" => format!("a site link of {value}"),
+        "site-latency" => format!("a round trip of {value}"),
+        "interval" => format!("a copy every {value}"),
+        "write-rate" => format!("writes of {value} per VM"),
+        "disk-size" => format!("{value} of disks per VM"),
+        "stream-rate" => format!("{value} per migration stream"),
+        "compression-rate" => format!("a compression speed of {value}"),
+        "save-rate" => format!("{value} to save a VM"),
+        "boot-time" => format!("{value} to boot a guest"),
+        "restart-time" => format!("{value} to boot a host"),
+        "patch-time" => format!("{value} to install updates"),
+        _ => format!("{}: {value}", field.label),
+    }
 }
 
 #[cfg(test)]

@@ -14,10 +14,10 @@ fn lost_bytes(report: &Report) -> u64 {
 
 #[test]
 fn a_design_that_leaves_windows_almost_nothing_does_not_survive() {
-    // A host of 1,024 GB keeps 4 + 11 GB, so it has 1,009 GB for two VMs of 511 GB.
+    // A host of 1,024 GB keeps 4 + 10.2 GB, so it has 1,009.8 GB for two VMs of 511 GB.
     let tight = plan("hosts=2&memory=1TB&vms=2x511GB");
     assert_eq!((tight.figures.survives_host_loss, tight.figures.sizes[0].hosts), (Some(false), Some(3)));
-    assert!(assumed(&tight.answers[1]).contains(&"reserve=15 GB".to_owned()));
+    assert!(assumed(&tight.answers[1]).contains(&"reserve=14.2 GB".to_owned()));
     let given = plan("hosts=2&memory=1TB&reserve=2GB&vms=2x511GB");
     assert_eq!(given.figures.survives_host_loss, Some(true));
     assert_eq!(assumed(&given.answers[1]), ["witness=Disk", "era=2022", "boot-time=30 s"]);
@@ -38,7 +38,7 @@ fn a_host_takes_25_minutes_to_patch_and_restart_unless_the_options_say_otherwise
 
 #[test]
 fn a_host_that_cannot_be_drained_is_down_all_the_same() {
-    // The last host has 249 GB, which holds 31 of the 88 VMs.
+    // The last host has 249.4 GB, which holds 31 of the 88 VMs.
     let report = plan("hosts=3&memory=256GB&vms=88x8GB");
     assert_eq!(report.figures.vms_off_while_patching, Some(57));
     assert!(report.answers[2].detail.contains("cannot be drained safely"), "{}", report.answers[2].detail);

@@ -58,7 +58,11 @@ impl Draft<'_> {
         .concat();
         others.extend(self.named_by((ABOUT_NODE, [ConnectionLost, ShutdownInOrder])));
         if !is_listed {
-            others.extend([self.column(Kind::Host, "name"), self.column(Kind::Vm, "host")].concat());
+            // VMware still lists the stopped VMs of a host that is gone.
+            let has_left = |vm: &Row| self.findings.inventory.has_vmware_vms && vm.text("state") == "Off";
+            let of_vms =
+                self.rows(Kind::Vm).into_iter().filter(|vm| !has_left(vm)).map(|vm| text(vm, "host"));
+            others.extend(self.column(Kind::Host, "name").into_iter().chain(of_vms));
             others.extend(
                 self.findings
                     .events

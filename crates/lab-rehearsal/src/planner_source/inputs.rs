@@ -15,6 +15,13 @@ fn entries<'a>(plan: &'a Plan, section: &'a str, label: &'a str) -> impl Iterato
     plan.entries.iter().filter(move |entry| entry.section == section && entry.label == label)
 }
 
+pub(super) fn unsized_hosts(plan: &Plan) -> Vec<String> {
+    entries(plan, NODES, "Memory")
+        .filter(|entry| entry.is_unknown())
+        .map(|entry| entry.thing.clone())
+        .collect()
+}
+
 pub(super) fn unsized_vms(plan: &Plan) -> BTreeSet<usize> {
     entries(plan, VMS, "Memory").enumerate().filter(|(_, entry)| entry.is_unknown()).map(|it| it.0).collect()
 }
@@ -42,8 +49,11 @@ pub(super) fn origins(
     };
     BTreeMap::from([
         ("hosts", if super::assumed_nodes(plan).is_empty() { Origin::Read } else { Origin::Assumed }),
-        ("memory", known_if(!entries(plan, NODES, "Memory").any(Entry::is_unknown))),
-        ("reserve", of_label(RESERVE)),
+        ("memory", known_if(unsized_hosts(plan).is_empty())),
+        (
+            "reserve",
+            if design.nodes.iter().all(|it| it.is_reserve_typed) { Origin::Read } else { Origin::Assumed },
+        ),
         ("vm-memory", known_if(unsized_vms(plan).into_iter().all(|vm| design.vms[vm].is_off))),
         ("disk-size", known_if(design.vms.iter().all(|vm| vm.is_off || vm.disk.is_some()))),
         ("link", of_label("Speed")),

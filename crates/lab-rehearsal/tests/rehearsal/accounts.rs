@@ -49,7 +49,7 @@ fn a_cluster_that_is_planned_from_vmware_gets_a_witness() {
         (report.figures.survives_host_loss, hosts_needed(&report)),
         (Some(true), vec![Some(2), Some(4)])
     );
-    assert_has(&report.text(), "Witness: Share");
+    assert_has(&report.text(), "a file share witness");
 }
 
 #[test]
@@ -95,6 +95,26 @@ fn the_initial_copy_sends_the_disks_of_the_workbook_or_is_not_timed() {
     let InitialCopy::Takes(time) = copy(&source(&vms(&[16, 16]), TWO_HOSTS)) else { panic!("it is timed") };
     assert_eq!(time.as_millis() / 3_600_000, 75);
     assert_eq!(copy(&source(&vms(&[16, 16]).replace("In Use", "Other"), TWO_HOSTS)), InitialCopy::Unknown);
+}
+
+#[test]
+fn the_option_for_a_missing_disk_size_leaves_the_known_ones() {
+    let source = source(&vms(&[16, 16]).replacen("2048000", "", 1), TWO_HOSTS);
+    assert_eq!(
+        plan(&source, "replication=hyperv&disk-size=100GB").figures.totals.disks,
+        Some(Bytes::gib(2_100))
+    );
+}
+
+#[test]
+fn a_vm_with_more_processors_than_any_host_does_not_fit() {
+    let source = source(&vms(&[16, 16]).replacen("False,4", "False,96", 1), TWO_HOSTS);
+    assert_eq!(plan(&source, "").figures.fits, Some(false));
+}
+
+#[test]
+fn another_export_with_the_name_of_a_tab_is_read() {
+    assert_eq!(read(&[("vCluster.csv", "Name,State,NodeWeight\nA,Up,1")]).inventory.rows.len(), 1);
 }
 
 #[test]

@@ -151,10 +151,6 @@ impl Plan {
         self.drafts.iter().find(|draft| draft.field == field)
     }
 
-    pub(super) fn has_refused_value(&self) -> bool {
-        self.drafts.iter().any(|draft| draft.error.is_some())
-    }
-
     pub(super) fn set_draft(&mut self, field: &str, text: &str, error: Option<String>) {
         self.remove_drafts(|draft| draft.field == field);
         self.drafts.push(Draft { field: field.to_owned(), text: text.to_owned(), error });

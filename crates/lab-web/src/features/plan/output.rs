@@ -21,7 +21,8 @@ pub(super) enum Output {
 
 /// A partial report is never passed on, so the output waits until the planning is complete.
 pub(super) fn request(output: Output) {
-    if read_state(|state| state.plan().is_some_and(Plan::has_refused_value)) {
+    // The page decides, because the field of a refused value may have gone with another choice.
+    if gloo::utils::document().query_selector(".plan-page [aria-invalid]").is_ok_and(|it| it.is_some()) {
         let why = "A field holds a value that the plan does not use. Correct or empty it first.";
         return write_state(|state| (state.notice, state.is_sharing) = (Some(Err(why.into())), false));
     }

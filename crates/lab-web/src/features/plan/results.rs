@@ -39,8 +39,14 @@ fn head(plan: &Plan) -> Html {
     let notes = report.head_notes();
     let question = |missing: &lab_planner::Missing| {
         let key = missing.field.key;
+        // The field goes once it has a valid size.
+        let onchange = move |_: Event| {
+            if super::read_state(|state| state.plan().is_some_and(|plan| plan.options.get(key).is_some())) {
+                focus_answers();
+            }
+        };
         html! {
-            <div key={key} class="plan-missing">
+            <div key={key} class="plan-missing" {onchange}>
                 <p>{ &missing.sentence }</p>
                 { typed_option_as(plan, &format!("missing-{key}"), key, "GB", Html::default()) }
             </div>
