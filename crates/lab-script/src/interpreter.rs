@@ -76,6 +76,11 @@ impl Interpreter {
         self.state.borrow_mut().has_colours = has_colours;
     }
 
+    /// Whether a script has output `$null`, or compared or calculated with `$null` or an empty list, since the last call.
+    pub fn take_use_of_missing_value(&mut self) -> bool {
+        std::mem::take(&mut self.state.borrow_mut().has_used_missing_value)
+    }
+
     /// The value of a global variable; null when there is none.
     pub fn variable(&self, name: &str) -> Value {
         self.state.borrow().global.value(name)

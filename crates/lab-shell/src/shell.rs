@@ -63,6 +63,11 @@ impl Shell {
         self.interpreter.set_colours(has_colours);
     }
 
+    /// See [`Interpreter::take_use_of_missing_value`].
+    pub fn take_use_of_missing_value(&mut self) -> bool {
+        self.interpreter.take_use_of_missing_value()
+    }
+
     /// The value of a variable, null when there is none.
     pub fn variable(&self, name: &str) -> Value {
         self.interpreter.variable(name)

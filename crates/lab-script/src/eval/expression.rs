@@ -169,7 +169,10 @@ impl Machine {
             return Ok(None);
         }
         let wanted = self.state.find_type(name)?;
-        self.cast(&wanted, value).await.map(Some)
+        let is_null = value.is_null();
+        let result = self.cast(&wanted, value).await?;
+        self.note_missing_number(is_null, &result);
+        Ok(Some(result))
     }
 
     /// `[type]value`, where that may run script code.
@@ -233,7 +236,8 @@ impl Machine {
                 BinaryOp::Or => (left.is_true() || self.value(right).await?.is_true()).into(),
                 BinaryOp::Coalesce if !left.is_null() => left,
                 _ => {
-                    let right = self.evaluate(right).await?;
+                    let (written, right) = ([first, right], self.evaluate(right).await?);
+                    self.note_missing_operand(*op, [&left, right.as_ref().unwrap_or(&Value::Null)], written);
                     if let Some(right) = &right {
                         self.check_operands(*op, &left, right, first.span);
                     }

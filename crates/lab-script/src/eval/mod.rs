@@ -21,6 +21,7 @@ pub(crate) mod file;
 pub(crate) mod gaps;
 pub(crate) mod held;
 mod members;
+mod missing;
 pub(crate) mod prompt;
 pub(crate) mod scope;
 pub(crate) mod scripted;

@@ -90,6 +90,8 @@ pub(crate) struct State {
     pub(crate) step_limit: u64,
     pub(crate) has_prompts: bool,
     pub(crate) has_colours: bool,
+    /// See [`crate::Interpreter::take_use_of_missing_value`].
+    pub(crate) has_used_missing_value: bool,
     /// `$Host`, even after a script has assigned to that.
     pub(crate) console: Value,
 }
@@ -160,6 +162,7 @@ impl State {
             step_limit: DEFAULT_STEP_LIMIT,
             has_prompts: false,
             has_colours: false,
+            has_used_missing_value: false,
             console: Value::Null,
         }
     }

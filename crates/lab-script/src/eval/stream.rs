@@ -176,6 +176,7 @@ impl Machine {
     /// Records that were redirected to the output appear in their original style.
     async fn show(&mut self, value: Value) -> Result<(), Stop> {
         self.meter.charge(4 + shown_bytes(&value) as u64 / 16)?;
+        self.state.has_used_missing_value |= value.is_null();
         if handle_of::<ErrorRecord>(&value).is_some() || handle_of::<Message>(&value).is_some() {
             self.print_in_turn(value);
         } else if !value.is_null() {

@@ -458,9 +458,11 @@ impl Machine {
             {
                 return Ok(result);
             }
-            Ok(self
+            let result = self
                 .dotnet(dotnet::call_static, of, name, args)?
-                .ok_or_else(|| self.no_method(of, name, true))?)
+                .ok_or_else(|| self.no_method(of, name, true))?;
+            self.note_missing_number(args.iter().any(Value::is_null), &result);
+            Ok(result)
         })
     }
 }
