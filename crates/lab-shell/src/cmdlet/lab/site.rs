@@ -204,7 +204,7 @@ pub(super) const GET_RECOVERY: Cmdlet = Cmdlet {
     name: "Get-LabRecovery",
     synopsis: "Shows the writes of each VM that are not yet safe in a second copy, those that its last failover lost, and its total downtime.",
     notes: &[
-        "The seconds run from the moment that the second copy shows to the last write. A VM without a usable copy has all its writes at risk.",
+        "The seconds run from the moment that the second copy shows to the last write. A VM without a usable copy has all its writes at risk; if it has made none, both values are empty.",
         "Set-LabVMDiskLoad sets how much a VM writes. A VM and its replica share one row. Other Lab cmdlets take the name for the VM that serves the users, and HOST/NAME for the other.",
     ],
     signature: &[Param::new("VM", Kind::List(&Names::Vm.kind()), "The VMs. The default is all VMs.")
@@ -245,11 +245,14 @@ fn get_recovery(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 fn recovery_object(world: &World, row: &Recovery, downtime: SimDuration) -> Object {
     let lost = row.loss.map(|it| it.lost).unwrap_or_default();
     let seconds = |span: SimDuration| (span.as_secs_f64() * 1e6).round() / 1e6;
+    // Zero would call a VM safe that has no copy, such as the replica that is left after replication was removed.
+    let has_copy = row.loss.is_some() || row.copy.as_ref().is_some_and(|it| it.shows.is_some());
+    let at_risk = Some(row.at_risk).filter(|it| has_copy || it.bytes.0 > 0);
     Object::of(&RECOVERY_VIEW)
         .with("Name", row.name.as_str())
         .with("Replication", row.protection.name())
-        .with("AtRiskSeconds", seconds(row.at_risk.span))
-        .with("AtRiskBytes", row.at_risk.bytes.0)
+        .with("AtRiskSeconds", at_risk.map(|it| seconds(it.span)))
+        .with("AtRiskBytes", at_risk.map(|it| it.bytes.0))
         .with("LostDataSeconds", seconds(lost.span))
         .with("LostDataBytes", lost.bytes.0)
         .with("DowntimeSeconds", seconds(downtime))
