@@ -97,7 +97,7 @@ pub(crate) fn of_property(name: &str) -> Option<&'static str> {
         "Quorate" => QUORATE.definition,
         "Node" => "The node's ID and the state of its cluster service.",
         "Free" => "Memory that is not assigned to a VM.",
-        "Writes" => {
+        "Memory writes" => {
             "How much memory the VM changes each second, and in how large an area. A live migration must send the changed memory again."
         }
         "Files" => "The folder with the VM's configuration and disks.",

@@ -121,6 +121,13 @@ fn upkeep(world: &World, pair: &Pair, vm: VmId) -> Vec<Offer> {
             offers.push(offer(&label, Action::Set(settings), &result).rare());
         }
     }
+    let is_compressed = !pair.settings.is_compressed;
+    let (label, result) = if is_compressed {
+        ("Turn on compression", "sends the changes compressed")
+    } else {
+        ("Turn off compression", "sends the changes uncompressed")
+    };
+    offers.push(offer(label, Action::Set(Settings { is_compressed, ..pair.settings }), result).rare());
     offers
 }
 

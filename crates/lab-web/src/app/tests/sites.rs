@@ -90,6 +90,8 @@ fn each_replication_button_leads_to_the_state_that_it_names() {
     let mut lab = lab_with("HyperV");
     for (label, name, value) in [
         ("Replicate every 30 seconds", "Frequency", "every 30 seconds"),
+        ("Turn off compression", "Compression", "off"),
+        ("Turn on compression", "Compression", "on"),
         ("Pause replication", "Replication", "Primary, paused"),
         ("Resume replication", "Replication", "Primary, replicating"),
         ("Pause replication", "Replication", "Primary, paused"),

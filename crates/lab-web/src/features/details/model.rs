@@ -225,7 +225,7 @@ fn of_vm(world: &World, view: vm::VmView) -> Details {
     let mut properties = vec![
         ("Host", world.host_name(view.host).to_string()),
         ("Memory", size(view.memory)),
-        ("Writes", format!("{}/s in {}", size(written), size(view.work.working_set.bytes()))),
+        ("Memory writes", format!("{}/s in {}", size(written), size(view.work.working_set.bytes()))),
         ("Files", view.path.to_string()),
         ("Clustered", if view.clustered { "yes" } else { "no" }.into()),
     ];

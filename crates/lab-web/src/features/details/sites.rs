@@ -95,6 +95,7 @@ fn pair_properties(pair: &Pair, side: Side, now: SimTime) -> Vec<(&'static str, 
         ("Replication", format!("{side:?}, {}", state_words(pair.state(side)))),
         ("Health", health),
         ("Frequency", frequency.map(|it| format!("every {}", it.1)).unwrap_or_default()),
+        ("Compression", if pair.settings.is_compressed { "on" } else { "off" }.to_owned()),
         ("Last replication", last.unwrap_or_else(|| "none yet".to_owned())),
     ]
 }
