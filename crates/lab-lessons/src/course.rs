@@ -6,7 +6,7 @@ use crate::format::lesson::fingerprint_of;
 /// The name and the text of each file.
 pub const FILES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/course.rs"));
 
-/// The released texts that have changed since. Most hand-ins name their text only by its fingerprint.
+/// The released texts that have changed since, each named `RELEASE/FILE`. Most hand-ins name their text only by its fingerprint.
 const EARLIER: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/earlier.rs"));
 
 /// What the course teaches. An exam spreads its questions over these, and reports by them.
@@ -25,7 +25,9 @@ pub(crate) const SKILLS: [&str; 10] = [
 
 /// `moving-a-vm` for `010-moving-a-vm.lesson.md`. Addresses and saved progress use it, so files can be renumbered.
 pub fn name_of(file: &str) -> &str {
-    file.trim_end_matches(".lesson.md")
+    file.split_once('/')
+        .map_or(file, |(_, file)| file)
+        .trim_end_matches(".lesson.md")
         .trim_start_matches(|letter: char| letter.is_ascii_digit())
         .trim_start_matches('-')
 }
@@ -43,10 +45,12 @@ pub fn with_fingerprint(fingerprint: u32) -> Option<(&'static str, Lesson)> {
     FILES.iter().chain(EARLIER).filter_map(read).find(|(_, lesson)| lesson.fingerprint() == fingerprint)
 }
 
-/// True for a copy of a released text that has changed since.
-pub(crate) fn is_replaced(lesson: &Lesson) -> bool {
+/// For a copy of a released text that has changed since: the commit of that release.
+pub(crate) fn release_of(lesson: &Lesson) -> Option<&'static str> {
     let has_title = |text: &str| text.lines().take(3).any(|line| line.ends_with(lesson.title.as_str()));
-    EARLIER.iter().any(|(_, text)| has_title(text) && fingerprint_of(text) == lesson.fingerprint())
+    let (file, _) =
+        EARLIER.iter().find(|(_, text)| has_title(text) && fingerprint_of(text) == lesson.fingerprint())?;
+    file.split('/').next()
 }
 
 /// The fingerprint of every text, today's and earlier ones, with the name of its lesson.

@@ -115,6 +115,12 @@ pub fn is_met_by_waiting(check: &str, lab: &Session) -> bool {
     }
 }
 
+/// Whether a learner who types this script in this lab gets an error.
+pub fn fails_when_typed(script: &str, lab: &Session) -> bool {
+    let outcome = Console::of_learner().run("solution", &Text::at(1, script), &mut lab.frozen());
+    outcome.is_ok_and(|outcome| first_error(&outcome).is_some())
+}
+
 /// The clauses of a check before it is played. A line with a live value in it would read as console code.
 fn clauses_of(test: &Text) -> Vec<(usize, Clause)> {
     clause::read(&test.filled(&mut |_| Ok("…".to_owned())).unwrap_or_else(|_| test.clone()))

@@ -753,6 +753,8 @@ fn hosts_lack_a_memory_reserve_only_in_old_attempts_and_old_lessons() {
     };
     let today = include_str!("../course/050-refuses-to-move.lesson.md");
     let released = include_str!("../earlier/dc8ac331/050-refuses-to-move.lesson.md");
+    let last_released = include_str!("../earlier/8b322288/120-placement.lesson.md");
+    assert_eq!(reserve(last_released, Edition::Third), 2);
     assert_eq!(
         [
             reserve(today, Edition::Current),
@@ -761,4 +763,79 @@ fn hosts_lack_a_memory_reserve_only_in_old_attempts_and_old_lessons() {
         ],
         [2, 0, 0]
     );
+}
+
+#[test]
+fn a_missing_value_meets_no_goal() {
+    let start = "Use-LabPreset two-sites; Remove-VMReplication SQL1 -ComputerName HV1; \
+                 function Get-Risk { (Get-LabRecovery DR1/SQL1).AtRiskSeconds }";
+    let is_met = |check: &str, edition| {
+        let lesson = with_check(start, check, "Get-Date");
+        let (mut attempt, lab) = Attempt::begin_under(lesson, 1, edition).expect("it starts");
+        attempt.look(&lab, "").expect(check).phase == Phase::Passed
+    };
+    for check in [
+        "(Get-Risk) -le 60",
+        "60 -gt (Get-Risk)",
+        "(Get-Risk) -ne 5",
+        "(Get-Risk) -eq (Get-Risk)",
+        "(Get-Risk) -notlike '5*'",
+        "(Get-Risk) -notin 1, 2",
+        "-not ((Get-Risk) -gt 60)",
+        "(Get-Risk) / 60 -le 1",
+        "(Get-Risk) + 1 -le 1",
+        "[int](Get-Risk) -le 60",
+        "[math]::Max((Get-Risk), 0) -le 60",
+        "(1..3 | % { Get-Risk } | Measure-Object -Maximum).Maximum -le 60",
+        "@(Get-LabRecovery DR1/SQL1 | ? { $_.AtRiskSeconds -gt 60 }).Count -eq 0",
+        "@(Get-LabMigration) -notcontains 5",
+        "@(Get-LabMigration) -eq 5; $true",
+        "(Get-LabRecovery DR1/SQL1).AtRiskSeconds; $true",
+        "try { (Get-Risk) -le 60 } catch { $true }",
+    ] {
+        assert_eq!([Edition::Third, Edition::Current].map(|it| is_met(check, it)), [true, false], "{check}");
+    }
+    for check in [
+        "$null -eq (Get-Risk)",
+        "-not (Get-Risk)",
+        "@(Get-LabMigration).Count -eq 0",
+        "(Get-Risk) -eq 5 -or $true",
+        "$Sum += 1; $Names = $Names + 'a'; $Sum -eq 1",
+    ] {
+        assert!(is_met(check, Edition::Current), "{check}");
+    }
+    let lesson = with_check(start, "(Get-Risk) -le 60", "Get-Date");
+    let error = selftest::test(&lesson, 1).expect_err("the solution cannot meet it");
+    assert!(error.message.contains("uses $null or an empty list"), "{error}");
+}
+
+#[test]
+fn a_lab_without_a_cluster_has_not_lost_quorum() {
+    let (mut attempt, lab) =
+        Attempt::begin(with_check("Use-LabPreset empty", "quorum lost", "Get-Date"), 1).expect("it starts");
+    assert_eq!(attempt.look(&lab, "").expect("it has a card").phase, Phase::Doing);
+}
+
+#[test]
+fn a_live_value_that_rests_on_a_missing_value_is_unknown() {
+    let (mut attempt, lab) =
+        begin(&EXAMPLE.replace("{{ $Place }} lost", "{{ [int](Get-LabMigration).BlackoutSeconds }} lost"));
+    assert!(attempt.look(&lab, "").expect("it has a card").text.contains("Last night ? lost"));
+}
+
+#[test]
+fn free_help_includes_the_hints_but_no_solution_that_costs_points() {
+    for (cost, is_shown) in [("none", true), ("half", false), ("all", false)] {
+        let lesson = Lesson::read(&EXAMPLE.replace("minutes: 20", &format!("solution-cost: {cost}")));
+        let lesson = Lesson { offers_only_free_help: true, ..lesson.expect("it is a lesson") };
+        let (mut attempt, lab) = Attempt::begin(Rc::new(lesson), 1).expect("it starts");
+        (0..3).for_each(|_| attempt.hint());
+        let card = attempt.look(&lab, "").expect("it has a card");
+        assert_eq!(
+            (card.hints.len(), card.solution.is_some(), card.next_rung),
+            (1, is_shown, None),
+            "{cost}"
+        );
+        assert_eq!(attempt.withholds_solution(), !is_shown, "{cost}");
+    }
 }

@@ -54,6 +54,15 @@ impl Attempt {
         skipped.map(|(at, _)| (worded.step_title(at), plain_words(&worded.steps[at].answer.text))).collect()
     }
 
+    /// For a finished exam: the title of each task that was solved.
+    pub fn solved_tasks(&self) -> Vec<String> {
+        let worded = LazyCell::new(|| self.lesson.worded_for(self.variant));
+        let steps = self.lesson.steps.iter().zip(&self.progress).enumerate();
+        let solved =
+            steps.filter(|(_, (step, progress))| !step.checks.is_empty() && progress.passed.is_some());
+        solved.map(|(at, _)| worded.step_title(at)).collect()
+    }
+
     /// The questions that were answered rightly, in their order.
     pub fn rightly_answered(&self) -> Vec<&Question> {
         let steps = self.lesson.steps.iter().zip(self.results());

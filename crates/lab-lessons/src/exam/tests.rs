@@ -68,6 +68,7 @@ fn an_exam_allows_one_try_per_question_and_lets_a_task_be_skipped() {
     assert_eq!((&*skills[0].skill, skills[0].points.1, misses.len()), ("Move VMs", 3, 2));
     assert!(misses.iter().any(|it| it.title == "Task 1: Move it" && it.lesson.starts_with("a/")));
     assert_eq!(again.skipped_tasks(), [("Task 1: Move it".into(), "It was on HV1, and lost …".into())]);
+    assert_eq!(again.solved_tasks(), ["Task 2: Move it"]);
 }
 
 #[test]

@@ -52,6 +52,8 @@ pub struct Lesson {
     /// When hints are given.
     pub hints: Hints,
     pub solution_cost: SolutionCost,
+    /// A solution that costs points is not offered, because nobody would record the cost. No file sets it.
+    pub offers_only_free_help: bool,
     /// The panels that are open at first.
     pub panels: Vec<&'static str>,
     /// The layers that its picture leaves out.

@@ -35,6 +35,7 @@ impl Lesson {
             is_exam: false,
             hints: Hints::After(0),
             solution_cost: SolutionCost::None,
+            offers_only_free_help: false,
             panels: vec!["datacenter", "details", "console", "events"],
             hidden_layers: Vec::new(),
             step_limit: None,

@@ -15,7 +15,7 @@ use crate::{Lesson, course};
 
 /// The rules by which a release judged lessons. A release adds one if saved work could meet its checks later, or not at
 /// all.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(from = "u8", into = "u8")]
 pub(crate) enum Edition {
     /// Release 4ae3de58. Its links hold no number.
@@ -23,7 +23,9 @@ pub(crate) enum Edition {
     First = 0,
     /// Release dc8ac331.
     Second = 8,
-    Current = 9,
+    /// Release 8b322288.
+    Third = 9,
+    Current = 10,
 }
 
 impl From<u8> for Edition {
@@ -31,7 +33,8 @@ impl From<u8> for Edition {
         match number {
             0 => Self::First,
             1..=8 => Self::Second,
-            9.. => Self::Current,
+            9 => Self::Third,
+            10.. => Self::Current,
         }
     }
 }
@@ -43,21 +46,37 @@ impl From<Edition> for u8 {
 }
 
 impl Edition {
-    /// The lab in which the start of a lesson runs. Earlier work gets a [lenient](lab_world::State::is_lenient) one. So
-    /// does a trainer's copy of an earlier text of the course, which names no edition.
+    /// `release` is the name of a folder in `earlier/`.
+    fn of_release(release: &str) -> Self {
+        match release {
+            "4ae3de58" => Self::First,
+            "dc8ac331" => Self::Second,
+            "8b322288" => Self::Third,
+            _ => Self::Current,
+        }
+    }
+
+    /// The lab in which the start of a lesson runs. Work of the first two editions gets a
+    /// [lenient](lab_world::State::is_lenient) one. So does a trainer's copy of their course, which names no edition.
     pub(crate) fn empty_lab(self, lesson: &Lesson, seed: u64) -> Session {
-        let world = World::with_leniency(seed, self != Self::Current || course::is_replaced(lesson));
+        let edition = course::release_of(lesson).map_or(self, |release| self.min(Self::of_release(release)));
+        let world = World::with_leniency(seed, edition < Self::Third);
         Session::of(Start { preset: Preset::Empty, seed }, Engine::new(world))
     }
 
     /// Whether a replay may meet its checks later than the saved run did.
     pub(crate) fn may_pass_later(self) -> bool {
-        self != Self::Current
+        self < Self::Third
     }
 
     /// Whether a moment before the start of a step can meet its goals.
     pub(crate) fn judges_earlier_moments(self) -> bool {
-        self != Self::Current
+        self < Self::Third
+    }
+
+    /// Whether a goal stays open if it rests on something that is missing, such as the data at risk of a deleted replica.
+    pub(crate) fn requires_values(self) -> bool {
+        self > Self::Third
     }
 
     /// Whether a goal is also judged by what is bound to come: the rest of a stop, a stall or a drain, or the recovery

@@ -200,8 +200,19 @@ impl Attempt {
             _ if self.lesson.hints == Hints::Never => None,
             (0, 1..) => Some(FIRST_RUNG),
             (shown, all) if shown < all => Some("Another hint"),
+            _ if self.withholds_solution() => None,
             (shown, all) => (shown == all && self.step().solution.is_some()).then_some("Show the solution"),
         }
+    }
+
+    /// Whether the solution of this step would be the next rung, but [costs points](Lesson::offers_only_free_help).
+    pub fn withholds_solution(&self) -> bool {
+        let (lesson, step) = (&self.lesson, self.step());
+        lesson.offers_only_free_help
+            && lesson.hints != Hints::Never
+            && step.solution.is_some()
+            && self.progress().rungs == step.hints.len()
+            && lesson.solution_cost.leaves(step.check_points()) < step.check_points()
     }
 
     /// Runs a button, and returns its script and the output. The last line does not wait, so the learner can watch it.
@@ -249,7 +260,7 @@ impl Attempt {
             // An earlier command may show its harm only later.
             let mut later = session.clone();
             later.advance_by(now.since(session.now()));
-            if self.checker(&later, "").test(&self.step().wrong_ways[shown].when)?.is_err() {
+            if !self.checker(&later, "").recognises(&self.step().wrong_ways[shown].when)? {
                 if self.can_be_solved_from(session).unwrap_or(false) {
                     return Ok(());
                 }
@@ -420,7 +431,7 @@ impl Attempt {
     /// The first of the step's wrong ways that the learner is on.
     fn wrong_way(&self, checker: &Checker<'_>) -> Result<Option<usize>, LessonError> {
         for (at, wrong) in self.step().wrong_ways.iter().enumerate() {
-            if checker.test(&wrong.when)?.is_ok() {
+            if checker.recognises(&wrong.when)? {
                 return Ok(Some(at));
             }
         }

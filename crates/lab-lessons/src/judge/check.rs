@@ -27,6 +27,9 @@ use crate::judge::journal::{RecordedLine, describe_banned_command, describe_earl
 /// Success, or the reason for failure. The reason is empty if the check's title is enough.
 pub(crate) type Verdict = Result<(), String>;
 
+/// Why a goal that rests on `$null` or an empty list stays open.
+pub(crate) const MISSING_VALUE: &str = "Something that this goal measures does not exist in the lab.";
+
 /// Evaluates checks and live values against the lab of the current step.
 #[derive(Clone, Copy)]
 pub(crate) struct Checker<'a> {
@@ -38,6 +41,8 @@ pub(crate) struct Checker<'a> {
     last_error: &'a str,
     /// This is the second try of [`Edition::eases_limits`].
     has_allowance: bool,
+    /// See [`Edition::requires_values`].
+    requires_values: bool,
     edition: Edition,
 }
 
@@ -63,6 +68,7 @@ impl<'a> Checker<'a> {
             step_start,
             last_error,
             has_allowance: false,
+            requires_values: edition.requires_values(),
             edition,
         }
     }
@@ -88,7 +94,8 @@ impl<'a> Checker<'a> {
             if let Some(name) = expression.text.strip_prefix("lost ") {
                 return self.describe_downtime(expression.line, &clause::unquoted(name));
             }
-            let outcome = self.console.run("live value", &expression, &mut self.session.clone())?;
+            let (outcome, lacks_value) =
+                self.console.measure("live value", &expression, &mut self.session.clone())?;
             self.console.require_set_variables("live value", &expression, self.session)?;
             match (authors_mistake(&outcome), first_error(&outcome)) {
                 (Some(mistake), _) => Err(error_at_line(expression.line, "live value", mistake)),
@@ -97,6 +104,10 @@ impl<'a> Checker<'a> {
                 }
                 // The learner may have removed the object, or stopped the cluster.
                 (None, Some(_)) => Ok("?".to_owned()),
+                // A variable that only some variants set stays empty.
+                (None, None) if lacks_value && self.requires_values && !outcome.values().is_empty() => {
+                    Ok("?".to_owned())
+                }
                 (None, None) => {
                     Ok(outcome.values().iter().map(Value::to_string).collect::<Vec<_>>().join(", "))
                 }
@@ -110,6 +121,11 @@ impl<'a> Checker<'a> {
             (None, Err(why)) if self.console.is_strict => Err(LessonError::new(line, "live value", why)),
             (None, _) => Ok("?".to_owned()),
         }
+    }
+
+    /// Whether the `when` of a wrong way holds. Unlike a goal, it may be about something that the learner has left out.
+    pub(crate) fn recognises(&self, when: &Text) -> Result<bool, LessonError> {
+        Ok(Self { requires_values: false, ..*self }.test(when)?.is_ok())
     }
 
     /// Goes through the clauses of a check up to the first that is not met.
@@ -224,9 +240,12 @@ impl<'a> Checker<'a> {
             Clause::QuorumKept(cluster) => {
                 world_of_cluster(world, cluster).and_then(|world| self.quorum_kept(copy, &world))
             }
-            Clause::QuorumLost(cluster) => {
-                world_of_cluster(world, cluster).and_then(|world| met_if(world.database().is_none()))
-            }
+            Clause::QuorumLost(cluster) => world_of_cluster(world, cluster).and_then(|world| {
+                if world.cluster().is_none() && self.requires_values {
+                    return Err(MISSING_VALUE.to_owned());
+                }
+                met_if(world.database().is_none())
+            }),
             Clause::Used(text, wanted) => {
                 let lines = self.recorded_lines();
                 match lines.iter().position(|line| line_mentions(line, text)) {
@@ -327,7 +346,8 @@ impl<'a> Checker<'a> {
 
     /// Lines in the middle of a check may just prepare something. The last ones must yield true.
     fn test_script(&self, script: &Text, is_last: bool, copy: &mut Session) -> Result<Verdict, LessonError> {
-        let outcome = self.console.run("check", script, copy)?;
+        let (outcome, lacks_value) = self.console.measure("check", script, copy)?;
+        let lacks_value = lacks_value && self.requires_values;
         let truths: Vec<bool> = outcome
             .values()
             .iter()
@@ -345,6 +365,11 @@ impl<'a> Checker<'a> {
             (None, None) if self.console.is_strict && is_last && truths.is_empty() => {
                 Ok(Err(format!("Its last line gives neither true nor false. {ADVICE}")))
             }
+            (None, None) if lacks_value && self.console.is_strict => Ok(Err(format!(
+                "Line {} uses $null or an empty list, which meets no goal. To ask for that, compare with $null, or compare a Count.",
+                script.line
+            ))),
+            (None, None) if lacks_value && !truths.contains(&false) => Ok(Err(MISSING_VALUE.to_owned())),
             (None, None) => Ok(met_if(!(truths.contains(&false) || is_last && truths.is_empty()))),
         }
     }

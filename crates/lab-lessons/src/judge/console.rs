@@ -141,6 +141,18 @@ impl Console {
         Ok(outcome)
     }
 
+    /// Like [`Self::run`]. The flag says whether the script has made a result out of `$null` or an empty list.
+    pub(crate) fn measure(
+        &self,
+        field: &str,
+        script: &Text,
+        session: &mut Session,
+    ) -> Result<(Outcome, bool), LessonError> {
+        self.shell.borrow_mut().take_use_of_missing_value();
+        let outcome = self.run(field, script, session)?;
+        Ok((outcome, self.shell.borrow_mut().take_use_of_missing_value()))
+    }
+
     fn note_gap(&self, line: usize, gap: &Gap) {
         let message = format!("{} {}", gap.what(), gap.hint().unwrap_or_default());
         let (gap, mut gaps) = (LessonError::new(line, "check", message.trim_end()), self.gaps.borrow_mut());

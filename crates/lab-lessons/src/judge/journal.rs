@@ -127,7 +127,7 @@ pub(crate) fn describe_trial(copy: &Session) -> Option<String> {
         Command::Vm { vm, action: VmAction::TurnOff } => format!("a crash of {}", world.vms.get(*vm)?.name),
         Command::CutPower(hosts) => format!("a power cut to {}", names(hosts)),
         Command::Restart(host) => format!("a restart of {}", world.host_name(*host)),
-        Command::Inject(fault) => format!("the failure {}", fault.name),
+        Command::Inject(fault) => format!("the fault “{}”", fault.kind().title),
         Command::Cluster(Order::Move { .. }) => "a move".to_owned(),
         Command::Cluster(Order::Drain { .. } | Order::Pause { drain: true, .. }) => "a drain".to_owned(),
         _ => return None,
