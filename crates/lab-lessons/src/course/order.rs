@@ -4,8 +4,10 @@ use lab_kernel::SimDuration;
 use lab_session::Session;
 use lab_shell::Shell;
 
+use crate::judge::allowance::Edition;
+use crate::judge::check::MISSING_VALUE;
 use crate::selftest::run_until_passed;
-use crate::{Attempt, Card, Member, Phase};
+use crate::{Attempt, Card, Member, Phase, Saved};
 
 const CONNECT: &str = "Invoke-Command HV2 { New-IscsiTargetPortal ARRAY1; Get-IscsiTarget | Connect-IscsiTarget -IsPersistent $true }";
 const GRANT: &str = "Grant-LabLun Volume1 -To HV2; Update-HostStorageCache -CimSession HV2";
@@ -130,4 +132,75 @@ fn a_failed_survival_check_explains_the_reason() {
     let (mut attempt, mut lab) = at_step("challenge-least-memory", 2, 1);
     let goal = type_and_wait(&mut attempt, &mut lab, "Add-ClusterNode HV3, HV4").goals.remove(0);
     assert!(goal.why.ends_with("stays down. No remaining node has enough free memory for it."), "{goal:?}");
+}
+
+const REMOVE_REPLICA: &str = "Remove-VMReplication SQL1 -ComputerName HV1; Remove-VMReplication SQL1 -ComputerName DR1; \
+                              Set-LabSiteLink -Bandwidth 50Mbps";
+
+#[test]
+fn a_deleted_replica_meets_no_recovery_point_objective() {
+    for (name, step, goal) in [("link-is-too-slow", 2, 0), ("challenge-second-site", 1, 1)] {
+        let (mut attempt, mut lab) = at_step(name, 1, step);
+        let goal = type_and_wait(&mut attempt, &mut lab, REMOVE_REPLICA).goals.remove(goal);
+        assert!(!goal.is_met && goal.why.ends_with(MISSING_VALUE), "{name}: {goal:?}");
+    }
+}
+
+#[test]
+fn a_hand_in_of_release_8b322288_keeps_the_points_of_a_deleted_replica() {
+    let (mut attempt, mut lab) = at_step("link-is-too-slow", 1, 2);
+    attempt.edition = Edition::Third;
+    type_and_wait(&mut attempt, &mut lab, REMOVE_REPLICA);
+    let saved = Saved::read(&Saved::of(&attempt, &lab).unwrap().link().unwrap()).unwrap();
+    let (mut again, lab, failed) = saved.play(attempt.lesson.clone()).unwrap();
+    assert_eq!((again.look(&lab, "").unwrap().points, failed), (4, None));
+}
+
+#[test]
+fn an_explanation_reports_what_happened_on_the_learners_route() {
+    let (switch, cable) =
+        ("New-VMSwitch Users -NetAdapterName Public -ComputerName HV2", "Add-LabNic HV2 -Network Heartbeat");
+    let create = format!("{VALIDATE}; New-Cluster CLUSTER1 -Node HV1, HV2 -StaticAddress 10.0.1.50");
+    let (share, cloud) =
+        (r"-FileShareWitness \\FS1\Witness", "-CloudWitness -AccountName labwitness -AccessKey any");
+    for (step, script, words) in [
+        (1, VALIDATE.to_owned(), "both a failure and a warning."),
+        (1, format!("{cable}; {VALIDATE}"), "the report shows a failure."),
+        (1, format!("{switch}; {VALIDATE}"), "No test failed, but the report shows a warning."),
+        (1, format!("{switch}; {cable}; {VALIDATE}"), "No test failed or gave a warning"),
+        (3, create.clone(), "one for the small disk."),
+        (3, format!("{create}; Set-ClusterQuorum {share}"), "one for the file share witness."),
+        (3, format!("{create}; Set-ClusterQuorum {cloud}"), "one for the cloud witness."),
+    ] {
+        let (mut attempt, mut lab) = at_step("first-cluster", 1, step);
+        let card = type_and_wait(&mut attempt, &mut lab, &script);
+        assert!(card.phase == Phase::Passed && card.text.contains(words), "{script}: {card:?}");
+    }
+}
+
+#[test]
+fn a_link_at_par_without_compression_gets_a_reason() {
+    let (mut attempt, mut lab) = at_step("challenge-second-site", 1, 1);
+    let script = "Set-VMReplication SQL1 -ReplicationFrequencySec 30 -ComputerName HV1; Set-LabSiteLink -Bandwidth 40Mbps";
+    let reply = type_and_wait(&mut attempt, &mut lab, script).reply;
+    assert!(reply.as_ref().is_some_and(|it| it.starts_with("Without compression")), "{reply:?}");
+}
+
+#[test]
+fn a_goal_names_a_fault_as_the_page_does() {
+    let (mut attempt, lab) = at_step("challenge-second-site", 2, 1);
+    let goal = attempt.look(&lab, "").unwrap().goals.remove(2);
+    assert!(goal.why.contains("after the fault “Lose the site”"), "{goal:?}");
+}
+
+#[test]
+fn a_move_by_the_balancer_is_not_blamed_on_the_learner() {
+    let (mut attempt, mut lab) = at_step("a-third-host", 1, 3);
+    Shell::new().run("Test-Cluster -Node HV1, HV2, HV3; Add-ClusterNode HV3", &mut lab);
+    for _ in 0..60 {
+        let goals = attempt.look(&lab, "").unwrap().goals;
+        assert!(goals.iter().all(|goal| !goal.why.contains("cancel")), "{goals:?}");
+        lab.advance_by(SimDuration::from_secs(5));
+    }
+    assert_eq!(attempt.phase(), Phase::Passed);
 }
