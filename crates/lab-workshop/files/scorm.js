@@ -70,6 +70,8 @@
   // Moodle opens every finished item for review without credit (mod/scorm/lib.php, scorm_check_mode), but still grades
   // what it is sent (datamodel.php). A preview saves nothing, or a lesson could be solved there and then be continued.
   const isSaving = isOpen && (mode === "review" || (mode !== "browse" && get("cmi.core.credit") !== "no-credit"));
+  // A learner could read an exam or a solution here, and use it in the attempt that counts.
+  const isPreview = isOpen && (mode === "review" || !isSaving);
   // A platform need not know interactions.
   const hasInteractions = get("cmi.interactions._count") !== "";
   const interactionCount = () => Number(get("cmi.interactions._count")) || 0;
@@ -188,8 +190,21 @@
     const variants = (option.dataset.links ?? "").split(" ");
     const hash = [...get("cmi.core.student_id")].reduce((all, letter) => (all * 31 + Number(letter.codePointAt(0))) % 1_000_003, 0);
     // resume=off: the platform has the run, and this tab may have served another learner.
-    const src = `wolfpack.html?ui=embed&resume=off${main.dataset.switches}${variants[hash % variants.length]}${work && `&work=${work}`}`;
+    const switches = `ui=embed&resume=off${isPreview ? "&hints=free" : ""}${main.dataset.switches}`;
+    const src = `wolfpack.html?${switches}${variants[hash % variants.length]}${work && `&work=${work}`}`;
     return Object.assign(document.createElement("iframe"), { title, src, allow: "clipboard-write; fullscreen" });
+  }
+
+  /**
+   * @param {Lesson} lesson
+   * @returns {string} Empty if the lesson may be opened.
+   */
+  function reasonToStayClosed({ isExam, status, work, points, maxPoints }) {
+    if (!isExam) return "";
+    const result = status === INCOMPLETE ? "" : `You have finished this exam with ${points} of ${maxPoints} points.`;
+    if (isPreview) return `${result} A preview or a review does not open an exam, because that would reveal its questions and answers.`.trim();
+    // Without its work, a finished exam would start again.
+    return work ? "" : result;
   }
 
   /**
@@ -199,10 +214,8 @@
   function open(lesson) {
     opened = [lesson, ...opened.filter((it) => it !== lesson)];
     lesson.option.selected = true;
-    // Without its work, a finished exam would start again.
-    const isClosed = lesson.isExam && isDone(lesson) && !lesson.work;
-    const textContent = `You have finished this exam with ${lesson.points} of ${lesson.maxPoints} points.`;
-    main.replaceChildren(isClosed ? Object.assign(document.createElement("p"), { textContent }) : frameOf(lesson));
+    const textContent = reasonToStayClosed(lesson);
+    main.replaceChildren(textContent ? Object.assign(document.createElement("p"), { textContent }) : frameOf(lesson));
     showProgress();
   }
 

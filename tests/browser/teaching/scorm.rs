@@ -30,6 +30,20 @@ impl<'a> Platform<'a> {
 
     /// Opens the package with this record, acts in the lab, and leaves. Returns the updated record.
     fn visit(&self, record: &Value, act: impl FnOnce()) -> Value {
+        let tab = self.tab;
+        self.launch(record);
+        tab.wait_for_script("report");
+        tab.enter_frame(0);
+        tab.enter_inner_frame(0);
+        act();
+        tab.leave_frame();
+        tab.leave_frame();
+        let left = tab.script("return leave()", &[]);
+        assert_eq!((&left["isFinished"], &left["faults"]), (&json!(true), &json!([])));
+        left["cmi"].clone()
+    }
+
+    fn launch(&self, record: &Value) {
         let host = include_str!("scorm-again-host.html").replace("RECORD", &record.to_string());
         let (package, tab) = (self.package.clone(), self.tab);
         tab.site.behave(move |name, usual| {
@@ -45,15 +59,6 @@ impl<'a> Platform<'a> {
             })
         });
         tab.visit(&format!("{}platform", tab.site.url));
-        tab.wait_for_script("report");
-        tab.enter_frame(0);
-        tab.enter_inner_frame(0);
-        act();
-        tab.leave_frame();
-        tab.leave_frame();
-        let left = tab.script("return leave()", &[]);
-        assert_eq!((&left["isFinished"], &left["faults"]), (&json!(true), &json!([])));
-        left["cmi"].clone()
     }
 
     /// Uses the package's own controls, and returns to the lab.
@@ -150,6 +155,43 @@ fn scorm_score_improves_in_review_mode_but_not_in_preview_mode() {
             [&record["core"]["score"]["raw"], &record["suspend_data"], &record["interactions"]],
             [&json!(""), &json!(""), &json!({})]
         );
+    });
+}
+
+/// The records with which a platform opens a preview, a review, and an attempt without credit.
+fn records_without_credit() -> [Value; 3] {
+    ["browse", "review", "normal"]
+        .map(|mode| json!({ "core": { "credit": "no-credit", "lesson_mode": mode } }))
+}
+
+#[test]
+fn a_scorm_preview_opens_no_exam() {
+    in_browser_with(without_visit(), |tab| {
+        let platform = Platform::with(tab, &set_of(&[include_str!("exam.lesson.md")]));
+        for record in records_without_credit() {
+            platform.launch(&record);
+            tab.wait_for_script(
+                "frames[0]?.document.querySelector('main')?.textContent.includes('does not open an exam')",
+            );
+            assert_eq!(tab.script("return frames[0].frames.length", &[]), json!(0));
+        }
+        platform.visit(&json!({}), || tab.wait_for_text("How many of five votes"));
+    });
+}
+
+#[test]
+fn a_scorm_preview_offers_hints_but_no_solution_that_costs_points() {
+    in_browser_with(without_visit(), |tab| {
+        let mut set = set_of(&[EXERCISE]);
+        set.solution_cost = Some(SolutionCost::Half);
+        let platform = Platform::with(tab, &set);
+        for record in records_without_credit() {
+            platform.visit(&record, || {
+                press(tab, "Hint");
+                tab.wait_for_text("The solution costs points, so a preview or a review does not show it.");
+                assert!(!tab.text().contains("Show the solution"));
+            });
+        }
     });
 }
 

@@ -100,6 +100,7 @@ fn lesson_of(saved: &Saved) -> Result<Lesson, Reason> {
     if crate::platform::switches::is_set("hints", "off") {
         lesson.hints = lab_lessons::Hints::Never;
     }
+    lesson.offers_only_free_help = crate::platform::switches::is_set("hints", "free");
     lesson.solution_cost = crate::state::course::lesson_set::solution_cost(&lesson);
     lesson.panels = crate::state::embed::panels().unwrap_or(lesson.panels);
     Ok(lesson)

@@ -21,6 +21,9 @@ pub(super) fn of_task(attempt: &Attempt, card: &Card) -> Option<String> {
     if attempt.lesson.is_exam && card.goals.len() > 1 {
         return Some("The points count only when all goals are met.".to_owned());
     }
+    if attempt.withholds_solution() {
+        return Some("The solution costs points, so a preview or a review does not show it.".to_owned());
+    }
     price_of_solution(attempt, card).or_else(|| of_goals(attempt, card))
 }
 
