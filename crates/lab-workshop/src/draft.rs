@@ -26,9 +26,19 @@ const FENCE: &str = "```";
 /// How many starts and goals are tried for an exercise that needs work. Each trial plays half an hour of the lab.
 const MOST_TRIED: (usize, usize) = (6, 12);
 
+/// How many of the latest commands are tried, to find those that fail.
+const MOST_RETYPED: usize = 50;
+
+/// The label of the field [`Draft::start_ends`], which advice refers to.
+pub const SETUP_ENDS: &str = "The setup ends after this command";
+
 /// What to do about an exercise that needs no work.
-pub const STARTS_SOLVED: &str = "The goals are met at once, or by waiting alone. Under “The start ends after this command”, \
-                                 choose the last command before your repair, or tick a goal that stays unmet until the fault is repaired.";
+pub fn advice_if_solved() -> String {
+    format!(
+        "The goals are met at once, or by waiting alone. Under “{SETUP_ENDS}”, choose the last command before your \
+         repair, or tick a goal that stays unmet until the fault is repaired."
+    )
+}
 
 /// A goal that the author can choose.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -54,6 +64,10 @@ pub struct Draft {
     pub commands: Vec<String>,
     /// The index of the last command that belongs to the start.
     pub start_ends: usize,
+    /// In the syntax of the field `solution-cost`.
+    pub solution_cost: String,
+    /// The indices of the commands that end with an error. They are no part of a repair.
+    pub(crate) failed: Vec<usize>,
 }
 
 impl Draft {
@@ -77,8 +91,10 @@ impl Draft {
                 .enumerate()
                 .map(|(at, (title, check))| Goal { title, check, is_chosen: at == chosen })
                 .collect(),
+            failed: failed_commands(session, &commands),
             commands,
             start_ends,
+            solution_cost: "all".into(),
         }
     }
 
@@ -107,11 +123,14 @@ impl Draft {
     /// The lesson file.
     pub fn text(&self) -> String {
         let block = |kind: &str, body: &str| format!("\n```{kind}\n{body}\n```\n");
-        let (start, solution) = self.commands.split_at(self.commands.len().min(self.start_ends + 1));
-        let Self { variants, help, .. } = self;
+        let (start, solution) =
+            (&self.commands[..self.commands.len().min(self.start_ends + 1)], self.repair());
+        let Self { variants, help, solution_cost, .. } = self;
+        let cost =
+            if solution_cost == "none" { String::new() } else { format!("solution-cost: {solution_cost}\n") };
         let title = one_line(&self.title).replace(" # ", " #");
         let mut text = format!(
-            "---\nwolfpack: lesson 2\ntitle: {title}\nminutes: 15\nvariants: {variants}\nhints: {help}\n---\n"
+            "---\nwolfpack: lesson 2\ntitle: {title}\nminutes: 15\nvariants: {variants}\nhints: {help}\n{cost}---\n"
         );
         text += &block("start", &self.with_variant_seed(timed_script(start)));
         text += &format!("\n{}\n", as_prose(self.task.trim()));
@@ -126,9 +145,21 @@ impl Draft {
                 .map(|hint| block("hint", &escape_braces(&hint.replace(FENCE, "`")))),
         );
         text.extend(
-            (!solution.is_empty()).then(|| block("solution", &escape_braces(&solution_script(solution)))),
+            (!solution.is_empty()).then(|| block("solution", &escape_braces(&solution_script(&solution)))),
         );
         text
+    }
+
+    /// The commands after the start. Of one that failed, only the wait remains, which an earlier command may need.
+    fn repair(&self) -> Vec<&str> {
+        let later = self.commands.iter().enumerate().skip(self.start_ends + 1);
+        later
+            .skip_while(|(at, _)| self.failed.contains(at))
+            .map(|(at, command)| match command.split_once('\n') {
+                _ if !self.failed.contains(&at) => command,
+                lines => lines.map_or("", |(_, wait)| wait),
+            })
+            .collect()
     }
 
     /// If there are several variants, the variant's number becomes the seed.
@@ -140,6 +171,15 @@ impl Draft {
             None => start,
         }
     }
+}
+
+/// A run also records a command that the lab accepts and that fails later, such as a move over a broken network.
+fn failed_commands(session: &Session, commands: &[String]) -> Vec<usize> {
+    let fails = |at: &usize| {
+        let lab = Session::of(session.start(), session.before_command(at - 1));
+        selftest::fails_when_typed(commands[*at].lines().next().unwrap_or_default(), &lab)
+    };
+    (1..commands.len()).rev().take(MOST_RETYPED).filter(fails).collect()
 }
 
 /// The end of the start and the index of a goal, such that the exercise needs work.
@@ -215,14 +255,14 @@ fn is_fence(line: &str) -> bool {
 }
 
 /// What to do about a failed test, for an author who sees the form and not the file.
-pub fn advice(error: &LessonError) -> Option<&'static str> {
+pub fn advice(error: &LessonError) -> Option<String> {
     match error.message.as_str() {
-        selftest::PASSED_UNSOLVED => Some(STARTS_SOLVED),
-        selftest::NO_SOLUTION => Some(
+        selftest::PASSED_UNSOLVED => Some(advice_if_solved()),
+        selftest::NO_SOLUTION => Some(format!(
             "The exercise has no solution, so the test cannot tell whether its goals can be met. You can hand it out \
-             as it is. If you have repaired the fault, choose an earlier command under “The start ends after this \
-             command”. If not, go back to the lab, repair it, and make the exercise again.",
-        ),
+             as it is. If you have repaired the fault, choose an earlier command under “{SETUP_ENDS}”. If not, go \
+             back to the lab, repair it, and make the exercise again."
+        )),
         _ => None,
     }
 }
@@ -309,7 +349,7 @@ fn timed_script(commands: &[String]) -> String {
 }
 
 /// Learners read this one, so each command waits for itself, as it does when it is typed.
-fn solution_script(commands: &[String]) -> String {
+fn solution_script(commands: &[&str]) -> String {
     let lines: Vec<&str> = commands.iter().flat_map(|it| it.lines()).collect();
     let plain = |(number, line): (usize, &&str)| match seconds_of_wait(line) {
         Some(0) => None,

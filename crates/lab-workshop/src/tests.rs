@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use lab_lessons::{Attempt, Lesson, Saved, selftest};
+use lab_lessons::{Attempt, Lesson, Saved, SolutionCost, selftest};
 use lab_shell::Shell;
 
 use crate::draft::{self, Draft};
@@ -219,6 +219,34 @@ fn an_exercise_from_a_run_starts_unsolved_and_has_a_working_solution() {
 }
 
 #[test]
+fn a_failed_command_is_no_part_of_the_solution() {
+    let to_hv2 = "Move-ClusterVirtualMachineRole -Name SQL1 -Node HV2";
+    let run = run_of(&format!(
+        "Use-LabPreset two-node-csv -Era 2022; Disable-LabNic HV2 Public; Wait-Lab 1m; {to_hv2}; Wait-Lab 1m; \
+         Enable-LabNic HV2 Public; Wait-Lab 1m; {to_hv2}"
+    ));
+    let draft = Draft::of(&run);
+    assert_eq!(draft.commands.iter().filter(|it| it.starts_with(to_hv2)).count(), 2, "{:?}", draft.commands);
+    let text = draft.text();
+    let (_, solution) = text.split_once("```solution\n").expect("it has one");
+    assert!(
+        solution.starts_with("Enable-LabNic HV2 Public\n") && solution.matches(to_hv2).count() == 1,
+        "{text}"
+    );
+    assert_eq!(selftest::test(&lesson(&text), 1).err(), None);
+}
+
+#[test]
+fn the_form_sets_the_cost_of_the_solution_which_is_all_points_at_first() {
+    let mut draft = draft_of("Stop-ClusterGroup SQL1; Start-ClusterGroup SQL1");
+    assert_eq!(lesson(&draft.text()).solution_cost, SolutionCost::All);
+    for (name, cost) in SolutionCost::NAMES {
+        draft.solution_cost = name.into();
+        assert_eq!(lesson(&draft.text()).solution_cost, cost);
+    }
+}
+
+#[test]
 fn what_a_trainer_types_into_the_form_reaches_the_learner_as_text() {
     for (typed, shown) in [
         ("Greet {{ name }} and {{{x}}, {{", "Greet {{ name }} and {{{x}}, {{"),
@@ -255,8 +283,8 @@ fn waits_between_solution_commands_are_rounded() {
 #[test]
 fn a_failed_draft_selftest_advises_what_to_change_in_the_form() {
     for (run, words) in [
-        ("Stop-ClusterGroup SQL1", "earlier command under “The start ends after"),
-        ("", "Under “The start ends after"),
+        ("Stop-ClusterGroup SQL1", "earlier command under “The setup ends after"),
+        ("", "Under “The setup ends after"),
     ] {
         let error = selftest::test(&lesson(&draft_of(run).text()), 1).expect_err(run);
         assert!(draft::advice(&error).is_some_and(|it| it.contains(words)), "{error}");

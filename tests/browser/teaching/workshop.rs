@@ -63,6 +63,8 @@ fn a_run_becomes_an_exercise_that_can_be_handed_in_and_marked() {
         press(tab, "Make an exercise");
         fill(tab, "Task", "<b>Why?</b>");
         set_field_value(tab, ".wizard-field select", "1");
+        set_field_value(tab, "select[name=solution-cost]", "none");
+        tab.wait_for_text("Link to variant 1");
         press(tab, "Test every variant");
         tab.wait_for_text("doing nothing fails and the solution passes");
         assert_accessible_everywhere(tab);

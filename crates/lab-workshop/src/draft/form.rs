@@ -12,9 +12,14 @@ impl Draft {
         STANDARD.encode(postcard::to_vec(self).expect("numbers and texts can be written into memory"))
     }
 
-    /// `None` if the text is damaged, or from a release with other fields. The lesson file is stored separately.
+    /// `None` if the text is damaged. The lesson file is stored separately.
     pub fn from_stored(text: &str) -> Option<Self> {
-        postcard::from_bytes(&STANDARD.decode(text).ok()?).ok()
+        let bytes = STANDARD.decode(text).ok()?;
+        postcard::from_bytes(&bytes).ok().or_else(|| {
+            // Up to release 8b322288, a form ended before the cost of its solution and its failed commands.
+            let added = postcard::to_vec(&("none", Vec::<usize>::new())).ok()?;
+            postcard::from_bytes(&[bytes, added].concat()).ok()
+        })
     }
 
     /// # Errors
@@ -37,7 +42,7 @@ pub fn in_form(error: &LessonError) -> String {
         "variants" => "Variants",
         "hint" => "Hints",
         "check" => "Goals",
-        "start" => "The start",
+        "start" => "The setup",
         "solution" => "The solution",
         "lesson" => "The exercise",
         "live value" => "Task or hints",
@@ -63,6 +68,16 @@ mod tests {
     fn a_stored_form_round_trips() {
         assert_eq!(Draft::from_stored(&draft().to_stored()), Some(draft()));
         assert_eq!(Draft::from_stored("rubbish"), None);
+    }
+
+    #[test]
+    fn a_form_of_release_8b322288_opens_and_writes_the_same_file() {
+        let goals = vec![("SQL1 runs", true, "SQL1 online")];
+        let form = ("Mine", "Start it.", "", "always", "1", goals, vec!["Use-LabPreset empty"], 0_usize);
+        let stored = STANDARD.encode(postcard::to_vec(&form).expect("it is small"));
+        let text = Draft::from_stored(&stored).expect("it opens").text();
+        let head = "---\nwolfpack: lesson 2\ntitle: Mine\nminutes: 15\nvariants: 1\nhints: always\n---\n";
+        assert!(text.starts_with(head), "{text}");
     }
 
     #[test]

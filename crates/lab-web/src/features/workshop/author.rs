@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use lab_lessons::{Lesson, course};
-use lab_workshop::draft::{Draft, STARTS_SOLVED, is_replaced};
+use lab_workshop::draft::{Draft, advice_if_solved, is_replaced};
 use yew::prelude::*;
 
 use super::draft::Setter;
@@ -139,7 +139,7 @@ pub(crate) fn Author(props: &AuthorProps) -> Html {
                         { render_saved_exercises(&exercise.text, &edit) }
                     </section>
                     { match exercise.lesson() {
-                        Ok(_) if starts_solved => outcome(&Err(STARTS_SOLVED.into())),
+                        Ok(_) if starts_solved => outcome(&Err(advice_if_solved())),
                         Ok(lesson) => html! { <HandOut lesson={Rc::new(lesson)} has_form={exercise.draft.is_some()} /> },
                         Err(why) => outcome(&Err(why)),
                     } }

@@ -1,6 +1,7 @@
 //! The form that turns a run into a lesson file.
 
-use lab_workshop::draft::Draft;
+use lab_lessons::SolutionCost;
+use lab_workshop::draft::{Draft, SETUP_ENDS};
 use yew::prelude::*;
 
 use crate::widget::form::{option, value};
@@ -19,7 +20,7 @@ pub(super) fn form(draft: &Draft, onchange: &Callback<(Setter, String)>) -> Html
         <div class="stack wizard-field">
             <label>{ "Title" }<input class="field" value={draft.title.clone()} oninput={on(|it, text| it.title = text)} /></label>
             <label>{ "Task" }<textarea class="field" rows="3" value={draft.task.clone()} oninput={on(|it, text| it.task = text)} /></label>
-            <label>{ "The setup ends after this command. The commands after this point become the solution." }
+            <label>{ format!("{SETUP_ENDS}. The later commands become the solution, except those that failed.") }
                 <select class="field" oninput={on(|it, at| it.start_ends = at.parse().unwrap_or_default())}>
                     { for draft.commands.iter().enumerate().map(|(at, command)| option(&at.to_string(), command.lines().next().unwrap_or_default(), at == draft.start_ends)) }
                 </select>
@@ -35,6 +36,11 @@ pub(super) fn form(draft: &Draft, onchange: &Callback<(Setter, String)>) -> Html
             <label>{ "Offer hints and the solution" }
                 <select class="field" oninput={on(|it, text| it.help = text)}>
                     { for HELP.map(|when| option(when, when, when == draft.help)) }
+                </select>
+            </label>
+            <label>{ "Share of the points that viewing the solution costs" }
+                <select class="field" name="solution-cost" oninput={on(|it, text| it.solution_cost = text)}>
+                    { for SolutionCost::NAMES.map(|(name, _)| option(name, name, name == draft.solution_cost)) }
                 </select>
             </label>
             <label>{ "Variants. They differ in their random timing. To vary more, use $Variant in the file." }

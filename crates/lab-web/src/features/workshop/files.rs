@@ -193,6 +193,7 @@ fn render_outputs(
     });
     html! {
         <div class="stack wizard-field" onclick={order.subject.save_callback::<MouseEvent>()} oncopy={order.subject.save_callback::<Event>()}>
+            <strong aria-hidden="true">{ link }</strong>
             <CopyField label={link} text={address.to_owned()} />
             if !order.short_name.is_empty() {
                 <p>{ format!("Press {source}, and put {} beside the lab’s index.html. The address does not work until you do.", file.0) }</p>

@@ -56,7 +56,7 @@ fn run_self_test(lessons: &[Rc<Lesson>], has_form: bool, set_status: UseStateSet
             }
         }
         tested.map(drop).map_err(|error| match lab_workshop::draft::advice(&error) {
-            Some(advice) if has_form => advice.to_owned(),
+            Some(advice) if has_form => advice,
             None if has_form => in_form(&error),
             _ if are_several => format!("{}: {}", lesson.title, error.in_variant(lesson, *variant)),
             _ => error.in_variant(lesson, *variant).to_string(),
