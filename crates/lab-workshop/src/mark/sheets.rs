@@ -10,8 +10,16 @@ use super::{Cell, ClassTable, Learner, LessonSummary, Row, Tally};
 /// Programs read these by position, so a new column goes at the end of [`LATER_COLUMNS`].
 pub(super) const FIRST_COLUMNS: [&str; 7] =
     ["Name", "Variant", "Points", "Out of", "Minutes", "Hints", "Notes"];
-const LATER_COLUMNS: [&str; 7] =
-    ["Lesson", "Solutions", "Right answers", "Answers", "Attempts", "Handed in (UTC)", "Found in"];
+const LATER_COLUMNS: [&str; 8] = [
+    "Lesson",
+    "Solutions",
+    "Right answers",
+    "Answers",
+    "Attempts",
+    "Handed in (UTC)",
+    "Found in",
+    "Hints only",
+];
 const TOTALS: [&str; 6] = ["Total", "Out of", "Right answers", "Answers", "Hints", "Solutions"];
 
 /// What stands between the cells of a CSV file. Excel expects a semicolon wherever numbers have a decimal comma.
@@ -95,7 +103,7 @@ impl ClassTable<'_> {
         }
         rows.sort_by_key(|(arrival, _)| *arrival);
         let rows = rows.into_iter().map(|(_, cells)| cells).collect();
-        Table { rows, ..Table::new(&[FIRST_COLUMNS, LATER_COLUMNS].concat()) }
+        Table { rows, ..Table::new(&[&FIRST_COLUMNS[..], &LATER_COLUMNS].concat()) }
     }
 
     /// A row for each wrong idea, the most common of each lesson first.
@@ -128,7 +136,10 @@ fn detail_cells(name: &str, title: &str, cell: &Cell<'_>) -> Vec<String> {
     let numbers =
         tally.map(|it| [it.solutions, it.right_answers, it.answers, *attempts].map(|it| it.to_string()));
     let source = [row.time().unwrap_or_default(), row.place.clone()];
-    let later = [title].into_iter().chain(numbers.unwrap_or_default()).chain(source).map(printable);
+    // Programs rely on the column "Hints" including the solutions. This one counts as the class sheet does.
+    let hints = tally.map(|it| it.hints.to_string()).unwrap_or_default();
+    let later =
+        [title].into_iter().chain(numbers.unwrap_or_default()).chain(source).chain([hints]).map(printable);
     first_cells(name, row, tally.map_or(0, |it| it.points), &cell.notes()).into_iter().chain(later).collect()
 }
 

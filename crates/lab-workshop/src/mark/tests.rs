@@ -245,6 +245,21 @@ fn each_set_has_its_own_solution_cost_and_totals_leave_out_other_lessons() {
 }
 
 #[test]
+fn the_details_count_hints_both_with_and_without_solutions() {
+    let line = course_line("P1", &[attempt(&lesson(2), Work { hints: 2, ..PERFECT })], 1);
+    let class = class_of(&[lesson(2)], &line);
+    let table = class.table(Rules::default());
+    let cell = |sheet: lab_charts::Table, title| {
+        sheet.rows[0][sheet.header.iter().position(|it| it == title).expect(title)].clone()
+    };
+    assert_eq!(cell(table.class_sheet(), "Hints"), "1");
+    assert_eq!(
+        ["Hints only", "Solutions", "Hints"].map(|it| cell(table.details_sheet(), it)),
+        ["1", "1", "2"]
+    );
+}
+
+#[test]
 fn an_exam_is_regenerated_from_its_seed_for_marking() {
     let sit = |exam: Lesson| {
         let (mut attempt, mut session) = Attempt::begin(Rc::new(exam), 1).unwrap();
