@@ -110,7 +110,8 @@ fn render_report(page: &Page, state: &LessonState, card: &Card) -> Html {
     let skills = attempt.results_by_skill();
     let wrong = skills.iter().flat_map(|it| &it.misses).flat_map(|it| &it.answer).map(wrong_answer);
     let misses: Vec<Html> = wrong.chain(attempt.skipped_tasks().into_iter().map(skipped_task)).collect();
-    let right = attempt.rightly_answered();
+    let answered = attempt.rightly_answered().into_iter().map(right_answer);
+    let right: Vec<Html> = answered.chain(attempt.solved_tasks().into_iter().map(solved_task)).collect();
     let commands = if state.owner.is_some() { page.lab.read(super::last_commands) } else { Vec::new() };
     html! {
         <>
@@ -129,7 +130,7 @@ fn render_report(page: &Page, state: &LessonState, card: &Card) -> Html {
             }
             if !right.is_empty() {
                 <h3>{ "What you got right" }</h3>
-                <ul class="exam-answers">{ for right.into_iter().map(right_answer) }</ul>
+                <ul class="exam-answers">{ for right }</ul>
             }
             if !commands.is_empty() {
                 <h3>{ "Commands of the last task" }</h3>
@@ -174,6 +175,10 @@ fn wrong_answer((Question { asks, choices, right }, chosen): &(Question, usize))
             <p><strong>{ "Right answer: " }</strong>{ words(&choices[*right].0) }</p>
         </li>
     }
+}
+
+fn solved_task(title: String) -> Html {
+    html! { <li><p><strong>{ "Solved. " }</strong>{ title }</p></li> }
 }
 
 fn skipped_task((title, explanation): (String, String)) -> Html {
