@@ -242,6 +242,10 @@ impl Replication {
                     (Phase::Ready(None), None, None, None);
                 VmEvent::InitialCopyStopped
             }
+            // The state of the replica does not show this phase.
+            (Action::Suspend | Action::Resume, Phase::NeedsResync) if target.side == Side::Replica => {
+                return target.refuse_because(&NEEDS_RESYNC, "the primary must resynchronize the replica");
+            }
             (Action::Suspend | Action::Resume | Action::Resynchronize, Phase::Ready(_))
             | (Action::Suspend | Action::Resume, Phase::NeedsResync) => return target.refuse_state(),
             (Action::Suspend, _) if pair.paused_at.is_none() => {

@@ -141,6 +141,8 @@ pub enum PresetError {
     NoCsv { version: WindowsVersion },
     /// The version does not know the witness.
     Witness { witness: WitnessKind, version: WindowsVersion },
+    /// The version lacks the cloud witness of a preset that offers no other.
+    NoCloudWitness { version: WindowsVersion },
     /// The version does not offer guests this storage.
     Storage(GuestStorage, WindowsVersion),
     /// A disk witness was asked for beside an SMB share.
@@ -182,6 +184,9 @@ impl std::fmt::Display for PresetError {
                     "{version} has no Cluster Shared Volumes, which this preset needs. Choose 2008R2 or later."
                 )
             }
+            Self::NoCloudWitness { version } => {
+                write!(f, "{version} has no cloud witness, which this preset needs. Choose 2016 or later.")
+            }
             Self::Witness { witness, version } => {
                 write!(
                     f,
@@ -215,9 +220,8 @@ impl Preset {
                 spaces::check(nodes, witness, version).map_err(PresetError::Spaces)
             }
             Self::TwoSites { link, .. } if !link.is_possible() => Err(PresetError::Link),
-            Self::TwoSites { version, .. } => {
-                Self::Cluster { nodes: 4, witness: WitnessKind::Cloud, version }.check()
-            }
+            Self::TwoSites { version, .. } if lab_cluster::rules(version).cloud_witness => Ok(()),
+            Self::TwoSites { version, .. } => Err(PresetError::NoCloudWitness { version }),
             Self::TwoNodeCsv(version) | Self::ThreeDesigns(version) => check_csv(version),
             Self::GuestCluster { hosts, nodes, storage, witness, version } => {
                 check_csv(version)?;
