@@ -11,7 +11,7 @@ use lab_shell::{ErrorRecord, IsOver, Item, Offer, REAL_FOLDER, Run, Shell, Value
 use lab_world::preset::Preset;
 
 use crate::answers::Answers;
-use crate::folder::{Effect, Folder};
+use crate::folder::Folder;
 use crate::output::{self, Error};
 use crate::plan::OwnCluster;
 use crate::{colour, interrupt};
@@ -27,6 +27,8 @@ pub(crate) struct Setup {
     pub(crate) version: Option<String>,
     pub(crate) host: Option<String>,
     pub(crate) dir: Option<PathBuf>,
+    /// `--allow-delete`
+    pub(crate) allows_delete: bool,
     pub(crate) cluster: Option<Box<OwnCluster>>,
 }
 
@@ -55,7 +57,7 @@ impl Setup {
                 Some(Value::Date(now)) => Some(*now),
                 _ => None,
             };
-            let folder = Rc::new(Folder::open(dir, now)?);
+            let folder = Rc::new(Folder::open(dir, self.allows_delete, now)?);
             console.shell.mount(folder.clone()).map_err(|error| refusal_error("--dir", &error))?;
             console.folder = Some(folder);
         }
@@ -87,7 +89,7 @@ impl Setup {
         let mut text: String = paths.iter().map(|path| format!("wolfpack: {path} was not saved\n")).collect();
         text += &match &self.dir {
             Some(dir) => format!(
-                "  To keep a file, write it in {REAL_FOLDER}, which is the folder '{}', and not in a remote block.\n",
+                "  To keep a file, write it in {REAL_FOLDER}, which is the folder '{}', and not on another computer.\n",
                 dir.display()
             ),
             None => "  To keep a file, add --dir FOLDER, and write it in the working folder.\n".to_owned(),
@@ -142,27 +144,20 @@ impl Console {
         Ok(())
     }
 
-    /// Saves the real files of a run. Existing ones change only if nothing speaks against it: neither `objection` nor
-    /// the files in memory that end with the run. Returns the sentence that says why changes were dropped, if any were.
+    /// See [`Folder::save`].
     pub(crate) fn save_files(
         &self,
         objection: Option<&str>,
         has_unsaved: bool,
     ) -> Result<Option<String>, Error> {
         let Some(folder) = &self.folder else { return Ok(None) };
-        // The unsaved file may be the backup of what was removed.
-        let lacks_backup = has_unsaved && folder.effect() == Effect::Removes;
-        let objection =
-            objection.or(lacks_backup.then_some("removed files, and wrote others that are not saved"));
         let _saving = interrupt::defer();
-        match objection.filter(|_| folder.effect() != Effect::None) {
-            None => folder.save_all().map(|()| None),
-            Some(why) => folder.save_new().map(|()| {
-                Some(format!(
-                    "wolfpack: no existing file was changed, moved or deleted, because the script {why}\n"
-                ))
-            }),
-        }
+        folder.save(objection, has_unsaved)
+    }
+
+    /// See [`Folder::begin_script`].
+    pub(crate) fn begin_script(&self) {
+        self.folder.iter().for_each(|folder| folder.begin_script());
     }
 
     /// The files in memory that scripts have written since the last call.
@@ -175,14 +170,16 @@ impl Console {
     }
 }
 
-/// Why a run's changes to real files may be unintended. The text continues a sentence after "the script".
+/// Why a run was not clean, and so may change no existing file. The text continues a sentence after "the script".
 pub(crate) fn objection(run: &Run, has_shown_error: bool) -> Option<&'static str> {
-    match run.doubt() {
-        _ if !run.is_done() => Some("was stopped"),
-        Some(doubt) => Some(doubt),
-        None if !run.gaps().is_empty() => Some("met a gap in the lab"),
-        None if has_shown_error || run.error().is_some() => Some("had an error"),
-        None => (run.exit_code() != 0).then_some("exited with a status other than 0"),
+    if !run.is_done() {
+        Some("was stopped")
+    } else if !run.gaps().is_empty() {
+        Some("met a gap in the lab")
+    } else if has_shown_error || run.error().is_some() {
+        Some("had an error")
+    } else {
+        (run.exit_code() != 0).then_some("exited with a status other than 0")
     }
 }
 

@@ -103,6 +103,6 @@ fn perform(script: &mut Script, task: Task) -> Result<(), Error> {
         Task::Link { seed, has_real_names } => link::link(script, seed, has_real_names),
         Task::Explore { seed, pairs, json } => explore::explore(script, seed, pairs, json),
         Task::Sweep { seeds, json } => sweep::sweep(script, seeds, json),
-        Task::Shard { seeds } => shard::write(script, seeds),
+        Task::Shard { seeds } => shard::write(script, seeds).map(|()| script.accept_unclean_runs()),
     }
 }

@@ -2,6 +2,7 @@
 //!
 //! Windows PowerShell decodes a program's output in the console's code page before `>` saves it, which ruins accents.
 
+use std::collections::BTreeSet;
 use std::fs::{self, File, OpenOptions};
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
@@ -17,6 +18,9 @@ pub(crate) const BYTE_ORDER_MARK: &str = "\u{feff}";
 /// `ERROR_SHARING_VIOLATION` of Windows.
 const FILE_IN_USE: i32 = 32;
 
+/// The name of a draft has the number of its process between these.
+const DRAFT: (&str, &str) = (".wolfpack-", ".tmp");
+
 static REDIRECTION: OnceLock<OutFile> = OnceLock::new();
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -27,7 +31,7 @@ pub(crate) enum Encoding {
     Ascii,
 }
 
-/// Is written when the work has ended. An older file is replaced only by the result of a call that has succeeded.
+/// Is written when the work has ended. An older file is replaced only by the result of a clean run.
 #[derive(Debug)]
 pub(crate) struct OutFile {
     path: PathBuf,
@@ -35,6 +39,8 @@ pub(crate) struct OutFile {
     /// The results so far.
     text: Mutex<String>,
     is_read: AtomicBool,
+    /// Why a script's run was not clean.
+    objection: OnceLock<&'static str>,
 }
 
 impl OutFile {
@@ -50,12 +56,17 @@ impl OutFile {
                 "it is not a text file, so it cannot be an earlier result; name another file",
             ));
         }
-        Ok(Self { path, encoding, text: Mutex::default(), is_read: false.into() })
+        Ok(Self { path, encoding, text: Mutex::default(), is_read: false.into(), objection: OnceLock::new() })
     }
 
     /// A script has read this file, so it stays.
     pub(crate) fn note_read(&self, file: &Path) {
         self.is_read.fetch_or(Input::File(file.into()).is_at(&self.path), Ordering::Relaxed);
+    }
+
+    /// A script's run was not clean, so an older file stays. `why` continues a sentence after "the script".
+    pub(crate) fn note_objection(&self, why: &'static str) {
+        self.objection.get_or_init(|| why);
     }
 
     fn text(&self) -> MutexGuard<'_, String> {
@@ -70,7 +81,9 @@ impl OutFile {
             return Err(overwrite_error(&out.path));
         }
         let _saving = interrupt::defer();
-        out.save(result.is_ok()).and(result)
+        let keeps_older_file = out.objection.get().is_some() && out.path.is_file();
+        out.save(result.is_ok()).and(result)?;
+        if keeps_older_file { Err(Error::Reported) } else { Ok(()) }
     }
 
     /// The file that collects the results, if there is one.
@@ -88,15 +101,20 @@ impl OutFile {
     /// A result that does not reach the file is printed, so that neither the old one nor the new one is lost.
     pub(crate) fn save(&self, has_succeeded: bool) -> Result<(), Error> {
         let (text, name) = (std::mem::take(&mut *self.text()), self.path.display());
-        match (self.path.is_file(), has_succeeded, text.is_empty()) {
-            (_, false, true) => (),
-            (true, true, true) => {
-                output::note(&format!("{name} was not replaced, because the result is empty"))
+        let why = match self.objection.get() {
+            _ if !has_succeeded => Some("the exit status is not 0".to_owned()),
+            objection => objection.map(|why| format!("the script {why}")),
+        };
+        match (self.path.is_file(), why, text.is_empty()) {
+            (_, _, true) if !has_succeeded => (),
+            (true, why, true) => {
+                let why = why.as_deref().unwrap_or("the result is empty");
+                output::note(&format!("{name} was not replaced, because {why}"))
             }
-            (true, false, false) => {
+            (true, Some(why), false) => {
                 output::print(&text).ok();
                 output::note(&format!(
-                    "{name} was not replaced, because the exit status is not 0; the result went to standard output"
+                    "{name} was not replaced, because {why}; the result went to standard output"
                 ));
             }
             _ => {
@@ -154,18 +172,48 @@ pub(crate) fn replace(path: &Path, mut content: impl Read) -> io::Result<()> {
     if permissions.as_ref().is_some_and(fs::Permissions::readonly) {
         return Err(io::Error::other("the file is read-only"));
     }
-    let draft = temporary_path_beside(path);
-    let mut file = File::create_new(&draft)?;
+    let (draft, mut file) = create_draft(path)?;
     // Some shares take no permissions.
     permissions.into_iter().for_each(|old| _ = file.set_permissions(old));
     let filled = io::copy(&mut content, &mut file);
     // Windows replaces no file that is open, and the content may come from the old one.
-    drop((file, content));
+    drop(content);
     filled.and_then(|_| fs::rename(&draft, path)).inspect_err(|_| _ = fs::remove_file(&draft))
 }
 
-pub(crate) fn temporary_path_beside(path: &Path) -> PathBuf {
-    path.with_file_name(format!(".wolfpack-{}.tmp", std::process::id()))
+/// The draft is locked while it is open. The system ends the lock with the process, which marks the draft as abandoned.
+fn create_draft(beside: &Path) -> io::Result<(PathBuf, File)> {
+    let draft =
+        std::path::absolute(beside)?.with_file_name(format!("{}{}{}", DRAFT.0, std::process::id(), DRAFT.1));
+    draft.parent().into_iter().for_each(remove_abandoned_drafts);
+    loop {
+        let file = File::create_new(&draft)?;
+        // Some shares have no locks. Another process may remove the draft just before it is locked.
+        if file.lock().is_err() || draft.exists() {
+            return Ok((draft, file));
+        }
+    }
+}
+
+/// Removes what killed processes have left in a folder. It lists each folder only once, because a run may write many files.
+pub(crate) fn remove_abandoned_drafts(folder: &Path) {
+    static TIDIED: Mutex<BTreeSet<PathBuf>> = Mutex::new(BTreeSet::new());
+    if !TIDIED.lock().unwrap_or_else(PoisonError::into_inner).insert(folder.into()) {
+        return;
+    }
+    let is_draft = |name: &str| {
+        let number = name.strip_prefix(DRAFT.0).and_then(|rest| rest.strip_suffix(DRAFT.1));
+        number.is_some_and(|it| it.parse::<u32>().is_ok())
+    };
+    for entry in fs::read_dir(folder).into_iter().flatten().flatten() {
+        if entry.file_name().to_str().is_some_and(is_draft)
+            && entry.file_type().is_ok_and(|it| it.is_file())
+            && let Ok(file) = File::open(entry.path())
+            && file.try_lock().is_ok()
+        {
+            fs::remove_file(entry.path()).ok();
+        }
+    }
 }
 
 fn check_path(path: &Path) -> Result<(), Error> {

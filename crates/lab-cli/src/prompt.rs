@@ -22,7 +22,9 @@ const HISTORY_ENTRIES: usize = 2_000;
 
 /// Runs what is typed, until `exit` or the end of the input.
 pub(crate) fn prompt(setup: &Setup, seed: u64) -> Result<(), Error> {
-    let mut prompt = Prompt { console: setup.open(seed)?, setup, unsaved: Vec::new(), objection: None };
+    let console = setup.open(seed)?;
+    let mut prompt =
+        Prompt { console, setup, unsaved: Vec::new(), objection: None, has_dropped_changes: false };
     let exit_code = if io::stdin().is_terminal() { prompt.run_interactive()? } else { prompt.run_piped()? };
     script::exit(exit_code)
 }
@@ -35,6 +37,8 @@ struct Prompt<'a> {
     /// Why existing real files stay as they are. A person can react to a failed command, so it then lasts for that
     /// command alone. Piped commands are one script, so it lasts to their end.
     objection: Option<&'static str>,
+    /// Whether a change to real files has not reached the disk.
+    has_dropped_changes: bool,
 }
 
 impl Prompt<'_> {
@@ -56,7 +60,7 @@ impl Prompt<'_> {
             let text = match editor.readline(&sign) {
                 Ok(text) => text,
                 Err(ReadlineError::Interrupted) => continue,
-                Err(ReadlineError::Eof) => return Ok(0),
+                Err(ReadlineError::Eof) => return Ok(editor.helper().expect("it was set above").status(0)),
                 Err(error) => return Err(unusable(error)),
             };
             editor.add_history_entry(&text).ok();
@@ -69,6 +73,7 @@ impl Prompt<'_> {
             }
             let prompt = editor.helper_mut().expect("it was set above");
             prompt.objection = None;
+            prompt.console.begin_script();
             if let Some(exit_code) = prompt.enter(&text)? {
                 return Ok(exit_code);
             }
@@ -86,7 +91,12 @@ impl Prompt<'_> {
                 return Ok(exit_code);
             }
         }
-        Ok(self.enter(&text)?.unwrap_or(0))
+        Ok(self.enter(&text)?.unwrap_or(self.status(0)))
+    }
+
+    /// The exit status of the program, which is not 0 if the disk lacks a change.
+    fn status(&self, exit_code: i64) -> i64 {
+        if exit_code == 0 { self.has_dropped_changes.into() } else { exit_code }
     }
 
     fn greet(&self) {
@@ -134,14 +144,16 @@ impl Prompt<'_> {
             output::stderr(&colour::warning("\nStopped. The lab is as it was before this command.\n"));
         }
         let mut unsaved = self.console.take_unsaved();
-        match self.console.save_files(self.objection, !unsaved.is_empty()) {
+        let saved = self.console.save_files(self.objection, !unsaved.is_empty());
+        self.has_dropped_changes |= !matches!(saved, Ok(None));
+        match saved {
             Ok(dropped) => output::stderr(&colour::warning(&dropped.unwrap_or_default())),
             Err(error) => output::report(&error),
         }
         unsaved.retain(|path| !self.unsaved.contains(path));
         self.setup.warn_unsaved_files(&unsaved);
         self.unsaved.append(&mut unsaved);
-        Ok(exit_code)
+        Ok(exit_code.map(|code| self.status(code)))
     }
 }
 

@@ -9,6 +9,7 @@ use lab_shell::{Category, ErrorRecord, Gap, Item, REAL_FOLDER, Run, Shell};
 use crate::answers::Answers;
 use crate::console::{self, Setup};
 use crate::input::{Input, NamedText};
+use crate::out_file::OutFile;
 use crate::output::{self, Error};
 use crate::{colour, interrupt};
 
@@ -56,6 +57,8 @@ pub(crate) struct Script {
     /// Of all its runs, each once.
     gaps: Vec<Gap>,
     unsaved: Vec<String>,
+    /// Why one of its runs was not clean.
+    objection: Option<&'static str>,
     /// Why changes to real files were dropped.
     dropped: Vec<String>,
     /// A run has ended with this seed in place of the one that it was given.
@@ -81,7 +84,7 @@ impl ScriptRun {
             _ if self.mistake.is_some() => Err(Error::Reported),
             Some(OnGap::Fail) => Err(Error::Reported),
             Some(OnGap::Report) => Err(Error::Gap),
-            None if self.has_dropped_changes => Err(Error::Reported),
+            _ if self.has_dropped_changes => Err(Error::Reported),
             Some(OnGap::Allow) | None => Ok(()),
         }
     }
@@ -111,6 +114,7 @@ impl Script {
             answers: Answers::default(),
             gaps: Vec::new(),
             unsaved: Vec::new(),
+            objection: None,
             dropped: Vec::new(),
             own_seed: None,
         })
@@ -159,7 +163,9 @@ impl Script {
         let on_gap = (!run.gaps().is_empty()).then_some(self.order.on_gap);
         add_new(&mut self.gaps, run.gaps());
         let unsaved = console.take_unsaved();
-        let saved = console.save_files(console::objection(&run, has_error), !unsaved.is_empty());
+        let objection = console::objection(&run, has_error);
+        self.objection = self.objection.or(objection);
+        let saved = console.save_files(objection, !unsaved.is_empty());
         add_new(&mut self.unsaved, unsaved);
         self.own_seed = self.own_seed.or(Some(console.session.start().seed).filter(|own| *own != seed));
         let dropped = saved?;
@@ -179,6 +185,11 @@ impl Script {
         }
     }
 
+    /// For a result that records how each run went, and so is complete even if one was not clean.
+    pub(crate) fn accept_unclean_runs(&mut self) {
+        self.objection = None;
+    }
+
     /// Prints the error of the work, if any, and after it an ignored seed, the gaps and what was not saved.
     pub(crate) fn close(self, result: Result<(), Error>) -> Result<(), Error> {
         let result = result.inspect_err(output::report).map_err(|error| Error::Exit(error.exit_code()));
@@ -186,6 +197,9 @@ impl Script {
             output::note(&format!(
                 "the lab ran with its own seed {seed}, not with yours; remove -Seed from Use-LabPreset"
             ));
+        }
+        if let (Some(out), Some(why)) = (OutFile::current(), self.objection) {
+            out.note_objection(why);
         }
         self.order.setup.warn_unsaved_files(&self.unsaved);
         print_gaps(&self.gaps);
@@ -247,7 +261,8 @@ fn add_new<T: PartialEq>(known: &mut Vec<T>, mut more: Vec<T>) {
 
 /// True if the error is about a value that is never valid, whatever the state of the lab.
 fn is_wrong_value(error: &ErrorRecord) -> bool {
-    const REFUSED_VALUES: [&str; 3] = ["QuantityOutOfRange", "PropertyOutOfBounds", "NameUnusable"];
+    const REFUSED_VALUES: [&str; 4] =
+        ["OutOfRange", "QuantityOutOfRange", "PropertyOutOfBounds", "NameUnusable"];
     let is_value = matches!(error.category, Category::InvalidArgument | Category::InvalidType);
     is_value || REFUSED_VALUES.contains(&&*error.id)
 }

@@ -41,7 +41,9 @@ pub struct Files {
     /// Code is running that the `-WhatIf` of its caller does not reach. It may change only real files that are new.
     pub(crate) is_dry_run: bool,
     /// Code is running on another computer, whose [`REAL_FOLDER`] is in memory like the rest of its drive.
-    pub is_elsewhere: bool,
+    pub(crate) is_elsewhere: bool,
+    /// See [`Self::mount`].
+    home: Option<Rc<str>>,
 }
 
 #[derive(Clone)]
@@ -123,6 +125,7 @@ impl Files {
             real: None,
             is_dry_run: false,
             is_elsewhere: false,
+            home: None,
         };
         for folder in FOLDERS {
             files.make_folder(folder).expect("an empty drive has room for the first folders");

@@ -219,7 +219,7 @@ impl Invocation<'_> {
             self.play(&script, &mut should_continue).await.err().and_then(lab_script::eval::Stop::into_error)
         {
             self.session().restore(before);
-            self.outside_mut::<Lab>().entered = entered;
+            self.enter_named(entered);
             if !only_warns(&error) {
                 return Err(in_scenario(error));
             }

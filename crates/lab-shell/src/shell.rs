@@ -102,9 +102,9 @@ impl Shell {
         self.interpreter.files().write(path, text, false)
     }
 
-    /// Shows a real folder on drive C:, and makes it the current one.
+    /// Shows a real folder on drive C:, and makes it the current one. Of the hosts, only the entered one has it.
     pub fn mount(&mut self, folder: Rc<dyn RealFolder>) -> Result<(), ErrorRecord> {
-        self.interpreter.files().mount(folder)
+        self.interpreter.files().mount(folder, self.entered.as_ref().map(Name::as_str))
     }
 
     /// The current folder.

@@ -394,7 +394,7 @@ fn script_command(name: &'static str, about: &'static str, examples: &str) -> Co
         .arg(flag("strict", "Exit with 1, not 3, if the script meets a gap in the lab"))
 }
 
-fn setup_options() -> [Arg; 4] {
+fn setup_options() -> [Arg; 5] {
     [
         preset(),
         option("era", "VERSION", "").help("The preset's version of Windows Server; 2022 by default"),
@@ -402,9 +402,10 @@ fn setup_options() -> [Arg; 4] {
         path_option(
             "dir",
             "FOLDER",
-            "The working folder; scripts read, write and delete real files there, and nowhere else",
+            "The working folder; scripts read and write real files there, and nowhere else",
         )
         .value_hint(ValueHint::DirPath),
+        flag("allow-delete", "Let a clean run delete, move, empty or copy over the files that --dir held"),
     ]
 }
 

@@ -242,7 +242,11 @@ impl<'a> Given<'a> {
             return Err(usage("--dir takes the name of a folder; for the current one, write --dir ."));
         }
         let (preset, version, host) = (self.one("preset"), self.one("era"), self.one("on"));
-        let setup = Setup { preset, version, host, dir, cluster: self.own_cluster()? };
+        let allows_delete = self.has("allow-delete");
+        if allows_delete && dir.is_none() {
+            return Err(usage("--allow-delete needs a working folder; add --dir FOLDER"));
+        }
+        let setup = Setup { preset, version, host, dir, allows_delete, cluster: self.own_cluster()? };
         if !setup.has_lab() && (setup.version.is_some() || setup.host.is_some()) {
             let option = if setup.host.is_some() { "--on" } else { "--era" };
             return Err(usage(format!(
@@ -370,7 +374,8 @@ impl<'a> Given<'a> {
         let cluster = match script {
             Some(source) => {
                 let version = self.one("era").filter(|_| preset.is_some());
-                let setup = Setup { preset, version, host: None, dir: None, cluster: None };
+                let setup =
+                    Setup { preset, version, host: None, dir: None, allows_delete: false, cluster: None };
                 let (arguments, on_gap) = (Vec::new(), OnGap::Report);
                 plan::Cluster::Script(
                     script::Order { source, arguments, setup, on_gap, is_seed_given: false },

@@ -1,14 +1,14 @@
 //! The folder of `--dir`: the only real files that a script can reach.
 //!
 //! A script works on a [`Tree`] in memory, which shows the folder with the script's changes. They reach the disk when
-//! the run has ended.
+//! the run has ended, and only [`Folder::save`] decides which of them do.
 
 mod encoding;
 mod save;
 mod tree;
 
 use std::cell::RefCell;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, ErrorKind, Read};
 use std::path::{Path, PathBuf};
 use std::{fs, path};
@@ -17,10 +17,9 @@ use lab_shell::value::DateTime;
 use lab_shell::{Change, RealEntry, RealFolder, TextStyle, file_text};
 
 use self::encoding::Format;
-pub(crate) use self::tree::Effect;
-use self::tree::{Place, Tree};
+use self::tree::{Effect, Place, Tree};
 use crate::input;
-use crate::out_file::OutFile;
+use crate::out_file::{self, OutFile};
 use crate::output::Error;
 
 #[expect(clippy::disallowed_types, reason = "real files have real times")]
@@ -29,11 +28,17 @@ type RealTime = std::time::SystemTime;
 /// The same limit as for a script.
 const MAX_READ_BYTES: usize = 4 << 20;
 const MAX_LISTED: usize = 100_000;
+/// The most files that a message names.
+const MAX_NAMED: usize = 20;
 const NANOS_PER_TICK: u128 = 100;
 
 pub(crate) struct Folder {
     root: PathBuf,
+    /// `--allow-delete`
+    allows_delete: bool,
     tree: RefCell<Tree>,
+    /// What earlier commands of the same script have made on the disk. The script may delete these.
+    own: RefCell<BTreeSet<PathBuf>>,
     /// The moment of opening, on this computer and in the lab.
     opened: (RealTime, Option<DateTime>),
     /// When, in the lab's time, scripts have written these files.
@@ -41,7 +46,11 @@ pub(crate) struct Folder {
 }
 
 impl Folder {
-    pub(crate) fn open(path: &Path, now_in_lab: Option<DateTime>) -> Result<Self, Error> {
+    pub(crate) fn open(
+        path: &Path,
+        allows_delete: bool,
+        now_in_lab: Option<DateTime>,
+    ) -> Result<Self, Error> {
         let root = fs::read_dir(path).and_then(|_| path::absolute(path)).map_err(|error| {
             let why = match error.kind() {
                 _ if path.is_file() => "it is a file; give --dir a folder".into(),
@@ -50,28 +59,60 @@ impl Folder {
             };
             Error::File(path.display().to_string(), why)
         })?;
-        let tree = Tree::new(root.clone()).into();
-        Ok(Self { root, tree, opened: (RealTime::now(), now_in_lab), written: RefCell::default() })
+        out_file::remove_abandoned_drafts(&root);
+        let (tree, opened) = (Tree::new(root.clone()).into(), (RealTime::now(), now_in_lab));
+        Ok(Self { root, allows_delete, tree, own: RefCell::default(), opened, written: RefCell::default() })
     }
 
-    /// What the waiting changes would do to the files that were there before the run.
-    pub(crate) fn effect(&self) -> Effect {
-        self.tree.borrow().effect
-    }
-
-    /// Makes all waiting changes on the disk.
-    pub(crate) fn save_all(&self) -> Result<(), Error> {
-        save::all(&self.root, &self.take_tree().steps)
-    }
-
-    /// Saves only the files and folders that the disk lacks, and drops all other changes.
-    pub(crate) fn save_new(&self) -> Result<(), Error> {
+    /// Makes the waiting changes on the disk. New files are always saved. Existing ones change all or not at all, because
+    /// one change may rely on another. Returns the message that names the files that were kept, if any were.
+    ///
+    /// `objection` says why the run was not clean. `has_unsaved` says that it wrote files that end with it.
+    pub(crate) fn save(&self, objection: Option<&str>, has_unsaved: bool) -> Result<Option<String>, Error> {
+        let mut tree = self.tree.replace(Tree::new(self.root.clone()));
+        let emptied = tree.emptied();
+        tree.effects.extend(emptied.into_iter().map(|path| (path, Effect::Removes)));
+        let mut own = self.own.borrow_mut();
+        let removes =
+            tree.effects.iter().any(|(path, effect)| *effect == Effect::Removes && !own.contains(path));
+        let needs_flag = removes && !self.allows_delete;
+        let why = match objection {
+            _ if tree.effects.is_empty() => None,
+            Some(why) => Some(why),
+            None if needs_flag => Some("would delete, move, empty or copy over existing files"),
+            // The unsaved file may be the backup of what was removed.
+            None => (removes && has_unsaved).then_some("removed files, and wrote others that are not saved"),
+        };
+        let Some(why) = why else {
+            save::all(&self.root, &tree.steps)?;
+            let made = tree.own_paths(&own);
+            own.extend(made);
+            return Ok(None);
+        };
         self.written.borrow_mut().clear();
-        save::new_only(&self.root, &self.take_tree().top)
+        save::new_only(&self.root, &tree.top, &mut own)?;
+        Ok(Some(self.describe_kept(&tree, why, needs_flag)))
     }
 
-    fn take_tree(&self) -> Tree {
-        self.tree.replace(Tree::new(self.root.clone()))
+    fn describe_kept(&self, tree: &Tree, why: &str, needs_flag: bool) -> String {
+        let mut text =
+            format!("wolfpack: no existing file was changed, moved or deleted, because the script {why}\n");
+        for path in tree.effects.keys().take(MAX_NAMED) {
+            text += &format!("  kept {}\n", path.strip_prefix(&self.root).unwrap_or(path).display());
+        }
+        if tree.effects.len() > MAX_NAMED {
+            text += &format!("  and {} more\n", tree.effects.len() - MAX_NAMED);
+        }
+        if needs_flag {
+            text +=
+                "  To let a clean run delete, move, empty or copy over existing files, add --allow-delete.\n";
+        }
+        text
+    }
+
+    /// From now on, all that the disk has counts as the user's.
+    pub(crate) fn begin_script(&self) {
+        self.own.borrow_mut().clear();
     }
 
     /// A link that cannot be followed shows as an empty file, so that it can be seen and removed.
@@ -203,9 +244,6 @@ fn write(tree: &mut Tree, place: Place, text: &str, style: &TextStyle, appends: 
     };
     let format = own.with(style)?;
     let bytes = format.encode(text, style, appends && has_content)?;
-    if text.is_empty() && !appends {
-        tree.note_removal(&place)?;
-    }
     tree.write(&place, bytes, appends)?;
     tree.node(&place)?.format = Some(format);
     Ok(place.shown)

@@ -1,11 +1,12 @@
 //! Writes the changes of a run to the disk.
 
+use std::collections::BTreeSet;
 use std::fs::{self, File, OpenOptions};
 use std::io::{self, Read, Write};
 use std::path::{Path, PathBuf};
 
 use super::tree::{Content, Names, Node, Step};
-use crate::out_file::{replace, temporary_path_beside, unwritable};
+use crate::out_file::{replace, unwritable};
 use crate::output::Error;
 
 /// Stops at the first change that fails, because a later one may remove the original of a failed copy.
@@ -21,8 +22,8 @@ pub(super) fn all(root: &Path, steps: &[(Names, Step)]) -> Result<(), Error> {
     })
 }
 
-/// Saves what the script has made, unless the disk has something else at its place.
-pub(super) fn new_only(folder: &Path, node: &Node) -> Result<(), Error> {
+/// Saves what the script has made, unless the disk has something else at its place. Adds the paths to `saved`.
+pub(super) fn new_only(folder: &Path, node: &Node, saved: &mut BTreeSet<PathBuf>) -> Result<(), Error> {
     let Content::Folder(Some(children)) = &node.content else { return Ok(()) };
     for ((_, name), child) in children {
         let path = folder.join(name);
@@ -36,10 +37,11 @@ pub(super) fn new_only(folder: &Path, node: &Node) -> Result<(), Error> {
                 if is_new {
                     fs::create_dir_all(&path).map_err(|error| unwritable(&path, &error))?;
                 }
-                new_only(&path, child)?;
+                new_only(&path, child, saved)?;
             }
-            _ => (),
+            _ => continue,
         }
+        saved.extend(is_new.then_some(path));
     }
     Ok(())
 }
@@ -95,9 +97,10 @@ fn rename(from: &Path, to: &Path) -> io::Result<()> {
     if from.to_string_lossy().to_lowercase() != to.to_string_lossy().to_lowercase() {
         return fs::rename(from, to);
     }
-    let draft = temporary_path_beside(from);
-    fs::rename(from, &draft)?;
-    fs::rename(&draft, to).inspect_err(|_| _ = fs::rename(&draft, from))
+    // It is not named like a draft, which a later run would remove if this one were killed.
+    let third = from.with_added_extension(format!("renamed-{}", std::process::id()));
+    fs::rename(from, &third)?;
+    fs::rename(&third, to).inspect_err(|_| _ = fs::rename(&third, from))
 }
 
 /// A hard link may have its other name outside the folder.

@@ -3,12 +3,13 @@
 //! A path on the disk is only ever the root, followed by names from a listing. A link is replaced by the names of its
 //! target below the root. So no path leads out, whether the root is on a drive or on a share.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs::{self, File, Metadata, OpenOptions};
 use std::io::{self, ErrorKind, Read};
 use std::path::{Path, PathBuf};
 
 use super::encoding::Format;
+use super::first_bytes;
 use crate::windows;
 
 /// The most that the waiting changes of one run may hold.
@@ -23,16 +24,17 @@ pub(super) struct Tree {
     pub(super) top: Node,
     /// The changes, in order.
     pub(super) steps: Vec<(Names, Step)>,
-    pub(super) effect: Effect,
+    /// What the steps do to things that the disk has, by their paths there.
+    pub(super) effects: BTreeMap<PathBuf, Effect>,
     waiting_bytes: usize,
 }
 
-/// What a run does to the files and folders that were there before it.
+/// What a run does to a file or folder that the disk has.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Effect {
-    None,
+pub(super) enum Effect {
+    /// Writes to it.
     Changes,
-    /// Or empties.
+    /// Deletes it, moves it away, or puts another file in its place.
     Removes,
 }
 
@@ -197,6 +199,12 @@ fn check_name(name: &str) -> io::Result<()> {
     Err(io::Error::other(fault))
 }
 
+/// Whether it is only white space, in any encoding. `'' > file` writes a line end.
+fn is_blank(bytes: &[u8]) -> bool {
+    let mark = encoding_rs::Encoding::for_bom(bytes).map_or(0, |(_, length)| length);
+    bytes[mark..].iter().all(|byte| *byte == 0 || byte.is_ascii_whitespace())
+}
+
 fn not_found() -> io::Error {
     io::Error::new(ErrorKind::NotFound, "there is no such file or folder")
 }
@@ -204,7 +212,7 @@ fn not_found() -> io::Error {
 impl Tree {
     pub(super) fn new(root: PathBuf) -> Self {
         let top = Node::new(Some(root.clone()), Content::Folder(None));
-        Self { root, top, steps: Vec::new(), effect: Effect::None, waiting_bytes: 0 }
+        Self { root, top, steps: Vec::new(), effects: BTreeMap::new(), waiting_bytes: 0 }
     }
 
     /// The place of a script's path, whose case does not matter. If it ends in a link, that is the link itself.
@@ -287,16 +295,42 @@ impl Tree {
         Ok(())
     }
 
-    /// Raises the effect of the run, if the disk had what is at this place.
+    /// Notes the effect, if the disk has what is at this place.
     fn note(&mut self, place: &Place, effect: Effect) -> io::Result<()> {
-        if self.find(&place.names)?.is_some_and(|node| node.origin.is_some()) {
-            self.effect = self.effect.max(effect);
+        if let Some(origin) = self.find(&place.names)?.and_then(|node| node.origin.clone()) {
+            let known = self.effects.entry(origin).or_insert(effect);
+            *known = effect.max(*known);
         }
         Ok(())
     }
 
-    pub(super) fn note_removal(&mut self, place: &Place) -> io::Result<()> {
-        self.note(place, Effect::Removes)
+    /// The paths on the disk that the run has made, or that were among `own` before it moved them.
+    pub(super) fn own_paths(&self, own: &BTreeSet<PathBuf>) -> Vec<PathBuf> {
+        let is_own = |node: &Node| node.origin.as_ref().is_none_or(|origin| own.contains(origin));
+        self.visited().into_iter().filter(|(_, node)| is_own(node)).map(|(path, _)| path).collect()
+    }
+
+    /// The files on the disk that have text, and would end up with none.
+    pub(super) fn emptied(&self) -> Vec<PathBuf> {
+        let emptied = |(_, node): (PathBuf, &Node)| {
+            let Content::File(Bytes { source: None, added }) = &node.content else { return None };
+            let was_blank =
+                |origin: &PathBuf| File::open(origin).and_then(first_bytes).is_ok_and(|it| is_blank(&it));
+            node.origin.clone().filter(|origin| is_blank(added) && !was_blank(origin))
+        };
+        self.visited().into_iter().filter_map(emptied).collect()
+    }
+
+    /// All that is in the folders that have been listed, with the paths that it has after the run.
+    fn visited(&self) -> Vec<(PathBuf, &Node)> {
+        let (mut all, mut rest) = (Vec::new(), vec![(self.root.clone(), &self.top)]);
+        while let Some((path, node)) = rest.pop() {
+            if let Content::Folder(Some(children)) = &node.content {
+                rest.extend(children.iter().map(|((_, name), child)| (path.join(name), child)));
+            }
+            all.push((path, node));
+        }
+        all
     }
 
     /// The file to write to, which is made if need be. Tries the disk now, so that the script learns of a locked file.
@@ -337,6 +371,7 @@ impl Tree {
         self.reserve(bytes.added.len())?;
         let node = self.open(to)?;
         *node = Node::new(node.origin.take(), Content::File(bytes));
+        self.note(to, Effect::Removes)?;
         self.steps.push((to.names.clone(), Step::CopyFrom(from.names.clone())));
         Ok(())
     }
@@ -360,7 +395,7 @@ impl Tree {
     /// Removes a link itself, not what it leads to.
     pub(super) fn remove(&mut self, place: &Place) -> io::Result<()> {
         self.slot(&place.names)?;
-        self.note_removal(place)?;
+        self.note(place, Effect::Removes)?;
         let (folder, key) = self.slot(&place.names)?;
         folder.remove(&key).ok_or_else(not_found)?;
         self.steps.push((place.names.clone(), Step::Remove));
@@ -381,8 +416,8 @@ impl Tree {
         }
         self.slot(&to.names)?;
         self.reserve(0)?;
-        self.note(from, Effect::Changes)?;
-        self.note(to, Effect::Changes)?;
+        self.note(from, Effect::Removes)?;
+        self.note(to, Effect::Removes)?;
         let (folder, key) = self.slot(&from.names)?;
         let node = folder.remove(&key).ok_or_else(not_found)?;
         let (folder, key) = self.slot(&to.names)?;

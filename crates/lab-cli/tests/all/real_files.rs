@@ -4,9 +4,9 @@ use std::fs;
 
 use crate::folder::{Folder, native};
 
-/// Runs the commands with `in` as their folder. Returns standard output and standard error.
+/// Runs the commands with `in` as their folder, and lets them delete. Returns standard output and standard error.
 fn run(folder: &Folder, commands: &str) -> (String, String) {
-    let (printed, said, _) = folder.answer(&["-c", commands, "--dir", "in"], "");
+    let (printed, said, _) = folder.answer(&["-c", commands, "--dir", "in", "--allow-delete"], "");
     (printed, said)
 }
 
@@ -79,12 +79,12 @@ fn an_oversized_file_is_reported_even_if_the_script_hides_errors() {
 }
 
 #[test]
-fn a_script_never_deletes_a_real_file_that_windows_would_preserve() {
+fn even_with_allow_delete_a_script_deletes_no_file_that_windows_would_preserve() {
     let folder = Folder::new("loss");
     let files = [("in/a1.txt", "a"), ("in/b.txt", "b"), ("in/logs/c.keep", "c"), ("in/d.dat", "\0\0\u{1}")];
     files.iter().for_each(|(name, text)| folder.write(name, text));
     for (commands, words) in [
-        (r"cd C:\Logs; del *.txt", "failed to change its folder"),
+        (r"cd C:\Logs; del *.txt", "had an error"),
         (r"try { Add-Type Nothing } catch { }; Clear-Content b.txt; del logs -Recurse", "met a gap"),
         (r"Add-Type Nothing; del * -Recurse -Force -ErrorAction Ignore", "met a gap"),
         (r"Use-LabPreset cluster -Era 2019; cd C:\Logs; del \\N1\C$\Work\b.txt", "another computer"),
@@ -93,7 +93,7 @@ fn a_script_never_deletes_a_real_file_that_windows_would_preserve() {
         (r"1 > \\other\C$\Work\b.txt; del \\other\C$\Work\b.txt", ""),
         (r"del C:\* -Recurse -Include *.txt", ""),
         (r"copy b.txt C:\Temp; del b.txt", "not saved"),
-        (r"1 > e; move b.txt e -Force; cd C:\Logs; del e; move e b.txt", "failed to change"),
+        (r"1 > e; move b.txt e -Force; cd C:\Logs; del e; move e b.txt", "had an error"),
         ("del logs -Recurse -Exclude *.keep", r"-Exclude names logs\c.keep"),
         ("del -LiteralPath 'a[1].txt'", "does not exist"),
         ("1 > 'a[1].txt'; $file = dir -LiteralPath 'a[1].txt'; $file, $file | del", "does not exist"),
@@ -107,8 +107,10 @@ fn a_script_never_deletes_a_real_file_that_windows_would_preserve() {
         (r"Use-LabPreset cluster -Era 2019; copy b.txt \\N2\C$\Work\; del b.txt", "another computer"),
         (r"gc b.txt | Set-Content C:\Temp\b.txt; del b.txt", "not saved"),
         ("del b.txt -Confirm", ""),
-        ("dir $unset -Recurse -File | del", "gave $null"),
-        ("del * -Include $unset -Recurse", "gave $null"),
+        (r#"Remove-Item ".\$env:LOGDIR\*.txt""#, "no value for $env:LOGDIR"),
+        (r#"Set-Location "$env:LOGDIR"; Remove-Item *.txt"#, "no value for $env:LOGDIR"),
+        (r"Get-ChildItem C:\Work -Include *.txt | Remove-Item", ""),
+        ("Use-LabPreset cluster -Era 2019; Enter-PSSession N2; del *.txt", ""),
         (
             "Use-LabPreset cluster -Era 2019; $WhatIfPreference = $true; icm N1 { Set-Content b.txt y }",
             "not saved",
@@ -127,6 +129,85 @@ fn a_script_never_deletes_a_real_file_that_windows_would_preserve() {
     let own = r"Add-Type Nothing; $null = mkdir new; 1 > new\a; del new -Recurse; Test-Path new";
     assert_eq!(run(&folder, own).0, "False\n");
     assert_eq!(run(&folder, "(New-Item hkg.csv -ItemType File).PSIsContainer").0, "False\n");
+}
+
+#[test]
+fn losing_an_existing_file_needs_allow_delete() {
+    for (commands, kept) in [
+        ("del a.txt", "a.txt"),
+        ("[IO.File]::Delete('C:\\Work\\a.txt')", "a.txt"),
+        ("del a.txt; 'new' > a.txt", "a.txt"),
+        ("del logs -Recurse", "logs"),
+        ("del empty", "empty"),
+        ("ren a.txt z.txt", "a.txt"),
+        ("ren logs old", "logs"),
+        ("$null = mkdir t; move a.txt t; del t -Recurse", "a.txt"),
+        ("1 > t; move t a.txt -Force", "a.txt"),
+        ("copy b.txt a.txt", "a.txt"),
+        ("Clear-Content a.txt", "a.txt"),
+        ("'' > a.txt", "a.txt"),
+        ("'' | Out-File a.txt Unicode", "a.txt"),
+        ("$null = New-Item a.txt -Force", "a.txt"),
+        ("cd C:\\Logs -ErrorAction Ignore; dir $unset -File | del", "b.txt"),
+    ] {
+        for words in [&["-c", commands][..], &["console"]] {
+            let folder = Folder::new("kept");
+            let files = [("in/a.txt", "a"), ("in/b.txt", "b"), ("in/logs/c.txt", "c")];
+            files.iter().for_each(|(name, text)| folder.write(name, text));
+            fs::create_dir(folder.0.join("in/empty")).unwrap();
+            let (_, said, status) = folder.answer(&[words, &["--dir", "in"]].concat(), commands);
+            assert!(
+                said.contains(&format!("kept {kept}\n")) && said.contains("--allow-delete"),
+                "{commands}: {said}"
+            );
+            assert!(files.iter().all(|(name, text)| folder.read(name) == *text), "{commands}");
+            assert_eq!((status, folder.0.join("in/empty").is_dir()), (1, true), "{commands}");
+            let (_, said, status) =
+                folder.answer(&[words, &["--dir", "in", "--allow-delete"]].concat(), commands);
+            assert_eq!((said.as_str(), status), ("", 0), "{commands}");
+        }
+    }
+}
+
+#[test]
+fn a_clean_run_replaces_text_and_deletes_its_own_files_without_allow_delete() {
+    let commands =
+        "Clear-Content own.txt; 'new' >> own.txt\n$null = mkdir t; 1 > t\\a\nmove t\\a b\ndel t, b\n";
+    for words in [&["-c", commands][..], &["console"]] {
+        let folder = with_outside("own");
+        let (_, said, status) = folder.answer(&[words, &["--dir", "in"]].concat(), commands);
+        assert_eq!((said.as_str(), status, folder.read("in/own.txt").as_str()), ("", 0, "new\n"));
+        assert_eq!(fs::read_dir(folder.0.join("in")).unwrap().count(), 1);
+    }
+}
+
+#[test]
+fn an_entered_host_has_its_own_working_folder() {
+    let folder = with_outside("entered");
+    let console = ["console", "--preset", "two-node-csv", "--dir", "in", "--allow-delete"];
+    let commands =
+        "Enter-PSSession HV1\nRemove-Item *.txt\nTest-Path own.txt\nExit-PSSession\nTest-Path own.txt\n";
+    assert_eq!(folder.answer(&console, commands).0, "False\nTrue\n");
+    let commands =
+        "Test-Path own.txt\nEnter-PSSession HV2\nTest-Path own.txt\nEnter-PSSession HV1\nTest-Path own.txt\n";
+    assert_eq!(folder.answer(&[&console[..], &["--on", "hv1"]].concat(), commands).0, "True\nFalse\nTrue\n");
+}
+
+#[test]
+fn the_draft_of_a_killed_run_is_removed_but_that_of_a_running_one_stays() {
+    let folder = Folder::new("drafts");
+    let names = [
+        "in/.wolfpack-1.tmp",
+        "in/logs/.wolfpack-1.tmp",
+        ".wolfpack-1.tmp",
+        "in/.wolfpack-2.tmp",
+        "in/.wolfpack-my.tmp",
+    ];
+    names.iter().for_each(|name| folder.write(name, "half"));
+    let running = fs::File::open(folder.0.join(names[3])).unwrap();
+    running.lock().unwrap();
+    folder.answer(&["-c", r"1 > logs\a.txt; 2", "--dir", "in", "--out", "r.txt"], "");
+    assert_eq!(names.map(|name| folder.0.join(name).exists()), [false, false, false, true, true]);
 }
 
 #[test]
@@ -231,23 +312,18 @@ fn a_failed_run_saves_new_files_but_changes_no_existing_file() {
     files.iter().for_each(|(name, text)| folder.write(name, text));
     let changes =
         r"'' > a.txt; 1 >> b.txt; move c.txt d.txt -Force; ren logs old; $null = mkdir new; 2 > new\f.txt";
-    for (fault, status) in [
-        (r"cd D:\Logs", 3),
-        (r"cd C:\Logs -ErrorAction Ignore", 1),
-        (r"if (Test-Path D:\Logs) { cd D:\Logs }", 1),
-        ("$PROFILE", 3),
-        ("Write-Error no", 1),
-    ] {
+    for (fault, status) in [(r"cd D:\Logs", 3), (r"cd C:\Logs", 1), ("$PROFILE", 3), ("Write-Error no", 1)] {
         for commands in [format!("{fault}; {changes}"), format!("{changes}; {fault}")] {
             fs::remove_dir_all(folder.0.join("in/new")).ok();
-            let (_, said, code) = folder.answer(&["-c", &commands, "--dir", "in"], "");
+            let (_, said, code) = folder.answer(&["-c", &commands, "--dir", "in", "--allow-delete"], "");
             assert_eq!((said.matches("no existing file").count(), code), (1, status), "{commands}: {said}");
             assert!(files.iter().all(|(name, text)| folder.read(name) == *text), "{commands}");
             assert_eq!(folder.read("in/new/f.txt"), "2\n");
         }
     }
     for end in ["throw 'no'", "exit 4", "$PROFILE"] {
-        folder.answer(&["-c", &format!("{changes}; {end}"), "--dir", "in", "--allow-gaps"], "");
+        let words = ["-c", &format!("{changes}; {end}"), "--dir", "in", "--allow-gaps", "--allow-delete"];
+        assert_ne!(folder.answer(&words, "").2, 0, "{end}");
         assert!(files.iter().all(|(name, text)| folder.read(name) == *text), "{end}");
     }
     run(&folder, &changes.replace("mkdir new", "mkdir new -Force"));

@@ -242,13 +242,16 @@ fn the_out_option_refuses_to_overwrite_a_file_that_the_script_reads() {
 }
 
 #[test]
-fn the_out_option_replaces_a_file_only_after_a_successful_run() {
+fn the_out_option_replaces_a_file_only_after_a_clean_run() {
     let folder = Folder::new("success");
     folder.write("r.txt", "old");
     folder.write("hand-ins.zip", HAND_INS);
     for (words, status) in [
         (&["-c", "'half'; throw 'no'"][..], 1),
         (&["-c", "'untested'; $PROFILE"], 3),
+        (&["-c", "'untested'; $PROFILE", "--allow-gaps"], 1),
+        (&["-c", "Get-ClusterGroup NOPE; 'partial'", "--preset", "two-node-csv"], 1),
+        (&["-c", "Write-Error no"], 1),
         (&["-c", "$x = 1"], 0),
         (&["sweep", "-c", "throw 'no'", "--seeds", "1..2"], 1),
         (&["mark", "course", "hand-ins.zip", "r.zip"], 1),

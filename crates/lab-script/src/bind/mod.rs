@@ -72,8 +72,6 @@ pub(crate) struct Bound {
     pub(crate) truth_as_text: Option<&'static str>,
     /// A parameter for one value that was given a list of one, which PowerShell refuses too.
     pub(crate) list_as_item: Option<&'static str>,
-    /// A path or a filter for files was `$null`, and so counts as left out.
-    pub(crate) lacks_file_choice: bool,
     /// A parameter, and the block that computes it from each piped object (about_Script_Blocks, "delay-bind").
     pub(crate) delayed: Option<(&'static str, Rc<crate::eval::Code>)>,
 }
@@ -200,7 +198,6 @@ pub(crate) fn bind(
         is_literal: false,
         truth_as_text: None,
         list_as_item: None,
-        lacks_file_choice: false,
         delayed: None,
     };
     let mut loose = Vec::new();
@@ -352,9 +349,8 @@ fn bind_argument(
     };
     if raw.value.is_null()
         && !(bound.is_literal && param.name == "Path")
-        && matches!(param.empty, Empty::LeftOut | Empty::ChoosesAllFiles)
+        && param.empty == Empty::LeftOut
     {
-        bound.lacks_file_choice |= param.empty == Empty::ChoosesAllFiles;
         return Ok(());
     }
     let value = validate_argument(cmdlet.name, param, raw)?;

@@ -135,8 +135,6 @@ pub(crate) struct RunStatus {
     pub(crate) is_over: Option<IsOver>,
     pub(crate) output: Vec<Item>,
     pub(crate) gaps: Gaps,
-    /// See [`crate::Run::doubt`].
-    pub(crate) doubt: Option<&'static str>,
     /// Top-level statements that are done.
     pub(crate) next: usize,
     /// Progress of the wait in the current one.
@@ -219,7 +217,6 @@ impl Machine {
         };
         // The last script may have been cancelled inside a remote block.
         shared_state.borrow_mut().session.files.is_dry_run = false;
-        shared_state.borrow_mut().session.files.is_elsewhere = false;
         let meter = Meter::new(shared_state.borrow().step_limit);
         let (state, transcript) = (State::empty(), Transcript::default());
         Machine {

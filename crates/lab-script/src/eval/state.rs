@@ -109,7 +109,7 @@ pub(crate) struct SessionState {
     /// The folders that Push-Location left.
     pub(crate) locations: Vec<String>,
     /// The files of Start-Transcript, the latest last.
-    /// With each path, whether a remote block has started it.
+    /// With each path, whether it was started on another computer.
     pub(crate) transcripts: Vec<(String, bool)>,
     pub(crate) jobs: Vec<Value>,
     pub(crate) last_job_id: i64,

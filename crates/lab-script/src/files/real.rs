@@ -59,12 +59,18 @@ pub enum Change<'a> {
 }
 
 impl Files {
-    /// Shows the folder at [`REAL_FOLDER`], and makes it the current one.
-    pub fn mount(&mut self, folder: Rc<dyn RealFolder>) -> Result<(), ErrorRecord> {
+    /// Shows the folder at [`REAL_FOLDER`], and makes it the current one. `home` is the computer on which scripts start,
+    /// if that is not the console's own.
+    pub fn mount(&mut self, folder: Rc<dyn RealFolder>, home: Option<&str>) -> Result<(), ErrorRecord> {
         self.make_folder(REAL_FOLDER)?;
         self.set_location(REAL_FOLDER);
-        self.real = Some(folder);
+        (self.real, self.home, self.is_elsewhere) = (Some(folder), home.map(Rc::from), false);
         Ok(())
+    }
+
+    /// Notes the computer on which code runs from now on; `None` for the console's own.
+    pub fn set_computer(&mut self, computer: Option<&str>) {
+        self.is_elsewhere = computer.is_some() && computer != self.home.as_deref();
     }
 
     /// The real folder and the way from its top, if this full path leads into it.

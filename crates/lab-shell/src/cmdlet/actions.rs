@@ -211,7 +211,7 @@ impl Invocation<'_> {
         let before = self.lab().entered.clone();
         self.enter(host);
         let result = work(self);
-        self.outside_mut::<Lab>().entered = before;
+        self.enter_named(before);
         result
     }
 
@@ -371,7 +371,13 @@ impl Invocation<'_> {
     /// Puts the console on a host, or back on the management station.
     pub fn enter(&mut self, host: Option<HostId>) {
         let name: Option<Name> = host.map(|host| self.world().host_name(host));
-        self.outside_mut::<crate::host::Lab>().entered = name;
+        self.enter_named(name);
+    }
+
+    /// The same by the host's name. Every change of the computer comes through here, so that the files follow.
+    pub(crate) fn enter_named(&mut self, name: Option<Name>) {
+        self.files().set_computer(name.as_ref().map(Name::as_str));
+        self.outside_mut::<Lab>().entered = name;
     }
 
     /// The hosts that a cmdlet acts on: those of the parameter, else the entered host.

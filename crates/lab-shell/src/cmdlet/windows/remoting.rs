@@ -131,19 +131,16 @@ async fn run_on_host(
     is_job: bool,
 ) -> Result<(String, Results), ErrorRecord> {
     let (name, before) = (run.take_remote_name(host), run.lab().entered.clone());
-    run.outside_mut::<Lab>().callers.push(before.clone());
+    run.outside_mut::<Lab>().callers.push(before);
     go_to(run, host);
-    let (was_elsewhere, has_left) = (run.files().is_elsewhere, run.lab().entered != before);
-    run.files().is_elsewhere |= has_left;
     let is_shown = !run.flag("HideComputerName");
     let results = if run.is_printed() && !is_job {
         run.print_remote(block, input, runspace.as_ref(), &name, is_shown).await
     } else {
         run.run_remote(block, input, runspace.as_ref(), is_job).await
     };
-    run.files().is_elsewhere = was_elsewhere;
     let before = run.outside_mut::<Lab>().callers.pop().flatten();
-    run.outside_mut::<Lab>().entered = before;
+    run.enter_named(before);
     let mut results = results?;
     for value in &mut results.output {
         *value = run.with_computer_name(value, &name, is_shown);

@@ -1,6 +1,6 @@
 //! Running a task. Like a job, it runs to its end before the script goes on.
 
-use std::mem::{replace, take};
+use std::mem::take;
 
 use super::parts::ticks;
 use super::query::{follow_object, named_task, on_each_task, places, refusal};
@@ -128,20 +128,19 @@ fn process(run: &mut Invocation<'_>, action: &Value) -> Result<Process, ErrorRec
 /// Returns the exit code of the last process. A task is no remote block, which is why scripts use one for Windows Update.
 async fn run_on(run: &mut Invocation<'_>, place: &Place, processes: &[Process]) -> Result<i64, ErrorRecord> {
     let lab = run.outside_mut::<Lab>();
-    let (entered, callers) = (replace(&mut lab.entered, place.clone()), take(&mut lab.callers));
-    let was_elsewhere = run.files().is_elsewhere;
-    run.files().is_elsewhere |= entered != *place;
+    let (entered, callers) = (lab.entered.clone(), take(&mut lab.callers));
+    run.enter_named(place.clone());
     let mut result = Ok(0);
     for process in processes {
         if result.is_ok() {
             result = process.run(run, false).await.map(|(code, _)| code);
         }
     }
-    run.files().is_elsewhere = was_elsewhere;
     let lab = run.outside_mut::<Lab>();
     // A task may end by restarting its computer, which the script survives on another.
     lab.script.is_going_down &= callers.first().unwrap_or(&entered) == place;
-    (lab.entered, lab.callers) = (entered, callers);
+    lab.callers = callers;
+    run.enter_named(entered);
     result
 }
 
