@@ -75,7 +75,9 @@ fn format_argument(parameter: &ScriptParameter, value: &str) -> String {
         Control::Switch => return format!(":{value}"),
         Control::Secret if of == "pscredential" => "(Get-Credential)".to_owned(),
         Control::Secret if of == "securestring" => format!("(Read-Host {name} -AsSecureString)"),
-        Control::Secret => format!("(Read-Host {name} -MaskInput)"),
+        Control::Secret => {
+            format!("([Net.NetworkCredential]::new('', (Read-Host {name} -AsSecureString)).Password)")
+        }
         Control::Code => format!("({value})"),
         Control::List => list(),
         // Without a type, a sentence or a name such as `OU=Hosts,DC=lab` stays whole.
@@ -162,7 +164,11 @@ mod tests {
         check("[switch]$A", "$true", " -A");
         check("[switch]$A = $true", "$false", " -A:$false");
         check("[bool]$A", "$false", " -A $false");
-        check("$Password", "$true", " -Password (Read-Host 'Password' -MaskInput)");
+        check(
+            "$Password",
+            "$true",
+            " -Password ([Net.NetworkCredential]::new('', (Read-Host 'Password' -AsSecureString)).Password)",
+        );
         assert_eq!(line("Jo's list.ps1", &[], &[]), r"& '.\Jo''s list.ps1'");
     }
 }
