@@ -1,6 +1,7 @@
 //! The console's files. They are in memory, but for one real folder that the command line can add.
 
 mod binary;
+mod computers;
 mod made;
 pub(crate) mod path;
 mod real;
@@ -33,6 +34,8 @@ const FOLDERS: [&str; 6] =
 pub struct Files {
     /// By full path in lower case.
     entries: Rc<BTreeMap<String, Entry>>,
+    /// By the same key, also for what has been removed.
+    writers: Rc<BTreeMap<String, computers::Writers>>,
     location: Rc<str>,
     used_bytes: usize,
     grids: Vec<Rc<Offer>>,
@@ -118,6 +121,7 @@ impl Files {
         let entries = Rc::new(BTreeMap::from([(root.path.to_lowercase(), root)]));
         let mut files = Files {
             entries,
+            writers: Rc::default(),
             location: path::HOME.into(),
             used_bytes: 0,
             grids: Vec::new(),

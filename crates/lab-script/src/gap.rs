@@ -114,6 +114,10 @@ impl Gap {
 #[derive(Clone, Copy)]
 pub(crate) struct LeftOut(pub(crate) &'static str, pub(crate) &'static str);
 
+/// The handle of the object that tells `Where-Object` that Windows may have listed more, with the gap and its hint.
+#[derive(Clone, Copy)]
+pub(crate) struct EndOfPartialList(pub(crate) &'static str, pub(crate) &'static str);
+
 /// Marks an error as being about a gap.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Mark {

@@ -56,6 +56,10 @@ pub(crate) struct Lab {
     pub(crate) files: RefCell<Option<(u64, Rc<FileList>)>>,
     pub(crate) sessions: cmdlet::windows::sessions::Sessions,
     pub(crate) kept: cmdlet::windows::Kept,
+    /// The host on which a script last assigned each drive letter.
+    pub(crate) letters: std::collections::BTreeMap<char, HostId>,
+    /// The disks that Windows would have moved into a subfolder, by their paths in the lab.
+    pub(crate) misplaced_disks: Vec<Name>,
     /// What `chcp` has set.
     pub(crate) code_page: u16,
     /// See [`crate::Shell::set_strict_properties`].
@@ -73,6 +77,8 @@ impl Lab {
             files: RefCell::default(),
             sessions: Default::default(),
             kept: Default::default(),
+            letters: Default::default(),
+            misplaced_disks: Vec::new(),
             code_page: 437,
             has_strict_properties: false,
         }

@@ -231,3 +231,24 @@ fn a_stopped_sweep_names_its_seed_and_keeps_older_files() {
     assert!(crate::text(&output.stdout).contains("\"Seed\":1,\"Digest\""));
     assert_eq!([folder.read("in/old.txt"), folder.read("r.json")], ["old", "old"]);
 }
+
+#[test]
+fn an_impossible_bandwidth_between_the_sites_is_a_mistake() {
+    let words = ["-c", "Set-LabSiteLink -Bandwidth 0", "--preset", "two-sites"];
+    assert_eq!(Folder::new("bandwidth").answer(&words, "").2, 1);
+}
+
+#[test]
+fn known_differences_from_windows_fail_a_strict_run() {
+    let folder = Folder::new("differences");
+    for script in [
+        r"Invoke-Command HV1 { 'x' | Set-Content C:\a.txt }; Invoke-Command HV2 { Test-Path C:\a.txt }",
+        "Enter-PSSession HV1; hostname",
+        "(New-TimeSpan -Minutes 5) -lt 600",
+        "3, 1 | Sort-Object -Top 1",
+    ] {
+        folder.write("a.ps1", script);
+        let (_, said, status) = folder.answer(&["run", "a.ps1", "--preset", "two-node-csv", "--strict"], "");
+        assert_eq!((said.contains("met 1 gap"), status), (true, 1), "{script}: {said}");
+    }
+}

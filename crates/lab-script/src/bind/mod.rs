@@ -11,7 +11,7 @@ pub(crate) use common::Common;
 pub(crate) use convert::{ConversionError, RawArgument, convert};
 use signature::{Arity, CHANGING, COMMON, Empty, Kind, Param, Pipe, REMOTE};
 
-use crate::cmdlet::{Cmdlet, Origin};
+use crate::cmdlet::{Cmdlet, Input, Origin};
 use crate::error::{Category, ErrorRecord};
 use crate::host::Host;
 use crate::lex::Span;
@@ -57,6 +57,14 @@ pub(crate) fn missing(parameter: &str) -> ErrorRecord {
     binding_error("MissingMandatoryParameter", message)
 }
 
+pub(crate) fn no_input_for_block(parameter: &str) -> ErrorRecord {
+    let message = format!(
+        "Cannot evaluate parameter '{parameter}' because its argument is specified as a script block and there is no input."
+    );
+    binding_error("ScriptBlockArgumentNoInput", message)
+        .hint("Put the expression in parentheses, not in braces.")
+}
+
 /// The values of a cmdlet's parameters for one run.
 #[derive(Clone, Debug)]
 pub(crate) struct Bound {
@@ -72,8 +80,12 @@ pub(crate) struct Bound {
     pub(crate) truth_as_text: Option<&'static str>,
     /// A parameter for one value that was given a list of one, which PowerShell refuses too.
     pub(crate) list_as_item: Option<&'static str>,
-    /// A parameter, and the block that computes it from each piped object (about_Script_Blocks, "delay-bind").
-    pub(crate) delayed: Option<(&'static str, Rc<crate::eval::Code>)>,
+    /// Parameters, each with the block that computes it from each piped object (about_Script_Blocks, "delay-bind").
+    pub(crate) delayed: Vec<(&'static str, Rc<crate::eval::Code>)>,
+    /// A parameter that has taken a block as its text. Windows may compute it instead.
+    pub(crate) block_as_text: Option<&'static str>,
+    /// A parameter that Windows PowerShell 5.1 lacks.
+    pub(crate) of_powershell_7: Option<&'static str>,
 }
 
 impl Bound {
@@ -103,6 +115,20 @@ impl Bound {
         if let Some(at) = cmdlet.signature.iter().position(|param| param.name == name) {
             self.values[at] = Some(value);
         }
+    }
+
+    /// Gives a parameter of [`Self::delayed`] the result of its block.
+    pub(crate) fn set_delayed(
+        &mut self,
+        cmdlet: &Cmdlet,
+        name: &str,
+        value: Value,
+        span: Span,
+    ) -> Result<(), ErrorRecord> {
+        let value =
+            validate_argument(cmdlet.name, find_param(cmdlet, name)?, &RawArgument::plain(value, span))?;
+        self.replace(cmdlet, name, value);
+        Ok(())
     }
 
     pub(crate) fn get(&self, cmdlet: &Cmdlet, name: &str) -> Option<&Value> {
@@ -198,7 +224,9 @@ pub(crate) fn bind(
         is_literal: false,
         truth_as_text: None,
         list_as_item: None,
-        delayed: None,
+        delayed: Vec::new(),
+        block_as_text: None,
+        of_powershell_7: None,
     };
     let mut loose = Vec::new();
     let mut arguments = arguments.into_iter().peekable();
@@ -347,16 +375,24 @@ fn bind_argument(
     let Some(at) = cmdlet.signature.iter().position(|known| known.name == param.name) else {
         return bound.common.set(cmdlet.name, param, raw);
     };
-    if raw.value.is_null()
-        && !(bound.is_literal && param.name == "Path")
-        && param.empty == Empty::LeftOut
-    {
+    if raw.value.is_null() && !(bound.is_literal && param.name == "Path") && param.empty == Empty::LeftOut {
         return Ok(());
     }
-    let value = validate_argument(cmdlet.name, param, raw)?;
-    if let (Value::Block(code), "ChildPath" | "Destination" | "NewName") = (&raw.value, param.name) {
-        bound.delayed = Some((param.name, code.clone()));
+    if param.is_of_powershell_7 {
+        bound.of_powershell_7 = Some(param.name);
     }
+    let value = match &raw.value {
+        Value::Block(code) if !param.kind.takes_blocks() => {
+            if (param.pipe != Pipe::No || param.is_computable) && cmdlet.input == Input::Each {
+                bound.delayed.push((param.name, code.clone()));
+                raw.value.clone()
+            } else {
+                bound.block_as_text = Some(param.name);
+                validate_argument(cmdlet.name, param, raw)?
+            }
+        }
+        _ => validate_argument(cmdlet.name, param, raw)?,
+    };
     if matches!(raw.value, Value::Object(_) | Value::List(_)) {
         bound.originals.push((param.name, raw.value.clone()));
     }
@@ -564,7 +600,7 @@ pub(crate) fn bind_object(
             filled.values.swap(from, to);
         }
     }
-    let mut used = false;
+    let mut used = !bound.delayed.is_empty();
     let by_type = cmdlet.signature.iter().position(|param| takes_type(param, object));
     for (at, param) in cmdlet.signature.iter().enumerate() {
         let is_meant = by_type.is_none_or(|by_type| by_type == at);

@@ -58,6 +58,14 @@ impl Kind {
         }
     }
 
+    /// Whether a block is a value of this kind, and not the way to compute one.
+    pub(crate) fn takes_blocks(self) -> bool {
+        match self {
+            Kind::List(of) => of.takes_blocks(),
+            kind => matches!(kind, Kind::Any | Kind::Written | Kind::Block),
+        }
+    }
+
     /// How such a value is written, when that is not obvious.
     pub(crate) fn example(self) -> Option<String> {
         match self {
@@ -150,6 +158,10 @@ pub struct Param {
     pub arity: Arity,
     pub empty: Empty,
     pub lab_only: Option<LabOnly>,
+    /// Windows PowerShell 5.1 lacks it, so giving it is a gap.
+    pub is_of_powershell_7: bool,
+    /// Windows binds it from the pipeline although the lab does not, so a block can compute it.
+    pub is_computable: bool,
     /// See [`Param::shifted_to`].
     pub shift: Option<(&'static str, &'static [&'static str])>,
 }
@@ -178,6 +190,8 @@ impl Param {
             arity: Arity::AsHere,
             empty: Empty::Converted,
             lab_only: None,
+            is_of_powershell_7: false,
+            is_computable: false,
             shift: None,
         }
     }
@@ -251,6 +265,16 @@ impl Param {
     #[must_use]
     pub const fn if_empty(self, empty: Empty) -> Param {
         Param { empty, ..self }
+    }
+
+    #[must_use]
+    pub const fn of_powershell_7(self) -> Param {
+        Param { is_of_powershell_7: true, ..self }
+    }
+
+    #[must_use]
+    pub const fn computable(self) -> Param {
+        Param { is_computable: true, ..self }
     }
 
     /// Makes it a gap to write one of these names or aliases.

@@ -261,6 +261,25 @@ impl<'i> Invocation<'i> {
         self.machine.gap(what.into(), hint, self.stage.span);
     }
 
+    /// Reports a gap if this command stands in a script file, as soon as another statement of a file runs.
+    pub fn gap_if_file_continues(&mut self, what: &str, hint: &str) {
+        if self.machine.is_in_file() {
+            let mut gap = ErrorRecord::gap("NotModelled", what).hint(hint).at(self.stage.span);
+            gap.locate(&self.machine.frame.source, None);
+            self.machine.gap_of_next_statement = Some(Box::new(gap));
+        }
+    }
+
+    /// Call this after the last of `count` objects, if Windows may list more. It is a gap, unless the script has only
+    /// looked for one object and found it, by a pattern or with `Where-Object`.
+    pub fn end_partial_list(&mut self, count: usize, what: &'static str, hint: &'static str) {
+        if self.is_filtered() {
+            self.emit(Object::custom().live(crate::gap::EndOfPartialList(what, hint)));
+        } else if count != 1 {
+            self.gap(what, hint);
+        }
+    }
+
     /// Reports the gap of an object that Windows would also yield, unless `Where-Object` would drop it at once.
     /// Only that cmdlet ever gets the stand-in.
     pub fn leave_out(&mut self, stand_in: crate::Object, what: &'static str, hint: &'static str) {

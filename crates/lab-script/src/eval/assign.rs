@@ -39,7 +39,7 @@ impl Machine {
         let place = self.assign_target(target).await?;
         if let AssignTarget::Variable(variable, ..) = &place {
             self.check_writable(variable, target.span);
-            if op.is_some() && self.remote_scope.is_some() {
+            if op.is_some() && (self.remote_scope.is_some() || matches!(variable.scope, Some(Prefix::Env))) {
                 self.check_variable(variable, target.span);
             }
             if op.is_some() {
@@ -56,6 +56,7 @@ impl Machine {
                 return Ok(Some(longer));
             }
             let old = self.load(&place).await?;
+            value.iter().for_each(|right| self.check_comparison(op, &old, right, target.span));
             value = Some(self.operate(op, old, value).await?);
         }
         if let AssignTarget::Variable(variable, of, _) = &place {
@@ -249,6 +250,8 @@ impl Machine {
         checks: Vec<Rc<Attribute>>,
         mut value: Value,
     ) -> Result<Option<Value>, Stop> {
+        let scope = self.frame.scope.named(variable.scope);
+        let of = of.or_else(|| scope.local(variable.key, |slot| slot.of.clone())?);
         if let Some(of) = &of {
             value = self.cast(of, value).await?;
         }
@@ -264,8 +267,8 @@ impl Machine {
                     .into());
             }
         }
-        let scope = self.frame.scope.named(variable.scope);
-        let of = scope.local(variable.key, |slot| of.clone().or(slot.of.take())).unwrap_or(of);
+        // The old type must not convert a value that is declared with another.
+        scope.local(variable.key, |slot| slot.of = None);
         let stored = self.set_variable(variable, Some(value))?;
         scope.local(variable.key, |slot| (slot.of, slot.checks) = (of, checks));
         Ok(stored)

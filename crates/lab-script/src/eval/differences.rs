@@ -6,14 +6,31 @@ use crate::cmdlet::built_in_module;
 use crate::dotnet::{self, is_among};
 use crate::error::ErrorRecord;
 use crate::lex::Span;
-use crate::ops::{BinaryOp, Comparison};
+use crate::ops::{self, BinaryOp, Comparison};
 use crate::parse::ast::{Accessor, Expr, ExprKind, ScriptBlock, StatementKind};
-use crate::value::{Distance, Value};
+use crate::value::number::to_int;
+use crate::value::{Distance, TimeSpan, Value};
 
 const AS_TEXT: &str = "The lab lets the script use an enumeration as text, but PowerShell does not.";
 const TO_STRING: &str = "Call ToString() first.";
 
+/// The first item of a list; any other value itself.
+fn first_item(value: &Value) -> Value {
+    match value {
+        Value::List(list) => list.borrow().items.first().cloned().unwrap_or_default(),
+        other => other.clone(),
+    }
+}
+
 impl Machine {
+    /// Reports a command or parameter that Windows PowerShell 5.1 lacks. The lab's own scripts may use them.
+    pub(crate) fn report_powershell_7(&mut self, subject: &str, span: Span) {
+        if !self.frame.source.is_method.get() {
+            let what = format!("{subject} needs PowerShell 7, but Windows Server comes with 5.1.");
+            self.gap(what, "In Windows PowerShell, this is an error.", span);
+        }
+    }
+
     /// For what 5.1 answers differently without an error. It is no gap, because the result is true of PowerShell 7.
     pub(crate) fn warn_of_powershell_7_feature(&mut self, what: &str) {
         if !self.frame.source.is_made.get() {
@@ -34,6 +51,7 @@ impl Machine {
 
     pub(super) fn check_operands(&mut self, op: BinaryOp, left: &Value, right: &Value, span: Span) {
         use Comparison::{Eq, Like, Match, Ne, NotLike, NotMatch};
+        self.check_comparison(op, left, right, span);
         if matches!((op, left), (BinaryOp::Add, Value::Word(word)) if word.appends(right)) {
             self.gap(AS_TEXT.into(), TO_STRING, span);
         }
@@ -53,8 +71,51 @@ impl Machine {
         }
     }
 
-    /// The same for the methods of a text or date.
+    /// Reports operands that PowerShell compares or adds by other rules.
+    pub(crate) fn check_comparison(&mut self, op: BinaryOp, left: &Value, right: &Value, span: Span) {
+        use Comparison::{Contains, Eq, Ge, Gt, In, Le, Lt, Ne, NotContains, NotIn};
+        match op {
+            BinaryOp::Compare(In | NotIn, case) => {
+                return self.check_comparison(BinaryOp::Compare(Contains, case), right, left, span);
+            }
+            _ if right.is_null() => return,
+            BinaryOp::Compare(Eq | Ne | Contains | NotContains, _) => {
+                self.check_own_method(left, "Equals", span)
+            }
+            BinaryOp::Compare(Ge | Gt | Le | Lt, _) => self.check_own_method(left, "CompareTo", span),
+            BinaryOp::Add | BinaryOp::Subtract if matches!(left, Value::Duration(_)) => (),
+            _ => return,
+        }
+        if !right.is_number() || !matches!(first_item(left), Value::Duration(_)) {
+            return;
+        }
+        let ticks = Value::from(TimeSpan::from_ticks(to_int(right).unwrap_or(i64::MAX)));
+        let mut result = |right| ops::binary(op, left, right, &mut self.meter).map(|it| it.to_string()).ok();
+        if result(right) != result(&ticks) {
+            let what = "Beside a time span, the lab reads a number as seconds, whereas PowerShell reads it as ticks.";
+            self.gap(what.into(), "Use its TotalSeconds, or New-TimeSpan.", span);
+        }
+    }
+
+    /// Reports a value, or a list of them, whose class has a method with which .NET would compare it.
+    pub(crate) fn check_own_method(&mut self, compared: &Value, method: &str, span: Span) {
+        if self.has_class_method(&first_item(compared), method) {
+            let what =
+                format!("The lab does not call the method {method} of a class when it sorts or compares.");
+            self.gap(what, "Sort or compare by a property, or call the method yourself.", span);
+        }
+    }
+
+    /// The same as [`Self::check_operands`] for the methods of a text, date or list.
     pub(super) fn check_arguments(&mut self, text: &Value, method: &str, args: &[Value], span: Span) {
+        if let (Value::List(_), []) | (Value::Type(_), [Value::List(_)]) = (text, args)
+            && is_among("Sort", method)
+        {
+            self.check_own_method(args.first().unwrap_or(text), "CompareTo", span);
+        }
+        if matches!(text, Value::List(_)) && is_among("Contains IndexOf LastIndexOf Remove", method) {
+            self.check_own_method(text, "Equals", span);
+        }
         if let (Value::Date(_), [Value::Str(format), ..]) = (text, args) {
             self.check_date_format(format);
         }
@@ -133,10 +194,7 @@ impl Machine {
     }
 
     fn check_line_ends(&mut self, text: &Value, sought: &Value, span: Span) {
-        let pattern = match sought {
-            Value::List(list) => list.borrow().items.first().cloned().unwrap_or_default(),
-            other => other.clone(),
-        };
+        let pattern = first_item(sought);
         let (Some(text), Some(pattern)) = (text.as_str(), pattern.as_str()) else { return };
         // A class or an alternative takes either line end.
         let needs_both =

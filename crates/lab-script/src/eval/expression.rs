@@ -194,6 +194,12 @@ impl Machine {
             Value::Str(_) | Value::Int(_) | Value::Whole(..) | Value::Float(_) | Value::Date(_)
                 if !self.state.session.classes.is_empty() && self.class(&wanted.name()).is_some() =>
             {
+                if !self.has_constructor_for(wanted, &value) {
+                    let (from, to) = (value.type_name(), wanted.name());
+                    let message =
+                        format!("Cannot convert the \"{value}\" value of type \"{from}\" to type \"{to}\".");
+                    return Err(ErrorRecord::wrong_type("ConvertToFinalInvalidCastException", message).into());
+                }
                 self.construct(wanted, &[value]).await
             }
             Value::Object(given) if given.borrow().is_custom() && self.class(&wanted.name()).is_some() => {

@@ -16,8 +16,6 @@ const OF_ANY_OBJECT: &str = "Count Length PSComputerName PSIsContainer PSShowCom
 
 /// Variables that have a value on every Windows Server, and may have none here.
 const AUTOMATIC: &str = "ExecutionContext OutputEncoding PROFILE PSSessionOption";
-const OF_ENVIRONMENT: &str =
-    "LOGONSERVER NUMBER_OF_PROCESSORS PROCESSOR_IDENTIFIER PROCESSOR_LEVEL PROCESSOR_REVISION SESSIONNAME";
 
 /// Variables that Windows lets no script assign. Only the global `$Error` is among them.
 pub(super) const READ_ONLY: [&str; 11] = [
@@ -38,12 +36,8 @@ pub(super) const READ_ONLY: [&str; 11] = [
 const OF_ANY_SESSION: &str = "true false LASTEXITCODE PSDefaultParameterValues";
 
 /// Whether every Windows Server has this variable.
-pub(crate) fn is_on_windows(name: &str, is_of_environment: bool) -> bool {
-    if is_of_environment {
-        is_among(OF_ENVIRONMENT, name)
-    } else {
-        is_among(AUTOMATIC, name) || is_read_only(name)
-    }
+pub(crate) fn is_on_windows(name: &str) -> bool {
+    is_among(AUTOMATIC, name) || is_read_only(name)
 }
 
 fn is_read_only(name: &str) -> bool {
@@ -117,7 +111,8 @@ impl Machine {
             && object.borrow().is_model
         {
             for (name, _) in dotnet::properties(whole) {
-                match span {
+                let found = object.borrow().difference(&name, &*self.state.host);
+                match span.filter(|_| found.is_some_and(|it| !it.is_incidental)) {
                     Some(_) => self.check_difference(whole, &name, span),
                     None => self.warn_of_difference(&object.borrow(), &name),
                 }
@@ -174,9 +169,10 @@ impl Machine {
         }
     }
 
-    pub(super) fn skip_null(&mut self, cmdlet: &str, span: Span) {
-        let what =
-            format!("The lab skips a $null that is piped to {cmdlet}, whereas Windows may report an error.");
+    pub(crate) fn skip_null(&mut self, cmdlet: &str, span: Span) {
+        let what = format!(
+            "The lab skips a $null that is piped to {cmdlet}, whereas Windows may pass it on or report an error."
+        );
         self.gap(what, "Test the value first.", span);
     }
 
@@ -193,7 +189,7 @@ impl Machine {
         }
     }
 
-    /// Affects only warnings: values, errors and gaps are the same in a typed line.
+    /// Values and errors are the same in a typed line. So are gaps, except where Windows itself tells the two apart.
     pub(crate) fn is_in_file(&self) -> bool {
         let source = &self.frame.source;
         source.file.get().or(source.main_file.get()).is_some()
@@ -289,10 +285,12 @@ impl Machine {
         }
     }
 
-    /// The same for a variable of the environment.
-    pub(super) fn check_environment(&mut self, name: &str, span: Span) {
-        if is_among(OF_ENVIRONMENT, name) && self.state.environment(name).is_null() {
-            self.gap(format!("The lab has no value for $env:{name}."), BLANK, span);
+    /// The same for a variable of the environment. Any of them may be set on the computer that the script is meant for.
+    pub(crate) fn check_environment(&mut self, name: &str, span: Span) {
+        if !self.state.knows_environment(name) {
+            let hint =
+                format!("The script continues without it. Assign $env:{name} first, if need be with $null.");
+            self.gap(format!("The lab has no value for $env:{name}."), &hint, span);
         }
     }
 

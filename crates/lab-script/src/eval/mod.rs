@@ -161,6 +161,11 @@ pub(crate) struct Frame {
 }
 
 impl Frame {
+    /// The line of the running command.
+    pub(crate) fn span(&self) -> crate::lex::Span {
+        crate::lex::Span { line: self.line, column: 1, ..Default::default() }
+    }
+
     pub(crate) fn redirect_errors(&mut self, sink: Sink) {
         Rc::make_mut(&mut self.routes).redirected.push((Stream::Error, sink));
     }
@@ -203,6 +208,8 @@ pub(crate) struct Machine {
     pub(crate) remote_scope: Option<Scope>,
     /// One for each running remote command whose results are piped.
     pub(crate) held: Vec<held::Held>,
+    /// See [`crate::cmdlet::Invocation::gap_if_file_continues`].
+    pub(crate) gap_of_next_statement: Option<Box<ErrorRecord>>,
 }
 
 impl Machine {
@@ -235,6 +242,7 @@ impl Machine {
             job_start: None,
             remote_scope: None,
             held: Vec::new(),
+            gap_of_next_statement: None,
         }
     }
 

@@ -2,7 +2,7 @@
 
 use std::any::Any;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
-use std::rc::Rc;
+use std::rc::{Rc, Weak};
 
 use super::members::class::DeclaredClass;
 use super::scope::{Scope, Slot};
@@ -124,6 +124,8 @@ pub(crate) struct SessionState {
     pub(crate) event_sources: Map,
     /// The latest remote results that are no objects, each with its `PSComputerName`.
     pub(crate) remote_values: VecDeque<(Value, Value)>,
+    /// The texts in any `$args` that were written as names of parameters, and not in quotes.
+    pub(crate) parameter_names: Vec<Weak<str>>,
     pub(crate) modules: Vec<Value>,
     pub(crate) random: u64,
     /// From the alias to the command.
@@ -224,6 +226,13 @@ impl State {
             if name.eq_ignore_ascii_case("COMPUTERNAME") { value.to_ascii_uppercase() } else { value }
         };
         set.unwrap_or_else(|| self.host.computer().environment(name).or_else(usual).map(spelt).into())
+    }
+
+    /// Whether the variable has a value, or a script has removed it.
+    pub(crate) fn knows_environment(&self, name: &str) -> bool {
+        !self.environment(name).is_null()
+            || self.session.environment.get(&name.into()).is_some()
+            || self.session.machine_environment.get(&self.machine_key(name)).is_some()
     }
 
     /// The name of the current machine, as it was spelt.

@@ -25,6 +25,9 @@ impl Machine {
         block: &[Statement],
         sink: &Sink,
     ) -> Result<(), Stop> {
+        if let Some(gap) = self.gap_of_next_statement.take().filter(|_| self.is_in_file()) {
+            self.report_one_gap(&gap);
+        }
         let was_caught = self.frame.is_caught;
         self.frame.is_caught |= traps(block).next().is_some();
         let result = self.nested_statement(statement, sink).await;

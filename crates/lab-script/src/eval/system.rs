@@ -272,6 +272,11 @@ impl Machine {
                 let (text, mut result) = (text.to_string(), String::new());
                 self.meter.charge(text.len() as u64)?;
                 dotnet::text::append(&mut result, &self.expanded(&text), &mut self.meter)?;
+                let is_name =
+                    |it: &&str| !it.is_empty() && it.chars().all(|c| c.is_alphanumeric() || c == '_');
+                let left =
+                    result.split_inclusive('%').skip(1).step_by(2).filter_map(|it| it.strip_suffix('%'));
+                left.filter(is_name).for_each(|name| self.check_environment(name, Span::default()));
                 return Ok(Some(result.into()));
             }
             ("System.Environment", "getfolderpath", [name]) => {
@@ -333,6 +338,9 @@ impl Machine {
                 "Empty path name is not legal.",
             );
             return Err(thrown_by_method(error.exception("System.ArgumentException")));
+        }
+        if matches!(lower, "readalltext" | "readalllines" | "appendalltext") {
+            self.tree().check_writer(path);
         }
         let path = &if writes { self.tree().place_new(path) } else { self.tree().place_file(path) }?;
         let files = self.state.session.files.at(self.state.host.now());

@@ -56,13 +56,7 @@ impl Tree<'_> {
     /// The path on the console's drive for a file that is about to be written. A folder of the site is made first.
     pub(crate) fn place_new(&mut self, path: &str) -> Result<String, ErrorRecord> {
         let own = self.place_file(path)?;
-        let is_elsewhere = self.is_remote || admin_share(path).is_some();
-        if is_elsewhere && own.starts_with("C:") && !self.host.volumes().is_shared(&own) {
-            self.warn_once(
-                "In the lab, all computers share the text files on drive C:. On Windows, each computer has its own."
-                    .into(),
-            );
-        }
+        self.note_writer(path);
         let (files, folder) = (&mut *self.files, path::split(&own).0);
         let is_of_site = files.find(folder).is_none()
             && holds_files(path::root(folder))

@@ -9,7 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::{Content, Entry, Files, REAL_FOLDER, TextStyle, no_contents, path};
 use crate::cmdlet::Invocation;
 use crate::error::ErrorRecord;
-use crate::eval::{Machine, RunStatus};
+use crate::eval::{Frame, Machine, RunStatus};
 use crate::host::{FileChange, Host, HostFile};
 use crate::transcript::Transcript;
 
@@ -19,8 +19,7 @@ pub(crate) struct Tree<'t> {
     pub(super) told: &'t mut BTreeSet<String>,
     pub(super) transcript: &'t mut Transcript,
     pub(super) status: &'t RefCell<RunStatus>,
-    /// Whether a remote block is running.
-    pub(super) is_remote: bool,
+    pub(super) frame: &'t Frame,
 }
 
 impl Machine {
@@ -32,7 +31,7 @@ impl Machine {
             told: &mut self.state.session.given_warnings,
             transcript: &mut self.transcript,
             status: &self.status,
-            is_remote: self.remote_scope.is_some(),
+            frame: &self.frame,
         }
     }
 }
@@ -204,6 +203,7 @@ impl Tree<'_> {
     }
 
     pub(crate) fn make_folder(&mut self, path: &str) -> Result<(), ErrorRecord> {
+        self.note_writer(path);
         if self.find(path)?.is_some_and(|entry| entry.is_folder()) {
             return Ok(());
         }
@@ -226,6 +226,9 @@ impl Tree<'_> {
         appends: bool,
         style: &TextStyle,
     ) -> Result<(), ErrorRecord> {
+        if appends {
+            self.check_writer(path);
+        }
         let own = self.place_new(path)?;
         self.files.write_as(&own, text, appends, style)
     }
@@ -250,6 +253,7 @@ impl Tree<'_> {
     /// Removes a file, or a folder with all that it holds.
     pub(crate) fn remove(&mut self, entry: &Entry) -> Result<(), ErrorRecord> {
         self.place_file(&entry.path)?;
+        self.note_writer(&entry.path);
         let below = if entry.is_folder() { self.below(&entry.path, usize::MAX, true)? } else { Vec::new() };
         // As in Windows, a file that is in use does not save the others.
         let hosted = below.iter().chain([entry]).filter(|each| each.is_hosted());

@@ -44,16 +44,23 @@ pub struct Difference {
     pub what: &'static str,
     pub hint: &'static str,
     condition: fn(&dyn Host, &Object, &str) -> bool,
+    /// See [`Self::incidental`].
+    pub(crate) is_incidental: bool,
 }
 
 impl Difference {
     pub const fn new(properties: &'static [&'static str], what: &'static str, hint: &'static str) -> Self {
-        Difference { properties, what, hint, condition: |_, _, _| true }
+        Difference { properties, what, hint, condition: |_, _, _| true, is_incidental: false }
     }
 
     /// Limits it to the cases in which this holds for the object and the name of the property.
     pub const fn when(self, condition: fn(&dyn Host, &Object, &str) -> bool) -> Self {
         Difference { condition, ..self }
+    }
+
+    /// For a property that says nothing about the object itself. An export of all properties only warns of it.
+    pub const fn incidental(self) -> Self {
+        Difference { is_incidental: true, ..self }
     }
 
     pub(crate) fn applies(&self, host: &dyn Host, object: &Object, name: &str) -> bool {

@@ -10,7 +10,7 @@ use crate::value::Value;
 #[derive(Debug, Default)]
 pub struct ScriptBlock {
     /// The attributes before `param`, such as `[CmdletBinding()]`.
-    pub(crate) attributes: Vec<Attribute>,
+    pub(crate) attributes: Vec<Rc<Attribute>>,
     pub(crate) params: Vec<Parameter>,
     pub(crate) begin: Block,
     /// Also the body of a `filter`.
@@ -63,7 +63,7 @@ pub(crate) type Block = Vec<Statement>;
 pub(crate) struct Parameter {
     pub(crate) variable: Variable,
     pub(crate) of: Option<TypeName>,
-    pub(crate) attributes: Vec<Attribute>,
+    pub(crate) attributes: Vec<Rc<Attribute>>,
     pub(crate) default: Option<Expr>,
 }
 

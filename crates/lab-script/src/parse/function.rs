@@ -82,7 +82,7 @@ impl Parser<'_> {
         while self.skip_separators()? && self.ahead(Self::keyword).eq_ignore_ascii_case("using") {
             block.begin.push(self.statement()?);
         }
-        block.attributes = self.attributes_before(&["param"])?;
+        block.attributes = self.attributes_before(&["param"])?.into_iter().map(Rc::new).collect();
         if self.take_keyword("param")? {
             block.params = self.parameters()?;
         } else if !block.begin.is_empty() {
@@ -160,7 +160,12 @@ impl Parser<'_> {
         }
         let variable = self.variable()?;
         let default = self.initializer(takes_commas)?;
-        Ok(Parameter { variable, of: decoration.of, attributes: decoration.attributes, default })
+        Ok(Parameter {
+            variable,
+            of: decoration.of,
+            attributes: decoration.attributes.into_iter().map(Rc::new).collect(),
+            default,
+        })
     }
 
     /// Takes the attributes here if one of the keywords follows them.

@@ -124,10 +124,18 @@ impl Object {
 
     /// Notes a difference from Windows that other objects of its type need not have.
     pub fn differing(mut self, difference: &'static Difference) -> Object {
-        if self.differences.iter().all(|known| known.what != difference.what) {
+        if !self.has_difference(difference) {
             self.differences.push(difference);
         }
         self
+    }
+
+    pub fn has_difference(&self, difference: &Difference) -> bool {
+        self.differences.iter().any(|known| known.what == difference.what)
+    }
+
+    pub fn is_of_cim(&self) -> bool {
+        self.bases.iter().any(|it| it.ends_with(".CimInstance"))
     }
 
     /// Takes over what [`Self::differing`] has noted of another object.

@@ -107,6 +107,31 @@ pub(super) fn mark_shared_name(run: &Invocation<'_>, names: &[(HostId, String)],
     }
 }
 
+/// Marks an instance of CIM that was read without a connection. It keeps the machine's name, by which other cmdlets
+/// find it.
+pub(super) fn mark_local_instance(run: &Invocation<'_>, value: &Value) {
+    const LOCAL: Difference = Difference::new(
+        &["PSComputerName"],
+        "The lab sets PSComputerName of a local CIM object, whereas Windows leaves it empty.",
+        "Use $env:COMPUTERNAME, or pass -CimSession.",
+    )
+    .incidental()
+    // Remoting sets both properties.
+    .when(|_, object, _| object.get("PSShowComputerName").is_none());
+    let Value::Object(object) = value else { return };
+    let is_local = |it: &Value| matches!(it, Value::Object(it) if it.borrow().has_difference(&LOCAL));
+    let given = || run.cmdlet.signature.iter().flat_map(|it| run.originals(it.name));
+    let is_remote_object = |it: &Value| !it.member("PSComputerName").is_null() && !is_local(it);
+    if object.borrow().is_of_cim()
+        && !run.cmdlet.signature.iter().any(|it| is_connection_param(it) && run.value(it.name).is_some())
+        && !run.input().iter().cloned().chain(given()).any(|it| is_remote_object(&it))
+        && run.reports_differences()
+    {
+        let object = &mut *object.borrow_mut();
+        *object = std::mem::take(object).differing(&LOCAL);
+    }
+}
+
 fn names_machines(kind: Kind) -> bool {
     match kind {
         Kind::List(of) => names_machines(*of),

@@ -265,6 +265,7 @@ impl<'i> Invocation<'i> {
     fn emit_value(&mut self, value: Value) {
         crate::types::describe(&value, self.focus);
         self.mark_cim_instance(&value);
+        super::computer_names::mark_local_instance(self, &value);
         crate::live::follow(&self.lab().session, &value);
         super::computer_names::mark_shared_name(self, &self.names_given, &value);
         // Charge for the object's memory. If the steps run out, the error is raised when the value is passed

@@ -104,7 +104,9 @@ const IMPORT: Cmdlet = Cmdlet {
             .alias(&["MinimumVersion"])
             .if_empty(Empty::LeftOut),
         Param::new("DisableNameChecking", Kind::Switch, LOADED),
-        Param::new("SkipEditionCheck", Kind::Switch, LOADED).alias(&["UseWindowsPowerShell"]),
+        Param::new("SkipEditionCheck", Kind::Switch, LOADED)
+            .of_powershell_7()
+            .alias(&["UseWindowsPowerShell"]),
     ],
     input: Input::Each,
     examples: &[Example {
@@ -235,7 +237,7 @@ const GET: Cmdlet = Cmdlet {
     aliases: &["gmo", "Get-PSSnapin"],
     synopsis: "Lists the modules of Windows, and those that a script has imported from files.",
     notes: &[
-        "Lists only the modules that the lab models, without a warning. To check for a particular module, ask for it by name.",
+        "Lists only the modules that the lab models, so a list of them is a gap. To check for a particular module, ask for it by name.",
     ],
     signature: &[
         Param::new("Name", NAMES, "Only these names. Wildcards are allowed.").at(0),
@@ -266,12 +268,17 @@ fn get_modules(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
                 None => run.gap(missing_module_message(&pattern), LISTED),
             }
         }
+        let count = found.len();
         for module in found {
             run.emit(module_object(run, module));
         }
         if !run.flag("ListAvailable") {
             let own = imported_matching(run, &pattern)?;
             run.emit_all(own);
+        }
+        if count > 0 && pattern.contains(['*', '?', '[']) && run.reports_differences() {
+            let what = "The lab lists the modules that it models, whether or not they are loaded.";
+            run.end_partial_list(count, what, "Windows has others. To check for a module, give its name.");
         }
     }
     Ok(())

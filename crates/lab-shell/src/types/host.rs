@@ -5,10 +5,12 @@ use lab_script::format::view::{Column, Difference, View, list, plain, same, tabl
 
 use super::{SHORT_TEXT, UNKNOWN_ADDRESSES, is_blank, is_set, size};
 use crate::cmdlet::windows::hyper_v::host::FIRST_AUTHENTICATION;
+use crate::cmdlet::windows::hyper_v::moves::MISPLACED_DISK;
 use crate::cmdlet::windows::hyper_v::processor::THREAD_COUNT;
 use crate::cmdlet::windows::load::{HIGH_LOAD, MIGRATION_LOAD};
 use crate::cmdlet::windows::network::adapter::OWN_MAC_ADDRESS;
 use crate::cmdlet::windows::network::adapter_gaps::GUEST_NAMES;
+use crate::cmdlet::windows::storage::volume::{FOREIGN_LETTER, WHOLE_DISK};
 
 const HYPER_V: &str = "Microsoft.HyperV.PowerShell";
 
@@ -39,6 +41,7 @@ pub(super) const ALL: &[View] = &[
         ])
         .namespace(HYPER_V),
     list("VirtualHardDisk", "a virtual disk", &[])
+        .differences(&[MISPLACED_DISK])
         .namespace("Microsoft.Vhd.PowerShell")
         .aliases(&[("Number", "DiskNumber")]),
     table(
@@ -336,7 +339,7 @@ pub(super) const ALL: &[View] = &[
         "a partition",
         &[same("PartitionNumber"), same("DriveLetter"), size("Size", "Size"), same("Type")],
     )
-    .differences(&[SHORT_TEXT])
+    .differences(&[SHORT_TEXT, FOREIGN_LETTER, WHOLE_DISK])
     .gaps(&[(&["Offset", "GptType", "MbrType", "Guid"], UNREAD)]),
     table(
         "NetAdapterBinding",
@@ -355,7 +358,7 @@ pub(super) const ALL: &[View] = &[
             same("Path"),
         ],
     )
-    .differences(&[SHORT_TEXT])
+    .differences(&[SHORT_TEXT, MISPLACED_DISK])
     .namespace(HYPER_V),
     table(
         "VMFibreChannelHba",

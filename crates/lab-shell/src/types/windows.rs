@@ -22,7 +22,7 @@ pub(crate) const CLUSTER_NETWORK: View =
 
 const OLDER_COLUMNS: [Column; 8] = volume_columns("FileSystemLabel", "FileSystem");
 const VOLUME: View = table("Volume", "a volume", &OLDER_COLUMNS)
-    .differences(&[SHORT_TEXT])
+    .differences(&[SHORT_TEXT, crate::cmdlet::windows::storage::volume::FOREIGN_LETTER])
     .aliases(&[("FileSystemType", "FileSystem")])
     .gaps(&[
         (&["DedupMode"], UNREAD),
@@ -122,7 +122,7 @@ pub(super) const ALL: &[View] = &[
             (&["AutoAssignNodeSite"], "Set-ClusterFaultDomain puts a node into a site."),
             (&["SecurityLevelForStorage", "PlumbAllCrossSubnetRoutes"], UNREAD),
         ]),
-    table("ClusterNode", "a cluster node", &[same("Name"), same("ID"), same("State"), same("Type")])
+    table("ClusterNode", "a cluster node", &[same("Name"), NODE_ID, same("State"), same("Type")])
         .differences(&[Difference::new(
             &["FaultDomain"],
             "In the lab, a node is in no site until you put it in one.",
@@ -316,3 +316,7 @@ pub(super) const ALL: &[View] = &[
     table("DnsRecord", "a DNS record", &[same("Name"), same("Type"), same("IPAddress"), same("NameHost")])
         .aliases(&[("IP4Address", "IPAddress"), ("Address", "IPAddress"), ("QueryType", "Type")]),
 ];
+
+/// The ID is text, as on Windows. Its column is aligned like a number.
+const NODE_ID: lab_script::format::view::Column =
+    same("ID").shown(|_, id| crate::value::number::to_int(&id).map_or(id, Into::into));

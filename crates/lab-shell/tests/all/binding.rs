@@ -142,7 +142,7 @@ fn the_pipeline_binds_by_value_and_by_property_name() {
     check(
         "$_ | Move-Group",
         &[
-            "WARNING: Gap in the lab, line 1: The lab skips a $null that is piped to Move-Group, whereas Windows may report an error. Test the value first.",
+            "WARNING: Gap in the lab, line 1: The lab skips a $null that is piped to Move-Group, whereas Windows may pass it on or report an error. Test the value first.",
         ],
     );
 }

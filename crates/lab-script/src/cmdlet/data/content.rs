@@ -201,7 +201,7 @@ pub(super) const TEE_OBJECT: Cmdlet<Run> = Cmdlet {
             .not_with(&["FilePath", "Append"]),
         INPUT,
         APPEND,
-        ENCODING,
+        ENCODING.of_powershell_7(),
     ],
     input: Input::All,
     traits: &[Trait::WritesAsItReads],

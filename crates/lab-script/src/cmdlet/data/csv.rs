@@ -19,12 +19,14 @@ const NO_TYPE: Param =
     Param::new("NoTypeInformation", Kind::Switch, "Omits the #TYPE line. This is the default.")
         .alias(&["NTI"]);
 const WITH_TYPE: Param = Param::new("IncludeTypeInformation", Kind::Switch, "Starts with a #TYPE line.")
+    .of_powershell_7()
     .not_with(&["NoTypeInformation"]);
-const NO_HEADER: Param = Param::new("NoHeader", Kind::Switch, "Omits the header row.");
+const NO_HEADER: Param = Param::new("NoHeader", Kind::Switch, "Omits the header row.").of_powershell_7();
 const USE_QUOTES: Param =
-    Param::new("UseQuotes", Kind::Choice(&["Never", "Always", "AsNeeded"]), "When values are quoted.");
+    Param::new("UseQuotes", Kind::Choice(&["Never", "Always", "AsNeeded"]), "When values are quoted.")
+        .of_powershell_7();
 const QUOTE_FIELDS: Param =
-    Param::new("QuoteFields", TEXTS, "Quotes only these columns.").not_with(&["UseQuotes"]);
+    Param::new("QuoteFields", TEXTS, "Quotes only these columns.").of_powershell_7().not_with(&["UseQuotes"]);
 const USE_CULTURE: Param =
     Param::new("UseCulture", Kind::Switch, "Uses the separator of en-US, a comma.").not_with(&["Delimiter"]);
 const HEADER: Param = Param::new("Header", TEXTS, "The names of the columns, if the text has none.");
@@ -99,7 +101,7 @@ pub(super) const EXPORT_CSV: Cmdlet<Run> = Cmdlet {
 
 async fn export(run: &mut Invocation<'_>) -> Result<(), Stop> {
     let (items, path) = (settled_input(run).await?, run.word("Path"));
-    let path = run.machine.tree().place(&path)?;
+    let (given, path) = (run.files().full(&path), run.machine.tree().place(&path)?);
     let old = run.files().find(&path).filter(|entry| !entry.is_folder() && run.flag("Append"));
     let columns = match old {
         Some(_) => {
@@ -122,7 +124,7 @@ async fn export(run: &mut Invocation<'_>) -> Result<(), Stop> {
     }
     let text = super::lines_text(&lines(run, &items, columns)?, "\n", run.meter())?;
     if run.should_process(&path) {
-        save(run, &path, &text)?;
+        save(run, &given, &text)?;
     }
     Ok(())
 }
@@ -133,6 +135,9 @@ fn lines(
     items: &[Value],
     columns: Option<Vec<String>>,
 ) -> Result<Vec<Value>, ErrorRecord> {
+    if items.iter().any(Value::is_null) {
+        run.machine.skip_null(run.cmdlet.name, run.span());
+    }
     let Some(first) = items.iter().find(|it| !it.is_null()) else { return Ok(Vec::new()) };
     let (delimiter, mut lines) = (super::delimiter(run, ',')?, Vec::new());
     super::check_export(run, items);

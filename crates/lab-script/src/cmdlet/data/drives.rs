@@ -48,11 +48,15 @@ impl Drive {
                 found.push((name, value));
             }
         }
-        if found.is_empty()
-            && !matches!(self, Drive::Function)
-            && crate::eval::gaps::is_on_windows(pattern, matches!(self, Drive::Env))
-        {
-            run.gap(format!("The lab does not model {full}."), "On Windows, it exists.");
+        let is_missing = found.is_empty() && !pattern.is_empty() && !pattern.contains(['*', '?']);
+        match self {
+            Drive::Env if is_missing && !run.cmdlet.changes => {
+                run.machine.check_environment(pattern, run.span())
+            }
+            Drive::Variable if is_missing && crate::eval::gaps::is_on_windows(pattern) => {
+                run.gap(format!("The lab does not model {full}."), "On Windows, it exists.");
+            }
+            _ => (),
         }
         Ok(found)
     }

@@ -16,11 +16,9 @@ static VIEW: View = table("System.IO.FileSystemInfo", "a file or folder", COLUMN
 pub(super) const FILTER: Param =
     Param::new("Filter", Kind::Text, "Only names that match this pattern.").if_empty(Empty::LeftOut);
 pub(super) const INCLUDE: Param =
-    Param::new("Include", TEXTS, "Only names that match one of these patterns.")
-        .if_empty(Empty::LeftOut);
+    Param::new("Include", TEXTS, "Only names that match one of these patterns.").if_empty(Empty::LeftOut);
 pub(super) const EXCLUDE: Param =
-    Param::new("Exclude", TEXTS, "Excludes names that match one of these patterns.")
-        .if_empty(Empty::LeftOut);
+    Param::new("Exclude", TEXTS, "Excludes names that match one of these patterns.").if_empty(Empty::LeftOut);
 pub(super) const RECURSE: Param =
     Param::new("Recurse", Kind::Switch, "Includes the contents of folders and subfolders.");
 
@@ -142,11 +140,13 @@ pub(super) fn matching(run: &mut Invocation<'_>, path: &str) -> Result<Vec<Entry
     if found.is_empty() {
         found.extend(hidden_at(run, &full)?);
     }
+    run.machine.tree().check_writer(&full);
     let Some(at) = first_wildcard(run, &full).filter(|_| found.is_empty()) else { return Ok(found) };
     let level = level_of(&full);
     let top = path::split(&full[..=at]).0;
     for entry in children(run, top, level.saturating_sub(level_of(top) + 1))? {
         if level_of(&entry.path) == level && like(&entry.path, &full, Case::Ignored, run.meter())? {
+            run.machine.tree().check_writer(&entry.path);
             found.push(entry);
         }
     }
@@ -233,7 +233,6 @@ pub(super) const GET_CHILDITEM: Cmdlet<Run> = Cmdlet {
     aliases: &["dir", "gci", "ls"],
     synopsis: "Lists the contents of a folder.",
     notes: &[
-        "Unlike in PowerShell, -Include filters a folder's contents even without -Recurse.",
         "The list has no folder heading, and its times include seconds. With -Force, it omits most of the hidden items in C:\\.",
     ],
     signature: &[
@@ -268,6 +267,17 @@ fn list(run: &mut Invocation<'_>, full: &str) -> Done {
     let depth =
         run.int("Depth").map_or(if run.flag("Recurse") { usize::MAX } else { 0 }, |depth| depth as usize);
     let found = run.machine.tree().find(full).unwrap_or_default();
+    if run.value("Include").is_some() && found.as_ref().is_some_and(Entry::is_folder) {
+        if run.bound.is_literal {
+            run.gap(
+                "The lab applies -Include to -LiteralPath, but Windows PowerShell 5.1 ignores it.",
+                "Use -Filter or -Path.",
+            );
+        } else if depth == 0 && !run.flag("Name") && !is_chosen(run, path::split(full).1)? {
+            // -Include chooses among the paths, unless the cmdlet goes through the folder (facts: powershell §3).
+            return Ok(());
+        }
+    }
     let is_pattern = found.as_ref().is_none_or(Entry::is_folder);
     let (folders, pattern) = match found {
         Some(entry) if entry.is_folder() => (full, "*"),
@@ -360,6 +370,7 @@ fn emit_if_chosen(run: &mut Invocation<'_>, found: Value, relative: &str) -> Don
     run.charge(10)?;
     let other_kind = if is_folder(&found) { "File" } else { "Directory" };
     if !run.flag(other_kind) && is_chosen(run, path::split(relative).1)? {
+        run.machine.tree().check_writer(&found.member("FullName").to_string());
         run.emit(if run.flag("Name") { relative.into() } else { found });
     }
     Ok(())

@@ -22,7 +22,7 @@ pub(super) const CONVERTTO_HTML: Cmdlet<Run> = Cmdlet {
         Param::new("PreContent", TEXTS, "HTML before the table.").if_empty(Empty::Refused),
         Param::new("PostContent", TEXTS, "HTML after the table.").if_empty(Empty::Refused),
         Param::new("CssUri", Kind::Text, "The address of a style sheet."),
-        Param::new("Charset", Kind::Text, "The character set that the page declares."),
+        Param::new("Charset", Kind::Text, "The character set that the page declares.").of_powershell_7(),
     ],
     input: Input::All,
     traits: &[Trait::ReadsEachAtOnce, Trait::MakesColumns, Trait::MakesReport],

@@ -14,7 +14,7 @@ use crate::host::FileChange;
 
 const NAME: Param = Param::new("Name", Kind::Text, "The name of the item, if -Path is its parent folder.");
 const DESTINATION: Param =
-    Param::new("Destination", Kind::Text, "The new path, or the destination folder.").at(1);
+    Param::new("Destination", Kind::Text, "The new path, or the destination folder.").at(1).computable();
 
 pub(super) const NEW_ITEM: Cmdlet<Run> = Cmdlet {
     name: "New-Item",
@@ -79,6 +79,7 @@ fn create_item(run: &mut Invocation<'_>, full: &str, is_folder: bool) -> Done {
         run.machine.tree().place(&full)?;
     }
     if let (Some(entry), false) = (run.machine.tree().find(&full)?, is_forced) {
+        run.machine.tree().check_writer(&full);
         return Err(exists(&entry));
     }
     if !should_create(run, &full, is_folder) {
@@ -242,7 +243,7 @@ pub(super) const RENAME_ITEM: Cmdlet<Run> = Cmdlet {
     ],
     signature: &[
         PATH.required(),
-        Param::new("NewName", Kind::Text, "The new name.").at(1).required(),
+        Param::new("NewName", Kind::Text, "The new name.").at(1).computable().required(),
         PASS_THRU,
         FORCE,
     ],
@@ -319,6 +320,9 @@ fn transfer(run: &mut Invocation<'_>, entry: &Entry, to: &str, moves: bool) -> D
         name_copied(run, entry, &below, to);
     }
     let mut tree = run.machine.tree();
+    if moves {
+        tree.note_writer(&entry.path);
+    }
     let own = tree.files.find(&tree.on_drive(&entry.path));
     let own_target = if entry.is_hosted() { tree.place_file(to) } else { tree.place_new(to) }?;
     match own.filter(|_| !entry.is_hosted()) {

@@ -19,12 +19,13 @@ pub(super) const CONVERTTO_JSON: Cmdlet<Run> = Cmdlet {
             "How many levels of nested objects to write. The default is 2.",
         ),
         Param::new("Compress", Kind::Switch, "Omits spaces and line breaks."),
-        Param::new("AsArray", Kind::Switch, "Writes an array even for a single object."),
+        Param::new("AsArray", Kind::Switch, "Writes an array even for a single object.").of_powershell_7(),
         Param::new(
             "EnumsAsStrings",
             Kind::Switch,
             "Writes a state such as Up as its name instead of its number.",
-        ),
+        )
+        .of_powershell_7(),
     ],
     input: Input::All,
     traits: &[Trait::MakesReport],
@@ -82,9 +83,10 @@ pub(super) const CONVERTFROM_JSON: Cmdlet<Run> = Cmdlet {
     ],
     signature: &[
         INPUT.at(0),
-        Param::new("AsHashtable", Kind::Switch, "Creates hashtables instead of objects."),
-        Param::new("NoEnumerate", Kind::Switch, "Passes an array on as one object."),
-        Param::new("Depth", Kind::IntIn(1, i32::MAX as i64), "Ignored. The lab reads about 100 levels."),
+        Param::new("AsHashtable", Kind::Switch, "Creates hashtables instead of objects.").of_powershell_7(),
+        Param::new("NoEnumerate", Kind::Switch, "Passes an array on as one object.").of_powershell_7(),
+        Param::new("Depth", Kind::IntIn(1, i32::MAX as i64), "Ignored. The lab reads about 100 levels.")
+            .of_powershell_7(),
     ],
     input: Input::All,
     examples: &[Example { script: "('{ \"Votes\": 3 }' | ConvertFrom-Json).Votes", output: "3" }],
@@ -125,7 +127,9 @@ pub(super) const CONVERTFROM_STRINGDATA: Cmdlet<Run> = Cmdlet {
     synopsis: "Creates a hashtable from lines of the form name = value.",
     signature: &[
         Param::new("StringData", Kind::Text, "The lines.").at(0).required().from_pipe(Pipe::Value),
-        Param::new("Delimiter", Kind::Text, "The separator between name and value. The default is =.").at(1),
+        Param::new("Delimiter", Kind::Text, "The separator between name and value. The default is =.")
+            .at(1)
+            .of_powershell_7(),
     ],
     input: Input::Each,
     examples: &[Example { script: "(ConvertFrom-StringData 'Owner = N1').Owner", output: "N1" }],

@@ -102,6 +102,9 @@ fn save(run: &mut Invocation<'_>, path: &str, text: &str) -> Done {
     let (appends, keeps) =
         (run.takes("Append") && run.flag("Append"), run.takes("NoClobber") && run.flag("NoClobber"));
     run.meter().text(path.len())?;
+    if appends {
+        run.machine.tree().check_writer(path);
+    }
     let path = &run.machine.tree().place_new(path).map_err(failed_to_open)?;
     match run.files().find(path) {
         Some(entry) if keeps && !appends => Err(exists(&entry)),

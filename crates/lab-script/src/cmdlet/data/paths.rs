@@ -81,11 +81,12 @@ pub(super) const JOIN_PATH: Cmdlet<Run> = Cmdlet {
     signature: &[
         PATH.required().if_empty(Empty::Refused),
         Param::new("ChildPath", Kind::Text, "The part to append.")
+            .computable()
             .at(1)
             .required()
             .if_empty(Empty::Text)
             .list_in_later_versions(),
-        Param::new("AdditionalChildPath", TEXTS, "Further parts.").at(2).rest(),
+        Param::new("AdditionalChildPath", TEXTS, "Further parts.").of_powershell_7().at(2).rest(),
     ],
     input: Input::Each,
     examples: &[Example { script: "Join-Path C:\\Temp a.txt", output: "C:\\Temp\\a.txt" }],
@@ -105,44 +106,44 @@ fn join(run: &mut Invocation<'_>) -> Done {
     Ok(())
 }
 
-pub(super) const SPLIT_PATH: Cmdlet<Run> =
-    Cmdlet {
-        name: "Split-Path",
-        synopsis: "Returns part of a path. The default is the parent folder.",
-        signature: &[
-            PATH.required().if_empty(Empty::Refused),
-            Param::new("Parent", Kind::Switch, "The folder.").not_with(&[
-                "Leaf",
-                "LeafBase",
-                "Extension",
-                "Qualifier",
-                "NoQualifier",
-                "IsAbsolute",
-            ]),
-            Param::new("Leaf", Kind::Switch, "Returns the last element of the path.").not_with(&[
-                "LeafBase",
-                "Extension",
-                "Qualifier",
-                "NoQualifier",
-                "IsAbsolute",
-            ]),
-            Param::new("LeafBase", Kind::Switch, "Returns the last element without its extension.")
-                .not_with(&["Extension", "Qualifier", "NoQualifier", "IsAbsolute"]),
-            Param::new("Extension", Kind::Switch, "The extension.").not_with(&[
-                "Qualifier",
-                "NoQualifier",
-                "IsAbsolute",
-            ]),
-            Param::new("Qualifier", Kind::Switch, "The drive.").not_with(&["NoQualifier", "IsAbsolute"]),
-            Param::new("NoQualifier", Kind::Switch, "Returns the path without its drive.")
-                .not_with(&["IsAbsolute"]),
-            Param::new("IsAbsolute", Kind::Switch, "Tests whether the path starts with a drive."),
-        ],
-        input: Input::Each,
-        examples: &[Example { script: "Split-Path C:\\Temp\\a.txt -Leaf", output: "a.txt" }],
-        run: Run::Now(split),
-        ..BUILT_IN
-    };
+pub(super) const SPLIT_PATH: Cmdlet<Run> = Cmdlet {
+    name: "Split-Path",
+    synopsis: "Returns part of a path. The default is the parent folder.",
+    signature: &[
+        PATH.required().if_empty(Empty::Refused),
+        Param::new("Parent", Kind::Switch, "The folder.").not_with(&[
+            "Leaf",
+            "LeafBase",
+            "Extension",
+            "Qualifier",
+            "NoQualifier",
+            "IsAbsolute",
+        ]),
+        Param::new("Leaf", Kind::Switch, "Returns the last element of the path.").not_with(&[
+            "LeafBase",
+            "Extension",
+            "Qualifier",
+            "NoQualifier",
+            "IsAbsolute",
+        ]),
+        Param::new("LeafBase", Kind::Switch, "Returns the last element without its extension.")
+            .of_powershell_7()
+            .not_with(&["Extension", "Qualifier", "NoQualifier", "IsAbsolute"]),
+        Param::new("Extension", Kind::Switch, "The extension.").of_powershell_7().not_with(&[
+            "Qualifier",
+            "NoQualifier",
+            "IsAbsolute",
+        ]),
+        Param::new("Qualifier", Kind::Switch, "The drive.").not_with(&["NoQualifier", "IsAbsolute"]),
+        Param::new("NoQualifier", Kind::Switch, "Returns the path without its drive.")
+            .not_with(&["IsAbsolute"]),
+        Param::new("IsAbsolute", Kind::Switch, "Tests whether the path starts with a drive."),
+    ],
+    input: Input::Each,
+    examples: &[Example { script: "Split-Path C:\\Temp\\a.txt -Leaf", output: "a.txt" }],
+    run: Run::Now(split),
+    ..BUILT_IN
+};
 
 fn split(run: &mut Invocation<'_>) -> Done {
     for given in run.texts("Path") {

@@ -2,7 +2,7 @@
 
 use crate::cmdlet::Phase;
 use crate::cmdlet::prelude::*;
-use crate::gap::LeftOut;
+use crate::gap::{EndOfPartialList, LeftOut};
 
 pub(super) const FOR_EACH: Cmdlet<Run> = Cmdlet {
     name: "ForEach-Object",
@@ -106,7 +106,8 @@ pub(super) const WHERE: Cmdlet<Run> = Cmdlet {
         operator("CNotContains"),
         operator("Is"),
         operator("IsNot"),
-        Param::new("Not", Kind::Switch, "Keeps the objects whose property is empty, zero or false."),
+        Param::new("Not", Kind::Switch, "Keeps the objects whose property is empty, zero or false.")
+            .of_powershell_7(),
         Param::new("InputObject", Kind::Any, "The object.").from_pipe(Pipe::Value),
     ],
     input: Input::Each,
@@ -118,12 +119,23 @@ pub(super) const WHERE: Cmdlet<Run> = Cmdlet {
 
 async fn filter_objects(run: &mut Invocation<'_>) -> Result<(), Stop> {
     let Some(item) = run.take_input().pop() else { return Ok(()) };
+    if let Some(EndOfPartialList(what, hint)) = crate::eval::stream::handle_of(&item) {
+        let kept = std::mem::take(run.memory::<usize>());
+        run.end_partial_list(kept, what, hint);
+        return Ok(());
+    }
     let keeps = match run.value("FilterScript").cloned().unwrap_or_default() {
         Value::Block(_) if run.value("Value").is_some() => {
             return Err(conversion_error("Where-Object takes a block or a comparison, not both.".to_owned()));
         }
         Value::Block(block) => Value::from_output(run.call(&block, item.clone()).await?).is_true(),
-        _ if item.is_null() => false,
+        // It may stand for an empty result, which a property cannot tell from `$null` here.
+        _ if item.is_null() => {
+            if passes_comparison(run, &item).unwrap_or(false) {
+                run.machine.skip_null(WHERE.name, run.span());
+            }
+            false
+        }
         name => {
             let found = run.member(&item, &name.to_string()).await?;
             passes_comparison(run, &found)?
@@ -134,7 +146,10 @@ async fn filter_objects(run: &mut Invocation<'_>) -> Result<(), Stop> {
         Value::Object(object) if let Some(&LeftOut(what, hint)) = object.borrow().handle() => {
             run.leave_out(object.borrow().clone(), what, hint);
         }
-        _ => run.emit(item.clone()),
+        _ => {
+            *run.memory::<usize>() += 1;
+            run.emit(item.clone());
+        }
     }
     Ok(())
 }
@@ -150,6 +165,7 @@ fn passes_comparison(run: &mut Invocation<'_>, found: &Value) -> Result<bool, Er
             Err(crate::bind::binding_error("ValueNotSpecifiedForWhereObject", message))
         }
         ([word], Some(value)) if let Some(op) = crate::parse::operator_by_word(word) => {
+            run.machine.check_comparison(op, found, &value, run.span());
             Ok(run.machine.binary(op, found, &value)?.is_true())
         }
         _ => Err(crate::bind::binding_error(

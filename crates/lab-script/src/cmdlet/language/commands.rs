@@ -1,6 +1,7 @@
 //! Lists the available commands.
 
 use crate::bind::signature::Names;
+use crate::cmdlet::Origin;
 use crate::cmdlet::prelude::*;
 use crate::format::view::{View, same, table};
 use crate::value::Map;
@@ -24,7 +25,7 @@ pub(super) const GET: Cmdlet<Run> = Cmdlet {
     aliases: &["gcm"],
     synopsis: "Lists the cmdlets and functions of this console.",
     notes: &[
-        "Lists only the commands that the lab models, without a warning. To check for a particular command, ask for it by name.",
+        "Lists only the commands that the lab models, so a list of Windows' commands is a gap. To check for a particular command, ask for it by name.",
     ],
     signature: &[
         Param::new("Name", Kind::List(&Kind::Name(Names::COMMANDS)), "Names or aliases, with wildcards.")
@@ -58,7 +59,7 @@ fn get_commands(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let (functions, cmdlets) = (run.machine.frame.scope.functions(), run.machine.state.cmdlets);
     for wanted in super::patterns(run) {
         run.charge(functions.len() + cmdlets.len())?;
-        let mut is_found = false;
+        let (mut is_found, mut of_windows) = (false, 0);
         for (name, cmdlet) in functions
             .iter()
             .map(|slot| (&*slot.name, None))
@@ -79,6 +80,7 @@ fn get_commands(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
                 let parameters = parameters(run, name, cmdlet);
                 run.charge(8 * parameters.entries().len())?;
                 is_found = true;
+                of_windows += usize::from(cmdlet.is_some_and(|it| it.origin != Origin::Lab));
                 if run.flag("Syntax") {
                     let of_function = code.map(|code| super::comment_help::syntax(name, &code));
                     run.emit(cmdlet.map(crate::help::syntax).or(of_function));
@@ -96,6 +98,14 @@ fn get_commands(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
                         .with("ScriptBlock", code.map(Value::Block)),
                 );
             }
+        }
+        if of_windows > 0 && wanted.contains(['*', '?', '[']) {
+            let what = "The lab lists only the commands that it models.";
+            run.end_partial_list(
+                of_windows,
+                what,
+                "Windows may have more. To check for a command, give its name.",
+            );
         }
         if !is_found
             && run.text("CommandType").is_none()

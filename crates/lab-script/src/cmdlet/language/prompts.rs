@@ -12,7 +12,7 @@ pub(super) const READ: Cmdlet<Run> = Cmdlet {
     signature: &[
         Param::new("Prompt", Kind::Written, "The prompt text, to which a colon is added.").at(0).rest(),
         Param::new("AsSecureString", Kind::Switch, "Hides what is typed, and returns a SecureString."),
-        Param::new("MaskInput", Kind::Switch, "Hides what is typed."),
+        Param::new("MaskInput", Kind::Switch, "Hides what is typed.").of_powershell_7(),
     ],
     examples: &[Example {
         script: "$node = 'HV1'\nif (-not $node) { $node = Read-Host 'Node to drain' }\n$node",

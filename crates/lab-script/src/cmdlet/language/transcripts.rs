@@ -21,7 +21,8 @@ pub(super) const START: Cmdlet<Run> = Cmdlet {
         Param::new("NoClobber", Kind::Switch, "Refuses to replace a file.").alias(&["NoOverwrite"]),
         Param::new("Force", Kind::Switch, "Ignored, because no file is read-only."),
         Param::new("IncludeInvocationHeader", Kind::Switch, "Ignored, because commands are not copied."),
-        Param::new("UseMinimalHeader", Kind::Switch, "Ignored, because the header is always short."),
+        Param::new("UseMinimalHeader", Kind::Switch, "Ignored, because the header is always short.")
+            .of_powershell_7(),
     ],
     changes: true,
     examples: &[EXAMPLE],

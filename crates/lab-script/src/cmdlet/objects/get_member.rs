@@ -29,7 +29,7 @@ pub(super) const GET_MEMBER: Cmdlet<Run> = Cmdlet {
     aliases: &["gm"],
     synopsis: "Lists the properties and methods of objects, once for each type.",
     notes: &[
-        "Lists only the members that the lab models, without a warning. To check for a particular property, read it by name.",
+        "Lists only the members that the lab models, so a list that may be longer on Windows is a gap. To check for a particular property, read it by name.",
     ],
     signature: &[
         Param::new("Name", Kind::List(&Kind::Text), "Only members with these names. Wildcards are allowed.")
@@ -68,17 +68,47 @@ fn get_member(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let mut seen = BTreeSet::new();
     items.retain(|item| seen.insert(item.type_name().to_string()));
     for item in items {
+        let mut found = Vec::new();
         for (kind, name, definition) in members(run, &item)? {
             let is_asked = kinds.is_empty() || kinds.iter().any(|asked| includes_member_type(asked, kind));
             if is_asked && (names.is_empty() || fits_any(run, &name, &names)?) {
+                found.push(name.clone());
                 let member = Object::new(default_view::MEMBER)
                     .shown_as(definition.as_str())
                     .with("TypeName", &*item.type_name());
                 run.emit(member.with("Name", name).with("MemberType", kind).with("Definition", definition));
             }
         }
+        let is_pattern = |name: &String| name.contains(['*', '?', '[']);
+        let is_missing = |name: &&String| !found.iter().any(|it| same_name(it, name));
+        let hint = "Windows may have more. To check for a property, read it by name.";
+        if !may_lack_members(run, &item, &kinds) {
+            continue;
+        } else if names.is_empty() || names.iter().any(is_pattern) {
+            run.end_partial_list(found.len(), "The lab lists only the members that it models.", hint);
+        } else if let Some(name) = names.iter().filter(is_missing).find(|it| may_have(run, &item, it)) {
+            run.gap(format!("The lab does not list {name} of [{}].", item.type_name()), hint);
+        }
     }
     Ok(())
+}
+
+/// The lab knows all members that a script has made, and all members of its own objects.
+fn may_lack_members(run: &Invocation<'_>, item: &Value, kinds: &[String]) -> bool {
+    let is_added = |kind: &String| dotnet::is_among("NoteProperty ScriptMethod", kind);
+    let is_custom = matches!(item, Value::Object(it) if it.borrow().is_custom());
+    let is_of_script = is_custom || run.machine.class(&item.type_name()).is_some();
+    !is_of_script && !item.is_lab_only() && (kinds.is_empty() || !kinds.iter().all(is_added))
+}
+
+/// Whether Windows may have a member that is not listed here.
+fn may_have(run: &Invocation<'_>, item: &Value, name: &str) -> bool {
+    match item {
+        Value::Object(it) if it.borrow().is_model => {
+            !it.borrow().is_absent(name) && !run.machine.state.host.objects().is_unreal(&it.borrow(), name)
+        }
+        other => dotnet::lacks_member(other, name),
+    }
 }
 
 fn includes_member_type(asked: &str, kind: &str) -> bool {

@@ -18,8 +18,8 @@ pub(super) const MEASURE: Cmdlet<Run> = Cmdlet {
         switch("Average", "Calculates the average.").alias(&["A"]),
         switch("Maximum", "Finds the largest value."),
         switch("Minimum", "Finds the smallest value."),
-        switch("StandardDeviation", "Calculates the standard deviation."),
-        switch("AllStats", "Calculates all statistics."),
+        switch("StandardDeviation", "Calculates the standard deviation.").of_powershell_7(),
+        switch("AllStats", "Calculates all statistics.").of_powershell_7(),
         switch("Line", "Counts the lines of text.").not_with(OF_NUMBERS),
         switch("Word", "Counts the words.").not_with(OF_NUMBERS),
         switch("Character", "Counts the characters.").not_with(OF_NUMBERS),
@@ -112,6 +112,7 @@ fn of_numbers(run: &mut Invocation<'_>, values: &[Value]) -> Result<Object, Erro
 /// The smallest and the largest. Text that parses as a number is compared as one.
 fn extremes(run: &mut Invocation<'_>, values: &[Value]) -> Result<[Value; 2], ErrorRecord> {
     run.charge_shown(values)?;
+    values.iter().take(1).for_each(|it| run.machine.check_own_method(it, "CompareTo", run.span()));
     let given = values.iter().filter(|value| !value.is_null());
     let read = given.map(|value| to_float(value).map_or_else(|| value.clone(), Value::Float));
     let order = |left: &Value, right: &Value| sort_order(left, right, Case::Ignored);

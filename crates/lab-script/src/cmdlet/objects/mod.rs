@@ -43,7 +43,8 @@ const PROPERTY: Param = Param::new(
 .at(0)
 .if_empty(Empty::LeftOut);
 const CASE_SENSITIVE: Param = switch("CaseSensitive", "Compares case-sensitively.");
-const CASE_INSENSITIVE: Param = switch("CaseInsensitive", "Compares without regard to case.");
+const CASE_INSENSITIVE: Param =
+    switch("CaseInsensitive", "Compares without regard to case.").of_powershell_7();
 const CULTURE: Param =
     Param::new("Culture", Kind::Text, "Must be en-US. Any other culture is reported as a gap.")
         .if_empty(Empty::LeftOut);

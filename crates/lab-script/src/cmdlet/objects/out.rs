@@ -13,7 +13,7 @@ pub(super) const STRING: Cmdlet<Run> = Cmdlet {
     signature: &[
         Param::new("Width", Kind::IntIn(2, i32::MAX as i64), "The number of characters per line."),
         switch("Stream", "Returns a separate string for each line.").not_with(&["NoNewline"]),
-        switch("NoNewline", "Joins the lines without line breaks."),
+        switch("NoNewline", "Joins the lines without line breaks.").of_powershell_7(),
         INPUT,
     ],
     input: Input::All,

@@ -37,6 +37,7 @@ pub(super) const SELECT: Cmdlet<Run> = Cmdlet {
         Param::new("Index", Kind::List(&COUNT), "Selects the objects at these positions, counting from 0.")
             .not_with(&["First", "Last", "Skip", "SkipLast", "SkipIndex"]),
         Param::new("SkipIndex", Kind::List(&COUNT), "Skips the objects at these positions.")
+            .of_powershell_7()
             .not_with(&["First", "Last"]),
         switch("Unique", "Omits duplicates."),
         switch("Wait", "Lets the earlier commands in the pipeline run to completion."),

@@ -20,9 +20,12 @@ pub(super) const SORT: Cmdlet<Run> = Cmdlet {
             .if_empty(Empty::LeftOut),
         switch("Descending", "Sorts in descending order."),
         switch("Unique", "Omits duplicates."),
-        Param::new("Top", POSITIVE, "The number of objects to select from the start.").not_with(&["Bottom"]),
-        Param::new("Bottom", POSITIVE, "The number of objects to select from the end."),
-        switch("Stable", "Keeps equal objects in their original order. The lab always does this."),
+        Param::new("Top", POSITIVE, "The number of objects to select from the start.")
+            .of_powershell_7()
+            .not_with(&["Bottom"]),
+        Param::new("Bottom", POSITIVE, "The number of objects to select from the end.").of_powershell_7(),
+        switch("Stable", "Keeps equal objects in their original order. The lab always does this.")
+            .of_powershell_7(),
         CASE_SENSITIVE.alias(&["C"]),
         CULTURE,
         INPUT,
@@ -90,6 +93,7 @@ async fn sorted(run: &mut Invocation<'_>, descending: bool) -> Result<(Vec<Keyed
     let mut keyed = Vec::new();
     for item in objects(run) {
         let keys = keys(run, &by, &item).await?;
+        keys.iter().for_each(|key| run.machine.check_own_method(key, "CompareTo", run.span()));
         // Each is compared with a handful of others.
         (0..3).try_for_each(|_| run.charge_shown(&keys))?;
         keyed.push(Keyed { keys, item, at: keyed.len() });

@@ -35,8 +35,9 @@ pub(super) const GET_DATE: Cmdlet<Run> = Cmdlet {
             "Returns one part of the date as a string.",
         ),
         Param::new("UnixTimeSeconds", Kind::IntIn(-62_135_596_800, 253_402_300_799), "Seconds since 1970.")
+            .of_powershell_7()
             .not_with(&["Date"]),
-        Param::new("AsUTC", Kind::Switch, "Changes nothing: local time is UTC."),
+        Param::new("AsUTC", Kind::Switch, "Changes nothing: local time is UTC.").of_powershell_7(),
     ],
     input: Input::Each,
     examples: &[Example { script: "Get-Date '2027-05-04' -Format 'dddd, d MMMM'", output: "Tuesday, 4 May" }],
@@ -59,7 +60,7 @@ pub(super) const NEW_TIME_SPAN: Cmdlet<Run> = Cmdlet {
         Param::new("Hours", Kind::Int, "The number of hours."),
         Param::new("Minutes", Kind::Int, "The number of minutes."),
         Param::new("Seconds", Kind::Int, "The number of seconds."),
-        Param::new("Milliseconds", Kind::Int, "The number of milliseconds."),
+        Param::new("Milliseconds", Kind::Int, "The number of milliseconds.").of_powershell_7(),
     ],
     input: Input::Each,
     examples: &[Example { script: "(New-TimeSpan -Days 1 -Hours 12).TotalHours", output: "36" }],

@@ -22,16 +22,14 @@ pub(super) const JOIN_STRING: Cmdlet<Run> = Cmdlet {
     input: Input::All,
     examples: &[Example {
         script: "'N1', 'N2' | Join-String -Separator ', ' -SingleQuote",
-        output: "'N1', 'N2'",
+        output: "WARNING: Gap in the lab, line 1: Join-String needs PowerShell 7, but Windows Server comes with 5.1. In Windows PowerShell, this is an error.\n'N1', 'N2'",
     }],
     run: Run::Waits(|run| Box::pin(join(run))),
     ..BUILT_IN
 };
 
 async fn join(run: &mut Invocation<'_>) -> Result<(), Stop> {
-    if run.machine.is_in_file() {
-        run.machine.warn_of_powershell_7_feature(JOIN_STRING.name);
-    }
+    run.machine.report_powershell_7(JOIN_STRING.name, run.span());
     let (mut out, between) = (run.word("OutputPrefix"), run.word("Separator"));
     let quote = if run.flag("SingleQuote") {
         "'"

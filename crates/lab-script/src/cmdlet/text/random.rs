@@ -19,7 +19,9 @@ pub(super) const GET_RANDOM: Cmdlet<Run> = Cmdlet {
             Kind::IntIn(1, i32::MAX as i64),
             "The number of results. No item is picked twice.",
         ),
-        Param::new("Shuffle", Kind::Switch, "Returns all items in random order.").not_with(&["Count"]),
+        Param::new("Shuffle", Kind::Switch, "Returns all items in random order.")
+            .of_powershell_7()
+            .not_with(&["Count"]),
         Param::new("SetSeed", Kind::Int, "Sets the random seed. The sequence differs from that on Windows."),
     ],
     input: Input::All,

@@ -33,8 +33,9 @@ pub(super) const SELECT_STRING: Cmdlet<Run> = Cmdlet {
         ),
         Param::new("List", Kind::Switch, "Stops at the first line found in each file."),
         Param::new("Quiet", Kind::Switch, "Returns only whether a line matches.").not_with(&["Raw"]),
-        Param::new("Raw", Kind::Switch, "Returns the lines as plain strings."),
-        Param::new("NoEmphasis", Kind::Switch, "Changes nothing: matches are not highlighted."),
+        Param::new("Raw", Kind::Switch, "Returns the lines as plain strings.").of_powershell_7(),
+        Param::new("NoEmphasis", Kind::Switch, "Changes nothing: matches are not highlighted.")
+            .of_powershell_7(),
         Param::new("Encoding", Kind::Any, "The encoding of a real file. Files in memory hold only text."),
     ],
     input: Input::All,

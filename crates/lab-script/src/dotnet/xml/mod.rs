@@ -43,9 +43,9 @@ const MEMBERS: &[Method] = &[
         Kind::Document | Kind::Element => Ok(Value::Null),
     }),
     method("GetAttribute", 1, 1, |c| Ok(attribute(c)?.member("#text").to_string().into())),
-    method("GetElementsByTagName", 1, 1, |c| select_nodes(c, &[".//", &c.text(0)].concat()).map(Value::list)),
+    method("GetElementsByTagName", 1, 1, |c| select_named(c, ".//*").map(Value::list)),
     method("HasAttribute", 1, 1, |c| Ok((!attribute(c)?.is_null()).into())),
-    method("Item", 1, 1, |c| select_first(c, &c.text(0))),
+    method("Item", 1, 1, |c| Ok(select_named(c, "*")?.into_iter().next().into())),
     method("LoadXml", 1, 1, |c| {
         if let (Value::Object(old), Value::Object(new)) = (c.this, document(&c.arg(0), c.meter)?) {
             *old.borrow_mut() = new.borrow().clone();
@@ -130,7 +130,15 @@ fn inner_text(call: &mut Call<'_>) -> Outcome {
 }
 
 fn attribute(call: &mut Call<'_>) -> Outcome {
-    select_first(call, &["@", &call.text(0)].concat())
+    Ok(select_named(call, "@*")?.into_iter().next().into())
+}
+
+/// The nodes whose name is written as in the first argument. Unlike XPath, this ignores namespaces.
+fn select_named(call: &mut Call<'_>, path: &str) -> Outcome<Vec<Value>> {
+    let (Place(tree, at), name) = (this(call)?, call.text(0).to_string());
+    let mut selected = path::select(&tree, at, path, call.meter)?;
+    selected.retain(|at| name == "*" || tree.nodes[*at].name == name);
+    selected.into_iter().map(|at| Place(tree.clone(), at).object(call.meter)).collect()
 }
 
 fn select_first(call: &mut Call<'_>, path: &str) -> Outcome {

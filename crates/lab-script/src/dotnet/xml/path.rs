@@ -1,7 +1,7 @@
 //! The part of XPath that scripts use: steps by name, and conditions such as `[2]` and `[@Name='x']`.
 
 use super::tree::{Kind, Tree};
-use crate::dotnet::Outcome;
+use crate::dotnet::{Outcome, failure};
 use crate::error::{Ends, ErrorRecord};
 use crate::meter::Meter;
 
@@ -42,8 +42,16 @@ fn apply_step(tree: &Tree, from: usize, step: &str, meter: &mut Meter) -> Outcom
         ".." => Vec::from_iter((from > 0).then_some(node.parent)),
         "node()" => children(&|found, _| found != Kind::Attribute),
         "text()" => children(&|found, _| found == Kind::Text),
-        _ if name == "*" || is_name => {
-            children(&|found, called| found == kind && (name == "*" || name == called))
+        _ if name == "*" => children(&|found, _| found == kind),
+        _ if is_name && name.contains(':') && !name.starts_with("xml:") => {
+            let message = "Namespace Manager or XsltContext needed. This query has a prefix, variable, or user-defined function.";
+            return Err(failure("System.Xml.XPath.XPathException", message));
+        }
+        // A name without a prefix means no namespace, not the default one.
+        _ if is_name => {
+            let mut named = children(&|found, called| found == kind && name == called);
+            named.retain(|at| kind == Kind::Attribute || !tree.has_default_namespace(*at));
+            named
         }
         _ => return Err(unsupported_path_error(step)),
     };

@@ -104,6 +104,14 @@ impl Tree {
         std::iter::successors(inside(at + 1), move |child| inside(self.nodes[*child].end))
     }
 
+    /// Whether the nearest `xmlns` at or above an element names a namespace.
+    pub(super) fn has_default_namespace(&self, element: usize) -> bool {
+        let outwards = std::iter::successors(Some(element), |at| (*at > 0).then(|| self.nodes[*at].parent));
+        let attributes =
+            |at| self.children(at).map(|it| &self.nodes[it]).take_while(|it| it.kind == Kind::Attribute);
+        outwards.flat_map(attributes).find(|it| it.name == "xmlns").is_some_and(|it| !it.value.is_empty())
+    }
+
     /// The value of an attribute, or all text inside another node.
     pub(super) fn text(&self, at: usize, meter: &mut Meter) -> Outcome<String> {
         let inside = &self.nodes[at + 1..self.nodes[at].end];

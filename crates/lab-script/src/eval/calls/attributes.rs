@@ -32,7 +32,7 @@ impl Machine {
         let is_declared =
             |name: &str| self.class(name).or_else(|| self.class(&format!("{name}Attribute"))).is_some();
         all.filter(|it| self.state.session.classes.is_empty() || !is_declared(&it.name))
-            .try_for_each(check_attribute)
+            .try_for_each(|it| check_attribute(it))
     }
 }
 

@@ -1,9 +1,9 @@
 //! Finds a command, and binds what is written after it.
 
-use std::rc::Rc;
+use std::rc::{Rc, Weak};
 
 use super::function::Binding;
-use crate::bind::{Argument, Bound, Common, RawArgument, bind};
+use crate::bind::{Argument, Bound, Common, RawArgument, bind, no_input_for_block};
 use crate::cmdlet::{self, Cmdlet, Origin};
 use crate::error::{Ends, ErrorRecord};
 use crate::eval::scope::Scope;
@@ -57,6 +57,7 @@ impl Machine {
         let may_be_script = cmdlet.is_none() || name.contains('\\');
         let name = if may_be_script { self.find_script(&name)?.unwrap_or(name) } else { name };
         if is_file(&name) {
+            self.tree().check_writer(&name);
             let text = self.state.session.files.read(&name).map_err(|error| {
                 error
                     .ending(Ends::Statement)
@@ -88,6 +89,18 @@ impl Machine {
         }
         if let Some(name) = bound.list_as_item {
             self.report_list(name, command.name.span);
+        }
+        if let Some(name) = bound.of_powershell_7 {
+            self.report_powershell_7(&format!("{} -{name}", cmdlet.name), command.name.span);
+        }
+        if let Some(name) = bound.block_as_text.filter(|_| has_input) {
+            let what = format!(
+                "The lab reads the block for -{name} as text, whereas Windows may run it for each object."
+            );
+            self.gap(what, "Call the cmdlet inside ForEach-Object.", command.name.span);
+        }
+        if let Some((name, _)) = bound.delayed.first().filter(|_| !has_input) {
+            return Err(no_input_for_block(name).into());
         }
         Ok(Callee::Cmdlet(cmdlet, bound))
     }
@@ -225,13 +238,10 @@ impl Machine {
                     arguments.push(Argument::Named { name: name.clone(), span: *span, value });
                 }
                 Element::Argument(expression) => arguments.push(Argument::Value(self.raw(expression).await?)),
-                Element::Splat(variable, span) if variable.name.eq_ignore_ascii_case("args") => {
-                    let items = self.read(variable)?.unwrap_or_default().into_items();
-                    arguments.extend(forward_arguments(items, *span));
-                }
                 Element::Splat(variable, span) => {
                     self.check_variable(variable, *span);
-                    arguments.extend(splat_arguments(self.read(variable)?.unwrap_or_default(), *span))
+                    let value = self.read(variable)?.unwrap_or_default();
+                    arguments.extend(splat_arguments(value, &self.state.session.parameter_names, *span))
                 }
             }
         }
@@ -263,7 +273,7 @@ pub(super) fn is_file(name: &str) -> bool {
 }
 
 /// `@params`: a hashtable gives named arguments, an array gives values by position.
-fn splat_arguments(value: Value, span: Span) -> Vec<Argument> {
+fn splat_arguments(value: Value, names: &[Weak<str>], span: Span) -> Vec<Argument> {
     let named = |(key, value): &(Value, Value)| Argument::Named {
         name: key.to_string().into(),
         span,
@@ -271,26 +281,24 @@ fn splat_arguments(value: Value, span: Span) -> Vec<Argument> {
     };
     match value {
         Value::Map(map) => map.borrow().entries().iter().map(named).collect(),
-        other => other
-            .into_items()
-            .into_iter()
-            .map(|item| Argument::Value(RawArgument::plain(item, span)))
-            .collect(),
+        other => forward_arguments(other.into_items(), names, span),
     }
 }
 
-/// `@args` passes the names of parameters on as names. One that ends in a colon takes the next item as its value.
-fn forward_arguments(items: Vec<Value>, span: Span) -> impl Iterator<Item = Argument> {
-    let is_name =
-        |name: &str| name.starts_with(char::is_alphabetic) && name.chars().all(char::is_alphanumeric);
-    let mut items = items.into_iter().map(move |item| RawArgument::plain(item, span));
-    std::iter::from_fn(move || {
+/// A name of a parameter that came to `$args` is passed on as a name. One that ends in a colon takes the next item as
+/// its value.
+fn forward_arguments(items: Vec<Value>, names: &[Weak<str>], span: Span) -> Vec<Argument> {
+    let is_name = |text: &Rc<str>| names.iter().any(|it| std::ptr::addr_eq(it.as_ptr(), Rc::as_ptr(text)));
+    let mut items = items.into_iter().map(|item| RawArgument::plain(item, span));
+    let next = || {
         let item = items.next()?;
-        let word = item.value.as_str().and_then(|text| text.strip_prefix('-')).unwrap_or_default();
-        Some(match word.strip_suffix(':') {
-            Some(name) if is_name(name) => Argument::Named { name: name.into(), span, value: items.next() },
-            None if is_name(word) => Argument::Named { name: word.into(), span, value: None },
+        Some(match &item.value {
+            Value::Str(text) if is_name(text) => {
+                let value = if text.ends_with(':') { items.next() } else { None };
+                Argument::Named { name: text[1..].trim_end_matches(':').into(), span, value }
+            }
             _ => Argument::Value(item),
         })
-    })
+    };
+    std::iter::from_fn(next).collect()
 }

@@ -4,7 +4,7 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 use super::parameters::{ALL_SETS, Matched};
-use crate::bind::{Argument, RawArgument, binding_error};
+use crate::bind::{Argument, RawArgument, binding_error, has_prefix, no_input_for_block};
 use crate::dotnet;
 use crate::error::{Category, Ends, ErrorRecord};
 use crate::eval::members::intrinsic::Caller;
@@ -72,9 +72,20 @@ impl Machine {
                 &mut self.meter,
             )?;
         }
+        if !matched.unknown_names.is_empty() {
+            let names = &mut self.state.session.parameter_names;
+            self.meter.charge(names.len() as u64 / 16)?;
+            names.retain(|it| it.strong_count() > 0);
+            names.extend(matched.unknown_names.iter().map(Rc::downgrade));
+        }
         let (set, mut bound) = (matched.set(block, has_input)?, Map::bound_parameters());
         for (at, raw) in &matched.given {
             let param = &block.params[*at];
+            match param.delayed_by(raw) {
+                Some(_) if has_input => continue,
+                Some(_) => return Err(no_input_for_block(&param.variable.name).into()),
+                None => (),
+            }
             bound.set(Value::Str(param.variable.name.clone()), self.bind_value(param, raw, &set).await?);
             if matches!(raw.value, Value::List(_)) && block.is_advanced() && param.takes_one_text() {
                 self.report_list(&param.variable.name, Span::default());
@@ -220,7 +231,8 @@ impl Machine {
     fn define_parameter(&mut self, param: &Parameter, value: Value) -> Result<(), ErrorRecord> {
         let of = param.of.as_ref().map(|of| self.state.find_type(of)).transpose()?;
         self.check_writable(&param.variable, Span::default());
-        self.frame.scope.put(Slot { of, ..Slot::new(&param.variable.name, value) });
+        let checks = param.attributes.iter().filter(|it| has_prefix(&it.name, "Validate")).cloned().collect();
+        self.frame.scope.put(Slot { of, checks, ..Slot::new(&param.variable.name, value) });
         Ok(())
     }
 
@@ -292,6 +304,13 @@ impl Machine {
         item: &Value,
     ) -> Result<(), Stop> {
         let mut is_used = !block.is_advanced();
+        for (at, raw) in &binding.matched.given {
+            let param = &block.params[*at];
+            let Some(code) = param.delayed_by(raw) else { continue };
+            let value = Value::from_output(self.call_in_child(&code, item.clone()).await?);
+            self.bind_piped(param, value, &binding.set).await?;
+            is_used = true;
+        }
         let (mut open, mut set, mut best) = (Vec::new(), binding.set.clone(), None);
         for (_, param) in block
             .params
@@ -316,11 +335,7 @@ impl Machine {
         for (param, piece) in open {
             match piece.filter(|_| param.is_in(&set)) {
                 Some(piece) => {
-                    let value =
-                        self.bind_value(param, &RawArgument::plain(piece, Span::default()), &set).await?;
-                    if let Value::Map(bound) = self.frame.scope.value("PSBoundParameters") {
-                        bound.borrow_mut().set(Value::Str(param.variable.name.clone()), value);
-                    }
+                    self.bind_piped(param, piece, &set).await?;
                     is_used = true;
                 }
                 None if param.is_mandatory(&set) => return Err(missing(param).into()),
@@ -337,6 +352,14 @@ impl Machine {
             )
         };
         if is_used { Ok(()) } else { Err(unused().into()) }
+    }
+
+    async fn bind_piped(&mut self, param: &Parameter, value: Value, set: &str) -> Result<(), Stop> {
+        let value = self.bind_value(param, &RawArgument::plain(value, Span::default()), set).await?;
+        if let Value::Map(bound) = self.frame.scope.value("PSBoundParameters") {
+            bound.borrow_mut().set(Value::Str(param.variable.name.clone()), value);
+        }
+        Ok(())
     }
 
     /// The object itself if it has the right type, otherwise its property, otherwise the object to be converted.

@@ -1,5 +1,7 @@
 //! Which argument of a call belongs to which parameter of a function.
 
+use std::rc::Rc;
+
 use crate::bind::signature::{CHANGING, COMMON, Kind, Param};
 use crate::bind::{Argument, Common, RawArgument, binding_error, find_by_prefix};
 use crate::error::ErrorRecord;
@@ -23,10 +25,10 @@ pub(crate) fn constant(expression: &Expr) -> Value {
 }
 
 pub(crate) fn attributes_named<'a>(
-    attributes: &'a [Attribute],
+    attributes: &'a [Rc<Attribute>],
     name: &'a str,
 ) -> impl Iterator<Item = &'a Attribute> {
-    attributes.iter().filter(move |attribute| same_name(&attribute.name, name))
+    attributes.iter().map(Rc::as_ref).filter(move |attribute| same_name(&attribute.name, name))
 }
 
 impl Attribute {
@@ -56,6 +58,14 @@ impl Parameter {
 
     pub(super) fn is_piped(&self) -> bool {
         self.is("ValueFromPipeline") || self.is("ValueFromPipelineByPropertyName")
+    }
+
+    /// The block that computes this parameter from each piped object, if the argument is one.
+    pub(super) fn delayed_by(&self, raw: &RawArgument) -> Option<Rc<crate::eval::Code>> {
+        let Value::Block(code) = &raw.value else { return None };
+        let of = self.of.as_ref()?.to_ascii_lowercase();
+        let takes_blocks = ["object", "scriptblock"].iter().any(|it| of.trim_end_matches("[]").ends_with(it));
+        (self.is_piped() && !takes_blocks).then(|| code.clone())
     }
 
     pub(crate) fn is_mandatory(&self, set: &str) -> bool {
@@ -137,6 +147,8 @@ pub(crate) struct Matched {
     pub(super) common: Common,
     /// `$args`.
     pub(crate) rest: Vec<Value>,
+    /// The names that no parameter has, as they appear in [`Self::rest`].
+    pub(super) unknown_names: Vec<Rc<str>>,
 }
 
 impl Matched {
@@ -184,7 +196,9 @@ impl Matched {
                 .at(span));
             } else {
                 let colon = if value.is_some() { ":" } else { "" };
-                loose.push((false, RawArgument::plain(format!("-{name}{colon}").into(), span)));
+                let text: Rc<str> = format!("-{name}{colon}").into();
+                matched.unknown_names.push(text.clone());
+                loose.push((false, RawArgument::plain(Value::Str(text), span)));
                 loose.extend(take(false).map(|raw| (false, raw)));
             }
         }
@@ -285,18 +299,30 @@ impl Matched {
         };
         let ignores_input =
             |set: &String| has_input && !block.params.iter().any(|it| it.is_piped() && it.is_in(set));
-        let sets =
-            block.binding("DefaultParameterSetName").into_iter().chain(named).map(|set| set.to_string());
+        let default = block.binding("DefaultParameterSetName").map(|set| set.to_string());
+        let sets: Vec<_> =
+            default.iter().cloned().chain(named.map(|set| set.to_string())).filter(fits).collect();
         // Among those that fit, the first that has all it needs and can take the input.
-        sets.filter(fits)
-            .min_by_key(|set| (lacks(set), ignores_input(set)))
-            .or_else(|| Some(ALL_SETS.to_owned()).filter(fits))
-            .ok_or_else(|| {
-                binding_error(
-                    "AmbiguousParameterSet",
-                    "Parameter set cannot be resolved using the specified named parameters.".to_owned(),
-                )
-            })
+        let rank = |set: &String| (lacks(set), ignores_input(set));
+        let best = sets.iter().min_by_key(|set| rank(set));
+        // Piped objects may still decide between equals, and so does the default.
+        let is_tied = |best: &String| {
+            let is_rival =
+                |set: &String| !same_name(set, best) && ![set, best].iter().any(|it| same_name(it, ALL_SETS));
+            !has_input
+                && Some(best) != default.as_ref()
+                && sets.iter().any(|it| is_rival(it) && rank(it) == rank(best))
+        };
+        let chosen = match best {
+            Some(best) => (!is_tied(best)).then(|| best.clone()),
+            None => Some(ALL_SETS.to_owned()).filter(fits),
+        };
+        chosen.ok_or_else(|| {
+            binding_error(
+                "AmbiguousParameterSet",
+                "Parameter set cannot be resolved using the specified named parameters.".to_owned(),
+            )
+        })
     }
 }
 

@@ -334,9 +334,12 @@ impl Machine {
             (_, _, None) => (bound.clone(), Vec::new()),
             (_, _, Some(item)) => match bind_object(cmdlet, bound, &item, stage.span) {
                 Ok(mut bound) => {
-                    if let Some((name, code)) = bound.delayed.take() {
+                    for (name, code) in std::mem::take(&mut bound.delayed) {
                         let value = Value::from_output(self.call_in_child(&code, item.clone()).await?);
-                        bound.replace(cmdlet, name, value.to_string().into());
+                        if let Err(error) = bound.set_delayed(cmdlet, name, value, stage.span) {
+                            let action = bound.common.action(Stream::Error, self);
+                            return Box::pin(self.report(error.ending(Ends::Nothing), action)).await;
+                        }
                     }
                     (bound, vec![item])
                 }

@@ -121,6 +121,25 @@ impl Machine {
             .collect()
     }
 
+    pub(crate) fn has_class_method(&self, value: &Value, name: &str) -> bool {
+        let has_it =
+            |defined: &Rc<DeclaredClass>| defined.class.methods.iter().any(|it| same_name(&it.name, name));
+        !self.state.session.classes.is_empty() && self.lineage(&value.type_name()).iter().any(has_it)
+    }
+
+    /// Whether a cast can pass this value to a constructor. Unlike a call, it only widens whole numbers.
+    pub(crate) fn has_constructor_for(&mut self, of: &Type, value: &Value) -> bool {
+        let Some(defined) = self.class(&of.name()) else { return false };
+        let mut all = defined.class.methods.iter().filter(|it| same_name(&it.name, &defined.class.name));
+        all.any(|constructor| match &constructor.body.params[..] {
+            [Parameter { of: Some(of), .. }] => self.state.find_type(of).is_ok_and(|of| {
+                let is_widened = value.whole().is_some() && of.blank().is_number();
+                of.holds(value) || is_widened
+            }),
+            params => params.len() == 1,
+        })
+    }
+
     /// The object that holds a static property of a script's class.
     pub(crate) fn statics(&self, of: &Value, name: &str) -> Option<Value> {
         let class = if let Value::Type(of) = of { of.name() } else { of.type_name().into_owned() };

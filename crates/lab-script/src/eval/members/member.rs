@@ -34,8 +34,14 @@ fn has_no_count(object: &Object) -> bool {
         || object.get("CimClass").or(object.get("__CLASS")).is_some()
 }
 
-fn is_of_cim(object: &Object) -> bool {
-    object.bases.iter().any(|it| it.ends_with(".CimInstance"))
+/// Whether an item without a value for this property adds `$null` to `$list.Name`. It does if it has the property, and
+/// a custom object always does (about_Member-Access_Enumeration).
+fn gives_null(item: &Value, name: &str, has_property: bool) -> bool {
+    match item {
+        Value::Object(object) => has_property || object.borrow().is_custom(),
+        Value::Map(map) => map.borrow().get(&name.into()).is_some(),
+        _ => false,
+    }
 }
 
 impl Machine {
@@ -147,7 +153,7 @@ impl Machine {
                 return Err(no_property(name).into());
             }
             if is_count(name)
-                && matches!(whole, Value::Object(object) if has_no_count(&object.borrow()) || self.is_in_file() && is_of_cim(&object.borrow()))
+                && matches!(whole, Value::Object(object) if has_no_count(&object.borrow()) || self.is_in_file() && object.borrow().is_of_cim())
             {
                 self.warn_of_powershell_7_feature(
                     "Counting a single custom, remote or WMI object without @( )",
@@ -169,11 +175,9 @@ impl Machine {
             self.refresh(&item);
             match item {
                 Value::List(_) => rest.extend(item.into_items().into_iter().rev()),
-                _ => match self.own_property(&item, name, span).await?.unwrap_or_default() {
-                    Value::Null if matches!(&item, Value::Object(it) if it.borrow().is_added(name)) => {
-                        values.push(Value::Null)
-                    }
-                    found => values.extend(found.into_items()),
+                _ => match self.own_property(&item, name, span).await? {
+                    Some(found) if !found.is_null() => values.extend(found.into_items()),
+                    found => values.extend(gives_null(&item, name, found.is_some()).then_some(Value::Null)),
                 },
             }
             self.meter.charge((values.len() + rest.len() - before) as u64)?;

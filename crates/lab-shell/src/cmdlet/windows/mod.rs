@@ -16,7 +16,7 @@ pub(crate) mod sessions;
 pub(crate) mod shared_folder;
 pub(crate) mod smb;
 pub(super) mod spaces;
-pub(super) mod storage;
+pub(crate) mod storage;
 pub(super) mod storage_replica;
 
 pub(crate) mod system;

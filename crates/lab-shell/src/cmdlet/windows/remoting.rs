@@ -167,6 +167,7 @@ const ENTER: Cmdlet = Cmdlet {
     synopsis: "Starts an interactive session with a host. Cmdlets then run on that host until Exit-PSSession.",
     notes: &[
         "This counts as working at the host's local console, so you can repair a host that has no network.",
+        "Windows runs the rest of a script file locally, so going on there is a gap, unless the script has changed the lab with a Lab cmdlet.",
         "The session does not see the variables and functions of a session from New-PSSession.",
     ],
     signature: &[
@@ -192,8 +193,11 @@ fn enter(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     };
     let (host, _) = sessions::connect(run, target)?;
     // Facts: powershell §3.
-    if !run.lab().script.needs_lab && run.entered() != Some(host) {
-        run.advise_script_file("On Windows, Enter-PSSession works only for typed lines: the rest of a script file runs locally. Use Invoke-Command there.");
+    if !run.lab().script.needs_lab && run.entered() != Some(host) && run.reports_differences() {
+        run.gap_if_file_continues(
+            "The lab runs the rest of a script file on the host of Enter-PSSession, whereas Windows runs it locally.",
+            "Use Invoke-Command, or start the script on that host.",
+        );
     }
     go_to(run, host);
     Ok(())

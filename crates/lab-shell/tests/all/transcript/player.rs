@@ -127,7 +127,10 @@ impl<'a> Player<'a> {
         while !run.is_done() {
             items.extend(self.shell.step(&mut run, &mut self.session));
         }
-        (items, run.gaps().len())
+        // Windows itself treats this cmdlet differently in a file.
+        let is_of_delivery =
+            |gap: &&lab_shell::Gap| gap.file().is_none() && gap.what().contains("the rest of a script file");
+        (items, run.gaps().len() - run.gaps().iter().filter(is_of_delivery).count())
     }
 
     fn failed_check(&self) -> Option<&'static str> {

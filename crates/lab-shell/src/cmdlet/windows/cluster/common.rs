@@ -141,7 +141,7 @@ pub(super) fn node_object(world: &World, database: &Database, node: NodeId) -> O
     let version = world.host_of(node).map(|host| nt_version(world.hosts[host].version));
     let object = Object::new("ClusterNode")
         .with("Name", name.as_str())
-        .with("ID", i64::from(node.0))
+        .with("ID", node.0.to_string())
         .with("State", enums::NODE_STATE.value(state))
         .with("NodeWeight", database.nodes.get(&node).map_or(0, |entry| entry.weight))
         // Dynamic quorum came with 2012 (facts: quorum §2), and so did draining (membership §6).

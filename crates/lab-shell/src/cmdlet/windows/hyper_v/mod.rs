@@ -11,7 +11,7 @@ mod import_vm;
 mod integration;
 pub(crate) mod metering;
 mod migration;
-mod moves;
+pub(crate) mod moves;
 pub(crate) mod networks;
 mod new_vm;
 mod power;

@@ -8,6 +8,7 @@ use crate::cmdlet::prelude::*;
 use crate::cmdlet::windows::cluster::move_groups;
 use crate::cmdlet::windows::common::wait;
 use crate::cmdlet::windows::edit::{given_path, invalid_argument};
+use crate::host::Lab;
 use crate::mirror::show_why_hint;
 
 pub(super) const MOVE_VM: Cmdlet = Cmdlet {
@@ -186,10 +187,23 @@ fn warn_of_differences(run: &mut Invocation<'_>, vm: lab_units::VmId) {
             "The lab copies a dynamic disk at its full size, so Windows may be much faster.",
         );
     }
-    if run.value("DestinationStoragePath").is_some() {
-        run.differs_slightly("The lab moves disks directly into the destination folder. Windows uses the subfolder 'Virtual Hard Disks'.");
+    if run.value("DestinationStoragePath").is_some() && run.reports_differences() {
+        run.differs_slightly(&[MISPLACED_DISK.what, MISPLACED_DISK.hint].join(" "));
+        let disks = run.world().disk_files().into_iter().filter(|disk| disk.vm == Some(vm));
+        let paths: Vec<_> = disks.map(|disk| disk.vhd.path).collect();
+        run.outside_mut::<Lab>().misplaced_disks.extend(paths);
     }
 }
+
+pub(crate) const MISPLACED_DISK: Difference = Difference::new(
+    &["Path"],
+    "The lab moves disks directly into the destination folder.",
+    "Windows uses the subfolder 'Virtual Hard Disks'.",
+)
+.when(|lab, disk, _| {
+    let path = disk.get("Path").and_then(Value::as_str);
+    path.is_some_and(|path| Lab::of(lab).misplaced_disks.iter().any(|it| it.is(path)))
+});
 
 /// A move that has ended without arriving was aborted.
 fn check_arrival(

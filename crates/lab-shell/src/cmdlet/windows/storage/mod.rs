@@ -7,7 +7,7 @@ mod initiator_port;
 pub(super) mod mpio;
 mod partition;
 mod system_disk;
-pub(super) mod volume;
+pub(crate) mod volume;
 pub(super) mod wmi;
 
 use crate::cmdlet::Cmdlet;

@@ -5,8 +5,8 @@ use lab_world::upkeep::edit::Edit;
 use super::disk::NUMBER;
 use super::system_disk::{FULL, NOT_MODELLED};
 use super::volume::{
-    GIVEN, data_partition, explain_dvd_letter_conflict, on_each_disk, partition_object,
-    report_clustered_disk, report_data_partition_used, report_shared_letter,
+    GIVEN, WHOLE_DISK, data_partition, explain_dvd_letter_conflict, on_each_disk, partition_object,
+    report_clustered_disk, report_data_partition_used, report_shared_letter, takes_reserve,
 };
 use crate::cmdlet::prelude::*;
 use crate::cmdlet::windows::edit::not_found;
@@ -15,8 +15,8 @@ pub(super) const NEW_PARTITION: Cmdlet = Cmdlet {
     name: "New-Partition",
     synopsis: "Creates a partition. A disk in the lab can have only one.",
     notes: &[
-        "A partition can fill its whole disk, whereas Windows reserves up to about 130 MB.",
-        "A partition has the same drive letter on every host, even outside a cluster.",
+        "A partition can fill its whole disk, whereas Windows reserves up to about 130 MB. Reading such a size is a gap.",
+        "A partition has the same drive letter on every host. Outside a cluster, reading it on another host is a gap.",
     ],
     signature: &[
         Param { name: "DiskNumber", ..NUMBER }.alias(&["Number"]).list_in_windows(),
@@ -47,6 +47,9 @@ fn create(run: &mut Invocation<'_>, host: HostId, disk: u32) -> Result<(), Error
     let letter = letter.or(assigned_letter(run, host));
     let command = match run.bytes("Size") {
         Some(size) => {
+            if takes_reserve(run.world(), host, disk, size.0) {
+                run.differs(WHOLE_DISK.what, WHOLE_DISK.hint);
+            }
             Command::Upkeep(Upkeep::Edit(Edit::Host(host, HostEdit::Partition { disk, letter, size })))
         }
         None if run.flag("UseMaximumSize") => Command::CreatePartition { host, disk, letter },

@@ -14,6 +14,8 @@ use crate::cmdlet::windows::edit::{PASSTHRU, all_or_nothing, edit_host, invalid_
 use crate::cmdlet::windows::guid::{GuidKind, guid};
 use crate::cmdlet::windows::spaces::{disk, new_volume};
 use crate::cmdlet::windows::system::arguments::missing_argument;
+use crate::host::Lab;
+use crate::value::number::to_int;
 
 pub(super) const DISK_OBJECT: Param = Param::new("InputObject", Kind::Any, "Disks, partitions or volumes.")
     .alias(&["Disk", "Partition", "Volume"])
@@ -256,7 +258,60 @@ pub(super) fn report_shared_letter(
     host: HostId,
     letter: Option<char>,
 ) -> Option<u32> {
-    let (world, letter) = (run.world(), letter?);
+    let letter = letter?;
+    run.outside_mut::<Lab>().letters.insert(letter, host);
+    let number = shared_disk_with_letter(run.world(), host, letter)?;
+    run.differs(FOREIGN_LETTER.what, FOREIGN_LETTER.hint);
+    Some(number)
+}
+
+/// For a partition or volume whose letter another host has assigned.
+pub(crate) const FOREIGN_LETTER: Difference = Difference::new(
+    &["DriveLetter"],
+    "In the lab, a partition has the same drive letter on every host.",
+    "On Windows, each host assigns its own letter until a cluster takes the disk.",
+)
+.when(|lab, object, _| {
+    let (lab, letter) = (Lab::of(lab), object.get("DriveLetter").and_then(|it| it.as_str()?.chars().next()));
+    let world = lab.session.world();
+    host_of(world, object).zip(letter).is_some_and(|(host, letter)| {
+        lab.letters.get(&letter).is_some_and(|it| *it != host)
+            && shared_disk_with_letter(world, host, letter).is_some()
+    })
+});
+
+/// For a partition that takes space that Windows reserves.
+pub(crate) const WHOLE_DISK: Difference = Difference::new(
+    &["Size"],
+    "In the lab, a partition can fill its whole disk.",
+    "Windows reserves up to about 130 MB of the disk.",
+)
+.when(|lab, object, _| {
+    let (world, number) =
+        (Lab::of(lab).session.world(), |name| u64::try_from(to_int(object.get(name)?)?).ok());
+    let takes_it = || {
+        Some(takes_reserve(
+            world,
+            host_of(world, object)?,
+            number("DiskNumber")?.try_into().ok()?,
+            number("Size")?,
+        ))
+    };
+    takes_it() == Some(true)
+});
+
+/// Whether a partition of so many bytes fits on the disk only in the lab.
+pub(super) fn takes_reserve(world: &World, host: HostId, disk: u32, bytes: u64) -> bool {
+    const RESERVE: u64 = 130 << 20;
+    let left = world.hosts[host].disks.get(&disk).and_then(|it| world.luns[it.lun].size.0.checked_sub(bytes));
+    left.is_some_and(|left| left < RESERVE)
+}
+
+fn host_of(world: &World, object: &Object) -> Option<HostId> {
+    find::host(world, object.get("PSComputerName")?.as_str()?).ok()
+}
+
+fn shared_disk_with_letter(world: &World, host: HostId, letter: char) -> Option<u32> {
     let is_shared = |lun| {
         !world.clustered(lun)
             && world.hosts.iter().any(|(id, _)| id != host && world.disk_number(id, lun).is_some())
@@ -264,8 +319,6 @@ pub(super) fn report_shared_letter(
     let mut disks = world.hosts[host].disks.iter();
     let (&number, _) =
         disks.find(|(_, it)| world.luns[it.lun].letter() == Some(letter) && is_shared(it.lun))?;
-    let hint = "On Windows, each host assigns its own letter until a cluster takes the disk.";
-    run.differs("In the lab, a partition has the same drive letter on every host.", hint);
     Some(number)
 }
 
