@@ -178,6 +178,8 @@ pub(crate) fn objection(run: &Run, has_shown_error: bool) -> Option<&'static str
         Some("met a gap in the lab")
     } else if has_shown_error || run.error().is_some() {
         Some("had an error")
+    } else if run.doubt().is_some() {
+        run.doubt()
     } else {
         (run.exit_code() != 0).then_some("exited with a status other than 0")
     }

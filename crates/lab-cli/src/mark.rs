@@ -160,7 +160,8 @@ fn notes_last(mut details: Rows) -> Rows {
 
 /// Narrow enough for a terminal.
 fn without_source(details: Rows) -> Rows {
-    let is_kept = |title: &String| !["Lesson", "Handed in (UTC)", "Found in"].contains(&title.as_str());
+    let is_kept =
+        |title: &String| !["Lesson", "Handed in (UTC)", "Found in", "Hints only"].contains(&title.as_str());
     let kept: Vec<bool> = details[0].iter().map(is_kept).collect();
     let narrow =
         |row: Vec<String>| row.into_iter().zip(&kept).filter(|(_, it)| **it).map(|(cell, _)| cell).collect();

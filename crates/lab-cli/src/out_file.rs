@@ -105,7 +105,7 @@ impl OutFile {
             _ if !has_succeeded => Some("the exit status is not 0".to_owned()),
             objection => objection.map(|why| format!("the script {why}")),
         };
-        match (self.path.is_file(), why, text.is_empty()) {
+        match (self.path.is_file(), why, text.trim().is_empty()) {
             (_, _, true) if !has_succeeded => (),
             (true, why, true) => {
                 let why = why.as_deref().unwrap_or("the result is empty");

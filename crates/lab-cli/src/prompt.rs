@@ -146,6 +146,10 @@ impl Prompt<'_> {
         let mut unsaved = self.console.take_unsaved();
         let saved = self.console.save_files(self.objection, !unsaved.is_empty());
         self.has_dropped_changes |= !matches!(saved, Ok(None));
+        // A later command may rely on the change that was dropped, such as a backup.
+        if !matches!(saved, Ok(None)) {
+            self.objection = self.objection.or(Some("made an earlier change that was not saved"));
+        }
         match saved {
             Ok(dropped) => output::stderr(&colour::warning(&dropped.unwrap_or_default())),
             Err(error) => output::report(&error),

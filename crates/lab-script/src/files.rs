@@ -282,7 +282,13 @@ impl Files {
             Content::Hosted(_) => Err(denied(&entry.path)),
             Content::Folder => self.make_folder(to),
             Content::Binary(..) => self.write_binary(to, entry.content.clone()),
-            Content::Text(text) => self.write(to, text, false),
+            Content::Text(text) => {
+                // A copy takes the place of a real file, which is more than writing to it.
+                if self.find(to).is_some_and(|old| matches!(old.content, Content::Real(_))) {
+                    self.change_real(to, Change::Remove).transpose()?;
+                }
+                self.write(to, text, false)
+            }
             Content::Real(_) => {
                 let copied =
                     self.real(&entry.path).and_then(|(_, from)| self.change_real(to, Change::CopyFrom(from)));

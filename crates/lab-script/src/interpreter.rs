@@ -195,6 +195,12 @@ impl Run {
         self.status.borrow().gaps.all()
     }
 
+    /// The reason that the script may have worked on other files than on Windows, even if it has shown no error. The words go on
+    /// from "the script".
+    pub fn doubt(&self) -> Option<&'static str> {
+        self.status.borrow().doubt
+    }
+
     /// The number after `exit`; otherwise 0.
     pub fn exit_code(&self) -> i64 {
         self.status.borrow().exit_code.unwrap_or(0)

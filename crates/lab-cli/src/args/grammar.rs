@@ -405,7 +405,7 @@ fn setup_options() -> [Arg; 5] {
             "The working folder; scripts read and write real files there, and nowhere else",
         )
         .value_hint(ValueHint::DirPath),
-        flag("allow-delete", "Let a clean run delete, move, empty or copy over the files that --dir held"),
+        flag("allow-delete", "Let a clean run delete, move, empty or copy over files that exist in --dir"),
     ]
 }
 

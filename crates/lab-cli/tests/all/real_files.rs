@@ -107,6 +107,12 @@ fn even_with_allow_delete_a_script_deletes_no_file_that_windows_would_preserve()
         (r"Use-LabPreset cluster -Era 2019; copy b.txt \\N2\C$\Work\; del b.txt", "another computer"),
         (r"gc b.txt | Set-Content C:\Temp\b.txt; del b.txt", "not saved"),
         ("del b.txt -Confirm", ""),
+        ("dir $unset -Recurse -File | del", "gave $null"),
+        ("del * -Include $unset -Recurse", "gave $null"),
+        (
+            r"cd C:\Logs -ErrorAction Ignore; dir *.txt | % { 'x' > $_.FullName }",
+            "failed to change its folder",
+        ),
         (r#"Remove-Item ".\$env:LOGDIR\*.txt""#, "no value for $env:LOGDIR"),
         (r#"Set-Location "$env:LOGDIR"; Remove-Item *.txt"#, "no value for $env:LOGDIR"),
         (r"Get-ChildItem C:\Work -Include *.txt | Remove-Item", ""),
@@ -132,6 +138,20 @@ fn even_with_allow_delete_a_script_deletes_no_file_that_windows_would_preserve()
 }
 
 #[test]
+fn a_file_survives_a_copy_from_memory_a_refused_backup_and_a_blank_result() {
+    for (words, input) in [
+        (&["-c", r"'x' > C:\Temp\x; copy C:\Temp\x a.txt", "--dir", "in"][..], ""),
+        (&["console", "--dir", "in"], "ren a.txt a.old\n'new' > a.txt\n"),
+        (&["-c", "''", "--out", "in/a.txt"], ""),
+    ] {
+        let folder = Folder::new("survives");
+        folder.write("in/a.txt", "a");
+        folder.answer(words, input);
+        assert_eq!(folder.read("in/a.txt"), "a", "{words:?}");
+    }
+}
+
+#[test]
 fn losing_an_existing_file_needs_allow_delete() {
     for (commands, kept) in [
         ("del a.txt", "a.txt"),
@@ -148,7 +168,6 @@ fn losing_an_existing_file_needs_allow_delete() {
         ("'' > a.txt", "a.txt"),
         ("'' | Out-File a.txt Unicode", "a.txt"),
         ("$null = New-Item a.txt -Force", "a.txt"),
-        ("cd C:\\Logs -ErrorAction Ignore; dir $unset -File | del", "b.txt"),
     ] {
         for words in [&["-c", commands][..], &["console"]] {
             let folder = Folder::new("kept");

@@ -80,6 +80,8 @@ pub(crate) struct Bound {
     pub(crate) truth_as_text: Option<&'static str>,
     /// A parameter for one value that was given a list of one, which PowerShell refuses too.
     pub(crate) list_as_item: Option<&'static str>,
+    /// A path or a filter for files was `$null`, and so counts as left out.
+    pub(crate) lacks_file_choice: bool,
     /// Parameters, each with the block that computes it from each piped object (about_Script_Blocks, "delay-bind").
     pub(crate) delayed: Vec<(&'static str, Rc<crate::eval::Code>)>,
     /// A parameter that has taken a block as its text. Windows may compute it instead.
@@ -224,6 +226,7 @@ pub(crate) fn bind(
         is_literal: false,
         truth_as_text: None,
         list_as_item: None,
+        lacks_file_choice: false,
         delayed: Vec::new(),
         block_as_text: None,
         of_powershell_7: None,
@@ -375,7 +378,11 @@ fn bind_argument(
     let Some(at) = cmdlet.signature.iter().position(|known| known.name == param.name) else {
         return bound.common.set(cmdlet.name, param, raw);
     };
-    if raw.value.is_null() && !(bound.is_literal && param.name == "Path") && param.empty == Empty::LeftOut {
+    if raw.value.is_null()
+        && !(bound.is_literal && param.name == "Path")
+        && matches!(param.empty, Empty::LeftOut | Empty::ChoosesAllFiles)
+    {
+        bound.lacks_file_choice |= param.empty == Empty::ChoosesAllFiles;
         return Ok(());
     }
     if param.is_of_powershell_7 {

@@ -122,6 +122,8 @@ pub enum Empty {
     Converted,
     /// `$null` is the same as leaving the parameter out.
     LeftOut,
+    /// The same, but leaving it out chooses more files.
+    ChoosesAllFiles,
     /// `$null` is the empty text.
     Text,
     Refused,

@@ -92,7 +92,7 @@ impl Machine {
         let ticks = Value::from(TimeSpan::from_ticks(to_int(right).unwrap_or(i64::MAX)));
         let mut result = |right| ops::binary(op, left, right, &mut self.meter).map(|it| it.to_string()).ok();
         if result(right) != result(&ticks) {
-            let what = "Beside a time span, the lab reads a number as seconds, whereas PowerShell reads it as ticks.";
+            let what = "When a number meets a time span, the lab reads it as seconds, whereas PowerShell reads it as ticks.";
             self.gap(what.into(), "Use its TotalSeconds, or New-TimeSpan.", span);
         }
     }

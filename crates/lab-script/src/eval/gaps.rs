@@ -105,7 +105,16 @@ impl Machine {
         }
     }
 
-    /// The same for all that an export lists of an object. Without a place, it only warns.
+    /// The value of a property that a pattern has chosen, if it differs on Windows in a way that only deserves a warning.
+    pub(crate) fn incidental_value(&mut self, whole: &Value, name: &str) -> Option<Value> {
+        let Value::Object(object) = whole else { return None };
+        let object = object.borrow();
+        object.difference(name, &*self.state.host).filter(|it| object.is_model && it.is_incidental)?;
+        self.warn_of_difference(&object, name);
+        object.get(name).cloned()
+    }
+
+    /// Reports the differences in all that an export lists of an object. Without a place, it only warns.
     pub(crate) fn check_listed(&mut self, whole: &Value, span: Option<Span>) {
         if let Value::Object(object) = whole
             && object.borrow().is_model
@@ -287,9 +296,9 @@ impl Machine {
 
     /// The same for a variable of the environment. Any of them may be set on the computer that the script is meant for.
     pub(crate) fn check_environment(&mut self, name: &str, span: Span) {
-        if !self.state.knows_environment(name) {
-            let hint =
-                format!("The script continues without it. Assign $env:{name} first, if need be with $null.");
+        // Only a 32-bit shell has it.
+        if !self.state.knows_environment(name) && !name.eq_ignore_ascii_case("PROCESSOR_ARCHITEW6432") {
+            let hint = format!("The script continues without it. Set $env:{name} first; $null will do.");
             self.gap(format!("The lab has no value for $env:{name}."), &hint, span);
         }
     }

@@ -135,6 +135,8 @@ pub(crate) struct RunStatus {
     pub(crate) is_over: Option<IsOver>,
     pub(crate) output: Vec<Item>,
     pub(crate) gaps: Gaps,
+    /// See [`crate::Run::doubt`].
+    pub(crate) doubt: Option<&'static str>,
     /// Top-level statements that are done.
     pub(crate) next: usize,
     /// Progress of the wait in the current one.

@@ -114,6 +114,10 @@ impl Tree<'_> {
             return unmodelled::place(&own).filter(|_| !self.files.is_in_made_folder(&own));
         }
         if !self.is_of_lab(full) && !path::is_root(&own) {
+            self.status
+                .borrow_mut()
+                .doubt
+                .get_or_insert("looked for a path on a drive or share that the lab lacks");
             self.warn_of_assumed_root(&own);
         }
         None

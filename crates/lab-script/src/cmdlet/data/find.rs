@@ -14,11 +14,13 @@ const COLUMNS: &[Column] = &[same("Mode"), same("LastWriteTime"), same("Length")
 static VIEW: View = table("System.IO.FileSystemInfo", "a file or folder", COLUMNS);
 
 pub(super) const FILTER: Param =
-    Param::new("Filter", Kind::Text, "Only names that match this pattern.").if_empty(Empty::LeftOut);
+    Param::new("Filter", Kind::Text, "Only names that match this pattern.").if_empty(Empty::ChoosesAllFiles);
 pub(super) const INCLUDE: Param =
-    Param::new("Include", TEXTS, "Only names that match one of these patterns.").if_empty(Empty::LeftOut);
+    Param::new("Include", TEXTS, "Only names that match one of these patterns.")
+        .if_empty(Empty::ChoosesAllFiles);
 pub(super) const EXCLUDE: Param =
-    Param::new("Exclude", TEXTS, "Excludes names that match one of these patterns.").if_empty(Empty::LeftOut);
+    Param::new("Exclude", TEXTS, "Excludes names that match one of these patterns.")
+        .if_empty(Empty::ChoosesAllFiles);
 pub(super) const RECURSE: Param =
     Param::new("Recurse", Kind::Switch, "Includes the contents of folders and subfolders.");
 
@@ -68,6 +70,9 @@ pub(super) fn report_and_continue(run: &mut Invocation<'_>, result: Done) -> Don
 
 /// Does something with each full path of -Path, or with the current folder.
 pub(super) fn each_path(run: &mut Invocation<'_>, act: &dyn Fn(&mut Invocation<'_>, &str) -> Done) -> Done {
+    if run.bound.lacks_file_choice {
+        super::loss::doubt(run, "gave $null as a path or a filter");
+    }
     let paths = if run.value("Path").is_some() { run.texts("Path") } else { vec![".".into()] };
     for path in paths {
         if path.is_empty() {
@@ -236,7 +241,7 @@ pub(super) const GET_CHILDITEM: Cmdlet<Run> = Cmdlet {
         "The list has no folder heading, and its times include seconds. With -Force, it omits most of the hidden items in C:\\.",
     ],
     signature: &[
-        PATH.if_empty(Empty::LeftOut),
+        PATH.if_empty(Empty::ChoosesAllFiles),
         FILTER.at(1),
         INCLUDE,
         EXCLUDE,

@@ -4,6 +4,12 @@ use super::Done;
 use crate::cmdlet::prelude::*;
 use crate::files::{Entry, RealEntry, io_error, path};
 
+/// `cd D:\Logs; dir | Set-Content` is right on its server. Here the first command fails, and the second meets the user's
+/// own files. The host asks for this reason before it changes any of them.
+pub(super) fn doubt(run: &Invocation<'_>, why: &'static str) {
+    run.machine.status.borrow_mut().doubt.get_or_insert(why);
+}
+
 /// Refuses if the entry is real, and it or anything in it must not be deleted or emptied.
 pub(super) fn check(run: &mut Invocation<'_>, entry: &Entry) -> Done {
     let tree = run.files().real_tree(entry)?;

@@ -260,6 +260,10 @@ pub(super) const POP_LOCATION: Cmdlet<Run> = Cmdlet {
 };
 
 fn set_location(run: &mut Invocation<'_>) -> Done {
+    enter(run).inspect_err(|_| super::loss::doubt(run, "failed to change its folder"))
+}
+
+fn enter(run: &mut Invocation<'_>) -> Done {
     let given = run.text("Path").unwrap_or(path::HOME).to_string();
     let full = run.files().full(&given);
     let full = match matching(run, &full)?.as_slice() {

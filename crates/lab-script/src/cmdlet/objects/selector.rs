@@ -21,6 +21,8 @@ pub(crate) struct Selector {
     pub(super) format: Option<Rc<str>>,
     pub(super) align: Option<Align>,
     pub(super) width: Option<usize>,
+    /// A pattern has chosen it, so the script does not name it.
+    is_by_pattern: bool,
 }
 
 /// Reads a parameter such as `-Property`.
@@ -162,6 +164,11 @@ impl Selector {
                 let span = run.span();
                 Ok(run.machine.computer_name_of(item, Some(span)).unwrap_or(Value::Null))
             }
+            None if self.is_by_pattern
+                && let Some(value) = run.machine.incidental_value(item, &self.name) =>
+            {
+                Ok(value)
+            }
             // Unlike `$item.Name`, this neither looks into the items of an array nor obeys strict mode.
             None if self.is_missing(item) && !may_have(item, &self.name) => Ok(Value::Null),
             None => run.member(item, &self.name).await,
@@ -225,7 +232,7 @@ pub(crate) fn resolved(
                 let before = found.len();
                 for name in names.iter().map(String::as_str).chain(aliases_of(item, &selector.name)) {
                     if like(name, &selector.name, Case::Ignored, run.meter())? {
-                        found.push(renamed(name));
+                        found.push(Selector { is_by_pattern: true, ..renamed(name) });
                     }
                 }
                 if found.len() == before {

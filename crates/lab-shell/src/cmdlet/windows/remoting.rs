@@ -167,7 +167,7 @@ const ENTER: Cmdlet = Cmdlet {
     synopsis: "Starts an interactive session with a host. Cmdlets then run on that host until Exit-PSSession.",
     notes: &[
         "This counts as working at the host's local console, so you can repair a host that has no network.",
-        "Windows runs the rest of a script file locally, so going on there is a gap, unless the script has changed the lab with a Lab cmdlet.",
+        "Windows runs the rest of a script file locally, so any later command in the file is a gap, unless the script has changed the lab with a Lab cmdlet.",
         "The session does not see the variables and functions of a session from New-PSSession.",
     ],
     signature: &[
