@@ -302,7 +302,7 @@ fn a_lesson_file_can_be_tested_packed_and_marked() {
     saved.learner = "P1".into();
     let hand_in = script("untouched.txt", &saved.link().expect("it is small"));
     let marked = wolfpack(&["mark", lesson, &wrong, &hand_in, "--csv"]);
-    let last = format!("P1,3,0,2,0,0,,SQL1 does not come back,0,0,0,1,,\"{hand_in}, line 1\"\r\n");
+    let last = format!("P1,3,0,2,0,0,,SQL1 does not come back,0,0,0,1,,\"{hand_in}, line 1\",0\r\n");
     assert!(text(&marked.stdout).ends_with(&last), "{}", text(&marked.stdout));
     assert!(text(&marked.stderr).contains("holds no hand-in") && marked.status.code() == Some(1));
 

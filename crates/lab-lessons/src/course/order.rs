@@ -165,8 +165,8 @@ fn an_explanation_reports_what_happened_on_the_learners_route() {
         (r"-FileShareWitness \\FS1\Witness", "-CloudWitness -AccountName labwitness -AccessKey any");
     for (step, script, words) in [
         (1, VALIDATE.to_owned(), "both a failure and a warning."),
-        (1, format!("{cable}; {VALIDATE}"), "the report shows a failure."),
-        (1, format!("{switch}; {VALIDATE}"), "No test failed, but the report shows a warning."),
+        (1, format!("{cable}; {VALIDATE}"), "validation shows a failure."),
+        (1, format!("{switch}; {VALIDATE}"), "but one gives a warning."),
         (1, format!("{switch}; {cable}; {VALIDATE}"), "No test failed or gave a warning"),
         (3, create.clone(), "one for the small disk."),
         (3, format!("{create}; Set-ClusterQuorum {share}"), "one for the file share witness."),

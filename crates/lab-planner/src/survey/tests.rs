@@ -38,7 +38,7 @@ fn trying_one_host_per_kind_gives_the_results_of_trying_every_host() {
         "hosts=5&memory=64GB&storage=s2d&vms=10x16GB",
         "hosts=8&memory=32GB&era=2012R2&vms=50x4GB",
     ] {
-        let options: Options = description.parse().unwrap();
+        let options: Options = format!("{description}&reserve=2GB").parse().unwrap();
         let lab = run_to_end(Lab::new(Source::described().build(&options).unwrap().finish().unwrap()));
         let [by_kind, by_host] = [Breadth::OneOfEachKind, Breadth::EveryHost].map(|breadth| {
             [

@@ -66,7 +66,7 @@ fn harms(report: &Report) -> [(&'static str, u64); 8] {
 
 #[test]
 fn more_hardware_never_worsens_an_answer_and_a_fire_loses_at_least_an_interval() {
-    for seed in lab_effort::sample(1..=200, 25) {
+    for seed in lab_effort::sample(1..=200, 40) {
         let design = Design::draw(seed);
         let before = plan(&design.description());
         let lost = |report: &Report| report.figures.site_loss.as_ref().unwrap().lost.unwrap();

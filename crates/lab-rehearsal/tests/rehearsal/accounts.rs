@@ -240,7 +240,7 @@ fn draw_workbook(seed: u64) -> ([String; 2], Sums) {
 
 #[test]
 fn the_plan_and_its_head_add_up_to_the_workbook() {
-    for seed in lab_effort::sample(1..=300, 7) {
+    for seed in lab_effort::sample(1..=300, 11) {
         let ([vms, hosts], expected) = draw_workbook(seed);
         let mut planning = Planning::new(&source(&vms, &hosts), &lab_planner::Options::default());
         while planning.advance().expect("it can be planned") == Progress::Working {}
