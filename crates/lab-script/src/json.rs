@@ -92,6 +92,16 @@ pub(crate) fn fields(value: &Value, meter: &mut Meter) -> Result<Vec<(String, Va
     }
 }
 
+fn read_numerals(whole: &Value, properties: &mut [(String, Value)]) {
+    let Value::Object(object) = whole else { return };
+    let numerals = object.borrow().view.map_or(&[][..], |view| view.numerals);
+    for (_, value) in properties.iter_mut().filter(|(name, _)| numerals.contains(&name.as_str())) {
+        if let Ok(number) = value.to_string().parse::<i64>() {
+            *value = number.into();
+        }
+    }
+}
+
 fn check_keys(value: &Value) -> Result<(), ErrorRecord> {
     if !matches!(value, Value::Map(map) if map.borrow().entries().iter().any(|(key, _)| matches!(key, Value::Int(_) | Value::Whole(..) | Value::Float(_) | Value::Bool(_))))
     {
@@ -169,7 +179,10 @@ impl Writer<'_> {
                 if self.layout != Layout::Plain {
                     check_keys(value)?;
                 }
-                let properties = fields(value, self.meter)?;
+                let mut properties = fields(value, self.meter)?;
+                if self.layout == Layout::Plain {
+                    read_numerals(value, &mut properties);
+                }
                 let entries = properties.iter().map(|(name, value)| (Some(name.as_str()), value));
                 self.container(['{', '}'], entries, level)?;
             }

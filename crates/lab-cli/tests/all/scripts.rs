@@ -252,3 +252,11 @@ fn known_differences_from_windows_fail_a_strict_run() {
         assert_eq!((said.contains("met 1 gap"), status), (true, 1), "{script}: {said}");
     }
 }
+
+#[test]
+fn the_id_of_a_node_is_text_in_a_script_and_a_number_in_the_json() {
+    let script = "$node = Get-ClusterNode HV2; $node.Id -is [string]; $node";
+    let (printed, ..) =
+        crate::folder::Folder::new("id").answer(&["-c", script, "--preset", "two-node-csv", "--json"], "");
+    assert!(printed.contains("true,") && printed.contains(r#""ID":2,"#), "{printed}");
+}

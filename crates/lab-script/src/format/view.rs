@@ -80,6 +80,8 @@ pub struct View {
     pub columns: &'static [Column],
     /// Other names of properties, each with the property it means.
     pub aliases: &'static [(&'static str, &'static str)],
+    /// Properties that hold a number as text. The lab's own JSON has the number.
+    pub numerals: &'static [&'static str],
     /// Properties that the real object has and its model lacks, and why.
     pub gaps: &'static [(&'static [&'static str], &'static str)],
     pub differences: &'static [Difference],
@@ -102,6 +104,7 @@ impl View {
             shape,
             columns,
             aliases: &[],
+            numerals: &[],
             gaps: &[],
             differences: &[],
             namespace: None,
@@ -111,6 +114,10 @@ impl View {
 
     pub const fn aliases(self, aliases: &'static [(&'static str, &'static str)]) -> View {
         View { aliases, ..self }
+    }
+
+    pub const fn numerals(self, numerals: &'static [&'static str]) -> View {
+        View { numerals, ..self }
     }
 
     /// Adds the properties that are not modelled.

@@ -123,6 +123,7 @@ pub(super) const ALL: &[View] = &[
             (&["SecurityLevelForStorage", "PlumbAllCrossSubnetRoutes"], UNREAD),
         ]),
     table("ClusterNode", "a cluster node", &[same("Name"), NODE_ID, same("State"), same("Type")])
+        .numerals(&["ID"])
         .differences(&[Difference::new(
             &["FaultDomain"],
             "In the lab, a node is in no site until you put it in one.",
