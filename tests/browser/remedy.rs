@@ -20,3 +20,16 @@ fn a_remedy_is_applied_by_one_click_and_reverted_by_one_undo() {
         tab.wait_for_text("ARRAY1 is down.");
     });
 }
+
+#[test]
+fn one_undo_takes_back_a_whole_failover() {
+    in_browser(|tab| {
+        tab.goto("#two-sites");
+        wait_for_parts(tab);
+        type_line(tab, "Invoke-LabFault SiteLost -Target Main; Wait-Lab 2m");
+        tab.css(".story").find("button", "Failover").click();
+        tab.wait_for_text("The failover of SQL1 lost");
+        tab.find("button", "Undo").click();
+        tab.wait_for_text("A failover of SQL1 now loses");
+    });
+}

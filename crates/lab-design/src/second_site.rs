@@ -214,14 +214,19 @@ impl Sites {
         steps
     }
 
-    /// The replicas are connected, as after a test failover.
+    /// The size of a designed disk is that of its data. The replicas are connected, as after a test failover.
     fn replicate_vms(&self, world: &World) -> Vec<Step> {
         let settings = Settings { interval: self.second.interval, ..Settings::default() };
         let enable = |vm: VmId| {
             let server = Server::Broker(ServiceId(SECOND));
             let connect = VmEdit::Connect("Network Adapter".into(), Some(SWITCH.into()));
             let replica = VmId(world.vms.next_id().0 + vm.0);
+            let data = world.vm_drives(vm).iter().find(|it| it.is_system).map(|it| it.file.size);
             [
+                Must(Command::Upkeep(Upkeep::Vm(
+                    vm,
+                    lab_world::upkeep::VmChange::DiskData(data.unwrap_or_default()),
+                ))),
                 Must(Order::Enable { vm, server, settings, excluded: Vec::new() }.into()),
                 Must(Command::Upkeep(Upkeep::Edit(Edit::Vm(replica, connect)))),
             ]

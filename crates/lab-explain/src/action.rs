@@ -9,8 +9,9 @@ use lab_view::record::host_of_or_former;
 use lab_world::command::VmAction;
 use lab_world::fault::{Fault, FaultTarget};
 use lab_world::guest_os::GuestCommand;
+use lab_world::sites::{Action as SitesAction, Order as SitesOrder, Subject, VolumeAction};
 use lab_world::spaces::Order as SpacesOrder;
-use lab_world::upkeep::edit::{Edit, VmEdit};
+use lab_world::upkeep::edit::{Edit, HostEdit, VmEdit};
 use lab_world::upkeep::{Upkeep, UpkeepEvent};
 use lab_world::{Command, Event, World};
 
@@ -49,6 +50,7 @@ enum Taken {
     Volume(CsvId),
     Role(GroupId),
     Vm(VmId),
+    Replication(Subject),
     /// No later command is known to give it back.
     Other,
 }
@@ -121,6 +123,13 @@ fn things_taken_down(world: &World, command: &Command) -> Vec<Taken> {
             Some(Taken::Drives(host))
         }
         (Command::Vm { vm, .. }, _) => Some(role_or_vm(world, *vm)),
+        (Command::Sites(order), _) => match **order {
+            SitesOrder::Vm { vm, .. } => Some(Taken::Replication(Subject::Vm(vm))),
+            SitesOrder::Volume(lun, VolumeAction::Suspend(_)) => {
+                Some(Taken::Replication(Subject::Volume(lun)))
+            }
+            _ => None,
+        },
         (_, Some(Order::Offline(group))) => Some(Taken::Role(*group)),
         (_, Some(Order::Pause { node, .. } | Order::Drain { node, .. })) => {
             host_of_or_former(world, *node).map(Taken::Pause)
@@ -147,6 +156,13 @@ fn gives_back(world: &World, command: &Command) -> Vec<Taken> {
             Some(Taken::Drives(host))
         }
         (Command::Vm { vm, action: VmAction::Start }, _) => Some(role_or_vm(world, *vm)),
+        (Command::Sites(order), _) => match **order {
+            SitesOrder::Vm { vm, action: SitesAction::Resume, .. } => {
+                Some(Taken::Replication(Subject::Vm(vm)))
+            }
+            SitesOrder::Volume(lun, VolumeAction::Resume) => Some(Taken::Replication(Subject::Volume(lun))),
+            _ => None,
+        },
         (_, Some(Order::Online(group) | Order::OnlineAlone(group))) => Some(Taken::Role(*group)),
         (_, Some(Order::Resume(node) | Order::ResumeAnd { node, .. })) => {
             host_of_or_former(world, *node).map(Taken::Pause)
@@ -206,6 +222,7 @@ pub(crate) fn suspect(command: &Command) -> Option<Suspect> {
         | Command::MaintainCsv { on: true, .. }
         | Command::StopService(_)
         | Command::StopCluster
+        | Command::RemoveCsv(_)
         | Command::Guest(GuestCommand::BindFilter(_, true))
         | Command::Upkeep(
             Upkeep::Upgrade(..)
@@ -216,6 +233,13 @@ pub(crate) fn suspect(command: &Command) -> Option<Suspect> {
         | Command::Upkeep(Upkeep::Edit(Edit::Vm(_, VmEdit::Connect(_, None) | VmEdit::RemoveAdapter(_)))) => {
             Some(Suspect::Failure)
         }
+        Command::Sites(order) => match **order {
+            SitesOrder::Vm { action: SitesAction::Suspend, .. }
+            | SitesOrder::Volume(_, VolumeAction::Suspend(_)) => Some(Suspect::Failure),
+            SitesOrder::Volume(_, VolumeAction::Reverse(_)) => Some(Suspect::Order),
+            _ => None,
+        },
+        Command::Upkeep(Upkeep::Edit(Edit::Host(_, HostEdit::Address(..)))) => Some(Suspect::Failure),
         Command::Spaces(order) => matches!(
             **order,
             SpacesOrder::Maintain(_, true) | SpacesOrder::Retire(_, true) | SpacesOrder::EmptyNode(_)

@@ -34,6 +34,8 @@ pub enum Part {
     PlacedRoles,
     /// The cause came earlier, and only made the outage longer, such as by shifting the cluster's retries.
     Prolonged,
+    /// The cause came during the outage, which would have been as long without it, but of another kind.
+    ChangedCourse,
 }
 
 impl Cause {

@@ -86,6 +86,20 @@ impl Effect<'_> {
         }
     }
 
+    /// False if an outage lacks one of its longer phases in another run, such as the isolation of its node. A loss of
+    /// quorum is left to the remarks.
+    pub(super) fn has_same_course_in(&self, run: &Engine<World>) -> bool {
+        let Self::Outage(outage) = self else { return true };
+        let (from, until) = (outage.from(), outage.until());
+        let Some(other) = impact_of(run.model(), run.log(), outage.who, run.now()) else { return false };
+        let matters = |state: &State| {
+            !matches!(state, State::Vm(Reason::QuorumLost | Reason::NoService))
+                && outage.time(from, until, |it| it.state == *state) > SLACK * 2
+        };
+        let mut states = outage.phases.iter().map(|it| it.state).filter(matters);
+        states.all(|state| !other.time(from, until + SLACK, |it| it.state == state).is_zero())
+    }
+
     /// True if users are down just as long in another run, for whatever reason.
     pub(super) fn is_as_long_in(&self, run: &Engine<World>) -> bool {
         matches!(self, Self::Outage(outage) if equally_long(outage, SLACK, run).is_some())

@@ -15,7 +15,7 @@
 //! | Part of an answer | Source |
 //! |---|---|
 //! | impact | the ledger (`why/downtime.rs`) |
-//! | obstacles | the World's records (`obstacle.rs`) |
+//! | obstacles | the World's records (`obstacle.rs`, `slowness.rs`) |
 //! | causes | replays that each omit one action (`search.rs`) |
 //! | steps | the log (`chain/`), without the steps that also occur in a replay without the causes |
 //! | findings | the second copy of each VM, and its failovers (`sites.rs`) |
@@ -53,6 +53,7 @@ mod search;
 mod segment;
 mod sentences;
 mod sites;
+mod slowness;
 mod storage_migration;
 mod summary;
 mod why;

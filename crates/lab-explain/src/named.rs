@@ -21,7 +21,7 @@ pub use self::entry::Line;
 pub(super) use self::entry::clock;
 use self::news::News;
 pub use self::timeline::Timeline;
-use crate::render::obstacle_sentences;
+use crate::render::{obstacle_sentences, slowness_sentences};
 use crate::why::{Question, answer, why};
 use crate::{Answer, Goal, Impact, Place, Words, impacts, obstacle};
 
@@ -54,7 +54,14 @@ pub fn why_named_in(session: &Session, cluster: ClusterId, name: &str) -> Option
     let (outage, goals) = (news.outage.clone(), thing.goals(world, &all));
     let answer = answer(
         session,
-        Question { record: news.record, outage, sequels: &news.sequels, goals, is_in_timeline: has_timeline },
+        Question {
+            record: news.record,
+            outage,
+            vm: thing.vm,
+            sequels: &news.sequels,
+            goals,
+            is_in_timeline: has_timeline,
+        },
     );
     let mut words = answer.words(session, if has_timeline { Place::InTimeline } else { Place::Alone });
     let blocked = || obstacle_sentences(world, &obstacle::in_network(session, thing.network?));
@@ -66,7 +73,7 @@ pub fn why_named_in(session: &Session, cluster: ClusterId, name: &str) -> Option
     }
     if news.is_set_up(session) {
         words.felt = format!("Nothing has happened to {name} since the lab was set up.");
-        words.cause.clear();
+        words.cause = slowness_sentences(world, &answer.obstacles).unwrap_or_default();
     } else if let Some(verdict) =
         unharmed(world, name, &all).filter(|_| !all.is_empty() && news.outage.is_none())
     {

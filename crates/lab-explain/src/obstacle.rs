@@ -2,11 +2,12 @@
 
 use lab_kernel::{EventId, Record, SimDuration};
 use lab_session::Session;
-use lab_units::{BitsPerSec, MigrationId, NetworkId, NicId};
+use lab_units::{BitsPerSec, MigrationId, NetworkId, NicId, VmId};
 use lab_view::events::{group_in, vm_in};
 use lab_world::obstacle::Obstacle as Blocked;
+use lab_world::sites::Holdup;
 use lab_world::state::Migration;
-use lab_world::{Bottleneck, Event, World};
+use lab_world::{Bottleneck, Event, Slowdown, World};
 
 use crate::action::{Suspect, suspect};
 use crate::effect::Effect;
@@ -32,6 +33,21 @@ pub enum Obstacle {
         rate: BitsPerSec,
         bottleneck: Bottleneck,
     },
+    /// What gives the disk of a VM less than it needs, or did so.
+    SlowDisk {
+        vm: VmId,
+        slowdown: Slowdown,
+        is_over: bool,
+    },
+    /// What keeps the writes of a VM from its second copy.
+    Replication(VmId, Holdup),
+}
+
+impl Obstacle {
+    /// False for what only slows something down, or leaves a VM without protection.
+    pub(crate) const fn blocks(&self) -> bool {
+        matches!(self, Self::Path(_) | Self::SmallFrames { .. })
+    }
 }
 
 /// The obstacles behind an event and the steps that led to it.
@@ -96,7 +112,7 @@ pub(crate) fn drop_failed_orders(
     causes: &mut Vec<Cause>,
 ) {
     let kind = |cause: &Cause| cause.command.and_then(|at| suspect(&session.journal()[at].command));
-    if is_trouble(&record.event) && obstacles.iter().any(|it| !matches!(it, Obstacle::SlowMove { .. })) {
+    if is_trouble(&record.event) && obstacles.iter().any(Obstacle::blocks) {
         causes.retain(|it| kind(it) == Some(Suspect::Failure) || it.is_setting(session));
     } else if Effect::Event(record).is_failed_move() {
         causes.retain(|it| kind(it) != Some(Suspect::Order));

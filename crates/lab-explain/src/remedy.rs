@@ -10,6 +10,7 @@ mod repairs;
 use lab_cluster::StartMode;
 use lab_kernel::{Engine, SimDuration};
 use lab_session::Session;
+use lab_world::sites::{Action, Order, VolumeAction};
 use lab_world::state::MigrationState;
 use lab_world::{Command, World};
 
@@ -64,7 +65,14 @@ impl Remedy {
 /// `None` unless the commands move a VM to the other site.
 pub(crate) fn failover_label<'a>(commands: impl IntoIterator<Item = &'a Command>) -> Option<&'static str> {
     commands.into_iter().find_map(|command| match command.inner() {
-        Command::Sites(_) => Some("Failover"),
+        Command::Sites(order)
+            if matches!(
+                **order,
+                Order::Vm { action: Action::FailOver(_), .. } | Order::Volume(_, VolumeAction::Reverse(_))
+            ) =>
+        {
+            Some("Failover")
+        }
         Command::StartService { mode: StartMode::ForceQuorum, .. } => Some("Force quorum"),
         _ => None,
     })

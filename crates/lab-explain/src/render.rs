@@ -17,7 +17,9 @@ pub(crate) use self::causes::{Caused, cause_sentence, has_several};
 use self::causes::{NO_EARLIER_EVENT, clauses, placement_sentence, remark_sentence};
 pub(crate) use self::commands::command_sentence;
 use self::obstacles::{is_logged, is_of_vlan};
-pub(crate) use self::obstacles::{obstacle_sentence, obstacle_sentences};
+pub(crate) use self::obstacles::{
+    obstacle_sentence, obstacle_sentences, slowdown_clause, slowness_sentences,
+};
 use crate::effect::Effect;
 use crate::why::{Evidence, Felt, is_set_up};
 use crate::{
@@ -86,7 +88,17 @@ impl Answer {
             world,
             &Vec::from_iter(self.obstacles.iter().copied().filter(|it| !is_told(it))),
         );
+        // The state of the networks tells of slowed storage in more detail.
+        let slowing = self
+            .obstacles
+            .iter()
+            .filter(|it| !networks.slowed_storage || !matches!(it, Obstacle::SlowDisk { .. }));
+        let slowness = slowness_sentences(world, &Vec::from_iter(slowing.copied()));
+        let is_only_slow = is_unfelt
+            && self.obstacles.iter().any(|it| it.goal().is_some() || matches!(it, Obstacle::SlowDisk { .. }))
+            && (self.causes.is_empty() || matches!(record.event, Event::DiskLoadSet { .. }));
         let mut cause = match obstacles {
+            None if is_only_slow && slowness.is_some() => Vec::new(),
             Some(obstacles) if self.causes.is_empty() => vec![format!("The cause: {obstacles}")],
             _ => [context.cause()].into_iter().chain(obstacles.filter(|_| failed_drain.is_none())).collect(),
         };
@@ -98,7 +110,7 @@ impl Answer {
             drain::no_owner_sentence(session, self),
             failed_drain,
             drain::quick_move_sentence(session, self),
-            obstacles::slow_move_sentence(world, &self.obstacles),
+            slowness,
             apart_sentence(&self.impact.apart),
             total_sentence(session, outages).filter(|_| place != Place::InTimeline),
         ];

@@ -10,7 +10,7 @@ use lab_units::HostId;
 use lab_world::fault::Fault;
 use lab_world::state::MigrationState;
 use lab_world::upkeep::UpkeepEvent;
-use lab_world::{Command, Event, Refusal, World};
+use lab_world::{Command, Event, Refusal, World, sites};
 
 use crate::action::is_updating;
 use crate::chain::root_cause;
@@ -82,6 +82,11 @@ pub(super) struct Trials<'a> {
 impl<'a> Trials<'a> {
     pub(super) fn new(session: &'a Session) -> Self {
         Self::for_several(session, 1)
+    }
+
+    /// With a quarter of the budget.
+    pub(super) fn briefly(session: &'a Session) -> Self {
+        Self { budget: BUDGET / 4, ..Self::new(session) }
     }
 
     pub(super) fn for_several(session: &'a Session, explanations: u64) -> Self {
@@ -167,11 +172,8 @@ impl<'a> Trials<'a> {
             self.advance(&mut replay.engine, entry.time)?;
             self.budget = self.budget.checked_sub(COPY)?;
             if let Err(refusal) = replay.engine.replay((*entry.command).clone()) {
-                let builds = matches!(refusal, Refusal::FeatureMissing { .. })
-                    || matches!(
-                        entry.command.inner(),
-                        Command::CreateCluster { .. } | Command::AddNode { .. }
-                    );
+                let builds =
+                    matches!(refusal, Refusal::FeatureMissing { .. }) || builds_lab(entry.command.inner());
                 let was_accepted = self.session.refused().iter().all(|(other, _)| *other != index);
                 if builds && was_accepted {
                     replay.unbuilt_at.get_or_insert(entry.time);
@@ -206,5 +208,16 @@ impl<'a> Trials<'a> {
         let reached = engine.advance_to(time, self.budget);
         self.budget = self.budget.saturating_sub(engine.steps() - before);
         (reached == Advance::Reached).then_some(())
+    }
+}
+
+/// True for a command that later ones depend on. A failover is an event of the run instead.
+fn builds_lab(command: &Command) -> bool {
+    match command {
+        Command::CreateCluster { .. } | Command::AddNode { .. } => true,
+        Command::Sites(order) => {
+            !matches!(**order, sites::Order::Vm { action: sites::Action::FailOver(_), .. })
+        }
+        _ => false,
     }
 }

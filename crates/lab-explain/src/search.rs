@@ -1,8 +1,10 @@
 //! The search for causes. An action is a cause if the effect goes away in a replay without it.
 //!
 //! Two actions that take the same thing away hide each other from that test. So the actions that pass it as innocent are
-//! then left out together, and those that the effect cannot do without are causes too.
+//! then left out together, and those that the effect cannot do without are causes too. At last the causes alone must give
+//! an outage the same course.
 
+mod episode;
 mod placing;
 
 use lab_kernel::{SimDuration, SimTime};
@@ -10,7 +12,7 @@ use lab_session::Session;
 use lab_world::Event;
 
 use self::placing::moves_member;
-use crate::action::{Action, Suspect, actions, is_planned_stop, suspect};
+use crate::action::{Action, Suspect, actions, forced_start, is_planned_stop, suspect};
 use crate::cause::are_at_once;
 use crate::effect::{Effect, SLACK};
 use crate::replay::Trials;
@@ -38,11 +40,22 @@ impl Trials<'_> {
     /// The causes of an effect in the order of the journal. `root` is the command that the log leads back to.
     pub(crate) fn causes(&mut self, effect: &Effect<'_>, root: Option<usize>) -> Option<Vec<Cause>> {
         let session = self.session;
-        let suspects = suspect_actions(session, effect);
+        let mut suspects = suspect_actions(session, effect);
+        let earlier = episode::judge_earlier_ones(session, &suspects, effect);
+        suspects.retain(|it| earlier.part.is_some() || !earlier.contains(it));
         let mut found = self.try_each(&suspects, effect, root)?;
         let hidden = self.try_together(&found, effect);
         // If the budget ends here, the causes that are proven still hold.
         found.causes.extend(if found.trigger.is_some() { hidden.unwrap_or_default() } else { hidden? });
+        let missing = self.complete_course(&found, effect).unwrap_or_default();
+        found.causes.extend(missing);
+        if earlier.part == Some(Part::PlacedRoles) {
+            found
+                .causes
+                .iter_mut()
+                .filter(|it| earlier.contains(it.0))
+                .for_each(|it| it.1 = Part::PlacedRoles);
+        }
         let named = found
             .causes
             .iter()
@@ -155,6 +168,38 @@ impl Trials<'_> {
             }
         }
         Some(causes)
+    }
+
+    /// The further failures without which an outage would be as long, but take another course.
+    fn complete_course<'a>(
+        &mut self,
+        found: &Findings<'a>,
+        effect: &Effect<'_>,
+    ) -> Option<Vec<(&'a Action, Part)>> {
+        let (session, start) = (self.session, effect.start());
+        let is_named = |action: &Action| found.causes.iter().any(|it| it.0.commands == action.commands);
+        let rest = found.innocent.iter().copied().filter(|it| !is_named(it) && !it.ended_before(start));
+        // The remarks tell of a forced start.
+        let rest = rest.filter(|it| forced_start(session, it.commands[0]).is_none());
+        let rest =
+            Vec::from_iter(rest.filter(|_| matches!(effect, Effect::Outage(_)) && !found.causes.is_empty()));
+        let mut keeps_course_without = |left_out: &[&Action]| {
+            let replay =
+                self.trial(&Vec::from_iter(left_out.iter().flat_map(|it| &it.commands).copied()), effect)?;
+            Some(effect.has_same_course_in(&replay.engine) || effect.comes_sooner_in(session, &replay.engine))
+        };
+        if rest.is_empty() || keeps_course_without(&rest)? {
+            return Some(Vec::new());
+        }
+        let (mut gone, mut needed) = (Vec::new(), Vec::new());
+        for action in rest {
+            gone.push(action);
+            if !keeps_course_without(&gone)? {
+                let part = if action.start <= start + AT_ONCE { Part::Direct } else { Part::ChangedCourse };
+                needed.extend(gone.pop().map(|it| (it, part)));
+            }
+        }
+        Some(needed)
     }
 
     /// The failures during a state without which it is over sooner, the oldest first. `ends` knows the event of its end.

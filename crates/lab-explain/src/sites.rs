@@ -4,6 +4,7 @@
 
 mod failover;
 mod finding;
+mod holdup;
 mod words;
 
 use lab_kernel::{Engine, Log, Record, SimDuration, SimTime};
@@ -12,12 +13,12 @@ use lab_units::{ArrayId, HostId, VmId};
 use lab_view::availability::Ledger;
 use lab_view::mark::Mark;
 use lab_world::fault::FaultTarget;
-use lab_world::sites::{Event as SitesEvent, Member, VolumeEvent};
-use lab_world::{Command, Event, World};
+use lab_world::sites::{Event as SitesEvent, Holdup, Member, VmEvent, VolumeEvent};
+use lab_world::{Bottleneck, Command, Event, World};
 
 pub use self::finding::{Fact, Finding, Lag};
 use crate::why::subject;
-use crate::{Impact, Repair, Service, Summary};
+use crate::{Impact, Obstacle, Repair, Service, Summary};
 
 /// The VMs of a stretch cluster begin to follow their volume within this time (facts: replication X5).
 const FOLLOW_WITHIN: SimDuration = SimDuration::from_secs(240);
@@ -32,6 +33,12 @@ lab_units::late! { pub(crate) hooks {
     lost_site: fn(&World, ArrayId) -> Option<String> = words::lost_site_of;
     reversal_before: for<'a> fn(&World, &'a Log<Record<Event>>, &Record<Event>) -> Option<&'a Record<Event>> =
         reversal_before;
+    holdup: fn(&World, VmId, SimTime) -> Option<Obstacle> =
+        |world, vm, now| Some(Obstacle::Replication(vm, world.holdup_of(vm, now)?));
+    holdup_sentence: fn(&World, VmId, Holdup) -> Option<String> = holdup::sentence;
+    remove_holdup: fn(&World, VmId, Holdup) -> Vec<Command> = holdup::repairs;
+    widen: fn(&World, VmId, Bottleneck) -> Option<Command> = holdup::widen;
+    is_protected: fn(&World, VmId, SimTime) -> bool = holdup::is_protected;
     is_spare_copy: fn(&World, VmId) -> bool = is_spare_copy;
     separates: fn(&World, FaultTarget, HostId, Member) -> bool = separates;
 } }
@@ -104,6 +111,7 @@ fn findings_for_answer(session: &Session, record: &Record<Event>, outages: &[Imp
 fn complete_row(session: &Session, ledger: &Ledger, summary: Summary) -> Summary {
     let (world, now) = (session.world(), session.now());
     let since = session.journal()[..session.played()].last().map_or(now, |last| last.time);
+    let summary = with_progress_of_copy(session, since, summary);
     let periods = ledger.reasons(now).map(|(vm, _)| (vm, start_of_outage(ledger, vm, since, now), now));
     let all = finding::gather(session, ledger, periods.collect());
     let text = words::sentences(world, &all);
@@ -127,6 +135,28 @@ fn complete_row(session: &Session, ledger: &Ledger, summary: Summary) -> Summary
     let mark = if is_exposed { Mark::Warn } else { summary.mark };
     let detail = if replaces_detail { String::new() } else { summary.detail };
     Summary { mark, detail, event: summary.event.or(event), ..summary }.followed_by([text])
+}
+
+/// An initial copy takes long, so the words about the last command would outlive it.
+fn with_progress_of_copy(session: &Session, since: SimTime, summary: Summary) -> Summary {
+    if summary.mark != Mark::Ok || !summary.segments.is_empty() {
+        return summary;
+    }
+    let mut recent = session.log().iter().rev().take_while(|it| it.time >= since);
+    let latest = recent.find(|it| {
+        matches!(&it.event, Event::Sites(event) if matches!(
+            **event,
+            SitesEvent::Vm(_, VmEvent::InitialCopyStarted(_) | VmEvent::InitialCopyEnded | VmEvent::ResyncEnded)
+        ))
+    });
+    match latest.filter(|it| it.id.0 as usize >= session.events_at_origin()) {
+        Some(record) => Summary {
+            headline: lab_view::events::sentence(session.world(), &record.event),
+            event: Some(record.id),
+            ..summary
+        },
+        None => summary,
+    }
 }
 
 /// The start of the outage that was in progress at `since`, or else that moment.

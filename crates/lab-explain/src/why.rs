@@ -8,6 +8,7 @@ mod trace;
 use lab_cluster::{ClusterEvent, GroupState};
 use lab_kernel::{EventId, Log, Record, SimTime};
 use lab_session::Session;
+use lab_units::VmId;
 use lab_view::availability::Reason;
 use lab_view::events::{group_in, vm_in};
 use lab_world::event::Level;
@@ -30,7 +31,7 @@ use crate::effect::{Effect, Stall};
 use crate::obstacle::{self, Obstacle};
 use crate::remedy::{self, Goal, Remedy};
 use crate::replay::Trials;
-use crate::{AT_ONCE, Cause, Finding, Impact, Part, Service, State, impact_of};
+use crate::{AT_ONCE, Cause, Finding, Impact, Part, Service, State, impact_of, slowness};
 
 /// Why an event happened, and what to do about it.
 #[derive(Clone, Debug, PartialEq)]
@@ -68,13 +69,20 @@ pub enum Evidence {
 pub fn why(session: &Session, event: EventId) -> Option<Answer> {
     let record = session.event(event)?;
     let outage = outage_of(session.world(), session.log(), record, session.now());
-    Some(answer(session, Question { record, outage, sequels: &[], goals: Vec::new(), is_in_timeline: false }))
+    let vm =
+        if let Some(Service::Vm(vm)) = subject(session.world(), &record.event) { Some(vm) } else { None };
+    Some(answer(
+        session,
+        Question { record, outage, vm, sequels: &[], goals: Vec::new(), is_in_timeline: false },
+    ))
 }
 
 pub(super) struct Question<'a> {
     pub(super) record: &'a Record<Event>,
     /// The outage that the event belongs to.
     pub(super) outage: Option<Impact>,
+    /// The VM that is asked about.
+    pub(super) vm: Option<VmId>,
     /// Later events that belong among the steps, such as the repair.
     pub(super) sequels: &'a [EventId],
     /// What the one who asks wants back, apart from what the event has cost.
@@ -84,7 +92,7 @@ pub(super) struct Question<'a> {
 }
 
 pub(super) fn answer(session: &Session, question: Question<'_>) -> Answer {
-    let Question { record, outage, sequels, mut goals, is_in_timeline } = question;
+    let Question { record, outage, vm, sequels, mut goals, is_in_timeline } = question;
     let mut trials = Trials::new(session);
     let Found { mut causes, evidence } = find_causes(session, &mut trials, record, outage.as_ref());
     let remarks = outage.as_ref().map(|it| remarks::on_outage(session, it, &causes)).unwrap_or_default();
@@ -104,11 +112,17 @@ pub(super) fn answer(session: &Session, question: Question<'_>) -> Answer {
     anchors.extend(remarks.iter().flat_map(Remark::events).chain([record.id]).chain(sequels.iter().copied()));
     let steps =
         steps::steps(session, &anchors, without_causes.as_ref().filter(|_| evidence == Evidence::Replay));
-    let obstacles = obstacle::behind(session, record, steps.iter().map(|it| it.event.id));
+    let mut obstacles = obstacle::behind(session, record, steps.iter().map(|it| it.event.id));
     if impact.outage.is_none() && evidence == Evidence::Log {
         obstacle::drop_failed_orders(session, record, &obstacles, &mut causes);
     }
     goals.extend(Goal::after(session, record, &impact));
+    let is_running =
+        |vm: &VmId| session.world().vms.contains(*vm) && session.world().vm_instance(*vm).is_some();
+    obstacles.extend(
+        vm.filter(is_running).into_iter().flat_map(|vm| slowness::obstacles(session, vm, record.time)),
+    );
+    goals.extend(obstacles.iter().filter_map(Obstacle::goal));
     let remedy = remedy::find(session, &goals, &obstacles);
     Answer { event: record.id, impact, obstacles, causes, evidence, remarks, findings, steps, remedy }
 }

@@ -35,6 +35,7 @@ pub enum ResyncCause {
 pub enum VmEvent {
     Enabled,
     Changed,
+    /// With the size on the wire.
     InitialCopyStarted(Bytes),
     InitialCopyStopped,
     InitialCopyEnded,

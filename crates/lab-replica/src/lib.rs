@@ -20,8 +20,8 @@ mod writes;
 pub use audit::Bug;
 pub use event::{Event, ResyncCause, VmEvent, VolumeEvent};
 pub use hyper_v::{
-    Arrival, Authorization, COMMAND_TIME, Contact, Failover, Health, Listener, Pair, PairId, Reach, Receiver,
-    ReceiverId, RecoveryPoint, Settings, State, Statistics,
+    Arrival, Authorization, COMMAND_TIME, Contact, Disks, Failover, Health, Listener, Pair, PairId, Reach,
+    Receiver, ReceiverId, RecoveryPoint, Settings, State, Statistics,
 };
 use lab_kernel::{SimDuration, SimTime};
 use lab_units::map::Map;
@@ -32,6 +32,7 @@ pub use rules::Rules;
 pub use site::{Link, Member, Site, SiteId};
 pub use storage::{
     Group, LoneGroup, Mode, Partnership, PartnershipSpec, Status, VolumeContact, VolumeSettings, WRITE_SIZE,
+    write_limit,
 };
 use writes::Writes;
 pub use writes::{FailoverKind, Loss, Moment, Unsaved};
@@ -83,6 +84,8 @@ pub struct Transfer {
     pub to: HostId,
     /// The highest rate that it can use; `None` if it takes all that it gets.
     pub demand: Option<BitsPerSec>,
+    /// It is the initial copy of Hyper-V Replica, which reads whole disks.
+    pub is_initial_copy: bool,
 }
 
 impl Replication {
@@ -157,6 +160,16 @@ impl Replication {
         let on_replica = self.sending(vm).and_then(|it| it.latest);
         let on_volume = self.partnership_under(vm).and_then(Partnership::shows).map(|time| writes.at(time));
         writes.after(on_replica.max(on_volume).unwrap_or(writes.origin), self.now)
+    }
+
+    /// True if the second copy of a VM lacks more than its settings intend: the RPO of a volume, or one interval and a
+    /// transfer that ends before the next is due (facts: replication K3).
+    pub fn is_behind(&self, vm: VmId) -> bool {
+        let usual_lag = match (self.sending(vm), self.partnership_under(vm)) {
+            (Some(pair), _) => pair.latest.map(|_| pair.settings.interval * 2),
+            (None, volume) => volume.map(|it| it.settings.rpo),
+        };
+        usual_lag.is_some_and(|usual| self.at_risk(vm).span > usual)
     }
 
     /// What was lost when this VM last took over, or when its volume did.

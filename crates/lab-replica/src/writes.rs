@@ -32,12 +32,20 @@ pub(crate) fn time_for(amount: Amount, rate: BitsPerSec) -> Option<SimDuration> 
 pub struct Moment {
     pub time: SimTime,
     pub(crate) written: Amount,
+    /// For how long the disk had been written to.
+    pub(crate) busy: SimDuration,
+}
+
+impl Moment {
+    pub(crate) fn unwritten(time: SimTime) -> Self {
+        Self { time, ..Self::default() }
+    }
 }
 
 /// The writes that a copy lacks.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Unsaved {
-    /// From the moment that the copy shows to the last write; zero if it lacks nothing.
+    /// How long it took to make these writes. A time in which the guest wrote nothing does not count.
     pub span: SimDuration,
     pub bytes: Bytes,
 }
@@ -60,6 +68,8 @@ pub struct Loss {
     /// The moment that the surviving copy showed.
     pub shown: SimTime,
     pub lost: Unsaved,
+    /// The part of `lost` that the former primary wrote after the failover.
+    pub discarded: Unsaved,
 }
 
 /// How much a guest or a volume has written, as a function of time.
@@ -72,7 +82,7 @@ pub(crate) struct Writes {
 
 impl Writes {
     pub(crate) fn starting_at(time: SimTime) -> Self {
-        Self::continuing(Moment { time, written: 0 })
+        Self::continuing(Moment::unwritten(time))
     }
 
     pub(crate) fn continuing(origin: Moment) -> Self {
@@ -100,7 +110,8 @@ impl Writes {
     pub(crate) fn at(&self, time: SimTime) -> Moment {
         let (start, rate) =
             *self.rates.iter().rfind(|(start, _)| start.time <= time).unwrap_or(&self.rates[0]);
-        Moment { time, written: start.written + amount_in(time.since(start.time), rate) }
+        let span = if rate.0 > 0 { time.since(start.time) } else { SimDuration::ZERO };
+        Moment { time, written: start.written + amount_in(span, rate), busy: start.busy + span }
     }
 
     /// The last time until `now` at which no more than this had been written.
@@ -114,9 +125,10 @@ impl Writes {
     }
 
     pub(crate) fn after(&self, moment: Moment, now: SimTime) -> Unsaved {
-        let missing = self.at(now).written.saturating_sub(moment.written);
-        let last_write = if self.rate().0 > 0 { now } else { self.current().0.time };
-        let span = if missing > 0 { last_write.since(moment.time) } else { SimDuration::ZERO };
-        Unsaved { span, bytes: bytes_of(missing) }
+        let last = self.at(now);
+        Unsaved {
+            span: last.busy.saturating_sub(moment.busy),
+            bytes: bytes_of(last.written.saturating_sub(moment.written)),
+        }
     }
 }

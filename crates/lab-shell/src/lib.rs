@@ -22,6 +22,7 @@ pub mod lab;
 mod live;
 pub mod mirror;
 mod preferences;
+mod remedy;
 pub mod scenario;
 mod settings;
 pub mod shell;
@@ -39,5 +40,6 @@ pub use lab_script::{
     TimeSpan, Value, Word,
 };
 pub use lab_script::{bind, complete, help, highlight, value};
+pub use remedy::remedy_line;
 pub use shell::{Before, Shell};
 pub use stored::convert_lesson_script;

@@ -117,7 +117,7 @@ fn host_facts(version: WindowsVersion) -> Vec<Fact> {
         workgroup_clusters, embedded_teaming, takes_next_version, vm_versions, compares_steppings, compresses_migrations,
         migrates_in_workgroup, takes_partly_shared_disks, smb_and_storage_migration, redirects_blocks, refs,
         refs_in_clusters, storage_resiliency, virtual_disk, vhdx, shared_vhdx, vhd_sets,
-        filter_swallows_heartbeats, clusters_running_vms, generation_2, proposes_generation_2,
+        filter_swallows_heartbeats, clusters_running_vms, refresh_adds_disks, generation_2, proposes_generation_2,
         dynamic_memory, vm_memory, vm_processors, resizes_running_memory, checks_free_space, csv_timeout,
         credential_guard, generation_2_memory,
     } = *host_rules(version);
@@ -162,6 +162,7 @@ fn host_facts(version: WindowsVersion) -> Vec<Fact> {
         fact(VMS, "VHD Sets for guest clusters", yes_no(vhd_sets)),
         fact(VMS, "The host's performance filter drops heartbeats of guest clusters", yes_no(filter_swallows_heartbeats)),
         fact(VMS, "A running VM can be made highly available", yes_no(clusters_running_vms)),
+        fact(VMS, "Refreshing a VM adds its pass-through disks to the cluster", yes_no(refresh_adds_disks)),
         fact(VMS, "Generation 2 VMs", yes_no(generation_2)),
         fact(VMS, "The wizard proposes generation 2", yes_no(proposes_generation_2)),
         fact(VMS, "Dynamic memory", yes_no(dynamic_memory)),

@@ -41,7 +41,7 @@ impl Gesture {
     pub fn rehearse(&self, session: &Session) -> Result<Plan, Problem> {
         let mut rehearsal = Rehearsal::new(session);
         let sentence = self.perform(&mut rehearsal)?;
-        Ok(rehearsal.into_plan(sentence))
+        Ok(rehearsal.into_plan(session.world(), sentence))
     }
 
     /// As a step of a larger gesture.

@@ -4,7 +4,9 @@
 //! has not been built yet. They also do not say how to repair anything, so each finding gets its gesture here.
 
 mod cluster;
+mod harm;
 mod hosts;
+mod members;
 mod storage;
 
 use lab_session::Session;
@@ -49,7 +51,7 @@ struct Site<'a> {
     world: &'a World,
     version: WindowsVersion,
     cluster: ClusterId,
-    /// The cluster's nodes, and the hosts that are in no cluster.
+    /// The cluster's nodes, and the hosts that are meant to join it.
     hosts: Vec<HostId>,
     validation: Vec<state::Finding>,
 }
@@ -70,11 +72,11 @@ const NEEDS: [(&str, Check); 10] = [
 ];
 
 /// In the order in which a cluster is usually built. The first host would get `version`.
-pub fn of(world: &World, version: WindowsVersion) -> Vec<Need> {
+pub fn of(session: &Session, version: WindowsVersion) -> Vec<Need> {
+    let world = session.world();
     let cluster = world.hosts.ids().find_map(|host| world.cluster_of(host)).unwrap_or(ClusterId::FIRST);
     let world = &*world.about(Some(cluster));
-    let hosts: Vec<_> =
-        world.hosts.ids().filter(|it| world.cluster_of(*it).is_none_or(|its| its == cluster)).collect();
+    let hosts = members::of(session, world, cluster);
     let validation = if hosts.len() < 2 { Vec::new() } else { world.findings(&hosts) };
     let site = Site { world, version, cluster, hosts, validation };
     let need = |(place, (title, check)): (usize, (&'static str, Check))| {
@@ -90,15 +92,18 @@ pub fn of(world: &World, version: WindowsVersion) -> Vec<Need> {
     NEEDS.into_iter().enumerate().map(need).collect()
 }
 
-/// The first repair that the lab accepts, or `None` if every need is met.
+/// The first repair that the lab accepts and that does no harm, or `None` if every need is met.
 ///
 /// # Errors
 /// If nothing can be repaired: the first finding, and what stands in the way.
 pub fn next_step(session: &Session, version: WindowsVersion) -> Result<Option<Gesture>, Problem> {
     let mut first = None;
-    for finding in of(session.world(), version).into_iter().flat_map(|need| need.findings) {
+    for finding in of(session, version).into_iter().flat_map(|need| need.findings) {
         let obstacle = match finding.fix.map(|fix| (fix.rehearse(session), fix)) {
-            Some((Ok(_), fix)) => return Ok(Some(fix)),
+            Some((Ok(plan), fix)) => match harm::of(session, &plan) {
+                None => return Ok(Some(fix)),
+                Some(harm) => format!("{harm} If you accept that, do it yourself: {}.", fix.label),
+            },
             Some((Err(problem), _)) => problem.sentence(),
             None => "Undo the change that caused this, or repair it under More actions.".to_owned(),
         };

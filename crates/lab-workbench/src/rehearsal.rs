@@ -29,6 +29,8 @@ pub struct Plan {
     pub end: SimTime,
     /// What the gesture achieves.
     pub sentence: String,
+    /// Names the running VMs that would lose their storage. The page shows it first, and asks.
+    pub warning: Option<String>,
     pub made: Option<Part>,
     /// The simulation should run afterwards.
     pub is_worth_watching: bool,
@@ -100,9 +102,31 @@ impl Rehearsal {
         }))
     }
 
-    pub(crate) fn into_plan(self, sentence: String) -> Plan {
+    /// `before` is the lab on which the gesture was rehearsed.
+    pub(crate) fn into_plan(self, before: &World, sentence: String) -> Plan {
         let Self { engine, commands, made, is_worth_watching } = self;
-        Plan { commands, end: engine.now(), sentence, made, is_worth_watching }
+        let warning = storage_warning(before, engine.model());
+        Plan { commands, end: engine.now(), sentence, warning, made, is_worth_watching }
+    }
+}
+
+/// `None` unless a VM that runs with its disks in one lab runs without them in the other.
+fn storage_warning(before: &World, after: &World) -> Option<String> {
+    let has_disks = |world: &World, vm| {
+        let (host, _) = world.vms.get(vm).and_then(|_| world.vm_instance(vm))?;
+        Some(world.reaches_disks(host, vm))
+    };
+    let starved = after
+        .vms
+        .iter()
+        .filter(|(vm, _)| has_disks(after, *vm) == Some(false) && has_disks(before, *vm) == Some(true));
+    match &Vec::from_iter(starved.map(|(_, it)| &it.name))[..] {
+        [] => None,
+        [only] => Some(format!("{only} is running, and would lose its storage.")),
+        all => Some(format!(
+            "{} are running, and would lose their storage.",
+            lab_text::abridged_list(all.iter())
+        )),
     }
 }
 

@@ -7,7 +7,7 @@ use crate::event::VmStop;
 use crate::fault::Fault;
 use lab_cluster::{DiskCommand, DiskReply, Input, Message, StartMode, Timer, VmReport};
 use lab_kernel::SimTime;
-use lab_units::{HostId, LunId, MigrationId, NodeId, ServiceId, VmId};
+use lab_units::{BitsPerSec, HostId, LunId, MigrationId, NodeId, ServiceId, VmId};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Due {
@@ -93,6 +93,8 @@ pub enum Due {
     },
     /// A migration has something to do.
     Migration { migration: MigrationId, generation: u32 },
+    /// The streams of a migration reach their full rate.
+    FullSpeed { migration: MigrationId, limit: BitsPerSec },
     /// The connection of a migration has been dead too long.
     MigrationTimeout { migration: MigrationId, generation: u32 },
     /// Failures that waited for this moment of a migration.
@@ -150,6 +152,7 @@ impl Due {
             | Self::CsvModes
             | Self::GuestInstalled { .. }
             | Self::Migration { .. }
+            | Self::FullSpeed { .. }
             | Self::MigrationTimeout { .. }
             | Self::Strike(_)
             | Self::Mirrored { .. }

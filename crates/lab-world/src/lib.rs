@@ -49,7 +49,7 @@ mod version_checks;
 pub use cluster::{MigrationList, MigrationNetworks, admin};
 pub use command::Command;
 pub use compute::vm::MAX_VM_MEMORY;
-pub use compute::{Bottleneck, Vms, traffic};
+pub use compute::{Bottleneck, Rival, Slowdown, Vms, traffic};
 pub use event::Event;
 pub use focus::Focus;
 pub use group_names::Labels;

@@ -54,7 +54,7 @@ impl Rate {
                 name: "MigrationStream",
                 title: "Migration stream speed",
                 meaning: "The maximum speed of one TCP connection in a live migration. SMB opens four connections per adapter.",
-                source: Some("a peak of 338 MB/s measured on 10 GbE (facts: migration §8)"),
+                source: Some("published timings of large VMs on 10 GbE (facts: migration §8)"),
             },
             Self::Compression => Row {
                 name: "Compression",
@@ -135,8 +135,8 @@ impl Rate {
 
 impl Rates {
     pub const DEFAULT: Self = Self {
-        stream: BitsPerSec::mega(338 * 8),
-        compression: BitsPerSec::mega(500 * 8),
+        stream: BitsPerSec::mega(800 * 8),
+        compression: BitsPerSec::mega(1_000 * 8),
         save: BitsPerSec::mega(150 * 8),
         guest_boot: SimDuration::from_secs(30),
         host_boot: SimDuration::from_secs(60),

@@ -407,6 +407,10 @@ pub struct Vm {
     pub disk_load: lab_units::BitsPerSec,
     /// The disk throughput that it gets.
     pub disk_rate: lab_units::BitsPerSec,
+    /// The VM from which Hyper-V's identifier for it is derived: itself, or the first primary of a replica.
+    pub identity: VmId,
+    /// What held its disk back when it last got less than it wants. No rule reads it.
+    pub slowdown: Option<crate::Slowdown>,
     /// Since when it gets less than it wants. No event tells that, and no rule reads it.
     pub starved_since: Option<SimTime>,
     /// From when to when it last got less, or waited for its disks, for at least a second. No rule reads that either.
@@ -562,7 +566,7 @@ pub struct Migration {
     pub sent: Bytes,
     /// The rate it has now; zero while it has nothing to send.
     pub rate: lab_units::BitsPerSec,
-    /// The highest rate of the transport on each path, from the assumed rates when the migration began.
+    /// The highest rate of the transport on each path now, from the assumed rates when the migration began.
     pub transport_limit: lab_units::BitsPerSec,
     /// The migration's lowest rate, and what held it to that. No rule reads it.
     pub bottleneck: Option<(lab_units::BitsPerSec, crate::Bottleneck)>,

@@ -42,6 +42,10 @@ pub(crate) const LINK_DOWN: SimDuration = SimDuration::from_secs(15);
 pub(crate) const REQUEST_RETRY: SimDuration = SimDuration::from_secs(1);
 /// A node's CSV access mode is logged this long after a change. Assumed.
 pub(crate) const CSV_SETTLE: SimDuration = SimDuration::from_millis(20);
+/// A stream of a Hyper-V migration begins with this share of its full rate (facts: migration §8).
+pub(crate) const FIRST_SHARE_OF_STREAM: (u64, u64) = (338, 800);
+/// It reaches its full rate this long after the first page.
+pub(crate) const STREAM_RAMP: SimDuration = SimDuration::from_secs(2);
 /// The throughput of one LUN: its commands wait in one queue (S3-07). Assumed.
 pub(crate) const LUN_RATE: BitsPerSec = BitsPerSec::mega(1_600);
 /// The throughput of an array's disks. Assumed.

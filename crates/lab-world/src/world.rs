@@ -152,6 +152,7 @@ impl World {
             Due::Stall { vm, host, since } => self.begin_stall(vm, host, since, cx),
             Due::DiskLimit { vm, host, since } => self.on_disk_timeout(vm, host, since, cx),
             Due::Migration { migration, generation } => self.on_migration_due(migration, generation, cx),
+            Due::FullSpeed { migration, limit } => self.on_full_speed(migration, limit, cx),
             Due::MigrationTimeout { migration, generation } => {
                 self.on_migration_timeout(migration, generation, cx)
             }

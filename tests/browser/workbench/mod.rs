@@ -62,6 +62,13 @@ fn a_cluster_is_built_by_mouse() {
             tab.assert_accessible();
         }
         assert_accessible_everywhere(tab);
+
+        let builder = Builder::new(tab, Some(Pointer::Mouse));
+        builder.press(&part("Volume1"));
+        builder.press(".bench-menu [data-gesture=\"Remove Volume1 from the cluster\"]");
+        tab.wait_for_text("VM1 is running, and would lose its storage.");
+        tab.find("button", "Do it anyway").click();
+        tab.wait_for_text("Volume1 is an ordinary disk again");
     });
 }
 

@@ -7,5 +7,6 @@ mod failures;
 mod lab;
 mod model_card;
 mod prechecks;
+mod published;
 mod qemu;
 mod simgrid;

@@ -1,6 +1,6 @@
 //! The model card's figures are those of the tests beside this file: its tables "Against measurements" are written here.
 
-use super::{calibration, derived, qemu, simgrid};
+use super::{calibration, derived, published, qemu, simgrid};
 use crate::model_card::{check_block, table};
 
 /// A measurement and what the model says.
@@ -37,6 +37,9 @@ fn model_card_matches_the_test_results() {
          since a page written twice in a pass is sent once.\n"
     );
     check_block("whole clusters", &clusters);
+    let rates =
+        published::rows().into_iter().map(|row| [row.set_up, row.measured, row.modelled, row.tolerance]);
+    check_block("rates and ratios", &table(["Case", "Published", "Modelled", "Tolerance"], rates));
     check_block("QEMU", &tolerance_table(qemu::bars()));
     check_block("SimGrid", &format!("{}\n{at_random}", tolerance_table(simgrid::bars())));
     check_block("textbook", &textbook);

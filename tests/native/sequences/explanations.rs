@@ -1,6 +1,6 @@
 //! Tests "Why?" by replay. Each run has two to five random failures or planned actions, some of them repaired. The outage
-//! must go away without each cause that is named, and must stay without each failure that is not. Every answer about the
-//! run must say something, must not give an event as its own cause, and may offer only a remedy that works.
+//! must go away without each cause that is named, and must stay without all failures that are not. Every answer about the
+//! run must say something, must not give an event as its own cause, and may offer only a remedy that works when typed.
 //!
 //! `WHY_RUNS=1000` plays more runs, `WHY_SEED=7` plays one and prints its explanation.
 
@@ -14,6 +14,7 @@ use lab_explain::{
 use lab_kernel::{EventId, Rng, SimDuration};
 use lab_session::explore::possible_failures;
 use lab_session::{Session, Start};
+use lab_shell::Shell;
 use lab_units::{ClusterId, WindowsVersion};
 use lab_view::availability::{Ledger, Reason};
 use lab_world::Command;
@@ -75,7 +76,7 @@ fn a_failure_that_only_costs_the_quorum_is_not_blamed_for_downtime() {
     }
 }
 
-/// Applies a remedy as a user would, and looks at the lab after the time that the answer has promised.
+/// Applies a remedy by its button and by its text, and looks at the lab after the time that the answer has promised.
 fn assert_remedy_works(seed: u64, session: &Session, answer: &Answer) {
     let Some(remedy) = &answer.remedy else { return };
     let Outcome::Works { instructions, within } = &remedy.outcome else { return };
@@ -84,14 +85,20 @@ fn assert_remedy_works(seed: u64, session: &Session, answer: &Answer) {
         lab.advance_by(instruction.wait);
         assert_eq!(lab.submit(instruction.command.clone()), Ok(()), "seed {seed}: {remedy:?}");
     }
-    lab.advance_by(*within);
-    let works = match remedy.goal {
-        Goal::Served(who) => {
-            impact_of(lab.world(), lab.log(), who, lab.now()).is_some_and(|it| it.state.is_none())
-        }
-        goal => goal.is_met(&lab.fork()),
-    };
-    assert!(works, "seed {seed}: {remedy:?}");
+    let mut typed = session.clone();
+    let line = lab_shell::remedy_line(session, remedy).unwrap_or_default();
+    let error = Shell::new().run(&line, &mut typed).error.map(|it| it.message);
+    assert_eq!(error, None, "seed {seed}: {line}");
+    for mut lab in [lab, typed] {
+        lab.advance_by(*within);
+        let works = match remedy.goal {
+            Goal::Served(who) => {
+                impact_of(lab.world(), lab.log(), who, lab.now()).is_some_and(|it| it.state.is_none())
+            }
+            goal => goal.is_met(&lab.fork()),
+        };
+        assert!(works, "seed {seed}: {line}: {remedy:?}");
+    }
 }
 
 fn assert_is_sound(seed: u64, session: &Session, answer: &Answer, words: &Words) {
@@ -191,18 +198,20 @@ impl Case {
         let (spare, needed): (Vec<_>, Vec<_>) =
             answer.causes.iter().partition(|it| it.part == Part::Redundant);
         let spare = Vec::from_iter(spare.into_iter().flat_map(lab_explain::Cause::commands));
-        let of_named = needed.into_iter().map(|cause: &lab_explain::Cause| {
-            let cause = Vec::from_iter(cause.commands());
-            let run = self.without(&cause);
-            match self.stays(&run) {
-                false => Verdict::Holds,
-                true if self.begins_later_in(&run) => Verdict::AnotherWouldDo,
-                true if !self.stays(&self.without(&[&others[..], &spare, &cause].concat())) => {
-                    Verdict::AnotherWouldDo
+        let of_named = needed.into_iter().filter(|it| it.part != Part::ChangedCourse).map(
+            |cause: &lab_explain::Cause| {
+                let cause = Vec::from_iter(cause.commands());
+                let run = self.without(&cause);
+                match self.stays(&run) {
+                    false => Verdict::Holds,
+                    true if self.begins_later_in(&run) => Verdict::AnotherWouldDo,
+                    true if !self.stays(&self.without(&[&others[..], &spare, &cause].concat())) => {
+                        Verdict::AnotherWouldDo
+                    }
+                    true => Verdict::Wrong,
                 }
-                true => Verdict::Wrong,
-            }
-        });
+            },
+        );
         let later = others.iter().filter(|it| self.session.journal()[**it].time > self.outage.from());
         let stays = self.stays(&self.without(&Vec::from_iter(later.chain(&named).copied())));
         let of_all = if stays { Verdict::Displaced } else { Verdict::Holds };
@@ -215,8 +224,23 @@ impl Case {
                 false => Verdict::Wrong,
             }
         });
-        let worst = of_named.chain(of_others).chain([of_all]).max().filter(|_| !named.is_empty());
+        let of_named_alone = self.judge_sufficiency(&named, &others);
+        let worst =
+            of_named.chain(of_others).chain([of_all, of_named_alone]).max().filter(|_| !named.is_empty());
         worst.unwrap_or(Verdict::Wrong)
+    }
+
+    /// Whether the outage stays without all the other failures together.
+    fn judge_sufficiency(&self, named: &[usize], others: &[usize]) -> Verdict {
+        let run = self.without(others);
+        let original = |index: usize| (0..).filter(|it| !others.contains(it)).nth(index);
+        match self.stays(&run) {
+            true => Verdict::Holds,
+            false if run.refused().iter().filter_map(|it| original(it.0)).any(|it| named.contains(&it)) => {
+                Verdict::CauseNeedsIt
+            }
+            false => Verdict::Wrong,
+        }
     }
 
     /// Replays the whole run without the commands at these indices.

@@ -53,6 +53,8 @@ pub struct HostRules {
     pub compares_steppings: bool,
     /// A VM can be made highly available while it runs (facts: roles §3).
     pub clusters_running_vms: bool,
+    /// The refresh of a VM adds its pass-through disks to the cluster (facts: storage §7).
+    pub refresh_adds_disks: bool,
     /// A node without a path to a CSV redirects I/O at block level, not at file system level (facts: storage §6).
     pub redirects_blocks: bool,
     /// The live migration transport can be chosen, and the default is compression (facts: migration §3).
@@ -146,6 +148,7 @@ const WS2008: HostRules = HostRules {
     smb_and_storage_migration: false,
     compares_steppings: true,
     clusters_running_vms: false,
+    refresh_adds_disks: false,
     redirects_blocks: false,
     compresses_migrations: false,
     refs_in_clusters: false,
@@ -184,6 +187,7 @@ const WS2012: HostRules = HostRules {
     smb_and_storage_migration: true,
     compares_steppings: false,
     clusters_running_vms: true,
+    refresh_adds_disks: true,
     redirects_blocks: true,
     vhdx: true,
     filter_swallows_heartbeats: true,

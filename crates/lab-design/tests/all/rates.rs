@@ -29,10 +29,10 @@ fn migrate(transport: Transport, rates: Rates) -> (u64, Bottleneck) {
 fn the_transport_and_the_rates_limit_a_live_migration() {
     let fast_stream = Rates { stream: BitsPerSec::giga(9), ..Rates::DEFAULT };
     let fast_compression = Rates { compression: BitsPerSec::giga(16), ..Rates::DEFAULT };
-    assert_eq!(migrate(Transport::TcpIp, Rates::DEFAULT), (2_704, Bottleneck::OneStream));
+    assert_eq!(migrate(Transport::TcpIp, Rates::DEFAULT), (6_400, Bottleneck::OneStream));
     assert_eq!(migrate(Transport::TcpIp, fast_stream), (9_000, Bottleneck::OneStream));
-    assert_eq!(migrate(Transport::Compression, fast_stream), (2_000, Bottleneck::Compression));
-    assert_eq!(migrate(Transport::Compression, fast_compression), (2_704, Bottleneck::OneStream));
+    assert_eq!(migrate(Transport::Compression, fast_stream), (4_000, Bottleneck::Compression));
+    assert_eq!(migrate(Transport::Compression, fast_compression), (6_400, Bottleneck::OneStream));
     assert_eq!(migrate(Transport::Smb, fast_stream).1.word(), "Link");
 }
 

@@ -274,6 +274,7 @@ fn x3_a_migration_slows_storage_only_on_a_full_port() {
         No VM went down, but disk I/O was slowed.
         The cause of the event: an administrator ordered a move of SQL1.
         A live migration slows the storage of SQL1. SQL1 needs 14 Gbps but gets 9.5 Gbps. The migration of SQL1 uses 4.7 Gbps of their shared port, NIC1 of N1. The migration has no SMB bandwidth limit.
+        No action is needed. In a test on a copy of the lab, the disk I/O of SQL1 was faster within 15 s.
     "#]]
     .assert_eq(&summary_text(&lab));
     lab.advance_by(SimDuration::from_secs(60));

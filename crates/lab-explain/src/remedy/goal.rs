@@ -3,7 +3,7 @@
 use lab_cluster::{CORE_GROUP, ClusterEvent, Drain, GroupState, MoveKind, Order, WitnessHealth};
 use lab_kernel::{Engine, Record, SimDuration};
 use lab_session::Session;
-use lab_units::{ClusterId, CsvId, GroupId, HostId, NodeId, NodeSet, VmId};
+use lab_units::{BitsPerSec, ClusterId, CsvId, GroupId, HostId, NodeId, NodeSet, VmId};
 use lab_view::availability::Reason;
 use lab_view::events::{cluster_event_of, cluster_of, objects_of};
 use lab_view::object::ObjectRef;
@@ -31,6 +31,10 @@ pub enum Goal {
     Moved { cluster: ClusterId, group: GroupId, to: NodeId },
     /// A drain that failed has succeeded.
     Drained(ClusterId, NodeId),
+    /// The disk of the VM gets all that it needs, or clearly more than this rate.
+    FasterDisk(VmId, BitsPerSec),
+    /// The second copy of the VM follows it as its settings intend.
+    Protected(VmId),
 }
 
 impl Goal {
@@ -110,12 +114,24 @@ impl Goal {
             Self::Drained(cluster, node) => world.database_of(cluster).is_some_and(|database| {
                 database.nodes.get(&node).is_none_or(|it| it.drain == Drain::Completed)
             }),
+            Self::FasterDisk(vm, before) => world.vms.get(vm).is_none_or(|it| {
+                let is_faster = it.starved_since.is_none() || it.disk_rate.0 >= before.0 + before.0 / 4;
+                is_faster && world.vm_instance(vm).is_some()
+            }),
+            Self::Protected(vm) => {
+                crate::sites::of(world).is_none_or(|it| (it.is_protected)(world, vm, run.now()))
+            }
         }
     }
 
-    /// How long a remedy may take while nothing is copied. A pool waits 15 minutes for a missing drive.
+    /// How long a remedy may take while nothing is copied. A pool waits 15 minutes for a missing drive, and a replica may
+    /// have hours to catch up.
     pub(super) const fn patience(self) -> SimDuration {
-        SimDuration::from_secs(if matches!(self, Self::Healthy(_)) { 1_200 } else { 600 })
+        SimDuration::from_secs(match self {
+            Self::Protected(_) => 4 * 3_600,
+            Self::Healthy(_) => 1_200,
+            _ => 600,
+        })
     }
 
     /// The commands that ask for the goal. They may be given again in each round.
@@ -156,7 +172,10 @@ impl Goal {
                 );
                 commands.push(order(cluster, Order::Pause { node, drain: true }));
             }
-            Self::Healthy(_) | Self::Served(Service::Cluster(_)) => (),
+            Self::Healthy(_)
+            | Self::Served(Service::Cluster(_))
+            | Self::FasterDisk(..)
+            | Self::Protected(_) => (),
         }
         commands
     }

@@ -7,11 +7,12 @@ use lab_units::{Bytes, ClusterId, NicId};
 use lab_world::converged::{AdapterChange, Endpoint, NetworkEdit};
 use lab_world::guest_os::GuestCommand;
 use lab_world::obstacle::Obstacle as Blocked;
+use lab_world::sites::{Order as SitesOrder, VolumeAction};
 use lab_world::spaces::Order as SpacesOrder;
-use lab_world::state::{InstanceState, Power};
+use lab_world::state::{InstanceState, Nic, Power};
 use lab_world::upkeep::edit::{Edit, HostEdit};
 use lab_world::upkeep::{NameAction, TrustChange, Upkeep, VmChange};
-use lab_world::{Command, World};
+use lab_world::{Command, Event, World};
 
 use super::goal::start_vm;
 use crate::Obstacle;
@@ -34,6 +35,9 @@ pub(super) fn all(session: &Session, world: &World, obstacles: &[Obstacle]) -> V
         }
     }
     all.extend(obstacles.iter().filter_map(|it| remove_obstacle(world, *it)));
+    all.extend(obstacles.iter().flat_map(|it| remove_slowness(session.world(), *it)));
+    all.extend(correct_addresses(world));
+    all.extend(share_removed_volumes(session, world));
     all.extend(raise_frame_sizes(world));
     all.extend(match_switch_names(world));
     all.extend(make_room_on_volumes(world));
@@ -79,6 +83,12 @@ fn undo_setting(world: &World, command: &Command) -> Option<Command> {
         Command::Guest(GuestCommand::BindFilter(nic, true)) => {
             Command::Guest(GuestCommand::BindFilter(nic, false))
         }
+        Command::Sites(ref order) => match **order {
+            SitesOrder::Volume(lun, VolumeAction::Suspend(_)) => {
+                SitesOrder::Volume(lun, VolumeAction::Resume).into()
+            }
+            _ => return None,
+        },
         Command::SetDvd { vm, attached: true } => Command::SetDvd { vm, attached: false },
         Command::SetHost { host, port: Some(false), .. } => {
             Command::SetHost { host, drive: None, port: Some(true) }
@@ -86,6 +96,36 @@ fn undo_setting(world: &World, command: &Command) -> Option<Command> {
         Command::Cluster(Order::Offline(group)) => world.address(Command::Cluster(Order::Online(group))),
         _ => return None,
     })
+}
+
+/// `world` is the lab as it is now, so that each round offers the same commands.
+fn remove_slowness(world: &World, obstacle: Obstacle) -> Vec<Command> {
+    match obstacle {
+        Obstacle::SlowDisk { vm, slowdown, is_over: false } => crate::slowness::repairs(world, vm, slowdown),
+        Obstacle::Replication(vm, holdup) => (crate::sites::hooks().remove_holdup)(world, vm, holdup),
+        _ => Vec::new(),
+    }
+}
+
+/// Gives a free address of its network to each adapter that has left its subnet.
+fn correct_addresses(world: &World) -> Vec<Command> {
+    let stray = world.nics.iter().filter(|(id, _)| world.stray_subnet(*id).is_some());
+    let correct = |(id, nic): (NicId, &Nic)| {
+        Edit::Host(nic.host, HostEdit::Address(id, world.free_address(nic.network)))
+    };
+    stray.map(|it| Command::Upkeep(Upkeep::Edit(correct(it)))).collect()
+}
+
+/// Makes each former shared volume one again. It may have left the cluster too.
+fn share_removed_volumes(session: &Session, world: &World) -> Vec<Command> {
+    let removed = session.log().iter_from(session.events_at_origin()).filter_map(|it| match it.event {
+        Event::CsvRemoved { lun } => Some((lun, *world.luns.get(lun)?.granted.first()?)),
+        _ => None,
+    });
+    let restore = |(lun, host)| {
+        [world.about(world.cluster_of(host)).address(Command::AddClusterDisk(lun)), Command::AddCsv(lun)]
+    };
+    removed.flat_map(restore).collect()
 }
 
 /// Lets each physical adapter take the frames of the virtual adapters on it.

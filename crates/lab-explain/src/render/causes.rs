@@ -54,6 +54,10 @@ pub(crate) fn cause_sentence(
         sentence +=
             &format!(" In addition, {}, which would have had the same effect.", clauses(session, redundant));
     }
+    if let later @ [_, ..] = &with(Part::ChangedCourse)[..] {
+        sentence +=
+            &format!(" Meanwhile {}, which changed the course of the outage.", clauses(session, later));
+    }
     for (part, result) in
         [(Part::Prolonged, "made the outage longer"), (Part::PlacedRoles, "decided where the roles ran")]
     {

@@ -5,7 +5,7 @@ use lab_view::record::target_name;
 use lab_view::text::{rate, span};
 use lab_world::fault::FaultTarget;
 use lab_world::obstacle::Obstacle as Blocked;
-use lab_world::{Bottleneck, World};
+use lab_world::{Bottleneck, Rival, Slowdown, World};
 
 use crate::Obstacle;
 
@@ -45,7 +45,7 @@ pub(super) const fn is_of_vlan(obstacle: &Obstacle) -> bool {
 
 /// Those that block a path; `None` if there are none.
 pub(crate) fn obstacle_sentences(world: &World, obstacles: &[Obstacle]) -> Option<String> {
-    let blocking = obstacles.iter().filter(|it| !matches!(it, Obstacle::SlowMove { .. }));
+    let blocking = obstacles.iter().filter(|it| it.blocks());
     let mut all = Vec::from_iter(blocking.filter_map(|it| obstacle_sentence(world, *it)));
     if all.len() > MAX_TOLD {
         let others = all.split_off(MAX_TOLD).len();
@@ -54,8 +54,10 @@ pub(crate) fn obstacle_sentences(world: &World, obstacles: &[Obstacle]) -> Optio
     (!all.is_empty()).then(|| all.join(" "))
 }
 
-pub(super) fn slow_move_sentence(world: &World, obstacles: &[Obstacle]) -> Option<String> {
-    obstacle_sentence(world, *obstacles.iter().find(|it| matches!(it, Obstacle::SlowMove { .. }))?)
+/// Those that block no path; `None` if there are none.
+pub(crate) fn slowness_sentences(world: &World, obstacles: &[Obstacle]) -> Option<String> {
+    let slowing = obstacles.iter().filter(|it| !it.blocks());
+    slowing.filter_map(|it| obstacle_sentence(world, *it)).reduce(|all, next| format!("{all} {next}"))
 }
 
 /// `None` if what it names has been removed since.
@@ -77,6 +79,20 @@ pub(crate) fn obstacle_sentence(world: &World, obstacle: Obstacle) -> Option<Str
                 bottleneck_clause(world, bottleneck)?
             )
         }
+        Obstacle::SlowDisk { vm, slowdown, is_over } => {
+            let (guest, got, why) =
+                (world.vms.get(vm)?, rate(slowdown.rate), slowdown_clause(world, slowdown)?);
+            if is_over {
+                format!("The disk I/O of {} slowed to {got} for a while, because {why}.", guest.name)
+            } else {
+                format!(
+                    "The disk I/O of {} gets only {got} of the {} that it needs, because {why}.",
+                    guest.name,
+                    rate(guest.disk_load)
+                )
+            }
+        }
+        Obstacle::Replication(vm, holdup) => (crate::sites::hooks().holdup_sentence)(world, vm, holdup)?,
     })
 }
 
@@ -115,6 +131,7 @@ fn path_sentence(world: &World, obstacle: Blocked) -> Option<String> {
         Blocked::VlansDiffer([(one, its), (other, theirs)]) => {
             format!("{} is {}, but {} is {}.", nic(one)?, tag(its), nic(other)?, tag(theirs))
         }
+        Blocked::WrongSubnet(id) => format!("{} has an address outside the subnet of its network.", nic(id)?),
         Blocked::PerformanceFilter(id) => {
             format!("The cluster's performance filter on {} drops the heartbeats of guests.", nic(id)?)
         }
@@ -161,6 +178,30 @@ fn path_sentence(world: &World, obstacle: Blocked) -> Option<String> {
     })
 }
 
+/// Why a flow is slow, after "because".
+pub(crate) fn slowdown_clause(world: &World, Slowdown { bottleneck, rival, .. }: Slowdown) -> Option<String> {
+    let shared = match bottleneck {
+        Bottleneck::Port(nic) | Bottleneck::SharedPort(nic) | Bottleneck::OneTeamMember(nic) => {
+            adapter(world, nic)
+        }
+        Bottleneck::SiteLink => Some("the link between the sites".to_owned()),
+        Bottleneck::Lun(lun) => Some(format!("the LUN {}", world.lun_name(lun))),
+        Bottleneck::Array(array) => Some(world.array_name(array).to_string()),
+        Bottleneck::HostStorage(host) => Some(format!("the storage paths of {}", world.host_name(host))),
+        _ => None,
+    };
+    let Some((shared, rival)) = shared.zip(rival) else { return bottleneck_clause(world, bottleneck) };
+    let name = |vm| world.vms.get(vm).map(|it| &it.name);
+    Some(match rival {
+        Rival::Migration(vm) => format!("it shared {shared} with the live migration of {}", name(vm)?),
+        Rival::Transfer(vm) => format!("it shared {shared} with a transfer of the files of {}", name(vm)?),
+        Rival::Disk(vm) => format!("it shared {shared} with the disk I/O of {}", name(vm)?),
+        Rival::Repair => format!("it shared {shared} with a storage repair"),
+        Rival::TestTraffic => format!("it shared {shared} with test traffic"),
+        Rival::Replication => format!("it shared {shared} with replication"),
+    })
+}
+
 fn bottleneck_clause(world: &World, bottleneck: Bottleneck) -> Option<String> {
     let nic = |it| adapter(world, it);
     Some(match bottleneck {
@@ -176,6 +217,14 @@ fn bottleneck_clause(world: &World, bottleneck: Bottleneck) -> Option<String> {
         }
         Bottleneck::AdapterMaximum(id) => format!("that is the maximum bandwidth of {}", nic(id)?),
         Bottleneck::SiteLink => "it filled the link between the sites".to_owned(),
+        Bottleneck::Lun(id) => format!("the LUN {} carries no more", world.lun_name(id)),
+        Bottleneck::Array(id) => format!("the disks of {} carry no more", world.array_name(id)),
+        Bottleneck::HostStorage(id) => format!("the storage paths of {} carry no more", world.host_name(id)),
+        Bottleneck::Redirection => "its volume is redirected through the file system of the coordinator node".to_owned(),
+        Bottleneck::Distance => {
+            "the VM and its storage are in different sites, so each write waits for a round trip over the link".to_owned()
+        }
+        Bottleneck::Mirroring => "each write waits for the synchronous copy in the other site".to_owned(),
         Bottleneck::SmbLimit(host) => {
             format!("{} limits the SMB traffic of live migrations", world.host_name(host))
         }

@@ -7,6 +7,7 @@ use lab_world::admin::Admin;
 use lab_world::converged::{AdapterChange, NetworkEdit};
 use lab_world::fault::FaultTarget;
 use lab_world::guest_os::GuestCommand;
+use lab_world::hardware::HardwareEdit;
 use lab_world::spaces::Order as SpacesOrder;
 use lab_world::upkeep::edit::{Edit, HostEdit};
 use lab_world::upkeep::{Upkeep, VmChange};
@@ -49,6 +50,8 @@ fn describe_result(world: &World, goal: Goal) -> String {
         Goal::Drained(cluster, node) => {
             format!("{} was drained", node_name(&world.about(Some(cluster)), node))
         }
+        Goal::FasterDisk(vm, _) => format!("the disk I/O of {} was faster", world.vms[vm].name),
+        Goal::Protected(vm) => format!("the second copy of {} had caught up", world.vms[vm].name),
     }
 }
 
@@ -64,6 +67,8 @@ fn describe_goal(world: &World, goal: Goal) -> String {
             format!("let {} move to {}", world.group_name(group), node(cluster, to))
         }
         Goal::Drained(cluster, id) => format!("let {} drain", node(cluster, id)),
+        Goal::FasterDisk(vm, _) => format!("speed up the disk I/O of {}", world.vms[vm].name),
+        Goal::Protected(vm) => format!("let the second copy of {} catch up", world.vms[vm].name),
     }
 }
 
@@ -96,6 +101,25 @@ fn command_as_imperative(world: &World, command: &Command) -> Option<String> {
         Command::Cluster(Order::ClearQuarantine(id)) => format!("release {} from quarantine", node(id)),
         Command::Cluster(Order::SetPossible(group, _)) => {
             format!("make every node a possible owner of {}", world.group_name(*group))
+        }
+        Command::Cluster(Order::CancelMove(group)) => {
+            format!("cancel the move of {}", world.group_name(*group))
+        }
+        Command::MoveStorage { vm, path, .. } => {
+            format!("move the files of {} to {path}", world.vms.get(*vm)?.name)
+        }
+        Command::AddClusterDisk(lun) => format!("add {} to the cluster", world.lun_name(*lun)),
+        Command::AddCsv(lun) => format!("make {} a Cluster Shared Volume", world.lun_name(*lun)),
+        Command::Upkeep(Upkeep::Edit(Edit::Host(_, HostEdit::Address(nic, address)))) => {
+            format!("give {} the address {address}", adapter(world, *nic)?)
+        }
+        Command::Upkeep(Upkeep::Edit(Edit::Host(id, HostEdit::Store(rule)))) => {
+            format!("enable the firewall rule '{}' on {}", rule.part, host(id))
+        }
+        Command::Upkeep(Upkeep::Edit(Edit::Hardware(edit)))
+            if let HardwareEdit::Bandwidth(network, rate) = &**edit =>
+        {
+            format!("upgrade the network {} to {rate}", world.network_name(*network))
         }
         Command::Sites(_) => return (crate::sites::hooks().imperative)(world, command),
         Command::StopService(id) => format!("stop the cluster service on {}", host(id)),

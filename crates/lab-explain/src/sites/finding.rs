@@ -198,18 +198,17 @@ impl Case<'_> {
 
     fn unprotected(&self, vm: VmId) -> Option<Fact> {
         let at_risk = self.model.at_risk(vm);
-        let (is_cut_off, usual_lag) = match (self.model.sending(vm), self.model.partnership_under(vm)) {
+        let is_cut_off = match (self.model.sending(vm), self.model.partnership_under(vm)) {
             (Some(pair), _) if pair.latest.is_none() => return None,
-            // One interval, and a transfer that ends before the next is due (facts: replication K3).
-            (Some(pair), _) => (pair.contact.reach != Reach::Open, pair.settings.interval * 2),
+            (Some(pair), _) => pair.contact.reach != Reach::Open,
             (None, Some(volume)) if volume.shows().is_none() => return Some(Fact::CopyIncomplete),
-            (None, Some(volume)) => (!volume.contact.is_open, volume.settings.rpo),
+            (None, Some(volume)) => !volume.contact.is_open,
             (None, None) => return self.model.receiving(vm).map(|_| Fact::NotReversed),
         };
         if is_cut_off {
             (at_risk.bytes.0 > 0).then_some(Fact::Unprotected(at_risk))
         } else {
-            (at_risk.span > usual_lag).then_some(Fact::Behind(at_risk))
+            self.model.is_behind(vm).then_some(Fact::Behind(at_risk))
         }
     }
 
@@ -235,8 +234,14 @@ impl Case<'_> {
         let is_automatic =
             kept_quorum && failover.loss.kind == FailoverKind::InSync && !orders.iter().any(is_reversal);
         let is_older = |it: &&Order| matches!(it, Order::Vm { vm, action: Action::FailOver(Some(_)), .. } if self.is_copy(*vm));
-        let lag = (failover.loss.lost.bytes.0 > 0).then(|| {
-            self.interruption(failover.loss).unwrap_or_else(|| match self.steady_lag(failover.loss) {
+        let Loss { lost, discarded, .. } = failover.loss;
+        let unsent = Unsaved {
+            span: lost.span.saturating_sub(discarded.span),
+            bytes: lost.bytes.saturating_sub(discarded.bytes),
+        };
+        let loss = Loss { lost: unsent, ..failover.loss };
+        let lag = (lost.bytes.0 > 0).then(|| {
+            self.interruption(loss).unwrap_or_else(|| match self.steady_lag(loss) {
                 Lag::SlowLink if orders.iter().any(is_older) => Lag::OlderRecoveryPoint,
                 lag => lag,
             })

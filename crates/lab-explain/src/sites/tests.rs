@@ -159,8 +159,9 @@ fn failover_over_a_cut_link_runs_the_vm_twice() {
         No VM has stopped since your last command. CLUSTER1 is running on 2 of 2 nodes. The writes of SQL1 do not reach its second copy. The data at risk is the last 13 min of writes (1.5 GB).
         [Restore the link between the sites]
         Users had no downtime.
-        SQL1 cannot reach its replica server. Hyper-V retries every 5 minutes. The cause of the event: the link between the sites was cut.
+        SQL1 cannot reach its replica server. Hyper-V retries every 5 minutes. The cause of the event: the link between the sites was cut. SQL1 is not being replicated, because HV1 has no connection to DR1.
         The writes of SQL1 do not reach its second copy. The data at risk is the last 13 min of writes (1.5 GB).
+        Remedy: restore the link between the sites. In a test on a copy of the lab, the second copy of SQL1 had caught up within 10 min.
     "#]].assert_eq(&text(&lab));
     let failover = failover_commands(lab.world(), lab.now(), PRIMARY);
     run(&mut lab, failover, 60);
@@ -203,11 +204,12 @@ fn synchronous_stretch_cluster_fails_over_by_itself() {
     run(&mut lab, [], 300);
     expect![[r#"
         Warn: SQL1 is running on DR1 after 4.9 min of downtime.
-        The cluster switched to the synchronous copy by itself, and SQL1 lost no data. The writes of SQL1 do not reach its second copy. The data at risk is the last 5.6 min of writes (178 MB). The site Main was lost.
+        The cluster switched to the synchronous copy by itself, and SQL1 lost no data. The writes of SQL1 do not reach its second copy. The data at risk is the last 93.5 s of writes (178 MB). The site Main was lost.
         [Restore the site Main]
         Users could not reach SQL1 for 4.9 min: 24.5 s to detect and confirm the failure, 4 min waiting for the lost node, 2 s to start and 30 s for the guest to boot.
-        The cause: the site Main was lost.
+        The cause: the site Main was lost. SQL1 is not being replicated, because DR1 has no connection to HV1.
         The cluster switched to the synchronous copy by itself, and SQL1 lost no data.
+        Remedy: restore the site Main. In a test on a copy of the lab, the second copy of SQL1 had caught up within 2 min.
     "#]].assert_eq(&text(&lab));
 }
 
@@ -242,11 +244,12 @@ fn stretch_cluster_stays_down_if_its_witness_was_in_the_lost_site() {
     press_button(&mut lab, 600);
     expect![[r#"
         Warn: SQL1 is running on DR1 after 12.5 min of downtime.
-        The witness was in the site Main, so the other site had too few votes. A witness belongs in a third place. The failover of SQL1 lost no data, because its copy was synchronous. The writes of SQL1 do not reach its second copy. The data at risk is the last 10 min of writes (911 MB). The site Main was lost. CLUSTER1 is running without a majority, because quorum was forced.
+        The witness was in the site Main, so the other site had too few votes. A witness belongs in a third place. The failover of SQL1 lost no data, because its copy was synchronous. The writes of SQL1 do not reach its second copy. The data at risk is the last 8 min of writes (911 MB). The site Main was lost. CLUSTER1 is running without a majority, because quorum was forced.
         [Restore the site Main]
         Users could not reach SQL1 for 12.5 min: 24.8 s to detect and confirm the failure, 9.6 min without quorum, 2 min while the newly started cluster waited for its other nodes, 2 s to start and 30 s for the guest to boot.
-        The cause: the site Main was lost. At 00:22:00, an administrator forced quorum on DR1.
+        The cause: the site Main was lost. At 00:22:00, an administrator forced quorum on DR1. SQL1 is not being replicated, because DR1 has no connection to HV1.
         The witness was in the site Main, so the other site had too few votes. A witness belongs in a third place. The failover of SQL1 lost no data, because its copy was synchronous.
+        Remedy: restore the site Main. In a test on a copy of the lab, the second copy of SQL1 had caught up within 5 min.
     "#]].assert_eq(&text(&lab));
 }
 
@@ -269,8 +272,9 @@ fn asynchronous_stretch_cluster_waits_for_a_failover() {
         The failover of SQL1 lost the last 2 ms of writes (4.9 KB). Asynchronous replication confirms a write before it reaches the other site. SQL1 has no usable second copy until a block copy has finished. The site Main was lost.
         [Restore the site Main]
         Users could not reach SQL1 for 4.9 min: 24.5 s to detect and confirm the failure, 4 min waiting for the lost node, 2 s to start and 30 s for the guest to boot.
-        The cause: the site Main was lost.
+        The cause: the site Main was lost. SQL1 is not being replicated, because DR1 has no connection to HV1.
         The failover of SQL1 lost the last 2 ms of writes (4.9 KB). Asynchronous replication confirms a write before it reaches the other site.
+        Remedy: restore the site Main. In a test on a copy of the lab, the second copy of SQL1 had caught up within 2 min.
     "#]].assert_eq(&text(&lab));
 }
 

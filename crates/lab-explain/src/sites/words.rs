@@ -56,6 +56,11 @@ fn sentence(world: &World, finding: &Finding) -> String {
             "The second copy of {name} has fallen behind. The data at risk is the last {}.",
             describe_writes(at_risk)
         ),
+        Fact::FailedOver { failover, .. } if failover.loss.discarded.bytes.0 > 0 => format!(
+            "The failover of {name} lost {}. The former primary ran again after the failover, and made {} that the reversal discarded.",
+            describe_writes(failover.loss.lost),
+            describe_writes(failover.loss.discarded)
+        ),
         Fact::FailedOver { failover, lag: Some(lag), .. } => {
             format!(
                 "The failover of {name} lost the last {}. {}",
@@ -137,7 +142,7 @@ fn reason(lag: Lag) -> String {
     .to_owned()
 }
 
-/// A command of a failover, as a step of a remedy.
+/// A command about sites or replication, as a step of a remedy.
 pub(super) fn imperative(world: &World, command: &Command) -> Option<String> {
     let Command::Sites(order) = command else { return None };
     match **order {
@@ -147,6 +152,19 @@ pub(super) fn imperative(world: &World, command: &Command) -> Option<String> {
         Order::Volume(_, VolumeAction::Reverse(host)) => {
             Some(format!("make the copy on {} the source", world.host_name(host)))
         }
+        Order::Vm { vm, action: Action::Resume, .. } => {
+            Some(format!("resume the replication of {}", world.vms.get(vm)?.name))
+        }
+        Order::Vm { vm, action: Action::Resynchronize, .. } => {
+            Some(format!("resynchronize the replica of {}", world.vms.get(vm)?.name))
+        }
+        Order::Volume(lun, VolumeAction::Resume) => {
+            Some(format!("resume the replication of {}", world.lun_name(lun)))
+        }
+        Order::Volume(lun, VolumeAction::Set(_)) => {
+            Some(format!("replicate {} asynchronously", world.lun_name(lun)))
+        }
+        Order::SetLink(link) => Some(format!("upgrade the link between the sites to {}", link.bandwidth)),
         _ => None,
     }
 }

@@ -143,7 +143,12 @@ fn impacts_around(
     last_start: SimTime,
 ) -> Vec<Impact> {
     let read = |world, log, since, now| impacts(world, log, &mut Ledger::default(), since, now);
-    let since = causes.first().filter(|_| without_causes.is_some()).map_or(record.time, |cause| cause.time);
+    // A cause that only placed the roles had outages of its own, which are long over.
+    let since = causes
+        .iter()
+        .find(|it| it.part != Part::PlacedRoles)
+        .filter(|_| without_causes.is_some())
+        .map_or(record.time, |cause| cause.time);
     let end = without_causes.map_or(record.time, Engine::now);
     let anyway = without_causes.map_or_else(Vec::new, |run| read(run.model(), run.log(), since, end));
     let anyway: Map<Service, &Impact> = anyway.iter().map(|impact| (impact.who, impact)).collect();

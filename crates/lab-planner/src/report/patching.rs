@@ -85,6 +85,10 @@ const fn limit(bottleneck: Bottleneck) -> &'static str {
     match bottleneck {
         Bottleneck::Port(_) | Bottleneck::OneTeamMember(_) | Bottleneck::SiteLink => "the speed of the link",
         Bottleneck::SharedPort(_) => "the link, which they share with each other or with other traffic",
+        Bottleneck::Lun(_) | Bottleneck::Array(_) | Bottleneck::HostStorage(_) | Bottleneck::Redirection => {
+            "the storage"
+        }
+        Bottleneck::Distance | Bottleneck::Mirroring => "the distance between the sites",
         Bottleneck::Compression => "the rate of compression, so a faster link would not help",
         Bottleneck::OneStream => "the rate of their streams, so a faster link would not help",
         Bottleneck::BandwidthLimit | Bottleneck::AdapterMaximum(_) | Bottleneck::SmbLimit(_) => {

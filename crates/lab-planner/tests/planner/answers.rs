@@ -30,11 +30,11 @@ fn a_cluster_with_one_spare_host_loses_vms_only_during_patching() {
 
 #[test]
 fn each_remedy_does_what_it_says_when_it_is_tried() {
-    let report = plan("hosts=4&memory=64GB&vms=20x8GB");
+    let report = plan("hosts=4&memory=256GB&link=25Gbps&vms=20x32GB");
     let rows = &report.section(Topic::Remedies).unwrap().rows;
     assert_eq!(
         column(&report, Topic::Remedies, 0),
-        ["Add 1 host", "Install 96 GB of memory in every host", "Migrate over SMB"]
+        ["Add 1 host", "Install 352 GB of memory in every host", "Migrate over SMB"]
     );
     for row in rows {
         let Some(Action::Try(options)) = &row.action else { panic!("{row:?}") };

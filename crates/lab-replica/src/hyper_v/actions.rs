@@ -1,9 +1,9 @@
 //! The administrator's actions on a pair, apart from failovers. An action that is refused changes nothing.
 
 use lab_kernel::{SimDuration, SimTime};
-use lab_units::{Bytes, Name, VmId};
+use lab_units::{Name, VmId};
 
-use super::{Contact, DAY, Pair, PairId, Phase, Settings, State, Statistics};
+use super::{Contact, DAY, Disks, Pair, PairId, Phase, Settings, State, Statistics};
 use crate::refusal::{
     AT_PRIMARY, AT_REPLICA, ENABLED, FREQUENCY, IN_FAILOVER, Kind, LIMIT, NEEDS_PAUSE, NEEDS_RESUME,
     NEEDS_RESYNC, NO_COPY, NOT_ENABLED, Refusal, STATE, VERSION,
@@ -94,7 +94,7 @@ impl Pair {
     pub(super) fn new(
         id: PairId,
         [primary, replica]: [VmId; 2],
-        size: Bytes,
+        disks: Disks,
         contact: Contact,
         now: SimTime,
     ) -> Self {
@@ -103,8 +103,7 @@ impl Pair {
             primary,
             replica,
             settings: Settings::default(),
-            size,
-            excluded: Vec::new(),
+            disks,
             contact,
             upstream: None,
             latest: None,
@@ -114,6 +113,7 @@ impl Pair {
             test: None,
             failover_address: None,
             next_cycle: now,
+            written_before: 0,
             phase: Phase::Ready(None),
             parcel: None,
             failure: None,
@@ -128,12 +128,12 @@ impl Pair {
 }
 
 impl Replication {
-    /// Pairs a VM with its new replica. `disks` has the size of the replicated disks, and the paths of the others.
+    /// Pairs a VM with its new replica.
     pub fn enable(
         &mut self,
         name: &Name,
         vms: [VmId; 2],
-        (size, excluded): (Bytes, Vec<Name>),
+        disks: Disks,
         settings: Settings,
         contact: Contact,
     ) -> Result<(), Refusal> {
@@ -149,10 +149,13 @@ impl Replication {
                 .refuse_state();
         }
         settings.check_extension_of(upstream)?;
+        let own = self.writes.get(&vms[0]).map_or(0, |it| it.at(self.now).written);
+        let written_before = upstream.map_or(own, |it| it.written_before);
         let (id, upstream) = (self.schedule.next_id, upstream.map(|it| it.id));
         self.schedule.next_id.0 += 1;
-        self.pairs
-            .insert(id, Pair { settings, excluded, upstream, ..Pair::new(id, vms, size, contact, self.now) });
+        let pair =
+            Pair { settings, upstream, written_before, ..Pair::new(id, vms, disks, contact, self.now) };
+        self.pairs.insert(id, pair);
         self.log(vms[0], VmEvent::Enabled);
         Ok(())
     }

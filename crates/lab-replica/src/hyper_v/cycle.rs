@@ -9,8 +9,8 @@ use lab_units::map::{Map, Set};
 use lab_units::{BitsPerSec, Bytes, HostId, VmId};
 
 use super::{
-    Arrival, Contact, DAY, Failure, HOUR, Pair, PairId, Parcel, Phase, Preparation, Reach, RecoveryPoint,
-    Statistics,
+    Arrival, Contact, DAY, Disks, Failure, HOUR, Pair, PairId, Parcel, Phase, Preparation, Reach,
+    RecoveryPoint, Statistics,
 };
 use crate::writes::{Amount, amount_in, amount_of, bytes_of, time_for};
 use crate::{Bug, Moment, Replication, ResyncCause, Side, Subject, Transfer, VmEvent};
@@ -105,6 +105,7 @@ impl Replication {
             from: pair.contact.from,
             to: pair.contact.to,
             demand: None,
+            is_initial_copy: pair.is_in_initial_copy(),
         })
     }
 
@@ -222,7 +223,7 @@ impl Pair {
     /// How much more the logs may hold, and what limits them (facts: replication H13).
     fn log_space(&self, source: Moment) -> Option<(Amount, ResyncCause)> {
         let logged = source.written.saturating_sub(self.latest.filter(|_| self.follows_source())?.written);
-        let (limit, cause) = match Bytes(self.size.0 / 2) {
+        let (limit, cause) = match Bytes(self.disks.size.0 / 2) {
             half if half.0 > 0 && half <= self.contact.room => (half, ResyncCause::LogTooLarge),
             _ => (self.contact.room, ResyncCause::VolumeFull),
         };
@@ -255,27 +256,40 @@ impl Pair {
             return None;
         }
         let changed = source.written.abs_diff(self.latest.unwrap_or_default().written);
-        let (phase, amount, event) = match self.phase {
+        let (phase, size, event) = match self.phase {
             Phase::Ready(_) => {
-                (Phase::InitialCopy, amount_of(self.size), Some(VmEvent::InitialCopyStarted(self.size)))
+                let size = self.size_of_initial_copy(source);
+                (Phase::InitialCopy, size, Some(VmEvent::InitialCopyStarted(bytes_of(size))))
             }
             Phase::NeedsResync => return Some(self.start_resync(now)),
             Phase::Comparing(_) => {
-                let differing = changed.min(amount_of(self.size));
-                (Phase::SendingDifferences, differing, Some(VmEvent::ResyncCompared(bytes_of(differing))))
+                let differing = changed.min(amount_of(self.disks.size));
+                let event = VmEvent::ResyncCompared(bytes_of(differing));
+                (Phase::SendingDifferences, self.size_on_wire(differing), Some(event))
             }
             Phase::Replicating | Phase::InitialCopy | Phase::SendingDifferences => {
-                (self.phase, changed, None)
+                (self.phase, self.size_on_wire(changed), None)
             }
         };
-        let size = if self.settings.is_compressed { amount * COMPRESSED_PERCENT / 100 } else { amount };
         (self.phase, self.next_cycle) = (phase, now + self.settings.interval);
         self.parcel = Some(Parcel { moment: source, closed: now, size, left: size });
         event
     }
 
+    fn size_on_wire(&self, data: Amount) -> Amount {
+        if self.settings.is_compressed { data * COMPRESSED_PERCENT / 100 } else { data }
+    }
+
+    /// Only what the disks hold is sent (facts: replication H20).
+    fn size_of_initial_copy(&self, source: Moment) -> Amount {
+        let Disks { size, data, padding, .. } = self.disks;
+        let sent_as_is = if self.settings.is_compressed { data } else { data + padding };
+        let held = amount_of(sent_as_is) + source.written.saturating_sub(self.written_before);
+        self.size_on_wire(held.min(amount_of(size)))
+    }
+
     pub(super) fn start_resync(&mut self, now: SimTime) -> VmEvent {
-        let takes = time_for(amount_of(self.size), COMPARE_RATE).unwrap_or_default();
+        let takes = time_for(amount_of(self.disks.size), COMPARE_RATE).unwrap_or_default();
         self.phase = Phase::Comparing(now + takes.max(SimDuration::from_secs(1)));
         (self.parcel, self.failure, self.paused_at) = (None, None, None);
         VmEvent::ResyncStarted

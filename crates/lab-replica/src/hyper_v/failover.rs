@@ -9,7 +9,7 @@ use crate::refusal::{
     REPLICA_START, Refusal, STATE, TESTING,
 };
 use crate::writes::Writes;
-use crate::{Bug, Event, FailoverKind, Loss, Moment, Replication, ResyncCause, Side, VmEvent};
+use crate::{Bug, Event, FailoverKind, Loss, Moment, Replication, ResyncCause, Side, Unsaved, VmEvent};
 
 const NO_FAILOVER: &str = "it has not failed over";
 
@@ -85,6 +85,7 @@ impl Replication {
             time: self.now,
             shown: moment.time,
             lost: self.writes.get(&writer).map(|it| it.after(moment, self.now)).unwrap_or_default(),
+            discarded: Unsaved::default(),
         };
         let (now, pair) = (self.now, self.pair_mut(target.id));
         pair.failover =
@@ -165,7 +166,11 @@ impl Replication {
     fn discard_later_writes(&mut self, primary: VmId, replica: VmId, point: Moment) {
         let lost = self.writes.get(&primary).map(|it| it.after(point, self.now)).unwrap_or_default();
         if let Some(loss) = self.losses.get_mut(&replica).filter(|it| it.lost.bytes < lost.bytes) {
-            *loss = Loss { kind: FailoverKind::Unplanned, lost, ..*loss };
+            let discarded = Unsaved {
+                span: lost.span.saturating_sub(loss.lost.span),
+                bytes: lost.bytes.saturating_sub(loss.lost.bytes),
+            };
+            *loss = Loss { kind: FailoverKind::Unplanned, lost, discarded, ..*loss };
             self.events.push(Event::Vm(replica, VmEvent::WritesDiscarded(*loss)));
         }
     }
@@ -186,8 +191,8 @@ impl Replication {
             return target.refuse_because(&NEEDS_REPLICA, "the former primary has not become a replica");
         }
         let contact = Contact { from: old.contact.to, to: old.contact.from, ..old.contact };
-        let mut new = Pair::new(old.id, [old.replica, old.primary], old.size, contact, self.now);
-        (new.settings, new.excluded) = (old.settings, old.excluded.clone());
+        let mut new = Pair::new(old.id, [old.replica, old.primary], old.disks.clone(), contact, self.now);
+        (new.settings, new.written_before) = (old.settings, old.written_before);
         if failover.is_planned {
             (new.phase, new.next_cycle) = (Phase::Replicating, self.now + new.settings.interval);
             new.latest = self.writes.get(&new.primary).map(|it| it.origin);

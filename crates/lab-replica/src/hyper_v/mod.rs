@@ -53,6 +53,19 @@ impl Default for Settings {
     }
 }
 
+/// The disks of a VM, as they were when its replication was enabled.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub struct Disks {
+    /// The size of the replicated disks, as their guest sees it.
+    pub size: Bytes,
+    /// The data in them.
+    pub data: Bytes,
+    /// The empty space in the files of fixed disks, which compresses away (facts: replication H20).
+    pub padding: Bytes,
+    /// The paths of the disks that are not replicated.
+    pub excluded: Vec<Name>,
+}
+
 /// Whether a primary can send to its receiver.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Reach {
@@ -143,10 +156,7 @@ pub struct Pair {
     pub primary: VmId,
     pub replica: VmId,
     pub settings: Settings,
-    /// The size of the replicated disks.
-    pub size: Bytes,
-    /// The paths of the other disks.
-    pub excluded: Vec<Name>,
+    pub disks: Disks,
     pub contact: Contact,
     /// In extended replication, the pair whose replica is this one's primary.
     pub upstream: Option<PairId>,
@@ -162,6 +172,8 @@ pub struct Pair {
     pub failover_address: Option<Name>,
     /// When the next log is closed, unless a transfer is still under way.
     pub next_cycle: SimTime,
+    /// What the primary had written when `disks` was measured.
+    written_before: Amount,
     phase: Phase,
     parcel: Option<Parcel>,
     failure: Option<Failure>,
@@ -192,6 +204,15 @@ impl Pair {
         let latest = self.latest.filter(|_| !is_listed);
         let latest = latest.map(|moment| RecoveryPoint { moment, is_application_consistent: false });
         self.history.iter().copied().chain(latest).collect()
+    }
+
+    pub fn is_in_initial_copy(&self) -> bool {
+        self.phase == Phase::InitialCopy
+    }
+
+    /// True after a failure that Hyper-V does not retry.
+    pub fn awaits_resume(&self) -> bool {
+        self.failure == Some(Failure(None))
     }
 
     /// True while the primary is the VM that counts, and tries to replicate.
@@ -256,7 +277,7 @@ impl Replication {
     /// What the disks of a pair's primary show.
     pub(crate) fn source_moment(&self, pair: &Pair) -> Moment {
         let own = || self.writes.get(&pair.primary).map(|it| it.at(self.now));
-        self.feeding(pair).map_or_else(own, |it| it.latest).unwrap_or(Moment { time: self.now, written: 0 })
+        self.feeding(pair).map_or_else(own, |it| it.latest).unwrap_or(Moment::unwritten(self.now))
     }
 
     fn pair_mut(&mut self, id: PairId) -> &mut Pair {

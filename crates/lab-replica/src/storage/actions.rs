@@ -8,7 +8,9 @@ use crate::refusal::{
     ALREADY, LIMIT, LOG_SIZE, NAME, NO_PARTNERSHIP, NOT_IN_SYNC, REPLICATED, Refusal, VOLUME,
 };
 use crate::writes::{Writes, amount_of};
-use crate::{Event, FailoverKind, Loss, Replication, Side, VolumeAction, VolumeEvent, is_whole_seconds};
+use crate::{
+    Event, FailoverKind, Loss, Replication, Side, Unsaved, VolumeAction, VolumeEvent, is_whole_seconds,
+};
 
 impl VolumeSettings {
     /// `room` is the size of the smaller log volume (facts: replication S2, S8).
@@ -141,8 +143,13 @@ impl Replication {
             () if it.is_in_sync => (FailoverKind::InSync, it.shown),
             () => (FailoverKind::Unplanned, it.shown),
         };
-        let loss_of =
-            |writes: &Writes| Loss { kind, time: now, shown, lost: writes.after(writes.at(shown), now) };
+        let loss_of = |writes: &Writes| Loss {
+            kind,
+            time: now,
+            shown,
+            lost: writes.after(writes.at(shown), now),
+            discarded: Unsaved::default(),
+        };
         let idle = Writes::starting_at(now);
         self.losses.extend(it.vms.iter().map(|vm| (*vm, loss_of(self.writes.get(vm).unwrap_or(&idle)))));
         self.events.push(Event::Volume(it.volume, VolumeEvent::Reversed(loss_of(&it.writes))));

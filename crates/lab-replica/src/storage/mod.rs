@@ -17,6 +17,11 @@ const PROGRESS_CHECK: SimDuration = SimDuration::from_secs(10);
 /// A guest makes one write of this size at a time (facts: replication A8).
 pub const WRITE_SIZE: Bytes = Bytes::kib(64);
 
+/// The most that one guest can write if each write takes this long (facts: replication A8).
+pub fn write_limit(latency: SimDuration) -> BitsPerSec {
+    BitsPerSec(WRITE_SIZE.0 * 8 * 1_000_000_000 / latency.as_nanos().max(1))
+}
+
 /// The variants have Windows' names.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Mode {
@@ -178,9 +183,9 @@ impl Partnership {
         if self.is_mirroring() { self.contact.round_trip + LOG_WRITE } else { LOG_WRITE }
     }
 
-    /// The most that one guest can write while [`Self::is_mirroring`].
+    /// The most that one guest beside its volume can write while [`Self::is_mirroring`].
     pub fn write_limit(&self) -> BitsPerSec {
-        BitsPerSec(WRITE_SIZE.0 * 8 * 1_000_000_000 / self.write_latency().as_nanos())
+        write_limit(self.write_latency())
     }
 
     fn is_connected(&self) -> bool {
@@ -222,7 +227,13 @@ impl Partnership {
         let demand = (!is_behind).then(|| BitsPerSec(self.writes.rate().0 - self.mirrored_rate().0));
         let VolumeContact { from, to, .. } = self.contact;
         let has_work = self.is_connected() && demand != Some(BitsPerSec(0));
-        has_work.then_some(Transfer { subject: Subject::Volume(self.volume), from, to, demand })
+        has_work.then_some(Transfer {
+            subject: Subject::Volume(self.volume),
+            from,
+            to,
+            demand,
+            is_initial_copy: false,
+        })
     }
 
     pub(crate) fn next_wake(&self, now: SimTime) -> Option<SimTime> {

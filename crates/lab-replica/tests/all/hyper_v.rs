@@ -36,7 +36,7 @@ impl Lab {
         bug.into_iter().for_each(|bug| lab.model.plant(bug));
         let contact = lab.contact(VMS[0]);
         lab.model
-            .enable(&"SQL1".into(), VMS, (Bytes::gib(4), Vec::new()), settings, contact)
+            .enable(&"SQL1".into(), VMS, full_disk(4), settings, contact)
             .expect("the VM has no replica yet");
         lab
     }
@@ -236,7 +236,7 @@ fn random_runs_find_each_seeded_bug() {
 fn host_sends_three_logs_at_a_time() {
     let mut lab = Lab::default();
     for vm in (0..5).map(VmId) {
-        let (disks, contact) = ((Bytes::gib(1), Vec::new()), lab.contact(VMS[0]));
+        let (disks, contact) = (full_disk(1), lab.contact(VMS[0]));
         lab.model.enable(&"VM".into(), [vm, VmId(vm.0 + 10)], disks, Settings::default(), contact).unwrap();
         lab.model.act(vm, &"VM".into(), false, &Action::StartInitialCopy(SimDuration::ZERO), vm).unwrap();
     }
@@ -251,4 +251,9 @@ fn the_window_for_resynchronization_takes_whole_seconds() {
         Settings { resync_window, ..Settings::default() }.check(Rules::of(WindowsVersion::Ws2022))
     };
     assert!(check(2_000).is_ok() && check(2_500).is_err());
+}
+
+fn full_disk(gigabytes: u64) -> lab_replica::Disks {
+    let size = Bytes::gib(gigabytes);
+    lab_replica::Disks { size, data: size, ..lab_replica::Disks::default() }
 }

@@ -27,10 +27,20 @@ impl WriteList {
         self.0.partition_point(|it| *it <= time)
     }
 
+    /// How long it took to make the writes after the first `safe` ones. A second without any does not count.
+    fn busy_time(&self, safe: usize, shown: SimTime) -> SimDuration {
+        let spent = |index: usize| {
+            let (end, before) = (self.0[index], if index == safe { shown } else { self.0[index - 1] });
+            let into_its_second = (end.since(SimTime::ZERO).as_nanos() - 1) % SECOND.as_nanos() + 1;
+            end.since(before).min(SimDuration::from_nanos(into_its_second))
+        };
+        (safe..self.0.len()).map(spent).fold(SimDuration::ZERO, |sum, it| sum + it)
+    }
+
     /// Compares a result with the writes after the first `safe` ones. A moment may lie within a write, hence the margin.
     pub(crate) fn compare(&self, safe: usize, shown: SimTime, model: Unsaved) -> Result<(), String> {
         let bytes = WRITE * (self.0.len() - safe) as u64;
-        let span = self.0[safe..].last().map_or(SimDuration::ZERO, |last| last.since(shown));
+        let span = self.busy_time(safe, shown);
         let is_equal = bytes.0.abs_diff(model.bytes.0) <= WRITE.0 && (model.span == span || bytes <= WRITE);
         is_equal
             .then_some(())

@@ -281,6 +281,7 @@ coded! { VmChange {
     9 => Resume;
     20 => Boot(span);
     21 => Revert;
+    22 => DiskData(data);
 } }
 coded! { Edit {
     0 => Vm(vm, edit);

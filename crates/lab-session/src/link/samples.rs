@@ -116,9 +116,10 @@ fn hardware_edits() -> [Command; 13] {
 }
 
 /// Every scenario is also played from its link, which covers the other kinds.
-fn upkeep_commands() -> [Command; 6] {
+fn upkeep_commands() -> [Command; 7] {
     [
         Upkeep::RemoveCluster(true),
+        Upkeep::Vm(VmId(1), lab_world::upkeep::VmChange::DiskData(lab_units::Bytes::gib(30))),
         Upkeep::Vm(VmId(1), lab_world::upkeep::VmChange::Boot(lab_kernel::SimDuration::from_secs(90))),
         Upkeep::DisableService(HostId(1), true),
         Upkeep::StartBackup(HostId(1), vec![CsvId(0)]),

@@ -114,6 +114,7 @@ fn of_vm(world: &World, id: VmId, change: &VmChange) -> Line {
             })
         }
         VmChange::Demand(memory) => lab.raw("MemoryDemand", size(*memory)),
+        VmChange::DiskData(data) => lab.raw("DiskData", size(*data)),
         VmChange::Boot(span) => lab.raw("BootTime", duration(span.as_nanos())),
         VmChange::Startup(span) => lab.raw("StartupTime", duration(span.as_nanos())),
         VmChange::Controller(is) => lab.raw("DomainController", truth(*is)),

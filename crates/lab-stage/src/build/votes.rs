@@ -74,20 +74,10 @@ impl<'a> Quorum<'a> {
             }
             _ => (mark, verdict),
         };
-        // The winner of a split has since dropped the losers' votes, so it also shows the count by which it won.
-        let won = (self.view.sides.get(1).map(|loser| partition.counted_as_by(loser)))
-            .filter(|it| it.standing == Standing::Quorate && it.total() > total && it.has_majority());
-        let shown = won.as_ref().unwrap_or(partition);
-        let short_note = format!("{} of {}", shown.held(), shown.total());
-        let note = if won.is_some() {
-            format!("{short_note} votes, now {held} of {total}")
-        } else {
-            partition.brief()
-        };
-        let mut boundary = self.heading(lab, &[partition], mark, &note, verdict);
+        let mut boundary = self.heading(lab, &[partition], mark, &partition.brief(), verdict);
         if lab.shows(Layer::Votes) {
-            boundary.short_note = short_note;
-            boundary.votes = shown.votes().collect();
+            boundary.short_note = format!("{held} of {total}");
+            boundary.votes = partition.votes().collect();
         }
         boundary
     }
@@ -157,9 +147,7 @@ pub(super) fn vote_of(lab: &Lab<'_>, machine: HostId) -> Option<Vote> {
     let node = quorum.world.node_of(machine)?;
     // The picture shows only the strongest side's count of a guest cluster.
     let is_guest = lab.world.host_under(machine) != machine;
-    let (own, strongest) = (quorum.partition_of(node), quorum.strongest());
-    let has_lost = matches!(own.standing, Standing::Down(_)) && strongest.standing <= Standing::Forced;
-    Some(if is_guest || has_lost { strongest } else { own }.vote_of(node))
+    Some(if is_guest { quorum.strongest() } else { quorum.partition_of(node) }.vote_of(node))
 }
 
 /// Joins the witness of a split cluster to the node that has its vote.

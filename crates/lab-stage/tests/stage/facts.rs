@@ -117,7 +117,7 @@ fn each_side_of_a_split_has_its_own_vote_count() {
     let scene = default_scene(&situation("split"));
     assert_eq!(
         boundaries(&scene),
-        ["2: 3 of 5 votes, now 3 of 3; has quorum", "2: 2 of 5 votes, 3 needed; no quorum"]
+        ["2: 3 of 3 votes, 2 needed; has quorum", "2: 2 of 5 votes, 3 needed; no quorum"]
     );
     assert_eq!((host(&scene, "N1").missed_beats, host(&scene, "N3").missed_beats), (None, Some((20, 20))));
 }
@@ -165,7 +165,7 @@ fn the_smallest_partitions_are_merged_into_one_group() {
     assert_eq!(
         boundaries(&scene),
         [
-            "5: 4 of 7 votes, now 5 of 5; has quorum",
+            "5: 5 of 5 votes, 3 needed; has quorum",
             "1: 1 of 7 votes, 4 needed; no quorum",
             "2: 2 more partitions; no quorum"
         ]
@@ -480,7 +480,7 @@ fn a_large_lab_groups_its_users() {
     );
     assert_eq!(
         boundaries(&default_scene(&situation("64-hosts-split"))),
-        ["40: 41 of 65 votes, now 41 of 41; has quorum", "24: 24 of 65 votes, 33 needed; no quorum"]
+        ["40: 41 of 41 votes, 21 needed; has quorum", "24: 24 of 65 votes, 33 needed; no quorum"]
     );
 }
 

@@ -46,11 +46,11 @@ fn after_a_partition_the_witness_is_drawn_with_the_winning_side() {
         let scene = build_scene(&session);
         check_references(&scene, lab);
         let votes: Vec<_> = scene.groups.iter().flat_map(|it| &it.hosts).filter_map(|it| it.vote).collect();
-        assert_eq!(votes, [Vote::Present, Vote::Present, Vote::Withdrawn, Vote::Withdrawn], "{lab}");
+        assert_eq!(votes, [Vote::Present; 4], "{lab}: each side counts by its own table");
 
         let drawing = draw(&scene, LAPTOP);
         let pills = all_words(&drawing, "d-pill");
-        assert!(pills[0].ends_with("3 of 5 votes, now 3 of 3 has quorum"), "{lab}: {pills:?}");
+        assert!(pills[0].ends_with("3 of 3 votes, 2 needed has quorum"), "{lab}: {pills:?}");
         assert!(pills[1].ends_with("2 of 5 votes, 3 needed no quorum"), "{lab}: {pills:?}");
         let line = with_class(&drawing, "flow-vote").next().expect("the witness has a line");
         assert!(line.shapes.iter().any(|it| matches!(it, Shape::Path { .. })), "{lab}");

@@ -250,7 +250,7 @@ fn copies_show_their_moment_and_the_data_at_risk_or_lost() {
         lost: Replica of SQL1 | as of 00:09:00 | Available for a failover
         failed-over: SQL1 | failed over
         failed-over: Former primary of SQL1 | as of 00:12:00 | Its site is lost
-        failed-over: Disk of SQL1 | as of 00:16:07 | Lost data: 3 min of writes (343 MB) | At risk: 2.1 min of writes (229 MB)
+        failed-over: Disk of SQL1 | as of 00:16:07 | Lost data: 3 min of writes (343 MB) | At risk: 2 min of writes (229 MB)
         cut: Site link | 100 Mbps, 5 ms | cut at 00:12:00
         cut: Disk of SQL1 | as of 00:32:00 | At risk: 23 min of writes (2.6 GB)
         cut: Replica of SQL1 | as of 00:09:00 | The primary cannot send its writes
@@ -259,7 +259,7 @@ fn copies_show_their_moment_and_the_data_at_risk_or_lost() {
         stretch: Site link | 100 Mbps, 5 ms | sending 16 Mbps
         stretch: Source Data1 | as of 00:10:00 | Every write is in both copies
         stretch: Destination Data2 | as of 00:10:00 | In sync; each write waits 5.2 ms
-        stretch-lost: Source Data2 | as of 00:17:00 | No data was lost in the failover | At risk: 6.6 min of writes (293 MB)
+        stretch-lost: Source Data2 | as of 00:17:00 | No data was lost in the failover | At risk: 2.6 min of writes (293 MB)
         stretch-lost: Destination Data1 | as of 00:10:00 | Its site is lost
         asynchronous: Site link | 10 Mbps, 5 ms | 140 MB to send
         asynchronous: Source Data1 | as of 00:12:00 | At risk: 73.2 s of writes (140 MB)

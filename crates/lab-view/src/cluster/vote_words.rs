@@ -22,7 +22,7 @@ pub enum VoteReason {
 }
 
 impl VoteReason {
-    /// `removed when the node left`.
+    /// `the node is in the cluster`.
     pub const fn words(self) -> &'static str {
         let rule = match self {
             Self::Rule(rule) => rule,
@@ -36,7 +36,7 @@ impl VoteReason {
             Reason::Fixed => "fixed: the vote does not change when nodes leave",
             Reason::NoWeight => "no vote assigned",
             Reason::Member => "the node is in the cluster",
-            Reason::Left => "removed when the node left",
+            Reason::Left => "no vote while the node is out of the cluster",
             Reason::KeptForThree => "kept, so that the total stays at three",
             Reason::TieChosen => "removed to make the total odd; LowerQuorumPriorityNodeID chose this node",
             Reason::Tie => "removed to make the total odd",

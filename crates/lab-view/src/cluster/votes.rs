@@ -115,11 +115,6 @@ impl VoteCount {
         }
     }
 
-    /// This side's votes, counted by the table of another side that has not learnt of later changes.
-    pub const fn counted_as_by(&self, other: &Self) -> Self {
-        Self { table: other.table, ..*self }
-    }
-
     pub fn vote_of(&self, node: NodeId) -> Vote {
         Vote::new(self.table.nodes.contains(node) && !self.table.disk_only, self.present.contains(node))
     }

@@ -283,7 +283,7 @@ fn view_installed(event: Description<'_>, members: NodeSet, votes: u32, total: u
         .detail("needed", &Votes(total).majority().0);
     event.text(match world.configured_witness() {
         _ if votes == 0 && members.len() == 1 => "{who} is alone and has no vote. The cluster runs only because quorum was forced.",
-        _ if votes == 0 => "{who} is in a cluster of {names}, which has no votes and runs only because quorum was forced.",
+        _ if votes == 0 => "{who} is in a cluster of {names}. It has no votes, and runs only because quorum was forced.",
         _ if total == 1 && members.len() == 1 => "{who} is alone in the cluster and has the only vote.",
         _ if total == 1 => "{who} is in a cluster of {names}.",
         _ if votes > members.len() && members.len() == 1 => {
@@ -292,7 +292,10 @@ fn view_installed(event: Description<'_>, members: NodeSet, votes: u32, total: u
         _ if votes > members.len() => {
             "{who} is in a cluster of {names}. With the witness, the cluster has {votes} of {total} votes and needs {needed}."
         }
-        // After a forced start they may have too few.
+        // The event does not tell whether the witness's vote has joined them since.
+        Some(_) if 2 * votes < total && !is_complete => {
+            "{who} is in a cluster of {names}. It has too few votes, and runs only because quorum was forced."
+        }
         Some(_) if 2 * votes > total && votes < total && !is_complete => {
             "{who} is in a cluster of {names}. The nodes alone provide the required {needed} of {total} votes."
         }

@@ -50,7 +50,7 @@ fn of_vm(world: &World, vm: VmId, event: VmEvent) -> Description<'_> {
     match event {
         VmEvent::Enabled => new("ReplicationEnabled", "Replication was enabled for {vm}."),
         VmEvent::Changed => new("ReplicationChanged", "The replication settings of {vm} were changed."),
-        VmEvent::InitialCopyStarted(size) => new("InitialReplicationStarted", "The initial replication of {vm} began, with {size} to copy.").detail("size", &size),
+        VmEvent::InitialCopyStarted(size) => new("InitialReplicationStarted", "The initial replication of {vm} began, with {size} to send.").detail("size", &size),
         VmEvent::InitialCopyStopped => new("InitialReplicationStopped", "The initial replication of {vm} was cancelled."),
         VmEvent::InitialCopyEnded => new("InitialReplicationEnded", "The initial replication of {vm} finished."),
         VmEvent::SendFailed { is_retried } => new("ReplicationFailed", "").field("retried", &is_retried)
@@ -58,8 +58,8 @@ fn of_vm(world: &World, vm: VmId, event: VmEvent) -> Description<'_> {
             .rule("facts: replication A3", "Replication recovers from a network failure by itself. After any other failure, it must be resumed."),
         VmEvent::Recovered => new("ReplicationRecovered", "{vm} reaches its replica server again."),
         VmEvent::Suspended { by_shutdown } => new("ReplicationSuspended", "")
-            .text_either(by_shutdown, "Replication of {vm} was suspended, because its host shut down during a transfer.", "Replication of {vm} was paused."),
-        VmEvent::Resumed => new("ReplicationResumed", "Replication of {vm} was resumed."),
+            .text_either(by_shutdown, "The replication of {vm} was suspended, because its host shut down during a transfer.", "The replication of {vm} was paused."),
+        VmEvent::Resumed => new("ReplicationResumed", "The replication of {vm} was resumed."),
         VmEvent::ResyncRequired(cause) => new("ResynchronizationRequired", match cause {
             ResyncCause::LogTooLarge => "{vm} must be resynchronized, because its logs have grown to half the size of its disks.",
             ResyncCause::VolumeFull => "{vm} must be resynchronized, because its logs have filled their volume.",
@@ -75,12 +75,12 @@ fn of_vm(world: &World, vm: VmId, event: VmEvent) -> Description<'_> {
         VmEvent::TestEnded => new("TestFailoverEnded", "The test failover of {vm} ended."),
         VmEvent::FailedOver(loss) => with_loss(new("FailedOver", ""), loss)
             .text_either(loss.lost.bytes.0 > 0, "{vm} failed over to its replica. The last {span} of writes ({size}) were lost.", "{vm} failed over to its replica. No data was lost."),
-        VmEvent::WritesDiscarded(loss) => with_loss(new("WritesDiscarded", "The former primary of {vm} kept running after the failover. In all, {span} of its writes ({size}) are lost."), loss),
+        VmEvent::WritesDiscarded(loss) => with_loss(new("WritesDiscarded", "The former primary of {vm} accepted more writes after the failover. In all, {span} of its writes ({size}) are lost."), loss),
         VmEvent::FailoverCancelled => new("FailoverCancelled", "The failover of {vm} was cancelled."),
         VmEvent::FailoverCompleted => new("FailoverCompleted", "The failover of {vm} was completed, and its other recovery points were deleted."),
         VmEvent::BecameReplica => new("PrimaryBecameReplica", "The former primary of {vm} is ready to become the replica."),
-        VmEvent::Reversed => new("ReplicationReversed", "Replication of {vm} was reversed."),
-        VmEvent::Removed => new("ReplicationRemoved", "Replication of {vm} was removed on one side."),
+        VmEvent::Reversed => new("ReplicationReversed", "The replication of {vm} was reversed."),
+        VmEvent::Removed => new("ReplicationRemoved", "The replication of {vm} was removed on one side."),
     }
 }
 
@@ -104,8 +104,8 @@ fn of_volume(world: &World, lun: LunId, event: VolumeEvent) -> Description<'_> {
         VolumeEvent::RpoMet => new("RpoMet", "The destination of the volume {volume} is within its RPO again."),
         VolumeEvent::Reversed(loss) => with_loss(new("DirectionReversed", ""), loss)
             .text_either(loss.lost.bytes.0 > 0, "The copy of the volume {volume} became the source. The last {span} of writes ({size}) were lost.", "The copy of the volume {volume} became the source. No data was lost."),
-        VolumeEvent::Suspended => new("PartnershipSuspended", "Replication of the volume {volume} was suspended."),
-        VolumeEvent::Resumed => new("PartnershipResumed", "Replication of the volume {volume} was resumed."),
+        VolumeEvent::Suspended => new("PartnershipSuspended", "The replication of the volume {volume} was suspended."),
+        VolumeEvent::Resumed => new("PartnershipResumed", "The replication of the volume {volume} was resumed."),
         VolumeEvent::Removed => new("PartnershipRemoved", "The partnership of the volume {volume} was removed."),
         VolumeEvent::GroupRemoved => new("ReplicationGroupRemoved", "The replication group of the volume {volume} was removed."),
     }

@@ -185,6 +185,9 @@ fn vm_change<'a>(world: &'a World, change: &VmChange) -> Description<'a> {
         VmChange::Boot(time) => {
             new("BootSet").detail("time", time).text("The guest of {vm} now takes {time} to boot.")
         }
+        VmChange::DiskData(size) => {
+            new("DiskDataSet").detail("size", size).text("The disk of {vm} now holds {size} of data.")
+        }
         VmChange::Protected(on) => new("ProtectionSet")
             .detail("now", &now_or_no_longer(*on))
             .text("The network of {vm} is {now} protected."),

@@ -54,6 +54,7 @@ pub(crate) fn cable(world: &World, host: HostId, network: NetworkId) -> Gesture 
     let label = format!("Connect {host_name} to {network_name}");
     Gesture::drag((Part::FreePort(host), Part::Network(network)), label, move |lab| {
         let (id, name) = (lab.world().nics.next_id(), defaults::adapter_name(lab.world(), host, network));
+        let is_first = !crate::table::is_cabled(lab.world(), host, network);
         lab.made = Some(Part::Port(id));
         if lab.world().networks[network].fabric.is_some() {
             lab.give(Command::AddHba(HbaSpec { host, fabric: network, name, wwpn: None, npiv: true }))?;
@@ -69,7 +70,14 @@ pub(crate) fn cable(world: &World, host: HostId, network: NetworkId) -> Gesture 
             client: true,
             sharing: true,
         }))?;
-        Ok(format!("{host_name} is on {network_name}, with the address {}.", lab.world().nics[id].address))
+        let address = &lab.world().nics[id].address;
+        Ok(if is_first {
+            format!("{host_name} is on {network_name}, with the address {address}.")
+        } else {
+            format!(
+                "{host_name} has another adapter on {network_name}, with the address {address}. One would be enough."
+            )
+        })
     })
 }
 

@@ -241,6 +241,16 @@ pub(crate) fn pass_through(world: &World, lun: LunId, vm: VmId) -> Gesture {
 pub(crate) fn refresh(world: &World, vm: VmId) -> Gesture {
     let name = world.vms[vm].name.clone();
     Gesture::click(Part::Vm(vm), format!("Refresh the configuration of {name}"), move |lab| {
+        let (world, guest) = (lab.world().clone(), lab.world().vms[vm].clone());
+        let adds_disks = lab_cluster::host_rules(world.hosts[world.vm_place(vm)].version).refresh_adds_disks;
+        let outside =
+            guest.pass_through.iter().map(|it| it.lun).filter(|it| !adds_disks && !world.clustered(*it));
+        for (lun, cluster) in outside.zip(world.cluster_of_vm(vm).into_iter().cycle()) {
+            super::cluster::add_disk(lab.world(), cluster, lun).perform(lab)?;
+            if let Some(take_offline) = super::storage::set_resource_online(lab.world(), lun, false) {
+                take_offline.perform(lab)?;
+            }
+        }
         lab.give(Command::RefreshVm(vm))?;
         lab.wait("the cluster has recorded the VM's disks", &|world| !world.is_stale(vm))?;
         Ok(format!("The cluster has recorded the disks of {name}, and moves them with the VM."))

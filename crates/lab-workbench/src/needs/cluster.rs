@@ -4,13 +4,14 @@ use lab_cluster::{GroupState, rules};
 use lab_units::{HostId, LunId, VmId};
 use lab_view::mark::{Mark, witness_mark};
 use lab_view::vm::{VmState, vm_state};
+use lab_world::World;
 use lab_world::command::SwitchKind;
 use lab_world::state::{Switch, VmHome};
 
 use super::storage::volume_for_vms;
 use super::{Finding, Site};
 use crate::gestures::{cluster, vms};
-use crate::{Part, defaults, table, way};
+use crate::{Part, defaults, replication, table, way};
 
 pub(super) fn nodes(site: &Site<'_>) -> Vec<Finding> {
     let world = site.world;
@@ -68,24 +69,41 @@ pub(super) fn witness(site: &Site<'_>) -> Vec<Finding> {
 
 pub(super) fn vms(site: &Site<'_>) -> Vec<Finding> {
     let world = site.world;
-    let own: Vec<VmId> =
-        world.vms.iter().filter(|(_, vm)| site.hosts.contains(&vm.registered)).map(|(id, _)| id).collect();
+    let here = world.vms.iter().filter(|(_, vm)| site.hosts.contains(&vm.registered)).map(|(id, _)| id);
+    let (spare, own): (Vec<VmId>, Vec<VmId>) = here.partition(|id| is_spare_copy(world, *id));
     let is_protected = |id: &VmId| world.vms[*id].group.is_some();
     let mut findings: Vec<Finding> =
         own.iter().filter_map(|vm| vm_problem(site, *vm)).take(MOST_FLAWS).collect();
+    findings.extend(spare.iter().filter_map(|vm| awaits_reversal(world, *vm)).take(MOST_FLAWS));
     let is_running =
         |id: &VmId| matches!(vm_state(world, *id), VmState::Running | VmState::Moving | VmState::Blackout);
     if !own.iter().filter(|it| is_protected(it)).any(is_running) {
         if let Some(vm) = own.iter().find(|it| is_protected(it)) {
             let text = format!("{} is not running.", world.vms[*vm].name);
             findings.push(Finding::missing(text, Some(vms::start(world, *vm))));
-        } else if own.is_empty() {
+        } else if own.is_empty() && spare.is_empty() {
             let volume = volume_for_vms(site).filter(|_| world.cluster().is_some());
             let fix = volume.map(|lun| vms::add_on(world, lun, None));
             findings.push(Finding::missing("Drop a VM on the shared volume.", fix));
         }
     }
     findings
+}
+
+/// True for a replica, a former primary and the VM of a test failover. None of them is meant to serve users.
+fn is_spare_copy(world: &World, vm: VmId) -> bool {
+    world
+        .replication()
+        .is_some_and(|it| it.active_copy(vm) != vm || it.pairs().any(|pair| pair.test == Some(vm)))
+}
+
+/// The next step for a former primary.
+fn awaits_reversal(world: &World, vm: VmId) -> Option<Finding> {
+    let pair = world.replication()?.sending(vm).filter(|it| world.vms.contains(it.replica))?;
+    let fix = replication::reversal(world, pair, pair.replica, pair.failover?).gesture;
+    let (name, host) = (&world.vms[vm].name, world.host_name(world.vm_place(pair.replica)));
+    let text = format!("{name} has failed over to {host}, and has no replica until replication is reversed.");
+    Some(Finding::missing(text, Some(fix)))
 }
 
 /// A large lab may have thousands of VMs with the same flaw.

@@ -90,9 +90,15 @@ fn next_cable(site: &Site<'_>) -> Option<Gesture> {
         .or_else(|| (networks.len() < 2).then(|| hardware::add_network(world, Stock::Network, None)))
 }
 
-/// A second adapter on one network is removed. Otherwise its network gets a subnet of its own.
+/// An adapter outside its subnet gets a free address in it, and a second adapter on one network is removed. Otherwise its
+/// network gets a subnet of its own.
 fn fix_address(site: &Site<'_>, nic: NicId) -> Option<Gesture> {
     let (world, adapter) = (site.world, &site.world.nics[nic]);
+    if world.stray_subnet(nic).is_some() {
+        let field =
+            fields::of(world, Part::Port(nic)).into_iter().find(|it| it.value == adapter.address.as_str())?;
+        return Some(field.set(Part::Port(nic), world.free_address(adapter.network).as_str()));
+    }
     let twins: Vec<_> =
         world.nics.ids_of(adapter.host).filter(|it| world.nics[*it].network == adapter.network).collect();
     if twins.len() > 1 {

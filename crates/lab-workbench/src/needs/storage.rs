@@ -5,6 +5,7 @@ use lab_units::{HostId, LunId};
 use lab_view::mark::Mark;
 use lab_world::World;
 use lab_world::command::ArrayKind;
+use lab_world::sites::{Member, Replication};
 use lab_world::validate::{Subject, Topic};
 
 use super::{Finding, Site};
@@ -16,9 +17,25 @@ impl Site<'_> {
     fn luns(&self) -> impl Iterator<Item = LunId> {
         let world = self.world;
         way::luns(world).filter(move |lun| {
-            let is_elsewhere = world.cluster_of_disk(*lun).is_some_and(|its| its != self.cluster);
+            let granted = &world.luns[*lun].granted;
+            let is_elsewhere = world.cluster_of_disk(*lun).is_some_and(|its| its != self.cluster)
+                || self.hosts_beside(*lun).next().is_none()
+                || !granted.is_empty() && !self.hosts.iter().any(|host| granted.contains(host));
             !is_elsewhere && (!world.is_share(*lun) || !world.luns[*lun].granted.is_empty())
         })
+    }
+
+    /// The hosts that should reach a LUN. With Storage Replica, each site has its own disks (facts: replication X1).
+    fn hosts_beside(&self, lun: LunId) -> impl Iterator<Item = &HostId> {
+        let (world, array) = (self.world, Member::Array(self.world.luns[lun].array));
+        let is_stretched = |model: &&Replication| {
+            model.is_in_group(lun)
+                || self.hosts.iter().all(|host| model.are_apart(Member::Host(*host), array))
+        };
+        let model = world.replication().filter(is_stretched);
+        self.hosts
+            .iter()
+            .filter(move |host| model.is_none_or(|it| !it.are_apart(Member::Host(**host), array)))
     }
 
     /// Whether the VMs are to be stored on the hosts' own drives.
@@ -34,7 +51,8 @@ pub(super) fn shared_disks(site: &Site<'_>) -> Vec<Finding> {
     // Validation only says that a disk is missing, and the way of the LUN says why.
     if findings.is_empty() {
         findings = site.validated(Topic::SharedDisks, |_| None);
-        findings.retain(|it| !it.parts.is_empty());
+        let is_replicated = |part: &Part| matches!(part, Part::Lun(lun) if world.replication().is_some_and(|it| it.is_in_group(*lun)));
+        findings.retain(|it| !it.parts.is_empty() && !it.parts.iter().any(is_replicated));
     }
     if site.uses_pool() {
         let is_empty = |host: &&HostId| world.drives().all(|drive| drive.host != **host);
@@ -80,7 +98,7 @@ fn visibility_findings(site: &Site<'_>, lun: LunId) -> Vec<Finding> {
             Finding::warning(text, parts, Some(storage::log_in(world, lun, &[*host])))
         })
     };
-    site.hosts.iter().filter_map(finding).collect()
+    site.hosts_beside(lun).filter_map(finding).collect()
 }
 
 pub(super) fn file_systems(site: &Site<'_>) -> Vec<Finding> {

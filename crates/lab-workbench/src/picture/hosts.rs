@@ -137,7 +137,11 @@ fn role_chips(world: &World, id: HostId) -> Vec<Chip> {
 
 fn vm_tile(world: &World, id: VmId, state: VmState) -> Tile {
     let (vm, (mark, state)) = (&world.vms[id], vm_mark_of(world, id, state));
-    let place = world.lun_of(vm).map_or("local disk", |lun| world.luns[lun].name.as_str());
+    let place = match (world.lun_of(vm), vm.home) {
+        (Some(lun), _) => world.luns[lun].name.as_str(),
+        (None, lab_world::state::VmHome::Local(_)) => "local disk",
+        (None, _) => "a removed volume",
+    };
     let facts = [
         Some(format!("{state}, {}", lab_text::bytes(vm.memory.0))),
         Some(format!("on {place}")),

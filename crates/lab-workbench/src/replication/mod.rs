@@ -11,8 +11,8 @@ use lab_world::{Command, World};
 
 pub(crate) use self::enabling::enable;
 pub use self::enabling::{Enabling, Step, receivers};
-pub(crate) use self::pair::planned_failover;
 pub use self::pair::{FREQUENCIES, pair_of, state_words};
+pub(crate) use self::pair::{planned_failover, reversal};
 pub use self::volume::{partnership_of, status_words};
 use crate::gesture::Outcome;
 use crate::rehearsal::Rehearsal;

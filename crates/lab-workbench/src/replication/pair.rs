@@ -132,7 +132,7 @@ fn upkeep(world: &World, pair: &Pair, vm: VmId) -> Vec<Offer> {
 }
 
 fn after_failover(world: &World, pair: &Pair, vm: VmId, failover: Failover) -> Vec<Offer> {
-    let mut offers = vec![reverse(world, pair, vm, failover)];
+    let mut offers = vec![reversal(world, pair, vm, failover)];
     if !failover.is_complete {
         let complete = vec![at_replica(pair, Action::CompleteFailover)];
         let sentence = "The failover is final, and the other recovery points are deleted.".to_owned();
@@ -201,7 +201,7 @@ fn cancel_failover(world: &World, pair: &Pair, vm: VmId) -> Offer {
 }
 
 /// After an unplanned failover, the former primary is turned off and overwritten.
-fn reverse(world: &World, pair: &Pair, vm: VmId, failover: Failover) -> Offer {
+pub(crate) fn reversal(world: &World, pair: &Pair, vm: VmId, failover: Failover) -> Offer {
     let (former, serving) = (pair.primary, pair.replica);
     let must_release = !failover.is_planned && !failover.is_primary_released;
     let turn_off = (must_release && world.vms.contains(former) && world.vm_instance(former).is_some())

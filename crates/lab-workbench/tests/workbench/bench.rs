@@ -154,7 +154,7 @@ impl Bench {
 
     /// The warnings and failures of the list.
     pub(crate) fn findings(&self) -> Vec<Finding> {
-        let needs = needs::of(self.session.world(), self.version);
+        let needs = needs::of(&self.session, self.version);
         needs.into_iter().flat_map(|need| need.findings).filter(|it| it.mark != Mark::Off).collect()
     }
 

@@ -91,3 +91,42 @@ fn checklist_reports_a_dvd_left_in_a_vm() {
     };
     assert_mistake_reported(Bench::finished(), insert, "VM1", "has a DVD");
 }
+
+#[test]
+fn a_new_host_causes_findings_only_about_itself() {
+    let mut bench = Bench::finished();
+    bench.add("Host");
+    let (findings, working) = (bench.findings(), [bench.part("HV1"), bench.part("HV2")]);
+    assert!(!findings.is_empty());
+    for finding in findings {
+        assert!(
+            finding.text.contains("HV3") && !finding.parts.iter().any(|it| working.contains(it)),
+            "{finding:?}"
+        );
+    }
+}
+
+#[test]
+fn removing_a_volume_under_a_running_vm_names_the_vm_first() {
+    let bench = Bench::finished();
+    let menu = lab_workbench::table::menu(bench.session.world(), bench.version, bench.part("Volume1"));
+    let removal = menu
+        .iter()
+        .find(|it| it.label.starts_with("Remove Volume1 from the cluster"))
+        .expect("it is offered");
+    let warning = removal.rehearse(&bench.session).expect("Windows allows it").warning;
+    assert_eq!(warning.as_deref(), Some("VM1 is running, and would lose its storage."));
+}
+
+#[test]
+fn an_address_outside_the_subnet_cuts_the_adapter_off_until_show_me_corrects_it() {
+    let mut bench = Bench::finished();
+    let port = lab_workbench::Part::Port(bench.session.world().nics.ids().next().expect("HV1 has a port"));
+    let mut fields = lab_workbench::fields::of(bench.session.world(), port).into_iter();
+    let address = fields.find(|it| it.value.starts_with("10.")).expect("it has an address");
+    bench.try_to(&address.set(port, "192.168.5.5")).expect("Windows accepts any address");
+    bench.pass(60);
+    assert!(bench.findings().iter().any(|it| it.text.contains("192.168.5.5")), "{:?}", bench.findings());
+    bench.finish().expect("Show me corrects it");
+    bench.assert_works();
+}

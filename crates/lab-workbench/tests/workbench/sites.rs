@@ -20,7 +20,7 @@ fn preset(protection: Protection) -> Bench {
 }
 
 /// A cluster with VM1 in the site Main, and the standalone host HV3 in the site Second.
-fn cluster_and_spare_host() -> Bench {
+pub(crate) fn cluster_and_spare_host() -> Bench {
     let mut bench = Bench::finished();
     bench.add("Site");
     bench.add("Site");
@@ -41,6 +41,15 @@ impl Bench {
 
     fn submit(&mut self, command: Command) {
         self.session.submit(command).expect("it is admitted");
+    }
+
+    /// Loses the main site, fails VM1 over, and brings the site back.
+    pub(crate) fn fail_over_and_restore(&mut self) {
+        self.submit(Command::Inject(FIRE));
+        self.choose("VM1 (replica)", "Failover");
+        self.pass(120);
+        self.submit(Command::Clear(FIRE));
+        self.pass(600);
     }
 
     fn assert_serves_in(&self, site: SiteId) {
@@ -77,7 +86,7 @@ fn the_first_site_takes_the_existing_hardware_and_parts_move_between_sites() {
 fn a_vm_dropped_in_the_other_site_survives_a_fire_and_returns_without_further_loss() {
     let mut bench = cluster_and_spare_host();
     bench.drag("VM1", "HV3");
-    bench.pass(400);
+    bench.pass(3_600);
     bench.submit(Command::Inject(FIRE));
     bench.choose("VM1 (replica)", "Failover");
     bench.pass(120);
@@ -88,7 +97,7 @@ fn a_vm_dropped_in_the_other_site_survives_a_fire_and_returns_without_further_lo
     bench.pass(600);
     assert!(bench.session.world().vm_instance(VmId(0)).is_some(), "the former primary has started again");
     bench.choose("VM1", "Reverse replication");
-    bench.pass(900);
+    bench.pass(3_600);
     bench.drag("VM1", "HV2");
     bench.assert_serves_in(MAIN);
     assert_eq!(bench.recovery().loss.map(|it| (it.kind, it.lost.bytes.0)), Some((FailoverKind::Planned, 0)));
@@ -163,4 +172,23 @@ fn storage_replica_is_installed_and_ready_after_one_click() {
     let picture = bench.picture();
     let chips = picture.chips().filter(|it| it.text == "Storage Replica");
     assert_eq!(Vec::from_iter(chips.map(|it| it.gesture.is_none())), [false, false, true]);
+}
+
+#[test]
+fn a_replica_site_is_no_mistake() {
+    let mut bench = cluster_and_spare_host();
+    bench.drag("VM1", "HV3");
+    bench.pass(3_600);
+    assert_eq!((bench.findings(), bench.finish()), (Vec::new(), Ok(Vec::new())));
+}
+
+#[test]
+fn show_me_reverses_the_replication_instead_of_starting_a_former_primary() {
+    let mut bench = cluster_and_spare_host();
+    bench.drag("VM1", "HV3");
+    bench.pass(3_600);
+    bench.fail_over_and_restore();
+    assert_eq!(bench.finish(), Ok(vec!["Reverse replication".to_owned()]));
+    bench.pass(900);
+    bench.assert_serves_in(SECOND);
 }

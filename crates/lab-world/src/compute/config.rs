@@ -58,6 +58,8 @@ pub enum VmChange {
     Resume,
     /// Drops what it has written since its newest checkpoint. It must be off.
     Revert,
+    /// Sets how much data its first disk holds.
+    DiskData(Bytes),
 }
 
 impl VmConfig {
@@ -123,6 +125,15 @@ impl World {
                 Err(UpkeepRefusal::StartTooLong.into())
             }
             VmChange::Startup(_) | VmChange::Boot(_) | VmChange::Controller(_) => Ok(()),
+            VmChange::DiskData(data) => {
+                let size = self.vm_drives(id).iter().find(|it| it.is_system).map(|it| it.file.size);
+                crate::limits::admit_range(
+                    *data,
+                    Bytes::ZERO,
+                    size.unwrap_or_default(),
+                    crate::refusal::Quantity::Disk,
+                )
+            }
             VmChange::Protected(_) => admit_in_cluster(level()?, |rules| rules.protected_network),
             VmChange::Monitor(..) if vm.group.is_none() => Err(Refusal::VmNotRole(vm.name.clone())),
             VmChange::Monitor(service, on)
@@ -159,6 +170,7 @@ impl World {
             }
             VmChange::Startup(span) => config.startup = Some(span),
             VmChange::Boot(span) => config.boot = Some(span),
+            VmChange::DiskData(data) => self.set_installed_data(vm, data),
             VmChange::Protected(on) => config.is_unprotected = !on,
             VmChange::Monitor(service, true) => config.monitored.push(service),
             VmChange::Monitor(service, false) => config.monitored.retain(|its| !its.is(service.as_str())),

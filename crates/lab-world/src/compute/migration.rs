@@ -135,7 +135,9 @@ impl World {
         let copy = Precopy::new(policy, self.vms[vm].layout.clone(), cx.now());
         let (memory, work) = (self.vms[vm].assigned, self.vms[vm].work);
         let bandwidth = self.networks[network].bandwidth;
-        let transport_limit = transport.most(&self.rates);
+        let first_limit = transport.most_at_first(&self.rates);
+        let starts_slowly = matches!(policy.stop, StopRule::HyperV { .. }) && first_limit < bandwidth;
+        let transport_limit = if starts_slowly { first_limit } else { transport.most(&self.rates) };
         let migration = self.compute_part().migrations.insert(Migration {
             vm,
             from,
@@ -161,12 +163,25 @@ impl World {
             generation: 0,
         });
         self.compute_part().running_migrations.push((migration, vm));
+        if starts_slowly {
+            let limit = transport.most(&self.rates);
+            cx.after(policy.costs.setup + timing::STREAM_RAMP, Due::FullSpeed { migration, limit });
+        }
         cx.emit_as_cause(Event::MigrationStarted { migration, vm, from, to, network });
         self.record_running(vm, from, cx);
         self.report_vm(vm, from, VmReport::MigrationStarted, cx);
         self.on_moment(Moment::Setup, cx);
         self.wake_migration(migration, cx);
         self.schedule_rate_update(cx);
+    }
+
+    /// The slow start of a migration is over, and is not what limits it.
+    pub(crate) fn on_full_speed(&mut self, id: MigrationId, limit: BitsPerSec, cx: &mut Cx<'_>) {
+        let migration = self.compute_part().migrations.get_mut(id);
+        if let Some(migration) = migration.filter(|it| it.state == MigrationState::Running) {
+            (migration.transport_limit, migration.bottleneck) = (limit, None);
+            self.schedule_rate_update(cx);
+        }
     }
 
     /// SMB leaves the network on which it has connected, if there are faster ones.

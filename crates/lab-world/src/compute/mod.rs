@@ -31,7 +31,7 @@ use lab_units::HostId;
 use crate::parts::Hypervisor;
 use crate::world::World;
 
-pub use bottleneck::Bottleneck;
+pub use bottleneck::{Bottleneck, Rival, Slowdown};
 pub use vms::Vms;
 
 crate::parts::part!(compute_part -> ComputePart);

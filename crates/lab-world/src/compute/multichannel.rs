@@ -11,23 +11,28 @@ use crate::world::World;
 
 impl World {
     /// The pairs of adapters that SMB uses between two machines. The cluster's own traffic keeps off the networks of
-    /// clients unless they are faster, and a live migration keeps off those that are excluded for it.
+    /// clients unless they are faster. A live migration takes the fastest networks that are ticked for it, and any
+    /// equal one without clients.
     pub fn smb_channels(&self, from: HostId, to: HostId, category: SmbCategory) -> Vec<(NicId, NicId)> {
         let cluster = self.cluster_of(from).filter(|it| self.cluster_of(to) == Some(*it));
         let Some(cluster) = cluster.and_then(|it| self.clusters.get(it)) else {
             return self.fastest_channels(from, to, &|_| true);
         };
         let role = |network| cluster.networks.get(&network).map_or(NetworkRole::None, |role| *role);
-        let is_barred =
-            |it| category == SmbCategory::LiveMigration && cluster.migration.excluded.contains(&it);
-        let mut all = self.fastest_channels(from, to, &|nic| {
-            let network = self.nics[nic].network;
-            role(network) != NetworkRole::None && !is_barred(network) && !self.is_ignored_by_cluster(nic)
-        });
-        let is_private =
-            |(nic, _): &(NicId, NicId)| role(self.nics[*nic].network) == NetworkRole::ClusterOnly;
-        if category != SmbCategory::LiveMigration && all.iter().any(is_private) {
-            all.retain(is_private);
+        let is_open = |nic: NicId| {
+            role(self.nics[nic].network) != NetworkRole::None && !self.is_ignored_by_cluster(nic)
+        };
+        let is_private = |nic: NicId| role(self.nics[nic].network) == NetworkRole::ClusterOnly;
+        if category == SmbCategory::LiveMigration {
+            let is_ticked = |nic: NicId| !cluster.migration.excluded.contains(&self.nics[nic].network);
+            let ticked = self.fastest_channels(from, to, &|nic| is_open(nic) && is_ticked(nic));
+            let speed = ticked.first().map(|channel| self.speed_of_channel(channel));
+            let is_equal = |nic| is_private(nic) && Some(self.speed_of(nic)) == speed;
+            return self.fastest_channels(from, to, &|nic| is_open(nic) && (is_ticked(nic) || is_equal(nic)));
+        }
+        let mut all = self.fastest_channels(from, to, &is_open);
+        if all.iter().any(|(nic, _)| is_private(*nic)) {
+            all.retain(|(nic, _)| is_private(*nic));
         }
         all
     }
@@ -54,10 +59,13 @@ impl World {
         if self.is_converged() && all.iter().any(passes_data) {
             all.retain(passes_data);
         }
-        let speed = |(own, peer): &(NicId, NicId)| self.speed_of(*own).min(self.speed_of(*peer));
-        let best = all.iter().map(speed).max();
-        all.retain(|it| Some(speed(it)) == best);
+        let best = all.iter().map(|it| self.speed_of_channel(it)).max();
+        all.retain(|it| Some(self.speed_of_channel(it)) == best);
         all
+    }
+
+    fn speed_of_channel(&self, (own, peer): &(NicId, NicId)) -> BitsPerSec {
+        self.speed_of(*own).min(self.speed_of(*peer))
     }
 
     fn speed_of(&self, nic: NicId) -> BitsPerSec {

@@ -10,7 +10,7 @@
 
 use lab_units::map::Set;
 
-use lab_cluster::{VmFailure, Witness};
+use lab_cluster::{VmFailure, Witness, host_rules};
 use lab_units::{Bytes, HostId, LunId, Name, VmId};
 
 use crate::event::Event;
@@ -128,6 +128,10 @@ impl World {
                 let path = format!(r"\\.\PHYSICALDRIVE{number}").into();
                 return Err(StorageRefusal::PathNotClustered(path).into());
             }
+            if !self.clustered(lun) && !host_rules(self.hosts[host].version).refresh_adds_disks {
+                let (lun, vm) = (self.luns[lun].name.clone(), guest.name.clone());
+                return Err(StorageRefusal::PassThroughNotClustered { lun, vm }.into());
+            }
             if let Some(owner) = self.luns[lun].mounted.first() {
                 let host = self.host_name(*owner);
                 return Err(StorageRefusal::DiskNotOffline { disk: number, host }.into());
@@ -238,7 +242,7 @@ impl World {
     }
 
     /// True if a host can do I/O to a VM's files and to its pass-through disks.
-    pub(crate) fn reaches_disks(&self, host: HostId, vm: VmId) -> bool {
+    pub fn reaches_disks(&self, host: HostId, vm: VmId) -> bool {
         self.reaches_home(host, self.vms[vm].home) && self.disks_take_writes(host, vm)
     }
 

@@ -33,6 +33,11 @@ impl World {
         id
     }
 
+    /// A replica has the identifier of its primary (facts: replication H21).
+    pub(crate) fn share_identity(&mut self, replica: VmId, primary: VmId) {
+        self.compute_part().vms[replica].identity = self.vms[primary].identity;
+    }
+
     /// Ends a VM at once, and discards its saved state.
     pub(crate) fn stop_everywhere(&mut self, vm: VmId, why: VmStop, cx: &mut Cx<'_>) {
         for host in self.hosts.ids().collect::<Vec<_>>() {

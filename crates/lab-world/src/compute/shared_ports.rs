@@ -44,12 +44,12 @@ impl World {
         first + (host.0 * SmbCategory::ALL.len() as u32 + category as u32) * 2 + direction as u32
     }
 
-    /// The limit that a link of a live migration between these hosts stands for, if any.
-    pub(crate) fn limit_behind(&self, link: u32, hosts: [HostId; 2]) -> Option<Bottleneck> {
+    /// The limit that a link stands for, if any. `hosts` are the ends of a live migration.
+    pub(crate) fn limit_behind(&self, link: u32, hosts: Option<[HostId; 2]>) -> Option<Bottleneck> {
         if let Some(Endpoint::Adapter(nic)) = self.endpoint_of_link(link) {
             return Some(Bottleneck::AdapterMaximum(nic));
         }
-        let mut ends = hosts.into_iter().zip(DIRECTIONS);
+        let mut ends = hosts?.into_iter().zip(DIRECTIONS);
         let (host, _) =
             ends.find(|(host, way)| self.smb_link(*host, SmbCategory::LiveMigration, *way) == link)?;
         Some(Bottleneck::SmbLimit(host))

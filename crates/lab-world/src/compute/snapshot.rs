@@ -2,6 +2,7 @@
 
 use lab_units::{BitsPerSec, MigrationId, NicId};
 
+use super::bottleneck::{Loads, Slowdown, flows_by_sender};
 use super::traffic::{Direction, Flows, PortUse, Sender, port};
 use crate::converged::Endpoint;
 use crate::share::Flow;
@@ -61,6 +62,12 @@ impl Traffic<'_> {
 
     pub fn rate_of(&self, sender: Sender) -> BitsPerSec {
         BitsPerSec(self.flows().filter(|it| it.0 == sender).map(|it| it.2.0).sum())
+    }
+
+    /// What limits a sender. `None` if it has no path, or if nothing does.
+    pub fn slowdown(&self, sender: Sender) -> Option<Slowdown> {
+        let (_, own) = flows_by_sender(&self.all).find(|it| it.0 == sender && !it.1.is_empty())?;
+        Loads::of(self.world, &self.all, &self.rates).slowdown(sender, own)
     }
 
     /// What a physical adapter can carry each way, after protocol overhead.

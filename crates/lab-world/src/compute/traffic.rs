@@ -5,6 +5,7 @@ use lab_cluster::VmReport;
 use lab_kernel::SimDuration;
 use lab_units::{ArrayId, BitsPerSec, Bytes, HostId, LunId, MigrationId, NicId, VmId};
 
+use super::bottleneck::falls_short;
 use super::multichannel::in_series;
 pub use super::snapshot::{PortShare, Traffic};
 use crate::command::ArrayKind;
@@ -119,10 +120,8 @@ impl World {
                 Sender::Transfer(vm) => self.set_transfer_rate(vm, rate, cut, cx),
                 Sender::Load(vm) => {
                     let guest = &mut self.compute_part().vms[vm];
-                    // Sharing a load among paths loses a few bits to rounding.
-                    let is_starved = rate.0 < guest.disk_load.0 - guest.disk_load.0 / 100;
                     let since = guest.starved_since.take();
-                    if is_starved {
+                    if falls_short(rate, guest.disk_load) {
                         guest.starved_since = since.or(Some(cx.now()));
                     } else {
                         guest.end_slow_disk(since, cx.now());
@@ -237,7 +236,7 @@ impl World {
     }
 
     /// The queue of a LUN.
-    fn lun_link(&self, lun: LunId) -> u32 {
+    pub(super) fn lun_link(&self, lun: LunId) -> u32 {
         self.storage_link(self.hosts.next_id()) + lun.0
     }
 
@@ -247,7 +246,7 @@ impl World {
     }
 
     /// The rate limit that file system redirection imposes.
-    fn redirection_limit(&self, host: HostId, home: VmHome) -> BitsPerSec {
+    pub(super) fn redirection_limit(&self, host: HostId, home: VmHome) -> BitsPerSec {
         match home {
             // There it is the normal way, and only the network limits it.
             _ if self.lun_at(home).is_some_and(|lun| self.is_virtual_disk(lun)) => BitsPerSec(u64::MAX),

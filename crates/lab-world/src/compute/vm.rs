@@ -137,6 +137,7 @@ impl World {
         let (layout, workload) = guest(spec.memory, &work).expect("an idle server fits any memory");
         let writer = Writer::new(self.seed, spec.name.as_str(), workload, cx.now());
         let config = VmConfig { version: self.newest_version(spec.host), ..VmConfig::default() };
+        let identity = self.vms.next_id();
         let vm = self.compute_part().vms.insert(Vm {
             name: spec.name,
             memory: spec.memory,
@@ -151,6 +152,8 @@ impl World {
             san: Vec::new(),
             disk_load: lab_units::BitsPerSec(0),
             disk_rate: lab_units::BitsPerSec(0),
+            identity,
+            slowdown: None,
             starved_since: None,
             last_slow_disk: None,
             switch: spec.switch,

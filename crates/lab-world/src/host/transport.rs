@@ -8,6 +8,7 @@ use crate::event::Event;
 use crate::precopy::{Policy, StopRule};
 use crate::rates::Rates;
 use crate::refusal::Refusal;
+use crate::timing;
 use crate::version_checks::admit_on_host;
 use crate::world::{Cx, World};
 
@@ -54,15 +55,21 @@ impl Transport {
     }
 
     /// The maximum rate of one migration on each of its paths.
-    pub const fn most(self, rates: &Rates) -> BitsPerSec {
-        let stream = rates.stream.0;
+    pub fn most(self, rates: &Rates) -> BitsPerSec {
+        self.with_streams_of(rates.stream, rates)
+    }
+
+    /// The same during the first seconds of the copy (facts: migration §8).
+    pub(crate) fn most_at_first(self, rates: &Rates) -> BitsPerSec {
+        let (part, whole) = timing::FIRST_SHARE_OF_STREAM;
+        self.with_streams_of(BitsPerSec(rates.stream.0 * part / whole), rates)
+    }
+
+    fn with_streams_of(self, stream: BitsPerSec, rates: &Rates) -> BitsPerSec {
         match self {
-            Self::TcpIp => rates.stream,
-            Self::Smb => BitsPerSec(stream * SMB_STREAMS),
-            Self::Compression => {
-                let compressed = rates.compression.0 * COMPRESSED_PERCENT as u64 / 100;
-                BitsPerSec(if compressed < stream { compressed } else { stream })
-            }
+            Self::TcpIp => stream,
+            Self::Smb => BitsPerSec(stream.0 * SMB_STREAMS),
+            Self::Compression => stream.min(compressed_rate(rates)),
         }
     }
 
@@ -74,6 +81,11 @@ impl Transport {
         }
         policy
     }
+}
+
+/// The rate on the wire when the processors compress as fast as they can.
+pub(crate) fn compressed_rate(rates: &Rates) -> BitsPerSec {
+    BitsPerSec(rates.compression.0 * u64::from(COMPRESSED_PERCENT) / 100)
 }
 
 impl World {

@@ -475,7 +475,8 @@ impl World {
             let (port, wire) = (self.cluster_port(host, network)?, &self.networks[network]);
             let is_plain =
                 self.vm_of(host).is_none() && !self.is_converged() && !self.has_adapter_faults(network);
-            let is_clear = is_plain && wire.carries_addresses() && wire.cuts.is_empty();
+            let is_clear =
+                is_plain && self.nics.stray.is_empty() && wire.carries_addresses() && wire.cuts.is_empty();
             Some(Outlet { host, network, port, is_clear })
         })
     }

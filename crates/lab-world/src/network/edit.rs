@@ -115,6 +115,7 @@ impl World {
         self.network_part().former_nics.push((id, nic));
         self.network_part().nics.remove(id);
         self.network_part().nics.additional.remove(&id);
+        self.network_part().nics.stray.remove(&id);
         self.forget_removed_adapters();
         self.forget_ports();
         self.on_adapters_changed(host, cx);

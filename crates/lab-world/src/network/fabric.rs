@@ -61,7 +61,11 @@ impl World {
         let networks = [network, self.network_of_teams(network)];
         self.nics.ids_of(host).find(|id| {
             let nic = &self.nics[*id];
-            networks.contains(&nic.network) && nic.has_address() && zoned(*id) && self.gets_through(*id)
+            networks.contains(&nic.network)
+                && nic.has_address()
+                && self.stray_subnet(*id).is_none()
+                && zoned(*id)
+                && self.gets_through(*id)
         })
     }
 

@@ -28,6 +28,7 @@ pub(crate) struct Port {
     vlan: Option<u16>,
     /// The adapter is plugged into a switch that is linked to that of its network, and works without that one.
     is_elsewhere: bool,
+    stray_subnet: Option<std::net::Ipv4Addr>,
 }
 
 impl Port {
@@ -39,7 +40,8 @@ impl Port {
         let is_up = network.carries_addresses() || self.is_elsewhere && to.is_elsewhere;
         let across = self.outside.0 && to.outside.1 && is_up && is_whole(self.host, to.host);
         let is_one_vlan = self.vlan.zip(to.vlan).is_none_or(|(from, to)| from == to);
-        self.own.0 && to.own.1 && (inside || across) && is_one_vlan && is_whole(self.machine, to.machine)
+        let is_addressed = is_one_vlan && self.stray_subnet == to.stray_subnet;
+        self.own.0 && to.own.1 && (inside || across) && is_addressed && is_whole(self.machine, to.machine)
     }
 }
 
@@ -59,6 +61,7 @@ impl World {
             outside: (true, true),
             vlan: None,
             is_elsewhere: false,
+            stray_subnet: self.stray_subnet(nic),
         };
         Some(if is_guest || self.is_converged() { self.with_uplink(plain, nic, is_guest) } else { plain })
     }

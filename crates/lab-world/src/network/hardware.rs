@@ -147,7 +147,7 @@ impl World {
 
     /// The next address of a subnet that nobody has, from .11 on: `10.0.1.0/24` gives `10.0.1.11`. Once the subnet is
     /// full, it is an automatic private address (RFC 3927).
-    pub(crate) fn free_address(&self, network: lab_units::NetworkId) -> Name {
+    pub fn free_address(&self, network: lab_units::NetworkId) -> Name {
         let subnet = self.networks[network].subnet.as_str();
         let written = subnet.split('/').next().and_then(bits_of).unwrap_or_default();
         let mask = u32::MAX << (32 - prefix_of(subnet));
@@ -219,10 +219,12 @@ impl World {
 
     pub(crate) fn set_address(&mut self, nic: NicId, address: Name, cx: &mut Cx<'_>) {
         self.release_address(&address, self.nics[nic].host);
+        let (former, was_stray) = (self.subnet_of_adapter(nic), self.stray_subnet(nic).is_some());
         self.network_part().nics.change(nic).address = address;
+        self.note_new_subnet(nic, former);
         self.on_adapters_changed(self.nics[nic].host, cx);
         // Only an adapter under or on a virtual switch may have had no address, or one on another network.
-        if self.is_converged() {
+        if self.is_converged() || was_stray || self.stray_subnet(nic).is_some() {
             self.on_storage_changed(cx);
         }
     }

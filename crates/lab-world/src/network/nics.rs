@@ -1,8 +1,9 @@
 //! Network adapters, indexed by host because every message looks up two of them.
 
+use std::net::Ipv4Addr;
 use std::ops::{Deref, Index};
 
-use lab_units::map::Set;
+use lab_units::map::{Map, Set};
 use lab_units::{Arena, HostId, NetworkId, NicId, Shared};
 
 use crate::state::Nic;
@@ -22,6 +23,9 @@ pub struct Nics {
     of_host: Shared<Vec<Vec<NicId>>>,
     /// The adapters that are not their host's first in their subnet. Cached, so that messages need not parse addresses.
     pub(super) additional: Shared<Set<NicId>>,
+    /// The adapters that were given an address outside the subnet of their switch, each with its own subnet. They have
+    /// no router.
+    pub(super) stray: Shared<Map<NicId, Ipv4Addr>>,
 }
 
 impl Nics {

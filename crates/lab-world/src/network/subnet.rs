@@ -75,6 +75,7 @@ impl World {
 
     /// Notes which adapters of a machine come after another one in the same subnet.
     pub(super) fn find_additional_adapters(&mut self, machine: HostId) {
+        self.forget_corrected_addresses(machine);
         let mut subnets = Vec::new();
         for nic in Vec::from_iter(self.nics.ids_of(machine)) {
             let subnet = self.subnet_of_adapter(nic);
@@ -86,6 +87,33 @@ impl World {
                 _ = if is_additional { all.insert(nic) } else { all.remove(&nic) };
             }
         }
+    }
+
+    /// Notes whether an adapter that has just left the subnet `former` is now outside that of its switch. Within a routed
+    /// subnet it keeps its router.
+    pub(super) fn note_new_subnet(&mut self, nic: NicId, former: Option<Subnet>) {
+        let own = self.subnet_of_adapter(nic);
+        if let Some(own) = own.filter(|_| own != former) {
+            self.network_part().nics.stray.insert(nic, own.address);
+        }
+        self.forget_corrected_addresses(self.nics[nic].host);
+    }
+
+    pub(super) fn forget_corrected_addresses(&mut self, machine: HostId) {
+        let is_corrected = |(nic, noted): &(&NicId, &Ipv4Addr)| {
+            let Some(adapter) = self.nics.get(**nic).filter(|it| it.host == machine) else { return false };
+            let own = self.subnet_of_adapter(**nic);
+            own.is_none_or(|it| it.address != **noted) || own == self.subnet_of_switch(adapter.network)
+        };
+        for nic in Vec::from_iter(self.nics.stray.iter().filter(is_corrected).map(|it| *it.0)) {
+            self.network_part().nics.stray.remove(&nic);
+        }
+    }
+
+    /// The subnet of an adapter that has no router, if it is not that of its switch. Such an adapter reaches only the
+    /// others in that subnet (facts: networks A9).
+    pub fn stray_subnet(&self, nic: NicId) -> Option<Ipv4Addr> {
+        self.nics.stray.get(&nic).copied()
     }
 
     /// Before 2016 a cluster uses only a node's first adapter in each subnet, even while that one is down (facts:

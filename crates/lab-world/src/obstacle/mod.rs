@@ -43,6 +43,8 @@ pub enum Obstacle {
     },
     /// Two adapters, each with its VLAN. 0 stands for untagged frames.
     VlansDiffer([(NicId, u32); 2]),
+    /// The adapter's address is outside the subnet of its network, and it has no router.
+    WrongSubnet(NicId),
     /// The cluster's performance filter on this adapter of a host drops the heartbeats of guests.
     PerformanceFilter(NicId),
     /// Client for Microsoft Networks or File and Printer Sharing is not bound to the adapter.

@@ -141,6 +141,12 @@ impl World {
             let tags = [(from, self.tag_of(from)?), (to, self.tag_of(to)?)];
             (tags[0].1 != tags[1].1).then_some(Obstacle::VlansDiffer(tags))
         };
+        let subnets = || {
+            let differ = self.stray_subnet(from) != self.stray_subnet(to);
+            ends.into_iter()
+                .find(|nic| differ && self.stray_subnet(*nic).is_some())
+                .map(Obstacle::WrongSubnet)
+        };
         let is_off = |it: &HostId| self.hosts.get(*it).is_none_or(|host| host.power == Power::Off);
         let off = hosts.into_iter().chain(machines).find(is_off).map(Obstacle::HostOff);
         off.or_else(|| ends.into_iter().find_map(|nic| self.switched_off(nic)))
@@ -148,6 +154,7 @@ impl World {
             .or_else(|| stuck(from, to))
             .or_else(across)
             .or_else(vlans)
+            .or_else(subnets)
             .or_else(|| cut(machines))
     }
 }

@@ -75,6 +75,7 @@ impl World {
             }
             Some(nic) => self
                 .adapter_obstacle(nic)
+                .or(self.stray_subnet(nic).map(|_| Obstacle::WrongSubnet(nic)))
                 .or(is_fabric.then_some(Obstacle::NotZoned { host, fabric: portal }))?,
             None => self.lack_of_adapter(host, portal),
         })

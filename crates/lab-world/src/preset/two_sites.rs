@@ -18,8 +18,8 @@ use super::cluster::{SETTLE, machine, software};
 use crate::command::{ArrayKind, ArraySpec, Command, LunSpec, VmAction, VmSpec};
 use crate::service::{ServiceKind, ServiceSpec};
 use crate::sites::{STORAGE_REPLICA, enable_listener_rule};
-use crate::upkeep::Upkeep;
 use crate::upkeep::edit::{Edit, HostEdit, Stored, VmEdit};
+use crate::upkeep::{Upkeep, VmChange};
 
 /// How a VM is protected against the loss of its site.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -61,6 +61,8 @@ const VOLUME: &str = r"C:\ClusterStorage\Volume1";
 const SQL1: VmId = VmId(0);
 const REPLICA: VmId = VmId(1);
 const WRITES: BitsPerSec = BitsPerSec::mega(16);
+/// The data on the disk of SQL1. It decides when the initial copy ends, and so the times of all cycles in stored runs.
+const DATA: Bytes = Bytes(15_639_560_483);
 
 /// The ids of what stands in one site.
 #[derive(Clone, Copy)]
@@ -255,6 +257,7 @@ fn hyper_v_replica() -> Vec<Vec<Command>> {
         let orders = [Order::AddBroker(ServiceId(room.0)), Order::SetListener(room.hosts()[0], listener)];
         orders.map(Command::from).into_iter().chain(room.hosts().map(enable_listener_rule))
     };
+    let fill = Command::Upkeep(Upkeep::Vm(SQL1, VmChange::DiskData(DATA)));
     let server = Server::Broker(ServiceId(1));
     let enable = [
         Order::Enable { vm: SQL1, server, settings: Settings::default(), excluded: Vec::new() },
@@ -263,7 +266,7 @@ fn hyper_v_replica() -> Vec<Vec<Command>> {
     let connect = Edit::Vm(REPLICA, VmEdit::Connect("Network Adapter".into(), Some(SWITCH.into())));
     vec![
         ROOMS.map(role).into(),
-        ROOMS.into_iter().flat_map(receive).chain(enable.map(Command::from)).collect(),
+        ROOMS.into_iter().flat_map(receive).chain([fill]).chain(enable.map(Command::from)).collect(),
         vec![Command::Upkeep(Upkeep::Edit(connect))],
     ]
 }

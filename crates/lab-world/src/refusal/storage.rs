@@ -37,6 +37,10 @@ refusals! {
                 virtual machine highly available.",
             remedy "Set the DVD drive to None. For a disk, grant it to every node and rescan. Then refresh again.",
             rule "S3-38, S3-50, S3-51";
+        PassThroughNotClustered { lun: Name, vm: Name }
+            => "The configuration of {vm} cannot be refreshed, because its pass-through disk {lun} is not in the cluster.",
+            remedy "Add the disk with Add-ClusterDisk, take it offline, and refresh again.",
+            rule "facts: storage §7";
         NotBootable(vm: Name)
             => "{vm} has no boot disk. A generation 1 VM needs an IDE disk smaller than 2047.5 GB.",
             remedy "Attach a disk smaller than 2047.5 GB with -ControllerType IDE, or use a generation 2 VM, \

@@ -7,7 +7,7 @@ use lab_units::{Bytes, ClusterId, HostId, Name, ServiceId, VmId};
 use super::refusal::{
     BROKER, KERBEROS, NO_CONNECTION, NO_DISK, NO_FOLDER, NOT_AUTHORIZED, SAME_SERVER, VERSION,
 };
-use super::{Action, Contact, Pair, PairId, Reach, ReceiverId, Replication, Rules, Server, Settings};
+use super::{Action, Contact, Disks, Pair, PairId, Reach, ReceiverId, Replication, Rules, Server, Settings};
 use crate::command::Feature;
 use crate::event::VmStop;
 use crate::limits::{Limit, admit_count};
@@ -122,7 +122,7 @@ impl World {
         }
     }
 
-    fn opens_port(&self, host: HostId, port: u32) -> bool {
+    pub(super) fn opens_port(&self, host: HostId, port: u32) -> bool {
         let state = |rule: &str| self.stored(Owner::Host(host), rule, FIREWALL_RULE_ENABLED);
         let allows = |rule: &str| match rule.split(' ').collect::<Vec<_>>()[..] {
             ["Inbound", protocol, ports, ..] => {
@@ -137,7 +137,7 @@ impl World {
     }
 
     /// Connects as a primary would, and returns the folder for its replicas (facts: replication H2 to H4, L2).
-    fn connect_to_receiver(
+    pub(super) fn connect_to_receiver(
         &self,
         model: &Replication,
         from: HostId,
@@ -248,8 +248,15 @@ impl World {
         if let Some(path) = excluded.iter().find(|path| !is_optional(path)) {
             NO_DISK.with(format!("'{path}' is not a data disk of {}.", vm.name))?;
         }
-        let included = drives.iter().filter(|it| !excluded.iter().any(|path| it.file.path.is(path.as_str())));
-        let size = model.receiving(id).map_or_else(|| included.map(|it| it.file.size).sum(), |it| it.size);
+        let mut disks = Disks { excluded: excluded.to_vec(), ..Disks::default() };
+        for drive in drives.iter().filter(|it| !excluded.iter().any(|path| it.file.path.is(path.as_str()))) {
+            let (data, padding) = self.data_and_padding(drive);
+            (disks.size, disks.data) = (disks.size + drive.file.size, disks.data + data);
+            disks.padding = disks.padding + padding;
+        }
+        if let Some(upstream) = model.receiving(id) {
+            disks = Disks { excluded: disks.excluded, ..upstream.disks };
+        }
         let before = model.clone();
         // The next report completes the contact.
         let contact = Contact {
@@ -261,7 +268,7 @@ impl World {
             reach: Reach::Open,
             room: UNLIMITED,
         };
-        model.enable(&vm.name, [id, self.vms.next_id()], (size, excluded.to_vec()), settings, contact)?;
+        model.enable(&vm.name, [id, self.vms.next_id()], disks, settings, contact)?;
         self.place_for_replica(&before, id, server, settings.port).map(drop)
     }
 
@@ -269,6 +276,7 @@ impl World {
     pub(super) fn create_replica(&mut self, primary: VmId, host: HostId, folder: &Name, cx: &mut Cx<'_>) {
         let replica =
             self.add_copy_of_vm(primary, self.vms[primary].name.clone(), host, replica_path(folder), cx);
+        self.share_identity(replica, primary);
         if let Some(cluster) = self.cluster_of(host) {
             self.with_focus(Some(cluster), |world| world.add_vm_role(replica, cx));
         }

@@ -7,6 +7,7 @@
 //! then compete with all other traffic (`compute/site_traffic.rs`). A replica is an ordinary VM with the name of its
 //! primary. A replicated volume keeps its `LunId` when the direction changes: the disks behind the two ids are swapped.
 
+mod holdup;
 mod hyper_v;
 mod loss;
 mod orders;
@@ -16,6 +17,7 @@ mod watch;
 
 use std::sync::Arc;
 
+pub use holdup::Holdup;
 pub use hyper_v::{FIREWALL_RULE, FIREWALL_RULE_ENABLED, LISTENER_RULE, enable_listener_rule};
 use lab_kernel::{Digest, SimTime};
 pub use lab_replica::*;

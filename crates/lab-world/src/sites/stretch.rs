@@ -18,12 +18,29 @@ const STORAGE_AFFINITY: SimDuration = SimDuration::from_secs(60);
 /// The cluster's unfinished work after a change of direction, or after the return of a site.
 #[derive(Clone, Copy, Debug, Hash)]
 pub(super) struct Placement {
-    pub(super) due: SimTime,
     volume: LunId,
     /// The new owner, if the direction has changed.
     owner: Option<HostId>,
-    /// With none left, the disks are in place, and only the VMs have yet to follow.
-    polls: u32,
+    stage: Stage,
+}
+
+#[derive(Clone, Copy, Debug, Hash)]
+enum Stage {
+    /// The disks are changing sides. The cluster looks at them again at this time, and so many times more.
+    Moving(SimTime, u32),
+    /// The disks could not be placed while these members reached the volume. The cluster tries again once that changes.
+    Stuck(NodeSet),
+    /// The disks are in place, and the VMs follow at this time.
+    VmsFollow(SimTime),
+}
+
+impl Placement {
+    pub(super) const fn due(&self) -> Option<SimTime> {
+        match self.stage {
+            Stage::Moving(time, _) | Stage::VmsFollow(time) => Some(time),
+            Stage::Stuck(_) => None,
+        }
+    }
 }
 
 impl World {
@@ -80,7 +97,8 @@ impl World {
                 self.follow_reversal(volume, owner, cx);
             }
         }
-        let due: Vec<_> = self.site_wiring_mut().placements.extract_if(.., |it| it.due <= cx.now()).collect();
+        let is_due = |it: &Placement| it.due().is_none_or(|time| time <= cx.now());
+        let due: Vec<_> = self.site_wiring_mut().placements.extract_if(.., |it| is_due(it)).collect();
         for placement in due {
             self.with_focus(self.cluster_of_disk(placement.volume), |world| {
                 let next = world.continue_placement(placement, cx);
@@ -93,33 +111,54 @@ impl World {
         if self.clustered(volume) {
             let placements = &mut self.site_wiring_mut().placements;
             let earlier = placements.extract_if(.., |it| it.volume == volume).last().and_then(|it| it.owner);
-            placements.push(Placement { due: now, volume, owner: owner.or(earlier), polls: PLACEMENT_POLLS });
+            placements.push(Placement {
+                volume,
+                owner: owner.or(earlier),
+                stage: Stage::Moving(now, PLACEMENT_POLLS),
+            });
         }
     }
 
     fn continue_placement(&mut self, placement: Placement, cx: &mut Cx<'_>) -> Option<Placement> {
         let it =
             self.model().partnership_of(placement.volume).filter(|it| self.clustered(it.volume))?.clone();
-        if placement.polls == 0 {
-            self.bring_vms_to_volume(&it, cx);
-            return None;
-        }
+        let able = self.members_reaching(it.volume);
+        let polls = match placement.stage {
+            Stage::Moving(_, polls) => polls,
+            Stage::Stuck(before) if able == before || able.is_empty() => {
+                return Some(Placement { stage: Stage::Stuck(able), ..placement });
+            }
+            Stage::Stuck(_) => PLACEMENT_POLLS,
+            Stage::VmsFollow(_) => {
+                self.bring_vms_to_volume(&it, cx);
+                return None;
+            }
+        };
         let disks = [it.volume, it.copy, it.source.log, it.destination.log];
         let orders: Vec<_> =
             disks.into_iter().filter_map(|lun| self.next_step_for(lun, placement.owner)).collect();
-        // During a regroup no disk has a next step, although none is in place yet.
-        let is_settled = orders.is_empty() && self.answering().and_then(|it| self.current_view(it)).is_some();
+        // No disk has a next step during a regroup, or while the volume's site is out of the cluster.
+        let is_settled = orders.is_empty() && !able.is_empty();
         orders.into_iter().flatten().for_each(|order| self.send_order(order, cx));
         if !is_settled {
+            let again = |left| Stage::Moving(cx.now() + PLACEMENT_POLL, left);
             return Some(Placement {
-                due: cx.now() + PLACEMENT_POLL,
-                polls: placement.polls - 1,
+                stage: polls.checked_sub(1).map_or(Stage::Stuck(able), again),
                 ..placement
             });
         }
         placement.owner?;
         self.start_failed_vms(&it, cx);
-        Some(Placement { due: cx.now() + STORAGE_AFFINITY, polls: 0, ..placement })
+        Some(Placement { stage: Stage::VmsFollow(cx.now() + STORAGE_AFFINITY), ..placement })
+    }
+
+    fn members_reaching(&self, lun: LunId) -> NodeSet {
+        let members = self.answering().and_then(|it| self.current_view(it)).unwrap_or_default();
+        members
+            .into_iter()
+            .filter(|it| self.reaches_lun(*it, lun))
+            .filter_map(|it| self.node_of(it))
+            .collect()
     }
 
     /// The roles that failed for lack of their volume start as soon as it is back. Assumed.

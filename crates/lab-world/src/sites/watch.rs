@@ -3,6 +3,7 @@
 use lab_kernel::SimTime;
 use lab_units::{BitsPerSec, Bytes, LunId, VmId};
 
+use super::stretch::Placement;
 use super::{Event as SitesEvent, Partnership, VolumeEvent, Wiring};
 use crate::Event;
 use crate::compute::site_traffic::{Routes, rates_by_sender};
@@ -146,8 +147,13 @@ impl World {
     fn schedule_sites_wake(&mut self, cx: &mut Cx<'_>) {
         let wiring = self.site_wiring_mut();
         let pending = wiring.wake.filter(|time| *time > cx.now());
-        let wake =
-            wiring.placements.iter().map(|it| it.due).chain(wiring.model.next_wake()).chain(pending).min();
+        let wake = wiring
+            .placements
+            .iter()
+            .filter_map(Placement::due)
+            .chain(wiring.model.next_wake())
+            .chain(pending)
+            .min();
         wiring.wake = wake;
         if let Some(wake) = wake.filter(|_| wake != pending) {
             cx.at(wake, Due::Sites);

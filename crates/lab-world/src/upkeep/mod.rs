@@ -47,7 +47,7 @@ commands! { |world, now, cx|
             run {
                 let spec = admitted(world.with_disk_in(&spec, &path));
                 let vm = world.vms.next_id();
-                world.mark_as_blank(vm);
+                world.set_installed_data(vm, lab_units::Bytes::ZERO);
                 world.set_disk_path(vm, path);
                 world.create_vm(spec, generation, version, cx);
                 world.on_drives_changed(vm, cx);

@@ -16,13 +16,26 @@ fn common_networks(world: &World, hosts: &[HostId]) -> Vec<NetworkId> {
     world.networks.ids().filter(|id| everyone(*id) && !world.is_kept_for_storage(hosts, *id)).collect()
 }
 
+/// Names the host at fault, if all others have a network in common.
+fn without_common_network(world: &World, hosts: &[HostId]) -> Line {
+    let is_at_fault = |host: &&HostId| {
+        let others = Vec::from_iter(hosts.iter().copied().filter(|other| other != *host));
+        others.len() > 1 && !common_networks(world, &others).is_empty()
+    };
+    match Vec::from_iter(hosts.iter().filter(is_at_fault))[..] {
+        [host] => {
+            let name = world.host_name(*host);
+            let text = format!("No network connects {name} to all other nodes, not counting storage.");
+            Line::new(&[Subject::Host(*host)], text)
+        }
+        _ => Line::plain("No network connects all nodes, not counting storage."),
+    }
+}
+
 /// A single network is a single point of failure: a warning (facts: validation §5).
 pub(super) fn configuration(world: &World, hosts: &[HostId]) -> Verdict {
     match common_networks(world, hosts).as_slice() {
-        [] => Verdict {
-            outcome: Outcome::Failed,
-            lines: vec![Line::plain("No network connects all nodes, not counting storage.")],
-        },
+        [] => Verdict { outcome: Outcome::Failed, lines: vec![without_common_network(world, hosts)] },
         [only] => Verdict {
             outcome: Outcome::Warning,
             lines: vec![Line::new(
@@ -54,12 +67,31 @@ pub(super) fn addresses(world: &World, hosts: &[HostId]) -> Verdict {
                 );
                 lines.push(Line::new(&[Subject::Nic(id)], text));
             } else {
+                lines.extend(wrong_subnet(world, id));
                 lines.extend(earlier.iter().find_map(|first| shared_subnet(world, *first, id)));
                 earlier.push(id);
             }
         }
     }
     Verdict::unless(lines, outcome, "No address is in use twice.")
+}
+
+/// An adapter may leave the subnet of its switch only together with everything else on it (facts: networks A9).
+fn wrong_subnet(world: &World, id: NicId) -> Option<Line> {
+    let (nic, own) = (&world.nics[id], world.stray_subnet(id)?);
+    let mut others = world.nics.iter().filter(|(_, it)| it.network == nic.network && it.has_address());
+    let is_cut_off = others.any(|(other, _)| world.stray_subnet(other) != Some(own))
+        || world.arrays.values().any(|array| array.portals().any(|it| it == nic.network));
+    let network = &world.networks[nic.network];
+    let text = format!(
+        "The adapter {} of {} has the address {}, which is outside the subnet {} of the network {}.",
+        nic.name,
+        world.host_name(nic.host),
+        nic.address,
+        network.subnet,
+        network.name
+    );
+    is_cut_off.then(|| Line::new(&[Subject::Nic(id)], text))
 }
 
 fn duplicate_address_lines(world: &World) -> Vec<Line> {
@@ -101,25 +133,32 @@ pub(super) fn apart(world: &World, one: HostId, other: HostId) -> Line {
 
 /// Two nodes that only one network connects have a single point of failure, too (facts: validation §5).
 pub(super) fn communication(world: &World, hosts: &[HostId]) -> Verdict {
-    let networks = common_networks(world, hosts);
+    let has_several = common_networks(world, hosts).len() > 1;
+    let networks = Vec::from_iter(world.networks.ids().filter(|id| !world.is_kept_for_storage(hosts, *id)));
     let mut deaf = Vec::new();
     let mut lone: Set<NetworkId> = Set::new();
     for (index, a) in hosts.iter().enumerate() {
         for b in &hosts[index + 1..] {
-            let talk = |network: &NetworkId| {
-                world.cluster_path(*a, *b, *network) && world.cluster_path(*b, *a, *network)
+            let talk = |network: &&NetworkId| {
+                world.cluster_path(*a, *b, **network) && world.cluster_path(*b, *a, **network)
             };
-            let talking: Vec<NetworkId> = networks.iter().filter(|network| talk(network)).copied().collect();
-            if let ([only], true) = (talking.as_slice(), networks.len() > 1) {
-                lone.insert(*only);
-            }
-            if talking.is_empty() {
-                deaf.push(apart(world, *a, *b));
+            match Vec::from_iter(networks.iter().filter(talk))[..] {
+                [] => deaf.push([*a, *b]),
+                [only] if has_several => _ = lone.insert(*only),
+                _ => (),
             }
         }
     }
     if !deaf.is_empty() {
-        return Verdict { outcome: Outcome::Failed, lines: deaf };
+        // Of two hosts, the one that reaches fewer others is at fault.
+        let mut misses: Map<HostId, usize> = Map::new();
+        deaf.iter().flatten().for_each(|host| *misses.entry(*host).or_default() += 1);
+        let line = |pair: &[HostId; 2]| {
+            let most = misses[&pair[0]].max(misses[&pair[1]]);
+            let at_fault = pair.iter().filter(|host| misses[*host] == most);
+            Line { about: at_fault.copied().map(Subject::Host).collect(), ..apart(world, pair[0], pair[1]) }
+        };
+        return Verdict { outcome: Outcome::Failed, lines: deaf.iter().map(line).collect() };
     }
     let single = |network: &NetworkId| {
         let name = &world.networks[*network].name;

@@ -312,6 +312,7 @@ kinds! { |d|
     1, Upkeep(Upk::Vm(_, VmChange::Startup(_))) => {
         vm_change(d, |d| VmChange::Startup(SimDuration::from_secs(d.one_of([20, 240]))))?
     };
+    1, Upkeep(Upk::Vm(_, VmChange::DiskData(_))) => vm_change(d, |d| VmChange::DiskData(Bytes::gib(d.one_of([0, 20]))))?;
     1, Upkeep(Upk::Vm(_, VmChange::Boot(_))) => vm_change(d, |d| VmChange::Boot(SimDuration::from_secs(d.one_of([0, 90]))))?;
     1, Upkeep(Upk::Vm(_, VmChange::Protected(_))) => vm_change(d, |d| VmChange::Protected(d.flag()))?;
     1, Upkeep(Upk::Vm(_, VmChange::Monitor(..))) => {

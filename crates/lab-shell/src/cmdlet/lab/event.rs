@@ -1,7 +1,7 @@
 //! The events of a run, and their causes.
 
 use lab_cluster::ClusterEvent;
-use lab_explain::{NamedAnswer, Remedy, Timeline, why_named_in, why_numbered};
+use lab_explain::{NamedAnswer, Timeline, why_named_in, why_numbered};
 use lab_kernel::{EventId, SimTime};
 use lab_script::format::view::Shape;
 use lab_units::ClusterId;
@@ -14,7 +14,7 @@ use super::{level_word, span, time_of};
 use crate::cmdlet::prelude::*;
 use crate::cmdlet::target_cluster::implied_cluster;
 use crate::cmdlet::windows::cluster::{CLUSTER_NAME, find_network, group_of_resource, witness_name};
-use crate::mirror;
+use crate::remedy_line;
 use crate::value::number::to_int;
 
 pub(super) const GET_EVENT: Cmdlet = Cmdlet {
@@ -128,7 +128,8 @@ fn show_why(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             .chain(words.now)
             .collect(),
     };
-    let commands = answer.remedy.as_ref().and_then(|it| command_line(run.world(), it));
+    let commands =
+        answer.remedy.as_ref().and_then(|it| remedy_line(run.session(), it)).map(|it| format!("  {it}"));
     lines.into_iter().chain(words.copies).chain(words.remedy).chain(commands).for_each(|line| run.host(line));
     for step in answer.steps {
         let is_cause = answer.causes.iter().any(|cause| cause.event == Some(step.event.id));
@@ -145,15 +146,6 @@ fn show_why(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         run.emit(object);
     }
     Ok(())
-}
-
-/// The remedy as a line to type; `None` if it has no commands.
-fn command_line(world: &World, remedy: &Remedy) -> Option<String> {
-    let lines = remedy.instructions().iter().flat_map(|it| {
-        let wait = (!it.wait.is_zero()).then(|| mirror::wait(it.wait));
-        wait.into_iter().chain([mirror::line(world, &it.command)])
-    });
-    lines.reduce(|all, next| format!("{all}; {next}")).map(|all| format!("  {all}"))
 }
 
 fn lines_of(Timeline { lines, summary }: Timeline, now: Option<String>) -> Vec<String> {

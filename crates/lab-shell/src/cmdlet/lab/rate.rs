@@ -14,7 +14,7 @@ pub(super) const GET: Cmdlet = Cmdlet {
     examples: &[
         Example {
             script: "Get-LabRate | Format-Table Name, Value",
-            output: "Name            Value\n----            -----\nMigrationStream 2.7 Gbps\nCompression     4 Gbps\nVMSave          1.2 Gbps\nGuestBoot       30 s\nHostBoot        60 s\nUpdateInstall   5 min",
+            output: "Name            Value\n----            -----\nMigrationStream 6.4 Gbps\nCompression     8 Gbps\nVMSave          1.2 Gbps\nGuestBoot       30 s\nHostBoot        60 s\nUpdateInstall   5 min",
         },
         Example {
             script: "Get-LabRate HostBoot | Format-List Seconds, Source, Meaning",

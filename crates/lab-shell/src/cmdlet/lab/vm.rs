@@ -25,6 +25,11 @@ pub(super) const SET_VM: Cmdlet = Cmdlet {
             "How long the guest takes to boot after a cold start. The default is 30s.",
         ),
         Param::new(
+            "DiskData",
+            Kind::Size,
+            "How much data the VM's first disk holds. An initial replication sends only this data.",
+        ),
+        Param::new(
             "DomainController",
             Kind::Bool,
             "Makes the VM a domain controller. The domain then depends entirely on such VMs.",
@@ -46,6 +51,7 @@ fn set_vm(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         run.bytes("MemoryDemand").map(VmChange::Demand),
         time("StartupTime").map(VmChange::Startup),
         time("BootTime").map(VmChange::Boot),
+        run.bytes("DiskData").map(VmChange::DiskData),
         run.truth("DomainController").map(VmChange::Controller),
     ];
     if changes.iter().all(Option::is_none) {

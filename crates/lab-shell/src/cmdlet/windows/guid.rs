@@ -31,6 +31,11 @@ pub(super) fn guid_bits(seed: u64, kind: GuidKind, number: u32) -> u128 {
     u128::from(high) << 64 | u128::from(low)
 }
 
+/// The number from which a VM's GUID is derived. A replica has that of its primary (facts: replication H21).
+pub(super) fn vm_number(world: &World, vm: lab_units::VmId) -> u32 {
+    world.vms.get(vm).map_or(vm, |it| it.identity).0
+}
+
 pub(super) fn guid(seed: u64, kind: GuidKind, number: u32) -> String {
     let bits = guid_bits(seed, kind, number);
     let (high, low) = ((bits >> 64) as u64, bits as u64);

@@ -1,12 +1,12 @@
 //! A live migration as a move.
 
-use lab_kernel::SimTime;
+use lab_kernel::{SimDuration, SimTime};
 use lab_units::bytes::PAGE_BYTES;
 use lab_units::{BitsPerSec, Bytes, MigrationId};
-use lab_world::World;
 use lab_world::precopy::Reason;
 use lab_world::state::{Migration, MigrationState};
 use lab_world::transport::Transport;
+use lab_world::{Bottleneck, World};
 
 use super::{Kind, Move, Outcome, Step, StepKind};
 use crate::migration::{failure_sentence, pass_rows};
@@ -21,6 +21,8 @@ pub struct MemoryCopy {
     /// The memory that the VM writes in a second.
     pub changes: Bytes,
     pub limit: RateLimit,
+    /// The part of the pause in which the destination takes the VM over. It does not depend on the memory.
+    pub handover: SimDuration,
     /// Why the passes ended.
     pub reason: Option<Reason>,
 }
@@ -51,6 +53,7 @@ pub fn of(world: &World, id: MigrationId, now: SimTime) -> Move {
         is_compressed: migration.transport == Transport::Compression,
         changes: Bytes(migration.work.per_second * PAGE_BYTES),
         limit: rate_limit(migration, rate),
+        handover: migration.policy.costs.handover,
         reason: migration.reason,
     };
     Move {
@@ -98,13 +101,18 @@ fn migration_steps(migration: &Migration, now: SimTime) -> Vec<Step> {
 
 fn rate_limit(migration: &Migration, rate: BitsPerSec) -> RateLimit {
     let reaches = |limit: BitsPerSec| rate.0 >= limit.0 / 100 * 95;
+    let is_alone = matches!(
+        migration.bottleneck,
+        Some((_, Bottleneck::Port(_) | Bottleneck::OneStream | Bottleneck::Compression))
+    );
     if migration.cut.is_some() {
         RateLimit::Cut
     } else if migration.policy.max_bandwidth.is_some_and(reaches) {
         RateLimit::Setting
     } else if reaches(migration.payload_rate()) {
         RateLimit::Network(migration.bandwidth)
-    } else if reaches(migration.transport_limit) {
+    } else if reaches(migration.transport_limit) || is_alone {
+        // A pass that began during the slow start of its connections reaches neither limit.
         RateLimit::Transport(migration.transport)
     } else {
         RateLimit::Sharing

@@ -184,9 +184,13 @@ impl Tools {
     fn repair(&self, repair: &Repair) -> Button {
         let commands = repair.commands.clone();
         let submit = move |tools: &Self| {
-            if let Err(reason) =
-                tools.lab.write(|lab| commands.iter().try_for_each(|it| lab.submit(it.clone())))
-            {
+            let outcome = tools.lab.write(|lab| {
+                let first = lab.session.played();
+                let outcome = commands.iter().try_for_each(|it| lab.submit(it.clone()));
+                lab.as_one_step(first);
+                outcome
+            });
+            if let Err(reason) = outcome {
                 tools.ui.write(|ui| ui.refuse(&reason));
             }
         };

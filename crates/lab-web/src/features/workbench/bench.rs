@@ -55,6 +55,8 @@ pub(super) struct Report {
     pub(super) lines: Vec<String>,
     /// The parts that it is about.
     pub(super) parts: Vec<Part>,
+    /// The gesture that waits for the user to accept this warning.
+    pub(super) pending: Option<Gesture>,
 }
 
 #[derive(Clone, Copy, PartialEq)]
@@ -99,16 +101,25 @@ impl Bench {
 
     pub(super) fn try_to_perform(&self, gesture: &Gesture) -> Result<(), Problem> {
         let plan = self.rehearse(gesture)?;
+        let is_asking = |it: &Report| it.mark == self.mark() && it.pending.as_ref() == Some(gesture);
+        let is_accepted = self.state.read(|state| state.report.as_ref().is_some_and(is_asking));
+        if let Some(sentence) = plan.warning.clone().filter(|_| !is_accepted) {
+            let (mark, parts, pending) = (self.mark(), vec![gesture.at], Some(gesture.clone()));
+            let report =
+                Report { mark, kind: ReportKind::Refused, sentence, lines: Vec::new(), parts, pending };
+            self.state.write(|state| state.report = Some(report));
+            return Ok(());
+        }
         let lines = self.lab.write(|lab| carry_out(lab, &plan));
         let kind = if plan.is_worth_watching { ReportKind::Started } else { ReportKind::Done };
         let parts = vec![plan.made.unwrap_or(gesture.at)];
-        let report = Report { mark: self.mark(), kind, sentence: plan.sentence, lines, parts };
+        let report = Report { mark: self.mark(), kind, sentence: plan.sentence, lines, parts, pending: None };
         self.state.write(|state| state.report = Some(report));
         Ok(())
     }
 
     pub(super) fn say(&self, kind: ReportKind, sentence: String, parts: Vec<Part>) {
-        let report = Report { mark: self.mark(), kind, sentence, lines: Vec::new(), parts };
+        let report = Report { mark: self.mark(), kind, sentence, lines: Vec::new(), parts, pending: None };
         self.state.write(|state| state.report = Some(report));
     }
 

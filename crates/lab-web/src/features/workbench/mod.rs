@@ -45,7 +45,7 @@ impl View {
         let world = lab.session.world();
         Self {
             picture: Picture::of(world),
-            needs: lab_workbench::needs::of(world, lab.version()),
+            needs: lab_workbench::needs::of(&lab.session, lab.version()),
             mark: lab.command_mark(),
             offers_help: lab.lesson.is_none(),
         }

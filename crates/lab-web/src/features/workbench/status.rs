@@ -23,6 +23,11 @@ impl Painter<'_> {
             Button::text("Watch in Datacenter", self.bench.ui.callback(|ui, ()| ui.open("datacenter")));
         let show =
             Button::text("Show me", self.bench.callback(|bench, ()| demonstration::show_next_step(bench)));
+        let question = report.and_then(|it| Some((it.pending.clone()?, it.mark))).map(|(gesture, mark)| {
+            let accept = self.bench.callback(move |bench, ()| bench.perform(&gesture, mark));
+            let cancel = self.bench.state.callback(|state, ()| state.report = None);
+            html! { <>{ Button::text("Do it anyway", accept).html() }{ Button::text("Cancel", cancel).html() }</> }
+        });
         html! {
             <section class="bench-status" aria-label="Result">
                 <div>
@@ -30,6 +35,7 @@ impl Painter<'_> {
                     if is_started { { story.clone() } }
                     if let Some(lines) = lines { <code title={lines.clone()}>{ "PS> " }{ command_text(&lines) }</code> }
                 </div>
+                { for question }
                 if is_started { { watch.html() } }
                 if self.view.offers_help { { Button { weight: Weight::Primary, class: "show-me", ..show }.html() } }
             </section>

@@ -7,7 +7,7 @@ use lab_workbench::replication;
 use lab_world::command::{ArrayChange, ArrayKind, Feature, HostAccess, Licence, PathPolicy};
 use lab_world::converged::{NetworkEdit, TeamChange};
 use lab_world::multipath::Bus;
-use lab_world::state::Power;
+use lab_world::state::{Power, VmHome};
 use lab_world::upkeep::Upkeep;
 use lab_world::upkeep::edit::{Edit, HostEdit};
 use lab_world::{Command, World};
@@ -356,7 +356,14 @@ fn of_lun(world: &World, id: LunId) -> Vec<Action> {
             if !volume.maintenance {
                 actions.push(rare_action("Begin maintenance mode", Command::MaintainCsv { csv, on: true }));
             }
-            actions.push(safe_action("Remove from Cluster Shared Volumes", Command::RemoveCsv(csv)));
+            let users = world.vms.iter().filter(|(vm, _)| {
+                world.has_files_on(*vm, VmHome::Csv(csv)) && world.vm_instance(*vm).is_some()
+            });
+            let label = match lab_text::abridged_list(users.map(|(_, vm)| &vm.name)) {
+                names if names.is_empty() => "Remove from Cluster Shared Volumes".to_owned(),
+                names => format!("Remove from Cluster Shared Volumes, and interrupt {names}"),
+            };
+            actions.push(safe_action(label, Command::RemoveCsv(csv)));
         }
     }
     actions.push(safe_action("Refresh its volumes", Command::RefreshDisk(id)));

@@ -102,7 +102,7 @@ lab_units::late! { pub(crate) hooks {
         |world, nic| world.missing_vlan(&Endpoint::Adapter(nic)).is_none();
     reaches_users: fn(&World, VmId, NetworkId) -> bool = World::reaches_users;
     users_obstacle: fn(&World, VmId, NetworkId) -> Option<Obstacle> = World::obstacle_to_users;
-    bottleneck: fn(&World, u32, [HostId; 2]) -> Option<Bottleneck> = World::limit_behind;
+    bottleneck: fn(&World, u32, Option<[HostId; 2]>) -> Option<Bottleneck> = World::limit_behind;
     reaches_portal: fn(&World, VmId, HostId, &Name, NetworkId) -> bool = World::reaches_portal;
     first_with_subnet: fn(&World, NetworkId) -> NetworkId = World::first_with_subnet;
     network_of_guests: fn(&World, NetworkId) -> NetworkId = World::network_of_guests;

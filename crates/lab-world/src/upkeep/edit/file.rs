@@ -12,8 +12,8 @@ use crate::state::VmHome;
 use crate::upkeep::store::Place;
 use crate::world::{Cx, World};
 
-/// The key that says that the disk that a VM was created with began empty.
-const BLANK: &str = "DiskBlank";
+/// The key for the bytes with which the disk that a VM was created with began.
+const INSTALLED: &str = "DiskData";
 
 /// A change of disk files, by their paths.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -86,9 +86,18 @@ impl World {
         if self.devices.drives.contains(drive) {
             return self.contents(&drive.file).cloned().unwrap_or_default();
         }
-        let is_blank = self.stored(Owner::Vm(drive.vm), "", BLANK).is_some();
+        let given = self.stored(Owner::Vm(drive.vm), "", INSTALLED).and_then(|it| it.parse().ok());
         let windows = Bytes::gib(11 + u64::from(drive.vm.0) * 3 % 8).min(Bytes(drive.file.size.0 / 2));
-        Contents { installed: if is_blank { Bytes::ZERO } else { windows }, ..Contents::default() }
+        Contents { installed: given.map_or(windows, Bytes), ..Contents::default() }
+    }
+
+    /// The data that a disk of a VM holds, and the empty space in its file.
+    pub(crate) fn data_and_padding(&self, drive: &Drive) -> (Bytes, Bytes) {
+        let Contents { written, installed, .. } = self.contents_of(drive);
+        let by_guest = if drive.is_system { self.vms[drive.vm].files.size() } else { Bytes::ZERO };
+        let data = (DiskFile::HEADER + written + installed + by_guest).min(drive.file.size);
+        let length = self.file_of(drive).lengths.into_iter().sum::<Bytes>().min(drive.file.size);
+        (data, length.saturating_sub(data))
     }
 
     fn unattached_file(&self, vhd: &Vhd) -> DiskFile {
@@ -166,8 +175,9 @@ impl World {
         all.extend(contents.map(|contents| (vhd.home, vhd.path.clone(), contents)));
     }
 
-    pub(crate) fn mark_as_blank(&mut self, vm: VmId) {
-        self.store_whole(Place::Machine(Owner::Vm(vm)), BLANK, "True".into());
+    /// Sets what the disk that a VM was created with holds, apart from what the VM writes during the run.
+    pub(crate) fn set_installed_data(&mut self, vm: VmId, data: Bytes) {
+        self.store_whole(Place::Machine(Owner::Vm(vm)), INSTALLED, data.0.to_string().into());
     }
 
     pub(crate) fn move_contents(&mut self, from: &Vhd, to: &Vhd) {

@@ -11,7 +11,7 @@ use super::disks::vm_files::{check_storage, tidy};
 use super::vm::{OF_VM, VM_NAME, VM_OBJECT, on_each_vm, pass_thru_vm};
 use crate::cmdlet::prelude::*;
 use crate::cmdlet::windows::edit::{GivenParts, PASSTHRU, require};
-use crate::cmdlet::windows::guid::{GuidKind, guid, named_guid};
+use crate::cmdlet::windows::guid::{GuidKind, guid, named_guid, vm_number};
 use crate::cmdlet::windows::shared_folder::is_stand_in;
 use crate::cmdlet::windows::storage::get_volume::report_if_system_drive_is_full;
 
@@ -195,7 +195,7 @@ impl Exported {
             Some(at) => {
                 named_guid(world.seed, GuidKind::Checkpoint, id.0, vm.files.checkpoints[at].0.as_str())
             }
-            None => guid(world.seed, GuidKind::Vm, id.0).to_ascii_uppercase(),
+            None => guid(world.seed, GuidKind::Vm, vm_number(world, id)).to_ascii_uppercase(),
         };
         let adapters = world.vm_adapters(id);
         let limits_of = |it: &VmAdapter| world.bandwidth_of(&Endpoint::Vm(id, it.name.clone()));

@@ -3,7 +3,8 @@
 use lab_script::ops::sort_by_key;
 
 use super::vm::{
-    reaches_through_cluster, report_if_on_other_host, selected_vms, vm_objects, vm_with_id, vms_of_role,
+    reaches_through_cluster, report_if_on_other_host, selected_vms, vm_objects, vm_with_id, vm_with_id_on,
+    vms_of_role,
 };
 use crate::cmdlet::computer_names::hyper_v_clusters;
 use crate::cmdlet::prelude::*;
@@ -81,7 +82,8 @@ fn by_name(run: &mut Invocation<'_>) -> Result<Vec<VmId>, ErrorRecord> {
 
 /// Scripts ask one host after another to find a VM.
 fn with_id(run: &mut Invocation<'_>, id: &str) -> Result<VmId, ErrorRecord> {
-    let vm = vm_with_id(run.world(), id)?;
+    let asked = run.hosts_or_entered("ComputerName").unwrap_or_default();
+    let vm = vm_with_id_on(run.world(), id, &asked)?;
     let host = run.world().vm_place(vm);
     if run.value("ComputerName").is_some()
         && let hosts = run.hosts_or_entered("ComputerName")?

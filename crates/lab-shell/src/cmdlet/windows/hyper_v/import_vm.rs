@@ -12,7 +12,7 @@ use super::disks::vm_files::tidy;
 use super::export_vm::{CONFIGURATION, DISKS, Exported};
 use super::firmware::order_with_first;
 use super::metering::METERING;
-use super::vm::{vm_object, vm_with_id};
+use super::vm::{vm_object, vm_with_id_on};
 use crate::cmdlet::computer_names::computer;
 use crate::cmdlet::prelude::*;
 use crate::cmdlet::windows::edit::{all_or_nothing, setting};
@@ -107,7 +107,8 @@ fn on_host(run: &Invocation<'_>, host: HostId, path: &str) -> Result<String, Err
 
 fn check_id(run: &Invocation<'_>, host: HostId, exported: &Exported) -> Result<(), ErrorRecord> {
     let (world, keeps_id) = (run.world(), !run.flag("GenerateNewId"));
-    let twin = vm_with_id(world, &exported.id).ok().filter(|vm| keeps_id && world.vm_place(*vm) == host);
+    let twin =
+        vm_with_id_on(world, &exported.id, &[host]).ok().filter(|vm| keeps_id && world.vm_place(*vm) == host);
     twin.map_or(Ok(()), |twin| {
         let message =
             "The operation failed because a virtual machine with the same identifier already exists.";

@@ -16,7 +16,7 @@ use crate::cmdlet::prelude::*;
 use crate::cmdlet::windows::cluster::resources::resource::is_resource_of;
 use crate::cmdlet::windows::common::{answering_hosts, check_connection, time_span};
 use crate::cmdlet::windows::edit::not_found;
-use crate::cmdlet::windows::guid::{GuidKind, guid_bits};
+use crate::cmdlet::windows::guid::{GuidKind, guid_bits, vm_number};
 use crate::cmdlet::windows::load;
 use crate::live::{self, OfVm};
 use crate::types::enums;
@@ -491,13 +491,21 @@ pub(super) fn device_id(world: &World, vm: VmId, device: &str) -> String {
 }
 
 fn vm_guid(world: &World, vm: VmId) -> Value {
-    lab_script::dotnet::guid_of(guid_bits(world.seed, GuidKind::Vm, vm.0))
+    lab_script::dotnet::guid_of(guid_bits(world.seed, GuidKind::Vm, vm_number(world, vm)))
 }
 
 pub(crate) fn vm_with_id(world: &World, id: &str) -> Result<VmId, ErrorRecord> {
+    vm_with_id_on(world, id, &Vec::from_iter(world.node_hosts()))
+}
+
+/// Of a VM and its replicas, which share the identifier, the one on these hosts or in their cluster comes first.
+pub(crate) fn vm_with_id_on(world: &World, id: &str, hosts: &[HostId]) -> Result<VmId, ErrorRecord> {
     let bits = u128::from_str_radix(&id.replace(['-', '{', '}'], ""), 16).ok();
-    let found =
-        bits.and_then(|bits| world.vms.ids().find(|vm| guid_bits(world.seed, GuidKind::Vm, vm.0) == bits));
+    let has_id = |vm: &VmId| Some(guid_bits(world.seed, GuidKind::Vm, vm_number(world, *vm))) == bits;
+    let is_elsewhere = |vm: &VmId| {
+        hosts.iter().all(|host| world.receiver_id(*host) != world.receiver_id(world.vm_place(*vm)))
+    };
+    let found = world.vms.ids().filter(|_| bits.is_some()).filter(has_id).min_by_key(is_elsewhere);
     found.ok_or_else(|| {
         not_found(format!("No virtual machine has the identifier '{id}'."), "Get-VM returns it as Id.")
     })

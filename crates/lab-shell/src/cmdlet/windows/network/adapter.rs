@@ -490,7 +490,8 @@ fn set_address(run: &mut Invocation<'_>, adapter: &Listed) -> Result<(), ErrorRe
         return Err(invalid_argument("NotModelled", "The lab has no anycast addresses.", "Omit -Type."));
     }
     let holder = run.world().nic_with_address(&address);
-    let Some(edit) = address_edit(run.world(), nic, &address, run.count("PrefixLength")) else {
+    let has_router = run.value(GATEWAY.name).is_some();
+    let Some(edit) = address_edit(run.world(), nic, &address, run.count("PrefixLength"), has_router) else {
         let subnet = subnet(run.world(), nic);
         let fact = format!("The lab keeps this adapter in the subnet of its network, {subnet}.");
         return Err(invalid_argument(
@@ -509,7 +510,7 @@ fn set_address(run: &mut Invocation<'_>, adapter: &Listed) -> Result<(), ErrorRe
             false => "In the lab, the new address replaces the adapter's old one. Windows keeps a static address, unless you remove it first.",
 });
     }
-    if run.value(GATEWAY.name).is_some() {
+    if has_router {
         run.gap(
             "The lab has no routers, so it ignores -DefaultGateway.",
             "Hosts communicate only over networks that they share.",
@@ -519,11 +520,20 @@ fn set_address(run: &mut Invocation<'_>, adapter: &Listed) -> Result<(), ErrorRe
     Ok(())
 }
 
-/// The change that gives an adapter this address. Only a virtual adapter can move to another subnet.
-fn address_edit(world: &World, nic: NicId, address: &str, bits: Option<u32>) -> Option<HostEdit> {
+/// The change that gives an adapter this address. Only a virtual adapter can begin a new network. A physical one that
+/// leaves its subnet is cut off, unless it has a router, which the lab cannot give it.
+fn address_edit(
+    world: &World,
+    nic: NicId,
+    address: &str,
+    bits: Option<u32>,
+    has_router: bool,
+) -> Option<HostEdit> {
     let subnet = subnet(world, nic);
     let bits = bits.unwrap_or(subnet.bits);
-    if bits == subnet.bits && address.parse().is_ok_and(|it| subnet.holds(it)) || is_taken_over(world, nic) {
+    let may_stray = !has_router && !is_virtual(world, nic);
+    let fits = bits == subnet.bits && address.parse().is_ok_and(|it| may_stray || subnet.holds(it));
+    if fits || is_taken_over(world, nic) {
         Some(HostEdit::Address(nic, address.into()))
     } else {
         is_virtual(world, nic).then(|| HostEdit::AddressInSubnet(nic, address.into(), bits))

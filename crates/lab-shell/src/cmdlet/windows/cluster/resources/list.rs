@@ -44,7 +44,8 @@ fn get_resource(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let piped = selection.map(|given| given.member("VMId").to_string()).filter(|id| !id.is_empty());
     if let Some(id) = run.text("VMId").or(piped.as_deref()) {
         let world = run.world();
-        let vms = world.vms.iter().map(|(id, vm)| (&vm.name, guid(world.seed, GuidKind::Vm, id.0).into()));
+        let own = world.vms.iter().filter(|(id, _)| world.cluster_of_vm(*id) == Some(world.cluster_id()));
+        let vms = own.map(|(_, vm)| (&vm.name, guid(world.seed, GuidKind::Vm, vm.identity.0).into()));
         let name = format!("Virtual Machine {}", find::pick("VM identifier", id, vms, "")?);
         return emit_resource(run, &name);
     }

@@ -15,7 +15,7 @@ use crate::cmdlet::windows::cluster::address::{
 use crate::cmdlet::windows::cluster::disks::cluster_disk::disk_id;
 use crate::cmdlet::windows::cluster::network::{first_switch, name_of, networks};
 use crate::cmdlet::windows::cluster::stored_settings::{self, write_text};
-use crate::cmdlet::windows::guid::{GuidKind, cluster_guid, guid};
+use crate::cmdlet::windows::guid::{GuidKind, cluster_guid, guid, vm_number};
 use crate::cmdlet::windows::hyper_v::disks::vm_folder::VmFolders;
 use crate::cmdlet::windows::system::arguments::not_modelled;
 use crate::lab::to_u32;
@@ -210,7 +210,8 @@ fn vm_parameters(
     resource: &Resource,
 ) -> Vec<Parameter> {
     let Some(vm) = resource_vm(world, resource) else { return Vec::new() };
-    let id = parameter("VmID", guid(world.seed, GuidKind::Vm, vm.0), Destination::Fixed(FOLLOWS));
+    let id =
+        parameter("VmID", guid(world.seed, GuidKind::Vm, vm_number(world, vm)), Destination::Fixed(FOLLOWS));
     if resource.kind != "Virtual Machine" {
         return vec![
             id,

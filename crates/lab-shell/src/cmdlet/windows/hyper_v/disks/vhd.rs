@@ -323,7 +323,7 @@ fn list_vhds(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> 
         return Err(if is_old { error.lacking(gap) } else { error });
     }
     for given in given {
-        let vm = match crate::cmdlet::windows::hyper_v::vm::vm_with_id(run.world(), &given) {
+        let vm = match crate::cmdlet::windows::hyper_v::vm::vm_with_id_on(run.world(), &given, &[host]) {
             Err(error) if is_by_id && !run.is_piped() => {
                 run.write_error(error);
                 continue;

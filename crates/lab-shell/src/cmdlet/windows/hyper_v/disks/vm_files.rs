@@ -9,7 +9,7 @@ use lab_world::state::VmHome;
 use lab_world::upkeep::edit::DiskFile;
 
 use crate::cmdlet::prelude::*;
-use crate::cmdlet::windows::guid::{GuidKind, guid, named_guid};
+use crate::cmdlet::windows::guid::{GuidKind, guid, named_guid, vm_number};
 
 /// A file, or a folder that exists even when it is empty.
 pub(crate) struct File {
@@ -55,7 +55,7 @@ impl FileList {
         }
         let folders = super::vm_folder::VmFolders::of(session);
         for (id, vm) in world.vms.iter() {
-            let name = guid(world.seed, GuidKind::Vm, id.0).to_ascii_uppercase();
+            let name = guid(world.seed, GuidKind::Vm, vm_number(world, id)).to_ascii_uppercase();
             for (ending, length) in world.state_files(id) {
                 let path = format!(r"{}\Virtual Machines\{name}.{ending}", folders.path(id));
                 list.add(new(&path, vm.home, Some(length.0), Some(id)));

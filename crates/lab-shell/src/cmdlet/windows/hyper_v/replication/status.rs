@@ -200,7 +200,7 @@ fn replication_object(session: &Session, pair: &Pair, side: Side) -> Object {
     let (settings, drives) = (pair.settings, session.world().vm_drives(pair.vm_at(side)));
     let paths = drives.iter().map(|it| it.file.path.to_string());
     let (excluded, replicated): (Vec<_>, Vec<_>) =
-        paths.partition(|path| pair.excluded.iter().any(|it| it.is(path)));
+        paths.partition(|path| pair.disks.excluded.iter().any(|it| it.is(path)));
     common_object(session, &REPLICATION, pair, side)
         .with("ReplicationFrequencySec", settings.interval.as_millis() / 1_000)
         .with("ReplicaServerPort", settings.port)

@@ -9,7 +9,7 @@ use super::entries::Entry;
 use crate::cmdlet::prelude::*;
 use crate::cmdlet::windows::cluster::network_name;
 use crate::cmdlet::windows::cluster::resources::pool_resource;
-use crate::cmdlet::windows::guid::{GuidKind, guid};
+use crate::cmdlet::windows::guid::{GuidKind, guid, vm_number};
 
 /// Events, their values, and the names of those in XML where they are known. The lab does not know a `?`.
 const VALUES: &[(&[u32], &str, &str)] = &[
@@ -88,7 +88,8 @@ impl Facts<'_> {
             "network" => network_name(world, find::network(world, self.field(key)?).ok()?).to_string(),
             "interface" => [self.value("node")?, self.value("network")?].join(" - "),
             "vm_id" => {
-                guid(world.seed, GuidKind::Vm, find::vm(world, self.field("vm")?).ok()?.0).to_uppercase()
+                guid(world.seed, GuidKind::Vm, vm_number(world, find::vm(world, self.field("vm")?).ok()?))
+                    .to_uppercase()
             }
             "blackout" if let Event::MigrationCompleted { blackout, .. } = event => {
                 let tenths = (blackout.as_millis() + 50) / 100;
