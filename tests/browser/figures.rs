@@ -107,11 +107,16 @@ fn a_site_is_burnt_by_keyboard_and_its_run_continues_in_the_lab() {
 fn page_down_advances_through_chapters_to_the_next_scene() {
     in_browser(|tab| {
         open(tab, "#lecture-5");
+        wait_for_sentence(tab, "What do you expect?");
+        press_key(tab, "PageDown");
         wait_for_sentence(tab, "The disk is safe while only HV1 uses it");
-        (0..2).for_each(|_| press_key(tab, "PageDown"));
+        press_key(tab, "ArrowDown");
         wait_for_sentence(tab, "The volume is damaged");
         press_key(tab, "PageDown");
         tab.find("heading", "How does a cluster keep the second host out?");
+        wait_for_sentence(tab, "What do you expect?");
+        press_key(tab, "PageUp");
+        wait_for_sentence(tab, "The volume is damaged");
     });
 }
 

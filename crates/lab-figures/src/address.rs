@@ -12,7 +12,7 @@ pub struct Address {
     pub figure: Box<dyn Figure>,
     pub settings: Settings,
     pub pinned: Option<Settings>,
-    /// The address could not be read, so the settings are the defaults.
+    /// Some of the address could not be read. The settings that it should have given have their defaults.
     pub is_damaged: bool,
 }
 
@@ -22,32 +22,26 @@ pub fn read(fragment: &str) -> Address {
     let name = words.next().and_then(|word| word.strip_prefix(PREFIX));
     let words: Vec<&str> = words.collect();
     let known = crate::all().into_iter().find(|figure| Some(figure.about().name) == name);
-    let read = known.as_deref().and_then(|figure| match words.iter().position(|word| *word == PINNED) {
-        Some(at) => {
-            Some((parse_settings(figure, &words[..at])?, Some(parse_settings(figure, &words[at + 1..])?)))
-        }
-        None => Some((parse_settings(figure, &words)?, None)),
-    });
+    let is_known = known.is_some();
     let figure = known.unwrap_or_else(|| Box::<crate::memory::MemoryCopy>::default());
-    let is_damaged = read.is_none();
-    let (settings, pinned) = read.unwrap_or_else(|| (Settings::default_of(&*figure), None));
-    Address { figure, settings, pinned, is_damaged }
+    let mut parts = words.splitn(2, |word| *word == PINNED).map(|words| parse_settings(&*figure, words));
+    let ((settings, is_whole), pinned) = (parts.next().expect("a split has a first part"), parts.next());
+    let is_damaged = !is_known || !is_whole || pinned.as_ref().is_some_and(|(_, is_whole)| !is_whole);
+    Address { figure, settings, pinned: pinned.map(|it| it.0), is_damaged }
 }
 
-/// `None` unless every word gives another control one of its possible values.
-fn parse_settings(figure: &dyn Figure, words: &[&str]) -> Option<Settings> {
+/// The settings, and whether every word gave another control one of its possible values.
+fn parse_settings(figure: &dyn Figure, words: &[&str]) -> (Settings, bool) {
     let (mut settings, mut used) = (Settings::default_of(figure), 0);
     for index in 0..figure.about().defaults.len() {
         let control = figure.controls(&settings).swap_remove(index);
-        let Some(word) = words.iter().find_map(|word| word.strip_prefix(control.key)?.strip_prefix('='))
-        else {
-            continue;
-        };
-        let value = control.values.iter().find(|value| control.word(**value) == word)?;
-        settings = settings.with(&[(control.key, *value)]).fitted(figure);
-        used += 1;
+        let word = words.iter().find_map(|word| word.strip_prefix(control.key)?.strip_prefix('='));
+        if let Some(value) = control.values.iter().find(|value| Some(&*control.word(**value)) == word) {
+            settings = settings.with(&[(control.key, *value)]).fitted(figure);
+            used += 1;
+        }
     }
-    (used == words.len()).then_some(settings)
+    (settings, used == words.len())
 }
 
 /// The fragment, without `#`.

@@ -22,6 +22,13 @@ pub struct Chapter {
     pub until: SimDuration,
 }
 
+impl Chapter {
+    /// A chapter that shows one moment.
+    pub(crate) fn still(time: SimDuration, label: &str, mark: Mark, sentence: String) -> Self {
+        Self { label: label.to_owned(), sentence, mark, from: time, until: time }
+    }
+}
+
 /// Chapters in a row. A place in it is counted in milliseconds on screen.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Track {
@@ -57,6 +64,14 @@ impl Track {
 
     pub fn index_at(&self, place: u32) -> usize {
         self.bounds[1..self.chapters.len()].partition_point(|start| *start <= place)
+    }
+
+    /// The first and the last place of the chapters around this one that have its sentence.
+    pub(crate) fn places_of_sentence(&self, index: usize) -> (u32, u32) {
+        let differs = |other: &usize| self.chapters[*other].sentence != self.chapters[index].sentence;
+        let first = (0..index).rfind(differs).map_or(0, |before| before + 1);
+        let after = (index..self.chapters.len()).find(differs).unwrap_or(self.chapters.len());
+        (self.bounds[first], self.bounds[after] - 1)
     }
 
     /// The simulated time at a place, counted from the beginning of the actions.

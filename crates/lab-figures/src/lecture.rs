@@ -1,5 +1,8 @@
 //! The figures in the order of a lecture. Each scene asks one question, and a clicker's keys lead through all of them.
 
+use crate::address;
+use crate::player::Player;
+
 pub struct Scene {
     /// For the class, before the scene is played.
     pub question: &'static str,
@@ -38,7 +41,7 @@ pub const SCENES: [Scene; 14] = [
         "redirected-io",
     ),
     scene(
-        "Five nodes fail one after another. How long does the cluster keep running?",
+        "Three of five nodes fail one after another. Does the cluster keep running?",
         "figure-quorum&nodes=5&witness=none&n5=1&n4=2&n3=3",
         "dynamic-quorum",
     ),
@@ -55,7 +58,7 @@ pub const SCENES: [Scene; 14] = [
     scene("Does a cluster of two hosts need a witness?", "figure-failover", "votes-and-the-witness"),
     scene("Does a newer version fail over faster?", "figure-failover&compare=version", "a-host-dies"),
     scene(
-        "Why does the newer version wait?",
+        "A host is cut off for 15 s. Which version do its users prefer, and why?",
         "figure-failover&compare=version&failure=network",
         "a-host-dies",
     ),
@@ -66,9 +69,47 @@ pub const SCENES: [Scene; 14] = [
     ),
 ];
 
-/// The index of the scene that a fragment such as `lecture-3` asks for. `None` if there is no such scene.
-pub fn index(fragment: &str) -> Option<usize> {
-    let number =
-        if fragment == "lecture" { 1 } else { fragment.strip_prefix("lecture-")?.parse::<usize>().ok()? };
-    number.checked_sub(1).filter(|index| *index < SCENES.len())
+/// A place in the lecture.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Place {
+    /// In [`SCENES`].
+    pub index: usize,
+    /// The scene opens at its result instead of its question.
+    pub is_answered: bool,
+}
+
+impl Place {
+    pub const START: Self = Self { index: 0, is_answered: false };
+
+    /// Reads a fragment such as `lecture-3` or `lecture-3&result`. `None` if there is no such scene.
+    pub fn read(fragment: &str) -> Option<Self> {
+        let (name, is_answered) = fragment.strip_suffix("&result").map_or((fragment, false), |it| (it, true));
+        let number =
+            if name == "lecture" { 1 } else { name.strip_prefix("lecture-")?.parse::<usize>().ok()? };
+        let index = number.checked_sub(1).filter(|index| *index < SCENES.len())?;
+        Some(Self { index, is_answered })
+    }
+
+    pub fn fragment(self) -> String {
+        format!("lecture-{}{}", self.index + 1, if self.is_answered { "&result" } else { "" })
+    }
+
+    /// The question of the next scene.
+    pub fn next(self) -> Option<Self> {
+        Some(Self { index: self.index + 1, is_answered: false }).filter(|it| it.index < SCENES.len())
+    }
+
+    /// The result of the scene before.
+    pub fn previous(self) -> Option<Self> {
+        Some(Self { index: self.index.checked_sub(1)?, is_answered: true })
+    }
+
+    /// The player of the scene, which waits for a key.
+    pub fn player(self, is_still: bool) -> Player {
+        let read = address::read(SCENES[self.index].address);
+        let mut player = Player::new(read.figure, read.settings, read.pinned, is_still);
+        player.is_lecture = true;
+        player.scrub(if self.is_answered { u32::MAX } else { 0 });
+        player
+    }
 }

@@ -9,11 +9,12 @@ use lab_stage::drawing::{Font, Rect};
 
 use crate::chapters::{Chapter, Track};
 use crate::controls::{Change, Control, Settings, differences};
-use crate::sheet::{GAP, Sheet};
+use crate::sheet::{GAP, Sheet, Viewer};
 use crate::{AfterChange, Figure, Reading, address};
 
 /// A narrower sheet has no room for a pinned setting beside the present one.
 const SIDE_BY_SIDE: i32 = 800;
+const INVITATION: &str = "What do you expect? Press Page Down or Play to find out.";
 
 pub struct Player {
     figure: Box<dyn Figure>,
@@ -30,6 +31,8 @@ pub struct Player {
     stop: Option<u32>,
     /// Nothing plays unless the user asks for it.
     is_still: bool,
+    /// The result stays hidden until its chapter is reached, and a step goes from one sentence to the next.
+    pub(crate) is_lecture: bool,
     is_surveyed: bool,
     /// The open tab of a small sheet.
     pub tab: usize,
@@ -104,6 +107,7 @@ impl Player {
             place: if is_still { u32::MAX } else { 0 },
             stop: (!is_still).then_some(u32::MAX),
             is_still,
+            is_lecture: false,
             is_surveyed: false,
             tab: 0,
             failure: None,
@@ -148,13 +152,23 @@ impl Player {
 
     /// The pinned setting and the present one: how each differs from the other, and its result.
     pub fn comparison(&self) -> Option<[(String, &str); 2]> {
-        let (pinned, shown) = (self.pinned.as_ref()?, self.shown.as_ref()?);
+        let (pinned, shown) = (self.visible_pin()?, self.shown.as_ref()?);
         Some([(pinned, shown), (shown, pinned)].map(|(take, other)| {
             (
                 differences(&self.figure.controls(&take.settings), &take.settings, &other.settings),
                 take.result(),
             )
         }))
+    }
+
+    fn visible_pin(&self) -> Option<&Recording> {
+        self.pinned.as_ref().filter(|_| self.tells_result())
+    }
+
+    /// Whether anything on screen may show how the run ends.
+    pub fn tells_result(&self) -> bool {
+        let is_at_result = |track: &Track| track.index_at(self.place) + 1 == track.chapters.len();
+        !self.is_lecture || self.place > 0 && self.track().is_some_and(is_at_result)
     }
 
     pub fn address(&self) -> String {
@@ -232,6 +246,13 @@ impl Player {
         self.track().map(|track| &track.chapters[track.index_at(self.place)])
     }
 
+    /// What stands under the drawing. `None` until the first runs are ready.
+    pub fn sentence(&self) -> Option<&str> {
+        let is_asking = self.is_lecture && self.place == 0;
+        let told = self.chapter().map(|it| if is_asking { INVITATION } else { it.sentence.as_str() });
+        self.failure.as_deref().or(told)
+    }
+
     /// The simulated time since the first chapter began.
     pub fn time(&self) -> SimDuration {
         let since_first = |track: &Track| track.time_at(self.place).saturating_sub(track.chapters[0].from);
@@ -278,7 +299,7 @@ impl Player {
         if self.place == track.end() {
             return false;
         }
-        let goal = track.places(track.index_at(self.place + 1)).1;
+        let goal = self.step_around(track, self.place + 1).1;
         if self.is_playing() || self.is_still {
             self.scrub(goal)
         } else {
@@ -290,39 +311,61 @@ impl Player {
     /// Goes back to the end of the chapter before. Returns false at the very beginning.
     pub fn step_back(&mut self) -> bool {
         let Some(track) = self.track() else { return true };
-        let (was, goal) = (self.place, track.places(track.index_at(self.place)).0.saturating_sub(1));
+        let (was, goal) = (self.place, self.step_around(track, self.place).0.saturating_sub(1));
         self.scrub(goal);
         was > 0
+    }
+
+    /// The first and the last place of the step that holds this place.
+    fn step_around(&self, track: &Track, place: u32) -> (u32, u32) {
+        let index = track.index_at(place);
+        if self.is_lecture { track.places_of_sentence(index) } else { track.places(index) }
     }
 
     /// Draws the figure for a frame of this size in CSS pixels. `None` until the first runs are ready.
     pub fn draw(&self, frame: (i32, i32)) -> Option<Sheet> {
         let mut sheet = Sheet::new(frame, self.tab);
+        sheet.viewer = if self.tells_result() { Viewer::User } else { Viewer::Class };
         let area = sheet.area();
         self.draw_into(&mut sheet, area)?;
         Some(sheet)
     }
 
-    /// The figure as a picture that stands alone, with its title and its sentence.
+    /// The figure as a picture that stands alone, with its title, its comparison and its sentence.
     pub fn poster(&self) -> Option<Sheet> {
-        let mut sheet = Sheet::new((1_280, 720), 0);
+        const CAPTION: i32 = 32;
+        let captions = self.captions()?;
+        let mut sheet = Sheet::new((1_280, 672 + 48 * captions.len() as i32), 0);
+        sheet.viewer = Viewer::Reader;
         let Rect { width, height, .. } = sheet.area();
         sheet.rect(sheet.area(), 0, "f-paper");
         let title = format!("{} (simulated by Wolfpack)", self.figure.about().title);
         sheet.text((2 * GAP, 20), &title, Font::Name, "");
-        let inner = Rect::new(GAP, 30, width - 2 * GAP, height - 62);
+        let inner = Rect::new(GAP, 30, width - 2 * GAP, height - 30 - CAPTION * captions.len() as i32);
         self.draw_into(&mut sheet, inner)?;
-        let caption = Rect::new(2 * GAP, inner.bottom() + 2, width - 4 * GAP, 30);
-        sheet.paragraph(caption, &self.chapter()?.sentence, Font::Name, "");
+        for (y, caption) in (inner.bottom()..).step_by(CAPTION as usize).zip(captions) {
+            sheet.paragraph(Rect::new(2 * GAP, y, width - 4 * GAP, CAPTION), &caption, Font::Name, "");
+        }
         Some(sheet)
+    }
+
+    /// The paragraphs under a poster.
+    fn captions(&self) -> Option<Vec<String>> {
+        let sentence = &self.chapter()?.sentence;
+        let Some([pinned, now]) = self.comparison().filter(|[pinned, _]| !pinned.0.is_empty()) else {
+            return Some(vec![sentence.clone()]);
+        };
+        let moment = (sentence != now.1).then(|| format!("At the moment shown: {sentence}"));
+        let both = [format!("Pinned ({}): {}", pinned.0, pinned.1), format!("Now ({}): {}", now.0, now.1)];
+        Some(both.into_iter().chain(moment).collect())
     }
 
     fn draw_into(&self, sheet: &mut Sheet, area: Rect) -> Option<()> {
         let shown = self.shown.as_ref()?;
         let beside =
-            self.pinned.as_ref().filter(|_| !shown.reading.overlays_pinned() && area.width >= SIDE_BY_SIDE);
+            self.visible_pin().filter(|_| !shown.reading.overlays_pinned() && area.width >= SIDE_BY_SIDE);
         let Some(pinned) = beside else {
-            shown.reading.draw(sheet, area, &shown.runs, self.pinned.as_ref().map(|take| &*take.reading));
+            shown.reading.draw(sheet, area, &shown.runs, self.visible_pin().map(|take| &*take.reading));
             return Some(());
         };
         let half = (area.width - 3 * GAP) / 2;

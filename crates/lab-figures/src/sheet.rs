@@ -22,7 +22,19 @@ const SMALLEST: (i32, i32) = (300, 280);
 const MAX_ZOOM_PERCENT: i32 = 250;
 const TAB_HEIGHT: i32 = 24;
 
+/// Who looks at a sheet, which decides what it leaves out.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Viewer {
+    /// Somebody who operates the figure, and sees everything.
+    User,
+    /// A class that has not reached the result. It sees only what has happened so far.
+    Class,
+    /// The reader of a saved image, who cannot operate anything.
+    Reader,
+}
+
 pub struct Sheet {
+    pub(crate) viewer: Viewer,
     /// In the sheet's own units.
     size: (i32, i32),
     pub zoom_percent: i32,
@@ -58,6 +70,7 @@ impl Sheet {
         let zoom_percent =
             (width * 100 / COMFORTABLE.0).min(height * 100 / COMFORTABLE.1).clamp(100, MAX_ZOOM_PERCENT);
         Self {
+            viewer: Viewer::User,
             size: (width * 100 / zoom_percent, height * 100 / zoom_percent),
             zoom_percent,
             tab,
@@ -91,6 +104,24 @@ impl Sheet {
             (x.clamp(rect.x, rect.right()) - x).abs() + (y.clamp(rect.y, rect.bottom()) - y).abs()
         };
         self.hotspots.iter().filter(|it| it.button.is_none()).min_by_key(|it| distance(it.rect))
+    }
+
+    /// Whether the sheet may show how the run will end.
+    pub(crate) fn tells_result(&self) -> bool {
+        self.viewer != Viewer::Class
+    }
+
+    /// Whether the sheet offers buttons and says how to operate it.
+    pub(crate) fn is_operable(&self) -> bool {
+        self.viewer != Viewer::Reader
+    }
+
+    /// Draws a panel that would give the result away, or a note in its place.
+    pub(crate) fn result_panel(&mut self, area: Rect, draw: impl FnOnce(&mut Self, Rect)) {
+        match self.tells_result() {
+            true => draw(self, area),
+            false => _ = self.paragraph(area, "This appears with the result.", Font::Note, ""),
+        }
     }
 
     pub(crate) fn say(&mut self, sentence: &str) {

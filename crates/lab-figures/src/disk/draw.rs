@@ -71,12 +71,10 @@ pub(super) fn draw(sheet: &mut Sheet, area: Rect, session: &Session, cables: u32
     if hosts[1].x - hosts[0].right() > 70 {
         sheet.text_around((inside.centre().0, network - 12), "network", Font::Note, "");
     }
-    sheet.text_around(
-        (inside.centre().0, (hosts[0].bottom() + disk.y) / 2 + 4),
-        "Click a cable to pull it.",
-        Font::Note,
-        "",
-    );
+    if sheet.is_operable() {
+        let middle = (inside.centre().0, (hosts[0].bottom() + disk.y) / 2 + 4);
+        sheet.text_around(middle, "Click a cable to pull it.", Font::Note, "");
+    }
     draw_disk(sheet, disk, world);
 }
 

@@ -1,18 +1,18 @@
-//! One picture for each design, with its users' downtime under it. All bars have one scale.
+//! One picture for each design: its votes, its hosts and VMs, and under them its timeline.
 
 use lab_design::Run;
-use lab_kernel::SimDuration;
 use lab_session::Session;
 use lab_stage::drawing::{Font, Rect};
 use lab_units::{HostId, VmId};
-use lab_view::cluster::{Vote, VoteCount, votes};
+use lab_view::cluster::{Vote, VoteCount, sides};
 use lab_view::mark::{self, Mark, object_mark};
 use lab_view::object::ObjectRef;
 use lab_world::World;
 
-use super::lane::{Comparison, Lane, total};
+use super::comparison::Comparison;
+use super::timeline;
 use crate::quorum::vote_words;
-use crate::sheet::{GAP, LINE, PAD, Sheet, columns, scaled, span, split_off_top};
+use crate::sheet::{GAP, LINE, PAD, Sheet, columns, split_off_top};
 
 /// A narrower picture does not read, so the pictures then go one under the other.
 const NARROWEST: i32 = 280;
@@ -31,48 +31,75 @@ pub(super) fn draw(sheet: &mut Sheet, area: Rect, comparison: &Comparison, runs:
         let inside = sheet.card(place, &lane.name);
         sheet.say(&format!("{}:", lane.name));
         let is_tall = inside.height >= 230;
-        let world = run.session.world();
-        let side = votes(world);
-        side.iter().for_each(|side| draw_votes(sheet, place, is_tall, side));
-        let inside = if is_tall {
-            split_off_top(inside, LINE).1
+        let sides = sides(run.session.world());
+        let (hosts, users) = if is_tall {
+            let (votes, rest) = split_off_top(inside, 2 * LINE);
+            draw_sides(sheet, place, votes, run.session.world(), &sides);
+            split_off_top(rest, (rest.height * 30 / 100).max(2 * LINE + CHIP + 12))
         } else {
-            Rect { height: inside.height + 4, ..inside }
+            sides.iter().take(1).for_each(|side| draw_count_beside_title(sheet, place, side));
+            let inside = Rect { height: inside.height + 4, ..inside };
+            split_off_top(inside, inside.height - (inside.height * 45 / 100).clamp(34, 64) - GAP / 2)
         };
-        let downtime =
-            if is_tall { inside.height * 60 / 100 } else { (inside.height * 45 / 100).clamp(34, 64) };
-        let (hosts, users) = split_off_top(inside, inside.height - downtime - GAP / 2);
-        draw_hosts(sheet, hosts, &run.session, side.as_ref().filter(|_| is_tall));
-        draw_downtime(sheet, users, lane, run.session.now().since(run.began), comparison.end);
+        draw_hosts(sheet, hosts, &run.session, &sides, is_tall);
+        timeline::draw(sheet, users, lane, run.session.now().since(run.began), comparison.end);
     }
 }
 
-/// Under the title, or beside it.
-fn draw_votes(sheet: &mut Sheet, card: Rect, has_own_line: bool, side: &VoteCount) {
-    let (mark, count) = (side.standing.mark(), side.fraction());
-    let whole = format!("{count}: {}", side.standing.word());
-    sheet.say(&format!("{whole}."));
-    if has_own_line {
-        sheet.status((card.x + PAD, card.y + 42), mark, &whole);
-        if side.witness_vote() != Vote::Withdrawn {
-            let witness = format!("Witness: {}", vote_words(side.witness_vote()).0);
-            sheet.text_before((card.right() - PAD, card.y + 20), &witness, Font::Note, "ink-full");
+/// A line for each of the two strongest sides, and the witness's vote beside the title.
+fn draw_sides(sheet: &mut Sheet, card: Rect, area: Rect, world: &World, sides: &[VoteCount]) {
+    for (y, side) in (area.y + 12..).step_by(LINE as usize + 2).zip(sides.iter().take(2)) {
+        let mut text = format!("{}: {}", side.fraction(), side.standing.word());
+        if sides.len() > 1 {
+            let hosts = side.nodes.iter().filter_map(|node| world.host_of(node));
+            let names: Vec<String> = hosts.map(|host| world.host_name(host).to_string()).collect();
+            text = format!("{} · {text}", names.join(", "));
         }
-    } else {
-        let text = if card.width > 400 { whole } else { count };
-        sheet.status((card.right() - PAD - 16 - Font::Strong.width(&text), card.y + 20), mark, &text);
+        sheet.status((area.x, y), side.standing.mark(), &Font::Strong.fit(&text, area.width - 16));
+        sheet.say(&format!("{text}."));
+    }
+    let holder = sides.iter().find(|side| side.has_witness).or(sides.first());
+    if let Some(vote) = holder.map(VoteCount::witness_vote).filter(|vote| *vote != Vote::Withdrawn) {
+        let witness = format!("Witness: {}", vote_words(vote).0);
+        sheet.text_before((card.right() - PAD, card.y + 20), &witness, Font::Note, "ink-full");
+        sheet.say(&format!("{witness}."));
     }
 }
 
-/// As many hosts as fit. Those in trouble are never left out. Their votes are shown as `side` counts them.
-fn draw_hosts(sheet: &mut Sheet, area: Rect, session: &Session, side: Option<&VoteCount>) {
+fn draw_count_beside_title(sheet: &mut Sheet, card: Rect, side: &VoteCount) {
+    let whole = format!("{}: {}", side.fraction(), side.standing.word());
+    sheet.say(&format!("{whole}."));
+    let text = if card.width > 400 { whole } else { side.fraction() };
+    sheet.status(
+        (card.right() - PAD - 16 - Font::Strong.width(&text), card.y + 20),
+        side.standing.mark(),
+        &text,
+    );
+}
+
+/// As many hosts as fit, with a red line where the network is cut. Those in trouble are never left out.
+fn draw_hosts(sheet: &mut Sheet, area: Rect, session: &Session, sides: &[VoteCount], has_votes: bool) {
     let world = session.world();
+    let side_of =
+        |host| sides.iter().find(|side| world.node_of(host).is_some_and(|it| side.nodes.contains(it)));
     let state = |host| object_mark(session, ObjectRef::Host(host)).unwrap_or((Mark::Off, ""));
     let mut hosts: Vec<HostId> = world.hosts.ids().collect();
     lab_units::OrderBy::order_by(&mut hosts[..], |host| state(*host).0 == Mark::Ok);
     hosts.truncate((area.width / NARROWEST_HOST).max(1) as usize);
     lab_units::OrderBy::order_by(&mut hosts[..], |host| *host);
-    for (rect, host) in columns(area, &vec![1; hosts.len()]).into_iter().zip(hosts) {
+    let cards = columns(area, &vec![1; hosts.len()]);
+    for (card, pair) in cards.iter().zip(hosts.windows(2)) {
+        if side_of(pair[0]).zip(side_of(pair[1])).is_some_and(|(one, other)| one != other) {
+            let x = card.right() + GAP / 2;
+            sheet.line(&[(x, card.y - 3), (x, card.bottom() + 3)], "f-cut");
+            sheet.say(&format!(
+                "The network is cut between {} and {}.",
+                world.host_name(pair[0]),
+                world.host_name(pair[1])
+            ));
+        }
+    }
+    for (rect, host) in cards.into_iter().zip(hosts) {
         let ((mark, word), name) = (state(host), world.host_name(host));
         let class = match mark {
             Mark::Ok => "f-up",
@@ -108,11 +135,13 @@ fn draw_hosts(sheet: &mut Sheet, area: Rect, session: &Session, side: Option<&Vo
             }
             continue;
         }
+        let side = side_of(host).or(sides.first()).filter(|_| has_votes);
         let vote = side.zip(world.node_of(host)).map(|(side, node)| vote_words(side.vote_of(node)).0);
         let has_two_lines = inside.height >= 2 * LINE + CHIP + 4;
         if let Some(vote) = vote.filter(|vote| has_two_lines && end + Font::Note.width(vote) < inside.right())
         {
             sheet.text_before((inside.right(), inside.y + 12), vote, Font::Note, "ink-full");
+            sheet.say(&format!("{name}: {vote}."));
         }
         let at = if has_two_lines { (inside.x, inside.y + 12 + LINE) } else { (end, inside.y + 12) };
         sheet.text(at, &Font::Note.fit(word, inside.right() - at.0), Font::Note, ink);
@@ -144,52 +173,6 @@ fn draw_vms(sheet: &mut Sheet, area: Rect, vms: &[VmId], world: &World) {
             &format!("{} more", vms.len() - shown),
             Font::Note,
             "",
-        );
-    }
-}
-
-fn draw_downtime(sheet: &mut Sheet, area: Rect, lane: &Lane, now: SimDuration, end: SimDuration) {
-    let waited = total(&lane.waits, now);
-    let (mark, text) = match lane.wait_at(now) {
-        Some(wait) if wait.percent < 100 => {
-            (Mark::Warn, format!("{} % of users are waiting: {}", wait.percent, span(waited)))
-        }
-        Some(_) => (Mark::Bad, format!("Users are waiting: {}", span(waited))),
-        None if waited.is_zero() => (Mark::Ok, "Users are served".to_owned()),
-        None => (Mark::Ok, format!("Service restored after {} of downtime", span(waited))),
-    };
-    sheet.status((area.x, area.y + 11), mark, &text);
-    sheet.say(&format!("{text}."));
-
-    let bar = Rect::new(
-        area.x,
-        area.y + LINE + 1,
-        area.width,
-        (area.height - LINE - 5).clamp(10, 22.max(area.height / 6)),
-    );
-    let x = |time: SimDuration| bar.x + scaled(bar.width, time.min(now).as_nanos(), end.as_nanos());
-    sheet.rect(bar, 0, "f-empty");
-    sheet.rect(Rect { width: x(now) - bar.x, ..bar }, 0, "f-served");
-    let waits = || lane.waits.iter().filter(|wait| wait.from < now);
-    for wait in waits() {
-        let height = bar.height * wait.percent as i32 / 100;
-        sheet.rect(
-            Rect::new(x(wait.from), bar.bottom() - height, (x(wait.until) - x(wait.from) - 1).max(2), height),
-            0,
-            "fill-bad",
-        );
-    }
-    // Where there is room, the causes are listed with their times.
-    let pitch = (area.height / 11).max(LINE + 2);
-    let rows = (area.bottom() - bar.bottom() - 2) / pitch;
-    for (row, wait) in (1..=rows).zip(waits()) {
-        let y = bar.bottom() + row * pitch;
-        sheet.text((area.x, y), wait.word, Font::Note, "");
-        sheet.text_before(
-            (area.x + 190, y),
-            &span(wait.until.min(now).saturating_sub(wait.from)),
-            Font::Strong,
-            "ink-full",
         );
     }
 }

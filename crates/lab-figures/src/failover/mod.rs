@@ -1,8 +1,12 @@
 //! The figure of failover: the same failure strikes two or three designs, on one clock.
 
+mod comparison;
 mod draw;
 mod lane;
 mod other_design;
+mod snapshot;
+mod timeline;
+mod words;
 
 use lab_cluster::Order;
 use lab_design::{Design, Experiment, Run, SWITCH, Step};
@@ -13,7 +17,7 @@ use lab_world::preset::{Clustering, GuestStorage, Tier, WitnessKind};
 use lab_world::service::ServiceKind;
 use lab_world::{Command, World};
 
-use self::lane::Comparison;
+use self::comparison::{Comparison, Failure};
 pub use self::other_design::OtherDesign;
 use crate::controls::{Control, Settings, Style};
 use crate::{About, AfterChange, Figure, Reading, designs};
@@ -30,7 +34,9 @@ const HOSTS: [(&str, &str); 2] = [("hv1", "HV1"), ("hv2", "HV2")];
 
 /// The time before the failure.
 const LEAD: SimDuration = SimDuration::from_secs(3);
-/// The time after it. Every failover ends within it.
+/// How long the network is out.
+const OUTAGE: SimDuration = SimDuration::from_secs(15);
+/// The time after the failure. Every failover ends within it.
 const WATCHED: SimDuration = SimDuration::from_secs(900);
 
 pub(crate) const ABOUT: About = About {
@@ -63,23 +69,22 @@ impl Figure for Failover {
     fn controls(&self, settings: &Settings) -> Vec<Control> {
         let compared = COMPARISONS[settings.get("compare") as usize].0;
         let is_drained = FAILURES[settings.get("failure") as usize].0 == "drain";
-        let usual = designs::version_value(WindowsVersion::Ws2022);
         vec![
             Control::choice("compare", "Compare", Style::Switch, &COMPARISONS),
             Control::choice("failure", "Failure", Style::List, &FAILURES),
-            // Only the witness makes the hosts differ. Each service is active on the second one.
-            Control::choice("host", "On host", Style::Switch, &HOSTS)
-                .only(|host| host == 1 || compared == "witness"),
-            designs::version_control().only(|version| match compared {
-                "version" => version == usual,
-                "service" => GuestStorage::SharedVhdx.is_in(designs::version(version)),
-                _ => !is_drained || lab_cluster::rules(designs::version(version)).drain,
-            }),
+            Control::choice("host", "On host", Style::Switch, &HOSTS).shown_if(compared == "witness"),
+            designs::version_control()
+                .only(|version| match compared {
+                    "version" => true,
+                    "service" => GuestStorage::SharedVhdx.is_in(designs::version(version)),
+                    _ => !is_drained || lab_cluster::rules(designs::version(version)).drain,
+                })
+                .shown_if(compared != "version"),
         ]
     }
 
     fn experiments(&self, settings: &Settings) -> Vec<Experiment> {
-        let (failure, host) = (FAILURES[settings.get("failure") as usize].0, HostId(settings.get("host")));
+        let (failure, host) = (FAILURES[settings.get("failure") as usize].0, struck_host(settings));
         let experiment = |(_, design)| {
             let strike = Step::then(move |world| failure_steps(world, failure, host));
             Experiment::on(design, vec![Step::Wait(LEAD), strike, Step::Wait(WATCHED)])
@@ -88,22 +93,45 @@ impl Figure for Failover {
     }
 
     fn read(&self, settings: &Settings, runs: &[Run]) -> Box<dyn Reading> {
-        let host = HOSTS[settings.get("host") as usize].1;
-        let failure = match FAILURES[settings.get("failure") as usize].0 {
-            "power" => format!("{host} is about to lose power in each design."),
-            "network" => format!("{host} is about to lose contact with the other hosts for 15 s."),
-            "crash" => format!("Windows is about to crash in the VM on {host}."),
-            _ => format!("An administrator is about to drain {host} for maintenance."),
+        let host = HOSTS[struck_host(settings).0 as usize].1;
+        let kind = FAILURES[settings.get("failure") as usize].0;
+        let (announcement, strike) = match kind {
+            "power" => {
+                (format!("{host} is about to lose power in each design."), format!("{host} loses power."))
+            }
+            "network" => (
+                format!("{host} is about to lose contact with the other hosts for 15 s."),
+                format!("{host} loses contact with the other hosts."),
+            ),
+            "crash" => (
+                format!("Windows is about to crash in the VM on {host}."),
+                format!("Windows crashes in the VM on {host}."),
+            ),
+            _ => (
+                format!("An administrator is about to drain {host} for maintenance."),
+                format!("An administrator drains {host}."),
+            ),
         };
+        let failure =
+            Failure { announcement, strike: Some(strike), outage: (kind == "network").then_some(OUTAGE) };
         Box::new(Comparison::new(failure, compared_designs(settings).into_iter().map(|it| it.0), runs))
     }
+}
+
+/// Only the witness makes the hosts differ. In the other comparisons, the VM or the service is active on the second host.
+fn struck_host(settings: &Settings) -> HostId {
+    HostId(if COMPARISONS[settings.get("compare") as usize].0 == "witness" {
+        settings.get("host")
+    } else {
+        1
+    })
 }
 
 /// Each design, with a name that can begin a sentence.
 fn compared_designs(settings: &Settings) -> Vec<(String, Design)> {
     let version = designs::version(settings.get("version"));
     let two_hosts = |witness, version| Design {
-        vms: vec![designs::vm("SQL1", Bytes::gib(4), settings.get("host"))],
+        vms: vec![designs::vm("SQL1", Bytes::gib(4), struck_host(settings).0)],
         ..designs::cluster("HV", 2, witness, version)
     };
     let named = |name: &str, design| (name.to_owned(), design);
@@ -161,7 +189,7 @@ fn failure_steps(world: &World, failure: &str, host: HostId) -> Vec<Step> {
             return cut
                 .map(Step::Must)
                 .into_iter()
-                .chain([Step::wait(15)])
+                .chain([Step::Wait(OUTAGE)])
                 .chain(repair.map(Step::Must))
                 .collect();
         }

@@ -8,7 +8,7 @@ use lab_units::WindowsVersion;
 use lab_world::Command;
 use lab_world::command::HostSpec;
 
-use super::lane::Comparison;
+use super::comparison::{Comparison, Failure};
 use super::{LEAD, WATCHED};
 use crate::controls::{Control, Settings, Style};
 use crate::{About, AfterChange, Figure, Reading};
@@ -177,10 +177,8 @@ impl Figure for OtherDesign {
 
     fn read(&self, settings: &Settings, runs: &[Run]) -> Box<dyn Reading> {
         let names = ["In this lab", DESIGNS[settings.get("design") as usize].1].map(str::to_owned);
-        Box::new(Comparison::new(
-            "Your commands from the first failure onward are repeated in both designs.".to_owned(),
-            names,
-            runs,
-        ))
+        let announcement =
+            "Your commands from the first failure onward are repeated in both designs.".to_owned();
+        Box::new(Comparison::new(Failure { announcement, strike: None, outage: None }, names, runs))
     }
 }

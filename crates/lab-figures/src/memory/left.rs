@@ -28,7 +28,9 @@ pub(super) fn draw(sheet: &mut Sheet, area: Rect, picture: &Picture<'_>) {
             (step.until, remaining_after(step)),
             (step.until, Bytes::ZERO),
         ];
-        sheet.line(&outline.map(|(time, bytes)| corner(time, bytes)), "f-ahead");
+        if sheet.tells_result() {
+            sheet.line(&outline.map(|(time, bytes)| corner(time, bytes)), "f-ahead");
+        }
         if picture.now() <= step.from {
             continue;
         }
@@ -54,7 +56,9 @@ pub(super) fn draw(sheet: &mut Sheet, area: Rect, picture: &Picture<'_>) {
     sheet.line(&[(plot.x, plot.y), (plot.x, plot.bottom()), (plot.right(), plot.bottom())], "f-axis");
     sheet.text((plot.x, area.y + 10), &highest.to_string(), Font::Note, "");
     sheet.text((plot.x, area.bottom() - 1), "0 s", Font::Note, "");
-    sheet.text_before((plot.right(), area.bottom() - 1), &span(longest), Font::Note, "");
+    if sheet.tells_result() {
+        sheet.text_before((plot.right(), area.bottom() - 1), &span(longest), Font::Note, "");
+    }
 }
 
 fn remaining_after(step: &Step) -> Bytes {

@@ -137,7 +137,7 @@ impl Figure for MemoryCopy {
 
     fn read(&self, settings: &Settings, runs: &[Run]) -> Box<dyn Reading> {
         let (setup, moved) = (Setup::of(settings), move_of(&runs[0]));
-        self.survey.borrow_mut().aim_at(setup, &moved);
+        self.survey.borrow_mut().note(setup, &moved);
         Box::new(FinishedMigration { setup, moved, began: runs[0].began, survey: self.survey.clone() })
     }
 }
@@ -217,15 +217,7 @@ impl Reading for FinishedMigration {
             until: step.until.since(*began),
         });
         let end = moved.until().since(*began);
-        steps
-            .chain([Chapter {
-                label: "Done".into(),
-                sentence: result(moved),
-                mark: Mark::Ok,
-                from: end,
-                until: end,
-            }])
-            .collect()
+        steps.chain([Chapter::still(end, "Done", Mark::Ok, result(moved))]).collect()
     }
 
     fn draw(&self, sheet: &mut Sheet, area: Rect, runs: &[Run], pinned: Option<&dyn Reading>) {
@@ -238,8 +230,11 @@ impl Reading for FinishedMigration {
             pinned: pinned.map(|it| &it.moved),
             kinds: offered.map(|kind| (kind, survey.result(Setup { kind, ..self.setup }))).collect(),
         };
-        let map =
-            |sheet: &mut Sheet, area| map::draw(sheet, area, &survey, self.setup, pinned.map(|it| it.setup));
+        let map = |sheet: &mut Sheet, area| {
+            sheet.result_panel(area, |sheet, area| {
+                map::draw(sheet, area, &survey, self.setup, pinned.map(|it| it.setup))
+            });
+        };
         picture.draw_with(sheet, area, Some(&map));
     }
 
@@ -248,6 +243,6 @@ impl Reading for FinishedMigration {
     }
 
     fn survey(&mut self) -> bool {
-        self.survey.borrow_mut().advance()
+        self.survey.borrow_mut().advance(self.setup)
     }
 }

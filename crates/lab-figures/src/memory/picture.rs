@@ -42,7 +42,9 @@ impl Picture<'_> {
             }),
         ];
         let panels = &panels[..2 + usize::from(map.is_some())];
-        let draw_kinds = |sheet: &mut Sheet, area| kinds::draw(sheet, area, self, map.is_some());
+        let draw_kinds = |sheet: &mut Sheet, area| {
+            sheet.result_panel(area, |sheet, area| kinds::draw(sheet, area, self, map.is_some()))
+        };
         if is_roomy(area) {
             let (middle, bottom) = split_off_top(rest, rest.height - KINDS_HEIGHT - GAP);
             let weights: Vec<i32> = panels.iter().map(|panel| panel.2).collect();

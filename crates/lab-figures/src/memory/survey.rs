@@ -16,6 +16,8 @@ const RESULTS_KEPT: usize = 2_000;
 #[derive(Default)]
 pub(super) struct Survey {
     results: Map<Setup, Move>,
+    /// The move around which the others are planned.
+    aim: Option<Setup>,
     /// The next one is last.
     wanted: Vec<Setup>,
     playing: Option<(Setup, Playing)>,
@@ -28,12 +30,16 @@ fn square(setup: Setup, column: usize, row: usize) -> Setup {
 }
 
 impl Survey {
-    /// Takes note of the move that is shown, and plans those around it.
-    pub(super) fn aim_at(&mut self, setup: Setup, moved: &Move) {
+    /// Keeps a move that the player has played.
+    pub(super) fn note(&mut self, setup: Setup, moved: &Move) {
         if self.results.len() > RESULTS_KEPT {
-            self.results = Map::default();
+            (self.results, self.aim) = (Map::default(), None);
         }
         self.results.insert(setup, moved.clone());
+    }
+
+    fn aim_at(&mut self, setup: Setup) {
+        self.aim = Some(setup);
         let kinds = Kind::ALL.into_iter().filter(|kind| is_offered(*kind, setup.version));
         let squares = GRAINS.into_iter().flat_map(|grain| {
             let lines = move || (0..SIDE).step_by(grain);
@@ -45,8 +51,11 @@ impl Survey {
         self.playing = self.playing.take().filter(|(begun, _)| self.wanted.contains(begun));
     }
 
-    /// Works for a moment. Returns whether anything is left to do.
-    pub(super) fn advance(&mut self) -> bool {
+    /// Works for a moment on the moves around this one. Returns whether anything is left to do.
+    pub(super) fn advance(&mut self, shown: Setup) -> bool {
+        if self.aim != Some(shown) {
+            self.aim_at(shown);
+        }
         if let Some((setup, playing)) = &mut self.playing {
             if let Some(run) = playing.advance(&mut self.labs) {
                 self.results

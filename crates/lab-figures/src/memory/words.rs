@@ -44,33 +44,27 @@ pub fn sentence(moved: &Move, step: &Step) -> String {
             format!("The copy of {name} waits, because no data gets through to {to}.")
         }
         (StepKind::Setup, _) => format!("{to} reserves memory for {name}, which keeps running on {from}."),
-        (StepKind::Pass(2..), Some(MemoryCopy { sends, changes, .. })) if sends > changes => format!(
-            "Each pass is shorter than the last, because the network sends {} while {name} changes only {}.",
-            per_second(sends),
-            per_second(changes)
-        ),
-        (StepKind::Pass(2..), Some(MemoryCopy { sends, changes, .. })) => format!(
-            "The copy cannot catch up, because {name} changes {} while the network sends only {}.",
-            per_second(changes),
-            per_second(sends)
-        ),
+        (StepKind::Pass(2..), Some(copy)) => describe_race(moved, copy),
         (StepKind::Pass(_), _) => {
             format!(
                 "{name} keeps running while all its memory is copied, so whatever it changes must be sent again."
             )
         }
-        (StepKind::Pause, copy) => match copy.and_then(|it| it.reason) {
-            Some(Reason::WithinLimit { left, limit, .. }) => {
+        (StepKind::Pause, copy) => match copy.and_then(|it| Some((it.reason?, it.handover))) {
+            Some((Reason::WithinLimit { left, limit, .. }, handover)) => {
                 format!(
-                    "{name} pauses for the final copy, because the last {left} can be sent within {}.",
-                    span(limit)
+                    "{name} pauses for the final copy, because the last {left} can be sent within {}. Then {to} needs {} to take it over.",
+                    span(limit),
+                    span(handover)
                 )
             }
-            Some(Reason::PassLimit { passes, left, .. }) => format!(
+            Some((Reason::PassLimit { passes, left, .. }, _)) => format!(
                 "Copying stops after {}, so {name} must pause while the remaining {left} is sent.",
                 passes_text(passes)
             ),
-            Some(reason) => format!("{name} pauses for the final copy, because {}.", reason_words(&reason)),
+            Some((reason, _)) => {
+                format!("{name} pauses for the final copy, because {}.", reason_words(&reason))
+            }
             None => format!("{name} pauses for the final copy."),
         },
         (StepKind::Save, _) => {
@@ -88,6 +82,24 @@ pub fn sentence(moved: &Move, step: &Step) -> String {
                 "{name} keeps running while its files are copied, because it writes to both the old and the new files."
             )
         }
+    }
+}
+
+fn describe_race(moved: &Move, copy: MemoryCopy) -> String {
+    let (name, sends, changes) = (&moved.name, per_second(copy.sends), per_second(copy.changes));
+    match (copy.sends > copy.changes, copy.is_compressed) {
+        (true, false) => format!(
+            "Each pass is shorter than the last, because the network sends {sends} while {name} changes only {changes}."
+        ),
+        (true, true) => format!(
+            "Each pass is shorter than the last, because {sends} of memory is compressed and sent while {name} changes only {changes}."
+        ),
+        (false, false) => format!(
+            "The copy cannot catch up, because {name} changes {changes} while the network sends only {sends}."
+        ),
+        (false, true) => format!(
+            "The copy cannot catch up, because {name} changes {changes} while only {sends} of memory is compressed and sent."
+        ),
     }
 }
 
@@ -121,7 +133,12 @@ fn reason_for_wait(moved: &Move) -> String {
         {
             "the copy never caught up".to_owned()
         }
-        (Some(_), Some(pause)) => format!("it paused while the final {} was sent", pause.size),
+        (Some(copy), Some(pause)) => format!(
+            "it paused for {} to send the final {} and for {} to change hosts",
+            span(pause.took().saturating_sub(copy.handover)),
+            pause.size,
+            span(copy.handover)
+        ),
         _ => "it was stopped for the whole move".to_owned(),
     }
 }

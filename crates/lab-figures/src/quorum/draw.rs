@@ -23,19 +23,16 @@ pub(super) fn draw(sheet: &mut Sheet, area: Rect, votes: &Votes, session: &Sessi
     let inside = top.grown(-PAD, -GAP);
     let (voters, bars) = split_off_top(inside, inside.height * 58 / 100);
     draw_voters(sheet, voters, votes, session, &sides);
-    // The losers still count as at the cut, which shows why the other side won. Its recount is among the steps.
-    let at_the_cut: Vec<VoteCount> =
-        sides.iter().map(|side| side.counted_as_by(&sides[sides.len() - 1])).collect();
-    draw_bars(sheet, bars, &at_the_cut);
+    draw_bars(sheet, bars, &sides);
     if is_roomy(area) {
         let halves = columns(bottom, &[3, 2]);
         let inside = sheet.card(halves[0], "The votes, step by step");
         draw_rounds(sheet, inside, votes, session);
         let inside = sheet.card(halves[1], "Failures it survives from full health");
-        draw_verdicts(sheet, inside, votes);
+        sheet.result_panel(inside, |sheet, area| draw_verdicts(sheet, area, votes));
     } else {
         match sheet.tabs(bottom, &["What it survives", "Step by step"]) {
-            (0, inside) => draw_verdicts(sheet, inside, votes),
+            (0, inside) => sheet.result_panel(inside, |sheet, area| draw_verdicts(sheet, area, votes)),
             (_, inside) => draw_rounds(sheet, inside, votes, session),
         }
     }
@@ -113,9 +110,10 @@ fn draw_voters(sheet: &mut Sheet, area: Rect, votes: &Votes, session: &Session, 
         sheet.path((x, rail), SCISSORS, "d-icon");
     }
     let hint = "Click a node to turn it off.";
-    if area.width / 2 - 84 > Font::Note.width(hint) + 40 {
+    let second = "Drag the scissors between two nodes.";
+    if sheet.is_operable() && area.width / 2 - 84 > Font::Note.width(second) + GAP {
         sheet.text((area.x, area.y + 11), hint, Font::Note, "");
-        sheet.text((area.x, area.y + 11 + LINE), "Drag the scissors between two nodes.", Font::Note, "");
+        sheet.text((area.x, area.y + 11 + LINE), second, Font::Note, "");
     }
 }
 
@@ -245,20 +243,15 @@ fn draw_rounds(sheet: &mut Sheet, area: Rect, votes: &Votes, session: &Session) 
             Font::Note,
             if is_reached { "ink-full" } else { "" },
         );
-        let survivors = round
-            .at_failure
-            .iter()
-            .find(|side| side.nodes == round.settled[0].nodes)
-            .unwrap_or(&round.at_failure[0]);
         let mut count = |x, side: &VoteCount| {
             sheet.text((x, baseline), &format!("{} of {}", side.held(), side.total()), Font::Note, "");
             draw_bar(sheet, Rect::new(x + 40, y + 3, cell, pitch - 6), side, false);
         };
         if is_reached {
-            count(left, survivors);
+            count(left, round.survivors_at_failure());
         }
         match is_running(&round.settled) {
-            _ if session.now() + lab_kernel::SimDuration::from_secs(3) < round.until => (),
+            _ if session.now() < round.until => (),
             true => count(left + column, &round.settled[0]),
             false => _ = sheet.status((left + column, baseline), Mark::Bad, "stopped"),
         }

@@ -95,11 +95,18 @@ enum Disruption {
 struct Round {
     blow: Disruption,
     from: SimTime,
-    /// Shortly after the cluster has reacted.
+    /// Shortly after the cluster has reacted. It equals `from` if the blow changes no count.
     until: SimTime,
-    /// At the instant of the blow, and once the cluster has settled. The strongest side comes first.
+    /// The count of each side at these two times, the strongest first.
     at_failure: Vec<VoteCount>,
     settled: Vec<VoteCount>,
+}
+
+impl Round {
+    /// The count, at the instant of the blow, of the side that is the strongest afterwards.
+    fn survivors_at_failure(&self) -> &VoteCount {
+        self.at_failure.iter().find(|side| side.nodes == self.settled[0].nodes).unwrap_or(&self.at_failure[0])
+    }
 }
 
 struct Votes {
@@ -170,10 +177,13 @@ impl Figure for Quorum {
             let from = began + LEAD + SETTLE * turn;
             session.seek(from);
             let (at_failure, events) = (sides(session.world()), session.log().len());
-            session.seek(from + SETTLE.saturating_sub(SimDuration::from_millis(1)));
+            let last = from + SETTLE.saturating_sub(SimDuration::from_millis(1));
+            session.seek(last);
             let reaction = session.log().iter_from(events).rev().find(|record| changes_votes(&record.event));
-            let until = reaction.map_or(from, |record| record.time) + SimDuration::from_secs(3);
-            Round { blow, from, until, at_failure, settled: sides(session.world()) }
+            let until = last.min(reaction.map_or(from, |record| record.time) + SimDuration::from_secs(3));
+            session.seek(until);
+            let settled = sides(session.world());
+            Round { blow, from, until: if settled == at_failure { from } else { until }, at_failure, settled }
         };
         let rounds = (0..).zip(disruptions_in_order(settings)).map(round).collect();
         Box::new(Votes { settings: settings.clone(), began, at_first, rounds, trials })
@@ -244,25 +254,31 @@ fn is_running(sides: &[VoteCount]) -> bool {
 
 impl Reading for Votes {
     fn chapters(&self) -> Vec<Chapter> {
-        let (label, sentence) =
-            ("All up".to_owned(), words::opening_sentence(&self.at_first[0], self.settings.get("nodes")));
-        let until = if self.rounds.is_empty() { SimDuration::ZERO } else { LEAD };
-        let mut chapters = vec![Chapter { label, sentence, mark: Mark::Ok, from: SimDuration::ZERO, until }];
+        let opening = words::opening_sentence(&self.at_first[0], self.settings.get("nodes"));
+        let mut chapters = vec![Chapter::still(SimDuration::ZERO, "All up", Mark::Ok, opening)];
         let mut has_stopped = false;
         for round in &self.rounds {
-            let sentence = if has_stopped {
-                chapters[chapters.len() - 1].sentence.clone()
-            } else {
-                words::outcome(round)
+            let mut add = |time: SimTime, label: &str, mark, sentence| {
+                chapters.push(Chapter::still(time.since(self.began), label, mark, sentence));
             };
+            let label = words::label(round.blow);
+            if has_stopped {
+                add(round.until, &label, Mark::Bad, words::after_the_stop(round));
+                continue;
+            }
             has_stopped = !is_running(&round.settled);
-            chapters.push(Chapter {
-                label: words::label(round.blow),
-                sentence,
-                mark: if has_stopped { Mark::Bad } else { Mark::Ok },
-                from: round.from.since(self.began),
-                until: round.until.since(self.began),
-            });
+            let mark = if has_stopped { Mark::Bad } else { Mark::Ok };
+            if round.until == round.from {
+                add(round.from, &label, mark, words::outcome(round));
+            } else {
+                add(round.from, &label, Mark::Warn, words::at_the_blow(round));
+                add(
+                    round.until,
+                    if has_stopped { "Stopped" } else { "Recount" },
+                    mark,
+                    words::outcome(round),
+                );
+            }
         }
         chapters
     }

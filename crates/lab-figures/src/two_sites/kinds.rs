@@ -23,7 +23,7 @@ const COLUMNS: [(&str, &str, SimDuration); 3] = [
 fn cells(history: &History) -> [(String, SimDuration); 3] {
     let cell = |span: SimDuration| (if span.is_zero() { "none".to_owned() } else { duration(span) }, span);
     let [lost, downtime] = match history.fire.as_ref().map(|fire| (fire, fire.failover)) {
-        None => [SimDuration::ZERO; 2].map(cell),
+        None => [(); 2].map(|()| ("no fire".to_owned(), SimDuration::ZERO)),
         Some((_, None)) => ["everything", "no end"].map(|word| (word.to_owned(), SimDuration::MAX)),
         Some((fire, Some(it))) => [it.lost.span, fire.downtime(it.served)].map(cell),
     };

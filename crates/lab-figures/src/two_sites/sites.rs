@@ -83,7 +83,7 @@ fn draw_second_site(sheet: &mut Sheet, card: Rect, moment: &Moment<'_>) {
         Some(_) => (Mark::Moving, "SQL1 is booting"),
         None if phase == Phase::Unprotected => (Mark::Off, "No copy of SQL1"),
         None if shown.is_none() => (Mark::Bad, "Copy is unusable"),
-        None if moment.history.setup.kind == Protection::HyperV => (Mark::Off, "Replica is off"),
+        None if moment.history.setup.kind == Protection::HyperV => (Mark::Off, "Replica is on standby"),
         None => (Mark::Off, "Copy is on standby"),
     };
     let age = shown.map(|it| format!("Disk as of {}", clock(it))).unwrap_or_default();

@@ -50,6 +50,9 @@ impl Rows {
 
 /// In the top right corner of a card.
 pub(super) fn draw_fire_button(sheet: &mut Sheet, card: Rect, moment: &Moment<'_>) {
+    if !sheet.is_operable() {
+        return;
+    }
     let step = (moment.now.as_millis() / 1_000) as u32 / FIRE_STEP * FIRE_STEP;
     let (text, class, ink, fire) = match moment.fire {
         Some(_) => ("Undo the fire", "f-chip", "ink-full", NO_FIRE),
@@ -177,7 +180,9 @@ fn draw_fire(sheet: &mut Sheet, rows: &Rows, fire: &Fire, moment: &Moment<'_>) {
     );
     sheet.path((x, y), GRIP, "f-grip");
     sheet.path((x, y), FLAME, LOST);
-    let text = format!("Fire at {}. Drag it.", clock(fire.last.time));
+    let time = clock(fire.last.time);
+    let text =
+        if sheet.is_operable() { format!("Fire at {time}. Drag it.") } else { format!("Fire at {time}") };
     write_beside(sheet, rows, (x, y + 4), &text, Font::Note, "ink-bad");
 }
 

@@ -57,11 +57,6 @@ pub(super) fn fire_time(value: u32) -> String {
     if value == NO_FIRE { "never".to_owned() } else { clock(seconds(value)) }
 }
 
-/// A chapter that [`chapters`] has yet to end.
-fn chapter(from: SimDuration, label: &str, mark: Mark, sentence: String) -> Chapter {
-    Chapter { label: label.to_owned(), sentence, mark, from, until: from }
-}
-
 pub(super) fn chapters(history: &History) -> Vec<Chapter> {
     let until = history.setup.fire.unwrap_or(WINDOW);
     let mut changes: Vec<_> = history.samples.iter().filter(|it| it.time < until).collect();
@@ -69,7 +64,7 @@ pub(super) fn chapters(history: &History) -> Vec<Chapter> {
     let mut chapters: Vec<Chapter> = changes.iter().map(|it| describe(history, it.time, it.phase)).collect();
     match &history.fire {
         Some(fire) => chapters.extend(describe_fire(history, fire)),
-        None => chapters.push(chapter(WINDOW, "Result", Mark::Ok, describe_risk(history))),
+        None => chapters.push(Chapter::still(WINDOW, "Result", Mark::Ok, describe_risk(history))),
     }
     for index in 1..chapters.len() {
         chapters[index - 1].until = chapters[index].from;
@@ -144,16 +139,17 @@ fn describe(history: &History, from: SimDuration, phase: Phase) -> Chapter {
             "SQL1's cluster protects it against the loss of a host, but its only disk is at the main site.".into(),
         ),
     };
-    chapter(from, label, mark, sentence)
+    Chapter::still(from, label, mark, sentence)
 }
 
 fn describe_fire(history: &History, fire: &Fire) -> Vec<Chapter> {
     let (time, kind) = (fire.last.time, history.setup.kind);
-    let burn =
-        |consequence| chapter(time, "Fire", Mark::Bad, format!("A fire destroys the main site{consequence}"));
+    let burn = |consequence| {
+        Chapter::still(time, "Fire", Mark::Bad, format!("A fire destroys the main site{consequence}"))
+    };
     let Some(failover) = fire.failover else {
         let result = "The second site has no usable copy. All data is lost, unless there is a backup.";
-        let result = chapter(time + AFTERMATH, "Result", Mark::Bad, result.into());
+        let result = Chapter::still(time + AFTERMATH, "Result", Mark::Bad, result.into());
         return vec![burn(", and with it the only usable disk of SQL1."), result];
     };
     let is_lossless = failover.lost.span.is_zero();
@@ -177,9 +173,9 @@ fn describe_fire(history: &History, fire: &Fire) -> Vec<Chapter> {
     let result = format!("The fire cost {lost}. Users waited {}.", duration(fire.downtime(failover.served)));
     vec![
         burn(consequence),
-        chapter(time + FIRE_CHAPTER, "Waiting", Mark::Bad, wait),
-        chapter(failover.restarted, "Failover", Mark::Bad, restart.into()),
-        chapter(failover.served, "Result", Mark::Ok, result),
+        Chapter::still(time + FIRE_CHAPTER, "Waiting", Mark::Bad, wait),
+        Chapter::still(failover.restarted, "Failover", Mark::Bad, restart.into()),
+        Chapter::still(failover.served, "Result", Mark::Ok, result),
     ]
 }
 

@@ -1,9 +1,11 @@
 mod addresses;
 mod chooser;
+mod lecture;
 mod player;
 mod results;
 mod sheets;
 mod two_sites;
+mod votes;
 
 use lab_figures::controls::Settings;
 use lab_figures::player::Player;
@@ -24,6 +26,13 @@ fn replay(player: &mut Player) {
         player.work();
     }
     assert_eq!(player.failure, None, "{}", player.address());
+}
+
+/// Also plays the pinned setting and the further runs, such as those of the map.
+fn finish(player: &mut Player) {
+    while player.has_work() {
+        player.work();
+    }
 }
 
 fn sentence(player: &Player) -> &str {

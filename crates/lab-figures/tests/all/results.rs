@@ -10,7 +10,7 @@ use lab_view::availability::availability;
 use lab_world::Command;
 use lab_world::preset::Preset;
 
-use crate::{open, random_addresses, replay, sentence};
+use crate::{finish, open, random_addresses, replay, sentence};
 
 #[test]
 fn figures_agree_with_the_lab_for_250_random_settings() {
@@ -31,7 +31,8 @@ fn figures_agree_with_the_lab_for_250_random_settings() {
                 assert!(said.contains(&words), "{address}: {said} / {words}");
             }
             if address.starts_with("figure-quorum") {
-                let is_running = !said.contains("cluster stops") && !said.contains("sides stop");
+                let is_running =
+                    ["cluster stops", "sides stop", "stays down"].iter().all(|it| !said.contains(it));
                 assert_eq!(
                     lab_view::cluster::cluster(lab.world()).unwrap().quorate,
                     is_running,
@@ -47,14 +48,21 @@ fn figure_caption_explains_the_outcome_of_each_setting() {
     for (address, words) in [
         ("figure-migration&writes=200", "so long that their connections broke"),
         ("figure-migration&kind=storage", "users never waited"),
-        ("figure-quorum&cut=2", "keep running, because they have the witness"),
-        ("figure-quorum&witness=none&cut=2", "keep running, because they have 2 of the 3 votes"),
+        ("figure-quorum&cut=2", "keeps running, because the witness's vote gave it the majority"),
+        ("figure-quorum&witness=none&cut=2", "it had the majority, because N4 had no vote before the cut"),
+        ("figure-quorum&version=2012&n4=1", "Dynamic quorum has counted again, and it now has 4 of 4 votes."),
+        ("figure-quorum&nodes=2&witness=none&cut=1", "It now has the only vote."),
+        (
+            "figure-migration",
+            "Users waited 0.57 s, because it paused for 0.27 s to send the final 30.8 MB and for 0.3 s to change hosts.",
+        ),
+        (
+            "figure-failover&host=hv2",
+            "Without a witness, the cluster survived only because the remaining host",
+        ),
         ("figure-quorum&witness=none&version=2008r2&cut=2", "Both sides stop"),
         ("figure-quorum&n4=1&n3=2&n2=3", "The cluster keeps running"),
-        (
-            "figure-quorum&version=2008r2&n4=1&n3=2&n2=3",
-            "it has only 1 of its 5 votes, which is not a majority",
-        ),
+        ("figure-quorum&version=2008r2&n4=1&n3=2&n2=3", "it has 1 of 5 votes, and needs a majority"),
         (
             "figure-failover",
             "Without a witness, users are still waiting, because the cluster has lost quorum",
@@ -70,6 +78,34 @@ fn figure_caption_explains_the_outcome_of_each_setting() {
         let player = open(address);
         assert!(sentence(&player).contains(words), "{address}: {}", sentence(&player));
     }
+}
+
+#[test]
+fn the_failover_figure_has_a_chapter_for_each_change_of_its_picture() {
+    let mut transcript = String::new();
+    for settings in [
+        "",
+        "&failure=network",
+        "&failure=crash",
+        "&compare=version&failure=network",
+        "&compare=version&failure=drain",
+        "&compare=service",
+    ] {
+        transcript += &format!("# figure-failover{settings}\n");
+        for chapter in &open(&format!("figure-failover{settings}")).track().unwrap().chapters {
+            transcript += &format!("{} [{}] {}\n", span(chapter.from), chapter.label, chapter.sentence);
+        }
+    }
+    expect_test::expect_file!["failover.txt"].assert_eq(&transcript);
+}
+
+#[test]
+fn a_saved_image_has_the_comparison_and_no_hints() {
+    let mut player = open("figure-two-sites&link=30&pinned");
+    finish(&mut player);
+    let text = player.poster().unwrap().labels.into_iter().map(|it| it.1).collect::<Vec<_>>().join(" ");
+    assert!(text.contains("Pinned (Link: 100 Mbps): ") && text.contains("Now (Link: 30 Mbps): "), "{text}");
+    assert!(!text.contains("Undo the fire") && !text.contains("Drag it"), "{text}");
 }
 
 #[test]

@@ -40,7 +40,7 @@ fn check_plan(settings: &str) {
 
 fn check_figure(fragment: &str) {
     let read = address::read(fragment);
-    // Every damaged address shows the same few figures.
+    // A damaged address shows what a sound one shows too.
     if read.is_damaged {
         return;
     }

@@ -2,7 +2,7 @@
 
 use gloo::timers::callback::Timeout;
 use lab_figures::address;
-use lab_figures::lecture::{self, SCENES};
+use lab_figures::lecture::{Place, SCENES};
 use lab_figures::player::Player;
 use yew::prelude::*;
 
@@ -15,7 +15,9 @@ use crate::state::store::{Store, use_watch};
 use crate::widget::button::Button;
 use crate::widget::icon;
 
-const DAMAGED: &str = "This address is damaged, so the figure shows its default settings.";
+const DAMAGED: &str = "This address is damaged. The settings that could not be read have their defaults.";
+const NO_SUCH_SCENE: &str = "The lecture has no such scene, so it starts at the first one.";
+const THE_END: &str = "This is the end of the lecture.";
 /// Browsers limit how often a page may change its address, so it follows the controls after this many milliseconds.
 const ADDRESS_DELAY_MS: u32 = 250;
 
@@ -28,18 +30,21 @@ pub(crate) struct PageProps {
 
 #[component]
 pub(crate) fn FigurePage(PageProps { fragment, open }: &PageProps) -> Html {
-    let scene = lecture::index(fragment);
+    let asked = Place::read(fragment);
+    let scene = fragment.starts_with("lecture").then(|| asked.unwrap_or(Place::START));
     let opened = use_memo((), |()| {
-        let read = address::read(scene.map_or(fragment, |index| SCENES[index].address));
-        let mut player = Player::new(read.figure, read.settings, read.pinned, pump::is_motion_reduced());
-        if scene.is_some() {
-            // The class first answers the question.
-            player.scrub(0);
+        let is_still = pump::is_motion_reduced();
+        if let Some(scene) = scene {
+            return (Store::new(scene.player(is_still)), asked.is_none().then_some(NO_SUCH_SCENE));
         }
-        (Store::new(player), read.is_damaged)
+        let read = address::read(fragment);
+        (
+            Store::new(Player::new(read.figure, read.settings, read.pinned, is_still)),
+            read.is_damaged.then_some(DAMAGED),
+        )
     });
-    let (store, is_damaged) = &*opened;
-    let notice = use_state_eq(|| if *is_damaged { DAMAGED.to_owned() } else { String::new() });
+    let (store, warning) = &*opened;
+    let notice = use_state_eq(|| warning.unwrap_or_default().to_owned());
     let shown = |player: &Player| (player.address(), player.run_names());
     let seen = store.read(shown);
     let address = seen.0.clone();
@@ -69,7 +74,7 @@ pub(crate) fn FigurePage(PageProps { fragment, open }: &PageProps) -> Html {
         <>
             <header class={classes!("figure-head", scene.map(|_| "is-lecture"))}>
                 <a class="figure-home" href="#" aria-label="Wolfpack, front page">{ icon::mark() }</a>
-                <h1>{ scene.map_or(about.title, |index| SCENES[index].question) }</h1>
+                <h1>{ scene.map_or(about.title, |it| SCENES[it.index].question) }</h1>
                 { scene.map_or_else(|| render_menu(about.name), scene_links) }
                 <div class="figure-tools">
                     { pin.html() }
@@ -86,10 +91,12 @@ pub(crate) fn FigurePage(PageProps { fragment, open }: &PageProps) -> Html {
         </>
     };
     let onleave = Callback::from(move |is_forward| {
-        let next = scene.and_then(|index| if is_forward { Some(index + 1) } else { index.checked_sub(1) });
-        next.filter(|next| *next < SCENES.len())
-            .into_iter()
-            .for_each(|next| route::navigate(&Route::Figure(scene_fragment(next))));
+        let Some(scene) = scene else { return };
+        match if is_forward { scene.next() } else { scene.previous() } {
+            Some(other) => route::navigate(&Route::Figure(other.fragment())),
+            None if is_forward => notice.set(THE_END.to_owned()),
+            None => (),
+        }
     });
     html! { <main class="figure-page"><FigureView player={store.clone()} {header} {onleave} /></main> }
 }
@@ -101,19 +108,15 @@ fn render_menu(current: &str) -> Html {
     html! { <nav aria-label="Figures">{ for links }</nav> }
 }
 
-fn scene_fragment(index: usize) -> String {
-    format!("lecture-{}", index + 1)
-}
-
-fn scene_links(index: usize) -> Html {
-    let link = |label, index: Option<usize>| {
-        index.map(|index| html! { <a href={format!("#{}", scene_fragment(index))}>{ label }</a> })
+fn scene_links(scene: Place) -> Html {
+    let link = |label, place: Option<Place>| {
+        place.map(|place| html! { <a href={format!("#{}", place.fragment())}>{ label }</a> })
     };
     html! {
         <nav aria-label="Lecture">
-            { link("Back", index.checked_sub(1)) }
-            <span>{ format!("{} of {}", index + 1, SCENES.len()) }</span>
-            { link("Next", Some(index + 1).filter(|next| *next < SCENES.len())) }
+            { link("Back", scene.previous()) }
+            <span>{ format!("{} of {}", scene.index + 1, SCENES.len()) }</span>
+            { link("Next", scene.next()) }
         </nav>
     }
 }

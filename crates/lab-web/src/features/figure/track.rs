@@ -30,7 +30,7 @@ pub(super) fn PlayerBar(BarProps { player, track, place, is_playing }: &BarProps
     let toggle = player.callback(|player, ()| player.toggle_playing());
     let oninput =
         player.callback(|player, event: InputEvent| player.scrub(form::value(&event).parse().unwrap_or(0)));
-    let time = span(player.read(Player::time));
+    let (time, tells_result) = player.read(|player| (span(player.time()), player.tells_result()));
     let current = track.as_ref().map(|track| (track, track.index_at(*place)));
     let spoken = current.map(|(track, index)| format!("{}, {time}", track.chapters[index].label));
     html! {
@@ -38,7 +38,7 @@ pub(super) fn PlayerBar(BarProps { player, track, place, is_playing }: &BarProps
             { Button { weight: Weight::Primary, key_hint: Some("Space"), ..Button::icon(label, icon, toggle) }.html() }
             <div class="figure-track" ref={frame}>
                 <svg width="100%" height="100%" aria-hidden="true">
-                    { for track.iter().map(|track| render_chapters(track, *place, width.saturating_sub(2 * THUMB))) }
+                    { for track.iter().map(|track| render_chapters(track, *place, width.saturating_sub(2 * THUMB), tells_result)) }
                 </svg>
                 <input type="range" class="figure-scrubber" min="0" max={track.as_ref().map_or(0, Track::end).to_string()}
                     value={place.to_string()} aria-label="Time" aria-valuetext={spoken} {oninput} />
@@ -48,7 +48,8 @@ pub(super) fn PlayerBar(BarProps { player, track, place, is_playing }: &BarProps
     }
 }
 
-fn render_chapters(track: &Track, place: u32, width: u32) -> Html {
+/// Without `tells_result`, the chapters ahead are one plain bar.
+fn render_chapters(track: &Track, place: u32, width: u32, tells_result: bool) -> Html {
     let x = |place: u32| THUMB + (u64::from(place) * u64::from(width) / u64::from(track.end())) as u32;
     let chapter = |(index, chapter): (usize, &lab_figures::chapters::Chapter)| {
         let (first, last) = track.places(index);
@@ -71,5 +72,10 @@ fn render_chapters(track: &Track, place: u32, width: u32) -> Html {
             </g>
         }
     };
-    track.chapters.iter().enumerate().map(chapter).collect()
+    let shown = if tells_result { track.chapters.len() } else { track.index_at(place) + 1 };
+    let ahead = (shown < track.chapters.len()).then(|| {
+        let left = x(track.places(shown).0);
+        html! { <rect x={left.to_string()} y="7" width={(x(track.end()) - left).to_string()} height="10" rx="3" /> }
+    });
+    track.chapters.iter().enumerate().take(shown).map(chapter).chain(ahead).collect()
 }

@@ -66,7 +66,6 @@ pub(super) fn FigureView(ViewProps { player: store, header, onleave }: &ViewProp
     store.read(|player| {
         let example = |(name, changes): &(&'static str, &'static [_])| Button::text(*name, onexample.reform(|()| changes.to_vec())).html();
         let examples = player.figure().about().examples;
-        let sentence = player.failure.as_deref().or(player.chapter().map(|chapter| chapter.sentence.as_str()));
         html! {
             <div id="figure-keys" class="figure" tabindex="-1" {onkeydown} aria-busy={player.has_work().then_some("true")}
                 data-behind={player.is_behind().then_some("")}>
@@ -82,7 +81,7 @@ pub(super) fn FigureView(ViewProps { player: store, header, onleave }: &ViewProp
                 </div>
                 <section class="card figure-player" aria-label="Player">
                     { for player.comparison().map(comparison) }
-                    <p class="figure-sentence" aria-live="polite">{ lab_text::unbroken(sentence.unwrap_or("Simulating…")) }</p>
+                    <p class="figure-sentence" aria-live="polite">{ lab_text::unbroken(player.sentence().unwrap_or("Simulating…")) }</p>
                     <PlayerBar player={store.clone()} place={player.place()} track={player.track().cloned()} is_playing={player.is_playing()} />
                 </section>
             </div>
@@ -158,8 +157,8 @@ fn on_key(event: &KeyboardEvent, store: &Store<Player>, onleave: &Callback<bool>
         _ if is_on("dialog") || event.ctrl_key() || event.alt_key() || event.meta_key() => return,
         "PageDown" => true,
         "PageUp" => false,
-        "ArrowRight" if is_free => true,
-        "ArrowLeft" if is_free => false,
+        "ArrowRight" | "ArrowDown" if is_free => true,
+        "ArrowLeft" | "ArrowUp" if is_free => false,
         " " if is_free && !is_on("button, a") => {
             consume_key_event(event);
             return store.write(Player::toggle_playing);
