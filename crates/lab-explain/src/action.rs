@@ -236,6 +236,7 @@ pub(crate) fn suspect(command: &Command) -> Option<Suspect> {
         Command::Sites(order) => match **order {
             SitesOrder::Vm { action: SitesAction::Suspend, .. }
             | SitesOrder::Volume(_, VolumeAction::Suspend(_)) => Some(Suspect::Failure),
+            SitesOrder::SetListener(_, ref listener) if !listener.is_enabled => Some(Suspect::Failure),
             SitesOrder::Volume(_, VolumeAction::Reverse(_)) => Some(Suspect::Order),
             _ => None,
         },

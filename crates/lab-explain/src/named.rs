@@ -72,8 +72,12 @@ pub fn why_named_in(session: &Session, cluster: ClusterId, name: &str) -> Option
         return Some(NamedAnswer { timeline, answer, words });
     }
     if news.is_set_up(session) {
-        words.felt = format!("Nothing has happened to {name} since the lab was set up.");
-        words.cause = slowness_sentences(world, &answer.obstacles).unwrap_or_default();
+        let slowness = slowness_sentences(world, &answer.obstacles);
+        words.felt = match slowness {
+            Some(_) => format!("{name} had no downtime."),
+            None => format!("Nothing has happened to {name} since the lab was set up."),
+        };
+        words.cause = slowness.unwrap_or_default();
     } else if let Some(verdict) =
         unharmed(world, name, &all).filter(|_| !all.is_empty() && news.outage.is_none())
     {

@@ -26,6 +26,8 @@ const BETWEEN_ROUNDS: SimDuration = SimDuration::from_secs(120);
 const SHORT_WAIT: SimDuration = SimDuration::from_secs(300);
 /// The copy is looked at after so many seconds.
 const LOOKS: [u64; 11] = [15, 30, 60, 120, 300, 600, 1_200, 3_600, 4 * 3_600, 12 * 3_600, 48 * 3_600];
+/// A step is not left out of a remedy that would then take longer than this.
+const ACCEPTABLE_WAIT: SimDuration = SimDuration::from_secs(1_200);
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Remedy {
@@ -163,11 +165,12 @@ impl Search<'_> {
 
     /// The changed remedy if it works too, or else the one that was given.
     fn try_changed(&mut self, best: Outcome, change: impl FnOnce(&mut Vec<Instruction>)) -> Outcome {
-        let Outcome::Works { instructions, .. } = &best else { return best };
-        let mut changed = instructions.clone();
+        let Outcome::Works { instructions, within } = &best else { return best };
+        let (mut changed, longest) = (instructions.clone(), ACCEPTABLE_WAIT.max(*within));
         change(&mut changed);
         let is_new = !changed.is_empty() && changed != *instructions;
-        is_new.then(|| self.try_out(changed)).flatten().filter(|it| *it != Outcome::NoneWorks).unwrap_or(best)
+        let is_as_good = |it: &Outcome| matches!(it, Outcome::Works { within, .. } if *within <= longest);
+        is_new.then(|| self.try_out(changed)).flatten().filter(is_as_good).unwrap_or(best)
     }
 
     /// The goal must be met, and still be met at the last look.

@@ -36,7 +36,7 @@ pub const SCENES: [Scene; 14] = [
         "first-cluster",
     ),
     scene(
-        "Both hosts use a shared volume. What if one loses its cable?",
+        "The disk becomes a shared volume. What if one host then loses its cable?",
         "figure-shared-disk&sharing=csv&cable=hv2",
         "redirected-io",
     ),

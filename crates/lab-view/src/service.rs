@@ -57,7 +57,7 @@ pub const fn cause_clause(cause: OutageCause) -> &'static str {
         OutageCause::Hung => "the guest that runs it hangs",
         OutageCause::AwaitsNode => "the cluster has just started, and waits for its node",
         OutageCause::Detection => "a member is gone, and the others have not confirmed that yet",
-        OutageCause::MachineOff => "no computer that can run it is up",
+        OutageCause::MachineOff => "the VM or host that ran it is down",
         OutageCause::Reboot => "Windows is not ready",
         OutageCause::Stopping => "it is stopping",
         OutageCause::Starting => "it is starting",

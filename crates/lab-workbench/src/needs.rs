@@ -13,7 +13,7 @@ use lab_session::Session;
 use lab_units::{ClusterId, HostId, WindowsVersion};
 use lab_view::mark::Mark;
 use lab_world::World;
-use lab_world::state::{self, Outcome};
+use lab_world::state::{self, Outcome, Power};
 use lab_world::validate::{Subject, Topic};
 
 use crate::{Gesture, Part, Problem};
@@ -21,7 +21,7 @@ use crate::{Gesture, Part, Problem};
 #[derive(Clone, Debug, PartialEq)]
 pub struct Need {
     pub title: &'static str,
-    /// `Ok` if it is met, `Off` if it is not built yet, else that of its worst finding.
+    /// `Ok` if it is met, `Off` if it is not built yet or cannot be tested, else that of its worst finding.
     pub mark: Mark,
     pub findings: Vec<Finding>,
 }
@@ -77,7 +77,10 @@ pub fn of(session: &Session, version: WindowsVersion) -> Vec<Need> {
     let cluster = world.hosts.ids().find_map(|host| world.cluster_of(host)).unwrap_or(ClusterId::FIRST);
     let world = &*world.about(Some(cluster));
     let hosts = members::of(session, world, cluster);
-    let validation = if hosts.len() < 2 { Vec::new() } else { world.findings(&hosts) };
+    // A host without power would fail every test, and its own finding says why.
+    let powered = Vec::from_iter(hosts.iter().copied().filter(|host| world.hosts[*host].power != Power::Off));
+    let validation = if powered.len() < 2 { Vec::new() } else { world.findings(&powered) };
+    let is_tested = powered.len() == hosts.len();
     let site = Site { world, version, cluster, hosts, validation };
     let need = |(place, (title, check)): (usize, (&'static str, Check))| {
         // Everything else compares hosts.
@@ -86,7 +89,11 @@ pub fn of(session: &Session, version: WindowsVersion) -> Vec<Need> {
         }
         let findings = check(&site);
         let is_marked = |mark: &Mark| findings.iter().any(|it| it.mark == *mark);
-        let mark = [Mark::Bad, Mark::Warn, Mark::Off].into_iter().find(is_marked).unwrap_or(Mark::Ok);
+        let mark = [Mark::Bad, Mark::Warn, Mark::Off].into_iter().find(is_marked).unwrap_or(if is_tested {
+            Mark::Ok
+        } else {
+            Mark::Off
+        });
         Need { title, mark, findings }
     };
     NEEDS.into_iter().enumerate().map(need).collect()

@@ -7,7 +7,7 @@ use lab_units::{Bytes, ClusterId, NicId};
 use lab_world::converged::{AdapterChange, Endpoint, NetworkEdit};
 use lab_world::guest_os::GuestCommand;
 use lab_world::obstacle::Obstacle as Blocked;
-use lab_world::sites::{Order as SitesOrder, VolumeAction};
+use lab_world::sites::{Listener, Order as SitesOrder, VolumeAction};
 use lab_world::spaces::Order as SpacesOrder;
 use lab_world::state::{InstanceState, Nic, Power};
 use lab_world::upkeep::edit::{Edit, HostEdit};
@@ -86,6 +86,9 @@ fn undo_setting(world: &World, command: &Command) -> Option<Command> {
         Command::Sites(ref order) => match **order {
             SitesOrder::Volume(lun, VolumeAction::Suspend(_)) => {
                 SitesOrder::Volume(lun, VolumeAction::Resume).into()
+            }
+            SitesOrder::SetListener(host, ref listener) if !listener.is_enabled => {
+                SitesOrder::SetListener(host, Listener { is_enabled: true, ..listener.clone() }).into()
             }
             _ => return None,
         },

@@ -51,7 +51,7 @@ fn describe_result(world: &World, goal: Goal) -> String {
             format!("{} was drained", node_name(&world.about(Some(cluster)), node))
         }
         Goal::FasterDisk(vm, _) => format!("the disk I/O of {} was faster", world.vms[vm].name),
-        Goal::Protected(vm) => format!("the second copy of {} had caught up", world.vms[vm].name),
+        Goal::Protected(vm) => format!("the replication of {} was back to normal", world.vms[vm].name),
     }
 }
 

@@ -1,6 +1,6 @@
 //! What keeps writes from a second copy: the words for it, and the commands that might remove it.
 
-use lab_units::VmId;
+use lab_units::{BitsPerSec, VmId};
 use lab_view::text::rate;
 use lab_world::sites::{
     Action, Holdup, Link, Mode, Order, VolumeAction, VolumeSettings, enable_listener_rule,
@@ -50,6 +50,14 @@ pub(super) fn sentence(world: &World, vm: VmId, holdup: Holdup) -> Option<String
                 host(to)
             )
         }
+        Holdup::NoDisks(it) => {
+            format!("{name} is not being replicated, because {} cannot reach its disks.", host(it))
+        }
+        Holdup::Resynchronizing => {
+            format!(
+                "The replica of {name} is being resynchronized, and gets no new writes until that has ended."
+            )
+        }
         Holdup::Suspended => format!("The replication of {name} is suspended."),
         Holdup::AwaitsResume => format!("The replication of {name} has failed, and waits to be resumed."),
         Holdup::AwaitsResync => format!("The replica of {name} gets no writes until it is resynchronized."),
@@ -75,7 +83,14 @@ pub(super) fn repairs(world: &World, vm: VmId, holdup: Holdup) -> Vec<Command> {
         Holdup::Slow(slowdown) => crate::slowness::repairs(world, vm, slowdown),
         _ => Vec::new(),
     };
-    own.into_iter().chain(resume).collect()
+    let faster =
+        (model.link.bandwidth < needed_bandwidth(world)).then(|| widen(world, vm, Bottleneck::SiteLink));
+    own.into_iter().chain(faster.flatten()).chain(resume).collect()
+}
+
+/// A link catches up only if it carries clearly more than the VMs write.
+fn needed_bandwidth(world: &World) -> BitsPerSec {
+    BitsPerSec(2 * world.disk_loads().iter().map(|it| world.vms[it.0].disk_load.0).sum::<u64>())
 }
 
 /// A faster link, or writes that no longer wait for it.
@@ -88,7 +103,9 @@ pub(super) fn widen(world: &World, vm: VmId, bottleneck: Bottleneck) -> Option<C
             VolumeAction::Set(VolumeSettings { mode: Mode::Asynchronous, ..it.settings }),
         )
     } else {
-        Order::SetLink(Link { bandwidth: upgraded(model.link.bandwidth), ..model.link })
+        let mut faster =
+            std::iter::successors(Some(model.link.bandwidth), |it| Some(upgraded(*it))).skip(1).take(4);
+        Order::SetLink(Link { bandwidth: faster.find(|it| *it >= needed_bandwidth(world))?, ..model.link })
     };
     Some(order.into())
 }

@@ -57,7 +57,7 @@ fn sentence(world: &World, finding: &Finding) -> String {
             describe_writes(at_risk)
         ),
         Fact::FailedOver { failover, .. } if failover.loss.discarded.bytes.0 > 0 => format!(
-            "The failover of {name} lost {}. The former primary ran again after the failover, and made {} that the reversal discarded.",
+            "The failover of {name} lost {}. The former primary also ran after the failover, and made {} that the reversal discarded.",
             describe_writes(failover.loss.lost),
             describe_writes(failover.loss.discarded)
         ),
@@ -164,6 +164,7 @@ pub(super) fn imperative(world: &World, command: &Command) -> Option<String> {
         Order::Volume(lun, VolumeAction::Set(_)) => {
             Some(format!("replicate {} asynchronously", world.lun_name(lun)))
         }
+        Order::SetListener(host, _) => Some(format!("let {} accept replicas again", world.host_name(host))),
         Order::SetLink(link) => Some(format!("upgrade the link between the sites to {}", link.bandwidth)),
         _ => None,
     }

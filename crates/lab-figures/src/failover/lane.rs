@@ -4,12 +4,12 @@ use lab_cluster::ClusterEvent;
 use lab_design::Run;
 use lab_kernel::{SimDuration, SimTime};
 use lab_view::availability::{Reason, availability};
-use lab_view::service::{Downtime, cause_clause, cause_word};
+use lab_view::service::{Downtime, cause_word};
 use lab_world::Event;
 use lab_world::service::OutageCause;
 
 use super::snapshot::{self, Snapshot};
-use super::words::describe_reason;
+use super::words::{describe_outage, describe_reason};
 
 /// Changes that follow each other within this time share a chapter.
 pub(super) const SHORTEST_CHAPTER: SimDuration = SimDuration::from_millis(200);
@@ -113,7 +113,7 @@ fn service_waits(run: &Run) -> Vec<Vec<Wait>> {
             from: since_began(run, gap.from),
             until: since_began(run, gap.until),
             word: cause_word(gap.outage.cause),
-            clause: format!("{} is down: {}", service.spec.name, cause_clause(gap.outage.cause)),
+            clause: describe_outage(service.spec.name.as_str(), gap.outage),
             is_grace_period: false,
             percent: gap.outage.percent,
         };

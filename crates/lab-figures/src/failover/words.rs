@@ -5,6 +5,8 @@ use lab_units::Votes;
 use lab_view::availability::{Cause, Reason};
 use lab_view::cluster::{Standing, VoteCount};
 use lab_view::mark::Mark;
+use lab_view::service::cause_clause;
+use lab_world::service::{Outage, OutageCause};
 
 use super::lane::{Lane, total};
 use crate::sheet::span;
@@ -135,5 +137,19 @@ pub(super) fn describe_reason(vm: &str, reason: Reason) -> String {
         (_, Cause::Unreachable) => format!("{vm} has lost its network"),
         (_, Cause::Blackout | Cause::Brownout) => format!("{vm} is paused"),
         (_, Cause::Planned | Cause::Ordered) => format!("{vm} has been stopped"),
+    }
+}
+
+/// Why the users of a service wait, worded to follow "because".
+pub(super) fn describe_outage(service: &str, outage: Outage) -> String {
+    match outage.cause {
+        OutageCause::Detection if outage.percent < 100 => {
+            "the balancer still sends them to a lost member".to_owned()
+        }
+        OutageCause::Detection => "the other members have not noticed the failure yet".to_owned(),
+        OutageCause::MachineOff => format!("the VM of {service} is down"),
+        OutageCause::Reboot => format!("Windows is booting in the VM of {service}"),
+        OutageCause::Starting => format!("{service} is starting"),
+        cause => format!("{service} is down: {}", cause_clause(cause)),
     }
 }

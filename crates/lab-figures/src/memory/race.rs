@@ -28,6 +28,10 @@ pub(super) fn draw_link(sheet: &mut Sheet, area: Rect, picture: &Picture<'_>) {
 }
 
 pub(super) fn draw(sheet: &mut Sheet, area: Rect, picture: &Picture<'_>) {
+    // The rates and the users' state would answer a lecture's question.
+    if !sheet.tells_result() && picture.now() <= picture.shown.started() {
+        return;
+    }
     let rates = Rect { y: area.y + 4, height: 64, ..area };
     match (picture.shown.copy, picture.shown.kind) {
         (Some(copy), _) => draw_rates(sheet, rates, picture, copy),

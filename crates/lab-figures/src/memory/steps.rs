@@ -32,7 +32,7 @@ pub(super) fn draw(sheet: &mut Sheet, area: Rect, picture: &Picture<'_>) {
             sheet.text((area.x, baseline), "…", Font::Note, "");
             continue;
         };
-        if !sheet.tells_result() && step.from > picture.now() {
+        if !sheet.tells_result() && step.from >= picture.now() {
             break;
         }
         let is_current = picture.step() == Some(step);

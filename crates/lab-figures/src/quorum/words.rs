@@ -147,7 +147,14 @@ fn describe_split(round: &Round, winner: &VoteCount, loser: &VoteCount) -> Strin
         }
         _ => format!("The {side} keeps running, because it had the majority at the cut."),
     };
-    format!("{reason} It now has {}. The other side stops with {}.", share(winner), share(loser))
+    let (own, other) = (share(winner), share(loser));
+    if winner.total() == loser.total() && winner.held().0 + loser.held().0 <= loser.total().0 {
+        format!("{reason} It has {own}, and the other side stops with {other}.")
+    } else {
+        format!(
+            "{reason} After its recount it has {own}. The other side stops with {other}, by the old count."
+        )
+    }
 }
 
 /// For a blow that strikes a cluster which has already stopped.

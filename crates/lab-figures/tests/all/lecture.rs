@@ -28,9 +28,12 @@ fn a_scene_asks_first_and_each_key_press_brings_a_new_sentence() {
         let mut player = open_scene(&format!("lecture-{number}"));
         let sheet = player.draw((1_088, 610)).unwrap();
         let shown: Vec<&str> = sheet.labels.iter().map(|it| it.1.as_str()).collect();
-        let told = ["waited", "wait ", "Pass ", "Pause", "under 1 s", "urvives", "pinned"];
-        let given_away =
-            |label: &&&str| told.iter().any(|it| label.contains(it)) && !label.starts_with(['U', 'F']);
+        let told = ["waited", "wait ", "Pass ", "Pause", "under 1 s", "urvives", "pinned", "Limited", "Save"];
+        let given_away = |label: &&&str| {
+            told.iter().any(|it| label.contains(it))
+                && !label.starts_with("Users'")
+                && !label.starts_with('F')
+        };
         assert_eq!(shown.iter().find(given_away), None, "scene {number}");
         assert!(
             player.comparison().is_none() && player.sentence().unwrap().starts_with("What do you expect?")

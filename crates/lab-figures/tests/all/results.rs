@@ -51,7 +51,10 @@ fn figure_caption_explains_the_outcome_of_each_setting() {
         ("figure-quorum&cut=2", "keeps running, because the witness's vote gave it the majority"),
         ("figure-quorum&witness=none&cut=2", "it had the majority, because N4 had no vote before the cut"),
         ("figure-quorum&version=2012&n4=1", "Dynamic quorum has counted again, and it now has 4 of 4 votes."),
-        ("figure-quorum&nodes=2&witness=none&cut=1", "It now has the only vote."),
+        (
+            "figure-quorum&nodes=2&witness=none&cut=1",
+            "It has the only vote, and the other side stops with no vote.",
+        ),
         (
             "figure-migration",
             "Users waited 0.57 s, because it paused for 0.27 s to send the final 30.8 MB and for 0.3 s to change hosts.",

@@ -6,6 +6,7 @@ use lab_view::mark::{Mark, witness_mark};
 use lab_view::vm::{VmState, vm_state};
 use lab_world::World;
 use lab_world::command::SwitchKind;
+use lab_world::sites::{Side, State};
 use lab_world::state::{Switch, VmHome};
 
 use super::storage::volume_for_vms;
@@ -79,8 +80,7 @@ pub(super) fn vms(site: &Site<'_>) -> Vec<Finding> {
         |id: &VmId| matches!(vm_state(world, *id), VmState::Running | VmState::Moving | VmState::Blackout);
     if !own.iter().filter(|it| is_protected(it)).any(is_running) {
         if let Some(vm) = own.iter().find(|it| is_protected(it)) {
-            let text = format!("{} is not running.", world.vms[*vm].name);
-            findings.push(Finding::missing(text, Some(vms::start(world, *vm))));
+            findings.push(not_running(world, *vm));
         } else if own.is_empty() && spare.is_empty() {
             let volume = volume_for_vms(site).filter(|_| world.cluster().is_some());
             let fix = volume.map(|lun| vms::add_on(world, lun, None));
@@ -88,6 +88,18 @@ pub(super) fn vms(site: &Site<'_>) -> Vec<Finding> {
         }
     }
     findings
+}
+
+fn not_running(world: &World, vm: VmId) -> Finding {
+    let (name, pair) = (&world.vms[vm].name, world.replication().and_then(|it| it.sending(vm)));
+    if pair.is_some_and(|it| it.state(Side::Primary) == State::PreparedForFailover) {
+        Finding::missing(
+            format!("{name} is handing over to its replica. Finish or cancel its planned failover."),
+            None,
+        )
+    } else {
+        Finding::missing(format!("{name} is not running."), Some(vms::start(world, vm)))
+    }
 }
 
 /// True for a replica, a former primary and the VM of a test failover. None of them is meant to serve users.

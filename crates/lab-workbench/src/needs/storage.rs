@@ -6,6 +6,7 @@ use lab_view::mark::Mark;
 use lab_world::World;
 use lab_world::command::ArrayKind;
 use lab_world::sites::{Member, Replication};
+use lab_world::state::Power;
 use lab_world::validate::{Subject, Topic};
 
 use super::{Finding, Site};
@@ -98,7 +99,10 @@ fn visibility_findings(site: &Site<'_>, lun: LunId) -> Vec<Finding> {
             Finding::warning(text, parts, Some(storage::log_in(world, lun, &[*host])))
         })
     };
-    site.hosts_beside(lun).filter_map(finding).collect()
+    site.hosts_beside(lun)
+        .filter(|host| world.hosts[**host].power != Power::Off)
+        .filter_map(finding)
+        .collect()
 }
 
 pub(super) fn file_systems(site: &Site<'_>) -> Vec<Finding> {

@@ -130,3 +130,12 @@ fn an_address_outside_the_subnet_cuts_the_adapter_off_until_show_me_corrects_it(
     bench.finish().expect("Show me corrects it");
     bench.assert_works();
 }
+
+#[test]
+fn a_host_without_power_is_not_reported_as_a_network_failure() {
+    let mut bench = Bench::finished();
+    bench.session.submit(lab_world::Command::CutPower(vec![lab_units::HostId(1)])).expect("it is on");
+    let findings = bench.findings();
+    assert_eq!(findings[0].text, "HV2 is not running.");
+    assert!(findings.iter().all(|it| it.parts.iter().all(|part| *part == bench.part("HV2"))), "{findings:?}");
+}

@@ -23,10 +23,14 @@ pub enum Holdup {
     NotAccepted(HostId),
     /// This host cannot open the files of the replica.
     NoFiles(HostId),
+    /// This host cannot reach the disks of a replicated volume.
+    NoDisks(HostId),
     Suspended,
     /// An earlier failure is over, but Hyper-V does not retry it.
     AwaitsResume,
     AwaitsResync,
+    /// The blocks of both copies are being compared.
+    Resynchronizing,
     /// The writes are being sent, but the copy is further behind than its settings intend.
     Slow(Slowdown),
 }
@@ -38,10 +42,14 @@ impl World {
         let (subject, blocked) = match (model.sending(vm), model.partnership_under(vm)) {
             (Some(pair), _) if pair.failover.is_some() => return None,
             (Some(pair), _) => (Subject::Vm(vm), self.holdup_of_pair(&model, pair)),
-            (None, volume) => (Subject::Volume(volume?.volume), holdup_of_volume(volume?)),
+            (None, volume) => (Subject::Volume(volume?.volume), self.holdup_of_volume(volume?)),
         };
         let slow = || self.traffic().slowdown(Sender::Replication(subject)).map(Holdup::Slow);
-        blocked.or_else(|| model.is_behind(vm).then(slow)?)
+        let is_comparing =
+            model.sending(vm).is_some_and(|it| it.state(Side::Primary) == State::Resynchronizing);
+        blocked
+            .or_else(|| model.is_behind(vm).then(slow)?)
+            .or(is_comparing.then_some(Holdup::Resynchronizing))
     }
 
     fn holdup_of_pair(&self, model: &Replication, pair: &Pair) -> Option<Holdup> {
@@ -49,11 +57,9 @@ impl World {
         if !self.hosts.contains(from) || !self.hosts.contains(to) {
             return None;
         }
-        let has_path =
-            self.runs_windows(from) && self.runs_windows(to) && self.network_between(from, to).is_some();
         let has_files = self.vms.get(pair.replica).is_none_or(|it| self.may_open(to, it.home));
         Some(match (self.connect_to_receiver(model, from, to, port), pair.state(Side::Primary)) {
-            _ if !has_path => Holdup::NoConnection(from, to),
+            _ if !self.are_in_contact(from, to) => Holdup::NoConnection(from, to),
             _ if !self.opens_port(to, port) => Holdup::PortClosed(to, port),
             (Err(refusal), _) if refusal.is(&BROKER) => Holdup::NoBroker(to),
             (Err(refusal), _) if refusal.is(&KERBEROS) => Holdup::NoAuthentication(to),
@@ -65,10 +71,20 @@ impl World {
             _ => return None,
         })
     }
-}
 
-fn holdup_of_volume(volume: &Partnership) -> Option<Holdup> {
-    let cut =
-        (!volume.contact.is_open).then_some(Holdup::NoConnection(volume.contact.from, volume.contact.to));
-    volume.suspended_at.map(|_| Holdup::Suspended).or(cut)
+    fn holdup_of_volume(&self, volume: &Partnership) -> Option<Holdup> {
+        let (from, to) = (volume.contact.from, volume.contact.to);
+        Some(match () {
+            () if volume.suspended_at.is_some() => Holdup::Suspended,
+            () if volume.contact.is_open || !self.hosts.contains(from) || !self.hosts.contains(to) => {
+                return None;
+            }
+            () if !self.are_in_contact(from, to) => Holdup::NoConnection(from, to),
+            () => Holdup::NoDisks(if volume.contact.is_source_up { to } else { from }),
+        })
+    }
+
+    fn are_in_contact(&self, from: HostId, to: HostId) -> bool {
+        self.runs_windows(from) && self.runs_windows(to) && self.network_between(from, to).is_some()
+    }
 }

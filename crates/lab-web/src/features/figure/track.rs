@@ -72,7 +72,8 @@ fn render_chapters(track: &Track, place: u32, width: u32, tells_result: bool) ->
             </g>
         }
     };
-    let shown = if tells_result { track.chapters.len() } else { track.index_at(place) + 1 };
+    let shown =
+        if tells_result { track.chapters.len() } else { track.index_at(place) + usize::from(place > 0) };
     let ahead = (shown < track.chapters.len()).then(|| {
         let left = x(track.places(shown).0);
         html! { <rect x={left.to_string()} y="7" width={(x(track.end()) - left).to_string()} height="10" rx="3" /> }
