@@ -172,9 +172,9 @@
     if (switches.has(name)) root.setAttribute(`data-switch-${name}`, switches.get(name));
   }
   if (switches.get("scale") > 0) root.style.setProperty("--scale", Math.min(Math.max(switches.get("scale"), 0.5), 2));
-  // A click on the front page or in a notice opens exactly what it names. It may come before the program does.
+  // A click on the front page, on a ready lab or in a notice opens exactly what it names. It may come before the program does.
   addEventListener("click", ({ target }) => {
-    const link = target.closest?.("#front a, .toast a");
+    const link = target.closest?.("#front main a, .toast a, .ready-labs a");
     if (!link) return;
     root.dataset.clicked = link.hash;
     // The browser reports no change if a notice offers the original of the open link.

@@ -29,7 +29,7 @@ const DIALOGS: [(&str, &str); 3] = [
     ("version", "document.querySelector('.version').click()"),
     (
         "menu",
-        "document.getElementById('tree-vm-0').dispatchEvent(new MouseEvent('contextmenu', { bubbles: true, cancelable: true, button: 0 }))",
+        "document.querySelector('#diagram-vm-0, #tree-vm-0').dispatchEvent(new MouseEvent('contextmenu', { bubbles: true, cancelable: true, button: 0 }))",
     ),
     (
         "why",
@@ -130,7 +130,13 @@ fn visit_panels(tab: &Tab, look: &mut dyn FnMut(&str)) {
     show_panel(tab, "services");
     show_panel(tab, "cloud");
     show_panel(tab, "editor");
-    let ids = script_results(tab, "return [...document.querySelectorAll('[role=tab]')].map((tab) => tab.id)");
+    show_panel(tab, "quorum");
+    // The tabs of the view Charts come first, because they go when another view opens.
+    let mut ids = script_results(
+        tab,
+        "return [...document.querySelectorAll('.is-second [role=tab]')].map((tab) => tab.id)",
+    );
+    ids.extend(script_results(tab, "return [...document.querySelectorAll('.tab-row:not(.is-second) [role=tab]:not(#tab-charts)')].map((tab) => tab.id)"));
     assert!(ids.len() >= 9, "the page has panels: {ids:?}");
     for id in ids {
         press(tab, &format!("#{id}"));
@@ -145,6 +151,7 @@ fn visit_details(tab: &Tab, size: (u32, u32), look: &mut dyn FnMut(&str)) {
     // The page creates only the visible rows.
     let roomy = (1280, 1200);
     tab.resize(roomy.0, roomy.1);
+    press(tab, "#tab-lists");
     let kinds = "const kinds = new Map(); for (const row of document.querySelectorAll('[role=treeitem]')) { \
         const [, kind] = /^tree-(cluster|[a-z]+-\\d+)$/.exec(row.id) ?? []; \
         const name = kind?.split('-')[0]; if (name && !kinds.has(name)) kinds.set(name, row.id); } return [...kinds.values()]";

@@ -2,7 +2,7 @@
 
 use lab_tests::browser::{Key, Tab, in_browser};
 
-use super::helpers::{fill, slide};
+use super::helpers::{fill, open_tab, slide};
 
 /// Watches the migration to its end, and leaves the simulation paused.
 fn finish_migration(tab: &Tab) {
@@ -83,7 +83,7 @@ fn availability_panel_shows_downtime_by_vm_and_cause() {
         tab.find("textbox", "PS> command").click();
         tab.paste("Stop-LabHost HV2 -TurnOff; Wait-Lab 60s");
         tab.press(&[Key::Enter]);
-        tab.find("tab", "Availability").click();
+        open_tab(tab, "availability");
         tab.wait_until("the ledger is there", |tab| tab.text().contains("SQL1 lost "));
         assert!(tab.has("table", "Availability by VM"));
         for (width, height) in [(1280, 800), (1920, 1080), (390, 844)] {

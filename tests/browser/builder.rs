@@ -3,7 +3,10 @@
 use lab_lessons::Lesson;
 use lab_tests::browser::{Key, Pointer, Tab, in_browser};
 
-use super::helpers::{assert_accessible_everywhere, escape, fill, look_at, open_empty_datacenter, type_line};
+use super::helpers::{
+    assert_accessible_everywhere, escape, fill, look_at, open_empty_datacenter, open_tab, set_speed,
+    type_line,
+};
 use super::workbench::Builder;
 
 /// Opens a lab of two hosts that have everything but a cluster.
@@ -24,7 +27,7 @@ pub(super) fn ready_hosts(tab: &Tab, version: &str) {
     tab.wait_for_text("ready1");
 }
 
-/// Opens a wizard from the list in the Datacenter tab.
+/// Opens a wizard from the list in the Picture tab.
 pub(super) fn open_wizard(tab: &Tab, title: &str) {
     tab.find("button", "Add or change…").click();
     tab.find("group", "Add or change").find("button", title).click();
@@ -129,12 +132,14 @@ fn press(tab: &Tab, name: &str) {
 
 /// Selects a thing in the tree.
 fn select(tab: &Tab, name: &str) {
+    open_tab(tab, "lists");
     let script =
         "const [name] = arguments; return [...document.querySelectorAll('[role=treeitem] .tree-label')]
         .find((label) => label.textContent === name) ?? null";
     tab.wait_until("the tree has it", |tab| !tab.script(script, &[name.into()]).is_null());
     tab.script("arguments[0].click()", &[tab.script(script, &[name.into()])]);
     tab.wait_until("it is selected", |tab| tab.has("heading", name));
+    open_tab(tab, "datacenter");
 }
 
 /// Takes a thin LUN named VDI-C into the cluster of the free lab.
@@ -153,12 +158,12 @@ fn s3_53_a_pass_through_vm_is_set_up_by_mouse() {
         tab.wait_for_lab();
         tab.css("#free").click();
         tab.wait_until("the bar is there", |tab| tab.has("button", "Add or change…"));
-        tab.script("document.querySelector('.segments label:nth-child(5) input').click()", &[]);
+        set_speed(tab, 1_000_000);
         tab.find("button", "Run").click();
         tab.find("tab", "Build").click();
         let builder = Builder::new(tab, Some(Pointer::Mouse));
         add_boot_lun(&builder);
-        tab.find("tab", "Datacenter").click();
+        open_tab(tab, "datacenter");
         select(tab, "VDI-C");
         press(tab, "Rename a clustered disk…");
         fill(tab, "New name", "VDI C");
@@ -173,7 +178,7 @@ fn s3_53_a_pass_through_vm_is_set_up_by_mouse() {
         tab.wait_until("the machine is selected", |tab| tab.has("heading", "VDI1"));
         tab.find("tab", "Build").click();
         builder.drop("VDI-C", "VDI1", "Pass VDI-C through to VDI1");
-        tab.find("tab", "Datacenter").click();
+        open_tab(tab, "datacenter");
         press(tab, "Refresh the configuration of VDI1");
         press(tab, "Insert the installation DVD into VDI1");
         press(tab, "Start VDI1");
@@ -207,7 +212,7 @@ fn s3_53_a_pass_through_vm_is_set_up_by_mouse() {
             let text = tab.find("region", "Selected object").text();
             text.contains("Running") && text.contains("HV2") && tab.has("button", "Move VDI1 to HV1, live")
         });
-        tab.find("tab", "Storage").click();
+        open_tab(tab, "storage");
         tab.wait_until("the disk is where the machine is", |tab| {
             tab.has("heading", "Disks and volumes of the cluster")
         });
@@ -248,7 +253,7 @@ fn storage_panel_is_accessible_in_both_themes_at_three_sizes() {
     in_browser(|tab| {
         tab.wait_for_lab();
         tab.css("#free").click();
-        tab.find("tab", "Storage").click();
+        open_tab(tab, "storage");
         tab.wait_until("the volumes are there", |tab| tab.has("heading", "Disks and volumes of the cluster"));
         tab.find("region", "Disks and volumes of the cluster").find("button", "Cluster Disk 2").click();
         tab.wait_until("the same disk is selected everywhere", |tab| tab.has("heading", "Volume1"));

@@ -5,7 +5,7 @@ use lab_tests::browser::{Key, Response, Setup, Site, Tab, in_browser, in_browser
 
 use super::helpers::{
     assert_all_parts_work, course, cut_power, finish_lesson, html, open_lab_to_break, packed, press,
-    type_line, wait_for_no_power, wait_for_parts, wait_until_cached,
+    type_line, wait_for_no_power, wait_for_parts, wait_for_speed, wait_until_cached,
 };
 use super::log_viewer::{open_two_incidents, wait_for_selected};
 
@@ -99,7 +99,7 @@ fn a_restored_tab_continues_its_run_and_a_click_starts_a_new_one() {
         tab.goto("docs/");
         tab.goto("#break");
         wait_for_no_power(tab, 0);
-        tab.css("input[name=speed][value='10000']:checked");
+        wait_for_speed(tab, 10_000);
         tab.goto("");
         open_lab_to_break(tab);
         assert!(!tab.text().to_lowercase().contains("no power"), "{}", tab.text());

@@ -2,7 +2,7 @@
 
 use lab_tests::browser::{Key, Setup, Tab, in_browser, in_browser_with};
 
-use super::helpers::{EXERCISE, html, press, stored, type_line, wait_for_parts};
+use super::helpers::{EXERCISE, html, open_tab, press, select_in_tree, stored, type_line, wait_for_parts};
 
 /// What a burst can do. `type` appends to a field, and `key` has Enter's default effect, as a keyboard would.
 const HANDS: &str = "
@@ -40,11 +40,11 @@ fn open_wizard(tab: &Tab, words: &str) {
 fn palette_runs_the_selected_command_exactly_once_under_fast_input() {
     in_browser(|tab| {
         free_lab(tab);
-        tab.css("#tree-host-0").click();
+        select_in_tree(tab, "host-0");
         open_palette(tab);
         send_input_burst(
             tab,
-            "const f = one('[role=combobox]'); type(f, 'show lists'); key(f, 'Enter'); key(f, 'Enter')",
+            "const f = one('[role=combobox]'); type(f, 'show manager'); key(f, 'Enter'); key(f, 'Enter')",
         );
         tab.css("#tab-lists[aria-selected=true]");
         assert!(!tab.text().contains("PS> Stop-"), "{}", tab.text());
@@ -156,6 +156,8 @@ fn a_branch_can_be_renamed_while_the_simulation_runs() {
 fn tree_keyboard_navigation_skips_a_folder_that_was_just_collapsed() {
     in_browser(|tab| {
         free_lab(tab);
+        open_tab(tab, "lists");
+        tab.css("#tree-host-0");
         let (focused, next) = ("document.activeElement", "one('#tree-host-0').previousElementSibling");
         let reached = send_input_burst(
             tab,

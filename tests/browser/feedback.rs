@@ -65,7 +65,7 @@ fn failed_migration_is_announced_to_screen_readers_and_help_explains_terms() {
         tab.type_text("?");
         tab.wait_for_text("A host that is a member of the cluster.");
         escape(tab);
-        tab.script("document.getElementById('tree-vm-0').click()", &[]);
+        tab.css("#diagram-vm-0").click();
         for button in ["Insert the installation DVD into SQL1", "Move SQL1 to HV2, live", "Run"] {
             press(tab, button);
         }
@@ -100,7 +100,8 @@ fn two_branches_are_compared_in_one_sentence_and_a_link_can_hold_both() {
 
 #[test]
 fn toolbar_buttons_do_not_overlap_at_any_width() {
-    let overlapping = "const all = [...document.querySelectorAll('.bar button, .bar select, .clock')].filter((it) => it.offsetWidth);
+    let overlapping =
+        "const all = [...document.querySelectorAll('.bar button, .places a')].filter((it) => it.offsetWidth);
         const edges = all.map((it) => it.getBoundingClientRect());
         return all.find((_, at) => at > 0 && edges[at].left < edges[at - 1].right - 1)?.outerHTML ?? ''";
     in_browser(|tab| {

@@ -2,7 +2,7 @@
 
 use lab_tests::browser::{Key, Setup, Tab, in_browser, in_browser_with};
 
-use super::helpers::{slide, type_line};
+use super::helpers::{open_tab, slide, type_line};
 
 const FIGURES: [&str; 5] =
     ["migration", "quorum&cut=2", "failover", "shared-disk&sharing=csv&cable=hv2", "two-sites"];
@@ -39,7 +39,7 @@ fn memory_copy_figure_opens_from_the_front_page_and_continues_in_the_lab() {
         wait_for_sentence(tab, "SQL1 keeps running while all its memory is copied");
         tab.find("button", "Play");
         tab.find("button", "Open in the lab").click();
-        tab.find("tab", "Migration").click();
+        open_tab(tab, "migration");
         tab.find("heading", "Live migration of SQL1 from HV1 to HV2");
     });
 }
@@ -166,7 +166,7 @@ fn a_lab_failure_is_compared_with_a_design_without_a_witness() {
     in_browser(|tab| {
         tab.goto("#free");
         type_line(tab, "Stop-LabHost HV1 -TurnOff; Wait-Lab 5s");
-        tab.find("tab", "Availability").click();
+        open_tab(tab, "availability");
         tab.find("button", "Same failure, other design").click();
         wait_for_sentence(tab, "In this lab, users waited 5");
         wait_for_sentence(tab, "Without a witness, users");

@@ -3,7 +3,9 @@
 
 use lab_tests::browser::{Key, Tab, in_browser};
 
-use super::helpers::{press, stored, type_line, wait_for_no_power, wait_for_parts};
+use super::helpers::{
+    open_tab, press, press_in_more, select_in_tree, stored, type_line, wait_for_no_power, wait_for_parts,
+};
 
 /// Waits until a condition on an element's `width` and `height` holds.
 fn wait_for_size(tab: &Tab, selector: &str, condition: &str) {
@@ -18,7 +20,7 @@ fn dock_opens_only_for_typed_commands_and_edges_resize_by_mouse_and_touch() {
         tab.resize(1366, 768);
         tab.goto("#free");
         wait_for_parts(tab);
-        tab.css("#tree-host-1").click();
+        select_in_tree(tab, "host-1");
         press(tab, "Cut power to HV2");
         tab.css(".dock-line[title^='Stop-LabHost HV2']");
         wait_for_size(tab, ".stage-box", "width >= 830 && height >= 480");
@@ -30,6 +32,7 @@ fn dock_opens_only_for_typed_commands_and_edges_resize_by_mouse_and_touch() {
         );
         tab.press(&[Key::Escape]);
         wait_for_size(tab, ".stage-box", "height >= 480");
+        open_tab(tab, "lists");
         tab.drag(".edge-tree", [60.0, 0.0], false);
         wait_for_size(tab, ".part-tree", "width === 300");
         tab.drag(".edge-side", [-40.0, 0.0], true);
@@ -46,9 +49,12 @@ fn tabs_appear_only_when_they_are_relevant() {
         tab.resize(1366, 768);
         tab.goto("#free");
         wait_for_parts(tab);
-        assert!(tab.has("tab", "Quorum") && !tab.has("tab", "Cloud") && !tab.has("tab", "Migration"));
+        open_tab(tab, "charts");
+        tab.find("tab", "Quorum");
+        assert!(!tab.has("tab", "Cloud") && !tab.has("tab", "Migration"));
         type_line(tab, "Move-ClusterVirtualMachineRole SQL1 -Node HV2");
         tab.find("tab", "Migration");
+        open_tab(tab, "datacenter");
         tab.find("button", "Show").click();
         tab.css("#layers-list input").click();
         tab.find("button", "Show 5 of 6");
@@ -101,9 +107,9 @@ fn time_slider_stays_visible_and_its_labels_seek_to_their_events() {
         tab.press(&[Key::Home]);
         tab.wait_for_text("2 of 3 VMs are running");
         tab.assert_accessible();
-        tab.find("tab", "Quorum").click();
+        open_tab(tab, "quorum");
         tab.resize(390, 844);
-        tab.wait_for_script("document.getElementById('timeline-range').offsetWidth > 280");
+        tab.wait_for_script("document.getElementById('timeline-range').offsetWidth > 150");
     });
 }
 
@@ -112,7 +118,7 @@ fn presentation_mode_enlarges_the_picture_and_offers_host_actions() {
     in_browser(|tab| {
         tab.goto("#free");
         wait_for_parts(tab);
-        tab.find("button", "Present").click();
+        press_in_more(tab, "Present");
         for (width, height, least_px) in [(1920, 1080, 27), (1366, 768, 20)] {
             tab.resize(width, height);
             tab.wait_for_script(&format!(
@@ -127,5 +133,110 @@ fn presentation_mode_enlarges_the_picture_and_offers_host_actions() {
         wait_for_no_power(tab, 1);
         tab.find("button", "Stop presenting").click();
         tab.find("tab", "Console");
+    });
+}
+
+/// The address of each page and view, and the panel to open there.
+const SCREENS: [(&str, &str); 14] = [
+    ("", ""),
+    ("#learn", ""),
+    ("#exam", ""),
+    ("#autopsy", ""),
+    ("#figure-quorum", ""),
+    ("#plan", ""),
+    ("#import", ""),
+    ("#teach", ""),
+    ("#mark", ""),
+    ("#free", "datacenter"),
+    ("#free", "build"),
+    ("#free", "lists"),
+    ("#free", "quorum"),
+    ("docs/index.html", ""),
+];
+
+#[test]
+fn every_page_has_the_whole_bar_at_every_size() {
+    let hidden_places = "(all => all.length !== 5 ? `${all.length} places` : all.filter((it) => {
+            const { left, right, top, bottom } = it.getBoundingClientRect();
+            return right > it.parentElement.getBoundingClientRect().right + 1 || document.elementFromPoint((left + right) / 2, (top + bottom) / 2) !== it;
+        }).map((it) => it.textContent).join())([...document.querySelectorAll('.places a')].filter((it) => it.offsetWidth))";
+    in_browser(|tab| {
+        for (address, panel) in SCREENS {
+            tab.resize(1366, 650);
+            tab.goto(address);
+            if panel.is_empty() {
+                tab.wait_for_script("!document.querySelector('.boot-message.busy, [data-boot=starting]')");
+            } else {
+                wait_for_parts(tab);
+                open_tab(tab, panel);
+            }
+            for (width, height) in [(1024, 768), (1366, 650), (1920, 1080), (390, 844)] {
+                tab.resize(width, height);
+                tab.evaluate("scrollTo({ top: 0, behavior: 'instant' })");
+                tab.wait_for_frames(3);
+                assert_eq!(tab.evaluate(hidden_places), "", "{address} {panel} at {width}");
+                assert_eq!(tab.losses(), [""; 0], "{address} {panel} at {width}");
+            }
+        }
+    });
+}
+
+#[test]
+fn each_place_has_its_own_title_and_the_lab_is_kept_while_one_is_away() {
+    in_browser(|tab| {
+        tab.goto("#s2d");
+        wait_for_parts(tab);
+        for (place, title) in [
+            ("Course", "Lessons"),
+            ("Figures", "Figures"),
+            ("Your cluster", "Plan"),
+            ("Teach", "Teach"),
+            ("Lab", "Lab"),
+        ] {
+            tab.find("navigation", "Places").find("link", place).click();
+            tab.wait_for_script(&format!(
+                "document.title === '{title}: Wolfpack' && [...document.querySelectorAll('.places [aria-current]')].some((it) => it.offsetWidth && it.textContent === '{place}')"
+            ));
+        }
+        assert!(tab.address().ends_with("#s2d"), "{}", tab.address());
+    });
+}
+
+#[test]
+fn the_lab_opens_with_at_most_40_controls_outside_its_picture() {
+    let controls = "[...document.querySelectorAll('#lab :is(a[href], button, input, select, textarea, summary, [tabindex=\"0\"], [role=treeitem])')]
+        .filter((it) => it.checkVisibility() && !it.closest('.stage-box') && it.getBoundingClientRect().bottom > 0)
+        .map((it) => it.ariaLabel ?? it.textContent)";
+    in_browser(|tab| {
+        tab.resize(1366, 768);
+        tab.goto("#free");
+        wait_for_parts(tab);
+        tab.find("slider", "Moment");
+        let controls = tab.evaluate(controls);
+        assert!(controls.as_array().is_some_and(|it| it.len() <= 40), "{controls}");
+    });
+}
+
+#[test]
+fn a_notice_in_the_build_tab_lies_inside_the_window() {
+    in_browser(|tab| {
+        tab.goto("#build");
+        wait_for_parts(tab);
+        tab.find("button", "Undo").click();
+        tab.wait_for_script(
+            "(it => it?.width > 200 && it.right <= innerWidth)(document.querySelector('.toast')?.getBoundingClientRect())",
+        );
+    });
+}
+
+#[test]
+fn without_quorum_the_details_offer_to_force_the_cluster_first() {
+    in_browser(|tab| {
+        tab.goto("#free");
+        wait_for_parts(tab);
+        type_line(tab, "Invoke-LabFault WitnessLost; Stop-LabHost HV1 -TurnOff; Wait-Lab 2m");
+        tab.wait_for_script(
+            "document.querySelector('.part-side .actions-list button')?.textContent === 'Force the cluster to start…'",
+        );
     });
 }

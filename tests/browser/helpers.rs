@@ -12,10 +12,10 @@ pub(crate) fn open_lab_to_break(tab: &Tab) {
     wait_for_parts(tab);
 }
 
-/// An empty rack, with the tree and the details that the Build tab hides.
+/// An empty rack, with the details that the Build tab hides.
 pub(crate) fn open_empty_datacenter(tab: &Tab) {
     tab.goto("#build");
-    tab.find("tab", "Datacenter").click();
+    open_tab(tab, "datacenter");
     wait_for_parts(tab);
 }
 
@@ -25,6 +25,35 @@ pub(crate) fn wait_for_parts(tab: &Tab) {
     tab.wait_for_script(
         "document.getElementById('later-style')?.sheet && !document.body.innerText.includes('Loading…')",
     );
+}
+
+/// Clicks the tab of a panel, and before that the view Charts if the panel is in it.
+pub(crate) fn open_tab(tab: &Tab, name: &str) {
+    let own = format!("#tab-{name}");
+    tab.css(&format!("{own}, #tab-charts"));
+    if tab.evaluate(&format!("document.querySelector('{own}') === null")) == true {
+        tab.css("#tab-charts").click();
+    }
+    tab.css(&own).click();
+}
+
+/// Selects an object in the Manager's tree, and returns to the panel that was open.
+pub(crate) fn select_in_tree(tab: &Tab, key: &str) {
+    let panel = tab.css(".part-centre > .panel").attribute("id").expect("a panel has an id");
+    open_tab(tab, "lists");
+    tab.css(&format!("#tree-{key}")).click();
+    open_tab(tab, panel.trim_start_matches("panel-"));
+}
+
+/// `permille` is in thousandths of real time.
+pub(crate) fn set_speed(tab: &Tab, permille: u32) {
+    tab.css(&format!("select[aria-label=Speed] option[value='{permille}']")).click();
+}
+
+pub(crate) fn wait_for_speed(tab: &Tab, permille: u32) {
+    tab.wait_for_script(&format!(
+        "document.querySelector('select[aria-label=Speed]')?.value === '{permille}'"
+    ));
 }
 
 /// Runs a line in the console.
@@ -77,7 +106,7 @@ pub(crate) fn link_of(tab: &Tab) -> String {
 /// Cuts the power of the host with this number, in a lab of two.
 pub(crate) fn cut_power(tab: &Tab, host: u32) {
     wait_for_parts(tab);
-    tab.css(&format!("#tree-host-{host}")).click();
+    select_in_tree(tab, &format!("host-{host}"));
     press(tab, &format!("Cut power to HV{}", host + 1));
     // The page notes the run's commands there when it saves the run.
     tab.wait_for_script(&format!(
@@ -112,7 +141,7 @@ pub(crate) fn assert_all_parts_work(tab: &Tab) {
     tab.css("#break").click();
     press(tab, "Pause");
     wait_for_parts(tab);
-    tab.css("#tab-quorum").click();
+    open_tab(tab, "quorum");
     tab.wait_for_text("votes are present");
     type_line(tab, "'n' + 6 * 7");
     tab.wait_for_text("n42");

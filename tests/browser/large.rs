@@ -2,7 +2,7 @@
 
 use lab_tests::browser::{Key, Tab, in_browser};
 
-use super::helpers::{type_line, wait_for_parts};
+use super::helpers::{open_tab, set_speed, type_line, wait_for_parts};
 
 fn open_large_lab(tab: &Tab) {
     tab.wait_for_lab();
@@ -39,6 +39,7 @@ fn large_lab_is_navigated_by_keyboard_and_its_tree_scrolls_to_the_selection() {
         assert!(tab.focused().name().starts_with("N2, host, up"), "{}", tab.focused().name());
         tab.press(&[Key::Enter]);
         tab.find("heading", "N2");
+        open_tab(tab, "lists");
         tab.wait_until("the tree shows it, too", |tab| {
             tab.script("return document.getElementById('tree-host-1')?.ariaSelected ?? ''", &[]) == "true"
         });
@@ -61,7 +62,7 @@ fn failed_host_in_a_large_lab_is_marked_and_its_vms_restart_elsewhere() {
         tab.css("#diagram-host-2").click();
         tab.find("button", "Cut power to N3").click();
         tab.wait_until("it is lost", |tab| tab.text().contains("15 of 16 hosts up"));
-        tab.script("document.querySelector('input[name=speed][value=\"100000\"]').click()", &[]);
+        set_speed(tab, 100_000);
         tab.find("button", "Run").click();
         tab.wait_until("all VMs run again", |tab| {
             tab.text().contains("15 of 16 hosts up; VMs: 200 running.")
@@ -94,8 +95,7 @@ fn building_the_largest_lab_shows_progress_and_can_be_cancelled_and_restarted() 
     in_browser(|tab| {
         tab.wait_for_lab();
         tab.script(HOLD_WORK, &[]);
-        let link = "64 hosts, 64 LUNs, 8,000 VMs";
-        tab.find("link", link).click();
+        tab.evaluate("location.hash = 'hosts-64'");
         let (words, first) = tab.wait_for("the work is shown", work);
         assert!(words.starts_with("Building the datacenter"), "{words}");
         tab.assert_accessible();
@@ -108,12 +108,12 @@ fn building_the_largest_lab_shows_progress_and_can_be_cancelled_and_restarted() 
         tab.wait_until("it was given up", |tab| work(tab).is_none() && !tab.address().contains("hosts-64"));
         assert!(tab.has("heading", "See why a cluster does what it does"), "the front page is back");
         tab.css("#free").click();
-        tab.wait_until("another lab is there", |tab| tab.has("tab", "Quorum"));
+        tab.wait_until("another lab is there", |tab| tab.has("tab", "Charts"));
         tab.goto("#hosts-64");
         tab.wait_for("the work is shown again", work);
         tab.press(&[Key::Escape]);
         tab.wait_until("the lab from before is back", |tab| {
-            tab.address().ends_with("#free") && tab.has("tab", "Quorum")
+            tab.address().ends_with("#free") && tab.has("tab", "Charts")
         });
         tab.script("letGo()", &[]);
         tab.goto("#hosts-64");

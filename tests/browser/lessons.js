@@ -9,9 +9,14 @@ return (async () => {
     const next =
       button("Next step", "Finish", "Hint", "Another hint", "Show the solution") ??
       all(".lesson-choices button").find(once) ??
-      once(button("Do it for me") ?? all(".lesson-buttons button")[0]) ??
-      all(".bar .segments input").at(-1);
-    next.click();
+      once(button("Do it for me") ?? all(".lesson-buttons button")[0]);
+    if (next) {
+      next.click();
+    } else {
+      const speed = /** @type {HTMLSelectElement} */ (all("select[aria-label=Speed]")[0]);
+      speed.selectedIndex = speed.length - 1;
+      speed.dispatchEvent(new Event("change", { bubbles: true }));
+    }
     await new Promise((resolve) => setTimeout(resolve));
   }
   return null;

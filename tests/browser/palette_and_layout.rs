@@ -2,7 +2,7 @@
 
 use lab_tests::browser::{Key, Tab, in_browser};
 
-use super::helpers::{escape, open_lab_to_break, show_panel};
+use super::helpers::{escape, open_lab_to_break, open_tab, select_in_tree, show_panel};
 
 #[test]
 fn palette_finds_a_command_by_its_words_and_runs_it() {
@@ -41,6 +41,8 @@ fn context_menu_opens_by_right_click_and_by_keyboard() {
         tab.assert_accessible();
         tab.screenshot("menu");
         escape(tab);
+        open_tab(tab, "lists");
+        tab.css("#tree-vm-0");
         tab.script("document.getElementById('tree-vm-0').focus()", &[]);
         tab.script(open, &["tree-vm-0".into(), 0.into()]);
         tab.find("menuitem", "Move SQL1 to HV2, live");
@@ -53,7 +55,7 @@ fn context_menu_opens_by_right_click_and_by_keyboard() {
 fn a_cable_is_unplugged_from_a_context_menu_that_fits_the_window() {
     in_browser(|tab| {
         open_lab_to_break(tab);
-        tab.css("#tree-host-0").click();
+        select_in_tree(tab, "host-0");
         let open_in_corner = "arguments[0].dispatchEvent(new MouseEvent('contextmenu', \
             { bubbles: true, cancelable: true, button: 2, clientX: innerWidth - 9, clientY: innerHeight - 9 }))";
         tab.script(open_in_corner, &[tab.css("#link-cable-2").as_argument()]);
@@ -125,6 +127,7 @@ fn panels_can_be_moved_and_hidden_and_the_layout_is_remembered() {
         );
         tab.assert_accessible();
         tab.screenshot("arrange");
+        tab.find("button", "Tree").click();
         tab.press(&[Key::Escape]);
         let is_in_the_middle = "return document.querySelector('.part-centre #tab-events') !== null";
         tab.wait_until("the tab has moved", |tab| tab.script(is_in_the_middle, &[]) == true);

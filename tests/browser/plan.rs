@@ -25,7 +25,7 @@ pub(crate) fn wait_for_plan(tab: &Tab) {
 pub(crate) fn visit_example(tab: &Tab) {
     tab.css("#plan").click();
     tab.wait_for_text("Patching all hosts");
-    tab.css(".plan-home").click();
+    tab.css("#planner .site-home").click();
 }
 
 fn open_small_plan(tab: &Tab) {

@@ -5,7 +5,9 @@ use std::path::Path;
 
 use lab_tests::browser::{Key, Response, Setup, Site, in_browser, in_browser_with};
 
-use super::helpers::{assert_all_parts_work, cut_power, html, open_lab_to_break, stored, wait_for_no_power};
+use super::helpers::{
+    assert_all_parts_work, cut_power, html, open_lab_to_break, stored, wait_for_no_power, wait_for_speed,
+};
 
 #[test]
 fn outdated_browser_and_restrictive_frame_are_reported() {
@@ -127,6 +129,6 @@ fn ctrl_shift_z_redoes_and_a_bracket_typed_with_alt_changes_the_speed() {
         );
         wait_for_no_power(tab, 0);
         tab.script("dispatchEvent(new KeyboardEvent('keydown', { key: ']', altKey: true }))", &[]);
-        tab.css("input[name=speed][value='10000']:checked");
+        wait_for_speed(tab, 10_000);
     });
 }

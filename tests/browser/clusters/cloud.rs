@@ -2,13 +2,12 @@
 
 use lab_tests::browser::in_browser;
 
-use crate::helpers::{escape, press, type_line, wait_for_parts};
+use crate::helpers::{escape, open_tab, press, type_line, wait_for_parts};
 
 #[test]
 fn cloud_panel_explains_each_stale_record_after_a_host_failure() {
     in_browser(|tab| {
-        tab.wait_for_lab();
-        tab.css("#cloud").click();
+        tab.goto("#cloud");
         tab.find("button", "Cut power to HV17").click();
         tab.wait_for_text("The cloud has not noticed yet");
         press(tab, "Pause");
@@ -29,7 +28,7 @@ fn s4_09_s4_10_s4_11_s4_13_s4_14_cloud_lab_shows_the_details_of_its_failover_clu
     in_browser(|tab| {
         tab.goto("#cloud");
         wait_for_parts(tab);
-        tab.css("#tab-storage").click();
+        open_tab(tab, "storage");
         tab.wait_for_text("92.5 GB");
         let text = tab.text();
         let missing: Vec<_> = ["CI1", "Roles", "Nodes", "Disks", "Arrays", "Networks", "Owner", "100 GB"]

@@ -2,7 +2,7 @@
 
 use lab_tests::browser::in_browser;
 
-use crate::helpers::{escape, show_panel, type_line, wait_for_parts};
+use crate::helpers::{escape, open_tab, show_panel, type_line, wait_for_parts};
 
 #[test]
 fn the_wizard_builds_a_guest_cluster_whose_service_is_back_within_15_seconds() {
@@ -27,9 +27,9 @@ fn the_wizard_builds_a_guest_cluster_whose_service_is_back_within_15_seconds() {
         // The wizard acts as soon as a wait is over, so its move comes before APP1 first answers, and is no outage.
         assert!(first.ends_with("The cause: HV2 lost power."), "{first}");
         escape(tab);
-        tab.find("tab", "Quorum").click();
+        open_tab(tab, "quorum");
         tab.wait_for_text("2 of 3 votes are present, and 2 are needed. Voting: G1");
-        tab.find("tab", "Lists").click();
+        open_tab(tab, "lists");
         tab.wait_for_text("G1 on HV1");
     });
 }
@@ -38,7 +38,10 @@ fn the_wizard_builds_a_guest_cluster_whose_service_is_back_within_15_seconds() {
 fn one_click_opens_the_guest_cluster_lab() {
     in_browser(|tab| {
         tab.wait_for_lab();
-        tab.css("#guests").click();
+        tab.resize(1366, 768);
+        tab.css("#free").click();
+        tab.find("button", "New cluster").click();
+        tab.find("link", "A guest cluster").click();
         wait_for_parts(tab);
         tab.find("option", "GUEST1, guest cluster, 3 of 3 votes, 2 needed");
         tab.find("button", "More to try").click();
@@ -55,7 +58,7 @@ fn one_click_opens_the_guest_cluster_lab() {
 fn two_failures_are_simulated_in_three_designs_and_compared() {
     in_browser(|tab| {
         tab.wait_for_lab();
-        tab.find("link", "host HA, guest cluster and load balancing").click();
+        tab.goto("#designs");
         tab.wait_for_text("Tested on copies");
         tab.find("button", "Guest crash").click();
         tab.find("button", "Host power cut").click();

@@ -2,14 +2,14 @@
 
 use lab_tests::browser::in_browser;
 
-use crate::helpers::{escape, press, show_panel, type_line, wait_for_parts};
+use crate::helpers::{escape, open_tab, press, show_panel, type_line, wait_for_parts};
 
 #[test]
 fn cluster_explains_a_placement_then_is_updated_and_destroyed() {
     in_browser(|tab| {
         tab.goto("#free");
         wait_for_parts(tab);
-        tab.css("#tab-placement").click();
+        open_tab(tab, "placement");
         tab.wait_for_text("The cluster chooses HV2. It is the only other node.");
         press(tab, "Start an updating run");
         tab.wait_for_text("Waiting for its turn");

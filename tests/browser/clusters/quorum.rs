@@ -2,7 +2,7 @@
 
 use lab_tests::browser::{Key, Tab, in_browser};
 
-use crate::helpers::type_line;
+use crate::helpers::{open_tab, type_line};
 
 const ONE_NODE_OF_THREE: &str = "N1 lost: survives";
 const TWO_NODES_AND_WITNESS: &str = "N1, N2 and the witness lost: stops";
@@ -14,9 +14,9 @@ const N3_AND_WITNESS: &str = "N3 and the witness lost: survives";
 fn open_quorum_matrix(tab: &Tab, preset: &str, ready: &str) {
     tab.wait_for_lab();
     tab.css("#free").click();
-    tab.wait_until("the console is there", |tab| tab.has("tab", "Quorum"));
+    tab.wait_until("the console is there", |tab| tab.has("tab", "Charts"));
     type_line(tab, preset);
-    tab.find("tab", "Quorum").click();
+    open_tab(tab, "quorum");
     tab.css(".what-if-all > summary").click();
     tab.wait_until("every order has been tried", |tab| {
         tab.has("button", ready) && !tab.text().contains("Testing every order")

@@ -3,7 +3,10 @@
 use lab_lessons::{Lesson, Opening};
 use lab_tests::browser::{Setup, Tab, in_browser, in_browser_with};
 
-use crate::helpers::{assert_accessible_everywhere, fill, open_empty_datacenter, type_line, wait_for_parts};
+use crate::helpers::{
+    assert_accessible_everywhere, fill, open_empty_datacenter, open_tab, select_in_tree, type_line,
+    wait_for_parts,
+};
 
 fn assert_no_san(tab: &Tab) {
     let text = tab.text();
@@ -15,18 +18,15 @@ fn assert_no_san(tab: &Tab) {
 #[test]
 fn a_failed_drive_is_repaired_across_a_page_reload() {
     in_browser(|tab| {
-        tab.wait_for_lab();
-        tab.css("#s2d").click();
+        tab.goto("#s2d");
         tab.find("button", "Pause").click();
         wait_for_parts(tab);
-        tab.css("#tab-storage").click();
+        open_tab(tab, "storage");
         tab.wait_for_text("Drive votes: 6 of 6, 3 needed");
-        for (row, text) in [
-            ("#tree-array-0", "The pool needs at least half"),
-            ("#tree-lun-0", "Volume1"),
-            ("#tree-host-0", "N1"),
-        ] {
-            tab.css(row).click();
+        for (row, text) in
+            [("array-0", "The pool needs at least half"), ("lun-0", "Volume1"), ("host-0", "N1")]
+        {
+            select_in_tree(tab, row);
             tab.wait_for_text(text);
             assert_no_san(tab);
         }
@@ -37,7 +37,7 @@ fn a_failed_drive_is_repaired_across_a_page_reload() {
         tab.wait_for_script("document.getElementById('crash-journal').textContent.includes('DriveFailed')");
         tab.reload();
         wait_for_parts(tab);
-        tab.css("#tab-storage").click();
+        open_tab(tab, "storage");
         tab.wait_for_text("Repair of Volume1");
         type_line(tab, "Wait-Lab 1h");
         tab.wait_for_text("Nothing is left to copy.");
@@ -50,7 +50,8 @@ fn s2d_wizards_show_the_capacity_and_fault_tolerance_of_each_design() {
     in_browser(|tab| {
         open_empty_datacenter(tab);
         type_line(tab, "Use-LabPreset s2d -Nodes 3 -Bare");
-        tab.css("#tree-cluster").click();
+        select_in_tree(tab, "cluster");
+        tab.css(".part-side details:last-of-type > summary").click();
         tab.css(".part-side").find("button", "Enable Storage Spaces Direct…").click();
         tab.wait_for_text("24 TB of drives hold");
         tab.wait_for_text("quorums lost");
@@ -74,8 +75,7 @@ fn s2d_wizards_show_the_capacity_and_fault_tolerance_of_each_design() {
 #[test]
 fn a_drive_in_the_picture_has_a_menu() {
     in_browser(|tab| {
-        tab.wait_for_lab();
-        tab.css("#s2d").click();
+        tab.goto("#s2d");
         tab.find("button", "Pause").click();
         wait_for_parts(tab);
         tab.css("#diagram-drive-WP0001");

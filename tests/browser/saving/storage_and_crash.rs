@@ -2,7 +2,9 @@
 
 use lab_tests::browser::{Tab, in_browser, in_troubled_browser};
 
-use crate::helpers::{cut_power, link_of, open_lab_to_break, stored, type_line, wait_for_no_power};
+use crate::helpers::{
+    cut_power, link_of, open_lab_to_break, select_in_tree, stored, type_line, wait_for_no_power,
+};
 
 /// Runs before the page's own scripts.
 const STATES: [(&str, &str); 13] = [
@@ -69,7 +71,7 @@ fn stored_run_link(tab: &Tab) -> String {
 /// Cuts off a host in a paused lab. Returns the link once the run is saved.
 fn lab_with_a_command(tab: &Tab) -> String {
     open_lab_to_break(tab);
-    tab.css("#tree-host-0").click();
+    select_in_tree(tab, "host-0");
     tab.find("button", "Cut power to HV1").click();
     let link = link_of(tab);
     tab.wait_until("the run that is kept is the run that is shared", |tab| stored_run_link(tab) == link);
@@ -101,7 +103,7 @@ fn reloaded_lab_resumes_its_run_even_after_visiting_another_lab() {
         tab.wait_until("it is open", |tab| tab.has("button", "Share"));
         assert!(tab.address().ends_with("#break"), "{}", tab.address());
         assert_eq!(link_of(tab), link, "the same run, to the last digit of its check");
-        tab.css("#tree-host-1").click();
+        select_in_tree(tab, "host-1");
         tab.find("button", "Cut power to HV2").click();
         let more = link_of(tab);
         tab.reload();
@@ -123,7 +125,7 @@ fn previous_run_stays_on_the_front_page_until_it_is_removed() {
         let first = lab_with_a_command(tab);
         tab.goto("#free");
         tab.wait_until("another lab is open", |tab| tab.has("button", "Run"));
-        tab.css("#tree-host-1").click();
+        select_in_tree(tab, "host-1");
         tab.find("button", "Cut power to HV2").click();
         tab.wait_until("it is kept, too", |tab| {
             !stored_run_link(tab).is_empty() && stored_run_link(tab) != first
@@ -207,7 +209,7 @@ fn crash_page_shows_this_tabs_run_up_to_its_last_command() {
             type_line(tab, "New-LabHost OTHER");
             tab.wait_until("the other run is the last one", |tab| stored(tab, "run").contains("OTHER"));
         });
-        tab.css("#tree-host-1").click();
+        select_in_tree(tab, "host-1");
         tab.script("window.cut = arguments[0]", &[tab.find("button", "Cut power to HV2").as_argument()]);
         crash(tab, "cut.click()");
         let text = tab.css("#crash-journal").text();
@@ -251,7 +253,7 @@ fn a_reload_keeps_the_preset_the_branches_and_the_redo_history() {
 const DO: &str = r#"
     const [number, thing] = arguments;
     const frame = () => new Promise(requestAnimationFrame);
-    document.getElementById(thing)?.click();
+    document.getElementById(thing)?.dispatchEvent(new MouseEvent('click', { bubbles: true }));
     await frame();
     const deeds = ['Cut power to', 'Switch HV', 'Move', 'Shut', 'Save', 'Start'];
     [...deeds.slice(number), ...deeds].some((words) => {
@@ -260,7 +262,9 @@ const DO: &str = r#"
         button?.click();
         return button !== undefined;
     });
-    document.querySelector('input[name=speed][value="100000"]')?.click();
+    const speed = document.querySelector('select[aria-label=Speed]');
+    speed.value = '100000';
+    speed.dispatchEvent(new Event('change', { bubbles: true }));
     document.querySelector('.run').click();
     for (let i = 0; i <= number; i += 1) await frame();
     document.querySelector('.run').click();
@@ -269,7 +273,7 @@ const DO: &str = r#"
 /// `LAB_MOMENTS=100` tries a hundred moments, which takes over a minute.
 #[test]
 fn run_is_restored_after_a_crash_at_any_moment() {
-    const THINGS: [&str; 4] = ["tree-host-0", "tree-host-1", "tree-vm-0", "tree-vm-1"];
+    const THINGS: [&str; 4] = ["diagram-host-0", "diagram-host-1", "diagram-vm-0", "diagram-vm-1"];
     in_troubled_browser(|tab| {
         lab_with_a_command(tab);
         let moments = lab_effort::runs("LAB_MOMENTS", 3, 20);

@@ -3,7 +3,7 @@
 use lab_tests::browser::{Pointer, in_browser};
 
 use super::Builder;
-use crate::helpers::{look_at, press};
+use crate::helpers::{look_at, open_tab, press, select_in_tree};
 
 #[test]
 fn a_vm_is_replicated_by_hand_and_fails_over_when_its_site_is_lost() {
@@ -30,10 +30,10 @@ fn a_vm_is_replicated_by_hand_and_fails_over_when_its_site_is_lost() {
         look_at(tab, "workbench-sites");
         tab.assert_accessible();
 
-        tab.find("tab", "Datacenter").click();
-        tab.css("#tree-site-0").click();
+        open_tab(tab, "datacenter");
+        select_in_tree(tab, "site-0");
         press(tab, "Lose the site");
-        tab.css("#tree-vm-1").click();
+        select_in_tree(tab, "vm-1");
         tab.wait_for_text("Data at risk");
         press(tab, "Failover");
         tab.wait_for_text("Replica, failed over");

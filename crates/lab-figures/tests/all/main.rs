@@ -1,5 +1,6 @@
 mod addresses;
 mod chooser;
+mod front_page;
 mod lecture;
 mod player;
 mod results;

@@ -276,7 +276,7 @@ impl Invocation<'_> {
                 "InLesson",
                 "You cannot replace the lab during a lesson.",
             );
-            return Err(refusal.hint("Open Free lab from the front page to start another one."));
+            return Err(refusal.hint("Open the lab from the front page to start another one."));
         }
         Ok(())
     }

@@ -21,17 +21,17 @@ use yew::prelude::*;
 
 use self::dialogs::Overlays;
 use self::fetched::Fetched;
-use self::frame::{Bar, DockTools, Frame, Tabs};
+use self::frame::{Bar, DockTools, Frame, Tabs, TimeControls};
 use self::panels::Piece;
 use crate::platform::dom;
+use crate::platform::switches::is_set;
 use crate::state::lab::{Lab, use_lab, use_lab_cached};
 use crate::state::page::Page;
-use crate::state::panels::{Place, with_subject};
+use crate::state::panels::{Place, into_views, with_subject};
 use crate::state::shortcuts::{Press, Shortcut};
 use crate::state::store::{Store, use_store, use_whenever};
 use crate::state::ui::{Dialog, Part, SIZES, Theme, UiState};
-use crate::state::{object, pace, route, seek};
-use crate::widget::button::Reason;
+use crate::state::{object, route, seek};
 
 #[derive(Properties, Clone, PartialEq)]
 pub struct AppProps {
@@ -78,7 +78,7 @@ fn Layout(props: &AppProps) -> Html {
     let (is_presenting, folded) = use_store((), |ui: &UiState, ()| {
         let is_hidden = |part: &Part| *part != Part::Dock || !ui.is_dock_open;
         let all = || SIZES.iter().map(|(part, _)| *part).filter(is_hidden).collect();
-        (ui.is_presenting, if ui.is_presenting { all() } else { ui.folded.clone() })
+        (ui.is_presenting, if ui.is_presenting { all() } else { ui.hidden_parts() })
     });
     let phone = use_store((), |ui: &UiState, ()| ui.phone);
     let dock_tab = use_store((), |ui: &UiState, ()| ui.tabs(Place::Dock, &["console"]).0.first().copied());
@@ -97,15 +97,20 @@ fn Layout(props: &AppProps) -> Html {
     let (is_simple, is_dock_open) = use_store((), |ui: &UiState, ()| (ui.simple.is_some(), ui.is_dock_open));
     // The lesson takes over from its preview in the same lab.
     let _ = use_lab((), |lab, ()| lab.is_preview());
+    let lesson = page.lab.read(|lab| lab.lesson.clone()).map(|lesson| lesson.view());
+    let is_bare =
+        lesson.is_some() || is_simple || is_presenting || is_set("ui", "embed") || is_set("nav", "off");
+    let player = html! { <><TimeControls page={page.clone()} /><div class="time-row"><Fetched piece={Piece::TimeSlider} /></div></> };
     let frame = Frame {
         is_simple,
         is_presenting,
-        lesson: page.lab.read(|lab| lab.lesson.clone()).map(|lesson| lesson.view()),
-        bar: html! { <TopBar page={page.clone()} /> },
+        lesson,
+        bar: html! { <TopBar page={page.clone()} {is_bare} /> },
+        player: (!is_bare).then_some(player),
         tree: html! { <Fetched piece={Piece::Tree} /> },
-        centre: html! { <PanelTabs place={Place::Centre} label="Picture" /> },
+        centre: html! { <PanelTabs place={Place::Centre} label="Views" {is_bare} /> },
         side: html! { <Fetched piece={Piece::Details} /> },
-        dock: html! { <PanelTabs place={Place::Dock} label="Dock" /> },
+        dock: html! { <PanelTabs place={Place::Dock} label="Dock" {is_bare} /> },
         above: html! { <Overlays /> },
         folded,
         is_dock_open,
@@ -117,14 +122,19 @@ fn Layout(props: &AppProps) -> Html {
     frame.html()
 }
 
+#[derive(Properties, PartialEq)]
+struct TopBarProps {
+    page: Page,
+    /// The lab is a lesson, is embedded or is on a projector.
+    is_bare: bool,
+}
+
 #[component]
-fn TopBar(props: &AppProps) -> Html {
-    let page = &props.page;
+fn TopBar(TopBarProps { page, is_bare }: &TopBarProps) -> Html {
     let (scenario, version) = use_lab((), |lab, ()| (lab.scenario(), lab.version()));
-    let is_running = use_lab((), |lab, ()| lab.is_running);
-    let speed_permille = use_lab((), |lab, ()| lab.speed_permille);
+    // The link to the place Lab has this address.
+    let _ = use_lab((), |lab, ()| lab.route.clone());
     let is_presenting = use_store((), |ui: &UiState, ()| ui.is_presenting);
-    let undo_refusal = use_lab((), |lab, ()| lab.undo_refusal());
     let has_violation = use_lab((), |lab, ()| lab.light().is_some_and(|(_, broken)| broken > 0));
     let on = |act: fn(&Page)| {
         let page = page.clone();
@@ -134,19 +144,12 @@ fn TopBar(props: &AppProps) -> Html {
         let page = page.clone();
         Callback::from(move |action| page.run_shortcut(action))
     };
-    let onspeed = page.lab.callback(move |lab, permille| lab.speed_permille = permille);
-    let onrefused = page.ui.callback(move |ui, reason: Reason| ui.refuse(&reason));
     let bar = Bar {
         scenario: scenario.into(),
         has_violation,
-        clock: html! { <Clock /> },
-        is_running,
+        time: is_bare.then(|| html! { <TimeControls page={page.clone()} /> }),
         is_presenting,
-        speed_permille,
-        undo_refused: undo_refusal.map(|fact| Reason { fact: fact.into(), remedy: "".into() }),
         onkey,
-        onrefused,
-        onspeed,
         onshare: on(|page| yew::platform::spawn_local(share(page.clone()))),
         version,
         onversion: on(|page| page.ui.write(|ui| ui.dialog = Some(Dialog::Version))),
@@ -158,17 +161,11 @@ fn TopBar(props: &AppProps) -> Html {
     bar.html()
 }
 
-/// The simulated clock. It is a separate component because it changes more often than the bar.
-#[component]
-fn Clock() -> Html {
-    let text = use_lab((), |lab, ()| pace::clock_text(lab));
-    html! { <time class="clock" title="Simulated time" aria-label="Simulated time"><span>{ text }</span></time> }
-}
-
 #[derive(Properties, Clone, PartialEq)]
 struct PanelTabsProps {
     place: Place,
     label: AttrValue,
+    is_bare: bool,
 }
 
 #[component]
@@ -192,8 +189,12 @@ fn PanelTabs(props: &PanelTabsProps) -> Html {
         }
     });
     let panel = self::panels::view(open);
-    let tabs = Tabs { label: props.label.clone(), tabs, tools, panel, open: open.into(), onopen };
-    let has_slider = use_store((), |ui: &UiState, ()| ui.has_time_slider()) && place == Place::Centre;
+    // A reduced layout has few tabs, and its lesson names them.
+    let is_grouped = use_store((), |ui: &UiState, ()| ui.simple.is_none()) && place == Place::Centre;
+    let (tabs, group) = if is_grouped { into_views(tabs, open) } else { (tabs, Vec::new()) };
+    let tabs = Tabs { label: props.label.clone(), tabs, group, tools, panel, open: open.into(), onopen };
+    let has_slider =
+        use_store((), |ui: &UiState, ()| ui.has_time_slider()) && place == Place::Centre && props.is_bare;
     html! { <>{ tabs.html() }if has_slider { <div class="time-row"><Fetched piece={Piece::TimeSlider} /></div> }</> }
 }
 

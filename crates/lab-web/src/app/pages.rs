@@ -6,9 +6,10 @@ use yew::AppHandle;
 use yew::prelude::*;
 
 use crate::features::course;
-use crate::features::workshop::{author, make_set, mark};
+use crate::features::workshop::{author, make_set, mark, overview};
 use crate::platform::dom;
 use crate::state::course::lesson_set;
+use crate::state::places::SitePage;
 use crate::state::route::Subpage;
 
 thread_local! { static SHOWN: RefCell<Option<AppHandle<Frame>>> = const { RefCell::new(None) }; }
@@ -43,27 +44,24 @@ fn Frame(props: &FrameProps) -> Html {
         Subpage::Course => lesson_set::follow_address(),
         _ => Ok(None),
     });
+    let page = SitePage::of(props.subpage);
     let (title, body) = match props.subpage {
         Subpage::Course => match &*set {
-            Ok(None) => ("The course", course::whole()),
+            Ok(None) => ("Course", course::whole()),
             Ok(Some(set)) => (set.title.as_str(), course::of_set(set)),
             Err(why) => ("These lessons cannot be opened", html! { <p role="alert">{ why }</p> }),
         },
-        Subpage::Exam => ("Take an exam", course::exam::page()),
-        Subpage::Author => ("Make an exercise", html! { <author::Author visit={props.visit} /> }),
-        Subpage::MakeSet => {
-            ("Make a set of lessons", html! { <make_set::MakeSet key={props.visit.to_bits()} /> })
-        }
-        Subpage::Mark => ("Mark hand-ins", html! { <mark::Marking visit={props.visit} /> }),
+        Subpage::Exam => (page.title, course::exam::page()),
+        Subpage::Teach => (page.title, overview::page()),
+        Subpage::Author => (page.title, html! { <author::Author visit={props.visit} /> }),
+        Subpage::MakeSet => (page.title, html! { <make_set::MakeSet key={props.visit.to_bits()} /> }),
+        Subpage::Mark => (page.title, html! { <mark::Marking visit={props.visit} /> }),
         Subpage::ImportPage(_) | Subpage::Plan(_) => return Html::default(),
     };
     html! {
-        <div class="front sheet">
-            <header class="front-bar">
-                { crate::widget::icon::mark() }<a class="name" href="#">{ "Wolfpack" }</a>
-                <nav aria-label="Pages"><a href="#learn">{ "Course" }</a><a href="#author">{ "Make" }</a><a href="#make-set">{ "Hand out" }</a><a href="#mark">{ "Mark" }</a><a href="docs/how-to/exercises.html" target="_blank">{ "Help" }</a></nav>
-            </header>
-            <main><h1 id="sheet-title" tabindex="-1">{ title }</h1>{ body }</main>
-        </div>
+        <>
+            { page.header() }
+            <div class="front sheet"><main><h1 id="sheet-title" tabindex="-1">{ title }</h1>{ body }</main></div>
+        </>
     }
 }

@@ -12,6 +12,7 @@ use crate::platform::{crash, dom, job, storage};
 use crate::state::autosave::tab::{self, TabRun};
 use crate::state::lab::Lab;
 use crate::state::page::{Page, current_page};
+use crate::state::places;
 use crate::state::route::{self, PlanSource, Route, Subpage};
 use crate::state::ui::UiState;
 use crate::widget::button::Reason;
@@ -44,6 +45,9 @@ fn on_navigation() {
     let route = route::current();
     let is_clicked = front::take_click(&route);
     job::cancel();
+    // The name on a hand-in stands before the title.
+    let title = places::title(&route);
+    dom::edit_tab_title(|old| if old.ends_with(&title) { old } else { title });
     // A run that could not be saved may have no other copy.
     let goes_on = |page: Page| {
         let starts_anew = is_clicked && !page.ui.read(|ui| ui.has_reported_not_saved);

@@ -125,3 +125,10 @@ pub(crate) fn show_screen(shown: &str) {
         .into_iter()
         .for_each(|id| set_visible(id, id == shown));
 }
+
+/// `Document::set_title` would add its binding to the first load.
+pub(crate) fn edit_tab_title(edit: impl FnOnce(String) -> String) {
+    if let Ok(Some(title)) = gloo::utils::document().query_selector("title") {
+        title.set_text_content(Some(&edit(title.text_content().unwrap_or_default())));
+    }
+}

@@ -17,6 +17,7 @@ pub(crate) mod opening;
 pub(crate) mod pace;
 pub mod page;
 pub mod panels;
+pub(crate) mod places;
 pub mod route;
 pub mod seek;
 pub mod shortcuts;

@@ -34,11 +34,11 @@ pub struct Tab {
 
 /// In the default order. Those that often appear during a run come last, so that they move no other tab.
 pub const TABS: [Tab; 14] = [
-    Tab { name: "datacenter", title: "Datacenter", icon: Icon::Network, place: Place::Centre },
+    Tab { name: "datacenter", title: "Picture", icon: Icon::Network, place: Place::Centre },
     Tab { name: "build", title: "Build", icon: Icon::Bricks, place: Place::Centre },
     Tab { name: "console", title: "Console", icon: Icon::Console, place: Place::Dock },
     Tab { name: "events", title: "Events", icon: Icon::Events, place: Place::Dock },
-    Tab { name: "lists", title: "Lists", icon: Icon::Events, place: Place::Centre },
+    Tab { name: "lists", title: "Manager", icon: Icon::Events, place: Place::Centre },
     Tab { name: "storage", title: "Storage", icon: Icon::Disk, place: Place::Centre },
     Tab { name: "quorum", title: "Quorum", icon: Icon::Cluster, place: Place::Centre },
     Tab { name: "availability", title: "Availability", icon: Icon::Table, place: Place::Centre },
@@ -50,6 +50,21 @@ pub const TABS: [Tab; 14] = [
     Tab { name: "timeline", title: "Timeline", icon: Icon::Timeline, place: Place::Dock },
 ];
 
+/// The title of the view that holds these panels.
+pub(crate) const CHARTS: &str = "Charts";
+const IN_CHARTS: [&str; 6] = ["storage", "quorum", "availability", "placement", "services", "migration"];
+
+/// Replaces the panels of the view Charts by one tab, which has the name of the open one or else of the first. Also returns
+/// those panels, if one of them is open.
+pub(crate) fn into_views(mut tabs: Vec<Tab>, open: &str) -> (Vec<Tab>, Vec<Tab>) {
+    let is_chart = |tab: &Tab| IN_CHARTS.contains(&tab.name);
+    let Some(first) = tabs.iter().position(is_chart) else { return (tabs, Vec::new()) };
+    let charts: Vec<Tab> = tabs.extract_if(.., |tab| is_chart(tab)).collect();
+    let shown = charts.iter().copied().find(|tab| tab.name == open);
+    tabs.insert(first, Tab { title: CHARTS, icon: Icon::Chart, ..shown.unwrap_or(charts[0]) });
+    (tabs, if shown.is_some() { charts } else { Vec::new() })
+}
+
 pub fn tab(name: &str) -> Option<Tab> {
     TABS.into_iter().find(|tab| tab.name == name)
 }
@@ -57,7 +72,7 @@ pub fn tab(name: &str) -> Option<Tab> {
 /// The panels that have something to show in this lab.
 pub(crate) fn with_subject(world: &World) -> Vec<&'static str> {
     let has_subject = |name: &&str| match *name {
-        "lists" | "quorum" | "placement" => world.clusters.ids().next().is_some(),
+        "quorum" | "placement" => world.clusters.ids().next().is_some(),
         "storage" => !world.arrays.is_empty(),
         "availability" => !world.vms.is_empty(),
         "services" => !world.services.is_empty(),

@@ -50,6 +50,8 @@ pub enum Subpage {
     Course,
     /// Sets up an exam. The page reads from the address which one.
     Exam,
+    /// What a trainer can do.
+    Teach,
     /// Makes an exercise.
     Author,
     /// Chooses lessons to hand out together.
@@ -95,6 +97,7 @@ impl Route {
             "designs" => Route::Designs,
             "hosts-16" => Route::Room(16),
             "hosts-64" => Route::Room(64),
+            "teach" => Route::Subpage(Subpage::Teach),
             "author" => Route::Subpage(Subpage::Author),
             "make-set" => Route::Subpage(Subpage::MakeSet),
             "mark" => Route::Subpage(Subpage::Mark),
@@ -134,6 +137,7 @@ impl Route {
             Route::Free => "free".into(),
             Route::Subpage(Subpage::Course) => "learn".into(),
             Route::Subpage(Subpage::Exam) => "exam".into(),
+            Route::Subpage(Subpage::Teach) => "teach".into(),
             Route::Subpage(Subpage::Author) => "author".into(),
             Route::Subpage(Subpage::MakeSet) => "make-set".into(),
             Route::Subpage(Subpage::Mark) => "mark".into(),

@@ -223,7 +223,7 @@ impl Default for UiState {
     fn default() -> Self {
         UiState {
             theme: Theme::System,
-            folded: Set::new(),
+            folded: [Part::Tree].into_iter().collect(),
             phone: Part::Centre,
             centre: "datacenter".into(),
             dock: "console".into(),
@@ -380,6 +380,12 @@ impl UiState {
         use ObjectRef::{Cluster, Host, Service, Vm};
         self.selected
             .take_if(|key| !matches!(ObjectRef::parse(key), Some(Cluster(_) | Host(_) | Service(_) | Vm(_))));
+    }
+
+    /// The parts that are not shown. The Manager has the tree even if that is folded.
+    pub(crate) fn hidden_parts(&self) -> Set<Part> {
+        let is_managing = self.centre == "lists" && self.simple.is_none();
+        self.folded.iter().copied().filter(|part| *part != Part::Tree || !is_managing).collect()
     }
 
     /// Folds a part away or brings it back.

@@ -65,8 +65,9 @@ const bench = {
     await sleep(300);
   },
   speed(times) {
-    const input = document.querySelector(`input[name=speed][value="${times * 1000}"]`);
-    input.click();
+    const select = document.querySelector("select[aria-label=Speed]");
+    select.value = String(times * 1000);
+    select.dispatchEvent(new Event("change", { bubbles: true }));
   },
   wasm: async () => {
     const { js } = document.getElementById("boot").dataset;

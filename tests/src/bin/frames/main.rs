@@ -212,8 +212,10 @@ impl World<'_> {
     }
 
     fn tree(&self) {
+        self.tab.find("tab", "Manager").click();
         let act = "(i) => { const f = document.querySelector('.tree-frame'); f.scrollTop = i * 280; f.dispatchEvent(new Event('scroll')); }";
         self.frames("the tree scrolls", "0", act, false);
+        self.tab.find("tab", "Picture").click();
     }
 
     fn events(&self) {

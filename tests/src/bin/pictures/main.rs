@@ -63,13 +63,13 @@ fn save(name: &str, picture: &[u8]) {
 
 fn show_migration(tab: &Tab) {
     let line = "Move-ClusterVirtualMachineRole SQL1 -Node HV2 -MigrationType Live -Wait 0; Wait-Lab 13s";
-    show_lab(tab, line, "Datacenter", "00:03:21.000");
+    show_lab(tab, line, "Picture", "00:03:21.000");
 }
 
 fn show_isolated_node(tab: &Tab) {
     let line =
         "Move-ClusterVirtualMachineRole SQL1 -Node HV2 | Out-Null; Stop-LabHost HV2 -TurnOff; Wait-Lab 1m";
-    show_lab(tab, line, "Datacenter", "00:04:30.966");
+    show_lab(tab, line, "Picture", "00:04:30.966");
 }
 
 fn show_build_panel(tab: &Tab) {
@@ -117,15 +117,17 @@ fn show_lab(tab: &Tab, line: &str, panel: &str, text: &str) {
     tab.css(".console-entry textarea").click();
     tab.type_text(line);
     tab.press(&[Key::Enter]);
+    if panel == "Storage" {
+        tab.find("tab", "Charts").click();
+    }
     tab.find("tab", panel).click();
     tab.wait_for_text(text);
     // Closes the dock.
     tab.css(".console-entry textarea").click();
     tab.press(&[Key::Escape]);
-    // The Build tab hides the tree.
-    if panel != "Build" {
-        tab.css("#tree-host-1").click();
-        tab.css(".tree-row[aria-selected=true]");
+    if panel == "Picture" {
+        tab.css("#diagram-host-1 .d-name").click();
+        tab.find("heading", "HV2");
     }
 }
 

@@ -1,12 +1,12 @@
-//! The top bar: scenario, time controls, and the few tools that are used most.
+//! The lab's top bar: the places of the site, and the few tools that are used most.
 
 use lab_units::WindowsVersion;
 use yew::prelude::*;
 
 use super::full_screen::{self, FullScreen};
-use super::speed::speed;
+use crate::state::places::{self, Place};
 use crate::state::shortcuts::Shortcut;
-use crate::widget::button::{Button, Reason, Weight};
+use crate::widget::button::{Button, Weight};
 use crate::widget::icon::{Icon, mark};
 use crate::widget::status::{Mark, dot};
 
@@ -16,18 +16,11 @@ pub(crate) struct Bar {
     pub scenario: AttrValue,
     /// The simulator's self-check has found a violated invariant.
     pub has_violation: bool,
-    pub clock: Html,
-    pub is_running: bool,
+    /// A bare lab has the controls of time here, and no links to other places.
+    pub time: Option<Html>,
     pub is_presenting: bool,
-    /// Speed in thousandths of real time.
-    pub speed_permille: u32,
-    /// Why nothing can be undone.
-    pub undo_refused: Option<Reason>,
-    /// A control of time or history was pressed.
+    /// A tool that has a key was pressed.
     pub onkey: Callback<Shortcut>,
-    pub onspeed: Callback<u32>,
-    /// Why a pressed button did nothing.
-    pub onrefused: Callback<Reason>,
     pub onshare: Callback<()>,
     pub version: WindowsVersion,
     pub onversion: Callback<()>,
@@ -41,18 +34,19 @@ pub(crate) struct Bar {
 impl Bar {
     pub(crate) fn html(&self) -> Html {
         html! {
-            <header class="bar">
+            <header class={classes!("bar", self.time.is_none().then_some("has-places"))}>
                 <a class="skip" href="#centre" onclick={on_skip_link()}>{ "Skip to the picture" }</a>
                 <div class="bar-start">
                     <button type="button" class="button plain home" onclick={self.onhome.reform(|_: MouseEvent| ())} title="To the front page">
                         { mark() }<span class="name">{ "Wolfpack" }</span>
                     </button>
+                    if self.time.is_none() { { places::links(Place::Lab) } }
                     <h1 class="scenario" title={self.scenario.clone()}>{ &self.scenario }</h1>
                     { self.version() }
                     { tool("New cluster", Icon::Cluster, self.onchoose.clone(), "new-cluster extra").html() }
                     if self.has_violation { { self.light() } }
                 </div>
-                { self.time_controls() }
+                { self.time.clone().unwrap_or_default() }
                 { self.end_tools() }
             </header>
         }
@@ -84,27 +78,6 @@ impl Bar {
         class: &'static str,
     ) -> Button {
         Button { key_hint: Some(hint), ..tool(label, icon, self.onkey.reform(move |()| key), class) }
-    }
-
-    fn time_controls(&self) -> Html {
-        let undo = Button {
-            refused: self.undo_refused.clone(),
-            onrefused: self.onrefused.clone(),
-            ..self.shortcut_button("Undo", Icon::Undo, Shortcut::Undo, "Ctrl+Z", "word-wide")
-        };
-        let (run, icon) = if self.is_running { ("Pause", Icon::Pause) } else { ("Run", Icon::Run) };
-        let run = Button {
-            weight: Weight::Primary,
-            ..self.shortcut_button(run, icon, Shortcut::RunPause, "Space", "run")
-        };
-        html! {
-            <div class="bar-time" role="toolbar" aria-label="Time">
-                { undo.html() }
-                { run.html() }
-                { speed(self.speed_permille, &self.onspeed) }
-                { self.clock.clone() }
-            </div>
-        }
     }
 
     /// On a phone and in a lesson, "More" also holds the buttons that the bar leaves out.

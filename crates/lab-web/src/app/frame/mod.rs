@@ -1,15 +1,16 @@
-//! The frame of the page: bar, tree, centre, side, dock; on a phone one column with a bottom bar.
+//! The frame of the page: bar, tree, centre, side, player, dock; on a phone one column with a bottom bar.
 
 mod bar;
 mod dock;
 mod edge;
 mod full_screen;
-mod speed;
 mod tabs;
+mod time;
 
 pub(super) use bar::Bar;
 pub(super) use dock::DockTools;
 pub(super) use tabs::Tabs;
+pub(super) use time::TimeControls;
 
 use yew::prelude::*;
 
@@ -27,6 +28,8 @@ pub(super) struct Frame {
     pub centre: Html,
     /// The selected object.
     pub side: Html,
+    /// The controls of time and the slider. A bare lab has them in its bar and under its picture instead.
+    pub player: Option<Html>,
     /// Tabs and panels of the dock.
     pub dock: Html,
     /// Notices and dialogs.
@@ -95,6 +98,7 @@ impl Frame {
                     <nav class={class(Part::Tree)} aria-label="Cluster manager">{ self.tree.clone() }</nav>
                     <section class={class(Part::Centre)} id="centre" tabindex="-1" aria-label="Picture">{ self.centre.clone() }</section>
                     <section class={class(Part::Side)} aria-label="Selected object">{ self.side.clone() }</section>
+                    { self.player.clone().map(|it| html! { <section class="player" aria-label="Player">{ it }</section> }).unwrap_or_default() }
                     <section class={class(Part::Dock)} aria-label="Dock">{ self.dock.clone() }</section>
                 </main>
                 { self.phone_bar() }

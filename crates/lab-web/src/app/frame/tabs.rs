@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use crate::platform::dom;
-use crate::state::panels::Tab;
+use crate::state::panels::{CHARTS, Tab};
 use crate::widget::icon::icon;
 
 /// A row of tabs and the open panel.
@@ -12,7 +12,9 @@ pub(crate) struct Tabs {
     /// The accessible name of the row.
     pub label: AttrValue,
     pub tabs: Vec<Tab>,
-    /// Name of the open one.
+    /// The tabs of the open view, if it has several panels. They get a second row.
+    pub group: Vec<Tab>,
+    /// The name of the open panel.
     pub open: AttrValue,
     pub onopen: Callback<&'static str>,
     /// Controls at the end of the row.
@@ -21,17 +23,36 @@ pub(crate) struct Tabs {
 }
 
 impl Tabs {
-    /// Draws the tabs as the ARIA practices describe: one tab stop, arrows move and open.
     pub(crate) fn html(&self) -> Html {
-        let count = self.tabs.len();
+        // A view of several panels is a tab with the name of one of them.
+        let id_of_view =
+            |tab: &Tab| if tab.title == CHARTS { "tab-charts".to_owned() } else { id_of_panel(tab) };
+        html! {
+            <>
+                <div class="tab-row">
+                    { self.row(self.label.clone(), &self.tabs, id_of_view) }
+                    if let Some(tools) = &self.tools { <div class="tab-tools">{ tools.clone() }</div> }
+                </div>
+                <>
+                    if !self.group.is_empty() {
+                        <div class="tab-row is-second">{ self.row(CHARTS.into(), &self.group, id_of_panel) }</div>
+                    }
+                </>
+                <div class="panel" role="tabpanel" id={format!("panel-{}", self.open)} aria-labelledby={format!("tab-{}", self.open)}>
+                    { self.panel.clone() }
+                </div>
+            </>
+        }
+    }
+
+    /// Draws tabs as the ARIA practices describe: one tab stop, arrows move and open.
+    fn row(&self, label: AttrValue, tabs: &[Tab], id: fn(&Tab) -> String) -> Html {
+        let count = tabs.len();
         let tab = |(i, tab): (usize, &Tab)| {
-            let is_open = self.open == tab.name;
-            let onclick = {
-                let (onopen, name) = (self.onopen.clone(), tab.name);
-                Callback::from(move |_: MouseEvent| onopen.emit(name))
-            };
+            let (is_open, name) = (self.open == tab.name, tab.name);
+            let onclick = self.onopen.reform(move |_: MouseEvent| name);
             let onkeydown = {
-                let (onopen, tabs) = (self.onopen.clone(), self.tabs.clone());
+                let (onopen, tabs) = (self.onopen.clone(), tabs.to_vec());
                 Callback::from(move |event: KeyboardEvent| {
                     let goal = match event.key().as_str() {
                         "ArrowRight" => (i + 1) % count,
@@ -42,26 +63,20 @@ impl Tabs {
                     };
                     event.prevent_default();
                     onopen.emit(tabs[goal].name);
-                    dom::focus_id(&format!("tab-{}", tabs[goal].name));
+                    dom::focus_id(&id(&tabs[goal]));
                 })
             };
             html! {
-                <button key={tab.name} type="button" role="tab" id={format!("tab-{}", tab.name)} class="tab" aria-selected={is_open.to_string()}
-                    aria-controls={format!("panel-{}", tab.name)} tabindex={if is_open { "0" } else { "-1" }} {onclick} {onkeydown}>
+                <button key={tab.title} type="button" role="tab" id={id(tab)} class="tab" aria-selected={is_open.to_string()}
+                    aria-controls={format!("panel-{name}")} tabindex={if is_open { "0" } else { "-1" }} {onclick} {onkeydown}>
                     { icon(tab.icon) }{ tab.title }
                 </button>
             }
         };
-        html! {
-            <>
-                <div class="tab-row">
-                    <div role="tablist" class="tabs" aria-label={&self.label}>{ for self.tabs.iter().enumerate().map(tab) }</div>
-                    if let Some(tools) = &self.tools { <div class="tab-tools">{ tools.clone() }</div> }
-                </div>
-                <div class="panel" role="tabpanel" id={format!("panel-{}", self.open)} aria-labelledby={format!("tab-{}", self.open)}>
-                    { self.panel.clone() }
-                </div>
-            </>
-        }
+        html! { <div role="tablist" class="tabs" aria-label={label}>{ for tabs.iter().enumerate().map(tab) }</div> }
     }
+}
+
+fn id_of_panel(tab: &Tab) -> String {
+    format!("tab-{}", tab.name)
 }

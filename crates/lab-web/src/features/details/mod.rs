@@ -14,12 +14,14 @@ mod teams;
 pub(crate) mod traffic;
 mod wiring;
 
+use lab_view::cluster::{Standing, Standstill, VoteCount};
 use yew::prelude::*;
 
 use self::links::{LinkList, follow};
 use self::model::{Details, details};
 use crate::state::actions;
 use crate::state::actions::group::{Group, Section, sections};
+use crate::state::controls::wizard_buttons;
 use crate::state::lab::{Lab, use_lab, use_lab_cached};
 use crate::state::object::{ObjectRef, use_selected};
 use crate::state::store::Store;
@@ -41,6 +43,18 @@ fn failure_text(lab: &Lab, object: &ObjectRef) -> Option<String> {
     Some(lab_view::command::last_command_failure(&lab.session)?.1)
 }
 
+/// Whether this is a cluster without quorum, or one of its nodes that could be forced. A lesson leaves that to the learner.
+fn needs_force(lab: &Lab, object: &ObjectRef) -> bool {
+    let world = &*object.in_focus(lab.session.world());
+    let is_about = |side: &VoteCount| match object {
+        ObjectRef::Cluster(_) => !side.nodes.is_empty(),
+        ObjectRef::Host(host) => world.node_of(*host).is_some_and(|node| side.nodes.contains(node)),
+        _ => false,
+    };
+    let strongest = lab_view::cluster::votes(world).filter(|_| lab.lesson.is_none());
+    strongest.is_some_and(|side| side.standing == Standing::Down(Standstill::NoQuorum) && is_about(&side))
+}
+
 #[derive(Properties, PartialEq)]
 pub(crate) struct DetailsPanelProps {
     /// Draws the further actions, which are fetched later.
@@ -59,6 +73,7 @@ pub(crate) fn DetailsPanel(props: &DetailsPanelProps) -> Html {
     let view = use_lab_cached(object, |lab, object| details(&lab.session, *object));
     let sections = use_lab_cached(object, action_sections);
     let failed = use_lab_cached(object, failure_text);
+    let needs_force = use_lab_cached(object, needs_force);
     let waiting = use_lab((), |lab, ()| lab.waiting());
     escape::use_escape(&ui);
     use_effect_with(object, |_| scroll_to_title());
@@ -69,13 +84,24 @@ pub(crate) fn DetailsPanel(props: &DetailsPanelProps) -> Html {
         sections.iter().filter(|it| fits(it.group)).map(|it| buttons::section(it, None, &lab, &ui)).collect()
     };
     let list = |list: &links::Links| html! { <LinkList key={format!("{} {}", object.key(), list.heading)} ..list.clone() /> };
-    let lists = html! { <div key="lists">{ for view.lists.iter().map(list) }</div> };
-    let set_up = html! { <div key="set-up">{ props.more_actions.emit(object) }</div> };
+    // A cluster has many parts and wizards. A lesson's hints name them, so there they stay in view.
+    let is_crowded = matches!(object, ObjectRef::Cluster(_)) && lab.read(|lab| lab.lesson.is_none());
+    let part = |title: &'static str, content: Html| match is_crowded {
+        true => {
+            html! { <details key={title} class="refused"><summary>{ title }</summary>{ content }</details> }
+        }
+        false => html! { <div key={title}>{ content }</div> },
+    };
+    let lists = part("Parts of the cluster", view.lists.iter().map(list).collect());
+    let set_up = part("Set up and change", props.more_actions.emit(object));
     // What is in no cluster yet is usually being set up.
     let below = if view.cluster.is_some() { [lists, set_up] } else { [set_up, lists] };
     html! {
         <>
             { render_header(&view, waiting.contains(&object), &ui) }
+            if needs_force {
+                <div class="repairs"><h3>{ "Without quorum" }</h3><div class="actions-list">{ wizard_buttons(&ui, &["forced-start"], Some(object)) }</div></div>
+            }
             { draw(|group| matches!(group, Group::Repair | Group::Replication)) }
             <dl class="properties">
                 <sites::ReplicationProperties {object} />

@@ -19,6 +19,24 @@ thread_local! {
     static CHOSEN: RefCell<Settings> = RefCell::new(chooser::defaults());
 }
 
+/// The address and the name of each.
+const READY_LABS: [(&str, &str); 9] = [
+    ("#build", "An empty rack"),
+    ("#break", "A cluster to break"),
+    ("#guests", "A guest cluster"),
+    ("#designs", "Three designs of a service"),
+    ("#s2d", "Storage Spaces Direct"),
+    ("#two-sites", "Two sites"),
+    ("#cloud", "A CloudStack cloud"),
+    ("#hosts-16", "16 hosts and 200 VMs"),
+    ("#hosts-64", "64 hosts and 8,000 VMs"),
+];
+
+fn ready_lab((href, name): (&'static str, &'static str)) -> Html {
+    let onclick = Callback::from(|_| current_page().iter().for_each(|page| page.suspend()));
+    html! { <li><a class="button" {href} {onclick}>{ name }</a></li> }
+}
+
 #[derive(Properties, PartialEq)]
 pub(crate) struct ChooserProps {
     pub open: OpenInLab,
@@ -42,6 +60,8 @@ pub(crate) fn Chooser(ChooserProps { open }: &ChooserProps) -> Html {
             { CHOSEN.with_borrow(|chosen| knobs(chooser::controls(chosen), chosen, &onset)) }
             <p class="quiet">{ "Each node has 64 GB of memory. If you have run commands in the current lab, you can reopen it from the front page." }</p>
             { Button { weight: Weight::Primary, ..Button::text("Start this cluster", onstart) }.html() }
+            <h3>{ "Or open a ready lab" }</h3>
+            <ul class="ready-labs">{ for READY_LABS.map(ready_lab) }</ul>
         </div>
     }
 }

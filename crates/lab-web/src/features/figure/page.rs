@@ -10,6 +10,7 @@ use super::OpenInLab;
 use super::share::Share;
 use super::view::{FigureView, open_in_lab};
 use crate::platform::{browser, dom, pump};
+use crate::state::places;
 use crate::state::route::{self, Route};
 use crate::state::store::{Store, use_watch};
 use crate::widget::button::Button;
@@ -80,7 +81,7 @@ pub(crate) fn FigurePage(PageProps { fragment, open }: &PageProps) -> Html {
                     { pin.html() }
                     { open_in_lab(store, open, &onfailure) }
                     <Share player={store.clone()} {address} />
-                    <a class="button plain square" href={about.manual} target="_blank" aria-label="Help" title="Help">
+                    <a class="button plain square figure-help" href={about.manual} target="_blank" aria-label="Help" title="Help">
                         { icon::icon(icon::Icon::Help) }
                     </a>
                 </div>
@@ -98,7 +99,12 @@ pub(crate) fn FigurePage(PageProps { fragment, open }: &PageProps) -> Html {
             None => (),
         }
     });
-    html! { <main class="figure-page"><FigureView player={store.clone()} {header} {onleave} /></main> }
+    html! {
+        <div class="figure-screen">
+            if scene.is_none() { <header class="site-head">{ places::bar(places::Place::Figures, about.manual) }</header> }
+            <main class="figure-page"><FigureView player={store.clone()} {header} {onleave} /></main>
+        </div>
+    }
 }
 
 fn render_menu(current: &str) -> Html {

@@ -27,6 +27,7 @@ pub(crate) use self::for_plan::answer_plan;
 use crate::platform::dom;
 use crate::state::lab::Lab;
 use crate::state::opening::EnterLab;
+use crate::state::places::SitePage;
 use crate::state::route::{self, ImportPage, Route, Subpage};
 use crate::state::store::{Store, use_watch};
 use crate::widget::button::{Button, Weight};
@@ -75,18 +76,18 @@ fn Frame() -> Html {
     use_watch(STATE.with(Store::clone), Box::new(|_| true));
     use_effect(|| read_state(|state| state.focus.take()).into_iter().for_each(dom::focus_id));
     let (title, body) = read_state(|state| match state.shown {
-        None | Some(ImportPage::Import) => ("Your cluster".to_owned(), page::view(state)),
+        None | Some(ImportPage::Import) => ("Import your cluster".to_owned(), page::view(state)),
         Some(ImportPage::Autopsy(seed)) => (format!("Autopsy of incident {seed}"), exercise::view(state)),
     });
+    let shown = read_state(|state| state.shown).unwrap_or(ImportPage::Import);
     let has_log = read_state(|state| state.shown == Some(ImportPage::Import) && state.import.has_log());
     html! {
-        <div class={classes!("front", "sheet", "own", has_log.then_some("is-wide"))}>
-            <header class="front-bar">
-                { crate::widget::icon::mark() }<a class="name" href="#">{ "Wolfpack" }</a>
-                <nav aria-label="Pages"><a href="#import">{ "Import" }</a><a href="#plan">{ "Plan" }</a><a href="#autopsy">{ "Autopsy" }</a><a href="docs/how-to/import.html" target="_blank">{ "Help" }</a></nav>
-            </header>
-            <main><h1 id="own-title" tabindex="-1">{ title.clone() }</h1><div key={title} class="stack">{ body }</div></main>
-        </div>
+        <>
+            { SitePage::of(Subpage::ImportPage(shown)).header() }
+            <div class={classes!("front", "sheet", "own", has_log.then_some("is-wide"))}>
+                <main><h1 id="own-title" tabindex="-1">{ title.clone() }</h1><div key={title} class="stack">{ body }</div></main>
+            </div>
+        </>
     }
 }
 

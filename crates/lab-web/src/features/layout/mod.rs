@@ -61,11 +61,12 @@ fn more_tools() -> Html {
     let present = if is_presenting { "Stop presenting" } else { "Present" };
     html! {
         <div class="more-tools">
-            { on(present, Icon::Present, "in-bar", |page| page.run_shortcut(Shortcut::Present)) }
+            { on(present, Icon::Present, "", |page| page.run_shortcut(Shortcut::Present)) }
             { on("Share", Icon::Share, "in-bar", Page::share) }
             { on("Find", Icon::Find, "in-bar", |page| page.run_shortcut(Shortcut::Palette)) }
             { on("Help", Icon::Help, "in-bar", |page| page.run_shortcut(Shortcut::Help)) }
             { on("New cluster", Icon::Cluster, "new-cluster", |page| page.ui.write(|ui| ui.dialog = Some(Dialog::Chooser))) }
+            { on("Version of Windows", Icon::Host, "new-cluster", |page| page.ui.write(|ui| ui.dialog = Some(Dialog::Version))) }
             <a class="button to-report" href="#plan-lab">{ icon(Icon::Chart) }{ "Plan this cluster" }</a>
             { on("Redo", Icon::Redo, "", |page| page.run_shortcut(Shortcut::Redo)) }
             { on("Step", Icon::Step, "", |page| page.run_shortcut(Shortcut::Step)) }

@@ -53,9 +53,9 @@ pub(super) fn page_items(lab: &Lab) -> Vec<MenuItem> {
             MenuItem { refused, ..MenuItem::new(words, shortcuts::key_label(key), Effect::Key(*action)) }
         },
     );
-    let panels = panels::TABS
-        .iter()
-        .map(|tab| MenuItem::new(format!("Show: {}", tab.title), "panel", Effect::Open(tab.name)));
+    let panels = panels::TABS.iter().map(|tab| {
+        MenuItem::new(format!("Show: {}", tab.title), format!("panel {}", tab.name), Effect::Open(tab.name))
+    });
     let themes =
         Theme::ALL.map(|theme| MenuItem::new(format!("Theme: {}", theme.name()), "", Effect::Theme(theme)));
     let rest = [

@@ -11,9 +11,11 @@ use super::{
     STATE, State, address, button, edit_plan, form, is_shown, read_state, results, runs, sources, write_state,
 };
 use crate::platform::dom;
+use crate::state::places::SitePage;
+use crate::state::route::{PlanSource, Subpage};
 use crate::state::store::{Store, use_watch, use_whenever};
 use crate::widget::button::{Button, Reason, Weight};
-use crate::widget::icon::{self, Icon};
+use crate::widget::icon::Icon;
 
 #[component]
 pub(super) fn PlanPage() -> Html {
@@ -37,6 +39,7 @@ pub(super) fn PlanPage() -> Html {
         let is_working = state.plan().is_some_and(Plan::is_working);
         html! {
             <div class="plan-page" data-working={is_working.then_some("")}>
+                { SitePage::of(Subpage::Plan(PlanSource::Form)).header() }
                 { bar(state) }
                 if let Some(plan) = state.plan() {
                     <main class="plan-body">
@@ -74,24 +77,18 @@ fn on_key(event: &Event) {
 fn bar(state: &State) -> Html {
     let report = state.plan().and_then(|plan| plan.report.as_ref());
     html! {
-        <header class="plan-head">
+        <section class="plan-head" aria-labelledby="plan-title">
             <div class="plan-bar">
-                <a class="plan-home" href="#" aria-label="Wolfpack, front page">{ icon::mark() }</a>
                 <div class="plan-name">
                     <h1 id="plan-title" tabindex="-1">{ report.map_or("Plan", |report| &report.title) }</h1>
                     <p class="quiet">{ report.map_or("", |report| &report.subtitle) }</p>
                     <p class="plan-printed">{ for report.map(|report| format!("{}. Simulated with Wolfpack on {}.", report.hardware, lab_planner::date_text(output::today()))) }</p>
                 </div>
                 <div class="plan-progress">{ for state.plan().map(progress) }</div>
-                <div class="plan-tools">
-                    <>{ for state.plan().map(tools) }</>
-                    <a class="button plain square" href="docs/how-to/plan.html" target="_blank" aria-label="Help" title="Help">
-                        { icon::icon(Icon::Help) }
-                    </a>
-                </div>
+                <div class="plan-tools">{ for state.plan().map(tools) }</div>
             </div>
             <div class="plan-notice" role="status">{ notice(state) }</div>
-        </header>
+        </section>
     }
 }
 

@@ -172,6 +172,9 @@ impl Run {
         if let Some((field, _)) = page.problems().first() {
             place.set(Place { tried: true, ..(**place).clone() });
             dom::focus_id(&format!("w-{field}"));
+            // A long list of choices would hide the problem, which is written under it.
+            let note = format!("w-{field}-note");
+            gloo::timers::callback::Timeout::new(0, move || dom::scroll_into_row(&note)).forget();
         } else if page.at < page.steps.len() {
             place.set(Place { at: page.at + 1, tried: false, ..(**place).clone() });
         } else {

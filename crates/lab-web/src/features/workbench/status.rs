@@ -20,7 +20,7 @@ impl Painter<'_> {
         let is_started = report.is_some_and(|it| it.kind == ReportKind::Started);
         let lines = report.map(|it| it.lines.join("; ")).filter(|it| !it.is_empty());
         let watch =
-            Button::text("Watch in Datacenter", self.bench.ui.callback(|ui, ()| ui.open("datacenter")));
+            Button::text("Watch in the picture", self.bench.ui.callback(|ui, ()| ui.open("datacenter")));
         let show =
             Button::text("Show me", self.bench.callback(|bench, ()| demonstration::show_next_step(bench)));
         let question = report.and_then(|it| Some((it.pending.clone()?, it.mark))).map(|(gesture, mark)| {

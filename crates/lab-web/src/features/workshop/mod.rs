@@ -8,5 +8,6 @@ mod hand_out;
 mod made_set;
 pub(crate) mod make_set;
 pub(crate) mod mark;
+pub(crate) mod overview;
 mod self_test;
 mod shelf;
