@@ -4,14 +4,17 @@
 //! so the same spec gives the same bytes on every machine; colours are class names, so the page's theme
 //! paints them.
 
+mod axis;
 pub mod chart;
+pub mod element;
+pub mod left;
 pub mod metrics;
+mod plot;
 pub mod series;
 mod strip;
 mod style;
 mod svg;
 mod table;
-mod ticks;
 
 pub use chart::{ALL, Kind, Spec};
 pub use style::Style;

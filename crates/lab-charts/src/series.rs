@@ -21,6 +21,11 @@ pub fn thin(points: &[Point], from: u64, to: u64, columns: u32) -> Vec<Point> {
     kept
 }
 
+/// The last point at this time or before it.
+pub(crate) fn point_before(points: &[Point], time: u64) -> Option<Point> {
+    points[..points.partition_point(|point| point.0 <= time)].last().copied()
+}
+
 fn keep_extremes(group: &[Point], kept: &mut Vec<Point>) {
     let indices = 0..group.len();
     let low = indices.clone().min_by_key(|i| group[*i].1);

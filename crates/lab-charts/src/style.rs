@@ -73,6 +73,16 @@ styles! {
     Boot = "cause-boot";
     /// The VM is running, but its users cannot reach it.
     Unreachable = "cause-unreachable";
+    /// What a memory copy has yet to do.
+    Ahead = "f-ahead";
+    /// The memory that waits to be sent in this pass.
+    Unsent = "f-waiting";
+    /// The memory that has changed during this pass.
+    Changed = "page-again";
+    /// The memory that is sent while the VM is paused.
+    Paused = "fill-bad";
+    /// The copy that was pinned for comparison.
+    Pinned = "f-pinned-line";
 }
 
 impl Style {

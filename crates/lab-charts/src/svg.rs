@@ -11,7 +11,7 @@ use plotters_backend::{
     BackendColor, BackendCoord, BackendStyle, BackendTextStyle, DrawingBackend, DrawingErrorKind,
 };
 
-use crate::{Style, metrics};
+use crate::{Style, element, metrics};
 
 /// Width and height of a drawing in CSS pixels.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -85,6 +85,7 @@ pub const STYLE_SHEET: &str = "\
     .cause-restart{fill:#1a7f93}.cause-quorum{fill:#1c232d}.cause-storage{fill:#7a4a2b}\
     .cause-ordered{fill:#9aa5b4}.cause-planned{fill:#2f6ea8}.cause-absent{fill:#5a6472}\
     .cause-boot{fill:#6aa9b6}.cause-unreachable{fill:#b8447a}\
+    .f-ahead{stroke:#8b95a3}.f-waiting{fill:#8b95a3}.page-again{fill:#e08a1e}.fill-bad{fill:#c0392b}.f-pinned-line{stroke:#8a5cc2}\
     .ch-wanted{fill:#d9dde3}.ch-mine{fill:#0b6bcb}polygon.ch-mine{opacity:.5}rect.ch-other{fill:#8a5cc2;stroke:none}";
 
 impl DrawingBackend for Svg<'_> {
@@ -103,8 +104,8 @@ impl DrawingBackend for Svg<'_> {
     }
 
     fn draw_pixel(&mut self, (x, y): BackendCoord, color: BackendColor) -> DrawResult {
-        let class = Style::from_rgb(color.rgb).class();
-        self.write(format_args!("<rect class=\"{class}\" x=\"{x}\" y=\"{y}\" width=\"1\" height=\"1\"/>\n"))
+        element::rect(self.out, Style::from_rgb(color.rgb).class(), (x, y), (1, 1), 0);
+        Ok(())
     }
 
     fn draw_line<S: BackendStyle>(&mut self, from: BackendCoord, to: BackendCoord, style: &S) -> DrawResult {
@@ -119,10 +120,8 @@ impl DrawingBackend for Svg<'_> {
         _fill: bool,
     ) -> DrawResult {
         let class = Style::from_rgb(style.color().rgb).class();
-        let (width, height) = (right - left, bottom - top);
-        self.write(format_args!(
-            "<rect class=\"{class}\" x=\"{left}\" y=\"{top}\" width=\"{width}\" height=\"{height}\"/>\n"
-        ))
+        element::rect(self.out, class, (left, top), (right - left, bottom - top), 0);
+        Ok(())
     }
 
     fn draw_path<S: BackendStyle, I: IntoIterator<Item = BackendCoord>>(
@@ -132,17 +131,11 @@ impl DrawingBackend for Svg<'_> {
     ) -> DrawResult {
         let class = Style::from_rgb(style.color().rgb).class();
         // Half a pixel puts a one-pixel line onto one row of pixels instead of smearing it over two.
-        let mut points = path.into_iter().peekable();
-        if style.color().alpha == 0.0 || points.peek().is_none() {
-            return Ok(());
+        let points: Vec<String> = path.into_iter().map(|(x, y)| format!("{x}.5 {y}.5")).collect();
+        if style.color().alpha > 0.0 && !points.is_empty() {
+            element::path(self.out, class, (0, 0), &format!("M{}", points.join("L")));
         }
-        self.write(format_args!("<path class=\"{class}\" d=\""))?;
-        let mut verb = 'M';
-        for (x, y) in points {
-            self.write(format_args!("{verb}{x}.5 {y}.5"))?;
-            verb = 'L';
-        }
-        self.write(format_args!("\"/>\n"))
+        Ok(())
     }
 
     fn draw_circle<S: BackendStyle>(
@@ -172,9 +165,9 @@ impl DrawingBackend for Svg<'_> {
     fn draw_text<T: BackendTextStyle>(&mut self, text: &str, style: &T, (x, y): BackendCoord) -> DrawResult {
         let class = Style::from_rgb(style.color().rgb).class();
         let anchor = match style.anchor().h_pos {
-            HPos::Left => "",
-            HPos::Right => " text-anchor=\"end\"",
-            HPos::Center => " text-anchor=\"middle\"",
+            HPos::Left => None,
+            HPos::Right => Some("end"),
+            HPos::Center => Some("middle"),
         };
         let cap = metrics::cap_height(style.size() as u32) as i32;
         let baseline = match style.anchor().v_pos {
@@ -182,10 +175,8 @@ impl DrawingBackend for Svg<'_> {
             VPos::Center => y + (cap + 1) / 2,
             VPos::Bottom => y,
         };
-        self.write(format_args!(
-            "<text class=\"{class}\" x=\"{x}\" y=\"{baseline}\"{anchor}>{}</text>\n",
-            html::escape(text)
-        ))
+        element::text(self.out, class, (x, baseline), anchor, text);
+        Ok(())
     }
 
     fn estimate_text_size<T: BackendTextStyle>(

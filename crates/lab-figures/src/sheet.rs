@@ -2,6 +2,7 @@
 
 use std::fmt::Write as _;
 
+use lab_charts::element;
 use lab_stage::drawing::{Font, Point, Rect};
 use lab_text::html::escape;
 use lab_view::mark::Mark;
@@ -138,16 +139,17 @@ impl Sheet {
 
     pub(crate) fn rect(&mut self, Rect { x, y, width, height }: Rect, radius: i32, class: &str) {
         if width > 0 && height > 0 {
-            // Writing to a string cannot fail.
-            let _ = write!(
-                self.elements,
-                r#"<rect class="{class}" x="{x}" y="{y}" width="{width}" height="{height}" rx="{radius}"/>"#
-            );
+            element::rect(&mut self.elements, class, (x, y), (width, height), radius);
         }
     }
 
-    pub(crate) fn path(&mut self, (x, y): Point, data: &str, class: &str) {
-        let _ = write!(self.elements, r#"<path class="{class}" transform="translate({x} {y})" d="{data}"/>"#);
+    pub(crate) fn path(&mut self, at: Point, data: &str, class: &str) {
+        element::path(&mut self.elements, class, at, data);
+    }
+
+    pub(crate) fn chart(&mut self, area: Rect, chart: &lab_charts::left::Left) {
+        let size = lab_charts::Size { width: area.width.max(100) as u32, height: area.height.max(40) as u32 };
+        element::group(&mut self.elements, (area.x, area.y), &chart.elements(size));
     }
 
     pub(crate) fn line(&mut self, points: &[Point], class: &str) {
@@ -166,14 +168,9 @@ impl Sheet {
 
     /// `at` is the left end of the baseline. Returns where the text ends.
     pub(crate) fn text(&mut self, at: Point, text: &str, font: Font, class: &str) -> i32 {
-        let ((x, y), bounds) = (at, font.bounds(at, text));
+        let bounds = font.bounds(at, text);
         if !text.is_empty() {
-            let _ = write!(
-                self.elements,
-                r#"<text class="{} {class}" x="{x}" y="{y}">{}</text>"#,
-                font.class(),
-                escape(text)
-            );
+            element::text(&mut self.elements, &format!("{} {class}", font.class()), at, None, text);
             self.labels.push((bounds, text.to_owned()));
         }
         bounds.right()

@@ -71,6 +71,7 @@ const MAY_KNOW: &[(&str, &[&str])] = &[
             "lab-session",
             "lab-design",
             "lab-view",
+            "lab-charts",
             "lab-stage",
         ],
     ),

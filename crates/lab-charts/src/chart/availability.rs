@@ -4,8 +4,10 @@ use lab_text::{duration, seconds};
 use plotters::prelude::DrawingBackend;
 use plotters::style::text_anchor::HPos;
 
+use crate::axis::Axis;
 use crate::metrics;
-use crate::strip::{AXIS, Area, DrawResult, FONT_PX, Legend, NAMES_MIN, Scale, bar, name_column, text_style};
+use crate::plot::{Frame, LAST_LABEL, Rows};
+use crate::strip::{AXIS, Area, DrawResult, FONT_PX, Legend, NAMES_MIN, name_column, text_style};
 use crate::style::Style;
 use crate::table::Table;
 
@@ -174,43 +176,31 @@ impl Availability {
 
     pub fn draw<DB: DrawingBackend>(&self, area: &Area<DB>) -> DrawResult<DB> {
         let (width, _) = area.dim_in_pixel();
-        let legend = self.legend(width);
-        let mut top = rows_top(&legend);
-        legend.draw(area)?;
+        self.legend(width).draw(area)?;
         let drawn = self.drawn_rows();
-        let scale = self.scale(&drawn, width);
-        for row in &drawn {
-            self.draw_row(row, (top, width as i32), &scale, area)?;
-            top += self.row_height();
+        let frame = self.frame(&drawn, width);
+        let middles = (frame.top + ROW / 2..).step_by(self.row_height() as usize);
+        let names = Vec::from_iter(drawn.iter().map(|row| &*row.name).zip(middles));
+        let mut plot = frame.rows(area, &names)?;
+        for (row, (_, y)) in drawn.iter().zip(names) {
+            let below = y + ROW_OF_TWO - ROW;
+            let other = self.other.as_ref().map(|(_, end)| (row.other.as_ref(), *end, below, Style::Other));
+            let own = (row.own.as_ref(), self.end_ns, y, Style::Note);
+            for (strip, end_ns, y, style) in std::iter::once(own).chain(other) {
+                let Some(strip) = strip else { continue };
+                self.draw_strip(&mut plot, strip, end_ns, y)?;
+                area.draw_text(
+                    &duration(strip.lost(&self.causes)),
+                    &text_style(style, HPos::Right),
+                    (width as i32, y),
+                )?;
+            }
         }
-        scale.draw_axis(area, top + 2)?;
         let left_out = self.left_out(&drawn);
         if left_out > 0 {
-            let y = top + AXIS as i32 + LINE / 2 - 1;
+            let y = frame.bottom + AXIS as i32 + LINE / 2 - 3;
             let text = format!("and {left_out} more with no more downtime than these");
-            area.draw_text(&text, &text_style(Style::Note, HPos::Left), (scale.from, y))?;
-        }
-        Ok(())
-    }
-
-    fn draw_row<DB: DrawingBackend>(
-        &self,
-        row: &Row,
-        (top, right): (i32, i32),
-        scale: &Scale,
-        area: &Area<DB>,
-    ) -> DrawResult<DB> {
-        let y = top + ROW / 2;
-        let name = metrics::shortened(&row.name, (scale.from - GAP) as u32, FONT_PX);
-        area.draw_text(&name, &text_style(Style::Note, HPos::Left), (0, y))?;
-        let below = y + ROW_OF_TWO - ROW;
-        let other = self.other.as_ref().map(|(_, end)| (row.other.as_ref(), *end, below, Style::Other));
-        let own = (row.own.as_ref(), self.end_ns, y, Style::Note);
-        for (strip, end_ns, y, style) in std::iter::once(own).chain(other) {
-            let Some(strip) = strip else { continue };
-            self.draw_strip(strip, end_ns, y, scale, area)?;
-            let lost = duration(strip.lost(&self.causes));
-            area.draw_text(&lost, &text_style(style, HPos::Right), (right, y))?;
+            area.draw_text(&text, &text_style(Style::Note, HPos::Left), (frame.left, y))?;
         }
         Ok(())
     }
@@ -218,34 +208,55 @@ impl Availability {
     /// Draws a thin line for uptime and blocks for the rest. Downtime is drawn on top.
     fn draw_strip<DB: DrawingBackend>(
         &self,
+        plot: &mut Rows<'_, DB>,
         strip: &Strip,
         end_ns: u64,
         y: i32,
-        scale: &Scale,
-        area: &Area<DB>,
     ) -> DrawResult<DB> {
-        let x = |at_ns: u64| scale.x(at_ns.saturating_sub(self.start_ns));
-        bar(area, (x(strip.began_ns), x(end_ns)), (y, 1), Style::Good)?;
-        for is_lost in [false, true] {
-            for span in &strip.spans {
-                let cause = self.causes[span.cause];
-                if cause.is_lost == is_lost {
-                    let from = x(span.from_ns);
-                    let to = x(span.to_ns).max(from + NARROWEST);
-                    bar(area, (from, to), (y, if is_lost { HALF } else { HALF / 2 }), cause.ink)?;
-                }
+        plot.bar((strip.began_ns, end_ns), 0, (y, 1), Style::Good)?;
+        for (is_lost, half) in [(false, HALF / 2), (true, HALF)] {
+            for span in strip.spans.iter().filter(|span| self.causes[span.cause].is_lost == is_lost) {
+                plot.bar((span.from_ns, span.to_ns), NARROWEST, (y, half), self.causes[span.cause].ink)?;
             }
         }
         Ok(())
     }
 
-    fn scale(&self, drawn: &[&Row], width: u32) -> Scale {
+    pub(super) fn readout(&self, width: u32, point: (i32, i32)) -> Option<String> {
+        let drawn = self.drawn_rows();
+        let frame = self.frame(&drawn, width);
+        let (at, down) = (frame.time_at(point)?, point.1 - frame.top);
+        let row = drawn.get((down / self.row_height()) as usize)?;
+        let (strip, end_ns) = match &self.other {
+            Some((_, end_ns)) if down % ROW_OF_TWO > ROW_OF_TWO / 2 => (row.other.as_ref()?, *end_ns),
+            _ => (row.own.as_ref()?, self.end_ns),
+        };
+        // A short span is drawn wider than it is.
+        let slack = frame.time_of(NARROWEST);
+        let spans =
+            strip.spans.iter().filter(|it| (it.from_ns..it.to_ns.max(it.from_ns + slack)).contains(&at));
+        let state = match spans.max_by_key(|it| self.causes[it.cause].is_lost) {
+            Some(span) => {
+                format!("{} for {}", self.causes[span.cause].word, duration(span.to_ns - span.from_ns))
+            }
+            None if (strip.began_ns..=end_ns).contains(&at) => "Running".to_owned(),
+            None => return None,
+        };
+        Some(format!("{} at {}: {state}", row.name, lab_text::clock(at)))
+    }
+
+    fn frame(&self, drawn: &[&Row], width: u32) -> Frame {
         let left = name_column(drawn.iter().map(|row| &row.name), 2 * GAP, width as i32);
         let strips = drawn.iter().flat_map(|row| row.own.iter().chain(&row.other));
         let lost = strips.map(|strip| metrics::width(&duration(strip.lost(&self.causes)), FONT_PX)).max();
-        let right = lost.unwrap_or(0) as i32 + 2 * GAP;
+        let right = width as i32 - (lost.unwrap_or(0) as i32 + 2 * GAP).max(LAST_LABEL);
         let end = self.other.as_ref().map_or(self.end_ns, |(_, end)| self.end_ns.max(*end));
-        Scale::between(self.start_ns, end, (left, right), width)
+        let top = rows_top(&self.legend(width));
+        Frame::new(
+            Axis::time(self.start_ns, end),
+            (left, right),
+            (top, top + drawn.len() as i32 * self.row_height() + 2),
+        )
     }
 
     /// The legend for the branches and the causes that occur.

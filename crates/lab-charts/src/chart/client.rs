@@ -1,12 +1,13 @@
 //! A client's view of a VM: pings, a TCP session, and the VM's own pauses.
 
-use plotters::element::PathElement;
 use plotters::prelude::DrawingBackend;
 use plotters::style::text_anchor::HPos;
 
+use crate::axis::Axis;
 use crate::metrics;
+use crate::plot::{Frame, LAST_LABEL, Rows};
 use crate::series::Point;
-use crate::strip::{AXIS, Area, DrawResult, FONT_PX, Scale, bar, text_style};
+use crate::strip::{AXIS, Area, DrawResult, FONT_PX, text_style};
 use crate::style::Style;
 use crate::table::Table;
 
@@ -166,17 +167,39 @@ impl Client {
     }
 
     pub fn draw<DB: DrawingBackend>(&self, area: &Area<DB>) -> DrawResult<DB> {
-        let (width, _) = area.dim_in_pixel();
-        let span = self.runs().map(Run::span_ns).max().unwrap_or(0);
-        let scale = Scale::of(span, LEFT, width);
-        scale.draw_axis(area, self.foot() + 2)?;
-        for (index, run) in self.runs().enumerate() {
-            let top = self.top() + (BLOCK + GAP) * index as i32;
-            let block = Block { run, scale: &scale, top, window_ns: self.window_ns };
-            let style = if index == 0 { Style::Note } else { Style::Other };
-            block.draw(area, self.other.as_ref().map(|_| style))?;
+        let frame = self.frame(area.dim_in_pixel().0);
+        let names =
+            self.blocks().flat_map(|block| (0..).zip(ROWS).map(move |(row, name)| (name, block.middle(row))));
+        let mut plot = frame.rows(area, &Vec::from_iter(names))?;
+        for (block, style) in self.blocks().zip([Style::Note, Style::Other]) {
+            block.draw(area, &mut plot, self.other.as_ref().map(|_| style))?;
         }
         Ok(())
+    }
+
+    pub(super) fn readout(&self, width: u32, point: (i32, i32)) -> Option<String> {
+        let since = self.frame(width).time_at(point)?;
+        let run = self.blocks().take_while(|block| block.top <= point.1).last()?.run;
+        let at = Some(run.start_ns + since).filter(|at| *at <= run.end_ns)?;
+        let state = match run.outages.iter().find(|it| (it.from_ns..it.to_ns).contains(&at)) {
+            Some(outage) => format!("the VM does not respond for {}", run.length_of(outage)),
+            None => "the VM responds".to_owned(),
+        };
+        Some(format!("After {}, {state}", lab_text::duration(since)))
+    }
+
+    fn frame(&self, width: u32) -> Frame {
+        let span = self.runs().map(Run::span_ns).max().unwrap_or(0);
+        Frame::new(
+            Axis::time(0, span),
+            (LEFT, width as i32 - LAST_LABEL),
+            (self.top() + HEAD - 2, self.foot() + 2),
+        )
+    }
+
+    fn blocks(&self) -> impl Iterator<Item = Block<'_>> {
+        let tops = (self.top()..).step_by((BLOCK + GAP) as usize);
+        self.runs().zip(tops).map(|(run, top)| Block { run, top, window_ns: self.window_ns })
     }
 
     fn session_outcome(&self, worst: &Outage) -> String {
@@ -206,117 +229,126 @@ impl Client {
 }
 
 /// The rows of one run.
+#[derive(Clone, Copy)]
 struct Block<'a> {
     run: &'a Run,
-    scale: &'a Scale,
     top: i32,
     window_ns: u64,
 }
 
 impl Block<'_> {
     /// Draws the rows. If `named` gives a style, the branch name is drawn above them.
-    fn draw<DB: DrawingBackend>(&self, area: &Area<DB>, named: Option<Style>) -> DrawResult<DB> {
-        let mut text_from = self.scale.from;
+    fn draw<DB: DrawingBackend>(
+        &self,
+        area: &Area<DB>,
+        plot: &mut Rows<'_, DB>,
+        named: Option<Style>,
+    ) -> DrawResult<DB> {
+        let mut text_from = plot.frame.left;
         if let Some(style) = named {
-            let name = metrics::shortened(&self.run.name, self.scale.to as u32 / 2, FONT_PX);
+            let name = metrics::shortened(&self.run.name, plot.frame.right as u32 / 2, FONT_PX);
             area.draw_text(&name, &text_style(style, HPos::Left), (0, self.head()))?;
             text_from = text_from.max(metrics::width(&name, FONT_PX) as i32 + 12);
         }
-        for (row, name) in ROWS.iter().enumerate() {
-            area.draw_text(name, &text_style(Style::Note, HPos::Left), (0, self.middle(row)))?;
-        }
-        self.draw_pings(area)?;
-        self.draw_session(area)?;
-        self.draw_window(area, text_from)?;
-        self.draw_machine(area)
+        self.draw_pings(plot)?;
+        self.draw_session(plot)?;
+        self.draw_window(area, plot, text_from)?;
+        self.draw_machine(plot)
     }
 
-    fn x(&self, at_ns: u64) -> i32 {
-        self.scale.x(at_ns.saturating_sub(self.run.start_ns))
+    /// The place of a time on the axis.
+    fn since(&self, at_ns: u64) -> u64 {
+        at_ns.saturating_sub(self.run.start_ns)
     }
 
     fn head(&self) -> i32 {
         self.top + HEAD / 2 - 1
     }
 
-    fn middle(&self, row: usize) -> i32 {
-        self.top + HEAD + ROW / 2 + row as i32 * ROW
+    fn middle(&self, row: i32) -> i32 {
+        self.top + HEAD + ROW / 2 + row * ROW
     }
 
-    fn draw_pings<DB: DrawingBackend>(&self, area: &Area<DB>) -> DrawResult<DB> {
+    fn draw_pings<DB: DrawingBackend>(&self, plot: &mut Rows<'_, DB>) -> DrawResult<DB> {
         let pings = &self.run.pings;
-        let spread = |pings: &[Point]| self.x(pings[pings.len() - 1].0) - self.x(pings[0].0);
+        let ends = |pings: &[Point]| (pings[0].0, pings[pings.len() - 1].0);
         // If ticks would touch, consecutive answered pings merge into one bar.
-        let has_room = pings.len() < 2 || spread(pings) >= 4 * (pings.len() as i32 - 1);
+        let has_room = pings.len() < 2
+            || ends(pings).1 - ends(pings).0 >= plot.frame.time_of(4 * (pings.len() as i32 - 1));
         for run in pings.chunk_by(|a, b| a.1 == b.1) {
             let (style, half, wide) =
                 if run[0].1 == 0 { (Style::Lost, HALF + 2, 3) } else { (Style::Good, HALF - 1, 2) };
-            let ticks: Vec<&[Point]> = if has_room { run.chunks(1).collect() } else { vec![run] };
-            for tick in ticks {
-                let x = self.x(tick[0].0);
-                self.mark(area, (x, x + spread(tick) + wide), 0, half, style)?;
+            for tick in run.chunks(if has_room { 1 } else { run.len() }) {
+                self.bar(plot, ends(tick), wide, (0, half), style)?;
             }
         }
         Ok(())
     }
 
-    fn draw_session<DB: DrawingBackend>(&self, area: &Area<DB>) -> DrawResult<DB> {
-        let mut from = self.scale.from;
+    fn draw_session<DB: DrawingBackend>(&self, plot: &mut Rows<'_, DB>) -> DrawResult<DB> {
+        let mut from = self.run.start_ns;
         for outage in &self.run.outages {
-            let (stops, resumes) = (self.x(outage.from_ns), self.x(outage.stalled_to_ns));
-            self.mark(area, (from, stops), 1, 1, Style::Good)?;
-            self.mark(area, (stops, resumes.max(stops + 2)), 1, HALF - 2, Style::Waits)?;
-            from = if outage.broke { self.x(outage.to_ns) } else { resumes }.max(resumes);
+            let (stops, resumes) = (outage.from_ns, outage.stalled_to_ns);
+            self.bar(plot, (from, stops), 0, (1, 1), Style::Good)?;
+            self.bar(plot, (stops, resumes), 2, (1, HALF - 2), Style::Waits)?;
+            from = if outage.broke { outage.to_ns.max(resumes) } else { resumes };
             if outage.broke {
-                self.mark(area, (resumes, resumes + 3), 1, HALF + 2, Style::Lost)?;
+                self.bar(plot, (resumes, resumes), 3, (1, HALF + 2), Style::Lost)?;
             }
         }
-        self.draw_present(area, from, 1)
+        self.draw_present(plot, from, 1)
     }
 
-    fn draw_machine<DB: DrawingBackend>(&self, area: &Area<DB>) -> DrawResult<DB> {
-        let mut from = self.scale.from;
+    fn draw_machine<DB: DrawingBackend>(&self, plot: &mut Rows<'_, DB>) -> DrawResult<DB> {
+        let mut from = self.run.start_ns;
         for outage in &self.run.outages {
-            let (stops, back) = (self.x(outage.from_ns), self.x(outage.to_ns));
-            self.mark(area, (from, stops), 2, 1, Style::Good)?;
-            self.mark(area, (stops, back.max(stops + 2)), 2, HALF, Style::Lost)?;
-            from = back;
+            self.bar(plot, (from, outage.from_ns), 0, (2, 1), Style::Good)?;
+            self.bar(plot, (outage.from_ns, outage.to_ns), 2, (2, HALF), Style::Lost)?;
+            from = outage.to_ns;
         }
-        self.draw_present(area, from, 2)
+        self.draw_present(plot, from, 2)
     }
 
     /// Draws the healthy period after the last outage, if that has ended.
-    fn draw_present<DB: DrawingBackend>(&self, area: &Area<DB>, from: i32, row: usize) -> DrawResult<DB> {
+    fn draw_present<DB: DrawingBackend>(
+        &self,
+        plot: &mut Rows<'_, DB>,
+        from: u64,
+        row: i32,
+    ) -> DrawResult<DB> {
         let lasts = self.run.outages.last().is_some_and(|last| last.to_ns >= self.run.end_ns);
-        if lasts { Ok(()) } else { self.mark(area, (from, self.x(self.run.end_ns)), row, 1, Style::Good) }
+        if lasts { Ok(()) } else { self.bar(plot, (from, self.run.end_ns), 0, (row, 1), Style::Good) }
     }
 
     /// Draws the TCP timeout, measured from the start of the last outage.
-    fn draw_window<DB: DrawingBackend>(&self, area: &Area<DB>, text_from: i32) -> DrawResult<DB> {
-        let Some(last) = self.run.outages.last() else { return Ok(()) };
-        let breaks = last.from_ns.saturating_add(self.window_ns);
-        if breaks > self.run.start_ns + self.scale.span_ns {
+    fn draw_window<DB: DrawingBackend>(
+        &self,
+        area: &Area<DB>,
+        plot: &mut Rows<'_, DB>,
+        text_from: i32,
+    ) -> DrawResult<DB> {
+        let Some(from) = self.run.outages.last().map(|last| self.since(last.from_ns)) else { return Ok(()) };
+        let breaks = from.saturating_add(self.window_ns);
+        if breaks > plot.frame.time.to {
             return Ok(());
         }
-        let (x, from) = (self.x(breaks), self.x(last.from_ns));
-        let (top, foot, y) = (self.top + HEAD - 2, self.top + BLOCK, self.middle(1));
-        area.draw(&PathElement::new(vec![(x, top), (x, foot)], Style::Bound.stroke(1)))?;
-        area.draw(&PathElement::new(vec![(from, y), (x, y)], Style::Bound.stroke(1)))?;
+        plot.line([(breaks, self.top + HEAD - 2), (breaks, self.top + BLOCK)], Style::Bound)?;
+        plot.line([(from, self.middle(1)), (breaks, self.middle(1))], Style::Bound)?;
         let text = format!("TCP waits {}", lab_text::duration(self.window_ns));
         let half = metrics::width(&text, FONT_PX) as i32 / 2;
-        let centre = x.min(self.scale.to - half).max(text_from + half);
+        let centre = plot.frame.x(breaks).min(plot.frame.right - half).max(text_from + half);
         area.draw_text(&text, &text_style(Style::Bound, HPos::Center), (centre, self.head()))
     }
 
-    /// A bar of a row.
-    fn mark<DB: DrawingBackend>(
+    /// A bar between two times in a row. It is at least `least` pixels wide.
+    fn bar<DB: DrawingBackend>(
         &self,
-        area: &Area<DB>,
-        ends: (i32, i32),
-        row: usize,
-        half: i32,
+        plot: &mut Rows<'_, DB>,
+        (from, to): (u64, u64),
+        least: i32,
+        (row, half): (i32, i32),
         style: Style,
     ) -> DrawResult<DB> {
-        bar(area, ends, (self.middle(row), half), style)
+        plot.bar((self.since(from), self.since(to)), least, (self.middle(row), half), style)
     }
 }

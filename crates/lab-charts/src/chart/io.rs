@@ -1,12 +1,13 @@
 //! Throughput over time: one row per LUN, all to the same scale.
 
-use plotters::element::{PathElement, Polygon};
 use plotters::prelude::DrawingBackend;
 use plotters::style::text_anchor::HPos;
 
+use crate::axis::Axis;
 use crate::metrics;
-use crate::series::{Point, thin};
-use crate::strip::{AXIS, Area, DrawResult, FONT_PX, Legend, Scale, name_column, text_style};
+use crate::plot::Frame;
+use crate::series::{Point, point_before, thin};
+use crate::strip::{AXIS, Area, DrawResult, FONT_PX, Legend, name_column, text_style};
 use crate::style::Style;
 use crate::table::Table;
 
@@ -89,56 +90,63 @@ impl Io {
 
     pub fn draw<DB: DrawingBackend>(&self, area: &Area<DB>) -> DrawResult<DB> {
         let (width, _) = area.dim_in_pixel();
-        let left = name_column(self.rows.iter().map(|row| &row.name), GAP, width as i32);
-        let label_width = |row: &Row| metrics::width(&lab_text::rate(peak(&row.own)), FONT_PX) as i32;
-        let right = self.rows.iter().map(label_width).max().unwrap_or(0) + 2 * GAP;
-        let scale = Scale::between(self.start_ns, self.end_ns, (left, right), width);
+        let frame = self.frame(width);
         let highest = self.rows.iter().map(|row| peak(&row.own).max(peak(&row.other))).max().unwrap_or(0);
         let names = self.other.iter().flat_map(|other| {
-            let name = |name: &str| metrics::shortened(name, (width as i32 - left) as u32 / 2, FONT_PX);
+            let name = |name: &str| metrics::shortened(name, (width as i32 - frame.left) as u32 / 2, FONT_PX);
             [
                 (name(&self.name), Style::Note, Some((Style::Mine, 5))),
                 (name(other), Style::Other, Some((Style::Other, 1))),
             ]
         });
-        Legend::new(names, (left, HEAD / 2 - 1), width).draw(area)?;
-        for (index, row) in self.rows.iter().enumerate() {
-            let foot = HEAD + (index as i32 + 1) * ROW - 4;
-            let middle = foot - HIGHEST / 2;
-            let name = metrics::shortened(&row.name, (left - GAP) as u32, FONT_PX);
-            area.draw_text(&name, &text_style(Style::Note, HPos::Left), (0, middle))?;
-            let text = lab_text::rate(peak(&row.own));
-            area.draw_text(&text, &text_style(Style::Note, HPos::Right), (width as i32, middle))?;
-            let corners = |points: &[Point]| self.corners(points, highest, foot, &scale);
-            let own = corners(&row.own);
+        Legend::new(names, (frame.left, HEAD / 2 - 1), width).draw(area)?;
+        let foot_of = |index: i32| HEAD + (index + 1) * ROW - 4;
+        let names = Vec::from_iter(
+            (0..).zip(&self.rows).map(|(index, row)| (&*row.name, foot_of(index) - HIGHEST / 2)),
+        );
+        let mut plot = frame.rows(area, &names)?;
+        for (index, row) in (0..).zip(&self.rows) {
+            let (foot, text) = (foot_of(index), lab_text::rate(peak(&row.own)));
+            area.draw_text(&text, &text_style(Style::Note, HPos::Right), (width as i32, foot - HIGHEST / 2))?;
+            let own = corners(&row.own, highest, foot, &frame);
             if let (Some(first), Some(last)) = (own.first(), own.last()) {
-                let ends = [(last.0, foot), (first.0, foot)];
-                let outline: Vec<(i32, i32)> = own.iter().copied().chain(ends).collect();
-                area.draw(&Polygon::new(outline, Style::Mine.fill()))?;
+                plot.polygon(own.iter().copied().chain([(last.0, foot), (first.0, foot)]), Style::Mine)?;
             }
-            area.draw(&PathElement::new(corners(&row.other), Style::Other.stroke(2)))?;
-            let floor = vec![(scale.from, foot), (scale.to, foot)];
-            area.draw(&PathElement::new(floor, Style::Grid.stroke(1)))?;
+            plot.line(corners(&row.other, highest, foot, &frame), Style::Other)?;
+            plot.line([(frame.time.from, foot), (frame.time.to, foot)], Style::Grid)?;
         }
-        scale.draw_axis(area, HEAD + self.rows.len() as i32 * ROW)
+        Ok(())
     }
 
-    /// The corners of the step line in pixels. A rate holds until the next point.
-    fn corners(&self, points: &[Point], highest: u64, foot: i32, scale: &Scale) -> Vec<(i32, i32)> {
-        let columns = (scale.to - scale.from).unsigned_abs();
-        let points = thin(points, self.start_ns, self.end_ns, columns);
-        let y = |rate: u64| {
-            let share = u128::from(rate) * HIGHEST as u128 / u128::from(highest.max(1));
-            foot - i32::try_from(share).unwrap_or(0)
-        };
-        let mut corners: Vec<(i32, i32)> = Vec::with_capacity(2 * points.len());
-        for (at, rate) in points {
-            let x = scale.x(at.saturating_sub(self.start_ns));
-            corners.extend(corners.last().map(|last| (x, last.1)));
-            corners.push((x, y(rate)));
-        }
-        corners
+    pub(super) fn readout(&self, width: u32, point: (i32, i32)) -> Option<String> {
+        let at = self.frame(width).time_at(point)?;
+        let row = self.rows.get(((point.1 - HEAD) / ROW) as usize)?;
+        let rate = point_before(&row.own, at).map_or(0, |point| point.1);
+        Some(format!("{}: {}, {}", lab_text::clock(at), row.name, lab_text::rate(rate)))
     }
+
+    fn frame(&self, width: u32) -> Frame {
+        let left = name_column(self.rows.iter().map(|row| &row.name), GAP, width as i32);
+        let label_width = |row: &Row| metrics::width(&lab_text::rate(peak(&row.own)), FONT_PX) as i32;
+        let right = width as i32 - self.rows.iter().map(label_width).max().unwrap_or(0) - 2 * GAP;
+        Frame::new(
+            Axis::time(self.start_ns, self.end_ns),
+            (left, right),
+            (HEAD, HEAD + self.rows.len() as i32 * ROW),
+        )
+    }
+}
+
+/// The corners of a row's step line, whose foot is at this pixel. A rate holds until the next point.
+fn corners(points: &[Point], highest: u64, foot: i32, frame: &Frame) -> Vec<(u64, i32)> {
+    let mut corners: Vec<(u64, i32)> = Vec::new();
+    for (at, rate) in thin(points, frame.time.from, frame.time.to, (frame.right - frame.left).unsigned_abs())
+    {
+        let height = u128::from(rate) * HIGHEST as u128 / u128::from(highest.max(1));
+        corners.extend(corners.last().map(|last| (at, last.1)));
+        corners.push((at, foot - height as i32));
+    }
+    corners
 }
 
 fn peak(points: &[Point]) -> u64 {

@@ -103,6 +103,24 @@ impl Spec {
         (standalone(&document(&elements, whole, &self.summary())), whole)
     }
 
+    /// What the chart shows at a point of its drawing. `None` outside the plot, and if the chart has no axis of time.
+    pub fn readout(&self, width: u32, point: (i32, i32)) -> Option<String> {
+        let width = width.max(SMALLEST.width);
+        match self {
+            Self::Availability(chart) => chart.readout(width, point),
+            Self::Client(chart) => chart.readout(width, point),
+            Self::Io(chart) => chart.readout(width, point),
+            Self::Repair(chart) => chart.readout(width, point),
+            // The plan has a cursor of its own, and the other charts write each value beside its bar.
+            Self::Patching(_)
+            | Self::Loads(_)
+            | Self::Share(_)
+            | Self::Capacity(_)
+            | Self::Ports(_)
+            | Self::Headroom(_) => None,
+        }
+    }
+
     fn enlarged(&self, size: Size) -> Size {
         let width = size.width.max(SMALLEST.width);
         Size { width, height: size.height.max(self.height(width).unwrap_or(SMALLEST.height)) }

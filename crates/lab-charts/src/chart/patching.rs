@@ -1,11 +1,10 @@
 //! An updating run: one lane for each host, on a common time axis.
 
-use plotters::element::PathElement;
 use plotters::prelude::DrawingBackend;
-use plotters::style::text_anchor::HPos;
 
-use crate::metrics;
-use crate::strip::{AXIS, Area, DrawResult, FONT_PX, Legend, Scale, bar, name_column, text_style};
+use crate::axis::Axis;
+use crate::plot::{Frame, LAST_LABEL};
+use crate::strip::{AXIS, Area, DrawResult, Legend, name_column};
 use crate::style::Style;
 use crate::table::Table;
 
@@ -57,7 +56,7 @@ pub struct Patching {
     pub lanes: Vec<Lane>,
 }
 
-fn tick_text(ns: u64) -> String {
+fn tick_text(_: &Axis, ns: u64) -> String {
     match ns / 1_000_000_000 {
         0 if ns == 0 => "0".into(),
         seconds if seconds == 0 || !seconds.is_multiple_of(60) => lab_text::duration(ns),
@@ -77,27 +76,32 @@ impl Patching {
         self.spans().map(|span| span.until_ns).max().unwrap_or(0)
     }
 
-    fn scale(&self, width: u32) -> Scale {
-        Scale::of(self.end(), name_column(self.lanes.iter().map(|lane| &lane.host), GAP, width as i32), width)
-            .labelled(tick_text)
+    fn left(&self, width: u32) -> i32 {
+        name_column(self.lanes.iter().map(|lane| &lane.host), GAP, width as i32)
+    }
+
+    fn frame(&self, width: u32) -> Frame {
+        let heights = (self.lane_top(0, width), self.lane_top(self.lanes.len(), width) + 2);
+        let edges = (self.left(width), width as i32 - LAST_LABEL);
+        Frame { label: tick_text, ..Frame::new(Axis::time(0, self.end()), edges, heights) }
     }
 
     /// The x of the run's start and of its [end](Self::end), in a drawing of this width.
     pub fn plot_span(&self, width: u32) -> (i32, i32) {
-        let scale = self.scale(width);
-        (scale.from, scale.x(self.end()))
+        let frame = self.frame(width);
+        (frame.left, frame.x(self.end()))
     }
 
     /// The time at an x, in nanoseconds since the start.
     pub fn time_at(&self, x: i32, width: u32) -> u64 {
-        let (left, right) = self.plot_span(width);
-        self.end() / (right - left).max(1) as u64 * (x.min(right) - left).max(0) as u64
+        let frame = self.frame(width);
+        frame.time_of(x.min(frame.right) - frame.left)
     }
 
     fn legend(&self, width: u32) -> Legend {
         let phases = Phase::ALL.into_iter().filter(|phase| self.spans().any(|span| span.phase == *phase));
         let entries = phases.map(|phase| (phase.name().to_owned(), Style::Note, Some((phase.style(), 5))));
-        Legend::new(entries, (self.scale(width).from, LEGEND_TOP), width)
+        Legend::new(entries, (self.left(width), LEGEND_TOP), width)
     }
 
     fn lane_height(&self) -> i32 {
@@ -131,18 +135,16 @@ impl Patching {
 
     pub fn draw<DB: DrawingBackend>(&self, area: &Area<DB>) -> DrawResult<DB> {
         let width = area.dim_in_pixel().0;
-        let (scale, top, height) = (self.scale(width), self.lane_top(0, width), self.lane_height());
+        let (frame, height) = (self.frame(width), self.lane_height());
         self.legend(width).draw(area)?;
-        for (index, lane) in (0..).zip(&self.lanes) {
-            let y = top + index * height + height / 2;
-            let name = metrics::shortened(&lane.host, (scale.from - GAP) as u32, FONT_PX);
-            area.draw_text(&name, &text_style(Style::Note, HPos::Left), (0, y))?;
-            area.draw(&PathElement::new(vec![(scale.from, y), (scale.to, y)], Style::Grid.stroke(1)))?;
+        let middles = (frame.top + height / 2..).step_by(height as usize);
+        let rows = Vec::from_iter(self.lanes.iter().map(|lane| &*lane.host).zip(middles));
+        let mut plot = frame.rows(area, &rows)?;
+        for (lane, (_, y)) in self.lanes.iter().zip(rows) {
             for span in &lane.spans {
-                let (left, right) = (scale.x(span.from_ns), scale.x(span.until_ns));
-                bar(area, (left, right.max(left + 1)), (y, height * 3 / 8), span.phase.style())?;
+                plot.bar((span.from_ns, span.until_ns), 1, (y, height * 3 / 8), span.phase.style())?;
             }
         }
-        scale.draw_axis(area, self.lane_top(self.lanes.len(), width) + 2)
+        Ok(())
     }
 }

@@ -1,14 +1,14 @@
 //! What a storage pool still has to copy, over time.
 
-use plotters::element::{Circle, PathElement};
+use plotters::element::Circle;
 use plotters::prelude::DrawingBackend;
-use plotters::style::text_anchor::HPos;
 
-use crate::series::{Point, thin};
-use crate::strip::{AXIS, Area, DrawResult, Scale, text_style};
+use crate::axis::Axis;
+use crate::plot::{Frame, LAST_LABEL};
+use crate::series::{Point, point_before, thin};
+use crate::strip::{AXIS, Area, DrawResult};
 use crate::style::Style;
 use crate::table::Table;
-use crate::ticks;
 
 pub const TITLE: &str = "Left to copy";
 pub const ABOUT: &str =
@@ -16,7 +16,7 @@ pub const ABOUT: &str =
 
 const TOP: i32 = 24;
 const FOOT: i32 = 150;
-const MARGINS: (i32, i32) = (60, 28);
+const LEFT: i32 = 60;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Repair {
@@ -54,30 +54,33 @@ impl Repair {
     }
 
     pub fn draw<DB: DrawingBackend>(&self, area: &Area<DB>) -> DrawResult<DB> {
-        let (width, (first, last)) = (area.dim_in_pixel().0, self.ends());
-        let end = self
-            .forecast
-            .map_or(last, |(time, bytes)| (last.0.saturating_add(time), last.1.saturating_sub(bytes)));
-        let (scale, axis) = (Scale::between(first.0, end.0, MARGINS, width), ticks::bytes(self.peak(), 4));
-        let y =
-            |bytes: u64| FOOT - (i128::from(bytes) * i128::from(FOOT - TOP) / i128::from(axis.end)) as i32;
-        let place = |(at, bytes): Point| (scale.x(at - first.0), y(bytes));
-        for &mark in &axis.marks {
-            area.draw(&PathElement::new(
-                vec![(scale.from, y(mark)), (scale.to, y(mark))],
-                Style::Grid.stroke(1),
-            ))?;
-            area.draw_text(
-                &axis.mark_text(mark),
-                &text_style(Style::Note, HPos::Right),
-                (scale.from - 8, y(mark)),
-            )?;
-        }
-        scale.draw_axis(area, FOOT)?;
-        let line: Vec<_> = thin(&self.points, first.0, end.0, width).into_iter().map(place).collect();
-        area.draw(&PathElement::new(vec![place(last), place(end)], Style::Limit.stroke(1)))?;
-        area.draw(&PathElement::new(line, Style::Line.stroke(2)))?;
-        area.draw(&Circle::new(place(last), 4, Style::Now.fill()))
+        let (width, bytes) = (area.dim_in_pixel().0, Axis::bytes(self.peak()));
+        let frame = self.frame(width);
+        let mut plot = frame.amounts(area, bytes)?;
+        let (last, value) = (self.ends().1, |(at, left): Point| (at, bytes.value(left)));
+        plot.line([last, self.forecast_end()].map(value), Style::Limit)?;
+        plot.line(
+            thin(&self.points, frame.time.from, frame.time.to, width).into_iter().map(value),
+            Style::Line,
+        )?;
+        area.draw(&Circle::new(plot.place(value(last)), 4, Style::Now.fill()))
+    }
+
+    pub(super) fn readout(&self, width: u32, point: (i32, i32)) -> Option<String> {
+        let at = self.frame(width).time_at(point).filter(|at| *at <= self.ends().1.0)?;
+        let (time, left) = point_before(&self.points, at)?;
+        Some(format!("{}: {} left", lab_text::clock(time), lab_text::bytes(left)))
+    }
+
+    fn frame(&self, width: u32) -> Frame {
+        let time = Axis::time(self.ends().0.0, self.forecast_end().0);
+        Frame::new(time, (LEFT, width as i32 - LAST_LABEL), (TOP, FOOT))
+    }
+
+    fn forecast_end(&self) -> Point {
+        let last = self.ends().1;
+        self.forecast
+            .map_or(last, |(time, bytes)| (last.0.saturating_add(time), last.1.saturating_sub(bytes)))
     }
 
     fn ends(&self) -> (Point, Point) {

@@ -127,6 +127,20 @@ fn only_the_worst_vms_are_drawn_but_the_table_lists_all() {
 }
 
 #[test]
+fn the_readout_names_the_cause_under_the_pointer() {
+    let rows = vec![row("VM1", &[(DETECTION, 620, 640)])];
+    let spec =
+        Availability { start_ns: 600 * SECOND, end_ns: 660 * SECOND, cluster: None, rows, ..host_lost() };
+    let spec = Spec::Availability(spec);
+    let readout = |x| spec.readout(WIDTH, (x, 38)).map(|it| it.rsplit(": ").next().unwrap().to_owned());
+    let middle = WIDTH as i32 / 2;
+    assert_eq!(
+        [10, 80, middle].map(readout),
+        [None, Some("Running".into()), Some("Detection for 20 s".into())]
+    );
+}
+
+#[test]
 fn every_text_stays_inside_the_drawing() {
     for width in [160, 320, 900] {
         let spec = Spec::Availability(compared_branches());

@@ -1,64 +1,53 @@
 //! The chart of what is left to send: the rest of the present pass, on top of what has changed during it.
 
+use lab_charts::Style;
+use lab_charts::left::Left;
 use lab_kernel::SimTime;
-use lab_stage::drawing::{Font, Point, Rect};
+use lab_stage::drawing::Rect;
 use lab_units::Bytes;
 use lab_view::moves::{Move, Step};
 
 use super::Picture;
-use crate::sheet::{LINE, Sheet, scaled, span};
+use crate::sheet::{LINE, Sheet};
 
 pub(super) fn draw(sheet: &mut Sheet, area: Rect, picture: &Picture<'_>) {
     let moves = || [picture.shown].into_iter().chain(picture.pinned);
-    let steps = || moves().flat_map(|moved| &moved.steps);
-    let highest = steps().map(|step| step.size.max(remaining_after(step))).max().unwrap_or_default();
-    let longest = moves().map(Move::took).max().unwrap_or_default();
-    let plot = Rect::new(area.x, area.y + LINE, area.width, area.height - 2 * LINE);
-    let point = |moved: &Move, time: SimTime, bytes: Bytes| -> Point {
-        let x = scaled(plot.width, time.since(moved.started()).as_nanos(), longest.as_nanos());
-        (plot.x + x, plot.bottom() - scaled(plot.height, bytes.0, highest.0))
+    let sizes = moves().flat_map(|moved| &moved.steps).map(|step| step.size.max(remaining_after(step)).0);
+    let mut chart = Left {
+        longest_ns: moves().map(|moved| moved.took().as_nanos()).max().unwrap_or_default(),
+        most_bytes: sizes.max().unwrap_or_default(),
+        has_time_labels: sheet.tells_result(),
+        ..Left::default()
     };
-
+    let point =
+        |moved: &Move, (time, bytes): (SimTime, Bytes)| (time.since(moved.started()).as_nanos(), bytes.0);
     let shown = picture.shown;
+    let corners = |all: &[(SimTime, Bytes)]| Vec::from_iter(all.iter().map(|it| point(shown, *it)));
     for step in shown.steps.iter().filter(|step| step.size.0 > 0) {
-        let corner = |time, bytes| point(shown, time, bytes);
-        let outline = [
-            (step.from, Bytes::ZERO),
-            (step.from, step.size),
-            (step.until, remaining_after(step)),
-            (step.until, Bytes::ZERO),
-        ];
+        let (origin, top) = ((step.from, Bytes::ZERO), (step.from, step.size));
         if sheet.tells_result() {
-            sheet.line(&outline.map(|(time, bytes)| corner(time, bytes)), "f-ahead");
+            let outline = [origin, top, (step.until, remaining_after(step)), (step.until, Bytes::ZERO)];
+            chart.lines.push((Style::Ahead, corners(&outline)));
         }
-        if picture.now() <= step.from {
-            continue;
+        if picture.now() > step.from {
+            let (until, changed) = (picture.now().min(step.until), picture.so_far(step, step.changed));
+            let left = step.size.saturating_sub(picture.so_far(step, step.copied)) + changed;
+            let (fill, foot) =
+                (if step.kind.is_downtime() { Style::Paused } else { Style::Unsent }, (until, Bytes::ZERO));
+            chart.areas.push((fill, corners(&[origin, top, (until, left), foot])));
+            chart.areas.push((Style::Changed, corners(&[origin, (until, changed), foot])));
         }
-        let (until, changed) = (picture.now().min(step.until), picture.so_far(step, step.changed));
-        let left = step.size.saturating_sub(picture.so_far(step, step.copied)) + changed;
-        let (origin, foot) = (corner(step.from, Bytes::ZERO), corner(until, Bytes::ZERO));
-        let fill = if step.kind.is_downtime() { "fill-bad" } else { "f-waiting" };
-        sheet.line(&[origin, corner(step.from, step.size), corner(until, left), foot], fill);
-        sheet.line(&[origin, corner(until, changed), foot], "page-again");
     }
     if let Some(pinned) = picture.pinned {
         let steps = pinned.steps.iter().filter(|step| step.size.0 > 0);
         let corners = steps.flat_map(|step| [(step.from, step.size), (step.until, remaining_after(step))]);
-        let line: Vec<Point> = corners.map(|(time, bytes)| point(pinned, time, bytes)).collect();
-        if !line.is_empty() {
-            sheet.line(&line, "f-pinned-line");
-        }
+        chart.lines.push((Style::Pinned, corners.map(|it| point(pinned, it)).collect()));
         sheet.key((area.right() - 54, area.y + 10), "f-pinned", "pinned");
     } else if area.width >= 220 && shown.copy.is_some() {
         let next = sheet.key((area.right() - 156, area.y + 10), "f-waiting", "this pass");
         sheet.key((next, area.y + 10), "page-again", "changed");
     }
-    sheet.line(&[(plot.x, plot.y), (plot.x, plot.bottom()), (plot.right(), plot.bottom())], "f-axis");
-    sheet.text((plot.x, area.y + 10), &highest.to_string(), Font::Note, "");
-    sheet.text((plot.x, area.bottom() - 1), "0 s", Font::Note, "");
-    if sheet.tells_result() {
-        sheet.text_before((plot.right(), area.bottom() - 1), &span(longest), Font::Note, "");
-    }
+    sheet.chart(Rect { y: area.y + LINE - 3, height: area.height - LINE + 6, ..area }, &chart);
 }
 
 fn remaining_after(step: &Step) -> Bytes {

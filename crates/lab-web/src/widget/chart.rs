@@ -6,6 +6,7 @@ use yew::prelude::*;
 
 use super::button::{Button, Weight};
 use super::measure;
+use crate::platform::dom;
 use crate::platform::files::{self, Download};
 
 #[derive(Properties, Clone, PartialEq)]
@@ -37,9 +38,31 @@ pub fn Chart(props: &ChartProps) -> Html {
         let props = props.clone();
         Callback::from(move |()| save(&props.spec, &props.ondownload))
     };
+    let (figure, readout) = (use_node_ref(), use_state_eq(|| None::<String>));
+    let onpointermove = {
+        let (spec, readout, figure, frame) =
+            (props.spec.clone(), readout.setter(), figure.clone(), frame.clone());
+        let is_drawn = drawing.is_some();
+        Callback::from(move |event: PointerEvent| {
+            let Some(frame) = frame.cast::<web_sys::Element>().filter(|_| is_drawn) else { return };
+            // The panel may be zoomed.
+            let edges = frame.get_bounding_client_rect();
+            let zoom = edges.width() / f64::from(width.max(1));
+            let x = ((f64::from(event.client_x()) - edges.left()) / zoom) as i32;
+            let y = ((f64::from(event.client_y()) - edges.top()) / zoom) as i32;
+            dom::set_style(&figure, "--x", &format!("{x}px"));
+            dom::set_style(&figure, "--y", &format!("{y}px"));
+            readout.set(spec.readout(width, (x, y + frame.scroll_top())));
+        })
+    };
+    let onpointerleave = {
+        let readout = readout.setter();
+        Callback::from(move |_| readout.set(None))
+    };
     html! {
-        <figure class="chart">
-            <div class={classes!("chart-frame", matches!(props.spec, Spec::Ports(_)).then_some("is-whole"))} ref={frame}>
+        <figure class="chart" ref={figure}>
+            <p class="chart-readout" aria-hidden="true" hidden={readout.is_none()}>{ (*readout).clone() }</p>
+            <div class={classes!("chart-frame", matches!(props.spec, Spec::Ports(_)).then_some("is-whole"))} ref={frame} {onpointermove} {onpointerleave}>
                 { for (*drawing).as_ref().map(|svg| Html::from_html_unchecked(svg.clone().into())) }
                 if *as_table { { render_table(&props.spec) } }
             </div>

@@ -88,7 +88,7 @@ fn svg_with_inline_colours(svg: &str) -> Result<Option<(String, Size)>, JsValue>
     holder.set_class_name("diagram unseen");
     holder.set_inner_html(svg);
     gloo::utils::body().append_child(&holder)?;
-    let shapes = holder.query_selector_all("svg > *")?;
+    let shapes = holder.query_selector_all("svg :not(g)")?;
     for shape in
         (0..shapes.length()).filter_map(|index| shapes.get(index)).map(JsCast::unchecked_into::<Element>)
     {
