@@ -68,7 +68,7 @@ fn an_invalid_figure_address_opens_the_defaults_with_a_notice() {
     in_browser(|tab| {
         open(tab, "#figure-quorum&nodes=99");
         tab.wait_for_text("This address is damaged");
-        wait_for_sentence(tab, "3 of its 5 votes");
+        wait_for_sentence(tab, "The cluster has 5 votes");
     });
 }
 
@@ -77,7 +77,7 @@ fn nodes_are_turned_off_by_mouse_and_by_keyboard() {
     in_browser(|tab| {
         open(tab, "#figure-quorum&witness=none&timing=at-once&nodes=3");
         tab.find("button", "Turn off N1").click();
-        wait_for_sentence(tab, "it still had 2 of its 3 votes");
+        wait_for_sentence(tab, "it kept a majority");
         tab.press(&[Key::Tab]);
         assert_eq!(tab.focused().name(), "Turn off N2");
         tab.press(&[Key::Enter]);

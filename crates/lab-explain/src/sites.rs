@@ -93,7 +93,10 @@ fn findings_for_answer(session: &Session, record: &Record<Event>, outages: &[Imp
     let mut periods =
         Vec::from_iter(outages.iter().filter_map(|it| Some((vm_of(it.who)?, it.from(), it.until()))));
     if periods.is_empty() {
-        let concerned = subject(world, &record.event).and_then(vm_of);
+        let concerned = match record.event {
+            Event::DiskLoadSet { vm, .. } => vm_of(Service::Vm(vm)),
+            ref event => subject(world, event).and_then(vm_of),
+        };
         let vms = ledger
             .reasons(session.now())
             .map(|it| it.0)

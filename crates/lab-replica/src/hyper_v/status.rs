@@ -117,7 +117,7 @@ impl Pair {
             }
             State::Suspended => (Health::Warning, "Replication is paused at the primary."),
             State::ReadyForInitialReplication | State::WaitingForInitialReplication => {
-                (Health::Warning, "The initial replication has not started.")
+                (Health::Warning, "The initial replication is not complete.")
             }
             State::FailedOver | State::FailedOverWaitingCompletion => {
                 (Health::Warning, "The VM has failed over, and replication has not been reversed.")

@@ -2,10 +2,12 @@
 
 use lab_cluster::{ClusterEvent, Witness};
 use lab_units::{CsvId, GroupId, HostId, NetworkId, NodeId};
+use lab_world::converged::NetworkEdit;
 use lab_world::fault::{Fault, FaultTarget};
 use lab_world::service::ServiceEvent;
 use lab_world::spaces::Event as Spaces;
 use lab_world::upkeep::UpkeepEvent;
+use lab_world::upkeep::edit::Edit;
 use lab_world::{Event, World};
 
 use super::kind::Kind;
@@ -41,6 +43,12 @@ pub fn objects_of(world: &World, event: &Event) -> Vec<ObjectRef> {
         | Event::PathConnected { host, network, .. }
         | Event::FabricPath { host, fabric: network, .. } => cable_objects(world, host, |its| its == network),
         Event::Upkeep(UpkeepEvent::Team(ref event)) => vec![Cable(event.member), Host(event.host)],
+        Event::Upkeep(UpkeepEvent::Edited(ref edit))
+            if let Edit::Network(edit) = &**edit
+                && let NetworkEdit::ChangeAdapter(host, nic, _) = **edit =>
+        {
+            vec![Cable(nic), Host(host)]
+        }
         Event::VmReachable { vm, network, .. } => vec![Vm(vm), Network(network)],
         Event::MigrationStarted { vm, to, network, .. } => vec![Vm(vm), Host(to), Network(network)],
         Event::VmStartFailed { vm, host, .. } | Event::VmStarting { vm, host, .. } => {

@@ -111,7 +111,7 @@ fn of_vm(lab: &Lab<'_>, row: &Recovery, is_sending: bool) -> Option<Disk> {
         }
         (_, State::PreparedForFailover) => words(Mark::Ok, "Prepared for a planned failover"),
         (_, State::ReadyForInitialReplication | State::WaitingForInitialReplication) => {
-            words(Mark::Warn, "Initial replication has not started")
+            words(Mark::Warn, "Waiting for the initial replication")
         }
         (_, State::Suspended | State::ResynchronizeSuspended) => words(Mark::Warn, "Replication is paused"),
         (_, State::Resynchronizing) => words(Mark::Warn, "Resynchronizing"),
