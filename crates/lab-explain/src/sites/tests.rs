@@ -161,7 +161,7 @@ fn failover_over_a_cut_link_runs_the_vm_twice() {
         Users had no downtime.
         SQL1 cannot reach its replica server. Hyper-V retries every 5 minutes. The cause of the event: the link between the sites was cut. SQL1 is not being replicated, because HV1 has no connection to DR1.
         The writes of SQL1 do not reach its second copy. The data at risk is the last 13 min of writes (1.5 GB).
-        Remedy: restore the link between the sites. In a test on a copy of the lab, the second copy of SQL1 had caught up within 10 min.
+        Remedy: restore the link between the sites. In a test on a copy of the lab, the replication of SQL1 was back to normal within 10 min.
     "#]].assert_eq(&text(&lab));
     let failover = failover_commands(lab.world(), lab.now(), PRIMARY);
     run(&mut lab, failover, 60);
@@ -209,7 +209,7 @@ fn synchronous_stretch_cluster_fails_over_by_itself() {
         Users could not reach SQL1 for 4.9 min: 24.5 s to detect and confirm the failure, 4 min waiting for the lost node, 2 s to start and 30 s for the guest to boot.
         The cause: the site Main was lost. SQL1 is not being replicated, because DR1 has no connection to HV1.
         The cluster switched to the synchronous copy by itself, and SQL1 lost no data.
-        Remedy: restore the site Main. In a test on a copy of the lab, the second copy of SQL1 had caught up within 2 min.
+        Remedy: restore the site Main. In a test on a copy of the lab, the replication of SQL1 was back to normal within 2 min.
     "#]].assert_eq(&text(&lab));
 }
 
@@ -249,7 +249,7 @@ fn stretch_cluster_stays_down_if_its_witness_was_in_the_lost_site() {
         Users could not reach SQL1 for 12.5 min: 24.8 s to detect and confirm the failure, 9.6 min without quorum, 2 min while the newly started cluster waited for its other nodes, 2 s to start and 30 s for the guest to boot.
         The cause: the site Main was lost. At 00:22:00, an administrator forced quorum on DR1. SQL1 is not being replicated, because DR1 has no connection to HV1.
         The witness was in the site Main, so the other site had too few votes. A witness belongs in a third place. The failover of SQL1 lost no data, because its copy was synchronous.
-        Remedy: restore the site Main. In a test on a copy of the lab, the second copy of SQL1 had caught up within 5 min.
+        Remedy: restore the site Main. In a test on a copy of the lab, the replication of SQL1 was back to normal within 5 min.
     "#]].assert_eq(&text(&lab));
 }
 
@@ -274,7 +274,7 @@ fn asynchronous_stretch_cluster_waits_for_a_failover() {
         Users could not reach SQL1 for 4.9 min: 24.5 s to detect and confirm the failure, 4 min waiting for the lost node, 2 s to start and 30 s for the guest to boot.
         The cause: the site Main was lost. SQL1 is not being replicated, because DR1 has no connection to HV1.
         The failover of SQL1 lost the last 2 ms of writes (4.9 KB). Asynchronous replication confirms a write before it reaches the other site.
-        Remedy: restore the site Main. In a test on a copy of the lab, the second copy of SQL1 had caught up within 2 min.
+        Remedy: restore the site Main. In a test on a copy of the lab, the replication of SQL1 was back to normal within 2 min.
     "#]].assert_eq(&text(&lab));
 }
 
