@@ -12,6 +12,7 @@ mod compute;
 pub mod contacts;
 pub mod describe;
 pub mod events;
+pub mod hardware;
 pub mod host_kinds;
 pub mod mark;
 pub mod matrix;

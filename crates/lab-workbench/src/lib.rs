@@ -14,6 +14,7 @@ mod gestures;
 pub mod needs;
 mod part;
 pub mod picture;
+pub mod procedure;
 mod rehearsal;
 pub mod replication;
 pub mod table;

@@ -4,11 +4,11 @@ use lab_cluster::{ClusterEvent, VmFailure};
 use lab_kernel::{Engine, SimDuration, SimTime};
 use lab_session::Session;
 use lab_units::{ClusterId, GroupId};
-use lab_world::{Command, Event, World};
+use lab_world::{Command, Event, Refusal, World};
 
+use crate::procedure::{Halt, Next, Procedure, Status, Target};
 use crate::{Part, Problem};
 
-const LONGEST_WAIT: SimDuration = SimDuration::from_secs(600);
 /// The checks before a move are over by then.
 const MOVE_CHECKS: SimDuration = SimDuration::from_secs(1);
 
@@ -50,28 +50,37 @@ impl Rehearsal {
     }
 
     pub(crate) fn give(&mut self, command: impl Into<Command>) -> Result<(), Problem> {
-        let (command, now) = (command.into(), self.engine.now());
-        self.engine.submit(command.clone()).map_err(Problem::with_gesture_remedy)?;
-        self.engine.advance_to(now, u64::MAX);
-        self.commands.push((now, command));
-        Ok(())
+        self.submit(command.into()).map_err(Problem::with_gesture_remedy)
     }
 
     pub(crate) fn submit_to(&mut self, cluster: ClusterId, command: Command) -> Result<(), Problem> {
         self.give(self.world().about(Some(cluster)).address(command))
     }
 
-    /// Lets time pass until `is_done`. `goal` completes “This would not happen within ten minutes:”.
-    pub(crate) fn wait(&mut self, goal: &str, is_done: &dyn Fn(&World) -> bool) -> Result<(), Problem> {
-        let limit = self.engine.now() + LONGEST_WAIT;
-        while !is_done(self.world()) {
-            let Some(next) = self.engine.next_due().filter(|next| *next <= limit) else {
-                let fact = format!("This would time out after ten minutes of waiting until {goal}.");
-                return Err(Problem::new(fact, "Fix the problems in the checklist first."));
-            };
-            self.engine.advance_to(next, u64::MAX);
+    /// Runs a procedure to its end. `next` receives the commands that it has submitted so far.
+    pub(crate) fn follow(&mut self, next: &dyn Fn(&World, &[Command]) -> Next) -> Result<(), Problem> {
+        let mut procedure = Procedure::default();
+        loop {
+            let next = next(self.world(), &procedure.done);
+            match procedure.step(self, next) {
+                Ok(Status::Finished) => return Ok(()),
+                Ok(Status::Submitted | Status::Waiting(_)) => {}
+                Err(Halt::Refused(refusal)) => return Err(Problem::with_gesture_remedy(refusal)),
+                Err(Halt::TimedOut(goal)) => {
+                    let fact = format!("This would time out after ten minutes of waiting until {goal}.");
+                    return Err(Problem::new(fact, "Fix the problems in the checklist first."));
+                }
+            }
         }
-        Ok(())
+    }
+
+    /// Lets time pass until `is_done`. `goal` completes “waiting until”.
+    pub(crate) fn wait(
+        &mut self,
+        goal: &'static str,
+        is_done: &dyn Fn(&World) -> bool,
+    ) -> Result<(), Problem> {
+        self.follow(&|world, _| if is_done(world) { Next::Done } else { Next::Wait(goal) })
     }
 
     /// As [`Self::wait`], but no time passes if it would take too long.
@@ -107,6 +116,32 @@ impl Rehearsal {
         let Self { engine, commands, made, is_worth_watching } = self;
         let warning = storage_warning(before, engine.model());
         Plan { commands, end: engine.now(), sentence, warning, made, is_worth_watching }
+    }
+}
+
+impl Target for Rehearsal {
+    fn world(&self) -> &World {
+        self.world()
+    }
+
+    fn now(&self) -> SimTime {
+        self.now()
+    }
+
+    fn submit(&mut self, command: Command) -> Result<(), Refusal> {
+        let now = self.now();
+        self.engine.submit(command.clone())?;
+        self.advance_to(now);
+        self.commands.push((now, command));
+        Ok(())
+    }
+
+    fn next_due(&self) -> Option<SimTime> {
+        self.engine.next_due()
+    }
+
+    fn advance_to(&mut self, time: SimTime) {
+        self.engine.advance_to(time, u64::MAX);
     }
 }
 

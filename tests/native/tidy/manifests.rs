@@ -62,6 +62,22 @@ const MAY_KNOW: &[(&str, &[&str])] = &[
         &["lab-kernel", "lab-units", "lab-cluster", "lab-world", "lab-session", "lab-view", "lab-shell"],
     ),
     (
+        "lab-wizard",
+        &[
+            "lab-kernel",
+            "lab-units",
+            "lab-cluster",
+            "lab-cloud",
+            "lab-world",
+            "lab-session",
+            "lab-view",
+            "lab-shell",
+            "lab-workbench",
+            // Its tests compare the fields with those that lessons may name.
+            "lab-lessons",
+        ],
+    ),
+    (
         "lab-figures",
         &[
             "lab-kernel",
@@ -154,6 +170,7 @@ const MAY_KNOW: &[(&str, &[&str])] = &[
             "lab-stage",
             "lab-figures",
             "lab-workbench",
+            "lab-wizard",
             "lab-lessons",
             "lab-workshop",
             "lab-import",

@@ -246,9 +246,14 @@ impl Lab {
     /// # Errors
     /// The refusal as the page shows it.
     pub fn submit(&mut self, command: Command) -> Result<(), Reason> {
+        self.submit_command(command).map_err(|refusal| reason(&refusal))
+    }
+
+    /// As [`Self::submit`], for a caller that words the refusal itself.
+    pub(crate) fn submit_command(&mut self, command: Command) -> Result<(), Refusal> {
         let line = lab_shell::mirror::line(self.session.world(), &command);
         crate::platform::crash::note_command(&line);
-        self.session.submit(command).map_err(|refusal| reason(&refusal))?;
+        self.session.submit(command)?;
         self.console.mirror(&line);
         Ok(())
     }

@@ -2,13 +2,11 @@
 
 pub(crate) mod actions;
 pub(crate) mod autosave;
-pub(crate) mod cluster_address;
 pub mod console;
 pub(crate) mod controls;
 pub(crate) mod course;
 pub(crate) mod downloads;
 pub(crate) mod embed;
-pub(crate) mod hardware;
 pub(crate) mod imported;
 pub mod lab;
 pub(crate) mod link;

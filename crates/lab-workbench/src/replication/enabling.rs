@@ -10,6 +10,7 @@ use lab_world::upkeep::Upkeep;
 use lab_world::upkeep::edit::{Edit, Owner, VmEdit};
 use lab_world::{Command, World};
 
+use crate::procedure::Next;
 use crate::{Gesture, Part, defaults, free_name, table};
 
 const BROKER: &str = "BROKER";
@@ -22,12 +23,6 @@ pub struct Enabling {
     pub settings: Settings,
     /// Both sides become receivers, so that replication can be reversed.
     pub prepares_receivers: bool,
-}
-
-pub enum Step {
-    Do(Command),
-    /// Completes “waiting until”.
-    Wait(&'static str),
 }
 
 /// The other clusters and standalone hosts, with their names. Those in the other site come first.
@@ -49,34 +44,34 @@ fn receiver_name(world: &World, host: HostId) -> Name {
 }
 
 impl Enabling {
-    /// `done` has the commands so far. `None` once the initial copy has started.
-    pub fn next_step(self, world: &World, done: &[Command]) -> Option<Step> {
+    /// `done` has the commands so far. The work is done once the initial copy has started.
+    pub fn next_step(self, world: &World, done: &[Command]) -> Next {
         let is_enable =
             |it: &Command| matches!(it, Command::Sites(order) if matches!(**order, Order::Enable { .. }));
         match done.iter().rev().position(is_enable) {
             None => {
                 let mut sides =
                     [self.receiver, world.vm_place(self.vm)].into_iter().filter(|_| self.prepares_receivers);
-                Some(
-                    sides
-                        .find_map(|host| prepare_receiver(world, host, done))
-                        .unwrap_or_else(|| self.enable(world)),
-                )
+                sides
+                    .find_map(|host| prepare_receiver(world, host, done))
+                    .unwrap_or_else(|| self.enable(world))
             }
-            Some(0) => {
-                Some(Step::Do(Order::on_vm(self.vm, Action::StartInitialCopy(SimDuration::ZERO)).into()))
-            }
-            Some(1) => connect_replica(world, self.vm).map(Step::Do),
-            Some(_) => None,
+            Some(0) => submit(Order::on_vm(self.vm, Action::StartInitialCopy(SimDuration::ZERO)).into()),
+            Some(1) => connect_replica(world, self.vm).map_or(Next::Done, submit),
+            Some(_) => Next::Done,
         }
     }
 
-    fn enable(self, world: &World) -> Step {
+    fn enable(self, world: &World) -> Next {
         let broker = world.cluster_of(self.receiver).and_then(|it| world.broker_of(it));
         let server = broker.map_or(Server::Host(self.receiver), Server::Broker);
         let settings = Settings { port: listener_of(world, self.receiver).port, ..self.settings };
-        Step::Do(Order::Enable { vm: self.vm, server, settings, excluded: Vec::new() }.into())
+        submit(Order::Enable { vm: self.vm, server, settings, excluded: Vec::new() }.into())
     }
+}
+
+fn submit(command: Command) -> Next {
+    Next::Do(vec![command])
 }
 
 fn listener_of(world: &World, host: HostId) -> Listener {
@@ -84,7 +79,7 @@ fn listener_of(world: &World, host: HostId) -> Listener {
 }
 
 /// The next thing that a host or its cluster lacks: a broker, a listener or a firewall rule (facts: replication H2 to H4).
-fn prepare_receiver(world: &World, host: HostId, done: &[Command]) -> Option<Step> {
+fn prepare_receiver(world: &World, host: HostId, done: &[Command]) -> Option<Next> {
     let cluster = world.cluster_of(host);
     if let Some(step) = cluster.and_then(|it| prepare_broker(world, it, done)) {
         return Some(step);
@@ -93,22 +88,22 @@ fn prepare_receiver(world: &World, host: HostId, done: &[Command]) -> Option<Ste
     if !listener.is_enabled {
         let folder = folder_for_replicas(world, host);
         let listener = Listener { is_enabled: true, accepts_any_server: true, folder, ..listener };
-        return Some(Step::Do(Order::SetListener(host, listener).into()));
+        return Some(submit(Order::SetListener(host, listener).into()));
     }
     let is_closed = |it: &HostId| {
         world.receiver_id(*it) == world.receiver_id(host)
             && world.stored(Owner::Host(*it), LISTENER_RULE, FIREWALL_RULE_ENABLED) != Some("True")
     };
-    world.hosts.ids().find(is_closed).map(enable_listener_rule).map(Step::Do)
+    world.hosts.ids().find(is_closed).map(enable_listener_rule).map(submit)
 }
 
-fn prepare_broker(world: &World, cluster: ClusterId, done: &[Command]) -> Option<Step> {
+fn prepare_broker(world: &World, cluster: ClusterId, done: &[Command]) -> Option<Next> {
     if let Some(broker) = world.broker_of(cluster) {
         let is_online = world.services[broker].processes.values().any(|it| *it == ProcessState::Running);
-        return (!is_online).then_some(Step::Wait("the Replica Broker is online"));
+        return (!is_online).then_some(Next::Wait("the Replica Broker is online"));
     }
     let has_just_added_role = matches!(done.last().map(Command::inner), Some(Command::AddService(_)));
-    Some(Step::Do(match world.services.ids().last().filter(|_| has_just_added_role) {
+    Some(submit(match world.services.ids().last().filter(|_| has_just_added_role) {
         Some(role) => Order::AddBroker(role).into(),
         None => {
             let name = free_name(BROKER, world.services.values().map(|it| &it.spec.name));
@@ -140,19 +135,8 @@ pub(crate) fn enable(world: &World, vm: VmId, receiver: HostId) -> Gesture {
     let (name, target) = (world.vms[vm].name.clone(), receiver_name(world, receiver));
     let enabling = Enabling { vm, receiver, settings: Settings::default(), prepares_receivers: true };
     Gesture::drag((Part::Vm(vm), Part::Host(receiver)), format!("Replicate {name} to {target}"), move |lab| {
-        let mut done = Vec::new();
         lab.made = Some(Part::Vm(lab.world().vms.next_id()));
-        while let Some(step) = enabling.next_step(lab.world(), &done) {
-            match step {
-                Step::Do(command) => {
-                    lab.give(command.clone())?;
-                    done.push(command);
-                }
-                Step::Wait(goal) => {
-                    lab.wait(goal, &|world| !matches!(enabling.next_step(world, &done), Some(Step::Wait(_))))?
-                }
-            }
-        }
+        lab.follow(&|world, done| enabling.next_step(world, done))?;
         // A long copy goes on in the simulation.
         let has_copy = |world: &World| super::pair_of(world, vm).is_some_and(|(it, _)| it.latest.is_some());
         lab.is_worth_watching = !lab.try_to_wait(&has_copy);

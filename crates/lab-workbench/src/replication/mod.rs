@@ -10,7 +10,7 @@ use lab_view::object::ObjectRef;
 use lab_world::{Command, World};
 
 pub(crate) use self::enabling::enable;
-pub use self::enabling::{Enabling, Step, receivers};
+pub use self::enabling::{Enabling, receivers};
 pub use self::pair::{FREQUENCIES, pair_of, state_words};
 pub(crate) use self::pair::{planned_failover, reversal};
 pub use self::volume::{partnership_of, status_words};

@@ -7,8 +7,8 @@ use lab_world::preset::Preset;
 use lab_world::state::InstanceState;
 use lab_world::{Command, Refusal};
 
+use super::building::{play, run};
 use crate::features::details::fix::{Fix, fix};
-use crate::features::wizard::tests::{play, run};
 use crate::state::actions;
 use crate::state::actions::setup::more_actions;
 use crate::state::object::ObjectRef;
@@ -150,7 +150,7 @@ fn maintenance_wizards_submit_only_changed_settings() {
 
 #[test]
 fn object_removed_by_undo_has_no_actions() {
-    let mut session = crate::features::wizard::tests::empty();
+    let mut session = super::building::empty();
     let script = "New-LabNetwork LAN -Subnet 10.0.1.0/24; New-LabHost HV1; Add-LabNic HV1 -Network LAN
         New-LabArray ARRAY1 -Kind iSCSI -Pool 4TB -Network LAN; New-LabLun ARRAY1 Quorum 1GB";
     run(&mut session, script);
@@ -188,4 +188,20 @@ fn the_repair_offered_for_a_slow_drive_is_to_retire_it() {
     let host = ObjectRef::Host(HostId(0));
     press(&mut session, host, "Retire the slow drive WP0002");
     assert!(actions::actions(session.world(), host).iter().all(|it| !it.label.contains("WP0002")));
+}
+
+#[test]
+fn a_physical_switch_can_lose_power_and_a_virtual_adapter_has_no_cable() {
+    use lab_world::preset::{Preset, WitnessKind};
+
+    use crate::state::actions::toggle;
+    let version = lab_units::WindowsVersion::Ws2025;
+    let preset = Preset::Spaces { nodes: 2, witness: WitnessKind::Cloud, version, is_bare: false };
+    let session = lab_session::Session::new(lab_session::Start { preset, seed: 1 });
+    let world = session.world();
+    let switch = toggle(world, ObjectRef::Network(lab_units::NetworkId(2))).expect("a switch can fail");
+    assert_eq!(switch.label, "Cut power to Switch1");
+    let (nic, _) = world.nics.iter().find(|(_, it)| it.name.is("vEthernet (SMB1)")).expect("N1 has one");
+    assert_eq!(actions(world, ObjectRef::Cable(nic))[0].label, "Disable vEthernet (SMB1) of N1");
+    assert_eq!(toggle(world, ObjectRef::Cable(nic)), None);
 }

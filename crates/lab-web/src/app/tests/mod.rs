@@ -1,6 +1,7 @@
 //! What the page shows of the presets, without a browser.
 
 mod actions;
+mod building;
 mod palette;
 mod result;
 mod sites;

@@ -6,8 +6,8 @@ use lab_units::{HostId, LunId};
 use lab_view::availability::Ledger;
 use lab_world::Command;
 
+use super::building::play;
 use crate::features::story::summary;
-use crate::features::wizard::tests::play;
 use crate::state::lab::Lab;
 use crate::state::object::ObjectRef;
 use crate::state::route::Route;

@@ -5,8 +5,8 @@ use lab_units::map::Set;
 use lab_units::{HostId, LunId, VmId};
 use lab_world::sites::{Mode, SiteId};
 
+use super::building::{play, run};
 use crate::features::details::sites::replication_properties;
-use crate::features::wizard::tests::{play, run};
 use crate::state::actions::group::Group;
 use crate::state::actions::{ActionState, gestures, states};
 use crate::state::lab::Lab;

@@ -3,12 +3,12 @@
 use lab_session::Session;
 use lab_units::{HostId, NicId};
 use lab_view::cable::CableFault;
+use lab_view::hardware::{has_no_cable, is_member, switch_on};
 use lab_view::mark::object_mark;
 use lab_world::World;
 use lab_world::converged::{MemberState, Team, TeamStatus};
 use lab_world::state::Power;
 
-use crate::state::hardware::{has_no_cable, is_member, switch_on};
 use crate::state::object::ObjectRef;
 use crate::widget::status::Mark;
 

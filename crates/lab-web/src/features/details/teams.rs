@@ -2,6 +2,7 @@
 
 use lab_text::{listed, rate, rate_exact};
 use lab_units::{NetworkId, NicId, VmId};
+use lab_view::hardware::{cable_name, cables_under, has_no_cable, is_only_switch, members_on, port_vlans};
 use lab_world::World;
 use lab_world::converged::{Endpoint, Reservation, Team};
 use lab_world::state::NetworkRole;
@@ -9,9 +10,6 @@ use lab_world::state::NetworkRole;
 use super::links::Links;
 use super::model::{Details, host_link};
 use super::wiring::{cable_link, network_link, switch_link};
-use crate::state::hardware::{
-    cable_name, cables_under, has_no_cable, is_only_switch, members_on, port_vlans,
-};
 
 type Properties = Vec<(&'static str, String)>;
 

@@ -2,11 +2,11 @@
 
 use lab_charts::Spec;
 use lab_units::NicId;
+use lab_view::hardware::is_member;
 use lab_view::link::ports::of_member;
 use yew::prelude::*;
 
 use crate::state::downloads;
-use crate::state::hardware::is_member;
 use crate::state::lab::use_lab_cached;
 use crate::state::view_model::ports;
 use crate::widget::chart::Chart;

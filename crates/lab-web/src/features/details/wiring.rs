@@ -1,12 +1,12 @@
 //! The details of what connects hosts: cables, virtual switches and networks.
 
 use lab_units::{HostId, NetworkId, NicId};
+use lab_view::hardware::{cable_name, has_no_cable, switch_on};
 use lab_view::hosts;
 use lab_world::World;
 
 use super::links::{Link, Links};
 use super::model::{Details, host_link};
-use crate::state::hardware::{cable_name, has_no_cable, switch_on};
 use crate::state::object::ObjectRef;
 
 pub(super) fn switch_link(world: &World, nic: NicId) -> Option<Link> {

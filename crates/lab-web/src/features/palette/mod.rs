@@ -215,8 +215,7 @@ fn matching_objects(lab: &Lab, wanted: &[String]) -> Vec<MenuItem> {
     world.clusters.ids().for_each(|id| add("cluster", ObjectRef::Cluster(id)));
     world.services.ids().for_each(|id| add("service", ObjectRef::Service(id)));
     for id in world.networks.ids() {
-        let kind =
-            if crate::state::hardware::is_only_switch(world, id) { "physical switch" } else { "network" };
+        let kind = if lab_view::hardware::is_only_switch(world, id) { "physical switch" } else { "network" };
         add(kind, ObjectRef::Network(id));
     }
     for id in world.arrays.ids().filter(|id| !world.is_hidden_array(*id)) {

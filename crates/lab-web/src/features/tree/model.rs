@@ -5,6 +5,7 @@ use lab_text::grouped;
 use lab_units::map::Set;
 use lab_units::{ClusterId, NetworkId};
 use lab_view::cluster::{self, ClusterView};
+use lab_view::hardware::is_only_switch;
 use lab_view::hosts::has_left_gracefully;
 use lab_view::mark::{fault, object_mark};
 use lab_world::World;
@@ -12,7 +13,6 @@ use lab_world::sites::SiteId;
 use yew::AttrValue;
 
 use super::view::{REPEAT, TreeRow};
-use crate::state::hardware::is_only_switch;
 use crate::state::object::ObjectRef;
 use crate::state::spaces::pool_of;
 use crate::state::view_model::{member_mark, size};

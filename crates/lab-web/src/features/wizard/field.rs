@@ -1,12 +1,11 @@
 //! One field of a wizard: label, control and error message.
 
+use lab_wizard::{Choice, Field, FieldKind, Outlook, Problem};
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-use super::Problem;
-use super::votes::Outlook;
-use super::{Choice, Field, FieldKind};
+use super::forecasts::votes_html;
 use crate::platform::dom;
 use crate::widget::form::option;
 use crate::widget::status::{Mark, dot};
@@ -111,7 +110,7 @@ fn render_choice_cards(
                 <input id={id.clone()} type="radio" {name} checked={!field.is_open && value == answer} {onchange}
                     autofocus={focused.as_ref() == Some(&id)} aria-label={label.clone()} aria-describedby={format!("{id}-votes")} />
                 <span class="witness-name">{ label }</span>
-                { outlook.html(format!("{id}-votes")) }
+                { votes_html(outlook, format!("{id}-votes")) }
             </label>
         }
     };

@@ -3,15 +3,16 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
+use lab_wizard::{
+    DryRun, Entries, Field, Problem, Step, Wizard, apply_defaults, asked, created_object, named, run_dry,
+};
 use lab_world::state::Finding;
 use yew::prelude::*;
 
-use super::Problem;
-use super::dry_run::{DryRun, run_dry};
 use super::field::{field_html, first_id};
+use super::forecasts::{bandwidth_html, designs_html};
 use super::report::report_html;
-use super::run::{Progress, created_object, run_wizard};
-use super::{Entries, Field, Step, Wizard, apply_defaults, asked, named};
+use super::run::{Progress, run_wizard};
 use crate::platform::dom;
 use crate::state::lab::{Lab, use_lab_cached};
 use crate::state::object::ObjectRef;
@@ -200,8 +201,7 @@ impl Run {
                 return ui.write(|ui| ui.toast(Mark::Warn, text, "Some of your answers were not applied."));
             }
             if ended.problem.is_some() || stop.get() {
-                let problem = ended.problem.map(|(_, problem)| problem);
-                return phase.set(Phase::Stopped(given, problem));
+                return phase.set(Phase::Stopped(given, ended.problem));
             }
             if wizard.reports {
                 return phase.set(Phase::Report);
@@ -279,9 +279,9 @@ fn form_html(
                     <p class="quiet">{ &step.words }</p>
                     <div class="wizard-fields">{ for step.fields.iter().enumerate().map(field) }</div>
                     if !step.report.is_empty() { { report_html(&step.report) } }
-                    { for step.designs.as_ref().map(super::design::Designs::html) }
+                    { for step.designs.as_ref().map(designs_html) }
                     // The forecast would reveal the defaults of unanswered fields.
-                    { for step.forecast.as_ref().map(|it| it.html(step.fields.iter().all(|field| !field.is_open))) }
+                    { for step.forecast.as_ref().map(|it| bandwidth_html(it, step.fields.iter().all(|field| !field.is_open))) }
                 } else {
                     { render_summary(page, place) }
                 }

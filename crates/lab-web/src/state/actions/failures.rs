@@ -1,6 +1,7 @@
 //! The actions that break something.
 
 use lab_units::{HostId, LunId, NicId, VmId};
+use lab_view::hardware::{cable_name, cables_under, has_no_cable, members_on, switch_on};
 use lab_view::service::contrast::Failure;
 use lab_view::storage::{LunPurpose, lun_purpose};
 use lab_world::command::VmAction;
@@ -9,7 +10,6 @@ use lab_world::service::Service;
 use lab_world::{Command, World};
 
 use super::{Action, Group, safe_action};
-use crate::state::hardware::{cable_name, cables_under, has_no_cable, members_on, switch_on};
 use crate::state::object::ObjectRef;
 
 /// This fault has its own action, Cut power.

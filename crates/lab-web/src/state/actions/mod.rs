@@ -148,7 +148,7 @@ pub(crate) fn toggle(world: &World, object: ObjectRef) -> Option<Action> {
         ObjectRef::Cluster(_) | ObjectRef::Host(_) | ObjectRef::Vm(_) | ObjectRef::Service(_)
     );
     let has_no_plug = match object {
-        ObjectRef::Cable(nic) => super::hardware::has_no_cable(world, nic),
+        ObjectRef::Cable(nic) => lab_view::hardware::has_no_cable(world, nic),
         ObjectRef::Switch(nic) => world.team_with(nic).is_some(),
         ObjectRef::Network(id) => world.is_carried(id),
         _ => false,

@@ -5,6 +5,7 @@ use lab_units::{ClusterId, HostId, LunId, NetworkId, VmId};
 use lab_view::cable::is_pulled_storage_cable;
 use lab_view::cluster::witness_to_start;
 use lab_view::command::of_fault_target;
+use lab_view::hardware::{cable_name, cables_under, has_no_cable, switch_on};
 use lab_view::repair_label::{clearing_label, repair_label};
 use lab_world::fault::{Fault, FaultTarget};
 use lab_world::state::{InstanceState, Power, VmHome};
@@ -13,7 +14,6 @@ use lab_world::{Command, World};
 
 use super::failures::{STORAGE_CABLE_FAULT, has_disk};
 use super::{Action, Group, safe_action};
-use crate::state::hardware::{cable_name, cables_under, has_no_cable, switch_on};
 use crate::state::object::ObjectRef;
 
 /// An object checks no more of its waiting VMs than this, because a large cluster may have thousands.

@@ -2,6 +2,7 @@
 
 use lab_cluster::Order;
 use lab_units::{ArrayId, HostId, LunId, NicId, VmId};
+use lab_view::hardware::{cable_name, is_member, members_on};
 use lab_view::san::policy_words;
 use lab_workbench::replication;
 use lab_world::command::{ArrayChange, ArrayKind, Feature, HostAccess, Licence, PathPolicy};
@@ -14,7 +15,6 @@ use lab_world::{Command, World};
 
 use super::group::{Group, Section};
 use super::{Action, ActionState, safe_action};
-use crate::state::hardware::{cable_name, is_member, members_on};
 use crate::state::lab::Lab;
 use crate::state::object::ObjectRef;
 use crate::state::spaces::{has_only_pool, is_stand_in, pool_of};

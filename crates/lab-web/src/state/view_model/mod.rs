@@ -40,11 +40,3 @@ const MAX_VMS: usize = 96;
 pub(crate) fn is_large(world: &World) -> bool {
     world.hosts.len() > MAX_HOSTS || world.vms.len() > MAX_VMS
 }
-
-/// The values of AutoBalancerMode.
-pub(crate) const BALANCER_MODES: [(u32, &str); 3] =
-    [(0, "Off"), (1, "When a node joins"), (2, "When a node joins, and every 30 minutes")];
-
-/// The values of AutoBalancerLevel.
-pub(crate) const BALANCER_LEVELS: [(u32, &str); 3] =
-    [(1, "Above 80 % load"), (2, "Above 70 % load"), (3, "5 % above the average load")];

@@ -50,11 +50,8 @@ mod tests {
     #[test]
     fn every_wizard_that_needs_no_cloud_is_in_one_group() {
         let mut listed: Vec<&str> = GROUPS.iter().flat_map(|(_, names)| names.iter().copied()).collect();
-        let mut all: Vec<&str> = crate::features::wizard::ALL
-            .iter()
-            .map(|it| it.name)
-            .filter(|name| !name.starts_with("cloud-"))
-            .collect();
+        let mut all: Vec<&str> =
+            lab_wizard::ALL.iter().map(|it| it.name).filter(|name| !name.starts_with("cloud-")).collect();
         listed.sort_unstable();
         all.sort_unstable();
         assert_eq!(listed, all);

@@ -1,23 +1,23 @@
 //! A wizard's entries, and their parsing.
 
 use lab_units::{BitsPerSec, Bytes, HostId, Name};
+use lab_view::hardware::is_only_switch;
+use lab_view::object::ObjectRef;
 use lab_workbench::fields;
 use lab_world::World;
 
 use super::{Choice, Field, FieldKind, Problem, Step, Todo, Wizard};
-use crate::state::hardware::is_only_switch;
-use crate::state::object::ObjectRef;
 
 /// Answers by the names of their fields; where none was given, the default.
 #[derive(Clone, Debug, PartialEq, Default)]
-pub(crate) struct Entries {
+pub struct Entries {
     /// The object the wizard was opened on.
-    pub(crate) about: Option<ObjectRef>,
+    pub about: Option<ObjectRef>,
     answers: Vec<(&'static str, String)>,
 }
 
 /// The steps of a wizard and its entries, completed with the defaults of the fields that were not touched.
-pub(crate) fn apply_defaults(wizard: &Wizard, world: &World, entered: &Entries) -> (Vec<Step>, Entries) {
+pub fn apply_defaults(wizard: &Wizard, world: &World, entered: &Entries) -> (Vec<Step>, Entries) {
     let mut entries = Entries::about(entered.about);
     // A field's value determines the later fields and their defaults.
     loop {
@@ -47,12 +47,12 @@ fn valid_or_default(field: &Field, entered: Option<&str>) -> String {
 
 impl Entries {
     /// No answers yet.
-    pub(crate) fn about(about: Option<ObjectRef>) -> Entries {
+    pub fn about(about: Option<ObjectRef>) -> Entries {
         Entries { about, answers: Vec::new() }
     }
 
     /// Whether a field was touched.
-    pub(crate) fn has(&self, name: &str) -> bool {
+    pub fn has(&self, name: &str) -> bool {
         self.answer(name).is_some()
     }
 
@@ -68,14 +68,14 @@ impl Entries {
     }
 
     /// The same with another answer.
-    pub(crate) fn with(mut self, name: &'static str, answer: String) -> Entries {
+    pub fn with(mut self, name: &'static str, answer: String) -> Entries {
         self.answers.retain(|(field, _)| *field != name);
         self.answers.push((name, answer));
         self
     }
 
     /// A field's text; empty if there is no such field.
-    pub(crate) fn text(&self, name: &str) -> &str {
+    pub fn text(&self, name: &str) -> &str {
         self.answer(name).unwrap_or_default()
     }
 

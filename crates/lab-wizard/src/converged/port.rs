@@ -1,13 +1,13 @@
 //! The VLANs that a port of a physical switch carries (facts: networks A3).
 
 use lab_units::NicId;
+use lab_view::hardware::{cable_name, port_vlans};
+use lab_view::object::ObjectRef;
 use lab_world::World;
 use lab_world::converged::{AdapterChange, NetworkEdit};
 
 use super::{Entries, Field, NONE, Step, Todo, Wizard, invalid_field, submit_differences};
-use crate::features::wizard::entries::numeric_choice;
-use crate::state::hardware::{cable_name, port_vlans};
-use crate::state::object::ObjectRef;
+use crate::entries::numeric_choice;
 
 pub(crate) static PORT_VLANS: Wizard = Wizard {
     name: "port-vlans",

@@ -1,7 +1,7 @@
 //! The step of "Create a cluster" that asks for the witness.
 
 use lab_cluster::{Database, rules};
-use lab_units::{HostId, LunId, NodeId};
+use lab_units::{HostId, LunId, NodeId, WindowsVersion};
 use lab_world::World;
 
 use super::quorum::{Quorum, WORDS, place_field};
@@ -13,8 +13,7 @@ const FIELD: &str = "witness";
 /// The step has no default, because the answer decides which failures the cluster survives.
 pub(super) fn step(world: &World, entries: &Entries) -> Step {
     let hosts = Vec::from_iter(entries.hosts().into_iter().filter(|host| world.hosts.contains(*host)));
-    let version =
-        hosts.first().map_or_else(crate::state::lab::chosen_version, |host| world.hosts[*host].version);
+    let version = hosts.first().map_or(WindowsVersion::Ws2022, |host| world.hosts[*host].version);
     let disks = world.luns.iter().filter(|(id, _)| may_be_witness(world, &hosts, *id));
     let mut choices: Vec<Choice> =
         disks.map(|(id, lun)| (format!("disk-{}", id.0), format!("Disk {}", lun.name))).collect();

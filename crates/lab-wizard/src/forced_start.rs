@@ -7,7 +7,7 @@ use lab_world::{Command, Refusal, World};
 
 use super::entries::numeric_choice;
 use super::{Entries, Field, Next, Problem, Step, Todo, Wizard};
-use crate::state::wizards::can_be_forced;
+use crate::offer::can_be_forced;
 
 pub(super) static FORCED_START: Wizard =
     Wizard { name: "forced-start", verb: "Force the start", steps, next, reports: false };

@@ -219,13 +219,7 @@ fn service_step(world: &World, words: &str) -> Step {
 
 /// The next command of the plan.
 fn next_planned(world: &World, entries: &Entries, clustering: Option<Clustering>, done: &[Command]) -> Next {
-    Ok(match plan_tier(world, entries, clustering)?.next(world, done.len()) {
-        preset::Next::Do(commands) => {
-            commands.into_iter().next().map_or(Todo::Done, |next| Todo::Do(field_of(&next), next))
-        }
-        preset::Next::Wait(what) => Todo::Wait(what),
-        preset::Next::Done => Todo::Done,
-    })
+    Ok(Todo::of(plan_tier(world, entries, clustering)?.next(world, done.len()), field_of))
 }
 
 fn plan_tier(world: &World, entries: &Entries, clustering: Option<Clustering>) -> Result<Tier, Todo> {

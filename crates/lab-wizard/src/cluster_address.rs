@@ -11,14 +11,14 @@ fn address_resource_key() -> Key {
 }
 
 /// Empty if the cluster has chosen its address itself.
-pub(crate) fn static_addresses(world: &World) -> Vec<&str> {
+pub fn static_addresses(world: &World) -> Vec<&str> {
     let Some(first) = world.written(&address_resource_key(), FIRST_ADDRESS) else { return Vec::new() };
     let further = world.written(&address_resource_key(), FURTHER_ADDRESSES).unwrap_or_default();
     [first].into_iter().chain(further.split_terminator(';')).collect()
 }
 
 /// The address, if this is a command that gives one.
-pub(crate) fn given_by(command: &Command) -> Option<&str> {
+pub fn given_by(command: &Command) -> Option<&str> {
     let Command::Admin(Admin::Write(key, name, value)) = command.inner() else { return None };
     (*key == address_resource_key() && name.is(FIRST_ADDRESS) && !value.is("")).then_some(value.as_str())
 }

@@ -4,25 +4,21 @@ use lab_cluster::{Database, Witness, WitnessHealth};
 use lab_text::{counted, listed};
 use lab_units::{NodeId, NodeSet};
 use lab_view::cluster::{Vote, VoteCount};
-use yew::prelude::*;
+use lab_view::mark::Mark;
 
 use super::quorum::model;
-use crate::widget::status::{Mark, dot};
-
-/// More nodes than this are only counted.
-const MOST_DRAWN: usize = 8;
 
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Outlook {
+pub struct Outlook {
     /// Whether each node has a vote.
-    nodes: Vec<bool>,
+    pub nodes: Vec<bool>,
     /// Whether the witness has one, if there is a witness.
-    witness: Option<bool>,
-    pub(super) count: String,
-    pub(super) mark: Mark,
-    pub(super) verdict: String,
+    pub witness: Option<bool>,
+    pub count: String,
+    pub mark: Mark,
+    pub verdict: String,
     /// What sets this type of witness apart, since all types give the same votes.
-    description: Option<&'static str>,
+    pub description: Option<&'static str>,
 }
 
 impl Outlook {
@@ -74,28 +70,6 @@ impl Outlook {
             mark,
             verdict,
             description: database.witness.filter(|_| !database.disk_only).map(describe_witness),
-        }
-    }
-
-    /// A square for each node and a circle for the witness, filled if it has a vote.
-    pub(super) fn html(&self, id: String) -> Html {
-        let voter = |kind: &'static str, has_vote: bool| html! { <i class={classes!(kind, has_vote.then_some("has-vote"))}></i> };
-        html! {
-            <span {id} class="outlook">
-                <span class="outlook-count">
-                    if self.nodes.len() <= MOST_DRAWN {
-                        <span class="outlook-voters" aria-hidden="true">
-                            { for self.nodes.iter().map(|has_vote| voter("is-node", *has_vote)) }
-                            { for self.witness.map(|has_vote| voter("is-witness", has_vote)) }
-                        </span>
-                    }
-                    <span>{ &self.count }<span class="unseen">{ ". " }</span></span>
-                </span>
-                <span class="outlook-verdict">{ dot(self.mark) }<span>{ &self.verdict }</span></span>
-                if let Some(description) = self.description {
-                    <span class="outlook-description"><span class="unseen">{ ". " }</span>{ description }</span>
-                }
-            </span>
         }
     }
 }

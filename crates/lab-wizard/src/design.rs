@@ -1,19 +1,10 @@
 //! What each kind of volume would cost and survive. Every answer is tried on a copy of the pool.
 
-use lab_charts::Spec;
 use lab_units::{Bytes, HostId};
 use lab_world::World;
 use lab_world::spaces::{
     DriveFault, DriveId, Order, PoolState, Resiliency, Spaces, TierSpec, Volume, VolumeSpec,
 };
-use yew::prelude::*;
-
-use crate::state::downloads;
-use crate::state::spaces::capacity_chart;
-use crate::state::view_model::size;
-use crate::widget::chart::Chart;
-use crate::widget::status::{Mark, status};
-use crate::widget::table::table;
 
 /// A name, and its tiers with their percentages.
 pub(super) type Kind = (&'static str, &'static [(Resiliency, u64)]);
@@ -28,24 +19,25 @@ pub(super) const KINDS: [Kind; 6] = [
 ];
 
 /// How many nodes, and how many drives of other nodes, are lost at once.
-const LOSSES: [(&str, usize, usize); 4] =
+pub const LOSSES: [(&str, usize, usize); 4] =
     [("Two drives", 0, 2), ("A node", 1, 0), ("A node and a drive", 1, 1), ("Two nodes", 2, 0)];
-const SURVIVES: &str = "online";
+pub const SURVIVES: &str = "online";
 
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(crate) struct Designs {
-    pub(super) rows: Vec<Row>,
-    pub(super) chosen: &'static str,
-    pub(super) note: String,
-    chart: Option<Spec>,
+pub struct Designs {
+    pub rows: Vec<Row>,
+    pub chosen: &'static str,
+    pub note: String,
+    /// The pool, and the kind of volume by which a chart counts its free space.
+    pub pool: Option<(Spaces, TierSpec)>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
-pub(super) struct Row {
-    pub(super) name: &'static str,
-    efficiency_percent: u64,
+pub struct Row {
+    pub name: &'static str,
+    pub efficiency_percent: u64,
     /// For each of [`LOSSES`].
-    pub(super) outcomes: [&'static str; 4],
+    pub outcomes: [&'static str; 4],
 }
 
 /// With the templates that the console needs to name two tiers.
@@ -74,36 +66,12 @@ pub(super) fn is_possible(spaces: &Spaces, kind: Kind) -> bool {
 }
 
 impl Designs {
-    /// The chart counts the free space as `rest`.
     pub(super) fn of(world: &World, spaces: &Spaces, rest: &TierSpec) -> Designs {
         let rows = KINDS
             .into_iter()
             .filter(|kind| is_possible(spaces, *kind))
             .filter_map(|kind| row(world, spaces, kind));
-        Designs { rows: rows.collect(), chart: Some(capacity_chart(spaces, rest)), ..Designs::default() }
-    }
-
-    pub(super) fn html(&self) -> Html {
-        let outcome =
-            |word| html! { <td>{ status(if word == SURVIVES { Mark::Ok } else { Mark::Bad }, word) }</td> };
-        let row = |row: &Row| {
-            html! {
-                <tr class={(row.name == self.chosen).then_some("is-shown")}>
-                    <th scope="row">{ row.name }</th><td>{ format!("{} %", row.efficiency_percent) }</td>{ for row.outcomes.map(outcome) }
-                </tr>
-            }
-        };
-        let columns: Vec<_> = ["Resiliency", "Efficiency"].into_iter().chain(LOSSES.map(|it| it.0)).collect();
-        html! {
-            <div class="designs">
-                <p role="status">{ &self.note }</p>
-                if let Some(spec) = self.chart.clone() {
-                    <p class="quiet small">{ "The table shows the worst outcome for a large volume if these nodes or capacity drives fail at the same time." }</p>
-                    { table("Failures that each resiliency type survives", &columns, self.rows.iter().map(row).collect()) }
-                    <Chart {spec} ondownload={downloads::reporter()} />
-                }
-            </div>
-        }
+        Designs { rows: rows.collect(), pool: Some((spaces.clone(), rest.clone())), ..Designs::default() }
     }
 }
 
@@ -123,8 +91,8 @@ pub(super) fn cost(spaces: &Spaces, volume: &Volume) -> String {
     };
     format!(
         "The volume uses {} of the pool and leaves {}. {repair}",
-        size(volume.footprint()),
-        size(spaces.capacity().free())
+        lab_text::bytes(volume.footprint().0),
+        lab_text::bytes(spaces.capacity().free().0)
     )
 }
 

@@ -7,7 +7,7 @@ use lab_units::HostId;
 use lab_world::{ClusterNetwork, World};
 
 use super::{Entries, Field, Problem, Todo};
-use crate::state::cluster_address;
+use crate::cluster_address;
 
 const FIELD: &str = "address";
 

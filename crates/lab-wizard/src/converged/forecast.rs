@@ -3,15 +3,13 @@
 use lab_world::World;
 use lab_world::converged::Layout;
 use lab_world::timing::LINK_PAYLOAD;
-use yew::prelude::*;
 
 use super::{Entries, layout, members};
-use crate::widget::table::table;
 
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(crate) struct Forecast {
-    pub(super) note: String,
-    pub(super) rows: Vec<[String; 3]>,
+pub struct Forecast {
+    pub note: String,
+    pub rows: Vec<[String; 3]>,
 }
 
 impl Forecast {
@@ -53,19 +51,6 @@ impl Forecast {
             format!("If {} fails, the team loses all its networks at once.", switches[0])
         };
         Self { note, rows: rows.into() }
-    }
-
-    /// The forecast is hidden rather than omitted, so that the fields keep their columns.
-    pub(crate) fn html(&self, is_shown: bool) -> Html {
-        let row = |[name, guaranteed, after]: &[String; 3]| html! { <tr><th scope="row">{ name }</th><td>{ lab_text::unbroken(guaranteed) }</td><td>{ lab_text::unbroken(after) }</td></tr> };
-        html! {
-            <div class="forecast" hidden={!is_shown}>
-                <p role="status">{ &self.note }</p>
-                if !self.rows.is_empty() {
-                    { table("Guaranteed bandwidth", &["On a full port", "Guaranteed", "With one switch lost"], self.rows.iter().map(row).collect()) }
-                }
-            </div>
-        }
     }
 }
 

@@ -292,10 +292,8 @@ mod tests {
         let (mut session, mut shown) =
             (Session::new(Start { preset: Preset::Cloud(None), seed: 1 }), String::new());
         for wizard in [&SET_UP, &STORAGE, &OFFERING, &INSTANCE, &MIGRATE] {
-            let ((steps, entries), mut done) = (
-                crate::features::wizard::apply_defaults(wizard, session.world(), &Entries::default()),
-                Vec::new(),
-            );
+            let ((steps, entries), mut done) =
+                (crate::apply_defaults(wizard, session.world(), &Entries::default()), Vec::new());
             shown.extend(
                 steps
                     .iter()

@@ -1,11 +1,11 @@
 //! The physical adapters of a new team: those that the hosts have, or two new ones.
 
 use lab_units::{BitsPerSec, HostId, NetworkId, NicId};
+use lab_view::hardware::members_on;
 use lab_world::command::{NetworkSpec, NicSpec};
 use lab_world::{Command, World};
 
 use super::{Entries, Field, Todo, invalid_field, layout};
-use crate::state::hardware::members_on;
 
 const LATENCY_NANOS: u64 = 100_000;
 

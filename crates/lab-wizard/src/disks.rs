@@ -19,7 +19,7 @@ pub(super) fn lun_choices(world: &World, fits: impl Fn(LunId) -> bool) -> Vec<Ch
         let name = world.cluster().and_then(|cluster| cluster.disks.get(&id));
         let named =
             name.filter(|name| **name != lun.name).map(|name| format!("{name}: ")).unwrap_or_default();
-        numeric_choice(id, format!("{named}{}, {}", lun.name, crate::state::view_model::size(lun.size)))
+        numeric_choice(id, format!("{named}{}, {}", lun.name, lab_text::bytes(lun.size.0)))
     })
     .collect()
 }

@@ -4,6 +4,7 @@ use lab_cluster::host_rules;
 use lab_cluster::settings::table::VLAN;
 use lab_units::{BitsPerSec, Name, NicId};
 use lab_view::link::ports::endpoint_name;
+use lab_view::object::ObjectRef;
 use lab_world::converged::{AdapterChange, BandwidthChange, Endpoint, NetworkEdit, Reservation};
 use lab_world::upkeep::Upkeep;
 use lab_world::upkeep::edit::{Edit, Stored, VmEdit};
@@ -14,8 +15,7 @@ use super::{
     Entries, Field, NONE, Step, Todo, Wizard, invalid_field, is_none, or_none, submit_differences, vlan,
     weight,
 };
-use crate::features::wizard::entries::numeric_choice;
-use crate::state::object::ObjectRef;
+use crate::entries::numeric_choice;
 
 pub(crate) static ADAPTER: Wizard = Wizard {
     name: "adapter",

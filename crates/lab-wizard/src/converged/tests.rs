@@ -1,16 +1,15 @@
 use lab_cluster::{MoveKind, Order};
 use lab_kernel::SimDuration;
 use lab_session::Session;
-use lab_units::{BitsPerSec, NetworkId, NicId, VmId};
+use lab_units::{BitsPerSec, NicId, VmId};
 use lab_view::link::ports;
+use lab_view::object::ObjectRef;
 use lab_world::converged::{Endpoint, SmbCategory};
 use lab_world::preset::WitnessKind;
 
 use super::*;
-use crate::features::wizard::apply_defaults;
-use crate::features::wizard::tests::{play, problem_text, run, with_spaces};
-use crate::state::actions::{actions, toggle};
-use crate::state::object::ObjectRef;
+use crate::apply_defaults;
+use crate::tests::{play, problem_text, run, with_spaces};
 
 fn lab(is_bare: bool) -> Session {
     with_spaces(2, WitnessKind::Cloud, is_bare)
@@ -54,9 +53,7 @@ fn b2_t6_bandwidth_forecast_is_accurate_before_and_after_a_switch_fails() {
         play(&mut session, "converged", None, &[("members", members)]);
         assert_eq!(smb_channel_count(&session, 1), 2);
         assert!(row[1].starts_with(&guaranteed_in_chart(&session)));
-        let failure = toggle(session.world(), ObjectRef::Network(NetworkId(2))).expect("a switch can fail");
-        assert_eq!(failure.label, "Cut power to Switch1");
-        session.submit(failure.command).expect("it was on");
+        run(&mut session, "Invoke-LabFault SwitchDown Switch1");
         assert!(after.starts_with(&guaranteed_in_chart(&session)));
     }
 }
@@ -79,8 +76,6 @@ fn a4_vlans_weights_and_members_are_set_by_wizards() {
     let mut session = lab(false);
     let nic = smb1(&session);
     let (about, end) = (ObjectRef::Cable(nic), Endpoint::Adapter(nic));
-    assert_eq!(actions(session.world(), about)[0].label, "Disable vEthernet (SMB1) of N1");
-    assert_eq!(toggle(session.world(), about), None);
     play(&mut session, "port-vlans", Some(ObjectRef::Host(HostId(0))), &[("vlans", "30, 712")]);
     assert_eq!(session.world().missing_vlan(&end), Some((NicId(0), 711)));
     play(&mut session, "adapter", Some(about), &[("member", "1")]);

@@ -79,11 +79,7 @@ fn enable_replication(world: &World, entries: &Entries, done: &[Command]) -> Nex
     let rules = lab_world::sites::Rules::of(world.hosts[world.vm_place(vm)].version);
     let field = if settings.history > rules.recovery_points { "points" } else { "server" };
     let enabling = Enabling { vm, receiver, settings, prepares_receivers: entries.is("prepare") };
-    Ok(match enabling.next_step(world, done) {
-        Some(replication::Step::Do(command)) => Todo::Do(field, command),
-        Some(replication::Step::Wait(goal)) => Todo::Wait(goal),
-        None => Todo::Done,
-    })
+    Ok(Todo::of(enabling.next_step(world, done), |_| field))
 }
 
 const VOLUME_FIELDS: [(&str, &str); 4] = [

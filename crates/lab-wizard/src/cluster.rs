@@ -214,7 +214,7 @@ pub(super) static MIGRATION: Wizard = Wizard {
         let cluster = world.cluster();
         let used = world.networks.iter().filter(|(id, _)| {
             cluster.is_some_and(|its| its.networks.contains_key(id))
-                && !crate::state::hardware::is_only_switch(world, *id)
+                && !lab_view::hardware::is_only_switch(world, *id)
         });
         let now = world.migration_networks();
         // The list gives the order of preference, so it begins with the present one.

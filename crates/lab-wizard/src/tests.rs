@@ -5,14 +5,14 @@ use std::collections::BTreeSet;
 use lab_kernel::SimDuration;
 use lab_session::{Session, Start};
 use lab_units::{ClusterId, HostId, LunId, VmId, WindowsVersion};
+use lab_view::object::ObjectRef;
 use lab_world::Command;
 use lab_world::preset::{Preset, WitnessKind};
 use lab_world::state::InstanceState;
 
 use super::dry_run::run_dry;
-use super::{ALL, Entries, Field, FieldKind, Todo, Wizard, apply_defaults, asked, named};
-use crate::state::cluster_address;
-use crate::state::object::ObjectRef;
+use super::{ALL, Entries, Field, FieldKind, Run, Wizard, apply_defaults, asked, named};
+use crate::cluster_address;
 
 pub(crate) fn empty() -> Session {
     Session::new(Start { preset: Preset::Empty, seed: 1 })
@@ -38,21 +38,9 @@ pub(crate) fn play(
     }
     let dry_run = run_dry(session, wizard, &entries, true);
     assert_eq!(dry_run.problem, None, "{name}");
-    let mut done = Vec::new();
-    loop {
-        match wizard.todo(session.world(), &entries, &done) {
-            Todo::Done => break,
-            Todo::Do(_, command) => {
-                session.submit(command.clone()).expect("the rehearsal went well");
-                done.push(command);
-            }
-            Todo::Wait(_) => {
-                let next = session.next_event_time().expect("the rehearsal waited for it, too");
-                session.advance_to(next, u64::MAX);
-            }
-            Todo::Wrong(field, problem) => panic!("{name}: {field}: {}", problem.sentence()),
-        }
-    }
+    let mut run = Run::new(wizard, &entries);
+    assert_eq!(run.finish(session), Ok(()), "{name}");
+    let done = run.done().to_vec();
     assert_eq!(done.len(), dry_run.lines.len(), "{name} does what its summary says");
     done
 }
@@ -334,10 +322,7 @@ fn only_a_choice_that_no_longer_exists_is_reset() {
 #[test]
 fn wizard_names_are_unique_and_match_the_wizard_list() {
     assert!(
-        crate::state::wizards::all(None)
-            .filter(|it| !it.is_replaced())
-            .map(|it| it.name)
-            .eq(ALL.map(|it| it.name))
+        crate::offer::all(None).filter(|it| !it.is_replaced()).map(|it| it.name).eq(ALL.map(|it| it.name))
     );
     for wizard in ALL {
         assert_eq!(ALL.iter().filter(|other| other.name == wizard.name).count(), 1, "{}", wizard.name);
@@ -445,7 +430,8 @@ fn wizards_offer_only_features_of_the_labs_windows_version() {
         );
     }
     for name in ["balancer", "upgrade"] {
-        assert!(super::obstacle(name, &old).is_some() && super::obstacle(name, &new).is_none(), "{name}");
+        let wizard = named(name).expect("it is in the list");
+        assert!(wizard.obstacle(&old).is_some() && wizard.obstacle(&new).is_none(), "{name}");
     }
 }
 

@@ -7,7 +7,7 @@ use lab_world::{Command, Refusal, World};
 
 use super::entries::numeric_choice;
 use super::{Entries, Field, Next, Problem, Step, Todo, Wizard};
-use crate::state::view_model::{BALANCER_LEVELS, BALANCER_MODES};
+use crate::offer::{BALANCER_LEVELS, BALANCER_MODES};
 
 /// When the cluster balances its nodes.
 pub(super) static BALANCER: Wizard =

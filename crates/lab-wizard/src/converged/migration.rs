@@ -11,7 +11,7 @@ use lab_world::upkeep::edit::{Edit, HostEdit, Stored};
 use lab_world::{Command, World};
 
 use super::{Entries, Field, Forecast, Step, Todo, Wizard, is_none, layout, submit_differences};
-use crate::features::wizard::entries::host_choices;
+use crate::entries::host_choices;
 
 const CATEGORY: SmbCategory = SmbCategory::LiveMigration;
 const ADVISED: &str = "750MB";

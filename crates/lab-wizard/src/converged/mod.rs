@@ -16,12 +16,12 @@ use lab_world::upkeep::edit::Edit;
 use lab_world::{Command, World};
 
 pub(super) use self::adapter::ADAPTER;
-pub(crate) use self::forecast::Forecast;
 pub(super) use self::migration::SMB_LIMIT;
 pub(super) use self::port::PORT_VLANS;
 use super::entries::choices;
 use super::{Entries, Field, Next, Problem, Step, Todo, Wizard};
-use crate::state::wizards::can_converge;
+use crate::offer::can_converge;
+pub use forecast::Forecast;
 
 pub(super) static BUILD: Wizard = Wizard { name: "converged", verb: "Build", steps, next, reports: false };
 

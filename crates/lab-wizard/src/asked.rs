@@ -3,7 +3,7 @@
 use super::{Entries, Field, FieldKind, Problem, Step};
 
 /// Takes the defaults away from the fields with these labels. `entries` are `entered`, completed with defaults.
-pub(super) fn clear_defaults(steps: &mut [Step], labels: &[String], entered: &Entries, entries: &Entries) {
+pub fn clear_defaults(steps: &mut [Step], labels: &[String], entered: &Entries, entries: &Entries) {
     let fields = steps.iter_mut().flat_map(|step| &mut step.fields);
     for field in fields.filter(|field| labels.iter().any(|label| label == field.label)) {
         // An empty box would already be an answer.
@@ -36,7 +36,7 @@ fn is_decided(field: &Field, entered: &Entries, entries: &Entries) -> bool {
 }
 
 /// What is said when the learner tries to go on. At the summary the field is out of sight, so it is named.
-pub(super) fn unanswered_problem(field: &Field, is_summary: bool) -> Problem {
+pub fn unanswered_problem(field: &Field, is_summary: bool) -> Problem {
     let words = match field.kind {
         _ if is_summary => format!("“{}” still needs your answer.", field.label),
         FieldKind::Text => "Fill in this field to continue.".to_owned(),
