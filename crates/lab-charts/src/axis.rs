@@ -64,6 +64,12 @@ impl Axis {
         }
     }
 
+    /// Only an axis of a few seconds has ticks between the seconds.
+    pub(crate) fn widest_label(&self) -> String {
+        let fraction = if self.to - self.from < 10 * SECOND { SECOND / 2 } else { 0 };
+        self.clock_text(self.to / SECOND * SECOND + fraction)
+    }
+
     /// The label of the tick at this value. All ticks of an axis have one unit.
     pub(crate) fn bytes_text(&self, value: u64) -> String {
         let unit = ["KB", "MB", "GB", "TB"][self.unit.ilog2() as usize / 10 - 1];

@@ -19,8 +19,10 @@ use crate::style::Style;
 
 /// The length of a tick. Its label begins twice as far from the axis.
 const TICK: i32 = 4;
-/// The least distance between two ticks of time, and of bytes.
-const TICKS_APART: (i32, i32) = (64, 22);
+/// The least room between two labels of time.
+const LABEL_GAP: i32 = 14;
+/// The least distance between two ticks of bytes.
+const LEVELS_APART: i32 = 22;
 /// At the right, for half of the last label.
 pub(crate) const LAST_LABEL: i32 = 30;
 
@@ -118,8 +120,9 @@ impl Frame {
         if !has_level_lines {
             mesh.disable_y_mesh();
         }
-        mesh.x_labels(((self.right - self.left) / TICKS_APART.0 + 1).clamp(3, 12) as usize)
-            .y_labels(((self.bottom - self.top) / TICKS_APART.1 + 1).clamp(3, 6) as usize)
+        let ticks_apart = metrics::width(&self.time.widest_label(), FONT_PX) as i32 + LABEL_GAP;
+        mesh.x_labels(((self.right - self.left) / ticks_apart + 1).clamp(3, 12) as usize)
+            .y_labels(((self.bottom - self.top) / LEVELS_APART + 1).clamp(3, 6) as usize)
             .x_label_formatter(&time_label)
             .y_label_formatter(label)
             .label_style(text_style(Style::Note, HPos::Left))

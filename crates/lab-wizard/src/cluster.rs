@@ -10,7 +10,7 @@ use lab_world::{Command, World};
 use super::disks::{is_free_disk, lun_choices, lun_of};
 use super::entries::{hosts_field, none_to_choose, numeric_choice};
 use super::quorum::QUORUM;
-use super::{Entries, Field, Next, Problem, Step, Todo, Wizard, address, report, role, upkeep, witness};
+use super::{Entries, Field, Next, Problem, Step, Todo, Wizard, address, role, upkeep, witness};
 
 /// The wizards that change an existing cluster.
 pub(super) static CLUSTER_SCOPED: [&Wizard; 10] = [
@@ -158,7 +158,10 @@ fn has_passed(world: &World, entries: &Entries) -> bool {
 
 /// Blocks the wizard if the last validation had failures.
 fn require_passed_validation(world: &World) -> Result<(), Todo> {
-    let failed = world.validation.as_ref().map_or(0, |it| report::count(&it.findings, Outcome::Failed));
+    let failed = world
+        .validation
+        .as_ref()
+        .map_or(0, |it| it.findings.iter().filter(|it| it.outcome == Outcome::Failed).count());
     if failed == 0 {
         return Ok(());
     }

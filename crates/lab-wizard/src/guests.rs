@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use lab_units::WindowsVersion;
 use lab_workbench::free_name;
-use lab_world::preset::{self, Clustering, GuestStorage, Tier, WitnessKind};
+use lab_world::preset::{Clustering, GuestStorage, Tier, WitnessKind};
 use lab_world::service::ServiceKind;
 use lab_world::{Command, Refusal, World};
 

@@ -2,7 +2,7 @@
 
 use lab_kernel::SimDuration;
 use lab_units::{HostId, LunId, Name, VmId};
-use lab_workbench::replication::{self, Enabling, FREQUENCIES, receivers};
+use lab_workbench::replication::{Enabling, FREQUENCIES, receivers};
 use lab_workbench::{fields, free_name};
 use lab_world::sites::{Group, Link, Mode, Order, PartnershipSpec, Settings, VolumeSettings};
 use lab_world::{Command, Refusal, World};

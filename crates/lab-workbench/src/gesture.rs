@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use lab_session::Session;
 use lab_world::Refusal;
-use lab_world::refusal::StorageRefusal;
+use lab_world::refusal::{HardwareRefusal, StorageRefusal};
 
 use crate::Part;
 use crate::rehearsal::{Plan, Rehearsal};
@@ -95,6 +95,8 @@ impl Problem {
 fn remedy_by_hand(refusal: &Refusal) -> Option<String> {
     Some(match refusal {
         Refusal::NoCluster => "Press “Create a cluster…” first.".to_owned(),
+        Refusal::HostNotRunning(host) => format!("Click {host}, and switch it on."),
+        Refusal::Hardware(HardwareRefusal::ArrayInUse(..)) => "Remove its LUNs first.".to_owned(),
         Refusal::NotANode(host) => format!("Drag {host} into the cluster first."),
         Refusal::FeatureMissing { host, .. } => format!("Click the role in {host} to install it."),
         Refusal::NoNicOnPortalNetwork { host, network } => format!("Drag {network} onto {host} first."),

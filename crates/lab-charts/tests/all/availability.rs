@@ -132,28 +132,12 @@ fn the_readout_names_the_cause_under_the_pointer() {
     let spec =
         Availability { start_ns: 600 * SECOND, end_ns: 660 * SECOND, cluster: None, rows, ..host_lost() };
     let spec = Spec::Availability(spec);
-    let readout = |x| spec.readout(WIDTH, (x, 38)).map(|it| it.rsplit(": ").next().unwrap().to_owned());
-    let middle = WIDTH as i32 / 2;
-    assert_eq!(
-        [10, 80, middle].map(readout),
-        [None, Some("Running".into()), Some("Detection for 20 s".into())]
+    let mut readouts = Vec::from_iter(
+        (0..WIDTH as i32)
+            .map(|x| spec.readout(WIDTH, (x, 38)))
+            .map(|it| it.map(|it| it.rsplit(": ").next().unwrap().to_owned())),
     );
-}
-
-#[test]
-fn every_text_stays_inside_the_drawing() {
-    for width in [160, 320, 900] {
-        let spec = Spec::Availability(compared_branches());
-        let height = spec.height(width).expect("it consists of rows");
-        let svg = spec.svg(Size { width, height });
-        for label in svg.lines().filter(|line| line.starts_with("<text")) {
-            let (x, y) = (attribute_number(label, " x=\""), attribute_number(label, " y=\""));
-            assert!(x <= width && (8..=height).contains(&y), "{label} in {width} x {height}");
-        }
-    }
-}
-
-fn attribute_number(element: &str, after: &str) -> u32 {
-    let rest = element.split_once(after).expect("attribute is there").1;
-    rest.split('"').next().expect("attribute ends").parse().expect("attribute is a number")
+    readouts.dedup();
+    let [running, detection] = ["Running", "Detection for 20 s"].map(|it| Some(it.to_owned()));
+    assert_eq!(readouts, [None, running.clone(), detection, running, None]);
 }

@@ -7,7 +7,7 @@ use lab_view::object::ObjectRef;
 use super::canvas::{Canvas, Depth, ink};
 use super::plan::{EDGE, GROUP_PAD, HostPlace, PILL, Plan, Side, spread};
 use super::vms;
-use crate::drawing::{Font, Item, Rect, Shape};
+use crate::drawing::{Font, Item, Rect};
 use crate::scene::Boundary;
 
 const VOTE_PITCH: i32 = 12;
@@ -57,10 +57,8 @@ pub(super) fn draw_cluster(
     canvas.add(Depth::Boundary, outline);
     // The sides of a split have one name, and are told apart by their counts.
     let needs_name = plan.groups.len() == 1 || !plan.scene.guest_groups.is_empty();
-    // The cables of the hosts pass over the pill. Tiles have none of their own.
-    let depth = if plan.is_wired { Depth::Network } else { Depth::Front };
     let room = Rect { y: rect.y - PILL / 2, height: PILL, ..rect };
-    canvas.add(depth, draw_pill(boundary, needs_name, room, cables));
+    canvas.add(Depth::Front, draw_pill(boundary, needs_name, room, cables));
 }
 
 pub(super) fn is_beside_in_site(plan: &Plan<'_>, a: &HostPlace<'_>, b: &HostPlace<'_>) -> bool {
@@ -151,19 +149,21 @@ enum Part {
 }
 
 impl<'a> Wording<'a> {
-    /// The pieces between which a cable may pass, with their widths.
+    /// The pieces from left to right, with their widths.
     fn pieces(self) -> Vec<(Part, &'a str, i32)> {
         let mut all = vec![
             (Part::Mark, "", 10),
             (Part::Name, self.name, Font::Name.width(self.name)),
             (Part::Votes, "", self.votes as i32 * VOTE_PITCH),
+            (Part::Note, self.note, Font::Strong.width(self.note)),
+            (Part::Verdict, self.verdict, Font::Strong.width(self.verdict)),
         ];
-        let joint = if self.verdict.len() > "has quorum".len() { " " } else { ", " };
-        for (part, text, joint) in [(Part::Note, self.note, ", "), (Part::Verdict, self.verdict, joint)] {
-            all.extend(text.split_inclusive(joint).map(|text| (part, text, Font::Strong.width(text))));
-        }
         all.retain(|piece| piece.2 > 0);
         all
+    }
+
+    fn width(self) -> i32 {
+        GAP + self.pieces().iter().map(|piece| piece.2 + GAP - 1).sum::<i32>() + 4
     }
 }
 
@@ -194,58 +194,36 @@ fn label_variants(boundary: &Boundary, needs_name: bool) -> [Wording<'_>; 8] {
     ]
 }
 
-/// Lines pieces up from the left edge of a pill, each past the cables in its way. Returns the right edge.
-fn line_up(pieces: &[(Part, &str, i32)], left: i32, cables: &[Rect], place: &mut dyn FnMut(i32)) -> i32 {
-    let mut x = left + GAP;
-    for (_, text, width) in pieces {
-        for cable in cables {
-            if x < cable.right() && cable.x < x + width {
-                x = cable.right();
-            }
-        }
-        place(x);
-        x += width + if text.ends_with(' ') { 0 } else { GAP - 1 };
-    }
-    x + 4
+/// The place of this width nearest to the middle of the room that avoids the cables.
+fn place_between(room: Rect, width: i32, cables: &[Rect]) -> Option<Rect> {
+    let places = (room.x..=room.right() - width).map(|x| Rect { x, width, ..room });
+    let is_free = |place: &Rect| cables.iter().all(|it| it.right() <= place.x || place.right() <= it.x);
+    places.filter(is_free).min_by_key(|place| (place.centre().0 - room.centre().0).abs())
 }
 
-/// The fullest pill that fits, as short as the cables allow and near the middle of the room.
+/// A pill is one piece. It lies between two cables if that leaves out nothing important, and otherwise in front of them.
 fn draw_pill(boundary: &Boundary, needs_name: bool, room: Rect, cables: &[Rect]) -> Item {
-    let all = label_variants(boundary, needs_name);
-    let fitting = all.into_iter().find_map(|wording| {
-        let pieces = wording.pieces();
-        let tries = (room.x..room.right()).map(|left| (left, line_up(&pieces, left, cables, &mut |_| ())));
-        let cost = |(left, right): &(i32, i32)| {
-            // A screen reader clicks the middle, which must not select a cable.
-            let middle = Rect::around(((left + right) / 2, 0), 5);
-            (
-                cables.iter().any(|it| it.overlaps(middle)),
-                right - left,
-                (middle.x + 5 - room.centre().0).abs(),
-            )
-        };
-        let edges = tries.take_while(|it| it.1 <= room.right()).min_by_key(cost)?;
-        Some((pieces, edges, cables))
-    });
-    let (pieces, (left, right), cables) =
-        fitting.unwrap_or_else(|| (all[7].pieces(), (room.x, room.right()), &[]));
-    let (place, mark) = (Rect { x: left, width: right - left, ..room }, boundary.label.mark);
-    let (mut item, mut rest) = (Item::boxed(&boundary.label, "d-pill", place, PILL / 2), pieces.iter());
-    let mut end = 0;
-    line_up(&pieces, left, cables, &mut |x| {
-        let Some(&(part, text, width)) = rest.next() else { return };
-        let (at, room) = ((x - left, 16), right - 5 - x);
-        match (part, item.shapes.last_mut()) {
-            (_, Some(Shape::Text { text: start, .. })) if x == end => start.push_str(text),
-            (Part::Mark, _) => item.mark((at.0, 6), mark),
-            (Part::Name, _) => _ = item.name(at, text, room),
-            (Part::Votes, _) => (0..)
+    let (all, mark) = (label_variants(boundary, needs_name), boundary.label.mark);
+    let says_enough = |it: &&Wording<'_>| {
+        (!needs_name || !it.name.is_empty()) && (mark == Mark::Ok || it.verdict == boundary.verdict)
+    };
+    let placed = |wording: &Wording<'_>, cables: &[Rect]| place_between(room, wording.width(), cables);
+    let (wording, place) = (all.iter().filter(says_enough).find_map(|it| Some((*it, placed(it, cables)?))))
+        .or_else(|| all.iter().find_map(|it| Some((*it, placed(it, &[])?))))
+        .unwrap_or((all[7], room));
+    let (mut item, mut x) = (Item::boxed(&boundary.label, "d-pill", place, PILL / 2), GAP);
+    for (part, text, width) in wording.pieces() {
+        let (at, room) = ((x, 16), place.width - 5 - x);
+        match part {
+            Part::Mark => item.mark((x, 6), mark),
+            Part::Name => _ = item.name(at, text, room),
+            Part::Votes => (0..)
                 .zip(&boundary.votes)
-                .for_each(|(index, vote)| item.small_vote((at.0 + 6 + index * VOTE_PITCH, PILL / 2), *vote)),
-            (Part::Note, _) => _ = item.text(at, Font::Strong.fit(text, room), Font::Strong, "ink-full"),
-            (Part::Verdict, _) => _ = item.text(at, text, Font::Strong, ink(mark)),
+                .for_each(|(index, vote)| item.small_vote((x + 6 + index * VOTE_PITCH, PILL / 2), *vote)),
+            Part::Note => _ = item.text(at, Font::Strong.fit(text, room), Font::Strong, "ink-full"),
+            Part::Verdict => _ = item.text(at, text, Font::Strong, ink(mark)),
         }
-        end = x + width;
-    });
+        x += width + GAP - 1;
+    }
     item
 }

@@ -13,6 +13,8 @@ pub(super) const LOWEST: i32 = 66;
 pub(super) const PAD: i32 = 9;
 /// A host this wide has room for any state beside a short name.
 pub(super) const WIDE: i32 = 190;
+const HEADING: i32 = 28;
+const TALL_HEADING: i32 = 44;
 const GAUGE: i32 = 20;
 /// A gauge this wide says what it measures.
 const NAMED_GAUGE: i32 = 220;
@@ -27,9 +29,15 @@ fn heading_width(label: &Label) -> i32 {
     Font::Name.width(&label.name) + Font::Strong.width(&label.note) + 2 * PAD + glyph::VOTE + 28
 }
 
+/// The height that shows so many VMs on two lines each, above the pages of a migration.
+pub(super) fn height_for(vm_count: i32, width: i32) -> i32 {
+    let heading = if width < WIDE { TALL_HEADING } else { HEADING };
+    heading + vms::height_for(vm_count, width - 2 * PAD) + 2 * memory::LOWEST + 6
+}
+
 /// The room under the heading.
 pub(super) fn body(plan: &Plan<'_>, host: Rect) -> Rect {
-    let heading = if plan.has_tall_headings { 44 } else { 28 };
+    let heading = if plan.has_tall_headings { TALL_HEADING } else { HEADING };
     Rect::new(host.x + PAD, host.y + heading, host.width - 2 * PAD, host.height - heading - 6 - plan.bay)
 }
 

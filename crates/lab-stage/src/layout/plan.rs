@@ -21,7 +21,8 @@ const UNDER_HOSTS: i32 = 22;
 const NETWORK_PITCH: i32 = 16;
 /// Above a switch, for the names of its subnets.
 const CAPTION: i32 = 18;
-/// Hosts grow to this height first. Then the gaps grow, and then the hosts again.
+/// Hosts grow to this height first, which has room for the pages of a migration. Then the gaps grow, and then the hosts
+/// that hold much.
 const GOOD_HOST: i32 = 176;
 const TALLEST_HOST: i32 = 300;
 const GOOD_GAP: i32 = 6;
@@ -186,6 +187,16 @@ struct HeightBudget {
     top: i32,
 }
 
+/// Room for all VMs of the lab in one host, so that a move changes no size.
+fn needed_height(scene: &Scene, columns: &Columns) -> i32 {
+    if scene.spaces.is_some() || !scene.guest_groups.is_empty() || !columns.is_wired {
+        return TALLEST_HOST;
+    }
+    let hosts = scene.groups.iter().flat_map(|group| &group.hosts);
+    let vms: u32 = hosts.map(|host| host.counts.all).sum();
+    host::height_for(vms as i32, columns.host_width).clamp(GOOD_HOST, TALLEST_HOST)
+}
+
 /// Hands out the height in the order of its use.
 fn share_height(
     scene: &Scene,
@@ -209,7 +220,7 @@ fn share_height(
     grow(|it| &mut it.hosts, columns.height(GOOD_HOST).min(GOOD_HOST + 24 * (columns.rows - 1)));
     grow(|it| &mut it.gap, GOOD_GAP);
     grow(|it| &mut it.disk_rows, disk_rows);
-    grow(|it| &mut it.hosts, columns.height(TALLEST_HOST));
+    grow(|it| &mut it.hosts, columns.height(needed_height(scene, columns)));
     grow(|it| &mut it.gap, WIDEST_GAP);
     HeightBudget { top: (height - used(wants)).max(0) / 2, ..wants }
 }

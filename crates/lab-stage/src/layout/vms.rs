@@ -48,6 +48,12 @@ fn bands_height(plan: &Plan<'_>) -> i32 {
     band_count(plan) as i32 * (AROUND_BAND + row)
 }
 
+/// The height of so many VMs on two lines each.
+pub(super) fn height_for(count: i32, width: i32) -> i32 {
+    let columns = ((width + GAP) / (NARROWEST_WITH_NOTE + GAP)).max(1);
+    (count + columns - 1) / columns * (TALL_ROW + GAP)
+}
+
 /// What the other parts of a host leave to its VMs.
 pub(super) fn least_height(plan: &Plan<'_>, host: &Host) -> i32 {
     let in_bands = host.vms.iter().filter(|vm| plan.has_bands && vm.guest_group.is_some()).count();

@@ -13,6 +13,8 @@ use crate::situations::{SITUATIONS, play, situation};
 
 /// What the page leaves to the stage at 1366×768, at 1920×1080, on a phone and in a learning platform's frame.
 pub(crate) const FRAMES: [(i32, i32); 4] = [(820, 500), (1_374, 810), (372, 550), (696, 410)];
+/// What it leaves at 1366×768 while the tree is folded.
+pub(crate) const LAPTOP: (i32, i32) = (1_068, 452);
 const RANDOM_LABS: u64 = 80;
 
 /// The lab as it opens, and with its first VM selected.
@@ -228,4 +230,45 @@ fn clicking_the_overflow_count_reveals_each_vm_and_disk_in_turn() {
             assert!(spoken.iter().any(|it| it.starts_with(&name)), "{name}");
         }
     }
+}
+
+/// The labels that end in an ellipsis.
+pub(crate) fn cut_labels(drawing: &Drawing) -> Vec<&str> {
+    let shapes = drawing.items.iter().flat_map(|item| &item.shapes);
+    let texts =
+        shapes.filter_map(|it| if let Shape::Text { text, .. } = it { Some(text.as_str()) } else { None });
+    texts.filter(|text| text.contains('…')).collect()
+}
+
+#[test]
+fn no_label_of_a_known_situation_is_cut_on_a_laptop() {
+    let mut cut = Vec::new();
+    for (name, script) in SITUATIONS {
+        for scene in scenes(&play(script)) {
+            cut.extend(cut_labels(&draw(&scene, LAPTOP)).into_iter().map(|it| format!("{name}: {it}")));
+        }
+    }
+    assert!(cut.is_empty(), "{}", cut.join("\n"));
+}
+
+#[test]
+fn no_cable_is_drawn_over_the_label_of_a_cluster() {
+    for (name, script) in SITUATIONS {
+        let [scene, _] = scenes(&play(script));
+        for drawing in FRAMES.map(|frame| draw(&scene, frame)) {
+            let has = |class| move |item: &Item| item.classes.contains(&class);
+            let last_cable = drawing.items.iter().rposition(has("d-cable"));
+            let first_pill = drawing.items.iter().position(has("d-pill"));
+            let is_wired = drawing.items.iter().all(|it| !has("d-trunk")(it));
+            assert!(!is_wired || first_pill.is_none() || last_cable < first_pill, "{name}");
+        }
+    }
+}
+
+#[test]
+fn a_host_with_few_vms_does_not_grow_with_a_tall_frame() {
+    let [scene, _] = scenes(&situation("healthy"));
+    let height = |frame| draw(&scene, frame).item("host-0").and_then(|it| it.claims().next()).unwrap().height;
+    assert_eq!(height((820, 1_000)), height((820, 700)));
+    assert!(height((820, 1_000)) < 200);
 }

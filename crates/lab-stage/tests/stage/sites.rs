@@ -13,7 +13,9 @@ use lab_view::object::ObjectRef;
 use lab_world::sites::{Member, Order, SiteId};
 
 use crate::consistency::{check_marks, check_references};
-use crate::layout::{FRAMES, collision, find_omission, find_unmarked_problem, overflow, scenes};
+use crate::layout::{
+    FRAMES, LAPTOP, collision, cut_labels, find_omission, find_unmarked_problem, overflow, scenes,
+};
 use crate::situations::{play, run, situation};
 
 const HYPER_V: &str = "Use-LabPreset two-sites -Seed 1";
@@ -315,4 +317,19 @@ fn summary_names_the_sites_and_the_lost_data() {
         "2 of 4 hosts up; VMs: 1 running, 1 down. Site Main: lost at 00:12:00. Site Second: up. \
         Site link: nothing in transit. Writes: 229 MB at risk, 343 MB lost."
     );
+}
+
+#[test]
+fn no_label_of_two_sites_is_cut_on_a_laptop() {
+    let restored = format!("{HYPER_V}; {FIRE}; {FAILOVER}; Clear-LabFault SiteLost Main; Wait-Lab 5m");
+    let mut cut = Vec::new();
+    for (name, script) in labs()
+        .into_iter()
+        .filter(|it| it.1.starts_with(HYPER_V) || it.1.starts_with(STRETCH))
+        .chain([("restored", restored)])
+    {
+        let [scene, _] = scenes(&play(&script));
+        cut.extend(cut_labels(&draw(&scene, LAPTOP)).into_iter().map(|it| format!("{name}: {it}")));
+    }
+    assert!(cut.is_empty(), "{}", cut.join("\n"));
 }

@@ -29,10 +29,10 @@ pub(super) struct LoadFailed;
 
 impl From<LoadFailed> for Reason {
     fn from(LoadFailed: LoadFailed) -> Reason {
-        Reason {
-            fact: "This part of the lab could not be loaded.".into(),
-            remedy: "Check the connection and try again, or reload the page if the site was updated.".into(),
-        }
+        Reason::new(
+            "This part of the lab could not be loaded.",
+            "Check the connection and try again, or reload the page if the site was updated.",
+        )
     }
 }
 

@@ -17,7 +17,7 @@ fn ask_import(request: Request, reply: Reply) {
     yew::platform::spawn_local(async move {
         match parts::import_for_plan().await.map_err(Reason::from) {
             Ok(answer) => answer(request, reply),
-            Err(Reason { fact, remedy }) => reply.emit(Err(format!("{fact} {remedy}"))),
+            Err(Reason { fact, remedy, .. }) => reply.emit(Err(format!("{fact} {remedy}"))),
         }
     });
 }

@@ -23,7 +23,7 @@ use super::what_if::branches::ComparedBranch;
 use super::what_if::quorum_matrix::Exploration;
 use crate::platform::job::{Slice, Slices};
 use crate::platform::pump;
-use crate::widget::button::Reason;
+use crate::widget::button::{Fix, Reason};
 
 /// Calendar entries handled between checks of the wall clock. One takes 0.25 ms in the largest lab.
 const SLICE: u64 = 16;
@@ -246,7 +246,7 @@ impl Lab {
     /// # Errors
     /// The refusal as the page shows it.
     pub fn submit(&mut self, command: Command) -> Result<(), Reason> {
-        self.submit_command(command).map_err(|refusal| reason(&refusal))
+        self.submit_command(command.clone()).map_err(|refusal| self.reason_with_fix(&refusal, &command, None))
     }
 
     /// As [`Self::submit`], for a caller that words the refusal itself.
@@ -281,7 +281,22 @@ impl Lab {
 
     /// Why a command would be refused now.
     pub(crate) fn refusal(&self, command: &Command) -> Option<Reason> {
-        self.session.admit(command).err().map(|refusal| reason(&refusal))
+        self.session.admit(command).err().map(|refusal| self.reason_with_fix(&refusal, command, None))
+    }
+
+    /// Offers a fix that the lab would accept. A lesson offers none, because finding it is the learner's task.
+    pub(crate) fn reason_with_fix(
+        &self,
+        refusal: &Refusal,
+        command: &Command,
+        object: Option<ObjectRef>,
+    ) -> Reason {
+        let world = self.session.world();
+        let world = world.about(object.and_then(|it| it.cluster(world)).or(world.cluster_named_by(command)));
+        let is_possible =
+            |fix: &Fix| !matches!(fix, Fix::Do(_, command) if self.session.admit(command).is_err());
+        let fix = super::actions::fix::fix(&world, refusal, command, object);
+        Reason { fix: fix.filter(|it| self.lesson.is_none() && is_possible(it)), ..reason(refusal) }
     }
 
     /// Advances the simulation for a frame that took `wall_ms`. Returns whether it is still running.
@@ -403,7 +418,7 @@ const fn witness_words(witness: WitnessKind) -> &'static str {
 
 /// A refusal as the page shows it, in the console's words.
 pub(crate) fn reason(refusal: &Refusal) -> Reason {
-    Reason { fact: refusal.to_string().into(), remedy: refusal.remedy().into() }
+    Reason::new(refusal.to_string(), refusal.remedy())
 }
 
 /// The result of `project` for the lab in context; see [`use_store`].

@@ -32,14 +32,11 @@ pub(crate) fn fragment(lab: &Lab, sharing: Sharing) -> Result<String, Reason> {
         return lesson.link(&lab.session);
     }
     let link = link::share(&lab.session, sharing);
-    link.map_err(|error| Reason { fact: error.to_string().into(), remedy: "".into() })
+    link.map_err(|error| Reason::new(error.to_string(), ""))
 }
 
 /// Decodes a shared run without playing it.
 pub(crate) fn decode(fragment: &str) -> Result<link::Playing, Reason> {
-    let refused = |error: link::LinkError| Reason {
-        fact: error.to_string().into(),
-        remedy: "Nothing was opened.".into(),
-    };
+    let refused = |error: link::LinkError| Reason::new(error.to_string(), "Nothing was opened.");
     Ok(link::decode(fragment).map_err(refused)?.begin())
 }

@@ -156,7 +156,7 @@ impl Page {
             let nothing =
                 if step == Step::Redo { Some(NOTHING_TO_REDO) } else { self.lab.read(Lab::undo_refusal) };
             let nothing = nothing.unwrap_or_default();
-            self.ui.write(|ui| ui.refuse(&Reason { fact: nothing.into(), remedy: "".into() }));
+            self.ui.write(|ui| ui.refuse(&Reason::new(nothing, "")));
         }
     }
 

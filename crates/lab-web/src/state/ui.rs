@@ -518,7 +518,7 @@ impl UiState {
         // A repeated notice replaces the earlier one, unless that holds the last link to a run.
         self.toasts.retain(|t| t.text != text || t.run.is_some() && t.mark == Mark::Bad);
         self.next_toast += 1;
-        self.toasts.push(Toast { id: self.next_toast, mark, text, remedy, about, run: None });
+        self.toasts.push(Toast { id: self.next_toast, mark, text, remedy, about, run: None, fix: None });
         if self.toasts.len() > MAX_TOASTS {
             // A warning about lost work is given only once, so routine must not push it out.
             let oldest = self.toasts[..MAX_TOASTS].iter().position(|it| it.mark != Mark::Bad);
@@ -548,6 +548,9 @@ impl UiState {
     /// Shows why something was refused.
     pub(crate) fn refuse(&mut self, reason: &Reason) {
         self.toast(Mark::Warn, reason.fact.clone(), reason.remedy.clone());
+        if let Some(toast) = self.toasts.last_mut() {
+            toast.fix.clone_from(&reason.fix);
+        }
     }
 
     /// Reports a violated invariant and the event before it.
@@ -698,7 +701,7 @@ mod tests {
 
     #[test]
     fn corrupt_storage_gives_the_default_ui_state() {
-        for rubbish in ["", "theme", "theme=neon\nfolded=centre,attic\n\u{0}", "====", "letters=maybe"] {
+        for rubbish in ["", "theme", "theme=neon\nfolded=centre,attic,tree\n\u{0}", "====", "letters=maybe"] {
             assert_eq!(UiState::read(rubbish), UiState::default(), "{rubbish:?}");
         }
     }

@@ -1,5 +1,7 @@
 //! Buttons that say why they cannot be pressed.
 
+use lab_wizard::offer::WizardRequest;
+use lab_world::Command;
 use yew::prelude::*;
 
 use super::icon::{Icon, icon};
@@ -19,10 +21,34 @@ pub enum Weight {
 }
 
 /// A refusal as the page shows it: the problem and its remedy.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Reason {
     pub fact: AttrValue,
     pub remedy: AttrValue,
+    pub fix: Option<Fix>,
+}
+
+impl Reason {
+    pub fn new(fact: impl Into<AttrValue>, remedy: impl Into<AttrValue>) -> Self {
+        Self { fact: fact.into(), remedy: remedy.into(), fix: None }
+    }
+}
+
+/// A button that removes the cause of a refusal.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Fix {
+    /// The label and its command.
+    Do(AttrValue, Box<Command>),
+    Wizard(WizardRequest),
+}
+
+impl Fix {
+    pub(crate) fn label(&self) -> AttrValue {
+        match self {
+            Fix::Do(label, _) => label.clone(),
+            Fix::Wizard(request) => format!("{}…", request.title).into(),
+        }
+    }
 }
 
 /// A plain value that renders itself, because it has no state.

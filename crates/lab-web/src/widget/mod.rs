@@ -27,6 +27,7 @@ pub mod status;
 pub(crate) mod table;
 pub(crate) mod term;
 pub(crate) mod toast;
+pub(crate) mod track;
 pub(crate) mod upload;
 pub(crate) mod vmware;
 pub(crate) mod windowed;

@@ -3,7 +3,7 @@
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
-use super::button::Button;
+use super::button::{Button, Fix};
 use super::icon::{Icon, icon};
 use super::status::{Mark, dot};
 
@@ -11,7 +11,7 @@ use super::status::{Mark, dot};
 const STAYS_MS: u32 = 7_000;
 
 /// A notice.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Toast {
     /// Counts up; tells two equal notices apart.
     pub id: u32,
@@ -24,15 +24,21 @@ pub struct Toast {
     pub about: Option<u64>,
     /// The address of a run that it offers to open.
     pub run: Option<AttrValue>,
+    pub fix: Option<Fix>,
 }
 
 /// Draws the notices, oldest first. `onclose` gets the id of a notice to remove, and `onabout` the event to
 /// explain.
-pub(crate) fn toasts(toasts: &[Toast], onclose: &Callback<u32>, onabout: &Callback<u64>) -> Html {
+pub(crate) fn toasts(
+    toasts: &[Toast],
+    onclose: &Callback<u32>,
+    onabout: &Callback<u64>,
+    onfix: &Callback<Fix>,
+) -> Html {
     html! {
         <div class="toasts" role="status" aria-live="polite">
             { for toasts.iter().map(|toast| html! {
-                <ToastView key={toast.id} toast={toast.clone()} onclose={onclose.clone()} onabout={onabout.clone()} />
+                <ToastView key={toast.id} toast={toast.clone()} onclose={onclose.clone()} onabout={onabout.clone()} onfix={onfix.clone()} />
             }) }
         </div>
     }
@@ -43,6 +49,7 @@ struct ToastProps {
     toast: Toast,
     onclose: Callback<u32>,
     onabout: Callback<u64>,
+    onfix: Callback<Fix>,
 }
 
 #[component]
@@ -61,11 +68,20 @@ fn ToastView(props: &ToastProps) -> Html {
         Callback::from(move |_: MouseEvent| onclose.emit(id))
     };
     let why = toast.about.map(|serial| Button::text("Why?", props.onabout.reform(move |()| serial)));
+    let fix = toast.fix.clone().map(|fix| {
+        let (onclose, onfix, id) = (props.onclose.clone(), props.onfix.clone(), toast.id);
+        let label = fix.label();
+        let onpress = Callback::from(move |()| {
+            onclose.emit(id);
+            onfix.emit(fix.clone());
+        });
+        Button::text(label, onpress)
+    });
     html! {
         <div class={classes!("toast", toast.mark.class())}>
             { dot(toast.mark) }
             <p><strong>{ &toast.text }</strong>if !toast.remedy.is_empty() { {" "}{ &toast.remedy } }</p>
-            { for why.map(Button::html) }
+            { for why.or(fix).map(Button::html) }
             if let Some(href) = &toast.run { <a class="button" {href} onclick={&close}>{ "Open it" }</a> }
             <button type="button" class="button plain square" onclick={&close} aria-label="Close this notice">{ icon(Icon::Close) }</button>
         </div>

@@ -57,7 +57,7 @@ equivalents! {
         "Storage migration, in Windows Server 2012 and later. In the console, use Move-VMStorage.";
     "Update Manager", ["lifecycle manager", "vum", "vlcm"], ["updating run"],
         "Cluster-Aware Updating. It drains, updates and resumes one node after another.";
-    "vCenter", ["vsphere client"], ["show: lists"],
+    "vCenter", ["vsphere client"], ["show: manager"],
         "A failover cluster needs no management server: the nodes hold its configuration, and Failover Cluster Manager connects to them. The closest product is System Center Virtual Machine Manager.";
     "VMDK", [], ["new virtual machine"],
         "A VHDX file, or a VHD file before Windows Server 2012.";

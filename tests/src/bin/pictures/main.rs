@@ -145,9 +145,9 @@ fn record_memory_copy(tab: &Tab) -> Vec<u8> {
         scrubber.dispatchEvent(new Event('input', { bubbles: true }))";
     tab.resize(ANIMATION_SIZE.0, ANIMATION_SIZE.1);
     tab.goto("?ui=embed#figure-migration");
-    tab.wait_for_script("document.querySelector('.figure:not([aria-busy]) .figure-scrubber')?.max > 0");
+    tab.wait_for_script("document.querySelector('.figure:not([aria-busy]) .track-thumb')?.max > 0");
     let capture = |frame| {
-        tab.script(SEEK, &[tab.css(".figure-scrubber").as_argument(), json!(frame), json!(FRAME_COUNT - 1)]);
+        tab.script(SEEK, &[tab.css(".track-thumb").as_argument(), json!(frame), json!(FRAME_COUNT - 1)]);
         tab.wait_for_frames(3);
         let milliseconds = if frame + 1 == FRAME_COUNT { LAST_FRAME_MS } else { FRAME_MS };
         Frame { still: tab.webp(ANIMATION_QUALITY), milliseconds }

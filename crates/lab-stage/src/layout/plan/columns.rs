@@ -40,7 +40,7 @@ pub(super) struct Columns {
     /// Of the whole drawing.
     pub width: i32,
     left: i32,
-    host_width: i32,
+    pub host_width: i32,
     gap: i32,
 }
 

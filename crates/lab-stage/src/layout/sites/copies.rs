@@ -62,8 +62,9 @@ pub(super) fn draw(canvas: &mut Canvas, sites: &Sites, room: usize, foot: Rect) 
 fn draw_copy(copy: &DiskCopy, place: Rect) -> Item {
     let (label, room) = (&copy.label, place.width - 2 * PAD);
     let mut item = Item::boxed(label, "d-array", place, 10).prefixed("copy");
-    let moment = Font::Strong.fit(&copy.moment, room * 2 / 3);
-    let left = PAD + room - Font::Strong.width(&moment);
+    let has_room = Font::Name.width(&label.name) + 8 + Font::Strong.width(&copy.moment) <= room;
+    let moment = if has_room { copy.moment.as_str() } else { "" };
+    let left = PAD + room - Font::Strong.width(moment);
     item.name((PAD, 18), &label.name, left - PAD - 8);
     item.text((left, 18), moment, Font::Strong, "ink-full");
     draw_strip(&mut item, copy, Rect::new(PAD, 25, room, 12));

@@ -27,7 +27,7 @@ pub(crate) fn TimeControls(TimeProps { page }: &TimeProps) -> Html {
         Callback::from(move |()| page.run_shortcut(shortcut))
     };
     let undo = Button {
-        refused: undo_refusal.map(|fact| Reason { fact: fact.into(), remedy: "".into() }),
+        refused: undo_refusal.map(|fact| Reason::new(fact, "")),
         onrefused: page.ui.callback(|ui, reason: Reason| ui.refuse(&reason)),
         key_hint: Some("Ctrl+Z"),
         ..tool("Undo", Icon::Undo, press(Shortcut::Undo), "word-wide")

@@ -2,16 +2,17 @@
 
 use lab_kernel::SimDuration;
 use lab_session::{Session, Start};
-use lab_units::{HostId, LunId, VmId, WindowsVersion};
-use lab_world::preset::Preset;
+use lab_units::{HostId, LunId, NetworkId, VmId, WindowsVersion};
+use lab_world::preset::{Preset, WitnessKind};
 use lab_world::state::InstanceState;
 use lab_world::{Command, Refusal};
 
 use super::building::{play, run};
-use crate::features::details::fix::{Fix, fix};
 use crate::state::actions;
+use crate::state::actions::fix::fix;
 use crate::state::actions::setup::more_actions;
 use crate::state::object::ObjectRef;
+use crate::widget::button::Fix;
 
 fn two_nodes() -> Session {
     Session::new(Start { preset: Preset::TwoNodeCsv(WindowsVersion::Ws2008R2), seed: 3 })
@@ -79,9 +80,9 @@ fn refused_action_offers_a_fix() {
     let session = two_nodes();
     let world = session.world();
     let lun = ObjectRef::Lun(LunId(1));
-    let ask = |refusal: Refusal| match fix(world, &refusal, &Command::AddCsv(LunId(1)), lun) {
+    let ask = |refusal: Refusal| match fix(world, &refusal, &Command::AddCsv(LunId(1)), Some(lun)) {
         Some(Fix::Wizard(ask)) => ask.name,
-        Some(Fix::Do(action)) => panic!("a wizard was expected, not {}", action.label),
+        Some(Fix::Do(label, _)) => panic!("a wizard was expected, not {label}"),
         None => "",
     };
     assert_eq!(ask(Refusal::CsvNotEnabled), "csv");
@@ -93,10 +94,10 @@ fn refused_action_offers_a_fix() {
         world,
         &Refusal::VmHasLocalMedia("SQL1".into()),
         &Command::AddVmRole(VmId(0)),
-        ObjectRef::Vm(VmId(0)),
+        Some(ObjectRef::Vm(VmId(0))),
     );
     assert!(
-        matches!(dvd, Some(Fix::Do(action)) if action.command == Command::SetDvd { vm: VmId(0), attached: false })
+        matches!(dvd, Some(Fix::Do(_, command)) if *command == Command::SetDvd { vm: VmId(0), attached: false })
     );
 }
 
@@ -176,8 +177,8 @@ fn the_fix_for_a_running_vm_shuts_it_down_and_does_not_save_it() {
     let vm = VmId(0);
     let shut_down = Command::Vm { vm, action: lab_world::command::VmAction::ShutDown };
     let refusal = Refusal::VmNotOff("SQL1".into());
-    let found = fix(two_nodes().world(), &refusal, &shut_down, ObjectRef::Vm(vm));
-    assert!(matches!(found, Some(Fix::Do(action)) if action.command == shut_down));
+    let found = fix(two_nodes().world(), &refusal, &shut_down, None);
+    assert!(matches!(found, Some(Fix::Do(_, command)) if *command == shut_down));
 }
 
 #[test]
@@ -192,16 +193,13 @@ fn the_repair_offered_for_a_slow_drive_is_to_retire_it() {
 
 #[test]
 fn a_physical_switch_can_lose_power_and_a_virtual_adapter_has_no_cable() {
-    use lab_world::preset::{Preset, WitnessKind};
-
-    use crate::state::actions::toggle;
-    let version = lab_units::WindowsVersion::Ws2025;
+    let version = WindowsVersion::Ws2025;
     let preset = Preset::Spaces { nodes: 2, witness: WitnessKind::Cloud, version, is_bare: false };
-    let session = lab_session::Session::new(lab_session::Start { preset, seed: 1 });
+    let session = Session::new(Start { preset, seed: 1 });
     let world = session.world();
-    let switch = toggle(world, ObjectRef::Network(lab_units::NetworkId(2))).expect("a switch can fail");
+    let switch = actions::toggle(world, ObjectRef::Network(NetworkId(2))).expect("a switch can fail");
     assert_eq!(switch.label, "Cut power to Switch1");
     let (nic, _) = world.nics.iter().find(|(_, it)| it.name.is("vEthernet (SMB1)")).expect("N1 has one");
-    assert_eq!(actions(world, ObjectRef::Cable(nic))[0].label, "Disable vEthernet (SMB1) of N1");
-    assert_eq!(toggle(world, ObjectRef::Cable(nic)), None);
+    assert_eq!(actions::actions(world, ObjectRef::Cable(nic))[0].label, "Disable vEthernet (SMB1) of N1");
+    assert_eq!(actions::toggle(world, ObjectRef::Cable(nic)), None);
 }

@@ -29,7 +29,7 @@ fn button(lab: &Lab, object: ObjectRef, label: &str) -> ActionState {
 }
 
 fn press(lab: &mut Lab, object: ObjectRef, label: &str, seconds: u64) {
-    let ActionState { action, refused } = button(lab, object, label);
+    let ActionState { action, refused, .. } = button(lab, object, label);
     assert_eq!(refused, None, "{label}");
     match action.gesture {
         Some(gesture) => drop(gestures::carry_out(lab, &gesture.rehearse(&lab.session).expect(label))),

@@ -204,10 +204,10 @@ fn move_refusal(page: &Page, vm: VmId, host: HostId) -> Option<Reason> {
 }
 
 fn no_role(page: &Page, vm: VmId) -> Reason {
-    Reason {
-        fact: format!("{} and the host are not both in the cluster.", vm_name(page, vm)).into(),
-        remedy: "Make the VM highly available and the host a node first.".into(),
-    }
+    Reason::new(
+        format!("{} and the host are not both in the cluster.", vm_name(page, vm)),
+        "Make the VM highly available and the host a node first.",
+    )
 }
 
 fn vm_name(page: &Page, vm: VmId) -> String {

@@ -5,7 +5,7 @@ use yew::prelude::*;
 use crate::platform::dom;
 use crate::state::actions::group::{Group, Section};
 use crate::state::actions::{ActionState, gestures};
-use crate::state::lab::{Lab, reason};
+use crate::state::lab::Lab;
 use crate::state::store::Store;
 use crate::state::ui::UiState;
 use crate::widget::button::{Button, Reason, Weight};
@@ -39,7 +39,7 @@ pub(super) fn fold(label: String, buttons: Html) -> Html {
 }
 
 pub(super) fn button(
-    ActionState { action, refused }: &ActionState,
+    ActionState { action, reason, .. }: &ActionState,
     lab: &Store<Lab>,
     ui: &Store<UiState>,
 ) -> Html {
@@ -58,7 +58,7 @@ pub(super) fn button(
     let onrefused = ui.callback(move |ui, reason: Reason| ui.refuse(&reason));
     let (weight, icon) =
         if action.breaks { (Weight::Danger, Some(Icon::Bolt)) } else { (Weight::Normal, None) };
-    let refused = refused.as_ref().map(reason);
+    let refused = reason.clone();
     Button { weight, icon, refused, onrefused, once: true, ..Button::text(action.label.clone(), onpress) }
         .html()
 }

@@ -30,7 +30,7 @@ struct Row {
 fn view(lab: &Lab, (host, open): &(HostId, Option<DriveId>)) -> Option<(Vec<Row>, Vec<ActionState>)> {
     let world = lab.session.world();
     let spaces = world.spaces()?;
-    let states = |actions: Vec<_>| actions.into_iter().map(|it| ActionState::of(lab, it)).collect();
+    let states = |actions: Vec<_>| actions.into_iter().map(|it| ActionState::of(lab, None, it)).collect();
     let row = |drive: &Drive| Row {
         drive: drive.clone(),
         state: drive_mark(world, spaces, drive),

@@ -3,13 +3,13 @@
 mod buttons;
 mod drives;
 mod escape;
-pub(crate) mod fix;
 mod links;
 mod marks;
 pub(crate) mod model;
 pub(crate) mod more_actions;
 mod pool;
 pub(crate) mod sites;
+mod summary;
 mod teams;
 pub(crate) mod traffic;
 mod wiring;
@@ -84,35 +84,45 @@ pub(crate) fn DetailsPanel(props: &DetailsPanelProps) -> Html {
         sections.iter().filter(|it| fits(it.group)).map(|it| buttons::section(it, None, &lab, &ui)).collect()
     };
     let list = |list: &links::Links| html! { <LinkList key={format!("{} {}", object.key(), list.heading)} ..list.clone() /> };
-    // A cluster has many parts and wizards. A lesson's hints name them, so there they stay in view.
-    let is_crowded = matches!(object, ObjectRef::Cluster(_)) && lab.read(|lab| lab.lesson.is_none());
-    let part = |title: &'static str, content: Html| match is_crowded {
+    // A lesson's steps and hints name the properties, parts and wizards, so there they stay in view.
+    let is_brief = lab.read(|lab| lab.lesson.is_none());
+    let part = |title: &'static str, content: Html| match is_brief {
         true => {
             html! { <details key={title} class="refused"><summary>{ title }</summary>{ content }</details> }
         }
         false => html! { <div key={title}>{ content }</div> },
     };
-    let lists = part("Parts of the cluster", view.lists.iter().map(list).collect());
-    let set_up = part("Set up and change", props.more_actions.emit(object));
+    let summary = view.summary.as_ref().filter(|_| is_brief);
+    let properties = render_properties(&view.properties);
+    let folded_properties =
+        summary.map(|_| part("Properties", html! { <dl class="properties">{ properties.clone() }</dl> }));
+    let lists =
+        (!view.lists.is_empty()).then(|| part("Related parts", view.lists.iter().map(list).collect()));
+    let set_up = Some(part("Set up and change", props.more_actions.emit(object)));
     // What is in no cluster yet is usually being set up.
-    let below = if view.cluster.is_some() { [lists, set_up] } else { [set_up, lists] };
+    let below = if view.cluster.is_some() {
+        [folded_properties, lists, set_up]
+    } else {
+        [folded_properties, set_up, lists]
+    };
     html! {
         <>
             { render_header(&view, waiting.contains(&object), &ui) }
+            if let Some(summary) = summary { <p class="summary">{ summary }</p> }
             if needs_force {
                 <div class="repairs"><h3>{ "Without quorum" }</h3><div class="actions-list">{ wizard_buttons(&ui, &["forced-start"], Some(object)) }</div></div>
             }
             { draw(|group| matches!(group, Group::Repair | Group::Replication)) }
             <dl class="properties">
                 <sites::ReplicationProperties {object} />
-                { render_properties(&view.properties) }
+                if summary.is_none() { { properties } }
             </dl>
             { draw(|group| !matches!(group, Group::Repair | Group::Replication | Group::Break | Group::Trouble)) }
             if let Some(failed) = failed { <p class="status-line failed-here">{ dot(Mark::Warn) }{ failed }</p> }
             if let ObjectRef::Host(host) = object { <drives::Drives {host} /> }
             { draw(|group| matches!(group, Group::Break | Group::Trouble)) }
             <div>{ for view.member.map(|nic| props.traffic.emit(nic)) }</div>
-            <>{ for below }</>
+            <>{ for below.into_iter().flatten() }</>
             if !waiting.is_empty() { { paused_notice(&lab) } }
         </>
     }

@@ -30,6 +30,8 @@ pub(crate) struct Details {
     pub mark: Mark,
     /// The word for it.
     pub state: String,
+    /// What matters about it now. With this, the properties can be folded away.
+    pub summary: Option<String>,
     /// Name and value.
     pub properties: Vec<(&'static str, String)>,
     pub lists: Vec<Links>,
@@ -46,6 +48,7 @@ impl Details {
             name: name.to_string(),
             mark: Mark::Off,
             state: String::new(),
+            summary: None,
             properties: Vec::new(),
             lists: Vec::new(),
             member: None,
@@ -59,6 +62,7 @@ pub(crate) fn details(session: &Session, object: ObjectRef) -> Option<Details> {
     let mut details = object.is_in(world).then(|| of_object(world, object))??;
     let (mark, word) = state_of(session, object);
     (details.mark, details.state) = (mark, capitalize(word));
+    details.summary = super::summary::of(world, object);
     let cluster = object.cluster(world).map(ObjectRef::Cluster).filter(|cluster| *cluster != object);
     details.cluster = cluster.and_then(|cluster| Some((cluster, cluster.name(world)?.to_string())));
     if world.is_converged() {

@@ -7,12 +7,11 @@ use lab_world::World;
 use yew::prelude::*;
 
 use super::buttons::{button, fold, section};
-use super::fix::{Fix, fix};
 use crate::state::actions::group::Group;
 use crate::state::actions::setup::{more_actions, set_up, wizards};
-use crate::state::actions::{self, ActionState};
-use crate::state::controls::{wizard_button, wizard_buttons};
-use crate::state::lab::{Lab, reason, use_lab, use_lab_cached};
+use crate::state::actions::{self, ActionState, fix};
+use crate::state::controls::wizard_buttons;
+use crate::state::lab::{Lab, use_lab, use_lab_cached};
 use crate::state::object::ObjectRef;
 use crate::state::store::Store;
 use crate::state::ui::UiState;
@@ -24,15 +23,12 @@ pub(crate) struct MoreActionsProps {
 }
 
 /// Every refused action, also those from above, because there is room here for the reason and the fix.
-fn refused_actions(lab: &Lab, object: &ObjectRef) -> Vec<(ActionState, Option<Fix>)> {
+fn refused_actions(lab: &Lab, object: &ObjectRef) -> Vec<ActionState> {
     let world = &*object.in_focus(lab.session.world());
     let repairs = actions::actions(world, *object).into_iter().filter(|action| action.group == Group::Repair);
-    let below = repairs.chain(more_actions(world, *object)).map(|action| ActionState::of(lab, action));
-    let with_fix = |state: ActionState| {
-        let fix = fix(world, state.refused.as_ref()?, &state.action.command, *object);
-        Some((state, fix))
-    };
-    actions::states(lab, *object).into_iter().chain(below).filter_map(with_fix).collect()
+    let below =
+        repairs.chain(more_actions(world, *object)).map(|action| ActionState::of(lab, Some(*object), action));
+    actions::states(lab, *object).into_iter().chain(below).filter(|it| it.refused.is_some()).collect()
 }
 
 fn warnings(world: &World, members: &[HostId]) -> Vec<(String, String)> {
@@ -96,7 +92,7 @@ pub(crate) fn MoreActions(props: &MoreActionsProps) -> Html {
     let leading = (has_placement || !wizards.is_empty()).then(|| {
         html! { <>{ wizard_buttons(&ui, &wizards, Some(object)) } if has_placement { { placement_button(&ui) } }</> }
     });
-    let rows = || refused.iter().map(|(state, fix)| refused_row(state, fix.as_ref(), &lab, &ui)).collect();
+    let rows = || refused.iter().map(|state| refused_row(state, &lab, &ui)).collect();
     html! {
         <>
             if !facts.is_empty() {
@@ -109,16 +105,15 @@ pub(crate) fn MoreActions(props: &MoreActionsProps) -> Html {
     }
 }
 
-fn refused_row(state: &ActionState, fix: Option<&Fix>, lab: &Store<Lab>, ui: &Store<UiState>) -> Html {
-    let why = state.refused.as_ref().map(reason).map(|reason| format!("{} {}", reason.fact, reason.remedy));
+fn refused_row(state: &ActionState, lab: &Store<Lab>, ui: &Store<UiState>) -> Html {
+    let why = state.reason.as_ref().map(|reason| format!("{} {}", reason.fact, reason.remedy));
+    let fix = state.reason.as_ref().and_then(|reason| reason.fix.clone());
+    let fix = fix.map(|it| Button::text(it.label(), Callback::from(move |()| fix::apply(it.clone()))));
     html! {
         <div class="refused-offer">
             { button(state, lab, ui) }
             <p class="quiet small">{ why }</p>
-            { for fix.map(|fix| match fix {
-                Fix::Do(action) => button(&ActionState { action: action.clone(), refused: None }, lab, ui),
-                Fix::Wizard(request) => wizard_button(ui, *request),
-            }) }
+            { for fix.map(Button::html) }
         </div>
     }
 }

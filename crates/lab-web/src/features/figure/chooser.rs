@@ -82,7 +82,7 @@ impl Job for Starting {
 
     fn finish(self: Box<Self>) {
         let onfailure = Callback::from(|why: String| {
-            let reason = Reason { fact: why.into(), remedy: "".into() };
+            let reason = Reason::new(why, "");
             current_page().iter().for_each(|page| page.ui.write(|ui| ui.refuse(&reason)));
         });
         match self.built.expect("the job is done") {

@@ -152,7 +152,7 @@ fn start_computation(store: Store<Player>, is_working: Rc<Cell<bool>>) -> Slices
 fn on_key(event: &KeyboardEvent, store: &Store<Player>, onleave: &Callback<bool>) {
     let target: Element = event.target_unchecked_into();
     let is_on = |selector| target.closest(selector).is_ok_and(|found| found.is_some());
-    let is_free = !is_on("select, input:not(.figure-scrubber)");
+    let is_free = !is_on("select, input:not(.track-thumb)");
     let is_forward = match event.key().as_str() {
         _ if is_on("dialog") || event.ctrl_key() || event.alt_key() || event.meta_key() => return,
         "PageDown" => true,

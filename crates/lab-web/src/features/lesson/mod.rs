@@ -140,5 +140,5 @@ fn last_commands(lab: &Lab) -> Vec<String> {
 }
 
 fn to_reason(error: impl std::fmt::Display) -> Reason {
-    Reason { fact: error.to_string().into(), remedy: "".into() }
+    Reason::new(error.to_string(), "")
 }

@@ -147,7 +147,7 @@ impl CardSource for PreviewState {
     }
 
     fn notice(&self, lab: &Lab) -> Html {
-        if let Some((Reason { fact, remedy }, onretry)) = self.failure.borrow().clone() {
+        if let Some((Reason { fact, remedy, .. }, onretry)) = self.failure.borrow().clone() {
             return html! {
                 <div class="lesson-note is-warn stack" role="alert">
                     <p>{ fact }{ " " }{ remedy }</p>
@@ -189,7 +189,7 @@ impl LessonHandle for PreviewState {
     }
 
     fn link(&self, _: &Session) -> Result<String, Reason> {
-        Err(Reason { fact: STILL_LOADING.into(), remedy: "Try again in a moment.".into() })
+        Err(Reason::new(STILL_LOADING, "Try again in a moment."))
     }
 
     fn score(&self, _: &Session) -> Option<Score> {

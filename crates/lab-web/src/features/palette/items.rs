@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use crate::state::actions::setup::more_actions;
 use crate::state::actions::{ActionState, actions, gestures};
-use crate::state::lab::{Lab, reason};
+use crate::state::lab::Lab;
 use crate::state::object::ObjectRef;
 use crate::state::ui::{Part, PauseOn, Theme, UiState};
 use crate::state::wizards::WizardRequest;
@@ -74,13 +74,13 @@ impl MenuItem {
         MenuItem { label: label.into(), note: note.into(), refused: None, breaks: false, effect }
     }
 
-    pub(super) fn of(ActionState { action, refused }: ActionState) -> MenuItem {
+    pub(super) fn of(ActionState { action, reason, .. }: ActionState) -> MenuItem {
         let item = MenuItem::new(
             action.label,
             "",
             action.gesture.map_or(Effect::Do(action.command), Effect::Perform),
         );
-        MenuItem { refused: refused.as_ref().map(reason), breaks: action.breaks, ..item }
+        MenuItem { refused: reason, breaks: action.breaks, ..item }
     }
 }
 
@@ -88,7 +88,8 @@ impl MenuItem {
 pub(super) fn of_object(lab: &Lab, object: ObjectRef) -> Vec<MenuItem> {
     let world = lab.session.world();
     let all = actions(world, object).into_iter().chain(more_actions(world, object));
-    let all: Vec<MenuItem> = all.map(|action| MenuItem::of(ActionState::of(lab, action))).collect();
+    let all: Vec<MenuItem> =
+        all.map(|action| MenuItem::of(ActionState::of(lab, Some(object), action))).collect();
     let (can, cannot): (Vec<MenuItem>, Vec<MenuItem>) =
         all.into_iter().partition(|item| item.refused.is_none());
     can.into_iter().chain(cannot).collect()

@@ -57,7 +57,7 @@ fn blocks(lab: &Lab, key: &AttrValue) -> Vec<Block> {
 fn states_of_drive(lab: &Lab, key: &str) -> Vec<ActionState> {
     let world = lab.session.world();
     let named = world.drives().filter(|it| key.strip_prefix("drive-") == Some(&it.id.serial_number()));
-    named.flat_map(|it| drives::of_drive(world, it)).map(|it| ActionState::of(lab, it)).collect()
+    named.flat_map(|it| drives::of_drive(world, it)).map(|it| ActionState::of(lab, None, it)).collect()
 }
 
 fn wizard_items(world: &World, object: ObjectRef) -> impl Iterator<Item = MenuItem> {

@@ -123,9 +123,11 @@ pub(super) fn seek_item(lab: &Lab, typed: &str) -> Option<MenuItem> {
     };
     let time = SimTime::from_nanos(nanos);
     let (origin, end) = (lab.session.origin(), lab.session.horizon());
-    let refused = (time < origin || time > end).then(|| Reason {
-        fact: format!("This run goes from {} to {}.", clock(origin), clock(end)).into(),
-        remedy: if time < origin { "Enter a later time." } else { "Let more time pass." }.into(),
+    let refused = (time < origin || time > end).then(|| {
+        Reason::new(
+            format!("This run goes from {} to {}.", clock(origin), clock(end)),
+            if time < origin { "Enter a later time." } else { "Let more time pass." },
+        )
     });
     Some(MenuItem {
         refused,
@@ -143,5 +145,5 @@ fn clock_nanos(word: &str) -> Option<u64> {
 }
 
 fn refusal(fact: &'static str) -> Reason {
-    Reason { fact: fact.into(), remedy: "".into() }
+    Reason::new(fact, "")
 }

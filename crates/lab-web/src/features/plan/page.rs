@@ -132,7 +132,7 @@ fn progress(plan: &Plan) -> Html {
 
 fn tools(plan: &Plan) -> Html {
     let refusal = |is_refused: bool, fact: &'static str, remedy: &'static str| {
-        is_refused.then(|| Reason { fact: fact.into(), remedy: remedy.into() })
+        is_refused.then(|| Reason::new(fact, remedy))
     };
     let undo = Button {
         icon: Some(Icon::Undo),

@@ -111,8 +111,7 @@ fn rename_row(
             let Some(input) = field.cast::<HtmlInputElement>() else { return };
             let new = input.value().trim().to_owned();
             if new.is_empty() {
-                let fact = "A branch needs a name.".into();
-                return renamed.set(Some((old.clone(), Some(Reason { fact, remedy: "".into() }))));
+                return renamed.set(Some((old.clone(), Some(Reason::new("A branch needs a name.", "")))));
             }
             let done = store.write(|lab| lab.rename_branch(&old, &new));
             renamed.set(done.err().map(|reason| (old.clone(), Some(reason))));

@@ -4,6 +4,7 @@ mod branches;
 mod event_diff;
 mod labels;
 mod marks;
+mod outages;
 pub(crate) mod slider;
 
 use yew::prelude::*;
@@ -36,8 +37,7 @@ pub(crate) fn Timeline() -> Html {
         })
     };
     let next = Button { icon: Some(Icon::Step), key_hint: Some("N"), ..Button::text("Next event", next) };
-    let is_latest =
-        (!is_rewound).then(|| Reason { fact: "This is the latest moment.".into(), remedy: "".into() });
+    let is_latest = (!is_rewound).then(|| Reason::new("This is the latest moment.", ""));
     let to_end = Button {
         icon: Some(Icon::Redo),
         refused: is_latest,

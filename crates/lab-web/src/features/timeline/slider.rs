@@ -1,24 +1,24 @@
 //! The time slider under the picture, with its marks.
 
 use lab_kernel::{SimDuration, SimTime};
+use lab_view::availability::Ledger;
 use lab_view::text::clock;
 use yew::prelude::*;
 
 use super::labels::{self, INDENT, Tick};
 use super::marks::{Kind, Mark, Marks};
+use super::outages;
 use crate::platform::pump::throttle;
 use crate::state::lab::{CommandMark, Lab, use_lab};
 use crate::state::seek;
 use crate::state::store::Store;
 use crate::state::view_model::is_large;
 use crate::widget::button::Button;
-use crate::widget::form::value;
 use crate::widget::icon::Icon;
 use crate::widget::measure::use_size;
+use crate::widget::track::{LABEL_Y, Track};
 
 const TOOLTIP_LINES: usize = 5;
-/// As in the style sheet.
-const THUMB_RADIUS: i32 = 8;
 
 /// While time runs, the slider is drawn twice a second, and in a large lab once.
 fn redraw_key(lab: &Lab, (): &()) -> (CommandMark, Option<(u64, SimTime)>, u64) {
@@ -32,6 +32,7 @@ pub(crate) fn TimeSlider() -> Html {
     let store = use_context::<Store<Lab>>().expect("the page provides the lab");
     use_lab((), redraw_key);
     let (cache, strip) = (use_mut_ref(Marks::default), use_node_ref());
+    let ledger = use_mut_ref(Ledger::default);
     let width = use_size(&strip).0;
     let (origin, now, end) =
         store.read(|lab| (lab.session.origin(), lab.session.now(), lab.session.horizon()));
@@ -44,17 +45,34 @@ pub(crate) fn TimeSlider() -> Html {
     // Screen readers cannot see the labels, so the slider speaks the one that it is on.
     let here = marks.iter().filter(|mark| mark.time == now).min_by_key(|mark| mark.kind);
     let spoken = here.map_or_else(|| clock(now), |mark| format!("{}, {}", clock(now), mark.label()));
-    let oninput = {
+    let onscrub = {
         let store = store.clone();
-        Callback::from(move |event: InputEvent| {
-            if let Ok(ms) = value(&event).parse() {
-                // The slider counts whole milliseconds, but its end is the exact end of the branch.
-                let is_end = ms >= end.since(origin).as_millis();
-                go_to(&store, |lab| {
-                    if is_end { lab.session.horizon() } else { origin + SimDuration::from_millis(ms) }
-                });
-            }
+        Callback::from(move |ms: u64| {
+            // The slider counts whole milliseconds, but its end is the exact end of the branch.
+            let is_end = ms >= end.since(origin).as_millis();
+            go_to(
+                &store,
+                |lab| if is_end { lab.session.horizon() } else { origin + SimDuration::from_millis(ms) },
+            );
         })
+    };
+    let track = Track {
+        way: strip,
+        id: Some("timeline-range"),
+        label: "Moment",
+        spoken: Some(spoken),
+        place: ms(now),
+        end: ms(end).max(1),
+        thumb_x: x_at(now),
+        stretches: store
+            .read(|lab| outages::stretches(&mut ledger.borrow_mut(), &lab.session, width as i32, &x_at)),
+        marks: html! {
+            <g class="time-marks">
+                { for ticks.iter().map(|it| render_tick(it, now, &store)) }
+                if marks.is_empty() { <text y={LABEL_Y}>{ "Drag to go back in time" }</text> }
+            </g>
+        },
+        onscrub,
     };
     let jump = |label: &'static str, class, goal: fn(&Lab, &[Mark]) -> SimTime| {
         let (store, cache) = (store.clone(), cache.clone());
@@ -64,16 +82,7 @@ pub(crate) fn TimeSlider() -> Html {
     html! {
         <div class="time-slider" role="group" aria-label="Timeline">
             { jump("Previous mark", "is-back", previous_mark) }
-            <div class="time-track">
-                <input id="timeline-range" type="range" aria-label="Moment" aria-valuetext={spoken} title="Drag to go back in time"
-                    min="0" max={ms(end).max(1).to_string()} step="1" value={ms(now).to_string()} {oninput} />
-                <div class="time-marks" ref={strip} aria-hidden="true">
-                    <svg>
-                        { for ticks.iter().map(|it| render_tick(it, now, x_at(now), &store)) }
-                        if marks.is_empty() { <text y="11">{ "Timeline: drag to go back in time" }</text> }
-                    </svg>
-                </div>
-            </div>
+            { track.html() }
             { jump("Next mark", "", next_mark) }
         </div>
     }
@@ -93,7 +102,7 @@ fn next_mark(lab: &Lab, marks: &[Mark]) -> SimTime {
     mark.map_or(lab.session.horizon(), |mark| mark.time)
 }
 
-fn render_tick(tick: &Tick<'_>, now: SimTime, thumb_x: i32, store: &Store<Lab>) -> Html {
+fn render_tick(tick: &Tick<'_>, now: SimTime, store: &Store<Lab>) -> Html {
     let (store, time, x) = (store.clone(), tick.main.time, tick.x);
     let onclick = Callback::from(move |_: MouseEvent| go_to(&store, |_| time));
     let kind = match tick.main.kind {
@@ -101,17 +110,16 @@ fn render_tick(tick: &Tick<'_>, now: SimTime, thumb_x: i32, store: &Store<Lab>) 
         Kind::Failure | Kind::Error => "is-failure",
         Kind::Recovery => "is-recovery",
     };
-    let is_at_thumb = (x - thumb_x).abs() <= THUMB_RADIUS;
-    let top = if tick.label.is_some() { 1 } else { 15 };
+    let height = if tick.label.is_some() { 16 } else { 6 };
     let label = tick.label.as_ref().map(|label| {
         let (at, anchor) =
             if label.right > x { (label.left + INDENT, "start") } else { (label.right - INDENT, "end") };
-        html! { <text x={at.to_string()} y="11" text-anchor={anchor}>{ &label.text }</text> }
+        html! { <text x={at.to_string()} y={LABEL_Y} text-anchor={anchor}>{ &label.text }</text> }
     });
     html! {
-        <g class={classes!(kind, (time > now).then_some("is-ahead"), is_at_thumb.then_some("is-at-thumb"))} {onclick}>
+        <g class={classes!(kind, (time > now).then_some("is-ahead"))} {onclick}>
             <title>{ tooltip(tick.marks) }</title>
-            <rect x={(x - 1).to_string()} y={top.to_string()} width="2" height={(22 - top).to_string()} />
+            <rect x={(x - 1).to_string()} y="19" width="2" height={height.to_string()} />
             { label }
         </g>
     }

@@ -19,5 +19,5 @@ pub(crate) use view::WizardView;
 /// See [`crate::state::wizards::ObstacleCheck`].
 pub(crate) fn obstacle(name: &str, session: &Session) -> Option<Reason> {
     let problem = lab_wizard::named(name)?.obstacle(session)?;
-    Some(Reason { fact: problem.fact.into(), remedy: problem.remedy.into() })
+    Some(Reason::new(problem.fact, problem.remedy))
 }

@@ -13,7 +13,7 @@ const OUTCOMES: [(Outcome, Mark, &str); 4] = [
     (Outcome::Success, Mark::Ok, "passed"),
 ];
 
-pub(super) fn count(findings: &[Finding], outcome: Outcome) -> usize {
+fn count(findings: &[Finding], outcome: Outcome) -> usize {
     findings.iter().filter(|finding| finding.outcome == outcome).count()
 }
 

@@ -333,7 +333,7 @@ fn render_summary(page: &Rc<Page>, place: &UseStateHandle<Place>) -> Html {
 
 /// Disables a button without removing it.
 fn disabled_if(is_off: bool, why: &'static str) -> Option<Reason> {
-    is_off.then(|| Reason { fact: why.into(), remedy: "".into() })
+    is_off.then(|| Reason::new(why, ""))
 }
 
 fn progress_html(progress: &Progress, all: usize, stop: &Rc<Cell<bool>>) -> Html {

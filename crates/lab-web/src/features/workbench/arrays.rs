@@ -2,7 +2,7 @@
 
 use std::cmp::Ordering;
 
-use lab_workbench::picture::{ArrayCard, Stage, Way};
+use lab_workbench::picture::{ArrayCard, HostCard, Stage, Way};
 use yew::prelude::*;
 
 use super::tiles::Painter;
@@ -20,10 +20,27 @@ impl Painter<'_> {
             <div key={part.key()} class="rack-row">
                 { self.uplinks(course) }
                 <div class={classes!("array-card", self.light(part))} data-drop={part.key()} role="group" aria-label={array.tile.name.clone()}>
-                    { self.heading(&array.tile, "array-name") }
+                    <div class="array-head">
+                        { self.heading(&array.tile, "array-name") }
+                        if !array.ways.is_empty() { { self.hosts_to_drop_on() } }
+                    </div>
                     if array.ways.is_empty() { <p class="quiet small">{ "This array has no disks yet. Drop a LUN here." }</p> }
                     <div class="lun-ways">{ for array.ways.iter().map(|way| self.way(way)) }</div>
                 </div>
+            </div>
+        }
+    }
+
+    /// The hosts themselves are often scrolled out of view. Keyboards use the menu of the LUN.
+    fn hosts_to_drop_on(&self) -> Html {
+        let host = |host: &HostCard| {
+            let part = host.tile.part;
+            html! { <span class={classes!("drop-host", self.light(part))} data-drop={part.key()}>{ &host.tile.name }</span> }
+        };
+        html! {
+            <div class="drop-hosts" aria-hidden="true">
+                if self.view.picture.hosts().next().is_some() { { "Drag a LUN onto a host:" } }
+                { for self.view.picture.hosts().map(host) }
             </div>
         }
     }

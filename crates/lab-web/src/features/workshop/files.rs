@@ -173,10 +173,7 @@ fn render_outputs(
         ),
     };
     // A second job would cancel the first.
-    let refused = is_busy.then(|| Reason {
-        fact: "Another file is being prepared.".into(),
-        remedy: "Wait until it is saved.".into(),
-    });
+    let refused = is_busy.then(|| Reason::new("Another file is being prepared.", "Wait until it is saved."));
     let button = |label: &'static str, onpress, refused| {
         Button { icon: Some(Icon::Export), refused, ..Button::text(label, onpress) }.html()
     };

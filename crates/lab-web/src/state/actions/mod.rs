@@ -3,6 +3,7 @@
 
 pub(crate) mod drives;
 mod failures;
+pub(crate) mod fix;
 pub(crate) mod gestures;
 pub(crate) mod group;
 mod operations;
@@ -22,6 +23,7 @@ use self::group::Group;
 use self::repairs::{is_own, repairs};
 use super::lab::Lab;
 use super::object::ObjectRef;
+use crate::widget::button::Reason;
 
 /// Further repairs are folded.
 const MAX_REPAIRS: usize = 4;
@@ -78,10 +80,12 @@ pub(crate) struct ActionState {
     pub action: Action,
     /// Why the action is unavailable now.
     pub refused: Option<Refusal>,
+    /// The refusal as the page shows it.
+    pub reason: Option<Reason>,
 }
 
 impl ActionState {
-    pub(crate) fn of(lab: &Lab, action: Action) -> ActionState {
+    pub(crate) fn of(lab: &Lab, object: Option<ObjectRef>, action: Action) -> ActionState {
         let lost = || {
             upkeep::check_storage(lab.session.world(), &action.command).err().filter(|_| lab.lesson.is_none())
         };
@@ -91,7 +95,8 @@ impl ActionState {
             .cloned()
             .or_else(|| lab.session.admit(&action.command).err())
             .or_else(lost);
-        ActionState { refused, action }
+        let reason = refused.as_ref().map(|it| lab.reason_with_fix(it, &action.command, object));
+        ActionState { refused, reason, action }
     }
 }
 
@@ -100,7 +105,7 @@ impl ActionState {
 pub(crate) fn states(lab: &Lab, object: ObjectRef) -> Vec<ActionState> {
     let mut buttons: Vec<ActionState> = Vec::new();
     for action in list_actions(lab.session.world(), object, lab.lesson.is_some()) {
-        let mut state = ActionState::of(lab, action);
+        let mut state = ActionState::of(lab, Some(object), action);
         if state.action.group == Group::Repair {
             state.action.is_folded |= buttons.len() >= MAX_REPAIRS;
             buttons.extend(state.refused.is_none().then_some(state));

@@ -130,8 +130,9 @@ fn can_replicate(world: &World, vm: VmId) -> bool {
 
 /// The actions of [`more_actions`] that are available now.
 pub(crate) fn set_up(lab: &Lab, object: ObjectRef) -> Section {
-    let all =
-        more_actions(lab.session.world(), object).into_iter().map(|action| ActionState::of(lab, action));
+    let all = more_actions(lab.session.world(), object)
+        .into_iter()
+        .map(|action| ActionState::of(lab, Some(object), action));
     let (folded, shown) =
         all.filter(|state| state.refused.is_none()).partition(|state| state.action.is_folded);
     Section { group: Group::SetUp, shown, folded }

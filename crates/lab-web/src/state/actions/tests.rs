@@ -249,7 +249,7 @@ fn a_checkpoint_on_lost_storage_is_refused_with_the_reason() {
         .into_iter()
         .find(|it| it.label == "Take a checkpoint");
     assert_eq!(
-        offer.and_then(|it| ActionState::of(&lab, it).refused).map(|it| it.code()),
+        offer.and_then(|it| ActionState::of(&lab, None, it).refused).map(|it| it.code()),
         Some("StorageLost")
     );
 }

@@ -11,9 +11,7 @@ use crate::widget::button::Reason;
 pub(crate) type Resolving = Pin<Box<dyn Future<Output = Result<String, Reason>>>>;
 
 pub(crate) fn resolve(fragment: String) -> Resolving {
-    Box::pin(
-        async move { link_of(&fragment).await.map_err(|why| Reason { fact: why.into(), remedy: "".into() }) },
-    )
+    Box::pin(async move { link_of(&fragment).await.map_err(|why| Reason::new(why, "")) })
 }
 
 async fn link_of(fragment: &str) -> Result<String, String> {

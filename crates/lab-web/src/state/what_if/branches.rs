@@ -206,7 +206,7 @@ impl Lab {
 }
 
 pub(crate) fn branch_refusal(error: &BranchError) -> Reason {
-    Reason { fact: error.to_string().into(), remedy: "".into() }
+    Reason::new(error.to_string(), "")
 }
 
 /// Plays a branch on from its end until it is calm, and makes it the compared branch.

@@ -140,7 +140,7 @@ impl Lab {
         self.undo_played_run();
         let matrix = self.exploration.matrix.clone();
         let Some(matrix) = matrix.filter(|matrix| self.is_current(matrix)) else {
-            return Err(Reason { fact: CHANGED.into(), remedy: COMPUTE_AGAIN.into() });
+            return Err(Reason::new(CHANGED, COMPUTE_AGAIN));
         };
         self.is_running = false;
         let before = self.session.played();
