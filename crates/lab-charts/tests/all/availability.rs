@@ -128,7 +128,7 @@ fn only_the_worst_vms_are_drawn_but_the_table_lists_all() {
 
 #[test]
 fn the_readout_names_the_cause_under_the_pointer() {
-    let rows = vec![row("VM1", &[(DETECTION, 620, 640)])];
+    let rows = vec![row("VM1", &[(DETECTION, 6_200, 6_400)])];
     let spec =
         Availability { start_ns: 600 * SECOND, end_ns: 660 * SECOND, cluster: None, rows, ..host_lost() };
     let spec = Spec::Availability(spec);

@@ -52,7 +52,8 @@ pub(super) fn present_state(session: &Session) -> Summary {
         (false, 0) => Mark::Off,
         (false, _) => Mark::Ok,
     };
-    let detail = trouble.unwrap_or("The result of each command appears here.");
+    let detail =
+        trouble.unwrap_or("Select a host or a VM to act on it. The result of each command appears here.");
     Summary { event, ..Summary::new(mark, headline, detail) }
 }
 

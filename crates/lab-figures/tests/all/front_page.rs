@@ -11,15 +11,15 @@ use crate::open;
 const MARKS: (&str, &str) =
     ("<nav class=\"questions\" aria-label=\"Figures\">\n", "</nav>\n<ul class=\"doors\">");
 /// The top of a sheet that a card shows.
-const SHOWN: (i32, i32) = (300, 190);
+const SHOWN: (i32, i32) = (372, 236);
 
 /// The question of each figure, the setting that is drawn, the place in its run in percent, and the height of its sheet.
 const CARDS: [(&str, &str, u32, i32); 5] = [
-    ("How does a running VM move?", "figure-migration", 14, 380),
-    ("Which side wins a split?", "figure-quorum&cut=2", 100, 320),
-    ("How long do users wait after a failure?", "figure-failover", 100, 388),
-    ("What if two hosts write to one disk?", "figure-shared-disk&sharing=csv", 100, 280),
-    ("What does a fire cost?", "figure-two-sites", 100, 500),
+    ("How does a running VM move?", "figure-migration", 14, 470),
+    ("Which side wins a split?", "figure-quorum&cut=2", 100, 400),
+    ("How long do users wait after a failure?", "figure-failover", 100, 480),
+    ("What if two hosts write to one disk?", "figure-shared-disk&sharing=csv", 100, 300),
+    ("What does a fire cost?", "figure-two-sites", 100, 620),
 ];
 
 #[test]
@@ -29,9 +29,9 @@ fn front_page_cards_match_the_drawings_of_the_figures() {
         player.scrub(player.place() * percent / 100);
         let sheet = player.draw((SHOWN.0, height)).expect("it has played");
         let shapes = sheet.svg().split_once('>').expect("it begins with a tag").1.to_owned();
-        let (name, (width, height)) = (player.figure().about().name, SHOWN);
+        let (address, (width, height)) = (setting.replace('&', "&amp;"), SHOWN);
         format!(
-            r##"<a class="question" href="#figure-{name}"><span class="diagram" aria-hidden="true"><svg viewBox="0 0 {width} {height}">{shapes}</span><span>{question}</span></a>"##
+            r##"<a class="question" href="#{address}"><span class="diagram" aria-hidden="true"><svg viewBox="0 0 {width} {height}">{shapes}</span><span>{question}</span></a>"##
         ) + "\n"
     };
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../index.html");

@@ -205,7 +205,8 @@ fn place_between(room: Rect, width: i32, cables: &[Rect]) -> Option<Rect> {
 fn draw_pill(boundary: &Boundary, needs_name: bool, room: Rect, cables: &[Rect]) -> Item {
     let (all, mark) = (label_variants(boundary, needs_name), boundary.label.mark);
     let says_enough = |it: &&Wording<'_>| {
-        (!needs_name || !it.name.is_empty()) && (mark == Mark::Ok || it.verdict == boundary.verdict)
+        (!needs_name || !it.name.is_empty())
+            && (mark == Mark::Ok || (it.note, it.verdict) == (all[0].note, all[0].verdict))
     };
     let placed = |wording: &Wording<'_>, cables: &[Rect]| place_between(room, wording.width(), cables);
     let (wording, place) = (all.iter().filter(says_enough).find_map(|it| Some((*it, placed(it, cables)?))))

@@ -62,7 +62,9 @@ pub(super) fn draw(canvas: &mut Canvas, plan: &Plan<'_>, place: &HostPlace<'_>) 
     let above_pages = Rect { height: room.height - for_pages, ..room };
     let spare = above_pages.height - vms::least_height(plan, host);
     // Above drives, a gauge that does not say "Memory" would be read as theirs.
-    let wants_gauge = pages.is_none() && (plan.bay == 0 || room.width >= NAMED_GAUGE);
+    let shows_names = |height| vms::has_room_for_names(Rect { height, ..room }, host.vms.len());
+    let would_crowd_vms = shows_names(room.height) && !shows_names(room.height - GAUGE);
+    let wants_gauge = pages.is_none() && !would_crowd_vms && (plan.bay == 0 || room.width >= NAMED_GAUGE);
     let for_footer = draw_footer(&mut item, host, above_pages.moved((-rect.x, -rect.y)), spare, wants_gauge);
     canvas.add(Depth::Machine, item);
     vms::draw(canvas, plan, place, Rect { height: above_pages.height - for_footer, ..room });

@@ -13,7 +13,7 @@ use crate::scene::{Array, Disk, Label, Scene};
 
 const PAD: i32 = 7;
 const NARROWEST_DISK: i32 = 118;
-const WIDEST_DISK: i32 = 200;
+const WIDEST_DISK: i32 = 216;
 /// A narrower array has its name above one disk, and not beside its disks.
 const NARROWEST_BESIDE: i32 = 270;
 const NARROWEST_ARRAY: i32 = 104;

@@ -54,6 +54,11 @@ pub(super) fn height_for(count: i32, width: i32) -> i32 {
     (count + columns - 1) / columns * (TALL_ROW + GAP)
 }
 
+/// Whether each of so many VMs gets a slot that is wide enough for a usual name.
+pub(super) fn has_room_for_names(room: Rect, count: usize) -> bool {
+    vm_slots(room, LOW_ROW, (room.width + GAP) / (NARROWEST_WITH_NOTE + GAP)).len() >= count
+}
+
 /// What the other parts of a host leave to its VMs.
 pub(super) fn least_height(plan: &Plan<'_>, host: &Host) -> i32 {
     let in_bands = host.vms.iter().filter(|vm| plan.has_bands && vm.guest_group.is_some()).count();

@@ -257,7 +257,7 @@ fn no_cable_is_drawn_over_the_label_of_a_cluster() {
         let [scene, _] = scenes(&play(script));
         for drawing in FRAMES.map(|frame| draw(&scene, frame)) {
             let has = |class| move |item: &Item| item.classes.contains(&class);
-            let last_cable = drawing.items.iter().rposition(has("d-cable"));
+            let last_cable = drawing.items.iter().rposition(|it| has("d-cable")(it) || has("d-bundle")(it));
             let first_pill = drawing.items.iter().position(has("d-pill"));
             let is_wired = drawing.items.iter().all(|it| !has("d-trunk")(it));
             assert!(!is_wired || first_pill.is_none() || last_cable < first_pill, "{name}");

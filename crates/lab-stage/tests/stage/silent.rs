@@ -2,7 +2,7 @@
 
 use lab_session::Session;
 use lab_stage::build::{Focus, scene};
-use lab_stage::drawing::{Drawing, Item, Rect, Shape};
+use lab_stage::drawing::{Drawing, Item, Shape};
 use lab_stage::layout::draw;
 use lab_stage::scene::spaces::Space;
 use lab_stage::scene::{FlowKind, Layer, Scene, Vote};
@@ -10,7 +10,7 @@ use lab_view::mark::Mark;
 
 use crate::consistency::check_references;
 use crate::layout::{FRAMES, faults, scenes};
-use crate::situations::{SITUATIONS, play, run, situation};
+use crate::situations::{play, run, situation};
 
 const LAPTOP: (i32, i32) = FRAMES[0];
 const SPLIT: &str =
@@ -94,36 +94,6 @@ fn a_guest_cluster_shows_its_name_its_service_and_its_files() {
 
     run(&mut session, "Wait-Lab 1m");
     assert_eq!(services(&build_scene(&session))[0], Some(("APP1".to_owned(), Mark::Ok)));
-}
-
-#[test]
-fn cables_cross_a_cluster_label_only_between_its_words() {
-    let spaces = (2..=6).map(|nodes| format!("Use-LabPreset s2d -Nodes {nodes}; Stop-LabHost N2 -TurnOff"));
-    for script in SITUATIONS[..12].iter().map(|it| it.1.to_owned()).chain(spaces) {
-        let scene = build_scene(&play(&script));
-        for drawing in [FRAMES[0], FRAMES[1], FRAMES[3]].map(|frame| draw(&scene, frame)) {
-            let is_cable =
-                |item: &&Item| item.classes.contains(&"d-cable") || item.classes.contains(&"d-bundle");
-            let at = drawing.items.iter().position(|item| item.classes.contains(&"d-pill")).unwrap();
-            if with_class(&drawing, "d-trunk").next().is_some() {
-                continue;
-            }
-            assert_eq!(drawing.items[..at].iter().find(is_cable), None, "{script}");
-            let pill = &drawing.items[at];
-            // The target of a cable has the cable in its middle.
-            let targets = drawing.items.iter().filter(is_cable).filter_map(Item::place);
-            for target in targets.filter(|it| it.y < pill.origin.1 + 60) {
-                let cable = Rect::new(target.centre().0 - 3, 0, 6, drawing.size.1);
-                let middle = pill.place().unwrap().centre().0;
-                assert!((middle - target.centre().0).abs() > 8, "{script}: a click selects the cable");
-                assert!(
-                    pill.claims().skip(1).all(|text| !text.overlaps(cable)),
-                    "{script}: {}",
-                    item_text(pill)
-                );
-            }
-        }
-    }
 }
 
 #[test]

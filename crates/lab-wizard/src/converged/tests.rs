@@ -53,7 +53,7 @@ fn b2_t6_bandwidth_forecast_is_accurate_before_and_after_a_switch_fails() {
         play(&mut session, "converged", None, &[("members", members)]);
         assert_eq!(smb_channel_count(&session, 1), 2);
         assert!(row[1].starts_with(&guaranteed_in_chart(&session)));
-        run(&mut session, "Invoke-LabFault SwitchDown Switch1");
+        run(&mut session, "Invoke-LabFault NetworkDown Switch1");
         assert!(after.starts_with(&guaranteed_in_chart(&session)));
     }
 }

@@ -2,7 +2,7 @@
 
 use lab_kernel::SimDuration;
 use lab_session::{Session, Start};
-use lab_units::{HostId, LunId, NetworkId, VmId, WindowsVersion};
+use lab_units::{HostId, LunId, VmId, WindowsVersion};
 use lab_world::preset::{Preset, WitnessKind};
 use lab_world::state::InstanceState;
 use lab_world::{Command, Refusal};
@@ -197,7 +197,8 @@ fn a_physical_switch_can_lose_power_and_a_virtual_adapter_has_no_cable() {
     let preset = Preset::Spaces { nodes: 2, witness: WitnessKind::Cloud, version, is_bare: false };
     let session = Session::new(Start { preset, seed: 1 });
     let world = session.world();
-    let switch = actions::toggle(world, ObjectRef::Network(NetworkId(2))).expect("a switch can fail");
+    let (switch, _) = world.networks.iter().find(|(_, it)| it.name.is("Switch1")).expect("the lab has it");
+    let switch = actions::toggle(world, ObjectRef::Network(switch)).expect("a switch can fail");
     assert_eq!(switch.label, "Cut power to Switch1");
     let (nic, _) = world.nics.iter().find(|(_, it)| it.name.is("vEthernet (SMB1)")).expect("N1 has one");
     assert_eq!(actions::actions(world, ObjectRef::Cable(nic))[0].label, "Disable vEthernet (SMB1) of N1");

@@ -15,6 +15,7 @@ use crate::state::lab::{Lab, use_lab, use_lab_cached};
 use crate::state::object::ObjectRef;
 use crate::state::store::Store;
 use crate::state::ui::UiState;
+use crate::state::wizards::request;
 use crate::widget::button::Button;
 
 #[derive(Properties, Clone, PartialEq)]
@@ -89,6 +90,12 @@ pub(crate) fn MoreActions(props: &MoreActionsProps) -> Html {
     let refused = use_lab_cached(object, refused_actions);
     let has_placement = !is_lesson && lab.read(|lab| object.role(lab.session.world()).is_some());
     let wizards = use_lab_cached(object, |lab, object| wizards(lab.session.world(), *object));
+    // A lesson that needs one wizard shows them all, so that the list does not give the answer away.
+    let are_wizards_folded = lab.read(|lab| {
+        let mut titles = wizards.iter().filter_map(|name| request(name, None)).map(|it| it.title);
+        lab.lesson.as_ref().is_some_and(|lesson| !titles.any(|title| lesson.mentions(title)))
+    });
+    let (wizards, folded) = if are_wizards_folded { (Vec::new(), wizards) } else { (wizards, Vec::new()) };
     let leading = (has_placement || !wizards.is_empty()).then(|| {
         html! { <>{ wizard_buttons(&ui, &wizards, Some(object)) } if has_placement { { placement_button(&ui) } }</> }
     });
@@ -99,6 +106,7 @@ pub(crate) fn MoreActions(props: &MoreActionsProps) -> Html {
                 <dl class="properties">{ for facts.iter().map(|(name, value)| html! { <><dt>{ name }</dt><dd>{ value }</dd></> }) }</dl>
             }
             <>{ section(&set_up, leading, &lab, &ui) }</>
+            if !folded.is_empty() { { fold(format!("Wizards ({})", folded.len()), wizard_buttons(&ui, &folded, Some(object))) } }
             // In a lesson this list would name the cure before anything was tried.
             if !refused.is_empty() && !is_lesson { { fold(format!("Unavailable actions ({})", refused.len()), rows()) } }
         </>

@@ -375,6 +375,10 @@ impl LessonHandle for LessonState {
         self.attempt.borrow().asked_fields().to_vec()
     }
 
+    fn mentions(&self, words: &str) -> bool {
+        self.attempt.borrow().lesson.source.contains(words)
+    }
+
     fn settled_commands(&self) -> usize {
         self.attempt.borrow().settled_commands()
     }

@@ -63,7 +63,7 @@ mod tests {
         let marks = Vec::from_iter(all.iter().map(|it| it.mark));
         assert_eq!(marks, [Some(Mark::Ok), Some(Mark::Bad), Some(Mark::Ok), None]);
         assert_eq!((all[1].left, all[3].left), (100, 600));
-        // The cluster waits four minutes for an isolated node, and the guests then boot.
-        assert!((240..300).contains(&(all[1].right - all[1].left)));
+        // The cluster needs about 31 s to notice, and waits 240 s for the node. The VMs then take 32 s to start and boot.
+        assert!((300..307).contains(&(all[1].right - all[1].left)));
     }
 }

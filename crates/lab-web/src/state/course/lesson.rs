@@ -37,6 +37,10 @@ pub trait LessonHandle {
     fn asked_fields(&self) -> Vec<String> {
         Vec::new()
     }
+    /// Whether its text, hints included, has these words.
+    fn mentions(&self, _words: &str) -> bool {
+        false
+    }
     /// How many commands of the lab belong to earlier steps, and so cannot be undone.
     fn settled_commands(&self) -> usize {
         0
