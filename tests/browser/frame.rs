@@ -247,7 +247,7 @@ fn a_refusal_offers_a_button_that_removes_its_cause() {
         tab.goto("#free");
         wait_for_parts(tab);
         type_line(tab, "Stop-LabHost HV2 -TurnOff; Wait-Lab 5m");
-        tab.css("#diagram-host-1").click();
+        tab.css("#diagram-vm-0").click();
         tab.css(".part-side .actions-list > [aria-disabled]").click();
         tab.css(".toast").find("button", "Switch HV2 on").click();
         tab.wait_for_text("Start-LabHost HV2");

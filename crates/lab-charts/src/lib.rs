@@ -7,7 +7,7 @@
 mod axis;
 pub mod chart;
 pub mod element;
-pub mod left;
+pub mod inset;
 pub mod metrics;
 mod plot;
 pub mod series;

@@ -20,7 +20,7 @@ use crate::style::Style;
 /// The length of a tick. Its label begins twice as far from the axis.
 const TICK: i32 = 4;
 /// The least room between two labels of time.
-const LABEL_GAP: i32 = 14;
+const LABEL_GAP: i32 = 10;
 /// The least distance between two ticks of bytes.
 const LEVELS_APART: i32 = 22;
 /// At the right, for half of the last label.
@@ -86,7 +86,7 @@ impl Frame {
         let heights = (self.bottom..self.top).with_key_points(rows.iter().map(|row| row.1).collect());
         let name = |y: &i32| {
             let name = rows.iter().find(|row| row.1 == *y).map_or("", |row| row.0);
-            metrics::shortened(name, (self.left - 2 * TICK) as u32, FONT_PX)
+            metrics::shortened(name, (self.left - 2 * TICK).max(0) as u32, FONT_PX)
         };
         self.plot(area, heights, &name, false)
     }
@@ -98,6 +98,14 @@ impl Frame {
         bytes: Axis,
     ) -> Drawn<Plot<'_, DB, RangedCoordu64>, DB> {
         self.plot(area, bytes.range().into(), &|value| bytes.bytes_text(*value), true)
+    }
+
+    pub(crate) fn unlabelled_amounts<DB: DrawingBackend>(
+        self,
+        area: &Area<DB>,
+        bytes: Axis,
+    ) -> Drawn<Plot<'_, DB, RangedCoordu64>, DB> {
+        self.plot(area, bytes.range().into(), &|_| String::new(), false)
     }
 
     fn plot<'a, DB: DrawingBackend, Y: Ranged + ValueFormatter<Y::ValueType>>(
@@ -121,7 +129,7 @@ impl Frame {
             mesh.disable_y_mesh();
         }
         let ticks_apart = metrics::width(&self.time.widest_label(), FONT_PX) as i32 + LABEL_GAP;
-        mesh.x_labels(((self.right - self.left) / ticks_apart + 1).clamp(3, 12) as usize)
+        mesh.x_labels(((self.right - self.left) / ticks_apart + 1).clamp(2, 12) as usize)
             .y_labels(((self.bottom - self.top) / LEVELS_APART + 1).clamp(3, 6) as usize)
             .x_label_formatter(&time_label)
             .y_label_formatter(label)

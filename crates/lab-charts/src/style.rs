@@ -79,8 +79,14 @@ styles! {
     Unsent = "f-waiting";
     /// The memory that has changed during this pass.
     Changed = "page-again";
-    /// The memory that is sent while the VM is paused.
-    Paused = "fill-bad";
+    /// Users wait, or a part is down.
+    Down = "fill-bad";
+    /// Users are served, or a part is up.
+    Up = "f-served";
+    Degraded = "fill-warn";
+    Off = "fill-off";
+    /// Writes on their way to a second site.
+    InTransit = "page-sending";
     /// The copy that was pinned for comparison.
     Pinned = "f-pinned-line";
 }

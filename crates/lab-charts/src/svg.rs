@@ -85,7 +85,8 @@ pub const STYLE_SHEET: &str = "\
     .cause-restart{fill:#1a7f93}.cause-quorum{fill:#1c232d}.cause-storage{fill:#7a4a2b}\
     .cause-ordered{fill:#9aa5b4}.cause-planned{fill:#2f6ea8}.cause-absent{fill:#5a6472}\
     .cause-boot{fill:#6aa9b6}.cause-unreachable{fill:#b8447a}\
-    .f-ahead{stroke:#8b95a3}.f-waiting{fill:#8b95a3}.page-again{fill:#e08a1e}.fill-bad{fill:#c0392b}.f-pinned-line{stroke:#8a5cc2}\
+    .f-ahead{stroke:#8b95a3}.f-waiting{fill:#8b95a3}.page-again{fill:#e08a1e}.fill-bad{fill:#c0392b}\
+    .f-served{fill:#2e7d46}.fill-warn{fill:#b26a00}.fill-off{fill:#9aa5b4}.page-sending{fill:#0b6bcb}.f-pinned-line{stroke:#8a5cc2}\
     .ch-wanted{fill:#d9dde3}.ch-mine{fill:#0b6bcb}polygon.ch-mine{opacity:.5}rect.ch-other{fill:#8a5cc2;stroke:none}";
 
 impl DrawingBackend for Svg<'_> {

@@ -2,7 +2,8 @@
 
 use std::fmt::Write as _;
 
-use lab_charts::element;
+use lab_charts::inset::{Amounts, Lanes};
+use lab_charts::{Size, element};
 use lab_stage::drawing::{Font, Point, Rect};
 use lab_text::html::escape;
 use lab_view::mark::Mark;
@@ -45,6 +46,8 @@ pub struct Sheet {
     /// Every text and the room that it takes.
     pub labels: Vec<(Rect, String)>,
     pub hotspots: Vec<Hotspot>,
+    /// The charts that have a readout, each with its corner and size.
+    charts: Vec<(Point, Size, Amounts)>,
     /// What the sheet shows, for those who cannot see it.
     pub spoken: String,
 }
@@ -78,6 +81,7 @@ impl Sheet {
             elements: String::new(),
             labels: Vec::new(),
             hotspots: Vec::new(),
+            charts: Vec::new(),
             spoken: String::new(),
         }
     }
@@ -147,9 +151,22 @@ impl Sheet {
         element::path(&mut self.elements, class, at, data);
     }
 
-    pub(crate) fn chart(&mut self, area: Rect, chart: &lab_charts::left::Left) {
-        let size = lab_charts::Size { width: area.width.max(100) as u32, height: area.height.max(40) as u32 };
+    pub(crate) fn chart(&mut self, area: Rect, chart: Amounts) {
+        let size = Size { width: area.width.max(100) as u32, height: area.height.max(40) as u32 };
         element::group(&mut self.elements, (area.x, area.y), &chart.elements(size));
+        self.charts.push(((area.x, area.y), size, chart));
+    }
+
+    /// What a chart shows at this pixel of the frame.
+    pub fn readout(&self, (x, y): Point) -> Option<String> {
+        let (x, y) = (x * 100 / self.zoom_percent, y * 100 / self.zoom_percent);
+        self.charts
+            .iter()
+            .find_map(|(corner, size, chart)| chart.readout(*size, (x - corner.0, y - corner.1)))
+    }
+
+    pub(crate) fn lanes(&mut self, at: Point, width: i32, lanes: &Lanes<'_>) {
+        element::group(&mut self.elements, at, &lanes.elements(width.max(100) as u32));
     }
 
     pub(crate) fn line(&mut self, points: &[Point], class: &str) {

@@ -76,7 +76,7 @@ impl Outlook {
 
 fn describe_witness(witness: Witness) -> &'static str {
     match witness {
-        Witness::Disk(_) => "Uses a small shared disk, which cannot also hold VMs.",
+        Witness::Disk(_) => "Takes this whole shared disk, which then cannot hold VMs.",
         Witness::FileShare => "Needs a file server outside the cluster, but no shared disk.",
         Witness::Cloud => "Needs an Azure storage account and internet access, but no extra server.",
     }

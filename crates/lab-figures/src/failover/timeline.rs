@@ -1,15 +1,15 @@
 //! What has happened so far in one design: to its users, to the cluster, and to each host and VM. All have one scale.
 
+use lab_charts::Style;
+use lab_charts::inset::{Bar, GUTTER, Lanes, Time, TimeLabels};
 use lab_kernel::SimDuration;
 use lab_stage::drawing::{Font, Rect};
 use lab_view::mark::Mark;
 
 use super::lane::{Lane, total};
 use super::snapshot::Snapshot;
-use crate::sheet::{GAP, LINE, Sheet, scaled, span};
+use crate::sheet::{GAP, LINE, Sheet, span};
 
-/// The room for the names of the strips.
-const GUTTER: i32 = 56;
 /// From one strip or cause to the next, at least and at most.
 const PITCH: (i32, i32) = (LINE + 1, 26);
 
@@ -29,55 +29,39 @@ pub(super) fn draw(sheet: &mut Sheet, area: Rect, lane: &Lane, now: SimDuration,
     let has_axis = !strips.is_empty();
     let count = 1 + strips.len() + usize::from(has_axis) + causes;
     let pitch = ((area.height - LINE - 2) / count as i32).clamp(12, PITCH.1);
-    let gutter = if has_axis { GUTTER } else { 0 };
-    let top = area.y + LINE + if has_axis { 4 } else { 1 };
-    let bar =
-        |row: usize| Rect::new(area.x + gutter, top + row as i32 * pitch, area.width - gutter, pitch - 4);
-    let part = |bar: Rect, from: SimDuration, until: SimDuration| {
-        let x = |time: SimDuration| bar.x + scaled(bar.width, time.min(now).as_nanos(), end.as_nanos());
-        Rect { x: x(from), width: x(until) - x(from), ..bar }
+    let top = area.y + LINE + if has_axis { 2 } else { 0 };
+    let time = Time {
+        end_ns: end.as_nanos(),
+        labels: if has_axis && sheet.tells_result() { TimeLabels::Spans } else { TimeLabels::Hidden },
+        margins: if has_axis { (GUTTER + 4, 22) } else { (0, 1) },
     };
-
-    let names = ["Users"].into_iter().chain(strips.iter().map(|it| it.0));
-    for (row, name) in names.enumerate() {
-        sheet.rect(bar(row), 0, "f-empty");
-        if has_axis {
-            sheet.text(
-                (area.x, bar(row).centre().1 + 4),
-                &Font::Note.fit_name(name, GUTTER - 4),
-                Font::Note,
-                "",
-            );
-        }
-    }
+    let bar = |row, from: SimDuration, until: SimDuration, style| {
+        (from < now).then(|| Bar {
+            row,
+            span_ns: (from.as_nanos(), until.min(now).as_nanos()),
+            percent: 100,
+            style,
+        })
+    };
     let waits = || lane.waits.iter().filter(|wait| wait.from < now);
-    sheet.rect(part(bar(0), SimDuration::ZERO, now), 0, "f-served");
-    for wait in waits() {
-        let (whole, height) =
-            (part(bar(0), wait.from, wait.until), bar(0).height * wait.percent as i32 / 100);
-        sheet.rect(
-            Rect::new(whole.x, whole.bottom() - height, (whole.width - 1).max(2), height),
-            0,
-            "fill-bad",
-        );
-    }
+    let mut bars = Vec::from_iter(bar(0, SimDuration::ZERO, now, Style::Up));
+    bars.extend(
+        waits().filter_map(|it| Some(Bar { percent: it.percent, ..bar(0, it.from, it.until, Style::Down)? })),
+    );
     for (row, (_, mark_in)) in (1..).zip(&strips) {
         let mut marks: Vec<_> = lane.snapshots.iter().map(|it| (it.from, mark_in(it))).collect();
         marks.dedup_by_key(|it| it.1);
         let ends = marks.iter().skip(1).map(|it| it.0).chain([now]);
-        for ((from, mark), until) in marks.iter().zip(ends) {
-            mark.iter().for_each(|mark| sheet.rect(part(bar(row), *from, until), 0, fill(*mark)));
-        }
+        bars.extend(
+            marks.iter().zip(ends).filter_map(|((from, mark), until)| bar(row, *from, until, fill((*mark)?))),
+        );
     }
-    if has_axis {
-        let axis = bar(1 + strips.len());
-        sheet.text((axis.x, axis.y + 9), "0 s", Font::Note, "");
-        if sheet.tells_result() {
-            sheet.text_before((axis.right(), axis.y + 9), &span(end), Font::Note, "");
-        }
-    }
+    let users = if has_axis { "Users" } else { "" };
+    let names = [users].into_iter().chain(strips.iter().map(|it| it.0)).collect();
+    sheet.lanes((area.x, top), area.width, &Lanes { time, pitch, names, bars });
     for (row, wait) in (count - causes..count).zip(waits()) {
-        let (y, length) = (bar(row).centre().1 + 5, span(wait.until.min(now).saturating_sub(wait.from)));
+        let (y, length) =
+            (top + row as i32 * pitch + pitch / 2 + 7, span(wait.until.min(now).saturating_sub(wait.from)));
         sheet.text((area.x, y), wait.word, Font::Note, "");
         sheet.text_before((area.x + 190, y), &length, Font::Strong, "ink-full");
     }
@@ -116,11 +100,11 @@ fn strips(lane: &Lane) -> Vec<Strip<'_>> {
     all
 }
 
-const fn fill(mark: Mark) -> &'static str {
+const fn fill(mark: Mark) -> Style {
     match mark {
-        Mark::Ok => "f-served",
-        Mark::Moving | Mark::Warn => "fill-warn",
-        Mark::Bad => "fill-bad",
-        Mark::Off => "fill-off",
+        Mark::Ok => Style::Up,
+        Mark::Moving | Mark::Warn => Style::Degraded,
+        Mark::Bad => Style::Down,
+        Mark::Off => Style::Off,
     }
 }

@@ -1,7 +1,7 @@
 //! The chart of what is left to send: the rest of the present pass, on top of what has changed during it.
 
 use lab_charts::Style;
-use lab_charts::left::Left;
+use lab_charts::inset::{Amounts, GUTTER, Time, TimeLabels};
 use lab_kernel::SimTime;
 use lab_stage::drawing::Rect;
 use lab_units::Bytes;
@@ -13,12 +13,12 @@ use crate::sheet::{LINE, Sheet};
 pub(super) fn draw(sheet: &mut Sheet, area: Rect, picture: &Picture<'_>) {
     let moves = || [picture.shown].into_iter().chain(picture.pinned);
     let sizes = moves().flat_map(|moved| &moved.steps).map(|step| step.size.max(remaining_after(step)).0);
-    let mut chart = Left {
-        longest_ns: moves().map(|moved| moved.took().as_nanos()).max().unwrap_or_default(),
-        most_bytes: sizes.max().unwrap_or_default(),
-        has_time_labels: sheet.tells_result(),
-        ..Left::default()
+    let time = Time {
+        end_ns: moves().map(|moved| moved.took().as_nanos()).max().unwrap_or_default(),
+        labels: if sheet.tells_result() { TimeLabels::Spans } else { TimeLabels::Hidden },
+        margins: (GUTTER - 4, 16),
     };
+    let mut chart = Amounts { time, most_bytes: sizes.max().unwrap_or_default(), ..Amounts::default() };
     let point =
         |moved: &Move, (time, bytes): (SimTime, Bytes)| (time.since(moved.started()).as_nanos(), bytes.0);
     let shown = picture.shown;
@@ -33,7 +33,7 @@ pub(super) fn draw(sheet: &mut Sheet, area: Rect, picture: &Picture<'_>) {
             let (until, changed) = (picture.now().min(step.until), picture.so_far(step, step.changed));
             let left = step.size.saturating_sub(picture.so_far(step, step.copied)) + changed;
             let (fill, foot) =
-                (if step.kind.is_downtime() { Style::Paused } else { Style::Unsent }, (until, Bytes::ZERO));
+                (if step.kind.is_downtime() { Style::Down } else { Style::Unsent }, (until, Bytes::ZERO));
             chart.areas.push((fill, corners(&[origin, top, (until, left), foot])));
             chart.areas.push((Style::Changed, corners(&[origin, (until, changed), foot])));
         }
@@ -47,7 +47,7 @@ pub(super) fn draw(sheet: &mut Sheet, area: Rect, picture: &Picture<'_>) {
         let next = sheet.key((area.right() - 156, area.y + 10), "f-waiting", "this pass");
         sheet.key((next, area.y + 10), "page-again", "changed");
     }
-    sheet.chart(Rect { y: area.y + LINE - 3, height: area.height - LINE + 6, ..area }, &chart);
+    sheet.chart(Rect { y: area.y + LINE - 3, height: area.height - LINE + 6, ..area }, chart);
 }
 
 fn remaining_after(step: &Step) -> Bytes {

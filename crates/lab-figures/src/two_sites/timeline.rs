@@ -1,17 +1,17 @@
 //! One time axis for the data at risk, the writes and the users. The fire can be dragged along it.
 
+use lab_charts::Style;
+use lab_charts::inset::{Amounts, FOOT, GUTTER, HEAD, Time, TimeLabels};
 use lab_kernel::SimDuration;
 use lab_stage::drawing::{Font, Point, Rect};
 use lab_units::Bytes;
 
 use super::history::{Fire, History, Moment, Sample};
 use super::setup::{AFTERMATH, FIRE_STEP, NO_FIRE, WINDOW, WINDOW_SECONDS, seconds};
-use super::sites::{AT_PRIMARY, IN_TRANSIT, LOST};
+use super::sites::LOST;
 use super::words::{clock, duration, writes};
 use crate::sheet::{LINE, PAD, Sheet, scaled};
 
-/// The room for the names of the rows.
-const GUTTER: i32 = 50;
 /// The chart has room for the writes of at least this time, so that a small risk looks small.
 const LEAST_SCALE_SECONDS: u64 = 450;
 const GRIP: &str = "M0-9a9 9 0 1 0 0 18A9 9 0 0 0 0-9Z";
@@ -30,10 +30,9 @@ impl Rows {
     fn of(area: Rect) -> Self {
         let lane = (area.height / 16).clamp(8, 18);
         let pitch = lane + LINE + lane / 2 + 3;
-        let users =
-            Rect::new(area.x + GUTTER, area.bottom() - LINE + 2 - pitch, area.width - GUTTER - 2, lane);
+        let users = Rect::new(area.x + GUTTER, area.bottom() + 4 - pitch, area.width - GUTTER - 2, lane);
         let writes = Rect { y: users.y - pitch, ..users };
-        let chart = Rect { y: area.y + 22, height: (writes.y - area.y - 28).max(1), ..users };
+        let chart = Rect { y: area.y + 22, height: (writes.y - area.y - 24 - FOOT).max(1), ..users };
         Self { area, chart, writes, users }
     }
 
@@ -70,9 +69,6 @@ pub(super) fn draw(sheet: &mut Sheet, area: Rect, moment: &Moment<'_>, pinned: O
     let rows = Rows::of(area);
     draw_chart(sheet, &rows, moment, pinned);
     draw_lanes(sheet, &rows, moment);
-    for time in (0..=25).step_by(5).map(|minutes| seconds(minutes * 60)) {
-        sheet.text_around((rows.x(time), area.bottom() - 1), &clock(time), Font::Note, "");
-    }
     if let Some(fire) = &moment.history.fire {
         draw_fire(sheet, &rows, fire, moment);
     }
@@ -91,29 +87,36 @@ fn draw_chart(sheet: &mut Sheet, rows: &Rows, moment: &Moment<'_>, pinned: Optio
     // Without a usable copy, the whole disk is at risk.
     let at_risk = |it: &Sample| it.shown.map_or(Bytes(highest), |_| it.at_risk.bytes);
     let in_transit = |it: &Sample| it.in_transit.map_or(Bytes::ZERO, |it| it.size);
-    let point = |time, bytes: Bytes| (rows.x(time), chart.bottom() - scaled(chart.height, bytes.0, highest));
-    let curve = |samples: &[Sample], amount: &dyn Fn(&Sample) -> Bytes| -> Vec<Point> {
-        samples.iter().map(|it| point(it.time, amount(it))).collect()
+    let point = |time: SimDuration, bytes: Bytes| (time.as_nanos(), bytes.0);
+    let curve = |samples: &[Sample], amount: &dyn Fn(&Sample) -> Bytes| {
+        Vec::from_iter(samples.iter().map(|it| point(it.time, amount(it))))
     };
     let base = [moment.sample.time, SimDuration::ZERO].map(|time| point(time, Bytes::ZERO));
     let past = history.samples.iter().filter(|it| it.time < moment.sample.time).chain([&moment.sample]);
     let past: Vec<Sample> = past.copied().collect();
-    sheet.line(&curve(&history.samples, &at_risk), "f-ahead");
-    sheet.line(&[&curve(&past, &at_risk)[..], &base].concat(), &format!("{AT_PRIMARY} f-area"));
-    sheet.line(&[&curve(&past, &in_transit)[..], &base].concat(), IN_TRANSIT);
-    if let Some(pinned) = pinned {
-        sheet.line(&curve(&pinned.samples, &at_risk), "f-pinned-line");
+    let filled = |amount: &dyn Fn(&Sample) -> Bytes| [&curve(&past, amount)[..], &base].concat();
+    let is_ever_unusable = history.samples.iter().any(|it| it.shown.is_none());
+    let mut amounts = Amounts {
+        time: Time {
+            end_ns: (WINDOW + AFTERMATH).as_nanos(),
+            labels: TimeLabels::Clock,
+            margins: (GUTTER, 2),
+        },
+        most_bytes: highest,
+        hides_bytes: is_ever_unusable || chart.height < 3 * LINE,
+        areas: vec![(Style::Changed, filled(&at_risk)), (Style::InTransit, filled(&in_transit))],
+        lines: vec![(Style::Ahead, curve(&history.samples, &at_risk))],
+    };
+    amounts.lines.extend(pinned.map(|it| (Style::Pinned, curve(&it.samples, &at_risk))));
+    sheet.chart(Rect { y: chart.y - HEAD, height: HEAD + chart.height + FOOT, ..rows.area }, amounts);
+    if pinned.is_some() {
         sheet.key((chart.right() - 54, chart.y + 10), "f-pinned", "pinned");
     }
-    sheet.line(&[(chart.x, chart.y), (chart.x, chart.bottom()), (chart.right(), chart.bottom())], "f-axis");
-    sheet.text((rows.area.x, chart.bottom()), "At risk", Font::Note, "");
-    let is_ever_unusable = history.samples.iter().any(|it| it.shown.is_none());
+    if is_ever_unusable && chart.height >= 2 * LINE {
+        sheet.text_before((chart.x - 8, chart.y + 4), "all data", Font::Note, "");
+    }
     let worst = history.worst_risk().span;
     let is_flat = !is_ever_unusable && worst < seconds(1);
-    if !is_flat && chart.height >= 2 * LINE {
-        let top = if is_ever_unusable { "all".to_owned() } else { Bytes(highest).to_string() };
-        sheet.text((rows.area.x, chart.y + 8), &top, Font::Note, "");
-    }
     if is_flat && chart.height >= 3 * LINE {
         let note = match worst.is_zero() {
             true => "No confirmed write is at risk.".to_owned(),

@@ -24,6 +24,7 @@ const LINK_GAP: (i32, i32) = (116, 68);
 const GAP: i32 = 12;
 /// Right of stacked rooms, for the cables that pass them.
 const LANE: i32 = 10;
+const MIN_ZOOM_PERCENT: i32 = 75;
 const NARROWEST_SITE: i32 = 250;
 const NARROWEST_OUTSIDE: i32 = 170;
 /// The hosts and arrays of a room get this height before a second disk is shown.
@@ -47,11 +48,17 @@ fn draw(scene: &Scene, (width, height): (i32, i32)) -> Drawing {
     let zoom = (width * 100 / wanted).min(height * 100 / COMFORTABLE_FRAME.1).clamp(100, MAX_ZOOM_PERCENT);
     let frame = (width * 100 / zoom, height * 100 / zoom);
     let drawing = draw_rooms(scene, sites, frame).finish(zoom);
-    if drawing.size == frame || zoom == 100 {
+    let drawing = if drawing.size == frame || zoom == 100 {
         drawing
     } else {
         draw_rooms(scene, sites, (width, height)).finish(100)
+    };
+    // The copies lie at the bottom, and matter most. So a low, wide frame shrinks the drawing before it scrolls.
+    let zoom = height * 100 / drawing.size.1.max(1);
+    if (MIN_ZOOM_PERCENT..100).contains(&zoom) && width >= COMFORTABLE_FRAME.0 {
+        return draw_rooms(scene, sites, (width * 100 / zoom, height * 100 / zoom)).finish(zoom);
     }
+    drawing
 }
 
 fn host_count(scene: &Scene) -> i32 {

@@ -333,3 +333,10 @@ fn no_label_of_two_sites_is_cut_on_a_laptop() {
     }
     assert!(cut.is_empty(), "{}", cut.join("\n"));
 }
+
+#[test]
+fn two_sites_fit_a_low_laptop_window() {
+    let ([scene, _], frame) = (scenes(&play(HYPER_V)), (1_068, 328));
+    let drawing = draw(&scene, frame);
+    assert_eq!(overflow(&drawing, frame).or(collision(&drawing)), None);
+}

@@ -191,7 +191,9 @@ fn PanelTabs(props: &PanelTabsProps) -> Html {
     let panel = self::panels::view(open);
     // A reduced layout has few tabs, and its lesson names them.
     let is_grouped = use_store((), |ui: &UiState, ()| ui.simple.is_none()) && place == Place::Centre;
-    let (tabs, group) = if is_grouped { into_views(tabs, open) } else { (tabs, Vec::new()) };
+    let latest_chart = use_mut_ref(|| "");
+    let (tabs, group) =
+        if is_grouped { into_views(tabs, open, &mut latest_chart.borrow_mut()) } else { (tabs, Vec::new()) };
     let tabs = Tabs { label: props.label.clone(), tabs, group, tools, panel, open: open.into(), onopen };
     let has_slider =
         use_store((), |ui: &UiState, ()| ui.has_time_slider()) && place == Place::Centre && props.is_bare;

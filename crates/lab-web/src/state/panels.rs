@@ -54,15 +54,23 @@ pub const TABS: [Tab; 14] = [
 pub(crate) const CHARTS: &str = "Charts";
 const IN_CHARTS: [&str; 6] = ["storage", "quorum", "availability", "placement", "services", "migration"];
 
-/// Replaces the panels of the view Charts by one tab, which has the name of the open one or else of the first. Also returns
-/// those panels, if one of them is open.
-pub(crate) fn into_views(mut tabs: Vec<Tab>, open: &str) -> (Vec<Tab>, Vec<Tab>) {
+/// Replaces the panels of the view Charts by one tab, which has the name of the `latest` one that was open, or else of the
+/// first. Also returns those panels, if one of them is open.
+pub(crate) fn into_views(
+    mut tabs: Vec<Tab>,
+    open: &'static str,
+    latest: &mut &'static str,
+) -> (Vec<Tab>, Vec<Tab>) {
     let is_chart = |tab: &Tab| IN_CHARTS.contains(&tab.name);
     let Some(first) = tabs.iter().position(is_chart) else { return (tabs, Vec::new()) };
     let charts: Vec<Tab> = tabs.extract_if(.., |tab| is_chart(tab)).collect();
-    let shown = charts.iter().copied().find(|tab| tab.name == open);
-    tabs.insert(first, Tab { title: CHARTS, icon: Icon::Chart, ..shown.unwrap_or(charts[0]) });
-    (tabs, if shown.is_some() { charts } else { Vec::new() })
+    let is_open = charts.iter().any(|tab| tab.name == open);
+    if is_open {
+        *latest = open;
+    }
+    let shown = charts.iter().find(|tab| tab.name == *latest).unwrap_or(&charts[0]);
+    tabs.insert(first, Tab { title: CHARTS, icon: Icon::Chart, ..*shown });
+    (tabs, if is_open { charts } else { Vec::new() })
 }
 
 pub fn tab(name: &str) -> Option<Tab> {

@@ -7,6 +7,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::measure;
+use crate::platform::dom;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct SheetProps {
@@ -21,15 +22,21 @@ pub(crate) fn SheetView(SheetProps { draw, onaction }: &SheetProps) -> Html {
     let (width, height) = measure::use_size(&frame);
     let is_dragging = use_mut_ref(|| false);
     let sheet = (width > 0).then(|| draw.emit((width as i32, height as i32))).flatten().map(Rc::new);
-    let follow = {
-        let (frame, sheet, onaction) = (frame.clone(), sheet.clone(), onaction.clone());
+    let readout = use_state_eq(|| None::<String>);
+    let point_of = {
+        let frame = frame.clone();
         move |event: &PointerEvent| {
             let corner = frame.cast::<Element>()?.get_bounding_client_rect();
             // The lab may be zoomed for a projector.
             let inside =
                 |at: i32, edge: f64| ((f64::from(at) - edge) * f64::from(width) / corner.width()) as i32;
-            let point = (inside(event.client_x(), corner.left()), inside(event.client_y(), corner.top()));
-            sheet.as_ref()?.dragged_to(point).map(|hotspot| onaction.emit(hotspot.action.clone()))
+            Some((inside(event.client_x(), corner.left()), inside(event.client_y(), corner.top())))
+        }
+    };
+    let follow = {
+        let (point_of, sheet, onaction) = (point_of.clone(), sheet.clone(), onaction.clone());
+        move |event: &PointerEvent| {
+            sheet.as_ref()?.dragged_to(point_of(event)?).map(|hotspot| onaction.emit(hotspot.action.clone()))
         }
     };
     let onpointerdown = {
@@ -44,14 +51,32 @@ pub(crate) fn SheetView(SheetProps { draw, onaction }: &SheetProps) -> Html {
         })
     };
     let onpointermove = {
-        let is_dragging = is_dragging.clone();
-        Callback::from(move |event: PointerEvent| _ = (*is_dragging.borrow()).then(|| follow(&event)))
+        let (frame, sheet, readout, is_dragging) =
+            (frame.clone(), sheet.clone(), readout.setter(), is_dragging.clone());
+        Callback::from(move |event: PointerEvent| {
+            if *is_dragging.borrow() {
+                follow(&event);
+                return readout.set(None);
+            }
+            let Some((sheet, point)) = sheet.as_ref().zip(point_of(&event)) else { return };
+            let text = sheet.readout(point);
+            if text.is_some() {
+                dom::set_style(&frame, "--x", &format!("{}px", point.0));
+                dom::set_style(&frame, "--y", &format!("{}px", point.1));
+            }
+            readout.set(text);
+        })
+    };
+    let onpointerleave = {
+        let readout = readout.setter();
+        Callback::from(move |_| readout.set(None))
     };
     let onlostpointercapture = Callback::from(move |_| _ = is_dragging.replace(false));
     html! {
-        <div class="diagram figure-sheet" ref={frame} {onpointerdown} {onpointermove} {onlostpointercapture}>
+        <div class="diagram figure-sheet" ref={frame} {onpointerdown} {onpointermove} {onpointerleave} {onlostpointercapture}>
             <div>{ for sheet.iter().map(|sheet| Html::from_html_unchecked(sheet.svg().into())) }</div>
             { for sheet.iter().map(|sheet| render_hotspots(sheet, onaction)) }
+            <p class="chart-readout" aria-hidden="true" hidden={readout.is_none()}>{ (*readout).clone() }</p>
         </div>
     }
 }

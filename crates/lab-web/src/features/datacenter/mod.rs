@@ -1,4 +1,4 @@
-//! The Datacenter tab: the stage, with tips above it and the story below.
+//! The Picture view: the stage, with tips above it and the story below.
 
 pub(crate) mod drag;
 pub(crate) mod layers;

@@ -33,7 +33,15 @@ use crate::widget::status::{Mark, dot, status};
 use crate::widget::term::term;
 
 fn action_sections(lab: &Lab, object: &ObjectRef) -> Vec<Section> {
-    sections(&actions::states(lab, *object))
+    let mut states = actions::states(lab, *object);
+    // Little can be done to something that is down. The refused actions are listed under "Set up and change".
+    if lab.lesson.is_none()
+        && object.is_in(lab.session.world())
+        && marks::state_of(&lab.session, *object).0 == Mark::Bad
+    {
+        states.retain(|it| it.refused.is_none() || it.action.group == Group::Replication);
+    }
+    sections(&states)
 }
 
 /// How the last command failed, if it was about this object.
@@ -109,7 +117,7 @@ pub(crate) fn DetailsPanel(props: &DetailsPanelProps) -> Html {
         <>
             { render_header(&view, waiting.contains(&object), &ui) }
             if let Some(summary) = summary { <p class="summary">{ summary }</p> }
-            if needs_force {
+            if needs_force && waiting.is_empty() {
                 <div class="repairs"><h3>{ "Without quorum" }</h3><div class="actions-list">{ wizard_buttons(&ui, &["forced-start"], Some(object)) }</div></div>
             }
             { draw(|group| matches!(group, Group::Repair | Group::Replication)) }

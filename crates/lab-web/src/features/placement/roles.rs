@@ -56,7 +56,7 @@ impl CardContext<'_> {
             html! { <li><p class="status-line">{ dot(Mark::Warn) }{ words }</p></li> }
         });
         let more = (all.len() > MAX_WAITING)
-            .then(|| html! { <li>{ format!("The Lists tab shows all {}.", all.len()) }</li> });
+            .then(|| html! { <li>{ format!("The Manager lists all {}.", all.len()) }</li> });
         card("Waiting roles", Html::default(), html! { <ul>{ for lines.chain(more) }</ul> })
     }
 }

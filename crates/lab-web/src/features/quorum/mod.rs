@@ -4,10 +4,12 @@ mod matrix;
 pub(crate) mod model;
 mod vote_grid;
 
-use lab_view::cluster::{self, ClusterView, Standing, Vote, VoteCount, VoteReason};
+use lab_view::cluster::{self, ClusterView, Standing, Standstill, Vote, VoteCount, VoteReason};
 use yew::prelude::*;
 
+use crate::state::controls::wizard_buttons;
 use crate::state::lab::use_lab;
+use crate::state::object::ObjectRef;
 use crate::state::store::Store;
 use crate::state::ui::{Dialog, UiState};
 use crate::state::view_model::{capitalize, member_mark};
@@ -20,6 +22,7 @@ use crate::widget::term::term;
 pub(crate) fn Quorum() -> Html {
     let ui = use_context::<Store<UiState>>().expect("the page provides the UI state");
     let (cluster, picker) = crate::state::controls::use_cluster_picker();
+    let is_lesson = use_lab((), |lab, ()| lab.lesson.is_some());
     let Some(view) = use_lab(cluster, |lab, id| cluster::cluster(&lab.about(*id))) else {
         return html! {
             <div class="card empty">
@@ -32,6 +35,7 @@ pub(crate) fn Quorum() -> Html {
     };
     let votes = view.votes();
     let (mark, heading, meaning) = verdict(votes);
+    let may_force = votes.standing == Standing::Down(Standstill::NoQuorum) && !is_lesson;
     html! {
         <div class="stack">
             { for picker }
@@ -43,6 +47,7 @@ pub(crate) fn Quorum() -> Html {
                     <div><dt>{ "All" }</dt><dd>{ votes.total().to_string() }</dd></div>
                 </dl>
             </section>
+            if may_force { <p>{ wizard_buttons(&ui, &["forced-start"], Some(ObjectRef::Cluster(cluster))) }</p> }
             <matrix::WhatIf />
             <section class="card">
                 <h2>{ "Who votes, and why" }</h2>

@@ -8,9 +8,10 @@ use lab_world::{Command, Refusal, World};
 
 use super::Action;
 use super::safe_action;
+use crate::platform::dom;
 use crate::state::object::ObjectRef;
 use crate::state::page::current_page;
-use crate::state::wizards::request;
+use crate::state::wizards::{can_be_forced, request};
 use crate::widget::button::Fix;
 
 /// The fix for a refused command; `None` if no action or wizard helps. `object` is what the user acted on.
@@ -23,12 +24,14 @@ pub(crate) fn fix(
     let addressed = |action: Action| Fix::Do(action.label.into(), Box::new(world.address(action.command)));
     fix_action(world, refusal, command.inner(), object)
         .map(addressed)
-        .or_else(|| request(fix_wizard(refusal)?, object).map(Fix::Wizard))
+        .or_else(|| request(fix_wizard(world, refusal)?, object).map(Fix::Wizard))
 }
 
 /// Does what the button of a fix says.
 pub(crate) fn apply(fix: Fix) {
     let Some(page) = current_page() else { return };
+    // The notice that held the keyboard focus is closing.
+    dom::focus_id("selected");
     match fix {
         Fix::Do(_, command) => match page.lab.write(|lab| lab.submit(*command)) {
             Ok(()) => page.lab.write(|lab| lab.is_running = true),
@@ -99,7 +102,7 @@ fn host_named(world: &World, name: &str) -> Option<HostId> {
 }
 
 /// The wizard that removes the cause of a refusal.
-fn fix_wizard(refusal: &Refusal) -> Option<&'static str> {
+fn fix_wizard(world: &World, refusal: &Refusal) -> Option<&'static str> {
     let candidates = [
         ("csv", matches!(refusal, Refusal::CsvNotEnabled)),
         (
@@ -117,6 +120,10 @@ fn fix_wizard(refusal: &Refusal) -> Option<&'static str> {
                 refusal,
                 Refusal::DiskNotFormatted(_) | Refusal::DiskRaw(_) | Refusal::DiskUnpartitioned(_)
             ),
+        ),
+        (
+            "forced-start",
+            *refusal == Refusal::ClusterNotAnswering && world.node_hosts().any(|it| can_be_forced(world, it)),
         ),
         ("cluster", matches!(refusal, Refusal::NoCluster)),
         ("switch", matches!(refusal, Refusal::NoSuchSwitch { .. })),

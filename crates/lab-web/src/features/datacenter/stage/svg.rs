@@ -73,7 +73,7 @@ pub fn Picture(props: &PictureProps) -> Html {
     );
     html! {
         <svg width={zoomed(width)} height={zoomed(height)} viewBox={format!("0 0 {width} {height}")} {class}
-            role="listbox" aria-label="Datacenter" {onclick} {onkeydown} {onfocusin}>
+            role="listbox" aria-label="Picture" {onclick} {onkeydown} {onfocusin}>
             { drawing.items.iter().map(group).collect::<Html>() }
         </svg>
     }
