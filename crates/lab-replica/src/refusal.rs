@@ -31,7 +31,7 @@ kinds! {
     VERSION = "NotInVersion", "Use a later version of Windows Server.", "facts: replication §3";
 
     FREQUENCY = "OutOfRange", "Choose one of these values.", "facts: replication H8";
-    NO_PATH = "NoReplicaConnection", "Check that both hosts are running and connected, and that the link between the sites is up.", "facts: replication T1";
+    NO_ROUTE = "NoReplicaConnection", "Check that both hosts are running and connected, and that the link between the sites is up.", "facts: replication T1";
     NO_CONNECTION = "NoReplicaConnection", "Check the port, enable the receiver with Set-VMReplicationServer, and enable its firewall rule 'Hyper-V Replica HTTP Listener (TCP-In)'.", "facts: replication T1";
     KERBEROS = "ReplicaAuthentication", "Join both hosts to the domain, and check their clocks and the domain controllers.", "facts: replication H2";
     NOT_AUTHORIZED = "ReplicaNotAuthorized", "Add the primary server with New-VMReplicationAuthorizationEntry, or allow any server.", "facts: replication H3";

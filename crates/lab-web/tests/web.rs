@@ -213,7 +213,7 @@ async fn animation_loop_stops_when_idle() {
 #[wasm_bindgen_test]
 async fn a_disabled_button_shows_its_reason_instead_of_acting() {
     let heard = Heard::default();
-    let refused = Some(Reason { fact: "SQL1 moves already.".into(), remedy: "Wait.".into() });
+    let refused = Some(Reason::new("SQL1 moves already.", "Wait."));
     let root = mount::<Drawn>(DrawnProps {
         html: Button {
             refused,

@@ -5,7 +5,7 @@ use lab_units::map::Map;
 use lab_units::{Bytes, ClusterId, HostId, Name, ServiceId, VmId};
 
 use super::refusal::{
-    BROKER, KERBEROS, NO_CONNECTION, NO_DISK, NO_FOLDER, NO_PATH, NOT_AUTHORIZED, SAME_SERVER, VERSION,
+    BROKER, KERBEROS, NO_CONNECTION, NO_DISK, NO_FOLDER, NO_ROUTE, NOT_AUTHORIZED, SAME_SERVER, VERSION,
 };
 use super::{Action, Contact, Disks, Pair, PairId, Reach, ReceiverId, Replication, Rules, Server, Settings};
 use crate::command::Feature;
@@ -148,7 +148,7 @@ impl World {
         let has_path =
             self.runs_windows(from) && self.runs_windows(to) && self.network_between(from, to).is_some();
         if !has_path || !self.opens_port(to, port) {
-            let kind = if has_path { &NO_CONNECTION } else { &NO_PATH };
+            let kind = if has_path { &NO_CONNECTION } else { &NO_ROUTE };
             return kind
                 .with(format!("No connection to {name} could be established on port {port} (0x00002EFD)."));
         }
