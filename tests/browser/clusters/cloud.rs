@@ -31,7 +31,7 @@ fn s4_09_s4_10_s4_11_s4_13_s4_14_cloud_lab_shows_the_details_of_its_failover_clu
         open_tab(tab, "storage");
         tab.wait_for_text("92.5 GB");
         let text = tab.text();
-        let missing: Vec<_> = ["CI1", "Roles", "Nodes", "Disks", "Arrays", "Networks", "Owner", "100 GB"]
+        let missing: Vec<_> = ["CI1", "Disks", "ARRAY1", "Owner", "100 GB"]
             .into_iter()
             .filter(|it| !text.contains(it))
             .collect();
