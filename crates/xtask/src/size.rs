@@ -15,12 +15,12 @@ use baseline::Baseline;
 use manual::Downloads;
 use weigh::{Bytes, Group, Weighed};
 
-/// The first load may be at most 450 kB brotli.
-const BUDGET: Baseline = Baseline { first_load_brotli: 450_000, wasm_raw: 1_700_000 };
+/// The first load may be at most 480 kB brotli.
+const BUDGET: Baseline = Baseline { first_load_brotli: 480_000, wasm_raw: 1_700_000 };
 /// Until lesson 1 shows its picture and takes an answer, in bytes with brotli, fonts included.
-const LESSON_BUDGET: u64 = 670_000;
+const LESSON_BUDGET: u64 = 750_000;
 /// The same until a figure plays.
-const FIGURE_BUDGET: u64 = 700_000;
+const FIGURE_BUDGET: u64 = 750_000;
 /// A change that adds more than this needs a reason.
 const GROWTH_PERCENT_MAX: u64 = 5;
 

@@ -13,6 +13,7 @@ use lab_world::preset::{GuestStorage, Preset, WitnessKind};
 use lab_world::{Command, Event, Refusal, World};
 use yew::prelude::*;
 
+use super::actions::fix::Fix;
 use super::console::Console;
 use super::object::ObjectRef;
 use super::route::Route;
@@ -23,7 +24,7 @@ use super::what_if::branches::ComparedBranch;
 use super::what_if::quorum_matrix::Exploration;
 use crate::platform::job::{Slice, Slices};
 use crate::platform::pump;
-use crate::widget::button::{Fix, Reason};
+use crate::widget::button::Reason;
 
 /// Calendar entries handled between checks of the wall clock. One takes 0.25 ms in the largest lab.
 const SLICE: u64 = 16;
@@ -296,7 +297,7 @@ impl Lab {
         let is_possible =
             |fix: &Fix| !matches!(fix, Fix::Do(_, command) if self.session.admit(command).is_err());
         let fix = super::actions::fix::fix(&world, refusal, command, object);
-        Reason { fix: fix.filter(|it| self.lesson.is_none() && is_possible(it)), ..reason(refusal) }
+        Reason { fix: fix.filter(|it| self.lesson.is_none() && is_possible(it)).map(Fix::into_button), ..reason(refusal) }
     }
 
     /// Advances the simulation for a frame that took `wall_ms`. Returns whether it is still running.

@@ -1,7 +1,5 @@
 //! Buttons that say why they cannot be pressed.
 
-use lab_wizard::offer::WizardRequest;
-use lab_world::Command;
 use yew::prelude::*;
 
 use super::icon::{Icon, icon};
@@ -25,7 +23,7 @@ pub enum Weight {
 pub struct Reason {
     pub fact: AttrValue,
     pub remedy: AttrValue,
-    pub fix: Option<Fix>,
+    pub fix: Option<FixButton>,
 }
 
 impl Reason {
@@ -34,20 +32,18 @@ impl Reason {
     }
 }
 
-/// A button that removes the cause of a refusal.
-#[derive(Clone, Debug, PartialEq)]
-pub enum Fix {
-    /// The label and its command.
-    Do(AttrValue, Box<Command>),
-    Wizard(WizardRequest),
+/// A button that removes the cause of a refusal. The frame draws it, so it holds no command: that would bring the code
+/// that gives commands into the first load.
+#[derive(Clone, Debug)]
+pub struct FixButton {
+    pub label: AttrValue,
+    pub onpress: Callback<()>,
 }
 
-impl Fix {
-    pub(crate) fn label(&self) -> AttrValue {
-        match self {
-            Fix::Do(label, _) => label.clone(),
-            Fix::Wizard(request) => format!("{}…", request.title).into(),
-        }
+/// The label says what it does.
+impl PartialEq for FixButton {
+    fn eq(&self, other: &Self) -> bool {
+        self.label == other.label
     }
 }
 

@@ -3,7 +3,7 @@
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
-use super::button::{Button, Fix};
+use super::button::{Button, FixButton};
 use super::icon::{Icon, icon};
 use super::status::{Mark, dot};
 
@@ -24,7 +24,7 @@ pub struct Toast {
     pub about: Option<u64>,
     /// The address of a run that it offers to open.
     pub run: Option<AttrValue>,
-    pub fix: Option<Fix>,
+    pub fix: Option<FixButton>,
 }
 
 /// Draws the notices, oldest first. `onclose` gets the id of a notice to remove, and `onabout` the event to
@@ -33,12 +33,11 @@ pub(crate) fn toasts(
     toasts: &[Toast],
     onclose: &Callback<u32>,
     onabout: &Callback<u64>,
-    onfix: &Callback<Fix>,
 ) -> Html {
     html! {
         <div class="toasts" role="status" aria-live="polite">
             { for toasts.iter().map(|toast| html! {
-                <ToastView key={toast.id} toast={toast.clone()} onclose={onclose.clone()} onabout={onabout.clone()} onfix={onfix.clone()} />
+                <ToastView key={toast.id} toast={toast.clone()} onclose={onclose.clone()} onabout={onabout.clone()} />
             }) }
         </div>
     }
@@ -49,7 +48,6 @@ struct ToastProps {
     toast: Toast,
     onclose: Callback<u32>,
     onabout: Callback<u64>,
-    onfix: Callback<Fix>,
 }
 
 #[component]
@@ -68,14 +66,9 @@ fn ToastView(props: &ToastProps) -> Html {
         Callback::from(move |_: MouseEvent| onclose.emit(id))
     };
     let why = toast.about.map(|serial| Button::text("Why?", props.onabout.reform(move |()| serial)));
-    let fix = toast.fix.clone().map(|fix| {
-        let (onclose, onfix, id) = (props.onclose.clone(), props.onfix.clone(), toast.id);
-        let label = fix.label();
-        let onpress = Callback::from(move |()| {
-            onclose.emit(id);
-            onfix.emit(fix.clone());
-        });
-        Button::text(label, onpress)
+    let fix = toast.fix.clone().map(|FixButton { label, onpress }| {
+        let (onclose, id) = (props.onclose.clone(), toast.id);
+        Button::text(label, onpress.reform(move |()| onclose.emit(id)))
     });
     html! {
         <div class={classes!("toast", toast.mark.class())}>

@@ -54,7 +54,7 @@ pub(crate) fn Overlays() -> Html {
                 <WhyPanel holds_time={is_running} {onclose}><Fetched piece={Piece::Dialog} /></WhyPanel>
             }
             <div hidden=true><Fetched piece={Piece::Listeners} /></div>
-            { toasts(&notices, &ondismiss, &onabout, &Callback::from(crate::state::actions::fix::apply)) }
+            { toasts(&notices, &ondismiss, &onabout) }
         </>
     }
 }

@@ -9,10 +9,9 @@ use lab_world::{Command, Refusal};
 
 use super::building::{play, run};
 use crate::state::actions;
-use crate::state::actions::fix::fix;
+use crate::state::actions::fix::{Fix, fix};
 use crate::state::actions::setup::more_actions;
 use crate::state::object::ObjectRef;
-use crate::widget::button::Fix;
 
 fn two_nodes() -> Session {
     Session::new(Start { preset: Preset::TwoNodeCsv(WindowsVersion::Ws2008R2), seed: 3 })

@@ -9,7 +9,7 @@ use yew::prelude::*;
 use super::buttons::{button, fold, section};
 use crate::state::actions::group::Group;
 use crate::state::actions::setup::{more_actions, set_up, wizards};
-use crate::state::actions::{self, ActionState, fix};
+use crate::state::actions::{self, ActionState};
 use crate::state::controls::wizard_buttons;
 use crate::state::lab::{Lab, use_lab, use_lab_cached};
 use crate::state::object::ObjectRef;
@@ -116,7 +116,7 @@ pub(crate) fn MoreActions(props: &MoreActionsProps) -> Html {
 fn refused_row(state: &ActionState, lab: &Store<Lab>, ui: &Store<UiState>) -> Html {
     let why = state.reason.as_ref().map(|reason| format!("{} {}", reason.fact, reason.remedy));
     let fix = state.reason.as_ref().and_then(|reason| reason.fix.clone());
-    let fix = fix.map(|it| Button::text(it.label(), Callback::from(move |()| fix::apply(it.clone()))));
+    let fix = fix.map(|it| Button::text(it.label, it.onpress));
     html! {
         <div class="refused-offer">
             { button(state, lab, ui) }

@@ -5,14 +5,33 @@ use lab_units::{HostId, LunId, Name};
 use lab_world::command::VmAction;
 use lab_world::state::Power;
 use lab_world::{Command, Refusal, World};
+use yew::{AttrValue, Callback};
 
 use super::Action;
 use super::safe_action;
 use crate::platform::dom;
 use crate::state::object::ObjectRef;
 use crate::state::page::current_page;
-use crate::state::wizards::{can_be_forced, request};
-use crate::widget::button::Fix;
+use crate::state::wizards::{WizardRequest, can_be_forced, request};
+use crate::widget::button::FixButton;
+
+/// What removes the cause of a refusal.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum Fix {
+    /// The label and its command.
+    Do(AttrValue, Box<Command>),
+    Wizard(WizardRequest),
+}
+
+impl Fix {
+    pub(crate) fn into_button(self) -> FixButton {
+        let label = match &self {
+            Fix::Do(label, _) => label.clone(),
+            Fix::Wizard(request) => format!("{}…", request.title).into(),
+        };
+        FixButton { label, onpress: Callback::from(move |()| apply(self.clone())) }
+    }
+}
 
 /// The fix for a refused command; `None` if no action or wizard helps. `object` is what the user acted on.
 pub(crate) fn fix(
@@ -28,7 +47,7 @@ pub(crate) fn fix(
 }
 
 /// Does what the button of a fix says.
-pub(crate) fn apply(fix: Fix) {
+fn apply(fix: Fix) {
     let Some(page) = current_page() else { return };
     // The notice that held the keyboard focus is closing.
     dom::focus_id("selected");
