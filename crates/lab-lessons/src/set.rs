@@ -1,6 +1,6 @@
 //! A set: lessons that a trainer has chosen, with an order and a title. Its link is `#set-x1.…`.
 //!
-//! The link holds only the name of a course lesson, so it is short and always opens the current text.
+//! The link holds only a code for the name of a course lesson, so it is short and always opens the current text.
 //! A trainer's own lessons are included in full. Each lesson keeps its own address, and the browser remembers its set.
 
 use std::rc::Rc;
@@ -51,6 +51,12 @@ struct Wire {
 enum WireMember {
     Name(String),
     Source(String),
+    /// With names, the link of the whole course would be too long for a QR code.
+    CodeOfName([u8; 4]),
+}
+
+fn code_of(name: &str) -> [u8; 4] {
+    crc32fast::hash(name.as_bytes()).to_le_bytes()
 }
 
 impl Member {
@@ -182,7 +188,7 @@ impl LessonSet {
     /// When the set is too large.
     pub fn draft_link(&self) -> Result<String, String> {
         let member = |Member { name, lesson }: &Member| match name {
-            Some(name) => WireMember::Name((*name).to_owned()),
+            Some(name) => WireMember::CodeOfName(code_of(name)),
             None => WireMember::Source(lesson.source.clone()),
         };
         let cost = SolutionCost::NAMES.into_iter().find(|(_, cost)| Some(*cost) == self.solution_cost);
@@ -259,15 +265,18 @@ fn is_list_of_links(text: &str) -> bool {
 
 impl WireMember {
     fn read(&self) -> Result<Member, String> {
-        match self {
-            Self::Name(name) => Member::named(name).ok_or_else(|| {
-                let name: String = name.escape_debug().take(60).collect();
-                format!(
-                    "The set has the lesson '{name}', which this version of the lab lacks. Reload to update."
-                )
-            }),
-            Self::Source(text) => Lesson::read(text).map(|it| Member::own(it.into())).map_err(to_message),
-        }
+        let code = match self {
+            Self::Name(name) => code_of(name),
+            Self::CodeOfName(code) => *code,
+            Self::Source(text) => {
+                return Lesson::read(text).map(|it| Member::own(it.into())).map_err(to_message);
+            }
+        };
+        let mut names = course::FILES.iter().map(|(file, _)| course::name_of(file));
+        let member = names.find(|name| code_of(name) == code).and_then(Member::named);
+        member.ok_or_else(|| {
+            "The set has a lesson that this version of the lab lacks. Reload to update.".into()
+        })
     }
 }
 
